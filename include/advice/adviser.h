@@ -1,5 +1,5 @@
 /*
- * adviser - finds what cures a bad answer, by changing the placement and asking again.
+ * adviser - finds what fixes a bad answer, by changing the placement and asking again.
  *
  * It tries what the products offer, in the order in which an engineer would, and drops whatever
  * breaks a requirement. Its allowance is an amount of work, so all machines give the same advice.
@@ -19,7 +19,7 @@ void advise_findings(struct analysis *a, const struct model_text *text, struct d
 
 /* Sets `edits` and `options` of an answer that is no. */
 void advise_maintenance(const struct maintenance_question *q, const struct model_text *text,
-                        struct maintenance_answer *answer);
+                        struct maintenance_result *result);
 
 /* Sets `options` of a plan that leaves out some domains. */
 void advise_batches(const struct analysis *a, const struct batches_question *q, struct batches *b);

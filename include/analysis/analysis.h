@@ -49,7 +49,7 @@ struct placement_class {
 	 * can't cause that. NULL: 0 for all replicas.
 	 */
 	const uint32_t *closing;
-	/* [spread goal] replicas that `even` allows in a domain; 0 for other requirements */
+	/* [spread requirement] replicas that `even` allows in a domain; 0 for other requirements */
 	const uint32_t *even;
 	const char *key;      /* private to analysis.c */
 	size_t key_size;
@@ -108,8 +108,8 @@ uint32_t analysis_class_of(const struct analysis *a, uint32_t shard);
 void analysis_service_classes(const struct analysis *a, uint32_t service, uint32_t *ret_first,
                               uint32_t *ret_end);
 
-static inline uint32_t end_of_classes(const struct analysis *a, uint32_t service,
-                                      uint32_t *ret_first)
+static inline uint32_t analysis_end_of_classes(const struct analysis *a, uint32_t service,
+                                               uint32_t *ret_first)
 {
 	uint32_t end;
 
@@ -119,14 +119,14 @@ static inline uint32_t end_of_classes(const struct analysis *a, uint32_t service
 
 /* Iterates over them: CLASSES_EACH(i, a, service) use(analysis_placement_class(a, i)); */
 #define CLASSES_EACH(i, a, service) \
-	for (uint32_t i, i##_end = end_of_classes((a), (service), &i); i < i##_end; i++)
+	for (uint32_t i, i##_end = analysis_end_of_classes((a), (service), &i); i < i##_end; i++)
 
 /*
  * Returns the first replica in the same domain of a level, or IN_NO_DOMAIN if the replica is placed
  * above the level. Two replicas share a domain if the results are equal.
  */
-static inline uint16_t first_in_domain(const struct placement_class *f, unsigned level,
-                                       uint16_t replica)
+static inline uint16_t placement_class_first_in_domain(const struct placement_class *f,
+                                                       unsigned level, uint16_t replica)
 {
 	return f->first_in_domain[(size_t)(level - 1) * f->n + replica];
 }

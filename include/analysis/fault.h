@@ -14,15 +14,15 @@ struct fault_cause {
 /* The key of the service that can allow the time of a fault. */
 enum time_limit { LIMIT_NONE, LIMIT_MAY_LOSE, LIMIT_RPO, LIMIT_RTO };
 
-#define NO_GOAL UINT32_MAX
+#define NO_REQUIREMENT UINT32_MAX
 #define CODE_BEYOND_PRODUCT "FL437" /* no advice may lead to it */
 
 /* It has numbers instead of pointers, so that it also fits a model with edits. */
 struct fault {
 	uint32_t service;
 	enum ailment ailment;
-	uint32_t goal; /* the missed one in `survive` of the service, or NO_GOAL */
-	uint8_t level; /* over which its replicas may have to spread, or LEVEL_SHARED */
+	uint32_t requirement; /* the missed one in `survive` of the service, or NO_REQUIREMENT */
+	uint8_t level;        /* over which its replicas may have to spread, or LEVEL_SHARED */
 	enum time_limit limit;
 	duration time;                    /* of the loss or the pause; DURATION_NONE without a bound */
 	bool is_about_distance;           /* its replicas are too far apart, and not too close */

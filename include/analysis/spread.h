@@ -10,7 +10,7 @@
 #include "analysis/analysis.h"
 
 /* Returns whether a replica counts for `spread` requirements. */
-static inline bool counts_for_spread(const struct placement_class *f, uint16_t replica)
+static inline bool spread_counts_replica(const struct placement_class *f, uint16_t replica)
 {
 	return f->roles[replica] != ROLE_BACKUP;
 }
@@ -34,8 +34,8 @@ uint32_t spread_excess(const struct placement_class *f, uint8_t level, uint32_t 
 
 /* Returns how many replicas may share a domain. Not for `at least` requirements. */
 uint32_t spread_allowed(const struct placement_class *f, const struct service *sv,
-                        const struct spread_goal *goal);
+                        const struct spread_requirement *requirement);
 bool spread_holds(const struct placement_class *f, const struct service *sv,
-                  const struct spread_goal *goal);
+                  const struct spread_requirement *requirement);
 
 #endif

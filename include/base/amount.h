@@ -15,7 +15,7 @@
 #define AMOUNT_NONE (-1.0)
 
 /* Returns the length of a decimal such as "12" or "1.5" at the start of a text, or 0. */
-size_t decimal_length(const char *text);
+size_t amount_decimal_length(const char *text);
 
 /*
  * Parse a decimal without sign, followed by a unit: B, kB, MB, GB or TB. Rates also have "/s", or

@@ -10,35 +10,35 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-static inline bool is_digit(char c)
+static inline bool ascii_is_digit(char c)
 {
 	return c >= '0' && c <= '9';
 }
-static inline bool is_lower_case(char c)
+static inline bool ascii_is_lower(char c)
 {
 	return c >= 'a' && c <= 'z';
 }
-static inline bool is_upper_case(char c)
+static inline bool ascii_is_upper(char c)
 {
 	return c >= 'A' && c <= 'Z';
 }
-static inline bool is_letter(char c)
+static inline bool ascii_is_letter(char c)
 {
-	return is_lower_case(c) || is_upper_case(c);
+	return ascii_is_lower(c) || ascii_is_upper(c);
 }
-static inline bool is_letter_or_digit(char c)
+static inline bool ascii_is_alnum(char c)
 {
-	return is_letter(c) || is_digit(c);
+	return ascii_is_letter(c) || ascii_is_digit(c);
 }
 
 /* These return all other bytes unchanged. */
 static inline char ascii_lower(char c)
 {
-	return is_upper_case(c) ? (char)(c - 'A' + 'a') : c;
+	return ascii_is_upper(c) ? (char)(c - 'A' + 'a') : c;
 }
 static inline char ascii_upper(char c)
 {
-	return is_lower_case(c) ? (char)(c - 'a' + 'A') : c;
+	return ascii_is_lower(c) ? (char)(c - 'a' + 'A') : c;
 }
 
 /* Like strcmp(), strncmp() and strstr(), without regard to the case of ASCII letters. */

@@ -20,6 +20,6 @@ uint8_t character_traits(int32_t cp);
  * Normalizes accents (NFC). With `folded`, also removes differences of case and width. Returns a
  * new text and updates *len, or returns NULL if the text isn't valid UTF-8.
  */
-char *normalize_characters(const char *text, size_t *len, bool folded);
+char *characters_normalize(const char *text, size_t *len, bool folded);
 
 #endif

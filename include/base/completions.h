@@ -2,10 +2,10 @@
  * completions - candidates for the completion of a partly typed word, with descriptions.
  *
  *	struct completions o = {0};
- *	offers_begin(&o, "ki");
- *	offer(&o, "kill", "an action");
- *	... o.all, offers_common(&o) ...
- *	offers_release(&o);
+ *	completions_begin(&o, "ki");
+ *	completions_add(&o, "kill", "an action");
+ *	... o.all, completions_common(&o) ...
+ *	completions_release(&o);
  *
  * Only the first MAX_OFFERS candidates are stored, and later ones that shorten the common prefix.
  * So the common prefix is always correct for the skipped candidates, too.
@@ -32,23 +32,23 @@ struct completions {
 };
 
 /* Sets the typed text, and removes all candidates. */
-void offers_begin(struct completions *o, const char *typed, size_t len);
-void offers_release(struct completions *o);
+void completions_begin(struct completions *o, const char *typed, size_t len);
+void completions_release(struct completions *o);
 
-static inline bool offers_match(const struct completions *o, const char *word)
+static inline bool completions_match(const struct completions *o, const char *word)
 {
 	return !strncmp(word, o->typed, o->len);
 }
 /* Adds a word that doesn't start with the typed text, such as "dc-b/rack-1" for "rack". */
-void offer_without_prefix(struct completions *o, const char *word, const char *about);
+void completions_add_without_prefix(struct completions *o, const char *word, const char *about);
 /* Adds a word if it starts with the typed text and is not a candidate yet. `about` may be NULL. */
-static inline void offer(struct completions *o, const char *word, const char *about)
+static inline void completions_add(struct completions *o, const char *word, const char *about)
 {
-	if (offers_match(o, word))
-		offer_without_prefix(o, word, about);
+	if (completions_match(o, word))
+		completions_add_without_prefix(o, word, about);
 }
 /* Returns whether more candidates can't change the result. */
-static inline bool offers_are_complete(const struct completions *o)
+static inline bool completions_are_complete(const struct completions *o)
 {
 	return o->more && o->common <= o->len;
 }
@@ -58,6 +58,6 @@ static inline bool offers_are_complete(const struct completions *o)
  * common prefix. Returns NULL if there is none, or if it would remove typed characters. The caller
  * frees it.
  */
-char *offers_common(const struct completions *o);
+char *completions_common(const struct completions *o);
 
 #endif

@@ -47,7 +47,7 @@ struct diag {
 	const char *identity;     /* text for fingerprints instead of the message, or NULL */
 	const char *hint;         /* what to do next, or NULL */
 	const char *alternative;  /* what to do instead of that, or NULL */
-	const struct fault *fault;       /* what advice has to cure (analysis/fault.h), or NULL */
+	const struct fault *fault;       /* what advice has to fix (analysis/fault.h), or NULL */
 	const struct advice_set *advice; /* what was tried and helps (model/advice.h), or NULL */
 	/* its words, shown instead of `hint` and `alternative`; they end with a NULL label. Or NULL */
 	const struct diag_line *advice_lines;

@@ -17,28 +17,28 @@ unsigned edit_distance(const char *a, const char *b, unsigned limit);
  * Finds the closest names for "did you mean". Ignores case and the composition of accents. A name
  * is close if at most a third of the letters differ.
  *
- *	struct suggestion s = suggest_for("kil");
- *	suggest_offer(&s, "kill");
+ *	struct did_you_mean s = did_you_mean_begin("kil");
+ *	did_you_mean_offer(&s, "kill");
  *	if (s.best) ...
  */
-struct suggestion {
+struct did_you_mean {
 	const char *wanted, *best; /* best is the first of `close`, or NULL */
 	const char *close[5];      /* the closest candidates, limited to this number; borrowed */
 	size_t nclose;             /* total number of closest candidates */
 	const char *released;      /* the name in the first released wording, for identities; or NULL */
 	unsigned distance, length_difference, released_distance; /* private */
 };
-static inline struct suggestion suggest_for(const char *wanted)
+static inline struct did_you_mean did_you_mean_begin(const char *wanted)
 {
-	return (struct suggestion){.wanted = wanted, .distance = UINT32_MAX,
-	                           .released_distance = UINT32_MAX};
+	return (struct did_you_mean){.wanted = wanted, .distance = UINT32_MAX,
+	                             .released_distance = UINT32_MAX};
 }
-void suggest_offer(struct suggestion *s, const char *candidate);
+void did_you_mean_offer(struct did_you_mean *s, const char *candidate);
 /* Adds "'kill' or 'kilo'". */
-void sb_add_close(struct strbuf *sb, const struct suggestion *s);
+void sb_add_close(struct strbuf *sb, const struct did_you_mean *s);
 /* Adds "; did you mean 'kill' or 'kilo'?", or nothing if no name is close. */
-void sb_add_suggestion(struct strbuf *sb, const struct suggestion *s);
+void sb_add_suggestion(struct strbuf *sb, const struct did_you_mean *s);
 /* The same in the first released wording, for the identity of a message (base/diag.h). */
-void sb_add_released_suggestion(struct strbuf *sb, const struct suggestion *s);
+void sb_add_released_suggestion(struct strbuf *sb, const struct did_you_mean *s);
 
 #endif

@@ -10,8 +10,8 @@
 	"keep one of the versions between '<<<<<<<' and '>>>>>>>', and remove the lines that mark them"
 
 /* Returns whether a line is a marker of seven such signs, maybe with a name after it. */
-bool is_conflict_marker(const char *line, size_t len, char sign);
+bool merge_conflict_is_marker(const char *line, size_t len, char sign);
 /* Returns the first line that begins or ends a conflict, or NULL. */
-const char *find_merge_conflict(const char *text, size_t len);
+const char *merge_conflict_find(const char *text, size_t len);
 
 #endif

@@ -13,17 +13,17 @@ char *path_real(const char *path);
  * Returns the real path of a file's directory, or NULL with errno. The file doesn't have to exist.
  * The caller frees the path.
  */
-char *folder_of(const char *path);
+char *path_directory(const char *path);
 /*
  * Creates the missing directories above a file, for this user only. Returns false with errno if
  * that fails.
  */
-bool make_folders_of(const char *path);
+bool path_make_directories(const char *path);
 /*
  * Returns the path of a file with the links of its directory resolved, but not a link of the file
  * itself. Returns NULL with errno if the directory doesn't exist. The caller frees it.
  */
-char *path_in_real_folder(const char *path);
+char *path_in_real_directory(const char *path);
 /*
  * Returns the part of a path inside a directory: "b/c" for "/a/b/c" in "/a". Returns NULL if the
  * path is not inside. Both must be real paths.

@@ -21,28 +21,28 @@
  * step of a large state allocates and frees megabytes, and on many virtual machines a new page
  * costs more than writing to it. With a million shards, killing a region is four times as fast.
  */
-void keep_freed_memory(void);
+void platform_keep_freed_memory(void);
 /* Asks for huge pages, if the range is large enough and the system has them. Only a hint. */
-void prefer_huge_pages(void *at, size_t size);
+void platform_prefer_huge_pages(void *at, size_t size);
 /* Returns the size of the address space in bytes, or 0 if it is unknown. Doesn't allocate. */
-size_t address_space_size(void);
+size_t platform_address_space_size(void);
 
 /* ---- processes ---- */
 
 /* Has this process killed when its parent ends. Does nothing on macOS, which can't. */
-void end_with_parent(void);
+void platform_end_with_parent(void);
 /* Returns the flag of posix_spawn() that detaches a child from our terminal and its signals. */
-short spawn_flag_for_new_session(void);
+short platform_new_session_flag(void);
 /* Returns the path of the running program without symbolic links, to be freed, or NULL. */
-char *program_path(void);
+char *platform_program_path(void);
 
 /* ---- files ---- */
 
-struct timespec modification_time(const struct stat *st);
+struct timespec platform_modification_time(const struct stat *st);
 /* Returns false for network file systems and unknown ones. */
-bool is_on_local_disk(const char *path);
+bool platform_is_on_local_disk(const char *path);
 /* Opens an empty file that needs no directory, for reading and writing, or returns NULL. */
-FILE *open_memory_file(void);
+FILE *platform_open_memory_file(void);
 
 /* Takes what is written to a stream. It can't fail. */
 struct stream_writer {
@@ -53,23 +53,23 @@ struct stream_writer {
  * Opens a stream that passes its bytes to `writer`, which must outlive it. Returns NULL without
  * memory.
  */
-FILE *open_writer_stream(struct stream_writer *writer);
+FILE *platform_open_writer_stream(struct stream_writer *writer);
 
 /* ---- time ---- */
 
 /* Returns the monotonic clock that is cheapest to read. It can be a few milliseconds behind. */
-clockid_t coarse_clock(void);
+clockid_t platform_coarse_clock(void);
 
 /* ---- hashes ---- */
 
 #define SHA256_BYTES 32
 
 /* Uses libmd, or CommonCrypto on macOS. */
-void sha256_digest(const void *data, size_t len, unsigned char out[SHA256_BYTES]);
+void platform_sha256(const void *data, size_t len, unsigned char out[SHA256_BYTES]);
 
 /* On Linux, copies those that it may, such as access control lists, to an open file. */
-void copy_extended_attributes(const char *path, int fd);
+void platform_copy_extended_attributes(const char *path, int fd);
 /* Returns whether new files in a directory get its group. */
-bool passes_group_on(const struct stat *directory);
+bool platform_passes_group_on(const struct stat *directory);
 
 #endif

@@ -44,7 +44,7 @@ bool process_has_ended(struct process *p, int ms, int *ret_status);
  * Sends SIGTERM, and SIGKILL after a second. With `apart`, also ends the children of the program.
  */
 void process_stop(struct process *p);
-bool exited_successfully(int status);
+bool process_succeeded(int status);
 
 /*
  * Runs a program without input, and adds at most `most` bytes of its output. Returns false if it

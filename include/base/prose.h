@@ -12,7 +12,7 @@ void sb_add_count(struct strbuf *sb, uint64_t n, const char *one, const char *ma
 /* Adds a fraction of 1 as "16 %", "1.6 %" or "0.05 %". */
 void sb_add_percent(struct strbuf *sb, double share);
 /* Returns "is" for 1, otherwise "are". */
-static inline const char *is_or_are(uint64_t n)
+static inline const char *prose_is_or_are(uint64_t n)
 {
 	return n == 1 ? "is" : "are";
 }

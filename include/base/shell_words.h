@@ -13,10 +13,10 @@ typedef VEC(const char *) word_list;
  * Splits a text at whitespace and adds the words, which belong to the arena. Supports quotes and
  * backslashes, but no variables or patterns. Returns false with the reason in `ret_why`.
  */
-bool split_words(const char *text, struct arena *a, word_list *ret, const char **ret_why);
+bool shell_split_words(const char *text, struct arena *a, word_list *ret, const char **ret_why);
 
 /* Returns whether a list such as "ceph rados" has this word. */
-bool is_listed(const char *words, const char *word);
+bool words_contain(const char *words, const char *word);
 /*
  * Adds the word at `text` without its quotes, and moves `text` to its end. Returns the quote that
  * is still open, or '\0'.

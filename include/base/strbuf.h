@@ -29,7 +29,7 @@ __attribute__((format(printf, 2, 3)))
 void sb_addf(struct strbuf *sb, const char *fmt, ...);
 void sb_vaddf(struct strbuf *sb, const char *fmt, va_list ap);
 /* Returns the next argument: an integer, as in "%d", "%u", "%zu" or "%jd". `type`: "d", "u", ... */
-intmax_t next_integer(const char *type, va_list *ap);
+intmax_t sb_next_integer(const char *type, va_list *ap);
 void sb_add_base64(struct strbuf *sb, const char *data, size_t len);
 void sb_repeat(struct strbuf *sb, const char *text, size_t times);
 static inline void sb_clear(struct strbuf *sb)
@@ -61,7 +61,7 @@ void sb_flush(struct strbuf *sb, FILE *out, size_t least);
 /*
  * Returns the text that `add(sb, ...)` writes, in the arena. In loops over shards, reuse a buffer.
  *
- * 	answer_cell(a, tone, "%s", TEXT(&a->arena, sb_add_data, line->now));
+ * 	document_cell(a, tone, "%s", TEXT(&a->arena, sb_add_data, line->now));
  */
 #define TEXT(arena, add, ...) \
 	__extension__({ \

@@ -23,7 +23,7 @@ size_t utf8_put(int32_t cp, char out[4]);
 /* Returns the number of code points. */
 size_t utf8_count(const char *text, size_t len);
 /* Returns the number of bytes at the beginning that are ASCII. It is fast for long texts. */
-size_t ascii_length(const char *text, size_t len);
+size_t text_ascii_length(const char *text, size_t len);
 
 /*
  * Returns whether the code point is a control character, a bidirectional control, zero-width,
@@ -44,7 +44,7 @@ int cp_cells(int32_t cp);
  * Returns the length of an emoji that consists of several code points, or 0. Its joiners and
  * variation selectors are harmless.
  */
-size_t emoji_length(const char *text, size_t len);
+size_t text_emoji_length(const char *text, size_t len);
 
 /*
  * Normalizes accents (NFC), because names that look the same should be equal. Returns `text`
@@ -55,7 +55,7 @@ const char *text_composed(const char *text, size_t *len, struct strbuf *sb);
 /*
  * Returns how many bytes at the start are printable ASCII, tabs or line ends. Fast for long texts.
  */
-size_t plain_text_length(const char *text, size_t len);
+size_t text_plain_length(const char *text, size_t len);
 
 /* Returns the width of cleaned text on a terminal. */
 int text_cells(const char *text);
@@ -78,16 +78,19 @@ void sb_add_shell_word(struct strbuf *sb, const char *word, const char *plain);
  * Returns why a text is not a valid name ("contains a control character"), or NULL. Names can't
  * have '/', control characters, bidirectional controls, or zero-width characters outside of emoji.
  */
-const char *name_fault(const char *text, size_t len);
+const char *text_name_fault(const char *text, size_t len);
 
 /* Returns the last `c` among `len` bytes, or NULL. `text` may be NULL if there are none. */
-const char *find_last_byte(const char *text, char c, size_t len);
+const char *text_find_last_byte(const char *text, char c, size_t len);
 
 /* Compares two words without regard to case, spaces, dashes, underscores and dots. */
-bool is_same_word(const char *a, const char *b);
-/* Returns whether a text is one of several: is_any_of(kind, "Job", "CloneSet"). It can be NULL. */
-#define is_any_of(text, ...) is_in_list((text), (const char *const[]){__VA_ARGS__, NULL})
-bool is_in_list(const char *text, const char *const *words);
+bool text_is_same_word(const char *a, const char *b);
+/*
+ * Returns whether a text is one of several: text_is_any_of(kind, "Job", "CloneSet"). It can be
+ * NULL.
+ */
+#define text_is_any_of(text, ...) text_is_in_list((text), (const char *const[]){__VA_ARGS__, NULL})
+bool text_is_in_list(const char *text, const char *const *words);
 
 /* ---- text for logs ---- */
 
@@ -100,6 +103,6 @@ void sb_add_file_name(struct strbuf *sb, const char *name);
  * Returns how many bytes at the start don't complete "##[" or "##vso[". CI runs lines that contain
  * these as commands, so formats that can escape the bracket do so.
  */
-size_t ci_command_bracket(const char *text, size_t len);
+size_t text_ci_command_bracket(const char *text, size_t len);
 
 #endif

@@ -19,27 +19,27 @@
 #include "check/requirement_results.h"
 #include "output/document/document.h"
 
-enum { MOST_LEVEL_COLUMNS = MOST_ANSWER_COLUMNS - 1 };
+enum { MAX_LEVEL_COLUMNS = MAX_DOCUMENT_COLUMNS - 1 };
 
-/* From best to worst. Only LEVEL_IN_DOUBT also occurs without a requirement. */
-enum level_mark { LEVEL_UNMARKED, LEVEL_MET, LEVEL_IN_DOUBT, LEVEL_MISSED, LEVEL_MARKS };
+/* From best to worst. Only LEVEL_UNCERTAIN also occurs without a requirement. */
+enum level_mark { LEVEL_UNMARKED, LEVEL_MET, LEVEL_UNCERTAIN, LEVEL_MISSED, LEVEL_MARKS };
 
 struct level_cell {
 	struct level_harm harm;
 	enum level_mark mark;
-	const struct doubt *doubt; /* under whose reading it is worse, or NULL */
+	const struct unknown *unknown; /* under whose reading it is worse, or NULL */
 };
 
 struct level_row {
 	uint32_t service;
 	uint8_t depth; /* it waits for the last row with a smaller depth */
-	struct level_cell cells[MOST_LEVEL_COLUMNS];
+	struct level_cell cells[MAX_LEVEL_COLUMNS];
 };
 
 struct level_table {
 	const struct model *model;
 	const struct requirement_results *results; /* NULL: no requirement is marked */
-	uint8_t levels[MOST_LEVEL_COLUMNS];        /* the narrowest first, and LEVEL_SHARED last */
+	uint8_t levels[MAX_LEVEL_COLUMNS];         /* the narrowest first, and LEVEL_SHARED last */
 	uint8_t nlevels;
 	VEC(struct level_row) rows;
 	struct harm_search search;
@@ -56,13 +56,13 @@ const struct level_row *level_table_add_row(struct level_table *t, uint32_t serv
 /* Moves each row below the one that it waits for. */
 void level_table_nest(struct level_table *t);
 /*
- * Marks the cells of all rows that stop or lose data only under an open doubt. That takes an
- * analysis for each kind of doubt, so large models, and those after steps, are left as they are.
+ * Marks the cells of all rows that stop or lose data only under an open unknown. That takes an
+ * analysis for each kind of unknown, so large models, and those after steps, are left as they are.
  */
-void level_table_mark_doubts(struct level_table *t);
+void level_table_mark_unknowns(struct level_table *t);
 /* Returns whether a mark in the row of its service stands for a result. */
-bool is_marked_in_row(const struct level_table *t, const struct level_row *row,
-                      const struct requirement_result *r);
+bool level_is_marked_in_row(const struct level_table *t, const struct level_row *row,
+                            const struct requirement_result *r);
 
 /* ---- level_words.c ---- */
 
@@ -78,7 +78,7 @@ void sb_add_level_cell(struct strbuf *sb, const struct level_table *t, const str
 const char *level_mark_text(enum level_mark mark, bool is_ascii);
 enum tone level_cell_tone(const struct level_cell *cell);
 /* Adds the headings and the rows to an answer, in the longest form that fits into `width` cells. */
-void answer_level_table(struct answer_form *a, const struct level_table *t, int width,
-                        bool is_ascii);
+void level_table_describe(struct document *doc, const struct level_table *t, int width,
+                          bool is_ascii);
 
 #endif

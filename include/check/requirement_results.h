@@ -11,33 +11,35 @@
 #include "model/unknowns.h"
 
 enum requirement_status {
-	REQUIREMENT_MET, REQUIREMENT_IN_DOUBT, REQUIREMENT_MISSED, REQUIREMENT_STATUSES
+	REQUIREMENT_MET, REQUIREMENT_UNCERTAIN, REQUIREMENT_MISSED, REQUIREMENT_STATUSES
 };
 
 struct requirement_result {
 	uint32_t service;
 	/*
-	 * its number as in output/words/requirement_words.h; the load goals of the service follow these
+	 * its number as in output/words/requirement_words.h; the load requirements of the service
+	 * follow these
 	 */
 	uint32_t item;
 	enum requirement_status status;
 	const char *reason; /* a few words, such as "stops with rack-1"; NULL if it is met */
-	bool is_implicit;   /* a load goal that the file doesn't list: it only counts if it isn't met */
+	/* a load requirement that the file doesn't list: it only counts if it isn't met */
+	bool is_implicit;
 };
 
 struct requirement_results {
 	VEC(struct requirement_result) all; /* by service and item */
 	uint32_t *first;                    /* [nservices + 1] in `all` */
-	/* open doubts about shards that the model may lack: no requirement was checked for these */
-	VEC(const struct doubt *) unseen;
+	/* open unknowns about shards that the model may lack: no requirement was checked for these */
+	VEC(const struct unknown *) unseen;
 	struct arena arena;
 };
 
 /* Lists the requirements of a model, all as met. */
 void requirement_results_begin(struct requirement_results *ret, const struct model *m);
 void requirement_results_release(struct requirement_results *r);
-static inline struct requirement_result *result_of(const struct requirement_results *r,
-                                                   uint32_t service, uint32_t item)
+static inline struct requirement_result *requirement_result_of(const struct requirement_results *r,
+                                                               uint32_t service, uint32_t item)
 {
 	return &r->all.at[r->first[service] + item];
 }

@@ -11,7 +11,7 @@ struct rule {
 	const char *title;      /* one line, such as "a service does not survive a required failure" */
 	const char *meaning;    /* paragraphs for `faultline explain` */
 	const char *example;    /* part of a file that violates the rule */
-	const char *remedy;     /* how to fix it */
+	const char *fix;        /* how to fix it */
 };
 /* ordered by code, including file errors (FL0xx); ends with a NULL code */
 extern const struct rule rules[];
@@ -37,6 +37,6 @@ void check_model(struct analysis *a, enum check_detail detail, const bool *left_
  * Merges findings for single shards that have the same cause into one with a count and examples.
  * `each` must be sorted and outlive `ret`.
  */
-void merge_findings(const struct diag_list *each, struct diag_list *ret);
+void check_merge_findings(const struct diag_list *each, struct diag_list *ret);
 
 #endif

@@ -45,7 +45,7 @@ void sb_add_unknown_code(struct strbuf *sb, const char *word, size_t len);
  */
 bool code_is_of_file(const char *code);
 /* Returns the code that such findings had before they got their own, or else `code` itself. */
-const char *former_code(const char *code);
+const char *code_former_name(const char *code);
 /* Returns whether a code, or its former one, has a prefix in any case. */
 bool code_has_prefix(const char *code, const char *prefix);
 

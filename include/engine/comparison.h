@@ -36,6 +36,6 @@ bool comparison_continue(struct comparison *d, uint32_t *budget);
 void comparison_release(struct comparison *d);
 
 /* Returns whether a shard has the same leader and outcome in both states. Ignores the reasons. */
-bool shards_equal(const struct state *a, const struct state *b, uint32_t shard);
+bool comparison_shards_equal(const struct state *a, const struct state *b, uint32_t shard);
 
 #endif

@@ -64,10 +64,11 @@ transition_id evaluate_step(struct engine *e, transition_id before, const uint8_
 /* The same for a list. With `may_stand_in`, equivalent replicas may fail instead. */
 transition_id evaluate_step_of_changes(struct engine *e, transition_id before,
                                        const fault_changes *failures, bool may_stand_in);
-/* How a service answers: enum answer of its best shard, and of the worst one (all_). */
-struct service_answers { uint8_t writes, all_writes, reads, all_reads; };
+/* How a service answers: enum availability of its best shard, and of the worst one (all_). */
+struct service_availability { uint8_t writes, all_writes, reads, all_reads; };
 /* Returns the limits that a dependency imposes if the service that is needed answers like this. */
-uint8_t evaluate_dependency_limits(const struct need *need, const struct service_answers *needed);
+uint8_t evaluate_dependency_limits(const struct need *need,
+                                   const struct service_availability *needed);
 /*
  * Returns how long a service pauses if one that it needs pauses writes for that long. With mode
  * `read-only`, it notices only pauses that are longer than its own detection time. If the other
@@ -97,36 +98,36 @@ enum evaluated_expr {
 	EXPR_FALLBACK_ACK,
 	EVALUATED_EXPRS
 };
-enum answer evaluate_expression(const struct engine *e, uint32_t shard, enum evaluated_expr which,
-                                const uint8_t *there);
+enum availability evaluate_expression(const struct engine *e, uint32_t shard,
+                                      enum evaluated_expr which, const uint8_t *there);
 /*
  * The replicas that answer clients after a transition, as seen from the reported side of a
  * partition. Valid until the engine evaluates another step. There are none if the system chooses
  * the machines of each shard (struct copies).
  */
-struct answering {
+struct responders {
 	bool writes, reads;     /* the shard accepts writes, is readable */
 	bool has_leader;
 	uint16_t leader;        /* NO_PEER if no leader is up */
-	/* in force. With ACK_INSYNC a write waits for all replicas with ANSWERS_WRITES. */
+	/* in force. With ACK_INSYNC a write waits for all replicas with RESPONDS_TO_WRITES. */
 	enum ack_rule ack_rule;
 	uint16_t n;
-	const uint8_t *may;     /* [n] ANSWERS_* bits */
+	const uint8_t *may;     /* [n] RESPONDS_* bits */
 	const struct eval *eval;
 };
 /* up and acknowledges writes; with ACK_INSYNC also in sync */
-#define ANSWERS_WRITES 1u
-#define ANSWERS_READS 2u       /* up and votes */
+#define RESPONDS_TO_WRITES 1u
+#define RESPONDS_TO_READS 2u   /* up and votes */
 /* a voter that is up; without a leader it can receive requests */
-#define ANSWERS_COORDINATES 4u
-void find_answering_replicas(struct engine *e, transition_id s, struct answering *ret);
+#define RESPONDS_AS_COORDINATOR 4u
+void responders_find(struct engine *e, transition_id s, struct responders *ret);
 /*
  * Returns how many of the first replicas in this order must answer to satisfy the expression in
- * force (EXPR_READ or EXPR_ACK), or ANSWERS_NEVER if all `n` are not enough.
+ * force (EXPR_READ or EXPR_ACK), or RESPONDS_NEVER if all `n` are not enough.
  */
-#define ANSWERS_NEVER UINT32_MAX
-uint32_t answers_needed(const struct answering *a, enum evaluated_expr which, const uint16_t *order,
-                        uint32_t n);
+#define RESPONDS_NEVER UINT32_MAX
+uint32_t responders_needed(const struct responders *a, enum evaluated_expr which,
+                           const uint16_t *order, uint32_t n);
 /* Returns the transition of a shard if `p` failed now, and no other service changed. */
 transition_id evaluate_if_killed(const struct state *s, uint32_t shard, place_id p);
 

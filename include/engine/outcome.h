@@ -7,8 +7,14 @@
 
 #include "base/duration.h"
 
-/* From best to worst. Writes are never ANSWER_STALE. */
-enum answer { ANSWER_YES, ANSWER_PARTIAL, ANSWER_STALE, ANSWER_NO, ANSWERS };
+/* From best to worst. Writes are never AVAILABLE_STALE. */
+enum availability {
+	AVAILABLE_YES,
+	AVAILABLE_PARTIAL,
+	AVAILABLE_STALE,
+	AVAILABLE_NO,
+	AVAILABILITIES
+};
 enum data_verdict {
 	DATA_SAFE, DATA_RECENT_LOST, DATA_STALE, DATA_BACKUP, DATA_LOST, DATA_VERDICTS
 };
@@ -21,7 +27,7 @@ enum status {
 /* Whom a shard still serves after the failure of any one more replica. From best to worst. */
 enum spare { SPARE_FOR_ALL, SPARE_FOR_SOME, SPARE_NONE };
 
-extern const char *const answer_names[ANSWERS];
+extern const char *const availability_names[AVAILABILITIES];
 extern const char *const data_names[DATA_VERDICTS];
 extern const char *const status_names[STATUSES];
 
@@ -51,7 +57,7 @@ struct passed_pauses { struct pause shared, detector; };
 #define MAX_SIDES 64u
 
 struct outcome {
-	uint8_t writes, reads; /* enum answer */
+	uint8_t writes, reads; /* enum availability */
 	/*
 	 * enum data_verdict: the worst of the last step, of losses that can still be undone, and of
 	 * permanent ones
@@ -61,7 +67,7 @@ struct outcome {
 	bool lost_for_good;
 	uint8_t step_data;     /* enum data_verdict: of the last step alone */
 	uint8_t final_data;    /* enum data_verdict: of permanent losses alone */
-	uint8_t spare;         /* enum spare, if it runs: see has_spare() */
+	uint8_t spare;         /* enum spare, if it runs: see outcome_has_spare() */
 	uint8_t status;        /* enum status */
 	bool promoted;         /* a standby became a voter in this step */
 	bool accepted;         /* a forced recovery was carried out in this step */
@@ -102,16 +108,16 @@ struct outcome {
 	 */
 	struct pause wait;
 	/*
-	 * For ANSWER_PARTIAL, a bit for each replica in a domain that lacks its local quorum. Replicas
-	 * from LAST_UNSERVED_BIT on share one. Compare them with unserved_clients().
+	 * For AVAILABLE_PARTIAL, a bit for each replica in a domain that lacks its local quorum.
+	 * Replicas from LAST_UNSERVED_BIT on share one. Compare them with outcome_unserved_clients().
 	 */
 	uint64_t unserved_writes, unserved_reads;
 };
 #define LAST_UNSERVED_BIT 62u
 
-static inline bool is_yes_or_partial(unsigned answer)
+static inline bool availability_serves(unsigned availability)
 {
-	return answer == ANSWER_YES || answer == ANSWER_PARTIAL;
+	return availability == AVAILABLE_YES || availability == AVAILABLE_PARTIAL;
 }
 
 #endif

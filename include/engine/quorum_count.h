@@ -35,10 +35,10 @@ struct quorum_count {
 };
 
 /*
- * `why` is the result of explain_shard for a shard of the state. A partitioned one is counted on
- * its reported side, and one with a replication factor in its worst placement. A shard that changes
- * its members or its mode by itself is counted after that change.
+ * `why` is the result of state_explain_shard for a shard of the state. A partitioned one is counted
+ * on its reported side, and one with a replication factor in its worst placement. A shard that
+ * changes its members or its mode by itself is counted after that change.
  */
-struct quorum_count count_quorum(const struct state *s, const struct shard_why *why);
+struct quorum_count quorum_count_of(const struct state *s, const struct shard_why *why);
 
 #endif

@@ -12,72 +12,72 @@
 #include "engine/outcome.h"
 #include "model/requirements.h"
 
-enum trouble {
-	TROUBLE_REPLICA_SHORT = 1 << 0,
-	TROUBLE_NO_SPARE = 1 << 1,       /* it has less to spare than with everything up */
-	TROUBLE_SOME_CLIENTS = 1 << 2,   /* writes or reads work, but not for everybody */
-	TROUBLE_STALE_READS = 1 << 3,
-	TROUBLE_NO_READS = 1 << 4,
-	TROUBLE_NO_WRITES = 1 << 5,
-	TROUBLE_SPLIT = 1 << 6,          /* several sides of a partition accept writes */
-	TROUBLE_CONFLICTS = 1 << 7,      /* and all of them keep theirs */
-	TROUBLE_WRITES_AT_RISK = 1 << 8, /* acknowledged writes are missing, and may come back */
-	TROUBLE_WRITES_LOST = 1 << 9,    /* they can't */
-	TROUBLE_DATA_OFFLINE = 1 << 10,
-	TROUBLE_DATA_LOST = 1 << 11,
+enum shard_flag {
+	SHARD_REPLICA_SHORT = 1 << 0,
+	SHARD_NO_SPARE = 1 << 1,       /* it has less to spare than with everything up */
+	SHARD_SOME_CLIENTS = 1 << 2,   /* writes or reads work, but not for everybody */
+	SHARD_STALE_READS = 1 << 3,
+	SHARD_NO_READS = 1 << 4,
+	SHARD_NO_WRITES = 1 << 5,
+	SHARD_SPLIT = 1 << 6,          /* several sides of a partition accept writes */
+	SHARD_CONFLICTS = 1 << 7,      /* and all of them keep theirs */
+	SHARD_WRITES_AT_RISK = 1 << 8, /* acknowledged writes are missing, and may come back */
+	SHARD_WRITES_LOST = 1 << 9,    /* they can't */
+	SHARD_DATA_OFFLINE = 1 << 10,
+	SHARD_DATA_LOST = 1 << 11,
 	/*
-	 * An outcome alone doesn't show these: see troubles_of_pause() and
+	 * An outcome alone doesn't show these: see shard_flags_of_pause() and
 	 * analysis/whatif/outcome_table.h.
 	 */
-	TROUBLE_PAUSE = 1 << 12,         /* writes pause for longer than accepted, and resume */
-	TROUBLE_WAITS = 1 << 13,         /* it has stopped only because a dependency has */
-	TROUBLE_SLOW = 1 << 14,
-	TROUBLE_OVERLOAD = 1 << 15,      /* of a machine with one of its replicas */
-	TROUBLE_CUT_OFF = 1 << 16,       /* it accepts writes only inside an isolated domain */
+	SHARD_PAUSE = 1 << 12,         /* writes pause for longer than accepted, and resume */
+	SHARD_WAITS = 1 << 13,         /* it has stopped only because a dependency has */
+	SHARD_SLOW = 1 << 14,
+	SHARD_OVERLOAD = 1 << 15,      /* of a machine with one of its replicas */
+	SHARD_CUT_OFF = 1 << 16,       /* it accepts writes only inside an isolated domain */
 };
-typedef uint32_t trouble_set;
+typedef uint32_t shard_flags;
 
-#define ALL_TROUBLES ((trouble_set)(2 * TROUBLE_CUT_OFF - 1))
+#define ALL_SHARD_FLAGS ((shard_flags)(2 * SHARD_CUT_OFF - 1))
 /* With any of these, a shard has stopped. */
-#define STOP_TROUBLES ((trouble_set)(TROUBLE_STALE_READS | TROUBLE_NO_READS | TROUBLE_NO_WRITES))
-#define LOSS_TROUBLES \
-	((trouble_set)(TROUBLE_WRITES_AT_RISK | TROUBLE_WRITES_LOST | TROUBLE_DATA_OFFLINE | \
-	               TROUBLE_DATA_LOST))
-#define DATA_TROUBLES (LOSS_TROUBLES | TROUBLE_CONFLICTS)
+#define STOP_FLAGS ((shard_flags)(SHARD_STALE_READS | SHARD_NO_READS | SHARD_NO_WRITES))
+#define LOSS_FLAGS \
+	((shard_flags)(SHARD_WRITES_AT_RISK | SHARD_WRITES_LOST | SHARD_DATA_OFFLINE | \
+	               SHARD_DATA_LOST))
+#define DATA_FLAGS (LOSS_FLAGS | SHARD_CONFLICTS)
 /* Nobody notices these until something else fails. */
-#define RESERVE_TROUBLES ((trouble_set)(TROUBLE_REPLICA_SHORT | TROUBLE_NO_SPARE))
+#define RESERVE_FLAGS ((shard_flags)(SHARD_REPLICA_SHORT | SHARD_NO_SPARE))
 
-trouble_set troubles_of(const struct outcome *o);
+shard_flags shard_flags_of(const struct outcome *o);
 /*
- * Returns TROUBLE_PAUSE if the shard accepts writes after a pause that is longer than `accepted`.
+ * Returns SHARD_PAUSE if the shard accepts writes after a pause that is longer than `accepted`.
  */
-trouble_set troubles_of_pause(const struct outcome *o, duration accepted);
+shard_flags shard_flags_of_pause(const struct outcome *o, duration accepted);
 /*
- * Returns the troubles that a change adds or makes worse. `idle` is the outcome if nothing had
+ * Returns the flags that a change adds or makes worse. `idle` is the outcome if nothing had
  * happened: what that loses is no consequence of the change, and neither is its pause.
  */
-trouble_set troubles_between(const struct outcome *was, const struct outcome *idle,
-                             const struct outcome *is, duration accepted);
+shard_flags shard_flags_between(const struct outcome *was, const struct outcome *idle,
+                                const struct outcome *is, duration accepted);
 /* Returns those of them about writes and reads that would have come without the change, too. */
-trouble_set troubles_of_time(const struct outcome *was, const struct outcome *idle,
-                             const struct outcome *is);
+shard_flags shard_flags_of_time(const struct outcome *was, const struct outcome *idle,
+                                const struct outcome *is);
 
 /* A shard runs if it accepts writes and answers with current data, at least for some clients. */
-static inline bool is_running(const struct outcome *o)
+static inline bool outcome_is_running(const struct outcome *o)
 {
-	return is_yes_or_partial(o->writes) && is_yes_or_partial(o->reads);
+	return availability_serves(o->writes) && availability_serves(o->reads);
 }
 
 /* Returns whether it serves nothing current. With `shard_outage`, other shards then stop. */
-static inline bool is_shard_out(const struct outcome *o)
+static inline bool outcome_serves_nothing(const struct outcome *o)
 {
-	return o->writes == ANSWER_NO && !is_yes_or_partial(o->reads);
+	return o->writes == AVAILABLE_NO && !availability_serves(o->reads);
 }
 
 /* It has a spare if it serves the same clients after the failure of any one more replica. */
-static inline bool has_spare(const struct outcome *o)
+static inline bool outcome_has_spare(const struct outcome *o)
 {
-	return is_running(o) && o->spare == SPARE_FOR_ALL;
+	return outcome_is_running(o) && o->spare == SPARE_FOR_ALL;
 }
 
 /* ---- clients ---- */
@@ -87,23 +87,24 @@ bool target_holds(enum target t, const struct outcome *o);
  * Returns the clients of a shard that don't get the target, as bits: none if it holds for all
  * clients, and all if it is broken. Only outcomes of the same shard can be compared.
  */
-uint64_t unserved_clients(enum target t, const struct outcome *o);
+uint64_t outcome_unserved_clients(enum target t, const struct outcome *o);
 /* Returns whether some clients get the target with the outcome `was`, but not with `is`. */
-static inline bool loses_clients(enum target t, const struct outcome *was, const struct outcome *is)
+static inline bool outcome_loses_clients(enum target t, const struct outcome *was,
+                                         const struct outcome *is)
 {
-	return (unserved_clients(t, is) & ~unserved_clients(t, was)) != 0;
+	return (outcome_unserved_clients(t, is) & ~outcome_unserved_clients(t, was)) != 0;
 }
 
 /* ---- scales ---- */
 
-struct scale_row { trouble_set all; unsigned label; };
-/* A test requires each scale to rank or to ignore every trouble. */
+struct scale_row { shard_flags all; unsigned label; };
+/* A test requires each scale to rank or to ignore every flag. */
 struct scale {
-	const struct scale_row *rows; /* the first one whose troubles are all present applies */
+	const struct scale_row *rows; /* the first one whose flags are all present applies */
 	size_t nrows;
-	trouble_set ignored;
+	shard_flags ignored;
 };
 /* Returns the label of the row that applies, or 0. */
-unsigned scale_label(const struct scale *scale, trouble_set troubles);
+unsigned scale_label(const struct scale *scale, shard_flags flags);
 
 #endif

@@ -16,10 +16,10 @@
 #define RECOVERY_AT_ONCE (RECOVERY_PROMOTION | RECOVERY_ELECTION | RECOVERY_FALLBACK)
 
 /* Returns whether a shard may recover in one of these ways after a transition. */
-bool may_recover(const struct engine *e, transition_id start, recovery_set ways);
+bool shortcuts_shard_may_recover(const struct engine *e, transition_id start, recovery_set ways);
 /* The same for any shard of a service: in the healthy state, or after any steps. */
-bool any_shard_may_recover(const struct model *m, uint32_t service, bool is_after_steps,
-                           recovery_set ways);
+bool shortcuts_any_shard_may_recover(const struct model *m, uint32_t service, bool is_after_steps,
+                                     recovery_set ways);
 
 /* ---- interchangeable replicas ---- */
 
@@ -28,6 +28,6 @@ bool any_shard_may_recover(const struct model *m, uint32_t service, bool is_afte
  * whichever of them fails. If quorums name levels, the caller must also compare their domains.
  * Returns whether any two are of one kind.
  */
-bool find_replica_kinds(struct engine *e, uint32_t shard, transition_id start, uint16_t *ret);
+bool shortcuts_replica_kinds(struct engine *e, uint32_t shard, transition_id start, uint16_t *ret);
 
 #endif

@@ -89,7 +89,7 @@ const char *effect_why(enum effect e);
  */
 enum effect state_predict_effect(const struct state *s, const struct action *a);
 /* Returns whether only the step shows the result of an action: accept, restore, add, remove. */
-bool is_command(enum verb verb);
+bool verb_is_command(enum verb verb);
 
 /*
  * Takes a step. Its actions happen at the same time. Discards undone steps. `effects` gets one
@@ -165,7 +165,7 @@ uint8_t state_gone(const struct state *s, domain_id d);
 uint8_t state_gone_by_marks(const struct state *s, domain_id d);
 uint32_t state_count_marks(const struct state *s, enum mark mark);
 /* Lists the places that were killed or drained themselves. */
-void list_marked_places(const struct state *s, place_list *ret);
+void state_marked_places(const struct state *s, place_list *ret);
 
 /*
  * The domains that answer later because of `slow`, or whose disks do, in the order of the actions.
@@ -195,10 +195,16 @@ bool state_connected(const struct state *s, domain_id a, domain_id b);
 uint32_t state_need_of_members(const struct state *s, uint32_t shard);
 
 const struct outcome *state_outcome(const struct state *s, uint32_t shard);
-/* enum answer: the best that the clients in a domain get from the replicas that they reach. */
-struct client_answers { uint8_t writes, reads; };
-struct client_answers state_client_answers(const struct state *s, uint32_t shard, domain_id where);
-/* Returns whether clients in `d`, a domain at local_quorum_level(), are sure to have a quorum. */
+/*
+ * enum availability: the best that the clients in a domain get from the replicas that they reach.
+ */
+struct client_availability { uint8_t writes, reads; };
+struct client_availability state_client_availability(const struct state *s, uint32_t shard,
+                                                     domain_id where);
+/*
+ * Returns whether clients in `d`, a domain at semantics_local_quorum_level(), are sure to have a
+ * quorum.
+ */
 bool state_has_local_quorum(const struct state *s, uint32_t shard, enum target target, domain_id d);
 /* Returns the duration of one part of an RTO, or DURATION_NONE if unknown. Not for RTO_NEEDS. */
 duration rto_part_length(const struct semantics *sem, enum rto_part part);
@@ -343,7 +349,7 @@ struct shard_why {
 };
 void state_why(const struct state *s, uint32_t shard, struct shard_why *ret);
 /* The same with the replicas, which the caller releases. */
-struct shard_why explain_shard(const struct state *s, uint32_t shard);
+struct shard_why state_explain_shard(const struct state *s, uint32_t shard);
 void shard_why_release(struct shard_why *why);
 
 /* ---- forecasts ---- */
@@ -362,7 +368,7 @@ struct quick_forecast {
 bool forecast_place(const struct state *s, place_id p, enum mark mark, uint32_t budget,
                     struct quick_forecast *forecast);
 /* The same in one call. */
-struct forecast_total total_if_marked(const struct state *s, place_id p, enum mark mark);
+struct forecast_total forecast_total_if_marked(const struct state *s, place_id p, enum mark mark);
 
 /* What the last step or redo changed: what it broke, and what it repaired. */
 struct step_delta {

@@ -2,7 +2,7 @@
  * assignment - an exercise file that is loaded: its task, its requirements, and the starting file.
  *
  * An exercise is a placement file with a section `exercise`. Its services are the starting point,
- * and their `survive`, `spread`, `rpo` and `rto` are requirements for the answer.
+ * and their `survive`, `spread`, `rpo` and `rto` are requirements for the submission.
  */
 #ifndef EXERCISES_ASSIGNMENT_H
 #define EXERCISES_ASSIGNMENT_H
@@ -38,7 +38,7 @@ enum criterion_kind {
 	CRITERION_RUNS_AFTER, /* `item` is the index in `runs_after` */
 };
 
-/* One requirement of an exercise. Every answer is graded by the same list. */
+/* One requirement of an exercise. Every submission is graded by the same list. */
 struct criterion {
 	enum criterion_kind kind;
 	uint32_t service;  /* NO_SERVICE for CRITERION_MACHINES */
@@ -46,9 +46,9 @@ struct criterion {
 };
 typedef VEC(struct criterion) criterion_list;
 
-void list_criteria(const struct model *m, criterion_list *ret);
+void assignment_list_criteria(const struct model *m, criterion_list *ret);
 /* Returns what the exercise says about a service, or NULL if students don't change it. */
-const struct exercise_service *assigned_service(const struct model *m, uint32_t service);
+const struct exercise_service *assignment_service(const struct model *m, uint32_t service);
 /* Adds "db must keep running if any one zone fails", sanitized. */
 void sb_add_criterion(struct strbuf *sb, const struct model *m, const struct criterion *c);
 

@@ -1,7 +1,7 @@
 /*
- * grade - grades the answer to an exercise.
+ * grade - grades the submission to an exercise.
  *
- * An answer is untrusted, and is never loaded as a placement. Only the replicas and the allowed
+ * A submission is untrusted, and is never loaded as a placement. Only the replicas and the allowed
  * settings are taken from it, and put into the text of the exercise. So nothing else in it has any
  * effect: not its topology, systems, requirements, comments or includes.
  */
@@ -14,7 +14,7 @@
 #include "output/format.h"
 #include "output/print_document.h"
 
-#define MAX_ANSWER_BYTES ((size_t)1 << 20) /* in addition to the size of the exercise */
+#define MAX_SUBMISSION_BYTES ((size_t)1 << 20) /* in addition to the size of the exercise */
 
 enum grade_result {
 	GRADE_PASSED, GRADE_FAILED,
@@ -31,7 +31,7 @@ struct graded_criterion {
 	const char *actions; /* that show this failure, or NULL */
 };
 
-/* A setting that the answer deleted, and the value of the starting file that is used for it. */
+/* A setting that the submission deleted, and the value of the starting file that is used for it. */
 struct kept_setting {
 	const char *key; /* "db.system" */
 	const char *value;
@@ -40,20 +40,20 @@ struct kept_setting {
 struct grade {
 	const char *file;
 	const char *student; /* set by the caller, for tables */
-	bool is_attempt;     /* the file is meant as an answer to this exercise, though maybe invalid */
+	bool is_attempt; /* the file is meant as a submission to this exercise, though maybe invalid */
 	enum grade_result result;
 	VEC(struct graded_criterion) criteria;
 	uint32_t nmet;
-	struct diag_list errors;      /* why it is invalid, with positions in the answer */
+	struct diag_list errors;      /* why it is invalid, with positions in the submission */
 	VEC(const char *) ignored;    /* changes that had no effect: "topology", "db.survive" */
 	VEC(struct kept_setting) kept;
 	struct arena arena;
 };
 typedef VEC(struct grade) grade_list;
 
-/* Borrows the name of the answer. The caller releases the result. */
-struct grade grade_answer(const struct assignment *a, const struct source *answer);
-/* The grade of a file or directory from which no answer can be read. */
+/* Borrows the name of the submission. The caller releases the result. */
+struct grade grade_submission(const struct assignment *a, const struct source *submission);
+/* The grade of a file or directory from which no submission can be read. */
 struct grade grade_invalid(const struct assignment *a, const char *file, const char *why);
 /* Grades the solution in the exercise, which must have one. Errors have positions in that file. */
 struct grade grade_solution(const struct assignment *a);
@@ -62,11 +62,11 @@ void grade_release(struct grade *g);
 /* ---- grade_report.c ---- */
 
 /* Prints what a student needs: each requirement, and the failure that breaks it. */
-void print_grade(FILE *out, const struct assignment *a, const struct grade *g);
+void grade_print(FILE *out, const struct assignment *a, const struct grade *g);
 /* Prints the solution in the exercise, and its grade. */
-void print_solution(FILE *out, const struct assignment *a, const struct grade *g);
-/* Prints a row for each answer. */
-void print_grades(FILE *out, const struct assignment *a, const grade_list *all, enum format format,
-                  struct text_look look);
+void grade_print_solution(FILE *out, const struct assignment *a, const struct grade *g);
+/* Prints a row for each submission. */
+void grade_print_all(FILE *out, const struct assignment *a, const grade_list *all,
+                     enum format format, struct text_look look);
 
 #endif

@@ -25,8 +25,8 @@ struct graded_files {
 };
 /*
  * Grades a file, or a directory: each file or subdirectory in it gets exactly one grade, which is
- * invalid if it has no answer. Returns EXIT_OK, or EXIT_IO after a message if `path` itself can't
- * be read.
+ * invalid if it has no submission. Returns EXIT_OK, or EXIT_IO after a message if `path` itself
+ * can't be read.
  */
 int grade_path(struct graded_files *files, const char *path);
 void graded_files_release(struct graded_files *files);

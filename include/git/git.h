@@ -5,7 +5,7 @@
 #include "base/mem.h"
 #include "base/strbuf.h"
 
-enum git_answer {
+enum git_result {
 	GIT_FOUND,
 	GIT_ABSENT,  /* the revision has no such file */
 	GIT_OUTSIDE, /* a link led out of the repository */
@@ -28,7 +28,7 @@ struct git_repository {
 bool git_run(const struct git_repository *r, const char *const *arguments,
              struct strbuf *ret, struct strbuf *ret_why);
 
-bool is_yaml_file(const char *path);
+bool git_is_yaml_file(const char *path);
 
 /* Finds the repository of a file. Returns false with a clean sentence if there is none. */
 bool git_repository_of(const char *path, struct arena *a, struct git_repository *ret,
@@ -45,7 +45,7 @@ const char *git_name_of(const struct git_repository *r, const char *path, struct
  * the commit that the repository of the working directory has for it. Strings belong to the arena.
  * `ret` must be zeroed, and released in any case.
  */
-enum git_answer git_show(const char *revision, const char *path, struct arena *a,
+enum git_result git_show(const char *revision, const char *path, struct arena *a,
                          struct git_file *ret);
 
 void git_file_release(struct git_file *f);

@@ -56,7 +56,7 @@ bool export_has_command(const char *text, size_t len);
 
 /* Calls `callback` for each kind, with its name, its title, and a one-line summary of its exports.
  */
-void list_export_kinds(void (*callback)(const char *name, const char *title, const char *summary,
+void export_list_kinds(void (*callback)(const char *name, const char *title, const char *summary,
                                         void *context),
                        void *context);
 /*
@@ -73,7 +73,7 @@ bool export_kind_exists(const char *name, const char **ret_near);
 /* Returns whether the exports of a kind or a relative can become services with a system. */
 bool export_can_have_system(const char *name, const char *system);
 /* Returns whether a command line begins with one of the tools of another kind. */
-bool is_command_of_other_kind(const char *name, const char *command);
+bool export_is_command_of_other_kind(const char *name, const char *command);
 
 /* A command that prints an export, as in the text of export_kind_commands. */
 struct export_command {
@@ -81,8 +81,8 @@ struct export_command {
 	const char *file;    /* for its output */
 	bool messages;       /* its messages are a part of the output, and its status doesn't matter */
 	bool once;           /* it can take minutes */
-	bool optional;       /* it only settles a doubt, which remains if it fails */
-	bool is_question;    /* it is under `ask`: its output is a live_answer, not an export */
+	bool optional;       /* it only settles an unknown, which remains if it fails */
+	bool is_question;    /* it is under `ask`: its output is a live_reply, not an export */
 	bool runs_twice;     /* its output has positions */
 	size_t options_at;   /* in `line`: where more options can be added */
 	const char *address; /* an option with the word HOST to add for an address, or NULL */
@@ -120,16 +120,16 @@ bool export_commands_read(const char *name, struct export_commands *ret);
  * Returns whether a file has the name that --how gives to the output of one server, such as
  * "postgres-n3.txt". It is empty if the server didn't answer.
  */
-bool is_output_of_server(const char *path);
+bool export_is_output_of_server(const char *path);
 /* Returns whether a file has the name that --how gives to the output of an optional command. */
-bool is_optional_output(const char *path);
+bool export_is_optional_output(const char *path);
 /* Returns how the tools take an address with a scheme such as "rediss", or NULL. */
 const char *export_scheme_use(const struct export_commands *c, const char *scheme);
 /*
  * Returns whether the messages of a command that failed say that the cluster doesn't support it, or
  * doesn't permit it. Anything else, such as a timeout, can be a sign of an outage.
  */
-bool is_refusal(const char *messages, size_t len);
+bool export_is_refusal(const char *messages, size_t len);
 /* Returns other names of a program that some packages have, separated by spaces. */
 const char *export_command_programs(struct export_commands *c, const char *program);
 static inline void export_commands_release(struct export_commands *c)

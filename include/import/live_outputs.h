@@ -7,17 +7,17 @@
 struct inventory;
 
 /* The output of a command under `ask` of a kind. */
-struct live_answer {
+struct live_reply {
 	const char *server; /* as the user named it, or NULL */
 	const char *text;   /* NULL if the server didn't answer, and empty if it refused to */
 };
 
 struct live_outputs {
 	const char *kind; /* of the answers; NULL for a command that the user wrote */
-	const struct live_answer *answers;
-	size_t nanswers;
+	const struct live_reply *replies;
+	size_t nreplies;
 	/* for servers that the exports call otherwise: the addresses and names of each, as words */
-	const struct live_answer *lookups;
+	const struct live_reply *lookups;
 	size_t nlookups;
 	/* the finished import of the same commands, a moment earlier; or NULL */
 	const struct inventory *earlier_sample;

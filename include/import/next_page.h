@@ -6,6 +6,6 @@
 #include <stdint.h>
 
 /* Returns the number of rows in a page if another page follows, or else 0. */
-uint64_t rows_before_next_page(const char *text, size_t len);
+uint64_t export_rows_before_next_page(const char *text, size_t len);
 
 #endif

@@ -15,7 +15,7 @@
 struct assumed_setting;
 struct model;
 
-enum setting_answer {
+enum setting_lookup {
 	SETTING_UNKNOWN,  /* no command showed it */
 	SETTING_EXPECTED,
 	SETTING_DIFFERS,
@@ -29,15 +29,16 @@ struct setting_in_output {
 };
 
 /* Returns whether a text is such output, and not an export that `import` supports. */
-bool is_setting_output(const char *text, size_t len);
+bool setting_output_is_known(const char *text, size_t len);
 /*
  * Returns the next line after this one that begins the output for services of which the model has
  * none, or 0.
  */
-uint32_t next_unknown_service(const char *text, size_t len, const struct model *m, uint32_t after);
+uint32_t setting_output_next_unknown_service(const char *text, size_t len, const struct model *m,
+                                             uint32_t after);
 /* If a setting occurs several times, all values must be expected. */
-enum setting_answer find_setting_in_output(const char *text, size_t len, const struct model *m,
-                                           uint32_t service, const struct assumed_setting *a,
-                                           struct setting_in_output *ret);
+enum setting_lookup setting_output_find(const char *text, size_t len, const struct model *m,
+                                        uint32_t service, const struct assumed_setting *a,
+                                        struct setting_in_output *ret);
 
 #endif

@@ -22,7 +22,7 @@ int report_usage_error(const char *fmt, ...);
 __attribute__((format(printf, 1, 2)))
 int report_argument_error(const char *fmt, ...);
 /* The same for a name that isn't `what`: "there is no code 'FL9'; did you mean 'FL009'?" */
-int report_unknown_name(const char *what, const struct suggestion *s);
+int report_unknown_name(const char *what, const struct did_you_mean *s);
 /* Prints "faultline: cannot read 'FILE': WHY". Returns EXIT_IO. */
 int report_read_error(const char *path, const char *why);
 /* Prints "faultline: cannot write 'FILE': WHY". `error` is an errno, or 0. Returns EXIT_IO. */
@@ -32,6 +32,6 @@ __attribute__((format(printf, 1, 2)))
 void print_note(const char *fmt, ...);
 
 /* Closes standard output. Returns `status`, or EXIT_IO after a message if a write failed. */
-int finish_output(int status);
+int output_finish(int status);
 
 #endif

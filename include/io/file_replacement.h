@@ -18,7 +18,7 @@ struct replacement {
 };
 
 /* Returns what a new file in its place would lose, as in "its owner"; or NULL. */
-const char *lost_by_replacement(const char *path);
+const char *replacement_would_lose(const char *path);
 
 /*
  * Writes the text to disk beside an existing file, with its owner and permissions. Returns false

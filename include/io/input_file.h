@@ -13,15 +13,15 @@
 #include "yaml/source.h"
 
 /* Returns whether a path leads to a file of this type, such as S_IFREG. */
-bool is_of_type(const char *path, mode_t type);
+bool input_file_has_type(const char *path, mode_t type);
 
 /* Returns whether a file can be read only once. */
-bool is_pipe(const char *path);
+bool input_file_is_pipe(const char *path);
 /* Like source_read, but also returns the text that was kept of a pipe. */
-bool read_named_file(struct source *ret, const char *path, const char **ret_why);
+bool input_file_read(struct source *ret, const char *path, const char **ret_why);
 /* Releases a file that will be read again, and keeps the text of a pipe for that. */
-void return_named_file(struct source *file, const char *path);
-/* Like read_named_file, for a file that applies to several placements and is read for each. */
-bool read_shared_file(struct source *ret, const char *path, const char **ret_why);
+void input_file_return(struct source *file, const char *path);
+/* Like input_file_read, for a file that applies to several placements and is read for each. */
+bool input_file_read_shared(struct source *ret, const char *path, const char **ret_why);
 
 #endif

@@ -30,7 +30,7 @@ void long_task_catch_interrupts(struct long_task *w);
 int long_task_end(struct long_task *w, int status);
 
 /* Handles Ctrl-C without a struct long_task: the first is recorded, the next ends the process. */
-void catch_interrupts(void);
-bool is_interrupted(void);
+void interrupts_catch(void);
+bool interrupt_was_caught(void);
 
 #endif

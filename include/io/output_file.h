@@ -29,21 +29,21 @@ struct output_file {
 /* A value of errno: the file is one that the program has read. */
 #define ERROR_IS_INPUT (-1)
 /* Records a file that was read, so that no output replaces it under any of its names. */
-void protect_input(const char *path);
+void output_file_protect_input(const char *path);
 /* Makes an exception for one file, whose new version the output is. */
-void allow_update_of_input(const char *path);
+void output_file_allow_update(const char *path);
 
 /* Returns false with errno if the file can't be written. Don't call output_file_end then. */
 bool output_file_begin(struct output_file *w, const char *path);
 /* Replaces the file. Returns false with errno, or with errno 0 if the reason is unknown. */
 bool output_file_end(struct output_file *w);
 /* Creates a file. Returns false with errno if that fails, or if it exists, even as a link. */
-bool write_new_file(const char *path, const struct strbuf *text);
+bool output_file_write_new(const char *path, const struct strbuf *text);
 
 /*
  * Returns the errno of an earlier write that failed, or 0 if it can't be found out. stdio only
  * remembers that there was an error.
  */
-int find_write_error(FILE *file);
+int output_file_write_error(FILE *file);
 
 #endif

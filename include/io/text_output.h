@@ -21,9 +21,9 @@ FILE *text_errors(void);
  */
 FILE *result_output(void);
 /* Called before the command runs. `is_data` says that its format is one for programs. */
-void choose_result_output(bool is_data);
+void result_output_choose(bool is_data);
 
 /* Prints a text of several lines to standard output, without control characters. */
-void print_clean(const char *text, size_t len);
+void text_output_print_clean(const char *text, size_t len);
 
 #endif

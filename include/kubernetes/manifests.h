@@ -45,7 +45,8 @@ struct workload_setting {
 	const char *survive; /* "zone", "node" or "none"; or NULL */
 };
 typedef VEC(struct workload_setting) workload_setting_list;
-bool is_setting_for(const struct workload_setting *s, const char *space, const char *name);
+bool workload_setting_applies(const struct workload_setting *s, const char *space,
+                              const char *name);
 
 /* Resources of a file that a kustomization may change. */
 struct kustomize_change {
@@ -127,7 +128,7 @@ struct workload_result {
 enum pod_room { ROOM_YES, ROOM_MAYBE, ROOM_NO };
 
 /* Whether all pods have room after a failure. */
-struct room_answer {
+struct room_result {
 	enum failure_level level;  /* FAILURE_OF_NOTHING: nothing fails */
 	const char *domain;        /* that fails, or NULL */
 	enum pod_room room;
@@ -138,11 +139,11 @@ struct room_answer {
 	double used[2];            /* what pods request of the CPU and memory that are left; 1: all */
 };
 
-typedef VEC(struct room_answer) room_answer_list;
+typedef VEC(struct room_result) room_result_list;
 
 /* The answers for one cluster. */
 struct room_report {
-	const struct room_answer *all; /* no failure, then zones, then nodes */
+	const struct room_result *all; /* no failure, then zones, then nodes */
 	size_t n;
 	uint32_t files;            /* that have its pods */
 	uint32_t pods;             /* that need room */
@@ -154,7 +155,7 @@ struct room_report {
 };
 
 /* The worst answer of a level: with the most pods, then the fullest nodes. NULL: none. */
-const struct room_answer *worst_room(const struct room_report *r, enum failure_level level);
+const struct room_result *room_worst_result(const struct room_report *r, enum failure_level level);
 
 struct manifests;
 
@@ -191,30 +192,30 @@ const struct src_pos *manifests_positions(const struct manifests *m, size_t *ret
  * Whether a text is YAML or JSON with Kubernetes resources that are checked here. `any_kind`: or
  * with any others, but for exports of nodes and pods.
  */
-bool is_manifest(const struct source *source, bool any_kind);
+bool manifest_is_recognized(const struct source *source, bool any_kind);
 /* Whether a file has a workload or a budget that is checked here, or can't be read. */
-bool has_checked_resource(const struct source *source);
+bool manifest_has_checked_resource(const struct source *source);
 /* The number of directories that two paths begin with in common. */
-unsigned count_common_folders(const char *a, const char *b);
+unsigned manifest_count_common_folders(const char *a, const char *b);
 /* Whether a file has a custom resource that seems to create several pods, of any operator. */
-bool has_custom_workload(const struct source *source);
+bool manifest_has_custom_workload(const struct source *source);
 /*
  * Whether a file has errors because it is a template of a Helm chart. `diags`: what manifests_add
  * reported for it. A plain manifest can have "{{" in its texts, too.
  */
-bool is_template(const struct source *source, const struct diag_list *diags);
+bool manifest_is_template(const struct source *source, const struct diag_list *diags);
 /* How a kustomization lists a file. If several apply, the last one counts. */
 enum kustomize_use { KUSTOMIZE_UNUSED, KUSTOMIZE_PATCH, KUSTOMIZE_RESOURCE };
 /* `path` is relative to the directory of the kustomization. */
-enum kustomize_use find_kustomize_use(const struct source *kustomization, const char *path);
+enum kustomize_use manifest_kustomize_use(const struct source *kustomization, const char *path);
 /* Whether a name is another one, perhaps with a prefix and a suffix such as "prod-". */
-bool may_be_renamed(const char *now, const char *written);
+bool manifest_may_be_renamed(const char *now, const char *written);
 /* Whether a text is a list of StatefulSets or budgets, as kubectl prints it. */
-bool adds_to_exported_pods(const struct source *source);
+bool manifest_adds_to_exported_pods(const struct source *source);
 /*
  * Whether all other files of a source are exports of nodes and pods, and there are both.
  * `has_nodes`: the nodes are known without them.
  */
-bool has_room_to_check(const struct source *source, bool has_nodes);
+bool manifest_has_room_to_check(const struct source *source, bool has_nodes);
 
 #endif

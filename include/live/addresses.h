@@ -9,7 +9,7 @@
 struct address { const char *scheme, *user, *host, *port, *path; };
 
 /* Splits "https://ana@es1:9200/prod", "b1", "[::1]:9092" or "::1". */
-struct address read_address(struct arena *a, const char *text);
+struct address address_read(struct arena *a, const char *text);
 /* Adds the host. An IPv6 address gets brackets if a port can follow, and none otherwise. */
 void sb_add_host(struct strbuf *sb, const char *host, bool brackets);
 
@@ -26,7 +26,7 @@ struct address_use {
  * Finds out how an address is passed on. This is the only place that decides about its parts: it
  * returns EXIT_USAGE after a message for one that the commands would drop.
  */
-int find_address_use(const struct export_commands *system, const char *text, struct arena *a,
+int address_find_use(const struct export_commands *system, const char *text, struct arena *a,
                      struct address_use *ret);
 
 #endif

@@ -29,7 +29,7 @@ struct server {
 extern const struct server no_server; /* the tool's own configuration, or localhost */
 
 /* What the user gave, and which parts of it the commands have used so far. */
-struct filling {
+struct connection_arguments {
 	struct arena arena;    /* owns all results */
 	word_list words;       /* SYSTEM [ADDRESS]... [WORD=VALUE]... */
 	word_list options;     /* for `tool` */
@@ -56,14 +56,16 @@ struct command_form {
 };
 
 /* Returns the words that run a form, followed by NULL. `shown`: without secrets. */
-const char *const *make_words(struct filling *f, const struct command_form *form,
-                              const char *program, const struct server *given, bool shown);
+const char *const *filled_command_words(struct connection_arguments *f,
+                                        const struct command_form *form, const char *program,
+                                        const struct server *given, bool shown);
 /* Returns the name of an output, which has the host and the port of its server. */
-const char *output_name_for(struct filling *f, const char *file, const struct server *server);
-bool takes_address(const struct command_form *form);
+const char *filled_command_output_name(struct connection_arguments *f, const char *file,
+                                       const struct server *server);
+bool filled_command_takes_address(const struct command_form *form);
 /* Returns whether two programs belong to one system, such as kafka-topics.sh and kafka-acls.sh. */
-bool same_family(const char *a, const char *b);
+bool filled_command_same_family(const char *a, const char *b);
 /* Returns whether the user gave one of the options in a list such as "-p --vhost". */
-bool has_option_of(struct filling *f, const char *list);
+bool filled_command_has_option(struct connection_arguments *f, const char *list);
 
 #endif

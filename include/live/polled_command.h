@@ -24,16 +24,16 @@ struct polled_variant {
 	const char *const *page; /* prints a further page: its last "{}" is the offset; or NULL */
 };
 
-/* When a command can fail without a doubt about unseen shards. */
+/* When a command can fail without an unknown about unseen shards. */
 enum failure_rule {
 	MUST_WORK,
 	FAILS_IF_MEMBER_IS_DOWN, /* and prints the others; the import knows whose state is missing */
 	FAILS_IF_SERVER_IS_DOWN, /* and prints nothing, while another server answers the same */
-	/* if the cluster refuses it, its output is dropped, so the doubt that it settles remains */
+	/* if the cluster refuses it, its output is dropped, so the unknown that it settles remains */
 	FAILS_IF_NOT_AVAILABLE,
 	/* asks one server about itself; without any answer, the import says so */
 	ONLY_CONFIRMS,
-	/* its output is a live_answer; only a timeout of a command for all members is a doubt */
+	/* its output is a live_reply; only a timeout of a command for all members is an unknown */
 	IS_QUESTION,
 };
 

@@ -8,8 +8,8 @@
  * Adds the words of a command as they can be shown: with PASSWORD in place of passwords, tokens and
  * other secrets. `program` gets the options; NULL: the words name it. Results belong to the arena.
  */
-void add_without_secrets(struct arena *a, const char *program, const char *const *words, size_t n,
-                         word_list *ret);
+void sb_add_without_secrets(struct arena *a, const char *program, const char *const *words,
+                            size_t n, word_list *ret);
 
 /* of options, variables and hosts */
 #define NAME_CHARACTERS "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789_.-"

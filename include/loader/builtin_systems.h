@@ -54,9 +54,9 @@ struct system_comparison {
  * Returns the systems that were compared with real clusters. The list ends with a NULL system and
  * is allocated in the arena.
  */
-const struct system_comparison *compared_systems(struct arena *arena);
+const struct system_comparison *system_comparisons(struct arena *arena);
 /* Returns the product that a system was compared with, such as "etcd 3.4.23", or NULL. */
-const char *compared_product(const struct system_comparison *compared, const char *system);
+const char *system_compared_product(const struct system_comparison *compared, const char *system);
 
 /*
  * Adds comments that say how often real clusters agreed with the program about a system, and the

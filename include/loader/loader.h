@@ -31,9 +31,9 @@ enum load_result load_model(struct source *source, struct diag_list *diags,
 
 /*
  * Returns whether a text may be a placement file, without parsing it. It returns false for other
- * YAML and for templates that aren't valid YAML. If in doubt, it returns true.
+ * YAML and for templates that aren't valid YAML. If uncertain, it returns true.
  */
-bool looks_like_faultline_file(const struct source *source);
+bool load_is_placement_file(const struct source *source);
 
 /* ---- foreign.c ---- */
 
@@ -41,6 +41,6 @@ bool looks_like_faultline_file(const struct source *source);
 bool load_is_export(const struct source *source);
 
 /* Reports that a file isn't a placement file, with a guess at what it is and a hint. */
-void report_foreign_file(const struct source *source, struct diag_list *diags);
+void load_report_foreign_file(const struct source *source, struct diag_list *diags);
 
 #endif

@@ -19,6 +19,6 @@ const char *key_list_key(size_t i, size_t key);
  * Returns whether no parameter may have this name, because a field of services or systems has it.
  * Names that were added after the first release are allowed, because existing files may use them.
  */
-bool is_reserved_name(const char *name);
+bool schema_is_reserved_name(const char *name);
 
 #endif

@@ -11,20 +11,20 @@
  * Offers what can follow `words`, which are complete: actions, domains, services, shards, 'and',
  * 'then'.
  */
-void offer_action_words(struct completions *o, const struct model *m, const char *const *words,
-                        size_t nwords);
+void completions_add_action_words(struct completions *o, const struct model *m,
+                                  const char *const *words, size_t nwords);
 /*
  * The same for a text of actions that ends after `len` bytes. Its last word may be incomplete and
  * have an open quote. Sets the typed text of `o` to that word, and returns its offset.
  */
-size_t offer_in_action_text(struct completions *o, const struct model *m, const char *text,
-                            size_t len);
+size_t completions_add_in_action_text(struct completions *o, const struct model *m,
+                                      const char *text, size_t len);
 
 /* Offers the names of levels, and "shared" if there are shared domains. */
-void offer_levels(struct completions *o, const struct model *m);
-void offer_scenarios(struct completions *o, const struct model *m);
-void offer_services(struct completions *o, const struct model *m);
+void completions_add_levels(struct completions *o, const struct model *m);
+void completions_add_scenarios(struct completions *o, const struct model *m);
+void completions_add_services(struct completions *o, const struct model *m);
 /* Offers the names of shards of one service, or of all with NO_SERVICE. */
-void offer_shards(struct completions *o, const struct model *m, uint32_t service);
+void completions_add_shards(struct completions *o, const struct model *m, uint32_t service);
 
 #endif

@@ -58,19 +58,19 @@ struct advice {
 };
 
 /* Returns the domain that gets a new machine for an edit, or NO_DOMAIN if `to` itself is meant. */
-static inline domain_id parent_of_new_machine(const struct advice *a, size_t edit)
+static inline domain_id advice_parent_of_new_machine(const struct advice *a, size_t edit)
 {
 	if (!a->needs_new_machine || !a->needs_new_machine[edit])
 		return NO_DOMAIN;
-	return a->model->domains[machine_of(a->model, a->change.edits[edit].to)].parent;
+	return a->model->domains[domain_machine(a->model, a->change.edits[edit].to)].parent;
 }
 
 /* Returns the first service that advice edits, or the one that lacks domains. */
-uint32_t service_of_advice(const struct advice *advice);
-bool is_partial_cure(const struct advice *a);
+uint32_t advice_service(const struct advice *advice);
+bool advice_is_partial(const struct advice *a);
 
 /* Returns the time that people would write for at least this one: 35m for 1890 s. */
-duration round_time_up(duration time);
+duration advice_round_time_up(duration time);
 
 /* Alternatives, the best one first. */
 struct advice_set {

@@ -41,6 +41,6 @@ bool setting_read_duration(const char *text, const char *unit, duration *ret);
  */
 bool setting_value_fits(const char *pattern, const char *value, const char *unit);
 /* Returns whether a value fits any pattern. NULL: the output lacks the setting. */
-bool is_expected_setting(const struct assumed_setting *a, const char *value);
+bool setting_is_expected(const struct assumed_setting *a, const char *value);
 
 #endif

@@ -14,7 +14,10 @@
 
 #include "model/edits.h"
 
-/* The text that a model was loaded from: see text_of_model(). A shared page has a zeroed one. */
+/*
+ * The text that a model was loaded from: see rewrite_text_of_model(). A shared page has a zeroed
+ * one.
+ */
 struct model_text {
 	const struct source *source;
 	size_t bytes;

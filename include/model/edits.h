@@ -41,15 +41,15 @@ struct model_change {
 	size_t nsettings;
 };
 
-static inline bool is_move(const struct replica_edit *edit)
+static inline bool edit_is_move(const struct replica_edit *edit)
 {
 	return edit->from != NO_DOMAIN && edit->to != NO_DOMAIN && edit->from != edit->to;
 }
 
-bool is_same_change(const struct model_change *a, const struct model_change *b);
+bool model_change_equals(const struct model_change *a, const struct model_change *b);
 /* Returns false if a text is too long. `replaces` can be NULL. */
-bool make_setting_edit(uint32_t service, const char *key, const char *value, const char *replaces,
-                       struct setting_edit *ret);
+bool setting_edit_of(uint32_t service, const char *key, const char *value, const char *replaces,
+                     struct setting_edit *ret);
 /* Returns the edit that gives a shard one more replica, with the role that the file implies. */
 struct replica_edit edit_that_adds(const struct model *m, uint32_t shard, domain_id to);
 
@@ -74,7 +74,7 @@ struct edit_log {
 void edit_log_add(struct edit_log *log, const struct replica_edit *edits, size_t n, size_t steps);
 void edit_log_add_change(struct edit_log *log, const struct model_change *change, size_t steps);
 /* Returns the groups from `first` to `end` - 1 as one change, which borrows from the log. */
-struct model_change change_of_groups(const struct edit_log *log, size_t first, size_t end);
+struct model_change edit_log_change(const struct edit_log *log, size_t first, size_t end);
 void edit_log_forget_undone(struct edit_log *log);
 struct edit_log edit_log_copy(const struct edit_log *log);
 void edit_log_release(struct edit_log *log);
@@ -85,7 +85,7 @@ static inline size_t edit_group_start(const struct edit_log *log, size_t group)
 	return group ? log->groups.at[group - 1].end : 0;
 }
 /* Returns how many groups in force two logs begin with that are the same in both. */
-size_t count_common_groups(const struct edit_log *a, const struct edit_log *b);
+size_t edit_log_common_groups(const struct edit_log *a, const struct edit_log *b);
 
 /* ---- their result ---- */
 
@@ -99,15 +99,16 @@ void changed_shards_release(changed_shards *changed);
  */
 bool edit_members(const struct model *m, const struct edit_log *log, changed_shards *ret,
                   struct strbuf *why);
-/* The same for a change. New members can have ROLES, until imply_missing_roles() is called. */
+/* The same for a change. New members can have ROLES, until edits_imply_roles() is called. */
 bool members_after_change(const struct model *m, const struct model_change *change,
                           changed_shards *ret, struct strbuf *why);
-void imply_missing_roles(const struct model *m, changed_shards *changed);
+void edits_imply_roles(const struct model *m, changed_shards *changed);
 /* Finds the members after moves. Each replica can move only once. */
 void members_after_moves(const struct model *m, const struct replica_move *moves, size_t n,
                          changed_shards *ret);
 /* Returns whether the edits of both logs lead to the same placement. */
-bool have_same_result(const struct model *m, const struct edit_log *a, const struct edit_log *b);
+bool edits_have_same_result(const struct model *m, const struct edit_log *a,
+                            const struct edit_log *b);
 
 /* ---- edit_text.c: by name, for saved sessions and for another version of the file ---- */
 

@@ -26,7 +26,7 @@ struct exercise_service {
 	struct allowed_setting *settings;
 	uint32_t nsettings;
 	struct allowed_words roles;
-	struct time_goal write_latency; /* while everything is up */
+	struct time_requirement write_latency; /* while everything is up */
 	/* after each of these, it must accept writes and reads without a split brain */
 	struct required_run *runs_after;
 	uint32_t nruns_after;

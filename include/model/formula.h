@@ -19,11 +19,12 @@
 
 /* Number of replicas of a shard by role. */
 struct role_counts { uint32_t of[ROLES]; };
-struct role_counts count_roles(const uint8_t *roles, uint32_t n);
+struct role_counts formula_count_roles(const uint8_t *roles, uint32_t n);
 /* The same for a shard that may have fewer copies than replicas. */
-struct role_counts count_copies(const struct copies *copies, const uint8_t *roles, uint32_t n);
+struct role_counts formula_count_copies(const struct copies *copies, const uint8_t *roles,
+                                        uint32_t n);
 
-static inline bool has_formula(const char *text)
+static inline bool formula_is_in_text(const char *text)
 {
 	return strstr(text, "$(") != NULL;
 }

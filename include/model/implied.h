@@ -5,11 +5,11 @@
 #include "model/service.h"
 
 /* Returns the number of shards that the file has. Those of implied services come after them. */
-uint32_t count_own_shards(const struct model *m);
+uint32_t model_count_own_shards(const struct model *m);
 /* Returns whether some service in the file has several shards. */
-static inline bool is_sharded(const struct model *m)
+static inline bool model_is_sharded(const struct model *m)
 {
-	return count_own_shards(m) > count_own_services(m);
+	return model_count_own_shards(m) > model_count_own_services(m);
 }
 
 #endif

@@ -48,6 +48,6 @@ struct lesson_step {
 
 bool lesson_has_writes(const struct model *m);
 /* Questions are about what clients use, so they skip a service that only coordinates another. */
-bool is_asked_about(const struct model *m, uint32_t service);
+bool lesson_asks_about(const struct model *m, uint32_t service);
 
 #endif

@@ -14,12 +14,12 @@ unsigned level_named(const struct model *m, const char *name, size_t len);
  * Returns "region", "az", "dc", "rack" or "node" for any name that means the same, such as "zone",
  * "Datacenters" or "host". Returns other names as they are.
  */
-const char *usual_level_name(const char *name);
+const char *level_usual_name(const char *name);
 /*
  * Returns the name that decides how far apart the places in a level are, for defaults of the
  * network; 0 is the root. The widest level is "room" if it is a part of a datacenter, and "dc" if
  * its name isn't known and nothing larger than racks is inside. "member" and other names that
- * exports have for machines are "node" there. Otherwise, as usual_level_name().
+ * exports have for machines are "node" there. Otherwise, as level_usual_name().
  */
 const char *level_name_for_network(const struct model *m, uint8_t level);
 /*
@@ -30,20 +30,20 @@ unsigned level_meant(const struct model *m, const char *name, size_t len);
 /* The same, but a level of unknown kind directly above zones is the region. */
 unsigned level_of_system(const struct model *m, const char *name);
 /* Returns whether the name of a level doesn't tell how large its domains are, as with "cell". */
-bool is_level_of_unknown_kind(const struct model *m, unsigned level);
+bool level_has_unknown_kind(const struct model *m, unsigned level);
 
 /* Returns the machine of a disk or a process. Returns other domains as they are. */
-domain_id machine_of(const struct model *m, domain_id d);
+domain_id domain_machine(const struct model *m, domain_id d);
 /*
  * Returns whether a domain is a machine or in one. If no level has a name for machines, these are
  * the leaves of the topology, unless they can be zones.
  */
-bool is_machine_or_part(const struct model *m, domain_id d);
+bool domain_is_machine_or_part(const struct model *m, domain_id d);
 /* Returns whether a domain is in a machine, or its level has a name for disks. */
-bool is_disk(const struct model *m, domain_id d);
+bool domain_is_disk(const struct model *m, domain_id d);
 
 /* Returns 0 if the file has no regions. */
-static inline unsigned region_level(const struct model *m)
+static inline unsigned level_of_regions(const struct model *m)
 {
 	return level_meant(m, "region", sizeof("region") - 1);
 }

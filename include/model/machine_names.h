@@ -8,7 +8,7 @@
 
 /*
  * Adds another name of a machine, such as its address. `domain` is a reference to it. Only
- * find_other_name() uses these names.
+ * model_find_other_name() uses these names.
  */
 void model_add_other_name(struct model *m, const char *name, const char *domain);
 /*
@@ -16,6 +16,6 @@ void model_add_other_name(struct model *m, const char *name, const char *domain)
  * host name with or without the domain name, or its number. Returns false if there is none, or if
  * several machines have it.
  */
-bool find_other_name(const struct model *m, const char *name, place_id *ret);
+bool model_find_other_name(const struct model *m, const char *name, place_id *ret);
 
 #endif

@@ -57,6 +57,6 @@ void machines_add(struct machines *k, uint32_t service, domain_id domain);
 enum machine_use *machine_uses(const struct machines *k, uint32_t service);
 
 /* Marks the domains that have witnesses or arbiters and no other replica, and all inside them. */
-void find_witness_sites(const struct model *m, bool *ret);
+void machines_find_witness_sites(const struct model *m, bool *ret);
 
 #endif

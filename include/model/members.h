@@ -11,28 +11,29 @@
 #include "model/roles.h"
 
 /*
- * A replica of a changed shard. `was` is its previous index, or NEW_MEMBER. It is filled_member()
- * for a replica that its system moved to another machine: it already has the data, and acts in a
- * role that can differ from the listed one. `home` is the machine before the first such move.
+ * A replica of a changed shard. `was` is its previous index, or NEW_MEMBER. It is
+ * member_as_filled() for a replica that its system moved to another machine: it already has the
+ * data, and acts in a role that can differ from the listed one. `home` is the machine before the
+ * first such move.
  */
 struct listed_member { domain_id place; uint8_t role; uint16_t was; domain_id home; };
 typedef VEC(struct listed_member) member_list;
 #define NEW_MEMBER UINT16_MAX
 #define LAST_FILLED_MEMBER (NEW_MEMBER - 1)
-static inline uint16_t filled_member(unsigned role) /* or ROLES, if it was removed */
+static inline uint16_t member_as_filled(unsigned role) /* or ROLES, if it was removed */
 {
 	return (uint16_t)(LAST_FILLED_MEMBER - role);
 }
-static inline bool is_new_member(const struct listed_member *m)
+static inline bool member_is_new(const struct listed_member *m)
 {
 	return m->was >= LAST_FILLED_MEMBER - ROLES;
 }
-static inline bool is_filled_member(const struct listed_member *m)
+static inline bool member_is_filled(const struct listed_member *m)
 {
-	return is_new_member(m) && m->was != NEW_MEMBER;
+	return member_is_new(m) && m->was != NEW_MEMBER;
 }
 /* Returns the role that such a replica acts in. */
-static inline uint8_t filled_role(const struct listed_member *m)
+static inline uint8_t member_filled_role(const struct listed_member *m)
 {
 	return (uint8_t)(LAST_FILLED_MEMBER - m->was);
 }
@@ -57,7 +58,7 @@ enum member_change members_change(const struct model *m, const struct action *a,
                                   member_list *members);
 
 /* Returns whether there are only backups and added members, as after `restore ... on`. */
-bool has_only_new_copies(const member_list *members);
+bool members_are_all_new_copies(const member_list *members);
 
 /* The new members of a shard. */
 struct new_members { uint32_t shard; member_list members; };

@@ -24,8 +24,8 @@ typedef VEC(struct replica_move) move_list;
  * Returns why the replicas of a shard can't be moved in the file, as a static text such as "placed
  * by 'generate'; list the shards explicitly", or NULL.
  */
-const char *why_unmovable(const struct model *m, uint32_t shard);
+const char *shard_why_unmovable(const struct model *m, uint32_t shard);
 /* Returns whether the loader has chosen the members of a shard, so that nobody can move them. */
-bool has_derived_members(const struct model *m, uint32_t shard);
+bool shard_has_derived_members(const struct model *m, uint32_t shard);
 
 #endif

@@ -16,7 +16,7 @@ enum resolve_result { RESOLVE_OK, RESOLVE_UNKNOWN, RESOLVE_AMBIGUOUS };
  * candidates to ret_candidates, and their total number to *ret_ncandidates. Both may be NULL;
  * without a total number the search is faster.
  */
-enum resolve_result resolve_place(const struct model *m, const char *ref, size_t len, place_id *ret,
+enum resolve_result place_resolve(const struct model *m, const char *ref, size_t len, place_id *ret,
                                   place_id *ret_candidates, size_t max, size_t *ret_ncandidates);
 
 /* Why a reference is unknown or ambiguous. The texts have no control characters. */
@@ -26,8 +26,8 @@ struct name_error {
 	const char *message;  /* both together */
 	const char *identity; /* of a finding: see base/diag.h */
 };
-struct name_error resolve_why(const struct model *m, const char *ref, size_t len,
-                              struct arena *arena);
+struct name_error place_resolve_why(const struct model *m, const char *ref, size_t len,
+                                    struct arena *arena);
 /* Between the two parts of the message. SQLite passes on an error only as one text. */
 #define BEFORE_EXAMPLE_NAMES "; the topology has "
 
@@ -47,18 +47,18 @@ const char *place_level_name(const struct model *m, place_id p);
  * A domain "unknown" collects machines whose location is not known, so it doesn't count as another
  * zone. Inside another domain, its name includes the level: "unknown-rack".
  */
-bool is_unknown_name(const char *name, const char *level);
-static inline bool is_unknown_domain(const struct model *m, domain_id d)
+bool name_is_unknown(const char *name, const char *level);
+static inline bool domain_is_unknown(const struct model *m, domain_id d)
 {
-	return is_unknown_name(place_name(m, d), place_level_name(m, d));
+	return name_is_unknown(place_name(m, d), place_level_name(m, d));
 }
 /* An import puts lost shards on a machine with this name if no export says where they were. */
 #define UNASSIGNED_NAME "unassigned"
 /* Returns the number of domains of a level, without unknown ones. */
-uint32_t count_known_domains(const struct model *m, uint8_t level);
+uint32_t model_count_known_domains(const struct model *m, uint8_t level);
 
 /* Returns the child with that name, or NO_DOMAIN. */
-domain_id child_named(const struct model *m, domain_id parent, const char *name, size_t len);
+domain_id domain_child_named(const struct model *m, domain_id parent, const char *name, size_t len);
 uint32_t service_named(const struct model *m, const char *name, size_t len); /* or NO_SERVICE */
 /*
  * Returns the shard of a service with that name, or NO_SHARD. Searches all shards of the service.

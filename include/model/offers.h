@@ -64,7 +64,7 @@ static inline const struct offers *offers_of(const struct service *sv)
 }
 
 /* Returns whether a service is a lone server, whose further entries are backups. */
-static inline bool only_adds_backups(const struct service *sv)
+static inline bool service_only_adds_backups(const struct service *sv)
 {
 	const struct default_roles *roles = &sv->default_roles;
 

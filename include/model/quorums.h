@@ -17,7 +17,7 @@ struct quorum_error { enum quorum_field field; const char *text, *why; };
  * Sets the quorums and `rebuild` of `sem`, whose other fields must be set. Allocates texts in
  * `arena`. `counts` may be NULL if no text has a formula. Returns the number of errors.
  */
-uint32_t resolve_quorums(const struct model *m, const struct quorum_texts *texts,
+uint32_t quorums_resolve(const struct model *m, const struct quorum_texts *texts,
                          const struct role_counts *counts, struct arena *arena,
                          struct semantics *sem, struct quorum_error ret[QUORUM_FIELDS]);
 

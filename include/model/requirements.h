@@ -9,7 +9,7 @@
 #include "base/duration.h"
 
 enum spread_kind { SPREAD_AT_MOST, SPREAD_EVEN, SPREAD_AT_LEAST };
-struct spread_goal {
+struct spread_requirement {
 	uint8_t level; /* or LEVEL_SHARED */
 	enum spread_kind kind;
 	uint32_t count;
@@ -23,12 +23,12 @@ extern const char *const target_names[TARGETS];
 struct survive_term { uint32_t count; uint8_t level; /* or LEVEL_SHARED */ };
 struct survive_step { struct survive_term *terms; uint32_t nterms; };
 /* Returns whether time passes in a step, so that the systems repair themselves. */
-static inline bool is_repair_step(const struct survive_step *s)
+static inline bool survive_step_is_repair(const struct survive_step *s)
 {
 	return !s->nterms;
 }
 
-struct survive_goal {
+struct survive_requirement {
 	const char *text;              /* as written in the file: "2 rack + node" */
 	bool targets[TARGETS];
 	struct survive_step *steps;
@@ -40,13 +40,13 @@ struct survive_goal {
 	struct src_pos pos;
 };
 
-struct time_goal { bool set; duration limit; struct src_pos pos; };
+struct time_requirement { bool set; duration limit; struct src_pos pos; };
 
 /*
  * After the failure of any domain of a level, no machine may carry more than this share of what it
  * can.
  */
-struct load_goal {
+struct load_requirement {
 	uint8_t level; /* or LEVEL_SHARED */
 	double most;
 	struct src_pos pos;

@@ -283,43 +283,43 @@ struct semantics {
 };
 
 /* Returns whether the fallback mode is a quorum that an operator has lowered. */
-static inline bool can_lower_quorum(const struct semantics *sem)
+static inline bool semantics_can_lower_quorum(const struct semantics *sem)
 {
 	return sem->lowers_quorum && !sem->has_fallback;
 }
-static inline bool serves_stale(const struct semantics *sem)
+static inline bool semantics_serve_stale(const struct semantics *sem)
 {
 	return sem->stale == STALE_SERVE || sem->stale == STALE_SYNCED;
 }
 /* Returns whether a drained leader gives up its role before it stops. */
-static inline bool hands_over_first(const struct semantics *sem)
+static inline bool semantics_move_over_first(const struct semantics *sem)
 {
 	return sem->handover == HANDOVER_BEFORE || sem->handover == HANDOVER_LOSSY;
 }
 /* Returns whether votes are counted over the current members instead of the configured ones. */
-static inline bool counts_current_members(const struct semantics *sem)
+static inline bool semantics_count_current_members(const struct semantics *sem)
 {
 	return sem->electorate != ELECTORATE_CONFIGURED;
 }
 /* Returns whether a replaced member has no vote before it has the data. */
-static inline bool waits_for_data(const struct semantics *sem)
+static inline bool semantics_wait_for_data(const struct semantics *sem)
 {
 	return sem->empty != EMPTY_VOTES && sem->empty != EMPTY_FOLLOWS;
 }
 /* Returns whether each copy accepts writes by itself, whatever the others have. */
-static inline bool writes_alone(const struct semantics *sem)
+static inline bool semantics_write_alone(const struct semantics *sem)
 {
 	return !sem->has_leader && (sem->fencing == FENCING_NONE || sem->restart == RESTART_ANY);
 }
 /* Returns whether a quorum replaces failed voters, usually by the nearest standbys. */
-static inline bool has_nearest_standbys(const struct semantics *sem)
+static inline bool semantics_have_nearest_standbys(const struct semantics *sem)
 {
 	return sem->failover == FAILOVER_QUORUM || sem->failover == FAILOVER_SHARD;
 }
 /* Returns whether members that accept writes give the seats of failed ones to standbys. */
-static inline bool refills_seats(const struct semantics *sem)
+static inline bool semantics_refill_seats(const struct semantics *sem)
 {
-	return has_nearest_standbys(sem) || sem->failover == FAILOVER_REFILL;
+	return semantics_have_nearest_standbys(sem) || sem->failover == FAILOVER_REFILL;
 }
 
 /*
@@ -341,9 +341,9 @@ struct quorum_texts {
  */
 bool semantics_elect_leader(const struct semantics *sem);
 /* Returns whether writes need a majority, with or without a leader. */
-bool writes_need_majority(const struct semantics *sem);
+bool semantics_need_majority(const struct semantics *sem);
 /* Returns the deepest level in which a target has a local quorum, as in "any in local dc", or 0. */
-uint8_t local_quorum_level(const struct semantics *sem, enum target t);
+uint8_t semantics_local_quorum_level(const struct semantics *sem, enum target t);
 
 /* The semantics of shards with these roles, an index into m->rolesets. */
 struct roleset_semantics { uint32_t roles; struct semantics sem; };

@@ -41,19 +41,20 @@ struct service {
 	/* with formulas, the semantics for each roleset, sorted by roleset */
 	struct roleset_semantics *by_roles;
 	uint32_t nby_roles;
-	struct spread_goal *spread;
+	struct spread_requirement *spread;
 	uint32_t nspread;
-	struct survive_goal *survive;
+	struct survive_requirement *survive;
 	uint32_t nsurvive;
-	struct time_goal rpo, rto;
+	struct time_requirement rpo, rto;
 	duration may_lose; /* recent writes whose loss is accepted; DURATION_NONE for all data */
 	/* bytes written per second to each shard, and bytes stored in it; AMOUNT_NONE if not set */
 	double traffic, size;
 	double load; /* what clients ask of each shard, in the unit of max_load; or AMOUNT_NONE */
 	/* from `load` in `survive`, or one for each level there */
-	struct load_goal *load_goals;
-	uint32_t nload_goals;
-	struct src_pos load_goals_pos; /* of the value of `load` in `survive`; line 0 if not set */
+	struct load_requirement *load_requirements;
+	uint32_t nload_requirements;
+	/* of the value of `load` in `survive`; line 0 if not set */
+	struct src_pos load_requirements_pos;
 	struct repair repair;
 	bool without_system;  /* the file says nothing about its system, so it is the built-in raft */
 	bool by_settings;     /* its settings choose another system than the one in the file */
@@ -99,12 +100,12 @@ struct service {
 };
 
 /* Counts the dependencies of a service with the optional ones, for lists of them. */
-static inline uint32_t count_listed_needs(const struct service *sv)
+static inline uint32_t service_count_listed_needs(const struct service *sv)
 {
 	return sv->nneeds + sv->noptional_needs;
 }
 
-static inline const struct need *listed_need(const struct service *sv, uint32_t i)
+static inline const struct need *service_listed_need(const struct service *sv, uint32_t i)
 {
 	return i < sv->nneeds ? &sv->needs[i] : &sv->optional_needs[i - sv->nneeds];
 }
@@ -120,16 +121,16 @@ static inline bool need_is_storage(const struct service *sv, const struct need *
 }
 
 /* Returns the first dependency that is the storage of a service and has data, or NULL. */
-const struct need *first_storage(const struct model *m, const struct service *sv);
+const struct need *service_first_storage(const struct model *m, const struct service *sv);
 /* Returns the number of services that the file has: all but the implied ones, which come last. */
-uint32_t count_own_services(const struct model *m);
+uint32_t model_count_own_services(const struct model *m);
 /* Returns the service in the file that an implied one belongs to, or else the service itself. */
-uint32_t owner_of_service(const struct model *m, uint32_t service);
+uint32_t service_owner(const struct model *m, uint32_t service);
 /*
  * Returns whether a service is implied, and only decides whether the replicas of its owner are up,
  * as "table (azs)" does for each region. People see only its effect on the owner.
  */
-static inline bool is_part_of_service(const struct service *sv)
+static inline bool service_is_part(const struct service *sv)
 {
 	return sv->implied && !sv->quorum_name;
 }
@@ -140,22 +141,22 @@ static inline bool is_part_of_service(const struct service *sv)
 void service_levels(const struct service *sv, bool ret_used[MAX_LEVELS + 1]);
 /* Returns the semantics of a shard with these roles, an index into m->rolesets. */
 const struct semantics *semantics_of_roles(const struct service *sv, uint32_t roles);
-static inline const struct semantics *shard_semantics(const struct model *m, uint32_t g)
+static inline const struct semantics *shard_semantics(const struct model *m, uint32_t shard)
 {
-	return semantics_of_roles(&m->services[model_service_of(m, g)], m->shards[g].roles);
+	return semantics_of_roles(&m->services[model_service_of(m, shard)], m->shards[shard].roles);
 }
 /* Returns the number of replicas that have the same data: fewer than listed with a factor. */
-static inline uint32_t shard_copies(const struct model *m, uint32_t g)
+static inline uint32_t shard_copies(const struct model *m, uint32_t shard)
 {
-	const struct copies *copies = &m->services[model_service_of(m, g)].sem.copies;
+	const struct copies *copies = &m->services[model_service_of(m, shard)].sem.copies;
 
-	return copies->n ? copies->all : shard_size(m, g);
+	return copies->n ? copies->all : shard_size(m, shard);
 }
 /* Returns the position of a shard's name in its file. */
-static inline struct src_pos shard_place(const struct model *m, uint32_t g)
+static inline struct src_pos shard_position(const struct model *m, uint32_t shard)
 {
-	return (struct src_pos){.line = m->shards[g].line, .col = m->shards[g].col,
-	                       .file = m->services[model_service_of(m, g)].pos.file};
+	return (struct src_pos){.line = m->shards[shard].line, .col = m->shards[shard].col,
+	                       .file = m->services[model_service_of(m, shard)].pos.file};
 }
 
 #endif

@@ -41,25 +41,25 @@ struct shards_on {
 
 /* Returns the service of a shard by binary search. */
 uint32_t model_service_of(const struct model *m, uint32_t shard);
-static inline uint32_t shard_size(const struct model *m, uint32_t g)
+static inline uint32_t shard_size(const struct model *m, uint32_t shard)
 {
-	return m->first_replica[g + 1] - m->first_replica[g];
+	return m->first_replica[shard + 1] - m->first_replica[shard];
 }
-static inline const domain_id *shard_places(const struct model *m, uint32_t g)
+static inline const domain_id *shard_places(const struct model *m, uint32_t shard)
 {
-	return m->replicas + m->first_replica[g];
+	return m->replicas + m->first_replica[shard];
 }
 /* Returns the machine of replica i before its system moved it. */
-static inline domain_id member_home(const struct model *m, uint32_t g, uint32_t i)
+static inline domain_id member_home(const struct model *m, uint32_t shard, uint32_t i)
 {
-	return (m->homes ? m->homes : m->replicas)[m->first_replica[g] + i];
+	return (m->homes ? m->homes : m->replicas)[m->first_replica[shard] + i];
 }
-static inline const uint8_t *shard_roles(const struct model *m, uint32_t g)
+static inline const uint8_t *shard_roles(const struct model *m, uint32_t shard)
 {
-	return m->rolesets[m->shards[g].roles].roles;
+	return m->rolesets[m->shards[shard].roles].roles;
 }
 /* Returns whether a shard has only one replica, not counting backups. */
-bool has_one_server(const struct model *m, uint32_t g);
+bool shard_has_one_server(const struct model *m, uint32_t shard);
 /*
  * Returns the index of shards by domain. It is created at the first call, because most commands
  * don't need it. The model must be sealed.

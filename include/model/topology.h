@@ -76,7 +76,7 @@ struct link {
 };
 
 /* Returns whether a level is a default one that the topology doesn't have. */
-static inline bool is_unused_level(const struct model *m, uint32_t level)
+static inline bool level_is_unused(const struct model *m, uint32_t level)
 {
 	return level != LEVEL_SHARED && m->default_levels && !m->level_count[level];
 }
@@ -85,15 +85,15 @@ static inline bool is_unused_level(const struct model *m, uint32_t level)
  */
 domain_id domain_at_level(const struct model *m, domain_id d, unsigned level);
 /* Returns the lowest level that has domains: without 'levels', it need not be the last one. */
-uint8_t lowest_level(const struct model *m);
-static inline bool has_children(const struct model *m, domain_id d)
+uint8_t model_lowest_level(const struct model *m);
+static inline bool domain_has_children(const struct model *m, domain_id d)
 {
 	return m->domains[d].end > d + 1;
 }
 /* Returns whether a domain is down once all of its children are. */
-static inline bool goes_down_with_children(const struct model *m, domain_id d)
+static inline bool domain_goes_down_with_children(const struct model *m, domain_id d)
 {
-	return has_children(m, d) && !m->domains[d].has_managed;
+	return domain_has_children(m, d) && !m->domains[d].has_managed;
 }
 static inline bool domain_contains(const struct model *m, domain_id outer, domain_id inner)
 {

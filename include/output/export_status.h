@@ -37,7 +37,7 @@ static inline void export_status_release(struct export_status *n)
 }
 
 /* Returns whether there is something for sb_add_down(). */
-static inline bool any_down(const struct export_status *n)
+static inline bool export_status_any_down(const struct export_status *n)
 {
 	return n->ndown || n->nslow || n->nstopped;
 }

@@ -1,5 +1,5 @@
 /*
- * print_document - prints an answer of output/document/document.h, as text or as members of a JSON
+ * print_document - prints a document of output/document/document.h, as text or as members of a JSON
  * object.
  */
 #ifndef OUTPUT_PRINT_DOCUMENT_H
@@ -12,29 +12,29 @@
 
 /* What the output can show. */
 struct text_look {
-	bool colour;
+	bool color;
 	bool is_ascii;
 	int width; /* of the terminal, or 0 if the output is none: then no line wraps */
 	bool is_verbose;
 };
 
-/* Returns an empty answer for this output. */
-static inline struct answer_form answer_for(const struct model *m, struct text_look look)
+/* Returns an empty document for this output. */
+static inline struct document document_for(const struct model *m, struct text_look look)
 {
-	return (struct answer_form){.model = m, .is_verbose = look.is_verbose};
+	return (struct document){.model = m, .is_verbose = look.is_verbose};
 }
 
-void answer_print(FILE *out, struct answer_form *a, struct text_look look);
+void document_print(FILE *out, struct document *doc, struct text_look look);
 /*
  * Prints the headline and the table with an empty line after them, and removes them, so that a
- * further table can follow. The labeled lines stay for answer_print().
+ * further table can follow. The labeled lines stay for document_print().
  */
-void answer_print_table(FILE *out, struct answer_form *a, struct text_look look);
+void document_print_table(FILE *out, struct document *doc, struct text_look look);
 /*
  * Prints the lines about unset systems and guessed zones, for reports that have no labeled lines.
  */
-void print_guesses(FILE *out, const struct model *m, struct text_look look);
+void document_print_guesses(FILE *out, const struct model *m, struct text_look look);
 /* Writes `headline`, `columns`, `rows` and `lines`. */
-void answer_json(struct json *j, struct answer_form *a);
+void document_json(struct json *j, struct document *doc);
 
 #endif

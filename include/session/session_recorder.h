@@ -34,6 +34,6 @@ size_t session_recorder_end(struct session_recorder *k);
 void session_recorder_free(struct session_recorder *k);
 
 /* Returns the outcome of a state in the form that the journal stores. */
-struct saved_outcome outcome_to_keep(const struct state *s);
+struct saved_outcome session_outcome_to_keep(const struct state *s);
 
 #endif

@@ -8,6 +8,6 @@ struct engine;
 struct ui;
 
 /* Adds the undone steps of a saved session to the explorer's timeline, as branches. */
-void add_undone_branches(struct ui *ui, struct engine *engine, const struct saved_session *e);
+void undone_branches_add(struct ui *ui, struct engine *engine, const struct saved_session *e);
 
 #endif

@@ -157,7 +157,7 @@ void sql_query_free(struct sql_query *q);
 uint32_t sql_columns(const struct sql_query *q);
 const char *sql_column_name(const struct sql_query *q, uint32_t column);
 
-struct sql_answer {
+struct sql_result {
 	uint64_t rows;
 	bool more;      /* there were more rows than the limit */
 	uint64_t steps; /* approximate */
@@ -167,6 +167,6 @@ struct sql_answer {
 typedef bool sql_row(void *context, const struct sql_value *values, uint32_t n);
 /* Runs a query, which can be repeated. The rows before an error are still correct. */
 enum sql_end sql_run(struct sql_query *q, const struct sql_limits *limits, sql_row *row,
-                     void *context, struct sql_answer *ret, struct sql_problem *ret_problem);
+                     void *context, struct sql_result *ret, struct sql_problem *ret_problem);
 
 #endif

@@ -48,11 +48,11 @@ bool system_has_roles(const struct embedded *system);
 /* Returns whether a word is one of the system's `keywords` or a part of its name. */
 bool system_has_keyword(const struct embedded *system, const char *word);
 /* Returns the keyword that is closest to a mistyped word, or NULL. */
-const char *closest_keyword(const char *word);
+const char *system_closest_keyword(const char *word);
 
 /* ---- product_names.c ---- */
 
-struct suggestion;
+struct did_you_mean;
 
 /*
  * Returns the built-in system for a name in any spelling, or for a product that works like it, such
@@ -76,9 +76,9 @@ enum replica_layout {
 /* Returns the system that an ambiguous name means for a service with this layout, or NULL. */
 const char *system_of_layout(const char *name, enum replica_layout layout, struct arena *arena);
 /* Returns what such a product does with several replicas and no further tools, or NULL. */
-const char *plain_system_of(const char *name, struct arena *arena);
+const char *system_plain_for(const char *name, struct arena *arena);
 /* Returns the usual one of several setups, which may promise too much; or NULL. */
-const char *likely_system_of(const char *name, struct arena *arena);
+const char *system_likely_for(const char *name, struct arena *arena);
 /* Returns whether a service sets a key to a value that fits a pattern. */
 typedef bool setting_test(const void *context, const char *key, const char *pattern);
 /* Returns the system that a built-in one becomes with the settings of a service, or NULL. */
@@ -88,6 +88,6 @@ const char *const *system_names_for_layouts(struct arena *arena);
 /* Lines of the same kind for a product that isn't known. */
 extern const char *const basic_systems[];
 /* Offers all names for which system_meant_by() has a system. */
-void system_offer_names(struct suggestion *s);
+void system_offer_names(struct did_you_mean *s);
 
 #endif

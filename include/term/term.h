@@ -7,7 +7,7 @@
 #include "ui/ui.h"
 #include "ui/widget/theme.h"
 
-enum colour_choice { COLOUR_AUTO, COLOUR_NEVER, COLOUR_ALWAYS };
+enum color_choice { COLOR_AUTO, COLOR_NEVER, COLOR_ALWAYS };
 
 /*
  * A second terminal that shows a presentation to the audience, given as a path such as /dev/pts/5.
@@ -22,8 +22,8 @@ void projector_close(struct projector *p);
 struct term_options {
 	struct projector *projector; /* or NULL */
 	bool mouse;
-	bool ascii;                /* same value as in ui_options */
-	enum colour_choice colour; /* COLOUR_AUTO uses the terminal's colors, unless NO_COLOR is set */
+	bool ascii;              /* same value as in ui_options */
+	enum color_choice color; /* COLOR_AUTO uses the terminal's colors, unless NO_COLOR is set */
 	enum theme theme;
 	const struct own_paints *own; /* custom colors, or NULL for the theme's own */
 	bool ask_theme; /* query the terminal's background color; `theme` is used until it answers */

@@ -71,7 +71,7 @@ void sb_add_edit_lines(struct strbuf *sb, const struct ui *ui);
  * Labels the screen until the file is loaded again: "file has an error, line 28". The text is
  * copied. NULL removes the label.
  */
-void ui_set_file_trouble(struct ui *ui, const char *text);
+void ui_set_file_problem(struct ui *ui, const char *text);
 
 /* Returns whether a drag that begins at this cell would pick up a replica. */
 bool ui_can_drag_from(const struct ui *ui, int x, int y);

@@ -5,16 +5,16 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-static inline bool is_blank(char c)
+static inline bool yaml_is_blank(char c)
 {
 	return c == ' ' || c == '\t';
 }
 /* Returns the number of spaces and tabs at the start of a text. */
-static inline size_t count_blanks(const char *text, size_t len)
+static inline size_t yaml_count_blanks(const char *text, size_t len)
 {
 	size_t n = 0;
 
-	while (n < len && is_blank(text[n]))
+	while (n < len && yaml_is_blank(text[n]))
 		n++;
 	return n;
 }

@@ -27,13 +27,13 @@ struct load_errors {
 	size_t errors_before;    /* in `diags`, before loading */
 };
 
-/* Like diag_error(). Names in the message must come from shown_name() or shown_text(). */
+/* Like diag_error(). Names in the message must come from load_shown_name() or load_shown_text(). */
 __attribute__((format(printf, 4, 5)))
 struct diag *load_error(struct load_errors *f, enum load_code code, struct src_pos pos,
                         const char *fmt, ...);
 void load_error_also(struct diag *d, struct src_pos also, const char *message);
 /* Adds the hint "did you mean 'x'?" if a similar name was found. */
-void load_error_suggest(struct load_errors *f, struct diag *d, const struct suggestion *s);
+void load_error_suggest(struct load_errors *f, struct diag *d, const struct did_you_mean *s);
 #define load_error_hint(f, d, ...) diag_hint((f)->diags, (d), __VA_ARGS__)
 #define load_error_identity(f, d, ...) diag_identity((f)->diags, (d), __VA_ARGS__)
 
@@ -45,16 +45,16 @@ void load_error_remove(struct load_errors *f, const struct diag *d);
 void load_error_only(struct load_errors *f, const struct diag *only);
 
 /* Returns a name for use in a message: without control characters, and not too long. */
-const char *shown_name(struct load_errors *f, const char *text, size_t len);
-static inline const char *shown_text(struct load_errors *f, const char *text)
+const char *load_shown_name(struct load_errors *f, const char *text, size_t len);
+static inline const char *load_shown_text(struct load_errors *f, const char *text)
 {
-	return shown_name(f, text, strlen(text));
+	return load_shown_name(f, text, strlen(text));
 }
 /*
  * Limits the search for similar names, which could take very long for a malicious file. Returns
  * false when the limit is reached.
  */
-bool may_suggest(struct load_errors *f, size_t candidates);
+bool load_may_suggest(struct load_errors *f, size_t candidates);
 
 /*
  * Reports errors that were taken for consequences if nothing else explains why the source can't be

@@ -12,22 +12,22 @@
 #define MAX_YAML_DEPTH 110 /* of lists and mappings: all levels of a topology, and those around */
 
 /* Size of YAML after expansion. */
-struct amount {
+struct expanded_size {
 	uint64_t nodes, bytes; /* bytes of text */
 };
 
 /* Counts what was read, for the limits. Files that are loaded together share it. */
 struct load_budget {
-	struct amount read;
+	struct expanded_size read;
 	uint64_t text; /* size of all opened files in bytes */
 };
 /* Returns whether the limits permit this total for everything that is read. */
-bool budget_allows(const struct load_budget *b, struct amount total);
+bool load_budget_allows(const struct load_budget *b, struct expanded_size total);
 
 /* A node on the tape. */
 struct tape_range {
 	uint32_t start, end;
-	struct amount amount;
+	struct expanded_size amount;
 };
 
 struct taped {
@@ -48,7 +48,7 @@ struct tape_recording {
 	uint32_t start;
 	uint32_t outer;  /* depth of the node itself */
 	uint32_t deepest;
-	struct amount before; /* budget used before the node */
+	struct expanded_size before; /* budget used before the node */
 };
 
 struct replay {
@@ -92,7 +92,8 @@ void events_replay(struct events *es, struct tape_range range);
  * Counts `amount` `times` more times, at most 2^32 - 1. If that exceeds the limits, reports an
  * error at `pos` and returns false.
  */
-bool events_repeat(struct events *es, uint64_t times, struct amount amount, struct src_pos pos);
+bool events_repeat(struct events *es, uint64_t times, struct expanded_size amount,
+                   struct src_pos pos);
 /* Sets the current event to EVENT_STOP. */
 static inline void events_stop(struct events *es)
 {

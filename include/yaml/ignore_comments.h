@@ -18,11 +18,11 @@
  * A '#' inside a scalar doesn't start a comment. The arena owns the texts. Files without such
  * comments aren't parsed.
  */
-void find_ignore_comments(const struct source *source, struct arena *arena,
+void ignore_comments_find(const struct source *source, struct arena *arena,
                           ignore_comment_list *ret);
 /*
  * Returns the first "faultline:ignore" in a text, which can have blanks before "ignore", or NULL.
  */
-const char *find_ignore_marker(const char *text, size_t len);
+const char *ignore_comments_find_marker(const char *text, size_t len);
 
 #endif

@@ -18,7 +18,7 @@ static const struct trial *try_key(struct adviser *adviser, const struct trial *
 	CLEANUP(advice_draft_release) struct advice_draft draft = {0};
 	struct setting_edit edit;
 
-	if (!make_setting_edit(problem->service, key, value, NULL, &edit))
+	if (!setting_edit_of(problem->service, key, value, NULL, &edit))
 		return NULL;
 	draft_append(&draft, &base->draft);
 	vec_push(&draft.settings, edit);
@@ -42,7 +42,7 @@ static const struct trial *accept_time(struct adviser *adviser, const struct tri
 
 	if (fault->time == DURATION_NONE)
 		return NULL;
-	const char *time = TEXT(&adviser->arena, sb_add_duration, round_time_up(fault->time));
+	const char *time = TEXT(&adviser->arena, sb_add_duration, advice_round_time_up(fault->time));
 	return try_key(adviser, base, problem, keys[fault->limit], time, NULL);
 }
 
@@ -63,10 +63,10 @@ static const struct trial *accept_loss(struct adviser *adviser, const struct tri
 
 /* ---- an outage ---- */
 
-static bool is_outage_of_goal(const struct trial *t, uint32_t service, uint32_t goal)
+static bool is_outage_of_requirement(const struct trial *t, uint32_t service, uint32_t requirement)
 {
 	VEC_EACH(p, &t->problems)
-		if (p->service == service && p->fault && p->fault->goal == goal &&
+		if (p->service == service && p->fault && p->fault->requirement == requirement &&
 		    p->fault->ailment == AILMENT_OUTAGE)
 			return true;
 	return false;
@@ -84,7 +84,7 @@ static void add_lesser_survive(struct strbuf *sb, const struct adviser *adviser,
 		for (uint32_t i = 0; i < sv->nsurvive; i++) {
 			if (!sv->survive[i].targets[t] || (t == TARGET_DATA && !sv->sem.min_fragments))
 				continue;
-			if (t >= first || !is_outage_of_goal(adviser->unchanged, service, i))
+			if (t >= first || !is_outage_of_requirement(adviser->unchanged, service, i))
 				sb_addf(&failures, failures.len ? ", %s" : "%s", sv->survive[i].text);
 		}
 		if (failures.len)
@@ -115,7 +115,8 @@ static const struct trial *accept_outage(struct adviser *adviser,
 
 	if (sv->sem.failover != FAILOVER_MANUAL && sv->sem.failover != FAILOVER_OPERATOR)
 		return NULL;
-	if (sv->load_goals_pos.line || sv->survive->min_replicas) /* a new `survive` would lack them */
+	/* a new `survive` would lack them */
+	if (sv->load_requirements_pos.line || sv->survive->min_replicas)
 		return NULL;
 	for (enum target first = TARGET_READS; !t && first < TARGETS; first++) {
 		const char *survive = TEXT(&adviser->arena, add_lesser_survive, adviser, problem->service,
@@ -133,8 +134,8 @@ static const struct trial *accept_outage(struct adviser *adviser,
 static bool add_needs(struct strbuf *sb, const struct model *m, const struct service *sv,
                       uint32_t needed, enum need_mode mode)
 {
-	for (uint32_t i = 0; i < count_listed_needs(sv); i++) {
-		const struct need *need = listed_need(sv, i);
+	for (uint32_t i = 0; i < service_count_listed_needs(sv); i++) {
+		const struct need *need = service_listed_need(sv, i);
 
 		if (m->services[need->service].implied)
 			continue;
@@ -185,7 +186,7 @@ const struct trial *find_acceptance(struct adviser *adviser, const struct open_p
 		return NULL;
 	if (fault->ncauses == 1)
 		return accept_reads(adviser, problem);
-	if (fault->ncauses || fault->goal == NO_GOAL)
+	if (fault->ncauses || fault->requirement == NO_REQUIREMENT)
 		return NULL;
 	return accept_outage(adviser, problem);
 }

@@ -45,7 +45,7 @@ struct advice_draft {
 /* What a service has to survive by itself, because another one needs it. */
 struct demand {
 	uint32_t service;
-	const struct survive_goal *goal;
+	const struct survive_requirement *requirement;
 	enum target target;
 };
 
@@ -53,7 +53,7 @@ struct trial {
 	struct advice_draft draft;
 	bool is_valid;          /* the edits fit, and the question was answered */
 	open_problems problems; /* of all services */
-	struct demand demand;   /* `goal` is NULL if none was checked */
+	struct demand demand;   /* `requirement` is NULL if none was checked */
 	bool meets_demand;
 };
 
@@ -145,7 +145,7 @@ bool is_long_way(struct adviser *adviser, const struct replica_edit *edit);
 
 /* ---- fix_search.c ---- */
 
-struct cure_question {
+struct fix_question {
 	const struct trial *base;           /* its edits come first, and are of other services */
 	uint32_t service;                   /* the one to change */
 	const struct open_problem *problem; /* of `base` */
@@ -153,14 +153,14 @@ struct cure_question {
 	const struct step *vacated;         /* see struct layout_plan */
 };
 
-/* Returns the real change that cures the problem and most others of its service, or NULL. */
-const struct trial *find_cure(struct adviser *adviser, const struct cure_question *q);
-/* The same for moves to another region, which find_cure() only makes to survive a region. */
-const struct trial *find_distant_cure(struct adviser *adviser, const struct cure_question *q);
+/* Returns the real change that fixes the problem and most others of its service, or NULL. */
+const struct trial *find_fix(struct adviser *adviser, const struct fix_question *q);
+/* The same for moves to another region, which find_fix() only makes to survive a region. */
+const struct trial *find_distant_fix(struct adviser *adviser, const struct fix_question *q);
 /* The same for a setting that trades safety for availability. */
-const struct trial *find_weaker_setting(struct adviser *adviser, const struct cure_question *q);
-/* Returns the new domains with which moves would cure it. Their count is 0 if there are none. */
-struct lacking_domains find_lacking_domains(struct adviser *adviser, const struct cure_question *q);
+const struct trial *find_weaker_setting(struct adviser *adviser, const struct fix_question *q);
+/* Returns the new domains with which moves would fix it. Their count is 0 if there are none. */
+struct lacking_domains find_lacking_domains(struct adviser *adviser, const struct fix_question *q);
 
 /* ---- acceptance.c ---- */
 
@@ -176,9 +176,9 @@ enum { MAX_STOPPED = 5 }; /* services that advice offers to let stop */
 typedef VEC(const char *) option_words;
 
 /* Returns the longest pause of any shard, because --pause replaces every `rto`; or 0 for none. */
-duration pause_to_accept(const struct maintenance_answer *a);
+duration pause_to_accept(const struct maintenance_result *a);
 /* Lets the lone servers stop, and if they are the only cause, the services that wait for them. */
-void allow_stops(const struct maintenance_answer *a, struct model *m, option_words *ret);
+void allow_stops(const struct maintenance_result *a, struct model *m, option_words *ret);
 
 /* ---- trial_notes.c ---- */
 

@@ -16,20 +16,20 @@ enum {
 	MAX_COMBINED_EDITS = 50, /* that come with a setting */
 };
 
-struct cure_search {
+struct fix_search {
 	struct adviser *adviser;
-	const struct cure_question *q;
+	const struct fix_question *q;
 	const struct service *sv;
 	const struct offers *offers;
 	ailment_set ailments;
 	struct layout_plan layout;
 	const struct trial *best;
-	bool is_cured; /* or else `best` only eases the problem */
+	bool is_fixed; /* or else `best` only eases the problem */
 	size_t left; /* problems of the service in `best` */
 };
 
 /* No place keeps the writes that only the leader has acknowledged. */
-static bool can_places_help(const struct cure_search *s)
+static bool can_places_help(const struct fix_search *s)
 {
 	ailment_set others = s->ailments & ~(1u << AILMENT_OVERLAP);
 
@@ -50,7 +50,7 @@ static bool has_own_quorum(const struct model *m, const struct service *sv)
 
 /* ---- judging a draft ---- */
 
-static bool is_own_error(const struct open_problem *p, const struct cure_question *q)
+static bool is_own_error(const struct open_problem *p, const struct fix_question *q)
 {
 	return p->service == q->service && p->is_objection == q->problem->is_objection &&
 	       p->severity == SEVERITY_ERROR && p->fault && !p->fault->ncauses;
@@ -65,7 +65,7 @@ static bool has_new_fault(const struct trial *before, const struct trial *t)
 	return false;
 }
 
-static bool is_cured_in(const struct cure_question *q, const struct trial *t)
+static bool is_fixed_in(const struct fix_question *q, const struct trial *t)
 {
 	if (q->demand)
 		return t->meets_demand;
@@ -75,7 +75,7 @@ static bool is_cured_in(const struct cure_question *q, const struct trial *t)
 }
 
 /* A loss or a pause that gets a bound, or less than half as long, is worth a change, too. */
-static bool is_eased_in(const struct cure_question *q, const struct trial *t)
+static bool is_eased_in(const struct fix_question *q, const struct trial *t)
 {
 	const struct open_problem *left = find_problem(t, q->problem->key);
 	const struct fault *before = q->problem->fault;
@@ -87,16 +87,16 @@ static bool is_eased_in(const struct cure_question *q, const struct trial *t)
 	return !before->limit || before->time == DURATION_NONE || left->fault->time < before->time / 2;
 }
 
-static bool is_done(const struct cure_search *s)
+static bool is_done(const struct fix_search *s)
 {
-	return s->is_cured && (!s->left || s->q->problem->severity == SEVERITY_NOTE);
+	return s->is_fixed && (!s->left || s->q->problem->severity == SEVERITY_NOTE);
 }
 
-static bool goes_too_far(const struct cure_search *s, const struct advice_draft *draft)
+static bool goes_too_far(const struct fix_search *s, const struct advice_draft *draft)
 {
 	/* for a drain; if distances are only estimates, a single member may go far */
 	const bool must_stay_near = s->q->vacated &&
-	                            (draft->edits.len > 1 || has_own_rtt(s->adviser->m));
+	                            (draft->edits.len > 1 || model_sets_rtt(s->adviser->m));
 
 	if (draft->settings.len && draft->edits.len > MAX_COMBINED_EDITS)
 		return true;
@@ -112,7 +112,7 @@ static bool goes_too_far(const struct cure_search *s, const struct advice_draft 
 /*
  * One more voter in too few domains keeps the last writes, but nobody adds it for a dead service.
  */
-static bool is_futile(const struct cure_search *s, const struct advice_draft *draft,
+static bool is_futile(const struct fix_search *s, const struct advice_draft *draft,
                       const struct trial *t)
 {
 	const struct open_problem *problem = s->q->problem;
@@ -128,7 +128,7 @@ static bool is_futile(const struct cure_search *s, const struct advice_draft *dr
 	return false;
 }
 
-static void consider(struct cure_search *s, const struct advice_draft *draft)
+static void consider(struct fix_search *s, const struct advice_draft *draft)
 {
 	CLEANUP(advice_draft_release) struct advice_draft all = {0};
 	size_t left = 0;
@@ -140,33 +140,35 @@ static void consider(struct cure_search *s, const struct advice_draft *draft)
 	const struct trial *t = try_draft(s->adviser, &all, s->q->demand);
 	if (!t || is_futile(s, draft, t))
 		return;
-	const bool is_cured = is_cured_in(s->q, t);
-	if (!is_cured && !is_eased_in(s->q, t))
+	const bool is_fixed = is_fixed_in(s->q, t);
+	if (!is_fixed && !is_eased_in(s->q, t))
 		return;
 	VEC_EACH(p, &t->problems)
 		left += is_own_error(p, s->q);
-	const bool is_better = is_cured == s->is_cured ? left < s->left : is_cured;
+	const bool is_better = is_fixed == s->is_fixed ? left < s->left : is_fixed;
 	if (s->best && !is_better)
 		return;
-	s->is_cured = is_cured;
+	s->is_fixed = is_fixed;
 	s->best = t;
 	s->left = left;
 }
 
 /* ---- the fewest moves, from the search of `suggest` ---- */
 
-static bool misses_goal(const struct cure_question *q, uint32_t goal, enum ailment ailment)
+static bool misses_requirement(const struct fix_question *q, uint32_t requirement,
+                               enum ailment ailment)
 {
 	VEC_EACH(p, &q->base->problems)
-		if (is_own_error(p, q) && p->fault->goal == goal && p->fault->ailment == ailment)
-			return q->demand || q->problem->fault->goal != goal ||
+		if (is_own_error(p, q) && p->fault->requirement == requirement &&
+		    p->fault->ailment == ailment)
+			return q->demand || q->problem->fault->requirement != requirement ||
 			       q->problem->fault->ailment != ailment;
 	return false;
 }
 
 /* Returns the service with what is demanded of it. With `is_modest`, its other misses can stay. */
-static struct service with_goals_at_stake(struct adviser *adviser, const struct cure_question *q,
-                                          bool is_modest)
+static struct service with_requirements_at_stake(struct adviser *adviser,
+                                                 const struct fix_question *q, bool is_modest)
 {
 	const struct service *own = &adviser->m->services[q->service];
 	struct service sv = *own;
@@ -176,18 +178,18 @@ static struct service with_goals_at_stake(struct adviser *adviser, const struct 
 		bool *targets = sv.survive[i].targets;
 
 		sv.survive[i] = own->survive[i];
-		if (is_modest && misses_goal(q, i, AILMENT_OUTAGE))
+		if (is_modest && misses_requirement(q, i, AILMENT_OUTAGE))
 			targets[TARGET_WRITES] = targets[TARGET_READS] = false;
-		if (is_modest && misses_goal(q, i, AILMENT_LOSS))
+		if (is_modest && misses_requirement(q, i, AILMENT_LOSS))
 			targets[TARGET_DATA] = false;
 	}
 	if (q->demand) {
-		struct survive_goal *goal = &sv.survive[sv.nsurvive++];
+		struct survive_requirement *requirement = &sv.survive[sv.nsurvive++];
 
-		*goal = *q->demand->goal;
-		goal->min_replicas = 0;
+		*requirement = *q->demand->requirement;
+		requirement->min_replicas = 0;
 		for (enum target t = 0; t < TARGETS; t++)
-			goal->targets[t] = t == q->demand->target;
+			requirement->targets[t] = t == q->demand->target;
 	}
 	return sv;
 }
@@ -207,20 +209,20 @@ static void search_moves(struct adviser *adviser, const struct suggest_question 
 		suggestions_release(ret);
 }
 
-static void consider_fewest_moves(struct cure_search *s, bool is_modest)
+static void consider_fewest_moves(struct fix_search *s, bool is_modest)
 {
-	const struct service goals = with_goals_at_stake(s->adviser, s->q, is_modest);
+	const struct service requirements = with_requirements_at_stake(s->adviser, s->q, is_modest);
 	const struct suggest_question q = {.service = s->q->service,
 	                                   .brief = true,
-	                                   .goals = &goals,
+	                                   .requirements = &requirements,
 	                                   .keeps_regions = !s->layout.may_leave_region};
 	CLEANUP(suggestions_release) struct suggestions found = {0};
 	CLEANUP(advice_draft_release) struct advice_draft draft = {0};
 
-	if (s->is_cured || s->layout.gathers)
+	if (s->is_fixed || s->layout.gathers)
 		return;
 	search_moves(s->adviser, &q, &found);
-	list_suggested_edits(s->adviser->m, &found, NO_SERVICE, &draft.edits);
+	suggest_list_edits(s->adviser->m, &found, NO_SERVICE, &draft.edits);
 	VEC_EACH(edit, &draft.edits)
 		if (s->adviser->down && state_gone(s->adviser->down, edit->to))
 			return;
@@ -238,7 +240,7 @@ static bool sets_system(const struct offered_change *change)
 	return false;
 }
 
-static void consider_layout(struct cure_search *s, const struct advice_draft *with, uint32_t adds,
+static void consider_layout(struct fix_search *s, const struct advice_draft *with, uint32_t adds,
                             uint32_t moves, uint8_t role)
 {
 	CLEANUP(advice_draft_release) struct advice_draft draft = {0};
@@ -254,7 +256,7 @@ static void consider_layout(struct cure_search *s, const struct advice_draft *wi
 		consider(s, &draft);
 }
 
-static void consider_moves(struct cure_search *s, const struct advice_draft *with)
+static void consider_moves(struct fix_search *s, const struct advice_draft *with)
 {
 	consider_layout(s, with, 0, 1, ROLES);
 	consider_layout(s, with, 0, 2, ROLES);
@@ -262,7 +264,7 @@ static void consider_moves(struct cure_search *s, const struct advice_draft *wit
 }
 
 /* In a Redis Cluster, the leaders of all shards form a quorum of their own. */
-static void consider_spreading_leaders(struct cure_search *s)
+static void consider_spreading_leaders(struct fix_search *s)
 {
 	CLEANUP(advice_draft_release) struct advice_draft draft = {0};
 
@@ -272,7 +274,7 @@ static void consider_spreading_leaders(struct cure_search *s)
 		consider(s, &draft);
 }
 
-static void consider_adding(struct cure_search *s, const struct advice_draft *with, uint32_t most)
+static void consider_adding(struct fix_search *s, const struct advice_draft *with, uint32_t most)
 {
 	for (uint32_t adds = 1; adds <= most; adds++) {
 		consider_layout(s, with, adds, 0, ROLES);
@@ -282,17 +284,17 @@ static void consider_adding(struct cure_search *s, const struct advice_draft *wi
 }
 
 /* A managed service that lists whole regions gets one more. */
-static void consider_second_region(struct cure_search *s, const struct advice_draft *with)
+static void consider_second_region(struct fix_search *s, const struct advice_draft *with)
 {
 	const struct model *m = s->adviser->m;
-	const uint32_t shard = s->sv->first_shard, level = region_level(m);
+	const uint32_t shard = s->sv->first_shard, level = level_of_regions(m);
 	const domain_id home = domain_at_level(m, *shard_places(m, shard), level);
 	CLEANUP(advice_draft_release) struct advice_draft draft = {0};
 	struct arena *arena = &s->adviser->arena;
 	struct setting_edit replicas;
 	domain_id other = 1;
 
-	if (!s->sv->regional || !has_derived_members(m, shard) || s->layout.level != level ||
+	if (!s->sv->regional || !shard_has_derived_members(m, shard) || s->layout.level != level ||
 	    home == NO_DOMAIN || s->q->vacated)
 		return;
 	ARRAY_EACH(place, shard_places(m, shard), shard_size(m, shard))
@@ -304,8 +306,8 @@ static void consider_second_region(struct cure_search *s, const struct advice_dr
 		return;
 	const char *first = TEXT(arena, sb_add_short, m, home);
 	const char *second = TEXT(arena, sb_add_short, m, other);
-	if (!make_setting_edit(s->q->service, "replicas",
-	                       arena_printf(arena, "[%s, %s]", first, second), NULL, &replicas))
+	if (!setting_edit_of(s->q->service, "replicas",
+	                     arena_printf(arena, "[%s, %s]", first, second), NULL, &replicas))
 		return;
 	draft_append(&draft, with);
 	vec_push(&draft.settings, replicas);
@@ -313,14 +315,14 @@ static void consider_second_region(struct cure_search *s, const struct advice_dr
 }
 
 /* A further entry of a lone server is a backup, which only limits a loss. */
-static bool can_add_replicas(const struct cure_search *s)
+static bool can_add_replicas(const struct fix_search *s)
 {
 	if (s->offers->never_adds)
 		return false;
-	return !only_adds_backups(s->sv) || s->q->problem->fault->limit == LIMIT_RPO;
+	return !service_only_adds_backups(s->sv) || s->q->problem->fault->limit == LIMIT_RPO;
 }
 
-static void consider_tiebreaker(struct cure_search *s)
+static void consider_tiebreaker(struct fix_search *s)
 {
 	const uint32_t members = shard_size(s->adviser->m, s->sv->first_shard);
 
@@ -328,7 +330,7 @@ static void consider_tiebreaker(struct cure_search *s)
 		consider_layout(s, &(struct advice_draft){0}, 1, 0, (uint8_t)s->offers->tiebreaker);
 }
 
-static void consider_more_replicas(struct cure_search *s)
+static void consider_more_replicas(struct fix_search *s)
 {
 	const struct advice_draft alone = {0};
 
@@ -361,7 +363,7 @@ static void draft_voters(const struct model *m, uint32_t shard, enum new_voters 
 }
 
 /* Returns false if the change doesn't apply. */
-static bool draft_offer(const struct cure_search *s, const struct offered_change *change,
+static bool draft_offer(const struct fix_search *s, const struct offered_change *change,
                         struct advice_draft *ret)
 {
 	if (is_done(s) || !(change->against & s->ailments))
@@ -369,8 +371,8 @@ static bool draft_offer(const struct cure_search *s, const struct offered_change
 	ARRAY_EACH(setting, change->settings, change->nsettings) {
 		struct setting_edit edit;
 
-		if (!make_setting_edit(s->q->service, setting->key, setting->value, setting->replaces,
-		                       &edit))
+		if (!setting_edit_of(s->q->service, setting->key, setting->value, setting->replaces,
+		                     &edit))
 			return false;
 		vec_push(&ret->settings, edit);
 	}
@@ -394,7 +396,7 @@ static bool has_room_for_voter(const struct model *m, const struct service *sv)
 }
 
 /* A product whose members usually vote can also let one vote that the file keeps from it. */
-static void consider_another_voter(struct cure_search *s)
+static void consider_another_voter(struct fix_search *s)
 {
 	const struct offered_change change = {.voters = VOTERS_ONE_MORE,
 	                                      .against = 1u << AILMENT_OUTAGE | 1u << AILMENT_LOSS};
@@ -406,7 +408,7 @@ static void consider_another_voter(struct cure_search *s)
 		consider(s, &draft);
 }
 
-static void consider_settings(struct cure_search *s, bool weakens)
+static void consider_settings(struct fix_search *s, bool weakens)
 {
 	ARRAY_EACH(change, s->offers->changes, s->offers->nchanges) {
 		CLEANUP(advice_draft_release) struct advice_draft draft = {0};
@@ -430,7 +432,7 @@ static bool is_plain_setting(const struct offered_change *change)
 	return !change->weakens && !change->voters && !sets_system(change);
 }
 
-static void consider_pairs_of_settings(struct cure_search *s)
+static void consider_pairs_of_settings(struct fix_search *s)
 {
 	ARRAY_EACH(second, s->offers->changes, s->offers->nchanges)
 		for (const struct offered_change *first = s->offers->changes; first < second; first++) {
@@ -438,19 +440,19 @@ static void consider_pairs_of_settings(struct cure_search *s)
 
 			if (!is_plain_setting(first) || !is_plain_setting(second) || share_a_key(first, second))
 				continue;
-			if (!s->is_cured && draft_offer(s, first, &draft) && draft_offer(s, second, &draft))
+			if (!s->is_fixed && draft_offer(s, first, &draft) && draft_offer(s, second, &draft))
 				consider(s, &draft);
 		}
 }
 
-static void consider_combinations(struct cure_search *s)
+static void consider_combinations(struct fix_search *s)
 {
 	ARRAY_EACH(change, s->offers->changes, s->offers->nchanges) {
 		CLEANUP(advice_draft_release) struct advice_draft draft = {0};
 
 		if (change->weakens || !draft_offer(s, change, &draft))
 			continue;
-		if (!has_one_server(s->adviser->m, s->sv->first_shard) || s->sv->regional ||
+		if (!shard_has_one_server(s->adviser->m, s->sv->first_shard) || s->sv->regional ||
 		    shard_size(s->adviser->m, s->sv->first_shard) > 1)
 			consider(s, &draft);
 		if (s->ailments == 1u << AILMENT_PAUSE && !sets_system(change))
@@ -465,17 +467,17 @@ static void consider_combinations(struct cure_search *s)
 
 /* ---- the search ---- */
 
-static bool may_leave_region(const struct model *m, const struct cure_question *q)
+static bool may_leave_region(const struct model *m, const struct fix_question *q)
 {
-	const unsigned region = region_level(m);
+	const unsigned region = level_of_regions(m);
 
 	return !region || (!q->vacated && q->problem->fault->level <= region);
 }
 
-static struct cure_search begin_cure(struct adviser *adviser, const struct cure_question *q)
+static struct fix_search begin_fix(struct adviser *adviser, const struct fix_question *q)
 {
 	const struct open_problem *problem = q->problem;
-	struct cure_search s = {
+	struct fix_search s = {
 		.adviser = adviser,
 		.q = q,
 		.sv = &adviser->m->services[q->service],
@@ -496,7 +498,7 @@ static struct cure_search begin_cure(struct adviser *adviser, const struct cure_
 	return s;
 }
 
-static void consider_all(struct cure_search *s)
+static void consider_all(struct fix_search *s)
 {
 	const bool is_about_places = can_places_help(s);
 
@@ -519,9 +521,9 @@ static void consider_all(struct cure_search *s)
 	consider_pairs_of_settings(s);
 }
 
-const struct trial *find_cure(struct adviser *adviser, const struct cure_question *q)
+const struct trial *find_fix(struct adviser *adviser, const struct fix_question *q)
 {
-	struct cure_search s = begin_cure(adviser, q);
+	struct fix_search s = begin_fix(adviser, q);
 
 	if (s.sv->outside)
 		return NULL;
@@ -529,9 +531,9 @@ const struct trial *find_cure(struct adviser *adviser, const struct cure_questio
 	return s.best;
 }
 
-const struct trial *find_distant_cure(struct adviser *adviser, const struct cure_question *q)
+const struct trial *find_distant_fix(struct adviser *adviser, const struct fix_question *q)
 {
-	struct cure_search s = begin_cure(adviser, q);
+	struct fix_search s = begin_fix(adviser, q);
 
 	if (s.layout.may_leave_region || q->problem->severity == SEVERITY_NOTE ||
 	    q->problem->fault->ncauses || !can_places_help(&s))
@@ -541,9 +543,9 @@ const struct trial *find_distant_cure(struct adviser *adviser, const struct cure
 	return s.best;
 }
 
-const struct trial *find_weaker_setting(struct adviser *adviser, const struct cure_question *q)
+const struct trial *find_weaker_setting(struct adviser *adviser, const struct fix_question *q)
 {
-	struct cure_search s = begin_cure(adviser, q);
+	struct fix_search s = begin_fix(adviser, q);
 
 	consider_settings(&s, true);
 	return s.best;
@@ -552,12 +554,12 @@ const struct trial *find_weaker_setting(struct adviser *adviser, const struct cu
 /* ---- what is lacking ---- */
 
 static struct lacking_domains search_lacking(struct adviser *adviser,
-                                             const struct cure_question *cure,
-                                             const struct service *goals)
+                                             const struct fix_question *fix,
+                                             const struct service *requirements)
 {
-	const struct suggest_question q = {.service = cure->service,
-	                                   .goals = goals,
-	                                   .keeps_regions = !may_leave_region(adviser->m, cure)};
+	const struct suggest_question q = {.service = fix->service,
+	                                   .requirements = requirements,
+	                                   .keeps_regions = !may_leave_region(adviser->m, fix)};
 	CLEANUP(suggestions_release) struct suggestions found = {0};
 
 	search_moves(adviser, &q, &found);
@@ -582,31 +584,33 @@ static bool can_domains_help(const struct fault *fault, enum severity severity)
 {
 	if (fault->ailment == AILMENT_PAUSE)
 		return false;
-	return fault->goal != NO_GOAL || fault->ailment == AILMENT_LAYOUT || severity != SEVERITY_ERROR;
+	return fault->requirement != NO_REQUIREMENT || fault->ailment == AILMENT_LAYOUT ||
+	       severity != SEVERITY_ERROR;
 }
 
-struct lacking_domains find_lacking_domains(struct adviser *adviser, const struct cure_question *q)
+struct lacking_domains find_lacking_domains(struct adviser *adviser, const struct fix_question *q)
 {
 	const struct model *m = adviser->m;
 	const struct fault *fault = q->problem->fault;
-	const struct service goals = with_goals_at_stake(adviser, q, true);
+	const struct service requirements = with_requirements_at_stake(adviser, q, true);
 	struct lacking_domains lacking = {0};
 
 	if (!can_domains_help(fault, q->problem->severity))
 		return lacking;
 	if (q->problem->severity == SEVERITY_ERROR) {
-		const struct service all = with_goals_at_stake(adviser, q, false);
+		const struct service all = with_requirements_at_stake(adviser, q, false);
 
 		lacking = search_lacking(adviser, q, &all);
 		if (!lacking.count)
-			lacking = search_lacking(adviser, q, &goals);
+			lacking = search_lacking(adviser, q, &requirements);
 	}
 	lacking.service = q->service;
 	if (lacking.count || fault->level == LEVEL_SHARED || !fault->level)
 		return lacking;
 	const uint32_t has = m->level_count[fault->level];
-	const uint32_t needs = fault->ailment == AILMENT_OUTAGE ? count_necessary_domains(m, &goals) :
-	                                                          2;
+	const uint32_t needs = fault->ailment == AILMENT_OUTAGE ?
+	                           count_necessary_domains(m, &requirements) :
+	                           2;
 	lacking.level = fault->level;
 	lacking.count = has && has < needs ? needs - has : 0;
 	return lacking;

@@ -28,7 +28,7 @@ static bool loosen_for(struct looser_plan *p, place_id place, struct work_limit 
 		.only_verdict = true,
 		.work_limit = limit,
 	};
-	CLEANUP(maintenance_release) struct maintenance_answer a;
+	CLEANUP(maintenance_release) struct maintenance_result a;
 	const size_t before = p->words.len;
 
 	maintenance_check(&q, &a);
@@ -92,7 +92,7 @@ static void add_pause_option(struct looser_plan *p, struct batches *b)
 {
 	ARRAY_EACH(batch, b->batches, b->nbatches)
 		if (batch->pause != DURATION_NONE)
-			p->pause = MAX(p->pause, round_time_up(batch->pause));
+			p->pause = MAX(p->pause, advice_round_time_up(batch->pause));
 	p->question.pause = p->pause;
 	vec_push(&p->words, "--pause");
 	vec_push(&p->words, TEXT(&b->arena, sb_add_duration, p->pause));

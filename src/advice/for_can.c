@@ -67,7 +67,7 @@ static void add_harm(const struct objections *o, const struct objecting_shard *a
 	const place_id place = o->q->step->actions->place;
 	const struct fault fault = {
 		.service = all->service,
-		.goal = NO_GOAL,
+		.requirement = NO_REQUIREMENT,
 		.level = place_level(o->m, place),
 		.ailment = all->kind == OBJECTION_PAUSES ? AILMENT_PAUSE : AILMENT_OUTAGE,
 	};
@@ -90,14 +90,14 @@ static void add_harm(const struct objections *o, const struct objecting_shard *a
 	                               .is_objection = true});
 }
 
-static void add_harms(const struct objections *o, const struct maintenance_answer *a)
+static void add_harms(const struct objections *o, const struct maintenance_result *a)
 {
 	CLEANUP(vec_release) VEC(struct objecting_shard) all = {0};
 
 	VEC_EACH(h, &a->harmed)
 		if (!h->needs_only_handover)
 			vec_push(&all, (struct objecting_shard){
-							   owner_of_service(o->m, model_service_of(o->m, h->shard)),
+							   service_owner(o->m, model_service_of(o->m, h->shard)),
 							   kind_of_objection(a->after, h), h->shard});
 	vec_sort(&all, by_objection);
 	for (size_t first = 0, end = 0; first < all.len; first = end) {
@@ -118,7 +118,7 @@ static void add_objection(const struct objections *o, enum severity severity, co
 }
 
 static void list_objections(struct arena *arena, const struct maintenance_question *q,
-                            const struct maintenance_answer *a, open_problems *ret)
+                            const struct maintenance_result *a, open_problems *ret)
 {
 	const struct objections o = {arena, q, engine_model(state_engine(a->after)), ret};
 
@@ -126,13 +126,13 @@ static void list_objections(struct arena *arena, const struct maintenance_questi
 	if (a->overloaded != NO_DOMAIN)
 		add_objection(&o, SEVERITY_ERROR, "a machine would be overloaded");
 	VEC_EACH(budget, &a->blocking)
-		add_objection(&o, SEVERITY_ERROR, TEXT(arena, sb_add_doubt, o.m, budget->doubt));
+		add_objection(&o, SEVERITY_ERROR, TEXT(arena, sb_add_unknown, o.m, budget->unknown));
 	VEC_EACH(h, &a->handovers)
 		add_objection(
 			&o, SEVERITY_WARNING,
 			TEXT(arena, sb_add_phrase, o.m, "{service %u} has to hand over first", h->service));
-	VEC_EACH(deciding, &a->doubts)
-		add_objection(&o, SEVERITY_WARNING, TEXT(arena, sb_add_doubt, o.m, deciding->doubt));
+	VEC_EACH(deciding, &a->unknowns)
+		add_objection(&o, SEVERITY_WARNING, TEXT(arena, sb_add_unknown, o.m, deciding->unknown));
 	if (a->is_undecided)
 		add_objection(&o, SEVERITY_WARNING, "there are too many further failures to try");
 	if (a->is_unsettled || a->is_unconfirmed)
@@ -143,7 +143,7 @@ static void ask_engine(struct arena *arena, struct maintenance_question q, struc
                        open_problems *ret)
 {
 	struct state *start = repeat_steps(q.start, e);
-	struct maintenance_answer a;
+	struct maintenance_result a;
 
 	q.start = start;
 	q.only_verdict = true;
@@ -213,7 +213,7 @@ static const struct trial *accept_losses(struct adviser *adviser)
 }
 
 static void advise_edits(const struct maintenance_question *q, const struct model_text *text,
-                         struct maintenance_answer *answer)
+                         struct maintenance_result *result)
 {
 	struct adviser adviser = {
 		.origin = engine_model(state_first_engine(q->start)),
@@ -223,46 +223,46 @@ static void advise_edits(const struct maintenance_question *q, const struct mode
 		.question = q,
 		.allowance = QUICK_ALLOWANCE,
 		.work_limit = q->work_limit,
-		.results = &answer->arena,
+		.results = &result->arena,
 	};
 	CLEANUP(free_pointer) bool *is_handled = xcalloc(adviser.origin->nservices + 1ul, sizeof(bool));
 	CLEANUP(vec_release) open_problems now = {0};
-	struct cure_question cure = {.vacated = q->step};
+	struct fix_question fix = {.vacated = q->step};
 
-	list_objections(&answer->arena, q, answer, &now);
+	list_objections(&result->arena, q, result, &now);
 	if (!next_objection(adviser.origin, &now, is_handled))
 		return;
 	const bool can_try = adviser_begin(&adviser);
-	cure.base = adviser.unchanged;
+	fix.base = adviser.unchanged;
 	while (can_try &&
-	       (cure.problem = next_objection(adviser.m, &cure.base->problems, is_handled))) {
-		cure.service = cure.problem->service;
-		is_handled[cure.service] = true;
-		const struct trial *t = find_cure(&adviser, &cure);
+	       (fix.problem = next_objection(adviser.m, &fix.base->problems, is_handled))) {
+		fix.service = fix.problem->service;
+		is_handled[fix.service] = true;
+		const struct trial *t = find_fix(&adviser, &fix);
 		if (t)
-			cure.base = t;
+			fix.base = t;
 	}
-	answer->edits = keep_advice(&adviser, cure.base, ADVICE_CHANGES);
+	result->edits = keep_advice(&adviser, fix.base, ADVICE_CHANGES);
 	if (can_try && !adviser.origin->is_imported)
-		answer->options = keep_advice(&adviser, accept_losses(&adviser), ADVICE_ACCEPTS);
-	answer->advice_ran_out = adviser.ran_out && !answer->edits;
+		result->options = keep_advice(&adviser, accept_losses(&adviser), ADVICE_ACCEPTS);
+	result->advice_ran_out = adviser.ran_out && !result->edits;
 	adviser_end(&adviser);
 }
 
 /* ---- options ---- */
 
-static void advise_options(struct maintenance_question q, struct maintenance_answer *answer)
+static void advise_options(struct maintenance_question q, struct maintenance_result *result)
 {
 	const struct model *m = engine_model(state_first_engine(q.start));
-	const duration pause = pause_to_accept(answer);
-	struct arena *arena = &answer->arena;
+	const duration pause = pause_to_accept(result);
+	struct arena *arena = &result->arena;
 	CLEANUP(changed_model_release) struct changed_model with_options;
 	CLEANUP(vec_release) option_words words = {0};
 	CLEANUP(vec_release) open_problems left = {0};
 	CLEANUP(vec_release) advice_notes notes = {0};
 
 	change_model(m, &(struct model_text){0}, &(struct model_change){0}, &with_options);
-	allow_stops(answer, with_options.model, &words);
+	allow_stops(result, with_options.model, &words);
 	if (pause) {
 		q.pause = pause;
 		vec_push(&words, "--pause");
@@ -286,17 +286,17 @@ static void advise_options(struct maintenance_question q, struct maintenance_ans
 		.notes = ARENA_COPY(arena, &notes),
 		.nnotes = notes.len,
 	};
-	answer->options = arena_copy(arena, &options, sizeof(options));
+	result->options = arena_copy(arena, &options, sizeof(options));
 }
 
 void advise_maintenance(const struct maintenance_question *q, const struct model_text *text,
-                        struct maintenance_answer *answer)
+                        struct maintenance_result *result)
 {
-	if (!answer->harmed.len)
+	if (!result->harmed.len)
 		return;
 	/* members mustn't change while one of them is missing or behind */
-	if (!answer->incomplete.len && !answer->absent.behind.len && !answer->catching_up.len &&
-	    !answer->returns.len)
-		advise_edits(q, text, answer);
-	advise_options(*q, answer);
+	if (!result->incomplete.len && !result->absent.behind.len && !result->catching_up.len &&
+	    !result->returns.len)
+		advise_edits(q, text, result);
+	advise_options(*q, result);
 }

@@ -7,28 +7,29 @@
 
 /* ---- a problem that comes from dependencies ---- */
 
-struct cause_cures {
+struct cause_fixes {
 	const struct trial *so_far;
 	struct table handled; /* services that were changed, or that nothing helps */
 	struct lacking_domains lacking;
 };
 
-/* A cause is cured alone first, so that all services that need it get the same advice. */
-static const struct trial *cure_cause(struct adviser *adviser, const struct open_problem *problem,
-                                      const struct fault_cause *cause, struct cause_cures *c)
+/* A cause is fixed alone first, so that all services that need it get the same advice. */
+static const struct trial *fix_cause(struct adviser *adviser, const struct open_problem *problem,
+                                     const struct fault_cause *cause, struct cause_fixes *c)
 {
 	const struct fault *fault = problem->fault;
-	struct cure_question q = {.base = c->so_far, .service = cause->service, .problem = problem};
+	struct fix_question q = {.base = c->so_far, .service = cause->service, .problem = problem};
 	struct demand demand = {cause->service, NULL, cause->target};
 	CLEANUP(advice_draft_release) struct advice_draft both = {0};
 
-	if (fault->goal != NO_GOAL)
-		demand.goal = &adviser->m->services[fault->service].survive[fault->goal];
-	if (!demand.goal || demand.goal->repairs || meets_demand(adviser->analysis, &demand))
-		return find_cure(adviser, &q);
+	if (fault->requirement != NO_REQUIREMENT)
+		demand.requirement = &adviser->m->services[fault->service].survive[fault->requirement];
+	if (!demand.requirement || demand.requirement->repairs ||
+	    meets_demand(adviser->analysis, &demand))
+		return find_fix(adviser, &q);
 	q.base = adviser->unchanged;
 	q.demand = &demand;
-	const struct trial *alone = find_cure(adviser, &q);
+	const struct trial *alone = find_fix(adviser, &q);
 	if (!alone && !c->lacking.count)
 		c->lacking = find_lacking_domains(adviser, &q);
 	if (!alone)
@@ -38,7 +39,7 @@ static const struct trial *cure_cause(struct adviser *adviser, const struct open
 	return try_draft(adviser, &both, NULL);
 }
 
-static const struct fault_cause *next_cause(const struct cause_cures *c, const struct fault *fault)
+static const struct fault_cause *next_cause(const struct cause_fixes *c, const struct fault *fault)
 {
 	ARRAY_EACH(cause, fault->causes, fault->ncauses)
 		if (table_first(&c->handled, cause->service) == TABLE_END)
@@ -46,15 +47,15 @@ static const struct fault_cause *next_cause(const struct cause_cures *c, const s
 	return NULL;
 }
 
-/* Curing one cause can show the next. Returns the problem that is left, or NULL. */
-static const struct open_problem *cure_causes(struct adviser *adviser,
-                                              const struct open_problem *problem,
-                                              struct cause_cures *c)
+/* Fixing one cause can show the next. Returns the problem that is left, or NULL. */
+static const struct open_problem *fix_causes(struct adviser *adviser,
+                                             const struct open_problem *problem,
+                                             struct cause_fixes *c)
 {
 	const struct fault_cause *cause;
 
 	while (problem && (cause = next_cause(c, problem->fault))) {
-		const struct trial *t = cure_cause(adviser, problem, cause, c);
+		const struct trial *t = fix_cause(adviser, problem, cause, c);
 
 		table_add(&c->handled, cause->service, 0);
 		if (!t)
@@ -68,7 +69,7 @@ static const struct open_problem *cure_causes(struct adviser *adviser,
 /* ---- one problem ---- */
 
 /* Where a service runs only matters to a dependency that it has to be near. */
-static bool may_cure_itself(const struct model *m, const struct fault *fault)
+static bool may_fix_itself(const struct model *m, const struct fault *fault)
 {
 	const struct service *sv = &m->services[fault->service];
 
@@ -81,17 +82,17 @@ static bool may_cure_itself(const struct model *m, const struct fault *fault)
 static void add_real_advice(struct adviser *adviser, const struct open_problem *problem,
                             advice_list *ret)
 {
-	struct cause_cures c = {.so_far = adviser->unchanged};
-	const struct open_problem *left = cure_causes(adviser, problem, &c);
+	struct cause_fixes c = {.so_far = adviser->unchanged};
+	const struct open_problem *left = fix_causes(adviser, problem, &c);
 
 	table_release(&c.handled);
-	if (left && may_cure_itself(adviser->m, left->fault)) {
-		const struct cure_question q = {
+	if (left && may_fix_itself(adviser->m, left->fault)) {
+		const struct fix_question q = {
 			.base = c.so_far, .service = left->service, .problem = left};
-		const struct trial *t = find_cure(adviser, &q);
+		const struct trial *t = find_fix(adviser, &q);
 
 		if (t)
-			c = (struct cause_cures){.so_far = t};
+			c = (struct cause_fixes){.so_far = t};
 		else if (!left->fault->ncauses && !adviser->ran_out)
 			c.lacking = find_lacking_domains(adviser, &q);
 	}
@@ -140,7 +141,7 @@ static void try_healing(struct check_advice *c)
 	state_free(s);
 }
 
-static bool is_cured_by_healing(const struct check_advice *c, uint64_t key)
+static bool is_fixed_by_healing(const struct check_advice *c, uint64_t key)
 {
 	VEC_EACH(d, &c->healed.all)
 		if (key_of_finding(d) == key)
@@ -152,21 +153,21 @@ static void list_advice(struct check_advice *c, const struct open_problem *probl
                         advice_list *ret)
 {
 	struct adviser *adviser = c->adviser;
-	const struct cure_question q = {adviser->unchanged, problem->service, .problem = problem};
+	const struct fix_question q = {adviser->unchanged, problem->service, .problem = problem};
 
-	if (is_cured_by_healing(c, problem->key)) {
+	if (is_fixed_by_healing(c, problem->key)) {
 		vec_push(ret,
 		         (struct advice){adviser->origin, ADVICE_CHANGES, .steps = c->heal, .nsteps = 1});
 		return;
 	}
-	if (adviser->start && problem->fault->goal == NO_GOAL &&
+	if (adviser->start && problem->fault->requirement == NO_REQUIREMENT &&
 	    problem->fault->ailment == AILMENT_OUTAGE)
 		return; /* it is down already, and no edit of the file changes that */
 	add_real_advice(adviser, problem, ret);
 	const bool has_change = ret->len && ret->at->kind == ADVICE_CHANGES;
 	if (has_change && problem->fault->ncauses && !problem->fault->limit)
 		return; /* nobody gives up a dependency that can be repaired */
-	const struct trial *distant = has_change ? NULL : find_distant_cure(adviser, &q);
+	const struct trial *distant = has_change ? NULL : find_distant_fix(adviser, &q);
 	if (distant)
 		vec_push(ret, advice_of_trial(adviser, distant, ADVICE_CHANGES, problem));
 	const struct trial *accepting = find_acceptance(adviser, problem);
@@ -207,7 +208,7 @@ static struct advised_problem advise_problem(struct check_advice *c, const struc
 	                               adviser->ran_out && !has_change};
 	if (all.len)
 		index_edits(all.at, d->fault->service, &ret.first_edits);
-	set_advice_of_finding(adviser->results, &set, &ret.words);
+	advice_attach_to_finding(adviser->results, &set, &ret.words);
 	return ret;
 }
 
@@ -230,7 +231,7 @@ static void narrow_to_shard(struct arena *arena, const struct advised_problem *p
 	own->change.nedits = end - first;
 	own->needs_new_machine += first;
 	set.at = own;
-	set_advice_of_finding(arena, &set, d);
+	advice_attach_to_finding(arena, &set, d);
 }
 
 static const struct advised_problem *advice_for(struct check_advice *c, const struct diag *d)

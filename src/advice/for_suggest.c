@@ -15,7 +15,7 @@ static void keep_harmless_services(struct adviser *adviser, struct suggestions *
 	for (uint32_t v = 0; v < m->nservices && !adviser->ran_out; v++) {
 		const size_t before = kept.edits.len;
 
-		list_suggested_edits(m, s, v, &kept.edits);
+		suggest_list_edits(m, s, v, &kept.edits);
 		if (kept.edits.len == before || try_draft(adviser, &kept, NULL))
 			continue;
 		is_harmful[v] = !adviser->ran_out;
@@ -31,7 +31,7 @@ static bool drop_harmful_moves(struct adviser adviser, struct suggestions *s)
 	CLEANUP(advice_draft_release) struct advice_draft all = {0};
 	const size_t before = s->shards.len;
 
-	list_suggested_edits(adviser.origin, s, NO_SERVICE, &all.edits);
+	suggest_list_edits(adviser.origin, s, NO_SERVICE, &all.edits);
 	if (adviser_begin(&adviser) && !try_draft(&adviser, &all, NULL))
 		keep_harmless_services(&adviser, s);
 	adviser_end(&adviser);
@@ -40,18 +40,19 @@ static bool drop_harmful_moves(struct adviser adviser, struct suggestions *s)
 
 static bool is_about_requirement(const struct diag *d)
 {
-	return is_missed_requirement(d) || (d->severity > SEVERITY_NOTE && d->fault) ||
+	return finding_is_missed_requirement(d) || (d->severity > SEVERITY_NOTE && d->fault) ||
 	       !strcmp(d->code, "FL314");
 }
 
-static bool is_doubt(const struct diag *d)
+static bool is_unknown(const struct diag *d)
 {
 	return !strcmp(d->code, "FL430") || !strcmp(d->code, "FL422");
 }
 
 static bool is_about_shard(const struct diag *d, uint32_t shard)
 {
-	return !d->shards || bsearch(&shard, d->shards, MAX(d->count, 1), sizeof(shard), by_number);
+	return !d->shards ||
+	       bsearch(&shard, d->shards, MAX(d->count, 1), sizeof(shard), bisect_compare);
 }
 
 static const char *kept_name(struct arena *arena, const char *name)
@@ -68,7 +69,7 @@ static void list_missed(const struct model *m, struct work_limit *limit, struct 
 
 	analysis_set_work_limit(a, limit);
 	check_services(a, NULL, &s->missed);
-	DIAG_REMOVE(d, &s->missed, !is_about_requirement(d) && !is_doubt(d));
+	DIAG_REMOVE(d, &s->missed, !is_about_requirement(d) && !is_unknown(d));
 	VEC_EACH(d, &s->missed.all) {
 		d->service = kept_name(arena, d->service);
 		d->shard = kept_name(arena, d->shard);
@@ -89,7 +90,7 @@ static void check_after_moves(struct adviser *adviser, struct suggestions *s, ed
 	CLEANUP(changed_model_release) struct changed_model moved = {0};
 
 	vec_clear(ret);
-	list_suggested_edits(adviser->origin, s, NO_SERVICE, ret);
+	suggest_list_edits(adviser->origin, s, NO_SERVICE, ret);
 	const struct model_change change = {.edits = ret->at, .nedits = ret->len};
 	if (ret->len && !change_model(adviser->origin, adviser->text, &change, &moved)) {
 		changed_model_release(&moved);
@@ -101,11 +102,11 @@ static void check_after_moves(struct adviser *adviser, struct suggestions *s, ed
 	list_missed(moved.model ? moved.model : adviser->origin, adviser->work_limit, s);
 }
 
-/* Keeps the findings that the question is about, and takes out those that are only in doubt. */
+/* Keeps the findings that the question is about, and takes out those that are only uncertain. */
 static void select_missed(const struct model *m, const struct suggest_question *q,
                           struct suggestions *s)
 {
-	CLEANUP(vec_release) VEC(const char *) doubted = {0};
+	CLEANUP(vec_release) VEC(const char *) uncertain = {0};
 
 	if (q->service != NO_SERVICE) {
 		const char *name = str_text(m->strings, m->services[q->service].name);
@@ -116,10 +117,10 @@ static void select_missed(const struct model *m, const struct suggest_question *
 		DIAG_REMOVE(d, &s->missed, !is_about_shard(d, *q->shard));
 	diag_sort(&s->missed);
 	VEC_EACH(d, &s->missed.all)
-		if (is_doubt(d))
-			vec_push(&doubted, d->details ? d->details[0] : d->message);
-	s->doubts = ARENA_COPY(&s->missed.arena, &doubted);
-	s->ndoubts = doubted.len;
+		if (is_unknown(d))
+			vec_push(&uncertain, d->details ? d->details[0] : d->message);
+	s->unknowns = ARENA_COPY(&s->missed.arena, &uncertain);
+	s->nunknowns = uncertain.len;
 	DIAG_REMOVE(d, &s->missed, !is_about_requirement(d));
 }
 

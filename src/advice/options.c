@@ -1,7 +1,7 @@
 /* options - proposes the options with which `can` and `batches` accept the harm of a step */
 #include "advice/adviser_p.h"
 
-duration pause_to_accept(const struct maintenance_answer *a)
+duration pause_to_accept(const struct maintenance_result *a)
 {
 	size_t n;
 	const uint32_t *touched = state_touched(a->after, &n);
@@ -17,27 +17,27 @@ duration pause_to_accept(const struct maintenance_answer *a)
 	ARRAY_EACH(shard, touched, n) {
 		const struct outcome *o = state_outcome(a->after, *shard);
 
-		if (is_running(o) && o->rto != DURATION_NONE)
+		if (outcome_is_running(o) && o->rto != DURATION_NONE)
 			longest = MAX(longest, o->rto);
 	}
-	return round_time_up(longest);
+	return advice_round_time_up(longest);
 }
 
-void allow_stops(const struct maintenance_answer *a, struct model *m, option_words *ret)
+void allow_stops(const struct maintenance_result *a, struct model *m, option_words *ret)
 {
 	const struct model *now = engine_model(state_engine(a->after));
 	CLEANUP(vec_release) VEC(uint32_t) stopped = {0}, waiting = {0};
 	bool has_other_cause = false;
 
 	VEC_EACH(h, &a->harmed) {
-		const uint32_t service = owner_of_service(m, model_service_of(m, h->shard));
+		const uint32_t service = service_owner(m, model_service_of(m, h->shard));
 		const bool keeps_data = h->harm < HARM_RECENT_WRITES;
 
-		if (!(h->troubles & STOP_TROUBLES))
+		if (!(h->flags & STOP_FLAGS))
 			continue;
 		if (keeps_data && state_outcome(a->after, h->shard)->held)
 			vec_push(&waiting, service);
-		else if (keeps_data && has_one_server(now, h->shard) && !m->services[service].outside)
+		else if (keeps_data && shard_has_one_server(now, h->shard) && !m->services[service].outside)
 			vec_push(&stopped, service);
 		else
 			has_other_cause = true;

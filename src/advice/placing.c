@@ -26,10 +26,10 @@ static void survey_machines(struct adviser *adviser)
 		room->load[*d]++;
 	room->is_closed = arena_alloc(&adviser->arena, m->ndomains);
 	for (domain_id d = 1; d < m->ndomains; d++)
-		room->is_closed[d] = room->is_closed[m->domains[d].parent] || is_unknown_domain(m, d) ||
+		room->is_closed[d] = room->is_closed[m->domains[d].parent] || domain_is_unknown(m, d) ||
 		                     (adviser->down && state_gone(adviser->down, d));
 	room->only_witnesses = arena_alloc(&adviser->arena, m->ndomains);
-	find_witness_sites(m, room->only_witnesses);
+	machines_find_witness_sites(m, room->only_witnesses);
 	room->rtts = rtts_new(m, NULL);
 }
 
@@ -51,12 +51,12 @@ bool needs_new_machine(struct adviser *adviser, const struct replica_edit *edit)
 {
 	const struct model *m = adviser->m;
 
-	if (edit->to == NO_DOMAIN || edit->to == edit->from || !is_machine_or_part(m, edit->to))
+	if (edit->to == NO_DOMAIN || edit->to == edit->from || !domain_is_machine_or_part(m, edit->to))
 		return false;
 	const struct machine_room *room = room_for(adviser, model_service_of(m, edit->shard));
 	/* in a file of only a few hosts, one that runs several services takes another */
-	const bool runs_anything = m->nlevels == 1 && room->load[edit->to] > 1 && !is_sharded(m) &&
-	                           !m->is_imported;
+	const bool runs_anything = m->nlevels == 1 && room->load[edit->to] > 1 &&
+	                           !model_is_sharded(m) && !m->is_imported;
 
 	return !runs_anything && !machine_is_offered(room->uses[edit->to]);
 }
@@ -81,7 +81,7 @@ static bool is_in_other_region(const struct model *m, const struct replica_edit 
 
 bool leaves_region(const struct model *m, const struct replica_edit *edit)
 {
-	return is_in_other_region(m, edit, region_level(m));
+	return is_in_other_region(m, edit, level_of_regions(m));
 }
 
 bool is_long_way(struct adviser *adviser, const struct replica_edit *edit)
@@ -148,7 +148,7 @@ static bool takes_voter_abroad(const struct shard_layout *l, const struct replic
 {
 	const struct service *sv = &l->m->services[l->plan->service];
 
-	return is_move(edit) && (sv->default_roles.outside || offers_of(sv)->is_in_one_region) &&
+	return edit_is_move(edit) && (sv->default_roles.outside || offers_of(sv)->is_in_one_region) &&
 	       leaves_region(l->m, edit);
 }
 
@@ -190,10 +190,10 @@ static struct place_rank rank_place(const struct shard_layout *l, const struct r
 	struct place_rank rank = {{0}};
 
 	rank.of[RANK_CROWDED] = count_neighbors(l, edit->to, l->plan->level, edit->replica);
-	ARRAY_EACH(goal, sv->spread, sv->nspread)
-		rank.of[RANK_REQUIRED] += count_neighbors(l, edit->to, goal->level, edit->replica);
-	ARRAY_EACH(goal, sv->survive, sv->nsurvive)
-		SURVIVE_TERMS_EACH(term, goal)
+	ARRAY_EACH(requirement, sv->spread, sv->nspread)
+		rank.of[RANK_REQUIRED] += count_neighbors(l, edit->to, requirement->level, edit->replica);
+	ARRAY_EACH(requirement, sv->survive, sv->nsurvive)
+		SURVIVE_TERMS_EACH(term, requirement)
 			rank.of[RANK_REQUIRED] += count_neighbors(l, edit->to, term->level, edit->replica);
 	for (uint8_t level = 1; level < l->m->domains[near].level; level++)
 		if (is_spread_over(l, level))
@@ -299,7 +299,7 @@ static domain_id home_of_most(const struct shard_layout *l)
 
 static bool lay_out_shard(struct shard_layout *l, edit_list *ret)
 {
-	if (has_derived_members(l->m, l->shard))
+	if (shard_has_derived_members(l->m, l->shard))
 		return false;
 	members_of_shard(l->m, l->shard, &l->members);
 	if (l->plan->gathers)
@@ -324,11 +324,12 @@ static uint64_t work_of_layout(const struct shard_layout *l)
 /* A replica in a further datacenter would be a local quorum of its own. */
 static unsigned level_to_stay_in(const struct model *m, const struct layout_plan *plan)
 {
-	const unsigned local = local_quorum_level(&m->services[plan->service].sem, TARGET_WRITES);
+	const unsigned local = semantics_local_quorum_level(&m->services[plan->service].sem,
+	                                                    TARGET_WRITES);
 
 	if (local && local < plan->level)
 		return local;
-	return plan->may_leave_region ? 0 : region_level(m);
+	return plan->may_leave_region ? 0 : level_of_regions(m);
 }
 
 static struct shard_layout begin_layout(struct adviser *adviser, const struct layout_plan *plan)
@@ -405,7 +406,7 @@ bool plan_leader_moves(struct adviser *adviser, const struct layout_plan *plan, 
 	const struct service *sv = &m->services[plan->service];
 	const uint32_t end = sv->first_shard + sv->nshards;
 
-	if (plan->level == LEVEL_SHARED || has_derived_members(m, sv->first_shard))
+	if (plan->level == LEVEL_SHARED || shard_has_derived_members(m, sv->first_shard))
 		return false;
 	if (!afford(adviser, (uint64_t)sv->nshards * m->level_count[plan->level] * m->ndomains / 64))
 		return false;

@@ -196,10 +196,10 @@ const struct open_problem *find_problem(const struct trial *t, uint64_t key)
 	return NULL;
 }
 
-static bool survives_alone(struct analysis *a, uint32_t service, const struct survive_goal *goal,
-                           enum target target)
+static bool survives_alone(struct analysis *a, uint32_t service,
+                           const struct survive_requirement *requirement, enum target target)
 {
-	struct survive_goal needed = *goal;
+	struct survive_requirement needed = *requirement;
 
 	for (enum target t = 0; t < TARGETS; t++)
 		needed.targets[t] = t == target;
@@ -221,9 +221,9 @@ bool meets_demand(struct analysis *a, const struct demand *demand)
 
 	ARRAY_EACH(need, sv->needs, sv->nneeds)
 		if (m->services[need->service].quorum_name && demand->target != TARGET_DATA &&
-		    !survives_alone(a, need->service, demand->goal, TARGET_WRITES))
+		    !survives_alone(a, need->service, demand->requirement, TARGET_WRITES))
 			return false;
-	return survives_alone(a, demand->service, demand->goal, demand->target);
+	return survives_alone(a, demand->service, demand->requirement, demand->target);
 }
 
 static bool is_concerned(const bool *concerned, const struct open_problem *p)
@@ -240,7 +240,7 @@ static void list_problems(struct adviser *adviser, const struct subject_of_trial
 
 	analysis_set_work_limit(s->analysis, &search);
 	check_services(s->analysis, concerned, &findings);
-	t->meets_demand = t->demand.goal && meets_demand(s->analysis, &t->demand);
+	t->meets_demand = t->demand.requirement && meets_demand(s->analysis, &t->demand);
 	analysis_set_work_limit(s->analysis, NULL);
 	t->is_valid = end_search(adviser, &search);
 	VEC_EACH(d, &findings.all) {
@@ -272,7 +272,7 @@ static bool was_as_bad(const struct trial *before, const struct open_problem *p)
 	return false;
 }
 
-/* A warning without a fault, such as a doubt, is only something that remains. */
+/* A warning without a fault, such as an unknown, is only something that remains. */
 static bool breaks_requirement(const struct adviser *adviser, const struct trial *t,
                                const bool *concerned)
 {
@@ -288,8 +288,8 @@ static bool breaks_requirement(const struct adviser *adviser, const struct trial
 
 static bool is_same_demand(const struct demand *a, const struct demand *b)
 {
-	return a->goal && a->service == b->service && a->target == b->target &&
-	       !strcmp(a->goal->text, b->goal->text);
+	return a->requirement && a->service == b->service && a->target == b->target &&
+	       !strcmp(a->requirement->text, b->requirement->text);
 }
 
 static struct trial *find_trial(const struct adviser *adviser, const struct advice_draft *draft,
@@ -300,7 +300,7 @@ static struct trial *find_trial(const struct adviser *adviser, const struct advi
 	VEC_EACH(t, &adviser->trials) {
 		const struct model_change tried = change_of_draft(&(*t)->draft);
 
-		if (!is_same_change(&change, &tried))
+		if (!model_change_equals(&change, &tried))
 			continue;
 		if (!demand || !(*t)->is_valid || is_same_demand(&(*t)->demand, demand))
 			return *t;

@@ -17,7 +17,7 @@ static bool changes_system(const struct advice_draft *draft, uint32_t service)
 /* Returns NULL if the product doesn't say. */
 static const char *how_to_edit(const struct offers *offers, const struct replica_edit *edit)
 {
-	if (is_move(edit))
+	if (edit_is_move(edit))
 		return offers->how_to_move;
 	if (edit->from != NO_DOMAIN)
 		return NULL;

@@ -13,7 +13,8 @@ static bool domains_match(const struct model *m, const struct placement_class *f
 
 			while (domain_at_level(m, places[first], level) != domain)
 				first++;
-			if (first_in_domain(f, level, i) != (domain == NO_DOMAIN ? IN_NO_DOMAIN : first))
+			if (placement_class_first_in_domain(f, level, i) !=
+			    (domain == NO_DOMAIN ? IN_NO_DOMAIN : first))
 				return false;
 		}
 	return true;

@@ -101,7 +101,7 @@ static void find_dependencies_that_recover(struct needed_services *n, const stru
 /* ---- one service ---- */
 
 /* Includes one more shard in the best and the worst answers. Better answers are lower. */
-static void include_answers(struct service_answers *s, const struct outcome *o)
+static void include_availability(struct service_availability *s, const struct outcome *o)
 {
 	s->writes = o->writes < s->writes ? o->writes : s->writes;
 	s->reads = o->reads < s->reads ? o->reads : s->reads;
@@ -112,11 +112,11 @@ static void include_answers(struct service_answers *s, const struct outcome *o)
 /* For `shard_outage`. */
 static void stop_all_shards(struct needed_view *v, bool stops_reads)
 {
-	v->answers.writes = v->answers.all_writes = ANSWER_NO;
+	v->answers.writes = v->answers.all_writes = AVAILABLE_NO;
 	v->writer = NO_SHARD;
 	if (!stops_reads)
 		return;
-	v->answers.reads = v->answers.all_reads = ANSWER_NO;
+	v->answers.reads = v->answers.all_reads = AVAILABLE_NO;
 	v->reader = NO_SHARD;
 }
 
@@ -129,7 +129,7 @@ static struct needed_view evaluate_service(const struct needed_services *n, stru
 {
 	const struct service *sv = &t->a->model->services[service];
 	struct needed_view v = {.limits = limits,
-	                        .answers = {ANSWER_NO, ANSWER_YES, ANSWER_NO, ANSWER_YES},
+	                        .answers = {AVAILABLE_NO, AVAILABLE_YES, AVAILABLE_NO, AVAILABLE_YES},
 	                        .writer = NO_SHARD,
 	                        .reader = NO_SHARD};
 	bool all = n->of[service].all_needed;
@@ -137,16 +137,16 @@ static struct needed_view evaluate_service(const struct needed_services *n, stru
 
 	if (!n->of[service].needed)
 		return v;
-	for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++) {
-		struct outcome o = trial_outcome(t, g, v.limits);
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
+		struct outcome o = trial_outcome(t, shard, v.limits);
 
-		include_answers(&v.answers, &o);
-		if (first_out == NO_SHARD && is_shard_out(&o))
-			first_out = g;
-		if (v.writer == NO_SHARD && is_yes_or_partial(o.writes))
-			v.writer = g;
-		if (v.reader == NO_SHARD && is_yes_or_partial(o.reads))
-			v.reader = g;
+		include_availability(&v.answers, &o);
+		if (first_out == NO_SHARD && outcome_serves_nothing(&o))
+			first_out = shard;
+		if (v.writer == NO_SHARD && availability_serves(o.writes))
+			v.writer = shard;
+		if (v.reader == NO_SHARD && availability_serves(o.reads))
+			v.reader = shard;
 		if (!all && v.writer != NO_SHARD && v.reader != NO_SHARD)
 			break;
 	}

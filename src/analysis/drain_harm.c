@@ -6,7 +6,7 @@
 
 bool is_sound(const struct outcome *o)
 {
-	return is_running(o) && !o->split;
+	return outcome_is_running(o) && !o->split;
 }
 
 static bool loses_more_data(const struct outcome *was, const struct outcome *is)
@@ -30,16 +30,16 @@ static bool loses_requests(const struct protection *only, enum target t, const s
 {
 	if (only && only->partial)
 		return target_holds(t, was) && !target_holds(t, is);
-	return loses_clients(t, was, is);
+	return outcome_loses_clients(t, was, is);
 }
 
 bool loses_protected(const struct protection *only, duration may_lose, const struct outcome *was,
                      const struct outcome *is)
 {
 	for (enum target t = TARGET_WRITES; t <= TARGET_READS; t++)
-		if (protects_target(only, t) && loses_requests(only, t, was, is))
+		if (protection_covers_target(only, t) && loses_requests(only, t, was, is))
 			return true;
-	return protects_target(only, TARGET_DATA) && loses_data(only, may_lose, was, is);
+	return protection_covers_target(only, TARGET_DATA) && loses_data(only, may_lose, was, is);
 }
 
 static enum shard_harm harm_to_target(const struct shard_step *step, const struct protection *only)
@@ -57,16 +57,18 @@ static enum shard_harm harm_to_target(const struct shard_step *step, const struc
 
 enum shard_harm maintenance_harm(const struct shard_step *step, const struct protection *only)
 {
-	const trouble_set troubles = step->troubles & ~accepted_troubles(step->is, step->may_lose);
+	const shard_flags flags = step->flags & ~shard_flags_accepted(step->is, step->may_lose);
 
 	if (step->may_stop && (!only || only->keep != TARGET_DATA)) {
-		const enum shard_harm harm = harm_of(troubles);
+		const enum shard_harm harm = harm_of(flags);
 
-		return harm >= HARM_RECENT_WRITES && protects_target(only, TARGET_DATA) ? harm : HARM_NONE;
+		return harm >= HARM_RECENT_WRITES && protection_covers_target(only, TARGET_DATA) ?
+		           harm :
+		           HARM_NONE;
 	}
 	if (only && only->keep != TARGETS)
 		return harm_to_target(step, only);
-	const enum shard_harm harm = troubles & ~RESERVE_TROUBLES ? harm_of(troubles) : HARM_NONE;
+	const enum shard_harm harm = flags & ~RESERVE_FLAGS ? harm_of(flags) : HARM_NONE;
 	if (harm > HARM_PARTIAL)
 		return harm;
 	/* a shard that is down already needs the replicas that are left to come back */
@@ -95,7 +97,8 @@ static bool is_lost_to_one_failure(struct analysis *a, const struct further_fail
 		const struct outcome then =
 			outcome_after_changes(a->engine, is->start, &failed, LIMITS_AS_BEFORE);
 
-		if (loses_protected(further->only, accepted_loss(a->model, was->service), &now, &then))
+		if (loses_protected(further->only, service_accepted_loss(a->model, was->service), &now,
+		                    &then))
 			return true;
 	}
 	return false;
@@ -105,7 +108,7 @@ static bool survives_less(const struct protection *only, const struct survival *
                           const struct survival *is)
 {
 	for (enum target t = 0; t < TARGETS; t++) {
-		if (!protects_target(only, t))
+		if (!protection_covers_target(only, t))
 			continue;
 		if (only && only->partial ? was->holds[t] && !is->holds[t] :
 		                            (is->unserved[t] & ~was->unserved[t]) != 0)
@@ -118,16 +121,17 @@ enum headroom compare_headroom(struct analysis *a, const struct further_failures
                                const struct placement_class *was, const struct placement_class *is)
 {
 	enum headroom found = HEADROOM_KEPT;
-	struct level_goal any;
+	struct level_requirement any;
 
 	if (is_lost_to_one_failure(a, further, was, is))
 		return HEADROOM_LOST;
 	for (uint32_t failures = 1; failures <= further->most; failures++) {
-		const struct survive_goal *goal = require_any(&any, failures, further->level);
+		const struct survive_requirement *requirement = survive_require_any(&any, failures,
+		                                                                    further->level);
 		struct survival now, then;
 
-		placement_class_survive(a, was, goal, &now);
-		placement_class_survive(a, is, goal, &then);
+		placement_class_survive(a, was, requirement, &now);
+		placement_class_survive(a, is, requirement, &then);
 		if (survives_less(further->only, &now, &then))
 			return HEADROOM_LOST;
 		if (then.undecided)

@@ -8,22 +8,22 @@
 /* What a maintenance step does to a shard. */
 struct shard_step {
 	const struct outcome *was, *is;
-	trouble_set troubles; /* those that the step adds */
-	bool takes_replica;   /* it only matters if the shard has stopped, or has lost data before */
-	bool may_stop;        /* see may_stop() */
-	duration may_lose;    /* see accepted_loss() */
+	shard_flags flags;  /* those that the step adds */
+	bool takes_replica; /* it only matters if the shard has stopped, or has lost data before */
+	bool may_stop;      /* see may_stop() */
+	duration may_lose;  /* see service_accepted_loss() */
 };
 
 /* The harm to a part of a service only counts through that service. */
 static inline bool counts_harm_to(const struct protection *only, const struct model *m,
                                   uint32_t service)
 {
-	return protects_service(only, service) && !is_part_of_service(&m->services[service]);
+	return protection_covers_service(only, service) && !service_is_part(&m->services[service]);
 }
 /* Returns whether only harm to the data of a service counts. */
 static inline bool may_stop(const struct model *m, uint32_t service)
 {
-	return m->services[owner_of_service(m, service)].may_stop;
+	return m->services[service_owner(m, service)].may_stop;
 }
 /* Returns whether a shard runs, and on one side only. */
 bool is_sound(const struct outcome *o);

@@ -8,7 +8,7 @@
 
 void place_list_unique(place_list *list)
 {
-	vec_sort(list, by_number);
+	vec_sort(list, bisect_compare);
 	VEC_KEEP(p, list, p == list->at || p[-1] != *p);
 }
 

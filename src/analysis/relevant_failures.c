@@ -90,8 +90,8 @@ static void relevant_to_needed(struct failure_trial *t, uint32_t service, place_
 	bool stopped = v.writer == NO_SHARD || v.reader == NO_SHARD;
 
 	if (is_needed_whole(t->a, service) || (stopped && service_may_recover(t->a, service))) {
-		for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++)
-			relevant_to_shard(t, g, ret);
+		for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++)
+			relevant_to_shard(t, shard, ret);
 		return;
 	}
 	if (v.writer != NO_SHARD)
@@ -136,7 +136,8 @@ static bool level_reaches(const struct placement_class *f, struct survive_term t
 	for (uint16_t i = 0; i < f->n; i++) {
 		uint32_t closing = placement_class_closing(f, term.level, i);
 
-		if (first_in_domain(f, term.level, i) != IN_NO_DOMAIN || (closing && closing <= term.count))
+		if (placement_class_first_in_domain(f, term.level, i) != IN_NO_DOMAIN ||
+		    (closing && closing <= term.count))
 			return true;
 	}
 	return false;

@@ -7,7 +7,7 @@ bool spread_is_in_domain(const struct placement_class *f, uint8_t level, uint16_
 {
 	if (level == LEVEL_SHARED)
 		return f->coverage[(size_t)unit * f->n + replica];
-	return first_in_domain(f, level, replica) == unit;
+	return placement_class_first_in_domain(f, level, replica) == unit;
 }
 
 /* Writes the number of replicas in each domain, [domain_refs()]. */
@@ -15,13 +15,13 @@ static void count_replicas(const struct placement_class *f, uint8_t level, uint1
 {
 	memset(ret, 0, domain_refs(f, level) * sizeof(*ret));
 	for (uint16_t i = 0; i < f->n; i++) {
-		if (!counts_for_spread(f, i))
+		if (!spread_counts_replica(f, i))
 			continue;
 		if (level == LEVEL_SHARED)
 			for (uint16_t u = 0; u < f->nshared; u++)
 				ret[u] = (uint16_t)(ret[u] + spread_is_in_domain(f, level, u, i));
-		else if (first_in_domain(f, level, i) != IN_NO_DOMAIN)
-			ret[first_in_domain(f, level, i)]++;
+		else if (placement_class_first_in_domain(f, level, i) != IN_NO_DOMAIN)
+			ret[placement_class_first_in_domain(f, level, i)]++;
 	}
 }
 
@@ -53,16 +53,17 @@ uint32_t spread_excess(const struct placement_class *f, uint8_t level, uint32_t 
 }
 
 uint32_t spread_allowed(const struct placement_class *f, const struct service *sv,
-                        const struct spread_goal *goal)
+                        const struct spread_requirement *requirement)
 {
-	return goal->kind == SPREAD_EVEN ? f->even[goal - sv->spread] : goal->count;
+	return requirement->kind == SPREAD_EVEN ? f->even[requirement - sv->spread] :
+	                                          requirement->count;
 }
 
 bool spread_holds(const struct placement_class *f, const struct service *sv,
-                  const struct spread_goal *goal)
+                  const struct spread_requirement *requirement)
 {
-	struct domain_load c = spread_fullest_domain(f, goal->level);
+	struct domain_load c = spread_fullest_domain(f, requirement->level);
 
-	return goal->kind == SPREAD_AT_LEAST ? c.distinct >= goal->count
-	                                     : c.most <= spread_allowed(f, sv, goal);
+	return requirement->kind == SPREAD_AT_LEAST ? c.distinct >= requirement->count
+	                                            : c.most <= spread_allowed(f, sv, requirement);
 }

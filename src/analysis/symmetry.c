@@ -31,7 +31,7 @@ static void add_shard_shapes(struct symmetry *y, struct analysis *a, uint32_t sh
 	const domain_id *places = shard_places(y->m, shard);
 	uint16_t kinds[f->n];
 
-	find_replica_kinds(a->engine, shard, f->start, kinds);
+	shortcuts_replica_kinds(a->engine, shard, f->start, kinds);
 	for (uint16_t i = 0; i < f->n; i++) {
 		y->shape[places[i]] += summand(shard, kinds[i] + 1u);
 		note_level(y, y->m->domains[places[i]].level);
@@ -72,8 +72,8 @@ static void add_replica_shapes(struct symmetry *y, struct analysis *a)
 				note_level(y, level);
 		ARRAY_EACH(need, sv->needs, sv->nneeds)
 			note_level(y, need->level);
-		for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++)
-			add_shard_shapes(y, a, g, is_named);
+		for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++)
+			add_shard_shapes(y, a, shard, is_named);
 	}
 }
 
@@ -87,7 +87,7 @@ static void add_domain_shapes(struct symmetry *y, const struct analysis *a)
 		ARRAY_EACH(member, m->shared[s].members, m->shared[s].nmembers)
 			y->shape[*member] += summand(OF_SHARED, s);
 	for (domain_id d = m->ndomains - 1; d > ROOT; d--) {
-		uint32_t traits = (uint32_t)m->domains[d].level << 1 | goes_down_with_children(m, d);
+		uint32_t traits = (uint32_t)m->domains[d].level << 1 | domain_goes_down_with_children(m, d);
 
 		if (a->start)
 			traits = traits << 16 | (uint32_t)state_mark(a->start, d) << 8 |

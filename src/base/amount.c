@@ -7,7 +7,7 @@
 
 #include "base/mem.h"
 
-#define MOST_BYTES 1e18
+#define MAX_BYTES 1e18
 
 struct amount_unit { const char *name; double bytes; };
 
@@ -32,12 +32,12 @@ static const struct amount_unit *unit_named(const struct amount_unit *units, con
 static bool parse(const char *text, const struct amount_unit *units, const char *expected,
                   double *ret, const char **ret_why)
 {
-	size_t len = decimal_length(text);
+	size_t len = amount_decimal_length(text);
 	double number = len ? strtod(text, NULL) : 0;
 	const struct amount_unit *unit =
 		len && !text[len] && number == 0 ? &units[0] : unit_named(units, text + len);
 
-	if (!len || !unit || number * unit->bytes > MOST_BYTES) {
+	if (!len || !unit || number * unit->bytes > MAX_BYTES) {
 		*ret_why = !len || !unit ? expected : "value too large";
 		return false;
 	}
@@ -87,7 +87,7 @@ char *bandwidth_text(double bytes_per_s, char out[32])
 	                     bytes_per_s, out);
 }
 
-size_t decimal_length(const char *text)
+size_t amount_decimal_length(const char *text)
 {
 	size_t whole = strspn(text, "0123456789");
 	size_t after = whole && text[whole] == '.' ? strspn(text + whole + 1, "0123456789") : 0;

@@ -40,7 +40,7 @@ uint8_t character_traits(int32_t cp)
 	return traits;
 }
 
-char *normalize_characters(const char *text, size_t *len, bool folded)
+char *characters_normalize(const char *text, size_t *len, bool folded)
 {
 	int how = UTF8PROC_STABLE | UTF8PROC_COMPOSE |
 	          (folded ? UTF8PROC_CASEFOLD | UTF8PROC_COMPAT | UTF8PROC_IGNORE : 0);

@@ -4,14 +4,14 @@
 #include <stdlib.h>
 #include <string.h>
 
-void offers_begin(struct completions *o, const char *typed, size_t len)
+void completions_begin(struct completions *o, const char *typed, size_t len)
 {
-	offers_release(o);
+	completions_release(o);
 	o->typed = xstrndup(typed, len);
 	o->len = strlen(o->typed);
 }
 
-void offers_release(struct completions *o)
+void completions_release(struct completions *o)
 {
 	for (size_t i = 0; i < o->all.len; i++) {
 		free(o->all.at[i].word);
@@ -46,7 +46,7 @@ static size_t common_prefix(const struct completions *o, const char *word, size_
 	return same;
 }
 
-void offer_without_prefix(struct completions *o, const char *word, const char *about)
+void completions_add_without_prefix(struct completions *o, const char *word, const char *about)
 {
 	size_t common = o->all.len ? common_prefix(o, word, o->common) : strlen(word);
 
@@ -58,11 +58,11 @@ void offer_without_prefix(struct completions *o, const char *word, const char *a
 	o->common = common;
 }
 
-char *offers_common(const struct completions *o)
+char *completions_common(const struct completions *o)
 {
 	if (!o->all.len)
 		return NULL;
-	if (o->all.len > 1 && (o->common < o->len || !offers_match(o, o->all.at[0].word)))
+	if (o->all.len > 1 && (o->common < o->len || !completions_match(o, o->all.at[0].word)))
 		return NULL;
 	return xstrndup(o->all.at[0].word, o->common);
 }

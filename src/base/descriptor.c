@@ -8,7 +8,7 @@
 #include <time.h>
 #include <unistd.h>
 
-bool open_private_pipe(int fds[2])
+bool descriptor_open_pipe(int fds[2])
 {
 	if (pipe(fds) != 0)
 		return false;
@@ -18,7 +18,7 @@ bool open_private_pipe(int fds[2])
 	return true;
 }
 
-int wait_until_readable(int fd, int64_t ms, const sigset_t *signals)
+int descriptor_wait_readable(int fd, int64_t ms, const sigset_t *signals)
 {
 	const struct timespec timeout = {.tv_sec = ms / 1000, .tv_nsec = (long)(ms % 1000) * 1000000};
 	fd_set readable;
@@ -51,7 +51,7 @@ static int write_zeros(int fd, off_t from, off_t to)
 	return 0;
 }
 
-int extend_file(int fd, off_t size)
+int descriptor_extend_file(int fd, off_t size)
 {
 	struct stat before;
 

@@ -82,7 +82,7 @@ static unsigned fold(const char *text, int32_t out[COMPARED])
 	}
 	if (!marks || n > COMPARED)
 		return n;
-	CLEANUP(free_pointer) char *text_folded = normalize_characters(text, &len, true);
+	CLEANUP(free_pointer) char *text_folded = characters_normalize(text, &len, true);
 	unsigned nfolded = text_folded ? decode(text_folded, folded) : COMPARED + 1;
 
 	if (nfolded > COMPARED)
@@ -114,7 +114,7 @@ unsigned edit_distance(const char *a, const char *b, unsigned limit)
 }
 
 /* Keeps the first candidate with the fewest edits, as in the first released version. */
-static void offer_as_released(struct suggestion *s, const char *candidate, unsigned limit)
+static void offer_as_released(struct did_you_mean *s, const char *candidate, unsigned limit)
 {
 	unsigned distance;
 
@@ -127,7 +127,7 @@ static void offer_as_released(struct suggestion *s, const char *candidate, unsig
 	s->released_distance = distance;
 }
 
-static void add_close(struct suggestion *s, const char *candidate, unsigned distance,
+static void add_close(struct did_you_mean *s, const char *candidate, unsigned distance,
                       unsigned length_difference)
 {
 	if (distance > s->distance ||
@@ -155,7 +155,7 @@ static unsigned most_edits(size_t a, size_t b)
 	return third < COMPARED ? (unsigned)third : COMPARED;
 }
 
-void suggest_offer(struct suggestion *s, const char *candidate)
+void did_you_mean_offer(struct did_you_mean *s, const char *candidate)
 {
 	size_t wanted = strlen(s->wanted), offered = strlen(candidate);
 	size_t apart = wanted > offered ? wanted - offered : offered - wanted;
@@ -171,7 +171,7 @@ void suggest_offer(struct suggestion *s, const char *candidate)
 		add_close(s, candidate, distance, difference);
 }
 
-void sb_add_close(struct strbuf *sb, const struct suggestion *s)
+void sb_add_close(struct strbuf *sb, const struct did_you_mean *s)
 {
 	size_t shown = s->nclose < COUNT_OF(s->close) ? s->nclose : COUNT_OF(s->close);
 
@@ -183,7 +183,7 @@ void sb_add_close(struct strbuf *sb, const struct suggestion *s)
 		sb_addf(sb, " or one of %zu more", s->nclose - shown);
 }
 
-void sb_add_suggestion(struct strbuf *sb, const struct suggestion *s)
+void sb_add_suggestion(struct strbuf *sb, const struct did_you_mean *s)
 {
 	if (!s->nclose)
 		return;
@@ -192,7 +192,7 @@ void sb_add_suggestion(struct strbuf *sb, const struct suggestion *s)
 	sb_addc(sb, '?');
 }
 
-void sb_add_released_suggestion(struct strbuf *sb, const struct suggestion *s)
+void sb_add_released_suggestion(struct strbuf *sb, const struct did_you_mean *s)
 {
 	if (!s->released)
 		return;

@@ -74,7 +74,7 @@ void *xcalloc_large(uint64_t count, size_t size)
 {
 	char *at = xcalloc(count, size);
 
-	prefer_huge_pages(at, (size_t)count * size);
+	platform_prefer_huge_pages(at, (size_t)count * size);
 	return at;
 }
 

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-bool is_conflict_marker(const char *line, size_t len, char sign)
+bool merge_conflict_is_marker(const char *line, size_t len, char sign)
 {
 	size_t n = 0;
 
@@ -19,12 +19,13 @@ static const char *find_marker(const char *text, size_t len, char sign)
 
 	memset(marker, sign, sizeof(marker));
 	for (const char *at = text; (at = memmem(at, (size_t)(end - at), marker, sizeof(marker))); at++)
-		if ((at == text || at[-1] == '\n') && is_conflict_marker(at, (size_t)(end - at), sign))
+		if ((at == text || at[-1] == '\n') &&
+		    merge_conflict_is_marker(at, (size_t)(end - at), sign))
 			return at;
 	return NULL;
 }
 
-const char *find_merge_conflict(const char *text, size_t len)
+const char *merge_conflict_find(const char *text, size_t len)
 {
 	const char *first = find_marker(text, len, '<');
 

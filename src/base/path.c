@@ -18,7 +18,7 @@ char *path_real(const char *path)
 	return real;
 }
 
-char *folder_of(const char *path)
+char *path_directory(const char *path)
 {
 	const char *slash = strrchr(path, '/');
 	CLEANUP(free_pointer) char *named =
@@ -27,10 +27,10 @@ char *folder_of(const char *path)
 	return path_real(named);
 }
 
-char *path_in_real_folder(const char *path)
+char *path_in_real_directory(const char *path)
 {
 	const char *slash = strrchr(path, '/');
-	CLEANUP(free_pointer) char *folder = folder_of(path);
+	CLEANUP(free_pointer) char *folder = path_directory(path);
 	struct strbuf standing = {0};
 
 	if (folder)
@@ -38,7 +38,7 @@ char *path_in_real_folder(const char *path)
 	return standing.text;
 }
 
-bool make_folders_of(const char *path)
+bool path_make_directories(const char *path)
 {
 	CLEANUP(free_pointer) char *copy = xstrdup(path);
 

@@ -36,7 +36,7 @@
 #define MAX_FREE_MEMORY (1 << 30)
 #define HUGE_PAGE ((uintptr_t)2 << 20)
 
-void keep_freed_memory(void)
+void platform_keep_freed_memory(void)
 {
 #ifdef __GLIBC__
 	mallopt(M_MMAP_THRESHOLD, MAX_HEAP_ARRAY);
@@ -44,7 +44,7 @@ void keep_freed_memory(void)
 #endif
 }
 
-void prefer_huge_pages(void *at, size_t size)
+void platform_prefer_huge_pages(void *at, size_t size)
 {
 #ifdef MADV_HUGEPAGE
 	uintptr_t within_page = (uintptr_t)sysconf(_SC_PAGESIZE) - 1;
@@ -59,7 +59,7 @@ void prefer_huge_pages(void *at, size_t size)
 #endif
 }
 
-size_t address_space_size(void)
+size_t platform_address_space_size(void)
 {
 	char text[64] = "";
 	int fd = open("/proc/self/statm", O_RDONLY | O_CLOEXEC);
@@ -73,14 +73,14 @@ size_t address_space_size(void)
 
 /* ---- processes ---- */
 
-void end_with_parent(void)
+void platform_end_with_parent(void)
 {
 #ifdef __linux__
 	prctl(PR_SET_PDEATHSIG, SIGKILL);
 #endif
 }
 
-short spawn_flag_for_new_session(void)
+short platform_new_session_flag(void)
 {
 #ifdef POSIX_SPAWN_SETSID
 	return POSIX_SPAWN_SETSID;
@@ -89,7 +89,7 @@ short spawn_flag_for_new_session(void)
 #endif
 }
 
-char *program_path(void)
+char *platform_program_path(void)
 {
 #ifdef __APPLE__
 	char path[PATH_MAX];
@@ -103,7 +103,7 @@ char *program_path(void)
 
 /* ---- files ---- */
 
-struct timespec modification_time(const struct stat *st)
+struct timespec platform_modification_time(const struct stat *st)
 {
 #ifdef __APPLE__
 	return st->st_mtimespec;
@@ -140,14 +140,14 @@ static bool is_local_file_system(const struct statfs *st)
 }
 #endif
 
-bool is_on_local_disk(const char *path)
+bool platform_is_on_local_disk(const char *path)
 {
 	struct statfs st;
 
 	return statfs(path, &st) == 0 && is_local_file_system(&st);
 }
 
-FILE *open_memory_file(void)
+FILE *platform_open_memory_file(void)
 {
 #ifdef MFD_CLOEXEC
 	int fd = memfd_create("faultline", MFD_CLOEXEC);
@@ -170,7 +170,7 @@ static ssize_t pass_to_writer(void *cookie, const char *text, size_t len)
 	return len;
 }
 
-FILE *open_writer_stream(struct stream_writer *writer)
+FILE *platform_open_writer_stream(struct stream_writer *writer)
 {
 #ifdef __APPLE__
 	return funopen(writer, NULL, pass_to_writer, NULL, NULL);
@@ -181,7 +181,7 @@ FILE *open_writer_stream(struct stream_writer *writer)
 
 /* ---- time ---- */
 
-clockid_t coarse_clock(void)
+clockid_t platform_coarse_clock(void)
 {
 #ifdef CLOCK_MONOTONIC_COARSE
 	return CLOCK_MONOTONIC_COARSE;
@@ -192,7 +192,7 @@ clockid_t coarse_clock(void)
 
 /* ---- hashes ---- */
 
-void sha256_digest(const void *data, size_t len, unsigned char out[SHA256_BYTES])
+void platform_sha256(const void *data, size_t len, unsigned char out[SHA256_BYTES])
 {
 #ifdef __APPLE__
 	const unsigned char *bytes = data;
@@ -216,7 +216,7 @@ void sha256_digest(const void *data, size_t len, unsigned char out[SHA256_BYTES]
 #endif
 }
 
-void copy_extended_attributes(const char *path, int fd)
+void platform_copy_extended_attributes(const char *path, int fd)
 {
 #ifdef __linux__
 	static char names[1 << 16], value[1 << 16]; /* the limits of the kernel */
@@ -233,7 +233,7 @@ void copy_extended_attributes(const char *path, int fd)
 #endif
 }
 
-bool passes_group_on(const struct stat *directory)
+bool platform_passes_group_on(const struct stat *directory)
 {
 #ifdef __linux__
 	return directory->st_mode & S_ISGID;

@@ -59,7 +59,7 @@ static int spawn(struct process *p, const struct program *what,
 	sigfillset(&all);
 	short flags = POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF;
 	if (what->apart)
-		flags |= spawn_flag_for_new_session();
+		flags |= platform_new_session_flag();
 	posix_spawnattr_setflags(&attributes, flags);
 	posix_spawnattr_setsigmask(&attributes, &none);
 	posix_spawnattr_setsigdefault(&attributes, &all);
@@ -129,7 +129,7 @@ void process_stop(struct process *p)
 	process_wait(p);
 }
 
-bool exited_successfully(int status)
+bool process_succeeded(int status)
 {
 	return WIFEXITED(status) && WEXITSTATUS(status) == 0;
 }
@@ -180,7 +180,7 @@ static bool run_and_read(const struct program *what, int pipe[2], FILE *errors, 
 	close(pipe[1]);
 	whole = begun && read_all(pipe[0], most, ret);
 	close(pipe[0]); /* ends a program that still writes */
-	if (!begun || (exited_successfully(process_wait(&p)) && whole))
+	if (!begun || (process_succeeded(process_wait(&p)) && whole))
 		return begun;
 	if (whole)
 		add_first_line(why, errors, "it did not say why");
@@ -193,7 +193,7 @@ bool process_ask(const struct program *what, size_t most, struct strbuf *ret, st
 {
 	FILE *errors = tmpfile();
 	int fds[2];
-	bool ok = errors && open_private_pipe(fds);
+	bool ok = errors && descriptor_open_pipe(fds);
 
 	if (ok)
 		ok = run_and_read(what, fds, errors, most, ret, why);

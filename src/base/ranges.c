@@ -16,7 +16,7 @@ static size_t read_number(const char *text, const char *end, uint64_t *ret)
 	size_t n = 0;
 
 	*ret = 0;
-	for (; text + n < end && is_digit(text[n]); n++)
+	for (; text + n < end && ascii_is_digit(text[n]); n++)
 		*ret = n < MAX_DIGITS ? *ret * 10 + (uint64_t)(text[n] - '0') : UINT32_MAX + UINT64_C(1);
 	return n;
 }
@@ -54,7 +54,7 @@ bool range_parse(struct range *r, const char *text, size_t len, const char **ret
 	r->count = 1;
 	r->nparts = 0;
 	for (const char *close; (close = memchr(at, ')', (size_t)(end - at))); at = close + 1) {
-		const char *open = find_last_byte(at, '(', (size_t)(close - at));
+		const char *open = text_find_last_byte(at, '(', (size_t)(close - at));
 		const char *dots = open ? memmem(open, (size_t)(close - open), "..", 2) : NULL;
 
 		if (!dots)

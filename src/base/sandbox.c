@@ -42,7 +42,7 @@ static size_t memory_limit; /* of the address space; 0 for no limit */
  */
 static void on_no_memory(size_t bytes)
 {
-	size_t used = memory_limit ? address_space_size() : 0;
+	size_t used = memory_limit ? platform_address_space_size() : 0;
 
 	_exit(used && (bytes > memory_limit || used + bytes + SLACK > memory_limit) ?
 	          STATUS_OVER_LIMIT :
@@ -53,7 +53,7 @@ static void on_no_memory(size_t bytes)
 static void limit_memory(size_t bytes)
 {
 #if !defined(__SANITIZE_ADDRESS__)
-	size_t used = bytes ? address_space_size() : 0;
+	size_t used = bytes ? platform_address_space_size() : 0;
 	struct rlimit limit;
 
 	if (!used || getrlimit(RLIMIT_AS, &limit))
@@ -93,13 +93,13 @@ static void limit_seconds(double seconds)
 	setitimer(ITIMER_PROF, &timer, NULL);
 }
 
-_Noreturn static void run_child(const struct confined_limits *limits, confined_work *work,
+_Noreturn static void run_child(const struct sandbox_limits *limits, sandbox_work *work,
                                 void *context, int fd, pid_t parent)
 {
 	int status;
 
 	reset_signals();
-	end_with_parent();
+	platform_end_with_parent();
 	if (getppid() != parent) /* the parent ended before that took effect */
 		_exit(STATUS_OUT_OF_MEMORY);
 	on_out_of_memory(on_no_memory);
@@ -114,15 +114,15 @@ _Noreturn static void run_child(const struct confined_limits *limits, confined_w
 
 /* ---- parent ---- */
 
-struct sandboxed_child *confine(const struct confined_limits *limits, confined_work *work,
-                                void *context, const char **ret_why)
+struct sandboxed_child *sandbox_start(const struct sandbox_limits *limits, sandbox_work *work,
+                                      void *context, const char **ret_why)
 {
 	struct sandboxed_child *c = xcalloc(1, sizeof(*c));
 	int fds[2] = {-1, -1};
 	pid_t parent = getpid();
 
 	signal(SIGCHLD, SIG_DFL); /* waitpid() fails while SIGCHLD is ignored */
-	c->pid = open_private_pipe(fds) ? fork() : -1;
+	c->pid = descriptor_open_pipe(fds) ? fork() : -1;
 	if (!c->pid)
 		run_child(limits, work, context, fds[1], parent);
 	if (c->pid < 0)
@@ -137,7 +137,7 @@ struct sandboxed_child *confine(const struct confined_limits *limits, confined_w
 	return NULL;
 }
 
-bool confined_read(struct sandboxed_child *c, int ms, struct strbuf *ret)
+bool sandbox_read(struct sandboxed_child *c, int ms, struct strbuf *ret)
 {
 	struct pollfd in = {.fd = c->fd, .events = POLLIN};
 	char chunk[CHUNK];
@@ -158,9 +158,9 @@ bool confined_read(struct sandboxed_child *c, int ms, struct strbuf *ret)
 	return !c->ended && !c->large;
 }
 
-struct confined_end confined_end(struct sandboxed_child *c)
+struct sandbox_end sandbox_finish(struct sandboxed_child *c)
 {
-	struct confined_end end = {.how = CONFINED_DONE};
+	struct sandbox_end end = {.how = SANDBOX_DONE};
 	int status = 0;
 
 	close(c->fd);
@@ -172,13 +172,13 @@ struct confined_end confined_end(struct sandboxed_child *c)
 		out_of_memory(0);
 	if (WIFEXITED(status)) {
 		end.status = WEXITSTATUS(status);
-		end.how = end.status == STATUS_OVER_LIMIT ? CONFINED_LARGE : CONFINED_DONE;
+		end.how = end.status == STATUS_OVER_LIMIT ? SANDBOX_LARGE : SANDBOX_DONE;
 	} else {
 		end.signal = WTERMSIG(status);
-		end.how = end.signal == SIGPROF ? CONFINED_LATE : CONFINED_CRASHED;
+		end.how = end.signal == SIGPROF ? SANDBOX_LATE : SANDBOX_CRASHED;
 	}
 	if (c->large)
-		end.how = CONFINED_LARGE;
+		end.how = SANDBOX_LARGE;
 	free(c);
 	return end;
 }

@@ -8,7 +8,7 @@ char *sha256_hex(const void *data, size_t len, char out[SHA256_HEX])
 	static const char digits[] = "0123456789abcdef";
 	unsigned char digest[SHA256_BYTES];
 
-	sha256_digest(data, len, digest);
+	platform_sha256(data, len, digest);
 	for (size_t i = 0; i < SHA256_BYTES; i++) {
 		out[2 * i] = digits[digest[i] >> 4];
 		out[2 * i + 1] = digits[digest[i] & 15];

@@ -7,7 +7,7 @@
 
 #define BLANKS " \t\r\n"
 
-bool is_listed(const char *words, const char *word)
+bool words_contain(const char *words, const char *word)
 {
 	size_t len = strlen(word);
 
@@ -35,7 +35,7 @@ char sb_add_unquoted(struct strbuf *sb, const char **text)
 	return quote;
 }
 
-bool split_words(const char *text, struct arena *a, word_list *ret, const char **ret_why)
+bool shell_split_words(const char *text, struct arena *a, word_list *ret, const char **ret_why)
 {
 	for (text += strspn(text, BLANKS); *text; text += strspn(text, BLANKS)) {
 		CLEANUP(sb_release) struct strbuf word = {0};

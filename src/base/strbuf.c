@@ -70,7 +70,7 @@ void sb_addf(struct strbuf *sb, const char *fmt, ...)
 	va_end(ap);
 }
 
-intmax_t next_integer(const char *type, va_list *ap)
+intmax_t sb_next_integer(const char *type, va_list *ap)
 {
 	return *type == 'j' ? va_arg(*ap, intmax_t) :
 	       *type == 'z' ? (intmax_t)va_arg(*ap, size_t) :

@@ -159,7 +159,8 @@ static const char *likely_encoding(const char *text, size_t len, size_t bad)
 	len = len - bad < 65536 ? len : bad + 65536;
 	for (size_t at = bad; at < len; at++) {
 		unsigned char c = (unsigned char)text[at];
-		bool in_word = at && is_letter(text[at - 1]) && at + 1 < len && is_letter(text[at + 1]);
+		bool in_word = at && ascii_is_letter(text[at - 1]) && at + 1 < len &&
+		               ascii_is_letter(text[at + 1]);
 
 		run = c < 0x80 ? 0 : run + 1;
 		if (run > 2)
@@ -184,7 +185,7 @@ static bool has_utf8(const char *text, size_t len)
 static bool is_word(const char *name)
 {
 	for (; *name; name++)
-		if (!is_letter(*name) && !is_digit(*name) && !strchr("_./+,@%-", *name))
+		if (!ascii_is_letter(*name) && !ascii_is_digit(*name) && !strchr("_./+,@%-", *name))
 			return false;
 	return true;
 }

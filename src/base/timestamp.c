@@ -8,20 +8,20 @@
 #include "base/duration.h"
 #include "base/mem.h"
 
-#define MOST_SECONDS 253402300800 /* start of the year 10000 */
+#define MAX_SECONDS 253402300800 /* start of the year 10000 */
 
-int64_t moment_now(void)
+int64_t timestamp_now(void)
 {
 	const char *fixed = getenv("SOURCE_DATE_EPOCH");
 	struct timespec ts;
 
 	if (fixed && *fixed)
-		return (int64_t)strtoull(fixed, NULL, 10) % MOST_SECONDS * 1000;
+		return (int64_t)strtoull(fixed, NULL, 10) % MAX_SECONDS * 1000;
 	clock_gettime(CLOCK_REALTIME, &ts);
 	return (int64_t)ts.tv_sec * 1000 + ts.tv_nsec / 1000000;
 }
 
-void sb_add_moment(struct strbuf *sb, int64_t ms)
+void sb_add_timestamp(struct strbuf *sb, int64_t ms)
 {
 	time_t t = (time_t)(ms / 1000);
 	struct tm tm;
@@ -44,7 +44,7 @@ void sb_add_utc(struct strbuf *sb, int64_t ms)
 		        tm.tm_hour, tm.tm_min, tm.tm_sec);
 }
 
-bool moment_parse(const char *text, int64_t *ret)
+bool timestamp_parse(const char *text, int64_t *ret)
 {
 	static const char *const written_times[] = {"%Y-%m-%d", "%Y-%m-%d %H:%M", "%Y-%m-%dT%H:%M"};
 	const char *why;
@@ -61,6 +61,6 @@ bool moment_parse(const char *text, int64_t *ret)
 	}
 	if (!duration_parse(text, &d, &why))
 		return false;
-	*ret = moment_now() - d / 1000;
+	*ret = timestamp_now() - d / 1000;
 	return true;
 }

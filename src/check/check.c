@@ -9,16 +9,16 @@
 #include "model/guessed_levels.h"
 
 static rule_fn *const file_functions[] = {
-	evaluate_untested,             /* FL205 */
-	evaluate_traffic,              /* FL310 to FL312 */
-	evaluate_room,                 /* FL313 */
-	evaluate_load,                 /* FL314 */
-	evaluate_levels,               /* FL406 */
-	evaluate_found,                /* FL416 */
-	evaluate_scenarios,            /* FL419 */
-	evaluate_shared_rtt,           /* FL423 */
-	evaluate_doubted_requirements, /* FL430 */
-	evaluate_long_pauses,          /* FL435 */
+	evaluate_untested,               /* FL205 */
+	evaluate_traffic,                /* FL310 to FL312 */
+	evaluate_room,                   /* FL313 */
+	evaluate_load,                   /* FL314 */
+	evaluate_levels,                 /* FL406 */
+	evaluate_found,                  /* FL416 */
+	evaluate_scenarios,              /* FL419 */
+	evaluate_shared_rtt,             /* FL423 */
+	evaluate_uncertain_requirements, /* FL430 */
+	evaluate_long_pauses,            /* FL435 */
 };
 static rule_fn *const service_functions[] = {
 	evaluate_spread,          /* FL1xx, FL409 */
@@ -75,7 +75,7 @@ static void run_checks(struct analysis *a, enum rule_scope scope, enum check_det
 	};
 
 	texts.paths = xcalloc((size_t)c.m->ndomains + c.m->nshared, sizeof(*texts.paths));
-	find_right_levels(c.m, c.right_levels);
+	levels_find_right(c.m, c.right_levels);
 	for (size_t i = 0; i < COUNT_OF(file_functions); i++)
 		if (is_in_scope(file_functions[i], scope))
 			file_functions[i](&c);

@@ -36,7 +36,7 @@ struct check {
 	struct shared_texts *texts;
 	const struct rtts *rtts;
 	struct leader_prices *prices; /* NULL if the file sets no prices or no traffic */
-	uint8_t right_levels[MAX_LEVELS + 1]; /* see find_right_levels() */
+	uint8_t right_levels[MAX_LEVELS + 1]; /* see levels_find_right() */
 	struct requirement_results *results; /* or NULL */
 	struct state **trial; /* for root_cause.c, which creates it on demand */
 	/* the current service; `sv` is NULL for checks of the whole file */
@@ -91,11 +91,11 @@ void identify_places(const struct check *c, struct finding_text *w, const place_
                      uint32_t n);
 
 /*
- * Asks the adviser for a cure, and returns the fault for further facts. The findings for the shards
- * of a service share one. `goal` can be NULL.
+ * Asks the adviser for a fix, and returns the fault for further facts. The findings for the shards
+ * of a service share one. `requirement` can be NULL.
  */
 struct fault *set_fault(const struct check *c, struct finding_text *w, enum ailment ailment,
-                        const struct survive_goal *goal);
+                        const struct survive_requirement *requirement);
 
 /* A finding about shards of the current service. */
 struct finding {
@@ -124,26 +124,28 @@ void finding_text_release(struct finding_text *w);
 /* ---- requirement_results.c ---- */
 
 /* Return the number of a requirement of the current service: see struct requirement_result. */
-static inline uint32_t spread_item(const struct check *c, const struct spread_goal *goal)
+static inline uint32_t spread_item(const struct check *c,
+                                   const struct spread_requirement *requirement)
 {
-	return (uint32_t)(goal - c->sv->spread);
+	return (uint32_t)(requirement - c->sv->spread);
 }
-static inline uint32_t survive_item(const struct check *c, const struct survive_goal *goal)
+static inline uint32_t survive_item(const struct check *c,
+                                    const struct survive_requirement *requirement)
 {
-	return c->sv->nspread + (uint32_t)(goal - c->sv->survive);
+	return c->sv->nspread + (uint32_t)(requirement - c->sv->survive);
 }
 static inline uint32_t time_item(const struct check *c, bool rpo)
 {
 	return c->sv->nspread + c->sv->nsurvive + (!rpo && c->sv->rpo.set);
 }
-uint32_t load_item(const struct check *c, const struct load_goal *goal);
+uint32_t load_item(const struct check *c, const struct load_requirement *requirement);
 
 /* Sets the result of a requirement of the current service, unless it has one that is as bad. */
 __attribute__((format(printf, 4, 5)))
 void set_result(const struct check *c, uint32_t item, enum requirement_status status,
                 const char *reason, ...);
-/* Puts `survive`, `rpo` and `rto` of the current service in doubt. */
-void doubt_survival(const struct check *c, const char *reason);
+/* Marks `survive`, `rpo` and `rto` of the current service as uncertain. */
+void suspect_survival(const struct check *c, const char *reason);
 
 /* ---- class_queries.c, and accessors ---- */
 
@@ -171,7 +173,7 @@ static inline uint8_t wider(uint8_t a, uint8_t b)
 	return a < b ? a : b;
 }
 /* Returns the widest level in a requirement, or LEVEL_SHARED if it has only shared domains. */
-uint8_t widest_level(const struct survive_goal *goal);
+uint8_t widest_level(const struct survive_requirement *requirement);
 
 /*
  * Returns the first expression from `from` to `to` - 1 that can't be satisfied even by all
@@ -195,7 +197,7 @@ const struct quorums *quorums_with(const struct check *c, const struct placement
 /* ---- lagging.c ---- */
 
 /* Reports data that a requirement only keeps while all replicas are in sync. `of` is by class. */
-void evaluate_lagging(const struct check *c, const struct survive_goal *goal,
+void evaluate_lagging(const struct check *c, const struct survive_requirement *requirement,
                       const struct survival *of);
 void lagging_model_release(struct lagging_model *lagging);
 
@@ -209,7 +211,7 @@ bool hint_levels(const struct check *c, uint8_t wanted, struct finding_text *w);
 /* Returns the narrowest level with a replica of the service. */
 uint8_t deepest_replica_level(const struct check *c);
 /* Returns whether a spread requirement applies to no replica, so it can't fail. */
-bool spread_is_untested(const struct check *c, const struct spread_goal *goal);
+bool spread_is_untested(const struct check *c, const struct spread_requirement *requirement);
 
 /* ---- headings.c ---- */
 
@@ -233,7 +235,7 @@ rule_fn evaluate_generated, evaluate_need_modes, evaluate_missing_needs,
         evaluate_assumptions, evaluate_assumed_spread, evaluate_unused_settings, evaluate_nesting;
 rule_fn evaluate_product_limits, evaluate_locations, evaluate_unmodeled_data;
 /* the whole file */
-rule_fn evaluate_doubted_requirements, evaluate_long_pauses;
+rule_fn evaluate_uncertain_requirements, evaluate_long_pauses;
 rule_fn evaluate_levels, evaluate_traffic, evaluate_untested, evaluate_room;
 rule_fn evaluate_load, evaluate_shared_rtt;
 
@@ -283,7 +285,7 @@ typedef VEC(struct root_cause) root_cause_list;
 void find_root_causes(const struct check *c, const struct finding_text *w, enum target target,
                       root_cause_list *ret);
 /* Sets the reasons, and the causes of the fault. */
-void explain_root_causes(const struct check *c, const struct survive_goal *goal,
+void explain_root_causes(const struct check *c, const struct survive_requirement *requirement,
                          const root_cause_list *causes, struct finding_text *w);
 
 /* ---- needs.c ---- */
@@ -291,27 +293,27 @@ void explain_root_causes(const struct check *c, const struct survive_goal *goal,
 /* Returns whether a dependency is a plain one, with mode 'pass'. */
 bool is_plain_need(const struct need *need);
 /* Reports the first target that isn't met because a dependency fails. */
-void evaluate_needs(const struct check *c, const struct survive_goal *goal);
+void evaluate_needs(const struct check *c, const struct survive_requirement *requirement);
 
 /* ---- times.c ---- */
 
 /* The worst RPO and RTO of the current service over all its requirements. */
 struct times {
-	struct survival *of;      /* by placement class - first; only the times are set */
-	struct longest rpo, rto;  /* including dependencies and networks */
-	bool undecided;           /* the real times may be longer */
-	bool has_untried;         /* the same because of a requirement, which reports it itself */
+	struct survival *of;          /* by placement class - first; only the times are set */
+	struct longest_time rpo, rto; /* including dependencies and networks */
+	bool undecided;               /* the real times may be longer */
+	bool has_untried;             /* the same because of a requirement, which reports it itself */
 };
 
 struct time_finding {
 	const struct times *times;
-	const struct time_goal *goal;
+	const struct time_requirement *requirement;
 	bool rpo;
 };
 
 /* `of` has the results for the requirement, by placement class. */
-void times_add(const struct check *c, struct times *t, const struct survive_goal *goal,
-               const struct survival *of);
+void times_add(const struct check *c, struct times *t,
+               const struct survive_requirement *requirement, const struct survival *of);
 void evaluate_time(const struct check *c, const struct time_finding *t);
 
 #endif

@@ -10,11 +10,11 @@ uint32_t count_voters(const struct placement_class *f)
 	return n + f->copies;
 }
 
-uint8_t widest_level(const struct survive_goal *goal)
+uint8_t widest_level(const struct survive_requirement *requirement)
 {
 	uint8_t level = LEVEL_SHARED;
 
-	SURVIVE_TERMS_EACH(term, goal)
+	SURVIVE_TERMS_EACH(term, requirement)
 		level = wider(level, term->level);
 	return level;
 }
@@ -40,7 +40,7 @@ int impossible_expression(const struct check *c, const struct placement_class *f
 		if (is_ack(e) && quorums_with(c, f, e)->ack_rule != ACK_EXPR)
 			continue;
 		if (evaluate_expression(c->engine, f->first_shard, (enum evaluated_expr)e,
-		                        is_ack(e) ? acks : votes) == ANSWER_NO)
+		                        is_ack(e) ? acks : votes) == AVAILABLE_NO)
 			return e;
 	}
 	return -1;

@@ -27,7 +27,7 @@ static void end_round(const struct check *c, bool is_after_repair, struct findin
 		sb_add(&w->when, is_after_repair ? " and, after the repair, " : " and then ");
 	}
 	const size_t start = w->names.len;
-	sb_add_list_of(&w->names, c->m, w->failed.at + begin, n, PLACES_NAMED, add_plain_place);
+	sb_add_list_of(&w->names, c->m, w->failed.at + begin, n, PLACES_NAMED, sb_add_plain_place);
 	sb_add(&w->when, w->names.text + start);
 	sb_add(&w->when, n == 1 ? " fails" : " fail");
 	w->domains = w->failed.at;
@@ -49,7 +49,7 @@ void set_counterexample(const struct check *c, uint32_t shard, const struct coun
 
 	clear_failures(ret);
 	for (uint8_t step = 0; step <= steps; step++) {
-		add_counterexample_places(c->a, shard, w, step, &ret->failed);
+		counterexample_add_places(c->a, shard, w, step, &ret->failed);
 		end_round(c, false, ret);
 	}
 }
@@ -57,8 +57,8 @@ void set_counterexample(const struct check *c, uint32_t shard, const struct coun
 /* Returns whether the systems repair themselves between two failures. */
 static bool is_repaired_between(const struct need_failure *f, uint32_t a, uint32_t b)
 {
-	for (uint32_t i = a; f->goal && i < b; i++)
-		if (is_repair_step(&f->goal->steps[i]))
+	for (uint32_t i = a; f->requirement && i < b; i++)
+		if (survive_step_is_repair(&f->requirement->steps[i]))
 			return true;
 	return false;
 }

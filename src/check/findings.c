@@ -50,7 +50,7 @@ static domain_id find_unknown_domain(const struct check *c, const struct finding
 {
 	for (uint32_t i = 0; i < w->ndomains; i++)
 		if (w->domains[i] != ROOT && w->domains[i] < c->m->ndomains &&
-		    is_unknown_domain(c->m, w->domains[i]))
+		    domain_is_unknown(c->m, w->domains[i]))
 			return w->domains[i];
 	return NO_DOMAIN;
 }
@@ -127,15 +127,15 @@ void finding_text_release(struct finding_text *w)
 }
 
 struct fault *set_fault(const struct check *c, struct finding_text *w, enum ailment ailment,
-                        const struct survive_goal *goal)
+                        const struct survive_requirement *requirement)
 {
 	if (w->fault)
 		return w->fault;
 	const struct fault fault = {
 		.service = c->service,
 		.ailment = ailment,
-		.goal = goal ? (uint32_t)(goal - c->sv->survive) : NO_GOAL,
-		.level = goal ? widest_level(goal) : lowest_level(c->m),
+		.requirement = requirement ? (uint32_t)(requirement - c->sv->survive) : NO_REQUIREMENT,
+		.level = requirement ? widest_level(requirement) : model_lowest_level(c->m),
 		.is_after_steps = analysis_start(c->a) != NULL,
 	};
 
@@ -274,7 +274,7 @@ static bool has_same_cause(const struct diag *a, const struct diag *b)
 	       a->service && b->service && !strcmp(a->service, b->service);
 }
 
-void merge_findings(const struct diag_list *each, struct diag_list *ret)
+void check_merge_findings(const struct diag_list *each, struct diag_list *ret)
 {
 	for (size_t i = 0, end; i < each->all.len; i = end) {
 		struct diag d = each->all.at[i];

@@ -4,7 +4,7 @@
 #include "analysis/survive/survive.h"
 #include "analysis/unknowns/uncertain_requirements.h"
 
-#define MOST_DOUBTED_REPLICAS 5000u
+#define MAX_UNCERTAIN_REPLICAS 5000u
 
 /* ---- columns ---- */
 
@@ -22,7 +22,7 @@ static void choose_levels(struct level_table *t)
 	const struct model *m = t->model;
 	CLEANUP(vec_release) VEC(uint8_t) levels = {0};
 	struct level_set required = {{false}};
-	size_t optional = MOST_LEVEL_COLUMNS;
+	size_t optional = MAX_LEVEL_COLUMNS;
 
 	for (uint32_t level = m->nlevels; level > 0; level--)
 		if (m->level_count[level])
@@ -37,7 +37,7 @@ static void choose_levels(struct level_table *t)
 	VEC_EACH(level, &levels) {
 		const bool is_required = required.has[level_index(*level)];
 
-		if (t->nlevels == MOST_LEVEL_COLUMNS || (!is_required && !optional))
+		if (t->nlevels == MAX_LEVEL_COLUMNS || (!is_required && !optional))
 			continue;
 		optional -= !is_required;
 		t->levels[t->nlevels++] = *level;
@@ -59,25 +59,25 @@ void level_table_release(struct level_table *t)
 
 /* ---- marks ---- */
 
-static bool is_single_failure(const struct survive_goal *goal, uint8_t level)
+static bool is_single_failure(const struct survive_requirement *requirement, uint8_t level)
 {
-	const struct survive_term *term = goal->steps->terms;
+	const struct survive_term *term = requirement->steps->terms;
 
-	return goal->nsteps == 1 && goal->steps->nterms == 1 && term->count == 1 &&
+	return requirement->nsteps == 1 && requirement->steps->nterms == 1 && term->count == 1 &&
 	       term->level == level;
 }
 
 static bool requires_level(const struct service *sv, uint8_t level)
 {
-	ARRAY_EACH(goal, sv->survive, sv->nsurvive)
-		if (is_single_failure(goal, level))
+	ARRAY_EACH(requirement, sv->survive, sv->nsurvive)
+		if (is_single_failure(requirement, level))
 			return true;
 	return false;
 }
 
-static bool exceeds(duration seen, const struct time_goal *goal)
+static bool exceeds(duration seen, const struct time_requirement *requirement)
 {
-	return duration_max(seen, goal->limit) != goal->limit;
+	return duration_max(seen, requirement->limit) != requirement->limit;
 }
 
 /* `rpo` and `rto` belong to each required cell, but if they are missed, only to those at fault. */
@@ -96,7 +96,7 @@ static bool belongs_to_cell(const struct service *sv, const struct requirement_r
 		return true;
 	if (r->item == first_time && sv->rpo.set)
 		return exceeds(harm->rpo, &sv->rpo);
-	return is_outage(harm->requests) || exceeds(harm->pause, &sv->rto);
+	return health_is_outage(harm->requests) || exceeds(harm->pause, &sv->rto);
 }
 
 static enum level_mark find_mark(const struct level_table *t, uint32_t service, uint8_t level,
@@ -104,7 +104,7 @@ static enum level_mark find_mark(const struct level_table *t, uint32_t service, 
 {
 	static const enum level_mark marks[REQUIREMENT_STATUSES] = {
 		[REQUIREMENT_MET] = LEVEL_MET,
-		[REQUIREMENT_IN_DOUBT] = LEVEL_IN_DOUBT,
+		[REQUIREMENT_UNCERTAIN] = LEVEL_UNCERTAIN,
 		[REQUIREMENT_MISSED] = LEVEL_MISSED};
 	enum level_mark worst = LEVEL_UNMARKED;
 
@@ -119,8 +119,8 @@ static enum level_mark find_mark(const struct level_table *t, uint32_t service, 
 	return worst;
 }
 
-bool is_marked_in_row(const struct level_table *t, const struct level_row *row,
-                      const struct requirement_result *r)
+bool level_is_marked_in_row(const struct level_table *t, const struct level_row *row,
+                            const struct requirement_result *r)
 {
 	for (unsigned i = 0; i < t->nlevels; i++)
 		if (belongs_to_cell(&t->model->services[row->service], r, t->levels[i],
@@ -132,9 +132,9 @@ bool is_marked_in_row(const struct level_table *t, const struct level_row *row,
 const struct level_row *level_table_add_row(struct level_table *t, uint32_t service)
 {
 	struct level_row row = {.service = service};
-	struct level_harm harms[MOST_LEVEL_COLUMNS];
+	struct level_harm harms[MAX_LEVEL_COLUMNS];
 
-	find_level_harms(&t->search, service, t->levels, t->nlevels, harms);
+	level_harms_find(&t->search, service, t->levels, t->nlevels, harms);
 	for (unsigned i = 0; i < t->nlevels; i++)
 		row.cells[i] = (struct level_cell){harms[i],
 		                                   .mark = find_mark(t, service, t->levels[i], &harms[i])};
@@ -142,46 +142,46 @@ const struct level_row *level_table_add_row(struct level_table *t, uint32_t serv
 	return &t->rows.at[t->rows.len - 1];
 }
 
-/* ---- doubts ---- */
+/* ---- unknowns ---- */
 
 static bool is_clearly_worse(const struct level_harm *read, const struct level_harm *stated)
 {
-	if (is_outage(stated->requests))
+	if (health_is_outage(stated->requests))
 		return false;
 	return read->requests > stated->requests || (read->data && !stated->data);
 }
 
-static void mark_doubt(const struct doubted_analysis *under, void *context)
+static void mark_unknown(const struct interpreted_analysis *under, void *context)
 {
 	struct level_table *t = context;
 	struct harm_search search = {.a = under->read};
 
 	VEC_EACH(row, &t->rows) {
-		struct level_harm harms[MOST_LEVEL_COLUMNS];
+		struct level_harm harms[MAX_LEVEL_COLUMNS];
 
 		if (!under->behind[row->service])
 			continue;
-		find_level_harms(&search, row->service, t->levels, t->nlevels, harms);
+		level_harms_find(&search, row->service, t->levels, t->nlevels, harms);
 		for (unsigned i = 0; i < t->nlevels; i++) {
 			struct level_cell *cell = &row->cells[i];
 
 			if (cell->mark != LEVEL_UNMARKED || !is_clearly_worse(&harms[i], &cell->harm))
 				continue;
-			cell->mark = LEVEL_IN_DOUBT;
-			cell->doubt = under->behind[row->service];
+			cell->mark = LEVEL_UNCERTAIN;
+			cell->unknown = under->behind[row->service];
 		}
 	}
 }
 
-void level_table_mark_doubts(struct level_table *t)
+void level_table_mark_unknowns(struct level_table *t)
 {
-	if (t->model->nreplicas > MOST_DOUBTED_REPLICAS)
+	if (t->model->nreplicas > MAX_UNCERTAIN_REPLICAS)
 		return;
 	CLEANUP(free_pointer) bool *has_row = xcalloc(t->model->nservices + 1ul, sizeof(*has_row));
 
 	VEC_EACH(row, &t->rows)
 		has_row[row->service] = true;
-	analyze_under_doubts(t->search.a, has_row, mark_doubt, t);
+	unknowns_analyze(t->search.a, has_row, mark_unknown, t);
 }
 
 /* ---- the order of rows ---- */
@@ -192,7 +192,7 @@ static uint32_t awaited_service(const struct level_table *t, const struct level_
 	uint32_t awaited = NO_SERVICE;
 
 	ARRAY_EACH(cell, row->cells, t->nlevels) {
-		if (cell->harm.requests != CONDITION_WAITS)
+		if (cell->harm.requests != HEALTH_WAITS)
 			continue;
 		if (cell->mark == LEVEL_MISSED)
 			return cell->harm.waits_for;

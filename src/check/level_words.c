@@ -11,20 +11,20 @@ enum { GAP = 2, DEEPEST_BRANCH = 4 };
 static void add_failed_requests(struct strbuf *sb, const struct model *m,
                                 const struct level_harm *harm, enum level_form form)
 {
-	const struct condition_details details = {.waits_for = harm->waits_for};
+	const struct health_details details = {.waits_for = harm->waits_for};
 
-	if (harm->requests == CONDITION_WAITS && form != LEVEL_FORM_FULL)
+	if (harm->requests == HEALTH_WAITS && form != LEVEL_FORM_FULL)
 		sb_add(sb, "WAITS");
-	else if (harm->requests == CONDITION_SOME_REQUESTS_FAIL && form != LEVEL_FORM_FULL)
+	else if (harm->requests == HEALTH_SOME_REQUESTS_FAIL && form != LEVEL_FORM_FULL)
 		sb_add(sb, "SOME FAIL");
 	else
-		sb_add_condition(sb, m, harm->requests, &details);
+		sb_add_health(sb, m, harm->requests, &details);
 }
 
 static void add_loss(struct strbuf *sb, const struct level_harm *harm)
 {
-	if (harm->data == CONDITION_CONFLICTS || is_outage(harm->data))
-		sb_add(sb, condition_word(harm->data));
+	if (harm->data == HEALTH_CONFLICTS || health_is_outage(harm->data))
+		sb_add(sb, health_word(harm->data));
 	else if (harm->rpo && harm->rpo != DURATION_NONE)
 		sb_add_phrase(sb, NULL, "loses {exact %jd}", harm->rpo);
 	else
@@ -34,9 +34,9 @@ static void add_loss(struct strbuf *sb, const struct level_harm *harm)
 /* Recent writes of a service that stops are only lost if somebody forces it to go on. */
 static void add_data_after_requests(struct strbuf *sb, const struct level_harm *harm)
 {
-	if (harm->data == CONDITION_DATA_OFFLINE) {
+	if (harm->data == HEALTH_DATA_OFFLINE) {
 		sb_add(sb, ", data offline");
-	} else if (harm->data && !is_outage(harm->requests)) {
+	} else if (harm->data && !health_is_outage(harm->requests)) {
 		sb_add(sb, ", ");
 		add_loss(sb, harm);
 	}
@@ -46,7 +46,7 @@ static void add_pause(struct strbuf *sb, const struct model *m, duration pause,
                       enum level_form form)
 {
 	if (pause == DURATION_NONE)
-		sb_add(sb, condition_word(CONDITION_PAUSE));
+		sb_add(sb, health_word(HEALTH_PAUSE));
 	else
 		sb_add_phrase(sb, m, form == LEVEL_FORM_SHORT ? "{rough %jd}" : "pauses {rough %jd}",
 		              pause);
@@ -55,7 +55,7 @@ static void add_pause(struct strbuf *sb, const struct model *m, duration pause,
 static void add_harm(struct strbuf *sb, const struct model *m, const struct level_harm *harm,
                      enum level_form form)
 {
-	if (harm->data == CONDITION_DATA_LOST) {
+	if (harm->data == HEALTH_DATA_LOST) {
 		add_loss(sb, harm);
 	} else if (harm->requests) {
 		add_failed_requests(sb, m, harm, form);
@@ -85,7 +85,7 @@ void sb_add_level_cell(struct strbuf *sb, const struct level_table *t, const str
 		return;
 	}
 	add_harm(sb, t->model, harm, form);
-	if (harm->is_incomplete && is_harmed && !is_outage(harm->requests))
+	if (harm->is_incomplete && is_harmed && !health_is_outage(harm->requests))
 		sb_add(sb, " or worse");
 }
 
@@ -118,23 +118,23 @@ static int branch_depth(const struct level_row *row)
 	return MIN((int)row->depth, (int)DEEPEST_BRANCH);
 }
 
-static int width_of_names(struct answer_form *a, const struct level_table *t)
+static int width_of_names(struct document *doc, const struct level_table *t)
 {
 	int widest = text_cells(LEVEL_TABLE_TITLE);
 
 	VEC_EACH(row, &t->rows) {
-		const int name = text_cells(answer_text(a, "{service %u}", row->service));
+		const int name = text_cells(document_text(doc, "{service %u}", row->service));
 
 		widest = MAX(widest, GAP * branch_depth(row) + name);
 	}
 	return widest;
 }
 
-static int width_of_column(struct answer_form *a, const struct level_table *t, unsigned i,
+static int width_of_column(struct document *doc, const struct level_table *t, unsigned i,
                            struct level_column column)
 {
 	CLEANUP(sb_release) struct strbuf text = {0};
-	int widest = text_cells(answer_text(a, "{level %u}", t->levels[i]));
+	int widest = text_cells(document_text(doc, "{level %u}", t->levels[i]));
 
 	VEC_EACH(row, &t->rows) {
 		sb_clear(&text);
@@ -153,7 +153,7 @@ static bool has_marks(const struct level_table *t, unsigned column)
 }
 
 /* Columns with marks keep their words longest. */
-static void fit_columns(struct answer_form *a, const struct level_table *t, int width,
+static void fit_columns(struct document *doc, const struct level_table *t, int width,
                         struct level_column *ret)
 {
 	static const struct {
@@ -163,7 +163,7 @@ static void fit_columns(struct answer_form *a, const struct level_table *t, int 
 		{LEVEL_FORM_WORST, LEVEL_FORM_WORST}, {LEVEL_FORM_WORST, LEVEL_FORM_SHORT},
 		{LEVEL_FORM_SHORT, LEVEL_FORM_SHORT},
 	};
-	const int room = width - width_of_names(a, t);
+	const int room = width - width_of_names(doc, t);
 
 	ARRAY_EACH(choice, choices, COUNT_OF(choices)) {
 		int needed = 0;
@@ -171,39 +171,39 @@ static void fit_columns(struct answer_form *a, const struct level_table *t, int 
 		for (unsigned i = 0; i < t->nlevels; i++) {
 			ret[i].has_marks = has_marks(t, i);
 			ret[i].form = ret[i].has_marks ? choice->marked : choice->other;
-			needed += width_of_column(a, t, i, ret[i]);
+			needed += width_of_column(doc, t, i, ret[i]);
 		}
 		if (needed <= room)
 			return;
 	}
 }
 
-static void add_row(struct answer_form *a, const struct level_table *t, const struct level_row *row,
+static void add_row(struct document *doc, const struct level_table *t, const struct level_row *row,
                     const struct level_column *columns, bool is_ascii)
 {
-	answer_row(a)->depth = (uint8_t)branch_depth(row);
-	answer_cell(a, TONE_PLAIN, "{service %u}", row->service);
+	document_row(doc)->depth = (uint8_t)branch_depth(row);
+	document_cell(doc, TONE_PLAIN, "{service %u}", row->service);
 	for (unsigned i = 0; i < t->nlevels; i++) {
 		CLEANUP(sb_release) struct strbuf text = {0};
 
 		if (columns[i].has_marks)
 			sb_addf(&text, "%s ", level_mark_text(row->cells[i].mark, is_ascii));
 		sb_add_level_cell(&text, t, row, i, columns[i].form);
-		answer_cell(a, level_cell_tone(&row->cells[i]), "%s", sb_text(&text));
+		document_cell(doc, level_cell_tone(&row->cells[i]), "%s", sb_text(&text));
 	}
 }
 
-void answer_level_table(struct answer_form *a, const struct level_table *t, int width,
-                        bool is_ascii)
+void level_table_describe(struct document *doc, const struct level_table *t, int width,
+                          bool is_ascii)
 {
-	const char *titles[MOST_ANSWER_COLUMNS + 1] = {LEVEL_TABLE_TITLE};
-	struct level_column columns[MOST_LEVEL_COLUMNS] = {{0}};
+	const char *titles[MAX_DOCUMENT_COLUMNS + 1] = {LEVEL_TABLE_TITLE};
+	struct level_column columns[MAX_LEVEL_COLUMNS] = {{0}};
 
-	fit_columns(a, t, width, columns);
+	fit_columns(doc, t, width, columns);
 	for (unsigned i = 0; i < t->nlevels; i++)
-		titles[i + 1] = answer_text(a, "%s{level %u}", columns[i].has_marks ? "  " : "",
-		                            t->levels[i]);
-	answer_headings_of(a, titles);
+		titles[i + 1] = document_text(doc, "%s{level %u}", columns[i].has_marks ? "  " : "",
+		                              t->levels[i]);
+	document_headings_of(doc, titles);
 	VEC_EACH(row, &t->rows)
-		add_row(a, t, row, columns, is_ascii);
+		add_row(doc, t, row, columns, is_ascii);
 }

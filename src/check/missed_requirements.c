@@ -5,19 +5,19 @@
 #include "check/check_p.h"
 #include "check/missed_requirements.h"
 
-bool is_missed_requirement(const struct diag *d)
+bool finding_is_missed_requirement(const struct diag *d)
 {
 	return d->code[2] >= '1' && d->code[2] <= '3' &&
 	       rule_by_code(d->code)->severity == SEVERITY_ERROR;
 }
 
-void find_missed_requirements(struct engine *e, void (*suppress)(void *with, struct diag_list *dl),
-                              void *with, struct diag_list *ret)
+void check_missed_requirements(struct engine *e, void (*suppress)(void *with, struct diag_list *dl),
+                               void *with, struct diag_list *ret)
 {
 	struct analysis *a = analysis_new(e);
 	check_only_requirements(a, ret);
 	suppress(with, ret);
 	diag_sort(ret);
-	VEC_KEEP(d, &ret->all, is_missed_requirement(d));
+	VEC_KEEP(d, &ret->all, finding_is_missed_requirement(d));
 	analysis_free(a);
 }

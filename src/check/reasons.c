@@ -17,9 +17,9 @@ void add_failure_reason(struct strbuf *sb, const struct check *c, const struct f
 	const struct outcome *before = evaluate_outcome(c->engine, class_of(c, why->shard)->start);
 
 	if (target == TARGET_DATA)
-		list_loss_reasons(&reasons, failed, before->leader);
+		reasons_for_loss(&reasons, failed, before->leader);
 	else
-		list_stop_reasons(&reasons, failed);
+		reasons_for_stop(&reasons, failed);
 	if (c->is_dependency)
 		sb_add_reasons_by_name(sb, &reasons);
 	else

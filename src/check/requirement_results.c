@@ -12,10 +12,10 @@ static void list_requirements(struct requirement_results *r, const struct model 
 	const struct service *sv = &m->services[service];
 	const uint32_t n = requirements_of(m, service);
 
-	for (uint32_t item = 0; item < n + sv->nload_goals; item++)
+	for (uint32_t item = 0; item < n + sv->nload_requirements; item++)
 		vec_push(&r->all, (struct requirement_result){
 			.service = service, .item = item,
-			.is_implicit = item >= n && !sv->load_goals_pos.line});
+			.is_implicit = item >= n && !sv->load_requirements_pos.line});
 }
 
 void requirement_results_begin(struct requirement_results *ret, const struct model *m)
@@ -46,13 +46,15 @@ void sb_add_checked_requirement(struct strbuf *sb, const struct model *m,
 		                   REQUIREMENT_IN_TABLE, NO_PLACE);
 		return;
 	}
-	const struct load_goal *goal = &m->services[r->service].load_goals[r->item - n];
-	sb_add_phrase(sb, m, "survive {level %u} (load %u%%)", goal->level, load_percent(goal->most));
+	const struct load_requirement *requirement =
+		&m->services[r->service].load_requirements[r->item - n];
+	sb_add_phrase(sb, m, "survive {level %u} (load %u%%)", requirement->level,
+	              load_percent(requirement->most));
 }
 
-uint32_t load_item(const struct check *c, const struct load_goal *goal)
+uint32_t load_item(const struct check *c, const struct load_requirement *requirement)
 {
-	return requirements_of(c->m, c->service) + (uint32_t)(goal - c->sv->load_goals);
+	return requirements_of(c->m, c->service) + (uint32_t)(requirement - c->sv->load_requirements);
 }
 
 void set_result(const struct check *c, uint32_t item, enum requirement_status status,
@@ -60,7 +62,7 @@ void set_result(const struct check *c, uint32_t item, enum requirement_status st
 {
 	if (!c->results || c->sv->implied)
 		return;
-	struct requirement_result *r = result_of(c->results, c->service, item);
+	struct requirement_result *r = requirement_result_of(c->results, c->service, item);
 	struct strbuf text = {0};
 	va_list ap;
 
@@ -73,8 +75,8 @@ void set_result(const struct check *c, uint32_t item, enum requirement_status st
 	r->reason = sb_to_arena(&text, &c->results->arena);
 }
 
-void doubt_survival(const struct check *c, const char *reason)
+void suspect_survival(const struct check *c, const char *reason)
 {
 	for (uint32_t item = c->sv->nspread; item < requirements_of(c->m, c->service); item++)
-		set_result(c, item, REQUIREMENT_IN_DOUBT, "%s", reason);
+		set_result(c, item, REQUIREMENT_UNCERTAIN, "%s", reason);
 }

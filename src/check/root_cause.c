@@ -51,9 +51,9 @@ static void end_trial(const struct check *c)
 static uint32_t first_broken_shard(const struct state *s, const struct service *sv,
                                    enum target target)
 {
-	for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++)
-		if (!target_holds(target, state_outcome(s, g)))
-			return g;
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++)
+		if (!target_holds(target, state_outcome(s, shard)))
+			return shard;
 	return NO_SHARD;
 }
 
@@ -142,7 +142,7 @@ void find_root_causes(const struct check *c, const struct finding_text *w, enum 
 		state_why(search.state, cause.shard, &cause.why);
 		const bool waits = follow_dependencies(&search, &cause);
 
-		if (!waits || lacks_own_quorum(&cause.why, cause.target))
+		if (!waits || shard_lacks_own_quorum(&cause.why, cause.target))
 			vec_push(ret, cause);
 	}
 	if (!ret->len)
@@ -154,16 +154,17 @@ void find_root_causes(const struct check *c, const struct finding_text *w, enum 
 /* ---- reasons ---- */
 
 /* Returns whether a shard has one replica above the level that fails, as an outside service has. */
-static bool is_only_outlined(const struct check *c, const struct survive_goal *goal, uint32_t shard)
+static bool is_only_outlined(const struct check *c, const struct survive_requirement *requirement,
+                             uint32_t shard)
 {
-	const uint8_t level = widest_level(goal);
+	const uint8_t level = widest_level(requirement);
 
 	return level != LEVEL_SHARED && !c->sv->regional && shard_size(c->m, shard) == 1 &&
 	       c->m->domains[*shard_places(c->m, shard)].level < level;
 }
 
 /* Adds the reason of a dependency. */
-static void explain_dependency(const struct check *c, const struct survive_goal *goal,
+static void explain_dependency(const struct check *c, const struct survive_requirement *requirement,
                                const struct root_cause *cause, struct finding_text *w)
 {
 	struct check root = *c;
@@ -173,9 +174,9 @@ static void explain_dependency(const struct check *c, const struct survive_goal 
 	vec_push(&w->causes,
 	         TEXT(&c->diags->arena, add_failure_reason, &root, w, &cause->why, cause->target));
 	if (!w->hint.len && cause->needed == cause->service &&
-	    is_only_outlined(&root, goal, cause->shard)) {
+	    is_only_outlined(&root, requirement, cause->shard)) {
 		sb_add_phrase(&w->hint, c->m, "list where {service %u} runs, in more than one {kind %u}",
-		              cause->service, widest_level(goal));
+		              cause->service, widest_level(requirement));
 		sb_add_phrase(&w->alternative, c->m,
 		              "if {name %u} works without it, write 'needs: "
 		              "{{{service %u}: optional}'",
@@ -210,7 +211,7 @@ static void name_causes(const struct check *c, const root_cause_list *causes,
 	vec_push(&w->causes, sb_to_arena(&line, &c->diags->arena));
 }
 
-void explain_root_causes(const struct check *c, const struct survive_goal *goal,
+void explain_root_causes(const struct check *c, const struct survive_requirement *requirement,
                          const root_cause_list *causes, struct finding_text *w)
 {
 	CLEANUP(vec_release) VEC(struct fault_cause) all = {0};
@@ -223,7 +224,7 @@ void explain_root_causes(const struct check *c, const struct survive_goal *goal,
 	VEC_EACH(cause, causes)
 		name_causes(c, causes, cause, w);
 	ARRAY_EACH(cause, causes->at, explained)
-		explain_dependency(c, goal, cause, w);
+		explain_dependency(c, requirement, cause, w);
 	VEC_EACH(cause, causes)
 		vec_push(&all, (struct fault_cause){cause->service, cause->needed, cause->target});
 	w->fault->causes = ARENA_COPY(&c->diags->arena, &all);

@@ -22,7 +22,7 @@ bool code_is_of_file(const char *code)
 	return !ascii_ncasecmp(code, "FL0", 3) && (!rule || rule->severity == SEVERITY_ERROR);
 }
 
-const char *former_code(const char *code)
+const char *code_former_name(const char *code)
 {
 	return strcmp(code, "FL611") ? code : "FL605";
 }
@@ -30,7 +30,7 @@ const char *former_code(const char *code)
 bool code_has_prefix(const char *code, const char *prefix)
 {
 	return !ascii_ncasecmp(code, prefix, strlen(prefix)) ||
-	       !ascii_ncasecmp(former_code(code), prefix, strlen(prefix));
+	       !ascii_ncasecmp(code_former_name(code), prefix, strlen(prefix));
 }
 
 /* Appends a text such as "'FL4O1'; did you mean 'FL401'?". Returns whether it has a guess. */
@@ -38,10 +38,10 @@ static bool add_unknown(struct strbuf *sb, const char *word, size_t len, bool co
 {
 	size_t nshown = len < MAX_SHOWN_BYTES ? len : MAX_SHOWN_BYTES;
 	CLEANUP(free_pointer) char *shown = xstrndup(word, nshown);
-	struct suggestion s = suggest_for(shown);
+	struct did_you_mean s = did_you_mean_begin(shown);
 
 	for (const struct rule *r = rules; compare && r->code; r++)
-		suggest_offer(&s, r->code);
+		did_you_mean_offer(&s, r->code);
 	sb_add_quoted(sb, shown, strlen(shown));
 	sb_add_released_suggestion(sb, &s);
 	return s.released;
@@ -167,7 +167,7 @@ static struct ignore_entry *entry_for(const struct ignore_entries *o, const stru
 {
 	struct ignore_entry *entry = entry_for_code(o, d->code, d->pos);
 
-	return entry ? entry : entry_for_code(o, former_code(d->code), d->pos);
+	return entry ? entry : entry_for_code(o, code_former_name(d->code), d->pos);
 }
 
 /* `released` is the original wording of the reason, which identifies the finding. */

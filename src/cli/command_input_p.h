@@ -55,10 +55,10 @@ int command_input_open_embedded(struct command_input *s, const struct options *s
  * standard output, which is for the final answer.
  */
 bool withhold_result(const struct options *set);
-/* Applies --assume, with a note for each ID that no doubt has. */
-void assume_doubts(struct model *m, const word_list *ids);
+/* Applies --assume, with a note for each ID that no unknown has. */
+void assume_unknowns(struct model *m, const word_list *ids);
 /* The same without notes, for another version of a file, or one of many files. */
-void assume_doubts_quietly(struct model *m, const word_list *ids);
+void assume_unknowns_quietly(struct model *m, const word_list *ids);
 /* Prints the errors of a file that can't be loaded, like `check`. Returns EXIT_FINDINGS. */
 int report_invalid_file(const struct options *set, const struct source *source,
                         struct diag_list *diags);
@@ -85,11 +85,11 @@ const struct scenario *find_as_found_scenario(const struct model *m);
  */
 bool prepend_as_found_scenario(step_list *steps, const struct scenario *found);
 
-/* Says that a result ignores it, if there is one. `remedy`: how to start from there, or NULL. */
+/* Says that a result ignores it, if there is one. `fix`: how to start from there, or NULL. */
 void note_ignored_as_found(const struct source *source, const struct imported *imported,
-                           const struct model *m, const char *remedy);
-/* Returns the remedy for a command that takes its steps from --after, or NULL if it has none. */
-const char *remedy_for_as_found(const struct invocation *in);
+                           const struct model *m, const char *fix);
+/* Returns the fix for a command that takes its steps from --after, or NULL if it has none. */
+const char *fix_for_as_found(const struct invocation *in);
 
 /* the state in which a command starts */
 struct start_point {

@@ -47,41 +47,41 @@ static void offer_commands(struct typed_line *l)
 {
 	for (const struct command *const *c = l->all; *c; c++)
 		if (!(*c)->hidden)
-			offer(&l->offers, (*c)->name, (*c)->summary);
+			completions_add(&l->offers, (*c)->name, (*c)->summary);
 }
 
 static void offer_codes(struct typed_line *l)
 {
 	for (const struct rule *r = rules; r->code; r++)
-		offer(&l->offers, r->code, r->title);
+		completions_add(&l->offers, r->code, r->title);
 }
 
 static void offer_systems(struct typed_line *l)
 {
 	for (const struct embedded *e = builtin_systems; e->name; e++)
-		offer(&l->offers, e->name, catalog_entry(e)->about);
+		completions_add(&l->offers, e->name, catalog_entry(e)->about);
 }
 
 /* Offers lessons by name, without their numbers. */
 static void offer_lessons(struct typed_line *l)
 {
 	for (const struct embedded *e = builtin_lessons; e->name; e++)
-		offer(&l->offers, strchr(e->name, '-') + 1, NULL);
+		completions_add(&l->offers, strchr(e->name, '-') + 1, NULL);
 	if (!option_named(l->command->options, "grade"))
 		return;
 	for (const struct embedded *e = builtin_exercises; e->name; e++)
-		offer(&l->offers, strchr(e->name, '-') + 1, NULL);
+		completions_add(&l->offers, strchr(e->name, '-') + 1, NULL);
 }
 
 static void offer_kind(const char *name, const char *title, const char *summary, void *context)
 {
 	(void)summary;
-	offer(context, name, title);
+	completions_add(context, name, title);
 }
 
 static void offer_kinds(struct typed_line *l)
 {
-	list_export_kinds(offer_kind, &l->offers);
+	export_list_kinds(offer_kind, &l->offers);
 }
 
 static void offer_files(struct typed_line *l)
@@ -98,14 +98,14 @@ static void offer_ids(struct typed_line *l)
 	CLEANUP(arena_release) struct arena arena = {0};
 	CLEANUP(vec_release) session_list all = {0};
 
-	if (j && journal_trouble(j) == JOURNAL_FINE && journal_list(j, &filter, &arena, &all))
+	if (j && journal_error(j) == JOURNAL_FINE && journal_list(j, &filter, &arena, &all))
 		VEC_EACH(e, &all) {
 			CLEANUP(sb_release) struct strbuf id = {0}, about = {0};
 
 			sb_addf(&id, "%lld", (long long)e->id);
-			sb_add_moment(&about, e->last);
+			sb_add_timestamp(&about, e->last);
 			sb_addf(&about, "  %s%s%s", e->file, *e->name ? "  " : "", e->name);
-			offer(&l->offers, sb_text(&id), sb_text(&about));
+			completions_add(&l->offers, sb_text(&id), sb_text(&about));
 		}
 	journal_close(j);
 }
@@ -117,7 +117,7 @@ static size_t count_typed_exports(const struct typed_line *l)
 {
 	size_t n = 0;
 
-	while (n < l->words.len && is_of_type(l->words.at[n], S_IFREG) &&
+	while (n < l->words.len && input_file_has_type(l->words.at[n], S_IFREG) &&
 	       is_export_file(l->words.at[n]))
 		n++;
 	return n;
@@ -166,9 +166,9 @@ static void offer_shard_names(struct typed_line *l)
 	struct model *m = load_named(l, false);
 
 	if (m)
-		offer_shards(&l->offers, m,
-		             l->set.service ? service_named(m, l->set.service, strlen(l->set.service)) :
-		                              NO_SERVICE);
+		completions_add_shards(
+			&l->offers, m,
+			l->set.service ? service_named(m, l->set.service, strlen(l->set.service)) : NO_SERVICE);
 	model_free(m);
 }
 
@@ -193,7 +193,7 @@ static void offer_text_of_actions(struct typed_line *l)
 	struct model *m = load_named(l, are_only_domains_possible(l));
 
 	if (m) {
-		size_t from = offer_in_action_text(&l->offers, m, l->typed, strlen(l->typed));
+		size_t from = completions_add_in_action_text(&l->offers, m, l->typed, strlen(l->typed));
 
 		sb_addn(&l->head, l->typed, from);
 		l->in_text = true;
@@ -211,7 +211,7 @@ static void offer_actions(struct typed_line *l)
 	size_t exports = m && !m->nfiles ? count_typed_exports(l) : 0, nfiles = exports ? exports : 1;
 
 	if (m)
-		offer_action_words(&l->offers, m, l->words.at + nfiles, l->words.len - nfiles);
+		completions_add_action_words(&l->offers, m, l->words.at + nfiles, l->words.len - nfiles);
 	l->files |= exports && exports == l->words.len;
 	model_free(m);
 }
@@ -225,8 +225,8 @@ static const struct argument {
 	{"COMMAND", offer_commands, NULL}, {"DIR", offer_files, NULL},
 	{"FILE", offer_files, NULL},       {"SHARD", offer_shard_names, NULL},
 	{"ID", offer_ids, NULL},           {"KIND", offer_kinds, NULL},
-	{"LEVEL", NULL, offer_levels},     {"SCENARIO", NULL, offer_scenarios},
-	{"SERVICE", NULL, offer_services}, {"SYSTEM", offer_systems, NULL},
+	{"LEVEL", NULL, completions_add_levels}, {"SCENARIO", NULL, completions_add_scenarios},
+	{"SERVICE", NULL, completions_add_services}, {"SYSTEM", offer_systems, NULL},
 	{"LESSON", offer_lessons, NULL},   {"ANSWER", offer_files, NULL},
 };
 
@@ -248,7 +248,7 @@ static void begin_completion_at(struct typed_line *l, size_t from)
 {
 	sb_addn(&l->head, l->typed, from);
 	l->typed += from;
-	offers_begin(&l->offers, l->typed, strlen(l->typed));
+	completions_begin(&l->offers, l->typed, strlen(l->typed));
 }
 
 /* Offers values for a placeholder such as "CODE|FILE", or lowercase words such as "bash|zsh". */
@@ -265,13 +265,13 @@ static void offer_argument(struct typed_line *l, const char *called)
 		if (argument && argument->offer) {
 			argument->offer(l);
 		} else if (argument) {
-			struct model *m = load_named(l, argument->offer_names == offer_levels);
+			struct model *m = load_named(l, argument->offer_names == completions_add_levels);
 
 			if (m)
 				argument->offer_names(&l->offers, m);
 			model_free(m);
 		} else if (*word >= 'a' && *word <= 'z') {
-			offer(&l->offers, word, NULL);
+			completions_add(&l->offers, word, NULL);
 		}
 	}
 }
@@ -338,7 +338,7 @@ static void offer_next(struct typed_line *l, const char *before)
 		const struct option_row *row = waiting ? waiting : joined;
 
 		for (size_t i = 0; row->choices && row->choices[i]; i++)
-			offer(&l->offers, row->choices[i], NULL);
+			completions_add(&l->offers, row->choices[i], NULL);
 		if (row->argument && !strcmp(row->argument, "ACTIONS"))
 			offer_text_of_actions(l);
 		else if (row->argument)
@@ -351,9 +351,9 @@ static void offer_next(struct typed_line *l, const char *before)
 				continue;
 			sb_clear(&name);
 			sb_addf(&name, "--%s", row->name);
-			offer(&l->offers, sb_text(&name), row->help);
+			completions_add(&l->offers, sb_text(&name), row->help);
 		}
-		offer(&l->offers, "--help", "show this and do nothing else");
+		completions_add(&l->offers, "--help", "show this and do nothing else");
 	} else {
 		CLEANUP(free_pointer) char *called =
 			argument_at(l->command->arguments ? l->command->arguments : "", l->words.len);
@@ -483,7 +483,7 @@ int complete_line(const struct command *const *all, char *const *written)
 	 * bash replaces the typed word with the common beginning of the completions. If they have none,
 	 * a space is added to prevent that.
 	 */
-	CLEANUP(free_pointer) char *common = offers_common(&l.offers);
+	CLEANUP(free_pointer) char *common = completions_common(&l.offers);
 	for (size_t i = 0; i < l.offers.all.len; i++)
 		print_offer(&l, &l.offers.all.at[i]);
 	if (l.for_bash && l.offers.all.len && !common)
@@ -493,7 +493,7 @@ int complete_line(const struct command *const *all, char *const *written)
 	options_release(l.command->options, &l.set);
 	vec_free(&l.set.outputs);
 	vec_free(&l.words);
-	offers_release(&l.offers);
+	completions_release(&l.offers);
 	sb_release(&l.head);
 	return EXIT_OK;
 }

@@ -21,7 +21,7 @@ static int variable_state(const char *name)
 }
 
 /* NO_COLOR has priority. See no-color.org, bixense.com/clicolors and force-color.org. */
-bool colour_wanted(int choice, FILE *out)
+bool color_wanted(int choice, FILE *out)
 {
 	const char *term = getenv("TERM");
 
@@ -46,14 +46,14 @@ static bool is_locale_utf8(void)
 			continue;
 		const char *dot = strchr(locale, '.');
 
-		return is_same_word(dot ? dot + 1 : locale, "utf8");
+		return text_is_same_word(dot ? dot + 1 : locale, "utf8");
 	}
 	return false;
 }
 
-struct text_look look_of_output(int colour)
+struct text_look look_of_output(int color)
 {
-	struct text_look look = {.colour = colour_wanted(colour, stdout)};
+	struct text_look look = {.color = color_wanted(color, stdout)};
 	struct winsize size;
 
 	if (ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) == 0) {
@@ -63,9 +63,9 @@ struct text_look look_of_output(int colour)
 	return look;
 }
 
-struct text_look look_of_answer(const struct options *set)
+struct text_look look_of_text(const struct options *set)
 {
-	struct text_look look = look_of_output(set->colour);
+	struct text_look look = look_of_output(set->color);
 
 	look.is_verbose = set->verbose;
 	return look;

@@ -25,15 +25,15 @@ static bool has_only_options(enum options_result result, const struct parsed_opt
 bool options_from_environment(const char *variable, const struct option_row *rows, void *settings,
                               struct parsed_options *parsed, struct arena *a, struct strbuf *why)
 {
-	const char *text = getenv(variable), *trouble = NULL;
+	const char *text = getenv(variable), *problem = NULL;
 	CLEANUP(vec_release) word_list words = {0};
 
 	if (!text || !*text)
 		return true;
 	sb_addf(why, "%s: ", variable);
 	vec_push(&words, variable); /* in place of the program's name */
-	bool ok = split_words(text, a, &words, &trouble);
-	sb_add(why, trouble ? trouble : "");
+	bool ok = shell_split_words(text, a, &words, &problem);
+	sb_add(why, problem ? problem : "");
 	if (ok) {
 		int argc = (int)words.len;
 

@@ -8,12 +8,12 @@
 #include "output/print_document.h"
 
 /* Returns whether to use colors for `out`. */
-bool colour_wanted(int choice, FILE *out);
-/* Returns what standard output can show. `colour` is the choice of --color. */
-struct text_look look_of_output(int colour);
+bool color_wanted(int choice, FILE *out);
+/* Returns what standard output can show. `color` is the choice of --color. */
+struct text_look look_of_output(int color);
 struct options;
 /* The same with --color and --verbose. */
-struct text_look look_of_answer(const struct options *set);
+struct text_look look_of_text(const struct options *set);
 /* Returns whether pre-commit runs the program. */
 bool in_pre_commit(void);
 /* Returns whether git runs this for a commit. */

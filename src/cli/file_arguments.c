@@ -27,11 +27,11 @@ bool is_export_file(const char *path)
 	struct source source;
 	const char *why;
 
-	if (!read_named_file(&source, path, &why))
+	if (!input_file_read(&source, path, &why))
 		return false;
-	bool is = (load_is_export(&source) && !is_manifest(&source, false)) ||
-	          is_setting_output(source.text, source.len);
-	return_named_file(&source, path);
+	bool is = (load_is_export(&source) && !manifest_is_recognized(&source, false)) ||
+	          setting_output_is_known(source.text, source.len);
+	input_file_return(&source, path);
 	return is;
 }
 
@@ -40,10 +40,10 @@ static bool reads_as_manifest(const char *path, bool any_kind)
 	struct source source;
 	const char *why;
 
-	if (!read_named_file(&source, path, &why))
+	if (!input_file_read(&source, path, &why))
 		return false;
-	bool is = is_manifest(&source, any_kind);
-	return_named_file(&source, path);
+	bool is = manifest_is_recognized(&source, any_kind);
+	input_file_return(&source, path);
 	return is;
 }
 
@@ -61,14 +61,16 @@ static bool starts_as_manifest(const char *path, bool any_kind)
 	size_t len = fread(text, 1, MANIFEST_START, file);
 	source_from_text(&start, path, text, len);
 	fclose(file);
-	if (is_manifest(&start, any_kind))
+	if (manifest_is_recognized(&start, any_kind))
 		return true;
-	return len == MANIFEST_START && is_manifest(&start, true) && reads_as_manifest(path, any_kind);
+	return len == MANIFEST_START && manifest_is_recognized(&start, true) &&
+	       reads_as_manifest(path, any_kind);
 }
 
 bool is_manifest_file(const char *path, bool any_kind)
 {
-	return is_pipe(path) ? reads_as_manifest(path, any_kind) : starts_as_manifest(path, any_kind);
+	return input_file_is_pipe(path) ? reads_as_manifest(path, any_kind) :
+	                                  starts_as_manifest(path, any_kind);
 }
 
 bool is_custom_workload_file(const char *path)
@@ -76,10 +78,10 @@ bool is_custom_workload_file(const char *path)
 	struct source source;
 	const char *why;
 
-	if (!is_manifest_file(path, true) || !read_named_file(&source, path, &why))
+	if (!is_manifest_file(path, true) || !input_file_read(&source, path, &why))
 		return false;
-	bool is = has_custom_workload(&source) && !load_is_export(&source);
-	return_named_file(&source, path);
+	bool is = manifest_has_custom_workload(&source) && !load_is_export(&source);
+	input_file_return(&source, path);
 	return is;
 }
 
@@ -89,16 +91,16 @@ static bool is_list_for_pods(const char *path)
 	struct source source;
 	const char *why;
 
-	if (!read_named_file(&source, path, &why))
+	if (!input_file_read(&source, path, &why))
 		return false;
-	bool is = adds_to_exported_pods(&source);
-	return_named_file(&source, path);
+	bool is = manifest_adds_to_exported_pods(&source);
+	input_file_return(&source, path);
 	return is;
 }
 
 bool continues_exports(const char *path)
 {
-	return is_export_file(path) || (is_optional_output(path) && access(path, R_OK) == 0);
+	return is_export_file(path) || (export_is_optional_output(path) && access(path, R_OK) == 0);
 }
 
 /* Returns whether a file belongs to the `n` exports before it, or is the first one. */

@@ -11,9 +11,14 @@ bool is_export_file(const char *path);
  * but with its name from --how, it adds to the exports.
  */
 bool continues_exports(const char *path);
-/* Returns whether a file is a manifest, see is_manifest. The text of a pipe is kept, too. */
+/*
+ * Returns whether a file is a manifest, see manifest_is_recognized. The text of a pipe is kept,
+ * too.
+ */
 bool is_manifest_file(const char *path, bool any_kind);
-/* The same for a file with the resource of an unknown operator: see has_custom_workload. */
+/*
+ * The same for a file with the resource of an unknown operator: see manifest_has_custom_workload.
+ */
 bool is_custom_workload_file(const char *path);
 /* Returns how many words, from the first one, are exports of one cluster; 1 for other files. */
 size_t count_exports(const char *const *words, size_t nwords);

@@ -29,7 +29,7 @@ static const struct option_rule { const char *commands, *options, *with, *withou
 static const char *find_given(const struct invocation *in, const char *list)
 {
 	for (const struct option_row *row = in->command->options; row->name; row++)
-		if (is_listed(list, row->name) && option_source(in, row->name) == SOURCE_COMMAND_LINE)
+		if (words_contain(list, row->name) && option_source(in, row->name) == SOURCE_COMMAND_LINE)
 			return row->name;
 	return NULL;
 }
@@ -37,7 +37,8 @@ static const char *find_given(const struct invocation *in, const char *list)
 static void note_if_idle(const struct invocation *in, const char *option)
 {
 	ARRAY_EACH(rule, rules, COUNT_OF(rules)) {
-		if (!is_listed(rule->commands, in->command->name) || !is_listed(rule->options, option))
+		if (!words_contain(rule->commands, in->command->name) ||
+		    !words_contain(rule->options, option))
 			continue;
 		const char *other = rule->without ? find_given(in, rule->without) : NULL;
 
@@ -57,11 +58,11 @@ int report_idle_options(const struct invocation *in, const struct parsed_options
 		const char *name = in->command->options[i].name;
 
 		if (parsed->sources[i] && in->command->options[i].group == OPTION_IDLE) {
-			if (is_listed(SINGLE_OPTIONS, name)) /* the answer would be about another state */
+			if (words_contain(SINGLE_OPTIONS, name)) /* the answer would be about another state */
 				return report_usage_error("--%s doesn't apply to '%s'", name, in->command->name);
 			print_note("--%s has no effect on '%s'", name, in->command->name);
 		}
-		if (parsed->replaced[i] && is_listed(SINGLE_OPTIONS, name))
+		if (parsed->replaced[i] && words_contain(SINGLE_OPTIONS, name))
 			return report_usage_error("--%s can be given only once", name);
 		if (parsed->replaced[i])
 			print_note("--%s is given more than once; only the last one counts", name);

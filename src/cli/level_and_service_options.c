@@ -15,14 +15,14 @@
 
 static int unknown_level(const struct model *m, const char *name)
 {
-	struct suggestion s = suggest_for(name);
+	struct did_you_mean s = did_you_mean_begin(name);
 	CLEANUP(sb_release) struct strbuf levels = {0};
 
 	for (uint32_t i = 0; i < m->nlevels; i++) {
-		suggest_offer(&s, m->levels[i]);
+		did_you_mean_offer(&s, m->levels[i]);
 		sb_addf(&levels, "%s, ", m->levels[i]);
 	}
-	suggest_offer(&s, "shared");
+	did_you_mean_offer(&s, "shared");
 	return s.best ? report_unknown_name("the file has no level", &s) :
 	                report_argument_error("unknown level '%s'; the file has %sshared", name,
 	                                      sb_text(&levels));
@@ -51,7 +51,7 @@ static int report_empty_levels(const struct model *m, const struct level_set *le
 			sb_addf(&used, "%s%s", used.len ? ", " : "", m->levels[level - 1]);
 		else if (levels->has[level])
 			sb_addf(&empty, "%s'%s'", empty.len ? " or " : "", m->levels[level - 1]);
-		any |= levels->has[level] && !is_unused_level(m, level);
+		any |= levels->has[level] && !level_is_unused(m, level);
 	}
 	if (!any)
 		return report_argument_error("no domain is at level %s; the file has %s, because 'levels' "
@@ -101,14 +101,14 @@ int service_option(const struct invocation *in, const struct model *m, uint32_t 
 	*ret = name ? service_named(m, name, strlen(name)) : NO_SERVICE;
 	if (!name || *ret != NO_SERVICE)
 		return EXIT_OK;
-	struct suggestion s = suggest_for(name);
+	struct did_you_mean s = did_you_mean_begin(name);
 	uint32_t n = 0;
 	for (uint32_t i = 0; i < m->nservices; i++) {
 		const char *service = str_text(m->strings, m->services[i].name);
 
-		if (is_part_of_service(&m->services[i]))
+		if (service_is_part(&m->services[i]))
 			continue;
-		suggest_offer(&s, service);
+		did_you_mean_offer(&s, service);
 		if (n < SERVICES_LISTED)
 			names[n] = service;
 		n++;

@@ -74,7 +74,7 @@ static int run_command(const struct command *command, bool named, int argc, char
 	in.sources = parsed.sources;
 
 	current_command = command->unnamed ? NULL : command->name;
-	choose_result_output(prints_data(&in));
+	result_output_choose(prints_data(&in));
 
 	int status = EXIT_OK;
 	if (result == OPTIONS_HELP) {
@@ -102,7 +102,7 @@ int main(int argc, char **argv)
 	const struct command *command = word ? command_named(commands, word) : NULL;
 	int status;
 
-	keep_freed_memory();
+	platform_keep_freed_memory();
 	setlocale(LC_CTYPE, "");
 	/* `faultline check | head` must end quietly, even if SIGPIPE was ignored */
 	signal(SIGPIPE, SIG_DFL);
@@ -110,10 +110,10 @@ int main(int argc, char **argv)
 		status = run_command(command, true, argc - 1, argv + 1);
 	else if (word && !strcmp(word, "complete")) /* called by shells; the other words are no options */
 		status = complete_line(commands, argv + 2);
-	else if (word && (is_of_type(word, S_IFDIR) || /* or a mistyped command */
+	else if (word && (input_file_has_type(word, S_IFDIR) || /* or a mistyped command */
 	                  (access(word, F_OK) != 0 && word[0] != '-' && !strpbrk(word, "./"))))
 		status = explain_unknown_word(commands, argv + 1);
 	else
 		status = run_command(commands[0], false, argc, argv);
-	return finish_output(status);
+	return output_finish(status);
 }

@@ -40,13 +40,13 @@ static int read_nodes_file(struct manifest_nodes *n, const struct invocation *in
 		return report_argument_error("%s is ZONESxNODES, such as 3x3, or a file, not '%s'", option,
 		                             nodes);
 	n->unread.path = path;
-	if (!read_shared_file(&n->source, path, &n->unread.why))
+	if (!input_file_read_shared(&n->source, path, &n->unread.why))
 		return EXIT_IO;
 	n->cluster = cluster_read(&n->source, &n->diags);
 	if (n->cluster)
 		return EXIT_OK;
 	diag_sort(&n->diags);
-	diagnostics_text(error_output(), &n->source, &n->diags, colour_wanted(in->set.colour, stderr));
+	diagnostics_text(error_output(), &n->source, &n->diags, color_wanted(in->set.color, stderr));
 	return EXIT_USAGE;
 }
 

@@ -55,7 +55,7 @@ struct journal *open_needed_journal(const struct invocation *in, enum journal_mo
 		*ret_status = report_argument_error("%s", why ? why : "the journal is disabled");
 		return NULL;
 	}
-	if (journal_trouble(j) == JOURNAL_FINE || journal_trouble(j) == JOURNAL_MISSING)
+	if (journal_error(j) == JOURNAL_FINE || journal_error(j) == JOURNAL_MISSING)
 		return j;
 	*ret_status = report_journal_error(j);
 	journal_close(j);
@@ -74,7 +74,7 @@ bool parse_id(const char *text, int64_t *ret)
 	return !*end;
 }
 
-int find_exploration(struct journal *j, const char *word, int64_t *ret)
+int find_session(struct journal *j, const char *word, int64_t *ret)
 {
 	CLEANUP(arena_release) struct arena arena = {0};
 	CLEANUP(vec_release) session_list found = {0};

@@ -43,6 +43,6 @@ bool parse_id(const char *text, int64_t *ret);
  * Finds a session by number, or the newest one with this name. Returns EXIT_OK, or another status
  * after a message.
  */
-int find_exploration(struct journal *j, const char *word, int64_t *ret);
+int find_session(struct journal *j, const char *word, int64_t *ret);
 
 #endif

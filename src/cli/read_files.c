@@ -36,7 +36,7 @@ bool read_input_file(const struct options *set, const char *path, struct source 
                      struct read_error *ret_error)
 {
 	ret_error->path = path;
-	if (!read_named_file(ret, path, &ret_error->why))
+	if (!input_file_read(ret, path, &ret_error->why))
 		return false;
 	ret->name = display_name(set, ret->name);
 	return true;
@@ -91,7 +91,7 @@ int import_status(bool ok, const char *wrong_level)
 static int add_export(struct exports *e, const struct invocation *in, const char *path,
                       struct source *file)
 {
-	bool ours = looks_like_faultline_file(file);
+	bool ours = load_is_placement_file(file);
 
 	if (!ours && exports_take_output(e, file))
 		return EXIT_OK;
@@ -119,7 +119,7 @@ static int add_exports(struct exports *e, const struct invocation *in, const str
 	}
 	for (size_t i = 0; i < topologies->len; i++) {
 		ret_error->path = topologies->at[i];
-		if (!read_shared_file(&file, topologies->at[i], &ret_error->why))
+		if (!input_file_read_shared(&file, topologies->at[i], &ret_error->why))
 			return EXIT_IO;
 		exports_read(e, &file, topologies->at[i], true);
 	}
@@ -159,12 +159,12 @@ static int place_exports(const struct invocation *in, struct exports *e, struct 
 	struct known_members *known = in->set.known;
 	const struct command *command = in->command;
 
-	e->allows_no_shards =
-		command && (command->allows_no_shards ||
-		            (command->allows_stateless_pods && has_room_to_check(&e->source, true)));
+	e->allows_no_shards = command && (command->allows_no_shards ||
+	                                  (command->allows_stateless_pods &&
+	                                   manifest_has_room_to_check(&e->source, true)));
 	e->inv.options.uses_all_pods =
 		command && (command->checks_room || command->allows_stateless_pods) &&
-		has_room_to_check(&e->source, is_file_of_nodes(in->set.nodes));
+		manifest_has_room_to_check(&e->source, is_file_of_nodes(in->set.nodes));
 	if (known) {
 		known_members_keep_shared(known, e);
 		known_members_offer(known, &e->inv.options);
@@ -204,10 +204,11 @@ int files_read(const struct invocation *in, const struct files *files, struct so
 	*ret_imported = (struct imported){0};
 	if (!read_input_file(&in->set, *files->paths, ret, ret_error))
 		return EXIT_IO;
-	if (!in->set.from.len && has_option(in->command, "nodes") && is_manifest(ret, in->set.nodes))
+	if (!in->set.from.len && has_option(in->command, "nodes") &&
+	    manifest_is_recognized(ret, in->set.nodes))
 		return read_manifests(in, files, ret, ret_imported, ret_error);
 	if (files->n == 1 && !in->set.from.len && !in->set.outputs_directory && !load_is_export(ret) &&
-	    !is_setting_output(ret->text, ret->len))
+	    !setting_output_is_known(ret->text, ret->len))
 		return EXIT_OK;
 	begin_exports_in_memory(&e, in);
 	int status = add_export(&e, in, *files->paths, ret);
@@ -238,7 +239,7 @@ static enum load_result load_placement_file(struct source *source, struct diag_l
 	const enum load_result result = load_model(source, diags, ret_model);
 
 	for (size_t i = 1; i < source_nfiles(source); i++) /* included files and exports */
-		protect_input(source_file(source, i)->name);
+		output_file_protect_input(source_file(source, i)->name);
 	return result;
 }
 
@@ -254,7 +255,7 @@ enum load_result load_files(struct source *source, const struct imported *import
 	enum load_result result = load_model(source, diags, ret_model);
 	struct model *m = result == LOAD_OK ? *ret_model : NULL;
 
-	set_export_positions(imported, m, diags);
+	imported_set_positions(imported, m, diags);
 	if (!m)
 		return result;
 	m->nfiles = 0; /* the generated text is in no file that could be edited */

@@ -15,7 +15,7 @@ static bool may_stop(const workload_setting_list *settings, const char *workload
 
 	*dot = '\0';
 	VEC_EACH(s, settings)
-		if (s->survive && is_setting_for(s, dot + 1, name))
+		if (s->survive && workload_setting_applies(s, dot + 1, name))
 			survive = s->survive;
 	return !strcmp(survive, "none");
 }
@@ -24,12 +24,12 @@ void assume_stoppable_pods(struct model *m)
 {
 	CLEANUP(repository_settings_release) struct repository_settings all = {0};
 
-	ARRAY_EACH(d, m->doubts, m->ndoubts) {
-		const char *workload = d->is_of_exports ? d->workload : NULL;
+	ARRAY_EACH(u, m->unknowns, m->nunknowns) {
+		const char *workload = u->is_of_exports ? u->workload : NULL;
 		const struct settings_file *nearest = workload ? settings_for(&all, "-") : NULL;
 
 		if (nearest && may_stop(&nearest->workloads, workload))
-			d->is_assumed = true;
+			u->is_assumed = true;
 	}
 }
 
@@ -37,11 +37,11 @@ bool let_workload_stop(struct model *m, const char *name)
 {
 	bool found = false;
 
-	ARRAY_EACH(d, m->doubts, m->ndoubts) {
-		const char *workload = d->workload;
+	ARRAY_EACH(u, m->unknowns, m->nunknowns) {
+		const char *workload = u->workload;
 
 		if (workload && !strcmp(workload, name))
-			found = d->is_assumed = true;
+			found = u->is_assumed = true;
 	}
 	return found;
 }

@@ -7,11 +7,11 @@
 #include "model/ids.h"
 
 /*
- * Settles the doubts about whether such workloads can lose their pods, as --assume does. The
+ * Settles the unknowns about whether such workloads can lose their pods, as --assume does. The
  * settings are those of the working directory. Budgets and known quorums still count.
  */
 void assume_stoppable_pods(struct model *m);
-/* Settles the doubts about the pods of "NAME.NAMESPACE". Returns false if there are none. */
+/* Settles the unknowns about the pods of "NAME.NAMESPACE". Returns false if there are none. */
 bool let_workload_stop(struct model *m, const char *name);
 
 #endif

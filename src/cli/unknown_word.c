@@ -38,7 +38,7 @@ static const struct { const char *words, *line;
 static const char *take_file(word_list *words)
 {
 	for (size_t i = 0; i < words->len; i++)
-		if (is_of_type(words->at[i], S_IFREG)) {
+		if (input_file_has_type(words->at[i], S_IFREG)) {
 			const char *file = words->at[i];
 
 			memmove(words->at + i, words->at + i + 1, (--words->len - i) * sizeof(*words->at));
@@ -82,8 +82,8 @@ int explain_unknown_word(const struct command *const *all, char *const *words)
 	CLEANUP(vec_release) word_list rest = {0};
 
 	for (size_t i = 0; i < COUNT_OF(known) && !line; i++)
-		line = is_listed(known[i].words, word) ? known[i].line : NULL;
-	if (!line && !action && is_of_type(word, S_IFDIR)) {
+		line = words_contain(known[i].words, word) ? known[i].line : NULL;
+	if (!line && !action && input_file_has_type(word, S_IFDIR)) {
 		sb_add_for_bash(&sb, word, '\0');
 		return report_argument_error(
 			"'%s' is a directory; to check the files in it, run: faultline check %s", word,

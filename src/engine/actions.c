@@ -15,10 +15,10 @@ static void change_mark(struct state *s, struct step_record *r, place_id p, enum
 
 static bool has_stopped_replicas(const struct state *s)
 {
-	CLEANUP(vec_release) troubled_list troubled = {0};
+	CLEANUP(vec_release) disrupted_list disrupted = {0};
 
-	list_troubled(s, &s->population, &troubled);
-	VEC_EACH(t, &troubled) {
+	list_disrupted(s, &s->population, &disrupted);
+	VEC_EACH(t, &disrupted) {
 		const struct shard_state *c = state_after(s->engine, t->at);
 
 		for (uint16_t k = 0; c->unready && k < c->class->n; k++)
@@ -33,12 +33,12 @@ static bool starts_replicas(const struct state *s, place_id p)
 {
 	if (place_is_apart(s->model, p) || !has_stopped_replicas(s))
 		return false;
-	for (uint32_t g = 0; g < s->model->nshards; g++) {
-		const struct shard_state *c = state_after(s->engine, s->at[g]);
+	for (uint32_t shard = 0; shard < s->model->nshards; shard++) {
+		const struct shard_state *c = state_after(s->engine, s->at[shard]);
 
-		for (uint32_t i = 0; c->unready && i < shard_size(s->model, g); i++)
+		for (uint32_t i = 0; c->unready && i < shard_size(s->model, shard); i++)
 			if ((c->unready[i] & UNREADY_STOPPED) &&
-			    place_covers(s->model, p, shard_places(s->model, g)[i]))
+			    place_covers(s->model, p, shard_places(s->model, shard)[i]))
 				return true;
 	}
 	return false;
@@ -293,7 +293,7 @@ static enum effect do_slow(struct state *s, struct step_record *r, const struct 
 static enum effect do_command(struct state *s, struct step_record *r, const struct action *a)
 {
 	(void)s;
-	if (restores_elsewhere(a))
+	if (action_restores_elsewhere(a))
 		r->changes = true;
 	else
 		r->commands = true;
@@ -314,7 +314,7 @@ static enum effect do_repair(struct state *s, struct step_record *r, const struc
 	ARRAY_EACH(sv, s->model->services, s->model->nservices)
 		r->completes |= sv->sem.returns_without != WITHOUT_NOTHING;
 	r->commands |= r->completes;
-	r->changes |= lets_time_pass(a);
+	r->changes |= action_lets_time_pass(a);
 	return EFFECT_DONE;
 }
 
@@ -353,7 +353,7 @@ static const struct verb_row {
 	[VERB_REPAIR] = {predict_repair, do_repair},    [VERB_SLOW] = {predict_slow, do_slow},
 };
 
-bool is_command(enum verb verb)
+bool verb_is_command(enum verb verb)
 {
 	return verb_rows[verb].predict == predict_command;
 }

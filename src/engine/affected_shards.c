@@ -6,12 +6,12 @@
 
 /* ---- finds the services and shards that a step affects ---- */
 
-/* Returns the bits of the shards from `g` on, but before `end`, in their word of a bitmap. */
-static inline uint64_t bits_of_range(uint32_t g, uint32_t end)
+/* Returns the bits of the shards from `shard` on, but before `end`, in their word of a bitmap. */
+static inline uint64_t bits_of_range(uint32_t shard, uint32_t end)
 {
-	uint64_t bits = UINT64_MAX << g % 64;
+	uint64_t bits = UINT64_MAX << shard % 64;
 
-	return end / 64 > g / 64 ? bits : bits & (((uint64_t)1 << end % 64) - 1);
+	return end / 64 > shard / 64 ? bits : bits & (((uint64_t)1 << end % 64) - 1);
 }
 
 static struct propagation *new_propagation(const struct model *m)
@@ -50,8 +50,9 @@ void visit_all_shards(struct state *s, uint32_t service)
 
 	if (!is_followed(s, service))
 		return;
-	for (uint32_t g = sv->first_shard, end = g + sv->nshards; g < end; g = (g / 64 + 1) * 64)
-		affected[g / 64] |= bits_of_range(g, end);
+	for (uint32_t shard = sv->first_shard, end = shard + sv->nshards; shard < end;
+	     shard = (shard / 64 + 1) * 64)
+		affected[shard / 64] |= bits_of_range(shard, end);
 	s->propagation->nvisits += sv->nshards;
 	schedule_service(s, service);
 }
@@ -69,17 +70,17 @@ static void visit_all_services(struct state *s)
 
 void forget_visits(struct state *s, uint32_t first, uint32_t end)
 {
-	for (uint32_t g = first; g < end; g = (g / 64 + 1) * 64)
-		s->propagation->affected[g / 64] &= ~bits_of_range(g, end);
+	for (uint32_t shard = first; shard < end; shard = (shard / 64 + 1) * 64)
+		s->propagation->affected[shard / 64] &= ~bits_of_range(shard, end);
 }
 
-static void visit_shard(struct state *s, uint32_t g)
+static void visit_shard(struct state *s, uint32_t shard)
 {
-	uint32_t service = state_service_of(s, g);
+	uint32_t service = state_service_of(s, shard);
 
 	if (!is_followed(s, service))
 		return;
-	s->propagation->affected[g / 64] |= (uint64_t)1 << g % 64;
+	s->propagation->affected[shard / 64] |= (uint64_t)1 << shard % 64;
 	s->propagation->nvisits++;
 	schedule_service(s, service);
 }
@@ -120,10 +121,10 @@ static void list_stops(struct state *s, const struct step *step)
 		if (a->verb != VERB_STOP)
 			continue;
 		struct shard_range shards = shards_of_command(s->model, a);
-		for (uint32_t g = shards.first; g < shards.end; g++)
-			vec_push(&p->stops, (struct shard_stop){g, a});
+		for (uint32_t shard = shards.first; shard < shards.end; shard++)
+			vec_push(&p->stops, (struct shard_stop){shard, a});
 	}
-	vec_sort(&p->stops, by_number);
+	vec_sort(&p->stops, bisect_compare);
 }
 
 static uint64_t entries_on(const struct state *s, const domain_id *domains, size_t n)
@@ -199,15 +200,17 @@ void find_affected_shards(struct state *s, struct step_record *r)
 		if (s->model->services[v].sem.returns_without)
 			visit_all_shards(s, v);
 	ARRAY_EACH(a, r->step.actions, r->step.nactions) {
-		if (!is_command(a->verb) || changes_members(a))
+		if (!verb_is_command(a->verb) || action_changes_members(a))
 			continue;
 		struct shard_range shards = shards_of_command(s->model, a);
-		for (uint32_t g = shards.first; g < shards.end; g++)
-			visit_shard(s, g);
+		for (uint32_t shard = shards.first; shard < shards.end; shard++)
+			visit_shard(s, shard);
 	}
 }
 
-/* Visits all dependents too, as the previous answers of these shards may be wrong for them. */
+/*
+ * Visits all dependents too, as the previous availabilities of these shards may be wrong for them.
+ */
 void find_shards_affected_by_members(struct state *s, struct step_record *r,
                                      const uint32_t *shards, size_t n)
 {
@@ -236,8 +239,8 @@ void start_all_shards(struct state *s, struct step_record *r)
 	s->propagation = new_propagation(s->model);
 	s->propagation->r = r;
 	s->propagation->starting = true;
-	for (uint32_t g = 0; g < s->model->nshards; g++)
-		s->at[g] = NO_TRANSITION;
+	for (uint32_t shard = 0; shard < s->model->nshards; shard++)
+		s->at[shard] = NO_TRANSITION;
 	visit_all_services(s);
 }
 
@@ -294,7 +297,7 @@ void visit_local_changes(struct state *s)
 	vec_clear(&s->local_changes);
 }
 
-void pass_on_new_answers(struct state *s, uint32_t service)
+void pass_on_new_availability(struct state *s, uint32_t service)
 {
 	const struct needs *n = &s->engine->needs;
 
@@ -306,10 +309,10 @@ void pass_on_new_answers(struct state *s, uint32_t service)
 
 void schedule_dependents(struct state *s, uint32_t service)
 {
-	if (!s->answer_counts || !has_dependents(&s->engine->needs, service))
+	if (!s->availability_counts || !has_dependents(&s->engine->needs, service))
 		return;
-	if (service_answers_refresh(s, service))
-		pass_on_new_answers(s, service);
+	if (service_availability_refresh(s, service))
+		pass_on_new_availability(s, service);
 	if (s->segments.n > 1)
 		local_needs_recount(s, service);
 	visit_local_changes(s);

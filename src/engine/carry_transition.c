@@ -27,7 +27,7 @@ static uint8_t *convert_bytes(struct conversion *c, const uint8_t *was, uint8_t 
 	uint8_t *is = arena_alloc(&c->arena, c->members->len);
 
 	for (size_t i = 0; i < c->members->len; i++)
-		is[i] = is_new_member(&c->members->at[i]) ? new : was[c->members->at[i].was];
+		is[i] = member_is_new(&c->members->at[i]) ? new : was[c->members->at[i].was];
 	return is;
 }
 
@@ -54,7 +54,7 @@ static uint8_t member_in_role(const struct conversion *c, uint8_t was, uint8_t r
 	uint8_t is = role;
 	bool has_data = was & (MEMBER_IN_SYNC | MEMBER_ASYNC);
 
-	if (counts_current_members(c->class->sem) && role_info[role].votes && !has_data)
+	if (semantics_count_current_members(c->class->sem) && role_info[role].votes && !has_data)
 		is |= MEMBER_NONVOTING;
 	if (has_data && role_info[role].acknowledges)
 		is |= MEMBER_IN_SYNC;
@@ -71,10 +71,10 @@ static const uint8_t *convert_members(struct conversion *c, const uint8_t *was)
 	for (uint16_t i = 0; i < c->members->len; i++) {
 		const struct listed_member *m = &c->members->at[i];
 
-		if (is_filled_member(m))
+		if (member_is_filled(m))
 			is[i] = member_in_role(c, MEMBER_IN_SYNC | MEMBER_ASYNC,
-			                       acting_role(c, filled_role(m)));
-		else if (is_new_member(m) || c->from->class->roles[m->was] != m->role)
+			                       acting_role(c, member_filled_role(m)));
+		else if (member_is_new(m) || c->from->class->roles[m->was] != m->role)
 			is[i] = member_in_role(c, is[i], acting_role(c, m->role));
 	}
 	return is;
@@ -83,7 +83,7 @@ static const uint8_t *convert_members(struct conversion *c, const uint8_t *was)
 /* Returns whether the member had no vote and gets one. */
 static bool becomes_voter(const struct shard_class *was, const struct listed_member *m)
 {
-	return !is_new_member(m) && !role_info[was->roles[m->was]].votes && role_info[m->role].votes;
+	return !member_is_new(m) && !role_info[was->roles[m->was]].votes && role_info[m->role].votes;
 }
 
 /*
@@ -98,12 +98,12 @@ static const note_set *convert_notes(struct conversion *c)
 
 	for (size_t i = 0; i < c->members->len; i++) {
 		const struct listed_member *m = &c->members->at[i];
-		bool ready = is_new_member(m) ||
+		bool ready = member_is_new(m) ||
 		             (!from->faults[m->was] && !(from->unready && from->unready[m->was]));
 
 		votes += role_info[m->role].votes;
 		up += role_info[m->role].votes && ready && !becomes_voter(from->class, m);
-		is[i] = is_new_member(m) || !from->notes ? 0 : from->notes[m->was];
+		is[i] = member_is_new(m) || !from->notes ? 0 : from->notes[m->was];
 		if (!role_info[m->role].votes)
 			is[i] &= (note_set)~NOTE_JOINING;
 	}
@@ -131,7 +131,7 @@ static const uint8_t *convert_holders(struct conversion *c, const uint8_t *was,
 	uint8_t *is = convert_bytes(c, was, MEMBER_REMOVED);
 
 	for (size_t i = 0; o->data < DATA_BACKUP && i < c->members->len; i++)
-		if (is_new_member(&c->members->at[i]) && role_info[c->members->at[i].role].holds_live_copy)
+		if (member_is_new(&c->members->at[i]) && role_info[c->members->at[i].role].holds_live_copy)
 			is[i] = ROLE_LEARNER;
 	return is;
 }
@@ -149,7 +149,7 @@ static struct shard_state convert_shard_state(struct conversion *c, const struct
 	uint16_t voter = 0;
 
 	for (size_t i = 0; i < c->members->len; i++)
-		stay += !is_new_member(&c->members->at[i]);
+		stay += !member_is_new(&c->members->at[i]);
 	is.class = c->class;
 	is.baseline = *baseline;
 	is.faults = convert_bytes(c, c->from->faults, GONE_DOWN | GONE_LOST);
@@ -281,7 +281,7 @@ static uint32_t convert_machines(struct conversion *c, struct engine *to, uint32
 	number = to->transitions.at[t].after;
 	struct shard_state is = to->shard_states.at[number];
 	uint32_t *states = own_placement_states(&is, &placements, &c->arena);
-	if (o->writes != ANSWER_NO || !states || !c->class->sem->has_leader)
+	if (o->writes != AVAILABLE_NO || !states || !c->class->sem->has_leader)
 		return number;
 	/* shards that accepted no writes need a leader first */
 	for (uint32_t i = 0; i < placements.n; i++) {
@@ -317,7 +317,7 @@ static struct transition carry_changed(struct engine *from, struct engine *to, u
 	};
 	uint32_t healthy = to->transitions.at[evaluate_healthy(to, shard)].after;
 	struct transition is = {.outcome = from->transitions.at[s].outcome};
-	const bool is_restored = c.class->sem->min_fragments && has_only_new_copies(members);
+	const bool is_restored = c.class->sem->min_fragments && members_are_all_new_copies(members);
 
 	if (is_restored || c.class->placement || c.from->placements) {
 		is.before = is.after = is_restored ? restored_state(to, healthy, c.from) :
@@ -389,7 +389,7 @@ bool has_intact_backup(const struct shard_state *c)
 
 bool member_is_ready(const struct shard_state *c, const struct listed_member *m)
 {
-	return !is_new_member(m) && !c->faults[m->was] && !(c->unready && c->unready[m->was]);
+	return !member_is_new(m) && !c->faults[m->was] && !(c->unready && c->unready[m->was]);
 }
 
 bool member_has_data(const struct shard_state *c, const struct listed_member *m)

@@ -45,7 +45,7 @@ static const char *check_marks(const struct state *s)
 
 		for (domain_id child = d + 1; child < domains[d].end; child = domains[child].end)
 			all &= gone[child];
-		if (goes_down_with_children(s->model, d))
+		if (domain_goes_down_with_children(s->model, d))
 			gone[d] |= all;
 	}
 	if (!wrong && memcmp(gone, s->gone, n) != 0)
@@ -60,16 +60,16 @@ static const char *check_marks(const struct state *s)
  * Returns whether the last input of a shard matches the current state of its domains. Stand-ins
  * fail in place of other replicas, so only their number must match.
  */
-static bool is_up_to_date(const struct state *s, uint32_t g)
+static bool is_up_to_date(const struct state *s, uint32_t shard)
 {
-	const uint8_t *faults = transition_input(s->engine, s->at[g]).faults;
-	const place_id outside = s->model->services[model_service_of(s->model, g)].outside;
+	const uint8_t *faults = transition_input(s->engine, s->at[shard]).faults;
+	const place_id outside = s->model->services[model_service_of(s->model, shard)].outside;
 	uint32_t ngone = 0, ntold = 0, nstopped = 0;
 	bool is_exact = true;
 
-	for (uint32_t i = 0; i < shard_size(s->model, g); i++) {
+	for (uint32_t i = 0; i < shard_size(s->model, shard); i++) {
 		uint8_t gone = outside ? mark_gone_bits[s->mark[outside]]
-		                       : s->gone[shard_places(s->model, g)[i]];
+		                       : s->gone[shard_places(s->model, shard)[i]];
 		const bool is_stopped = faults[i] == (GONE_DOWN | GONE_LOCAL_DEPENDENCY);
 		const uint8_t told = faults[i] & (uint8_t)~GONE_LOCAL_DEPENDENCY;
 
@@ -87,16 +87,16 @@ static const char *check_shards(const struct state *s)
 	uint32_t *population = xcalloc(e->transitions.len + 1, sizeof(*population));
 	const char *wrong = NULL;
 
-	for (uint32_t g = 0; !wrong && g < s->model->nshards; g++) {
-		if (s->at[g] >= e->transitions.len)
+	for (uint32_t shard = 0; !wrong && shard < s->model->nshards; shard++) {
+		if (s->at[shard] >= e->transitions.len)
 			wrong = "a group is in no transition";
-		else if (transition_class(e, s->at[g]) !=
-		         &e->shard_classes.all.at[e->shard_classes.of_shard[g]])
+		else if (transition_class(e, s->at[shard]) !=
+		         &e->shard_classes.all.at[e->shard_classes.of_shard[shard]])
 			wrong = "a group is in a transition of another class";
-		else if (is_followed(s, state_service_of(s, g)) && !is_up_to_date(s, g))
+		else if (is_followed(s, state_service_of(s, shard)) && !is_up_to_date(s, shard))
 			wrong = "a group was not told what is gone";
 		else
-			population[s->at[g]]++;
+			population[s->at[shard]]++;
 	}
 	for (size_t i = 0; !wrong && i < s->population.shards.len; i++)
 		if (s->population.shards.at[i] != population[i])
@@ -107,17 +107,17 @@ static const char *check_shards(const struct state *s)
 
 /* ---- derived data ---- */
 
-static const char *check_answers(const struct state *s)
+static const char *check_availability(const struct state *s)
 {
-	for (uint32_t v = 0; s->answer_counts && v < s->model->nservices; v++) {
+	for (uint32_t v = 0; s->availability_counts && v < s->model->nservices; v++) {
 		const struct service *sv = &s->model->services[v];
-		struct answer_counts counts = {{0}, {0}};
+		struct availability_counts counts = {{0}, {0}};
 
-		for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++) {
-			counts.writes[transition_outcome(s->engine, s->at[g])->writes]++;
-			counts.reads[transition_outcome(s->engine, s->at[g])->reads]++;
+		for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
+			counts.writes[transition_outcome(s->engine, s->at[shard])->writes]++;
+			counts.reads[transition_outcome(s->engine, s->at[shard])->reads]++;
 		}
-		if (memcmp(&counts, &s->answer_counts[v], sizeof(counts)) != 0)
+		if (memcmp(&counts, &s->availability_counts[v], sizeof(counts)) != 0)
 			return "the answers of a service's groups were miscounted";
 	}
 	return NULL;
@@ -130,7 +130,7 @@ const char *state_check(const struct state *s)
 
 	wrong = wrong ? wrong : check_marks(s);
 	wrong = wrong ? wrong : check_shards(s);
-	return wrong ? wrong : check_answers(s);
+	return wrong ? wrong : check_availability(s);
 }
 
 /* ---- the engine ---- */

@@ -12,8 +12,9 @@ static bool is_calm(const struct engine *e, transition_id at)
 {
 	const struct outcome *o = transition_outcome(e, at);
 
-	return e->transitions.at[at].steadiness == STEADY && is_yes_or_partial(o->writes) &&
-	       is_yes_or_partial(o->reads) && !o->rto && !o->rto_parts && !state_after(e, at)->unready;
+	return e->transitions.at[at].steadiness == STEADY && availability_serves(o->writes) &&
+	       availability_serves(o->reads) && !o->rto && !o->rto_parts &&
+	       !state_after(e, at)->unready;
 }
 
 void population_extend(struct population *p, transition_id at)
@@ -43,7 +44,7 @@ void population_release(struct population *p)
 	vec_free(&p->unchecked);
 }
 
-void list_troubled(const struct state *s, const struct population *p, troubled_list *ret)
+void list_disrupted(const struct state *s, const struct population *p, disrupted_list *ret)
 {
 	for (size_t word = 0; word < p->unchecked.len; word++)
 		for (uint64_t bits = p->unchecked.at[word]; bits; bits &= bits - 1) {
@@ -55,6 +56,6 @@ void list_troubled(const struct state *s, const struct population *p, troubled_l
 			}
 			uint32_t service = transition_class(s->engine, at)->service;
 			if (is_followed(s, service))
-				vec_push(ret, (struct troubled){at, service, p->shards.at[at]});
+				vec_push(ret, (struct disrupted){at, service, p->shards.at[at]});
 		}
 }

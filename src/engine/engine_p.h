@@ -163,7 +163,7 @@ struct engine {
 	/* The members from here on have room for the largest shard, and aren't initialized. */
 	struct eval eval;               /* the step that is being evaluated */
 	struct eval trial;              /* for trial steps, such as one more failure */
-	uint8_t may_answer[MAX_REPLICAS], gone[MAX_REPLICAS]; /* results of the last query */
+	uint8_t may_respond[MAX_REPLICAS], gone[MAX_REPLICAS]; /* results of the last query */
 	uint16_t copies[MAX_COPIES];    /* see transition_eval() */
 };
 
@@ -311,7 +311,7 @@ const struct changed_engine *engine_with_members(struct engine *e, struct new_me
  */
 const uint8_t *transition_contacts(struct engine *e, transition_id s);
 #define CONTACT_ALIVE 1u
-static inline uint8_t contact_writes(uint8_t contact) /* returns an enum answer */
+static inline uint8_t contact_writes(uint8_t contact) /* returns an enum availability */
 {
 	return contact >> 1 & 3;
 }

@@ -92,7 +92,7 @@ transition_id evaluate_step_of_changes(struct engine *e, transition_id before,
 
 #define FIRST_KNOWN_OUTCOMES 64u
 #define USUAL_KNOWN_OUTCOMES 4096u
-#define MOST_KNOWN_OUTCOMES 131072u
+#define MAX_KNOWN_OUTCOMES 131072u
 #define OUTCOMES_OF_CLASS 16u /* twice the sets of three replicas */
 
 /*
@@ -103,7 +103,7 @@ static bool needs_more_outcomes(const struct engine *e)
 {
 	const uint32_t n = e->nknown_outcomes;
 
-	return e->nstored_outcomes >= n / 2 && n < MOST_KNOWN_OUTCOMES &&
+	return e->nstored_outcomes >= n / 2 && n < MAX_KNOWN_OUTCOMES &&
 	       (n < USUAL_KNOWN_OUTCOMES || n < e->shard_classes.all.len * OUTCOMES_OF_CLASS);
 }
 
@@ -209,8 +209,8 @@ const struct outcome *evaluate_outcome(const struct engine *e, transition_id s)
 	return &e->transitions.at[s].outcome;
 }
 
-enum answer evaluate_expression(const struct engine *e, uint32_t shard, enum evaluated_expr which,
-                                const uint8_t *there)
+enum availability evaluate_expression(const struct engine *e, uint32_t shard,
+                                      enum evaluated_expr which, const uint8_t *there)
 {
 	const struct shard_class *k = &e->shard_classes.all.at[e->shard_classes.of_shard[shard]];
 	k = k->placement ? k->placement : k;
@@ -220,7 +220,7 @@ enum answer evaluate_expression(const struct engine *e, uint32_t shard, enum eva
 	                              q->ack_rule == ACK_EXPR ? &q->ack : &q->write};
 	struct vote_scope scope = {k, quorum_levels_of_class(e, k), k->roles};
 
-	return quorum_answer(&scope, exprs[which % EXPR_FALLBACK_WRITE], there);
+	return quorum_availability(&scope, exprs[which % EXPR_FALLBACK_WRITE], there);
 }
 
 duration state_own_pause(const struct state *s, uint32_t shard)

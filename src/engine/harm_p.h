@@ -23,7 +23,7 @@ struct unvisited {
 /* ---- harm.c ---- */
 
 /* Adds the new problems of the shards, and returns them. */
-trouble_set count_harm(struct engine *e, const struct shard_change *c,
+shard_flags count_harm(struct engine *e, const struct shard_change *c,
                        const struct passed_pause *passed, struct forecast_total *ret);
 
 /* ---- last_step.c ---- */
@@ -42,16 +42,16 @@ static inline bool is_harmful_pause(duration now, duration idle, duration accept
 /* Old reads are worse than current ones, and better than none. */
 static inline bool are_reads_worse(const struct outcome *was, const struct outcome *is)
 {
-	return !is_yes_or_partial(is->reads) && is->reads > was->reads;
+	return !availability_serves(is->reads) && is->reads > was->reads;
 }
 
 /* A quick test, as most failures don't harm most of the millions of shards. */
 static inline bool may_harm(const struct outcome *was, const struct outcome *is,
                             const struct passed_pause *passed)
 {
-	unsigned writes = is_yes_or_partial(was->writes) && !is_yes_or_partial(is->writes);
+	unsigned writes = availability_serves(was->writes) && !availability_serves(is->writes);
 	unsigned reads = are_reads_worse(was, is);
-	unsigned partial = (is->writes == ANSWER_PARTIAL) | (is->reads == ANSWER_PARTIAL);
+	unsigned partial = (is->writes == AVAILABLE_PARTIAL) | (is->reads == AVAILABLE_PARTIAL);
 
 	return writes | reads | partial | (is->step_data != DATA_SAFE) | (is->data > was->data) |
 	       is->split | was->split | (is->rto != 0) | (passed->now.shared.length != 0);

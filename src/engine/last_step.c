@@ -36,7 +36,7 @@ static void list_affected(struct state *s)
 		const struct service *sv = &s->model->services[v];
 		const bool stops = find_stopping_shard(s, v).shard != NO_SHARD;
 		const bool pauses = passed && passed[v].shared.length;
-		const struct outcome *storage = s->answer_counts ? state_storage_loss(s, v) : NULL;
+		const struct outcome *storage = s->availability_counts ? state_storage_loss(s, v) : NULL;
 		const bool loses = storage && storage->data_if_moved != DATA_SAFE;
 
 		if (!stops && !pauses && !loses)
@@ -82,15 +82,15 @@ struct pause count_unvisited(struct unvisited *u, uint32_t service, struct forec
 	struct pause passed = all.now.shared;
 	uint32_t n;
 
-	if (!is_harmful_pause(passed.length, all.idle.shared.length, accepted_pause(sv)))
+	if (!is_harmful_pause(passed.length, all.idle.shared.length, service_accepted_pause(sv)))
 		return (struct pause){0, service};
 	if (!u->visited)
 		count_visited(u);
-	n = u->then->answer_counts[service].writes[ANSWER_YES] +
-	    u->then->answer_counts[service].writes[ANSWER_PARTIAL] - u->writers[service];
+	n = u->then->availability_counts[service].writes[AVAILABLE_YES] +
+	    u->then->availability_counts[service].writes[AVAILABLE_PARTIAL] - u->writers[service];
 	if (!n)
 		return (struct pause){0, service};
-	forecast_total_add(ret, damages_of(TROUBLE_PAUSE, TROUBLE_PAUSE), n);
+	forecast_total_add(ret, impacts_of(SHARD_PAUSE, SHARD_PAUSE), n);
 	ret->pause = duration_max(ret->pause, passed.length);
 	return passed;
 }
@@ -142,12 +142,12 @@ static void count_change(const struct unvisited *u, const struct shard_change *c
 	const struct outcome *is = transition_outcome(s->engine, c->is);
 	uint32_t service = state_service_of(s, c->shard);
 	struct passed_pause passed = passed_to(u, service);
-	bool writes = !is_yes_or_partial(was->writes) && is_yes_or_partial(is->writes);
-	bool reads = !is_yes_or_partial(was->reads) && is_yes_or_partial(is->reads);
+	bool writes = !availability_serves(was->writes) && availability_serves(is->writes);
+	bool reads = !availability_serves(was->reads) && availability_serves(is->reads);
 
 	if (was == is && !passed.now.shared.length) /* the visits changed nothing */
 		return;
-	if (writes && !is_part_of_service(&s->model->services[service]))
+	if (writes && !service_is_part(&s->model->services[service]))
 		ret->resumed += c->n;
 	ret->back += writes || reads ? c->n : 0;
 	ret->found += was->data == DATA_LOST && is->data != DATA_LOST ? c->n : 0;
@@ -156,7 +156,7 @@ static void count_change(const struct unvisited *u, const struct shard_change *c
 	ret->rejoined += was->split && !is->split ? c->n : 0;
 	if (!may_harm(was, is, &passed))
 		return;
-	if (count_harm(s->engine, c, &passed, &ret->harm) & (TROUBLE_NO_WRITES | TROUBLE_PAUSE))
+	if (count_harm(s->engine, c, &passed, &ret->harm) & (SHARD_NO_WRITES | SHARD_PAUSE))
 		ret->pause = longer_pause(ret->pause, pause_of(service, state_outcome(s, c->shard)));
 }
 

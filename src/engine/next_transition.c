@@ -22,27 +22,27 @@ static inline uint64_t state_packed_faults(const struct state *s, uint32_t shard
 }
 
 /* Adds a shard with this transition to the counts for dependents (`by` 1), or removes it (-1). */
-static void count_for_dependents(struct state *s, uint32_t service, uint32_t g, transition_id at,
-                                 uint32_t by)
+static void count_for_dependents(struct state *s, uint32_t service, uint32_t shard,
+                                 transition_id at, uint32_t by)
 {
 	if (at == NO_TRANSITION)
 		return;
-	count_answers(s, service, at, by);
+	count_availability(s, service, at, by);
 	if (s->segments.n == 1)
-		local_needs_count(s, service, g, at, by);
+		local_needs_count(s, service, shard, at, by);
 }
 
-void set_shard_transition(struct state *s, uint32_t service, uint32_t g, transition_id at)
+void set_shard_transition(struct state *s, uint32_t service, uint32_t shard, transition_id at)
 {
-	transition_id was = s->at[g];
+	transition_id was = s->at[shard];
 
 	if (was != NO_TRANSITION)
 		s->population.shards.at[was]--;
-	s->at[g] = at;
+	s->at[shard] = at;
 	population_add(&s->population, at);
-	if (s->answer_counts) {
-		count_for_dependents(s, service, g, was, (uint32_t)-1);
-		count_for_dependents(s, service, g, at, 1);
+	if (s->availability_counts) {
+		count_for_dependents(s, service, shard, was, (uint32_t)-1);
+		count_for_dependents(s, service, shard, at, 1);
 	}
 }
 
@@ -63,7 +63,7 @@ static void add_stops(const struct state *s, uint32_t shard, struct step_input *
 	const domain_id *places = shard_places(s->model, shard);
 	uint8_t *events = s->shard_scratch->events;
 	uint32_t n = shard_size(s->model, shard);
-	size_t i = first_from(p->stops.at, p->stops.len, sizeof(*p->stops.at), shard);
+	size_t i = bisect_first_from(p->stops.at, p->stops.len, sizeof(*p->stops.at), shard);
 
 	for (; i < p->stops.len && p->stops.at[i].shard == shard; i++) {
 		if (!input->events)
@@ -80,7 +80,7 @@ unsigned commands_for_shard(const struct state *s, uint32_t shard)
 	unsigned commands = 0;
 
 	ARRAY_EACH(a, step->actions, step->nactions)
-		if ((a->verb == VERB_ACCEPT || a->verb == VERB_RESTORE) && !restores_elsewhere(a) &&
+		if ((a->verb == VERB_ACCEPT || a->verb == VERB_RESTORE) && !action_restores_elsewhere(a) &&
 		    is_for_shard(s->model, a, shard))
 			commands |= 1u << a->verb;
 	return commands;
@@ -131,15 +131,15 @@ enum input_kind input_kind_of(const struct state *s, uint32_t service)
 	return s->segments.n <= 4 && !s->model->services[service].nneeds ? INPUT_PARTITION : INPUT_ANY;
 }
 
-static transition_id healthy_transition_of(struct state *s, uint32_t service, uint32_t g)
+static transition_id healthy_transition_of(struct state *s, uint32_t service, uint32_t shard)
 {
 	struct shard_class *k =
-		&s->engine->shard_classes.all.at[s->engine->shard_classes.of_shard[g]];
+		&s->engine->shard_classes.all.at[s->engine->shard_classes.of_shard[shard]];
 
 	if (k->healthy_known && k->healthy_limits == state_limits(s, service, 0) &&
 	    !has_local_needs(&s->engine->needs, service))
 		return k->healthy;
-	struct step_input input = state_input(s, service, g, no_assumptions);
+	struct step_input input = state_input(s, service, shard, no_assumptions);
 	k->healthy = transition_healthy(s->engine, k, input.faults, input.limits);
 	k->healthy_limits = input.limits;
 	k->healthy_known = true;
@@ -156,44 +156,44 @@ static bool stays(const struct state *s, transition_id from, const struct step_i
 }
 
 /* Returns the faults of each replica and its segment as one number, for up to 16 replicas. */
-static uint64_t faults_and_segments(const struct state *s, uint32_t g)
+static uint64_t faults_and_segments(const struct state *s, uint32_t shard)
 {
-	const domain_id *places = shard_places(s->model, g);
+	const domain_id *places = shard_places(s->model, shard);
 	uint64_t code = 0;
 
-	for (uint32_t i = 0; i < shard_size(s->model, g); i++)
+	for (uint32_t i = 0; i < shard_size(s->model, shard); i++)
 		code = code << 4 | (uint64_t)s->gone[places[i]] << 2 | segment_of(&s->segments, places[i]);
 	return code;
 }
 
 /* Returns whether it is enough to look at the replicas of the shard that the step changes. */
 static bool has_few_changes(const struct state *s, uint32_t service, enum input_kind kind,
-                            uint32_t g)
+                            uint32_t shard)
 {
-	return kind == INPUT_FAILURES && is_lookup_cheaper(s->model, g, s->changed.len) &&
+	return kind == INPUT_FAILURES && replica_index_is_cheaper(s->model, shard, s->changed.len) &&
 	       may_use_stand_ins(s, service);
 }
 
-transition_id next_transition(struct state *s, uint32_t service, enum input_kind kind, uint32_t g,
-                              transition_id from)
+transition_id next_transition(struct state *s, uint32_t service, enum input_kind kind,
+                              uint32_t shard, transition_id from)
 {
 	struct transition_cache *cache = &s->propagation->transition_cache;
 	struct cached_transition uncached = {.known = false}, *next = &uncached;
 
 	if (kind == INPUT_START)
-		return healthy_transition_of(s, service, g);
-	if (kind == INPUT_FAILURES && shard_size(s->model, g) <= PACKED_REPLICAS)
-		next = cached_transition(cache, from, state_packed_faults(s, g),
+		return healthy_transition_of(s, service, shard);
+	if (kind == INPUT_FAILURES && shard_size(s->model, shard) <= PACKED_REPLICAS)
+		next = cached_transition(cache, from, state_packed_faults(s, shard),
 		                         state_limits(s, service, 0));
-	else if (kind == INPUT_PARTITION && shard_size(s->model, g) <= 16)
-		next = cached_transition(cache, from, faults_and_segments(s, g), 0);
-	else if (has_few_changes(s, service, kind, g))
-		return transition_of_changed_domains(s, g, from);
+	else if (kind == INPUT_PARTITION && shard_size(s->model, shard) <= 16)
+		next = cached_transition(cache, from, faults_and_segments(s, shard), 0);
+	else if (has_few_changes(s, service, kind, shard))
+		return transition_of_changed_domains(s, shard, from);
 	if (!next->known) {
-		struct step_input input = state_input(s, service, g, no_assumptions);
+		struct step_input input = state_input(s, service, shard, no_assumptions);
 
 		if (s->propagation->r->commands)
-			add_shard_commands(s, g, &input);
+			add_shard_commands(s, shard, &input);
 		if (kind == INPUT_FAILURES && stays(s, from, &input))
 			next->to = from;
 		else if (may_use_stand_ins(s, service))
@@ -207,13 +207,13 @@ transition_id next_transition(struct state *s, uint32_t service, enum input_kind
 
 /* ---- all affected shards ---- */
 
-/* Returns the next affected shard from `g` on, or `end`. */
-static uint32_t next_affected(const uint64_t *affected, uint32_t g, uint32_t end)
+/* Returns the next affected shard from `shard` on, or `end`. */
+static uint32_t next_affected(const uint64_t *affected, uint32_t shard, uint32_t end)
 {
-	while (g < end && !(affected[g / 64] >> g % 64))
-		g = (g / 64 + 1) * 64;
-	g += g < end ? (uint32_t)__builtin_ctzll(affected[g / 64] >> g % 64) : 0;
-	return g < end ? g : end;
+	while (shard < end && !(affected[shard / 64] >> shard % 64))
+		shard = (shard / 64 + 1) * 64;
+	shard += shard < end ? (uint32_t)__builtin_ctzll(affected[shard / 64] >> shard % 64) : 0;
+	return shard < end ? shard : end;
 }
 
 /* A shard whose next transition is in the cache costs less than others. */
@@ -232,14 +232,14 @@ bool move_service_shards(struct state *s, uint32_t service, uint64_t *budget)
 	vec_reserve(&r->visited, r->visited.len + p->nvisits);
 	vec_reserve(&r->unsettled, r->unsettled.len + p->nvisits);
 	for (p->shard = next_affected(p->affected, p->shard, end); p->shard < end && n < most; n++) {
-		uint32_t g = p->shard;
-		transition_id from = s->at[g], to = next_transition(s, service, kind, g, from);
+		uint32_t shard = p->shard;
+		transition_id from = s->at[shard], to = next_transition(s, service, kind, shard, from);
 
-		r->visited.at[r->visited.len] = (struct visited_shard){g, to};
+		r->visited.at[r->visited.len] = (struct visited_shard){shard, to};
 		r->visited.len += to != from;
-		r->unsettled.at[r->unsettled.len] = g;
+		r->unsettled.at[r->unsettled.len] = shard;
 		r->unsettled.len += !transition_settled(s->engine, to);
-		p->shard = next_affected(p->affected, g + 1, end);
+		p->shard = next_affected(p->affected, shard + 1, end);
 	}
 	/* so far, `was` is the next transition; the record needs the previous one */
 	for (size_t i = first; i < r->visited.len; i++) {

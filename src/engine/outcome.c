@@ -1,7 +1,7 @@
 /* outcome - the names of outcomes */
 #include "engine/state.h"
 
-const char *const answer_names[ANSWERS] = {"yes", "partial", "stale", "no"};
+const char *const availability_names[AVAILABILITIES] = {"yes", "partial", "stale", "no"};
 const char *const data_names[DATA_VERDICTS] = {"safe", "tail", "stale", "backup", "lost"};
 const char *const status_names[STATUSES] = {
 	"ok", "degraded", "at-risk", "write-only", "read-only", "stale", "down", "split",

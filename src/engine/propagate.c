@@ -59,14 +59,17 @@ bool move_affected_shards(struct state *s, uint64_t *budget)
 
 /* ---- updates without a step ---- */
 
-/* Computes the answers and limits of all services from the current transitions of their shards. */
+/*
+ * Computes the availabilities and limits of all services from the current transitions of their
+ * shards.
+ */
 static void limits_recompute(struct state *s)
 {
-	for (uint32_t v = 0; s->answer_counts && v < s->model->nservices; v++) {
-		service_answers_refresh(s, v);
+	for (uint32_t v = 0; s->availability_counts && v < s->model->nservices; v++) {
+		service_availability_refresh(s, v);
 		local_needs_recount(s, v);
 	}
-	for (uint32_t v = 0; s->answer_counts && v < s->model->nservices; v++)
+	for (uint32_t v = 0; s->availability_counts && v < s->model->nservices; v++)
 		limits_refresh(s, v);
 	vec_clear(&s->local_changes);
 }
@@ -75,7 +78,7 @@ void propagation_undo(struct state *s, const struct step_record *r)
 {
 	const struct needs *n = &s->engine->needs;
 
-	if (!s->answer_counts)
+	if (!s->availability_counts)
 		return;
 	if (r->segments_changed) {
 		limits_recompute(s);
@@ -88,7 +91,7 @@ void propagation_undo(struct state *s, const struct step_record *r)
 		limits_refresh(s, v); /* they depend on which of its instances are up */
 		if (s->segments.n > 1)
 			local_needs_recount(s, v);
-		if (service_answers_refresh(s, v))
+		if (service_availability_refresh(s, v))
 			for (uint32_t i = n->first_dependent[v]; i < n->first_dependent[v + 1]; i++)
 				if (is_followed(s, n->dependents[i]))
 					limits_refresh(s, n->dependents[i]);
@@ -100,8 +103,8 @@ void state_change_engine(struct state *s, struct engine *to, const transition_id
 {
 	local_needs_release(s);
 	s->cells = NULL;
-	free(s->answer_counts);
-	s->answer_counts = NULL;
+	free(s->availability_counts);
+	s->availability_counts = NULL;
 	find_outermost_domains(to);
 	s->engine = to;
 	s->model = to->model;
@@ -110,10 +113,10 @@ void state_change_engine(struct state *s, struct engine *to, const transition_id
 	if (!at)
 		return;
 	limits_make_room(s);
-	for (uint32_t g = 0; g < s->model->nshards; g++) {
-		s->at[g] = at[g];
-		population_add(&s->population, at[g]);
-		count_answers(s, state_service_of(s, g), at[g], 1);
+	for (uint32_t shard = 0; shard < s->model->nshards; shard++) {
+		s->at[shard] = at[shard];
+		population_add(&s->population, at[shard]);
+		count_availability(s, state_service_of(s, shard), at[shard], 1);
 	}
 	limits_recompute(s);
 }

@@ -22,10 +22,10 @@ void visit_all_shards(struct state *s, uint32_t service);
 void forget_visits(struct state *s, uint32_t first, uint32_t end);
 /* Visits the shards with a local need in a domain where its availability may have changed. */
 void visit_local_changes(struct state *s);
-/* Updates the answers of a service. If they changed, its dependents are visited. */
+/* Updates the availabilities of a service. If they changed, its dependents are visited. */
 void schedule_dependents(struct state *s, uint32_t service);
-/* Schedules the dependents of a service whose answers have changed. */
-void pass_on_new_answers(struct state *s, uint32_t service);
+/* Schedules the dependents of a service whose availabilities have changed. */
+void pass_on_new_availability(struct state *s, uint32_t service);
 
 /* ---- next_transition.c ---- */
 
@@ -35,8 +35,8 @@ unsigned commands_for_shard(const struct state *s, uint32_t shard);
 void add_shard_commands(const struct state *s, uint32_t shard, struct step_input *input);
 enum input_kind input_kind_of(const struct state *s, uint32_t service);
 /* Returns the transition of a shard in the current step, after the transition `from`. */
-transition_id next_transition(struct state *s, uint32_t service, enum input_kind kind, uint32_t g,
-                              transition_id from);
+transition_id next_transition(struct state *s, uint32_t service, enum input_kind kind,
+                              uint32_t shard, transition_id from);
 /*
  * A step can change any part of a million shards. So the first loop has no unpredictable branches:
  * it always writes to the lists, which have room, and only then advances their end.

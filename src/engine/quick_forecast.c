@@ -15,7 +15,7 @@ struct place_query {
 	const struct state *s;
 	struct assumed_mark assumed;
 	uint64_t entries; /* of the place in model_shards_on() */
-	bool counting; /* only count the shards there; the damage comes from a trial step */
+	bool counting; /* only count the shards there; the impact comes from a trial step */
 	struct transition_cache transition_cache;
 };
 
@@ -103,7 +103,7 @@ static bool is_in_spans_before(const struct place_query *r, uint32_t shard, doma
 /* Returns whether the shard has a replica in the place, on a domain with a lower number. */
 static bool has_replica_before(const struct place_query *r, uint32_t shard, domain_id end)
 {
-	if (is_lookup_cheaper(r->s->model, shard, spans_of(r)))
+	if (replica_index_is_cheaper(r->s->model, shard, spans_of(r)))
 		return is_in_spans_before(r, shard, end);
 	ARRAY_EACH(place, shard_places(r->s->model, shard), shard_size(r->s->model, shard))
 		if (*place < end && covers(r, *place))
@@ -149,8 +149,9 @@ static uint32_t add_span(struct place_query *r, const struct domain_span *span, 
 	if (entry >= span->last)
 		return entry;
 	/* the domain of the entry: the last one that starts up to it */
-	domain_id on = span->d + (domain_id)last_upto(shards->first + span->d, span->end - span->d,
-	                                              sizeof(*shards->first), entry);
+	domain_id on = span->d + (domain_id)bisect_last_upto(shards->first + span->d,
+	                                                     span->end - span->d,
+	                                                     sizeof(*shards->first), entry);
 	for (; entry < span->last && budget; entry++, budget--) {
 		while (shards->first[on + 1] <= entry)
 			on++;
@@ -188,7 +189,7 @@ static void add_shards_in_place(struct place_query *r, uint32_t budget, struct q
 		add_by_domains(r, budget, ret, cursor);
 }
 
-/* ---- damage to other shards: a trial step on a copy of the state ---- */
+/* ---- impact on other shards: a trial step on a copy of the state ---- */
 
 /* Returns the job with the number *cursor, or a new one if it is gone. Sets *cursor. */
 static struct forecast_job *find_job(struct forecast_jobs *jobs, uint64_t *cursor)
@@ -264,7 +265,7 @@ static void compare_trial_step(struct place_query *r, struct forecast_job *job, 
 }
 
 /*
- * Finds the damage to dependents by a trial step on a copy of the state. Each call does a part of
+ * Finds the impact to dependents by a trial step on a copy of the state. Each call does a part of
  * the work: first it counts the shards in the place, then it takes the step, then it compares. If
  * the job was dropped in the meantime, it starts again.
  */
@@ -316,7 +317,7 @@ bool forecast_place(const struct state *s, place_id p, enum mark mark, uint32_t 
 	return forecast->is_complete;
 }
 
-struct forecast_total total_if_marked(const struct state *s, place_id p, enum mark mark)
+struct forecast_total forecast_total_if_marked(const struct state *s, place_id p, enum mark mark)
 {
 	struct quick_forecast forecast = {.is_complete = false};
 
@@ -357,8 +358,8 @@ transition_id evaluate_if_killed(const struct state *s, uint32_t shard, place_id
 	return then;
 }
 
-trouble_set troubles_if_killed(const struct state *s, uint32_t shard, place_id p,
-                               struct outcome *ret_then)
+shard_flags shard_flags_if_killed(const struct state *s, uint32_t shard, place_id p,
+                                  struct outcome *ret_then)
 {
 	struct engine *e = s->engine;
 	const struct service *sv = &s->model->services[state_service_of(s, shard)];
@@ -366,10 +367,10 @@ trouble_set troubles_if_killed(const struct state *s, uint32_t shard, place_id p
 	const struct outcome idle = *transition_outcome(e, transition_steady(e, s->at[shard]));
 
 	*ret_then = *transition_outcome(e, evaluate_if_killed(s, shard, p));
-	trouble_set added = troubles_between(&now, &idle, ret_then, accepted_pause(sv));
+	shard_flags added = shard_flags_between(&now, &idle, ret_then, service_accepted_pause(sv));
 
-	if (added & STOP_TROUBLES) /* a read-only shard that loses its reads is down */
-		added |= troubles_of(ret_then) & STOP_TROUBLES;
+	if (added & STOP_FLAGS) /* a read-only shard that loses its reads is down */
+		added |= shard_flags_of(ret_then) & STOP_FLAGS;
 	return added;
 }
 

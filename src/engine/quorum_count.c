@@ -90,7 +90,7 @@ static struct quorum_count count_holders(const struct shard_why *w)
 		.unit = is_coded ? UNIT_FRAGMENTS : UNIT_IN_SYNC, .up = w->holders_live,
 		.needed = w->min_fragments, .level = is_coded ? level_of_fragments(w) : 0};
 
-	if (!writes_alone(shard_semantics(w->model, w->shard)) ||
+	if (!semantics_write_alone(shard_semantics(w->model, w->shard)) ||
 	    shard_copies(w->model, w->shard) < w->nreplicas)
 		return c;
 	c.up = 0;
@@ -104,7 +104,7 @@ static struct quorum_count count_holders(const struct shard_why *w)
 static void count_other_needs(const struct shard_why *w, struct quorum_count *tightest)
 {
 	const struct semantics *sem = shard_semantics(w->model, w->shard);
-	bool needs_all_data = sem->has_leader || writes_alone(sem);
+	bool needs_all_data = sem->has_leader || semantics_write_alone(sem);
 	bool waits_for_leader = w->frozen_stop && sem->failover == FAILOVER_OPERATOR;
 	struct quorum_count holders = count_holders(w);
 
@@ -137,7 +137,7 @@ static void count_reads(const struct shard_why *w, struct quorum_count *tightest
 	struct quorum_count reads = {.up = UINT32_MAX};
 
 	count_terms(w, &w->read, &reads);
-	if (w->min_fragments > 1 || !is_yes_or_partial(w->outcome.reads))
+	if (w->min_fragments > 1 || !availability_serves(w->outcome.reads))
 		keep_tighter(&reads, count_holders(w));
 	reads.for_reads = true;
 	keep_tighter(tightest, reads);
@@ -147,14 +147,14 @@ static void count_reads(const struct shard_why *w, struct quorum_count *tightest
 static bool are_writes_elsewhere(const struct shard_why *w)
 {
 	return shard_semantics(w->model, w->shard)->writes_elsewhere &&
-	       w->outcome.writes != ANSWER_NO && w->outcome.status != STATUS_OK;
+	       w->outcome.writes != AVAILABLE_NO && w->outcome.status != STATUS_OK;
 }
 
 /* Such a shard only pauses if too few acknowledge, so that number isn't what it needs to run. */
 static bool can_fall_back(const struct shard_why *w)
 {
 	return shard_semantics(w->model, w->shard)->has_fallback && !w->outcome.fallback &&
-	       has_spare(&w->outcome);
+	       outcome_has_spare(&w->outcome);
 }
 
 static struct quorum_count find_tightest(const struct shard_why *w)
@@ -166,7 +166,7 @@ static struct quorum_count find_tightest(const struct shard_why *w)
 		if (!can_fall_back(w))
 			count_terms(w, &w->ack, &tightest);
 	}
-	if (w->outcome.writes == ANSWER_NO) {
+	if (w->outcome.writes == AVAILABLE_NO) {
 		count_other_needs(w, &tightest);
 		count_standbys(w, &tightest);
 	} else {
@@ -180,7 +180,7 @@ static enum quorum_margin margin_of(const struct quorum_count *c, const struct o
 {
 	if (spare_of(c) < 0)
 		return QUORUM_LOST;
-	return has_spare(o) ? QUORUM_SPARE : QUORUM_NO_SPARE;
+	return outcome_has_spare(o) ? QUORUM_SPARE : QUORUM_NO_SPARE;
 }
 
 /* Returns whether the shard may count other members in the next step than in the last one. */
@@ -188,11 +188,12 @@ static bool settles(const struct shard_why *w)
 {
 	const struct semantics *sem = shard_semantics(w->model, w->shard);
 
-	return is_yes_or_partial(w->outcome.writes) && !w->outcome.split &&
-	       (counts_current_members(sem) || refills_seats(sem) || sem->has_fallback);
+	return availability_serves(w->outcome.writes) && !w->outcome.split &&
+	       (semantics_count_current_members(sem) || semantics_refill_seats(sem) ||
+	        sem->has_fallback);
 }
 
-struct quorum_count count_quorum(const struct state *s, const struct shard_why *why)
+struct quorum_count quorum_count_of(const struct state *s, const struct shard_why *why)
 {
 	struct quorum_count count = find_tightest(why);
 

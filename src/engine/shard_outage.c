@@ -11,7 +11,7 @@ static struct stopping_shard first_shard_out(const struct engine *e, const struc
                                              const transition_id *at)
 {
 	for (uint32_t i = 0; i < sv->nshards; i++)
-		if (is_shard_out(transition_outcome(e, at[sv->first_shard + i])))
+		if (outcome_serves_nothing(transition_outcome(e, at[sv->first_shard + i])))
 			return (struct stopping_shard){sv->first_shard + i, i < sv->vital_shards};
 	return (struct stopping_shard){NO_SHARD, false};
 }
@@ -20,33 +20,35 @@ struct stopping_shard find_stopping_shard(const struct state *s, uint32_t servic
 {
 	const struct service *sv = &s->model->services[service];
 
-	if (!sv->vital_shards || !s->answer_counts[service].writes[ANSWER_NO])
+	if (!sv->vital_shards || !s->availability_counts[service].writes[AVAILABLE_NO])
 		return (struct stopping_shard){NO_SHARD, false};
 	return first_shard_out(s->engine, sv, s->at);
 }
 
 void stop_with_shard(struct outcome *o, struct stopping_shard by)
 {
-	if (by.shard == NO_SHARD || is_shard_out(o) || (o->writes == ANSWER_NO && !by.stops_reads))
+	if (by.shard == NO_SHARD || outcome_serves_nothing(o) ||
+	    (o->writes == AVAILABLE_NO && !by.stops_reads))
 		return;
 	o->stopped_by_shard = true;
-	o->writes = ANSWER_NO;
+	o->writes = AVAILABLE_NO;
 	if (by.stops_reads)
-		o->reads = ANSWER_NO;
+		o->reads = AVAILABLE_NO;
 	if (o->split)
 		return;
-	if (is_yes_or_partial(o->reads))
+	if (availability_serves(o->reads))
 		o->status = STATUS_READ_ONLY;
 	else
-		o->status = o->reads == ANSWER_STALE ? STATUS_STALE : STATUS_DOWN;
+		o->status = o->reads == AVAILABLE_STALE ? STATUS_STALE : STATUS_DOWN;
 }
 
-void stop_answers(struct service_answers *answers, uint32_t n, struct stopping_shard by)
+void stop_availability(struct service_availability *availability, uint32_t n,
+                       struct stopping_shard by)
 {
 	for (uint32_t i = 0; by.shard != NO_SHARD && i < n; i++) {
-		answers[i].writes = answers[i].all_writes = ANSWER_NO;
+		availability[i].writes = availability[i].all_writes = AVAILABLE_NO;
 		if (by.stops_reads)
-			answers[i].reads = answers[i].all_reads = ANSWER_NO;
+			availability[i].reads = availability[i].all_reads = AVAILABLE_NO;
 	}
 }
 
@@ -59,7 +61,7 @@ static bool went_silent(const struct engine *e, transition_id t)
 	const struct shard_state *before = &e->shard_states.at[e->transitions.at[t].before];
 	const struct shard_state *after = state_after(e, t);
 
-	if (o->writes != ANSWER_NO)
+	if (o->writes != AVAILABLE_NO)
 		return o->rto_parts >> RTO_DETECT & 1;
 	for (uint16_t i = 0; i < before->class->n; i++)
 		if ((is_present(before->faults, i) && !is_present(after->faults, i)) ||
@@ -80,28 +82,28 @@ bool stalls_all_pools(const struct state *s, uint32_t service)
 
 	if (!sv->vital_shards || sv->sem.shard_outage != OUTAGE_STOPS_POOLS)
 		return false;
-	for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++)
-		if (transition_stalls_pools(s->engine, s->at[g]))
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++)
+		if (transition_stalls_pools(s->engine, s->at[shard]))
 			return true;
 	return false;
 }
 
 /* ---- counts for forecasts and for the last step ---- */
 
-static damage_set stops_between(const struct outcome *was, const struct outcome *is)
+static impact_mask stops_between(const struct outcome *was, const struct outcome *is)
 {
-	return damages_of(troubles_between(was, was, is, 0) & STOP_TROUBLES, troubles_of(is));
+	return impacts_of(shard_flags_between(was, was, is, 0) & STOP_FLAGS, shard_flags_of(is));
 }
 
 /* What the shard would suffer `alone` has been counted already. */
 static void add_stopped_shard(const struct outcome *was, const struct outcome *alone,
                               const struct outcome *is, struct forecast_total *ret)
 {
-	const damage_set counted = stops_between(was, alone);
-	damage_set further = stops_between(was, is) & ~counted;
+	const impact_mask counted = stops_between(was, alone);
+	impact_mask further = stops_between(was, is) & ~counted;
 
-	if (counted & 1u << DAMAGE_STALE_READS)
-		further &= ~(1u << DAMAGE_NO_READS);
+	if (counted & 1u << IMPACT_STALE_READS)
+		further &= ~(1u << IMPACT_NO_READS);
 	forecast_total_add(ret, further, 1);
 }
 
@@ -114,9 +116,9 @@ void count_shard_outage(const struct state *s, uint32_t service, const transitio
 	if (by.shard == NO_SHARD)
 		return;
 	const struct stopping_shard earlier = first_shard_out(s->engine, sv, before);
-	for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++) {
-		const struct outcome *alone = transition_outcome(s->engine, s->at[g]);
-		struct outcome was = *transition_outcome(s->engine, before[g]), is = *alone;
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
+		const struct outcome *alone = transition_outcome(s->engine, s->at[shard]);
+		struct outcome was = *transition_outcome(s->engine, before[shard]), is = *alone;
 
 		stop_with_shard(&was, earlier);
 		stop_with_shard(&is, by);

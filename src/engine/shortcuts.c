@@ -6,13 +6,13 @@
 #include "model/service.h"
 #include "model/shard.h"
 
-bool may_recover(const struct engine *e, transition_id start, recovery_set ways)
+bool shortcuts_shard_may_recover(const struct engine *e, transition_id start, recovery_set ways)
 {
 	return recoveries_of_shard(state_after(e, start)) & ways;
 }
 
-bool any_shard_may_recover(const struct model *m, uint32_t service, bool is_after_steps,
-                           recovery_set ways)
+bool shortcuts_any_shard_may_recover(const struct model *m, uint32_t service, bool is_after_steps,
+                                     recovery_set ways)
 {
 	const struct service *sv = &m->services[service];
 	unsigned roles = 0;
@@ -44,7 +44,7 @@ static bool has_disturbed_copies(struct engine *e, uint32_t shard, transition_id
 	return false;
 }
 
-bool find_replica_kinds(struct engine *e, uint32_t shard, transition_id start, uint16_t *ret)
+bool shortcuts_replica_kinds(struct engine *e, uint32_t shard, transition_id start, uint16_t *ret)
 {
 	const struct shard_state *state = state_after(e, start);
 	CLEANUP(table_release) struct table first_of_kind = {0};

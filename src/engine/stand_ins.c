@@ -131,9 +131,9 @@ bool state_is_like(const struct state *s, const struct state *other)
 
 	if (e != other->engine || s->repairs || other->repairs)
 		return false;
-	for (uint32_t g = 0; g < s->model->nshards; g++) {
-		const struct transition *a = &e->transitions.at[s->at[g]];
-		const struct transition *b = &e->transitions.at[other->at[g]];
+	for (uint32_t shard = 0; shard < s->model->nshards; shard++) {
+		const struct transition *a = &e->transitions.at[s->at[shard]];
+		const struct transition *b = &e->transitions.at[other->at[shard]];
 
 		if (a->after != b->after || a->limits != b->limits ||
 		    !same_outcomes(&a->outcome, &b->outcome))
@@ -161,7 +161,7 @@ transition_id transition_of_assumed_mark(const struct state *s, uint32_t shard,
 	CLEANUP(vec_release) fault_changes changes = {0};
 
 	if (s->segments.n > 1 ||
-	    !is_lookup_cheaper(s->model, shard, assumed->tops.n + assumed->above.len))
+	    !replica_index_is_cheaper(s->model, shard, assumed->tops.n + assumed->above.len))
 		return transition_of_stand_ins(s->engine, s->at[shard],
 		                               state_input(s, state_service_of(s, shard), shard, v));
 	for (uint32_t i = 0; i < assumed->tops.n; i++) {

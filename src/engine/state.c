@@ -39,9 +39,9 @@ void step_record_release(struct state *s, struct step_record *r)
 static void copy_transitions(struct state *s, const struct state *from)
 {
 	population_release(&s->population);
-	for (uint32_t g = 0; g < s->model->nshards; g++) {
-		s->at[g] = from ? from->at[g] : evaluate_healthy(s->engine, g);
-		population_add(&s->population, s->at[g]);
+	for (uint32_t shard = 0; shard < s->model->nshards; shard++) {
+		s->at[shard] = from ? from->at[shard] : evaluate_healthy(s->engine, shard);
+		population_add(&s->population, s->at[shard]);
 	}
 	if (s->engine->needs.any)
 		limits_copy(s, from ? from : s->engine->start);
@@ -107,9 +107,9 @@ struct state *state_new(struct engine *e)
 		return state_clone(e->start);
 	struct state *s = state_alloc(e);
 	reset_to_healthy(s);
-	for (uint32_t g = 0; g < s->model->nshards; g++)
-		if (!transition_settled(e, s->at[g]))
-			vec_push(&s->unsettled_at_start, g);
+	for (uint32_t shard = 0; shard < s->model->nshards; shard++)
+		if (!transition_settled(e, s->at[shard]))
+			vec_push(&s->unsettled_at_start, shard);
 	return s;
 }
 
@@ -254,8 +254,8 @@ void state_free(struct state *s)
 	free_all(s->history.at, s->followed.at, s->is_followed, s->unsettled_at_start.at, s->changed.at,
 	         s->touched.at, s->affected.at, s->mark, s->gone_by_marks, s->gone, s->counts,
 	         s->events, s->eventful.at, s->at, s->cuts.at, s->slow.at, s->all_cuts.at,
-	         s->answer_counts, s->service_answers, s->limits, s->shard_scratch->unreachable.at,
-	         s->down_at_cut.at, s->shard_scratch, s);
+	         s->availability_counts, s->service_availability, s->limits,
+	         s->shard_scratch->unreachable.at, s->down_at_cut.at, s->shard_scratch, s);
 }
 
 const struct cut *state_cuts(const struct state *s, size_t *ret_n)

@@ -85,8 +85,8 @@ struct step_record {
 	bool forgotten;           /* the undo data was discarded to save memory; undone by replaying */
 };
 
-/* Number of shards of a service by answer. */
-struct answer_counts { uint32_t writes[ANSWERS], reads[ANSWERS]; };
+/* Number of shards of a service by availability. */
+struct availability_counts { uint32_t writes[AVAILABILITIES], reads[AVAILABILITIES]; };
 
 /*
  * Number of shards that satisfy a local need, for each domain of its level. With partitions there
@@ -98,7 +98,7 @@ struct need_counts {
 	uint32_t *first;
 	uint16_t *segment;        /* [n]; NULL without partitions */
 	/* [n] shards with a replica in the domain that satisfy the need for clients in the segment */
-	uint32_t *answer;
+	uint32_t *availability;
 	uint32_t *alive;          /* [n] of these, shards with a replica in the domain that is up */
 };
 
@@ -115,7 +115,7 @@ struct repairs;
 /* The number of shards in each transition. */
 struct population {
 	VEC(uint32_t) shards;
-	/* bitmap of transitions that may be troubled; list_troubled() clears the bits of others */
+	/* bitmap of transitions that may be disrupted; list_disrupted() clears the bits of others */
 	VEC(uint64_t) unchecked;
 };
 
@@ -147,9 +147,9 @@ struct state {
 	bool segments_stale;
 
 	/* limits.c: NULL if no service has dependencies */
-	struct answer_counts *answer_counts;     /* [nservices] */
+	struct availability_counts *availability_counts; /* [nservices] */
 	/* [nservices][segments.n] for clients in each segment */
-	struct service_answers *service_answers;
+	struct service_availability *service_availability;
 	uint8_t *limits;             /* [nservices][segments.n] LIMIT_* bits imposed by dependencies */
 	struct need_counts *cells;         /* for each local need */
 	VEC(struct local_change) local_changes; /* while a service is moved to its next state */
@@ -221,15 +221,15 @@ struct state *copy_for_trial(const struct state *from);
 
 /*
  * Shards are calm if they accept writes and reads without a pause, no replica waits or is stopped,
- * and an empty step would change nothing. All others are troubled.
+ * and an empty step would change nothing. All others are disrupted.
  */
-struct troubled { transition_id at; uint32_t service, nshards; };
-typedef VEC(struct troubled) troubled_list;
+struct disrupted { transition_id at; uint32_t service, nshards; };
+typedef VEC(struct disrupted) disrupted_list;
 /*
- * Appends the transitions with troubled shards of followed services, in ascending order. A calm one
- * is included as long as the engine doesn't know that it is settled.
+ * Appends the transitions with disrupted shards of followed services, in ascending order. A calm
+ * one is included as long as the engine doesn't know that it is settled.
  */
-void list_troubled(const struct state *s, const struct population *p, troubled_list *ret);
+void list_disrupted(const struct state *s, const struct population *p, disrupted_list *ret);
 /* Makes room for a transition. */
 void population_extend(struct population *p, transition_id at);
 static inline void population_add(struct population *p, transition_id at)
@@ -307,7 +307,8 @@ struct stopping_shard find_stopping_shard(const struct state *s, uint32_t servic
 /* Returns whether all shards of the service paused until a failure in one pool was detected. */
 bool stalls_all_pools(const struct state *s, uint32_t service);
 /* Changes what the service answers its dependents in `n` segments. */
-void stop_answers(struct service_answers *answers, uint32_t n, struct stopping_shard by);
+void stop_availability(struct service_availability *availability, uint32_t n,
+                       struct stopping_shard by);
 /* Changes the outcome of a shard of the service, apart from its RTO. */
 void stop_with_shard(struct outcome *o, struct stopping_shard by);
 /*
@@ -324,10 +325,10 @@ struct stopping_shard state_stopping_shard(const struct state *s, uint32_t servi
 /* Allocates the arrays after a change of the segments. Their contents must be computed again. */
 void limits_make_room(struct state *s);
 void limits_copy(struct state *to, const struct state *from); /* needs equal segments */
-/* Adds `by` shards with this transition to the answer counts of their service. */
-void count_answers(struct state *s, uint32_t service, transition_id at, uint32_t by);
-/* Updates the answers of a service. Returns whether they changed. */
-bool service_answers_refresh(struct state *s, uint32_t service);
+/* Adds `by` shards with this transition to the availability counts of their service. */
+void count_availability(struct state *s, uint32_t service, transition_id at, uint32_t by);
+/* Updates the availabilities of a service. Returns whether they changed. */
+bool service_availability_refresh(struct state *s, uint32_t service);
 /* Updates the limits that dependencies impose on a service. Returns whether they changed. */
 bool limits_refresh(struct state *s, uint32_t service);
 /* Returns the LIMIT_* bits that one dependency imposes in a segment. */
@@ -347,7 +348,7 @@ void find_unmet_needs(const struct state *s, struct shard_why *why);
 
 void local_needs_release(struct state *s);
 /* Adds a shard with this transition to the counts (`by` 1), or removes it (-1). */
-void local_needs_count(struct state *s, uint32_t service, uint32_t g, transition_id at,
+void local_needs_count(struct state *s, uint32_t service, uint32_t shard, transition_id at,
                        uint32_t by);
 /* Counts all shards of a service again. */
 void local_needs_recount(struct state *s, uint32_t service);
@@ -384,7 +385,7 @@ struct shard_scratch {
 	uint8_t limits[MAX_REPLICAS], rank[MAX_REPLICAS]; /* of each part */
 };
 /* Returns the input of a shard for the current state. Its arrays are in s->shard_scratch. */
-struct step_input state_input(const struct state *s, uint32_t service, uint32_t g,
+struct step_input state_input(const struct state *s, uint32_t service, uint32_t shard,
                               struct input_assumptions assumptions);
 
 /*
@@ -435,12 +436,12 @@ transition_id transition_of_assumed_mark(const struct state *s, uint32_t shard,
  * step is complete.
  */
 bool move_affected_shards(struct state *s, uint64_t *budget);
-/* Updates the answers and limits after a step was undone. */
+/* Updates the availabilities and limits after a step was undone. */
 void propagation_undo(struct state *s, const struct step_record *r);
 
 /* ---- next_transition.c ---- */
 
-void set_shard_transition(struct state *s, uint32_t service, uint32_t g, transition_id at);
+void set_shard_transition(struct state *s, uint32_t service, uint32_t shard, transition_id at);
 
 /* ---- pauses.c ---- */
 
@@ -459,7 +460,7 @@ void pause_cache_free(struct pause_cache *c);
 
 static inline bool accepts_writes(const struct state *s, uint32_t shard)
 {
-	return is_yes_or_partial(transition_outcome(s->engine, s->at[shard])->writes);
+	return availability_serves(transition_outcome(s->engine, s->at[shard])->writes);
 }
 
 /* ---- need_rto.c ---- */
@@ -512,8 +513,8 @@ void forecast_job_end(struct forecast_job *job); /* in state.c */
 /* ---- a step in progress ---- */
 
 /*
- * Services move one after another, dependencies first, because their answers are input for the
- * dependents. Unaffected services are skipped.
+ * Services move one after another, dependencies first, because their availabilities are input for
+ * the dependents. Unaffected services are skipped.
  */
 
 /* A `stop` action for one shard. */

@@ -30,11 +30,11 @@ static uint8_t faults_of_external(const struct state *s, place_id outside,
 	return assumed && assumed->place == outside ? gone | assumed->gone : gone;
 }
 
-static void find_faults(const struct state *s, uint32_t service, uint32_t g,
+static void find_faults(const struct state *s, uint32_t service, uint32_t shard,
                         struct input_assumptions v, uint8_t *ret)
 {
-	const domain_id *places = shard_places(s->model, g);
-	uint32_t n = shard_size(s->model, g);
+	const domain_id *places = shard_places(s->model, shard);
+	uint32_t n = shard_size(s->model, shard);
 	bool local = has_local_needs(&s->engine->needs, service);
 
 	if (s->model->services[service].outside) {
@@ -50,24 +50,24 @@ static void find_faults(const struct state *s, uint32_t service, uint32_t g,
 	}
 }
 
-static const uint8_t *find_events(const struct state *s, uint32_t g, uint8_t *ret)
+static const uint8_t *find_events(const struct state *s, uint32_t shard, uint8_t *ret)
 {
-	const domain_id *places = shard_places(s->model, g);
+	const domain_id *places = shard_places(s->model, shard);
 	uint8_t some = 0;
 
-	for (uint32_t i = 0; s->eventful.len && i < shard_size(s->model, g); i++)
+	for (uint32_t i = 0; s->eventful.len && i < shard_size(s->model, shard); i++)
 		some |= ret[i] = s->events[places[i]];
 	return some ? ret : NULL;
 }
 
 /* ---- partitions ---- */
 
-static void order_segments(const struct state *s, uint32_t g, struct shard_scratch *p)
+static void order_segments(const struct state *s, uint32_t shard, struct shard_scratch *p)
 {
-	const domain_id *places = shard_places(s->model, g);
+	const domain_id *places = shard_places(s->model, shard);
 
 	p->partition.nparts = 0;
-	for (uint32_t i = 0; i < shard_size(s->model, g); i++) {
+	for (uint32_t i = 0; i < shard_size(s->model, shard); i++) {
 		uint16_t segment = segment_of(&s->segments, places[i]), c = 0;
 
 		while (c < p->partition.nparts && p->segment[c] != segment)
@@ -144,18 +144,18 @@ static bool compare_parts(const struct state *s, uint32_t service, struct input_
 	return partitioned;
 }
 
-struct step_input state_input(const struct state *s, uint32_t service, uint32_t g,
+struct step_input state_input(const struct state *s, uint32_t service, uint32_t shard,
                               struct input_assumptions v)
 {
 	struct shard_scratch *p = s->shard_scratch;
-	uint16_t n = (uint16_t)shard_size(s->model, g);
+	uint16_t n = (uint16_t)shard_size(s->model, shard);
 	struct step_input input = {.faults = p->faults};
 
-	find_faults(s, service, g, v, p->faults);
-	input.events = find_events(s, g, p->events);
+	find_faults(s, service, shard, v, p->faults);
+	input.events = find_events(s, shard, p->events);
 	p->segment[0] = 0;
 	if (s->segments.n > 1)
-		order_segments(s, g, p);
+		order_segments(s, shard, p);
 	if (s->segments.n > 1 && compare_parts(s, service, v, p)) {
 		p->partition.part_of = p->part_of;
 		p->partition.unreachable = p->unreachable.at;

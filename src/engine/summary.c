@@ -14,9 +14,9 @@ static void summary_add(struct summary *sum, const struct outcome *o, uint32_t s
 	sum->status[o->status] += shards;
 	if (o->status > sum->worst)
 		sum->worst = o->status;
-	sum->conditions[condition_of_shard(o)] += shards;
-	sum->stopped += is_running(o) ? 0 : shards;
-	sum->troubles |= troubles_of(o);
+	sum->by_health[health_of_shard(o)] += shards;
+	sum->stopped += outcome_is_running(o) ? 0 : shards;
+	sum->flags |= shard_flags_of(o);
 	sum->rpo = duration_max(sum->rpo, o->rpo);
 	sum->rto = duration_max(sum->rto, o->rto);
 }
@@ -36,32 +36,32 @@ static void include_waiting_time(const struct state *s, struct summary *summarie
 /* Gives the owner of a part what that lacks in reserve. */
 static void add_reserves_of_part(struct summary *owner, const struct summary *part)
 {
-	const trouble_set lacking = part->troubles & RESERVE_TROUBLES;
-	const enum condition least = condition_of(lacking);
+	const shard_flags lacking = part->flags & RESERVE_FLAGS;
+	const enum health least = health_of(lacking);
 
-	for (enum condition c = 0; c < least; c++) {
-		owner->conditions[least] += owner->conditions[c];
-		owner->conditions[c] = 0;
+	for (enum health c = 0; c < least; c++) {
+		owner->by_health[least] += owner->by_health[c];
+		owner->by_health[c] = 0;
 	}
-	owner->troubles |= lacking;
+	owner->flags |= lacking;
 }
 
-/* Counts the conditions of all services again, with the parts in their owners. */
+/* Counts the health levels of all services again, with the parts in their owners. */
 static void hide_parts(const struct model *m, struct summary *summaries)
 {
 	struct summary *all = &summaries[m->nservices];
 
-	memset(all->conditions, 0, sizeof(all->conditions));
-	all->stopped = all->troubles = 0;
+	memset(all->by_health, 0, sizeof(all->by_health));
+	all->stopped = all->flags = 0;
 	for (uint32_t v = m->nservices; v-- > 0;) { /* parts follow their owners */
-		if (is_part_of_service(&m->services[v])) {
+		if (service_is_part(&m->services[v])) {
 			add_reserves_of_part(&summaries[m->services[v].owner], &summaries[v]);
 			continue;
 		}
-		for (enum condition c = 0; c < CONDITIONS; c++)
-			all->conditions[c] += summaries[v].conditions[c];
+		for (enum health c = 0; c < HEALTH_LEVELS; c++)
+			all->by_health[c] += summaries[v].by_health[c];
 		all->stopped += summaries[v].stopped;
-		all->troubles |= summaries[v].troubles;
+		all->flags |= summaries[v].flags;
 	}
 }
 
@@ -79,7 +79,8 @@ static void summarize(const struct state *s)
 		if (!s->population.shards.at[i])
 			continue;
 		const uint32_t service = transition_class(e, (transition_id)i)->service;
-		const struct outcome *storage = s->answer_counts ? state_storage_loss(s, service) : NULL;
+		const struct outcome *storage = s->availability_counts ? state_storage_loss(s, service) :
+		                                                         NULL;
 		struct outcome o = e->transitions.at[i].outcome;
 
 		if (storage)
@@ -89,7 +90,7 @@ static void summarize(const struct state *s)
 		summary_add(&cache->summaries[all], &o, s->population.shards.at[i]);
 	}
 	hide_parts(s->model, cache->summaries);
-	if (s->answer_counts)
+	if (s->availability_counts)
 		include_waiting_time(s, cache->summaries);
 }
 

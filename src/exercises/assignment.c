@@ -22,7 +22,8 @@ static void check_assigned_services(const struct assignment *a, struct diag_list
 		const char *name = str_text(m->strings, m->services[assigned->service].name);
 
 		if (!has_own_key(yaml_get(a->root, "services"), name))
-			answer_error(diags, assigned->pos, "'%s' must be written directly in 'services'", name);
+			submission_error(diags, assigned->pos, "'%s' must be written directly in 'services'",
+			                 name);
 	}
 }
 
@@ -35,17 +36,20 @@ static void check_requirements(const struct model *m, struct diag_list *diags)
 		const struct service *sv = &m->services[s];
 
 		if (checked_requirements_of(m, s) < requirements_of(m, s))
-			answer_error(diags, sv->rpo.set ? sv->rpo.pos : sv->rto.pos,
-			             "'rpo' and 'rto' need the failures that they apply to: add 'survive'");
-		if (sv->load_goals_pos.line)
-			answer_error(diags, sv->load_goals_pos, "an exercise can't grade 'load': remove it");
+			submission_error(diags, sv->rpo.set ? sv->rpo.pos : sv->rto.pos,
+			                 "'rpo' and 'rto' need the failures that they apply to: add 'survive'");
+		if (sv->load_requirements_pos.line)
+			submission_error(diags, sv->load_requirements_pos,
+			                 "an exercise can't grade 'load': remove it");
 	}
 	if (m->nrules)
-		answer_error(diags, m->rules[0].pos, "an exercise can't grade custom rules: remove them");
-	list_criteria(m, &criteria);
+		submission_error(diags, m->rules[0].pos,
+		                 "an exercise can't grade custom rules: remove them");
+	assignment_list_criteria(m, &criteria);
 	if (criteria.len <= (m->exercise->max_machines > 0))
-		answer_error(diags, m->exercise->services[0].pos,
-		             "the exercise requires nothing of its services: add 'survive' to one of them");
+		submission_error(
+			diags, m->exercise->services[0].pos,
+			"the exercise requires nothing of its services: add 'survive' to one of them");
 }
 
 bool assignment_open(struct assignment *a, struct diag_list *diags)
@@ -54,15 +58,16 @@ bool assignment_open(struct assignment *a, struct diag_list *diags)
 		return false;
 	a->root = a->tree.documents.at[0];
 	if (source_nfiles(a->source) > 1) {
-		answer_error(diags, a->root->pos,
-		             "an exercise must be a single file: remove 'include' and 'from'");
+		submission_error(diags, a->root->pos,
+		                 "an exercise must be a single file: remove 'include' and 'from'");
 		return false;
 	}
 	a->solution = yaml_path(a->root, "exercise.solution");
 	if (reveals_solution(a))
-		answer_error(diags, a->solution->pos,
-		             "--start couldn't leave out this solution: write it inside 'exercise', and "
-		             "begin each top-level key in the first column");
+		submission_error(
+			diags, a->solution->pos,
+			"--start couldn't leave out this solution: write it inside 'exercise', and "
+			"begin each top-level key in the first column");
 	check_assigned_services(a, diags);
 	check_requirements(a->model, diags);
 	if (!diags->errors)

@@ -1,10 +1,10 @@
-/* criteria - the list of requirements by which an answer is graded. */
+/* criteria - the list of requirements by which a submission is graded. */
 #include "exercises/assignment.h"
 
 #include "output/words/phrases.h"
 #include "output/words/requirement_words.h"
 
-const struct exercise_service *assigned_service(const struct model *m, uint32_t service)
+const struct exercise_service *assignment_service(const struct model *m, uint32_t service)
 {
 	ARRAY_EACH(assigned, m->exercise->services, m->exercise->nservices)
 		if (assigned->service == service)
@@ -19,11 +19,11 @@ static void add_criteria(criterion_list *list, enum criterion_kind kind, uint32_
 		vec_push(list, (struct criterion){.kind = kind, .service = service, .item = i});
 }
 
-void list_criteria(const struct model *m, criterion_list *ret)
+void assignment_list_criteria(const struct model *m, criterion_list *ret)
 {
 	add_criteria(ret, CRITERION_MACHINES, NO_SERVICE, m->exercise->max_machines > 0);
-	for (uint32_t s = 0, n = count_own_services(m); s < n; s++) {
-		const struct exercise_service *assigned = assigned_service(m, s);
+	for (uint32_t s = 0, n = model_count_own_services(m); s < n; s++) {
+		const struct exercise_service *assigned = assignment_service(m, s);
 
 		add_criteria(ret, CRITERION_OF_SERVICE, s, requirements_of(m, s));
 		if (!assigned)
@@ -67,11 +67,11 @@ void sb_add_criterion(struct strbuf *sb, const struct model *m, const struct cri
 		break;
 	case CRITERION_LATENCY:
 		sb_add_phrase(sb, m, "a write to {service %u} must take at most {time %jd}", c->service,
-		              assigned_service(m, c->service)->write_latency.limit);
+		              assignment_service(m, c->service)->write_latency.limit);
 		break;
 	case CRITERION_RUNS_AFTER:
 		sb_add_phrase(sb, m, "after '{text %s}', {service %u} must run without a split brain",
-		              assigned_service(m, c->service)->runs_after[c->item].text, c->service);
+		              assignment_service(m, c->service)->runs_after[c->item].text, c->service);
 		break;
 	}
 }

@@ -1,4 +1,4 @@
-/* grade - loads an exercise with the choices of an answer, and tests each requirement. */
+/* grade - loads an exercise with the choices of a submission, and tests each requirement. */
 #include "exercises/grade.h"
 
 #include <stdlib.h>
@@ -14,11 +14,11 @@
 #include "output/words/why_words.h"
 
 enum {
-	MOST_ANSWER_ERRORS = 10,
-	MOST_ADDED_NODES = 10000, /* with aliases expanded; limits the time for a hostile file */
+	MAX_SUBMISSION_ERRORS = 10,
+	MAX_ADDED_NODES = 10000, /* with aliases expanded; limits the time for a hostile file */
 };
 
-/* The exercise with the choices of an answer. */
+/* The exercise with the choices of a submission. */
 struct graded_model {
 	const struct model *m;
 	struct engine *engine;
@@ -63,7 +63,7 @@ static const char *actions_of_finding(const struct graded_model *t, const struct
 		CLEANUP(sb_release) struct strbuf name = {0};
 		place_id p;
 
-		if (resolve_place(t->m, d->domains[i], strlen(d->domains[i]), &p, NULL, 0, NULL))
+		if (place_resolve(t->m, d->domains[i], strlen(d->domains[i]), &p, NULL, 0, NULL))
 			return NULL;
 		sb_add_short(&name, t->m, p);
 		sb_add(&actions, i ? " " : "kill ");
@@ -97,7 +97,7 @@ static void test_machines(const struct graded_model *t, struct graded_criterion 
 {
 	const struct model *m = t->m;
 	CLEANUP(free_pointer) bool *is_used = xcalloc(m->ndomains, sizeof(*is_used));
-	uint32_t n = 0, nown = count_own_services(m);
+	uint32_t n = 0, nown = model_count_own_services(m);
 
 	for (uint32_t shard = 0; shard < m->nshards; shard++) {
 		if (model_service_of(m, shard) >= nown)
@@ -116,7 +116,7 @@ static void test_latency(const struct graded_model *t, uint32_t service,
                          struct graded_criterion *ret)
 {
 	const struct service *sv = &t->m->services[service];
-	CLEANUP(free_pointer) struct shard_latency *all = compute_latencies(t->engine, NULL);
+	CLEANUP(free_pointer) struct shard_latency *all = latency_compute_all(t->engine, NULL);
 	struct strbuf reason = {0};
 	uint32_t worst = sv->first_shard;
 
@@ -140,13 +140,13 @@ static void test_latency(const struct graded_model *t, uint32_t service,
 	if (write->time == write->farthest && write->from != write->by)
 		sb_add_phrase(&reason, t->m, ": {place %u} waits for {place %u}", places[write->from],
 		              places[write->by]);
-	ret->is_met = write->farthest <= assigned_service(t->m, service)->write_latency.limit;
+	ret->is_met = write->farthest <= assignment_service(t->m, service)->write_latency.limit;
 	ret->reason = sb_to_arena(&reason, t->arena);
 }
 
 static bool runs_on_one_side(const struct outcome *o)
 {
-	return o->writes == ANSWER_YES && o->reads == ANSWER_YES && !o->split;
+	return o->writes == AVAILABLE_YES && o->reads == AVAILABLE_YES && !o->split;
 }
 
 /* If several sides accept writes, one of them does so without a majority. */
@@ -176,7 +176,7 @@ static void test_case(const struct graded_model *t, uint32_t service,
 		shard++;
 	ret->is_met = shard == end;
 	if (!ret->is_met) {
-		CLEANUP(shard_why_release) struct shard_why why = explain_shard(s, shard);
+		CLEANUP(shard_why_release) struct shard_why why = state_explain_shard(s, shard);
 		struct strbuf reason = {0}, actions = {0};
 
 		why_sentence(&reason, &why);
@@ -191,7 +191,7 @@ static void test_case(const struct graded_model *t, uint32_t service,
 static void test_runs_after(const struct graded_model *t, const struct criterion *c,
                             struct graded_criterion *ret)
 {
-	const struct required_run *run = &assigned_service(t->m, c->service)->runs_after[c->item];
+	const struct required_run *run = &assignment_service(t->m, c->service)->runs_after[c->item];
 
 	ARRAY_EACH(scenario, run->cases, run->ncases) {
 		test_case(t, c->service, scenario, ret);
@@ -211,7 +211,7 @@ static void test_criterion(const struct graded_model *t, const struct criterion 
 	}
 }
 
-/* ---- an answer ---- */
+/* ---- a submission ---- */
 
 static void test_criteria(struct grade *g, const struct graded_model *t,
                           const criterion_list *criteria)
@@ -225,7 +225,7 @@ static void test_criteria(struct grade *g, const struct graded_model *t,
 
 /* An error of `check` that belongs to no requirement, such as an impossible quorum, is fatal. */
 static void grade_model(struct grade *g, const struct assignment *a, const struct model *m,
-                        const struct answered_text *text)
+                        const struct submission_text *text)
 {
 	struct graded_model t = {.m = m, .engine = engine_new(m), .arena = &g->arena};
 	struct analysis *analysis = analysis_new(t.engine);
@@ -239,7 +239,7 @@ static void grade_model(struct grade *g, const struct assignment *a, const struc
 		if (disproves(d) && !find_requirement(m, d, &unused))
 			copy_error(&g->errors, text, d);
 	}
-	list_criteria(a->model, &criteria);
+	assignment_list_criteria(a->model, &criteria);
 	if (!g->errors.errors)
 		test_criteria(g, &t, &criteria);
 	diag_release(&t.findings);
@@ -248,11 +248,11 @@ static void grade_model(struct grade *g, const struct assignment *a, const struc
 }
 
 static void grade_choices(struct grade *g, const struct assignment *a,
-                          const struct yaml_node *answer)
+                          const struct yaml_node *submission)
 {
-	CLEANUP(answered_text_release) struct answered_text text = {0};
-	CLEANUP(diag_release) struct diag_list diags = {.cap = MOST_ANSWER_ERRORS};
-	struct model *m = load_answer(&text, a, answer, &diags);
+	CLEANUP(submission_text_release) struct submission_text text = {0};
+	CLEANUP(diag_release) struct diag_list diags = {.cap = MAX_SUBMISSION_ERRORS};
+	struct model *m = load_submission(&text, a, submission, &diags);
 
 	if (!m) {
 		VEC_EACH(d, &diags.all)
@@ -262,35 +262,35 @@ static void grade_choices(struct grade *g, const struct assignment *a,
 	}
 	VEC_EACH(d, &diags.all)
 		if (!strcmp(d->code, "FL423"))
-			check_idle_setting(a, answer, d, position_in_answer(&text, d->pos), &g->errors);
-	check_machines(m, answer, &g->errors);
+			check_idle_setting(a, submission, d, position_in_submission(&text, d->pos), &g->errors);
+	check_machines(m, submission, &g->errors);
 	if (!g->errors.errors)
 		grade_model(g, a, m, &text);
 	model_free(m);
 }
 
 static void check_and_grade(struct grade *g, const struct assignment *a,
-                            const struct yaml_node *answer)
+                            const struct yaml_node *submission)
 {
-	find_kept_settings(g, a, answer);
-	check_choices(a, answer, &g->errors);
+	find_kept_settings(g, a, submission);
+	check_choices(a, submission, &g->errors);
 	if (!g->errors.errors)
-		grade_choices(g, a, answer);
+		grade_choices(g, a, submission);
 }
 
-/* Returns the only document of an answer, or NULL after an error. */
-static const struct yaml_node *find_answer(struct grade *g, const struct assignment *a,
-                                           const struct yaml_tree *tree)
+/* Returns the only document of a submission, or NULL after an error. */
+static const struct yaml_node *find_submission(struct grade *g, const struct assignment *a,
+                                               const struct yaml_tree *tree)
 {
 	const struct yaml_node *root = tree->documents.len ? tree->documents.at[0] : NULL;
 
 	if (!root)
-		answer_error(&g->errors, (struct src_pos){0}, "the file is empty");
+		submission_error(&g->errors, (struct src_pos){0}, "the file is empty");
 	else if (tree->documents.len > 1)
-		answer_error(&g->errors, tree->documents.at[1]->pos,
-		             "an answer is a single YAML document: remove this one");
-	else if (root->size > a->root->size + MOST_ADDED_NODES)
-		answer_error(&g->errors, root->pos, "the file has far more values than the exercise");
+		submission_error(&g->errors, tree->documents.at[1]->pos,
+		                 "an answer is a single YAML document: remove this one");
+	else if (root->size > a->root->size + MAX_ADDED_NODES)
+		submission_error(&g->errors, root->pos, "the file has far more values than the exercise");
 	else
 		check_same_exercise(a, root, &g->errors);
 	return g->errors.errors ? NULL : root;
@@ -300,10 +300,10 @@ static const struct yaml_node *find_answer(struct grade *g, const struct assignm
 static struct grade begin_grade(const struct assignment *a, const char *file)
 {
 	const struct model *m = a->model;
-	struct grade g = {.file = file, .result = GRADE_INVALID, .errors.cap = MOST_ANSWER_ERRORS};
+	struct grade g = {.file = file, .result = GRADE_INVALID, .errors.cap = MAX_SUBMISSION_ERRORS};
 	CLEANUP(vec_release) criterion_list criteria = {0};
 
-	list_criteria(m, &criteria);
+	assignment_list_criteria(m, &criteria);
 	VEC_EACH(c, &criteria) {
 		struct strbuf text = {0};
 
@@ -317,14 +317,14 @@ static struct grade begin_grade(const struct assignment *a, const char *file)
 	return g;
 }
 
-struct grade grade_answer(const struct assignment *a, const struct source *answer)
+struct grade grade_submission(const struct assignment *a, const struct source *submission)
 {
-	struct grade g = begin_grade(a, answer->name);
+	struct grade g = begin_grade(a, submission->name);
 	CLEANUP(yaml_tree_release) struct yaml_tree tree = {0};
 	const struct yaml_node *root = NULL;
 
-	if (yaml_tree_read(&tree, answer, &g.errors))
-		root = find_answer(&g, a, &tree);
+	if (yaml_tree_read(&tree, submission, &g.errors))
+		root = find_submission(&g, a, &tree);
 	if (!root)
 		return g;
 	g.is_attempt = service_node(root, a->model, a->model->exercise->services[0].service) != NULL;
@@ -338,10 +338,11 @@ struct grade grade_solution(const struct assignment *a)
 	struct grade g = begin_grade(a, a->source->name);
 	const struct yaml_node key = {
 		.kind = YAML_TEXT, .text = "services", .len = sizeof("services") - 1, .value = a->solution};
-	const struct yaml_node answer = {.kind = YAML_MAPPING, .pos = a->solution->pos, .first = &key};
+	const struct yaml_node submission = {
+		.kind = YAML_MAPPING, .pos = a->solution->pos, .first = &key};
 
 	check_solution_keys(a, &g.errors);
-	check_and_grade(&g, a, &answer);
+	check_and_grade(&g, a, &submission);
 	VEC_EACH(c, &g.criteria)
 		c->actions = NULL; /* there is no file with this placement to try them on */
 	return g;

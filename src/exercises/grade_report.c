@@ -18,7 +18,7 @@ static void add_error(struct strbuf *sb, const struct diag *d)
 		sb_addf(sb, "; %s", d->hint);
 }
 
-/* ---- one answer, for the student ---- */
+/* ---- one submission, for the student ---- */
 
 static void add_errors(struct strbuf *sb, const struct grade *g)
 {
@@ -83,7 +83,7 @@ static void add_kept_settings(struct strbuf *sb, const struct grade *g)
 	}
 }
 
-void print_grade(FILE *out, const struct assignment *a, const struct grade *g)
+void grade_print(FILE *out, const struct assignment *a, const struct grade *g)
 {
 	CLEANUP(sb_release) struct strbuf sb = {0};
 	const char *hint = a->model->exercise->hint;
@@ -108,7 +108,7 @@ void print_grade(FILE *out, const struct assignment *a, const struct grade *g)
 
 /* ---- the solution, for the teacher ---- */
 
-void print_solution(FILE *out, const struct assignment *a, const struct grade *g)
+void grade_print_solution(FILE *out, const struct assignment *a, const struct grade *g)
 {
 	CLEANUP(sb_release) struct strbuf sb = {0};
 
@@ -133,7 +133,7 @@ static const struct report_column grade_columns[] = {
 	{.key = "total"}, {.key = "ignored"},  {.key = "problems"}, {.key = "student"},
 };
 
-/* Adds the errors of an invalid answer, or else what it misses. */
+/* Adds the errors of an invalid submission, or else what it misses. */
 static void add_problems(struct strbuf *sb, const struct grade *g, size_t most)
 {
 	size_t n = 0;
@@ -177,21 +177,21 @@ static void print_grades_as_csv(FILE *out, const struct assignment *a, const gra
 	rows_done(&rows);
 }
 
-static void add_grade_row(struct answer_form *a, const struct grade *g)
+static void add_grade_row(struct document *doc, const struct grade *g)
 {
-	const char *ignored = TEXT(&a->arena, add_ignored_keys, g);
-	const char *problems = TEXT(&a->arena, add_problems, g, 1);
+	const char *ignored = TEXT(&doc->arena, add_ignored_keys, g);
+	const char *problems = TEXT(&doc->arena, add_problems, g, 1);
 
-	answer_row(a);
-	answer_cell(a, TONE_STRONG, "{text %s}", g->student);
-	answer_cell(a, g->result == GRADE_PASSED ? TONE_PLAIN : TONE_BAD, "%s",
-	            result_names[g->result]);
-	answer_cell(a, TONE_PLAIN, "%u of %zu", g->nmet, g->criteria.len);
-	answer_cell(a, TONE_PLAIN, "{text %s}", *problems ? problems : "-");
+	document_row(doc);
+	document_cell(doc, TONE_STRONG, "{text %s}", g->student);
+	document_cell(doc, g->result == GRADE_PASSED ? TONE_PLAIN : TONE_BAD, "%s",
+	              result_names[g->result]);
+	document_cell(doc, TONE_PLAIN, "%u of %zu", g->nmet, g->criteria.len);
+	document_cell(doc, TONE_PLAIN, "{text %s}", *problems ? problems : "-");
 	if (!*ignored)
 		return;
-	answer_line(a, LABEL_NO_EFFECT, "ignored changes: {text %s}", ignored);
-	answer_subject(a, "{text %s}", g->student);
+	document_line(doc, LABEL_NO_EFFECT, "ignored changes: {text %s}", ignored);
+	document_subject(doc, "{text %s}", g->student);
 }
 
 static size_t count_results(const grade_list *all, enum grade_result result)
@@ -205,15 +205,15 @@ static size_t count_results(const grade_list *all, enum grade_result result)
 
 static void print_grade_table(FILE *out, const grade_list *all, struct text_look look)
 {
-	CLEANUP(answer_release) struct answer_form a = answer_for(NULL, look);
+	CLEANUP(document_release) struct document doc = document_for(NULL, look);
 
-	answer_headline(&a, NULL, TONE_PLAIN, "%zu passed, %zu failed, %zu invalid",
-	                count_results(all, GRADE_PASSED), count_results(all, GRADE_FAILED),
-	                count_results(all, GRADE_INVALID));
-	answer_headings(&a, "Student", "Result", "Met", "Problems");
+	document_headline(&doc, NULL, TONE_PLAIN, "%zu passed, %zu failed, %zu invalid",
+	                  count_results(all, GRADE_PASSED), count_results(all, GRADE_FAILED),
+	                  count_results(all, GRADE_INVALID));
+	document_headings(&doc, "Student", "Result", "Met", "Problems");
 	VEC_EACH(g, all)
-		add_grade_row(&a, g);
-	answer_print(out, &a, look);
+		add_grade_row(&doc, g);
+	document_print(out, &doc, look);
 }
 
 /* ---- JSON ---- */
@@ -257,8 +257,8 @@ static void print_grades_as_json(FILE *out, const struct assignment *a, const gr
 	json_end(&j);
 }
 
-void print_grades(FILE *out, const struct assignment *a, const grade_list *all, enum format format,
-                  struct text_look look)
+void grade_print_all(FILE *out, const struct assignment *a, const grade_list *all,
+                     enum format format, struct text_look look)
 {
 	if (format == FORMAT_JSON)
 		print_grades_as_json(out, a, all);

@@ -1,11 +1,11 @@
-/* ignored_changes - compares an answer with its exercise, besides the student's choices. */
+/* ignored_changes - compares a submission with its exercise, besides the student's choices. */
 #include <string.h>
 
 #include "base/text.h"
 #include "exercises/submission_p.h"
 #include "model/service.h"
 
-enum { MOST_IGNORED = 20, LONGEST_KEY = 40 };
+enum { MAX_IGNORED = 20, LONGEST_KEY = 40 };
 
 static bool is_same_node(const struct yaml_node *a, const struct yaml_node *b)
 {
@@ -25,35 +25,36 @@ static bool is_same_node(const struct yaml_node *a, const struct yaml_node *b)
 
 /* ---- another exercise ---- */
 
-static bool has_other_value(const struct yaml_node *original, const struct yaml_node *answer,
+static bool has_other_value(const struct yaml_node *original, const struct yaml_node *submission,
                             const char *key)
 {
-	const struct yaml_node *value = yaml_get(answer, key);
+	const struct yaml_node *value = yaml_get(submission, key);
 
 	return value && !is_same_node(yaml_get(original, key), value);
 }
 
-static bool has_other_task(const struct assignment *a, const struct yaml_node *answer)
+static bool has_other_task(const struct assignment *a, const struct yaml_node *submission)
 {
 	const struct model *m = a->model;
 
-	for (uint32_t s = 0, n = count_own_services(m); s < n; s++)
-		if (has_other_value(service_node(a->root, m, s), service_node(answer, m, s), "survive"))
+	for (uint32_t s = 0, n = model_count_own_services(m); s < n; s++)
+		if (has_other_value(service_node(a->root, m, s), service_node(submission, m, s), "survive"))
 			return true;
-	return has_other_value(a->root, answer, "topology") ||
-	       has_other_value(a->root, answer, "shared");
+	return has_other_value(a->root, submission, "topology") ||
+	       has_other_value(a->root, submission, "shared");
 }
 
 /* Students may put their name into the title, or change the topology, but rarely do both. */
-void check_same_exercise(const struct assignment *a, const struct yaml_node *answer,
+void check_same_exercise(const struct assignment *a, const struct yaml_node *submission,
                          struct diag_list *errors)
 {
-	const struct yaml_node *title = yaml_get(answer, "title");
+	const struct yaml_node *title = yaml_get(submission, "title");
 
-	if (is_same_node(yaml_get(a->root, "title"), title) || !has_other_task(a, answer))
+	if (is_same_node(yaml_get(a->root, "title"), title) || !has_other_task(a, submission))
 		return;
-	struct diag *d = answer_error(errors, title ? title->pos : answer->pos,
-	                              "this is an answer to another exercise, not to '%s'", a->name);
+	struct diag *d = submission_error(errors, title ? title->pos : submission->pos,
+	                                  "this is an answer to another exercise, not to '%s'",
+	                                  a->name);
 
 	diag_hint(errors, d, "grade it with its own exercise, or begin again with --start");
 }
@@ -62,7 +63,7 @@ void check_same_exercise(const struct assignment *a, const struct yaml_node *ans
 
 /* Two mappings, and which of their keys may differ. */
 struct comparison_of_keys {
-	const struct yaml_node *original, *answer;
+	const struct yaml_node *original, *submission;
 	const char *service;                     /* whose keys they are, or NULL */
 	const struct exercise_service *assigned; /* or NULL */
 	bool only_presence;                      /* the values are compared elsewhere */
@@ -75,7 +76,7 @@ static bool may_differ(const struct comparison_of_keys *c, const char *key)
 	if (c->only_presence)
 		return false;
 	if (!strcmp(key, "exercise")) /* the starting file doesn't have it */
-		return !yaml_get(c->answer, key);
+		return !yaml_get(c->submission, key);
 	return !strcmp(key, "services") || !strcmp(key, "title") || !strcmp(key, "about");
 }
 
@@ -83,7 +84,7 @@ static void note_key(struct grade *g, const struct comparison_of_keys *c, const 
 {
 	struct strbuf name = {0};
 
-	if (may_differ(c, key) || g->ignored.len == MOST_IGNORED)
+	if (may_differ(c, key) || g->ignored.len == MAX_IGNORED)
 		return;
 	if (c->service)
 		sb_addf(&name, "%s.", c->service);
@@ -93,33 +94,33 @@ static void note_key(struct grade *g, const struct comparison_of_keys *c, const 
 
 static void compare_keys(struct grade *g, const struct comparison_of_keys *c)
 {
-	if (!c->original || !c->answer || c->answer->kind != YAML_MAPPING)
+	if (!c->original || !c->submission || c->submission->kind != YAML_MAPPING)
 		return;
 	YAML_EACH(key, c->original) {
-		const struct yaml_node *value = yaml_get(c->answer, key->text);
+		const struct yaml_node *value = yaml_get(c->submission, key->text);
 
 		if (!value || !(c->only_presence || is_same_node(key->value, value)))
 			note_key(g, c, key->text);
 	}
-	YAML_EACH(key, c->answer)
+	YAML_EACH(key, c->submission)
 		if (yaml_text(key) && !yaml_get(c->original, key->text))
 			note_key(g, c, key->text);
 }
 
 void find_ignored_changes(struct grade *g, const struct assignment *a,
-                          const struct yaml_node *answer)
+                          const struct yaml_node *submission)
 {
 	const struct model *m = a->model;
 
-	compare_keys(g, &(struct comparison_of_keys){.original = a->root, .answer = answer});
+	compare_keys(g, &(struct comparison_of_keys){.original = a->root, .submission = submission});
 	compare_keys(g, &(struct comparison_of_keys){
-		.original = yaml_get(a->root, "services"), .answer = yaml_get(answer, "services"),
+		.original = yaml_get(a->root, "services"), .submission = yaml_get(submission, "services"),
 		.only_presence = true});
-	for (uint32_t s = 0, n = count_own_services(m); s < n; s++)
+	for (uint32_t s = 0, n = model_count_own_services(m); s < n; s++)
 		compare_keys(g, &(struct comparison_of_keys){
-			.original = service_node(a->root, m, s), .answer = service_node(answer, m, s),
+			.original = service_node(a->root, m, s), .submission = service_node(submission, m, s),
 			.service = str_text(m->strings, m->services[s].name),
-			.assigned = assigned_service(m, s)});
+			.assigned = assignment_service(m, s)});
 }
 
 static void note_kept_setting(struct grade *g, const struct model *m, uint32_t service,
@@ -134,13 +135,14 @@ static void note_kept_setting(struct grade *g, const struct model *m, uint32_t s
 	                                         .value = sb_to_arena(&value, &g->arena)});
 }
 
-void find_kept_settings(struct grade *g, const struct assignment *a, const struct yaml_node *answer)
+void find_kept_settings(struct grade *g, const struct assignment *a,
+                        const struct yaml_node *submission)
 {
 	const struct model *m = a->model;
 
 	ARRAY_EACH(assigned, m->exercise->services, m->exercise->nservices) {
 		const struct yaml_node *start = service_node(a->root, m, assigned->service);
-		const struct yaml_node *chosen = service_node(answer, m, assigned->service);
+		const struct yaml_node *chosen = service_node(submission, m, assigned->service);
 
 		ARRAY_EACH(setting, assigned->settings, assigned->nsettings) {
 			const struct yaml_node *initial = yaml_get(start, setting->key);

@@ -1,8 +1,8 @@
 /*
  * offered_choices - checks that students can use each value that an exercise offers.
  *
- * Each value is tried in an answer of its own, which otherwise is the starting file. Only errors at
- * that value count, because students can avoid the others with their remaining choices.
+ * Each value is tried in a submission of its own, which otherwise is the starting file. Only errors
+ * at that value count, because students can avoid the others with their remaining choices.
  */
 #include <string.h>
 
@@ -62,8 +62,8 @@ static const struct yaml_node *with_role(struct arena *arena, const struct yaml_
 }
 
 /* `system` is NULL for that of the starting file. */
-static const struct yaml_node *answer_with(struct arena *arena, const struct offer *o,
-                                           const char *system)
+static const struct yaml_node *submission_with(struct arena *arena, const struct offer *o,
+                                               const char *system)
 {
 	const struct model *m = o->assignment->model;
 	uint32_t service = o->assigned->service;
@@ -85,15 +85,16 @@ static const struct yaml_node *answer_with(struct arena *arena, const struct off
 static bool try_offer(const struct offer *o, const char *system, struct diag_list *errors)
 {
 	CLEANUP(arena_release) struct arena arena = {0};
-	CLEANUP(answered_text_release) struct answered_text text = {0};
+	CLEANUP(submission_text_release) struct submission_text text = {0};
 	CLEANUP(diag_release) struct diag_list diags = {0};
-	struct model *m = load_answer(&text, o->assignment, answer_with(&arena, o, system), &diags);
+	struct model *m = load_submission(&text, o->assignment, submission_with(&arena, o, system),
+	                                  &diags);
 
 	if (m)
 		model_free(m);
 	VEC_EACH(d, &diags.all) {
 		if (d->severity != SEVERITY_ERROR ||
-		    !is_same_position(position_in_answer(&text, d->pos), o->value.pos))
+		    !is_same_position(position_in_submission(&text, d->pos), o->value.pos))
 			continue;
 		if (errors)
 			copy_error(errors, &text, d);

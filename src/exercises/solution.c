@@ -10,17 +10,17 @@ void check_solution_keys(const struct assignment *a, struct diag_list *errors)
 		if (!yaml_text(name) || yaml_is(name, "<<"))
 			continue;
 		uint32_t service = service_named(a->model, name->text, name->len);
-		const struct exercise_service *assigned = assigned_service(a->model, service);
+		const struct exercise_service *assigned = assignment_service(a->model, service);
 
 		if (!assigned) {
-			answer_error(errors, name->pos, "students can't change this service: remove it");
+			submission_error(errors, name->pos, "students can't change this service: remove it");
 			continue;
 		}
 		YAML_EACH(key, name->value)
 			if (key->value && yaml_text(key) && !yaml_is(key, "<<") &&
 			    !is_chosen_key(assigned, key->text))
-				answer_error(errors, key->pos,
-				             "students can't set this key: remove it, or add it to 'choose'");
+				submission_error(errors, key->pos,
+				                 "students can't set this key: remove it, or add it to 'choose'");
 	}
 }
 

@@ -1,4 +1,4 @@
-/* student_names - finds the name of a student in the path of an answer */
+/* student_names - finds the name of a student in the path of a submission */
 #include <stdlib.h>
 #include <string.h>
 
@@ -90,7 +90,7 @@ const char *student_of_path(const char *path, bool is_directory, const char *exe
 
 	if (is_directory || !is_anonymous)
 		return name;
-	CLEANUP(free_pointer) char *folder = folder_of(path);
+	CLEANUP(free_pointer) char *folder = path_directory(path);
 
 	return folder && strchr(path, '/') ? name_in_path(folder, true, arena) : name;
 }

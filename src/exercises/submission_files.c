@@ -24,11 +24,11 @@ static struct grade grade_file(struct graded_files *files, const char *path, con
 	CLEANUP(source_release) struct source source = {0};
 	const char *why;
 
-	if ((uintmax_t)st->st_size > files->assignment->source->len + MAX_ANSWER_BYTES)
+	if ((uintmax_t)st->st_size > files->assignment->source->len + MAX_SUBMISSION_BYTES)
 		return grade_unreadable(files, path, "it is far larger than the exercise");
-	if (!read_named_file(&source, path, &why))
+	if (!input_file_read(&source, path, &why))
 		return grade_unreadable(files, path, why);
-	return grade_answer(files->assignment, &source);
+	return grade_submission(files->assignment, &source);
 }
 
 /* ---- directories ---- */
@@ -63,7 +63,7 @@ static bool list_directory(const char *directory, struct arena *arena, word_list
 /* ---- what one student has handed in ---- */
 
 /*
- * Grades a file, or all files in a directory and below it. A link could lead to the answer of
+ * Grades a file, or all files in a directory and below it. A link could lead to the submission of
  * somebody else, and reading a pipe could block forever.
  */
 static void grade_all_files(struct graded_files *files, const char *path, grade_list *ret)
@@ -84,13 +84,13 @@ static void grade_all_files(struct graded_files *files, const char *path, grade_
 }
 
 /* How likely a file is the one that the student wants to have graded. */
-enum likelihood { OTHER_FILE, OTHER_YAML, RENAMED_ANSWER, YAML_ANSWER };
+enum likelihood { OTHER_FILE, OTHER_YAML, RENAMED_SUBMISSION, YAML_SUBMISSION };
 
 static enum likelihood likelihood_of(const struct grade *g)
 {
 	if (has_yaml_name(g->file))
-		return g->is_attempt ? YAML_ANSWER : OTHER_YAML;
-	return g->is_attempt ? RENAMED_ANSWER : OTHER_FILE;
+		return g->is_attempt ? YAML_SUBMISSION : OTHER_YAML;
+	return g->is_attempt ? RENAMED_SUBMISSION : OTHER_FILE;
 }
 
 /* Returns the index of the first of the most likely files, and how many are as likely. */
@@ -108,7 +108,7 @@ static size_t find_most_likely(const grade_list *all, size_t *ret_count)
 }
 
 /* Takes the grade that counts out of the list. The best of several would reward guessing. */
-static struct grade take_answer(struct graded_files *files, const char *path, grade_list *all)
+static struct grade take_submission(struct graded_files *files, const char *path, grade_list *all)
 {
 	if (!all->len)
 		return grade_invalid(files->assignment, path, "the folder is empty");
@@ -132,18 +132,18 @@ static struct grade take_answer(struct graded_files *files, const char *path, gr
 
 static void add_grade(struct graded_files *files, const char *path, struct grade g)
 {
-	bool is_directory = is_of_type(path, S_IFDIR);
+	bool is_directory = input_file_has_type(path, S_IFDIR);
 
 	g.student = student_of_path(path, is_directory, files->assignment->name, &files->arena);
 	vec_push(&files->grades, g);
 }
 
-static void grade_submission(struct graded_files *files, const char *path)
+static void grade_student(struct graded_files *files, const char *path)
 {
 	CLEANUP(vec_release) grade_list all = {0};
 
 	grade_all_files(files, path, &all);
-	add_grade(files, path, take_answer(files, path, &all));
+	add_grade(files, path, take_submission(files, path, &all));
 	VEC_EACH(g, &all)
 		grade_release(g);
 }
@@ -163,9 +163,9 @@ int grade_path(struct graded_files *files, const char *path)
 	if (!list_directory(path, &files->arena, &entries))
 		return report_read_error(path, strerror(errno));
 	if (!entries.len && files->has_several_paths)
-		grade_submission(files, path);
+		grade_student(files, path);
 	VEC_EACH(entry, &entries)
-		grade_submission(files, *entry);
+		grade_student(files, *entry);
 	return EXIT_OK;
 }
 

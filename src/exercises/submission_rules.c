@@ -1,4 +1,4 @@
-/* submission_rules - checks that an answer makes only choices that its exercise allows. */
+/* submission_rules - checks that a submission makes only choices that its exercise allows. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -47,15 +47,15 @@ static void hint_allowed(struct diag_list *errors, struct diag *d,
 	diag_hint(errors, d, "choose %s", sb_text(&list));
 }
 
-static void check_setting(const struct allowed_setting *setting, const struct yaml_node *answer,
+static void check_setting(const struct allowed_setting *setting, const struct yaml_node *submission,
                           struct diag_list *errors)
 {
-	const struct yaml_node *value = yaml_get(answer, setting->key);
+	const struct yaml_node *value = yaml_get(submission, setting->key);
 
 	if (value && !is_allowed(&setting->values, value))
-		hint_allowed(errors, answer_error(errors, value->pos,
-		                                  "the exercise doesn't allow this value of '%s'",
-		                                  setting->key), &setting->values);
+		hint_allowed(errors, submission_error(errors, value->pos,
+		                                      "the exercise doesn't allow this value of '%s'",
+		                                      setting->key), &setting->values);
 }
 
 static bool is_replica(const struct yaml_node *node)
@@ -74,10 +74,11 @@ static void check_replica(const struct exercise_service *assigned, const struct 
 	const struct yaml_node *role = yaml_get(replica, "role");
 
 	if (!is_replica(replica)) {
-		answer_error(errors, replica->pos, "a replica must be the name of a machine%s",
-		             assigned->roles.n ? ", or {at: MACHINE, role: ROLE}" : "");
+		submission_error(errors, replica->pos, "a replica must be the name of a machine%s",
+		                 assigned->roles.n ? ", or {at: MACHINE, role: ROLE}" : "");
 	} else if (role && !is_allowed(&assigned->roles, role)) {
-		struct diag *d = answer_error(errors, role->pos, "the exercise doesn't allow this role");
+		struct diag *d = submission_error(errors, role->pos,
+		                                  "the exercise doesn't allow this role");
 
 		if (assigned->roles.n)
 			hint_allowed(errors, d, &assigned->roles);
@@ -94,23 +95,23 @@ static void check_repeated_keys(const struct exercise_service *assigned,
 		const char *name = yaml_text(key);
 
 		if (name && is_chosen_key(assigned, name) && yaml_get(service, name) != key->value) {
-			answer_error(errors, key->pos, "'%s' appears twice: remove one of them", name);
+			submission_error(errors, key->pos, "'%s' appears twice: remove one of them", name);
 			return;
 		}
 	}
 }
 
 static void check_service(const struct assignment *a, const struct exercise_service *assigned,
-                          const struct yaml_node *answer, struct diag_list *errors)
+                          const struct yaml_node *submission, struct diag_list *errors)
 {
-	const struct yaml_node *service = service_node(answer, a->model, assigned->service);
+	const struct yaml_node *service = service_node(submission, a->model, assigned->service);
 	const struct yaml_node *replicas = yaml_get(service, "replicas");
-	const struct yaml_node *services = yaml_get(answer, "services");
+	const struct yaml_node *services = yaml_get(submission, "services");
 	const char *name = name_of(a->model, assigned->service);
 
 	if (!service) {
-		diag_hint(errors, answer_error(errors, services ? services->pos : answer->pos,
-		                               "the service '%s' is missing", name),
+		diag_hint(errors, submission_error(errors, services ? services->pos : submission->pos,
+		                                   "the service '%s' is missing", name),
 		          "keep the services of the starting file; is this an answer to '%s'?", a->name);
 		return;
 	}
@@ -118,37 +119,37 @@ static void check_service(const struct assignment *a, const struct exercise_serv
 	ARRAY_EACH(setting, assigned->settings, assigned->nsettings)
 		check_setting(setting, service, errors);
 	if (!replicas || replicas->kind != YAML_LIST || !replicas->first) {
-		answer_error(errors, replicas ? replicas->pos : service->pos,
-		             "'%s' needs a list of machines, such as 'replicas: [a1, b1]'", name);
+		submission_error(errors, replicas ? replicas->pos : service->pos,
+		                 "'%s' needs a list of machines, such as 'replicas: [a1, b1]'", name);
 		return;
 	}
 	YAML_EACH(replica, replicas)
 		check_replica(assigned, replica, errors);
 }
 
-void check_choices(const struct assignment *a, const struct yaml_node *answer,
+void check_choices(const struct assignment *a, const struct yaml_node *submission,
                    struct diag_list *errors)
 {
 	const struct exercise *exercise = a->model->exercise;
 
 	ARRAY_EACH(assigned, exercise->services, exercise->nservices)
-		check_service(a, assigned, answer, errors);
+		check_service(a, assigned, submission, errors);
 }
 
 /* With 'failover: manual' and consensus, the graded design isn't the one that the student means. */
-void check_idle_setting(const struct assignment *a, const struct yaml_node *answer,
+void check_idle_setting(const struct assignment *a, const struct yaml_node *submission,
                         const struct diag *note, struct src_pos pos, struct diag_list *errors)
 {
 	const struct exercise *exercise = a->model->exercise;
 
 	ARRAY_EACH(assigned, exercise->services, exercise->nservices) {
-		const struct yaml_node *service = service_node(answer, a->model, assigned->service);
+		const struct yaml_node *service = service_node(submission, a->model, assigned->service);
 
 		ARRAY_EACH(setting, assigned->settings, assigned->nsettings) {
 			const struct yaml_node *value = yaml_get(service, setting->key);
 
 			if (value && is_same_position(value->pos, pos))
-				diag_hint(errors, answer_error(errors, pos, "%s", note->message),
+				diag_hint(errors, submission_error(errors, pos, "%s", note->message),
 				          "choose another value, or a system that uses it");
 		}
 	}
@@ -167,34 +168,36 @@ static void claim_machines(const struct model *m, uint32_t shard, struct machine
 	ARRAY_EACH(d, shard_places(m, shard), shard_size(m, shard)) {
 		struct machine_owner *use = &uses[*d];
 
-		if (has_children(m, *d))
-			answer_error(errors, pos, "'%s' is not a machine: choose one inside it",
-			             place_name(m, *d));
+		if (domain_has_children(m, *d))
+			submission_error(errors, pos, "'%s' is not a machine: choose one inside it",
+			                 place_name(m, *d));
 		else if (use->is_used && (use->service != service || use->shard == shard))
-			answer_error(errors, pos,
-			             "'%s' already has a replica of '%s': each replica needs its own machine",
-			             place_name(m, *d), name_of(m, use->service));
+			submission_error(
+				errors, pos,
+				"'%s' already has a replica of '%s': each replica needs its own machine",
+				place_name(m, *d), name_of(m, use->service));
 		*use = (struct machine_owner){.service = service, .shard = shard, .is_used = true};
 	}
 }
 
-void check_machines(const struct model *m, const struct yaml_node *answer,
+void check_machines(const struct model *m, const struct yaml_node *submission,
                     struct diag_list *errors)
 {
 	CLEANUP(free_pointer) struct machine_owner *uses = xcalloc(m->ndomains, sizeof(*uses));
-	uint32_t nown = count_own_services(m);
+	uint32_t nown = model_count_own_services(m);
 
 	for (uint32_t shard = 0; shard < m->nshards; shard++) {
 		uint32_t service = model_service_of(m, shard);
 
-		if (service >= nown || assigned_service(m, service))
+		if (service >= nown || assignment_service(m, service))
 			continue;
 		ARRAY_EACH(d, shard_places(m, shard), shard_size(m, shard))
 			uses[*d] = (struct machine_owner){.service = service, .shard = shard, .is_used = true};
 	}
 	ARRAY_EACH(assigned, m->exercise->services, m->exercise->nservices) {
 		const struct service *sv = &m->services[assigned->service];
-		struct src_pos pos = yaml_get(service_node(answer, m, assigned->service), "replicas")->pos;
+		struct src_pos pos =
+			yaml_get(service_node(submission, m, assigned->service), "replicas")->pos;
 
 		for (uint32_t i = 0; i < sv->nshards; i++)
 			claim_machines(m, sv->first_shard + i, uses, pos, errors);

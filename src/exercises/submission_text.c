@@ -1,6 +1,7 @@
 /*
- * submission_text - writes the exercise as YAML, with the choices of an answer. Each value from the
- * answer is quoted and begins a line, so that an error in it has a position in the answer.
+ * submission_text - writes the exercise as YAML, with the choices of a submission. Each value from
+ * the submission is quoted and begins a line, so that an error in it has a position in the
+ * submission.
  */
 #include <string.h>
 
@@ -11,7 +12,7 @@
 
 static const struct src_pos in_exercise = {0};
 
-static void continue_in_next_line(struct answered_text *t, struct src_pos origin)
+static void continue_in_next_line(struct submission_text *t, struct src_pos origin)
 {
 	sb_add(&t->text, "\n  ");
 	vec_push(&t->origins, origin);
@@ -19,7 +20,7 @@ static void continue_in_next_line(struct answered_text *t, struct src_pos origin
 
 /* ---- values of the exercise ---- */
 
-static void write_node(struct answered_text *t, const struct yaml_node *node)
+static void write_node(struct submission_text *t, const struct yaml_node *node)
 {
 	if (node->kind == YAML_TEXT) {
 		bool is_special = node->plain && (!yaml_text(node) || yaml_is(node, "<<"));
@@ -42,15 +43,15 @@ static void write_node(struct answered_text *t, const struct yaml_node *node)
 	sb_addc(&t->text, node->kind == YAML_LIST ? ']' : '}');
 }
 
-static void write_key(struct answered_text *t, const struct yaml_node *key)
+static void write_key(struct submission_text *t, const struct yaml_node *key)
 {
 	write_node(t, key);
 	sb_add(&t->text, ": ");
 }
 
-/* ---- values of the answer ---- */
+/* ---- values of the submission ---- */
 
-static void write_choice(struct answered_text *t, const char *key, const struct yaml_node *value)
+static void write_choice(struct submission_text *t, const char *key, const struct yaml_node *value)
 {
 	continue_in_next_line(t, value->pos);
 	if (key) {
@@ -61,7 +62,7 @@ static void write_choice(struct answered_text *t, const char *key, const struct 
 	sb_addc(&t->text, ',');
 }
 
-static void write_replica(struct answered_text *t, const struct yaml_node *replica)
+static void write_replica(struct submission_text *t, const struct yaml_node *replica)
 {
 	const struct yaml_node *role = yaml_get(replica, "role");
 
@@ -77,24 +78,26 @@ static void write_replica(struct answered_text *t, const struct yaml_node *repli
 }
 
 /* A deleted key keeps its starting value, because the exercise may not allow its default. */
-static void write_setting(struct answered_text *t, const char *key, const struct yaml_node *start,
-                          const struct yaml_node *answer)
+static void write_setting(struct submission_text *t, const char *key, const struct yaml_node *start,
+                          const struct yaml_node *submission)
 {
-	const struct yaml_node *chosen = yaml_get(answer, key), *initial = yaml_get(start, key);
+	const struct yaml_node *chosen = yaml_get(submission, key), *initial = yaml_get(start, key);
 
 	if (chosen) {
 		write_choice(t, key, chosen);
 	} else if (initial) {
-		struct yaml_node kept = {.text = initial->text, .pos = answer->pos};
+		struct yaml_node kept = {.text = initial->text, .pos = submission->pos};
 
 		write_choice(t, key, &kept);
 	}
 }
 
-static void write_assigned_service(struct answered_text *t, const struct exercise_service *assigned,
-                                   const struct yaml_node *start, const struct yaml_node *answer)
+static void write_assigned_service(struct submission_text *t,
+                                   const struct exercise_service *assigned,
+                                   const struct yaml_node *start,
+                                   const struct yaml_node *submission)
 {
-	const struct yaml_node *replicas = yaml_get(answer, "replicas");
+	const struct yaml_node *replicas = yaml_get(submission, "replicas");
 
 	sb_addc(&t->text, '{');
 	YAML_EACH(key, start) {
@@ -105,7 +108,7 @@ static void write_assigned_service(struct answered_text *t, const struct exercis
 		sb_add(&t->text, ", ");
 	}
 	ARRAY_EACH(setting, assigned->settings, assigned->nsettings)
-		write_setting(t, setting->key, start, answer);
+		write_setting(t, setting->key, start, submission);
 	continue_in_next_line(t, replicas->pos);
 	sb_add(&t->text, "replicas: [");
 	YAML_EACH(replica, replicas)
@@ -115,14 +118,14 @@ static void write_assigned_service(struct answered_text *t, const struct exercis
 
 /* ---- the whole file ---- */
 
-static void write_services(struct answered_text *t, const struct model *m,
-                           const struct yaml_node *services, const struct yaml_node *answer)
+static void write_services(struct submission_text *t, const struct model *m,
+                           const struct yaml_node *services, const struct yaml_node *submission)
 {
 	sb_addc(&t->text, '{');
 	YAML_EACH(key, services) {
 		uint32_t service = service_named(m, key->text, key->len);
-		const struct exercise_service *assigned = assigned_service(m, service);
-		const struct yaml_node *chosen = assigned ? service_node(answer, m, service) : NULL;
+		const struct exercise_service *assigned = assignment_service(m, service);
+		const struct yaml_node *chosen = assigned ? service_node(submission, m, service) : NULL;
 
 		continue_in_next_line(t, chosen ? chosen->pos : in_exercise);
 		write_key(t, key);
@@ -135,44 +138,44 @@ static void write_services(struct answered_text *t, const struct model *m,
 	sb_addc(&t->text, '}');
 }
 
-static void write_answered_text(struct answered_text *t, const struct assignment *a,
-                                const struct yaml_node *answer)
+static void write_submission_text(struct submission_text *t, const struct assignment *a,
+                                  const struct yaml_node *submission)
 {
 	YAML_EACH(key, a->root) {
 		vec_push(&t->origins, in_exercise);
 		write_key(t, key);
 		if (key->value == yaml_get(a->root, "services"))
-			write_services(t, a->model, key->value, answer);
+			write_services(t, a->model, key->value, submission);
 		else
 			write_node(t, key->value);
 		sb_addc(&t->text, '\n');
 	}
 }
 
-struct model *load_answer(struct answered_text *t, const struct assignment *a,
-                          const struct yaml_node *answer, struct diag_list *diags)
+struct model *load_submission(struct submission_text *t, const struct assignment *a,
+                              const struct yaml_node *submission, struct diag_list *diags)
 {
 	struct model *m = NULL;
 
-	write_answered_text(t, a, answer);
+	write_submission_text(t, a, submission);
 	source_from_text(&t->source, a->source->name, sb_text(&t->text), t->text.len);
 	return load_model(&t->source, diags, &m) == LOAD_OK ? m : NULL;
 }
 
-struct src_pos position_in_answer(const struct answered_text *t, struct src_pos pos)
+struct src_pos position_in_submission(const struct submission_text *t, struct src_pos pos)
 {
 	return pos.line && pos.line <= t->origins.len ? t->origins.at[pos.line - 1] : in_exercise;
 }
 
-void copy_error(struct diag_list *errors, const struct answered_text *t, const struct diag *d)
+void copy_error(struct diag_list *errors, const struct submission_text *t, const struct diag *d)
 {
-	struct diag *copy = diag_error(errors, d->code, position_in_answer(t, d->pos), "%s", d->message);
+	struct diag *copy = diag_error(errors, d->code, position_in_submission(t, d->pos), "%s", d->message);
 
 	if (d->hint)
 		diag_hint(errors, copy, "%s", d->hint);
 }
 
-void answered_text_release(struct answered_text *t)
+void submission_text_release(struct submission_text *t)
 {
 	source_release(&t->source);
 	sb_release(&t->text);

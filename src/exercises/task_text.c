@@ -62,7 +62,7 @@ void sb_add_task(struct strbuf *sb, const struct assignment *a)
 	sb_addc(sb, '\n');
 	sb_add_paragraphs(sb, "", m->exercise->task);
 	sb_add(sb, "\nRequirements:\n");
-	list_criteria(m, &criteria);
+	assignment_list_criteria(m, &criteria);
 	VEC_EACH(c, &criteria) {
 		sb_add_criterion(&item, m, c);
 		add_item(sb, &item);
@@ -94,7 +94,7 @@ bool reveals_solution(const struct assignment *a)
 	return false;
 }
 
-/* Without the section `exercise`, nobody can mistake an answer for the exercise. */
+/* Without the section `exercise`, nobody can mistake a submission for the exercise. */
 static void add_placement(struct strbuf *sb, const struct assignment *a)
 {
 	struct line_range skipped = find_exercise_lines(a);

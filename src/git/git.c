@@ -42,7 +42,7 @@ bool git_run(const struct git_repository *r, const char *const *arguments,
 	return false;
 }
 
-bool is_yaml_file(const char *path)
+bool git_is_yaml_file(const char *path)
 {
 	const char *dot = strrchr(path_file_name(path), '.');
 
@@ -125,7 +125,7 @@ static const char *follow_link(struct git_search *s, const char **at, const char
 }
 
 /* Looks up a path part by part and follows links, like a file system. */
-static enum git_answer walk(struct git_search *s, const char *rest)
+static enum git_result walk(struct git_search *s, const char *rest)
 {
 	const char *at = "";
 
@@ -190,7 +190,7 @@ static char *absolute_path(const char *path)
 	char *simple = path_simplified(sb_text(&whole));
 	if (!strstr(path, "..") || is_same_file(path, simple))
 		return simple;
-	char *standing = path_in_real_folder(path);
+	char *standing = path_in_real_directory(path);
 	if (!standing)
 		return simple;
 	free(simple);
@@ -208,7 +208,7 @@ static const char *to_arena(struct arena *a, char *text)
 bool git_repository_of(const char *path, struct arena *a, struct git_repository *ret,
                        struct strbuf *ret_why)
 {
-	const char *whole = to_arena(a, path_in_real_folder(path)), *slash, *folder;
+	const char *whole = to_arena(a, path_in_real_directory(path)), *slash, *folder;
 	CLEANUP(sb_release) struct strbuf top = {0};
 
 	whole = whole ? whole : to_arena(a, absolute_path(path));
@@ -241,7 +241,7 @@ const char *git_name_of(const struct git_repository *r, const char *path, struct
 /*
  * Reads a file at something that isn't a commit, such as the index (":0"), or says what is wrong.
  */
-static enum git_answer read_non_commit(const struct git_repository *r, const char *revision,
+static enum git_result read_non_commit(const struct git_repository *r, const char *revision,
                                        struct arena *a, struct git_file *ret)
 {
 	const char *const show[] = {"show", arena_printf(a, "%s:%s", revision, r->path), NULL},
@@ -260,7 +260,7 @@ static enum git_answer read_non_commit(const struct git_repository *r, const cha
 	return GIT_FAILED;
 }
 
-static enum git_answer read_from_repository(const struct git_repository *r, const char *revision,
+static enum git_result read_from_repository(const struct git_repository *r, const char *revision,
                                             struct arena *a, struct git_file *ret)
 {
 	struct git_search s = {.repository = *r, .revision = revision, .arena = a, .why = &ret->why};
@@ -269,7 +269,7 @@ static enum git_answer read_from_repository(const struct git_repository *r, cons
 
 	if (entry == ENTRY_FAILED)
 		return read_non_commit(r, revision, a, ret);
-	enum git_answer answer = entry == ENTRY_FILE ? GIT_FOUND : walk(&s, r->path);
+	enum git_result answer = entry == ENTRY_FILE ? GIT_FOUND : walk(&s, r->path);
 	if (answer == GIT_FOUND && !read_object(&s, &ret->text))
 		return GIT_FAILED;
 	if (answer == GIT_FOUND && s.links)
@@ -277,13 +277,13 @@ static enum git_answer read_from_repository(const struct git_repository *r, cons
 	return answer;
 }
 
-enum git_answer git_show(const char *revision, const char *path, struct arena *a,
+enum git_result git_show(const char *revision, const char *path, struct arena *a,
                          struct git_file *ret)
 {
 	const char *folder = to_arena(a, path_real("."));
 	struct git_repository here = {.top = folder ? to_arena(a, repository_above(folder)) : NULL};
 	struct git_repository own;
-	enum git_answer answer = GIT_FAILED;
+	enum git_result answer = GIT_FAILED;
 
 	here.path = here.top ? path_relative_to(to_arena(a, absolute_path(path)), here.top) : NULL;
 	bool is_here = here.path;

@@ -9,7 +9,7 @@
 #include "git/git.h"
 
 /* number of deleted files to read, those with the most similar names first */
-#define MOST_READ 100
+#define MAX_READ 100
 #define SAME_FILE 90   /* percent of the text; the search stops at such a file */
 #define RENAMED_FILE 50
 #define MOVED_FILE 20  /* for files that kept their name and moved to another directory */
@@ -77,7 +77,7 @@ static const char *extension_of(const char *path)
 {
 	const char *dot = strrchr(path_file_name(path), '.');
 
-	return is_yaml_file(path) ? ".yaml" : dot ? dot : "";
+	return git_is_yaml_file(path) ? ".yaml" : dot ? dot : "";
 }
 
 /* Lists deleted files of the revision that have the same extension. */
@@ -113,7 +113,7 @@ static bool choose_candidate(const removed_list *candidates, const struct git_re
 {
 	unsigned best = 0;
 
-	for (size_t i = 0; i < candidates->len && i < MOST_READ && best < SAME_FILE; i++) {
+	for (size_t i = 0; i < candidates->len && i < MAX_READ && best < SAME_FILE; i++) {
 		const char *path = git_name_of(r, candidates->at[i].path, a);
 		bool moved = have_same_stem(path_file_name(path), path_file_name(r->path));
 		struct git_file file = {0};
@@ -163,7 +163,7 @@ void git_list_deleted(const char *revision, const char *directory, struct arena 
 		const char *name = listing.text + at;
 		struct stat st;
 
-		if (*name == '.' || strstr(name, "/.") || !is_yaml_file(name))
+		if (*name == '.' || strstr(name, "/.") || !git_is_yaml_file(name))
 			continue;
 		const char *path = arena_printf(arena, "%s%s%s", directory, slash, name);
 

@@ -46,21 +46,21 @@ bool export_kind_exists(const char *name, const char **ret_near)
 {
 	const char *colon = strchr(name, ':');
 	const struct kind *kind = find_kind(name, colon ? (size_t)(colon - name) : strlen(name));
-	struct suggestion s = suggest_for(kind && colon ? colon + 1 : name);
+	struct did_you_mean s = did_you_mean_begin(kind && colon ? colon + 1 : name);
 
 	for (const struct export_shape *shape = kind && colon ? kind->shapes : NULL;
 	     shape && shape->name; shape++) {
 		if (!strcmp(shape->name, colon + 1))
 			return true;
-		suggest_offer(&s, shape->name);
+		did_you_mean_offer(&s, shape->name);
 	}
 	for (const struct kind *const *k = export_kinds; !kind && *k; k++)
-		suggest_offer(&s, (*k)->name);
+		did_you_mean_offer(&s, (*k)->name);
 	*ret_near = s.best;
 	return kind && !colon;
 }
 
-void list_export_kinds(void (*callback)(const char *name, const char *title, const char *summary,
+void export_list_kinds(void (*callback)(const char *name, const char *title, const char *summary,
                                         void *context), void *context)
 {
 	for (const struct kind *const *k = export_kinds; *k; k++)
@@ -96,7 +96,7 @@ static bool is_same_product(const struct kind *kind, const struct kind *other)
 	return system && slice_begins(slice_of(system), other->name);
 }
 
-bool is_command_of_other_kind(const char *name, const char *command)
+bool export_is_command_of_other_kind(const char *name, const char *command)
 {
 	CLEANUP(free_pointer) char *program = xstrndup(command, strcspn(command, " "));
 	const struct kind *own = find_exported_system(name);
@@ -274,14 +274,14 @@ struct slice server_of_output(const char *path, const struct kind **ret_kind)
 	return (struct slice){0};
 }
 
-bool is_output_of_server(const char *path)
+bool export_is_output_of_server(const char *path)
 {
 	const struct kind *kind;
 
 	return server_of_output(path, &kind).len;
 }
 
-bool is_optional_output(const char *path)
+bool export_is_optional_output(const char *path)
 {
 	for (const struct kind *const *k = export_kinds; *k; k++)
 		if (text_of_kind((*k)->name, "optional", path_file_name(path)))
@@ -294,7 +294,7 @@ const char *export_scheme_use(const struct export_commands *c, const char *schem
 	return text_of_kind(c->kind, "schemes", scheme);
 }
 
-bool is_refusal(const char *messages, size_t len)
+bool export_is_refusal(const char *messages, size_t len)
 {
 	static const char *const signs[] = {
 		"unsupported",

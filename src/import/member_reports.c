@@ -174,7 +174,7 @@ static void read_last_contact(const struct reader *r, struct slice text, struct 
 		ret->silence = parse_silence(contact);
 }
 
-void read_member_answer(struct reader *r, const char *server, struct slice text)
+void read_member_reply(struct reader *r, const char *server, struct slice text)
 {
 	struct member_report report = {.machine = NOTHING, .server = server};
 	const struct slice whole = slice_strip(text, " \t\r\n\"");

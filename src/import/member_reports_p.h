@@ -61,6 +61,6 @@ void inv_mark_current_voter(struct reader *r);
  */
 struct log_position read_position(const struct reader *r, struct slice applied, struct slice end);
 /* Reads what a server said about itself, with the keys under `member` of the kind. */
-void read_member_answer(struct reader *r, const char *server, struct slice text);
+void read_member_reply(struct reader *r, const char *server, struct slice text);
 
 #endif

@@ -4,7 +4,7 @@
 #include "import/exports.h"
 #include "import/inventory/inventory_p.h"
 
-uint64_t rows_before_next_page(const char *text, size_t len)
+uint64_t export_rows_before_next_page(const char *text, size_t len)
 {
 	CLEANUP(diag_release) struct diag_list diags = {.cap = 1};
 	struct inventory inv;

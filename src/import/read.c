@@ -150,7 +150,7 @@ static bool report_failure(struct exporting *x, struct src_pos pos)
  * Keeps the answer of a server if the name of the file is that of --how, which has the server.
  * `f.kind` is NULL for an empty file. Returns false for other files.
  */
-static bool add_answer(struct exporting *x, struct known_format f, struct src_pos pos)
+static bool add_reply(struct exporting *x, struct known_format f, struct src_pos pos)
 {
 	struct inventory *inv = x->r.inv;
 	const struct kind *kind;
@@ -164,15 +164,15 @@ static bool add_answer(struct exporting *x, struct known_format f, struct src_po
 	x->e->title = arena_printf(&inv->arena, "%s, %s", x->e->system,
 	                           f.kind ? "the state of a server" : "no answer");
 	x->e->shape = kind->name;
-	vec_push(&inv->work->answers, (struct server_answer){
+	vec_push(&inv->work->replies, (struct server_reply){
 		.kind = kind, .server = arena_strndup(&inv->arena, server.at, server.len), .pos = pos,
 		.refused = f.kind ? text_of_kind(kind->name, "refused", f.shape->name) : NULL,
 		.up = !strcmp(state, "up"),
 	});
 	if (f.kind)
-		read_member_answer(&(struct reader){.inv = inv, .kind = kind},
-		                   arena_strndup(&inv->arena, server.at, server.len),
-		                   (struct slice){x->clean->text, x->clean->len});
+		read_member_reply(&(struct reader){.inv = inv, .kind = kind},
+		                  arena_strndup(&inv->arena, server.at, server.len),
+		                  (struct slice){x->clean->text, x->clean->len});
 	return true;
 }
 
@@ -185,7 +185,7 @@ static void report_unknown(struct exporting *x)
 
 	if (!text.len || slice_has_only(text, " \t\r\n[]{}")) { /* JSON can be an empty list */
 		bool failed = !text.len || slice_has_only(text, " \t\r\n");
-		if (!failed || !add_answer(x, (struct known_format){0}, pos))
+		if (!failed || !add_reply(x, (struct known_format){0}, pos))
 			report_empty(x->r.inv, pos, failed);
 		return;
 	}
@@ -242,7 +242,7 @@ static void report_encoding(struct reader *r, const struct export *e, size_t bad
 /* Both versions would be read as one. Returns whether there is a conflict. */
 static bool report_conflict(struct reader *r, struct slice text)
 {
-	const char *marker = find_merge_conflict(text.at, text.len);
+	const char *marker = merge_conflict_find(text.at, text.len);
 	struct diag *d;
 
 	if (!marker)
@@ -369,9 +369,12 @@ static struct src_pos skipped_pos(struct exporting *x)
 
 static void report_skipped(struct exporting *x)
 {
-	static const struct doubt_form unread = {
-		.id = "unread", .reading = READING_MORE, .text = "a part of {file} can't be imported",
-		.fix = "replace it as the warning says, or remove it", .message = MSG_EXPORT_PART_SKIPPED,
+	static const struct unknown_form unread = {
+		.id = "unread",
+		.interpretation = INTERPRET_MORE,
+		.text = "a part of {file} can't be imported",
+		.fix = "replace it as the warning says, or remove it",
+		.message = MSG_EXPORT_PART_SKIPPED,
 	};
 	struct inventory *inv = x->r.inv;
 	struct known_format f = format_of(&x->skipped);
@@ -381,7 +384,7 @@ static void report_skipped(struct exporting *x)
 		what = arena_printf(&inv->arena, "the output of %s: %s", title_of(f, NULL, &inv->arena),
 		                    f.shape->read ? "only the kind that was asked for is read" :
 		                                    text_of_kind(f.kind->name, "refused", f.shape->name));
-	add_doubt(inv, (struct found_doubt){
+	add_unknown(inv, (struct found_unknown){
 		.form = &unread, .file = x->e->name, .detail = what, .value = x->e->name,
 		.pos = skipped_pos(x),
 	});
@@ -407,7 +410,7 @@ static void report_unread(struct exporting *x)
 	else if (x->has_skipped && x->read)
 		report_skipped(x);
 	else if (x->has_skipped && f.shape && !f.shape->read && !x->requested) {
-		if (!add_answer(x, f, skipped_pos(x)))
+		if (!add_reply(x, f, skipped_pos(x)))
 			report_refused_output(x, f);
 	}
 	else if (!x->read)
@@ -629,12 +632,12 @@ static void read_outputs(struct exporting *x)
 			x->has_skipped = true;
 		}
 		if (sources < r->inv->work->sources.len && previous_end <= text.at)
-			doubt_filtered_output(r, slice_between(previous_end, text.at), text,
-			                      shards < r->inv->shards.len);
+			suspect_filtered_output(r, slice_between(previous_end, text.at), text,
+			                        shards < r->inv->shards.len);
 		previous_end = x->clean->text + all.at;
 	}
 	if (!has_yaml && first < r->inv->work->sources.len) /* YAML is read from another text */
-		doubt_error_lines(r, (struct slice){x->clean->text, x->clean->len}, first);
+		suspect_error_lines(r, (struct slice){x->clean->text, x->clean->len}, first);
 }
 
 #define LARGE_EXPORT ((size_t)4 << 20) /* bytes */

@@ -60,9 +60,9 @@ struct kind {
 	/* a member that is not in sync yet already votes, or takes new writes */
 	bool lagging_votes;
 	/* reads what the keys under `member` can't describe in the outputs of `ask`; or NULL */
-	void (*read_answers)(struct reader *r, const struct live_answer *answers, size_t n);
+	void (*read_replies)(struct reader *r, const struct live_reply *replies, size_t n);
 	/* raised if exports lack the answer of a member about itself; or NULL */
-	const struct doubt_form *unasked;
+	const struct unknown_form *unasked;
 	/* frees what inv_kind_memory() points to, also after errors; or NULL */
 	void (*release)(void *memory);
 };
@@ -135,43 +135,45 @@ void report_at(struct reader *r, const char *code, struct slice where, const cha
 #define NOTE_INCOMPLETE "FL099"
 /*
  * Counts a message, which is reported once, with its first position. `code` is NOTE_SKIPPED, which
- * is a doubt that answers only name, or NOTE_GUESSED. What can be too favorable needs inv_doubt().
- * If the text has alternatives for one and several, such as "[pod is|pods are] on no node", its
- * number precedes it. The text is one of base/messages.inc.
+ * is an unknown that answers only name, or NOTE_GUESSED. What can be too favorable needs
+ * inv_add_unknown(). If the text has alternatives for one and several, such as "[pod is|pods are]
+ * on no node", its number precedes it. The text is one of base/messages.inc.
  */
 void count_note(struct reader *r, struct slice where, const char *code, const char *text);
 /* Removes a message that no longer applies, because another export has what was missing. */
 void withdraw_note(struct reader *r, const char *text);
 
-/* ---- doubts: what a reader saw that leaves something unknown ---- */
+/* ---- unknowns: what a reader saw that leaves a fact open ---- */
 
 /*
- * Counts a doubt, and returns it until the next call. All with the same form are one. With
- * READING_MORE, it is about all machines of the kind.
+ * Counts an unknown, and returns it until the next call. All with the same form are one. With
+ * INTERPRET_MORE, it is about all machines of the kind.
  */
-struct found_doubt *inv_doubt(struct reader *r, struct slice where, const struct doubt_form *form);
+struct found_unknown *inv_add_unknown(struct reader *r, struct slice where,
+                                      const struct unknown_form *form);
 /*
- * The same for one machine. A doubt about its state ends if any export shows that it is up or down,
- * whatever their order.
+ * The same for one machine. An unknown about its state ends if any export shows that it is up or
+ * down, whatever their order.
  */
-struct found_doubt *inv_doubt_machine(struct reader *r, struct slice where,
-                                      const struct doubt_form *form, uint32_t machine);
+struct found_unknown *inv_unknown_add_machine(struct reader *r, struct slice where,
+                                              const struct unknown_form *form, uint32_t machine);
 /* The same at the first position of the machine, for functions of inv_call_at_end(). */
-void inv_doubt_seen_machine(struct reader *r, const struct doubt_form *form, uint32_t machine);
+void inv_unknown_add_seen_machine(struct reader *r, const struct unknown_form *form,
+                                  uint32_t machine);
 /*
  * The same for a parameter of a service, or for the key "system". `value` is the less favorable
  * one. Both must live as long as the inventory.
  */
-struct found_doubt *inv_doubt_value(struct reader *r, struct slice where,
-                                    const struct doubt_form *form, uint32_t service,
-                                    const char *key, const char *value);
-/* Adds a doubt that stays apart from others with its form, with the whole text as {detail}. */
-struct found_doubt *inv_doubt_once(struct reader *r, struct slice where,
-                                   const struct doubt_form *form, struct slice detail);
-/* Sets {detail} of a doubt to the beginning of a text, unless it has one. */
-void inv_add_detail(struct reader *r, struct found_doubt *d, struct slice detail);
-/* Removes the doubts with this form, because another export has what was missing. */
-void inv_settle(struct reader *r, const struct doubt_form *form);
+struct found_unknown *inv_add_unknown_value(struct reader *r, struct slice where,
+                                            const struct unknown_form *form, uint32_t service,
+                                            const char *key, const char *value);
+/* Adds an unknown that stays apart from others with its form, with the whole text as {detail}. */
+struct found_unknown *inv_add_unknown_once(struct reader *r, struct slice where,
+                                           const struct unknown_form *form, struct slice detail);
+/* Sets {detail} of an unknown to the beginning of a text, unless it has one. */
+void inv_add_detail(struct reader *r, struct found_unknown *u, struct slice detail);
+/* Removes the unknowns with this form, because another export has what was missing. */
+void inv_settle(struct reader *r, const struct unknown_form *form);
 
 /* Compares a count in the export with the length of its list. `what` is a plural: "bricks". */
 void inv_check_count(struct reader *r, struct slice where, const char *what, uint64_t declared,
@@ -182,8 +184,8 @@ struct list_page {
 	bool continues;       /* it has the marker of a next page */
 	bool is_first;        /* it is known that no page is before it */
 };
-/* Adds a page. If rows or the last page are missing after all files, the doubt is raised. */
-void inv_add_page(struct reader *r, const struct doubt_form *form, struct list_page page);
+/* Adds a page. If rows or the last page are missing after all files, the unknown is raised. */
+void inv_add_page(struct reader *r, const struct unknown_form *form, struct list_page page);
 /* Reports a row without a field that the tool always prints. For whole outputs, see `fields`. */
 void inv_lacks_field(struct reader *r, struct slice where, struct slice name);
 
@@ -191,7 +193,7 @@ void inv_lacks_field(struct reader *r, struct slice where, struct slice name);
 
 /*
  * A member with replicas is up only if an export of its kind sets FOUND_UP, and down if any sets
- * FOUND_DOWN. For a member with neither, or with both, inventory_finish() raises a doubt.
+ * FOUND_DOWN. For a member with neither, or with both, inventory_finish() raises an unknown.
  */
 enum seen_state { SEEN_NOTHING, SEEN_UP, SEEN_DOWN };
 /* Looks a word up in `up` and `down` of the kind, without regard to case. */

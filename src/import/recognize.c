@@ -53,7 +53,8 @@ static bool continues_as_setting(struct slice after)
 static bool line_has_mark(struct slice line, const char *mark)
 {
 	bool begins = *mark == '^';
-	const bool is_one_word = begins && !strpbrk(mark, "* ") && is_letter(mark[strlen(mark) - 1]);
+	const bool is_one_word = begins && !strpbrk(mark, "* ") &&
+	                         ascii_is_letter(mark[strlen(mark) - 1]);
 
 	for (mark += begins; *mark; mark += *mark == '*') {
 		size_t len = strcspn(mark, "*");
@@ -231,7 +232,7 @@ static bool begins_with_mark(struct slice line, const char *mark)
 	struct slice first = {mark, strcspn(mark, "*")};
 
 	return line_has_mark(line, mark) &&
-	       (*mark == '^' || (is_letter(*mark) && slice_find_part(line, first) == line.at));
+	       (*mark == '^' || (ascii_is_letter(*mark) && slice_find_part(line, first) == line.at));
 }
 
 enum beginning line_begins_format(const struct line_filter *f, struct slice line)

@@ -27,7 +27,7 @@ static bool is_traced_command(struct slice line, struct slice *ret)
 	return true;
 }
 
-bool is_setting_output(const char *text, size_t len)
+bool setting_output_is_known(const char *text, size_t len)
 {
 	struct slice rest = {text, len}, line, command;
 	bool first = true;
@@ -59,7 +59,8 @@ static bool names_service(struct slice command, const char *service)
 	return false;
 }
 
-uint32_t next_unknown_service(const char *text, size_t len, const struct model *m, uint32_t after)
+uint32_t setting_output_next_unknown_service(const char *text, size_t len, const struct model *m,
+                                             uint32_t after)
 {
 	struct slice rest = {text, len}, line, command;
 
@@ -101,7 +102,7 @@ static bool is_command_of(struct slice command, const struct assumed_setting *a)
 
 static bool is_part_of_name(char c)
 {
-	return is_letter(c) || is_digit(c) || c == '_' || c == '-' || c == '.';
+	return ascii_is_letter(c) || ascii_is_digit(c) || c == '_' || c == '-' || c == '.';
 }
 
 /* Returns the text after the name in a line, or NULL. */
@@ -140,7 +141,7 @@ static bool read_value(struct slice text, const struct assumed_setting *a,
 
 	for (size_t i = 0; i < sizeof(ends) / sizeof(*ends); i++) {
 		copy_until(text, ends[i], ret);
-		if (is_expected_setting(a, ret))
+		if (setting_is_expected(a, ret))
 			return true;
 	}
 	copy_until(slice_before(text, "  "), "", ret); /* the next column of a table isn't part of it */
@@ -148,7 +149,7 @@ static bool read_value(struct slice text, const struct assumed_setting *a,
 		copy_until(text, ends[i], ret);
 	if (*ret && ret[strlen(ret) - 1] == ',') /* of JSON with a line for each key */
 		ret[strlen(ret) - 1] = '\0';
-	if (!strcmp(a->expect[0], "false") && is_expected_setting(a, NULL) &&
+	if (!strcmp(a->expect[0], "false") && setting_is_expected(a, NULL) &&
 	    !setting_value_fits("true", ret, NULL))
 		strcpy(ret, "true"); /* a flag without a value is on */
 	return false;
@@ -191,8 +192,8 @@ static bool has_topic(const struct model *m, uint32_t service, struct slice topi
 	const struct service *sv = &m->services[service];
 	bool has = slice_is(topic, str_text(m->strings, sv->name));
 
-	for (uint32_t g = sv->first_shard; !has && g < sv->first_shard + sv->nshards; g++) {
-		const char *name = str_text(m->strings, m->shards[g].name), *dash = strrchr(name, '-');
+	for (uint32_t shard = sv->first_shard; !has && shard < sv->first_shard + sv->nshards; shard++) {
+		const char *name = str_text(m->strings, m->shards[shard].name), *dash = strrchr(name, '-');
 		bool numbered = dash && dash[1] && !dash[1 + strspn(dash + 1, "0123456789")];
 
 		has = slice_is(topic, name) || (numbered && slice_equal(topic, slice_between(name, dash)));
@@ -248,9 +249,9 @@ static bool read_values_in_line(struct slice line, struct slice next, uint32_t n
 	return true;
 }
 
-enum setting_answer find_setting_in_output(const char *text, size_t len, const struct model *m,
-                                           uint32_t service, const struct assumed_setting *a,
-                                           struct setting_in_output *ret)
+enum setting_lookup setting_output_find(const char *text, size_t len, const struct model *m,
+                                        uint32_t service, const struct assumed_setting *a,
+                                        struct setting_in_output *ret)
 {
 	struct slice rest = {text, len}, line, command;
 	bool here = true, ran = false, failed = false;
@@ -286,5 +287,5 @@ enum setting_answer find_setting_in_output(const char *text, size_t len, const s
 		return SETTING_EXPECTED;
 	if (!ran || failed)
 		return SETTING_UNKNOWN;
-	return is_expected_setting(a, NULL) ? SETTING_EXPECTED : SETTING_MISSING;
+	return setting_is_expected(a, NULL) ? SETTING_EXPECTED : SETTING_MISSING;
 }

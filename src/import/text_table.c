@@ -820,14 +820,16 @@ static bool read_row(struct text_table *t)
 
 void text_table_close(struct text_table *t)
 {
-	static const struct doubt_form open_frame = {
-		.id = "table", .reading = READING_MORE, .text = "the table in {file} lacks rows or its end",
+	static const struct unknown_form open_frame = {
+		.id = "table",
+		.interpretation = INTERPRET_MORE,
+		.text = "the table in {file} lacks rows or its end",
 		.fix = "copy the whole table",
 		.message = MSG_TABLE_CUT,
 	};
 
 	if (t->partial)
-		inv_doubt(t->r, t->previous, &open_frame);
+		inv_add_unknown(t->r, t->previous, &open_frame);
 	free_all(t->layout.headings.at, t->cells.at);
 }
 

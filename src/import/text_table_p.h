@@ -113,15 +113,15 @@ static inline bool cell_is_number(struct slice cell)
 static inline bool cell_is_measure(struct slice cell)
 {
 	if (slice_begins(cell, "-") && cell.len > 1)
-		return is_digit(cell.at[1]);
-	return cell.len && (is_digit(*cell.at) || *cell.at == '-');
+		return ascii_is_digit(cell.at[1]);
+	return cell.len && (ascii_is_digit(*cell.at) || *cell.at == '-');
 }
 bool cell_is_size(struct slice cell); /* a number, perhaps with a unit: "31.1mb", "7d" */
 bool cell_is_ip(struct slice cell);   /* also with x or * in place of numbers */
 /* a host and a port */
 static inline bool cell_is_endpoint(struct slice cell)
 {
-	const char *colon = find_last_byte(cell.at, ':', cell.len);
+	const char *colon = text_find_last_byte(cell.at, ':', cell.len);
 
 	return colon && colon > cell.at &&
 	       cell_is_number(slice_between(colon + 1, cell.at + cell.len));

@@ -58,7 +58,7 @@ int report_usage_error(const char *fmt, ...)
 	return EXIT_USAGE;
 }
 
-int report_unknown_name(const char *what, const struct suggestion *s)
+int report_unknown_name(const char *what, const struct did_you_mean *s)
 {
 	CLEANUP(sb_release) struct strbuf close = {0};
 
@@ -90,10 +90,10 @@ int report_write_error(const char *path, int error)
 	return EXIT_IO;
 }
 
-int finish_output(int status)
+int output_finish(int status)
 {
 	bool failed = ferror(stdout) != 0;
-	int error = failed ? find_write_error(stdout) : 0;
+	int error = failed ? output_file_write_error(stdout) : 0;
 
 	errno = 0;
 	failed |= fclose(stdout) != 0;

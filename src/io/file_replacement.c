@@ -28,10 +28,10 @@ static bool inherits_group(const char *path, gid_t group)
 	if (!directory)
 		return false;
 	directory[path_file_name(directory) - directory] = '\0';
-	return stat(directory, &st) == 0 && st.st_gid == group && passes_group_on(&st);
+	return stat(directory, &st) == 0 && st.st_gid == group && platform_passes_group_on(&st);
 }
 
-const char *lost_by_replacement(const char *path)
+const char *replacement_would_lose(const char *path)
 {
 	struct stat st;
 
@@ -86,7 +86,7 @@ bool replacement_prepare(struct replacement *r, const char *path, const char *te
 		sb_clear(&r->temporary);
 		return false;
 	}
-	copy_extended_attributes(r->path, fd);
+	platform_copy_extended_attributes(r->path, fd);
 	if (copy_attributes(fd, &old) && write_to_disk(fd, text, len))
 		return close(fd) == 0;
 	int error = errno;

@@ -15,14 +15,14 @@ struct kept_pipe {
 
 static VEC(struct kept_pipe) pipes;
 
-bool is_of_type(const char *path, mode_t type)
+bool input_file_has_type(const char *path, mode_t type)
 {
 	struct stat st;
 
 	return stat(path, &st) == 0 && (st.st_mode & S_IFMT) == type;
 }
 
-bool is_pipe(const char *path)
+bool input_file_is_pipe(const char *path)
 {
 	struct stat st;
 
@@ -38,8 +38,8 @@ static bool read_file(struct source *ret, const char *path, const char **ret_why
 {
 	struct sigaction caught;
 
-	protect_input(path);
-	if (!is_pipe(path))
+	output_file_protect_input(path);
+	if (!input_file_is_pipe(path))
 		return source_read(ret, path, ret_why);
 	sigaction(SIGINT, NULL, &caught);
 	if (caught.sa_handler != SIG_IGN)
@@ -49,7 +49,7 @@ static bool read_file(struct source *ret, const char *path, const char **ret_why
 	return ok;
 }
 
-bool read_named_file(struct source *ret, const char *path, const char **ret_why)
+bool input_file_read(struct source *ret, const char *path, const char **ret_why)
 {
 	size_t i = 0;
 
@@ -71,32 +71,32 @@ bool read_named_file(struct source *ret, const char *path, const char **ret_why)
 	}
 	if (read_file(ret, path, ret_why))
 		return true;
-	if (is_pipe(path))
+	if (input_file_is_pipe(path))
 		vec_push(&pipes, (struct kept_pipe){path, *ret, *ret_why});
 	return false;
 }
 
-void return_named_file(struct source *file, const char *path)
+void input_file_return(struct source *file, const char *path)
 {
-	if (is_pipe(path))
+	if (input_file_is_pipe(path))
 		vec_push(&pipes, (struct kept_pipe){.path = path, .text = *file});
 	else
 		source_release(file);
 	*file = (struct source){0};
 }
 
-bool read_shared_file(struct source *ret, const char *path, const char **ret_why)
+bool input_file_read_shared(struct source *ret, const char *path, const char **ret_why)
 {
 	struct source file;
 
-	if (!read_named_file(&file, path, ret_why)) {
+	if (!input_file_read(&file, path, ret_why)) {
 		*ret = file;
 		return false;
 	}
-	if (is_pipe(path)) {
+	if (input_file_is_pipe(path)) {
 		source_from_text(ret, file.name, file.text, file.len);
 		ret->encoding = file.encoding;
-		return_named_file(&file, path);
+		input_file_return(&file, path);
 	} else {
 		*ret = file;
 	}

@@ -19,7 +19,7 @@ static void on_interrupt(int sig)
 	got_interrupt = 1;
 }
 
-bool is_interrupted(void)
+bool interrupt_was_caught(void)
 {
 	return got_interrupt != 0;
 }
@@ -28,7 +28,7 @@ bool is_interrupted(void)
  * SA_RESETHAND: the second Ctrl-C ends the program. Without SA_RESTART, Ctrl-C also interrupts
  * reading from a terminal.
  */
-void catch_interrupts(void)
+void interrupts_catch(void)
 {
 	struct sigaction act = {.sa_handler = on_interrupt, .sa_flags = (int)SA_RESETHAND}, was;
 
@@ -59,8 +59,8 @@ void long_task_begin(struct long_task *w, duration budget, const char *doing)
 void long_task_catch_interrupts(struct long_task *w)
 {
 	if (!w->work_limit.interrupted)
-		catch_interrupts();
-	w->work_limit.interrupted = is_interrupted;
+		interrupts_catch();
+	w->work_limit.interrupted = interrupt_was_caught;
 }
 
 int long_task_end(struct long_task *w, int status)

@@ -34,7 +34,7 @@ static uint64_t input_key(const struct stat *st)
 	return hash_mix(hash_mix((uint64_t)st->st_dev) ^ (uint64_t)st->st_ino);
 }
 
-void protect_input(const char *path)
+void output_file_protect_input(const char *path)
 {
 	struct stat st;
 
@@ -42,7 +42,7 @@ void protect_input(const char *path)
 		table_find_or_add(&inputs, input_key(&st), 0);
 }
 
-void allow_update_of_input(const char *path)
+void output_file_allow_update(const char *path)
 {
 	struct stat st;
 
@@ -64,7 +64,7 @@ static bool may_replace(const char *path)
 
 /* ---- outputs ---- */
 
-int find_write_error(FILE *file)
+int output_file_write_error(FILE *file)
 {
 	struct stat st;
 	int fd = fileno(file), error;
@@ -73,7 +73,8 @@ int find_write_error(FILE *file)
 		return 0;
 	if (!S_ISREG(st.st_mode))
 		return write(fd, "", 0) < 0 ? errno : 0;
-	error = extend_file(fd, st.st_size + ROOM); /* a full disk has no room for more, either */
+	/* a full disk has no room for more, either */
+	error = descriptor_extend_file(fd, st.st_size + ROOM);
 	if (!error && ftruncate(fd, st.st_size) != 0)
 		return errno;
 	return error == ENOSPC || error == EDQUOT || error == EFBIG ? error : 0;
@@ -104,7 +105,7 @@ static FILE *open_elsewhere(void)
 	FILE *file = tmpfile();
 
 	if (!file)
-		file = open_memory_file();
+		file = platform_open_memory_file();
 	return file;
 }
 
@@ -191,7 +192,7 @@ static bool replace(struct output_file *w)
 /* Allocates the space before overwriting, so that a full disk doesn't destroy the old content. */
 static bool has_room(int fd, off_t size)
 {
-	int error = extend_file(fd, size);
+	int error = descriptor_extend_file(fd, size);
 
 	if (error != ENOSPC && error != EDQUOT && error != EFBIG)
 		return true;
@@ -227,7 +228,7 @@ static bool replace_or_overwrite(struct output_file *w)
 bool output_file_end(struct output_file *w)
 {
 	bool ok = !ferror(w->out);
-	int error = ok ? 0 : find_write_error(w->out);
+	int error = ok ? 0 : output_file_write_error(w->out);
 
 	errno = 0;
 	ok = fflush(w->out) == 0 && ok &&
@@ -240,7 +241,7 @@ bool output_file_end(struct output_file *w)
 	return ok;
 }
 
-bool write_new_file(const char *path, const struct strbuf *text)
+bool output_file_write_new(const char *path, const struct strbuf *text)
 {
 	FILE *file = fopen(path, "wxe");
 	bool ok = file && fwrite(sb_text(text), 1, text->len, file) == text->len;

@@ -90,7 +90,7 @@ static bool is_escape_typed(void)
 {
 	char bytes[64];
 
-	return wait_until_readable(STDIN_FILENO, 0, NULL) > 0 &&
+	return descriptor_wait_readable(STDIN_FILENO, 0, NULL) > 0 &&
 	       read(STDIN_FILENO, bytes, sizeof(bytes)) == 1 && *bytes == 27;
 }
 

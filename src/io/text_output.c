@@ -62,7 +62,7 @@ static FILE *filtered(struct ci_filter *f)
 	if (f->out)
 		return f->out;
 	f->writer = (struct stream_writer){.write = write_filtered, .context = f};
-	f->out = open_writer_stream(&f->writer);
+	f->out = platform_open_writer_stream(&f->writer);
 	if (!f->out)
 		out_of_memory(0);
 	setvbuf(f->out, NULL, _IONBF, 0);
@@ -87,7 +87,7 @@ FILE *text_errors(void)
 
 static bool result_is_data;
 
-void choose_result_output(bool is_data)
+void result_output_choose(bool is_data)
 {
 	result_is_data = is_data;
 }
@@ -97,7 +97,7 @@ FILE *result_output(void)
 	return result_is_data ? stdout : text_output();
 }
 
-void print_clean(const char *text, size_t len)
+void text_output_print_clean(const char *text, size_t len)
 {
 	CLEANUP(sb_release) struct strbuf clean = {0};
 	size_t n;

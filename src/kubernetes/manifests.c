@@ -30,13 +30,13 @@ void manifests_free(struct manifests *m)
 	for (size_t i = 0; i < m->files.len; i++)
 		yaml_tree_release(&m->files.at[i].tree);
 	for (size_t i = 0; i < m->workloads.len; i++)
-		free(m->workloads.at[i].answer.pods);
+		free(m->workloads.at[i].worst.pods);
 	table_release(&m->other_kinds);
 	table_release(&m->running_kinds);
 	table_release(&m->running_names);
 	table_release(&m->running_daemons);
 	for (size_t i = 0; i < m->rooms.len; i++)
-		vec_free(&m->rooms.at[i].answers);
+		vec_free(&m->rooms.at[i].room_results);
 	manifests_free(m->former);
 	diag_release(&m->former_diags);
 	placement_cache_release(&m->cache);
@@ -126,16 +126,16 @@ static bool check_workload(struct manifests *m, struct workload *w)
 	find_requirements(m, w);
 	struct placement_question q = question_of(m, w);
 	place_workload(&q, w, w->required == FAILURE_OF_HOST ? FAILURE_OF_HOST : FAILURE_OF_ZONE,
-	               &w->answer);
+	               &w->worst);
 	if (work_ended(m->set.work_limit))
 		return false;
-	memcpy(r->first, w->answer.first, sizeof(r->first));
-	memcpy(r->worst, w->answer.worst, sizeof(r->worst));
-	r->exact = w->answer.exact;
-	r->found[FINDING_PENDING] = w->answer.pending;
+	memcpy(r->first, w->worst.first, sizeof(r->first));
+	memcpy(r->worst, w->worst.worst, sizeof(r->worst));
+	r->exact = w->worst.exact;
+	r->found[FINDING_PENDING] = w->worst.pending;
 	if (w->required != FAILURE_OF_NOTHING)
 		r->found[w->required == FAILURE_OF_ZONE ? FINDING_ZONE : FINDING_HOST] =
-			w->answer.fails[w->required];
+			w->worst.fails[w->required];
 	report_workload(m, w);
 	report_failed_domains(m, w);
 	return true;
@@ -222,7 +222,7 @@ static void store_results(struct manifests *m, size_t checked)
 	m->checked_files =
 		checked < m->workloads.len ? m->workloads.at[checked].result.file : m->files.len;
 	for (size_t i = checked; i < m->workloads.len; i++)
-		free(m->workloads.at[i].answer.pods);
+		free(m->workloads.at[i].worst.pods);
 	m->workloads.len = checked;
 	for (size_t i = 0; i < m->workloads.len; i++) {
 		vec_push(&m->results, m->workloads.at[i].result);

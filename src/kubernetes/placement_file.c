@@ -124,7 +124,7 @@ static void add_service(struct placement_text *t, size_t number)
 	size_t written = 0;
 	sb_add(&t->sb, "    replicas: [");
 	for (size_t node = 0; node < t->m->cluster->nodes.len; node++)
-		for (uint32_t i = 0; i < w->answer.pods[node]; i++) {
+		for (uint32_t i = 0; i < w->worst.pods[node]; i++) {
 			sb_add(&t->sb, written++ ? ", " : "");
 			add_node_name(t, node, true);
 		}
@@ -138,7 +138,7 @@ static void add_service(struct placement_text *t, size_t number)
 bool has_placed_pods(const struct manifests *m, const struct workload *w)
 {
 	for (size_t i = 0; i < m->cluster->nodes.len; i++)
-		if (w->answer.pods[i])
+		if (w->worst.pods[i])
 			return true;
 	return false;
 }

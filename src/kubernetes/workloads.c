@@ -20,12 +20,12 @@ uint32_t replica_number(const struct resource *r, const struct yaml_node *node, 
 	if (r->unknown_value && text && strchr(text, '$'))
 		return otherwise;
 	unsigned long n = text ? strtoul(text, &end, 10) : 0;
-	if (!text || end == text || *end || !is_digit(*text)) {
+	if (!text || end == text || *end || !ascii_is_digit(*text)) {
 		add_resource_error(r, "FL041", node, MSG_BAD_POD_COUNT, text ? ", not '" : "",
 		                   text ? text : "", text ? "'" : "");
 		return otherwise;
 	}
-	return n < MOST_REPLICAS ? (uint32_t)n : MOST_REPLICAS;
+	return n < MAX_WORKLOAD_REPLICAS ? (uint32_t)n : MAX_WORKLOAD_REPLICAS;
 }
 
 struct workload *add_workload(const struct resource *r, const char *name,
@@ -73,11 +73,11 @@ static enum pod_owner owner_of(const struct resource *r)
 
 	if (r->m->set.running || (hook && !strncmp(hook, "test", strlen("test"))))
 		return OWNER_UNKNOWN;
-	return is_any_of(r->kind, "Pod")                                 ? OWNER_NONE :
-	       is_any_of(r->kind, "Job", "CronJob")                      ? OWNER_JOB :
-	       is_any_of(r->kind, "DaemonSet")                           ? OWNER_DAEMON_SET :
-	       is_any_of(r->kind, "ReplicaSet", "ReplicationController") ? OWNER_REPLICA_SET :
-	                                                                   OWNER_UNKNOWN;
+	return text_is_any_of(r->kind, "Pod")                                 ? OWNER_NONE :
+	       text_is_any_of(r->kind, "Job", "CronJob")                      ? OWNER_JOB :
+	       text_is_any_of(r->kind, "DaemonSet")                           ? OWNER_DAEMON_SET :
+	       text_is_any_of(r->kind, "ReplicaSet", "ReplicationController") ? OWNER_REPLICA_SET :
+	                                                                        OWNER_UNKNOWN;
 }
 
 /* The pods that run at once; those of a DaemonSet are counted when the nodes are known. */
@@ -104,8 +104,8 @@ void add_other_pods(const struct resource *r, const struct yaml_node *pod)
 	o.pods = count_pods_of(r, o.owner);
 	o.rules.labels = read_labels(&r->m->arena, yaml_path(pod, "metadata.labels"), NULL);
 	if (o.owner == OWNER_JOB) { /* Kubernetes adds these */
-		o.rules.labels = new_label(&r->m->arena, "job-name", r->name, o.rules.labels);
-		o.rules.labels = new_label(&r->m->arena, JOB_LABEL, r->name, o.rules.labels);
+		o.rules.labels = label_new(&r->m->arena, "job-name", r->name, o.rules.labels);
+		o.rules.labels = label_new(&r->m->arena, JOB_LABEL, r->name, o.rules.labels);
 	}
 	read_pod_rules(&r->m->arena, yaml_get(pod, "spec"), &o.rules);
 	vec_push(&r->m->other_pods, o);
@@ -140,10 +140,10 @@ static uint32_t share_of(const char *text, uint32_t replicas, bool round_up)
 {
 	uint64_t n = strtoul(text, NULL, 10);
 
-	n = n < MOST_REPLICAS ? n : MOST_REPLICAS;
+	n = n < MAX_WORKLOAD_REPLICAS ? n : MAX_WORKLOAD_REPLICAS;
 	if (strchr(text, '%'))
 		n = (n * replicas + (round_up ? 99 : 0)) / 100;
-	return n < MOST_REPLICAS ? (uint32_t)n : MOST_REPLICAS;
+	return n < MAX_WORKLOAD_REPLICAS ? (uint32_t)n : MAX_WORKLOAD_REPLICAS;
 }
 
 void resize_question(struct placement_question *q, const struct workload *w, uint32_t replicas)
@@ -172,7 +172,7 @@ struct placement_question question_of(struct manifests *m, const struct workload
 }
 
 void place_workload(const struct placement_question *q, const struct workload *w,
-                    enum failure_level level, struct placement_answer *ret)
+                    enum failure_level level, struct worst_placement_result *ret)
 {
 	/* a StatefulSet keeps its first pods, which were placed before the others, and can't move */
 	bool keeps_places = w->starts_in_order && q->volumes != VOLUME_ANYWHERE && !q->volumes_first;
@@ -238,7 +238,7 @@ bool restarts_at_once(const struct workload *w)
 {
 	const char *kind = w->result.kind;
 
-	return kind && is_replaced_at_once(pod_keeper_of(kind, strlen(kind)));
+	return kind && pod_is_replaced_at_once(pod_keeper_of(kind, strlen(kind)));
 }
 
 bool tolerates_failure(const struct workload *w)
@@ -249,7 +249,7 @@ bool tolerates_failure(const struct workload *w)
 
 bool may_vote_unseen(const struct workload *w)
 {
-	return !w->system_is_set && is_any_of(w->result.kind, "StatefulSet") &&
+	return !w->system_is_set && text_is_any_of(w->result.kind, "StatefulSet") &&
 	       (!w->result.system || !strcmp(w->result.system, "mysql-group-replication"));
 }
 
@@ -265,7 +265,7 @@ bool are_neighbors(const struct manifests *m, const struct workload *a, const st
 	       !strcmp(a->result.space, b->result.space);
 }
 
-unsigned count_common_folders(const char *a, const char *b)
+unsigned manifest_count_common_folders(const char *a, const char *b)
 {
 	unsigned n = 0;
 
@@ -276,9 +276,10 @@ unsigned count_common_folders(const char *a, const char *b)
 
 bool are_in_one_folder(const char *a, const char *b)
 {
-	const unsigned common = count_common_folders(a, b);
+	const unsigned common = manifest_count_common_folders(a, b);
 
-	return common == count_common_folders(a, a) && common == count_common_folders(b, b);
+	return common == manifest_count_common_folders(a, a) &&
+	       common == manifest_count_common_folders(b, b);
 }
 
 unsigned closeness(const struct manifests *m, size_t a, size_t b)

@@ -88,7 +88,7 @@ struct workload {
 	struct src_pos system_pos;     /* of an annotation */
 	bool system_is_set;            /* by an annotation or setting, not by an image */
 	enum failure_level required;   /* a level, or FAILURE_OF_NOTHING */
-	struct placement_answer answer;
+	struct worst_placement_result worst;
 };
 
 struct budget {
@@ -232,7 +232,7 @@ struct manifests {
 	struct table running_daemons;  /* those of the DaemonSets that have pods among them */
 	VEC(struct cluster_room {
 		size_t file;               /* the first one that has pods of the cluster */
-		room_answer_list answers;
+		room_result_list room_results;
 		struct room_report report;
 	}) rooms;
 	struct placement_cache cache;
@@ -265,7 +265,7 @@ bool may_vote_unseen(const struct workload *w);
 /* 3 for the same file, 2 for files of one directory, else 1. */
 unsigned closeness(const struct manifests *m, size_t a, size_t b);
 
-#define MOST_REPLICAS 1000000u
+#define MAX_WORKLOAD_REPLICAS 1000000u
 
 /*
  * Adds a workload with as many pods as `replicas` says, or `otherwise`. It is valid until the next
@@ -290,7 +290,7 @@ struct placement_question question_of(struct manifests *m, const struct workload
 void resize_question(struct placement_question *q, const struct workload *w, uint32_t replicas);
 /* As find_worst_placement(), including what the workload's autoscaler can leave. */
 void place_workload(const struct placement_question *q, const struct workload *w,
-                    enum failure_level level, struct placement_answer *ret);
+                    enum failure_level level, struct worst_placement_result *ret);
 /*
  * Whether its pods should restart in another domain after a failure. A member of a system that
  * votes should wait instead, because it would share a domain with another one.
@@ -594,7 +594,7 @@ uint32_t choose_min_domains(const struct manifests *m, const struct pod_rules *r
 uint32_t count_open_domains(const struct cluster *c, const struct pod_rules *rules,
                             enum failure_level level);
 
-/* The spread constraint that a remedy changes, or NULL. */
+/* The spread constraint that a fix changes, or NULL. */
 const struct domain_rule *find_constraint(const struct workload *w);
 /*
  * Advice to let a rule count only pods of the workload, or NULL. It is given if that lets
@@ -609,7 +609,7 @@ bool survives_in_listed_namespace(struct manifests *m, const struct workload *w)
 /* What to change so that its pods don't gather while a zone is gone, or NULL. */
 const char *prevent_gathering(struct manifests *m, const struct workload *w);
 /* What to change so that a workload survives what it must, or NULL. Texts belong to the arena. */
-const char *choose_remedy(struct manifests *m, const struct workload *w);
+const char *choose_fix(struct manifests *m, const struct workload *w);
 
 /* ---- annotations.c ---- */
 

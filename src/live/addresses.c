@@ -11,7 +11,7 @@
 
 #define SCHEME_END "://"
 
-struct address read_address(struct arena *a, const char *text)
+struct address address_read(struct arena *a, const char *text)
 {
 	const char *scheme = strstr(text, SCHEME_END);
 	struct address ret = {0};
@@ -20,14 +20,15 @@ struct address read_address(struct arena *a, const char *text)
 		ret.scheme = arena_strndup(a, text, (size_t)(scheme - text) + strlen(SCHEME_END));
 		text += strlen(ret.scheme);
 	}
-	const char *at = find_last_byte(text, '@', strcspn(text, "/?"));
+	const char *at = text_find_last_byte(text, '@', strcspn(text, "/?"));
 
 	if (at) {
 		ret.user = arena_strndup(a, text, (size_t)(at + 1 - text));
 		text = at + 1;
 	}
 	size_t len = strcspn(text, "/?"), path = strlen(text + len);
-	const char *colon = find_last_byte(text, ':', len), *bracket = find_last_byte(text, ']', len);
+	const char *colon = text_find_last_byte(text, ':', len),
+			   *bracket = text_find_last_byte(text, ']', len);
 	/* an IPv6 address without brackets has no port */
 	if (colon && (bracket ? colon < bracket : memchr(text, ':', len) != colon))
 		colon = NULL;
@@ -68,7 +69,7 @@ static bool is_scheme_of_url(const struct export_commands *system, const char *s
                              struct arena *a)
 {
 	if (takes_web_address(system))
-		return is_listed("http https", scheme);
+		return words_contain("http https", scheme);
 	return strstr(address_form(system), arena_printf(a, "%s://HOST", scheme));
 }
 
@@ -80,7 +81,7 @@ static const char *scheme_name(const struct address *address, struct arena *a)
 	char *name = arena_strndup(a, address->scheme, strlen(address->scheme) - strlen(SCHEME_END));
 
 	for (char *c = name; *c; c++)
-		*c = (char)(is_letter(*c) ? *c | 0x20 : *c);
+		*c = (char)(ascii_is_letter(*c) ? *c | 0x20 : *c);
 	return name;
 }
 
@@ -116,7 +117,7 @@ static bool apply_scheme(const char *how, const char *text, const struct address
 static int find_use_of_one(const struct export_commands *system, const char *text, struct arena *a,
                            struct address_use *ret)
 {
-	const struct address address = read_address(a, text);
+	const struct address address = address_read(a, text);
 	const char *scheme = scheme_name(&address, a),
 	           *how = scheme ? export_scheme_use(system, scheme) : NULL;
 	bool uses_path = takes_web_address(system) && !(address.path && strpbrk(address.path, "?#"));
@@ -140,13 +141,13 @@ static int find_use_of_one(const struct export_commands *system, const char *tex
 /* A tool with an option for the host has another one for the port. */
 static bool has_port_in_list(const struct export_commands *system, const char *text)
 {
-	return is_listed(address_form(system), "HOST") && strchr(text, ',') && strchr(text, ':');
+	return words_contain(address_form(system), "HOST") && strchr(text, ',') && strchr(text, ':');
 }
 
-int find_address_use(const struct export_commands *system, const char *text, struct arena *a,
+int address_find_use(const struct export_commands *system, const char *text, struct arena *a,
                      struct address_use *ret)
 {
-	const struct address whole = read_address(a, text);
+	const struct address whole = address_read(a, text);
 	const char *how = whole.scheme ? export_scheme_use(system, scheme_name(&whole, a)) : NULL;
 	int status = EXIT_OK;
 

@@ -19,7 +19,7 @@
 static bool is_plain_name(const char *name)
 {
 	for (const char *c = name; *c; c++)
-		if (!is_letter(*c) && !is_digit(*c) && !strchr("/_.:@+-", *c))
+		if (!ascii_is_letter(*c) && !ascii_is_digit(*c) && !strchr("/_.:@+-", *c))
 			return false;
 	return *name && *name != '-';
 }
@@ -81,10 +81,11 @@ static bool find_next_page(struct part_steps *s, const char *path)
 	CLEANUP(source_release) struct source output = {0};
 	const char *why;
 
-	if (++s->npages == MAX_PARTS || !read_named_file(&output, path, &why) ||
+	if (++s->npages == MAX_PARTS || !input_file_read(&output, path, &why) ||
 	    output.len < s->page_start)
 		return false;
-	uint64_t rows = rows_before_next_page(output.text + s->page_start, output.len - s->page_start);
+	uint64_t rows = export_rows_before_next_page(output.text + s->page_start,
+	                                             output.len - s->page_start);
 
 	s->stage = PARTS_PAGING;
 	s->offset += rows;

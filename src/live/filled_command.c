@@ -24,7 +24,7 @@ static const char *cut_scheme(struct strbuf *sb, struct arena *a)
 {
 	size_t start = sb->len - strlen("://");
 
-	while (start && is_letter(sb->text[start - 1]))
+	while (start && ascii_is_letter(sb->text[start - 1]))
 		start--;
 	const char *scheme = arena_strdup(a, sb->text + start);
 	sb->len = start;
@@ -37,8 +37,8 @@ static const char *cut_scheme(struct strbuf *sb, struct arena *a)
  * own. `text` is what follows, and `whole` is set if HOST is a word of its own, whose port is added
  * elsewhere. Only a URL gets the user, the password and the path. Returns the rest of the text.
  */
-static const char *add_addresses(struct filling *f, struct strbuf *sb, const struct server *from,
-                                 const char *text, bool whole)
+static const char *add_addresses(struct connection_arguments *f, struct strbuf *sb,
+                                 const struct server *from, const char *text, bool whole)
 {
 	const char *server = from->address ? from->address : DEFAULT_HOST;
 	size_t digits = *text == ':' ? strspn(text + 1, "0123456789") : 0;
@@ -48,7 +48,7 @@ static const char *add_addresses(struct filling *f, struct strbuf *sb, const str
 
 	for (bool first = true; *server; first = false) {
 		size_t len = strcspn(server, ",");
-		struct address a = read_address(&f->arena, arena_strndup(&f->arena, server, len));
+		struct address a = address_read(&f->arena, arena_strndup(&f->arena, server, len));
 
 		sb_add(sb, first ? "" : ",");
 		if (url || from->use.keeps_scheme)
@@ -66,7 +66,8 @@ static const char *add_addresses(struct filling *f, struct strbuf *sb, const str
 
 /* ---- filling in words ---- */
 
-static const char *value_of(struct filling *f, const char *name, size_t len, bool shown)
+static const char *value_of(struct connection_arguments *f, const char *name, size_t len,
+                            bool shown)
 {
 	for (size_t i = 0; i < COUNT_OF(capital_words); i++) {
 		if (strlen(capital_words[i].name) != len || strncmp(capital_words[i].name, name, len) != 0)
@@ -80,8 +81,8 @@ static const char *value_of(struct filling *f, const char *name, size_t len, boo
 }
 
 /* Returns a word of a command with its capital_words replaced. `shown`: without secrets. */
-static const char *filled(struct filling *f, const char *word, const struct server *server,
-                          bool shown)
+static const char *filled(struct connection_arguments *f, const char *word,
+                          const struct server *server, bool shown)
 {
 	struct strbuf sb = {0};
 
@@ -106,12 +107,12 @@ static const char *filled(struct filling *f, const char *word, const struct serv
 }
 
 /* Adds words of a command. The port of an address that was a whole word gets its own option. */
-static void add_filled(struct filling *f, const word_list *from, size_t first, size_t end,
-                       const struct server *server, bool shown, word_list *ret)
+static void add_filled(struct connection_arguments *f, const word_list *from, size_t first,
+                       size_t end, const struct server *server, bool shown, word_list *ret)
 {
 	for (size_t i = first; i < end; i++) {
 		const char *port = server->address && !strcmp(from->at[i], HOST) ?
-		                       read_address(&f->arena, server->address).port :
+		                       address_read(&f->arena, server->address).port :
 		                       NULL;
 
 		vec_push(ret, filled(f, from->at[i], server, shown));
@@ -135,7 +136,7 @@ static size_t family_length(const char *program)
 	return len > 3 && !memcmp(program + len - 3, "ctl", 3) ? len - 3 : len;
 }
 
-bool same_family(const char *a, const char *b)
+bool filled_command_same_family(const char *a, const char *b)
 {
 	a = path_file_name(a);
 	b = path_file_name(b);
@@ -146,17 +147,17 @@ bool same_family(const char *a, const char *b)
 
 const struct server no_server = {0};
 
-bool takes_address(const struct command_form *form)
+bool filled_command_takes_address(const struct command_form *form)
 {
 	return form->address || strstr(form->line, HOST);
 }
 
 /* Adds words that the user gave. */
-static void add_given(struct filling *f, const char *const *given, size_t n, bool shown,
-                      word_list *ret)
+static void add_given(struct connection_arguments *f, const char *const *given, size_t n,
+                      bool shown, word_list *ret)
 {
 	if (shown) {
-		add_without_secrets(&f->arena, f->tool, given, n, ret);
+		sb_add_without_secrets(&f->arena, f->tool, given, n, ret);
 		return;
 	}
 	ARRAY_EACH(word, given, n)
@@ -167,22 +168,22 @@ static void add_given(struct filling *f, const char *const *given, size_t n, boo
  * Returns the server as a command gets it. A second system, such as Patroni's etcd, has its own
  * port, and perhaps its own address in a variable.
  */
-static struct server server_for(struct filling *f, const struct command_form *form,
+static struct server server_for(struct connection_arguments *f, const struct command_form *form,
                                 const struct server *server)
 {
-	if (!server->address || !takes_address(form))
+	if (!server->address || !filled_command_takes_address(form))
 		return no_server;
-	if (!form->address || same_family(f->system.all.at->line, form->line)) {
+	if (!form->address || filled_command_same_family(f->system.all.at->line, form->line)) {
 		f->whole_address_used = true;
 		return *server;
 	}
 	if (f->system.variable && getenv(f->system.variable))
 		return no_server;
-	return (struct server){.address = read_address(&f->arena, server->address).host};
+	return (struct server){.address = address_read(&f->arena, server->address).host};
 }
 
 /* Adds the option that takes the address of a server, if the form has one. */
-static void add_address_option(struct filling *f, const struct command_form *form,
+static void add_address_option(struct connection_arguments *f, const struct command_form *form,
                                const struct server *server, bool shown, word_list *ret)
 {
 	CLEANUP(vec_release) word_list address = {0};
@@ -193,19 +194,19 @@ static void add_address_option(struct filling *f, const struct command_form *for
 	if (server->use.url) {
 		add_given(f, &server->use.url, 1, shown, ret);
 		f->address_used = f->user_used = true;
-	} else if (split_words(form->address, &f->arena, &address, &why)) {
+	} else if (shell_split_words(form->address, &f->arena, &address, &why)) {
 		add_filled(f, &address, 0, address.len, server, shown, ret);
 	}
 }
 
 /* Adds the options that stand for the scheme and the path of an address. */
-static void add_scheme_options(struct filling *f, const struct address_use *use, bool shown,
-                               word_list *ret)
+static void add_scheme_options(struct connection_arguments *f, const struct address_use *use,
+                               bool shown, word_list *ret)
 {
 	const char *why;
 
 	if (use->options)
-		split_words(use->options, &f->arena, ret, &why);
+		shell_split_words(use->options, &f->arena, ret, &why);
 	if (use->path)
 		add_given(f, &use->path, 1, shown, ret);
 }
@@ -217,12 +218,12 @@ static bool is_option_of(struct arena *a, const char *word, const char *list)
 {
 	if (*word != '-')
 		return false;
-	if (is_listed(list, arena_strndup(a, word, strcspn(word, "="))))
+	if (words_contain(list, arena_strndup(a, word, strcspn(word, "="))))
 		return true;
-	return word[1] != '-' && is_listed(list, arena_strndup(a, word, strnlen(word, 2)));
+	return word[1] != '-' && words_contain(list, arena_strndup(a, word, strnlen(word, 2)));
 }
 
-bool has_option_of(struct filling *f, const char *list)
+bool filled_command_has_option(struct connection_arguments *f, const char *list)
 {
 	VEC_EACH(option, &f->options)
 		if (is_option_of(&f->arena, *option, list))
@@ -231,12 +232,12 @@ bool has_option_of(struct filling *f, const char *list)
 }
 
 /* Returns whether the user gave one of our options, too, under any of its names. */
-static bool is_set_by_user(struct filling *f, const char *option)
+static bool is_set_by_user(struct connection_arguments *f, const char *option)
 {
 	for (const char *at = f->system.options; at && *at; at += strspn(at, ", ")) {
 		const char *names = arena_strndup(&f->arena, at, strcspn(at, ","));
 
-		if (is_option_of(&f->arena, option, names) && has_option_of(f, names))
+		if (is_option_of(&f->arena, option, names) && filled_command_has_option(f, names))
 			return true;
 		at += strlen(names);
 	}
@@ -244,11 +245,12 @@ static bool is_set_by_user(struct filling *f, const char *option)
 }
 
 /* Returns whether the value of an option has a part of an address that the user named. */
-static bool is_from_address(struct filling *f, const char *value, const struct server *server)
+static bool is_from_address(struct connection_arguments *f, const char *value,
+                            const struct server *server)
 {
 	if (!server->address)
 		return false;
-	const struct address a = read_address(&f->arena, server->address);
+	const struct address a = address_read(&f->arena, server->address);
 	const char *equals = strchr(value, '=');
 
 	if (*value == '-' && equals)
@@ -257,11 +259,11 @@ static bool is_from_address(struct filling *f, const char *value, const struct s
 		return true;
 	if (a.path && strstr(value, a.path))
 		return true;
-	return !strcmp(read_address(&f->arena, value).host, a.host);
+	return !strcmp(address_read(&f->arena, value).host, a.host);
 }
 
 /* Most tools take the last of two options, so ours are removed from `first` on. All have values. */
-static void yield_to_user(struct filling *f, const struct server *server, size_t first,
+static void yield_to_user(struct connection_arguments *f, const struct server *server, size_t first,
                           word_list *words)
 {
 	size_t kept = first;
@@ -281,32 +283,34 @@ static void yield_to_user(struct filling *f, const struct server *server, size_t
 	words->len = kept;
 }
 
-static bool needs_local_port(struct filling *f, const struct server *server)
+static bool needs_local_port(struct connection_arguments *f, const struct server *server)
 {
 	if (!f->system.local_port || !server->address)
 		return false;
-	const struct address a = read_address(&f->arena, server->address);
+	const struct address a = address_read(&f->arena, server->address);
 
-	return !ascii_casecmp(a.host, DEFAULT_HOST) && (a.port || has_option_of(f, f->system.port));
+	return !ascii_casecmp(a.host, DEFAULT_HOST) &&
+	       (a.port || filled_command_has_option(f, f->system.port));
 }
 
 /* ---- whole commands ---- */
 
-const char *const *make_words(struct filling *f, const struct command_form *form,
-                              const char *program, const struct server *given, bool shown)
+const char *const *filled_command_words(struct connection_arguments *f,
+                                        const struct command_form *form, const char *program,
+                                        const struct server *given, bool shown)
 {
 	const struct server server = server_for(f, form, given);
 	struct arena *a = &f->arena;
 	CLEANUP(vec_release) word_list line = {0}, before = {0}, words = {0};
 	const char *why;
 
-	split_words(form->line, a, &line, &why);
-	split_words(arena_strndup(a, form->line, form->options_at), a, &before, &why);
+	shell_split_words(form->line, a, &line, &why);
+	shell_split_words(arena_strndup(a, form->line, form->options_at), a, &before, &why);
 	size_t options_at = form->options_at ? before.len : 1;
 
 	vec_push(&words, program);
 	add_filled(f, &line, 1, options_at, &server, shown, &words);
-	const bool gets_options = same_family(f->tool, *line.at);
+	const bool gets_options = filled_command_same_family(f->tool, *line.at);
 
 	if (gets_options) {
 		add_given(f, f->options.at, f->options.len, shown, &words);
@@ -328,7 +332,8 @@ const char *const *make_words(struct filling *f, const struct command_form *form
 	return via_words(&f->via, &words, shown, a);
 }
 
-const char *output_name_for(struct filling *f, const char *file, const struct server *server)
+const char *filled_command_output_name(struct connection_arguments *f, const char *file,
+                                       const struct server *server)
 {
 	return filled(f, file, &(struct server){.address = server->name}, false);
 }

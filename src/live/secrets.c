@@ -41,7 +41,7 @@ static const struct program_secrets any_tool = {"", "-u: --user: --username:", "
 static const struct program_secrets *secrets_of(const char *program)
 {
 	for (size_t i = 0; i < COUNT_OF(program_secrets); i++)
-		if (is_listed(program_secrets[i].programs, path_file_name(program)))
+		if (words_contain(program_secrets[i].programs, path_file_name(program)))
 			return &program_secrets[i];
 	return NULL;
 }
@@ -90,7 +90,7 @@ static bool names_secret(struct arena *a, const char *text, size_t len)
 static const char *end_of_user(const char *from, bool url)
 {
 	size_t len = strcspn(from, "/?#");
-	const char *at = find_last_byte(from, '@', len), *colon = memchr(from, ':', len);
+	const char *at = text_find_last_byte(from, '@', len), *colon = memchr(from, ':', len);
 
 	/* a password with a slash, but not an address with a port */
 	if (!at && url && colon && colon[1 + strspn(colon + 1, "0123456789")] != from[len])
@@ -158,8 +158,8 @@ static const char *hide(struct arena *a, const char *word, size_t from, char mar
 	if (mark == ':' && !colon)
 		return word;
 	if (colon && !strncmp(colon, "://", 3) &&
-	    is_listed("http https redis rediss valkey valkeys",
-	              arena_strndup(a, word + from, (size_t)(colon - word) - from)))
+	    words_contain("http https redis rediss valkey valkeys",
+	                  arena_strndup(a, word + from, (size_t)(colon - word) - from)))
 		return address_without_password(a, word); /* for some tools, -u is a URL */
 	return arena_printf(a, "%.*s" INSTEAD, (int)(colon ? colon + 1 - word : (ptrdiff_t)from), word);
 }
@@ -206,9 +206,9 @@ static const char *phrase_without_secrets(struct arena *a, const char *word)
 	const char *why;
 	bool same = true;
 
-	if (!split_words(word, a, &words, &why))
+	if (!shell_split_words(word, a, &words, &why))
 		return names_secret(a, word, strlen(word)) ? INSTEAD : word;
-	add_without_secrets(a, NULL, words.at, words.len, &shown);
+	sb_add_without_secrets(a, NULL, words.at, words.len, &shown);
 	for (size_t i = 0; i < words.len; i++)
 		same &= !strcmp(words.at[i], shown.at[i]);
 	if (same)
@@ -244,8 +244,8 @@ static const char *without_secret(struct arena *a, const char *program, const ch
 	return address_without_password(a, word);
 }
 
-void add_without_secrets(struct arena *a, const char *program, const char *const *words, size_t n,
-                         word_list *ret)
+void sb_add_without_secrets(struct arena *a, const char *program, const char *const *words,
+                            size_t n, word_list *ret)
 {
 	const char *now = program;
 

@@ -20,19 +20,19 @@ int via_read(struct via *ret, const char *text, struct arena *a)
 	*ret = (struct via){0};
 	if (!text)
 		return EXIT_OK;
-	if (!split_words(text, a, &words, &why) || !words.len)
+	if (!shell_split_words(text, a, &words, &why) || !words.len)
 		return report_usage_error("--via: %s", why); /* its text can have a password */
 	for (size_t i = 0; i < words.len; i++) {
 		const char *word = words.at[i], *name = path_file_name(word);
 
-		container |= is_listed("docker podman nerdctl kubectl oc", name);
+		container |= words_contain("docker podman nerdctl kubectl oc", name);
 		ret->quotes |= !strcmp(name, "ssh");
 		if (container && (!strcmp(word, "-t") || !strcmp(word, "--tty")))
 			continue;
 		vec_push(&ret->words,
 		         container && (!strcmp(word, "-it") || !strcmp(word, "-ti")) ? "-i" : word);
 	}
-	add_without_secrets(a, NULL, ret->words.at, ret->words.len, &ret->shown);
+	sb_add_without_secrets(a, NULL, ret->words.at, ret->words.len, &ret->shown);
 	const char *last = words.at[words.len - 1];
 	ret->quotes |= !strcmp(last, "-c") || !strcmp(last, "--command");
 	return EXIT_OK;

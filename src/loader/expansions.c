@@ -15,7 +15,7 @@
 struct expansion_sum {
 	struct events events;
 	const struct load_budget *budget;
-	struct amount total;
+	struct expanded_size total;
 	size_t service_len;  /* of the current service's name */
 	struct src_pos over; /* the key with which the total exceeds the budget; line 0: none */
 };
@@ -59,12 +59,12 @@ static void read_mapping(struct expansion_sum *sum, value_fn *read, void *contex
 			read(sum, &key, pos, context);
 }
 
-static void add_shards(struct expansion_sum *sum, uint64_t shards, struct amount each,
+static void add_shards(struct expansion_sum *sum, uint64_t shards, struct expanded_size each,
                        struct src_pos pos)
 {
 	sum->total.nodes += shards * each.nodes;
 	sum->total.bytes += shards * each.bytes;
-	if (budget_allows(sum->budget, sum->total))
+	if (load_budget_allows(sum->budget, sum->total))
 		return;
 	sum->over = pos;
 	events_stop(&sum->events);
@@ -127,12 +127,13 @@ static void read_shard_key(struct expansion_sum *sum, const struct strbuf *key, 
 	if (sum->events.now.kind == EVENT_MAPPING && !strcmp(sb_text(key), "generate")) {
 		read_mapping(sum, read_rule_field, &rule);
 		add_shards(sum, rule.count,
-		           (struct amount){rule.replicas + 1, sum->service_len + rule.digits + 1}, pos);
+		           (struct expanded_size){rule.replicas + 1, sum->service_len + rule.digits + 1},
+		           pos);
 		return;
 	}
 	const uint64_t replicas = count_items(&sum->events);
 	if (range_parse(&range, sb_text(key), key->len, &why))
-		add_shards(sum, range.count - 1, (struct amount){replicas + 1, key->len}, pos);
+		add_shards(sum, range.count - 1, (struct expanded_size){replicas + 1, key->len}, pos);
 }
 
 static void read_service_field(struct expansion_sum *sum, const struct strbuf *key,
@@ -175,7 +176,8 @@ static void add_file(struct expansion_sum *sum, const struct source *source)
 	load_errors_release(&errors);
 }
 
-bool count_expansion(struct loader *l, uint64_t shards, struct amount each, struct src_pos pos)
+bool count_expansion(struct loader *l, uint64_t shards, struct expanded_size each,
+                     struct src_pos pos)
 {
 	struct expansion_sum sum = {.budget = &l->budget};
 
@@ -189,6 +191,6 @@ bool count_expansion(struct loader *l, uint64_t shards, struct amount each, stru
 		add_file(&sum, l->files.at[i]->source);
 	if (!sum.over.line)
 		return true;
-	l->budget.read = (struct amount){0};
+	l->budget.read = (struct expanded_size){0};
 	return events_repeat(l->events, 1, sum.total, sum.over);
 }

@@ -36,7 +36,7 @@ static bool first_line(const struct source *source, struct key_line *ret)
 	const char *text;
 
 	while ((text = source_next_line(source, &at, &len))) {
-		*ret = (struct key_line){text, len, count_blanks(text, len)};
+		*ret = (struct key_line){text, len, yaml_count_blanks(text, len)};
 		if (!is_preamble(ret))
 			return true;
 	}
@@ -82,7 +82,7 @@ static bool begins_line(const char *text, const char *at, size_t most)
 		line--;
 	if (line > text && !strchr("\r\n", line[-1]))
 		return false;
-	return count_blanks(line, (size_t)(at - line)) <= most;
+	return yaml_count_blanks(line, (size_t)(at - line)) <= most;
 }
 
 /* Skips blanks, comments and an anchor. */
@@ -172,7 +172,7 @@ static bool is_version(const char *text, size_t len)
 			break;
 		}
 	at = skip_blanks(text, len, at, "\"'");
-	return at < len && is_digit(text[at]) && skip_blanks(text, len, at + 1, "\"'") == len;
+	return at < len && ascii_is_digit(text[at]) && skip_blanks(text, len, at + 1, "\"'") == len;
 }
 
 /* Returns whether a line is "fautline: 1": a top-level key with one wrong letter. */
@@ -199,7 +199,7 @@ uint32_t find_version_line(const struct source *source)
 	return 0;
 }
 
-bool looks_like_faultline_file(const struct source *source)
+bool load_is_placement_file(const struct source *source)
 {
 	return has_key(source) || find_version_line(source);
 }

@@ -12,11 +12,11 @@
 #include "loader/loader.h"
 #include "yaml/errors.h"
 
-#define MOST_KEYS 3
+#define MAX_KEYS 3
 #define MANIFEST "apiVersion"
 
 /* The first entry whose keys all exist applies. */
-static const struct { const char *keys[MOST_KEYS], *what; } formats[] = {
+static const struct { const char *keys[MAX_KEYS], *what; } formats[] = {
 	{{"AWSTemplateFormatVersion"}, "an AWS CloudFormation template"},
 	{{"scrape_configs"}, "a Prometheus configuration"},
 	{{"openapi"}, "an OpenAPI description"},
@@ -103,10 +103,10 @@ static const char *find_format(const struct source *s)
 	for (size_t i = 0; i < COUNT_OF(formats); i++) {
 		size_t found = 0;
 
-		while (found < MOST_KEYS && formats[i].keys[found] &&
+		while (found < MAX_KEYS && formats[i].keys[found] &&
 		       find_value(s, formats[i].keys[found], false, &len))
 			found++;
-		if (found == MOST_KEYS || !formats[i].keys[found])
+		if (found == MAX_KEYS || !formats[i].keys[found])
 			return formats[i].what;
 	}
 	return NULL;
@@ -160,7 +160,7 @@ static bool lacks_version(const struct source *source)
 	       find_value_in_yaml(source, "levels", true, &len);
 }
 
-void report_foreign_file(const struct source *source, struct diag_list *diags)
+void load_report_foreign_file(const struct source *source, struct diag_list *diags)
 {
 	CLEANUP(load_errors_release) struct load_errors f = {.diags = diags};
 	size_t len;
@@ -212,10 +212,10 @@ bool load_is_export(const struct source *source)
 {
 	struct yaml_meaning m;
 
-	if (looks_like_faultline_file(source) || lacks_version(source))
+	if (load_is_placement_file(source) || lacks_version(source))
 		return false;
 	if (!source->len)
-		return is_output_of_server(source->name);
+		return export_is_output_of_server(source->name);
 	const bool has_marks = export_is_known(source->text, source->len);
 
 	if (has_marks && !may_be_other_yaml(source))

@@ -25,10 +25,10 @@ static bool check_version(struct load_errors *f, struct events *es)
 	if (es->now.kind == EVENT_STOP)
 		return false;
 	if (*text && !text[strspn(text, "0123456789")] && strtoul(text, NULL, 10) > 1) {
-		load_error(f, NEWER_VERSION, pos, MSG_NEWER_VERSION, shown_text(f, text));
+		load_error(f, NEWER_VERSION, pos, MSG_NEWER_VERSION, load_shown_text(f, text));
 		return false;
 	}
-	struct diag *d = load_error(f, BAD_VERSION, pos, MSG_BAD_VERSION, shown_text(f, text));
+	struct diag *d = load_error(f, BAD_VERSION, pos, MSG_BAD_VERSION, load_shown_text(f, text));
 	load_error_hint(f, d, "write 'faultline: 1'");
 	return false;
 }
@@ -49,7 +49,7 @@ bool explain_version(struct load_errors *f, const struct source *source)
 		load_error_hint(f, d, "remove everything above it, including the line '---'");
 	} else {
 		d = load_error(f, BAD_VERSION, pos, MSG_VERSION_MISSPELLED,
-		               shown_name(f, text, strcspn(text, ":\r\n")));
+		               load_shown_name(f, text, strcspn(text, ":\r\n")));
 		load_error_hint(f, d, "write 'faultline: 1' in lower case, with one ordinary space");
 	}
 	return true;

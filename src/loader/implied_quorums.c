@@ -139,9 +139,9 @@ static void add_members_of(const struct loader *l, const struct lacking_service 
 	const struct builder *b = &l->builder;
 	const struct service *s = &l->services.at[lacking->service];
 
-	for (uint32_t g = s->first_shard; g < s->first_shard + s->nshards; g++) {
-		const domain_id *places = b->replicas.at + b->first_replica.at[g];
-		const struct roleset *set = &b->rolesets.at[b->shards.at[g].roles];
+	for (uint32_t shard = s->first_shard; shard < s->first_shard + s->nshards; shard++) {
+		const domain_id *places = b->replicas.at + b->first_replica.at[shard];
+		const struct roleset *set = &b->rolesets.at[b->shards.at[shard].roles];
 
 		if (lacking->premise->runs_in == RUNS_IN_NODES)
 			add_nodes_of_shard(q, b->model, places, set);
@@ -153,23 +153,23 @@ static void add_members_of(const struct loader *l, const struct lacking_service 
 /* ---- the service ---- */
 
 /* An answer in which the service stops because of its quorum says where that comes from. */
-static void add_doubt_about_nodes(struct loader *l, const struct lacking_service *lacking,
-                                  uint32_t quorum, uint32_t nodes)
+static void add_unknown_about_nodes(struct loader *l, const struct lacking_service *lacking,
+                                    uint32_t quorum, uint32_t nodes)
 {
 	const struct service *s = &l->services.at[lacking->service];
 	const struct system_premise *p = lacking->premise;
 	struct arena *arena = &l->builder.model->arena;
-	struct doubt d = system_doubt(l, find_system(l, s->sem.system, s->pos), lacking->service,
-	                              p->service.text);
+	struct unknown d = system_unknown(l, find_system(l, s->sem.system, s->pos), lacking->service,
+	                                  p->service.text);
 
-	d.reading = READING_STATED;
+	d.interpretation = INTERPRET_STATED;
 	d.need.service = quorum;
 	d.assumes = arena_printf(arena, "its %s are on the %u nodes of its cluster, as by default",
 	                         p->service.text, (unsigned)nodes);
 	d.fix = arena_printf(arena, "otherwise, add them with the system %s, and needs: {%s: %s}",
 	                     p->system.text, p->service.text, p->mode.text);
 	d.pos = s->pos;
-	vec_push(&l->doubts, d);
+	vec_push(&l->unknowns, d);
 }
 
 static void add_need(struct loader *l, const struct lacking_service *lacking, uint32_t quorum)
@@ -208,20 +208,20 @@ static void add_quorum(struct loader *l, const struct lacking_service *cluster, 
 	ARRAY_EACH(lacking, cluster, n) {
 		add_need(l, lacking, quorum);
 		if (p->runs_in == RUNS_IN_NODES && size > 1)
-			add_doubt_about_nodes(l, lacking, quorum, size);
+			add_unknown_about_nodes(l, lacking, quorum, size);
 	}
 }
 
 /* ---- too few masters ---- */
 
-static void doubt_election(struct loader *l, const struct lacking_service *lacking)
+static void suspect_election(struct loader *l, const struct lacking_service *lacking)
 {
 	const struct service *s = &l->services.at[lacking->service];
 	struct model *m = l->builder.model;
-	struct doubt d = system_doubt(l, find_system(l, s->sem.system, s->pos), lacking->service,
-	                              "election");
+	struct unknown d = system_unknown(l, find_system(l, s->sem.system, s->pos), lacking->service,
+	                                  "election");
 
-	d.reading = READING_MANUAL;
+	d.interpretation = INTERPRET_MANUAL;
 	d.is_plausible = true;
 	d.text = arena_printf(&m->arena, "%s has too few %s to replace one of them: that takes %u",
 	                      str_text(m->strings, s->name), lacking->premise->service.text,
@@ -230,7 +230,7 @@ static void doubt_election(struct loader *l, const struct lacking_service *lacki
 	d.fix = arena_printf(&m->arena, "run at least %u shards, and list them under 'shards'",
 	                     FEWEST_MASTERS);
 	d.pos = s->pos;
-	vec_push(&l->doubts, d);
+	vec_push(&l->unknowns, d);
 }
 
 static bool has_few_masters(const struct loader *l, const struct lacking_service *lacking)
@@ -240,7 +240,7 @@ static bool has_few_masters(const struct loader *l, const struct lacking_service
 }
 
 /* Services with few shards can be parts of one cluster, if they have enough together. */
-static void doubt_elections(struct loader *l, const lacking_list *all)
+static void suspect_elections(struct loader *l, const lacking_list *all)
 {
 	uint32_t masters = 0;
 
@@ -249,7 +249,7 @@ static void doubt_elections(struct loader *l, const lacking_list *all)
 			masters += l->services.at[lacking->service].nshards;
 	VEC_EACH(lacking, all)
 		if (masters < FEWEST_MASTERS && has_few_masters(l, lacking))
-			doubt_election(l, lacking);
+			suspect_election(l, lacking);
 }
 
 void add_implied_quorums(struct loader *l)
@@ -265,7 +265,7 @@ void add_implied_quorums(struct loader *l)
 		if (p)
 			vec_push(&all, (struct lacking_service){i, p, (uint32_t)all.len});
 	}
-	doubt_elections(l, &all);
+	suspect_elections(l, &all);
 	find_clusters(l, &all);
 	for (size_t first = 0, end = 0; first < all.len; first = end) {
 		while (end < all.len && all.at[end].cluster == all.at[first].cluster)

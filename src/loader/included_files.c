@@ -32,7 +32,7 @@ static void find_root(struct include_root *root, const struct source *source)
 	CLEANUP(free_pointer) char *real = *source->name == '<' ? NULL : path_real(source->name);
 	struct stat st;
 
-	root->folder = folder_of(real ? real : "stdin");
+	root->folder = path_directory(real ? real : "stdin");
 	root->path = root->folder ? repository_above(root->folder) : NULL;
 	root->repository = root->path != NULL;
 	if (!root->path && root->folder)
@@ -164,7 +164,7 @@ static char *find_path(const struct include_request *a, const struct include_roo
 {
 	const struct source_files *files = a->l->source->files;
 	const char *parent = a->parent->file ? files->all.at[a->parent->file - 1]->path : NULL;
-	char *folder = parent ? folder_of(parent) : xstrdup(root->folder), *path = NULL;
+	char *folder = parent ? path_directory(parent) : xstrdup(root->folder), *path = NULL;
 	const char *top = a->export && folder ? folder : root->path;
 	CLEANUP(sb_release) struct strbuf joined = {0};
 

@@ -91,7 +91,7 @@ static const struct field file_fields[] = {
 	{"exercise", read_file_lesson, SECTION_OFFSET(SECTION_EXERCISE)},
 	{"former_names", store_value, SECTION_OFFSET(SECTION_FORMER_NAMES)},
 	{"rules", store_value, SECTION_OFFSET(SECTION_RULES)},
-	{"doubts", store_value, SECTION_OFFSET(SECTION_DOUBTS)},
+	{"doubts", store_value, SECTION_OFFSET(SECTION_UNKNOWNS)},
 };
 
 static bool read_ignored(struct loader *l, void *target, bool merging)
@@ -185,7 +185,7 @@ static bool has_misplaced_services(const struct loader *l)
 	place_id unused;
 
 	if (l->services.len || !l->sealed ||
-	    resolve_place(l->builder.model, "services", 8, &unused, NULL, 0, NULL) == RESOLVE_UNKNOWN)
+	    place_resolve(l->builder.model, "services", 8, &unused, NULL, 0, NULL) == RESOLVE_UNKNOWN)
 		return false;
 	while ((text = source_next_line(l->source, &at, &len))) {
 		size_t indent = strspn(text, " ");
@@ -214,8 +214,9 @@ static void report_causes(struct loader *l)
 			add_hint(l, d, "start it in the first column");
 			load_error_only(&l->errors, d);
 		}
-		struct diag *conflict =
-			l->errors.count ? report_merge_conflict(&l->errors, l->opened.at[i]->source) : NULL;
+		struct diag *conflict = l->errors.count ? yaml_report_merge_conflict(
+													  &l->errors, l->opened.at[i]->source) :
+		                                          NULL;
 		if (conflict)
 			load_error_only(&l->errors, conflict);
 	}
@@ -266,7 +267,7 @@ static void read_shared_and_systems(struct loader *l)
 	read_shared(l);
 	seal_domains(l);
 	read_systems(l);
-	read_doubts(l);
+	read_unknowns(l);
 	l->sealed = true;
 }
 
@@ -400,7 +401,7 @@ static void read_other_sections(struct loader *l)
 	report_services_left_out(l);
 	release_cached_exports(l);
 	finish_services(l);
-	collect_doubts(l);
+	collect_unknowns(l);
 	read_domains(l);
 	read_links(l);
 	read_custom_rules(l);
@@ -417,8 +418,8 @@ static void release_loader(struct loader *l)
 	table_release(&l->siblings);
 	table_release(&l->service_index);
 	table_release(&l->known_premises_index);
-	table_release(&l->stated_doubt_index);
-	free_all(l->doubts.at, l->stated_doubts.at);
+	table_release(&l->stated_unknown_index);
+	free_all(l->unknowns.at, l->stated_unknowns.at);
 	sb_release(&l->key);
 	sb_release(&l->name);
 	free_all(l->opened.at, l->files.at, l->refs, l->known_premises.at, l->shared.at,
@@ -486,7 +487,7 @@ enum load_result load_model(struct source *source, struct diag_list *diags,
 {
 	enum load_result result = load_with_levels(source, NULL, diags, ret_model);
 	CLEANUP(arena_release) struct arena arena = {0};
-	const char **levels = result == LOAD_OK ? guess_levels(*ret_model, &arena) : NULL;
+	const char **levels = result == LOAD_OK ? levels_guess(*ret_model, &arena) : NULL;
 	CLEANUP(diag_release) struct diag_list same_diags = {.cap = 1};
 	struct model *better;
 

@@ -66,7 +66,7 @@ struct entry {
 /* Sections that are read after all files are known. Each file can have a part of them. */
 enum section {
 	SECTION_SHARED, SECTION_SYSTEMS, SECTION_DOMAINS, SECTION_LINKS, SECTION_RULES,
-	SECTION_DOUBTS, SECTION_SERVICES, SECTION_SCENARIOS, SECTION_LESSON, SECTION_EXERCISE,
+	SECTION_UNKNOWNS, SECTION_SERVICES, SECTION_SCENARIOS, SECTION_LESSON, SECTION_EXERCISE,
 	SECTION_FORMER_NAMES, NSECTIONS
 };
 
@@ -289,7 +289,7 @@ struct found_effect { uint32_t shard, replica; enum stop_effect effect; };
 struct known_premises {
 	const char *key;
 	size_t len;
-	size_t first; /* in loader.doubts */
+	size_t first; /* in loader.unknowns */
 	uint32_t n;
 };
 
@@ -350,9 +350,9 @@ struct loader {
 	struct table known_premises_index;
 	const struct embedded **builtins; /* by service; private to missing_needs.c */
 	VEC(uint32_t) answered; /* by service: bits of the `assumes` that the file answers (`unless`) */
-	VEC(struct doubt) doubts;        /* in any order */
-	VEC(struct stated_doubt) stated_doubts;
-	struct table stated_doubt_index;
+	VEC(struct unknown) unknowns;    /* in any order */
+	VEC(struct stated_unknown) stated_unknowns;
+	struct table stated_unknown_index;
 	VEC(struct service) services;
 	struct table service_index;      /* by hash of the name */
 	VEC(struct raw_need) needs;
@@ -377,12 +377,12 @@ struct loader {
 	bool leaderless;
 };
 
-/* Like load_error(), load_error_hint() and shown_text(). */
+/* Like load_error(), load_error_hint() and load_shown_text(). */
 #define error_at(l, ...) load_error(&(l)->errors, __VA_ARGS__)
 #define add_hint(l, d, ...) load_error_hint(&(l)->errors, (d), __VA_ARGS__)
 static inline const char *shown(struct loader *l, const char *text)
 {
-	return shown_text(&l->errors, text);
+	return load_shown_text(&l->errors, text);
 }
 
 static inline const struct node_event *current_event(const struct loader *l)
@@ -416,9 +416,9 @@ static inline bool is_empty_value(const struct loader *l)
 	return is_at(l, EVENT_SCALAR) && current_event(l)->plain && !current_event(l)->len;
 }
 
-static inline struct amount with_name(struct amount a, size_t len)
+static inline struct expanded_size with_name(struct expanded_size a, size_t len)
 {
-	return (struct amount){a.nodes + 1, a.bytes + len};
+	return (struct expanded_size){a.nodes + 1, a.bytes + len};
 }
 
 /* The same, but also frees the vector, and sets *ret_n to the number of its elements. */
@@ -584,7 +584,8 @@ bool read_generate(struct loader *l, const char *service, struct src_pos pos);
  * Counts the shards of a rule or a range before they are made. Reports an error and returns false
  * if they exceed a limit, alone or together with those that follow. In expansions.c.
  */
-bool count_expansion(struct loader *l, uint64_t shards, struct amount each, struct src_pos pos);
+bool count_expansion(struct loader *l, uint64_t shards, struct expanded_size each,
+                     struct src_pos pos);
 /* Notes a replica if it is above the last level. Runs for each replica of a file. */
 static inline void record_upper_level(struct loader *l, domain_id d, uint8_t written,
                                       struct src_pos pos)
@@ -689,14 +690,15 @@ const struct found_shard *import_next_shard(struct imported_export *t,
 /* Returns whether all selected shards are from one service, so their names are unique. */
 bool import_is_one_service(const struct imported_export *t);
 /* Finds the domains of a shard's replicas. If one is missing, reports it and returns false. */
-bool import_domains_of(struct loader *l, struct imported_export *t, const struct found_shard *g,
+bool import_domains_of(struct loader *l, struct imported_export *t, const struct found_shard *shard,
                        domain_list *ret);
 /* Returns whether a machine stands for an unseen member, and the topology has no domain for it. */
 bool import_leaves_out(const struct imported_export *t, uint32_t machine);
-/* Adds the doubts of the exports of a topology. `domains` maps their domains to the model's. */
-void import_topology_doubts(struct loader *l, struct imported_export *t, const domain_id *domains);
-/* Adds the doubts of the exports of a service. Call it after its last shard. */
-void import_service_doubts(struct loader *l, const struct imported_export *t);
+/* Adds the unknowns of the exports of a topology. `domains` maps their domains to the model's. */
+void import_topology_unknowns(struct loader *l, struct imported_export *t,
+                              const domain_id *domains);
+/* Adds the unknowns of the exports of a service. Call it after its last shard. */
+void import_service_unknowns(struct loader *l, const struct imported_export *t);
 
 /* ---- machine_loads.c: how busy machines are ---- */
 
@@ -709,7 +711,7 @@ void add_load_entry(struct loader *l, unsigned level, domain_id d);
 /* Sets the load of a service's shards, unless the setting has no text. */
 void set_service_load(struct loader *l, struct scalar s, struct service *sv);
 /* Reads `load` in `survive`. */
-void read_load_goals(struct loader *l, struct service *sv);
+void read_load_requirements(struct loader *l, struct service *sv);
 /* Checks the loads of the sealed model, and completes the requirements. */
 void check_loads(struct loader *l);
 
@@ -720,7 +722,7 @@ void add_implied_quorums(struct loader *l);
 
 /* ---- missing_needs.c ---- */
 
-/* Sets `advised` of all dependencies, and adds the doubts about what the file lacks. */
+/* Sets `advised` of all dependencies, and adds the unknowns about what the file lacks. */
 void find_premises(struct loader *l);
 /* Returns whether a provider runs the service, on machines that the file doesn't list. */
 bool is_managed(const struct loader *l, const struct service *s);
@@ -728,7 +730,7 @@ bool is_managed(const struct loader *l, const struct service *s);
 /* ---- wide_replicas.c ---- */
 
 /*
- * Sets `has_managed` of domains, and adds the doubts about other replicas on whole zones or
+ * Sets `has_managed` of domains, and adds the unknowns about other replicas on whole zones or
  * regions. Call it after find_premises().
  */
 void settle_wide_replicas(struct loader *l);

@@ -9,7 +9,8 @@
 void report_duplicate(struct loader *l, enum load_code code, const char *name, size_t len,
                       struct src_pos again, struct src_pos first)
 {
-	struct diag *d = error_at(l, code, again, MSG_DUPLICATE_KEY, shown_name(&l->errors, name, len));
+	struct diag *d = error_at(l, code, again, MSG_DUPLICATE_KEY,
+	                          load_shown_name(&l->errors, name, len));
 
 	load_error_also(d, first, "first occurrence");
 }
@@ -87,7 +88,7 @@ static bool check_indent(struct loader *l)
 		utf8_next(ev->text, ev->len, &cp);
 	if (!cp_is_odd_blank(cp))
 		return true;
-	load_error_only(&l->errors, report_odd_blank(&l->errors, ev->pos, cp));
+	load_error_only(&l->errors, yaml_report_odd_blank(&l->errors, ev->pos, cp));
 	events_stop(l->events);
 	return false;
 }

@@ -90,7 +90,7 @@ static bool is_named_after(const struct loader *l, const struct service *s, cons
 
 	len -= len > 3 && word[len - 1] == 's';
 	for (const char *at = name; strlen(at) >= len; at++) {
-		const bool in_word = (at > name && is_letter(at[-1])) || is_letter(at[len]);
+		const bool in_word = (at > name && ascii_is_letter(at[-1])) || ascii_is_letter(at[len]);
 
 		if (!ascii_ncasecmp(at, word, len) && (len > 2 || !in_word))
 			return true;
@@ -265,13 +265,13 @@ static uint32_t number_of(const struct loader *l, const struct service *s)
 }
 
 /* A service that the file lacks, or that `needs` lacks. */
-static struct doubt describe_service(struct loader *l, const struct service *s,
-                                     const struct system *system, struct system_premise *p)
+static struct unknown describe_service(struct loader *l, const struct service *s,
+                                       const struct system *system, struct system_premise *p)
 {
 	struct model *m = l->builder.model;
-	struct doubt d = system_doubt(l, system, number_of(l, s), p->service.text);
+	struct unknown d = system_unknown(l, system, number_of(l, s), p->service.text);
 
-	d.reading = READING_SERVICE;
+	d.interpretation = INTERPRET_SERVICE;
 	d.need.mode = mode_of_coordinator(s, premise_mode(p));
 	d.need.service = find_unneeded(l, s, p);
 	d.need.members = p->members.text ? (uint32_t)strtoul(p->members.text, NULL, 10) : 0;
@@ -287,46 +287,46 @@ static struct doubt describe_service(struct loader *l, const struct service *s,
 	return d;
 }
 
-static struct doubt describe(struct loader *l, const struct service *s, const struct system *system,
-                             struct system_premise *p)
+static struct unknown describe(struct loader *l, const struct service *s,
+                               const struct system *system, struct system_premise *p)
 {
-	struct doubt d;
+	struct unknown d;
 
 	if (p->instead.text) {
-		d = system_doubt(l, system, number_of(l, s), p->unless.n ? p->unless.at[0] : "layout");
-		d.reading = READING_STATED;
+		d = system_unknown(l, system, number_of(l, s), p->unless.n ? p->unless.at[0] : "layout");
+		d.interpretation = INTERPRET_STATED;
 		d.fix = arena_strdup(&l->builder.model->arena, p->instead.text);
 	} else if (p->copies.text) {
-		d = system_doubt(l, system, number_of(l, s), "copies");
-		d.reading = READING_COPIES;
+		d = system_unknown(l, system, number_of(l, s), "copies");
+		d.interpretation = INTERPRET_COPIES;
 		d.is_plausible = s->usual_copies.all;
 	} else if (p->service.text) {
 		d = describe_service(l, s, system, p);
 	} else if (p->is_of_clients) {
-		d = system_doubt(l, system, number_of(l, s), "clients");
-		d.reading = READING_CLIENTS;
+		d = system_unknown(l, system, number_of(l, s), "clients");
+		d.interpretation = INTERPRET_CLIENTS;
 	} else {
-		d = system_doubt(l, system, number_of(l, s), "failover");
-		d.reading = READING_MANUAL;
+		d = system_unknown(l, system, number_of(l, s), "failover");
+		d.interpretation = INTERPRET_MANUAL;
 	}
 	return d;
 }
 
 /* Most systems only spread copies over racks or zones if their configuration names these. */
-static struct doubt describe_spread(struct loader *l, const struct service *s,
-                                    const struct system *system)
+static struct unknown describe_spread(struct loader *l, const struct service *s,
+                                      const struct system *system)
 {
 	struct model *m = l->builder.model;
 	const struct copies *c = &s->sem.copies;
 	domain_id machine = l->builder.replicas.at[l->builder.first_replica.at[s->first_shard]];
-	struct doubt d = system_doubt(l, system, number_of(l, s), "spread");
+	struct unknown d = system_unknown(l, system, number_of(l, s), "spread");
 	struct strbuf text = {0};
 
 	for (uint8_t i = c->nlimits; i-- > 0;)
 		sb_addf(&text, "%sno %s has more than %u cop%s", text.len ? " and " : "",
 		        m->levels[c->limits[i].level - 1], c->limits[i].most,
 		        c->limits[i].most > 1 ? "ies" : "y");
-	d.reading = READING_SPREAD;
+	d.interpretation = INTERPRET_SPREAD;
 	if (c->needs_setting) {
 		const struct copy_limit widest = c->limits[c->nlimits - 1];
 		const char *level = m->levels[widest.level - 1];
@@ -344,15 +344,15 @@ static struct doubt describe_spread(struct loader *l, const struct service *s,
 }
 
 /* A dependency that stops the service, although its system usually continues without it. */
-static struct doubt describe_mode(struct loader *l, const struct service *s,
-                                  const struct system *system, const struct need *need)
+static struct unknown describe_mode(struct loader *l, const struct service *s,
+                                    const struct system *system, const struct need *need)
 {
 	struct model *m = l->builder.model;
 	const char *name = str_text(m->strings, l->services.at[need->service].name);
 	const char *rest = need->advised == NEED_READ_ONLY ? "still serves reads" : "keeps running";
-	struct doubt d = system_doubt(l, system, number_of(l, s), name);
+	struct unknown d = system_unknown(l, system, number_of(l, s), name);
 
-	d.reading = READING_STATED;
+	d.interpretation = INTERPRET_STATED;
 	d.assumes = arena_printf(&m->arena, "it stops without %s", name);
 	d.fix = arena_printf(&m->arena, "if it %s, write 'needs: {%s: %s}'", rest, name,
 	                     need_mode_names[need->advised]);
@@ -369,7 +369,8 @@ bool has_imported_shards(const struct loader *l, const struct service *s)
 		return true;
 	if (!n || all[0].first > s->first_shard)
 		return false;
-	const struct unlisted_shards *last = &all[last_upto(all, n, sizeof(*all), s->first_shard)];
+	const struct unlisted_shards *last =
+		&all[bisect_last_upto(all, n, sizeof(*all), s->first_shard)];
 	return s->first_shard < last->end && last->origin == SHARDS_IMPORTED;
 }
 
@@ -454,22 +455,23 @@ static bool is_open_in_exports(const struct loader *l, const struct system *syst
 
 /*
  * Returns whether the premise is about instances, and the replicas of the service can be these
- * themselves. That doubt replaces the premise, and ends if instances of the file need the service.
+ * themselves. That unknown replaces the premise, and ends if instances of the file need the
+ * service.
  */
-static bool update_doubt_about_instances(struct loader *l, const struct service *s,
-                                         const struct system *system, struct system_premise *p)
+static bool update_unknown_about_instances(struct loader *l, const struct service *s,
+                                           const struct system *system, struct system_premise *p)
 {
 	const char *instances = system->instances_system.text;
-	bool has_doubt = false;
+	bool has_unknown = false;
 
 	if (!instances || !p->service.text || strcmp(p->system.text, instances) != 0)
 		return false;
-	const struct doubt same = system_doubt(l, system, number_of(l, s), INSTANCES_TOPIC);
+	const struct unknown same = system_unknown(l, system, number_of(l, s), INSTANCES_TOPIC);
 	if (!lacks_premise(l, s, system, p))
-		VEC_KEEP(d, &l->doubts, d->service != same.service || strcmp(d->id, same.id) != 0);
-	VEC_EACH(d, &l->doubts)
-		has_doubt |= d->service == same.service && !strcmp(d->id, same.id);
-	return has_doubt;
+		VEC_KEEP(u, &l->unknowns, u->service != same.service || strcmp(u->id, same.id) != 0);
+	VEC_EACH(u, &l->unknowns)
+		has_unknown |= u->service == same.service && !strcmp(u->id, same.id);
+	return has_unknown;
 }
 
 static void add_system_premises(struct loader *l, const struct service *s,
@@ -481,7 +483,7 @@ static void add_system_premises(struct loader *l, const struct service *s,
 		CLEANUP(sb_release) struct strbuf text = {0};
 		const char *why;
 
-		if (update_doubt_about_instances(l, s, system, p))
+		if (update_unknown_about_instances(l, s, system, p))
 			continue;
 		if (p->settings.n || p->gap.text || (imported && !is_open_in_exports(l, system, p)) ||
 		    !lacks_premise(l, s, system, p))
@@ -489,11 +491,11 @@ static void add_system_premises(struct loader *l, const struct service *s,
 		if (!sb_add_formulas(&text, p->text.text, &counts, &l->arena, &why) ||
 		    strspn(sb_text(&text), " ") == text.len)
 			continue;
-		struct doubt d = describe(l, s, system, p);
+		struct unknown d = describe(l, s, system, p);
 		d.assumes = arena_strdup(&l->builder.model->arena, sb_text(&text));
 		d.is_of_exports = imported;
 		d.pos = s->pos;
-		vec_push(&l->doubts, d);
+		vec_push(&l->unknowns, d);
 	}
 }
 
@@ -506,9 +508,9 @@ static void find_missing(struct loader *l, const struct service *s, const struct
 		return;
 	ARRAY_EACH(need, s->needs, s->nneeds)
 		if (need->advised != need->mode)
-			vec_push(&l->doubts, describe_mode(l, s, system, need));
+			vec_push(&l->unknowns, describe_mode(l, s, system, need));
 	if (assumes_spread(s))
-		vec_push(&l->doubts, describe_spread(l, s, system));
+		vec_push(&l->unknowns, describe_spread(l, s, system));
 }
 
 const struct system_premise *find_lacking_quorum(struct loader *l, const struct service *s)

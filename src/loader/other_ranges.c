@@ -45,6 +45,6 @@ void check_other_range(struct loader *l, const char *text, size_t len, struct sr
 	if (!own || l->source->is_imported)
 		return;
 	struct diag *d = diag_add(l->errors.diags, load_codes[BAD_RANGE].code, SEVERITY_WARNING, pos,
-	                          MSG_RANGE_IS_ONE_NAME, shown_name(&l->errors, text, len));
+	                          MSG_RANGE_IS_ONE_NAME, load_shown_name(&l->errors, text, len));
 	add_hint(l, d, "for a range, write %s", own);
 }

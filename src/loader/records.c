@@ -9,10 +9,10 @@
 
 const struct field *similar_field(const struct field *fields, size_t nfields, const char *name)
 {
-	struct suggestion s = suggest_for(name);
+	struct did_you_mean s = did_you_mean_begin(name);
 
 	for (size_t i = 0; i < nfields; i++)
-		suggest_offer(&s, fields[i].name);
+		did_you_mean_offer(&s, fields[i].name);
 	for (size_t i = 0; i < nfields && s.nclose == 1; i++)
 		if (fields[i].name == s.best)
 			return &fields[i];
@@ -33,7 +33,7 @@ const struct field *service_field_meant(const struct loader *l, const char *key)
 
 	for (size_t i = 0; i < COUNT_OF(others); i++)
 		for (const char *const *word = others[i].words; *word; word++)
-			if (is_same_word(*word, key))
+			if (text_is_same_word(*word, key))
 				return find_field(l->service, others[i].key, strlen(others[i].key));
 	return NULL;
 }
@@ -103,7 +103,7 @@ static void hint_replica(struct loader *l, const struct record *record, struct d
 		return;
 	for (; hints[i].words[0]; i++)
 		for (const char *const *word = hints[i].words; *word; word++)
-			if (is_same_word(*word, current_event(l)->text)) {
+			if (text_is_same_word(*word, current_event(l)->text)) {
 				add_hint(l, d, "%s", hints[i].help);
 				return;
 			}
@@ -118,20 +118,20 @@ static void read_unknown(struct loader *l, const struct record *record, void *ta
                          struct src_pos *seen)
 {
 	const struct field *meant =
-		l->opened.len && may_suggest(&l->errors, record->nfields) ?
+		l->opened.len && load_may_suggest(&l->errors, record->nfields) ?
 			similar_field(record->fields, record->nfields, current_event(l)->text) :
 			NULL;
 	const struct field *half = field_without_colon(l, record);
 	const struct node_event *ev = current_event(l);
 	struct src_pos pos = ev->pos;
-	struct suggestion s = suggest_for(ev->text);
+	struct did_you_mean s = did_you_mean_begin(ev->text);
 
 	if (half)
 		seen[half - record->fields] = pos;
-	for (size_t i = 0; i < record->nfields && may_suggest(&l->errors, 1); i++)
-		suggest_offer(&s, record->fields[i].name);
+	for (size_t i = 0; i < record->nfields && load_may_suggest(&l->errors, 1); i++)
+		did_you_mean_offer(&s, record->fields[i].name);
 	struct diag *d = error_at(l, UNKNOWN_KEY, pos, MSG_UNKNOWN_KEY,
-	                          shown_name(&l->errors, ev->text, ev->len));
+	                          load_shown_name(&l->errors, ev->text, ev->len));
 	load_error_suggest(&l->errors, d, &s);
 	if (half) {
 		hint_missing_colon(l, d, ev->text);

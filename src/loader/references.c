@@ -37,7 +37,7 @@ static struct cached_ref *cached_ref(struct loader *l, const char *text, size_t 
 struct diag *report_place(struct loader *l, const struct model *m, enum load_code code,
                           const char *text, size_t len, struct src_pos pos)
 {
-	const struct name_error error = resolve_why(m, text, len, &l->arena);
+	const struct name_error error = place_resolve_why(m, text, len, &l->arena);
 	struct diag *d = error_at(l, code, pos, "%s", error.headline);
 	const char *name = arena_strndup(&l->arena, text, len);
 	const char *listed = code == UNKNOWN_DOMAIN ? names_with_commas(l, name) : NULL;
@@ -89,7 +89,7 @@ static bool report_ambiguous_pair(struct loader *l, const char *text, size_t len
 	size_t n = 0;
 	CLEANUP(sb_release) struct strbuf path = {0};
 
-	resolve_place(m, text, len, &unused, pair, 2, &n);
+	place_resolve(m, text, len, &unused, pair, 2, &n);
 	if (n != 2 || pair[0] >= m->ndomains || pair[1] >= m->ndomains)
 		return false;
 	struct diag *d = report_place(l, m, AMBIGUOUS_DOMAIN, text, len, m->domains[pair[1]].pos);
@@ -106,10 +106,10 @@ static bool report_ambiguous_pair(struct loader *l, const char *text, size_t len
  */
 static bool is_like_ambiguous_name(struct loader *l, const char *text, size_t len)
 {
-	struct suggestion s = suggest_for(arena_strndup(&l->arena, text, len));
+	struct did_you_mean s = did_you_mean_begin(arena_strndup(&l->arena, text, len));
 
 	if (l->ambiguous_name)
-		suggest_offer(&s, l->ambiguous_name);
+		did_you_mean_offer(&s, l->ambiguous_name);
 	return s.best != NULL;
 }
 
@@ -119,8 +119,8 @@ static void report_unresolved(struct loader *l, enum resolve_result result, cons
 	enum load_code code = result == RESOLVE_AMBIGUOUS ? AMBIGUOUS_DOMAIN : UNKNOWN_DOMAIN;
 	const struct model *m = l->builder.model;
 
-	if (!may_suggest(&l->errors, m->ndomains)) {
-		error_at(l, code, pos, MSG_SEVERAL_MATCHES, shown_name(&l->errors, text, len),
+	if (!load_may_suggest(&l->errors, m->ndomains)) {
+		error_at(l, code, pos, MSG_SEVERAL_MATCHES, load_shown_name(&l->errors, text, len),
 		         result == RESOLVE_AMBIGUOUS ? "several domains" : "no domain");
 		return;
 	}
@@ -145,7 +145,7 @@ place_id find_place(struct loader *l, const char *text, size_t len, struct src_p
 
 	if (cached && cached->len == len && !memcmp(cached->text, text, len))
 		return cached->place;
-	enum resolve_result result = resolve_place(l->builder.model, text, len, &found, NULL, 0, NULL);
+	enum resolve_result result = place_resolve(l->builder.model, text, len, &found, NULL, 0, NULL);
 	if (result != RESOLVE_OK) {
 		report_unresolved(l, result, text, len, pos);
 		return NO_PLACE;
@@ -167,7 +167,8 @@ static domain_id find_domain(struct loader *l, const char *text, size_t len, str
 
 	if (found == NO_PLACE || (found != ROOT && found < l->builder.model->ndomains))
 		return found;
-	error_at(l, NOT_A_TREE_DOMAIN, pos, MSG_NOT_TOPOLOGY_DOMAIN, shown_name(&l->errors, text, len),
+	error_at(l, NOT_A_TREE_DOMAIN, pos, MSG_NOT_TOPOLOGY_DOMAIN,
+	         load_shown_name(&l->errors, text, len),
 	         found == ROOT ? "the root" : "a shared domain");
 	return NO_DOMAIN;
 }
@@ -178,7 +179,7 @@ static void take_range(struct loader *l, domain_list *domains)
 	struct range range;
 
 	if (!parse_range_name(l, &range, current_event(l)->text, current_event(l)->len, pos) ||
-	    !events_repeat(l->events, range.count - 1, (struct amount){1, range.len}, pos))
+	    !events_repeat(l->events, range.count - 1, (struct expanded_size){1, range.len}, pos))
 		return;
 	for (uint64_t i = 0; i < range.count; i++) {
 		range_name(&range, i, &l->name);
@@ -229,10 +230,10 @@ uint8_t find_level(struct loader *l, const char *text, size_t len, struct src_po
 	if (len == 6 && !memcmp(text, "shared", 6))
 		return LEVEL_SHARED;
 	CLEANUP(sb_release) struct strbuf all = {0};
-	const char *name = shown_name(&l->errors, text, len);
-	struct suggestion s = suggest_for(name);
+	const char *name = load_shown_name(&l->errors, text, len);
+	struct did_you_mean s = did_you_mean_begin(name);
 	for (uint32_t i = 0; i < m->nlevels; i++)
-		suggest_offer(&s, m->levels[i]);
+		did_you_mean_offer(&s, m->levels[i]);
 	sb_add_list(&all, m->levels, count_named_levels(m), "and");
 	struct diag *d = error_at(l, UNKNOWN_LEVEL, pos, MSG_UNKNOWN_LEVEL, name);
 	unsigned meant = level_meant(m, text, len);

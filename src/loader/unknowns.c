@@ -1,4 +1,4 @@
-/* unknowns - makes one list of the doubts that files, exports and systems raise */
+/* unknowns - makes one list of the unknowns that files, exports and systems raise */
 #include "loader/unknowns_p.h"
 
 #include <string.h>
@@ -8,140 +8,152 @@
 #include "loader/loader_p.h"
 #include "model/names.h"
 
-/* ---- stated doubts ---- */
+/* ---- stated unknowns ---- */
 
 static const char *copy_text(struct arena *arena, const char *text)
 {
 	return text ? arena_strdup(arena, text) : NULL;
 }
 
-/* Adds machines to a doubt, and sorts them. Each is there once, unless pods are counted. */
-static void add_machines(struct arena *arena, struct doubt *d, const domain_id *more, uint32_t n)
+/* Adds machines to an unknown, and sorts them. Each is there once, unless pods are counted. */
+static void add_machines(struct arena *arena, struct unknown *u, const domain_id *more, uint32_t n)
 {
 	CLEANUP(vec_release) domain_list all = {0};
 	size_t kept = 0;
 
-	ARRAY_EACH(machine, d->machines, d->nmachines)
+	ARRAY_EACH(machine, u->machines, u->nmachines)
 		vec_push(&all, *machine);
 	ARRAY_EACH(machine, more, n)
 		vec_push(&all, *machine);
-	vec_sort(&all, by_number);
+	vec_sort(&all, bisect_compare);
 	for (size_t i = 0; i < all.len; i++)
-		if (!kept || d->spare || all.at[i] != all.at[kept - 1])
+		if (!kept || u->spare || all.at[i] != all.at[kept - 1])
 			all.at[kept++] = all.at[i];
-	if (kept == d->nmachines)
+	if (kept == u->nmachines)
 		return;
-	d->machines = arena_copy(arena, all.at, kept * sizeof(*all.at));
-	d->nmachines = (uint32_t)kept;
+	u->machines = arena_copy(arena, all.at, kept * sizeof(*all.at));
+	u->nmachines = (uint32_t)kept;
 }
 
-static uint64_t hash_stated(const struct stated_doubt *s)
+static uint64_t hash_stated(const struct stated_unknown *s)
 {
-	return hash_text(hash_text(s->doubt.reading, s->doubt.id), s->service);
+	return hash_text(hash_text(s->unknown.interpretation, s->unknown.id), s->service);
 }
 
-static bool is_same_doubt(const struct stated_doubt *a, const struct stated_doubt *b)
+static bool is_same_unknown(const struct stated_unknown *a, const struct stated_unknown *b)
 {
-	return a->doubt.reading == b->doubt.reading && !strcmp(a->doubt.id, b->doubt.id) &&
+	return a->unknown.interpretation == b->unknown.interpretation &&
+	       !strcmp(a->unknown.id, b->unknown.id) &&
 	       !strcmp(a->service ? a->service : "", b->service ? b->service : "");
 }
 
-/* Returns false if the loader doesn't have the doubt yet. */
-static bool extend_known_doubt(struct loader *l, const struct stated_doubt *again)
+/* Returns false if the loader doesn't have the unknown yet. */
+static bool extend_known_unknown(struct loader *l, const struct stated_unknown *again)
 {
-	TABLE_EACH(at, &l->stated_doubt_index, hash_stated(again)) {
-		struct stated_doubt *known = &l->stated_doubts.at[table_value(&l->stated_doubt_index, at)];
+	TABLE_EACH(at, &l->stated_unknown_index, hash_stated(again)) {
+		struct stated_unknown *known =
+			&l->stated_unknowns.at[table_value(&l->stated_unknown_index, at)];
 
-		if (!is_same_doubt(known, again))
+		if (!is_same_unknown(known, again))
 			continue;
 		known->is_repeated = true;
-		if (known->doubt.spare) /* its pods would be counted twice */
+		if (known->unknown.spare) /* its pods would be counted twice */
 			return true;
-		if (known->doubt.nmachines && again->doubt.nmachines)
-			add_machines(&l->builder.model->arena, &known->doubt, again->doubt.machines,
-			             again->doubt.nmachines);
+		if (known->unknown.nmachines && again->unknown.nmachines)
+			add_machines(&l->builder.model->arena, &known->unknown, again->unknown.machines,
+			             again->unknown.nmachines);
 		else
-			known->doubt.nmachines = 0;
+			known->unknown.nmachines = 0;
 		return true;
 	}
 	return false;
 }
 
 /* Only questions about maintenance look at budgets, evictions and leaders. */
-static bool changes_outcomes(enum doubt_reading reading)
+static bool changes_outcomes(enum interpretation interpretation)
 {
-	return reading != READING_NONE && reading != READING_BUDGET && reading != READING_EVICTION &&
-	       reading != READING_LEADER;
+	return interpretation != INTERPRET_NONE && interpretation != INTERPRET_BUDGET &&
+	       interpretation != INTERPRET_EVICTION && interpretation != INTERPRET_LEADER;
 }
 
-/* In the file format, the key "kubernetes-NAME.NAMESPACE" says which workload a doubt is about. */
-static const char *read_workload(const struct doubt *d)
+/*
+ * In the file format, the key "kubernetes-NAME.NAMESPACE" says which workload an unknown is about.
+ */
+static const char *read_workload(const struct unknown *u)
 {
 	static const char prefix[] = "kubernetes-", budget[] = "kubernetes-budget-";
 
-	if (strncmp(d->id, prefix, strlen(prefix)) != 0 || !strchr(d->id, '.'))
+	if (strncmp(u->id, prefix, strlen(prefix)) != 0 || !strchr(u->id, '.'))
 		return NULL;
-	const bool may_be_budget = !strncmp(d->id, budget, strlen(budget)) && !d->restarts;
+	const bool may_be_budget = !strncmp(u->id, budget, strlen(budget)) && !u->restarts;
 
-	if (d->reading == READING_EVICTION || (d->reading == READING_MORE && !may_be_budget))
-		return d->id + strlen(prefix);
+	if (u->interpretation == INTERPRET_EVICTION ||
+	    (u->interpretation == INTERPRET_MORE && !may_be_budget))
+		return u->id + strlen(prefix);
 	return NULL;
 }
 
-void add_stated_doubt(struct loader *l, const struct stated_doubt *stated)
+void add_stated_unknown(struct loader *l, const struct stated_unknown *stated)
 {
 	struct arena *arena = &l->builder.model->arena;
-	const struct doubt *from = &stated->doubt;
-	struct stated_doubt own = *stated;
+	const struct unknown *from = &stated->unknown;
+	struct stated_unknown own = *stated;
 
-	if (extend_known_doubt(l, stated))
+	if (extend_known_unknown(l, stated))
 		return;
-	own.doubt = (struct doubt){
-		.id = copy_text(arena, from->id), .text = copy_text(arena, from->text),
+	own.unknown = (struct unknown){
+		.id = copy_text(arena, from->id),
+		.text = copy_text(arena, from->text),
 		.assumes = copy_text(arena, from->assumes),
-		.run = copy_text(arena, from->run), .fix = copy_text(arena, from->fix),
-		.reading = from->reading, .spare = from->spare, .is_movable = from->is_movable,
+		.run = copy_text(arena, from->run),
+		.fix = copy_text(arena, from->fix),
+		.interpretation = from->interpretation,
+		.spare = from->spare,
+		.is_movable = from->is_movable,
 		.restarts = copy_text(arena, from->restarts),
 		.workload = copy_text(arena, read_workload(from)),
-		.is_plausible = changes_outcomes(from->reading),
+		.is_plausible = changes_outcomes(from->interpretation),
 		.is_listed = from->text != NULL,
 		.is_of_exports = !stated->is_written || l->source->is_imported,
-		.service = NO_SERVICE, .level = from->level, .need.service = NO_SERVICE, .pos = from->pos,
+		.service = NO_SERVICE,
+		.level = from->level,
+		.need.service = NO_SERVICE,
+		.pos = from->pos,
 	};
-	add_machines(arena, &own.doubt, from->machines, from->nmachines);
+	add_machines(arena, &own.unknown, from->machines, from->nmachines);
 	own.service = copy_text(&l->arena, stated->service);
 	struct other_value *values = arena_alloc(&l->arena, own.notherwise * sizeof(*values));
 	for (uint32_t i = 0; i < own.notherwise; i++)
 		values[i] = (struct other_value){copy_text(&l->arena, stated->otherwise[i].key),
 		                                 copy_text(&l->arena, stated->otherwise[i].value)};
 	own.otherwise = values;
-	table_add(&l->stated_doubt_index, hash_stated(&own), (uint32_t)l->stated_doubts.len);
-	vec_push(&l->stated_doubts, own);
+	table_add(&l->stated_unknown_index, hash_stated(&own), (uint32_t)l->stated_unknowns.len);
+	vec_push(&l->stated_unknowns, own);
 }
 
-void withdraw_exported_doubt(struct loader *l, const char *id)
+void withdraw_exported_unknown(struct loader *l, const char *id)
 {
-	VEC_EACH(stated, &l->stated_doubts)
-		stated->is_withdrawn |= !stated->is_written && !strcmp(stated->doubt.id, id);
+	VEC_EACH(stated, &l->stated_unknowns)
+		stated->is_withdrawn |= !stated->is_written && !strcmp(stated->unknown.id, id);
 }
 
-/* ---- all doubts ---- */
+/* ---- all unknowns ---- */
 
 /* A state or a location is always that of certain machines: without a list, of all. */
-static void use_all_machines(struct model *m, struct doubt *d)
+static void use_all_machines(struct model *m, struct unknown *u)
 {
 	CLEANUP(vec_release) domain_list all = {0};
 
 	for (domain_id machine = 1; machine < m->ndomains; machine++)
-		if (!has_children(m, machine))
+		if (!domain_has_children(m, machine))
 			vec_push(&all, machine);
-	add_machines(&m->arena, d, all.at, (uint32_t)all.len);
+	add_machines(&m->arena, u, all.at, (uint32_t)all.len);
 }
 
 /* Those with another value are in the list already, because their service has resolved it. */
-static void list_stated(struct loader *l, const struct stated_doubt *stated)
+static void list_stated(struct loader *l, const struct stated_unknown *stated)
 {
-	struct doubt d = stated->doubt;
+	struct unknown d = stated->unknown;
 	uint32_t service = stated->service ? find_loaded_service(l, stated->service) : NO_SERVICE;
 
 	if (stated->service && service == NO_SERVICE && !is_at(l, EVENT_STOP))
@@ -149,13 +161,14 @@ static void list_stated(struct loader *l, const struct stated_doubt *stated)
 		         shown(l, stated->service));
 	if (d.restarts && find_loaded_service(l, d.restarts) == NO_SERVICE && !is_at(l, EVENT_STOP))
 		error_at(l, UNKNOWN_WORD, d.pos, MSG_DOUBT_UNKNOWN_SERVICE, shown(l, d.restarts));
-	if (d.reading == READING_VALUE)
+	if (d.interpretation == INTERPRET_VALUE)
 		return;
-	if (d.reading == READING_NONE || d.reading == READING_LEADER)
+	if (d.interpretation == INTERPRET_NONE || d.interpretation == INTERPRET_LEADER)
 		d.service = service;
-	if ((d.reading == READING_STATE || d.reading == READING_LOCATION) && !d.nmachines)
+	if ((d.interpretation == INTERPRET_STATE || d.interpretation == INTERPRET_LOCATION) &&
+	    !d.nmachines)
 		use_all_machines(l->builder.model, &d);
-	vec_push(&l->doubts, d);
+	vec_push(&l->unknowns, d);
 }
 
 /* Machines below a domain called `unknown` can be in any other domain of its level. */
@@ -165,41 +178,41 @@ static void list_unknown_location(struct loader *l, domain_id unknown)
 	const char *level = m->levels[m->domains[unknown].level - 1];
 	domain_id first = unknown;
 
-	while (has_children(m, first))
+	while (domain_has_children(m, first))
 		first++;
 	bool has_one = m->domains[unknown].end == first + 1;
-	struct doubt d = {
+	struct unknown d = {
 		.id = arena_printf(&m->arena, "unknown-%s", level),
 		.text = arena_printf(&m->arena, "the %s of %s%s is unknown", level, place_name(m, first),
 		                     has_one ? "" : " and other machines"),
 		.fix = "add their locations to the topology, or import them with --topology",
-		.reading = READING_LOCATION, .is_plausible = true, .service = NO_SERVICE,
+		.interpretation = INTERPRET_LOCATION, .is_plausible = true, .service = NO_SERVICE,
 		.level = m->domains[unknown].level, .need.service = NO_SERVICE,
 		.pos = m->domains[unknown].pos,
 	};
 	add_machines(&m->arena, &d, &unknown, 1);
-	vec_push(&l->doubts, d);
+	vec_push(&l->unknowns, d);
 }
 
-/* Settings come after the other doubts of their service, because they matter least. */
+/* Settings come after the other unknowns of their service, because they matter least. */
 static int by_service(const void *a, const void *b)
 {
-	const struct doubt *x = a, *y = b;
+	const struct unknown *x = a, *y = b;
 
 	return order_by(ORDER(x->service, y->service), ORDER(x->setting != NULL, y->setting != NULL));
 }
 
-void collect_doubts(struct loader *l)
+void collect_unknowns(struct loader *l)
 {
 	struct model *m = l->builder.model;
 
-	VEC_EACH(stated, &l->stated_doubts)
+	VEC_EACH(stated, &l->stated_unknowns)
 		if (!stated->is_withdrawn || stated->is_repeated)
 			list_stated(l, stated);
 	for (domain_id d = 1; d < m->ndomains && !l->errors.count; d++)
-		if (has_children(m, d) && is_unknown_domain(m, d))
+		if (domain_has_children(m, d) && domain_is_unknown(m, d))
 			list_unknown_location(l, d);
-	vec_sort(&l->doubts, by_service);
-	m->ndoubts = (uint32_t)l->doubts.len;
-	m->doubts = ARENA_COPY(&m->arena, &l->doubts);
+	vec_sort(&l->unknowns, by_service);
+	m->nunknowns = (uint32_t)l->unknowns.len;
+	m->unknowns = ARENA_COPY(&m->arena, &l->unknowns);
 }

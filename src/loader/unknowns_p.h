@@ -9,16 +9,16 @@ struct loader;
 /* A key of a service with another value. The key `system` replaces its system. */
 struct other_value { const char *key, *value; };
 
-/* A doubt that a file or an export states. */
-struct stated_doubt {
+/* An unknown that a file or an export states. */
+struct stated_unknown {
 	/*
 	 * `id`, `text` and `reading`, and if it has them `assumes`, `run`, `fix`, `machines`, `level`,
 	 * `spare`, `is_movable`, `restarts` and `pos`
 	 */
-	struct doubt doubt;
-	/* The name of the service that it is about, or NULL. READING_VALUE needs one. */
+	struct unknown unknown;
+	/* The name of the service that it is about, or NULL. INTERPRET_VALUE needs one. */
 	const char *service;
-	const struct other_value *otherwise; /* for READING_VALUE */
+	const struct other_value *otherwise; /* for INTERPRET_VALUE */
 	uint32_t notherwise;
 	struct src_pos service_pos; /* of that name */
 	bool is_written;            /* it is in the section `doubts`, and not from `from` */
@@ -27,16 +27,16 @@ struct stated_doubt {
 };
 
 /*
- * Adds a doubt, and copies all that it points to. One with READING_VALUE must be added before the
- * last key of its service has been read. A doubt that was added before is only extended by its
- * machines, because each `from` of a file repeats what its export lacks.
+ * Adds an unknown, and copies all that it points to. One with INTERPRET_VALUE must be added before
+ * the last key of its service has been read. An unknown that was added before is only extended by
+ * its machines, because each `from` of a file repeats what its export lacks.
  */
-void add_stated_doubt(struct loader *l, const struct stated_doubt *stated);
-/* Takes back a doubt of an export, unless something else has raised it, too. */
-void withdraw_exported_doubt(struct loader *l, const char *id);
+void add_stated_unknown(struct loader *l, const struct stated_unknown *stated);
+/* Takes back an unknown of an export, unless something else has raised it, too. */
+void withdraw_exported_unknown(struct loader *l, const char *id);
 /* Reads the section `doubts`, after the domains are sealed and before the services. */
-void read_doubts(struct loader *l);
-/* Adds the doubts about unknown locations, and moves all to the model. Call it last. */
-void collect_doubts(struct loader *l);
+void read_unknowns(struct loader *l);
+/* Adds the unknowns about locations, and moves all to the model. Call it last. */
+void collect_unknowns(struct loader *l);
 
 #endif

@@ -66,10 +66,10 @@ void take_texts(struct loader *l, setting_list *ret, const char *expected)
 bool check_name(struct loader *l, const char *what, const char *name, size_t len,
                 struct src_pos pos)
 {
-	const char *why = name_fault(name, len);
+	const char *why = text_name_fault(name, len);
 
 	if (why)
-		error_at(l, BAD_NAME, pos, MSG_BAD_NAME, what, shown_name(&l->errors, name, len), why);
+		error_at(l, BAD_NAME, pos, MSG_BAD_NAME, what, load_shown_name(&l->errors, name, len), why);
 	return !why;
 }
 
@@ -80,7 +80,7 @@ bool parse_range_name(struct loader *l, struct range *range, const char *text, s
 
 	if (range_parse(range, text, len, &why))
 		return true;
-	const char *name = shown_name(&l->errors, text, len);
+	const char *name = load_shown_name(&l->errors, text, len);
 	struct diag *d = error_at(l, BAD_RANGE, pos, "'%s': %s", name, why);
 	load_error_identity(&l->errors, d, "'%s': %s", name, message_identity(why));
 	return false;
@@ -117,11 +117,11 @@ bool parse_number(struct loader *l, struct scalar s, uint32_t least, uint32_t mo
 static void offer_words(struct loader *l, enum load_code code, const char *what, struct scalar s,
                         const char *const *words)
 {
-	struct suggestion close = suggest_for(s.text);
+	struct did_you_mean close = did_you_mean_begin(s.text);
 	CLEANUP(sb_release) struct strbuf all = {0};
 
 	for (const char *const *w = words; *w; w++) {
-		suggest_offer(&close, *w);
+		did_you_mean_offer(&close, *w);
 		sb_addf(&all, "%s%s", w == words ? "" : ", ", *w);
 	}
 	const char *text = shown(l, s.text);
@@ -140,7 +140,7 @@ int parse_word(struct loader *l, enum load_code code, const char *what, struct s
 		if (!strcmp(words[i], s.text))
 			return i;
 	for (int i = 0; words[i]; i++)
-		if (is_same_word(words[i], s.text))
+		if (text_is_same_word(words[i], s.text))
 			return i;
 	offer_words(l, code, what, s, words);
 	return -1;

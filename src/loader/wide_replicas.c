@@ -3,7 +3,7 @@
  *
  * Such a replica counts as up until its whole domain is down. A managed one is on none of the
  * machines there, so its zone outlives them. Any other replica is on one machine, and the file
- * doesn't say which: that is a doubt.
+ * doesn't say which: that is an unknown.
  */
 #include "loader/system/system_p.h"
 #include "model/level_names.h"
@@ -19,7 +19,7 @@ static bool is_above_zones(const struct model *m, domain_id d)
 /* A region still fails with all of its zones. */
 static void mark_zones_in(struct model *m, domain_id d)
 {
-	if (!has_children(m, d) || is_machine_or_part(m, d))
+	if (!domain_has_children(m, d) || domain_is_machine_or_part(m, d))
 		return;
 	if (!is_above_zones(m, d)) {
 		m->domains[d].has_managed = true;
@@ -43,7 +43,7 @@ static void mark_managed_zones(struct builder *b, const struct service *s)
 
 static domain_id first_leaf(const struct model *m, domain_id d)
 {
-	while (has_children(m, d))
+	while (domain_has_children(m, d))
 		d++;
 	return d;
 }
@@ -56,7 +56,7 @@ static bool outlives_machine(const struct model *m, domain_id d)
 	if (leaf + 1 < m->domains[d].end)
 		return true;
 	for (; d < leaf; d++)
-		if (!goes_down_with_children(m, d))
+		if (!domain_goes_down_with_children(m, d))
 			return true;
 	return false;
 }
@@ -72,19 +72,20 @@ static domain_id find_wide_replica(const struct builder *b, const struct service
 		for (uint32_t i = 0; i < set->len; i++) {
 			const domain_id d = b->replicas.at[b->first_replica.at[shard] + i];
 
-			if (outlives_machine(m, d) && set->roles[i] != ROLE_BACKUP && !is_machine_or_part(m, d))
+			if (outlives_machine(m, d) && set->roles[i] != ROLE_BACKUP &&
+			    !domain_is_machine_or_part(m, d))
 				return d;
 		}
 	}
 	return NO_DOMAIN;
 }
 
-static void add_doubt(struct loader *l, const struct service *s, domain_id wide)
+static void add_unknown(struct loader *l, const struct service *s, domain_id wide)
 {
 	struct model *m = l->builder.model;
 
-	vec_push(&l->doubts, (struct doubt){
-		.id = PLACEMENT_DOUBT, .reading = READING_PLACE, .is_plausible = true,
+	vec_push(&l->unknowns, (struct unknown){
+		.id = PLACEMENT_UNKNOWN, .interpretation = INTERPRET_PLACE, .is_plausible = true,
 		.text = arena_printf(&m->arena, "the file doesn't say where %s runs in its %s",
 		                     str_text(m->strings, s->name), place_level_name(m, wide)),
 		.fix = arena_printf(&m->arena, "list where it runs, such as %s instead of %s",
@@ -108,6 +109,6 @@ void settle_wide_replicas(struct loader *l)
 		const domain_id wide = find_wide_replica(&l->builder, s);
 
 		if (wide != NO_DOMAIN)
-			add_doubt(l, s, wide);
+			add_unknown(l, s, wide);
 	}
 }

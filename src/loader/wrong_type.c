@@ -52,7 +52,7 @@ const char *names_with_commas(struct loader *l, const char *text)
 	size_t pieces = 0, len;
 
 	while (list.len < MAX_SHOWN_BYTES && (piece = next_name(&text, &len)))
-		sb_addf(&list, "%s%s", pieces++ ? ", " : "", shown_name(&l->errors, piece, len));
+		sb_addf(&list, "%s%s", pieces++ ? ", " : "", load_shown_name(&l->errors, piece, len));
 	if (*text)
 		sb_add(&list, ", ...");
 	return pieces > 1 ? arena_strdup(&l->arena, sb_text(&list)) : NULL;
@@ -106,7 +106,7 @@ size_t key_length(const char *text)
 void hint_missing_colon(struct loader *l, struct diag *d, const char *text)
 {
 	add_hint(l, d, "a key ends with ':' and a space: '%s: ...'",
-	         shown_name(&l->errors, text, key_length(text)));
+	         load_shown_name(&l->errors, text, key_length(text)));
 }
 
 /* Returns whether the text starts with a dash or bullet that an editor inserted instead of '-'. */

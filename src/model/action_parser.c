@@ -64,7 +64,7 @@ static bool complain_of(struct parser *p, const char *word, const char *fmt, ...
 	return complain(p, &sb);
 }
 
-static void add_suggestion(const struct parser *p, struct strbuf *sb, const struct suggestion *s)
+static void add_suggestion(const struct parser *p, struct strbuf *sb, const struct did_you_mean *s)
 {
 	if (p->released)
 		sb_add_released_suggestion(sb, s);
@@ -93,14 +93,14 @@ static enum verb verb_meant_by(const char *word)
 
 static bool complain_of_verb(struct parser *p, const char *word)
 {
-	struct suggestion s = suggest_for(word);
+	struct did_you_mean s = did_you_mean_begin(word);
 	struct strbuf sb = {0};
 
 	sb_add_quoted(&sb, word, strlen(word));
 	for (enum verb v = 0; v < p->nverbs; v++)
-		suggest_offer(&s, verb_names[v]);
+		did_you_mean_offer(&s, verb_names[v]);
 	for (uint32_t i = 0; i < p->m->nscenarios && !p->released; i++)
-		suggest_offer(&s, p->m->scenarios[i].name);
+		did_you_mean_offer(&s, p->m->scenarios[i].name);
 	bool close = p->released ? s.released : s.best;
 	enum verb meant = p->released ? VERBS : verb_meant_by(word);
 	sb_add(&sb, p->released ? " is not an action" : " is not a valid action");
@@ -146,20 +146,20 @@ static bool find_renamed_place(const struct parser *p, const char *word, place_i
 {
 	const char *current = with_current_names(p, word);
 
-	return resolve_place(p->m, current, strlen(current), ret, NULL, 0, NULL) == RESOLVE_OK;
+	return place_resolve(p->m, current, strlen(current), ret, NULL, 0, NULL) == RESOLVE_OK;
 }
 
 static bool parse_place(struct parser *p, const char *word, place_id *ret)
 {
 	size_t len = strlen(word);
-	enum resolve_result found = resolve_place(p->m, word, len, ret, NULL, 0, NULL);
+	enum resolve_result found = place_resolve(p->m, word, len, ret, NULL, 0, NULL);
 
 	if (found == RESOLVE_OK)
 		return true;
 	if (found == RESOLVE_UNKNOWN &&
-	    (find_renamed_place(p, word, ret) || find_other_name(p->m, word, ret)))
+	    (find_renamed_place(p, word, ret) || model_find_other_name(p->m, word, ret)))
 		return true;
-	const struct name_error error = resolve_why(p->m, word, len, p->arena);
+	const struct name_error error = place_resolve_why(p->m, word, len, p->arena);
 
 	p->why = p->released ? error.identity : error.message;
 	if (found == RESOLVE_UNKNOWN && verb_named(word) < p->nverbs)
@@ -175,12 +175,12 @@ static bool parse_place(struct parser *p, const char *word, place_id *ret)
 static bool complain_of_service(struct parser *p, const char *word, size_t len)
 {
 	char *wanted = arena_strndup(p->arena, word, len);
-	struct suggestion s = suggest_for(wanted);
+	struct did_you_mean s = did_you_mean_begin(wanted);
 	struct strbuf sb = {0};
 
 	for (uint32_t i = 0; i < p->m->nservices; i++)
-		if (p->released || !is_part_of_service(&p->m->services[i]))
-			suggest_offer(&s, str_text(p->m->strings, p->m->services[i].name));
+		if (p->released || !service_is_part(&p->m->services[i]))
+			did_you_mean_offer(&s, str_text(p->m->strings, p->m->services[i].name));
 	sb_add(&sb, "no service is named ");
 	sb_add_quoted(&sb, word, len);
 	add_suggestion(p, &sb, &s);
@@ -209,11 +209,11 @@ static bool parse_service(struct parser *p, const char *word, struct action *ret
 	const char *name = word + len + 1;
 	const struct service *s = &p->m->services[service];
 	const char *service_name = str_text(p->m->strings, s->name);
-	struct suggestion close = suggest_for(name);
+	struct did_you_mean close = did_you_mean_begin(name);
 	struct strbuf sb = {0};
 
-	for (uint32_t g = s->first_shard; g < s->first_shard + s->nshards; g++)
-		suggest_offer(&close, str_text(p->m->strings, p->m->shards[g].name));
+	for (uint32_t shard = s->first_shard; shard < s->first_shard + s->nshards; shard++)
+		did_you_mean_offer(&close, str_text(p->m->strings, p->m->shards[shard].name));
 	sb_add(&sb, "service ");
 	sb_add_quoted(&sb, service_name, strlen(service_name));
 	sb_add(&sb, p->released ? " has no group named " : " has no shard named ");
@@ -272,7 +272,7 @@ bool sb_add_pair_fault(struct strbuf *sb, const struct model *m, enum verb verb,
 static bool parse_role(struct parser *p, uint8_t *ret)
 {
 	const char *word = p->words[p->at], *names[ROLES];
-	struct suggestion close = suggest_for(word);
+	struct did_you_mean close = did_you_mean_begin(word);
 	struct strbuf sb = {0};
 
 	for (uint8_t role = 0; role < ROLES; role++) {
@@ -280,7 +280,7 @@ static bool parse_role(struct parser *p, uint8_t *ret)
 		*ret = role;
 		if (!strcmp(names[role], word))
 			return true;
-		suggest_offer(&close, names[role]);
+		did_you_mean_offer(&close, names[role]);
 	}
 	if (verb_named(word) < VERBS)
 		return complain_of(p, word, " is not a role; did you forget 'and' before it?");
@@ -345,7 +345,7 @@ static bool names_place(const struct parser *p, const char *word)
 {
 	place_id unused;
 
-	return resolve_place(p->m, word, strlen(word), &unused, NULL, 0, NULL) == RESOLVE_OK;
+	return place_resolve(p->m, word, strlen(word), &unused, NULL, 0, NULL) == RESOLVE_OK;
 }
 
 static bool complain_of_missing_time(struct parser *p, size_t noperands)

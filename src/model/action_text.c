@@ -62,7 +62,7 @@ static void add_operands(struct strbuf *sb, const struct model *m, const struct 
 		sb_addc(sb, ' ');
 		sb_add_word(sb, sb_text(&word));
 	}
-	if (restores_elsewhere(a))
+	if (action_restores_elsewhere(a))
 		sb_addf(sb, " %s", on_word);
 	for (int i = 0; i < 2 && places[i] != NO_PLACE; i++) {
 		sb_clear(&word);
@@ -89,7 +89,7 @@ static bool can_omit_verb(const struct action *a, const struct action *b)
 {
 	bool heals_all = b->verb == VERB_HEAL && (a->place == NO_PLACE || b->place == NO_PLACE);
 
-	if (restores_elsewhere(a) || restores_elsewhere(b))
+	if (action_restores_elsewhere(a) || action_restores_elsewhere(b))
 		return false;
 	return a->verb == b->verb && verb_forms[a->verb].most == SIZE_MAX && !heals_all &&
 	       a->late_ms == b->late_ms && a->disk == b->disk;

@@ -2,7 +2,7 @@
 #include "model/advice.h"
 #include "model/shard.h"
 
-duration round_time_up(duration time)
+duration advice_round_time_up(duration time)
 {
 	enum { SECOND = 1000000, MINUTE = 60, HOUR = 3600 };
 	static const struct {
@@ -24,7 +24,7 @@ duration round_time_up(duration time)
 	return rounded <= INT64_MAX / SECOND ? rounded * SECOND : time;
 }
 
-uint32_t service_of_advice(const struct advice *advice)
+uint32_t advice_service(const struct advice *advice)
 {
 	if (advice->change.nsettings)
 		return advice->change.settings->service;
@@ -33,7 +33,7 @@ uint32_t service_of_advice(const struct advice *advice)
 	return advice->lacking.service;
 }
 
-bool is_partial_cure(const struct advice *a)
+bool advice_is_partial(const struct advice *a)
 {
 	ARRAY_EACH(note, a->notes, a->nnotes)
 		if (note->kind == NOTE_REMAINS)

@@ -128,7 +128,7 @@ bool setting_value_fits(const char *pattern, const char *value, const char *unit
 	        a == b);
 }
 
-bool is_expected_setting(const struct assumed_setting *a, const char *value)
+bool setting_is_expected(const struct assumed_setting *a, const char *value)
 {
 	for (uint32_t i = 0; i < a->nexpect; i++) {
 		bool absent = !strcmp(a->expect[i], ABSENT_SETTING);

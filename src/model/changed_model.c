@@ -1,7 +1,7 @@
 /*
  * changed_model - applies edits to a model
  *
- * The loader derives roles, quorums and doubts from what a service lists, so edits go through the
+ * The loader derives roles, quorums and unknowns from what a service lists, so edits go through the
  * text. Members only change in memory if no text lists them, or if a large text would give the
  * same.
  */
@@ -35,9 +35,9 @@ static bool has_plain_members(const struct model *m, uint32_t service)
 static bool is_made_in_memory(const struct model *m, const struct model_text *text,
                               const struct replica_edit *edit)
 {
-	if (!text->load || why_unmovable(m, edit->shard))
+	if (!text->load || shard_why_unmovable(m, edit->shard))
 		return true;
-	return text->bytes > LARGE_TEXT && is_move(edit) &&
+	return text->bytes > LARGE_TEXT && edit_is_move(edit) &&
 	       has_plain_members(m, model_service_of(m, edit->shard));
 }
 
@@ -50,7 +50,7 @@ bool change_needs_loading(const struct model *m, const struct model_text *text,
 	return change->nsettings > 0;
 }
 
-static bool is_same_doubt(const struct doubt *a, const struct doubt *b)
+static bool is_same_unknown(const struct unknown *a, const struct unknown *b)
 {
 	return a->service == b->service && !strcmp(a->id, b->id);
 }
@@ -58,15 +58,15 @@ static bool is_same_doubt(const struct doubt *a, const struct doubt *b)
 /* Copies what --may-stop and --assume have set. */
 static void keep_options(const struct model *from, struct model *to)
 {
-	const uint32_t nservices = count_own_services(from);
+	const uint32_t nservices = model_count_own_services(from);
 
 	for (uint32_t v = 0; v < nservices; v++)
 		to->services[v].may_stop |= from->services[v].may_stop;
-	ARRAY_EACH(assumed, from->doubts, from->ndoubts) {
+	ARRAY_EACH(assumed, from->unknowns, from->nunknowns) {
 		if (!assumed->is_assumed)
 			continue;
-		ARRAY_EACH(d, to->doubts, to->ndoubts)
-			d->is_assumed |= is_same_doubt(d, assumed);
+		ARRAY_EACH(u, to->unknowns, to->nunknowns)
+			u->is_assumed |= is_same_unknown(u, assumed);
 	}
 }
 
@@ -79,11 +79,11 @@ static struct model *change_members_in_memory(const struct model *m, const edit_
 	if (!edits->len)
 		return model_with_own_services(m);
 	VEC_EACH(edit, edits)
-		if (has_derived_members(m, edit->shard))
+		if (shard_has_derived_members(m, edit->shard))
 			return NULL;
 	if (!members_after_change(m, &change, &changed, &why))
 		return NULL;
-	imply_missing_roles(m, &changed);
+	edits_imply_roles(m, &changed);
 	return model_with_members(m, changed.at, changed.len);
 }
 
@@ -95,7 +95,7 @@ bool change_model(const struct model *m, const struct model_text *text,
 
 	*ret = (struct changed_model){0};
 	ARRAY_EACH(edit, change->edits, change->nedits) {
-		if (needs_loading && !why_unmovable(m, edit->shard))
+		if (needs_loading && !shard_why_unmovable(m, edit->shard))
 			vec_push(&written, *edit);
 		else
 			vec_push(&in_memory, *edit);

@@ -37,7 +37,7 @@ static void add_setting_words(struct strbuf *sb, const struct model *m,
 void sb_add_edit_group(struct strbuf *sb, const struct model *m, const struct edit_log *log,
                        size_t group)
 {
-	const struct model_change change = change_of_groups(log, group, group + 1);
+	const struct model_change change = edit_log_change(log, group, group + 1);
 	const size_t start = sb->len;
 
 	ARRAY_EACH(setting, change.settings, change.nsettings) {
@@ -69,7 +69,7 @@ void sb_add_edit_actions(struct strbuf *sb, const struct model *m, const struct 
 /* Returns NO_SHARD unless the action is about a member of one shard. */
 static uint32_t edited_shard(const struct model *m, const struct action *a)
 {
-	if (!changes_members(a) || restores_elsewhere(a) || a->place >= m->ndomains)
+	if (!action_changes_members(a) || action_restores_elsewhere(a) || a->place >= m->ndomains)
 		return NO_SHARD;
 	const struct service *sv = &m->services[a->service];
 
@@ -124,8 +124,8 @@ static bool read_setting(struct edit_reader *r, setting_edits *ret)
 	if (r->at > r->words.len)
 		return false;
 	const uint32_t service = service_named(r->m, word[1], strlen(word[1]));
-	if (service >= count_own_services(r->m) ||
-	    !make_setting_edit(service, word[2], word[3], renames ? word[4] : NULL, &setting))
+	if (service >= model_count_own_services(r->m) ||
+	    !setting_edit_of(service, word[2], word[3], renames ? word[4] : NULL, &setting))
 		return false;
 	vec_push(ret, setting);
 	r->at += is_word_at(r, r->at, "and");

@@ -7,8 +7,8 @@
 #include "model/names.h"
 #include "model/topology.h"
 
-bool make_setting_edit(uint32_t service, const char *key, const char *value, const char *replaces,
-                       struct setting_edit *ret)
+bool setting_edit_of(uint32_t service, const char *key, const char *value, const char *replaces,
+                     struct setting_edit *ret)
 {
 	if (!replaces)
 		replaces = "";
@@ -45,7 +45,7 @@ struct replica_edit edit_that_adds(const struct model *m, uint32_t shard, domain
 	                             implied_role(m, shard, &members, to)};
 }
 
-void imply_missing_roles(const struct model *m, changed_shards *changed)
+void edits_imply_roles(const struct model *m, changed_shards *changed)
 {
 	VEC_EACH(shard, changed)
 		VEC_EACH(member, &shard->members) {
@@ -64,7 +64,7 @@ static size_t settings_start(const struct edit_log *log, size_t group)
 	return group ? log->groups.at[group - 1].settings_end : 0;
 }
 
-struct model_change change_of_groups(const struct edit_log *log, size_t first, size_t end)
+struct model_change edit_log_change(const struct edit_log *log, size_t first, size_t end)
 {
 	struct model_change change = {
 		.nedits = edit_group_start(log, end) - edit_group_start(log, first),
@@ -127,7 +127,7 @@ static bool have_same_settings(const struct model_change *a, const struct model_
 	return !a->nsettings || !memcmp(a->settings, b->settings, a->nsettings * sizeof(*a->settings));
 }
 
-bool is_same_change(const struct model_change *a, const struct model_change *b)
+bool model_change_equals(const struct model_change *a, const struct model_change *b)
 {
 	if (a->nedits != b->nedits || !have_same_settings(a, b))
 		return false;
@@ -142,13 +142,13 @@ bool is_same_change(const struct model_change *a, const struct model_change *b)
 
 static bool is_same_group(const struct edit_log *a, const struct edit_log *b, size_t group)
 {
-	const struct model_change one = change_of_groups(a, group, group + 1);
-	const struct model_change other = change_of_groups(b, group, group + 1);
+	const struct model_change one = edit_log_change(a, group, group + 1);
+	const struct model_change other = edit_log_change(b, group, group + 1);
 
-	return is_same_change(&one, &other);
+	return model_change_equals(&one, &other);
 }
 
-size_t count_common_groups(const struct edit_log *a, const struct edit_log *b)
+size_t edit_log_common_groups(const struct edit_log *a, const struct edit_log *b)
 {
 	size_t n = 0;
 
@@ -229,7 +229,7 @@ static bool apply_edit(const struct model *m, const struct replica_edit *edit, m
 		sb_addf(why, "%s has no such replica on %s", name, place_name(m, edit->from));
 		return false;
 	}
-	if (is_move(edit)) {
+	if (edit_is_move(edit)) {
 		move_member(m, edit, members, member);
 		return true;
 	}
@@ -287,18 +287,18 @@ bool members_after_change(const struct model *m, const struct model_change *chan
 		if (!apply_edit(m, edit, members_to_change(m, edit->shard, &index, ret), why))
 			return false;
 	drop_unchanged_shards(m, ret);
-	vec_sort(ret, by_number);
+	vec_sort(ret, bisect_compare);
 	return true;
 }
 
 bool edit_members(const struct model *m, const struct edit_log *log, changed_shards *ret,
                   struct strbuf *why)
 {
-	const struct model_change change = change_of_groups(log, 0, log->made);
+	const struct model_change change = edit_log_change(log, 0, log->made);
 
 	if (!members_after_change(m, &change, ret, why))
 		return false;
-	imply_missing_roles(m, ret);
+	edits_imply_roles(m, ret);
 	return true;
 }
 
@@ -312,7 +312,7 @@ void members_after_moves(const struct model *m, const struct replica_move *moves
 
 		members->at[move->replica].place = members->at[move->replica].home = move->to;
 	}
-	vec_sort(ret, by_number);
+	vec_sort(ret, bisect_compare);
 }
 
 void changed_shards_release(changed_shards *changed)
@@ -322,12 +322,13 @@ void changed_shards_release(changed_shards *changed)
 	vec_free(changed);
 }
 
-bool have_same_result(const struct model *m, const struct edit_log *a, const struct edit_log *b)
+bool edits_have_same_result(const struct model *m, const struct edit_log *a,
+                            const struct edit_log *b)
 {
 	CLEANUP(changed_shards_release) changed_shards one = {0}, other = {0};
 	CLEANUP(sb_release) struct strbuf why = {0};
-	const struct model_change first = change_of_groups(a, 0, a->made);
-	const struct model_change second = change_of_groups(b, 0, b->made);
+	const struct model_change first = edit_log_change(a, 0, a->made);
+	const struct model_change second = edit_log_change(b, 0, b->made);
 	bool same = have_same_settings(&first, &second) && edit_members(m, a, &one, &why) &&
 	            edit_members(m, b, &other, &why) && one.len == other.len;
 

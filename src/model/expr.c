@@ -73,19 +73,19 @@ static bool complain_plainly(struct expr_reader *r, const char *text)
 
 static const char *closest_word(const char *wanted, const struct number_word *words)
 {
-	struct suggestion s = suggest_for(wanted);
+	struct did_you_mean s = did_you_mean_begin(wanted);
 
 	for (; words->word; words++)
-		suggest_offer(&s, words->word);
+		did_you_mean_offer(&s, words->word);
 	return s.released;
 }
 
 static const char *closest_of(const char *wanted, const char *const *words, size_t nwords)
 {
-	struct suggestion s = suggest_for(wanted);
+	struct did_you_mean s = did_you_mean_begin(wanted);
 
 	for (size_t i = 0; i < nwords; i++)
-		suggest_offer(&s, words[i]);
+		did_you_mean_offer(&s, words[i]);
 	return s.released;
 }
 

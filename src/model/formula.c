@@ -18,7 +18,7 @@ struct formula_reader {
 	const char *why; /* the first error, or NULL */
 };
 
-struct role_counts count_roles(const uint8_t *roles, uint32_t n)
+struct role_counts formula_count_roles(const uint8_t *roles, uint32_t n)
 {
 	struct role_counts counts = {{0}};
 
@@ -27,9 +27,11 @@ struct role_counts count_roles(const uint8_t *roles, uint32_t n)
 	return counts;
 }
 
-struct role_counts count_copies(const struct copies *copies, const uint8_t *roles, uint32_t n)
+struct role_counts formula_count_copies(const struct copies *copies, const uint8_t *roles,
+                                        uint32_t n)
 {
-	return copies->n ? (struct role_counts){{[ROLE_VOTER] = copies->all}} : count_roles(roles, n);
+	return copies->n ? (struct role_counts){{[ROLE_VOTER] = copies->all}} :
+	                   formula_count_roles(roles, n);
 }
 
 /* ---- errors ---- */
@@ -128,7 +130,7 @@ static int64_t read_digits(struct formula_reader *r)
 {
 	int64_t n = 0;
 
-	for (; is_digit(*r->at) && n <= LARGEST; r->at++)
+	for (; ascii_is_digit(*r->at) && n <= LARGEST; r->at++)
 		n = n * 10 + (*r->at - '0');
 	return in_range(r, n);
 }
@@ -165,7 +167,7 @@ static int64_t read_value(struct formula_reader *r)
 		return read_nested(r);
 	if (skip_blanks_to(r, "-"))
 		return -read_value(r);
-	if (is_digit(*r->at))
+	if (ascii_is_digit(*r->at))
 		return read_digits(r);
 
 	const char *word = r->at;

@@ -29,14 +29,14 @@ static void mark_counted_levels(const struct model *m, const struct service *sv,
 /* Marks the levels in `survive`, `spread` and `needs` of a service. */
 static void mark_required_levels(const struct service *sv, bool used[MAX_LEVELS + 1])
 {
-	ARRAY_EACH(goal, sv->survive, sv->nsurvive)
-		ARRAY_EACH(step, goal->steps, goal->nsteps)
+	ARRAY_EACH(requirement, sv->survive, sv->nsurvive)
+		ARRAY_EACH(step, requirement->steps, requirement->nsteps)
 			ARRAY_EACH(term, step->terms, step->nterms)
 				if (term->level != LEVEL_SHARED)
 					used[term->level] = true;
-	ARRAY_EACH(goal, sv->spread, sv->nspread)
-		if (goal->level != LEVEL_SHARED)
-			used[goal->level] = true;
+	ARRAY_EACH(requirement, sv->spread, sv->nspread)
+		if (requirement->level != LEVEL_SHARED)
+			used[requirement->level] = true;
 	ARRAY_EACH(need, sv->needs, sv->nneeds)
 		used[need->level] = true;
 }
@@ -57,7 +57,7 @@ static void find_used_levels(const struct model *m, bool ret[MAX_LEVELS + 1])
 		                     sizeof(attributes_unset)) != 0;
 }
 
-uint32_t deepest_path(const struct model *m, domain_id ret[MAX_LEVELS + 1])
+uint32_t levels_deepest_path(const struct model *m, domain_id ret[MAX_LEVELS + 1])
 {
 	uint32_t depth = m->nlevels;
 	domain_id d = 1;
@@ -77,8 +77,8 @@ static bool has_word(const char *name, const char *word)
 	size_t len = strlen(word);
 
 	for (const char *at = name; len && *at; at++)
-		if (!ascii_ncasecmp(at, word, len) && (at == name || !is_letter(at[-1])) &&
-		    !is_letter(at[len]))
+		if (!ascii_ncasecmp(at, word, len) && (at == name || !ascii_is_letter(at[-1])) &&
+		    !ascii_is_letter(at[len]))
 			return true;
 	return false;
 }
@@ -89,8 +89,8 @@ static bool is_cloud_zone(const char *name)
 	size_t len = strlen(name);
 	size_t digit = len > 3 && name[len - 2] == '-' ? len - 3 : len - 2;
 
-	return len > 3 && strchr(name, '-') && is_letter(*name) && is_letter(name[len - 1]) &&
-	       is_digit(name[digit]);
+	return len > 3 && strchr(name, '-') && ascii_is_letter(*name) &&
+	       ascii_is_letter(name[len - 1]) && ascii_is_digit(name[digit]);
 }
 
 /*
@@ -127,7 +127,7 @@ static bool is_machine_name(const struct model *m, const char *name)
 {
 	size_t len = strlen(name), word;
 
-	while (len && is_digit(name[len - 1]))
+	while (len && ascii_is_digit(name[len - 1]))
 		len--;
 	word = len && strchr("-_.", name[len - 1]) ? len - 1 : len;
 	bool found = has_name_of_level(name, "node") || (word == 1 && strchr("nN", *name) && name[len]);
@@ -139,10 +139,10 @@ static bool is_machine_name(const struct model *m, const char *name)
 	return found;
 }
 
-void find_right_levels(const struct model *m, uint8_t ret[MAX_LEVELS + 1])
+void levels_find_right(const struct model *m, uint8_t ret[MAX_LEVELS + 1])
 {
 	domain_id path[MAX_LEVELS + 1];
-	uint32_t depth = m->ndomains > 1 ? deepest_path(m, path) : 0;
+	uint32_t depth = m->ndomains > 1 ? levels_deepest_path(m, path) : 0;
 
 	memset(ret, 0, MAX_LEVELS + 1);
 	for (uint32_t level = 1; level <= depth && depth < m->nlevels; level++) {
@@ -206,11 +206,11 @@ static uint32_t rate_levels(const struct model *m, const domain_id *path, const 
 	return score;
 }
 
-uint32_t fitting_levels(const struct model *m, bool with_empty, uint8_t wanted, uint8_t deepest,
-                        uint8_t ret[MAX_LEVELS])
+uint32_t levels_that_fit(const struct model *m, bool with_empty, uint8_t wanted, uint8_t deepest,
+                         uint8_t ret[MAX_LEVELS])
 {
 	domain_id path[MAX_LEVELS + 1];
-	uint32_t depth = deepest_path(m, path), best = 0;
+	uint32_t depth = levels_deepest_path(m, path), best = 0;
 	bool used[MAX_LEVELS + 1] = {false};
 	struct level_choice all = all_levels(m);
 
@@ -242,7 +242,7 @@ uint32_t fitting_levels(const struct model *m, bool with_empty, uint8_t wanted, 
 static bool has_wrong_levels(const struct model *m)
 {
 	domain_id path[MAX_LEVELS + 1];
-	uint32_t depth = deepest_path(m, path);
+	uint32_t depth = levels_deepest_path(m, path);
 
 	for (uint32_t at = 1; at <= depth; at++)
 		for (uint8_t level = 1; level <= m->nlevels; level++)
@@ -251,12 +251,12 @@ static bool has_wrong_levels(const struct model *m)
 	return false;
 }
 
-const char **guess_levels(const struct model *m, struct arena *arena)
+const char **levels_guess(const struct model *m, struct arena *arena)
 {
 	uint8_t chosen[MAX_LEVELS];
 	bool taken[MAX_LEVELS + 1] = {false};
 	uint32_t n = m->default_levels && m->ndomains > 1 && has_wrong_levels(m) ?
-	                 fitting_levels(m, false, 0, 0, chosen) : 0;
+	                 levels_that_fit(m, false, 0, 0, chosen) : 0;
 
 	if (!n)
 		return NULL;

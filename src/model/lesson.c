@@ -19,11 +19,11 @@ static bool is_needed(const struct model *m, uint32_t service)
 	return false;
 }
 
-bool is_asked_about(const struct model *m, uint32_t service)
+bool lesson_asks_about(const struct model *m, uint32_t service)
 {
 	const struct service *sv = &m->services[service];
 
-	if (!sv->nshards || is_part_of_service(sv))
+	if (!sv->nshards || service_is_part(sv))
 		return false;
 	return sv->purpose != PURPOSE_CONTROL || !is_needed(m, service);
 }

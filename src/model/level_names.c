@@ -35,16 +35,16 @@ static bool is_same_level(const char *a, const char *b)
 	char one[MAX_LEVEL_WORD];
 	size_t len = strlen(a);
 
-	if (is_same_word(a, b))
+	if (text_is_same_word(a, b))
 		return true;
 	if (len < 3 || len >= MAX_LEVEL_WORD || ascii_lower(a[len - 1]) != 's')
 		return false;
 	memcpy(one, a, len - 1);
 	one[len - 1] = '\0';
-	return is_same_word(one, b);
+	return text_is_same_word(one, b);
 }
 
-const char *usual_level_name(const char *name)
+const char *level_usual_name(const char *name)
 {
 	for (size_t i = 0; i < COUNT_OF(level_names); i++)
 		if (is_same_level(name, level_names[i].name))
@@ -69,7 +69,7 @@ unsigned level_meant(const struct model *m, const char *name, size_t len)
 		return level;
 	memcpy(wanted, name, len);
 	wanted[len] = '\0';
-	const char *usual = usual_level_name(wanted);
+	const char *usual = level_usual_name(wanted);
 	level = level_called(m, usual);
 	for (size_t i = 0; i < COUNT_OF(level_names) && !level; i++)
 		if (!strcmp(level_names[i].usual, usual))
@@ -115,10 +115,10 @@ static bool names_machine(const char *name)
 
 static bool level_means(const struct model *m, unsigned level, const char *usual)
 {
-	return level && level <= m->nlevels && !strcmp(usual_level_name(m->levels[level - 1]), usual);
+	return level && level <= m->nlevels && !strcmp(level_usual_name(m->levels[level - 1]), usual);
 }
 
-bool is_level_of_unknown_kind(const struct model *m, unsigned level)
+bool level_has_unknown_kind(const struct model *m, unsigned level)
 {
 	const char *name = m->levels[level - 1];
 
@@ -131,17 +131,17 @@ unsigned level_of_system(const struct model *m, const char *name)
 
 	if (level || strcmp(name, "region") != 0)
 		return level;
-	return zones > 1 && is_level_of_unknown_kind(m, zones - 1) ? zones - 1 : 0;
+	return zones > 1 && level_has_unknown_kind(m, zones - 1) ? zones - 1 : 0;
 }
 
-domain_id machine_of(const struct model *m, domain_id d)
+domain_id domain_machine(const struct model *m, domain_id d)
 {
 	const unsigned machines = level_meant(m, "node", 4);
 
 	return machines && m->domains[d].level > machines ? domain_at_level(m, d, machines) : d;
 }
 
-bool is_machine_or_part(const struct model *m, domain_id d)
+bool domain_is_machine_or_part(const struct model *m, domain_id d)
 {
 	const unsigned level = m->domains[d].level, machines = level_meant(m, "node", 4);
 
@@ -149,21 +149,21 @@ bool is_machine_or_part(const struct model *m, domain_id d)
 		return level && level >= machines;
 	if (names_machine(m->levels[level - 1]))
 		return true;
-	return level > 1 && !has_children(m, d) && !has_usual_name(m->levels[level - 1]) &&
+	return level > 1 && !domain_has_children(m, d) && !has_usual_name(m->levels[level - 1]) &&
 	       !level_means(m, level - 1, "region");
 }
 
-bool is_disk(const struct model *m, domain_id d)
+bool domain_is_disk(const struct model *m, domain_id d)
 {
 	static const char *const disks[] = {"drive", "disk", "osd", "device", "ssd", "hdd", "nvme", NULL};
 	const unsigned level = m->domains[d].level;
 
-	return level && (machine_of(m, d) != d || is_one_of(m->levels[level - 1], disks));
+	return level && (domain_machine(m, d) != d || is_one_of(m->levels[level - 1], disks));
 }
 
 const char *level_name_for_network(const struct model *m, uint8_t level)
 {
-	const char *name = m->nlevels ? usual_level_name(m->levels[level ? level - 1 : 0]) : "";
+	const char *name = m->nlevels ? level_usual_name(m->levels[level ? level - 1 : 0]) : "";
 
 	if (level > 1 || !m->nlevels || has_usual_name(name))
 		return name;

@@ -25,7 +25,7 @@ void model_add_other_name(struct model *m, const char *name, const char *domain)
 	struct model_names *mn = m->names;
 	place_id place;
 
-	if (resolve_place(m, domain, strlen(domain), &place, NULL, 0, NULL) != RESOLVE_OK ||
+	if (place_resolve(m, domain, strlen(domain), &place, NULL, 0, NULL) != RESOLVE_OK ||
 	    place >= m->ndomains)
 		return;
 	table_add(&mn->other_index, other_name_key(name, strlen(name)), (uint32_t)mn->others.len);
@@ -67,7 +67,7 @@ static bool has_number(const char *name, size_t len, const char *domain)
 	size_t other = strlen(domain);
 
 	return other > len && !memcmp(domain + other - len, name, len) &&
-	       !is_digit(domain[other - len - 1]);
+	       !ascii_is_digit(domain[other - len - 1]);
 }
 
 /* Compares a name with those of all machines. */
@@ -84,13 +84,13 @@ static domain_id find_similar_name(const struct model *m, const char *name, size
 	return found;
 }
 
-bool find_other_name(const struct model *m, const char *name, place_id *ret)
+bool model_find_other_name(const struct model *m, const char *name, place_id *ret)
 {
 	const char *scheme = strstr(name, "://");
 
 	name = scheme ? scheme + 3 : name;
 	size_t len = strcspn(name, "/");
-	const char *colon = find_last_byte(name, ':', len);
+	const char *colon = text_find_last_byte(name, ':', len);
 	size_t host = colon && memchr(name, ':', len) == colon ? (size_t)(colon - name) : len;
 	/* a path names a domain only by the names of the file */
 	domain_id found = len && (scheme || !name[len]) ? find_added_name(m, name, len) : ROOT;

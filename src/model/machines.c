@@ -131,7 +131,8 @@ static enum machine_use use_among_clusters(const struct machines *k, uint32_t se
 		return MACHINE_USABLE;
 	const struct service *all = k->m->services;
 	bool lists_machines = all[service].nshards == 1 || all[other].nshards == 1;
-	return lists_machines && is_machine_or_part(k->m, d) ? MACHINE_DEDICATED : MACHINE_LAST_CHOICE;
+	return lists_machines && domain_is_machine_or_part(k->m, d) ? MACHINE_DEDICATED :
+	                                                              MACHINE_LAST_CHOICE;
 }
 
 void machines_begin(struct machines *k, const struct model *m)
@@ -241,17 +242,18 @@ enum machine_use *machine_uses(const struct machines *k, uint32_t service)
 	return uses;
 }
 
-void find_witness_sites(const struct model *m, bool *ret)
+void machines_find_witness_sites(const struct model *m, bool *ret)
 {
 	enum { HAS_DATA = 1, HAS_WITNESS = 2 };
 	CLEANUP(free_pointer) uint8_t *has = xcalloc(m->ndomains, sizeof(*has));
-	const uint32_t nshards = count_own_shards(m);
+	const uint32_t nshards = model_count_own_shards(m);
 
-	for (uint32_t g = 0; g < nshards; g++) {
-		const uint8_t *roles = shard_roles(m, g);
+	for (uint32_t shard = 0; shard < nshards; shard++) {
+		const uint8_t *roles = shard_roles(m, shard);
 
-		for (uint32_t i = 0; i < shard_size(m, g); i++)
-			has[shard_places(m, g)[i]] |= role_info[roles[i]].holds_data ? HAS_DATA : HAS_WITNESS;
+		for (uint32_t i = 0; i < shard_size(m, shard); i++)
+			has[shard_places(m, shard)[i]] |= role_info[roles[i]].holds_data ? HAS_DATA :
+			                                                                   HAS_WITNESS;
 	}
 	for (domain_id d = m->ndomains - 1; d > ROOT; d--)
 		has[m->domains[d].parent] |= has[d];

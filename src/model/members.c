@@ -79,7 +79,7 @@ static bool outlasts_restore(const struct listed_member *member)
 	return member->role == ROLE_BACKUP || member->was == NEW_MEMBER;
 }
 
-bool has_only_new_copies(const member_list *members)
+bool members_are_all_new_copies(const member_list *members)
 {
 	VEC_EACH(member, members)
 		if (!outlasts_restore(member))
@@ -106,7 +106,7 @@ enum member_change members_change(const struct model *m, const struct action *a,
 	member_list then = {0};
 	enum member_change change;
 
-	if (restores_elsewhere(a))
+	if (action_restores_elsewhere(a))
 		return add_restored_member(a, members);
 	for (size_t i = 0; i < members->len; i++)
 		vec_push(&then, members->at[i]);
@@ -160,8 +160,8 @@ static void add_semantics(struct model *m, const struct service *was, struct ser
 	for (uint32_t i = 0; i < was->nby_roles; i++)
 		vec_push(&all, was->by_roles[i]);
 	for (size_t k = 0; k < n; k++) {
-		uint32_t g = changed[k].shard, roles = m->shards[g].roles;
-		bool known = g - sv->first_shard >= sv->nshards;
+		uint32_t shard = changed[k].shard, roles = m->shards[shard].roles;
+		bool known = shard - sv->first_shard >= sv->nshards;
 
 		for (size_t i = 0; i < all.len && !known; i++)
 			known = all.at[i].roles == roles;
@@ -170,7 +170,7 @@ static void add_semantics(struct model *m, const struct service *was, struct ser
 				roles, semantics_with(m, was, m->rolesets[roles].roles,
 				                      m->rolesets[roles].len, &m->arena)});
 	}
-	sort_stable(all.at, all.len, sizeof(*all.at), by_number);
+	sort_stable(all.at, all.len, sizeof(*all.at), bisect_compare);
 	sv->by_roles = arena_copy(&m->arena, all.at, all.len * sizeof(*all.at));
 	sv->nby_roles = (uint32_t)all.len;
 	sv->sem = *semantics_of_roles(sv, m->shards[sv->first_shard].roles);
@@ -183,13 +183,13 @@ static void copy_replicas(const struct model *m, const struct new_members *chang
 	size_t k = 0;
 
 	vec_reserve(&replicas, m->nreplicas + 1ul);
-	for (uint32_t g = 0; g < m->nshards; g++) {
-		bool other = k < n && changed[k].shard == g;
-		uint32_t len = other ? (uint32_t)changed[k].members.len : shard_size(m, g);
+	for (uint32_t shard = 0; shard < m->nshards; shard++) {
+		bool other = k < n && changed[k].shard == shard;
+		uint32_t len = other ? (uint32_t)changed[k].members.len : shard_size(m, shard);
 
-		ret->first_replica[g] = (uint32_t)replicas.len;
+		ret->first_replica[shard] = (uint32_t)replicas.len;
 		for (uint32_t i = 0; i < len; i++)
-			vec_push(&replicas, other ? changed[k].members.at[i].place : shard_places(m, g)[i]);
+			vec_push(&replicas, other ? changed[k].members.at[i].place : shard_places(m, shard)[i]);
 		k += other;
 	}
 	ret->first_replica[m->nshards] = ret->nreplicas = (uint32_t)replicas.len;
@@ -213,9 +213,9 @@ static void copy_homes(const struct model *m, const struct new_members *changed,
 	if (!m->homes && !has_moved_replica(changed, n))
 		return;
 	ret->homes = arena_copy(&ret->arena, ret->replicas, ret->nreplicas * sizeof(*ret->homes));
-	for (uint32_t g = 0; g < m->nshards && m->homes; g++)
-		for (uint32_t i = 0; i < shard_size(m, g) && i < shard_size(ret, g); i++)
-			ret->homes[ret->first_replica[g] + i] = member_home(m, g, i);
+	for (uint32_t shard = 0; shard < m->nshards && m->homes; shard++)
+		for (uint32_t i = 0; i < shard_size(m, shard) && i < shard_size(ret, shard); i++)
+			ret->homes[ret->first_replica[shard] + i] = member_home(m, shard, i);
 	for (size_t k = 0; k < n; k++)
 		for (size_t i = 0; i < changed[k].members.len; i++)
 			ret->homes[ret->first_replica[changed[k].shard] + i] = changed[k].members.at[i].home;

@@ -48,7 +48,7 @@ void model_free(struct model *m)
 
 uint32_t model_service_of(const struct model *m, uint32_t shard)
 {
-	return (uint32_t)last_upto(m->services, m->nservices, sizeof(*m->services), shard);
+	return (uint32_t)bisect_last_upto(m->services, m->nservices, sizeof(*m->services), shard);
 }
 
 const domain_id *place_domains(const struct model *m, const place_id *p, uint32_t *ret_n)
@@ -69,7 +69,7 @@ bool place_covers(const struct model *m, place_id p, domain_id d)
 	return n;
 }
 
-uint32_t owner_of_service(const struct model *m, uint32_t service)
+uint32_t service_owner(const struct model *m, uint32_t service)
 {
 	return m->services[service].implied ? m->services[service].owner : service;
 }
@@ -83,7 +83,7 @@ domain_id domain_at_level(const struct model *m, domain_id d, unsigned level)
 	return d;
 }
 
-uint8_t lowest_level(const struct model *m)
+uint8_t model_lowest_level(const struct model *m)
 {
 	uint8_t level = (uint8_t)m->nlevels;
 
@@ -127,7 +127,7 @@ struct attributes place_attributes(const struct model *m, place_id p)
 	if (p >= m->ndomains)
 		return m->shared[p - m->ndomains].attributes;
 	const struct domain_attributes *own = m->nown_attributes
-		? bsearch(&p, m->own_attributes, m->nown_attributes, sizeof(*own), by_number) : NULL;
+		? bsearch(&p, m->own_attributes, m->nown_attributes, sizeof(*own), bisect_compare) : NULL;
 	return own ? merge_attributes(m->level_attributes[m->domains[p].level], &own->attributes)
 	           : m->level_attributes[m->domains[p].level];
 }
@@ -145,7 +145,7 @@ static bool may_have_data(const struct semantics *sem)
 	return sem->data_in == DATA_IN_MEMBERS ? sem->min_fragments > 0 : sem->data_in == DATA_IN_NEEDS;
 }
 
-const struct need *first_storage(const struct model *m, const struct service *sv)
+const struct need *service_first_storage(const struct model *m, const struct service *sv)
 {
 	ARRAY_EACH(need, sv->needs, sv->nneeds) {
 		const struct service *needed = &m->services[need->service];
@@ -156,16 +156,16 @@ const struct need *first_storage(const struct model *m, const struct service *sv
 	return NULL;
 }
 
-bool has_one_server(const struct model *m, uint32_t g)
+bool shard_has_one_server(const struct model *m, uint32_t shard)
 {
 	uint32_t n = 0;
 
-	ARRAY_EACH(role, shard_roles(m, g), shard_size(m, g))
+	ARRAY_EACH(role, shard_roles(m, shard), shard_size(m, shard))
 		n += *role != ROLE_BACKUP;
 	return n == 1;
 }
 
-uint32_t count_own_services(const struct model *m)
+uint32_t model_count_own_services(const struct model *m)
 {
 	uint32_t n = m->nservices;
 

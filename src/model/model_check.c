@@ -63,16 +63,16 @@ static const char *check_services(const struct model *m)
 	return next == m->nshards ? NULL : "some groups belong to no service";
 }
 
-static const char *check_shard(const struct model *m, uint32_t g)
+static const char *check_shard(const struct model *m, uint32_t shard)
 {
-	uint32_t size = m->first_replica[g + 1] - m->first_replica[g];
+	uint32_t size = m->first_replica[shard + 1] - m->first_replica[shard];
 
-	if (m->first_replica[g + 1] < m->first_replica[g] || size > MAX_REPLICAS)
+	if (m->first_replica[shard + 1] < m->first_replica[shard] || size > MAX_REPLICAS)
 		return "a group's replicas don't begin where those before it end";
-	if (m->shards[g].roles >= m->nrolesets || m->rolesets[m->shards[g].roles].len != size)
+	if (m->shards[shard].roles >= m->nrolesets || m->rolesets[m->shards[shard].roles].len != size)
 		return "a group has not as many roles as replicas";
 	for (uint32_t i = 0; i < size; i++)
-		if (shard_places(m, g)[i] >= m->ndomains || shard_roles(m, g)[i] >= ROLES)
+		if (shard_places(m, shard)[i] >= m->ndomains || shard_roles(m, shard)[i] >= ROLES)
 			return "a replica sits on no domain, or has no role";
 	return NULL;
 }
@@ -81,8 +81,8 @@ static const char *check_shards(const struct model *m)
 {
 	const char *wrong = m->first_replica[0] ? "the first group's replicas are not the first" : NULL;
 
-	for (uint32_t g = 0; !wrong && g < m->nshards; g++)
-		wrong = check_shard(m, g);
+	for (uint32_t shard = 0; !wrong && shard < m->nshards; shard++)
+		wrong = check_shard(m, shard);
 	return wrong                                        ? wrong :
 	       m->first_replica[m->nshards] == m->nreplicas ? NULL :
 	                                                      "some replicas belong to no group";

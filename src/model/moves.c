@@ -8,12 +8,13 @@
 /* Returns NULL if the file lists the replicas of the shard. */
 static const struct unlisted_shards *find_unlisted(const struct model *m, uint32_t shard)
 {
-	const size_t next = first_from(m->unlisted, m->nunlisted, sizeof(*m->unlisted), shard + 1);
+	const size_t next = bisect_first_from(m->unlisted, m->nunlisted, sizeof(*m->unlisted),
+	                                      shard + 1);
 
 	return next && shard < m->unlisted[next - 1].end ? &m->unlisted[next - 1] : NULL;
 }
 
-bool has_derived_members(const struct model *m, uint32_t shard)
+bool shard_has_derived_members(const struct model *m, uint32_t shard)
 {
 	const struct unlisted_shards *unlisted = find_unlisted(m, shard);
 
@@ -21,7 +22,7 @@ bool has_derived_members(const struct model *m, uint32_t shard)
 	       (unlisted && unlisted->origin == SHARDS_DERIVED);
 }
 
-const char *why_unmovable(const struct model *m, uint32_t shard)
+const char *shard_why_unmovable(const struct model *m, uint32_t shard)
 {
 	static const char *const reasons[] = {
 		[SHARDS_IMPORTED] =

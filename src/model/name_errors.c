@@ -29,23 +29,23 @@ static void add_candidates(struct strbuf *sb, const struct model *m, const place
 }
 
 /* Offers the names of children of `above`, or all names for NO_PLACE. */
-static void offer_names(const struct model *m, place_id above, struct suggestion *s)
+static void offer_names(const struct model *m, place_id above, struct did_you_mean *s)
 {
 	if (above < m->ndomains) {
 		for (domain_id d = above + 1; d < m->domains[above].end; d = m->domains[d].end)
-			suggest_offer(s, str_text(m->strings, m->domains[d].name));
+			did_you_mean_offer(s, str_text(m->strings, m->domains[d].name));
 		return;
 	}
 	for (size_t i = 0; i < m->names->names.len; i++)
-		suggest_offer(s, str_text(m->strings, m->names->names.at[i]));
+		did_you_mean_offer(s, str_text(m->strings, m->names->names.at[i]));
 	for (uint32_t i = 0; i < m->nshared; i++)
-		suggest_offer(s, str_text(m->strings, m->shared[i].name));
+		did_you_mean_offer(s, str_text(m->strings, m->shared[i].name));
 }
 
 static bool is_name(const struct model *m, place_id above, const char *text, size_t len)
 {
 	if (above < m->ndomains)
-		return child_named(m, above, text, len) != NO_DOMAIN;
+		return domain_child_named(m, above, text, len) != NO_DOMAIN;
 	return owners_of(m->names, str_find(m->strings, text, len)).len;
 }
 
@@ -53,14 +53,14 @@ static bool is_known(const struct model *m, const char *ref)
 {
 	place_id unused;
 
-	return resolve_place(m, ref, strlen(ref), &unused, NULL, 0, NULL) != RESOLVE_UNKNOWN;
+	return place_resolve(m, ref, strlen(ref), &unused, NULL, 0, NULL) != RESOLVE_UNKNOWN;
 }
 
 /* Suggests corrections for one part of a reference. They include the text before that part. */
-static struct suggestion correct_part(const struct model *m, place_id above, const char *before,
-                                      const char *part, struct arena *arena)
+static struct did_you_mean correct_part(const struct model *m, place_id above, const char *before,
+                                        const char *part, struct arena *arena)
 {
-	struct suggestion s = suggest_for(part);
+	struct did_you_mean s = did_you_mean_begin(part);
 	size_t kept = 0;
 
 	if (is_name(m, above, part, strlen(part))) {
@@ -84,8 +84,8 @@ static struct suggestion correct_part(const struct model *m, place_id above, con
  * Corrects a reference part by part from the top, and suggests complete references. With
  * `released`, only the field `released` of the result is valid.
  */
-static struct suggestion correct_reference(const struct model *m, const char *ref,
-                                           struct arena *arena, bool released)
+static struct did_you_mean correct_reference(const struct model *m, const char *ref,
+                                             struct arena *arena, bool released)
 {
 	place_id above = *ref == '/' ? ROOT : NO_PLACE;
 	const char *before = *ref == '/' ? "/" : "", *good;
@@ -93,14 +93,15 @@ static struct suggestion correct_reference(const struct model *m, const char *re
 	ref += *ref == '/';
 	for (unsigned parts = 1;; parts++) {
 		size_t len = strcspn(ref, "/");
-		struct suggestion s = correct_part(m, above, before, arena_strndup(arena, ref, len), arena);
+		struct did_you_mean s = correct_part(m, above, before, arena_strndup(arena, ref, len),
+		                                     arena);
 
 		good = released ? s.released : s.best;
 		if (!good || !ref[len] || parts == MAX_LEVELS) {
 			s.released = s.released && is_known(m, s.released) ? s.released : NULL;
 			return s;
 		}
-		if (resolve_place(m, good, strlen(good), &above, NULL, 0, NULL) != RESOLVE_OK)
+		if (place_resolve(m, good, strlen(good), &above, NULL, 0, NULL) != RESOLVE_OK)
 			above = NO_PLACE;
 		before = arena_printf(arena, "%s/", good);
 		ref += len + 1;
@@ -137,11 +138,11 @@ static domain_id find_with_gaps(const struct model *m, const char *ref, size_t l
 }
 
 /* Returns suggestions for an unknown reference. */
-static struct suggestion suggest_places(const struct model *m, const char *ref, size_t len,
-                                        struct arena *arena, bool released)
+static struct did_you_mean suggest_places(const struct model *m, const char *ref, size_t len,
+                                          struct arena *arena, bool released)
 {
 	domain_id gapped = find_with_gaps(m, ref, len);
-	struct suggestion s = {0};
+	struct did_you_mean s = {0};
 
 	if (gapped == NO_DOMAIN)
 		return correct_reference(m, arena_strndup(arena, ref, len), arena, released);
@@ -180,19 +181,19 @@ static void add_examples(struct strbuf *sb, const struct model *m)
 		sb_addf(sb, " and %u more", (unsigned)(m->ndomains - 1 - listed));
 }
 
-struct name_error resolve_why(const struct model *m, const char *ref, size_t len,
-                              struct arena *arena)
+struct name_error place_resolve_why(const struct model *m, const char *ref, size_t len,
+                                    struct arena *arena)
 {
 	place_id unused, candidates[MAX_LISTED];
 	size_t n = 0;
 	struct strbuf sb = {0}, identity = {0}, examples = {0};
 
-	if (resolve_place(m, ref, len, &unused, candidates, MAX_LISTED, &n) == RESOLVE_AMBIGUOUS) {
+	if (place_resolve(m, ref, len, &unused, candidates, MAX_LISTED, &n) == RESOLVE_AMBIGUOUS) {
 		sb_add_quoted(&sb, ref, len);
 		add_candidates(&sb, m, candidates, n);
 		sb_add(&identity, sb_text(&sb));
 	} else {
-		struct suggestion s = suggest_places(m, ref, len, arena, false);
+		struct did_you_mean s = suggest_places(m, ref, len, arena, false);
 
 		sb_add(&sb, "no domain is named ");
 		sb_add_quoted(&sb, ref, len);

@@ -30,7 +30,7 @@ static const char *resolved_text(struct resolver *r, enum quorum_field field)
 	const char *text = r->texts->of[field], *why;
 	CLEANUP(sb_release) struct strbuf sb = {0};
 
-	if (!text || !has_formula(text))
+	if (!text || !formula_is_in_text(text))
 		return text;
 	if (sb_add_formulas(&sb, text, r->counts, r->arena, &why))
 		return arena_strdup(r->arena, sb_text(&sb));
@@ -79,7 +79,7 @@ static void resolve_rebuild(struct resolver *r, struct semantics *sem)
 	if (!text)
 		return;
 	for (const char *c = text; *c && number <= MAX_REBUILD; c++)
-		number = is_digit(*c) ? number * 10 + (uint32_t)(*c - '0') : MAX_REBUILD + 1;
+		number = ascii_is_digit(*c) ? number * 10 + (uint32_t)(*c - '0') : MAX_REBUILD + 1;
 	if (*text && number <= MAX_REBUILD)
 		sem->min_fragments = number;
 	else
@@ -135,7 +135,7 @@ static void resolve_others(struct resolver *r, struct semantics *sem)
 	resolve_duration(r, r->texts->switchover, &sem->switchover);
 }
 
-uint32_t resolve_quorums(const struct model *m, const struct quorum_texts *texts,
+uint32_t quorums_resolve(const struct model *m, const struct quorum_texts *texts,
                          const struct role_counts *counts, struct arena *arena,
                          struct semantics *sem, struct quorum_error ret[QUORUM_FIELDS])
 {
@@ -158,11 +158,11 @@ uint32_t resolve_quorums(const struct model *m, const struct quorum_texts *texts
 struct semantics semantics_with(const struct model *m, const struct service *sv,
                                 const uint8_t *roles, uint32_t n, struct arena *arena)
 {
-	struct role_counts counts = count_copies(&sv->sem.copies, roles, n);
+	struct role_counts counts = formula_count_copies(&sv->sem.copies, roles, n);
 	struct quorum_error errors[QUORUM_FIELDS];
 	struct semantics sem = sv->sem;
 
-	if (!sv->formulas || !resolve_quorums(m, sv->formulas, &counts, arena, &sem, errors))
+	if (!sv->formulas || !quorums_resolve(m, sv->formulas, &counts, arena, &sem, errors))
 		return sem;
 	return sv->sem;
 }

@@ -49,7 +49,7 @@ static uint8_t deepest_local_level(const struct expr *e, uint8_t level)
 	return level;
 }
 
-uint8_t local_quorum_level(const struct semantics *sem, enum target t)
+uint8_t semantics_local_quorum_level(const struct semantics *sem, enum target t)
 {
 	const struct quorums *q = &sem->quorums;
 
@@ -63,17 +63,17 @@ uint8_t local_quorum_level(const struct semantics *sem, enum target t)
 
 const struct semantics *semantics_of_roles(const struct service *sv, uint32_t roles)
 {
-	size_t i = first_from(sv->by_roles, sv->nby_roles, sizeof(*sv->by_roles), roles);
+	size_t i = bisect_first_from(sv->by_roles, sv->nby_roles, sizeof(*sv->by_roles), roles);
 
 	return i < sv->nby_roles && sv->by_roles[i].roles == roles ? &sv->by_roles[i].sem : &sv->sem;
 }
 
 bool semantics_elect_leader(const struct semantics *sem)
 {
-	return sem->has_leader && writes_need_majority(sem);
+	return sem->has_leader && semantics_need_majority(sem);
 }
 
-bool writes_need_majority(const struct semantics *sem)
+bool semantics_need_majority(const struct semantics *sem)
 {
 	const struct expr *write = &sem->quorums.write;
 

@@ -43,15 +43,15 @@ static void fill_rows(const struct model *m, struct csr *rows)
 	CLEANUP(free_pointer) uint32_t *last = xmalloc(m->ndomains * sizeof(*last));
 
 	memset(last, 0xff, m->ndomains * sizeof(*last));
-	for (uint32_t g = 0; g < m->nshards; g++)
-		for (uint32_t i = m->first_replica[g]; i < m->first_replica[g + 1]; i++) {
+	for (uint32_t shard = 0; shard < m->nshards; shard++)
+		for (uint32_t i = m->first_replica[shard]; i < m->first_replica[shard + 1]; i++) {
 			domain_id d = m->replicas[i];
 
-			if (last[d] != g && rows->at)
-				csr_put(rows, d, g);
-			else if (last[d] != g)
+			if (last[d] != shard && rows->at)
+				csr_put(rows, d, shard);
+			else if (last[d] != shard)
 				csr_count(rows, d);
-			last[d] = g;
+			last[d] = shard;
 		}
 }
 
@@ -79,7 +79,7 @@ static struct located_replica *sort_replicas(const struct model *m, uint32_t sha
 
 	for (uint32_t i = 0; i < n; i++)
 		replicas[i] = (struct located_replica){shard_places(m, shard)[i], (uint16_t)i};
-	sort_stable(replicas, n, sizeof(*replicas), by_number);
+	sort_stable(replicas, n, sizeof(*replicas), bisect_compare);
 	return replicas;
 }
 
@@ -94,9 +94,10 @@ struct replica_range replicas_between(const struct model *m, uint32_t shard, dom
 	if (at == index->sorted.len)
 		vec_push(&index->sorted, sort_replicas(m, shard));
 	const struct located_replica *all = index->sorted.at[at];
-	const size_t from = first_from(all, n, sizeof(*all), first);
+	const size_t from = bisect_first_from(all, n, sizeof(*all), first);
 
-	return (struct replica_range){all + from, first_from(all + from, n - from, sizeof(*all), end)};
+	return (struct replica_range){all + from,
+	                              bisect_first_from(all + from, n - from, sizeof(*all), end)};
 }
 
 size_t model_index_bytes(const struct model *m)

@@ -37,7 +37,7 @@ struct single_shard_model *single_shard_model_new(const struct model *m,
 	s->model.nreplicas = n;
 	s->model.rolesets = &s->roles;
 	s->model.nrolesets = 1;
-	s->model.ndoubts = 0;
+	s->model.nunknowns = 0;
 	model_index_new(&s->model);
 	return s;
 }

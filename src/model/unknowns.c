@@ -1,4 +1,4 @@
-/* unknowns - looks up, adds and settles the doubts of a model */
+/* unknowns - looks up, adds and settles the unknowns of a model */
 #include "model/unknowns.h"
 
 #include <string.h>
@@ -6,45 +6,46 @@
 #include "base/glob.h"
 #include "model/model.h"
 
-const char *const reading_names[READINGS] = {
-	[READING_NONE] = "none",         [READING_STATE] = "state",   [READING_MORE] = "more",
-	[READING_LOCATION] = "location", [READING_VALUE] = "value",   [READING_SERVICE] = "service",
-	[READING_MANUAL] = "manual",     [READING_COPIES] = "copies", [READING_SPREAD] = "spread",
-	[READING_STATED] = "stated",     [READING_BUDGET] = "budget", [READING_EVICTION] = "eviction",
-	[READING_LEADER] = "leader",     [READING_PLACE] = "place",   [READING_CLIENTS] = "clients",
+const char *const interpretation_names[INTERPRETATIONS] = {
+	[INTERPRET_NONE] = "none",       [INTERPRET_STATE] = "state", [INTERPRET_MORE] = "more",
+	[INTERPRET_LOCATION] = "location", [INTERPRET_VALUE] = "value", [INTERPRET_SERVICE] = "service",
+	[INTERPRET_MANUAL] = "manual",   [INTERPRET_COPIES] = "copies", [INTERPRET_SPREAD] = "spread",
+	[INTERPRET_STATED] = "stated",   [INTERPRET_BUDGET] = "budget",
+	[INTERPRET_EVICTION] = "eviction",
+	[INTERPRET_LEADER] = "leader",   [INTERPRET_PLACE] = "place", [INTERPRET_CLIENTS] = "clients",
 };
 
-const struct doubt *first_doubt_from(const struct model *m, uint32_t service)
+const struct unknown *unknowns_first_from(const struct model *m, uint32_t service)
 {
-	uint32_t low = 0, high = m->ndoubts;
+	uint32_t low = 0, high = m->nunknowns;
 
 	while (low < high) {
 		uint32_t middle = low + (high - low) / 2;
 
-		if (m->doubts[middle].service < service)
+		if (m->unknowns[middle].service < service)
 			low = middle + 1;
 		else
 			high = middle;
 	}
-	return m->doubts + low;
+	return m->unknowns + low;
 }
 
 bool model_assume(struct model *m, const char *pattern)
 {
 	bool found = false;
 
-	ARRAY_EACH(d, m->doubts, m->ndoubts)
-		if (!strcmp(d->id, pattern) || glob_matches(pattern, d->id)) {
-			d->is_assumed = true;
+	ARRAY_EACH(u, m->unknowns, m->nunknowns)
+		if (!strcmp(u->id, pattern) || glob_matches(pattern, u->id)) {
+			u->is_assumed = true;
 			found = true;
 		}
 	return found;
 }
 
-bool is_leader_unknown(const struct model *m, uint32_t service)
+bool service_has_unknown_leader(const struct model *m, uint32_t service)
 {
-	DOUBTS_EACH(d, m, service)
-		if (d->reading == READING_LEADER && !d->is_assumed)
+	UNKNOWNS_EACH(u, m, service)
+		if (u->interpretation == INTERPRET_LEADER && !u->is_assumed)
 			return true;
 	return false;
 }

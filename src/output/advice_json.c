@@ -17,7 +17,7 @@ static void json_edit(struct json *j, const struct advice *a, size_t i)
 {
 	const struct model *m = j->model;
 	const struct replica_edit *edit = &a->change.edits[i];
-	const domain_id around = parent_of_new_machine(a, i);
+	const domain_id around = advice_parent_of_new_machine(a, i);
 
 	json_add(j, "{do: %s, service: name %u, shard: name %u", verb_of_edit(edit),
 	         m->services[model_service_of(m, edit->shard)].name, m->shards[edit->shard].name);

@@ -6,18 +6,18 @@
 #include "output/export_status.h"
 
 /* `now` may be NULL. */
-static inline void add_already_down(struct answer_form *a, const struct export_status *now)
+static inline void add_already_down(struct document *doc, const struct export_status *now)
 {
 	CLEANUP(sb_release) struct strbuf down = {0};
 
-	if (!now || !any_down(now))
+	if (!now || !export_status_any_down(now))
 		return;
 	sb_add_down(&down, now);
 	if (now->scenario)
-		answer_line(a, LABEL_DOWN_ALREADY, "%s (scenario '{text %s}')", sb_text(&down),
-		            now->scenario);
+		document_line(doc, LABEL_DOWN_ALREADY, "%s (scenario '{text %s}')", sb_text(&down),
+		              now->scenario);
 	else
-		answer_line(a, LABEL_DOWN_ALREADY, "%s", sb_text(&down));
+		document_line(doc, LABEL_DOWN_ALREADY, "%s", sb_text(&down));
 }
 
 #endif

@@ -294,7 +294,7 @@ static void set_argument(struct value *v, const struct model *m, char kind, bool
 		if (real >= 0 || !optional)
 			value_real(v, real);
 	} else {
-		intmax_t n = next_integer(type, ap);
+		intmax_t n = sb_next_integer(type, ap);
 
 		if ((n || !optional) && (kind != 'p' || n != NO_PLACE))
 			set_number(v, m, kind, n);
@@ -325,7 +325,7 @@ struct value *values_set(struct value *v, const struct model *m, const char *for
 		const char *type = form;
 		form += *type == 'z' || *type == 'j' ? 2 : 1;
 		if (is_shard) {
-			set_shard_names(v, m, (uint32_t)next_integer(type, &ap));
+			set_shard_names(v, m, (uint32_t)sb_next_integer(type, &ap));
 			v += 2;
 		} else {
 			set_argument(v, m, kind, optional, type, &ap);

@@ -15,37 +15,37 @@
 enum { SERVICES_IN_TABLE = 30, NAMES_IN_LINE = 4 };
 typedef VEC(uint32_t) named_ids;
 
-void print_cuts_answer(FILE *out, struct analysis *analysis, const struct cuts_report *r);
+void print_cuts_text(FILE *out, struct analysis *analysis, const struct cuts_report *r);
 /* Prints one table for all targets, as text or CSV. */
 void print_single_points(FILE *out, enum format format, struct analysis *analysis,
                          const struct cuts_report *r);
-void print_odds_answer(FILE *out, struct analysis *analysis, const struct odds_report *r);
-void print_latency_answer(FILE *out, const struct latency_report *r);
-void print_traffic_answer(FILE *out, const struct model *m, const struct traffic *t,
-                          const struct traffic_report *r);
-void print_compare_answer(FILE *out, const struct file_profiles *c, struct text_look look);
+void print_odds_text(FILE *out, struct analysis *analysis, const struct odds_report *r);
+void print_latency_text(FILE *out, const struct latency_report *r);
+void print_traffic_text(FILE *out, const struct model *m, const struct traffic *t,
+                        const struct traffic_report *r);
+void print_compare_text(FILE *out, const struct file_profiles *c, struct text_look look);
 
-/* ---- design_parts.c. Texts belong to the answer. ---- */
+/* ---- design_parts.c. Texts belong to the document. ---- */
 
-const char *design_service_name(struct answer_form *a, uint32_t service);
-const char *design_service_names(struct answer_form *a, const named_ids *services);
+const char *design_service_name(struct document *doc, uint32_t service);
+const char *design_service_names(struct document *doc, const named_ids *services);
 /* Begins a row with the name of a service, and explains a name that the file doesn't have. */
-void begin_design_row(struct answer_form *a, uint32_t service);
+void begin_design_row(struct document *doc, uint32_t service);
 /* Returns "detect 9 s + elect 2 s" for a known RTO, and says where such times come from. */
-const char *explain_recovery_time(struct answer_form *a, uint32_t shard, const struct outcome *o);
+const char *explain_recovery_time(struct document *doc, uint32_t shard, const struct outcome *o);
 /* Returns a time with two digits, for estimates: "6.6 h". */
-const char *rough_seconds(struct answer_form *a, double seconds);
-const char *rough_upper_bound(struct answer_form *a, double seconds);
+const char *rough_seconds(struct document *doc, double seconds);
+const char *rough_upper_bound(struct document *doc, double seconds);
 /* Says that their own outages are left out. */
-void add_external_services(struct answer_form *a);
+void add_external_services(struct document *doc);
 
 bool cuts_include_shard(const struct model *m, const struct cuts_report *r, uint32_t shard);
 /* The cut sets of a service have the effect of its parts, so text has these only on request. */
 bool cuts_show_shard(const struct model *m, const struct cuts_report *r, uint32_t shard);
 /* Names the services that are broken without a failure. */
-void add_broken_services(struct answer_form *a, enum target target, const named_ids *services);
+void add_broken_services(struct document *doc, enum target target, const named_ids *services);
 /* Names the levels that aren't in the set. Returns whether there are any. */
-bool add_skipped_levels(struct answer_form *a, const struct level_set *levels);
+bool add_skipped_levels(struct document *doc, const struct level_set *levels);
 
 /* ---- write_path.c ---- */
 
@@ -64,9 +64,9 @@ struct timed_write find_timed_write(const struct model *m, const struct rtts *rt
 /* Returns "a quorum" or "its only copy". */
 const char *name_awaited_copies(const struct timed_write *w);
 /* Returns "az a to b" for the longest round trip, or NULL if there is none between replicas. */
-const char *name_round_trip(struct answer_form *a, const struct timed_write *w);
+const char *name_round_trip(struct document *doc, const struct timed_write *w);
 /* Says where the time of that round trip comes from, and what the protocol adds to it. */
-void add_latency_origin(struct answer_form *a, const struct timed_write *w);
+void add_latency_origin(struct document *doc, const struct timed_write *w);
 
 /* ---- cut_reasons.c ---- */
 
@@ -78,7 +78,7 @@ struct state *design_start_state(const struct analysis *analysis);
  * Returns why a set breaks the first of the report's shards in a service, in a few words:
  * "depends on db". `start` is unchanged afterward.
  */
-const char *explain_cut(struct answer_form *a, struct state *start, const struct cuts_report *r,
+const char *explain_cut(struct document *doc, struct state *start, const struct cuts_report *r,
                         uint32_t service, const struct cut_set *set);
 
 #endif

@@ -50,7 +50,7 @@ void export_status_compute(struct analysis *a, const struct scenario *found,
 
 	*ret = (struct export_status){.model = m};
 	find_down(found, s, ret);
-	CLEANUP(free_pointer) bool *stopped = find_stopped_replicas(s, found->nsteps);
+	CLEANUP(free_pointer) bool *stopped = maintenance_find_stopped_replicas(s, found->nsteps);
 	for (uint32_t i = 0; i < ret->model->nreplicas; i++)
 		ret->nstopped += stopped[i];
 	for (uint32_t i = 0; i < analysis_class_count(a); i++)
@@ -61,7 +61,7 @@ void export_status_compute(struct analysis *a, const struct scenario *found,
 	uint64_t broken = 0;
 	for (uint8_t level = (uint8_t)m->nlevels; level && !broken; level--) {
 		if (m->level_count[level] > 1)
-			find_next_failure(a, level, &ret->next);
+			next_failure_find(a, level, &ret->next);
 		for (enum target t = 0; t < TARGETS; t++)
 			broken |= ret->next.of[t].shards;
 	}
@@ -140,7 +140,7 @@ void export_status_text(FILE *out, const struct export_status *n)
 {
 	CLEANUP(sb_release) struct strbuf sb = {0};
 
-	if (any_down(n)) {
+	if (export_status_any_down(n)) {
 		sb_add(&sb, "already down");
 		if (n->scenario)
 			sb_addf(&sb, " (scenario '%s')", n->scenario);

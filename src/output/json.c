@@ -78,7 +78,7 @@ static void put_character(struct strbuf *out, const char *text, size_t bytes, in
 
 static void put_string(struct strbuf *out, const char *text)
 {
-	size_t left = strlen(text), bracket = ci_command_bracket(text, left);
+	size_t left = strlen(text), bracket = text_ci_command_bracket(text, left);
 
 	sb_addc(out, '"');
 	while (left) {
@@ -88,7 +88,7 @@ static void put_string(struct strbuf *out, const char *text)
 		if (!bracket) {
 			put_escaped(out, *text);
 			bytes = 1;
-			bracket = 1 + ci_command_bracket(text + 1, left - 1);
+			bracket = 1 + text_ci_command_bracket(text + 1, left - 1);
 		} else if (bytes) {
 			sb_addn(out, text, bytes);
 		} else {
@@ -320,7 +320,7 @@ static void add_argument(struct json *j, const char *key, char kind, bool option
 	} else if (*type == 'g') {
 		json_double(j, key, va_arg(*ap, double));
 	} else {
-		intmax_t number = next_integer(type, ap);
+		intmax_t number = sb_next_integer(type, ap);
 
 		if (number || !optional)
 			add_number(j, key, kind, number);

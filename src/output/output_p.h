@@ -40,11 +40,11 @@ void json_places(struct json *j, const char *key, const struct model *m, const p
 
 /* ---- unknown_placements.c ---- */
 
-struct answer_form;
+struct document;
 /* Returns for how many services the system chooses the machines of each shard. */
 uint32_t count_unknown_placements(const struct model *m);
 /* Name them, if there are any. */
-void answer_add_unknown_placements(struct answer_form *a);
+void document_add_unknown_placements(struct document *doc);
 void json_unknown_placements(struct json *j, const struct model *m);
 
 /* ---- colors ---- */
@@ -53,19 +53,27 @@ void json_unknown_placements(struct json *j, const struct model *m);
  * Colors of text reports. They are the bright ones of the 8 basic terminal colors, which are
  * readable in all themes. Color is never the only sign: the colored word has the same meaning.
  */
-enum text_ink { INK_PLAIN, INK_FAINT, INK_STRONG, INK_NOTE, INK_WARNING, INK_ERROR, INK_LOST,
-                INKS };
+enum report_style {
+	STYLE_PLAIN,
+	STYLE_FAINT,
+	STYLE_STRONG,
+	STYLE_NOTE,
+	STYLE_WARNING,
+	STYLE_ERROR,
+	STYLE_LOST,
+	STYLES
+};
 
-/* Returns the escape sequence for a color, or "" if `colour` is false. INK_PLAIN resets it. */
-static inline const char *ink_code(bool colour, enum text_ink ink)
+/* Returns the escape sequence for a color, or "" if `color` is false. STYLE_PLAIN resets it. */
+static inline const char *style_code(bool color, enum report_style style)
 {
-	static const char *const codes[INKS] = {
-		[INK_PLAIN] = "\x1b[0m",   [INK_FAINT] = "\x1b[2m",      [INK_STRONG] = "\x1b[1m",
-		 [INK_NOTE] = "\x1b[1;36m", [INK_WARNING] = "\x1b[1;33m", [INK_ERROR] = "\x1b[1;31m",
-		 [INK_LOST] = "\x1b[1;35m",
+	static const char *const codes[STYLES] = {
+		[STYLE_PLAIN] = "\x1b[0m", [STYLE_FAINT] = "\x1b[2m",    [STYLE_STRONG] = "\x1b[1m",
+		 [STYLE_NOTE] = "\x1b[1;36m", [STYLE_WARNING] = "\x1b[1;33m", [STYLE_ERROR] = "\x1b[1;31m",
+		 [STYLE_LOST] = "\x1b[1;35m",
 	};
 
-	return colour ? codes[ink] : "";
+	return color ? codes[style] : "";
 }
 
 /* ---- paragraphs.c ---- */

@@ -1,4 +1,4 @@
-/* print_document - prints an answer as text or JSON */
+/* print_document - prints a document as text or JSON */
 #include "output/print_document.h"
 
 #include "output/output_p.h"
@@ -6,63 +6,63 @@
 
 /* ---- text ---- */
 
-struct answer_printer { FILE *out; bool colour; };
+struct document_printer { FILE *out; bool color; };
 
 static void print_piece(void *context, enum tone tone, const char *text, size_t len)
 {
-	static const enum text_ink inks[TONES] = {
-		[TONE_PLAIN] = INK_PLAIN, [TONE_FAINT] = INK_FAINT, [TONE_STRONG] = INK_STRONG,
-		[TONE_WARNING] = INK_WARNING, [TONE_BAD] = INK_ERROR, [TONE_LOSS] = INK_LOST,
+	static const enum report_style styles[TONES] = {
+		[TONE_PLAIN] = STYLE_PLAIN, [TONE_FAINT] = STYLE_FAINT, [TONE_STRONG] = STYLE_STRONG,
+		[TONE_WARNING] = STYLE_WARNING, [TONE_BAD] = STYLE_ERROR, [TONE_LOSS] = STYLE_LOST,
 	};
-	const struct answer_printer *p = context;
-	const bool has_ink = p->colour && tone != TONE_PLAIN;
+	const struct document_printer *p = context;
+	const bool has_style = p->color && tone != TONE_PLAIN;
 
-	fputs(ink_code(has_ink, inks[tone]), p->out);
+	fputs(style_code(has_style, styles[tone]), p->out);
 	fwrite(text, 1, len, p->out);
-	fputs(ink_code(has_ink, INK_PLAIN), p->out);
+	fputs(style_code(has_style, STYLE_PLAIN), p->out);
 }
 
 static void print_line_end(void *context)
 {
-	fputc('\n', ((const struct answer_printer *)context)->out);
+	fputc('\n', ((const struct document_printer *)context)->out);
 }
 
-void answer_print(FILE *out, struct answer_form *a, struct text_look look)
+void document_print(FILE *out, struct document *doc, struct text_look look)
 {
-	struct answer_printer printer = {out, look.colour};
+	struct document_printer printer = {out, look.color};
 
-	answer_lay_out(a, &(struct answer_output){
+	document_lay_out(doc, &(struct document_output){
 		.put = print_piece, .end_line = print_line_end, .context = &printer,
 		.width = look.width, .indent = 2, .is_ascii = look.is_ascii});
 }
 
-void answer_print_table(FILE *out, struct answer_form *a, struct text_look look)
+void document_print_table(FILE *out, struct document *doc, struct text_look look)
 {
-	struct answer_form table = *a;
+	struct document table = *doc;
 
 	table.lines.len = 0;
-	answer_print(out, &table, look);
-	if (a->headline || a->rows.len)
+	document_print(out, &table, look);
+	if (doc->headline || doc->rows.len)
 		fputc('\n', out);
-	a->headline = NULL;
-	a->headings.ncells = a->right_aligned = a->wrapping = 0;
-	vec_clear(&a->rows);
+	doc->headline = NULL;
+	doc->headings.ncells = doc->right_aligned = doc->wrapping = 0;
+	vec_clear(&doc->rows);
 }
 
-void print_guesses(FILE *out, const struct model *m, struct text_look look)
+void document_print_guesses(FILE *out, const struct model *m, struct text_look look)
 {
-	CLEANUP(answer_release) struct answer_form a = {.model = m};
+	CLEANUP(document_release) struct document doc = {.model = m};
 
-	answer_add_guesses(&a);
-	if (!a.lines.len)
+	document_add_guesses(&doc);
+	if (!doc.lines.len)
 		return;
 	fputc('\n', out);
-	answer_print(out, &a, look);
+	document_print(out, &doc, look);
 }
 
 /* ---- JSON ---- */
 
-static void json_row(struct json *j, const char *key, const struct answer_row *row)
+static void json_row(struct json *j, const char *key, const struct document_row *row)
 {
 	json_open_array(j, key);
 	ARRAY_EACH(cell, row->cells, row->ncells)
@@ -70,18 +70,18 @@ static void json_row(struct json *j, const char *key, const struct answer_row *r
 	json_close(j);
 }
 
-void answer_json(struct json *j, struct answer_form *a)
+void document_json(struct json *j, struct document *doc)
 {
-	answer_order_lines(a);
-	json_optional(j, "headline", a->headline);
-	json_row(j, "columns", &a->headings);
+	document_order_lines(doc);
+	json_optional(j, "headline", doc->headline);
+	json_row(j, "columns", &doc->headings);
 	json_open_array(j, "rows");
-	VEC_EACH(row, &a->rows)
+	VEC_EACH(row, &doc->rows)
 		json_row(j, NULL, row);
 	json_close(j);
 	json_open_array(j, "lines");
-	VEC_EACH(line, &a->lines)
-		json_add(j, "{label: %s, subject: ?%s, text: %s, command: ?%s}", answer_labels[line->label],
-		         line->subject, line->text, line->command);
+	VEC_EACH(line, &doc->lines)
+		json_add(j, "{label: %s, subject: ?%s, text: %s, command: ?%s}",
+		         document_labels[line->label], line->subject, line->text, line->command);
 	json_close(j);
 }

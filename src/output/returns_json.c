@@ -10,7 +10,7 @@ void json_completions(struct json *j, const struct model *m, const place_id *pla
 	for (uint32_t service = 0; service < m->nservices; service++) {
 		const struct service *sv = &m->services[service];
 
-		if (!needs_operator(m, service, places, n))
+		if (!service_needs_operator(m, service, places, n))
 			continue;
 		if (!is_open)
 			json_open_array(j, "then");

@@ -16,18 +16,20 @@ uint32_t count_unknown_placements(const struct model *m)
 	return n;
 }
 
-void answer_add_unknown_placements(struct answer_form *a)
+void document_add_unknown_placements(struct document *doc)
 {
 	CLEANUP(vec_release) VEC(uint32_t) services = {0};
 
-	for (uint32_t s = 0; s < a->model->nservices; s++)
-		if (a->model->services[s].sem.copies.n)
+	for (uint32_t s = 0; s < doc->model->nservices; s++)
+		if (doc->model->services[s].sem.copies.n)
 			vec_push(&services, s);
 	if (!services.len)
 		return;
-	answer_line(a, LABEL_UNKNOWN, "where the copies of %s are, so they are left out",
-	            answer_list(a, services.at, services.len, NAMES_SHOWN, sb_add_name_of_service));
-	answer_line(a, LABEL_FIND_OUT, "list each shard's replicas instead of 'replication_factor'");
+	document_line(
+		doc, LABEL_UNKNOWN, "where the copies of %s are, so they are left out",
+		document_list(doc, services.at, services.len, NAMES_SHOWN, sb_add_name_of_service));
+	document_line(doc, LABEL_FIND_OUT,
+	              "list each shard's replicas instead of 'replication_factor'");
 }
 
 void json_unknown_placements(struct json *j, const struct model *m)

@@ -1,4 +1,4 @@
-/* unknowns_json - the doubts below an answer, as JSON */
+/* unknowns_json - the unknowns below an answer, as JSON */
 #include "output/unknowns_json_p.h"
 
 #include <string.h>
@@ -7,26 +7,26 @@
 #include "output/words/unknown_lines.h"
 #include "output/words/unknown_words.h"
 
-static const char *service_name(const struct model *m, const struct doubt *d)
+static const char *service_name(const struct model *m, const struct unknown *u)
 {
-	return d->service == NO_SERVICE ? NULL : str_text(m->strings, m->services[d->service].name);
+	return u->service == NO_SERVICE ? NULL : str_text(m->strings, m->services[u->service].name);
 }
 
-static void json_setting(struct json *j, const struct doubt *d)
+static void json_setting(struct json *j, const struct unknown *u)
 {
 	CLEANUP(sb_release) struct strbuf run = {0};
-	const struct assumed_setting *a = d->setting;
+	const struct assumed_setting *a = u->setting;
 
-	json_add(j, "run: ?%s, expect: %s", doubt_command(&run, d), a->expect[0]);
+	json_add(j, "run: ?%s, expect: %s", unknown_settling_command(&run, u), a->expect[0]);
 	json_add(j, "setting: %s, allowed: [", a->names[0]);
 	for (uint32_t i = 0; i < a->nexpect; i++)
 		json_text(j, NULL, a->expect[i]);
 	json_add(j, "]");
 }
 
-void json_assumes(struct json *j, const struct model *m, const struct named_doubt *named)
+void json_assumes(struct json *j, const struct model *m, const struct named_unknown *named)
 {
-	CLEANUP(vec_release) doubt_list assumed = {0};
+	CLEANUP(vec_release) unknown_list assumed = {0};
 
 	VEC_EACH(d, &named->about)
 		if ((*d)->assumes)
@@ -44,49 +44,50 @@ void json_assumes(struct json *j, const struct model *m, const struct named_doub
 	json_close(j);
 }
 
-static const struct doubt *with_same_id(const doubt_list *list, const struct doubt *d)
+static const struct unknown *with_same_id(const unknown_list *list, const struct unknown *u)
 {
 	VEC_EACH(other, list)
-		if (!strcmp((*other)->id, d->id))
+		if (!strcmp((*other)->id, u->id))
 			return *other;
 	return NULL;
 }
 
-static void json_doubt(struct json *j, const struct model *m, const struct doubt *d, bool decides)
+static void json_unknown(struct json *j, const struct model *m, const struct unknown *u,
+                         bool decides)
 {
 	CLEANUP(sb_release) struct strbuf text = {0}, run = {0}, fix = {0};
 
-	sb_add_doubt(&text, m, d);
-	sb_add_doubt_fix(&fix, m, d);
+	sb_add_unknown(&text, m, u);
+	sb_add_unknown_fix(&fix, m, u);
 	json_add(j, "{id: %s, service: ?%s, text: %s, reading: %s, run: ?%s, fix: ?%s, decides: !%d, "
 	            "assumed: ?!%d}",
-	         d->id, service_name(m, d), sb_text(&text), reading_names[d->reading],
-	         doubt_command(&run, d), fix.text, decides, d->is_assumed);
+	         u->id, service_name(m, u), sb_text(&text), interpretation_names[u->interpretation],
+	         unknown_settling_command(&run, u), fix.text, decides, u->is_assumed);
 }
 
-void json_doubts(struct json *j, const struct model *m, const doubt_list *deciding)
+void json_unknowns(struct json *j, const struct model *m, const unknown_list *deciding)
 {
-	CLEANUP(vec_release) doubt_list doubts = {0};
+	CLEANUP(vec_release) unknown_list unknowns = {0};
 
-	list_reported_doubts(m, &doubts);
+	unknowns_list_reported(m, &unknowns);
 	json_open_array(j, "doubts");
-	VEC_EACH(d, deciding)
-		json_doubt(j, m, *d, true);
-	VEC_EACH(d, &doubts)
-		if (!with_same_id(deciding, *d))
-			json_doubt(j, m, *d, false);
+	VEC_EACH(u, deciding)
+		json_unknown(j, m, *u, true);
+	VEC_EACH(u, &unknowns)
+		if (!with_same_id(deciding, *u))
+			json_unknown(j, m, *u, false);
 	json_close(j);
 }
 
 /* ---- below the result of steps ---- */
 
-void json_doubts_of_steps(struct json *j, const struct state *s)
+void json_unknowns_of_steps(struct json *j, const struct state *s)
 {
 	const struct model *m = engine_model(state_first_engine(s));
-	CLEANUP(named_doubt_release) struct named_doubt named;
+	CLEANUP(named_unknown_release) struct named_unknown named;
 
-	find_named_doubt(s, DURATION_NONE, NO_SERVICE, &named);
+	named_unknown_find(s, DURATION_NONE, NO_SERVICE, &named);
 	json_assumes(j, m, &named);
 	if (named.decides)
-		json_doubts(j, m, &named.about);
+		json_unknowns(j, m, &named.about);
 }

@@ -1,16 +1,16 @@
-/* unknowns_json - the doubts below an answer of `can`, `batches` or `whatif`, as JSON */
+/* unknowns_json - the unknowns below an answer of `can`, `batches` or `whatif`, as JSON */
 #ifndef OUTPUT_UNKNOWNS_JSON_P_H
 #define OUTPUT_UNKNOWNS_JSON_P_H
 
 #include "analysis/unknowns/unknowns.h"
 #include "output/json.h"
 
-/* Writes the member `assumes`, if the doubt is about what a system assumes. */
-void json_assumes(struct json *j, const struct model *m, const struct named_doubt *named);
+/* Writes the member `assumes`, if the unknown is about what a system assumes. */
+void json_assumes(struct json *j, const struct model *m, const struct named_unknown *named);
 /* Writes the member `doubts`: the deciding ones, which have different IDs, and then the others. */
-void json_doubts(struct json *j, const struct model *m, const doubt_list *deciding);
+void json_unknowns(struct json *j, const struct model *m, const unknown_list *deciding);
 
 /* Writes what the result of the steps that led to a state rests on. */
-void json_doubts_of_steps(struct json *j, const struct state *s);
+void json_unknowns_of_steps(struct json *j, const struct state *s);
 
 #endif

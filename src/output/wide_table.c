@@ -21,14 +21,14 @@ static void write_line_end(void *out)
 /* Prints the first row of `texts`, and returns the next one. */
 static const char *print_wide_row(const struct wide_table *t, const char *texts)
 {
-	const struct answer_output out = {write_piece, write_line_end, t->out, .indent = t->indent};
-	CLEANUP(free_pointer) struct answer_cell *cells = xcalloc(t->ncolumns, sizeof(*cells));
+	const struct document_output out = {write_piece, write_line_end, t->out, .indent = t->indent};
+	CLEANUP(free_pointer) struct document_cell *cells = xcalloc(t->ncolumns, sizeof(*cells));
 
 	ARRAY_EACH(cell, cells, t->ncolumns) {
 		cell->text = texts;
 		texts += strlen(texts) + 1;
 	}
-	lay_out_row(&out, t->columns.at, cells, t->ncolumns);
+	document_lay_out_row(&out, t->columns.at, cells, t->ncolumns);
 	return texts;
 }
 

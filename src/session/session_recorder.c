@@ -19,7 +19,7 @@ struct session_recorder {
 	struct saved_file file;
 	struct recording *r; /* NULL until there is something to save */
 	size_t undone;       /* steps that `r` can redo */
-	enum journal_trouble last_trouble;
+	enum journal_error last_error;
 	struct strbuf message;
 	struct strbuf edits; /* as actions */
 };
@@ -30,7 +30,7 @@ struct session_recorder *session_recorder_new(struct journal *j, const struct sa
 
 	k->j = j;
 	k->file = *file;
-	k->last_trouble = journal_trouble(j);
+	k->last_error = journal_error(j);
 	return k;
 }
 
@@ -54,7 +54,7 @@ size_t session_recorder_end(struct session_recorder *k)
 	return recording_unwritten(k->r);
 }
 
-struct saved_outcome outcome_to_keep(const struct state *s)
+struct saved_outcome session_outcome_to_keep(const struct state *s)
 {
 	const struct model *m = engine_model(state_engine(s));
 	struct saved_outcome o = {0};
@@ -67,7 +67,7 @@ struct saved_outcome outcome_to_keep(const struct state *s)
 	o.rto = sum.rto;
 	for (uint32_t i = 0; i < m->nservices; i++) {
 		state_service_summary(s, i, &sum);
-		o.stopped += sum.writes[ANSWER_NO] > 0;
+		o.stopped += sum.writes[AVAILABLE_NO] > 0;
 	}
 	return o;
 }
@@ -80,9 +80,9 @@ struct saved_outcome outcome_to_keep(const struct state *s)
  */
 static const char *report_journal_change(struct session_recorder *k, bool ok)
 {
-	enum journal_trouble now = ok ? JOURNAL_FINE : journal_trouble(k->j), before = k->last_trouble;
+	enum journal_error now = ok ? JOURNAL_FINE : journal_error(k->j), before = k->last_error;
 
-	k->last_trouble = now;
+	k->last_error = now;
 	if (now == before)
 		return NULL;
 	sb_clear(&k->message);
@@ -97,11 +97,11 @@ static const char *report_journal_change(struct session_recorder *k, bool ok)
 
 static bool record_step(struct session_recorder *k, const struct state *s, size_t i)
 {
-	struct saved_outcome outcome = outcome_to_keep(s);
+	struct saved_outcome outcome = session_outcome_to_keep(s);
 	CLEANUP(sb_release) struct strbuf actions = {0};
 
 	sb_add_step(&actions, engine_model(state_engine(s)), state_step_at(s, i));
-	return recording_step(k->r, sb_text(&actions), moment_now(), &outcome);
+	return recording_step(k->r, sb_text(&actions), timestamp_now(), &outcome);
 }
 
 static bool begin_recording(struct session_recorder *k, const struct state *s)
@@ -111,7 +111,7 @@ static bool begin_recording(struct session_recorder *k, const struct state *s)
 
 	/* not before there is something to save, because hashing a large file takes time */
 	saved_file_set_hash(&k->file);
-	k->r = recording_new(k->j, &k->file, moment_now());
+	k->r = recording_new(k->j, &k->file, timestamp_now());
 	if (k->edits.len)
 		ok = recording_edits(k->r, sb_text(&k->edits), NULL, 0);
 	while (state_undo(again))
@@ -125,7 +125,7 @@ static bool begin_recording(struct session_recorder *k, const struct state *s)
 void session_recorder_begin(struct session_recorder *k, const struct state *s)
 {
 	begin_recording(k, s);
-	k->last_trouble = journal_trouble(k->j);
+	k->last_error = journal_error(k->j);
 }
 
 void session_recorder_keep_edits(struct session_recorder *k, const struct model *m,
@@ -147,7 +147,7 @@ const char *session_recorder_set_edits(struct session_recorder *k, const struct 
 
 	for (size_t i = 0; i < state_position(s) + k->undone && i < state_length(s); i++) {
 		state_step(again, state_step_at(s, i), NULL);
-		vec_push(&outcomes, outcome_to_keep(again));
+		vec_push(&outcomes, session_outcome_to_keep(again));
 	}
 	state_free(again);
 	return report_journal_change(k, recording_edits(k->r, sb_text(&k->edits), outcomes.at,
@@ -181,7 +181,7 @@ static const char *on_name(void *with, const struct state *s, const char *text)
 		begin_recording(k, s); /* with the steps before a reload */
 	if (recording_name(k->r, text))
 		return NULL;
-	k->last_trouble = JOURNAL_FINE;
+	k->last_error = JOURNAL_FINE;
 	return report_journal_change(k, false);
 }
 
@@ -192,7 +192,7 @@ static void add_session_row(struct ui *ui, const struct session_info *e, uint32_
 {
 	CLEANUP(sb_release) struct strbuf when = {0}, name = {0}, steps = {0};
 
-	sb_add_moment(&when, e->last);
+	sb_add_timestamp(&when, e->last);
 	sb_add_clean(&name, e->name, strlen(e->name));
 	sb_add(&name, *e->name ? " (" : "");
 	sb_add_clean(&name, e->file, strlen(e->file));

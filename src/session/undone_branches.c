@@ -15,9 +15,9 @@
  * has the recorded outcome.
  */
 
-#define MOST_STEPS 1000
+#define MAX_STEPS 1000
 /* limit for the number of shards times the number of steps that are simulated */
-#define MOST_WORK 10000000u
+#define MAX_WORK 10000000u
 
 struct tree_builder {
 	const struct saved_session *e;
@@ -40,7 +40,7 @@ static void undo(struct tree_builder *b)
 	const struct step *last = state_step_at(b->state, state_position(b->state) - 1);
 
 	for (uint32_t i = 0; i < last->nactions; i++)
-		if (changes_members(&last->actions[i])) {
+		if (action_changes_members(&last->actions[i])) {
 			spend(b, state_position(b->state));
 			break;
 		}
@@ -63,7 +63,7 @@ static bool fits(struct tree_builder *b, uint32_t step, size_t depth)
 	go_to(b, depth);
 	state_step(b->state, &b->steps.at[step], NULL);
 	spend(b, 1);
-	struct saved_outcome o = outcome_to_keep(b->state);
+	struct saved_outcome o = session_outcome_to_keep(b->state);
 	undo(b);
 	return !memcmp(o.status, recorded->status, sizeof(o.status)) &&
 	       !memcmp(o.data, recorded->data, sizeof(o.data)) && o.rpo == recorded->rpo &&
@@ -93,12 +93,12 @@ static void add_branch(struct tree_builder *b)
 	ui_add_branch(b->ui, branch.at, branch.len);
 }
 
-void add_undone_branches(struct ui *ui, struct engine *engine, const struct saved_session *e)
+void undone_branches_add(struct ui *ui, struct engine *engine, const struct saved_session *e)
 {
 	const struct model *m = engine_model(engine);
-	struct tree_builder b = {.e = e, .ui = ui, .work = MOST_WORK / (m->nshards + 1)};
+	struct tree_builder b = {.e = e, .ui = ui, .work = MAX_WORK / (m->nshards + 1)};
 	CLEANUP(arena_release) struct arena arena = {0};
-	bool ok = e->about.nundone && e->nsteps <= MOST_STEPS;
+	bool ok = e->about.nundone && e->nsteps <= MAX_STEPS;
 	const char *why;
 
 	for (size_t i = 0; i < e->nsteps && ok; i++) /* each has to be exactly one step */

@@ -263,7 +263,7 @@ static struct sql_value read_value(sqlite3_stmt *s, int i)
 
 /* Returns SQLITE_DONE also if the row limit is reached or the callback stops the query. */
 static int read_rows(struct sql_query *q, const struct sql_limits *limits, sql_row *row,
-                     void *context, struct sql_answer *answer)
+                     void *context, struct sql_result *answer)
 {
 	uint32_t n = sql_columns(q);
 	int status;
@@ -304,13 +304,13 @@ static enum sql_end end_of_status(struct sql *db, int status, struct sql_problem
 }
 
 enum sql_end sql_run(struct sql_query *q, const struct sql_limits *limits, sql_row *row,
-                     void *context, struct sql_answer *ret, struct sql_problem *ret_problem)
+                     void *context, struct sql_result *ret, struct sql_problem *ret_problem)
 {
 	struct heap before = set_heap_limit(limits->bytes - limits->bytes / 4);
 	double begin = sql_seconds();
 	struct sql *db = q->db;
 
-	*ret = (struct sql_answer){0};
+	*ret = (struct sql_result){0};
 	db->limits = limits;
 	db->steps = 0;
 	db->stop_reason = NULL;

@@ -30,7 +30,7 @@ double sql_seconds(void)
 
 static bool is_past_deadline(struct sql *db)
 {
-	double now = seconds_of(coarse_clock());
+	double now = seconds_of(platform_coarse_clock());
 
 	if (db->deadline <= 0 || now - db->last_check < CLOCK_INTERVAL)
 		return false;

@@ -62,7 +62,7 @@ static void read_key(struct product_reader *r, struct catalog_entry *e, const st
 	else if (yaml_is(key, "roles") || yaml_is(key, "remote"))
 		e->sets_roles = true;
 	else
-		read_product_key(r, &e->product, key->text, key->value);
+		product_read_key(r, &e->product, key->text, key->value);
 }
 
 /* Errors are dropped here. The loader reads the same keys, and the tests load each system. */
@@ -154,15 +154,15 @@ bool system_has_keyword(const struct embedded *system, const char *word)
 	return is_part_of_name(system->name, word);
 }
 
-const char *closest_keyword(const char *word)
+const char *system_closest_keyword(const char *word)
 {
-	struct suggestion s = suggest_for(word);
+	struct did_you_mean s = did_you_mean_begin(word);
 
 	for (const struct embedded *b = builtin_systems; b->name; b++) {
 		const struct text_array keywords = catalog_entry(b)->keywords;
 
 		ARRAY_EACH(keyword, keywords.at, keywords.n)
-			suggest_offer(&s, *keyword);
+			did_you_mean_offer(&s, *keyword);
 	}
 	return s.best;
 }

@@ -153,7 +153,7 @@ static uint32_t read_most_voters(struct product_reader *r, const struct yaml_nod
 static void read_offers_key(struct product_reader *r, const struct yaml_node *key,
                             struct offers *ret)
 {
-	enum { CHANGES, MOVE, ADD, ADD_TIEBREAKER, TIEBREAKER, MOST_VOTERS, WITHIN, VARIANTS };
+	enum { CHANGES, MOVE, ADD, ADD_TIEBREAKER, TIEBREAKER, MAX_VOTERS, WITHIN, VARIANTS };
 	static const char *const keys[] = {"changes",    "move",        "add",    "add_tiebreaker",
 	                                   "tiebreaker", "most_voters", "within", "variants",
 	                                   "source",     NULL};
@@ -182,7 +182,7 @@ static void read_offers_key(struct product_reader *r, const struct yaml_node *ke
 	case VARIANTS:
 		read_variants(r, value, ret);
 		break;
-	case MOST_VOTERS:
+	case MAX_VOTERS:
 		ret->most_voters = read_most_voters(r, value);
 		break;
 	case WITHIN:

@@ -30,7 +30,7 @@ static struct text_array read_patterns(struct product_reader *r, const struct ya
 	ARRAY_EACH(pattern, patterns.at, patterns.n)
 		if (example && !strchr(*pattern, '='))
 			load_error(r->errors, WRONG_TYPE, node->pos, "'%s' has no value: write it as in %s",
-			           shown_text(r->errors, *pattern), example);
+			           load_shown_text(r->errors, *pattern), example);
 	return patterns;
 }
 
@@ -44,7 +44,7 @@ static struct text_array read_images(struct product_reader *r, const struct yaml
 
 		if (strpbrk(slash ? slash : *image, ":@"))
 			load_error(r->errors, WRONG_TYPE, node->pos, "write the image '%s' without its tag",
-			           shown_text(r->errors, *image));
+			           load_shown_text(r->errors, *image));
 	}
 	return images;
 }

@@ -33,7 +33,7 @@ static struct shard_name read_shard_name(struct product_reader *r, const struct 
 	return (struct shard_name){forms.at[0], arena_printf(r->arena, "%ss", forms.at[0])};
 }
 
-void read_product_key(struct product_reader *r, struct product *product, const char *key,
+void product_read_key(struct product_reader *r, struct product *product, const char *key,
                       const struct yaml_node *value)
 {
 	if (!strcmp(key, "names")) {
@@ -58,15 +58,15 @@ void read_product_key(struct product_reader *r, struct product *product, const c
 	}
 }
 
-bool has_same_word(const struct text_array *words, const char *word)
+bool product_has_same_word(const struct text_array *words, const char *word)
 {
 	ARRAY_EACH(listed, words->at, words->n)
-		if (is_same_word(*listed, word))
+		if (text_is_same_word(*listed, word))
 			return true;
 	return false;
 }
 
 bool product_has_name(const struct product *product, const char *name)
 {
-	return has_same_word(&product->names, name);
+	return product_has_same_word(&product->names, name);
 }

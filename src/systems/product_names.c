@@ -60,13 +60,13 @@ static const struct meaning no_meaning;
 static struct meaning find_by_any_name(const char *name)
 {
 	for (const struct embedded *b = builtin_systems; b->name; b++)
-		if (is_same_word(b->name, name))
+		if (text_is_same_word(b->name, name))
 			return (struct meaning){b, b->name};
 	for (const struct embedded *b = builtin_systems; b->name; b++) {
 		const struct text_array *names = &product_of(b)->names;
 
 		ARRAY_EACH(listed, names->at, names->n)
-			if (is_same_word(*listed, name))
+			if (text_is_same_word(*listed, name))
 				return (struct meaning){b, *listed};
 	}
 	return no_meaning;
@@ -116,7 +116,7 @@ static struct meaning find_without_suffix(const char *name)
 	char product[LONGEST_NAME + 1];
 
 	if (!dash || dash - name > LONGEST_NAME ||
-	    !has_same_word(&(struct text_array){suffixes, COUNT_OF(suffixes)}, dash + 1))
+	    !product_has_same_word(&(struct text_array){suffixes, COUNT_OF(suffixes)}, dash + 1))
 		return no_meaning;
 	memcpy(product, name, (size_t)(dash - name));
 	product[dash - name] = '\0';
@@ -147,13 +147,13 @@ const char *listed_name_of(const char *name)
 	return found.system ? found.name : without_vendor(name);
 }
 
-void system_offer_names(struct suggestion *s)
+void system_offer_names(struct did_you_mean *s)
 {
 	for (const struct embedded *b = builtin_systems; b->name; b++)
-		suggest_offer(s, b->name);
+		did_you_mean_offer(s, b->name);
 	for (const struct embedded *b = builtin_systems; b->name; b++)
 		ARRAY_EACH(name, product_of(b)->names.at, product_of(b)->names.n)
-			suggest_offer(s, *name);
+			did_you_mean_offer(s, *name);
 }
 
 /* ---- names with several meanings ---- */
@@ -172,10 +172,10 @@ static const struct yaml_node *ambiguous_rows(void)
 static bool lists_name(const struct yaml_node *names, const char *name)
 {
 	YAML_EACH(listed, names) {
-		if (is_same_word(listed->text, name))
+		if (text_is_same_word(listed->text, name))
 			return true;
 		/* the vendor can settle it, as in "azure-redis" */
-		if (is_same_word(listed->text, without_vendor(name)) && !find_by_any_name(name).system)
+		if (text_is_same_word(listed->text, without_vendor(name)) && !find_by_any_name(name).system)
 			return true;
 	}
 	return false;
@@ -221,12 +221,12 @@ const char *system_of_layout(const char *name, enum replica_layout layout, struc
 	return system_by_key(name, layout_keys[layout], arena);
 }
 
-const char *plain_system_of(const char *name, struct arena *arena)
+const char *system_plain_for(const char *name, struct arena *arena)
 {
 	return system_by_key(name, "plain", arena);
 }
 
-const char *likely_system_of(const char *name, struct arena *arena)
+const char *system_likely_for(const char *name, struct arena *arena)
 {
 	return system_by_key(name, "likely", arena);
 }

@@ -38,12 +38,12 @@ unsigned product_word(struct product_reader *r, const char *key, const struct ya
 	if (!text)
 		return 0;
 	for (unsigned i = 0; words[i]; i++) {
-		if (is_same_word(words[i], text))
+		if (text_is_same_word(words[i], text))
 			return i;
 		sb_addf(&all, "%s%s", i ? ", " : "", words[i]);
 	}
 	struct diag *d = load_error(r->errors, UNKNOWN_WORD, node->pos, "'%s' is not valid for '%s'",
-	                            shown_text(r->errors, text), key);
+	                            load_shown_text(r->errors, text), key);
 	load_error_hint(r->errors, d, "write one of: %s", sb_text(&all));
 	return 0;
 }
@@ -67,15 +67,15 @@ const struct yaml_node *read_embedded_yaml(struct yaml_tree *tree, const char *n
 
 int index_of_key(struct product_reader *r, const struct yaml_node *key, const char *const *keys)
 {
-	struct suggestion s = suggest_for(key->text);
+	struct did_you_mean s = did_you_mean_begin(key->text);
 
 	for (int i = 0; keys[i]; i++) {
 		if (!strcmp(keys[i], key->text))
 			return i;
-		suggest_offer(&s, keys[i]);
+		did_you_mean_offer(&s, keys[i]);
 	}
 	struct diag *d = load_error(r->errors, UNKNOWN_KEY, key->pos, "unknown key '%s'",
-	                            shown_text(r->errors, key->text));
+	                            load_shown_text(r->errors, key->text));
 	load_error_suggest(r->errors, d, &s);
 	return -1;
 }

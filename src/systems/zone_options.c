@@ -54,9 +54,9 @@ const struct zone_option *zone_option_of(const char *written, const char *system
 	if (!table.rows)
 		read_table();
 	ARRAY_EACH(row, table.rows, table.nrows)
-		if (has_same_word(&row->names, written) ||
-		    has_same_word(&row->names, without_vendor(written)) ||
-		    has_same_word(&row->systems, system))
+		if (product_has_same_word(&row->names, written) ||
+		    product_has_same_word(&row->names, without_vendor(written)) ||
+		    product_has_same_word(&row->systems, system))
 			return row;
 	return NULL;
 }

@@ -9,16 +9,16 @@ static enum depth depth;
 static enum theme theme;
 static const struct own_paints *own; /* or NULL */
 static bool background_unknown;
-static bool on_linux_console; /* the Linux console, not a terminal in a window */
-static short pairs[INKS][2];  /* curses color pairs: [style][selected] */
+static bool on_linux_console;  /* the Linux console, not a terminal in a window */
+static short pairs[STYLES][2]; /* curses color pairs: [style][selected] */
 
 static bool wants_color(const struct term_options *options)
 {
 	const char *no = getenv("NO_COLOR");
 
-	if (options->colour == COLOUR_AUTO)
+	if (options->color == COLOR_AUTO)
 		return !no || !*no;
-	return options->colour == COLOUR_ALWAYS;
+	return options->color == COLOR_ALWAYS;
 }
 
 static enum depth find_depth(const struct term_options *options)
@@ -29,42 +29,42 @@ static enum depth find_depth(const struct term_options *options)
 	return COLORS >= 256 ? DEPTH_256 : COLORS >= 16 ? DEPTH_16 : COLORS >= 8 ? DEPTH_8 : DEPTH_MONO;
 }
 
-static struct text_attrs attrs_of(enum text_style ink, bool selected)
+static struct text_attrs attrs_of(enum text_style style, bool selected)
 {
 	/* The terminal's own theme has matched the basic colors to its background. */
 	enum depth safe = background_unknown && depth > DEPTH_8 ? DEPTH_8 : depth;
-	struct text_attrs p = theme_paint(theme, safe, ink, selected);
+	struct text_attrs p = theme_paint(theme, safe, style, selected);
 
-	if (depth == DEPTH_MONO || !own || !own->is_set[ink])
+	if (depth == DEPTH_MONO || !own || !own->is_set[style])
 		return p;
-	p = theme_own_paint(own->attrs[ink], ink, selected);
-	p.colour = p.colour < COLORS ? p.colour : -1;
+	p = theme_own_paint(own->attrs[style], style, selected);
+	p.color = p.color < COLORS ? p.color : -1;
 	return p;
 }
 
 /* Returns the curses pair for these colors. Creates it on first use. */
 static short pair_for(struct text_attrs p)
 {
-	static struct text_attrs known[8 * INKS]; /* enough for all themes */
+	static struct text_attrs known[8 * STYLES]; /* enough for all themes */
 	static short n;
 
-	if (p.colour < 0 && p.paper < 0)
+	if (p.color < 0 && p.paper < 0)
 		return 0;
 	for (short i = 0; i < n; i++)
-		if (known[i].colour == p.colour && known[i].paper == p.paper)
+		if (known[i].color == p.color && known[i].paper == p.paper)
 			return (short)(i + 1);
 	if ((size_t)n == sizeof(known) / sizeof(*known) || n + 1 >= COLOR_PAIRS)
 		return 0;
 	known[n++] = p;
-	init_pair(n, p.colour, p.paper);
+	init_pair(n, p.color, p.paper);
 	return n;
 }
 
 static void update_pairs(void)
 {
-	for (int ink = 0; ink < INKS; ink++)
+	for (int style = 0; style < STYLES; style++)
 		for (int selected = 0; selected < 2; selected++)
-			pairs[ink][selected] = pair_for(attrs_of((enum text_style)ink, selected));
+			pairs[style][selected] = pair_for(attrs_of((enum text_style)style, selected));
 }
 
 void screen_init(const struct term_options *options)
@@ -93,7 +93,7 @@ static int32_t in_console_font(int32_t cp)
 
 static void show_cell(const struct cell *c, int x, int y)
 {
-	struct text_attrs p = attrs_of((enum text_style)c->ink, c->selected);
+	struct text_attrs p = attrs_of((enum text_style)c->style, c->selected);
 	wchar_t text[2 + CELL_MARKS] = {(wchar_t)(on_linux_console ? in_console_font(c->cp) : c->cp)};
 	cchar_t out;
 
@@ -102,7 +102,7 @@ static void show_cell(const struct cell *c, int x, int y)
 	attr_t attrs = (p.attrs & ATTR_BOLD ? A_BOLD : 0) | (p.attrs & ATTR_DIM ? A_DIM : 0) |
 	               (p.attrs & ATTR_UNDERLINE ? A_UNDERLINE : 0) |
 	               (p.attrs & ATTR_REVERSE ? A_REVERSE : 0);
-	if (setcchar(&out, text, attrs, pairs[c->ink][c->selected], NULL) == OK)
+	if (setcchar(&out, text, attrs, pairs[c->style][c->selected], NULL) == OK)
 		mvadd_wch(y, x, &out);
 }
 
@@ -115,7 +115,7 @@ static const struct cell blank = {.cp = ' '};
 
 static bool is_same_cell(const struct cell *a, const struct cell *b)
 {
-	return a->cp == b->cp && a->ink == b->ink && a->selected == b->selected &&
+	return a->cp == b->cp && a->style == b->style && a->selected == b->selected &&
 	       !memcmp(a->marks, b->marks, sizeof(a->marks));
 }
 

@@ -289,7 +289,7 @@ static bool read_input(struct terminal_session *s, bool discard)
 	size_t len = 0;
 	struct event event;
 
-	while (len < sizeof(bytes) && wait_until_readable(STDIN_FILENO, 0, NULL) > 0) {
+	while (len < sizeof(bytes) && descriptor_wait_readable(STDIN_FILENO, 0, NULL) > 0) {
 		ssize_t n = read(STDIN_FILENO, bytes + len, sizeof(bytes) - len);
 
 		if (n <= 0) {
@@ -408,7 +408,7 @@ static bool work_before_frame(struct terminal_session *s)
 /* Waits up to `ms` (-1: without a limit) for input, a signal, or the end of the terminal. */
 static void wait_for_input(struct terminal_session *s, int64_t ms)
 {
-	if (wait_until_readable(STDIN_FILENO, ms, &s->waiting) < 0) {
+	if (descriptor_wait_readable(STDIN_FILENO, ms, &s->waiting) < 0) {
 		s->is_closed |= errno != EINTR;
 		return;
 	}

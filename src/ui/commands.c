@@ -33,7 +33,7 @@ static void run_page(struct ui *ui, int by)
 
 static void run_more(struct ui *ui)
 {
-	ui->sheet_pane.page++;
+	ui->table_pane.page++;
 }
 
 static void run_first_or_last(struct ui *ui, int by)
@@ -209,7 +209,7 @@ enum view_id ui_open_tab(const struct ui *ui)
 {
 	const enum view_id shown = ui_front_id(ui);
 
-	if (shown != VIEW_WHY)
+	if (shown != VIEW_DETAILS)
 		return shown;
 	if (ui->details_from == VIEW_SHARDS && shards_are_skipped(ui))
 		return ui->domains;
@@ -249,7 +249,7 @@ static void run_back(struct ui *ui)
 		ui_say(ui, "The query was stopped.");
 	else if ((ui_front(ui)->back && ui_front(ui)->back(ui)) || ui_close(ui))
 		return;
-	else if (ui->focus == VIEW_WHY)
+	else if (ui->focus == VIEW_DETAILS)
 		leave_details(ui);
 	else if (ui->marked.len)
 		vec_clear(&ui->marked);
@@ -271,7 +271,7 @@ bool ui_can_leave(const struct ui *ui)
 	if (lesson_is_start(ui))
 		return !lesson_is_on_first_slide(ui);
 	return ui_is_asking(ui) || prompt_is_open(ui) || ui->open != VIEW_NONE || ui->marked.len ||
-	       hand_is_full(ui) || ui->focus != ui->subject ||
+	       move_is_pending(ui) || ui->focus != ui->subject ||
 	       (ui->focus == VIEW_SHARDS && shards_are_filtered(ui)) ||
 	       (ui_shows_grid(ui) && (grid_is_zoomed(ui) || ui->grid_mode != GRID_REPLICAS)) ||
 	       (is_on_map(ui) && (map_has_subject(ui) || MAP(ui)->shown_domain != ROOT));
@@ -379,7 +379,7 @@ static void run_compare(struct ui *ui)
 
 static void run_recovery_clock(struct ui *ui, int by)
 {
-	if (!why_move_moment(ui, by) && ui->topic == ABOUT_STEP)
+	if (!details_move_moment(ui, by) && ui->topic == ABOUT_STEP)
 		ui_say(ui, "No other moment: nothing else recovers automatically.");
 	else if (ui->topic != ABOUT_STEP)
 		ui_say(ui, "The recovery clock is in the timeline: %s %s.", ui_press_word(ui, "press"),
@@ -412,7 +412,7 @@ static void run_prompt(struct ui *ui, int kind)
 {
 	if (kind == PROMPT_FILTER)
 		run_panel(ui, VIEW_SHARDS);
-	else if (kind == PROMPT_ACTION && ui->open == VIEW_MOVES) /* a step would outdate them */
+	else if (kind == PROMPT_ACTION && ui->open == VIEW_SUGGEST) /* a step would outdate them */
 		ui_close(ui);
 	prompt_open(ui, (enum prompt_kind)kind, "");
 }
@@ -428,13 +428,13 @@ static void run_name(struct ui *ui)
 /* ---- the table of commands ---- */
 
 enum {
-	MODE_ACTIONS = MODE_DOMAINS | MODE_WHY | MODE_RANKING,
+	MODE_ACTIONS = MODE_DOMAINS | MODE_DETAILS | MODE_WORST,
 	MODE_VIEWS = MODE_ALL & ~MODE_SLIDES, /* in lessons, digits enter votes */
-	MODE_SHEETS = MODE_SERVICES | MODE_RANKING | MODE_TOGETHER | MODE_REVIVE | MODE_MOVES |
-	              MODE_EXPLORATIONS | MODE_COMPARE | MODE_SQL,
-	MODE_LISTS = MODE_PANELS | MODE_HELP | MODE_SHEETS, /* with names to search */
+	MODE_TABLES = MODE_SERVICES | MODE_WORST | MODE_TOGETHER | MODE_REVIVE | MODE_SUGGEST |
+	              MODE_SESSIONS | MODE_COMPARE | MODE_SQL,
+	MODE_LISTS = MODE_PANELS | MODE_HELP | MODE_TABLES, /* with names to search */
 	/* views of the current state */
-	MODE_STATE = MODE_PANELS | MODE_RANKING | MODE_TOGETHER | MODE_SERVICES | MODE_REVIVE,
+	MODE_STATE = MODE_PANELS | MODE_WORST | MODE_TOGETHER | MODE_SERVICES | MODE_REVIVE,
 };
 
 /* Lowercase keys only look. Uppercase keys change the simulated state. */
@@ -472,41 +472,41 @@ const struct ui_command ui_commands[] = {
      "let time pass: systems replace lost replicas",
      .run = actions_repair},
 	{"accept-group",
-     MODE_REPLICAS | MODE_SHARDS | MODE_WHY,
+     MODE_REPLICAS | MODE_SHARDS | MODE_DETAILS,
      {'A'},
      "promote a standby, or continue without what is lost",
      .run = actions_accept},
 	{"suggest",
-     MODE_PANELS | MODE_SERVICES | MODE_MOVES | MODE_RANKING,
+     MODE_PANELS | MODE_SERVICES | MODE_SUGGEST | MODE_WORST,
      {'S'},
      "what should change, to meet requirements",
      .run_with = ui_toggle,
-     VIEW_MOVES},
+     VIEW_SUGGEST},
 	{"move",
      MODE_REPLICAS,
      {'M'},
      "pick up the selected replica, and see where it is safe",
-     .run_with = hand_pick_up,
-     HAND_MOVES},
+     .run_with = move_pick_up,
+     PENDING_MOVE},
 	{"add-replica",
      MODE_REPLICAS,
      {'+'},
      "add a replica to the selected shard",
-     .run_with = hand_pick_up,
-     HAND_ADDS},
+     .run_with = move_pick_up,
+     PENDING_ADD},
 	{"remove-replica",
      MODE_REPLICAS,
      {K_DELETE},
      "remove the selected replica",
-     .run_with = hand_pick_up,
-     HAND_REMOVES},
+     .run_with = move_pick_up,
+     PENDING_REMOVE},
 	{"make-leader",
      MODE_REPLICAS,
      {'L'},
      "make the selected replica the leader",
      .run = make_leader},
 	{"save",
-     MODE_STATE | MODE_MOVES,
+     MODE_STATE | MODE_SUGGEST,
      {'E'},
      "save your edits; shows them and asks first",
      .run_with = ui_toggle,
@@ -540,13 +540,13 @@ const struct ui_command ui_commands[] = {
      -1},
 	{"compare-on", MODE_COMPARE, {']'}, "both to their next step", .run_with = compare_move, 1},
 	{"later-moment",
-     MODE_TIMELINE | MODE_WHY,
+     MODE_TIMELINE | MODE_DETAILS,
      {'.'},
      "recovery clock: next moment",
      .run_with = run_recovery_clock,
      1},
 	{"earlier-moment",
-     MODE_TIMELINE | MODE_WHY,
+     MODE_TIMELINE | MODE_DETAILS,
      {','},
      "recovery clock: previous moment",
      .run_with = run_recovery_clock,
@@ -557,9 +557,9 @@ const struct ui_command ui_commands[] = {
      {'w'},
      "worst failures: what does the most damage",
      .run_with = ui_toggle,
-     VIEW_RANKING},
+     VIEW_WORST},
 	{"pairs",
-     MODE_RANKING,
+     MODE_WORST,
      {'p'},
      "two failures at once, or single ones again",
      .run = ranking_switch_size},
@@ -581,7 +581,7 @@ const struct ui_command ui_commands[] = {
      "matrix: what each failure would do to each service",
      .run = run_matrix},
 	{"rank-by",
-     MODE_RANKING | MODE_TOGETHER | MODE_MATRIX,
+     MODE_WORST | MODE_TOGETHER | MODE_MATRIX,
      {'t'},
      "only effects on writes, on reads, on data; then all",
      .run = run_next_effects},
@@ -653,13 +653,13 @@ const struct ui_command ui_commands[] = {
 	{"search-next", MODE_LISTS, {'n'}, "next match", .run_with = search_again, 1},
 	{"search-previous", MODE_LISTS, {'N'}, "previous match", .run_with = search_again, -1},
 	{"filter",
-     MODE_STATE | MODE_MOVES,
+     MODE_STATE | MODE_SUGGEST,
      {'f'},
      "filter shards: stopped orders in:rack-1",
      .run_with = run_prompt,
      PROMPT_FILTER},
 	{"prompt",
-     MODE_STATE | MODE_MOVES,
+     MODE_STATE | MODE_SUGGEST,
      {':'},
      "type a command: kill a and drain b",
      .run_with = run_prompt,
@@ -669,10 +669,10 @@ const struct ui_command ui_commands[] = {
      {'o'},
      "open a scenario or a saved session",
      .run_with = ui_toggle,
-     VIEW_EXPLORATIONS},
-	{"name", MODE_STATE | MODE_MOVES, {'s'}, "name this session", .run = run_name},
+     VIEW_SESSIONS},
+	{"name", MODE_STATE | MODE_SUGGEST, {'s'}, "name this session", .run = run_name},
 	{"reload",
-     MODE_PANELS | MODE_MOVES | MODE_SAVE,
+     MODE_PANELS | MODE_SUGGEST | MODE_SAVE,
      {'r'},
      "read the file again; your steps stay",
      .run_with = run_effect,
@@ -746,23 +746,23 @@ const struct ui_command ui_commands[] = {
      "one page down",
      .run_with = run_page,
      1},
-	{"more", MODE_SHEETS, {K_SPACE}, "scroll the text below a list", .run = run_more},
+	{"more", MODE_TABLES, {K_SPACE}, "scroll the text below a list", .run = run_more},
 	{"first", MODE_ALL, {K_HOME, 'g'}, "to the first one", .run_with = run_first_or_last, -1},
 	{"last", MODE_ALL, {K_END, 'G'}, "to the last one", .run_with = run_first_or_last, 1},
 	{"fold",
-     MODE_DOMAINS | MODE_RANKING | MODE_SQL | MODE_TOGETHER,
+     MODE_DOMAINS | MODE_WORST | MODE_SQL | MODE_TOGETHER,
      {K_LEFT, 'h'},
      "left; in an answer, the level above",
      .run_with = run_sideways,
      -1},
 	{"unfold",
-     MODE_DOMAINS | MODE_RANKING | MODE_SQL | MODE_TOGETHER,
+     MODE_DOMAINS | MODE_WORST | MODE_SQL | MODE_TOGETHER,
      {K_RIGHT, 'l'},
      "right; in an answer, the level below",
      .run_with = run_sideways,
      1},
 	{"enter",
-     MODE_PANELS | MODE_RANKING | MODE_EXPLORATIONS | MODE_SERVICES | MODE_TOGETHER | MODE_MOVES |
+     MODE_PANELS | MODE_WORST | MODE_SESSIONS | MODE_SERVICES | MODE_TOGETHER | MODE_SUGGEST |
          MODE_REVIVE,
      {K_ENTER},
      "zoom into a domain; details of a service",
@@ -812,7 +812,7 @@ const struct ui_command *ui_command_for(const struct ui *ui, unsigned mode, int3
 
 void ui_run_command(struct ui *ui, const struct ui_command *c, int with)
 {
-	if (hand_takes_command(ui, c))
+	if (move_takes_command(ui, c))
 		return;
 	if (c->run)
 		c->run(ui);
@@ -825,7 +825,7 @@ static const struct { unsigned mode; const char *where, *by; } places[] = {
 	{MODE_PANELS, NULL, "back"}, {MODE_DOMAINS, "Replicas and Map", "replicas"},
 	{MODE_REPLICAS, "Replicas", "replicas"}, {MODE_SHARDS, "Shards", "groups"},
 	{MODE_MAP, "Map", "map"},
-	{MODE_RANKING, "Worst failures", "hurts"}, {MODE_TIMELINE, "Timeline", "timeline"},
+	{MODE_WORST, "Worst failures", "hurts"}, {MODE_TIMELINE, "Timeline", "timeline"},
 };
 
 void ui_report_unused_key(struct ui *ui, int32_t key)
@@ -903,7 +903,7 @@ static void run_typed_text(struct ui *ui, const char *text)
 {
 	const struct ui_command *c = find_typed_command(ui, text);
 
-	if (!*text || hand_takes_text(ui, text))
+	if (!*text || move_takes_text(ui, text))
 		return;
 	if (c)
 		ui_run_command(ui, c, c->with);

@@ -63,17 +63,17 @@ static void put_rest(const struct ui *ui, struct grid *g)
 	int end = ui->scrolled + l->window.h, y = l->window.y + l->window.h - 1;
 	const struct { struct rect r; const char *name; } blocks[] = {
 		{l->panel[VIEW_DOMAINS], "the map"}, {l->problems, "problems"},
-		{l->panel[VIEW_WHY], "details"},
+		{l->panel[VIEW_DETAILS], "details"},
 	};
 	struct pen p = pen_at(g, 1, y, g->w - 2);
 
 	if (end >= l->content_h)
 		return;
-	grid_fill(g, 0, y, g->w, INK_PLAIN, " ");
-	pen_put(&p, INK_LINK, g->ascii ? "More below" : "↓");
+	grid_fill(g, 0, y, g->w, STYLE_PLAIN, " ");
+	pen_put(&p, STYLE_LINK, g->ascii ? "More below" : "↓");
 	for (size_t i = 0, n = 0; i < COUNT_OF(blocks); i++)
 		if (blocks[i].r.h && blocks[i].r.y + blocks[i].r.h >= end)
-			pen_putf(&p, INK_LINK, "%s%s", n++ ? ", " : g->ascii ? ": " : " ", blocks[i].name);
+			pen_putf(&p, STYLE_LINK, "%s%s", n++ ? ", " : g->ascii ? ": " : " ", blocks[i].name);
 	ui_link_command(ui, g, 1, y, p.x - 1, "page-down");
 }
 
@@ -87,7 +87,7 @@ static void put_window(const struct ui *ui, struct grid *g)
 	grid_reset(&content, g->w, ui->layout.content_h);
 	put_sentences(ui, &content);
 	if (ui->layout.question_y)
-		grid_put(&content, 1, ui->layout.question_y, content.w - 2, INK_FAINT,
+		grid_put(&content, 1, ui->layout.question_y, content.w - 2, STYLE_FAINT,
 		         question_about_boxes(ui));
 	put_views(ui, &content);
 	for (int y = 0; y < r.h; y++)
@@ -116,7 +116,7 @@ int ui_commands_y(const struct ui *ui)
 
 void ui_prepare_frame(struct ui *ui)
 {
-	present_update(ui);
+	current_update(ui);
 	if (ui_shows_grid(ui))
 		replicas_update(ui);
 	sentences_update(ui);
@@ -145,8 +145,8 @@ void ui_view(struct ui *ui, struct grid *g)
 		char text[64];
 
 		snprintf(text, sizeof(text), "needs %dx%d, is %dx%d", UI_MIN_W, UI_MIN_H, ui->w, ui->h);
-		grid_put(g, 0, 0, g->w, INK_STRONG, text);
-		grid_put(g, 0, 1, g->w, INK_PLAIN,
+		grid_put(g, 0, 0, g->w, STYLE_STRONG, text);
+		grid_put(g, 0, 1, g->w, STYLE_PLAIN,
 		         ui->edits.confirmed == UI_QUIT ? "not saved: y quits" : "q quits");
 		return;
 	}

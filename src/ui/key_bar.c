@@ -19,14 +19,14 @@ static const char *const bars[VIEWS][20] = {
 	[VIEW_MAP] = {"save", "toggle-kill", "enter", "undo", "suggest", "toggle-drain",
                   "show-replicas", "hurts", "toggle-slow"},
 	[VIEW_SHARDS] = {"restore", "accept-group", "map", "filter", "undo", "order"},
-	[VIEW_WHY] = {"back", "enter", "undo", "suggest", "hurts"},
+	[VIEW_DETAILS] = {"back", "enter", "undo", "suggest", "hurts"},
 	[VIEW_TIMELINE] = {"enter", "undo", "redo", "compare"},
 	[VIEW_SERVICES] = {"enter", "suggest", "undo"},
-	[VIEW_RANKING] = {"toggle-kill", "suggest", "pairs", "rank-by", "undo", "enter"},
+	[VIEW_WORST] = {"toggle-kill", "suggest", "pairs", "rank-by", "undo", "enter"},
 	[VIEW_TOGETHER] = {"enter", "rank-by"},
-	[VIEW_MOVES] = {"enter"},
+	[VIEW_SUGGEST] = {"enter"},
 	[VIEW_REVIVE] = {"enter", "undo"},
-	[VIEW_EXPLORATIONS] = {"enter"},
+	[VIEW_SESSIONS] = {"enter"},
 	[VIEW_COMPARE] = {"compare-back", "compare-on", "copy"},
 	[VIEW_SAVE] = {"reload"},
 	[VIEW_HELP] = {"page-down", "search"},
@@ -53,12 +53,12 @@ static bool can_enter(const struct ui *ui)
 {
 	if (ui_shows_grid(ui))
 		return true;
-	if (ui->open == VIEW_MOVES)
+	if (ui->open == VIEW_SUGGEST)
 		return moves_can_be_tried(ui);
-	if (open_sheet(ui))
+	if (open_table(ui))
 		return ((const struct list *)ui->own[ui->open])->n > 0; /* each state starts with it */
-	if (ui->open == VIEW_NONE && ui->focus == VIEW_WHY)
-		return ui_place_in(ui, VIEW_WHY) != NO_PLACE || count_skipped_shards(ui) > 1;
+	if (ui->open == VIEW_NONE && ui->focus == VIEW_DETAILS)
+		return ui_place_in(ui, VIEW_DETAILS) != NO_PLACE || count_skipped_shards(ui) > 1;
 	return ui->open != VIEW_NONE || ui->focus != VIEW_DOMAINS ||
 	       (ui->domains == VIEW_MAP && MAP(ui)->form >= FORM_COUNTED &&
 	        ui_place(ui) != NO_PLACE);
@@ -108,10 +108,10 @@ static bool can_do_something(const struct ui *ui, const char *command)
 	if (!strcmp(command, "make-leader"))
 		return can_make_leader(ui);
 	if (!strcmp(command, "toggle-slow")) /* before the first slow domain, it is only in the help */
-		return has_target && ui->present.slower;
+		return has_target && ui->current.slower;
 	if (!strcmp(command, "back")) /* a touch screen has a button for it in all views */
 		return !ui->touch &&
-		       (ui->focus == VIEW_WHY || grid_is_zoomed(ui) || ui->grid_mode != GRID_REPLICAS);
+		       (ui->focus == VIEW_DETAILS || grid_is_zoomed(ui) || ui->grid_mode != GRID_REPLICAS);
 	if (!strcmp(command, "rank-by"))
 		return ui_command_named(ui, command)->modes & ui_mode(ui);
 	if (!strcmp(command, "next-panel"))
@@ -121,7 +121,7 @@ static bool can_do_something(const struct ui *ui, const char *command)
 	if (!strcmp(command, "save"))
 		return ui->edits.unsaved > 0;
 	if (!strcmp(command, "move"))
-		return hand_can_pick_up(ui);
+		return move_can_pick_up(ui);
 	if (!strcmp(command, "redo"))
 		return state_position(ui->state) < state_length(ui->state);
 	if (!strcmp(command, "restore"))
@@ -195,7 +195,7 @@ static bool was_next_step_taken(const struct ui *ui)
 /* Labels of Enter; by default "open". */
 static const char *const enter_labels[VIEWS] = {
 	[VIEW_TIMELINE] = "go there", [VIEW_SERVICES] = "details",     [VIEW_TOGETHER] = "mark them",
-	[VIEW_MOVES] = "apply",       [VIEW_REVIVE] = "bring it back",
+	[VIEW_SUGGEST] = "apply",     [VIEW_REVIVE] = "bring it back",
 };
 
 static void add_kill_label(struct strbuf *sb, const struct ui *ui, bool brief)
@@ -226,7 +226,7 @@ static void add_enter_label(struct strbuf *sb, const struct ui *ui)
 {
 	enum view_id shown = ui->open != VIEW_NONE ? ui->open : ui->focus;
 
-	if (shown == VIEW_RANKING || shown == VIEW_WHY)
+	if (shown == VIEW_WORST || shown == VIEW_DETAILS)
 		sb_add(sb, ui->domains == VIEW_MAP ? "on the map" : "in the grid");
 	else if (shown == VIEW_DOMAINS)
 		sb_addf(sb, "go into %s", place_name(ui->m, ui_place(ui)));
@@ -278,8 +278,8 @@ static bool put_key_and_label(const struct ui *ui, struct pen *p, const char *co
 	add_label(&label, ui, command, brief);
 	if (text_cells(sb_text(&key)) + 1 + text_cells(sb_text(&label)) > pen_room(p) - reserved)
 		return false;
-	pen_put(p, INK_KEY, sb_text(&key));
-	pen_putf(p, INK_FAINT, " %s", sb_text(&label));
+	pen_put(p, STYLE_KEY, sb_text(&key));
+	pen_putf(p, STYLE_FAINT, " %s", sb_text(&label));
 	ui_link_command(ui, p->g, x, p->y, p->x - x, command);
 	pen_skip(p, 3);
 	return true;
@@ -322,7 +322,7 @@ static bool put_button(const struct ui *ui, struct pen *p, const char *command, 
 	if (text_cells(sb_text(&label)) > pen_room(p) - reserved)
 		return false;
 	label.text[0] = ascii_upper(label.text[0]);
-	pen_put(p, INK_STRONG, sb_text(&label));
+	pen_put(p, STYLE_STRONG, sb_text(&label));
 	ui_link_command(ui, p->g, x, p->y, p->x - x, command);
 	pen_skip(p, BETWEEN_BUTTONS);
 	return true;
@@ -342,7 +342,7 @@ static void put_buttons(const struct ui *ui, struct grid *g)
 	if (can_do_something(ui, "redo") && ui->open == VIEW_NONE)
 		n += put_button(ui, &p, "redo", reserved);
 	for (const char *const *c = bars[ui_front_id(ui)]; *c && n < MAX_BUTTONS && !in_help; c++) {
-		bool is_tap = !strcmp(*c, "enter") && ui->open != VIEW_SERVICES && ui->open != VIEW_MOVES;
+		bool is_tap = !strcmp(*c, "enter") && ui->open != VIEW_SERVICES && ui->open != VIEW_SUGGEST;
 
 		if (!is_tap && strcmp(*c, "undo") != 0 && strcmp(*c, "redo") != 0 &&
 		    can_do_something(ui, *c))
@@ -358,8 +358,8 @@ static void put_answer(struct pen *p, const char *key, const char *label, uint16
 {
 	int x = p->x;
 
-	pen_put(p, INK_KEY, key);
-	pen_putf(p, INK_FAINT, " %s", label);
+	pen_put(p, STYLE_KEY, key);
+	pen_putf(p, STYLE_FAINT, " %s", label);
 	grid_link(p->g, x, p->y, p->x - x, link);
 	pen_skip(p, 3);
 }
@@ -386,8 +386,8 @@ void key_bar_draw(const struct ui *ui, struct grid *g)
 		put_answers(ui, &p);
 		return;
 	}
-	if (hand_is_full(ui) && ui->open == VIEW_NONE) {
-		put_hand_keys(ui, &p);
+	if (move_is_pending(ui) && ui->open == VIEW_NONE) {
+		put_move_keys(ui, &p);
 		return;
 	}
 	if (ui->touch) {
@@ -396,8 +396,8 @@ void key_bar_draw(const struct ui *ui, struct grid *g)
 	}
 	if (!ui_is_narrow(ui) && !hides_arrows &&
 	    !ui->views[ui->open != VIEW_NONE ? ui->open : VIEW_DOMAINS]->whole) {
-		pen_put(&p, INK_KEY, g->ascii ? "arrows" : ui_front(ui)->aside ? "←↑↓→" : "↑↓");
-		pen_put(&p, INK_FAINT, details_only_scroll(ui) ? " scroll   " : " choose   ");
+		pen_put(&p, STYLE_KEY, g->ascii ? "arrows" : ui_front(ui)->aside ? "←↑↓→" : "↑↓");
+		pen_put(&p, STYLE_FAINT, details_only_scroll(ui) ? " scroll   " : " choose   ");
 	}
 	if (find_way_back(ui))
 		put_key(ui, &p, find_way_back(ui), reserved);

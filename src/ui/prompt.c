@@ -16,18 +16,18 @@ static size_t offer_commands(struct completions *o, const struct ui *ui, const c
 	size_t from = strlen(scenario);
 
 	if (at >= from && !strncmp(text, scenario, from)) {
-		offers_begin(o, text + from, at - from);
-		offer_scenarios(o, ui->m);
+		completions_begin(o, text + from, at - from);
+		completions_add_scenarios(o, ui->m);
 		return from;
 	}
-	from = offer_in_action_text(o, ui->m, text, at);
+	from = completions_add_in_action_text(o, ui->m, text, at);
 	if (from)
 		return from;
-	offer(o, "sql", NULL);
-	offer(o, "open", NULL);
-	offer(o, "scenario", NULL);
+	completions_add(o, "sql", NULL);
+	completions_add(o, "open", NULL);
+	completions_add(o, "scenario", NULL);
 	for (const struct ui_command *c = ui->commands; c->name; c++)
-		offer(o, c->name, NULL);
+		completions_add(o, c->name, NULL);
 	return 0;
 }
 
@@ -172,7 +172,7 @@ static void key_backspace(struct ui *ui)
  */
 static void complete_with(const struct completions *o, struct prompt *p, size_t from)
 {
-	CLEANUP(free_pointer) char *common = offers_common(o);
+	CLEANUP(free_pointer) char *common = completions_common(o);
 	CLEANUP(sb_release) struct strbuf word = {0};
 	/* the name of a service isn't complete, because one of its shards may follow */
 	bool is_complete = o->all.len == 1 && (strcmp(o->all.at[0].about, "service") != 0 ||
@@ -196,7 +196,7 @@ static void key_complete(struct ui *ui)
 {
 	struct prompt *p = ui->prompt;
 	const char *text = sb_text(&p->text);
-	CLEANUP(offers_release) struct completions o = {0};
+	CLEANUP(completions_release) struct completions o = {0};
 
 	if (p->kind == PROMPT_ACTION)
 		complete_with(&o, p, offer_commands(&o, ui, text, p->at));
@@ -361,9 +361,9 @@ static void put_choices(struct pen p, const char *choices)
 		bool fits = text_cells(choice) <= pen_room(&p) - (left > 1 ? MORE_CELLS : 0);
 
 		if (fits || at == choices)
-			pen_put(&p, INK_FAINT, choice);
+			pen_put(&p, STYLE_FAINT, choice);
 		if (!fits && at != choices) {
-			pen_putf(&p, INK_FAINT, "+%d", left);
+			pen_putf(&p, STYLE_FAINT, "+%d", left);
 			return;
 		}
 		pen_skip(&p, 2);
@@ -393,8 +393,8 @@ static void put_help(const struct prompt *p, struct pen pen)
 		if (!(keys[i].kinds & 1u << p->kind) ||
 		    text_cells(key) + 1 + text_cells(keys[i].word) > pen_room(&pen))
 			continue;
-		pen_put(&pen, INK_KEY, key);
-		pen_putf(&pen, INK_FAINT, " %s", keys[i].word);
+		pen_put(&pen, STYLE_KEY, key);
+		pen_putf(&pen, STYLE_FAINT, " %s", keys[i].word);
 		pen_skip(&pen, 3);
 	}
 }
@@ -404,19 +404,19 @@ void prompt_draw(const struct ui *ui, struct grid *g)
 	const struct prompt *p = ui->prompt;
 	struct pen pen = pen_at(g, 0, ui->layout.steps_y, g->w);
 
-	grid_fill(g, 0, pen.y, g->w, INK_PLAIN, " ");
-	pen_putf(&pen, INK_CHOSEN, " %s ", looks[p->kind].sign);
+	grid_fill(g, 0, pen.y, g->w, STYLE_PLAIN, " ");
+	pen_putf(&pen, STYLE_CHOSEN, " %s ", looks[p->kind].sign);
 	int x = pen.x;
 	pen_skip(&pen, 1);
 	size_t from = first_shown(p, pen_room(&pen) - 1);
 	CLEANUP(free_pointer) char *head = xstrndup(sb_text(&p->text) + from, p->at - from);
-	pen_put(&pen, INK_PLAIN, head);
+	pen_put(&pen, STYLE_PLAIN, head);
 	g->cursor_x = pen.x < g->w ? pen.x : g->w - 1;
 	g->cursor_y = pen.y;
-	pen_put(&pen, INK_PLAIN, sb_text(&p->text) + p->at);
+	pen_put(&pen, STYLE_PLAIN, sb_text(&p->text) + p->at);
 	if (!p->text.len)
 		pen_hint(&pen, "%s", looks[p->kind].hint);
 	grid_select(g, x, pen.y, g->w - x);
-	grid_fill(g, 0, ui->layout.keys_y, g->w, INK_PLAIN, " ");
+	grid_fill(g, 0, ui->layout.keys_y, g->w, STYLE_PLAIN, " ");
 	put_help(p, pen_at(g, 1, ui->layout.keys_y, g->w - 1));
 }

@@ -10,33 +10,33 @@
 #include "output/words/vocabulary.h"
 #include "ui/view/edit/edit_p.h"
 
-#define MOST_NAMED_CAUSES 3
+#define MAX_NAMED_CAUSES 3
 
-static enum text_style ink_of_badge(const struct ui *ui)
+static enum text_style style_of_badge(const struct ui *ui)
 {
-	const enum condition worst = ui->report.worst;
+	const enum health worst = ui->report.worst;
 	const enum check_progress progress = ui->requirements.progress;
 
-	if (ui->report.is_in_doubt)
-		return INK_BADGE_RISK;
-	if (condition_terms[worst].tone == TONE_LOSS)
-		return INK_LOST;
-	if (condition_terms[worst].tone == TONE_BAD)
-		return INK_STOPPED;
-	if (worst >= CONDITION_NO_SPARE)
-		return INK_BADGE_RISK;
+	if (ui->report.is_uncertain)
+		return STYLE_BADGE_RISK;
+	if (health_terms[worst].tone == TONE_LOSS)
+		return STYLE_LOST;
+	if (health_terms[worst].tone == TONE_BAD)
+		return STYLE_STOPPED;
+	if (worst >= HEALTH_NO_SPARE)
+		return STYLE_BADGE_RISK;
 	/* nothing is green before everything is known */
 	if (progress == CHECK_WANTED || progress == CHECK_RUNS || !ui->report.is_complete)
-		return INK_STRONG;
-	return INK_BADGE_OK;
+		return STYLE_STRONG;
+	return STYLE_BADGE_OK;
 }
 
 /* Adds "2 of 5 services stop." */
 static void add_count(struct strbuf *sb, const struct ui *ui)
 {
-	if (ui->report.is_in_doubt)
+	if (ui->report.is_uncertain)
 		sb_add(sb, "As far as is known, ");
-	sb_add_overall(sb, ui->m, ui->report.troubles, MOOD_IS);
+	sb_add_overall(sb, ui->m, ui->report.flags, MOOD_IS);
 	sb_addc(sb, '.');
 	capitalize_sentence(sb, ui);
 }
@@ -47,30 +47,30 @@ static enum text_style add_requirements(struct strbuf *sb, const struct ui *ui)
 	const struct requirements *rs = &ui->requirements;
 
 	if (ui->forecasts_hidden || rs->progress == CHECK_NONE)
-		return INK_PLAIN;
+		return STYLE_PLAIN;
 	if (rs->checker.is_grader && rs->progress == CHECK_DONE) {
 		sb_add(sb, rs->missed ? "This answer doesn't pass yet." : "This answer passes.");
-		return rs->missed ? INK_AT_RISK : INK_PLAIN;
+		return rs->missed ? STYLE_AT_RISK : STYLE_PLAIN;
 	}
 	if (rs->missed) {
 		sb_add_phrase(sb, NULL, "{count %u|requirement is|requirements are} missed.", rs->missed);
-		return INK_AT_RISK;
+		return STYLE_AT_RISK;
 	}
 	if (rs->progress != CHECK_DONE) {
 		sb_add_missed(sb, ui, true);
 		sb->text[0] = ascii_upper(sb->text[0]);
-		return rs->progress == CHECK_FAILED ? INK_AT_RISK : INK_FAINT;
+		return rs->progress == CHECK_FAILED ? STYLE_AT_RISK : STYLE_FAINT;
 	}
 	for (uint32_t v = 0; v < ui->m->nservices && !sb->len; v++)
 		if (checked_requirements_of(ui->m, v))
 			sb_add(sb, "All requirements are met.");
-	return INK_PLAIN;
+	return STYLE_PLAIN;
 }
 
 /* Adds "zone-a failed." with as many names as fit, or nothing. */
 static void add_cause(struct strbuf *sb, const struct ui *ui, int room)
 {
-	for (size_t most = MOST_NAMED_CAUSES + 1; most-- > 0;) {
+	for (size_t most = MAX_NAMED_CAUSES + 1; most-- > 0;) {
 		if (sb_add_cause(sb, ui->state, most) && text_cells(sb_text(sb)) <= room)
 			return;
 		sb_clear(sb);
@@ -81,22 +81,23 @@ static void write_headline(struct ui *ui)
 {
 	struct lines *ls = &ui->sentences;
 	CLEANUP(sb_release) struct strbuf count = {0}, rest = {0};
-	const bool is_calm = all_is_up(ui) && ui->report.worst == CONDITION_RUNNING;
+	const bool is_calm = all_is_up(ui) && ui->report.worst == HEALTH_RUNNING;
 	const int width = (ui->w - 2) * (ui_is_narrow(ui) && ui->h >= SHORT_H ? 2 : 1);
 
 	lines_begin(ls, NO_PLACE);
-	lines_addf(ls, ink_of_badge(ui), " %s ", report_badge(ui));
+	lines_addf(ls, style_of_badge(ui), " %s ", state_report_badge(ui));
 	if (is_calm) {
-		const enum text_style ink = add_requirements(&rest, ui);
+		const enum text_style style = add_requirements(&rest, ui);
 
-		lines_addf(ls, ink, "  %s", sb_text(&rest));
+		lines_addf(ls, style, "  %s", sb_text(&rest));
 		return;
 	}
 	add_count(&count, ui);
-	add_cause(&rest, ui, width - text_cells(report_badge(ui)) - text_cells(sb_text(&count)) - 6);
-	lines_addf(ls, INK_STRONG, "  %s", sb_text(&count));
+	add_cause(&rest, ui,
+	          width - text_cells(state_report_badge(ui)) - text_cells(sb_text(&count)) - 6);
+	lines_addf(ls, STYLE_STRONG, "  %s", sb_text(&count));
 	if (rest.len)
-		lines_addf(ls, INK_PLAIN, "  %s", sb_text(&rest));
+		lines_addf(ls, STYLE_PLAIN, "  %s", sb_text(&rest));
 }
 
 static void write_held_replica(struct ui *ui)
@@ -104,16 +105,16 @@ static void write_held_replica(struct ui *ui)
 	CLEANUP(sb_release) struct strbuf text = {0};
 
 	lines_begin(&ui->sentences, NO_PLACE);
-	lines_addf(&ui->sentences, INK_CHOSEN, " %s ", sb_add_hand_headline(&text, ui));
-	lines_addf(&ui->sentences, INK_STRONG, "  %s", sb_text(&text));
+	lines_addf(&ui->sentences, STYLE_CHOSEN, " %s ", sb_add_move_headline(&text, ui));
+	lines_addf(&ui->sentences, STYLE_STRONG, "  %s", sb_text(&text));
 }
 
 void sentences_update(struct ui *ui)
 {
 	lines_clear(&ui->sentences);
 	sides_update(ui);
-	report_update(ui);
-	if (hand_is_full(ui))
+	state_report_update(ui);
+	if (move_is_pending(ui))
 		write_held_replica(ui);
 	else
 		write_headline(ui);

@@ -14,7 +14,7 @@
 
 struct row {
 	uint32_t service;
-	enum condition worst; /* of its owner and the owner's quorums, now or then */
+	enum health worst; /* of its owner and the owner's quorums, now or then */
 };
 
 static bool knows_forecasts(const struct ui *ui)
@@ -66,13 +66,13 @@ enum { COL_SERVICE, COL_NOW, COL_THEN, COL_DRAINED, COLUMNS };
 static void put_forecast(const struct ui *ui, struct pen *p, uint32_t service)
 {
 	if (ui->forecasts_hidden)
-		pen_put(p, INK_FAINT, "you say first");
+		pen_put(p, STYLE_FAINT, "you say first");
 	else if (knows_forecasts(ui))
 		put_service_change(ui, p, service, change_of_service(ui, service));
 	else if (ui->forecasts.why_not)
-		pen_putf(p, INK_FAINT, "no forecast, %s", ui->forecasts.why_not);
+		pen_putf(p, STYLE_FAINT, "no forecast, %s", ui->forecasts.why_not);
 	else
-		pen_put(p, INK_FAINT, glyph(ui->ascii, GLYPH_PENDING));
+		pen_put(p, STYLE_FAINT, glyph(ui->ascii, GLYPH_PENDING));
 }
 
 static void draw_forecast_cell(const struct ui *ui, size_t id, int column, struct pen *p)
@@ -83,7 +83,7 @@ static void draw_forecast_cell(const struct ui *ui, size_t id, int column, struc
 	if (column == COL_SERVICE)
 		put_listed_service(ui, p, service);
 	else if (column == COL_NOW)
-		put_service_condition(ui, p, service, &present_conditions(ui)[service]);
+		put_service_health(ui, p, service, &current_service_health(ui)[service]);
 	else if (column == COL_THEN && has_selected_step(ui))
 		put_forecast(ui, p, service);
 	else if (column == COL_DRAINED && knows_forecasts(ui) && if_drained)
@@ -102,7 +102,7 @@ static void put_table(const struct ui *ui, struct grid *g, struct rect r, const 
 	CLEANUP(arena_release) struct arena a = {0};
 	const char *heading = TEXT(&a, add_forecast_heading, ui,
 	                           narrow ? r.w : larger(r.w / 4, FORECAST_W));
-	const struct sheet_column columns[COLUMNS] = {
+	const struct ui_table_column columns[COLUMNS] = {
 		{narrow ? "" : "Service", .cells = names_w, .shortens = true},
 		{"Now", .max_cells = r.w - names_w - (1 + has_drain) * (FORECAST_W + 2) - 2,
 	     .is_off = narrow},
@@ -110,19 +110,19 @@ static void put_table(const struct ui *ui, struct grid *g, struct rect r, const 
 		{TEXT(&a, add_premise, ui, r.w / 4, "is shut down", "are shut down"),
 	     .max_cells = FORECAST_W, .is_forecast = true, .is_off = !has_drain},
 	};
-	const struct sheet sheet = {
+	const struct ui_table table = {
 		.columns = columns, .ncolumns = COLUMNS, .ids = services, .cell = draw_forecast_cell};
 
-	sheet_draw_rows(ui, &sheet, rows, g, (struct rect){r.x - 1, r.y + 1, r.w + 1, r.h - 1},
-	                rows->item_rows == 1);
+	ui_table_draw_rows(ui, &table, rows, g, (struct rect){r.x - 1, r.y + 1, r.w + 1, r.h - 1},
+	                   rows->item_rows == 1);
 	if (narrow)
-		grid_put(g, r.x, r.y, r.w, INK_FOCUS, heading);
+		grid_put(g, r.x, r.y, r.w, STYLE_FOCUS, heading);
 }
 
 static bool keeps_problem(const struct ui *ui, const struct service_change *changes)
 {
 	ARRAY_EACH(change, changes, ui->m->nservices)
-		if (does_damage(change->then.worst))
+		if (health_is_failing(change->then.worst))
 			return true;
 	return false;
 }
@@ -136,40 +136,40 @@ static void put_drain_row(const struct ui *ui, struct grid *g, struct rect r)
 
 	if (!ui->m->nservices || !knows_forecasts(ui) || !if_drained)
 		return;
-	const enum condition worst = sb_add_new_problems(&text, ui->m, if_drained);
+	const enum health worst = sb_add_new_problems(&text, ui->m, if_drained);
 
-	if (!is_problem(worst))
+	if (!health_is_problem(worst))
 		sb_add(&text, keeps_problem(ui, if_drained) ? "nothing more stops" : NO_OUTAGE);
 	add_premise(&premise, ui, r.w, "is shut down instead: ", "are shut down instead: ");
-	pen_put(&p, INK_FAINT, sb_text(&premise));
+	pen_put(&p, STYLE_FAINT, sb_text(&premise));
 	if (r.h > 1)
 		p = pen_at(g, r.x, r.y + 1, r.w);
-	pen_put(&p, is_problem(worst) ? style_of_forecast(worst) : INK_PLAIN, sb_text(&text));
+	pen_put(&p, health_is_problem(worst) ? style_of_forecast(worst) : STYLE_PLAIN, sb_text(&text));
 }
 
 /* ---- the order of rows ---- */
 
-static enum condition worst_problem(const struct ui *ui, uint32_t service)
+static enum health worst_problem(const struct ui *ui, uint32_t service)
 {
-	enum condition c = present_conditions(ui)[service].worst;
+	enum health c = current_service_health(ui)[service].worst;
 
 	if (knows_forecasts(ui))
-		c = worse_condition(c, condition_of_change(change_of_service(ui, service)));
-	return is_problem(c) ? c : CONDITION_RUNNING;
+		c = health_worse(c, health_of_change(change_of_service(ui, service)));
+	return health_is_problem(c) ? c : HEALTH_RUNNING;
 }
 
 static void find_rows(const struct ui *ui, struct row *rows, size_t n)
 {
-	CLEANUP(free_pointer) uint32_t *services = list_shown_services(ui->m);
-	CLEANUP(free_pointer) enum condition *worst = xcalloc(ui->m->nservices + 1ul, sizeof(*worst));
+	CLEANUP(free_pointer) uint32_t *services = model_list_shown_services(ui->m);
+	CLEANUP(free_pointer) enum health *worst = xcalloc(ui->m->nservices + 1ul, sizeof(*worst));
 
 	ARRAY_EACH(service, services, n) {
-		enum condition *of_owner = &worst[owner_of_service(ui->m, *service)];
+		enum health *of_owner = &worst[service_owner(ui->m, *service)];
 
-		*of_owner = worse_condition(*of_owner, worst_problem(ui, *service));
+		*of_owner = health_worse(*of_owner, worst_problem(ui, *service));
 	}
 	for (size_t i = 0; i < n; i++)
-		rows[i] = (struct row){services[i], worst[owner_of_service(ui->m, services[i])]};
+		rows[i] = (struct row){services[i], worst[service_owner(ui->m, services[i])]};
 }
 
 static int worst_row_first(const void *a, const void *b)
@@ -181,18 +181,18 @@ static int worst_row_first(const void *a, const void *b)
 static void put_hidden_services(const struct ui *ui, struct pen p, const struct row *first,
                                 size_t n)
 {
-	pen_putf(&p, INK_FAINT, "%zu more", n);
+	pen_putf(&p, STYLE_FAINT, "%zu more", n);
 	if (ui_is_narrow(ui))
 		return;
-	pen_put(&p, INK_FAINT, n == 1 ? " service" : " services");
-	if (knows_forecasts(ui) && !is_problem(first->worst))
-		pen_put(&p, INK_FAINT, ": " NO_OUTAGE);
+	pen_put(&p, STYLE_FAINT, n == 1 ? " service" : " services");
+	if (knows_forecasts(ui) && !health_is_problem(first->worst))
+		pen_put(&p, STYLE_FAINT, ": " NO_OUTAGE);
 }
 
 void service_table_draw(const struct ui *ui, struct grid *g, struct rect r)
 {
 	bool narrow = ui_is_narrow(ui);
-	size_t n = count_shown_services(ui->m);
+	size_t n = model_count_shown_services(ui->m);
 	CLEANUP(free_pointer) struct row *rows = xcalloc(n + 1, sizeof(*rows));
 	int row_h = narrow && ui_has_long_names(ui) ? 2 : 1;
 	int drain = ui->layout.drain ? 1 + narrow : 0, end = r.h - drain;

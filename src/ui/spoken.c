@@ -83,7 +83,7 @@ static void add_grid(struct strbuf *sb, struct ui *ui, int rows)
 /* Bars and symbols are skipped. */
 static bool has_words(const char *text)
 {
-	while (*text && !is_letter_or_digit(*text) && strncmp(text, "…", 3) != 0)
+	while (*text && !ascii_is_alnum(*text) && strncmp(text, "…", 3) != 0)
 		text++;
 	return *text != '\0';
 }
@@ -113,14 +113,14 @@ static void add_cell(struct strbuf *sb, const char *title, const char *cell)
 	sb_addf(sb, "%s.", cell);
 }
 
-static void add_sheet(struct strbuf *sb, const struct ui *ui, const struct sheet *s,
+static void add_table(struct strbuf *sb, const struct ui *ui, const struct ui_table *s,
                       const struct list *l, int rows)
 {
 	CLEANUP(pane_release) struct pane pane = {.width = UI_MAX_W};
 	CLEANUP(grid_release) struct grid g;
 
 	sb_addf(sb, "%s. ", s->name);
-	sb_add_sheet_question(sb, ui, s);
+	sb_add_table_question(sb, ui, s);
 	sb_addc(sb, '\n');
 	grid_init(&g, ui->ascii);
 	for (size_t i = 0; i < l->n && i < (size_t)rows; i++) {
@@ -128,17 +128,17 @@ static void add_sheet(struct strbuf *sb, const struct ui *ui, const struct sheet
 		for (int c = 0; c < s->ncolumns; c++) {
 			CLEANUP(sb_release) struct strbuf cell = {0};
 
-			grid_reset(&g, SHEET_WIDEST, 1);
-			struct pen p = pen_at(&g, 0, 0, SHEET_WIDEST);
+			grid_reset(&g, UI_TABLE_WIDEST, 1);
+			struct pen p = pen_at(&g, 0, 0, UI_TABLE_WIDEST);
 			s->cell(ui, i, c, &p);
-			add_cells(&cell, &g, 0, 0, SHEET_WIDEST);
+			add_cells(&cell, &g, 0, 0, UI_TABLE_WIDEST);
 			add_cell(sb, c ? s->columns[c].title : "", sb_text(&cell));
 		}
 		sb_addc(sb, '\n');
 	}
 	if (l->n > (size_t)rows)
 		sb_addf(sb, "%zu more.\n", l->n - (size_t)rows);
-	write_sheet_pane(&pane, ui);
+	write_table_pane(&pane, ui);
 	sb_add_lines(sb, &pane.lines);
 }
 
@@ -166,7 +166,8 @@ static bool is_table_row(const struct grid *g, int y, const int *starts, int n)
 {
 	int cells = 0;
 
-	if (n && grid_at(g, starts[0], y)->ink == INK_NOTICE) /* it fits the columns only by chance */
+	/* it fits the columns only by chance */
+	if (n && grid_at(g, starts[0], y)->style == STYLE_NOTICE)
 		return false;
 	for (int i = 1; i < n; i++) {
 		if (grid_at(g, starts[i] - 1, y)->cp != ' ')
@@ -206,8 +207,8 @@ static void add_sentences(struct strbuf *sb, const struct ui *ui)
 	const struct lines *ls = &ui->sentences;
 	CLEANUP(sb_release) struct strbuf top = {0};
 
-	if (hand_is_full(ui)) {
-		const char *badge = sb_add_hand_headline(&top, ui);
+	if (move_is_pending(ui)) {
+		const char *badge = sb_add_move_headline(&top, ui);
 
 		sb_addf(sb, "%s: %s", badge, sb_text(&top));
 		return;
@@ -218,7 +219,7 @@ static void add_sentences(struct strbuf *sb, const struct ui *ui)
 	for (size_t i = 0; i < ls->all.len; i++) {
 		const struct line *line = &ls->all.at[i];
 
-		sb_add(sb, i ? "\n" : report_badge(ui));
+		sb_add(sb, i ? "\n" : state_report_badge(ui));
 		sb_add(sb, i ? "" : ": ");
 		for (size_t k = line->first_span + !i; k < line->first_span + line->nspans; k++) {
 			const char *text = ls->text.text + ls->spans.at[k].start;
@@ -235,10 +236,10 @@ void sb_add_ui_headline(struct strbuf *sb, const struct ui *ui)
 	if (sb_add_current_message(sb, ui))
 		sb_addc(sb, '\n');
 	add_sentences(sb, ui);
-	if (!hand_is_full(ui))
+	if (!move_is_pending(ui))
 		return;
 	sb_addc(sb, '\n');
-	sb_add_spoken_hand(sb, ui);
+	sb_add_spoken_move(sb, ui);
 }
 
 void ui_typed_help(struct strbuf *sb)
@@ -287,16 +288,16 @@ void ui_read_out(struct ui *ui, int rows, struct plain_screen *ret)
 	sb_add_current_message(&ret->said, ui);
 	add_sentences(&ret->totals, ui);
 	v->prepare(ui, r);
-	if (ui_shows_grid(ui) && hand_is_full(ui))
-		sb_add_spoken_hand(&ret->view, ui);
+	if (ui_shows_grid(ui) && move_is_pending(ui))
+		sb_add_spoken_move(&ret->view, ui);
 	else if (ui->open == VIEW_SAVE)
 		sb_add_spoken_offer(&ret->view, ui);
 	else if (ui_shows_grid(ui))
 		add_grid(&ret->view, ui, rows);
 	else if (ui->open == VIEW_NONE && ui->focus == VIEW_DOMAINS)
 		add_domains(&ret->view, ui, rows);
-	else if (open_sheet(ui))
-		add_sheet(&ret->view, ui, open_sheet(ui), ui_front_list(ui), rows);
+	else if (open_table(ui))
+		add_table(&ret->view, ui, open_table(ui), ui_front_list(ui), rows);
 	else {
 		int starts[HEADINGS];
 		CLEANUP(grid_release) struct grid g;
@@ -306,7 +307,7 @@ void ui_read_out(struct ui *ui, int rows, struct plain_screen *ret)
 		struct pen p = pen_at(&g, 0, 0, r.w);
 		if (ui_explains_grid(ui))
 			sb_addf(&ret->view, "%s:\n", sb_text(&write_whole_grid_pane(ui, r.w)->title));
-		if (v->title && v != &why_view)
+		if (v->title && v != &details_view)
 			v->title(ui, &p);
 		v->draw(ui, &g, r, true);
 		int n = find_spoken_headings(&g, starts);

@@ -20,11 +20,11 @@ static void put_notice(const struct ui *ui, struct grid *g, const char *text)
 	struct rect r = {1, 0, g->w - 2, 0};
 	int steps_y = ui->layout.steps_y;
 
-	lines_wrap(&ls, NO_PLACE, INK_NOTICE, 0, r.w, text);
+	lines_wrap(&ls, NO_PLACE, STYLE_NOTICE, 0, r.w, text);
 	r.h = least((int)ls.all.len, ui->layout.keys_y);
 	r.y = larger(steps_y + 1 - r.h, 0);
 	for (int y = r.y; y < r.y + r.h; y++)
-		grid_fill(g, 0, y, g->w, INK_PLAIN, " ");
+		grid_fill(g, 0, y, g->w, STYLE_PLAIN, " ");
 	lines_put(&ls, 0, g, r);
 }
 
@@ -34,14 +34,14 @@ static void put_first_steps_hint(const struct ui *ui, struct pen *p)
 {
 	CLEANUP(sb_release) struct strbuf scenarios = {0};
 
-	pen_put(p, INK_FAINT, ui->live ? "Your cluster isn't touched." : "Nothing real is touched.");
+	pen_put(p, STYLE_FAINT, ui->live ? "Your cluster isn't touched." : "Nothing real is touched.");
 	if (!ui->m->nscenarios || !strcmp(ui->name, "<example>"))
 		return;
 	sb_add(&scenarios, " The file has ");
 	sb_add_count(&scenarios, ui->m->nscenarios, "scenario", "scenarios");
 	sb_addf(&scenarios, ": press %s.", ui_key(ui, "explorations"));
 	if (text_cells(sb_text(&scenarios)) <= pen_room(p))
-		pen_put(p, INK_FAINT, sb_text(&scenarios));
+		pen_put(p, STYLE_FAINT, sb_text(&scenarios));
 }
 
 static void put_last_edit(const struct ui *ui, struct pen *p)
@@ -49,8 +49,8 @@ static void put_last_edit(const struct ui *ui, struct pen *p)
 	CLEANUP(sb_release) struct strbuf text = {0};
 
 	sb_add_group_words(&text, ui->m, ui_edits(ui), ui_edits(ui)->made - 1);
-	pen_put(p, INK_FAINT, "Last edit: ");
-	pen_put(p, INK_STRONG, sb_text(&text));
+	pen_put(p, STYLE_FAINT, "Last edit: ");
+	pen_put(p, STYLE_STRONG, sb_text(&text));
 }
 
 /* It closes the pane above it with a line. */
@@ -64,14 +64,14 @@ static void put_steps(const struct ui *ui, struct grid *g)
 		timeline_draw_steps(ui, g, (struct rect){p.x - 1, p.y, pen_room(&p) + 1, 1});
 	else if (ui_edits(ui)->made)
 		put_last_edit(ui, &p);
-	else if (hand_is_full(ui))
-		pen_putf(&p, INK_FAINT, "Nothing is written before you save.");
+	else if (move_is_pending(ui))
+		pen_putf(&p, STYLE_FAINT, "Nothing is written before you save.");
 	else
 		put_first_steps_hint(ui, &p);
 	while (end > 3 && grid_is_blank(g, end - 1, p.y, 1))
 		end--;
-	grid_put(g, 1, p.y, 1, INK_FRAME, line);
-	grid_fill(g, end + 1, p.y, p.end - end - 1, INK_FRAME, line);
+	grid_put(g, 1, p.y, 1, STYLE_FRAME, line);
+	grid_fill(g, end + 1, p.y, p.end - end - 1, STYLE_FRAME, line);
 }
 
 bool sb_add_current_message(struct strbuf *sb, const struct ui *ui)

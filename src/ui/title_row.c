@@ -31,7 +31,7 @@ void put_tabs(const struct ui *ui, struct grid *g, bool brief)
 		int cells = tab_cells(ui, t, brief);
 		struct pen p = pen_at(g, x, 0, cells);
 
-		pen_putf(&p, ui_open_tab(ui) == t->view ? INK_CHOSEN : INK_FAINT, " %s ", t->name);
+		pen_putf(&p, ui_open_tab(ui) == t->view ? STYLE_CHOSEN : STYLE_FAINT, " %s ", t->name);
 		ui_link_command(ui, g, x, 0, cells, brief ? "next-panel" : t->command);
 		x += cells;
 	}
@@ -51,12 +51,12 @@ void put_title(const struct ui *ui, struct pen *p)
 	const int room = pen_room(p) - (note.len ? 3 + text_cells(sb_text(&note)) : 0);
 
 	if (room >= least(text_cells(title), MIN_CUT_TITLE_W)) {
-		pen_skip(p, grid_put(p->g, p->x, p->y, room, INK_STRONG, title));
+		pen_skip(p, grid_put(p->g, p->x, p->y, room, STYLE_STRONG, title));
 		pen_skip(p, note.len ? 3 : 0);
 	}
-	pen_put(p, ui->forecasts_hidden ? INK_FOCUS : INK_AT_RISK, sb_text(&note));
+	pen_put(p, ui->forecasts_hidden ? STYLE_FOCUS : STYLE_AT_RISK, sb_text(&note));
 	if (!note.len && pen_room(p) >= 13)
-		pen_put(p, INK_STRONG, " (simulation)");
+		pen_put(p, STYLE_STRONG, " (simulation)");
 }
 
 /* ---- title and tabs on narrow screens ---- */
@@ -74,10 +74,10 @@ static void put_tab_row(const struct ui *ui, struct grid *g, int y, bool named)
 		bool open = ui_open_tab(ui) == tabs[i].view;
 
 		if (has_bars && i)
-			pen_put(&p, INK_FAINT, open || ui_open_tab(ui) == tabs[i - 1].view ? " " : bar);
+			pen_put(&p, STYLE_FAINT, open || ui_open_tab(ui) == tabs[i - 1].view ? " " : bar);
 		int x = p.x;
 
-		pen_putf(&p, open ? INK_CHOSEN : INK_FAINT, " %-*s ", text_cells(tabs[i].name),
+		pen_putf(&p, open ? STYLE_CHOSEN : STYLE_FAINT, " %-*s ", text_cells(tabs[i].name),
 		         named ? tabs[i].name : "");
 		if (!open || ui->open == VIEW_NONE) /* a second tap doesn't close the view */
 			ui_link_command(ui, g, x, y, p.x - x, tabs[i].command);
@@ -106,7 +106,7 @@ void put_narrow_top(const struct ui *ui, struct grid *g)
 
 		while (word && title.text[word] != ' ')
 			word--;
-		pen_putf(&p, INK_STRONG, "%.*s%s", (int)(word ? word : end), title.text,
+		pen_putf(&p, STYLE_STRONG, "%.*s%s", (int)(word ? word : end), title.text,
 		         g->ascii ? "." : "…");
 	}
 	ui_link_command(ui, g, 1, 0, room, "about");

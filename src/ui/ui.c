@@ -13,12 +13,12 @@ static const struct view no_view = {.size = sizeof(struct list)};
 /* A new view needs a file, a row here, and an id in views_p.h. */
 static const struct view *const views[VIEWS] = {
 	[VIEW_DOMAINS] = &no_view,        [VIEW_SHARDS] = &shards_view,
-	[VIEW_WHY] = &why_view,           [VIEW_TIMELINE] = &timeline_view,
-	[VIEW_HELP] = &help_view,         [VIEW_RANKING] = &ranking_view,
-	[VIEW_SQL] = &sql_view,           [VIEW_EXPLORATIONS] = &explorations_view,
+	[VIEW_DETAILS] = &details_view,   [VIEW_TIMELINE] = &timeline_view,
+	[VIEW_HELP] = &help_view,         [VIEW_WORST] = &worst_view,
+	[VIEW_SQL] = &sql_view,           [VIEW_SESSIONS] = &sessions_view,
 	[VIEW_SERVICES] = &services_view, [VIEW_MAP] = &map_view,
 	[VIEW_LESSON] = &lesson_view,     [VIEW_STAGE] = &stage_view,
-	[VIEW_COMPARE] = &compare_view,   [VIEW_MOVES] = &moves_view,
+	[VIEW_COMPARE] = &compare_view,   [VIEW_SUGGEST] = &suggest_view,
 	[VIEW_TOGETHER] = &together_view, [VIEW_REVIVE] = &revive_view,
 	[VIEW_SAVE] = &save_view,         [VIEW_REPLICAS] = &replicas_view,
 };
@@ -54,7 +54,7 @@ struct ui *ui_new(struct state *s, const struct ui_options *options)
 	ui->commands = options->commands ? options->commands : ui_commands;
 	ui->prompt_keys = prompt_keys;
 	key_names_init(ui);
-	present_init(ui);
+	current_init(ui);
 	prompt_start(ui);
 	step_history_start(ui);
 	ui->requirements.checker = options->checker;
@@ -79,10 +79,10 @@ void ui_free(struct ui *ui)
 		ui_release_view(ui, i);
 		background_query_end(&ui->queries[i]);
 	}
-	hand_release(ui);
+	move_release(ui);
 	edits_release(ui);
 	key_names_release(ui);
-	present_release(ui);
+	current_release(ui);
 	forecasts_release(ui);
 	selected_step_release(ui);
 	lines_release(&ui->sentences);
@@ -92,7 +92,7 @@ void ui_free(struct ui *ui)
 	actions_clear_question(ui);
 	sb_release(&ui->message);
 	sb_release(&ui->notice);
-	report_release(ui);
+	state_report_release(ui);
 	free_all(ui->marked.at, ui->searched, ui->wanted_file,
 	         ui->next_lesson, ui->next_title, ui->name, ui->exports, ui->nodes, ui);
 }
@@ -137,7 +137,7 @@ void ui_restore_selection(struct ui *ui, const struct ui *other)
 		ui_go(ui, same_place(ui, other, ui_place_in(other, VIEW_DOMAINS)));
 	step_history_import(ui, other);
 	ui_focus(ui, other->details_from);
-	if (other->focus == VIEW_WHY)
+	if (other->focus == VIEW_DETAILS)
 		ui_open_details(ui, other->topic);
 	shards_select_as(ui, other);
 	ui_prepare_frame(ui);
@@ -149,7 +149,7 @@ static void show_edit(struct ui *ui, const struct ui *before)
 	const struct edit_log *log = ui_edits(ui);
 	bool is_undone = log->made < ui_edits(before)->made;
 	size_t group = is_undone ? log->made : log->made - 1;
-	const struct model_change change = change_of_groups(log, group, group + 1);
+	const struct model_change change = edit_log_change(log, group, group + 1);
 	CLEANUP(sb_release) struct strbuf words = {0};
 
 	sb_add_group_words(&words, ui->m, log, group);
@@ -169,9 +169,9 @@ static void show_edit(struct ui *ui, const struct ui *before)
 void ui_continue_after_edit(struct ui *ui, const struct ui *before, const struct model *unedited)
 {
 	ui_set_edits(ui, unedited, ui_wanted_edits(before), ui_saved_edits(before));
-	ui_set_file_trouble(ui, before->edits.trouble);
+	ui_set_file_problem(ui, before->edits.problem);
 	ui_restore_selection(ui, before);
-	if (before->open != VIEW_NONE && before->open != VIEW_MOVES)
+	if (before->open != VIEW_NONE && before->open != VIEW_SUGGEST)
 		ui_toggle(ui, (int)before->open);
 	show_edit(ui, before);
 	ui_prepare_frame(ui);
@@ -359,11 +359,11 @@ static void handle_click(struct ui *ui, const struct event *ev)
 	if (link == LINK_YES || link == LINK_NO || ui_is_asking(ui))
 		return;
 	clear_messages(ui);
-	if (hand_is_full(ui) && ui->open == VIEW_NONE && (!link || link >= LINK_ORDER)) {
-		hand_click(ui, ev->x);
+	if (move_is_pending(ui) && ui->open == VIEW_NONE && (!link || link >= LINK_ORDER)) {
+		move_click(ui, ev->x);
 	} else if (!link || link >= LINK_ROW) {
 		select_at(ui, ev, link);
-		hand_press(ui, ev->x, ev->y);
+		move_press(ui, ev->x, ev->y);
 	} else if (link >= LINK_STEP) {
 		size_t step = link - LINK_STEP;
 
@@ -396,7 +396,7 @@ static void handle_wheel(struct ui *ui, const struct event *ev)
 }
 
 /* Opens the result of an SQL query unless the user is busy with something else. */
-static void open_sql_answer(struct ui *ui)
+static void open_sql_result(struct ui *ui)
 {
 	if (!is_typing(ui) && (ui->open == VIEW_NONE || ui->open == VIEW_SQL) &&
 	    sql_view_take_result(ui))
@@ -421,7 +421,7 @@ static void handle_resize(struct ui *ui, const struct event *ev)
 		       ui->h);
 	domain_view_fit(ui);
 	if (ui->domains != VIEW_REPLICAS)
-		hand_release(ui);
+		move_release(ui);
 }
 
 static void handle_key_on_tiny_screen(struct ui *ui, int32_t key)
@@ -455,8 +455,8 @@ static void handle_event(struct ui *ui, const struct event *ev)
 	else if (ev->kind == EVENT_CLICK)
 		handle_click(ui, ev);
 	else if (ev->kind == EVENT_DRAG || ev->kind == EVENT_RELEASE)
-		hand_drag(ui, ev->x, ev->kind == EVENT_RELEASE);
-	else if (!hand_is_full(ui) || ui->open != VIEW_NONE)
+		move_drag(ui, ev->x, ev->kind == EVENT_RELEASE);
+	else if (!move_is_pending(ui) || ui->open != VIEW_NONE)
 		handle_wheel(ui, ev);
 }
 
@@ -480,7 +480,7 @@ enum ui_effect ui_update(struct ui *ui, const struct event *ev)
 		handle_event(ui, ev);
 	if (!was_asking)
 		edits_ask_before_leaving(ui);
-	open_sql_answer(ui);
+	open_sql_result(ui);
 	ui_prepare_frame(ui);
 	return ui->effect;
 }
@@ -520,17 +520,17 @@ static bool work_on_search(struct ui *ui, uint32_t *budget)
 
 static bool shows_fixes(const struct ui *ui)
 {
-	if (ui->forecasts_hidden || ui->open != VIEW_NONE || hand_is_full(ui))
+	if (ui->forecasts_hidden || ui->open != VIEW_NONE || move_is_pending(ui))
 		return false;
 	if (ui_shows_grid(ui) || ui_explains_grid(ui))
 		return grid_is_row_selected(ui);
-	return layout_has(&ui->layout, VIEW_WHY) && ui->topic <= ABOUT_PROBLEMS;
+	return layout_has(&ui->layout, VIEW_DETAILS) && ui->topic <= ABOUT_PROBLEMS;
 }
 
 /* Collects results of background queries. Waits for them only if there is nothing else to do. */
 static bool wait_for_answers(struct ui *ui, bool idle)
 {
-	bool more = hand_work(ui, idle ? QUERY_WAIT_MS : 0);
+	bool more = move_work(ui, idle ? QUERY_WAIT_MS : 0);
 
 	for (int i = 0; i < VIEWS; i++)
 		more = background_query_wait(&ui->queries[i], idle && !more ? QUERY_WAIT_MS : 0) || more;
@@ -549,7 +549,7 @@ bool ui_work(struct ui *ui, uint32_t budget)
 		background_query_end(&ui->forecasts.query);
 	more = wait_for_answers(ui, !more) || more;
 	sql_view_update(ui);
-	open_sql_answer(ui);
+	open_sql_result(ui);
 	if (more)
 		return true;
 	/* with the results, another row may be selected, whose effects aren't known yet */

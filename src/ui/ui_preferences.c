@@ -13,7 +13,7 @@ const char *const theme_choices[] = {"auto", "dark", "light", "high-contrast", "
 #define KEY_CONFLICT "FL028"
 
 static void report_unknown_word(struct diag_list *diags, const struct scalar *s,
-                                const char *what, const struct suggestion *close)
+                                const char *what, const struct did_you_mean *close)
 {
 	struct diag *d = diag_error(diags, NO_SUCH_WORD, s->pos, "there is no %s '%s'", what, s->text);
 	CLEANUP(sb_release) struct strbuf names = {0};
@@ -28,12 +28,12 @@ static void report_unknown_word(struct diag_list *diags, const struct scalar *s,
 static int find_word(struct diag_list *diags, const struct scalar *s, const char *what,
                      const char *const *words, size_t n)
 {
-	struct suggestion close = suggest_for(s->text);
+	struct did_you_mean close = did_you_mean_begin(s->text);
 
 	for (size_t i = 0; i < n && words[i]; i++) {
 		if (!strcmp(words[i], s->text))
 			return (int)i;
-		suggest_offer(&close, words[i]);
+		did_you_mean_offer(&close, words[i]);
 	}
 	report_unknown_word(diags, s, what, &close);
 	return -1;
@@ -51,7 +51,7 @@ static bool parse_color(const char *text, struct text_attrs *ret)
 		{"reverse", ATTR_REVERSE}, {"default", 0},
 	};
 
-	*ret = (struct text_attrs){.colour = -1, .paper = -1};
+	*ret = (struct text_attrs){.color = -1, .paper = -1};
 	while (*(text += strspn(text, " "))) {
 		size_t len = strcspn(text, " ");
 		char *end;
@@ -59,10 +59,10 @@ static bool parse_color(const char *text, struct text_attrs *ret)
 		bool known = end == text + len && number >= 0 && number < 256;
 
 		if (known)
-			ret->colour = (int16_t)number;
+			ret->color = (int16_t)number;
 		for (size_t i = 0; i < COUNT_OF(colors); i++)
 			if (strlen(colors[i]) == len && !strncmp(text, colors[i], len)) {
-				ret->colour = (int16_t)i;
+				ret->color = (int16_t)i;
 				known = true;
 			}
 		for (size_t i = 0; i < COUNT_OF(attributes); i++)
@@ -80,7 +80,7 @@ static bool parse_color(const char *text, struct text_attrs *ret)
 static void set_color(struct diag_list *diags, const struct raw_preference *said,
                       struct own_paints *ret)
 {
-	int ink = find_word(diags, &said->name, "part of the screen called", ink_names, INKS);
+	int style = find_word(diags, &said->name, "part of the screen called", style_names, STYLES);
 	struct text_attrs paint;
 	struct diag *d;
 
@@ -88,9 +88,9 @@ static void set_color(struct diag_list *diags, const struct raw_preference *said
 		d = diag_error(diags, NO_SUCH_WORD, said->value.pos, "'%s' is not a color", said->value.text);
 		diag_hint(diags, d, "a number from 0 to 255 or red, green, ..., with bold, underline, dim or "
 		                    "reverse: '214 bold'");
-	} else if (ink >= 0) {
-		ret->is_set[ink] = true;
-		ret->attrs[ink] = paint;
+	} else if (style >= 0) {
+		ret->is_set[style] = true;
+		ret->attrs[style] = paint;
 	}
 }
 
@@ -117,12 +117,12 @@ static bool parse_key(const char *text, int32_t *ret)
 static struct ui_command *find_command(struct diag_list *diags, struct ui_command *commands,
                                        const struct scalar *name)
 {
-	struct suggestion close = suggest_for(name->text);
+	struct did_you_mean close = did_you_mean_begin(name->text);
 
 	for (struct ui_command *c = commands; c->name; c++) {
 		if (!strcmp(c->name, name->text))
 			return c;
-		suggest_offer(&close, c->name);
+		did_you_mean_offer(&close, c->name);
 	}
 	report_unknown_word(diags, name, "command", &close);
 	return NULL;

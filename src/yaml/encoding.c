@@ -38,7 +38,7 @@ static bool check_directives(struct load_errors *f, const struct source *s)
 	if (!memchr(s->text, '%', s->len))
 		return true;
 	for (uint32_t line = 1; (text = source_next_line(s, &at, &len)); line++) {
-		size_t blanks = count_blanks(text, len);
+		size_t blanks = yaml_count_blanks(text, len);
 		if (len && *text == '%')
 			directives++;
 		else if (blanks < len && text[blanks] != '#')
@@ -74,7 +74,7 @@ bool encoding_check(struct load_errors *f, const struct source *source)
 
 	if (!check_directives(f, source))
 		return false;
-	for (size_t at = 0; (at += plain_text_length(text + at, all - at)) < all;) {
+	for (size_t at = 0; (at += text_plain_length(text + at, all - at)) < all;) {
 		int32_t cp;
 		size_t len = utf8_next(text + at, all - at, &cp);
 

@@ -58,7 +58,7 @@ struct diag *load_error(struct load_errors *f, enum load_code code, struct src_p
 	return d;
 }
 
-void load_error_suggest(struct load_errors *f, struct diag *d, const struct suggestion *s)
+void load_error_suggest(struct load_errors *f, struct diag *d, const struct did_you_mean *s)
 {
 	CLEANUP(sb_release) struct strbuf close = {0};
 
@@ -93,7 +93,7 @@ void load_error_only(struct load_errors *f, const struct diag *only)
 	diag_count(dl, kept.severity);
 }
 
-const char *shown_name(struct load_errors *f, const char *text, size_t len)
+const char *load_shown_name(struct load_errors *f, const char *text, size_t len)
 {
 	if (is_full(f))
 		return "";
@@ -105,7 +105,7 @@ const char *shown_name(struct load_errors *f, const char *text, size_t len)
 	return arena_printf(&f->arena, "%.*s%s", (int)fit, sb_text(&clean), cut ? "\xe2\x80\xa6" : "");
 }
 
-bool may_suggest(struct load_errors *f, size_t candidates)
+bool load_may_suggest(struct load_errors *f, size_t candidates)
 {
 	f->comparisons += candidates;
 	return f->comparisons <= MAX_COMPARISONS && !is_full(f);

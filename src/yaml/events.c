@@ -28,7 +28,7 @@
 
 /* ---- limits and the tape ---- */
 
-bool budget_allows(const struct load_budget *b, struct amount total)
+bool load_budget_allows(const struct load_budget *b, struct expanded_size total)
 {
 	return total.nodes <= MAX_NODES && total.bytes <= b->text * 2 + MAX_MORE_BYTES;
 }
@@ -37,7 +37,7 @@ static bool check_total(struct events *es, struct src_pos pos)
 {
 	const struct load_budget *b = es->budget;
 
-	if (budget_allows(b, b->read))
+	if (load_budget_allows(b, b->read))
 		return true;
 	if (b->read.nodes > MAX_NODES)
 		load_error(es->errors, TOO_MANY_NODES, pos, MSG_TOO_MANY_NODES, MAX_NODES);
@@ -47,7 +47,8 @@ static bool check_total(struct events *es, struct src_pos pos)
 	return false;
 }
 
-bool events_repeat(struct events *es, uint64_t times, struct amount amount, struct src_pos pos)
+bool events_repeat(struct events *es, uint64_t times, struct expanded_size amount,
+                   struct src_pos pos)
 {
 	es->budget->read.nodes += times * amount.nodes;
 	es->budget->read.bytes += times * amount.bytes;
@@ -96,7 +97,7 @@ static uint32_t store_text(struct events *es)
 }
 
 static void begin_recording(struct events *es, uint32_t anchor, uint32_t outer,
-                            struct amount before)
+                            struct expanded_size before)
 {
 	vec_push(&es->recordings, (struct tape_recording){
 		.anchor = anchor, .start = es->now.tape, .outer = outer, .deepest = es->depth,
@@ -108,7 +109,7 @@ static void end_recordings_of_node(struct events *es)
 {
 	while (es->recordings.len && es->recordings.at[es->recordings.len - 1].outer == es->depth) {
 		struct tape_recording r = es->recordings.at[--es->recordings.len];
-		struct amount now = es->budget->read;
+		struct expanded_size now = es->budget->read;
 		struct tape_range range = {r.start, (uint32_t)es->tape.len,
 		                           {now.nodes - r.before.nodes, now.bytes - r.before.bytes}};
 		if (es->recordings.len && es->recordings.at[es->recordings.len - 1].deepest < r.deepest)
@@ -136,13 +137,13 @@ static uint32_t new_anchor(struct events *es, const char *name)
 
 static void report_unknown_anchor(struct events *es, const char *name)
 {
-	struct suggestion s = suggest_for(name);
+	struct did_you_mean s = did_you_mean_begin(name);
 
-	for (str_id id = 1; id < es->latest.len && may_suggest(es->errors, 1); id++)
+	for (str_id id = 1; id < es->latest.len && load_may_suggest(es->errors, 1); id++)
 		if (es->latest.at[id] != NO_ANCHOR)
-			suggest_offer(&s, str_text(es->anchor_names, id));
+			did_you_mean_offer(&s, str_text(es->anchor_names, id));
 	struct diag *d = load_error(es->errors, UNKNOWN_ANCHOR, es->now.pos, MSG_UNDEFINED_ALIAS,
-	                            shown_text(es->errors, name));
+	                            load_shown_text(es->errors, name));
 	if (s.best)
 		load_error_suggest(es->errors, d, &s);
 	else
@@ -164,7 +165,7 @@ static void handle_alias(struct events *es)
 	const struct anchor *a = &es->anchors.at[number];
 	if (!a->complete) {
 		load_error(es->errors, RECURSIVE_ALIAS, es->now.pos, MSG_RECURSIVE_ALIAS,
-		           shown_text(es->errors, name));
+		           load_shown_text(es->errors, name));
 		events_stop(es);
 		return;
 	}
@@ -188,10 +189,10 @@ static void begin_node(struct events *es)
 {
 	bool scalar = es->now.kind == EVENT_SCALAR, anchored = es->now.anchor;
 	uint32_t outer = es->depth;
-	struct amount before = es->budget->read;
+	struct expanded_size before = es->budget->read;
 
 	if (es->now.len > MAX_SCALAR_BYTES) {
-		report_too_long(es->errors, es->now.pos);
+		yaml_report_too_long(es->errors, es->now.pos);
 		events_stop(es);
 		return;
 	}
@@ -229,7 +230,7 @@ static void read_event(struct events *es)
 		if (!next && es->now.kind == EVENT_END)
 			return;
 		if (!next) {
-			report_reader_problem(es->errors, es->source, es->reader, es->now.pos);
+			yaml_report_reader_problem(es->errors, es->source, es->reader, es->now.pos);
 			events_stop(es);
 			return;
 		}
@@ -316,8 +317,8 @@ static struct tape_range skip_replayed(struct events *es)
 		bool closes = t->kind == EVENT_LIST_END || t->kind == EVENT_MAPPING_END;
 		depth += opens;
 		depth -= closes;
-		struct amount own = {!closes, t->len};
-		const struct amount *amount =
+		struct expanded_size own = {!closes, t->len};
+		const struct expanded_size *amount =
 			t->kind == EVENT_ALIAS ? &es->anchors.at[t->text].range.amount : &own;
 		range.amount.nodes += amount->nodes;
 		range.amount.bytes += amount->bytes;
@@ -362,7 +363,7 @@ struct tape_range events_store(struct events *es)
 	}
 	size_t others = es->recordings.len;
 	begin_recording(es, NO_ANCHOR, es->depth - 1,
-	                (struct amount){es->budget->read.nodes - 1, es->budget->read.bytes});
+	                (struct expanded_size){es->budget->read.nodes - 1, es->budget->read.bytes});
 	while (es->recordings.len > others && es->now.kind != EVENT_STOP)
 		read_event(es);
 	struct tape_range range = es->stored;

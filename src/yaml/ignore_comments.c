@@ -37,11 +37,11 @@ static const char *skip_marker(const char *at, const char *end)
 {
 	if (!skip_word(&at, end, "faultline:"))
 		return NULL;
-	at += count_blanks(at, (size_t)(end - at));
+	at += yaml_count_blanks(at, (size_t)(end - at));
 	return skip_word(&at, end, "ignore") ? at : NULL;
 }
 
-const char *find_ignore_marker(const char *text, size_t len)
+const char *ignore_comments_find_marker(const char *text, size_t len)
 {
 	static const char name[] = "faultline:";
 	const char *end = text + len;
@@ -59,7 +59,7 @@ const char *find_ignore_marker(const char *text, size_t len)
 static const char *after_marker(const char *at, const char *end, bool *ret_whole_file)
 {
 	at++;
-	at += count_blanks(at, (size_t)(end - at));
+	at += yaml_count_blanks(at, (size_t)(end - at));
 	at = skip_marker(at, end);
 	if (!at)
 		return NULL;
@@ -103,7 +103,7 @@ static void go_to(struct comment_search *s, size_t index, bool between_tokens)
 
 static void find_comments(struct comment_search *s)
 {
-	const char *next = find_ignore_marker(s->at, (size_t)(s->end - s->at));
+	const char *next = ignore_comments_find_marker(s->at, (size_t)(s->end - s->at));
 	yaml_parser_t parser;
 	yaml_token_t token;
 
@@ -123,7 +123,7 @@ static void find_comments(struct comment_search *s)
 		}
 		go_to(s, token.end_mark.index, false);
 		if (next < s->at)
-			next = find_ignore_marker(s->at, (size_t)(s->end - s->at));
+			next = ignore_comments_find_marker(s->at, (size_t)(s->end - s->at));
 		yaml_token_delete(&token);
 	}
 	if (parser.error == YAML_MEMORY_ERROR)
@@ -135,8 +135,8 @@ static void find_comments(struct comment_search *s)
 
 static char *trimmed(struct arena *a, const char *from, const char *to)
 {
-	from += count_blanks(from, (size_t)(to - from));
-	while (to > from && is_blank(to[-1]))
+	from += yaml_count_blanks(from, (size_t)(to - from));
+	while (to > from && yaml_is_blank(to[-1]))
 		to--;
 	return arena_strndup(a, from, (size_t)(to - from));
 }
@@ -145,7 +145,7 @@ static char *trimmed(struct arena *a, const char *from, const char *to)
 static const char *find_dashes(const char *from, const char *end)
 {
 	for (const char *at = from; (at = memmem(at, (size_t)(end - at), "--", 2)); at++)
-		if (at == from || is_blank(at[-1]))
+		if (at == from || yaml_is_blank(at[-1]))
 			return at;
 	return end;
 }
@@ -154,7 +154,7 @@ static bool is_comment_line(const struct source *source, size_t line)
 {
 	size_t len;
 	const char *text = source_line(source, (uint32_t)line + 1, &len);
-	size_t at = count_blanks(text, len);
+	size_t at = yaml_count_blanks(text, len);
 
 	return at < len && text[at] == '#';
 }
@@ -168,7 +168,7 @@ static size_t affected_line(const struct source *source, const struct found_comm
 {
 	size_t line = c->line, before = (size_t)(c->at - c->text);
 
-	if (count_blanks(c->text, before) < before)
+	if (yaml_count_blanks(c->text, before) < before)
 		return line;
 	do
 		line++;
@@ -196,7 +196,7 @@ static struct ignore_comment parse_comment(const struct source *source,
 	};
 }
 
-void find_ignore_comments(const struct source *source, struct arena *arena,
+void ignore_comments_find(const struct source *source, struct arena *arena,
                           ignore_comment_list *ret)
 {
 	for (size_t f = 0; f < source_nfiles(source); f++) {

@@ -20,9 +20,9 @@
 #include "yaml/reader.h"
 #include "yaml/source.h"
 
-struct diag *report_merge_conflict(struct load_errors *errors, const struct source *source)
+struct diag *yaml_report_merge_conflict(struct load_errors *errors, const struct source *source)
 {
-	const char *marker = find_merge_conflict(source->text, source->len), *line = NULL;
+	const char *marker = merge_conflict_find(source->text, source->len), *line = NULL;
 	struct src_pos pos = {0, 1, CONFLICT_MARKER_LENGTH, source->file};
 	size_t at = 0, len;
 
@@ -82,12 +82,12 @@ struct line_reader {
 
 static bool is_blank_or_end(const struct yaml_line *l, size_t at)
 {
-	return at >= l->len || is_blank(l->text[at]);
+	return at >= l->len || yaml_is_blank(l->text[at]);
 }
 
 static size_t skip_blanks(const struct yaml_line *l, size_t at)
 {
-	return at < l->len ? at + count_blanks(l->text + at, l->len - at) : at;
+	return at < l->len ? at + yaml_count_blanks(l->text + at, l->len - at) : at;
 }
 
 /* Also skips characters that look like a space. */
@@ -98,7 +98,7 @@ static size_t skip_odd_blanks(const struct yaml_line *l, size_t at)
 	while (at < l->len) {
 		size_t bytes = utf8_next(l->text + at, l->len - at, &cp);
 
-		if (!is_blank(l->text[at]) && !cp_is_odd_blank(cp))
+		if (!yaml_is_blank(l->text[at]) && !cp_is_odd_blank(cp))
 			break;
 		at += bytes;
 	}
@@ -108,7 +108,7 @@ static size_t skip_odd_blanks(const struct yaml_line *l, size_t at)
 /* Returns whether only a comment follows. Spaces before `at` must have been skipped. */
 static bool is_rest_empty(const struct yaml_line *l, size_t at)
 {
-	return at >= l->len || (l->text[at] == '#' && (!at || is_blank(l->text[at - 1])));
+	return at >= l->len || (l->text[at] == '#' && (!at || yaml_is_blank(l->text[at - 1])));
 }
 
 /* Returns the end of text without quotes: before a comment and trailing spaces. */
@@ -117,7 +117,7 @@ static size_t text_end(const struct yaml_line *l, size_t at)
 	size_t end = at;
 
 	for (; !is_rest_empty(l, at); at++)
-		if (!is_blank(l->text[at]))
+		if (!yaml_is_blank(l->text[at]))
 			end = at + 1;
 	return end;
 }
@@ -210,7 +210,7 @@ static void syntax_at(struct line_reader *r, struct src_pos pos, const char *hin
 #define report(r, line, at, len, ...) \
 	syntax_at((r), position_in((r), (line), (at), (len)), __VA_ARGS__)
 
-struct diag *report_odd_blank(struct load_errors *errors, struct src_pos pos, int32_t cp)
+struct diag *yaml_report_odd_blank(struct load_errors *errors, struct src_pos pos, int32_t cp)
 {
 	struct diag *d = load_error(errors, YAML_SYNTAX, pos, MSG_BAD_INDENTATION, (unsigned)cp);
 
@@ -244,7 +244,7 @@ static void report_no_colon(struct line_reader *r, struct yaml_line line, size_t
 		if (!sign)
 			continue;
 		size_t name = (size_t)(sign - text), after = name + strlen(others[i].sign);
-		while (name && is_blank(text[name - 1]))
+		while (name && yaml_is_blank(text[name - 1]))
 			name--;
 		int32_t next = 0;
 		if (at + after < line.len)
@@ -252,7 +252,7 @@ static void report_no_colon(struct line_reader *r, struct yaml_line line, size_t
 		after = skip_odd_blanks(&line, at + after);
 		struct src_pos pos =
 			position_in(r, line, (size_t)(sign - line.text), strlen(others[i].sign));
-		const char *key = shown_name(r->errors, text, name);
+		const char *key = load_shown_name(r->errors, text, name);
 		if (cp_is_odd_blank(next))
 			syntax_at(r, pos, NULL,
 			          "':' and U+%04X after '%s': a key ends with ':' and an ordinary space",
@@ -260,18 +260,19 @@ static void report_no_colon(struct line_reader *r, struct yaml_line line, size_t
 		else
 			syntax_at(r, pos, NULL, "%s after '%s': a key ends with ':' and a space",
 			          others[i].name, key);
-		load_error_hint(r->errors, r->found, "write '%s:%s%s'", key, after < end ? " " : "",
-		                after < end ? shown_name(r->errors, line.text + after, end - after) : "");
+		load_error_hint(
+			r->errors, r->found, "write '%s:%s%s'", key, after < end ? " " : "",
+			after < end ? load_shown_name(r->errors, line.text + after, end - after) : "");
 		return;
 	}
 	struct yaml_line next = next_content(r, line);
 	if (skip_blanks(&next, 0) > at)
 		word = end; /* more indented lines follow as its value, so all of this line is the key */
-	while (word < end && !is_blank(line.text[word]))
+	while (word < end && !yaml_is_blank(line.text[word]))
 		word++;
 	report(r, line, at, word - at, NULL,
 	       at ? "missing ':' after '%s'" : "missing ':' after '%s', or '#' before a comment",
-	       shown_name(r->errors, text, word - at));
+	       load_shown_name(r->errors, text, word - at));
 }
 
 /* ---- indentation ---- */
@@ -282,7 +283,7 @@ static void report_no_dash(struct line_reader *r, struct yaml_line line, size_t 
 	size_t end = text_end(&line, at);
 
 	report(r, line, at, TO_END, "begin each item of a list with '- '", "missing '-' before '%s'",
-	       shown_name(r->errors, line.text + at, end - at));
+	       load_shown_name(r->errors, line.text + at, end - at));
 }
 
 static void report_too_deep(struct line_reader *r, size_t at)
@@ -296,7 +297,7 @@ static void report_too_deep(struct line_reader *r, size_t at)
 	}
 	report(r, r->line, at, TO_END, "indent both lines by the same number of spaces",
 	       "this line is indented deeper than '%s', which already has a value",
-	       shown_name(r->errors, above->last.text + above->column, end - above->column));
+	       load_shown_name(r->errors, above->last.text + above->column, end - above->column));
 	load_error_also(r->found, position_in(r, above->last, above->column, 1), "this line");
 }
 
@@ -503,7 +504,7 @@ static void check_pair(struct line_reader *r, size_t at)
 		word--;
 	if (text[at] == ':' && in->value && word < at)
 		report(r, r->line, word, at - word, NULL, "missing ',' before '%s'",
-		       shown_name(r->errors, text + word, at - word));
+		       load_shown_name(r->errors, text + word, at - word));
 	in->value = text[at] == ':';
 }
 
@@ -531,7 +532,7 @@ static void read_opened(struct line_reader *r, size_t at)
 			close_bracket(r, at);
 		else if (strchr(",:", c))
 			check_pair(r, at);
-		fresh = strchr("[{,:", c) || (fresh && is_blank(c));
+		fresh = strchr("[{,:", c) || (fresh && yaml_is_blank(c));
 	}
 }
 
@@ -612,7 +613,7 @@ static bool is_prompt(const struct yaml_line *l, size_t at)
 	const char *text = l->text + at;
 	size_t len = l->len - at, word = 0;
 
-	while (word < len && !is_blank(text[word]))
+	while (word < len && !yaml_is_blank(text[word]))
 		word++;
 	return (word == 1 && *text == '$') ||
 	       (memchr(text, '@', word) && (memmem(text, len, "$ ", 2) || memmem(text, len, "# ", 2)));
@@ -635,7 +636,7 @@ static void check_foreign(struct line_reader *r, size_t at)
 	else if (l->len >= at + 3 && !memcmp(l->text + at, "```", 3))
 		report(r, *l, at, 3, "remove this line, and the one that ends the block",
 		       "'```' begins a block of code in Markdown");
-	else if (!at && is_conflict_marker(l->text, l->len, '=') &&
+	else if (!at && merge_conflict_is_marker(l->text, l->len, '=') &&
 	         !(r->blocks.len && r->blocks.at[0].part == PART_TEXT)) /* under text it is a heading */
 		report(r, *l, 0, l->len, "remove it, and the version of the lines around it that is wrong",
 		       "this line is a part of a merge conflict");
@@ -655,7 +656,7 @@ static void check_indent(struct line_reader *r, size_t at)
 		report(r, *l, at, bytes, "indent with spaces; YAML does not allow tabs for indentation",
 		       "a tab in the indentation");
 	} else if (cp_is_odd_blank(cp)) {
-		r->found = report_odd_blank(r->errors, position_in(r, *l, at, bytes), cp);
+		r->found = yaml_report_odd_blank(r->errors, position_in(r, *l, at, bytes), cp);
 		load_error_identity(r->errors, r->found, "%s", r->problem->what);
 	}
 }
@@ -729,7 +730,7 @@ static bool is_at_other_range(const struct line_reader *r)
 	if (r->line.number != r->problem->pos.line || column < 2 || column >= r->line.len)
 		return false;
 	const char *at = r->line.text + column - 1;
-	return (*at == '[' || *at == '{') && is_digit(at[1]) && !strchr(" \t,:[]{}", at[-1]);
+	return (*at == '[' || *at == '{') && ascii_is_digit(at[1]) && !strchr(" \t,:[]{}", at[-1]);
 }
 
 /* Explains the message of libyaml if the lines didn't show the mistake. */
@@ -783,7 +784,7 @@ static void report_mistake(struct load_errors *errors, const struct source *sour
                            const struct yaml_problem *problem)
 {
 	struct line_reader r = {.errors = errors, .source = source, .problem = problem,
-	                        .found = report_merge_conflict(errors, source)};
+	                        .found = yaml_report_merge_conflict(errors, source)};
 
 	if (r.found)
 		load_error_identity(errors, r.found, "%s", problem->what);
@@ -795,19 +796,19 @@ static void report_mistake(struct load_errors *errors, const struct source *sour
 	vec_free(&r.opened);
 }
 
-void report_too_long(struct load_errors *errors, struct src_pos pos)
+void yaml_report_too_long(struct load_errors *errors, struct src_pos pos)
 {
 	struct diag *d = load_error(errors, TOO_LONG, pos, MSG_TOKEN_TOO_LONG, MAX_SCALAR_BYTES);
 	load_error_hint(errors, d, "is a quote or a bracket not closed?");
 }
 
-void report_reader_problem(struct load_errors *errors, const struct source *source,
-                           const struct yaml_reader *reader, struct src_pos last)
+void yaml_report_reader_problem(struct load_errors *errors, const struct source *source,
+                                const struct yaml_reader *reader, struct src_pos last)
 {
 	const struct yaml_problem *p = yaml_problem(reader);
 
 	if (p->endless)
-		report_too_long(errors, last.line ? last : p->reached);
+		yaml_report_too_long(errors, last.line ? last : p->reached);
 	else
 		report_mistake(errors, source, p);
 }

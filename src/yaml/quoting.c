@@ -71,7 +71,7 @@ static bool is_plain_scalar(const char *text)
 /* Writes invisible characters as escapes, which only double quotes allow. */
 static void add_quoted(struct strbuf *sb, const char *text)
 {
-	size_t len = strlen(text), bracket = ci_command_bracket(text, len);
+	size_t len = strlen(text), bracket = text_ci_command_bracket(text, len);
 	int32_t cp;
 
 	sb_addc(sb, '"');
@@ -79,7 +79,7 @@ static void add_quoted(struct strbuf *sb, const char *text)
 		n = utf8_next(text + at, len - at, &cp);
 		if (at == bracket) {
 			sb_add(sb, "\\x5b");
-			bracket += 1 + ci_command_bracket(text + at + 1, len - at - 1);
+			bracket += 1 + text_ci_command_bracket(text + at + 1, len - at - 1);
 		} else if (cp == '"' || cp == '\\') {
 			sb_addf(sb, "\\%c", (int)cp);
 		} else if (cp < 0) {

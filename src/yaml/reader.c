@@ -183,7 +183,7 @@ static size_t scalar_bytes(const char *text, const char *end)
 	while (text < end) {
 		const char *eol = memchr(text, '\n', (size_t)(end - text));
 		const char *next = eol ? eol + 1 : end;
-		size_t len = (size_t)(next - text), at = count_blanks(text, len);
+		size_t len = (size_t)(next - text), at = yaml_count_blanks(text, len);
 
 		if (at == len || text[at] != '#')
 			total += len;

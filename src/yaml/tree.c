@@ -13,8 +13,8 @@
 #include "yaml/reader.h"
 #include "yaml/source.h"
 
-#define MOST_TREE_NODES 20000000u /* also the most after aliases are expanded */
-#define MOST_TREE_DEPTH 200u
+#define MAX_TREE_NODES 20000000u /* also the most after aliases are expanded */
+#define MAX_TREE_DEPTH 200u
 
 struct open_container {
 	struct yaml_node *node;
@@ -40,7 +40,7 @@ struct yaml_tree_builder {
 
 static void fail_large(struct yaml_tree_builder *b)
 {
-	load_error(&b->errors, TOO_MANY_NODES, b->pos, MSG_TOO_MANY_VALUES, MOST_TREE_NODES);
+	load_error(&b->errors, TOO_MANY_NODES, b->pos, MSG_TOO_MANY_VALUES, MAX_TREE_NODES);
 	b->failed = true;
 }
 
@@ -73,7 +73,7 @@ static struct yaml_node *new_node(struct yaml_tree_builder *b, enum yaml_kind ki
 	node->kind = kind;
 	node->pos = b->pos;
 	node->size = 1;
-	if (++b->nodes > MOST_TREE_NODES)
+	if (++b->nodes > MAX_TREE_NODES)
 		fail_large(b);
 	return node;
 }
@@ -83,7 +83,7 @@ static void end_node(struct yaml_tree_builder *b, struct yaml_node *node, str_id
 	if (anchor)
 		b->anchors.at[anchor] = node;
 	struct yaml_node *in = b->open.len ? b->open.at[b->open.len - 1].node : NULL;
-	if (in && node->size > MOST_TREE_NODES - in->size)
+	if (in && node->size > MAX_TREE_NODES - in->size)
 		fail_large(b);
 	else if (in)
 		in->size += node->size;
@@ -110,7 +110,7 @@ static void add_alias(struct yaml_tree_builder *b, const struct node_event *ev)
 
 	if (!target) {
 		load_error(&b->errors, UNKNOWN_ANCHOR, b->pos, MSG_UNKNOWN_ANCHOR,
-		           shown_text(&b->errors, ev->text));
+		           load_shown_text(&b->errors, ev->text));
 		b->failed = true;
 		return;
 	}
@@ -141,8 +141,8 @@ static void open_node(struct yaml_tree_builder *b, const struct node_event *ev, 
 	str_id anchor = anchor_of(b, ev);
 	struct yaml_node *node = new_node(b, kind);
 
-	if (b->open.len == MOST_TREE_DEPTH) {
-		load_error(&b->errors, TOO_DEEP, b->pos, MSG_TREE_TOO_DEEP, MOST_TREE_DEPTH);
+	if (b->open.len == MAX_TREE_DEPTH) {
+		load_error(&b->errors, TOO_DEEP, b->pos, MSG_TREE_TOO_DEEP, MAX_TREE_DEPTH);
 		b->failed = true;
 		return;
 	}
@@ -176,7 +176,7 @@ static void read_documents(struct yaml_tree_builder *b)
 		}
 	}
 	if (!ended && !b->failed) {
-		report_reader_problem(&b->errors, b->source, b->reader, b->pos);
+		yaml_report_reader_problem(&b->errors, b->source, b->reader, b->pos);
 		b->failed = true;
 	}
 }

@@ -177,7 +177,7 @@ static void load_and_check(const struct bench *b, double *figures)
 	figures[CHECK_ENGINE_MB] = (double)engine_bytes(e) / (1 << 20);
 	figures[CHECK_SITUATIONS] = (double)engine_transition_count(e);
 	figures[CHECK_FINDINGS] = (double)(diags.errors + diags.warnings + diags.notes);
-	const struct model_text text = text_of_model(&source);
+	const struct model_text text = rewrite_text_of_model(&source);
 
 	advise_findings(a, &text, &diags);
 	figures[CHECK_ADVISED_SECONDS] = now() - start;
@@ -202,9 +202,9 @@ static uint32_t pass_over_replicas(const struct model *m, domain_id dead)
 {
 	uint32_t broken = 0;
 
-	for (uint32_t g = 0; g < m->nshards; g++) {
-		const domain_id *place = shard_places(m, g);
-		uint32_t n = shard_size(m, g), gone = 0;
+	for (uint32_t shard = 0; shard < m->nshards; shard++) {
+		const domain_id *place = shard_places(m, shard);
+		uint32_t n = shard_size(m, shard), gone = 0;
 
 		for (uint32_t r = 0; r < n; r++)
 			gone += domain_contains(m, dead, place[r]);
@@ -232,7 +232,7 @@ static double time_impacts(const struct state *s)
 	double start = now();
 
 	for (domain_id d = ROOT + 1; d < m->ndomains; d++)
-		total_if_marked(s, d, MARK_KILLED);
+		forecast_total_if_marked(s, d, MARK_KILLED);
 	return now() - start;
 }
 
@@ -280,7 +280,7 @@ enum { LATENCY_SECONDS, LATENCY_LATE_SECONDS, LATENCY_WORST };
 static double time_latencies(struct engine *e, const struct state *s, double *ret_worst)
 {
 	double start = now();
-	struct shard_latency *l = compute_latencies(e, s);
+	struct shard_latency *l = latency_compute_all(e, s);
 	struct latency_summary sum;
 
 	latency_summarize(&engine_model(e)->services[0], l, REQUEST_WRITE, &sum);
@@ -396,30 +396,30 @@ static void placed(const struct bench *b, double *figures)
 
 enum { SHAPES = 3 };
 
-static void print_topic(struct strbuf *out, const struct model *m, uint32_t g)
+static void print_topic(struct strbuf *out, const struct model *m, uint32_t shard)
 {
-	sb_addf(out, "\tTopic: t%" PRIu32 "\tPartition: %" PRIu32 "\tLeader: %" PRIu32 "\tReplicas: ", g / 100, g % 100,
-	        shard_places(m, g)[0]);
+	sb_addf(out, "\tTopic: t%" PRIu32 "\tPartition: %" PRIu32 "\tLeader: %" PRIu32 "\tReplicas: ", shard / 100, shard % 100,
+	        shard_places(m, shard)[0]);
 	for (int isr = 0; isr < 2; isr++) {
-		for (uint32_t r = 0; r < shard_size(m, g); r++)
-			sb_addf(out, "%s%" PRIu32, r ? "," : "", shard_places(m, g)[r]);
+		for (uint32_t r = 0; r < shard_size(m, shard); r++)
+			sb_addf(out, "%s%" PRIu32, r ? "," : "", shard_places(m, shard)[r]);
 		sb_add(out, isr ? "\n" : "\tIsr: ");
 	}
 }
 
-static void print_pg(struct strbuf *out, const struct model *m, uint32_t g)
+static void print_pg(struct strbuf *out, const struct model *m, uint32_t shard)
 {
-	sb_addf(out, "%s{\"pgid\":\"1.%" PRIx32 "\",\"state\":\"active+clean\",\"acting\":[", g ? "," : "{\"pg_stats\":[", g);
-	for (uint32_t r = 0; r < shard_size(m, g); r++)
-		sb_addf(out, "%s%" PRIu32, r ? "," : "", shard_places(m, g)[r]);
-	sb_add(out, g + 1 < m->nshards ? "]}" : "]}]}");
+	sb_addf(out, "%s{\"pgid\":\"1.%" PRIx32 "\",\"state\":\"active+clean\",\"acting\":[", shard ? "," : "{\"pg_stats\":[", shard);
+	for (uint32_t r = 0; r < shard_size(m, shard); r++)
+		sb_addf(out, "%s%" PRIu32, r ? "," : "", shard_places(m, shard)[r]);
+	sb_add(out, shard + 1 < m->nshards ? "]}" : "]}]}");
 }
 
-static void print_rows(struct strbuf *out, const struct model *m, uint32_t g)
+static void print_rows(struct strbuf *out, const struct model *m, uint32_t shard)
 {
-	sb_add(out, g ? "" : "group,node\n");
-	for (uint32_t r = 0; r < shard_size(m, g); r++)
-		sb_addf(out, "g%" PRIu32 ",%" PRIu32 "\n", g, shard_places(m, g)[r]);
+	sb_add(out, shard ? "" : "group,node\n");
+	for (uint32_t r = 0; r < shard_size(m, shard); r++)
+		sb_addf(out, "g%" PRIu32 ",%" PRIu32 "\n", shard, shard_places(m, shard)[r]);
 }
 
 static const struct { const char *what; void (*print)(struct strbuf *out, const struct model *m, uint32_t g); } shapes[SHAPES] = {
@@ -445,8 +445,8 @@ static void keep_exports(struct source *s, const struct model *m, size_t shape)
 		if (m->domains[d].end == d + 1)
 			sb_addf(&text, "m-%" PRIu32 ",az-%" PRIu32 "\n", d, domain_at_level(m, d, 2));
 	keep_export(s, 1, "machines", &text);
-	for (uint32_t g = 0; g < m->nshards; g++)
-		shapes[shape].print(&text, m, g);
+	for (uint32_t shard = 0; shard < m->nshards; shard++)
+		shapes[shape].print(&text, m, shard);
 	keep_export(s, 2, "groups", &text);
 	sb_release(&text);
 }
@@ -498,7 +498,7 @@ static bool count_row(void *context, const struct sql_value *values, uint32_t n)
 static double time_question(struct sql *db, const char *text, double *rows)
 {
 	struct sql_problem problem = {0};
-	struct sql_answer answer;
+	struct sql_result answer;
 	double start = now();
 	struct sql_query *q = sql_prepare(db, text, &problem);
 
@@ -783,7 +783,7 @@ int main(int argc, char **argv)
 	struct bench b = {.runs = 3};
 	double bare;
 
-	keep_freed_memory(); /* like the program */
+	platform_keep_freed_memory(); /* like the program */
 	if (argc < 2 || argc > 4) {
 		fputs("usage: bench FILE [PROGRAM] [RUNS]\n", stderr);
 		return 2;

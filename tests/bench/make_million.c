@@ -104,11 +104,11 @@ static void write_service(const struct shape *s, uint32_t service, uint64_t *see
 	if (*s->survive)
 		printf("    survive: [%s]\n", s->survive);
 	puts("    groups:");
-	for (uint32_t g = first_shard(s, service); g < first_shard(s, service + 1); g++) {
+	for (uint32_t shard = first_shard(s, service); shard < first_shard(s, service + 1); shard++) {
 		uint32_t zones[REPLICAS];
 
 		draw_zones(seed, zones);
-		printf("      g-%07u: [", g + 1);
+		printf("      g-%07u: [", shard + 1);
 		for (uint32_t r = 0; r < REPLICAS; r++)
 			printf("%sn%04u", r ? ", " : "", node_in_zone(s, zones[r], seed) + 1);
 		puts("]");

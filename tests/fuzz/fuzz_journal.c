@@ -115,7 +115,7 @@ static void must_be_a_time(int64_t ms)
 	assert(ms >= -62135596800000 && ms <= 253402300799999);
 }
 
-static void look_at_explorations(struct journal *j)
+static void look_at_sessions(struct journal *j)
 {
 	struct arena arena = {0};
 	session_list all = {0};
@@ -160,8 +160,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	make_other(data, size);
 	j = journal_open(path, JOURNAL_WRITE);
 	j->time_limit = SECONDS;
-	if (journal_trouble(j) == JOURNAL_FINE) {
-		look_at_explorations(j);
+	if (journal_error(j) == JOURNAL_FINE) {
+		look_at_sessions(j);
 		look_at_checks(j);
 		journal_prune(j, 1500, &pruned);
 	} else {

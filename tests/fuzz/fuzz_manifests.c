@@ -20,7 +20,7 @@ static void check_with(const struct cluster *c, const struct source *source, str
 		source_line(source, diags->all.at[i].pos.line, &len);
 	manifests_results(m, &n);
 	const struct room_report *room = manifests_room(m, 0);
-	if (room && !worst_room(room, FAILURE_OF_NOTHING))
+	if (room && !room_worst_result(room, FAILURE_OF_NOTHING))
 		abort();
 	if (!running && manifests_placement(m, "fuzz", out) && !n)
 		abort();

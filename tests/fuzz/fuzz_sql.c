@@ -60,7 +60,7 @@ static enum sql_end ask(const char *text, uint64_t *sum)
 {
 	struct sql_problem problem = {0};
 	struct sql_query *q = sql_prepare(query_sql(shared_query()), text, &problem);
-	struct sql_answer answer;
+	struct sql_result answer;
 	enum sql_end end = q ? sql_run(q, &limits, read_row, sum, &answer, &problem) : SQL_WRONG;
 
 	assert(end == SQL_ANSWERED || problem.message.len);

@@ -82,7 +82,7 @@ static domain_id domain_of(const struct model *m, const char *ref, size_t len)
 {
 	place_id p = 0;
 
-	if (resolve_place(m, ref, len, &p, NULL, 0, NULL) != RESOLVE_OK)
+	if (place_resolve(m, ref, len, &p, NULL, 0, NULL) != RESOLVE_OK)
 		fail_msg("'%.*s' does not name one domain", (int)len, ref);
 	return p;
 }

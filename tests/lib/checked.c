@@ -60,7 +60,7 @@ static void judge(const struct source *source, const struct model *m, struct dia
 {
 	struct engine *e = engine_new(m);
 	struct analysis *a = analysis_new(e);
-	const struct model_text text = text_of_model(source);
+	const struct model_text text = rewrite_text_of_model(source);
 	struct selection all = {0};
 	suppressed_list suppressed = {0};
 	ignore_comment_list remarks = {0};
@@ -68,7 +68,7 @@ static void judge(const struct source *source, const struct model *m, struct dia
 	check_model(a, CHECK_MERGED, NULL, diags);
 	advise_findings(a, &text, diags);
 	query_check_rules(a, &sql_limits_of_rules, diags);
-	find_ignore_comments(source, &diags->arena, &remarks);
+	ignore_comments_find(source, &diags->arena, &remarks);
 	suppress_findings(diags, &remarks, &all, &suppressed);
 	vec_free(&suppressed);
 	vec_free(&remarks);
@@ -84,7 +84,7 @@ void check_text(const char *yaml, struct diag_list *ret)
 	*ret = (struct diag_list){0};
 	source_from_text(&source, "example.yaml", yaml, strlen(yaml));
 	if (load_model(&source, ret, &m) == LOAD_FOREIGN)
-		report_foreign_file(&source, ret);
+		load_report_foreign_file(&source, ret);
 	if (m)
 		judge(&source, m, ret);
 	model_free(m);

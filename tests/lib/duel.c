@@ -176,8 +176,8 @@ static bool all_agree(const struct duel *d, const char *when)
 {
 	if (!repairs_agree(d, when))
 		return false;
-	for (uint32_t g = 0; g < d->m->nshards; g++)
-		if (!members_agree(d, when, g) || !shard_agrees(d, when, g))
+	for (uint32_t shard = 0; shard < d->m->nshards; shard++)
+		if (!members_agree(d, when, shard) || !shard_agrees(d, when, shard))
 			return false;
 	return machines_agree(d, when) && all_are_sound(d, when);
 }

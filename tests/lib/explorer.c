@@ -205,6 +205,6 @@ duration write_time_of(struct rtts *rtts, const struct state *s, uint32_t shard)
 {
 	struct shard_latency latency;
 
-	compute_latency(state_engine(s), rtts, shard, state_transition(s, shard), &latency);
+	latency_compute(state_engine(s), rtts, shard, state_transition(s, shard), &latency);
 	return latency.of[REQUEST_WRITE].time;
 }

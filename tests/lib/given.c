@@ -65,7 +65,7 @@ void sb_add_outcome(struct strbuf *sb, const struct outcome *o)
 	char rpo[32], rto[32];
 
 	sb_addf(sb, "writes %s, reads %s, data %s, status %s, rpo %s, rto %s, live %u, leader %u%s%s%s%s%s%s",
-	        answer_names[o->writes], answer_names[o->reads], data_names[o->data], status_names[o->status],
+	        availability_names[o->writes], availability_names[o->reads], data_names[o->data], status_names[o->status],
 	        duration_text(o->rpo, rpo), duration_text(o->rto, rto), o->live, o->leader,
 	        o->promoted ? ", promoted" : "", o->accepted ? ", accepted" : "",
 	        o->unclean ? ", unclean" : "", o->restored ? ", restored" : "",

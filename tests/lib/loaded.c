@@ -95,7 +95,7 @@ domain_id loaded_domain(const struct model *m, const char *ref)
 {
 	place_id p = NO_PLACE;
 
-	assert_int_equal(resolve_place(m, ref, strlen(ref), &p, NULL, 0, NULL), RESOLVE_OK);
+	assert_int_equal(place_resolve(m, ref, strlen(ref), &p, NULL, 0, NULL), RESOLVE_OK);
 	return p;
 }
 
@@ -109,8 +109,8 @@ const struct service *loaded_service(const struct model *m, const char *name)
 
 uint32_t loaded_shard(const struct model *m, const char *of, const char *name)
 {
-	uint32_t g = shard_named(m, service_named(m, of, strlen(of)), name, strlen(name));
+	uint32_t shard = shard_named(m, service_named(m, of, strlen(of)), name, strlen(name));
 
-	assert_int_not_equal(g, NO_SHARD);
-	return g;
+	assert_int_not_equal(shard, NO_SHARD);
+	return shard;
 }

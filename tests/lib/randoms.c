@@ -470,14 +470,14 @@ static void add_shards(struct planned_service *s, const struct plan *p, struct r
                        uint32_t all_below)
 {
 	s->nshards = 1 + rng_below(r, PLAN_SHARDS);
-	for (uint32_t g = 0; g < s->nshards; g++) {
-		uint32_t n = s->shards[g].n = 1 + rng_below(r, PLAN_REPLICAS), sure = rng_below(r, n);
+	for (uint32_t shard = 0; shard < s->nshards; shard++) {
+		uint32_t n = s->shards[shard].n = 1 + rng_below(r, PLAN_REPLICAS), sure = rng_below(r, n);
 
 		for (uint32_t i = 0; i < n; i++) {
 			const char *role = i == sure ? "voter" : random_role(p, r); /* a shard needs at least one voter */
 
-			s->shards[g].roles[i] = role;
-			s->shards[g].at[i] = place_below(p, r, votes(role) && voters_below > all_below ? voters_below : all_below);
+			s->shards[shard].roles[i] = role;
+			s->shards[shard].at[i] = place_below(p, r, votes(role) && voters_below > all_below ? voters_below : all_below);
 		}
 	}
 }
@@ -545,12 +545,12 @@ static bool leave_out_of_service(struct planned_service *s, uint32_t *k)
 	for (uint32_t i = 0; i < s->nneeds; i++)
 		if (leave_out_this(&s->needs[i].gone, k))
 			return true;
-	for (uint32_t g = 0; g < s->nshards; g++)
-		if (leave_out_this(&s->shards[g].gone, k))
+	for (uint32_t shard = 0; shard < s->nshards; shard++)
+		if (leave_out_this(&s->shards[shard].gone, k))
 			return true;
-	for (uint32_t g = 0; g < s->nshards; g++)
-		for (uint32_t i = 0; i < s->shards[g].n && !s->shards[g].gone; i++)
-			if (leave_out_this(&s->shards[g].replica_gone[i], k))
+	for (uint32_t shard = 0; shard < s->nshards; shard++)
+		for (uint32_t i = 0; i < s->shards[shard].n && !s->shards[shard].gone; i++)
+			if (leave_out_this(&s->shards[shard].replica_gone[i], k))
 				return true;
 	return leave_out_line(s->fields, k);
 }
@@ -666,14 +666,14 @@ static void sb_add_service(struct strbuf *sb, const struct planned_service *s, u
 	sb_add_needs(sb, s);
 	sb_add(sb, "    groups:\n");
 	for (uint32_t i = 0; i < s->nshards; i++) {
-		uint32_t g = order == IN_ORDER ? i : s->nshards - 1 - i;
+		uint32_t shard = order == IN_ORDER ? i : s->nshards - 1 - i;
 
-		if (s->shards[g].gone)
+		if (s->shards[shard].gone)
 			continue;
-		sb_addf(sb, "      g%u:\n", g);
-		for (uint32_t k = 0; k < s->shards[g].n; k++)
-			if (!s->shards[g].replica_gone[k])
-				sb_addf(sb, "        - {at: d%u, role: %s}\n", s->shards[g].at[k], s->shards[g].roles[k]);
+		sb_addf(sb, "      g%u:\n", shard);
+		for (uint32_t k = 0; k < s->shards[shard].n; k++)
+			if (!s->shards[shard].replica_gone[k])
+				sb_addf(sb, "        - {at: d%u, role: %s}\n", s->shards[shard].at[k], s->shards[shard].roles[k]);
 	}
 }
 
@@ -714,7 +714,8 @@ static void sb_add_place(struct strbuf *sb, uint32_t place)
 static uint32_t random_place(const struct plan *p, struct rng *r)
 {
 	const struct planned_service *s = &p->services[rng_below(r, p->nservices)];
-	uint32_t g = rng_below(r, s->nshards), d = s->shards[g].at[rng_below(r, s->shards[g].n)];
+	uint32_t shard = rng_below(r, s->nshards),
+			 d = s->shards[shard].at[rng_below(r, s->shards[shard].n)];
 
 	if (p->nshared && rng_percent(r, 12))
 		return PLAN_DOMAINS + rng_below(r, p->nshared);

@@ -19,7 +19,7 @@ static void sb_add_field(struct strbuf *sb, const struct model *m, uint32_t shar
                          const char *field)
 {
 	const struct { const char *name, *text; } words[] = {
-		{"writes", answer_names[o->writes]}, {"reads", answer_names[o->reads]}, {"data", data_names[o->data]},
+		{"writes", availability_names[o->writes]}, {"reads", availability_names[o->reads]}, {"data", data_names[o->data]},
 		{"status", status_names[o->status]}, {"promoted", flag_names[o->promoted]},
 		{"accepted", flag_names[o->accepted]}, {"fallback", flag_names[o->fallback]},
 		{"split", flag_names[o->split]}, {"unclean", flag_names[o->unclean]},

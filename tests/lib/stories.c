@@ -67,7 +67,7 @@ static void chapter_ends(const struct step_history *story, const struct chapter 
 	struct strbuf end = {0};
 	char rpo[32], rto[32];
 
-	sb_addf(&end, "%s %s %s, %s, %s%s%s", answer_names[o->writes], answer_names[o->reads], data_names[o->data],
+	sb_addf(&end, "%s %s %s, %s, %s%s%s", availability_names[o->writes], availability_names[o->reads], data_names[o->data],
 	        duration_text(o->rpo, rpo), duration_text(o->rto, rto), o->fallback ? ", fallback" : "",
 	        o->split ? ", split" : "");
 	if (strcmp(sb_text(&end), c->end))
@@ -124,11 +124,11 @@ void topology_keeps_what_it_promises(void **state)
 	struct engine *e = engine_new(m);
 	struct analysis *a = analysis_new(e);
 	struct diag_list diags = {0};
-	uint32_t goals = 0;
+	uint32_t requirements = 0;
 
 	for (uint32_t i = 0; i < m->nservices; i++)
-		goals += m->services[i].nsurvive;
-	assert_true(goals > 0);
+		requirements += m->services[i].nsurvive;
+	assert_true(requirements > 0);
 	check_model(a, CHECK_MERGED, NULL, &diags);
 	for (size_t i = 0; i < diags.all.len; i++)
 		if (diags.all.at[i].severity == SEVERITY_ERROR)

@@ -134,8 +134,8 @@ bool place_has_domain(const struct model *m, place_id p, domain_id d)
 void states_must_equal(const struct random_state *w, const char *when, const char *name_a, const struct state *a,
                        const char *name_b, const struct state *b)
 {
-	for (uint32_t g = 0; g < w->t.m->nshards; g++)
-		outcomes_must_equal(&w->t, when, g, name_a, *state_outcome(a, g), name_b, *state_outcome(b, g));
+	for (uint32_t shard = 0; shard < w->t.m->nshards; shard++)
+		outcomes_must_equal(&w->t, when, shard, name_a, *state_outcome(a, shard), name_b, *state_outcome(b, shard));
 }
 
 void keep_memory(void)

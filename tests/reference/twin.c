@@ -252,9 +252,10 @@ static void note_component(const struct shard_facts *s, struct shard_condition *
 static void find_restarted(struct work *k, const bool *killed)
 {
 	for (place_id place = 0; place < nplaces(k->m); place++)
-		for (uint32_t g = 0; killed[place] && !is_network(k->m, place) && g < k->m->nshards; g++)
+		for (uint32_t shard = 0; killed[place] && !is_network(k->m, place) && shard < k->m->nshards;
+		     shard++)
 			if (k->w->marks[place] == UNMARKED)
-				k->restarted[g] |= members_inside(k->m, g, place) & members_up(k->m, k->w, g) & k->found[g].running;
+				k->restarted[shard] |= members_inside(k->m, shard, place) & members_up(k->m, k->w, shard) & k->found[shard].running;
 }
 
 /*
@@ -270,13 +271,14 @@ static bool all_restart(const struct work *k, uint32_t shard)
 /* With flush: never, replicas that stop are as empty as replaced ones. */
 static void empty_memories(struct work *k)
 {
-	for (uint32_t g = 0; g < k->m->nshards; g++) {
-		struct shard_facts s = shard_facts_of(k->m, g);
-		set stopping = all_restart(k, g) ? ~(set)0 : ~members_up(k->m, k->w, g) | k->restarted[g];
+	for (uint32_t shard = 0; shard < k->m->nshards; shard++) {
+		struct shard_facts s = shard_facts_of(k->m, shard);
+		set stopping = all_restart(k, shard) ? ~(set)0 :
+		                                       ~members_up(k->m, k->w, shard) | k->restarted[shard];
 
 		for (uint32_t i = 0; i < s.n && s.sem->flush == DURATION_NONE && s.sem->min_fragments; i++)
 			if (has(stopping, i) && s.listed_roles[i] != ROLE_ARBITER)
-				empty_disk(&k->found[g], i);
+				empty_disk(&k->found[shard], i);
 	}
 }
 
@@ -315,13 +317,13 @@ static struct work work_begin(const struct model *m, const struct step *step, ui
 	bool partitions_changed = false, cuts_changed = false;
 	bool *was_down = xcalloc(m->ndomains, sizeof(*was_down));
 
-	for (uint32_t g = 0; g < m->nshards; g++) {
-		struct shard_facts s = shard_facts_of(m, g);
-		struct shard_condition *before = &w->shards[g];
+	for (uint32_t shard = 0; shard < m->nshards; shard++) {
+		struct shard_facts s = shard_facts_of(m, shard);
+		struct shard_condition *before = &w->shards[shard];
 
 		/* these replicas may have to wait before they start */
-		k.waits[g] = before->down | before->stopped | before->empty | before->starting | before->waiting | before->behind;
-		k.returns[g] = before->down | before->stopped | before->waiting | before->behind;
+		k.waits[shard] = before->down | before->stopped | before->empty | before->starting | before->waiting | before->behind;
+		k.returns[shard] = before->down | before->stopped | before->waiting | before->behind;
 		note_component(&s, before);
 	}
 	for (domain_id d = 0; d < m->ndomains; d++)
@@ -346,19 +348,20 @@ static struct work work_begin(const struct model *m, const struct step *step, ui
 		stop(m, w, step, i);
 	/* an accept starts all stopped replicas of the shard */
 	for (uint32_t i = 0; step && i < step->nactions; i++)
-		for (uint32_t g = 0; step->actions[i].verb == VERB_ACCEPT && g < m->nshards; g++)
-			if (action_names(m, &step->actions[i], g))
-				w->shards[g].stopped = 0;
+		for (uint32_t shard = 0; step->actions[i].verb == VERB_ACCEPT && shard < m->nshards;
+		     shard++)
+			if (action_names(m, &step->actions[i], shard))
+				w->shards[shard].stopped = 0;
 	memcpy(k.found, w->shards, m->nshards * sizeof(*k.found));
 	find_restarted(&k, killed);
 	empty_memories(&k);
-	for (uint32_t g = 0; g < m->nshards; g++) {
-		struct shard_facts s = shard_facts_of(m, g);
+	for (uint32_t shard = 0; shard < m->nshards; shard++) {
+		struct shard_facts s = shard_facts_of(m, shard);
 
-		if (!all_restart(&k, g))
+		if (!all_restart(&k, shard))
 			continue;
-		k.found[g].left = members_left(&s, &k.found[g], k.waits[g]);
-		k.waits[g] = k.returns[g] = ~(set)0;
+		k.found[shard].left = members_left(&s, &k.found[shard], k.waits[shard]);
+		k.waits[shard] = k.returns[shard] = ~(set)0;
 	}
 	free(killed);
 	return k;
@@ -444,7 +447,8 @@ static set members_left_out(const struct work *k, const struct shard_facts *s, u
 	set on = members_up(k->m, k->w, shard), starts = k->waits[shard] | k->restarted[shard];
 	set group = twin_electorate(s, &g->now.config), kept = group & on & ~starts & ~g->empty & ~g->stopped, out = 0;
 
-	if (s->sem->restart == RESTART_ADMITTED && g->now.wrote && counts_current_members(s->sem))
+	if (s->sem->restart == RESTART_ADMITTED && g->now.wrote &&
+	    semantics_count_current_members(s->sem))
 		group &= ~(sc.drained & ~g->down);
 	for (uint32_t i = 0; i < s->n; i++) {
 		set reach = sc.from[i].reach;
@@ -576,7 +580,7 @@ static bool accept_helps(const struct work *k, uint32_t shard, struct dependency
 	free(waits);
 	free(restarted);
 	/* a shard that starts without its data hasn't recovered */
-	return then.outcome.writes != ANSWER_NO && !then.outcome.overwritten && !then.lowered;
+	return then.outcome.writes != AVAILABLE_NO && !then.outcome.overwritten && !then.lowered;
 }
 
 static struct shard_condition evaluate_shard(const struct work *k, uint32_t shard, struct dependency_assumptions how,
@@ -587,7 +591,7 @@ static struct shard_condition evaluate_shard(const struct work *k, uint32_t shar
 	bool by_hand = sem->failover == FAILOVER_MANUAL || sem->failover == FAILOVER_REFILL
 	               || sem->failover == FAILOVER_OPERATOR;
 
-	if (by_hand && is.outcome.writes == ANSWER_NO && !is.outcome.restored
+	if (by_hand && is.outcome.writes == AVAILABLE_NO && !is.outcome.restored
 	    && is.now.live & members_with(&is.now.config, IS_COPY) && accept_helps(k, shard, how, &is)) {
 		is.outcome.rto = duration_add(duration_add(sem->detect, sem->operator),
 		                              duration_add(sem->promote, sem->reroute));
@@ -609,17 +613,18 @@ static void evaluate_service(struct work *k, uint32_t service)
 	for (uint32_t i = 0; i < sv->nneeds; i++)
 		if (sv->needs[i].mode != NEED_START)
 			evaluate_service(k, sv->needs[i].service);
-	for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++) {
-		struct shard_facts s = shard_facts_of(k->m, g);
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
+		struct shard_facts s = shard_facts_of(k->m, shard);
 
 		if (!k->step)
-			k->found[g] = shard_start(&s, k->w);
-		k->w->shards[g] = evaluate_shard(k, g, AS_IT_IS, step_has_action_for(k, VERB_ACCEPT, g),
-		                                 step_has_action_for(k, VERB_RESTORE, g));
+			k->found[shard] = shard_start(&s, k->w);
+		k->w->shards[shard] = evaluate_shard(k, shard, AS_IT_IS,
+		                                     step_has_action_for(k, VERB_ACCEPT, shard),
+		                                     step_has_action_for(k, VERB_RESTORE, shard));
 		/* a shard with too few members for anything else begins in fallback mode */
-		if (!k->step && k->w->shards[g].outcome.fallback) {
-			k->found[g].now.fallback = true;
-			k->w->shards[g] = evaluate_shard(k, g, AS_IT_IS, false, false);
+		if (!k->step && k->w->shards[shard].outcome.fallback) {
+			k->found[shard].now.fallback = true;
+			k->w->shards[shard] = evaluate_shard(k, shard, AS_IT_IS, false, false);
 		}
 	}
 	k->done[service] = true;
@@ -646,13 +651,13 @@ static bool start_ready_replicas(struct work *k)
 {
 	bool more = false;
 
-	for (uint32_t g = 0; g < k->m->nshards; g++) {
-		struct shard_facts s = shard_facts_of(k->m, g);
-		set starting = members_starting(k, &s, g);
+	for (uint32_t shard = 0; shard < k->m->nshards; shard++) {
+		struct shard_facts s = shard_facts_of(k->m, shard);
+		set starting = members_starting(k, &s, shard);
 
 		for (uint32_t i = 0; i < s.n; i++)
 			if (has(starting, i) && may_start(&s, k->w, i)) {
-				k->started[g] |= only(i);
+				k->started[shard] |= only(i);
 				more = true;
 			}
 	}
@@ -722,13 +727,13 @@ static duration pause_of_service(const struct work *k, uint32_t service)
 	const struct service *sv = &k->m->services[service];
 	duration longest = 0, by_needs = pause_by_needs(k, service);
 
-	for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++) {
-		const struct shard_condition *is = &k->w->shards[g];
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
+		const struct shard_condition *is = &k->w->shards[shard];
 
-		if (is->outcome.writes == ANSWER_NO)
+		if (is->outcome.writes == AVAILABLE_NO)
 			continue;
-		if (is_longer(own_pause(k, g), longest))
-			longest = own_pause(k, g);
+		if (is_longer(own_pause(k, shard), longest))
+			longest = own_pause(k, shard);
 		if (is_longer(by_needs, longest))
 			longest = by_needs;
 	}
@@ -756,7 +761,7 @@ static bool dependency_stops_writes(const struct work *k, uint32_t shard, uint32
 {
 	struct dependency_assumptions how = {only(need), over_cuts, all_well};
 
-	return evaluate_assuming(k, shard, how).outcome.writes == ANSWER_NO;
+	return evaluate_assuming(k, shard, how).outcome.writes == AVAILABLE_NO;
 }
 
 /*
@@ -806,11 +811,11 @@ static struct held find_held_by(const struct work *k, uint32_t shard)
 	struct shard_condition met;
 	struct held held = {.by_needs = false};
 
-	if (k->w->shards[shard].outcome.writes != ANSWER_NO || !nneeds)
+	if (k->w->shards[shard].outcome.writes != AVAILABLE_NO || !nneeds)
 		return held;
 	met = evaluate_assuming(k, shard, ALL_MET);
 	held.own = met.outcome.rto;
-	held.by_needs = met.outcome.writes != ANSWER_NO;
+	held.by_needs = met.outcome.writes != AVAILABLE_NO;
 	if (!k->step && held.by_needs) /* an outage at the start ends like any other */
 		held.own = duration_max(held.own, shard_semantics(k->m, shard)->resume);
 	for (uint32_t i = 0; i < nneeds; i++) {
@@ -838,8 +843,8 @@ static duration rto_of_service(const struct work *k, const struct held *held, bo
 	const struct service *sv = &k->m->services[service];
 	duration largest = 0;
 
-	for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++)
-		largest = duration_max(largest, rto_of_shard(k, held, asked, g));
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++)
+		largest = duration_max(largest, rto_of_shard(k, held, asked, shard));
 	return largest;
 }
 
@@ -848,8 +853,8 @@ static bool waits_for_reads(const struct work *k, const struct need *need)
 {
 	const struct service *sv = &k->m->services[need->service];
 
-	for (uint32_t g = sv->first_shard; (need->mode == NEED_DOWN || need->level) && g < sv->first_shard + sv->nshards; g++)
-		if (k->w->shards[g].outcome.writes != ANSWER_NO && !is_yes_or_partial(k->w->shards[g].outcome.reads))
+	for (uint32_t shard = sv->first_shard; (need->mode == NEED_DOWN || need->level) && shard < sv->first_shard + sv->nshards; shard++)
+		if (k->w->shards[shard].outcome.writes != AVAILABLE_NO && !availability_serves(k->w->shards[shard].outcome.reads))
 			return true;
 	return false;
 }
@@ -870,7 +875,7 @@ static duration rto_of_shard(const struct work *k, const struct held *held, bool
 	const struct held *h = &held[shard];
 	duration wait = 0;
 
-	if (k->w->shards[shard].outcome.writes != ANSWER_NO)
+	if (k->w->shards[shard].outcome.writes != AVAILABLE_NO)
 		return duration_max(own_pause(k, shard), pause_by_needs(k, model_service_of(k->m, shard)));
 	if (asked[shard])
 		return DURATION_NONE;
@@ -893,14 +898,14 @@ static void store_shard_rtos(struct work *k)
 	duration *rto = xcalloc(k->m->nshards + 1, sizeof(*rto));
 	bool *asked = xcalloc(k->m->nshards + 1, sizeof(*asked));
 
-	for (uint32_t g = 0; g < k->m->nshards; g++) {
-		k->w->shards[g].own_rto = k->w->shards[g].outcome.rto;
-		held[g] = find_held_by(k, g);
+	for (uint32_t shard = 0; shard < k->m->nshards; shard++) {
+		k->w->shards[shard].own_rto = k->w->shards[shard].outcome.rto;
+		held[shard] = find_held_by(k, shard);
 	}
-	for (uint32_t g = 0; g < k->m->nshards; g++)
-		rto[g] = rto_of_shard(k, held, asked, g);
-	for (uint32_t g = 0; g < k->m->nshards; g++)
-		k->w->shards[g].outcome.rto = rto[g];
+	for (uint32_t shard = 0; shard < k->m->nshards; shard++)
+		rto[shard] = rto_of_shard(k, held, asked, shard);
+	for (uint32_t shard = 0; shard < k->m->nshards; shard++)
+		k->w->shards[shard].outcome.rto = rto[shard];
 	free(held);
 	free(rto);
 	free(asked);
@@ -926,8 +931,8 @@ static void add_losses_of(const struct work *k, uint32_t service, struct outcome
 				add_losses_of(k, sv->needs[i].service, o);
 		return;
 	}
-	for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++) {
-		const struct outcome *of = &k->w->shards[g].outcome;
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
+		const struct outcome *of = &k->w->shards[shard].outcome;
 
 		o->data = worse_data(o->data, of->data);
 		o->data_if_moved = worse_data(o->data_if_moved, of->data_if_moved);
@@ -940,9 +945,9 @@ static void add_losses_of(const struct work *k, uint32_t service, struct outcome
 /* With `data_in`, a shard has the losses of its storage, or none, instead of its own. */
 static void store_storage_losses(struct work *k)
 {
-	for (uint32_t g = 0; g < k->m->nshards; g++) {
-		struct outcome *o = &k->w->shards[g].outcome;
-		uint32_t service = model_service_of(k->m, g);
+	for (uint32_t shard = 0; shard < k->m->nshards; shard++) {
+		struct outcome *o = &k->w->shards[shard].outcome;
+		uint32_t service = model_service_of(k->m, shard);
 
 		if (k->m->services[service].sem.data_in == DATA_IN_MEMBERS)
 			continue;
@@ -963,9 +968,9 @@ static struct snapshot healthy_snapshot(const struct model *m)
 	evaluate_all(&k);
 	store_shard_rtos(&k);
 	store_storage_losses(&k);
-	for (uint32_t g = 0; g < m->nshards; g++) {
-		shard_begin(&k.found[g], &start.shards[g]);
-		start.shards[g] = k.found[g];
+	for (uint32_t shard = 0; shard < m->nshards; shard++) {
+		shard_begin(&k.found[shard], &start.shards[shard]);
+		start.shards[shard] = k.found[shard];
 	}
 	work_end(&k);
 	return start;
@@ -996,7 +1001,7 @@ void twin_free(struct twin *t)
 /* Merges the results of the two parts of a step: other actions, and changes of members. */
 static void join_outcomes(const struct outcome *first, struct outcome *o)
 {
-	if (first->writes == ANSWER_NO || o->writes == ANSWER_NO)
+	if (first->writes == AVAILABLE_NO || o->writes == AVAILABLE_NO)
 		return;
 	o->rto_parts = duration_max(first->rto, o->rto) == o->rto ? o->rto_parts : first->rto_parts;
 	o->rto = duration_max(first->rto, o->rto);
@@ -1015,16 +1020,16 @@ static void take_step(struct snapshot *w, const struct step *step, uint32_t numb
 {
 	struct work k = work_begin(w->m, step, number, w);
 
-	for (uint32_t g = 0; g < w->m->nshards; g++)
-		if (step_has_action_for(&k, VERB_ACCEPT, g))
-			k.started[g] = k.waits[g] | k.restarted[g];
+	for (uint32_t shard = 0; shard < w->m->nshards; shard++)
+		if (step_has_action_for(&k, VERB_ACCEPT, shard))
+			k.started[shard] = k.waits[shard] | k.restarted[shard];
 	do
 		evaluate_all(&k);
 	while (start_ready_replicas(&k));
 	if (some_need_to_start(w->m))
 		evaluate_all(&k); /* once more, as the services needed to start have now been evaluated */
-	for (uint32_t g = 0; first && g < w->m->nshards; g++)
-		join_outcomes(&first[g], &w->shards[g].outcome);
+	for (uint32_t shard = 0; first && shard < w->m->nshards; shard++)
+		join_outcomes(&first[shard], &w->shards[shard].outcome);
 	store_shard_rtos(&k);
 	store_storage_losses(&k);
 	work_end(&k);
@@ -1035,12 +1040,12 @@ static void renew_starts(struct snapshot *w, const bool *changed)
 {
 	struct snapshot start = healthy_snapshot(w->m);
 
-	for (uint32_t g = 0; g < w->m->nshards; g++) {
-		if (!changed[g])
+	for (uint32_t shard = 0; shard < w->m->nshards; shard++) {
+		if (!changed[shard])
 			continue;
-		w->shards[g].spare_at_start = start.shards[g].spare_at_start;
-		w->shards[g].writes_at_start = start.shards[g].writes_at_start;
-		w->shards[g].reads_at_start = start.shards[g].reads_at_start;
+		w->shards[shard].spare_at_start = start.shards[shard].spare_at_start;
+		w->shards[shard].writes_at_start = start.shards[shard].writes_at_start;
+		w->shards[shard].reads_at_start = start.shards[shard].reads_at_start;
 	}
 	snapshot_release(&start);
 }
@@ -1054,9 +1059,9 @@ static void continue_with(struct twin *t, struct snapshot *w, struct model *m, c
 		vec_push(&t->others, m);
 		w->m = m;
 		renew_starts(w, changed);
-		for (uint32_t g = 0; g < m->nshards; g++) {
-			first[g] = w->shards[g].outcome;
-			first[g].rto = w->shards[g].own_rto;
+		for (uint32_t shard = 0; shard < m->nshards; shard++) {
+			first[shard] = w->shards[shard].outcome;
+			first[shard].rto = w->shards[shard].own_rto;
 		}
 		take_step(w, &(struct step){NULL, 0}, number, first);
 	}
@@ -1066,7 +1071,7 @@ static void continue_with(struct twin *t, struct snapshot *w, struct model *m, c
 static bool time_passes(const struct step *step)
 {
 	ARRAY_EACH(a, step->actions, step->nactions)
-		if (lets_time_pass(a))
+		if (action_lets_time_pass(a))
 			return true;
 	return false;
 }
@@ -1140,14 +1145,14 @@ static bool pools_stall(const struct twin *t, const struct service *sv)
 
 	if (!t->now || !sv->vital_shards || sv->sem.shard_outage != OUTAGE_STOPS_POOLS)
 		return false;
-	for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++) {
-		domain_id first = shard_places(w->m, g)[0];
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
+		domain_id first = shard_places(w->m, shard)[0];
 		bool silent = false;
 
-		ARRAY_EACH(at, shard_places(w->m, g), shard_size(w->m, g))
+		ARRAY_EACH(at, shard_places(w->m, shard), shard_size(w->m, shard))
 			silent |= (is_down(w->m, w->marks, *at, KILLED) && !is_down(w->m, w[-1].marks, *at, KILLED))
 			          || (can_reach_each_other(w->m, w - 1, first, *at) && !can_reach_each_other(w->m, w, first, *at));
-		stall |= w->shards[g].outcome.writes == ANSWER_NO ? silent : w->shards[g].outcome.rto_parts != 0;
+		stall |= w->shards[shard].outcome.writes == AVAILABLE_NO ? silent : w->shards[shard].outcome.rto_parts != 0;
 	}
 	return stall;
 }
@@ -1159,16 +1164,16 @@ struct outcome twin_outcome(const struct twin *t, uint32_t shard)
 	struct outcome o = w->shards[shard].outcome;
 	bool stops_reads = twin_is_stopped_by_shard(w, sv, true);
 
-	if (o.writes != ANSWER_NO && !twin_is_stopped_by_shard(w, sv, false) && pools_stall(t, sv))
+	if (o.writes != AVAILABLE_NO && !twin_is_stopped_by_shard(w, sv, false) && pools_stall(t, sv))
 		o.rto = duration_max(o.rto, sv->sem.detect);
-	if (!twin_is_stopped_by_shard(w, sv, false) || (o.writes == ANSWER_NO && !(stops_reads && is_yes_or_partial(o.reads))))
+	if (!twin_is_stopped_by_shard(w, sv, false) || (o.writes == AVAILABLE_NO && !(stops_reads && availability_serves(o.reads))))
 		return o;
-	o.writes = ANSWER_NO;
-	o.reads = stops_reads ? ANSWER_NO : o.reads;
+	o.writes = AVAILABLE_NO;
+	o.reads = stops_reads ? AVAILABLE_NO : o.reads;
 	if (!o.split)
-		o.status = o.reads == ANSWER_NO ? STATUS_DOWN : o.reads == ANSWER_STALE ? STATUS_STALE : STATUS_READ_ONLY;
-	for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++)
-		o.rto = duration_max(o.rto, w->shards[g].outcome.rto);
+		o.status = o.reads == AVAILABLE_NO ? STATUS_DOWN : o.reads == AVAILABLE_STALE ? STATUS_STALE : STATUS_READ_ONLY;
+	for (uint32_t other = sv->first_shard; other < sv->first_shard + sv->nshards; other++)
+		o.rto = duration_max(o.rto, w->shards[other].outcome.rto);
 	return o;
 }
 
@@ -1189,9 +1194,9 @@ bool twin_broken(const struct outcome *o, enum target target)
 {
 	switch (target) {
 	case TARGET_WRITES:
-		return o->writes == ANSWER_NO;
+		return o->writes == AVAILABLE_NO;
 	case TARGET_READS:
-		return o->reads == ANSWER_NO || o->reads == ANSWER_STALE;
+		return o->reads == AVAILABLE_NO || o->reads == AVAILABLE_STALE;
 	default:
 		return o->data_if_moved != DATA_SAFE;
 	}
@@ -1208,10 +1213,10 @@ static void find_domains(const struct model *m, uint32_t service, unsigned level
 	if (asked[service])
 		return;
 	asked[service] = true;
-	for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++)
-		for (uint32_t i = 0; i < shard_size(m, g); i++)
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++)
+		for (uint32_t i = 0; i < shard_size(m, shard); i++)
 			for (domain_id d = 0; d < m->ndomains; d++) {
-				domain_id place = shard_places(m, g)[i];
+				domain_id place = shard_places(m, shard)[i];
 
 				found[d] |=
 					m->domains[d].level == level && (domain_lies_in(m, d, place) || domain_lies_in(m, place, d));
@@ -1224,8 +1229,8 @@ static bool service_broken(const struct twin *t, uint32_t service, enum target t
 {
 	const struct service *sv = &t->m->services[service];
 
-	for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++) {
-		struct outcome o = twin_outcome(t, g);
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
+		struct outcome o = twin_outcome(t, shard);
 
 		if (twin_broken(&o, target))
 			return true;

@@ -24,8 +24,8 @@ struct member_list *twin_all_members(const struct snapshot *w)
 {
 	struct member_list *all = xcalloc(w->m->nshards + 1ul, sizeof(*all));
 
-	for (uint32_t g = 0; g < w->m->nshards; g++)
-		all[g] = listed_members(w, g);
+	for (uint32_t shard = 0; shard < w->m->nshards; shard++)
+		all[shard] = listed_members(w, shard);
 	return all;
 }
 
@@ -202,7 +202,7 @@ static bool change(const struct shard_facts *s, const struct snapshot *w, const 
 	struct scene sc = scene_of(s, w, g, AS_IT_IS);
 
 	if (g->nrivals || twin_keeps_members(s, &sc.from[g->viewer].left)
-	    || (g->outcome.writes == ANSWER_NO && s->sem->min_fragments && !twin_fills_others(s, &g->now, g->serving)))
+	    || (g->outcome.writes == AVAILABLE_NO && s->sem->min_fragments && !twin_fills_others(s, &g->now, g->serving)))
 		return false;
 	for (uint32_t i = 0; i < step->nactions; i++) {
 		struct member_list next = *r;
@@ -405,8 +405,8 @@ static struct shard_condition carried_situation(const struct shard_facts *was, c
 	};
 
 	for (uint32_t i = 0; i < r->n; i++) {
-		next.writes_by[i] = r->was[i] == NOBODY ? ANSWER_NO : g->writes_by[r->was[i]];
-		next.reads_by[i] = r->was[i] == NOBODY ? ANSWER_NO : g->reads_by[r->was[i]];
+		next.writes_by[i] = r->was[i] == NOBODY ? AVAILABLE_NO : g->writes_by[r->was[i]];
+		next.reads_by[i] = r->was[i] == NOBODY ? AVAILABLE_NO : g->reads_by[r->was[i]];
 		next.home[i] = r->homes[i];
 	}
 	carry_memories(was, g, r, &next);
@@ -424,10 +424,10 @@ static void add_semantics(struct model *own, const struct model *m, uint32_t ser
 	sv->nby_roles = sv->nshards;
 	sv->by_roles = arena_alloc(&own->arena, sv->nshards * sizeof(*sv->by_roles));
 	for (uint32_t i = 0; i < sv->nshards; i++) {
-		uint32_t g = sv->first_shard + i;
+		uint32_t shard = sv->first_shard + i;
 
 		sv->by_roles[i] = (struct roleset_semantics){
-			g, semantics_with(own, &m->services[service], shard_roles(own, g), shard_size(own, g), &own->arena)};
+			shard, semantics_with(own, &m->services[service], shard_roles(own, shard), shard_size(own, shard), &own->arena)};
 	}
 }
 
@@ -445,13 +445,13 @@ static struct model *with_members(const struct model *m, const struct member_lis
 	own->replicas = arena_alloc(arena, m->nshards * (size_t)TWIN_MAX_REPLICAS * sizeof(*own->replicas));
 	own->rolesets = arena_alloc(arena, m->nshards * sizeof(*own->rolesets));
 	own->nrolesets = m->nshards;
-	for (uint32_t g = 0; g < m->nshards; g++) {
-		own->shards[g].roles = g;
-		own->rolesets[g].roles = arena_copy(arena, rosters[g].roles, rosters[g].n);
-		own->rolesets[g].len = rosters[g].n;
-		own->first_replica[g] = n;
-		for (uint32_t i = 0; i < rosters[g].n; i++)
-			own->replicas[n++] = rosters[g].places[i];
+	for (uint32_t shard = 0; shard < m->nshards; shard++) {
+		own->shards[shard].roles = shard;
+		own->rolesets[shard].roles = arena_copy(arena, rosters[shard].roles, rosters[shard].n);
+		own->rolesets[shard].len = rosters[shard].n;
+		own->first_replica[shard] = n;
+		for (uint32_t i = 0; i < rosters[shard].n; i++)
+			own->replicas[n++] = rosters[shard].places[i];
 	}
 	own->first_replica[m->nshards] = own->nreplicas = n;
 	own->services = arena_copy(arena, m->services, m->nservices * sizeof(*own->services));
@@ -472,16 +472,16 @@ struct model *twin_with_members(const struct snapshot *w, const struct member_li
 	const struct model *m = w->m;
 	struct model *own = NULL;
 
-	for (uint32_t g = 0; g < m->nshards && !own; g++)
-		if (changed[g])
+	for (uint32_t shard = 0; shard < m->nshards && !own; shard++)
+		if (changed[shard])
 			own = with_members(m, members);
-	for (uint32_t g = 0; g < m->nshards; g++) {
-		struct shard_facts was = shard_facts_of(m, g), is;
+	for (uint32_t shard = 0; shard < m->nshards; shard++) {
+		struct shard_facts was = shard_facts_of(m, shard), is;
 
-		if (!changed[g])
+		if (!changed[shard])
 			continue;
-		is = shard_facts_of(own, g);
-		w->shards[g] = carried_situation(&was, &is, &w->shards[g], &members[g]);
+		is = shard_facts_of(own, shard);
+		w->shards[shard] = carried_situation(&was, &is, &w->shards[shard], &members[shard]);
 	}
 	return own;
 }
@@ -491,10 +491,10 @@ struct model *twin_change_members(const struct snapshot *w, const struct step *s
 	struct member_list *members = twin_all_members(w);
 	struct model *own;
 
-	for (uint32_t g = 0; g < w->m->nshards; g++) {
-		struct shard_facts s = shard_facts_of(w->m, g);
+	for (uint32_t shard = 0; shard < w->m->nshards; shard++) {
+		struct shard_facts s = shard_facts_of(w->m, shard);
 
-		ret_changed[g] = change(&s, w, step, g, &w->shards[g], &members[g]);
+		ret_changed[shard] = change(&s, w, step, shard, &w->shards[shard], &members[shard]);
 	}
 	own = twin_with_members(w, members, ret_changed);
 	free(members);

@@ -73,7 +73,7 @@ bool twin_elects(const struct shard_facts *s); /* whether votes elect the leader
 /* Sets `unserved_writes` and `unserved_reads` of an outcome that has its answers. */
 void twin_find_unserved(const struct shard_facts *s, const struct quorums *q, const struct config *c, set live,
                         struct outcome *o);
-enum answer twin_satisfied(const struct shard_facts *s, const struct expr *e, const struct config *c, set have);
+enum availability twin_satisfied(const struct shard_facts *s, const struct expr *e, const struct config *c, set have);
 
 /* The state of a shard, or of one side of a split brain. */
 struct basis {
@@ -332,9 +332,9 @@ struct party {
 const struct quorums *twin_quorums_of(const struct shard_facts *s, bool fallback);
 struct rules rules_of(const struct shard_facts *s, const struct basis *b, const struct quorums *q,
                       const struct sight *sight, bool stuck_before);
-enum answer twin_quorum_to_write(const struct shard_facts *s, const struct quorums *q, const struct config *c,
-                                 set live);
-enum answer twin_can_write(const struct shard_facts *s, const struct rules *r, const struct config *c, set write_set);
+enum availability twin_quorum_to_write(const struct shard_facts *s, const struct quorums *q, const struct config *c,
+                                       set live);
+enum availability twin_can_write(const struct shard_facts *s, const struct rules *r, const struct config *c, set write_set);
 bool twin_promote(const struct shard_facts *s, struct config *c, const struct rules *r);
 /* Returns live voters that are in sync, or all live voters with rebuild: 0. */
 set twin_candidates(const struct shard_facts *s, const struct basis *b, set live);
@@ -350,7 +350,7 @@ uint32_t twin_writer(const struct search *f, set candidates, set copies);
 uint32_t twin_find_writer(const struct search *f, set among);
 uint32_t twin_next_leader(const struct config *c, uint32_t leader, set write_set, set live);
 /* After a promotion, enough voters must be up, in-sync or not. */
-enum answer twin_can_write_promoted(const struct shard_facts *s, const struct rules *r, const struct config *c);
+enum availability twin_can_write_promoted(const struct shard_facts *s, const struct rules *r, const struct config *c);
 /* Fills the seats of voters that are down, as an operator does. Returns false if too few copies are up. */
 bool twin_fill_seats(const struct shard_facts *s, struct config *c, const struct rules *r);
 /* Returns whether the replicas caught up. */

@@ -103,7 +103,8 @@ set twin_electorate(const struct shard_facts *s, const struct config *c)
 
 	if (s->sem->arbiters_break_ties)
 		return others | (arbiters && !c->no_ties && size_of(others) % 2 == 0 ? only(first_of(arbiters)) : 0);
-	return members_with(c, VOTES) & (counts_current_members(s->sem) ? c->electorate : ~(set)0);
+	return members_with(c, VOTES) &
+	       (semantics_count_current_members(s->sem) ? c->electorate : ~(set)0);
 }
 
 /* Without a leader, followers are voters. At first, all voting replicas are in the electorate. */
@@ -154,13 +155,13 @@ static set inside(const struct shard_facts *s, set members, domain_id domain, un
 }
 
 /* Counts the domains that have enough of their own replicas. */
-static enum answer term_satisfied(const struct shard_facts *s, const struct term *t, set configured, set have)
+static enum availability term_satisfied(const struct shard_facts *s, const struct term *t, set configured, set have)
 {
 	uint32_t d = 0, enough = 0;
 	set counted = 0;
 
 	if (t->scope == SCOPE_WHOLE)
-		return size_of(configured & have) >= votes_asked(t, size_of(configured)) ? ANSWER_YES : ANSWER_NO;
+		return size_of(configured & have) >= votes_asked(t, size_of(configured)) ? AVAILABLE_YES : AVAILABLE_NO;
 	for (uint32_t i = 0; i < s->n; i++) {
 		domain_id domain = twin_domain_of_level(s->m, s->places[i], t->level);
 		set own;
@@ -174,9 +175,9 @@ static enum answer term_satisfied(const struct shard_facts *s, const struct term
 		enough += size_of(own & have) >= votes_asked(t, size_of(own));
 	}
 	if (enough < domains_asked(t, d))
-		return ANSWER_NO;
+		return AVAILABLE_NO;
 	/* partial if some domains don't have enough of their replicas */
-	return t->scope == SCOPE_LOCAL && enough < d ? ANSWER_PARTIAL : ANSWER_YES;
+	return t->scope == SCOPE_LOCAL && enough < d ? AVAILABLE_PARTIAL : AVAILABLE_YES;
 }
 
 /* Asks for each replica whether its own domain has the votes of each local term. */
@@ -200,11 +201,11 @@ static uint64_t unserved_by(const struct shard_facts *s, const struct expr *e, c
 void twin_find_unserved(const struct shard_facts *s, const struct quorums *q, const struct config *c, set live,
                         struct outcome *o)
 {
-	if (o->reads == ANSWER_PARTIAL)
+	if (o->reads == AVAILABLE_PARTIAL)
 		o->unserved_reads = unserved_by(s, &q->read, c, live & members_with(c, VOTES));
-	if (o->writes == ANSWER_PARTIAL)
+	if (o->writes == AVAILABLE_PARTIAL)
 		o->unserved_writes = unserved_by(s, &q->write, c, live & members_with(c, VOTES));
-	if (o->writes == ANSWER_PARTIAL && q->ack_rule == ACK_EXPR)
+	if (o->writes == AVAILABLE_PARTIAL && q->ack_rule == ACK_EXPR)
 		o->unserved_writes |= unserved_by(s, &q->ack, c, live & members_with(c, ACKNOWLEDGES));
 }
 
@@ -212,21 +213,21 @@ void twin_find_unserved(const struct shard_facts *s, const struct quorums *q, co
  * All terms must be satisfied. Totals are counted over all configured voting replicas, up or not,
  * or over the electorate with electorate: live.
  */
-enum answer twin_satisfied(const struct shard_facts *s, const struct expr *e, const struct config *c, set have)
+enum availability twin_satisfied(const struct shard_facts *s, const struct expr *e, const struct config *c, set have)
 {
 	set counted = twin_electorate(s, c), arbiters = in_role(c, ROLE_ARBITER);
-	enum answer answer = ANSWER_YES;
+	enum availability answer = AVAILABLE_YES;
 
 	if (s->sem->arbiters_break_ties)
 		have = 2 * size_of(have & arbiters) > size_of(arbiters) ? have | arbiters : have & ~arbiters;
 
 	for (uint32_t i = 0; i < e->nterms; i++) {
-		enum answer one = term_satisfied(s, &e->terms[i], counted, have);
+		enum availability one = term_satisfied(s, &e->terms[i], counted, have);
 
-		if (one == ANSWER_NO)
-			return ANSWER_NO;
-		if (one == ANSWER_PARTIAL)
-			answer = ANSWER_PARTIAL;
+		if (one == AVAILABLE_NO)
+			return AVAILABLE_NO;
+		if (one == AVAILABLE_PARTIAL)
+			answer = AVAILABLE_PARTIAL;
 	}
 	return answer;
 }

@@ -45,8 +45,8 @@ static uint64_t known_bytes(const struct model *file, domain_id d)
 {
 	uint64_t known = 0;
 
-	for (uint32_t g = 0; g < file->nshards; g++) {
-		struct shard_facts s = shard_facts_of(file, g);
+	for (uint32_t shard = 0; shard < file->nshards; shard++) {
+		struct shard_facts s = shard_facts_of(file, shard);
 
 		for (uint32_t i = 0; i < s.n; i++)
 			known += s.places[i] == d ? known_size(&s, s.listed_roles[i]) : 0;
@@ -67,8 +67,8 @@ static uint64_t unknown_size(const struct model *file, domain_id d)
 {
 	uint64_t replicas = 0, all = bytes_in_file(file, d), known = known_bytes(file, d);
 
-	for (uint32_t g = 0; g < file->nshards; g++) {
-		struct shard_facts s = shard_facts_of(file, g);
+	for (uint32_t shard = 0; shard < file->nshards; shard++) {
+		struct shard_facts s = shard_facts_of(file, shard);
 
 		for (uint32_t i = 0; i < s.n; i++)
 			replicas += s.places[i] == d && s.service->size < 0 && stores(&s, s.listed_roles[i]);
@@ -88,12 +88,12 @@ static uint64_t sum_of_sizes(const struct model *file, const struct model *m, co
 {
 	uint64_t sum = 0;
 
-	for (uint32_t g = 0; g < m->nshards; g++) {
-		struct shard_facts s = shard_facts_of(m, g);
+	for (uint32_t shard = 0; shard < m->nshards; shard++) {
+		struct shard_facts s = shard_facts_of(m, shard);
 
-		for (uint32_t i = 0; i < members[g].n; i++)
-			if (members[g].places[i] == d)
-				sum += size_at(file, &s, members[g].roles[i], members[g].homes[i]);
+		for (uint32_t i = 0; i < members[shard].n; i++)
+			if (members[shard].places[i] == d)
+				sum += size_at(file, &s, members[shard].roles[i], members[shard].homes[i]);
 	}
 	return sum;
 }
@@ -102,8 +102,8 @@ static uint64_t sum_of_sizes_in_file(const struct model *file, domain_id d)
 {
 	uint64_t sum = 0;
 
-	for (uint32_t g = 0; g < file->nshards; g++) {
-		struct shard_facts s = shard_facts_of(file, g);
+	for (uint32_t shard = 0; shard < file->nshards; shard++) {
+		struct shard_facts s = shard_facts_of(file, shard);
 
 		for (uint32_t i = 0; i < s.n; i++)
 			if (s.places[i] == d)
@@ -145,9 +145,9 @@ static int64_t capacity_of(const struct model *m, domain_id d)
 
 static bool is_on(const struct model *file, const struct service *sv, domain_id d)
 {
-	for (uint32_t g = sv->first_shard; g < service_end(sv); g++)
-		for (uint32_t i = 0; i < shard_size(file, g); i++)
-			if (shard_places(file, g)[i] == d)
+	for (uint32_t shard = sv->first_shard; shard < service_end(sv); shard++)
+		for (uint32_t i = 0; i < shard_size(file, shard); i++)
+			if (shard_places(file, shard)[i] == d)
 				return true;
 	return false;
 }
@@ -239,9 +239,9 @@ static void give_up_machines(const struct repairing *r, uint32_t service)
 	for (unsigned level = 1; level <= r->w->m->nlevels && sv->repair.happens; level++) {
 		bool used = false;
 
-		for (uint32_t g = sv->first_shard; g < service_end(sv); g++)
-			for (uint32_t i = 0; i < shard_size(r->w->m, g); i++)
-				used |= r->w->m->domains[shard_places(r->w->m, g)[i]].level == level;
+		for (uint32_t shard = sv->first_shard; shard < service_end(sv); shard++)
+			for (uint32_t i = 0; i < shard_size(r->w->m, shard); i++)
+				used |= r->w->m->domains[shard_places(r->w->m, shard)[i]].level == level;
 		if (used)
 			give_up_machines_of_level(r, service, level);
 	}
@@ -284,7 +284,7 @@ static enum repair_wait why_unchangeable(const struct shard_facts *s, const stru
 
 	if (twin_keeps_members(s, &sc.from[g->viewer].left))
 		return WAITS_NEED;
-	if (g->nrivals || (!s->service->repair.needs_data && g->outcome.writes == ANSWER_NO))
+	if (g->nrivals || (!s->service->repair.needs_data && g->outcome.writes == AVAILABLE_NO))
 		return WAITS_QUORUM;
 	return size_of(current) < s->sem->min_fragments ? WAITS_DATA : WAITS_NOT;
 }
@@ -307,27 +307,27 @@ static uint32_t members_up_in(const struct snapshot *w, const struct member_list
 	return n;
 }
 
-static bool is_unit(const struct model *m, const struct spread_goal *goal, place_id p)
+static bool is_unit(const struct model *m, const struct spread_requirement *requirement, place_id p)
 {
-	return goal->level == LEVEL_SHARED ? p >= m->ndomains : p < m->ndomains && p && m->domains[p].level == goal->level;
+	return requirement->level == LEVEL_SHARED ? p >= m->ndomains : p < m->ndomains && p && m->domains[p].level == requirement->level;
 }
 
 /* Returns how many replicas may share a domain. `even` divides them among all, up or not. */
-static uint32_t most_together(const struct model *m, const struct spread_goal *goal, const struct member_list *before)
+static uint32_t most_together(const struct model *m, const struct spread_requirement *requirement, const struct member_list *before)
 {
 	uint32_t replicas = 0, units = 0;
 
-	if (goal->kind == SPREAD_AT_MOST)
-		return goal->count;
+	if (requirement->kind == SPREAD_AT_MOST)
+		return requirement->count;
 	for (uint32_t i = 0; i < before->n; i++)
 		replicas += counts(before, i);
 	for (place_id p = 0; p < m->ndomains + m->nshared; p++)
-		units += is_unit(m, goal, p);
+		units += is_unit(m, requirement, p);
 	return units ? (replicas + units - 1) / units : replicas;
 }
 
 /* Returns whether one more member on d breaks the requirement. */
-static bool breaks(const struct snapshot *w, const struct spread_goal *goal, const struct member_list *r,
+static bool breaks(const struct snapshot *w, const struct spread_requirement *requirement, const struct member_list *r,
                    const struct member_list *before, domain_id d)
 {
 	const struct model *m = w->m;
@@ -336,16 +336,17 @@ static bool breaks(const struct snapshot *w, const struct spread_goal *goal, con
 	for (uint32_t i = 0; i < r->n; i++)
 		missing += counts(r, i) && !is_up(w, r->places[i]);
 	for (place_id p = 0; p < m->ndomains + m->nshared; p++) {
-		if (!is_unit(m, goal, p))
+		if (!is_unit(m, requirement, p))
 			continue;
-		if (goal->kind != SPREAD_AT_LEAST && domain_lies_in(m, d, p)
-		    && members_up_in(w, r, p) >= most_together(m, goal, before))
+		if (requirement->kind != SPREAD_AT_LEAST && domain_lies_in(m, d, p)
+		    && members_up_in(w, r, p) >= most_together(m, requirement, before))
 			return true;
 		units += domain_lies_in(m, d, p) || members_up_in(w, r, p);
 	}
 	/* each of the others that are still missing can be in one more domain, or in all shared ones */
-	return goal->kind == SPREAD_AT_LEAST
-	       && units + (missing - 1) * (goal->level == LEVEL_SHARED ? m->nshared : 1) < goal->count;
+	return requirement->kind == SPREAD_AT_LEAST &&
+	       units + (missing - 1) * (requirement->level == LEVEL_SHARED ? m->nshared : 1) <
+	           requirement->count;
 }
 
 static bool breaks_any(const struct snapshot *w, const struct service *sv, const struct member_list *r,
@@ -375,9 +376,9 @@ static uint32_t replicas_on(const struct repairing *r, domain_id d)
 {
 	uint32_t n = 0;
 
-	for (uint32_t g = 0; g < r->file->nshards; g++)
-		for (uint32_t i = 0; i < r->members[g].n; i++)
-			n += r->members[g].places[i] == d;
+	for (uint32_t shard = 0; shard < r->file->nshards; shard++)
+		for (uint32_t i = 0; i < r->members[shard].n; i++)
+			n += r->members[shard].places[i] == d;
 	return n;
 }
 
@@ -484,7 +485,7 @@ static enum repair_wait find_machine(const struct repairing *r, uint32_t shard, 
 	unsigned level = s.m->domains[members->places[replica]].level;
 	uint64_t size = size_at(r->file, &s, members->roles[replica], members->homes[replica]);
 	bool *candidates = xcalloc(s.m->ndomains, sizeof(*candidates));
-	const struct spread_goal apart = {.level = s.service->repair.apart, .kind = SPREAD_AT_MOST, .count = 1};
+	const struct spread_requirement apart = {.level = s.service->repair.apart, .kind = SPREAD_AT_MOST, .count = 1};
 
 	for (domain_id d = 1; d < s.m->ndomains; d++) {
 		if (!is_machine_of(r->file, service, level, d) || !is_up(r->w, d) || has_member(members, d)
@@ -589,8 +590,9 @@ struct model *twin_repair(const struct model *file, struct snapshot *w, bool *re
 
 	for (uint32_t v = 0; v < file->nservices; v++) {
 		give_up_machines(&r, v);
-		for (uint32_t g = file->services[v].first_shard; g < service_end(&file->services[v]); g++)
-			ret_changed[g] = repair_group(&r, g);
+		for (uint32_t shard = file->services[v].first_shard;
+		     shard < service_end(&file->services[v]); shard++)
+			ret_changed[shard] = repair_group(&r, shard);
 	}
 	own = twin_with_members(w, r.members, ret_changed);
 	free(r.members);
@@ -631,14 +633,14 @@ struct model *twin_return_replicas(const struct model *file, const struct snapsh
 	struct member_list *members = twin_all_members(w);
 	struct model *own;
 
-	for (uint32_t g = 0; g < file->nshards; g++) {
-		struct shard_facts s = shard_facts_of(w->m, g);
+	for (uint32_t shard = 0; shard < file->nshards; shard++) {
+		struct shard_facts s = shard_facts_of(w->m, shard);
 
-		ret_changed[g] = false;
-		if (!s.service->repair.by_hash || why_unchangeable(&s, w, &w->shards[g]))
+		ret_changed[shard] = false;
+		if (!s.service->repair.by_hash || why_unchangeable(&s, w, &w->shards[shard]))
 			continue;
-		for (uint32_t i; (i = next_to_return(file, w, g, &members[g])) != NOBODY; ret_changed[g] = true)
-			move(&members[g], i, members[g].homes[i], w->shards[g].now.config.roles[i]);
+		for (uint32_t i; (i = next_to_return(file, w, shard, &members[shard])) != NOBODY; ret_changed[shard] = true)
+			move(&members[shard], i, members[shard].homes[i], w->shards[shard].now.config.roles[i]);
 	}
 	own = twin_with_members(w, members, ret_changed);
 	free(members);

@@ -122,14 +122,14 @@ struct asker {
  * Returns whether a shard accepts writes or reads from here. With a partition, that needs a
  * reachable replica that does.
  */
-static enum answer answer_for(const struct asker *a, uint32_t shard, bool reads)
+static enum availability document_for(const struct asker *a, uint32_t shard, bool reads)
 {
 	const struct shard_condition *g = &a->w->shards[shard];
 	const uint8_t *by = reads ? g->reads_by : g->writes_by;
-	enum answer by_itself = reads ? g->outcome.reads : g->outcome.writes, best = ANSWER_NO;
+	enum availability by_itself = reads ? g->outcome.reads : g->outcome.writes, best = AVAILABLE_NO;
 
-	if (a->how.all_well && !is_yes_or_partial(by_itself))
-		return ANSWER_YES;
+	if (a->how.all_well && !availability_serves(by_itself))
+		return AVAILABLE_YES;
 	if (a->how.over_cuts || !is_partitioned(a->m, a->w))
 		return by_itself;
 	for (uint32_t i = 0; i < shard_size(a->m, shard); i++)
@@ -143,7 +143,7 @@ bool twin_is_stopped_by_shard(const struct snapshot *w, const struct service *sv
 	for (uint32_t i = 0; sv->vital_shards && i < (reads ? sv->vital_shards : sv->nshards); i++) {
 		const struct outcome *o = &w->shards[sv->first_shard + i].outcome;
 
-		if (o->writes == ANSWER_NO && !is_yes_or_partial(o->reads))
+		if (o->writes == AVAILABLE_NO && !availability_serves(o->reads))
 			return true;
 	}
 	return false;
@@ -153,33 +153,34 @@ bool twin_is_stopped_by_shard(const struct snapshot *w, const struct service *sv
  * A dependency is available while any of its shards is, and partial while some aren't. With of:
  * all, all shards must be available.
  */
-static enum answer service_for(const struct asker *a, const struct need *need, bool reads)
+static enum availability service_for(const struct asker *a, const struct need *need, bool reads)
 {
 	const struct service *sv = &a->m->services[need->service];
 	uint32_t fully = 0, going = 0, stale = 0;
 
 	if (!a->how.all_well && twin_is_stopped_by_shard(a->w, sv, reads))
-		return ANSWER_NO;
+		return AVAILABLE_NO;
 	for (uint32_t i = 0; i < sv->nshards; i++) {
-		enum answer one = answer_for(a, sv->first_shard + i, reads);
+		enum availability one = document_for(a, sv->first_shard + i, reads);
 
-		fully += one == ANSWER_YES;
-		going += is_yes_or_partial(one);
-		stale += one == ANSWER_STALE;
+		fully += one == AVAILABLE_YES;
+		going += availability_serves(one);
+		stale += one == AVAILABLE_STALE;
 	}
 	if (need->all ? going == sv->nshards : going > 0)
-		return fully == sv->nshards ? ANSWER_YES : ANSWER_PARTIAL;
-	return (need->all ? going + stale == sv->nshards : stale > 0) ? ANSWER_STALE : ANSWER_NO;
+		return fully == sv->nshards ? AVAILABLE_YES : AVAILABLE_PARTIAL;
+	return (need->all ? going + stale == sv->nshards : stale > 0) ? AVAILABLE_STALE : AVAILABLE_NO;
 }
 
-static void add_pass(enum answer writes, enum answer reads, struct dependency_limits *left)
+static void add_pass(enum availability writes, enum availability reads,
+                     struct dependency_limits *left)
 {
 	/* writes need writes, and stale reads make reads stale */
-	left->no_writes |= writes == ANSWER_NO;
-	left->some_writes |= writes == ANSWER_PARTIAL;
-	left->no_reads |= reads == ANSWER_NO;
-	left->stale_reads |= reads == ANSWER_STALE;
-	left->some_reads |= reads == ANSWER_PARTIAL;
+	left->no_writes |= writes == AVAILABLE_NO;
+	left->some_writes |= writes == AVAILABLE_PARTIAL;
+	left->no_reads |= reads == AVAILABLE_NO;
+	left->stale_reads |= reads == AVAILABLE_STALE;
+	left->some_reads |= reads == AVAILABLE_PARTIAL;
 }
 
 static void add_need(const struct asker *a, const struct service *client, const struct need *need,
@@ -189,11 +190,11 @@ static void add_need(const struct asker *a, const struct service *client, const 
 static bool serves_locally(const struct asker *a, uint32_t shard, domain_id d, bool reads)
 {
 	const struct shard_condition *g = &a->w->shards[shard];
-	enum answer answer = reads ? g->outcome.reads : g->outcome.writes;
+	enum availability answer = reads ? g->outcome.reads : g->outcome.writes;
 	uint64_t served = g->alive & ~(reads ? g->outcome.unserved_reads : g->outcome.unserved_writes);
 
-	if (answer != ANSWER_PARTIAL || g->outcome.fallback)
-		return answer == ANSWER_YES;
+	if (answer != AVAILABLE_PARTIAL || g->outcome.fallback)
+		return answer == AVAILABLE_YES;
 	for (uint32_t i = 0; i < shard_size(a->m, shard); i++)
 		if (served >> i & 1 && role_info[shard_roles(a->m, shard)[i]].votes
 		    && domain_lies_in(a->m, shard_places(a->m, shard)[i], d))
@@ -202,34 +203,35 @@ static bool serves_locally(const struct asker *a, uint32_t shard, domain_id d, b
 }
 
 /* A missing local quorum only matters where the client has a replica that is up. */
-static enum answer service_for_client(const struct asker *a, const struct service *client, const struct need *need, bool reads)
+static enum availability service_for_client(const struct asker *a, const struct service *client, const struct need *need, bool reads)
 {
 	const struct service *sv = &a->m->services[need->service];
-	uint8_t level = local_quorum_level(&sv->sem, reads ? TARGET_READS : TARGET_WRITES);
-	enum answer answer = service_for(a, need, reads);
+	uint8_t level = semantics_local_quorum_level(&sv->sem, reads ? TARGET_READS : TARGET_WRITES);
+	enum availability answer = service_for(a, need, reads);
 	struct dependency_limits own = {0};
 
-	if (answer != ANSWER_PARTIAL || !level || need->mode == NEED_START || is_partitioned(a->m, a->w))
+	if (answer != AVAILABLE_PARTIAL || !level || need->mode == NEED_START || is_partitioned(a->m, a->w))
 		return answer;
 	ARRAY_EACH(further, sv->needs, sv->nneeds)
 		add_need(a, sv, further, &own);
-	for (uint32_t g = client->first_shard; g < client->first_shard + client->nshards; g++)
-		ARRAY_EACH(d, shard_places(a->m, g), shard_size(a->m, g)) {
+	for (uint32_t shard = client->first_shard; shard < client->first_shard + client->nshards;
+	     shard++)
+		ARRAY_EACH(d, shard_places(a->m, shard), shard_size(a->m, shard)) {
 			if (is_down(a->m, a->w->marks, *d, DRAINED))
 				continue;
 			if (a->m->domains[*d].level < level || (reads ? own.some_reads : own.some_writes))
-				return ANSWER_PARTIAL;
+				return AVAILABLE_PARTIAL;
 			for (uint32_t i = 0; i < sv->nshards; i++)
 				if (!serves_locally(a, sv->first_shard + i, twin_domain_of_level(a->m, *d, level), reads))
-					return ANSWER_PARTIAL;
+					return AVAILABLE_PARTIAL;
 		}
-	return ANSWER_YES;
+	return AVAILABLE_YES;
 }
 
 static void add_need(const struct asker *a, const struct service *client, const struct need *need,
                      struct dependency_limits *left)
 {
-	enum answer writes = service_for_client(a, client, need, false), reads = service_for_client(a, client, need, true);
+	enum availability writes = service_for_client(a, client, need, false), reads = service_for_client(a, client, need, true);
 
 	if (need->level)
 		return; /* dependencies with `in` are checked for each replica */
@@ -239,21 +241,21 @@ static void add_need(const struct asker *a, const struct service *client, const 
 		break;
 	case NEED_DOWN:
 		/* stale reads aren't enough */
-		left->no_writes |= !is_yes_or_partial(reads);
-		left->no_reads |= !is_yes_or_partial(reads);
-		left->some_writes |= reads == ANSWER_PARTIAL;
-		left->some_reads |= reads == ANSWER_PARTIAL;
+		left->no_writes |= !availability_serves(reads);
+		left->no_reads |= !availability_serves(reads);
+		left->some_writes |= reads == AVAILABLE_PARTIAL;
+		left->some_reads |= reads == AVAILABLE_PARTIAL;
 		break;
 	case NEED_READ_ONLY:
-		left->no_writes |= writes == ANSWER_NO;
-		left->some_writes |= writes == ANSWER_PARTIAL;
+		left->no_writes |= writes == AVAILABLE_NO;
+		left->some_writes |= writes == AVAILABLE_PARTIAL;
 		break;
 	case NEED_FREEZE:
 		/* writes continue, but no decisions can be made */
-		left->frozen |= writes == ANSWER_NO;
+		left->frozen |= writes == AVAILABLE_NO;
 		break;
 	case NEED_NO_NEW_MEMBERS:
-		left->no_members |= writes == ANSWER_NO;
+		left->no_members |= writes == AVAILABLE_NO;
 		break;
 	default:
 		break;
@@ -300,14 +302,14 @@ static bool is_served(const struct asker *a, const struct need *need)
 
 	if (!a->how.all_well && twin_is_stopped_by_shard(a->w, sv, need->mode == NEED_DOWN))
 		return false;
-	for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++) {
-		set there = inside_domain(a->m, g, d);
-		bool goes = is_yes_or_partial(answer_for(a, g, true))
-			&& (need->mode == NEED_DOWN || is_yes_or_partial(answer_for(a, g, false)));
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
+		set there = inside_domain(a->m, shard, d);
+		bool goes = availability_serves(document_for(a, shard, true))
+			&& (need->mode == NEED_DOWN || availability_serves(document_for(a, shard, false)));
 
 		if (need->all && there && !goes)
 			return false;
-		some |= goes && (there & reachable_live_members(a, g));
+		some |= goes && (there & reachable_live_members(a, shard));
 	}
 	return some;
 }
@@ -337,7 +339,7 @@ static bool is_needed_to_start(const struct service *service, const struct need 
 
 static bool lets_start(const struct asker *a, const struct need *need)
 {
-	return need->mode == NEED_DOWN ? is_yes_or_partial(service_for(a, need, true)) : service_for(a, need, false) != ANSWER_NO;
+	return need->mode == NEED_DOWN ? availability_serves(service_for(a, need, true)) : service_for(a, need, false) != AVAILABLE_NO;
 }
 
 bool needs_to_start(const struct service *service)

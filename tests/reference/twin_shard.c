@@ -43,38 +43,40 @@ struct rules rules_of(const struct shard_facts *s, const struct basis *b, const 
 }
 
 /* Writes are partial if only some shards of a dependency are available, or only in part. */
-static enum answer limited(enum answer a, bool some)
+static enum availability limited(enum availability a, bool some)
 {
-	return a == ANSWER_YES && some ? ANSWER_PARTIAL : a;
+	return a == AVAILABLE_YES && some ? AVAILABLE_PARTIAL : a;
 }
 
 /* Replicas outside the electorate have no vote and acknowledge nothing. */
-enum answer twin_quorum_to_write(const struct shard_facts *s, const struct quorums *q, const struct config *c, set live)
+enum availability twin_quorum_to_write(const struct shard_facts *s, const struct quorums *q, const struct config *c, set live)
 {
-	enum answer write = twin_satisfied(s, &q->write, c, live & members_with(c, VOTES)), ack = ANSWER_YES;
+	enum availability write = twin_satisfied(s, &q->write, c, live & members_with(c, VOTES)), ack = AVAILABLE_YES;
 
 	/* ack: insync and ack: leader add no condition */
 	if (q->ack_rule == ACK_EXPR)
 		ack = twin_satisfied(s, &q->ack, c, live & members_with(c, ACKNOWLEDGES));
-	if (write == ANSWER_NO || ack == ANSWER_NO)
-		return ANSWER_NO;
-	return write == ANSWER_PARTIAL || ack == ANSWER_PARTIAL ? ANSWER_PARTIAL : ANSWER_YES;
+	if (write == AVAILABLE_NO || ack == AVAILABLE_NO)
+		return AVAILABLE_NO;
+	return write == AVAILABLE_PARTIAL || ack == AVAILABLE_PARTIAL ? AVAILABLE_PARTIAL :
+	                                                                AVAILABLE_YES;
 }
 
 /* Returns whether the replicas that are up have the votes for writes, without acknowledgments. */
 static bool has_votes(const struct shard_facts *s, const struct rules *r, const struct config *c)
 {
-	return twin_satisfied(s, &r->q->write, c, r->sight.live & members_with(c, VOTES)) != ANSWER_NO;
+	return twin_satisfied(s, &r->q->write, c, r->sight.live & members_with(c, VOTES)) !=
+	       AVAILABLE_NO;
 }
 
-static enum answer allowed_to_write(const struct shard_facts *s, const struct rules *r, const struct config *c)
+static enum availability allowed_to_write(const struct shard_facts *s, const struct rules *r, const struct config *c)
 {
-	uint32_t standbys = can_lower_quorum(s->sem) && r->q == &s->sem->fallback ?
+	uint32_t standbys = semantics_can_lower_quorum(s->sem) && r->q == &s->sem->fallback ?
 	                        0 :
 	                        s->sem->min_standbys;
 
 	if (r->stuck || r->sight.left.no_writes || size_of(r->sight.live & following(c)) < standbys)
-		return ANSWER_NO;
+		return AVAILABLE_NO;
 	return limited(twin_quorum_to_write(s, r->q, c, r->sight.live), r->sight.left.some_writes);
 }
 
@@ -89,14 +91,14 @@ static bool writes_by_itself(const struct shard_facts *s)
  * must be able to lead. Otherwise one in-sync replica with data is enough. If each copy writes by
  * itself, the replicas don't have to be in sync, but there must be enough of them.
  */
-enum answer twin_can_write(const struct shard_facts *s, const struct rules *r, const struct config *c, set write_set)
+enum availability twin_can_write(const struct shard_facts *s, const struct rules *r, const struct config *c, set write_set)
 {
 	set live = r->sight.live, current = live & write_set;
 	bool enough = s->sem->has_leader ? twin_has_enough_voters(s, c, current)
 	              : writes_by_itself(s) ? twin_has_enough_voters(s, c, live)
 	                                    : (current & members_with(c, HOLDS_DATA)) != 0;
 
-	return enough || !s->sem->min_fragments ? allowed_to_write(s, r, c) : ANSWER_NO;
+	return enough || !s->sem->min_fragments ? allowed_to_write(s, r, c) : AVAILABLE_NO;
 }
 
 bool twin_has_enough_voters(const struct shard_facts *s, const struct config *c, set live)
@@ -106,45 +108,45 @@ bool twin_has_enough_voters(const struct shard_facts *s, const struct config *c,
 }
 
 /* After a promotion, enough voters must be up, in-sync or not. */
-enum answer twin_can_write_promoted(const struct shard_facts *s, const struct rules *r, const struct config *c)
+enum availability twin_can_write_promoted(const struct shard_facts *s, const struct rules *r, const struct config *c)
 {
-	return twin_has_enough_voters(s, c, r->sight.live) ? allowed_to_write(s, r, c) : ANSWER_NO;
+	return twin_has_enough_voters(s, c, r->sight.live) ? allowed_to_write(s, r, c) : AVAILABLE_NO;
 }
 
 /*
  * Reads need a quorum, and enough in-sync replicas with data, or any voters after a promotion.
  * Otherwise, with stale: serve, they are stale if enough other replicas are up.
  */
-static enum answer can_read_alone(const struct shard_facts *s, const struct rules *r, const struct config *c,
-                                  set write_set, bool promoted)
+static enum availability can_read_alone(const struct shard_facts *s, const struct rules *r, const struct config *c,
+                                        set write_set, bool promoted)
 {
 	set live = r->sight.live;
 	set readable = promoted || writes_by_itself(s) ? voters(c) : write_set & members_with(c, HOLDS_DATA);
-	enum answer quorum = twin_satisfied(s, &r->q->read, c, live & members_with(c, VOTES));
+	enum availability quorum = twin_satisfied(s, &r->q->read, c, live & members_with(c, VOTES));
 	set missing = members_with(c, ACKNOWLEDGES) & twin_electorate(s, c) & ~live;
 
 	if (s->sem->stale == STALE_COMMITTED && size_of(live & readable) >= twin_at_least_one(s->sem->min_fragments)
-	    && (quorum == ANSWER_NO || (missing && is_frozen(s, &r->sight))))
-		return ANSWER_STALE;
-	if (quorum != ANSWER_NO && size_of(live & readable) >= s->sem->min_fragments)
+	    && (quorum == AVAILABLE_NO || (missing && is_frozen(s, &r->sight))))
+		return AVAILABLE_STALE;
+	if (quorum != AVAILABLE_NO && size_of(live & readable) >= s->sem->min_fragments)
 		return quorum;
-	if (serves_stale(s->sem) && size_of(live & members_with(c, IS_COPY)) >= twin_at_least_one(s->sem->min_fragments))
-		return ANSWER_STALE;
-	return ANSWER_NO;
+	if (semantics_serve_stale(s->sem) && size_of(live & members_with(c, IS_COPY)) >= twin_at_least_one(s->sem->min_fragments))
+		return AVAILABLE_STALE;
+	return AVAILABLE_NO;
 }
 
 /* Applies the reads of dependencies too: if they are stale, so are these. */
-static enum answer can_read(const struct shard_facts *s, const struct rules *r, const struct config *c, set write_set,
-                            bool promoted)
+static enum availability can_read(const struct shard_facts *s, const struct rules *r, const struct config *c, set write_set,
+                                  bool promoted)
 {
-	enum answer own = can_read_alone(s, r, c, write_set, promoted);
+	enum availability own = can_read_alone(s, r, c, write_set, promoted);
 
 	if (r->sight.left.no_reads
 	    || (r->stuck && is_frozen(s, &r->sight)
 	        && (s->sem->frozen == FROZEN_STOPS || (s->sem->frozen == FROZEN_LEADER && !r->leads))))
-		return ANSWER_NO;
-	if (is_yes_or_partial(own) && r->sight.left.stale_reads)
-		return ANSWER_STALE;
+		return AVAILABLE_NO;
+	if (availability_serves(own) && r->sight.left.stale_reads)
+		return AVAILABLE_STALE;
 	return limited(own, r->sight.left.some_reads);
 }
 
@@ -201,7 +203,7 @@ static uint32_t promote_as_few_as_needed(const struct shard_facts *s, struct con
 	for (; k <= takers->len && k <= seats->len; k++) {
 		struct config next = with_seats_taken(c, takers, seats, k);
 
-		if (twin_can_write_promoted(s, r, &next) != ANSWER_NO) {
+		if (twin_can_write_promoted(s, r, &next) != AVAILABLE_NO) {
 			*c = next;
 			return k;
 		}
@@ -223,18 +225,18 @@ bool twin_promote(const struct shard_facts *s, struct config *c, const struct ru
 	       && promote_as_few_as_needed(s, c, r, &standbys, &seats, 1) != NOBODY;
 }
 
-struct answers {
-	enum answer writes, reads;
+struct segment_availability {
+	enum availability writes, reads;
 	bool promoted, fallback;
 };
 
 /* Evaluates writes and reads with one set of expressions. A promotion changes `c`. */
-static struct answers evaluate_answers_with(const struct shard_facts *s, struct config *c, set write_set,
-                                            const struct rules *r)
+static struct segment_availability evaluate_answers_with(const struct shard_facts *s, struct config *c, set write_set,
+                                                         const struct rules *r)
 {
-	struct answers a = {.writes = twin_can_write(s, r, c, write_set)};
+	struct segment_availability a = {.writes = twin_can_write(s, r, c, write_set)};
 
-	if (a.writes == ANSWER_NO && twin_promote(s, c, r)) {
+	if (a.writes == AVAILABLE_NO && twin_promote(s, c, r)) {
 		a.promoted = true;
 		a.writes = twin_can_write_promoted(s, r, c);
 	}
@@ -246,20 +248,21 @@ static struct answers evaluate_answers_with(const struct shard_facts *s, struct 
  * Switches to the fallback's expressions if they allow writes and the normal ones don't. `r` is set
  * to the expressions in use.
  */
-static struct answers evaluate_answers(const struct shard_facts *s, struct basis *b, struct rules *r)
+static struct segment_availability evaluate_answers(const struct shard_facts *s, struct basis *b, struct rules *r)
 {
-	struct answers a = evaluate_answers_with(s, &b->config, b->write_set, r), with_fallback;
+	struct segment_availability a = evaluate_answers_with(s, &b->config, b->write_set, r),
+								with_fallback;
 	struct rules fallen = *r;
 	struct config c = b->config;
 
 	a.fallback = b->fallback;
-	if (a.writes != ANSWER_NO || !s->sem->has_fallback || b->fallback)
+	if (a.writes != AVAILABLE_NO || !s->sem->has_fallback || b->fallback)
 		return a;
 	if (s->sem->leader_falls_back && s->sem->has_leader && !r->leads)
 		return a;
 	fallen.q = twin_quorums_of(s, true);
 	with_fallback = evaluate_answers_with(s, &c, b->write_set, &fallen);
-	if (with_fallback.writes == ANSWER_NO)
+	if (with_fallback.writes == AVAILABLE_NO)
 		return a;
 	with_fallback.fallback = true;
 	b->config = c;
@@ -320,7 +323,7 @@ bool twin_writes_from(const struct search *f, uint32_t i, bool promoting)
 {
 	struct rules r = rules_of(f->s, f->b, f->q, &f->sc->from[i], f->stuck);
 	struct config c = f->b->config;
-	bool writes = twin_can_write(f->s, &r, &c, f->b->write_set) != ANSWER_NO;
+	bool writes = twin_can_write(f->s, &r, &c, f->b->write_set) != AVAILABLE_NO;
 
 	return promoting ? !writes && twin_promote(f->s, &c, &r) : writes;
 }
@@ -378,13 +381,13 @@ uint32_t twin_find_writer(const struct search *f, set among)
 /* Returns the replica with the best reads. Prefers the leader, then the order of the file. */
 static uint32_t best_reader(const struct search *f, set who)
 {
-	enum answer best = ANSWERS;
+	enum availability best = AVAILABILITIES;
 	uint32_t found = NOBODY;
 
 	for (uint32_t k = f->s->sem->has_leader ? 0 : 1; k <= f->s->n; k++) {
 		uint32_t i = k ? k - 1 : f->b->leader;
 		struct rules r = rules_of(f->s, f->b, f->q, &f->sc->from[i], f->stuck);
-		enum answer a = can_read(f->s, &r, &f->b->config, f->b->write_set, false);
+		enum availability a = can_read(f->s, &r, &f->b->config, f->b->write_set, false);
 
 		if (has(who, i) && a < best) {
 			best = a;
@@ -440,7 +443,7 @@ static void remove_votes(const struct shard_facts *s, struct config *c, set live
 
 	/* current members keep their role, and join again when they are back */
 	c->electorate &= ~absent;
-	for (uint32_t i = 0; i < c->n && !counts_current_members(s->sem); i++)
+	for (uint32_t i = 0; i < c->n && !semantics_count_current_members(s->sem); i++)
 		if (has(absent, i))
 			c->roles[i] = struck[c->roles[i]];
 	c->no_ties = false;
@@ -480,7 +483,7 @@ bool twin_fill_seats(const struct shard_facts *s, struct config *c, const struct
 	if (s->sem->force_keeps_data)
 		keep_data_members(&without_vacant, live);
 	remove_votes(s, &without_vacant, live);
-	if (twin_can_write_promoted(s, r, &without_vacant) != ANSWER_NO
+	if (twin_can_write_promoted(s, r, &without_vacant) != AVAILABLE_NO
 	    || can_read(s, r, &without_vacant, 0, true) < can_read(s, r, &next, 0, true))
 		next = without_vacant;
 	if (!twin_has_enough_voters(s, &next, live))
@@ -504,7 +507,7 @@ static bool recovery_helps(const struct shard_facts *s, const struct basis *b, c
 	struct rules by_hand = unfrozen(r);
 	struct config c = b->config;
 
-	return twin_fill_seats(s, &c, &by_hand) && twin_can_write_promoted(s, &by_hand, &c) != ANSWER_NO;
+	return twin_fill_seats(s, &c, &by_hand) && twin_can_write_promoted(s, &by_hand, &c) != AVAILABLE_NO;
 }
 
 /* An operator recovers the first side that accepts writes then, or else the reported one. */
@@ -602,7 +605,7 @@ static bool accept_loss(const struct shard_facts *s, const struct scene *sc, str
 	struct rules by_hand;
 
 	/* refuse if writes work, or if a dependency stops them */
-	if (twin_can_write(s, &v->r, &b->config, b->write_set) != ANSWER_NO || v->r.sight.left.no_writes)
+	if (twin_can_write(s, &v->r, &b->config, b->write_set) != AVAILABLE_NO || v->r.sight.left.no_writes)
 		return false;
 	*v = view_to_recover(s, sc, b, *v);
 	by_hand = unfrozen(&v->r);
@@ -637,9 +640,9 @@ static bool is_possible(const struct shard_facts *s, const struct basis *b, set 
 	/* of erasure-coded data, the leader only has a fragment */
 	if (!b->moved && s->sem->has_leader && s->sem->min_fragments == 1 && has(b->write_set & ~subset, b->leader))
 		return false;
-	if (twin_satisfied(s, &q->ack, &then, b->write_set) == ANSWER_NO)
+	if (twin_satisfied(s, &q->ack, &then, b->write_set) == AVAILABLE_NO)
 		return subset == b->write_set;
-	return !(subset & ~b->write_set) && twin_satisfied(s, &q->ack, &then, subset) != ANSWER_NO;
+	return !(subset & ~b->write_set) && twin_satisfied(s, &q->ack, &then, subset) != AVAILABLE_NO;
 }
 
 /*
@@ -709,7 +712,7 @@ static bool needs_survivor(const struct shard_facts *s, const struct basis *b, s
 	then.electorate = b->electorate_then;
 	return twin_elects(s) && survivors
 	       && twin_satisfied(s, &twin_quorums_of(s, b->fallback)->write, &then,
-	                         live & ~survivors & members_with(&then, VOTES)) == ANSWER_NO;
+	                         live & ~survivors & members_with(&then, VOTES)) == AVAILABLE_NO;
 }
 
 static struct verdict evaluate_data(const struct shard_facts *s, const struct basis *b, struct remains r)
@@ -890,12 +893,12 @@ static bool find_lagging_leader(const struct shard_facts *s, const struct scene 
 		return false;
 	if (!s->sem->unclean && (!s->sem->min_fragments || !arbiters_decide(s, b, live)))
 		return false;
-	if (twin_can_write_promoted(s, r, ret) != ANSWER_NO)
+	if (twin_can_write_promoted(s, r, ret) != AVAILABLE_NO)
 		return true;
 	if (!s->sem->unclean || !standbys || !has(voting, b->leader))
 		return leads_without_writes(s, ret, r);
 	take_seat(ret, first_of(standbys & b->followers ? standbys & b->followers : standbys), b->leader);
-	if (twin_can_write_promoted(s, r, ret) != ANSWER_NO)
+	if (twin_can_write_promoted(s, r, ret) != AVAILABLE_NO)
 		return true;
 	if (twin_has_enough_voters(s, &b->config, live))
 		*ret = b->config;
@@ -906,8 +909,9 @@ static bool find_lagging_leader(const struct shard_facts *s, const struct scene 
  * Elects a lagging leader in the same step and evaluates the shard from there. It can lead without
  * writes only on the side of `reported`. Changes `b` and `v` on success.
  */
-static bool lead_unclean_from(const struct shard_facts *s, const struct scene *sc, struct basis *b, struct view *v,
-                              uint32_t reported, bool stuck, uint32_t step, struct answers *ret)
+static bool lead_unclean_from(const struct shard_facts *s, const struct scene *sc, struct basis *b,
+                              struct view *v, uint32_t reported, bool stuck, uint32_t step,
+                              struct segment_availability *ret)
 {
 	struct basis next = *b;
 	struct view then;
@@ -918,7 +922,7 @@ static bool lead_unclean_from(const struct shard_facts *s, const struct scene *s
 	transfer_leadership(&next, next.write_set, v->r.sight.live, step);
 	then = view_of(s, sc, &next, stuck);
 	*ret = evaluate_answers(s, &next, &then.r);
-	if (ret->writes == ANSWER_NO && !(v->viewer == reported && leads_without_writes(s, &next.config, &then.r)))
+	if (ret->writes == AVAILABLE_NO && !(v->viewer == reported && leads_without_writes(s, &next.config, &then.r)))
 		return false;
 	*b = next;
 	*v = then;
@@ -927,7 +931,7 @@ static bool lead_unclean_from(const struct shard_facts *s, const struct scene *s
 
 /* With arbiters, a lagging leader can also be elected on another side of a partition. */
 static bool elect_unclean_leader(const struct shard_facts *s, const struct scene *sc, struct basis *b, struct view *v,
-                                 bool stuck, uint32_t step, struct answers *ret)
+                                 bool stuck, uint32_t step, struct segment_availability *ret)
 {
 	set copies = sc->live & in_role(&b->config, ROLE_ARBITER) ? sc->live & members_with(&b->config, IS_COPY) : 0;
 
@@ -961,7 +965,7 @@ static bool elected_without_data(const struct shard_facts *s, const struct basis
 	struct rules r = {twin_quorums_of(s, b->fallback), sc->from[i], is_frozen(s, &sc->from[i]), false, b->followers};
 
 	r.sight.live &= sc->blank | in_role(&b->config, ROLE_ARBITER);
-	return twin_can_write_promoted(s, &r, &b->config) != ANSWER_NO;
+	return twin_can_write_promoted(s, &r, &b->config) != AVAILABLE_NO;
 }
 
 /*
@@ -1031,10 +1035,11 @@ static bool vote_without_data(const struct shard_facts *s, struct shard_conditio
 	struct scene then = *sc;
 	struct view seen;
 	bool leads = s->sem->empty == EMPTY_VOTES || (s->sem->restart == RESTART_CLEAN && last_set_is_replaced(s, g, sc));
-	bool counts = leads || !waits_for_data(s->sem) || fills_now(s, &g->now, v->r.sight.live);
+	bool counts = leads || !semantics_wait_for_data(s->sem) ||
+	              fills_now(s, &g->now, v->r.sight.live);
 
 	if (!counts || twin_keeps_members(s, &v->r.sight.left) || g->nrivals || !blank || v->r.stuck
-	    || twin_can_write(s, &v->r, &g->now.config, g->now.write_set) != ANSWER_NO)
+	    || twin_can_write(s, &v->r, &g->now.config, g->now.write_set) != AVAILABLE_NO)
 		return false;
 	count_as_live(s, &then, blank);
 	next.now.write_set &= ~blank;
@@ -1047,7 +1052,7 @@ static bool vote_without_data(const struct shard_facts *s, struct shard_conditio
 			return true;
 		}
 	seen = view_of(s, &then, &next.now, g->stuck);
-	if (twin_can_write(s, &seen.r, &next.now.config, next.now.write_set) == ANSWER_NO)
+	if (twin_can_write(s, &seen.r, &next.now.config, next.now.write_set) == AVAILABLE_NO)
 		return false;
 	*g = next;
 	*sc = then;
@@ -1154,7 +1159,7 @@ bool twin_settle(const struct shard_facts *s, struct basis *b, const struct scen
 	if (!twin_has_enough_voters(s, &b->config, live & (promoted || writes_by_itself(s) ? ~(set)0 : b->write_set)))
 		return false;
 	/* voters are replaced in each such step, unless the shard is frozen */
-	if (refills_seats(s->sem) && !is_frozen(s, sight))
+	if (semantics_refill_seats(s->sem) && !is_frozen(s, sight))
 		replace_failed_voters(s, b, live);
 	b->live = filled;
 	b->filled = (filled & ~live) | blank;
@@ -1191,7 +1196,7 @@ static void leave_fallback(const struct shard_facts *s, struct basis *b, const s
 
 	own.q = twin_quorums_of(s, false);
 	own.sight.live = b->live | b->filled;
-	if (b->fallback && twin_can_write(s, &own, &b->config, b->write_set) != ANSWER_NO)
+	if (b->fallback && twin_can_write(s, &own, &b->config, b->write_set) != AVAILABLE_NO)
 		b->fallback = false;
 }
 
@@ -1205,7 +1210,7 @@ struct judging {
 	struct basis decided; /* after an accept, which doesn't count as a promotion for the RTO */
 	struct basis verdict; /* after the evaluation, with the new leader, but before replicas catch up */
 	struct view v;
-	struct answers answers;
+	struct segment_availability answers;
 	set killed;           /* present before the step, but not after it */
 	set served;           /* up before the step */
 	bool accepted, unclean, restored, overwritten;
@@ -1300,9 +1305,9 @@ static bool waits_for_started(const struct judging *h)
 
 	others.sight.left = (struct dependency_limits){.no_writes = false};
 	others.sight.live &= ~h->started;
-	return (h->s->sem->rejoin == REJOIN_LATE
-	        || (h->s->sem->rejoin == REJOIN_LATE_VOTE && h->verdict.leader != h->decided.leader))
-	       && twin_can_write(h->s, &others, &h->verdict.config, h->verdict.write_set) == ANSWER_NO;
+	return (h->s->sem->rejoin == REJOIN_LATE ||
+	        (h->s->sem->rejoin == REJOIN_LATE_VOTE && h->verdict.leader != h->decided.leader)) &&
+	       twin_can_write(h->s, &others, &h->verdict.config, h->verdict.write_set) == AVAILABLE_NO;
 }
 
 static duration rto_with_leader(const struct judging *h, const struct basis *settled)
@@ -1333,7 +1338,9 @@ static duration rto_with_leader(const struct judging *h, const struct basis *set
 	/* the new leader waits for other members, as the old one would have */
 	set waited = waited_for(h, settled);
 	bool announced = sem->handover == HANDOVER_ANNOUNCED;
-	duration moving = announced ? sem->reroute : hands_over_first(sem) ? sem->switchover : 0;
+	duration moving = announced                      ? sem->reroute :
+	                  semantics_move_over_first(sem) ? sem->switchover :
+	                                                   0;
 	return sum(waited ? time_to_detect(h, waited, sem->detect_member) : 0,
 	           announced || (waited && sem->confirm == CONFIRM_CHOSEN) ? sem->elect : 0, moving);
 }
@@ -1365,7 +1372,7 @@ static duration rto_promoted(const struct judging *h)
 	bool left = sem->has_leader && h->verdict.leader != h->decided.leader && leader_left_in_order(h);
 	set waited = (unseated & noticed) | (left && sem->handover == HANDOVER_NONE ? only(h->decided.leader) : 0);
 
-	if (left && !waited && hands_over_first(sem))
+	if (left && !waited && semantics_move_over_first(sem))
 		return sem->switchover;
 	return sum(waited ? time_to_detect(h, waited, sem->detect) : 0, sem->promote, sem->reroute);
 }
@@ -1421,7 +1428,7 @@ static duration rto_of_recovery(const struct judging *h, const struct basis *set
 
 	if (h->restored)
 		return sum(sem->detect, sem->restore, sem->reroute);
-	if (h->answers.writes == ANSWER_NO)
+	if (h->answers.writes == AVAILABLE_NO)
 		return rto_stopped(h);
 	rto = rto_going_on(h, settled);
 	/* entering fallback mode takes additional time */
@@ -1433,8 +1440,8 @@ static duration rto_of_recovery(const struct judging *h, const struct basis *set
 /* Returns the RTO without the time that dependencies need. */
 static duration rto_of(const struct judging *h, const struct basis *settled)
 {
-	bool resumes = h->answers.writes != ANSWER_NO && !h->found.wrote && h->t->step;
-	duration cold_start = h->cold && h->answers.writes != ANSWER_NO ? h->s->sem->cold_start : 0;
+	bool resumes = h->answers.writes != AVAILABLE_NO && !h->found.wrote && h->t->step;
+	duration cold_start = h->cold && h->answers.writes != AVAILABLE_NO ? h->s->sem->cold_start : 0;
 
 	return duration_add(duration_max(rto_of_recovery(h, settled), resumes ? h->s->sem->resume : 0), cold_start);
 }
@@ -1475,15 +1482,15 @@ static void list_holders(const struct shard_facts *s, struct shard_condition *g)
 }
 
 /* Reads need enough holders of all writes that aren't lost. Stale ones may need a member that had a leader. */
-static enum answer limited_by_returns(const struct shard_facts *s, const struct shard_condition *g, const struct config *c,
-                                      set live, struct answers a)
+static enum availability limited_by_returns(const struct shard_facts *s, const struct shard_condition *g, const struct config *c,
+                                            set live, struct segment_availability a)
 {
-	for (uint32_t i = 0; i < g->nholders && a.reads != ANSWER_NO; i++)
+	for (uint32_t i = 0; i < g->nholders && a.reads != AVAILABLE_NO; i++)
 		if (size_of(g->holders[i]) >= s->sem->min_fragments && size_of(g->holders[i] & live) < s->sem->min_fragments)
-			a.reads = serves_stale(s->sem) ? ANSWER_STALE : ANSWER_NO;
-	if (s->sem->stale == STALE_SYNCED && a.reads == ANSWER_STALE && a.writes == ANSWER_NO
+			a.reads = semantics_serve_stale(s->sem) ? AVAILABLE_STALE : AVAILABLE_NO;
+	if (s->sem->stale == STALE_SYNCED && a.reads == AVAILABLE_STALE && a.writes == AVAILABLE_NO
 	    && !(live & members_with(c, IS_COPY) & ~g->unsynced))
-		return ANSWER_NO;
+		return AVAILABLE_NO;
 	return a.reads;
 }
 
@@ -1535,7 +1542,7 @@ static struct outcome served_in(const struct shard_step_input *t, const struct s
 {
 	struct shard_condition g = *settled;
 	struct view v;
-	struct answers a, unclean;
+	struct segment_availability a, unclean;
 	set behind = twin_members_behind(t->s, &g, sc);
 
 	sc->live &= ~behind;
@@ -1555,7 +1562,8 @@ static struct outcome served_in(const struct shard_step_input *t, const struct s
 		sc->fillable = 0;
 	(void)vote_without_data(t->s, &g, sc, &v, 0);
 	a = evaluate_answers(t->s, &g.now, &v.r);
-	if (a.writes == ANSWER_NO && elect_unclean_leader(t->s, sc, &g.now, &v, g.stuck, 0, &unclean))
+	if (a.writes == AVAILABLE_NO &&
+	    elect_unclean_leader(t->s, sc, &g.now, &v, g.stuck, 0, &unclean))
 		a = unclean;
 	if (t->s->sem->flush == DURATION_NONE) /* data in memory goes with its member */
 		g.empty |= failed;
@@ -1587,30 +1595,32 @@ static enum spare spare_in(const struct shard_step_input *t, const struct shard_
 			then.from[k].live &= ~only(i);
 		const struct outcome o = served_in(t, g, &then, only(i));
 
-		if (o.writes == ANSWER_NO || !is_yes_or_partial(o.reads))
+		if (o.writes == AVAILABLE_NO || !availability_serves(o.reads))
 			return SPARE_NONE;
-		if (loses_clients(TARGET_WRITES, &now, &o) || loses_clients(TARGET_READS, &now, &o))
+		if (outcome_loses_clients(TARGET_WRITES, &now, &o) ||
+		    outcome_loses_clients(TARGET_READS, &now, &o))
 			spare = SPARE_FOR_SOME;
 	}
 	return spare;
 }
 
-static bool is_less_than_at_the_start(const struct shard_condition *g, struct answers a)
+static bool is_less_than_at_the_start(const struct shard_condition *g,
+                                      struct segment_availability a)
 {
-	return (a.writes == ANSWER_PARTIAL && g->writes_at_start == ANSWER_YES)
-	       || (a.reads == ANSWER_PARTIAL && g->reads_at_start == ANSWER_YES);
+	return (a.writes == AVAILABLE_PARTIAL && g->writes_at_start == AVAILABLE_YES)
+	       || (a.reads == AVAILABLE_PARTIAL && g->reads_at_start == AVAILABLE_YES);
 }
 
 /* `settled` is the scene after empty replicas were filled. */
 static enum status status_of(const struct judging *h, const struct shard_condition *g, const struct scene *settled)
 {
-	struct answers a = h->answers;
+	struct segment_availability a = h->answers;
 
 	if (g->outcome.split)
 		return STATUS_SPLIT;
-	if (a.writes == ANSWER_NO)
-		return a.reads == ANSWER_NO ? STATUS_DOWN : a.reads == ANSWER_STALE ? STATUS_STALE : STATUS_READ_ONLY;
-	if (!is_yes_or_partial((uint8_t)a.reads))
+	if (a.writes == AVAILABLE_NO)
+		return a.reads == AVAILABLE_NO ? STATUS_DOWN : a.reads == AVAILABLE_STALE ? STATUS_STALE : STATUS_READ_ONLY;
+	if (!availability_serves((uint8_t)a.reads))
 		return STATUS_WRITE_ONLY;
 	if (h->v.r.sight.live == only(h->s->n) - 1 && !g->outcome.incomplete)
 		return is_less_than_at_the_start(g, a) ? STATUS_DEGRADED : STATUS_OK;
@@ -1623,7 +1633,7 @@ static enum status status_of(const struct judging *h, const struct shard_conditi
 
 /* ---- availability for dependent services ---- */
 
-static void keep_best(uint8_t *best, enum answer a)
+static void keep_best(uint8_t *best, enum availability a)
 {
 	if (a < *best)
 		*best = (uint8_t)a;
@@ -1655,17 +1665,18 @@ void twin_store_availability(const struct search *f, struct shard_condition *g, 
 
 	for (uint32_t i = 0; i < f->s->n; i++) {
 		struct rules r = rules_of(f->s, f->b, f->q, &f->sc->from[i], f->stuck);
-		struct answers a = {
+		struct segment_availability a = {
 			.writes = promoted ? twin_can_write_promoted(f->s, &r, c) : twin_can_write(f->s, &r, c, f->b->write_set),
 			.reads = can_read(f->s, &r, c, f->b->write_set, promoted)};
-		enum answer reads = limited_by_returns(f->s, g, c, r.sight.live, a);
+		enum availability reads = limited_by_returns(f->s, g, c, r.sight.live, a);
 
 		if (has(may, i))
 			keep_best(&g->writes_by[i], a.writes);
 		if (has(may, i))
 			keep_best(&g->reads_by[i], reads);
-		else if (has(copies & ~g->unsynced, i) && serves_stale(f->s->sem) && reads != ANSWER_NO)
-			keep_best(&g->reads_by[i], ANSWER_STALE);
+		else if (has(copies & ~g->unsynced, i) && semantics_serve_stale(f->s->sem) &&
+		         reads != AVAILABLE_NO)
+			keep_best(&g->reads_by[i], AVAILABLE_STALE);
 	}
 }
 
@@ -1746,7 +1757,7 @@ static bool would_stop_with_needs_met(const struct shard_step_input *t, const st
 		sc.from[i].live &= ~paused;
 	r = rules_of(s, &b, twin_quorums_of(s, b.fallback), &sc.from[viewer_of(s, &sc, &b, false)], false);
 	r.stuck = false; /* an accept would help */
-	return evaluate_answers(s, &b, &r).writes == ANSWER_NO;
+	return evaluate_answers(s, &b, &r).writes == AVAILABLE_NO;
 }
 
 /*
@@ -1819,7 +1830,7 @@ static bool accept_paused(struct judging *h, struct shard_condition *g, const st
 	struct view v;
 	struct rules by_hand;
 
-	if (!h->sc.paused || twin_can_write(h->s, &h->v.r, &g->now.config, g->now.write_set) != ANSWER_NO
+	if (!h->sc.paused || twin_can_write(h->s, &h->v.r, &g->now.config, g->now.write_set) != AVAILABLE_NO
 	    || h->v.r.sight.left.no_writes)
 		return false;
 	v = view_to_recover(h->s, unpaused, b, view_of(h->s, unpaused, b, false));
@@ -1855,7 +1866,7 @@ static bool start_empty(struct judging *h, struct shard_condition *g)
 	v = view_to_recover(s, &then, &b, view_of(s, &then, &b, g->stuck));
 	by_hand = unfrozen(&v.r);
 	if (twin_keeps_members(s, &v.r.sight.left) || !twin_fill_seats(s, &b.config, &by_hand)
-	    || twin_can_write_promoted(s, &by_hand, &b.config) == ANSWER_NO)
+	    || twin_can_write_promoted(s, &by_hand, &b.config) == AVAILABLE_NO)
 		return false;
 	keep_live_members(s, &b, v.r.sight.live);
 	g->now = b;
@@ -1871,9 +1882,9 @@ static bool lower_quorum(struct judging *h, struct shard_condition *g)
 
 	lower.q = twin_quorums_of(h->s, true);
 	lower.sight.live &= g->running;
-	if (!can_lower_quorum(h->s->sem) || is_frozen(h->s, &lower.sight) ||
+	if (!semantics_can_lower_quorum(h->s->sem) || is_frozen(h->s, &lower.sight) ||
 	    recovery_helps(h->s, &g->now, &best) ||
-	    twin_can_write(h->s, &lower, &g->now.config, g->now.write_set) == ANSWER_NO)
+	    twin_can_write(h->s, &lower, &g->now.config, g->now.write_set) == AVAILABLE_NO)
 		return false;
 	h->v.r.q = lower.q;
 	g->now.fallback = true;
@@ -1890,7 +1901,7 @@ static void force_recovery(struct judging *h, struct shard_condition *g, const s
 	set voters = in_role(&g->now.config, ROLE_VOTER), standbys = in_role(&g->now.config, ROLE_STANDBY);
 
 	h->elsewhere = !h->v.r.sight.left.no_writes
-	               && twin_can_write(h->s, &h->v.r, &g->now.config, current) != ANSWER_NO;
+	               && twin_can_write(h->s, &h->v.r, &g->now.config, current) != AVAILABLE_NO;
 	h->lowered = h->t->accept && !h->elsewhere && lower_quorum(h, g);
 	if (h->lowered)
 		return;
@@ -1899,7 +1910,7 @@ static void force_recovery(struct judging *h, struct shard_condition *g, const s
 		h->accepted = h->sc.paused ? accept_paused(h, g, unpaused) :
 		                             accept_loss(h->s, &h->sc, &g->now, &h->v);
 	set candidates = voters | (h->s->sem->force_keeps_data ? in_role(&old, ROLE_FOLLOWER) : 0);
-	h->minority = h->accepted && writes_need_majority(h->s->sem) && h->s->sem->min_fragments &&
+	h->minority = h->accepted && semantics_need_majority(h->s->sem) && h->s->sem->min_fragments &&
 	              h->v.r.sight.live & candidates && !has_votes(h->s, &h->v.r, &old);
 	if (!h->accepted && !h->elsewhere && !h->v.r.sight.left.no_writes)
 		h->accepted = h->started_empty = start_empty(h, g);
@@ -1924,7 +1935,7 @@ static bool elects_early(const struct judging *h, const struct basis *b)
 	set live = h->v.r.sight.live;
 	bool decided = h->s->sem->coordinator == COORDINATOR_DECIDES && h->s->sem->has_leader;
 
-	return h->answers.writes == ANSWER_NO && (twin_elects(h->s) || decided) && h->s->sem->failover != FAILOVER_OPERATOR
+	return h->answers.writes == AVAILABLE_NO && (twin_elects(h->s) || decided) && h->s->sem->failover != FAILOVER_OPERATOR
 	       && !has(live, b->leader) && !is_frozen(h->s, &h->v.r.sight) && (decided || has_votes(h->s, &h->v.r, &b->config))
 	       && live & b->write_set & in_role(&b->config, ROLE_VOTER)
 	       && size_of(live & b->write_set & voters(&b->config)) >= h->s->sem->min_fragments;
@@ -1957,10 +1968,10 @@ static bool sights_differ(const struct judging *h)
 static void evaluate_and_elect(struct judging *h, struct shard_condition *g)
 {
 	struct basis *b = &g->now;
-	struct answers unclean;
+	struct segment_availability unclean;
 
 	h->answers = evaluate_answers(h->s, b, &h->v.r);
-	h->unclean = h->answers.writes == ANSWER_NO
+	h->unclean = h->answers.writes == AVAILABLE_NO
 	             && elect_unclean_leader(h->s, &h->sc, b, &h->v, g->stuck, h->t->step, &unclean);
 	if (h->unclean) {
 		h->answers = unclean;
@@ -1968,10 +1979,10 @@ static void evaluate_and_elect(struct judging *h, struct shard_condition *g)
 	}
 	b->fallback = h->answers.fallback;
 	h->elected_early = elects_early(h, b);
-	if (h->answers.writes == ANSWER_NO && !h->elected_early)
+	if (h->answers.writes == AVAILABLE_NO && !h->elected_early)
 		return;
 	/* writes were counted from the viewer */
-	if (h->s->sem->has_leader && h->answers.writes != ANSWER_NO && !h->accepted && !h->unclean && !h->overwritten
+	if (h->s->sem->has_leader && h->answers.writes != AVAILABLE_NO && !h->accepted && !h->unclean && !h->overwritten
 	    && !h->restored && b->leader != h->v.viewer && sights_differ(h)
 	    && has(h->v.r.sight.live & b->write_set & in_role(&b->config, ROLE_VOTER), h->v.viewer)) {
 		b->leader = h->v.viewer;
@@ -2028,7 +2039,7 @@ static struct verdict evaluate_overwritten(const struct judging *h, struct shard
 /* `then` has the sides before the step. */
 static void evaluate_loss(struct judging *h, struct shard_condition *g, struct basis *then)
 {
-	bool writes = h->answers.writes != ANSWER_NO || h->elected_early;
+	bool writes = h->answers.writes != AVAILABLE_NO || h->elected_early;
 	bool leads = h->s->sem->has_leader, by_hand = h->accepted || h->unclean;
 	/* a new leader or an accept continues without the missing replicas */
 	bool forsakes = by_hand || (leads && writes && h->verdict.leader != h->before.leader);
@@ -2039,7 +2050,7 @@ static void evaluate_loss(struct judging *h, struct shard_condition *g, struct b
 
 	h->handed_over = g->caught_up & h->sc.present & ~h->before.old & (forsakes ? only(h->verdict.leader) : ~(set)0);
 	then[0].handed_over = h->handed_over;
-	if (g->uncommitted && h->answers.writes != ANSWER_NO && (h->verdict.leader != old || has(h->started, old)))
+	if (g->uncommitted && h->answers.writes != AVAILABLE_NO && (h->verdict.leader != old || has(h->started, old)))
 		g->final = twin_worst_of(g->final, (struct verdict){DATA_RECENT_LOST, DURATION_NONE});
 	g->if_moved = g->final_if_moved;
 	if (h->restored) {
@@ -2087,32 +2098,32 @@ static void settle_step(struct judging *h, struct shard_condition *g)
 
 	before.write_set &= ~h->sc.blank;
 	g->now.live = h->v.r.sight.live;
-	g->now.wrote = h->answers.writes != ANSWER_NO;
-	if (h->answers.writes != ANSWER_NO) {
+	g->now.wrote = h->answers.writes != AVAILABLE_NO;
+	if (h->answers.writes != AVAILABLE_NO) {
 		if (twin_settle(h->s, &g->now, &h->sc, sight_of(h), h->answers.promoted))
 			update_blame(h, g);
 	} else {
 		fill_without_writes(h->s, &g->now, &h->sc, sight_of(h));
 	}
-	if (h->answers.writes != ANSWER_NO)
+	if (h->answers.writes != AVAILABLE_NO)
 		open_gap_below_rebuild(h, &g->now);
 	if (h->leads_empty)
 		g->now.filled |= only(h->before.leader);
 	judged.settled = g->now;
-	if (h->answers.writes != ANSWER_NO)
+	if (h->answers.writes != AVAILABLE_NO)
 		g->unsynced &= ~(h->v.r.sight.live | g->now.filled);
 	g->outcome.incomplete = (uint16_t)size_of(h->s->sem->returns_without == WITHOUT_VOTE ? g->waiting | g->behind : close_gaps(h, g));
-	if (g->outcome.reads == ANSWER_NO && answers_while_waiting(h, g))
-		g->outcome.reads = ANSWER_STALE;
+	if (g->outcome.reads == AVAILABLE_NO && answers_while_waiting(h, g))
+		g->outcome.reads = AVAILABLE_STALE;
 	g->outcome.rto = rto_of(h, &g->now);
 	g->outcome.rto_parts = has_detected(h, &g->now) ? 1u << RTO_DETECT : 0; /* the twin needs no others */
-	memset(g->writes_by, ANSWER_NO, sizeof(g->writes_by));
-	memset(g->reads_by, ANSWER_NO, sizeof(g->reads_by));
+	memset(g->writes_by, AVAILABLE_NO, sizeof(g->writes_by));
+	memset(g->reads_by, AVAILABLE_NO, sizeof(g->reads_by));
 	twin_store_availability(&(struct search){h->s, &h->sc, &h->verdict, h->v.r.q, g->stuck, h->t->step}, g,
 	                        h->answers.promoted, &g->now);
 	for (uint32_t i = 0; i < g->nrivals; i++)
 		g->rivals[i].wrote = false;
-	if (h->answers.writes != ANSWER_NO)
+	if (h->answers.writes != AVAILABLE_NO)
 		find_split(&f, g, &before, judged, h->elsewhere);
 	leave_fallback(h->s, &g->now, &h->v.r);
 }
@@ -2128,8 +2139,8 @@ static bool has_lost_quorum(const struct judging *h, const struct shard_conditio
 	r.sight.left = (struct dependency_limits){.no_writes = false};
 	if (twin_elects(h->s) && has(r.sight.live, g->now.leader) && has_votes(h->s, &r, &g->now.config))
 		return false;
-	return (twin_elects(h->s) || h->s->sem->restart == RESTART_COMPONENT) && h->answers.writes == ANSWER_NO
-	       && twin_can_write(h->s, &r, &g->now.config, g->now.write_set) == ANSWER_NO;
+	return (twin_elects(h->s) || h->s->sem->restart == RESTART_COMPONENT) && h->answers.writes == AVAILABLE_NO
+	       && twin_can_write(h->s, &r, &g->now.config, g->now.write_set) == AVAILABLE_NO;
 }
 
 /* Call it before `drained` is updated. */
@@ -2179,11 +2190,11 @@ static void store_results(struct judging *h, struct shard_condition *g)
 	g->outcome.status = (uint8_t)status_of(h, g, &settled);
 	g->rested = ((g->drained & ~g->aborted) | g->rested) & g->starting;
 	note_aborted_stops(h, g);
-	if (h->answers.writes != ANSWER_NO || g->now.leader != h->found.leader || has(h->sc.live, g->now.leader))
+	if (h->answers.writes != AVAILABLE_NO || g->now.leader != h->found.leader || has(h->sc.live, g->now.leader))
 		g->caught_up = 0;
-	if (h->answers.writes != ANSWER_NO)
+	if (h->answers.writes != AVAILABLE_NO)
 		g->uncommitted = h->s->sem->stale == STALE_COMMITTED && h->s->sem->has_leader && h->s->sem->min_fragments
-		                 && h->answers.reads == ANSWER_STALE;
+		                 && h->answers.reads == AVAILABLE_STALE;
 	g->drained = h->sc.drained;
 	g->viewer = h->v.viewer;
 	/* if all members see the same, new ones are reached from the first one that has the data */
@@ -2192,7 +2203,7 @@ static void store_results(struct judging *h, struct shard_condition *g)
 		g->viewer = first_of(sources);
 	g->lost_quorum = has_lost_quorum(h, g);
 	g->lost_title = false;
-	if (h->t->accept || h->answers.writes != ANSWER_NO)
+	if (h->t->accept || h->answers.writes != AVAILABLE_NO)
 		g->forgetful = g->older = 0;
 }
 
@@ -2356,7 +2367,7 @@ struct shard_condition shard_start(const struct shard_facts *s, const struct sna
 	g.now.followers = following(&g.now.config);
 	g.now.leader = first_of(in_role(&g.now.config, ROLE_VOTER));
 	g.now.live = only(s->n) - 1;
-	g.writes_at_start = g.reads_at_start = ANSWER_NO; /* not yet known */
+	g.writes_at_start = g.reads_at_start = AVAILABLE_NO; /* not yet known */
 	for (uint32_t i = 0; i < s->n; i++)
 		g.home[i] = s->places[i];
 	/* all replicas are up, but dependencies are in their initial state */

@@ -33,8 +33,8 @@ static bool quorums_can_be_disjoint(const struct search *f, const struct party *
 
 	for (set share = 0; share < only(f->s->n); share++)
 		if (!(share & ~both)
-		    && twin_quorum_to_write(f->s, one->q, &one->verdict.config, (one_sees & ~both) | share) != ANSWER_NO
-		    && twin_quorum_to_write(f->s, other->q, &other->verdict.config, other_sees & ~share) != ANSWER_NO)
+		    && twin_quorum_to_write(f->s, one->q, &one->verdict.config, (one_sees & ~both) | share) != AVAILABLE_NO
+		    && twin_quorum_to_write(f->s, other->q, &other->verdict.config, other_sees & ~share) != AVAILABLE_NO)
 			return true;
 	return false;
 }
@@ -63,7 +63,7 @@ static void settle_party(const struct search *f, const struct rules *conditions,
 	r.q = twin_quorums_of(f->s, false);
 	r.sight.live = b->live;
 	b->fallback = p->q == twin_quorums_of(f->s, true) && p->q != r.q
-	              && twin_can_write(f->s, &r, &b->config, b->write_set) == ANSWER_NO;
+	              && twin_can_write(f->s, &r, &b->config, b->write_set) == AVAILABLE_NO;
 }
 
 /*
@@ -78,7 +78,7 @@ static bool side_writes(const struct search *f, uint32_t i, struct party *ret)
 		const struct quorums *q = k ? fallen : own;
 		struct rules r = rules_of(f->s, f->b, q, &f->sc->from[i], f->stuck);
 		struct basis b = *f->b;
-		bool promoted = twin_can_write(f->s, &r, &b.config, b.write_set) == ANSWER_NO;
+		bool promoted = twin_can_write(f->s, &r, &b.config, b.write_set) == AVAILABLE_NO;
 
 		if (promoted && !twin_promote(f->s, &b.config, &r))
 			continue;
@@ -106,7 +106,7 @@ static bool add_side_by_hand(const struct search *f, const struct basis *before,
 		/* those without a vote that a side reaches stay with it */
 		by_hand.sight.live &= ~(live_members_seen_by_all(f, ps) & ~members_with(&before->config, VOTES));
 		if (!has(copies, i) || deposed & r.sight.reach || !twin_fill_seats(f->s, &p.verdict.config, &by_hand)
-		    || twin_can_write_promoted(f->s, &by_hand, &p.verdict.config) == ANSWER_NO || !disjoint_from_all(f, ps, &p))
+		    || twin_can_write_promoted(f->s, &by_hand, &p.verdict.config) == AVAILABLE_NO || !disjoint_from_all(f, ps, &p))
 			continue;
 		p.settled.config = p.verdict.config;
 		settle_party(f, &r, &p);

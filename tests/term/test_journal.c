@@ -121,7 +121,7 @@ static void explore_and_die(struct fixture *f)
 	harness_free(h);
 }
 
-static void a_killed_exploration__is_listed_and_told(void **state)
+static void a_killed_session__is_listed_and_told(void **state)
 {
 	struct fixture *f = *state;
 	char whatif[160];
@@ -340,7 +340,7 @@ static void replay__has_the_branches_that_were_undone(void **state)
 	quit(h);
 }
 
-static void a_step_in_a_replay__begins_another_exploration(void **state)
+static void a_step_in_a_replay__begins_another_session(void **state)
 {
 	struct fixture *f = *state;
 	struct harness *h;
@@ -376,7 +376,7 @@ static void replay__says_what_has_changed_and_shows_what_was(void **state)
 	quit(h);
 }
 
-static void the_list__opens_another_exploration(void **state)
+static void the_list__opens_another_session(void **state)
 {
 	struct fixture *f = *state;
 	struct harness *h;
@@ -577,7 +577,7 @@ static void trend__aligns_names_by_their_width(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		TEST(a_killed_exploration__is_listed_and_told),
+		TEST(a_killed_session__is_listed_and_told),
 		TEST(a_session_with_moves__has_the_file_and_the_moves),
 		TEST(a_session_of_an_export__is_not_compared_with_it),
 		TEST(a_session_of_exports__has_their_placement),
@@ -588,9 +588,9 @@ int main(void)
 		TEST(an_export__is_a_scenario_when_it_is_pasted),
 		TEST(replay__opens_at_the_first_step_and_walks),
 		TEST(replay__has_the_branches_that_were_undone),
-		TEST(a_step_in_a_replay__begins_another_exploration),
+		TEST(a_step_in_a_replay__begins_another_session),
 		TEST(replay__says_what_has_changed_and_shows_what_was),
-		TEST(the_list__opens_another_exploration),
+		TEST(the_list__opens_another_session),
 		TEST(a_journal_that_can_t_be_written__is_said_once),
 		TEST(without_a_journal__nothing_is_written),
 		TEST(hostile_texts__do_nothing_to_the_terminal),

@@ -150,9 +150,9 @@ static void the_second_interrupt__ends_the_program(void **state)
 	(void)state;
 	if (!pid) {
 		signal(SIGINT, SIG_DFL);
-		catch_interrupts();
+		interrupts_catch();
 		raise(SIGINT);
-		if (is_interrupted())
+		if (interrupt_was_caught())
 			raise(SIGINT);
 		_exit(0);
 	}

@@ -21,7 +21,7 @@ struct batches_question {
 };
 
 /* Returns the question of `can`, for all domains of a level. */
-static inline struct batches_question usual_batches_question(uint8_t level)
+static inline struct batches_question batches_default_question(uint8_t level)
 {
 	return (struct batches_question){level, {TARGETS, .service = NO_SERVICE}, DURATION_NONE, 0};
 }
@@ -58,7 +58,7 @@ enum drain_failure {
 	LOST_BEFORE,      /* it is broken already, and would lose another replica */
 	LOST_TO_LOAD,     /* a machine would be overloaded */
 	LOST_TO_BUDGET,   /* a disruption budget permits no eviction */
-	LOST_IN_DOUBT,    /* not as stated, but under the reading of a doubt */
+	LOST_UNCERTAIN,   /* not as stated, but under the interpretation of an unknown */
 };
 
 /* Why domains can't be drained. */
@@ -70,7 +70,7 @@ struct drain_loss {
 	transition_id transition; /* of the shard at that time, before any further failures */
 	duration pause;           /* for HARM_PAUSE */
 	domain_id machine;        /* for LOST_TO_LOAD */
-	const struct doubt *doubt; /* for LOST_TO_BUDGET and LOST_IN_DOUBT */
+	const struct unknown *unknown; /* for LOST_TO_BUDGET and LOST_UNCERTAIN */
 };
 
 /* A domain that can't be drained, not even alone. */
@@ -102,7 +102,7 @@ struct batches {
 	struct shard_bound { uint32_t shard, domains, at_once; } bound_shard;
 	/* search limit reached: there may be fewer batches, or more drainable domains */
 	bool undecided;
-	doubt_list doubts; /* one for each ID that made a batch smaller, or a domain undrainable */
+	unknown_list unknowns; /* one for each ID that made a batch smaller, or a domain undrainable */
 	bool headroom_undecided; /* search limit reached: some further failures weren't tried */
 	const struct advice
 		*options; /* from advise_batches(): with them, more can be drained; or NULL */

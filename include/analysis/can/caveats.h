@@ -23,7 +23,7 @@ struct caveats {
 };
 
 /* `knows_leaders`: the model has the leaders of a running cluster, before any step. */
-void find_caveats(const struct maintenance_question *q, const struct maintenance_answer *a,
+void caveats_find(const struct maintenance_question *q, const struct maintenance_result *a,
                    bool knows_leaders, struct caveats *ret);
 void caveats_release(struct caveats *p);
 

@@ -20,16 +20,16 @@ struct protection {
 };
 
 /* These take NULL for a protection from all harm. */
-static inline bool protects_service(const struct protection *p, uint32_t service)
+static inline bool protection_covers_service(const struct protection *p, uint32_t service)
 {
 	return !p || p->service == NO_SERVICE || p->service == service;
 }
-static inline bool protects_target(const struct protection *p, enum target t)
+static inline bool protection_covers_target(const struct protection *p, enum target t)
 {
 	return !p || p->keep == TARGETS || p->keep == t;
 }
 /* Returns the target whose quorum a report shows. */
-static inline enum target main_target(const struct protection *p)
+static inline enum target protection_main_target(const struct protection *p)
 {
 	return !p || p->keep == TARGETS ? TARGET_WRITES : p->keep;
 }
@@ -54,15 +54,17 @@ struct maintenance_question {
 	const void *context; /* for `has_room` */
 };
 
-/* A doubt about a budget, an eviction or a leader, and the number of its pods that a step takes. */
-struct exceeded_budget { const struct doubt *doubt; uint32_t pods; };
+/*
+ * An unknown about a budget, an eviction or a leader, and the number of its pods that a step takes.
+ */
+struct exceeded_budget { const struct unknown *unknown; uint32_t pods; };
 typedef VEC(struct exceeded_budget) budget_list;
 
-/* `troubles` has what is new for it. A harm that only maintenance knows adds none. */
+/* `flags` has what is new for it. A harm that only maintenance knows adds none. */
 struct harmed_shard {
 	uint32_t shard;
 	enum shard_harm harm;
-	trouble_set troubles;
+	shard_flags flags;
 	bool needs_only_handover;
 };
 typedef VEC(struct harmed_shard) harmed_list;
@@ -83,21 +85,21 @@ struct lagging_member { domain_id machine; uint32_t service; };
 struct absent_members {
 	VEC(place_id) down;
 	VEC(struct lagging_member) behind;
-	doubt_list unknown; /* about the states of members, one for each ID */
+	unknown_list unknown; /* about the states of members, one for each ID */
 };
-static inline bool has_absent_members(const struct absent_members *absent)
+static inline bool maintenance_has_absent_members(const struct absent_members *absent)
 {
 	return absent->down.len || absent->behind.len || absent->unknown.len;
 }
 
-struct maintenance_answer {
-	bool allowed; /* as stated, and under the readings of all open doubts */
+struct maintenance_result {
+	bool allowed; /* as stated, and under the interpretations of all open unknowns */
 	struct absent_members absent;
 	bool is_unsettled; /* only these keep the answer from being yes: see `needs_settled` */
 	bool is_unconfirmed; /* only `has_unasked_members` keeps it from being yes */
 	bool is_undecided; /* no harm was found, but `headroom` has too many failures to try them all */
-	/* If the step does no harm as stated, the doubts under whose readings it does. */
-	deciding_list doubts;
+	/* If the step does no harm as stated, the unknowns under whose interpretations it does. */
+	deciding_list unknowns;
 	/* Budgets that permit no eviction, and workloads that would lose their last pods. */
 	budget_list blocking;
 	/* Budgets that wait for evicted pods, which may lack room or have it; and unknown leaders. */
@@ -130,7 +132,8 @@ struct maintenance_answer {
 	VEC(uint32_t) restarted; /* shards whose only pod a drain starts again elsewhere */
 
 	/* If allowed, the risk until the domains are back. */
-	deciding_list spare_doubts; /* under their readings, a shard lacks the spare that it shows */
+	/* under their interpretations, a shard lacks the spare that it shows */
+	deciding_list spare_unknowns;
 	/* shards that one more failure can stop or leave with less data, but not before the step */
 	VEC(uint32_t) no_spare;
 	/* of these, shards that get new replicas from the system, and when at the earliest */
@@ -140,27 +143,27 @@ struct maintenance_answer {
 	struct data_risk risk;               /* the one that leaves the least of the data */
 };
 
-static inline bool is_answer_unknown(const struct maintenance_answer *a)
+static inline bool maintenance_is_undecided(const struct maintenance_result *a)
 {
-	return a->doubts.len || a->is_undecided || a->is_unconfirmed;
+	return a->unknowns.len || a->is_undecided || a->is_unconfirmed;
 }
 
 /* Returns the command with which an operator replaces the leader of a shard, or NULL. */
-const char *handover_command_of(const struct model *m, uint32_t shard);
+const char *maintenance_handover_command(const struct model *m, uint32_t shard);
 /*
  * Returns for each replica whether one of the first `nsteps` steps has stopped it, and its machine
  * is up. The caller frees the array.
  */
-bool *find_stopped_replicas(const struct state *s, size_t nsteps);
+bool *maintenance_find_stopped_replicas(const struct state *s, size_t nsteps);
 
-void maintenance_check(const struct maintenance_question *q, struct maintenance_answer *ret);
-void maintenance_release(struct maintenance_answer *a);
+void maintenance_check(const struct maintenance_question *q, struct maintenance_result *ret);
+void maintenance_release(struct maintenance_result *a);
 
 /*
  * Returns [nshards], for the caller to free: whether a shard has a replica on the domains of the
  * step, or is changed by it.
  */
-bool *find_concerned_shards(const struct maintenance_question *q,
-                            const struct maintenance_answer *a);
+bool *maintenance_find_concerned_shards(const struct maintenance_question *q,
+                                        const struct maintenance_result *a);
 
 #endif

@@ -13,6 +13,6 @@ struct next_failure {
 };
 
 /* Tries each domain of a level. `a` starts from the state. */
-void find_next_failure(struct analysis *a, uint8_t level, struct next_failure *ret);
+void next_failure_find(struct analysis *a, uint8_t level, struct next_failure *ret);
 
 #endif

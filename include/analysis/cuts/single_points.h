@@ -25,7 +25,7 @@ struct single_points {
  * Tries the first shard of each placement class, and up to `most_shards` of the others. Shards that
  * are stopped at the start of the analysis don't count.
  */
-void find_single_points(struct analysis *a, uint32_t most_shards, struct single_points *ret);
+void single_points_find(struct analysis *a, uint32_t most_shards, struct single_points *ret);
 void single_points_release(struct single_points *p);
 
 #endif

@@ -92,7 +92,7 @@ struct diff {
 	uint8_t *shared_senses;
 	VEC(struct failure_change) failures;         /* those with the largest increase first */
 	VEC(struct replica_change) moves;
-	VEC(struct setting_change) goals, parameters;
+	VEC(struct setting_change) requirements, parameters;
 	VEC(const struct diag *) findings[DIFF_SIDES];  /* only on this side */
 	/* only on this side, without regard to the domains of their examples */
 	VEC(struct finding_type) finding_types[DIFF_SIDES];
@@ -105,18 +105,18 @@ static inline const struct model *diff_model(const struct diff *d, enum diff_sid
 	return d->files[side].model;
 }
 
-static inline const char *name_in(const struct model *m, str_id name)
+static inline const char *diff_name_in(const struct model *m, str_id name)
 {
 	return str_text(m->strings, name);
 }
 
-static inline unsigned senses_of_shard(const struct diff *d, uint32_t shard)
+static inline unsigned diff_senses_of_shard(const struct diff *d, uint32_t shard)
 {
 	return d->shard_senses[shard] | d->copies[shard].sense | d->shared_senses[shard];
 }
 
 /* Returns whether a change of a number is better or worse. `more` says what an increase is. */
-static inline unsigned sense_of_more(int64_t before, int64_t now, enum diff_sense more)
+static inline unsigned diff_sense_of_more(int64_t before, int64_t now, enum diff_sense more)
 {
 	return before == now                                  ? 0 :
 	       (now > before) == (more == DIFF_WORSE) ? DIFF_WORSE :

@@ -5,9 +5,9 @@
 #include "analysis/latency/latency.h"
 
 /*
- * compute_latencies() has these round trips in the parts of services. Raises the times of their
+ * latency_compute_all() has these round trips in the parts of services. Raises the times of their
  * owners to them, for answers that don't show parts. `by` becomes NO_PEER then. `all` is [nshards].
  */
-void include_inner_latencies(const struct model *m, struct shard_latency *all);
+void latency_include_inner(const struct model *m, struct shard_latency *all);
 
 #endif

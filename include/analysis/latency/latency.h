@@ -21,7 +21,7 @@
 #include "model/ids.h"
 
 /* Returns whether the file sets any round trip. Otherwise, all are typical values. */
-bool has_own_rtt(const struct model *m);
+bool model_sets_rtt(const struct model *m);
 #include "engine/evaluate.h"
 #include "engine/state.h"
 
@@ -76,11 +76,11 @@ struct shard_latency { struct latency of[REQUESTS]; };
 #define LATENCY_COORDINATORS 64
 
 /* Computes the latencies of one shard after a transition. */
-void compute_latency(struct engine *e, const struct rtts *r, uint32_t shard, transition_id s,
+void latency_compute(struct engine *e, const struct rtts *r, uint32_t shard, transition_id s,
                      struct shard_latency *ret);
 
 /* Returns the latencies of all shards, for the caller to free. NULL: in the healthy state. */
-struct shard_latency *compute_latencies(struct engine *e, const struct state *s);
+struct shard_latency *latency_compute_all(struct engine *e, const struct state *s);
 
 /* Latencies over all shards of a service. */
 struct latency_summary {
@@ -172,7 +172,7 @@ enum slower_help {
 extern const char *const slower_help_names[SLOWER_HELPS];
 
 /* The delay of a service, which is that of its slowest shard. */
-struct slower {
+struct service_delay {
 	duration longer;   /* DURATION_NONE: it accepts no writes */
 	duration farthest; /* without a leader, the delay for clients of the worst member */
 	uint32_t shards;   /* that are slower */
@@ -188,10 +188,11 @@ struct slower {
 };
 
 /* Returns the delay of each service, [nservices], for the caller to free. */
-struct slower *find_slower_services(const struct state *s);
+struct service_delay *latency_find_slower_services(const struct state *s);
 /* The same for one shard, without the services that it needs. `r` has the delays of `s`. */
 struct rtts;
-struct slower find_slower_shard(const struct state *s, const struct rtts *r, uint32_t shard);
+struct service_delay latency_find_slower_shard(const struct state *s, const struct rtts *r,
+                                               uint32_t shard);
 
 /* ---- the worst domains ---- */
 
@@ -206,7 +207,7 @@ typedef VEC(struct slow_domain) slow_domain_list;
  * Tries each domain of a level, or LEVEL_SHARED, that is up in the state. Appends those that slow
  * any shard: most shards first, then the longest delay, then in the order of the file.
  */
-void find_worst_slow_domains(const struct state *s, uint8_t level, uint32_t late_ms, bool disk,
-                             slow_domain_list *ret);
+void latency_find_worst_slow_domains(const struct state *s, uint8_t level, uint32_t late_ms,
+                                     bool disk, slow_domain_list *ret);
 
 #endif

@@ -5,7 +5,7 @@
 #include "analysis/latency/latency.h"
 
 /* Returns whether the round trip between two domains is a default, and not from the file. */
-bool is_rtt_assumed(const struct rtts *r, domain_id a, domain_id b);
+bool rtt_is_assumed(const struct rtts *r, domain_id a, domain_id b);
 /* Returns whether `slow` adds to some of them. */
 bool rtts_have_delays(const struct rtts *r);
 

@@ -6,7 +6,7 @@
  *	struct machine_load *machines = xcalloc(m->ndomains, sizeof(*machines));
  *
  *	loads_in(l, s, machines);
- *	if (has_too_much(&machines[d], 1)) ...
+ *	if (load_is_too_high(&machines[d], 1)) ...
  *	loads_free(l);
  *
  * "Before" is always the file with everything up. There, the load of a machine belongs to the
@@ -40,7 +40,7 @@ struct machine_load {
 };
 
 /* Returns whether a machine carries more than `most`, and more than with everything up. */
-static inline bool has_too_much(const struct machine_load *m, double most)
+static inline bool load_is_too_high(const struct machine_load *m, double most)
 {
 	return m->up && m->now > most && m->now > m->before;
 }
@@ -52,20 +52,20 @@ static inline bool has_too_much(const struct machine_load *m, double most)
 void loads_in(struct loads *l, const struct state *s, struct machine_load *ret);
 
 /* Returns the busiest machine that is up, or NO_DOMAIN. The first one of equals. */
-domain_id busiest_machine(const struct model *m, const struct machine_load *machines);
+domain_id load_busiest_machine(const struct model *m, const struct machine_load *machines);
 /* Returns the busiest machine that has too much, or NO_DOMAIN, and how many others have. */
-domain_id most_overloaded(const struct model *m, const struct machine_load *machines,
-                          uint32_t *ret_others);
+domain_id load_most_overloaded(const struct model *m, const struct machine_load *machines,
+                               uint32_t *ret_others);
 /*
  * Returns the next service with a replica on a machine, or NO_SERVICE after the last one. Set `*at`
  * to 0 before the first call.
  */
-uint32_t next_service_on(const struct model *m, domain_id machine, uint32_t *at);
+uint32_t load_next_service_on(const struct model *m, domain_id machine, uint32_t *at);
 /* Sets ret[service] if a machine with a replica of it carries too much. */
-void find_overloaded_services(const struct model *m, const struct machine_load *machines,
-                              bool *ret);
+void load_find_overloaded_services(const struct model *m, const struct machine_load *machines,
+                                   bool *ret);
 /* Returns the machine that leads the most shards of those that lead more than before. */
-domain_id most_promoted(const struct model *m, const struct machine_load *machines);
+domain_id load_most_promoted(const struct model *m, const struct machine_load *machines);
 
 /* ---- where leaders move ---- */
 
@@ -78,7 +78,7 @@ struct leader_moves {
 };
 
 /* Finds where the leaders move that are on domains which a step kills, drains or isolates. */
-void find_leader_moves(struct loads *l, const struct state *before, const struct state *after,
+void leader_moves_find(struct loads *l, const struct state *before, const struct state *after,
                        const struct step *step, struct leader_moves *ret);
 void leader_moves_release(struct leader_moves *moves);
 
@@ -98,8 +98,9 @@ typedef void failure_load_fn(void *context, const struct failure_load *f);
  * Calls `visit` after each single failure at these levels that is still possible, in the order of
  * the file. The failures follow `start`, or the healthy state for NULL. `work_limit` can be NULL.
  */
-void each_failure_load(struct loads *l, const struct state *start, const struct level_set *levels,
-                       struct work_limit *work_limit, failure_load_fn *visit, void *context);
+void load_for_each_failure(struct loads *l, const struct state *start,
+                           const struct level_set *levels, struct work_limit *work_limit,
+                           failure_load_fn *visit, void *context);
 
 /* ---- the order of followers ---- */
 
@@ -119,8 +120,8 @@ struct follower_orders {
  * with erasure coding, those in `fixed`, which can be NULL, and the other services if one is given.
  * The orders are in the arena.
  */
-void order_followers(struct engine *e, uint32_t service, const bool *fixed,
-                     struct work_limit *work_limit, struct arena *arena,
-                     struct follower_orders *ret);
+void load_order_followers(struct engine *e, uint32_t service, const bool *fixed,
+                          struct work_limit *work_limit, struct arena *arena,
+                          struct follower_orders *ret);
 
 #endif

@@ -28,13 +28,13 @@ struct failover_times {
 	bool undecided;           /* search limit reached: some places are missing */
 };
 
-void find_failover_times(struct analysis *a, struct failover_times *ret);
+void failover_times_find(struct analysis *a, struct failover_times *ret);
 void failover_times_release(struct failover_times *t);
 
 /*
  * Returns the seconds in a year without writes, for a shard that is broken with this probability.
  */
-static inline double yearly_downtime(double broken, const struct failover_time *t)
+static inline double failover_yearly_downtime(double broken, const struct failover_time *t)
 {
 	const double seconds = broken * SECONDS_A_YEAR + t->seconds;
 

@@ -19,7 +19,7 @@
 /* Returns the probability that a place itself is down, or 0 without attributes. */
 double place_down_probability(const struct model *m, place_id p);
 /* Returns whether any place has a probability above 0. */
-bool has_failure_rates(const struct model *m);
+bool model_has_failure_rates(const struct model *m);
 
 struct odds; /* caches results for an analysis, which is borrowed */
 
@@ -137,11 +137,11 @@ struct fleet_loss {
 #define SHOWN_SERVICES (NO_SERVICE - 1)
 /*
  * Analyzes one service, or all for NO_SERVICE. `level` is a level of the topology, and `kill` must
- * not exceed loss_domains().
+ * not exceed odds_loss_domains().
  */
 void analysis_fleet_loss(struct analysis *a, uint32_t service, uint8_t level, uint32_t kill,
                          uint64_t seed, struct fleet_loss *ret);
 /* Returns the number of domains of a level that can still fail. */
-uint32_t loss_domains(const struct analysis *a, uint8_t level);
+uint32_t odds_loss_domains(const struct analysis *a, uint8_t level);
 
 #endif

@@ -3,7 +3,7 @@
  *
  *	CLEANUP(reasons_release) struct reason_list reasons = {.why = &why};
  *
- *	list_reasons(&reasons);
+ *	reasons_for_outcome(&reasons);
  *	sb_add_reasons(sb, &reasons); (output/words/reason_words.h)
  */
 #ifndef ANALYSIS_REASONS_REASONS_H
@@ -18,7 +18,7 @@ enum reason_kind {
 	REASON_KINDS
 };
 
-enum about { ABOUT_WRITES, ABOUT_READS, ABOUT_BOTH, ABOUT_ACKS };
+enum reason_topic { ABOUT_WRITES, ABOUT_READS, ABOUT_BOTH, ABOUT_ACKS };
 /* What the numbers of a reason count. */
 enum member_noun {
 	NOUN_REPLICA, NOUN_INSTANCE, NOUN_VOTER, NOUN_VOTE, NOUN_IN_SYNC, NOUN_MACHINE, NOUN_PRIMARY,
@@ -28,7 +28,7 @@ enum member_noun {
 /* Members that the text of its kind doesn't use are 0. */
 struct reason {
 	enum reason_kind kind;
-	enum about about;
+	enum reason_topic about;
 	enum member_noun member;
 	uint32_t have, need, of, others;
 	place_id place;
@@ -53,33 +53,33 @@ struct reason_list {
 void reasons_release(struct reason_list *list);
 
 /* Returns whether the system chooses the machines with a copy. Then each has some of the data. */
-bool has_chosen_machines(const struct model *m, uint32_t shard);
+bool shard_has_chosen_machines(const struct model *m, uint32_t shard);
 
 /* Returns whether a shard lacks the votes for writes or reads, whatever its dependencies do. */
-bool lacks_own_quorum(const struct shard_why *why, enum target target);
+bool shard_lacks_own_quorum(const struct shard_why *why, enum target target);
 
 /* All of the following append to the list. */
 
 /* The complete explanation, which is never empty. */
-void list_reasons(struct reason_list *list);
+void reasons_for_outcome(struct reason_list *list);
 /* One part of it, even if nothing is wrong. */
-void list_write_reasons(struct reason_list *list);
-void list_read_reasons(struct reason_list *list);
-void list_data_reasons(struct reason_list *list);
+void reasons_for_writes(struct reason_list *list);
+void reasons_for_reads(struct reason_list *list);
+void reasons_for_data(struct reason_list *list);
 /* The services of a circular dependency that keeps the shard from starting, if there is one. */
-void list_start_circle(struct reason_list *list, const struct state *s);
+void reasons_for_start_circle(struct reason_list *list, const struct state *s);
 
 /* What the row of a shard in a table leaves open. Needs `replicas`. */
-void list_problem_reasons(struct reason_list *list, const struct state *s,
-                          const struct situation *now);
+void reasons_for_problem(struct reason_list *list, const struct state *s,
+                         const struct shard_snapshot *now);
 /* Why a row says "3 up, needs 2" about five members, if it does. Needs only `model` and `shard`. */
-void list_smaller_quorum(struct reason_list *list, const struct quorum_count *quorum);
+void reasons_for_smaller_quorum(struct reason_list *list, const struct quorum_count *quorum);
 
 /* The failures that led to an outcome, for a finding. */
 struct failed_places { const place_id *at; size_t n; };
 /* Why they stop the shard. */
-void list_stop_reasons(struct reason_list *list, struct failed_places failed);
+void reasons_for_stop(struct reason_list *list, struct failed_places failed);
 /* Why they lose its data. `leader` is the replica that led before them. */
-void list_loss_reasons(struct reason_list *list, struct failed_places failed, uint16_t leader);
+void reasons_for_loss(struct reason_list *list, struct failed_places failed, uint16_t leader);
 
 #endif

@@ -10,25 +10,25 @@
 
 /* ---- without the failed domains ---- */
 
-enum remedy {
-	REMEDY_NONE,   /* it follows by itself, once its dependencies run */
-	REMEDY_REFILL, /* time passes until its new members have the data */
-	REMEDY_START,  /* members that wait for an operator */
-	REMEDY_DEPLOY, /* new instances of a service without data */
-	REMEDY_LOWER,  /* the number of replicas that writes need */
-	REMEDY_ADD,    /* a new replica, if that number can't be lowered */
-	REMEDY_PROMOTE,
-	REMEDY_FORCE, /* the survivors continue without their quorum */
-	REMEDY_RESTORE,
-	REMEDY_EMPTY,    /* it starts without its data */
-	REMEDY_RECREATE, /* the same on new members, if it has no data worth keeping */
-	REMEDIES
+enum recovery_action {
+	RECOVERY_NONE,   /* it follows by itself, once its dependencies run */
+	RECOVERY_REFILL, /* time passes until its new members have the data */
+	RECOVERY_START,  /* members that wait for an operator */
+	RECOVERY_DEPLOY, /* new instances of a service without data */
+	RECOVERY_LOWER,  /* the number of replicas that writes need */
+	RECOVERY_ADD,    /* a new replica, if that number can't be lowered */
+	RECOVERY_PROMOTE,
+	RECOVERY_FORCE, /* the survivors continue without their quorum */
+	RECOVERY_RESTORE,
+	RECOVERY_EMPTY,    /* it starts without its data */
+	RECOVERY_RECREATE, /* the same on new members, if it has no data worth keeping */
+	RECOVERY_ACTIONS
 };
 
 /* Returns whether the old members would disagree with the new ones if they still ran. */
-static inline bool needs_fencing(enum remedy remedy)
+static inline bool recovery_needs_fencing(enum recovery_action recovery_action)
 {
-	return remedy >= REMEDY_PROMOTE;
+	return recovery_action >= RECOVERY_PROMOTE;
 }
 
 /* Acknowledged writes that are lost, from least to most. */
@@ -47,14 +47,14 @@ struct recovery_loss {
 /* What a person needs for a step if the system has no `operator`. */
 #define USUAL_OPERATOR_TIME ((duration)30 * 60 * 1000000)
 
-/* One remedy for the shards of one service. */
+/* One recovery action for the shards of one service. */
 struct recovery_step {
-	struct advice advice; /* one step, or none for REMEDY_NONE */
-	enum remedy remedy;
+	struct advice advice; /* one step, or none for RECOVERY_NONE */
+	enum recovery_action recovery_action;
 	uint32_t stage; /* from 0; the steps of a stage don't depend on each other */
 	uint32_t service, nshards;
-	uint32_t after;                /* the dependency that is back last before it, or NO_SERVICE */
-	VEC(transition_id) situations; /* of its shards before the plan */
+	uint32_t after;               /* the dependency that is back last before it, or NO_SERVICE */
+	VEC(transition_id) snapshots; /* of its shards before the plan */
 	place_list places; /* the survivors or the new members; empty if shards differ in them */
 	const char *how;   /* the product's procedure, with commands in backticks; or NULL */
 	const char *manual;     /* the vendor's procedure and page, or NULL */
@@ -67,10 +67,10 @@ struct recovery_step {
 	bool is_time_assumed;       /* `takes` includes USUAL_OPERATOR_TIME */
 };
 
-static inline bool is_step_for(const struct recovery_step *step, transition_id situation)
+static inline bool recovery_step_is_for(const struct recovery_step *step, transition_id snapshot)
 {
-	VEC_EACH(own, &step->situations)
-		if (*own == situation)
+	VEC_EACH(own, &step->snapshots)
+		if (*own == snapshot)
 			return true;
 	return false;
 }

@@ -42,13 +42,13 @@ struct revivals {
 };
 
 /* Returns whether the best set brings something back, and doesn't only start services. */
-static inline bool brings_anything_back(const struct revivals *r)
+static inline bool revive_brings_anything_back(const struct revivals *r)
 {
 	return r->all.len && r->all.at->n && r->all.at->parts->action.verb != VERB_ACCEPT;
 }
 
 /* `w` can end the search, or is NULL. */
-void find_revivals(const struct state *s, struct work_limit *w, struct revivals *ret);
+void revivals_find(const struct state *s, struct work_limit *w, struct revivals *ret);
 void revivals_release(struct revivals *r);
 
 #endif

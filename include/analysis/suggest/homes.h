@@ -24,11 +24,11 @@ void homes_free(struct homes *h); /* NULL is allowed */
  * Lists the homes in a domain in the order of the file, including the present one. If replicas are
  * on a higher level, the only home is the domain around it.
  */
-void list_homes(const struct homes *h, domain_id within, place_list *ret);
+void homes_list(const struct homes *h, domain_id within, place_list *ret);
 /* Returns the best one of such a list, which must not be empty. */
-domain_id find_best_home(struct homes *h, const place_list *homes);
+domain_id homes_find_best(struct homes *h, const place_list *homes);
 
 /* Returns whether the shard itself would meet its requirements with this home. */
-bool is_good_home(struct homes *h, domain_id home);
+bool home_is_good(struct homes *h, domain_id home);
 
 #endif

@@ -18,9 +18,10 @@ struct suggest_question {
 	uint32_t service; /* NO_SERVICE: all */
 	const uint32_t *shard; /* only this one of the service, or NULL */
 	uint8_t level; /* only move to domains of this level; 0: to the current level of each replica */
-	bool keeps_regions;          /* no replica goes to a region in which its service has none */
-	bool brief;                  /* only the moves: no reasons or latencies */
-	const struct service *goals; /* has the requirements for `service`; NULL: the usual ones */
+	bool keeps_regions; /* no replica goes to a region in which its service has none */
+	bool brief;                         /* only the moves: no reasons or latencies */
+	/* has the requirements for `service`; NULL: the usual ones */
+	const struct service *requirements;
 };
 
 /* The moves for one shard that misses a requirement. */
@@ -39,9 +40,9 @@ struct shard_moves {
 };
 
 /* Some requirements of a service. */
-struct goal_list {
-	const struct spread_goal **spread;
-	const struct survive_goal **survive;
+struct requirement_list {
+	const struct spread_requirement **spread;
+	const struct survive_requirement **survive;
 	uint32_t nspread, nsurvive;
 };
 
@@ -65,8 +66,8 @@ struct shortage {
 };
 
 /*
- * Why moves can't meet all requirements. Equal shards share it. No placement meets all of `goals`,
- * but without any one of them, the others can be met.
+ * Why moves can't meet all requirements. Equal shards share it. No placement meets all of
+ * `requirements`, but without any one of them, the others can be met.
  */
 struct infeasibility {
 	uint32_t shard;    /* first of these shards */
@@ -75,7 +76,7 @@ struct infeasibility {
 	bool needs_foreign_machines; /* there are some, but only to machines of other systems */
 	bool needs_witness_site; /* there are some, but they put data where only witnesses are */
 	bool nowhere;      /* no domain is left that replicas can move to */
-	struct goal_list goals;
+	struct requirement_list requirements;
 	struct shortage shortage;
 	struct lacking_domains lacking;
 	bool can_wait; /* moves help once drained and cut off domains are back */
@@ -86,7 +87,7 @@ struct infeasibility {
 	const struct service *reduced_service;
 	/* there are too few destinations for all failed replicas, so some stay where they are */
 	bool too_few_destinations;
-	struct goal_list missed;
+	struct requirement_list missed;
 };
 
 struct unsolved_shard { uint32_t shard; const struct infeasibility *why; };
@@ -98,7 +99,7 @@ struct latency_change { uint32_t service; struct write_latency before, after; };
 /*
  * A service that doesn't survive what it requires before the moves, because a dependency doesn't.
  */
-struct broken_need { uint32_t service, needed; const char *goal; };
+struct broken_need { uint32_t service, needed; const char *requirement; };
 
 struct suggestions {
 	struct arena arena;
@@ -111,8 +112,8 @@ struct suggestions {
 	VEC(struct unsolved_shard) unsolved;
 	VEC(struct latency_change) latencies; /* services whose write latency changes */
 	struct diag_list missed; /* from advise_moves(): what `check` finds afterward, with advice */
-	const char *const *doubts; /* likewise: what is unknown, and decides a requirement */
-	size_t ndoubts;
+	const char *const *unknowns; /* likewise: what is unknown, and decides a requirement */
+	size_t nunknowns;
 	bool of_leaders;                  /* the result is from suggest_leaders() */
 	/* the rest is only from suggest_leaders() */
 	bool unpriced;                    /* the file lacks prices, or traffic */
@@ -126,18 +127,18 @@ struct suggestions {
 };
 
 /* Returns whether the replicas that haven't failed are too few to have the data of the shard. */
-bool has_nothing_to_copy(const struct state *s, uint32_t shard);
+bool suggest_has_nothing_to_copy(const struct state *s, uint32_t shard);
 
 void analysis_suggest(struct analysis *a, const struct suggest_question *q,
                       struct suggestions *ret);
 /* Appends the moves of a service, or with NO_SERVICE of all. */
-void list_suggested_edits(const struct model *m, const struct suggestions *s, uint32_t service,
-                          edit_list *ret);
+void suggest_list_edits(const struct model *m, const struct suggestions *s, uint32_t service,
+                        edit_list *ret);
 /*
  * Finds cheaper leaders for all services, or for one. If another leader reduces the cost of a
  * shard's writes by more than 10%, the two replicas swap places. The requirements stay met as
  * before. If the file has loads, also finds another order of followers for the shards that keep
- * their leader: see order_followers(). Leaves out shards with erasure coding, in which each
+ * their leader: see load_order_followers(). Leaves out shards with erasure coding, in which each
  * position of the list has another fragment.
  */
 void suggest_leaders(struct analysis *a, uint32_t service, struct suggestions *ret);

@@ -6,9 +6,9 @@
 
 /* Each member is the worst of all these failures, so they can come from different ones. */
 struct level_harm {
-	enum condition requests; /* CONDITION_RUNNING unless requests fail */
-	enum condition data;
-	uint32_t waits_for; /* for CONDITION_WAITS */
+	enum health requests; /* HEALTH_RUNNING unless requests fail */
+	enum health data;
+	uint32_t waits_for; /* for HEALTH_WAITS */
 	duration pause;     /* of shards that accept writes afterward */
 	duration rpo;
 	place_id place;     /* the first of the worst failures; NO_PLACE if none does harm */
@@ -25,7 +25,7 @@ struct harm_search {
  * Writes ret[nlevels]. A level can be LEVEL_SHARED. Loads don't count. Takes time only for the
  * service and its dependencies.
  */
-void find_level_harms(struct harm_search *search, uint32_t service, const uint8_t *levels,
+void level_harms_find(struct harm_search *search, uint32_t service, const uint8_t *levels,
                       size_t nlevels, struct level_harm *ret);
 
 #endif

@@ -22,7 +22,7 @@ struct need_failure {
 	/* [nfailed] step of each failure, ascending; NULL: all fail at once */
 	uint32_t *failed_in_step;
 	uint32_t nfailed;
-	const struct survive_goal *goal; /* that `failed_in_step` refers to, or NULL */
+	const struct survive_requirement *requirement; /* that `failed_in_step` refers to, or NULL */
 	bool undecided; /* search limit reached before a failure was found */
 };
 
@@ -31,7 +31,7 @@ struct need_failure {
  * step has exactly as many failures as the requirement.
  */
 void analysis_find_need_failure(struct analysis *a, uint32_t service, enum target target,
-                                const struct survive_goal *goal, struct arena *arena,
+                                const struct survive_requirement *requirement, struct arena *arena,
                                 struct need_failure *ret);
 
 /*
@@ -39,7 +39,7 @@ void analysis_find_need_failure(struct analysis *a, uint32_t service, enum targe
  * domains, so that a shard of the service misses the target. It simulates them, up to a limit.
  */
 void analysis_find_stopped_needs(struct analysis *a, uint32_t service, enum target target,
-                                 const struct survive_goal *goal, bool *ret);
+                                 const struct survive_requirement *requirement, bool *ret);
 
 /*
  * Finds the failures of a requirement that stop writes of a service through a dependency, or else
@@ -47,7 +47,7 @@ void analysis_find_stopped_needs(struct analysis *a, uint32_t service, enum targ
  * failures have to be simulated.
  */
 bool analysis_find_write_outage(struct analysis *a, uint32_t service,
-                                const struct survive_goal *goal, struct arena *arena,
+                                const struct survive_requirement *requirement, struct arena *arena,
                                 struct need_failure *ret);
 
 /*
@@ -60,19 +60,20 @@ bool analysis_find_write_outage(struct analysis *a, uint32_t service,
  * loss. `needed` can then be NO_SERVICE although `found` is set.
  */
 bool analysis_needs_simulation(const struct analysis *a, uint32_t service,
-                               const struct survive_goal *goal);
+                               const struct survive_requirement *requirement);
 /*
  * Returns whether reads continue although analysis_survive() found that they stop. That function
  * assumes that dependencies stay as they are at the start. If the failures stop dependencies, too,
  * a fallback can keep reads available.
  */
-bool analysis_reads_continue(struct analysis *a, uint32_t service, const struct survive_goal *goal);
+bool analysis_reads_continue(struct analysis *a, uint32_t service,
+                             const struct survive_requirement *requirement);
 
 /*
  * The longest recovery time or data loss window of a service's shards, and the failures that cause
  * it.
  */
-struct longest {
+struct longest_time {
 	duration time;
 	uint32_t shard; /* NO_SHARD: the time is 0 for all shards */
 	struct outcome outcome;
@@ -84,11 +85,12 @@ struct longest {
  * shards without writes don't count for the RTO. Returns false if there are too many combinations.
  * The real times can then be longer.
  */
-bool analysis_longest_times(struct analysis *a, uint32_t service, const struct survive_goal *goal,
-                            struct arena *arena, struct longest *ret_rpo, struct longest *ret_rto);
+bool analysis_longest_times(struct analysis *a, uint32_t service,
+                            const struct survive_requirement *requirement, struct arena *arena,
+                            struct longest_time *ret_rpo, struct longest_time *ret_rto);
 
 struct simulated_times {
-	struct longest rpo, rto;
+	struct longest_time rpo, rto;
 	bool undecided; /* the real times can be longer */
 };
 /*
@@ -96,14 +98,15 @@ struct simulated_times {
  * requirement need a simulation, or if a dependency may stop the service. Otherwise it finds the
  * longest pause that a dependency causes. Returns false if those of analysis_survive() count, too.
  */
-bool analysis_simulate_times(struct analysis *a, uint32_t service, const struct survive_goal *goal,
-                             struct arena *arena, struct simulated_times *ret);
+bool analysis_simulate_times(struct analysis *a, uint32_t service,
+                             const struct survive_requirement *requirement, struct arena *arena,
+                             struct simulated_times *ret);
 /*
  * Finds the longest RPO or RTO of a service's shards after any failures of a requirement, with
  * dependencies. Returns false if it may be longer.
  */
-bool analysis_longest_time(struct analysis *a, uint32_t service, const struct survive_goal *goal,
-                           bool rpo, duration *ret);
+bool analysis_longest_time(struct analysis *a, uint32_t service,
+                           const struct survive_requirement *requirement, bool rpo, duration *ret);
 
 /* Returns the target that a dependency has to keep so that the service keeps `target`. */
 enum target analysis_target_needed(const struct need *need, enum target target);

@@ -19,7 +19,7 @@ struct survival {
 	/* after any failures of the requirement; true for targets that were not requested */
 	bool holds[TARGETS];
 	struct counterexample broken_by[TARGETS];
-	/* unserved_clients() of each requested target, for all of these failures together */
+	/* outcome_unserved_clients() of each requested target, for all of these failures together */
 	uint64_t unserved[TARGETS];
 	/* failures after which the target still holds, but for fewer clients than at the start */
 	struct counterexample partial_by[TARGETS];
@@ -31,24 +31,30 @@ struct survival {
 };
 
 /* Iterates over the terms of all steps of a requirement. */
-#define SURVIVE_TERMS_EACH(term, goal) \
-	ARRAY_EACH(term##_step, (goal)->steps, (goal)->nsteps) \
+#define SURVIVE_TERMS_EACH(term, requirement) \
+	ARRAY_EACH(term##_step, (requirement)->steps, (requirement)->nsteps) \
 		ARRAY_EACH(term, term##_step->terms, term##_step->nterms)
 
 /* Adds the levels that the `survive` requirements of a service name. */
 void survive_levels(const struct service *sv, struct level_set *ret);
 
 /* Returns a requirement for all targets: any `count` domains of a level fail at once. */
-struct level_goal { struct survive_term term; struct survive_step step; struct survive_goal goal; };
-const struct survive_goal *survive_any(struct level_goal *g, uint32_t count, uint8_t level);
+struct level_requirement {
+	struct survive_term term;
+	struct survive_step step;
+	struct survive_requirement requirement;
+};
+const struct survive_requirement *survive_any(struct level_requirement *g, uint32_t count,
+                                              uint8_t level);
 /* The same as the file would require it, so that `may_lose` applies. */
-const struct survive_goal *require_any(struct level_goal *g, uint32_t count, uint8_t level);
+const struct survive_requirement *survive_require_any(struct level_requirement *g, uint32_t count,
+                                                      uint8_t level);
 
 /* Returns how much a service may lose without missing a requirement. */
-static inline duration loss_within_goal(const struct model *m, uint32_t service,
-                                        const struct survive_goal *goal)
+static inline duration survive_accepts_loss(const struct model *m, uint32_t service,
+                                            const struct survive_requirement *requirement)
 {
-	return goal->accepts_loss ? accepted_loss(m, service) : 0;
+	return requirement->accepts_loss ? service_accepted_loss(m, service) : 0;
 }
 /* The same as placement_class_holds(), but also true if all that is lost is within `may_lose`. */
 bool placement_class_meets(const struct analysis *a, const struct placement_class *f, enum target t,
@@ -56,9 +62,9 @@ bool placement_class_meets(const struct analysis *a, const struct placement_clas
 
 /* Returns whether a requirement doesn't apply to a shard because it has too few replicas. */
 static inline bool placement_class_is_exempt(const struct placement_class *f,
-                                             const struct survive_goal *goal)
+                                             const struct survive_requirement *requirement)
 {
-	return f->n < goal->min_replicas;
+	return f->n < requirement->min_replicas;
 }
 
 /*
@@ -66,18 +72,19 @@ static inline bool placement_class_is_exempt(const struct placement_class *f,
  * `f` can be a copy of a class with another `start` and `gone`.
  */
 void placement_class_survive(struct analysis *a, const struct placement_class *f,
-                             const struct survive_goal *goal, struct survival *ret);
+                             const struct survive_requirement *requirement, struct survival *ret);
 static inline void analysis_survive(struct analysis *a, uint32_t class,
-                                    const struct survive_goal *goal, struct survival *ret)
+                                    const struct survive_requirement *requirement,
+                                    struct survival *ret)
 {
-	placement_class_survive(a, analysis_placement_class(a, class), goal, ret);
+	placement_class_survive(a, analysis_placement_class(a, class), requirement, ret);
 }
 
 /*
  * Appends the domains that fail in one step of a counterexample, for one shard of the placement
  * class.
  */
-void add_counterexample_places(const struct analysis *a, uint32_t shard,
+void counterexample_add_places(const struct analysis *a, uint32_t shard,
                                const struct counterexample *w, uint8_t step, place_list *ret);
 /* Returns the transition of a shard after all steps of a counterexample. */
 transition_id counterexample_transition(struct analysis *a, uint32_t shard,

@@ -40,7 +40,7 @@ struct traffic_flow {
 };
 
 /* Returns the level of the link's ends, or the wider one if they differ. */
-static inline uint8_t flow_level(const struct model *m, const struct traffic_flow *f)
+static inline uint8_t traffic_flow_level(const struct model *m, const struct traffic_flow *f)
 {
 	uint8_t from = m->domains[f->from].level, to = m->domains[f->to].level;
 
@@ -113,7 +113,7 @@ void leader_prices_free(struct leader_prices *p);
  */
 struct cheapest_leader { uint16_t leader, replica; double cost_before, cost_after; };
 /* Returns whether another leader saves more than 10%. */
-static inline bool has_cheaper_leader(const struct cheapest_leader *l)
+static inline bool traffic_has_cheaper_leader(const struct cheapest_leader *l)
 {
 	return l->cost_after < l->cost_before * 0.9;
 }

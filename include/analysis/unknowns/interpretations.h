@@ -1,16 +1,16 @@
 /*
- * interpretations - the placement and its steps as they would be if some doubts came out badly.
+ * interpretations - the placement and its steps as they would be if some unknowns came out badly.
  *
  * Domains, services and shards have the same numbers as in the stated model. Services that the
  * file lacks come after its own.
  *
- *	struct reading r;
+ *	struct interpreter r;
  *
- *	reading_begin(&r, state_first_engine(s), &doubts, READ_PLAUSIBLY);
- *	struct state *then = reading_replay(&r, s, state_position(s), NULL);
+ *	interpreter_begin(&r, state_first_engine(s), &unknowns, READ_PLAUSIBLY);
+ *	struct state *then = interpreter_replay(&r, s, state_position(s), NULL);
  *	...
  *	state_free(then);
- *	reading_end(&r);
+ *	interpreter_end(&r);
  */
 #ifndef ANALYSIS_UNKNOWNS_INTERPRETATIONS_H
 #define ANALYSIS_UNKNOWNS_INTERPRETATIONS_H
@@ -20,7 +20,7 @@
 
 typedef VEC(struct action) read_actions;
 
-enum reading_strength {
+enum interpretation_strength {
 	READ_PLAUSIBLY, /* as clusters are usually set up: a yes must hold under this */
 	/*
 	 * The same, but nothing needs a missing service. If the loss of its quorum is harm enough, this
@@ -34,57 +34,58 @@ enum reading_strength {
 	READ_AT_WORST,
 };
 
-struct reading {
+struct interpreter {
 	const struct model *stated;
-	doubt_list doubts;
-	/* for each doubt: the quorum that its machines of unknown location form, or NO_SHARD */
+	unknown_list unknowns;
+	/* for each unknown: the quorum that its machines of unknown location form, or NO_SHARD */
 	VEC(uint32_t) quorums;
-	struct model *model;   /* NULL if the doubts change only steps */
+	struct model *model;   /* NULL if the unknowns change only steps */
 	struct engine *engine; /* of `model`, or else the stated one */
 };
 
 /*
- * Applies doubts of the engine's model, of which each service may have one with READING_VALUE.
+ * Applies unknowns of the engine's model, of which each service may have one with INTERPRET_VALUE.
  * Copies the list. Takes time for each replica if the model changes.
  */
-void reading_begin(struct reading *r, struct engine *stated, const doubt_list *doubts,
-                   enum reading_strength strength);
+void interpreter_begin(struct interpreter *r, struct engine *stated, const unknown_list *unknowns,
+                       enum interpretation_strength strength);
 /*
  * The same, but replicas of unknown place are in what `step` takes, or else in what is down in `s`.
  */
-void reading_begin_for(struct reading *r, const struct state *s, const struct step *step,
-                       const doubt_list *doubts, enum reading_strength strength);
-/* Returns whether that makes a difference for these doubts. */
-bool has_unplaced_replicas(const doubt_list *doubts);
-/* Free the states of the reading first. */
-void reading_end(struct reading *r);
+void interpreter_begin_for(struct interpreter *r, const struct state *s, const struct step *step,
+                           const unknown_list *unknowns, enum interpretation_strength strength);
+/* Returns whether that makes a difference for these unknowns. */
+bool unknowns_have_unplaced_replicas(const unknown_list *unknowns);
+/* Free the states of the interpretation first. */
+void interpreter_end(struct interpreter *r);
 
 /*
  * Returns a state that has taken the first `nsteps` steps of `stated`. Machines of unknown state
  * are down from the start, except those that `next` takes: these are up. `next` can be NULL.
  */
-struct state *reading_replay(const struct reading *r, const struct state *stated, size_t nsteps,
-                             const struct step *next);
+struct state *interpreter_replay(const struct interpreter *r, const struct state *stated,
+                                 size_t nsteps, const struct step *next);
 /* Returns whether `next` has an effect on that, because it takes a machine of unknown state. */
-bool reading_depends_on_step(const struct reading *r, const struct step *next);
+bool interpreter_depends_on_step(const struct interpreter *r, const struct step *next);
 
 /*
  * Returns the step with the machines of unknown location that it may take, too. Its actions are in
  * `ret`, which the caller frees. `stated` is a state of the stated model, before or after the step.
  */
-struct step reading_of_step(const struct reading *r, const struct state *stated,
-                            const struct step *step, read_actions *ret);
+struct step interpreter_actions_for_step(const struct interpreter *r, const struct state *stated,
+                                         const struct step *step, read_actions *ret);
 
 /* Returns whether a step kills, drains or isolates a machine, or a part of it. */
 bool step_takes_machine(const struct model *m, const struct step *step, domain_id machine);
 /*
- * Returns whether a step takes a machine of the doubt that is up in `before`, by a kill, a drain
- * or a partition. If the doubt has a spare, the step must take more pods than that.
+ * Returns whether a step takes a machine of the unknown that is up in `before`, by a kill, a drain
+ * or a partition. If the unknown has a spare, the step must take more pods than that.
  */
-bool step_takes_doubted(const struct state *before, const struct step *step, const struct doubt *d);
-/* Returns how many of the machines of a doubt the step takes, with repeated ones. */
-uint32_t count_taken_pods(const struct state *before, const struct step *step,
-                          const struct doubt *d);
+bool step_takes_uncertain(const struct state *before, const struct step *step,
+                          const struct unknown *u);
+/* Returns how many of the machines of an unknown the step takes, with repeated ones. */
+uint32_t step_count_taken_pods(const struct state *before, const struct step *step,
+                               const struct unknown *u);
 
 /* Returns how many of the first steps of a state are those of the scenario 'as-found'. */
 size_t state_as_found_steps(const struct state *s);

@@ -1,23 +1,25 @@
-/* unknown_lists - selects doubts of a model. Lists keep the model's order, which is by service. */
+/*
+ * unknown_lists - selects unknowns of a model. Lists keep the model's order, which is by service.
+ */
 #ifndef ANALYSIS_UNKNOWNS_UNKNOWN_LISTS_H
 #define ANALYSIS_UNKNOWNS_UNKNOWN_LISTS_H
 
 #include "model/unknowns.h"
 
-typedef VEC(const struct doubt *) doubt_list;
+typedef VEC(const struct unknown *) unknown_list;
 
 /* Each of these functions replaces the contents of `ret`. */
 
-/* Lists the doubts under whose readings a yes must hold. */
-void list_open_doubts(const struct model *m, doubt_list *ret);
-/* Lists one doubt for each ID. Those about the input come before those about systems. */
-void list_first_of_each_id(const doubt_list *all, doubt_list *ret);
-void list_doubts_with_id(const doubt_list *all, const char *id, doubt_list *ret);
+/* Lists the unknowns under whose interpretations a yes must hold. */
+void unknowns_list_open(const struct model *m, unknown_list *ret);
+/* Lists one unknown for each ID. Those about the input come before those about systems. */
+void unknowns_list_first_of_each_id(const unknown_list *all, unknown_list *ret);
+void unknowns_list_with_id(const unknown_list *all, const char *id, unknown_list *ret);
 /*
- * Lists the doubts whose readings one model and state can have together. Round 0 has none with
- * another value, and round n also has the nth of each service. None has READING_MORE, which can't
- * be simulated. Returns false after the last round.
+ * Lists the unknowns whose interpretations one model and state can have together. Round 0 has none
+ * with another value, and round n also has the nth of each service. None has INTERPRET_MORE, which
+ * can't be simulated. Returns false after the last round.
  */
-bool choose_round(const doubt_list *all, uint32_t round, doubt_list *ret);
+bool unknowns_choose_round(const unknown_list *all, uint32_t round, unknown_list *ret);
 
 #endif

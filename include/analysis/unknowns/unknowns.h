@@ -1,7 +1,7 @@
 /*
- * unknowns - finds the doubts that would change an answer.
+ * unknowns - finds the unknowns that would change an answer.
  *
- * `can`, its suggestions and `batches` all ask doubt_check_allows(), so a step that one of them
+ * `can`, its suggestions and `batches` all ask unknown_check_allows(), so a step that one of them
  * offers is never one that another can't vouch for.
  */
 #ifndef ANALYSIS_UNKNOWNS_UNKNOWNS_H
@@ -13,7 +13,7 @@
 /* ---- before a step: does a yes hold? ---- */
 
 /* What a step must not do. */
-struct doubt_rules {
+struct unknown_rules {
 	duration pause;    /* longest accepted pause of writes; DURATION_NONE: that of each service */
 	uint32_t headroom; /* further failures that must do no more harm than now */
 	/* only the loss of this target counts, and no overload; TARGETS: every harm counts */
@@ -21,75 +21,85 @@ struct doubt_rules {
 	uint32_t service;  /* only this one counts, or NO_SERVICE for all */
 };
 
-/* What a step would do under a reading, and doesn't do as stated. */
-struct doubted_harm {
+/* What a step would do under an interpretation, and doesn't do as stated. */
+struct possible_harm {
 	enum shard_harm harm;  /* the worst one; HARM_NONE if only a machine is overloaded */
 	uint32_t nshards;      /* with this harm */
 	uint32_t shard;        /* the first of them; NO_SHARD if it is one that the file lacks */
 	domain_id overloaded;  /* or NO_DOMAIN */
 };
 
-/* A doubt under whose reading a step does harm. */
-struct deciding_doubt {
-	const struct doubt *doubt; /* of those with its ID, the one about the harmed service */
-	struct doubted_harm harm;
-	bool alone;                /* false: only together with the other deciding ones */
+/* An unknown under whose interpretation a step does harm. */
+struct deciding_unknown {
+	const struct unknown *unknown; /* of those with its ID, the one about the harmed service */
+	struct possible_harm harm;
+	bool alone;                    /* false: only together with the other deciding ones */
 };
-typedef VEC(struct deciding_doubt) deciding_list;
+typedef VEC(struct deciding_unknown) deciding_list;
 
-struct doubt_check;
+struct unknown_check;
 
-/* Returns NULL if the model has no open doubt. Borrows `start`, which must not change. */
-struct doubt_check *doubt_check_new(const struct state *start, const struct doubt_rules *rules);
-void doubt_check_free(struct doubt_check *c);
+/* Returns NULL if the model has no open unknown. Borrows `start`, which must not change. */
+struct unknown_check *unknown_check_new(const struct state *start,
+                                        const struct unknown_rules *rules);
+void unknown_check_free(struct unknown_check *c);
 
 /*
- * Returns whether a step of drains and kills does no more harm than as stated, with the readings of
- * all open doubts applied together. `c` can be NULL. Takes as long as the step, or as all steps
- * from the start if it takes a machine of unknown state.
+ * Returns whether a step of drains and kills does no more harm than as stated, with the
+ * interpretations of all open unknowns applied together. `c` can be NULL. Takes as long as the
+ * step, or as all steps from the start if it takes a machine of unknown state.
  */
-bool doubt_check_allows(struct doubt_check *c, const struct step *step);
-/* Returns whether a search for further failures has reached its limit under any reading so far. */
-bool doubt_check_was_undecided(const struct doubt_check *c);
+bool unknown_check_allows(struct unknown_check *c, const struct step *step);
 /*
- * Lists why a step isn't allowed: each doubt that turns the answer alone, or else a smallest set
+ * Returns whether a search for further failures has reached its limit under any interpretation so
+ * far.
+ */
+bool unknown_check_was_undecided(const struct unknown_check *c);
+/*
+ * Lists why a step isn't allowed: each unknown that turns the answer alone, or else a smallest set
  * that turns it together. Lists nothing if it is allowed.
  */
-void doubt_check_explain(struct doubt_check *c, const struct step *step, deciding_list *ret);
+void unknown_check_explain(struct unknown_check *c, const struct step *step, deciding_list *ret);
 
 /* ---- after steps: what does the result rest on? ---- */
 
-/* A bit for each doubt of a list. The last bit also stands for all later ones. */
-typedef uint32_t doubt_bits;
-enum { LAST_DOUBT_BIT = 31 };
-static inline doubt_bits doubt_bit(size_t index)
+/* A bit for each unknown of a list. The last bit also stands for all later ones. */
+typedef uint32_t unknown_bits;
+enum { LAST_UNKNOWN_BIT = 31 };
+static inline unknown_bits unknown_bit(size_t index)
 {
-	return (doubt_bits)1 << MIN(index, LAST_DOUBT_BIT);
+	return (unknown_bits)1 << MIN(index, LAST_UNKNOWN_BIT);
 }
 
-struct named_doubt {
-	/* if they decide, a doubt for each ID; otherwise doubts with the same ID, or none */
-	doubt_list about;
-	/* The result would be worse under a plausible reading. Otherwise it only rests on the doubt. */
+struct named_unknown {
+	/* if they decide, an unknown for each ID; otherwise unknowns with the same ID, or none */
+	unknown_list about;
+	/*
+	 * The result would be worse under a plausible interpretation. Otherwise it only rests on the
+	 * unknown.
+	 */
 	bool decides;
-	doubt_bits *of_shard; /* [nshards] those under which it would be worse; NULL if none decides */
+	/* [nshards] those under which it would be worse; NULL if none decides */
+	unknown_bits *of_shard;
 };
 
 /*
- * Finds every open doubt under whose reading a shard would have been worse after one of the steps
- * that led to a state. Without any, finds the assumption that matters most: one that explains why a
- * service stopped, what the file lacks, or a setting. `pause` is the longest accepted one, or
- * DURATION_NONE for those of the services. `service` is the only one whose shards count, or
- * NO_SERVICE for all. Takes a few times as long as the steps, and copies of the model.
+ * Finds every open unknown under whose interpretation a shard would have been worse after one of
+ * the steps that led to a state. Without any, finds the assumption that matters most: one that
+ * explains why a service stopped, what the file lacks, or a setting. `pause` is the longest
+ * accepted one, or DURATION_NONE for those of the services. `service` is the only one whose shards
+ * count, or NO_SERVICE for all. Takes a few times as long as the steps, and copies of the model.
  */
-void find_named_doubt(const struct state *s, duration pause, uint32_t service,
-                      struct named_doubt *ret);
-/* Returns `of_shard` for the doubts that decide about the last step, for the caller to free. */
-doubt_bits *find_doubted_shards(const struct state *s, duration pause, const deciding_list *doubts);
-/* Like find_named_doubt(), but without the open doubts, which the caller has considered. */
-void find_assumption(const struct state *s, duration pause, struct named_doubt *ret);
-/* Finds only a doubt that explains why a service stopped. */
-void find_doubt_about_stop(const struct state *s, struct named_doubt *ret);
-void named_doubt_release(struct named_doubt *d);
+void named_unknown_find(const struct state *s, duration pause, uint32_t service,
+                        struct named_unknown *ret);
+/* Returns `of_shard` for the unknowns that decide about the last step, for the caller to free. */
+unknown_bits *unknowns_find_uncertain_shards(const struct state *s, duration pause,
+                                             const deciding_list *unknowns);
+/* Like named_unknown_find(), but without the open unknowns, which the caller has considered. */
+void named_unknown_find_assumption(const struct state *s, duration pause,
+                                   struct named_unknown *ret);
+/* Finds only an unknown that explains why a service stopped. */
+void named_unknown_find_for_stop(const struct state *s, struct named_unknown *ret);
+void named_unknown_release(struct named_unknown *d);
 
 #endif

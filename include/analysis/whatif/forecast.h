@@ -8,14 +8,14 @@
  *	use(&f.services[0], &f.total);
  *
  * A forecast visits every shard. To rank many failures, get their totals from forecast_place() or
- * state_last_service_deltas(), and compare them with compare_forecasts().
+ * state_last_service_deltas(), and compare them with forecast_compare().
  */
 #ifndef ANALYSIS_WHATIF_FORECAST_H
 #define ANALYSIS_WHATIF_FORECAST_H
 
 #include "analysis/whatif/service_health.h"
 
-enum condition_trend {
+enum health_trend {
 	TREND_OTHER,
 	TREND_SAME,       /* it has a problem, and the steps add none */
 	TREND_RUNS_AGAIN, /* its outage ends */
@@ -23,10 +23,10 @@ enum condition_trend {
 
 /* What the steps do to a service, or to some shards. */
 struct service_change {
-	struct service_condition then;
-	trouble_set added;          /* new or worse; a shard that has stopped doesn't stop again */
-	damage_set damages;         /* the same as damage */
-	enum condition_trend trend; /* only for a whole service */
+	struct service_health then;
+	shard_flags added;       /* new or worse; a shard that has stopped doesn't stop again */
+	impact_mask impacts;     /* the same as impact */
+	enum health_trend trend; /* only for a whole service */
 };
 
 struct forecast {
@@ -47,17 +47,17 @@ void forecast_steps(struct forecast *f, const struct step *steps, size_t n);
 void forecast_failure(struct forecast *f, place_id p);
 
 /* Returns NULL for a shard of a part, or of a service that `only` leaves out. */
-const struct service_change *change_of_shard(const struct forecast *f, uint32_t shard);
+const struct service_change *service_change_of_shard(const struct forecast *f, uint32_t shard);
 /* `sum` starts as all zeros. */
-void merge_change(struct service_change *sum, const struct service_change *part);
+void service_change_merge(struct service_change *sum, const struct service_change *part);
 
-/* Returns the condition after the steps, without the writes that were missing before them. */
-struct service_condition news_of_change(const struct service_change *change);
-/* Returns the condition that a forecast warns of, or CONDITION_RUNNING. */
-enum condition condition_of_change(const struct service_change *change);
+/* Returns the health after the steps, without the writes that were missing before them. */
+struct service_health service_change_news(const struct service_change *change);
+/* Returns the health that a forecast warns of, or HEALTH_RUNNING. */
+enum health health_of_change(const struct service_change *change);
 
-/* The damage counted in services of the file: all, and those with more than one replica. */
-struct damaged_services { struct forecast_total all, replicated; };
-struct damaged_services count_damaged_services(const struct forecast *f);
+/* The impact counted in services of the file: all, and those with more than one replica. */
+struct impacted_services { struct forecast_total all, replicated; };
+struct impacted_services forecast_count_services(const struct forecast *f);
 
 #endif

@@ -10,9 +10,9 @@ struct leaders {
 	bool is_elected; /* one more was elected, and nobody can foresee which */
 };
 
-/* `why` is the result of explain_shard(). */
+/* `why` is the result of state_explain_shard(). */
 struct leaders leaders_of(const struct state *s, const struct shard_why *why);
-struct leaders find_leaders(const struct state *s, uint32_t shard);
-bool is_known_leader(const struct leaders *l, uint32_t replica);
+struct leaders leaders_find(const struct state *s, uint32_t shard);
+bool leader_is_known(const struct leaders *l, uint32_t replica);
 
 #endif

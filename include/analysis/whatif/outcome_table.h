@@ -1,7 +1,7 @@
 /*
  * outcome_table - the rows of the replica table without its cells: a line for the shards of a
- * service that have the same situation, wherever their replicas are. The parts of a service have no
- * lines, because its own situation has their effect.
+ * service that have the same snapshot, wherever their replicas are. The parts of a service have no
+ * lines, because its own snapshot has their effect.
  */
 #ifndef ANALYSIS_WHATIF_OUTCOME_TABLE_H
 #define ANALYSIS_WHATIF_OUTCOME_TABLE_H
@@ -15,14 +15,14 @@ enum { LINE_EXAMPLES = 3 };
 struct outcome_line {
 	uint32_t service, nshards;
 	uint32_t examples[LINE_EXAMPLES]; /* its first shards */
-	const struct situation *now;
-	trouble_set troubles;  /* those of the situation, and all that an outcome alone doesn't show */
+	const struct shard_snapshot *now;
+	shard_flags flags;     /* those of the snapshot, and all that an outcome alone doesn't show */
 	duration pause;        /* the longest one in the last step, if the shards accept writes */
 	uint32_t paused_shard; /* the first shard with that pause */
 	bool pauses_differ;
 	duration slower;       /* how much longer the slowest writes take */
 	uint32_t ncut_off;     /* shards that accept writes only inside an isolated domain */
-	doubt_bits doubts;     /* under which one of its shards would be worse */
+	unknown_bits unknowns; /* under which one of its shards would be worse */
 	uint16_t sides[2];     /* of now->speakers, or 0 */
 };
 typedef VEC(const struct outcome_line *) outcome_line_list;
@@ -33,8 +33,8 @@ struct outcome_source {
 	const struct machine_load *machines; /* [ndomains] */
 	const bool *only;                    /* [nshards] the shards that get lines */
 	const duration *accepted_pause;      /* replaces the one that each service accepts */
-	const doubt_bits *doubts;            /* [nshards] see struct named_doubt */
-	size_t ndoubts;
+	const unknown_bits *unknowns;        /* [nshards] see struct named_unknown */
+	size_t nunknowns;
 	bool are_pauses_over;                /* the last step only killed what was down long before */
 };
 
@@ -42,14 +42,14 @@ struct outcome_table {
 	const struct state *state;
 	const struct model *model;
 	VEC(struct outcome_line) lines; /* by service */
-	trouble_set *troubles;          /* [nservices] of all lines of each */
-	enum condition worst;
-	size_t ndoubts;                 /* as in the source; 0 if no line has any */
+	shard_flags *flags;             /* [nservices] of all lines of each */
+	enum health worst;
+	size_t nunknowns;               /* as in the source; 0 if no line has any */
 	uint16_t *sides;                /* see engine/network/partition_sides.h; may be NULL */
 	struct replica_columns columns;
 	struct replica_table replicas;
 	uint32_t *line_of_row;          /* see outcome_line_of */
-	struct situation only_situation; /* replaces them in the table of one shard */
+	struct shard_snapshot only_snapshot; /* replaces them in the table of one shard */
 };
 
 /* The table is valid while the state doesn't change, and can't be moved. Visits each replica. */
@@ -67,9 +67,9 @@ static inline const struct outcome_line *outcome_line_of(const struct outcome_ta
 }
 
 /* Lists all lines, the worst first. */
-void list_worst_lines(const struct outcome_table *t, outcome_line_list *ret);
+void outcome_table_worst_lines(const struct outcome_table *t, outcome_line_list *ret);
 
 /* Returns whether a shard accepts writes, but only those from inside an isolated place. */
-bool is_cut_off(const struct state *s, uint32_t shard);
+bool shard_is_cut_off(const struct state *s, uint32_t shard);
 
 #endif

@@ -2,7 +2,7 @@
  * replica_table - the replicas of all shards as a table: domains across, services down.
  *
  * Shards of a service share a row if they have the same replicas in each column, and the same
- * situation. It doesn't matter which of the replicas leads. Filling a table takes one pass over all
+ * snapshot. It doesn't matter which of the replicas leads. Filling a table takes one pass over all
  * replicas, which can be interrupted.
  */
 #ifndef ANALYSIS_WHATIF_REPLICA_TABLE_H
@@ -30,7 +30,7 @@ void replica_columns_release(struct replica_columns *c);
  * Sets ret[level] to the number of columns that the parts of `within` have at each level. A level
  * divides nothing if it has as many as the one above it.
  */
-void count_columns(const struct model *m, domain_id within, uint32_t ret[MAX_LEVELS + 1]);
+void replica_columns_count(const struct model *m, domain_id within, uint32_t ret[MAX_LEVELS + 1]);
 
 /* ---- rows: replica_table.c ---- */
 
@@ -51,11 +51,11 @@ struct replica_source {
 struct replica_row {
 	uint32_t service;
 	uint32_t first, nshards; /* the first of its shards, and their number */
-	uint32_t situation;      /* see row_situation */
+	uint32_t snapshot;       /* see replica_row_snapshot */
 	bool flagged;
 	bool is_crowded;         /* two replicas of its first shard are in the same column */
 	/*
-	 * Its shards have the same situation, but not the same cells. A service gets such rows when it
+	 * Its shards have the same snapshot, but not the same cells. A service gets such rows when it
 	 * has too many others.
 	 */
 	bool is_mixed;
@@ -82,9 +82,10 @@ void replica_table_begin(struct replica_table *t, const struct replica_source *s
 bool replica_table_fill(struct replica_table *t, uint32_t *budget);
 void replica_table_release(struct replica_table *t);
 
-const struct situation *row_situation(const struct replica_table *t, const struct replica_row *row);
+const struct shard_snapshot *replica_row_snapshot(const struct replica_table *t,
+                                                  const struct replica_row *row);
 /* Returns the enum replica_state of each replica of a shard that has its row. */
-const uint8_t *table_replica_states(const struct replica_table *t, uint32_t shard);
+const uint8_t *replica_table_states(const struct replica_table *t, uint32_t shard);
 
 /* ---- cells: replica_marks.c ---- */
 
@@ -100,16 +101,16 @@ struct replica_mark {
 typedef VEC(struct replica_mark) replica_marks;
 
 /* Returns a hash of the columns and roles of a shard's replicas. No step but `add` changes it. */
-uint64_t hash_placement(const struct replica_table *t, uint32_t shard);
+uint64_t replica_table_hash_placement(const struct replica_table *t, uint32_t shard);
 /* Lists a mark for each replica of the first of `n` rows with the same placement, by column. */
-void list_row_marks(const struct replica_table *t, const uint32_t *rows, size_t n,
-                    replica_marks *ret);
+void replica_marks_list(const struct replica_table *t, const uint32_t *rows, size_t n,
+                        replica_marks *ret);
 /*
  * Counts the replicas of all shards in `n` rows, by column and state. Leaders count as
  * REPLICA_UP.
  */
-void count_row_marks(const struct replica_table *t, const uint32_t *rows, size_t n,
-                     replica_marks *ret);
+void replica_marks_count(const struct replica_table *t, const uint32_t *rows, size_t n,
+                         replica_marks *ret);
 
 /* A domain with several of a shard's voters, whose failure alone would stop the healthy shard. */
 struct crowded_domain { domain_id domain; uint32_t voters, of; };
@@ -117,9 +118,9 @@ struct crowded_domain { domain_id domain; uint32_t voters, of; };
  * Finds such a column for the first shard of a row. Only counts a shard that can spare a replica
  * and uses other columns, too. `domain` is NO_DOMAIN if there is none.
  */
-struct crowded_domain find_crowded_column(const struct replica_table *t,
-                                          const struct replica_row *row);
+struct crowded_domain replica_table_crowded_column(const struct replica_table *t,
+                                                   const struct replica_row *row);
 /* The same for any place, and for a shard with all of its voters there, too. */
-struct crowded_domain count_crowd(const struct state *s, uint32_t shard, place_id p);
+struct crowded_domain replica_table_count_crowd(const struct state *s, uint32_t shard, place_id p);
 
 #endif

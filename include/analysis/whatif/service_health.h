@@ -9,35 +9,35 @@
 #include "engine/state.h"
 
 /* The state of a service, or of some of its shards. */
-struct service_condition {
-	enum condition worst;
-	enum condition requests, data; /* the worst of each kind */
+struct service_health {
+	enum health worst;
+	enum health requests, data; /* the worst of each kind */
 	uint32_t nshards;
-	uint32_t nworst;               /* shards with the worst condition */
-	uint32_t nrequests, ndata;     /* the same for each kind; only after merge_condition() */
-	uint32_t stopped;              /* shards with any outage */
-	trouble_set troubles;          /* of any shard */
-	uint32_t waits_for;            /* for CONDITION_WAITS */
-	duration pause;                /* of the last step, however short */
+	uint32_t nworst;            /* shards with the worst health */
+	uint32_t nrequests, ndata;  /* the same for each kind; only after service_health_merge() */
+	uint32_t stopped;           /* shards with any outage */
+	shard_flags flags;          /* of any shard */
+	uint32_t waits_for;         /* for HEALTH_WAITS */
+	duration pause;             /* of the last step, however short */
 	duration rpo, slower;
 };
 
-/* Returns the condition of shards with the same troubles, without its times. */
-struct service_condition condition_of_equal_shards(trouble_set troubles, uint32_t nshards);
+/* Returns the health of shards with the same flags, without its times. */
+struct service_health service_health_of_equal_shards(shard_flags flags, uint32_t nshards);
 /* `sum` starts as all zeros. */
-void merge_condition(struct service_condition *sum, const struct service_condition *part);
+void service_health_merge(struct service_health *sum, const struct service_health *part);
 /* Lets all shards pause. */
-void add_service_pause(struct service_condition *c, const struct service *sv, duration pause);
-/* Return a copy whose worst condition is about the requests, or about the data. */
-struct service_condition only_requests(const struct service_condition *c);
-struct service_condition only_data(const struct service_condition *c);
+void service_health_add_pause(struct service_health *c, const struct service *sv, duration pause);
+/* Return a copy whose worst health is about the requests, or about the data. */
+struct service_health service_health_of_requests(const struct service_health *c);
+struct service_health service_health_of_data(const struct service_health *c);
 
 enum moment { MOMENT_NOW, MOMENT_OF_STEP /* pauses aren't over yet */ };
 /*
  * Writes ret[nservices], from the totals of the state, so it is cheap for large files. Without
  * `loads`, nothing is overloaded.
  */
-void find_service_conditions(const struct state *s, struct loads *loads, enum moment moment,
-                             struct service_condition *ret);
+void service_health_find_all(const struct state *s, struct loads *loads, enum moment moment,
+                             struct service_health *ret);
 
 #endif

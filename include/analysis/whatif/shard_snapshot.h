@@ -19,15 +19,15 @@ enum replica_state {
 	REPLICA_STATES
 };
 
-static inline bool serves_nothing(enum replica_state state)
+static inline bool replica_serves_nothing(enum replica_state state)
 {
 	return state >= REPLICA_CUT_OFF;
 }
 
-struct situation {
+struct shard_snapshot {
 	struct outcome outcome;
-	/* with TROUBLE_WAITS, and with what the parts of its service lack in reserve */
-	trouble_set troubles;
+	/* with SHARD_WAITS, and with what the parts of its service lack in reserve */
+	shard_flags flags;
 	struct quorum_count quorum;
 	uint32_t waits_for; /* the dependency that keeps it from working, or NO_SERVICE */
 	uint32_t limited_by; /* the dependency because of which some requests fail, or NO_SERVICE */
@@ -38,23 +38,23 @@ struct situation {
 	uint16_t speakers[2]; /* NO_PEER for none */
 };
 
-/* `why` is the result of explain_shard for a shard of the state. */
-struct situation situation_of(const struct state *s, const struct shard_why *why);
-struct situation situation_of_shard(const struct state *s, uint32_t shard);
-/* Returns a key that shards of the service `sv` only share if their situations are equal. */
-uint64_t situation_key(const struct state *s, const struct service *sv, uint32_t shard);
+/* `why` is the result of state_explain_shard for a shard of the state. */
+struct shard_snapshot snapshot_of(const struct state *s, const struct shard_why *why);
+struct shard_snapshot snapshot_of_shard(const struct state *s, uint32_t shard);
+/* Returns a key that shards of the service `sv` only share if their snapshots are equal. */
+uint64_t snapshot_key(const struct state *s, const struct service *sv, uint32_t shard);
 /* With a replication factor, replica `i` is a machine, which only is up, cut off or down. */
 enum replica_state replica_state_of(const struct state *s, const struct shard_why *why,
-                                    const struct situation *now, uint32_t i);
+                                    const struct shard_snapshot *now, uint32_t i);
 /*
- * Returns a hash of all that a table says about a situation, except for the pause of a shard that
+ * Returns a hash of all that a table says about a snapshot, except for the pause of a shard that
  * accepts writes: that depends on whether its leader has failed.
  */
-uint64_t situation_hash(const struct situation *now);
+uint64_t snapshot_hash(const struct shard_snapshot *now);
 
-static inline enum condition condition_of_situation(const struct situation *now)
+static inline enum health health_of_snapshot(const struct shard_snapshot *now)
 {
-	return condition_of(now->troubles);
+	return health_of(now->flags);
 }
 
 #endif

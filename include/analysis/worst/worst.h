@@ -32,7 +32,7 @@ struct worst_pause {
 	duration length; /* 0 if there is none */
 	uint32_t ndomains;
 	place_id domains[WORST_MAX_SIZE];
-	bool is_accepted; /* set by confirm_pauses() */
+	bool is_accepted; /* set by worst_confirm_pauses() */
 };
 typedef VEC(struct worst_pause) worst_pauses;
 
@@ -60,13 +60,14 @@ void worst_release(struct worst *w);
  * Tries the pauses of one or more searches with all dependencies, and keeps the longest one of up
  * to `top` services. Those that aren't accepted come first. Returns whether it left some untried.
  */
-bool confirm_pauses(struct analysis *a, worst_pauses *pauses, size_t top, bool keeps_accepted);
+bool worst_confirm_pauses(struct analysis *a, worst_pauses *pauses, size_t top,
+                          bool keeps_accepted);
 
 /* Services that a failure breaks in one way. Those that don't need another of them come first. */
 typedef VEC(uint32_t) broken_services;
 
 /* What one of the worst sets does. */
-struct set_damage {
+struct affected_services {
 	uint8_t level;
 	place_id domains[WORST_MAX_SIZE];
 	broken_services stopped; /* writes or reads */
@@ -74,13 +75,14 @@ struct set_damage {
 	broken_services partial; /* some clients */
 	struct forecast_total total; /* of their shards; only what BY_BROKEN_SHARDS counts */
 };
-typedef VEC(struct set_damage) damage_list;
+typedef VEC(struct affected_services) affected_services_list;
 
 /* Adds each set of any target once: those that stop the most shards first. */
-void list_set_damage(struct analysis *a, uint8_t level, const struct worst *w, damage_list *ret);
-/* The order BY_BROKEN_SHARDS. Takes two `struct set_damage`. */
-int most_damage_first(const void *a, const void *b);
-void damage_list_release(damage_list *all);
+void worst_list_affected_services(struct analysis *a, uint8_t level, const struct worst *w,
+                                  affected_services_list *ret);
+/* The order BY_BROKEN_SHARDS. Takes two `struct affected_services`. */
+int worst_impact_first(const void *a, const void *b);
+void affected_services_release(affected_services_list *all);
 
 /* The worst single failures that stop or pause writes of a service because of a dependency. */
 struct write_outages {
@@ -93,7 +95,7 @@ struct write_outages {
 	bool incomplete; /* search limit reached: there may be worse ones */
 };
 /* Adds the failures of a level. Of equally long outages, the first one stays. */
-void add_write_outages(struct analysis *a, uint8_t level, struct write_outages *w);
+void worst_add_write_outages(struct analysis *a, uint8_t level, struct write_outages *w);
 
 /* The failure after which a machine carries the most, or leads the most if loads are unknown. */
 struct busiest_failure {
@@ -107,6 +109,6 @@ typedef VEC(struct busiest_failure) busiest_list;
  * Adds one for each level in `survive` at which some machine gets more than before. `level` is the
  * only one to try, or 0 for all.
  */
-void find_busiest_failures(const struct analysis *a, uint8_t level, busiest_list *ret);
+void worst_find_busiest_failures(const struct analysis *a, uint8_t level, busiest_list *ret);
 
 #endif

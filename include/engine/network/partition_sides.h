@@ -12,6 +12,6 @@
  * Returns NULL if there are no sides: nothing is cut, or some machines reach two others that can't
  * reach each other.
  */
-uint16_t *find_partition_sides(const struct state *s, const domain_id *first, size_t n);
+uint16_t *partition_sides_find(const struct state *s, const domain_id *first, size_t n);
 
 #endif

@@ -63,8 +63,8 @@ struct missing_room { domain_id domain; uint32_t shards; double bytes; };
  * each level. Sets ret_untried[level] to the number of domains that it left out. Returns an array
  * [level][service] that the caller frees. Undone steps of the state are lost.
  */
-struct missing_room *find_missing_room(struct state *s, const bool levels[], uint32_t most,
-                                       uint32_t ret_untried[]);
+struct missing_room *repair_find_missing_room(struct state *s, const bool levels[], uint32_t most,
+                                              uint32_t ret_untried[]);
 /* Returns how full a machine is now. `capacity` is AMOUNT_NONE if it is unknown. */
 struct fullness state_fullness(const struct state *s, domain_id machine);
 

@@ -73,7 +73,7 @@ struct import_options {
 	const char *const *contacts;         /* all servers that the user named for a connection */
 	size_t ncontacts;
 	const struct live_outputs *live;     /* for `can`; otherwise NULL */
-	const struct failed_command *failed; /* each becomes a doubt */
+	const struct failed_command *failed; /* each becomes an unknown */
 	size_t nfailed;
 	/* pods without data are used, too, so that no message says that they are skipped */
 	bool uses_all_pods;
@@ -271,7 +271,7 @@ struct inventory {
 		const char *name;
 	})
 	drain_facts;
-	VEC(struct found_doubt) doubts;      /* all that the exports leave unknown */
+	VEC(struct found_unknown) unknowns;  /* all that the exports leave unknown */
 	/* final, with `in_memory`: what a yes assumes about members, because no output shows it */
 	VEC(const char *) trusted;
 	/* final: a member that seems current stands still, while others have advanced */
@@ -291,7 +291,7 @@ void inventory_init(struct inventory *inv, const struct import_options *options,
                     struct diag_list *diags);
 void inventory_release(struct inventory *inv);
 /* Returns a copy of a text from `inventory.members` in which no machine has a location. */
-const char *members_without_locations(const char *members, struct arena *arena);
+const char *inventory_members_without_locations(const char *members, struct arena *arena);
 /* Completes the inventory after all exports are read. Returns false if there are any errors. */
 bool inventory_finish(struct inventory *inv);
 /*
@@ -303,7 +303,7 @@ void inventory_report_unknown_states(const struct inventory *inv,
                                      struct diag_list *diags);
 /* Returns whether a server has answered as a member, or any machine has its address. */
 bool inventory_knows_server(struct inventory *inv, const char *server);
-/* Removes the doubts about a parameter of a service, because its value is known now. */
+/* Removes the unknowns about a parameter of a service, because its value is known now. */
 void inventory_settle_value(struct inventory *inv, uint32_t service, const char *key);
 /*
  * Returns the position of each shard in the exports. `ret` has room for shards.len - 1 positions.

@@ -33,7 +33,7 @@ typedef VEC(struct found_stop) stop_list;
  * Appends the actions for these replicas. Those of a service must be adjacent, and so must those of
  * a shard. Places have numbers below `nplaces`.
  */
-void find_stops(const struct stoppable_replica *replicas, size_t n, uint32_t nplaces,
+void stops_find(const struct stoppable_replica *replicas, size_t n, uint32_t nplaces,
                 stop_list *ret);
 
 #endif

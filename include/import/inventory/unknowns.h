@@ -15,46 +15,50 @@
 #include "model/unknowns.h"
 
 /*
- * A cause of doubts. In its texts, "[pod is|pods are]" has the words for one and for several, and
+ * A cause of unknowns. In its texts, "[pod is|pods are]" has the words for one and for several, and
  * the number then precedes the text, unless that names {machines} or begins with a placeholder.
  * {file} is the name of the export, {title} that of its system, and {detail} what the reader added.
  */
-struct doubt_form {
+struct unknown_form {
 	const char *id;      /* "pages"; the ID for --assume is then "netbox-pages" */
-	/* READING_NONE for what was skipped, or another one that a file can state. READING_LOCATION is
-	 * about the last level */
-	enum doubt_reading reading;
+	/*
+	 * INTERPRET_NONE for what was skipped, or another one that a file can state. INTERPRET_LOCATION
+	 * is about the last level
+	 */
+	enum interpretation interpretation;
 	const char *text;    /* what is unknown; completes "can't tell, because ..." */
 	const char *run;     /* the command that settles it, or NULL */
 	const char *fix;     /* what else to do, or NULL */
 	/* the finding, if it was released with other words than `text`; "" for no finding */
 	const char *message;
-	/* of the finding; NULL: FL097 for READING_NONE, FL098 for a value or `starts_down`, or FL099 */
+	/*
+	 * of the finding; NULL: FL097 for INTERPRET_NONE, FL098 for a value or `starts_down`, or FL099
+	 */
 	const char *code;
-	bool is_premise;     /* READING_NONE: `text` is what results about its services assume */
-	bool starts_down;    /* READING_STATE: the machines are more likely down than up */
+	bool is_premise;     /* INTERPRET_NONE: `text` is what results about its services assume */
+	bool starts_down;    /* INTERPRET_STATE: the machines are more likely down than up */
 };
 
 struct kind;
 
-struct found_doubt {
-	const struct doubt_form *form;
+struct found_unknown {
+	const struct unknown_form *form;
 	const struct kind *kind;      /* NULL if it is about all exports */
 	const char *relative;         /* of that kind, for {title}; or NULL */
 	uint32_t kind_bit;            /* as in found_machine.up_for; only set by readers */
 	const char *file, *detail;    /* of its first occurrence; can be NULL */
 	struct src_pos pos;
 	uint64_t n;                   /* how often it occurred */
-	uint32_t order;               /* among doubts and notes, by their first occurrence */
+	uint32_t order;               /* among unknowns and notes, by their first occurrence */
 	/* final: machines that have a domain, in the order of domains; none stands for all */
 	VEC(uint32_t) machines;
-	/* the doubt ends if none has shards; final: those that have, and none for READING_MORE */
+	/* the unknown ends if none has shards; final: those that have, and none for INTERPRET_MORE */
 	VEC(uint32_t) services;
-	/* as in struct doubt */
+	/* as in struct unknown */
 	uint32_t spare;
 	bool is_movable;
 	const char *restarts;
-	const char *key, *value;      /* READING_VALUE: what the services have otherwise */
+	const char *key, *value;      /* INTERPRET_VALUE: what the services have otherwise */
 	bool is_lost_by_reference;    /* final: a placement file that refers to the exports lacks it */
 	const char *id, *text, *run, *fix; /* final; the last two can be NULL */
 };

@@ -42,7 +42,8 @@ struct imported {
  * Sets the positions of findings to those of their shard or service in the exports, or to the first
  * export. `m` is NULL if the placement could not be loaded.
  */
-void set_export_positions(const struct imported *i, const struct model *m, struct diag_list *diags);
+void imported_set_positions(const struct imported *i, const struct model *m,
+                            struct diag_list *diags);
 static inline void imported_release(struct imported *i)
 {
 	diag_release(&i->diags);

@@ -6,12 +6,13 @@
 #include "import/placement/from_exports.h"
 
 /* Adds a warning for each setting in an output that isn't as a placement file assumes. */
-void compare_settings(const struct model *m, const struct source *output, struct diag_list *diags);
+void settings_compare_with_outputs(const struct model *m, const struct source *output,
+                                   struct diag_list *diags);
 
 /*
  * Sets what the outputs show in the services of the inventory. They are in the same order in a
  * placement.
  */
-void take_settings_from_outputs(struct exports *e);
+void settings_take_from_outputs(struct exports *e);
 
 #endif

@@ -65,25 +65,26 @@ void kustomizations_above(struct kustomizations *k, const char *path, kustomizat
 void kustomizations_below(struct kustomizations *k, struct kustomization *top,
                           kustomization_list *ret);
 /* Returns whether it is an overlay that no other kustomization includes. */
-bool is_outermost(const struct kustomization *one);
+bool kustomization_is_outermost(const struct kustomization *one);
 /* Lists what may change the resources of a file. `is_built`: Kustomize has done its part. */
-void list_changes(struct kustomizations *k, const char *path, bool is_built,
-                  kustomize_change_list *ret);
+void kustomization_list_changes(struct kustomizations *k, const char *path, bool is_built,
+                                kustomize_change_list *ret);
 /* Returns the variables of all that deploy a file, or NULL. */
-const struct variable_set *list_variables(struct kustomizations *k, const char *path);
+const struct variable_set *kustomization_list_variables(struct kustomizations *k, const char *path);
 /* Returns a path for messages: relative to the working directory, if it is inside. */
-const char *name_of_real_path(struct arena *a, const char *path);
+const char *kustomization_name_of_path(struct arena *a, const char *path);
 void kustomizations_release(struct kustomizations *k);
 
 /* ---- kustomization_file.c ---- */
 
 /* Like yaml_get, but it ignores the case of keys, as Kustomize does. */
-const struct yaml_node *field_of(const struct yaml_node *mapping, const char *name);
+const struct yaml_node *kustomization_field(const struct yaml_node *mapping, const char *name);
 /* Reads the file at `path` of a kustomization. Whatever isn't understood is an obstacle. */
-void read_kustomization(struct arena *a, struct kustomization *ret);
+void kustomization_read(struct arena *a, struct kustomization *ret);
 /* Reads its resources and patches, the first time. What can't be read counts as a workload. */
-enum overlay_content content_of(struct kustomization *one);
+enum overlay_content kustomization_content(struct kustomization *one);
 /* Adds the changes of a mapping with the keys of a kustomization. */
-void read_changes(struct arena *a, const struct yaml_node *mapping, struct kustomization *ret);
+void kustomization_read_changes(struct arena *a, const struct yaml_node *mapping,
+                                struct kustomization *ret);
 
 #endif

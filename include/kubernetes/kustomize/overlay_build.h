@@ -6,7 +6,7 @@
 
 /* ---- overlay_build.c ---- */
 
-bool has_kustomize(void);
+bool kustomize_is_installed(void);
 
 enum build_result { BUILD_DONE, BUILD_FAILED, BUILD_NO_TOOL, BUILD_STOPPED };
 
@@ -14,7 +14,7 @@ enum build_result { BUILD_DONE, BUILD_FAILED, BUILD_NO_TOOL, BUILD_STOPPED };
  * Sets `ret` to the output, or adds the reason of BUILD_FAILED to `why`. Nothing that the overlay
  * includes may have an obstacle.
  */
-enum build_result build_overlay(const struct kustomization *overlay, struct work_limit *work_limit,
+enum build_result overlay_build(const struct kustomization *overlay, struct work_limit *work_limit,
                                 struct source *ret, struct strbuf *why);
 
 /* ---- overlay_inputs.c ---- */
@@ -59,8 +59,8 @@ struct value_origin {
 };
 
 /* Returns the place that has set the value, or else the closest one in its resource. */
-struct value_origin find_origin(const struct origins *o, struct src_pos pos);
+struct value_origin origins_find(const struct origins *o, struct src_pos pos);
 /* Returns the closest place in a manifest, even if a kustomization overrides its value. */
-struct value_origin find_in_manifests(const struct origins *o, struct src_pos pos);
+struct value_origin origins_find_in_manifests(const struct origins *o, struct src_pos pos);
 
 #endif

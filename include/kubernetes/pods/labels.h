@@ -16,7 +16,7 @@ struct label {
 };
 
 /* Adds a label before `rest`. */
-const struct label *new_label(struct arena *a, const char *key, const char *value,
+const struct label *label_new(struct arena *a, const char *key, const char *value,
                               const struct label *rest);
 /* The value of a label, or NULL. */
 const char *label_value(const struct label *labels, const char *key);
@@ -43,9 +43,10 @@ extern const char *const match_operator_names[MATCH_UNKNOWN];
 /* Returns MATCH_UNKNOWN for other names, and for NULL. */
 enum match_operator match_operator_named(const char *name);
 /* Returns the expression for an entry of matchLabels, before `rest`. */
-struct match_expression *new_equality(struct arena *a, const char *key, const char *value,
-                                      struct match_expression *rest);
-bool expression_matches(const struct match_expression *e, const struct label *labels);
+struct match_expression *match_expression_equality(struct arena *a, const char *key,
+                                                   const char *value,
+                                                   struct match_expression *rest);
+bool match_expression_holds(const struct match_expression *e, const struct label *labels);
 bool selector_matches(const struct selector *s, const struct label *labels);
 
 #endif

@@ -41,12 +41,12 @@ void pod_system_add_labels(struct pod_system *system, const struct label *labels
 void container_release(struct container *container);
 
 /* Returns whether a configuration shows that the pods of a system don't vote. */
-bool turns_votes_off(const struct pod_signs *signs, const char *configuration);
+bool pod_config_turns_votes_off(const struct pod_signs *signs, const char *configuration);
 /*
  * Returns the name of the group that a workload forms with those for other zones: "ingester" for
  * "ingester-zone-a". Returns NULL if its system has no such groups, or if it belongs to none.
  */
-const char *group_of_workload(struct arena *a, const struct pod_signs *signs, const char *workload,
-                              const struct label *labels);
+const char *workload_group(struct arena *a, const struct pod_signs *signs, const char *workload,
+                           const struct label *labels);
 
 #endif

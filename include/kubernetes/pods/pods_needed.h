@@ -15,13 +15,13 @@ struct data_copies {
 	bool ignores_zones;            /* the system is known to put them on any pods */
 	bool is_complete;              /* nothing else decides which pods have which data */
 	const char *source;            /* "max-replicas = 1"; NULL for the system's default */
-	const char *remedy;            /* how to let it lose more pods, or NULL */
+	const char *fix;               /* how to let it lose more pods, or NULL */
 };
 
 /* Returns what a system has by default. Its quorum is 0 if that isn't known. */
-struct data_copies usual_copies_of(struct pod_product product);
+struct data_copies pods_usual_copies(struct pod_product product);
 /* Whether any pods that fail together can have copies of the same data. */
-bool can_be_any_pods(const struct data_copies *data, uint32_t replicas, bool zone_fails);
+bool pods_can_share_copies(const struct data_copies *data, uint32_t replicas, bool zone_fails);
 /* Returns how many pods have to be up for their votes. */
 uint32_t pods_for_votes(enum member_need need, uint32_t replicas);
 /*
@@ -38,6 +38,6 @@ uint32_t pods_for_copies(const struct data_copies *data, uint32_t replicas, uint
 struct data_copies erasure_set_of(struct arena *a, uint32_t servers, uint32_t drives,
                                   const char *class);
 /* Replaces `data` by a weaker pool, if a container names the servers and drives of one. */
-void add_erasure_sets(struct arena *a, const struct container *c, struct data_copies *data);
+void erasure_sets_add(struct arena *a, const struct container *c, struct data_copies *data);
 
 #endif

@@ -18,13 +18,13 @@ enum pod_keeper {
 /* `kind` is that of a workload or of a pod's owner, and needs no NUL. `len` is 0 without one. */
 enum pod_keeper pod_keeper_of(const char *kind, size_t len);
 
-static inline bool is_replaced_at_once(enum pod_keeper keeper)
+static inline bool pod_is_replaced_at_once(enum pod_keeper keeper)
 {
 	return keeper == KEPT_BY_COUNT || keeper == KEPT_AS_TASK;
 }
 
 /* A drain doesn't evict such pods, and they start on no other node. */
-static inline bool is_bound_to_node(enum pod_keeper keeper)
+static inline bool pod_is_bound_to_node(enum pod_keeper keeper)
 {
 	return keeper == KEPT_ON_EACH_NODE || keeper == KEPT_BY_NODE;
 }

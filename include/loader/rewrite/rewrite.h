@@ -60,7 +60,7 @@ bool rewrite_edited(const struct source *source, const struct model *m,
 bool rewrite_change(const struct source *source, const struct model *m,
                     const struct model_change *change, struct rewritten *ret, struct strbuf *why);
 /* Returns what change_model() needs to edit and load a source, which it borrows. */
-struct model_text text_of_model(const struct source *source);
+struct model_text rewrite_text_of_model(const struct source *source);
 /*
  * Like rewrite_edited() for moves, which are skipped if they can't be written. Each replica moves
  * only once.

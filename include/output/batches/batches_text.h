@@ -12,13 +12,14 @@ struct batches_facts {
 };
 
 /* Adds a row for each batch, what to do first, and the domains that can't be drained. */
-void answer_batches(struct answer_form *a, const struct batches_facts *f);
+void batches_describe(struct document *doc, const struct batches_facts *f);
 
-/* ---- parts of it. The texts belong to the answer. ---- */
+/* ---- parts of it. The texts belong to the document. ---- */
 
 /* Returns "all of az-1a, n7 and 3 more". */
-const char *name_batch(struct answer_form *a, uint8_t level, const struct batch *b);
+const char *batch_name(struct document *doc, uint8_t level, const struct batch *b);
 /* Returns why a domain can't be drained: "redis would stop". */
-const char *why_undrainable(struct answer_form *a, struct engine *e, const struct undrainable *u);
+const char *batches_why_undrainable(struct document *doc, struct engine *e,
+                                    const struct undrainable *u);
 
 #endif

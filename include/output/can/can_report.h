@@ -47,7 +47,7 @@ struct can_report {
 	bool several_files; /* `file` is a list of names, quoted for a shell */
 	bool from_exports;  /* the leaders are those of a running cluster */
 	const struct maintenance_question *question;
-	const struct maintenance_answer *answer;
+	const struct maintenance_result *result;
 	const struct export_status *now; /* what was already down, or NULL */
 	const struct live_source *live;  /* NULL for files */
 	const struct seen_member *members;

@@ -6,6 +6,6 @@
 #include "yaml/source.h"
 
 /* Returns the oldest export among the files of a source. Its name is NULL if all are fresh. */
-struct old_export find_old_export(const struct source *source);
+struct old_export export_find_oldest(const struct source *source);
 
 #endif

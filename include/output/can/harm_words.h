@@ -13,11 +13,11 @@ void sb_add_question(struct strbuf *sb, const struct maintenance_question *q, bo
 
 /* Adds the full explanation of one harm, or nothing if the harm explains itself. */
 void sb_add_why_harmed(struct strbuf *sb, const struct state *after, const struct harmed_shard *h);
-/* Adds what would happen under the reading of a doubt: "kafka would stop". */
-void sb_add_doubted_harm(struct strbuf *sb, const struct maintenance_question *q,
-                         const struct doubt *d, const struct doubted_harm *h);
+/* Adds what would happen under the interpretation of an unknown: "kafka would stop". */
+void sb_add_possible_harm(struct strbuf *sb, const struct maintenance_question *q,
+                          const struct unknown *u, const struct possible_harm *h);
 
 /* Adds the line `first` for leaders that can hand over, with the command. */
-void answer_add_handover(struct answer_form *a, const struct leader_handover *h);
+void document_add_handover(struct document *doc, const struct leader_handover *h);
 
 #endif

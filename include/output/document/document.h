@@ -1,5 +1,5 @@
 /*
- * document - an answer as data: a headline, a table and labeled lines.
+ * document - a document as data: a headline, a table and labeled lines.
  *
  *	no: zone-a can't be drained. 2 services would stop.
  *
@@ -10,18 +10,18 @@
  *	  first:    move sessions from a4 to c2
  *	  instead:  zone-b, zone-c or ireland
  *
- * Commands fill in the parts, and answer_lay_out() arranges them for a terminal, a pane or a page.
- * Each text is a whole template for sb_add_phrase(), with names and numbers in its slots. Two facts
- * are two lines, and no line repeats what the table shows.
+ * Commands fill in the parts, and document_lay_out() arranges them for a terminal, a pane or a
+ * page. Each text is a whole template for sb_add_phrase(), with names and numbers in its slots. Two
+ * facts are two lines, and no line repeats what the table shows.
  *
- *	CLEANUP(answer_release) struct answer_form a = {.model = m};
+ *	CLEANUP(document_release) struct document a = {.model = m};
  *
- *	answer_headline(&a, "no", TONE_BAD, "{place %u} can't be drained.", place);
- *	answer_headings(&a, "Service", "Quorum", "Then");
- *	answer_row(&a);
- *	answer_cell(&a, TONE_PLAIN, "{service %u}", service);
+ *	document_headline(&a, "no", TONE_BAD, "{place %u} can't be drained.", place);
+ *	document_headings(&a, "Service", "Quorum", "Then");
+ *	document_row(&a);
+ *	document_cell(&a, TONE_PLAIN, "{service %u}", service);
  *	...
- *	answer_line(&a, LABEL_FIRST, "move {shard %u} to {place %u}", shard, to);
+ *	document_line(&a, LABEL_FIRST, "move {shard %u} to {place %u}", shard, to);
  */
 #ifndef OUTPUT_DOCUMENT_DOCUMENT_H
 #define OUTPUT_DOCUMENT_DOCUMENT_H
@@ -39,7 +39,7 @@ enum tone {
 };
 
 /* Lines appear in this order: the causes, what to do, the consequences, and the premises. */
-enum answer_label {
+enum document_label {
 	LABEL_DOWN_ALREADY, /* what was down before the question */
 	LABEL_BEHIND,       /* members that are up, but haven't caught up */
 	LABEL_NO_EFFECT,    /* an action that changed nothing */
@@ -47,7 +47,7 @@ enum answer_label {
 	LABEL_GONE, /* data that has no copy left */
 	LABEL_STAYS_DOWN,
 	LABEL_MISSED,       /* requirements */
-	LABEL_IN_DOUBT,
+	LABEL_UNCERTAIN,
 	LABEL_WHY,
 	LABEL_UNKNOWN,  /* what could change the answer */
 	LABEL_RISK,     /* what could happen */
@@ -77,103 +77,104 @@ enum answer_label {
 	LABEL_TERMS, /* what a column means */
 	LABEL_SOURCE,
 	LABEL_MORE,  /* where to find what isn't shown */
-	ANSWER_LABELS
+	DOCUMENT_LABELS
 };
-extern const char *const answer_labels[ANSWER_LABELS];
+extern const char *const document_labels[DOCUMENT_LABELS];
 
-/* All texts are sanitized, and belong to the answer. */
-struct answer_cell { const char *text; enum tone tone; };
+/* All texts are sanitized, and belong to the document. */
+struct document_cell { const char *text; enum tone tone; };
 
-enum { MOST_ANSWER_COLUMNS = 8 };
-struct answer_row {
-	struct answer_cell cells[MOST_ANSWER_COLUMNS];
+enum { MAX_DOCUMENT_COLUMNS = 8 };
+struct document_row {
+	struct document_cell cells[MAX_DOCUMENT_COLUMNS];
 	uint8_t ncells; /* a single cell runs across the table: "and 37 more: no spare" */
 	uint8_t depth;  /* rows above 0 follow from the last row with a smaller depth */
 	bool is_part;   /* it is a part of that row, and doesn't wait for it */
 };
 
-struct answer_line {
-	enum answer_label label;
+struct document_line {
+	enum document_label label;
 	const char *subject; /* what the line is about, in a column of its own; or NULL */
 	const char *text;    /* may be empty if there is a command */
 	const char *command; /* to paste, so it never wraps; or NULL */
 	bool is_detail;      /* it belongs to the line before it, and is indented */
 	bool is_instruction; /* it is a part of a procedure, and stays even if it repeats a line */
-	bool is_pinned;      /* see answer_pin_lines() */
+	bool is_pinned;      /* see document_pin_lines() */
 	uint32_t rows_above; /* if it is pinned */
 };
 
-/* An answer with only a model is empty. Each part is optional. */
-struct answer_form {
+/* A document with only a model is empty. Each part is optional. */
+struct document {
 	const struct model *model; /* of the names in the templates; NULL if they have none */
 	const char *verdict;       /* the first words, before a colon */
 	enum tone tone;            /* of the verdict */
 	const char *headline;
-	struct answer_row headings;
+	struct document_row headings;
 	uint8_t right_aligned;     /* 1 << column, for numbers */
 	uint8_t wrapping;          /* 1 << column, for lists: they wrap so that the table fits */
 	bool is_verbose;           /* lists and tables are complete */
 	duration pause_limit;      /* --pause, if positive: estimates aren't rounded across it */
-	VEC(struct answer_row) rows;
-	VEC(struct answer_line) lines;
+	VEC(struct document_row) rows;
+	VEC(struct document_line) lines;
 	struct arena arena;
 };
-void answer_release(struct answer_form *a);
+void document_release(struct document *doc);
 
 /* ---- document.c: filling it in ---- */
 
 /* `verdict` may be NULL. */
 __attribute__((format(printf, 4, 5)))
-void answer_headline(struct answer_form *a, const char *verdict, enum tone tone, const char *fmt,
-                     ...);
+void document_headline(struct document *doc, const char *verdict, enum tone tone, const char *fmt,
+                       ...);
 
-#define answer_headings(a, ...) answer_headings_of((a), (const char *const[]){__VA_ARGS__, NULL})
+#define document_headings(a, ...) \
+	document_headings_of((a), (const char *const[]){__VA_ARGS__, NULL})
 /* `titles` ends with NULL. */
-void answer_headings_of(struct answer_form *a, const char *const *titles);
+void document_headings_of(struct document *doc, const char *const *titles);
 /* Begins a row. The result is valid until the next row begins. */
-struct answer_row *answer_row(struct answer_form *a);
+struct document_row *document_row(struct document *doc);
 /* Adds a cell to the last row. */
 __attribute__((format(printf, 3, 4)))
-void answer_cell(struct answer_form *a, enum tone tone, const char *fmt, ...);
+void document_cell(struct document *doc, enum tone tone, const char *fmt, ...);
 
 /* Adds a line. Lines with the same label keep their order. */
 __attribute__((format(printf, 3, 4)))
-void answer_line(struct answer_form *a, enum answer_label label, const char *fmt, ...);
+void document_line(struct document *doc, enum document_label label, const char *fmt, ...);
 /* Adds a line that belongs to the last one, such as a further step of a fix. */
 __attribute__((format(printf, 2, 3)))
-void answer_detail(struct answer_form *a, const char *fmt, ...);
+void document_detail(struct document *doc, const char *fmt, ...);
 /* These give the last line a subject, or a command. */
 __attribute__((format(printf, 2, 3)))
-void answer_subject(struct answer_form *a, const char *fmt, ...);
+void document_subject(struct document *doc, const char *fmt, ...);
 __attribute__((format(printf, 2, 3)))
-void answer_command(struct answer_form *a, const char *fmt, ...);
+void document_command(struct document *doc, const char *fmt, ...);
 
 /*
  * Lines usually follow the table, sorted by label. This keeps those added so far in their order and
  * in their place: below the last row, or above the table if it has no rows yet. The table must not
  * have wrapping columns.
  */
-void answer_pin_lines(struct answer_form *a);
+void document_pin_lines(struct document *doc);
 
 /* Returns how many of `n` items to show, if `most` are usually enough. */
-size_t answer_limit(const struct answer_form *a, size_t n, size_t most);
-/* Returns a sanitized text for a slot of another template. It belongs to the answer. */
+size_t document_limit(const struct document *doc, size_t n, size_t most);
+/* Returns a sanitized text for a slot of another template. It belongs to the document. */
 __attribute__((format(printf, 2, 3)))
-const char *answer_text(struct answer_form *a, const char *fmt, ...);
+const char *document_text(struct document *doc, const char *fmt, ...);
 /* The same for a list of places, services or shards: "a, b and 3 more". */
-const char *answer_list(struct answer_form *a, const uint32_t *ids, size_t n, size_t most,
-                        add_item_fn *add);
+const char *document_list(struct document *doc, const uint32_t *ids, size_t n, size_t most,
+                          add_item_fn *add);
 /* The same for alternatives: "a, b or c". It leaves out those after the first `most`. */
-const char *answer_choices(struct answer_form *a, const uint32_t *ids, size_t n, size_t most,
-                           add_item_fn *add);
+const char *document_choices(struct document *doc, const uint32_t *ids, size_t n, size_t most,
+                             add_item_fn *add);
 
 /* Sorts the lines that aren't pinned by label, and removes needless repetitions among them. */
-void answer_order_lines(struct answer_form *a);
+void document_order_lines(struct document *doc);
 
 /* ---- document_layout.c ---- */
 
-/* Takes the pieces of a laid-out answer, from left to right and from top to bottom. */
-struct answer_output {
+/* Takes the pieces of a laid-out document, from left to right and from top to bottom. */
+struct document_output {
 	void (*put)(void *context, enum tone tone, const char *text, size_t len);
 	void (*end_line)(void *context);
 	void *context;
@@ -184,6 +185,6 @@ struct answer_output {
 };
 
 /* Long texts wrap below their own start. Columns that don't fit continue on the next line. */
-void answer_lay_out(struct answer_form *a, const struct answer_output *out);
+void document_lay_out(struct document *doc, const struct document_output *out);
 
 #endif

@@ -7,8 +7,8 @@
 enum column_content { COLUMN_OF_WORDS, COLUMN_OF_AMOUNTS }; /* words wrap, amounts align right */
 
 /* Adds a column to the table. `title` is sanitized. */
-void answer_column(struct answer_form *a, enum column_content content, const char *title);
+void document_column(struct document *doc, enum column_content content, const char *title);
 /* Ends a shortened table with "and 3 more links", and says that --verbose has them. */
-void answer_add_rest(struct answer_form *a, size_t n, const char *one, const char *many);
+void document_add_rest(struct document *doc, size_t n, const char *one, const char *many);
 
 #endif

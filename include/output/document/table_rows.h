@@ -1,4 +1,4 @@
-/* table_rows - lays out the table of an answer row by row, with any number of columns. */
+/* table_rows - lays out the table of a document row by row, with any number of columns. */
 #ifndef OUTPUT_DOCUMENT_TABLE_ROWS_H
 #define OUTPUT_DOCUMENT_TABLE_ROWS_H
 
@@ -11,7 +11,7 @@ struct column_layout {
 };
 
 /* Writes `n` cells below their headings, and leaves their texts empty. */
-void lay_out_row(const struct answer_output *out, const struct column_layout *columns,
-                 struct answer_cell *cells, size_t n);
+void document_lay_out_row(const struct document_output *out, const struct column_layout *columns,
+                          struct document_cell *cells, size_t n);
 
 #endif

@@ -19,15 +19,15 @@ void sb_add_slide_question_heading(struct strbuf *sb, const struct model *m,
                                    struct slide_question q);
 
 struct choice_words { const char *word, *meaning; };
-unsigned count_choices(enum question_topic topic);
-const struct choice_words *words_of_choice(enum question_topic topic, unsigned choice);
+unsigned question_count_choices(enum question_topic topic);
+const struct choice_words *question_choice_words(enum question_topic topic, unsigned choice);
 
 /* Adds "maybe", "partly: reads only", or a time such as "24 h". */
 void sb_add_expected(struct strbuf *sb, const struct state *s, uint32_t service,
-                     enum question_topic topic, struct expected is);
+                     enum question_topic topic, struct expected_answer is);
 
 /* Fills in the plan as `revive` does, without the procedures and settings for operators. */
-void answer_plan_of_slide(struct answer_form *a, const struct state *s,
+void lesson_describe_plan(struct document *doc, const struct state *s,
                           const struct recovery_plan *plan);
 
 #endif

@@ -11,9 +11,9 @@
 #include "output/format.h"
 #include "sql/journal/journal.h"
 
-void explorations_print(FILE *out, enum format format, const session_list *all);
+void log_print_sessions(FILE *out, enum format format, const session_list *all);
 /* Prints the steps, a command that repeats them, and how the file has changed since. */
-void exploration_print(FILE *out, enum format format, const struct saved_session *e);
+void log_print_session(FILE *out, enum format format, const struct saved_session *e);
 
 /*
  * Adds a command line such as "faultline whatif a.yaml kill eu-1", quoted for a shell and clean.

@@ -7,7 +7,7 @@
 #include "output/document/document.h"
 
 /* The table has the steps of the first set. The other sets are `instead` lines. */
-void answer_revivals(struct answer_form *a, const struct state *s, const struct revivals *r,
+void revive_describe(struct document *doc, const struct state *s, const struct revivals *r,
                      const struct recovery_plan *plan);
 
 #endif

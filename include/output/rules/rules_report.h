@@ -8,7 +8,7 @@
 #include "output/format.h"
 
 void rules_print(FILE *out, enum format format);
-/* Prints the meaning, an example and the remedy. */
+/* Prints the meaning, an example and the fix. */
 void rule_text(FILE *out, const struct rule *r);
 
 #endif

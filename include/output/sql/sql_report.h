@@ -14,9 +14,9 @@
 enum rows_format { ROWS_TABLE, ROWS_CSV, ROWS_JSON };
 
 /* Runs a query and prints its rows, also those before an error. See sql_run. */
-enum sql_end rows_print(FILE *out, enum rows_format format, const char *file,
-                        const struct sql_limits *limits, struct sql_query *query,
-                        struct sql_answer *ret, struct sql_problem *ret_problem);
+enum sql_end sql_print_rows(FILE *out, enum rows_format format, const char *file,
+                            const struct sql_limits *limits, struct sql_query *query,
+                            struct sql_result *ret, struct sql_problem *ret_problem);
 
 /* Adds a value as tables show it: clean, and "-" for NULL. */
 void sb_add_sql_value(struct strbuf *sb, const struct sql_value *v);
@@ -28,7 +28,7 @@ void sb_add_sql_value(struct strbuf *sb, const struct sql_value *v);
 void sb_add_sql_problem(struct strbuf *sb, const char *text, const struct sql_problem *p);
 
 /* Lists the tables with their columns, types and descriptions, as JSON or else as text. */
-void tables_print(FILE *out, enum rows_format format, const struct sql_relation *relations,
-                  size_t n);
+void sql_print_tables(FILE *out, enum rows_format format, const struct sql_relation *relations,
+                      size_t n);
 
 #endif

@@ -7,14 +7,14 @@
 #include "loader/rewrite/rewrite.h"
 
 /* Writes the complete main file with the changes. */
-void moves_yaml(FILE *out, const struct source *source, const struct rewritten *r);
+void patch_print_yaml(FILE *out, const struct source *source, const struct rewritten *r);
 /*
  * Writes a unified diff of all changed files, for `git apply` or `patch -p1`. Returns the directory
  * to apply it in, for the caller to free: NULL for the working directory, or if that doesn't
  * contain all of the files, the innermost one that does, as a path without links.
  */
-char *moves_patch(FILE *out, const struct source *source, const struct rewritten *r);
+char *patch_print_moves(FILE *out, const struct source *source, const struct rewritten *r);
 /* Writes only the hunks of one file, whose old text is `s`. */
-void print_file_hunks(FILE *out, const struct source *s, const struct rewritten_file *f);
+void patch_print_file_hunks(FILE *out, const struct source *s, const struct rewritten_file *f);
 
 #endif

@@ -12,10 +12,10 @@ typedef VEC(struct unwritten_moves) unwritten_list;
  * in order. Shards must be named TOPIC-PARTITION, and domains must end with the broker id. Adds all
  * other shards to `ret_left`.
  */
-void members_kafka(FILE *out, const struct model *m, const changed_shards *changed,
-                   unwritten_list *ret_left);
+void reassignment_print_members(FILE *out, const struct model *m, const changed_shards *changed,
+                                unwritten_list *ret_left);
 /* The same for moves. */
-void moves_kafka(FILE *out, const struct model *m, const struct replica_move *moves, size_t nmoves,
-                 unwritten_list *ret_left);
+void reassignment_print_moves(FILE *out, const struct model *m, const struct replica_move *moves,
+                              size_t nmoves, unwritten_list *ret_left);
 
 #endif

@@ -17,26 +17,26 @@ struct suggest_facts {
  * Fills `moves` with the headline, the moves and their side effects. `obstacles` gets a row for
  * each service that moves can't fix, and the changes that help.
  */
-void answer_suggestions(const struct suggest_facts *f, struct answer_form *moves,
-                        struct answer_form *obstacles);
+void suggest_describe(const struct suggest_facts *f, struct document *moves,
+                      struct document *obstacles);
 /* Adds only the lines that every format has. They have no subjects. */
-void answer_suggest_warnings(const struct suggest_facts *f, struct answer_form *a);
+void suggest_describe_warnings(const struct suggest_facts *f, struct document *doc);
 
 /* ---- suggest_obstacles.c ---- */
 
 /* Fills the second form. Returns how many services need a change of their own. */
-uint32_t answer_obstacles(const struct suggest_facts *f, struct answer_form *a);
+uint32_t suggest_describe_obstacles(const struct suggest_facts *f, struct document *doc);
 
 /*
  * Lists the advice for what is missed after the moves, each piece once. It takes NO_SERVICE, too.
  */
 typedef VEC(struct advice) suggested_advice;
-void list_suggested_advice(const struct suggestions *s, uint32_t service, suggested_advice *ret);
+void suggest_list_advice(const struct suggestions *s, uint32_t service, suggested_advice *ret);
 /*
  * These are about a finding in `missed`: its service or NO_SERVICE, "survive: az", and the reason.
  */
-uint32_t service_of_finding(const struct model *m, const struct diag *d);
-void sb_add_missed_goal(struct strbuf *sb, const struct diag *d);
-const char *why_still_missed(const struct diag *d);
+uint32_t suggest_service_of_finding(const struct model *m, const struct diag *d);
+void sb_add_unmet_requirement(struct strbuf *sb, const struct diag *d);
+const char *suggest_why_still_missed(const struct diag *d);
 
 #endif

@@ -9,33 +9,34 @@
 #include "base/strbuf.h"
 #include "output/document/document.h"
 
-/* The returned texts belong to the answer. */
+/* The returned texts belong to the document. */
 
 /* Returns a reason such as "it has only 1 replica". */
-const char *why_moves_fail(struct answer_form *a, const struct infeasibility *d);
+const char *suggest_why_moves_fail(struct document *doc, const struct infeasibility *d);
 /* Returns the alternative for shards with `can_wait`. */
-const char *advise_waiting(const struct state *start);
+const char *suggest_advise_waiting(const struct state *start);
 
 /* For formats that have one string: the requirements with the reason. */
 void sb_add_dead_end(struct strbuf *sb, const struct model *m, const struct infeasibility *d);
 
 /* Adds the moves of a shard: "a1 to d2, b1 to c4". */
-void sb_add_moves(struct strbuf *sb, const struct model *m, const struct shard_moves *g);
+void sb_add_moves(struct strbuf *sb, const struct model *m, const struct shard_moves *moves);
 
 /*
  * Returns what must be back before the requirements are met, such as "n1", or NULL. Replicas stay
  * on domains that are shut down or cut off in this state. `moves` is NULL for none.
  */
-const char *name_awaited(struct answer_form *a, const struct state *s,
-                         const struct suggestions *moves);
+const char *suggest_name_awaited(struct document *doc, const struct state *s,
+                                 const struct suggestions *moves);
 /* Adds " when n1 is back" for it. */
 void sb_add_wait_for_drained(struct strbuf *sb, const struct state *s,
                              const struct suggestions *moves);
 
 /* Adds requirement `i`, such as "survive: 2 rack". Those of `spread` come first. */
-void sb_add_goal(struct strbuf *sb, const struct model *m, const struct goal_list *g, uint32_t i);
+void sb_add_suggest_requirement(struct strbuf *sb, const struct model *m,
+                                const struct requirement_list *g, uint32_t i);
 /* Returns them without quotes, for a table, or "-". */
-const char *list_goals(struct answer_form *a, const struct goal_list *g);
+const char *suggest_list_requirements(struct document *doc, const struct requirement_list *g);
 
 /* Adds "writes take 80 ms instead of 1.5 ms". */
 void sb_add_latency_change(struct strbuf *sb, const struct model *m,

@@ -29,9 +29,9 @@ void whatif_json(FILE *out, const char *file, struct state *s, const struct step
 struct state_after_steps { const struct state *state; const struct step *steps; size_t nsteps; };
 
 /* Print which shards differ between two states of the same engine, and why. */
-void against_text(FILE *out, const struct state_after_steps *a, const struct state_after_steps *b,
-                  struct text_look look);
-void against_json(FILE *out, const char *file, const struct state_after_steps *a,
-                  const struct state_after_steps *b);
+void whatif_against_text(FILE *out, const struct state_after_steps *a,
+                         const struct state_after_steps *b, struct text_look look);
+void whatif_against_json(FILE *out, const char *file, const struct state_after_steps *a,
+                         const struct state_after_steps *b);
 
 #endif

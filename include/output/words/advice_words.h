@@ -8,9 +8,9 @@
 typedef VEC(struct diag_line) advice_lines;
 
 /* Lists what to do, without labels: "move db from a1 to b1". The last line may count the rest. */
-void list_advice_steps(struct arena *arena, const struct advice *a, size_t most, advice_lines *ret);
+void advice_list_steps(struct arena *arena, const struct advice *a, size_t most, advice_lines *ret);
 /* Lists how it is done, what it costs and what remains, with these labels. */
-void list_advice_notes(struct arena *arena, const struct advice *a, advice_lines *ret);
+void advice_list_notes(struct arena *arena, const struct advice *a, advice_lines *ret);
 /* Adds both on one line, for formats that have a single text. */
 void sb_add_advice(struct strbuf *sb, const struct advice *a);
 /* Adds "set 'w: majority' for db". */
@@ -23,8 +23,8 @@ void sb_add_advice_options(struct strbuf *sb, const struct advice *a);
 struct advice advice_on_listed_machines(struct arena *arena, const struct advice *a);
 
 /* Copies a set into a finding, with its lines, its `hint` and its `alternative`. */
-void set_advice_of_finding(struct arena *arena, const struct advice_set *set, struct diag *d);
+void advice_attach_to_finding(struct arena *arena, const struct advice_set *set, struct diag *d);
 /* Adds the notes as details of the last line. */
-void answer_add_advice_notes(struct answer_form *form, const struct advice *a);
+void document_add_advice_notes(struct document *doc, const struct advice *a);
 
 #endif

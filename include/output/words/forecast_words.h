@@ -31,21 +31,21 @@ void sb_add_hurt_shards(struct strbuf *sb, const struct model *m,
 
 /* ---- a service ---- */
 
-/* Adds the word for its worst condition: "READ-ONLY", "waits for vault". */
+/* Adds the word for its worst health: "READ-ONLY", "waits for vault". */
 void sb_add_service_word(struct strbuf *sb, const struct model *m,
-                         const struct service_condition *c, enum mood mood);
+                         const struct service_health *c, enum mood mood);
 /* Adds what follows that word: " in 2 of 6 partitions, may lose 1 s". */
 void sb_add_service_extent(struct strbuf *sb, const struct model *m, uint32_t service,
-                           const struct service_condition *c, enum mood mood, int cells);
+                           const struct service_health *c, enum mood mood, int cells);
 /* Adds both as a forecast, or NO_CHANGE, or "runs again". */
 void sb_add_service_change(struct strbuf *sb, const struct model *m, uint32_t service,
                            const struct service_change *change, int cells);
 
 /*
  * Adds the count of a headline for what is new: "2 services would stop". Returns the worst new
- * problem, or else adds nothing and returns CONDITION_RUNNING. `all`: [nservices]
+ * problem, or else adds nothing and returns HEALTH_RUNNING. `all`: [nservices]
  */
-enum condition sb_add_new_problems(struct strbuf *sb, const struct model *m,
-                                   const struct service_change *all);
+enum health sb_add_new_problems(struct strbuf *sb, const struct model *m,
+                                const struct service_change *all);
 
 #endif

@@ -13,7 +13,7 @@ void sb_add_leads(struct strbuf *sb, const struct model *m, domain_id machine,
                   const struct machine_load *load);
 
 /* Returns whether the load of a machine that is up has changed. */
-bool has_load_changed(const struct model *m, const struct machine_load *machines);
+bool load_has_changed(const struct model *m, const struct machine_load *machines);
 
 /* What a machine must carry: after a failure, after a step of the user, or with a suggestion */
 enum load_mood { LOAD_MUST, LOAD_WOULD, LOAD_STILL };

@@ -12,7 +12,7 @@ void sb_add_name(struct strbuf *sb, const struct model *m, str_id name);
 void sb_add_name_of_service(struct strbuf *sb, const struct model *m, uint32_t service);
 void sb_add_name_of_shard(struct strbuf *sb, const struct model *m, uint32_t shard);
 /* Returns whether the name of a shard alone could be taken for another service, or its shard. */
-bool is_shard_name_ambiguous(const struct model *m, uint32_t shard);
+bool shard_name_is_ambiguous(const struct model *m, uint32_t shard);
 /* Returns the name of a level, or "shared". It isn't sanitized. */
 static inline const char *level_label(const struct model *m, uint8_t level)
 {
@@ -26,7 +26,7 @@ void sb_add_place_level(struct strbuf *sb, const struct model *m, place_id p, bo
 /* Adds the shortest end of the path that is unique: "dc-b/rack-1". */
 void sb_add_place(struct strbuf *sb, const struct model *m, place_id p);
 /* Appends the name of a domain. One that could be read as a word or a number gets its level. */
-void add_plain_place(struct strbuf *sb, const struct model *m, place_id p);
+void sb_add_plain_place(struct strbuf *sb, const struct model *m, place_id p);
 /* Adds "a, b and 3 more", with at most `most` places, services or shards. `add` writes each. */
 typedef void add_item_fn(struct strbuf *sb, const struct model *m, uint32_t id);
 void sb_add_list_of(struct strbuf *sb, const struct model *m, const uint32_t *ids, size_t n,

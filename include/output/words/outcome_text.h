@@ -19,59 +19,60 @@ enum row_tense {
 	TENSE_THEN, /* Then instead of Now, with long pauses. Data only if some isn't safe */
 };
 /* Adds the services that are affected, the worst first. Each stands below the one it waits for. */
-void answer_add_outcome_rows(struct answer_form *a, const struct outcome_table *t,
-                             enum row_tense tense, enum detail detail);
+void document_add_outcome_rows(struct document *doc, const struct outcome_table *t,
+                               enum row_tense tense, enum detail detail);
 /* Adds "search" or "masters of search", so that it can begin a line of a CI log. */
 void sb_add_row_name(struct strbuf *sb, const struct model *m, uint32_t service);
 /* Returns "sessions", "orders-37", "orders, 6 partitions" or "orders, 2 of 6 partitions". */
-const char *answer_name_of_line(struct answer_form *a, const struct outcome_line *line);
+const char *document_name_of_line(struct document *doc, const struct outcome_line *line);
 
 /* ---- line_subjects.c ---- */
 
 /* Adds labeled lines without a subject that are about one line of the table, or nothing. */
-typedef void explain_line_fn(struct answer_form *about, const struct outcome_table *t,
+typedef void explain_line_fn(struct document *about, const struct outcome_table *t,
                              const struct outcome_line *line, const void *context);
 /*
  * Explains each line of the table, the worst first, with its name as the subject. Lines with the
  * same explanation share it.
  */
-void answer_explain_lines(struct answer_form *a, const struct outcome_table *t,
-                          explain_line_fn *explain, const void *context, enum detail detail);
+void document_explain_lines(struct document *doc, const struct outcome_table *t,
+                            explain_line_fn *explain, const void *context, enum detail detail);
 /* For a screen that says elsewhere what all lines are about. */
-void answer_remove_subjects(struct answer_form *a);
+void document_remove_subjects(struct document *doc);
 
 /* ---- cause_lines.c ---- */
 
 /* Adds `why` for the problems that their rows don't explain. */
-void answer_add_causes(struct answer_form *a, const struct outcome_table *t, enum detail detail);
+void document_add_causes(struct document *doc, const struct outcome_table *t, enum detail detail);
 /* Adds `pauses` for the services that have paused in the last step. */
-void answer_add_pauses(struct answer_form *a, const struct outcome_table *t, enum detail detail);
+void document_add_pauses(struct document *doc, const struct outcome_table *t, enum detail detail);
 
 /* ---- way_out_lines.c ---- */
 
-/* Adds `way out` for the root causes. `ways` is from find_ways_out(), or NULL if not yet known. */
-void answer_add_ways_out(struct answer_form *a, const struct outcome_table *t,
-                         const struct ways_out *ways, enum detail detail);
+/* Adds `way out` for the root causes. `ways` is from ways_out_find(), or NULL if not yet known. */
+void document_add_ways_out(struct document *doc, const struct outcome_table *t,
+                           const struct ways_out *ways, enum detail detail);
 /* Adds what an operator must do for the members of a service that are back, but lack something. */
-void answer_add_completion(struct answer_form *a, enum answer_label label, uint32_t service);
+void document_add_completion(struct document *doc, enum document_label label, uint32_t service);
 /* Returns whether a service needs that once these places are back. */
-bool needs_operator(const struct model *m, uint32_t service, const place_id *places, uint32_t n);
-/* Adds the line for each such service. */
-void answer_add_completions(struct answer_form *a, enum answer_label label, const place_id *places,
+bool service_needs_operator(const struct model *m, uint32_t service, const place_id *places,
                             uint32_t n);
+/* Adds the line for each such service. */
+void document_add_completions(struct document *doc, enum document_label label,
+                              const place_id *places, uint32_t n);
 
 /* ---- side_lines.c ---- */
 
 /* Adds `sides` for a partition: the places of each, and what its clients can write to. */
-void answer_add_sides(struct answer_form *a, const struct outcome_table *t);
+void document_add_sides(struct document *doc, const struct outcome_table *t);
 
 /* ---- outcome_text.c ---- */
 
-/* Adds all labeled lines of the above. `ways` is from find_ways_out(), or NULL if not known. */
-void answer_add_state_lines(struct answer_form *a, const struct outcome_table *t,
-                            const struct ways_out *ways, enum detail detail);
+/* Adds all labeled lines of the above. `ways` is from ways_out_find(), or NULL if not known. */
+void document_add_state_lines(struct document *doc, const struct outcome_table *t,
+                              const struct ways_out *ways, enum detail detail);
 /* Adds all of the above: the table with TENSE_NOW, and the labeled lines. */
-void answer_add_state(struct answer_form *a, const struct outcome_table *t,
-                      const struct ways_out *ways, enum detail detail);
+void document_add_state(struct document *doc, const struct outcome_table *t,
+                        const struct ways_out *ways, enum detail detail);
 
 #endif

@@ -29,11 +29,11 @@
 __attribute__((format(printf, 3, 4)))
 void sb_add_phrase(struct strbuf *sb, const struct model *m, const char *fmt, ...);
 void sb_vadd_phrase(struct strbuf *sb, const struct model *m, const char *fmt, va_list *ap);
-/* The same with one more limit that estimates aren't rounded across: see round_estimate(). */
+/* The same with one more limit that estimates aren't rounded across: see rough_estimate(). */
 void sb_vadd_phrase_with_limit(struct strbuf *sb, const struct model *m, duration limit,
                                const char *fmt, va_list *ap);
 /* Prints such a text. */
 __attribute__((format(printf, 3, 4)))
-void print_phrase(FILE *out, const struct model *m, const char *fmt, ...);
+void phrase_print(FILE *out, const struct model *m, const char *fmt, ...);
 
 #endif

@@ -16,7 +16,7 @@ void sb_add_introduction(struct strbuf *sb, const struct model *m);
  * Fills in the answer of `whatif` with the headline "If zone A fails, orders stops." The places
  * have failed in the last step.
  */
-void answer_failure(struct answer_form *a, const struct outcome_table *t,
-                    const struct ways_out *ways, const place_id *failed, uint32_t n);
+void document_describe_failure(struct document *doc, const struct outcome_table *t,
+                               const struct ways_out *ways, const place_id *failed, uint32_t n);
 
 #endif

@@ -13,13 +13,13 @@
  * Adds each problem with its way out, and the lines about sides, causes and pauses. Services
  * that only wait for others are a chain in one line, with `arrow` between its links.
  */
-void answer_add_problems(struct answer_form *a, const struct outcome_table *t,
-                         const struct ways_out *ways, const char *arrow);
+void document_add_problems(struct document *doc, const struct outcome_table *t,
+                           const struct ways_out *ways, const char *arrow);
 /*
  * Adds a row for each problem that a step would cause, and its causes. `t` is about the state after
- * the step, and `fresh` has the troubles that the step has added to each of its lines.
+ * the step, and `fresh` has the flags that the step has added to each of its lines.
  */
-void answer_add_future_problems(struct answer_form *a, const struct outcome_table *t,
-                                const trouble_set *fresh, const char *arrow);
+void document_add_future_problems(struct document *doc, const struct outcome_table *t,
+                                  const shard_flags *fresh, const char *arrow);
 
 #endif

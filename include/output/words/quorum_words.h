@@ -12,9 +12,9 @@ enum wording { WORDING_FULL, WORDING_SHORT };
  * Adds "2 up, needs 2", "12 drives, needs 12", "primary down" or "1 of 2 up". `sides` has those of
  * now->speakers, or 0 if they aren't known: see engine/network/partition_sides.h.
  */
-void sb_add_quorum(struct strbuf *sb, const struct model *m, const struct situation *now,
+void sb_add_quorum(struct strbuf *sb, const struct model *m, const struct shard_snapshot *now,
                    const uint16_t sides[2], enum wording form);
 /* Adds "safe", "may lose 1 s", "LOST 1 s", "OFFLINE", "LOST", or "-" if it stores no data. */
-void sb_add_data(struct strbuf *sb, const struct situation *now);
+void sb_add_data(struct strbuf *sb, const struct shard_snapshot *now);
 
 #endif

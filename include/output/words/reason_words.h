@@ -10,6 +10,6 @@ void sb_add_reasons(struct strbuf *sb, const struct reason_list *list);
 /* The same with the name of the service instead of "it", for a text about another service. */
 void sb_add_reasons_by_name(struct strbuf *sb, const struct reason_list *list);
 /* Adds a line `why` for each reason. */
-void answer_add_reasons(struct answer_form *a, const struct reason_list *list);
+void document_add_reasons(struct document *doc, const struct reason_list *list);
 
 #endif

@@ -16,23 +16,24 @@ void sb_add_estimate(struct strbuf *sb, const struct model *m, duration time);
 /* Adds "db" or "orders (3 of 12 partitions)". */
 void sb_add_step_subject(struct strbuf *sb, const struct recovery_step *step);
 /* Adds "promote db on d2". Without a subject, it is "promote d2". */
-void sb_add_remedy(struct strbuf *sb, const struct recovery_step *step, const char *subject);
+void sb_add_recovery_action(struct strbuf *sb, const struct recovery_step *step,
+                            const char *subject);
 /* Adds why a service stays down. */
 void sb_add_fate(struct strbuf *sb, const struct model *m, const struct service_fate *own);
 
 /* ---- plan_text.c ---- */
 
 /*
- * Fills in the plan in the order of the work. `s` is the state before it. Lines that `a` already
+ * Fills in the plan in the order of the work. `s` is the state before it. Lines that `doc` already
  * has come before the first step.
  */
-void answer_recovery_plan(struct answer_form *a, const struct state *s,
-                          const struct recovery_plan *plan);
+void recovery_plan_describe(struct document *doc, const struct state *s,
+                            const struct recovery_plan *plan);
 /* The same without the steps: what is gone, what stays down, and what is missed. */
-void answer_plan_summary(struct answer_form *a, const struct state *s,
-                         const struct recovery_plan *plan);
+void recovery_plan_summarize(struct document *doc, const struct state *s,
+                             const struct recovery_plan *plan);
 /* Adds two cells: what a step loses, and when it is done. */
-void answer_add_step_costs(struct answer_form *a, const struct recovery_step *step);
+void document_add_step_costs(struct document *doc, const struct recovery_step *step);
 
 /* ---- procedure_lines.c ---- */
 
@@ -44,11 +45,11 @@ const char *follow_up_of(const struct recovery_step *step);
 /* These add lines in the order of the work. What they say isn't simulated. */
 
 /* Adds what comes before `n` steps: fencing, and a copy of the survivors' data. */
-void answer_add_precautions(struct answer_form *a, const struct state *s,
-                            const struct recovery_step *steps, size_t n);
+void document_add_precautions(struct document *doc, const struct state *s,
+                              const struct recovery_step *steps, size_t n);
 /* Adds the risk of a step, how to choose a survivor, and the commands or the vendor's manual. */
-void answer_add_procedure(struct answer_form *a, const struct recovery_step *step);
+void document_add_procedure(struct document *doc, const struct recovery_step *step);
 /* Adds what comes after `n` steps, such as the return of the old members. */
-void answer_add_follow_ups(struct answer_form *a, const struct recovery_step *steps, size_t n);
+void document_add_follow_ups(struct document *doc, const struct recovery_step *steps, size_t n);
 
 #endif

@@ -21,12 +21,13 @@ struct repair_group {
 typedef VEC(struct repair_group) repair_group_list;
 
 /* Groups the replicas of a result by service and fate. Those that were replaced come first. */
-void group_repairs(const struct state *s, const struct repair_result *r, repair_group_list *ret);
+void repair_list_groups(const struct state *s, const struct repair_result *r,
+                        repair_group_list *ret);
 
 /* Adds the facts about the first group of the last step, and how many more there are. */
 void sb_add_first_repair(struct strbuf *sb, const struct state *s);
 /* Rounds the time of a repair up to whole seconds. */
-static inline duration whole_seconds(duration d)
+static inline duration repair_whole_seconds(duration d)
 {
 	const duration second = 1000000;
 

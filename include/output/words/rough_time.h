@@ -26,12 +26,12 @@ enum time_rounding { ROUND_NEAREST, ROUND_UP, ROUND_DOWN };
  * also stops at each time that a service sets, so `restore: 47m` is printed as it was written.
  * `m` can be NULL. DURATION_NONE stays as it is.
  */
-duration round_estimate(const struct model *m, duration time, enum time_rounding rounding,
+duration rough_estimate(const struct model *m, duration time, enum time_rounding rounding,
                         duration limit);
 
 static inline duration rough_time(const struct model *m, duration time)
 {
-	return round_estimate(m, time, ROUND_NEAREST, 0);
+	return rough_estimate(m, time, ROUND_NEAREST, 0);
 }
 
 /* Adds "about 30 min", or "9 s" if there is nothing to round. */

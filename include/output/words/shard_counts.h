@@ -6,17 +6,17 @@
 #include "output/document/document.h"
 
 /* Returns "3 services", or "3 shards" if some service has several. */
-static inline const char *count_shards(struct answer_form *a, uint32_t n)
+static inline const char *document_count_shards(struct document *doc, uint32_t n)
 {
-	if (is_sharded(a->model))
-		return answer_text(a, "{count %u|shard|shards}", n);
-	return answer_text(a, "{count %u|service|services}", n);
+	if (model_is_sharded(doc->model))
+		return document_text(doc, "{count %u|shard|shards}", n);
+	return document_text(doc, "{count %u|service|services}", n);
 }
 
 /* Returns "3 racks". */
-static inline const char *count_domains(struct answer_form *a, uint32_t n, uint8_t level)
+static inline const char *document_count_domains(struct document *doc, uint32_t n, uint8_t level)
 {
-	return answer_text(a, n == 1 ? "%u {kind %u}" : "%u {kinds %u}", n, level);
+	return document_text(doc, n == 1 ? "%u {kind %u}" : "%u {kinds %u}", n, level);
 }
 
 #endif

@@ -9,6 +9,6 @@
  * Adds "move the leadership away: etcdctl move-leader MEMBER-ID". Returns false if nothing helps.
  */
 bool sb_add_slower_help(struct strbuf *sb, const struct state *s, uint32_t service,
-                        const struct slower *is);
+                        const struct service_delay *is);
 
 #endif

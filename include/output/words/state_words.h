@@ -10,7 +10,7 @@
  * "until restored", "until started", "while it waits" or "until back". Returns NULL if it accepts
  * them, or will by itself.
  */
-const char *end_of_outage(const struct outcome *o, uint32_t replicas);
+const char *state_end_of_outage(const struct outcome *o, uint32_t replicas);
 
 /*
  * Adds the simulated failures: "feed-7 (power) failed, and a-rack-1 and b-rack-1 with it." Names at

@@ -7,28 +7,28 @@
 #include "output/document/document.h"
 
 /* Returns "if zone-a fails", "if n1 and n2 are drained" or "after 'heal n1 and kill n2'". */
-const char *answer_name_of_step(struct answer_form *a, const struct step *step);
+const char *document_name_of_step(struct document *doc, const struct step *step);
 
 /* Says why actions had no effect. `effects` is from state_step(). */
-void answer_add_idle_actions(struct answer_form *a, const struct state *s, const struct step *step,
-                             const enum effect *effects);
+void document_add_idle_actions(struct document *doc, const struct state *s, const struct step *step,
+                               const enum effect *effects);
 /* Says who got the replicas that a `repair` replaced, and why others wait. */
-void answer_add_repairs(struct answer_form *a, const struct state *s);
+void document_add_repairs(struct document *doc, const struct state *s);
 
 /* ---- delay_lines.c ---- */
 
 /* Says why slow domains delay writes, what helps, and whose clients may notice them. */
-void answer_add_delays(struct answer_form *a, const struct state *s);
+void document_add_delays(struct document *doc, const struct state *s);
 /* The same for one service whose writes take longer. */
-void answer_add_slower(struct answer_form *a, const struct state *s, uint32_t service,
-                       const struct slower *is);
+void document_add_slower(struct document *doc, const struct state *s, uint32_t service,
+                         const struct service_delay *is);
 
 /* ---- load_lines.c: `machines` has the load of each domain after the step ---- */
 
 /* Says where leaders have moved, if there are several. */
-void answer_add_leader_moves(struct answer_form *a, const struct leader_moves *moves,
-                             const struct machine_load *machines);
+void document_add_leader_moves(struct document *doc, const struct leader_moves *moves,
+                               const struct machine_load *machines);
 /* Names the busiest machine, and counts other overloads, if any load has changed. */
-void answer_add_load(struct answer_form *a, const struct machine_load *machines);
+void document_add_load(struct document *doc, const struct machine_load *machines);
 
 #endif

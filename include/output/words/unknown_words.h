@@ -12,17 +12,17 @@
 struct assumed_setting;
 
 /* Adds what is unknown, as a clause: "n3 isn't in status.txt". */
-void sb_add_doubt(struct strbuf *sb, const struct model *m, const struct doubt *d);
+void sb_add_unknown(struct strbuf *sb, const struct model *m, const struct unknown *u);
 /*
- * Adds its less favorable reading, as a clause: "n3 is down". `step` is the one that is asked
- * about, or NULL.
+ * Adds its less favorable interpretation, as a clause: "n3 is down". `step` is the one that is
+ * asked about, or NULL.
  */
-void sb_add_reading(struct strbuf *sb, const struct model *m, const struct doubt *d,
-                    const struct step *step);
-/* Returns the command that settles a doubt in a buffer, or NULL if it has none. */
-const char *doubt_command(struct strbuf *buffer, const struct doubt *d);
-/* Adds what to write in the file to settle a doubt. Returns false if there is nothing. */
-bool sb_add_doubt_fix(struct strbuf *sb, const struct model *m, const struct doubt *d);
+void sb_add_interpretation(struct strbuf *sb, const struct model *m, const struct unknown *u,
+                           const struct step *step);
+/* Returns the command that settles an unknown in a buffer, or NULL if it has none. */
+const char *unknown_settling_command(struct strbuf *buffer, const struct unknown *u);
+/* Adds what to write in the file to settle an unknown. Returns false if there is nothing. */
+bool sb_add_unknown_fix(struct strbuf *sb, const struct model *m, const struct unknown *u);
 
 /* Adds an expected value: "on", "not empty", or an example for a pattern: "ANY 1 (...". */
 void sb_add_expected_setting(struct strbuf *sb, const char *pattern);

@@ -11,44 +11,44 @@
 #include "engine/health.h"
 #include "output/document/document.h"
 
-struct condition_term {
+struct health_term {
 	const char *word;    /* "STALE READS" */
 	const char *meaning; /* "it accepts no writes, and reads may return old data" */
 	const char *verdict; /* if it is the worst of all: the first word of `whatif` */
 	const char *badge;   /* and the badge of the explorer */
 	enum tone tone;
 };
-extern const struct condition_term condition_terms[CONDITIONS];
+extern const struct health_term health_terms[HEALTH_LEVELS];
 
-static inline const char *condition_word(enum condition c)
+static inline const char *health_word(enum health c)
 {
-	return condition_terms[c].word;
+	return health_terms[c].word;
 }
 
 /* What some words include. A duration of 0 or DURATION_NONE is left out. */
-struct condition_details {
+struct health_details {
 	duration pause, rpo, slower;
-	duration pause_limit; /* as in struct answer_form */
-	uint32_t waits_for;   /* for CONDITION_WAITS */
+	duration pause_limit; /* as in struct document */
+	uint32_t waits_for;   /* for HEALTH_WAITS */
 };
 
 /* Adds "no spare", "pauses 9 s", "WAITS FOR vault" or "DATA OFFLINE". */
-void sb_add_condition(struct strbuf *sb, const struct model *m, enum condition c,
-                      const struct condition_details *details);
+void sb_add_health(struct strbuf *sb, const struct model *m, enum health c,
+                   const struct health_details *details);
 /* The same for what would happen: "stale reads", "waits for vault". */
-void sb_add_future_condition(struct strbuf *sb, const struct model *m, enum condition c,
-                             const struct condition_details *details);
+void sb_add_future_health(struct strbuf *sb, const struct model *m, enum health c,
+                          const struct health_details *details);
 /*
- * Adds a result of condition_of_data() below the heading Data: "safe", "may lose 1 s", "OFFLINE".
+ * Adds a result of health_of_data() below the heading Data: "safe", "may lose 1 s", "OFFLINE".
  */
-void sb_add_data_condition(struct strbuf *sb, enum condition c, duration rpo);
+void sb_add_data_health(struct strbuf *sb, enum health c, duration rpo);
 
 /* Adds "vault", or "its masters" for a service that the loader has added for another one. */
 void sb_add_needed_service(struct strbuf *sb, const struct model *m, uint32_t service);
 
 /* ---- headline_words.c ---- */
 
-/* Some services with a condition. One alone is named. */
+/* Some services with a health level. One alone is named. */
 struct service_count {
 	uint32_t n, first;
 	uint32_t of; /* all services, if the headline says so; otherwise 0 */
@@ -60,14 +60,14 @@ enum mood { MOOD_IS, MOOD_WOULD };
  * outage but a split brain and lost data, a service "stops".
  */
 void sb_add_services_with(struct strbuf *sb, const struct model *m, struct service_count count,
-                          enum condition c, enum mood mood);
+                          enum health c, enum mood mood);
 
 /*
  * Counts the outage and the loss, as in "5 of 8 services stop, 2 lose writes", or else the worst
- * lesser trouble. `troubles` is [nservices], and an implied service counts for its owner.
+ * lesser flag. `flags` is [nservices], and an implied service counts for its owner.
  * MOOD_IS says of how many services.
  */
-void sb_add_overall(struct strbuf *sb, const struct model *m, const trouble_set *troubles,
+void sb_add_overall(struct strbuf *sb, const struct model *m, const shard_flags *flags,
                     enum mood mood);
 
 #endif

@@ -20,7 +20,7 @@ void why_data(struct strbuf *sb, const struct shard_why *w);
 
 /* Adds the parts of the RTO, if it has any: "detect 9 s + elect 2 s + reroute 60 s". */
 void why_rto(struct strbuf *sb, const struct model *m, uint32_t shard, const struct outcome *o,
-             duration limit); /* for round_estimate() */
+             duration limit); /* for rough_estimate() */
 /* Adds the name of one part, without its length: "detect", "wait for postgres". */
 void sb_add_rto_part(struct strbuf *sb, const struct model *m, enum rto_part part,
                      const struct outcome *o);

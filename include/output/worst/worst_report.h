@@ -17,9 +17,9 @@ void worst_rows(struct rows_out *rows, const struct model *m, uint8_t level, con
  * outages wasn't stopped.
  */
 void worst_level_json(struct json *j, uint8_t level, const struct worst *w, bool complete);
-void write_outages_json(struct json *j, const struct write_outages *outages);
+void worst_write_outages_json(struct json *j, const struct write_outages *outages);
 
-void slow_ranking_print(FILE *out, enum format format, const char *file,
-                        const struct slow_ranking *r, struct text_look look);
+void worst_print_slow(FILE *out, enum format format, const char *file,
+                      const struct slow_ranking *r, struct text_look look);
 
 #endif

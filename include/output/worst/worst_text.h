@@ -22,7 +22,7 @@ struct worst_facts {
 	busiest_list busiest;
 	/* from worst_facts_add(), in the same order */
 	VEC(struct searched_level) levels;
-	damage_list damage;
+	affected_services_list impact;
 	worst_pauses pauses;
 	bool has_more_pauses;
 };
@@ -31,7 +31,7 @@ void worst_facts_add(struct worst_facts *f, uint8_t level, const struct worst *w
 void worst_facts_finish(struct worst_facts *f);
 void worst_facts_release(struct worst_facts *f);
 
-void answer_worst(struct answer_form *a, const struct worst_facts *f);
+void worst_describe(struct document *doc, const struct worst_facts *f);
 
 /* The domains of a level that slow down the most shards: `worst --slow`. */
 struct slow_ranking {
@@ -42,6 +42,6 @@ struct slow_ranking {
 	bool disk;
 	slow_domain_list domains;
 };
-void answer_slow_ranking(struct answer_form *a, const struct slow_ranking *r);
+void worst_describe_slow(struct document *doc, const struct slow_ranking *r);
 
 #endif

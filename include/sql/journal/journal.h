@@ -22,7 +22,7 @@
 struct journal;
 
 /* Reasons why a journal can't be read or written. */
-enum journal_trouble {
+enum journal_error {
 	JOURNAL_FINE,
 	JOURNAL_MISSING,     /* with JOURNAL_READ: there is no journal yet */
 	JOURNAL_UNREACHABLE, /* its directory or file can't be opened */
@@ -42,13 +42,13 @@ enum journal_mode {
 };
 
 /*
- * Never returns NULL. Check journal_trouble for errors. Writing tries to open the journal again if
+ * Never returns NULL. Check journal_error for errors. Writing tries to open the journal again if
  * that could help. `path` is copied.
  */
 struct journal *journal_open(const char *path, enum journal_mode mode);
 void journal_close(struct journal *j); /* NULL is allowed */
 /* Returns the result of the last operation. */
-enum journal_trouble journal_trouble(const struct journal *j);
+enum journal_error journal_error(const struct journal *j);
 /* Returns a sentence with the error and what to do, or "", valid until the next call. Not clean. */
 const char *journal_why(const struct journal *j);
 /* Returns the end of that sentence if the next step tries again, else "". */
@@ -178,7 +178,7 @@ bool journal_actions(struct journal *j, int64_t id, uint32_t most, struct arena 
  * file contents that are no longer used.
  */
 bool journal_delete(struct journal *j, int64_t id, bool *ret_found);
-struct pruned { uint32_t explorations, checks; };
+struct pruned { uint32_t sessions, checks; };
 bool journal_prune(struct journal *j, int64_t before, struct pruned *ret);
 
 /* ---- checks ---- */

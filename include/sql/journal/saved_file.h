@@ -17,16 +17,16 @@ void saved_file_set_hash(struct saved_file *file);
  * Reads a file whose path comes from a journal. The path is untrusted, so it must be absolute and
  * name a regular file. Otherwise like source_read.
  */
-bool read_file_from_journal(struct source *source, const char *path, const char **ret_why);
+bool saved_file_read(struct source *source, const char *path, const char **ret_why);
 /* Returns whether the file of a session is a placement file on disk, and no export or manifest. */
-bool has_placement_file(const struct saved_session *e);
+bool saved_file_is_placement(const struct saved_session *e);
 /*
  * Adds the inclusions from a saved session to a source. If one is missing, returns false and sets
  * *ret_why to a static string.
  */
-bool add_saved_inclusions(struct source *source, const struct saved_session *e,
-                          const char **ret_why);
+bool saved_file_add_inclusions(struct source *source, const struct saved_session *e,
+                               const char **ret_why);
 /* Returns whether a loaded file has the same inclusions as the saved session. */
-bool has_saved_inclusions(const struct source *source, const struct saved_session *e);
+bool saved_file_has_inclusions(const struct source *source, const struct saved_session *e);
 
 #endif

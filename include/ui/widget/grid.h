@@ -17,32 +17,33 @@
 #include "base/strbuf.h"
 
 enum text_style {
-	INK_PLAIN,
-	INK_FAINT,   /* less important: zeros, parent domains, values that aren't known yet */
-	INK_STRONG,  /* headings and important numbers */
-	INK_FRAME,   /* lines between panels, and column headings */
-	INK_FOCUS,   /* title of the panel with the focus */
-	INK_KEY,     /* keys in the key bar and in the help */
-	INK_NOTICE,  /* result of an action, or why it changed nothing */
-	INK_OK, INK_DEGRADED, INK_AT_RISK, INK_STOPPED, INK_SPLIT, INK_LOST, /* status of shards */
-	INK_ASIDE,   /* recent writes at risk, stale data, backups */
-	INK_KILLED, INK_DRAINED, INK_CUT,                                   /* status of domains */
-	INK_STOPS, INK_LOSES, /* forecast of a failure */
-	INK_CHOSEN,  /* the selected name, and the open tab */
-	INK_BADGE_OK, INK_BADGE_RISK,       /* the badge with the overall state */
-	INK_KILLED_BODY, INK_DRAINED_BODY,  /* a killed or drained box, below its name */
-	INK_LINK,    /* text that does something when it is clicked or tapped */
-	INKS
+	STYLE_PLAIN,
+	STYLE_FAINT,  /* less important: zeros, parent domains, values that aren't known yet */
+	STYLE_STRONG, /* headings and important numbers */
+	STYLE_FRAME,  /* lines between panels, and column headings */
+	STYLE_FOCUS,  /* title of the panel with the focus */
+	STYLE_KEY,    /* keys in the key bar and in the help */
+	STYLE_NOTICE, /* result of an action, or why it changed nothing */
+	/* status of shards */
+	STYLE_OK, STYLE_DEGRADED, STYLE_AT_RISK, STYLE_STOPPED, STYLE_SPLIT, STYLE_LOST,
+	STYLE_ASIDE, /* recent writes at risk, stale data, backups */
+	STYLE_KILLED, STYLE_DRAINED, STYLE_CUT,                             /* status of domains */
+	STYLE_STOPS, STYLE_LOSES, /* forecast of a failure */
+	STYLE_CHOSEN, /* the selected name, and the open tab */
+	STYLE_BADGE_OK, STYLE_BADGE_RISK,      /* the badge with the overall state */
+	STYLE_KILLED_BODY, STYLE_DRAINED_BODY, /* a killed or drained box, below its name */
+	STYLE_LINK,  /* text that does something when it is clicked or tapped */
+	STYLES
 };
 
-extern const char *const ink_names[INKS]; /* "at-risk" */
+extern const char *const style_names[STYLES]; /* "at-risk" */
 
 #define CELL_MARKS 3
 
 struct cell {
 	int32_t cp;                /* 0 is the second cell of a wide character */
 	int32_t marks[CELL_MARKS]; /* combining characters, ended by 0; excess ones are dropped */
-	uint8_t ink;
+	uint8_t style;
 	bool selected;             /* in the selected row */
 	uint16_t link;             /* target of a click, defined by the code that draws; 0: none */
 };
@@ -74,9 +75,9 @@ static inline struct cell *grid_at(const struct grid *g, int x, int y)
  * Draws text at (x, y) in at most `cells` cells, and ends it with an ellipsis if it is truncated.
  * Returns the cells used.
  */
-int grid_put(struct grid *g, int x, int y, int cells, enum text_style ink, const char *text);
+int grid_put(struct grid *g, int x, int y, int cells, enum text_style style, const char *text);
 /* Repeats a character that is one cell wide. */
-void grid_fill(struct grid *g, int x, int y, int cells, enum text_style ink, const char *glyph);
+void grid_fill(struct grid *g, int x, int y, int cells, enum text_style style, const char *glyph);
 void grid_select(struct grid *g, int x, int y, int cells);
 bool grid_is_blank(const struct grid *g, int x, int y, int cells);
 /* Sets the link of cells that have none yet. Drawing over a cell removes its link. */
@@ -98,12 +99,12 @@ struct pen {
 	int x, y, end;
 };
 struct pen pen_at(struct grid *g, int x, int y, int cells);
-void pen_put(struct pen *p, enum text_style ink, const char *text);
+void pen_put(struct pen *p, enum text_style style, const char *text);
 __attribute__((format(printf, 3, 4)))
-void pen_putf(struct pen *p, enum text_style ink, const char *fmt, ...);
+void pen_putf(struct pen *p, enum text_style style, const char *fmt, ...);
 /* Draws text in a column of `cells`, aligned left or right. The pen then is after the column. */
-void pen_left(struct pen *p, int cells, enum text_style ink, const char *text);
-void pen_right(struct pen *p, int cells, enum text_style ink, const char *text);
+void pen_left(struct pen *p, int cells, enum text_style style, const char *text);
+void pen_right(struct pen *p, int cells, enum text_style style, const char *text);
 void pen_skip(struct pen *p, int cells);
 static inline int pen_room(const struct pen *p)
 {

@@ -28,25 +28,25 @@ enum depth { DEPTH_MONO, DEPTH_8, DEPTH_16, DEPTH_256 };
 enum { ATTR_BOLD = 1, ATTR_DIM = 2, ATTR_UNDERLINE = 4, ATTR_REVERSE = 8 };
 /* Colors are indices of the terminal's palette, or -1 for its default. */
 struct text_attrs {
-	int16_t colour; /* foreground */
-	int16_t paper;  /* background */
+	int16_t color; /* foreground */
+	int16_t paper; /* background */
 	uint8_t attrs;
 };
-struct text_attrs theme_paint(enum theme theme, enum depth depth, enum text_style ink,
+struct text_attrs theme_paint(enum theme theme, enum depth depth, enum text_style style,
                               bool selected);
 /*
  * Returns the attributes for a color chosen by the user. In styles with a background color, the
  * user's color is reversed, so that a block stays a block.
  */
-struct text_attrs theme_own_paint(struct text_attrs own, enum text_style ink, bool selected);
+struct text_attrs theme_own_paint(struct text_attrs own, enum text_style style, bool selected);
 
 /* Styles changed by the user, for all themes. DEPTH_MONO ignores the colors. */
-struct own_paints { bool is_set[INKS]; struct text_attrs attrs[INKS]; };
+struct own_paints { bool is_set[STYLES]; struct text_attrs attrs[STYLES]; };
 
 /* The default foreground and background as 0xrrggbb, for output without a terminal. */
-uint32_t shade_ink(enum theme theme);
-uint32_t shade_paper(enum theme theme);
+uint32_t shade_foreground(enum theme theme);
+uint32_t shade_background(enum theme theme);
 /* Returns a palette color of a DEPTH_256 theme as 0xrrggbb. -1 returns the default foreground. */
-uint32_t shade_of(enum theme theme, int16_t colour);
+uint32_t shade_of(enum theme theme, int16_t color);
 
 #endif

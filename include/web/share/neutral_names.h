@@ -11,7 +11,7 @@
  * in file order. Levels and built-in systems keep their names. All other texts are left out, and
  * positions are only lines.
  */
-struct model *copy_with_neutral_names(const struct model *m);
+struct model *neutral_names_copy_model(const struct model *m);
 
 /* What the services have from systems that are not built in. */
 struct own_texts {
@@ -21,6 +21,6 @@ struct own_texts {
 	bool texts;      /* about repairs and dependencies */
 };
 
-struct own_texts find_own_texts(const struct model *m);
+struct own_texts neutral_names_find_own_texts(const struct model *m);
 
 #endif

@@ -5,15 +5,15 @@
 #include "model/service.h"
 #include "output/words/recovery_words.h"
 
-#define FAILING_TROUBLES \
-	(STOP_TROUBLES | TROUBLE_SOME_CLIENTS | TROUBLE_SPLIT | TROUBLE_DATA_OFFLINE)
-enum { MOST_SINGLE_PLACES = 8 };
+#define FAILING_FLAGS \
+	(STOP_FLAGS | SHARD_SOME_CLIENTS | SHARD_SPLIT | SHARD_DATA_OFFLINE)
+enum { MAX_SINGLE_PLACES = 8 };
 
 struct comeback_search {
 	const struct state *start;
 	const struct model *m;
 	struct state *trial;
-	trouble_set *unwanted; /* [nservices] what has to end; 0 if there is no problem */
+	shard_flags *unwanted; /* [nservices] what has to end; 0 if there is no problem */
 	bool *needs_repair;    /* [nservices] its members or those of a dependency return incomplete */
 	struct ways_out *ways;
 };
@@ -26,11 +26,11 @@ static struct summary summary_of(const struct state *s, uint32_t service)
 	return sum;
 }
 
-static trouble_set unwanted_troubles(trouble_set now)
+static shard_flags unwanted_flags(shard_flags now)
 {
-	if (now & FAILING_TROUBLES)
-		return FAILING_TROUBLES;
-	return now & TROUBLE_WRITES_AT_RISK ? LOSS_TROUBLES : 0;
+	if (now & FAILING_FLAGS)
+		return FAILING_FLAGS;
+	return now & SHARD_WRITES_AT_RISK ? LOSS_FLAGS : 0;
 }
 
 static bool is_unsolved(const struct comeback_search *x, uint32_t service)
@@ -43,9 +43,9 @@ static struct recovery_loss new_loss(const struct comeback_search *x, uint32_t s
 {
 	const struct summary now = summary_of(x->start, service), then = summary_of(x->trial, service);
 	const struct recovery_loss loss = loss_of_summary(&then);
-	const trouble_set permanent = TROUBLE_WRITES_LOST | TROUBLE_DATA_LOST;
+	const shard_flags permanent = SHARD_WRITES_LOST | SHARD_DATA_LOST;
 
-	if (now.troubles & permanent && loss.extent <= loss_of_summary(&now).extent)
+	if (now.flags & permanent && loss.extent <= loss_of_summary(&now).extent)
 		return (struct recovery_loss){LOSES_NOTHING, 0};
 	return loss;
 }
@@ -56,7 +56,7 @@ static void keep_if_solved(struct comeback_search *x, uint32_t service, const st
 {
 	struct arena *arena = &x->ways->plan.arena;
 
-	if (!x->unwanted[service] || summary_of(x->trial, service).troubles & x->unwanted[service])
+	if (!x->unwanted[service] || summary_of(x->trial, service).flags & x->unwanted[service])
 		return;
 	struct comeback way = {.advice = {.model = x->m,
 	                                  .steps = arena_copy(arena, steps, nsteps * sizeof(*steps)),
@@ -111,11 +111,12 @@ static struct step try_alternative(struct comeback_search *x, const struct actio
 /* Returns whether the first shard that has stopped waits for an operator, and for nothing else. */
 static bool waits_for_start(const struct state *s, const struct service *sv)
 {
-	const remedy_set starts = 1u << REMEDY_START | 1u << REMEDY_PROMOTE | 1u << REMEDY_EMPTY;
+	const recovery_action_set starts = 1u << RECOVERY_START | 1u << RECOVERY_PROMOTE |
+	                                   1u << RECOVERY_EMPTY;
 
-	for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++)
-		if (!is_running(state_outcome(s, g)))
-			return prescribe(s, g, ~starts).remedy;
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++)
+		if (!outcome_is_running(state_outcome(s, shard)))
+			return prescribe(s, shard, ~starts).recovery_action;
 	return false;
 }
 
@@ -158,12 +159,12 @@ static void try_comebacks(struct comeback_search *x)
 	const struct cut *cuts = state_cuts(x->start, &ncuts);
 	struct step last = {NULL, 0};
 
-	list_marked_places(x->start, &marked);
+	state_marked_places(x->start, &marked);
 	VEC_EACH(place, &marked)
 		vec_push(&all, action_on(VERB_HEAL, *place, NO_PLACE));
 	ARRAY_EACH(cut, cuts, ncuts)
 		vec_push(&all, action_on(VERB_JOIN, cut->place, cut->other));
-	for (size_t i = 0; i < marked.len && i < MOST_SINGLE_PLACES; i++)
+	for (size_t i = 0; i < marked.len && i < MAX_SINGLE_PLACES; i++)
 		last = try_alternative(x, &all.at[i], 1, false);
 	if (ncuts)
 		last = try_alternative(x, &all.at[marked.len], ncuts, false);
@@ -195,11 +196,11 @@ static bool *find_needs_of_repair(const struct state *s)
 	return needs;
 }
 
-struct ways_out *find_ways_out(const struct state *s)
+struct ways_out *ways_out_find(const struct state *s)
 {
 	const struct model *m = model_of_state(s);
 	struct ways_out *ways = xcalloc(1, sizeof(*ways));
-	CLEANUP(free_pointer) trouble_set *unwanted = xcalloc(m->nservices + 1ul, sizeof(*unwanted));
+	CLEANUP(free_pointer) shard_flags *unwanted = xcalloc(m->nservices + 1ul, sizeof(*unwanted));
 	CLEANUP(free_pointer) bool *needs_repair = find_needs_of_repair(s);
 	struct comeback_search x = {
 		.start = s, .needs_repair = needs_repair, .m = m, .unwanted = unwanted, .ways = ways};
@@ -208,8 +209,8 @@ struct ways_out *find_ways_out(const struct state *s)
 	ways->nservices = m->nservices;
 	ways->comebacks = xcalloc(m->nservices + 1ul, sizeof(*ways->comebacks));
 	for (uint32_t v = 0; v < m->nservices; v++)
-		if (!is_part_of_service(&m->services[v]))
-			unwanted[v] = unwanted_troubles(summary_of(s, v).troubles);
+		if (!service_is_part(&m->services[v]))
+			unwanted[v] = unwanted_flags(summary_of(s, v).flags);
 	if (is_any_unsolved(&x))
 		try_comebacks(&x);
 	if (x.trial)

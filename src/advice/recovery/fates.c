@@ -9,8 +9,8 @@ static bool runs_apart(const struct planner *x, const struct service *sv)
 {
 	if (x->may_sample || !state_partitioned(x->start) || !sv->sem.min_fragments || sv->implied)
 		return false;
-	for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++)
-		if (is_cut_off(x->start, g))
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++)
+		if (shard_is_cut_off(x->start, shard))
 			return true;
 	return false;
 }
@@ -37,9 +37,9 @@ static void find_fate(const struct planner *x, uint32_t service, struct service_
 		ret->done_after = ret->fate < FATE_RECOVERS ? now.rto : DURATION_NONE;
 }
 
-static bool misses(const struct time_goal *goal, duration time)
+static bool misses(const struct time_requirement *requirement, duration time)
 {
-	return goal->set && duration_max(time, goal->limit) != goal->limit;
+	return requirement->set && duration_max(time, requirement->limit) != requirement->limit;
 }
 
 static void add_notes(struct arena *arena, struct recovery_step *step)
@@ -60,11 +60,11 @@ static void add_notes(struct arena *arena, struct recovery_step *step)
 		                                            "{service %u} runs again", step->after)});
 	if (step->may_be_impossible)
 		vec_push(&notes, (struct advice_note){NOTE_IF, "the product allows it"});
-	if (needs_fencing(step->remedy))
+	if (recovery_needs_fencing(step->recovery_action))
 		vec_push(&notes, (struct advice_note){NOTE_IF, "the failed members stay off"});
 	if (step->loss.extent)
 		vec_push(&notes, (struct advice_note){NOTE_COST, TEXT(arena, sb_add_cost, step->loss)});
-	if (step->remedy == REMEDY_LOWER)
+	if (step->recovery_action == RECOVERY_LOWER)
 		vec_push(&notes, (struct advice_note){NOTE_COST, "new writes have fewer copies"});
 	step->advice.notes = ARENA_COPY(arena, &notes);
 	step->advice.nnotes = notes.len;
@@ -87,7 +87,7 @@ void conclude_plan(struct planner *x)
 		const struct service *sv = &x->m->services[v];
 		struct service_fate *own = &plan->services[v];
 
-		if (is_part_of_service(sv))
+		if (service_is_part(sv))
 			continue;
 		find_fate(x, v, own);
 		own->misses_rpo = misses(&sv->rpo, own->loss.bound);

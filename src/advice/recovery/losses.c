@@ -21,16 +21,19 @@ struct recovery_loss loss_of_summary(const struct summary *sum)
 	return loss_of_data(worst, sum->rpo);
 }
 
-struct recovery_loss loss_of_remedy(enum remedy remedy, const struct semantics *sem,
-                                    const struct outcome *before, const struct outcome *after)
+struct recovery_loss loss_of_recovery_action(enum recovery_action recovery_action,
+                                             const struct semantics *sem,
+                                             const struct outcome *before,
+                                             const struct outcome *after)
 {
 	const bool has_own_data = sem->min_fragments && sem->data_in != DATA_IN_NEEDS;
 	const bool is_old = after->data == before->final_data && after->rpo == before->rpo &&
 	                    after->step_data == DATA_SAFE && !after->restored;
 
 	if (!is_old && after->data != DATA_SAFE)
-		return loss_of_data(after->data, remedy == REMEDY_FORCE ? DURATION_NONE : after->rpo);
-	if (remedy == REMEDY_FORCE && has_own_data)
+		return loss_of_data(after->data,
+		                    recovery_action == RECOVERY_FORCE ? DURATION_NONE : after->rpo);
+	if (recovery_action == RECOVERY_FORCE && has_own_data)
 		return (struct recovery_loss){LOSES_MAYBE, DURATION_NONE};
 	if (after->data == DATA_SAFE && after->data_if_moved != DATA_SAFE)
 		return (struct recovery_loss){LOSES_MAYBE, after->rpo_if_moved};

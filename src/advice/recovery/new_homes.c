@@ -5,7 +5,7 @@
 #include "model/machines.h"
 #include "model/names.h"
 
-enum { MOST_COMPARED = 4096 };
+enum { MAX_COMPARED = 4096 };
 
 static bool is_isolated(const struct state *s, domain_id d)
 {
@@ -26,10 +26,10 @@ static void list_usable(struct new_homes *homes)
 	homes->nreplicas = xcalloc(m->ndomains, sizeof(*homes->nreplicas));
 	ARRAY_EACH(d, m->replicas, m->nreplicas)
 		homes->nreplicas[*d]++;
-	find_witness_sites(m, is_for_witnesses);
+	machines_find_witness_sites(m, is_for_witnesses);
 	for (domain_id d = 1; d < m->ndomains; d++)
 		if (!state_gone(homes->s, d) && !is_for_witnesses[d] && !is_isolated(homes->s, d) &&
-		    !is_unknown_domain(m, d))
+		    !domain_is_unknown(m, d))
 			vec_push(&homes->usable[m->domains[d].level], d);
 }
 
@@ -43,8 +43,8 @@ static struct candidates closest_to(const struct model *m, struct candidates all
                                     size_t least)
 {
 	for (; d != ROOT; d = m->domains[d].parent) {
-		const size_t first = first_from(all.at, all.n, sizeof(*all.at), d);
-		const size_t end = first_from(all.at, all.n, sizeof(*all.at), m->domains[d].end);
+		const size_t first = bisect_first_from(all.at, all.n, sizeof(*all.at), d);
+		const size_t end = bisect_first_from(all.at, all.n, sizeof(*all.at), m->domains[d].end);
 
 		if (end - first >= least)
 			return (struct candidates){all.at + first, end - first};
@@ -67,7 +67,7 @@ static domain_id emptiest(const struct new_homes *homes, struct candidates all, 
 	const struct model *m = model_of_state(homes->s);
 	domain_id best = NO_DOMAIN, own = NO_DOMAIN;
 
-	ARRAY_EACH(d, all.at, MIN(all.n, (size_t)MOST_COMPARED)) {
+	ARRAY_EACH(d, all.at, MIN(all.n, (size_t)MAX_COMPARED)) {
 		if ((best != NO_DOMAIN && homes->nreplicas[*d] >= homes->nreplicas[best]) ||
 		    is_among(chosen->at, chosen->len, *d))
 			continue;
@@ -106,7 +106,7 @@ void choose_new_homes(struct new_homes *homes, uint32_t shard, const struct pres
 	struct candidates all = closest_to(m, (struct candidates){usable->at, usable->len}, old, least);
 	all = closest_to(m, all, m->domains[p->near].parent, least);
 	while (ret->len < p->nnew) {
-		const domain_id d = emptiest(homes, all, shard, replaces_members(p->remedy), ret);
+		const domain_id d = emptiest(homes, all, shard, replaces_members(p->recovery_action), ret);
 
 		if (d == NO_DOMAIN)
 			return;

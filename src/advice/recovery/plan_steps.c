@@ -1,14 +1,14 @@
-/* plan_steps - turns the remedies of a service's shards into steps with actions */
+/* plan_steps - turns the recovery actions of a service's shards into steps with actions */
 #include "advice/recovery/recovery_p.h"
 
 #include "model/procedures.h"
 
-enum { MOST_NAMED_SHARDS = 2000 }; /* in one step, which compares each with all actions */
+enum { MAX_NAMED_SHARDS = 2000 }; /* in one step, which compares each with all actions */
 
-size_t add_plan_step(struct planner *x, uint32_t service, enum remedy remedy)
+size_t add_plan_step(struct planner *x, uint32_t service, enum recovery_action recovery_action)
 {
 	vec_push(&x->plan->steps, (struct recovery_step){.advice.model = x->m,
-	                                                 .remedy = remedy,
+	                                                 .recovery_action = recovery_action,
 	                                                 .stage = (uint32_t)x->stages.len,
 	                                                 .service = service,
 	                                                 .after = NO_SERVICE,
@@ -20,21 +20,22 @@ void join_plan_step(struct planner *x, struct stopped_group *group, size_t step)
 {
 	group->step = step;
 	x->plan->steps.at[step].nshards += group->nshards;
-	vec_push(&x->plan->steps.at[step].situations, group->situation);
+	vec_push(&x->plan->steps.at[step].snapshots, group->snapshot);
 }
 
-static enum verb verb_of(enum remedy remedy)
+static enum verb verb_of(enum recovery_action recovery_action)
 {
-	if (remedy == REMEDY_DEPLOY || remedy == REMEDY_ADD)
+	if (recovery_action == RECOVERY_DEPLOY || recovery_action == RECOVERY_ADD)
 		return VERB_ADD;
-	if (remedy == REMEDY_REFILL)
+	if (recovery_action == RECOVERY_REFILL)
 		return VERB_REPAIR;
-	return replaces_members(remedy) ? VERB_RESTORE : VERB_ACCEPT;
+	return replaces_members(recovery_action) ? VERB_RESTORE : VERB_ACCEPT;
 }
 
-static bool is_same_remedy(const struct prescription *a, const struct prescription *b)
+static bool is_same_recovery_action(const struct prescription *a, const struct prescription *b)
 {
-	return a->remedy == b->remedy && a->nnew == b->nnew && a->keeps_leader == b->keeps_leader;
+	return a->recovery_action == b->recovery_action && a->nnew == b->nnew &&
+	       a->keeps_leader == b->keeps_leader;
 }
 
 static uint32_t count_shards_like(const struct planner *x, const struct stopped_group *first)
@@ -43,7 +44,7 @@ static uint32_t count_shards_like(const struct planner *x, const struct stopped_
 	uint32_t n = 0;
 
 	ARRAY_EACH(group, own->groups, own->ngroups)
-		if (is_same_remedy(&group->next, &first->next))
+		if (is_same_recovery_action(&group->next, &first->next))
 			n += group->nshards;
 	return n;
 }
@@ -51,12 +52,12 @@ static uint32_t count_shards_like(const struct planner *x, const struct stopped_
 /* Returns whether an action on the whole service does nothing to a group that isn't planned. */
 static bool is_harmless_to(const struct stopped_group *group, const struct prescription *p)
 {
-	if (group->fate == FATE_RECOVERS || is_same_remedy(&group->next, p))
+	if (group->fate == FATE_RECOVERS || is_same_recovery_action(&group->next, p))
 		return true;
-	if (replaces_members(p->remedy))
+	if (replaces_members(p->recovery_action))
 		return group->fate == FATE_GONE;
 	return !group->next.reacts_to_accept ||
-	       (group->next.remedy && verb_of(group->next.remedy) == VERB_ACCEPT);
+	       (group->next.recovery_action && verb_of(group->next.recovery_action) == VERB_ACCEPT);
 }
 
 /* In a partition, an accept would give the shards that run a second leader. */
@@ -64,10 +65,10 @@ static bool can_name_service(const struct planner *x, const struct stopped_group
 {
 	const struct planned_service *own = &x->services[first->service];
 
-	if (first->next.remedy == REMEDY_REFILL ||
+	if (first->next.recovery_action == RECOVERY_REFILL ||
 	    count_shards_like(x, first) == x->m->services[first->service].nshards)
 		return true;
-	if (verb_of(first->next.remedy) == VERB_ADD || state_partitioned(x->start))
+	if (verb_of(first->next.recovery_action) == VERB_ADD || state_partitioned(x->start))
 		return false;
 	ARRAY_EACH(group, own->groups, own->ngroups)
 		if (!is_harmless_to(group, &first->next))
@@ -78,7 +79,7 @@ static bool can_name_service(const struct planner *x, const struct stopped_group
 /* `shard` can be NO_SHARD. At this point, the places of the step are only new ones. */
 static void list_actions_on(const struct recovery_step *step, uint32_t shard, action_list *ret)
 {
-	struct action action = action_on(verb_of(step->remedy), NO_PLACE, NO_PLACE);
+	struct action action = action_on(verb_of(step->recovery_action), NO_PLACE, NO_PLACE);
 
 	action.service = action.verb == VERB_REPAIR ? NO_SERVICE : step->service;
 	action.shard = shard;
@@ -97,9 +98,10 @@ static void set_actions(struct planner *x, struct recovery_step *step, bool name
 
 	if (names_service)
 		list_actions_on(step, NO_SHARD, &actions);
-	for (uint32_t g = sv->first_shard; !names_service && g < sv->first_shard + sv->nshards; g++)
-		if (is_step_for(step, state_transition(x->start, g)))
-			list_actions_on(step, g, &actions);
+	for (uint32_t shard = sv->first_shard; !names_service && shard < sv->first_shard + sv->nshards;
+	     shard++)
+		if (recovery_step_is_for(step, state_transition(x->start, shard)))
+			list_actions_on(step, shard, &actions);
 	const struct step all = {ARENA_COPY(&x->plan->arena, &actions), (uint32_t)actions.len};
 	step->advice.steps = arena_copy(&x->plan->arena, &all, sizeof(all));
 	step->advice.nsteps = 1;
@@ -111,22 +113,22 @@ static void give_up_on_like(struct planner *x, const struct stopped_group *first
 	const struct prescription given_up = first->next;
 
 	ARRAY_EACH(group, own->groups, own->ngroups) {
-		if (!is_same_remedy(&group->next, &given_up))
+		if (!is_same_recovery_action(&group->next, &given_up))
 			continue;
-		group->next.remedy = REMEDY_NONE;
+		group->next.recovery_action = RECOVERY_NONE;
 		group->fate = fate;
 		group->is_open = false;
 	}
 }
 
-static void add_remedy_step(struct planner *x, const struct stopped_group *first)
+static void add_recovery_action_step(struct planner *x, const struct stopped_group *first)
 {
 	const struct planned_service *own = &x->services[first->service];
 	const struct prescription *p = &first->next;
 	const bool names_service = can_name_service(x, first);
 	place_list homes = {0};
 
-	if (!names_service && count_shards_like(x, first) > MOST_NAMED_SHARDS) {
+	if (!names_service && count_shards_like(x, first) > MAX_NAMED_SHARDS) {
 		give_up_on_like(x, first, FATE_NOT_TRIED);
 		return;
 	}
@@ -136,36 +138,37 @@ static void add_remedy_step(struct planner *x, const struct stopped_group *first
 		give_up_on_like(x, first, FATE_NO_ROOM);
 		return;
 	}
-	const size_t index = add_plan_step(x, first->service, p->remedy);
+	const size_t index = add_plan_step(x, first->service, p->recovery_action);
 	struct recovery_step *step = &x->plan->steps.at[index];
 
 	step->places = homes;
 	step->how = p->how;
 	step->keeps_leader = p->keeps_leader;
 	step->manual = p->manual;
-	step->may_be_impossible = p->remedy == REMEDY_FORCE &&
+	step->may_be_impossible = p->recovery_action == RECOVERY_FORCE &&
 	                          procedures_of(&x->m->services[first->service])->forcing ==
 	                              FORCING_UNKNOWN;
 	ARRAY_EACH(group, own->groups, own->ngroups) {
-		if (!is_same_remedy(&group->next, p))
+		if (!is_same_recovery_action(&group->next, p))
 			continue;
 		join_plan_step(x, group, index);
-		group->taken |= 1u << p->remedy;
+		group->taken |= 1u << p->recovery_action;
 		step->has_choice |= group->next.has_choice;
 	}
 	set_actions(x, step, names_service);
-	if (step->nshards == 1 && (p->remedy == REMEDY_PROMOTE || p->remedy == REMEDY_FORCE))
+	if (step->nshards == 1 &&
+	    (p->recovery_action == RECOVERY_PROMOTE || p->recovery_action == RECOVERY_FORCE))
 		list_survivors(planned_state(x), first->sample, p, &step->places);
 	/* whoever has just promoted a replica lowers its quorum at once */
-	if (p->remedy != REMEDY_LOWER || !own->has_steps)
+	if (p->recovery_action != RECOVERY_LOWER || !own->has_steps)
 		estimate_time(step, shard_semantics(x->m, first->sample));
 }
 
-void add_remedy_steps(struct planner *x, uint32_t service)
+void add_recovery_action_steps(struct planner *x, uint32_t service)
 {
 	const struct planned_service *own = &x->services[service];
 
 	ARRAY_EACH(group, own->groups, own->ngroups)
-		if (group->next.remedy && group->step == NO_PLAN_STEP)
-			add_remedy_step(x, group);
+		if (group->next.recovery_action && group->step == NO_PLAN_STEP)
+			add_recovery_action_step(x, group);
 }

@@ -1,9 +1,9 @@
 /*
- * planner - orders the remedies of all services, and takes them on a copy of the state
+ * planner - orders the recovery actions of all services, and takes them on a copy of the state
  *
- * This is list scheduling: each stage has the remedies of all services whose dependencies run again
- * or were given up. If a shard stays down despite a remedy, the planner starts again without that
- * one, so that no plan sacrifices data for nothing.
+ * This is list scheduling: each stage has the recovery actions of all services whose dependencies
+ * run again or were given up. If a shard stays down despite a recovery action, the planner starts
+ * again without that one, so that no plan sacrifices data for nothing.
  */
 #include "advice/recovery/recovery.h"
 #include "advice/recovery/recovery_p.h"
@@ -22,15 +22,15 @@ static void group_stopped_shards(struct planner *x, uint32_t service, uint32_t *
 	const struct service *sv = &x->m->services[service];
 	const size_t first = x->groups.len;
 
-	for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++) {
-		const transition_id situation = state_transition(x->start, g);
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
+		const transition_id snapshot = state_transition(x->start, shard);
 
-		if (!nshards_in[situation]++ && !is_running(state_outcome(x->start, g)))
+		if (!nshards_in[snapshot]++ && !outcome_is_running(state_outcome(x->start, shard)))
 			vec_push(&x->groups, (struct stopped_group){
-									 .situation = situation, .service = service, .sample = g});
+									.snapshot = snapshot, .service = service, .sample = shard});
 	}
 	for (size_t i = first; i < x->groups.len; i++)
-		x->groups.at[i].nshards = nshards_in[x->groups.at[i].situation];
+		x->groups.at[i].nshards = nshards_in[x->groups.at[i].snapshot];
 }
 
 static void find_groups(struct planner *x)
@@ -44,7 +44,7 @@ static void find_groups(struct planner *x)
 		struct summary sum;
 
 		state_service_summary(x->start, v, &sum);
-		if (sum.stopped && !is_part_of_service(sv))
+		if (sum.stopped && !service_is_part(sv))
 			group_stopped_shards(x, v, nshards_in);
 		ARRAY_EACH(need, sv->needs, sv->nneeds)
 			x->services[need->service].is_needed = true;
@@ -102,18 +102,18 @@ static bool is_blocked_by(const struct planner *x, const struct stopped_group *g
 {
 	const struct planned_service *needed = &x->services[unmet->service];
 
-	if (unmet->met || is_part_of_service(&x->m->services[unmet->service]))
+	if (unmet->met || service_is_part(&x->m->services[unmet->service]))
 		return false;
 	if (unmet->mode == NEED_START || unmet->mode == NEED_NO_NEW_MEMBERS)
 		return !is_open(needed) && (group->before.starting || group->next.nnew);
-	if (!group->next.remedy)
+	if (!group->next.recovery_action)
 		return true;
 	if (unmet->mode == NEED_FREEZE)
 		return x->m->services[group->service].sem.coordinator != COORDINATOR_LEADERS;
 	return unmet->within == NO_DOMAIN;
 }
 
-/* Returns the dependency without which no remedy helps, or NO_SERVICE. */
+/* Returns the dependency without which no recovery action helps, or NO_SERVICE. */
 static uint32_t find_blocking(const struct planner *x, const struct stopped_group *group)
 {
 	const struct service *sv = &x->m->services[group->service];
@@ -132,16 +132,16 @@ static uint32_t find_blocking(const struct planner *x, const struct stopped_grou
 	return NO_SERVICE;
 }
 
-/* ---- the remedies of a stage ---- */
+/* ---- the recovery actions of a stage ---- */
 
-static void choose_remedy(struct planner *x, struct stopped_group *group)
+static void choose_recovery_action(struct planner *x, struct stopped_group *group)
 {
 	group->next = prescribe(planned_state(x), group->sample, group->useless | group->taken);
 	const uint32_t blocking = find_blocking(x, group);
 
-	if (group->next.remedy && blocking == NO_SERVICE)
+	if (group->next.recovery_action && blocking == NO_SERVICE)
 		return;
-	group->next.remedy = REMEDY_NONE;
+	group->next.recovery_action = RECOVERY_NONE;
 	group->is_open = false;
 	group->fate = group->next.obstacle;
 	if (blocking == NO_SERVICE || group->fate == FATE_GONE)
@@ -157,8 +157,9 @@ static bool are_samples_enough(const struct planner *x, uint32_t service)
 	const struct planned_service *own = &x->services[service];
 
 	ARRAY_EACH(group, own->groups, own->ngroups)
-		if (group->next.remedy && (group->next.nnew || group->next.remedy == REMEDY_RESTORE ||
-		                           !is_running(&group->next.accepted)))
+		if (group->next.recovery_action &&
+		    (group->next.nnew || group->next.recovery_action == RECOVERY_RESTORE ||
+		     !outcome_is_running(&group->next.accepted)))
 			return false;
 	return x->may_sample && sv->nshards >= SAMPLED_FROM && !own->is_needed && !sv->vital_shards;
 }
@@ -169,8 +170,8 @@ static void treat_service(struct planner *x, uint32_t service)
 
 	ARRAY_EACH(group, own->groups, own->ngroups)
 		if (group->is_open)
-			choose_remedy(x, group);
-	add_remedy_steps(x, service);
+			choose_recovery_action(x, group);
+	add_recovery_action_steps(x, service);
 	own->is_sampled = are_samples_enough(x, service);
 }
 
@@ -201,7 +202,7 @@ static bool choose_stage(struct planner *x)
 
 	VEC_EACH(group, &x->groups) {
 		group->step = NO_PLAN_STEP;
-		group->next.remedy = REMEDY_NONE;
+		group->next.recovery_action = RECOVERY_NONE;
 		if (group->fate != FATE_RECOVERS)
 			group->before = *state_outcome(planned_state(x), group->sample);
 	}
@@ -213,7 +214,7 @@ static bool choose_stage(struct planner *x)
 
 /* ---- their result ---- */
 
-/* Lists the actions from step `first` on. One accept can stand for several remedies. */
+/* Lists the actions from step `first` on. One accept can stand for several recovery actions. */
 static void list_stage_actions(const struct planner *x, size_t first, bool with_sampled,
                                action_list *ret)
 {
@@ -231,23 +232,23 @@ static void list_stage_actions(const struct planner *x, size_t first, bool with_
 	}
 }
 
-/* Returns the step of a group that runs again without a remedy. */
+/* Returns the step of a group that runs again without a recovery action. */
 static size_t step_to_follow(struct planner *x, uint32_t service)
 {
 	const struct recovery_step *last = &x->plan->steps.at[x->plan->steps.len - 1];
 
-	if (last->service == service && last->remedy == REMEDY_NONE)
+	if (last->service == service && last->recovery_action == RECOVERY_NONE)
 		return x->plan->steps.len - 1;
-	return add_plan_step(x, service, REMEDY_NONE);
+	return add_plan_step(x, service, RECOVERY_NONE);
 }
 
 static void note_result(struct planner *x, struct stopped_group *group)
 {
-	const bool is_sample = x->services[group->service].is_sampled && group->next.remedy;
+	const bool is_sample = x->services[group->service].is_sampled && group->next.recovery_action;
 	const struct outcome after = is_sample ? group->next.accepted :
 	                                         *state_outcome(planned_state(x), group->sample);
 
-	if (is_running(&after)) {
+	if (outcome_is_running(&after)) {
 		group->fate = FATE_RECOVERS;
 		group->is_open = false;
 		if (group->step == NO_PLAN_STEP)
@@ -258,10 +259,10 @@ static void note_result(struct planner *x, struct stopped_group *group)
 	struct recovery_step *step = &x->plan->steps.at[group->step];
 	const struct semantics *sem = shard_semantics(x->m, group->sample);
 
-	step->ends_outage &= is_running(&after);
-	step->loss = greater_loss(step->loss,
-	                          loss_of_remedy(step->remedy, sem, &group->before, &after));
-	if (!step->remedy)
+	step->ends_outage &= outcome_is_running(&after);
+	step->loss = greater_loss(
+		step->loss, loss_of_recovery_action(step->recovery_action, sem, &group->before, &after));
+	if (!step->recovery_action)
 		step->takes = duration_max(step->takes, state_own_pause(planned_state(x), group->sample));
 }
 
@@ -305,7 +306,7 @@ static void schedule_service(struct planner *x, uint32_t service)
 	}
 	/* shards that have only stopped with another one are back with it */
 	ARRAY_EACH(group, own->groups, own->ngroups)
-		if (group->step != NO_PLAN_STEP && !group->next.remedy)
+		if (group->step != NO_PLAN_STEP && !group->next.recovery_action)
 			x->plan->steps.at[group->step].done_after = *done;
 }
 
@@ -349,7 +350,7 @@ static void attempt_plan(struct planner *x)
 	new_homes_release(&x->homes);
 }
 
-/* Excludes the remedies of each group that stayed down. Returns whether there was any. */
+/* Excludes the recovery actions of each group that stayed down. Returns whether there was any. */
 static bool exclude_useless(struct planner *x)
 {
 	bool any = false;
@@ -390,7 +391,7 @@ void make_plan(const struct state *s, bool may_sample, struct recovery_plan *ret
 	free_all(x.services, x.groups.at);
 }
 
-void plan_recovery(const struct state *s, struct recovery_plan *ret)
+void recovery_plan_find(const struct state *s, struct recovery_plan *ret)
 {
 	make_plan(s, false, ret);
 }
@@ -398,7 +399,7 @@ void plan_recovery(const struct state *s, struct recovery_plan *ret)
 void recovery_plan_release(struct recovery_plan *plan)
 {
 	VEC_EACH(step, &plan->steps)
-		free_all(step->situations.at, step->places.at);
+		free_all(step->snapshots.at, step->places.at);
 	vec_free(&plan->steps);
 	arena_release(&plan->arena);
 }

@@ -88,28 +88,30 @@ static bool has_manual_failover(const struct semantics *sem)
 	       sem->failover == FAILOVER_OPERATOR;
 }
 
-static enum remedy remedy_with_majority(const struct remnant *left, const struct outcome *after)
+static enum recovery_action recovery_action_with_majority(const struct remnant *left,
+                                                          const struct outcome *after)
 {
 	const bool has_majority = 2 * left->votes_up > left->votes;
 
 	if (has_majority && after->started)
-		return REMEDY_START;
+		return RECOVERY_START;
 	if (left->standbys && (has_manual_failover(left->sem) || left->sv->regional))
-		return REMEDY_PROMOTE;
-	return REMEDY_FORCE;
+		return RECOVERY_PROMOTE;
+	return RECOVERY_FORCE;
 }
 
-static enum remedy remedy_of_accept(const struct remnant *left, const struct outcome *after)
+static enum recovery_action recovery_action_of_accept(const struct remnant *left,
+                                                      const struct outcome *after)
 {
 	if (after->overwritten)
-		return REMEDY_EMPTY;
-	if (can_lower_quorum(left->sem) && after->fallback && !left->why->outcome.fallback)
-		return REMEDY_LOWER;
-	if (writes_need_majority(left->sem))
-		return remedy_with_majority(left, after);
+		return RECOVERY_EMPTY;
+	if (semantics_can_lower_quorum(left->sem) && after->fallback && !left->why->outcome.fallback)
+		return RECOVERY_LOWER;
+	if (semantics_need_majority(left->sem))
+		return recovery_action_with_majority(left, after);
 	if (!after->accepted)
-		return REMEDY_START;
-	return left->sem->has_leader || left->standbys ? REMEDY_PROMOTE : REMEDY_FORCE;
+		return RECOVERY_START;
+	return left->sem->has_leader || left->standbys ? RECOVERY_PROMOTE : RECOVERY_FORCE;
 }
 
 static bool has_live_leader(const struct shard_why *why)
@@ -128,34 +130,36 @@ static const char *procedure_for(const struct remnant *left, const struct prescr
 	const char *const *of = procedures_of(left->sv)->of;
 	const char *start = left->sem->start_command;
 
-	switch (p->remedy) {
-	case REMEDY_START:
+	switch (p->recovery_action) {
+	case RECOVERY_START:
 		if (!waits_for_operator(left->why))
 			return NULL;
 		if (start)
 			return start;
 		return of[PROCEDURE_START] ? of[PROCEDURE_START] : of[PROCEDURE_PROMOTE];
-	case REMEDY_LOWER:
+	case RECOVERY_LOWER:
 		return of[PROCEDURE_LOWER];
-	case REMEDY_PROMOTE:
+	case RECOVERY_PROMOTE:
 		if (p->keeps_leader)
 			return of[PROCEDURE_ENLIST];
 		return of[PROCEDURE_PROMOTE] ? of[PROCEDURE_PROMOTE] : start;
-	case REMEDY_FORCE:
+	case RECOVERY_FORCE:
 		return of[PROCEDURE_FORCE];
-	case REMEDY_RESTORE:
+	case RECOVERY_RESTORE:
 		return of[PROCEDURE_RESTORE];
 	default:
 		return NULL;
 	}
 }
 
-static const char *manual_for(const struct remnant *left, enum remedy remedy)
+static const char *manual_for(const struct remnant *left, enum recovery_action recovery_action)
 {
-	const bool is_covered = remedy == REMEDY_LOWER || remedy == REMEDY_PROMOTE ||
-	                        remedy == REMEDY_FORCE ||
-	                        (remedy == REMEDY_RESTORE && procedures_of(left->sv)->covers_restore) ||
-	                        (remedy == REMEDY_START && waits_for_operator(left->why));
+	const bool is_covered = recovery_action == RECOVERY_LOWER ||
+	                        recovery_action == RECOVERY_PROMOTE ||
+	                        recovery_action == RECOVERY_FORCE ||
+	                        (recovery_action == RECOVERY_RESTORE &&
+	                         procedures_of(left->sv)->covers_restore) ||
+	                        (recovery_action == RECOVERY_START && waits_for_operator(left->why));
 
 	return is_covered ? procedures_of(left->sv)->of[PROCEDURE_SOURCE] : NULL;
 }
@@ -172,22 +176,24 @@ static enum fate objection_to_force(const struct remnant *left)
 
 	if (known->forcing == FORCING_POSSIBLE)
 		return FATE_RECOVERS;
-	if (known->forcing == FORCING_NEVER || (left->sv->regional && writes_need_majority(left->sem)))
+	if (known->forcing == FORCING_NEVER ||
+	    (left->sv->regional && semantics_need_majority(left->sem)))
 		return FATE_UNSUPPORTED;
 	return left->sem->has_leader || !left->sem->min_fragments ? FATE_RECOVERS : FATE_NO_WAY;
 }
 
-/* Returns FATE_RECOVERS if nothing speaks against the remedy. */
-static enum fate objection_to(const struct remnant *left, enum remedy remedy,
+/* Returns FATE_RECOVERS if nothing speaks against the recovery action. */
+static enum fate objection_to(const struct remnant *left, enum recovery_action recovery_action,
                               const struct outcome *accepted)
 {
-	const bool is_switchover = remedy == REMEDY_PROMOTE && accepted->step_data == DATA_SAFE;
+	const bool is_switchover = recovery_action == RECOVERY_PROMOTE &&
+	                           accepted->step_data == DATA_SAFE;
 
-	if (left->has_voter_apart && remedy != REMEDY_DEPLOY)
+	if (left->has_voter_apart && recovery_action != RECOVERY_DEPLOY)
 		return FATE_PARTITIONED;
-	if (left->has_drained_copy && needs_fencing(remedy) && !is_switchover)
+	if (left->has_drained_copy && recovery_needs_fencing(recovery_action) && !is_switchover)
 		return FATE_SHUT_DOWN;
-	return remedy == REMEDY_FORCE ? objection_to_force(left) : FATE_RECOVERS;
+	return recovery_action == RECOVERY_FORCE ? objection_to_force(left) : FATE_RECOVERS;
 }
 
 /* ---- new members ---- */
@@ -195,7 +201,7 @@ static enum fate objection_to(const struct remnant *left, enum remedy remedy,
 /* The hosts of virtual machines and the members of a quorum aren't simply started elsewhere. */
 static bool can_be_deployed(const struct remnant *left)
 {
-	return !left->sem->min_fragments && !writes_need_majority(left->sem) && !left->sv->implied &&
+	return !left->sem->min_fragments && !semantics_need_majority(left->sem) && !left->sv->implied &&
 	       !left->sem->has_leader && left->sem->data_in != DATA_IN_NEEDS &&
 	       !offers_of(left->sv)->never_adds && !left->why->outcome.held;
 }
@@ -204,8 +210,8 @@ static bool can_be_deployed(const struct remnant *left)
 static bool can_grow(const struct remnant *left)
 {
 	return left->sem->min_fragments == 1 && left->sem->has_leader && !left->sv->regional &&
-	       !writes_need_majority(left->sem) && !offers_of(left->sv)->never_adds &&
-	       !can_lower_quorum(left->sem) && !left->why->outcome.held;
+	       !semantics_need_majority(left->sem) && !offers_of(left->sv)->never_adds &&
+	       !semantics_can_lower_quorum(left->sem) && !left->why->outcome.held;
 }
 
 static bool can_be_recreated(const struct remnant *left)
@@ -213,12 +219,12 @@ static bool can_be_recreated(const struct remnant *left)
 	const struct model *m = left->why->model;
 
 	return left->backup == NO_DOMAIN && !left->why->outcome.held &&
-	       is_disposable(m, model_service_of(m, left->why->shard));
+	       service_is_disposable(m, model_service_of(m, left->why->shard));
 }
 
 static uint32_t count_missing_instances(const struct remnant *left)
 {
-	const struct quorum_count count = count_quorum(left->s, left->why);
+	const struct quorum_count count = quorum_count_of(left->s, left->why);
 
 	return count.needed > count.up ? count.needed - count.up : 1;
 }
@@ -243,42 +249,44 @@ static domain_id home_of_dependency(const struct remnant *left)
 
 	ARRAY_EACH(need, left->sv->needs, left->sv->nneeds) {
 		const struct service *needed = &m->services[need->service];
-		const uint32_t g = needed->first_shard;
+		const uint32_t shard = needed->first_shard;
 
-		for (uint32_t i = 0; needed->nshards && !needed->outside && i < shard_size(m, g); i++)
-			if (shard_roles(m, g)[i] != ROLE_BACKUP && !state_gone(left->s, shard_places(m, g)[i]))
-				return shard_places(m, g)[i];
+		for (uint32_t i = 0; needed->nshards && !needed->outside && i < shard_size(m, shard); i++)
+			if (shard_roles(m, shard)[i] != ROLE_BACKUP &&
+			    !state_gone(left->s, shard_places(m, shard)[i]))
+				return shard_places(m, shard)[i];
 	}
 	return ROOT;
 }
 
 /* ---- the choice ---- */
 
-static remedy_set possible_remedies(const struct remnant *left, const struct prescription *p)
+static recovery_action_set possible_recovery_actions(const struct remnant *left,
+                                                     const struct prescription *p)
 {
-	remedy_set possible = 0;
+	recovery_action_set possible = 0;
 
-	if (left->why->outcome.writes != ANSWER_NO || left->sv->outside ||
+	if (left->why->outcome.writes != AVAILABLE_NO || left->sv->outside ||
 	    left->why->outcome.stopped_by_shard)
 		return 0;
-	if (!p->reacts_to_accept && is_running(&p->accepted))
-		return 1u << REMEDY_REFILL;
+	if (!p->reacts_to_accept && outcome_is_running(&p->accepted))
+		return 1u << RECOVERY_REFILL;
 	/* a new leader may still need a lower quorum, or a second replica */
-	if (p->reacts_to_accept &&
-	    (is_running(&p->accepted) || can_lower_quorum(left->sem) || can_grow(left)))
-		possible |= 1u << remedy_of_accept(left, &p->accepted);
-	if (can_grow(left) && has_live_leader(left->why) && !is_running(&p->accepted))
-		possible |= 1u << REMEDY_ADD;
+	if (p->reacts_to_accept && (outcome_is_running(&p->accepted) ||
+	                            semantics_can_lower_quorum(left->sem) || can_grow(left)))
+		possible |= 1u << recovery_action_of_accept(left, &p->accepted);
+	if (can_grow(left) && has_live_leader(left->why) && !outcome_is_running(&p->accepted))
+		possible |= 1u << RECOVERY_ADD;
 	if (can_be_deployed(left))
-		possible |= 1u << REMEDY_DEPLOY;
+		possible |= 1u << RECOVERY_DEPLOY;
 	if (left->backup != NO_DOMAIN && left->sem->min_fragments && !left->why->outcome.held)
-		possible |= 1u << REMEDY_RESTORE;
+		possible |= 1u << RECOVERY_RESTORE;
 	if (can_be_recreated(left))
-		possible |= 1u << REMEDY_RECREATE;
+		possible |= 1u << RECOVERY_RECREATE;
 	return possible;
 }
 
-static enum fate fate_without_remedy(const struct remnant *left)
+static enum fate fate_without_recovery_action(const struct remnant *left)
 {
 	if (left->sv->outside)
 		return FATE_EXTERNAL;
@@ -291,41 +299,42 @@ static enum fate fate_without_remedy(const struct remnant *left)
 
 static void add_details(const struct remnant *left, struct prescription *p)
 {
-	p->keeps_leader = p->remedy == REMEDY_PROMOTE && left->sem->has_leader &&
+	p->keeps_leader = p->recovery_action == RECOVERY_PROMOTE && left->sem->has_leader &&
 	                  has_live_leader(left->why) && p->accepted.leader == left->why->outcome.leader;
 	p->how = procedure_for(left, p);
-	p->manual = manual_for(left, p->remedy);
+	p->manual = manual_for(left, p->recovery_action);
 	p->has_choice = left->copies > 1 && left->sem->min_fragments;
-	if (p->remedy == REMEDY_DEPLOY || p->remedy == REMEDY_ADD) {
+	if (p->recovery_action == RECOVERY_DEPLOY || p->recovery_action == RECOVERY_ADD) {
 		p->nnew = left->sem->has_fallback ? 1 : count_missing_instances(left);
 		p->near = home_of_dependency(left);
 	}
-	if (p->remedy == REMEDY_RESTORE && left->replaced < MAX(left->votes, 1u)) {
+	if (p->recovery_action == RECOVERY_RESTORE && left->replaced < MAX(left->votes, 1u)) {
 		p->nnew = count_members_to_restore(left->sem);
 		p->near = left->backup;
 	}
-	if (p->remedy == REMEDY_RECREATE) {
+	if (p->recovery_action == RECOVERY_RECREATE) {
 		p->nnew = count_members_to_restore(left->sem);
 		p->near = home_of_dependency(left);
 	}
 }
 
-struct prescription prescribe(const struct state *s, uint32_t shard, remedy_set excluded)
+struct prescription prescribe(const struct state *s, uint32_t shard, recovery_action_set excluded)
 {
-	CLEANUP(shard_why_release) struct shard_why why = explain_shard(s, shard);
+	CLEANUP(shard_why_release) struct shard_why why = state_explain_shard(s, shard);
 	const struct remnant left = find_remnant(s, &why);
-	struct prescription p = {.obstacle = fate_without_remedy(&left),
+	struct prescription p = {.obstacle = fate_without_recovery_action(&left),
 	                         .accepted = state_outcome_if_accepted(s, shard)};
 
 	p.reacts_to_accept = p.accepted.accepted || p.accepted.started;
-	const remedy_set possible = possible_remedies(&left, &p) & ~excluded;
-	for (enum remedy remedy = REMEDY_REFILL; remedy < REMEDIES && !p.remedy; remedy++) {
-		if (!(possible >> remedy & 1))
+	const recovery_action_set possible = possible_recovery_actions(&left, &p) & ~excluded;
+	for (enum recovery_action recovery_action = RECOVERY_REFILL;
+	     recovery_action < RECOVERY_ACTIONS && !p.recovery_action; recovery_action++) {
+		if (!(possible >> recovery_action & 1))
 			continue;
-		const enum fate objection = objection_to(&left, remedy, &p.accepted);
+		const enum fate objection = objection_to(&left, recovery_action, &p.accepted);
 
 		if (objection == FATE_RECOVERS)
-			p.remedy = remedy;
+			p.recovery_action = recovery_action;
 		p.obstacle = MAX(p.obstacle, objection);
 	}
 	add_details(&left, &p);
@@ -335,10 +344,10 @@ struct prescription prescribe(const struct state *s, uint32_t shard, remedy_set 
 void list_survivors(const struct state *s, uint32_t shard, const struct prescription *p,
                     place_list *ret)
 {
-	CLEANUP(shard_why_release) struct shard_why why = explain_shard(s, shard);
+	CLEANUP(shard_why_release) struct shard_why why = state_explain_shard(s, shard);
 	const struct semantics *sem = shard_semantics(why.model, shard);
 	const uint16_t leader = p->accepted.leader;
-	const bool promotes = p->remedy == REMEDY_PROMOTE;
+	const bool promotes = p->recovery_action == RECOVERY_PROMOTE;
 
 	if (sem->copies.n && sem->copies.all < why.nreplicas)
 		return;
@@ -358,12 +367,12 @@ void estimate_time(struct recovery_step *step, const struct semantics *sem)
 {
 	duration work = sem->restore;
 
-	if (step->remedy != REMEDY_RESTORE && step->remedy != REMEDY_ADD &&
-	    step->remedy != REMEDY_REFILL) {
+	if (step->recovery_action != RECOVERY_RESTORE && step->recovery_action != RECOVERY_ADD &&
+	    step->recovery_action != RECOVERY_REFILL) {
 		step->is_time_assumed = !sem->operator&& !has_manual_failover(sem);
 		work = step->is_time_assumed ? USUAL_OPERATOR_TIME : sem->operator;
 	}
-	if (step->remedy == REMEDY_PROMOTE)
+	if (step->recovery_action == RECOVERY_PROMOTE)
 		work = duration_add(work, sem->promote);
 	step->takes = duration_add(duration_add(sem->detect, work), sem->reroute);
 }

@@ -5,7 +5,7 @@
 #include "analysis/revive/recovery_plan.h"
 
 typedef VEC(struct action) action_list;
-typedef unsigned remedy_set; /* 1 << enum remedy */
+typedef unsigned recovery_action_set; /* 1 << enum recovery_action */
 
 static inline const struct model *model_of_state(const struct state *s)
 {
@@ -13,17 +13,19 @@ static inline const struct model *model_of_state(const struct state *s)
 }
 
 /* Returns whether new members take the place of all old ones. Its action is a `restore`. */
-static inline bool replaces_members(enum remedy remedy)
+static inline bool replaces_members(enum recovery_action recovery_action)
 {
-	return remedy == REMEDY_RESTORE || remedy == REMEDY_RECREATE;
+	return recovery_action == RECOVERY_RESTORE || recovery_action == RECOVERY_RECREATE;
 }
 
 /* ---- losses.c ---- */
 
 struct recovery_loss loss_of_summary(const struct summary *sum);
-/* Returns what a remedy loses that wasn't lost for good before it. */
-struct recovery_loss loss_of_remedy(enum remedy remedy, const struct semantics *sem,
-                                    const struct outcome *before, const struct outcome *after);
+/* Returns what a recovery action loses that wasn't lost for good before it. */
+struct recovery_loss loss_of_recovery_action(enum recovery_action recovery_action,
+                                             const struct semantics *sem,
+                                             const struct outcome *before,
+                                             const struct outcome *after);
 struct recovery_loss greater_loss(struct recovery_loss a, struct recovery_loss b);
 
 /* ---- new_homes.c ---- */
@@ -44,17 +46,17 @@ void new_homes_release(struct new_homes *homes);
 
 /* What to do next for a shard that has stopped. */
 struct prescription {
-	enum remedy remedy;
-	enum fate obstacle; /* for REMEDY_NONE */
+	enum recovery_action recovery_action;
+	enum fate obstacle; /* for RECOVERY_NONE */
 	const char *how, *manual;
-	bool reacts_to_accept; /* even if that isn't its remedy */
+	bool reacts_to_accept; /* even if that isn't its recovery action */
 	bool has_choice, keeps_leader;
 	struct outcome accepted; /* after an accept */
 	uint32_t nnew;           /* members that it needs on other domains */
 	domain_id near;          /* where these should be */
 };
-/* Chooses the remedy that loses the least, among those that aren't excluded. */
-struct prescription prescribe(const struct state *s, uint32_t shard, remedy_set excluded);
+/* Chooses the recovery action that loses the least, among those that aren't excluded. */
+struct prescription prescribe(const struct state *s, uint32_t shard, recovery_action_set excluded);
 /* Lists the members that an accept continues with. */
 void list_survivors(const struct state *s, uint32_t shard, const struct prescription *p,
                     place_list *ret);
@@ -65,11 +67,11 @@ void estimate_time(struct recovery_step *step, const struct semantics *sem);
 
 /* The shards of a service that have stopped in the same situation. */
 struct stopped_group {
-	transition_id situation;
+	transition_id snapshot;
 	uint32_t service, sample, nshards;
-	remedy_set useless; /* it stayed down with them in an earlier attempt */
-	remedy_set taken;   /* in this attempt */
-	bool is_open;       /* it neither runs, nor has been given up */
+	recovery_action_set useless; /* it stayed down with them in an earlier attempt */
+	recovery_action_set taken;   /* in this attempt */
+	bool is_open;                /* it neither runs, nor has been given up */
 	enum fate fate;
 	struct outcome before; /* the current stage */
 	struct prescription next;
@@ -82,7 +84,8 @@ struct planned_service {
 	uint32_t ngroups;
 	bool is_needed; /* by another service */
 	bool has_steps;
-	bool is_sampled; /* its remedies are evaluated for the samples, and not taken on the state */
+	/* its recovery actions are evaluated for the samples, and not taken on the state */
+	bool is_sampled;
 };
 
 struct planner {
@@ -107,10 +110,12 @@ void make_plan(const struct state *s, bool may_sample, struct recovery_plan *ret
 
 /* ---- plan_steps.c ---- */
 
-/* Adds a step of the current stage for each remedy that the groups of a service take next. */
-void add_remedy_steps(struct planner *x, uint32_t service);
+/*
+ * Adds a step of the current stage for each recovery action that the groups of a service take next.
+ */
+void add_recovery_action_steps(struct planner *x, uint32_t service);
 /* Returns the index of a new step without actions. */
-size_t add_plan_step(struct planner *x, uint32_t service, enum remedy remedy);
+size_t add_plan_step(struct planner *x, uint32_t service, enum recovery_action recovery_action);
 void join_plan_step(struct planner *x, struct stopped_group *group, size_t step);
 
 /* ---- fates.c ---- */

@@ -17,11 +17,11 @@ void find_pauses(const struct batch_planner *p, struct batch *ret)
 	ARRAY_EACH(shard, shards, n) {
 		const struct outcome *o = state_outcome(p->state, *shard);
 
-		if ((!o->rto && is_running(o)) || !is_yes_or_partial(o->writes))
+		if ((!o->rto && outcome_is_running(o)) || !availability_serves(o->writes))
 			continue;
 		if (!is_shard_included(p, *shard) || table_first(&spared, *shard) != TABLE_END)
 			continue;
-		ret->unreadable += !is_running(o);
+		ret->unreadable += !outcome_is_running(o);
 		ret->paused += o->rto != 0;
 		ret->pause = duration_max(ret->pause, o->rto);
 	}
@@ -92,7 +92,7 @@ static bool is_in_batch(const struct batch_planner *p, uint32_t shard, uint32_t 
 {
 	const struct drain_set set = {p->partition.of, number, NO_INDEX};
 
-	if (is_large_shard(p, shard) && is_lookup_cheaper(p->m, shard, b->n))
+	if (is_large_shard(p, shard) && replica_index_is_cheaper(p->m, shard, b->n))
 		return has_replica_in(p, shard, b);
 	ARRAY_EACH(d, shard_places(p->m, shard), shard_size(p->m, shard))
 		if (is_domain_drained(p, *d, set))
@@ -108,16 +108,16 @@ static struct known_margin margin_after(struct batch_planner *p, uint32_t shard,
 		struct shard_why why = {.replicas = NULL};
 
 		evaluate_why(p->a->engine, shard, now, &why);
-		vec_push(&p->margins,
-		         (struct known_margin){margin_of_shard(&why, main_target(&p->q->protects)),
-		                               troubles_of(evaluate_outcome(p->a->engine, now))});
+		vec_push(&p->margins, (struct known_margin){
+								  margin_of_shard(&why, protection_main_target(&p->q->protects)),
+								  shard_flags_of(evaluate_outcome(p->a->engine, now))});
 	}
 	return p->margins.at[i];
 }
 
-/* Lists the services that have one of the troubles. `of` is [nservices]. */
-static struct batch_services list_services(const struct batch_planner *p, const trouble_set *of,
-                                           trouble_set any)
+/* Lists the services that have one of the flags. `of` is [nservices]. */
+static struct batch_services list_services(const struct batch_planner *p, const shard_flags *of,
+                                           shard_flags any)
 {
 	CLEANUP(vec_release) VEC(uint32_t) found = {0};
 
@@ -130,7 +130,7 @@ static struct batch_services list_services(const struct batch_planner *p, const 
 
 void rank_shards(struct batch_planner *p, uint32_t batch, struct batch *ret)
 {
-	CLEANUP(free_pointer) trouble_set *troubles = xcalloc(p->m->nservices + 1ul, sizeof(*troubles));
+	CLEANUP(free_pointer) shard_flags *flags = xcalloc(p->m->nservices + 1ul, sizeof(*flags));
 	size_t n;
 	const uint32_t *touched = state_touched(p->state, &n);
 
@@ -144,13 +144,13 @@ void rank_shards(struct batch_planner *p, uint32_t batch, struct batch *ret)
 		const bool has_replica = is_in_batch(p, *shard, batch, ret);
 
 		if (has_replica)
-			troubles[owner_of_service(p->m, service)] |= known.troubles & TROUBLE_NO_SPARE;
-		if (known.troubles & STOP_TROUBLES && is_running(state_outcome(p->judge.settled, *shard)))
-			troubles[owner_of_service(p->m, service)] |= known.troubles & STOP_TROUBLES;
+			flags[service_owner(p->m, service)] |= known.flags & SHARD_NO_SPARE;
+		if (known.flags & STOP_FLAGS && outcome_is_running(state_outcome(p->judge.settled, *shard)))
+			flags[service_owner(p->m, service)] |= known.flags & STOP_FLAGS;
 		if (has_replica)
 			rank_by_headroom(ret, (struct low_headroom_shard){*shard, now, known.margin.left,
 			                                                  known.margin.needed});
 	}
-	ret->no_spare = list_services(p, troubles, TROUBLE_NO_SPARE);
-	ret->stopped = list_services(p, troubles, STOP_TROUBLES);
+	ret->no_spare = list_services(p, flags, SHARD_NO_SPARE);
+	ret->stopped = list_services(p, flags, STOP_FLAGS);
 }

@@ -108,15 +108,15 @@ struct batch_planner {
 	/* some shards are large, and no loads tell replicas apart */
 	bool has_stand_ins;
 	/* of the last simulate_batch(): the harm without handovers, and the handovers against it */
-	struct maintenance_answer unprepared;
+	struct maintenance_result unprepared;
 	uint64_t overtime;  /* replicas that were evaluated after the time limit or Ctrl-C */
 
-	struct state *before;       /* before the first batch */
-	struct doubt_check *doubts; /* from `before`; NULL if no doubt is open */
+	struct state *before;           /* before the first batch */
+	struct unknown_check *unknowns; /* from `before`; NULL if no unknown is open */
 
 	/* ---- results ---- */
 	struct table margin_of; /* index in `margins` by transition */
-	VEC(struct known_margin { struct margin margin; trouble_set troubles; }) margins;
+	VEC(struct known_margin { struct margin margin; shard_flags flags; }) margins;
 	/* places that can't be drained in their batch after all */
 	VEC(struct removed { uint32_t place; struct drain_loss loss; }) removed;
 	bool *early;      /* [nplaces] can't be drained after the others, so its batch comes first */
@@ -223,8 +223,8 @@ bool renumber_batches(struct batch_planner *p);
 
 /* Undoes all batches. */
 void return_to_start(struct batch_planner *p);
-/* Returns the rules for doubts that correspond to the question. */
-struct doubt_rules doubt_rules_of(const struct batches_question *q);
+/* Returns the rules for unknowns that correspond to the question. */
+struct unknown_rules unknown_rules_of(const struct batches_question *q);
 /*
  * Returns the loss while these places are drained, or after they are back. `further` includes
  * further failures. The state doesn't change.
@@ -254,7 +254,7 @@ void rank_shards(struct batch_planner *p, uint32_t batch, struct batch *ret);
 
 static inline bool is_large_shard(const struct batch_planner *p, uint32_t shard)
 {
-	return p->has_large_shards && is_lookup_cheaper(p->m, shard, 1);
+	return p->has_large_shards && replica_index_is_cheaper(p->m, shard, 1);
 }
 
 static inline bool is_shard_included(const struct batch_planner *p, uint32_t shard)

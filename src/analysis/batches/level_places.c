@@ -62,13 +62,14 @@ void count_leaders(struct batch_planner *p)
 	p->leaders = arena_alloc(&p->arena, (p->nplaces + 1ul) * sizeof(*p->leaders));
 	for (uint32_t i = 0; i < p->a->classes.len; i++)
 		leader_of[i] = leader_of_class(p, i);
-	for (uint32_t g = 0; g < p->m->nshards; g++) {
-		const struct placement_class *f = placement_class_of(p->a, g);
-		const uint16_t leader = leader_of[p->a->of_shard[g]];
+	for (uint32_t shard = 0; shard < p->m->nshards; shard++) {
+		const struct placement_class *f = placement_class_of(p->a, shard);
+		const uint16_t leader = leader_of[p->a->of_shard[shard]];
 
 		if (leader == NO_PEER)
 			continue;
-		const uint32_t n = list_containing_places(p, shard_places(p->m, g)[leader], p->containing);
+		const uint32_t n = list_containing_places(p, shard_places(p->m, shard)[leader],
+		                                          p->containing);
 		ARRAY_EACH(place, p->containing, n) {
 			p->leaders[*place].any = true;
 			p->leaders[*place].services += p->m->services[f->service].nshards == 1;

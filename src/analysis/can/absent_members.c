@@ -21,7 +21,7 @@ static void mark_replicas(const struct model *m, const struct action *a, bool *s
 			stopped[i] = a->verb == VERB_STOP;
 }
 
-bool *find_stopped_replicas(const struct state *s, size_t nsteps)
+bool *maintenance_find_stopped_replicas(const struct state *s, size_t nsteps)
 {
 	const struct model *m = engine_model(state_engine(s));
 	bool *stopped = xcalloc(m->nreplicas + 1ul, sizeof(*stopped));
@@ -43,7 +43,7 @@ bool *find_stopped_replicas(const struct state *s, size_t nsteps)
 static void list_behind(const struct maintenance *x, struct absent_members *ret)
 {
 	const struct model *m = x->m;
-	CLEANUP(free_pointer) bool *stopped = find_stopped_replicas(x->q->start, SIZE_MAX);
+	CLEANUP(free_pointer) bool *stopped = maintenance_find_stopped_replicas(x->q->start, SIZE_MAX);
 	CLEANUP(free_pointer) bool *is_listed = xcalloc(m->ndomains, sizeof(*is_listed));
 
 	for (uint32_t shard = 0; shard < m->nshards; shard++)
@@ -58,13 +58,13 @@ static void list_behind(const struct maintenance *x, struct absent_members *ret)
 
 void find_absent_members(const struct maintenance *x, struct absent_members *ret)
 {
-	CLEANUP(vec_release) doubt_list open = {0};
+	CLEANUP(vec_release) unknown_list open = {0};
 
 	for (place_id p = 1; p < x->m->ndomains + x->m->nshared; p++)
 		if (state_mark(x->settled, p) != MARK_NONE)
 			vec_push(&ret->down, p);
 	list_behind(x, ret);
-	list_open_doubts(x->m, &open);
-	VEC_KEEP(d, &open, (*d)->reading == READING_STATE);
-	list_first_of_each_id(&open, &ret->unknown);
+	unknowns_list_open(x->m, &open);
+	VEC_KEEP(d, &open, (*d)->interpretation == INTERPRET_STATE);
+	unknowns_list_first_of_each_id(&open, &ret->unknown);
 }

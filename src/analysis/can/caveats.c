@@ -8,7 +8,7 @@
 static void list_down_members(const struct state *s, uint32_t shard, place_list *down,
                               place_list *removed)
 {
-	CLEANUP(shard_why_release) struct shard_why why = explain_shard(s, shard);
+	CLEANUP(shard_why_release) struct shard_why why = state_explain_shard(s, shard);
 
 	ARRAY_EACH(replica, why.replicas, why.nreplicas) {
 		if (replica->live)
@@ -44,8 +44,9 @@ static bool add_removed_voters(const struct maintenance *x, const struct state *
 	CLEANUP(vec_release) place_list down = {0};
 	struct removed_voters found = {.shard = shard};
 
-	if (!counts_current_members(shard_semantics(x->m, shard)) || !is_yes_or_partial(is.writes) ||
-	    is.live >= was.live || was.live == shard_size(x->m, shard))
+	if (!semantics_count_current_members(shard_semantics(x->m, shard)) ||
+	    !availability_serves(is.writes) || is.live >= was.live ||
+	    was.live == shard_size(x->m, shard))
 		return false;
 	list_down_members(x->settled, shard, &down, &found.places);
 	if (!found.places.len || !lacks_quorum_at_once(x, &down, shard)) {
@@ -116,7 +117,7 @@ static bool has_leader_of_service(const struct maintenance *x, const struct cave
 	return false;
 }
 
-static void find_assumed_leaders(const struct maintenance *x, const struct maintenance_answer *a,
+static void find_assumed_leaders(const struct maintenance *x, const struct maintenance_result *a,
                                  bool knows_leaders, struct caveats *ret)
 {
 	VEC_EACH(h, &a->harmed) {
@@ -169,7 +170,7 @@ static void find_assumed_followers(const struct maintenance *x, bool knows_leade
 	state_free(trial);
 }
 
-void find_caveats(const struct maintenance_question *q, const struct maintenance_answer *a,
+void caveats_find(const struct maintenance_question *q, const struct maintenance_result *a,
                    bool knows_leaders, struct caveats *ret)
 {
 	struct maintenance x;

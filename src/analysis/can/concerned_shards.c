@@ -25,7 +25,7 @@ static uint8_t *find_concerned_domains(const struct model *m, const struct step 
 /* A managed replica is on none of the machines in its domain. */
 static bool has_replica_on(const struct model *m, uint32_t shard, const uint8_t *domains)
 {
-	const uint32_t owner = owner_of_service(m, model_service_of(m, shard));
+	const uint32_t owner = service_owner(m, model_service_of(m, shard));
 	const uint8_t wanted = m->services[owner].regional ? IS_TAKEN : IS_TAKEN | CONTAINS_TAKEN;
 
 	ARRAY_EACH(d, shard_places(m, shard), shard_size(m, shard))
@@ -37,7 +37,7 @@ static bool has_replica_on(const struct model *m, uint32_t shard, const uint8_t 
 /* A part isn't shown. Its owner is, with the shards that have a replica around the part's. */
 static void add_owners_of_part(const struct model *m, uint32_t part, bool *concerned)
 {
-	const struct service *owner = &m->services[owner_of_service(m, model_service_of(m, part))];
+	const struct service *owner = &m->services[service_owner(m, model_service_of(m, part))];
 
 	for (uint32_t shard = owner->first_shard; shard < owner->first_shard + owner->nshards; shard++)
 		ARRAY_EACH(d, shard_places(m, shard), shard_size(m, shard))
@@ -46,14 +46,14 @@ static void add_owners_of_part(const struct model *m, uint32_t part, bool *conce
 
 static bool has_changed(const struct state *before, const struct state *after, uint32_t shard)
 {
-	const trouble_set was = troubles_of(state_outcome(before, shard));
+	const shard_flags was = shard_flags_of(state_outcome(before, shard));
 	const struct outcome *is = state_outcome(after, shard);
 
-	return troubles_of(is) != was || troubles_of_pause(is, 0);
+	return shard_flags_of(is) != was || shard_flags_of_pause(is, 0);
 }
 
-bool *find_concerned_shards(const struct maintenance_question *q,
-                            const struct maintenance_answer *a)
+bool *maintenance_find_concerned_shards(const struct maintenance_question *q,
+                                        const struct maintenance_result *a)
 {
 	const struct model *m = engine_model(state_engine(a->after));
 	CLEANUP(free_pointer) uint8_t *domains = find_concerned_domains(m, q->step);
@@ -67,10 +67,10 @@ bool *find_concerned_shards(const struct maintenance_question *q,
 		concerned[*shard] = concerned[*shard] || has_changed(q->start, a->after, *shard);
 	VEC_EACH(h, &a->harmed)
 		concerned[h->shard] = true;
-	for (uint32_t v = count_own_services(m); v < m->nservices; v++) {
+	for (uint32_t v = model_count_own_services(m); v < m->nservices; v++) {
 		const struct service *sv = &m->services[v];
 
-		for (uint32_t i = 0; is_part_of_service(sv) && i < sv->nshards; i++)
+		for (uint32_t i = 0; service_is_part(sv) && i < sv->nshards; i++)
 			if (concerned[sv->first_shard + i])
 				add_owners_of_part(m, sv->first_shard + i, concerned);
 	}

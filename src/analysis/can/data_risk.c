@@ -77,8 +77,8 @@ static struct outcome outcome_if_it_fails(const struct shard_trial *t, struct sh
 
 static bool costs_more(const struct outcome *was, const struct outcome *is)
 {
-	return loses_clients(TARGET_WRITES, was, is) || loses_clients(TARGET_READS, was, is) ||
-	       is->data_if_moved > was->data_if_moved;
+	return outcome_loses_clients(TARGET_WRITES, was, is) ||
+	       outcome_loses_clients(TARGET_READS, was, is) || is->data_if_moved > was->data_if_moved;
 }
 
 /* Tries each domain with a replica that is still up. Returns whether some domain is a risk. */
@@ -94,7 +94,7 @@ static bool try_domains(struct risk_search *x, struct shard_trial *t, uint32_t s
 		if (d == NO_DOMAIN || x->first_in[d] != i)
 			continue;
 		x->first_in[d] = NO_PEER;
-		if (is_unknown_domain(x->m, d) || state_gone(t->after.state, d))
+		if (domain_is_unknown(x->m, d) || state_gone(t->after.state, d))
 			continue;
 		struct outcome was = outcome_if_it_fails(t, &t->before, i);
 		struct outcome is = outcome_if_it_fails(t, &t->after, i);

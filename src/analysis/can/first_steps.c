@@ -75,7 +75,7 @@ static bool stops_leader(const struct maintenance *x, uint32_t shard)
 	       stops_replica(x, shard, leader);
 }
 
-const char *handover_command_of(const struct model *m, uint32_t shard)
+const char *maintenance_handover_command(const struct model *m, uint32_t shard)
 {
 	const struct semantics *sem = shard_semantics(m, shard);
 
@@ -97,7 +97,7 @@ static bool has_useful_command(const struct maintenance *x, uint32_t shard)
 /* Returns a machine that is up, has caught up, and can lead after the step; or NO_DOMAIN. */
 static domain_id find_successor(const struct maintenance *x, uint32_t shard)
 {
-	CLEANUP(shard_why_release) struct shard_why why = explain_shard(x->settled, shard);
+	CLEANUP(shard_why_release) struct shard_why why = state_explain_shard(x->settled, shard);
 
 	for (uint16_t i = 0; i < shard_size(x->m, shard); i++) {
 		if (!why.replicas[i].live || stops_replica(x, shard, i))
@@ -118,8 +118,8 @@ static bool can_hand_over(const struct maintenance *x, uint32_t shard)
 
 bool lacks_quorum(const struct state *s, uint32_t shard)
 {
-	CLEANUP(shard_why_release) struct shard_why why = explain_shard(s, shard);
-	const struct quorum_count count = count_quorum(s, &why);
+	CLEANUP(shard_why_release) struct shard_why why = state_explain_shard(s, shard);
+	const struct quorum_count count = quorum_count_of(s, &why);
 
 	return count.unit == UNIT_VOTES && count.margin == QUORUM_LOST && count.needed > 1;
 }
@@ -138,7 +138,7 @@ static void promote_others(const struct maintenance *x, struct state *s, const h
 
 		a.service = model_service_of(x->m, shard);
 		a.shard = shard;
-		if (can_hand_over(x, shard) && !is_yes_or_partial(state_outcome(s, shard)->writes) &&
+		if (can_hand_over(x, shard) && !availability_serves(state_outcome(s, shard)->writes) &&
 		    !lacks_quorum(s, shard))
 			vec_push(&accepts, a);
 	}
@@ -155,7 +155,7 @@ void hand_over_leaders(const struct maintenance *x, const harmed_list *harmed, s
 }
 
 static void add_handover(const struct maintenance *x, uint32_t shard,
-                         struct maintenance_answer *ret)
+                         struct maintenance_result *ret)
 {
 	const uint32_t service = model_service_of(x->m, shard);
 
@@ -174,7 +174,7 @@ static void add_handover(const struct maintenance *x, uint32_t shard,
 			 });
 }
 
-void find_handovers(struct maintenance *x, struct maintenance_answer *ret)
+void find_handovers(struct maintenance *x, struct maintenance_result *ret)
 {
 	CLEANUP(vec_release) harmed_list left = {0};
 	bool any = false;
@@ -205,7 +205,7 @@ void find_handovers(struct maintenance *x, struct maintenance_answer *ret)
 
 /* ---- what to repair first ---- */
 
-bool find_incomplete_services(const struct maintenance *x, struct maintenance_answer *ret)
+bool find_incomplete_services(const struct maintenance *x, struct maintenance_result *ret)
 {
 	struct action complete = action_completing_returns();
 
@@ -222,7 +222,7 @@ bool find_incomplete_services(const struct maintenance *x, struct maintenance_an
 	return ret->incomplete.len;
 }
 
-void find_first_repair(const struct maintenance *x, struct maintenance_answer *ret)
+void find_first_repair(const struct maintenance *x, struct maintenance_result *ret)
 {
 	uint32_t tried = 0;
 
@@ -242,7 +242,7 @@ void find_first_repair(const struct maintenance *x, struct maintenance_answer *r
 	}
 }
 
-void find_catching_up(const struct maintenance *x, struct maintenance_answer *ret)
+void find_catching_up(const struct maintenance *x, struct maintenance_result *ret)
 {
 	CLEANUP(vec_release) VEC(struct action) heals = {0};
 

@@ -24,8 +24,8 @@ void maintenance_begin(struct maintenance *x, const struct maintenance_question 
 	*x = (struct maintenance){.q = q, .m = engine_model(state_engine(start))};
 	x->settled = state_clone(start);
 	state_step(x->settled, &(struct step){NULL, 0}, NULL);
-	ARRAY_EACH(d, x->m->doubts, x->m->ndoubts)
-		x->has_unknown_leaders |= d->reading == READING_LEADER;
+	ARRAY_EACH(u, x->m->unknowns, x->m->nunknowns)
+		x->has_unknown_leaders |= u->interpretation == INTERPRET_LEADER;
 	ARRAY_EACH(sv, x->m->services, x->m->nservices)
 		x->some_may_stop |= sv->may_stop;
 }
@@ -48,16 +48,17 @@ void prepare_loads(struct maintenance *x)
 	x->after_step = xcalloc(x->m->ndomains, sizeof(*x->after_step));
 	loads_in(x->loads, x->settled, x->before_step);
 	ARRAY_EACH(sv, x->m->services, x->m->nservices)
-		x->has_load_limits |= sv->load_goals_pos.line != 0;
+		x->has_load_limits |= sv->load_requirements_pos.line != 0;
 }
 
 /* ---- harm ---- */
 
 duration longest_accepted(const struct maintenance *x, uint32_t service)
 {
-	if (is_leader_unknown(x->m, service))
+	if (service_has_unknown_leader(x->m, service))
 		return ANY_ELECTION;
-	return x->q->pause == DURATION_NONE ? accepted_pause(&x->m->services[service]) : x->q->pause;
+	return x->q->pause == DURATION_NONE ? service_accepted_pause(&x->m->services[service]) :
+	                                      x->q->pause;
 }
 
 /*
@@ -89,10 +90,10 @@ static struct harmed_shard harm_to(struct maintenance *x, const struct state *af
 
 	if (!counts_harm_to(x->q->only, x->m, service))
 		return h;
-	h.troubles = shard_troubles_between(x->settled, after, shard, longest_accepted(x, service));
+	h.flags = shard_flags_between_states(x->settled, after, shard, longest_accepted(x, service));
 	struct shard_step step = {state_outcome(x->settled, shard), state_outcome(after, shard),
-	                          h.troubles, .may_stop = may_stop(x->m, service),
-	                          .may_lose = accepted_loss(x->m, service)};
+	                          h.flags, .may_stop = may_stop(x->m, service),
+	                          .may_lose = service_accepted_loss(x->m, service)};
 	if (!is_sound(step.was) || !target_holds(TARGET_DATA, step.was))
 		step.takes_replica = takes_replica(x, after, shard);
 	h.harm = maintenance_harm(&step, x->q->only);
@@ -162,7 +163,8 @@ static void find_lost_to_one_failure(const struct maintenance *x, const struct s
 		vec_push(&is.failed, f->domain);
 		struct outcome now = trial_outcome(&was, shards[f->at], LIMITS_AS_BEFORE);
 		struct outcome then = trial_outcome(&is, shards[f->at], LIMITS_AS_BEFORE);
-		const duration may_lose = accepted_loss(x->m, model_service_of(x->m, shards[f->at]));
+		const duration may_lose = service_accepted_loss(x->m,
+		                                                model_service_of(x->m, shards[f->at]));
 
 		lost[f->at] |= loses_protected(x->q->only, may_lose, &now, &then);
 	}
@@ -175,17 +177,18 @@ static bool dependencies_lose_headroom(struct maintenance *x, struct analysis *a
                                        uint32_t service)
 {
 	CLEANUP(arena_release) struct arena arena = {0};
-	struct level_goal any;
+	struct level_requirement any;
 
 	for (uint32_t failures = 1; failures <= x->q->headroom; failures++)
 		for (enum target t = 0; t < TARGETS; t++) {
-			const struct survive_goal *goal = require_any(&any, failures, level);
+			const struct survive_requirement *requirement = survive_require_any(&any, failures,
+			                                                                    level);
 			struct need_failure was, is;
 
-			if (!protects_target(x->q->only, t))
+			if (!protection_covers_target(x->q->only, t))
 				continue;
-			analysis_find_need_failure(x->before, service, t, goal, &arena, &was);
-			analysis_find_need_failure(after, service, t, goal, &arena, &is);
+			analysis_find_need_failure(x->before, service, t, requirement, &arena, &was);
+			analysis_find_need_failure(after, service, t, requirement, &arena, &is);
 			if (!was.found && is.found)
 				return true;
 			x->is_undecided |= !was.found && is.undecided;
@@ -215,7 +218,7 @@ static bool loses_headroom(struct maintenance *x, struct analysis *after, uint8_
 
 uint8_t further_failure_level(const struct model *m, place_id p)
 {
-	return p < m->ndomains && p != ROOT ? m->domains[p].level : lowest_level(m);
+	return p < m->ndomains && p != ROOT ? m->domains[p].level : model_lowest_level(m);
 }
 
 void add_further_failure_levels(const struct model *m, place_id p, struct level_set *ret)
@@ -245,7 +248,7 @@ static void add_untouched_dependents(struct maintenance *x, struct analysis *aft
 	if (is_all_harm_counted(x))
 		return;
 	for (uint32_t v = 0; v < x->m->nservices; v++)
-		if (!is_evaluated[v] && x->m->services[v].nneeds && protects_service(only, v) &&
+		if (!is_evaluated[v] && x->m->services[v].nneeds && protection_covers_service(only, v) &&
 		    !may_stop(x->m, v) && dependencies_lose_headroom(x, after, level, v))
 			vec_push(ret, (struct harmed_shard){x->m->services[v].first_shard,
 			                                    .harm = HARM_HEADROOM});
@@ -400,9 +403,9 @@ bool only_restarts(const struct maintenance *x, const struct step *step, uint32_
 	ARRAY_EACH(a, step->actions, step->nactions)
 		if (a->verb != VERB_DRAIN)
 			return false;
-	DOUBTS_EACH(d, x->m, NO_SERVICE)
-		if (d->restarts && !strcmp(d->restarts, str_text(x->m->strings, sv->name)) &&
-		    count_taken_pods(x->settled, step, d))
+	UNKNOWNS_EACH(u, x->m, NO_SERVICE)
+		if (u->restarts && !strcmp(u->restarts, str_text(x->m->strings, sv->name)) &&
+		    step_count_taken_pods(x->settled, step, u))
 			return true;
 	return false;
 }
@@ -445,10 +448,10 @@ static double limit_of_service(const struct service *sv, uint8_t level)
 {
 	double most = INFINITY;
 
-	ARRAY_EACH(goal, sv->load_goals, sv->nload_goals)
-		if (level == LEVEL_SHARED ? goal->level == level : goal->level <= level)
-			most = fmin(most, goal->most);
-	return isinf(most) && (sv->nload_goals || !sv->load_goals_pos.line) ? 1 : most;
+	ARRAY_EACH(requirement, sv->load_requirements, sv->nload_requirements)
+		if (level == LEVEL_SHARED ? requirement->level == level : requirement->level <= level)
+			most = fmin(most, requirement->most);
+	return isinf(most) && (sv->nload_requirements || !sv->load_requirements_pos.line) ? 1 : most;
 }
 
 double limit_of_machine(const struct maintenance *x, domain_id d, const struct step *step)
@@ -457,7 +460,7 @@ double limit_of_machine(const struct maintenance *x, domain_id d, const struct s
 	uint32_t at = 0, service;
 	bool any = false;
 
-	while (x->has_load_limits && (service = next_service_on(x->m, d, &at)) != NO_SERVICE) {
+	while (x->has_load_limits && (service = load_next_service_on(x->m, d, &at)) != NO_SERVICE) {
 		const struct service *sv = &x->m->services[service];
 
 		any |= !sv->implied;
@@ -471,7 +474,7 @@ bool is_machine_overloaded(const struct maintenance *x, const struct step *step,
                            const struct machine_load *after, domain_id d)
 {
 	return after[d].now > x->before_step[d].now &&
-	       has_too_much(&after[d], limit_of_machine(x, d, step));
+	       load_is_too_high(&after[d], limit_of_machine(x, d, step));
 }
 
 domain_id first_overloaded_machine(struct maintenance *x, const struct step *step,
@@ -504,7 +507,7 @@ bool overloads_machine(struct maintenance *x, domain_id d)
 	if (x->m->knows_load && !x->overloads) {
 		x->overloads = xcalloc(x->m->ndomains, sizeof(*x->overloads));
 		memset(&levels, true, sizeof(levels));
-		each_failure_load(x->loads, x->settled, &levels, x->q->work_limit, note_overload, x);
+		load_for_each_failure(x->loads, x->settled, &levels, x->q->work_limit, note_overload, x);
 	}
 	return x->m->knows_load && x->overloads[d];
 }

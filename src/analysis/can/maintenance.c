@@ -16,7 +16,7 @@ static bool lacks_spare(const struct maintenance *x, const struct state *after, 
 	       state_outcome(x->settled, shard)->status < STATUS_AT_RISK;
 }
 
-static void list_without_spare(const struct maintenance *x, struct maintenance_answer *ret)
+static void list_without_spare(const struct maintenance *x, struct maintenance_result *ret)
 {
 	size_t n;
 	const uint32_t *touched = state_touched(ret->after, &n);
@@ -27,11 +27,11 @@ static void list_without_spare(const struct maintenance *x, struct maintenance_a
 	VEC_EACH(shard, &ret->risk.shards)
 		if (!lacks_spare(x, ret->after, *shard))
 			vec_push(&ret->no_spare, *shard);
-	vec_sort(&ret->no_spare, by_number);
+	vec_sort(&ret->no_spare, bisect_compare);
 }
 
 /* Finds out which of the shards without a spare get new replicas if the domains stay down. */
-static void find_repaired(const struct maintenance *x, struct maintenance_answer *ret)
+static void find_repaired(const struct maintenance *x, struct maintenance_result *ret)
 {
 	const struct model *m = engine_model(state_engine(ret->after));
 	struct state *later = state_clone(ret->after);
@@ -54,12 +54,12 @@ static void find_repaired(const struct maintenance *x, struct maintenance_answer
 	state_free(later);
 }
 
-static void find_worst_next_failure(const struct maintenance *x, struct maintenance_answer *ret)
+static void find_worst_next_failure(const struct maintenance *x, struct maintenance_result *ret)
 {
 	struct analysis *a = analysis_after(ret->after);
 
 	analysis_set_work_limit(a, x->q->work_limit);
-	find_next_failure(a, x->level, &ret->next);
+	next_failure_find(a, x->level, &ret->next);
 	analysis_free(a);
 	if (ret->next.worst != NO_PLACE && !ret->next.of[TARGET_DATA].shards)
 		return;
@@ -68,17 +68,17 @@ static void find_worst_next_failure(const struct maintenance *x, struct maintena
 	 */
 	for (domain_id d = 1; d < x->m->ndomains && !work_spend(x->q->work_limit, 1); d++)
 		if (x->m->domains[d].level == x->level && !state_gone(ret->after, d) &&
-		    !is_unknown_domain(x->m, d))
+		    !domain_is_unknown(x->m, d))
 			keep_worse_failure(ret->after, d, &ret->next);
 }
 
 /* Finds where leaders move, and whether a machine gets more than it may carry. */
-static void find_loads(struct maintenance *x, struct maintenance_answer *ret)
+static void find_loads(struct maintenance *x, struct maintenance_result *ret)
 {
 	prepare_loads(x);
 	ret->machines = xcalloc(x->m->ndomains, sizeof(*ret->machines));
 	loads_in(x->loads, ret->after, ret->machines);
-	find_leader_moves(x->loads, x->settled, ret->after, x->q->step, &ret->leader_moves);
+	leader_moves_find(x->loads, x->settled, ret->after, x->q->step, &ret->leader_moves);
 	ret->limits = xcalloc(x->m->ndomains, sizeof(*ret->limits));
 	ret->overloaded = NO_DOMAIN;
 	for (domain_id d = 1; d < x->m->ndomains; d++) {
@@ -93,68 +93,74 @@ static void find_loads(struct maintenance *x, struct maintenance_answer *ret)
 	}
 }
 
-/* Returns whether an open doubt is about where the replicas of the file are, or if they are up. */
-static bool has_doubts_about_replicas(const struct model *m)
+/*
+ * Returns whether an open unknown is about where the replicas of the file are, or if they are up.
+ */
+static bool has_unknowns_about_replicas(const struct model *m)
 {
-	ARRAY_EACH(d, m->doubts, m->ndoubts)
-		if (doubt_is_open(d) && (d->reading == READING_COPIES || d->reading == READING_SPREAD ||
-		                         d->reading == READING_STATE || d->reading == READING_LOCATION ||
-		                         d->reading == READING_PLACE))
+	ARRAY_EACH(u, m->unknowns, m->nunknowns)
+		if (unknown_is_open(u) &&
+		    (u->interpretation == INTERPRET_COPIES || u->interpretation == INTERPRET_SPREAD ||
+		     u->interpretation == INTERPRET_STATE || u->interpretation == INTERPRET_LOCATION ||
+		     u->interpretation == INTERPRET_PLACE))
 			return true;
 	return false;
 }
 
-static bool shows_doubted_spare(const struct state *after, const struct deciding_doubt *deciding)
+static bool shows_uncertain_spare(const struct state *after,
+                                  const struct deciding_unknown *deciding)
 {
-	const struct doubt *d = deciding->doubt;
+	const struct unknown *u = deciding->unknown;
 	struct summary sum;
 
-	if (!deciding->alone || deciding->harm.shard == NO_SHARD || d->reading == READING_SERVICE)
+	if (!deciding->alone || deciding->harm.shard == NO_SHARD ||
+	    u->interpretation == INTERPRET_SERVICE)
 		return false;
-	if (d->service == NO_SERVICE)
-		return has_spare(state_outcome(after, deciding->harm.shard));
-	state_service_summary(after, d->service, &sum);
-	if (d->reading == READING_PLACE)
-		return !(sum.troubles & TROUBLE_NO_SPARE);
-	return (sum.troubles & RESERVE_TROUBLES) == TROUBLE_REPLICA_SHORT;
+	if (u->service == NO_SERVICE)
+		return outcome_has_spare(state_outcome(after, deciding->harm.shard));
+	state_service_summary(after, u->service, &sum);
+	if (u->interpretation == INTERPRET_PLACE)
+		return !(sum.flags & SHARD_NO_SPARE);
+	return (sum.flags & RESERVE_FLAGS) == SHARD_REPLICA_SHORT;
 }
 
 /* A spare is what --headroom 1 asks for, so this asks the same. */
-static void find_doubted_spares(const struct maintenance *x, struct maintenance_answer *ret)
+static void find_uncertain_spares(const struct maintenance *x, struct maintenance_result *ret)
 {
-	const struct doubt_rules rules = {
+	const struct unknown_rules rules = {
 		.pause = x->q->pause, .headroom = 1, .keep = TARGETS, .service = NO_SERVICE};
 
-	if (x->q->headroom || !has_doubts_about_replicas(x->m))
+	if (x->q->headroom || !has_unknowns_about_replicas(x->m))
 		return;
-	struct doubt_check *check = doubt_check_new(x->q->start, &rules);
+	struct unknown_check *check = unknown_check_new(x->q->start, &rules);
 
-	doubt_check_explain(check, x->q->step, &ret->spare_doubts);
-	doubt_check_free(check);
-	VEC_KEEP(deciding, &ret->spare_doubts, shows_doubted_spare(ret->after, deciding));
+	unknown_check_explain(check, x->q->step, &ret->spare_unknowns);
+	unknown_check_free(check);
+	VEC_KEEP(deciding, &ret->spare_unknowns, shows_uncertain_spare(ret->after, deciding));
 }
 
-static void list_restarted(const struct maintenance *x, struct maintenance_answer *ret)
+static void list_restarted(const struct maintenance *x, struct maintenance_result *ret)
 {
 	size_t n;
 	const uint32_t *touched = state_touched(ret->after, &n);
 
 	ARRAY_EACH(shard, touched, n)
-		if (!is_running(state_outcome(ret->after, *shard)) && only_restarts(x, x->q->step, *shard))
+		if (!outcome_is_running(state_outcome(ret->after, *shard)) &&
+		    only_restarts(x, x->q->step, *shard))
 			vec_push(&ret->restarted, *shard);
-	vec_sort(&ret->restarted, by_number);
+	vec_sort(&ret->restarted, bisect_compare);
 }
 
-static void describe_risk(const struct maintenance *x, struct maintenance_answer *ret)
+static void describe_risk(const struct maintenance *x, struct maintenance_result *ret)
 {
 	find_worst_next_failure(x, ret);
 	data_risk_find(x->settled, ret->after, x->level, ret->next.worst, &ret->risk);
 	list_without_spare(x, ret);
 	find_repaired(x, ret);
-	find_doubted_spares(x, ret);
+	find_uncertain_spares(x, ret);
 }
 
-static void find_what_to_do_first(struct maintenance *x, struct maintenance_answer *ret)
+static void find_what_to_do_first(struct maintenance *x, struct maintenance_result *ret)
 {
 	if (find_incomplete_services(x, ret))
 		return;
@@ -166,27 +172,27 @@ static void find_what_to_do_first(struct maintenance *x, struct maintenance_answ
 		find_first_repair(x, ret);
 }
 
-static void find_deciding_doubts(const struct maintenance *x, struct maintenance_answer *ret)
+static void find_deciding_unknowns(const struct maintenance *x, struct maintenance_result *ret)
 {
-	const struct doubted_harm none = {.shard = NO_SHARD, .overloaded = NO_DOMAIN};
+	const struct possible_harm none = {.shard = NO_SHARD, .overloaded = NO_DOMAIN};
 
-	doubt_check_explain(x->doubts, x->q->step, &ret->doubts);
+	unknown_check_explain(x->unknowns, x->q->step, &ret->unknowns);
 	VEC_EACH(budget, &ret->may_block)
-		vec_push(&ret->doubts,
-		         (struct deciding_doubt){.doubt = budget->doubt, .harm = none, .alone = true});
+		vec_push(&ret->unknowns, (struct deciding_unknown){
+									 .unknown = budget->unknown, .harm = none, .alone = true});
 }
 
-void maintenance_check(const struct maintenance_question *q, struct maintenance_answer *ret)
+void maintenance_check(const struct maintenance_question *q, struct maintenance_result *ret)
 {
-	const struct doubt_rules rules = {
+	const struct unknown_rules rules = {
 		.pause = q->pause, .headroom = q->headroom, .keep = TARGETS, .service = NO_SERVICE};
 	struct maintenance x;
 
 	maintenance_begin(&x, q, q->start);
 	x.level = further_failure_level(x.m, q->step->actions[0].place);
-	x.doubts = doubt_check_new(q->start, &rules);
+	x.unknowns = unknown_check_new(q->start, &rules);
 	x.refuses_undecided = true;
-	*ret = (struct maintenance_answer){.after = state_clone(x.settled), .next.worst = NO_PLACE,
+	*ret = (struct maintenance_result){.after = state_clone(x.settled), .next.worst = NO_PLACE,
 	                                   .risk.domain = NO_PLACE};
 	state_step(ret->after, q->step, NULL);
 	list_harmed_shards(&x, q->step, ret->after, NO_SHARD, false, &ret->harmed);
@@ -198,12 +204,13 @@ void maintenance_check(const struct maintenance_question *q, struct maintenance_
 	if (harms)
 		find_what_to_do_first(&x, ret);
 	else if (!ret->blocking.len)
-		find_deciding_doubts(&x, ret);
-	const bool has_objection = harms || ret->blocking.len || ret->doubts.len;
+		find_deciding_unknowns(&x, ret);
+	const bool has_objection = harms || ret->blocking.len || ret->unknowns.len;
 
-	ret->is_undecided = !has_objection && (x.is_undecided || doubt_check_was_undecided(x.doubts));
+	ret->is_undecided = !has_objection &&
+	                    (x.is_undecided || unknown_check_was_undecided(x.unknowns));
 	const bool is_safe = !has_objection && !ret->is_undecided;
-	const bool has_absent = has_absent_members(&ret->absent);
+	const bool has_absent = maintenance_has_absent_members(&ret->absent);
 	const bool must_wait = q->needs_settled && (has_absent || q->has_unasked_members);
 
 	ret->is_unsettled = is_safe && must_wait && has_absent;
@@ -215,18 +222,18 @@ void maintenance_check(const struct maintenance_question *q, struct maintenance_
 		find_largest_part(&x, ret);
 		find_other_domains(&x, ret);
 	}
-	doubt_check_free(x.doubts);
+	unknown_check_free(x.unknowns);
 	maintenance_end(&x);
 }
 
-void maintenance_release(struct maintenance_answer *a)
+void maintenance_release(struct maintenance_result *a)
 {
 	leader_moves_release(&a->leader_moves);
 	arena_release(&a->arena);
 	state_free(a->after);
 	data_risk_release(&a->risk);
 	free_all(a->machines, a->harmed.at, a->handovers.at, a->returns.at, a->instead.at, a->part.at,
-	         a->limits, a->doubts.at, a->no_spare.at, a->restarted.at, a->incomplete.at,
-	         a->blocking.at, a->may_block.at, a->slowing.at, a->spare_doubts.at, a->catching_up.at,
-	         a->absent.down.at, a->absent.behind.at, a->absent.unknown.at);
+	         a->limits, a->unknowns.at, a->no_spare.at, a->restarted.at, a->incomplete.at,
+	         a->blocking.at, a->may_block.at, a->slowing.at, a->spare_unknowns.at,
+	         a->catching_up.at, a->absent.down.at, a->absent.behind.at, a->absent.unknown.at);
 }

@@ -20,14 +20,14 @@ struct maintenance {
 	/* borrowed, or NULL: that of a state which only differs from `settled` in its leaders */
 	struct analysis *like;
 	bool some_may_stop;
-	bool has_unknown_leaders; /* some doubt is about that */
+	bool has_unknown_leaders; /* some unknown is about that */
 	struct state *healthy;   /* the state with everything up, created on demand */
 	struct loads *loads;
 	struct machine_load *before_step, *after_step; /* [domain] */
 	/* [domain] its failure overloads a machine; NULL until somebody asks */
 	bool *overloads;
 	bool has_load_limits;    /* some service has `load` in `survive` */
-	struct doubt_check *doubts; /* NULL if no doubt is open */
+	struct unknown_check *unknowns; /* NULL if no unknown is open */
 	bool *solved;            /* [harmed] a handover is enough for the shard */
 	size_t nsolved;
 	bool is_undecided;       /* a search for further failures reached its limit */
@@ -72,7 +72,7 @@ bool is_machine_overloaded(const struct maintenance *x, const struct step *step,
 bool overloads_machine(struct maintenance *x, domain_id d);
 /* Returns whether the step certainly harms no shard. The state doesn't change. */
 bool harms_nothing(struct maintenance *x, struct state *s, const struct step *step);
-/* Returns whether a step drains the only pod of a shard, and a doubt decides whether it may. */
+/* Returns whether a step drains the only pod of a shard, and an unknown decides whether it may. */
 bool only_restarts(const struct maintenance *x, const struct step *step, uint32_t shard);
 
 /* ---- first_steps.c ---- */
@@ -83,7 +83,7 @@ bool lacks_quorum(const struct state *s, uint32_t shard);
  * Finds the shards that the step doesn't harm if another replica leads already. These include
  * shards that only pause with a dependency. Sets `solved` and `nsolved`.
  */
-void find_handovers(struct maintenance *x, struct maintenance_answer *ret);
+void find_handovers(struct maintenance *x, struct maintenance_result *ret);
 /* Takes steps in `s` after which the domains of the step are up, and lead none of these shards. */
 void hand_over_leaders(const struct maintenance *x, const harmed_list *harmed, struct state *s);
 /* Returns whether a replica with this role can get the leadership in a handover. */
@@ -92,9 +92,9 @@ static inline bool can_take_over(enum role role)
 	return role_info[role].leads || role == ROLE_STANDBY;
 }
 /* Returns whether the step is allowed once members that are back have all that they lack. */
-bool find_incomplete_services(const struct maintenance *x, struct maintenance_answer *ret);
-void find_first_repair(const struct maintenance *x, struct maintenance_answer *ret);
-void find_catching_up(const struct maintenance *x, struct maintenance_answer *ret);
+bool find_incomplete_services(const struct maintenance *x, struct maintenance_result *ret);
+void find_first_repair(const struct maintenance *x, struct maintenance_result *ret);
+void find_catching_up(const struct maintenance *x, struct maintenance_result *ret);
 
 /* ---- other_domains.c ---- */
 
@@ -102,15 +102,15 @@ void find_catching_up(const struct maintenance *x, struct maintenance_answer *re
  * Tries the neighbors of the domain first. Then it tries other parents as a whole, or else the
  * domains in them.
  */
-void find_other_domains(struct maintenance *x, struct maintenance_answer *ret);
+void find_other_domains(struct maintenance *x, struct maintenance_result *ret);
 /* Finds as many domains of the step as can be taken down together, in their order. */
-void find_largest_part(struct maintenance *x, struct maintenance_answer *ret);
+void find_largest_part(struct maintenance *x, struct maintenance_result *ret);
 
 /* ---- unknown_leaders.c ---- */
 
 /* No election takes longer. If the leader is unknown, only this file judges shorter pauses. */
 #define ANY_ELECTION ((duration)5 * 60 * 1000000)
-/* Adds the doubts about leaders under which a step does harm. */
+/* Adds the unknowns about leaders under which a step does harm. */
 void list_deciding_leaders(const struct maintenance *x, const struct step *step, budget_list *ret);
 
 /* ---- pod_budgets.c ---- */
@@ -118,7 +118,7 @@ void list_deciding_leaders(const struct maintenance *x, const struct step *step,
 /* Returns whether find_budgets() would find anything for a step. */
 bool is_held_up(const struct maintenance *x, const struct step *step);
 /* Sets `blocking`, `may_block` and `slowing` of the answer. */
-void find_budgets(const struct maintenance *x, struct maintenance_answer *ret);
+void find_budgets(const struct maintenance *x, struct maintenance_result *ret);
 
 /* ---- absent_members.c ---- */
 

@@ -6,15 +6,15 @@
 
 void keep_worse_failure(const struct state *s, domain_id d, struct next_failure *ret)
 {
-	const struct forecast_total total = total_if_marked(s, d, MARK_KILLED);
+	const struct forecast_total total = forecast_total_if_marked(s, d, MARK_KILLED);
 
-	if (compare_forecasts(&total, &ret->total, BY_NEXT_FAILURE) <= 0)
+	if (forecast_compare(&total, &ret->total, BY_NEXT_FAILURE) <= 0)
 		return;
 	ret->worst = d;
 	ret->total = total;
 }
 
-void find_next_failure(struct analysis *a, uint8_t level, struct next_failure *ret)
+void next_failure_find(struct analysis *a, uint8_t level, struct next_failure *ret)
 {
 	const struct model *m = engine_model(analysis_engine(a));
 	struct worst w;
@@ -25,7 +25,7 @@ void find_next_failure(struct analysis *a, uint8_t level, struct next_failure *r
 		for (size_t i = 0; i < w.of[t].nsets && !ret->of[t].shards; i++) {
 			domain_id d = w.of[t].sets[i].domains[0];
 
-			if (is_unknown_domain(m, d))
+			if (domain_is_unknown(m, d))
 				continue;
 			ret->of[t] = (struct next_broken){d, w.of[t].sets[i].shards};
 			keep_worse_failure(analysis_start(a), d, ret);

@@ -7,7 +7,7 @@
 #include "model/names.h"
 
 #define MAX_CHOICES_INSTEAD 10u
-/* With headroom, or if a doubt rules it out, a domain takes time for all shards of the file. */
+/* With headroom, or if an unknown rules it out, a domain takes time for all shards of the file. */
 #define MAX_SHARDS_INSTEAD 20000000u
 
 /* ---- other domains that can be taken down ---- */
@@ -25,17 +25,17 @@ static bool is_domain_allowed(struct maintenance *x, struct state *s, domain_id 
 		if (of_step->place < x->m->ndomains && (domain_contains(x->m, of_step->place, d) ||
 		                                        domain_contains(x->m, d, of_step->place)))
 			return false;
-	if (state_gone(x->settled, d) || is_unknown_domain(x->m, d) || !harms_nothing(x, s, &step) ||
+	if (state_gone(x->settled, d) || domain_is_unknown(x->m, d) || !harms_nothing(x, s, &step) ||
 	    overloads_machine(x, d) || is_held_up(x, &step))
 		return false;
-	bool is_certain = doubt_check_allows(x->doubts, &step);
+	bool is_certain = unknown_check_allows(x->unknowns, &step);
 	x->shards_instead += is_certain ? 0 : x->m->nshards;
 	return is_certain;
 }
 
 /* Adds the domains of a level inside `outer` that can be taken down alone. */
 static void add_choices(struct maintenance *x, struct state *s, domain_id outer, uint8_t level,
-                        struct maintenance_answer *ret)
+                        struct maintenance_result *ret)
 {
 	for (domain_id d = outer + 1;
 	     d < x->m->domains[outer].end && ret->instead.len < MAX_CHOICES_INSTEAD; d++)
@@ -43,7 +43,7 @@ static void add_choices(struct maintenance *x, struct state *s, domain_id outer,
 			vec_push(&ret->instead, (struct maintenance_choice){d, false});
 }
 
-void find_other_domains(struct maintenance *x, struct maintenance_answer *ret)
+void find_other_domains(struct maintenance *x, struct maintenance_result *ret)
 {
 	place_id first = x->q->step->actions[0].place;
 	domain_id parent = first < x->m->ndomains ? x->m->domains[first].parent : ROOT;
@@ -64,7 +64,7 @@ void find_other_domains(struct maintenance *x, struct maintenance_answer *ret)
 	state_free(s);
 }
 
-void find_largest_part(struct maintenance *x, struct maintenance_answer *ret)
+void find_largest_part(struct maintenance *x, struct maintenance_result *ret)
 {
 	const struct step *requested = x->q->step;
 	struct step part = {xcalloc(requested->nactions + 1ul, sizeof(*part.actions)), 0};
@@ -78,7 +78,7 @@ void find_largest_part(struct maintenance *x, struct maintenance_answer *ret)
 			allowed = first_overloaded_machine(x, &part, s) == NO_DOMAIN;
 			state_undo(s);
 		}
-		if (allowed && doubt_check_allows(x->doubts, &part))
+		if (allowed && unknown_check_allows(x->unknowns, &part))
 			vec_push(&ret->part, requested->actions[i].place);
 		else
 			part.nactions--;

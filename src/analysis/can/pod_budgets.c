@@ -20,14 +20,14 @@ static bool drains_machine(const struct model *m, const struct step *step, domai
 
 static void list_exceeded_budgets(const struct model *m, const struct step *step, budget_list *ret)
 {
-	DOUBTS_EACH(d, m, NO_SERVICE) {
-		struct exceeded_budget budget = {.doubt = d};
+	UNKNOWNS_EACH(u, m, NO_SERVICE) {
+		struct exceeded_budget budget = {.unknown = u};
 
-		if (d->reading != READING_BUDGET || d->is_assumed)
+		if (u->interpretation != INTERPRET_BUDGET || u->is_assumed)
 			continue;
-		ARRAY_EACH(machine, d->machines, d->nmachines)
+		ARRAY_EACH(machine, u->machines, u->nmachines)
 			budget.pods += drains_machine(m, step, *machine);
-		if (budget.pods > d->spare)
+		if (budget.pods > u->spare)
 			vec_push(ret, budget);
 	}
 }
@@ -36,16 +36,16 @@ static void list_exceeded_budgets(const struct model *m, const struct step *step
 static void list_stopped_workloads(const struct maintenance *x, const struct step *step,
                                    budget_list *ret)
 {
-	DOUBTS_EACH(d, x->m, NO_SERVICE) {
-		if (d->reading != READING_EVICTION || d->is_assumed)
+	UNKNOWNS_EACH(u, x->m, NO_SERVICE) {
+		if (u->interpretation != INTERPRET_EVICTION || u->is_assumed)
 			continue;
-		const uint32_t taken = count_taken_pods(x->settled, step, d);
+		const uint32_t taken = step_count_taken_pods(x->settled, step, u);
 		uint32_t gone = 0;
 
-		ARRAY_EACH(machine, d->machines, d->nmachines)
+		ARRAY_EACH(machine, u->machines, u->nmachines)
 			gone += state_gone(x->settled, *machine) != 0;
-		if (taken && taken + gone > d->spare)
-			vec_push(ret, (struct exceeded_budget){d, taken});
+		if (taken && taken + gone > u->spare)
+			vec_push(ret, (struct exceeded_budget){u, taken});
 	}
 }
 
@@ -61,10 +61,10 @@ bool is_held_up(const struct maintenance *x, const struct step *step)
 
 static bool waits_for_room(const struct exceeded_budget *budget)
 {
-	return budget->doubt->spare && budget->doubt->is_movable;
+	return budget->unknown->spare && budget->unknown->is_movable;
 }
 
-void find_budgets(const struct maintenance *x, struct maintenance_answer *ret)
+void find_budgets(const struct maintenance *x, struct maintenance_result *ret)
 {
 	CLEANUP(vec_release) budget_list budgets = {0};
 	bool asks_for_room = false;
@@ -75,7 +75,7 @@ void find_budgets(const struct maintenance *x, struct maintenance_answer *ret)
 	const bool has_room = asks_for_room && x->q->has_room && x->q->has_room(x->q);
 
 	VEC_EACH(budget, &budgets) {
-		if (!budget->doubt->spare)
+		if (!budget->unknown->spare)
 			vec_push(&ret->blocking, *budget);
 		else if (has_room && waits_for_room(budget))
 			vec_push(&ret->slowing, *budget);

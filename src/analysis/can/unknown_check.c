@@ -1,8 +1,10 @@
 /*
- * unknown_check - asks again whether a step does harm, under the readings of the open doubts
+ * unknown_check - asks again whether a step does harm, under the interpretations of the open
+ * unknowns
  *
- * The harm is that of harmed_shards.c, found in a state that has replayed the same steps under a
- * reading. Unseen shards can't be simulated: taking down a machine that may have one is the harm.
+ * The harm is that of harmed_shards.c, found in a state that has replayed the same steps under an
+ * interpretation. Unseen shards can't be simulated: taking down a machine that may have one is the
+ * harm.
  */
 #include <stdlib.h>
 #include <string.h>
@@ -21,39 +23,40 @@ struct step_judge {
 	struct state *scratch; /* a copy of x.settled */
 };
 
-/* Readings that are applied together, and a judge for steps that don't affect them. */
+/* Interpretations that are applied together, and a judge for steps that don't affect them. */
 struct round {
-	struct reading reading;
+	struct interpreter interpreter;
 	struct step_judge judge; /* `scratch` is NULL until it is needed */
 };
 
 /*
- * Some doubts. A service can have only one other value at a time, so the first round has none, and
- * each later one has the next value of every service.
+ * Some unknowns. A service can have only one other value at a time, so the first round has none,
+ * and each later one has the next value of every service.
  */
-struct doubt_set {
-	doubt_list unseen; /* those with READING_MORE */
+struct unknown_set {
+	unknown_list unseen; /* those with INTERPRET_MORE */
 	VEC(struct round) rounds;
 };
 
-struct doubt_check {
+struct unknown_check {
 	const struct state *start;
 	const struct model *m;
-	struct doubt_rules rules;
+	struct unknown_rules rules;
 	struct maintenance_question question; /* the same rules, for the judges */
-	doubt_list open;
-	doubt_list ids; /* the first open doubt with each ID */
-	struct doubt_set all; /* created on demand, since a harmful step needs no doubts */
+	unknown_list open;
+	unknown_list ids; /* the first open unknown with each ID */
+	struct unknown_set all; /* created on demand, since a harmful step needs no unknowns */
 	bool has_all;
-	/* the doubts with each of the first IDs, created on demand: `batches` explains many steps */
-	struct doubt_set *alone[KEPT_ALONE];
+	/* the unknowns with each of the first IDs, created on demand: `batches` explains many steps */
+	struct unknown_set *alone[KEPT_ALONE];
 	struct step_judge stated; /* only for `keep`: otherwise, callers ask about harmless steps */
 	bool was_undecided;
 };
 
 /* ---- the harm of a step from one state ---- */
 
-static void judge_begin(struct step_judge *j, const struct doubt_check *c, const struct state *from)
+static void judge_begin(struct step_judge *j, const struct unknown_check *c,
+                        const struct state *from)
 {
 	maintenance_begin(&j->x, &c->question, from);
 	j->scratch = state_clone(j->x.settled);
@@ -70,7 +73,7 @@ static void judge_end(struct step_judge *j)
 }
 
 /* Returns whether a harm is about what the rules protect. The judge has taken the step. */
-static bool is_protected(const struct doubt_check *c, const struct step_judge *j,
+static bool is_protected(const struct unknown_check *c, const struct step_judge *j,
                          const struct harmed_shard *h)
 {
 	const enum target keep = c->rules.keep;
@@ -81,14 +84,14 @@ static bool is_protected(const struct doubt_check *c, const struct step_judge *j
 		return false;
 	if (keep == TARGETS || h->harm == HARM_HEADROOM || h->harm == HARM_REPAIR)
 		return true;
-	const duration may_lose = accepted_loss(c->m, model_service_of(c->m, h->shard));
+	const duration may_lose = service_accepted_loss(c->m, model_service_of(c->m, h->shard));
 
 	return target_is_met(keep, state_outcome(j->x.settled, h->shard), may_lose) &&
 	       !target_is_met(keep, state_outcome(j->scratch, h->shard), may_lose);
 }
 
 /* Lists the protected shards that a step harms, worst first. Returns an overloaded machine. */
-static domain_id judge_step(struct doubt_check *c, struct step_judge *j, const struct step *step,
+static domain_id judge_step(struct unknown_check *c, struct step_judge *j, const struct step *step,
                             harmed_list *ret)
 {
 	domain_id overloaded = NO_DOMAIN;
@@ -104,7 +107,8 @@ static domain_id judge_step(struct doubt_check *c, struct step_judge *j, const s
 }
 
 /* Removes the shards that the step harms as stated, too. */
-static void remove_stated_harm(struct doubt_check *c, const struct step *step, harmed_list *harmed)
+static void remove_stated_harm(struct unknown_check *c, const struct step *step,
+                               harmed_list *harmed)
 {
 	CLEANUP(vec_release) harmed_list stated = {0};
 	CLEANUP(table_release) struct table shards = {0};
@@ -120,42 +124,43 @@ static void remove_stated_harm(struct doubt_check *c, const struct step *step, h
 }
 
 /* A service that the file lacks comes first, because it is the cause of what happens to others. */
-static struct doubted_harm summarize_harm(const struct doubt_check *c, const harmed_list *harmed)
+static struct possible_harm summarize_harm(const struct unknown_check *c, const harmed_list *harmed)
 {
-	struct doubted_harm ret = {harmed->at[0].harm, 0, harmed->at[0].shard, NO_DOMAIN};
+	struct possible_harm ret = {harmed->at[0].harm, 0, harmed->at[0].shard, NO_DOMAIN};
 
 	VEC_EACH(h, harmed) {
 		if (h->shard >= c->m->nshards)
-			return (struct doubted_harm){h->harm, 1, NO_SHARD, NO_DOMAIN};
+			return (struct possible_harm){h->harm, 1, NO_SHARD, NO_DOMAIN};
 		ret.nshards += h->harm == ret.harm;
 	}
 	return ret;
 }
 
-/* ---- the harm under some doubts ---- */
+/* ---- the harm under some unknowns ---- */
 
-static void begin_under_reading(struct step_judge *j, const struct doubt_check *c,
-                                const struct reading *r, const struct step *next)
+static void begin_under_interpretation(struct step_judge *j, const struct unknown_check *c,
+                                       const struct interpreter *r, const struct step *next)
 {
-	struct state *from = reading_replay(r, c->start, state_position(c->start), next);
+	struct state *from = interpreter_replay(r, c->start, state_position(c->start), next);
 
 	judge_begin(j, c, from);
 	state_free(from);
 }
 
-static bool harms_under_reading(struct doubt_check *c, struct round *r, const struct step *asked,
-                                struct doubted_harm *ret)
+static bool harms_under_interpretation(struct unknown_check *c, struct round *r,
+                                       const struct step *asked, struct possible_harm *ret)
 {
 	CLEANUP(vec_release) read_actions actions = {0};
 	CLEANUP(vec_release) harmed_list harmed = {0};
-	const struct step step = reading_of_step(&r->reading, c->start, asked, &actions);
+	const struct step step = interpreter_actions_for_step(&r->interpreter, c->start, asked,
+	                                                      &actions);
 	struct step_judge own = {0}, *judge = &r->judge;
 
-	if (reading_depends_on_step(&r->reading, &step)) {
+	if (interpreter_depends_on_step(&r->interpreter, &step)) {
 		judge = &own;
-		begin_under_reading(judge, c, &r->reading, &step);
+		begin_under_interpretation(judge, c, &r->interpreter, &step);
 	} else if (!judge->scratch) {
-		begin_under_reading(judge, c, &r->reading, NULL);
+		begin_under_interpretation(judge, c, &r->interpreter, NULL);
 	}
 	domain_id overloaded = judge_step(c, judge, &step, &harmed);
 	judge_end(&own);
@@ -163,50 +168,52 @@ static bool harms_under_reading(struct doubt_check *c, struct round *r, const st
 	if (harmed.len)
 		*ret = summarize_harm(c, &harmed);
 	else if (overloaded != NO_DOMAIN)
-		*ret = (struct doubted_harm){HARM_NONE, 0, NO_SHARD, overloaded};
+		*ret = (struct possible_harm){HARM_NONE, 0, NO_SHARD, overloaded};
 	return harmed.len || overloaded != NO_DOMAIN;
 }
 
 /* Where replicas of unknown place hurt most depends on the step, and so does the model. */
-static bool harms_in_round(struct doubt_check *c, struct round *r, const struct step *asked,
-                           struct doubted_harm *ret)
+static bool harms_in_round(struct unknown_check *c, struct round *r, const struct step *asked,
+                           struct possible_harm *ret)
 {
 	struct round for_step = {0};
 
-	if (!has_unplaced_replicas(&r->reading.doubts))
-		return harms_under_reading(c, r, asked, ret);
-	reading_begin_for(&for_step.reading, c->start, asked, &r->reading.doubts, READ_QUORUMS_ALONE);
-	const bool harms = harms_under_reading(c, &for_step, asked, ret);
+	if (!unknowns_have_unplaced_replicas(&r->interpreter.unknowns))
+		return harms_under_interpretation(c, r, asked, ret);
+	interpreter_begin_for(&for_step.interpreter, c->start, asked, &r->interpreter.unknowns,
+	                      READ_QUORUMS_ALONE);
+	const bool harms = harms_under_interpretation(c, &for_step, asked, ret);
 
 	judge_end(&for_step.judge);
-	reading_end(&for_step.reading);
+	interpreter_end(&for_step.interpreter);
 	return harms;
 }
 
 /* Returns whether the step may take a machine with an unseen shard, in any state and location. */
-static bool takes_unseen_shard(const struct doubt_check *c, const struct doubt_set *set,
+static bool takes_unseen_shard(const struct unknown_check *c, const struct unknown_set *set,
                                const struct step *asked)
 {
 	CLEANUP(vec_release) read_actions actions = {0};
-	const struct reading *r = set->rounds.len ? &set->rounds.at[0].reading : NULL;
-	const struct step step = r ? reading_of_step(r, c->start, asked, &actions) : *asked;
+	const struct interpreter *r = set->rounds.len ? &set->rounds.at[0].interpreter : NULL;
+	const struct step step = r ? interpreter_actions_for_step(r, c->start, asked, &actions) :
+	                             *asked;
 	bool takes = false;
 
 	if (!set->unseen.len || c->rules.keep == TARGET_DATA)
 		return false;
-	struct state *own = r && reading_depends_on_step(r, &step) ?
-	                        reading_replay(r, c->start, state_position(c->start), &step) : NULL;
+	struct state *own = r && interpreter_depends_on_step(r, &step) ?
+	                        interpreter_replay(r, c->start, state_position(c->start), &step) : NULL;
 	VEC_EACH(d, &set->unseen)
-		takes |= step_takes_doubted(own ? own : c->start, &step, *d);
+		takes |= step_takes_uncertain(own ? own : c->start, &step, *d);
 	state_free(own);
 	return takes;
 }
 
-static bool set_harms(struct doubt_check *c, struct doubt_set *set, const struct step *step,
-                      struct doubted_harm *ret)
+static bool set_harms(struct unknown_check *c, struct unknown_set *set, const struct step *step,
+                      struct possible_harm *ret)
 {
 	if (takes_unseen_shard(c, set, step)) {
-		*ret = (struct doubted_harm){HARM_WRITES, 1, NO_SHARD, NO_DOMAIN};
+		*ret = (struct possible_harm){HARM_WRITES, 1, NO_SHARD, NO_DOMAIN};
 		return true;
 	}
 	VEC_EACH(round, &set->rounds)
@@ -215,45 +222,46 @@ static bool set_harms(struct doubt_check *c, struct doubt_set *set, const struct
 	return false;
 }
 
-/* `doubts` are in the order of the model. */
-static void set_begin(struct doubt_set *set, const struct doubt_check *c, const doubt_list *doubts)
+/* `unknowns` are in the order of the model. */
+static void set_begin(struct unknown_set *set, const struct unknown_check *c,
+                      const unknown_list *unknowns)
 {
-	CLEANUP(vec_release) doubt_list chosen = {0};
+	CLEANUP(vec_release) unknown_list chosen = {0};
 
-	*set = (struct doubt_set){0};
-	VEC_EACH(d, doubts)
-		if ((*d)->reading == READING_MORE)
-			vec_push(&set->unseen, *d);
-	for (uint32_t round = 0; choose_round(doubts, round, &chosen); round++) {
+	*set = (struct unknown_set){0};
+	VEC_EACH(u, unknowns)
+		if ((*u)->interpretation == INTERPRET_MORE)
+			vec_push(&set->unseen, *u);
+	for (uint32_t round = 0; unknowns_choose_round(unknowns, round, &chosen); round++) {
 		if (!chosen.len)
 			continue;
 		vec_push(&set->rounds, (struct round){0});
-		reading_begin(&set->rounds.at[set->rounds.len - 1].reading, state_first_engine(c->start),
-		              &chosen, READ_QUORUMS_ALONE);
+		interpreter_begin(&set->rounds.at[set->rounds.len - 1].interpreter,
+		                  state_first_engine(c->start), &chosen, READ_QUORUMS_ALONE);
 	}
 }
 
-static void set_end(struct doubt_set *set)
+static void set_end(struct unknown_set *set)
 {
 	VEC_EACH(round, &set->rounds) {
 		judge_end(&round->judge);
-		reading_end(&round->reading);
+		interpreter_end(&round->interpreter);
 	}
 	free_all(set->rounds.at, set->unseen.at);
 }
 
-static bool doubts_harm(struct doubt_check *c, const doubt_list *doubts, const struct step *step,
-                        struct doubted_harm *ret)
+static bool unknowns_harm(struct unknown_check *c, const unknown_list *unknowns,
+                          const struct step *step, struct possible_harm *ret)
 {
-	struct doubt_set set;
+	struct unknown_set set;
 
-	set_begin(&set, c, doubts);
+	set_begin(&set, c, unknowns);
 	bool harms = set_harms(c, &set, step, ret);
 	set_end(&set);
 	return harms;
 }
 
-/* ---- all open doubts ---- */
+/* ---- all open unknowns ---- */
 
 static bool is_needed(const struct model *m, uint32_t service)
 {
@@ -265,36 +273,38 @@ static bool is_needed(const struct model *m, uint32_t service)
 	return false;
 }
 
-/* Returns whether a doubt can matter to the services that count. `only` can be NO_SERVICE. */
-static bool can_matter(const struct model *m, const struct doubt *d, uint32_t only)
+/* Returns whether an unknown can matter to the services that count. `only` can be NO_SERVICE. */
+static bool can_matter(const struct model *m, const struct unknown *u, uint32_t only)
 {
-	if (d->reading == READING_SERVICE && may_stop(m, d->service) && !is_needed(m, d->service))
+	if (u->interpretation == INTERPRET_SERVICE && may_stop(m, u->service) &&
+	    !is_needed(m, u->service))
 		return false;
-	return only == NO_SERVICE || d->service == NO_SERVICE || d->service == only ||
+	return only == NO_SERVICE || u->service == NO_SERVICE || u->service == only ||
 	       m->services[only].nneeds;
 }
 
-struct doubt_check *doubt_check_new(const struct state *start, const struct doubt_rules *rules)
+struct unknown_check *unknown_check_new(const struct state *start,
+                                        const struct unknown_rules *rules)
 {
 	const struct model *m = engine_model(state_first_engine(start));
-	doubt_list open = {0};
+	unknown_list open = {0};
 
-	list_open_doubts(m, &open);
+	unknowns_list_open(m, &open);
 	VEC_KEEP(d, &open, can_matter(m, *d, rules->service));
 	if (!open.len) {
 		vec_free(&open);
 		return NULL;
 	}
-	struct doubt_check *c = xcalloc(1, sizeof(*c));
-	*c = (struct doubt_check){
+	struct unknown_check *c = xcalloc(1, sizeof(*c));
+	*c = (struct unknown_check){
 		.start = start, .m = m, .rules = *rules, .open = open,
 		.question = {.pause = rules->pause, .headroom = rules->headroom},
 	};
-	list_first_of_each_id(&c->open, &c->ids);
+	unknowns_list_first_of_each_id(&c->open, &c->ids);
 	return c;
 }
 
-void doubt_check_free(struct doubt_check *c)
+void unknown_check_free(struct unknown_check *c)
 {
 	if (!c)
 		return;
@@ -308,7 +318,7 @@ void doubt_check_free(struct doubt_check *c)
 	free_all(c->open.at, c->ids.at, c);
 }
 
-static struct doubt_set *all_doubts(struct doubt_check *c)
+static struct unknown_set *all_unknowns(struct unknown_check *c)
 {
 	if (!c->has_all)
 		set_begin(&c->all, c, &c->open);
@@ -316,23 +326,23 @@ static struct doubt_set *all_doubts(struct doubt_check *c)
 	return &c->all;
 }
 
-bool doubt_check_allows(struct doubt_check *c, const struct step *step)
+bool unknown_check_allows(struct unknown_check *c, const struct step *step)
 {
-	struct doubted_harm unused;
+	struct possible_harm unused;
 
-	return !c || !set_harms(c, all_doubts(c), step, &unused);
+	return !c || !set_harms(c, all_unknowns(c), step, &unused);
 }
 
-bool doubt_check_was_undecided(const struct doubt_check *c)
+bool unknown_check_was_undecided(const struct unknown_check *c)
 {
 	return c && c->was_undecided;
 }
 
 /* ---- which of them decide ---- */
 
-/* Returns the doubt of a list that is about the harmed service, or else the first. */
-static const struct doubt *doubt_behind(const struct model *m, const doubt_list *same_id,
-                                        const struct doubted_harm *harm)
+/* Returns the unknown of a list that is about the harmed service, or else the first. */
+static const struct unknown *suspect_behind(const struct model *m, const unknown_list *same_id,
+                                            const struct possible_harm *harm)
 {
 	VEC_EACH(d, same_id)
 		if (harm->shard != NO_SHARD && (*d)->service == model_service_of(m, harm->shard))
@@ -340,11 +350,11 @@ static const struct doubt *doubt_behind(const struct model *m, const doubt_list 
 	return same_id->at[0];
 }
 
-static bool id_harms(struct doubt_check *c, size_t id, const doubt_list *same_id,
-                     const struct step *step, struct doubted_harm *ret)
+static bool id_harms(struct unknown_check *c, size_t id, const unknown_list *same_id,
+                     const struct step *step, struct possible_harm *ret)
 {
 	if (id >= KEPT_ALONE)
-		return doubts_harm(c, same_id, step, ret);
+		return unknowns_harm(c, same_id, step, ret);
 	if (!c->alone[id]) {
 		c->alone[id] = xmalloc(sizeof(*c->alone[id]));
 		set_begin(c->alone[id], c, same_id);
@@ -352,23 +362,25 @@ static bool id_harms(struct doubt_check *c, size_t id, const doubt_list *same_id
 	return set_harms(c, c->alone[id], step, ret);
 }
 
-static void list_deciding_alone(struct doubt_check *c, const struct step *step, deciding_list *ret)
+static void list_deciding_alone(struct unknown_check *c, const struct step *step,
+                                deciding_list *ret)
 {
-	CLEANUP(vec_release) doubt_list same_id = {0};
-	struct doubted_harm harm;
+	CLEANUP(vec_release) unknown_list same_id = {0};
+	struct possible_harm harm;
 
 	for (size_t i = 0; i < c->ids.len; i++) {
-		list_doubts_with_id(&c->open, c->ids.at[i]->id, &same_id);
+		unknowns_list_with_id(&c->open, c->ids.at[i]->id, &same_id);
 		if (id_harms(c, i, &same_id, step, &harm))
-			vec_push(ret, (struct deciding_doubt){doubt_behind(c->m, &same_id, &harm), harm, true});
+			vec_push(ret,
+			         (struct deciding_unknown){suspect_behind(c->m, &same_id, &harm), harm, true});
 	}
 }
 
-/* Leaves out one doubt after the other, as long as the rest still do harm. */
-static void list_deciding_together(struct doubt_check *c, const struct step *step,
-                                   struct doubted_harm harm, deciding_list *ret)
+/* Leaves out one unknown after the other, as long as the rest still do harm. */
+static void list_deciding_together(struct unknown_check *c, const struct step *step,
+                                   struct possible_harm harm, deciding_list *ret)
 {
-	CLEANUP(vec_release) doubt_list kept = {0}, fewer = {0};
+	CLEANUP(vec_release) unknown_list kept = {0}, fewer = {0};
 
 	VEC_EACH(d, &c->open)
 		vec_push(&kept, *d);
@@ -377,20 +389,20 @@ static void list_deciding_together(struct doubt_check *c, const struct step *ste
 		VEC_EACH(d, &kept)
 			if (strcmp((*d)->id, (*id)->id) != 0)
 				vec_push(&fewer, *d);
-		if (doubts_harm(c, &fewer, step, &harm))
+		if (unknowns_harm(c, &fewer, step, &harm))
 			VEC_KEEP(d, &kept, strcmp((*d)->id, (*id)->id) != 0);
 		else
-			vec_push(ret, (struct deciding_doubt){.doubt = *id});
+			vec_push(ret, (struct deciding_unknown){.unknown = *id});
 	}
 	VEC_EACH(deciding, ret)
 		deciding->harm = harm;
 }
 
-void doubt_check_explain(struct doubt_check *c, const struct step *step, deciding_list *ret)
+void unknown_check_explain(struct unknown_check *c, const struct step *step, deciding_list *ret)
 {
-	struct doubted_harm harm;
+	struct possible_harm harm;
 
-	if (!c || !set_harms(c, all_doubts(c), step, &harm))
+	if (!c || !set_harms(c, all_unknowns(c), step, &harm))
 		return;
 	list_deciding_alone(c, step, ret);
 	if (!ret->len)

@@ -30,7 +30,7 @@ static duration limit_for_leader(const struct maintenance *x, uint32_t service, 
 
 	if (x->q->pause != DURATION_NONE)
 		return x->q->pause;
-	return sv->rto.set || verb != VERB_DRAIN ? accepted_pause(sv) : ANY_ELECTION;
+	return sv->rto.set || verb != VERB_DRAIN ? service_accepted_pause(sv) : ANY_ELECTION;
 }
 
 /* A failover is the same for each leader, so this stops the one that the state has. */
@@ -55,14 +55,14 @@ void list_deciding_leaders(const struct maintenance *x, const struct step *step,
 {
 	if (!x->has_unknown_leaders)
 		return;
-	ARRAY_EACH(d, x->m->doubts, x->m->ndoubts) {
-		if (d->reading != READING_LEADER || d->is_assumed || d->service == NO_SERVICE ||
-		    !x->m->services[d->service].nshards)
+	ARRAY_EACH(u, x->m->unknowns, x->m->nunknowns) {
+		if (u->interpretation != INTERPRET_LEADER || u->is_assumed || u->service == NO_SERVICE ||
+		    !x->m->services[u->service].nshards)
 			continue;
-		const uint32_t shard = x->m->services[d->service].first_shard;
+		const uint32_t shard = x->m->services[u->service].first_shard;
 		const struct action *stop = find_stop_of_member(x, step, shard);
 
 		if (stop && harms_leader(x, shard, stop->verb))
-			vec_push(ret, (struct exceeded_budget){.doubt = d});
+			vec_push(ret, (struct exceeded_budget){.unknown = u});
 	}
 }

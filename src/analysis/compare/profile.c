@@ -11,10 +11,10 @@
 static void find_times(struct analysis *a, uint32_t service, uint8_t level, struct profile *ret)
 {
 	CLEANUP(arena_release) struct arena arena = {0};
-	struct level_goal any;
-	const struct survive_goal *goal = survive_any(&any, 1, level);
+	struct level_requirement any;
+	const struct survive_requirement *requirement = survive_any(&any, 1, level);
 	struct simulated_times simulated;
-	bool all = analysis_simulate_times(a, service, goal, &arena, &simulated);
+	bool all = analysis_simulate_times(a, service, requirement, &arena, &simulated);
 	ret->rpo = duration_max(ret->rpo, simulated.rpo.time);
 	ret->rto = duration_max(ret->rto, simulated.rto.time);
 	ret->undecided |= simulated.undecided;
@@ -23,7 +23,7 @@ static void find_times(struct analysis *a, uint32_t service, uint8_t level, stru
 
 		if (all)
 			break;
-		analysis_survive(a, i, goal, &s);
+		analysis_survive(a, i, requirement, &s);
 		ret->rpo = duration_max(ret->rpo, s.rpo);
 		ret->rto = duration_max(ret->rto, s.rto);
 		ret->undecided |= s.undecided;
@@ -35,10 +35,10 @@ static void count_places(const struct model *m, const struct service *sv, uint8_
 {
 	CLEANUP(free_pointer) bool *holds = xcalloc(m->ndomains, sizeof(*holds));
 
-	for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++) {
-		ret->replicas = shard_size(m, g) > ret->replicas ? shard_size(m, g) : ret->replicas;
-		for (uint32_t i = 0; i < shard_size(m, g); i++) {
-			domain_id d = domain_at_level(m, shard_places(m, g)[i], level);
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
+		ret->replicas = shard_size(m, shard) > ret->replicas ? shard_size(m, shard) : ret->replicas;
+		for (uint32_t i = 0; i < shard_size(m, shard); i++) {
+			domain_id d = domain_at_level(m, shard_places(m, shard)[i], level);
 
 			if (d == NO_DOMAIN || holds[d])
 				continue;
@@ -52,10 +52,10 @@ struct profile *profile_services(struct analysis *a, uint8_t level, bool *ret_pr
 {
 	const struct model *m = a->model;
 	struct profile *all = xcalloc(m->nservices + 1ul, sizeof(*all));
-	struct shard_latency *latencies = compute_latencies(a->engine, a->start);
+	struct shard_latency *latencies = latency_compute_all(a->engine, a->start);
 	struct traffic traffic;
 
-	include_inner_latencies(m, latencies);
+	latency_include_inner(m, latencies);
 	analysis_traffic(a, 0, false, &traffic);
 	*ret_priced = traffic.priced;
 	for (uint32_t s = 0; s < m->nservices; s++) {

@@ -78,7 +78,7 @@ struct cut_finder {
 	size_t total_sets; /* sets in all families */
 
 	struct cut_family **spreading; /* [service] see spreading_sets(); NULL: not known yet */
-	bool finds_outages;            /* instead of the target, is_shard_out() breaks a shard */
+	bool finds_outages; /* instead of the target, outcome_serves_nothing() breaks a shard */
 	struct symmetry symmetry;
 };
 
@@ -308,7 +308,7 @@ static bool is_broken(struct cut_search *h)
 	struct outcome o = trial_outcome(&h->trial, h->shard, dependency_limits);
 
 	if (h->f->finds_outages)
-		return is_shard_out(&o);
+		return outcome_serves_nothing(&o);
 	return !target_holds(h->f->target, &o);
 }
 
@@ -416,7 +416,7 @@ static uint32_t count_replicas_in(const struct model *m, uint32_t shard, place_i
 {
 	uint32_t covered = 0;
 
-	if (p < m->ndomains && is_lookup_cheaper(m, shard, 1))
+	if (p < m->ndomains && replica_index_is_cheaper(m, shard, 1))
 		return (uint32_t)replicas_between(m, shard, p, m->domains[p].end).len;
 	ARRAY_EACH(place, shard_places(m, shard), shard_size(m, shard))
 		covered += place_covers(m, p, *place);
@@ -691,7 +691,7 @@ static struct class_cuts add_shard_cuts(struct cut_finder *f, uint32_t shard, bo
 		vec_free(&own.sets);
 	}
 	for (size_t i = before; i < ret->len; i++)
-		sort_stable(ret->at[i].domains, ret->at[i].size, sizeof(place_id), by_number);
+		sort_stable(ret->at[i].domains, ret->at[i].size, sizeof(place_id), bisect_compare);
 	return (struct class_cuts){.complete = found->complete,
 	                           .broken_at_start = found->broken_at_start};
 }

@@ -98,7 +98,7 @@ static void list_level(struct point_search *x, uint8_t level, const uint32_t *mo
 		            most_services_first);
 }
 
-void find_single_points(struct analysis *a, uint32_t most_shards, struct single_points *ret)
+void single_points_find(struct analysis *a, uint32_t most_shards, struct single_points *ret)
 {
 	const struct model *m = engine_model(analysis_engine(a));
 	size_t nplaces = (size_t)m->ndomains + m->nshared;

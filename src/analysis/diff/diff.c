@@ -74,7 +74,7 @@ void diff_free(struct diff *d)
 		free_all(d->domains_only[side].at, d->findings[side].at, d->finding_types[side].at);
 	free_all(d->new_findings.at, d->service_renames.at, d->shard_renames.at);
 	table_release(&d->renamed);
-	free_all(d->renames.at, d->tolerances.at, d->failures.at, d->moves.at, d->goals.at,
+	free_all(d->renames.at, d->tolerances.at, d->failures.at, d->moves.at, d->requirements.at,
 	         d->parameters.at);
 	arena_release(&d->arena);
 	free(d);

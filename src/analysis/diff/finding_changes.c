@@ -14,7 +14,7 @@
  */
 enum key_detail {
 	KEY_WITH_DOMAINS,
-	KEY_WITH_GOAL,
+	KEY_WITH_REQUIREMENT,
 	KEY_ALONE,
 	KEY_OF_ANY_EXAMPLE,
 	KEY_OF_ANY_SEVERITY
@@ -34,7 +34,7 @@ static void add_domain(struct strbuf *sb, const struct diff *d, enum diff_side s
 	place_id place;
 
 	if (side == DIFF_OLD && d->renames.len &&
-	    resolve_place(diff_model(d, DIFF_OLD), path, strlen(path), &place, NULL, 0, NULL) ==
+	    place_resolve(diff_model(d, DIFF_OLD), path, strlen(path), &place, NULL, 0, NULL) ==
 	    RESOLVE_OK && d->places[DIFF_OLD][place] != NO_MATCH)
 		sb_add_path(sb, diff_model(d, DIFF_NEW), d->places[DIFF_OLD][place]);
 	else
@@ -55,15 +55,15 @@ static void find_names(const struct diff *d, enum diff_side side, const struct d
 	if (side == DIFF_NEW || !f->service)
 		return;
 	for (size_t i = 0; i < d->service_renames.len; i++)
-		if (!strcmp(name_in(old, old->services[d->service_renames.at[i].at[DIFF_OLD]].name),
+		if (!strcmp(diff_name_in(old, old->services[d->service_renames.at[i].at[DIFF_OLD]].name),
 		            f->service))
-			ret[0] = name_in(new, new->services[d->service_renames.at[i].at[DIFF_NEW]].name);
+			ret[0] = diff_name_in(new, new->services[d->service_renames.at[i].at[DIFF_NEW]].name);
 	if (!f->shard || !d->renamed.len)
 		return;
 	uint32_t at = table_first(&d->renamed, diff_name_key(f->service, f->shard));
 	uint32_t match = at == TABLE_END ? NO_MATCH : d->shards[DIFF_OLD][table_value(&d->renamed, at)];
 	if (match != NO_MATCH)
-		ret[1] = name_in(new, new->shards[match].name);
+		ret[1] = diff_name_in(new, new->shards[match].name);
 }
 
 /*
@@ -98,7 +98,7 @@ static const char *make_finding_key(struct arena *a, const struct diff *d, enum 
 		sb_addf(&sb, "%s\n", severity_name(f->severity));
 	for (size_t i = 0; f->domains && f->domains[i] && detail == KEY_WITH_DOMAINS; i++)
 		add_domain(&sb, d, side, f->domains[i]);
-	if (detail == KEY_WITH_GOAL)
+	if (detail == KEY_WITH_REQUIREMENT)
 		sb_add(&sb, subject_of(f));
 	return sb_to_arena(&sb, a);
 }
@@ -202,7 +202,7 @@ void diff_find_findings(struct diff *d)
 		d->senses |= DIFF_CHANGED;
 
 	/* findings that differ only in the domains of their example are neither better nor worse */
-	for (enum key_detail detail = KEY_WITH_GOAL; detail <= KEY_OF_ANY_SEVERITY; detail++)
+	for (enum key_detail detail = KEY_WITH_REQUIREMENT; detail <= KEY_OF_ANY_SEVERITY; detail++)
 		remove_matched(d, &only, detail, &keys);
 	VEC_EACH(f, &only) {
 		if (f->diag->severity >= SEVERITY_WARNING)

@@ -10,7 +10,7 @@
 
 static uint64_t hash_name(const struct model *m, str_id name)
 {
-	return hash_bytes(name_in(m, name), str_len(m->strings, name));
+	return hash_bytes(diff_name_in(m, name), str_len(m->strings, name));
 }
 
 static void add_replicas(const struct model *m, uint64_t *sums)
@@ -18,11 +18,13 @@ static void add_replicas(const struct model *m, uint64_t *sums)
 	ARRAY_EACH(service, m->services, m->nservices) {
 		uint64_t of = hash_mix(hash_name(m, service->name));
 
-		for (uint32_t g = service->first_shard; g < service->first_shard + service->nshards; g++) {
-			uint64_t shard = hash_mix(of + hash_name(m, m->shards[g].name));
+		for (uint32_t shard_id = service->first_shard;
+		     shard_id < service->first_shard + service->nshards; shard_id++) {
+			uint64_t shard = hash_mix(of + hash_name(m, m->shards[shard_id].name));
 
-			for (uint32_t i = 0; i < shard_size(m, g); i++)
-				sums[shard_places(m, g)[i]] += hash_mix(shard + shard_roles(m, g)[i] + 1);
+			for (uint32_t i = 0; i < shard_size(m, shard_id); i++)
+				sums[shard_places(m, shard_id)[i]] += hash_mix(shard + shard_roles(m, shard_id)[i] +
+				                                               1);
 		}
 	}
 }
@@ -111,7 +113,7 @@ static void pair_children(struct diff *d, domain_id old, domain_id new)
 	EACH_CHILD(child, before, old) {
 		str_id name = before->domains[child].name;
 		size_t len = str_len(before->strings, name);
-		domain_id match = child_named(now, new, name_in(before, name), len);
+		domain_id match = domain_child_named(now, new, diff_name_in(before, name), len);
 
 		if (match != NO_DOMAIN && !is_paired(d, DIFF_OLD, child) && !is_paired(d, DIFF_NEW, match))
 			pair_domains(d, child, match);
@@ -198,8 +200,9 @@ void diff_pair_places(struct diff *d)
 		str_id name = old->shared[i].name;
 		place_id match;
 
-		if (resolve_place(new, name_in(old, name), str_len(old->strings, name), &match, NULL, 0,
-		                  NULL) == RESOLVE_OK && match >= new->ndomains)
+		if (place_resolve(new, diff_name_in(old, name), str_len(old->strings, name), &match, NULL,
+		                  0, NULL) == RESOLVE_OK &&
+		    match >= new->ndomains)
 			pair_domains(d, old->ndomains + i, match);
 	}
 	for (enum diff_side side = 0; side < DIFF_SIDES; side++) {

@@ -22,7 +22,7 @@ static uint64_t *hash_domains(const struct model *m, enum domain_key key)
 		str_id name = m->domains[i].name;
 
 		if (key == BY_NAME || m->domains[i].end == i + 1)
-			hashes[i] = hash_mix(hash_bytes(name_in(m, name), str_len(m->strings, name)));
+			hashes[i] = hash_mix(hash_bytes(diff_name_in(m, name), str_len(m->strings, name)));
 		if (key == BY_MACHINES)
 			hashes[m->domains[i].parent] += hashes[i];
 	}
@@ -101,7 +101,7 @@ static void pair_by_name(struct diff *d, const struct level_shares *names, bool 
 	for (uint8_t is = 1; is <= new->nlevels; is++)
 		for (uint8_t was = 1; was <= old->nlevels; was++) {
 			const char *before = old->levels[was - 1], *now = new->levels[is - 1];
-			bool same = synonyms ? !strcmp(usual_level_name(before), usual_level_name(now)) :
+			bool same = synonyms ? !strcmp(level_usual_name(before), level_usual_name(now)) :
 			                       !strcmp(before, now);
 
 			if (same && are_unpaired(d, was, is) && !has_name_moved(names, was, is))

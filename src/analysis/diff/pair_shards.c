@@ -11,14 +11,15 @@ static bool same_name(const struct diff *d, uint32_t old, uint32_t new)
 {
 	const struct model *before = diff_model(d, DIFF_OLD), *now = diff_model(d, DIFF_NEW);
 
-	return !strcmp(name_in(before, before->shards[old].name), name_in(now, now->shards[new].name));
+	return !strcmp(diff_name_in(before, before->shards[old].name),
+	               diff_name_in(now, now->shards[new].name));
 }
 
 static uint64_t hash_shard_name(const struct model *m, uint32_t shard)
 {
 	str_id name = m->shards[shard].name;
 
-	return hash_bytes(name_in(m, name), str_len(m->strings, name));
+	return hash_bytes(diff_name_in(m, name), str_len(m->strings, name));
 }
 
 /*
@@ -32,23 +33,23 @@ static void pair_shards_by_name(struct diff *d, const struct service *old,
 	CLEANUP(table_release) struct table by_name = {0};
 
 	for (uint32_t i = 0; i < old->nshards; i++) {
-		uint32_t g = old->first_shard + i, match = new->first_shard + i;
+		uint32_t shard = old->first_shard + i, match = new->first_shard + i;
 
-		if (i >= new->nshards || !same_name(d, g, match)) {
+		if (i >= new->nshards || !same_name(d, shard, match)) {
 			for (uint32_t k = by_name.len ? new->nshards : 0; k < new->nshards; k++)
 				table_add(&by_name, hash_shard_name(m[DIFF_NEW], new->first_shard + k),
 				          new->first_shard + k);
-			uint64_t key = hash_shard_name(m[DIFF_OLD], g);
+			uint64_t key = hash_shard_name(m[DIFF_OLD], shard);
 			uint32_t at = table_first(&by_name, key);
 
-			while (at != TABLE_END && !same_name(d, g, table_value(&by_name, at)))
+			while (at != TABLE_END && !same_name(d, shard, table_value(&by_name, at)))
 				at = table_next(&by_name, key, at);
 			if (at == TABLE_END)
 				continue;
 			match = table_value(&by_name, at);
 		}
-		d->shards[DIFF_OLD][g] = match;
-		d->shards[DIFF_NEW][match] = g;
+		d->shards[DIFF_OLD][shard] = match;
+		d->shards[DIFF_NEW][match] = shard;
 	}
 }
 
@@ -130,9 +131,9 @@ static void list_unpaired_shards(const struct diff *d, enum diff_side side, uint
 {
 	const struct service *s = &diff_model(d, side)->services[service];
 
-	for (uint32_t g = s->first_shard; g < s->first_shard + s->nshards; g++)
-		if (d->shards[side][g] == NO_MATCH)
-			vec_push(ret, (struct by_contents){hash_replicas(d, side, g), g});
+	for (uint32_t shard = s->first_shard; shard < s->first_shard + s->nshards; shard++)
+		if (d->shards[side][shard] == NO_MATCH)
+			vec_push(ret, (struct by_contents){hash_replicas(d, side, shard), shard});
 }
 
 /*
@@ -271,8 +272,8 @@ static void pair_equal_services(struct diff *d, bool by_system)
 				continue;
 			if (by_system)
 				sum += hash_bytes(s->sem.system, strlen(s->sem.system));
-			for (uint32_t g = s->first_shard; g < s->first_shard + s->nshards; g++)
-				sum += hash_replicas(d, side, g);
+			for (uint32_t shard = s->first_shard; shard < s->first_shard + s->nshards; shard++)
+				sum += hash_replicas(d, side, shard);
 			vec_push(&lists[side], (struct by_contents){sum, i});
 		}
 	pair_by_contents(lists, true, pair_renamed_service, d);
@@ -284,8 +285,8 @@ static void index_renamed(struct diff *d, uint32_t old)
 	const struct model *m = diff_model(d, DIFF_OLD);
 	str_id service = m->services[model_service_of(m, old)].name;
 
-	table_add(&d->renamed, diff_name_key(name_in(m, service), name_in(m, m->shards[old].name)),
-	          old);
+	table_add(&d->renamed,
+	          diff_name_key(diff_name_in(m, service), diff_name_in(m, m->shards[old].name)), old);
 }
 
 static void count_unpaired(struct diff *d, enum diff_side side)
@@ -308,7 +309,7 @@ void diff_pair_shards(struct diff *d)
 
 	for (uint32_t s = 0; s < old->nservices; s++) {
 		str_id name = old->services[s].name;
-		uint32_t match = service_named(new, name_in(old, name), str_len(old->strings, name));
+		uint32_t match = service_named(new, diff_name_in(old, name), str_len(old->strings, name));
 
 		if (match != NO_SERVICE)
 			pair_services(d, s, match);
@@ -325,8 +326,8 @@ void diff_pair_shards(struct diff *d)
 	VEC_EACH(service, &d->service_renames) {
 		const struct service *s = &old->services[service->at[DIFF_OLD]];
 
-		for (uint32_t g = s->first_shard; g < s->first_shard + s->nshards; g++)
-			index_renamed(d, g);
+		for (uint32_t shard_id = s->first_shard; shard_id < s->first_shard + s->nshards; shard_id++)
+			index_renamed(d, shard_id);
 	}
 	if (d->service_renames.len || d->shard_renames.len)
 		d->senses |= DIFF_CHANGED;
@@ -413,9 +414,9 @@ static void compare_replicas(struct diff *d, const uint32_t shard[DIFF_SIDES])
 
 void diff_find_moves(struct diff *d)
 {
-	for (uint32_t g = 0; g < diff_model(d, DIFF_NEW)->nshards; g++)
-		if (d->shards[DIFF_NEW][g] != NO_MATCH)
-			compare_replicas(d, (uint32_t[]){d->shards[DIFF_NEW][g], g});
+	for (uint32_t shard = 0; shard < diff_model(d, DIFF_NEW)->nshards; shard++)
+		if (d->shards[DIFF_NEW][shard] != NO_MATCH)
+			compare_replicas(d, (uint32_t[]){d->shards[DIFF_NEW][shard], shard});
 	if (d->moves.len)
 		d->senses |= DIFF_CHANGED;
 }

@@ -13,7 +13,7 @@ static const char *service_name(const struct diff *d, uint32_t new)
 {
 	const struct model *m = diff_model(d, DIFF_NEW);
 
-	return name_in(m, m->services[new].name);
+	return diff_name_in(m, m->services[new].name);
 }
 
 static const struct service *service_of(const struct diff *d, const uint32_t services[DIFF_SIDES],
@@ -66,7 +66,8 @@ static uint64_t count_failures(const struct diff *d, enum diff_side side,
  * zone includes its nodes.
  */
 static bool requirement_includes(const struct diff *d, enum diff_side side,
-                                 const struct survive_goal *more, const struct survive_goal *less)
+                                 const struct survive_requirement *more,
+                                 const struct survive_requirement *less)
 {
 	for (uint32_t i = 0; i < less->nsteps && more->nsteps == less->nsteps; i++)
 		for (uint32_t k = 0; k < less->steps[i].nterms; k++) {
@@ -79,20 +80,21 @@ static bool requirement_includes(const struct diff *d, enum diff_side side,
 	return more->nsteps == less->nsteps && more->min_replicas <= less->min_replicas;
 }
 
-static const char *survive_words(struct diff *d, const struct survive_goal *goal)
+static const char *survive_words(struct diff *d, const struct survive_requirement *requirement)
 {
 	struct strbuf sb = {0};
 	const char *before = " of ";
 
-	sb_add(&sb, goal->text);
+	sb_add(&sb, requirement->text);
 	for (enum target t = 0; t < TARGETS; t++)
-		if (goal->targets[t] && !(goal->targets[TARGET_WRITES] && goal->targets[TARGET_READS] &&
-		                          goal->targets[TARGET_DATA])) {
+		if (requirement->targets[t] &&
+		    !(requirement->targets[TARGET_WRITES] && requirement->targets[TARGET_READS] &&
+		      requirement->targets[TARGET_DATA])) {
 			sb_addf(&sb, "%s%s", before, target_names[t]);
 			before = ", ";
 		}
-	if (goal->min_replicas > 1)
-		sb_addf(&sb, " by shards of at least %u replicas", (unsigned)goal->min_replicas);
+	if (requirement->min_replicas > 1)
+		sb_addf(&sb, " by shards of at least %u replicas", (unsigned)requirement->min_replicas);
 	return sb_to_arena(&sb, &d->arena);
 }
 
@@ -109,7 +111,8 @@ static void compare_survive(struct diff *d, const uint32_t services[DIFF_SIDES],
 			.service = service_name(d, services[DIFF_NEW]), .what = "survive",
 			.is_one_of_several = true, .sense = side == DIFF_OLD ? DIFF_WORSE : DIFF_BETTER,
 		};
-		struct survive_goal left = here->survive[i]; /* with the targets that aren't included */
+		/* with the targets that aren't included */
+		struct survive_requirement left = here->survive[i];
 
 		ARRAY_EACH(more, there->survive, there->nsurvive)
 			if (requirement_includes(d, other, more, &left))
@@ -119,40 +122,43 @@ static void compare_survive(struct diff *d, const uint32_t services[DIFF_SIDES],
 		    !left.targets[TARGET_DATA])
 			continue;
 		c.at[side] = survive_words(d, &left);
-		vec_push(&d->goals, c);
+		vec_push(&d->requirements, c);
 	}
 }
 
 /* ---- spread ---- */
 
-static const struct spread_goal *same_spread(const struct diff *d, enum diff_side side,
-                                             const uint32_t services[DIFF_SIDES],
-                                             const struct spread_goal *goal, enum diff_side of)
+static const struct spread_requirement *same_spread(const struct diff *d, enum diff_side side,
+                                                    const uint32_t services[DIFF_SIDES],
+                                                    const struct spread_requirement *requirement,
+                                                    enum diff_side of)
 {
 	const struct service *s = service_of(d, services, side);
-	uint8_t level = goal->level;
+	uint8_t level = requirement->level;
 
 	if (level != LEVEL_SHARED)
 		level = level_in(d, side, (struct file_level){of, level});
 	ARRAY_EACH(own, s->spread, s->nspread)
-		if (own->kind == goal->kind && own->level == level)
+		if (own->kind == requirement->kind && own->level == level)
 			return own;
 	return NULL;
 }
 
-static const char *spread_words(struct diff *d, const struct spread_goal *goal)
+static const char *spread_words(struct diff *d, const struct spread_requirement *requirement)
 {
-	if (!goal)
+	if (!requirement)
 		return NULL;
-	if (goal->kind == SPREAD_EVEN)
+	if (requirement->kind == SPREAD_EVEN)
 		return "even";
-	return arena_printf(&d->arena, "%s %u", goal->kind == SPREAD_AT_MOST ? "at most" : "at least",
-	                    (unsigned)goal->count);
+	return arena_printf(&d->arena, "%s %u",
+	                    requirement->kind == SPREAD_AT_MOST ? "at most" : "at least",
+	                    (unsigned)requirement->count);
 }
 
 /* Returns whether a service that meets `more`, of this side, also meets `less`, of the other. */
 static bool spread_includes(const struct diff *d, enum diff_side side,
-                            const struct spread_goal *more, const struct spread_goal *less)
+                            const struct spread_requirement *more,
+                            const struct spread_requirement *less)
 {
 	if (!level_covers(d, (struct file_level){side, more->level},
 	                  (struct file_level){!side, less->level}))
@@ -170,23 +176,23 @@ static void compare_spread(struct diff *d, const uint32_t services[DIFF_SIDES], 
 	const struct service *here = service_of(d, services, side);
 	const struct service *there = service_of(d, services, other);
 
-	ARRAY_EACH(goal, here->spread, here->nspread) {
-		const struct spread_goal *match = same_spread(d, other, services, goal, side);
+	ARRAY_EACH(requirement, here->spread, here->nspread) {
+		const struct spread_requirement *match = same_spread(d, other, services, requirement, side);
 		struct setting_change c = {
 			.service = service_name(d, services[DIFF_NEW]),
 			.sense = side == DIFF_OLD ? DIFF_WORSE : DIFF_BETTER,
 		};
-		bool included = match && match->count == goal->count;
+		bool included = match && match->count == requirement->count;
 
 		ARRAY_EACH(more, there->spread, there->nspread)
-			included |= spread_includes(d, other, more, goal);
+			included |= spread_includes(d, other, more, requirement);
 		if (included)
 			continue;
 		c.what = arena_printf(&d->arena, "spread over %s",
-		                      level_label(diff_model(d, side), goal->level));
-		c.at[side] = spread_words(d, goal);
+		                      level_label(diff_model(d, side), requirement->level));
+		c.at[side] = spread_words(d, requirement);
 		c.at[other] = spread_words(d, match);
-		vec_push(&d->goals, c);
+		vec_push(&d->requirements, c);
 	}
 }
 
@@ -200,25 +206,25 @@ static void compare_load(struct diff *d, const uint32_t services[DIFF_SIDES], en
 	const struct service *there = service_of(d, services, other);
 
 	if (!diff_model(d, side)->knows_load ||
-	    (!here->load_goals_pos.line && !there->load_goals_pos.line))
+	    (!here->load_requirements_pos.line && !there->load_requirements_pos.line))
 		return;
-	ARRAY_EACH(goal, here->load_goals, here->nload_goals) {
-		const char *level = level_label(diff_model(d, side), goal->level);
+	ARRAY_EACH(requirement, here->load_requirements, here->nload_requirements) {
+		const char *level = level_label(diff_model(d, side), requirement->level);
 		struct setting_change c = {
 			.service = service_name(d, services[DIFF_NEW]), .what = "survive",
 			.is_one_of_several = true, .sense = side == DIFF_OLD ? DIFF_WORSE : DIFF_BETTER,
 		};
 		bool included = false;
 
-		ARRAY_EACH(more, there->load_goals, there->nload_goals)
-			included |= diff_model(d, other)->knows_load && more->most <= goal->most &&
+		ARRAY_EACH(more, there->load_requirements, there->nload_requirements)
+			included |= diff_model(d, other)->knows_load && more->most <= requirement->most &&
 			            level_covers(d, (struct file_level){other, more->level},
-			                         (struct file_level){side, goal->level});
+			                         (struct file_level){side, requirement->level});
 		if (included)
 			continue;
 		c.at[side] = arena_printf(&d->arena, "%s with a load of at most %g%%", level,
-		                          100 * goal->most);
-		vec_push(&d->goals, c);
+		                          100 * requirement->most);
+		vec_push(&d->requirements, c);
 	}
 }
 
@@ -245,12 +251,12 @@ static void add_rule_change(struct diff *d, const char *name, const struct custo
 		.service = "", .what = arena_printf(&d->arena, "rule %s", name),
 		.at = {old ? severity_name(old->severity) : NULL,
 		       new ? severity_name(new->severity) : NULL},
-		.sense = sense_of_more(old ? old->severity : SEVERITY_NOTE,
-		                       new ? new->severity : SEVERITY_NOTE, DIFF_BETTER),
+		.sense = diff_sense_of_more(old ? old->severity : SEVERITY_NOTE,
+		                            new ? new->severity : SEVERITY_NOTE, DIFF_BETTER),
 	};
 
 	if (c.sense)
-		vec_push(&d->goals, c);
+		vec_push(&d->requirements, c);
 	if (old && new && strcmp(old->sql, new->sql) != 0)
 		vec_push(&d->parameters, (struct setting_change){
 			.service = "", .what = c.what, .at = {NULL, "query changed"},
@@ -278,7 +284,7 @@ static const char *time_words(struct diff *d, duration time)
 }
 
 static void compare_times(struct diff *d, uint32_t service, const char *what,
-                          const struct time_goal *old, const struct time_goal *new)
+                          const struct time_requirement *old, const struct time_requirement *new)
 {
 	duration before = old->set ? old->limit : INT64_MAX, now = new->set ? new->limit : INT64_MAX;
 	struct setting_change c = {.service = service_name(d, service), .what = what};
@@ -287,8 +293,8 @@ static void compare_times(struct diff *d, uint32_t service, const char *what,
 		return;
 	c.at[DIFF_OLD] = old->set ? time_words(d, before) : NULL;
 	c.at[DIFF_NEW] = new->set ? time_words(d, now) : NULL;
-	c.sense = sense_of_more(before, now, DIFF_WORSE);
-	vec_push(&d->goals, c);
+	c.sense = diff_sense_of_more(before, now, DIFF_WORSE);
+	vec_push(&d->requirements, c);
 }
 
 static const char *accepted_loss_words(struct diff *d, duration may_lose)
@@ -307,7 +313,7 @@ static void compare_accepted_losses(struct diff *d, uint32_t service, duration b
 	c.at[DIFF_OLD] = accepted_loss_words(d, before);
 	c.at[DIFF_NEW] = accepted_loss_words(d, now);
 	c.sense = duration_max(before, now) == now ? DIFF_WORSE : DIFF_BETTER;
-	vec_push(&d->goals, c);
+	vec_push(&d->requirements, c);
 }
 
 /* ---- in-sync replicas ---- */
@@ -329,11 +335,11 @@ static void compare_in_sync(struct diff *d, uint32_t service, const struct seman
 	struct setting_change c = {
 		.service = service_name(d, service), .what = "in-sync replicas for a write",
 		.at = {old->quorums.write.text, new->quorums.write.text},
-		.sense = sense_of_more(before, now, DIFF_BETTER),
+		.sense = diff_sense_of_more(before, now, DIFF_BETTER),
 	};
 
 	if (before && now && before != now)
-		vec_push(&d->goals, c);
+		vec_push(&d->requirements, c);
 }
 
 /* ---- systems and their parameters ---- */
@@ -426,11 +432,11 @@ static const char *need_words(struct diff *d, enum diff_side side, uint32_t serv
 	const struct service *s = &m->services[service];
 	struct strbuf sb = {0};
 
-	for (uint32_t i = 0; i < count_listed_needs(s); i++) {
-		const struct need *need = listed_need(s, i);
+	for (uint32_t i = 0; i < service_count_listed_needs(s); i++) {
+		const struct need *need = service_listed_need(s, i);
 
 		sb_addf(&sb, "%s%s (%s%s%s%s)", i ? ", " : "",
-		        name_in(m, m->services[need->service].name), need_mode_names[need->mode],
+		        diff_name_in(m, m->services[need->service].name), need_mode_names[need->mode],
 		        need->all ? ", all" : "", need->level ? ", in each " : "",
 		        need->level ? level_label(m, need->level) : "");
 	}
@@ -504,14 +510,14 @@ static void compare_shared(struct diff *d)
 
 		if (!before || hash_members(d, DIFF_OLD, before) != hash_members(d, DIFF_NEW, now))
 			add_parameter(d, "", arena_printf(&d->arena, "shared domain %s",
-			                                 name_in(new, now->name)),
+			                                 diff_name_in(new, now->name)),
 			              before ? member_words(d, DIFF_OLD, before) : NULL,
 			              member_words(d, DIFF_NEW, now));
 	}
 	for (uint32_t i = 0; i < old->nshared; i++)
 		if (d->places[DIFF_OLD][old->ndomains + i] == NO_MATCH)
 			add_parameter(d, "", arena_printf(&d->arena, "shared domain %s",
-			                                  name_in(old, old->shared[i].name)),
+			                                  diff_name_in(old, old->shared[i].name)),
 			              member_words(d, DIFF_OLD, &old->shared[i]), NULL);
 }
 
@@ -539,8 +545,8 @@ void diff_find_setting_changes(struct diff *d)
 	compare_levels(d);
 	compare_shared(d);
 	compare_rules(d);
-	for (size_t i = 0; i < d->goals.len; i++)
-		d->senses |= d->goals.at[i].sense;
+	for (size_t i = 0; i < d->requirements.len; i++)
+		d->senses |= d->requirements.at[i].sense;
 	if (d->parameters.len)
 		d->senses |= DIFF_CHANGED;
 }

@@ -17,7 +17,7 @@ static unsigned compare_at_level(struct diff *d, const struct tolerance *old,
 	for (enum target t = 0; t < TARGETS && d->old_level[ret->level]; t++) {
 		ret->at[DIFF_OLD][t] = old->at[t][d->old_level[ret->level]];
 		ret->at[DIFF_NEW][t] = new->at[t][ret->level];
-		senses |= sense_of_more(ret->at[DIFF_OLD][t], ret->at[DIFF_NEW][t], DIFF_BETTER);
+		senses |= diff_sense_of_more(ret->at[DIFF_OLD][t], ret->at[DIFF_NEW][t], DIFF_BETTER);
 	}
 	return senses;
 }
@@ -79,22 +79,22 @@ void diff_find_tolerances(struct diff *d)
 	for (enum diff_side side = 0; side < DIFF_SIDES; side++)
 		cache[side] = arena_alloc(&d->arena, analysis_class_count(d->files[side].analysis) *
 		                                         sizeof(**cache));
-	for (uint32_t g = 0; g < m->nshards; g++) {
-		if (d->shards[DIFF_NEW][g] == NO_MATCH)
+	for (uint32_t shard = 0; shard < m->nshards; shard++) {
+		if (d->shards[DIFF_NEW][shard] == NO_MATCH)
 			continue;
 		const struct tolerance *before =
-			get_tolerance(d, cache[DIFF_OLD], DIFF_OLD, d->shards[DIFF_NEW][g]);
-		const struct tolerance *now = get_tolerance(d, cache[DIFF_NEW], DIFF_NEW, g);
+			get_tolerance(d, cache[DIFF_OLD], DIFF_OLD, d->shards[DIFF_NEW][shard]);
+		const struct tolerance *now = get_tolerance(d, cache[DIFF_NEW], DIFF_NEW, shard);
 
 		for (uint8_t level = 1; level <= m->nlevels; level++) {
 			struct tolerance_change c = {.level = level};
 			const unsigned senses = compare_at_level(d, before, now, &c);
 
 			if (senses)
-				keep_example(d, g, senses, &c);
-			d->shard_senses[g] |= (uint8_t)senses;
+				keep_example(d, shard, senses, &c);
+			d->shard_senses[shard] |= (uint8_t)senses;
 		}
-		d->senses |= d->shard_senses[g];
+		d->senses |= d->shard_senses[shard];
 	}
 }
 
@@ -121,19 +121,19 @@ void diff_find_copies(struct diff *d)
 {
 	const struct model *old = diff_model(d, DIFF_OLD), *new = diff_model(d, DIFF_NEW);
 
-	for (uint32_t g = 0; g < new->nshards; g++) {
-		uint32_t was = d->shards[DIFF_NEW][g];
+	for (uint32_t shard = 0; shard < new->nshards; shard++) {
+		uint32_t was = d->shards[DIFF_NEW][shard];
 
-		if (was == NO_MATCH || !new->services[model_service_of(new, g)].sem.min_fragments ||
+		if (was == NO_MATCH || !new->services[model_service_of(new, shard)].sem.min_fragments ||
 		    !old->services[model_service_of(old, was)].sem.min_fragments)
 			continue;
-		uint8_t before = level_of_copies(old, was), now = level_of_copies(new, g);
+		uint8_t before = level_of_copies(old, was), now = level_of_copies(new, shard);
 
-		for (uint8_t level = 1; level <= new->nlevels && !d->copies[g].level; level++)
+		for (uint8_t level = 1; level <= new->nlevels && !d->copies[shard].level; level++)
 			if (d->old_level[level] && (before >= d->old_level[level]) != (now >= level))
-				d->copies[g] = (struct copies_change){
+				d->copies[shard] = (struct copies_change){
 					.level = level, .sense = now >= level ? DIFF_WORSE : DIFF_BETTER};
-		d->senses |= d->copies[g].sense;
+		d->senses |= d->copies[shard].sense;
 	}
 }
 
@@ -145,10 +145,10 @@ static const struct survival *survive_shared(struct diff *d, enum diff_side side
 	struct analysis *a = d->files[side].analysis;
 	uint32_t n = analysis_class_count(a);
 	struct survival *all = arena_alloc(&d->arena, (n + 1ul) * sizeof(*all));
-	struct level_goal goal;
+	struct level_requirement requirement;
 
 	for (uint32_t class = 0; class < n; class++) {
-		analysis_survive(a, class, survive_any(&goal, 1, LEVEL_SHARED), &all[class]);
+		analysis_survive(a, class, survive_any(&requirement, 1, LEVEL_SHARED), &all[class]);
 		d->undecided |= all[class].undecided;
 	}
 	return all;
@@ -162,16 +162,16 @@ void diff_find_shared_failures(struct diff *d)
 		return;
 	const struct survival *before = survive_shared(d, DIFF_OLD), *now = survive_shared(d, DIFF_NEW);
 
-	for (uint32_t g = 0; g < new->nshards; g++) {
-		if (d->shards[DIFF_NEW][g] == NO_MATCH)
+	for (uint32_t shard = 0; shard < new->nshards; shard++) {
+		if (d->shards[DIFF_NEW][shard] == NO_MATCH)
 			continue;
-		uint32_t was = analysis_class_of(d->files[DIFF_OLD].analysis, d->shards[DIFF_NEW][g]);
-		uint32_t is = analysis_class_of(d->files[DIFF_NEW].analysis, g);
+		uint32_t was = analysis_class_of(d->files[DIFF_OLD].analysis, d->shards[DIFF_NEW][shard]);
+		uint32_t is = analysis_class_of(d->files[DIFF_NEW].analysis, shard);
 
 		for (enum target t = 0; t < TARGETS; t++)
-			d->shared_senses[g] |=
-				(uint8_t)sense_of_more(before[was].holds[t], now[is].holds[t], DIFF_BETTER);
-		d->senses |= d->shared_senses[g];
+			d->shared_senses[shard] |=
+				(uint8_t)diff_sense_of_more(before[was].holds[t], now[is].holds[t], DIFF_BETTER);
+		d->senses |= d->shared_senses[shard];
 	}
 }
 
@@ -270,7 +270,8 @@ void diff_find_failures(struct diff *d)
 		                            *now = &counts[DIFF_NEW].level[level];
 
 		for (enum target t = 0; t < TARGETS && (!level || d->old_level[level]); t++)
-			d->senses |= sense_of_more((int64_t)was->sum[t], (int64_t)now->sum[t], DIFF_WORSE) |
-			             sense_of_more((int64_t)was->most[t], (int64_t)now->most[t], DIFF_WORSE);
+			d->senses |=
+				diff_sense_of_more((int64_t)was->sum[t], (int64_t)now->sum[t], DIFF_WORSE) |
+				diff_sense_of_more((int64_t)was->most[t], (int64_t)now->most[t], DIFF_WORSE);
 	}
 }

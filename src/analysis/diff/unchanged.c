@@ -75,7 +75,7 @@ static bool are_other_lines_equal(struct other_line_reader sides[DIFF_SIDES])
 	while (next_other_line(&sides[DIFF_OLD], &old)) {
 		if (!next_other_line(&sides[DIFF_NEW], &new) || old.len != new.len ||
 		    (old.len && memcmp(old.text, new.text, old.len) != 0) ||
-		    (old.len && find_ignore_marker(old.text, old.len)))
+		    (old.len && ignore_comments_find_marker(old.text, old.len)))
 			return false;
 	}
 	return !next_other_line(&sides[DIFF_NEW], &new) &&

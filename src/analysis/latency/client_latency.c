@@ -7,13 +7,13 @@
 static duration time_at_replica(const struct request_scene *sc, const struct replica_why *replica,
                                 uint16_t i)
 {
-	const struct answering *a = sc->answering;
+	const struct responders *a = sc->answering;
 	const bool has_copy = replica->live && role_info[replica->configured_role].holds_live_copy;
 	struct request r;
 
-	if (sc->kind == REQUEST_READ && serves_stale(sc->sem) && has_copy)
+	if (sc->kind == REQUEST_READ && semantics_serve_stale(sc->sem) && has_copy)
 		return machine_late(sc, i);
-	if (a->has_leader ? i != a->leader : !(a->may[i] & ANSWERS_COORDINATES))
+	if (a->has_leader ? i != a->leader : !(a->may[i] & RESPONDS_AS_COORDINATOR))
 		return DURATION_NONE;
 	time_request(sc, i, &r);
 	return r.time;
@@ -22,8 +22,8 @@ static duration time_at_replica(const struct request_scene *sc, const struct rep
 duration client_latency(const struct state *s, const struct rtts *r, uint32_t shard,
                         domain_id client, enum request_kind kind)
 {
-	CLEANUP(shard_why_release) struct shard_why why = explain_shard(s, shard);
-	struct answering a;
+	CLEANUP(shard_why_release) struct shard_why why = state_explain_shard(s, shard);
+	struct responders a;
 	const struct request_scene sc = {.answering = &a,
 	                                 .rtts = r,
 	                                 .places = shard_places(why.model, shard),
@@ -32,7 +32,7 @@ duration client_latency(const struct state *s, const struct rtts *r, uint32_t sh
 	                                 .slow = true};
 	duration best = DURATION_NONE;
 
-	find_answering_replicas(state_engine(s), state_transition(s, shard), &a);
+	responders_find(state_engine(s), state_transition(s, shard), &a);
 	if (!a.has_leader && a.n > LATENCY_COORDINATORS)
 		return DURATION_NONE;
 	for (uint16_t i = 0; i < a.n; i++) {

@@ -39,7 +39,7 @@ static void try_failure(struct slowdowns *s, uint32_t shard, const struct placem
 	if (!is_domain_ref(f, u.level, u.at))
 		return;
 	mark_unit_lost(f, u, failures);
-	compute_latency(e, s->rtts, shard, evaluate_step(e, f->start, failures), &then);
+	latency_compute(e, s->rtts, shard, evaluate_step(e, f->start, failures), &then);
 	duration time = then.of[REQUEST_WRITE].time;
 	if (time == DURATION_NONE || time <= ret->before.time || time / s->factor < ret->before.time ||
 	    (ret->found && time <= ret->after.time))
@@ -56,7 +56,7 @@ static struct slowdown evaluate_shard(struct slowdowns *s, uint32_t shard,
 	struct slowdown found = {.found = false};
 	struct shard_latency now;
 
-	compute_latency(s->a->engine, s->rtts, shard, f->start, &now);
+	latency_compute(s->a->engine, s->rtts, shard, f->start, &now);
 	found.before = now.of[REQUEST_WRITE];
 	if (found.before.time == DURATION_NONE)
 		return found;

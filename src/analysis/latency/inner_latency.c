@@ -5,9 +5,9 @@
 static uint32_t find_inner_shard(const struct model *m, const struct service *part, domain_id from)
 {
 	for (domain_id d = from; d != ROOT; d = m->domains[d].parent)
-		for (uint32_t g = part->first_shard; g < part->first_shard + part->nshards; g++)
-			if (domain_contains(m, d, shard_places(m, g)[0]))
-				return g;
+		for (uint32_t shard = part->first_shard; shard < part->first_shard + part->nshards; shard++)
+			if (domain_contains(m, d, shard_places(m, shard)[0]))
+				return shard;
 	return NO_SHARD;
 }
 
@@ -15,12 +15,12 @@ static void include_part(const struct model *m, const struct service *sv,
                          const struct service *part, enum request_kind kind,
                          struct shard_latency *all)
 {
-	for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++) {
-		struct latency *own = &all[g].of[kind];
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
+		struct latency *own = &all[shard].of[kind];
 
 		if (own->time == DURATION_NONE)
 			continue;
-		const uint32_t inner = find_inner_shard(m, part, shard_places(m, g)[own->from]);
+		const uint32_t inner = find_inner_shard(m, part, shard_places(m, shard)[own->from]);
 
 		if (inner == NO_SHARD || all[inner].of[kind].time <= own->time)
 			continue;
@@ -30,13 +30,13 @@ static void include_part(const struct model *m, const struct service *sv,
 	}
 }
 
-void include_inner_latencies(const struct model *m, struct shard_latency *all)
+void latency_include_inner(const struct model *m, struct shard_latency *all)
 {
 	ARRAY_EACH(sv, m->services, m->nservices)
 		ARRAY_EACH(need, sv->needs, sv->nneeds) {
 			const struct service *part = &m->services[need->service];
 
-			if (!is_part_of_service(part))
+			if (!service_is_part(part))
 				continue;
 			include_part(m, sv, part, REQUEST_WRITE, all);
 			if (need->level) /* the part is the replica itself, and not a volume below it */

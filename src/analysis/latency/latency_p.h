@@ -10,7 +10,7 @@ struct reply { duration after; uint16_t replica; };
 
 /* The replicas of a shard that can answer a request, and how far they are. */
 struct request_scene {
-	const struct answering *answering;
+	const struct responders *answering;
 	const struct rtts *rtts;
 	const domain_id *places;
 	const struct semantics *sem;
@@ -43,7 +43,7 @@ struct slow_shard {
 	const struct state *state;
 	uint32_t shard;
 	transition_id transition;
-	struct answering answering;
+	struct responders answering;
 	struct request_scene scene;
 	/* the write with and without the delays */
 	struct request slow, usual;
@@ -72,7 +72,7 @@ duration compare_write_times(struct slow_shard *x);
 /* Returns whether a slow domain can delay the shard. Ignores replicas that are down in `gone`. */
 bool has_slow_replica(const struct slow_shard *x, const uint8_t *gone);
 /* Adds the longest delay of the services that a service needs with mode `pass`. */
-void add_longest_need(const struct model *m, struct slower *all, uint32_t service);
+void add_longest_need(const struct model *m, struct service_delay *all, uint32_t service);
 
 /* ---- inline, for hot loops ---- */
 

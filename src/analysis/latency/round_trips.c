@@ -100,7 +100,7 @@ duration rtt_between(const struct rtts *r, domain_id a, domain_id b)
 	return l ? l->rtt : r->domains[top].rtt;
 }
 
-bool is_rtt_assumed(const struct rtts *r, domain_id a, domain_id b)
+bool rtt_is_assumed(const struct rtts *r, domain_id a, domain_id b)
 {
 	const struct model *m = r->model;
 	domain_id top = a;
@@ -125,7 +125,7 @@ bool rtts_by_level(const struct rtts *r)
 	return r->by_level;
 }
 
-bool has_own_rtt(const struct model *m)
+bool model_sets_rtt(const struct model *m)
 {
 	bool set = false;
 

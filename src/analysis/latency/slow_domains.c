@@ -23,7 +23,7 @@ void slow_shard_of(struct slow_shard *x, const struct rtts *rtts, const struct s
 
 duration compare_write_times(struct slow_shard *x)
 {
-	find_answering_replicas(x->engine, x->transition, &x->answering);
+	responders_find(x->engine, x->transition, &x->answering);
 	x->scene.slow = true;
 	time_best_request(&x->scene, &x->slow);
 	if (x->slow.time == DURATION_NONE)
@@ -91,11 +91,11 @@ static duration time_without(struct slow_shard *x, const uint8_t *gone)
 	if (!(o->rto_parts & 1u << RTO_OPERATOR)) {
 		struct request r;
 
-		find_answering_replicas(x->engine, then, &x->answering);
+		responders_find(x->engine, then, &x->answering);
 		time_best_request(&x->scene, &r);
 		time = r.time;
 	}
-	find_answering_replicas(x->engine, x->transition, &x->answering);
+	responders_find(x->engine, x->transition, &x->answering);
 	return time;
 }
 
@@ -104,7 +104,7 @@ static bool could_lead(const struct slow_shard *x, const struct shard_why *w, ui
                        uint8_t role)
 {
 	bool in_sync = x->answering.ack_rule != ACK_INSYNC ||
-	               (x->answering.may[i] & ANSWERS_WRITES) || role != ROLE_VOTER;
+	               (x->answering.may[i] & RESPONDS_TO_WRITES) || role != ROLE_VOTER;
 
 	return i != x->slow.from && w->replicas[i].live && w->replicas[i].role == role && in_sync;
 }
@@ -203,14 +203,14 @@ static enum slower_help find_help(struct slow_shard *x, const struct shard_why *
 	return drain ? SLOWER_HELP_DRAIN : SLOWER_HELP_NONE;
 }
 
-static void add_remedies(struct slow_shard *x, const struct culprit *reason, struct slower *ret)
+static void add_fixes(struct slow_shard *x, const struct culprit *reason, struct service_delay *ret)
 {
 	const struct semantics *sem = x->scene.sem;
 	struct replica_why replicas[shard_size(engine_model(x->engine), x->shard)];
 	struct shard_why w = {.replicas = replicas};
 
 	state_why(x->state, x->shard, &w);
-	find_answering_replicas(x->engine, x->transition, &x->answering);
+	responders_find(x->engine, x->transition, &x->answering);
 	ret->limit = sem->detect ? sem->detect : sem->elect / 2;
 	if (reason->why != SLOWER_INSTEAD)
 		ret->replaced = find_replaced(x, &w, reason, ret->limit);
@@ -228,16 +228,16 @@ bool has_slow_replica(const struct slow_shard *x, const uint8_t *gone)
 }
 
 /* Compares the shards from `first` up to, but not including, `end`. */
-static struct slower compare_shards(struct slow_shard *x, const struct rtts *rtts,
-                                    const struct state *s, uint32_t first, uint32_t end)
+static struct service_delay compare_shards(struct slow_shard *x, const struct rtts *rtts,
+                                           const struct state *s, uint32_t first, uint32_t end)
 {
-	struct slower ret = {.longer = DURATION_NONE, .shard = NO_SHARD};
+	struct service_delay ret = {.longer = DURATION_NONE, .shard = NO_SHARD};
 	struct culprit reason = {.why = SLOWER_NOT};
 	bool different = false;
 
-	for (uint32_t g = first; g < end; g++) {
-		slow_shard_of(x, rtts, s, g);
-		if (ret.longer == DURATION_NONE && is_yes_or_partial(state_outcome(s, g)->writes))
+	for (uint32_t shard = first; shard < end; shard++) {
+		slow_shard_of(x, rtts, s, shard);
+		if (ret.longer == DURATION_NONE && availability_serves(state_outcome(s, shard)->writes))
 			ret.longer = 0;
 		if (!has_slow_replica(x, NULL))
 			continue;
@@ -254,7 +254,7 @@ static struct slower compare_shards(struct slow_shard *x, const struct rtts *rtt
 		if (longer <= ret.longer)
 			continue;
 		ret.longer = longer;
-		ret.shard = g;
+		ret.shard = shard;
 		reason = here;
 	}
 	if (ret.shard == NO_SHARD)
@@ -265,11 +265,12 @@ static struct slower compare_shards(struct slow_shard *x, const struct rtts *rtt
 	ret.why = reason.why == SLOWER_LEADS && different ? SLOWER_WAITS : reason.why;
 	ret.of = x->scene.places[reason.of];
 	ret.now = x->scene.places[reason.now];
-	add_remedies(x, &reason, &ret);
+	add_fixes(x, &reason, &ret);
 	return ret;
 }
 
-struct slower find_slower_shard(const struct state *s, const struct rtts *r, uint32_t shard)
+struct service_delay latency_find_slower_shard(const struct state *s, const struct rtts *r,
+                                               uint32_t shard)
 {
 	CLEANUP(free_pointer) struct slow_shard *x = xmalloc(sizeof(*x));
 	return compare_shards(x, r, s, shard, shard + 1);
@@ -277,10 +278,10 @@ struct slower find_slower_shard(const struct state *s, const struct rtts *r, uin
 
 /* ---- dependencies ---- */
 
-void add_longest_need(const struct model *m, struct slower *all, uint32_t service)
+void add_longest_need(const struct model *m, struct service_delay *all, uint32_t service)
 {
 	const struct service *sv = &m->services[service];
-	struct slower *to = &all[service];
+	struct service_delay *to = &all[service];
 	duration own = to->longer;
 
 	for (uint32_t i = 0; i < sv->nneeds && own != DURATION_NONE; i++) {
@@ -298,10 +299,10 @@ void add_longest_need(const struct model *m, struct slower *all, uint32_t servic
 	}
 }
 
-struct slower *find_slower_services(const struct state *s)
+struct service_delay *latency_find_slower_services(const struct state *s)
 {
 	const struct model *m = engine_model(state_engine(s));
-	struct slower *all = xcalloc(m->nservices + 1ul, sizeof(*all));
+	struct service_delay *all = xcalloc(m->nservices + 1ul, sizeof(*all));
 	const uint32_t *order = engine_service_order(state_engine(s));
 	struct rtts *rtts = rtts_new(m, s);
 	CLEANUP(free_pointer) struct slow_shard *x = xmalloc(sizeof(*x));

@@ -10,25 +10,25 @@ struct slow_search {
 	const struct shards_on *on;
 	struct rtts *rtts;
 	struct slow_shard shard;
-	struct slower *of;        /* [nservices] */
+	struct service_delay *of; /* [nservices] */
 	const uint32_t *order;    /* [nservices] each after those that it needs */
 	uint32_t *tried, attempt; /* [nshards] the last attempt that evaluated the shard */
 	VEC(uint32_t) touched;    /* services with a slower shard */
 };
 
-static void try_shard(struct slow_search *q, uint32_t g)
+static void try_shard(struct slow_search *q, uint32_t shard)
 {
-	if (q->tried[g] == q->attempt)
+	if (q->tried[shard] == q->attempt)
 		return;
-	q->tried[g] = q->attempt;
-	slow_shard_of(&q->shard, q->rtts, q->state, g);
+	q->tried[shard] = q->attempt;
+	slow_shard_of(&q->shard, q->rtts, q->state, shard);
 	if (!has_slow_replica(&q->shard, NULL)) /* the disk of a service that doesn't wait for it */
 		return;
 	duration longer = compare_write_times(&q->shard);
 	if (longer <= 0)
 		return;
-	uint32_t service = model_service_of(q->model, g);
-	struct slower *sum = &q->of[service];
+	uint32_t service = model_service_of(q->model, shard);
+	struct service_delay *sum = &q->of[service];
 	if (!sum->shards++)
 		vec_push(&q->touched, service);
 	sum->longer = duration_max(sum->longer, longer);
@@ -60,11 +60,11 @@ static void try_slow_domain(struct slow_search *q, const struct slow_mark *mark,
 			vec_push(&q->touched, service);
 	}
 	for (size_t i = 0; i < q->touched.len; i++) {
-		struct slower *sum = &q->of[q->touched.at[i]];
+		struct service_delay *sum = &q->of[q->touched.at[i]];
 
 		found.shards += sum->shards;
 		found.longer = duration_max(found.longer, sum->longer);
-		*sum = (struct slower){.shard = NO_SHARD};
+		*sum = (struct service_delay){.shard = NO_SHARD};
 	}
 	vec_clear(&q->touched);
 	if (found.shards)
@@ -82,8 +82,8 @@ static int compare_slow_domains(const void *x, const void *y)
 	return a->place < b->place ? -1 : 1;
 }
 
-void find_worst_slow_domains(const struct state *s, uint8_t level, uint32_t late_ms, bool disk,
-                             slow_domain_list *ret)
+void latency_find_worst_slow_domains(const struct state *s, uint8_t level, uint32_t late_ms,
+                                     bool disk, slow_domain_list *ret)
 {
 	const struct model *m = engine_model(state_engine(s));
 	CLEANUP(free_pointer) struct slow_search *q = xcalloc(1, sizeof(*q));
@@ -98,7 +98,8 @@ void find_worst_slow_domains(const struct state *s, uint8_t level, uint32_t late
 		struct summary sum;
 
 		state_service_summary(s, i, &sum);
-		q->of[i].longer = sum.writes[ANSWER_YES] + sum.writes[ANSWER_PARTIAL] ? 0 : DURATION_NONE;
+		q->of[i].longer = sum.writes[AVAILABLE_YES] + sum.writes[AVAILABLE_PARTIAL] ? 0 :
+		                                                                              DURATION_NONE;
 	}
 	q->tried = xcalloc(m->nshards + 1ul, sizeof(*q->tried));
 	for (place_id p = 1; p < m->ndomains + m->nshared; p++) {

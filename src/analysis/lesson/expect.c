@@ -14,7 +14,7 @@
 #define MINUTE (60 * 1000 * MS)
 #define HOUR (60 * MINUTE)
 
-const duration *time_limits(enum question_topic topic)
+const duration *expect_time_limits(enum question_topic topic)
 {
 	static const duration rpo[] = {1, MINUTE, HOUR, 0}, rto[] = {1, MINUTE, 5 * MINUTE, HOUR, 0},
 						  latency[] = {MS, 10 * MS, 50 * MS, 0},
@@ -61,16 +61,16 @@ static uint32_t rate_shards(const struct state *s, uint32_t service, shard_ratin
 /* ---- answers ---- */
 
 static const struct scale_row loss_rows[] = {
-	{TROUBLE_DATA_LOST, LOSS_CERTAIN},
-	{TROUBLE_WRITES_LOST, LOSS_CERTAIN},
-	{TROUBLE_DATA_OFFLINE, LOSS_POSSIBLE},
-	{TROUBLE_WRITES_AT_RISK, LOSS_POSSIBLE},
+	{SHARD_DATA_LOST, LOSS_CERTAIN},
+	{SHARD_WRITES_LOST, LOSS_CERTAIN},
+	{SHARD_DATA_OFFLINE, LOSS_POSSIBLE},
+	{SHARD_WRITES_AT_RISK, LOSS_POSSIBLE},
 };
-const struct scale loss_scale = {loss_rows, COUNT_OF(loss_rows), ALL_TROUBLES & ~LOSS_TROUBLES};
+const struct scale loss_scale = {loss_rows, COUNT_OF(loss_rows), ALL_SHARD_FLAGS & ~LOSS_FLAGS};
 
 static uint32_t rate_spare(const struct state *s, uint32_t shard)
 {
-	return has_spare(state_outcome(s, shard)) ? CHOICE_YES : CHOICE_NO;
+	return outcome_has_spare(state_outcome(s, shard)) ? CHOICE_YES : CHOICE_NO;
 }
 
 static uint32_t rate_writers(const struct state *s, uint32_t shard)
@@ -79,14 +79,14 @@ static uint32_t rate_writers(const struct state *s, uint32_t shard)
 
 	if (o->split)
 		return WRITERS_SEVERAL;
-	return o->writes == ANSWER_NO ? WRITERS_NONE : WRITERS_ONE;
+	return o->writes == AVAILABLE_NO ? WRITERS_NONE : WRITERS_ONE;
 }
 
 static unsigned choose_running(const struct summary *sum)
 {
-	if (!(sum->troubles & (STOP_TROUBLES | TROUBLE_SOME_CLIENTS)))
+	if (!(sum->flags & (STOP_FLAGS | SHARD_SOME_CLIENTS)))
 		return RUNS_FULLY;
-	if (sum->writes[ANSWER_NO] == sum->shards && sum->reads[ANSWER_NO] == sum->shards)
+	if (sum->writes[AVAILABLE_NO] == sum->shards && sum->reads[AVAILABLE_NO] == sum->shards)
 		return RUNS_NOT;
 	return RUNS_PARTLY;
 }
@@ -95,14 +95,14 @@ static unsigned choose_running(const struct summary *sum)
 static unsigned choose_for_clients_of(const struct state *s, uint32_t shard,
                                       struct slide_question q)
 {
-	struct client_answers got = state_client_answers(s, shard, q.clients);
+	struct client_availability got = state_client_availability(s, shard, q.clients);
 
 	if (q.topic == TOPIC_WRITES)
-		return got.writes == ANSWER_NO ? CHOICE_NO : CHOICE_YES;
-	if (got.reads == ANSWER_NO)
+		return got.writes == AVAILABLE_NO ? CHOICE_NO : CHOICE_YES;
+	if (got.reads == AVAILABLE_NO)
 		return READS_FAIL;
-	return got.reads == ANSWER_STALE || state_outcome(s, shard)->split ? READS_STALE
-	                                                                   : READS_CURRENT;
+	return got.reads == AVAILABLE_STALE || state_outcome(s, shard)->split ? READS_STALE
+	                                                                      : READS_CURRENT;
 }
 
 static unsigned choose_for_clients(const struct state *s, uint32_t service, struct slide_question q)
@@ -128,7 +128,7 @@ static duration find_write_latency(const struct state *s, uint32_t service)
 	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
 		struct shard_latency latency;
 
-		compute_latency(e, rtts, shard, state_transition(s, shard), &latency);
+		latency_compute(e, rtts, shard, state_transition(s, shard), &latency);
 		worst = duration_max(worst, latency.of[REQUEST_WRITE].time);
 	}
 	rtts_free(rtts);
@@ -136,10 +136,11 @@ static duration find_write_latency(const struct state *s, uint32_t service)
 }
 
 /* A time of DURATION_NONE is longer than all limits if it is unbounded, and else unknown. */
-static struct expected expect_time(enum question_topic topic, duration time, bool is_unbounded)
+static struct expected_answer expect_time(enum question_topic topic, duration time,
+                                          bool is_unbounded)
 {
-	const duration *limits = time_limits(topic);
-	struct expected is = {.time = time};
+	const duration *limits = expect_time_limits(topic);
+	struct expected_answer is = {.time = time};
 
 	while (limits[is.choice] && (time == DURATION_NONE || time >= limits[is.choice]))
 		is.choice++;
@@ -154,9 +155,9 @@ static bool has_unbounded_loss(const struct summary *sum)
 	return sum->data[DATA_LOST] || sum->status[STATUS_SPLIT];
 }
 
-static struct expected expect_choice(unsigned choice)
+static struct expected_answer expect_choice(unsigned choice)
 {
-	return (struct expected){.choice = (uint8_t)choice, .time = DURATION_NONE};
+	return (struct expected_answer){.choice = (uint8_t)choice, .time = DURATION_NONE};
 }
 
 static duration length_of_parts(const struct state *s, uint32_t shard, enum rto_part first,
@@ -171,11 +172,11 @@ static duration length_of_parts(const struct state *s, uint32_t shard, enum rto_
 	return sum;
 }
 
-static struct expected expect_outage(const struct state *s, uint32_t service,
-                                     const struct summary *sum)
+static struct expected_answer expect_outage(const struct state *s, uint32_t service,
+                                            const struct summary *sum)
 {
 	const struct service *sv = service_of(s, service);
-	struct expected is = expect_time(TOPIC_RTO, sum->rto, sum->writes[ANSWER_NO] > 0);
+	struct expected_answer is = expect_time(TOPIC_RTO, sum->rto, sum->writes[AVAILABLE_NO] > 0);
 
 	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
 		if (is.time == DURATION_NONE || state_outcome(s, shard)->rto != is.time)
@@ -187,8 +188,8 @@ static struct expected expect_outage(const struct state *s, uint32_t service,
 	return is;
 }
 
-static struct expected expect_user_wait(const struct state *s, uint32_t service,
-                                        struct slide_question q)
+static struct expected_answer expect_user_wait(const struct state *s, uint32_t service,
+                                               struct slide_question q)
 {
 	const struct service *sv = service_of(s, service);
 	const enum request_kind kind = q.topic == TOPIC_WRITE_TIME ? REQUEST_WRITE : REQUEST_READ;
@@ -197,20 +198,20 @@ static struct expected expect_user_wait(const struct state *s, uint32_t service,
 	bool fails = false;
 
 	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
-		const struct client_answers got = state_client_answers(s, shard, q.clients);
+		const struct client_availability got = state_client_availability(s, shard, q.clients);
 
-		fails |= (kind == REQUEST_WRITE ? got.writes : got.reads) == ANSWER_NO;
+		fails |= (kind == REQUEST_WRITE ? got.writes : got.reads) == AVAILABLE_NO;
 		worst = duration_max(worst, client_latency(s, rtts, shard, q.clients, kind));
 	}
 	rtts_free(rtts);
 	return expect_time(q.topic, fails ? DURATION_NONE : worst, fails);
 }
 
-static struct expected expect_cost(const struct state *s, uint32_t service)
+static struct expected_answer expect_cost(const struct state *s, uint32_t service)
 {
 	static const double limits[] = {100, 1000, 10000};
 	struct analysis *a = analysis_after(s);
-	struct expected is = expect_choice(0);
+	struct expected_answer is = expect_choice(0);
 	struct traffic t;
 
 	analysis_traffic(a, 0, false, &t);
@@ -225,15 +226,15 @@ static struct expected expect_cost(const struct state *s, uint32_t service)
 	return is;
 }
 
-struct expected expect_answer(const struct state *s, uint32_t service,
-                              struct slide_question question)
+struct expected_answer expect_answer(const struct state *s, uint32_t service,
+                                     struct slide_question question)
 {
 	struct summary sum;
 
 	state_service_summary(s, service, &sum);
 	switch (question.topic) {
 	case TOPIC_RUNS: return expect_choice(choose_running(&sum));
-	case TOPIC_DATA: return expect_choice(scale_label(&loss_scale, sum.troubles));
+	case TOPIC_DATA: return expect_choice(scale_label(&loss_scale, sum.flags));
 	case TOPIC_SPARE: return expect_choice(rate_shards(s, service, rate_spare));
 	case TOPIC_SIDES: return expect_choice(rate_shards(s, service, rate_writers));
 	case TOPIC_RPO: return expect_time(TOPIC_RPO, sum.rpo, has_unbounded_loss(&sum));
@@ -249,7 +250,8 @@ struct expected expect_answer(const struct state *s, uint32_t service,
 	}
 }
 
-enum judgment judge_guess(enum question_topic topic, struct expected is, unsigned guess)
+enum judgment expect_judge_guess(enum question_topic topic, struct expected_answer is,
+                                 unsigned guess)
 {
 	if (guess == NO_CHOICE)
 		return GUESS_NONE;

@@ -74,7 +74,7 @@ static void read_replicas(struct shard_ledger *sl, const struct state *s,
 	                            .writes = sl->writes,
 	                            .nreplicas = why->nreplicas,
 	                            .nsides = o->split ? o->sides : 1,
-	                            .accepts_writes = is_yes_or_partial(o->writes)};
+	                            .accepts_writes = availability_serves(o->writes)};
 	for (uint32_t i = 0; i < why->nreplicas; i++)
 		read_replica(sl, s, why, i);
 	for (uint32_t i = 0; i < sl->nsides; i++) {
@@ -182,7 +182,7 @@ static void inform_leaders(struct shard_ledger *sl, const struct shard_why *why)
 
 static void follow_step(struct shard_ledger *sl, const struct state *s)
 {
-	CLEANUP(shard_why_release) struct shard_why why = explain_shard(s, sl->shard);
+	CLEANUP(shard_why_release) struct shard_why why = state_explain_shard(s, sl->shard);
 	const struct shard_ledger was = *sl;
 	const struct ledger_side *side = sl->sides;
 
@@ -249,7 +249,7 @@ static void take_step(struct ledger *l, const struct step *step)
 
 /* ---- a write ---- */
 
-static bool can_acknowledge(const struct answering *a, replica_set set)
+static bool can_acknowledge(const struct responders *a, replica_set set)
 {
 	uint16_t order[LEDGER_REPLICAS];
 	uint32_t n = 0;
@@ -257,11 +257,11 @@ static bool can_acknowledge(const struct answering *a, replica_set set)
 	for (uint16_t i = 0; i < a->n; i++)
 		if (set & only_replica(i))
 			order[n++] = i;
-	return n && answers_needed(a, EXPR_ACK, order, n) != ANSWERS_NEVER;
+	return n && responders_needed(a, EXPR_ACK, order, n) != RESPONDS_NEVER;
 }
 
 /* Returns the leader of a side, and the fewest other members that a write has to wait for. */
-static replica_set find_acknowledgers(const struct answering *a, const struct ledger_side *side,
+static replica_set find_acknowledgers(const struct responders *a, const struct ledger_side *side,
                                       bool is_reported)
 {
 	const replica_set leader = only_replica(side->leader);
@@ -270,7 +270,7 @@ static replica_set find_acknowledgers(const struct answering *a, const struct le
 	if (a->ack_rule == ACK_LEADER && leader)
 		return leader;
 	for (uint32_t i = 0; i < a->n && is_reported; i++)
-		if (!(a->may[i] & ANSWERS_WRITES))
+		if (!(a->may[i] & RESPONDS_TO_WRITES))
 			set &= ~only_replica(i);
 	set |= leader;
 	replica_set fewest = set;
@@ -286,13 +286,13 @@ static replica_set find_acknowledgers(const struct answering *a, const struct le
 static void add_write(struct shard_ledger *sl, const struct state *s, uint32_t number)
 {
 	struct ledger_write w = {.number = number, .fate = WRITE_REFUSED, .only_on = NO_DOMAIN};
-	struct answering a;
+	struct responders a;
 
 	if (!sl->accepts_writes) {
 		vec_push(&sl->writes, w);
 		return;
 	}
-	find_answering_replicas(state_engine(s), state_transition(s, sl->shard), &a);
+	responders_find(state_engine(s), state_transition(s, sl->shard), &a);
 	w.fate = WRITE_CONFIRMED;
 	for (uint32_t first = 0, n = 0; first < sl->nreplicas; first++)
 		ARRAY_EACH(side, sl->sides, sl->nsides) {
@@ -328,7 +328,7 @@ void ledger_finish_slide(struct ledger *l, const struct lesson_step *slide)
 
 static void add_shard(struct ledger *l, uint32_t shard)
 {
-	CLEANUP(shard_why_release) struct shard_why why = explain_shard(l->state, shard);
+	CLEANUP(shard_why_release) struct shard_why why = state_explain_shard(l->state, shard);
 	struct shard_ledger sl = {0};
 
 	read_replicas(&sl, l->state, &why);
@@ -345,8 +345,8 @@ void ledger_begin(struct ledger *l, struct engine *e)
 	*l = (struct ledger){.state = state_new(e), .last_number = FIRST_WRITE};
 	if (!lesson_has_writes(m))
 		return;
-	ARRAY_EACH(sv, m->services, count_own_services(m))
-		if (sv->nshards == 1 && is_asked_about(m, (uint32_t)(sv - m->services)) &&
+	ARRAY_EACH(sv, m->services, model_count_own_services(m))
+		if (sv->nshards == 1 && lesson_asks_about(m, (uint32_t)(sv - m->services)) &&
 		    can_follow(m, sv->first_shard))
 			add_shard(l, sv->first_shard);
 }

@@ -2,7 +2,7 @@
 #include "analysis/load/load.h"
 #include "base/bisect.h"
 
-domain_id busiest_machine(const struct model *m, const struct machine_load *machines)
+domain_id load_busiest_machine(const struct model *m, const struct machine_load *machines)
 {
 	domain_id busiest = NO_DOMAIN;
 
@@ -12,14 +12,14 @@ domain_id busiest_machine(const struct model *m, const struct machine_load *mach
 	return busiest;
 }
 
-domain_id most_overloaded(const struct model *m, const struct machine_load *machines,
-                          uint32_t *ret_others)
+domain_id load_most_overloaded(const struct model *m, const struct machine_load *machines,
+                               uint32_t *ret_others)
 {
 	domain_id worst = NO_DOMAIN;
 	uint32_t n = 0;
 
 	for (domain_id d = 1; d < m->ndomains; d++) {
-		if (!has_too_much(&machines[d], 1))
+		if (!load_is_too_high(&machines[d], 1))
 			continue;
 		n++;
 		if (worst == NO_DOMAIN || machines[d].now > machines[worst].now)
@@ -29,7 +29,7 @@ domain_id most_overloaded(const struct model *m, const struct machine_load *mach
 	return worst;
 }
 
-uint32_t next_service_on(const struct model *m, domain_id machine, uint32_t *at)
+uint32_t load_next_service_on(const struct model *m, domain_id machine, uint32_t *at)
 {
 	const struct shards_on *on = model_shards_on(m);
 	/* in ascending order */
@@ -40,23 +40,24 @@ uint32_t next_service_on(const struct model *m, domain_id machine, uint32_t *at)
 		return NO_SERVICE;
 	uint32_t service = model_service_of(m, shards[*at]);
 	const struct service *sv = &m->services[service];
-	*at += (uint32_t)first_from(shards + *at, n - *at, sizeof(*shards),
-	                            sv->first_shard + sv->nshards);
+	*at += (uint32_t)bisect_first_from(shards + *at, n - *at, sizeof(*shards),
+	                                   sv->first_shard + sv->nshards);
 	return service;
 }
 
-void find_overloaded_services(const struct model *m, const struct machine_load *machines, bool *ret)
+void load_find_overloaded_services(const struct model *m, const struct machine_load *machines,
+                                   bool *ret)
 {
 	for (domain_id d = 1; d < m->ndomains; d++) {
 		uint32_t at = 0, service;
 
-		while (has_too_much(&machines[d], 1) &&
-		       (service = next_service_on(m, d, &at)) != NO_SERVICE)
+		while (load_is_too_high(&machines[d], 1) &&
+		       (service = load_next_service_on(m, d, &at)) != NO_SERVICE)
 			ret[service] = true;
 	}
 }
 
-domain_id most_promoted(const struct model *m, const struct machine_load *machines)
+domain_id load_most_promoted(const struct model *m, const struct machine_load *machines)
 {
 	domain_id most = NO_DOMAIN;
 

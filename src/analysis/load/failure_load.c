@@ -56,13 +56,14 @@ static void list_votes(struct trials *t)
 	if (!any)
 		return;
 	for (uint32_t v = 0; v < m->nservices; v++)
-		for (uint32_t g = m->services[v].first_shard;
-		     g < m->services[v].first_shard + m->services[v].nshards; g++) {
-			struct served_shard s = find_served_shard(t->l, e, v, g, state_transition(t->state, g));
+		for (uint32_t shard = m->services[v].first_shard;
+		     shard < m->services[v].first_shard + m->services[v].nshards; shard++) {
+			struct served_shard s = find_served_shard(t->l, e, v, shard,
+			                                          state_transition(t->state, shard));
 			double load = s.now->n < 2 || s.now->together ? 0 : s.load;
 
 			for (uint16_t i = 0; i < s.now->n && load > 0; i++)
-				vec_push(&t->votes, (struct vote){s.places[s.now->at[i]], g, load});
+				vec_push(&t->votes, (struct vote){s.places[s.now->at[i]], shard, load});
 		}
 	vec_sort(&t->votes, compare_votes);
 }
@@ -70,7 +71,7 @@ static void list_votes(struct trials *t)
 /* Returns the largest shard that votes may still bring to the machine as in the start state. */
 static double largest_kept_vote(const struct trials *t, domain_id d)
 {
-	size_t i = first_from(t->votes.at, t->votes.len, sizeof(*t->votes.at), d);
+	size_t i = bisect_first_from(t->votes.at, t->votes.len, sizeof(*t->votes.at), d);
 
 	while (i < t->votes.len && t->votes.at[i].machine == d &&
 	       t->changed[t->votes.at[i].shard] == t->failure)
@@ -100,7 +101,7 @@ static void finish_failure(struct trials *t, place_id failed)
 	                         .state = t->with_state ? t->state : NULL};
 
 	if (t->with_state)
-		vec_sort(&t->now.touched, by_number);
+		vec_sort(&t->now.touched, bisect_compare);
 	VEC_EACH(d, &t->now.touched) {
 		struct machine_sum *sum = &t->now.of[*d];
 		const struct machine_sum *start = &t->start[*d];
@@ -126,8 +127,8 @@ static void finish_failure(struct trials *t, place_id failed)
 
 /* ---- failures whose effect follows from the lost replicas ---- */
 
-#define MOST_BITS 64u /* replicas of a shard, each a bit of `lost` */
-#define MOST_WORDS (1u << 28) /* in `losses.shards`; the limit is far above real files */
+#define MAX_BITS 64u /* replicas of a shard, each a bit of `lost` */
+#define MAX_WORDS (1u << 28) /* in `losses.shards`; the limit is far above real files */
 #define EFFECTS 1024u
 
 /* Shards of a service that have the same transition with everything up. */
@@ -178,7 +179,7 @@ static const struct loss_effect *effect_of(struct trials *t, struct machine_loss
 	struct loss_effect *effect = &x->effects[hash_mix(lost * 31 + kind) % EFFECTS];
 	const struct shard_kind *k = &x->kinds.at[kind];
 	const struct servers *first = k->first;
-	uint8_t faults[MOST_BITS];
+	uint8_t faults[MAX_BITS];
 
 	if (effect->lost == lost && effect->kind == kind)
 		return effect;
@@ -239,10 +240,10 @@ static void list_shards(struct trials *t, struct machine_losses *x)
 	CLEANUP(vec_release) number_list last = {0};
 
 	for (uint32_t v = 0; v < m->nservices; v++)
-		for (uint32_t g = m->services[v].first_shard;
-		     g < m->services[v].first_shard + m->services[v].nshards; g++) {
-			const domain_id *places = shard_places(m, g);
-			uint32_t kind = find_kind(t, x, v, g, &last), n = shard_size(m, g);
+		for (uint32_t shard = m->services[v].first_shard;
+		     shard < m->services[v].first_shard + m->services[v].nshards; shard++) {
+			const domain_id *places = shard_places(m, shard);
+			uint32_t kind = find_kind(t, x, v, shard, &last), n = shard_size(m, shard);
 
 			for (uint32_t i = 0; i < n; i++) {
 				if (!can_matter(x, &x->kinds.at[kind], places, i))
@@ -370,15 +371,16 @@ static bool is_simple(const struct loads *l, const struct state *start)
 		if (m->services[v].nneeds)
 			return false;
 	for (uint32_t i = 0; i < m->nrolesets; i++)
-		if (m->rolesets[i].len > MOST_BITS || nreplicas * (m->rolesets[i].len + 1u) > MOST_WORDS)
+		if (m->rolesets[i].len > MAX_BITS || nreplicas * (m->rolesets[i].len + 1u) > MAX_WORDS)
 			return false;
 	for (domain_id d = 0; d < m->ndomains; d++)
-		if (has_children(m, d) && model_shards_on(m)->first[d] != model_shards_on(m)->first[d + 1])
+		if (domain_has_children(m, d) &&
+		    model_shards_on(m)->first[d] != model_shards_on(m)->first[d + 1])
 			return false;
 	if (start && state_engine(start) != l->engine)
 		return false;
-	for (uint32_t g = 0; start && g < m->nshards; g++)
-		if (state_transition(start, g) != evaluate_healthy(l->engine, g))
+	for (uint32_t shard = 0; start && shard < m->nshards; shard++)
+		if (state_transition(start, shard) != evaluate_healthy(l->engine, shard))
 			return false;
 	return true;
 }
@@ -437,20 +439,20 @@ static uint64_t try_failure(struct trials *t, place_id p)
 	state_step_on(t->state, VERB_KILL, &p, 1);
 	const uint32_t *touched = state_touched(t->state, &n);
 	for (size_t i = 0; i < n; i++) {
-		uint32_t g = touched[i];
-		transition_id was = t->transitions[g], is = state_transition(t->state, g);
+		uint32_t shard = touched[i];
+		transition_id was = t->transitions[shard], is = state_transition(t->state, shard);
 		const struct service *sv = &m->services[service];
 
 		if (is == was)
 			continue;
-		if (g < sv->first_shard || g >= sv->first_shard + sv->nshards)
-			service = model_service_of(m, g);
+		if (shard < sv->first_shard || shard >= sv->first_shard + sv->nshards)
+			service = model_service_of(m, shard);
 		struct engine *e = state_engine(t->state);
-		struct served_shard before = find_served_shard(t->l, e, service, g, was);
-		struct served_shard after = find_served_shard(t->l, e, service, g, is);
+		struct served_shard before = find_served_shard(t->l, e, service, shard, was);
+		struct served_shard after = find_served_shard(t->l, e, service, shard, is);
 		add_served_shard(t->l, &t->now, &before, -1);
 		add_served_shard(t->l, &t->now, &after, 1);
-		t->changed[g] = t->failure;
+		t->changed[shard] = t->failure;
 	}
 	finish_failure(t, p);
 	state_undo(t->state);
@@ -482,8 +484,8 @@ void try_failures(struct loads *l, const struct state *start, const struct level
 	struct machine_losses x = {.effects = NULL};
 	bool simple = !with_state && is_simple(l, start);
 
-	for (uint32_t g = 0; g < m->nshards; g++)
-		t.transitions[g] = state_transition(t.state, g);
+	for (uint32_t shard = 0; shard < m->nshards; shard++)
+		t.transitions[shard] = state_transition(t.state, shard);
 	if (simple) {
 		for (domain_id d = 0; d < m->ndomains; d++) /* everything is up */
 			t.start[d] = (struct machine_sum){
@@ -503,8 +505,9 @@ void try_failures(struct loads *l, const struct state *start, const struct level
 	         t.now.seen, t.now.touched.at, t.votes.at, t.changed, t.results);
 }
 
-void each_failure_load(struct loads *l, const struct state *start, const struct level_set *levels,
-                       struct work_limit *work_limit, failure_load_fn *visit, void *context)
+void load_for_each_failure(struct loads *l, const struct state *start,
+                           const struct level_set *levels, struct work_limit *work_limit,
+                           failure_load_fn *visit, void *context)
 {
 	try_failures(l, start, levels, work_limit, visit, context, false);
 }

@@ -124,16 +124,16 @@ static void list_led_shards(struct reordering *o, uint32_t service, const bool *
 		const struct service *sv = &o->m->services[s];
 		uint32_t end = service == NO_SERVICE || service == s ? sv->first_shard + sv->nshards : 0;
 
-		for (uint32_t g = sv->first_shard; g < end; g++)
-			if (!(fixed && fixed[g]) && can_reorder(o, s, g))
-				vec_push(&shards, g);
+		for (uint32_t shard = sv->first_shard; shard < end; shard++)
+			if (!(fixed && fixed[shard]) && can_reorder(o, s, shard))
+				vec_push(&shards, shard);
 	}
 	csr_init(&o->led, o->m->ndomains);
-	VEC_EACH(g, &shards)
-		csr_count(&o->led, shard_places(o->m, *g)[0]);
+	VEC_EACH(shard, &shards)
+		csr_count(&o->led, shard_places(o->m, *shard)[0]);
 	csr_allocate_rows(&o->led, o->m->ndomains);
-	VEC_EACH(g, &shards)
-		csr_put(&o->led, shard_places(o->m, *g)[0], *g);
+	VEC_EACH(shard, &shards)
+		csr_put(&o->led, shard_places(o->m, *shard)[0], *shard);
 }
 
 static uint32_t find_burden(const struct reordering *o, uint32_t failure, domain_id machine)
@@ -142,8 +142,8 @@ static uint32_t find_burden(const struct reordering *o, uint32_t failure, domain
 	size_t end = failure + 1 < o->failures.len ? o->failures.at[failure + 1].burdens :
 	                                             o->burdens.len;
 
-	return (uint32_t)(first + first_from(o->burdens.at + first, end - first, sizeof(*o->burdens.at),
-	                                     machine));
+	return (uint32_t)(first + bisect_first_from(o->burdens.at + first, end - first,
+	                                            sizeof(*o->burdens.at), machine));
 }
 
 typedef VEC(domain_id) machine_list;
@@ -163,15 +163,15 @@ static void add_takeovers(struct reordering *o, const struct failure_load *f, do
 	struct engine *e = state_engine(f->state);
 
 	CSR_EACH(i, &o->led, machine) {
-		uint32_t g = o->led.at[i];
-		const domain_id *places = shard_places(o->m, g);
-		struct served_shard s = find_served_shard(o->l, e, model_service_of(o->m, g), g,
-		                                          state_transition(f->state, g));
+		uint32_t shard = o->led.at[i];
+		const domain_id *places = shard_places(o->m, shard);
+		struct served_shard s = find_served_shard(o->l, e, model_service_of(o->m, shard), shard,
+		                                          state_transition(f->state, shard));
 
 		if (!s.now->works || s.now->together || s.now->n != 1)
 			continue;
-		vec_push(&o->takeovers, (struct takeover){g, places[s.now->at[0]], NONE});
-		for (uint32_t k = 1; k < shard_size(o->m, g); k++)
+		vec_push(&o->takeovers, (struct takeover){shard, places[s.now->at[0]], NONE});
+		for (uint32_t k = 1; k < shard_size(o->m, shard); k++)
 			if (!place_covers(o->m, f->failed, places[k]))
 				add_machine(o, machines, places[k]);
 	}
@@ -192,7 +192,7 @@ static void add_failure(void *context, const struct failure_load *f)
 	for (uint32_t i = 0; i < n; i++)
 		for (domain_id d = failed[i]; d < o->m->domains[failed[i]].end; d++)
 			add_takeovers(o, f, d, &machines);
-	vec_sort(&machines, by_number);
+	vec_sort(&machines, bisect_compare);
 	for (size_t i = 0, touched = 0; i < machines.len; i++) {
 		domain_id d = machines.at[i];
 		bool changed = touched < f->ntouched && f->touched[touched] == d;
@@ -273,16 +273,16 @@ static bool find_swap(const struct reordering *o, uint32_t burden, struct swap *
 	bool found = false;
 
 	for (uint32_t i = c->first; i != NONE; i = o->takeovers.at[i].next) {
-		uint32_t g = o->takeovers.at[i].shard;
-		const domain_id *places = shard_places(o->m, g);
-		struct swap w = {.shard = g};
+		uint32_t shard = o->takeovers.at[i].shard;
+		const domain_id *places = shard_places(o->m, shard);
+		struct swap w = {.shard = shard};
 
-		if (asks(o, g, burden) < ROUNDING) /* a shard without load */
+		if (asks(o, shard, burden) < ROUNDING) /* a shard without load */
 			continue;
 		while (places[replica_at(o, &w, w.a)] != c->machine)
 			w.b = ++w.a;
-		for (w.b = w.a + 1; w.b < shard_size(o->m, g); w.b++) {
-			struct swap none = {.shard = g};
+		for (w.b = w.a + 1; w.b < shard_size(o->m, shard); w.b++) {
+			struct swap none = {.shard = shard};
 
 			if (place_covers(o->m, failed, places[replica_at(o, &none, w.b)]))
 				continue;
@@ -290,7 +290,7 @@ static bool find_swap(const struct reordering *o, uint32_t burden, struct swap *
 
 			/* the first one of equals */
 			if (highest < best - ROUNDING ||
-			    (found && highest < best + ROUNDING && g < ret->shard)) {
+			    (found && highest < best + ROUNDING && shard < ret->shard)) {
 				best = highest;
 				*ret = w;
 				found = true;
@@ -342,7 +342,7 @@ static bool find_limits(const struct model *m, double *most)
 	bool any = false;
 
 	ARRAY_EACH(sv, m->services, m->nservices)
-		ARRAY_EACH(g, sv->load_goals, sv->nload_goals) {
+		ARRAY_EACH(g, sv->load_requirements, sv->nload_requirements) {
 			double *limit = &most[level_index(g->level)];
 
 			*limit = *limit > 0 && *limit < g->most ? *limit : g->most;
@@ -353,13 +353,13 @@ static bool find_limits(const struct model *m, double *most)
 
 static void list_changed_orders(const struct reordering *o, struct follower_orders *ret)
 {
-	for (uint32_t g = 0; g < o->m->nshards; g++) {
-		uint32_t n = shard_size(o->m, g), i = 0;
+	for (uint32_t shard = 0; shard < o->m->nshards; shard++) {
+		uint32_t n = shard_size(o->m, shard), i = 0;
 
-		while (o->order[g] && i < n && o->order[g][i] == i)
+		while (o->order[shard] && i < n && o->order[shard][i] == i)
 			i++;
-		if (o->order[g] && i < n)
-			vec_push(&ret->shards, (struct follower_order){g, o->order[g]});
+		if (o->order[shard] && i < n)
+			vec_push(&ret->shards, (struct follower_order){shard, o->order[shard]});
 	}
 }
 
@@ -381,9 +381,9 @@ static void find_overload_left(const struct reordering *o, struct follower_order
 	}
 }
 
-void order_followers(struct engine *e, uint32_t service, const bool *fixed,
-                     struct work_limit *work_limit, struct arena *arena,
-                     struct follower_orders *ret)
+void load_order_followers(struct engine *e, uint32_t service, const bool *fixed,
+                          struct work_limit *work_limit, struct arena *arena,
+                          struct follower_orders *ret)
 {
 	const struct model *m = engine_model(e);
 	double most[MAX_LEVELS + 1] = {0};

@@ -54,7 +54,7 @@ static void count_leader_move(const struct leader_count *c, const struct served_
 	}
 }
 
-void find_leader_moves(struct loads *l, const struct state *before, const struct state *after,
+void leader_moves_find(struct loads *l, const struct state *before, const struct state *after,
                        const struct step *step, struct leader_moves *ret)
 {
 	const struct model *m = l->m;

@@ -93,12 +93,13 @@ static void read_machines(struct loads *l)
 
 /* ---- whose load it is ---- */
 
-double load_of_shard(const struct loads *l, const struct served_shard *g)
+double load_of_shard(const struct loads *l, const struct served_shard *shard)
 {
 	double sum = 0;
 
-	for (uint16_t i = 0; i < g->first->n && l->m->knows_load; i++)
-		sum += part_of(l, g->service, g->first_places[g->first->at[i]], g->first->n);
+	for (uint16_t i = 0; i < shard->first->n && l->m->knows_load; i++)
+		sum += part_of(l, shard->service, shard->first_places[shard->first->at[i]],
+		               shard->first->n);
 	return sum;
 }
 
@@ -195,11 +196,12 @@ static void divide_loads(struct loads *l)
 	CLEANUP(free_pointer) struct duty *duties = xcalloc(l->m->ndomains, sizeof(*duties));
 
 	ARRAY_EACH(sv, l->m->services, l->m->nservices)
-		for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++) {
-			l->first[g] = evaluate_outcome(l->engine, evaluate_healthy(l->engine, g))->leader;
-			if (!sv->sem.has_leader || l->first[g] >= shard_size(l->m, g))
-				l->first[g] = NO_PEER;
-			add_duties(l, sv, g, duties);
+		for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
+			l->first[shard] =
+				evaluate_outcome(l->engine, evaluate_healthy(l->engine, shard))->leader;
+			if (!sv->sem.has_leader || l->first[shard] >= shard_size(l->m, shard))
+				l->first[shard] = NO_PEER;
+			add_duties(l, sv, shard, duties);
 		}
 	for (domain_id d = 0; l->m->knows_load && d < l->m->ndomains; d++)
 		divide_load(l, d, &duties[d]);
@@ -239,19 +241,19 @@ void loads_free(struct loads *l)
  * Those who served the shard before keep their own parts. A new server takes the part of a lost
  * one, and all share the other lost parts equally.
  */
-static void add_parts(struct loads *l, struct machine_sums *sums, const struct served_shard *g,
+static void add_parts(struct loads *l, struct machine_sums *sums, const struct served_shard *shard,
                       double sign)
 {
-	const struct servers *before = g->first;
+	const struct servers *before = shard->first;
 	size_t taken = 0;
 
 	l->mark++;
 	vec_clear(&l->lost);
-	for (uint16_t i = 0; i < g->now->n; i++)
-		l->serves[g->places[g->now->at[i]]] = l->mark;
+	for (uint16_t i = 0; i < shard->now->n; i++)
+		l->serves[shard->places[shard->now->at[i]]] = l->mark;
 	for (uint16_t i = 0; i < before->n; i++) {
-		domain_id d = g->first_places[before->at[i]];
-		double part = part_of(l, g->service, d, before->n);
+		domain_id d = shard->first_places[before->at[i]];
+		double part = part_of(l, shard->service, d, before->n);
 
 		l->served[d] = l->mark;
 		if (l->serves[d] == l->mark)
@@ -259,51 +261,51 @@ static void add_parts(struct loads *l, struct machine_sums *sums, const struct s
 		else
 			vec_push(&l->lost, (struct lost_part){d, part});
 	}
-	vec_sort(&l->lost, by_number);
-	for (uint16_t i = 0; i < g->now->n && taken < l->lost.len; i++) {
-		domain_id d = g->places[g->now->at[i]];
+	vec_sort(&l->lost, bisect_compare);
+	for (uint16_t i = 0; i < shard->now->n && taken < l->lost.len; i++) {
+		domain_id d = shard->places[shard->now->at[i]];
 
 		if (l->served[d] != l->mark)
 			touch(sums, d)->certain += sign * l->lost.at[taken++].load;
 	}
 	for (; taken < l->lost.len; taken++)
 		share_lost_load(
-			l, sums, g->service, g->places, g->now,
+			l, sums, shard->service, shard->places, shard->now,
 			(struct lost_part){l->lost.at[taken].machine, sign * l->lost.at[taken].load});
 }
 
-void add_read_load(struct loads *l, struct machine_sums *sums, const struct served_shard *g,
+void add_read_load(struct loads *l, struct machine_sums *sums, const struct served_shard *shard,
                    double sign)
 {
-	const struct servers *before = g->first;
+	const struct servers *before = shard->first;
 	double reads = 0, left = 0;
 
 	for (uint16_t i = 0; i < before->ncopies; i++)
-		reads += l->machines[g->first_places[before->copies[i]]].reads;
-	if (reads <= 0 || l->m->services[g->service].sem.leads_in_order)
+		reads += l->machines[shard->first_places[before->copies[i]]].reads;
+	if (reads <= 0 || l->m->services[shard->service].sem.leads_in_order)
 		return;
 	l->mark++;
-	for (uint16_t i = 0; i < g->now->ncopies; i++)
-		l->serves[g->places[g->now->copies[i]]] = l->mark;
+	for (uint16_t i = 0; i < shard->now->ncopies; i++)
+		l->serves[shard->places[shard->now->copies[i]]] = l->mark;
 	for (uint16_t i = 0; i < before->ncopies; i++) {
-		domain_id d = g->first_places[before->copies[i]];
+		domain_id d = shard->first_places[before->copies[i]];
 
 		left += l->serves[d] == l->mark ? 0 : l->machines[d].reads;
 	}
-	add_equally(sums, g->places, g->now->copies, g->now->ncopies, sign * left);
+	add_equally(sums, shard->places, shard->now->copies, shard->now->ncopies, sign * left);
 }
 
-void add_served_shard(struct loads *l, struct machine_sums *sums, const struct served_shard *g,
+void add_served_shard(struct loads *l, struct machine_sums *sums, const struct served_shard *shard,
                       double sign)
 {
-	if (!g->now->works)
+	if (!shard->now->works)
 		return;
-	if (!g->now->together)
-		add_to_leaders(sums, g->places, g->now, g->load, sign);
+	if (!shard->now->together)
+		add_to_leaders(sums, shard->places, shard->now, shard->load, sign);
 	else if (l->m->knows_load)
-		add_parts(l, sums, g, sign);
+		add_parts(l, sums, shard, sign);
 	if (l->any_reads)
-		add_read_load(l, sums, g, sign);
+		add_read_load(l, sums, shard, sign);
 }
 
 void add_load_of_all_shards(struct loads *l, struct machine_sums *sums, const struct state *s)
@@ -313,8 +315,9 @@ void add_load_of_all_shards(struct loads *l, struct machine_sums *sums, const st
 	for (uint32_t v = 0; v < l->m->nservices; v++) {
 		const struct service *sv = &l->m->services[v];
 
-		for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++) {
-			struct served_shard served = find_served_shard(l, e, v, g, state_transition(s, g));
+		for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
+			struct served_shard served = find_served_shard(l, e, v, shard,
+			                                               state_transition(s, shard));
 
 			add_served_shard(l, sums, &served, 1);
 			for (uint16_t i = 0; i < served.now->nlive; i++)

@@ -108,12 +108,12 @@ static inline struct machine_sum *touch(struct machine_sums *sums, domain_id d)
 void share_lost_load(const struct loads *l, struct machine_sums *sums, uint32_t service,
                      const domain_id *places, const struct servers *now, struct lost_part part);
 /* Returns what a shard asks of all of its servers together, with everything up. */
-double load_of_shard(const struct loads *l, const struct served_shard *g);
+double load_of_shard(const struct loads *l, const struct served_shard *shard);
 /* Adds the reads of machines that no longer have a copy of the shard to those that do. */
-void add_read_load(struct loads *l, struct machine_sums *sums, const struct served_shard *g,
+void add_read_load(struct loads *l, struct machine_sums *sums, const struct served_shard *shard,
                    double sign);
 /* Adds what a shard asks of each machine, or subtracts it with `sign` -1. `whole` can only grow. */
-void add_served_shard(struct loads *l, struct machine_sums *sums, const struct served_shard *g,
+void add_served_shard(struct loads *l, struct machine_sums *sums, const struct served_shard *shard,
                       double sign);
 /* Adds all shards in a state. */
 void add_load_of_all_shards(struct loads *l, struct machine_sums *sums, const struct state *s);
@@ -125,8 +125,8 @@ void set_load_now(const struct loads *l, domain_id d, const struct machine_sum *
 /* ---- failure_load.c ---- */
 
 /*
- * The same as each_failure_load(). If `with_state` is set, `visit` also gets the state after each
- * failure, and the touched machines in the order of the file. This is slower.
+ * The same as load_for_each_failure(). If `with_state` is set, `visit` also gets the state after
+ * each failure, and the touched machines in the order of the file. This is slower.
  */
 void try_failures(struct loads *l, const struct state *start, const struct level_set *levels,
                   struct work_limit *work_limit, failure_load_fn *visit, void *context,

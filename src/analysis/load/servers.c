@@ -71,7 +71,7 @@ const struct servers *find_servers(struct servers_cache *c, struct engine *e, ui
 	evaluate_why(e, shard, t, &why);
 	const struct outcome *o = evaluate_outcome(e, t);
 	struct servers found = {.first = first,
-	                        .works = o->writes != ANSWER_NO || o->reads != ANSWER_NO};
+	                        .works = o->writes != AVAILABLE_NO || o->reads != AVAILABLE_NO};
 	if (c->engine != e) { /* its transitions have other numbers */
 		servers_cache_release(c);
 		c->engine = e;

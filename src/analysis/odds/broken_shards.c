@@ -64,12 +64,12 @@ static void count_in_service(struct fleet_failure *f, uint32_t service, uint8_t 
 	             limits != f->limits_at_start[service];
 	const uint8_t of_all = broken_with_others(&f->trial, service, limits);
 
-	for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++) {
-		const struct placement_class *fp = placement_class_of(a, g);
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
+		const struct placement_class *fp = placement_class_of(a, shard);
 		uint8_t broken = fp->broken;
 
-		if (whole || has_failed_replica(f, g)) {
-			struct outcome o = trial_outcome(&f->trial, g, limits);
+		if (whole || has_failed_replica(f, shard)) {
+			struct outcome o = trial_outcome(&f->trial, shard, limits);
 
 			broken = broken_targets(&o);
 		}

@@ -11,7 +11,7 @@
 static double failures_a_year(const struct model *m, place_id p)
 {
 	const struct attributes given = place_attributes(m, p);
-	const struct availability v = availability_of(m, p);
+	const struct place_odds v = availability_of(m, p);
 
 	if (given.down >= 0 && v.down <= 0)
 		return 0;
@@ -76,7 +76,7 @@ static uint64_t add_failure(struct state *s, const struct failing_place *f,
 	return replicas_evaluated - before + n + STEP_REPLICAS;
 }
 
-void find_failover_times(struct analysis *a, struct failover_times *ret)
+void failover_times_find(struct analysis *a, struct failover_times *ret)
 {
 	const struct model *m = a->model;
 	const uint32_t nplaces = m->ndomains + m->nshared;

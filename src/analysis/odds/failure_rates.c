@@ -4,10 +4,10 @@
 /* A certain failure counts as almost certain, so that `up` can be a divisor. */
 #define LEAST_UP 1e-150
 
-struct availability availability_of(const struct model *m, place_id p)
+struct place_odds availability_of(const struct model *m, place_id p)
 {
 	struct attributes a = place_attributes(m, p);
-	struct availability v = {.up = 1};
+	struct place_odds v = {.up = 1};
 
 	if (a.down >= 0) {
 		v.down = a.down;
@@ -28,7 +28,7 @@ double place_down_probability(const struct model *m, place_id p)
 	return availability_of(m, p).down;
 }
 
-bool has_failure_rates(const struct model *m)
+bool model_has_failure_rates(const struct model *m)
 {
 	for (place_id p = 0; p < m->ndomains + m->nshared; p++)
 		if (place_down_probability(m, p) > 0)

@@ -7,7 +7,7 @@
 
 bool odds_are_zero(const struct analysis *a)
 {
-	if (has_failure_rates(a->model))
+	if (model_has_failure_rates(a->model))
 		return false;
 	for (size_t i = 0; i < a->classes.len; i++)
 		for (enum target t = 0; t < TARGETS; t++)
@@ -58,17 +58,17 @@ void odds_free(struct odds *o)
  * Computes an exact answer from the numbers of equivalent replicas or from sets of locations.
  * `ignore_needs`: assumes that all dependencies work.
  */
-static bool answer_exactly(struct odds *o, uint32_t service, uint32_t shard, bool ignore_needs,
-                           bool pivotal, enum target target, struct shard_answer *ret)
+static bool compute_exactly(struct odds *o, uint32_t service, uint32_t shard, bool ignore_needs,
+                            bool pivotal, enum target target, struct odds_result *ret)
 {
 	if ((ignore_needs || !depends_on_others(&o->model->services[service])) &&
 	    shard_size(o->model, shard) > FEW_REPLICAS &&
-	    counted_answer(o, shard, pivotal, target, ret)) {
+	    counted_result(o, shard, pivotal, target, ret)) {
 		ret->by_sets = shard_size(o->model, shard) <= MAX_LOCATIONS;
 		return true;
 	}
 	const struct exact_shard *s = exact_shard_find(o, service, shard, ignore_needs);
-	return s && exact_shard_answer(o, s, shard, pivotal, target, ret);
+	return s && exact_shard_result(o, s, shard, pivotal, target, ret);
 }
 
 const struct exact_shard *odds_find_shard(struct odds *o, uint32_t shard)
@@ -92,13 +92,14 @@ static double dependency_fails(struct odds *o, const struct need *need, enum tar
 	const struct service *sv = &o->model->services[need->service];
 	double sum = 0, least = 1;
 
-	for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards && sum < 1; g++) {
-		struct shard_answer answer;
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards && sum < 1;
+	     shard++) {
+		struct odds_result result;
 
-		odds_answer(o, need->service, g, false, target, &answer);
-		sum += answer.odds.broken[target];
-		if (answer.odds.broken[target] < least)
-			least = answer.odds.broken[target];
+		odds_result_of(o, need->service, shard, false, target, &result);
+		sum += result.odds.broken[target];
+		if (result.odds.broken[target] < least)
+			least = result.odds.broken[target];
 	}
 	return need->all || target == TARGET_DATA ? at_most_one(sum) : least;
 }
@@ -131,10 +132,10 @@ static double any_shard_out(struct odds *o, uint32_t service)
 	const struct service *sv = &o->model->services[service];
 	double sum = 0;
 
-	for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++) {
-		struct shard_answer own;
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
+		struct odds_result own;
 
-		if (!answer_exactly(o, service, g, true, false, TARGET_WRITES, &own))
+		if (!compute_exactly(o, service, shard, true, false, TARGET_WRITES, &own))
 			return 1;
 		sum += own.odds.broken[TARGET_WRITES];
 	}
@@ -172,25 +173,25 @@ static bool is_negligible(double residual, const struct shard_odds *odds)
 	return true;
 }
 
-bool answer_or_bound(struct odds *o, uint32_t service, uint32_t shard, bool pivotal,
-                     enum target target, struct shard_answer *ret)
+bool compute_or_bound(struct odds *o, uint32_t service, uint32_t shard, bool pivotal,
+                      enum target target, struct odds_result *ret)
 {
 	double residual = residual_of_shard(o, service, shard);
 	/* by the locations of the shard, except for the effects that the residual limits */
 	bool decided = !must_simulate(o->a, service);
 	const struct exact_shard *s;
 
-	*ret = (struct shard_answer){.odds = {.broken = {1, 1, 1}}};
+	*ret = (struct odds_result){.odds = {.broken = {1, 1, 1}}};
 	must_stop(&o->budget, WORK_UNITS / 64); /* then there are only bounds and known results */
 	if (!decided || residual > 0) {
 		s = exact_shard_by_places(o, service, shard);
-		if (s && exact_shard_answer(o, s, shard, pivotal, target, ret))
+		if (s && exact_shard_result(o, s, shard, pivotal, target, ret))
 			return true;
 	}
-	if (decided && answer_exactly(o, service, shard, false, pivotal, target, ret)) {
+	if (decided && compute_exactly(o, service, shard, false, pivotal, target, ret)) {
 		if (residual <= 0 || is_negligible(residual, &ret->odds))
 			return true;
-	} else if (decided && answer_exactly(o, service, shard, true, false, TARGET_WRITES, ret)) {
+	} else if (decided && compute_exactly(o, service, shard, true, false, TARGET_WRITES, ret)) {
 		const double *added = dependency_bounds(o, service);
 
 		for (enum target t = 0; t < TARGETS; t++)
@@ -207,10 +208,10 @@ bool answer_or_bound(struct odds *o, uint32_t service, uint32_t shard, bool pivo
 	return false;
 }
 
-void odds_answer(struct odds *o, uint32_t service, uint32_t shard, bool pivotal, enum target target,
-                 struct shard_answer *ret)
+void odds_result_of(struct odds *o, uint32_t service, uint32_t shard, bool pivotal,
+                    enum target target, struct odds_result *ret)
 {
-	if (answer_or_bound(o, service, shard, pivotal, target, ret))
+	if (compute_or_bound(o, service, shard, pivotal, target, ret))
 		return;
 	simulate_shard(o, service, shard, &ret->odds);
 	ret->odds.exact = !memcmp(ret->odds.broken, ret->odds.at_least, sizeof(ret->odds.broken));
@@ -218,8 +219,8 @@ void odds_answer(struct odds *o, uint32_t service, uint32_t shard, bool pivotal,
 
 void odds_shard(struct odds *o, uint32_t shard, struct shard_odds *ret)
 {
-	struct shard_answer answer;
+	struct odds_result result;
 
-	odds_answer(o, model_service_of(o->model, shard), shard, false, TARGET_WRITES, &answer);
-	*ret = answer.odds;
+	odds_result_of(o, model_service_of(o->model, shard), shard, false, TARGET_WRITES, &result);
+	*ret = result.odds;
 }

@@ -82,14 +82,14 @@ static inline bool must_stop(struct work_budget *b, uint64_t replicas)
 	return true;
 }
 
-struct availability { double down, up; }; /* `up` is never 0 */
+struct place_odds { double down, up; }; /* `up` is never 0 */
 
 #define MAX_LOCATIONS 16u /* up to this number, all sets of locations are evaluated */
 
 /* ---- odds.c, and the data that all methods use ---- */
 
 /* Independent causes of failures, and the locations that each takes down, as bits. */
-struct failure_cause { uint64_t takes; struct availability availability; };
+struct failure_cause { uint64_t takes; struct place_odds availability; };
 typedef VEC(struct failure_cause) cause_list;
 
 /* The causes for one shard, and the targets that each set of failed locations breaks. */
@@ -103,7 +103,7 @@ struct exact_shard {
 struct odds {
 	struct analysis *a;
 	const struct model *model;
-	struct availability *availability; /* [place] */
+	struct place_odds *availability; /* [place] */
 	struct work_budget budget;
 	uint64_t seed;
 	bool without_parts, only_bounds_any;
@@ -111,7 +111,7 @@ struct odds {
 	struct arena arena;
 	VEC(struct known_table) tables;
 	struct table index;
-	struct cached_answer *cache;  /* [class] */
+	struct cached_odds *cache;    /* [class] */
 	struct exact_shard shard;     /* the current shard */
 	domain_id locations[MAX_LOCATIONS];
 	uint8_t *broken_by_places;    /* [1 << MAX_LOCATIONS] for one shard */
@@ -126,14 +126,14 @@ struct odds {
 
 static inline bool is_in_fleet(const struct odds *o, uint32_t service)
 {
-	return !o->without_parts || !is_part_of_service(&o->model->services[service]);
+	return !o->without_parts || !service_is_part(&o->model->services[service]);
 }
 
 /*
  * The answer for one shard. `pivotal` has an element for each of `places`: the probability that the
  * place is up and its failure would break the target. That is Birnbaum's importance times `up`.
  */
-struct shard_answer {
+struct odds_result {
 	struct shard_odds odds;
 	uint32_t nplaces;
 	const place_id *places;
@@ -141,11 +141,11 @@ struct shard_answer {
 	bool by_sets;          /* exact, and odds_find_shard() finds its sets */
 };
 /* `ret` is valid until the next call. */
-void odds_answer(struct odds *o, uint32_t service, uint32_t shard, bool pivotal, enum target target,
-                 struct shard_answer *ret);
+void odds_result_of(struct odds *o, uint32_t service, uint32_t shard, bool pivotal,
+                    enum target target, struct odds_result *ret);
 /* The same without random samples, which only narrow bounds. Returns false for bounds. */
-bool answer_or_bound(struct odds *o, uint32_t service, uint32_t shard, bool pivotal,
-                     enum target target, struct shard_answer *ret);
+bool compute_or_bound(struct odds *o, uint32_t service, uint32_t shard, bool pivotal,
+                      enum target target, struct odds_result *ret);
 /*
  * Returns the sets of locations of a shard, valid until the next call. Returns NULL if there are
  * too many, or if the budget is used up.
@@ -199,8 +199,8 @@ void count_broken_shards(struct fleet_failure *f, uint8_t targets, uint32_t most
 const struct exact_shard *exact_shard_find(struct odds *o, uint32_t service, uint32_t shard,
                                            bool ignore_needs);
 /* Returns false if the budget is used up. */
-bool exact_shard_answer(struct odds *o, const struct exact_shard *s, uint32_t shard, bool pivotal,
-                        enum target target, struct shard_answer *ret);
+bool exact_shard_result(struct odds *o, const struct exact_shard *s, uint32_t shard, bool pivotal,
+                        enum target target, struct odds_result *ret);
 /* Updates the probabilities of the sets of failed locations for one more cause. */
 void apply_cause(const struct failure_cause *c, uint32_t nlocations, double *sets);
 /*
@@ -230,8 +230,8 @@ bool find_impacts(struct impact_table *t, struct analysis *a, uint32_t class, ui
  * Computes an exact answer for any number of locations if many replicas are equivalent. Returns
  * false otherwise.
  */
-bool counted_answer(struct odds *o, uint32_t shard, bool pivotal, enum target target,
-                    struct shard_answer *ret);
+bool counted_result(struct odds *o, uint32_t shard, bool pivotal, enum target target,
+                    struct odds_result *ret);
 
 /* ---- sampled_shard.c ---- */
 
@@ -268,7 +268,7 @@ struct dependencies {
 };
 
 /* The last answer for a placement class. Most of its shards have the same one. */
-struct cached_answer {
+struct cached_odds {
 	const uint8_t *broken;
 	uint32_t shard; /* the shard, if `broken` is from exact_shard_by_places() */
 	bool any, has_pivotal;
@@ -281,7 +281,7 @@ struct cached_answer {
 /* ---- failure_rates.c ---- */
 
 /* Uses `down`, or `mtbf` and `mttr` together. A place without them never fails. */
-struct availability availability_of(const struct model *m, place_id p);
+struct place_odds availability_of(const struct model *m, place_id p);
 
 /* ---- residual.c ---- */
 
@@ -319,7 +319,7 @@ void simulate_fleet(struct odds *o, const struct fleet_sums *sums,
 /* ---- importance.c ---- */
 
 /* `sums` has the sum of `pivotal` over shards for each place. */
-void importance_add(double *sums, const struct shard_answer *answer);
+void importance_add(double *sums, const struct odds_result *result);
 /*
  * Returns the places that contribute. `of_all` is the expected number of broken shards. Orders
  * places of equal importance by path.

@@ -14,7 +14,7 @@ double *find_closed(const struct odds *o)
 
 	for (domain_id d = m->ndomains; d-- > 0;) {
 		bool shared = shared_of->first[d + 1] < shared_of->first[m->domains[d].end];
-		double all = goes_down_with_children(m, d);
+		double all = domain_goes_down_with_children(m, d);
 
 		for (domain_id child = d + 1; child < m->domains[d].end;
 		     child = m->domains[child].end) {

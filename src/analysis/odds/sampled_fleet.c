@@ -125,20 +125,21 @@ static void pick_shards(struct fleet_simulation *f, const struct fleet_sums *sum
 
 		if (all <= 0)
 			continue;
-		for (uint32_t g = first; next * sum < (before + all) * f->n && g < end &&
-		                         g < f->o->model->nshards; g++) {
-			struct shard_answer answer;
+		for (uint32_t shard = first; next * sum < (before + all) * f->n && shard < end &&
+		                             shard < f->o->model->nshards; shard++) {
+			struct odds_result result;
 
-			if (!is_in_fleet(f->o, model_service_of(f->o->model, g)))
+			if (!is_in_fleet(f->o, model_service_of(f->o->model, shard)))
 				continue;
-			answer_or_bound(f->o, model_service_of(f->o->model, g), g, false, target, &answer);
-			if (!answer.by_sets || answer.odds.broken[target] <= 0)
+			compute_or_bound(f->o, model_service_of(f->o->model, shard), shard, false, target,
+			                 &result);
+			if (!result.by_sets || result.odds.broken[target] <= 0)
 				continue;
-			last = g;
-			reached += answer.odds.broken[target];
+			last = shard;
+			reached += result.odds.broken[target];
 			/* once for each pick position within its probability */
 			while (n < f->n && next * sum < reached * f->n) {
-				ret[n++] = g;
+				ret[n++] = shard;
 				next = n + random_fraction(&f->random);
 			}
 		}

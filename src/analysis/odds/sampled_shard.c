@@ -120,7 +120,7 @@ static void add_single_failures(struct shard_simulation *s, double sums[TARGETS]
 	vec_clear(&s->trial.failed);
 	add_outcome(s, none, sums);
 	for (size_t i = 0; i < s->places->len && !s->stopped; i++) {
-		struct availability v = s->o->availability[s->places->at[i]];
+		struct place_odds v = s->o->availability[s->places->at[i]];
 
 		vec_clear(&s->trial.failed);
 		vec_push(&s->trial.failed, s->places->at[i]);
@@ -170,7 +170,7 @@ void simulate_shard(struct odds *o, uint32_t service, uint32_t shard, struct sha
 	s.at_least_failing = xcalloc(nplaces + 1, sizeof(*s.at_least_failing));
 	s.at_least_failing[nplaces][0] = 1;
 	for (size_t i = nplaces; i-- > 0;) {
-		struct availability v = o->availability[o->places.at[i]];
+		struct place_odds v = o->availability[o->places.at[i]];
 		const double *later = s.at_least_failing[i + 1];
 
 		s.at_least_failing[i][0] = 1;

@@ -23,7 +23,7 @@ static uint8_t broken_by_siblings(struct failure_trial *t, const struct service 
 	for (uint32_t i = 0; i < sv->nshards; i++) {
 		const struct outcome o = trial_outcome(t, sv->first_shard + i, limits);
 
-		if (is_shard_out(&o))
+		if (outcome_serves_nothing(&o))
 			return i < sv->vital_shards ? 1u << TARGET_WRITES | 1u << TARGET_READS :
 			                              1u << TARGET_WRITES;
 	}
@@ -39,8 +39,8 @@ static uint8_t broken_by_storage(struct failure_trial *t, uint32_t service)
 		const struct service *sv = &t->a->model->services[*s];
 		const uint8_t limits = trial_dependency_limits(t, *s);
 
-		for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++) {
-			const struct outcome o = trial_outcome(t, g, limits);
+		for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
+			const struct outcome o = trial_outcome(t, shard, limits);
 
 			if (!target_holds(TARGET_DATA, &o))
 				return 1u << TARGET_DATA;

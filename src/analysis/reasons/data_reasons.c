@@ -1,7 +1,7 @@
 /* data_reasons - which data of a shard is lost or at risk */
 #include "analysis/reasons/reasons_p.h"
 
-bool has_chosen_machines(const struct model *m, uint32_t shard)
+bool shard_has_chosen_machines(const struct model *m, uint32_t shard)
 {
 	uint32_t copies = shard_semantics(m, shard)->copies.all;
 
@@ -67,7 +67,7 @@ static void add_total_loss(struct reason_list *list)
 {
 	const struct shard_why *why = list->why;
 	const struct outcome *o = &why->outcome;
-	const bool is_some = has_chosen_machines(why->model, why->shard);
+	const bool is_some = shard_has_chosen_machines(why->model, why->shard);
 
 	if (o->overwritten && o->accepted)
 		add_reason(list, REASON_STARTED_EMPTY);
@@ -124,7 +124,7 @@ static void list_loss(struct reason_list *list)
 	const struct shard_why *why = list->why;
 	const uint8_t data = why->outcome.data;
 	const bool is_permanent = why->final_data == data;
-	const bool has_resumed = why->outcome.writes != ANSWER_NO;
+	const bool has_resumed = why->outcome.writes != AVAILABLE_NO;
 
 	if (loses_writes_of_sides(why)) {
 		add_reason(list, REASON_SIDES_WILL_LOSE);
@@ -143,12 +143,12 @@ static void list_loss(struct reason_list *list)
 	}
 }
 
-void list_data_reasons(struct reason_list *list)
+void reasons_for_data(struct reason_list *list)
 {
 	const struct shard_why *why = list->why;
 	const bool is_elsewhere = semantics_of(why)->data_in != DATA_IN_MEMBERS;
 
-	if (is_elsewhere && first_storage(why->model, service_of(why)))
+	if (is_elsewhere && service_first_storage(why->model, service_of(why)))
 		add_reason(list, by_verdict[why->outcome.data].of_storage);
 	else if (is_elsewhere)
 		add_reason(list, REASON_NO_OWN_DATA);

@@ -49,7 +49,7 @@ static const struct term_result *find_short_count(const struct verdict_why *quor
 	return NULL;
 }
 
-bool lacks_own_quorum(const struct shard_why *why, enum target target)
+bool shard_lacks_own_quorum(const struct shard_why *why, enum target target)
 {
 	if (target == TARGET_DATA || why->outcome.held || why->unserved)
 		return false;
@@ -69,13 +69,13 @@ static enum member_noun counted_member(const struct shard_why *why, const struct
 }
 
 /* Returns whether too few members are left, and adds that reason. */
-static bool add_short_quorum(struct reason_list *list, enum about about)
+static bool add_short_quorum(struct reason_list *list, enum reason_topic about)
 {
 	const struct shard_why *why = list->why;
 	const struct term_result *term =
 		find_short_count(about == ABOUT_WRITES ? &why->write : &why->read);
 	const bool is_manual = why->standbys && why->outcome.rto_parts >> RTO_OPERATOR & 1;
-	const bool is_some = has_chosen_machines(why->model, why->shard);
+	const bool is_some = shard_has_chosen_machines(why->model, why->shard);
 
 	if (!term)
 		return false;
@@ -103,16 +103,16 @@ static bool add_implied_cause(struct reason_list *list)
 
 	if (needed->quorum_name)
 		add_reason(list, REASON_OWN_QUORUM_LOST, .text = needed->quorum_name);
-	else if (is_part_of_service(needed) && unmet->within != NO_DOMAIN)
+	else if (service_is_part(needed) && unmet->within != NO_DOMAIN)
 		add_reason(list, REASON_FEW_LEFT_INSIDE, .place = unmet->within);
 	else
 		return false;
 	return true;
 }
 
-void list_stop_reasons(struct reason_list *list, struct failed_places failed)
+void reasons_for_stop(struct reason_list *list, struct failed_places failed)
 {
-	const bool stops_writes = !is_yes_or_partial(list->why->outcome.writes);
+	const bool stops_writes = !availability_serves(list->why->outcome.writes);
 
 	if (add_implied_cause(list))
 		return;
@@ -123,9 +123,9 @@ void list_stop_reasons(struct reason_list *list, struct failed_places failed)
 	if (add_short_quorum(list, stops_writes ? ABOUT_WRITES : ABOUT_READS))
 		return;
 	if (stops_writes)
-		list_write_reasons(list);
+		reasons_for_writes(list);
 	else
-		list_read_reasons(list);
+		reasons_for_reads(list);
 }
 
 /* ---- lost data ---- */
@@ -142,7 +142,7 @@ static void add_lag(struct reason_list *list, struct failed_places failed, uint1
 		add_reason(list, REASON_ACKNOWLEDGED_THERE, .time = sem->lag);
 }
 
-void list_loss_reasons(struct reason_list *list, struct failed_places failed, uint16_t leader)
+void reasons_for_loss(struct reason_list *list, struct failed_places failed, uint16_t leader)
 {
 	const struct shard_why *why = list->why;
 	const enum data_verdict data = why->outcome.data;
@@ -158,7 +158,7 @@ void list_loss_reasons(struct reason_list *list, struct failed_places failed, ui
 		add_reason(list, why->set_lost == 1 ? REASON_ONE_ACKNOWLEDGES : REASON_SOME_ACKNOWLEDGE,
 		           .have = why->set_lost);
 	else
-		list_data_reasons(list);
+		reasons_for_data(list);
 	/* the headline says that the loss is permanent */
 	VEC_KEEP(r, &list->all, r->kind != REASON_MISSING_LOST && r->kind != REASON_LOST_BY_RESUMING);
 }

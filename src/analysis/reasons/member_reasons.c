@@ -64,7 +64,7 @@ void list_former_members(struct reason_list *list)
 
 	ARRAY_EACH(term, why->write.tallies, why->write.ntallies)
 		lacks_votes |= !term->holds;
-	if (!lacks_votes || why->outcome.writes != ANSWER_NO)
+	if (!lacks_votes || why->outcome.writes != AVAILABLE_NO)
 		return;
 	if (why->voteless == 1)
 		add_reason(list, REASON_FORMER_MEMBER, .place = place_of(why, why->first_voteless));
@@ -81,7 +81,7 @@ void list_empty_replicas(struct reason_list *list)
 		return;
 	if (why->need_stops_members)
 		add_need_of_members(list, (struct reason){.kind = REASON_EMPTY_FOR_NEED, .have = empty});
-	else if (why->outcome.writes == ANSWER_NO && semantics_of(why)->empty == EMPTY_QUORUM)
+	else if (why->outcome.writes == AVAILABLE_NO && semantics_of(why)->empty == EMPTY_QUORUM)
 		add_reason(list, REASON_EMPTY_FOR_QUORUM, .have = empty);
 	else if (empty > why->empty_down)
 		add_reason(list, why->copies_present ? REASON_CATCHING_UP : REASON_EMPTY,

@@ -91,7 +91,7 @@ void list_blocking_needs(struct reason_list *list, bool with_writes)
 }
 
 static void add_limiting_need(struct reason_list *list, const struct unmet_need *need,
-                              enum about about)
+                              enum reason_topic about)
 {
 	if (need->mode == NEED_DOWN)
 		about = ABOUT_READS;
@@ -106,7 +106,7 @@ static void add_limiting_need(struct reason_list *list, const struct unmet_need 
 		add_reason(list, REASON_NEED_PARTIAL, .about = about, .service = need->service);
 }
 
-void list_limiting_needs(struct reason_list *list, enum about about)
+void list_limiting_needs(struct reason_list *list, enum reason_topic about)
 {
 	const unsigned modes = about == ABOUT_READS ? READ_MODES : READ_MODES | MODE(NEED_READ_ONLY);
 	bool any = false;
@@ -192,7 +192,7 @@ static void list_unserved_replicas(struct reason_list *list)
 	struct reason reason = {.kind = REASON_LOCAL_NEED_DOWN, .member = member_of(why),
 	                        .have = why->unserved, .level = need->level};
 
-	if (!is_part_of_service(&why->model->services[need->service]))
+	if (!service_is_part(&why->model->services[need->service]))
 		add_with_needs(list, reason, READ_MODES);
 	else if (why->unmet.within != NO_DOMAIN && why->unserved == 1)
 		add_reason(list, REASON_FEW_INSIDE_ONE, .level = need->level, .place = why->unmet.within);

@@ -4,7 +4,7 @@
 /* ---- writes and reads ---- */
 
 /* For writes that fail although their quorum expression holds. */
-static void list_other_write_cause(struct reason_list *list, enum about about)
+static void list_other_write_cause(struct reason_list *list, enum reason_topic about)
 {
 	const struct shard_why *why = list->why;
 
@@ -25,13 +25,13 @@ static void list_other_write_cause(struct reason_list *list, enum about about)
 static void list_read_causes(struct reason_list *list, bool with_writes)
 {
 	const struct shard_why *why = list->why;
-	const enum about about = with_writes ? ABOUT_BOTH : ABOUT_READS;
+	const enum reason_topic about = with_writes ? ABOUT_BOTH : ABOUT_READS;
 
 	if (list_quorum_terms(list, ABOUT_READS, with_writes) || why->need_stops_reads)
 		return;
 	if (why->misses_writes)
 		add_reason(list, REASON_EARLIER_WRITES_MISSING);
-	else if (why->outcome.reads == ANSWER_STALE && why->need_ages)
+	else if (why->outcome.reads == AVAILABLE_STALE && why->need_ages)
 		list_stale_needs(list);
 	else if (why->need_limits)
 		list_limiting_needs(list, about);
@@ -61,7 +61,7 @@ static void list_write_causes(struct reason_list *list, bool with_reads)
 		list_read_causes(list, true);
 	list_ack_terms(list);
 	list_former_members(list);
-	if (why->frozen_stop && why->outcome.writes == ANSWER_NO)
+	if (why->frozen_stop && why->outcome.writes == AVAILABLE_NO)
 		list_blocked_decision(list, lacks_votes);
 }
 
@@ -70,7 +70,7 @@ static void list_stale_reads(struct reason_list *list)
 {
 	const struct shard_why *why = list->why;
 
-	if (why->outcome.reads == ANSWER_STALE && !why->need_ages)
+	if (why->outcome.reads == AVAILABLE_STALE && !why->need_ages)
 		add_reason(list, REASON_STALE_READS);
 	else if (why->never_synced && !why->need_stops_reads)
 		add_reason(list, REASON_NEVER_SYNCED);
@@ -78,13 +78,13 @@ static void list_stale_reads(struct reason_list *list)
 
 static void add_stopping_shard(struct reason_list *list)
 {
-	const bool stops_reads = list->why->outcome.reads == ANSWER_NO;
+	const bool stops_reads = list->why->outcome.reads == AVAILABLE_NO;
 
 	add_reason(list, stops_reads ? REASON_SHARD_STOPS_ALL : REASON_SHARD_STOPS_WRITES,
 	           .shard = list->why->stopping_shard);
 }
 
-void list_write_reasons(struct reason_list *list)
+void reasons_for_writes(struct reason_list *list)
 {
 	const struct shard_why *why = list->why;
 
@@ -92,16 +92,16 @@ void list_write_reasons(struct reason_list *list)
 		add_stopping_shard(list);
 		return;
 	}
-	if (why->outcome.writes == ANSWER_NO && why->need_stops_writes)
+	if (why->outcome.writes == AVAILABLE_NO && why->need_stops_writes)
 		list_blocking_needs(list, true);
 	list_write_causes(list, false);
 }
 
-void list_read_reasons(struct reason_list *list)
+void reasons_for_reads(struct reason_list *list)
 {
 	const struct shard_why *why = list->why;
 
-	if (why->outcome.stopped_by_shard && why->outcome.reads == ANSWER_NO) {
+	if (why->outcome.stopped_by_shard && why->outcome.reads == AVAILABLE_NO) {
 		add_stopping_shard(list);
 		return;
 	}
@@ -137,7 +137,7 @@ static void list_replicas_up(struct reason_list *list)
 		r.kind = REASON_ONLY_MEMBER_UP;
 	else
 		r.kind = r.of == 2 ? REASON_BOTH_UP : REASON_ALL_UP;
-	if (has_chosen_machines(why->model, why->shard) && r.kind != REASON_BOTH_UP)
+	if (shard_has_chosen_machines(why->model, why->shard) && r.kind != REASON_BOTH_UP)
 		r.member = NOUN_MACHINE;
 	if (why->outcome.split) {
 		r.is_of_one_side = true;
@@ -167,7 +167,7 @@ static bool only_waits_to_start(const struct shard_why *why)
 {
 	const struct outcome *o = &why->outcome;
 
-	if (o->writes != ANSWER_NO || o->reads != ANSWER_NO || o->data != DATA_SAFE)
+	if (o->writes != AVAILABLE_NO || o->reads != AVAILABLE_NO || o->data != DATA_SAFE)
 		return false;
 	return o->starting && !why->waiting && o->live + o->starting == why->nreplicas;
 }
@@ -176,24 +176,24 @@ static void list_outage(struct reason_list *list)
 {
 	const struct shard_why *why = list->why;
 	const struct outcome *o = &why->outcome;
-	const bool is_some = has_chosen_machines(why->model, why->shard);
-	const bool is_readable = is_yes_or_partial(o->reads);
+	const bool is_some = shard_has_chosen_machines(why->model, why->shard);
+	const bool is_readable = availability_serves(o->reads);
 	const uint32_t cut_off = count_cut_off(why);
 	const size_t first = list->all.len;
 
-	if (why->need_stops_reads || o->writes == ANSWER_NO)
+	if (why->need_stops_reads || o->writes == AVAILABLE_NO)
 		list_blocking_needs(list, true);
 	if (has_waiting_replicas(why))
 		list_waiting_replicas(list);
-	else if (o->writes != ANSWER_YES)
-		list_write_causes(list, o->reads != ANSWER_YES);
+	else if (o->writes != AVAILABLE_YES)
+		list_write_causes(list, o->reads != AVAILABLE_YES);
 	else
 		list_read_causes(list, false);
 	list_stale_reads(list);
 	if (cut_off)
 		add_reason(list, REASON_UNREACHABLE, .have = cut_off,
 		           .member = is_some ? NOUN_MACHINE : NOUN_REPLICA);
-	if (is_yes_or_partial(o->writes) != is_readable)
+	if (availability_serves(o->writes) != is_readable)
 		add_reason(list, is_readable ? REASON_READS_CONTINUE : REASON_WRITES_CONTINUE);
 	if (first < list->all.len)
 		list->all.at[first].is_of_some_data = is_some;
@@ -219,23 +219,26 @@ static void list_events(struct reason_list *list)
 	list_empty_replicas(list);
 	list_paused_members(list);
 	if (why->voted_empty && !o->overwritten)
-		add_reason(list, waits_for_data(semantics_of(why)) ? REASON_REFILLING : REASON_VOTED_EMPTY,
-		           .have = why->voted_empty);
+		add_reason(
+			list,
+			semantics_wait_for_data(semantics_of(why)) ? REASON_REFILLING : REASON_VOTED_EMPTY,
+			.have = why->voted_empty);
 	list_inactive_replicas(list);
 	if (why->standby_leads)
 		add_reason(list, REASON_STANDBY_PROMOTED);
 	else if (why->seated)
 		add_reason(list, REASON_STANDBY_VOTES, .have = why->seated);
-	const bool is_lowered = o->fallback && can_lower_quorum(semantics_of(why));
+	const bool is_lowered = o->fallback && semantics_can_lower_quorum(semantics_of(why));
 	/* the data verdict says that an operator started it without data */
 	if (o->accepted && !o->unclean && !o->overwritten && !is_lowered)
 		add_reason(list, o->split ? REASON_FORCED_SPLIT : REASON_FORCED_RECOVERY);
 	if (is_lowered)
 		add_reason(list, REASON_QUORUM_LOWERED);
 	else if (o->fallback)
-		add_reason(list, o->writes == ANSWER_NO ? REASON_FALLBACK_ACTIVE : REASON_RUNS_IN_FALLBACK);
+		add_reason(list,
+		           o->writes == AVAILABLE_NO ? REASON_FALLBACK_ACTIVE : REASON_RUNS_IN_FALLBACK);
 	list_blocked_changes(list);
-	if (o->writes != ANSWER_NO || o->restored)
+	if (o->writes != AVAILABLE_NO || o->restored)
 		return;
 	if (o->rto_parts >> RTO_OPERATOR & 1)
 		add_reason(list, REASON_AWAITS_OPERATOR);
@@ -243,20 +246,20 @@ static void list_events(struct reason_list *list)
 		add_reason(list, REASON_AWAITS_RESTORE);
 }
 
-void list_reasons(struct reason_list *list)
+void reasons_for_outcome(struct reason_list *list)
 {
 	const struct outcome *o = &list->why->outcome;
 	const bool split_explains_data = o->split && loses_writes_of_sides(list->why);
 
 	if (o->split)
 		list_split(list);
-	if (o->writes == ANSWER_YES && o->reads == ANSWER_YES)
+	if (o->writes == AVAILABLE_YES && o->reads == AVAILABLE_YES)
 		list_replicas_up(list);
 	else if (o->stopped_by_shard)
 		add_stopping_shard(list);
 	else if (!only_waits_to_start(list->why))
 		list_outage(list);
 	if (o->data != DATA_SAFE && !split_explains_data)
-		list_data_reasons(list);
+		reasons_for_data(list);
 	list_events(list);
 }

@@ -3,7 +3,7 @@
 
 /* What the terms of an expression count, and for what. */
 struct counted_members {
-	enum about about;
+	enum reason_topic about;
 	enum member_noun member;
 	bool has_one_member, has_one_voter;
 };
@@ -122,11 +122,11 @@ static void add_term(struct reason_list *list, const struct term_result *t,
 /* ---- quorum expressions ---- */
 
 /* Stale reads are explained by the terms that fail. */
-static bool explains_answer(const struct term_result *t, uint8_t answer)
+static bool explains_availability(const struct term_result *t, uint8_t answer)
 {
-	if (answer == ANSWER_YES)
+	if (answer == AVAILABLE_YES)
 		return true;
-	return answer == ANSWER_PARTIAL ? t->partial : !t->holds;
+	return answer == AVAILABLE_PARTIAL ? t->partial : !t->holds;
 }
 
 /* Returns whether the same result is among those that explain the answer. */
@@ -138,23 +138,23 @@ static bool has_equal_term(const struct verdict_why *quorum, uint8_t answer,
 			continue;
 		if (other->have != t->have || other->need != t->need || other->of != t->of)
 			continue;
-		if (other->short_domain == t->short_domain && explains_answer(other, answer))
+		if (other->short_domain == t->short_domain && explains_availability(other, answer))
 			return true;
 	}
 	return false;
 }
 
-bool list_quorum_terms(struct reason_list *list, enum about about, bool with_other)
+bool list_quorum_terms(struct reason_list *list, enum reason_topic about, bool with_other)
 {
 	const struct shard_why *why = list->why;
 	const struct verdict_why *const quorums[] = {&why->write, &why->read};
 	const uint8_t answers[] = {why->outcome.writes, why->outcome.reads};
-	const enum about other = about == ABOUT_WRITES ? ABOUT_READS : ABOUT_WRITES;
+	const enum reason_topic other = about == ABOUT_WRITES ? ABOUT_READS : ABOUT_WRITES;
 	struct counted_members counted = find_counted_members(why);
 	bool any = false;
 
 	ARRAY_EACH(t, quorums[about]->tallies, quorums[about]->ntallies) {
-		if (!explains_answer(t, answers[about]))
+		if (!explains_availability(t, answers[about]))
 			continue;
 		counted.about = about;
 		if (with_other && has_equal_term(quorums[other], answers[other], t))
@@ -169,7 +169,7 @@ static bool is_own_ack_term(const struct shard_why *why, const struct term_resul
 {
 	const uint8_t answer = why->outcome.writes;
 
-	return explains_answer(t, answer) && !has_equal_term(&why->write, answer, t);
+	return explains_availability(t, answer) && !has_equal_term(&why->write, answer, t);
 }
 
 bool has_ack_terms(const struct shard_why *why)

@@ -39,7 +39,7 @@ void push_reason(struct reason_list *list, struct reason reason);
  * those that fail or hold only partially. Returns whether there are any. `with_other`: writes and
  * reads are both explained, so a term that they share is about both.
  */
-bool list_quorum_terms(struct reason_list *list, enum about about, bool with_other);
+bool list_quorum_terms(struct reason_list *list, enum reason_topic about, bool with_other);
 /* The same for the expression that acknowledges writes. Skips terms that are also in `write`. */
 void list_ack_terms(struct reason_list *list);
 bool has_ack_terms(const struct shard_why *why);
@@ -48,7 +48,7 @@ bool has_ack_terms(const struct shard_why *why);
 
 /* The dependencies that stop writes or reads, make some requests fail, or make reads stale. */
 void list_blocking_needs(struct reason_list *list, bool with_writes);
-void list_limiting_needs(struct reason_list *list, enum about about);
+void list_limiting_needs(struct reason_list *list, enum reason_topic about);
 void list_stale_needs(struct reason_list *list);
 /* Counts the unmet dependencies that the explanation has no room for. */
 void list_more_needs(struct reason_list *list);

@@ -12,7 +12,7 @@ static void list_wait(struct reason_list *list, uint32_t awaited)
 	ARRAY_EACH(need, why->all_unmet, why->nunmet) {
 		const uint32_t service = need->service;
 
-		if (is_part_of_service(&why->model->services[service]))
+		if (service_is_part(&why->model->services[service]))
 			continue;
 		if (service != awaited && !is_blocking_need(why, need))
 			continue;
@@ -70,15 +70,15 @@ static void list_failing_requests(struct reason_list *list)
 	const struct outcome *o = &list->why->outcome;
 	const struct term_result *term = find_partial_term(list->why);
 
-	if (term && is_running(o)) {
+	if (term && outcome_is_running(o)) {
 		const uint32_t others = term->of - term->have - 1;
 
 		add_reason(list, others ? REASON_NO_LOCAL_QUORUMS : REASON_NO_LOCAL_QUORUM,
 		           .place = term->short_domain, .others = others);
-	} else if (o->writes == ANSWER_YES) {
-		list_read_reasons(list);
+	} else if (o->writes == AVAILABLE_YES) {
+		reasons_for_reads(list);
 	} else {
-		list_write_reasons(list);
+		reasons_for_writes(list);
 	}
 }
 
@@ -103,44 +103,44 @@ static void list_lost_writes(struct reason_list *list)
 		list_loss_of_step(list);
 }
 
-static void list_unsafe_data(struct reason_list *list, const struct situation *now)
+static void list_unsafe_data(struct reason_list *list, const struct shard_snapshot *now)
 {
 	const struct shard_why *why = list->why;
 	const bool are_only_down =
 		why->outcome.live < why->nreplicas && !why->set_unflushed && !why->apart;
 
 	if (semantics_of(why)->data_in != DATA_IN_MEMBERS)
-		list_data_reasons(list);
-	else if (now->troubles & TROUBLE_WRITES_LOST)
+		reasons_for_data(list);
+	else if (now->flags & SHARD_WRITES_LOST)
 		list_lost_writes(list);
 	else if (why->outcome.data == DATA_RECENT_LOST && are_only_down)
 		add_reason(list, REASON_HOLDERS_DOWN);
 	else if (why->step_data == why->outcome.data)
 		list_loss_of_step(list);
 	else
-		list_data_reasons(list);
+		reasons_for_data(list);
 }
 
 /* Recent writes are at risk in most outages. Any other loss needs a reason. */
-static bool needs_reason_for_data(const struct situation *now)
+static bool needs_reason_for_data(const struct shard_snapshot *now)
 {
-	if (now->troubles & TROUBLE_SPLIT)
+	if (now->flags & SHARD_SPLIT)
 		return false;
-	if (now->troubles & (TROUBLE_WRITES_LOST | TROUBLE_DATA_LOST))
+	if (now->flags & (SHARD_WRITES_LOST | SHARD_DATA_LOST))
 		return true;
-	if (!(now->troubles & TROUBLE_WRITES_AT_RISK))
+	if (!(now->flags & SHARD_WRITES_AT_RISK))
 		return false;
-	return is_running(&now->outcome) || now->outcome.data == DATA_BACKUP;
+	return outcome_is_running(&now->outcome) || now->outcome.data == DATA_BACKUP;
 }
 
 /* ---- a row ---- */
 
-void list_problem_reasons(struct reason_list *list, const struct state *s,
-                          const struct situation *now)
+void reasons_for_problem(struct reason_list *list, const struct state *s,
+                         const struct shard_snapshot *now)
 {
-	const bool is_failing = now->troubles & (STOP_TROUBLES | TROUBLE_SOME_CLIENTS);
+	const bool is_failing = now->flags & (STOP_FLAGS | SHARD_SOME_CLIENTS);
 
-	if (now->troubles & TROUBLE_SPLIT)
+	if (now->flags & SHARD_SPLIT)
 		list_leaders(list);
 	else if (now->waits_for != NO_SERVICE)
 		list_wait(list, now->waits_for);
@@ -154,19 +154,19 @@ void list_problem_reasons(struct reason_list *list, const struct state *s,
 	list_empty_replicas(list);
 	list_paused_members(list);
 	list_incomplete_members(list, false);
-	list_start_circle(list, s);
+	reasons_for_start_circle(list, s);
 	if (needs_reason_for_data(now))
 		list_unsafe_data(list, now);
 }
 
-void list_smaller_quorum(struct reason_list *list, const struct quorum_count *quorum)
+void reasons_for_smaller_quorum(struct reason_list *list, const struct quorum_count *quorum)
 {
 	const struct shard_why *why = list->why;
 	uint32_t listed = 0;
 
 	if (quorum->unit != UNIT_VOTES || quorum->margin == QUORUM_LOST)
 		return;
-	if (!counts_current_members(semantics_of(why)))
+	if (!semantics_count_current_members(semantics_of(why)))
 		return;
 	ARRAY_EACH(role, shard_roles(why->model, why->shard), shard_size(why->model, why->shard))
 		listed += role_info[*role].votes;

@@ -8,7 +8,7 @@ static bool is_stopped(const struct state *s, uint32_t service, enum need_mode m
 	const uint32_t *answers = mode == NEED_DOWN ? all.reads : all.writes;
 
 	state_service_summary(s, service, &all);
-	return !answers[ANSWER_YES] && !answers[ANSWER_PARTIAL];
+	return !answers[AVAILABLE_YES] && !answers[AVAILABLE_PARTIAL];
 }
 
 /* Returns the first dependency that keeps the service from running, or NO_SERVICE. */
@@ -23,7 +23,7 @@ static uint32_t first_blocking_dependency(const struct state *s, uint32_t servic
 	return NO_SERVICE;
 }
 
-void list_start_circle(struct reason_list *list, const struct state *s)
+void reasons_for_start_circle(struct reason_list *list, const struct state *s)
 {
 	const struct model *m = list->why->model;
 	CLEANUP(vec_release) VEC(uint32_t) circle = {0};

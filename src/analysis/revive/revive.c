@@ -46,7 +46,7 @@ static bool is_down(const struct state *s, uint32_t shard)
 {
 	const struct outcome *o = state_outcome(s, shard);
 
-	return !is_yes_or_partial(o->writes) || !is_yes_or_partial(o->reads);
+	return !availability_serves(o->writes) || !availability_serves(o->reads);
 }
 
 /* ---- trying ---- */
@@ -71,7 +71,7 @@ static void apply_repairs(struct revival_search *x, const uint32_t *set, uint32_
 	if (n)
 		memcpy(order, set, n * sizeof(*order));
 	if (x->in_turn)
-		sort_stable(order, n, sizeof(*order), by_number);
+		sort_stable(order, n, sizeof(*order), bisect_compare);
 	for (uint32_t i = 0; i < n; i++)
 		actions[i] = x->repairs.at[order[i]];
 	for (uint32_t i = 0; i < naccepts; i++)
@@ -210,7 +210,7 @@ static void add_revival(struct revival_search *x, const uint32_t *set, uint32_t 
 	memcpy(order, set, n * sizeof(*order));
 	r.parts = arena_alloc(&x->ret->arena, (r.n + 1ul) * sizeof(*r.parts));
 	if (x->in_turn)
-		sort_stable(order, n, sizeof(*order), by_number);
+		sort_stable(order, n, sizeof(*order), bisect_compare);
 	else
 		order_repairs(x, order, n);
 	uint32_t running = follow(x, order, false, &r);
@@ -287,11 +287,11 @@ static void list_stopped(struct revival_search *x, const struct state *s)
 	CLEANUP(free_pointer) bool *listed = xcalloc(x->m->ndomains, sizeof(*listed));
 	CLEANUP(table_release) struct table known = {0};
 
-	for (uint32_t g = 0; g < x->m->nshards; g++) {
-		if (!is_down(s, g) || !has_stopped(s, g, &known))
+	for (uint32_t shard = 0; shard < x->m->nshards; shard++) {
+		if (!is_down(s, shard) || !has_stopped(s, shard, &known))
 			continue;
-		for (uint32_t i = 0; i < shard_size(x->m, g); i++) {
-			domain_id d = shard_places(x->m, g)[i];
+		for (uint32_t i = 0; i < shard_size(x->m, shard); i++) {
+			domain_id d = shard_places(x->m, shard)[i];
 			struct action heal = action_on(VERB_HEAL, d, NO_PLACE);
 
 			if (!listed[d] && state_mark(s, d) == MARK_NONE &&
@@ -384,9 +384,9 @@ static void list_all_down(struct revival_search *x, shard_list *ret)
 {
 	vec_clear(ret);
 	apply_repairs(x, NULL, 0, NULL);
-	for (uint32_t g = 0, end = count_own_shards(x->m); g < end; g++)
-		if (is_down(x->s, g))
-			vec_push(ret, (struct down_shard){g, DATA_SAFE});
+	for (uint32_t shard = 0, end = model_count_own_shards(x->m); shard < end; shard++)
+		if (is_down(x->s, shard))
+			vec_push(ret, (struct down_shard){shard, DATA_SAFE});
 	undo_repairs(x);
 }
 
@@ -431,12 +431,12 @@ static void list_down(struct revival_search *x)
 		filter_accepts(x, down.at, down.len);
 	if (x->accepts.len)
 		down.len = take_running(x, down.at, down.len);
-	vec_sort(&x->down, by_number);
+	vec_sort(&x->down, bisect_compare);
 	x->ret->stay_down = (uint32_t)down.len;
 	x->ret->in_turn = x->in_turn;
 }
 
-void find_revivals(const struct state *s, struct work_limit *w, struct revivals *ret)
+void revivals_find(const struct state *s, struct work_limit *w, struct revivals *ret)
 {
 	struct revival_search x = {.m = engine_model(state_engine(s)), .work_limit = w, .ret = ret};
 

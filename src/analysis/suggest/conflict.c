@@ -5,7 +5,7 @@
 
 #define SIMPLE_WORK 5000u /* placements; alternatives that take longer are not simple */
 
-bool solve_problem(const struct shard_problem *p, struct move_answer *ret)
+bool solve_problem(const struct shard_problem *p, struct move_result *ret)
 {
 	struct checker_set checkers = {
 		.full = placement_checker_new(p->topology, p->service, p->roles, p->n, p->places)};
@@ -21,7 +21,7 @@ bool can_meet_requirements(const struct shard_problem *p, const struct service *
                            bool *ret_proven)
 {
 	domain_id to[p->n];
-	struct move_answer found = {.to = to};
+	struct move_result found = {.to = to};
 	struct shard_problem q = *p;
 
 	q.service = service;
@@ -52,14 +52,14 @@ static bool may_be_possible_without(const struct shard_problem *p, const bool *w
 	return can_meet_requirements(p, &sv, &proven) || !proven;
 }
 
-void find_conflict(const struct shard_problem *p, struct arena *arena, struct goal_list *ret)
+void find_conflict(const struct shard_problem *p, struct arena *arena, struct requirement_list *ret)
 {
 	const struct service *sv = p->service;
 	uint32_t n = sv->nspread + sv->nsurvive;
 	CLEANUP(free_pointer) bool *without = xcalloc(n + 1, sizeof(*without));
 
-	ret->spread = arena_alloc(arena, (sv->nspread + 1) * sizeof(struct spread_goal *));
-	ret->survive = arena_alloc(arena, (sv->nsurvive + 1) * sizeof(struct survive_goal *));
+	ret->spread = arena_alloc(arena, (sv->nspread + 1) * sizeof(struct spread_requirement *));
+	ret->survive = arena_alloc(arena, (sv->nsurvive + 1) * sizeof(struct survive_requirement *));
 	for (uint32_t i = 0; i < n; i++) {
 		without[i] = true;
 		without[i] = !may_be_possible_without(p, without);

@@ -28,7 +28,7 @@ static void classify_destinations(struct bare_topology *t, struct destination_cl
 	for (domain_id d = 1; d < m->ndomains; d++) {
 		const struct domain *dom = &m->domains[d];
 
-		if (ret->at_level[dom->level] && has_children(m, d))
+		if (ret->at_level[dom->level] && domain_has_children(m, d))
 			traits[d] += hash_mix((uint64_t)d << 32);
 		if (t->witness_only[d] && !t->witness_only[dom->parent])
 			traits[d] += hash_mix(UINT64_MAX);
@@ -136,7 +136,7 @@ uint8_t home_level(const struct model *m, const struct service *sv)
 {
 	if (sv->default_roles.outside)
 		return sv->default_roles.outside;
-	return offers_of(sv)->is_in_one_region ? (uint8_t)region_level(m) : 0;
+	return offers_of(sv)->is_in_one_region ? (uint8_t)level_of_regions(m) : 0;
 }
 
 /* Excludes the domains of a level in which the service has no voter. */
@@ -147,11 +147,11 @@ static void exclude_unused_domains(struct destinations *h, const struct service 
 	if (!level)
 		return;
 	CLEANUP(free_pointer) bool *is_used = xcalloc(m->ndomains, sizeof(*is_used));
-	for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++)
-		for (uint32_t i = 0; i < shard_size(m, g); i++) {
-			const domain_id around = domain_at_level(m, shard_places(m, g)[i], level);
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++)
+		for (uint32_t i = 0; i < shard_size(m, shard); i++) {
+			const domain_id around = domain_at_level(m, shard_places(m, shard)[i], level);
 
-			if (around != NO_DOMAIN && role_info[shard_roles(m, g)[i]].votes)
+			if (around != NO_DOMAIN && role_info[shard_roles(m, shard)[i]].votes)
 				is_used[around] = true;
 		}
 	for (domain_id d = 1; d < m->ndomains; d++) {
@@ -188,7 +188,7 @@ struct destinations *destinations_new(struct bare_topology *t, const struct serv
 		avoid_outside_services(h);
 		exclude_unused_domains(h, sv, home_level(&t->model, sv));
 		if (machines->keeps_regions)
-			exclude_unused_domains(h, sv, region_level(&t->model));
+			exclude_unused_domains(h, sv, level_of_regions(&t->model));
 	}
 	const struct destination_classes classes = classes_for(t, sv, at_level);
 	h->class = classes.of;

@@ -25,8 +25,8 @@ static uint8_t find_widest_level(const struct service *sv, bool *ret_is_only)
 {
 	uint8_t widest = LEVEL_SHARED, deepest = 0;
 
-	ARRAY_EACH(goal, sv->survive, sv->nsurvive)
-		SURVIVE_TERMS_EACH(term, goal) {
+	ARRAY_EACH(requirement, sv->survive, sv->nsurvive)
+		SURVIVE_TERMS_EACH(term, requirement) {
 			widest = MIN(widest, term->level);
 			deepest = MAX(deepest, term->level);
 		}
@@ -129,7 +129,7 @@ static bool count_votes_by_domain(struct vote_balance *b)
 	return true;
 }
 
-enum even_result find_even_votes(const struct move_question *q, struct move_answer *ret)
+enum even_result find_even_votes(const struct move_question *q, struct move_result *ret)
 {
 	struct placement_checker *c = q->checkers->full;
 	const struct model *m = &c->topology->model;

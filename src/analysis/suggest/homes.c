@@ -5,7 +5,7 @@
 #include "model/machines.h"
 
 /* Limits that keep a key press quick: replicas of a shard that is checked, and homes tried. */
-enum { MOST_CHECKED_REPLICAS = 32, MOST_TRIED = 256 };
+enum { MAX_CHECKED_REPLICAS = 32, MAX_TRIED = 256 };
 
 struct homes {
 	const struct model *m;
@@ -68,7 +68,7 @@ struct homes *homes_new(const struct state *s, const struct replica_edit *edit)
 	ARRAY_EACH(d, m->replicas, m->nreplicas)
 		h->load[*d]++;
 	bare_topology_begin(&h->topology, m, NULL, NULL);
-	if (sv->nspread + sv->nsurvive && !sv->sem.copies.n && h->places.len <= MOST_CHECKED_REPLICAS)
+	if (sv->nspread + sv->nsurvive && !sv->sem.copies.n && h->places.len <= MAX_CHECKED_REPLICAS)
 		h->checkers.full = placement_checker_new(&h->topology, sv, h->roles.at,
 		                                         (uint16_t)h->places.len, h->places.at);
 	return h;
@@ -88,7 +88,8 @@ void homes_free(struct homes *h)
 /* A machine holds one replica of a shard. A zone can hold several, unless it is one itself. */
 static bool has_room(const struct homes *h, domain_id d)
 {
-	bool is_machine = !has_children(h->m, d) && h->m->domains[d].level == lowest_level(h->m);
+	bool is_machine = !domain_has_children(h->m, d) &&
+	                  h->m->domains[d].level == model_lowest_level(h->m);
 
 	return (!is_machine && !h->is_regional) || h->shares_homes || !count_replicas_on(h, d);
 }
@@ -100,7 +101,7 @@ static bool is_home(const struct homes *h, domain_id d)
 
 	if (d == h->from)
 		return true;
-	if (level > h->level || (level < h->level && has_children(m, d)))
+	if (level > h->level || (level < h->level && domain_has_children(m, d)))
 		return false;
 	/* in a real cluster, the system isn't installed there */
 	if (m->is_imported && h->uses[d] == MACHINE_OF_OTHERS)
@@ -108,7 +109,7 @@ static bool is_home(const struct homes *h, domain_id d)
 	return !h->topology.unknown[d] && has_room(h, d);
 }
 
-void list_homes(const struct homes *h, domain_id within, place_list *ret)
+void homes_list(const struct homes *h, domain_id within, place_list *ret)
 {
 	if (h->m->domains[within].level > h->level)
 		within = domain_at_level(h->m, within, h->level);
@@ -130,7 +131,7 @@ static int by_preference(const void *a, const void *b, void *homes)
 	return order_by(order, ORDER(h->load[x], h->load[y]));
 }
 
-bool is_good_home(struct homes *h, domain_id home)
+bool home_is_good(struct homes *h, domain_id home)
 {
 	if (!h->checkers.full)
 		return true;
@@ -138,15 +139,15 @@ bool is_good_home(struct homes *h, domain_id home)
 	return !check_placement(h->checkers.full, h->places.at).least_moves;
 }
 
-domain_id find_best_home(struct homes *h, const place_list *homes)
+domain_id homes_find_best(struct homes *h, const place_list *homes)
 {
 	CLEANUP(vec_release) place_list sorted = {0};
 
 	VEC_EACH(d, homes)
 		vec_push(&sorted, *d);
 	vec_sort_with(&sorted, by_preference, h);
-	ARRAY_EACH(home, sorted.at, MIN(sorted.len, (size_t)MOST_TRIED))
-		if (is_good_home(h, *home))
+	ARRAY_EACH(home, sorted.at, MIN(sorted.len, (size_t)MAX_TRIED))
+		if (home_is_good(h, *home))
 			return *home;
 	return sorted.at[0];
 }

@@ -11,48 +11,49 @@
  * its replicas move. It can pass the requirement on to its own dependencies.
  */
 
-typedef VEC(struct survive_goal) goal_vec;
+typedef VEC(struct survive_requirement) requirement_vec;
 
 /* A requirement whose dependencies are still to be checked. */
-struct open_goal { uint32_t service; struct survive_goal goal; };
+struct open_requirement { uint32_t service; struct survive_requirement requirement; };
 
 struct inheritance {
 	struct analysis *a;
-	goal_vec *of;                /* [nservices] inherited requirements */
-	VEC(struct open_goal) open;
+	requirement_vec *of;         /* [nservices] inherited requirements */
+	VEC(struct open_requirement) open;
 	struct suggestions *ret;
 };
 
-static bool has_goal(const struct survive_goal *goals, size_t n, const struct survive_goal *goal,
-                     enum target target)
+static bool has_requirement(const struct survive_requirement *requirements, size_t n,
+                            const struct survive_requirement *requirement, enum target target)
 {
 	for (size_t i = 0; i < n; i++)
-		if (goals[i].targets[target] && !strcmp(goals[i].text, goal->text) &&
-		    (!goals[i].min_replicas || goals[i].min_replicas == goal->min_replicas))
+		if (requirements[i].targets[target] && !strcmp(requirements[i].text, requirement->text) &&
+		    (!requirements[i].min_replicas ||
+		     requirements[i].min_replicas == requirement->min_replicas))
 			return true;
 	return false;
 }
 
 /* Requires that the dependency keeps what the service needs of it to keep `target`. */
-static void pass_on(struct inheritance *h, const struct open_goal *from, enum target target,
+static void pass_on(struct inheritance *h, const struct open_requirement *from, enum target target,
                     uint32_t needed)
 {
 	const struct service *sv = &h->a->model->services[from->service];
 	const struct service *other = &h->a->model->services[needed];
 
 	ARRAY_EACH(need, sv->needs, sv->nneeds) {
-		struct open_goal next = {needed, from->goal};
+		struct open_requirement next = {needed, from->requirement};
 		enum target then = analysis_target_needed(need, target);
 
 		if (need->service != needed || need->mode == NEED_START)
 			continue;
-		memset(next.goal.targets, 0, sizeof(next.goal.targets));
-		next.goal.targets[then] = true;
-		next.goal.min_replicas = 0; /* exempts shards of the first service only */
-		if (has_goal(other->survive, other->nsurvive, &next.goal, then) ||
-		    has_goal(h->of[needed].at, h->of[needed].len, &next.goal, then))
+		memset(next.requirement.targets, 0, sizeof(next.requirement.targets));
+		next.requirement.targets[then] = true;
+		next.requirement.min_replicas = 0; /* exempts shards of the first service only */
+		if (has_requirement(other->survive, other->nsurvive, &next.requirement, then) ||
+		    has_requirement(h->of[needed].at, h->of[needed].len, &next.requirement, then))
 			continue;
-		vec_push(&h->of[needed], next.goal);
+		vec_push(&h->of[needed], next.requirement);
 		vec_push(&h->open, next);
 	}
 }
@@ -62,13 +63,13 @@ static void add_broken_need(struct suggestions *s, struct broken_need need)
 {
 	VEC_EACH(known, &s->broken_needs)
 		if (known->service == need.service && known->needed == need.needed &&
-		    !strcmp(known->goal, need.goal))
+		    !strcmp(known->requirement, need.requirement))
 			return;
 	vec_push(&s->broken_needs, need);
 }
 
 /* Finds the dependencies that break a requirement. `check` only reports the first one. */
-static void check_dependencies(struct inheritance *h, struct open_goal g)
+static void check_dependencies(struct inheritance *h, struct open_requirement g)
 {
 	struct analysis *a = h->a;
 	const struct service *sv = &a->model->services[g.service];
@@ -77,28 +78,28 @@ static void check_dependencies(struct inheritance *h, struct open_goal g)
 		CLEANUP(arena_release) struct arena arena = {0};
 		struct need_failure f;
 
-		if (!g.goal.targets[t])
+		if (!g.requirement.targets[t])
 			continue;
-		analysis_find_need_failure(a, g.service, t, &g.goal, &arena, &f);
+		analysis_find_need_failure(a, g.service, t, &g.requirement, &arena, &f);
 		if (!f.found || !f.nfailed)
 			continue;
 		bool *stopped = arena_alloc(&arena, sv->nneeds * sizeof(*stopped));
 		if (t != TARGET_DATA && (f.needed == NO_SERVICE || sv->nneeds > 1))
-			analysis_find_stopped_needs(a, g.service, t, &g.goal, stopped);
+			analysis_find_stopped_needs(a, g.service, t, &g.requirement, stopped);
 		for (uint32_t i = 0; i < sv->nneeds; i++) {
 			uint32_t needed = sv->needs[i].service;
 
 			if (!stopped[i] && needed != f.needed)
 				continue;
-			add_broken_need(h->ret, (struct broken_need){g.service, needed, g.goal.text});
+			add_broken_need(h->ret, (struct broken_need){g.service, needed, g.requirement.text});
 			pass_on(h, &g, t, needed);
 		}
 	}
 }
 
 /* Returns the service with its own requirements, followed by the inherited ones. */
-static struct service with_goals(const struct service *sv, const goal_vec *more,
-                                 struct arena *arena)
+static struct service with_requirements(const struct service *sv, const requirement_vec *more,
+                                        struct arena *arena)
 {
 	struct service all = *sv;
 
@@ -112,7 +113,7 @@ static struct service with_goals(const struct service *sv, const goal_vec *more,
 	return all;
 }
 
-const struct service *inherit_goals(struct analysis *a, struct suggestions *ret)
+const struct service *inherit_requirements(struct analysis *a, struct suggestions *ret)
 {
 	const struct model *m = a->model;
 	struct inheritance h = {.a = a, .ret = ret, .of = xcalloc(m->nservices + 1ul, sizeof(*h.of))};
@@ -120,12 +121,12 @@ const struct service *inherit_goals(struct analysis *a, struct suggestions *ret)
 
 	for (uint32_t v = 0; v < m->nservices; v++)
 		for (uint32_t i = 0; m->services[v].nneeds && i < m->services[v].nsurvive; i++)
-			vec_push(&h.open, (struct open_goal){v, m->services[v].survive[i]});
+			vec_push(&h.open, (struct open_requirement){v, m->services[v].survive[i]});
 	for (size_t i = 0; i < h.open.len; i++)
 		if (m->services[h.open.at[i].service].nneeds)
 			check_dependencies(&h, h.open.at[i]);
 	for (uint32_t v = 0; v < m->nservices; v++) {
-		all[v] = with_goals(&m->services[v], &h.of[v], &ret->arena);
+		all[v] = with_requirements(&m->services[v], &h.of[v], &ret->arena);
 		vec_free(&h.of[v]);
 	}
 	free_all(h.of, h.open.at);

@@ -38,7 +38,7 @@ static bool solve_with(const struct shard_problem *p, struct lacking_domains *x)
 	const uint16_t n = (uint16_t)(p->n + x->new_replicas);
 	uint8_t *roles = arena_alloc(&arena, n), *levels = arena_alloc(&arena, n);
 	domain_id *places = arena_alloc(&arena, n * sizeof(*places));
-	struct move_answer found = {.to = arena_alloc(&arena, n * sizeof(*found.to))};
+	struct move_result found = {.to = arena_alloc(&arena, n * sizeof(*found.to))};
 	struct domain_expansion more = {.inside = x->inside,
 	                                .level = x->level,
 	                                .domains = x->count,
@@ -76,7 +76,7 @@ static uint32_t count_addable(const struct shard_problem *p)
 	const struct offers *offers = offers_of(p->service);
 	const uint32_t most = offers->most_voters ? offers->most_voters : MAX_REPLICAS;
 
-	if (offers->never_adds || only_adds_backups(p->service) || p->n >= most)
+	if (offers->never_adds || service_only_adds_backups(p->service) || p->n >= most)
 		return 0;
 	return MIN(most - p->n, (uint32_t)MAX_NEW_REPLICAS);
 }
@@ -120,7 +120,7 @@ static bool try_domains(struct lacking_search *o, domain_id inside, uint8_t leve
 /* ---- which domains ---- */
 
 /* Returns the widest level that these requirements name, or 0 if they name only shared domains. */
-static uint8_t widest_level_of_goals(const struct goal_list *g)
+static uint8_t widest_level_of_requirements(const struct requirement_list *g)
 {
 	uint8_t widest = LEVEL_SHARED;
 
@@ -172,7 +172,7 @@ static bool try_new_machine(struct lacking_search *o, uint8_t level)
 	const struct model *m = &p->topology->model;
 
 	for (domain_id d = 1; level < p->level && d < m->ndomains; d++) {
-		if (m->domains[d].level != level || p->topology->gone[d] || is_unknown_domain(m, d) ||
+		if (m->domains[d].level != level || p->topology->gone[d] || domain_is_unknown(m, d) ||
 		    p->topology->witness_only[d] || p->destinations->excluded[d] || has_destination(p, d))
 			continue;
 		const domain_id inside = parent_of_machines(p, d);
@@ -205,7 +205,7 @@ static bool try_replacement(struct lacking_search *o)
 static void try_levels(struct lacking_search *o)
 {
 	const struct service *sv = o->p->service;
-	uint8_t level = widest_level_of_goals(&o->ret->goals), widest = level;
+	uint8_t level = widest_level_of_requirements(&o->ret->requirements), widest = level;
 
 	if (!level) {
 		for (level = o->p->level; level && !try_more_domains(o, level);)
@@ -213,8 +213,9 @@ static void try_levels(struct lacking_search *o)
 		return;
 	}
 	for (uint32_t i = 0; i < sv->nsurvive; i++) {
-		const struct survive_goal *goal = &sv->survive[i];
-		uint8_t wider = widest_level_of_goals(&(struct goal_list){.survive = &goal, .nsurvive = 1});
+		const struct survive_requirement *requirement = &sv->survive[i];
+		uint8_t wider = widest_level_of_requirements(
+			&(struct requirement_list){.survive = &requirement, .nsurvive = 1});
 
 		widest = wider && wider < widest ? wider : widest;
 	}

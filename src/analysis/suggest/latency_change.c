@@ -18,15 +18,15 @@ static struct write_latency latency_of_service(const struct service *sv,
 	return (struct write_latency){sum.median, sum.worst};
 }
 
-void list_suggested_edits(const struct model *m, const struct suggestions *s, uint32_t service,
-                          edit_list *ret)
+void suggest_list_edits(const struct model *m, const struct suggestions *s, uint32_t service,
+                        edit_list *ret)
 {
-	VEC_EACH(g, &s->shards) {
-		if (service != NO_SERVICE && model_service_of(m, g->shard) != service)
+	VEC_EACH(shard, &s->shards) {
+		if (service != NO_SERVICE && model_service_of(m, shard->shard) != service)
 			continue;
-		ARRAY_EACH(move, g->moves, g->nmoves)
-			vec_push(ret, (struct replica_edit){g->shard, move->replica, move->from, move->to,
-			                                    shard_roles(m, g->shard)[move->replica]});
+		ARRAY_EACH(move, shard->moves, shard->nmoves)
+			vec_push(ret, (struct replica_edit){shard->shard, move->replica, move->from, move->to,
+			                                    shard_roles(m, shard->shard)[move->replica]});
 	}
 }
 
@@ -35,7 +35,7 @@ void make_suggested_moves(const struct model *m, const struct suggestions *s,
 {
 	CLEANUP(vec_release) edit_list edits = {0};
 
-	list_suggested_edits(m, s, NO_SERVICE, &edits);
+	suggest_list_edits(m, s, NO_SERVICE, &edits);
 	change_model(m, &(struct model_text){0},
 	             &(struct model_change){.edits = edits.at, .nedits = edits.len}, ret);
 }
@@ -50,10 +50,10 @@ void find_latency_changes(struct engine *e, struct suggestions *s)
 	if (!moved.model)
 		return;
 	struct engine *then = engine_new(moved.model);
-	CLEANUP(free_pointer) struct shard_latency *before = compute_latencies(e, NULL);
-	CLEANUP(free_pointer) struct shard_latency *after = compute_latencies(then, NULL);
-	VEC_EACH(g, &s->shards) {
-		uint32_t next = model_service_of(m, g->shard);
+	CLEANUP(free_pointer) struct shard_latency *before = latency_compute_all(e, NULL);
+	CLEANUP(free_pointer) struct shard_latency *after = latency_compute_all(then, NULL);
+	VEC_EACH(shard, &s->shards) {
+		uint32_t next = model_service_of(m, shard->shard);
 
 		if (next != service)
 			add_latency_change(s, next, latency_of_service(&m->services[next], before),

@@ -56,12 +56,12 @@ static void suggest_followers(struct analysis *a, uint32_t service, struct sugge
 	CLEANUP(free_pointer) bool *fixed = xcalloc(a->model->nshards + 1ul, sizeof(*fixed));
 	struct follower_orders found;
 
-	VEC_EACH(g, &ret->shards)
-		fixed[g->shard] = true;
-	order_followers(a->engine, service, fixed, a->work_limit, &ret->arena, &found);
+	VEC_EACH(shard, &ret->shards)
+		fixed[shard->shard] = true;
+	load_order_followers(a->engine, service, fixed, a->work_limit, &ret->arena, &found);
 	VEC_EACH(order, &found.shards)
 		suggest_order(a->model, order, ret);
-	vec_sort(&ret->shards, by_number);
+	vec_sort(&ret->shards, bisect_compare);
 	ret->overloaded = found.overloaded;
 	ret->load = found.load;
 	ret->tried_failures = found.tried;
@@ -81,13 +81,15 @@ void suggest_leaders(struct analysis *a, uint32_t service, struct suggestions *r
 
 		ret->unpriced &= !priced;
 		ret->requires_shared |= priced && requires_shared_domains(sv);
-		for (uint32_t g = sv->first_shard; g < end && !work_spend(a->work_limit, 1); g++) {
+		for (uint32_t shard = sv->first_shard; shard < end && !work_spend(a->work_limit, 1);
+		     shard++) {
 			struct cheapest_leader found;
 
-			if (shard_semantics(a->model, g)->min_fragments > 1)
+			if (shard_semantics(a->model, shard)->min_fragments > 1)
 				ret->with_fragments = s < ret->with_fragments ? s : ret->with_fragments;
-			else if (priced && leader_prices_of(prices, g, &found) && has_cheaper_leader(&found))
-				suggest_swap(a->model, g, &found, ret);
+			else if (priced && leader_prices_of(prices, shard, &found) &&
+			         traffic_has_cheaper_leader(&found))
+				suggest_swap(a->model, shard, &found, ret);
 		}
 	}
 	leader_prices_free(prices);

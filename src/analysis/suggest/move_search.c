@@ -49,7 +49,7 @@ struct move_cost {
 
 struct move_search {
 	const struct move_question *q;
-	struct move_answer *ret;
+	struct move_result *ret;
 	const struct model *m;
 	/*
 	 * for the current pass: shows that a placement can't lead to a solution. It is certain with
@@ -66,7 +66,7 @@ struct move_search {
 	struct move_cost now, best; /* cost of the moves chosen so far, and of the best solution */
 	uint64_t nevaluated, limit; /* placements so far, and at which number the current pass ends */
 	uint32_t max_placements;
-	struct move_answer even;    /* from find_even_votes(), in case the search finds nothing */
+	struct move_result even;    /* from find_even_votes(), in case the search finds nothing */
 	uint32_t nmoved;            /* replicas moved so far */
 	VEC(domain_id) options; /* destinations to try for the replicas that are being placed */
 	struct arena arena;
@@ -166,7 +166,7 @@ static bool puts_data_on_witness(const struct destination_search *p, domain_id d
 		return false;
 	if (q->destinations->topology->witness_only[destination])
 		return true;
-	if (!q->destinations->replicas_inside[destination] || has_children(p->s->m, destination))
+	if (!q->destinations->replicas_inside[destination] || domain_has_children(p->s->m, destination))
 		return false;
 	for (uint16_t i = 0; i < p->s->n; i++)
 		if (q->places[i] == destination && !role_info[roles[i]].holds_data)
@@ -259,7 +259,7 @@ static bool is_taken(const struct move_search *s, domain_id d)
 {
 	const struct destinations *h = s->q->destinations;
 
-	if (!has_children(s->m, d))
+	if (!domain_has_children(s->m, d))
 		return h->replicas_inside[d] > h->replicas_leaving[d];
 	for (uint16_t i = 0; i < s->n; i++)
 		if (s->at[i] == d)
@@ -287,7 +287,7 @@ static void try_inside(struct destination_search *p, domain_id around, domain_id
 		if (all[child].level != p->level || s->q->destinations->excluded[child])
 			continue;
 		const bool taken = is_taken(s, child);
-		if (!taken || has_children(s->m, child))
+		if (!taken || domain_has_children(s->m, child))
 			try_destination(p, child, taken);
 	}
 }
@@ -450,7 +450,7 @@ static void fall_back_on_even_votes(struct move_search *s)
 	s->ret->proven = false;
 }
 
-void find_moves(const struct move_question *q, struct move_answer *ret)
+void find_moves(const struct move_question *q, struct move_result *ret)
 {
 	struct move_search s = {.q = q,
 	                        .ret = ret,

@@ -79,19 +79,20 @@ static bool has_replica_above(const struct shard_problem *p, uint8_t level)
 }
 
 /* Sets `ret` if there are too many replicas for the domains, or too few domains or replicas. */
-static void check_spread(const struct shard_problem *p, const struct spread_goal *goal,
-                         struct shortage *ret)
+static void check_spread(const struct shard_problem *p,
+                         const struct spread_requirement *requirement, struct shortage *ret)
 {
-	uint32_t all = 0, domains = count_usable_domains(p, goal->level);
+	uint32_t all = 0, domains = count_usable_domains(p, requirement->level);
 
 	for (uint16_t i = 0; i < p->n; i++)
 		all += p->roles[i] != ROLE_BACKUP;
-	if (goal->kind == SPREAD_EVEN || has_replica_above(p, goal->level) ||
-	    (goal->kind == SPREAD_AT_MOST ? all <= domains * goal->count :
-	                                    all >= goal->count && domains >= goal->count))
+	if (requirement->kind == SPREAD_EVEN || has_replica_above(p, requirement->level) ||
+	    (requirement->kind == SPREAD_AT_MOST ?
+	         all <= domains * requirement->count :
+	         all >= requirement->count && domains >= requirement->count))
 		return;
 	*ret = (struct shortage){
-		.found = true, .level = goal->level, .domains = domains, .fullest = 1, .total = all,
+		.found = true, .level = requirement->level, .domains = domains, .fullest = 1, .total = all,
 		.in_fullest = domains ? (all + domains - 1) / domains : all};
 }
 
@@ -105,7 +106,7 @@ struct voter { uint32_t kind; uint16_t replica; };
 /* Sets of failed voters, to find out whether each of them violates a requirement. */
 struct voter_sets {
 	struct placement_checker *checker;
-	const struct survive_goal *goal;
+	const struct survive_requirement *requirement;
 	VEC(struct voter) voters; /* by kind */
 	uint8_t *failures;        /* [replica] */
 	uint32_t sets;
@@ -129,13 +130,13 @@ static void list_voters(struct voter_sets *v)
 	vec_sort(&v->voters, compare_voters);
 }
 
-static bool violates_goal(struct voter_sets *v)
+static bool violates_requirement(struct voter_sets *v)
 {
 	const struct outcome o = outcome_without(v->checker, v->failures);
 
 	v->sets++;
 	for (v->target = 0; v->target < TARGETS; v->target++)
-		if (v->goal->targets[v->target] &&
+		if (v->requirement->targets[v->target] &&
 		    !target_is_met(v->target, &o, v->checker->service->may_lose))
 			return true;
 	return false;
@@ -161,7 +162,7 @@ static void fail_first(struct voter_sets *v, size_t first, size_t end, size_t co
 static bool always_violates(struct voter_sets *v, size_t first, size_t additional)
 {
 	if (!additional)
-		return v->sets <= MAX_SETS && violates_goal(v);
+		return v->sets <= MAX_SETS && violates_requirement(v);
 	const size_t end = end_of_kind(v, first), others = v->voters.len - end;
 	const size_t least = additional > others ? additional - others : 0;
 	const size_t most = additional < end - first ? additional : end - first;
@@ -185,13 +186,14 @@ static uint32_t votes_needed(const struct shard_problem *p, uint32_t votes)
 }
 
 /* Sets `ret` if the failure of any `found.in_fullest` voters violates the requirement. */
-static void check_voter_loss(const struct shard_problem *p, const struct survive_goal *goal,
-                             struct shortage found, struct shortage *ret)
+static void check_voter_loss(const struct shard_problem *p,
+                             const struct survive_requirement *requirement, struct shortage found,
+                             struct shortage *ret)
 {
 	if (!found.in_fullest || !p->checker->monotone)
 		return;
 	CLEANUP(free_pointer) uint8_t *failures = xcalloc(p->n, sizeof(*failures));
-	struct voter_sets v = {.checker = p->checker, .goal = goal, .failures = failures};
+	struct voter_sets v = {.checker = p->checker, .requirement = requirement, .failures = failures};
 
 	list_voters(&v);
 	if (always_violates(&v, 0, found.in_fullest)) {
@@ -218,17 +220,17 @@ static uint32_t count_votes(const struct shard_problem *p)
  * If D domains hold v votes, the N fullest ones hold at least ceil(v N / D) votes. They hold at
  * least one each if there are enough votes.
  */
-static void check_level(const struct shard_problem *p, const struct survive_goal *goal,
-                        struct shortage *ret)
+static void check_level(const struct shard_problem *p,
+                        const struct survive_requirement *requirement, struct shortage *ret)
 {
-	const struct survive_term *term = &goal->steps[0].terms[0];
+	const struct survive_term *term = &requirement->steps[0].terms[0];
 	uint32_t votes = count_votes(p), domains = count_usable_domains(p, term->level);
 	uint32_t fullest = term->count < domains ? term->count : domains;
 	uint32_t in_fullest = domains ? (votes * fullest + domains - 1) / domains : 0;
 
 	if (in_fullest < fullest)
 		in_fullest = fullest < votes ? fullest : votes;
-	check_voter_loss(p, goal, (struct shortage){
+	check_voter_loss(p, requirement, (struct shortage){
 		.level = term->level, .domains = domains, .fullest = fullest, .total = votes,
 		.in_fullest = in_fullest}, ret);
 }
@@ -271,14 +273,14 @@ static bool needs_domain_for_each_replica(const struct shard_problem *p)
 			if (p->places[i] == p->places[k])
 				return false;
 	for (domain_id d = 1; d < m->ndomains; d++)
-		if (m->domains[d].level == p->level && has_children(m, d))
+		if (m->domains[d].level == p->level && domain_has_children(m, d))
 			return false;
 	return p->level;
 }
 
 /* If few open domains are outside a shared domain, it always holds too many votes. */
-static void check_shared(const struct shard_problem *p, const struct survive_goal *goal,
-                         struct shortage *ret)
+static void check_shared(const struct shard_problem *p,
+                         const struct survive_requirement *requirement, struct shortage *ret)
 {
 	uint32_t votes = count_votes(p), outside, shared;
 
@@ -287,31 +289,32 @@ static void check_shared(const struct shard_problem *p, const struct survive_goa
 		return;
 	shared = largest_shared(p, &outside);
 	if (outside < votes)
-		check_voter_loss(p, goal, (struct shortage){
+		check_voter_loss(p, requirement, (struct shortage){
 			.level = LEVEL_SHARED, .shared = shared, .domains = outside, .fullest = 1,
 			.total = votes, .in_fullest = votes - outside}, ret);
 }
 
-static void check_survive_goal(const struct shard_problem *p, const struct survive_goal *goal,
-                               struct shortage *ret)
+static void check_survive_requirement(const struct shard_problem *p,
+                                      const struct survive_requirement *requirement,
+                                      struct shortage *ret)
 {
-	uint8_t level = goal->steps[0].terms[0].level;
+	uint8_t level = requirement->steps[0].terms[0].level;
 
-	if (goal->nsteps > 1 || goal->steps[0].nterms > 1)
+	if (requirement->nsteps > 1 || requirement->steps[0].nterms > 1)
 		return;
 	if (level == LEVEL_SHARED)
-		check_shared(p, goal, ret);
+		check_shared(p, requirement, ret);
 	else if (!has_replica_above(p, level))
-		check_level(p, goal, ret);
+		check_level(p, requirement, ret);
 }
 
 bool find_shortage(const struct shard_problem *p, struct arena *arena, struct infeasibility *ret)
 {
 	const struct service *sv = p->service;
-	struct goal_list *g = &ret->goals;
+	struct requirement_list *g = &ret->requirements;
 
-	g->spread = arena_alloc(arena, sizeof(struct spread_goal *));
-	g->survive = arena_alloc(arena, sizeof(struct survive_goal *));
+	g->spread = arena_alloc(arena, sizeof(struct spread_requirement *));
+	g->survive = arena_alloc(arena, sizeof(struct survive_requirement *));
 	for (uint32_t i = 0; i < sv->nspread && !ret->shortage.found; i++) {
 		if (sv->spread[i].level != LEVEL_SHARED)
 			check_spread(p, &sv->spread[i], &ret->shortage);
@@ -319,7 +322,7 @@ bool find_shortage(const struct shard_problem *p, struct arena *arena, struct in
 		g->nspread = ret->shortage.found;
 	}
 	for (uint32_t i = 0; i < sv->nsurvive && !ret->shortage.found; i++) {
-		check_survive_goal(p, &sv->survive[i], &ret->shortage);
+		check_survive_requirement(p, &sv->survive[i], &ret->shortage);
 		g->survive[0] = &sv->survive[i];
 		g->nsurvive = ret->shortage.found;
 	}

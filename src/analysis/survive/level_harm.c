@@ -16,7 +16,7 @@ enum { SIMULATION_ALLOWANCE = 200000, CHEAP_SIMULATION = 2000 };
 
 static const struct level_harm no_harm = {.waits_for = NO_SERVICE, .place = NO_PLACE};
 
-static void add_requests(struct level_harm *harm, enum condition c, uint32_t waits_for)
+static void add_requests(struct level_harm *harm, enum health c, uint32_t waits_for)
 {
 	if (c <= harm->requests)
 		return;
@@ -26,21 +26,21 @@ static void add_requests(struct level_harm *harm, enum condition c, uint32_t wai
 
 static void add_outcome(struct level_harm *harm, const struct outcome *o, uint32_t waits_for)
 {
-	trouble_set troubles = troubles_of(o) & ~RESERVE_TROUBLES;
+	shard_flags flags = shard_flags_of(o) & ~RESERVE_FLAGS;
 
 	if (waits_for != NO_SERVICE)
-		troubles |= TROUBLE_WAITS;
-	add_requests(harm, condition_of_requests(troubles), waits_for);
-	harm->data = worse_condition(harm->data, condition_of_data(troubles));
+		flags |= SHARD_WAITS;
+	add_requests(harm, health_of_requests(flags), waits_for);
+	harm->data = health_worse(harm->data, health_of_data(flags));
 	harm->rpo = duration_max(harm->rpo, o->rpo);
-	if (is_yes_or_partial(o->writes))
+	if (availability_serves(o->writes))
 		harm->pause = duration_max(harm->pause, o->rto);
 }
 
 /* Returns whether the last failure has added to the worst kind of harm so far. */
 static bool has_grown(const struct level_harm *before, const struct level_harm *now)
 {
-	if (now->data == CONDITION_DATA_LOST)
+	if (now->data == HEALTH_DATA_LOST)
 		return before->data != now->data;
 	if (now->requests)
 		return before->requests != now->requests;
@@ -99,25 +99,27 @@ static void add_harm_of_needs(struct analysis *a, uint32_t service, uint8_t leve
 {
 	const struct service *sv = &a->model->services[service];
 	CLEANUP(arena_release) struct arena arena = {0};
-	struct level_goal any;
-	const struct survive_goal *goal = survive_any(&any, 1, level);
+	struct level_requirement any;
+	const struct survive_requirement *requirement = survive_any(&any, 1, level);
 	struct need_failure stop;
-	struct longest pause;
+	struct longest_time pause;
 	const struct level_harm before = *ret;
 	bool is_undecided = false;
 
-	ret->is_incomplete = analysis_needs_simulation(a, service, goal) || first_storage(a->model, sv);
+	ret->is_incomplete = analysis_needs_simulation(a, service, requirement) ||
+	                     service_first_storage(a->model, sv);
 	if (ret->is_incomplete || !sv->nneeds)
 		return;
-	analysis_find_need_failure(a, service, TARGET_WRITES, goal, &arena, &stop);
+	analysis_find_need_failure(a, service, TARGET_WRITES, requirement, &arena, &stop);
 	if (stop.found) {
-		add_requests(ret, stop.needed == NO_SERVICE ? CONDITION_DOWN : CONDITION_WAITS,
+		add_requests(ret, stop.needed == NO_SERVICE ? HEALTH_DOWN : HEALTH_WAITS,
 		             stop.needed);
 		if (has_grown(&before, ret) && stop.nfailed)
 			ret->place = *stop.failed;
 		return;
 	}
-	const bool knows_pause = find_passed_pause(a, service, goal, &arena, &pause, &is_undecided);
+	const bool knows_pause = find_passed_pause(a, service, requirement, &arena, &pause,
+	                                           &is_undecided);
 
 	ret->pause = duration_max(ret->pause, pause.time);
 	if (has_grown(&before, ret) && pause.by.nfailed)
@@ -148,10 +150,10 @@ static void add_shard(struct level_harm *harm, const struct state *s, const stru
 {
 	const struct outcome o = *state_outcome(s, shard);
 
-	if (is_running(&o) || !sv->nneeds)
+	if (outcome_is_running(&o) || !sv->nneeds)
 		add_outcome(harm, &o, NO_SERVICE);
-	else if (table_find_or_add(seen, situation_key(s, sv, shard), shard) == shard)
-		add_outcome(harm, &o, situation_of_shard(s, shard).waits_for);
+	else if (table_find_or_add(seen, snapshot_key(s, sv, shard), shard) == shard)
+		add_outcome(harm, &o, snapshot_of_shard(s, shard).waits_for);
 }
 
 /* What is wrong with the shards that a failure doesn't affect. */
@@ -228,7 +230,7 @@ static void search_level(struct analysis *a, uint32_t service, uint8_t level,
 		add_harm_of_needs(a, service, level, ret);
 }
 
-void find_level_harms(struct harm_search *search, uint32_t service, const uint8_t *levels,
+void level_harms_find(struct harm_search *search, uint32_t service, const uint8_t *levels,
                       size_t nlevels, struct level_harm *ret)
 {
 	struct analysis *a = search->a;

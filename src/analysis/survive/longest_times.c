@@ -3,16 +3,16 @@
 #include "analysis/survive/needs.h"
 #include "analysis/survive/survive_p.h"
 
-struct longest_query { struct arena *arena; struct longest *rpo, *rto; };
+struct longest_query { struct arena *arena; struct longest_time *rpo, *rto; };
 
-static void record_longest(struct failure_sequence *q, struct longest *l, uint32_t shard,
+static void record_longest(struct failure_sequence *q, struct longest_time *l, uint32_t shard,
                            duration seen, const struct outcome *o)
 {
 	const struct longest_query *query = q->context;
 
 	if (duration_max(l->time, seen) == l->time)
 		return;
-	*l = (struct longest){.time = seen, .shard = shard, .outcome = *o};
+	*l = (struct longest_time){.time = seen, .shard = shard, .outcome = *o};
 	copy_failed_places(q, query->arena, &l->by);
 }
 
@@ -22,24 +22,24 @@ static bool record_all_times(struct failure_sequence *q)
 	const struct longest_query *query = q->context;
 	const struct service *sv = &q->a->model->services[q->service];
 
-	for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++) {
-		const struct placement_class *f = placement_class_of(q->a, g);
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
+		const struct placement_class *f = placement_class_of(q->a, shard);
 
 		q->evaluated += f->n;
-		if (placement_class_is_exempt(f, q->goal))
+		if (placement_class_is_exempt(f, q->requirement))
 			continue;
-		const struct outcome *o = state_outcome(q->state, g);
+		const struct outcome *o = state_outcome(q->state, shard);
 		if (placement_class_holds(f, TARGET_DATA))
-			record_longest(q, query->rpo, g, o->rpo_if_moved, o);
+			record_longest(q, query->rpo, shard, o->rpo_if_moved, o);
 		if (placement_class_holds(f, TARGET_WRITES))
-			record_longest(q, query->rto, g, o->rto, o);
+			record_longest(q, query->rto, shard, o->rto, o);
 	}
 	return false;
 }
 
 static void record_later_time(struct failure_sequence *q, const struct later_failures *later,
-                              uint32_t class, enum target target, struct longest *l, duration seen,
-                              const struct counterexample *by)
+                              uint32_t class, enum target target, struct longest_time *l,
+                              duration seen, const struct counterexample *by)
 {
 	uint32_t shard = seen ? first_that_held(q, later, class, target) : NO_SHARD;
 	size_t failed = q->failed.len;
@@ -63,7 +63,7 @@ static bool record_later_times(struct failure_sequence *q)
 	CLASSES_EACH(i, later.analysis, q->service) {
 		struct survival s;
 
-		analysis_survive(later.analysis, i, &later.goal, &s);
+		analysis_survive(later.analysis, i, &later.requirement, &s);
 		q->gave_up |= s.undecided;
 		record_later_time(q, &later, i, TARGET_DATA, query->rpo, s.rpo, &s.rpo_by);
 		record_later_time(q, &later, i, TARGET_WRITES, query->rto, s.rto, &s.rto_by);
@@ -72,26 +72,28 @@ static bool record_later_times(struct failure_sequence *q)
 	return false;
 }
 
-bool analysis_longest_times(struct analysis *a, uint32_t service, const struct survive_goal *goal,
-                            struct arena *arena, struct longest *ret_rpo, struct longest *ret_rto)
+bool analysis_longest_times(struct analysis *a, uint32_t service,
+                            const struct survive_requirement *requirement, struct arena *arena,
+                            struct longest_time *ret_rpo, struct longest_time *ret_rto)
 {
 	struct longest_query query = {arena, ret_rpo, ret_rto};
 	/* with dependencies, pauses have to be simulated, too */
 	uint32_t nsimulated =
-		a->model->services[service].nneeds ? 0 : steps_until_repaired(a, service, goal);
+		a->model->services[service].nneeds ? 0 : steps_until_repaired(a, service, requirement);
 	struct failure_sequence q = {
-		.a = a, .service = service, .goal = goal, .nsimulated = nsimulated,
+		.a = a, .service = service, .requirement = requirement, .nsimulated = nsimulated,
 		.visit = nsimulated ? record_later_times : record_all_times, .context = &query};
 
-	*ret_rpo = *ret_rto = (struct longest){.shard = NO_SHARD};
+	*ret_rpo = *ret_rto = (struct longest_time){.shard = NO_SHARD};
 	simulate_sequence(&q);
 	return !q.gave_up;
 }
 
-bool analysis_simulate_times(struct analysis *a, uint32_t service, const struct survive_goal *goal,
-                             struct arena *arena, struct simulated_times *ret)
+bool analysis_simulate_times(struct analysis *a, uint32_t service,
+                             const struct survive_requirement *requirement, struct arena *arena,
+                             struct simulated_times *ret)
 {
-	bool must = analysis_needs_simulation(a, service, goal);
+	bool must = analysis_needs_simulation(a, service, requirement);
 	struct need_failure stop = {.found = must};
 
 	*ret = (struct simulated_times){.rpo.shard = NO_SHARD, .rto.shard = NO_SHARD};
@@ -99,39 +101,39 @@ bool analysis_simulate_times(struct analysis *a, uint32_t service, const struct 
 		return false;
 	/* if a dependency may stop the service, the service has to wait for its recovery */
 	if (!must)
-		analysis_find_need_failure(a, service, TARGET_WRITES, goal, arena, &stop);
+		analysis_find_need_failure(a, service, TARGET_WRITES, requirement, arena, &stop);
 	if (!stop.found && !stop.undecided &&
-	    find_passed_pause(a, service, goal, arena, &ret->rto, &ret->undecided))
+	    find_passed_pause(a, service, requirement, arena, &ret->rto, &ret->undecided))
 		return false;
-	ret->undecided = !analysis_longest_times(a, service, goal, arena, &ret->rpo, &ret->rto);
+	ret->undecided = !analysis_longest_times(a, service, requirement, arena, &ret->rpo, &ret->rto);
 	return must || !ret->undecided;
 }
 
 bool analysis_find_write_outage(struct analysis *a, uint32_t service,
-                                const struct survive_goal *goal, struct arena *arena,
+                                const struct survive_requirement *requirement, struct arena *arena,
                                 struct need_failure *ret)
 {
-	struct longest pause;
+	struct longest_time pause;
 	bool undecided;
 
-	if (analysis_needs_simulation(a, service, goal))
+	if (analysis_needs_simulation(a, service, requirement))
 		return false;
-	analysis_find_need_failure(a, service, TARGET_WRITES, goal, arena, ret);
+	analysis_find_need_failure(a, service, TARGET_WRITES, requirement, arena, ret);
 	if (ret->found)
 		return true;
-	bool found = find_passed_pause(a, service, goal, arena, &pause, &undecided);
+	bool found = find_passed_pause(a, service, requirement, arena, &pause, &undecided);
 	if (found && pause.shard != NO_SHARD)
 		*ret = pause.by;
 	return found;
 }
 
-bool analysis_longest_time(struct analysis *a, uint32_t service, const struct survive_goal *goal,
-                           bool rpo, duration *ret)
+bool analysis_longest_time(struct analysis *a, uint32_t service,
+                           const struct survive_requirement *requirement, bool rpo, duration *ret)
 {
 	CLEANUP(arena_release) struct arena arena = {0};
 	struct simulated_times simulated;
 	enum target target = rpo ? TARGET_DATA : TARGET_WRITES;
-	bool all = analysis_simulate_times(a, service, goal, &arena, &simulated);
+	bool all = analysis_simulate_times(a, service, requirement, &arena, &simulated);
 	bool known = !simulated.undecided;
 
 	*ret = rpo ? simulated.rpo.time : simulated.rto.time;
@@ -140,7 +142,7 @@ bool analysis_longest_time(struct analysis *a, uint32_t service, const struct su
 
 		if (all || !placement_class_holds(&a->classes.at[i], target))
 			continue;
-		analysis_survive(a, i, goal, &s);
+		analysis_survive(a, i, requirement, &s);
 		known &= !s.undecided;
 		*ret = duration_max(*ret, rpo ? s.rpo : s.rto);
 	}

@@ -29,11 +29,11 @@ static bool stops_shard(struct failure_search *h, uint8_t dependency_limits)
 {
 	const struct service *sv = &h->trial.a->model->services[h->service];
 
-	for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++) {
-		if ((h->min_replicas && shard_copies(h->trial.a->model, g) < h->min_replicas) ||
-		    !holds_at_start(h->trial.a, g, h->target))
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
+		if ((h->min_replicas && shard_copies(h->trial.a->model, shard) < h->min_replicas) ||
+		    !holds_at_start(h->trial.a, shard, h->target))
 			continue;
-		struct outcome o = trial_outcome(&h->trial, g, dependency_limits);
+		struct outcome o = trial_outcome(&h->trial, shard, dependency_limits);
 		if (!target_holds(h->target, &o))
 			return true;
 	}
@@ -104,18 +104,18 @@ static uint32_t first_unmet(struct failure_search *h)
 }
 
 void find_need_failure(struct analysis *a, uint32_t service, enum target target,
-                       const struct survive_goal *goal, struct arena *arena,
+                       const struct survive_requirement *requirement, struct arena *arena,
                        struct need_failure *ret)
 {
 	struct level_set levels = {{false}};
 	struct failure_search h = {.trial = {.a = a, .levels = &levels},
 	                           .service = service,
 	                           .target = target,
-	                           .min_replicas = goal->min_replicas,
+	                           .min_replicas = requirement->min_replicas,
 	                           .max_evaluated = search_allowance(a) / TRIAL_COST};
 
-	for (uint32_t i = 0; i < goal->steps[0].nterms; i++) {
-		struct survive_term term = goal->steps[0].terms[i];
+	for (uint32_t i = 0; i < requirement->steps[0].nterms; i++) {
+		struct survive_term term = requirement->steps[0].terms[i];
 		uint8_t level = level_index(term.level);
 
 		levels.has[level] |= term.count > 0;

@@ -21,7 +21,7 @@ enum target analysis_target_needed(const struct need *need, enum target target)
  * enum target.
  */
 static uint8_t surviving_targets(struct analysis *a, uint32_t needed,
-                                 const struct survive_goal *goal)
+                                 const struct survive_requirement *requirement)
 {
 	uint8_t of_all = UINT8_MAX, of_any = 0;
 	uint32_t at, end;
@@ -33,7 +33,7 @@ static uint8_t surviving_targets(struct analysis *a, uint32_t needed,
 		uint8_t holds = 0;
 		struct survival s;
 
-		analysis_survive(a, at, goal, &s);
+		analysis_survive(a, at, requirement, &s);
 		for (enum target t = 0; t < TARGETS && !s.undecided; t++)
 			holds |= (uint8_t)(s.holds[t] << t);
 		holds &= (uint8_t)~a->classes.at[at].broken;
@@ -43,26 +43,26 @@ static uint8_t surviving_targets(struct analysis *a, uint32_t needed,
 	return is_needed_whole(a, needed) ? of_all : of_any;
 }
 
-bool key_of_needed(uint32_t needed, const struct survive_goal *goal, uint64_t *ret)
+bool key_of_needed(uint32_t needed, const struct survive_requirement *requirement, uint64_t *ret)
 {
-	const struct survive_term *term = &goal->steps[0].terms[0];
+	const struct survive_term *term = &requirement->steps[0].terms[0];
 
 	*ret = hash_pair(needed, term->count) ^ (uint64_t)term->level << 24;
-	return goal->nsteps == 1 && goal->steps[0].nterms == 1 && !(term->count >> 24);
+	return requirement->nsteps == 1 && requirement->steps[0].nterms == 1 && !(term->count >> 24);
 }
 
 /* Caches results for failures of one level, as many services can have the same dependency. */
 static uint8_t known_surviving_targets(struct analysis *a, uint32_t needed,
-                                       const struct survive_goal *goal)
+                                       const struct survive_requirement *requirement)
 {
 	uint64_t key;
 
-	if (!key_of_needed(needed, goal, &key))
-		return surviving_targets(a, needed, goal);
+	if (!key_of_needed(needed, requirement, &key))
+		return surviving_targets(a, needed, requirement);
 	uint32_t at = table_first(&a->needed_survive, key);
 	if (at != TABLE_END)
 		return (uint8_t)table_value(&a->needed_survive, at);
-	uint8_t targets = surviving_targets(a, needed, goal);
+	uint8_t targets = surviving_targets(a, needed, requirement);
 	table_add(&a->needed_survive, key, targets);
 	return targets;
 }
@@ -82,26 +82,26 @@ struct need_walk {
  * not, keep what a target needs. Returns false as key_of_needed() does.
  */
 static bool key_of_strong_needs(const struct analysis *a, struct dependent d,
-                                const struct survive_goal *goal, uint64_t *ret)
+                                const struct survive_requirement *requirement, uint64_t *ret)
 {
-	return key_of_needed(d.service + (d.target + 1u) * a->model->nservices, goal, ret);
+	return key_of_needed(d.service + (d.target + 1u) * a->model->nservices, requirement, ret);
 }
 
 static bool has_strong_needs(const struct analysis *a, struct dependent d,
-                             const struct survive_goal *goal)
+                             const struct survive_requirement *requirement)
 {
 	uint64_t key;
 
-	return key_of_strong_needs(a, d, goal, &key) &&
+	return key_of_strong_needs(a, d, requirement, &key) &&
 	       table_first(&a->needed_survive, key) != TABLE_END;
 }
 
 static void note_strong_needs(struct analysis *a, struct dependent d,
-                              const struct survive_goal *goal)
+                              const struct survive_requirement *requirement)
 {
 	uint64_t key;
 
-	if (key_of_strong_needs(a, d, goal, &key))
+	if (key_of_strong_needs(a, d, requirement, &key))
 		table_find_or_add(&a->needed_survive, key, 0);
 }
 
@@ -122,12 +122,13 @@ static void reach_needs(struct need_walk *w, const struct model *m, struct depen
  * the target in question. Returns whether a visit has returned true, which ends it.
  */
 typedef bool weak_need_fn(struct analysis *a, struct dependent needed,
-                          const struct survive_goal *goal, void *context);
+                          const struct survive_requirement *requirement, void *context);
 
 static bool visit_weak_needs(struct analysis *a, uint32_t service, enum target target,
-                             const struct survive_goal *goal, weak_need_fn *visit, void *context)
+                             const struct survive_requirement *requirement, weak_need_fn *visit,
+                             void *context)
 {
-	struct survive_goal any_shard = *goal;
+	struct survive_requirement any_shard = *requirement;
 	struct need_walk w = {.index = {0}};
 	bool has_weak = false, has_ended = false;
 
@@ -141,28 +142,28 @@ static bool visit_weak_needs(struct analysis *a, uint32_t service, enum target t
 			has_weak = true;
 			has_ended = visit(a, d, &any_shard, context);
 		}
-		if (!has_strong_needs(a, d, goal))
+		if (!has_strong_needs(a, d, requirement))
 			reach_needs(&w, a->model, d);
 	}
 	for (size_t i = 0; i < w.reached.len && !has_weak; i++)
-		note_strong_needs(a, w.reached.at[i], goal);
+		note_strong_needs(a, w.reached.at[i], requirement);
 	vec_free(&w.reached);
 	table_release(&w.index);
 	return has_ended;
 }
 
 static bool accept_first(struct analysis *a, struct dependent needed,
-                         const struct survive_goal *goal, void *context)
+                         const struct survive_requirement *requirement, void *context)
 {
-	(void)a, (void)needed, (void)goal, (void)context;
+	(void)a, (void)needed, (void)requirement, (void)context;
 	return true;
 }
 
 bool needs_survive(struct analysis *a, uint32_t service, enum target target,
-                   const struct survive_goal *goal)
+                   const struct survive_requirement *requirement)
 {
 	return !a->partitioned && !needs_are_limited(a, service) &&
-	       !visit_weak_needs(a, service, target, goal, accept_first, NULL);
+	       !visit_weak_needs(a, service, target, requirement, accept_first, NULL);
 }
 
 /* ---- the failures that are known to break a dependency ---- */
@@ -186,7 +187,7 @@ static bool stops_dependent(struct failure_trial *t, const struct dependent *d)
 
 /* Tries the failures that break the first shard of a dependency. */
 static bool try_counterexample(struct analysis *a, struct dependent needed,
-                               const struct survive_goal *goal, void *dependent)
+                               const struct survive_requirement *requirement, void *dependent)
 {
 	const struct service *sv = &a->model->services[needed.service];
 	CLEANUP(failure_trial_release) struct failure_trial trial = {.a = a};
@@ -194,20 +195,20 @@ static bool try_counterexample(struct analysis *a, struct dependent needed,
 
 	if (!sv->nshards)
 		return false;
-	analysis_survive(a, analysis_class_of(a, sv->first_shard), goal, &s);
+	analysis_survive(a, analysis_class_of(a, sv->first_shard), requirement, &s);
 	if (s.holds[needed.target])
 		return false;
-	add_counterexample_places(a, sv->first_shard, &s.broken_by[needed.target], 0, &trial.failed);
+	counterexample_add_places(a, sv->first_shard, &s.broken_by[needed.target], 0, &trial.failed);
 	const bool stops = stops_dependent(&trial, dependent);
 	a->work += trial.evaluated * TRIAL_COST;
 	return stops;
 }
 
 bool is_stopped_with_a_need(struct analysis *a, uint32_t service, enum target target,
-                            const struct survive_goal *goal)
+                            const struct survive_requirement *requirement)
 {
 	struct dependent dependent = {service, target};
 
 	return !a->start && !must_simulate(a, service) && !needs_are_limited(a, service) &&
-	       visit_weak_needs(a, service, target, goal, try_counterexample, &dependent);
+	       visit_weak_needs(a, service, target, requirement, try_counterexample, &dependent);
 }

@@ -19,10 +19,10 @@ struct failure_query {
 static bool is_broken(struct failure_sequence *q, uint32_t shard, enum target target)
 {
 	const struct placement_class *f = placement_class_of(q->a, shard);
-	const duration may_lose = loss_within_goal(q->a->model, f->service, q->goal);
+	const duration may_lose = survive_accepts_loss(q->a->model, f->service, q->requirement);
 
 	q->evaluated += f->n;
-	return !placement_class_is_exempt(f, q->goal) &&
+	return !placement_class_is_exempt(f, q->requirement) &&
 	       placement_class_meets(q->a, f, target, may_lose) &&
 	       !target_is_met(target, state_outcome(q->state, shard), may_lose);
 }
@@ -42,8 +42,10 @@ static bool is_stopped_by(struct failure_sequence *q, uint32_t shard, enum targe
 	      (need->mode == NEED_READ_ONLY && target == TARGET_WRITES)))
 		return false;
 	q->evaluated += needed->nshards;
-	for (uint32_t g = needed->first_shard; g < needed->first_shard + needed->nshards; g++)
-		working += target_holds(analysis_target_needed(need, target), state_outcome(q->state, g));
+	for (uint32_t other = needed->first_shard; other < needed->first_shard + needed->nshards;
+	     other++)
+		working += target_holds(analysis_target_needed(need, target),
+		                        state_outcome(q->state, other));
 	return need->all ? working < needed->nshards : !working;
 }
 
@@ -54,12 +56,12 @@ static bool mark_stopped_needs(struct failure_sequence *q)
 {
 	const struct stopped_query *f = q->context;
 	const struct service *sv = &q->a->model->services[q->service];
-	uint32_t g = sv->first_shard, end = g + sv->nshards;
+	uint32_t shard = sv->first_shard, end = shard + sv->nshards;
 
-	while (g < end && !is_broken(q, g, f->target))
-		g++;
-	for (uint32_t i = 0; g < end && i < sv->nneeds; i++)
-		f->stopped[i] = f->stopped[i] || is_stopped_by(q, g, f->target, &sv->needs[i]);
+	while (shard < end && !is_broken(q, shard, f->target))
+		shard++;
+	for (uint32_t i = 0; shard < end && i < sv->nneeds; i++)
+		f->stopped[i] = f->stopped[i] || is_stopped_by(q, shard, f->target, &sv->needs[i]);
 	for (uint32_t i = 0; i < sv->nneeds; i++)
 		if (!f->stopped[i])
 			return false;
@@ -67,12 +69,15 @@ static bool mark_stopped_needs(struct failure_sequence *q)
 }
 
 void analysis_find_stopped_needs(struct analysis *a, uint32_t service, enum target target,
-                                 const struct survive_goal *goal, bool *ret)
+                                 const struct survive_requirement *requirement, bool *ret)
 {
 	struct stopped_query query = {target, ret};
 
-	simulate_sequence(&(struct failure_sequence){
-		.a = a, .service = service, .goal = goal, .visit = mark_stopped_needs, .context = &query});
+	simulate_sequence(&(struct failure_sequence){.a = a,
+	                                             .service = service,
+	                                             .requirement = requirement,
+	                                             .visit = mark_stopped_needs,
+	                                             .context = &query});
 }
 
 /* Looks for a shard that the failures broke, by an unmet dependency or by any cause. */
@@ -81,18 +86,18 @@ static bool find_broken_shard(struct failure_sequence *q)
 	const struct failure_query *f = q->context;
 	const struct service *sv = &q->a->model->services[q->service];
 
-	for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++) {
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
 		struct shard_why why = {.unmet = {.service = NO_SERVICE}};
 
-		if (!is_broken(q, g, f->target))
+		if (!is_broken(q, shard, f->target))
 			continue;
 		if (!f->any_cause)
-			state_why(q->state, g, &why);
+			state_why(q->state, shard, &why);
 		if (!f->any_cause && (why.unmet.service == NO_SERVICE || why.unmet.met))
 			continue;
 		*f->ret = (struct need_failure){.found = true, .needed = why.unmet.service};
 		ARRAY_EACH(need, sv->needs, f->any_cause ? sv->nneeds : 0)
-			if (!f->ret->stopped && is_stopped_by(q, g, f->target, need))
+			if (!f->ret->stopped && is_stopped_by(q, shard, f->target, need))
 				f->ret->stopped = need;
 		copy_failed_places(q, f->arena, f->ret);
 		return true;
@@ -108,7 +113,7 @@ static bool find_own_failure(struct failure_sequence *q, const struct later_fail
 	CLASSES_EACH(i, later->analysis, q->service) {
 		struct survival s;
 
-		analysis_survive(later->analysis, i, &later->goal, &s);
+		analysis_survive(later->analysis, i, &later->requirement, &s);
 		q->gave_up |= s.undecided;
 		for (enum target t = 0; t < TARGETS; t++)
 			f->broken |= (uint8_t)(!s.holds[t] << t);
@@ -129,7 +134,8 @@ static bool find_later_need_failure(struct failure_sequence *q, const struct lat
 	const struct failure_query *f = q->context;
 	struct need_failure by;
 
-	analysis_find_need_failure(later->analysis, q->service, f->target, &later->goal, f->arena, &by);
+	analysis_find_need_failure(later->analysis, q->service, f->target, &later->requirement,
+	                           f->arena, &by);
 	q->gave_up |= by.undecided;
 	if (!by.found)
 		return false;
@@ -152,7 +158,7 @@ static bool find_later_failure(struct failure_sequence *q)
 	later_begin(q, &later);
 	bool found = find_own_failure(q, &later) &&
 	             (f->target != TARGET_READS ||
-	              !analysis_reads_continue(later.analysis, q->service, &later.goal));
+	              !analysis_reads_continue(later.analysis, q->service, &later.requirement));
 	q->failed.len = failed;
 	if (!found && q->a->model->services[q->service].nneeds)
 		found = find_later_need_failure(q, &later);
@@ -160,55 +166,57 @@ static bool find_later_failure(struct failure_sequence *q)
 	return found;
 }
 
-void find_failure_of_goal(struct analysis *a, uint32_t service, enum target target,
-                          const struct survive_goal *goal, bool any_cause, struct arena *arena,
-                          struct need_failure *ret)
+void find_failure_of_requirement(struct analysis *a, uint32_t service, enum target target,
+                                 const struct survive_requirement *requirement, bool any_cause,
+                                 struct arena *arena, struct need_failure *ret)
 {
-	uint32_t nsimulated = any_cause ? steps_until_repaired(a, service, goal) : 0;
+	uint32_t nsimulated = any_cause ? steps_until_repaired(a, service, requirement) : 0;
 	struct failure_query query = {target, 0, any_cause, arena, ret};
 	struct failure_sequence q = {.a = a,
 	                     .service = service,
-	                     .goal = goal,
+	                     .requirement = requirement,
 	                     .nsimulated = nsimulated,
 	                     .visit = nsimulated ? find_later_failure : find_broken_shard,
 	                     .context = &query};
 
 	*ret = (struct need_failure){.needed = NO_SERVICE};
-	if (!any_cause && needs_survive(a, service, target, goal))
+	if (!any_cause && needs_survive(a, service, target, requirement))
 		return;
-	if (any_cause && a->last.steps == goal->steps && a->last.service == service &&
-	    a->last.min_replicas == goal->min_replicas && a->last.kept >> target & 1) {
+	if (any_cause && a->last.steps == requirement->steps && a->last.service == service &&
+	    a->last.min_replicas == requirement->min_replicas && a->last.kept >> target & 1) {
 		ret->undecided = a->last.gave_up;
 		return;
 	}
-	if (!any_cause && goal->nsteps == 1 && failures_only_harm(a, service)) {
-		find_need_failure(a, service, target, goal, arena, ret);
+	if (!any_cause && requirement->nsteps == 1 && failures_only_harm(a, service)) {
+		find_need_failure(a, service, target, requirement, arena, ret);
 	} else if (!simulate_sequence(&q)) {
 		*ret = (struct need_failure){.needed = NO_SERVICE, .undecided = q.gave_up};
 		if (nsimulated && !a->model->services[service].nneeds)
-			a->last = (struct last_search){goal->steps, service, goal->min_replicas,
+			a->last = (struct last_search){requirement->steps, service, requirement->min_replicas,
 			                               (uint8_t)~query.broken, q.gave_up};
 	}
 }
 
 void analysis_find_need_failure(struct analysis *a, uint32_t service, enum target target,
-                                const struct survive_goal *goal, struct arena *arena,
+                                const struct survive_requirement *requirement, struct arena *arena,
                                 struct need_failure *ret)
 {
 	const bool in_storage =
-		target == TARGET_DATA && first_storage(a->model, &a->model->services[service]);
+		target == TARGET_DATA && service_first_storage(a->model, &a->model->services[service]);
 
-	find_failure_of_goal(a, service, target, goal,
-	                     in_storage || analysis_needs_simulation(a, service, goal), arena, ret);
+	find_failure_of_requirement(a, service, target, requirement,
+	                            in_storage || analysis_needs_simulation(a, service, requirement),
+	                            arena, ret);
 }
 
-bool analysis_reads_continue(struct analysis *a, uint32_t service, const struct survive_goal *goal)
+bool analysis_reads_continue(struct analysis *a, uint32_t service,
+                             const struct survive_requirement *requirement)
 {
 	CLEANUP(arena_release) struct arena arena = {0};
 	struct need_failure stops;
 
 	if (!a->model->services[service].nneeds || !service_may_recover(a, service))
 		return false;
-	find_failure_of_goal(a, service, TARGET_READS, goal, true, &arena, &stops);
+	find_failure_of_requirement(a, service, TARGET_READS, requirement, true, &arena, &stops);
 	return !stops.found && !stops.undecided;
 }

@@ -9,7 +9,7 @@
 #include "analysis/survive/survive_p.h"
 
 static struct needed_pause find_own_pause(struct analysis *a, uint32_t service,
-                                          const struct survive_goal *goal)
+                                          const struct survive_requirement *requirement)
 {
 	struct needed_pause longest = {.shard = NO_SHARD};
 
@@ -18,7 +18,7 @@ static struct needed_pause find_own_pause(struct analysis *a, uint32_t service,
 
 		if (longest.length == DURATION_NONE || work_ended(a->work_limit))
 			break;
-		analysis_survive(a, i, goal, &s);
+		analysis_survive(a, i, requirement, &s);
 		longest.undecided |= s.undecided;
 		if (duration_max(longest.length, s.pause) == longest.length)
 			continue;
@@ -31,15 +31,15 @@ static struct needed_pause find_own_pause(struct analysis *a, uint32_t service,
 
 /* Caches results for failures of one level, as many services can have the same dependency. */
 static struct needed_pause own_pause(struct analysis *a, uint32_t service,
-                                     const struct survive_goal *goal)
+                                     const struct survive_requirement *requirement)
 {
 	uint64_t key;
 
-	if (!key_of_needed(service, goal, &key))
-		return find_own_pause(a, service, goal);
+	if (!key_of_needed(service, requirement, &key))
+		return find_own_pause(a, service, requirement);
 	uint32_t i = table_find_or_add(&a->needed_pause_index, key, (uint32_t)a->needed_pauses.len);
 	if (i == a->needed_pauses.len)
-		vec_push(&a->needed_pauses, find_own_pause(a, service, goal));
+		vec_push(&a->needed_pauses, find_own_pause(a, service, requirement));
 	return a->needed_pauses.at[i];
 }
 
@@ -48,11 +48,12 @@ static struct needed_pause own_pause(struct analysis *a, uint32_t service,
  * false if the failures of the requirement have to be simulated for a dependency.
  */
 static bool find_longest_pause(struct analysis *a, uint32_t service,
-                               const struct survive_goal *goal, struct needed_pause *ret)
+                               const struct survive_requirement *requirement,
+                               struct needed_pause *ret)
 {
 	CLEANUP(free_pointer)
 	struct needed_pause *pauses = xmalloc((uint64_t)a->model->nservices * sizeof(*pauses));
-	struct survive_goal any_shard = *goal;
+	struct survive_requirement any_shard = *requirement;
 	CLEANUP(vec_release) service_list services = {0};
 	bool possible = true;
 
@@ -85,14 +86,14 @@ static bool find_longest_pause(struct analysis *a, uint32_t service,
 
 /* Copies the failed domains of all steps. */
 static void copy_failures(const struct analysis *a, const struct needed_pause *pause,
-                          const struct survive_goal *goal, struct arena *arena,
+                          const struct survive_requirement *requirement, struct arena *arena,
                           struct need_failure *ret)
 {
 	CLEANUP(vec_release) place_list failed = {0};
 	CLEANUP(vec_release) VEC(uint32_t) steps = {0};
 
-	for (uint32_t step = 0; step < goal->nsteps; step++) {
-		add_counterexample_places(a, pause->shard, &pause->by, (uint8_t)step, &failed);
+	for (uint32_t step = 0; step < requirement->nsteps; step++) {
+		counterexample_add_places(a, pause->shard, &pause->by, (uint8_t)step, &failed);
 		while (steps.len < failed.len)
 			vec_push(&steps, step);
 	}
@@ -125,25 +126,26 @@ static const struct outcome *outcome_after_steps(struct analysis *a, uint32_t sh
 	return evaluate_outcome(a->engine, s);
 }
 
-bool find_passed_pause(struct analysis *a, uint32_t service, const struct survive_goal *goal,
-                       struct arena *arena, struct longest *ret, bool *ret_undecided)
+bool find_passed_pause(struct analysis *a, uint32_t service,
+                       const struct survive_requirement *requirement, struct arena *arena,
+                       struct longest_time *ret, bool *ret_undecided)
 {
 	struct needed_pause pause;
 
-	*ret = (struct longest){.shard = NO_SHARD};
+	*ret = (struct longest_time){.shard = NO_SHARD};
 	if (evaluate_has_detector(&a->model->services[service]) ||
-	    !find_longest_pause(a, service, goal, &pause))
+	    !find_longest_pause(a, service, requirement, &pause))
 		return false;
 	*ret_undecided = pause.undecided;
 	if (!pause.length)
 		return true;
-	copy_failures(a, &pause, goal, arena, &ret->by);
+	copy_failures(a, &pause, requirement, arena, &ret->by);
 	CLASSES_EACH(i, a, service) {
 		const struct placement_class *f = &a->classes.at[i];
 		const struct outcome *o = outcome_after_steps(a, f->first_shard, &ret->by);
 
-		if (placement_class_is_exempt(f, goal) || !placement_class_holds(f, TARGET_WRITES) ||
-		    !is_yes_or_partial(o->writes))
+		if (placement_class_is_exempt(f, requirement) || !placement_class_holds(f, TARGET_WRITES) ||
+		    !availability_serves(o->writes))
 			continue;
 		const struct pause shared = {pause.length, model_service_of(a->model, pause.shard)};
 		ret->shard = f->first_shard;

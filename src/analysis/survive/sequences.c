@@ -8,31 +8,34 @@
 
 /* ---- requirements that need a simulation ---- */
 
-bool requires_shared(const struct survive_goal *goal)
+bool requires_shared(const struct survive_requirement *requirement)
 {
-	SURVIVE_TERMS_EACH(term, goal)
+	SURVIVE_TERMS_EACH(term, requirement)
 		if (term->level == LEVEL_SHARED)
 			return true;
 	return false;
 }
 
-bool goal_needs_simulation(const struct analysis *a, const struct survive_goal *goal,
-                           bool fails_with_children)
+bool requirement_needs_simulation(const struct analysis *a,
+                                  const struct survive_requirement *requirement,
+                                  bool fails_with_children)
 {
-	bool simple = goal->nsteps == 1 && goal->steps[0].nterms == 1, shared = requires_shared(goal);
+	bool simple = requirement->nsteps == 1 && requirement->steps[0].nterms == 1,
+		 shared = requires_shared(requirement);
 
-	return goal->repairs || (a->has_networks && shared) ||
+	return requirement->repairs || (a->has_networks && shared) ||
 	       ((shared || !simple) && fails_with_children);
 }
 
 bool analysis_needs_simulation(const struct analysis *a, uint32_t service,
-                               const struct survive_goal *goal)
+                               const struct survive_requirement *requirement)
 {
 	bool fails_with_children = false;
 
 	CLASSES_EACH(i, a, service)
 		fails_with_children |= a->classes.at[i].closing != NULL;
-	return a->must_simulate[service] || goal_needs_simulation(a, goal, fails_with_children);
+	return a->must_simulate[service] ||
+	       requirement_needs_simulation(a, requirement, fails_with_children);
 }
 
 /* ---- all combinations of failures that a requirement describes ---- */
@@ -70,7 +73,7 @@ static void begin_with_dependencies(struct failure_sequence *q)
 		            m->first_replica[sv->first_shard];
 	}
 	/* a partition has an effect on the counts of all services */
-	if (q->a->partitioned || (q->a->has_networks && requires_shared(q->goal)))
+	if (q->a->partitioned || (q->a->has_networks && requires_shared(q->requirement)))
 		q->step_cost = q->a->step_cost;
 	else
 		q->step_cost = cost_of_step(replicas, n > 1 ? n : 0);
@@ -103,9 +106,9 @@ static uint32_t failures_in_step(struct failure_sequence *q, const struct surviv
 /* Services that are always simulated have no placement classes to say which failures are alike. */
 static void begin_symmetry(struct failure_sequence *q)
 {
-	const struct survive_step *first = q->goal->steps;
+	const struct survive_step *first = q->requirement->steps;
 
-	if (!q->a->must_simulate[q->service] || q->goal->repairs || q->goal->nsteps > 1 ||
+	if (!q->a->must_simulate[q->service] || q->requirement->repairs || q->requirement->nsteps > 1 ||
 	    first->nterms != 1)
 		return;
 	if (first->terms->count > 1 || q->candidates.len > MANY_CANDIDATES)
@@ -144,7 +147,7 @@ static bool choose_term(struct failure_sequence *q, uint32_t step, uint32_t term
 static bool choose_places(struct failure_sequence *q, uint32_t step, uint32_t term, size_t from,
                           uint32_t left)
 {
-	uint8_t level = q->goal->steps[step].terms[term].level;
+	uint8_t level = q->requirement->steps[step].terms[term].level;
 	bool ended = false;
 
 	q->gave_up |= q->step.len > MAX_STEP_FAILURES;
@@ -184,9 +187,9 @@ static bool apply_step(struct failure_sequence *q, uint32_t step)
 
 static bool choose_term(struct failure_sequence *q, uint32_t step, uint32_t term)
 {
-	const struct survive_step *s = &q->goal->steps[step];
+	const struct survive_step *s = &q->requirement->steps[step];
 
-	if (is_repair_step(s))
+	if (survive_step_is_repair(s))
 		vec_push(&q->step, action_on(VERB_REPAIR, NO_PLACE, NO_PLACE));
 	return term == s->nterms ? apply_step(q, step) :
 	                           choose_places(q, step, term, 0, failures_in_step(q, s, term));
@@ -207,12 +210,12 @@ static uint64_t find_limit(const struct analysis *a)
 
 bool simulate_sequence(struct failure_sequence *q)
 {
-	assert(q->goal->nsteps > 0);
+	assert(q->requirement->nsteps > 0);
 	q->state = q->a->scratch ? q->a->scratch : state_at_start(q->a);
 	q->a->scratch = NULL;
 	q->max_evaluated = find_limit(q->a);
-	q->nsimulated = q->nsimulated ? q->nsimulated : q->goal->nsteps;
-	if (q->goal->repairs)
+	q->nsimulated = q->nsimulated ? q->nsimulated : q->requirement->nsteps;
+	if (q->requirement->repairs)
 		begin_with_all_services(q);
 	else
 		begin_with_dependencies(q);
@@ -248,7 +251,7 @@ void copy_failed_places(const struct failure_sequence *q, struct arena *arena,
 	ret->failed = arena_alloc(arena, q->failed.len * sizeof(*ret->failed) + 1);
 	ret->failed_in_step = arena_alloc(arena, q->failed.len * sizeof(*ret->failed_in_step) + 1);
 	ret->nfailed = 0;
-	ret->goal = q->goal;
+	ret->requirement = q->requirement;
 	for (size_t i = 0; i < q->failed.len; i++) {
 		if (failed_before(q, i))
 			continue;
@@ -260,14 +263,14 @@ void copy_failed_places(const struct failure_sequence *q, struct arena *arena,
 /* ---- failures after the last repair ---- */
 
 uint32_t steps_until_repaired(const struct analysis *a, uint32_t service,
-                              const struct survive_goal *goal)
+                              const struct survive_requirement *requirement)
 {
-	uint32_t n = goal->nsteps;
+	uint32_t n = requirement->nsteps;
 
-	while (n && !is_repair_step(&goal->steps[n - 1]))
+	while (n && !survive_step_is_repair(&requirement->steps[n - 1]))
 		n--;
-	return n < goal->nsteps && !a->must_simulate[service] && !a->has_inner &&
-	       !(a->has_networks && requires_shared(goal)) ? n : 0;
+	return n < requirement->nsteps && !a->must_simulate[service] && !a->has_inner &&
+	       !(a->has_networks && requires_shared(requirement)) ? n : 0;
 }
 
 void later_begin(struct failure_sequence *q, struct later_failures *ret)
@@ -275,12 +278,12 @@ void later_begin(struct failure_sequence *q, struct later_failures *ret)
 	ret->analysis = analysis_after(q->state);
 	ret->analysis->work_limit = q->a->work_limit;
 	ret->analysis->work = q->a->work;
-	ret->goal = *q->goal;
-	ret->goal.steps += q->nsimulated;
-	ret->goal.nsteps -= q->nsimulated;
-	ret->goal.repairs = false;
+	ret->requirement = *q->requirement;
+	ret->requirement.steps += q->nsimulated;
+	ret->requirement.nsteps -= q->nsimulated;
+	ret->requirement.repairs = false;
 	for (enum target t = 0; t < TARGETS; t++)
-		ret->goal.targets[t] = true;
+		ret->requirement.targets[t] = true;
 	q->evaluated += ret->analysis->model->nreplicas / TRIAL_COST;
 }
 
@@ -295,9 +298,9 @@ void add_later_failures(struct failure_sequence *q, const struct later_failures 
 {
 	CLEANUP(vec_release) place_list places = {0};
 
-	for (uint32_t step = 0; step < later->goal.nsteps; step++) {
+	for (uint32_t step = 0; step < later->requirement.nsteps; step++) {
 		vec_clear(&places);
-		add_counterexample_places(later->analysis, shard, by, (uint8_t)step, &places);
+		counterexample_add_places(later->analysis, shard, by, (uint8_t)step, &places);
 		VEC_EACH(p, &places)
 			vec_push(&q->failed, (struct step_failure){*p, q->nsimulated + step});
 	}
@@ -307,10 +310,11 @@ uint32_t first_that_held(const struct failure_sequence *q, const struct later_fa
                          uint32_t class, enum target target)
 {
 	const struct service *sv = &q->a->model->services[q->service];
-	uint32_t g = analysis_placement_class(later->analysis, class)->first_shard;
+	uint32_t shard = analysis_placement_class(later->analysis, class)->first_shard;
 
-	for (; g < sv->first_shard + sv->nshards; g++)
-		if (analysis_class_of(later->analysis, g) == class && holds_at_start(q->a, g, target))
-			return g;
+	for (; shard < sv->first_shard + sv->nshards; shard++)
+		if (analysis_class_of(later->analysis, shard) == class &&
+		    holds_at_start(q->a, shard, target))
+			return shard;
 	return NO_SHARD;
 }

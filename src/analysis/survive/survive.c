@@ -74,7 +74,7 @@ static void sort_equivalent_replicas(struct set_search *s)
 	for (unsigned level = 1; level <= MAX_LEVELS; level++)
 		if (named[level])
 			return;
-	if (!find_replica_kinds(s->a->engine, f->first_shard, f->start, kinds))
+	if (!shortcuts_replica_kinds(s->a->engine, f->first_shard, f->start, kinds))
 		return;
 	for (uint16_t kind = 0; kind < f->n; kind++) {
 		const uint16_t first = n;
@@ -373,18 +373,18 @@ static void prepare_step(struct set_search *s, const struct survive_step *from, 
 	}
 }
 
-static bool search_goal(struct set_search *s, const struct survive_goal *goal)
+static bool search_requirement(struct set_search *s, const struct survive_requirement *requirement)
 {
-	bool distinct = goal->nsteps > 1 || goal->steps[0].nterms > 1;
+	bool distinct = requirement->nsteps > 1 || requirement->steps[0].nterms > 1;
 
-	if (goal->nsteps > MAX_SEQUENCE) {
+	if (requirement->nsteps > MAX_SEQUENCE) {
 		s->gave_up = true;
 		return false;
 	}
-	s->nsteps = goal->nsteps;
-	s->steps = arena_alloc(&s->arena, goal->nsteps * sizeof(*s->steps));
-	for (uint32_t i = 0; i < goal->nsteps; i++)
-		prepare_step(s, &goal->steps[i], distinct, &s->steps[i]);
+	s->nsteps = requirement->nsteps;
+	s->steps = arena_alloc(&s->arena, requirement->nsteps * sizeof(*s->steps));
+	for (uint32_t i = 0; i < requirement->nsteps; i++)
+		prepare_step(s, &requirement->steps[i], distinct, &s->steps[i]);
 	return search_run(s);
 }
 
@@ -430,7 +430,7 @@ static void record_worst_time(struct set_search *s, duration seen, duration *wor
 }
 
 struct survival_search {
-	const struct survive_goal *goal;
+	const struct survive_requirement *requirement;
 	struct outcome start;
 	struct survival *ret;
 	duration may_lose;
@@ -440,8 +440,9 @@ static void record_unserved(struct set_search *s, enum target g, const struct ou
 {
 	struct survival_search *t = s->context;
 
-	t->ret->unserved[g] |= unserved_clients(g, o);
-	if (!t->ret->partial_by[g].found && target_holds(g, o) && loses_clients(g, &t->start, o))
+	t->ret->unserved[g] |= outcome_unserved_clients(g, o);
+	if (!t->ret->partial_by[g].found && target_holds(g, o) &&
+	    outcome_loses_clients(g, &t->start, o))
 		record_counterexample(s, &t->ret->partial_by[g]);
 }
 
@@ -450,7 +451,7 @@ static bool record_survival(struct set_search *s, const struct outcome *o)
 	struct survival_search *t = s->context;
 
 	for (enum target g = 0; g < TARGETS; g++) {
-		if (!t->goal->targets[g] || (g == TARGET_DATA && target_is_met(g, o, t->may_lose)))
+		if (!t->requirement->targets[g] || (g == TARGET_DATA && target_is_met(g, o, t->may_lose)))
 			continue;
 		record_unserved(s, g, o);
 		if (!t->ret->holds[g] || target_holds(g, o))
@@ -460,25 +461,25 @@ static bool record_survival(struct set_search *s, const struct outcome *o)
 	}
 	record_worst_time(s, o->rpo_if_moved, &t->ret->rpo, &t->ret->rpo_by);
 	record_worst_time(s, o->rto, &t->ret->rto, &t->ret->rto_by);
-	if (is_yes_or_partial(o->writes))
+	if (availability_serves(o->writes))
 		record_worst_time(s, o->rto, &t->ret->pause, &t->ret->pause_by);
 	return true;
 }
 
 void placement_class_survive(struct analysis *a, const struct placement_class *f,
-                             const struct survive_goal *goal, struct survival *ret)
+                             const struct survive_requirement *requirement, struct survival *ret)
 {
-	struct survival_search search = {goal, *evaluate_outcome(a->engine, f->start), ret,
-	                                 loss_within_goal(a->model, f->service, goal)};
+	struct survival_search search = {requirement, *evaluate_outcome(a->engine, f->start), ret,
+	                                 survive_accepts_loss(a->model, f->service, requirement)};
 	struct set_search s;
 
 	memset(ret, 0, sizeof(*ret));
 	for (enum target t = 0; t < TARGETS; t++)
 		ret->holds[t] = true;
-	if (placement_class_is_exempt(f, goal))
+	if (placement_class_is_exempt(f, requirement))
 		return;
 	search_begin(&s, a, f, record_survival, &search);
-	search_goal(&s, goal);
+	search_requirement(&s, requirement);
 	ret->undecided = s.gave_up;
 	search_end(&s);
 }
@@ -503,7 +504,7 @@ static void list_failed_places(const struct analysis *a, uint32_t shard, struct 
 				vec_push(ret, d);
 }
 
-void add_counterexample_places(const struct analysis *a, uint32_t shard,
+void counterexample_add_places(const struct analysis *a, uint32_t shard,
                                const struct counterexample *w, uint8_t step, place_list *ret)
 {
 	for (uint16_t i = 0; i < w->nunits; i++)
@@ -529,25 +530,27 @@ transition_id counterexample_transition(struct analysis *a, uint32_t shard,
 
 void survive_levels(const struct service *sv, struct level_set *ret)
 {
-	ARRAY_EACH(goal, sv->survive, sv->nsurvive)
-		SURVIVE_TERMS_EACH(term, goal)
+	ARRAY_EACH(requirement, sv->survive, sv->nsurvive)
+		SURVIVE_TERMS_EACH(term, requirement)
 			ret->has[level_index(term->level)] = true;
 }
 
-const struct survive_goal *survive_any(struct level_goal *g, uint32_t count, uint8_t level)
+const struct survive_requirement *survive_any(struct level_requirement *g, uint32_t count,
+                                              uint8_t level)
 {
 	g->term = (struct survive_term){count, level};
 	g->step = (struct survive_step){&g->term, 1};
-	g->goal = (struct survive_goal){
+	g->requirement = (struct survive_requirement){
 		.text = "", .targets = {true, true, true}, .steps = &g->step, .nsteps = 1};
-	return &g->goal;
+	return &g->requirement;
 }
 
-const struct survive_goal *require_any(struct level_goal *g, uint32_t count, uint8_t level)
+const struct survive_requirement *survive_require_any(struct level_requirement *g, uint32_t count,
+                                                      uint8_t level)
 {
 	survive_any(g, count, level);
-	g->goal.accepts_loss = true;
-	return &g->goal;
+	g->requirement.accepts_loss = true;
+	return &g->requirement;
 }
 
 bool placement_class_meets(const struct analysis *a, const struct placement_class *f, enum target t,
@@ -599,13 +602,14 @@ static bool record_broken_targets(struct set_search *s, const struct outcome *o)
 static void drop_unbreakable(struct analysis *a, const struct placement_class *f, uint8_t level,
                              struct tolerance_search *search)
 {
-	const bool fallback = may_recover(a->engine, f->start, RECOVERY_FALLBACK);
-	const bool standby = may_recover(a->engine, f->start, RECOVERY_STANDBY);
+	const bool fallback = shortcuts_shard_may_recover(a->engine, f->start, RECOVERY_FALLBACK);
+	const bool standby = shortcuts_shard_may_recover(a->engine, f->start, RECOVERY_STANDBY);
 	uint8_t lost[f->n];
 
 	memset(lost, 0, sizeof(lost));
 	for (uint16_t i = 0; i < f->n; i++) {
-		if (first_in_domain(f, level, i) != IN_NO_DOMAIN || placement_class_closing(f, level, i))
+		if (placement_class_first_in_domain(f, level, i) != IN_NO_DOMAIN ||
+		    placement_class_closing(f, level, i))
 			lost[i] = GONE_DOWN | GONE_LOST;
 	}
 	struct outcome o = outcome_after(a->engine, f->start, lost, LIMITS_AS_BEFORE);

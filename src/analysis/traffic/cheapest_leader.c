@@ -90,9 +90,9 @@ static bool needs_leader_outside(const struct service *sv)
 {
 	bool is_required = false;
 
-	ARRAY_EACH(goal, sv->survive, sv->nsurvive)
-		for (uint32_t i = 0; i < goal->nsteps && goal->targets[TARGET_DATA]; i++)
-			ARRAY_EACH(term, goal->steps[i].terms, goal->steps[i].nterms)
+	ARRAY_EACH(requirement, sv->survive, sv->nsurvive)
+		for (uint32_t i = 0; i < requirement->nsteps && requirement->targets[TARGET_DATA]; i++)
+			ARRAY_EACH(term, requirement->steps[i].terms, requirement->steps[i].nterms)
 				is_required |= term->level == LEVEL_SHARED;
 	return is_required && sv->sem.quorums.ack_rule == ACK_LEADER &&
 	       !(sv->rpo.set && sv->sem.lag != DURATION_NONE && sv->sem.lag <= sv->rpo.limit);

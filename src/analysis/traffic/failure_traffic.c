@@ -262,8 +262,9 @@ static void add_all_services(struct traffic_work *w)
 		bool simulated = is_simulated(w->a, sv);
 		uint32_t end = service_sets_traffic(sv) && !simulated ? sv->first_shard + sv->nshards : 0;
 
-		for (uint32_t g = sv->first_shard; g < end && !work_spend(w->a->work_limit, 1); g++)
-			add_losses(w, s, g);
+		for (uint32_t shard = sv->first_shard; shard < end && !work_spend(w->a->work_limit, 1);
+		     shard++)
+			add_losses(w, s, shard);
 		if (!simulated || w->state)
 			continue;
 		w->state = state_at_start(w->a);

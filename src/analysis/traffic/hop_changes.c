@@ -112,7 +112,8 @@ static void list_loss(struct traffic_work *w, struct loss_search *k, uint8_t lev
 	uint8_t fails[k->f->n];
 
 	for (uint16_t i = 0; i < k->f->n; i++) {
-		fails[i] = first_in_domain(k->f, level, i) == at ? GONE_DOWN | GONE_LOST : 0;
+		fails[i] = placement_class_first_in_domain(k->f, level, i) == at ? GONE_DOWN | GONE_LOST :
+		                                                                   0;
 		size += fails[i] != 0;
 	}
 	if (k->largest_loss[at] != NO_LOSS && k->all.at[k->largest_loss[at]].size == size)
@@ -143,7 +144,8 @@ static void list_losses(struct traffic_work *w, uint32_t class, struct losses *r
 	memset(largest_loss, 0xff, sizeof(largest_loss)); /* NO_LOSS */
 	for (uint8_t level = (uint8_t)w->m->nlevels; level; level--)
 		for (uint16_t i = 0; w->levels.has[level] && i < k.f->n; i++)
-			if (first_in_domain(k.f, level, i) == i && !work_spend(w->a->work_limit, k.f->n))
+			if (placement_class_first_in_domain(k.f, level, i) == i &&
+			    !work_spend(w->a->work_limit, k.f->n))
 				list_loss(w, &k, level, i);
 	ret->all = arena_alloc(&w->arena, (k.all.len + 1) * sizeof(*ret->all));
 	VEC_EACH(found, &k.all)

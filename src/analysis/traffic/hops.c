@@ -8,13 +8,13 @@
 
 uint16_t find_sending_replica(struct engine *e, transition_id s)
 {
-	struct answering a;
+	struct responders a;
 
-	find_answering_replicas(e, s, &a);
+	responders_find(e, s, &a);
 	if (a.has_leader)
 		return a.leader;
 	for (uint16_t i = 0; i < a.n; i++)
-		if (a.may[i] & ANSWERS_COORDINATES)
+		if (a.may[i] & RESPONDS_AS_COORDINATOR)
 			return i;
 	return NO_PEER;
 }
@@ -55,7 +55,8 @@ static uint8_t find_parted_level(const struct placement_class *f, uint32_t level
                                  uint16_t y)
 {
 	for (unsigned level = 1; level <= levels; level++)
-		if (first_in_domain(f, level, x) != first_in_domain(f, level, y))
+		if (placement_class_first_in_domain(f, level, x) !=
+		    placement_class_first_in_domain(f, level, y))
 			return (uint8_t)level;
 	return 0;
 }
@@ -71,14 +72,14 @@ static void relay_hops(const struct placement_class *f, uint8_t level, uint16_t 
 
 	memset(relay, 0xff, f->n * sizeof(*relay)); /* NO_PEER */
 	for (uint16_t i = 0; i < f->n; i++) {
-		uint16_t domain = first_in_domain(f, level, i);
+		uint16_t domain = placement_class_first_in_domain(f, level, i);
 
 		if (hops[i].kind == HOP_WRITES && domain != IN_NO_DOMAIN &&
-		    domain != first_in_domain(f, level, source) && relay[domain] == NO_PEER)
+		    domain != placement_class_first_in_domain(f, level, source) && relay[domain] == NO_PEER)
 			relay[domain] = i;
 	}
 	for (uint16_t i = 0; i < f->n; i++) {
-		uint16_t domain = first_in_domain(f, level, i);
+		uint16_t domain = placement_class_first_in_domain(f, level, i);
 		bool gets = hops[i].kind == HOP_WRITES || hops[i].kind == HOP_AWAY;
 
 		if (gets && domain != IN_NO_DOMAIN && relay[domain] != NO_PEER && relay[domain] != i)
@@ -96,7 +97,7 @@ void list_hops(struct engine *e, const struct placement_class *f, transition_id 
 	evaluate_why(e, f->first_shard, s, &why);
 	for (uint16_t i = 0; i < f->n; i++) {
 		enum hop_kind kind =
-			hop_kind_of(f->roles[i], replicas[i].live, is_yes_or_partial(why.outcome.writes));
+			hop_kind_of(f->roles[i], replicas[i].live, availability_serves(why.outcome.writes));
 		bool none = i == source || !sem->min_fragments /* stores nothing */ ||
 		            (source == NO_PEER && kind != HOP_AWAY);
 
@@ -126,7 +127,7 @@ double traffic_of_shard(struct engine *e, uint32_t shard, transition_id s)
 	evaluate_why(e, shard, s, &why);
 	for (uint32_t i = 0; i < why.nreplicas && source != NO_PEER; i++) {
 		enum hop_kind kind = hop_kind_of((enum role)shard_roles(m, shard)[i], replicas[i].live,
-		                                 is_yes_or_partial(why.outcome.writes));
+		                                 availability_serves(why.outcome.writes));
 
 		if (i != source)
 			sent += kind == HOP_WRITES ? p.writes : kind == HOP_BACKUP ? p.backup : 0;

@@ -1,4 +1,6 @@
-/* interpretations - replays steps under the readings of doubts about states and locations */
+/*
+ * interpretations - replays steps under the interpretations of unknowns about states and locations
+ */
 #include "analysis/unknowns/interpretations.h"
 
 #include <string.h>
@@ -22,8 +24,8 @@ static bool is_only_shard_in(const struct model *m, uint32_t shard, domain_id do
 {
 	if (count_replicas_in(m, shard, domain) < shard_size(m, shard))
 		return false;
-	for (uint32_t g = 0; g < m->nshards; g++)
-		if (g != shard && count_replicas_in(m, g, domain))
+	for (uint32_t other = 0; other < m->nshards; other++)
+		if (other != shard && count_replicas_in(m, other, domain))
 			return false;
 	return true;
 }
@@ -32,64 +34,65 @@ static bool is_only_shard_in(const struct model *m, uint32_t shard, domain_id do
  * Returns the shard of a service that others need, such as dedicated controllers, if the machines
  * of unknown location have all of it and nothing else. Otherwise, returns NO_SHARD.
  */
-static uint32_t find_unlocated_quorum(const struct model *m, const struct doubt *d)
+static uint32_t find_unlocated_quorum(const struct model *m, const struct unknown *u)
 {
-	if (d->reading != READING_LOCATION || d->is_listed || d->nmachines != 1)
+	if (u->interpretation != INTERPRET_LOCATION || u->is_listed || u->nmachines != 1)
 		return NO_SHARD;
 	ARRAY_EACH(sv, m->services, m->nservices)
 		ARRAY_EACH(need, sv->needs, sv->nneeds) {
 			const struct service *needed = &m->services[need->service];
 
-			if (needed->nshards == 1 && is_only_shard_in(m, needed->first_shard, *d->machines))
+			if (needed->nshards == 1 && is_only_shard_in(m, needed->first_shard, *u->machines))
 				return needed->first_shard;
 		}
 	return NO_SHARD;
 }
 
-static void begin_with_danger(struct reading *r, struct engine *stated, const doubt_list *doubts,
-                              enum reading_strength strength, const uint8_t *danger)
+static void begin_with_danger(struct interpreter *r, struct engine *stated,
+                              const unknown_list *unknowns, enum interpretation_strength strength,
+                              const uint8_t *danger)
 {
-	*r = (struct reading){.stated = engine_model(stated)};
-	VEC_EACH(d, doubts) {
-		vec_push(&r->doubts, *d);
-		vec_push(&r->quorums, find_unlocated_quorum(r->stated, *d));
+	*r = (struct interpreter){.stated = engine_model(stated)};
+	VEC_EACH(u, unknowns) {
+		vec_push(&r->unknowns, *u);
+		vec_push(&r->quorums, find_unlocated_quorum(r->stated, *u));
 	}
-	r->model = doubted_model(r->stated, doubts, strength);
-	VEC_EACH(d, doubts)
-		if ((*d)->reading == READING_PLACE)
-			place_at_worst(r->model, *d, danger);
+	r->model = interpreted_model(r->stated, unknowns, strength);
+	VEC_EACH(u, unknowns)
+		if ((*u)->interpretation == INTERPRET_PLACE)
+			place_at_worst(r->model, *u, danger);
 	r->engine = r->model ? engine_new(r->model) : stated;
 }
 
-void reading_begin(struct reading *r, struct engine *stated, const doubt_list *doubts,
-                   enum reading_strength strength)
+void interpreter_begin(struct interpreter *r, struct engine *stated, const unknown_list *unknowns,
+                       enum interpretation_strength strength)
 {
-	begin_with_danger(r, stated, doubts, strength, NULL);
+	begin_with_danger(r, stated, unknowns, strength, NULL);
 }
 
-bool has_unplaced_replicas(const doubt_list *doubts)
+bool unknowns_have_unplaced_replicas(const unknown_list *unknowns)
 {
-	VEC_EACH(d, doubts)
-		if ((*d)->reading == READING_PLACE)
+	VEC_EACH(u, unknowns)
+		if ((*u)->interpretation == INTERPRET_PLACE)
 			return true;
 	return false;
 }
 
-void reading_begin_for(struct reading *r, const struct state *s, const struct step *step,
-                       const doubt_list *doubts, enum reading_strength strength)
+void interpreter_begin_for(struct interpreter *r, const struct state *s, const struct step *step,
+                           const unknown_list *unknowns, enum interpretation_strength strength)
 {
 	CLEANUP(free_pointer) uint8_t *danger =
-		has_unplaced_replicas(doubts) ? find_danger(s, step) : NULL;
+		unknowns_have_unplaced_replicas(unknowns) ? find_danger(s, step) : NULL;
 
-	begin_with_danger(r, state_first_engine(s), doubts, strength, danger);
+	begin_with_danger(r, state_first_engine(s), unknowns, strength, danger);
 }
 
-void reading_end(struct reading *r)
+void interpreter_end(struct interpreter *r)
 {
 	if (r->model)
 		engine_free(r->engine);
 	model_free_members(r->model);
-	vec_free(&r->doubts);
+	vec_free(&r->unknowns);
 	vec_free(&r->quorums);
 }
 
@@ -108,19 +111,19 @@ static bool can_be_in(const struct model *m, domain_id machine, uint8_t level, p
 	if (level == LEVEL_SHARED)
 		return true;
 	domain_id known = m->domains[machine].parent;
-	while (known != ROOT && (m->domains[known].level >= level || is_unknown_domain(m, known)))
+	while (known != ROOT && (m->domains[known].level >= level || domain_is_unknown(m, known)))
 		known = m->domains[known].parent;
 	return domain_contains(m, known, p);
 }
 
-static void add_unlocated(const struct model *m, const struct doubt *d, const struct action *a,
+static void add_unlocated(const struct model *m, const struct unknown *u, const struct action *a,
                           read_actions *ret)
 {
 	/* machines in an isolated domain would still reach each other, which a step can't express */
 	enum verb verb = a->verb == VERB_ISOLATE ? VERB_DRAIN : a->verb;
 
-	ARRAY_EACH(machine, d->machines, d->nmachines)
-		if (can_be_in(m, *machine, d->level, a->place))
+	ARRAY_EACH(machine, u->machines, u->nmachines)
+		if (can_be_in(m, *machine, u->level, a->place))
 			vec_push(ret, action_on(verb, *machine, NO_PLACE));
 }
 
@@ -147,7 +150,7 @@ static bool step_names_place(const struct step *step, place_id p)
  * rest. Returns false, and adds nothing, if the step does more than take domains down.
  */
 static bool add_shares_of_quorum(const struct model *m, const struct state *stated,
-                                 const struct doubt *d, uint32_t shard, const struct step *step,
+                                 const struct unknown *u, uint32_t shard, const struct step *step,
                                  read_actions *ret)
 {
 	uint32_t n = shard_size(m, shard), domains = 0, taken = 0;
@@ -162,7 +165,7 @@ static bool add_shares_of_quorum(const struct model *m, const struct state *stat
 	bool takes_any = false;
 
 	for (domain_id p = 1; p < m->ndomains; p++) {
-		if (!can_be_in(m, *d->machines, d->level, p))
+		if (!can_be_in(m, *u->machines, u->level, p))
 			continue;
 		domains++;
 		takes_any |= step_names_place(step, p);
@@ -173,23 +176,23 @@ static bool add_shares_of_quorum(const struct model *m, const struct state *stat
 	return true;
 }
 
-struct step reading_of_step(const struct reading *r, const struct state *stated,
-                            const struct step *step, read_actions *ret)
+struct step interpreter_actions_for_step(const struct interpreter *r, const struct state *stated,
+                                         const struct step *step, read_actions *ret)
 {
 	vec_clear(ret);
 	ARRAY_EACH(a, step->actions, step->nactions)
 		vec_push(ret, *a);
-	VEC_EACH(d, &r->doubts) {
-		uint32_t quorum = r->quorums.at[d - r->doubts.at];
+	VEC_EACH(u, &r->unknowns) {
+		uint32_t quorum = r->quorums.at[u - r->unknowns.at];
 
-		if ((*d)->reading != READING_LOCATION)
+		if ((*u)->interpretation != INTERPRET_LOCATION)
 			continue;
 		if (quorum != NO_SHARD && !has_marked_member(r->stated, stated, quorum) &&
-		    add_shares_of_quorum(r->stated, stated, *d, quorum, step, ret))
+		    add_shares_of_quorum(r->stated, stated, *u, quorum, step, ret))
 			continue;
 		ARRAY_EACH(a, step->actions, step->nactions)
 			if (takes_down(a) || (a->verb == VERB_HEAL && a->place != NO_PLACE))
-				add_unlocated(r->stated, *d, a, ret);
+				add_unlocated(r->stated, *u, a, ret);
 	}
 	return (struct step){ret->at, (uint32_t)ret->len};
 }
@@ -205,12 +208,12 @@ bool step_takes_machine(const struct model *m, const struct step *step, domain_i
 	return false;
 }
 
-bool reading_depends_on_step(const struct reading *r, const struct step *next)
+bool interpreter_depends_on_step(const struct interpreter *r, const struct step *next)
 {
-	VEC_EACH(d, &r->doubts) {
-		if ((*d)->reading != READING_STATE)
+	VEC_EACH(u, &r->unknowns) {
+		if ((*u)->interpretation != INTERPRET_STATE)
 			continue;
-		ARRAY_EACH(machine, (*d)->machines, (*d)->nmachines)
+		ARRAY_EACH(machine, (*u)->machines, (*u)->nmachines)
 			if (step_takes_machine(r->stated, next, *machine))
 				return true;
 	}
@@ -224,7 +227,7 @@ size_t state_as_found_steps(const struct state *s)
 	if (!found || found->nsteps > state_position(s))
 		return 0;
 	for (uint32_t i = 0; i < found->nsteps; i++)
-		if (!same_step(&found->steps[i], state_step_at(s, i)))
+		if (!step_equals(&found->steps[i], state_step_at(s, i)))
 			return 0;
 	return found->nsteps;
 }
@@ -238,13 +241,13 @@ static bool starts_as_found(const struct state *s)
 }
 
 /* Sorts the machines of unknown state into those that are read as up, [domain], and as down. */
-static void read_states(const struct reading *r, const struct step *next, bool *ret_up,
+static void read_states(const struct interpreter *r, const struct step *next, bool *ret_up,
                         read_actions *ret_kills)
 {
-	VEC_EACH(d, &r->doubts) {
-		if ((*d)->reading != READING_STATE)
+	VEC_EACH(u, &r->unknowns) {
+		if ((*u)->interpretation != INTERPRET_STATE)
 			continue;
-		ARRAY_EACH(machine, (*d)->machines, (*d)->nmachines) {
+		ARRAY_EACH(machine, (*u)->machines, (*u)->nmachines) {
 			if (next && step_takes_machine(r->stated, next, *machine))
 				ret_up[*machine] = true;
 			else
@@ -265,8 +268,8 @@ static void replay_as_found(struct state *s, const struct step *step, const bool
 	state_step(s, &(struct step){kept.at, (uint32_t)kept.len}, NULL);
 }
 
-struct state *reading_replay(const struct reading *r, const struct state *stated, size_t nsteps,
-                             const struct step *next)
+struct state *interpreter_replay(const struct interpreter *r, const struct state *stated,
+                                 size_t nsteps, const struct step *next)
 {
 	CLEANUP(free_pointer) bool *up = xcalloc(r->stated->ndomains, sizeof(*up));
 	CLEANUP(vec_release) read_actions kills = {0}, actions = {0};
@@ -280,17 +283,18 @@ struct state *reading_replay(const struct reading *r, const struct state *stated
 	if (kills.len)
 		state_step(s, &(struct step){kills.at, (uint32_t)kills.len}, NULL);
 	for (; i < nsteps; i++) {
-		struct step step = reading_of_step(r, stated, state_step_at(stated, i), &actions);
+		struct step step = interpreter_actions_for_step(r, stated, state_step_at(stated, i),
+		                                                &actions);
 
 		state_step(s, &step, NULL);
 	}
 	return s;
 }
 
-/* ---- machines that a doubt is about ---- */
+/* ---- machines that an unknown is about ---- */
 
-/* Returns whether a place has a machine of the doubt that is up. */
-static bool has_doubted_machine(const struct state *s, place_id p, const struct doubt *d)
+/* Returns whether a place has a machine of the unknown that is up. */
+static bool has_uncertain_machine(const struct state *s, place_id p, const struct unknown *u)
 {
 	const struct model *m = engine_model(state_engine(s));
 	uint32_t n;
@@ -298,11 +302,11 @@ static bool has_doubted_machine(const struct state *s, place_id p, const struct 
 
 	ARRAY_EACH(taken, domains, n) {
 		/* a domain whose known machines are all down can have one that no export lists */
-		if (!d->nmachines && !state_gone_by_marks(s, *taken))
+		if (!u->nmachines && !state_gone_by_marks(s, *taken))
 			return true;
 		if (state_gone(s, *taken))
 			continue;
-		ARRAY_EACH(machine, d->machines, d->nmachines)
+		ARRAY_EACH(machine, u->machines, u->nmachines)
 			if (domain_contains(m, *machine, *taken) ||
 			    (domain_contains(m, *taken, *machine) && !state_gone(s, *machine)))
 				return true;
@@ -310,27 +314,27 @@ static bool has_doubted_machine(const struct state *s, place_id p, const struct 
 	return false;
 }
 
-uint32_t count_taken_pods(const struct state *before, const struct step *step,
-                          const struct doubt *d)
+uint32_t step_count_taken_pods(const struct state *before, const struct step *step,
+                               const struct unknown *u)
 {
 	const struct model *m = engine_model(state_engine(before));
 	uint32_t n = 0;
 
-	ARRAY_EACH(machine, d->machines, d->nmachines)
+	ARRAY_EACH(machine, u->machines, u->nmachines)
 		n += !state_gone(before, *machine) && step_takes_machine(m, step, *machine);
 	return n;
 }
 
 /* A drain only concerns a service if it takes one of its replicas. */
-static bool meets_gap(const struct state *before, const struct action *a, const struct doubt *d)
+static bool meets_gap(const struct state *before, const struct action *a, const struct unknown *u)
 {
 	const struct model *m = engine_model(state_engine(before));
-	const struct service *sv = &m->services[d->service];
+	const struct service *sv = &m->services[u->service];
 
-	if (!(d->verbs >> a->verb & 1))
+	if (!(u->verbs >> a->verb & 1))
 		return false;
-	if (d->nmachines)
-		return has_doubted_machine(before, a->place, d);
+	if (u->nmachines)
+		return has_uncertain_machine(before, a->place, u);
 	if (a->verb != VERB_DRAIN)
 		return true;
 	for (uint32_t i = m->first_replica[sv->first_shard];
@@ -340,13 +344,14 @@ static bool meets_gap(const struct state *before, const struct action *a, const 
 	return false;
 }
 
-bool step_takes_doubted(const struct state *before, const struct step *step, const struct doubt *d)
+bool step_takes_uncertain(const struct state *before, const struct step *step,
+                          const struct unknown *u)
 {
-	if (d->spare)
-		return count_taken_pods(before, step, d) > d->spare;
+	if (u->spare)
+		return step_count_taken_pods(before, step, u) > u->spare;
 	ARRAY_EACH(a, step->actions, step->nactions)
-		if (d->verbs ? meets_gap(before, a, d) :
-		               takes_down(a) && has_doubted_machine(before, a->place, d))
+		if (u->verbs ? meets_gap(before, a, u) :
+		               takes_down(a) && has_uncertain_machine(before, a->place, u))
 			return true;
 	return false;
 }

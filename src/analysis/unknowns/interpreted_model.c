@@ -1,5 +1,5 @@
 /*
- * interpreted_model - builds the model in which doubts about services came out badly
+ * interpreted_model - builds the model in which unknowns about services came out badly
  *
  * A service that the file lacks, such as Kafka's controllers, becomes one shard on all machines of
  * its cluster, with three copies that are spread as evenly as the topology allows. The engine then
@@ -59,7 +59,7 @@ static void add_widest_domains(const struct model *m, member_places *places)
 	CLEANUP(vec_release) member_places used = {0}, unused = {0};
 	uint8_t level = 1;
 
-	while (level <= m->nlevels && count_known_domains(m, level) < 2)
+	while (level <= m->nlevels && model_count_known_domains(m, level) < 2)
 		level++;
 	for (domain_id d = 1; d < m->ndomains; d++)
 		if (m->domains[d].level == level && level < m->domains[places->at[0]].level)
@@ -105,7 +105,7 @@ static struct copies spread_evenly(const struct model *m, const member_places *p
 static bool has_other_machine(const struct model *m, const member_places *places)
 {
 	for (domain_id d = 1; d < m->ndomains; d++) {
-		bool is_taken = has_children(m, d);
+		bool is_taken = domain_has_children(m, d);
 
 		VEC_EACH(place, places)
 			is_taken |= domain_contains(m, *place, d);
@@ -120,17 +120,17 @@ static bool has_other_machine(const struct model *m, const member_places *places
  * unless a written topology has no other machine: then the failure of either of two can end the
  * majority.
  */
-static void place_usual_members(const struct model *m, const struct doubt *d, member_places *places,
-                                struct missing_service *ret)
+static void place_usual_members(const struct model *m, const struct unknown *u,
+                                member_places *places, struct missing_service *ret)
 {
-	const uint32_t members = d->need.members;
+	const uint32_t members = u->need.members;
 
 	if (places->len < members)
 		add_widest_domains(m, places);
-	vec_sort(places, by_number);
+	vec_sort(places, bisect_compare);
 	if (places->len > members)
 		ret->copies = spread_evenly(m, places, members);
-	else if (d->is_of_exports || has_other_machine(m, places))
+	else if (u->is_of_exports || has_other_machine(m, places))
 		ret->elsewhere = members - (uint32_t)places->len;
 }
 
@@ -138,48 +138,50 @@ static void place_usual_members(const struct model *m, const struct doubt *d, me
 
 struct additions {
 	const struct model *m;
-	const doubt_list *doubts;
-	enum reading_strength strength;
+	const unknown_list *unknowns;
+	enum interpretation_strength strength;
 	struct machines machines;
 	VEC(struct missing_service) services;
 	VEC(struct missing_need) needs;
 	struct arena arena;
 };
 
-static bool lacks_service(const struct doubt *d)
+static bool lacks_service(const struct unknown *u)
 {
-	return d->reading == READING_SERVICE && d->need.service == NO_SERVICE;
+	return u->interpretation == INTERPRET_SERVICE && u->need.service == NO_SERVICE;
 }
 
-/* Returns whether two doubts are about the same missing service, as those of Kafka's topics are. */
-static bool lack_same_service(const struct additions *x, const struct doubt *a,
-                              const struct doubt *b)
+/*
+ * Returns whether two unknowns are about the same missing service, as those of Kafka's topics are.
+ */
+static bool lack_same_service(const struct additions *x, const struct unknown *a,
+                              const struct unknown *b)
 {
 	const uint32_t *cluster = x->machines.own_cluster_of;
 
 	return lacks_service(b) && cluster[a->service] == cluster[b->service] && !strcmp(a->id, b->id);
 }
 
-/* Adds the service that doubt number `first` lacks, for it and for later ones. Marks these. */
+/* Adds the service that unknown number `first` lacks, for it and for later ones. Marks these. */
 static void add_missing_service(struct additions *x, size_t first, bool *done, bool *seen)
 {
-	const struct doubt *lacking = x->doubts->at[first];
+	const struct unknown *lacking = x->unknowns->at[first];
 	const uint32_t number = x->m->nservices + (uint32_t)x->services.len;
 	struct missing_service added = {.name = x->m->services[lacking->service].name};
 	CLEANUP(vec_release) member_places places = {0};
 
-	for (size_t i = first; i < x->doubts->len; i++) {
-		const struct doubt *d = x->doubts->at[i];
+	for (size_t i = first; i < x->unknowns->len; i++) {
+		const struct unknown *u = x->unknowns->at[i];
 
-		if (done[i] || !lack_same_service(x, lacking, d))
+		if (done[i] || !lack_same_service(x, lacking, u))
 			continue;
 		done[i] = true;
-		add_machines_of(x->m, d->service, seen, &places);
+		add_machines_of(x->m, u->service, seen, &places);
 		if (x->strength != READ_QUORUMS_ALONE)
-			vec_push(&x->needs, (struct missing_need){d->service, number, d->need.mode});
+			vec_push(&x->needs, (struct missing_need){u->service, number, u->need.mode});
 	}
-	VEC_EACH(d, &places)
-		seen[*d] = false;
+	VEC_EACH(u, &places)
+		seen[*u] = false;
 	if (x->strength != READ_AT_WORST && lacking->need.members)
 		place_usual_members(x->m, lacking, &places, &added);
 	added.places = arena_copy(&x->arena, places.at, places.len * sizeof(*places.at));
@@ -189,16 +191,16 @@ static void add_missing_service(struct additions *x, size_t first, bool *done, b
 
 static void list_additions(struct additions *x)
 {
-	CLEANUP(free_pointer) bool *done = xcalloc(x->doubts->len, sizeof(*done));
+	CLEANUP(free_pointer) bool *done = xcalloc(x->unknowns->len, sizeof(*done));
 	CLEANUP(free_pointer) bool *seen = xcalloc(x->m->ndomains, sizeof(*seen));
 
-	for (size_t i = 0; i < x->doubts->len; i++) {
-		const struct doubt *d = x->doubts->at[i];
+	for (size_t i = 0; i < x->unknowns->len; i++) {
+		const struct unknown *u = x->unknowns->at[i];
 
-		if (d->reading != READING_SERVICE || done[i])
+		if (u->interpretation != INTERPRET_SERVICE || done[i])
 			continue;
-		if (!lacks_service(d)) {
-			vec_push(&x->needs, (struct missing_need){d->service, d->need.service, d->need.mode});
+		if (!lacks_service(u)) {
+			vec_push(&x->needs, (struct missing_need){u->service, u->need.service, u->need.mode});
 			continue;
 		}
 		if (!x->machines.m)
@@ -220,63 +222,66 @@ static void use_other_value(struct service *sv, const struct changed_semantics *
 	sv->repair = otherwise->repair;
 }
 
-static void change_semantics(struct semantics *sem, const struct service *sv, const struct doubt *d,
-                             enum reading_strength strength)
+static void change_semantics(struct semantics *sem, const struct service *sv,
+                             const struct unknown *u, enum interpretation_strength strength)
 {
 	bool has_no_help = strength == READ_AT_WORST;
 
-	if (d->reading == READING_COPIES && sv->usual_copies.all)
+	if (u->interpretation == INTERPRET_COPIES && sv->usual_copies.all)
 		sem->copies = sv->usual_copies;
-	if (d->reading == READING_SPREAD || (d->reading == READING_COPIES && has_no_help))
+	if (u->interpretation == INTERPRET_SPREAD ||
+	    (u->interpretation == INTERPRET_COPIES && has_no_help))
 		sem->copies.nlimits = 0;
-	if ((d->reading == READING_MANUAL || (lacks_service(d) && has_no_help)) && sem->has_leader &&
-	    !semantics_elect_leader(sem)) {
+	if ((u->interpretation == INTERPRET_MANUAL || (lacks_service(u) && has_no_help)) &&
+	    sem->has_leader && !semantics_elect_leader(sem)) {
 		sem->failover = FAILOVER_OPERATOR;
 		sem->unclean = false;
 	}
 }
 
-static void change_service(struct model *m, const struct doubt *d, enum reading_strength strength)
+static void change_service(struct model *m, const struct unknown *u,
+                           enum interpretation_strength strength)
 {
-	struct service *sv = &m->services[d->service];
+	struct service *sv = &m->services[u->service];
 
-	change_semantics(&sv->sem, sv, d, strength);
+	change_semantics(&sv->sem, sv, u, strength);
 	sv->by_roles = arena_copy(&m->arena, sv->by_roles, sv->nby_roles * sizeof(*sv->by_roles));
 	for (uint32_t i = 0; i < sv->nby_roles; i++)
-		change_semantics(&sv->by_roles[i].sem, sv, d, strength);
+		change_semantics(&sv->by_roles[i].sem, sv, u, strength);
 }
 
-bool doubt_changes_service(const struct doubt *d)
+bool unknown_changes_service(const struct unknown *u)
 {
-	return d->otherwise || d->reading == READING_SERVICE || d->reading == READING_MANUAL ||
-	       d->reading == READING_COPIES || d->reading == READING_SPREAD ||
-	       d->reading == READING_PLACE;
+	return u->otherwise || u->interpretation == INTERPRET_SERVICE ||
+	       u->interpretation == INTERPRET_MANUAL || u->interpretation == INTERPRET_COPIES ||
+	       u->interpretation == INTERPRET_SPREAD || u->interpretation == INTERPRET_PLACE;
 }
 
-struct model *doubted_model(const struct model *m, const doubt_list *doubts,
-                            enum reading_strength strength)
+struct model *interpreted_model(const struct model *m, const unknown_list *unknowns,
+                                enum interpretation_strength strength)
 {
-	struct additions x = {.m = m, .doubts = doubts, .strength = strength};
+	struct additions x = {.m = m, .unknowns = unknowns, .strength = strength};
 	bool changes = false;
 
-	VEC_EACH(d, doubts)
-		changes |= doubt_changes_service(*d);
+	VEC_EACH(u, unknowns)
+		changes |= unknown_changes_service(*u);
 	if (!changes)
 		return NULL;
 	list_additions(&x);
 	struct model *ret = model_with_missing_services(m, x.services.at, (uint32_t)x.services.len,
 	                                                x.needs.at, x.needs.len);
 	/* these replace all semantics, so they come first */
-	VEC_EACH(d, doubts)
-		if ((*d)->reading == READING_COPIES && m->services[(*d)->service].with_usual_copies)
-			use_other_value(&ret->services[(*d)->service],
-			                m->services[(*d)->service].with_usual_copies);
-	VEC_EACH(d, doubts)
-		if ((*d)->otherwise)
-			use_other_value(&ret->services[(*d)->service], (*d)->otherwise);
-	VEC_EACH(d, doubts)
-		if (doubt_changes_service(*d))
-			change_service(ret, *d, strength);
+	VEC_EACH(u, unknowns)
+		if ((*u)->interpretation == INTERPRET_COPIES &&
+		    m->services[(*u)->service].with_usual_copies)
+			use_other_value(&ret->services[(*u)->service],
+			                m->services[(*u)->service].with_usual_copies);
+	VEC_EACH(u, unknowns)
+		if ((*u)->otherwise)
+			use_other_value(&ret->services[(*u)->service], (*u)->otherwise);
+	VEC_EACH(u, unknowns)
+		if (unknown_changes_service(*u))
+			change_service(ret, *u, strength);
 	free_all(x.services.at, x.needs.at);
 	arena_release(&x.arena);
 	return ret;

@@ -1,7 +1,8 @@
 /*
- * named_unknown - finds the doubts that the result of steps rests on, for `whatif` and the explorer
+ * named_unknown - finds the unknowns that the result of steps rests on, for `whatif` and the
+ * explorer
  *
- * The steps are played again under readings, and the outcomes of both are compared.
+ * The steps are played again under interpretations, and the outcomes of both are compared.
  */
 #include <stdlib.h>
 #include <string.h>
@@ -11,13 +12,13 @@
 #include "model/service.h"
 #include "model/shard.h"
 
-struct doubt_search {
+struct unknown_search {
 	const struct state *s;
 	const struct model *m;
 	duration pause;   /* longest accepted one; DURATION_NONE: that of the service */
 	uint32_t service; /* the only one that matters, or NO_SERVICE for all */
-	/* the doubt under which a shard was worst so far, and by how much: 0 if none was worse */
-	const struct doubt *found;
+	/* the unknown under which a shard was worst so far, and by how much: 0 if none was worse */
+	const struct unknown *found;
 	int worse;
 	VEC(uint32_t) worse_shards; /* also of dependents; may have repeats */
 };
@@ -31,9 +32,9 @@ static int compare_availability(const struct outcome *is, const struct outcome *
 	       (then->reads > is->reads);
 }
 
-static bool exceeds(const struct time_goal *goal, duration d)
+static bool exceeds(const struct time_requirement *requirement, duration d)
 {
-	return goal->set && duration_max(d, goal->limit) != goal->limit;
+	return requirement->set && duration_max(d, requirement->limit) != requirement->limit;
 }
 
 /* Returns whether a service that loses the writes of this time has lost about everything. */
@@ -61,57 +62,57 @@ static int compare_harm(const struct service *sv, const struct outcome *is,
 	return after == before && after >= HARM_RECENT_WRITES && loses_more(sv, is, then);
 }
 
-/* ---- the same steps under a reading ---- */
+/* ---- the same steps under an interpretation ---- */
 
-/* Returns the first doubt of a reading that is about a service or about none, or NULL. */
-static const struct doubt *doubt_about(const struct reading *r, uint32_t service)
+/* Returns the first unknown of an interpretation that is about a service or about none, or NULL. */
+static const struct unknown *unknown_about(const struct interpreter *r, uint32_t service)
 {
-	size_t low = 0, high = r->doubts.len;
+	size_t low = 0, high = r->unknowns.len;
 
 	while (low < high) {
 		size_t middle = low + (high - low) / 2;
 
-		if (r->doubts.at[middle]->service < service)
+		if (r->unknowns.at[middle]->service < service)
 			low = middle + 1;
 		else
 			high = middle;
 	}
-	if (low < r->doubts.len && r->doubts.at[low]->service == service)
-		return r->doubts.at[low];
-	const struct doubt *last = r->doubts.at[r->doubts.len - 1];
+	if (low < r->unknowns.len && r->unknowns.at[low]->service == service)
+		return r->unknowns.at[low];
+	const struct unknown *last = r->unknowns.at[r->unknowns.len - 1];
 	return last->service == NO_SERVICE ? last : NULL;
 }
 
-static void compare_shard(struct doubt_search *c, const struct reading *r, const struct state *is,
-                          const struct state *then, uint32_t shard)
+static void compare_shard(struct unknown_search *c, const struct interpreter *r,
+                          const struct state *is, const struct state *then, uint32_t shard)
 {
 	const uint32_t service = model_service_of(c->m, shard);
 	const struct service *sv = &c->m->services[service];
-	const struct doubt *d = doubt_about(r, service);
-	const struct doubt *cause = d ? d : r->doubts.at[0];
+	const struct unknown *u = unknown_about(r, service);
+	const struct unknown *cause = u ? u : r->unknowns.at[0];
 
 	if (c->service != NO_SERVICE && service != c->service)
 		return;
 	const struct outcome *a = state_outcome(is, shard), *b = state_outcome(then, shard);
-	duration pause = c->pause == DURATION_NONE ? accepted_pause(sv) : c->pause;
-	const bool can_pause = cause->otherwise || cause->reading == READING_PLACE;
+	duration pause = c->pause == DURATION_NONE ? service_accepted_pause(sv) : c->pause;
+	const bool can_pause = cause->otherwise || cause->interpretation == INTERPRET_PLACE;
 	int worse = can_pause ? compare_harm(sv, a, b, pause) : compare_availability(a, b);
 
 	if (!worse && cause->is_plausible) /* lost writes rank above an outage, but don't imply one */
-		worse = is_running(a) && !is_running(b);
+		worse = outcome_is_running(a) && !outcome_is_running(b);
 	if (!worse)
 		return;
 	vec_push(&c->worse_shards, shard);
-	if (!d)
+	if (!u)
 		return;
-	if (worse > c->worse || (worse == c->worse && d->service < c->found->service)) {
+	if (worse > c->worse || (worse == c->worse && u->service < c->found->service)) {
 		c->worse = worse;
-		c->found = d;
+		c->found = u;
 	}
 }
 
-static void compare_touched(struct doubt_search *c, const struct reading *r, const struct state *is,
-                            const struct state *then)
+static void compare_touched(struct unknown_search *c, const struct interpreter *r,
+                            const struct state *is, const struct state *then)
 {
 	size_t n;
 	const uint32_t *touched = state_touched(then, &n);
@@ -121,39 +122,40 @@ static void compare_touched(struct doubt_search *c, const struct reading *r, con
 			compare_shard(c, r, is, then, *shard);
 }
 
-/* Only these readings take machines down without a step. */
-static bool has_unknown_states(const doubt_list *doubts)
+/* Only these interpretations take machines down without a step. */
+static bool has_unknown_states(const unknown_list *unknowns)
 {
-	VEC_EACH(d, doubts)
-		if ((*d)->reading == READING_STATE)
+	VEC_EACH(u, unknowns)
+		if ((*u)->interpretation == INTERPRET_STATE)
 			return true;
 	return false;
 }
 
 /*
- * Plays the steps as stated and under the readings of some doubts. A pause or loss because of
- * another value only counts after the last step.
+ * Plays the steps as stated and under the interpretations of some unknowns. A pause or loss because
+ * of another value only counts after the last step.
  */
-static void compare_under(struct doubt_search *c, const doubt_list *doubts,
-                          enum reading_strength strength)
+static void compare_under(struct unknown_search *c, const unknown_list *unknowns,
+                          enum interpretation_strength strength)
 {
 	CLEANUP(vec_release) read_actions actions = {0};
 	const size_t nsteps = state_position(c->s), nfound = state_as_found_steps(c->s);
-	struct reading r;
+	struct interpreter r;
 
-	if (!doubts->len || (!nsteps && !has_unknown_states(doubts)))
+	if (!unknowns->len || (!nsteps && !has_unknown_states(unknowns)))
 		return;
-	reading_begin_for(&r, c->s, nsteps ? state_step_at(c->s, nsteps - 1) : NULL, doubts, strength);
+	interpreter_begin_for(&r, c->s, nsteps ? state_step_at(c->s, nsteps - 1) : NULL, unknowns,
+	                      strength);
 	struct state *is = state_new(state_first_engine(c->s));
-	struct state *then = reading_replay(&r, c->s, nfound, NULL);
-	const bool only_last = doubts->at[0]->otherwise;
+	struct state *then = interpreter_replay(&r, c->s, nfound, NULL);
+	const bool only_last = unknowns->at[0]->otherwise;
 
 	for (size_t i = 0; i < nfound; i++)
 		state_step(is, state_step_at(c->s, i), NULL);
 	if (state_position(then) && (!only_last || nfound == nsteps))
 		compare_touched(c, &r, is, then);
 	for (size_t i = nfound; i < nsteps; i++) {
-		struct step step = reading_of_step(&r, c->s, state_step_at(c->s, i), &actions);
+		struct step step = interpreter_actions_for_step(&r, c->s, state_step_at(c->s, i), &actions);
 
 		state_step(is, state_step_at(c->s, i), NULL);
 		state_step(then, &step, NULL);
@@ -162,211 +164,214 @@ static void compare_under(struct doubt_search *c, const doubt_list *doubts,
 	}
 	state_free(is);
 	state_free(then);
-	reading_end(&r);
+	interpreter_end(&r);
 }
 
-/* ---- open doubts ---- */
+/* ---- open unknowns ---- */
 
-/* Returns whether the user's steps take a machine of the doubt. */
-static bool steps_take_doubted(const struct state *s, const struct doubt *d)
+/* Returns whether the user's steps take a machine of the unknown. */
+static bool steps_take_uncertain(const struct state *s, const struct unknown *u)
 {
 	struct state *healthy = state_new(state_first_engine(s));
 	bool takes = false;
 
 	for (size_t i = state_as_found_steps(s); i < state_position(s); i++)
-		takes |= step_takes_doubted(healthy, state_step_at(s, i), d);
+		takes |= step_takes_uncertain(healthy, state_step_at(s, i), u);
 	state_free(healthy);
 	return takes;
 }
 
-/* Compares under each value in turn. `values` has only doubts with another value. */
-static void compare_under_values(struct doubt_search *c, const doubt_list *values,
-                                 enum reading_strength strength)
+/* Compares under each value in turn. `values` has only unknowns with another value. */
+static void compare_under_values(struct unknown_search *c, const unknown_list *values,
+                                 enum interpretation_strength strength)
 {
-	CLEANUP(vec_release) doubt_list chosen = {0};
+	CLEANUP(vec_release) unknown_list chosen = {0};
 
-	for (uint32_t round = 1; choose_round(values, round, &chosen); round++)
+	for (uint32_t round = 1; unknowns_choose_round(values, round, &chosen); round++)
 		compare_under(c, &chosen, strength);
 }
 
-/* Searches anew, under the open doubts that have the ID of `d`. */
-static void try_open_doubt(struct doubt_search *c, const doubt_list *open, const struct doubt *d)
+/* Searches anew, under the open unknowns that have the ID of `u`. */
+static void try_open_unknown(struct unknown_search *c, const unknown_list *open,
+                             const struct unknown *u)
 {
-	CLEANUP(vec_release) doubt_list same_id = {0};
+	CLEANUP(vec_release) unknown_list same_id = {0};
 
 	c->found = NULL;
 	c->worse = 0;
 	vec_clear(&c->worse_shards);
-	list_doubts_with_id(open, d->id, &same_id);
-	if (d->reading == READING_MORE)
-		c->found = steps_take_doubted(c->s, d) ? d : NULL;
-	else if (d->otherwise)
+	unknowns_list_with_id(open, u->id, &same_id);
+	if (u->interpretation == INTERPRET_MORE)
+		c->found = steps_take_uncertain(c->s, u) ? u : NULL;
+	else if (u->otherwise)
 		compare_under_values(c, &same_id, READ_PLAUSIBLY);
 	else
 		compare_under(c, &same_id, READ_PLAUSIBLY);
 }
 
-static void find_open_doubts(struct doubt_search *c, struct named_doubt *ret)
+static void find_open_unknowns(struct unknown_search *c, struct named_unknown *ret)
 {
-	CLEANUP(vec_release) doubt_list open = {0}, ids = {0};
+	CLEANUP(vec_release) unknown_list open = {0}, ids = {0};
 
-	list_open_doubts(c->m, &open);
-	list_first_of_each_id(&open, &ids);
+	unknowns_list_open(c->m, &open);
+	unknowns_list_first_of_each_id(&open, &ids);
 	VEC_EACH(id, &ids) {
-		try_open_doubt(c, &open, *id);
+		try_open_unknown(c, &open, *id);
 		if (!c->found)
 			continue;
 		if (!ret->of_shard)
 			ret->of_shard = xcalloc(c->m->nshards + 1ul, sizeof(*ret->of_shard));
 		VEC_EACH(shard, &c->worse_shards)
-			ret->of_shard[*shard] |= doubt_bit(ret->about.len);
+			ret->of_shard[*shard] |= unknown_bit(ret->about.len);
 		vec_push(&ret->about, c->found);
 		ret->decides = true;
 	}
 	vec_free(&c->worse_shards);
 }
 
-/* ---- doubts that explain why a service stopped ---- */
+/* ---- unknowns that explain why a service stopped ---- */
 
-static bool explains_outcome(const struct model *m, const struct doubt *d, uint32_t shard,
+static bool explains_outcome(const struct model *m, const struct unknown *u, uint32_t shard,
                              const struct outcome *o)
 {
 	const bool lacks_member = o->live < shard_size(m, shard);
 
-	if (d->reading == READING_NONE)
-		return d->assumes && lacks_member;
-	if (d->reading != READING_STATED || is_yes_or_partial(o->writes))
+	if (u->interpretation == INTERPRET_NONE)
+		return u->assumes && lacks_member;
+	if (u->interpretation != INTERPRET_STATED || availability_serves(o->writes))
 		return false;
 	/* without any member, every system would stop */
-	if (m->services[d->service].without_system && !(o->live && lacks_member))
+	if (m->services[u->service].without_system && !(o->live && lacks_member))
 		return false;
-	return (d->need.service != NO_SERVICE) == o->held;
+	return (u->need.service != NO_SERVICE) == o->held;
 }
 
-static bool explains_service(const struct state *s, const struct doubt *d)
+static bool explains_service(const struct state *s, const struct unknown *u)
 {
 	const struct model *m = engine_model(state_engine(s));
-	const struct service *sv = &m->services[d->service];
+	const struct service *sv = &m->services[u->service];
 
-	if (d->is_assumed || (d->reading != READING_STATED && d->reading != READING_NONE))
+	if (u->is_assumed ||
+	    (u->interpretation != INTERPRET_STATED && u->interpretation != INTERPRET_NONE))
 		return false;
 	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++)
-		if (explains_outcome(m, d, shard, state_outcome(s, shard)))
+		if (explains_outcome(m, u, shard, state_outcome(s, shard)))
 			return true;
 	return false;
 }
 
-/* Lists the first such doubt, and the others with its ID. */
-static void list_about_stops(const struct state *s, uint32_t service, doubt_list *ret)
+/* Lists the first such unknown, and the others with its ID. */
+static void list_about_stops(const struct state *s, uint32_t service, unknown_list *ret)
 {
 	const struct model *m = engine_model(state_first_engine(s));
 
-	ARRAY_EACH(d, m->doubts, m->ndoubts) {
-		if (d->service == NO_SERVICE || (service != NO_SERVICE && d->service != service))
+	ARRAY_EACH(u, m->unknowns, m->nunknowns) {
+		if (u->service == NO_SERVICE || (service != NO_SERVICE && u->service != service))
 			continue;
-		if ((!ret->len || !strcmp(ret->at[0]->id, d->id)) && explains_service(s, d))
-			vec_push(ret, d);
+		if ((!ret->len || !strcmp(ret->at[0]->id, u->id)) && explains_service(s, u))
+			vec_push(ret, u);
 	}
 }
 
 /* ---- what the file lacks, and settings ---- */
 
-/* Lists the doubts with one of two readings that the user hasn't settled. */
-static void list_with_readings(const struct model *m, enum doubt_reading a, enum doubt_reading b,
-                               doubt_list *ret)
+/* Lists the unknowns with one of two interpretations that the user hasn't settled. */
+static void list_with_interpretations(const struct model *m, enum interpretation a,
+                                      enum interpretation b, unknown_list *ret)
 {
 	vec_clear(ret);
-	ARRAY_EACH(d, m->doubts, m->ndoubts)
-		if ((d->reading == a || d->reading == b) && d->assumes && !d->is_assumed)
-			vec_push(ret, d);
+	ARRAY_EACH(u, m->unknowns, m->nunknowns)
+		if ((u->interpretation == a || u->interpretation == b) && u->assumes && !u->is_assumed)
+			vec_push(ret, u);
 }
 
-static void find_unlikely_doubt(struct doubt_search *c)
+static void find_unlikely_unknown(struct unknown_search *c)
 {
 	/* a service that the file lacks comes last, because it usually exists and works */
-	static const enum doubt_reading order[][2] = {
-		{READING_SPREAD, READING_SPREAD},
-		{READING_COPIES, READING_COPIES},
-		{READING_SERVICE, READING_MANUAL},
+	static const enum interpretation order[][2] = {
+		{INTERPRET_SPREAD, INTERPRET_SPREAD},
+		{INTERPRET_COPIES, INTERPRET_COPIES},
+		{INTERPRET_SERVICE, INTERPRET_MANUAL},
 	};
-	CLEANUP(vec_release) doubt_list doubts = {0};
+	CLEANUP(vec_release) unknown_list unknowns = {0};
 
 	for (size_t i = 0; i < COUNT_OF(order) && !c->found; i++) {
-		list_with_readings(c->m, order[i][0], order[i][1], &doubts);
-		compare_under(c, &doubts, READ_AT_WORST);
+		list_with_interpretations(c->m, order[i][0], order[i][1], &unknowns);
+		compare_under(c, &unknowns, READ_AT_WORST);
 	}
 	if (c->found)
 		return;
-	list_with_readings(c->m, READING_VALUE, READING_VALUE, &doubts);
-	VEC_KEEP(d, &doubts, (*d)->otherwise);
-	compare_under_values(c, &doubts, READ_AT_WORST);
+	list_with_interpretations(c->m, INTERPRET_VALUE, INTERPRET_VALUE, &unknowns);
+	VEC_KEEP(d, &unknowns, (*d)->otherwise);
+	compare_under_values(c, &unknowns, READ_AT_WORST);
 }
 
 /* ---- all together ---- */
 
-static struct doubt_search search_in(const struct state *s, duration pause, uint32_t service)
+static struct unknown_search search_in(const struct state *s, duration pause, uint32_t service)
 {
-	return (struct doubt_search){
+	return (struct unknown_search){
 		.s = s, .m = engine_model(state_first_engine(s)), .pause = pause, .service = service};
 }
 
-static void find_other_doubt(struct doubt_search *c, struct named_doubt *ret)
+static void find_other_unknown(struct unknown_search *c, struct named_unknown *ret)
 {
 	list_about_stops(c->s, c->service, &ret->about);
 	if (ret->about.len)
 		return;
-	find_unlikely_doubt(c);
+	find_unlikely_unknown(c);
 	vec_free(&c->worse_shards);
 	if (c->found)
 		vec_push(&ret->about, c->found);
 }
 
-void find_named_doubt(const struct state *s, duration pause, uint32_t service,
-                      struct named_doubt *ret)
+void named_unknown_find(const struct state *s, duration pause, uint32_t service,
+                        struct named_unknown *ret)
 {
-	struct doubt_search c = search_in(s, pause, service);
+	struct unknown_search c = search_in(s, pause, service);
 
-	*ret = (struct named_doubt){0};
-	find_open_doubts(&c, ret);
+	*ret = (struct named_unknown){0};
+	find_open_unknowns(&c, ret);
 	if (!ret->decides)
-		find_other_doubt(&c, ret);
+		find_other_unknown(&c, ret);
 }
 
-doubt_bits *find_doubted_shards(const struct state *s, duration pause, const deciding_list *doubts)
+unknown_bits *unknowns_find_uncertain_shards(const struct state *s, duration pause,
+                                             const deciding_list *unknowns)
 {
-	struct doubt_search c = search_in(s, pause, NO_SERVICE);
-	doubt_bits *of_shard = xcalloc(c.m->nshards + 1ul, sizeof(*of_shard));
-	CLEANUP(vec_release) doubt_list open = {0};
+	struct unknown_search c = search_in(s, pause, NO_SERVICE);
+	unknown_bits *of_shard = xcalloc(c.m->nshards + 1ul, sizeof(*of_shard));
+	CLEANUP(vec_release) unknown_list open = {0};
 
-	list_open_doubts(c.m, &open);
-	for (size_t i = 0; i < doubts->len; i++) {
-		const struct deciding_doubt *deciding = &doubts->at[i];
+	unknowns_list_open(c.m, &open);
+	for (size_t i = 0; i < unknowns->len; i++) {
+		const struct deciding_unknown *deciding = &unknowns->at[i];
 
-		try_open_doubt(&c, &open, deciding->doubt);
+		try_open_unknown(&c, &open, deciding->unknown);
 		if (deciding->harm.nshards && deciding->harm.shard < c.m->nshards)
 			vec_push(&c.worse_shards, deciding->harm.shard);
 		VEC_EACH(shard, &c.worse_shards)
-			of_shard[*shard] |= doubt_bit(i);
+			of_shard[*shard] |= unknown_bit(i);
 	}
 	vec_free(&c.worse_shards);
 	return of_shard;
 }
 
-void find_assumption(const struct state *s, duration pause, struct named_doubt *ret)
+void named_unknown_find_assumption(const struct state *s, duration pause, struct named_unknown *ret)
 {
-	struct doubt_search c = search_in(s, pause, NO_SERVICE);
+	struct unknown_search c = search_in(s, pause, NO_SERVICE);
 
-	*ret = (struct named_doubt){0};
-	find_other_doubt(&c, ret);
+	*ret = (struct named_unknown){0};
+	find_other_unknown(&c, ret);
 }
 
-void find_doubt_about_stop(const struct state *s, struct named_doubt *ret)
+void named_unknown_find_for_stop(const struct state *s, struct named_unknown *ret)
 {
-	*ret = (struct named_doubt){0};
+	*ret = (struct named_unknown){0};
 	list_about_stops(s, NO_SERVICE, &ret->about);
 }
 
-void named_doubt_release(struct named_doubt *d)
+void named_unknown_release(struct named_unknown *d)
 {
 	vec_free(&d->about);
 	free(d->of_shard);

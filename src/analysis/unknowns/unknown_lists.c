@@ -1,4 +1,4 @@
-/* unknown_lists - selects doubts by their ID, and those that can be simulated together */
+/* unknown_lists - selects unknowns by their ID, and those that can be simulated together */
 #include "analysis/unknowns/unknown_lists.h"
 
 #include <string.h>
@@ -6,15 +6,15 @@
 #include "base/table.h"
 #include "model/model.h"
 
-void list_open_doubts(const struct model *m, doubt_list *ret)
+void unknowns_list_open(const struct model *m, unknown_list *ret)
 {
 	vec_clear(ret);
-	ARRAY_EACH(d, m->doubts, m->ndoubts)
-		if (doubt_is_open(d))
-			vec_push(ret, d);
+	ARRAY_EACH(u, m->unknowns, m->nunknowns)
+		if (unknown_is_open(u))
+			vec_push(ret, u);
 }
 
-static void add_new_ids(const doubt_list *all, bool listed, struct table *seen, doubt_list *ret)
+static void add_new_ids(const unknown_list *all, bool listed, struct table *seen, unknown_list *ret)
 {
 	VEC_EACH(d, all) {
 		uint64_t hash = hash_bytes((*d)->id, strlen((*d)->id));
@@ -29,7 +29,7 @@ static void add_new_ids(const doubt_list *all, bool listed, struct table *seen, 
 	}
 }
 
-void list_first_of_each_id(const doubt_list *all, doubt_list *ret)
+void unknowns_list_first_of_each_id(const unknown_list *all, unknown_list *ret)
 {
 	CLEANUP(table_release) struct table seen = {0};
 
@@ -38,7 +38,7 @@ void list_first_of_each_id(const doubt_list *all, doubt_list *ret)
 	add_new_ids(all, false, &seen, ret);
 }
 
-void list_doubts_with_id(const doubt_list *all, const char *id, doubt_list *ret)
+void unknowns_list_with_id(const unknown_list *all, const char *id, unknown_list *ret)
 {
 	vec_clear(ret);
 	VEC_EACH(d, all)
@@ -46,22 +46,22 @@ void list_doubts_with_id(const doubt_list *all, const char *id, doubt_list *ret)
 			vec_push(ret, *d);
 }
 
-bool choose_round(const doubt_list *all, uint32_t round, doubt_list *ret)
+bool unknowns_choose_round(const unknown_list *all, uint32_t round, unknown_list *ret)
 {
 	uint32_t service = NO_SERVICE, values = 0;
 	bool has_value = false;
 
 	vec_clear(ret);
 	VEC_EACH(each, all) {
-		const struct doubt *d = *each;
+		const struct unknown *u = *each;
 
-		if (d->service != service)
+		if (u->service != service)
 			values = 0;
-		service = d->service;
-		values += d->otherwise != NULL;
-		has_value |= d->otherwise && values == round;
-		if (d->otherwise ? values == round : d->reading != READING_MORE)
-			vec_push(ret, d);
+		service = u->service;
+		values += u->otherwise != NULL;
+		has_value |= u->otherwise && values == round;
+		if (u->otherwise ? values == round : u->interpretation != INTERPRET_MORE)
+			vec_push(ret, u);
 	}
 	return !round || has_value;
 }

@@ -44,7 +44,7 @@ static domain_id *find_worst_leaves(const struct model *m, const uint8_t *danger
 	for (domain_id d = m->ndomains; d-- > 1;) {
 		domain_id *of_parent = &worst[m->domains[d].parent];
 
-		if (!has_children(m, d))
+		if (!domain_has_children(m, d))
 			worst[d] = d;
 		if (*of_parent == ROOT || danger_of(danger, worst[d]) >= danger_of(danger, *of_parent))
 			*of_parent = worst[d];
@@ -68,7 +68,7 @@ static void place_on_machines(struct model *m, const struct service *sv, const u
 
 	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++)
 		ARRAY_EACH(place, m->replicas + m->first_replica[shard], shard_size(m, shard)) {
-			if (!has_children(m, *place) || is_machine_or_part(m, *place))
+			if (!domain_has_children(m, *place) || domain_is_machine_or_part(m, *place))
 				continue;
 			if (danger_of(danger, worst[*place]) == SAFE)
 				*place = find_neighbor(m, shard, *place);
@@ -128,7 +128,7 @@ static void place_in_one_zone(struct model *m, const struct service *sv, uint8_t
 		domain_id *places = m->replicas + m->first_replica[shard];
 		const domain_id region = domain_at_level(m, places[0], level - 1u);
 
-		if (region == NO_DOMAIN || !has_children(m, region))
+		if (region == NO_DOMAIN || !domain_has_children(m, region))
 			continue;
 		const domain_id zone = find_worst_zone(m, region, places, 0, danger);
 
@@ -138,12 +138,12 @@ static void place_in_one_zone(struct model *m, const struct service *sv, uint8_t
 	}
 }
 
-void place_at_worst(struct model *m, const struct doubt *d, const uint8_t *danger)
+void place_at_worst(struct model *m, const struct unknown *u, const uint8_t *danger)
 {
-	if (d->is_zonal)
-		place_in_one_zone(m, &m->services[d->service], d->level, danger);
-	else if (d->level)
-		place_in_zones(m, &m->services[d->service], d->level, danger);
+	if (u->is_zonal)
+		place_in_one_zone(m, &m->services[u->service], u->level, danger);
+	else if (u->level)
+		place_in_zones(m, &m->services[u->service], u->level, danger);
 	else
-		place_on_machines(m, &m->services[d->service], danger);
+		place_on_machines(m, &m->services[u->service], danger);
 }

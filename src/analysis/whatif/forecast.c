@@ -14,7 +14,7 @@ struct point_in_time {
 	const struct state *state;
 	const struct model *model;
 	struct machine_load *machines; /* NULL if none is overloaded */
-	struct slower *slower;         /* [nservices]; NULL if no domain is slow */
+	struct service_delay *slower;  /* [nservices]; NULL if no domain is slow */
 	struct rtts *rtts;
 	bool has_strains;
 };
@@ -29,14 +29,14 @@ static void point_init(struct point_in_time *at, const struct state *s, struct l
 	state_cuts(s, &ncuts);
 	state_slow_marks(s, &nslow);
 	if (nslow) {
-		at->slower = find_slower_services(s);
+		at->slower = latency_find_slower_services(s);
 		at->rtts = rtts_new(m, s);
 	}
 	if (loads && m->knows_load) {
 		struct machine_load *machines = xcalloc(m->ndomains, sizeof(*machines));
 
 		loads_in(loads, s, machines);
-		if (most_overloaded(m, machines, &others) != NO_DOMAIN)
+		if (load_most_overloaded(m, machines, &others) != NO_DOMAIN)
 			at->machines = machines;
 		else
 			free(machines);
@@ -58,79 +58,79 @@ static bool is_slower(const struct point_in_time *at, uint32_t service, uint32_t
 		return true;
 	if (at->slower[service].why == SLOWER_NEEDS)
 		return true;
-	return find_slower_shard(at->state, at->rtts, shard).longer > 0;
+	return latency_find_slower_shard(at->state, at->rtts, shard).longer > 0;
 }
 
-/* Returns the troubles that depend on where the replicas of a shard are. */
-static trouble_set strains_of_shard(const struct point_in_time *at, uint32_t service,
+/* Returns the flags that depend on where the replicas of a shard are. */
+static shard_flags strains_of_shard(const struct point_in_time *at, uint32_t service,
                                     uint32_t shard)
 {
-	trouble_set strains = 0;
+	shard_flags strains = 0;
 
-	if (is_cut_off(at->state, shard))
-		strains |= TROUBLE_CUT_OFF;
+	if (shard_is_cut_off(at->state, shard))
+		strains |= SHARD_CUT_OFF;
 	if (is_slower(at, service, shard))
-		strains |= TROUBLE_SLOW;
+		strains |= SHARD_SLOW;
 	if (!at->machines)
 		return strains;
 	ARRAY_EACH(d, shard_places(at->model, shard), shard_size(at->model, shard))
-		if (has_too_much(&at->machines[*d], 1))
-			strains |= TROUBLE_OVERLOAD;
+		if (load_is_too_high(&at->machines[*d], 1))
+			strains |= SHARD_OVERLOAD;
 	return strains;
 }
 
 static inline uint64_t key_of_shard(const struct point_in_time *at, uint32_t service,
                                     uint32_t shard)
 {
-	const uint64_t key = situation_key(at->state, &at->model->services[service], shard);
+	const uint64_t key = snapshot_key(at->state, &at->model->services[service], shard);
 
 	if (!at->has_strains)
 		return key;
 	return hash_mix(key + 1) + strains_of_shard(at, service, shard);
 }
 
-/* Returns whether the situation of a shard, which is slow to find, has more than its outcome. */
-static bool needs_situation(const struct model *m, const struct service *sv,
-                            const struct outcome *o)
+/* Returns whether the snapshot of a shard, which is slow to find, has more than its outcome. */
+static bool needs_snapshot(const struct model *m, const struct service *sv,
+                           const struct outcome *o)
 {
-	if (!is_running(o))
+	if (!outcome_is_running(o))
 		return sv->nneeds > 0;
 	ARRAY_EACH(need, sv->needs, sv->nneeds)
-		if (is_part_of_service(&m->services[need->service]))
+		if (service_is_part(&m->services[need->service]))
 			return true;
 	return false;
 }
 
-static struct service_condition describe_shard(const struct point_in_time *at, uint32_t service,
-                                               uint32_t shard)
+static struct service_health describe_shard(const struct point_in_time *at, uint32_t service,
+                                            uint32_t shard)
 {
 	const struct outcome o = *state_outcome(at->state, shard);
-	trouble_set troubles = troubles_of(&o) | strains_of_shard(at, service, shard);
+	shard_flags flags = shard_flags_of(&o) | strains_of_shard(at, service, shard);
 	uint32_t waits_for = NO_SERVICE;
 
-	if (needs_situation(at->model, &at->model->services[service], &o)) {
-		const struct situation situation = situation_of_shard(at->state, shard);
+	if (needs_snapshot(at->model, &at->model->services[service], &o)) {
+		const struct shard_snapshot snapshot = snapshot_of_shard(at->state, shard);
 
-		troubles |= situation.troubles;
-		waits_for = situation.waits_for;
+		flags |= snapshot.flags;
+		waits_for = snapshot.waits_for;
 	}
-	struct service_condition c = condition_of_equal_shards(troubles, 1);
+	struct service_health c = service_health_of_equal_shards(flags, 1);
 
 	c.waits_for = waits_for;
 	c.rpo = o.rpo;
-	if (troubles & TROUBLE_SLOW)
+	if (flags & SHARD_SLOW)
 		c.slower = at->slower[service].longer;
 	return c;
 }
 
 /* ---- a shard before and after ---- */
 
-/* Shards of a service that are equal at both times. The conditions are for one of them. */
+/* Shards of a service that are equal at both times. The health levels are for one of them. */
 struct equal_changes {
 	uint32_t first, nshards;
-	struct service_condition now;
+	struct service_health now;
 	struct service_change change;
-	trouble_set harm; /* the problems that its outcome gains */
+	shard_flags harm; /* the problems that its outcome gains */
 };
 
 #define NO_CHANGES UINT32_MAX
@@ -151,21 +151,21 @@ static struct equal_changes compare_shard(const struct forecaster *work, uint32_
 	const struct outcome was = *state_outcome(work->now.state, shard);
 	const struct outcome idle = *state_outcome(work->idle, shard);
 	const struct outcome is = *state_outcome(work->then.state, shard);
-	const struct service_condition now = describe_shard(&work->now, service, shard);
-	struct service_condition then = describe_shard(&work->then, service, shard);
+	const struct service_health now = describe_shard(&work->now, service, shard);
+	struct service_health then = describe_shard(&work->then, service, shard);
 
-	if (is_yes_or_partial(is.writes))
-		add_service_pause(&then, sv, is.rto);
-	const trouble_set worse = troubles_between(&was, &idle, &is, accepted_pause(sv));
-	trouble_set added = worse | (then.troubles & ~now.troubles);
+	if (availability_serves(is.writes))
+		service_health_add_pause(&then, sv, is.rto);
+	const shard_flags worse = shard_flags_between(&was, &idle, &is, service_accepted_pause(sv));
+	shard_flags added = worse | (then.flags & ~now.flags);
 
 	if (then.slower > now.slower)
-		added |= TROUBLE_SLOW;
+		added |= SHARD_SLOW;
 	if (now.stopped)
-		added &= ~(STOP_TROUBLES | TROUBLE_WAITS);
+		added &= ~(STOP_FLAGS | SHARD_WAITS);
 	return (struct equal_changes){
-		.first = shard, .now = now, .harm = worse & ~RESERVE_TROUBLES,
-		.change = {.then = then, .added = added, .damages = damages_of(added, then.troubles)}};
+		.first = shard, .now = now, .harm = worse & ~RESERVE_FLAGS,
+		.change = {.then = then, .added = added, .impacts = impacts_of(added, then.flags)}};
 }
 
 static void add_shard(struct forecaster *work, uint32_t service, uint32_t shard)
@@ -181,7 +181,7 @@ static void add_shard(struct forecaster *work, uint32_t service, uint32_t shard)
 	work->changes_of[shard] = at;
 }
 
-const struct service_change *change_of_shard(const struct forecast *f, uint32_t shard)
+const struct service_change *service_change_of_shard(const struct forecast *f, uint32_t shard)
 {
 	const uint32_t at = f->work->changes_of[shard];
 
@@ -190,26 +190,26 @@ const struct service_change *change_of_shard(const struct forecast *f, uint32_t 
 
 /* ---- a service ---- */
 
-void merge_change(struct service_change *sum, const struct service_change *part)
+void service_change_merge(struct service_change *sum, const struct service_change *part)
 {
-	merge_condition(&sum->then, &part->then);
+	service_health_merge(&sum->then, &part->then);
 	sum->added |= part->added;
-	sum->damages |= part->damages;
+	sum->impacts |= part->impacts;
 }
 
-static struct service_condition repeat_shard(struct service_condition c, uint32_t n)
+static struct service_health repeat_shard(struct service_health c, uint32_t n)
 {
 	c.nshards = c.nworst = c.nrequests = c.ndata = n;
 	c.stopped *= n;
 	return c;
 }
 
-static enum condition_trend trend_between(const struct service_condition *now,
-                                          const struct service_condition *then, bool is_harmed)
+static enum health_trend trend_between(const struct service_health *now,
+                                       const struct service_health *then, bool is_harmed)
 {
-	if (is_outage(now->worst) && !is_outage(then->worst))
+	if (health_is_outage(now->worst) && !health_is_outage(then->worst))
 		return TREND_RUNS_AGAIN;
-	if (is_harmed || !is_problem(now->worst))
+	if (is_harmed || !health_is_problem(now->worst))
 		return TREND_OTHER;
 	if (then->worst != now->worst || then->nworst != now->nworst)
 		return TREND_OTHER;
@@ -229,48 +229,48 @@ static void forecast_service(struct forecast *f, uint32_t service, struct earlie
 	const struct service *sv = &work->now.model->services[service];
 	const size_t first = work->changes.len;
 	struct service_change *sum = &f->services[service];
-	struct service_condition now = {.nshards = 0};
+	struct service_health now = {.nshards = 0};
 	bool is_harmed = earlier.pause || earlier.loses_data;
 
 	for (uint32_t i = 0; i < sv->nshards; i++)
 		add_shard(work, service, sv->first_shard + i);
 	for (size_t i = first; i < work->changes.len; i++) {
 		const struct equal_changes *equal = &work->changes.at[i];
-		const struct service_condition before = repeat_shard(equal->now, equal->nshards);
+		const struct service_health before = repeat_shard(equal->now, equal->nshards);
 		struct service_change change = equal->change;
 
 		change.then = repeat_shard(change.then, equal->nshards);
-		merge_condition(&now, &before);
-		merge_change(sum, &change);
+		service_health_merge(&now, &before);
+		service_change_merge(sum, &change);
 		forecast_total_add_shards(&f->total, equal->harm, state_outcome(f->then, equal->first),
 		                          equal->nshards);
 		is_harmed |= equal->harm != 0;
 	}
 	if (earlier.pause) {
-		add_service_pause(&sum->then, sv, earlier.pause);
-		sum->added |= TROUBLE_PAUSE;
+		service_health_add_pause(&sum->then, sv, earlier.pause);
+		sum->added |= SHARD_PAUSE;
 	}
 	if (earlier.loses_data)
-		sum->added |= sum->then.troubles & LOSS_TROUBLES;
+		sum->added |= sum->then.flags & LOSS_FLAGS;
 	sum->trend = trend_between(&now, &sum->then, is_harmed);
 }
 
-struct service_condition news_of_change(const struct service_change *change)
+struct service_health service_change_news(const struct service_change *change)
 {
-	const struct service_condition *then = &change->then;
+	const struct service_health *then = &change->then;
 
-	if (change->trend != TREND_OTHER || change->added & DATA_TROUBLES)
+	if (change->trend != TREND_OTHER || change->added & DATA_FLAGS)
 		return *then;
-	if (then->data >= CONDITION_DATA_OFFLINE)
+	if (then->data >= HEALTH_DATA_OFFLINE)
 		return *then;
-	return only_requests(then);
+	return service_health_of_requests(then);
 }
 
-enum condition condition_of_change(const struct service_change *change)
+enum health health_of_change(const struct service_change *change)
 {
 	if (change->trend == TREND_SAME)
-		return CONDITION_RUNNING;
-	return news_of_change(change).worst;
+		return HEALTH_RUNNING;
+	return service_change_news(change).worst;
 }
 
 /* ---- all services ---- */
@@ -317,7 +317,7 @@ static void add_harm_of_last_step(const struct state *s, struct earlier_harm *re
 	state_last_service_deltas(s, deltas);
 	for (uint32_t service = 0; service < nservices; service++) {
 		ret[service].pause = duration_max(ret[service].pause, deltas[service].harm.pause);
-		ret[service].loses_data |= deltas[service].harm.count[DAMAGE_UNSAFE] > 0;
+		ret[service].loses_data |= deltas[service].harm.count[IMPACT_UNSAFE] > 0;
 	}
 }
 
@@ -337,7 +337,7 @@ void forecast_steps(struct forecast *f, const struct step *steps, size_t n)
 	for (uint32_t service = 0; service < m->nservices; service++) {
 		if (f->only && !f->only[service])
 			continue;
-		if (!is_part_of_service(&m->services[service]))
+		if (!service_is_part(&m->services[service]))
 			forecast_service(f, service, earlier[service]);
 	}
 	point_release(&f->work->then);
@@ -351,23 +351,23 @@ void forecast_failure(struct forecast *f, place_id p)
 	forecast_steps(f, &(struct step){&kill, 1}, 1);
 }
 
-struct damaged_services count_damaged_services(const struct forecast *f)
+struct impacted_services forecast_count_services(const struct forecast *f)
 {
 	const struct model *m = f->work->now.model;
-	const uint32_t nown = count_own_services(m);
-	const damage_set stops = damages_of(STOP_TROUBLES, 0);
-	CLEANUP(free_pointer) damage_set *inherited = xcalloc(m->nservices + 1ul, sizeof(*inherited));
-	struct damaged_services totals = {.all.pause = 0};
+	const uint32_t nown = model_count_own_services(m);
+	const impact_mask stops = impacts_of(STOP_FLAGS, 0);
+	CLEANUP(free_pointer) impact_mask *inherited = xcalloc(m->nservices + 1ul, sizeof(*inherited));
+	struct impacted_services totals = {.all.pause = 0};
 
 	/* a quorum that we infer can stop while its owner runs */
 	for (uint32_t service = nown; service < m->nservices; service++)
-		inherited[owner_of_service(m, service)] |= f->services[service].damages & ~stops;
+		inherited[service_owner(m, service)] |= f->services[service].impacts & ~stops;
 	for (uint32_t service = 0; service < nown; service++) {
-		const damage_set damages = f->services[service].damages | inherited[service];
+		const impact_mask impacts = f->services[service].impacts | inherited[service];
 
-		forecast_total_add(&totals.all, damages, 1);
-		if (!has_one_replica(m, service))
-			forecast_total_add(&totals.replicated, damages, 1);
+		forecast_total_add(&totals.all, impacts, 1);
+		if (!service_has_one_replica(m, service))
+			forecast_total_add(&totals.replicated, impacts, 1);
 	}
 	return totals;
 }

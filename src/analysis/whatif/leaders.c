@@ -4,7 +4,7 @@
 
 struct leaders leaders_of(const struct state *s, const struct shard_why *why)
 {
-	const struct situation now = situation_of(s, why);
+	const struct shard_snapshot now = snapshot_of(s, why);
 	struct leaders found = {.nknown = 0};
 
 	for (uint32_t i = 0; i < why->nreplicas; i++) {
@@ -18,14 +18,14 @@ struct leaders leaders_of(const struct state *s, const struct shard_why *why)
 	return found;
 }
 
-struct leaders find_leaders(const struct state *s, uint32_t shard)
+struct leaders leaders_find(const struct state *s, uint32_t shard)
 {
-	CLEANUP(shard_why_release) struct shard_why why = explain_shard(s, shard);
+	CLEANUP(shard_why_release) struct shard_why why = state_explain_shard(s, shard);
 
 	return leaders_of(s, &why);
 }
 
-bool is_known_leader(const struct leaders *l, uint32_t replica)
+bool leader_is_known(const struct leaders *l, uint32_t replica)
 {
 	ARRAY_EACH(leader, l->known, l->nknown)
 		if (*leader == replica)

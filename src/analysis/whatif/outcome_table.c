@@ -14,7 +14,7 @@ static bool writes_only_inside(const struct state *s, uint32_t shard, place_id p
 	const domain_id *places = shard_places(m, shard);
 	uint32_t i = 0;
 
-	if (o->split || !is_yes_or_partial(o->writes))
+	if (o->split || !availability_serves(o->writes))
 		return false;
 	if (o->leader != NO_PEER)
 		return place_covers(m, place, places[o->leader]);
@@ -27,7 +27,7 @@ static bool writes_only_inside(const struct state *s, uint32_t shard, place_id p
 /* ---- lines ---- */
 
 static struct outcome_line begin_line(const struct outcome_table *t, uint32_t shard,
-                                      const struct situation *now)
+                                      const struct shard_snapshot *now)
 {
 	struct outcome_line line = {.service = model_service_of(t->model, shard), .now = now};
 	const domain_id *places = shard_places(t->model, shard);
@@ -48,9 +48,10 @@ static uint32_t *merge_rows(struct outcome_table *t)
 
 	for (size_t i = 0; i < t->replicas.rows.len; i++) {
 		const struct replica_row *row = &t->replicas.rows.at[i];
-		struct outcome_line line = begin_line(t, row->first, row_situation(&t->replicas, row));
+		struct outcome_line line = begin_line(t, row->first,
+		                                      replica_row_snapshot(&t->replicas, row));
 		const uint64_t key[] = {
-			line.service, situation_hash(line.now), line.sides[0], line.sides[1]};
+			line.service, snapshot_hash(line.now), line.sides[0], line.sides[1]};
 
 		line_of[i] =
 			table_find_or_add(&index, hash_bytes(key, sizeof(key)), (uint32_t)t->lines.len);
@@ -78,12 +79,12 @@ static bool is_on_overloaded_machine(const struct model *m, uint32_t shard,
                                      const struct machine_load *machines)
 {
 	ARRAY_EACH(d, shard_places(m, shard), shard_size(m, shard))
-		if (has_too_much(&machines[*d], 1))
+		if (load_is_too_high(&machines[*d], 1))
 			return true;
 	return false;
 }
 
-bool is_cut_off(const struct state *s, uint32_t shard)
+bool shard_is_cut_off(const struct state *s, uint32_t shard)
 {
 	size_t n;
 	const struct cut *cuts = state_cuts(s, &n);
@@ -102,10 +103,10 @@ static void add_delays(struct outcome_table *t, const uint32_t *line_of)
 	state_slow_marks(t->state, &nslow);
 	if (!nslow)
 		return;
-	CLEANUP(free_pointer) struct slower *all = find_slower_services(t->state);
+	CLEANUP(free_pointer) struct service_delay *all = latency_find_slower_services(t->state);
 
 	VEC_EACH(line, &t->lines) {
-		const struct slower *of = &all[line->service];
+		const struct service_delay *of = &all[line->service];
 
 		if (of->longer == DURATION_NONE || of->shard == NO_SHARD)
 			continue;
@@ -133,7 +134,7 @@ static bool has_overload(const struct model *m, const struct outcome_source *sou
 {
 	uint32_t others;
 
-	return source->machines && most_overloaded(m, source->machines, &others) != NO_DOMAIN;
+	return source->machines && load_most_overloaded(m, source->machines, &others) != NO_DOMAIN;
 }
 
 static void add_shard(struct outcome_line *line, const struct outcome_table *t,
@@ -141,12 +142,12 @@ static void add_shard(struct outcome_line *line, const struct outcome_table *t,
 {
 	const struct outcome *o = state_outcome(t->state, shard);
 
-	count_shard(line, shard, o->writes == ANSWER_NO || source->are_pauses_over ? 0 : o->rto);
+	count_shard(line, shard, o->writes == AVAILABLE_NO || source->are_pauses_over ? 0 : o->rto);
 	if (may_be_overloaded && is_on_overloaded_machine(t->model, shard, source->machines))
-		line->troubles |= TROUBLE_OVERLOAD;
-	if (source->doubts)
-		line->doubts |= source->doubts[shard];
-	line->ncut_off += is_cut_off(t->state, shard);
+		line->flags |= SHARD_OVERLOAD;
+	if (source->unknowns)
+		line->unknowns |= source->unknowns[shard];
+	line->ncut_off += shard_is_cut_off(t->state, shard);
 }
 
 static void count_shards(struct outcome_table *t, const struct outcome_source *source,
@@ -154,29 +155,29 @@ static void count_shards(struct outcome_table *t, const struct outcome_source *s
 {
 	const bool may_be_overloaded = has_overload(t->model, source);
 
-	for (uint32_t g = 0; g < t->model->nshards; g++)
-		if (!source->only || source->only[g])
-			add_shard(&t->lines.at[line_of[t->replicas.row_of[g]]], t, source, g,
+	for (uint32_t shard = 0; shard < t->model->nshards; shard++)
+		if (!source->only || source->only[shard])
+			add_shard(&t->lines.at[line_of[t->replicas.row_of[shard]]], t, source, shard,
 			          may_be_overloaded);
 }
 
-static void complete_troubles(struct outcome_line *line, duration accepted)
+static void complete_flags(struct outcome_line *line, duration accepted)
 {
-	line->troubles |= line->now->troubles;
+	line->flags |= line->now->flags;
 	if (duration_max(line->pause, accepted) != accepted)
-		line->troubles |= TROUBLE_PAUSE;
+		line->flags |= SHARD_PAUSE;
 	if (line->slower > 0)
-		line->troubles |= TROUBLE_SLOW;
+		line->flags |= SHARD_SLOW;
 	if (line->ncut_off)
-		line->troubles |= TROUBLE_CUT_OFF;
+		line->flags |= SHARD_CUT_OFF;
 }
 
 static void begin_table(struct outcome_table *t, const struct state *s)
 {
 	const struct model *m = engine_model(state_engine(s));
 
-	*t = (struct outcome_table){.state = s, .model = m, .sides = find_partition_sides(s, NULL, 0),
-	                            .troubles = xcalloc(m->nservices + 1ul, sizeof(*t->troubles))};
+	*t = (struct outcome_table){.state = s, .model = m, .sides = partition_sides_find(s, NULL, 0),
+	                            .flags = xcalloc(m->nservices + 1ul, sizeof(*t->flags))};
 }
 
 /* Removes the lines without shards, and those of parts. */
@@ -187,7 +188,7 @@ static void drop_unseen_lines(struct outcome_table *t)
 
 	VEC_EACH(line, &t->lines) {
 		moved_to[line - t->lines.at] = kept;
-		if (line->nshards && !is_part_of_service(&t->model->services[line->service]))
+		if (line->nshards && !service_is_part(&t->model->services[line->service]))
 			t->lines.at[kept++] = *line;
 	}
 	t->lines.len = kept;
@@ -201,13 +202,13 @@ static void complete_table(struct outcome_table *t, const struct outcome_source 
 
 	drop_unseen_lines(t);
 	VEC_EACH(line, &t->lines) {
-		const duration own = accepted_pause(&m->services[line->service]);
+		const duration own = service_accepted_pause(&m->services[line->service]);
 
-		complete_troubles(line, source->accepted_pause ? *source->accepted_pause : own);
-		if (line->doubts)
-			t->ndoubts = source->ndoubts;
-		t->troubles[line->service] |= line->troubles;
-		t->worst = worse_condition(t->worst, condition_of(line->troubles));
+		complete_flags(line, source->accepted_pause ? *source->accepted_pause : own);
+		if (line->unknowns)
+			t->nunknowns = source->nunknowns;
+		t->flags[line->service] |= line->flags;
+		t->worst = health_worse(t->worst, health_of(line->flags));
 	}
 }
 
@@ -229,7 +230,7 @@ static duration find_delay_of_shard(const struct state *s, uint32_t shard)
 	if (!nslow)
 		return 0;
 	struct rtts *rtts = rtts_new(engine_model(state_first_engine(s)), s);
-	const duration longer = find_slower_shard(s, rtts, shard).longer;
+	const duration longer = latency_find_slower_shard(s, rtts, shard).longer;
 
 	rtts_free(rtts);
 	return longer == DURATION_NONE ? 0 : longer;
@@ -239,8 +240,8 @@ void outcome_table_of_shard(struct outcome_table *t, const struct outcome_source
                             uint32_t shard)
 {
 	begin_table(t, source->state);
-	t->only_situation = situation_of_shard(t->state, shard);
-	vec_push(&t->lines, begin_line(t, shard, &t->only_situation));
+	t->only_snapshot = snapshot_of_shard(t->state, shard);
+	vec_push(&t->lines, begin_line(t, shard, &t->only_snapshot));
 	add_shard(t->lines.at, t, source, shard, has_overload(t->model, source));
 	t->lines.at->slower = find_delay_of_shard(t->state, shard);
 	complete_table(t, source);
@@ -250,7 +251,7 @@ void outcome_table_release(struct outcome_table *t)
 {
 	replica_table_release(&t->replicas);
 	replica_columns_release(&t->columns);
-	free_all(t->lines.at, t->troubles, t->sides, t->line_of_row);
+	free_all(t->lines.at, t->flags, t->sides, t->line_of_row);
 }
 
 static int worst_line_first(const void *pa, const void *pb)
@@ -258,11 +259,11 @@ static int worst_line_first(const void *pa, const void *pb)
 	const struct outcome_line *a = *(const struct outcome_line *const *)pa;
 	const struct outcome_line *b = *(const struct outcome_line *const *)pb;
 
-	return order_by(ORDER(condition_of(b->troubles), condition_of(a->troubles)),
-	                ORDER(condition_of_situation(b->now), condition_of_situation(a->now)));
+	return order_by(ORDER(health_of(b->flags), health_of(a->flags)),
+	                ORDER(health_of_snapshot(b->now), health_of_snapshot(a->now)));
 }
 
-void list_worst_lines(const struct outcome_table *t, outcome_line_list *ret)
+void outcome_table_worst_lines(const struct outcome_table *t, outcome_line_list *ret)
 {
 	VEC_EACH(line, &t->lines)
 		vec_push(ret, line);

@@ -7,7 +7,7 @@
 
 static bool is_column(const struct model *m, domain_id d, uint8_t level)
 {
-	return m->domains[d].level >= level || !has_children(m, d);
+	return m->domains[d].level >= level || !domain_has_children(m, d);
 }
 
 static void set_columns(struct replica_columns *c, domain_id from, domain_id end,
@@ -64,13 +64,13 @@ void replica_columns_release(struct replica_columns *c)
 	*c = (struct replica_columns){.of = NULL};
 }
 
-void count_columns(const struct model *m, domain_id within, uint32_t ret[MAX_LEVELS + 1])
+void replica_columns_count(const struct model *m, domain_id within, uint32_t ret[MAX_LEVELS + 1])
 {
 	memset(ret, 0, (MAX_LEVELS + 1) * sizeof(*ret));
 	for (unsigned level = 0; level <= m->domains[within].level; level++)
 		ret[level] = 1;
 	for (domain_id d = within + 1; d < m->domains[within].end; d++) {
-		unsigned last = has_children(m, d) ? m->domains[d].level : m->nlevels;
+		unsigned last = domain_has_children(m, d) ? m->domains[d].level : m->nlevels;
 
 		for (unsigned level = m->domains[m->domains[d].parent].level + 1u; level <= last; level++)
 			ret[level]++;

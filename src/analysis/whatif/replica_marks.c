@@ -22,11 +22,11 @@ static struct replica_mark mark_of_replica(const struct replica_table *t, uint32
 	domain_id d = shard_places(t->model, shard)[i];
 
 	return (struct replica_mark){
-		.columns = t->source.columns->of[d], .state = table_replica_states(t, shard)[i],
+		.columns = t->source.columns->of[d], .state = replica_table_states(t, shard)[i],
 		.strain = t->source.strains ? t->source.strains[d] : STRAIN_NONE, .count = 1, .place = d};
 }
 
-uint64_t hash_placement(const struct replica_table *t, uint32_t shard)
+uint64_t replica_table_hash_placement(const struct replica_table *t, uint32_t shard)
 {
 	uint64_t hash = 0;
 
@@ -61,15 +61,15 @@ static void list_marks_by_state(const struct replica_table *t, const struct repl
 
 static void merge_mark(struct replica_mark *mark, const struct replica_mark *other)
 {
-	mark->is_partial |= serves_nothing(mark->state) != serves_nothing(other->state);
+	mark->is_partial |= replica_serves_nothing(mark->state) != replica_serves_nothing(other->state);
 	if (mark->state == REPLICA_LEADS && other->state != REPLICA_LEADS)
 		mark->state = REPLICA_UP;
 	if (other->strain > mark->strain)
 		mark->strain = other->strain;
 }
 
-void list_row_marks(const struct replica_table *t, const uint32_t *rows, size_t n,
-                    replica_marks *ret)
+void replica_marks_list(const struct replica_table *t, const uint32_t *rows, size_t n,
+                        replica_marks *ret)
 {
 	list_marks_by_state(t, &t->rows.at[rows[0]], ret);
 	for (size_t i = 1; i < n; i++) {
@@ -116,8 +116,8 @@ static void count_mixed_row(const struct replica_table *t, uint32_t at, struct t
 	}
 }
 
-void count_row_marks(const struct replica_table *t, const uint32_t *rows, size_t n,
-                     replica_marks *ret)
+void replica_marks_count(const struct replica_table *t, const uint32_t *rows, size_t n,
+                         replica_marks *ret)
 {
 	CLEANUP(table_release) struct table index = {0};
 
@@ -134,7 +134,7 @@ void count_row_marks(const struct replica_table *t, const uint32_t *rows, size_t
 
 /* ---- quorums that depend on one domain ---- */
 
-struct crowded_domain count_crowd(const struct state *s, uint32_t shard, place_id p)
+struct crowded_domain replica_table_count_crowd(const struct state *s, uint32_t shard, place_id p)
 {
 	struct engine *e = state_engine(s);
 	const struct model *m = engine_model(e);
@@ -154,7 +154,7 @@ struct crowded_domain count_crowd(const struct state *s, uint32_t shard, place_i
 	const struct outcome then =
 		outcome_after(e, evaluate_healthy(e, shard), failures, LIMITS_AS_BEFORE);
 
-	if (troubles_of(&then) & TROUBLE_NO_WRITES)
+	if (shard_flags_of(&then) & SHARD_NO_WRITES)
 		crowd.domain = p;
 	return crowd;
 }
@@ -182,16 +182,16 @@ static uint32_t find_fullest_column(const struct replica_table *t, uint32_t shar
 	return fullest;
 }
 
-struct crowded_domain find_crowded_column(const struct replica_table *t,
-                                          const struct replica_row *row)
+struct crowded_domain replica_table_crowded_column(const struct replica_table *t,
+                                                   const struct replica_row *row)
 {
 	const struct crowded_domain none = {.domain = NO_DOMAIN};
 	struct engine *e = state_engine(t->source.state);
 	const domain_id d = t->source.columns->all.at[find_fullest_column(t, row->first)];
 
-	if (d == NO_DOMAIN || !has_spare(evaluate_outcome(e, evaluate_healthy(e, row->first))))
+	if (d == NO_DOMAIN || !outcome_has_spare(evaluate_outcome(e, evaluate_healthy(e, row->first))))
 		return none;
-	struct crowded_domain crowd = count_crowd(t->source.state, row->first, d);
+	struct crowded_domain crowd = replica_table_count_crowd(t->source.state, row->first, d);
 
 	return crowd.voters < crowd.of ? crowd : none;
 }

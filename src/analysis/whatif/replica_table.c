@@ -1,6 +1,6 @@
 /*
  * replica_table - gives each shard its row. Rows are found by a 64-bit hash of their cells and
- * their situation, without a comparison: a million rows collide less than once in 10^7 tables.
+ * their snapshot, without a comparison: a million rows collide less than once in 10^7 tables.
  */
 #include "analysis/whatif/replica_table.h"
 
@@ -12,22 +12,22 @@
 #include "model/shard.h"
 
 /* Rows of all services, and of one, before further shards get mixed rows. */
-enum { MOST_ROWS = 50000, MOST_ROWS_OF_SERVICE = 1000, FEWEST_ROWS_OF_SERVICE = 24 };
+enum { MAX_ROWS = 50000, MAX_ROWS_OF_SERVICE = 1000, FEWEST_ROWS_OF_SERVICE = 24 };
 /* The budget counts evaluations of a shard. Adding a shard to a row takes much less time. */
-enum { SHARDS_PER_VISIT = 16, VISITS_PER_SITUATION = 8 };
+enum { SHARDS_PER_VISIT = 16, VISITS_PER_SNAPSHOT = 8 };
 
 /* What all shards with the same transition have in common. */
-struct known_situation {
-	struct situation situation;
+struct known_snapshot {
+	struct shard_snapshot snapshot;
 	uint64_t hash;
 	const uint8_t *states; /* [replicas] */
 	bool has_reserves;     /* some standbys or backups are up */
 };
 
 struct table_filler {
-	VEC(struct known_situation) situations;
-	struct table situation_index, row_index;
-	uint32_t *situation_of;   /* [nshards] */
+	VEC(struct known_snapshot) snapshots;
+	struct table snapshot_index, row_index;
+	uint32_t *snapshot_of;    /* [nshards] */
 	VEC(uint64_t) leaders;    /* [rows] hash of the columns with a leader of the first shard */
 	uint32_t *last_shard_in;  /* [columns] the last shard with a replica there, plus 1 */
 	uint32_t service, rows_before, most_rows; /* the current service, and rows of earlier ones */
@@ -40,7 +40,7 @@ void replica_table_begin(struct replica_table *t, const struct replica_source *s
 	const struct model *m = engine_model(state_engine(source->state));
 	size_t ncolumns = source->columns->all.len;
 	struct table_filler *f = xcalloc(1, sizeof(*f));
-	uint32_t share = MOST_ROWS / (m->nservices + 1);
+	uint32_t share = MAX_ROWS / (m->nservices + 1);
 
 	*t = (struct replica_table){
 		.source = *source, .model = m, .filler = f,
@@ -49,9 +49,9 @@ void replica_table_begin(struct replica_table *t, const struct replica_source *s
 	};
 	for (size_t i = 0; i < ncolumns; i++)
 		t->last_reserves[i].service = NO_SERVICE;
-	f->situation_of = xmalloc((m->nshards + 1ull) * sizeof(*f->situation_of));
+	f->snapshot_of = xmalloc((m->nshards + 1ull) * sizeof(*f->snapshot_of));
 	f->last_shard_in = xcalloc(ncolumns + 1, sizeof(*f->last_shard_in));
-	f->most_rows = share > MOST_ROWS_OF_SERVICE     ? MOST_ROWS_OF_SERVICE
+	f->most_rows = share > MAX_ROWS_OF_SERVICE      ? MAX_ROWS_OF_SERVICE
 	               : share < FEWEST_ROWS_OF_SERVICE ? FEWEST_ROWS_OF_SERVICE
 	                                                : share;
 }
@@ -62,54 +62,55 @@ void replica_table_release(struct replica_table *t)
 
 	if (!f)
 		return;
-	table_release(&f->situation_index);
+	table_release(&f->snapshot_index);
 	table_release(&f->row_index);
 	arena_release(&f->arena);
-	free_all(f->situations.at, f->situation_of, f->leaders.at, f->last_shard_in, f, t->rows.at,
+	free_all(f->snapshots.at, f->snapshot_of, f->leaders.at, f->last_shard_in, f, t->rows.at,
 	         t->row_of, t->last_reserves);
 	*t = (struct replica_table){.filler = NULL};
 }
 
-const struct situation *row_situation(const struct replica_table *t, const struct replica_row *row)
+const struct shard_snapshot *replica_row_snapshot(const struct replica_table *t,
+                                                  const struct replica_row *row)
 {
-	return &t->filler->situations.at[row->situation].situation;
+	return &t->filler->snapshots.at[row->snapshot].snapshot;
 }
 
-const uint8_t *table_replica_states(const struct replica_table *t, uint32_t shard)
+const uint8_t *replica_table_states(const struct replica_table *t, uint32_t shard)
 {
-	return t->filler->situations.at[t->filler->situation_of[shard]].states;
+	return t->filler->snapshots.at[t->filler->snapshot_of[shard]].states;
 }
 
-/* ---- situations ---- */
+/* ---- snapshots ---- */
 
-static void add_situation(struct replica_table *t, uint32_t shard)
+static void add_snapshot(struct replica_table *t, uint32_t shard)
 {
 	const struct state *s = t->source.state;
-	CLEANUP(shard_why_release) struct shard_why why = explain_shard(s, shard);
+	CLEANUP(shard_why_release) struct shard_why why = state_explain_shard(s, shard);
 	uint8_t *states = arena_alloc(&t->filler->arena, why.nreplicas);
-	struct known_situation k = {.situation = situation_of(s, &why), .states = states};
+	struct known_snapshot k = {.snapshot = snapshot_of(s, &why), .states = states};
 
-	k.hash = situation_hash(&k.situation);
+	k.hash = snapshot_hash(&k.snapshot);
 	for (uint32_t i = 0; i < why.nreplicas; i++) {
-		states[i] = (uint8_t)replica_state_of(s, &why, &k.situation, i);
-		if (states[i] == REPLICA_LEADS && k.situation.leader_is_guessed && !why.outcome.split &&
+		states[i] = (uint8_t)replica_state_of(s, &why, &k.snapshot, i);
+		if (states[i] == REPLICA_LEADS && k.snapshot.leader_is_guessed && !why.outcome.split &&
 		    !t->source.picks_winners)
 			states[i] = REPLICA_UP;
 		k.has_reserves |= states[i] == REPLICA_FOLLOWS || states[i] == REPLICA_BACKS_UP;
 	}
-	vec_push(&t->filler->situations, k);
-	t->filler->work += SHARDS_PER_VISIT * VISITS_PER_SITUATION;
+	vec_push(&t->filler->snapshots, k);
+	t->filler->work += SHARDS_PER_VISIT * VISITS_PER_SNAPSHOT;
 }
 
-static uint32_t find_situation(struct replica_table *t, uint32_t shard)
+static uint32_t find_snapshot(struct replica_table *t, uint32_t shard)
 {
 	struct table_filler *f = t->filler;
-	uint32_t known = (uint32_t)f->situations.len;
-	const uint64_t key = situation_key(t->source.state, &t->model->services[f->service], shard);
-	uint32_t at = table_find_or_add(&f->situation_index, key, known);
+	uint32_t known = (uint32_t)f->snapshots.len;
+	const uint64_t key = snapshot_key(t->source.state, &t->model->services[f->service], shard);
+	uint32_t at = table_find_or_add(&f->snapshot_index, key, known);
 
 	if (at == known)
-		add_situation(t, shard);
+		add_snapshot(t, shard);
 	return at;
 }
 
@@ -145,7 +146,7 @@ static struct shard_pattern find_pattern(struct replica_table *t, uint32_t shard
 
 /* Returns a hash of what all shards of a row have in common, even in a mixed one. */
 static uint64_t hash_verdict(const struct replica_table *t, uint32_t shard,
-                             const struct known_situation *k, bool flagged)
+                             const struct known_snapshot *k, bool flagged)
 {
 	uint64_t hash = k->hash + hash_pair(t->filler->service, flagged);
 
@@ -153,8 +154,8 @@ static uint64_t hash_verdict(const struct replica_table *t, uint32_t shard,
 		hash = hash_mix(hash) + t->source.groups[shard];
 	if (!t->source.sides)
 		return hash;
-	ARRAY_EACH(speaker, k->situation.speakers, COUNT_OF(k->situation.speakers))
-		if (*speaker != NO_PEER && k->situation.quorum.margin != QUORUM_LOST)
+	ARRAY_EACH(speaker, k->snapshot.speakers, COUNT_OF(k->snapshot.speakers))
+		if (*speaker != NO_PEER && k->snapshot.quorum.margin != QUORUM_LOST)
 			hash += hash_mix(t->source.sides[shard_places(t->model, shard)[*speaker]]);
 	return hash;
 }
@@ -166,18 +167,18 @@ static bool has_same_machines(const struct model *m, uint32_t a, uint32_t b)
 }
 
 static void join_row(struct replica_table *t, uint32_t at, uint32_t shard,
-                     const struct known_situation *k, const struct shard_pattern *p)
+                     const struct known_snapshot *k, const struct shard_pattern *p)
 {
 	struct replica_row *row = &t->rows.at[at];
 
 	row->nshards++;
 	row->same_leaders &= p->leaders == t->filler->leaders.at[at];
 	row->same_machines = row->same_machines && has_same_machines(t->model, row->first, shard);
-	row->same_leaders &= !row->same_machines || !memcmp(table_replica_states(t, row->first),
+	row->same_leaders &= !row->same_machines || !memcmp(replica_table_states(t, row->first),
 	                                                    k->states, shard_size(t->model, shard));
 }
 
-static uint32_t find_row(struct replica_table *t, uint32_t shard, const struct known_situation *k)
+static uint32_t find_row(struct replica_table *t, uint32_t shard, const struct known_snapshot *k)
 {
 	struct table_filler *f = t->filler;
 	bool flagged = t->source.flagged && t->source.flagged[shard];
@@ -197,7 +198,7 @@ static uint32_t find_row(struct replica_table *t, uint32_t shard, const struct k
 	}
 	vec_push(&f->leaders, p.leaders);
 	vec_push(&t->rows, (struct replica_row){
-		.service = f->service, .first = shard, .nshards = 1, .situation = f->situation_of[shard],
+		.service = f->service, .first = shard, .nshards = 1, .snapshot = f->snapshot_of[shard],
 		.flagged = flagged, .is_crowded = p.is_crowded, .same_machines = true, .same_leaders =
 			true});
 	return at;
@@ -232,8 +233,8 @@ static void add_shard(struct replica_table *t, uint32_t shard)
 		f->service++;
 		f->rows_before = (uint32_t)t->rows.len;
 	}
-	f->situation_of[shard] = find_situation(t, shard);
-	const struct known_situation *k = &f->situations.at[f->situation_of[shard]];
+	f->snapshot_of[shard] = find_snapshot(t, shard);
+	const struct known_snapshot *k = &f->snapshots.at[f->snapshot_of[shard]];
 
 	t->row_of[shard] = find_row(t, shard, k);
 	if (k->has_reserves) {

@@ -19,8 +19,8 @@ static bool decides_about_replica(const struct model *m, uint32_t part_shard, ui
 /* Counts the domains inside of a replica: "2 AZs, needs 2". */
 static struct quorum_count count_inside(const struct state *s, uint32_t part_shard)
 {
-	CLEANUP(shard_why_release) struct shard_why why = explain_shard(s, part_shard);
-	struct quorum_count count = count_quorum(s, &why);
+	CLEANUP(shard_why_release) struct shard_why why = state_explain_shard(s, part_shard);
+	struct quorum_count count = quorum_count_of(s, &why);
 
 	count.unit = UNIT_FRAGMENTS;
 	count.level = why.model->domains[shard_places(why.model, part_shard)[0]].level;
@@ -28,19 +28,20 @@ static struct quorum_count count_inside(const struct state *s, uint32_t part_sha
 }
 
 /* The count is that of the part if it is the news, or if the shard has no other replica. */
-static void add_part(struct situation *now, const struct state *s, const struct shard_why *why,
+static void add_part(struct shard_snapshot *now, const struct state *s, const struct shard_why *why,
                      uint32_t part_shard)
 {
-	const trouble_set lacking = troubles_of(state_outcome(s, part_shard)) & RESERVE_TROUBLES;
-	const bool is_news = condition_of(lacking) > condition_of(now->troubles);
+	const shard_flags lacking = shard_flags_of(state_outcome(s, part_shard)) & RESERVE_FLAGS;
+	const bool is_news = health_of(lacking) > health_of(now->flags);
 
 	if (is_news || (why->nreplicas == 1 && shard_size(why->model, part_shard) > 1))
 		now->quorum = count_inside(s, part_shard);
-	if (is_running(&now->outcome))
-		now->troubles |= lacking;
+	if (outcome_is_running(&now->outcome))
+		now->flags |= lacking;
 }
 
-static void add_parts(struct situation *now, const struct state *s, const struct shard_why *why)
+static void add_parts(struct shard_snapshot *now, const struct state *s,
+                      const struct shard_why *why)
 {
 	const struct model *m = why->model;
 	const struct service *sv = &m->services[model_service_of(m, why->shard)];
@@ -48,31 +49,31 @@ static void add_parts(struct situation *now, const struct state *s, const struct
 	ARRAY_EACH(need, sv->needs, sv->nneeds) {
 		const struct service *part = &m->services[need->service];
 
-		if (!is_part_of_service(part))
+		if (!service_is_part(part))
 			continue;
-		for (uint32_t g = part->first_shard; g < part->first_shard + part->nshards; g++)
-			if (decides_about_replica(m, g, why->shard))
-				add_part(now, s, why, g);
+		for (uint32_t shard = part->first_shard; shard < part->first_shard + part->nshards; shard++)
+			if (decides_about_replica(m, shard, why->shard))
+				add_part(now, s, why, shard);
 	}
 }
 
-/* ---- the situation ---- */
+/* ---- the snapshot ---- */
 
 /* A shard without its own quorum waits for a dependency only if that keeps it from recovering. */
 static uint32_t find_awaited_service(const struct shard_why *w, const struct quorum_count *quorum)
 {
 	const bool is_blocked = w->outcome.held || w->unserved || quorum->margin != QUORUM_LOST;
 
-	if (is_running(&w->outcome) || !is_blocked || w->unmet.service == NO_SERVICE)
+	if (outcome_is_running(&w->outcome) || !is_blocked || w->unmet.service == NO_SERVICE)
 		return NO_SERVICE;
-	if (is_part_of_service(&w->model->services[w->unmet.service]))
+	if (service_is_part(&w->model->services[w->unmet.service]))
 		return NO_SERVICE;
 	return w->unmet.service;
 }
 
 static uint32_t find_limiting_service(const struct shard_why *w)
 {
-	if (!is_running(&w->outcome) || !w->need_limits || w->unmet.service == NO_SERVICE)
+	if (!outcome_is_running(&w->outcome) || !w->need_limits || w->unmet.service == NO_SERVICE)
 		return NO_SERVICE;
 	return w->model->services[w->unmet.service].implied ? NO_SERVICE : w->unmet.service;
 }
@@ -91,13 +92,13 @@ static bool is_leader_guessed(const struct state *s, const struct shard_why *w)
 	return candidates > 1;
 }
 
-struct situation situation_of(const struct state *s, const struct shard_why *why)
+struct shard_snapshot snapshot_of(const struct state *s, const struct shard_why *why)
 {
 	const struct outcome *o = &why->outcome;
-	struct situation now = {
+	struct shard_snapshot now = {
 		.outcome = *o,
-		.troubles = troubles_of(o),
-		.quorum = count_quorum(s, why),
+		.flags = shard_flags_of(o),
+		.quorum = quorum_count_of(s, why),
 		.is_stateless = !why->min_fragments && o->data == DATA_SAFE,
 		.leader_is_guessed = is_leader_guessed(s, why),
 		.side_is_guessed = why->side_is_guessed,
@@ -107,7 +108,7 @@ struct situation situation_of(const struct state *s, const struct shard_why *why
 	now.limited_by = find_limiting_service(why);
 	now.waits_for = find_awaited_service(why, &now.quorum);
 	if (now.waits_for != NO_SERVICE)
-		now.troubles |= TROUBLE_WAITS;
+		now.flags |= SHARD_WAITS;
 	if (o->split) {
 		now.speakers[0] = why->speakers[0];
 		now.speakers[1] = why->speakers[1];
@@ -116,18 +117,18 @@ struct situation situation_of(const struct state *s, const struct shard_why *why
 	return now;
 }
 
-struct situation situation_of_shard(const struct state *s, uint32_t shard)
+struct shard_snapshot snapshot_of_shard(const struct state *s, uint32_t shard)
 {
-	CLEANUP(shard_why_release) struct shard_why why = explain_shard(s, shard);
+	CLEANUP(shard_why_release) struct shard_why why = state_explain_shard(s, shard);
 
-	return situation_of(s, &why);
+	return snapshot_of(s, &why);
 }
 
 /*
  * The transition doesn't say everything about a shard with dependencies: what it waits for, and
  * whether its machines are up, depend on where it is.
  */
-uint64_t situation_key(const struct state *s, const struct service *sv, uint32_t shard)
+uint64_t snapshot_key(const struct state *s, const struct service *sv, uint32_t shard)
 {
 	if (!sv->nneeds)
 		return state_transition(s, shard);
@@ -144,7 +145,7 @@ uint64_t situation_key(const struct state *s, const struct service *sv, uint32_t
 /* ---- replicas ---- */
 
 /* An elected leader steps down without its quorum. */
-static bool is_leader(const struct shard_why *w, const struct situation *now, uint32_t i)
+static bool is_leader(const struct shard_why *w, const struct shard_snapshot *now, uint32_t i)
 {
 	const struct semantics *sem = shard_semantics(w->model, w->shard);
 
@@ -158,8 +159,8 @@ static bool is_leader(const struct shard_why *w, const struct situation *now, ui
 	        !semantics_elect_leader(sem));
 }
 
-static enum replica_state state_of_serving(const struct shard_why *w, const struct situation *now,
-                                           uint32_t i)
+static enum replica_state state_of_serving(const struct shard_why *w,
+                                           const struct shard_snapshot *now, uint32_t i)
 {
 	const struct replica_why *r = &w->replicas[i];
 	uint8_t role = r->role_there;
@@ -172,13 +173,13 @@ static enum replica_state state_of_serving(const struct shard_why *w, const stru
 		return REPLICA_WITNESSES;
 	bool is_behind = role == ROLES || (w->min_fragments && !r->in_write_set && !r->side);
 
-	if (is_leader(w, now, i) && (!is_behind || is_yes_or_partial(w->outcome.writes)))
+	if (is_leader(w, now, i) && (!is_behind || availability_serves(w->outcome.writes)))
 		return REPLICA_LEADS;
 	return is_behind ? REPLICA_BEHIND : REPLICA_UP;
 }
 
 enum replica_state replica_state_of(const struct state *s, const struct shard_why *why,
-                                    const struct situation *now, uint32_t i)
+                                    const struct shard_snapshot *now, uint32_t i)
 {
 	const struct replica_why *r = &why->replicas[i];
 	uint8_t gone = state_gone(s, r->place);
@@ -195,15 +196,15 @@ enum replica_state replica_state_of(const struct state *s, const struct shard_wh
 	return state_of_serving(why, now, i);
 }
 
-uint64_t situation_hash(const struct situation *now)
+uint64_t snapshot_hash(const struct shard_snapshot *now)
 {
 	const struct outcome *o = &now->outcome;
 	const struct quorum_count *q = &now->quorum;
 	const uint64_t parts[] = {
 		o->status, o->writes, o->reads, o->data, o->sides, o->fallback, (uint64_t)o->rpo,
-		o->writes == ANSWER_NO ? o->rto_parts >> RTO_OPERATOR & 1 : 0,
+		o->writes == AVAILABLE_NO ? o->rto_parts >> RTO_OPERATOR & 1 : 0,
 		q->unit, q->margin, q->up, q->needed, q->of, q->standbys, q->level, q->for_reads,
-		now->waits_for, now->limited_by, now->troubles,
+		now->waits_for, now->limited_by, now->flags,
 		now->side_is_guessed, o->incomplete, o->stopped_by_shard,
 	};
 

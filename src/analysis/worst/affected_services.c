@@ -22,13 +22,14 @@ static void list_root_causes_first(const struct model *m, const bool *is_broken,
 			vec_push(ret, v);
 }
 
-static void find_damage(struct analysis *a, struct state *s, uint32_t size, struct set_damage *ret)
+static void find_impact(struct analysis *a, struct state *s, uint32_t size,
+                        struct affected_services *ret)
 {
 	const struct model *m = a->model;
 	CLEANUP(free_pointer) bool *is_stopped = xcalloc(m->nservices + 1ul, sizeof(*is_stopped));
 	CLEANUP(free_pointer) bool *is_unsafe = xcalloc(m->nservices + 1ul, sizeof(*is_unsafe));
 	CLEANUP(free_pointer) bool *is_partial = xcalloc(m->nservices + 1ul, sizeof(*is_partial));
-	const uint32_t nown = count_own_shards(m);
+	const uint32_t nown = model_count_own_shards(m);
 	size_t n;
 
 	state_step_on(s, VERB_KILL, ret->domains, size);
@@ -41,15 +42,15 @@ static void find_damage(struct analysis *a, struct state *s, uint32_t size, stru
 
 		if (rankings & (1u << TARGET_WRITES | 1u << TARGET_READS)) {
 			is_stopped[class->service] = true;
-			ret->total.count[DAMAGE_STOP]++;
+			ret->total.count[IMPACT_STOP]++;
 		}
 		if (rankings & 1u << TARGET_DATA) {
 			is_unsafe[class->service] = true;
-			ret->total.count[DAMAGE_UNSAFE]++;
+			ret->total.count[IMPACT_UNSAFE]++;
 		}
 		if (rankings & 1u << RANKED_BY_CLIENTS) {
 			is_partial[class->service] = true;
-			ret->total.count[DAMAGE_SOME_REQUESTS]++;
+			ret->total.count[IMPACT_SOME_REQUESTS]++;
 		}
 	}
 	state_undo(s);
@@ -59,14 +60,15 @@ static void find_damage(struct analysis *a, struct state *s, uint32_t size, stru
 	list_root_causes_first(m, is_partial, &ret->partial);
 }
 
-int most_damage_first(const void *a, const void *b)
+int worst_impact_first(const void *a, const void *b)
 {
-	const struct set_damage *x = a, *y = b;
+	const struct affected_services *x = a, *y = b;
 
-	return compare_forecasts(&y->total, &x->total, BY_BROKEN_SHARDS);
+	return forecast_compare(&y->total, &x->total, BY_BROKEN_SHARDS);
 }
 
-void list_set_damage(struct analysis *a, uint8_t level, const struct worst *w, damage_list *ret)
+void worst_list_affected_services(struct analysis *a, uint8_t level, const struct worst *w,
+                                  affected_services_list *ret)
 {
 	CLEANUP(table_release) struct table seen = {0};
 	const size_t first = ret->len, bytes = w->size * sizeof(place_id);
@@ -76,7 +78,7 @@ void list_set_damage(struct analysis *a, uint8_t level, const struct worst *w, d
 
 	ARRAY_EACH(target, rankings, COUNT_OF(rankings))
 		for (size_t i = 0; i < target->nsets; i++) {
-			struct set_damage d = {.level = level};
+			struct affected_services d = {.level = level};
 			const uint32_t number = (uint32_t)ret->len;
 
 			if (i >= ALWAYS_DESCRIBED && work_ended(a->work_limit))
@@ -85,15 +87,15 @@ void list_set_damage(struct analysis *a, uint8_t level, const struct worst *w, d
 			if (table_find_or_add(&seen, hash_bytes(d.domains, bytes), number) != number)
 				continue;
 			s = s ? s : state_at_start(a);
-			find_damage(a, s, w->size, &d);
+			find_impact(a, s, w->size, &d);
 			vec_push(ret, d);
 		}
 	state_free(s);
 	if (ret->len > first)
-		sort_stable(ret->at + first, ret->len - first, sizeof(*ret->at), most_damage_first);
+		sort_stable(ret->at + first, ret->len - first, sizeof(*ret->at), worst_impact_first);
 }
 
-void damage_list_release(damage_list *all)
+void affected_services_release(affected_services_list *all)
 {
 	VEC_EACH(d, all)
 		free_all(d->stopped.at, d->unsafe.at, d->partial.at);

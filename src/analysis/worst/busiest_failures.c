@@ -38,7 +38,7 @@ static void keep_busiest(void *context, const struct failure_load *f)
 	}
 }
 
-void find_busiest_failures(const struct analysis *a, uint8_t level, busiest_list *ret)
+void worst_find_busiest_failures(const struct analysis *a, uint8_t level, busiest_list *ret)
 {
 	const struct state *start = analysis_start(a);
 	struct engine *e = start ? state_first_engine(start) : analysis_engine(a);
@@ -55,7 +55,7 @@ void find_busiest_failures(const struct analysis *a, uint8_t level, busiest_list
 	}
 	if (start)
 		loads_in(l, start, b.start);
-	each_failure_load(l, start, &levels, analysis_work_limit(a), keep_busiest, &b);
+	load_for_each_failure(l, start, &levels, analysis_work_limit(a), keep_busiest, &b);
 	for (unsigned i = 1; i <= m->nlevels + 1; i++) {
 		const struct busiest_failure *f = &b.of[i <= m->nlevels ? i : level_index(LEVEL_SHARED)];
 

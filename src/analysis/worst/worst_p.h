@@ -29,7 +29,7 @@ struct shards_by_domain {
  */
 enum { RANKED_BY_CLIENTS = TARGETS, RANKED_BY_SHARED, RANKINGS };
 
-/* A service that others depend on, and the answers (enum answer) of its best shards. */
+/* A service that others depend on, and the answers (enum availability) of its best shards. */
 struct needed_service { uint32_t service; uint8_t writes, reads; };
 
 struct set_impact {

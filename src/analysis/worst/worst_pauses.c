@@ -8,7 +8,7 @@
 
 static void set_length(const struct model *m, struct worst_pause *pause, duration length)
 {
-	const duration accepted = accepted_pause(&m->services[pause->service]);
+	const duration accepted = service_accepted_pause(&m->services[pause->service]);
 
 	pause->length = length;
 	pause->is_accepted = duration_max(length, accepted) == accepted;
@@ -54,7 +54,7 @@ static duration forecast_pause(struct analysis *a, const struct worst_pause *pau
 	return length;
 }
 
-bool confirm_pauses(struct analysis *a, worst_pauses *pauses, size_t top, bool keeps_accepted)
+bool worst_confirm_pauses(struct analysis *a, worst_pauses *pauses, size_t top, bool keeps_accepted)
 {
 	const struct model *m = a->model;
 	CLEANUP(free_pointer) bool *is_kept = xcalloc(m->nservices + 1ul, sizeof(*is_kept));

@@ -19,7 +19,7 @@
 static void add_candidates(struct analysis *a, uint32_t service, uint8_t level, place_list *ret)
 {
 	CLEANUP(arena_release) struct arena arena = {0};
-	struct level_goal any;
+	struct level_requirement any;
 	struct level_set levels = {{false}};
 	struct need_failure f = {.found = false};
 	CLEANUP(vec_release) service_list services = {0};
@@ -44,7 +44,7 @@ static bool only_waits(const struct state *s, uint32_t service)
 
 	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++)
 		if (!target_holds(TARGET_WRITES, state_outcome(s, shard)))
-			return situation_of_shard(s, shard).waits_for != NO_SERVICE;
+			return snapshot_of_shard(s, shard).waits_for != NO_SERVICE;
 	return true;
 }
 
@@ -56,8 +56,8 @@ static bool is_longer(const struct step_delta *delta, const struct write_outage 
 static void keep_longer_outage(struct write_outages *w, const struct state *s, uint32_t service,
                                place_id failed, const struct step_delta *delta)
 {
-	const bool stops = delta->harm.count[DAMAGE_NO_WRITES] > 0;
-	const bool pauses = delta->harm.count[DAMAGE_PAUSE] > 0;
+	const bool stops = delta->harm.count[IMPACT_NO_WRITES] > 0;
+	const bool pauses = delta->harm.count[IMPACT_PAUSE] > 0;
 
 	if (!(stops || pauses) || delta->pause.cause == service)
 		return;
@@ -84,7 +84,7 @@ static void simulate_candidates(struct write_outages *w, struct analysis *a,
 		w->incomplete |= stopped;
 		if (stopped)
 			break;
-		if (places->at[i] < a->model->ndomains && is_unknown_domain(a->model, places->at[i]))
+		if (places->at[i] < a->model->ndomains && domain_is_unknown(a->model, places->at[i]))
 			continue; /* a placeholder, which can't fail */
 		const uint64_t before = replicas_evaluated;
 		state_step_on(s, VERB_KILL, &places->at[i], 1);
@@ -99,7 +99,7 @@ static void simulate_candidates(struct write_outages *w, struct analysis *a,
 	state_free(s);
 }
 
-void add_write_outages(struct analysis *a, uint8_t level, struct write_outages *w)
+void worst_add_write_outages(struct analysis *a, uint8_t level, struct write_outages *w)
 {
 	CLEANUP(vec_release) place_list places = {0};
 

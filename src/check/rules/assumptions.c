@@ -40,19 +40,19 @@ static uint32_t service_number(const struct check *c)
 	return (uint32_t)(c->sv - c->m->services);
 }
 
-/* Returns NULL if there is none. Exports have no key to add: their answers name the doubt. */
-static const struct doubt *first_missing_need(const struct check *c)
+/* Returns NULL if there is none. Exports have no key to add: their answers name the unknown. */
+static const struct unknown *first_missing_need(const struct check *c)
 {
-	DOUBTS_EACH(d, c->m, service_number(c))
-		if (d->reading == READING_SERVICE && !d->is_of_exports)
-			return d;
+	UNKNOWNS_EACH(u, c->m, service_number(c))
+		if (u->interpretation == INTERPRET_SERVICE && !u->is_of_exports)
+			return u;
 	return NULL;
 }
 
 /* Reports the first one. What it needs itself can be missing, too, but is only known then. */
 void evaluate_missing_needs(const struct check *c)
 {
-	const struct doubt *p = first_missing_need(c);
+	const struct unknown *p = first_missing_need(c);
 
 	if (!p)
 		return;
@@ -82,37 +82,38 @@ static bool are_of_one_cluster(const struct service *a, const struct service *b)
 }
 
 /* Returns whether an earlier service of the same cluster has the same assumption. */
-static bool is_reported_for_cluster(const struct check *c, const struct doubt *d)
+static bool is_reported_for_cluster(const struct check *c, const struct unknown *u)
 {
-	for (const struct doubt *other = c->m->doubts; other->service < d->service; other++)
-		if (other->reading == d->reading &&
+	for (const struct unknown *other = c->m->unknowns; other->service < u->service; other++)
+		if (other->interpretation == u->interpretation &&
 		    are_of_one_cluster(&c->m->services[other->service], c->sv) &&
-		    !strcmp(other->fix, d->fix) && !strcmp(other->assumes, d->assumes))
+		    !strcmp(other->fix, u->fix) && !strcmp(other->assumes, u->assumes))
 			return true;
 	return false;
 }
 
-/* Returns whether a doubt is about a key of the service's system that the file doesn't set. */
-static bool is_about_unset_key(const struct check *c, const struct doubt *d)
+/* Returns whether an unknown is about a key of the service's system that the file doesn't set. */
+static bool is_about_unset_key(const struct check *c, const struct unknown *u)
 {
-	return d->reading == READING_STATED && d->need.service == NO_SERVICE && !c->sv->without_system;
+	return u->interpretation == INTERPRET_STATED && u->need.service == NO_SERVICE &&
+	       !c->sv->without_system;
 }
 
 void evaluate_assumptions(const struct check *c)
 {
-	DOUBTS_EACH(d, c->m, service_number(c)) {
+	UNKNOWNS_EACH(u, c->m, service_number(c)) {
 		CLEANUP(finding_text_release) struct finding_text w = {.ndomains = 0};
-		bool is_about_copies = d->reading == READING_COPIES;
+		bool is_about_copies = u->interpretation == INTERPRET_COPIES;
 
-		if (!is_about_copies && (!is_about_unset_key(c, d) || is_reported_for_cluster(c, d)))
+		if (!is_about_copies && (!is_about_unset_key(c, u) || is_reported_for_cluster(c, u)))
 			continue;
 		sb_add_phrase(&w.message, c->m, is_about_copies ?
 		              "the file doesn't say how many copies '{name %u}' keeps" :
 		              "the file doesn't say how '{name %u}' is set up", c->sv->name);
-		sb_add_phrase(&w.why, NULL, "results assume {text %s}", d->assumes);
-		sb_add_doubt_fix(&w.hint, c->m, d);
-		identify(c, &w, "'{name %u}' rests on {text %s}", c->sv->name, d->assumes);
-		sb_add_phrase(&w.assumption, c->m, "{name %u} has {text %s}", c->sv->name, d->assumes);
+		sb_add_phrase(&w.why, NULL, "results assume {text %s}", u->assumes);
+		sb_add_unknown_fix(&w.hint, c->m, u);
+		identify(c, &w, "'{name %u}' rests on {text %s}", c->sv->name, u->assumes);
+		sb_add_phrase(&w.assumption, c->m, "{name %u} has {text %s}", c->sv->name, u->assumes);
 		report_text(c, is_about_copies ? "FL426" : "FL429", c->sv->pos, NULL, &w);
 	}
 }
@@ -135,22 +136,25 @@ static void report_useless_spread(const struct check *c)
 {
 	const struct copies *copies = &c->sv->sem.copies;
 
-	ARRAY_EACH(goal, c->sv->spread, c->sv->nspread) {
+	ARRAY_EACH(requirement, c->sv->spread, c->sv->nspread) {
 		CLEANUP(finding_text_release) struct finding_text w = {.ndomains = 0};
 
-		if (goal->kind != SPREAD_AT_MOST || goal->level == LEVEL_SHARED || copies->n < 2 ||
-		    goal->level <= copies->within || goal->count < copies->n)
+		if (requirement->kind != SPREAD_AT_MOST || requirement->level == LEVEL_SHARED ||
+		    copies->n < 2 || requirement->level <= copies->within || requirement->count < copies->n)
 			continue;
 		uint32_t domains =
-			spread_fullest_domain(class_of(c, c->sv->first_shard), goal->level).distinct;
+			spread_fullest_domain(class_of(c, c->sv->first_shard), requirement->level).distinct;
 		if (domains < 2)
 			continue;
-		sb_add_phrase(&w.message, c->m, "'spread: {{{level %u}: %u}' allows all %u copies of "
-		              "'{name %u}' in one {level %u}", goal->level, goal->count, copies->n,
-		              c->sv->name, goal->level);
-		hint_spread(c, goal->level, (copies->all + domains - 1) / domains, &w);
-		sb_add_phrase(&w.why, c->m, "the number is the most copies in one {kind %u}", goal->level);
-		report_text(c, "FL428", goal->pos, NULL, &w);
+		sb_add_phrase(&w.message, c->m,
+		              "'spread: {{{level %u}: %u}' allows all %u copies of "
+		              "'{name %u}' in one {level %u}",
+		              requirement->level, requirement->count, copies->n, c->sv->name,
+		              requirement->level);
+		hint_spread(c, requirement->level, (copies->all + domains - 1) / domains, &w);
+		sb_add_phrase(&w.why, c->m, "the number is the most copies in one {kind %u}",
+		              requirement->level);
+		report_text(c, "FL428", requirement->pos, NULL, &w);
 	}
 }
 
@@ -163,8 +167,8 @@ void evaluate_assumed_spread(const struct check *c)
 
 	report_useless_spread(c);
 	for (uint8_t i = 0; i < copies->nlimits; i++)
-		ARRAY_EACH(goal, c->sv->survive, c->sv->nsurvive)
-			if (widest_level(goal) <= copies->limits[i].level)
+		ARRAY_EACH(requirement, c->sv->survive, c->sv->nsurvive)
+			if (widest_level(requirement) <= copies->limits[i].level)
 				limit = &copies->limits[i];
 	if (!limit || c->sv->nspread || (copies->ensured && limit->level >= copies->ensured))
 		return;
@@ -181,8 +185,8 @@ void evaluate_assumed_spread(const struct check *c)
 
 void evaluate_unused_settings(const struct check *c)
 {
-	DOUBTS_EACH(d, c->m, service_number(c)) {
-		const struct assumed_setting *a = d->setting;
+	UNKNOWNS_EACH(u, c->m, service_number(c)) {
+		const struct assumed_setting *a = u->setting;
 		CLEANUP(finding_text_release) struct finding_text w = {.ndomains = 0};
 
 		if (!a || !a->ignored)
@@ -212,7 +216,7 @@ void evaluate_nesting(const struct check *c)
 		return;
 	sb_add_phrase(&w.message, c->m, "the replicas of '{name %u}' are on different levels", c->sv->name);
 	sb_add(&w.why, "each counts as a single machine, so results can be too optimistic");
-	doubt_survival(c, "replicas on different levels");
+	suspect_survival(c, "replicas on different levels");
 	sb_add(&w.hint, "place all of them on domains of the same level");
 	diag_identity(c->diags, report_text(c, "FL424", c->sv->pos, NULL, &w), ID_MIXED_LEVELS);
 }

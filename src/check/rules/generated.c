@@ -72,7 +72,7 @@ static uint64_t hash_of_kind(const char *name)
 	uint64_t hash = 0;
 
 	for (; *name; name++)
-		if (!is_digit(*name))
+		if (!ascii_is_digit(*name))
 			hash = hash_mix(hash + (unsigned char)*name);
 	return hash;
 }

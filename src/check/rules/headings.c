@@ -20,10 +20,10 @@ static bool is_heading(const struct model *m, domain_id d, bool others)
 	const struct domain *domain = &m->domains[d], *parent = &m->domains[domain->parent];
 	const char *name = place_name(m, d);
 
-	if (!has_children(m, d) || domain->parent + 1 != d || domain->end != parent->end)
+	if (!domain_has_children(m, d) || domain->parent + 1 != d || domain->end != parent->end)
 		return false;
 	unsigned meant = level_meant(m, name, strlen(name));
-	bool names_level = meant || usual_level_name(name) != name;
+	bool names_level = meant || level_usual_name(name) != name;
 	bool plural = strchr("sS", name[strlen(name) - 1]);
 
 	return names_level && (plural || others || (meant && meant < domain->level));
@@ -54,12 +54,12 @@ static bool evaluate_listed_twice(const struct check *c)
 	CLEANUP(table_release) struct table outer = {0};
 
 	for (domain_id d = 1; d < c->m->ndomains; d = all[d].end)
-		if (has_children(c->m, d))
+		if (domain_has_children(c->m, d))
 			table_add(&outer, hash_pair(all[d].name, 0), d);
 	for (domain_id d = 1; d < c->m->ndomains; d++) {
 		uint32_t i = table_first(&outer, hash_pair(all[d].name, 0));
 
-		if (all[d].parent == ROOT || has_children(c->m, d) || i == TABLE_END)
+		if (all[d].parent == ROOT || domain_has_children(c->m, d) || i == TABLE_END)
 			continue;
 		CLEANUP(finding_text_release) struct finding_text w = {.ndomains = 0};
 
@@ -85,7 +85,7 @@ static void evaluate_order_of_levels(const struct check *c)
 	bool wide = false; /* some datacenters have zones, but no machine has either */
 
 	for (uint32_t i = 0; i < m->nlevels; i++) {
-		const char *name = usual_level_name(m->levels[i]);
+		const char *name = level_usual_name(m->levels[i]);
 		size_t rank = 0;
 
 		while (rank < USUAL_LEVELS && strcmp(name, usual_levels[rank]) != 0)
@@ -117,7 +117,7 @@ static void evaluate_unused_levels(const struct check *c)
 	while (used && !m->level_count[used])
 		used--;
 	if (used < 2 || used == m->nlevels ||
-	    strcmp(usual_level_name(m->levels[m->nlevels - 1]), "node") != 0)
+	    strcmp(level_usual_name(m->levels[m->nlevels - 1]), "node") != 0)
 		return;
 	while (m->domains[d].level != used)
 		d++;

@@ -41,7 +41,7 @@ void lagging_model_release(struct lagging_model *lagging)
 }
 
 struct lagging_results {
-	const struct survive_goal *goal;
+	const struct survive_requirement *requirement;
 	const struct survival *in_sync; /* by placement class - c->first */
 	struct survival *lagging;       /* by placement class of the lagging analysis - `first` */
 	uint32_t first;
@@ -86,9 +86,10 @@ static bool is_safe_only_in_sync(const struct check *c, uint32_t class)
 /* With few replicas in sync, data can be at risk even without a failure. */
 static void describe_lag(const struct check *c, uint32_t shard, struct finding_text *ret)
 {
-	const struct survive_goal *goal = ((const struct lagging_results *)c->context)->goal;
+	const struct survive_requirement *requirement =
+		((const struct lagging_results *)c->context)->requirement;
 
-	ret->requirement = goal->text;
+	ret->requirement = requirement->text;
 	set_counterexample(c, shard, &survival_with_lag(c, shard)->broken_by[TARGET_DATA], ret);
 	if (ret->failed.len)
 		sb_add_phrase(&ret->message, c->m, "'{shard %u}' can lose writes if %s while replicas lag",
@@ -99,28 +100,28 @@ static void describe_lag(const struct check *c, uint32_t shard, struct finding_t
 	sb_add(&ret->why, "it keeps accepting writes when too few replicas are in sync");
 	sb_add_phrase(&ret->assumption, c->m, "{name %u} has all replicas in sync before a failure",
 	              c->sv->name);
-	set_fault(c, ret, AILMENT_LAG, goal);
-	identify(c, ret, ID_SAFE_ONLY_IN_SYNC, shard, goal->text);
+	set_fault(c, ret, AILMENT_LAG, requirement);
+	identify(c, ret, ID_SAFE_ONLY_IN_SYNC, shard, requirement->text);
 	identify_failures(c, ret);
 	identify(c, ret, ", %s", "its newest writes may be gone");
 }
 
-void evaluate_lagging(const struct check *c, const struct survive_goal *goal,
+void evaluate_lagging(const struct check *c, const struct survive_requirement *requirement,
                       const struct survival *of)
 {
-	struct lagging_results r = {.goal = goal, .in_sync = of};
-	struct survive_goal data_only = *goal;
+	struct lagging_results r = {.requirement = requirement, .in_sync = of};
+	struct survive_requirement data_only = *requirement;
 
 	if (!has_setting_against_lag(c->sv))
 		return;
 	struct analysis *a = lagging_analysis(c);
-	const uint32_t end = end_of_classes(a, c->service, &r.first);
+	const uint32_t end = analysis_end_of_classes(a, c->service, &r.first);
 
 	r.lagging = xcalloc(end - r.first + 1, sizeof(*r.lagging));
 	data_only.targets[TARGET_WRITES] = data_only.targets[TARGET_READS] = false;
 	for (uint32_t i = r.first; i < end; i++)
 		analysis_survive(a, i, &data_only, &r.lagging[i - r.first]);
-	report_finding(c, &(struct finding){"FL408", goal->pos, is_safe_only_in_sync,
+	report_finding(c, &(struct finding){"FL408", requirement->pos, is_safe_only_in_sync,
 	                                    loses_data_with_lag, describe_lag, .context = &r});
 	free(r.lagging);
 }

@@ -40,7 +40,7 @@ static void describe_slowdown(const struct check *c, uint32_t shard, struct find
 	const struct slowdown s = *slowdown_here(c, shard);
 
 	set_failure(c, slowdown_place(c->a, shard, &s), ret);
-	if (has_own_rtt(c->m)) {
+	if (model_sets_rtt(c->m)) {
 		sb_add_phrase(&ret->message, c->m,
 		              "writes to '{shard %u}' take {time %jd} instead of "
 		              "{time %jd} if %s",

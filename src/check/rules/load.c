@@ -31,11 +31,11 @@ static void add_machine(struct overload_search *x, const struct failure_load *f,
 	const struct service *sv = &x->m->services[service];
 	uint8_t level = place_level(x->m, f->failed);
 
-	for (uint32_t i = 0; i < sv->nload_goals; i++) {
+	for (uint32_t i = 0; i < sv->nload_requirements; i++) {
 		struct overload *now = &x->now[x->first[service] + i];
 
-		if (sv->load_goals[i].level != level ||
-		    !has_too_much(&f->machines[d], sv->load_goals[i].most))
+		if (sv->load_requirements[i].level != level ||
+		    !load_is_too_high(&f->machines[d], sv->load_requirements[i].most))
 			continue;
 		if (now->failed == f->failed) {
 			now->others++;
@@ -60,8 +60,8 @@ static void try_failure(void *context, const struct failure_load *f)
 	for (uint32_t i = 0; i < f->ntouched; i++) {
 		uint32_t at = 0, service;
 
-		while (has_too_much(&f->machines[f->touched[i]], x->least) &&
-		       (service = next_service_on(x->m, f->touched[i], &at)) != NO_SERVICE)
+		while (load_is_too_high(&f->machines[f->touched[i]], x->least) &&
+		       (service = load_next_service_on(x->m, f->touched[i], &at)) != NO_SERVICE)
 			add_machine(x, f, f->touched[i], service);
 	}
 	VEC_EACH(i, &x->changed)
@@ -70,7 +70,7 @@ static void try_failure(void *context, const struct failure_load *f)
 	vec_clear(&x->changed);
 }
 
-static void identify_overload(const struct check *c, const struct load_goal *goal,
+static void identify_overload(const struct check *c, const struct load_requirement *requirement,
                               const struct overload *o, struct finding_text *w)
 {
 	identify(c, w, "when ");
@@ -78,11 +78,11 @@ static void identify_overload(const struct check *c, const struct load_goal *goa
 	identify(c, w, ID_OVERLOAD, o->machine,
 	         o->load.certain ? "must carry at least" : "may have to carry",
 	         load_percent(o->load.now));
-	if (goal->most != 1)
-		identify(c, w, ID_LOAD_LIMIT, load_percent(goal->most));
+	if (requirement->most != 1)
+		identify(c, w, ID_LOAD_LIMIT, load_percent(requirement->most));
 }
 
-static void report_overload(const struct check *c, const struct load_goal *goal,
+static void report_overload(const struct check *c, const struct load_requirement *requirement,
                             const struct overload *o)
 {
 	CLEANUP(finding_text_release) struct finding_text w = {.ndomains = 0};
@@ -94,11 +94,11 @@ static void report_overload(const struct check *c, const struct load_goal *goal,
 	sb_add_phrase(&w.message, c->m, "{place %u} %s run at %u%% of capacity if %s", o->machine,
 	              o->load.certain ? "would" : "may", load_percent(o->load.now), sb_text(&w.when));
 	sb_addf(&w.why, "it runs at %u%% now, and the limit is %u%%", load_percent(o->load.before),
-	        load_percent(goal->most));
+	        load_percent(requirement->most));
 	if (o->others)
 		sb_add_phrase(&w.further_why, NULL, "{count %u|other machine|other machines} %s also exceed it",
 		              o->others, o->any_uncertain ? "may" : "would");
-	identify_overload(c, goal, o, &w);
+	identify_overload(c, requirement, o, &w);
 	const struct state *start = analysis_start(c->a);
 	/* `suggest --leaders` plans for the healthy state */
 	if (start &&
@@ -113,15 +113,15 @@ static void report_overload(const struct check *c, const struct load_goal *goal,
 	} else {
 		sb_add(&w.hint, "add machines, or larger ones");
 	}
-	report_text(c, "FL314", goal->pos, NULL, &w);
+	report_text(c, "FL314", requirement->pos, NULL, &w);
 }
 
 /* Returns whether the same failure and machine were reported for an earlier requirement. */
-static bool is_reported(const struct overload_search *x, uint32_t requirement)
+static bool is_reported(const struct overload_search *x, uint32_t checked)
 {
-	for (uint32_t i = 0; i < requirement; i++)
-		if (x->worst[i].failed == x->worst[requirement].failed &&
-		    x->worst[i].machine == x->worst[requirement].machine)
+	for (uint32_t i = 0; i < checked; i++)
+		if (x->worst[i].failed == x->worst[checked].failed &&
+		    x->worst[i].machine == x->worst[checked].machine)
 			return true;
 	return false;
 }
@@ -140,10 +140,10 @@ void evaluate_load(const struct check *c)
 		const struct service *sv = &c->m->services[v];
 
 		x.first[v] = n;
-		n += sv->nload_goals;
-		ARRAY_EACH(goal, sv->load_goals, sv->nload_goals) {
-			levels.has[level_index(goal->level)] = true;
-			x.least = fmin(x.least, goal->most);
+		n += sv->nload_requirements;
+		ARRAY_EACH(requirement, sv->load_requirements, sv->nload_requirements) {
+			levels.has[level_index(requirement->level)] = true;
+			x.least = fmin(x.least, requirement->most);
 		}
 	}
 	x.worst = xcalloc(n + 1ul, sizeof(*x.worst));
@@ -152,22 +152,22 @@ void evaluate_load(const struct check *c)
 		x.worst[i].failed = x.now[i].failed = NO_PLACE;
 	struct loads *loads = loads_new(start ? state_first_engine(start) : c->engine);
 	if (n)
-		each_failure_load(loads, start, &levels, analysis_work_limit(c->a), try_failure, &x);
+		load_for_each_failure(loads, start, &levels, analysis_work_limit(c->a), try_failure, &x);
 	struct check of = *c;
 
 	for (uint32_t v = 0; v < c->m->nservices; v++)
-		for (uint32_t i = 0; i < c->m->services[v].nload_goals; i++) {
-			uint32_t requirement = x.first[v] + i;
-			const struct overload *o = &x.worst[requirement];
+		for (uint32_t i = 0; i < c->m->services[v].nload_requirements; i++) {
+			uint32_t checked = x.first[v] + i;
+			const struct overload *o = &x.worst[checked];
 
 			if (o->failed == NO_PLACE)
 				continue;
 			select_service(&of, v);
-			set_result(&of, load_item(&of, &of.sv->load_goals[i]), REQUIREMENT_MISSED,
+			set_result(&of, load_item(&of, &of.sv->load_requirements[i]), REQUIREMENT_MISSED,
 			           "{place %u} at %u%% with {place %u}", o->machine, load_percent(o->load.now),
 			           o->failed);
-			if (!is_reported(&x, requirement))
-				report_overload(&of, &of.sv->load_goals[i], o);
+			if (!is_reported(&x, checked))
+				report_overload(&of, &of.sv->load_requirements[i], o);
 		}
 	loads_free(loads);
 	free_all(x.changed.at, x.first, x.worst, x.now);

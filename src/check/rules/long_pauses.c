@@ -48,18 +48,19 @@ struct longest_pause {
 };
 
 /* Sets the failures of the finding, too. Returns false if some failure stops writes instead. */
-static bool find_worst_pause(const struct check *c, const struct survive_goal *goal,
+static bool find_worst_pause(const struct check *c, const struct survive_requirement *requirement,
                              struct longest_pause *ret, struct finding_text *w)
 {
 	struct simulated_times times;
-	const bool is_all = analysis_simulate_times(c->a, c->service, goal, &c->diags->arena, &times);
+	const bool is_all = analysis_simulate_times(c->a, c->service, requirement, &c->diags->arena,
+	                                            &times);
 	struct counterexample by = {.found = false};
 
 	*ret = (struct longest_pause){times.rto.shard, times.rto.outcome};
 	for (uint32_t class = c->first; class < c->end && !is_all; class ++) {
 		struct survival s;
 
-		analysis_survive(c->a, class, goal, &s);
+		analysis_survive(c->a, class, requirement, &s);
 		if (duration_max(ret->outcome.rto, s.rto) == ret->outcome.rto)
 			continue;
 		by = s.rto_by;
@@ -67,7 +68,7 @@ static bool find_worst_pause(const struct check *c, const struct survive_goal *g
 		ret->outcome = *evaluate_outcome(c->engine,
 		                                 counterexample_transition(c->a, ret->shard, &by));
 	}
-	if (ret->shard == NO_SHARD || !is_yes_or_partial(ret->outcome.writes))
+	if (ret->shard == NO_SHARD || !availability_serves(ret->outcome.writes))
 		return false;
 	if (by.found)
 		set_counterexample(c, ret->shard, &by, w);
@@ -76,21 +77,21 @@ static bool find_worst_pause(const struct check *c, const struct survive_goal *g
 	return true;
 }
 
-static void evaluate_pause(const struct check *c, const struct survive_goal *goal)
+static void evaluate_pause(const struct check *c, const struct survive_requirement *requirement)
 {
 	CLEANUP(finding_text_release) struct finding_text w = {.ndomains = 0};
 	struct longest_pause worst;
 
-	if (!find_worst_pause(c, goal, &worst, &w) || worst.outcome.rto <= LONG_PAUSE)
+	if (!find_worst_pause(c, requirement, &worst, &w) || worst.outcome.rto <= LONG_PAUSE)
 		return;
 	sb_add_phrase(&w.message, c->m, "'{name %u}' pauses {about %jd} if %s", c->sv->name,
 	              worst.outcome.rto, sb_text(&w.when));
 	sb_add(&w.why, "the pause is ");
 	why_rto(&w.why, c->m, worst.shard, &worst.outcome, 0);
-	set_fault(c, &w, AILMENT_PAUSE, goal)->limit = LIMIT_RTO;
+	set_fault(c, &w, AILMENT_PAUSE, requirement)->limit = LIMIT_RTO;
 	w.fault->time = worst.outcome.rto;
-	identify(c, &w, ID_LONG_PAUSE, goal->text);
-	report_text(c, "FL435", goal->pos, NULL, &w)->cause = "no rto";
+	identify(c, &w, ID_LONG_PAUSE, requirement->text);
+	report_text(c, "FL435", requirement->pos, NULL, &w)->cause = "no rto";
 }
 
 void evaluate_long_pauses(const struct check *c)
@@ -102,8 +103,8 @@ void evaluate_long_pauses(const struct check *c)
 		if (bounds[service] <= LONG_PAUSE || c->m->services[service].rto.set)
 			continue;
 		select_service(&of, service);
-		ARRAY_EACH(goal, of.sv->survive, of.sv->nsurvive)
-			if (goal->targets[TARGET_WRITES])
-				evaluate_pause(&of, goal);
+		ARRAY_EACH(requirement, of.sv->survive, of.sv->nsurvive)
+			if (requirement->targets[TARGET_WRITES])
+				evaluate_pause(&of, requirement);
 	}
 }

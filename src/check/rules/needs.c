@@ -16,31 +16,31 @@ static bool is_network_failure(const struct check *c, const struct need_failure 
 	return false;
 }
 
-static void identify_need(const struct check *c, const struct survive_goal *goal,
+static void identify_need(const struct check *c, const struct survive_requirement *requirement,
                           enum target target, const struct need_failure *f, struct finding_text *w)
 {
 	identify(c, w, ID_NEED_NOT_SURVIVED, target_names[target], c->sv->name,
-	         target == TARGET_DATA ? "does" : "do", goal->text);
+	         target == TARGET_DATA ? "does" : "do", requirement->text);
 	identify_failures(c, w);
 	if (f->needed != NO_SERVICE)
 		identify(c, w, ID_NEED_STOPS, c->m->services[f->needed].name);
 	else if (target != TARGET_DATA)
 		identify(c, w, ", %s stop", target_names[target]);
-	else if (first_storage(c->m, c->sv))
+	else if (service_first_storage(c->m, c->sv))
 		identify(c, w, ID_STORAGE_LOSES_DATA);
 	else
 		identify(c, w, ID_RECENT_DATA_LOST);
 }
 
-static void explain_need(const struct check *c, const struct survive_goal *goal, enum target target,
-                         const struct need_failure *f, const root_cause_list *causes,
-                         struct finding_text *w)
+static void explain_need(const struct check *c, const struct survive_requirement *requirement,
+                         enum target target, const struct need_failure *f,
+                         const root_cause_list *causes, struct finding_text *w)
 {
 	const struct root_cause *cause = causes->at;
 	const bool is_own = cause->needed == NO_SERVICE;
 
 	struct fault *fault = set_fault(c, w, target == TARGET_DATA ? AILMENT_LOSS : AILMENT_OUTAGE,
-	                                goal);
+	                                requirement);
 
 	if (cause->shard == NO_SHARD)
 		return;
@@ -51,9 +51,9 @@ static void explain_need(const struct check *c, const struct survive_goal *goal,
 	if (is_own && is_network_failure(c, f)) {
 		sb_add(&w->why, "that network separates its replicas, or cuts them off from a dependency");
 	} else {
-		explain_root_causes(c, goal, causes, w);
+		explain_root_causes(c, requirement, causes, w);
 	}
-	if (is_own && goal->repairs && !c->sv->repair.happens)
+	if (is_own && requirement->repairs && !c->sv->repair.happens)
 		sb_add_phrase(&w->further_why, NULL,
 		              "{text %s} doesn't replace replicas automatically, so "
 		              "both failures count",
@@ -67,46 +67,48 @@ static const char *code_of(enum target target, const struct need_failure *f)
 	return target == TARGET_DATA ? "FL202" : "FL201";
 }
 
-static void report_need(const struct check *c, const struct survive_goal *goal, enum target target,
-                        const struct need_failure *f)
+static void report_need(const struct check *c, const struct survive_requirement *requirement,
+                        enum target target, const struct need_failure *f)
 {
-	CLEANUP(finding_text_release) struct finding_text w = {.requirement = goal->text};
+	CLEANUP(finding_text_release) struct finding_text w = {.requirement = requirement->text};
 	CLEANUP(vec_release) root_cause_list causes = {0};
 
 	set_need_failures(c, f, &w);
-	identify_need(c, goal, target, f, &w);
+	identify_need(c, requirement, target, f, &w);
 	find_root_causes(c, &w, target, &causes);
 	uint8_t data = DATA_SAFE;
 	VEC_EACH(cause, &causes)
 		data = MAX(data, cause->why.outcome.data);
 	const char *harm = target == TARGET_DATA ? loss_words(data) : "stops";
 	sb_add_phrase(&w.message, c->m, "'{name %u}' %s if %s", c->sv->name, harm, sb_text(&w.when));
-	set_result(c, survive_item(c, goal), REQUIREMENT_MISSED, "%s with %s", harm, sb_text(&w.names));
-	explain_need(c, goal, target, f, &causes, &w);
-	report_text(c, code_of(target, f), goal->pos, NULL, &w);
+	set_result(c, survive_item(c, requirement), REQUIREMENT_MISSED, "%s with %s", harm,
+	           sb_text(&w.names));
+	explain_need(c, requirement, target, f, &causes, &w);
+	report_text(c, code_of(target, f), requirement->pos, NULL, &w);
 }
 
-static void report_undecided(const struct check *c, const struct survive_goal *goal,
+static void report_undecided(const struct check *c, const struct survive_requirement *requirement,
                              enum target target)
 {
-	CLEANUP(finding_text_release) struct finding_text w = {.requirement = goal->text};
+	CLEANUP(finding_text_release) struct finding_text w = {.requirement = requirement->text};
 	const bool needs = c->sv->nneeds != 0;
 
 	sb_add_phrase(&w.message, c->m, "can't tell whether '{name %u}' survives '{text %s}'",
-	              c->sv->name, goal->text);
+	              c->sv->name, requirement->text);
 	sb_add(&w.why, needs ? "there are too many ways in which its dependencies can fail" :
 	                       "there are too many combinations of failures to check");
 	sb_add(&w.hint, "set a longer --budget to check more of them");
 	identify(c, &w, ID_NEEDS_UNDECIDED, target == TARGET_WRITES ? "writes" : "reads", c->sv->name,
-	         needs ? "survive" : "survives", goal->text);
-	set_result(c, survive_item(c, goal), REQUIREMENT_IN_DOUBT, "too many combinations");
-	report_text(c, "FL411", goal->pos, NULL, &w)->is_undecided = true;
+	         needs ? "survive" : "survives", requirement->text);
+	set_result(c, survive_item(c, requirement), REQUIREMENT_UNCERTAIN, "too many combinations");
+	report_text(c, "FL411", requirement->pos, NULL, &w)->is_undecided = true;
 }
 
-void evaluate_needs(const struct check *c, const struct survive_goal *goal)
+void evaluate_needs(const struct check *c, const struct survive_requirement *requirement)
 {
-	bool simulated = analysis_needs_simulation(c->a, c->service, goal);
-	const enum target last = simulated || first_storage(c->m, c->sv) ? TARGET_DATA : TARGET_READS;
+	bool simulated = analysis_needs_simulation(c->a, c->service, requirement);
+	const enum target last = simulated || service_first_storage(c->m, c->sv) ? TARGET_DATA :
+	                                                                           TARGET_READS;
 	enum target undecided = TARGETS;
 
 	if (!simulated && !c->sv->nneeds)
@@ -114,20 +116,20 @@ void evaluate_needs(const struct check *c, const struct survive_goal *goal)
 	for (enum target t = TARGET_WRITES; t <= last; t++) {
 		struct need_failure f;
 
-		if (!goal->targets[t])
+		if (!requirement->targets[t])
 			continue;
-		analysis_find_need_failure(c->a, c->service, t, goal, &c->diags->arena, &f);
+		analysis_find_need_failure(c->a, c->service, t, requirement, &c->diags->arena, &f);
 		/* the search found no failure but was stopped */
 		if (f.undecided && c->sv->nneeds)
-			report_undecided(c, goal, t);
+			report_undecided(c, requirement, t);
 		else if (f.undecided && undecided == TARGETS)
 			undecided = t;
 		/* broken even with everything up, which is reported for the dependency */
 		if (!f.found || !f.nfailed)
 			continue;
-		report_need(c, goal, t, &f);
+		report_need(c, requirement, t, &f);
 		return; /* other targets would have the same cause */
 	}
 	if (undecided != TARGETS)
-		report_undecided(c, goal, undecided);
+		report_undecided(c, requirement, undecided);
 }

@@ -87,7 +87,7 @@ static bool has_equal_sets(const struct placement_class *f, uint8_t level)
 		uint32_t n = 0;
 
 		for (uint16_t j = 0; j < f->n; j++)
-			n += role_info[f->roles[j]].votes && first_in_domain(f, level, j) == i;
+			n += role_info[f->roles[j]].votes && placement_class_first_in_domain(f, level, j) == i;
 		if (!n)
 			continue;
 		parts++;
@@ -121,7 +121,8 @@ static bool has_even_voters(const struct check *c, uint32_t class)
 
 	return n > 0 && n % 2 == 0 && write->nterms == 1 && write->terms[0].scope == SCOPE_WHOLE &&
 	       write->terms[0].count == COUNT_MAJORITY && sem->min_fragments <= 1 &&
-	       !(counts_current_members(sem) && n > 2 && sem->floor < n) && !has_local_quorums(c, fp);
+	       !(semantics_count_current_members(sem) && n > 2 && sem->floor < n) &&
+	       !has_local_quorums(c, fp);
 }
 
 static void describe_even(const struct check *c, uint32_t shard, struct finding_text *ret)
@@ -164,8 +165,8 @@ static bool disjoint_sets(const struct check *c, const struct placement_class *f
 		memset(out, 0, f->n);
 		for (uint32_t i = 0; i < n; i++)
 			(set >> i & 1 ? in : out)[voter[i]] = 1;
-		if (evaluate_expression(c->engine, f->first_shard, one, in) != ANSWER_NO &&
-		    evaluate_expression(c->engine, f->first_shard, other, out) != ANSWER_NO)
+		if (evaluate_expression(c->engine, f->first_shard, one, in) != AVAILABLE_NO &&
+		    evaluate_expression(c->engine, f->first_shard, other, out) != AVAILABLE_NO)
 			return true;
 	}
 	return false;
@@ -256,10 +257,10 @@ static void describe_missed_writes(const struct check *c, uint32_t shard, struct
 static bool find_shared_domain(const struct placement_class *f, const struct model *m,
                                uint16_t *ret_i, uint16_t *ret_j)
 {
-	const uint8_t machines = lowest_level(m);
+	const uint8_t machines = model_lowest_level(m);
 
 	for (uint16_t i = 0; i < f->n; i++) {
-		const uint16_t first = first_in_domain(f, machines, i);
+		const uint16_t first = placement_class_first_in_domain(f, machines, i);
 
 		if (first == i || first == IN_NO_DOMAIN)
 			continue;
@@ -274,8 +275,8 @@ static bool has_two_on_one_domain(const struct check *c, uint32_t class)
 {
 	uint16_t i, j;
 
-	ARRAY_EACH(goal, c->sv->spread, c->sv->nspread)
-		if (goal->kind == SPREAD_AT_MOST && goal->count == 1)
+	ARRAY_EACH(requirement, c->sv->spread, c->sv->nspread)
+		if (requirement->kind == SPREAD_AT_MOST && requirement->count == 1)
 			return false; /* the requirement reports it */
 	return find_shared_domain(analysis_placement_class(c->a, class), c->m, &i, &j);
 }
@@ -302,8 +303,8 @@ static void describe_two_on_one_domain(const struct check *c, uint32_t shard,
 /* Returns whether 'spread' ignores replicas on this level, which is reported as FL409. */
 static bool is_above_spread(const struct service *sv, uint8_t level)
 {
-	ARRAY_EACH(goal, sv->spread, sv->nspread)
-		if (goal->level != LEVEL_SHARED && goal->level > level)
+	ARRAY_EACH(requirement, sv->spread, sv->nspread)
+		if (requirement->level != LEVEL_SHARED && requirement->level > level)
 			return true;
 	return false;
 }
@@ -322,7 +323,7 @@ static uint32_t find_wide_replica(const struct check *c, uint32_t shard)
 
 		if (d->end - shard_places(m, shard)[i] > 2 && shard_roles(m, shard)[i] != ROLE_BACKUP &&
 		    !is_above_spread(c->sv, d->level) &&
-		    (!d->level || strcmp(usual_level_name(m->levels[d->level - 1]), "node") != 0))
+		    (!d->level || strcmp(level_usual_name(m->levels[d->level - 1]), "node") != 0))
 			break;
 	}
 	return i;
@@ -344,7 +345,7 @@ static void describe_wide_replica(const struct check *c, uint32_t shard, struct 
 	identify(c, ret, ID_REPLICA_ON, shard);
 	identify_places(c, ret, &p, 1);
 	identify(c, ret, ID_WIDE_REPLICA);
-	while (has_children(c->m, p))
+	while (domain_has_children(c->m, p))
 		p++;
 	sb_add_phrase(&ret->hint, c->m, "list the machine that has it, such as {place %u}", p);
 }
@@ -358,7 +359,8 @@ static uint8_t stretched_over_two(const struct check *c, const struct placement_
 		uint32_t parts = 0;
 
 		for (uint16_t i = 0; i < f->n; i++)
-			parts += role_info[f->roles[i]].votes && first_in_domain(f, level, i) == i;
+			parts += role_info[f->roles[i]].votes &&
+			         placement_class_first_in_domain(f, level, i) == i;
 		if (parts == 2)
 			return level;
 		if (parts > 2)
@@ -394,7 +396,8 @@ static bool is_stretched_in_vain(const struct check *c, uint32_t class)
 	const struct quorums *q = &placement_class_semantics(c->m, fp)->quorums;
 	struct survive_term one = {1, stretched_over_two(c, fp)};
 	struct survive_step step = {&one, 1};
-	struct survive_goal goal = {.targets = {[TARGET_WRITES] = true}, .steps = &step, .nsteps = 1};
+	struct survive_requirement requirement = {
+		.targets = {[TARGET_WRITES] = true}, .steps = &step, .nsteps = 1};
 	struct survival s;
 
 	if (needs_each_domain(&q->write, count_voters(fp)) ||
@@ -402,7 +405,7 @@ static bool is_stretched_in_vain(const struct check *c, uint32_t class)
 	    count_voters(fp) < 3 || is_required_failure(c, one.level) ||
 	    !is_met_when_healthy(c, class, TARGET_WRITES))
 		return false;
-	analysis_survive(c->a, class, &goal, &s);
+	analysis_survive(c->a, class, &requirement, &s);
 	return !s.holds[TARGET_WRITES];
 }
 
@@ -415,7 +418,7 @@ static bool has_known_domains(const struct check *c, uint32_t shard)
 		domain_id d = domain_at_level(c->m, shard_places(c->m, shard)[i], level);
 
 		if (role_info[shard_roles(c->m, shard)[i]].votes && d != NO_DOMAIN &&
-		    is_unknown_domain(c->m, d))
+		    domain_is_unknown(c->m, d))
 			return false;
 	}
 	return true;
@@ -463,10 +466,10 @@ void evaluate_levels(const struct check *c)
 	if (evaluate_headings(c))
 		return; /* the levels are wrong */
 	ARRAY_EACH(sv, c->m->services, c->m->nservices) {
-		ARRAY_EACH(goal, sv->survive, sv->nsurvive)
-			level = wider(level, widest_level(goal));
-		ARRAY_EACH(goal, sv->spread, sv->nspread)
-			level = wider(level, goal->level);
+		ARRAY_EACH(requirement, sv->survive, sv->nsurvive)
+			level = wider(level, widest_level(requirement));
+		ARRAY_EACH(requirement, sv->spread, sv->nspread)
+			level = wider(level, requirement->level);
 	}
 	for (; level <= c->m->nlevels; level++) {
 		CLEANUP(finding_text_release) struct finding_text w = {.ndomains = 0};
@@ -476,7 +479,7 @@ void evaluate_levels(const struct check *c)
 			continue;
 		while (c->m->domains[d].level != level)
 			d++;
-		if (is_unknown_domain(c->m, d))
+		if (domain_is_unknown(c->m, d))
 			continue;
 		sb_add_phrase(&w.message, c->m, "{place %u} is the only {kind %u}", d, level);
 		sb_add(&w.why, "nothing in it can survive its failure");

@@ -23,15 +23,15 @@ static void describe_too_many_voters(const struct check *c, uint32_t shard,
 static bool has_voters_in_two_regions(const struct check *c, uint32_t class)
 {
 	const struct placement_class *f = analysis_placement_class(c->a, class);
-	const unsigned level = region_level(c->m);
+	const unsigned level = level_of_regions(c->m);
 	uint16_t home = IN_NO_DOMAIN;
 
 	for (uint16_t i = 0; i < f->n; i++) {
 		if (!role_info[f->roles[i]].votes)
 			continue;
-		if (home != IN_NO_DOMAIN && first_in_domain(f, level, i) != home)
+		if (home != IN_NO_DOMAIN && placement_class_first_in_domain(f, level, i) != home)
 			return true;
-		home = first_in_domain(f, level, i);
+		home = placement_class_first_in_domain(f, level, i);
 	}
 	return false;
 }
@@ -54,7 +54,7 @@ void evaluate_product_limits(const struct check *c)
 	if (offers->most_voters)
 		report_finding(c, &(struct finding){CODE_BEYOND_PRODUCT, c->sv->pos, has_too_many_voters,
 		                                    .describe = describe_too_many_voters});
-	if (offers->is_in_one_region && region_level(c->m))
+	if (offers->is_in_one_region && level_of_regions(c->m))
 		report_finding(c,
 		               &(struct finding){CODE_BEYOND_PRODUCT, c->sv->pos, has_voters_in_two_regions,
 		                                 .describe = describe_two_regions});

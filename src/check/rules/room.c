@@ -79,7 +79,8 @@ void evaluate_room(const struct check *c)
 		survive_levels(&c->m->services[v], &required[v]);
 		survive_levels(&c->m->services[v], &any);
 	}
-	found = find_missing_room(s, any.has, most_replicas_tried(analysis_work_limit(c->a)), untried);
+	found = repair_find_missing_room(s, any.has, most_replicas_tried(analysis_work_limit(c->a)),
+	                                 untried);
 	for (uint32_t level = c->m->nlevels; level > 0; level--)
 		for (uint32_t v = 0; v < c->m->nservices; v++) {
 			const struct missing_room *missing = &found[level * c->m->nservices + v];

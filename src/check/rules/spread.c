@@ -7,70 +7,75 @@
 #include "output/words/phrases.h"
 
 /* Returns how many copies a domain may have. */
-static uint32_t most_copies(const struct placement_class *f, const struct spread_goal *goal)
+static uint32_t most_copies(const struct placement_class *f,
+                            const struct spread_requirement *requirement)
 {
-	uint32_t domains = spread_fullest_domain(f, goal->level).distinct;
+	uint32_t domains = spread_fullest_domain(f, requirement->level).distinct;
 
-	return goal->kind == SPREAD_EVEN ? (f->copies + domains - 1) / domains : goal->count;
+	return requirement->kind == SPREAD_EVEN ? (f->copies + domains - 1) / domains :
+	                                          requirement->count;
 }
 
 /*
  * For a shard with fewer copies than machines: returns whether the system can spread them over the
  * machines as required. Shared domains are not considered when it places copies.
  */
-static bool can_spread_copies(const struct placement_class *f, const struct spread_goal *goal)
+static bool can_spread_copies(const struct placement_class *f,
+                              const struct spread_requirement *requirement)
 {
-	uint32_t most = most_copies(f, goal);
+	uint32_t most = most_copies(f, requirement);
 
-	if (goal->kind == SPREAD_AT_LEAST)
-		return f->copies >= goal->count &&
-		       spread_fullest_domain(f, goal->level).distinct >= goal->count;
-	return f->n - spread_excess(f, goal->level, most) >= f->copies;
+	if (requirement->kind == SPREAD_AT_LEAST)
+		return f->copies >= requirement->count &&
+		       spread_fullest_domain(f, requirement->level).distinct >= requirement->count;
+	return f->n - spread_excess(f, requirement->level, most) >= f->copies;
 }
 
-static bool is_about_copies(const struct placement_class *f, const struct spread_goal *goal)
+static bool is_about_copies(const struct placement_class *f,
+                            const struct spread_requirement *requirement)
 {
-	return f->copies && goal->level != LEVEL_SHARED;
+	return f->copies && requirement->level != LEVEL_SHARED;
 }
 
 static bool violates(const struct check *c, uint32_t class)
 {
 	const struct placement_class *fp = analysis_placement_class(c->a, class);
-	const struct spread_goal *goal = c->context;
+	const struct spread_requirement *requirement = c->context;
 
-	return is_about_copies(fp, goal) ? !can_spread_copies(fp, goal)
-	                                 : !spread_holds(fp, c->sv, goal);
+	return is_about_copies(fp, requirement) ? !can_spread_copies(fp, requirement)
+	                                        : !spread_holds(fp, c->sv, requirement);
 }
 
 static void describe_copies(const struct check *c, uint32_t shard, struct finding_text *ret)
 {
 	const struct placement_class *fp = class_of(c, shard);
-	const struct spread_goal *goal = c->context;
-	uint32_t domains = spread_fullest_domain(fp, goal->level).distinct;
+	const struct spread_requirement *requirement = c->context;
+	uint32_t domains = spread_fullest_domain(fp, requirement->level).distinct;
 
 	sb_add_phrase(&ret->message, c->m, "'{shard %u}' has too few {kinds %u} for its %u copies", shard,
-	              goal->level, fp->copies);
+	              requirement->level, fp->copies);
 	identify(c, ret, ID_SPREAD_COPIES, shard, fp->copies);
-	if (goal->kind == SPREAD_AT_LEAST) {
+	if (requirement->kind == SPREAD_AT_LEAST) {
 		sb_addf(&ret->why, "its machines are in %u, and 'spread' requires copies in %u", domains,
-		        goal->count);
-		identify(c, ret, ID_SPREAD_TOO_FEW_COPIES, goal->count);
+		        requirement->count);
+		identify(c, ret, ID_SPREAD_TOO_FEW_COPIES, requirement->count);
 	} else {
 		sb_addf(&ret->why, "its machines are in %u, and 'spread' allows %u in each", domains,
-		        most_copies(fp, goal));
-		identify(c, ret, ID_SPREAD_TOO_MANY_COPIES, most_copies(fp, goal));
+		        most_copies(fp, requirement));
+		identify(c, ret, ID_SPREAD_TOO_MANY_COPIES, most_copies(fp, requirement));
 	}
-	identify(c, ret, ID_SPREAD_MACHINES, goal->level, domains);
-	set_result(c, spread_item(c, goal), REQUIREMENT_MISSED, "too few {kinds %u}", goal->level);
+	identify(c, ret, ID_SPREAD_MACHINES, requirement->level, domains);
+	set_result(c, spread_item(c, requirement), REQUIREMENT_MISSED, "too few {kinds %u}",
+	           requirement->level);
 }
 
-static void set_spread_fault(const struct check *c, const struct spread_goal *goal,
+static void set_spread_fault(const struct check *c, const struct spread_requirement *requirement,
                              struct finding_text *w)
 {
 	w->requirement = "spread";
-	if (goal->level == LEVEL_SHARED || c->m->level_count[goal->level] ||
-	    !hint_levels(c, goal->level, w))
-		set_fault(c, w, AILMENT_LAYOUT, NULL)->level = goal->level;
+	if (requirement->level == LEVEL_SHARED || c->m->level_count[requirement->level] ||
+	    !hint_levels(c, requirement->level, w))
+		set_fault(c, w, AILMENT_LAYOUT, NULL)->level = requirement->level;
 }
 
 /* Appends the locations of the replicas that share this domain. */
@@ -83,7 +88,7 @@ static void add_replicas_there(const struct check *c, const struct placement_cla
 	for (uint16_t i = 0; i < fp->n; i++) {
 		place_id p = shard_places(c->m, shard)[i];
 
-		if (!counts_for_spread(fp, i) || !spread_is_in_domain(fp, level, unit, i))
+		if (!spread_counts_replica(fp, i) || !spread_is_in_domain(fp, level, unit, i))
 			continue;
 		replicas_there++;
 		uint32_t k = 0;
@@ -101,65 +106,69 @@ static void add_replicas_there(const struct check *c, const struct placement_cla
 static void describe_too_many(const struct check *c, uint32_t shard, struct finding_text *ret)
 {
 	const struct placement_class *fp = class_of(c, shard);
-	const struct spread_goal *goal = c->context;
+	const struct spread_requirement *requirement = c->context;
 
-	set_spread_fault(c, goal, ret);
-	if (is_about_copies(fp, goal)) {
+	set_spread_fault(c, requirement, ret);
+	if (is_about_copies(fp, requirement)) {
 		describe_copies(c, shard, ret);
 		return;
 	}
-	struct domain_load t = spread_fullest_domain(fp, goal->level);
-	uint32_t most = spread_allowed(fp, c->sv, goal);
+	struct domain_load t = spread_fullest_domain(fp, requirement->level);
+	uint32_t most = spread_allowed(fp, c->sv, requirement);
 	place_id *p = arena_alloc(&c->diags->arena, sizeof(*p));
 
-	*p = goal->level == LEVEL_SHARED ?
-	         placement_class_shared_place(c->a, shard, t.at) :
-	         domain_at_level(c->m, shard_places(c->m, shard)[t.at], goal->level);
+	*p = requirement->level == LEVEL_SHARED ?
+	                placement_class_shared_place(c->a, shard, t.at) :
+	                domain_at_level(c->m, shard_places(c->m, shard)[t.at], requirement->level);
 	ret->domains = p;
 	ret->ndomains = 1;
-	add_plain_place(&ret->names, c->m, *p);
+	sb_add_plain_place(&ret->names, c->m, *p);
 	sb_add_phrase(&ret->message, c->m, "'{shard %u}' has %u %s in %s", shard, t.most, members_of(c),
 	              sb_text(&ret->names));
 	sb_add_phrase(&ret->why, c->m, "%s allows %u per {kind %u}",
-	              goal->kind == SPREAD_EVEN ? "an even spread" : "'spread'", most, goal->level);
-	add_replicas_there(c, fp, shard, goal->level, t.at, &ret->further_why);
-	set_result(c, spread_item(c, goal), REQUIREMENT_MISSED, "%u in %s", t.most, sb_text(&ret->names));
+	              requirement->kind == SPREAD_EVEN ? "an even spread" : "'spread'", most,
+	              requirement->level);
+	add_replicas_there(c, fp, shard, requirement->level, t.at, &ret->further_why);
+	set_result(c, spread_item(c, requirement), REQUIREMENT_MISSED, "%u in %s", t.most, sb_text(&ret->names));
 	identify(c, ret, ID_REPLICAS_IN, shard, t.most);
 	identify_places(c, ret, p, 1);
-	identify(c, ret, ", at most %u %s %s", most, is_or_are(most),
-	         goal->kind == SPREAD_EVEN ? "even" : "allowed");
+	identify(c, ret, ", at most %u %s %s", most, prose_is_or_are(most),
+	         requirement->kind == SPREAD_EVEN ? "even" : "allowed");
 }
 
 static void describe_too_few(const struct check *c, uint32_t shard, struct finding_text *ret)
 {
-	const struct spread_goal *goal = c->context;
+	const struct spread_requirement *requirement = c->context;
 	const struct placement_class *fp = class_of(c, shard);
-	struct domain_load t = spread_fullest_domain(fp, goal->level);
+	struct domain_load t = spread_fullest_domain(fp, requirement->level);
 
-	set_spread_fault(c, goal, ret);
-	if (is_about_copies(fp, goal)) {
+	set_spread_fault(c, requirement, ret);
+	if (is_about_copies(fp, requirement)) {
 		describe_copies(c, shard, ret);
 		return;
 	}
 	sb_add_phrase(&ret->names, c->m, t.distinct == 1 ? "%u {kind %u}" : "%u {kinds %u}", t.distinct,
-	              goal->level);
+	              requirement->level);
 	sb_add_phrase(&ret->message, c->m, "'{shard %u}' spans %s", shard, sb_text(&ret->names));
-	sb_addf(&ret->why, "'spread' requires at least %u", goal->count);
-	set_result(c, spread_item(c, goal), REQUIREMENT_MISSED, "spans %s", sb_text(&ret->names));
+	sb_addf(&ret->why, "'spread' requires at least %u", requirement->count);
+	set_result(c, spread_item(c, requirement), REQUIREMENT_MISSED, "spans %s",
+	           sb_text(&ret->names));
 	identify(c, ret, "'{shard %u}' is in %u %s%s", shard, t.distinct,
-	         goal->level == LEVEL_SHARED ? "shared domain" : "domain", t.distinct == 1 ? "" : "s");
-	if (goal->level != LEVEL_SHARED)
-		identify(c, ret, " of level {level %u}", goal->level);
-	identify(c, ret, ID_SPREAD_MINIMUM, goal->count, is_or_are(goal->count));
+	         requirement->level == LEVEL_SHARED ? "shared domain" : "domain",
+	         t.distinct == 1 ? "" : "s");
+	if (requirement->level != LEVEL_SHARED)
+		identify(c, ret, " of level {level %u}", requirement->level);
+	identify(c, ret, ID_SPREAD_MINIMUM, requirement->count, prose_is_or_are(requirement->count));
 }
 
 static bool has_replica_above(const struct check *c, uint32_t class)
 {
 	const struct placement_class *fp = analysis_placement_class(c->a, class);
-	const struct spread_goal *goal = c->context;
+	const struct spread_requirement *requirement = c->context;
 
-	for (uint16_t i = 0; goal->level != LEVEL_SHARED && i < fp->n; i++)
-		if (counts_for_spread(fp, i) && first_in_domain(fp, goal->level, i) == IN_NO_DOMAIN)
+	for (uint16_t i = 0; requirement->level != LEVEL_SHARED && i < fp->n; i++)
+		if (spread_counts_replica(fp, i) &&
+		    placement_class_first_in_domain(fp, requirement->level, i) == IN_NO_DOMAIN)
 			return true;
 	return false;
 }
@@ -167,19 +176,21 @@ static bool has_replica_above(const struct check *c, uint32_t class)
 static void describe_above(const struct check *c, uint32_t shard, struct finding_text *ret)
 {
 	const struct placement_class *fp = class_of(c, shard);
-	const struct spread_goal *goal = c->context;
+	const struct spread_requirement *requirement = c->context;
 	uint16_t i = 0;
 
-	while (first_in_domain(fp, goal->level, i) != IN_NO_DOMAIN || !counts_for_spread(fp, i))
+	while (placement_class_first_in_domain(fp, requirement->level, i) != IN_NO_DOMAIN ||
+	       !spread_counts_replica(fp, i))
 		i++;
 	place_id p = shard_places(c->m, shard)[i];
 	sb_add_phrase(&ret->message, c->m, "'spread' ignores the replica of '{shard %u}' on {domain %u}",
 	              shard, p);
-	sb_add_phrase(&ret->why, c->m, "the file doesn't say on which {kind %u} it is", goal->level);
-	sb_add_phrase(&ret->hint, c->m, "place it on a specific {kind %u}", goal->level);
+	sb_add_phrase(&ret->why, c->m, "the file doesn't say on which {kind %u} it is",
+	              requirement->level);
+	sb_add_phrase(&ret->hint, c->m, "place it on a specific {kind %u}", requirement->level);
 	identify(c, ret, ID_REPLICA_ON, shard);
 	identify_places(c, ret, &p, 1);
-	identify(c, ret, ID_SPREAD_ABOVE_LEVEL, goal->level);
+	identify(c, ret, ID_SPREAD_ABOVE_LEVEL, requirement->level);
 }
 
 void evaluate_spread(const struct check *c)
@@ -188,13 +199,14 @@ void evaluate_spread(const struct check *c)
 		[SPREAD_AT_MOST] = "FL101", [SPREAD_EVEN] = "FL102", [SPREAD_AT_LEAST] = "FL103",
 	};
 
-	ARRAY_EACH(goal, c->sv->spread, c->sv->nspread) {
+	ARRAY_EACH(requirement, c->sv->spread, c->sv->nspread) {
 		report_finding(c, &(struct finding){
-			codes[goal->kind], goal->pos, violates,
-			.describe = goal->kind == SPREAD_AT_LEAST ? describe_too_few : describe_too_many,
-			.context = goal});
-		if (!spread_is_untested(c, goal)) /* reported as FL205 */
-			report_finding(c, &(struct finding){"FL409", goal->pos, has_replica_above,
-			                                    .describe = describe_above, .context = goal});
+			codes[requirement->kind], requirement->pos, violates,
+			.describe = requirement->kind == SPREAD_AT_LEAST ? describe_too_few : describe_too_many,
+			.context = requirement});
+		if (!spread_is_untested(c, requirement)) /* reported as FL205 */
+			report_finding(c,
+			               &(struct finding){"FL409", requirement->pos, has_replica_above,
+			                                 .describe = describe_above, .context = requirement});
 	}
 }

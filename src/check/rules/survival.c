@@ -9,28 +9,28 @@
 /* ---- survival ---- */
 
 /* The results for one requirement of a service. */
-struct goal_results {
+struct survive_results {
 	struct survival *of;             /* by placement class - first */
-	const struct survive_goal *goal;
+	const struct survive_requirement *requirement;
 };
 
 static const struct survival *survival_of(const struct check *c, uint32_t class)
 {
-	return &((const struct goal_results *)c->context)->of[class - c->first];
+	return &((const struct survive_results *)c->context)->of[class - c->first];
 }
 
-static const struct survive_goal *goal_of(const struct check *c)
+static const struct survive_requirement *requirement_of(const struct check *c)
 {
-	return ((const struct goal_results *)c->context)->goal;
+	return ((const struct survive_results *)c->context)->requirement;
 }
 
 /* ---- failures that break the service ---- */
 
 static void identify_outage(const struct check *c, struct finding_text *w, const struct outcome *o)
 {
-	if (is_yes_or_partial(o->writes))
+	if (availability_serves(o->writes))
 		identify(c, w, "reads stop");
-	else if (is_yes_or_partial(o->reads))
+	else if (availability_serves(o->reads))
 		identify(c, w, "writes stop");
 	else
 		identify(c, w, ID_ALL_REQUESTS_STOP);
@@ -53,16 +53,16 @@ static void identify_loss(const struct check *c, struct finding_text *w, enum da
 static void describe_failure(const struct check *c, uint32_t shard, const struct counterexample *w,
                              const char *harm, struct finding_text *ret)
 {
-	ret->requirement = goal_of(c)->text;
+	ret->requirement = requirement_of(c)->text;
 	set_counterexample(c, shard, w, ret);
 	sb_add_phrase(&ret->message, c->m, "'{shard %u}' %s if %s", shard, harm, sb_text(&ret->when));
-	set_result(c, survive_item(c, goal_of(c)), REQUIREMENT_MISSED, "%s with %s", harm,
+	set_result(c, survive_item(c, requirement_of(c)), REQUIREMENT_MISSED, "%s with %s", harm,
 	           sb_text(&ret->names));
 }
 
 static void identify_missed(const struct check *c, uint32_t shard, struct finding_text *w)
 {
-	identify(c, w, ID_NOT_SURVIVED, shard, goal_of(c)->text);
+	identify(c, w, ID_NOT_SURVIVED, shard, requirement_of(c)->text);
 	identify_failures(c, w);
 	identify(c, w, ", ");
 }
@@ -84,7 +84,7 @@ static void describe_stop(const struct check *c, uint32_t shard, struct finding_
 	             &why);
 	describe_failure(c, shard, &s->broken_by[target], "stops", ret);
 	add_failure_reason(&ret->why, c, ret, &why, TARGET_WRITES);
-	set_fault(c, ret, AILMENT_OUTAGE, goal_of(c));
+	set_fault(c, ret, AILMENT_OUTAGE, requirement_of(c));
 	identify_missed(c, shard, ret);
 	identify_outage(c, ret, &why.outcome);
 }
@@ -107,7 +107,7 @@ static void describe_loss(const struct check *c, uint32_t shard, struct finding_
 	}
 	describe_failure(c, shard, w, loss_words(why.outcome.data), ret);
 	add_failure_reason(&ret->why, c, ret, &why, TARGET_DATA);
-	struct fault *fault = set_fault(c, ret, AILMENT_LOSS, goal_of(c));
+	struct fault *fault = set_fault(c, ret, AILMENT_LOSS, requirement_of(c));
 	fault->limit = LIMIT_MAY_LOSE;
 	fault->time = duration_max(fault->time, survival_of(c, analysis_class_of(c->a, shard))->rpo);
 	identify_missed(c, shard, ret);
@@ -120,28 +120,29 @@ static bool is_undecided(const struct check *c, uint32_t class)
 	const struct survival *s = survival_of(c, class);
 
 	for (enum target t = 0; t < TARGETS; t++)
-		if (s->undecided && goal_of(c)->targets[t] && s->holds[t])
+		if (s->undecided && requirement_of(c)->targets[t] && s->holds[t])
 			return true;
 	return false;
 }
 
 static void describe_undecided(const struct check *c, uint32_t shard, struct finding_text *ret)
 {
-	ret->requirement = goal_of(c)->text;
+	ret->requirement = requirement_of(c)->text;
 	sb_add_phrase(&ret->message, c->m, "can't tell whether '{shard %u}' survives '{text %s}'", shard,
 	              ret->requirement);
 	sb_add(&ret->why, "there are too many combinations of domains to check");
 	sb_add(&ret->hint, "require fewer simultaneous failures");
-	set_result(c, survive_item(c, goal_of(c)), REQUIREMENT_IN_DOUBT, "too many combinations");
+	set_result(c, survive_item(c, requirement_of(c)), REQUIREMENT_UNCERTAIN,
+	           "too many combinations");
 	identify(c, ret, ID_SURVIVAL_UNDECIDED, shard, ret->requirement);
 }
 
 /* ---- failures that end a local quorum ---- */
 
 /* Returns whether a requirement has only failures inside the domains of a level. */
-static bool fails_only_inside(const struct survive_goal *goal, uint8_t level)
+static bool fails_only_inside(const struct survive_requirement *requirement, uint8_t level)
 {
-	SURVIVE_TERMS_EACH(term, goal)
+	SURVIVE_TERMS_EACH(term, requirement)
 		if (term->level == LEVEL_SHARED || term->level <= level)
 			return false;
 	return true;
@@ -151,10 +152,10 @@ static bool fails_only_inside(const struct survive_goal *goal, uint8_t level)
 static enum target target_of_stranded_clients(const struct check *c, uint32_t class)
 {
 	for (enum target t = TARGET_WRITES; t <= TARGET_READS; t++) {
-		const uint8_t local = local_quorum_level(&c->sv->sem, t);
+		const uint8_t local = semantics_local_quorum_level(&c->sv->sem, t);
 
 		if (local && survival_of(c, class)->partial_by[t].found && !causes_outage(c, class) &&
-		    fails_only_inside(goal_of(c), local))
+		    fails_only_inside(requirement_of(c), local))
 			return t;
 	}
 	return TARGETS;
@@ -169,13 +170,13 @@ static void describe_stranded(const struct check *c, uint32_t shard, struct find
 {
 	const uint32_t class = analysis_class_of(c->a, shard);
 	const enum target t = target_of_stranded_clients(c, class);
-	const uint8_t local = local_quorum_level(&c->sv->sem, t);
+	const uint8_t local = semantics_local_quorum_level(&c->sv->sem, t);
 
 	describe_failure(c, shard, &survival_of(c, class)->partial_by[t], "fails some requests", ret);
 	sb_add_phrase(&ret->why, c->m, "clients in that {kind %u} lose their local quorum for %s", local,
 	              target_names[t]);
-	set_fault(c, ret, AILMENT_OUTAGE, goal_of(c));
-	identify(c, ret, ID_SOME_CLIENTS, shard, goal_of(c)->text);
+	set_fault(c, ret, AILMENT_OUTAGE, requirement_of(c));
+	identify(c, ret, ID_SOME_CLIENTS, shard, requirement_of(c)->text);
 	identify_failures(c, ret);
 	identify(c, ret, ID_CLIENTS_STOP, target_names[t], local);
 }
@@ -207,11 +208,11 @@ static const char *explain_broken(const struct check *c, uint32_t shard, struct 
 	struct shard_why why = {0};
 
 	evaluate_why(c->engine, shard, class_of(c, shard)->start, &why);
-	if (!is_yes_or_partial(why.outcome.writes) || !is_yes_or_partial(why.outcome.reads)) {
+	if (!availability_serves(why.outcome.writes) || !availability_serves(why.outcome.reads)) {
 		vec_clear(&ret->failed);
 		add_failure_reason(&ret->why, c, ret, &why, TARGET_WRITES);
 		identify_outage(c, ret, &why.outcome);
-		return is_yes_or_partial(why.outcome.writes) ? "serves no reads" : "accepts no writes";
+		return availability_serves(why.outcome.writes) ? "serves no reads" : "accepts no writes";
 	}
 	if (!start) {
 		sb_addf(&ret->why, "a write can be acknowledged by fewer than the %u replicas needed to "
@@ -256,39 +257,39 @@ static void describe_healthy(const struct check *c, uint32_t shard, struct findi
 
 /* A target that is missed before any failure has one finding, but is missed in each requirement. */
 static void miss_broken_targets(const struct check *c, uint32_t class,
-                                const struct survive_goal *goal)
+                                const struct survive_requirement *requirement)
 {
-	if (placement_class_is_exempt(analysis_placement_class(c->a, class), goal))
+	if (placement_class_is_exempt(analysis_placement_class(c->a, class), requirement))
 		return;
 	for (enum target t = 0; t < TARGETS; t++)
-		if (goal->targets[t] && !is_met_when_healthy(c, class, t))
-			set_result(c, survive_item(c, goal), REQUIREMENT_MISSED, "%s",
+		if (requirement->targets[t] && !is_met_when_healthy(c, class, t))
+			set_result(c, survive_item(c, requirement), REQUIREMENT_MISSED, "%s",
 			           t == TARGET_DATA ? "data is unsafe already" : "stops already");
 }
 
 /* Skips targets that are missed even without a failure, because FL203 reports them. */
-static void evaluate_class(const struct check *c, const struct goal_results *v, uint32_t class)
+static void evaluate_class(const struct check *c, const struct survive_results *v, uint32_t class)
 {
 	struct survival *ret = &v->of[class - c->first];
-	struct survive_goal required = *v->goal;
+	struct survive_requirement required = *v->requirement;
 	/* evaluate_needs() reports these */
-	bool simulated = analysis_needs_simulation(c->a, c->service, v->goal);
+	bool simulated = analysis_needs_simulation(c->a, c->service, v->requirement);
 
 	for (enum target t = 0; t < TARGETS; t++)
 		required.targets[t] &= !simulated && is_met_when_healthy(c, class, t);
 	analysis_survive(c->a, class, &required, ret);
-	miss_broken_targets(c, class, v->goal);
+	miss_broken_targets(c, class, v->requirement);
 }
 
 /* ---- checking requirements ---- */
 
-static void accept_fallback_reads(const struct check *c, const struct goal_results *v)
+static void accept_fallback_reads(const struct check *c, const struct survive_results *v)
 {
 	bool hold = true;
 
 	for (uint32_t i = 0; i < c->end - c->first; i++)
 		hold &= v->of[i].holds[TARGET_READS];
-	if (hold || !analysis_reads_continue(c->a, c->service, v->goal))
+	if (hold || !analysis_reads_continue(c->a, c->service, v->requirement))
 		return;
 	for (uint32_t i = 0; i < c->end - c->first; i++)
 		v->of[i].holds[TARGET_READS] = true;
@@ -297,29 +298,29 @@ static void accept_fallback_reads(const struct check *c, const struct goal_resul
 void evaluate_survival(const struct check *c)
 {
 	uint32_t n = c->end - c->first;
-	struct goal_results v = {.of = xcalloc(n + 1, sizeof(*v.of))};
+	struct survive_results v = {.of = xcalloc(n + 1, sizeof(*v.of))};
 	struct times times = {.of = xcalloc(n + 1, sizeof(*times.of))};
 
 	report_finding(c, &(struct finding){"FL203", c->sv->quorum_pos, broken_when_healthy,
 	                                    .describe = describe_healthy});
-	ARRAY_EACH(goal, c->sv->survive, c->sv->nsurvive) {
-		v.goal = goal;
+	ARRAY_EACH(requirement, c->sv->survive, c->sv->nsurvive) {
+		v.requirement = requirement;
 		for (uint32_t k = c->first; k < c->end; k++)
 			evaluate_class(c, &v, k);
 		accept_fallback_reads(c, &v);
-		report_finding(c, &(struct finding){"FL201", v.goal->pos, causes_outage,
+		report_finding(c, &(struct finding){"FL201", v.requirement->pos, causes_outage,
 		                                    .describe = describe_stop, .context = &v});
-		report_finding(c, &(struct finding){"FL202", v.goal->pos, causes_loss,
+		report_finding(c, &(struct finding){"FL202", v.requirement->pos, causes_loss,
 		                                    .describe = describe_loss, .context = &v});
-		report_finding(c, &(struct finding){"FL206", v.goal->pos, strands_clients,
+		report_finding(c, &(struct finding){"FL206", v.requirement->pos, strands_clients,
 		                                    .describe = describe_stranded, .context = &v});
-		report_finding(c, &(struct finding){"FL411", v.goal->pos, is_undecided,
+		report_finding(c, &(struct finding){"FL411", v.requirement->pos, is_undecided,
 		                                    .describe = describe_undecided, .context = &v,
 		                                    .is_undecided = true});
-		evaluate_needs(c, v.goal);
-		if (v.goal->targets[TARGET_DATA] && c->sv->sem.quorums.ack_rule == ACK_INSYNC)
-			evaluate_lagging(c, goal, v.of);
-		times_add(c, &times, v.goal, v.of);
+		evaluate_needs(c, v.requirement);
+		if (v.requirement->targets[TARGET_DATA] && c->sv->sem.quorums.ack_rule == ACK_INSYNC)
+			evaluate_lagging(c, requirement, v.of);
+		times_add(c, &times, v.requirement, v.of);
 	}
 	evaluate_time(c, &(struct time_finding){&times, &c->sv->rpo, true});
 	evaluate_time(c, &(struct time_finding){&times, &c->sv->rto, false});

@@ -15,15 +15,15 @@ static void update_longer(duration *worst, struct counterexample *by, duration s
 	*by = *seen_by;
 }
 
-void times_add(const struct check *c, struct times *t, const struct survive_goal *goal,
-               const struct survival *of)
+void times_add(const struct check *c, struct times *t,
+               const struct survive_requirement *requirement, const struct survival *of)
 {
 	struct simulated_times simulated;
 
 	if (!c->sv->rpo.set && !c->sv->rto.set)
 		return;
 	/* dependencies and networks are simulated, which can replace the results for shards */
-	bool all = analysis_simulate_times(c->a, c->service, goal, &c->diags->arena, &simulated);
+	bool all = analysis_simulate_times(c->a, c->service, requirement, &c->diags->arena, &simulated);
 	if (duration_max(t->rpo.time, simulated.rpo.time) != t->rpo.time)
 		t->rpo = simulated.rpo;
 	if (duration_max(t->rto.time, simulated.rto.time) != t->rto.time)
@@ -42,7 +42,7 @@ void times_add(const struct check *c, struct times *t, const struct survive_goal
 
 static bool is_too_long(const struct time_finding *t, duration seen)
 {
-	return seen == DURATION_NONE || seen > t->goal->limit;
+	return seen == DURATION_NONE || seen > t->requirement->limit;
 }
 
 static duration time_of(const struct check *c, const struct time_finding *t, uint32_t class)
@@ -83,7 +83,7 @@ static void identify_time(const struct check *c, const struct time_finding *t, u
 		identify(c, w, ID_RTO_MISSED, duration_text(seen, span));
 	identify(c, w, " when ");
 	identify_failures(c, w);
-	identify(c, w, ID_TIME_TARGET, t->goal->limit);
+	identify(c, w, ID_TIME_TARGET, t->requirement->limit);
 }
 
 /* Appends what a shard does, as a predicate: "pauses 30 s". */
@@ -95,27 +95,28 @@ static void add_time_harm(struct strbuf *sb, const struct model *m, bool rpo, du
 		sb_add_phrase(sb, m, rpo ? "may lose {exact %jd} of writes" : "pauses {about %jd}", seen);
 }
 
-static const struct survive_goal *widest_goal(const struct service *sv)
+static const struct survive_requirement *widest_requirement(const struct service *sv)
 {
-	const struct survive_goal *widest = sv->survive;
+	const struct survive_requirement *widest = sv->survive;
 
-	ARRAY_EACH(goal, sv->survive, sv->nsurvive)
-		if (widest_level(goal) < widest_level(widest))
-			widest = goal;
+	ARRAY_EACH(requirement, sv->survive, sv->nsurvive)
+		if (widest_level(requirement) < widest_level(widest))
+			widest = requirement;
 	return widest;
 }
 
 static void set_time_fault(const struct check *c, const struct time_finding *t, duration seen,
                            const struct outcome *o, struct finding_text *w)
 {
-	const enum ailment of_rto = is_yes_or_partial(o->writes) ? AILMENT_PAUSE : AILMENT_OUTAGE;
-	struct fault *fault = set_fault(c, w, t->rpo ? AILMENT_LOSS : of_rto, widest_goal(c->sv));
+	const enum ailment of_rto = availability_serves(o->writes) ? AILMENT_PAUSE : AILMENT_OUTAGE;
+	struct fault *fault = set_fault(c, w, t->rpo ? AILMENT_LOSS : of_rto,
+	                                widest_requirement(c->sv));
 
 	fault->limit = t->rpo ? LIMIT_RPO : LIMIT_RTO;
 	fault->time = duration_max(fault->time, seen);
 	if (t->rpo || !o->wait.length || o->wait.cause >= c->m->nservices)
 		return;
-	const uint32_t awaited = owner_of_service(c->m, o->wait.cause);
+	const uint32_t awaited = service_owner(c->m, o->wait.cause);
 	const struct fault_cause cause = {awaited, awaited, TARGET_WRITES};
 	if (awaited == c->service)
 		return;
@@ -129,7 +130,8 @@ static void explain_time(const struct check *c, const struct time_finding *t, ui
 	CLEANUP(sb_release) struct strbuf parts = {0};
 	const char *missing = missing_setting(&c->sv->sem, o, t->rpo);
 
-	sb_add_phrase(&ret->why, NULL, "'%s' allows {exact %jd}", ret->requirement, t->goal->limit);
+	sb_add_phrase(&ret->why, NULL, "'%s' allows {exact %jd}", ret->requirement,
+	              t->requirement->limit);
 	if (seen == DURATION_NONE && missing)
 		sb_add(&ret->hint, missing);
 	set_time_fault(c, t, seen, o, ret);
@@ -173,7 +175,7 @@ static void describe_time(const struct check *c, uint32_t shard, struct finding_
 /* ---- times that depend on other services or on networks ---- */
 
 /* Replaces the reason if a dependency keeps the service down. */
-static void explain_outage(const struct check *c, const struct survive_goal *goal,
+static void explain_outage(const struct check *c, const struct survive_requirement *requirement,
                            struct finding_text *w)
 {
 	CLEANUP(vec_release) root_cause_list causes = {0};
@@ -183,23 +185,23 @@ static void explain_outage(const struct check *c, const struct survive_goal *goa
 		return;
 	sb_clear(&w->why);
 	sb_clear(&w->hint);
-	set_fault(c, w, AILMENT_OUTAGE, widest_goal(c->sv))->limit = LIMIT_RTO;
+	set_fault(c, w, AILMENT_OUTAGE, widest_requirement(c->sv))->limit = LIMIT_RTO;
 	w->fault->time = DURATION_NONE;
-	explain_root_causes(c, goal, &causes, w);
+	explain_root_causes(c, requirement, &causes, w);
 }
 
 static void report_simulated(const struct check *c, const struct time_finding *t,
-                             const struct longest *l)
+                             const struct longest_time *l)
 {
 	CLEANUP(finding_text_release) struct finding_text w = {.ndomains = 0};
 
 	set_need_failures(c, &l->by, &w);
 	describe_too_long(c, t, l->shard, l->time, &l->outcome, &w);
 	if (!t->rpo && l->time == DURATION_NONE)
-		explain_outage(c, l->by.goal ? l->by.goal : c->sv->survive, &w);
+		explain_outage(c, l->by.requirement ? l->by.requirement : c->sv->survive, &w);
 	if (w.fault)
 		w.fault->has_example_shard = true;
-	report_text(c, t->rpo ? "FL301" : "FL302", t->goal->pos,
+	report_text(c, t->rpo ? "FL301" : "FL302", t->requirement->pos,
 	            arena_copy(&c->diags->arena, &l->shard, sizeof(l->shard)), &w);
 }
 
@@ -207,7 +209,8 @@ static void report_simulated(const struct check *c, const struct time_finding *t
  * Returns whether no placement class takes longer. Otherwise, the finding for that placement class
  * is enough.
  */
-static bool is_longest(const struct check *c, const struct time_finding *t, const struct longest *l)
+static bool is_longest(const struct check *c, const struct time_finding *t,
+                       const struct longest_time *l)
 {
 	for (uint32_t i = c->first; i < c->end; i++)
 		if (duration_max(l->time, time_of(c, t, i)) != l->time)
@@ -231,8 +234,8 @@ static void report_unchecked(const struct check *c, const struct time_finding *t
 	else /* an external service is on the root, which has no level */
 		sb_add(&w.hint, "remove the requirement");
 	identify(c, &w, ID_TIME_WITHOUT_SURVIVE);
-	set_result(c, time_item(c, t->rpo), REQUIREMENT_IN_DOUBT, "'survive' is missing");
-	report_text(c, "FL410", t->goal->pos, NULL, &w)->is_undecided = true;
+	set_result(c, time_item(c, t->rpo), REQUIREMENT_UNCERTAIN, "'survive' is missing");
+	report_text(c, "FL410", t->requirement->pos, NULL, &w)->is_undecided = true;
 }
 
 static void report_undecided(const struct check *c, const struct time_finding *t)
@@ -244,34 +247,34 @@ static void report_undecided(const struct check *c, const struct time_finding *t
 	sb_add(&w.why, "there are too many combinations to check");
 	sb_add(&w.hint, "require fewer simultaneous failures");
 	identify(c, &w, ID_TIME_UNDECIDED);
-	set_result(c, time_item(c, t->rpo), REQUIREMENT_IN_DOUBT, "too many combinations");
-	report_text(c, "FL411", t->goal->pos, NULL, &w)->is_undecided = true;
+	set_result(c, time_item(c, t->rpo), REQUIREMENT_UNCERTAIN, "too many combinations");
+	report_text(c, "FL411", t->requirement->pos, NULL, &w)->is_undecided = true;
 }
 
 /* There are no times for shards that are broken at the start, or for untried failures. */
-static void doubt_missing_times(const struct check *c, const struct time_finding *t)
+static void suspect_missing_times(const struct check *c, const struct time_finding *t)
 {
 	for (uint32_t i = c->first; i < c->end; i++)
 		if (!is_met_when_healthy(c, i, t->rpo ? TARGET_DATA : TARGET_WRITES))
-			set_result(c, time_item(c, t->rpo), REQUIREMENT_IN_DOUBT, "broken already");
+			set_result(c, time_item(c, t->rpo), REQUIREMENT_UNCERTAIN, "broken already");
 	if (t->times->has_untried)
-		set_result(c, time_item(c, t->rpo), REQUIREMENT_IN_DOUBT, "too many combinations");
+		set_result(c, time_item(c, t->rpo), REQUIREMENT_UNCERTAIN, "too many combinations");
 }
 
 void evaluate_time(const struct check *c, const struct time_finding *t)
 {
-	const struct longest *l = t->rpo ? &t->times->rpo : &t->times->rto;
+	const struct longest_time *l = t->rpo ? &t->times->rpo : &t->times->rto;
 
-	if (!t->goal->set)
+	if (!t->requirement->set)
 		return;
 	if (!c->sv->nsurvive)
 		report_unchecked(c, t);
 	else if (is_too_long(t, l->time) && is_longest(c, t, l))
 		report_simulated(c, t, l);
 	else
-		report_finding(c, &(struct finding){t->rpo ? "FL301" : "FL302", t->goal->pos, too_long,
-		                                    .describe = describe_time, .context = t});
+		report_finding(c, &(struct finding){t->rpo ? "FL301" : "FL302", t->requirement->pos,
+		                                    too_long, .describe = describe_time, .context = t});
 	if (t->times->undecided && !is_too_long(t, l->time))
 		report_undecided(c, t);
-	doubt_missing_times(c, t);
+	suspect_missing_times(c, t);
 }

@@ -160,7 +160,7 @@ static bool has_expensive_leader(const struct check *c, uint32_t shard)
 {
 	struct cheapest_leader found;
 
-	return leader_prices_of(c->prices, shard, &found) && has_cheaper_leader(&found);
+	return leader_prices_of(c->prices, shard, &found) && traffic_has_cheaper_leader(&found);
 }
 
 static void describe_leader(const struct check *c, uint32_t shard, struct finding_text *ret)

@@ -29,7 +29,7 @@ static void sb_add_example_domain(struct strbuf *sb, const struct model *m, uint
 {
 	domain_id path[MAX_LEVELS + 1];
 
-	if (level <= deepest_path(m, path))
+	if (level <= levels_deepest_path(m, path))
 		sb_add_place(sb, m, path[level]);
 }
 
@@ -39,11 +39,11 @@ bool hint_levels(const struct check *c, uint8_t wanted, struct finding_text *w)
 	const struct model *m = c->m;
 	domain_id path[MAX_LEVELS + 1];
 	uint8_t fitting[MAX_LEVELS];
-	uint32_t depth = deepest_path(m, path);
+	uint32_t depth = levels_deepest_path(m, path);
 
 	if (depth == m->nlevels || (!m->default_levels && !c->right_levels[wanted]))
 		return false;
-	uint32_t n = fitting_levels(m, true, wanted, deepest_replica_level(c), fitting);
+	uint32_t n = levels_that_fit(m, true, wanted, deepest_replica_level(c), fitting);
 	sb_add(why, m->default_levels ? "'levels' is not set, so " : "by 'levels', ");
 	for (uint32_t level = 1; level <= depth; level++) {
 		if (level > 1)
@@ -80,9 +80,9 @@ static bool is_left_to_provider(const struct check *c, uint8_t level)
 }
 
 /* Returns the first level of a failure that affects no replica of the service, or 0. */
-static uint8_t unreached_level(const struct check *c, const struct survive_goal *goal)
+static uint8_t unreached_level(const struct check *c, const struct survive_requirement *requirement)
 {
-	SURVIVE_TERMS_EACH(term, goal)
+	SURVIVE_TERMS_EACH(term, requirement)
 		if (!failure_reaches(c->a, c->service, *term) && !is_left_to_provider(c, term->level))
 			return term->level;
 	return 0;
@@ -95,50 +95,52 @@ static uint8_t right_level(const struct check *c, uint8_t level)
 }
 
 /* Returns the first level of a failure that contains the wrong domains, or 0. */
-static uint8_t misread_level(const struct check *c, const struct survive_goal *goal)
+static uint8_t misread_level(const struct check *c, const struct survive_requirement *requirement)
 {
-	SURVIVE_TERMS_EACH(term, goal)
+	SURVIVE_TERMS_EACH(term, requirement)
 		if (right_level(c, term->level))
 			return term->level;
 	return 0;
 }
 
 /* Returns whether another requirement covers this one: as many failures at a wider level. */
-static bool is_included(const struct check *c, const struct survive_goal *goal)
+static bool is_included(const struct check *c, const struct survive_requirement *requirement)
 {
 	ARRAY_EACH(wide, c->sv->survive, c->sv->nsurvive) {
 		const struct survive_term *term = &wide->steps[0].terms[0];
-		bool included = goal->nsteps == 1 && wide->nsteps == 1 && wide->steps[0].nterms == 1 &&
-		                !unreached_level(c, wide) && !misread_level(c, wide);
+		bool included = requirement->nsteps == 1 && wide->nsteps == 1 &&
+		                wide->steps[0].nterms == 1 && !unreached_level(c, wide) &&
+		                !misread_level(c, wide);
 		uint64_t failures = 0;
 
-		ARRAY_EACH(narrow, goal->steps[0].terms, goal->steps[0].nterms) {
+		ARRAY_EACH(narrow, requirement->steps[0].terms, requirement->steps[0].nterms) {
 			included &= term->level <= narrow->level && narrow->level != LEVEL_SHARED;
 			failures += narrow->count;
 		}
 		included &= term->count >= failures;
 		for (enum target t = 0; t < TARGETS; t++)
-			included &= wide->targets[t] || !goal->targets[t];
+			included &= wide->targets[t] || !requirement->targets[t];
 		if (included)
 			return true;
 	}
 	return false;
 }
 
-bool spread_is_untested(const struct check *c, const struct spread_goal *goal)
+bool spread_is_untested(const struct check *c, const struct spread_requirement *requirement)
 {
 	for (uint32_t i = c->first; i < c->end; i++)
-		if (spread_fullest_domain(analysis_placement_class(c->a, i), goal->level).most)
+		if (spread_fullest_domain(analysis_placement_class(c->a, i), requirement->level).most)
 			return false;
-	return goal->kind != SPREAD_AT_LEAST; /* that requirement fails instead */
+	return requirement->kind != SPREAD_AT_LEAST; /* that requirement fails instead */
 }
 
-static bool is_included_in_spread(const struct check *c, const struct spread_goal *goal)
+static bool is_included_in_spread(const struct check *c,
+                                  const struct spread_requirement *requirement)
 {
 	ARRAY_EACH(wide, c->sv->spread, c->sv->nspread)
-		if (goal->kind == SPREAD_AT_MOST && wide->kind == SPREAD_AT_MOST &&
-		    wide->level < goal->level && goal->level != LEVEL_SHARED &&
-		    wide->count <= goal->count && !spread_is_untested(c, wide))
+		if (requirement->kind == SPREAD_AT_MOST && wide->kind == SPREAD_AT_MOST &&
+		    wide->level < requirement->level && requirement->level != LEVEL_SHARED &&
+		    wide->count <= requirement->count && !spread_is_untested(c, wide))
 			return true;
 	return false;
 }
@@ -150,35 +152,36 @@ static bool is_empty(const struct model *m, uint8_t level)
 }
 
 /* Returns the level at which a requirement tests nothing or other domains, or 0. */
-static uint8_t untested_survive_level(const struct check *c, const struct survive_goal *goal)
+static uint8_t untested_survive_level(const struct check *c,
+                                      const struct survive_requirement *requirement)
 {
-	const uint8_t unreached = unreached_level(c, goal);
-	const uint8_t level = unreached ? unreached : misread_level(c, goal);
+	const uint8_t unreached = unreached_level(c, requirement);
+	const uint8_t level = unreached ? unreached : misread_level(c, requirement);
 
-	return level && (is_empty(c->m, level) || !is_included(c, goal)) ? level : 0;
+	return level && (is_empty(c->m, level) || !is_included(c, requirement)) ? level : 0;
 }
 
-static bool is_untested_spread(const struct check *c, const struct spread_goal *goal)
+static bool is_untested_spread(const struct check *c, const struct spread_requirement *requirement)
 {
-	return (spread_is_untested(c, goal) || right_level(c, goal->level)) &&
-	       (is_empty(c->m, goal->level) || !is_included_in_spread(c, goal));
+	return (spread_is_untested(c, requirement) || right_level(c, requirement->level)) &&
+	       (is_empty(c->m, requirement->level) || !is_included_in_spread(c, requirement));
 }
 
 /* Finds the first requirement at a level not yet covered that tests nothing, or other domains. */
 static struct untested find_untested(const struct check *c, const struct level_set *covered)
 {
-	ARRAY_EACH(goal, c->sv->survive, c->sv->nsurvive) {
-		const uint8_t level = untested_survive_level(c, goal);
+	ARRAY_EACH(requirement, c->sv->survive, c->sv->nsurvive) {
+		const uint8_t level = untested_survive_level(c, requirement);
 
 		if (level && !covered->has[level_index(level)])
-			return (struct untested){level, goal->text, goal->pos};
+			return (struct untested){level, requirement->text, requirement->pos};
 	}
-	ARRAY_EACH(goal, c->sv->load_goals, c->sv->nload_goals)
-		if (!covered->has[level_index(goal->level)] && is_empty(c->m, goal->level))
-			return (struct untested){goal->level, "load", goal->pos};
-	ARRAY_EACH(goal, c->sv->spread, c->sv->nspread)
-		if (!covered->has[level_index(goal->level)] && is_untested_spread(c, goal))
-			return (struct untested){goal->level, NULL, goal->pos};
+	ARRAY_EACH(requirement, c->sv->load_requirements, c->sv->nload_requirements)
+		if (!covered->has[level_index(requirement->level)] && is_empty(c->m, requirement->level))
+			return (struct untested){requirement->level, "load", requirement->pos};
+	ARRAY_EACH(requirement, c->sv->spread, c->sv->nspread)
+		if (!covered->has[level_index(requirement->level)] && is_untested_spread(c, requirement))
+			return (struct untested){requirement->level, NULL, requirement->pos};
 	return (struct untested){0};
 }
 
@@ -242,27 +245,28 @@ static void report_untested(const struct check *c, const struct untested *u)
 	report_text(c, "FL205", u->pos, NULL, &w);
 }
 
-/* A level is reported only once, but each requirement that tests nothing is in doubt. */
-static void doubt_untested(const struct check *c)
+/* A level is reported only once, but each requirement that tests nothing is uncertain. */
+static void suspect_untested(const struct check *c)
 {
 	static const char reason[] = "nothing to test";
 	uint32_t untested = 0;
 
-	ARRAY_EACH(goal, c->sv->survive, c->sv->nsurvive) {
-		if (!untested_survive_level(c, goal))
+	ARRAY_EACH(requirement, c->sv->survive, c->sv->nsurvive) {
+		if (!untested_survive_level(c, requirement))
 			continue;
-		set_result(c, survive_item(c, goal), REQUIREMENT_IN_DOUBT, reason);
+		set_result(c, survive_item(c, requirement), REQUIREMENT_UNCERTAIN, reason);
 		untested++;
 	}
 	if (untested && untested == c->sv->nsurvive) /* 'rpo' and 'rto' apply to these failures */
-		doubt_survival(c, reason);
-	ARRAY_EACH(goal, c->sv->load_goals, c->sv->load_goals_pos.line ? c->sv->nload_goals : 0)
-		if (is_empty(c->m, goal->level) || !c->m->knows_load)
-			set_result(c, load_item(c, goal), REQUIREMENT_IN_DOUBT, "%s",
+		suspect_survival(c, reason);
+	ARRAY_EACH(requirement, c->sv->load_requirements,
+	           c->sv->load_requirements_pos.line ? c->sv->nload_requirements : 0)
+		if (is_empty(c->m, requirement->level) || !c->m->knows_load)
+			set_result(c, load_item(c, requirement), REQUIREMENT_UNCERTAIN, "%s",
 			           c->m->knows_load ? reason : "no machine has a 'load'");
-	ARRAY_EACH(goal, c->sv->spread, c->sv->nspread)
-		if (is_untested_spread(c, goal))
-			set_result(c, spread_item(c, goal), REQUIREMENT_IN_DOUBT, reason);
+	ARRAY_EACH(requirement, c->sv->spread, c->sv->nspread)
+		if (is_untested_spread(c, requirement))
+			set_result(c, spread_item(c, requirement), REQUIREMENT_UNCERTAIN, reason);
 }
 
 /*
@@ -294,7 +298,7 @@ void evaluate_untested(const struct check *c)
 		if (of.sv->implied)
 			continue;
 		if (c->results)
-			doubt_untested(&of);
+			suspect_untested(&of);
 		while ((u = find_untested(&of, &covered)).level) {
 			mark_covered(c->m, u.level, &covered);
 			if (is_empty(c->m, u.level) || right_level(c, u.level))

@@ -38,14 +38,14 @@ static const char **text_of(const struct baseline_entry *e, const struct baselin
 static bool is_key_of_entry(const char *key)
 {
 	ARRAY_EACH(field, fields, COUNT_OF(fields))
-		if (is_any_of(key, field->key))
+		if (text_is_any_of(key, field->key))
 			return true;
-	return is_any_of(key, "severity");
+	return text_is_any_of(key, "severity");
 }
 
 static bool is_key_of_file(const char *key)
 {
-	return is_any_of(key, BASELINE_KEY, "findings");
+	return text_is_any_of(key, BASELINE_KEY, "findings");
 }
 
 static bool has_valid_keys(const struct yaml_node *mapping, bool (*is_key)(const char *),
@@ -170,7 +170,7 @@ bool baseline_write(const char *path, baseline_entries *entries)
 	CLEANUP(sb_release) struct strbuf text = {0};
 	struct output_file file;
 
-	allow_update_of_input(path);
+	output_file_allow_update(path);
 	if (!output_file_begin(&file, path))
 		return false;
 	vec_sort(entries, compare_entries);

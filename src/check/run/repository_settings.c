@@ -29,11 +29,11 @@ static int parse_choice(struct settings_file *f, const char *key, const struct s
 
 	if (!said->text)
 		return -1;
-	struct suggestion s = suggest_for(said->text);
+	struct did_you_mean s = did_you_mean_begin(said->text);
 	for (int i = 0; words[i]; i++) {
 		if (!strcmp(words[i], said->text))
 			return i;
-		suggest_offer(&s, words[i]);
+		did_you_mean_offer(&s, words[i]);
 	}
 	size_t n = 0;
 	while (words[n])
@@ -246,14 +246,14 @@ struct settings_file *settings_named(struct repository_settings *s, const char *
 {
 	if (strcmp(path_file_name(name), SETTINGS_NAME))
 		return NULL;
-	CLEANUP(free_pointer) char *folder = folder_of(name);
+	CLEANUP(free_pointer) char *folder = path_directory(name);
 	struct settings_file *nearest = folder ? find_nearest_settings(s, folder) : NULL;
 	return nearest && !strcmp(nearest->folder, folder) ? nearest : NULL;
 }
 
 struct settings_file *settings_for(struct repository_settings *s, const char *name)
 {
-	CLEANUP(free_pointer) char *folder = folder_of(name);
+	CLEANUP(free_pointer) char *folder = path_directory(name);
 
 	return folder ? find_nearest_settings(s, folder) : NULL;
 }
@@ -264,7 +264,7 @@ struct settings_file *settings_for_all(struct repository_settings *s, const char
 	CLEANUP(free_pointer) char *common = NULL; /* the parent directory of all */
 
 	for (size_t i = 0; i < n; i++) {
-		CLEANUP(free_pointer) char *folder = folder_of(names[i]);
+		CLEANUP(free_pointer) char *folder = path_directory(names[i]);
 
 		if (!common && folder)
 			common = xstrdup(folder);
@@ -292,7 +292,7 @@ static enum kustomize_use find_use_in(const char *folder, const char *path)
 
 		sb_addf(&file, "%s/%s", folder, names[i]);
 		if (settings_read_file(&source, sb_text(&file), names[i], MAX_KUSTOMIZATION_BYTES, &why))
-			return find_kustomize_use(&source, relative);
+			return manifest_kustomize_use(&source, relative);
 	}
 	return KUSTOMIZE_UNUSED;
 }
@@ -300,7 +300,7 @@ static enum kustomize_use find_use_in(const char *folder, const char *path)
 /* A patch can look like a whole resource. Kustomizations are searched where settings are. */
 static bool is_kustomize_patch(const char *name)
 {
-	CLEANUP(free_pointer) char *folder = folder_of(name), *path = path_in_real_folder(name);
+	CLEANUP(free_pointer) char *folder = path_directory(name), *path = path_in_real_directory(name);
 	enum kustomize_use use = KUSTOMIZE_UNUSED;
 
 	while (folder && path && *folder) {
@@ -386,7 +386,7 @@ void settings_apply(const struct settings_file *f, const struct source *source, 
 
 	for (size_t i = 0; i < n; i++) {
 		const char *name = source_file(source, i)->name + prefix;
-		CLEANUP(free_pointer) char *path = path_in_real_folder(name);
+		CLEANUP(free_pointer) char *path = path_in_real_directory(name);
 
 		paths[i] = path ? arena_strdup(&arena, path) : "";
 	}

@@ -73,7 +73,7 @@ static void add_listed_paths(const struct strbuf *listing, const char *folder, s
 /* Adds a file. If it is a link, those who use it get the target, so that counts as changed, too. */
 static void add_changed(struct affected_search *s, const char *path)
 {
-	char *standing = path_in_real_folder(path);
+	char *standing = path_in_real_directory(path);
 
 	add_path(&s->changed, s->arena, standing ? standing : path_simplified(path));
 	add_path(&s->changed, s->arena, path_real(path));
@@ -123,7 +123,7 @@ static bool is_changed(const struct affected_search *s, const char *path)
 static bool is_changed_file(const struct affected_search *s, const char *name)
 {
 	CLEANUP(free_pointer) char *real = path_real(name);
-	CLEANUP(free_pointer) char *standing = path_in_real_folder(name);
+	CLEANUP(free_pointer) char *standing = path_in_real_directory(name);
 
 	return (real && is_changed(s, real)) || (standing && is_changed(s, standing));
 }
@@ -217,7 +217,7 @@ static bool is_in_sight(const struct affected_search *s, const char *path)
 
 static bool is_other_file(const struct affected_search *s, const char *path)
 {
-	return !has_path(&s->named, path, strlen(path)) && is_of_type(path, S_IFREG) &&
+	return !has_path(&s->named, path, strlen(path)) && input_file_has_type(path, S_IFREG) &&
 	       !path_leads_outside(path, s->repository.top);
 }
 
@@ -229,15 +229,15 @@ static bool is_affected(const struct affected_search *s, const char *path)
 
 	if (!s->in->set.no_settings)
 		nearest = settings_for(s->settings, path);
-	if (settings_exclude(nearest, path, &who) || !read_named_file(&source, path, &why))
+	if (settings_exclude(nearest, path, &who) || !input_file_read(&source, path, &why))
 		return false;
 	const bool has_new_rules = has_changed_settings(s, path) || has_changed_baseline(s, nearest);
 
-	if (looks_like_faultline_file(&source))
+	if (load_is_placement_file(&source))
 		return has_new_rules || reads_changed_file(s, &source);
 	const char *nodes = path_of_nodes(s, nearest);
 	return nodes && (has_new_rules || is_changed_file(s, nodes)) && is_in_sight(s, path) &&
-	       is_manifest(&source, true);
+	       manifest_is_recognized(&source, true);
 }
 
 /* ---- the files of the repository ---- */
@@ -250,7 +250,7 @@ static bool list_tracked_files(const struct affected_search *s, word_list *ret)
 	if (!git_run(&s->repository, (const char *[]){"ls-files", "-z", NULL}, &listing, &why))
 		return false;
 	add_listed_paths(&listing, s->repository.top, s->arena, ret);
-	VEC_KEEP(path, ret, is_yaml_file(*path));
+	VEC_KEEP(path, ret, git_is_yaml_file(*path));
 	return true;
 }
 
@@ -274,7 +274,7 @@ static bool is_link(const char *path)
 static bool names_only_files(const struct invocation *in)
 {
 	for (size_t i = 0; i < in->nwords; i++)
-		if (is_pipe(in->words[i]) || !strcmp(in->words[i], "-") || is_of_type(in->words[i], S_IFDIR))
+		if (input_file_is_pipe(in->words[i]) || !strcmp(in->words[i], "-") || input_file_has_type(in->words[i], S_IFDIR))
 			return false;
 	return true;
 }
@@ -309,7 +309,7 @@ static void add_affected(struct affected_search *s, struct affected_files *ret)
 static void add_neighbors(struct affected_search *s, const char *word, struct path_set *searched,
                           word_list *ret)
 {
-	CLEANUP(free_pointer) char *folder = folder_of(word);
+	CLEANUP(free_pointer) char *folder = path_directory(word);
 	DIR *entries = folder && !has_path(searched, folder, strlen(folder)) ? opendir(folder) : NULL;
 
 	if (!entries)
@@ -318,8 +318,8 @@ static void add_neighbors(struct affected_search *s, const char *word, struct pa
 	for (const struct dirent *entry; (entry = readdir(entries));) {
 		const char *path = arena_printf(s->arena, "%s/%s", folder, entry->d_name);
 
-		if (*entry->d_name != '.' && is_yaml_file(path) && !is_link(path) &&
-		    is_of_type(path, S_IFREG) && !has_path(&s->named, path, strlen(path)))
+		if (*entry->d_name != '.' && git_is_yaml_file(path) && !is_link(path) &&
+		    input_file_has_type(path, S_IFREG) && !has_path(&s->named, path, strlen(path)))
 			vec_push(ret, arena_printf(s->arena, "%.*s%s", (int)(path_file_name(word) - word), word,
 			                           entry->d_name));
 	}
@@ -339,7 +339,7 @@ void find_affected_files(const struct invocation *in, struct repository_settings
 	if (!names_only_files(in))
 		return;
 	ARRAY_EACH(word, in->words, in->nwords) {
-		add_path(&s.named, s.arena, path_in_real_folder(*word));
+		add_path(&s.named, s.arena, path_in_real_directory(*word));
 		add_changed(&s, *word);
 	}
 	if (git_repository_of(any_file, s.arena, &s.repository, &why))

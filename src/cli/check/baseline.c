@@ -56,7 +56,7 @@ static bool has_key(const struct table *t, uint64_t key)
 static const char *path_from(struct open_baseline *b, const char *name)
 {
 	CLEANUP(free_pointer)
-	char *path = *name == '<' || is_pipe(name) ? NULL : path_in_real_folder(name);
+	char *path = *name == '<' || input_file_is_pipe(name) ? NULL : path_in_real_directory(name);
 	CLEANUP(free_pointer) char *folder = xstrdup(b->folder);
 	struct strbuf relative = {0};
 
@@ -100,7 +100,7 @@ static void read_baseline(struct check_run *c, struct open_baseline *b)
 		b->is_valid = true;
 		return;
 	}
-	if ((exists && !S_ISREG(st.st_mode)) || !read_named_file(&b->source, b->name, &why)) {
+	if ((exists && !S_ISREG(st.st_mode)) || !input_file_read(&b->source, b->name, &why)) {
 		report_missing(c, b, why);
 		return;
 	}
@@ -124,7 +124,7 @@ struct open_baseline *find_baseline(struct check_run *c)
 		if (!strcmp((*known)->name, name))
 			return (*known)->is_valid ? *known : NULL;
 	struct open_baseline *b = arena_alloc(&c->arena, sizeof(*b));
-	CLEANUP(free_pointer) char *folder = folder_of(name);
+	CLEANUP(free_pointer) char *folder = path_directory(name);
 
 	b->name = name;
 	b->folder = arena_strdup(&b->arena, folder ? folder : "/");
@@ -186,7 +186,7 @@ static struct baseline_entry entry_of(struct open_baseline *b, const char *file,
 		.template = strcmp(file, PIPED_FILE) ? NULL : copy_of(b, d->template),
 		.resource = copy_of(b, d->resource),
 		.service = copy_of(b, d->service),
-		.shard = is_any_of(d->shard, d->service) ? NULL : copy_of(b, d->shard),
+		.shard = text_is_any_of(d->shard, d->service) ? NULL : copy_of(b, d->shard),
 		.is_used = true,
 	};
 }
@@ -207,7 +207,8 @@ static bool is_built_from(const struct baseline_entry *built, const struct basel
 {
 	CLEANUP(sb_release) struct strbuf message = {0};
 
-	if (!built->service || !written->service || !may_be_renamed(built->service, written->service))
+	if (!built->service || !written->service ||
+	    !manifest_may_be_renamed(built->service, written->service))
 		return false;
 	for (const char *at = built->message; *at;) {
 		const bool is_name = !strncmp(at, built->service, strlen(built->service));
@@ -392,7 +393,7 @@ static bool is_in_settings(struct check_run *c, const struct open_baseline *b)
 	VEC_EACH(f, &c->settings.files) {
 		CLEANUP(free_pointer) char *named = (*f)->baseline ? path_real((*f)->baseline) : NULL;
 
-		if (own && is_any_of(named, own))
+		if (own && text_is_any_of(named, own))
 			return true;
 	}
 	return false;

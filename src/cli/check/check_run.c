@@ -25,7 +25,7 @@ int fail_severity(const struct check_run *c)
 bool is_excluded(const struct check_run *c, const char *path)
 {
 	const struct settings_file *who;
-	CLEANUP(free_pointer) char *real_path = c->nearest ? path_in_real_folder(path) : NULL;
+	CLEANUP(free_pointer) char *real_path = c->nearest ? path_in_real_directory(path) : NULL;
 
 	return real_path && settings_exclude(c->nearest, real_path, &who);
 }

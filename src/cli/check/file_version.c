@@ -30,7 +30,7 @@ static bool read_included_file(void *context, const char *parent, const char *wr
 	sb_addn(&joined, path, slash ? (size_t)(slash - path) + 1 : 0);
 	sb_add(&joined, written);
 	CLEANUP(free_pointer) char *simple = path_simplified(sb_text(&joined));
-	enum git_answer answer = git_show(r->name, simple ? simple : "", r->arena, &file);
+	enum git_result answer = git_show(r->name, simple ? simple : "", r->arena, &file);
 
 	sb_addf(ret_name, "%s:%s", r->name, file.path);
 	sb_addn(ret_text, sb_text(&file.text), file.text.len);
@@ -39,12 +39,12 @@ static bool read_included_file(void *context, const char *parent, const char *wr
 	return answer == GIT_FOUND;
 }
 
-enum git_answer file_version_at(struct file_version *v, const char *revision,
+enum git_result file_version_at(struct file_version *v, const char *revision,
                                 const struct source *now, struct arena *arena,
                                 struct strbuf *ret_why)
 {
 	CLEANUP(git_file_release) struct git_file file = {0};
-	enum git_answer answer = git_show(revision, now->name, arena, &file);
+	enum git_result answer = git_show(revision, now->name, arena, &file);
 	struct revision *r = arena_alloc(arena, sizeof(*r));
 
 	if (answer == GIT_ABSENT && git_find_renamed(revision, now, arena, &file))
@@ -85,7 +85,7 @@ void file_version_check(struct file_version *v, const bool *skipped_shards,
 	analysis_set_work_limit(v->analysis, work_limit);
 	check_model(v->analysis, CHECK_EACH_SHARD, skipped_shards, &v->diags);
 	query_check_rules(v->analysis, &sql_limits_of_rules, &v->diags);
-	set_export_positions(&v->imported, v->model, &v->diags);
+	imported_set_positions(&v->imported, v->model, &v->diags);
 	remove_suppressed_findings(&v->source, v->prefix, !v->no_settings, &v->diags);
 	if (v->imported.findings.all.len)
 		add_manifest_findings(v);
@@ -93,7 +93,7 @@ void file_version_check(struct file_version *v, const bool *skipped_shards,
 
 void file_version_advise(struct file_version *v)
 {
-	const struct model_text text = text_of_model(&v->source);
+	const struct model_text text = rewrite_text_of_model(&v->source);
 
 	advise_findings(v->analysis, &text, &v->diags);
 }

@@ -38,7 +38,7 @@ struct file_version {
  * with `from` are read at the same revision when it is loaded. `v` must not move until then, and is
  * valid as long as `arena`. With GIT_FAILED, adds a clean sentence to `ret_why`.
  */
-enum git_answer file_version_at(struct file_version *v, const char *revision,
+enum git_result file_version_at(struct file_version *v, const char *revision,
                                 const struct source *now, struct arena *arena,
                                 struct strbuf *ret_why);
 

@@ -76,10 +76,10 @@ static void begin_report(struct findings *f, const struct options *set, int form
                          struct findings_report r, FILE *out)
 {
 	/* output files have colors only with --color always */
-	struct text_look look = r.path ? (struct text_look){.colour = set->colour == WHEN_ALWAYS} :
-	                                 look_of_output(set->colour);
+	struct text_look look = r.path ? (struct text_look){.color = set->color == WHEN_ALWAYS} :
+	                                 look_of_output(set->color);
 
-	look.colour &= findings_formats[format]->for_people;
+	look.color &= findings_formats[format]->for_people;
 	report_begin(&r.report, format, &(struct report_options){
 		.out = out, .look = look, .quiet = set->quiet, .verbose = set->verbose,
 		.suppressed = set->suppressed, .version = FAULTLINE_VERSION,

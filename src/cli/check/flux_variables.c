@@ -29,7 +29,7 @@ static void read_sources(const struct manifest_check *m, struct value_sources *r
 			continue;
 		yaml_tree_read(&tree, &(*f)->source, &ignored);
 		VEC_EACH(document, &tree.documents)
-			if (is_any_of(yaml_text(yaml_get(*document, "kind")), "ConfigMap", "Secret"))
+			if (text_is_any_of(yaml_text(yaml_get(*document, "kind")), "ConfigMap", "Secret"))
 				vec_push(&ret->all, (struct value_source){*f, *document});
 		vec_push(&ret->trees, tree);
 	}
@@ -60,7 +60,7 @@ static const struct label *add_values(struct arena *a, const struct yaml_node *m
 
 		if (!is_readable || (other && strcmp(other, value) != 0))
 			value = UNKNOWN_VALUE;
-		all = new_label(a, arena_strdup(a, key->text), arena_strdup(a, value), all);
+		all = label_new(a, arena_strdup(a, key->text), arena_strdup(a, value), all);
 	}
 	return all;
 }
@@ -74,7 +74,7 @@ static const struct label * override(struct arena *a, const struct label *over,
 	for (; over; over = over->next)
 		vec_push(&all, over);
 	for (size_t i = all.len; i--;)
-		rest = new_label(a, all.at[i]->key, all.at[i]->value, rest);
+		rest = label_new(a, all.at[i]->key, all.at[i]->value, rest);
 	return rest;
 }
 
@@ -87,12 +87,13 @@ static void apply_reference(struct arena *a, const struct value_sources *sources
 
 	VEC_EACH(s, &sources->all)
 		if (is_named(s, deployer, reference))
-			nearest = MAX(nearest, count_common_folders(s->file->real_path, deployer->path));
+			nearest = MAX(nearest,
+			              manifest_count_common_folders(s->file->real_path, deployer->path));
 	if (!nearest)
 		deployer->variables.unseen = arena_printf(a, "%s %s", reference->key, reference->value);
 	VEC_EACH(s, &sources->all) {
 		if (!is_named(s, deployer, reference) ||
-		    count_common_folders(s->file->real_path, deployer->path) < nearest)
+		    manifest_count_common_folders(s->file->real_path, deployer->path) < nearest)
 			continue;
 		const bool is_plain = !yaml_get(s->node, "sops");
 

@@ -177,7 +177,7 @@ static int keep_new(struct manifest_check *m, struct manifest_group *g)
 			continue;
 		}
 		CLEANUP(sb_release) struct strbuf why = {0};
-		enum git_answer answer = file_version_at(&old[i], m->in->set.new_only,
+		enum git_result answer = file_version_at(&old[i], m->in->set.new_only,
 		                                         &g->files.at[i]->source, &m->arena, &why);
 
 		if (answer == GIT_FAILED)
@@ -192,7 +192,7 @@ static int keep_new(struct manifest_check *m, struct manifest_group *g)
 
 		if (!read_deleted(m, path, old, i))
 			continue;
-		CLEANUP(free_pointer) char *real = path_in_real_folder(path);
+		CLEANUP(free_pointer) char *real = path_in_real_directory(path);
 
 		files[found] = settings_of_manifest(g->nearest, path, false);
 		files[found++].real_path = real ? arena_strdup(&m->arena, real) : NULL;
@@ -263,7 +263,7 @@ static int check_group(struct manifest_check *m, struct manifest_group *g)
 		manifests_add(g->all, &file->source, &file->diags);
 		report_empty_input(m, file);
 		/* a template of a chart is no YAML before it is rendered */
-		if (!is_template(&file->source, &file->diags))
+		if (!manifest_is_template(&file->source, &file->diags))
 			continue;
 		file->is_template = !file->is_named;
 		if (file->is_template)
@@ -382,18 +382,18 @@ void manifest_check_end(struct manifest_check *m)
 
 /* ---- exports of nodes and pods ---- */
 
-/* Returns the first doubt that says that the exports can lack pods, with its command; or NULL. */
+/* Returns the first unknown that says that the exports can lack pods, with its command; or NULL. */
 static const char *describe_missing_pods(struct exported_room *r, const struct model *m)
 {
 	static const char ids[] =
 		"kubernetes-namespaces kubernetes-pages kubernetes-pods kubernetes-error kubernetes-failed";
 
-	DOUBTS_EACH(d, m, NO_SERVICE) {
-		if (d->is_assumed || !is_listed(ids, d->id))
+	UNKNOWNS_EACH(u, m, NO_SERVICE) {
+		if (u->is_assumed || !words_contain(ids, u->id))
 			continue;
-		sb_add(&r->missing_pods, d->text);
-		if (d->run)
-			sb_addf(&r->missing_pods, " (%s)", d->run);
+		sb_add(&r->missing_pods, u->text);
+		if (u->run)
+			sb_addf(&r->missing_pods, " (%s)", u->run);
 		return sb_text(&r->missing_pods);
 	}
 	return NULL;
@@ -406,7 +406,7 @@ const struct room_report *find_exported_room(struct exported_room *r, const stru
 	bool ok = true;
 
 	/* the room is only known for the state in the export */
-	if (in->set.after || !has_room_to_check(source, is_file_of_nodes(in->set.nodes)) ||
+	if (in->set.after || !manifest_has_room_to_check(source, is_file_of_nodes(in->set.nodes)) ||
 	    (in->set.nodes && manifest_nodes_read(&r->nodes, in, NULL) != EXIT_OK))
 		return NULL;
 	r->pods = manifests_new(r->nodes.cluster, &(struct manifest_options){

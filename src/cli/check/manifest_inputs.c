@@ -28,8 +28,8 @@ static bool is_checked_manifest(struct check_run *c, const struct input *input, 
 
 bool is_kustomization(const struct input *input)
 {
-	return is_any_of(path_file_name(input->path), "kustomization.yaml", "kustomization.yml",
-	                 "Kustomization");
+	return text_is_any_of(path_file_name(input->path), "kustomization.yaml", "kustomization.yml",
+	                      "Kustomization");
 }
 
 static bool is_named_custom_workload(const struct check_run *c, const struct input *input)
@@ -71,7 +71,7 @@ static void add_former_version(struct check_run *c, const char *path)
 	if (git_show(revision_before_hook(), path, &c->arena, &file) != GIT_FOUND)
 		return;
 	source_from_text(&source, path, sb_text(&file.text), file.text.len);
-	if (is_manifest(&source, true))
+	if (manifest_is_recognized(&source, true))
 		vec_push(&c->manifests.former, source);
 	else
 		source_release(&source);
@@ -87,7 +87,7 @@ static void add_changes_of_commit(struct check_run *c)
 		if (!wants_manifests(c) || is_excluded(c, *path))
 			continue;
 		note_kustomized_input(&c->manifests, *path);
-		if (is_yaml_file(*path) && c->affected.others.len)
+		if (git_is_yaml_file(*path) && c->affected.others.len)
 			add_former_version(c, *path);
 	}
 }
@@ -191,7 +191,7 @@ void report_manifest(struct check_run *c, struct checked_manifest *m)
 		.workloads = &m->workloads,
 		.room = m->room,
 	};
-	find_ignore_comments(&m->source, &f.diags.arena, &ignore_comments);
+	ignore_comments_find(&m->source, &f.diags.arena, &ignore_comments);
 	record_unfiltered_findings(c, &ignore_comments, &f);
 	filter_findings(c, &c->selection, &ignore_comments, &f);
 	note_gaps(c, m, &f.diags);

@@ -44,7 +44,7 @@ static int find_new_in_file(struct check_run *c, struct file_findings *f)
 	CLEANUP(arena_release) struct arena arena = {0};
 	CLEANUP(sb_release) struct strbuf why = {0};
 	CLEANUP(file_version_release) struct file_version old = {.no_settings = c->in->set.no_settings};
-	enum git_answer answer = file_version_at(&old, c->in->set.new_only, source, &arena, &why);
+	enum git_result answer = file_version_at(&old, c->in->set.new_only, source, &arena, &why);
 
 	if (answer == GIT_FAILED)
 		return report_read_error(old.name, sb_text(&why));
@@ -56,7 +56,7 @@ static int find_new_in_file(struct check_run *c, struct file_findings *f)
 	f->skipped = unchanged[DIFF_NEW];
 	run_rules(c, f, NULL);
 	if (was_valid) {
-		assume_doubts_quietly(old.model, &c->in->set.assumed);
+		assume_unknowns_quietly(old.model, &c->in->set.assumed);
 		file_version_check(&old, unchanged[DIFF_OLD], &c->task.work_limit);
 		remove_known(old.model, &old.diags, f);
 	}
@@ -74,7 +74,7 @@ static int import_old_exports(struct check_run *c, const struct source *now,
 		const struct source *export = source_file(now, i);
 		CLEANUP(sb_release) struct strbuf why = {0};
 		CLEANUP(file_version_release) struct file_version old = {0};
-		enum git_answer answer =
+		enum git_result answer =
 			file_version_at(&old, c->in->set.new_only, export, &c->arena, &why);
 		struct source copy;
 
@@ -141,7 +141,7 @@ void report_new_findings(struct check_run *c, struct file_findings *f)
 		return;
 	apply_baseline(c, f);
 	advise_file(f);
-	merge_findings(&f->diags, &merged.diags);
+	check_merge_findings(&f->diags, &merged.diags);
 	merged.file.diags = &merged.diags;
 	merged.file.results = f->file.results;
 	findings_file(&c->findings, &merged.file, &f->file);

@@ -43,7 +43,7 @@ void note_kustomized_input(struct manifest_check *m, const char *path)
 	CLEANUP(free_pointer) char *real = strcmp(path, "-") ? path_real(path) : NULL;
 
 	if (!real && strcmp(path, "-") != 0) /* a commit deletes it */
-		real = path_in_real_folder(path);
+		real = path_in_real_directory(path);
 	if (!real)
 		return;
 	kustomizations_find(&m->kustomizations, real, top_of(m, real));
@@ -97,11 +97,12 @@ static bool is_changed_from_above(struct manifest_check *m, const struct checked
 	VEC_EACH(one, &above) {
 		if (!(*one)->is_changed)
 			continue;
-		if ((*one)->substitutes && strstr(f->source.text, "${") && is_manifest(&f->source, false))
+		if ((*one)->substitutes && strstr(f->source.text, "${") &&
+		    manifest_is_recognized(&f->source, false))
 			return true;
 		VEC_EACH(change, &(*one)->changes)
 			if ((!change->kind || strstr(f->source.text, change->kind)) &&
-			    is_manifest(&f->source, false))
+			    manifest_is_recognized(&f->source, false))
 				return true;
 	}
 	return false;
@@ -140,7 +141,7 @@ static void list_overlays(struct manifest_check *m, kustomization_list *ret)
 	const struct settings_file *who;
 
 	VEC_EACH(one, &m->kustomizations.all)
-		if (is_outermost(*one) && ((*one)->has_input || m->is_in_hook) &&
+		if (kustomization_is_outermost(*one) && ((*one)->has_input || m->is_in_hook) &&
 		    !settings_exclude(settings_of(m, (*one)->name), (*one)->path, &who))
 			vec_push(ret, *one);
 	vec_sort(ret, compare_overlays);
@@ -165,7 +166,7 @@ static struct checked_manifest *file_for_findings(struct manifest_check *m, cons
 		f->is_affected = true;
 		return f;
 	}
-	const char *name = name_of_real_path(&m->arena, real_path);
+	const char *name = kustomization_name_of_path(&m->arena, real_path);
 
 	if (manifest_check_add(m, name, settings_of(m, name), false) != EXIT_OK)
 		return NULL;
@@ -218,8 +219,8 @@ static bool is_ignored_at(const struct manifest_check *m, struct value_origin pl
 static struct value_origin place_finding(const struct manifest_check *m,
                                          const struct origins *origins, const struct diag *d)
 {
-	const struct value_origin origin = find_origin(origins, d->pos);
-	const struct value_origin written = find_in_manifests(origins, d->pos);
+	const struct value_origin origin = origins_find(origins, d->pos);
+	const struct value_origin written = origins_find_in_manifests(origins, d->pos);
 	const bool is_elsewhere = written.file != origin.file || written.pos.line != origin.pos.line;
 
 	return is_elsewhere && is_ignored_at(m, written, *d) ? written : origin;
@@ -281,8 +282,8 @@ static int check_output(struct manifest_check *m, const struct kustomization *ov
 		.path = overlay->name, .nearest = settings_of(m, overlay->name), .source = *built,
 	};
 	vec_push(&m->outputs, output);
-	list_changes(&m->kustomizations, overlay->path, true, &output->changes);
-	output->variables = list_variables(&m->kustomizations, overlay->path);
+	kustomization_list_changes(&m->kustomizations, overlay->path, true, &output->changes);
+	output->variables = kustomization_list_variables(&m->kustomizations, overlay->path);
 	origins_read(&origins, &output->source, parts);
 	mark_parts_built(m, parts);
 	int status = manifest_check_alone(m, output);
@@ -341,7 +342,7 @@ static int report_unbuilt(struct manifest_check *m, const struct overlay_plan *p
 
 	if (!f)
 		return EXIT_IO;
-	const char *folder = name_of_real_path(&m->arena, overlay->folder);
+	const char *folder = kustomization_name_of_path(&m->arena, overlay->folder);
 	const char *in_repository = path_relative_to(overlay->folder, overlay->top);
 	struct diag *d = diag_add(
 		&f->diags, "FL611", severity_of_unbuilt(m, plan),
@@ -374,7 +375,7 @@ static int build_and_check(struct manifest_check *m, const struct overlay_plan *
 	CLEANUP(sb_release) struct strbuf why = {0};
 	struct source built;
 
-	switch (build_overlay(plan->overlay, m->work_limit, &built, &why)) {
+	switch (overlay_build(plan->overlay, m->work_limit, &built, &why)) {
 	case BUILD_DONE:
 		mark_checked(plan);
 		return check_output(m, plan->overlay, &plan->parts, &built);
@@ -412,7 +413,7 @@ static int check_overlay(struct manifest_check *m, struct kustomization *overlay
 		if (!plan.refused && (*part)->obstacle)
 			plan.refused = *part;
 		if (plan.content < CONTENT_WORKLOADS)
-			plan.content = MAX(plan.content, content_of(*part));
+			plan.content = MAX(plan.content, kustomization_content(*part));
 	}
 	const int status = follow_plan(m, &plan);
 
@@ -427,7 +428,7 @@ int apply_kustomizations(struct manifest_check *m)
 	CLEANUP(vec_release) kustomization_list overlays = {0};
 	int status = EXIT_OK;
 
-	m->builds = set->kustomize || (builds_if_possible && has_kustomize());
+	m->builds = set->kustomize || (builds_if_possible && kustomize_is_installed());
 	m->lacks_kustomize = builds_if_possible && !m->builds;
 	VEC_EACH(f, &m->files)
 		if ((*f)->real_path)
@@ -441,9 +442,9 @@ int apply_kustomizations(struct manifest_check *m)
 	VEC_EACH(f, &m->files) {
 		if (!(*f)->real_path || (*f)->is_built)
 			continue;
-		(*f)->variables = list_variables(&m->kustomizations, (*f)->real_path);
+		(*f)->variables = kustomization_list_variables(&m->kustomizations, (*f)->real_path);
 		if (!(*f)->is_named) /* a file that a person names is checked as it is written */
-			list_changes(&m->kustomizations, (*f)->real_path, false, &(*f)->changes);
+			kustomization_list_changes(&m->kustomizations, (*f)->real_path, false, &(*f)->changes);
 	}
 	return status;
 }

@@ -40,7 +40,7 @@ void record_unfiltered_findings(struct check_run *c, const ignore_comment_list *
 	diag_append(&all.diags, &f->diags, 0);
 	filter_findings(c, &(struct selection){0}, ignore_comments, &all);
 	if (has_baseline(c)) /* it has made the rules report each shard */
-		merge_findings(&all.diags, &merged);
+		check_merge_findings(&all.diags, &merged);
 	all.file.diags = has_baseline(c) ? &merged : &all.diags;
 	record_check(c, &all.file);
 }
@@ -59,7 +59,7 @@ void run_rules(struct check_run *c, struct file_findings *f, struct file_finding
 	CLEANUP(vec_release) ignore_comment_list ignore_comments = {0};
 	size_t cap = f->diags.cap;
 
-	find_ignore_comments(f->file.source, &f->diags.arena, &ignore_comments);
+	ignore_comments_find(f->file.source, &f->diags.arena, &ignore_comments);
 	if (ignore_comments.len || f->healthy || c->nearest || c->findings.journal ||
 	    !selection_has_all(&c->selection))
 		f->diags.cap = 0; /* suppression comes first: a limit could drop findings that count */
@@ -78,7 +78,7 @@ void run_rules(struct check_run *c, struct file_findings *f, struct file_finding
 	if (by_shard)
 		diag_append(&by_shard->diags, &f->diags, checked);
 	for (int i = 0; i < 2 && forms[i]; i++) {
-		set_export_positions(f->imported, f->file.model, &forms[i]->diags);
+		imported_set_positions(f->imported, f->file.model, &forms[i]->diags);
 		if (!i)
 			record_unfiltered_findings(c, &ignore_comments, f);
 		filter_findings(c, &c->selection, &ignore_comments, forms[i]);
@@ -88,7 +88,7 @@ void run_rules(struct check_run *c, struct file_findings *f, struct file_finding
 
 void advise_file(struct file_findings *f)
 {
-	const struct model_text text = text_of_model(f->file.source);
+	const struct model_text text = rewrite_text_of_model(f->file.source);
 
 	advise_findings(f->file.analysis, &text, &f->diags);
 }
@@ -105,7 +105,7 @@ int begin_evaluation(struct check_run *c, struct file_findings *f, struct evalua
 		return status;
 	if (ret->start.ignores_as_found && !c->in->set.quiet)
 		note_ignored_as_found(f->file.source, f->imported, f->file.model,
-		                      remedy_for_as_found(c->in));
+		                      fix_for_as_found(c->in));
 	f->file.analysis = create_start_analysis(ret->engine, &ret->start);
 	analysis_set_work_limit(f->file.analysis, &c->task.work_limit);
 	work_set_progress(&c->task.work_limit, "checking files", c->nchecked, c->ninputs);

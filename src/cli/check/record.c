@@ -12,7 +12,7 @@
 #include "output/words/phrases.h"
 #include "sql/journal/saved_file.h"
 
-#define MOST_RECORDED_REPLICAS 32 /* of a service; more are only counted */
+#define MAX_RECORDED_REPLICAS 32 /* of a service; more are only counted */
 
 static void add_tolerances(struct saved_check *c, const struct checked_file *file)
 {
@@ -55,18 +55,19 @@ static void add_settings(struct saved_check *c, const struct model *m, const str
 	size_t replicas = 0;
 
 	vec_push(&texts, arena_printf(a, "'system: %s'", sv->sem.system));
-	ARRAY_EACH(goal, sv->survive, sv->nsurvive)
-		vec_push(&texts, arena_printf(a, "'survive: %s'", goal->text));
+	ARRAY_EACH(requirement, sv->survive, sv->nsurvive)
+		vec_push(&texts, arena_printf(a, "'survive: %s'", requirement->text));
 	ARRAY_EACH(need, sv->needs, sv->nneeds)
 		if (!m->services[need->service].implied)
 			vec_push(&texts, TEXT(a, sb_add_phrase, m, "'needs: {service %u}'", need->service));
-	for (uint32_t g = sv->first_shard; g < end; g++)
-		replicas += shard_size(m, g);
-	if (replicas > MOST_RECORDED_REPLICAS)
+	for (uint32_t shard = sv->first_shard; shard < end; shard++)
+		replicas += shard_size(m, shard);
+	if (replicas > MAX_RECORDED_REPLICAS)
 		vec_push(&texts, arena_printf(a, "a placement with %zu replicas", replicas));
-	for (uint32_t g = sv->first_shard; g < end && replicas <= MOST_RECORDED_REPLICAS; g++)
-		for (uint32_t i = 0; i < shard_size(m, g); i++)
-			vec_push(&texts, TEXT(a, describe_replica, m, g, i));
+	for (uint32_t shard = sv->first_shard; shard < end && replicas <= MAX_RECORDED_REPLICAS;
+	     shard++)
+		for (uint32_t i = 0; i < shard_size(m, shard); i++)
+			vec_push(&texts, TEXT(a, describe_replica, m, shard, i));
 	VEC_EACH(text, &texts)
 		vec_push(&c->settings, (struct saved_setting){str_text(m->strings, sv->name), *text});
 }
@@ -82,7 +83,7 @@ void record_check(struct check_run *run, const struct checked_file *file)
 	struct journal *j = run->findings.journal;
 	CLEANUP(arena_release) struct arena arena = {0};
 	struct saved_check c = {
-		.at = moment_now(),
+		.at = timestamp_now(),
 		.file = saved_file_from_source(file->source, &arena),
 		.errors = file->diags->errors,
 		.warnings = file->diags->warnings,
@@ -109,7 +110,7 @@ void record_check(struct check_run *run, const struct checked_file *file)
 	}
 	add_tolerances(&c, file);
 	if (file->analysis)
-		ARRAY_EACH(sv, file->model->services, count_own_services(file->model))
+		ARRAY_EACH(sv, file->model->services, model_count_own_services(file->model))
 			add_settings(&c, file->model, sv, &arena);
 	if (!journal_check(j, &c)) {
 		print_note("check not recorded: %s", journal_why(j));

@@ -145,7 +145,7 @@ static void show_file(const struct shown_settings *s, const char *name)
 	const struct settings_file *nearest =
 		s->in->set.no_settings ? NULL : settings_for(s->settings, name);
 	const struct settings_file *who = nearest;
-	CLEANUP(free_pointer) char *path = path_in_real_folder(name);
+	CLEANUP(free_pointer) char *path = path_in_real_directory(name);
 	const struct scalar *exclude = path ? settings_exclude(nearest, path, &who) : NULL;
 	CLEANUP(sb_release) struct strbuf head = {0};
 
@@ -198,7 +198,7 @@ int show_settings(const struct shown_settings *s, const struct inputs *inputs)
 		if (f->diags.errors)
 			status = worse_status(status, EXIT_FINDINGS);
 		diagnostics_text(text_output(), &f->source, &f->diags,
-		                 colour_wanted(s->in->set.colour, stdout));
+		                 color_wanted(s->in->set.color, stdout));
 	}
 	puts("for all files:");
 	/* settings files can set --fail-on, so it is shown for each file */
@@ -206,7 +206,7 @@ int show_settings(const struct shown_settings *s, const struct inputs *inputs)
 	for (const struct option_row *row = s->in->command->options; row->name; row++)
 		if (row->kind == OPTION_OUTPUT)
 			show_outputs(s, row->name);
-		else if (!is_listed(left_out, row->name))
+		else if (!words_contain(left_out, row->name))
 			show_option(s, row);
 	for (size_t i = 0; i < inputs->all.len; i++)
 		show_file(s, inputs->all.at[i].path);

@@ -20,7 +20,7 @@ void remove_suppressed_findings(const struct source *source, size_t prefix, bool
 	const struct settings_file *nearest =
 		settings ? settings_for(&files, source->name + prefix) : NULL;
 
-	find_ignore_comments(source, &diags->arena, &ignore_comments);
+	ignore_comments_find(source, &diags->arena, &ignore_comments);
 	if (ignore_comments.len) /* suppress_findings() sorts the findings, and there may be millions */
 		suppress_findings(diags, &ignore_comments, &all, &suppressed);
 	if (nearest)
@@ -36,11 +36,13 @@ static void suppress(void *with, struct diag_list *diags)
 
 static void find(void *with, struct engine *e, struct diag_list *ret)
 {
-	find_missed_requirements(e, suppress, with, ret);
+	check_missed_requirements(e, suppress, with, ret);
 }
 
 struct ui_checker requirements_checker(const struct source *source)
 {
-	return (struct ui_checker){
-		.with = (void *)source, .find = find, .suppress = suppress, .text = text_of_model(source)};
+	return (struct ui_checker){.with = (void *)source,
+	                           .find = find,
+	                           .suppress = suppress,
+	                           .text = rewrite_text_of_model(source)};
 }

@@ -29,13 +29,14 @@ static bool has_top_key(const struct source *source, const char *key)
 
 void note_skipped_file(struct check_run *c, const char *path, const struct source *source)
 {
-	const bool has_workload = is_manifest(source, false);
+	const bool has_workload = manifest_is_recognized(source, false);
 
 	if (has_workload)
 		vec_push(&c->skipped_manifests, path);
 	if (!is_run_by_hook(c->in))
 		return;
-	if (has_workload || (is_manifest(source, true) && has_custom_workload(source)))
+	if (has_workload ||
+	    (manifest_is_recognized(source, true) && manifest_has_custom_workload(source)))
 		note_unchecked_file(
 			c, path,
 			"Kubernetes manifests: use the hook faultline-kubernetes, or add --kubernetes");
@@ -46,12 +47,12 @@ void note_skipped_file(struct check_run *c, const char *path, const struct sourc
 
 /* ---- for a person ---- */
 
-#define MOST_MANIFESTS_NAMED 3u
+#define MAX_MANIFESTS_NAMED 3u
 
 static void note_skipped_manifests(const word_list *paths, const char *advice)
 {
 	CLEANUP(sb_release) struct strbuf names = {0};
-	size_t shown = paths->len < MOST_MANIFESTS_NAMED ? paths->len : MOST_MANIFESTS_NAMED;
+	size_t shown = paths->len < MAX_MANIFESTS_NAMED ? paths->len : MAX_MANIFESTS_NAMED;
 
 	if (!paths->len)
 		return;
@@ -99,7 +100,7 @@ static void note_committed_json(struct check_run *c)
 	VEC_EACH(path, &c->affected.committed) {
 		if (fnmatch("*.json", *path, 0) != 0)
 			continue;
-		const char *name = name_of_real_path(&c->arena, *path);
+		const char *name = kustomization_name_of_path(&c->arena, *path);
 
 		if (is_skipped_manifest(c, name))
 			note_unchecked_file(c, name, "JSON manifests");
@@ -119,7 +120,7 @@ static void add_first_kind(struct strbuf *line, struct check_run *c)
 		if (!strcmp(file->why, what))
 			vec_push(&paths, file->name);
 	VEC_KEEP(file, &c->unchecked, strcmp(file->why, what) != 0);
-	sb_add_names(line, paths.at, paths.len > MOST_MANIFESTS_NAMED ? 1 : paths.len, paths.len);
+	sb_add_names(line, paths.at, paths.len > MAX_MANIFESTS_NAMED ? 1 : paths.len, paths.len);
 	sb_addf(line, " (%s)%s", what, c->unchecked.len ? "; " : "");
 }
 

@@ -47,12 +47,13 @@ static bool fails(const struct invocation *in, const struct batches_facts *f)
 	bool lost = false;
 
 	ARRAY_EACH(u, b->undrainable, b->nundrainable) {
-		lost |= u->loss.when == LOST_IN_DOUBT;
+		lost |= u->loss.when == LOST_UNCERTAIN;
 		if (u->loss.shard == NO_SHARD)
 			continue;
 		const struct outcome *then = evaluate_outcome(f->engine, u->loss.transition);
 
-		lost |= unaccepted_harm(m, model_service_of(m, u->loss.shard), then) >= HARM_RECENT_WRITES;
+		lost |= shard_harm_unaccepted(m, model_service_of(m, u->loss.shard), then) >=
+		        HARM_RECENT_WRITES;
 	}
 	return (in->set.fail_on_outage == FAIL_ON_OUTAGE && b->nundrainable) ||
 	       (in->set.fail_on_outage == FAIL_ON_LOSS && lost);
@@ -68,10 +69,10 @@ static int check(struct invocation *in)
 
 static int answer(const struct invocation *in, struct command_input *s)
 {
-	struct batches_question q = usual_batches_question(lowest_level(s->model));
+	struct batches_question q = batches_default_question(model_lowest_level(s->model));
 	CLEANUP(batches_release) struct batches b = {0};
 	const struct batches_report r = {
-		s->source.name, {analysis_engine(s->analysis), &q, &b}, s->now, look_of_answer(&in->set)};
+		s->source.name, {analysis_engine(s->analysis), &q, &b}, s->now, look_of_text(&in->set)};
 	int status = level_option(in, s->model, &q.level);
 
 	if (status == EXIT_OK)

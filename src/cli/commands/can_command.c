@@ -110,18 +110,19 @@ static int read_step(const struct invocation *in, struct command_input *s, struc
 	return EXIT_OK;
 }
 
-/* No further output settles such a doubt. */
-static bool is_about_pods(const struct doubt *d)
+/* No further output settles such an unknown. */
+static bool is_about_pods(const struct unknown *u)
 {
-	return d->reading == READING_BUDGET || d->reading == READING_LEADER || d->restarts;
+	return u->interpretation == INTERPRET_BUDGET || u->interpretation == INTERPRET_LEADER ||
+	       u->restarts;
 }
 
 /* Returns whether the answer is unknown because of what the exports lack. */
-static bool is_output_incomplete(const struct maintenance_answer *a)
+static bool is_output_incomplete(const struct maintenance_result *a)
 {
-	VEC_EACH(deciding, &a->doubts)
-		if (deciding->doubt->is_listed && deciding->doubt->is_of_exports &&
-		    !is_about_pods(deciding->doubt))
+	VEC_EACH(deciding, &a->unknowns)
+		if (deciding->unknown->is_listed && deciding->unknown->is_of_exports &&
+		    !is_about_pods(deciding->unknown))
 			return true;
 	return false;
 }
@@ -166,7 +167,7 @@ static void list_seen_members(const struct command_input *s, seen_list *ret)
 	ARRAY_EACH(m, s->imported.members_seen, s->imported.nmembers_seen) {
 		place_id machine;
 
-		if (resolve_place(s->model, m->domain, strlen(m->domain), &machine, NULL, 0, NULL) ==
+		if (place_resolve(s->model, m->domain, strlen(m->domain), &machine, NULL, 0, NULL) ==
 		    RESOLVE_OK)
 			vec_push(ret,
 			         (struct seen_member){machine, m->lag, m->fault, m->contact, m->is_unasked});
@@ -180,15 +181,15 @@ static void list_node_facts(const struct command_input *s, node_fact_list *ret)
 	ARRAY_EACH(f, s->imported.drain_facts, s->imported.ndrain_facts) {
 		place_id machine;
 
-		if (resolve_place(s->model, f->domain, strlen(f->domain), &machine, NULL, 0, NULL) ==
+		if (place_resolve(s->model, f->domain, strlen(f->domain), &machine, NULL, 0, NULL) ==
 		    RESOLVE_OK)
 			vec_push(ret, (struct node_fact){f->fact, machine, f->name});
 	}
 }
 
-static const char *heading_of_wait(const struct maintenance_answer *a)
+static const char *heading_of_wait(const struct maintenance_result *a)
 {
-	if (a->handovers.len && !has_absent_members(&a->absent))
+	if (a->handovers.len && !maintenance_has_absent_members(&a->absent))
 		return "waiting for a leader handover, which faultline doesn't do for you";
 	return "waiting, because the answer is still";
 }
@@ -209,14 +210,14 @@ static void note_reason_to_wait(struct waiting *waiting, const struct can_report
 	if (fclose(out) != 0 || !text)
 		out_of_memory(0);
 	if (!waiting->reason || strcmp(waiting->reason, text) != 0)
-		fprintf(error_output(), "%s:\n%s", heading_of_wait(report->answer), text);
+		fprintf(error_output(), "%s:\n%s", heading_of_wait(report->result), text);
 	free(waiting->reason);
 	waiting->reason = text;
 }
 
 static void print_answer(const struct invocation *in, FILE *out, const struct can_report *report)
 {
-	if (!report->answer->allowed && withhold_result(&in->set))
+	if (!report->result->allowed && withhold_result(&in->set))
 		note_reason_to_wait(in->set.waiting, report);
 	else
 		can_print(out, (enum format)in->set.format, report);
@@ -232,7 +233,7 @@ static int answer(const struct invocation *in, struct command_input *s)
 		.has_room = has_room_for_evicted,
 		.context = &(struct asked_cluster){.in = in, .input = s},
 	};
-	CLEANUP(maintenance_release) struct maintenance_answer a = {0};
+	CLEANUP(maintenance_release) struct maintenance_result a = {0};
 	CLEANUP(vec_release) seen_list members = {0};
 	CLEANUP(vec_release) node_fact_list facts = {0};
 	int status = read_step(in, s, &step);
@@ -247,7 +248,7 @@ static int answer(const struct invocation *in, struct command_input *s)
 		VEC_EACH(member, &members)
 			q.has_unasked_members |= member->is_unasked;
 	}
-	const struct model_text text = text_of_model(&s->source);
+	const struct model_text text = rewrite_text_of_model(&s->source);
 	work_read_clock(q.work_limit);
 	maintenance_check(&q, &a);
 	advise_maintenance(&q, &text, &a);
@@ -256,7 +257,7 @@ static int answer(const struct invocation *in, struct command_input *s)
 	             &(struct can_report){
 					 .file = s->source.name,
 					 .question = &q,
-					 .answer = &a,
+					 .result = &a,
 					 .now = s->now,
 					 .detail = in->set.verbose ? DETAIL_ALL : DETAIL_DECISIVE,
 					 .members = members.at,
@@ -265,10 +266,10 @@ static int answer(const struct invocation *in, struct command_input *s)
 					 .trusted = s->imported.trusted,
 					 .ntrusted = s->imported.ntrusted,
 					 .oldest = in->set.outputs_directory ? (struct old_export){0} :
-	                                                       find_old_export(&s->source),
+	                                                       export_find_oldest(&s->source),
 					 .node_facts = facts.at,
 					 .nnode_facts = facts.len,
-					 .look = look_of_output(in->set.colour),
+					 .look = look_of_output(in->set.color),
 					 .from_exports = s->imported.any && !s->imported.manifests,
 					 .several_files = s->imported.any && source_nfiles(&s->source) > 2,
 				 });
@@ -367,7 +368,7 @@ static int check(struct invocation *in)
 		file++;
 	if (file >= in->nbefore)
 		return report_no_action(in);
-	if (in->set.wait.text && !uses_command_output(in) && is_pipe(in->words[0]))
+	if (in->set.wait.text && !uses_command_output(in) && input_file_is_pipe(in->words[0]))
 		return report_usage_error("--wait needs a file that changes, not standard input or a pipe");
 	return EXIT_OK;
 }

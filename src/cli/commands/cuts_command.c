@@ -38,7 +38,7 @@ static const struct option_row cuts_options[] = {
 static int answer(const struct invocation *in, struct command_input *s)
 {
 	struct cuts_report r = {.file = s->source.name,
-	                        .look = look_of_answer(&in->set),
+	                        .look = look_of_text(&in->set),
 	                        .target = (enum target)(in->set.target ? in->set.target - 1 : 0),
 	                        .count_only = in->set.count,
 	                        .shard = in->set.shard,

@@ -18,7 +18,7 @@ static int answer(const struct invocation *in, struct command_input *s)
 	for (size_t i = 0; i < s->steps.len; i++)
 		state_step(s->state, &s->steps.at[i], NULL);
 	sb_add_state(&text, s->state);
-	print_clean(sb_text(&text), text.len);
+	text_output_print_clean(sb_text(&text), text.len);
 	const char *wrong = model_check(engine_model(state_engine(s->state)));
 	wrong = wrong ? wrong : state_check(s->state);
 	wrong = wrong ? wrong : engine_check(state_engine(s->state));

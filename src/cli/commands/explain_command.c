@@ -19,10 +19,10 @@
 
 static int unknown_code(const char *code)
 {
-	struct suggestion s = suggest_for(code);
+	struct did_you_mean s = did_you_mean_begin(code);
 
 	for (const struct rule *r = rules; r->code; r++)
-		suggest_offer(&s, r->code);
+		did_you_mean_offer(&s, r->code);
 	return s.best ? report_unknown_name("there is no code", &s) :
 	                report_argument_error(
 						"'%s' is neither a code nor a file; run 'faultline rules' to list the codes",

@@ -141,14 +141,14 @@ static void print_return_command(const struct explorer_session *s)
 
 /* ---- saving the screen ---- */
 
-enum { TITLE_MOST = 60, /* bytes of the title in a file name */ TRIES = 1000 };
+enum { MAX_TITLE = 60, /* bytes of the title in a file name */ TRIES = 1000 };
 
 /* Adds a title in lowercase. Everything except letters and digits becomes a single '-'. */
 static void add_file_title(struct strbuf *sb, const char *title)
 {
 	int32_t cp;
 
-	for (size_t len = strlen(title), n; len && sb->len < TITLE_MOST; title += n, len -= n) {
+	for (size_t len = strlen(title), n; len && sb->len < MAX_TITLE; title += n, len -= n) {
 		n = utf8_next(title, len, &cp);
 		if (cp >= 'A' && cp <= 'Z')
 			sb_addc(sb, (char)(cp - 'A' + 'a'));
@@ -181,9 +181,9 @@ static void write_both(const char *title, const struct strbuf *picture, const st
 		sb_clear(&txt);
 		sb_addf(&svg, "faultline-%s%s.svg", sb_text(&name), number);
 		sb_addf(&txt, "faultline-%s%s.txt", sb_text(&name), number);
-		if (!write_new_file(sb_text(&svg), picture))
+		if (!output_file_write_new(sb_text(&svg), picture))
 			continue;
-		if (write_new_file(sb_text(&txt), text)) {
+		if (output_file_write_new(sb_text(&txt), text)) {
 			sb_addf(message, "Wrote %s and %s", sb_text(&svg), sb_text(&txt));
 			return;
 		}
@@ -232,9 +232,9 @@ static enum theme terminal_theme(enum theme_choice choice)
 }
 
 /* Returns WHEN_NEVER if the user's environment disables colors, or else the value of --color. */
-static int colour_choice_of(const struct options *set)
+static int color_choice_of(const struct options *set)
 {
-	return colour_wanted(set->colour, stdout) ? set->colour : WHEN_NEVER;
+	return color_wanted(set->color, stdout) ? set->color : WHEN_NEVER;
 }
 
 /* Opens the second terminal of --projector. Returns false after a message if that fails. */
@@ -246,7 +246,7 @@ static bool open_projector(const struct explorer_session *s, struct projector **
 	if (!set->projector)
 		return true;
 	*ret = projector_open(set->projector, &(struct projector_look){
-		.ascii = s->ascii, .mono = colour_choice_of(set) == WHEN_NEVER,
+		.ascii = s->ascii, .mono = color_choice_of(set) == WHEN_NEVER,
 		.theme = terminal_theme(set->theme)}, &why);
 	if (!*ret)
 		report_argument_error("can't use terminal '%s': %s", set->projector, why);
@@ -255,25 +255,25 @@ static bool open_projector(const struct explorer_session *s, struct projector **
 
 static int run_screen(struct explorer_session *s)
 {
-	static const enum colour_choice colours[] = {
-		[WHEN_AUTO] = COLOUR_AUTO, [WHEN_ALWAYS] = COLOUR_ALWAYS, [WHEN_NEVER] = COLOUR_NEVER,
+	static const enum color_choice colors[] = {
+		[WHEN_AUTO] = COLOR_AUTO, [WHEN_ALWAYS] = COLOR_ALWAYS, [WHEN_NEVER] = COLOR_NEVER,
 	};
 	const struct options *set = &s->in->set;
 	/* the theme of the command line, or else of the user's preferences */
 	bool prefers = option_source(s->in, "theme") == SOURCE_NONE && s->own.wants.theme >= 0;
 	enum theme_choice theme = (enum theme_choice)(prefers ? s->own.wants.theme : set->theme);
-	CLEANUP(sb_release) struct strbuf trouble = {0};
+	CLEANUP(sb_release) struct strbuf problem = {0};
 	int status = EXIT_USAGE;
 
-	sb_add_preferences_errors(&trouble, &s->own);
-	if (trouble.len)
-		show_clean_notice(s->current->ui, sb_text(&trouble));
+	sb_add_preferences_errors(&problem, &s->own);
+	if (problem.len)
+		show_clean_notice(s->current->ui, sb_text(&problem));
 
 	s->stamp = hash_modification_times(s->current);
 	s->theme = terminal_theme(theme);
 	struct term_options options = {
 		.mouse = !set->no_mouse, .ascii = s->ascii, .theme = s->theme, .own = &s->own.wants.paints,
-		.colour = theme == CHOICE_MONO ? COLOUR_NEVER : colours[colour_choice_of(set)],
+		.color = theme == CHOICE_MONO ? COLOR_NEVER : colors[color_choice_of(set)],
 		.ask_theme = theme == CHOICE_AUTO || theme == CHOICE_CONTRAST,
 		.open = explorer_open_other, .reload = explorer_reload, .write_picture = write_picture,
 		.edit = explorer_edit, .save = explorer_save,
@@ -317,7 +317,7 @@ static int explore(const struct invocation *in, struct explorer_model *w,
 {
 	bool walks = in->set.scenario && !in->set.after;
 	struct explorer_session s = new_session(in, w);
-	CLEANUP(sb_release) struct strbuf trouble = {0};
+	CLEANUP(sb_release) struct strbuf problem = {0};
 	const char *why;
 
 	s.reloads = true;
@@ -338,9 +338,9 @@ static int explore(const struct invocation *in, struct explorer_model *w,
 		show_as_found_notice(w);
 	if (s.journal && state_position(w->subject.state) > count_as_found_steps(w))
 		session_recorder_begin(w->recorder, w->subject.state);
-	if (s.journal && journal_trouble(s.journal) != JOURNAL_FINE) {
-		sb_addf(&trouble, "%s%s", journal_why(s.journal), journal_retry(s.journal));
-		why = sb_text(&trouble);
+	if (s.journal && journal_error(s.journal) != JOURNAL_FINE) {
+		sb_addf(&problem, "%s%s", journal_why(s.journal), journal_retry(s.journal));
+		why = sb_text(&problem);
 	}
 	if (why)
 		show_clean_notice(w->ui, why);
@@ -437,7 +437,7 @@ static int run_replayer(const struct invocation *in)
 
 	s.journal = open_needed_journal(in, JOURNAL_WRITE, &status);
 	if (s.journal)
-		status = find_exploration(s.journal, in->words[0], &id);
+		status = find_session(s.journal, in->words[0], &id);
 	if (status == EXIT_OK) {
 		user_preferences_read(&s.own);
 		s.current = xcalloc(1, sizeof(*s.current));
@@ -480,7 +480,7 @@ int require_terminal(const struct invocation *in, const char *instead, const cha
 
 	if (!why)
 		return EXIT_OK;
-	add_without_secrets(&arena, NULL, in->words, in->nwords, &words);
+	sb_add_without_secrets(&arena, NULL, in->words, in->nwords, &words);
 	vec_push(&words, NULL);
 	sb_add_shell_words(&line, words.at);
 	return report_argument_error("%s use: faultline %s %s", why, instead,

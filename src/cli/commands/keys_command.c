@@ -27,7 +27,7 @@ static int check(const struct invocation *in, struct user_preferences *p)
 		return report_invalid_file(&in->set, &p->source, &p->diags);
 	if (p->diags.all.len)
 		diagnostics_text(text_output(), &p->source, &p->diags,
-		                 colour_wanted(in->set.colour, stdout));
+		                 color_wanted(in->set.color, stdout));
 	if (p->path)
 		fprintf(text_output(), p->found ? "%s: no mistakes\n" : "%s: not found; default keys are used\n",
 		       p->path);
@@ -37,7 +37,7 @@ static int check(const struct invocation *in, struct user_preferences *p)
 static int run(const struct invocation *in)
 {
 	CLEANUP(user_preferences_release) struct user_preferences p = {0};
-	CLEANUP(sb_release) struct strbuf text = {0}, trouble = {0};
+	CLEANUP(sb_release) struct strbuf text = {0}, problem = {0};
 
 	if (in->nwords)
 		return report_usage_error("keys takes no arguments");
@@ -46,9 +46,9 @@ static int run(const struct invocation *in)
 		return check(in, &p);
 	ui_keys_text(&text, p.wants.commands);
 	fputs(sb_text(&text), text_output());
-	sb_add_preferences_errors(&trouble, &p);
-	if (trouble.len)
-		print_note("%s", sb_text(&trouble));
+	sb_add_preferences_errors(&problem, &p);
+	if (problem.len)
+		print_note("%s", sb_text(&problem));
 	return EXIT_OK;
 }
 

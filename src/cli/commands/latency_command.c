@@ -22,15 +22,15 @@ static const struct option_row latency_options[] = {
 static int answer(const struct invocation *in, struct command_input *s)
 {
 	struct engine *e = state_engine(s->state);
-	CLEANUP(free_pointer) struct shard_latency *now = compute_latencies(e, s->state);
-	struct shard_latency *before = in->set.after ? compute_latencies(s->engine, NULL) : NULL;
+	CLEANUP(free_pointer) struct shard_latency *now = latency_compute_all(e, s->state);
+	struct shard_latency *before = in->set.after ? latency_compute_all(s->engine, NULL) : NULL;
 	struct latency_report r = {s->source.name, engine_model(e),          now,      before,
-	                           in->set.after,  look_of_answer(&in->set), s->state, s->model};
+	                           in->set.after,  look_of_text(&in->set), s->state, s->model};
 
 	if (in->set.format == FORMAT_TEXT) { /* the other formats list the parts of services */
-		include_inner_latencies(r.model, now);
+		latency_include_inner(r.model, now);
 		if (before)
-			include_inner_latencies(s->model, before);
+			latency_include_inner(s->model, before);
 	}
 	latency_print(s->out, (enum format)in->set.format, &r);
 	if (in->set.format == FORMAT_CSV) /* the other formats say it themselves */

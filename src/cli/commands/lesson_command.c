@@ -127,7 +127,7 @@ static int run(const struct invocation *in)
 		return list_course(&in->set);
 	status = open_lesson_or_exercise(&s, in, in->words[0]);
 	if (status == EXIT_OK && in->set.source)
-		print_clean(s.source.text, s.source.len);
+		text_output_print_clean(s.source.text, s.source.len);
 	else if (status == EXIT_OK && is_about_exercise(&in->set, s.model))
 		status = run_on_exercise(in, &s);
 	else if (status == EXIT_OK)

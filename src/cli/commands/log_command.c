@@ -43,7 +43,7 @@ static const struct option_row log_options[] = {
 
 static int list(const struct invocation *in, struct journal *j)
 {
-	bool missing = journal_trouble(j) == JOURNAL_MISSING;
+	bool missing = journal_error(j) == JOURNAL_MISSING;
 	struct log_filter filter = {.file = in->set.file, .text = in->set.grep};
 	CLEANUP(free_pointer) char *path = in->set.file ? path_real(in->set.file) : NULL;
 	CLEANUP(arena_release) struct arena arena = {0};
@@ -51,13 +51,13 @@ static int list(const struct invocation *in, struct journal *j)
 	int status = EXIT_OK;
 
 	filter.path = path;
-	if (in->set.since && !moment_parse(in->set.since, &filter.since))
+	if (in->set.since && !timestamp_parse(in->set.since, &filter.since))
 		status = report_usage_error("--since is a day (2026-11-24) or an age (7d), not '%s'",
 		                            in->set.since);
 	else if (!missing && !journal_list(j, &filter, &arena, &all))
 		status = report_journal_error(j);
 	else
-		explorations_print(result_output(), (enum format)in->set.format, &all);
+		log_print_sessions(result_output(), (enum format)in->set.format, &all);
 	return status;
 }
 
@@ -65,7 +65,7 @@ static int list(const struct invocation *in, struct journal *j)
 
 static int write_new(const char *path, const struct strbuf *text)
 {
-	return write_new_file(path, text) ? EXIT_OK : report_write_error(path, errno);
+	return output_file_write_new(path, text) ? EXIT_OK : report_write_error(path, errno);
 }
 
 /* Adds the path of a file relative to a directory, such as "../cluster.yaml". Both are real. */
@@ -90,7 +90,7 @@ static bool is_valid(const char *path, struct strbuf *ret_why)
 	struct model *m = NULL;
 	const char *why = "it is invalid";
 
-	if (read_named_file(&source, path, &why))
+	if (input_file_read(&source, path, &why))
 		load_model(&source, &diags, &m);
 	if (m) {
 		model_free(m);
@@ -124,8 +124,9 @@ static void add_saved_placement(struct strbuf *sb, const struct saved_session *e
 static int export_to_file(const char *path, const struct saved_session *e,
                           const struct strbuf *scenario)
 {
-	CLEANUP(free_pointer) char *folder = folder_of(path);
-	CLEANUP(free_pointer) char *placement = has_placement_file(e) ? path_real(e->about.path) : NULL;
+	CLEANUP(free_pointer) char *folder = path_directory(path);
+	CLEANUP(free_pointer)
+	char *placement = saved_file_is_placement(e) ? path_real(e->about.path) : NULL;
 	CLEANUP(sb_release) struct strbuf text = {0}, include = {0}, why = {0}, command = {0};
 
 	if (folder && placement) {
@@ -205,14 +206,14 @@ static int show_found(const struct invocation *in, const struct saved_session *e
 			return report_argument_error("the file of session %lld was too large to save",
 			                             (long long)e->about.id);
 		if (isatty(STDOUT_FILENO))
-			print_clean(e->text, e->len);
+			text_output_print_clean(e->text, e->len);
 		else
 			fwrite(e->text, 1, e->len, stdout);
 		return EXIT_OK;
 	}
 	if (in->set.export)
 		return export(in, e);
-	exploration_print(result_output(), (enum format)in->set.format, e);
+	log_print_session(result_output(), (enum format)in->set.format, e);
 	return EXIT_OK;
 }
 
@@ -226,7 +227,7 @@ static int show(const struct invocation *in, struct journal *j, int64_t id)
 {
 	CLEANUP(arena_release) struct arena arena = {0};
 	struct saved_session e;
-	enum journal_found found = journal_trouble(j) == JOURNAL_MISSING ?
+	enum journal_found found = journal_error(j) == JOURNAL_MISSING ?
 	                               JOURNAL_NO_SUCH : journal_read(j, id, &arena, &e);
 
 	return found == JOURNAL_FOUND   ? show_found(in, &e) :
@@ -281,18 +282,18 @@ static int answer(const struct invocation *in, struct journal *j)
 
 		if (!duration_parse(in->set.prune, &age, &why))
 			return report_usage_error("--prune takes an age, like 90d: %s", why);
-		if (!journal_prune(j, moment_now() - age / 1000, &pruned))
+		if (!journal_prune(j, timestamp_now() - age / 1000, &pruned))
 			return report_journal_error(j);
-		sb_add_count(&text, pruned.explorations, "session", "sessions");
+		sb_add_count(&text, pruned.sessions, "session", "sessions");
 		sb_add(&text, " and ");
 		sb_add_count(&text, pruned.checks, "check", "checks");
 		printf("%s %s deleted\n", sb_text(&text),
-		       pruned.explorations + pruned.checks == 1 ? "is" : "are");
+		       pruned.sessions + pruned.checks == 1 ? "is" : "are");
 		return EXIT_OK;
 	}
 	if (!in->nwords)
 		return list(in, j);
-	int status = find_exploration(j, in->words[0], &id);
+	int status = find_session(j, in->words[0], &id);
 	return status == EXIT_OK ? show(in, j, id) : status;
 }
 

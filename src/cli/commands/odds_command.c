@@ -13,20 +13,20 @@
 #include "output/odds/odds_report.h"
 
 #define TOP_TEXT 5
-#define TOP_MOST 100000000
-#define SEED_MOST 999999999
+#define MAX_TOP 100000000
+#define MAX_SEED 999999999
 
 static const struct option_row odds_options[] = {
 	TABLE_FORMAT_ROW,
 	OPTION_ROW('T', "target", OPTION_CHOICE, target, .choices = target_words,
                .help = "what the text and the importance ranking are about (default: writes)"),
-	OPTION_ROW('t', "top", OPTION_NUMBER, top, .argument = "N", .least = 1, .most = TOP_MOST,
+	OPTION_ROW('t', "top", OPTION_NUMBER, top, .argument = "N", .least = 1, .most = MAX_TOP,
                .help = "number of domains in the importance ranking (default: 5; JSON: all)"),
 	FAILURES_ROWS('k', "kill", MAX_DOMAINS,
                   "compute the probability of data loss when N random domains of --level fail"),
 	OPTION_ROW('l', "level", OPTION_TEXT, level, .argument = "LEVEL",
                .help = "with --failures: level of the failing domains"),
-	OPTION_ROW('s', "seed", OPTION_NUMBER, seed, .argument = "N", .least = 1, .most = SEED_MOST,
+	OPTION_ROW('s', "seed", OPTION_NUMBER, seed, .argument = "N", .least = 1, .most = MAX_SEED,
                .help = "random seed for simulated results (default: 1)"),
 	TOPOLOGY_ROW,
 	COMMON_ROWS(USES_ALL & ~USES_LOAD),
@@ -37,15 +37,15 @@ static int print_odds(const struct invocation *in, struct command_input *s)
 {
 	bool wants_all = in->set.format == FORMAT_JSON || in->set.verbose;
 	struct odds_report r = {.file = s->source.name,
-	                        .look = look_of_answer(&in->set),
+	                        .look = look_of_text(&in->set),
 	                        .target = (enum target)in->set.target,
 	                        .top = in->set.top ? (size_t)in->set.top :
-	                               wants_all   ? TOP_MOST :
+	                               wants_all   ? MAX_TOP :
 	                                             TOP_TEXT,
 	                        .always_ranks = in->set.top || in->set.verbose,
 	                        .seed = in->set.seed ? in->set.seed : ODDS_SEED};
 
-	if (in->set.format != FORMAT_TEXT && !has_failure_rates(s->model)) /* text says it, too */
+	if (in->set.format != FORMAT_TEXT && !model_has_failure_rates(s->model)) /* text says it, too */
 		print_note("no domain has a probability of failure: set 'down', or 'mtbf' and 'mttr', under "
 		           "'domains'");
 	odds_print(s->out, (enum format)in->set.format, s->analysis, &r);
@@ -55,7 +55,7 @@ static int print_odds(const struct invocation *in, struct command_input *s)
 static int print_loss(const struct invocation *in, struct command_input *s)
 {
 	struct loss_report r = {.file = s->source.name,
-	                        .look = look_of_answer(&in->set),
+	                        .look = look_of_text(&in->set),
 	                        .kill = (uint32_t)in->set.failures,
 	                        .seed = in->set.seed ? in->set.seed : LOSS_SEED};
 	int status = level_option(in, s->model, &r.level);
@@ -64,7 +64,7 @@ static int print_loss(const struct invocation *in, struct command_input *s)
 		return status;
 	if (r.level == LEVEL_SHARED)
 		return report_argument_error("--failures does not support shared domains");
-	uint32_t there = loss_domains(s->analysis, r.level);
+	uint32_t there = odds_loss_domains(s->analysis, r.level);
 	if (r.kill > there)
 		return report_argument_error("--failures %" PRIu64
 		                             ": level %s has only %u domains that can fail",

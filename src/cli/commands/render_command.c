@@ -144,7 +144,7 @@ static int print_film(struct explorer_session *session, const step_list *steps, 
 	struct screen_recorder f = {.session = session, .size = {session->w, session->h}, .film = {
 		.format = in->set.grid_format == RENDER_CAST ? RECORDING_CAST : RECORDING_SVG,
 		.theme = (enum theme)in->set.theme,
-		.depth = in->set.colour == WHEN_NEVER ? DEPTH_MONO : DEPTH_256,
+		.depth = in->set.color == WHEN_NEVER ? DEPTH_MONO : DEPTH_256,
 		.title = title,
 	}};
 	CLEANUP(sb_release) struct strbuf text = {0};

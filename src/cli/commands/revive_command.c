@@ -22,11 +22,11 @@ static int answer(const struct invocation *in, struct command_input *s)
 
 	VEC_EACH(step, &s->steps)
 		state_step(s->state, step, NULL);
-	plan_recovery(s->state, &plan);
-	find_revivals(s->state, &s->task->work_limit, &r);
+	recovery_plan_find(s->state, &plan);
+	revivals_find(s->state, &s->task->work_limit, &r);
 	revive_print(
 		s->out, (enum format)in->set.format,
-		&(struct revive_report){s->source.name, s->state, &r, &plan, look_of_answer(&in->set)});
+		&(struct revive_report){s->source.name, s->state, &r, &plan, look_of_text(&in->set)});
 	return EXIT_OK;
 }
 

@@ -17,7 +17,7 @@
 #include "output/sql/sql_report.h"
 #include "sql/tables/query.h"
 
-#define MOST_ROWS 1000000000u
+#define MAX_ROWS 1000000000u
 #define GRACE 0.5 /* extra seconds for the query to stop by itself with a better message */
 
 /* by enum rows_format, and then the earlier name of the first */
@@ -26,7 +26,7 @@ static const char *const rows_words[] = {"text", "csv", "json", "table", NULL};
 static const struct option_row sql_options[] = {
 	OPTION_ROW('f', "format", OPTION_CHOICE, rows_format, .choices = rows_words, .old_choices = 1,
                .help = "output format"),
-	OPTION_ROW('r', "rows", OPTION_NUMBER, rows, .argument = "N", .least = 1, .most = MOST_ROWS,
+	OPTION_ROW('r', "rows", OPTION_NUMBER, rows, .argument = "N", .least = 1, .most = MAX_ROWS,
                .help = "maximum number of rows (default: 1000000)"),
 	OPTION_ROW('t', "tables", OPTION_FLAG, tables, .help = "list the tables and their columns"),
 	TOPOLOGY_ROW,
@@ -59,11 +59,11 @@ static int print_rows(FILE *out, const struct invocation *in, const char *file,
                       const struct sql_limits *limits, struct sql_query *q, const char *text)
 {
 	CLEANUP(sql_problem_release) struct sql_problem problem = {0};
-	struct sql_answer found;
+	struct sql_result found;
 	int status = EXIT_OK;
 
-	enum sql_end end = rows_print(out, (enum rows_format)in->set.rows_format, file, limits, q,
-	                              &found, &problem);
+	enum sql_end end = sql_print_rows(out, (enum rows_format)in->set.rows_format, file, limits, q,
+	                                  &found, &problem);
 	if (end != SQL_ANSWERED)
 		status = report_query_error(out, in, text, &problem, end);
 	else if (found.more)
@@ -83,7 +83,7 @@ static struct query *query_of_input(const struct command_input *s)
 {
 	struct query *query = query_new(s->state, NULL);
 
-	query_set_text(query, text_of_model(&s->source));
+	query_set_text(query, rewrite_text_of_model(&s->source));
 	return query;
 }
 
@@ -102,49 +102,49 @@ static int run_query(void *context, FILE *out)
 
 	if (a->subject->out == result_output())
 		out = result_output();
-	catch_interrupts();
-	a->limits.interrupted = is_interrupted;
+	interrupts_catch();
+	a->limits.interrupted = interrupt_was_caught;
 	if (q)
 		status = print_rows(out, a->in, a->subject->source.name, &a->limits, q, text);
 	else
 		status = report_query_error(out, a->in, text, &problem, SQL_WRONG);
 	sql_query_free(q);
 	query_free(query);
-	return finish_output(status);
+	return output_finish(status);
 }
 
 /* Returns the exit status if the child process was killed. */
-static int report_killed_query(const struct confined_end *end)
+static int report_killed_query(const struct sandbox_end *end)
 {
-	if (end->how == CONFINED_CRASHED) {
+	if (end->how == SANDBOX_CRASHED) {
 		signal(end->signal, SIG_DFL);
 		raise(end->signal); /* end in the same way, for example by SIGPIPE */
 		return EXIT_IO;
 	}
-	report_argument_error("%s: it was ended", end->how == CONFINED_LATE ? "time limit exceeded" :
+	report_argument_error("%s: it was ended", end->how == SANDBOX_LATE ? "time limit exceeded" :
 	                      "memory limit exceeded");
 	return EXIT_STOPPED;
 }
 
 static int run_query_in_child(struct query_run *a)
 {
-	struct confined_limits limits = {a->limits.seconds + GRACE, a->limits.bytes};
+	struct sandbox_limits limits = {a->limits.seconds + GRACE, a->limits.bytes};
 	CLEANUP(sb_release) struct strbuf answer = {0};
 	const char *why;
 
 	fflush(stdout);
 	work_set_progress(&a->subject->task->work_limit, "asking", 0, 0);
 	long_task_catch_interrupts(a->subject->task);
-	struct sandboxed_child *c = confine(&limits, run_query, a, &why);
+	struct sandboxed_child *c = sandbox_start(&limits, run_query, a, &why);
 	if (!c) {
 		report_argument_error("can't start a process for the query: %s", why);
 		return EXIT_IO;
 	}
-	while (confined_read(c, -1, &answer))
+	while (sandbox_read(c, -1, &answer))
 		continue;
 	fwrite(sb_text(&answer), 1, answer.len, a->subject->out);
-	struct confined_end end = confined_end(c);
-	return end.how == CONFINED_DONE ? end.status : report_killed_query(&end);
+	struct sandbox_end end = sandbox_finish(c);
+	return end.how == SANDBOX_DONE ? end.status : report_killed_query(&end);
 }
 
 /* ---- the command ---- */
@@ -185,7 +185,7 @@ static int answer(const struct invocation *in, struct command_input *s)
 	struct query *query = query_of_input(s);
 	size_t n;
 	const struct sql_relation *relations = query_relations(query, &n);
-	tables_print(s->out, (enum rows_format)in->set.rows_format, relations, n);
+	sql_print_tables(s->out, (enum rows_format)in->set.rows_format, relations, n);
 	query_free(query);
 	return EXIT_OK;
 }

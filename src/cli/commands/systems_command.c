@@ -12,12 +12,12 @@
 
 static int unknown_system(const char *name)
 {
-	struct suggestion s = suggest_for(name);
+	struct did_you_mean s = did_you_mean_begin(name);
 
 	system_offer_names(&s);
-	const char *keyword = s.best ? NULL : closest_keyword(name);
+	const char *keyword = s.best ? NULL : system_closest_keyword(name);
 	if (keyword)
-		suggest_offer(&s, keyword);
+		did_you_mean_offer(&s, keyword);
 	return s.best ? report_unknown_name("there is no built-in system", &s) :
 	                report_argument_error(
 						"unknown system '%s'; run 'faultline systems' to list them", name);
@@ -58,7 +58,7 @@ static void print_row(const char *name, const struct system_comparison *compared
 	CLEANUP(sb_release) struct strbuf row = {0}, about = {0};
 
 	sb_addf(&row, "%-*s  %-*s  ", NAME_CELLS, name, BASIS_CELLS,
-	        compared_product(compared, s->name) ? "lab-tested" : "docs-only");
+	        system_compared_product(compared, s->name) ? "lab-tested" : "docs-only");
 	sb_add(&about, catalog_entry(s)->about);
 	if (!exact)
 		sb_addf(&about, " (= %s)", s->name);
@@ -73,7 +73,7 @@ static void print_row(const char *name, const struct system_comparison *compared
 static void print_rows(const char *title, const char *const *names, size_t n)
 {
 	CLEANUP(arena_release) struct arena arena = {0};
-	const struct system_comparison *compared = compared_systems(&arena);
+	const struct system_comparison *compared = system_comparisons(&arena);
 	const int width = look_of_output(WHEN_NEVER).width;
 
 	if (width && title)

@@ -9,14 +9,14 @@
 #include "output/traffic/traffic_report.h"
 
 #define TOP_DEFAULT 5
-#define TOP_MOST 100000000
+#define MAX_TOP 100000000
 #define AWAY_DEFAULT ((duration)3600 * 1000000)
 
 static const struct option_row traffic_options[] = {
 	TABLE_FORMAT_ROW,
 	OPTION_ROW(0, "away", OPTION_TEXT, away, .argument = "TIME",
                .help = "outage length for the catch-up time (default: 1h)"),
-	OPTION_ROW('t', "top", OPTION_NUMBER, top, .argument = "N", .least = 1, .most = TOP_MOST,
+	OPTION_ROW('t', "top", OPTION_NUMBER, top, .argument = "N", .least = 1, .most = MAX_TOP,
                .help = "text: number of links and of failures to list (default: 5)"),
 	TOPOLOGY_ROW,
 	COMMON_ROWS(USES_ALL & ~USES_LOAD),
@@ -28,8 +28,8 @@ static int answer(const struct invocation *in, struct command_input *s)
 	struct traffic_report r = {.file = s->source.name,
 	                           .after = in->set.after,
 	                           .away = AWAY_DEFAULT,
-	                           .look = look_of_answer(&in->set),
-	                           .top = in->set.verbose ? TOP_MOST : TOP_DEFAULT};
+	                           .look = look_of_text(&in->set),
+	                           .top = in->set.verbose ? MAX_TOP : TOP_DEFAULT};
 	CLEANUP(traffic_release) struct traffic t = {0};
 	const char *why;
 

@@ -51,9 +51,9 @@ static int answer_against(const struct invocation *in, struct command_input *s)
 								 b = after_steps(other, &steps);
 
 		if (in->set.format == FORMAT_JSON)
-			against_json(s->out, s->source.name, &a, &b);
+			whatif_against_json(s->out, s->source.name, &a, &b);
 		else
-			against_text(s->out, &a, &b, look_of_output(in->set.colour));
+			whatif_against_text(s->out, &a, &b, look_of_output(in->set.color));
 		state_free(other);
 	}
 	return status;
@@ -67,12 +67,12 @@ static bool fails(const struct options *set, const struct state *s, bool found)
 	                        found                               ? HARM_READS :
 	                                                              HARM_PAUSE;
 
-	for (uint32_t g = 0; g < m->nshards; g++) {
-		const uint32_t service = model_service_of(m, g);
+	for (uint32_t shard = 0; shard < m->nshards; shard++) {
+		const uint32_t service = model_service_of(m, shard);
 
-		if (is_part_of_service(&m->services[service]))
+		if (service_is_part(&m->services[service]))
 			continue;
-		if (unaccepted_harm(m, service, state_outcome(s, g)) >= least)
+		if (shard_harm_unaccepted(m, service, state_outcome(s, shard)) >= least)
 			return true;
 	}
 	return false;
@@ -112,7 +112,7 @@ static int answer(const struct invocation *in, struct command_input *s)
 		whatif_text(s->out, s->state, &(struct whatif_question){
 			.steps = steps->at, .nsteps = steps->len, .nfound = s->nas_found_steps,
 			.detail = in->set.verbose ? DETAIL_ALL : DETAIL_DECISIVE,
-			.look = look_of_output(in->set.colour)});
+			.look = look_of_output(in->set.color)});
 	return worse_status(status, status_after(in, s));
 }
 

@@ -14,7 +14,7 @@
 
 #define TOP_DEFAULT 10
 #define TOP_VERBOSE 100
-#define TOP_MOST 1000000
+#define MAX_TOP 1000000
 
 static const struct option_row worst_options[] = {
 	TABLE_FORMAT_ROW,
@@ -22,7 +22,7 @@ static const struct option_row worst_options[] = {
                .help = "level of the failing domains, or 'shared' (default: all levels)"),
 	FAILURES_ROWS('n', "size", WORST_MAX_SIZE,
                   "number of simultaneous failures, 1 to 8 (default: 1)"),
-	OPTION_ROW('t', "top", OPTION_NUMBER, top, .argument = "N", .least = 1, .most = TOP_MOST,
+	OPTION_ROW('t', "top", OPTION_NUMBER, top, .argument = "N", .least = 1, .most = MAX_TOP,
                .help = "number of sets to list per target (default: 10; --verbose: 100)"),
 	OPTION_ROW(0, "slow", OPTION_TEXT, slow, .argument = "TIME",
                .help = "rank domains by the shards they slow down with this much added latency, "
@@ -57,7 +57,7 @@ static void print_level(const struct invocation *in, struct command_input *s,
 
 	analysis_worst(s->analysis, level, (uint32_t)q->size, (size_t)q->top, &w);
 	if (q->has_outages)
-		add_write_outages(s->analysis, level, &q->outages);
+		worst_add_write_outages(s->analysis, level, &q->outages);
 	if (in->set.format == FORMAT_TEXT) {
 		worst_facts_add(&q->text, level, &w);
 		return;
@@ -101,7 +101,7 @@ static void print_json(const struct invocation *in, struct command_input *s,
 	if (!q->level)
 		json_close(&q->json);
 	if (q->has_outages)
-		write_outages_json(&q->json, &q->outages);
+		worst_write_outages_json(&q->json, &q->outages);
 	json_end(&q->json);
 }
 
@@ -116,17 +116,17 @@ static void print_csv(const struct invocation *in, struct command_input *s,
 static void print_text(const struct invocation *in, struct command_input *s,
                        struct worst_question *q)
 {
-	CLEANUP(answer_release)
-	struct answer_form a = {.model = s->model, .is_verbose = in->set.verbose};
+	CLEANUP(document_release)
+	struct document doc = {.model = s->model, .is_verbose = in->set.verbose};
 
 	q->text = (struct worst_facts){.analysis = s->analysis, .size = (uint32_t)q->size,
 	                               .top = (size_t)q->top, .outages = &q->outages};
 	print_levels(in, s, q);
 	worst_facts_finish(&q->text);
 	if (q->size == 1)
-		find_busiest_failures(s->analysis, q->level, &q->text.busiest);
-	answer_worst(&a, &q->text);
-	answer_print(s->out, &a, look_of_answer(&in->set));
+		worst_find_busiest_failures(s->analysis, q->level, &q->text.busiest);
+	worst_describe(&doc, &q->text);
+	document_print(s->out, &doc, look_of_text(&in->set));
 	worst_facts_release(&q->text);
 }
 
@@ -135,7 +135,7 @@ static void print_text(const struct invocation *in, struct command_input *s,
 static int rank_slow_domains(const struct invocation *in, struct command_input *s)
 {
 	struct slow_ranking r = {
-		.model = s->model, .level = lowest_level(s->model), .top = choose_top(&in->set)};
+		.model = s->model, .level = model_lowest_level(s->model), .top = choose_top(&in->set)};
 	const char *why;
 	int status = level_option(in, s->model, &r.level);
 
@@ -146,9 +146,10 @@ static int rank_slow_domains(const struct invocation *in, struct command_input *
 	if (!r.late_ms)
 		return report_argument_error("--slow needs a time above 0, such as 200ms");
 	struct state *healthy = s->state ? NULL : state_new(s->engine);
-	find_worst_slow_domains(healthy ? healthy : s->state, r.level, r.late_ms, r.disk, &r.domains);
-	slow_ranking_print(s->out, (enum format)in->set.format, s->source.name, &r,
-	                   look_of_answer(&in->set));
+	latency_find_worst_slow_domains(healthy ? healthy : s->state, r.level, r.late_ms, r.disk,
+	                                &r.domains);
+	worst_print_slow(s->out, (enum format)in->set.format, s->source.name, &r,
+	                 look_of_text(&in->set));
 	if (in->set.format == FORMAT_CSV) /* the other formats say it themselves */
 		note_chosen_machines(s->model, NO_SERVICE);
 	vec_free(&r.domains);

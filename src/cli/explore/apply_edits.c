@@ -66,7 +66,7 @@ bool explorer_preview(void *with, const struct edit_log *edits, placement_visito
 	if (ok) {
 		const struct ui_checker checker = checker_of_file(&w->subject.source, w->subject.model);
 
-		assume_doubts_quietly(w->subject.model, &s->in->set.assumed);
+		assume_unknowns_quietly(w->subject.model, &s->in->set.assumed);
 		visit(context, w->subject.model, &checker);
 	}
 	explorer_model_free(w);
@@ -97,11 +97,11 @@ static bool does_group_fit(const struct explorer_model *old, size_t group, const
                            const struct edit_log *log, struct strbuf *why)
 {
 	const struct edit_log *before = ui_edits(old->ui);
-	const struct replica_edit *was = change_of_groups(before, group, group + 1).edits;
+	const struct replica_edit *was = edit_log_change(before, group, group + 1).edits;
 	CLEANUP(changed_shards_release) changed_shards changed = {0};
 
 	for (size_t i = edit_group_start(log, log->made - 1); i < log->all.len; i++, was++)
-		if (why_unmovable(m, log->all.at[i].shard) ||
+		if (shard_why_unmovable(m, log->all.at[i].shard) ||
 		    is_made_already(without_edits(old)->subject.model, was, m, &log->all.at[i]))
 			return false;
 	return edit_members(m, log, &changed, why);
@@ -111,7 +111,7 @@ void carry_edits(const struct explorer_model *old, const struct model *m, struct
                  struct strbuf *dropped)
 {
 	const struct edit_log *made = ui_edits(old->ui);
-	size_t first = count_common_groups(made, ui_saved_edits(old->ui));
+	size_t first = edit_log_common_groups(made, ui_saved_edits(old->ui));
 
 	if (old->subject.imported.any)
 		first = 0; /* a plan changes no export */

@@ -39,12 +39,12 @@ struct ui *explorer_edit(void *with, struct ui *ui)
 	ui_continue_after_edit(w->ui, ui, without_edits(old)->subject.model);
 	hand_over(old, w);
 	s->current = w;
-	const char *trouble =
+	const char *problem =
 		w->recorder ? session_recorder_set_edits(w->recorder, w->subject.state, ui_edits(w->ui))
 		            : NULL;
 
-	if (trouble)
-		ui_notice(w->ui, trouble);
+	if (problem)
+		ui_notice(w->ui, problem);
 	return w->ui;
 }
 
@@ -74,7 +74,7 @@ struct ui *explorer_save(void *with, struct ui *ui)
 		open_copy(s, sb_text(&copy));
 	if (result == SAVED_AS_COPY || result == SAVED_IN_PLACE) {
 		s->stamp = hash_modification_times(s->current);
-		ui_set_file_trouble(s->current->ui, NULL);
+		ui_set_file_problem(s->current->ui, NULL);
 	}
 	show_clean_notice(s->current->ui, sb_text(&said));
 	return s->current->ui;

@@ -22,7 +22,7 @@ size_t count_as_found_steps(const struct explorer_model *w)
 	size_t n = 0;
 
 	while (found && n < found->nsteps && n < state_length(w->subject.state) &&
-	       same_step(state_step_at(w->subject.state, n), &found->steps[n]))
+	       step_equals(state_step_at(w->subject.state, n), &found->steps[n]))
 		n++;
 	return found && n == found->nsteps ? n : 0;
 }
@@ -44,7 +44,7 @@ void show_as_found_notice(struct explorer_model *w)
 		return;
 	struct analysis *a = analysis_after(w->subject.state);
 	export_status_compute(a, find_as_found_scenario(w->subject.model), &now);
-	if (any_down(&now)) {
+	if (export_status_any_down(&now)) {
 		sb_add(&said, "already down: ");
 		sb_add_down(&said, &now);
 		sb_add(&said, "; ");
@@ -87,7 +87,7 @@ void explorer_model_free(struct explorer_model *w)
 bool is_on_disk(const struct explorer_model *w)
 {
 	for (size_t i = 0; i < w->files.n; i++)
-		if (is_pipe(w->files.paths[i]))
+		if (input_file_is_pipe(w->files.paths[i]))
 			return false;
 	return w->files.n > 0;
 }
@@ -138,7 +138,7 @@ void explorer_model_begin(struct explorer_session *s, struct explorer_model *w, 
 		explorer_keep_files(owner, &(struct files){&w->subject.source.name, 1});
 		w->files = owner->files;
 	}
-	assume_doubts_quietly(w->subject.model, &set->assumed);
+	assume_unknowns_quietly(w->subject.model, &set->assumed);
 	w->subject.engine = engine_new(w->subject.model);
 	w->subject.state = state_new(w->subject.engine);
 	for (size_t i = 0; i < taken; i++)

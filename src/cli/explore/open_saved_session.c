@@ -42,11 +42,11 @@ static bool load_saved_text(struct explorer_model *w, const struct saved_session
 
 	if (e->text) {
 		source_from_text(source, arena_strdup(&w->subject.arena, e->about.file), e->text, e->len);
-		is_there = add_saved_inclusions(source, e, &problem);
+		is_there = saved_file_add_inclusions(source, e, &problem);
 	} else {
 		is_there = *e->about.path &&
-		           read_file_from_journal(source, arena_strdup(&w->subject.arena, e->about.path),
-		                                  &problem) &&
+		           saved_file_read(source, arena_strdup(&w->subject.arena, e->about.path),
+		                           &problem) &&
 		           strcmp(sha256_hex(source->text, source->len, hash), e->about.hash) == 0;
 	}
 	if (e->usual_load)
@@ -56,14 +56,14 @@ static bool load_saved_text(struct explorer_model *w, const struct saved_session
 	else if (load_model(source, &diags, &w->subject.model) != LOAD_OK)
 		sb_addf(why, "the saved file no longer loads: %s",
 		        diags.all.len ? diags.all.at[0].message : "not a faultline file");
-	else if (!has_saved_inclusions(source, e))
+	else if (!saved_file_has_inclusions(source, e))
 		sb_add(why, "a saved include file is not available");
 	else
 		ok = true;
 	return ok;
 }
 
-#define MOST_TRIED_GROUPS 50
+#define MAX_TRIED_GROUPS 50
 
 /* Undoes groups of edits until the files have those in force. Returns false if they never do. */
 static bool find_saved_edits(const struct explorer_model *w, struct edit_log *log)
@@ -71,7 +71,7 @@ static bool find_saved_edits(const struct explorer_model *w, struct edit_log *lo
 	for (int tried = 1; !do_files_have_edits(w, log); tried++) {
 		if (!log->made)
 			return false;
-		log->made = tried < MOST_TRIED_GROUPS ? log->made - 1 : 0;
+		log->made = tried < MAX_TRIED_GROUPS ? log->made - 1 : 0;
 	}
 	return true;
 }
@@ -84,7 +84,7 @@ static void compare_with_file(const struct explorer_model *w, const struct edit_
 	if (w->session)
 		saved.made = 0;
 	else if (!find_saved_edits(w, &saved))
-		ui_set_file_trouble(w->ui, FILE_HAS_CHANGED);
+		ui_set_file_problem(w->ui, FILE_HAS_CHANGED);
 	ui_set_edits(w->ui, without_edits(w)->subject.model, edits, &saved);
 }
 
@@ -112,7 +112,7 @@ bool open_saved_session(struct explorer_session *s, struct explorer_model **mode
 	w->file = saved_file_from_source(&w->subject.source, &w->subject.arena);
 	w->file.name = arena_strdup(&w->subject.arena, e.about.file);
 	w->file.path = arena_strdup(&w->subject.arena, e.about.path);
-	w->session = has_placement_file(&e) ? 0 : id;
+	w->session = saved_file_is_placement(&e) ? 0 : id;
 	w->is_replayed = true;
 	if (e.tried && !edit_log_parse(&edits, w->subject.model, e.tried, 0, why))
 		return false;
@@ -125,14 +125,14 @@ bool open_saved_session(struct explorer_session *s, struct explorer_model **mode
 	compare_with_file(w, &edits);
 	if (w->recorder)
 		session_recorder_keep_edits(w->recorder, w->subject.model, &edits);
-	add_undone_branches(w->ui, w->subject.engine, &e);
+	undone_branches_add(w->ui, w->subject.engine, &e);
 	sb_addf(&text, "session %lld", (long long)e.about.id);
 	if (*e.about.name) {
 		sb_addc(&text, ' ');
 		sb_add_quoted(&text, e.about.name, strlen(e.about.name));
 	}
 	sb_add(&text, " of ");
-	sb_add_moment(&text, e.about.began);
+	sb_add_timestamp(&text, e.about.began);
 	if (ui_count_unsaved_edits(w->ui))
 		sb_addf(&text, ": %s saves its edits; ", ui_key(w->ui, "save"));
 	else
@@ -167,7 +167,7 @@ void offer_unsaved_edits(const struct explorer_session *s)
 	CLEANUP(vec_release) session_list found = {0};
 	struct saved_session e;
 
-	if (!s->journal || journal_trouble(s->journal) != JOURNAL_FINE || !last.path || !*last.path)
+	if (!s->journal || journal_error(s->journal) != JOURNAL_FINE || !last.path || !*last.path)
 		return;
 	if (!journal_list(s->journal, &last, &arena, &found) || !found.len)
 		return;
@@ -178,7 +178,7 @@ void offer_unsaved_edits(const struct explorer_session *s)
 
 	if (!n)
 		return;
-	const char *when = TEXT(&arena, sb_add_moment, e.about.last);
+	const char *when = TEXT(&arena, sb_add_timestamp, e.about.last);
 
 	ui_preselect_session(ui, e.about.id);
 	ui_notice(ui, TEXT(&arena, sb_add_phrase, NULL, "{count %zu|unsaved edit|unsaved edits} from %s: %s %s, then %s.",

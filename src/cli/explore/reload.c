@@ -16,11 +16,11 @@
 #include "session/session_recorder.h"
 #include "sql/journal/saved_file.h"
 
-#define MOST_ERRORS 100 /* limit for errors to collect; only the first one is shown */
+#define MAX_ERRORS 100 /* limit for errors to collect; only the first one is shown */
 
 bool explorer_model_load(struct explorer_model *w, const double *load, struct strbuf *why)
 {
-	CLEANUP(diag_release) struct diag_list diags = {.cap = MOST_ERRORS};
+	CLEANUP(diag_release) struct diag_list diags = {.cap = MAX_ERRORS};
 	struct command_input *s = &w->subject;
 
 	s->source.usual_load = load ? arena_copy(&s->arena, load, sizeof(*load)) : NULL;
@@ -161,7 +161,7 @@ static void report_not_reloaded(const struct explorer_model *old, const struct e
 	else
 		sb_add(&label, "file can't be loaded");
 	if (is_on_disk(old))
-		ui_set_file_trouble(old->ui, sb_text(&label));
+		ui_set_file_problem(old->ui, sb_text(&label));
 }
 
 bool explorer_continue_with(struct explorer_session *s, struct explorer_model *w,
@@ -200,7 +200,7 @@ static struct ui *reload(struct explorer_session *s, struct ui *ui, bool asked)
 	                                                  old->subject.source.usual_load, &why);
 
 	if (ok && !asked && has_same_import(w, old)) {
-		ui_set_file_trouble(ui, NULL);
+		ui_set_file_problem(ui, NULL);
 		explorer_model_free(w);
 		return NULL;
 	}
@@ -245,7 +245,7 @@ uint64_t hash_modification_times(const struct explorer_model *w)
 
 		if (*name == '<' || stat(name, &st) != 0 || !S_ISREG(st.st_mode))
 			continue;
-		struct timespec modified = modification_time(&st);
+		struct timespec modified = platform_modification_time(&st);
 		stamp = hash_mix(stamp ^ hash_mix((uint64_t)modified.tv_sec) ^ (uint64_t)modified.tv_nsec ^
 		                 (uint64_t)st.st_ino << 32);
 	}
@@ -270,7 +270,7 @@ static void report_changed_file(const struct explorer_model *w)
 	bool is_same = do_files_have_edits(w, ui_saved_edits(w->ui));
 	CLEANUP(sb_release) struct strbuf said = {0};
 
-	ui_set_file_trouble(w->ui, is_same ? NULL : FILE_HAS_CHANGED);
+	ui_set_file_problem(w->ui, is_same ? NULL : FILE_HAS_CHANGED);
 	sb_addf(&said, "The file has changed on disk. %s %s to read it again: edits that still fit stay.",
 	        ui_press_word(w->ui, "Press"), ui_key(w->ui, "reload"));
 	if (!is_same)
@@ -285,7 +285,7 @@ static bool follow_poller_failures(struct explorer_session *s)
 
 	s->is_behind = is_behind;
 	if (is_behind || has_recovered)
-		ui_set_file_trouble(s->current->ui, is_behind ? "last update failed" : NULL);
+		ui_set_file_problem(s->current->ui, is_behind ? "last update failed" : NULL);
 	return has_recovered;
 }
 
@@ -293,18 +293,18 @@ static bool follow_poller_failures(struct explorer_session *s)
 struct ui *explorer_reload_if_changed(void *with, struct ui *ui)
 {
 	struct explorer_session *s = with;
-	CLEANUP(sb_release) struct strbuf trouble = {0};
-	bool is_polled = s->poller && import_poller_update(s->poller, &trouble);
+	CLEANUP(sb_release) struct strbuf problem = {0};
+	bool is_polled = s->poller && import_poller_update(s->poller, &problem);
 	bool changed = have_files_changed(s) || is_polled;
 
 	if (changed && !is_polled && !s->stamp)
-		ui_set_file_trouble(ui, "file is missing");
+		ui_set_file_problem(ui, "file is missing");
 	else if (changed && !s->current->subject.imported.any && ui_count_unsaved_edits(ui))
 		report_changed_file(s->current);
 	else if (changed && reload(s, ui, false))
 		s->stamp = hash_modification_times(s->current);
-	if (trouble.len) /* it matters more than the notice of the reload */
-		show_clean_notice(s->current->ui, sb_text(&trouble));
+	if (problem.len) /* it matters more than the notice of the reload */
+		show_clean_notice(s->current->ui, sb_text(&problem));
 	changed |= follow_poller_failures(s);
-	return changed || trouble.len ? s->current->ui : NULL;
+	return changed || problem.len ? s->current->ui : NULL;
 }

@@ -5,7 +5,7 @@
 #include "cli/explore/explorer_model_p.h"
 #include "cli/read_files_p.h"
 
-#define FILE_HAS_CHANGED "file has changed" /* a label for ui_set_file_trouble */
+#define FILE_HAS_CHANGED "file has changed" /* a label for ui_set_file_problem */
 
 /* Callbacks with the session. They return the ui to continue with, or NULL if it stays. */
 struct ui *explorer_reload(void *with, struct ui *ui);

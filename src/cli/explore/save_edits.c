@@ -121,7 +121,7 @@ static void add_kafka_plan(struct strbuf *plan, const struct model *m, const str
 	if (!edit_members(m, edits, &changed, &why))
 		return;
 	text_stream_open(&stream);
-	members_kafka(stream.out, m, &changed, &left);
+	reassignment_print_members(stream.out, m, &changed, &left);
 	text_stream_close(&stream, plan);
 	if (left.len)
 		sb_clear(plan);
@@ -147,7 +147,7 @@ static void copy_if_irreplaceable(struct pending_save *p)
 
 	VEC_EACH(changed, &p->changes.files)
 		if (changed->file == 0)
-			p->unkept = lost_by_replacement(path);
+			p->unkept = replacement_would_lose(path);
 	if (!p->unkept)
 		return;
 	p->kind = SAVED_AS_COPY;
@@ -189,7 +189,7 @@ static bool has_text(const char *path, const struct source *text)
 	CLEANUP(source_release) struct source now = {0};
 	const char *why;
 
-	return is_of_type(path, S_IFREG) && read_named_file(&now, path, &why) &&
+	return input_file_has_type(path, S_IFREG) && input_file_read(&now, path, &why) &&
 	       now.len == text->len && !memcmp(now.text, text->text, now.len);
 }
 
@@ -233,7 +233,7 @@ static bool check_files(const struct pending_save *p, const struct ui *ui, struc
 	}
 	VEC_EACH(changed, &p->changes.files) {
 		const struct source *file = source_file(&p->unedited->subject.source, changed->file);
-		const char *unkept = lost_by_replacement(path_of_file(p->unedited, changed->file));
+		const char *unkept = replacement_would_lose(path_of_file(p->unedited, changed->file));
 
 		if (is_replaced(p, changed->file) && unkept) {
 			sb_addf(why, "replacing %s would lose %s. Make this change in an editor.", file->name, unkept);
@@ -273,7 +273,7 @@ static void add_patch(struct strbuf *sb, const struct pending_save *p)
 
 		if (p->changes.files.len > 1)
 			fprintf(stream.out, "--- %s\n", path);
-		print_file_hunks(stream.out, source_file(&p->before, changed->file), changed);
+		patch_print_file_hunks(stream.out, source_file(&p->before, changed->file), changed);
 	}
 	text_stream_close(&stream, sb);
 }
@@ -304,7 +304,7 @@ static void add_note(struct strbuf *sb, const struct pending_save *p,
 
 static bool is_part_of_name(char c)
 {
-	return is_letter_or_digit(c) || c == '-' || c == '_';
+	return ascii_is_alnum(c) || c == '-' || c == '_';
 }
 
 /* Returns whether the comment of a new line in a patch has this word. */
@@ -320,7 +320,7 @@ static bool is_in_new_comment(const char *patch, const char *word)
 	return false;
 }
 
-#define MOST_COMPARED_EDITS 20 /* the last ones; each is looked up in the whole patch */
+#define MAX_COMPARED_EDITS 20 /* the last ones; each is looked up in the whole patch */
 
 /* Comments stay as they are, although an edit can make one wrong. */
 static void add_outdated_comment(struct save_offer *offer, const struct explorer_model *w)
@@ -328,7 +328,7 @@ static void add_outdated_comment(struct save_offer *offer, const struct explorer
 	const struct edit_log *log = ui_edits(w->ui);
 	size_t n = edit_group_start(log, log->made);
 
-	for (size_t i = n > MOST_COMPARED_EDITS ? n - MOST_COMPARED_EDITS : 0; i < n; i++) {
+	for (size_t i = n > MAX_COMPARED_EDITS ? n - MAX_COMPARED_EDITS : 0; i < n; i++) {
 		domain_id from = log->all.at[i].from;
 		const char *name = from != NO_DOMAIN ? place_name(w->subject.model, from) : NULL;
 
@@ -406,7 +406,8 @@ static bool write_files(const struct pending_save *p, const struct ui *ui, struc
 
 	if (!prepare_files(p, &files, why) || !check_files(p, ui, why))
 		return false;
-	if (p->new_name.len && !write_new_file(sb_text(&p->new_name), p->plan.len ? &p->plan : &whole))
+	if (p->new_name.len &&
+	    !output_file_write_new(sb_text(&p->new_name), p->plan.len ? &p->plan : &whole))
 		return report_unwritten(sb_text(&p->new_name), why);
 	VEC_EACH(file, &files)
 		if (!replacement_commit(&file->replacement))

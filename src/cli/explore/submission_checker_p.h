@@ -1,4 +1,4 @@
-/* submission_checker - lets the explorer judge the answer to an exercise as --grade does */
+/* submission_checker - lets the explorer judge the submission to an exercise as --grade does */
 #ifndef CLI_EXPLORE_SUBMISSION_CHECKER_P_H
 #define CLI_EXPLORE_SUBMISSION_CHECKER_P_H
 

@@ -96,7 +96,7 @@ static int print_notes(const struct assignment *a)
 	}
 	CLEANUP(grade_release) struct grade g = grade_solution(a);
 
-	print_solution(text_output(), a, &g);
+	grade_print_solution(text_output(), a, &g);
 	return g.result == GRADE_PASSED ? EXIT_OK : EXIT_FINDINGS;
 }
 
@@ -108,10 +108,10 @@ static int write_starting_file(const struct opened_exercise *x, const char *file
 	add_next_steps(&steps, x, is_printed ? x->default_file : file);
 	sb_add_starting_file(&text, &x->assignment, sb_text(&steps));
 	if (is_printed) {
-		print_clean(sb_text(&text), text.len);
+		text_output_print_clean(sb_text(&text), text.len);
 		return EXIT_OK;
 	}
-	if (!write_new_file(file, &text)) {
+	if (!output_file_write_new(file, &text)) {
 		if (errno != EEXIST)
 			return report_write_error(file, errno);
 		return report_argument_error("'%s' already exists; to start over, delete it or name "
@@ -124,8 +124,8 @@ static int write_starting_file(const struct opened_exercise *x, const char *file
 	return EXIT_OK;
 }
 
-static int grade_answers(const struct opened_exercise *x, const char *const *paths, size_t n,
-                         enum format format, struct text_look look)
+static int grade_submissions(const struct opened_exercise *x, const char *const *paths, size_t n,
+                             enum format format, struct text_look look)
 {
 	CLEANUP(graded_files_release) struct graded_files files = {
 		.assignment = &x->assignment, .has_several_paths = n > 1};
@@ -136,9 +136,9 @@ static int grade_answers(const struct opened_exercise *x, const char *const *pat
 	if (!files.grades.len)
 		return status != EXIT_OK ? status : report_argument_error("found no answers to grade");
 	if (format == FORMAT_TEXT && n == 1 && !files.has_directory)
-		print_grade(result_output(), &x->assignment, &files.grades.at[0]);
+		grade_print(result_output(), &x->assignment, &files.grades.at[0]);
 	else
-		print_grades(result_output(), &x->assignment, &files.grades, format, look);
+		grade_print_all(result_output(), &x->assignment, &files.grades, format, look);
 	VEC_EACH(g, &files.grades)
 		if (g->result != GRADE_PASSED)
 			status = worse_status(status, EXIT_FINDINGS);
@@ -169,11 +169,11 @@ static int do_exercise(const struct invocation *in, const struct opened_exercise
 	if (!in->set.grade)
 		return print_task(x);
 	if (in->nwords > 1)
-		return grade_answers(x, in->words + 1, in->nwords - 1, format, look_of_answer(&in->set));
+		return grade_submissions(x, in->words + 1, in->nwords - 1, format, look_of_text(&in->set));
 	if (access(x->default_file, F_OK) != 0)
 		return report_argument_error("there is no '%s' here; write it with --start, or name your "
 		                             "file after --grade", x->default_file);
-	return grade_answers(x, &x->default_file, 1, format, look_of_answer(&in->set));
+	return grade_submissions(x, &x->default_file, 1, format, look_of_text(&in->set));
 }
 
 int run_exercise(const struct invocation *in, const struct command_input *s)

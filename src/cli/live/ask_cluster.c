@@ -21,15 +21,15 @@ static void list_asked_hosts(const struct invocation *in, struct connection *c, 
 	list_named_servers(c, &servers);
 	ARRAY_EACH(word, in->words, in->nbefore)
 		VEC_EACH(server, &servers)
-			if (!strcmp(*server, *word) || !strcmp(read_address(a, *server).host, *word))
+			if (!strcmp(*server, *word) || !strcmp(address_read(a, *server).host, *word))
 				vec_push(ret, *word);
 }
 
-static void read_answers(struct live_cluster *live, const struct import_poller *l)
+static void read_replies(struct live_cluster *live, const struct import_poller *l)
 {
 	struct arena *a = &live->connection->given.arena;
 
-	live->outputs.answers = import_poller_answers(l, a, &live->outputs.nanswers);
+	live->outputs.replies = import_poller_replies(l, a, &live->outputs.nreplies);
 }
 
 /* The imports before the one that answers the question. Each is compared with the one before. */
@@ -67,7 +67,7 @@ static struct inventory *import_sample(struct samples *s)
 static void ask_again(struct samples *s, double watch)
 {
 	import_poller_sample_again(s->poller, watch);
-	read_answers(s->set->live, s->poller);
+	read_replies(s->set->live, s->poller);
 	s->set->live->outputs.earlier_sample = &s->all[s->n - 1].inv;
 }
 
@@ -113,9 +113,9 @@ static int answer_for_outputs(struct invocation in, struct connection *c, struct
 	in.set.live = &live;
 	import_poller_set_options(l, &in.set);
 	import_poller_add_outputs(l, &words);
-	read_answers(&live, l);
+	read_replies(&live, l);
 	list_asked_hosts(&in, c, &hosts);
-	if (hosts.len || live.outputs.nanswers || import_poller_has_positions(l))
+	if (hosts.len || live.outputs.nreplies || import_poller_has_positions(l))
 		take_first_sample(&samples);
 	if (import_poller_has_positions(l))
 		watch_members(&samples);

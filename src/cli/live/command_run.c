@@ -131,7 +131,7 @@ static bool has_refusal(const char *path)
 	CLEANUP(source_release) struct source messages = {0};
 	const char *why;
 
-	return read_named_file(&messages, path, &why) && is_refusal(messages.text, messages.len);
+	return input_file_read(&messages, path, &why) && export_is_refusal(messages.text, messages.len);
 }
 
 static void fail_variant(struct command_run *run, const struct poll_round *round, const char *why,
@@ -231,7 +231,7 @@ static bool is_answer(const struct command_run *run)
 	CLEANUP(source_release) struct source output = {0};
 	const char *why;
 
-	return read_named_file(&output, run->output_path, &why) && output.len &&
+	return input_file_read(&output, run->output_path, &why) && output.len &&
 	       export_is_known(output.text, output.len);
 }
 
@@ -257,7 +257,7 @@ static bool needs_other_server(const struct command_run *run)
 		return false;
 	if (!has_other_server(run) || size_of(run->output_path) > LARGEST_REFUSED)
 		return false;
-	return read_named_file(&output, run->output_path, &why) &&
+	return input_file_read(&output, run->output_path, &why) &&
 	       !export_is_usable(output.text, output.len);
 }
 
@@ -266,7 +266,7 @@ static void describe_failure(const struct command_run *run, int status, struct s
 {
 	const char *name = program_of_run(run);
 
-	if (exited_successfully(status))
+	if (process_succeeded(status))
 		sb_addf(ret, "'%s' printed nothing", name);
 	else if (WIFSIGNALED(status))
 		sb_addf(ret, "'%s' was killed by signal %d", name, WTERMSIG(status));
@@ -299,7 +299,7 @@ static void start_next_step(struct command_run *run, const struct poll_round *ro
 {
 	CLEANUP(sb_release) struct strbuf why = {0};
 
-	if (!exited_successfully(status)) /* without a list of parts, the import has a doubt */
+	if (!process_succeeded(status)) /* without a list of parts, the import has an unknown */
 		describe_failure(run, status, &run->warning);
 	if (start_step(run, round))
 		return;
@@ -320,9 +320,9 @@ static void handle_end(struct command_run *run, const struct poll_round *round, 
 {
 	CLEANUP(sb_release) struct strbuf why = {0};
 	const bool has_error_status = WIFEXITED(status) && WEXITSTATUS(status);
-	const bool has_worked = exited_successfully(status) && size_of(run->output_path);
+	const bool has_worked = process_succeeded(status) && size_of(run->output_path);
 
-	if (part_steps_advance(&run->steps, variant_of_run(run), exited_successfully(status),
+	if (part_steps_advance(&run->steps, variant_of_run(run), process_succeeded(status),
 	                       run->output_path)) {
 		start_next_step(run, round, status);
 		return;

@@ -19,23 +19,23 @@
 
 /* ---- commands ---- */
 
-static const char *program_of_form(struct filling *f, const struct command_form *form)
+static const char *program_of_form(struct connection_arguments *f, const struct command_form *form)
 {
 	return arena_strndup(&f->arena, form->line, strcspn(form->line, " "));
 }
 
-static const struct polled_parts *make_parts(struct filling *f, const struct export_command *e,
-                                             const char *program)
+static const struct polled_parts *make_parts(struct connection_arguments *f,
+                                             const struct export_command *e, const char *program)
 {
 	const struct command_form list = {.line = e->list_parts}, read = {.line = e->read_part};
 	struct strbuf shown = {0};
 
-	sb_add_shell_words(&shown, make_words(f, &list, program, &no_server, true));
+	sb_add_shell_words(&shown, filled_command_words(f, &list, program, &no_server, true));
 	sb_add(&shown, ", and for each name: ");
-	sb_add_shell_words(&shown, make_words(f, &read, program, &no_server, true));
+	sb_add_shell_words(&shown, filled_command_words(f, &read, program, &no_server, true));
 	const struct polled_parts parts = {
-		.list = make_words(f, &list, program, &no_server, false),
-		.read = make_words(f, &read, program, &no_server, false),
+		.list = filled_command_words(f, &list, program, &no_server, false),
+		.read = filled_command_words(f, &read, program, &no_server, false),
 		.shown = sb_to_arena(&shown, &f->arena),
 	};
 
@@ -48,7 +48,7 @@ typedef VEC(struct polled_variant) variant_list;
  * Adds a variant for each name of the program of a form. If the form lacks a value, adds none, and
  * sets `f->missing`. `way`: see struct polled_variant.
  */
-static void add_variants(struct filling *f, const struct export_command *e,
+static void add_variants(struct connection_arguments *f, const struct export_command *e,
                          const struct command_form *form, unsigned way, const struct server *server,
                          variant_list *ret)
 {
@@ -61,19 +61,19 @@ static void add_variants(struct filling *f, const struct export_command *e,
 
 	f->missing = NULL;
 	vec_push(&programs, program_of_form(f, form));
-	split_words(export_command_programs(&f->system, *programs.at), a, &programs, &why);
+	shell_split_words(export_command_programs(&f->system, *programs.at), a, &programs, &why);
 	for (size_t i = 0; i < programs.len; i++) {
 		const char *program = programs.at[i];
 		CLEANUP(sb_release) struct strbuf shown = {0};
 
-		sb_add_shell_words(&shown, make_words(f, form, program, server, true));
+		sb_add_shell_words(&shown, filled_command_words(f, form, program, server, true));
 		sb_add(&shown, e->messages ? " 2>&1" : "");
 		vec_push(ret, (struct polled_variant){
-			.words = make_words(f, form, program, server, false),
+			.words = filled_command_words(f, form, program, server, false),
 			.program = program, .server = server->name, .way = way,
 			.shown = arena_strdup(a, sb_text(&shown)),
 			.parts = form->reads_parts ? make_parts(f, e, program) : NULL,
-			.page = page.line ? make_words(f, &page, program, server, false) : NULL,
+			.page = page.line ? filled_command_words(f, &page, program, server, false) : NULL,
 		});
 	}
 	if (f->missing) {
@@ -83,18 +83,21 @@ static void add_variants(struct filling *f, const struct export_command *e,
 }
 
 /* Returns whether the user gave options, and a form of the command runs the tool that gets them. */
-static bool gets_tool_options(const struct filling *f, const struct export_command *e)
+static bool gets_tool_options(const struct connection_arguments *f, const struct export_command *e)
 {
 	if (!f->options.len)
 		return false;
-	return same_family(f->tool, e->line) || (e->instead && same_family(f->tool, e->instead));
+	return filled_command_same_family(f->tool, e->line) ||
+	       (e->instead && filled_command_same_family(f->tool, e->instead));
 }
 
 /* Returns the form `instead`. If it begins like the first one, it takes an address in that way. */
-static struct command_form second_form(struct filling *f, const struct export_command *e)
+static struct command_form second_form(struct connection_arguments *f,
+                                       const struct export_command *e)
 {
 	struct command_form form = {
-		.line = e->instead, .reads_parts = e->list_parts && !has_option_of(f, e->part_options),
+		.line = e->instead,
+		.reads_parts = e->list_parts && !filled_command_has_option(f, e->part_options),
 	};
 
 	if (e->instead && !strncmp(e->line, e->instead, e->options_at + 1)) {
@@ -119,7 +122,7 @@ static enum failure_rule failure_rule_of(const struct export_command *e)
  * Adds a command with its variants: each server with each form and each name of the program. Leaves
  * out forms that lack a value. Returns false if all do.
  */
-static bool add_command(struct filling *f, const struct export_command *e,
+static bool add_command(struct connection_arguments *f, const struct export_command *e,
                         const struct server *servers, size_t nservers, polled_list *runs)
 {
 	const struct command_form forms[] = {
@@ -132,9 +135,9 @@ static bool add_command(struct filling *f, const struct export_command *e,
 
 	for (size_t s = 0; s < nservers; s++)
 		for (unsigned i = 0; i < COUNT_OF(forms) && forms[i].line; i++) {
-			if (for_tool && !same_family(f->tool, program_of_form(f, &forms[i])))
+			if (for_tool && !filled_command_same_family(f->tool, program_of_form(f, &forms[i])))
 				continue; /* its options could mean something else there */
-			if (i && servers[s].address && !for_tool && !takes_address(&forms[i]))
+			if (i && servers[s].address && !for_tool && !filled_command_takes_address(&forms[i]))
 				continue; /* it would ask another server */
 			add_variants(f, e, &forms[i], i, &servers[s], &variants);
 			if (!missing)
@@ -147,7 +150,7 @@ static bool add_command(struct filling *f, const struct export_command *e,
 	f->missing = NULL;
 	vec_push(runs,
 	         (struct polled_command){
-				 .name = output_name_for(f, e->file, servers),
+				 .name = filled_command_output_name(f, e->file, servers),
 				 .line = arena_strdup(a, e->line),
 				 .messages = e->messages,
 				 .once = e->once,
@@ -161,7 +164,8 @@ static bool add_command(struct filling *f, const struct export_command *e,
 }
 
 /* An output with HOST in its name is from one server, so all are asked. Else one is enough. */
-static bool add_for_servers(struct filling *f, const struct export_command *e, polled_list *runs)
+static bool add_for_servers(struct connection_arguments *f, const struct export_command *e,
+                            polled_list *runs)
 {
 	if (!f->servers.len)
 		return add_command(f, e, &no_server, 1, runs);
@@ -173,7 +177,8 @@ static bool add_for_servers(struct filling *f, const struct export_command *e, p
 	return true;
 }
 
-static bool is_needed(const struct filling *f, const struct export_command *e, bool asks_members)
+static bool is_needed(const struct connection_arguments *f, const struct export_command *e,
+                      bool asks_members)
 {
 	if (!strstr(e->file, HOST) || !(e->optional || e->is_question))
 		return true;
@@ -184,7 +189,7 @@ static bool is_needed(const struct filling *f, const struct export_command *e, b
 }
 
 /* The questions come last, so that their answers are the most recent. */
-static bool add_commands(struct filling *f, bool asks_members, polled_list *runs)
+static bool add_commands(struct connection_arguments *f, bool asks_members, polled_list *runs)
 {
 	VEC_EACH(e, &f->system.all)
 		if (is_needed(f, e, asks_members) && !add_for_servers(f, e, runs))
@@ -218,7 +223,7 @@ static bool is_address_text(const char *text)
 }
 
 /* Reads an address, and adds its server if it is new. Returns an exit status. */
-static int read_server(struct filling *f, const char *address)
+static int read_server(struct connection_arguments *f, const char *address)
 {
 	struct arena *a = &f->arena;
 	struct strbuf name = {0};
@@ -235,7 +240,7 @@ static int read_server(struct filling *f, const char *address)
 	/* "https://es1:9200" */
 	sb_add_masked_address(&name, arena_strndup(a, address, strcspn(address, "?")), true, "");
 	struct server server = {.address = address, .name = sb_to_arena(&name, a)};
-	const int status = find_address_use(&f->system, address, a, &server.use);
+	const int status = address_find_use(&f->system, address, a, &server.use);
 
 	if (status != EXIT_OK)
 		return status;
@@ -253,7 +258,7 @@ static bool is_capital_word(const char *word, size_t len, const char *name)
 }
 
 /* Reads WORD=VALUE, whose WORD has `len` bytes. Returns an exit status. */
-static int read_given_value(struct filling *f, const char *word, size_t len)
+static int read_given_value(struct connection_arguments *f, const char *word, size_t len)
 {
 	const char *value = word + len + 1;
 
@@ -273,7 +278,7 @@ static int read_given_value(struct filling *f, const char *word, size_t len)
 	                          word);
 }
 
-static int read_words(struct filling *f)
+static int read_words(struct connection_arguments *f)
 {
 	for (size_t i = 1; i < f->words.len; i++) {
 		const char *word = f->words.at[i];
@@ -286,14 +291,14 @@ static int read_words(struct filling *f)
 	return EXIT_OK;
 }
 
-static bool has_more_than_host(struct filling *f, const struct server *server)
+static bool has_more_than_host(struct connection_arguments *f, const struct server *server)
 {
-	const struct address a = read_address(&f->arena, server->address);
+	const struct address a = address_read(&f->arena, server->address);
 
 	return a.scheme || a.port || a.path;
 }
 
-static int check_unused(struct filling *f, const char *program)
+static int check_unused(struct connection_arguments *f, const char *program)
 {
 	if (f->conflict)
 		return report_usage_error("both an address and an option after '--' set %s; remove one",
@@ -324,14 +329,15 @@ static int check_unused(struct filling *f, const char *program)
 /*
  * Returns whether the options are for the kind's `tool`, which can't ask a server by its address.
  */
-static bool are_options_for_tool(struct filling *f)
+static bool are_options_for_tool(struct connection_arguments *f)
 {
 	if (!f->system.tool)
 		return false;
-	return !f->servers.len || !f->system.tool_options || has_option_of(f, f->system.tool_options);
+	return !f->servers.len || !f->system.tool_options ||
+	       filled_command_has_option(f, f->system.tool_options);
 }
 
-static int fill_in(struct filling *f, bool asks_members, polled_list *runs)
+static int fill_in(struct connection_arguments *f, bool asks_members, polled_list *runs)
 {
 	const struct export_command *first = f->system.all.at;
 	const char *line = first->line;
@@ -368,7 +374,7 @@ static int fill_in(struct filling *f, bool asks_members, polled_list *runs)
 	return check_unused(f, runs->at->variants->program);
 }
 
-static int read_system(struct filling *f)
+static int read_system(struct connection_arguments *f)
 {
 	const char *name = f->words.len ? *f->words.at : "", *near = NULL;
 
@@ -389,12 +395,12 @@ static int read_system(struct filling *f)
 }
 
 /* Sets `words` and `options`. Returns an exit status. */
-static int split_command_line(struct filling *f, const struct invocation *in)
+static int split_command_line(struct connection_arguments *f, const struct invocation *in)
 {
 	size_t nwords = 0;
 	const char *why;
 
-	if (in->set.connect && !split_words(in->set.connect, &f->arena, &f->words, &why))
+	if (in->set.connect && !shell_split_words(in->set.connect, &f->arena, &f->words, &why))
 		return report_usage_error("--connect: %s", why); /* its text can have a password */
 	for (size_t i = 0; i < in->nbefore && !in->set.connect; i++)
 		vec_push(&f->words, in->words[i]);
@@ -411,7 +417,7 @@ static int split_command_line(struct filling *f, const struct invocation *in)
 
 int connection_open(struct connection *ret, const struct invocation *in, bool asks_members)
 {
-	struct filling *f = &ret->given;
+	struct connection_arguments *f = &ret->given;
 
 	*ret = (struct connection){0};
 	if (in->set.timeout.text && in->set.timeout.value <= 0)
@@ -441,7 +447,7 @@ int connection_open(struct connection *ret, const struct invocation *in, bool as
 
 void connection_release(struct connection *c)
 {
-	struct filling *f = &c->given;
+	struct connection_arguments *f = &c->given;
 
 	free_all(c->runs.at, c->contacts.at, f->words.at, f->options.at, f->servers.at);
 	via_release(&f->via);
@@ -474,5 +480,5 @@ void print_connection(const struct connection *c)
 
 		sb_addf(&lines, "%s\n", first->parts ? first->parts->shown : first->shown);
 	}
-	print_clean(sb_text(&lines), lines.len);
+	text_output_print_clean(sb_text(&lines), lines.len);
 }

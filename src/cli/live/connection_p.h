@@ -10,7 +10,7 @@
 #include "live/polled_command.h"
 
 struct connection {
-	struct filling given;
+	struct connection_arguments given;
 	polled_list runs;
 	word_list contacts;    /* the servers that the user named */
 	const char *kind;      /* of its exports */

@@ -23,7 +23,7 @@ void list_named_servers(struct connection *c, word_list *ret)
 }
 
 /* `ahosts` has the IPv4 and IPv6 addresses of a name, and `hosts` has the names of an address. */
-static struct polled_command lookup_of(struct filling *f, const char *host)
+static struct polled_command lookup_of(struct connection_arguments *f, const char *host)
 {
 	const bool is_address = strchr(host, ':') || !host[strspn(host, "0123456789.")];
 	struct polled_variant *variant = arena_alloc(&f->arena, sizeof(*variant));
@@ -56,7 +56,7 @@ void look_up_unknown_hosts(struct connection *c, struct inventory *inv, struct l
 
 	list_named_servers(c, &servers);
 	VEC_EACH(server, &servers) {
-		const char *host = TEXT(a, sb_add_host, read_address(a, *server).host, false);
+		const char *host = TEXT(a, sb_add_host, address_read(a, *server).host, false);
 
 		if (inventory_knows_server(inv, *server) || list_has(&hosts, host))
 			continue;
@@ -73,6 +73,6 @@ void look_up_unknown_hosts(struct connection *c, struct inventory *inv, struct l
 
 	if (!runs.len || import_poller_begin(&l, &options) != EXIT_OK)
 		return;
-	ret->lookups = import_poller_answers(l, a, &ret->nlookups);
+	ret->lookups = import_poller_replies(l, a, &ret->nlookups);
 	import_poller_end(l);
 }

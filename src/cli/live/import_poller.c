@@ -36,7 +36,7 @@ struct poll_output {
 	bool is_due;            /* in the current round */
 	bool worked;            /* there is an output */
 	bool unanswered;        /* it is empty, because its server has not answered yet */
-	bool doubted;           /* it is among the failed commands of the poller */
+	bool uncertain;         /* it is among the failed commands of the poller */
 };
 
 /* A server that didn't answer a command: see polled_command.line. */
@@ -265,7 +265,7 @@ static bool has_fresh_output(const struct import_poller *l, const char *line)
 }
 
 /* Returns whether the output of a command is missing, partial or old, and the import can't tell. */
-static bool raises_doubt(const struct import_poller *l, size_t i)
+static bool raises_unknown(const struct import_poller *l, size_t i)
 {
 	const struct polled_command *c = &l->options.runs[i];
 	const struct poll_output *o = &l->outputs[i];
@@ -289,7 +289,7 @@ static bool raises_doubt(const struct import_poller *l, size_t i)
 	}
 }
 
-/* Lists the commands of the round that raise a doubt. Returns whether others did before. */
+/* Lists the commands of the round that raise an unknown. Returns whether others did before. */
 static bool list_failed_commands(struct import_poller *l)
 {
 	bool changed = false;
@@ -298,11 +298,11 @@ static bool list_failed_commands(struct import_poller *l)
 	for (size_t i = 0; i < l->options.nruns; i++) {
 		struct poll_output *o = &l->outputs[i];
 		const struct polled_variant *variant = variant_of_run(&o->run);
-		bool doubted = raises_doubt(l, i);
+		bool uncertain = raises_unknown(l, i);
 
-		changed |= doubted != o->doubted;
-		o->doubted = doubted;
-		if (doubted)
+		changed |= uncertain != o->uncertain;
+		o->uncertain = uncertain;
+		if (uncertain)
 			vec_push(&l->failed.all, (struct failed_command){
 										 .name = path_file_name(variant->program),
 										 .kind = l->options.kind,
@@ -358,7 +358,7 @@ static double pause_after_round(const struct import_poller *l)
  * Ends the round and starts the waiting time. Replaces the outputs. Returns whether they have
  * changed. If a command failed, only those that are independent of it are replaced.
  */
-static bool end_round(struct import_poller *l, struct strbuf *trouble)
+static bool end_round(struct import_poller *l, struct strbuf *problem)
 {
 	bool changed = false;
 
@@ -376,7 +376,7 @@ static bool end_round(struct import_poller *l, struct strbuf *trouble)
 	}
 	if (l->round.is_first)
 		add_empty_outputs(l);
-	sb_add(trouble, sb_text(&l->failure));
+	sb_add(problem, sb_text(&l->failure));
 	l->has_failed = l->failure.len > 0;
 	changed |= list_failed_commands(l);
 	return report_silent_servers(l, true) || changed;
@@ -502,7 +502,7 @@ static void sleep_briefly(void)
 }
 
 /* Goes on until a command isn't quick. Returns whether the outputs have changed. */
-static bool continue_round(struct import_poller *l, struct strbuf *trouble)
+static bool continue_round(struct import_poller *l, struct strbuf *problem)
 {
 	double end = monotonic_now() + QUICK;
 	bool changed = false;
@@ -517,7 +517,7 @@ static bool continue_round(struct import_poller *l, struct strbuf *trouble)
 		collect_group(l);
 		changed |= report_silent_servers(l, false);
 		if (l->interrupted || l->group_end == l->options.nruns)
-			changed |= end_round(l, trouble);
+			changed |= end_round(l, problem);
 		else
 			begin_group(l, l->group_end);
 		end = monotonic_now() + QUICK;
@@ -537,19 +537,19 @@ static void start_round(struct import_poller *l)
 	l->round_start = monotonic_now();
 	for (size_t i = 0; i < l->options.nruns; i++) {
 		struct poll_output *o = &l->outputs[i];
-		/* a command that has never worked is tried again while its missing output is a doubt */
-		const bool runs_again = !o->run.command->once && (o->worked || o->doubted);
+		/* a command that has never worked is tried again while its missing output is an unknown */
+		const bool runs_again = !o->run.command->once && (o->worked || o->uncertain);
 
 		o->is_due = l->round.is_first || runs_again;
 	}
 	begin_group(l, 0);
 }
 
-bool import_poller_update(struct import_poller *l, struct strbuf *trouble)
+bool import_poller_update(struct import_poller *l, struct strbuf *problem)
 {
 	if (is_idle(l) && monotonic_now() >= l->next_round)
 		start_round(l);
-	return continue_round(l, trouble);
+	return continue_round(l, problem);
 }
 
 bool import_poller_has_failed(const struct import_poller *l)
@@ -559,7 +559,7 @@ bool import_poller_has_failed(const struct import_poller *l)
 
 /* ---- rounds for which the user waits ---- */
 
-static void await_round(struct import_poller *l, struct strbuf *trouble)
+static void await_round(struct import_poller *l, struct strbuf *problem)
 {
 	size_t noticed = SIZE_MAX;
 
@@ -573,7 +573,7 @@ static void await_round(struct import_poller *l, struct strbuf *trouble)
 			           path_file_name(c->variants->program));
 			noticed = l->group;
 		}
-		continue_round(l, trouble);
+		continue_round(l, problem);
 	}
 	l->round.is_awaited = false;
 }
@@ -620,35 +620,35 @@ static void wait_for_next_sample(const struct import_poller *l, double watch)
 /* This continues the first round, so a server that was silent then stays so. */
 void import_poller_sample_again(struct import_poller *l, double watch)
 {
-	CLEANUP(sb_release) struct strbuf trouble = {0};
+	CLEANUP(sb_release) struct strbuf problem = {0};
 
 	wait_for_next_sample(l, watch);
 	sb_clear(&l->failure);
 	for (size_t i = 0; i < l->options.nruns; i++)
 		l->outputs[i].is_due = has_positions(&l->outputs[i]);
 	begin_group(l, 0);
-	await_round(l, &trouble);
-	if (trouble.len)
-		print_note("%s", sb_text(&trouble));
+	await_round(l, &problem);
+	if (problem.len)
+		print_note("%s", sb_text(&problem));
 }
 
 /* Runs the first round to its end, because there is nothing to show before. */
 static int run_first_round(struct import_poller *l)
 {
-	CLEANUP(sb_release) struct strbuf trouble = {0};
+	CLEANUP(sb_release) struct strbuf problem = {0};
 	bool worked = false;
 
 	l->round.is_first = true;
 	start_round(l);
-	await_round(l, &trouble);
+	await_round(l, &problem);
 	l->round.is_first = false;
 	for (size_t i = 0; i < l->options.nruns; i++)
 		worked |= l->outputs[i].worked;
-	if (trouble.len && l->start_failed && !worked)
-		return report_argument_error("%s", sb_text(&trouble));
-	if (trouble.len)
-		print_note("%s", sb_text(&trouble));
-	return trouble.len && !worked ? EXIT_IO : EXIT_OK;
+	if (problem.len && l->start_failed && !worked)
+		return report_argument_error("%s", sb_text(&problem));
+	if (problem.len)
+		print_note("%s", sb_text(&problem));
+	return problem.len && !worked ? EXIT_IO : EXIT_OK;
 }
 
 /* ---- begin, results and end ---- */
@@ -691,10 +691,10 @@ void import_poller_add_outputs(const struct import_poller *l, word_list *ret)
 			vec_push(ret, l->outputs[i].current_path);
 }
 
-const struct live_answer *import_poller_answers(const struct import_poller *l, struct arena *a,
-                                                size_t *ret_n)
+const struct live_reply *import_poller_replies(const struct import_poller *l, struct arena *a,
+                                               size_t *ret_n)
 {
-	struct live_answer *answers = arena_alloc(a, l->options.nruns * sizeof(*answers));
+	struct live_reply *replies = arena_alloc(a, l->options.nruns * sizeof(*replies));
 
 	*ret_n = 0;
 	ARRAY_EACH(o, l->outputs, l->options.nruns) {
@@ -703,15 +703,15 @@ const struct live_answer *import_poller_answers(const struct import_poller *l, s
 
 		if (!is_question(o->run.command) || (!o->run.has_output && o->run.is_missing))
 			continue;
-		const bool has_text = o->run.has_output && read_named_file(&output, o->current_path, &why);
+		const bool has_text = o->run.has_output && input_file_read(&output, o->current_path, &why);
 		const char *no_text = o->run.was_refused ? "" : NULL;
 
-		answers[(*ret_n)++] = (struct live_answer){
+		replies[(*ret_n)++] = (struct live_reply){
 			.server = variant_of_run(&o->run)->server,
 			.text = has_text ? arena_strndup(a, output.text, output.len) : no_text,
 		};
 	}
-	return answers;
+	return replies;
 }
 
 const struct polled_variant *import_poller_working_variant(const struct import_poller *l)

@@ -14,7 +14,7 @@
 
 struct import_poller;
 
-/* The commands whose outputs are missing, partial or old. Each becomes a doubt of the import. */
+/* The commands whose outputs are missing, partial or old. Each becomes an unknown of the import. */
 struct failed_commands { VEC(struct failed_command) all; };
 
 struct import_poller_options {
@@ -47,8 +47,8 @@ bool import_poller_has_watched(const struct import_poller *l, double watch);
 /* Runs them again, that late and at least a second after their last start, and waits for them. */
 void import_poller_sample_again(struct import_poller *l, double watch);
 /* Returns the answers to the questions. They belong to the arena. */
-const struct live_answer *import_poller_answers(const struct import_poller *l, struct arena *a,
-                                                size_t *ret_n);
+const struct live_reply *import_poller_replies(const struct import_poller *l, struct arena *a,
+                                               size_t *ret_n);
 /* Returns how the first command was run that has worked, or NULL. */
 const struct polled_variant *import_poller_working_variant(const struct import_poller *l);
 /* Adds the paths of the exports of all commands that have worked. */
@@ -59,7 +59,7 @@ void import_poller_add_outputs(const struct import_poller *l, word_list *ret);
  */
 void import_poller_set_options(const struct import_poller *l, struct options *set);
 /* Continues a round without waiting. Returns whether the files have to be reloaded. */
-bool import_poller_update(struct import_poller *l, struct strbuf *trouble);
+bool import_poller_update(struct import_poller *l, struct strbuf *problem);
 /* Returns whether a command failed in the last round, so that its output may be old. */
 bool import_poller_has_failed(const struct import_poller *l);
 void import_poller_end(struct import_poller *l);

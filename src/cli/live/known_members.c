@@ -85,7 +85,7 @@ static void find_files(struct known_members *k)
 	vec_sort(&k->files, compare_files);
 	const char *why;
 	for (size_t i = 0; i < k->files.len && i < MAX_CLUSTERS; i++)
-		read_named_file(&k->files.at[i].source, k->files.at[i].path, &why);
+		input_file_read(&k->files.at[i].source, k->files.at[i].path, &why);
 }
 
 /* Replaces the file, so that it is complete at any time. Errors only mean that it stays old. */
@@ -141,7 +141,7 @@ static void inherit_members(struct known_members *k, const struct options *set)
 		const char *text = file->source.text;
 
 		if (text && set->level_keys.len)
-			text = members_without_locations(text, &k->arena);
+			text = inventory_members_without_locations(text, &k->arena);
 		if (text)
 			vec_push(&k->inherited, text);
 	}
@@ -225,7 +225,7 @@ void known_members_keep(struct known_members *k, const struct imported *imported
 		free(k->path);
 		k->path = path.text;
 	}
-	if (k->path && make_folders_of(k->path))
+	if (k->path && path_make_directories(k->path))
 		write_text(k->path, imported->members);
 	k->were_missing |= !k->latest && imported->missing;
 	free(k->latest);

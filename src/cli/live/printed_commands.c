@@ -1,7 +1,7 @@
 /*
  * printed_commands - makes the commands in an answer reach the cluster that was asked.
  *
- * Systems and doubts state commands without an address. Such a command gets --via, the user's
+ * Systems and unknowns state commands without an address. Such a command gets --via, the user's
  * options and a server in the same way as the commands that have read the cluster.
  */
 #include "cli/live/printed_commands_p.h"
@@ -40,22 +40,23 @@ static const char *replaced(struct arena *a, const char *text, const char *old, 
 	return at ? arena_printf(a, "%.*s%s%s", (int)(at - text), text, by, at + strlen(old)) : text;
 }
 
-static bool is_name_of_program(struct filling *f, const char *word, const char *program)
+static bool is_name_of_program(struct connection_arguments *f, const char *word,
+                               const char *program)
 {
 	return !strcmp(path_file_name(word), program) ||
-	       is_listed(export_command_programs(&f->system, program), path_file_name(word));
+	       words_contain(export_command_programs(&f->system, program), path_file_name(word));
 }
 
 /* ---- servers ---- */
 
 /* Returns the address of a member that the user didn't name, with the scheme of those named. */
-static const char *address_like_named(struct filling *f, const char *contact)
+static const char *address_like_named(struct connection_arguments *f, const char *contact)
 {
-	const struct address own = read_address(&f->arena, contact);
+	const struct address own = address_read(&f->arena, contact);
 
 	if (!f->servers.len || own.scheme)
 		return contact;
-	const struct address named = read_address(&f->arena, f->servers.at->name);
+	const struct address named = address_read(&f->arena, f->servers.at->name);
 	const char *port = own.port || f->system.lists_ports ? own.port : named.port;
 	struct strbuf address = {0};
 
@@ -67,14 +68,14 @@ static const char *address_like_named(struct filling *f, const char *contact)
 }
 
 /* The name of an output has only the host of its server. */
-static const struct server *find_named_server(struct filling *f, const char *contact)
+static const struct server *find_named_server(struct connection_arguments *f, const char *contact)
 {
 	VEC_EACH(server, &f->servers)
 		if (!strcmp(server->name, contact))
 			return server;
 	VEC_EACH(server, &f->servers) {
-		const struct address named = read_address(&f->arena, server->name);
-		const struct address own = read_address(&f->arena, address_like_named(f, contact));
+		const struct address named = address_read(&f->arena, server->name);
+		const struct address own = address_read(&f->arena, address_like_named(f, contact));
 		const char *port = named.port ? named.port : "";
 
 		if (!strcmp(named.host, own.host) && !strcmp(port, own.port ? own.port : ""))
@@ -83,7 +84,7 @@ static const struct server *find_named_server(struct filling *f, const char *con
 	return NULL;
 }
 
-static struct server server_at(struct filling *f, const char *contact)
+static struct server server_at(struct connection_arguments *f, const char *contact)
 {
 	if (!contact)
 		return no_server;
@@ -100,10 +101,11 @@ static struct server server_at(struct filling *f, const char *contact)
 /* ---- one command ---- */
 
 /* Returns the command that reads the cluster with a program of the same family, or NULL. */
-static const struct export_command *find_sibling(struct filling *f, const char *program)
+static const struct export_command *find_sibling(struct connection_arguments *f,
+                                                 const char *program)
 {
 	VEC_EACH(e, &f->system.all)
-		if (same_family(first_word_of(&f->arena, e->line), program))
+		if (filled_command_same_family(first_word_of(&f->arena, e->line), program))
 			return e;
 	return NULL;
 }
@@ -116,7 +118,7 @@ static const char *address_option_of(struct arena *a, const struct export_comman
 
 	if (e->address)
 		return e->address;
-	split_words(e->line, a, &words, &why);
+	shell_split_words(e->line, a, &words, &why);
 	if (words.len < 3 || *words.at[1] != '-' || !strstr(words.at[2], HOST))
 		return NULL;
 	return arena_printf(a, "%s %s", words.at[1], words.at[2]);
@@ -156,7 +158,7 @@ static size_t length_of_command(const char *line)
 static const char *aim_at_server(const struct live_cluster *live, const char *line,
                                  const char *contact)
 {
-	struct filling *f = &live->connection->given;
+	struct connection_arguments *f = &live->connection->given;
 	struct arena *a = &f->arena;
 	const char *program = first_word_of(a, line);
 	const struct export_command *sibling = find_sibling(f, program);
@@ -169,7 +171,7 @@ static const char *aim_at_server(const struct live_cluster *live, const char *li
 		form.line = replaced(a, form.line, "-h SENTINEL", "-h " HOST);
 	}
 	const bool has_address = strstr(form.line, HOST) || strstr(form.line, " -h ");
-	const bool is_tool = f->system.tool && same_family(f->system.tool, program);
+	const bool is_tool = f->system.tool && filled_command_same_family(f->system.tool, program);
 
 	if ((!sibling && !is_tool && !strstr(form.line, HOST)) || strstr(form.line, HOST "1"))
 		return NULL;
@@ -179,7 +181,7 @@ static const char *aim_at_server(const struct live_cluster *live, const char *li
 		form.options_at = end_of_subcommand(form.line);
 	if (is_name_of_program(f, live->worked->program, program))
 		program = live->worked->program;
-	const char *const *words = make_words(f, &form, program, &server, true);
+	const char *const *words = filled_command_words(f, &form, program, &server, true);
 
 	return arena_printf(a, "%s%s", TEXT(a, sb_add_shell_words, words), line + len);
 }
@@ -221,7 +223,7 @@ static const char *aim_handover_step(const struct live_cluster *live, const char
 static const char *aim_handover(const struct live_cluster *live, const char *command,
                                 const struct handover_parties *parties)
 {
-	struct filling *f = &live->connection->given;
+	struct connection_arguments *f = &live->connection->given;
 	CLEANUP(sb_release) struct strbuf all = {0};
 
 	if (!f->system.handover)
@@ -267,12 +269,12 @@ static const char *aim_command(void *cluster, const char *command,
 /* ---- a command that the user wrote ---- */
 
 /* Keeps the options of a tool that choose the cluster. `words` ends with NULL. */
-static void keep_cluster_options(struct filling *f, const char *const *words)
+static void keep_cluster_options(struct connection_arguments *f, const char *const *words)
 {
 	for (; *words; words++) {
 		const char *name = arena_strndup(&f->arena, *words, strcspn(*words, "="));
 
-		if (!is_listed(f->system.cluster_options, name))
+		if (!words_contain(f->system.cluster_options, name))
 			continue;
 		vec_push(&f->options, *words);
 		if (!strchr(*words, '=') && words[1])
@@ -281,7 +283,7 @@ static void keep_cluster_options(struct filling *f, const char *const *words)
 }
 
 /* Sets `tool` if the command runs it. What precedes it, such as "ssh HOST", continues --via. */
-static void read_own_command(struct filling *f, const char *kind)
+static void read_own_command(struct connection_arguments *f, const char *kind)
 {
 	if (!export_commands_read(kind, &f->system) || !f->system.cluster_options)
 		return;
@@ -306,12 +308,12 @@ static void read_own_command(struct filling *f, const char *kind)
 
 /* ---- commands of faultline ---- */
 
-static const char *without_secrets(struct filling *f, const char *program, const char *const *words,
-                                   size_t n)
+static const char *without_secrets(struct connection_arguments *f, const char *program,
+                                   const char *const *words, size_t n)
 {
 	CLEANUP(vec_release) word_list shown = {0};
 
-	add_without_secrets(&f->arena, program, words, n, &shown);
+	sb_add_without_secrets(&f->arena, program, words, n, &shown);
 	return joined_words(&f->arena, shown.at, shown.len);
 }
 
@@ -324,7 +326,7 @@ static const char *own_export_command(const struct live_cluster *live)
 	return without_secrets(&live->connection->given, NULL, live->worked->words, n);
 }
 
-static const char *connect_command_line(struct filling *f, const char *cluster)
+static const char *connect_command_line(struct connection_arguments *f, const char *cluster)
 {
 	struct arena *a = &f->arena;
 	struct strbuf line = {0};
@@ -338,7 +340,7 @@ static const char *connect_command_line(struct filling *f, const char *cluster)
 }
 
 /* Returns the option --connect with the members that it lacks, or NULL if it lacks none. */
-static const char *full_connect_option(struct filling *f, const char *cluster,
+static const char *full_connect_option(struct connection_arguments *f, const char *cluster,
                                        const struct imported *imported)
 {
 	CLEANUP(vec_release) word_list others = {0};
@@ -359,7 +361,7 @@ static const char *full_connect_option(struct filling *f, const char *cluster,
 
 struct live_source describe_live_source(struct live_cluster *live, const struct imported *imported)
 {
-	struct filling *f = &live->connection->given;
+	struct connection_arguments *f = &live->connection->given;
 	struct live_source source = {
 		.server = live->worked->server,
 		.aim = aim_command,

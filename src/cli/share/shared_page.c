@@ -39,7 +39,7 @@ void sb_add_shared_contents(struct strbuf *sb, const struct command_input *s,
 		sb_add(sb, "neutral names, and no texts of the file");
 		return;
 	}
-	const struct own_texts own = find_own_texts(m);
+	const struct own_texts own = neutral_names_find_own_texts(m);
 	ARRAY_EACH(scenario, m->scenarios, m->nscenarios)
 		for (uint32_t i = 0; i < scenario->nsteps; i++)
 			comments |= scenario->says && scenario->says[i];
@@ -74,7 +74,7 @@ static void add_ignored_lines(const struct source *source, struct arena *arena,
 	static const char between[] = ", \t";
 	CLEANUP(vec_release) ignore_comment_list all = {0};
 
-	find_ignore_comments(source, arena, &all);
+	ignore_comments_find(source, arena, &all);
 	for (size_t i = 0; i < all.len; i++) {
 		struct ignore_comment c = all.at[i];
 		const struct rule *rule;
@@ -164,7 +164,7 @@ static const char *add_file(struct packer *p, const struct command_input *s,
                             const struct options *set, struct arena *arena)
 {
 	CLEANUP(sb_release) struct strbuf text = {0};
-	struct model *renamed = set->rename ? copy_with_neutral_names(s->model) : NULL;
+	struct model *renamed = set->rename ? neutral_names_copy_model(s->model) : NULL;
 	struct model m = renamed ? *renamed : *s->model;
 	const char *title = clean_option(s, set, renamed, set->title, arena);
 	struct shared_file file = {

@@ -40,7 +40,7 @@ static uint16_t common_side(const struct model *m, const uint16_t *sides, domain
 	return sides[d + 1];
 }
 
-uint16_t *find_partition_sides(const struct state *s, const domain_id *first, size_t n)
+uint16_t *partition_sides_find(const struct state *s, const domain_id *first, size_t n)
 {
 	const struct model *m = s->model;
 
@@ -52,10 +52,10 @@ uint16_t *find_partition_sides(const struct state *s, const domain_id *first, si
 	ARRAY_EACH(d, first, n)
 		visit_segment(&q, *d);
 	for (domain_id d = 0; d < m->ndomains; d++)
-		if (!has_children(m, d))
+		if (!domain_has_children(m, d))
 			sides[d] = visit_segment(&q, d);
 	for (domain_id d = m->ndomains; d-- > 0;)
-		if (has_children(m, d))
+		if (domain_has_children(m, d))
 			sides[d] = common_side(m, sides, d);
 	free_all(q.side_of, q.seen.at);
 	if (!q.overlap && q.nsides > 1)

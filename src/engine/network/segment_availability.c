@@ -5,53 +5,55 @@
 #include "engine/state_p.h"
 #include "model/service.h"
 
-static uint8_t best(const uint32_t *answers)
+static uint8_t best(const uint32_t *availability)
 {
 	uint8_t a = 0;
 
-	while (a < ANSWER_NO && !answers[a])
+	while (a < AVAILABLE_NO && !availability[a])
 		a++;
 	return a;
 }
 
-static uint8_t worst(const uint32_t *answers)
+static uint8_t worst(const uint32_t *availability)
 {
-	uint8_t a = ANSWER_NO;
+	uint8_t a = AVAILABLE_NO;
 
-	while (a && !answers[a])
+	while (a && !availability[a])
 		a--;
 	return a;
 }
 
-struct service_answers best_and_worst_answers(const struct answer_counts *g)
+struct service_availability best_and_worst_availability(const struct availability_counts *g)
 {
-	return (struct service_answers){
+	return (struct service_availability){
 		.writes = best(g->writes), .all_writes = worst(g->writes),
 		.reads = best(g->reads), .all_reads = worst(g->reads),
 	};
 }
 
-/* A replica that answers clients, its segment, and its answers. */
+/* A replica that answers clients, its segment, and its availabilities. */
 struct contact { uint16_t segment; uint8_t writes, reads; };
 
-static uint32_t contacts_of(const struct state *s, uint32_t g, struct contact *ret)
+static uint32_t contacts_of(const struct state *s, uint32_t shard, struct contact *ret)
 {
-	const domain_id *places = shard_places(s->model, g);
-	const uint8_t *contacts = transition_contacts(s->engine, s->at[g]);
+	const domain_id *places = shard_places(s->model, shard);
+	const uint8_t *contacts = transition_contacts(s->engine, s->at[shard]);
 	uint32_t n = 0;
 
-	for (uint32_t i = 0; i < shard_size(s->model, g); i++)
-		if (contact_writes(contacts[i]) != ANSWER_NO || contact_reads(contacts[i]) != ANSWER_NO)
+	for (uint32_t i = 0; i < shard_size(s->model, shard); i++)
+		if (contact_writes(contacts[i]) != AVAILABLE_NO ||
+		    contact_reads(contacts[i]) != AVAILABLE_NO)
 			ret[n++] = (struct contact){segment_of(&s->segments, places[i]),
 			                            contact_writes(contacts[i]),
 			                            contact_reads(contacts[i])};
 	return n;
 }
 
-static struct answers best_reachable_answers(const struct state *s, const struct contact *contacts,
-                                             uint32_t n, uint16_t segment)
+static struct segment_availability best_reachable_availability(const struct state *s,
+                                                               const struct contact *contacts,
+                                                               uint32_t n, uint16_t segment)
 {
-	struct answers all = {ANSWER_NO, ANSWER_NO};
+	struct segment_availability all = {AVAILABLE_NO, AVAILABLE_NO};
 
 	for (uint32_t i = 0; i < n; i++) {
 		if (segments_separated(&s->segments, segment, contacts[i].segment))
@@ -64,33 +66,37 @@ static struct answers best_reachable_answers(const struct state *s, const struct
 	return all;
 }
 
-struct answers shard_answers_in_segment(const struct state *s, uint32_t g, uint16_t segment)
+struct segment_availability shard_availability_in_segment(const struct state *s, uint32_t shard,
+                                                          uint16_t segment)
 {
-	const struct outcome *o = transition_outcome(s->engine, s->at[g]);
-	struct contact contacts[shard_size(s->model, g)];
+	const struct outcome *o = transition_outcome(s->engine, s->at[shard]);
+	struct contact contacts[shard_size(s->model, shard)];
 
 	if (s->segments.n == 1)
-		return (struct answers){o->writes, o->reads};
-	return best_reachable_answers(s, contacts, contacts_of(s, g, contacts), segment);
+		return (struct segment_availability){o->writes, o->reads};
+	return best_reachable_availability(s, contacts, contacts_of(s, shard, contacts), segment);
 }
 
-void answers_by_segment(const struct state *s, uint32_t service, struct service_answers *ret)
+void availability_by_segment(const struct state *s, uint32_t service,
+                             struct service_availability *ret)
 {
 	const struct service *sv = &s->model->services[service];
-	struct answer_counts *answer_counts = xcalloc(s->segments.n, sizeof(*answer_counts));
+	struct availability_counts *availability_counts = xcalloc(s->segments.n,
+	                                                          sizeof(*availability_counts));
 
-	for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++) {
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
 		struct contact contacts[MAX_REPLICAS];
-		uint32_t n = contacts_of(s, g, contacts);
+		uint32_t n = contacts_of(s, shard, contacts);
 
 		for (uint32_t z = 0; z < s->segments.n; z++) {
-			struct answers a = best_reachable_answers(s, contacts, n, (uint16_t)z);
+			struct segment_availability a = best_reachable_availability(s, contacts, n,
+			                                                            (uint16_t)z);
 
-			answer_counts[z].writes[a.writes]++;
-			answer_counts[z].reads[a.reads]++;
+			availability_counts[z].writes[a.writes]++;
+			availability_counts[z].reads[a.reads]++;
 		}
 	}
 	for (uint32_t z = 0; z < s->segments.n; z++)
-		ret[z] = best_and_worst_answers(&answer_counts[z]);
-	free(answer_counts);
+		ret[z] = best_and_worst_availability(&availability_counts[z]);
+	free(availability_counts);
 }

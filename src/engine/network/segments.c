@@ -22,7 +22,7 @@ static domain_id *domains_of_place(const struct model *m, place_id p, uint32_t *
 
 	for (uint32_t i = 0; i < *ret_n; i++)
 		tops[i] = domains[i];
-	sort_stable(tops, *ret_n, sizeof(*tops), by_number);
+	sort_stable(tops, *ret_n, sizeof(*tops), bisect_compare);
 	return tops;
 }
 

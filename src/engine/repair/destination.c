@@ -99,14 +99,14 @@ static uint32_t other_domains(const struct repair_work *w, unsigned level, domai
 /* Returns whether the shard can still meet requirement i with one more member on d. */
 static bool can_meet(const struct repair_work *w, domain_id d, uint32_t i)
 {
-	const struct spread_goal *goal = &w->m->services[w->service].spread[i];
+	const struct spread_requirement *requirement = &w->m->services[w->service].spread[i];
 
-	if (goal->level == LEVEL_SHARED)
+	if (requirement->level == LEVEL_SHARED)
 		return can_meet_shared(w, d, i);
-	domain_id at = domain_at_level(w->m, d, goal->level);
-	if (goal->kind == SPREAD_AT_LEAST)
-		return other_domains(w, goal->level, at) + (at != NO_DOMAIN) + (w->nmissing - 1) >=
-		       goal->count;
+	domain_id at = domain_at_level(w->m, d, requirement->level);
+	if (requirement->kind == SPREAD_AT_LEAST)
+		return other_domains(w, requirement->level, at) + (at != NO_DOMAIN) + (w->nmissing - 1) >=
+		       requirement->count;
 	return at == NO_DOMAIN || members_in(w, at) < w->most.at[i];
 }
 

@@ -89,7 +89,7 @@ static void try_repair(struct repair_work *w)
 
 	if (n)
 		memcpy(shards, touched, n * sizeof(*shards));
-	sort_stable(shards, n, sizeof(*shards), by_number);
+	sort_stable(shards, n, sizeof(*shards), bisect_compare);
 	for (size_t i = 0; i < n; i++) {
 		member_list members = {0};
 
@@ -129,8 +129,8 @@ static uint32_t try_level(struct repair_work *w, struct state *s, unsigned level
 	return tried < most ? tried : most;
 }
 
-struct missing_room *find_missing_room(struct state *s, const bool levels[], uint32_t most,
-                                       uint32_t ret_untried[])
+struct missing_room *repair_find_missing_room(struct state *s, const bool levels[], uint32_t most,
+                                              uint32_t ret_untried[])
 {
 	size_t nservices = s->model->nservices, n = (s->model->nlevels + 1) * nservices;
 	struct missing_room *found = xcalloc(n + 1, sizeof(*found));

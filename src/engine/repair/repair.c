@@ -341,7 +341,7 @@ bool repair_group(struct repair_work *w, uint32_t shard, member_list *members)
 		if (wait)
 			continue;
 		acting[i] = role_of_new(c->class, acting, i);
-		members->at[i].was = filled_member(acting[i]);
+		members->at[i].was = member_as_filled(acting[i]);
 		move_replica(w, &members->at[i], to, size);
 		changed = true;
 	}
@@ -368,20 +368,20 @@ static void repair_service(struct repair_work *w, uint32_t service, new_member_l
 
 	if (begun)
 		begin_repair_of(w, service);
-	for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++) {
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
 		member_list members = {0};
 		bool lost = false;
 
-		for (uint32_t i = 0; i < shard_size(w->m, g) && !lost; i++)
-			lost = !is_up(w->s, shard_places(w->m, g)[i]);
+		for (uint32_t i = 0; i < shard_size(w->m, shard) && !lost; i++)
+			lost = !is_up(w->s, shard_places(w->m, shard)[i]);
 		if (!lost)
 			continue;
 		if (!begun)
 			begin_repair_of(w, service);
 		begun = true;
-		members_of_shard(w->m, g, &members);
-		if (repair_group(w, g, &members))
-			vec_push(ret, (struct new_members){g, members});
+		members_of_shard(w->m, shard, &members);
+		if (repair_group(w, shard, &members))
+			vec_push(ret, (struct new_members){shard, members});
 		else
 			vec_free(&members);
 	}

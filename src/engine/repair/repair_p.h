@@ -4,8 +4,8 @@
  * repair_members() lets each service give up machines. Then it finds a machine for each lost
  * replica of the shards whose members can change. return_members() undoes this after a `heal` for
  * systems that do. Both return the new members of shards. The models remember where the replicas
- * were at first (struct listed_member), and struct repairs everything else. find_missing_room()
- * only tries the repair of one failure after another.
+ * were at first (struct listed_member), and struct repairs everything else.
+ * repair_find_missing_room() only tries the repair of one failure after another.
  */
 #ifndef ENGINE_REPAIR_P_H
 #define ENGINE_REPAIR_P_H
@@ -62,7 +62,7 @@ struct repair_work {
 	/* for `spread`, which ignores backups: members that are up, and number of the others */
 	domain_id up[MAX_REPLICAS];
 	uint32_t nup, nmissing;
-	VEC(uint32_t) most;          /* by goal: replicas that may share a domain */
+	VEC(uint32_t) most;          /* by requirement: replicas that may share a domain */
 };
 
 static inline bool is_up(const struct state *s, domain_id d)

@@ -39,7 +39,7 @@ static bool return_shard(const struct state *s, uint32_t service, uint32_t shard
 			    !misses_replica(s, shard, members, m->home))
 				continue;
 			m->place = m->home;
-			m->was = filled_member((uint8_t)member_role(c->config.members[i]));
+			m->was = member_as_filled((uint8_t)member_role(c->config.members[i]));
 			changed = more = true;
 		}
 	}
@@ -76,13 +76,14 @@ void return_members(struct state *s, new_member_list *ret)
 		const struct service *sv = &m->services[v];
 		bool returns = sv->sem.copies.n || (sv->repair.by_hash && m->homes);
 
-		for (uint32_t g = sv->first_shard; returns && g < sv->first_shard + sv->nshards; g++) {
+		for (uint32_t shard = sv->first_shard; returns && shard < sv->first_shard + sv->nshards;
+		     shard++) {
 			member_list members = {0};
 
-			members_of_shard(m, g, &members);
-			if (sv->sem.copies.n ? return_machines(s, v, g, &members)
-			                     : return_shard(s, v, g, &members))
-				vec_push(ret, (struct new_members){g, members});
+			members_of_shard(m, shard, &members);
+			if (sv->sem.copies.n ? return_machines(s, v, shard, &members)
+			                     : return_shard(s, v, shard, &members))
+				vec_push(ret, (struct new_members){shard, members});
 			else
 				vec_free(&members);
 		}

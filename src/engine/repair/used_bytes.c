@@ -81,8 +81,9 @@ static double *sum_replicas(const struct model *m, const struct model *first, co
 		const struct service *sv = &m->services[v];
 		bool any = sv->size >= 0 || unknown;
 
-		for (uint32_t g = sv->first_shard; any && g < sv->first_shard + sv->nshards; g++)
-			add_shard(m, first, unknown, v, g, sums);
+		for (uint32_t shard = sv->first_shard; any && shard < sv->first_shard + sv->nshards;
+		     shard++)
+			add_shard(m, first, unknown, v, shard, sums);
 	}
 	return sums;
 }
@@ -113,11 +114,12 @@ double *find_unknown_sizes(const struct model *first)
 	double *sizes = sum_replicas(first, first, NULL);
 	CLEANUP(free_pointer) uint32_t *n = xcalloc(first->ndomains, sizeof(*n));
 	ARRAY_EACH(sv, first->services, first->nservices) {
-		for (uint32_t g = sv->first_shard; sv->size < 0 && g < sv->first_shard + sv->nshards; g++) {
-			const struct semantics *sem = semantics_of_roles(sv, first->shards[g].roles);
+		for (uint32_t shard = sv->first_shard;
+		     sv->size < 0 && shard < sv->first_shard + sv->nshards; shard++) {
+			const struct semantics *sem = semantics_of_roles(sv, first->shards[shard].roles);
 
-			for (uint32_t i = 0; i < shard_size(first, g); i++)
-				n[shard_places(first, g)[i]] += stores_data(sem, shard_roles(first, g)[i]);
+			for (uint32_t i = 0; i < shard_size(first, shard); i++)
+				n[shard_places(first, shard)[i]] += stores_data(sem, shard_roles(first, shard)[i]);
 		}
 	}
 	for (domain_id d = 0; d < first->ndomains; d++)

@@ -75,7 +75,7 @@ int promote_fewest(const struct vote_scope *scope, const struct criteria *criter
 	for (uint16_t taken = 0; taken <= most; taken++) {
 		if (taken)
 			promote_candidate(members, q, (uint16_t)(taken - 1));
-		if (taken >= fewest && evaluate_writes(scope, criteria, true) != ANSWER_NO)
+		if (taken >= fewest && evaluate_writes(scope, criteria, true) != AVAILABLE_NO)
 			return taken;
 	}
 	memcpy(members, saved, scope->class->n);
@@ -163,7 +163,7 @@ void remove_vacant_voters(const struct shard_class *k, uint8_t *members, const u
 		if (is_live(faults, i) || !member_info(members[i])->votes)
 			continue;
 		members[i] &= (uint8_t)~(MEMBER_NONVOTING | MEMBER_LEAVING);
-		if (counts_current_members(k->sem))
+		if (semantics_count_current_members(k->sem))
 			members[i] |= MEMBER_NONVOTING; /* it joins again when it is back */
 		else
 			set_role(&members[i], becomes[member_role(members[i])]);
@@ -197,11 +197,11 @@ bool recover_members(const struct vote_scope *scope, const struct criteria *crit
 	for (uint16_t i = 0; i < promotion_length(&candidates); i++)
 		promote_candidate(members, &candidates, i);
 	memcpy(promoted, members, k->n);
-	enum answer reads = evaluate_reads(scope, criteria, 0, true);
+	enum availability reads = evaluate_reads(scope, criteria, 0, true);
 	if (k->sem->force_keeps_data)
 		keep_data_members(k, members, criteria->faults);
 	remove_vacant_voters(k, members, criteria->faults);
-	if (evaluate_writes(scope, criteria, true) != ANSWER_NO)
+	if (evaluate_writes(scope, criteria, true) != AVAILABLE_NO)
 		return true;
 	if (evaluate_reads(scope, criteria, 0, true) >= reads)
 		memcpy(members, promoted, k->n);
@@ -213,7 +213,7 @@ void update_electorate(const struct shard_class *k, uint8_t *members, const uint
 {
 	uint32_t n = 0;
 
-	if (!counts_current_members(k->sem))
+	if (!semantics_count_current_members(k->sem))
 		return;
 	for (uint16_t i = 0; i < k->n; i++)
 		n += member_info(members[i])->votes && is_live(faults, i);

@@ -103,12 +103,13 @@ bool has_no_synced_copy(const struct eval *ev)
 
 /* ---- both ---- */
 
-enum answer reads_after_returns(const struct eval *ev, enum answer writes, enum answer reads)
+enum availability reads_after_returns(const struct eval *ev, enum availability writes,
+                                      enum availability reads)
 {
-	if (reads != ANSWER_NO && misses_writes(ev))
-		reads = serves_stale(ev->class->sem) ? ANSWER_STALE : ANSWER_NO;
-	if (reads == ANSWER_STALE && writes == ANSWER_NO && has_no_synced_copy(ev))
-		return ANSWER_NO;
+	if (reads != AVAILABLE_NO && misses_writes(ev))
+		reads = semantics_serve_stale(ev->class->sem) ? AVAILABLE_STALE : AVAILABLE_NO;
+	if (reads == AVAILABLE_STALE && writes == AVAILABLE_NO && has_no_synced_copy(ev))
+		return AVAILABLE_NO;
 	return reads;
 }
 
@@ -121,7 +122,7 @@ static void open_gap_below_rebuild(struct eval *ev)
 	const struct shard_class *k = ev->class;
 	uint32_t in_sync = 0;
 
-	if (!keeps_writes_apart(k) || ev->writes == ANSWER_NO)
+	if (!keeps_writes_apart(k) || ev->writes == AVAILABLE_NO)
 		return;
 	for (uint16_t i = 0; i < k->n; i++)
 		in_sync += (ev->members[i] & MEMBER_IN_SYNC) && member_votes_with_data(ev->members[i]);
@@ -140,7 +141,7 @@ void settle_returns(struct eval *ev)
 	for (uint32_t p = 0; p < ev->npending; p++)
 		if (ev->pending_is_safe[p])
 			close_gap(ev, p);
-	if (ev->class->sem->stale != STALE_SYNCED || ev->writes == ANSWER_NO)
+	if (ev->class->sem->stale != STALE_SYNCED || ev->writes == AVAILABLE_NO)
 		return;
 	for (uint16_t i = 0; i < ev->class->n; i++)
 		if (is_live(ev->faults_settled, i))

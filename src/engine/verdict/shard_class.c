@@ -44,13 +44,13 @@ static uint16_t number_of_domain(struct domain_numbering *seen, domain_id d)
 }
 
 /* Numbers the domains of a level in the order of a shard's replicas. Returns their number. */
-static uint16_t number_local_domains(const struct model *m, uint32_t g, unsigned level,
+static uint16_t number_local_domains(const struct model *m, uint32_t shard, unsigned level,
                                      uint16_t *local_domains)
 {
-	const domain_id *places = shard_places(m, g);
+	const domain_id *places = shard_places(m, shard);
 	struct domain_numbering seen = {.n = 0};
 
-	for (uint32_t i = 0; i < shard_size(m, g); i++) {
+	for (uint32_t i = 0; i < shard_size(m, shard); i++) {
 		const domain_id d = domain_at_level(m, places[i], level);
 
 		local_domains[i] = d == NO_DOMAIN ? NO_LOCAL_DOMAIN : number_of_domain(&seen, d);
@@ -74,16 +74,16 @@ static bool has_leaders_in(const struct service *sv, uint32_t service)
  * Returns the first member of a shard on this domain that is no replica yet, or `n`. A standby only
  * matches a standby.
  */
-static uint32_t member_that_is(const struct model *m, uint32_t g, const struct table *by_place,
+static uint32_t member_that_is(const struct model *m, uint32_t shard, const struct table *by_place,
                                const uint16_t *own_shard, domain_id place, bool standby)
 {
-	uint32_t n = shard_size(m, g), first = n;
+	uint32_t n = shard_size(m, shard), first = n;
 
 	TABLE_EACH(at, by_place, hash_mix(place)) {
 		uint32_t i = table_value(by_place, at);
 
-		if (i < first && shard_places(m, g)[i] == place && own_shard[i] == NO_LOCAL_DOMAIN &&
-		    (shard_roles(m, g)[i] == ROLE_STANDBY) == standby)
+		if (i < first && shard_places(m, shard)[i] == place && own_shard[i] == NO_LOCAL_DOMAIN &&
+		    (shard_roles(m, shard)[i] == ROLE_STANDBY) == standby)
 			first = i;
 	}
 	return first;
@@ -93,16 +93,16 @@ static uint32_t member_that_is(const struct model *m, uint32_t g, const struct t
  * Finds the replica that each member is in the services that need this one: `own_shard` numbers
  * their shards, and `position` is the one in the shard. NO_LOCAL_DOMAIN if it is none.
  */
-static void find_own_shards(const struct model *m, uint32_t service, uint32_t g,
+static void find_own_shards(const struct model *m, uint32_t service, uint32_t shard,
                             uint16_t *own_shard, uint16_t *position)
 {
 	CLEANUP(table_release) struct table by_place = {0};
-	uint32_t n = shard_size(m, g), found = 0;
+	uint32_t n = shard_size(m, shard), found = 0;
 	uint16_t next = 0;
 
 	for (uint32_t i = 0; i < n; i++) {
 		own_shard[i] = position[i] = NO_LOCAL_DOMAIN;
-		table_add(&by_place, hash_mix(shard_places(m, g)[i]), i);
+		table_add(&by_place, hash_mix(shard_places(m, shard)[i]), i);
 	}
 	ARRAY_EACH(sv, m->services, m->nservices) {
 		uint32_t end = has_leaders_in(sv, service) ? sv->first_shard + sv->nshards : 0;
@@ -111,7 +111,7 @@ static void find_own_shards(const struct model *m, uint32_t service, uint32_t g,
 			uint32_t before = found;
 
 			for (uint32_t k = 0; k < shard_size(m, h); k++) {
-				uint32_t i = member_that_is(m, g, &by_place, own_shard, shard_places(m, h)[k],
+				uint32_t i = member_that_is(m, shard, &by_place, own_shard, shard_places(m, h)[k],
 				                            shard_roles(m, h)[k] == ROLE_STANDBY);
 
 				if (i == n)
@@ -132,20 +132,20 @@ struct class_draft {
 };
 
 static void draft_class(struct class_draft *d, const struct shard_classes *ks, uint32_t service,
-                        uint32_t g)
+                        uint32_t shard)
 {
 	const struct model *m = ks->model;
 	const struct quorum_levels *sc = &ks->quorum_levels[service];
-	uint32_t n = shard_size(m, g);
+	uint32_t n = shard_size(m, shard);
 
 	memset(&d->class, 0, sizeof(d->class));
-	d->class.sem = semantics_of_roles(&m->services[service], m->shards[g].roles);
+	d->class.sem = semantics_of_roles(&m->services[service], m->shards[shard].roles);
 	d->class.service = service;
-	d->class.roleset = m->shards[g].roles;
-	d->class.roles = shard_roles(m, g);
+	d->class.roleset = m->shards[shard].roles;
+	d->class.roles = shard_roles(m, shard);
 	d->class.n = (uint16_t)n;
 	d->class.nquorum_levels = sc->n;
-	d->class.nnesting = has_nearest_standbys(d->class.sem) ? (uint8_t)m->nlevels : 0;
+	d->class.nnesting = semantics_have_nearest_standbys(d->class.sem) ? (uint8_t)m->nlevels : 0;
 	d->class.has_own_shards = d->class.sem->failover == FAILOVER_SHARD;
 	d->class.is_managed = m->services[service].regional;
 	d->class.can_freeze = false;
@@ -154,12 +154,12 @@ static void draft_class(struct class_draft *d, const struct shard_classes *ks, u
 	vec_reserve(&d->local_domains, (size_t)(sc->n + d->class.nnesting + 2u) * n + 1);
 	for (uint8_t s = 0; s < sc->n; s++)
 		d->class.nlocal_domains[s] =
-			number_local_domains(m, g, sc->level[s], d->local_domains.at + (size_t)s * n);
+			number_local_domains(m, shard, sc->level[s], d->local_domains.at + (size_t)s * n);
 	for (uint8_t s = 0; s < d->class.nnesting; s++)
-		number_local_domains(m, g, s + 1u, d->local_domains.at + (size_t)(sc->n + s) * n);
+		number_local_domains(m, shard, s + 1u, d->local_domains.at + (size_t)(sc->n + s) * n);
 	uint16_t *own_shard = d->local_domains.at + (size_t)(sc->n + d->class.nnesting) * n;
 	if (d->class.has_own_shards)
-		find_own_shards(m, service, g, own_shard, own_shard + n);
+		find_own_shards(m, service, shard, own_shard, own_shard + n);
 }
 
 /* Returns the size of `local_domains`, `nesting`, `own_shard` and `position` in bytes. */
@@ -210,18 +210,18 @@ static void find_service_classes(struct shard_classes *ks, struct table *index,
 {
 	const struct model *m = ks->model;
 	const struct service *sv = &m->services[service];
-	bool plain = ks->quorum_levels[service].n == 0 && !has_nearest_standbys(&sv->sem);
+	bool plain = ks->quorum_levels[service].n == 0 && !semantics_have_nearest_standbys(&sv->sem);
 
-	for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++) {
-		bool like_last = plain && g > sv->first_shard &&
-		                 m->shards[g].roles == m->shards[g - 1].roles;
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
+		bool like_last = plain && shard > sv->first_shard &&
+		                 m->shards[shard].roles == m->shards[shard - 1].roles;
 
 		if (like_last) {
-			ks->of_shard[g] = ks->of_shard[g - 1];
+			ks->of_shard[shard] = ks->of_shard[shard - 1];
 			continue;
 		}
-		draft_class(d, ks, service, g);
-		ks->of_shard[g] = find_class(ks, index, d);
+		draft_class(d, ks, service, shard);
+		ks->of_shard[shard] = find_class(ks, index, d);
 	}
 }
 

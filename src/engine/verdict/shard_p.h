@@ -183,8 +183,8 @@ struct vote_scope {
 };
 
 /* Returns whether the replicas in `have` (nonzero, one byte each) satisfy the expression. */
-enum answer quorum_answer(const struct vote_scope *scope, const struct expr *e,
-                          const uint8_t *have);
+enum availability quorum_availability(const struct vote_scope *scope, const struct expr *e,
+                                      const uint8_t *have);
 
 /* Returns the replicas in domains that lack the votes for a local term, as in struct outcome. */
 uint64_t quorum_unserved(const struct vote_scope *scope, const struct expr *e, const uint8_t *have);
@@ -215,7 +215,7 @@ struct scoped_margin quorum_tightest_domain(const struct vote_scope *scope, cons
  * QUORUM_UNREACHABLE if all `n` don't.
  */
 #define QUORUM_UNREACHABLE UINT32_MAX
-uint32_t quorum_answers_needed(const struct vote_scope *scope, const struct expr *e,
+uint32_t quorum_replies_needed(const struct vote_scope *scope, const struct expr *e,
                                const uint16_t *order, uint32_t n);
 
 /*
@@ -286,13 +286,13 @@ bool fills_without_quorum(const struct shard_class *k, const uint8_t *members,
  * With `allow_stale`, voters that are up count instead of in-sync replicas. That is for promotions
  * and elections that accept a stale replica. durability.c finds out which writes are lost then.
  */
-enum answer evaluate_writes(const struct vote_scope *scope, const struct criteria *criteria,
-                            bool allow_stale);
+enum availability evaluate_writes(const struct vote_scope *scope, const struct criteria *criteria,
+                                  bool allow_stale);
 /* `leader` serves reads alone in some systems while a dependency prevents an election. */
-enum answer evaluate_reads(const struct vote_scope *scope, const struct criteria *criteria,
-                           uint16_t leader, bool allow_stale);
+enum availability evaluate_reads(const struct vote_scope *scope, const struct criteria *criteria,
+                                 uint16_t leader, bool allow_stale);
 
-/* Sets `unserved_writes` and `unserved_reads` of an outcome that has its answers. */
+/* Sets `unserved_writes` and `unserved_reads` of an outcome that has its availabilities. */
 void find_unserved(const struct vote_scope *scope, const struct criteria *criteria,
                    struct outcome *o);
 

@@ -21,9 +21,9 @@ static bool satisfied(const struct eval *ev, const struct evaluated_side *side, 
 	find_votes(ev->class, side->members, live, votes);
 	for (uint16_t i = 0; i < ev->class->n; i++)
 		acks[i] = live[i] && member_acknowledges(side->members[i]);
-	return quorum_answer(&scope, &side->quorums->write, votes) != ANSWER_NO &&
+	return quorum_availability(&scope, &side->quorums->write, votes) != AVAILABLE_NO &&
 	       (side->quorums->ack_rule != ACK_EXPR ||
-	        quorum_answer(&scope, &side->quorums->ack, acks) != ANSWER_NO);
+	        quorum_availability(&scope, &side->quorums->ack, acks) != AVAILABLE_NO);
 }
 
 /* If both sides reach more replicas than this, only tries to give all of them to one side. */
@@ -168,7 +168,8 @@ static bool fallback_lasts(const struct eval *ev, const struct evaluated_side *s
 	own.quorums = quorums_of(ev->class, false);
 	struct criteria criteria = criteria_of_side(ev, &own);
 	criteria.faults = faults_then;
-	return side->quorums != own.quorums && evaluate_writes(&scope, &criteria, false) == ANSWER_NO;
+	return side->quorums != own.quorums &&
+	       evaluate_writes(&scope, &criteria, false) == AVAILABLE_NO;
 }
 
 /* Stores the configuration that a side settles in. */
@@ -176,7 +177,7 @@ static void settle_other_side(struct eval *ev, struct split_side *r,
                               const struct evaluated_side *side, uint16_t viewpoint,
                               const uint8_t *members, enum write_path means)
 {
-	bool any_copy = means == WRITES_AFTER_PROMOTION || writes_alone(ev->class->sem);
+	bool any_copy = means == WRITES_AFTER_PROMOTION || semantics_write_alone(ev->class->sem);
 	uint8_t faults_then[ev->class->n];
 
 	view_from(ev, viewpoint);
@@ -314,7 +315,7 @@ void sides_find_split(struct eval *ev)
 		r->settled.members = r->members;
 		r->accepts_writes = false;
 	}
-	if (!ev->partition || ev->class->sem->fencing == FENCING_QUORUM || ev->writes == ANSWER_NO ||
+	if (!ev->partition || ev->class->sem->fencing == FENCING_QUORUM || ev->writes == AVAILABLE_NO ||
 	    ev->viewpoint == NO_VIEWPOINT) {
 		ev->promotes_elsewhere = false;
 		return;

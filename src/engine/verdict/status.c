@@ -54,7 +54,10 @@ static bool is_like_earlier(const struct shard_state *c, uint16_t i, struct tabl
 	return is_known;
 }
 
-/* Returns what clients get after a failure. Only the answers and the unserved clients are set. */
+/*
+ * Returns what clients get after a failure. Only the availabilities and the unserved clients are
+ * set.
+ */
 static struct outcome try_failure(struct eval *trial, const struct shard_state *c,
                                   const struct quorum_levels *quorum_levels,
                                   const struct step_input *failure)
@@ -71,12 +74,13 @@ static bool keeps_clients(struct eval *trial, const struct shard_state *c,
                           const struct quorum_levels *quorum_levels, uint8_t limits,
                           const struct outcome *then)
 {
-	if (!(troubles_of(then) & TROUBLE_SOME_CLIENTS))
+	if (!(shard_flags_of(then) & SHARD_SOME_CLIENTS))
 		return true;
 	const struct outcome now = try_failure(trial, c, quorum_levels, &(struct step_input){
 		.faults = c->faults, .limits = limits, .partition = c->partition});
 
-	return !loses_clients(TARGET_WRITES, &now, then) && !loses_clients(TARGET_READS, &now, then);
+	return !outcome_loses_clients(TARGET_WRITES, &now, then) &&
+	       !outcome_loses_clients(TARGET_READS, &now, then);
 }
 
 enum spare step_spare(struct eval *trial, const struct shard_state *c,
@@ -104,7 +108,7 @@ enum spare step_spare(struct eval *trial, const struct shard_state *c,
 		then[i] = GONE_DOWN | GONE_LOST;
 		const struct outcome o = try_failure(trial, c, quorum_levels, &failure);
 
-		if (!is_running(&o))
+		if (!outcome_is_running(&o))
 			return SPARE_NONE;
 		if (spare == SPARE_FOR_ALL && !keeps_clients(trial, c, quorum_levels, limits, &o))
 			spare = SPARE_FOR_SOME;
@@ -124,7 +128,7 @@ static enum spare find_spare(const struct eval *ev, struct eval *trial)
 	const enum spare healthy = ev->before->baseline.spare;
 	struct config other_sides[MAX_OTHER_SIDES];
 
-	if (healthy == SPARE_NONE || !is_running(&ev->outcome) || ev->split)
+	if (healthy == SPARE_NONE || !outcome_is_running(&ev->outcome) || ev->split)
 		return SPARE_NONE;
 	if (is_complete(ev) && !ev->limits)
 		return healthy;
@@ -141,24 +145,24 @@ static bool is_partly_available(const struct eval *ev)
 {
 	const struct baseline *baseline = &ev->before->baseline;
 
-	return (ev->writes == ANSWER_PARTIAL && baseline->writes == ANSWER_YES) ||
-	       (ev->reads == ANSWER_PARTIAL && baseline->reads == ANSWER_YES);
+	return (ev->writes == AVAILABLE_PARTIAL && baseline->writes == AVAILABLE_YES) ||
+	       (ev->reads == AVAILABLE_PARTIAL && baseline->reads == AVAILABLE_YES);
 }
 
-static enum status status_without_writes(enum answer reads)
+static enum status status_without_writes(enum availability reads)
 {
-	if (reads == ANSWER_NO)
+	if (reads == AVAILABLE_NO)
 		return STATUS_DOWN;
-	return reads == ANSWER_STALE ? STATUS_STALE : STATUS_READ_ONLY;
+	return reads == AVAILABLE_STALE ? STATUS_STALE : STATUS_READ_ONLY;
 }
 
 static enum status status_of(const struct eval *ev)
 {
 	if (ev->split)
 		return STATUS_SPLIT;
-	if (ev->writes == ANSWER_NO)
+	if (ev->writes == AVAILABLE_NO)
 		return status_without_writes(ev->reads);
-	if (!is_yes_or_partial(ev->reads))
+	if (!availability_serves(ev->reads))
 		return STATUS_WRITE_ONLY;
 	if (is_complete(ev))
 		return is_partly_available(ev) ? STATUS_DEGRADED : STATUS_OK;

@@ -166,7 +166,8 @@ void mark_leaving_members(const struct eval *ev, const struct config *side, uint
 	const uint32_t floor = k->sem->electorate == ELECTORATE_LEAVING ? 1 : k->sem->floor;
 	uint32_t size = 0;
 
-	if (!counts_current_members(k->sem) || k->sem->electorate == ELECTORATE_SETTLED || !side->wrote)
+	if (!semantics_count_current_members(k->sem) || k->sem->electorate == ELECTORATE_SETTLED ||
+	    !side->wrote)
 		return;
 	for (uint16_t i = 0; i < k->n; i++)
 		size += member_in_electorate(members[i]);

@@ -36,7 +36,7 @@ struct config {
 /* Returns whether the next step depends on `wrote`. Others don't set it, to have fewer states. */
 static inline bool remembers_writes(const struct semantics *sem)
 {
-	return counts_current_members(sem) || sem->resume;
+	return semantics_count_current_members(sem) || sem->resume;
 }
 
 /* Whether two parts of a partition reach each other, or at least a third place that both reach. */
@@ -94,7 +94,7 @@ typedef uint16_t note_set;
 
 /* The outcome in the healthy state, which the status is compared with. */
 struct baseline {
-	uint8_t writes, reads; /* enum answer */
+	uint8_t writes, reads; /* enum availability */
 	uint8_t spare;         /* enum spare */
 };
 
@@ -248,7 +248,7 @@ struct eval {
 	struct split_side other_sides[MAX_OTHER_SIDES];
 
 	/* results */
-	enum answer writes, reads;
+	enum availability writes, reads;
 	/* losses of this step, losses that can still be undone, and the worst of all */
 	enum data_verdict step_data, pending_data, data;
 	duration rpo;
@@ -293,7 +293,7 @@ void step_evaluate_availability(struct eval *ev, const struct shard_state *befor
  */
 struct shard_state step_after(const struct eval *ev, struct config *other_sides);
 
-/* Sets the unserved clients of an outcome that has the answers of the evaluation. */
+/* Sets the unserved clients of an outcome that has the availabilities of the evaluation. */
 void step_find_unserved(const struct eval *ev, struct outcome *o);
 
 /* ---- status.c ---- */
@@ -319,7 +319,7 @@ void update_faults_real(struct eval *ev); /* computes faults_real again */
 /* Returns whether the replica was in sync at a complete outage and is not back. */
 bool is_awaited(const struct eval *ev, uint16_t i);
 /* Returns `reads`, or stale ones if only replicas that wait to start can serve any. */
-enum answer reads_with_waiting(const struct eval *ev);
+enum availability reads_with_waiting(const struct eval *ev);
 
 /* ---- step_members.c: members that a step starts or stops ---- */
 
@@ -384,7 +384,8 @@ bool misses_writes(const struct eval *ev);
 /* With `stale: synced`, returns whether no copy that is up has had a leader since its start. */
 bool has_no_synced_copy(const struct eval *ev);
 /* Returns what is left of `reads` for these two reasons. */
-enum answer reads_after_returns(const struct eval *ev, enum answer writes, enum answer reads);
+enum availability reads_after_returns(const struct eval *ev, enum availability writes,
+                                      enum availability reads);
 /* Closes gaps, and notes who has a leader now. Call it after the shard has settled. */
 void settle_returns(struct eval *ev);
 /* Returns whether the replica is up after the step, and waits for an operator. */

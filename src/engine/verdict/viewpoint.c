@@ -46,7 +46,7 @@ enum write_path can_write_from(struct eval *ev, uint16_t i, const struct evaluat
 	memcpy(members, side->members, ev->class->n);
 	view_from(ev, i);
 	struct criteria criteria = criteria_of_side(ev, side);
-	if (evaluate_writes(&scope, &criteria, false) != ANSWER_NO)
+	if (evaluate_writes(&scope, &criteria, false) != AVAILABLE_NO)
 		return WRITES_DIRECTLY;
 	return promoting && promote_standbys(&scope, &criteria, members, &q) > 0 ?
 	           WRITES_AFTER_PROMOTION :
@@ -209,7 +209,7 @@ static uint16_t best_reader(struct eval *ev, const struct evaluated_side *side, 
 {
 	struct vote_scope scope = {ev->class, ev->quorum_levels, side->members};
 	uint16_t best = NO_VIEWPOINT;
-	enum answer best_answer = ANSWER_NO;
+	enum availability best_answer = AVAILABLE_NO;
 	part_set tried = 0;
 
 	for (uint16_t k = ev->class->sem->has_leader ? 0 : 1; k <= ev->class->n; k++) {
@@ -219,11 +219,11 @@ static uint16_t best_reader(struct eval *ev, const struct evaluated_side *side, 
 			continue;
 		view_from(ev, i);
 		struct criteria criteria = criteria_of_side(ev, side);
-		enum answer answer = evaluate_reads(&scope, &criteria, side->leader, false);
-		if (best != NO_VIEWPOINT && answer >= best_answer)
+		enum availability availability = evaluate_reads(&scope, &criteria, side->leader, false);
+		if (best != NO_VIEWPOINT && availability >= best_answer)
 			continue;
 		best = i;
-		best_answer = answer;
+		best_answer = availability;
 	}
 	return best;
 }

@@ -13,7 +13,7 @@
 #include "import/reader_p.h"
 #include "yaml/quoting.h"
 
-#define MOST_BYTES 1e18 /* a placement file can't have more */
+#define MAX_BYTES 1e18 /* a placement file can't have more */
 
 /* ---- sizes in exports ---- */
 
@@ -37,7 +37,7 @@ static double parse_disk_size(struct slice text, bool binary)
 	char number[32] = "", *end;
 	size_t len = 0;
 
-	while (len < text.len && (is_digit(text.at[len]) || text.at[len] == '.'))
+	while (len < text.len && (ascii_is_digit(text.at[len]) || text.at[len] == '.'))
 		len++;
 	if (!len || len >= sizeof(number))
 		return AMOUNT_NONE;
@@ -45,7 +45,7 @@ static double parse_disk_size(struct slice text, bool binary)
 	double value = strtod(number, &end);
 	struct slice unit = slice_trim(slice_from(text, len));
 	double bytes = bytes_in_unit(unit, binary);
-	if (*end || (bytes == 0 && (unit.len || value > 0)) || value * bytes > MOST_BYTES)
+	if (*end || (bytes == 0 && (unit.len || value > 0)) || value * bytes > MAX_BYTES)
 		return AMOUNT_NONE;
 	return round(value * bytes);
 }
@@ -66,7 +66,7 @@ double read_disk_size(struct reader *r, struct slice text, bool binary)
 double read_disk_number(struct reader *r, struct slice text, unsigned unit)
 {
 	uint64_t n;
-	bool valid = slice_uint(text, &n) && (double)n * unit <= MOST_BYTES;
+	bool valid = slice_uint(text, &n) && (double)n * unit <= MAX_BYTES;
 
 	return checked_size(r, text, valid ? (double)n * unit : AMOUNT_NONE);
 }
@@ -101,7 +101,7 @@ bool disk_adds_up(struct reader *r, double capacity, double used, double availab
  */
 static void set_disk(struct found_machine *m, double capacity, double used)
 {
-	if (capacity == 0 || capacity > MOST_BYTES || used > MOST_BYTES) /* 0: the machine was down */
+	if (capacity == 0 || capacity > MAX_BYTES || used > MAX_BYTES) /* 0: the machine was down */
 		return;
 	if (capacity > 0 && (m->capacity < 0 || capacity < m->capacity))
 		m->capacity = capacity;
@@ -185,9 +185,9 @@ static void add_inner_disks(struct inventory *inv, size_t domain)
 		capacity = m->capacity < 0 ? NAN : capacity + m->capacity;
 		used = m->used < 0 ? NAN : used + m->used;
 	}
-	if (capacity > 0 && capacity <= MOST_BYTES)
+	if (capacity > 0 && capacity <= MAX_BYTES)
 		d->capacity = capacity;
-	if (capacity > 0 && used <= MOST_BYTES)
+	if (capacity > 0 && used <= MAX_BYTES)
 		d->used = used;
 }
 

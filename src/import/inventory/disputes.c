@@ -1,8 +1,8 @@
 /*
  * disputes - lets the worse evidence win if outputs contradict each other.
  *
- * Readers only report what each output says. A member whose state is disputed gets a doubt here, so
- * it counts as down when others are drained, and as up when it is the one to drain.
+ * Readers only report what each output says. A member whose state is disputed gets an unknown here,
+ * so it counts as down when others are drained, and as up when it is the one to drain.
  */
 #include <string.h>
 
@@ -11,17 +11,18 @@
 #include "import/reader_p.h"
 
 /* Turns "down" into "probably down". */
-static void doubt_machine_down(struct inventory *inv, uint32_t machine, struct found_doubt doubt)
+static void suspect_machine_down(struct inventory *inv, uint32_t machine,
+                                 struct found_unknown unknown)
 {
 	struct found_machine *m = &inv->machines.at[machine];
 
-	VEC_EACH(earlier, &inv->doubts) /* which "down" had settled */
-		if (earlier->form->reading == READING_STATE)
+	VEC_EACH(earlier, &inv->unknowns) /* which "down" had settled */
+		if (earlier->form->interpretation == INTERPRET_STATE)
 			VEC_KEEP(other, &earlier->machines, *other != machine);
-	doubt.pos = m->pos;
-	struct found_doubt *d = add_doubt(inv, doubt);
+	unknown.pos = m->pos;
+	struct found_unknown *u = add_unknown(inv, unknown);
 
-	vec_push(&d->machines, machine);
+	vec_push(&u->machines, machine);
 	m->flags = (m->flags | FOUND_SUSPECT) & ~(uint32_t)(FOUND_UP | FOUND_DOWN);
 	m->up_for = 0;
 }
@@ -33,10 +34,10 @@ static bool is_placed(const struct found_machine *m)
 
 /* ---- up in one output, and down in another ---- */
 
-static void doubt_disputed_states(struct inventory *inv)
+static void suspect_disputed_states(struct inventory *inv)
 {
-	static const struct doubt_form disputed = {
-		.id = "disputed", .reading = READING_STATE, .starts_down = true,
+	static const struct unknown_form disputed = {
+		.id = "disputed", .interpretation = INTERPRET_STATE, .starts_down = true,
 		.text = MSG_STATE_DISPUTED,
 		.fix = "export the cluster again, and use only the new outputs",
 	};
@@ -45,7 +46,7 @@ static void doubt_disputed_states(struct inventory *inv)
 		const struct found_machine *m = &inv->machines.at[i];
 
 		if (is_placed(m) && (m->flags & FOUND_DOWN) && m->up_for)
-			doubt_machine_down(inv, i, (struct found_doubt){.form = &disputed});
+			suspect_machine_down(inv, i, (struct found_unknown){.form = &disputed});
 	}
 }
 
@@ -57,10 +58,10 @@ static bool *find_voters(struct inventory *inv, const struct kind *kind)
 	bool *votes = xcalloc(inv->machines.len + 1, sizeof(*votes));
 
 	gather_replicas(inv);
-	for (size_t g = 0; g < inv->shards.len; g++) {
-		if (inv->work->service_kinds.at[inv->shards.at[g].service] != kind)
+	for (size_t shard = 0; shard < inv->shards.len; shard++) {
+		if (inv->work->service_kinds.at[inv->shards.at[shard].service] != kind)
 			continue;
-		for (uint32_t i = inv->shards.at[g].first; i < end_of_replicas(inv, g); i++)
+		for (uint32_t i = inv->shards.at[shard].first; i < end_of_replicas(inv, shard); i++)
 			votes[inv->replicas.at[i].machine] |= role_info[inv->replicas.at[i].role].votes;
 	}
 	return votes;
@@ -76,14 +77,14 @@ static bool lists_hosts(const struct inventory *inv, const struct kind *kind)
 }
 
 /* Members that are cut off see all others as down, while those can be the working majority. */
-static void doubt_view_of_minority(struct inventory *inv, const struct read_output *o)
+static void suspect_view_of_minority(struct inventory *inv, const struct read_output *o)
 {
-	static const struct doubt_form minority = {
-		.id = "minority", .reading = READING_STATE, .starts_down = true, .message = "",
+	static const struct unknown_form minority = {
+		.id = "minority", .interpretation = INTERPRET_STATE, .starts_down = true, .message = "",
 		.text = "only members without a majority say that {machines} [is|are] down",
 		.fix = "ask another member, or check whether these run",
 	}, other_side = {
-		.id = "other-side", .reading = READING_MORE, .message = "",
+		.id = "other-side", .interpretation = INTERPRET_MORE, .message = "",
 		.text = "{machines} may be the majority that still works",
 		.fix = "ask one of them",
 	};
@@ -103,28 +104,28 @@ static void doubt_view_of_minority(struct inventory *inv, const struct read_outp
 	for (uint32_t i = 0; i < inv->machines.len; i++) {
 		if (!votes[i] || !(inv->machines.at[i].flags & FOUND_DOWN))
 			continue;
-		doubt_machine_down(inv, i, (struct found_doubt){.form = &minority, .kind = o->kind});
+		suspect_machine_down(inv, i, (struct found_unknown){.form = &minority, .kind = o->kind});
 		if (2 * down == voters)
 			continue;
-		struct found_doubt *d =
-			add_doubt(inv, (struct found_doubt){.form = &other_side, .kind = o->kind});
+		struct found_unknown *u =
+			add_unknown(inv, (struct found_unknown){.form = &other_side, .kind = o->kind});
 
-		vec_push(&d->machines, i);
+		vec_push(&u->machines, i);
 	}
 }
 
-void doubt_disputes(struct inventory *inv)
+void suspect_disputes(struct inventory *inv)
 {
 	uint32_t done = 0;
 
-	doubt_disputed_states(inv);
+	suspect_disputed_states(inv);
 	VEC_EACH(o, &inv->work->sources) {
 		if (o->topology || (done & o->kind_bit))
 			continue;
 		done |= o->kind_bit;
 		if (!has_own_tables(o->kind) && !lists_hosts(inv, o->kind) &&
 		    !text_of_kind(o->kind->name, "agreed_states", NULL))
-			doubt_view_of_minority(inv, o);
+			suspect_view_of_minority(inv, o);
 	}
 }
 

@@ -47,7 +47,7 @@ bool is_valid_name(const char *name)
 
 	while (open && !begins_range(open))
 		open = strchr(open + 1, '(');
-	return *name && !open && !name_fault(name, strlen(name));
+	return *name && !open && !text_name_fault(name, strlen(name));
 }
 
 const char *make_valid_name(struct inventory *inv, const char *name, struct src_pos pos)
@@ -62,7 +62,7 @@ const char *make_valid_name(struct inventory *inv, const char *name, struct src_
 	for (size_t at = 0, n; at < len; at += n) {
 		n = utf8_next(name + at, len - at, &cp);
 		char other = begins_range(name + at) ? '[' : name[at] == '/' ? ':' :
-		             name_fault(name + at, n) ? '?' : '\0';
+		             text_name_fault(name + at, n) ? '?' : '\0';
 		if (other)
 			sb_addc(&clean, other);
 		else
@@ -316,7 +316,7 @@ static int by_path(const void *a, const void *b, void *context)
 	for (size_t i = 0; i < p->nlevels && !order; i++) {
 		const char *x = location_path(p, m)[i], *y = location_path(p, n)[i],
 		           *level = p->inv->levels.at[i].name;
-		order = is_unknown_name(x, level) - is_unknown_name(y, level); /* these come last */
+		order = name_is_unknown(x, level) - name_is_unknown(y, level); /* these come last */
 		order = order ? order : natural_order(x, y);
 	}
 	if (!order)

@@ -45,8 +45,8 @@ static uint32_t find_failed_machine(struct reader *r)
 /* adds a replica to unavailable shards that have none, on a machine that was down */
 static void add_lost_replicas(struct inventory *inv)
 {
-	static const struct doubt_form lost_shard = {
-		.id = "lost", .reading = READING_NONE, .code = NOTE_GUESSED,
+	static const struct unknown_form lost_shard = {
+		.id = "lost", .interpretation = INTERPRET_NONE, .code = NOTE_GUESSED,
 		.text = "[shard has|shards have] no replica left, and no export says where the last one was",
 		.message = MSG_NO_REPLICA_LEFT,
 	};
@@ -55,14 +55,17 @@ static void add_lost_replicas(struct inventory *inv)
 	CLEANUP(vec_release) VEC(uint32_t) lost = {0};
 
 	gather_replicas(inv);
-	for (uint32_t g = 0; g < inv->shards.len; g++)
-		if (inv->shards.at[g].enough && inv->shards.at[g].first == end_of_replicas(inv, g))
-			vec_push(&lost, g);
+	for (uint32_t shard_id = 0; shard_id < inv->shards.len; shard_id++)
+		if (inv->shards.at[shard_id].enough &&
+		    inv->shards.at[shard_id].first == end_of_replicas(inv, shard_id))
+			vec_push(&lost, shard_id);
 	VEC_EACH(shard, &lost) {
-		const struct found_shard *g = &inv->shards.at[*shard];
+		const struct found_shard *shard_id = &inv->shards.at[*shard];
 		struct reader r = {
-			.inv = inv, .kind = inv->work->service_kinds.at[g->service], .source = g->source,
-			.locator = inv->work->sources.at[g->source].locator,
+			.inv = inv,
+			.kind = inv->work->service_kinds.at[shard_id->service],
+			.source = shard_id->source,
+			.locator = inv->work->sources.at[shard_id->source].locator,
 		};
 		machine = r.kind == kind ? machine : find_failed_machine(&r);
 		kind = r.kind;
@@ -70,7 +73,8 @@ static void add_lost_replicas(struct inventory *inv)
 			machine = inv_machine(&r, slice_of(UNASSIGNED_NAME), (struct slice){0});
 			inv_set_flags(&r, machine, FOUND_DOWN | FOUND_UNASSIGNED);
 		}
-		inv_doubt_machine(&r, (struct slice){g->at, g->len}, &lost_shard, machine);
+		inv_unknown_add_machine(&r, (struct slice){shard_id->at, shard_id->len}, &lost_shard,
+		                        machine);
 		inv_add_replica(&r, *shard, machine, ROLE_VOTER, 0);
 	}
 }
@@ -85,8 +89,8 @@ static bool is_replica_down(const struct inventory *inv, const struct found_repl
 /* Turns lagging replicas into learners, unless a shard would have no voters left. */
 static void turn_lagging_into_learners(struct inventory *inv)
 {
-	for (size_t g = 0; g + 1 < inv->shards.len; g++) {
-		size_t first = inv->shards.at[g].first, end = first + inv->shards.at[g].nreplicas;
+	for (size_t shard = 0; shard + 1 < inv->shards.len; shard++) {
+		size_t first = inv->shards.at[shard].first, end = first + inv->shards.at[shard].nreplicas;
 		size_t current = 0;
 		for (size_t i = first; i < end; i++)
 			current += inv->replicas.at[i].role == ROLE_VOTER && !inv->replicas.at[i].lagging;
@@ -100,14 +104,14 @@ static void turn_lagging_into_learners(struct inventory *inv)
  * Returns the number of voters of a shard that were up and in sync, and the number of all in
  * *ret_votes.
  */
-static unsigned count_found_votes(const struct inventory *inv, const struct found_shard *g,
+static unsigned count_found_votes(const struct inventory *inv, const struct found_shard *shard,
                                   unsigned *ret_votes)
 {
-	const struct found_replica *replicas = inv->replicas.at + g->first;
+	const struct found_replica *replicas = inv->replicas.at + shard->first;
 	unsigned up = 0;
 
 	*ret_votes = 0;
-	for (uint32_t i = 0; i < g->nreplicas; i++) {
+	for (uint32_t i = 0; i < shard->nreplicas; i++) {
 		bool votes = role_info[replicas[i].role].votes;
 		*ret_votes += votes;
 		up += votes && !replicas[i].lagging && !replicas[i].missing &&
@@ -120,18 +124,18 @@ static unsigned count_found_votes(const struct inventory *inv, const struct foun
  * Some members vote before they are in sync. They count if a shard that worked needs them for its
  * majority. After one more failure, it has none.
  */
-static void count_needed_voters(struct inventory *inv, const struct found_shard *g)
+static void count_needed_voters(struct inventory *inv, const struct found_shard *shard)
 {
-	struct found_replica *replicas = inv->replicas.at + g->first;
-	unsigned votes, up = count_found_votes(inv, g, &votes);
+	struct found_replica *replicas = inv->replicas.at + shard->first;
+	unsigned votes, up = count_found_votes(inv, shard, &votes);
 
-	for (uint32_t i = 0; i < g->nreplicas && up <= votes / 2; i++) {
+	for (uint32_t i = 0; i < shard->nreplicas && up <= votes / 2; i++) {
 		if (!replicas[i].lagging || replicas[i].stalls || !role_info[replicas[i].role].votes ||
 		    is_replica_down(inv, &replicas[i]))
 			continue;
 		replicas[i].lagging = false;
 		up++;
-		count_shard_note(inv, g, NOTE_GUESSED,
+		count_shard_note(inv, shard, NOTE_GUESSED,
 		                 "[replica was|replicas were] not in sync yet, but [its shard needs it|their shards need them] for a majority, so [it counts|they count] as in sync");
 	}
 }
@@ -141,16 +145,16 @@ static void count_needed_voters(struct inventory *inv, const struct found_shard 
  * that was down matters only in a shard that was unavailable: with it alone, the shard would lack
  * recent writes.
  */
-static bool find_stopped_replicas(struct inventory *inv, const struct found_shard *g, bool all)
+static bool find_stopped_replicas(struct inventory *inv, const struct found_shard *shard, bool all)
 {
-	struct found_replica *replicas = inv->replicas.at + g->first;
+	struct found_replica *replicas = inv->replicas.at + shard->first;
 	bool any = false;
 
-	for (uint32_t i = 0; i < g->nreplicas; i++) {
+	for (uint32_t i = 0; i < shard->nreplicas; i++) {
 		replicas[i].stopped =
 			all || (replicas[i].missing && !is_replica_down(inv, &replicas[i])) ||
 			(replicas[i].lagging && replicas[i].role != ROLE_LEARNER &&
-		            (g->enough || !is_replica_down(inv, &replicas[i])));
+		            (shard->enough || !is_replica_down(inv, &replicas[i])));
 		any |= replicas[i].stopped;
 	}
 	return any;
@@ -169,15 +173,16 @@ static void list_stops(struct inventory *inv)
 	CLEANUP(vec_release) VEC(struct stoppable_replica) all = {0};
 
 	vec_reserve(&all, inv->replicas.len + 1);
-	for (uint32_t g = 0; g + 1 < inv->shards.len; g++)
-		for (uint32_t i = 0; i < inv->shards.at[g].nreplicas; i++) {
-			const struct found_replica *replica = &inv->replicas.at[inv->shards.at[g].first + i];
+	for (uint32_t shard = 0; shard + 1 < inv->shards.len; shard++)
+		for (uint32_t i = 0; i < inv->shards.at[shard].nreplicas; i++) {
+			const struct found_replica *replica =
+				&inv->replicas.at[inv->shards.at[shard].first + i];
 			vec_push(&all, (struct stoppable_replica){
-				inv->shards.at[g].service, g, inv->machines.at[replica->machine].domain,
+				inv->shards.at[shard].service, shard, inv->machines.at[replica->machine].domain,
 				inventory_stop_effect(inv, replica),
 			});
 		}
-	find_stops(all.at, all.len, (uint32_t)inv->domains.len, &inv->stops);
+	stops_find(all.at, all.len, (uint32_t)inv->domains.len, &inv->stops);
 }
 
 /* ---- notes about outages ---- */
@@ -222,21 +227,22 @@ static void report_outages(struct inventory *inv)
 	bool any = false;
 
 	for (size_t i = 0; i + 1 < inv->shards.len; i++) {
-		const struct found_shard *g = &inv->shards.at[i];
-		if (!g->enough && inv->work->service_kinds.at[g->service]->lagging_votes)
-			count_needed_voters(inv, g);
+		const struct found_shard *shard = &inv->shards.at[i];
+		if (!shard->enough && inv->work->service_kinds.at[shard->service]->lagging_votes)
+			count_needed_voters(inv, shard);
 	}
 	VEC_EACH(replica, &inv->replicas)
 		lagging += replica->lagging && !is_replica_down(inv, replica);
 	if (inv->options.as_of_now)
 		turn_lagging_into_learners(inv);
 	for (size_t i = 0; i + 1 < inv->shards.len; i++) {
-		const struct found_shard *g = &inv->shards.at[i];
+		const struct found_shard *shard = &inv->shards.at[i];
 		/* it was unavailable although enough of its replicas were up and in sync */
-		unsigned votes, up = count_found_votes(inv, g, &votes);
-		bool all = g->enough && up >= (g->enough == MAJORITY ? votes / 2 + 1 : g->enough);
-		any |= find_stopped_replicas(inv, g, all);
-		first = all && !first ? g : first;
+		unsigned votes, up = count_found_votes(inv, shard, &votes);
+		bool all = shard->enough &&
+		           up >= (shard->enough == MAJORITY ? votes / 2 + 1 : shard->enough);
+		any |= find_stopped_replicas(inv, shard, all);
+		first = all && !first ? shard : first;
 		unavailable += all;
 	}
 	if (any)
@@ -468,7 +474,7 @@ static void find_needed_store(struct inventory *inv, const struct needed_store *
 	}
 	if (mode)
 		add_needs(inv, store->kind, found, mode);
-	else /* the loader raises the doubt, from what the system assumes */
+	else /* the loader raises the unknown, from what the system assumes */
 		diag_add(inv->diags, NOTE_SKIPPED, SEVERITY_NOTE, store->pos, MSG_CONSENSUS_STORE_MISSING);
 }
 
@@ -510,10 +516,10 @@ static void report_all_notes(struct inventory *inv)
 	if (!inv->options.in_file) /* otherwise, other exports of the file can have them */
 		inventory_report_unknown_states(inv, &(const struct inventory *){inv}, 1, inv->diags);
 	report_outages(inv);
-	doubt_unknown_states(inv);
-	doubt_gaps(inv);
-	doubt_members_of_one_host(inv);
-	finish_doubts(inv);
+	suspect_unknown_states(inv);
+	suspect_gaps(inv);
+	suspect_members_of_one_host(inv);
+	finish_unknowns(inv);
 }
 
 bool inventory_finish(struct inventory *inv)
@@ -530,7 +536,7 @@ bool inventory_finish(struct inventory *inv)
 	mark_named_servers(inv);
 	if (inv->diags->errors)
 		return false;
-	apply_own_answers(inv);
+	apply_member_replies(inv);
 	compare_positions(inv);
 	if (inv->options.in_memory) { /* these only hold for the moment */
 		keep_unnoticed_votes(inv);
@@ -544,7 +550,7 @@ bool inventory_finish(struct inventory *inv)
 	merge_spellings(inv);
 	turn_racks_into_zones(inv);
 	match_machines(inv);
-	doubt_disputes(inv);
+	suspect_disputes(inv);
 	choose_levels(inv);
 	if (!build_domains(inv))
 		return false;

@@ -1,4 +1,4 @@
-/* finish_unknowns - gives doubts their machines, IDs and texts, and reports them as findings */
+/* finish_unknowns - gives unknowns their machines, IDs and texts, and reports them as findings */
 #include <inttypes.h>
 #include <string.h>
 
@@ -48,18 +48,18 @@ static void mark_machines_of_kind(const struct inventory *inv, const struct kind
 }
 
 /*
- * Adds the machines that can have unseen shards of the doubt's kind: all, except for members of
+ * Adds the machines that can have unseen shards of the unknown's kind: all, except for members of
  * other systems on other hosts. Adds none if that excludes none.
  */
-static void add_machines_of_kind(const struct inventory *inv, struct found_doubt *d)
+static void add_machines_of_kind(const struct inventory *inv, struct found_unknown *u)
 {
 	CLEANUP(free_pointer) bool *own = xcalloc(inv->machines.len + 1, sizeof(*own));
 	uint32_t kind_bit = 0, with_members = 0;
 	bool excludes = false;
 
-	mark_machines_of_kind(inv, d->kind, own);
+	mark_machines_of_kind(inv, u->kind, own);
 	VEC_EACH(o, &inv->work->sources)
-		kind_bit |= o->kind == d->kind ? o->kind_bit : 0;
+		kind_bit |= o->kind == u->kind ? o->kind_bit : 0;
 	for (uint32_t i = 0; i < inv->machines.len; i++) {
 		const struct found_machine *m = &inv->machines.at[i];
 
@@ -67,48 +67,48 @@ static void add_machines_of_kind(const struct inventory *inv, struct found_doubt
 			continue;
 		with_members |= m->member_of;
 		if (own[i] || !m->member_of)
-			vec_push(&d->machines, i);
+			vec_push(&u->machines, i);
 		else
 			excludes = true;
 	}
 	/* a kind without members only has locations, and these are about all machines */
 	if (!excludes || !(with_members & kind_bit))
-		vec_clear(&d->machines);
+		vec_clear(&u->machines);
 }
 
-static void finish_machines(struct inventory *inv, struct found_doubt *d)
+static void finish_machines(struct inventory *inv, struct found_unknown *u)
 {
 	size_t kept = 0;
 
-	VEC_KEEP(i, &d->machines, inv->machines.at[*i].domain != NOTHING);
-	if (d->form->reading == READING_MORE && !d->machines.len && d->kind)
-		add_machines_of_kind(inv, d);
-	vec_sort_with(&d->machines, compare_domains, inv);
-	VEC_EACH(i, &d->machines)
-		if (!kept || d->spare || compare_domains(i, &d->machines.at[kept - 1], inv))
-			d->machines.at[kept++] = *i;
-	d->machines.len = kept;
+	VEC_KEEP(i, &u->machines, inv->machines.at[*i].domain != NOTHING);
+	if (u->form->interpretation == INTERPRET_MORE && !u->machines.len && u->kind)
+		add_machines_of_kind(inv, u);
+	vec_sort_with(&u->machines, compare_domains, inv);
+	VEC_EACH(i, &u->machines)
+		if (!kept || u->spare || compare_domains(i, &u->machines.at[kept - 1], inv))
+			u->machines.at[kept++] = *i;
+	u->machines.len = kept;
 }
 
 /* Replaces services by those that they were merged into, in the order of the placement. */
-static void finish_doubted_services(const struct inventory *inv, struct found_doubt *d)
+static void finish_uncertain_services(const struct inventory *inv, struct found_unknown *u)
 {
-	if (!d->services.len)
+	if (!u->services.len)
 		return;
-	CLEANUP(free_pointer) bool *doubted = xcalloc(inv->services.len, sizeof(*doubted));
+	CLEANUP(free_pointer) bool *uncertain = xcalloc(inv->services.len, sizeof(*uncertain));
 
-	VEC_EACH(service, &d->services)
-		doubted[inv->services.at[*service].target] = true;
-	vec_clear(&d->services);
+	VEC_EACH(service, &u->services)
+		uncertain[inv->services.at[*service].target] = true;
+	vec_clear(&u->services);
 	VEC_EACH(service, &inv->service_order)
-		if (doubted[*service])
-			vec_push(&d->services, *service);
-	if (!d->services.len) /* they aren't imported */
-		d->n = 0;
-	else if (d->restarts)
-		d->restarts = inv->services.at[*d->services.at].name;
-	if (d->form->reading == READING_MORE)
-		vec_clear(&d->services);
+		if (uncertain[*service])
+			vec_push(&u->services, *service);
+	if (!u->services.len) /* they aren't imported */
+		u->n = 0;
+	else if (u->restarts)
+		u->restarts = inv->services.at[*u->services.at].name;
+	if (u->form->interpretation == INTERPRET_MORE)
+		vec_clear(&u->services);
 }
 
 /* ---- texts ---- */
@@ -119,30 +119,30 @@ static const char *machine_name(const struct inventory *inv, uint32_t machine)
 }
 
 static void add_machine_names(struct strbuf *sb, const struct inventory *inv,
-                              const struct found_doubt *d)
+                              const struct found_unknown *u)
 {
 	const char *names[MAX_NAMED];
-	size_t n = d->machines.len < MAX_NAMED ? d->machines.len : MAX_NAMED;
+	size_t n = u->machines.len < MAX_NAMED ? u->machines.len : MAX_NAMED;
 
 	for (size_t i = 0; i < n; i++)
-		names[i] = machine_name(inv, d->machines.at[i]);
-	sb_add_names(sb, names, n, d->machines.len);
+		names[i] = machine_name(inv, u->machines.at[i]);
+	sb_add_names(sb, names, n, u->machines.len);
 }
 
 /* Adds the value of a placeholder such as "{file}". Returns its length, or 0 for other text. */
 static size_t add_placeholder(struct strbuf *sb, const struct inventory *inv,
-                              const struct found_doubt *d, struct slice rest)
+                              const struct found_unknown *u, struct slice rest)
 {
 	const char *value = NULL;
 
 	if (slice_begins(rest, "{machines}"))
-		add_machine_names(sb, inv, d);
+		add_machine_names(sb, inv, u);
 	else if (slice_begins(rest, "{file}"))
-		value = d->file ? path_file_name(d->file) : "the output";
+		value = u->file ? path_file_name(u->file) : "the output";
 	else if (slice_begins(rest, "{title}"))
-		value = d->kind ? title_of_kind(d->kind, d->relative) : NULL;
+		value = u->kind ? title_of_kind(u->kind, u->relative) : NULL;
 	else if (slice_begins(rest, "{detail}"))
-		value = d->detail;
+		value = u->detail;
 	else
 		return 0;
 	if (value)
@@ -166,14 +166,15 @@ static void add_counted_text(struct strbuf *sb, const char *text, uint64_t n)
 	}
 }
 
-static const char *filled_text(struct inventory *inv, const struct found_doubt *d, const char *text)
+static const char *filled_text(struct inventory *inv, const struct found_unknown *u,
+                               const char *text)
 {
 	CLEANUP(sb_release) struct strbuf counted = {0};
 	struct strbuf filled = {0};
 
-	add_counted_text(&counted, text, strstr(text, "{machines}") ? d->machines.len : d->n);
+	add_counted_text(&counted, text, strstr(text, "{machines}") ? u->machines.len : u->n);
 	for (struct slice rest = slice_of(sb_text(&counted)); rest.len;) {
-		size_t len = add_placeholder(&filled, inv, d, rest);
+		size_t len = add_placeholder(&filled, inv, u, rest);
 
 		if (!len)
 			sb_addc(&filled, *rest.at);
@@ -186,22 +187,22 @@ static const char *filled_text(struct inventory *inv, const struct found_doubt *
 
 static bool is_id_taken(const struct inventory *inv, const char *id)
 {
-	VEC_EACH(d, &inv->doubts)
-		if (d->id && !strcmp(d->id, id))
+	VEC_EACH(u, &inv->unknowns)
+		if (u->id && !strcmp(u->id, id))
 			return true;
 	return false;
 }
 
 /* Returns "state-n3" for the state of one machine, or else an ID such as "netbox-pages". */
-static const char *choose_id(struct inventory *inv, const struct found_doubt *d)
+static const char *choose_id(struct inventory *inv, const struct found_unknown *u)
 {
-	bool is_one = d->form->reading == READING_STATE && d->machines.len == 1;
+	bool is_one = u->form->interpretation == INTERPRET_STATE && u->machines.len == 1;
 	char *own = arena_printf(&inv->arena, "%s-%s",
-	                         is_one ? "state" : d->kind ? d->kind->name : "exports",
-	                         is_one ? machine_name(inv, *d->machines.at) : d->form->id);
+	                         is_one ? "state" : u->kind ? u->kind->name : "exports",
+	                         is_one ? machine_name(inv, *u->machines.at) : u->form->id);
 
 	for (char *c = own; *c; c++)
-		if (!is_letter(*c) && !is_digit(*c) && !strchr("._@", *c))
+		if (!ascii_is_letter(*c) && !ascii_is_digit(*c) && !strchr("._@", *c))
 			*c = '-';
 	const char *id = own;
 
@@ -212,78 +213,79 @@ static const char *choose_id(struct inventory *inv, const struct found_doubt *d)
 
 /* ---- findings ---- */
 
-static const char *code_of(const struct doubt_form *form)
+static const char *code_of(const struct unknown_form *form)
 {
 	if (form->code)
 		return form->code;
-	if (form->reading == READING_NONE)
+	if (form->interpretation == INTERPRET_NONE)
 		return NOTE_SKIPPED;
-	return form->reading == READING_VALUE || form->starts_down ? NOTE_GUESSED : NOTE_INCOMPLETE;
+	return form->interpretation == INTERPRET_VALUE || form->starts_down ? NOTE_GUESSED :
+	                                                                      NOTE_INCOMPLETE;
 }
 
-static struct diag *report_doubt_text(struct inventory *inv, const struct found_doubt *d,
+static struct diag *report_unknown_text(struct inventory *inv, const struct found_unknown *u,
                                 const char *code, const char *message)
 {
-	const char *now = filled_text(inv, d, message),
-			   *released = filled_text(inv, d, message_identity(message));
+	const char *now = filled_text(inv, u, message),
+			   *released = filled_text(inv, u, message_identity(message));
 	enum severity severity = !strcmp(code, NOTE_INCOMPLETE) ? SEVERITY_WARNING : SEVERITY_NOTE;
-	struct diag *finding = diag_add(inv->diags, code, severity, d->pos, "%s", now);
+	struct diag *finding = diag_add(inv->diags, code, severity, u->pos, "%s", now);
 
 	if (strcmp(now, released) != 0)
 		diag_identity(inv->diags, finding, "%s", released);
 	return finding;
 }
 
-static void report_doubt(struct inventory *inv, const struct found_doubt *d)
+static void report_unknown(struct inventory *inv, const struct found_unknown *u)
 {
-	const struct doubt_form *form = d->form;
+	const struct unknown_form *form = u->form;
 
 	if (form->message && !*form->message)
 		return;
 	struct diag *finding =
-		report_doubt_text(inv, d, code_of(form), form->message ? form->message : form->text);
+		report_unknown_text(inv, u, code_of(form), form->message ? form->message : form->text);
 
 	if (form->message) /* it has its own advice */
 		return;
-	if (d->run)
-		diag_hint(inv->diags, finding, "add the output of: %s", d->run);
-	else if (d->fix)
-		diag_hint(inv->diags, finding, "%s", d->fix);
+	if (u->run)
+		diag_hint(inv->diags, finding, "add the output of: %s", u->run);
+	else if (u->fix)
+		diag_hint(inv->diags, finding, "%s", u->fix);
 }
 
-static void report_doubts_and_notes(struct inventory *inv)
+static void report_unknowns_and_notes(struct inventory *inv)
 {
 	size_t next = 0;
 
 	VEC_EACH(note, &inv->work->notes) {
-		while (next < inv->doubts.len && inv->doubts.at[next].order < note->order)
-			report_doubt(inv, &inv->doubts.at[next++]);
-		report_doubt_text(inv, &(struct found_doubt){.pos = note->pos, .n = note->n}, NOTE_GUESSED,
-		            note->text);
+		while (next < inv->unknowns.len && inv->unknowns.at[next].order < note->order)
+			report_unknown(inv, &inv->unknowns.at[next++]);
+		report_unknown_text(inv, &(struct found_unknown){.pos = note->pos, .n = note->n},
+		                    NOTE_GUESSED, note->text);
 	}
-	while (next < inv->doubts.len)
-		report_doubt(inv, &inv->doubts.at[next++]);
+	while (next < inv->unknowns.len)
+		report_unknown(inv, &inv->unknowns.at[next++]);
 }
 
-static void word_doubt(struct inventory *inv, struct found_doubt *d)
+static void word_unknown(struct inventory *inv, struct found_unknown *u)
 {
-	d->id = choose_id(inv, d);
-	d->text = filled_text(inv, d, d->form->text);
-	d->fix = d->form->fix;
-	if (!d->run)
-		d->run = d->form->run;
-	if (!d->run && !d->fix && d->form->reading == READING_STATE && d->kind)
-		d->run = text_of_kind(d->kind->name, "states", NULL);
+	u->id = choose_id(inv, u);
+	u->text = filled_text(inv, u, u->form->text);
+	u->fix = u->form->fix;
+	if (!u->run)
+		u->run = u->form->run;
+	if (!u->run && !u->fix && u->form->interpretation == INTERPRET_STATE && u->kind)
+		u->run = text_of_kind(u->kind->name, "states", NULL);
 }
 
-void finish_doubts(struct inventory *inv)
+void finish_unknowns(struct inventory *inv)
 {
-	VEC_EACH(d, &inv->doubts) {
-		finish_machines(inv, d);
-		finish_doubted_services(inv, d);
+	VEC_EACH(u, &inv->unknowns) {
+		finish_machines(inv, u);
+		finish_uncertain_services(inv, u);
 	}
-	REMOVE_DOUBTS(d, inv, !d->n);
-	VEC_EACH(d, &inv->doubts)
-		word_doubt(inv, d);
-	report_doubts_and_notes(inv);
+	REMOVE_UNKNOWNS(u, inv, !u->n);
+	VEC_EACH(u, &inv->unknowns)
+		word_unknown(inv, u);
+	report_unknowns_and_notes(inv);
 }

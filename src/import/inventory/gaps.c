@@ -1,5 +1,5 @@
 /*
- * gaps - raises a doubt for each sign that exports are incomplete: a list is shorter than its
+ * gaps - raises an unknown for each sign that exports are incomplete: a list is shorter than its
  * count, a field or an output is missing, a command failed, two lists of all members differ, or
  * a member is in no shard.
  */
@@ -23,34 +23,34 @@ static const char *command_of(const struct kind *kind, const struct export_shape
 void inv_check_count(struct reader *r, struct slice where, const char *what, uint64_t declared,
                      uint64_t listed)
 {
-	static const struct doubt_form short_list = {
-		.id = "count", .reading = READING_MORE, .text = MSG_EXPORT_FILTERED,
+	static const struct unknown_form short_list = {
+		.id = "count", .interpretation = INTERPRET_MORE, .text = MSG_EXPORT_FILTERED,
 		.fix = "export the whole list again",
 	};
 
 	if (listed >= declared)
 		return;
-	struct found_doubt *d = inv_doubt(r, where, &short_list);
+	struct found_unknown *u = inv_add_unknown(r, where, &short_list);
 
-	if (!d->detail)
-		d->detail = inv_printf(r, "%" PRIu64 " of %" PRIu64 " %s", listed, declared, what).at;
+	if (!u->detail)
+		u->detail = inv_printf(r, "%" PRIu64 " of %" PRIu64 " %s", listed, declared, what).at;
 }
 
-static struct paged_list *find_paged_list(struct reader *r, const struct doubt_form *form)
+static struct paged_list *find_paged_list(struct reader *r, const struct unknown_form *form)
 {
 	struct inventory_work *w = r->inv->work;
 
 	VEC_EACH(list, &w->paged_lists)
-		if (list->doubt.form == form)
+		if (list->unknown.form == form)
 			return list;
 	vec_push(&w->paged_lists, (struct paged_list){
-		.doubt = {.form = form, .kind = r->kind, .file = r->file,
-		          .pos = locate_text(&r->locator, r->text)},
+		.unknown = {.form = form, .kind = r->kind, .file = r->file,
+		            .pos = locate_text(&r->locator, r->text)},
 	});
 	return &w->paged_lists.at[w->paged_lists.len - 1];
 }
 
-void inv_add_page(struct reader *r, const struct doubt_form *form, struct list_page page)
+void inv_add_page(struct reader *r, const struct unknown_form *form, struct list_page page)
 {
 	struct table *seen = &r->inv->work->page_index;
 
@@ -70,31 +70,31 @@ void inv_add_page(struct reader *r, const struct doubt_form *form, struct list_p
 	list->ends |= !page.continues;
 }
 
-static void doubt_missing_pages(struct inventory *inv)
+static void suspect_missing_pages(struct inventory *inv)
 {
 	VEC_EACH(list, &inv->work->paged_lists)
 		if (list->rows < list->total || (list->continues && !list->ends))
-			add_doubt(inv, list->doubt);
+			add_unknown(inv, list->unknown);
 }
 
 /* ---- fields ---- */
 
 void inv_lacks_field(struct reader *r, struct slice where, struct slice name)
 {
-	static const struct doubt_form no_field = {
-		.id = "field", .reading = READING_MORE, .text = MSG_EXPORT_LACKS_FIELD,
+	static const struct unknown_form no_field = {
+		.id = "field", .interpretation = INTERPRET_MORE, .text = MSG_EXPORT_LACKS_FIELD,
 		.fix = "export it again with all fields",
 	};
-	struct found_doubt *d = inv_doubt(r, where, &no_field);
+	struct found_unknown *u = inv_add_unknown(r, where, &no_field);
 
-	inv_add_detail(r, d, name);
-	if (!d->run)
-		d->run = command_of(r->kind, r->shape);
+	inv_add_detail(r, u, name);
+	if (!u->run)
+		u->run = command_of(r->kind, r->shape);
 }
 
 static bool is_name_character(char c)
 {
-	return is_letter(c) || is_digit(c) || c == '_';
+	return ascii_is_letter(c) || ascii_is_digit(c) || c == '_';
 }
 
 /* Returns whether a text has a name as a whole word, and in JSON as a key. */
@@ -161,12 +161,12 @@ static void check_required_output(struct inventory *inv, const struct kind *kind
 
 	if (!o || find_output(inv, kind, requirement_text(kind, name, "shapes")))
 		return;
-	const struct doubt_form form = {
-		.id = name, .reading = READING_MORE, .text = requirement_text(kind, name, "text"),
+	const struct unknown_form form = {
+		.id = name, .interpretation = INTERPRET_MORE, .text = requirement_text(kind, name, "text"),
 		.run = requirement_text(kind, name, "run"),
 	};
 
-	add_doubt(inv, (struct found_doubt){
+	add_unknown(inv, (struct found_unknown){
 		.form = arena_copy(&inv->arena, &form, sizeof(form)), .kind = kind, .file = o->file,
 		.pos = o->pos,
 	});
@@ -195,14 +195,14 @@ static const struct kind *kind_of_outputs(const struct inventory *inv, const cha
 	return NULL;
 }
 
-static void doubt_failed_commands(struct inventory *inv)
+static void suspect_failed_commands(struct inventory *inv)
 {
 	ARRAY_EACH(failed, inv->options.failed, inv->options.nfailed) {
-		const struct doubt_form form = {
-			.id = "failed", .reading = READING_MORE, .text = MSG_COMMAND_FAILED,
+		const struct unknown_form form = {
+			.id = "failed", .interpretation = INTERPRET_MORE, .text = MSG_COMMAND_FAILED,
 		};
 
-		add_doubt(inv, (struct found_doubt){
+		add_unknown(inv, (struct found_unknown){
 			.form = arena_copy(&inv->arena, &form, sizeof(form)),
 			.kind = kind_of_outputs(inv, failed->kind),
 			.detail = arena_strdup(&inv->arena, failed->name),
@@ -241,19 +241,19 @@ static uint8_t number_list_of(struct member_lists *lists, const struct read_outp
 	return (uint8_t)(1u << i);
 }
 
-static void doubt_member_of_one_list(struct inventory *inv, const struct read_output *o,
-                                     uint32_t machine, const char *other)
+static void suspect_member_of_one_list(struct inventory *inv, const struct read_output *o,
+                                       uint32_t machine, const char *other)
 {
-	static const struct doubt_form one_list = {
-		.id = "lists", .reading = READING_MORE, .text = "{file} has [a member|members] that the output of '{detail}' lacks",
+	static const struct unknown_form one_list = {
+		.id = "lists", .interpretation = INTERPRET_MORE, .text = "{file} has [a member|members] that the output of '{detail}' lacks",
 		.fix = "export both again",
 		.message = MSG_MEMBERS_MISSING,
 	};
 	const struct found_machine *m = &inv->machines.at[machine];
 
-	/* a member with replicas only lacks a state or a location, which have their own doubts */
+	/* a member with replicas only lacks a state or a location, which have their own unknowns */
 	if (!(m->member_of & o->kind_bit) && !(m->flags & FOUND_FORGOTTEN))
-		add_doubt(inv, (struct found_doubt){
+		add_unknown(inv, (struct found_unknown){
 			.form = &one_list, .kind = o->kind, .file = o->file, .detail = other, .pos = m->pos,
 		});
 }
@@ -278,18 +278,18 @@ static void compare_full_lists(struct inventory *inv, const struct kind *kind)
 	VEC_EACH(named, &w->named_machines)
 		for (size_t i = 0; i < lists.n; i++)
 			if (lists.related[named->source] & ~lists.of_machine[named->machine] & (1u << i))
-				doubt_member_of_one_list(inv, &w->sources.at[named->source], named->machine,
-				                         lists.titles[i]);
+				suspect_member_of_one_list(inv, &w->sources.at[named->source], named->machine,
+				                           lists.titles[i]);
 	free_all(lists.of_output, lists.of_machine, lists.related);
 }
 
 /* ---- members without a shard ---- */
 
 /* A live member that is in no shard shows that a list of shards or of voters is incomplete. */
-static void doubt_idle_members(struct inventory *inv, const struct read_output *o)
+static void suspect_idle_members(struct inventory *inv, const struct read_output *o)
 {
-	static const struct doubt_form idle = {
-		.id = "idle", .reading = READING_MORE,
+	static const struct unknown_form idle = {
+		.id = "idle", .interpretation = INTERPRET_MORE,
 		.text = MSG_MEMBER_UNUSED,
 		.fix = "export the cluster again",
 	};
@@ -304,7 +304,7 @@ static void doubt_idle_members(struct inventory *inv, const struct read_output *
 		if (naming->kind == o->kind && !naming->topology && m->domain != NOTHING &&
 		    !(m->flags & FOUND_CAN_HOST) && (m->up_for & o->kind_bit) &&
 		    !(m->member_of & o->kind_bit))
-			add_doubt(inv, (struct found_doubt){
+			add_unknown(inv, (struct found_unknown){
 				.form = &idle, .kind = o->kind, .detail = m->name, .pos = m->pos,
 			});
 	}
@@ -312,10 +312,10 @@ static void doubt_idle_members(struct inventory *inv, const struct read_output *
 
 /* ---- members without a disk ---- */
 
-static void doubt_missing_volumes(struct inventory *inv)
+static void suspect_missing_volumes(struct inventory *inv)
 {
-	static const struct doubt_form no_volumes = {
-		.id = "no-volumes", .reading = READING_NONE, .is_premise = true, .message = "",
+	static const struct unknown_form no_volumes = {
+		.id = "no-volumes", .interpretation = INTERPRET_NONE, .is_premise = true, .message = "",
 		.text = "pods that keep no data, because they have no volumes",
 		.fix = "if they keep some, add volumes: a restarted pod is empty",
 	};
@@ -323,20 +323,20 @@ static void doubt_missing_volumes(struct inventory *inv)
 	VEC_EACH(service, &inv->service_order) {
 		if (!inv->services.at[*service].lacks_volumes)
 			continue;
-		struct found_doubt *d = add_doubt(inv, (struct found_doubt){
+		struct found_unknown *u = add_unknown(inv, (struct found_unknown){
 			.form = &no_volumes, .kind = inv->work->service_kinds.at[*service],
 		});
 
-		vec_push(&d->services, *service);
+		vec_push(&u->services, *service);
 	}
 }
 
 /* ---- all signs ---- */
 
-void doubt_gaps(struct inventory *inv)
+void suspect_gaps(struct inventory *inv)
 {
-	static const struct doubt_form no_row = {
-		.id = "rows", .reading = READING_MORE, .text = "no row of {file} could be read",
+	static const struct unknown_form no_row = {
+		.id = "rows", .interpretation = INTERPRET_MORE, .text = "no row of {file} could be read",
 		.message = MSG_NO_ROW_READABLE,
 	};
 	/* without shards, there is nothing to ask about; a placement file selects what it needs */
@@ -345,7 +345,7 @@ void doubt_gaps(struct inventory *inv)
 
 	VEC_EACH(o, &inv->work->sources) {
 		if (o->unread)
-			add_doubt(inv, (struct found_doubt){
+			add_unknown(inv, (struct found_unknown){
 				.form = arena_copy(&inv->arena, &no_row, sizeof(no_row)), .kind = o->kind,
 				.file = o->file, .pos = o->pos,
 			});
@@ -353,11 +353,11 @@ void doubt_gaps(struct inventory *inv)
 			continue;
 		done |= o->kind_bit;
 		compare_full_lists(inv, o->kind);
-		doubt_idle_members(inv, o);
+		suspect_idle_members(inv, o);
 		if (is_whole_cluster)
 			check_required_outputs(inv, o->kind);
 	}
-	doubt_missing_pages(inv);
-	doubt_failed_commands(inv);
-	doubt_missing_volumes(inv);
+	suspect_missing_pages(inv);
+	suspect_failed_commands(inv);
+	suspect_missing_volumes(inv);
 }

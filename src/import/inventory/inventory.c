@@ -38,7 +38,7 @@ static void release_work(struct inventory_work *w)
 	         w->shared_links.at, w->aliases.at, w->printed_ids.at, w->pods.at, w->pod_names.at,
 	         w->ordered_levels.at, w->replica_shards.at, w->notes.at, w->dependencies.at,
 	         w->needed_stores.at, w->disks.at, w->named_machines.at, w->service_kinds.at,
-	         w->memories.at, w->end_callbacks.at, w->sources.at, w->cleaned.at, w->answers.at,
+	         w->memories.at, w->end_callbacks.at, w->sources.at, w->cleaned.at, w->replies.at,
 	         w->views.at, w->paged_lists.at, w->page_index.slots, w->reports.at, w->samples.at,
 	         w->sample_index.slots, w);
 }
@@ -49,11 +49,11 @@ void inventory_release(struct inventory *inv)
 		vec_free(&service->settings);
 	VEC_EACH(shared, &inv->shared)
 		vec_free(&shared->members);
-	VEC_EACH(doubt, &inv->doubts)
-		release_doubt(doubt);
+	VEC_EACH(unknown, &inv->unknowns)
+		release_unknown(unknown);
 	free_all(inv->machines.at, inv->labels.at, inv->levels.at, inv->services.at, inv->shards.at,
 	         inv->replicas.at, inv->domains.at, inv->stops.at, inv->shared.at,
-	         inv->service_order.at, inv->other_names.at, inv->doubts.at, inv->drain_facts.at,
+	         inv->service_order.at, inv->other_names.at, inv->unknowns.at, inv->drain_facts.at,
 	         inv->trusted.at);
 	if (inv->work)
 		release_work(inv->work);
@@ -599,10 +599,11 @@ void inv_add_replica(struct reader *r, uint32_t shard, uint32_t machine, enum ro
 		 * shard.
 		 */
 		inv->work->replicas_unordered = true;
-		for (size_t g = 0; g < inv->shards.len; g++) {
-			size_t end = g + 1 < inv->shards.len ? inv->shards.at[g + 1].first : inv->replicas.len;
-			for (size_t i = inv->shards.at[g].first; i < end; i++)
-				vec_push(&inv->work->replica_shards, (uint32_t)g);
+		for (size_t other = 0; other < inv->shards.len; other++) {
+			size_t end = other + 1 < inv->shards.len ? inv->shards.at[other + 1].first :
+			                                           inv->replicas.len;
+			for (size_t i = inv->shards.at[other].first; i < end; i++)
+				vec_push(&inv->work->replica_shards, (uint32_t)other);
 		}
 	}
 	if (inv->work->replicas_unordered)

@@ -11,7 +11,7 @@
 #include "import/reader_p.h"
 
 /* An output that only shows whether a server is up. `refused`: why it isn't enough, or NULL. */
-struct server_answer {
+struct server_reply {
 	const struct kind *kind;
 	const char *server, *refused;
 	struct src_pos pos;
@@ -35,7 +35,7 @@ struct ordered_level { uint32_t level; uint16_t source; }; /* levels in the orde
 struct named_machine { uint32_t machine; uint16_t source; uint32_t flags; const char *host; };
 struct counted_note { const char *text; uint64_t n; struct src_pos pos; uint32_t order; };
 struct paged_list { /* all pages of a list: see inv_add_page() */
-	struct found_doubt doubt;
+	struct found_unknown unknown;
 	uint64_t rows, total;
 	bool continues, ends;
 };
@@ -88,7 +88,7 @@ struct inventory_work {
 	bool replicas_unordered;
 	VEC(uint32_t) replica_shards;
 	VEC(struct counted_note) notes; /* guesses that can't be too favorable */
-	uint32_t raised;                /* number of notes and doubts so far */
+	uint32_t raised;                /* number of notes and unknowns so far */
 	VEC(struct paged_list) paged_lists;
 	struct table page_index;
 	unsigned unseen; /* the number of the last member of inv_unseen_member() */
@@ -102,7 +102,7 @@ struct inventory_work {
 	VEC(struct end_callback) end_callbacks;
 	VEC(struct read_output) sources;
 	VEC(struct cleaned *) cleaned; /* one for each export */
-	VEC(struct server_answer) answers;
+	VEC(struct server_reply) replies;
 	VEC(struct member_view) views;
 	VEC(struct member_report) reports;
 	/* for live_outputs.earlier_sample */
@@ -137,14 +137,14 @@ static inline struct found_label *find_machine_label(struct inventory *inv, uint
 void add_machine_label(struct inventory *inv, uint32_t machine, struct found_label label);
 /* Returns the index of a level. Adds it if it is new. */
 uint32_t level_number(struct inventory *inv, const char *name);
-/* Counts a doubt, and returns it. Those with the same form, kind, key and value are one. */
-struct found_doubt *add_doubt(struct inventory *inv, struct found_doubt doubt);
-void release_doubt(struct found_doubt *d);
-/* Removes the doubts for which the condition, which can use `d`, holds. */
-#define REMOVE_DOUBTS(d, inv, condition) \
-	VEC_KEEP(d, &(inv)->doubts, !(condition) || (release_doubt(d), false))
-extern const struct doubt_form states_not_shown; /* no output of a kind has states */
-/* Raises a doubt for each of the kind's `fields` that the text of an output lacks. */
+/* Counts an unknown, and returns it. Those with the same form, kind, key and value are one. */
+struct found_unknown *add_unknown(struct inventory *inv, struct found_unknown unknown);
+void release_unknown(struct found_unknown *u);
+/* Removes the unknowns for which the condition, which can use `d`, holds. */
+#define REMOVE_UNKNOWNS(d, inv, condition) \
+	VEC_KEEP(d, &(inv)->unknowns, !(condition) || (release_unknown(d), false))
+extern const struct unknown_form states_not_shown; /* no output of a kind has states */
+/* Raises an unknown for each of the kind's `fields` that the text of an output lacks. */
 void check_required_fields(struct reader *r, struct slice text);
 /* Settles guesses about states by what other exports saw. */
 void compare_states(struct inventory *inv);
@@ -157,14 +157,16 @@ static inline bool starts_down(const struct found_machine *m)
  * The same as count_note(), for other positions. That of a shard is only computed if it is needed.
  */
 void count_note_at(struct inventory *inv, struct src_pos pos, const char *code, const char *text);
-void count_shard_note(struct inventory *inv, const struct found_shard *g, const char *code,
+void count_shard_note(struct inventory *inv, const struct found_shard *shard, const char *code,
                       const char *text);
 /* Counts a machine whose location in --topology differs from its own export. */
 void note_location_override(struct inventory *inv, struct src_pos pos);
 /* Returns the position of a shard. It is computed on demand because few are needed. */
-static inline struct src_pos position_of_shard(struct inventory *inv, const struct found_shard *g)
+static inline struct src_pos position_of_shard(struct inventory *inv,
+                                               const struct found_shard *shard)
 {
-	return locate_text(&inv->work->sources.at[g->source].locator, (struct slice){g->at, g->len});
+	return locate_text(&inv->work->sources.at[shard->source].locator,
+	                   (struct slice){shard->at, shard->len});
 }
 /* Returns the name with characters replaced that names in a file can't have. */
 const char *make_valid_name(struct inventory *inv, const char *name, struct src_pos pos);
@@ -239,13 +241,13 @@ void report_other_view(struct reader *r, struct slice self, uint64_t state, stru
 typedef VEC(uint32_t) machine_list;
 
 /* Returns whether the server with this name was asked in vain, so that it counts as down. */
-bool has_no_answer(const struct inventory *inv, const char *name);
+bool has_no_reply(const struct inventory *inv, const char *name);
 /* Finds the machines with this address. If one has the same port, too, it is the only one. */
 void find_machines_at(struct inventory *inv, const char *server, machine_list *ret);
 /* A server that doesn't answer can still be up for the others, whatever they say about it. */
-void doubt_silent_machine(struct inventory *inv, uint32_t machine);
+void suspect_silent_machine(struct inventory *inv, uint32_t machine);
 /* For a kind with `local`, whose healthy members can be silent: the state is unknown. */
-void doubt_unreachable_machine(struct reader *r, uint32_t machine);
+void suspect_unreachable_machine(struct reader *r, uint32_t machine);
 /* Adds a server that serves nothing as a member, if its system drops those from its lists. */
 void add_dropped_member(struct inventory *inv, const char *server);
 
@@ -263,7 +265,7 @@ bool report_other_clusters(struct inventory *inv);
 /* adds members that only earlier exports have: see import_options.earlier */
 void add_missing_members(struct inventory *inv);
 void mark_named_servers(struct inventory *inv); /* by whether they answered the exports' commands */
-void apply_own_answers(struct inventory *inv);
+void apply_member_replies(struct inventory *inv);
 void compare_positions(struct inventory *inv);
 /* a system that removes failed voters needs fewer votes only after it has noticed the failure */
 void keep_unnoticed_votes(struct inventory *inv);
@@ -276,8 +278,8 @@ void turn_racks_into_zones(struct inventory *inv);
 /* merges machines that several exports name, and finds out which were down */
 void match_machines(struct inventory *inv);
 void join_spellings(struct inventory *inv); /* a part of it: "n2" and "N2.example.com" */
-/* raises doubts about members that are down in only some outputs, or for a minority */
-void doubt_disputes(struct inventory *inv);
+/* raises unknowns about members that are down in only some outputs, or for a minority */
+void suspect_disputes(struct inventory *inv);
 /* sorts levels, and turns racks with names of cloud zones into zones */
 void choose_levels(struct inventory *inv);
 /* builds the tree of domains, and makes names unique */
@@ -287,9 +289,10 @@ void find_disks(struct inventory *inv); /* sets the capacity and the use of doma
 void resolve_shared_domains(struct inventory *inv); /* finds the members of shared domains */
 bool finish_shards(struct inventory *inv);
 void report_missing_locations(struct inventory *inv); /* reports machines without a location */
-void doubt_unknown_states(struct inventory *inv);
-void doubt_gaps(struct inventory *inv); /* raises doubts about missing rows, pages and outputs */
-void doubt_members_of_one_host(struct inventory *inv);
-void finish_doubts(struct inventory *inv); /* sets their final fields, and reports them */
+void suspect_unknown_states(struct inventory *inv);
+/* raises unknowns about missing rows, pages and outputs */
+void suspect_gaps(struct inventory *inv);
+void suspect_members_of_one_host(struct inventory *inv);
+void finish_unknowns(struct inventory *inv); /* sets their final fields, and reports them */
 
 #endif

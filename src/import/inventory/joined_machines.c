@@ -58,7 +58,7 @@ void inv_join_machines(struct reader *r, const uint32_t *same)
 		report->machine = kept_machine(same, report->machine);
 	VEC_EACH(pod, &inv->work->pods)
 		pod->machine = kept_machine(same, pod->machine);
-	VEC_EACH(d, &inv->doubts)
-		VEC_EACH(machine, &d->machines)
+	VEC_EACH(u, &inv->unknowns)
+		VEC_EACH(machine, &u->machines)
 			*machine = kept_machine(same, *machine);
 }

@@ -550,8 +550,8 @@ static void find_machines_without_location(struct locating *l, const struct foun
 		located &= inv->work->service_kinds.at[first->service] != d->kind ||
 		           !is_dependency(inv, first->service, d);
 	located |= l->listed;
-	for (const struct found_shard *g = first; g < end; g++)
-		for (uint32_t i = g->first; i < g->first + g->nreplicas; i++) {
+	for (const struct found_shard *shard = first; shard < end; shard++)
+		for (uint32_t i = shard->first; i < shard->first + shard->nreplicas; i++) {
 			uint32_t machine = inv->replicas.at[i].machine;
 			if (find_location_label(inv, machine) != NOTHING)
 				located = true;
@@ -658,11 +658,11 @@ static void report_partial_locations(const struct inventory *inv)
 		sb_addf(&names, " and %zu more", n - 3);
 	struct diag *d = diag_add(inv->diags, NOTE_GUESSED, SEVERITY_NOTE, (struct src_pos){0},
 	                          "%s %s in 'unknown': not all of the location is known%s",
-	                          sb_text(&names), is_or_are(n),
+	                          sb_text(&names), prose_is_or_are(n),
 	                          inv->options.in_file         ? "" :
 	                          inv->options.without_options ? "; add an export or a table that has it" :
 	                                                         "; --topology FILE adds it");
-	diag_identity(inv->diags, d, ID_PARTIAL_LOCATION, sb_text(&names), is_or_are(n),
+	diag_identity(inv->diags, d, ID_PARTIAL_LOCATION, sb_text(&names), prose_is_or_are(n),
 	              inv->options.in_file ? "" : "; --topology FILE says where machines are");
 }
 

@@ -25,10 +25,10 @@ static void roll_call_begin(struct roll_call *c)
 	c->is_member = xcalloc(c->nmachines + 1, sizeof(*c->is_member));
 	c->has_answered = xcalloc(c->nmachines + 1, sizeof(*c->has_answered));
 	gather_replicas(inv);
-	for (size_t g = 0; g < inv->shards.len; g++) {
-		if (inv->work->service_kinds.at[inv->shards.at[g].service] != c->r.kind)
+	for (size_t shard = 0; shard < inv->shards.len; shard++) {
+		if (inv->work->service_kinds.at[inv->shards.at[shard].service] != c->r.kind)
 			continue;
-		for (uint32_t i = inv->shards.at[g].first; i < end_of_replicas(inv, g); i++) {
+		for (uint32_t i = inv->shards.at[shard].first; i < end_of_replicas(inv, shard); i++) {
 			const struct found_replica *replica = &inv->replicas.at[i];
 
 			/* an arbiter has no users, or no port for clients at all */
@@ -119,7 +119,7 @@ static uint32_t find_reporter(const struct roll_call *c, const struct member_rep
 	return name.len && !report->name.len ? NOTHING : member_at(c, report->server);
 }
 
-static void accept_answer(struct roll_call *c, const struct member_report *report)
+static void accept_reply(struct roll_call *c, const struct member_report *report)
 {
 	struct found_machine *m = &c->r.inv->machines.at[report->machine];
 
@@ -131,7 +131,7 @@ static void accept_answer(struct roll_call *c, const struct member_report *repor
 }
 
 /* Returns whether any member has answered. */
-static bool accept_answers(struct roll_call *c)
+static bool accept_replies(struct roll_call *c)
 {
 	bool has_any = false;
 
@@ -142,7 +142,7 @@ static bool accept_answers(struct roll_call *c)
 			report->machine = find_reporter(c, report);
 		if (report->machine == NOTHING || !report->is_own)
 			continue;
-		accept_answer(c, report);
+		accept_reply(c, report);
 		has_any = true;
 	}
 	return has_any;
@@ -169,7 +169,7 @@ static void match_member_without_address(struct roll_call *c)
 	if (host && !slice_is_any(slice_of(host), "0.0.0.0|::"))
 		return;
 	stranger->machine = *left.at;
-	accept_answer(c, stranger);
+	accept_reply(c, stranger);
 }
 
 /* ---- members of no cluster, or of another one ---- */
@@ -214,11 +214,11 @@ static void mark_outsiders(struct roll_call *c)
 /* ---- members without an answer ---- */
 
 /* The outputs have other names for the members than these servers. */
-static void doubt_unmatched_members(struct roll_call *c, size_t nsilent, const char *server)
+static void suspect_unmatched_members(struct roll_call *c, size_t nsilent, const char *server)
 {
-	static const struct doubt_form unmatched = {
+	static const struct unknown_form unmatched = {
 		.id = "unmatched",
-		.reading = READING_STATE,
+		.interpretation = INTERPRET_STATE,
 		.message = "",
 		.text = "{detail} didn't answer, and may be one of {machines}",
 		.fix = "name all members in --connect",
@@ -231,13 +231,13 @@ static void doubt_unmatched_members(struct roll_call *c, size_t nsilent, const c
 		add_dropped_member(inv, server);
 	VEC_EACH(machine, &left) {
 		if (left.len <= nsilent) {
-			doubt_silent_machine(inv, *machine);
+			suspect_silent_machine(inv, *machine);
 			continue;
 		}
 		inv->machines.at[*machine].flags &= ~(uint32_t)FOUND_UP;
 		inv->machines.at[*machine].up_for = 0;
 		inv->machines.at[*machine].is_unnoticed = true;
-		inv_doubt_machine(&c->r, (struct slice){0}, &unmatched, *machine)->detail = server;
+		inv_unknown_add_machine(&c->r, (struct slice){0}, &unmatched, *machine)->detail = server;
 	}
 }
 
@@ -263,22 +263,22 @@ static void mark_silent_members(struct roll_call *c)
 			server = report->server;
 			table_find_or_add(&unmatched, hash_text(0, server), 0);
 		} else if (!c->has_answered[report->machine]) {
-			doubt_silent_machine(inv, report->machine);
+			suspect_silent_machine(inv, report->machine);
 		}
 	}
 	list_unconfirmed(c, &left);
 	if (server && (left.len || !has_member_down(c)))
-		doubt_unmatched_members(c, unmatched.len, server);
+		suspect_unmatched_members(c, unmatched.len, server);
 }
 
 /* Two members that answer show that they accept connections from other machines. */
 static bool may_be_local_only(const struct roll_call *c)
 {
-	size_t answers = 0;
+	size_t replies = 0;
 
 	VEC_EACH(member, &c->members)
-		answers += c->has_answered[*member];
-	return answers < 2 && kind_subtext(&c->r, "member", "local");
+		replies += c->has_answered[*member];
+	return replies < 2 && kind_subtext(&c->r, "member", "local");
 }
 
 /* A silent server with an unknown name can be any member that hasn't answered. */
@@ -292,7 +292,7 @@ static void mark_unreachable_members(struct roll_call *c)
 			continue;
 		VEC_EACH(member, &left)
 			if (report->machine == *member || report->machine == NOTHING)
-				doubt_unreachable_machine(&c->r, *member);
+				suspect_unreachable_machine(&c->r, *member);
 	}
 }
 
@@ -336,39 +336,39 @@ static void mark_unasked_members(struct roll_call *c)
 			m->contact = contact_of(c, m);
 	}
 	if (left.len && c->r.kind->unasked && !inv->options.live)
-		inv_doubt(&c->r, inv->work->sources.at[c->r.source].text, c->r.kind->unasked);
+		inv_add_unknown(&c->r, inv->work->sources.at[c->r.source].text, c->r.kind->unasked);
 }
 
 /* ---- all kinds ---- */
 
-static void read_live_answers(struct inventory *inv)
+static void read_live_replies(struct inventory *inv)
 {
 	const struct live_outputs *live = inv->options.live;
 	struct reader r;
 
 	if (!live || !reader_of_kind(inv, live->kind, &r))
 		return;
-	if (r.kind->read_answers)
-		r.kind->read_answers(&r, live->answers, live->nanswers);
+	if (r.kind->read_replies)
+		r.kind->read_replies(&r, live->replies, live->nreplies);
 	if (!kind_subtext(&r, "member", "ready"))
 		return;
-	ARRAY_EACH(answer, live->answers, live->nanswers) {
-		if (answer->text)
-			read_member_answer(&r, answer->server, slice_of(answer->text));
+	ARRAY_EACH(reply, live->replies, live->nreplies) {
+		if (reply->text)
+			read_member_reply(&r, reply->server, slice_of(reply->text));
 		else
 			inv_report_member(&r, (struct member_report){
 									  .machine = NOTHING,
-									  .server = answer->server,
+									  .server = reply->server,
 									  .state = REPORT_SILENT,
 								  });
 	}
 }
 
-void apply_own_answers(struct inventory *inv)
+void apply_member_replies(struct inventory *inv)
 {
 	uint32_t done = 0;
 
-	read_live_answers(inv);
+	read_live_replies(inv);
 	VEC_EACH(o, &inv->work->sources) {
 		CLEANUP(roll_call_release) struct roll_call c = {0};
 
@@ -377,7 +377,7 @@ void apply_own_answers(struct inventory *inv)
 		done |= o->kind_bit;
 		reader_of_kind(inv, o->kind->name, &c.r);
 		roll_call_begin(&c);
-		const bool can_ask = accept_answers(&c);
+		const bool can_ask = accept_replies(&c);
 
 		match_member_without_address(&c);
 		mark_outsiders(&c);
@@ -414,11 +414,11 @@ void keep_unnoticed_votes(struct inventory *inv)
 	struct reader r;
 
 	gather_replicas(inv);
-	for (size_t g = 0; g < inv->shards.len; g++) {
-		const uint32_t service = inv->shards.at[g].service;
+	for (size_t shard = 0; shard < inv->shards.len; shard++) {
+		const uint32_t service = inv->shards.at[shard].service;
 		const char *kind = inv->work->service_kinds.at[service]->name;
 
-		for (uint32_t i = inv->shards.at[g].first; i < end_of_replicas(inv, g); i++) {
+		for (uint32_t i = inv->shards.at[shard].first; i < end_of_replicas(inv, shard); i++) {
 			const struct found_replica *replica = &inv->replicas.at[i];
 
 			if (!holds_useless_vote(inv, replica))

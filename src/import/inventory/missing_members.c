@@ -73,14 +73,14 @@ static void save_machine(struct strbuf *sb, const struct inventory *inv, uint32_
 
 static void save_shard(struct strbuf *sb, const struct inventory *inv, uint32_t shard)
 {
-	const struct found_shard *g = &inv->shards.at[shard];
-	const struct found_service *s = &inv->services.at[g->service];
+	const struct found_shard *found = &inv->shards.at[shard];
+	const struct found_service *s = &inv->services.at[found->service];
 
 	add_line(sb, 6, (const char *const[]){
-		"shard", inv->work->service_kinds.at[g->service]->name, s->name, g->name, s->system,
+		"shard", inv->work->service_kinds.at[found->service]->name, s->name, found->name, s->system,
 		s->single ? "1" : "0",
 	});
-	for (uint32_t i = g->first; i < end_of_replicas(inv, shard); i++)
+	for (uint32_t i = found->first; i < end_of_replicas(inv, shard); i++)
 		add_line(sb, 3, (const char *const[]){
 			"replica", role_info[inv->replicas.at[i].role].name,
 			inv->machines.at[inv->replicas.at[i].machine].name,
@@ -225,7 +225,7 @@ static void read_members(struct saved_members *all, const char *text)
 	}
 }
 
-const char *members_without_locations(const char *members, struct arena *arena)
+const char *inventory_members_without_locations(const char *members, struct arena *arena)
 {
 	struct text_lines lines = lines_of(slice_of(members));
 	struct strbuf kept = {0};
@@ -310,12 +310,13 @@ static bool find_missing_machines(struct inventory *inv, struct saved_members *a
 }
 
 #define VANISHED_FORM(down) { \
-	.id = "missing", .reading = READING_STATE, .starts_down = (down), .message = "", \
+	.id = "missing", .interpretation = INTERPRET_STATE, .starts_down = (down), .message = "", \
 	.text = "only earlier outputs have {machines} as [a member|members]", \
 	.fix = "use --forget after removing a member on purpose", \
 }
 /* If other exports have the machine, only its replicas start as stopped. */
-static const struct doubt_form vanished = VANISHED_FORM(true), vanished_from = VANISHED_FORM(false);
+static const struct unknown_form vanished = VANISHED_FORM(true),
+								 vanished_from = VANISHED_FORM(false);
 
 static void add_missing_machine(struct reader *r, const struct saved_members *all,
                                 struct saved_machine *saved)
@@ -330,7 +331,7 @@ static void add_missing_machine(struct reader *r, const struct saved_members *al
 	                          inv_copy_text(r, slice_of(saved->unconfirmed_name)) : NULL;
 	m->number = saved->number ? inv_copy_text(r, slice_of(saved->number)) : NULL;
 	inv_set_flags(r, machine, saved->flags | FOUND_MISSING);
-	inv_doubt_machine(r, (struct slice){0}, &vanished, machine);
+	inv_unknown_add_machine(r, (struct slice){0}, &vanished, machine);
 	for (size_t i = saved->labels; i < saved->end; i++) {
 		uint32_t level = level_number(inv, inv_copy_text(r, slice_of(all->labels.at[i].level)));
 
@@ -465,7 +466,7 @@ static void add_missing_replicas(struct inventory *inv, const struct saved_membe
 			continue;
 		inv_add_replica(&r, m->shard, m->machine, m->role, UINT16_MAX);
 		inv->replicas.at[inv->replicas.len - 1].missing = true;
-		inv_doubt_seen_machine(&r, &vanished_from, m->machine);
+		inv_unknown_add_seen_machine(&r, &vanished_from, m->machine);
 	}
 	VEC_EACH(g, &gone)
 		if (reader_of_kind(inv, (*g)->kind, &r))

@@ -8,14 +8,14 @@
 
 /* ---- servers that don't answer ---- */
 
-bool has_no_answer(const struct inventory *inv, const char *name)
+bool has_no_reply(const struct inventory *inv, const char *name)
 {
 	bool asked = false;
 
 	for (size_t i = 0; i < inv->options.nsilent; i++)
 		asked |= has_host(inv->options.silent[i], name);
-	VEC_EACH(answer, &inv->work->answers)
-		asked |= !answer->up && has_host(answer->server, name);
+	VEC_EACH(reply, &inv->work->replies)
+		asked |= !reply->up && has_host(reply->server, name);
 	return asked;
 }
 
@@ -77,30 +77,31 @@ void find_machines_at(struct inventory *inv, const char *server, machine_list *r
 			find_by_lookup(inv, lookup->text, ret);
 }
 
-void doubt_silent_machine(struct inventory *inv, uint32_t machine)
+void suspect_silent_machine(struct inventory *inv, uint32_t machine)
 {
-	static const struct doubt_form silent = {
+	static const struct unknown_form silent = {
 		.id = "silent",
-		.reading = READING_STATE,
+		.interpretation = INTERPRET_STATE,
 		.starts_down = true,
 		.message = "",
 		.text = "{machines} didn't answer",
 		.fix = "check whether it runs, and can be reached",
 	};
 	struct found_machine *m = &inv->machines.at[machine];
-	struct found_doubt *d = add_doubt(inv, (struct found_doubt){.form = &silent, .pos = m->pos});
+	struct found_unknown *u = add_unknown(inv,
+	                                      (struct found_unknown){.form = &silent, .pos = m->pos});
 
-	vec_push(&d->machines, machine);
+	vec_push(&u->machines, machine);
 	m->is_unnoticed |= m->up_for != 0;
 	m->flags = (m->flags | FOUND_SUSPECT) & ~(uint32_t)FOUND_UP;
 	m->up_for = 0;
 }
 
-void doubt_unreachable_machine(struct reader *r, uint32_t machine)
+void suspect_unreachable_machine(struct reader *r, uint32_t machine)
 {
-	static const struct doubt_form unreachable = {
+	static const struct unknown_form unreachable = {
 		.id = "unreachable",
-		.reading = READING_STATE,
+		.interpretation = INTERPRET_STATE,
 		.message = "",
 		.text = "{machines} didn't answer, but {detail}",
 		.fix = "name only the local node, or allow remote connections",
@@ -111,7 +112,7 @@ void doubt_unreachable_machine(struct reader *r, uint32_t machine)
 		return;
 	m->flags &= ~(uint32_t)FOUND_UP;
 	m->up_for = 0;
-	inv_doubt_machine(r, (struct slice){0}, &unreachable, machine)->detail = kind_subtext(
+	inv_unknown_add_machine(r, (struct slice){0}, &unreachable, machine)->detail = kind_subtext(
 		r, "member", "local");
 }
 
@@ -137,7 +138,7 @@ static bool are_contacts_members(struct inventory *inv)
 		CLEANUP(vec_release) machine_list found = {0};
 		const struct slice host = host_of(slice_of(*contact));
 
-		if (has_no_answer(inv, arena_strndup(&inv->arena, host.at, host.len)))
+		if (has_no_reply(inv, arena_strndup(&inv->arena, host.at, host.len)))
 			continue;
 		find_machines_at(inv, *contact, &found);
 		if (!found.len)
@@ -174,7 +175,7 @@ static bool add_silent_member(struct inventory *inv, const char *host, const cha
 
 	inv_set_host(&r, machine, slice_of(host));
 	inv_set_flags(&r, machine, FOUND_NAMELESS);
-	doubt_silent_machine(inv, machine);
+	suspect_silent_machine(inv, machine);
 	inv_add_replica(&r, shard, machine, role, UINT16_MAX);
 	return true;
 }
@@ -189,23 +190,23 @@ void add_dropped_member(struct inventory *inv, const char *server)
 		add_silent_member(inv, arena_strndup(&inv->arena, host.at, host.len), "drops");
 }
 
-static void doubt_unknown_server(struct inventory *inv, const char *server, const char *why,
-                                 struct src_pos pos)
+static void suspect_unknown_server(struct inventory *inv, const char *server, const char *why,
+                                   struct src_pos pos)
 {
-	static const struct doubt_form stranger = {
+	static const struct unknown_form stranger = {
 		.id = "server",
-		.reading = READING_MORE,
+		.interpretation = INTERPRET_MORE,
 		.text = MSG_ADDRESS_OF_NOBODY,
 		.fix = "ask each server at its address in the cluster's member list",
 	};
 	const char *detail = arena_printf(&inv->arena, "'%s' %s", server, why);
 
-	add_doubt(inv, (struct found_doubt){
-					   .form = &stranger,
-					   .detail = detail,
-					   .value = detail,
-					   .pos = pos,
-				   });
+	add_unknown(inv, (struct found_unknown){
+					     .form = &stranger,
+					     .detail = detail,
+					     .value = detail,
+					     .pos = pos,
+				     });
 }
 
 /* `why` says why the server counts as down. */
@@ -219,11 +220,11 @@ static void mark_silent_member(struct inventory *inv, const char *server, const 
 	find_machines_at(inv, server, &found);
 	if (found.len && find_local_kind(inv, &r)) {
 		VEC_EACH(machine, &found)
-			doubt_unreachable_machine(&r, *machine);
+			suspect_unreachable_machine(&r, *machine);
 		return;
 	}
 	VEC_EACH(machine, &found)
-		doubt_silent_machine(inv, *machine);
+		suspect_silent_machine(inv, *machine);
 	const bool is_comparable = !found.len && are_contacts_members(inv);
 
 	if (found.len || add_silent_member(inv, arena_strndup(&inv->arena, host.at, host.len),
@@ -234,7 +235,7 @@ static void mark_silent_member(struct inventory *inv, const char *server, const 
 		diag_add(inv->diags, NOTE_GUESSED, SEVERITY_NOTE, pos,
 		         MSG_ABSENT_IS_NO_MEMBER, server, why);
 	else
-		doubt_unknown_server(inv, server, why, pos);
+		suspect_unknown_server(inv, server, why, pos);
 }
 
 /* ---- servers that answer ---- */
@@ -264,16 +265,16 @@ static void find_unasked_members(const struct reader *r, machine_list *ret)
 static void mark_answering_members(struct reader *r)
 {
 	CLEANUP(vec_release) machine_list found = {0}, unasked = {0};
-	const struct server_answer *stranger = NULL;
+	const struct server_reply *stranger = NULL;
 	size_t strangers = 0;
 
-	VEC_EACH(answer, &r->inv->work->answers) {
+	VEC_EACH(reply, &r->inv->work->replies) {
 		size_t before = found.len;
 
-		if (answer->kind != r->kind || !answer->up)
+		if (reply->kind != r->kind || !reply->up)
 			continue;
-		find_machines_at(r->inv, answer->server, &found);
-		stranger = found.len == before ? answer : stranger;
+		find_machines_at(r->inv, reply->server, &found);
+		stranger = found.len == before ? reply : stranger;
 		strangers += found.len == before;
 	}
 	VEC_EACH(machine, &found)
@@ -283,7 +284,7 @@ static void mark_answering_members(struct reader *r)
 		return;
 	find_unasked_members(r, &unasked);
 	if (strangers > unasked.len)
-		doubt_unknown_server(r->inv, stranger->server, "answered", stranger->pos);
+		suspect_unknown_server(r->inv, stranger->server, "answered", stranger->pos);
 	for (size_t i = 0; i < unasked.len && strangers >= unasked.len; i++)
 		inv_set_flags(r, unasked.at[i], FOUND_UP);
 }
@@ -293,8 +294,8 @@ static void mark_all_answering_members(struct inventory *inv)
 	uint32_t done = 0;
 	struct reader r;
 
-	VEC_EACH(answer, &inv->work->answers) {
-		if (!reader_of_kind(inv, answer->kind->name, &r) ||
+	VEC_EACH(reply, &inv->work->replies) {
+		if (!reader_of_kind(inv, reply->kind->name, &r) ||
 		    (done & inv->work->sources.at[r.source].kind_bit))
 			continue;
 		done |= inv->work->sources.at[r.source].kind_bit;
@@ -303,17 +304,17 @@ static void mark_all_answering_members(struct inventory *inv)
 }
 
 /* member_replies.c knows which members the other servers are, so it can tell who this one is. */
-static bool is_left_to_own_answers(struct inventory *inv, const char *server)
+static bool is_left_to_own_replies(struct inventory *inv, const char *server)
 {
 	const struct live_outputs *live = inv->options.live;
 	CLEANUP(vec_release) machine_list found = {0};
 	bool is_silent = false, has_other = false;
 
-	if (!live || !live->nanswers || !text_of_kind(live->kind, "member", "each"))
+	if (!live || !live->nreplies || !text_of_kind(live->kind, "member", "each"))
 		return false;
-	ARRAY_EACH(answer, live->answers, live->nanswers) {
-		has_other |= answer->text && *answer->text;
-		is_silent |= !answer->text && !strcmp(answer->server, server);
+	ARRAY_EACH(reply, live->replies, live->nreplies) {
+		has_other |= reply->text && *reply->text;
+		is_silent |= !reply->text && !strcmp(reply->server, server);
 	}
 	find_machines_at(inv, server, &found);
 	return is_silent && has_other && !found.len;
@@ -324,21 +325,21 @@ static void mark_silent_members(struct inventory *inv)
 	struct reader r;
 
 	for (size_t i = 0; i < inv->options.nsilent; i++)
-		if (!is_left_to_own_answers(inv, inv->options.silent[i]))
+		if (!is_left_to_own_replies(inv, inv->options.silent[i]))
 			mark_silent_member(inv, inv->options.silent[i], "did not answer", (struct src_pos){0});
-	VEC_EACH(answer, &inv->work->answers) {
-		bool known = reader_of_kind(inv, answer->kind->name, &r);
+	VEC_EACH(reply, &inv->work->replies) {
+		bool known = reader_of_kind(inv, reply->kind->name, &r);
 
 		/* without another export that has the members, an answer is not enough */
-		if (!known && answer->refused)
-			report_refused(inv, answer->kind, answer->refused, answer->pos);
+		if (!known && reply->refused)
+			report_refused(inv, reply->kind, reply->refused, reply->pos);
 		else if (!known)
-			report_empty(inv, answer->pos, true);
-		else if (!answer->up && answer->refused)
-			mark_silent_member(inv, answer->server, "serves nothing", answer->pos);
-		else if (!answer->up) /* an empty file has no line to show */
-			mark_silent_member(inv, answer->server, "did not answer",
-			                   (struct src_pos){.file = answer->pos.file});
+			report_empty(inv, reply->pos, true);
+		else if (!reply->up && reply->refused)
+			mark_silent_member(inv, reply->server, "serves nothing", reply->pos);
+		else if (!reply->up) /* an empty file has no line to show */
+			mark_silent_member(inv, reply->server, "did not answer",
+			                   (struct src_pos){.file = reply->pos.file});
 	}
 }
 
@@ -432,9 +433,9 @@ static bool is_known_host(struct inventory *inv, const char *host)
 /* Such a host is usually a member that is down. It can also be any other one, or a proxy. */
 void add_asked_hosts(struct inventory *inv)
 {
-	static const struct doubt_form unknown_host = {
+	static const struct unknown_form unknown_host = {
 		.id = "host",
-		.reading = READING_MORE,
+		.interpretation = INTERPRET_MORE,
 		.message = "",
 		.text = "no output shows which [member|members] {machines} [is|are]",
 		.fix = "wait until it is up, or use the cluster's own name for it",
@@ -452,6 +453,6 @@ void add_asked_hosts(struct inventory *inv)
 		inv->machines.at[machine].word = "host"; /* which no list of brokers can show as down */
 		inv_add_id(&r, machine, slice_of(*host));
 		inv_set_flags(&r, machine, FOUND_IN_LIST | FOUND_IN_LOCATED_EXPORT);
-		inv_doubt_seen_machine(&r, &unknown_host, machine);
+		inv_unknown_add_seen_machine(&r, &unknown_host, machine);
 	}
 }

@@ -414,15 +414,15 @@ void compare_positions(struct inventory *inv)
 		table_add(&index, key_of_report(r->kind, r->machine, r->shard.at, r->shard.len),
 		          (uint32_t)(r - w->reports.at));
 	gather_replicas(inv);
-	for (size_t g = 0; g < inv->shards.len; g++) {
-		const uint32_t service = inv->shards.at[g].service;
+	for (size_t shard = 0; shard < inv->shards.len; shard++) {
+		const uint32_t service = inv->shards.at[shard].service;
 
 		if (!log.shard || log.shard->service != service)
 			log.rules = rules_of_kind(w->service_kinds.at[service]);
-		log.shard = &inv->shards.at[g];
+		log.shard = &inv->shards.at[shard];
 		vec_clear(&log.twice);
 		vec_clear(&log.once);
-		for (uint32_t i = log.shard->first; i < end_of_replicas(inv, g); i++) {
+		for (uint32_t i = log.shard->first; i < end_of_replicas(inv, shard); i++) {
 			vec_clear(&of_replica);
 			list_reports(&log, &index, &inv->replicas.at[i], &of_replica);
 			if (is_coordinator(inv, service)) {

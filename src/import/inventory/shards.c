@@ -104,11 +104,11 @@ bool report_repeated_states(struct inventory *inv)
 	return false;
 }
 
-/* Raises a doubt for two outputs that disagree about a shard, if one command printed both. */
-static void doubt_different_times(struct inventory *inv, uint16_t first, uint16_t second)
+/* Raises an unknown for two outputs that disagree about a shard, if one command printed both. */
+static void suspect_different_times(struct inventory *inv, uint16_t first, uint16_t second)
 {
-	static const struct doubt_form times = {
-		.id = "times", .reading = READING_MORE,
+	static const struct unknown_form times = {
+		.id = "times", .interpretation = INTERPRET_MORE,
 		.text = MSG_DIFFERENT_TIMES,
 		.fix = "use only the newer one",
 	};
@@ -117,7 +117,7 @@ static void doubt_different_times(struct inventory *inv, uint16_t first, uint16_
 
 	if (a == b || a->shape != b->shape || a->view)
 		return;
-	add_doubt(inv, (struct found_doubt){
+	add_unknown(inv, (struct found_unknown){
 		.form = &times, .kind = a->kind, .file = a->file, .detail = path_file_name(b->file),
 		.pos = b->pos,
 	});
@@ -148,7 +148,7 @@ static bool report_repeated_shard(struct inventory *inv, const struct found_shar
 				return true;
 			}
 			if (leads || x->role != y->role) /* merge_states() keeps a lag */
-				doubt_different_times(inv, a->source, b->source);
+				suspect_different_times(inv, a->source, b->source);
 		}
 	return false;
 }
@@ -221,9 +221,9 @@ void gather_replicas(struct inventory *inv)
 	CLEANUP(free_pointer) uint32_t *next = xcalloc(inv->shards.len + 1, sizeof(*next));
 	VEC_EACH(shard, &w->replica_shards)
 		next[*shard]++;
-	for (size_t g = 0; g < inv->shards.len; g++) {
-		uint32_t n = next[g];
-		inv->shards.at[g].first = next[g] = first;
+	for (size_t shard_id = 0; shard_id < inv->shards.len; shard_id++) {
+		uint32_t n = next[shard_id];
+		inv->shards.at[shard_id].first = next[shard_id] = first;
 		first += n;
 	}
 	vec_reserve(&gathered, inv->replicas.len);
@@ -264,49 +264,50 @@ static bool has_found_voter(const struct found_replica *replicas, size_t n)
 	return false;
 }
 
-static void doubt_skipped_shard(struct inventory *inv, const struct found_shard *g)
+static void suspect_skipped_shard(struct inventory *inv, const struct found_shard *shard)
 {
-	static const struct doubt_form no_voter = {
-		.id = "voters", .reading = READING_MORE,
+	static const struct unknown_form no_voter = {
+		.id = "voters", .interpretation = INTERPRET_MORE,
 		.text = MSG_SHARD_WITHOUT_VOTER_SKIPPED,
 		.fix = "export the shards again, with their replicas",
 	};
-	struct found_doubt *d = add_doubt(inv, (struct found_doubt){
-		.form = &no_voter, .kind = inv->work->service_kinds.at[g->service],
+	struct found_unknown *u = add_unknown(inv, (struct found_unknown){
+		.form = &no_voter, .kind = inv->work->service_kinds.at[shard->service],
 	});
 
-	if (d->n == 1)
-		d->pos = position_of_shard(inv, g);
+	if (u->n == 1)
+		u->pos = position_of_shard(inv, shard);
 }
 
-static bool is_shard_imported(struct inventory *inv, const struct found_shard *g, size_t replicas)
+static bool is_shard_imported(struct inventory *inv, const struct found_shard *shard,
+                              size_t replicas)
 {
 	const struct import_options *o = &inv->options;
 
-	if (inv->services.at[g->service].superseded)
+	if (inv->services.at[shard->service].superseded)
 		return false;
-	if (g->inexact && !replicas) /* its export only has the states of members */
+	if (shard->inexact && !replicas) /* its export only has the states of members */
 		return false;
-	if ((o->nonly && !glob_matches_any(o->only, o->nonly, g->name)) ||
-	    glob_matches_any(o->except, o->nexcept, g->name))
+	if ((o->nonly && !glob_matches_any(o->only, o->nonly, shard->name)) ||
+	    glob_matches_any(o->except, o->nexcept, shard->name))
 		return false;
-	if (has_found_voter(inv->replicas.at + g->first, replicas) || (g->enough && replicas))
+	if (has_found_voter(inv->replicas.at + shard->first, replicas) || (shard->enough && replicas))
 		return true;
-	doubt_skipped_shard(inv, g);
+	suspect_skipped_shard(inv, shard);
 	return false;
 }
 
 /*
  * A file can't have such a shard, and importing only some of its replicas would give wrong results.
  */
-static bool is_too_large(struct inventory *inv, const struct found_shard *g, uint32_t replicas)
+static bool is_too_large(struct inventory *inv, const struct found_shard *shard, uint32_t replicas)
 {
 	if (replicas <= MAX_REPLICAS)
 		return false;
-	struct diag *d = diag_error(inv->diags, "FL091", position_of_shard(inv, g),
-	                            MSG_TOO_MANY_REPLICAS, g->name, MAX_REPLICAS);
+	struct diag *d = diag_error(inv->diags, "FL091", position_of_shard(inv, shard),
+	                            MSG_TOO_MANY_REPLICAS, shard->name, MAX_REPLICAS);
 
-	diag_identity(inv->diags, d, ID_TOO_MANY_COPIES, g->name, MAX_REPLICAS);
+	diag_identity(inv->diags, d, ID_TOO_MANY_COPIES, shard->name, MAX_REPLICAS);
 	return true;
 }
 
@@ -373,9 +374,9 @@ static int compare_sorted_shards(const void *a, const void *b, void *inventory)
 static bool are_sorted(const struct inventory *inv, const uint32_t *ranks)
 {
 	for (size_t i = 1; i < inv->shards.len; i++) {
-		const struct found_shard *g = &inv->shards.at[i];
-		if (g[-1].service == g->service ? natural_order(g[-1].name, g->name) >= 0 :
-		                                  ranks[g[-1].service] > ranks[g->service])
+		const struct found_shard *shard = &inv->shards.at[i];
+		if (shard[-1].service == shard->service ? natural_order(shard[-1].name, shard->name) >= 0 :
+		                                          ranks[shard[-1].service] > ranks[shard->service])
 			return false;
 	}
 	return true;
@@ -391,16 +392,16 @@ static struct sorted_shard *sort_all_shards(struct inventory *inv, const uint32_
 	struct common_start { const char *name; size_t len; } *starts =
 		xcalloc(inv->services.len + 1, sizeof(*starts)); /* of the names in each service */
 
-	VEC_EACH(g, &inv->shards) {
-		struct common_start *start = &starts[g->service];
-		start->len = start->name ? natural_start(start->name, g->name, start->len) :
-		                           strlen(g->name);
-		start->name = g->name;
+	VEC_EACH(shard, &inv->shards) {
+		struct common_start *start = &starts[shard->service];
+		start->len = start->name ? natural_start(start->name, shard->name, start->len) :
+		                           strlen(shard->name);
+		start->name = shard->name;
 	}
 	for (uint32_t i = 0; i < inv->shards.len; i++) {
-		const struct found_shard *g = &inv->shards.at[i];
-		rows[i] = (struct sorted_shard){ranks[g->service], i,
-		                                natural_key(g->name + starts[g->service].len)};
+		const struct found_shard *shard = &inv->shards.at[i];
+		rows[i] = (struct sorted_shard){ranks[shard->service], i,
+		                                natural_key(shard->name + starts[shard->service].len)};
 	}
 	sort_stable_with(rows, inv->shards.len, sizeof(*rows), compare_sorted_shards, inv);
 	free(starts);
@@ -412,13 +413,13 @@ static struct sorted_shard *sort_all_shards(struct inventory *inv, const uint32_
 #define MAX_CONFLICTS 100 /* after so many errors, stop */
 
 /* Returns how many replicas of a shard are on machines that another one has, too. */
-static uint32_t count_common_machines(const struct inventory *inv, const struct found_shard *g,
+static uint32_t count_common_machines(const struct inventory *inv, const struct found_shard *shard,
                                       const struct found_shard *h)
 {
 	const struct found_replica *replicas = inv->replicas.at;
 	uint32_t n = 0;
 
-	for (uint32_t i = g->first; i < g->first + g->nreplicas; i++) {
+	for (uint32_t i = shard->first; i < shard->first + shard->nreplicas; i++) {
 		uint32_t k = h->first, end = h->first + h->nreplicas;
 		while (k < end && replicas[k].machine != replicas[i].machine)
 			k++;
@@ -427,29 +428,29 @@ static uint32_t count_common_machines(const struct inventory *inv, const struct 
 	return n;
 }
 
-static void report_conflict(struct inventory *inv, const struct found_shard *g,
+static void report_conflict(struct inventory *inv, const struct found_shard *shard,
                             const struct found_shard *first)
 {
-	struct diag *d =
-		diag_error(inv->diags, "FL095", position_of_shard(inv, g),
-	               "shard '%s' is on other machines here than in another export or line", g->name);
+	struct diag *d = diag_error(
+		inv->diags, "FL095", position_of_shard(inv, shard),
+		"shard '%s' is on other machines here than in another export or line", shard->name);
 
-	diag_identity(inv->diags, d, ID_SHARD_MOVED, g->name);
+	diag_identity(inv->diags, d, ID_SHARD_MOVED, shard->name);
 	d->also = position_of_shard(inv, first);
 	d->also_message = "first named here";
-	if (are_repeated(inv, g->source, first->source))
+	if (are_repeated(inv, shard->source, first->source))
 		diag_hint(inv->diags, d, "the output of the same command is in here twice: keep only the one "
 		                         "that shows the cluster as it is now");
 }
 
 /* Adds what another export says about the state of the same shard. */
-static void merge_states(const struct inventory *inv, struct found_shard *g,
+static void merge_states(const struct inventory *inv, struct found_shard *shard,
                          const struct found_shard *other)
 {
 	struct found_replica *replicas = inv->replicas.at;
 
-	g->enough = g->enough ? g->enough : other->enough;
-	for (uint32_t i = g->first; i < g->first + g->nreplicas; i++)
+	shard->enough = shard->enough ? shard->enough : other->enough;
+	for (uint32_t i = shard->first; i < shard->first + shard->nreplicas; i++)
 		for (uint32_t k = other->first; k < other->first + other->nreplicas; k++)
 			replicas[i].lagging |=
 				replicas[k].lagging && replicas[k].machine == replicas[i].machine;
@@ -461,11 +462,11 @@ static void pack_replicas(struct inventory *inv)
 	VEC(struct found_replica) packed = {0};
 
 	vec_reserve(&packed, inv->replicas.len + 1);
-	VEC_EACH(g, &inv->shards) {
-		memcpy(packed.at + packed.len, inv->replicas.at + g->first,
-		       g->nreplicas * sizeof(*packed.at));
-		g->first = (uint32_t)packed.len;
-		packed.len += g->nreplicas;
+	VEC_EACH(shard, &inv->shards) {
+		memcpy(packed.at + packed.len, inv->replicas.at + shard->first,
+		       shard->nreplicas * sizeof(*packed.at));
+		shard->first = (uint32_t)packed.len;
+		packed.len += shard->nreplicas;
 	}
 	vec_free(&inv->replicas);
 	memcpy(&inv->replicas, &packed, sizeof(packed));
@@ -480,24 +481,24 @@ static bool merge_duplicate_shards(struct inventory *inv, const struct sorted_sh
 	size_t differing = 0;
 
 	for (size_t i = 1; i < inv->shards.len && differing < MAX_CONFLICTS; i++) {
-		struct found_shard *g = &shards[i];
-		if (rows[i].key != rows[i - 1].key || g->service != last->service ||
-		    strcmp(g->name, last->name) != 0) {
-			*++last = *g;
+		struct found_shard *shard = &shards[i];
+		if (rows[i].key != rows[i - 1].key || shard->service != last->service ||
+		    strcmp(shard->name, last->name) != 0) {
+			*++last = *shard;
 			continue;
 		}
-		if (report_repeated_shard(inv, last, g))
+		if (report_repeated_shard(inv, last, shard))
 			return false;
-		uint32_t common = count_common_machines(inv, g, last);
-		bool same = common == g->nreplicas && common == last->nreplicas;
+		uint32_t common = count_common_machines(inv, shard, last);
+		bool same = common == shard->nreplicas && common == last->nreplicas;
 		/* an exact export can correct one that is not, if they have a machine in common */
-		if (!same && !(common && g->inexact != last->inexact)) {
-			report_conflict(inv, g, last);
+		if (!same && !(common && shard->inexact != last->inexact)) {
+			report_conflict(inv, shard, last);
 			differing++;
 			continue;
 		}
-		struct found_shard other = last->inexact ? *last : *g;
-		*last = last->inexact ? *g : *last;
+		struct found_shard other = last->inexact ? *last : *shard;
+		*last = last->inexact ? *shard : *last;
 		merge_states(inv, last, &other);
 	}
 	if (!differing && inv->shards.len && last + 1 != shards + inv->shards.len) {
@@ -540,8 +541,8 @@ bool finish_shards(struct inventory *inv)
 	filter_shards(inv);
 	bool ok = sort_shards(inv, ranks);
 	CLEANUP(free_pointer) bool *filled = xcalloc(inv->services.len + 1, sizeof(*filled));
-	VEC_EACH(g, &inv->shards)
-		filled[g->service] = true;
+	VEC_EACH(shard, &inv->shards)
+		filled[shard->service] = true;
 	VEC_KEEP(service, &inv->service_order, filled[*service]);
 	vec_push(&inv->shards, (struct found_shard){.service = NOTHING});
 	return ok;

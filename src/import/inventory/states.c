@@ -2,7 +2,7 @@
  * states - decides whether a member was up or down, or whether that is unknown.
  *
  * A member is up only if an export of its own system says so. Each other one that has replicas and
- * isn't known to be down gets a doubt here, whether or not its reader thought of it.
+ * isn't known to be down gets an unknown here, whether or not its reader thought of it.
  */
 #include <string.h>
 
@@ -10,20 +10,20 @@
 #include "import/inventory/inventory_p.h"
 #include "import/reader_p.h"
 
-static const struct doubt_form unknown_word = {
-	.id = "state-word", .reading = READING_STATE,
+static const struct unknown_form unknown_word = {
+	.id = "state-word", .interpretation = INTERPRET_STATE,
 	.text = MSG_UNKNOWN_STATE,
 }, no_word = {
-	.id = "no-state", .reading = READING_STATE, .text = MSG_NO_STATE_IN_EXPORT,
+	.id = "no-state", .interpretation = INTERPRET_STATE, .text = MSG_NO_STATE_IN_EXPORT,
 }, not_listed = {
-	.id = "unlisted", .reading = READING_STATE, .text = MSG_NO_STATE_ANYWHERE,
+	.id = "unlisted", .interpretation = INTERPRET_STATE, .text = MSG_NO_STATE_ANYWHERE,
 }, unseen = {
-	.id = "unseen", .reading = READING_STATE,
+	.id = "unseen", .interpretation = INTERPRET_STATE,
 	.text = MSG_UNLISTED_MEMBERS,
 	.fix = "add an output that lists all members",
 };
-const struct doubt_form states_not_shown = {
-	.id = "states", .reading = READING_STATE, .text = "no output shows which {title} machines are down", .message = "",
+const struct unknown_form states_not_shown = {
+	.id = "states", .interpretation = INTERPRET_STATE, .text = "no output shows which {title} machines are down", .message = "",
 };
 
 /* ---- what readers saw ---- */
@@ -51,9 +51,9 @@ enum seen_state inv_state_word(struct reader *r, uint32_t machine, struct slice 
 		inv_set_flags(r, machine, state == SEEN_UP ? FOUND_UP : FOUND_DOWN);
 		return state;
 	}
-	const struct doubt_form *form = word.len ? &unknown_word : &no_word;
+	const struct unknown_form *form = word.len ? &unknown_word : &no_word;
 
-	inv_add_detail(r, inv_doubt_machine(r, where, form, machine), word);
+	inv_add_detail(r, inv_unknown_add_machine(r, where, form, machine), word);
 	return state;
 }
 
@@ -82,7 +82,7 @@ uint32_t inv_unseen_member(struct reader *r, struct slice where)
 	uint32_t machine = inv_machine(r, name, where);
 
 	inv_set_flags(r, machine, FOUND_IN_LOCATED_EXPORT | FOUND_PLACEHOLDER | FOUND_NAMELESS);
-	inv_doubt_machine(r, where, &unseen, machine);
+	inv_unknown_add_machine(r, where, &unseen, machine);
 	return machine;
 }
 
@@ -122,9 +122,9 @@ void compare_states(struct inventory *inv)
 		if (m->flags & FOUND_UP)
 			m->flags &= ~(uint32_t)(FOUND_SUSPECT | FOUND_UNCLEAR);
 	/* a member of another system with the same name can be up while this one isn't */
-	VEC_EACH(d, &inv->doubts)
-		VEC_EACH(i, &d->machines)
-			if (d->form->starts_down && !(inv->machines.at[*i].up_for & d->kind_bit))
+	VEC_EACH(u, &inv->unknowns)
+		VEC_EACH(i, &u->machines)
+			if (u->form->starts_down && !(inv->machines.at[*i].up_for & u->kind_bit))
 				inv->machines.at[*i].flags |= FOUND_SUSPECT;
 }
 
@@ -149,16 +149,16 @@ static bool is_state_unknown(const struct found_machine *m, uint32_t kinds)
 }
 
 /*
- * Removes the machines from a doubt of a reader whose state another export shows, or that
- * another doubt has. Marks the others in `explained`.
+ * Removes the machines from an unknown of a reader whose state another export shows, or that
+ * another unknown has. Marks the others in `explained`.
  */
-static void keep_unknown_machines(const struct inventory *inv, struct found_doubt *d,
+static void keep_unknown_machines(const struct inventory *inv, struct found_unknown *u,
                                   bool *explained)
 {
-	VEC_KEEP(i, &d->machines,
+	VEC_KEEP(i, &u->machines,
 	         is_state_unknown(&inv->machines.at[*i], inv->machines.at[*i].member_of) &&
 	         inv->machines.at[*i].domain != NOTHING && !explained[*i] && (explained[*i] = true));
-	d->n = d->machines.len;
+	u->n = u->machines.len;
 }
 
 /* Returns the first output of a kind, or the first one without states. */
@@ -177,8 +177,8 @@ static bool needs_state(const struct kind *kind, const struct found_machine *m)
 	return !has_own_tables(kind) || (m->flags & (FOUND_SUSPECT | FOUND_UNCLEAR));
 }
 
-static void doubt_states_of_kind(struct inventory *inv, const struct read_output *o,
-                                 bool *explained)
+static void suspect_states_of_kind(struct inventory *inv, const struct read_output *o,
+                                   bool *explained)
 {
 	const struct read_output *stateless =
 		shows_states(inv, o->kind) ? NULL : first_output(inv, o->kind_bit, true);
@@ -192,20 +192,20 @@ static void doubt_states_of_kind(struct inventory *inv, const struct read_output
 		if (explained[i] || !(m->member_of & o->kind_bit) || !is_state_unknown(m, o->kind_bit) ||
 		    !needs_state(o->kind, m))
 			continue;
-		struct found_doubt *d = add_doubt(inv, (struct found_doubt){
+		struct found_unknown *u = add_unknown(inv, (struct found_unknown){
 			.form = none ? &states_not_shown : &not_listed, .kind = o->kind,
 			.pos = none ? stateless->pos : m->pos, .relative = none ? stateless->relative : NULL,
 		});
 
-		vec_push(&d->machines, i);
+		vec_push(&u->machines, i);
 		explained[i] = true;
 	}
 }
 
 static void find_members_of_kinds(struct inventory *inv)
 {
-	for (size_t g = 0; g + 1 < inv->shards.len; g++) {
-		const struct found_shard *shard = &inv->shards.at[g];
+	for (size_t shard_id = 0; shard_id + 1 < inv->shards.len; shard_id++) {
+		const struct found_shard *shard = &inv->shards.at[shard_id];
 		uint32_t kind_bit = inv->work->sources.at[shard->source].kind_bit;
 
 		for (uint32_t i = shard->first; i < shard->first + shard->nreplicas; i++)
@@ -214,21 +214,21 @@ static void find_members_of_kinds(struct inventory *inv)
 	}
 }
 
-void doubt_unknown_states(struct inventory *inv)
+void suspect_unknown_states(struct inventory *inv)
 {
 	CLEANUP(free_pointer) bool *explained = xcalloc(inv->machines.len + 1, sizeof(*explained));
 	uint32_t done = 0;
 
 	find_members_of_kinds(inv);
-	VEC_EACH(d, &inv->doubts)
-		if (d->form->reading == READING_STATE)
-			keep_unknown_machines(inv, d, explained);
-	REMOVE_DOUBTS(d, inv, !d->n);
+	VEC_EACH(u, &inv->unknowns)
+		if (u->form->interpretation == INTERPRET_STATE)
+			keep_unknown_machines(inv, u, explained);
+	REMOVE_UNKNOWNS(u, inv, !u->n);
 	VEC_EACH(o, &inv->work->sources) {
 		if (o->topology || (done & o->kind_bit))
 			continue;
 		done |= o->kind_bit;
-		doubt_states_of_kind(inv, o, explained);
+		suspect_states_of_kind(inv, o, explained);
 	}
 }
 

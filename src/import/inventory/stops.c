@@ -71,7 +71,7 @@ static void add_stops_of_service(const struct stoppable_replica *replicas, size_
 	}
 }
 
-void find_stops(const struct stoppable_replica *replicas, size_t n, uint32_t nplaces,
+void stops_find(const struct stoppable_replica *replicas, size_t n, uint32_t nplaces,
                 stop_list *ret)
 {
 	CLEANUP(free_pointer) struct place_effects *places = xcalloc(nplaces + 1, sizeof(*places));

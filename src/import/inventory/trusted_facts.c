@@ -31,12 +31,12 @@ static void trust_members_of_kind(struct inventory *inv, const struct kind *kind
 {
 	struct unproven unproven = {0};
 
-	for (size_t g = 0; g < inv->shards.len; g++) {
-		const struct found_shard *shard = &inv->shards.at[g];
+	for (size_t shard_id = 0; shard_id < inv->shards.len; shard_id++) {
+		const struct found_shard *shard = &inv->shards.at[shard_id];
 
 		if (inv->work->sources.at[shard->source].kind == kind &&
 		    !is_coordinator(inv, shard->service))
-			add_unproven(inv, g, &unproven);
+			add_unproven(inv, shard_id, &unproven);
 	}
 	if (unproven.position)
 		trust(inv, text_of_kind(kind->name, "trusts", NULL));

@@ -2,7 +2,7 @@
  * two_names - finds machines that the outputs have under two names.
  *
  * "n2", "N2" and "n2.example.com" become one machine. Members of different systems with unrelated
- * names and the same address stay two, on one host, and a doubt says that they can go down
+ * names and the same address stay two, on one host, and an unknown says that they can go down
  * together.
  */
 #include <string.h>
@@ -156,11 +156,11 @@ static bool are_names_of_host(const struct inventory *inv, size_t first, size_t 
 	return members > 1;
 }
 
-void doubt_members_of_one_host(struct inventory *inv)
+void suspect_members_of_one_host(struct inventory *inv)
 {
-	static const struct doubt_form one_host = {
+	static const struct unknown_form one_host = {
 		.id = "hosts",
-		.reading = READING_LOCATION,
+		.interpretation = INTERPRET_LOCATION,
 		.message = "",
 		.text = "members of different systems share a host, so each name can mean all of it",
 		.fix = "ask about the host, or use --assume if only one process stops",
@@ -176,9 +176,9 @@ void doubt_members_of_one_host(struct inventory *inv)
 		if (end == first || !strcmp(inv->domains.at[first - 1].name, "unknown") ||
 		    !are_names_of_host(inv, first, end))
 			continue;
-		struct found_doubt *d = add_doubt(inv, (struct found_doubt){.form = &one_host});
+		struct found_unknown *u = add_unknown(inv, (struct found_unknown){.form = &one_host});
 
 		for (size_t member = first; member < end; member++)
-			vec_push(&d->machines, inv->domains.at[member].machine);
+			vec_push(&u->machines, inv->domains.at[member].machine);
 	}
 }

@@ -36,20 +36,20 @@ static bool is_harmless(const struct kind *kind, struct slice line)
 	return false;
 }
 
-static void doubt_output(struct reader *r, const struct read_output *o, struct slice line)
+static void suspect_output(struct reader *r, const struct read_output *o, struct slice line)
 {
-	static const struct doubt_form failed = {
-		.id = "error", .reading = READING_MORE, .text = MSG_EXPORT_HAS_ERROR,
+	static const struct unknown_form failed = {
+		.id = "error", .interpretation = INTERPRET_MORE, .text = MSG_EXPORT_HAS_ERROR,
 		.fix = "run the command again",
 	};
 
 	if (has_own_tables(o->kind) || is_harmless(o->kind, line))
 		return;
 	r->kind = o->kind;
-	inv_add_detail(r, inv_doubt(r, line, &failed), line);
+	inv_add_detail(r, inv_add_unknown(r, line, &failed), line);
 }
 
-void doubt_error_lines(const struct reader *r, struct slice text, size_t first)
+void suspect_error_lines(const struct reader *r, struct slice text, size_t first)
 {
 	const struct read_output *next = r->inv->work->sources.at + first, *owner = NULL,
 	                         *end = r->inv->work->sources.at + r->inv->work->sources.len;
@@ -63,7 +63,7 @@ void doubt_error_lines(const struct reader *r, struct slice text, size_t first)
 		for (; next < end && next->text.at < lines.now.at + lines.now.len; next++)
 			owner = next;
 		if (owner && early.len)
-			doubt_output(&own, owner, early);
+			suspect_output(&own, owner, early);
 		early = owner ? (struct slice){0} : early;
 		bool inside = owner && line.at < owner->text.at + owner->text.len;
 
@@ -75,7 +75,7 @@ void doubt_error_lines(const struct reader *r, struct slice text, size_t first)
 				early = (struct slice){0};
 			}
 		} else if (owner) {
-			doubt_output(&own, owner, slice_trim(line));
+			suspect_output(&own, owner, slice_trim(line));
 		} else {
 			early = slice_trim(line);
 		}

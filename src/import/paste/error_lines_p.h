@@ -5,9 +5,9 @@
 #include "import/reader_p.h"
 
 /*
- * Raises a doubt for each error in the text of an export that is in one of its outputs, or beside
- * one without a prompt between them. `first` is the number of its first output.
+ * Raises an unknown for each error in the text of an export that is in one of its outputs, or
+ * beside one without a prompt between them. `first` is the number of its first output.
  */
-void doubt_error_lines(const struct reader *r, struct slice text, size_t first);
+void suspect_error_lines(const struct reader *r, struct slice text, size_t first);
 
 #endif

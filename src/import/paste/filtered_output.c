@@ -1,5 +1,5 @@
 /*
- * filtered_output - doubts an output whose command lists only a part of the cluster
+ * filtered_output - suspects an output whose command lists only a part of the cluster
  *
  * A filter is a program such as grep, or an argument that `filters` in readers/X.yaml describes.
  * Quotes are ignored, because ssh and kubectl exec take whole pipelines in them.
@@ -167,11 +167,11 @@ static struct command_words find_filter(const struct reader *r, const slice_list
 	return (struct command_words){0};
 }
 
-static void doubt_command(struct reader *r, struct slice command, struct slice where)
+static void suspect_command(struct reader *r, struct slice command, struct slice where)
 {
-	static const struct doubt_form filtered = {
+	static const struct unknown_form filtered = {
 		.id = "filter",
-		.reading = READING_MORE,
+		.interpretation = INTERPRET_MORE,
 		.text = MSG_OUTPUT_FILTERED,
 		.fix = "run the command again without the filter",
 	};
@@ -189,21 +189,22 @@ static void doubt_command(struct reader *r, struct slice command, struct slice w
 		sb_addf(&text, "%s%.*s", text.len ? " " : "", SLICE_ARGS(shown));
 	}
 	if (text.len)
-		inv_add_detail(r, inv_doubt(r, where, &filtered), slice_of(sb_text(&text)));
+		inv_add_detail(r, inv_add_unknown(r, where, &filtered), slice_of(sb_text(&text)));
 }
 
-static void doubt_live_words(struct reader *r, const struct live_outputs *live, struct slice where)
+static void suspect_live_words(struct reader *r, const struct live_outputs *live,
+                               struct slice where)
 {
 	CLEANUP(sb_release) struct strbuf command = {0};
 
 	sb_add(&command, "$");
 	ARRAY_EACH(word, live->words, live->nwords)
 		sb_addf(&command, " %s", *word);
-	doubt_command(r, slice_of(sb_text(&command)), where);
+	suspect_command(r, slice_of(sb_text(&command)), where);
 }
 
-void doubt_filtered_output(const struct reader *r, struct slice above, struct slice output,
-                           bool has_shards)
+void suspect_filtered_output(const struct reader *r, struct slice above, struct slice output,
+                             bool has_shards)
 {
 	struct reader own = *r; /* YAML was read by another one */
 
@@ -218,7 +219,7 @@ void doubt_filtered_output(const struct reader *r, struct slice above, struct sl
 	const struct slice command = find_command(o->kind, above, output);
 
 	if (command.len)
-		doubt_command(&own, command, (struct slice){command.at, 0});
+		suspect_command(&own, command, (struct slice){command.at, 0});
 	if (r->inv->options.live)
-		doubt_live_words(&own, r->inv->options.live, (struct slice){output.at, 0});
+		suspect_live_words(&own, r->inv->options.live, (struct slice){output.at, 0});
 }

@@ -55,7 +55,7 @@ static bool is_tiup_topology(struct slice text)
 /* Returns whether a line is the heading of an INI section, such as "[web]" or "[db:children]". */
 static bool is_section(struct slice line)
 {
-	return line.len > 2 && *line.at == '[' && is_letter(line.at[1]) &&
+	return line.len > 2 && *line.at == '[' && ascii_is_letter(line.at[1]) &&
 	       line.at[line.len - 1] == ']' && !slice_find(line, ",") && !slice_find(line, " ");
 }
 
@@ -89,7 +89,7 @@ static bool is_snitch_topology(struct slice text)
 	for (struct slice line; next_content(&lines, &line);) {
 		if (slice_count(line, '=') != 1 || slice_count(slice_after(line, "="), ':') != 1)
 			return false;
-		has_address |= is_digit(*line.at) || slice_begins(line, "default");
+		has_address |= ascii_is_digit(*line.at) || slice_begins(line, "default");
 	}
 	return has_address;
 }

@@ -41,7 +41,8 @@ static size_t common_length(struct slice a, struct slice b, bool timed)
 	size_t most = a.len < b.len ? a.len : b.len, n = 0;
 
 	most = most < MAX_PREFIX_LENGTH ? most : MAX_PREFIX_LENGTH;
-	while (n < most && (a.at[n] == b.at[n] || (timed && is_digit(a.at[n]) && is_digit(b.at[n]))))
+	while (n < most &&
+	       (a.at[n] == b.at[n] || (timed && ascii_is_digit(a.at[n]) && ascii_is_digit(b.at[n]))))
 		n++;
 	return n;
 }
@@ -87,9 +88,9 @@ static bool has_time(struct slice s)
 {
 	for (size_t i = 0; i + 5 <= s.len; i++) {
 		const char *at = s.at + i;
-		if (is_digit(at[0]) && is_digit(at[1]) && at[2] == ':' && is_digit(at[3]) &&
-		    is_digit(at[4]) && (!i || strchr(" \t[(T,", at[-1])) &&
-		    (i + 5 == s.len || !is_digit(at[5])))
+		if (ascii_is_digit(at[0]) && ascii_is_digit(at[1]) && at[2] == ':' &&
+		    ascii_is_digit(at[3]) && ascii_is_digit(at[4]) && (!i || strchr(" \t[(T,", at[-1])) &&
+		    (i + 5 == s.len || !ascii_is_digit(at[5])))
 			return true;
 	}
 	return false;

@@ -20,7 +20,7 @@ static bool begins_json(struct slice line)
 
 	if (!line.len || (*line.at != '{' && *line.at != '['))
 		return false;
-	while (digits < end && is_digit(*digits))
+	while (digits < end && ascii_is_digit(*digits))
 		digits++;
 	if (digits > after && digits < end && strchr(":-/", *digits))
 		return false;
@@ -68,7 +68,7 @@ static struct output json_output(const struct outputs *all, const char *begin)
 static bool has_digit(struct slice line)
 {
 	for (size_t i = 0; i < line.len; i++)
-		if (is_digit(line.at[i]))
+		if (ascii_is_digit(line.at[i]))
 			return true;
 	return false;
 }

@@ -14,7 +14,7 @@
 bool is_word_with_signs(struct slice s, const char *signs)
 {
 	for (size_t i = 0; i < s.len; i++)
-		if (!is_letter(s.at[i]) && !is_digit(s.at[i]) && !strchr(signs, s.at[i]))
+		if (!ascii_is_letter(s.at[i]) && !ascii_is_digit(s.at[i]) && !strchr(signs, s.at[i]))
 			return false;
 	return s.len > 0;
 }
@@ -35,7 +35,7 @@ static bool is_prompt_text(struct slice before, char sign)
 	if (!slice_word(&rest, &first))
 		return false;
 	for (size_t i = 0; i < word.len; i++)
-		letters |= is_letter(word.at[i]) || strchr(":/~", word.at[i]);
+		letters |= ascii_is_letter(word.at[i]) || strchr(":/~", word.at[i]);
 	/* "postgres=#", "mysql>", "bash-5.1$" and "/ #", but neither "25%" nor "->" */
 	if (letters && is_one_word(word) &&
 	    (spaced ? strchr("/~", *word.at) != NULL :
@@ -182,7 +182,7 @@ static bool has_word(struct slice line, struct slice word)
 	     rest = slice_between(at + 1, line.at + line.len)) {
 		const char *end = at + word.len;
 		bool begins = at == line.at || strchr(" /;&|'\"", at[-1]),
-			 ends = end == line.at + line.len || !(is_letter(*end) || is_digit(*end)) ||
+			 ends = end == line.at + line.len || !(ascii_is_letter(*end) || ascii_is_digit(*end)) ||
 		            word.at[word.len - 1] == '/';
 		if (begins && ends)
 			return true;

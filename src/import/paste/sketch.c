@@ -5,7 +5,7 @@
 #include "import/paste/usual_pastes_p.h"
 #include "import/text/lines_p.h"
 
-#define MOST_MEMBERS 100u /* a larger draft is no help in a message */
+#define MAX_MEMBERS 100u /* a larger draft is no help in a message */
 
 struct sketch {
 	const struct usual_paste *paste;
@@ -33,10 +33,10 @@ static bool read_pasted_members(struct sketch *s, struct slice text)
 	struct pasted_members *m = &s->members;
 
 	for (struct text_lines lines = lines_of(text);
-	     m->all.len <= MOST_MEMBERS && lines_next(&lines);)
+	     m->all.len <= MAX_MEMBERS && lines_next(&lines);)
 		if (slice_trim(lines.now).len)
 			s->paste->read_line(m, slice_trim(lines.now));
-	for (unsigned i = 1; i <= m->unlisted && m->all.len <= MOST_MEMBERS; i++)
+	for (unsigned i = 1; i <= m->unlisted && m->all.len <= MAX_MEMBERS; i++)
 		vec_push(&m->all, (struct pasted_member){
 							  .name = slice_of(arena_printf(s->arena, "unlisted-%u", i)),
 							  .is_down = true,
@@ -46,7 +46,7 @@ static bool read_pasted_members(struct sketch *s, struct slice text)
 		member->service = member->service.len ? plain_name(s, member->service) :
 		                                        slice_of(s->paste->service);
 	}
-	return m->all.len <= MOST_MEMBERS;
+	return m->all.len <= MAX_MEMBERS;
 }
 
 /* Lists each machine once, or only those with a member that is down. */

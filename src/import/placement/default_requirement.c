@@ -27,7 +27,7 @@ static void add_setting(struct strbuf *sb, const char *key, const char *value, b
  * domains in common. With two levels, the topology is {x0-0: {x1-0}, x0-1: {x1-1}, x0-2: {x1-2}}.
  */
 static void add_placement(struct strbuf *sb, const struct inventory *inv,
-                          const struct found_service *s, const struct found_shard *g)
+                          const struct found_service *s, const struct found_shard *shard)
 {
 	size_t levels = inv->levels.len;
 
@@ -37,7 +37,7 @@ static void add_placement(struct strbuf *sb, const struct inventory *inv,
 		sb_add_yaml(sb, inv->levels.at[i].name);
 	}
 	sb_add(sb, "]\ntopology: {");
-	for (unsigned i = 0; i < g->nreplicas; i++) {
+	for (unsigned i = 0; i < shard->nreplicas; i++) {
 		for (size_t level = 0; level < levels; level++)
 			sb_addf(sb, "%sx%zu-%u", level ? ": {" : i ? ", " : "", level, i);
 		sb_repeat(sb, "}", levels - 1);
@@ -51,8 +51,8 @@ static void add_placement(struct strbuf *sb, const struct inventory *inv,
 	sb_add(sb, "    survive: {data: [");
 	sb_add_yaml(sb, inv->levels.at[levels - 1].name);
 	sb_add(sb, "]}\n    replicas:\n");
-	for (unsigned i = 0; i < g->nreplicas; i++) {
-		const struct found_replica *r = &inv->replicas.at[g->first + i];
+	for (unsigned i = 0; i < shard->nreplicas; i++) {
+		const struct found_replica *r = &inv->replicas.at[shard->first + i];
 
 		sb_addf(sb, "      - {at: x%zu-%u%s%s}\n", levels - 1, i, r->usual ? "" : ", role: ",
 		        r->usual ? "" : role_info[r->role].name);
@@ -99,11 +99,11 @@ static bool keeps_writes(const char *placement, size_t len)
  * placement, because many services differ only in their names.
  */
 static bool service_keeps_writes(struct table *known, const struct inventory *inv,
-                                 const struct found_service *s, const struct found_shard *g)
+                                 const struct found_service *s, const struct found_shard *shard)
 {
 	CLEANUP(sb_release) struct strbuf sb = {0};
 
-	add_placement(&sb, inv, s, g);
+	add_placement(&sb, inv, s, shard);
 	uint64_t key = hash_bytes(sb_text(&sb), sb.len);
 	uint32_t at = table_first(known, key);
 	if (at != TABLE_END)
@@ -125,7 +125,7 @@ static const char *widest_level_of_three(const struct inventory *inv, size_t fro
 		size_t n = 0;
 
 		VEC_EACH(d, &inv->domains)
-			n += d->depth == i + 1 && !is_unknown_name(d->name, inv->levels.at[i].name) &&
+			n += d->depth == i + 1 && !name_is_unknown(d->name, inv->levels.at[i].name) &&
 			     (d->machine == NOTHING ||
 			      !(inv->machines.at[d->machine].flags & FOUND_UNASSIGNED));
 		if (n >= 3)
@@ -149,7 +149,7 @@ static uint32_t found_domain_at(const struct inventory *inv, const struct found_
  * Returns the first level that a shard of the service can span. The shards of federated clusters
  * can't be spread over the domains that have one each.
  */
-static size_t first_spanned_level(const struct inventory *inv, const struct found_shard *g,
+static size_t first_spanned_level(const struct inventory *inv, const struct found_shard *shard,
                                   uint32_t service)
 {
 	bool federated = inv->services.at[service].federated;
@@ -158,7 +158,7 @@ static size_t first_spanned_level(const struct inventory *inv, const struct foun
 		bool several = false, apart = true;
 		uint32_t first = NOTHING;
 
-		for (const struct found_shard *one = g; one->service == service; one++) {
+		for (const struct found_shard *one = shard; one->service == service; one++) {
 			uint32_t own = found_domain_at(inv, &inv->replicas.at[one->first], level);
 			for (uint32_t i = 1; i < one->nreplicas; i++)
 				apart &= found_domain_at(inv, &inv->replicas.at[one->first + i], level) == own;
@@ -207,7 +207,7 @@ static void add_requirement(struct inventory *inv, struct found_service *s, cons
 void add_default_requirements(struct inventory *inv, const char *level, bool refers)
 {
 	CLEANUP(table_release) struct table known = {0};
-	const struct found_shard *g = inv->shards.at;
+	const struct found_shard *shard = inv->shards.at;
 
 	if (!level && !widest_level_of_three(inv, 0)) {
 		inv->no_requirement = "no default requirement: no level has three domains";
@@ -216,14 +216,15 @@ void add_default_requirements(struct inventory *inv, const char *level, bool ref
 	VEC_EACH(service, &inv->service_order) {
 		struct found_service *s = &inv->services.at[*service];
 		const struct found_shard *smallest = NULL;
-		const char *own = level ? level :
-		                          widest_level_of_three(inv, first_spanned_level(inv, g, *service));
+		const char *own = level ?
+		                      level :
+		                      widest_level_of_three(inv, first_spanned_level(inv, shard, *service));
 		bool exempts = refers; /* shards that are meant to have a single replica */
 
-		for (; g->service == *service; g++) {
-			exempts |= g->nreplicas < 2 && !g->lacks_copy;
-			if (g->nreplicas > 1 && (!smallest || g->nreplicas < smallest->nreplicas))
-				smallest = g;
+		for (; shard->service == *service; shard++) {
+			exempts |= shard->nreplicas < 2 && !shard->lacks_copy;
+			if (shard->nreplicas > 1 && (!smallest || shard->nreplicas < smallest->nreplicas))
+				smallest = shard;
 		}
 		if (smallest && own)
 			add_requirement(inv, s, own, service_keeps_writes(&known, inv, s, smallest), exempts);

@@ -69,7 +69,7 @@ const struct export *exports_read(struct exports *e, struct source *file, const 
 
 bool exports_take_output(struct exports *e, struct source *file)
 {
-	const struct source *kept = is_setting_output(file->text, file->len)
+	const struct source *kept = setting_output_is_known(file->text, file->len)
 		? source_add_export(&e->source, file) : NULL;
 
 	if (kept)
@@ -95,19 +95,19 @@ void sb_add_import_word(struct strbuf *sb, const char *option, const char *word)
 
 /* ---- completing the inventory ---- */
 
-static bool has_doubt(const struct inventory *inv, const struct found_doubt *wanted)
+static bool has_unknown(const struct inventory *inv, const struct found_unknown *wanted)
 {
-	VEC_EACH(d, &inv->doubts)
-		if (d->form->reading == wanted->form->reading && !strcmp(d->id, wanted->id))
+	VEC_EACH(u, &inv->unknowns)
+		if (u->form->interpretation == wanted->form->interpretation && !strcmp(u->id, wanted->id))
 			return true;
 	return false;
 }
 
 /*
  * Reads the exports again as `from` will. That takes a file to select what it needs, and to
- * describe its services itself, so it raises fewer doubts. The new file has to state the others.
+ * describe its services itself, so it raises fewer unknowns. The new file has to state the others.
  */
-static void find_doubts_lost_by_reference(struct exports *e)
+static void find_unknowns_lost_by_reference(struct exports *e)
 {
 	CLEANUP(diag_release) struct diag_list diags = {0};
 	CLEANUP(inventory_release) struct inventory again;
@@ -122,8 +122,8 @@ static void find_doubts_lost_by_reference(struct exports *e)
 	}
 	const bool ok = inventory_finish(&again);
 
-	VEC_EACH(d, &e->inv.doubts)
-		d->is_lost_by_reference = !ok || d->services.len || !has_doubt(&again, d);
+	VEC_EACH(u, &e->inv.unknowns)
+		u->is_lost_by_reference = !ok || u->services.len || !has_unknown(&again, u);
 }
 
 bool exports_combine(struct exports *e, bool refers)
@@ -137,9 +137,9 @@ bool exports_combine(struct exports *e, bool refers)
 	if (!inventory_finish(&e->inv))
 		return false;
 	if (e->settings.len)
-		take_settings_from_outputs(e);
+		settings_take_from_outputs(e);
 	if (refers)
-		find_doubts_lost_by_reference(e);
+		find_unknowns_lost_by_reference(e);
 	if (e->survive && !strcmp(e->survive, "none"))
 		return true;
 	e->wrong_level = e->survive ? check_requirement_level(&e->inv, e->survive) : NULL;
@@ -160,7 +160,7 @@ static bool has_shards(struct exports *e)
 		return true;
 	d = diag_add(&e->diags, "FL092", SEVERITY_ERROR, (struct src_pos){.file = 1},
 	             MSG_ONLY_MACHINES);
-	if (has_room_to_check(&e->source, false))
+	if (manifest_has_room_to_check(&e->source, false))
 		diag_hint(&e->diags, d, "'faultline check' shows whether these pods have room after a failure");
 	else
 		diag_hint(&e->diags, d, "add another export; 'faultline import --how %.*s' shows what to run",

@@ -15,7 +15,7 @@
 
 /* ---- systems ---- */
 
-#define MOST_MEMBERS 100u /* that are evaluated one by one */
+#define MAX_MEMBERS 100u /* that are evaluated one by one */
 
 static uint32_t needed_of(struct model *m, uint32_t replicas)
 {
@@ -34,7 +34,7 @@ static uint32_t needed_of(struct model *m, uint32_t replicas)
 
 bool members_needed(const char *system, uint32_t replicas, uint32_t *ret)
 {
-	uint32_t members = replicas < MOST_MEMBERS ? replicas : MOST_MEMBERS;
+	uint32_t members = replicas < MAX_MEMBERS ? replicas : MAX_MEMBERS;
 	CLEANUP(sb_release) struct strbuf text = {0};
 
 	/* a placement with one shard, whose replicas are on different nodes */

@@ -19,7 +19,8 @@ static struct src_pos find_export_position(const struct imported *i, const struc
 	return place.line ? place : (struct src_pos){.file = 1};
 }
 
-void set_export_positions(const struct imported *i, const struct model *m, struct diag_list *diags)
+void imported_set_positions(const struct imported *i, const struct model *m,
+                            struct diag_list *diags)
 {
 	for (size_t k = 0; i->any && k < diags->all.len; k++) {
 		struct diag *d = &diags->all.at[k];

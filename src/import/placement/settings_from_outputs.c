@@ -37,7 +37,7 @@ static void report_unknown_services(const struct model *m, const struct source *
 {
 	uint32_t line = 0;
 
-	while ((line = next_unknown_service(output->text, output->len, m, line)) != 0) {
+	while ((line = setting_output_next_unknown_service(output->text, output->len, m, line)) != 0) {
 		struct diag *d = diag_add(diags, "FL099", SEVERITY_WARNING,
 		                          (struct src_pos){.line = line, .col = 1, .file = output->file},
 		                          MSG_SETTINGS_UNUSED);
@@ -69,7 +69,7 @@ static void compare_with_export(struct exports *e, const struct model *m, uint32
 		CLEANUP(sb_release) struct strbuf expected = {0};
 		struct setting_in_output is;
 
-		if (find_setting_in_output(output->text, output->len, m, service, a, &is) !=
+		if (setting_output_find(output->text, output->len, m, service, a, &is) !=
 		    SETTING_DIFFERS)
 			continue;
 		const struct src_pos pos = {is.line, is.col, pos_width(strlen(a->names[0])), output->file};
@@ -89,12 +89,12 @@ static void take_setting(struct exports *e, struct found_service *s, const struc
 		const struct source *output = *setting;
 		struct setting_in_output is;
 
-		enum setting_answer answer =
-			find_setting_in_output(output->text, output->len, m, service, a, &is);
+		enum setting_lookup result =
+			setting_output_find(output->text, output->len, m, service, a, &is);
 		if (!is.line)
 			continue;
 		if (!is_valid_setting(s, a->names[0], is.value)) {
-			if (answer == SETTING_DIFFERS)
+			if (result == SETTING_DIFFERS)
 				report_unused_setting(e, a, &is, output->file);
 			continue;
 		}
@@ -106,21 +106,21 @@ static void take_setting(struct exports *e, struct found_service *s, const struc
 	}
 }
 
-static void doubt_unused_settings(struct inventory *inv)
+static void suspect_unused_settings(struct inventory *inv)
 {
-	static const struct doubt_form unused = {
+	static const struct unknown_form unused = {
 		.id = "unused-settings",
-		.reading = READING_MORE,
+		.interpretation = INTERPRET_MORE,
 		.text = MSG_SETTINGS_WITHOUT_SERVICE,
 		.fix = "write the name that the service has here, as the warning says",
 	};
 
-	vec_push(&inv->doubts, (struct found_doubt){
+	vec_push(&inv->unknowns, (struct found_unknown){
 		.form = &unused, .n = 1, .id = unused.id, .text = unused.text, .fix = unused.fix,
 	});
 }
 
-void take_settings_from_outputs(struct exports *e)
+void settings_take_from_outputs(struct exports *e)
 {
 	size_t len = 0;
 	CLEANUP(free_pointer) char *text = exports_placement_text(e, &len);
@@ -129,8 +129,8 @@ void take_settings_from_outputs(struct exports *e)
 	for (uint32_t v = 0; m && v < m->nservices && v < e->inv.service_order.len; v++) {
 		struct found_service *s = &e->inv.services.at[e->inv.service_order.at[v]];
 
-		DOUBTS_EACH(d, m, v) {
-			const struct assumed_setting *a = s->system ? d->setting : NULL;
+		UNKNOWNS_EACH(u, m, v) {
+			const struct assumed_setting *a = s->system ? u->setting : NULL;
 
 			if (a && !a->ignored && a->pos.line)
 				compare_with_export(e, m, v, a);
@@ -144,7 +144,7 @@ void take_settings_from_outputs(struct exports *e)
 		if (m)
 			report_unknown_services(m, *output, &e->diags);
 	if (e->diags.warnings > findings)
-		doubt_unused_settings(&e->inv);
+		suspect_unused_settings(&e->inv);
 	model_free(m);
 }
 
@@ -180,23 +180,24 @@ static void report_difference(const struct service *sv, const struct assumed_set
 		          a->set_by ? a->set_by : a->names[0]);
 }
 
-void compare_settings(const struct model *m, const struct source *output, struct diag_list *diags)
+void settings_compare_with_outputs(const struct model *m, const struct source *output,
+                                   struct diag_list *diags)
 {
 	report_unknown_services(m, output, diags);
 	for (uint32_t v = 0; v < m->nservices; v++) {
 		const struct service *sv = &m->services[v];
 
-		DOUBTS_EACH(d, m, v) {
-			const struct assumed_setting *a = d->setting;
+		UNKNOWNS_EACH(u, m, v) {
+			const struct assumed_setting *a = u->setting;
 			struct setting_in_output is;
 
 			if (!a || !a->run)
 				continue;
-			enum setting_answer answer = find_setting_in_output(
+			enum setting_lookup result = setting_output_find(
 				output->text, output->len, m, v, a, &is);
 			bool reported = a->ignored && is.line &&
 			                setting_value_fits(a->ignored, is.value, a->unit);
-			if (!reported && (answer == SETTING_DIFFERS || answer == SETTING_MISSING))
+			if (!reported && (result == SETTING_DIFFERS || result == SETTING_MISSING))
 				report_difference(sv, a, &is, output->file, diags);
 		}
 	}

@@ -174,28 +174,28 @@ static const char *reference_of(const struct yaml_writer *w, const struct found_
 }
 
 /* Returns whether the replica has the role that it gets without one. */
-static bool is_plain(const struct yaml_writer *w, const struct found_shard *g, uint32_t copy)
+static bool is_plain(const struct yaml_writer *w, const struct found_shard *shard, uint32_t copy)
 {
 	const struct found_replica *c = &w->inv->replicas.at[copy];
 
-	return c->role == ROLE_VOTER && (copy == g->first || !w->has_roles || c->usual);
+	return c->role == ROLE_VOTER && (copy == shard->first || !w->has_roles || c->usual);
 }
 
-static void write_copies(struct yaml_writer *w, const struct found_shard *g, size_t depth)
+static void write_copies(struct yaml_writer *w, const struct found_shard *shard, size_t depth)
 {
 	const struct found_replica *copies = w->inv->replicas.at;
-	uint32_t end = g->first + g->nreplicas;
+	uint32_t end = shard->first + shard->nreplicas;
 	bool plain = true;
 
-	for (uint32_t i = g->first; i < end; i++)
-		plain &= is_plain(w, g, i);
+	for (uint32_t i = shard->first; i < end; i++)
+		plain &= is_plain(w, shard, i);
 	sb_add(&w->sb, plain ? " [" : "");
-	for (uint32_t i = g->first; i < end; i++) {
+	for (uint32_t i = shard->first; i < end; i++) {
 		if (plain) {
-			add_item(w, reference_of(w, &copies[i]), i == g->first, depth);
+			add_item(w, reference_of(w, &copies[i]), i == shard->first, depth);
 			continue;
 		}
-		bool role = !is_plain(w, g, i);
+		bool role = !is_plain(w, shard, i);
 		end_line(w);
 		sb_repeat(&w->sb, "  ", depth + 1);
 		sb_add(&w->sb, role ? "- {at: " : "- ");
@@ -228,13 +228,13 @@ static void write_setting(struct yaml_writer *w, const char *key, const char *va
 	end_line_with_comment(w, comment);
 }
 
-/* Writes a service with its shards, which begin at `g`. Returns the shard after them. */
+/* Writes a service with its shards, which begin at `shard`. Returns the shard after them. */
 static const struct found_shard *write_service(struct yaml_writer *w, uint32_t service,
-                                               const struct found_shard *g)
+                                               const struct found_shard *shard)
 {
 	const struct found_service *s = &w->inv->services.at[service];
 	const struct embedded *system = s->system ? builtin_system(s->system) : NULL;
-	bool single = s->single && g[1].service != service && !w->refer;
+	bool single = s->single && shard[1].service != service && !w->refer;
 
 	w->has_roles = system && system_has_roles(system);
 	begin_line(w, 1, s->name);
@@ -249,14 +249,14 @@ static const struct found_shard *write_service(struct yaml_writer *w, uint32_t s
 		end_line(w);
 	if (w->refer)
 		write_from_reference(w, 3, s->name);
-	for (; g->service == service; g++) {
+	for (; shard->service == service; shard++) {
 		if (w->refer)
 			continue;
 		if (!single)
-			begin_line(w, 3, g->name);
-		write_copies(w, g, single ? 2 : 3);
+			begin_line(w, 3, shard->name);
+		write_copies(w, shard, single ? 2 : 3);
 	}
-	return g;
+	return shard;
 }
 
 /* ---- domains that were down ---- */
@@ -313,7 +313,7 @@ static void write_as_found_scenario(struct yaml_writer *w)
 	write_step(w, &kills);
 }
 
-/* ---- doubts ---- */
+/* ---- unknowns ---- */
 
 #define PLAIN_CHARACTERS \
 	"abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789 .,;:'\"()-_=/?&%@*>"
@@ -326,7 +326,7 @@ static void write_sentence(struct yaml_writer *w, const char *key, const char *t
 	begin_line(w, 2, key);
 	sb_addc(&w->sb, ' ');
 	size_t len = strlen(text);
-	bool plain = len && (is_letter(*text) || is_digit(*text)) && strchr(text, ' ') &&
+	bool plain = len && (ascii_is_letter(*text) || ascii_is_digit(*text)) && strchr(text, ' ') &&
 	             !strstr(text, ": ") && !strstr(text, " #") && !strchr(": ", text[len - 1]) &&
 	             !text[strspn(text, PLAIN_CHARACTERS)];
 
@@ -337,60 +337,60 @@ static void write_sentence(struct yaml_writer *w, const char *key, const char *t
 	end_line(w);
 }
 
-static void write_pod_keys(struct yaml_writer *w, const struct found_doubt *d)
+static void write_pod_keys(struct yaml_writer *w, const struct found_unknown *u)
 {
-	if (d->spare) {
+	if (u->spare) {
 		begin_line(w, 2, "spare");
-		sb_addf(&w->sb, " %u", d->spare);
+		sb_addf(&w->sb, " %u", u->spare);
 		end_line(w);
 	}
-	if (d->is_movable) {
+	if (u->is_movable) {
 		begin_line(w, 2, "movable");
 		sb_add(&w->sb, " true");
 		end_line(w);
 	}
-	if (d->restarts)
-		write_text(w, 2, "restarts", d->restarts);
+	if (u->restarts)
+		write_text(w, 2, "restarts", u->restarts);
 }
 
-static void write_doubt(struct yaml_writer *w, const struct found_doubt *d)
+static void write_unknown(struct yaml_writer *w, const struct found_unknown *u)
 {
 	const struct inventory *inv = w->inv;
 	CLEANUP(vec_release) VEC(const char *) machines = {0}, services = {0};
 
-	VEC_EACH(machine, &d->machines)
+	VEC_EACH(machine, &u->machines)
 		vec_push(&machines, inv->domains.at[inv->machines.at[*machine].domain].reference);
-	VEC_EACH(service, &d->services)
+	VEC_EACH(service, &u->services)
 		vec_push(&services, inv->services.at[*service].name);
-	begin_line(w, 1, d->id);
+	begin_line(w, 1, u->id);
 	end_line(w);
-	write_sentence(w, d->form->is_premise ? "assumes" : "text", d->text);
-	write_text(w, 2, "reading", reading_names[d->form->reading]);
+	write_sentence(w, u->form->is_premise ? "assumes" : "text", u->text);
+	write_text(w, 2, "reading", interpretation_names[u->form->interpretation]);
 	write_texts(w, 2, "machines", machines.at, machines.len);
-	if (d->form->reading == READING_LOCATION)
+	if (u->form->interpretation == INTERPRET_LOCATION)
 		write_text(w, 2, "level", inv->levels.at[inv->levels.len - 1].name);
 	write_texts(w, 2, "services", services.at, services.len);
-	write_pod_keys(w, d);
-	if (d->form->reading == READING_VALUE) {
+	write_pod_keys(w, u);
+	if (u->form->interpretation == INTERPRET_VALUE) {
 		begin_line(w, 2, "else");
 		sb_add(&w->sb, " {");
-		sb_add_yaml(&w->sb, d->key);
+		sb_add_yaml(&w->sb, u->key);
 		sb_add(&w->sb, ": ");
-		add_value(&w->sb, d->value);
+		add_value(&w->sb, u->value);
 		sb_addc(&w->sb, '}');
 		end_line(w);
 	}
-	write_sentence(w, "run", d->run);
-	write_sentence(w, "fix", d->fix);
+	write_sentence(w, "run", u->run);
+	write_sentence(w, "fix", u->fix);
 }
 
-/* A file that refers to the exports gets most of their doubts from them. */
-static void write_doubts(struct yaml_writer *w)
+/* A file that refers to the exports gets most of their unknowns from them. */
+static void write_unknowns(struct yaml_writer *w)
 {
 	bool any = false;
 
-	VEC_EACH(d, &w->inv->doubts) {
-		if (w->refer && !d->is_lost_by_reference)
+	VEC_EACH(u, &w->inv->unknowns) {
+		if (w->refer && !u->is_lost_by_reference)
 			continue;
 		if (!any) {
 			end_line(w);
@@ -399,7 +399,7 @@ static void write_doubts(struct yaml_writer *w)
 			                      "what the exports leave unknown; remove what you have resolved");
 		}
 		any = true;
-		write_doubt(w, d);
+		write_unknown(w, u);
 	}
 }
 
@@ -407,12 +407,12 @@ void inventory_yaml(FILE *out, const struct inventory *inv, const char *command,
                     const struct referred_exports *refer)
 {
 	struct yaml_writer w = {.out = out, .inv = inv, .refer = refer};
-	const struct found_shard *g = inv->shards.at;
+	const struct found_shard *shard = inv->shards.at;
 
 	sb_add(&w.sb, "# ");
 	sb_add_clean(&w.sb, command, strlen(command));
 	sb_add(&w.sb, "\nfaultline: 1\ntitle: ");
-	if (strpbrk(title, ":#'\"{}[]&*!|>%@`\\") || name_fault(title, strlen(title)))
+	if (strpbrk(title, ":#'\"{}[]&*!|>%@`\\") || text_name_fault(title, strlen(title)))
 		sb_add_yaml(&w.sb, title);
 	else
 		sb_add(&w.sb, title);
@@ -437,12 +437,12 @@ void inventory_yaml(FILE *out, const struct inventory *inv, const char *command,
 		end_line_with_comment(&w, inv->no_requirement);
 	}
 	for (size_t i = 0; i < inv->service_order.len; i++)
-		g = write_service(&w, inv->service_order.at[i], g);
+		shard = write_service(&w, inv->service_order.at[i], shard);
 	if (!refer) { /* the reference to the exports covers both */
 		write_as_found_scenario(&w);
 		sb_add_disks(&w.sb, inv);
 	}
-	write_doubts(&w);
+	write_unknowns(&w);
 	sb_flush(&w.sb, out, 0);
 	sb_release(&w.sb);
 }

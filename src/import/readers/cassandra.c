@@ -62,8 +62,8 @@ static int compare_tokens(const void *a, const void *b)
 	return below != other_below ? other_below - below : below ? -order : order;
 }
 
-#define MOST_DCS 64u
-#define MOST_STEPS ((uint64_t)1 << 28) /* limits the search around the ring for one keyspace */
+#define MAX_DCS 64u
+#define MAX_STEPS ((uint64_t)1 << 28) /* limits the search around the ring for one keyspace */
 
 /* Returns the index of a datacenter, or dcs.len if it has no nodes. */
 static uint32_t find_dc(const struct cassandra *c, struct slice name)
@@ -87,7 +87,7 @@ static void build_ring(struct cassandra *c)
 			c->tokens.at[kept++] = c->tokens.at[i];
 	c->tokens.len = kept;
 	vec_clear(&c->dcs);
-	for (size_t i = 0; i < kept && c->dcs.len <= MOST_DCS; i++) {
+	for (size_t i = 0; i < kept && c->dcs.len <= MAX_DCS; i++) {
 		struct ring_token *t = &c->tokens.at[i];
 		uint32_t known_racks = (uint32_t)racks.len, known_nodes = (uint32_t)nodes.len;
 
@@ -120,7 +120,7 @@ static bool read_replication(struct reader *r, const struct cassandra *c, struct
 	bool simple = false, by_dc = false;
 	uint64_t number, nodes = 0;
 
-	memset(ret, 0, (MOST_DCS + 1) * sizeof(*ret));
+	memset(ret, 0, (MAX_DCS + 1) * sizeof(*ret));
 	while (slice_cut(&text, '\'', &between) && slice_cut(&text, '\'', &name) &&
 	       slice_cut(&text, '\'', &between) && slice_cut(&text, '\'', &value) && text.at) {
 		if (slice_is(name, "class")) {
@@ -158,7 +158,7 @@ static bool read_replication(struct reader *r, const struct cassandra *c, struct
 static void add_range_replicas(struct reader *r, const struct cassandra *c, size_t at,
                                uint32_t shard, const struct dc_replicas replicas[], uint64_t *steps)
 {
-	struct dc_replicas dcs[MOST_DCS + 1];
+	struct dc_replicas dcs[MAX_DCS + 1];
 	CLEANUP(vec_release) VEC(const struct ring_token *) chosen = {0};
 	bool simple = replicas[c->dcs.len].left;
 	uint64_t left = 0;
@@ -186,7 +186,7 @@ static void add_range_replicas(struct reader *r, const struct cassandra *c, size
 static void add_keyspace_replicas(struct reader *r, const struct cassandra *c,
                                   const struct cassandra_keyspace *k)
 {
-	struct dc_replicas replicas[MOST_DCS + 1];
+	struct dc_replicas replicas[MAX_DCS + 1];
 	uint64_t steps = 0;
 
 	if (!read_replication(r, c, k->replication, replicas)) {
@@ -194,11 +194,11 @@ static void add_keyspace_replicas(struct reader *r, const struct cassandra *c,
 		return;
 	}
 	uint32_t service = inv_service(r, k->name, k->name);
-	for (size_t i = 0; i < c->tokens.len && steps < MOST_STEPS; i++) {
+	for (size_t i = 0; i < c->tokens.len && steps < MAX_STEPS; i++) {
 		struct slice before = c->tokens.at[i ? i - 1 : c->tokens.len - 1].token;
 		add_range_replicas(r, c, i, inv_add_shard(r, service, before, before), replicas, &steps);
 	}
-	if (steps >= MOST_STEPS)
+	if (steps >= MAX_STEPS)
 		report_error(r, k->name, MSG_CASSANDRA_RING_TOO_LARGE, SLICE_ARGS(k->name));
 }
 
@@ -216,9 +216,9 @@ static void add_replicas(struct reader *r)
 	if (!c->tokens.len || !c->keyspaces.len || r->topology)
 		return;
 	build_ring(c);
-	if (c->dcs.len > MOST_DCS)
-		report_error(r, r->text, MSG_CASSANDRA_TOO_MANY_DATACENTERS, MOST_DCS);
-	for (size_t i = c->keyspaces.len; i-- > 0 && c->dcs.len <= MOST_DCS;) {
+	if (c->dcs.len > MAX_DCS)
+		report_error(r, r->text, MSG_CASSANDRA_TOO_MANY_DATACENTERS, MAX_DCS);
+	for (size_t i = c->keyspaces.len; i-- > 0 && c->dcs.len <= MAX_DCS;) {
 		if (!c->keyspaces.at[i].has_replicas)
 			add_keyspace_replicas(r, c, &c->keyspaces.at[i]);
 		c->keyspaces.at[i].has_replicas = true;
@@ -338,8 +338,8 @@ static void note_racks(struct reader *r)
 static void set_node_state(struct reader *r, uint32_t node, char status, char state,
                            struct slice where)
 {
-	static const struct doubt_form no_gossip = {
-		.id = "gossip", .reading = READING_STATE, .code = NOTE_GUESSED,
+	static const struct unknown_form no_gossip = {
+		.id = "gossip", .interpretation = INTERPRET_STATE, .code = NOTE_GUESSED,
 		.text = "{machines} [has|have] the status '?' in {file}",
 		.message = MSG_CASSANDRA_UNKNOWN_STATUS,
 	};
@@ -348,7 +348,7 @@ static void set_node_state(struct reader *r, uint32_t node, char status, char st
 	if (state == 'S')
 		inv_set_flags(r, node, FOUND_DOWN);
 	else if (status == '?')
-		inv_doubt_machine(r, where, &no_gossip, node);
+		inv_unknown_add_machine(r, where, &no_gossip, node);
 	else
 		inv_state_word(r, node, (struct slice){&status, 1}, where);
 }
@@ -592,13 +592,13 @@ static void add_token_range(struct ranges *range)
 
 static void ranges_end(struct ranges *range)
 {
-	static const struct doubt_form open_ring = {
-		.id = "ranges", .reading = READING_MORE, .text = MSG_CASSANDRA_RING_GAPS,
+	static const struct unknown_form open_ring = {
+		.id = "ranges", .interpretation = INTERPRET_MORE, .text = MSG_CASSANDRA_RING_GAPS,
 		.run = "nodetool describering KEYSPACE",
 	};
 
 	if (range->balance && !range->lacks_ends)
-		inv_doubt(range->r, range->r->text, &open_ring);
+		inv_add_unknown(range->r, range->r->text, &open_ring);
 	note_racks(range->r);
 	free_all(range->addresses.at, range->dcs.at, range->racks.at);
 }

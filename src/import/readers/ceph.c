@@ -299,8 +299,8 @@ static void remember_rules(struct crush_map *m)
 /* Adds what was read. The tree of OSDs is a map without rules. */
 static void finish_crush_map(struct crush_map *m)
 {
-	static const struct doubt_form partial_tree = {
-		"tree", READING_MORE, "{file} lacks [an OSD|OSDs] of its buckets", .run = "ceph osd tree -f json",
+	static const struct unknown_form partial_tree = {
+		"tree", INTERPRET_MORE, "{file} lacks [an OSD|OSDs] of its buckets", .run = "ceph osd tree -f json",
 		.message = MSG_CEPH_OSDS_MISSING,
 	};
 	struct ceph_buckets *b = &m->buckets;
@@ -310,7 +310,7 @@ static void finish_crush_map(struct crush_map *m)
 		if (at != TABLE_END)
 			b->all.at[table_value(&b->index, at)].parent = child->parent;
 		else if (child->id >= 0)
-			inv_doubt(b->r, b->all.at[child->parent].where, &partial_tree);
+			inv_add_unknown(b->r, b->all.at[child->parent].where, &partial_tree);
 	}
 	add_levels_in_order(b);
 	VEC_EACH(one, &b->all)
@@ -766,8 +766,8 @@ static bool is_known_to_be_inactive(const struct placement_group *g)
 
 static void add_acting_osds(const struct placement_group *g, uint32_t shard, struct slice where)
 {
-	static const struct doubt_form degraded = {
-		"degraded", READING_MORE,
+	static const struct unknown_form degraded = {
+		"degraded", INTERPRET_MORE,
 		MSG_CEPH_DEGRADED,
 		.run = "ceph pg dump pgs -f json", .fix = "wait until it has recovered", .code = NOTE_GUESSED,
 	};
@@ -784,7 +784,7 @@ static void add_acting_osds(const struct placement_group *g, uint32_t shard, str
 		inv_add_replica(r, shard, machine, ROLE_VOTER,
 		                slice_equal(id, g->primary) ? 0 : (unsigned)i + 1);
 		if (is_unclear)
-			inv_doubt_machine(r, where, &degraded, machine);
+			inv_unknown_add_machine(r, where, &degraded, machine);
 		else if (active && lacks_objects(g, id))
 			inv_mark_lagging(r);
 	}
@@ -792,8 +792,8 @@ static void add_acting_osds(const struct placement_group *g, uint32_t shard, str
 
 static void check_group_state(const struct placement_group *g, uint32_t shard, struct slice where)
 {
-	static const struct doubt_form unknown_state = {
-		"groups", READING_MORE, MSG_CEPH_UNKNOWN_STATE,
+	static const struct unknown_form unknown_state = {
+		"groups", INTERPRET_MORE, MSG_CEPH_UNKNOWN_STATE,
 		.run = "ceph pg dump pgs_brief -f json",
 	};
 	struct reader *r = g->r;
@@ -803,7 +803,7 @@ static void check_group_state(const struct placement_group *g, uint32_t shard, s
 	} else if (!is_active(g)) {
 		remember_inactive_group(r, shard, g->state);
 		if (!is_known_to_be_inactive(g))
-			inv_add_detail(r, inv_doubt(r, where, &unknown_state), g->state);
+			inv_add_detail(r, inv_add_unknown(r, where, &unknown_state), g->state);
 	} else if (!g->acting.len) {
 		inv_lacks_field(r, where, slice_of("acting"));
 	}
@@ -842,11 +842,11 @@ static void read_stuck_pg(struct jr *j, void *target)
 
 static void read_pgs(struct reader *r)
 {
-	static const struct doubt_form not_ready = {
-		"not-ready", READING_MORE, MSG_CEPH_NOT_READY,
+	static const struct unknown_form not_ready = {
+		"not-ready", INTERPRET_MORE, MSG_CEPH_NOT_READY,
 		.run = "ceph pg dump pgs_brief -f json",
 	}, only_stuck = {
-		"stuck", READING_MORE, MSG_CEPH_ONLY_STUCK,
+		"stuck", INTERPRET_MORE, MSG_CEPH_ONLY_STUCK,
 		.run = "ceph pg dump pgs_brief -f json",
 	};
 	struct placement_group g = {.r = r};
@@ -857,9 +857,9 @@ static void read_pgs(struct reader *r)
 	          {"pg_stats[]", .call = read_pg}, {"pg_map.pg_stats[]", .call = read_pg},
 	          {"stuck_pg_stats[]", .call = read_stuck_pg});
 	if (slice_is(ready, "false"))
-		inv_doubt(r, ready, &not_ready);
+		inv_add_unknown(r, ready, &not_ready);
 	if (g.only_stuck)
-		inv_doubt(r, r->text, &only_stuck);
+		inv_add_unknown(r, r->text, &only_stuck);
 	inv_call_at_end(r, ceph_finish_groups);
 	free_all(g.acting.at, g.up.at, g.complete.at);
 }
@@ -880,7 +880,8 @@ static struct slice next_size(struct slice *rest)
 	if (!slice_word(rest, &number))
 		return number;
 	after = *rest;
-	if (is_digit(number.at[number.len - 1]) && slice_word(&after, &unit) && !is_digit(*unit.at)) {
+	if (ascii_is_digit(number.at[number.len - 1]) && slice_word(&after, &unit) &&
+	    !ascii_is_digit(*unit.at)) {
 		*rest = after;
 		return slice_between(number.at, unit.at + unit.len);
 	}
@@ -915,7 +916,7 @@ static struct slice find_osd_status(const struct reader *r, struct slice rest)
 	struct slice word;
 
 	while (slice_word(&rest, &word))
-		if (!is_digit(*word.at) && state_of_word(r, word) != SEEN_NOTHING)
+		if (!ascii_is_digit(*word.at) && state_of_word(r, word) != SEEN_NOTHING)
 			return word;
 	return (struct slice){0};
 }
@@ -925,7 +926,7 @@ static struct slice last_size(struct slice rest)
 {
 	struct slice last = {0}, size;
 
-	while ((size = next_size(&rest)).len && !(slice_find(size, ".") && is_digit(size.at[size.len - 1])))
+	while ((size = next_size(&rest)).len && !(slice_find(size, ".") && ascii_is_digit(size.at[size.len - 1])))
 		last = size;
 	return last;
 }
@@ -936,7 +937,7 @@ static void read_osd_row(struct reader *r, uint64_t osd, struct slice rest,
 	struct slice line = rest, weight = {0}, reweight;
 
 	slice_word(&rest, &weight);
-	if (weight.len && !is_digit(*weight.at)) /* the device class */
+	if (weight.len && !ascii_is_digit(*weight.at)) /* the device class */
 		slice_word(&rest, &weight);
 	if (!slice_word(&rest, &reweight))
 		return;

@@ -58,8 +58,8 @@ static bool has_osd_addresses(struct reader *r)
 /* Monitors on unknown hosts are on different ones, which is enough while the quorum has a spare. */
 static void place_monitors(struct reader *r)
 {
-	static const struct doubt_form no_host = {
-		"monitor-hosts", READING_MORE, MSG_CEPH_NO_HOST,
+	static const struct unknown_form no_host = {
+		"monitor-hosts", INTERPRET_MORE, MSG_CEPH_NO_HOST,
 		.fix = "import the outputs into a file, and put each monitor on its host",
 	};
 	const uint32_t level = inv_unordered_level(r, slice_of("host"));
@@ -73,7 +73,7 @@ static void place_monitors(struct reader *r)
 		if (host && label && !strcmp(label->value, m->name))
 			label->value = host;
 		else if (!host && !m->has_spare && !can_be_host_name(m->name) && !is_apart)
-			inv_doubt(r, m->where, &no_host);
+			inv_add_unknown(r, m->where, &no_host);
 	}
 }
 

@@ -140,10 +140,10 @@ static bool is_same_domain(struct inventory *inv, uint32_t a, uint32_t b, uint32
 
 static bool has_replicas_on_one_host(struct inventory *inv, uint32_t service, uint32_t host)
 {
-	for (uint32_t g = 0; g < inv->shards.len; g++)
-		for (uint32_t i = inv->shards.at[g].first; inv->shards.at[g].service == service &&
-		     i < end_of_replicas(inv, g); i++)
-			for (uint32_t k = inv->shards.at[g].first; k < i; k++)
+	for (uint32_t shard = 0; shard < inv->shards.len; shard++)
+		for (uint32_t i = inv->shards.at[shard].first; inv->shards.at[shard].service == service &&
+		     i < end_of_replicas(inv, shard); i++)
+			for (uint32_t k = inv->shards.at[shard].first; k < i; k++)
 				if (is_same_domain(inv, inv->replicas.at[i].machine, inv->replicas.at[k].machine,
 				                   host))
 					return true;
@@ -154,8 +154,8 @@ static bool has_replicas_on_one_host(struct inventory *inv, uint32_t service, ui
 static void find_size_limits(struct completion *c, const struct ceph_seen *seen,
                              const struct ceph_pool *pool)
 {
-	static const struct doubt_form unknown_size = {
-		"pools", READING_MORE, "no output shows how many copies a pool needs",
+	static const struct unknown_form unknown_size = {
+		"pools", INTERPRET_MORE, "no output shows how many copies a pool needs",
 		.run = "ceph osd dump -f json",
 		.message = MSG_CEPH_MIN_SIZE_GUESSED,
 	};
@@ -172,7 +172,7 @@ static void find_size_limits(struct completion *c, const struct ceph_seen *seen,
 		inv_set_parameter(c->r, seen->service, "min_size", inv_printf(c->r, "%u", limits->min_size));
 	/* larger pools can be erasure-coded; a list of pools without this one is damaged */
 	if (seen->undersized || limits->size > 3 || ceph_data(c->r)->pools)
-		inv_doubt(c->r, c->r->text, &unknown_size);
+		inv_add_unknown(c->r, c->r->text, &unknown_size);
 }
 
 /* Sets how a pool spreads replicas. Without its rule, that is Ceph's default: one on each host. */
@@ -281,20 +281,20 @@ static uint32_t find_failed_osd(struct completion *c, const struct level_limits 
 static void place_missing_replicas(struct completion *c, uint32_t shard)
 {
 	struct inventory *inv = c->r->inv;
-	const struct found_shard *g = &inv->shards.at[shard];
-	const struct group_limits *limits = &c->pools[g->service];
+	const struct found_shard *found = &inv->shards.at[shard];
+	const struct group_limits *limits = &c->pools[found->service];
 	CLEANUP(vec_release) VEC(uint32_t) machines = {0};
 
-	for (uint32_t i = g->first; i < end_of_replicas(inv, shard); i++)
+	for (uint32_t i = found->first; i < end_of_replicas(inv, shard); i++)
 		vec_push(&machines, inv->replicas.at[i].machine);
 	for (size_t n = machines.len; n < limits->size; n++) {
 		uint32_t osd = find_failed_osd(c, &limits->apart, machines.at, machines.len);
 		if (osd == NOTHING) {
-			count_shard_note(inv, g, NOTE_SKIPPED,
+			count_shard_note(inv, found, NOTE_SKIPPED,
 			                 "[copy of a placement group is|copies of placement groups are] on no OSD, and left out");
 			continue;
 		}
-		count_shard_note(inv, g, NOTE_GUESSED,
+		count_shard_note(inv, found, NOTE_GUESSED,
 		                 "[replica of a placement group was|replicas of placement groups were] on [a failed OSD, and|failed OSDs, and on] which [one|ones] is a guess");
 		vec_push(&machines, osd);
 		vec_push(&c->missing, (struct missing_replica){shard, osd});
@@ -305,10 +305,10 @@ static void place_missing_replicas(struct completion *c, uint32_t shard)
 static int compare_shards(const void *a, const void *b, void *inventory)
 {
 	const struct found_shard *shards = ((const struct inventory *)inventory)->shards.at;
-	uint32_t g = *(const uint32_t *)a, h = *(const uint32_t *)b;
-	int order = natural_order(shards[g].name, shards[h].name);
+	uint32_t shard = *(const uint32_t *)a, h = *(const uint32_t *)b;
+	int order = natural_order(shards[shard].name, shards[h].name);
 
-	return order ? order : (g > h) - (g < h);
+	return order ? order : (shard > h) - (shard < h);
 }
 
 /* Handles the shards in the order of their names, so that their order in exports doesn't matter. */
@@ -316,12 +316,12 @@ static void complete_shards(struct completion *c)
 {
 	struct inventory *inv = c->r->inv;
 
-	for (uint32_t g = 0; g < inv->shards.len; g++) {
-		for (uint32_t i = inv->shards.at[g].first; i < end_of_replicas(inv, g); i++)
-			c->has_failed[g] |= is_on_failed_machine(inv, i);
-		if (end_of_replicas(inv, g) - inv->shards.at[g].first <
-		    c->pools[inv->shards.at[g].service].size)
-			vec_push(&c->incomplete, g);
+	for (uint32_t shard_id = 0; shard_id < inv->shards.len; shard_id++) {
+		for (uint32_t i = inv->shards.at[shard_id].first; i < end_of_replicas(inv, shard_id); i++)
+			c->has_failed[shard_id] |= is_on_failed_machine(inv, i);
+		if (end_of_replicas(inv, shard_id) - inv->shards.at[shard_id].first <
+		    c->pools[inv->shards.at[shard_id].service].size)
+			vec_push(&c->incomplete, shard_id);
 	}
 	vec_sort_with(&c->incomplete, compare_shards, inv);
 	VEC_EACH(shard, &c->incomplete)

@@ -245,24 +245,29 @@ static const struct cluster_member *last_unknown(const struct inventory *inv,
 	return last;
 }
 
-void cluster_doubt_states(struct reader *r, const struct cluster_rows *c, size_t n, unsigned known)
+void cluster_unknown_states(struct reader *r, const struct cluster_rows *c, size_t n,
+                            unsigned known)
 {
-	static const struct doubt_form some_down = {
-		.id = "addresses", .reading = READING_STATE, .starts_down = true, .code = NOTE_INCOMPLETE,
-		.text = "[member is|members are] down, but the outputs have no common addresses to tell which",
+	static const struct unknown_form some_down = {
+		.id = "addresses",
+		.interpretation = INTERPRET_STATE,
+		.starts_down = true,
+		.code = NOTE_INCOMPLETE,
+		.text =
+			"[member is|members are] down, but the outputs have no common addresses to tell which",
 		.message = MSG_CLUSTER_DOWN_MEMBERS_GUESSED,
 	};
 	const struct cluster_member *m;
 
 	while (n-- && (m = last_unknown(r->inv, c, known)) != NULL)
-		inv_doubt_seen_machine(r, &some_down, m->machine);
+		inv_unknown_add_seen_machine(r, &some_down, m->machine);
 }
 
 void cluster_mark_unavailable(struct reader *r, const struct cluster_rows *c)
 {
 	for (uint32_t i = 0; i < r->inv->shards.len; i++) {
-		const struct found_shard *g = &r->inv->shards.at[i];
-		if (g->service == c->service && g->inexact != c->listed)
+		const struct found_shard *shard = &r->inv->shards.at[i];
+		if (shard->service == c->service && shard->inexact != c->listed)
 			inv_mark_unavailable(r, i, MAJORITY);
 	}
 }

@@ -91,7 +91,8 @@ static inline bool is_stranger(const struct cluster_rows *c, const struct cluste
  * Records that `n` members were down, but not which ones. Members with any of the facts `known`
  * were not. The others stay unknown, and `n` of them start as down.
  */
-void cluster_doubt_states(struct reader *r, const struct cluster_rows *c, size_t n, unsigned known);
+void cluster_unknown_states(struct reader *r, const struct cluster_rows *c, size_t n,
+                            unsigned known);
 /* Records that the members had no leader or no quorum: see inv_mark_unavailable(). */
 void cluster_mark_unavailable(struct reader *r, const struct cluster_rows *c);
 /* Records that a member was up, but cut off or behind. Call both after cluster_join(). */

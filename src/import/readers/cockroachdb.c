@@ -112,23 +112,31 @@ static uint32_t node_of_store(const struct cockroach *c, uint64_t store)
  * 'node status' hides a dead node once it is being decommissioned. If no table has the store, its
  * number can also be that of a second store on any node.
  */
-static void doubt_unlisted_node(struct reader *r, const struct located_store *s, uint32_t machine,
-                                uint64_t store)
+static void suspect_unlisted_node(struct reader *r, const struct located_store *s, uint32_t machine,
+                                  uint64_t store)
 {
-	static const struct doubt_form hidden = {
-		.id = "hidden", .reading = READING_STATE, .starts_down = true, .code = NOTE_INCOMPLETE,
-		.text = MSG_COCKROACHDB_NODE_MISSING,
-		.run = "cockroach node status --decommission --format=csv",
-	}, second_store = {
-		.id = "stores", .reading = READING_MORE,
-		.text = MSG_COCKROACHDB_STORE_UNKNOWN,
-		.run = "cockroach sql --format=csv -e 'SET allow_unsafe_internals = on' -e 'SELECT node_id, store_id, capacity, available, used FROM crdb_internal.kv_store_status'",
-	};
+	static const struct unknown_form
+		hidden =
+			{
+				.id = "hidden",
+				.interpretation = INTERPRET_STATE,
+				.starts_down = true,
+				.code = NOTE_INCOMPLETE,
+				.text = MSG_COCKROACHDB_NODE_MISSING,
+				.run = "cockroach node status --decommission --format=csv",
+			},
+		second_store = {
+			.id = "stores",
+			.interpretation = INTERPRET_MORE,
+			.text = MSG_COCKROACHDB_STORE_UNKNOWN,
+			.run =
+				"cockroach sql --format=csv -e 'SET allow_unsafe_internals = on' -e 'SELECT node_id, store_id, capacity, available, used FROM crdb_internal.kv_store_status'",
+		};
 
 	if (table_first(&cockroach_of(r)->node_of_store, store) != TABLE_END)
-		inv_doubt_machine(r, s->where, &hidden, machine);
+		inv_unknown_add_machine(r, s->where, &hidden, machine);
 	else
-		inv_add_detail(r, inv_doubt(r, s->where, &second_store), s->where);
+		inv_add_detail(r, inv_add_unknown(r, s->where, &second_store), s->where);
 }
 
 /* Finds the node of each store, and sets its location. Reports stores without a known node. */
@@ -158,7 +166,7 @@ static void finish_ranges(struct reader *r)
 		machines[s->machine] = inv_numbered_machine(&own, node, s->where);
 		add_locality(&own, machines[s->machine], s->locality);
 		if (c->has_nodes && table_first(&c->nodes, node) == TABLE_END)
-			doubt_unlisted_node(&own, s, machines[s->machine], number);
+			suspect_unlisted_node(&own, s, machines[s->machine], number);
 	}
 	for (uint32_t i = 0; i < n; i++) /* moves the replicas to the nodes that have them */
 		if (machines[i] != i)

@@ -360,10 +360,10 @@ static void name_raft_groups(struct reader *r)
 		if (s->shard != NOTHING)
 			listed_in[s->machine] = s->shard;
 	gather_replicas(inv);
-	for (size_t g = 0; g < inv->shards.len; g++) {
-		struct found_shard *shard = &inv->shards.at[g];
+	for (size_t shard_id = 0; shard_id < inv->shards.len; shard_id++) {
+		struct found_shard *shard = &inv->shards.at[shard_id];
 
-		for (uint32_t i = shard->first; i < end_of_replicas(inv, g); i++) {
+		for (uint32_t i = shard->first; i < end_of_replicas(inv, shard_id); i++) {
 			uint32_t listed = listed_in[inv->replicas.at[i].machine];
 
 			if (listed == NOTHING || inv->shards.at[listed].service != shard->service)
@@ -375,13 +375,13 @@ static void name_raft_groups(struct reader *r)
 }
 
 /* The autopilot removes a server that has crashed, and it then looks like one that has left. */
-static void doubt_left_servers(struct reader *r)
+static void suspect_left_servers(struct reader *r)
 {
-	static const struct doubt_form among_peers = {
-		.id = "left", .reading = READING_STATE, .starts_down = true, .message = "",
+	static const struct unknown_form among_peers = {
+		.id = "left", .interpretation = INTERPRET_STATE, .starts_down = true, .message = "",
 		.text = "{machines} [has|have] left the cluster, but [is|are] still among the peers",
 	}, removed = {
-		.id = "removed", .reading = READING_STATE, .starts_down = true,
+		.id = "removed", .interpretation = INTERPRET_STATE, .starts_down = true,
 		.text = "{machines} [has|have] crashed or left the cluster, and no longer [votes|vote]",
 		.fix = "start such a server again, or forget it with 'force-leave -prune'",
 	};
@@ -391,7 +391,7 @@ static void doubt_left_servers(struct reader *r)
 
 		if (!s->has_left)
 			continue;
-		inv_doubt_seen_machine(r, is_peer ? &among_peers : &removed, s->machine);
+		inv_unknown_add_seen_machine(r, is_peer ? &among_peers : &removed, s->machine);
 		if (r->inv->machines.at[s->machine].flags & FOUND_UP) /* in another output */
 			inv_set_flags(r, s->machine, FOUND_DOWN);
 	}
@@ -401,7 +401,7 @@ static void finish_members(struct reader *r)
 {
 	join_local_names(r);
 	name_raft_groups(r);
-	doubt_left_servers(r);
+	suspect_left_servers(r);
 }
 
 static void remember_server(struct reader *r, const struct member *m, uint32_t machine,
@@ -470,12 +470,12 @@ static void finish_leaderless(struct reader *r)
 	struct inventory *inv = r->inv;
 	bool has_servers = false;
 
-	for (uint32_t g = 0; g < inv->shards.len; g++) {
-		if (inv->work->service_kinds.at[inv->shards.at[g].service] != r->kind)
+	for (uint32_t shard = 0; shard < inv->shards.len; shard++) {
+		if (inv->work->service_kinds.at[inv->shards.at[shard].service] != r->kind)
 			continue;
 		has_servers = true;
 		if (!consul->has_leader)
-			inv_mark_unavailable(r, g, MAJORITY);
+			inv_mark_unavailable(r, shard, MAJORITY);
 	}
 	if (!has_servers)
 		report_refused(inv, r->kind, kind_subtext(r, "refused", "leaderless"),

@@ -172,7 +172,7 @@ static bool is_not_a_name(const char *value, const char *other)
 static bool begins_with_digit(const char *value, const char *other)
 {
 	(void)other;
-	return is_digit(*value);
+	return ascii_is_digit(*value);
 }
 
 /* ---- columns of machines ---- */
@@ -428,10 +428,10 @@ static enum table_state read_state(struct slice cell)
 {
 	struct slice state = cell, first;
 
-	while (state.len && !is_letter(*state.at) && !is_digit(*state.at))
+	while (state.len && !ascii_is_letter(*state.at) && !ascii_is_digit(*state.at))
 		state = slice_from(state, 1);
 	first = (struct slice){state.at, 0};
-	while (first.len < state.len && is_letter(state.at[first.len]))
+	while (first.len < state.len && ascii_is_letter(state.at[first.len]))
 		first.len++;
 	if (!cell.len || slice_is_any(cell, "-|?|n/a|N/A"))
 		return STATE_EMPTY;
@@ -462,8 +462,8 @@ static struct state_cells read_state_cells(struct table_of *t, size_t column, bo
 		struct slice cell = csv_cell(&rows, column);
 		bool flag = slice_is_like_any(cell, no_words) || slice_is_like_any(cell, yes_words);
 
-		cells.numbers |= cell.len && is_digit(*cell.at) && !flag;
-		cells.words |= cell.len && !is_digit(*cell.at);
+		cells.numbers |= cell.len && ascii_is_digit(*cell.at) && !flag;
+		cells.words |= cell.len && !ascii_is_digit(*cell.at);
 		cells.says_up |= read_state(cell) == STATE_UP;
 		if (!cells.down.len && read_state(cell) == STATE_DOWN && (is_state || !flag))
 			cells.down = cell;
@@ -477,8 +477,8 @@ static struct state_cells read_state_cells(struct table_of *t, size_t column, bo
  */
 static void find_state_columns(struct table_of *t)
 {
-	static const struct doubt_form unread_states = {
-		.id = "column", .reading = READING_MORE, .text = "{detail}",
+	static const struct unknown_form unread_states = {
+		.id = "column", .interpretation = INTERPRET_MORE, .text = "{detail}",
 		.fix = "if it is the state, rename the heading to 'state'",
 		.message = "{detail}; if it is the state, rename the heading to 'state'",
 	};
@@ -496,10 +496,10 @@ static void find_state_columns(struct table_of *t)
 			column->has_states = cells.says_up;
 			column->use = COLUMN_TAKEN;
 		} else if (!is_state && cells.down.len) {
-			inv_doubt_once(t->r, cells.down, &unread_states,
-			               inv_printf(t->r, "the column '%.*s' is not read as the state of machines, "
-			                          "and '%.*s' counts as up", SLICE_ARGS(column->heading),
-			                          SLICE_ARGS(cells.down)));
+			inv_add_unknown_once(t->r, cells.down, &unread_states,
+			                     inv_printf(t->r, "the column '%.*s' is not read as the state of machines, "
+			                                "and '%.*s' counts as up", SLICE_ARGS(column->heading),
+			                                SLICE_ARGS(cells.down)));
 		}
 	}
 	if (!found)
@@ -539,7 +539,7 @@ static bool can_be_heading(struct slice cell)
 	bool letters = !cell.len;
 
 	for (size_t i = 0; i < cell.len; i++)
-		letters |= is_letter(cell.at[i]) || (cell.at[i] & 0x80);
+		letters |= ascii_is_letter(cell.at[i]) || (cell.at[i] & 0x80);
 	return letters && cell.len < 64 && !slice_find(cell, "=");
 }
 
@@ -587,7 +587,7 @@ static const char *parameter_name(struct table_of *t, struct slice heading)
 /* Returns the fixed heading that a table lacks and that one of its headings resembles, or NULL. */
 static const char *find_similar_heading(struct table_of *t, struct slice heading)
 {
-	struct suggestion near = suggest_for(inv_copy_text(t->r, heading));
+	struct did_you_mean near = did_you_mean_begin(inv_copy_text(t->r, heading));
 	const bool has_replicas = t->fixed[GROUP] != SIZE_MAX;
 
 	for (int i = 0; i < FIXED_COLUMNS; i++) {
@@ -596,12 +596,13 @@ static const char *find_similar_heading(struct table_of *t, struct slice heading
 		    (column_headings[i].of_replicas && !has_replicas && i != GROUP))
 			continue;
 		for (const char *const *name = column_headings[i].headings; *name; name++)
-			suggest_offer(&near, *name);
+			did_you_mean_offer(&near, *name);
 	}
 	if (has_replicas && slice_find(heading, ".")) {
-		struct suggestion prefix = suggest_for(inv_copy_text(t->r, slice_before(heading, ".")));
+		struct did_you_mean prefix = did_you_mean_begin(
+			inv_copy_text(t->r, slice_before(heading, ".")));
 
-		suggest_offer(&prefix, "param");
+		did_you_mean_offer(&prefix, "param");
 		if (prefix.best)
 			return inv_printf(t->r, "param.%.*s", SLICE_ARGS(slice_after(heading, "."))).at;
 	}
@@ -609,10 +610,13 @@ static const char *find_similar_heading(struct table_of *t, struct slice heading
 }
 
 /* A misspelled heading isn't a level, and what its column says is unknown. */
-static void doubt_misspelled_headings(struct table_of *t)
+static void suspect_misspelled_headings(struct table_of *t)
 {
-	static const struct doubt_form misspelled = {
-		.id = "heading", .reading = READING_MORE, .text = "{detail}", .fix = "correct the heading",
+	static const struct unknown_form misspelled = {
+		.id = "heading",
+		.interpretation = INTERPRET_MORE,
+		.text = "{detail}",
+		.fix = "correct the heading",
 	};
 
 	VEC_EACH(column, &t->columns) {
@@ -622,9 +626,10 @@ static void doubt_misspelled_headings(struct table_of *t)
 		if (!meant)
 			continue;
 		column->use = COLUMN_TAKEN;
-		inv_doubt_once(t->r, column->heading, &misspelled,
-		               inv_printf(t->r, "the column '%.*s' is not read, and may be meant as '%s'",
-		                          SLICE_ARGS(column->heading), meant));
+		inv_add_unknown_once(
+			t->r, column->heading, &misspelled,
+			inv_printf(t->r, "the column '%.*s' is not read, and may be meant as '%s'",
+		               SLICE_ARGS(column->heading), meant));
 	}
 }
 
@@ -635,8 +640,8 @@ static void doubt_misspelled_headings(struct table_of *t)
 static bool check_columns(struct table_of *t)
 {
 	CLEANUP(sb_release) struct strbuf names = {0}, unused = {0};
-	static const struct doubt_form unused_columns = {
-		.id = "columns", .reading = READING_NONE,
+	static const struct unknown_form unused_columns = {
+		.id = "columns", .interpretation = INTERPRET_NONE,
 		.text = MSG_CSV_OTHER_COLUMNS,
 	};
 	struct slice first = {0}, likely = {0};
@@ -652,7 +657,7 @@ static bool check_columns(struct table_of *t)
 			likely = column->heading;
 	}
 	if (unused.len && !likely.at)
-		inv_doubt_once(t->r, first, &unused_columns, slice_of(sb_text(&unused)));
+		inv_add_unknown_once(t->r, first, &unused_columns, slice_of(sb_text(&unused)));
 	if (t->machine != SIZE_MAX || t->fixed[DOMAIN] != SIZE_MAX || t->fixed[REPLICAS] != SIZE_MAX)
 		return true;
 	struct diag *d = diag_error(t->r->inv->diags, "FL091", locate_text(&t->r->locator, t->csv.row),
@@ -718,7 +723,7 @@ static bool read_headings(struct table_of *t)
 	find_state_columns(t);
 	find_machines(t);
 	choose_known_columns(t);
-	doubt_misspelled_headings(t);
+	suspect_misspelled_headings(t);
 	choose_unknown_columns(t);
 	add_levels(t);
 	return check_columns(t);
@@ -777,26 +782,26 @@ static void add_path_labels(struct table_of *t, uint32_t machine, struct slice p
 
 static void read_machine_state(struct table_of *t, uint32_t machine, size_t column)
 {
-	static const struct doubt_form unknown_state = {
-		.id = "state-word", .reading = READING_STATE, .code = NOTE_GUESSED,
+	static const struct unknown_form unknown_state = {
+		.id = "state-word", .interpretation = INTERPRET_STATE, .code = NOTE_GUESSED,
 		.text = MSG_UNKNOWN_STATE,
 		.fix = "write 'up' or 'down' there",
 		.message = MSG_CSV_UNKNOWN_STATE,
 	}, no_state = {
-		.id = "no-state", .reading = READING_STATE, .text = MSG_NO_STATE_IN_EXPORT,
+		.id = "no-state", .interpretation = INTERPRET_STATE, .text = MSG_NO_STATE_IN_EXPORT,
 		.fix = "write 'up' or 'down' there",
 	};
 	const struct slice cell = csv_cell(&t->csv, column);
 	enum table_state state = read_state(cell);
 
 	if (state == STATE_EMPTY && t->columns.at[column].has_states)
-		inv_doubt_machine(t->r, t->csv.row, &no_state, machine);
+		inv_unknown_add_machine(t->r, t->csv.row, &no_state, machine);
 	else if (state == STATE_DOWN)
 		inv_set_flags(t->r, machine, FOUND_DOWN);
 	else if (slice_is_like(cell, "drained"))
 		count_note(t->r, cell, NOTE_SKIPPED, MSG_CSV_DRAINED);
 	else if (state == STATE_OTHER)
-		inv_add_detail(t->r, inv_doubt_machine(t->r, cell, &unknown_state, machine), cell);
+		inv_add_detail(t->r, inv_unknown_add_machine(t->r, cell, &unknown_state, machine), cell);
 }
 
 static uint32_t read_machine(struct table_of *t)
@@ -838,10 +843,10 @@ static void report_role(struct reader *r, struct slice word)
 {
 	CLEANUP(sb_release) struct strbuf close = {0};
 	const char *name = inv_copy_text(r, word);
-	struct suggestion near = suggest_for(name);
-	suggest_offer(&near, "leader");
+	struct did_you_mean near = did_you_mean_begin(name);
+	did_you_mean_offer(&near, "leader");
 	for (int i = 0; i < ROLES; i++)
-		suggest_offer(&near, role_info[i].name);
+		did_you_mean_offer(&near, role_info[i].name);
 	sb_add_suggestion(&close, &near);
 	report_error(r, word, MSG_CSV_UNKNOWN_ROLE, name, sb_text(&close));
 }

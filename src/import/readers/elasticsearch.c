@@ -76,18 +76,18 @@ static void find_red_shards(struct reader *r)
 	CLEANUP(free_pointer) bool *red = xcalloc(inv->shards.len + 1, sizeof(*red));
 
 	gather_replicas(inv);
-	for (uint32_t g = 0; g < inv->shards.len; g++) {
-		uint32_t first = inv->shards.at[g].first, end = end_of_replicas(inv, g), i = first;
+	for (uint32_t shard = 0; shard < inv->shards.len; shard++) {
+		uint32_t first = inv->shards.at[shard].first, end = end_of_replicas(inv, shard), i = first;
 		while (i < end && inv->replicas.at[i].role != ROLE_VOTER)
 			i++;
-		if (i < end || inv->work->service_kinds.at[inv->shards.at[g].service] != r->kind)
+		if (i < end || inv->work->service_kinds.at[inv->shards.at[shard].service] != r->kind)
 			continue;
-		inv_mark_unavailable(r, g, 1);
+		inv_mark_unavailable(r, shard, 1);
 		for (i = first; i < end; i++) {
 			inv->replicas.at[i].role = ROLE_VOTER;
 			inv->replicas.at[i].lagging = true;
 		}
-		red[g] = end == first;
+		red[shard] = end == first;
 	}
 	/*
 	 * Put an unassigned copy of each red shard without others on the node that left with it. A
@@ -106,11 +106,11 @@ static void find_red_shards(struct reader *r)
 
 #define SHARDS_COMMAND "curl -s 'http://HOST:9200/_cat/shards?format=json'"
 
-static const struct doubt_form unknown_copy = {
-	"copies", READING_MORE, MSG_ELASTICSEARCH_UNKNOWN_COPY,
+static const struct unknown_form unknown_copy = {
+	"copies", INTERPRET_MORE, MSG_ELASTICSEARCH_UNKNOWN_COPY,
 	.run = SHARDS_COMMAND,
 }, stateless_copy = {
-	"copies", READING_MORE, "{file} doesn't show whether replicas are started", .run = SHARDS_COMMAND,
+	"copies", INTERPRET_MORE, "{file} doesn't show whether replicas are started", .run = SHARDS_COMMAND,
 	.message = MSG_ELASTICSEARCH_NO_STATE_COLUMN,
 };
 
@@ -138,7 +138,7 @@ static uint32_t add_shard_copy(struct reader *r, const struct shard_copy *c)
 	uint32_t machine = inv_machine(r, c->node, c->where);
 	inv_set_flags(r, machine, FOUND_UP); /* a node that leaves loses its copies */
 	if (c->state.len && state_of_word(r, c->state) != SEEN_UP)
-		inv_add_detail(r, inv_doubt(r, c->where, &unknown_copy), c->state);
+		inv_add_detail(r, inv_add_unknown(r, c->where, &unknown_copy), c->state);
 	inv_add_replica(r, shard, machine, building || c->search_only ? ROLE_LEARNER : ROLE_VOTER,
 	                c->primary ? 0 : 1);
 	return machine;
@@ -236,7 +236,7 @@ static void read_index_shards(struct reader *r)
 			continue;
 		}
 		if (!c.state.len && c.node.len && !c.primary)
-			inv_doubt(r, c.where, &stateless_copy);
+			inv_add_unknown(r, c.where, &stateless_copy);
 		uint32_t machine = add_shard_copy(r, &c);
 		if (machine != NOTHING)
 			inv_add_alias(r, machine, ip);
@@ -249,8 +249,8 @@ static void read_index_shards(struct reader *r)
 /* Reads one page of _list/shards: {"next_token": "…", "shards": […]}. */
 static void read_shard_page(struct reader *r)
 {
-	static const struct doubt_form pages = {
-		"pages", READING_MORE, "{file} is one page of the shards", .run = SHARDS_COMMAND,
+	static const struct unknown_form pages = {
+		"pages", INTERPRET_MORE, "{file} is one page of the shards", .run = SHARDS_COMMAND,
 		.message = MSG_ELASTICSEARCH_ONE_PAGE,
 	};
 	struct slice next = json_text_at(r, r->text.at, "next_token");
@@ -431,10 +431,10 @@ static void read_voting_configuration(struct jr *j, void *target)
 #define STATE_COMMAND \
 	"curl -sS 'http://HOST:9200/_cluster/state?local=true&filter_path=master_node,nodes,routing_table,metadata.cluster_coordination'"
 
-static const struct doubt_form no_shards = {
-	"shards", READING_MORE, MSG_ELASTICSEARCH_NO_SHARDS, .run = SHARDS_COMMAND,
+static const struct unknown_form no_shards = {
+	"shards", INTERPRET_MORE, MSG_ELASTICSEARCH_NO_SHARDS, .run = SHARDS_COMMAND,
 }, no_voters = {
-	"voters", READING_MORE, MSG_ELASTICSEARCH_NO_VOTERS,
+	"voters", INTERPRET_MORE, MSG_ELASTICSEARCH_NO_VOTERS,
 	.run = STATE_COMMAND,
 };
 
@@ -452,7 +452,7 @@ static void add_masters(struct reader *r)
 	inv_add_dependency(r, "masters", search_engine(r)->opensearch ? "freeze" : "read-only");
 	search_engine(r)->has_masters = true;
 	if (!r->topology && !r->inv->options.in_file)
-		inv_doubt(r, r->text, &no_shards);
+		inv_add_unknown(r, r->text, &no_shards);
 	inv_call_at_end(r, settle_missing_parts);
 }
 
@@ -473,7 +473,7 @@ static void read_cluster_state(struct reader *r)
 	if (s.masters != NOTHING) {
 		add_masters(r);
 	} else if ((s.master.at || coordination.at) && s.has_routing && !r->topology) {
-		inv_doubt(r, r->text, &no_voters);
+		inv_add_unknown(r, r->text, &no_voters);
 		inv_call_at_end(r, settle_missing_parts);
 	}
 	if (s.masters != NOTHING && slice_is_any(s.master, "null|\"\""))

@@ -138,15 +138,16 @@ static bool is_isolated(const struct cluster_member *m)
 	        !(m->facts & (MEMBER_LEADS | ETCD_QUORUM | ETCD_SEES_LEADER)));
 }
 
-static const struct doubt_form not_asked = {
-	.id = "unasked", .reading = READING_STATE, .starts_down = true, .message = "",
+static const struct unknown_form not_asked = {
+	.id = "unasked", .interpretation = INTERPRET_STATE, .starts_down = true, .message = "",
 	.text = "{machines} [isn't|aren't] in the status of the endpoints",
 	.run = "etcdctl endpoint status --cluster -w json 2>&1",
 }, one_asked = {
-	.id = "states", .reading = READING_STATE, .text = "the state of only one member is known",
+	.id = "states", .interpretation = INTERPRET_STATE,
+	.text = "the state of only one member is known",
 	.message = MSG_ETCD_ONE_STATE,
 }, stranger = {
-	.id = "endpoints", .reading = READING_MORE,
+	.id = "endpoints", .interpretation = INTERPRET_MORE,
 	.text = "[endpoint|endpoints] can't be matched with [a member|members] of the list",
 	.run = "etcdctl endpoint status --cluster -w json 2>&1",
 	.message = MSG_ETCD_ENDPOINT_UNMATCHED,
@@ -161,13 +162,13 @@ static void note_states(struct reader *r, const struct cluster_rows *c, const st
 		              "an alarm is active, so the cluster refuses writes: 'etcdctl alarm list' shows the reason");
 	for (struct cluster_member *m = cluster_next(c, NULL); m; m = cluster_next(c, m)) {
 		if (is_stranger(c, m)) {
-			inv_doubt_seen_machine(r, &stranger, m->machine);
+			inv_unknown_add_seen_machine(r, &stranger, m->machine);
 		} else if (s->strangers || (m->facts & (ANY_STATE | ETCD_NEVER_STARTED))) {
 			continue;
 		} else if (s->asked > 1) {
-			inv_doubt_seen_machine(r, &not_asked, m->machine);
+			inv_unknown_add_seen_machine(r, &not_asked, m->machine);
 		} else if (s->asked) {
-			inv_doubt_machine(r, (struct slice){0}, &one_asked, m->machine)->pos =
+			inv_unknown_add_machine(r, (struct slice){0}, &one_asked, m->machine)->pos =
 				inv->machines.at[s->one_asked->machine].pos;
 		}
 	}
@@ -192,7 +193,7 @@ static void evaluate_etcd_states(struct reader *r)
 		else if (leader && is_isolated(m))
 			cluster_mark_lagging(r->inv, c, m);
 	}
-	cluster_doubt_states(r, c, lost, ANY_STATE);
+	cluster_unknown_states(r, c, lost, ANY_STATE);
 	if ((s.facts & ETCD_ALARM) || (!leader && (s.asked > 1 || (s.facts & ETCD_NO_LEADER))))
 		cluster_mark_unavailable(r, c);
 	note_states(r, c, &s);
@@ -201,8 +202,8 @@ static void evaluate_etcd_states(struct reader *r)
 /* Begins to read an export. Its states are evaluated after all files are read. */
 static struct cluster_export etcd_begin(struct reader *r, bool lists_all)
 {
-	static const struct doubt_form no_list = {
-		.id = "members", .reading = READING_MORE,
+	static const struct unknown_form no_list = {
+		.id = "members", .interpretation = INTERPRET_MORE,
 		.text = "{file} lacks the members that didn't answer", .run = "etcdctl member list -w json",
 		.message = MSG_ETCD_MEMBERS_MISSING,
 	};
@@ -215,7 +216,7 @@ static struct cluster_export etcd_begin(struct reader *r, bool lists_all)
 	if (c->listed)
 		inv_settle(r, &no_list);
 	else if (!lists_all)
-		inv_doubt(r, r->text, &no_list);
+		inv_add_unknown(r, r->text, &no_list);
 	return e;
 }
 
@@ -599,8 +600,8 @@ static void read_etcd_lines(struct reader *r)
  */
 static void report_silence(struct reader *r)
 {
-	static const struct doubt_form no_quorum = {
-		.id = "quorum", .reading = READING_MORE,
+	static const struct unknown_form no_quorum = {
+		.id = "quorum", .interpretation = INTERPRET_MORE,
 		.text = "etcd has no quorum, and its members didn't say which of them are down",
 		.run = "etcdctl endpoint status --endpoints=HOST1:2379,HOST2:2379,HOST3:2379 -w json",
 		.message = MSG_ETCD_NO_QUORUM,
@@ -612,7 +613,7 @@ static void report_silence(struct reader *r)
 		return;
 	}
 	cluster_mark_unavailable(r, c);
-	inv_doubt(r, r->text, &no_quorum);
+	inv_add_unknown(r, r->text, &no_quorum);
 }
 
 static void read_silence(struct reader *r)

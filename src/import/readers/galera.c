@@ -78,7 +78,7 @@ static size_t count_members(const struct cluster_rows *c)
 
 /* Adds members that only a count shows, and returns how many. */
 static size_t add_unseen_members(struct reader *r, const struct cluster_rows *c, size_t n,
-                                 const struct doubt_form *form)
+                                 const struct unknown_form *form)
 {
 	uint32_t shard = n ? shard_of_cluster(r, c) : NOTHING;
 
@@ -88,7 +88,7 @@ static size_t add_unseen_members(struct reader *r, const struct cluster_rows *c,
 
 		inv_add_replica(r, shard, machine, ROLE_VOTER, 2);
 		if (form)
-			inv_doubt_seen_machine(r, form, machine);
+			inv_unknown_add_seen_machine(r, form, machine);
 	}
 	return n;
 }
@@ -113,7 +113,7 @@ static size_t find_members_down(struct reader *r, const struct galera *g)
 			inv_set_flags(r, m->machine, FOUND_DOWN);
 	}
 	if (matched < reachable && reachable < known)
-		cluster_doubt_states(r, c, known - reachable, REACHABLE);
+		cluster_unknown_states(r, c, known - reachable, REACHABLE);
 	return known + add_unseen_members(r, c, reachable > known ? reachable - known : 0, NULL);
 }
 
@@ -142,8 +142,8 @@ static bool is_known_address(struct inventory *inv, const struct cluster_rows *c
  */
 static void add_configured_members(const struct galera *g, size_t members)
 {
-	static const struct doubt_form only_configured = {
-		.id = "configured", .reading = READING_STATE, .starts_down = true, .message = "",
+	static const struct unknown_form only_configured = {
+		.id = "configured", .interpretation = INTERPRET_STATE, .starts_down = true, .message = "",
 		.text = "only wsrep_cluster_address has {machines}",
 		.run = "mariadb -e 'SELECT node_name, node_incoming_address FROM mysql.wsrep_cluster_members'",
 	};
@@ -169,19 +169,19 @@ static void add_configured_members(const struct galera *g, size_t members)
 		uint32_t machine = inv_machine_at_address(&r, a->address, a->address);
 		if (members) {
 			inv_set_flags(&r, machine, FOUND_NAMELESS);
-			inv_doubt_seen_machine(&r, &only_configured, machine);
+			inv_unknown_add_seen_machine(&r, &only_configured, machine);
 		}
 		inv_add_replica(&r, shard, machine, ROLE_VOTER, 2);
 	}
 }
 
-static const struct doubt_form failed_members = {
-	.id = "failed-members", .reading = READING_NONE, .code = NOTE_GUESSED,
+static const struct unknown_form failed_members = {
+	.id = "failed-members", .interpretation = INTERPRET_NONE, .code = NOTE_GUESSED,
 	.text = "failed members disappear from Galera's member list, so some may be missing",
 	.run = "mariadb -e \"SHOW VARIABLES LIKE 'wsrep_cluster_address'\"",
 	.message = MSG_GALERA_MEMBERS_DISAPPEAR,
 }, no_quorum = {
-	.id = "quorum", .reading = READING_MORE,
+	.id = "quorum", .interpretation = INTERPRET_MORE,
 	.text = "the member that printed the status has no quorum, and knows only a part of the cluster",
 	.run = "mariadb -e 'SELECT node_name, node_incoming_address FROM mysql.wsrep_cluster_members'",
 	.message = MSG_GALERA_NO_QUORUM,
@@ -212,7 +212,7 @@ static void finish_galera(struct reader *r)
 		return;
 	cluster_mark_unavailable(r, c);
 	if (!c->listed && cluster_next(c, NULL))
-		inv_doubt(r, (struct slice){0}, &no_quorum)->pos =
+		inv_add_unknown(r, (struct slice){0}, &no_quorum)->pos =
 			r->inv->machines.at[cluster_next(c, NULL)->machine].pos;
 }
 
@@ -220,7 +220,7 @@ static struct cluster_export begin_galera(struct reader *r, bool lists_all)
 {
 	struct galera *g = inv_kind_memory(r, sizeof(*g));
 
-	inv_doubt(r, r->text, &failed_members);
+	inv_add_unknown(r, r->text, &failed_members);
 	g->cluster.views = true;
 	inv_call_at_end(r, finish_galera);
 	return cluster_begin(r, &g->cluster, lists_all);

@@ -91,16 +91,16 @@ struct blocks {
 	bool begun, ended;
 };
 
-static const struct doubt_form no_policy = {
-	.id = "policies", .reading = READING_MORE, .run = "hdfs fsck / -files -blocks -racks",
+static const struct unknown_form no_policy = {
+	.id = "policies", .interpretation = INTERPRET_MORE, .run = "hdfs fsck / -files -blocks -racks",
 	.text = "[block is|blocks are] erasure-coded with [an unknown policy|unknown policies]",
 	.message = MSG_HDFS_ERASURE_CODED,
 }, one_path = {
-	.id = "path", .reading = READING_MORE, .run = "hdfs fsck / -files -blocks -racks",
+	.id = "path", .interpretation = INTERPRET_MORE, .run = "hdfs fsck / -files -blocks -racks",
 	.text = "fsck checked only one path",
 	.message = MSG_HDFS_ONE_PATH,
 }, no_details = {
-	.id = "replicas", .reading = READING_MORE, .code = NOTE_GUESSED,
+	.id = "replicas", .interpretation = INTERPRET_MORE, .code = NOTE_GUESSED,
 	.run = "hdfs fsck / -files -blocks -racks -replicaDetails",
 	.text = "[block has|blocks have] replicas that don't count, and fsck doesn't say which",
 	.message = MSG_HDFS_UNCOUNTED_REPLICAS,
@@ -153,7 +153,7 @@ static void add_block(struct blocks *b, const struct block_line *block, size_t f
 	if (coding.few)
 		coding.data = cells;
 	if (n)
-		sort_stable(members, n, sizeof(*members), by_number);
+		sort_stable(members, n, sizeof(*members), bisect_compare);
 	uint64_t key = n ? hash_bytes(members, size) : 0;
 	if (!b->each) {
 		TABLE_EACH(at, &b->index, key) {
@@ -251,7 +251,7 @@ static void read_block_replicas(struct blocks *b, const struct block_line *block
 	if (b->members.len == from)
 		return;
 	if (!details && !lost && b->members.len - from > live)
-		inv_doubt(r, block->name, &no_details);
+		inv_add_unknown(r, block->name, &no_details);
 	add_block(b, block, from, lost);
 }
 
@@ -261,7 +261,7 @@ static void read_block(struct blocks *b, const struct block_line *block)
 
 	b->lines++;
 	if (slice_find(block->rest, "[blk_") && !b->coding.data)
-		inv_doubt(b->racks.r, block->name, &no_policy);
+		inv_add_unknown(b->racks.r, block->name, &no_policy);
 	else if (lost && !slice_find(block->rest, "["))
 		add_block(b, block, b->members.len, true);
 	else
@@ -301,7 +301,7 @@ static void read_other_fsck_line(struct blocks *b, struct slice line)
 	if (slice_begins(line, "FSCK started by")) {
 		b->begun = true;
 		if (!slice_find(line, " for path / "))
-			inv_doubt(b->racks.r, line, &one_path);
+			inv_add_unknown(b->racks.r, line, &one_path);
 	} else if (slice_begins(line, "FSCK ended")) {
 		b->ended = true;
 	} else if (slice_find(line, "Under replicated ") && slice_find(line, "Target Replicas is")) {
@@ -354,12 +354,12 @@ static bool next_block_in_line(struct slice *rest, struct slice *ret)
 	static const char pool[] = ". BP-";
 	const char *at = slice_find(*rest, pool), *begin = at, *end = rest->at + rest->len, *next;
 
-	while (begin && begin > rest->at && is_digit(begin[-1]))
+	while (begin && begin > rest->at && ascii_is_digit(begin[-1]))
 		begin--;
 	if (!at || begin == at)
 		return false;
 	next = slice_find(slice_between(at + 1, end), pool);
-	while (next && is_digit(next[-1]))
+	while (next && ascii_is_digit(next[-1]))
 		next--;
 	*ret = slice_trim(slice_between(begin, next ? next : end));
 	*rest = slice_between(next ? next : end, end);
@@ -490,8 +490,8 @@ static void add_namenode_in_safe_mode(struct reader *r)
 
 static void read_datanodes(struct reader *r)
 {
-	static const struct doubt_form short_report = {
-		.id = "datanodes", .reading = READING_MORE, .run = "hdfs dfsadmin -report",
+	static const struct unknown_form short_report = {
+		.id = "datanodes", .interpretation = INTERPRET_MORE, .run = "hdfs dfsadmin -report",
 		.text = MSG_HDFS_DATANODES_MISSING,
 	};
 	struct datanodes d = {.racks.r = r, .machine = NOTHING};
@@ -526,7 +526,7 @@ static void read_datanodes(struct reader *r)
 		}
 	}
 	if (d.listed < d.announced)
-		inv_doubt(r, r->text, &short_report);
+		inv_add_unknown(r, r->text, &short_report);
 	add_namenode_in_safe_mode(r);
 }
 

@@ -20,8 +20,8 @@
 
 /* ---- which brokers are up ---- */
 
-static const struct doubt_form in_sync_nowhere = {
-	"out-of-sync", READING_STATE, "{machines} [is|are] in sync nowhere, and may be up or down",
+static const struct unknown_form in_sync_nowhere = {
+	"out-of-sync", INTERPRET_STATE, "{machines} [is|are] in sync nowhere, and may be up or down",
 	.message = MSG_KAFKA_IDLE_BROKER,
 	.starts_down = true,
 };
@@ -48,10 +48,10 @@ static bool begins_broker(struct slice line)
 /* The text of an error can have any length. */
 static bool is_whole_broker(struct slice line)
 {
-	const char *answer = slice_find(line, ") -> ");
+	const char *reply = slice_find(line, ") -> ");
 
-	return answer && (slice_find(line, ") -> ERROR") ||
-	                  slice_is(slice_trim(slice_between(answer, line.at + line.len)), ") -> ("));
+	return reply && (slice_find(line, ") -> ERROR") ||
+	                 slice_is(slice_trim(slice_between(reply, line.at + line.len)), ") -> ("));
 }
 
 /* Reads lines such as "HOST:PORT (id: 13 rack: hall a isFenced: false) -> (". */
@@ -86,9 +86,9 @@ static void kafka_read_brokers(struct reader *r)
 		if (!slice_is(rack, "null"))
 			inv_add_label(r, machine, rack_level, rack);
 		/* it has the versions, or "ERROR: " and a reason; a broker that rejects the login is up */
-		struct slice answer = slice_between(close, line.at + line.len);
-		bool up = !slice_find(answer, "-> ERROR") || slice_find(answer, "Authentication") ||
-		          slice_find(answer, "Authorization") || slice_find(answer, "UnsupportedVersion");
+		struct slice reply = slice_between(close, line.at + line.len);
+		bool up = !slice_find(reply, "-> ERROR") || slice_find(reply, "Authentication") ||
+		          slice_find(reply, "Authorization") || slice_find(reply, "UnsupportedVersion");
 		if (up && !slice_is(fenced, "true"))
 			inv_set_flags(r, machine, FOUND_UP);
 	}
@@ -170,12 +170,12 @@ struct quorum {
 #define REPLICATION_COMMAND "kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication"
 
 /* A controller that is a broker, too, can be up and still not follow. */
-static const struct doubt_form unknown_lag = {
-	"controller-lag", READING_MORE, "a controller doesn't follow its leader, and {file} doesn't show which",
+static const struct unknown_form unknown_lag = {
+	"controller-lag", INTERPRET_MORE, "a controller doesn't follow its leader, and {file} doesn't show which",
 	.run = REPLICATION_COMMAND,
 	.message = MSG_KAFKA_CONTROLLER_BEHIND,
 }, no_lag = {
-	"controller-states", READING_STATE, "{file} doesn't show whether {machines} [follows|follow] the leader",
+	"controller-states", INTERPRET_STATE, "{file} doesn't show whether {machines} [follows|follow] the leader",
 	.run = REPLICATION_COMMAND, .message = "",
 };
 
@@ -200,8 +200,8 @@ static bool has_list_of_brokers(const struct reader *r)
  */
 static void set_controller_states(struct reader *r)
 {
-	static const struct doubt_form disputed = {
-		"disputed", READING_STATE, MSG_KAFKA_DISPUTED,
+	static const struct unknown_form disputed = {
+		"disputed", INTERPRET_STATE, MSG_KAFKA_DISPUTED,
 		.run = REPLICATION_COMMAND, .starts_down = true,
 	};
 	const struct kafka *kafka = inv_kind_memory(r, sizeof(*kafka));
@@ -215,7 +215,7 @@ static void set_controller_states(struct reader *r)
 
 		inv_set_flags(r, *machine, lacks_broker ? FOUND_DISPUTED : FOUND_UP);
 		if (lacks_broker)
-			inv_doubt_machine(r, r->text, &disputed, *machine);
+			inv_unknown_add_machine(r, r->text, &disputed, *machine);
 	}
 }
 
@@ -254,9 +254,9 @@ static void set_state_by_lag(struct quorum *q, uint32_t machine)
 		note_active_controller(q->r, machine);
 		return;
 	}
-	inv_doubt_machine(q->r, q->voters, &no_lag, machine);
+	inv_unknown_add_machine(q->r, q->voters, &no_lag, machine);
 	if (q->lag_time.len)
-		inv_doubt_machine(q->r, q->lag_time, &unknown_lag, machine);
+		inv_unknown_add_machine(q->r, q->lag_time, &unknown_lag, machine);
 }
 
 /* In a dynamic quorum, a voter is known by the directory on its disk. In a static one, it is 0. */
@@ -368,8 +368,8 @@ static void mark_behind(struct quorum *q, uint32_t machine, struct slice lag)
 /* A follower that is silent can be up as a broker. */
 static void add_follower(struct quorum *q, const struct last_fetch *fetch, uint64_t now)
 {
-	static const struct doubt_form silent_follower = {
-		.id = "followers", .reading = READING_STATE, .starts_down = true, .message = "",
+	static const struct unknown_form silent_follower = {
+		.id = "followers", .interpretation = INTERPRET_STATE, .starts_down = true, .message = "",
 		.text = "{machines} [has|have] stopped fetching from the active controller",
 	};
 	uint32_t machine = add_controller(q, fetch->id, (struct slice){0});
@@ -381,7 +381,7 @@ static void add_follower(struct quorum *q, const struct last_fetch *fetch, uint6
 		if (is_far_behind(q->r, fetch, now))
 			mark_behind(q, machine, fetch->lag);
 	} else {
-		inv_doubt_machine(q->r, fetch->id, &silent_follower, machine);
+		inv_unknown_add_machine(q->r, fetch->id, &silent_follower, machine);
 		inv_mark_lagging(q->r);
 	}
 }
@@ -652,29 +652,29 @@ static const char *find_setting(const struct found_service *s, const char *key)
  * For a topic without min.insync.replicas. An export with the brokers' settings would show any
  * other value than 1. A placement file that refers to the export sets its own.
  */
-static void doubt_min_insync(struct topics *t, const struct topic *topic)
+static void suspect_min_insync(struct topics *t, const struct topic *topic)
 {
-	static const struct doubt_form no_parameters = {
-		"min-insync", READING_VALUE, "{file} lacks min.insync.replicas, which is usually 2",
+	static const struct unknown_form no_parameters = {
+		"min-insync", INTERPRET_VALUE, "{file} lacks min.insync.replicas, which is usually 2",
 		.run = DESCRIBE_COMMAND,
 		.message = MSG_KAFKA_NO_PARAMETERS,
 	}, no_default = {
-		"min-insync", READING_VALUE, "{file} lacks the brokers' min.insync.replicas, which is usually 2",
+		"min-insync", INTERPRET_VALUE, "{file} lacks the brokers' min.insync.replicas, which is usually 2",
 		.run = DESCRIBE_COMMAND,
 		.message = MSG_KAFKA_NO_MIN_INSYNC,
 	};
 
 	if (t->r->inv->options.in_file || (topic->has_configs && t->min_insync == MIN_INSYNC_OF_ALL))
 		return;
-	inv_doubt_value(t->r, topic->where, topic->has_configs ? &no_default : &no_parameters,
-	                topic->service, "min_insync", "2");
+	inv_add_unknown_value(t->r, topic->where, topic->has_configs ? &no_default : &no_parameters,
+	                      topic->service, "min_insync", "2");
 }
 
 /* Chooses the system for a topic whose observers can be promoted. */
 static void set_observer_system(struct reader *r, const struct topic *topic)
 {
-	static const struct doubt_form no_policy = {
-		"observers", READING_VALUE, MSG_KAFKA_NO_POLICY,
+	static const struct unknown_form no_policy = {
+		"observers", INTERPRET_VALUE, MSG_KAFKA_NO_POLICY,
 		.run = DESCRIBE_COMMAND,
 	};
 	struct found_service *s = &r->inv->services.at[topic->service];
@@ -683,7 +683,7 @@ static void set_observer_system(struct reader *r, const struct topic *topic)
 	if (!find_setting(s, "min_insync")) /* this system has another default than the brokers */
 		inv_set_parameter(r, topic->service, "min_insync", slice_of("1"));
 	if (topic->promotion == PROMOTION_UNKNOWN)
-		inv_doubt_value(r, topic->where, &no_policy, topic->service, "failover", "none");
+		inv_add_unknown_value(r, topic->where, &no_policy, topic->service, "failover", "none");
 }
 
 static void finish_topics(struct topics *t)
@@ -701,7 +701,7 @@ static void finish_topics(struct topics *t)
 		const char *min = find_setting(s, "min_insync"),
 		           *unclean = find_setting(s, "unclean_leader_election");
 		if (!min)
-			doubt_min_insync(t, topic);
+			suspect_min_insync(t, topic);
 		if (topic->observers && topic->promotion != PROMOTION_NEVER)
 			set_observer_system(r, topic);
 		/* the service for all topics with the same parameters, such as "kafka-min2" */
@@ -754,7 +754,7 @@ static bool cut_id(struct slice *rest, uint64_t *ret)
 	const char *at = rest->at, *end = at + rest->len;
 	uint64_t value = 0;
 
-	while (at < end && is_digit(*at) && value < UINT64_MAX / 16)
+	while (at < end && ascii_is_digit(*at) && value < UINT64_MAX / 16)
 		value = value * 10 + (uint64_t)(*at++ - '0');
 	if (at == rest->at || (at < end && *at != ','))
 		return false;
@@ -930,8 +930,8 @@ static bool is_whole_topic_line(struct slice line)
  */
 static bool check_topics_complete(const struct topics *t)
 {
-	static const struct doubt_form filtered = {
-		"partitions", READING_MORE, "{file} has only some partitions", .run = DESCRIBE_COMMAND,
+	static const struct unknown_form filtered = {
+		"partitions", INTERPRET_MORE, "{file} has only some partitions", .run = DESCRIBE_COMMAND,
 		.message = MSG_KAFKA_FILTERED_PARTITIONS,
 	};
 	bool complete = true;
@@ -939,7 +939,7 @@ static bool check_topics_complete(const struct topics *t)
 	VEC_EACH(topic, &t->all) {
 		complete &= topic->where.at != NULL;
 		if (!topic->where.at)
-			inv_doubt(t->r, t->r->text, &filtered);
+			inv_add_unknown(t->r, t->r->text, &filtered);
 		else if (topic->seen < topic->expected)
 			report_truncated(t->r, topic->where, MSG_KAFKA_PARTITIONS_MISSING,
 			                 t->r->inv->services.at[topic->service].name,
@@ -991,7 +991,7 @@ static void read_describe(struct reader *r)
 		/* a broker that leads or is in sync under a leader has FOUND_UP, too, and counts as up */
 		VEC_EACH(machine, &t.maybe_down)
 			if (!(r->inv->machines.at[*machine].flags & (FOUND_UP | FOUND_SUSPECT)))
-				inv_doubt_seen_machine(r, &in_sync_nowhere, *machine);
+				inv_unknown_add_seen_machine(r, &in_sync_nowhere, *machine);
 	}
 	finish_topics(&t);
 }
@@ -1274,6 +1274,6 @@ static const struct export_shape kafka_shapes[] = {
 const struct kind kafka_kind = {
 	.name = "kafka",
 	.shapes = kafka_shapes,
-	.read_answers = read_kafka_sizes,
+	.read_replies = read_kafka_sizes,
 	.release = release_kafka,
 };

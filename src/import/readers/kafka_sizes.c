@@ -110,18 +110,18 @@ static void read_log_directories(struct log_sizes *s, struct slice text)
 	}
 }
 
-void read_kafka_sizes(struct reader *r, const struct live_answer *answers, size_t n)
+void read_kafka_sizes(struct reader *r, const struct live_reply *replies, size_t n)
 {
 	struct log_sizes s = {.r = r};
 
 	VEC_EACH(o, &r->inv->work->sources)
 		if (o->kind == r->kind)
 			find_rewritten_topics(&s, o->text);
-	ARRAY_EACH(answer, answers, n)
-		if (answer->text)
-			find_whole_partitions(&s, slice_of(answer->text));
-	ARRAY_EACH(answer, answers, n)
-		if (answer->text)
-			read_log_directories(&s, slice_of(answer->text));
+	ARRAY_EACH(reply, replies, n)
+		if (reply->text)
+			find_whole_partitions(&s, slice_of(reply->text));
+	ARRAY_EACH(reply, replies, n)
+		if (reply->text)
+			read_log_directories(&s, slice_of(reply->text));
 	free_all(s.rewritten.slots, s.whole.slots, s.of_broker.at);
 }

@@ -5,6 +5,6 @@
 #include "import/reader_p.h"
 
 /* Reads the outputs of kafka-get-offsets and kafka-log-dirs. Either can be missing. */
-void read_kafka_sizes(struct reader *r, const struct live_answer *answers, size_t n);
+void read_kafka_sizes(struct reader *r, const struct live_reply *replies, size_t n);
 
 #endif

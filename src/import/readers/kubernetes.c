@@ -185,7 +185,7 @@ static struct slice workload_of(const struct kube_object *o)
 /* kubectl drain skips static pods and the built-in DaemonSets, but not those of OpenKruise. */
 static bool stays_in_drain(const struct kube_object *o)
 {
-	return is_bound_to_node(o->keeper) && !slice_find(o->owner_api, ".");
+	return pod_is_bound_to_node(o->keeper) && !slice_find(o->owner_api, ".");
 }
 
 /* Returns the number of the pod. `node` is NOTHING while it is pending. */
@@ -210,7 +210,7 @@ static uint32_t add_pod_for_drains(const struct kube_object *o, uint32_t node, b
 			.is_healthy = state_of_pod(o) != SEEN_DOWN,
 			.asks_budget = !stays_in_drain(o) && !o->deleted.len &&
 	                       !slice_is_any(o->phase, "Pending|Succeeded|Failed"),
-			.is_movable = o->has_controller && !is_bound_to_node(o->keeper) && !has_volumes(o),
+			.is_movable = o->has_controller && !pod_is_bound_to_node(o->keeper) && !has_volumes(o),
 		});
 }
 
@@ -446,8 +446,8 @@ static void read_object(struct jr *j, void *target)
 
 static void read_objects(struct reader *r)
 {
-	static const struct doubt_form pages = {
-		"pages", READING_MORE, MSG_KUBERNETES_PAGES, .run = "kubectl get nodes,pods -A -o json",
+	static const struct unknown_form pages = {
+		"pages", INTERPRET_MORE, MSG_KUBERNETES_PAGES, .run = "kubectl get nodes,pods -A -o json",
 	};
 	bool whole = !r->endless;
 	struct slice next = {0};
@@ -463,7 +463,7 @@ static void read_objects(struct reader *r)
 			jr_read(r->json, NULL, {"continue", .text = &next});
 	}
 	if (next.len) /* a last page looks like a whole list, of this or another resource */
-		inv_doubt(r, next, &pages);
+		inv_add_unknown(r, next, &pages);
 	if (!whole)
 		report_truncated(r, slice_between(r->json->at, r->json->end), MSG_KUBERNETES_LIST_CUT);
 }

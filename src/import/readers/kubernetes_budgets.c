@@ -63,7 +63,8 @@ static void read_match_labels(struct jr *j, void *target)
 	for (unsigned in = jr_enter(j, JR_OBJECT); jr_more(j, in);) {
 		const char *key = copy_to(arena, j->key), *value = copy_to(arena, jr_text(j));
 
-		budget->selector.first = new_equality(arena, key, value, budget->selector.first);
+		budget->selector.first = match_expression_equality(arena, key, value,
+		                                                   budget->selector.first);
 		budget->selector_size++;
 	}
 }
@@ -174,7 +175,7 @@ const struct label *kube_read_labels(struct slice json, struct arena *arena)
 	for (unsigned in = jr_enter(&j, JR_OBJECT); jr_more(&j, in);) {
 		const char *key = copy_to(arena, j.key);
 
-		labels = new_label(arena, key, copy_to(arena, jr_text(&j)), labels);
+		labels = label_new(arena, key, copy_to(arena, jr_text(&j)), labels);
 	}
 	return labels;
 }
@@ -258,17 +259,18 @@ static bool needs_permission(const struct kube_budget *budget, const struct kube
 	return pod->asks_budget && (pod->is_healthy || !(budget->always_evicts_unhealthy || is_intact));
 }
 
-/* Adds a doubt that has no machines yet. `text` is all of its text. */
-static struct found_doubt *add_budget_doubt(const struct kube_budget *budget, const char *id,
-                                            enum doubt_reading reading, struct slice text)
+/* Adds an unknown that has no machines yet. `text` is all of its text. */
+static struct found_unknown *add_budget_unknown(const struct kube_budget *budget, const char *id,
+                                                enum interpretation interpretation,
+                                                struct slice text)
 {
-	const struct doubt_form form = {
+	const struct unknown_form form = {
 		.id = inv_printf(budget->r, "%s-%.*s.%.*s", id, SLICE_ARGS(budget->name),
 		                 SLICE_ARGS(budget->space)).at,
-		.reading = reading, .text = "{detail}", .run = BUDGETS_COMMAND, .message = "",
+		.interpretation = interpretation, .text = "{detail}", .run = BUDGETS_COMMAND, .message = "",
 	};
 
-	return inv_doubt_once(budget->r, budget->where, &form, text);
+	return inv_add_unknown_once(budget->r, budget->where, &form, text);
 }
 
 static struct slice describe_limit(const struct kube_budget *budget)
@@ -304,19 +306,19 @@ static void state_limit(const struct kube_budgets *b, const struct kube_budget *
 	}
 	if (nodes.len <= budget->allowed)
 		return;
-	struct found_doubt *d = add_budget_doubt(
-		budget, "budget", budget->has_status ? READING_BUDGET : READING_MORE, describe_limit(budget));
+	struct found_unknown *u = add_budget_unknown(
+		budget, "budget", budget->has_status ? INTERPRET_BUDGET : INTERPRET_MORE, describe_limit(budget));
 
-	d->spare = (uint32_t)budget->allowed;
-	d->is_movable = is_movable && d->spare;
+	u->spare = (uint32_t)budget->allowed;
+	u->is_movable = is_movable && u->spare;
 	VEC_EACH(node, &nodes)
-		vec_push(&d->machines, *node);
+		vec_push(&u->machines, *node);
 }
 
 /* The API refuses to evict a pod that several budgets select, whatever they permit. */
 static void state_overlap(const struct kube_budgets *b, const struct kube_budget *budget)
 {
-	CLEANUP(table_release) struct table doubts = {0}; /* by the other budget */
+	CLEANUP(table_release) struct table unknowns = {0}; /* by the other budget */
 	struct inventory *inv = budget->r->inv;
 
 	VEC_EACH(number, &budget->pods) {
@@ -324,28 +326,28 @@ static void state_overlap(const struct kube_budgets *b, const struct kube_budget
 
 		if (pod->budgets[1] == NOTHING || !pod->asks_budget)
 			continue;
-		uint32_t at = table_find_or_add(&doubts, pod->budgets[1], (uint32_t)inv->doubts.len);
+		uint32_t at = table_find_or_add(&unknowns, pod->budgets[1], (uint32_t)inv->unknowns.len);
 
-		if (at == inv->doubts.len)
-			add_budget_doubt(budget, "budgets", READING_BUDGET, inv_printf(budget->r,
+		if (at == inv->unknowns.len)
+			add_budget_unknown(budget, "budgets", INTERPRET_BUDGET, inv_printf(budget->r,
 				"the disruption budgets %.*s/%.*s and %.*s select the same pods, which forbids to evict them",
 				SLICE_ARGS(budget->space), SLICE_ARGS(budget->name),
 				SLICE_ARGS(b->all.at[pod->budgets[1]]->name)));
-		vec_push(&inv->doubts.at[at].machines, pod->node);
+		vec_push(&inv->unknowns.at[at].machines, pod->node);
 	}
 }
 
 void kube_match_budgets(struct kube_budgets *b)
 {
-	static const struct doubt_form too_many = {
-		"budgets", READING_MORE, MSG_KUBERNETES_TOO_MANY,
+	static const struct unknown_form too_many = {
+		"budgets", INTERPRET_MORE, MSG_KUBERNETES_TOO_MANY,
 		.fix = "export fewer namespaces",
 	};
 
 	if (!b->all.len)
 		return;
 	if (!match_pods(b)) {
-		inv_doubt(b->all.at[0]->r, b->all.at[0]->where, &too_many);
+		inv_add_unknown(b->all.at[0]->r, b->all.at[0]->where, &too_many);
 		return;
 	}
 	VEC_EACH(budget, &b->all)

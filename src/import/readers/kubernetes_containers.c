@@ -60,7 +60,7 @@ static void read_container(struct jr *j, void *target)
 		vec_push(&c->now.ports, copy_of(c, *port));
 	pod_system_add_container(&c->all, &c->now);
 	if (c->all.divided.name && c->all.divided.signs->has_erasure_sets)
-		add_erasure_sets(&c->arena, &c->now, &c->erasure_sets);
+		erasure_sets_add(&c->arena, &c->now, &c->erasure_sets);
 	container_release(&c->now);
 	if (!c->has_main && !is_mesh_proxy(image)) {
 		c->has_main = true;
@@ -88,7 +88,7 @@ static struct kube_system describe_pod(const struct container_reader *c)
 	const struct data_copies *sets = &c->erasure_sets;
 	struct kube_system ret = {
 		.members = system_of_members(s), .divided = s->divided.name,
-		.data = usual_copies_of(s->divided), .is_arbiter = s->is_arbiter,
+		.data = pods_usual_copies(s->divided), .is_arbiter = s->is_arbiter,
 		.has_no_data = s->has_no_data,
 	};
 

@@ -34,8 +34,8 @@ struct kube_member kube_etcd_member(const struct kube_node *node)
 /* Any API server is enough, unless they also hold the store. */
 static void add_servers(const kube_node_list *nodes, const struct kube_node *first, bool sees_store)
 {
-	static const struct doubt_form store = {
-		.id = "store", .reading = READING_VALUE, .message = "",
+	static const struct unknown_form store = {
+		.id = "store", .interpretation = INTERPRET_VALUE, .message = "",
 		.text = "the exports don't show whether etcd runs on the nodes of the control plane",
 		.fix = "if it does, give them the label node-role.kubernetes.io/etcd=true",
 	};
@@ -53,7 +53,7 @@ static void add_servers(const kube_node_list *nodes, const struct kube_node *fir
 			inv_add_replica(r, shard, node->machine, ROLE_VOTER, 1);
 	}
 	if (!sees_store)
-		inv_doubt_value(r, first->where, &store, service, "system", "etcd");
+		inv_add_unknown_value(r, first->where, &store, service, "system", "etcd");
 }
 
 void kube_add_api_servers(const kube_node_list *nodes, struct table *etcd_nodes)

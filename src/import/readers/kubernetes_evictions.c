@@ -15,16 +15,19 @@ void kube_add_drain_fact(struct reader *r, uint32_t node, enum drain_fact fact, 
 	vec_push(&r->inv->drain_facts, (struct found_drain_fact){fact, node, name});
 }
 
-/* Adds a doubt that has no machines yet. `text` is all of its text. */
-static struct found_doubt *add_eviction(const struct kube_pod *pod, struct slice text,
-                                        const char *fix)
+/* Adds an unknown that has no machines yet. `text` is all of its text. */
+static struct found_unknown *add_eviction(const struct kube_pod *pod, struct slice text,
+                                          const char *fix)
 {
-	const struct doubt_form form = {
-		.id = name_of_workload(pod), .reading = READING_EVICTION, .text = "{detail}", .fix = fix,
+	const struct unknown_form form = {
+		.id = name_of_workload(pod),
+		.interpretation = INTERPRET_EVICTION,
+		.text = "{detail}",
+		.fix = fix,
 		.message = "",
 	};
 
-	return inv_doubt_once(pod->r, pod->where, &form, text);
+	return inv_add_unknown_once(pod->r, pod->where, &form, text);
 }
 
 /* ---- single pods ---- */
@@ -36,11 +39,11 @@ static void state_unmanaged_pod(const struct kube_pod *pod)
 	kube_add_drain_fact(pod->r, pod->node, DRAIN_UNMANAGED, name);
 	if (pod->is_leaving)
 		return;
-	struct found_doubt *d = add_eviction(
+	struct found_unknown *u = add_eviction(
 		pod, inv_printf(pod->r, "the pod %s has no controller, so it would be gone for good", name),
 		inv_printf(pod->r, "move or delete the pod %s", name).at);
 
-	vec_push(&d->machines, pod->node);
+	vec_push(&u->machines, pod->node);
 }
 
 static void state_pod(const struct kube_pod *pod)
@@ -81,13 +84,13 @@ static void state_last_pods(const pod_list *serving)
 {
 	const struct kube_pod *first = serving->at[0];
 	const char *name = name_of_workload(first);
-	struct found_doubt *d = add_eviction(
+	struct found_unknown *u = add_eviction(
 		first, inv_printf(first->r, "%s would lose all of its ready pods at once", name),
 		inv_printf(first->r, "give %s a disruption budget with minAvailable: 1", name).at);
 
-	d->spare = (uint32_t)serving->len - 1;
+	u->spare = (uint32_t)serving->len - 1;
 	VEC_EACH(pod, serving)
-		vec_push(&d->machines, (*pod)->node);
+		vec_push(&u->machines, (*pod)->node);
 }
 
 static void state_workload(const struct kube_budgets *b, const struct kube_pod *const *pods,

@@ -1,6 +1,6 @@
 /*
  * kubernetes_workloads - makes a shard of the pods of each workload, with the pods that are
- * missing, and raises doubts for what pods don't show.
+ * missing, and raises unknowns for what pods don't show.
  */
 #include <inttypes.h>
 #include <string.h>
@@ -83,12 +83,12 @@ void kube_release(void *memory)
 struct slice kube_workload_name(struct reader *r, struct slice workload, struct slice space,
                                 const struct kube_system *system, struct slice labels)
 {
-	const char *dash = find_last_byte(workload.at, '-', workload.len);
+	const char *dash = text_find_last_byte(workload.at, '-', workload.len);
 	CLEANUP(arena_release) struct arena arena = {0};
 
 	if (system->grouped) {
-		const char *group = group_of_workload(&arena, system->grouped, inv_copy_text(r, workload),
-		                                      kube_read_labels(labels, &arena));
+		const char *group = workload_group(&arena, system->grouped, inv_copy_text(r, workload),
+		                                   kube_read_labels(labels, &arena));
 
 		workload = group ? slice_of(group) : workload;
 	}
@@ -187,22 +187,23 @@ static bool is_unclear(const struct listed_pod *m)
  */
 static void set_node_states(struct reader *r, struct kubernetes *all)
 {
-	static const struct doubt_form unclear = {
-		"pod-states", READING_STATE, MSG_KUBERNETES_UNCLEAR,
+	static const struct unknown_form unclear = {
+		"pod-states", INTERPRET_STATE, MSG_KUBERNETES_UNCLEAR,
 		.run = PODS_COMMAND,
 	};
-	CLEANUP(free_pointer) bool *is_doubted = xcalloc(r->inv->machines.len + 1, sizeof(*is_doubted));
+	CLEANUP(free_pointer)
+	bool *is_uncertain = xcalloc(r->inv->machines.len + 1, sizeof(*is_uncertain));
 
 	VEC_EACH(m, &all->members) {
 		if (is_unclear(m)) {
-			is_doubted[m->pod.node] = true;
-			inv_doubt_machine(m->r, m->pod.where, &unclear, m->pod.node);
+			is_uncertain[m->pod.node] = true;
+			inv_unknown_add_machine(m->r, m->pod.where, &unclear, m->pod.node);
 		} else if (!all->has_nodes && m->pod.is_scheduled && m->pod.state != SEEN_NOTHING) {
 			vec_push(&all->ready_nodes, m->pod.node);
 		}
 	}
 	VEC_EACH(node, &all->ready_nodes)
-		if (!is_doubted[*node])
+		if (!is_uncertain[*node])
 			inv_set_flags(r, *node, FOUND_UP);
 }
 
@@ -240,8 +241,8 @@ static struct kube_set infer_set(const struct pod_set *w)
 /* A pod that doesn't exist is a machine of its own, as is one on no node. */
 static void add_missing_pod(const struct pod_set *w, struct slice name, bool is_certain)
 {
-	static const struct doubt_form gap = {
-		"missing-pods", READING_STATE, MSG_KUBERNETES_GAP,
+	static const struct unknown_form gap = {
+		"missing-pods", INTERPRET_STATE, MSG_KUBERNETES_GAP,
 		.run = SETS_COMMAND, .starts_down = true,
 	};
 	struct slice where = w->pods->pod.where;
@@ -251,7 +252,7 @@ static void add_missing_pod(const struct pod_set *w, struct slice name, bool is_
 	if (is_certain)
 		inv_set_flags(w->r, machine, FOUND_DOWN);
 	else
-		inv_doubt_machine(w->r, where, &gap, machine);
+		inv_unknown_add_machine(w->r, where, &gap, machine);
 	inv_add_replica(w->r, w->shard, machine, ROLE_VOTER, 2);
 }
 
@@ -298,7 +299,7 @@ static void compare_with_sets(struct pod_set *w)
 /* ---- what pods don't show ---- */
 
 /* Returns a form with the name of the workload as its ID, so that each is settled alone. */
-static const struct doubt_form *form_for(const struct pod_set *w, struct doubt_form form)
+static const struct unknown_form *form_for(const struct pod_set *w, struct unknown_form form)
 {
 	form.id = w->r->inv->services.at[w->service].name;
 	form.message = ""; /* the comment of the service says it */
@@ -367,47 +368,47 @@ static const char *how_to_settle_copies(const struct pod_set *w, bool has_budget
 }
 
 /* Each pod can have the only copy of some data, or be needed for a quorum. */
-static void doubt_copies(const struct pod_set *w)
+static void suspect_copies(const struct pod_set *w)
 {
 	const struct kube_allowance allowance = find_allowance(w);
 	const bool has_budget = allowance.budget != NOTHING;
 	const uint32_t spare = has_budget ? count_spare_pods(w, allowance) : 0;
-	const struct doubt_form *form = form_for(w, (struct doubt_form){
-		.reading = READING_MORE, .text = describe_copies(w, has_budget, spare),
+	const struct unknown_form *form = form_for(w, (struct unknown_form){
+		.interpretation = INTERPRET_MORE, .text = describe_copies(w, has_budget, spare),
 		.fix = how_to_settle_copies(w, has_budget),
 	});
-	struct found_doubt *d = NULL;
+	struct found_unknown *u = NULL;
 
 	ARRAY_EACH(m, w->pods, w->n) {
 		if (!m->pod.is_scheduled || m->pod.state == SEEN_DOWN)
 			continue;
-		d = d ? d : inv_doubt(w->r, m->pod.where, form);
-		vec_push(&d->machines, m->pod.node);
+		u = u ? u : inv_add_unknown(w->r, m->pod.where, form);
+		vec_push(&u->machines, m->pod.node);
 	}
-	if (!d)
+	if (!u)
 		return;
-	d->detail = form->id;
-	d->spare = spare;
-	d->restarts = w->n == 1 && !w->system.members ? form->id : NULL;
-	vec_push(&d->services, w->service);
+	u->detail = form->id;
+	u->spare = spare;
+	u->restarts = w->n == 1 && !w->system.members ? form->id : NULL;
+	vec_push(&u->services, w->service);
 }
 
 /* A drain only restarts such a pod elsewhere. Its budget can still forbid that. */
 static void let_restart(const struct pod_set *w)
 {
-	const struct doubt_form *form = form_for(w, (struct doubt_form){
-		.reading = READING_MORE, .text = "{detail} has no data, and is down while its only pod restarts",
+	const struct unknown_form *form = form_for(w, (struct unknown_form){
+		.interpretation = INTERPRET_MORE, .text = "{detail} has no data, and is down while its only pod restarts",
 	});
 
 	if (!w->pods->pod.is_scheduled)
 		return;
-	struct found_doubt *d = inv_doubt(w->r, w->pods->pod.where, form);
+	struct found_unknown *u = inv_add_unknown(w->r, w->pods->pod.where, form);
 
-	d->detail = d->restarts = form->id;
-	d->spare = 1;
-	d->is_movable = true;
-	vec_push(&d->machines, w->pods->pod.node);
-	vec_push(&d->services, w->service);
+	u->detail = u->restarts = form->id;
+	u->spare = 1;
+	u->is_movable = true;
+	vec_push(&u->machines, w->pods->pod.node);
+	vec_push(&u->services, w->service);
 }
 
 static const struct kube_member *find_leader(const struct pod_set *w)
@@ -422,25 +423,29 @@ static const struct kube_member *find_leader(const struct pod_set *w)
  * With an asynchronous system, it matters which pod leads. Under this reading, any pod can have the
  * only copy of a write.
  */
-static void doubt_leader(const struct pod_set *w)
+static void suspect_leader(const struct pod_set *w)
 {
-	const struct doubt_form form = {
-		.reading = READING_VALUE, .text = MSG_KUBERNETES_LEADER_UNKNOWN,
+	const struct unknown_form form = {
+		.interpretation = INTERPRET_VALUE, .text = MSG_KUBERNETES_LEADER_UNKNOWN,
 		.run = "patronictl list -f json",
 	};
-	static const struct doubt_form leaders = {
-		"leaders", READING_LEADER, "pods don't show which member of a quorum leads", .message = "",
+	static const struct unknown_form leaders = {
+		"leaders",
+		INTERPRET_LEADER,
+		"pods don't show which member of a quorum leads",
+		.message = "",
 	};
 	const char *system = w->system.without_leader;
 
 	if (w->n < 2 || find_leader(w))
 		return;
-	vec_push(&inv_doubt(w->r, w->pods->pod.where, &leaders)->services, w->service);
+	vec_push(&inv_add_unknown(w->r, w->pods->pod.where, &leaders)->services, w->service);
 	if (!system)
 		return;
-	const struct doubt_form *own = form_for(w, form);
+	const struct unknown_form *own = form_for(w, form);
 
-	inv_doubt_value(w->r, w->pods->pod.where, own, w->service, "system", system)->detail = own->id;
+	inv_add_unknown_value(w->r, w->pods->pod.where, own, w->service, "system", system)->detail =
+		own->id;
 }
 
 /* Returns whether all pods have the same volumes, so that any of them has all data. */
@@ -454,38 +459,38 @@ static bool shares_volumes(const struct pod_set *w)
 
 static void check_namespaces(const struct kubernetes *all)
 {
-	static const struct doubt_form one_namespace = {
-		"namespaces", READING_NONE, "all pods are in the namespace '{detail}', so others can be missing",
+	static const struct unknown_form one_namespace = {
+		"namespaces", INTERPRET_NONE, "all pods are in the namespace '{detail}', so others can be missing",
 		.run = PODS_COMMAND, .message = "",
 	};
 	struct reader *r = all->first_pods;
 
 	if (r && all->space.len && !all->has_other_spaces && !r->inv->options.in_file)
-		inv_add_detail(r, inv_doubt(r, r->text, &one_namespace), all->space);
+		inv_add_detail(r, inv_add_unknown(r, r->text, &one_namespace), all->space);
 }
 
 /* An empty list doesn't show its kind, so a cluster without any budget gets this, too. */
 static void check_budgets(const struct kubernetes *all)
 {
-	static const struct doubt_form no_budgets = {
-		"no-budgets", READING_NONE, "the exports have no disruption budgets", .run = BUDGETS_COMMAND,
+	static const struct unknown_form no_budgets = {
+		"no-budgets", INTERPRET_NONE, "the exports have no disruption budgets", .run = BUDGETS_COMMAND,
 		.message = "",
 	};
 	struct reader *r = all->first_pods;
 
 	if (r && !all->budgets.all.len && !r->inv->options.in_file)
-		inv_doubt(r, r->text, &no_budgets);
+		inv_add_unknown(r, r->text, &no_budgets);
 }
 
 static void check_sets_without_pods(const struct kubernetes *all)
 {
-	static const struct doubt_form no_pods = {
-		"pods", READING_MORE, MSG_KUBERNETES_NO_PODS, .run = PODS_COMMAND,
+	static const struct unknown_form no_pods = {
+		"pods", INTERPRET_MORE, MSG_KUBERNETES_NO_PODS, .run = PODS_COMMAND,
 	};
 
 	VEC_EACH(s, &all->sets)
 		if (!s->has_pods && s->set.ready)
-			inv_add_detail(s->r, inv_doubt(s->r, s->set.where, &no_pods), s->set.name);
+			inv_add_detail(s->r, inv_add_unknown(s->r, s->set.where, &no_pods), s->set.name);
 }
 
 /* ---- budgets that an operator lifts ---- */
@@ -518,7 +523,7 @@ static void lift_budgets(const struct pod_set *w)
 		expect_switchover(w);
 	if (w->system.on_cordon != CORDON_CHECKS_COPIES)
 		return;
-	ARRAY_EACH(m, w->pods, w->n) /* doubt_copies() says what it depends on */
+	ARRAY_EACH(m, w->pods, w->n) /* suspect_copies() says what it depends on */
 		if (m->pod.pod != NOTHING)
 			kube_lift_budget(&w->all->budgets, m->pod.pod, NOTHING);
 }
@@ -580,8 +585,8 @@ static void set_quorums(const struct pod_set *w)
 }
 
 /*
- * As stated, each pod of an unknown system has all of its data, unless it is the only one. A doubt
- * has the other reading.
+ * As stated, each pod of an unknown system has all of its data, unless it is the only one. An
+ * unknown has the other reading.
  */
 static void describe_unknown_system(const struct pod_set *w)
 {
@@ -603,7 +608,7 @@ static void describe_unknown_system(const struct pod_set *w)
 		set_quorums(w);
 	}
 	if (has_data || !w->is_stateless)
-		doubt_copies(w);
+		suspect_copies(w);
 }
 
 /* Without the other members, arbiters would be a shard that has no data. */
@@ -630,9 +635,9 @@ static void add_pod_set(struct pod_set *w)
 		describe_unknown_system(w);
 		return;
 	}
-	doubt_leader(w);
+	suspect_leader(w);
 	if (!w->system.explains_data)
-		doubt_copies(w);
+		suspect_copies(w);
 }
 
 static int compare_members(const void *a, const void *b)

@@ -99,17 +99,18 @@ static bool is_first_drive(const struct minio_drive *d)
 	return slice_is(d->pool, "0") && slice_is(d->set, "0") && slice_is(d->index, "0");
 }
 
-static const struct doubt_form no_set = {
-	.id = "sets", .reading = READING_MORE,
+static const struct unknown_form no_set = {
+	.id = "sets", .interpretation = INTERPRET_MORE,
 	.text = "offline [drive doesn't|drives don't] say which [set it is|sets they are] in",
 	.fix = "ask again when all servers are online",
 	.message = MSG_MINIO_DRIVE_WITHOUT_SET,
 }, not_listed = {
-	.id = "drives", .reading = READING_MORE, .text = "[drive is|drives are] counted but not listed",
+	.id = "drives", .interpretation = INTERPRET_MORE,
+	.text = "[drive is|drives are] counted but not listed",
 	.run = "mc admin info --json ALIAS",
 	.message = MSG_MINIO_DRIVES_MISSING,
 }, other_state = {
-	.id = "errors", .reading = READING_STATE, .starts_down = true,
+	.id = "errors", .interpretation = INTERPRET_STATE, .starts_down = true,
 	.text = MSG_UNKNOWN_STATE,
 };
 
@@ -119,7 +120,7 @@ static void set_drive_state(struct reader *r, uint32_t drive, const struct minio
 	if (state_of_word(r, d->server_state) == SEEN_DOWN)
 		inv_set_flags(r, drive, FOUND_DOWN);
 	else if (d->state.len && state_of_word(r, d->state) == SEEN_NOTHING)
-		inv_add_detail(r, inv_doubt_machine(r, d->where, &other_state, drive), d->state);
+		inv_add_detail(r, inv_unknown_add_machine(r, d->where, &other_state, drive), d->state);
 	else
 		inv_state_word(r, drive, d->state, d->where);
 }
@@ -158,7 +159,7 @@ static void add_drives(struct minio_info *info)
 	VEC_EACH(d, &info->all) {
 		bool unknown = !d->path.len && first > 1 && is_first_drive(d) && sets != 1;
 		if (unknown || slice_begins(d->set, "-")) {
-			inv_doubt(r, d->where, &no_set);
+			inv_add_unknown(r, d->where, &no_set);
 			continue;
 		}
 		uint32_t drive = inv_machine(r, drive_name(r, d, whole), d->where);
@@ -175,7 +176,7 @@ static void add_drives(struct minio_info *info)
 		if (info->sets.at[i] < 1u << 20 && info->sizes.at[i] < 1u << 10)
 			expected += info->sets.at[i] * info->sizes.at[i];
 	if (info->all.len < expected)
-		inv_doubt(r, r->text, &not_listed)->n += expected - info->all.len - 1;
+		inv_add_unknown(r, r->text, &not_listed)->n += expected - info->all.len - 1;
 }
 
 /* A drive without a format is new or was replaced, and has no data yet. */
@@ -217,8 +218,8 @@ static void read_minio_server(struct jr *j, void *target)
 /* Sets how many drives of a set hold data. Without the parity, it can be all of them. */
 static void set_data_drives(const struct minio_info *info)
 {
-	static const struct doubt_form no_parity = {
-		.id = "parity", .reading = READING_VALUE, .text = MSG_MINIO_NO_PARITY,
+	static const struct unknown_form no_parity = {
+		.id = "parity", .interpretation = INTERPRET_VALUE, .text = MSG_MINIO_NO_PARITY,
 		.run = "mc admin info --json ALIAS",
 	};
 	struct reader *r = info->r;
@@ -227,8 +228,8 @@ static void set_data_drives(const struct minio_info *info)
 	if (!drives)
 		inv_lacks_field(r, r->text, slice_of("totalDrivesPerSet"));
 	else if (info->parity == UINT64_MAX)
-		inv_doubt_value(r, r->text, &no_parity, info->service, kind_text(r, "data"),
-		                inv_printf(r, "%" PRIu64, drives).at);
+		inv_add_unknown_value(r, r->text, &no_parity, info->service, kind_text(r, "data"),
+		                      inv_printf(r, "%" PRIu64, drives).at);
 	else if (drives > info->parity)
 		inv_set_parameter(r, info->service, kind_text(r, "data"),
 		                  inv_printf(r, "%" PRIu64, drives - info->parity));
@@ -260,8 +261,8 @@ static void read_info(struct reader *r)
 /* A site is one machine, because the output has only its address, such as a load balancer's. */
 static void read_site(struct jr *j, void *target)
 {
-	static const struct doubt_form no_states = {
-		.id = "sites", .reading = READING_STATE,
+	static const struct unknown_form no_states = {
+		.id = "sites", .interpretation = INTERPRET_STATE,
 		.text = MSG_MINIO_NO_STATES,
 		.fix = "see 'mc admin replicate status ALIAS'",
 	};
@@ -282,7 +283,7 @@ static void read_site(struct jr *j, void *target)
 	inv_set_system(r, shard, "sites");
 	inv_add_label(r, machine, inv_level(r, slice_of("site")), name);
 	inv_add_label(r, machine, inv_level(r, slice_of("host")), host_of(endpoint));
-	inv_doubt_machine(r, where, &no_states, machine);
+	inv_unknown_add_machine(r, where, &no_states, machine);
 	inv_add_replica(r, shard, machine, ROLE_VOTER, 1);
 	add_deployment(r, (struct deployment){
 		.id = inv_copy_text(r, id), .site = inv_copy_text(r, name),

@@ -287,20 +287,20 @@ static bool has_configuration(const struct inventory *inv, const struct mongodb 
 static void check_configured(struct reader *r, const struct mongodb *mongodb)
 {
 	static const char run[] = "mongosh --quiet --eval 'EJSON.stringify(rs.conf())'";
-	static const struct doubt_form not_configured = {
-		"configuration", READING_MORE, "rs.conf() lacks [a member|members] of rs.status()", .run = run,
+	static const struct unknown_form not_configured = {
+		"configuration", INTERPRET_MORE, "rs.conf() lacks [a member|members] of rs.status()", .run = run,
 		.message = MSG_MONGODB_CONFIG_DIFFERS,
 	}, unknown_votes = {
-		"votes", READING_MORE, MSG_MONGODB_UNKNOWN_VOTES, .run = run,
+		"votes", INTERPRET_MORE, MSG_MONGODB_UNKNOWN_VOTES, .run = run,
 	};
 
 	for (const struct marked_member *m = mongodb->in_status; m; m = m->next) {
 		if (has_mark(mongodb->configured, m->machine))
 			continue;
 		if (has_configuration(r->inv, mongodb, m->shard))
-			inv_doubt(r, r->text, &not_configured);
+			inv_add_unknown(r, r->text, &not_configured);
 		else if (has_mark(mongodb->beside_nonvoters, m->machine))
-			inv_doubt_machine(r, r->text, &unknown_votes, m->machine);
+			inv_unknown_add_machine(r, r->text, &unknown_votes, m->machine);
 	}
 }
 

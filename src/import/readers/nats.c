@@ -247,14 +247,14 @@ static void name_servers(const struct nats *nats)
 
 #define JSZ_COMMAND "curl -sS 'http://HOST:8222/jsz?accounts=true&streams=true&config=true&limit=1000000'"
 
-static const struct doubt_form unnamed_replicas = {
-	.id = "replicas", .reading = READING_MORE, .run = JSZ_COMMAND,
+static const struct unknown_form unnamed_replicas = {
+	.id = "replicas", .interpretation = INTERPRET_MORE, .run = JSZ_COMMAND,
 	.text = "[stream has|streams have] more replicas than the replies name",
 }, one_page = {
-	.id = "pages", .reading = READING_MORE, .run = JSZ_COMMAND,
+	.id = "pages", .interpretation = INTERPRET_MORE, .run = JSZ_COMMAND,
 	.text = "{file} lists fewer accounts or streams than it counts",
 }, unasked_servers = {
-	.id = "servers", .reading = READING_MORE, .run = JSZ_COMMAND ", for each server",
+	.id = "servers", .interpretation = INTERPRET_MORE, .run = JSZ_COMMAND ", for each server",
 	.text = "a server lists only the streams that it has, and some weren't asked",
 	.message = MSG_NATS_ONE_SERVER,
 };
@@ -329,7 +329,7 @@ static void add_stream(struct nats *nats, struct nats_reply *reply, struct nats_
 	if (!group->leader.len && group->others.len)
 		inv_mark_unavailable(r, stream->shard, MAJORITY);
 	if (1 + group->others.len < stream->copies)
-		inv_doubt(r, stream->where, &unnamed_replicas);
+		inv_add_unknown(r, stream->where, &unnamed_replicas);
 }
 
 static uint64_t hash_stream(const struct nats_group *stream)
@@ -352,7 +352,7 @@ static void check_pages(const struct nats *nats, struct nats_reply *reply)
 				table_find_or_add(&streams, hash_stream(group), 0);
 	}
 	if (accounts.len < reply->naccounts || streams.len < reply->nstreams)
-		inv_doubt(&reply->r, reply->r.text, &one_page);
+		inv_add_unknown(&reply->r, reply->r.text, &one_page);
 }
 
 static void join_replies(struct reader *r)
@@ -387,9 +387,9 @@ static void join_replies(struct reader *r)
 	}
 	VEC_EACH(m, &r->inv->machines)
 		silent += m->list == r->kind && !(m->flags & FOUND_DOWN) &&
-		          !has_no_answer(r->inv, m->name) && !has_replied(nats, slice_of(m->name));
+		          !has_no_reply(r->inv, m->name) && !has_replied(nats, slice_of(m->name));
 	if (silent > unnamed)
-		inv_doubt(&nats->last->r, (struct slice){nats->last->r.text.at, 0}, &unasked_servers);
+		inv_add_unknown(&nats->last->r, (struct slice){nats->last->r.text.at, 0}, &unasked_servers);
 }
 
 static const struct export_shape nats_shapes[] = {

@@ -218,13 +218,17 @@ static void finish_devices(struct devices *devices)
 
 /* ---- pages of the API ---- */
 
-#define PAGES_FORM(name) { \
-	.id = (name), .reading = READING_MORE, .text = "{file} has only some pages of its list", \
-	.fix = "import all pages together: 'faultline import --how netbox' has a loop that gets them", \
-	.message = "this is one page of the list: 'next' has the address of the following one; import all pages together", \
-}
-static const struct doubt_form device_pages = PAGES_FORM("devices"),
-                               site_pages = PAGES_FORM("sites"), feed_pages = PAGES_FORM("feeds");
+#define PAGES_FORM(name) \
+	{ \
+		.id = (name), .interpretation = INTERPRET_MORE, \
+		.text = "{file} has only some pages of its list", \
+		.fix = \
+			"import all pages together: 'faultline import --how netbox' has a loop that gets them", \
+		.message = \
+			"this is one page of the list: 'next' has the address of the following one; import all pages together", \
+	}
+static const struct unknown_form device_pages = PAGES_FORM("devices"),
+                                 site_pages = PAGES_FORM("sites"), feed_pages = PAGES_FORM("feeds");
 
 struct page_rows { void (*read)(struct jr *j, void *target); void *target; uint64_t n; };
 
@@ -236,7 +240,7 @@ static void read_page_row(struct jr *j, void *target)
 	rows->read(j, rows->target);
 }
 
-static void read_page(struct reader *r, const struct doubt_form *pages,
+static void read_page(struct reader *r, const struct unknown_form *pages,
                       void (*read_row)(struct jr *j, void *target), void *target)
 {
 	struct page_rows rows = {read_row, target, 0};

@@ -109,9 +109,9 @@ static bool is_patroni_member_behind(const struct patroni_list *list,
  * The list comes from the consensus store, which keeps the entry of a member that has lost power
  * until its ttl ends. Only the member itself can confirm it.
  */
-static const struct doubt_form stale_list = {
+static const struct unknown_form stale_list = {
 	"ttl",
-	READING_NONE,
+	INTERPRET_NONE,
 	"members that failed less than Patroni's ttl (30 s) ago, which it still lists as running",
 	.fix = "name all members after 'connect patroni', so that each is asked",
 	.message = "",
@@ -145,7 +145,7 @@ static enum member_state state_of_member(const struct reader *r, const struct ow
 }
 
 /* A standby replays all that it has received before a promotion. Before 3.1, there is no name. */
-static void read_own_answer(struct reader *r)
+static void read_own_reply(struct reader *r)
 {
 	struct member_report report = {.machine = NOTHING, .is_own = true};
 	struct slice end = {0}, replayed = {0};
@@ -224,8 +224,8 @@ static enum role role_of_patroni_member(const struct patroni_member *m,
 /* Before version 1.6.2, patronictl printed no role for replicas. */
 static void check_role(const struct patroni_list *list, const struct patroni_member *m)
 {
-	static const struct doubt_form unknown_role = {
-		"role", READING_MORE, MSG_PATRONI_UNKNOWN_ROLE,
+	static const struct unknown_form unknown_role = {
+		"role", INTERPRET_MORE, MSG_PATRONI_UNKNOWN_ROLE,
 		.run = "patronictl list -f json",
 	};
 	struct reader *r = list->r;
@@ -234,7 +234,7 @@ static void check_role(const struct patroni_list *list, const struct patroni_mem
 		inv_lacks_field(r, m->where, slice_of("role"));
 	else if (m->role.len && !is_leader(m) &&
 	         !has_role(m, "replica|standby|sync standby|quorum standby|demoted|uninitialized"))
-		inv_add_detail(r, inv_doubt(r, m->where, &unknown_role), m->role);
+		inv_add_detail(r, inv_add_unknown(r, m->where, &unknown_role), m->role);
 }
 
 /*
@@ -453,7 +453,7 @@ static const struct export_shape patroni_shapes[] = {
 	 .marks = {"members[].api_url members[].role"}},
 	{.name = "table", .table = &member_table, .read = read_patroni_table},
 	{.name = "yaml", .form = FORM_YAML, .marks = {"^- Cluster: "}},
-	{.name = "member", .form = FORM_JSON, .read = read_own_answer,
+	{.name = "member", .form = FORM_JSON, .read = read_own_reply,
 	 .marks = {"patroni.scope patroni.version"}},
 	{.name = NULL},
 };

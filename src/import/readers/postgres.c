@@ -295,8 +295,8 @@ static struct synchrony find_synchrony(const struct postgres *postgres, const se
 /* Sets the system and the number of copies of a commit. */
 static void set_synchronous(struct reader *r, uint32_t shard, struct synchrony synchrony)
 {
-	static const struct doubt_form unknown_quorum = {
-		"quorum", READING_VALUE, "{file} doesn't show for how many standbys a commit waits",
+	static const struct unknown_form unknown_quorum = {
+		"quorum", INTERPRET_VALUE, "{file} doesn't show for how many standbys a commit waits",
 		.run = "psql -xAc 'SHOW synchronous_standby_names'", .fix = ASK_AGAIN,
 		.message = MSG_POSTGRES_ANY_STANDBY,
 	};
@@ -311,8 +311,8 @@ static void set_synchronous(struct reader *r, uint32_t shard, struct synchrony s
 		inv_set_parameter(r, service, "copies",
 		                  inv_printf(r, "%u", (unsigned)synchrony.standbys + 1));
 	if (synchrony.candidates)
-		inv_doubt_value(r, r->text, &unknown_quorum, service, "copies",
-		                inv_printf(r, "%u", synchrony.candidates + 1).at);
+		inv_add_unknown_value(r, r->text, &unknown_quorum, service, "copies",
+		                      inv_printf(r, "%u", synchrony.candidates + 1).at);
 }
 
 static bool is_delayed_standby(const struct postgres_server *s)
@@ -404,15 +404,15 @@ static void add_standby_replica(struct reader *r, uint32_t shard, uint32_t machi
 static void check_sync_state(struct reader *r, uint32_t machine, const struct postgres_server *s,
                              const struct postgres_server *primary)
 {
-	static const struct doubt_form hidden = {
-		"sync-state", READING_MORE, MSG_POSTGRES_HIDDEN,
+	static const struct unknown_form hidden = {
+		"sync-state", INTERPRET_MORE, MSG_POSTGRES_HIDDEN,
 		.fix = ASK_AGAIN ", as a user with the role pg_monitor",
 	};
 
 	if (s->row && !is_sync_state(s->row->sync))
-		inv_doubt_machine(s->row->r, s->row->where, &hidden, machine);
+		inv_unknown_add_machine(s->row->r, s->row->where, &hidden, machine);
 	else if (s->follows && !(primary && primary->own))
-		inv_doubt_machine(r, r->text, &hidden, machine);
+		inv_unknown_add_machine(r, r->text, &hidden, machine);
 }
 
 static bool receives_writes(const struct postgres *postgres)
@@ -425,8 +425,8 @@ static bool receives_writes(const struct postgres *postgres)
 
 static void join_servers(struct reader *r)
 {
-	static const struct doubt_form second_primary = {
-		"primaries", READING_MORE, "several servers are no standbys",
+	static const struct unknown_form second_primary = {
+		"primaries", INTERPRET_MORE, "several servers are no standbys",
 		.fix = "import the servers of one cluster at a time",
 		.message = MSG_POSTGRES_OTHER_PRIMARY,
 	};
@@ -447,7 +447,7 @@ static void join_servers(struct reader *r)
 			inv_add_replica(r, shard, machine, ROLE_VOTER, 0);
 			inv_set_flags(r, machine, is_primary_up ? FOUND_UP : 0);
 		} else if (s->leads) {
-			inv_doubt(r, s->where, &second_primary);
+			inv_add_unknown(r, s->where, &second_primary);
 		} else {
 			add_standby_replica(r, shard, machine, s, &synchrony);
 			if (!synchrony.is_stated)

@@ -12,11 +12,12 @@
 
 #define QUEUES_COMMAND "curl -sS -u USER:PASSWORD http://HOST:15672/api/queues"
 
-static const struct doubt_form no_members = {
-	"members", READING_MORE, "{file} lacks the members of some queues", .run = QUEUES_COMMAND,
+static const struct unknown_form no_members = {
+	"members", INTERPRET_MORE, "{file} lacks the members of some queues", .run = QUEUES_COMMAND,
 	.message = MSG_RABBITMQ_NO_MEMBERS,
 }, no_node = {
-	"classic", READING_MORE, "{file} lacks the nodes of some classic queues", .run = QUEUES_COMMAND,
+	"classic", INTERPRET_MORE, "{file} lacks the nodes of some classic queues",
+	.run = QUEUES_COMMAND,
 	.message = MSG_RABBITMQ_NO_NODE,
 };
 
@@ -106,8 +107,8 @@ static uint32_t add_queue_shard(const struct text_table *t, struct slice host, c
 	return inv_add_shard(t->r, inv_service(t->r, slice_of(service), where), name, where);
 }
 
-static const struct doubt_form runs_no_queue = {
-	.id = "offline", .reading = READING_STATE, .starts_down = true, .message = "",
+static const struct unknown_form runs_no_queue = {
+	.id = "offline", .interpretation = INTERPRET_STATE, .starts_down = true, .message = "",
 	.text = "only the queues say that {machines} [is|are] down: none runs there",
 };
 
@@ -130,7 +131,7 @@ static void add_replicated_queue(const struct text_table *t, struct slice host)
 		if (is_online)
 			continue;
 		inv_mark_lagging(t->r);
-		inv_doubt_machine(t->r, t->row.line, &runs_no_queue, node);
+		inv_unknown_add_machine(t->r, t->row.line, &runs_no_queue, node);
 	}
 	if (t->has[QUEUE_ONLINE] && !online.len && state_of_word(t->r, cells[QUEUE_STATE]) == SEEN_UP)
 		inv_lacks_field(t->r, t->row.line, slice_of("online"));
@@ -154,7 +155,7 @@ static void add_classic_queue(const struct text_table *t, struct slice host)
 	} else if (cells[QUEUE_MIRRORS].len) {
 		count_note(r, where, NOTE_SKIPPED, MSG_RABBITMQ_MIRRORED_QUEUE);
 	} else if (!node.len) {
-		inv_doubt(r, where, &no_node);
+		inv_add_unknown(r, where, &no_node);
 	} else {
 		uint32_t shard = add_queue_shard(t, host, "classic-queues"),
 		         machine = find_rabbit_node(r, node, where);
@@ -162,7 +163,7 @@ static void add_classic_queue(const struct text_table *t, struct slice host)
 		inv_add_replica(r, shard, machine, ROLE_VOTER, 0);
 		if (slice_is_any(state, "down|stopped|crashed")) { /* its node can be up */
 			inv_mark_lagging(r);
-			inv_doubt_machine(r, where, &runs_no_queue, machine);
+			inv_unknown_add_machine(r, where, &runs_no_queue, machine);
 		} else if (state.len) {
 			inv_state_word(r, machine, state, where);
 		}
@@ -201,38 +202,38 @@ static void release_rabbitmq(void *memory)
 }
 
 /*
- * Raises a doubt if there is a sign of virtual hosts whose queues are missing. Most clusters have
- * only "/", so an answer merely names that its queues are all that is known.
+ * Raises an unknown if there is a sign of virtual hosts whose queues are missing. Most clusters
+ * have only "/", so an answer merely names that its queues are all that is known.
  */
 static void check_virtual_hosts(struct reader *r)
 {
 	static const char list[] = "rabbitmqctl list_vhosts";
-	static const struct doubt_form missing = {
-		"vhosts", READING_MORE, MSG_RABBITMQ_MISSING,
+	static const struct unknown_form missing = {
+		"vhosts", INTERPRET_MORE, MSG_RABBITMQ_MISSING,
 		.run = "rabbitmqctl list_queues -p VHOST name type leader members online pid",
 	}, others = {
-		"vhosts", READING_MORE, MSG_RABBITMQ_OTHERS,
+		"vhosts", INTERPRET_MORE, MSG_RABBITMQ_OTHERS,
 		.run = list,
 	}, only_default = {
-		"vhosts", READING_NONE, "virtual hosts other than '/' are missing, if there are any",
+		"vhosts", INTERPRET_NONE, "virtual hosts other than '/' are missing, if there are any",
 		.run = list, .message = "",
 	}, only_permitted = {
-		"vhosts", READING_NONE, "virtual hosts for which the user has no permissions are missing, if there are any",
+		"vhosts", INTERPRET_NONE, "virtual hosts for which the user has no permissions are missing, if there are any",
 		.run = list, .message = "",
 	};
 	const struct rabbitmq *rabbitmq = rabbitmq_data(r);
 
 	if (rabbitmq->has_api_queues && !rabbitmq->has_list) {
-		inv_doubt(r, r->text, &only_permitted);
+		inv_add_unknown(r, r->text, &only_permitted);
 		return;
 	}
 	VEC_EACH(host, &rabbitmq->hosts) {
 		if (host->is_listed && !host->has_queues)
-			inv_add_detail(r, inv_doubt(r, r->text, &missing), host->name);
+			inv_add_detail(r, inv_add_unknown(r, r->text, &missing), host->name);
 		else if (!rabbitmq->has_list && !slice_is(host->name, "/"))
-			inv_add_detail(r, inv_doubt(r, r->text, &others), host->name);
+			inv_add_detail(r, inv_add_unknown(r, r->text, &others), host->name);
 		else if (!rabbitmq->has_list && rabbitmq->hosts.len == 1)
-			inv_doubt(r, r->text, &only_default);
+			inv_add_unknown(r, r->text, &only_default);
 	}
 }
 
@@ -303,7 +304,7 @@ static uint64_t read_queues(struct reader *r, struct slice host)
 		if (!t.row.cells[QUEUE_NAME].len)
 			report_error(r, t.row.line, MSG_RABBITMQ_NAMELESS_QUEUE);
 		else if (!any && slice_is_any(type, "quorum|stream"))
-			inv_doubt(r, t.row.line, &no_members);
+			inv_add_unknown(r, t.row.line, &no_members);
 		else if (!any || slice_is(type, "classic"))
 			add_classic_queue(&t, host);
 		else
@@ -382,8 +383,8 @@ static void read_queue_tables(struct reader *r)
 /* Reads a list, or a page of it: {"items": […], "page": 1, "page_count": 3, …}. */
 static void read_queue_json(struct reader *r)
 {
-	static const struct doubt_form pages = {
-		"pages", READING_MORE, "{file} is one page of the queues", .run = QUEUES_COMMAND,
+	static const struct unknown_form pages = {
+		"pages", INTERPRET_MORE, "{file} is one page of the queues", .run = QUEUES_COMMAND,
 		.message = MSG_RABBITMQ_ONE_PAGE,
 	};
 	struct list_page page = {.rows = read_queues(r, (struct slice){0})};
@@ -417,8 +418,8 @@ static bool is_rabbit_node_up(const struct reader *r, uint32_t machine)
  */
 static void check_metadata_majority(struct reader *r)
 {
-	static const struct doubt_form khepri = {
-		"metadata", READING_MORE, "the metadata store of RabbitMQ needs {detail}, unless it is Mnesia",
+	static const struct unknown_form khepri = {
+		"metadata", INTERPRET_MORE, "the metadata store of RabbitMQ needs {detail}, unless it is Mnesia",
 		.run = "rabbitmqctl list_feature_flags   # khepri_db", .message = "",
 	};
 	CLEANUP(vec_release) VEC(uint32_t) up = {0};
@@ -435,12 +436,12 @@ static void check_metadata_majority(struct reader *r)
 
 	if (nodes < 2 || !up.len || rabbitmq_data(r)->has_mnesia)
 		return;
-	struct found_doubt *d = inv_doubt(r, r->text, &khepri);
+	struct found_unknown *u = inv_add_unknown(r, r->text, &khepri);
 
-	d->detail = inv_printf(r, "%u of its %u nodes", needed, nodes).at;
-	d->spare = up.len > needed ? (uint32_t)up.len - needed : 0;
-	for (size_t i = 0; i < up.len && d->spare; i++) /* without any, it is about all nodes */
-		vec_push(&d->machines, up.at[i]);
+	u->detail = inv_printf(r, "%u of its %u nodes", needed, nodes).at;
+	u->spare = up.len > needed ? (uint32_t)up.len - needed : 0;
+	for (size_t i = 0; i < up.len && u->spare; i++) /* without any, it is about all nodes */
+		vec_push(&u->machines, up.at[i]);
 }
 
 /* Returns a node of a list of all nodes. */

@@ -128,7 +128,7 @@ static struct slice address_or_name(const struct redis_node *n)
 /* Adds the missing brackets to IPv6 addresses: "2001:db8::7:6379" is [2001:db8::7]:6379. */
 static uint32_t machine_at_redis_address(struct reader *r, struct slice address, struct slice where)
 {
-	const char *colon = find_last_byte(address.at, ':', address.len),
+	const char *colon = text_find_last_byte(address.at, ':', address.len),
 	           *first = memchr(address.at, ':', address.len), *end = address.at + address.len;
 
 	if (colon != first)
@@ -174,33 +174,34 @@ static void set_node_state(struct reader *r, const struct redis_node *n, bool ma
 {
 	static const char text[] = "{machines} [doesn't|don't] answer the node that printed {file}",
 	                  run[] = "redis-cli -h HOST CLUSTER NODES";
-	static const struct doubt_form suspected = {
-		"suspected", READING_STATE, text, run, .code = NOTE_GUESSED,
+	static const struct unknown_form suspected = {
+		"suspected", INTERPRET_STATE, text, run, .code = NOTE_GUESSED,
 		.message = MSG_REDIS_SUSPECTED,
 	}, unconfirmed = {
-		"unconfirmed", READING_STATE, text, run, .starts_down = true,
+		"unconfirmed", INTERPRET_STATE, text, run, .starts_down = true,
 		.message = MSG_REDIS_NO_MAJORITY,
-	}, disconnected = {"disconnected", READING_STATE, text, run, .code = NOTE_GUESSED};
+	}, disconnected = {"disconnected", INTERPRET_STATE, text, run, .code = NOTE_GUESSED};
 
 	if (has_flag(n, "fail?"))
-		inv_doubt_machine(r, n->where, majority_answers ? &suspected : &unconfirmed, n->machine);
+		inv_unknown_add_machine(r, n->where, majority_answers ? &suspected : &unconfirmed,
+		                        n->machine);
 	else if (!n->is_connected && !has_flag(n, "fail") && !has_flag(n, "myself"))
-		inv_doubt_machine(r, n->where, &disconnected, n->machine);
+		inv_unknown_add_machine(r, n->where, &disconnected, n->machine);
 	else
 		inv_state_word(r, n->machine, deciding_flag(r, n->flags), n->where);
 }
 
 static void set_node_states(const struct redis_view *view)
 {
-	size_t masters = 0, answer = 0;
+	size_t masters = 0, reply = 0;
 
 	VEC_EACH(n, &view->all) {
 		masters += is_voter(n);
-		answer += is_voter(n) && !has_flag(n, "fail") && !has_flag(n, "fail?");
+		reply += is_voter(n) && !has_flag(n, "fail") && !has_flag(n, "fail?");
 	}
 	VEC_EACH(n, &view->all)
 		if (n->machine != NOTHING)
-			set_node_state(view->r, n, answer > masters / 2);
+			set_node_state(view->r, n, reply > masters / 2);
 }
 
 /* ---- shards ---- */
@@ -429,11 +430,11 @@ static struct slice join_address(struct reader *r, struct slice host, struct sli
  */
 static void set_sentinel_state(const struct sentinel_row *row, const struct slice *cells)
 {
-	static const struct doubt_form suspected = {
-		"suspected", READING_STATE, "{machines} [doesn't|don't] answer one sentinel, and the others haven't agreed",
+	static const struct unknown_form suspected = {
+		"suspected", INTERPRET_STATE, "{machines} [doesn't|don't] answer one sentinel, and the others haven't agreed",
 		.run = "redis-cli -h HOST -p 26379 SENTINEL MASTERS", .message = "", .starts_down = true,
 	}, silent_replica = {
-		.id = "replicas", .reading = READING_STATE, .starts_down = true, .message = "",
+		.id = "replicas", .interpretation = INTERPRET_STATE, .starts_down = true, .message = "",
 		.text = "{machines} [doesn't|don't] answer the sentinel that was asked",
 		.fix = "check whether it runs, and can be reached",
 	};
@@ -441,7 +442,8 @@ static void set_sentinel_state(const struct sentinel_row *row, const struct slic
 	struct reader *r = row->r;
 
 	if (slice_list_has(flags, ',', "s_down") && !slice_list_has(flags, ',', "o_down")) {
-		inv_doubt_machine(r, row->where, row->leads ? &suspected : &silent_replica, row->machine);
+		inv_unknown_add_machine(r, row->where, row->leads ? &suspected : &silent_replica,
+		                        row->machine);
 	} else if (link.len && !slice_is_any(link, "ok|err")) {
 		inv_state_word(r, row->machine, link, row->where);
 	} else {
@@ -515,7 +517,7 @@ static struct slice plain_word(struct slice line)
 	const char *close;
 
 	line = slice_trim(line);
-	while (line.len && is_digit(*line.at) && (close = slice_find(line, ")")) != NULL &&
+	while (line.len && ascii_is_digit(*line.at) && (close = slice_find(line, ")")) != NULL &&
 	       slice_has_only(slice_between(line.at, close), "0123456789"))
 		line = slice_trim(slice_between(close + 1, line.at + line.len));
 	if (line.len > 1 && *line.at == '"' && line.at[line.len - 1] == '"')
@@ -596,8 +598,8 @@ static bool was_added(const struct redis *redis, const struct sentinel_row *row,
 
 static void add_sentinel_replica(const struct redis *redis, struct sentinel_row *row)
 {
-	static const struct doubt_form no_primary = {
-		"primaries", READING_MORE, "no output has the primary of a replica in {file}",
+	static const struct unknown_form no_primary = {
+		"primaries", INTERPRET_MORE, "no output has the primary of a replica in {file}",
 		.run = "redis-cli -h HOST -p 26379 SENTINEL MASTERS",
 		.message = MSG_REDIS_UNKNOWN_PRIMARY,
 	};
@@ -613,7 +615,7 @@ static void add_sentinel_replica(const struct redis *redis, struct sentinel_row 
 	while (primary && !(primary->leads && slice_equal(primary->address, row->primary)))
 		primary = primary->next;
 	if (!primary) {
-		inv_doubt(row->r, row->where, &no_primary);
+		inv_add_unknown(row->r, row->where, &no_primary);
 	} else if (!was_added(redis, row, primary->shard)) {
 		row->shard = primary->shard;
 		inv_add_replica(row->r, row->shard, row->machine,
@@ -646,8 +648,8 @@ static bool report_other_primary(const struct sentinel_row *row)
 
 static void count_replicas(const struct redis *redis, const struct sentinel_row *primary)
 {
-	static const struct doubt_form unlisted = {
-		"replicas", READING_MORE, "{file} counts replicas that no output lists",
+	static const struct unknown_form unlisted = {
+		"replicas", INTERPRET_MORE, "{file} counts replicas that no output lists",
 		.run = "redis-cli -h HOST -p 26379 SENTINEL REPLICAS NAME",
 		.message = MSG_REDIS_REPLICAS_MISSING,
 	};
@@ -656,7 +658,7 @@ static void count_replicas(const struct redis *redis, const struct sentinel_row 
 	for (const struct sentinel_row *k = redis->last; k; k = k->next)
 		listed += !k->leads && k->shard == primary->shard;
 	if (listed < primary->replicas)
-		inv_doubt(primary->r, primary->where, &unlisted);
+		inv_add_unknown(primary->r, primary->where, &unlisted);
 }
 
 static void join_sentinel_rows(struct reader *r)
@@ -707,10 +709,10 @@ static void read_acknowledgment(struct reader *r, struct slice line)
 	inv_report_member(r, report);
 }
 
-static void read_acknowledgments(struct reader *r, const struct live_answer *answers, size_t n)
+static void read_acknowledgments(struct reader *r, const struct live_reply *replies, size_t n)
 {
-	ARRAY_EACH(answer, answers, n) {
-		struct text_lines lines = lines_of(slice_of(answer->text ? answer->text : ""));
+	ARRAY_EACH(reply, replies, n) {
+		struct text_lines lines = lines_of(slice_of(reply->text ? reply->text : ""));
 
 		while (lines_next(&lines))
 			read_acknowledgment(r, slice_trim(lines.now));
@@ -732,4 +734,4 @@ static const struct export_shape redis_shapes[] = {
 	{.name = NULL},
 };
 const struct kind redis_kind = {
-	.name = "redis", .shapes = redis_shapes, .read_answers = read_acknowledgments};
+	.name = "redis", .shapes = redis_shapes, .read_replies = read_acknowledgments};

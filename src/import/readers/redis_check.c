@@ -62,9 +62,9 @@ static void read_node_detail(struct cluster_check *c, struct slice line, struct 
 /* Returns whether the line is the verdict below the nodes. */
 static bool read_check_line(struct cluster_check *c, struct slice line)
 {
-	static const struct doubt_form disputed = {
+	static const struct unknown_form disputed = {
 		"slots",
-		READING_MORE,
+		INTERPRET_MORE,
 		"the nodes in {file} don't agree on who has the slots",
 		.run = NODES_COMMAND,
 	};
@@ -77,7 +77,7 @@ static bool read_check_line(struct cluster_check *c, struct slice line)
 	           slice_inside(line, " at ", ": ").len) {
 		vec_push(&c->unreached, slice_inside(line, " at ", ": "));
 	} else if (slice_begins(line, "[ERR] Nodes don't agree")) {
-		inv_doubt(c->r, line, &disputed);
+		inv_add_unknown(c->r, line, &disputed);
 	} else if (parse_node_heading(line, &node)) {
 		vec_push(c->nodes, node);
 	} else if (c->nodes->len) {

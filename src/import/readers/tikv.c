@@ -140,8 +140,8 @@ static bool has_store(const number_list *stores, uint64_t store)
 
 static void read_pd_region(struct jr *j, void *target)
 {
-	static const struct doubt_form down_peer = {
-		.id = "peers", .reading = READING_STATE, .starts_down = true, .message = "",
+	static const struct unknown_form down_peer = {
+		.id = "peers", .interpretation = INTERPRET_STATE, .starts_down = true, .message = "",
 		.text = "only the leaders of regions say that {machines} [is|are] down",
 	};
 	struct pd_region *region = target;
@@ -170,7 +170,7 @@ static void read_pd_region(struct jr *j, void *target)
 		bool down = has_store(&region->down, peer->store);
 		inv_set_flags(region->r, machine, FOUND_CONFIRMED | (leads ? FOUND_UP : 0));
 		if (down)
-			inv_doubt_machine(region->r, where, &down_peer, machine);
+			inv_unknown_add_machine(region->r, where, &down_peer, machine);
 		/* during a joint configuration change, both incoming and outgoing voters vote */
 		bool learns = peer->learner || slice_is(peer->role, "Learner");
 		enum role role = peer->witness ? ROLE_WITNESS : learns ? ROLE_LEARNER : ROLE_VOTER;
@@ -221,8 +221,8 @@ static void read_pd_member(struct jr *j, void *target)
 /* The output of 'pd-ctl health' has the states of the members, but not the leader. */
 static void read_pd_members(struct reader *r)
 {
-	static const struct doubt_form no_states = {
-		.id = "pd-states", .reading = READING_STATE, .run = "pd-ctl health",
+	static const struct unknown_form no_states = {
+		.id = "pd-states", .interpretation = INTERPRET_STATE, .run = "pd-ctl health",
 		.text = MSG_NO_STATE_ANYWHERE,
 		.message = MSG_TIKV_PD_STATES_MISSING,
 	};
@@ -241,7 +241,7 @@ static void read_pd_members(struct reader *r)
 		if (health)
 			inv_state_word(r, machine, m->health, m->where);
 		else
-			inv_doubt_machine(r, r->text, &no_states, machine);
+			inv_unknown_add_machine(r, r->text, &no_states, machine);
 		inv_add_replica(r, shard, machine, ROLE_VOTER,
 		                slice_equal(m->name, members.leader) ? 0 : 1);
 	}

@@ -68,11 +68,11 @@ static bool read_server_line(struct slice line, struct server_line *ret)
 
 static void find_servers_down(struct reader *r)
 {
-	static const struct doubt_form no_reply = {
-		.id = "replies", .reading = READING_STATE, .starts_down = true, .message = "",
+	static const struct unknown_form no_reply = {
+		.id = "replies", .interpretation = INTERPRET_STATE, .starts_down = true, .message = "",
 		.text = "{machines} [has|have] no reply among those to 'conf'",
 	}, one_reply = {
-		.id = "replies", .reading = READING_STATE, .text = "only one server replied",
+		.id = "replies", .interpretation = INTERPRET_STATE, .text = "only one server replied",
 		.message = MSG_ZOOKEEPER_ONE_REPLY,
 	};
 	struct zookeeper *z = inv_kind_memory(r, sizeof(*z));
@@ -85,14 +85,14 @@ static void find_servers_down(struct reader *r)
 		if (s->replied)
 			inv_set_flags(r, s->machine - 1, FOUND_UP);
 		else if (z->replies > 1)
-			inv_doubt_seen_machine(r, &no_reply, s->machine - 1);
+			inv_unknown_add_seen_machine(r, &no_reply, s->machine - 1);
 		else if (z->replies)
-			inv_doubt_machine(r, (struct slice){0}, &one_reply, s->machine - 1)->pos =
+			inv_unknown_add_machine(r, (struct slice){0}, &one_reply, s->machine - 1)->pos =
 				z->first_reply;
 	}
 	inv_check_count(r, r->text, "servers that replied or are configured", z->nservers, listed);
 	/* 'config' shows no states, but each server can have been asked */
-	size_t asked = r->inv->options.nsilent + r->inv->work->answers.len;
+	size_t asked = r->inv->options.nsilent + r->inv->work->replies.len;
 	for (size_t i = 0; i < r->inv->work->sources.len && asked >= z->nservers; i++)
 		if (r->inv->work->sources.at[i].kind == r->kind)
 			r->inv->work->sources.at[i].stateless = false;

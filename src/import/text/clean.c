@@ -189,14 +189,14 @@ static bool has_quoted_lines(const struct cleaned *c)
 /* Returns the offset of the first character that must change, or the length of the text. */
 static size_t unchanged_length(const struct cleaned *c)
 {
-	size_t at = plain_text_length(c->given, c->given_len);
+	size_t at = text_plain_length(c->given, c->given_len);
 
 	while (at < c->given_len && !accents_length(c, at)) {
 		struct clean_piece p = replacement_at(c, at);
 		if (!p.taken || p.len != p.taken || memcmp(p.text, c->given + at, p.len) != 0)
 			break;
 		at += p.taken;
-		at += plain_text_length(c->given + at, c->given_len - at);
+		at += text_plain_length(c->given + at, c->given_len - at);
 	}
 	return at;
 }

@@ -37,7 +37,7 @@ static const char *skip_quoted(const char *at, const char *end)
 
 static bool is_identifier_character(char c)
 {
-	return is_letter(c) || is_digit(c) || c == '_' || c == '$';
+	return ascii_is_letter(c) || ascii_is_digit(c) || c == '_' || c == '$';
 }
 
 static const char *skip_identifier(const char *at, const char *end)
@@ -114,7 +114,7 @@ static enum jr_event first_argument(const char *at, const char *end, struct slic
 		*ret = to ? slice_between(at + 1, to - 1) : (struct slice){0};
 		return to ? JR_STRING : JR_NULL;
 	}
-	for (to = at; to < end && (is_digit(*to) || *to == '-' || *to == '.'); to++)
+	for (to = at; to < end && (ascii_is_digit(*to) || *to == '-' || *to == '.'); to++)
 		continue;
 	*ret = slice_between(at, to);
 	return to > at ? JR_NUMBER : JR_NULL;
@@ -198,7 +198,7 @@ static enum jr_event fail_unexpected(struct jr *j, const char *expected)
 
 	if (at == j->end)
 		return fail_truncated(j);
-	if (is_identifier_character(*at) && !is_digit(*at))
+	if (is_identifier_character(*at) && !ascii_is_digit(*at))
 		return fail_word(j, at);
 	if (*at == '/' || *at == '#')
 		return fail_at(j, at, 1, "a comment, which JSON does not have");
@@ -414,7 +414,7 @@ static enum jr_event read_value(struct jr *j)
 	case '{': event = open_container(j, JR_OBJECT); break;
 	case '[': event = open_container(j, JR_ARRAY); break;
 	case '"': event = read_string(j, &j->value) ? (j->event = JR_STRING) : JR_END; break;
-	default: event = is_digit(*j->at) || *j->at == '-' ? read_number(j) : read_word(j);
+	default: event = ascii_is_digit(*j->at) || *j->at == '-' ? read_number(j) : read_word(j);
 	}
 	if (!j->fault)
 		j->token = slice_between(begin, j->at);

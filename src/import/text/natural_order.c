@@ -15,9 +15,9 @@ static int compare_numbers(const char **a, const char **b)
 		p++;
 	while (*q == '0')
 		q++;
-	while (is_digit(p[n]))
+	while (ascii_is_digit(p[n]))
 		n++;
-	while (is_digit(q[m]))
+	while (ascii_is_digit(q[m]))
 		m++;
 	*a = p + n;
 	*b = q + m;
@@ -30,7 +30,7 @@ size_t natural_start(const char *a, const char *b, size_t most)
 
 	while (n < most && a[n] && a[n] == b[n])
 		n++;
-	while (n && is_digit(a[n - 1]))
+	while (n && ascii_is_digit(a[n - 1]))
 		n--;
 	return n;
 }
@@ -46,13 +46,13 @@ uint64_t natural_key(const char *name)
 	for (int room = 64; *name && room > 0;) {
 		size_t n = 0;
 		room -= 8;
-		if (!is_digit(*name)) {
+		if (!ascii_is_digit(*name)) {
 			key |= (uint64_t)(unsigned char)*name++ << room;
 			continue;
 		}
 		while (*name == '0')
 			name++;
-		while (is_digit(name[n]))
+		while (ascii_is_digit(name[n]))
 			n++;
 		key |= (uint64_t)('0' + (n < 9 ? n : 9)) << room;
 		for (size_t i = 0; i < n && n < 9 && room > 0; i++)
@@ -69,7 +69,7 @@ int natural_order(const char *a, const char *b)
 	const char *p = a + same, *q = b + same;
 
 	while (*p && *q) {
-		if (is_digit(*p) && is_digit(*q)) {
+		if (ascii_is_digit(*p) && ascii_is_digit(*q)) {
 			int order = compare_numbers(&p, &q);
 			if (order)
 				return order;

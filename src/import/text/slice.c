@@ -160,9 +160,9 @@ bool slice_hex(struct slice s, uint64_t *ret)
 
 	for (size_t i = 0; i < s.len; i++) {
 		char c = lower(s.at[i]);
-		if (!is_digit(c) && (c < 'a' || c > 'f'))
+		if (!ascii_is_digit(c) && (c < 'a' || c > 'f'))
 			return false;
-		value = value << 4 | (uint64_t)(is_digit(c) ? c - '0' : c - 'a' + 10);
+		value = value << 4 | (uint64_t)(ascii_is_digit(c) ? c - '0' : c - 'a' + 10);
 	}
 	*ret = value;
 	return s.len && s.len <= 16;

@@ -90,7 +90,7 @@ static inline struct slice slice_before(struct slice s, const char *word)
 /* Returns the text after the last occurrence of a character, or all of it. */
 static inline struct slice slice_after_last(struct slice s, char c)
 {
-	const char *at = find_last_byte(s.at, c, s.len);
+	const char *at = text_find_last_byte(s.at, c, s.len);
 
 	return at ? slice_between(at + 1, s.at + s.len) : s;
 }

@@ -20,7 +20,7 @@ bool cell_is_size(struct slice cell)
 	size_t digits = 0, dots = 0;
 
 	while (digits < cell.len &&
-	       (is_digit(cell.at[digits]) || (digits && cell.at[digits] == '.' && !dots++)))
+	       (ascii_is_digit(cell.at[digits]) || (digits && cell.at[digits] == '.' && !dots++)))
 		digits++;
 	return digits && slice_is_like_any(slice_from(cell, digits), "|b|kb|mb|gb|tb|pb|%|ms|s|m|h|d");
 }

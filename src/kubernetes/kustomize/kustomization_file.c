@@ -15,7 +15,7 @@
 #include "loader/settings.h"
 
 #define MAX_BYTES ((size_t)4 << 20)
-#define MOST_CHANGES 1000u /* of one kustomization; more count as one of everything */
+#define MAX_CHANGES 1000u /* of one kustomization; more count as one of everything */
 
 static const char missing_path[] = "it names a path that isn't a file or directory here";
 static const char invalid_yaml[] = "it can't be read as YAML";
@@ -37,7 +37,7 @@ static void refuse(struct file_check *r, const struct yaml_node *at, const char 
 	r->k->obstacle_pos = at ? at->pos : (struct src_pos){.line = 1, .col = 1};
 }
 
-const struct yaml_node *field_of(const struct yaml_node *mapping, const char *name)
+const struct yaml_node *kustomization_field(const struct yaml_node *mapping, const char *name)
 {
 	const struct yaml_node *exact = yaml_get(mapping, name);
 
@@ -51,9 +51,9 @@ const struct yaml_node *field_of(const struct yaml_node *mapping, const char *na
 static void add_change(struct file_check *r, const char *kind, const char *name)
 {
 	static const char special[] = "{*+?[(|\\^$";
-	const bool is_last = r->k->changes.len == MOST_CHANGES;
+	const bool is_last = r->k->changes.len == MAX_CHANGES;
 
-	if (r->k->changes.len > MOST_CHANGES)
+	if (r->k->changes.len > MAX_CHANGES)
 		return;
 	vec_push(
 		&r->k->changes,
@@ -84,7 +84,7 @@ static bool read_tree(const char *path, struct source *source, struct yaml_tree 
  */
 static bool looks_remote(const struct file_check *r, const char *path)
 {
-	if (!is_any_of(r->key, "resources", "bases", "components", "transformers"))
+	if (!text_is_any_of(r->key, "resources", "bases", "components", "transformers"))
 		return !ascii_ncasecmp(path, "http:", strlen("http:")) ||
 		       !ascii_ncasecmp(path, "https:", strlen("https:")) || strstr(path, "://");
 	return strpbrk(path, ":@?") || !ascii_ncasecmp(path, "github.com", strlen("github.com")) ||
@@ -147,7 +147,7 @@ static void check_keys_of(struct file_check *r, const struct yaml_node *mapping,
                           const char *const *known)
 {
 	for (const struct yaml_node *key = yaml_first(mapping); key; key = key->next) {
-		if (mapping->kind != YAML_MAPPING || !is_in_list(yaml_text(key), known))
+		if (mapping->kind != YAML_MAPPING || !text_is_in_list(yaml_text(key), known))
 			refuse(r, key, "it has an unknown key", yaml_text(key));
 		else if (yaml_get(mapping, key->text) != key->value)
 			refuse(r, key, "it has a key twice", key->text);
@@ -166,29 +166,30 @@ static void check_generators(struct file_check *r, const struct yaml_node *list)
 	YAML_EACH(generator, list) {
 		CHECK_KEYS(r, generator, "name", "namespace", "behavior", "type", "options", "literals",
 		           "files", "envs", "env");
-		YAML_EACH(file, field_of(generator, "files")) { /* "KEY=PATH", or a path */
+		YAML_EACH(file, kustomization_field(generator, "files")) { /* "KEY=PATH", or a path */
 			const char *text = yaml_text(file), *equals = text ? strchr(text, '=') : NULL;
 
 			resolve(r, file, equals ? equals + 1 : text);
 		}
-		check_paths(r, field_of(generator, "envs"));
-		if (field_of(generator, "env"))
-			check_path(r, field_of(generator, "env"));
+		check_paths(r, kustomization_field(generator, "envs"));
+		if (kustomization_field(generator, "env"))
+			check_path(r, kustomization_field(generator, "env"));
 	}
 }
 
 static void check_schema(struct file_check *r, const struct yaml_node *mapping)
 {
 	CHECK_KEYS(r, mapping, "path", "version");
-	if (field_of(mapping, "path"))
-		check_path(r, field_of(mapping, "path"));
+	if (kustomization_field(mapping, "path"))
+		check_path(r, kustomization_field(mapping, "path"));
 }
 
 /* ---- changes ---- */
 
 static void add_target(struct file_check *r, const struct yaml_node *target)
 {
-	add_change(r, yaml_text(field_of(target, "kind")), yaml_text(field_of(target, "name")));
+	add_change(r, yaml_text(kustomization_field(target, "kind")),
+	           yaml_text(kustomization_field(target, "name")));
 }
 
 static void add_patched_resource(struct file_check *r, const struct yaml_node *resource)
@@ -252,14 +253,15 @@ static bool is_inline(const char *patch)
 static void read_patches(struct file_check *r, const struct yaml_node *list)
 {
 	YAML_EACH(patch, list) {
-		const struct yaml_node *target = field_of(patch, "target");
-		const char *text = yaml_text(patch), *written = yaml_text(field_of(patch, "patch"));
+		const struct yaml_node *target = kustomization_field(patch, "target");
+		const char *text = yaml_text(patch),
+				   *written = yaml_text(kustomization_field(patch, "patch"));
 
 		CHECK_KEYS(r, patch, "path", "patch", "target", "options");
 		if (text && is_inline(text))
 			read_inline_patch(r, text);
-		else if (text || field_of(patch, "path"))
-			read_patch_file(r, text ? patch : field_of(patch, "path"), target != NULL);
+		else if (text || kustomization_field(patch, "path"))
+			read_patch_file(r, text ? patch : kustomization_field(patch, "path"), target != NULL);
 		if (target)
 			add_target(r, target);
 		else if (written)
@@ -269,8 +271,8 @@ static void read_patches(struct file_check *r, const struct yaml_node *list)
 
 static void add_replaced(struct file_check *r, const struct yaml_node *replacement)
 {
-	YAML_EACH(target, field_of(replacement, "targets"))
-		add_target(r, field_of(target, "select"));
+	YAML_EACH(target, kustomization_field(replacement, "targets"))
+		add_target(r, kustomization_field(target, "select"));
 }
 
 static void read_replacement_file(struct file_check *r, const struct yaml_node *node)
@@ -296,15 +298,15 @@ static void read_replacements(struct file_check *r, const struct yaml_node *list
 	YAML_EACH(replacement, list) {
 		CHECK_KEYS(r, replacement, "path", "source", "sourceValue", "targets");
 		add_replaced(r, replacement);
-		if (field_of(replacement, "path"))
-			read_replacement_file(r, field_of(replacement, "path"));
+		if (kustomization_field(replacement, "path"))
+			read_replacement_file(r, kustomization_field(replacement, "path"));
 	}
 }
 
 static void read_replicas(struct file_check *r, const struct yaml_node *list)
 {
 	YAML_EACH(item, list)
-		add_change(r, NULL, yaml_text(field_of(item, "name")));
+		add_change(r, NULL, yaml_text(kustomization_field(item, "name")));
 }
 
 static void read_common_labels(struct file_check *r, const struct yaml_node *mapping)
@@ -316,16 +318,17 @@ static void read_common_labels(struct file_check *r, const struct yaml_node *map
 /* YAML 1.1 has many words for true. */
 static bool may_be_true(const struct yaml_node *node)
 {
-	return yaml_text(node) && !is_any_of(node->text, "false", "False", "FALSE", "no", "No", "NO",
-	                                     "off", "Off", "OFF", "n", "N");
+	return yaml_text(node) && !text_is_any_of(node->text, "false", "False", "FALSE", "no", "No",
+	                                          "NO", "off", "Off", "OFF", "n", "N");
 }
 
 /* By default, these labels stay out of selectors and pods. */
 static void read_label_sets(struct file_check *r, const struct yaml_node *list)
 {
 	YAML_EACH(set, list)
-		if (may_be_true(field_of(set, "includeSelectors")) ||
-		    may_be_true(field_of(set, "includeTemplates")) || field_of(set, "fields"))
+		if (may_be_true(kustomization_field(set, "includeSelectors")) ||
+		    may_be_true(kustomization_field(set, "includeTemplates")) ||
+		    kustomization_field(set, "fields"))
 			add_change(r, NULL, NULL);
 }
 
@@ -341,9 +344,10 @@ static const char *system_of_image(const char *image)
 static void read_images(struct file_check *r, const struct yaml_node *list)
 {
 	YAML_EACH(image, list) {
-		const char *now = yaml_text(field_of(image, "newName"));
+		const char *now = yaml_text(kustomization_field(image, "newName"));
 
-		if (now && system_of_image(now) != system_of_image(yaml_text(field_of(image, "name"))))
+		if (now &&
+		    system_of_image(now) != system_of_image(yaml_text(kustomization_field(image, "name"))))
 			add_change(r, NULL, NULL);
 	}
 }
@@ -354,9 +358,9 @@ static void read_images(struct file_check *r, const struct yaml_node *list)
 static bool is_plain_transformer(const struct yaml_node *document)
 {
 	return yaml_is(yaml_get(document, "apiVersion"), "builtin") &&
-	       is_any_of(yaml_text(yaml_get(document, "kind")), "LabelTransformer", "AnnotationsTransformer",
-	                 "NamespaceTransformer", "PrefixSuffixTransformer", "PrefixTransformer",
-	                 "SuffixTransformer", "ImageTagTransformer", "ReplicaCountTransformer");
+	       text_is_any_of(yaml_text(yaml_get(document, "kind")), "LabelTransformer", "AnnotationsTransformer",
+	                      "NamespaceTransformer", "PrefixSuffixTransformer", "PrefixTransformer",
+	                      "SuffixTransformer", "ImageTagTransformer", "ReplicaCountTransformer");
 }
 
 static void check_transformer(struct file_check *r, const struct yaml_node *item)
@@ -370,7 +374,7 @@ static void check_transformer(struct file_check *r, const struct yaml_node *item
 	VEC_EACH(document, &tree.documents) {
 		is_plain &= is_plain_transformer(*document);
 		YAML_EACH(key, *document)
-			is_plain &= yaml_text(key) && !is_any_of(key->text, "<<", "items") &&
+			is_plain &= yaml_text(key) && !text_is_any_of(key->text, "<<", "items") &&
 			            yaml_get(*document, key->text) == key->value;
 	}
 	if (is_plain)
@@ -428,20 +432,21 @@ static void read_keys(struct file_check *r, const struct yaml_node *mapping, boo
 	ARRAY_EACH(key, keys, COUNT_OF(keys)) {
 		r->key = key->name;
 		if (key->read && (key->changes || !only_changes))
-			key->read(r, field_of(mapping, key->name));
+			key->read(r, kustomization_field(mapping, key->name));
 	}
 }
 
-void read_changes(struct arena *a, const struct yaml_node *mapping, struct kustomization *ret)
+void kustomization_read_changes(struct arena *a, const struct yaml_node *mapping,
+                                struct kustomization *ret)
 {
 	struct file_check r = {.arena = a, .k = ret, .key = "components"};
 
-	if (yaml_first(field_of(mapping, "components")))
+	if (yaml_first(kustomization_field(mapping, "components")))
 		add_change(&r, NULL, NULL);
 	read_keys(&r, mapping, true);
 }
 
-void read_kustomization(struct arena *a, struct kustomization *ret)
+void kustomization_read(struct arena *a, struct kustomization *ret)
 {
 	CLEANUP(source_release) struct source source = {0};
 	CLEANUP(yaml_tree_release) struct yaml_tree tree = {0};
@@ -456,7 +461,7 @@ void read_kustomization(struct arena *a, struct kustomization *ret)
 	for (size_t i = 0; i < COUNT_OF(keys); i++)
 		known[i] = keys[i].name;
 	VEC_EACH(document, &tree.documents) {
-		ret->is_component |= yaml_is(field_of(*document, "kind"), "Component");
+		ret->is_component |= yaml_is(kustomization_field(*document, "kind"), "Component");
 		read_keys(&r, *document, false);
 		r.key = NULL;
 		check_keys_of(&r, *document, known);
@@ -476,13 +481,13 @@ static void add_content(struct kustomization *one, const char *path)
 	if (one->content == CONTENT_WORKLOADS)
 		return;
 	if (!settings_read_file(&source, path, path, MAX_FILE_BYTES, &why) ||
-	    has_checked_resource(&source))
+	    manifest_has_checked_resource(&source))
 		one->content = CONTENT_WORKLOADS;
-	else if (one->content < CONTENT_UNKNOWN_PODS && has_custom_workload(&source))
+	else if (one->content < CONTENT_UNKNOWN_PODS && manifest_has_custom_workload(&source))
 		one->content = CONTENT_UNKNOWN_PODS;
 }
 
-enum overlay_content content_of(struct kustomization *one)
+enum overlay_content kustomization_content(struct kustomization *one)
 {
 	if (one->content != CONTENT_UNREAD)
 		return one->content;

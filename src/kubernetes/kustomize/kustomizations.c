@@ -18,12 +18,12 @@ static uint64_t hash_path(const char *path)
 	return hash_text(0, path);
 }
 
-const char *name_of_real_path(struct arena *a, const char *path)
+const char *kustomization_name_of_path(struct arena *a, const char *path)
 {
 	CLEANUP(free_pointer) char *here = path_real(".");
 	const char *relative = here ? path_relative_to(path, here) : NULL;
 
-	if (is_any_of(here, path))
+	if (text_is_any_of(here, path))
 		return ".";
 	return arena_strdup(a, relative ? relative : path);
 }
@@ -68,14 +68,15 @@ static struct kustomization *find_in_folder(struct kustomizations *k, const char
 	table_add(&k->by_folder, hash_path(folder), path ? number : NONE);
 	if (!path)
 		return NULL;
-	struct kustomization *one = add_kustomization(k, (struct kustomization){
-														 .folder = arena_strdup(&k->arena, folder),
-														 .path = path,
-														 .top = arena_strdup(&k->arena, top),
-														 .name = name_of_real_path(&k->arena, path),
-													 });
+	struct kustomization *one = add_kustomization(
+		k, (struct kustomization){
+			   .folder = arena_strdup(&k->arena, folder),
+			   .path = path,
+			   .top = arena_strdup(&k->arena, top),
+			   .name = kustomization_name_of_path(&k->arena, path),
+		   });
 
-	read_kustomization(&k->arena, one);
+	kustomization_read(&k->arena, one);
 	table_add(&k->by_file, hash_path(path), number);
 	VEC_EACH(file, &one->resources)
 		table_add(&k->by_file, hash_path(*file), number);
@@ -145,7 +146,7 @@ void kustomizations_find(struct kustomizations *k, const char *path, const char 
 static const struct label *add_pair(struct arena *a, const char *key, const char *value,
                                     const struct label *rest)
 {
-	return key && value ? new_label(a, arena_strdup(a, key), arena_strdup(a, value), rest) : rest;
+	return key && value ? label_new(a, arena_strdup(a, key), arena_strdup(a, value), rest) : rest;
 }
 
 static void read_post_build(struct arena *a, const struct yaml_node *post_build,
@@ -174,7 +175,7 @@ static void add_deployer(struct kustomizations *k, struct kustomization deployer
 	struct kustomization *one = add_kustomization(k, deployer);
 
 	one->folder = arena_strdup(&k->arena, folder);
-	read_changes(&k->arena, settings, one);
+	kustomization_read_changes(&k->arena, settings, one);
 	read_post_build(&k->arena, yaml_get(settings, "postBuild"), one);
 	vec_push(&one->folders, one->folder);
 	link_from(k, first);
@@ -257,7 +258,7 @@ void kustomizations_below(struct kustomizations *k, struct kustomization *top,
 	}
 }
 
-bool is_outermost(const struct kustomization *one)
+bool kustomization_is_outermost(const struct kustomization *one)
 {
 	VEC_EACH(parent, &one->parents)
 		if (!(*parent)->is_of_deployer)
@@ -265,8 +266,8 @@ bool is_outermost(const struct kustomization *one)
 	return !one->is_component && !one->is_of_deployer;
 }
 
-void list_changes(struct kustomizations *k, const char *path, bool is_built,
-                  kustomize_change_list *ret)
+void kustomization_list_changes(struct kustomizations *k, const char *path, bool is_built,
+                                kustomize_change_list *ret)
 {
 	CLEANUP(vec_release) kustomization_list above = {0};
 
@@ -285,7 +286,7 @@ void list_changes(struct kustomizations *k, const char *path, bool is_built,
 	}
 }
 
-const struct variable_set *list_variables(struct kustomizations *k, const char *path)
+const struct variable_set *kustomization_list_variables(struct kustomizations *k, const char *path)
 {
 	CLEANUP(vec_release) kustomization_list above = {0};
 	const struct variable_set *all = NULL;

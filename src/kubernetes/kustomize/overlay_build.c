@@ -47,7 +47,7 @@ static bool is_installed(const char *tool)
 	return false;
 }
 
-bool has_kustomize(void)
+bool kustomize_is_installed(void)
 {
 	return is_installed("kustomize") || is_installed("kubectl");
 }
@@ -117,13 +117,13 @@ static enum build_result wait_for_build(struct process *p, FILE *out, FILE *erro
 			return BUILD_FAILED;
 		}
 	}
-	if (exited_successfully(status))
+	if (process_succeeded(status))
 		return BUILD_DONE;
 	add_last_line(why, errors);
 	return BUILD_FAILED;
 }
 
-enum build_result build_overlay(const struct kustomization *overlay, struct work_limit *work_limit,
+enum build_result overlay_build(const struct kustomization *overlay, struct work_limit *work_limit,
                                 struct source *ret, struct strbuf *why)
 {
 	CLEANUP(close_file) FILE *out = tmpfile(), *errors = tmpfile();

@@ -8,7 +8,7 @@
 #include "loader/settings.h"
 
 #define MAX_BYTES ((size_t)64 << 20)
-#define MOST_OVERRIDES 100000u /* aliases can multiply them */
+#define MAX_OVERRIDES 100000u /* aliases can multiply them */
 
 /* ---- files ---- */
 
@@ -79,7 +79,7 @@ static const struct origin_file *read_inline_text(const struct override_reader *
 
 static void add_override(struct origins *o, struct override one)
 {
-	if (one.field && one.value && o->overrides.len < MOST_OVERRIDES)
+	if (one.field && one.value && o->overrides.len < MAX_OVERRIDES)
 		vec_push(&o->overrides, one);
 }
 
@@ -87,11 +87,11 @@ static struct override override_for(const struct origin_file *file, const struct
 {
 	return (struct override){
 		.file = file,
-		.kind = yaml_text(field_of(target, "kind")),
-		.name = yaml_text(field_of(target, "name")),
-		.labels = yaml_text(field_of(target, "labelSelector")),
-		.has_other_conditions = field_of(target, "annotationSelector") ||
-	                            field_of(target, "namespace"),
+		.kind = yaml_text(kustomization_field(target, "kind")),
+		.name = yaml_text(kustomization_field(target, "name")),
+		.labels = yaml_text(kustomization_field(target, "labelSelector")),
+		.has_other_conditions = kustomization_field(target, "annotationSelector") ||
+	                            kustomization_field(target, "namespace"),
 		.field = "",
 		.separator = '/',
 	};
@@ -103,9 +103,9 @@ static void add_operation(struct origins *o, struct override one, const struct y
 	const char *op = yaml_text(yaml_get(operation, "op"));
 
 	one.field = yaml_text(yaml_get(operation, "path"));
-	one.is_copy = is_any_of(op, "copy", "move");
+	one.is_copy = text_is_any_of(op, "copy", "move");
 	one.value = yaml_get(operation, one.is_copy ? "from" : "value");
-	if (!is_any_of(op, "test", "remove"))
+	if (!text_is_any_of(op, "test", "remove"))
 		add_override(o, one);
 }
 
@@ -131,14 +131,14 @@ static void add_patch(struct origins *o, const struct origin_file *file,
 static void read_patch(const struct override_reader *r, const struct yaml_node *item)
 {
 	const struct origin_file *file = find_named_file(
-		r, yaml_text(item) ? item : field_of(item, "path"));
+		r, yaml_text(item) ? item : kustomization_field(item, "path"));
 
 	if (!file)
-		file = read_inline_text(r, yaml_text(item) ? item : field_of(item, "patch"));
+		file = read_inline_text(r, yaml_text(item) ? item : kustomization_field(item, "patch"));
 	if (!file)
 		return;
 	VEC_EACH(document, &file->tree.documents)
-		add_patch(r->origins, file, field_of(item, "target"), *document);
+		add_patch(r->origins, file, kustomization_field(item, "target"), *document);
 }
 
 static void add_count(struct origins *o, const struct origin_file *file,
@@ -147,7 +147,7 @@ static void add_count(struct origins *o, const struct origin_file *file,
 	struct override one = override_for(file, replica);
 
 	one.field = field;
-	one.value = field_of(replica, "count");
+	one.value = kustomization_field(replica, "count");
 	add_override(o, one);
 }
 
@@ -164,21 +164,21 @@ static void read_transformer(const struct override_reader *r, const struct yaml_
 	if (!file)
 		return;
 	VEC_EACH(document, &file->tree.documents)
-		YAML_EACH(spec, field_of(*document, "fieldSpecs"))
-			add_count(r->origins, file, field_of(*document, "replica"),
-			          yaml_text(field_of(spec, "path")));
+		YAML_EACH(spec, kustomization_field(*document, "fieldSpecs"))
+			add_count(r->origins, file, kustomization_field(*document, "replica"),
+			          yaml_text(kustomization_field(spec, "path")));
 }
 
 static void add_replacement(struct origins *o, const struct origin_file *file,
                             const struct yaml_node *replacement)
 {
-	YAML_EACH(target, field_of(replacement, "targets")) {
-		struct override one = override_for(file, field_of(target, "select"));
+	YAML_EACH(target, kustomization_field(replacement, "targets")) {
+		struct override one = override_for(file, kustomization_field(target, "select"));
 
-		one.has_other_conditions |= field_of(target, "reject") != NULL;
+		one.has_other_conditions |= kustomization_field(target, "reject") != NULL;
 		one.separator = '.';
 		one.is_copy = true;
-		YAML_EACH(field, field_of(target, "fieldPaths")) {
+		YAML_EACH(field, kustomization_field(target, "fieldPaths")) {
 			one.field = yaml_text(field);
 			one.value = field;
 			add_override(o, one);
@@ -188,7 +188,7 @@ static void add_replacement(struct origins *o, const struct origin_file *file,
 
 static void read_replacement(const struct override_reader *r, const struct yaml_node *item)
 {
-	const struct origin_file *file = find_named_file(r, field_of(item, "path"));
+	const struct origin_file *file = find_named_file(r, kustomization_field(item, "path"));
 
 	add_replacement(r->origins, r->file, item);
 	if (!file)
@@ -222,7 +222,7 @@ static void read_overrides(struct origins *o, const struct kustomization *k)
 	VEC_EACH(child, &k->children)
 		read_overrides(o, *child);
 	ARRAY_EACH(key, overriding_keys, COUNT_OF(overriding_keys))
-		YAML_EACH(item, field_of(r.file->tree.documents.at[0], key->name))
+		YAML_EACH(item, kustomization_field(r.file->tree.documents.at[0], key->name))
 			key->read(&r, item);
 }
 

@@ -5,7 +5,7 @@
 
 /* ---- the path to a value in the output ---- */
 
-#define MOST_LEVELS 32
+#define MAX_LEVELS 32
 
 struct path_level {
 	const char *key; /* NULL in a list */
@@ -16,7 +16,7 @@ struct path_level {
 struct built_value {
 	const struct yaml_node *resource;
 	const char *kind, *name;
-	struct path_level levels[MOST_LEVELS];
+	struct path_level levels[MAX_LEVELS];
 	size_t depth;
 	bool is_scalar; /* otherwise the position is that of a key, a list or a mapping */
 };
@@ -49,7 +49,7 @@ static struct built_value find_built_value(const struct origins *o, struct src_p
 	v.name = yaml_text(yaml_path(v.resource, "metadata.name"));
 	const struct yaml_node *node = v.resource;
 
-	while (v.depth < MOST_LEVELS && yaml_first(node) && !is_after(node->first->pos, pos)) {
+	while (v.depth < MAX_LEVELS && yaml_first(node) && !is_after(node->first->pos, pos)) {
 		v.levels[v.depth] = level_at(node, pos);
 		node = v.levels[v.depth++].node;
 	}
@@ -131,7 +131,7 @@ static struct match match_manifests(const struct origins *o, const struct built_
 			const struct yaml_node *name = yaml_path(*document, "metadata.name");
 
 			if (!yaml_text(name) || !yaml_is(yaml_get(*document, "kind"), v->kind) ||
-			    !may_be_renamed(v->name, name->text))
+			    !manifest_may_be_renamed(v->name, name->text))
 				continue;
 			const struct match found = follow(
 				v, (struct match){.file = o->files.at[i], .name = name, .node = *document});
@@ -160,8 +160,9 @@ static enum selects selects_name(const char *target, const char *built, const ch
 		return SELECTS_SURELY;
 	if (is_pattern(target))
 		return SELECTS_MAYBE;
-	return may_be_renamed(built, target) && may_be_renamed(target, written) ? SELECTS_SURELY :
-	                                                                          SELECTS_NOT;
+	return manifest_may_be_renamed(built, target) && manifest_may_be_renamed(target, written) ?
+	           SELECTS_SURELY :
+	           SELECTS_NOT;
 }
 
 /* `term` is "KEY=VALUE", in `len` bytes. */
@@ -308,20 +309,20 @@ static struct value_origin origin_of(struct match m)
 	return (struct value_origin){m.file, m.node->pos};
 }
 
-struct value_origin find_in_manifests(const struct origins *o, struct src_pos pos)
+struct value_origin origins_find_in_manifests(const struct origins *o, struct src_pos pos)
 {
 	const struct built_value v = find_built_value(o, pos);
 
 	return origin_of(match_manifests(o, &v, ORIGIN_PATCH));
 }
 
-struct value_origin find_origin(const struct origins *o, struct src_pos pos)
+struct value_origin origins_find(const struct origins *o, struct src_pos pos)
 {
 	const struct built_value v = find_built_value(o, pos);
 	const struct match base = match_manifests(o, &v, ORIGIN_RESOURCE);
 
 	if (!base.file)
-		return find_in_manifests(o, pos);
+		return origins_find_in_manifests(o, pos);
 	const struct value_origin resource = {base.file, base.name->pos};
 
 	if (v.depth < 2 || v.levels[1].node == yaml_path(v.resource, "metadata.name"))

@@ -17,8 +17,8 @@ static void read_synchronous(const struct resource *r, struct workload *w)
 		.system = w->result.system, .copies = w->result.replicas, .quorum = number + 1,
 		.ignores_zones = true, .is_complete = true,
 		.source = arena_printf(&r->m->arena, "synchronous.number: %u", number),
-		.remedy = arena_printf(&r->m->arena, "use at least %u instances, or set dataDurability: "
-		                       "preferred", number + 2),
+		.fix = arena_printf(&r->m->arena, "use at least %u instances, or set dataDurability: "
+		                    "preferred", number + 2),
 	};
 }
 

@@ -26,8 +26,8 @@ const struct resource *find_kafka(const struct resource *part)
 	const struct resource *found = NULL;
 
 	VEC_EACH(r, &part->m->operated)
-		if (is_kind(r, "Kafka") && is_any_of(cluster, r->name) && !strcmp(r->space, part->space) &&
-		    is_closer(r, found, part))
+		if (is_kind(r, "Kafka") && text_is_any_of(cluster, r->name) &&
+		    !strcmp(r->space, part->space) && is_closer(r, found, part))
 			found = r;
 	return found;
 }
@@ -38,7 +38,7 @@ static uint32_t number_or(const struct yaml_node *node, uint32_t otherwise)
 {
 	unsigned long n = yaml_text(node) ? strtoul(node->text, NULL, 10) : 0;
 
-	return n && n < MOST_REPLICAS ? (uint32_t)n : otherwise;
+	return n && n < MAX_WORKLOAD_REPLICAS ? (uint32_t)n : otherwise;
 }
 
 static uint32_t setting_of(const struct resource *kafka, const char *key, uint32_t otherwise)
@@ -78,8 +78,8 @@ static void offer_limits(struct arena *a, struct data_copies *weakest, struct to
 	weakest->quorum = quorum;
 	weakest->source = arena_printf(a, "%s: %u, %s: %u", factor_key, t.replicas, in_sync_key, t.in_sync);
 	if (!spare)
-		weakest->remedy = arena_printf(a, "set %s: 3 and %s: 2 in spec.kafka.config, and change the "
-		                               "topics that exist", factor_key, in_sync_key);
+		weakest->fix = arena_printf(a, "set %s: 3 and %s: 2 in spec.kafka.config, and change the "
+		                            "topics that exist", factor_key, in_sync_key);
 }
 
 /* A topic that can't lose any broker has a finding of its own, and doesn't count here. */
@@ -98,8 +98,8 @@ struct data_copies weakest_topics(const struct resource *kafka)
 
 	weakest.ignores_zones = !rack || !strcmp(rack, HOST_LABEL);
 	if (weakest.ignores_zones)
-		weakest.remedy = "set rack: {topologyKey: " ZONE_LABEL "} in spec.kafka, and reassign the "
-		                 "partitions that exist";
+		weakest.fix = "set rack: {topologyKey: " ZONE_LABEL "} in spec.kafka, and reassign the "
+		              "partitions that exist";
 	ARRAY_EACH(s, settings, COUNT_OF(settings)) {
 		struct topic_limits t = {
 			setting_of(kafka, s->factor, 0), setting_of(kafka, s->in_sync, s->usual),
@@ -133,7 +133,7 @@ static uint32_t count_brokers(const struct resource *kafka)
 	}
 	if (!n)
 		return number_or(yaml_path(kafka->spec, "kafka.replicas"), 0);
-	return n < MOST_REPLICAS ? (uint32_t)n : MOST_REPLICAS;
+	return n < MAX_WORKLOAD_REPLICAS ? (uint32_t)n : MAX_WORKLOAD_REPLICAS;
 }
 
 /* A topic as the subject of findings and settings. It has no pods. */

@@ -7,7 +7,7 @@ const struct label *with_labels(const struct resource *r, const struct label_pai
                                 const struct label *rest)
 {
 	for (; pairs->key; pairs++)
-		rest = new_label(&r->m->arena, pairs->key, pairs->value, rest);
+		rest = label_new(&r->m->arena, pairs->key, pairs->value, rest);
 	return rest;
 }
 

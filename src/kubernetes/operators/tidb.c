@@ -47,13 +47,13 @@ static struct data_copies read_copies(const struct resource *r)
 	                                       yaml_text(yaml_path(config, "replication." COPIES_KEY));
 	unsigned long copies = text ? strtoul(text, NULL, 10) : 0;
 
-	if (!copies || copies > MOST_REPLICAS)
+	if (!copies || copies > MAX_WORKLOAD_REPLICAS)
 		return (struct data_copies){0};
 	return (struct data_copies){
 		.system = "tikv", .copies = (uint32_t)copies, .quorum = (uint32_t)copies / 2 + 1,
 		.source = arena_printf(&r->m->arena, COPIES_KEY " = %lu", copies),
-		.remedy = copies < 3 ? "set " COPIES_KEY " = 3 in spec.pd.config, or with pd-ctl if it already "
-		                       "runs" : NULL,
+		.fix = copies < 3 ? "set " COPIES_KEY " = 3 in spec.pd.config, or with pd-ctl if it already "
+		                    "runs" : NULL,
 	};
 }
 

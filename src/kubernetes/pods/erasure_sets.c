@@ -10,13 +10,13 @@
 #include "base/text.h"
 #include "kubernetes/pods/pods_needed.h"
 
-#define MOST_IN_SET 16u
-#define MOST_IN_RANGE 1000000u
+#define MAX_IN_SET 16u
+#define MAX_IN_RANGE 1000000u
 
 /* The largest one that divides the drives, and treats all servers alike. */
 static uint32_t choose_set_size(uint32_t servers, uint64_t drives)
 {
-	uint32_t size = MOST_IN_SET;
+	uint32_t size = MAX_IN_SET;
 
 	while (size > 1 && (drives % size || (size % servers && servers % size)))
 		size--;
@@ -48,8 +48,8 @@ struct data_copies erasure_set_of(struct arena *a, uint32_t servers, uint32_t dr
 		.system = "minio", .copies = in_set, .quorum = in_set - spare_drives / (size / in_set),
 		.ignores_zones = true, .is_complete = true,
 		.source = arena_printf(a, "erasure sets of %u drives with EC:%u", size, parity),
-		.remedy = "use a pool whose sets can lose a third of their servers, such as 6 servers with "
-		          "2 drives each and EC:4",
+		.fix = "use a pool whose sets can lose a third of their servers, such as 6 servers with "
+		       "2 drives each and EC:4",
 	};
 }
 
@@ -60,7 +60,7 @@ static uint32_t count_in_ranges(const char *at, const char *end)
 {
 	uint64_t n = 1;
 
-	for (; at < end && n < MOST_IN_RANGE; at++) {
+	for (; at < end && n < MAX_IN_RANGE; at++) {
 		char *dots, *brace;
 
 		if (*at != '{')
@@ -69,10 +69,10 @@ static uint32_t count_in_ranges(const char *at, const char *end)
 		if (dots == at + 1 || strncmp(dots, "...", 3) != 0)
 			continue;
 		unsigned long last = strtoul(dots + 3, &brace, 10);
-		if (*brace == '}' && last >= first && last - first < MOST_IN_RANGE)
+		if (*brace == '}' && last >= first && last - first < MAX_IN_RANGE)
 			n *= last - first + 1;
 	}
-	return n < MOST_IN_RANGE ? (uint32_t)n : MOST_IN_RANGE;
+	return n < MAX_IN_RANGE ? (uint32_t)n : MAX_IN_RANGE;
 }
 
 /* Reads "http://minio-{0...3}.minio/disk{1...2}". Of several pools, the weakest one counts. */
@@ -112,13 +112,13 @@ static const char *parity_class_of(const struct container *c)
 	return NULL;
 }
 
-void add_erasure_sets(struct arena *a, const struct container *c, struct data_copies *data)
+void erasure_sets_add(struct arena *a, const struct container *c, struct data_copies *data)
 {
 	const char *class = parity_class_of(c);
 
 	VEC_EACH(word, &c->words)
 		read_pools(a, *word, class, data);
 	VEC_EACH(v, &c->variables)
-		if (is_any_of(v->name, "MINIO_VOLUMES", "MINIO_DISTRIBUTED_NODES"))
+		if (text_is_any_of(v->name, "MINIO_VOLUMES", "MINIO_DISTRIBUTED_NODES"))
 			read_pools(a, v->value, class, data);
 }

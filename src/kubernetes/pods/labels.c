@@ -8,7 +8,7 @@
 
 /* ---- labels ---- */
 
-const struct label *new_label(struct arena *a, const char *key, const char *value,
+const struct label *label_new(struct arena *a, const char *key, const char *value,
                               const struct label *rest)
 {
 	const struct label label = {key, value, rest};
@@ -39,8 +39,8 @@ enum match_operator match_operator_named(const char *name)
 	return MATCH_UNKNOWN;
 }
 
-struct match_expression *new_equality(struct arena *a, const char *key, const char *value,
-                                      struct match_expression *rest)
+struct match_expression *match_expression_equality(struct arena *a, const char *key,
+                                                   const char *value, struct match_expression *rest)
 {
 	const char *const values[] = {value, NULL};
 	const struct match_expression e = {key, MATCH_IN, arena_copy(a, values, sizeof(values)), rest};
@@ -62,13 +62,13 @@ static bool compare_numbers(const struct match_expression *e, const char *value)
 	return e->operator == MATCH_GREATER ? number > limit : number < limit;
 }
 
-bool expression_matches(const struct match_expression *e, const struct label *labels)
+bool match_expression_holds(const struct match_expression *e, const struct label *labels)
 {
 	const char *value = label_value(labels, e->key);
 
 	switch (e->operator) {
-	case MATCH_IN: return value && is_in_list(value, e->values);
-	case MATCH_NOT_IN: return !value || !is_in_list(value, e->values);
+	case MATCH_IN: return value && text_is_in_list(value, e->values);
+	case MATCH_NOT_IN: return !value || !text_is_in_list(value, e->values);
 	case MATCH_EXISTS: return value;
 	case MATCH_DOES_NOT_EXIST: return !value;
 	case MATCH_GREATER: case MATCH_LESS: return value && compare_numbers(e, value);
@@ -81,7 +81,7 @@ bool selector_matches(const struct selector *s, const struct label *labels)
 	if (s->missing)
 		return false;
 	for (const struct match_expression *e = s->first; e; e = e->next)
-		if (!expression_matches(e, labels))
+		if (!match_expression_holds(e, labels))
 			return false;
 	return true;
 }

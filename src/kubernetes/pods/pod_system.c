@@ -237,13 +237,13 @@ void container_release(struct container *c)
 
 /* ---- workloads ---- */
 
-bool turns_votes_off(const struct pod_signs *signs, const char *configuration)
+bool pod_config_turns_votes_off(const struct pod_signs *signs, const char *configuration)
 {
 	return matches(signs->no_votes_with, configuration);
 }
 
-const char *group_of_workload(struct arena *a, const struct pod_signs *signs, const char *workload,
-                              const struct label *labels)
+const char *workload_group(struct arena *a, const struct pod_signs *signs, const char *workload,
+                           const struct label *labels)
 {
 	if (!signs->group_label)
 		return NULL;

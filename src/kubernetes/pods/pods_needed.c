@@ -11,7 +11,7 @@ static uint32_t larger(uint32_t a, uint32_t b)
 	return a > b ? a : b;
 }
 
-struct data_copies usual_copies_of(struct pod_product product)
+struct data_copies pods_usual_copies(struct pod_product product)
 {
 	const uint32_t copies = product.name ? product.signs->copies : 0;
 
@@ -20,7 +20,7 @@ struct data_copies usual_copies_of(struct pod_product product)
 	return (struct data_copies){.system = product.name, .copies = copies, .quorum = copies / 2 + 1};
 }
 
-bool can_be_any_pods(const struct data_copies *data, uint32_t replicas, bool zone_fails)
+bool pods_can_share_copies(const struct data_copies *data, uint32_t replicas, bool zone_fails)
 {
 	return !zone_fails || data->ignores_zones || data->copies >= replicas;
 }
@@ -41,7 +41,7 @@ uint32_t pods_for_copies(const struct data_copies *data, uint32_t replicas, uint
 	if (!data->copies)
 		return quorum;
 	uint32_t copies = smaller(data->copies, replicas), spare = copies - smaller(quorum, copies);
-	if (can_be_any_pods(data, replicas, zones > 0) || (uint64_t)zones * spare < copies)
+	if (pods_can_share_copies(data, replicas, zones > 0) || (uint64_t)zones * spare < copies)
 		return replicas - spare;
 	if (2 * spare >= copies) /* two zones are enough */
 		return quorum;

@@ -18,7 +18,7 @@ void read_annotations(const struct resource *r, const struct yaml_node *metadata
 			w->system_pos = k->value->pos;
 			w->system_is_set = true;
 		} else if (yaml_is(k, "faultline/survive") &&
-		           is_any_of(yaml_text(k->value), "zone", "node", "none")) {
+		           text_is_any_of(yaml_text(k->value), "zone", "node", "none")) {
 			w->survive = k->value->text;
 		} else if (yaml_is(k, "faultline/survive")) {
 			add_resource_error(r, "FL043", k->value, MSG_BAD_SURVIVE_ANNOTATION);

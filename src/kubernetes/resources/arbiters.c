@@ -61,11 +61,11 @@ bool survives_with_arbiter(struct manifests *m, const struct workload *w,
                            const struct pod_rules *rules)
 {
 	const struct placement_question q = question_with_arbiter(m, w, rules);
-	struct placement_answer answer;
+	struct worst_placement_result result;
 
-	find_worst_placement(&q, w->required, &answer);
-	bool survives = !answer.fails[w->required];
-	free(answer.pods);
+	find_worst_placement(&q, w->required, &result);
+	bool survives = !result.fails[w->required];
+	free(result.pods);
 	return survives;
 }
 

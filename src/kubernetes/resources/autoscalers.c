@@ -12,7 +12,8 @@ bool is_target_of(const struct autoscaler *a, const struct workload *w)
 static unsigned folders_in_common(const struct manifests *m, const struct autoscaler *a,
                                   const struct workload *w)
 {
-	return count_common_folders(m->files.at[a->file].path, m->files.at[w->result.file].path);
+	return manifest_count_common_folders(m->files.at[a->file].path,
+	                                     m->files.at[w->result.file].path);
 }
 
 /* If several workloads have the name, it is meant for those that are nearest in the tree. */

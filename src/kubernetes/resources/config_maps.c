@@ -96,7 +96,7 @@ static bool enables_jetstream(const char *config)
 void apply_configuration(const struct manifests *m, struct workload *w)
 {
 	const struct pod_signs *signs = builtin_pod_signs(w->result.system);
-	const bool is_nats = is_any_of(w->result.system, JETSTREAM_SYSTEM);
+	const bool is_nats = text_is_any_of(w->result.system, JETSTREAM_SYSTEM);
 	CLEANUP(sb_release) struct strbuf text = {0};
 
 	if (!is_nats && (!signs->no_votes_with.n || w->system_is_set))
@@ -108,7 +108,7 @@ void apply_configuration(const struct manifests *m, struct workload *w)
 		return;
 	}
 	add_variables(&text, w);
-	if (turns_votes_off(signs, sb_text(&text))) {
+	if (pod_config_turns_votes_off(signs, sb_text(&text))) {
 		w->need = NEEDS_ONE;
 		w->has_no_data = !yaml_first(w->claims);
 	}

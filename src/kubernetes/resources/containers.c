@@ -70,6 +70,6 @@ void read_erasure_sets(struct arena *a, const struct yaml_node *pod_spec, struct
 	YAML_EACH(node, yaml_get(pod_spec, "containers")) {
 		CLEANUP(container_release) struct container c = read_container(node);
 
-		add_erasure_sets(a, &c, &w->data);
+		erasure_sets_add(a, &c, &w->data);
 	}
 }

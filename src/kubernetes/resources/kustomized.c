@@ -9,7 +9,7 @@
 #include "base/prose.h"
 #include "kubernetes/workloads_p.h"
 
-#define MOST_NAMED 4u
+#define MAX_NAMED 4u
 
 static const struct kustomize_change *find_change(const struct manifests *m, size_t file,
                                                   const char *kind, const char *name)
@@ -19,7 +19,8 @@ static const struct kustomize_change *find_change(const struct manifests *m, siz
 	for (size_t i = 0; all && i < all->len; i++) {
 		const struct kustomize_change *c = &all->at[i];
 
-		if ((!c->kind || !strcmp(c->kind, kind)) && (!c->name || may_be_renamed(c->name, name)))
+		if ((!c->kind || !strcmp(c->kind, kind)) &&
+		    (!c->name || manifest_may_be_renamed(c->name, name)))
 			return c;
 	}
 	return NULL;
@@ -89,7 +90,7 @@ static void add_reason(struct manifests *m, struct diag *d, const changed_list *
 		vec_push(&names, c->w->result.name);
 		has_others |= strcmp(c->change->by, first->change->by) != 0;
 	}
-	sb_add_names(&text, names.at, names.len < MOST_NAMED ? names.len : MOST_NAMED, names.len);
+	sb_add_names(&text, names.at, names.len < MAX_NAMED ? names.len : MAX_NAMED, names.len);
 	add_why(m, d, "'%s' in %s may change %s", first->change->reason,
 	        has_others ? "several kustomizations" : first->change->by, sb_text(&text));
 }
@@ -141,7 +142,7 @@ bool set_changed_aside(struct manifests *m)
 	return all.len > 0;
 }
 
-bool may_be_renamed(const char *now, const char *written)
+bool manifest_may_be_renamed(const char *now, const char *written)
 {
 	const size_t len = strlen(written);
 

@@ -44,7 +44,8 @@ struct key_facts {
 
 static void note_kind(struct key_facts *f, const char *kind)
 {
-	bool node = is_any_of(kind, "Node", "NodeList"), pod = is_any_of(kind, "Pod", "PodList");
+	bool node = text_is_any_of(kind, "Node", "NodeList"),
+		 pod = text_is_any_of(kind, "Pod", "PodList");
 
 	f->node |= node;
 	f->pod |= pod;
@@ -53,10 +54,10 @@ static void note_kind(struct key_facts *f, const char *kind)
 
 	f->list |= !strcmp(kind, "List");
 	f->other_kind |= other;
-	f->adds_to_pods |= is_any_of(kind, "StatefulSet", "PodDisruptionBudget");
+	f->adds_to_pods |= text_is_any_of(kind, "StatefulSet", "PodDisruptionBudget");
 	f->checked_kind |= is_operator_resource(kind, NULL) ||
-	                   is_any_of(kind, "StatefulSet", "Deployment", "DaemonSet",
-	                             "PodDisruptionBudget", "Rollout");
+	                   text_is_any_of(kind, "StatefulSet", "Deployment", "DaemonSet",
+	                                  "PodDisruptionBudget", "Rollout");
 }
 
 /* Finds nothing if the file has no version, as those of Kubernetes do. */
@@ -112,7 +113,7 @@ static bool is_blank_text(const struct source *s)
 	return true;
 }
 
-bool is_manifest(const struct source *source, bool any_kind)
+bool manifest_is_recognized(const struct source *source, bool any_kind)
 {
 	if (!source->text || has_placement(source))
 		return false;
@@ -132,13 +133,13 @@ static bool is_checked_resource(struct arena *a, const struct yaml_node *node)
 	const char *kind = yaml_text(yaml_get(node, "kind"));
 	const char *version = yaml_text(yaml_get(node, "apiVersion"));
 
-	if (is_any_of(kind, "StatefulSet", "Deployment", "Rollout", "PodDisruptionBudget"))
+	if (text_is_any_of(kind, "StatefulSet", "Deployment", "Rollout", "PodDisruptionBudget"))
 		return true;
 	return kind && version &&
 	       is_operator_resource(kind, arena_strndup(a, version, strcspn(version, "/")));
 }
 
-bool has_checked_resource(const struct source *source)
+bool manifest_has_checked_resource(const struct source *source)
 {
 	CLEANUP(yaml_tree_release) struct yaml_tree tree = {0};
 	CLEANUP(diag_release) struct diag_list ignored = {0};
@@ -208,7 +209,7 @@ static bool is_at_expression(const struct source *s, const struct diag *d)
 	return memmem(line + first, (end < len ? end : len) - first, "{{", 2);
 }
 
-bool is_template(const struct source *source, const struct diag_list *diags)
+bool manifest_is_template(const struct source *source, const struct diag_list *diags)
 {
 	VEC_EACH(d, &diags->all)
 		if (d->severity == SEVERITY_ERROR && is_at_expression(source, d))
@@ -230,7 +231,7 @@ static bool has_path(const struct yaml_node *patches, const char *path)
 	return false;
 }
 
-enum kustomize_use find_kustomize_use(const struct source *kustomization, const char *path)
+enum kustomize_use manifest_kustomize_use(const struct source *kustomization, const char *path)
 {
 	CLEANUP(yaml_tree_release) struct yaml_tree tree = {0};
 	CLEANUP(diag_release) struct diag_list ignored = {0};
@@ -255,14 +256,14 @@ static bool is_list_beside_pods(const struct key_facts *f)
 	return f->list && (f->adds_to_pods || !f->other_kind);
 }
 
-bool adds_to_exported_pods(const struct source *source)
+bool manifest_adds_to_exported_pods(const struct source *source)
 {
 	const struct key_facts f = source->text ? find_facts(source) : (struct key_facts){0};
 
 	return f.list && f.adds_to_pods;
 }
 
-bool has_room_to_check(const struct source *source, bool has_nodes)
+bool manifest_has_room_to_check(const struct source *source, bool has_nodes)
 {
 	bool has_pods = false;
 	size_t n = source_nfiles(source);

@@ -6,7 +6,7 @@
 #include "base/messages.h"
 #include "kubernetes/resources/requests_p.h"
 
-#define MOST_AMOUNT ((int64_t)1 << 56) /* 64 PiB; larger ones are as good as this */
+#define MAX_AMOUNT ((int64_t)1 << 56) /* 64 PiB; larger ones are as good as this */
 
 /*
  * Reads a quantity of Kubernetes, such as 500m, 1.5, 2Gi or 1e3. Returns false if it is none.
@@ -30,9 +30,9 @@ static bool read_quantity(const char *text, const char *resource, int64_t *ret)
 	if (!digits || i == COUNT_OF(suffixes) || (exponent && (i || !strchr("eE", number[digits]))))
 		return false;
 	n *= suffixes[i].factor * (strcmp(resource, CPU_RESOURCE) ? 1 : 1000);
-	*ret = n < (double)MOST_AMOUNT ? (int64_t)n : MOST_AMOUNT;
+	*ret = n < (double)MAX_AMOUNT ? (int64_t)n : MAX_AMOUNT;
 	/* 0.1 CPUs are 100 thousandths, although no binary number is 0.1 */
-	*ret += *ret < MOST_AMOUNT && n - (double)*ret > n * 1e-14;
+	*ret += *ret < MAX_AMOUNT && n - (double)*ret > n * 1e-14;
 	return true;
 }
 
@@ -103,7 +103,7 @@ static const struct quantity *combine(struct arena *a, const struct quantity *x,
 		int64_t other = amount_of(y, i->resource);
 		int64_t n = larger ? (i->n > other ? i->n : other) : i->n + other;
 
-		all = add_amount(a, i->resource, n < MOST_AMOUNT ? n : MOST_AMOUNT, all);
+		all = add_amount(a, i->resource, n < MAX_AMOUNT ? n : MAX_AMOUNT, all);
 	}
 	return add_missing_amounts(a, all, y);
 }

@@ -326,7 +326,7 @@ static void read_resource(struct resource *r)
 	if (!r->name) /* one that the API server names */
 		r->name = yaml_text(yaml_path(r->node, "metadata.generateName"));
 	check_separator(r);
-	if (is_any_of(r->kind, "StatefulSet", "Deployment", "PodDisruptionBudget") &&
+	if (text_is_any_of(r->kind, "StatefulSet", "Deployment", "PodDisruptionBudget") &&
 	    yaml_get(r->node, "spec") && (!r->version || !r->name))
 		report_skipped(r, r->name ? "it has no 'apiVersion'" : "it has no name", NULL);
 	if (!r->kind || !r->version || !r->name)
@@ -352,7 +352,7 @@ static void read_resource(struct resource *r)
 		read_other_resource(r);
 }
 
-#define MOST_LISTS 4u /* in each other */
+#define MAX_LISTS 4u /* in each other */
 
 /* Items of a StatefulSetList can omit their kind and version. */
 static const char *kind_of_item(struct manifests *m, const struct yaml_node *list)
@@ -376,7 +376,7 @@ void read_document(struct manifests *m, size_t file, const struct yaml_node *doc
 		.version = yaml_text(yaml_get(document, "apiVersion")),
 	};
 
-	if (items && items->kind == YAML_LIST && depth < MOST_LISTS) {
+	if (items && items->kind == YAML_LIST && depth < MAX_LISTS) {
 		for (const struct yaml_node *item = items->first; item; item = item->next)
 			read_document(m, file, item, document, depth + 1);
 		return;

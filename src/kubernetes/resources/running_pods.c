@@ -73,7 +73,7 @@ static bool is_replaced(const struct yaml_node *owner)
 	const char *kind = yaml_text(yaml_get(owner, "kind"));
 
 	return kind && yaml_text(yaml_get(owner, "name")) &&
-	       !is_bound_to_node(pod_keeper_of(kind, strlen(kind)));
+	       !pod_is_bound_to_node(pod_keeper_of(kind, strlen(kind)));
 }
 
 /* ---- pods ---- */

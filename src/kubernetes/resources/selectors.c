@@ -5,7 +5,7 @@
 #include "kubernetes/resources/selectors_p.h"
 #include "yaml/quoting.h"
 
-#define MOST_SHOWN 4 /* labels or expressions in a message */
+#define MAX_SHOWN 4 /* labels or expressions in a message */
 
 /* ---- labels ---- */
 
@@ -67,7 +67,7 @@ static struct match_expression *read_equalities(struct arena *a, const struct ya
 	struct match_expression *first = rest, **end = &first;
 
 	for (const struct label *l = read_labels(a, labels, NULL); l; l = l->next) {
-		struct match_expression *e = new_equality(a, l->key, l->value, rest);
+		struct match_expression *e = match_expression_equality(a, l->key, l->value, rest);
 
 		*end = e;
 		end = &e->next;
@@ -138,7 +138,7 @@ static void add_labels(struct strbuf *sb, const struct label *labels)
 
 	if (!labels)
 		sb_add(sb, "no labels");
-	for (; labels && n < MOST_SHOWN; labels = labels->next, n++) {
+	for (; labels && n < MAX_SHOWN; labels = labels->next, n++) {
 		sb_add(sb, n ? ", " : "");
 		add_label_text(sb, labels);
 	}
@@ -153,7 +153,7 @@ static void add_selector(struct strbuf *sb, const struct selector *s)
 	if (!s->first)
 		sb_add(sb, "everything");
 	for (const struct match_expression *e = s->first; e; e = e->next, n++) {
-		if (n == MOST_SHOWN) {
+		if (n == MAX_SHOWN) {
 			sb_add(sb, ", ...");
 			return;
 		}
@@ -200,10 +200,10 @@ static void add_similar_labels(struct strbuf *sb, const struct selector *s,
 {
 	unsigned n = 0;
 
-	for (const struct label *l = labels; l && n < MOST_SHOWN; l = l->next) {
+	for (const struct label *l = labels; l && n < MAX_SHOWN; l = l->next) {
 		const struct match_expression *e = s->missing ? NULL : s->first;
 
-		while (e && strcmp(e->key, l->key) != 0 && !is_in_list(l->value, e->values))
+		while (e && strcmp(e->key, l->key) != 0 && !text_is_in_list(l->value, e->values))
 			e = e->next;
 		if (!e)
 			continue;
@@ -217,12 +217,12 @@ static void add_similar_labels(struct strbuf *sb, const struct selector *s,
 void sb_add_difference(struct strbuf *sb, const struct selector *s, const struct label *labels,
                        const char *pods)
 {
-	struct match_expression differing[MOST_SHOWN + 1];
+	struct match_expression differing[MAX_SHOWN + 1];
 	struct selector shown = {.missing = s->missing};
 	size_t n = 0;
 
-	for (const struct match_expression *e = s->first; e && n <= MOST_SHOWN; e = e->next) {
-		if (expression_matches(e, labels))
+	for (const struct match_expression *e = s->first; e && n <= MAX_SHOWN; e = e->next) {
+		if (match_expression_holds(e, labels))
 			continue;
 		differing[n] = *e;
 		differing[n].next = NULL;

@@ -29,7 +29,7 @@ static bool parse_variable(const char *text, struct variable *ret)
 		return false;
 	const char *name = text + 2, *sign = name;
 
-	while (is_letter_or_digit(*sign) || *sign == '_')
+	while (ascii_is_alnum(*sign) || *sign == '_')
 		sign++;
 	const bool has_colon = !strncmp(sign, ":=", 2) || !strncmp(sign, ":-", 2);
 	const char *fallback = sign + (has_colon ? 2 : *sign == '=');
@@ -81,20 +81,21 @@ static void note_default(struct resource *r, const struct variable_set *sets,
 
 static bool is_deciding_key(const char *key)
 {
-	return is_any_of(key, "replicas", "instances", "count", "size", "nodes", "servers", "number",
-	                 "volumesPerServer", "dataChunks", "codingChunks", "replicasPerFailureDomain",
-	                 "failureDomain", "parallelism", "minAvailable", "maxUnavailable", "maxSurge",
-	                 "minReplicas", "maxReplicas", "minReplicaCount", "maxReplicaCount", "affinity",
-	                 "podAntiAffinity", "podAntiAffinityType", "topologySpreadConstraints",
-	                 "topologyKey", "maxSkew", "minDomains", "whenUnsatisfiable", "operator",
-	                 "nodeAffinityPolicy", "nodeTaintsPolicy", "min.insync.replicas",
-	                 "default.replication.factor", "faultline/system", "faultline/survive");
+	return text_is_any_of(key, "replicas", "instances", "count", "size", "nodes", "servers",
+	                      "number", "volumesPerServer", "dataChunks", "codingChunks",
+	                      "replicasPerFailureDomain", "failureDomain", "parallelism",
+	                      "minAvailable", "maxUnavailable", "maxSurge", "minReplicas",
+	                      "maxReplicas", "minReplicaCount", "maxReplicaCount", "affinity",
+	                      "podAntiAffinity", "podAntiAffinityType", "topologySpreadConstraints",
+	                      "topologyKey", "maxSkew", "minDomains", "whenUnsatisfiable", "operator",
+	                      "nodeAffinityPolicy", "nodeTaintsPolicy", "min.insync.replicas",
+	                      "default.replication.factor", "faultline/system", "faultline/survive");
 }
 
 /* These have the variables of shells, or sizes that aren't numbers of pods. */
 static bool is_skipped_key(const char *key)
 {
-	return is_any_of(key, "data", "stringData", "command", "args", "storage", "walStorage");
+	return text_is_any_of(key, "data", "stringData", "command", "args", "storage", "walStorage");
 }
 
 static void substitute_text(struct resource *r, struct yaml_node *node, bool decides)
@@ -211,7 +212,7 @@ void set_unknown_aside(struct manifests *m)
 		if (!w->part_of)
 			continue;
 		VEC_EACH(pool, &m->workloads) /* without one of them, their quorum isn't known */
-			if (is_any_of(pool->part_of, w->part_of) && is_any_of(pool->task, w->task) &&
+			if (text_is_any_of(pool->part_of, w->part_of) && text_is_any_of(pool->task, w->task) &&
 			    are_neighbors(m, w, pool))
 				set_aside(m, pool);
 	}

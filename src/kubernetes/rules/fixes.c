@@ -14,18 +14,18 @@
 #include "yaml/quoting.h"
 
 /* Changes of a spread constraint, which becomes required in any case. */
-enum remedy_change {
+enum fix_change {
 	SMALLEST_SKEW = 1, /* maxSkew: 1 */
 	ALL_DOMAINS = 2,   /* minDomains: all */
 	OWN_PODS = 4,      /* pods of other workloads don't count */
 };
 /* In the order in which they are tried. */
-static const unsigned remedy_changes[] = {
+static const unsigned fix_changes[] = {
 	0, SMALLEST_SKEW, SMALLEST_SKEW | ALL_DOMAINS,
 	OWN_PODS, OWN_PODS | SMALLEST_SKEW, OWN_PODS | SMALLEST_SKEW | ALL_DOMAINS,
 };
 
-struct remedy_search {
+struct manifest_fix_search {
 	struct manifests *m;
 	const struct workload *w;
 	struct pod_rules rules; /* those of the workload, after changes outside of the constraint */
@@ -90,14 +90,14 @@ uint32_t choose_min_domains(const struct manifests *m, const struct pod_rules *r
 	return domains < pods ? domains : pods;
 }
 
-static bool sets_selector(const struct remedy_search *r, unsigned changes)
+static bool sets_selector(const struct manifest_fix_search *r, unsigned changes)
 {
 	return r->w->selector.first && !r->w->completes_spread &&
 	       (!r->changed || !r->changed->own || ((changes & OWN_PODS) && r->changed->others));
 }
 
 /* The constraint after these changes. */
-static struct domain_rule changed_constraint(const struct remedy_search *r, unsigned changes)
+static struct domain_rule changed_constraint(const struct manifest_fix_search *r, unsigned changes)
 {
 	const struct workload *w = r->w;
 	struct domain_rule s = {.kind = RULE_SPREAD, .key = r->key, .max_skew = 1};
@@ -129,7 +129,7 @@ static struct domain_rule changed_constraint(const struct remedy_search *r, unsi
 
 /* ---- trying changes ---- */
 
-static struct placement_question question_with(const struct remedy_search *r,
+static struct placement_question question_with(const struct manifest_fix_search *r,
                                                const struct pod_rules *rules)
 {
 	struct placement_question q = question_of(r->m, r->w);
@@ -143,19 +143,19 @@ static struct placement_question question_with(const struct remedy_search *r,
 	return q;
 }
 
-static bool rules_work(const struct remedy_search *r, const struct pod_rules *rules)
+static bool rules_work(const struct manifest_fix_search *r, const struct pod_rules *rules)
 {
 	struct placement_question q = question_with(r, rules);
-	struct placement_answer answer;
+	struct worst_placement_result result;
 
-	place_workload(&q, r->w, r->w->required, &answer);
-	bool works = !answer.pending && !answer.fails[r->w->required] &&
-	             (!answer.stuck || r->w->answer.stuck);
-	free(answer.pods);
+	place_workload(&q, r->w, r->w->required, &result);
+	bool works = !result.pending && !result.fails[r->w->required] &&
+	             (!result.stuck || r->w->worst.stuck);
+	free(result.pods);
 	return works;
 }
 
-static struct pod_rules changed_rules(const struct remedy_search *r, unsigned changes)
+static struct pod_rules changed_rules(const struct manifest_fix_search *r, unsigned changes)
 {
 	struct pod_rules rules = r->rules;
 
@@ -221,7 +221,7 @@ static bool has_key(const struct selector *s, const char *key)
  * The new matchLabelKeys, or NULL if they stay. Keys must go if a new selector has them, or if they
  * keep the constraint from counting the pods.
  */
-static const char *label_keys_text(const struct remedy_search *r, unsigned changes)
+static const char *label_keys_text(const struct manifest_fix_search *r, unsigned changes)
 {
 	const struct yaml_node *old = r->changed ? yaml_get(r->changed->written, "matchLabelKeys") : NULL;
 	const char *revision = r->rules.revision_label;
@@ -230,7 +230,7 @@ static const char *label_keys_text(const struct remedy_search *r, unsigned chang
 
 	YAML_EACH(k, old) {
 		const char *key = yaml_text(k);
-		bool is_known = key && (label_value(r->rules.labels, key) || is_any_of(revision, key));
+		bool is_known = key && (label_value(r->rules.labels, key) || text_is_any_of(revision, key));
 		bool must_go = sets_selector(r, changes) && (!is_known || has_key(&r->w->selector, key));
 
 		differs |= must_go;
@@ -244,11 +244,11 @@ static const char *label_keys_text(const struct remedy_search *r, unsigned chang
 	return differs ? arena_printf(&r->m->arena, "matchLabelKeys: [%s]", sb_text(&keys)) : NULL;
 }
 
-#define MAX_REMEDY_KEYS 6
+#define MAX_FIX_KEYS 6
 
 /* Lists the keys to set in the spread constraint, such as "maxSkew: 1". Returns their number. */
-static size_t list_constraint_keys(const struct remedy_search *r, unsigned changes,
-                                   const char *names[MAX_REMEDY_KEYS])
+static size_t list_constraint_keys(const struct manifest_fix_search *r, unsigned changes,
+                                   const char *names[MAX_FIX_KEYS])
 {
 	struct domain_rule s = changed_constraint(r, changes);
 	struct arena *a = &r->m->arena;
@@ -271,7 +271,7 @@ static size_t list_constraint_keys(const struct remedy_search *r, unsigned chang
 	return n;
 }
 
-static void add_replica_change(struct strbuf *sb, const struct remedy_search *r)
+static void add_replica_change(struct strbuf *sb, const struct manifest_fix_search *r)
 {
 	sb_add(sb, sb->len ? ", and set " : "set ");
 	if (r->w->autoscaler)
@@ -281,9 +281,9 @@ static void add_replica_change(struct strbuf *sb, const struct remedy_search *r)
 }
 
 /* "set whenUnsatisfiable: DoNotSchedule and minDomains: 3". Empty if nothing changes. */
-static const char *change_text(const struct remedy_search *r, unsigned changes)
+static const char *change_text(const struct manifest_fix_search *r, unsigned changes)
 {
-	const char *names[MAX_REMEDY_KEYS];
+	const char *names[MAX_FIX_KEYS];
 	CLEANUP(sb_release) struct strbuf sb = {0};
 	size_t n = list_constraint_keys(r, changes, names);
 
@@ -304,9 +304,9 @@ static const char *change_text(const struct remedy_search *r, unsigned changes)
 /* ---- choosing a change ---- */
 
 /* The first change that works, with those in `always`; or NULL. */
-static const char *try_changes(const struct remedy_search *r, unsigned always)
+static const char *try_changes(const struct manifest_fix_search *r, unsigned always)
 {
-	ARRAY_EACH(more, remedy_changes, COUNT_OF(remedy_changes)) {
+	ARRAY_EACH(more, fix_changes, COUNT_OF(fix_changes)) {
 		unsigned changes = *more | always;
 
 		/* after a failure, fewer domains are left, and its pods could not restart there */
@@ -321,7 +321,7 @@ static const char *try_changes(const struct remedy_search *r, unsigned always)
 }
 
 /* Members that vote get minDomains, so that they wait while a whole zone is gone. */
-static const char *try_constraints(const struct remedy_search *r)
+static const char *try_constraints(const struct manifest_fix_search *r)
 {
 	const bool may_be_quorum = r->w->result.needs > 1 || (has_disks(r->w) && may_vote_unseen(r->w));
 	bool should_wait = may_be_quorum && r->w->required == FAILURE_OF_ZONE;
@@ -331,7 +331,7 @@ static const char *try_constraints(const struct remedy_search *r)
 }
 
 /* The pods can't run in some domains at all. Returns NULL if they can run in every one. */
-static const char *explain_closed_domains(const struct remedy_search *r)
+static const char *explain_closed_domains(const struct manifest_fix_search *r)
 {
 	const struct pod_rules *rules = &r->w->rules;
 	uint32_t n = count_open_domains(r->m->cluster, rules, r->w->required), tainted = 0;
@@ -365,15 +365,17 @@ const char *explain_too_few_domains(struct manifests *m, const struct workload *
 	const char *domain = name_of_level(level);
 
 	if (has_no_spare_copy(w))
-		return w->data.remedy;
+		return w->data.fix;
 	if (!domains || (uint64_t)spare * domains >= replicas)
 		return NULL;
 	if (!spare)
 		return arena_printf(&m->arena, "use more replicas: it needs all %u", replicas);
-	return arena_printf(&m->arena, "no rule is enough: it can lose only %u of its %u pods, which takes "
-	                    "%u %ss, and there %s %u; add %ss%s%s", spare, replicas,
-	                    (replicas + spare - 1) / spare, domain, is_or_are(domains), domains, domain,
-	                    w->data.remedy ? ", or " : "", w->data.remedy ? w->data.remedy : "");
+	return arena_printf(&m->arena,
+	                    "no rule is enough: it can lose only %u of its %u pods, which takes "
+	                    "%u %ss, and there %s %u; add %ss%s%s",
+	                    spare, replicas, (replicas + spare - 1) / spare, domain,
+	                    prose_is_or_are(domains), domains, domain, w->data.fix ? ", or " : "",
+	                    w->data.fix ? w->data.fix : "");
 }
 
 /*
@@ -385,7 +387,7 @@ static bool works_without_others(struct manifests *m, const struct workload *w,
 {
 	struct placement_question q = question_of(m, w);
 	struct pod_rules rules = w->rules;
-	struct placement_answer answer;
+	struct worst_placement_result result;
 	bool any = false;
 
 	rules.domain_rules = NULL;
@@ -402,9 +404,9 @@ static bool works_without_others(struct manifests *m, const struct workload *w,
 	if (!any)
 		return false;
 	q.rules = &rules;
-	place_workload(&q, w, level == FAILURE_OF_HOST ? level : FAILURE_OF_ZONE, &answer);
-	free(answer.pods);
-	return !answer.pending && (level == FAILURE_OF_NOTHING || !answer.fails[level]);
+	place_workload(&q, w, level == FAILURE_OF_HOST ? level : FAILURE_OF_ZONE, &result);
+	free(result.pods);
+	return !result.pending && (level == FAILURE_OF_NOTHING || !result.fails[level]);
 }
 
 const char *exclude_other_pods(struct manifests *m, const struct workload *w,
@@ -416,7 +418,7 @@ const char *exclude_other_pods(struct manifests *m, const struct workload *w,
 	if (works_without_others(m, w, level, NULL))
 		return arena_printf(&m->arena, "its anti-affinity also excludes nodes with pods of other "
 		                    "workloads; set %s there", selector);
-	if (!w->answer.pending)
+	if (!w->worst.pending)
 		return NULL;
 	for (const struct domain_rule *d = w->rules.domain_rules; d; d = d->next)
 		if (d->kind == RULE_SPREAD && !yaml_get(d->written, "matchLabelKeys") &&
@@ -431,18 +433,18 @@ const char *start_without_pins(struct manifests *m, const struct workload *w)
 	struct pod_rules rules = w->rules;
 	const char *advice = unpin_hosts(&m->arena, &rules);
 	struct placement_question q = question_of(m, w);
-	struct placement_answer answer;
+	struct worst_placement_result result;
 
 	if (!advice)
 		return NULL;
 	q.rules = &rules;
-	place_workload(&q, w, FAILURE_OF_ZONE, &answer);
-	free(answer.pods);
-	return answer.pending ? NULL : advice;
+	place_workload(&q, w, FAILURE_OF_ZONE, &result);
+	free(result.pods);
+	return result.pending ? NULL : advice;
 }
 
 /* The arbiter may be in the same domain as a member. */
-static const char *separate_arbiter(const struct remedy_search *r)
+static const char *separate_arbiter(const struct manifest_fix_search *r)
 {
 	const struct workload *w = r->w;
 	struct arena *a = &r->m->arena;
@@ -466,7 +468,7 @@ static const char *separate_arbiter(const struct remedy_search *r)
 }
 
 /* The failure domain of a pool keeps its replicas apart. */
-static const char *widen_failure_domain(const struct remedy_search *r)
+static const char *widen_failure_domain(const struct manifest_fix_search *r)
 {
 	struct domain_rule apart = {
 		.kind = RULE_APART, .key = r->key, .required = true, .own = COUNTS_ALL_PODS,
@@ -480,10 +482,10 @@ static const char *widen_failure_domain(const struct remedy_search *r)
 	                    r->w->required == FAILURE_OF_ZONE ? "zone" : "host", r->level);
 }
 
-#define MOST_COUNTS_TRIED 3u
+#define MAX_COUNTS_TRIED 3u
 
 /* An autoscaler must keep more pods than one domain can have at the peak. */
-static const char *try_more_replicas(struct remedy_search *r)
+static const char *try_more_replicas(struct manifest_fix_search *r)
 {
 	const struct workload *w = r->w;
 	uint32_t first = r->replicas + 1, last = r->replicas;
@@ -494,7 +496,7 @@ static const char *try_more_replicas(struct remedy_search *r)
 		first = in_one < first ? first : in_one + 1;
 		if (w->result.needs > 1 && in_one * 2 > first)
 			first = in_one * 2 < w->peak ? in_one * 2 : w->peak;
-		last = first + MOST_COUNTS_TRIED <= w->peak ? first + MOST_COUNTS_TRIED - 1 : w->peak;
+		last = first + MAX_COUNTS_TRIED <= w->peak ? first + MAX_COUNTS_TRIED - 1 : w->peak;
 	} else if ((w->need == NEEDS_MAJORITY && r->replicas % 2 == 0) ||
 	           (w->data.copies > r->replicas && !w->data.is_complete)) {
 		last = first; /* an even number of members survives no more failures than one less */
@@ -509,7 +511,7 @@ static const char *try_more_replicas(struct remedy_search *r)
 	return NULL;
 }
 
-static const char *try_constraints_and_replicas(struct remedy_search *r)
+static const char *try_constraints_and_replicas(struct manifest_fix_search *r)
 {
 	const char *text = try_constraints(r);
 
@@ -517,7 +519,7 @@ static const char *try_constraints_and_replicas(struct remedy_search *r)
 }
 
 /* Returns a change that was made in `r`, and what else it takes; or NULL if that isn't enough. */
-static const char *continue_change(struct remedy_search *r, const char *change)
+static const char *continue_change(struct manifest_fix_search *r, const char *change)
 {
 	if (rules_work(r, &r->rules))
 		return change;
@@ -526,7 +528,7 @@ static const char *continue_change(struct remedy_search *r, const char *change)
 }
 
 /* Returns the change without its promise, or NULL. */
-static const char *find_change(struct remedy_search *r)
+static const char *find_change(struct manifest_fix_search *r)
 {
 	if (r->w->arbiter)
 		return separate_arbiter(r);
@@ -547,7 +549,7 @@ static const char *find_change(struct remedy_search *r)
 }
 
 /* What stands in the way if no change works, or NULL. */
-static const char *explain_no_change(const struct remedy_search *r)
+static const char *explain_no_change(const struct manifest_fix_search *r)
 {
 	const struct workload *w = r->w;
 	const char *text = explain_closed_domains(r);
@@ -562,12 +564,12 @@ static const char *explain_no_change(const struct remedy_search *r)
 	return text;
 }
 
-static struct remedy_search begin_search(struct manifests *m, const struct workload *w)
+static struct manifest_fix_search begin_search(struct manifests *m, const struct workload *w)
 {
 	const struct domain_rule *changed = find_constraint(w);
 	bool zone = w->required == FAILURE_OF_ZONE;
 
-	return (struct remedy_search){
+	return (struct manifest_fix_search){
 		.m = m, .w = w, .rules = w->rules, .level = name_of_level(w->required), .changed = changed,
 		.key = changed ? changed->key : key_of_level(w->required),
 		.domains = zone ? m->cluster->nlabeled : (uint32_t)m->cluster->nodes.len,
@@ -577,7 +579,7 @@ static struct remedy_search begin_search(struct manifests *m, const struct workl
 
 bool survives_in_listed_namespace(struct manifests *m, const struct workload *w)
 {
-	const struct remedy_search r = begin_search(m, w);
+	const struct manifest_fix_search r = begin_search(m, w);
 	struct pod_rules rules = w->rules;
 	bool any = false;
 
@@ -597,7 +599,7 @@ bool survives_in_listed_namespace(struct manifests *m, const struct workload *w)
 
 const char *prevent_gathering(struct manifests *m, const struct workload *w)
 {
-	const struct remedy_search r = begin_search(m, w);
+	const struct manifest_fix_search r = begin_search(m, w);
 
 	return try_changes(&r, ALL_DOMAINS);
 }
@@ -606,7 +608,7 @@ const char *prevent_gathering(struct manifests *m, const struct workload *w)
  * Running pods were placed under one rule. With a second one, each rule can send an updated pod
  * where the other forbids it.
  */
-static const char *warning_about_other_rule(const struct remedy_search *r)
+static const char *warning_about_other_rule(const struct manifest_fix_search *r)
 {
 	if (*warning_about_disks(r->m, r->w, r->w->required))
 		return "";
@@ -617,7 +619,7 @@ static const char *warning_about_other_rule(const struct remedy_search *r)
 	return "";
 }
 
-static const char *remark_on_change(const struct remedy_search *r)
+static const char *remark_on_change(const struct manifest_fix_search *r)
 {
 	if (r->volumes_wait)
 		return ". To change the class, delete it and create it again";
@@ -626,12 +628,12 @@ static const char *remark_on_change(const struct remedy_search *r)
 	return "";
 }
 
-const char *choose_remedy(struct manifests *m, const struct workload *w)
+const char *choose_fix(struct manifests *m, const struct workload *w)
 {
-	struct remedy_search r = begin_search(m, w);
+	struct manifest_fix_search r = begin_search(m, w);
 
 	if (has_no_spare_copy(w))
-		return w->data.remedy;
+		return w->data.fix;
 	if (w->has_no_rules)
 		return arena_printf(&m->arena, "%s has no scheduling rules, so nothing keeps these pods apart",
 		                    w->result.kind);

@@ -9,12 +9,12 @@ void check_keys(const struct resource *r, const struct yaml_node *mapping,
                 const char *const *known)
 {
 	YAML_EACH(k, mapping) {
-		struct suggestion s = suggest_for(yaml_text(k) ? k->text : "");
+		struct did_you_mean s = did_you_mean_begin(yaml_text(k) ? k->text : "");
 		bool is_known = false;
 
 		for (const char *const *key = known; *key; key++) {
 			is_known |= yaml_is(k, *key);
-			suggest_offer(&s, *key);
+			did_you_mean_offer(&s, *key);
 		}
 		if (!is_known && k->value && s.best && s.distance <= 2)
 			diag_hint(r->m->files.at[r->file].diags,

@@ -14,8 +14,8 @@
 #include "kubernetes/workloads_p.h"
 #include "systems/catalog.h"
 
-#define MOST_POOLS_NAMED 3u
-#define MOST_POOLS_COMPARED 100u /* rules of more are not compared with each other */
+#define MAX_POOLS_NAMED 3u
+#define MAX_POOLS_COMPARED 100u /* rules of more are not compared with each other */
 
 /* ---- which pools belong together ---- */
 
@@ -41,7 +41,7 @@ static void find_group_of_system(struct manifests *m, struct workload *w)
 {
 	const struct pod_signs *signs = builtin_pod_signs(w->result.system);
 
-	w->part_of = group_of_workload(&m->arena, signs, w->result.name, w->rules.labels);
+	w->part_of = workload_group(&m->arena, signs, w->result.name, w->rules.labels);
 	w->task = w->result.system;
 	w->has_one_copy = w->part_of != NULL;
 }
@@ -58,7 +58,7 @@ static bool names_first_pod(const char *text, const struct workload *w)
 	const size_t len = strlen(w->result.name);
 
 	for (const char *at = text; len && (at = strstr(at, w->result.name)); at++)
-		if ((at == text || (!is_letter_or_digit(at[-1]) && at[-1] != '-')) &&
+		if ((at == text || (!ascii_is_alnum(at[-1]) && at[-1] != '-')) &&
 		    !strncmp(at + len, "-0.", 3))
 			return true;
 	return false;
@@ -82,7 +82,7 @@ static void find_common_quorum(struct manifests *m, struct workload *w)
 	if (!names_first_pod(sb_text(&text), w) || strstr(sb_text(&text), ":observer"))
 		return;
 	VEC_EACH(first, &m->workloads)
-		if (is_set_of_voters(first) && is_any_of(first->result.system, w->result.system) &&
+		if (is_set_of_voters(first) && text_is_any_of(first->result.system, w->result.system) &&
 		    are_neighbors(m, first, w) && names_first_pod(sb_text(&text), first) &&
 		    lists_both(m, first, w)) {
 			w->part_of = first->result.name;
@@ -98,10 +98,10 @@ static struct selector common_labels(struct arena *a, const struct pool_group *g
 	for (const struct label *label = group->first->rules.labels; label; label = label->next) {
 		const struct workload *w = group->first;
 
-		while (w && is_any_of(label_value(w->rules.labels, label->key), label->value))
+		while (w && text_is_any_of(label_value(w->rules.labels, label->key), label->value))
 			w = w->next_pool;
 		if (!w)
-			common.first = new_equality(a, label->key, label->value, common.first);
+			common.first = match_expression_equality(a, label->key, label->value, common.first);
 	}
 	return common;
 }
@@ -200,11 +200,11 @@ static struct placement_question question_like_one(const struct group_check *c,
 static bool survives_like_one(const struct group_check *c, const struct pod_rules *rules)
 {
 	const struct placement_question q = question_like_one(c, rules);
-	struct placement_answer answer;
+	struct worst_placement_result result;
 
-	find_worst_placement(&q, c->level, &answer);
-	bool survives = !answer.fails[c->level] && !answer.pending;
-	free(answer.pods);
+	find_worst_placement(&q, c->level, &result);
+	bool survives = !result.fails[c->level] && !result.pending;
+	free(result.pods);
 	return survives;
 }
 
@@ -232,7 +232,7 @@ static struct pod_rules rules_for_all(const struct group_check *c, const struct 
 
 static bool has_rules_for_all(const struct group_check *c)
 {
-	if (c->group->pools > MOST_POOLS_COMPARED || !all_have_same_nodes(c))
+	if (c->group->pools > MAX_POOLS_COMPARED || !all_have_same_nodes(c))
 		return false;
 	for (const struct workload *w = c->group->first; w; w = w->next_pool) {
 		const struct pod_rules rules = rules_for_all(c, w);
@@ -324,7 +324,7 @@ static void report_group(struct group_check *c)
 	const struct cluster *nodes = c->m->cluster;
 	bool zone = c->level == FAILURE_OF_ZONE;
 	const char *zone_name = zone ? nodes->zones.at[c->worst] : nodes->nodes.at[c->worst].name;
-	const char *domain = zone_name ? zone_name : "one zone", *names[MOST_POOLS_NAMED];
+	const char *domain = zone_name ? zone_name : "one zone", *names[MAX_POOLS_NAMED];
 	uint32_t most = c->pods[c->worst], left = c->group->replicas - most;
 	struct workload *last = c->group->first;
 	CLEANUP(sb_release) struct strbuf pools = {0};
@@ -335,19 +335,20 @@ static void report_group(struct group_check *c)
 	for (struct workload *w = c->group->first; w; w = w->next_pool) {
 		CLEANUP(free_pointer) uint32_t *limits = limit_pool(c, w);
 
-		if (n < MOST_POOLS_NAMED)
+		if (n < MAX_POOLS_NAMED)
 			names[n] = w->result.name;
 		n++;
 		w->result.found[zone ? FINDING_ZONE : FINDING_HOST] = true;
 		last = limits[c->worst] ? w : last;
 	}
-	sb_add_names(&pools, names, n < MOST_POOLS_NAMED ? n : MOST_POOLS_NAMED, n);
+	sb_add_names(&pools, names, n < MAX_POOLS_NAMED ? n : MAX_POOLS_NAMED, n);
 	d = add_manifest_finding(c->m, last, "FL601", failure_severity(c->m, last), last->replicas_pos,
 	                         MSG_POOLS_MAY_FAIL, c->group->name, zone ? "zone" : "node");
 	add_why(c->m, d, "%s may together have up to %u of their %u pods %s %s", sb_text(&pools), most,
 	        c->group->replicas, zone ? "in" : "on", domain);
-	add_why(c->m, d, "if %s fails, %u %s left, and '%s' needs %u%s", domain, left, is_or_are(left),
-	        c->group->name, c->group->needs, reason_of_need(&c->m->arena, last));
+	add_why(c->m, d, "if %s fails, %u %s left, and '%s' needs %u%s", domain, left,
+	        prose_is_or_are(left), c->group->name, c->group->needs,
+	        reason_of_need(&c->m->arena, last));
 	if (advice)
 		diag_hint(c->m->files.at[last->result.file].diags, d, "%s", advice);
 }
@@ -416,7 +417,7 @@ static bool find_shared_domain(const struct group_check *c, const struct workloa
 {
 	for (*ret_a = c->group->first; *ret_a; *ret_a = (*ret_a)->next_pool)
 		for (*ret_b = (*ret_a)->next_pool; *ret_b; *ret_b = (*ret_b)->next_pool)
-			if (c->group->pools > MOST_POOLS_COMPARED || may_share_domain(c, *ret_a, *ret_b))
+			if (c->group->pools > MAX_POOLS_COMPARED || may_share_domain(c, *ret_a, *ret_b))
 				return true;
 	return false;
 }

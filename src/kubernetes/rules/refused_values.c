@@ -35,7 +35,7 @@ static void check_choice(const struct rule_check *c, const char *key, const char
 {
 	const struct yaml_node *value = yaml_get(c->rule->written, key);
 
-	if (yaml_text(value) && !is_any_of(value->text, one, other))
+	if (yaml_text(value) && !text_is_any_of(value->text, one, other))
 		refuse(c, "FL043", value->pos, MSG_REFUSED_CHOICE, key, one, other, value->text);
 }
 
@@ -116,7 +116,7 @@ static void check_label_keys(const struct rule_check *c)
 			refuse(c, "FL021", k->pos, MSG_REFUSED_KEY_TWICE, key);
 		else if (selects_key(selector, key) &&
 		         (label_value(c->w->rules.labels, key) ||
-		          is_any_of(c->w->rules.revision_label, key)))
+		          text_is_any_of(c->w->rules.revision_label, key)))
 			diag_hint(
 				c->m->files.at[c->w->result.file].diags,
 				refuse(c, "FL021", k->pos, MSG_REFUSED_KEY_IN_SELECTOR, c->w->result.name, key),
@@ -130,9 +130,9 @@ static void check_expressions(const struct rule_check *c)
 		const char *operator = yaml_text(yaml_get(e, "operator"));
 		bool has_values = yaml_first(yaml_get(e, "values"));
 
-		if (!is_any_of(operator, "In", "NotIn", "Exists", "DoesNotExist"))
+		if (!text_is_any_of(operator, "In", "NotIn", "Exists", "DoesNotExist"))
 			refuse(c, "FL043", e->pos, MSG_REFUSED_OPERATOR, operator ? operator : "");
-		else if (has_values != is_any_of(operator, "In", "NotIn"))
+		else if (has_values != text_is_any_of(operator, "In", "NotIn"))
 			refuse(c, "FL043", e->pos, MSG_REFUSED_OPERATOR_VALUES, operator,
 			       has_values ? "with" : "without");
 	}

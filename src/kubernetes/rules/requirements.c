@@ -7,7 +7,7 @@
 #include "kubernetes/workloads_p.h"
 #include "systems/catalog.h"
 
-bool is_setting_for(const struct workload_setting *s, const char *space, const char *name)
+bool workload_setting_applies(const struct workload_setting *s, const char *space, const char *name)
 {
 	CLEANUP(sb_release) struct strbuf whole = {0};
 
@@ -22,7 +22,7 @@ void apply_workload_settings(const struct manifests *m, struct workload *w)
 	for (size_t i = 0; all && i < all->len; i++) {
 		const struct workload_setting *s = &all->at[i];
 
-		if (!is_setting_for(s, w->result.space, w->result.name))
+		if (!workload_setting_applies(s, w->result.space, w->result.name))
 			continue;
 		if (s->system) {
 			w->result.system = s->system;
@@ -77,10 +77,10 @@ static bool has_divided_data(const struct workload *w)
 /* Keeps what a resource says about copies, unless another system is set. */
 static void choose_copies(struct workload *w)
 {
-	if (w->system_is_set && !is_any_of(w->data.system, w->result.system))
+	if (w->system_is_set && !text_is_any_of(w->data.system, w->result.system))
 		w->data = (struct data_copies){0};
 	const struct pod_product product = {w->result.system, builtin_pod_signs(w->result.system)};
-	const struct data_copies usual = usual_copies_of(product);
+	const struct data_copies usual = pods_usual_copies(product);
 	if (!w->data.quorum && usual.quorum)
 		w->data = usual;
 }
@@ -94,7 +94,7 @@ bool needs_only_pods(const struct workload *w, uint32_t replicas, enum failure_l
 {
 	if (!has_divided_data(w))
 		return true;
-	return w->data.copies && can_be_any_pods(&w->data, replicas, level == FAILURE_OF_ZONE);
+	return w->data.copies && pods_can_share_copies(&w->data, replicas, level == FAILURE_OF_ZONE);
 }
 
 /* ---- all requirements ---- */

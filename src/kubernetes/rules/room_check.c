@@ -25,9 +25,9 @@ static int compare_pods(const void *a, const void *b)
 {
 	const struct placed_pod *x = a, *y = b;
 
-	return x->workload != y->workload ? by_number(x, y) :
-	       x->place != y->place       ? by_number(&x->place, &y->place) :
-	                                    by_number(&x->node, &y->node);
+	return x->workload != y->workload ? bisect_compare(x, y) :
+	       x->place != y->place       ? bisect_compare(&x->place, &y->place) :
+	                                    bisect_compare(&x->node, &y->node);
 }
 
 static uint32_t place_of(const struct cluster *c, const struct running_pod *pod, uint32_t node)
@@ -119,9 +119,9 @@ static void collect_workloads(const struct manifests *m, uint32_t scope, struct 
 /* ---- answers ---- */
 
 static struct room_report summarize(const struct manifests *m, const struct room_question *q,
-                                    const room_answer_list *answers)
+                                    const room_result_list *room_results)
 {
-	struct room_report r = {.all = answers->at, .n = answers->len};
+	struct room_report r = {.all = room_results->at, .n = room_results->len};
 
 	VEC_EACH(p, &q->pods) {
 		/* workloads are in the order of their files */
@@ -145,10 +145,10 @@ static void answer_question(struct manifests *m, struct room_question *q, size_t
 	struct cluster_room room = {.file = file};
 
 	if (q->pods.len)
-		find_room(q, &room.answers);
-	if (room.answers.len) {
-		room.report = summarize(m, q, &room.answers);
-		VEC_EACH(a, &room.answers)
+		find_room(q, &room.room_results);
+	if (room.room_results.len) {
+		room.report = summarize(m, q, &room.room_results);
+		VEC_EACH(a, &room.room_results)
 			if (room.report.missing_pods && a->room == ROOM_YES)
 				a->room = ROOM_MAYBE; /* other pods of the cluster need room, too */
 		vec_push(&m->rooms, room);

@@ -139,7 +139,7 @@ void report_failed_domains(struct manifests *m, const struct workload *w)
 {
 	const char *survive = w->survive ? w->survive : m->set.survive;
 
-	if (!restarts_at_once(w) || !should_restart_elsewhere(w) || w->answer.pending ||
+	if (!restarts_at_once(w) || !should_restart_elsewhere(w) || w->worst.pending ||
 	    (survive && !strcmp(survive, "none")))
 		return;
 	if (report_tolerated_failure(m, w))
@@ -167,7 +167,7 @@ void report_failed_domains(struct manifests *m, const struct workload *w)
 
 /* ---- room ---- */
 
-static void report_shortage(struct manifests *m, const struct room_answer *a, uint32_t pods)
+static void report_shortage(struct manifests *m, const struct room_result *a, uint32_t pods)
 {
 	static const char *const levels[] = {"zone", "node"};
 	bool fails = a->level < FAILURE_LEVELS;
@@ -227,9 +227,9 @@ static bool is_in_zone(const struct cluster *c, const char *node, const char *zo
  */
 void report_room(struct manifests *m, const struct room_report *r)
 {
-	const struct room_answer *now = worst_room(r, FAILURE_OF_NOTHING);
-	const struct room_answer *zone = worst_room(r, FAILURE_OF_ZONE);
-	const struct room_answer *node = worst_room(r, FAILURE_OF_HOST);
+	const struct room_result *now = room_worst_result(r, FAILURE_OF_NOTHING);
+	const struct room_result *zone = room_worst_result(r, FAILURE_OF_ZONE);
+	const struct room_result *node = room_worst_result(r, FAILURE_OF_HOST);
 	uint32_t known = now ? now->pending : 0;
 
 	if (known && strcmp(now->lacks, "spread") != 0 && !now->most->result.found[FINDING_PENDING])

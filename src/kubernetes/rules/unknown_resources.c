@@ -32,8 +32,9 @@ static bool is_pod_number(const struct yaml_node *key, uint32_t least)
 	if (key->value && key->value->kind == YAML_LIST) {
 		YAML_EACH(item, key->value)
 			listed += item->kind != YAML_TEXT;
-		return listed >= least && is_any_of(yaml_text(key), "replicas", "shards", "etcdMembers",
-		                                    "instances", "nodeSets", "nodePools", "racks");
+		return listed >= least &&
+		       text_is_any_of(yaml_text(key), "replicas", "shards", "etcdMembers", "instances",
+		                      "nodeSets", "nodePools", "racks");
 	}
 	if (!number)
 		return false;
@@ -41,20 +42,20 @@ static bool is_pod_number(const struct yaml_node *key, uint32_t least)
 	                       strtoul(number, NULL, 10) >= least;
 
 	return (is_enough || *number == '$') &&
-	       is_any_of(yaml_text(key), "replicas", "replicaCount", "replicasCount", "instances",
-	                 "numberOfInstances", "members", "size", "clusterSize", "count", "nodes",
-	                 "nodeCount", "servers", "shardsCount", "minReplicas");
+	       text_is_any_of(yaml_text(key), "replicas", "replicaCount", "replicasCount", "instances",
+	                      "numberOfInstances", "members", "size", "clusterSize", "count", "nodes",
+	                      "nodeCount", "servers", "shardsCount", "minReplicas");
 }
 
 /* Keys and disks have sizes, too. That of a set of pods is beside what describes them. */
 static bool is_other_size(const struct yaml_node *mapping, const struct yaml_node *key,
                           unsigned depth)
 {
-	if (!depth || !is_any_of(yaml_text(key), "size", "count"))
+	if (!depth || !text_is_any_of(yaml_text(key), "size", "count"))
 		return false;
 	YAML_EACH(other, mapping)
-		if (is_any_of(yaml_text(other), "image", "resources", "affinity", "nodeSelector", "tolerations",
-		              "topologySpreadConstraints", "podTemplate", "volumeSpec", "podDisruptionBudget"))
+		if (text_is_any_of(yaml_text(other), "image", "resources", "affinity", "nodeSelector", "tolerations",
+		                   "topologySpreadConstraints", "podTemplate", "volumeSpec", "podDisruptionBudget"))
 			return false;
 	return true;
 }
@@ -93,13 +94,13 @@ static bool is_chart(const struct yaml_node *source_of_application)
 /* Whether a resource installs a chart, whose workloads it doesn't show. */
 static bool is_release(const struct resource *r)
 {
-	const bool is_set = is_any_of(r->kind, "ApplicationSet");
+	const bool is_set = text_is_any_of(r->kind, "ApplicationSet");
 	const struct yaml_node *spec = is_set ? yaml_path(r->spec, "template.spec") : r->spec;
 
 	if (!is_custom(r->group))
 		return false;
-	if (!is_set && !is_any_of(r->kind, "Application"))
-		return is_any_of(r->kind, "HelmRelease", "HelmChart");
+	if (!is_set && !text_is_any_of(r->kind, "Application"))
+		return text_is_any_of(r->kind, "HelmRelease", "HelmChart");
 	YAML_EACH(source, yaml_get(spec, "sources"))
 		if (is_chart(source))
 			return true;
@@ -126,7 +127,7 @@ static bool creates_pods(const struct resource *r, uint32_t least)
 	       (has_pods(r->spec, least, 0) || has_replica_set(r->spec, least));
 }
 
-bool has_custom_workload(const struct source *source)
+bool manifest_has_custom_workload(const struct source *source)
 {
 	CLEANUP(yaml_tree_release) struct yaml_tree tree = {0};
 	CLEANUP(diag_release) struct diag_list ignored = {0};
@@ -185,11 +186,11 @@ static void report_unknown_resource(const struct resource *r)
 		                  "check what its operator creates: kubectl get "
 		                  "statefulsets,deployments,pdb -A -o yaml | faultline check -");
 	else if (!is_custom(r->group) &&
-	         is_any_of(r->kind, "StatefulSet", "Deployment", "PodDisruptionBudget"))
+	         text_is_any_of(r->kind, "StatefulSet", "Deployment", "PodDisruptionBudget"))
 		report_skipped(r, "Kubernetes has no such kind in its apiVersion",
 		               "workloads are in apps/v1, and budgets in policy/v1");
-	else if (is_any_of(r->kind, "ReplicaSet", "ReplicationController") && has_pods(r->spec, 2, 0) &&
-	         !yaml_path(r->node, "metadata.ownerReferences"))
+	else if (text_is_any_of(r->kind, "ReplicaSet", "ReplicationController") &&
+	         has_pods(r->spec, 2, 0) && !yaml_path(r->node, "metadata.ownerReferences"))
 		report_skipped(r, NULL, "use a Deployment");
 }
 

@@ -8,7 +8,7 @@
 #include "base/text.h"
 #include "kubernetes/workloads_p.h"
 
-#define MOST_PODS_NAMED 5u
+#define MAX_PODS_NAMED 5u
 
 /* ---- the rule that is too weak ---- */
 
@@ -71,8 +71,8 @@ static struct worst_domain find_worst_domain(const struct manifests *m, const st
 		size_t domain = zone ? c->nodes.at[i].zone : i;
 		const char *name = zone ? c->zones.at[domain] : NULL;
 
-		pods[domain] += w->answer.pods[i];
-		worst.placed += w->answer.pods[i];
+		pods[domain] += w->worst.pods[i];
+		worst.placed += w->worst.pods[i];
 		if (pods[domain] <= worst.pods)
 			continue;
 		worst.pods = pods[domain];
@@ -92,7 +92,7 @@ static void add_all_pods(struct strbuf *sb, const struct workload *w, const char
 	uint32_t n = w->result.replicas;
 	const char *in = w->required == FAILURE_OF_ZONE ? "in" : "on";
 
-	if (n > MOST_PODS_NAMED || strcmp(w->result.kind, "StatefulSet") != 0) {
+	if (n > MAX_PODS_NAMED || strcmp(w->result.kind, "StatefulSet") != 0) {
 		if (n == 2)
 			sb_addf(sb, "both %s %s %s", members_of(w), in, domain);
 		else
@@ -127,9 +127,9 @@ static const char *describe_condition(struct manifests *m, const struct workload
 	uint32_t domains = count_open_domains(m->cluster, &w->rules, w->required);
 	bool at_first = r->replicas - r->first[w->required] < r->needs;
 
-	if (w->answer.scaled_down[w->required])
+	if (w->worst.scaled_down[w->required])
 		return arena_printf(&m->arena, " after its autoscaler has scaled down from %u", w->peak);
-	if (w->is_ceph_pool || w->shared_claim.scope != VOLUME_ANYWHERE || w->answer.pending ||
+	if (w->is_ceph_pool || w->shared_claim.scope != VOLUME_ANYWHERE || w->worst.pending ||
 	    (uint64_t)(r->replicas - r->needs) * domains < r->replicas)
 		return "";
 	if (!at_first && w->update.surge && s && s->own == COUNTS_ALL_PODS)
@@ -171,7 +171,7 @@ static void explain_failure(struct manifests *m, const struct workload *w, struc
 		add_why(m, d, "it can't lose any of its %u %s%s", r->replicas, members, reason);
 		return;
 	}
-	if (!w->answer.shown) {
+	if (!w->worst.shown) {
 		add_why(m, d, "it may have up to %u of its %u %s %s one %s%s", r->worst[w->required],
 		        r->replicas, members, in, level, condition);
 		add_why(m, d, "it needs %u%s", r->needs, reason);
@@ -187,8 +187,8 @@ static void explain_failure(struct manifests *m, const struct workload *w, struc
 	else
 		add_why(m, d, "it may have %u of its %u %s %s %s%s", worst.pods, r->replicas, members, in,
 		        worst.name, condition);
-	add_why(m, d, "if %s fails, %u %s left, and it needs %u%s", worst.name, left, is_or_are(left),
-	        r->needs, reason);
+	add_why(m, d, "if %s fails, %u %s left, and it needs %u%s", worst.name, left,
+	        prose_is_or_are(left), r->needs, reason);
 }
 
 enum severity failure_severity(const struct manifests *m, const struct workload *w)
@@ -203,7 +203,7 @@ static void report_failure(struct manifests *m, const struct workload *w)
 {
 	const struct weak_rule weak = find_weak_rule(w);
 	const bool is_guess = survives_in_listed_namespace(m, w);
-	const char *remedy = is_guess ? NAMESPACE_ADVICE : choose_remedy(m, w);
+	const char *fix = is_guess ? NAMESPACE_ADVICE : choose_fix(m, w);
 	struct diag *d = add_manifest_finding(
 		m, w, "FL601", is_guess ? SEVERITY_WARNING : failure_severity(m, w), weak.pos,
 		MSG_WORKLOAD_MAY_FAIL, w->result.name, w->required == FAILURE_OF_ZONE ? "zone" : "node");
@@ -212,7 +212,7 @@ static void report_failure(struct manifests *m, const struct workload *w)
 	explain_failure(m, w, d);
 	if (is_guess)
 		add_why(m, d, "this assumes the namespace 'default', because the manifest names none");
-	set_advice(m, w, d, remedy);
+	set_advice(m, w, d, fix);
 	if (!is_guess && w->required == FAILURE_OF_ZONE && severity_for(w) == SEVERITY_WARNING &&
 	    !w->shared_claim.name)
 		d->topic = "pods without data";
@@ -222,7 +222,7 @@ static void report_failure(struct manifests *m, const struct workload *w)
 
 /* With nodeTaintsPolicy: Honor, it is enough to cordon the zone, as an upgrade may do. */
 static void add_gathering(struct manifests *m, const struct workload *w, const char *name,
-                          const struct domain_rule *s, const char *remedy)
+                          const struct domain_rule *s, const char *fix)
 {
 	bool is_cordoned = s && s->honors_taints;
 	bool may_have_disks = w->claims || !w->labels_are_known;
@@ -234,7 +234,7 @@ static void add_gathering(struct manifests *m, const struct workload *w, const c
 	        is_cordoned ? "drained or deleted" : "deleted",
 	        may_have_disks ? ", unless their disks hold them back" : "");
 	add_why(m, d, "one more zone failure then stops it");
-	set_advice(m, w, d, remedy);
+	set_advice(m, w, d, fix);
 }
 
 static bool may_gather(const struct placement_question *q)
@@ -309,7 +309,7 @@ static void explain_pending(struct manifests *m, const struct workload *w, struc
 	else if (!selected)
 		sb_addf(sb, "no node matches its %snodeSelector and nodeAffinity",
 		        w->rules.node_name ? "nodeName, " : "");
-	else if (w->shared_claim.scope != VOLUME_ANYWHERE && w->answer.fewest)
+	else if (w->shared_claim.scope != VOLUME_ANYWHERE && w->worst.fewest)
 		sb_add(sb, explain_shared_claim(&m->arena, w));
 	else if (class)
 		sb_addf(sb, "the StorageClass '%s' has no disks for some nodes, which still count for its rules; "
@@ -340,7 +340,7 @@ static void report_pending(struct manifests *m, const struct workload *w)
 		w->is_ceph_pool ? "'%s' may lack replicas" : "'%s' may have pods that never start", r->name);
 
 	add_why(m, d, "%s only %u of %u to be placed",
-	        w->is_ceph_pool ? "its failure domain permits" : "its rules permit", w->answer.fewest,
+	        w->is_ceph_pool ? "its failure domain permits" : "its rules permit", w->worst.fewest,
 	        r->replicas);
 	diag_identity(diags, d, ID_PODS_NEVER_START, r->name);
 	explain_pending(m, w, &reason);
@@ -351,12 +351,12 @@ static void report_pending(struct manifests *m, const struct workload *w)
 static bool can_update_with_one_less(struct manifests *m, const struct workload *w)
 {
 	struct placement_question q = question_of(m, w);
-	struct placement_answer answer;
+	struct worst_placement_result result;
 
 	q.unavailable = 1;
-	find_worst_placement(&q, FAILURE_OF_ZONE, &answer);
-	free(answer.pods);
-	return !answer.stuck;
+	find_worst_placement(&q, FAILURE_OF_ZONE, &result);
+	free(result.pods);
+	return !result.stuck;
 }
 
 /* matchLabelKeys would help a new workload, but the rules of old pods keep new ones out, too. */
@@ -423,10 +423,11 @@ static void report_unknown_claim(struct manifests *m, const struct workload *w)
 /* A single pod needn't survive anything, but replicas beside it suggest that it would. */
 static void report_single_master(struct manifests *m, const struct workload *w)
 {
-	if (w->result.replicas != 1 || w->has_no_data || !is_any_of(w->result.system, "redis-sentinel"))
+	if (w->result.replicas != 1 || w->has_no_data ||
+	    !text_is_any_of(w->result.system, "redis-sentinel"))
 		return;
 	VEC_EACH(other, &m->workloads) {
-		if (!other->has_no_data || !is_any_of(other->result.system, w->result.system) ||
+		if (!other->has_no_data || !text_is_any_of(other->result.system, w->result.system) ||
 		    other->result.file != w->result.file ||
 		    strcmp(other->result.space, w->result.space) != 0)
 			continue;
@@ -446,7 +447,7 @@ void report_workload(struct manifests *m, struct workload *w)
 		report_failure(m, w);
 	if (found[FINDING_PENDING])
 		report_pending(m, w);
-	else if (w->answer.stuck)
+	else if (w->worst.stuck)
 		report_stuck_update(m, w);
 	if (fails) /* it matters more than the notes */
 		return;

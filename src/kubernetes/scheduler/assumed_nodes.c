@@ -11,7 +11,7 @@
 #include "base/prose.h"
 #include "kubernetes/workloads_p.h"
 
-#define MOST_LABELS_NAMED 3u
+#define MAX_LABELS_NAMED 3u
 
 /* ---- names of zones ---- */
 
@@ -144,26 +144,26 @@ void name_zones(struct manifests *m)
 
 struct unknown_labels {
 	struct manifests *m;
-	const char *keys[MOST_LABELS_NAMED];
+	const char *keys[MAX_LABELS_NAMED];
 	size_t n; /* more than there are in `keys` if others were left out */
 };
 
 /* Whether a label is spelled almost like that of the zone or the hostname. */
 static bool is_misspelled(const char *key)
 {
-	struct suggestion s = suggest_for(key);
+	struct did_you_mean s = did_you_mean_begin(key);
 
-	suggest_offer(&s, ZONE_LABEL);
-	suggest_offer(&s, HOST_LABEL);
+	did_you_mean_offer(&s, ZONE_LABEL);
+	did_you_mean_offer(&s, HOST_LABEL);
 	return s.best && s.distance <= 2;
 }
 
 static void add_key(struct unknown_labels *a, const char *key)
 {
-	for (size_t i = 0; i < a->n && i < MOST_LABELS_NAMED; i++)
+	for (size_t i = 0; i < a->n && i < MAX_LABELS_NAMED; i++)
 		if (!strcmp(a->keys[i], key))
 			return;
-	if (a->n < MOST_LABELS_NAMED)
+	if (a->n < MAX_LABELS_NAMED)
 		a->keys[a->n] = key;
 	a->n++;
 }
@@ -222,7 +222,7 @@ void assume_labels(struct manifests *m, struct workload *w)
 		}
 	if (!a.n && hosts < 2)
 		return;
-	sb_add_names(&names, a.keys, a.n < MOST_LABELS_NAMED ? a.n : MOST_LABELS_NAMED, a.n);
+	sb_add_names(&names, a.keys, a.n < MAX_LABELS_NAMED ? a.n : MAX_LABELS_NAMED, a.n);
 	struct diag *d = add_manifest_finding(
 		m, w, "FL605", SEVERITY_NOTE, w->pos,
 		"'%s' has rules for unknown labels of nodes", w->result.name);

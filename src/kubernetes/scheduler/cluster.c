@@ -97,7 +97,7 @@ static uint32_t read_size_part(const char **at)
 {
 	uint32_t n = 0;
 
-	for (; is_digit(**at) && n <= MAX_CLUSTER_NODES; ++*at)
+	for (; ascii_is_digit(**at) && n <= MAX_CLUSTER_NODES; ++*at)
 		n = n * 10 + (uint32_t)(**at - '0');
 	return n;
 }
@@ -117,7 +117,7 @@ static void add_sized_node(struct cluster *c, uint32_t zone, uint32_t number, co
 	const struct label *labels = NULL;
 
 	for (size_t i = 0; i < COUNT_OF(pairs); i++)
-		labels = new_label(a, pairs[i].key, pairs[i].value, labels);
+		labels = label_new(a, pairs[i].key, pairs[i].value, labels);
 	vec_push(&c->nodes, (struct cluster_node){.name = name, .labels = labels});
 }
 

@@ -4,11 +4,11 @@
 #include "base/text.h"
 #include "kubernetes/workloads_p.h"
 
-#define MOST_NAMES 1000u /* of one workload that keep their node from one rule to the next */
+#define MAX_NAMES 1000u /* of one workload that keep their node from one rule to the next */
 
 static bool is_pin(const struct match_expression *e)
 {
-	return e->operator== MATCH_IN && is_any_of(e->key, HOST_LABEL, "metadata.name");
+	return e->operator== MATCH_IN && text_is_any_of(e->key, HOST_LABEL, "metadata.name");
 }
 
 /* ---- nodes of a size ---- */
@@ -23,7 +23,7 @@ struct host_names {
 static bool permits_zone(const struct selector *s, const struct cluster_node *node)
 {
 	for (const struct match_expression *e = s->first; e; e = e->next)
-		if (is_zone_key(e->key) && !expression_matches(e, node->labels))
+		if (is_zone_key(e->key) && !match_expression_holds(e, node->labels))
 			return false;
 	return true;
 }
@@ -64,15 +64,15 @@ static const char *node_for_name(struct host_names *h, const struct node_term *o
 	if (node)
 		return node;
 	node = choose_node(h, own);
-	if (h->n++ < MOST_NAMES)
-		h->nodes = new_label(&h->m->arena, name, node, h->nodes);
+	if (h->n++ < MAX_NAMES)
+		h->nodes = label_new(&h->m->arena, name, node, h->nodes);
 	return node;
 }
 
 static bool names_existing_node(const struct cluster *c, const struct match_expression *e)
 {
 	VEC_EACH(node, &c->nodes)
-		if (is_in_list(node->name, e->values))
+		if (text_is_in_list(node->name, e->values))
 			return true;
 	return false;
 }

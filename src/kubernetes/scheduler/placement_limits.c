@@ -8,7 +8,7 @@
 
 #include "kubernetes/scheduler/worst_placement_p.h"
 
-#define MOST_PLACED 10000u /* pods in an example */
+#define MAX_PLACED 10000u /* pods in an example */
 
 struct limiting {
 	const struct placement_question *q;
@@ -235,7 +235,7 @@ static uint32_t place_example(const struct limiting *l, uint32_t target, uint32_
 	uint32_t placed = 0, node = 0;
 
 	count_pods(f, pods, &counts);
-	for (; placed < l->q->replicas && placed < MOST_PLACED; placed++) {
+	for (; placed < l->q->replicas && placed < MAX_PLACED; placed++) {
 		node = choose_node(f, &counts, pods, target);
 		if (node == NO_DOMAIN || work_spend(l->q->work_limit, 1 + f->nnodes / 64))
 			break;
@@ -260,7 +260,7 @@ static bool is_example_stuck(const struct limiting *l, const uint32_t *old)
 		return false;
 	CLEANUP(free_pointer) struct node_pods *pods = xcalloc(f->nnodes + 1, sizeof(*pods));
 	struct domain_counts counts = domain_counts_new(f);
-	uint32_t missing = q->keeps_old_pods ? smaller(q->replicas, MOST_PLACED) : 1;
+	uint32_t missing = q->keeps_old_pods ? smaller(q->replicas, MAX_PLACED) : 1;
 
 	for (uint32_t i = 0; i < f->nnodes; i++)
 		pods[i].old = (uint16_t)old[i];
@@ -294,7 +294,7 @@ static void measure_example(const struct limiting *l, const uint32_t *pods,
 }
 
 void limit_placements(const struct placement_question *q, const struct pod_filter *filter,
-                      enum failure_level level, struct placement_answer *ret)
+                      enum failure_level level, struct worst_placement_result *ret)
 {
 	struct limiting l = limiting_new(q, filter);
 	uint32_t node, target = 0, placed, shown[FAILURE_LEVELS] = {0};
@@ -307,8 +307,8 @@ void limit_placements(const struct placement_question *q, const struct pod_filte
 	ret->fewest = q->replicas;
 	placed = place_example(&l, target, ret->pods, &ret->fewest);
 	measure_example(&l, ret->pods, shown);
-	ret->pending = placed < q->replicas && placed < MOST_PLACED;
-	if (placed < MOST_PLACED)
+	ret->pending = placed < q->replicas && placed < MAX_PLACED;
+	if (placed < MAX_PLACED)
 		ret->fewest = smaller(ret->fewest, placed);
 	/* Pods of other workloads can be in so many domains that fewer pods start. */
 	for (uint32_t i = 0; i < l.f->nrules; i++) {

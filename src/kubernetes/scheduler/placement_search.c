@@ -9,13 +9,13 @@
 #include "kubernetes/scheduler/reduced_cluster_p.h"
 #include "kubernetes/scheduler/worst_placement_p.h"
 
-#define MOST_STATES 60000u
-#define MOST_SEARCHED 60u /* replicas */
+#define MAX_STATES 60000u
+#define MAX_SEARCHED 60u /* replicas */
 /*
  * Copied nodes and zones, about 1 ns each, and nodes in memory. Only clusters with hundreds of
  * kinds of nodes need as many.
  */
-#define MOST_WORK 3000000000u
+#define MAX_WORK 3000000000u
 #define WORK_OF_STORED_NODE 64u /* limits the memory to 400 MB */
 
 /*
@@ -56,13 +56,13 @@ struct placement_search {
 	uint32_t crowded;       /* pods of the state that was one too many, if `first`; or UINT32_MAX */
 	enum failure_level level;
 	uint64_t score;         /* of the example */
-	struct placement_answer *ret;
+	struct worst_placement_result *ret;
 };
 
 static void add_work(struct placement_search *s, uint64_t units)
 {
 	s->work += units;
-	s->full |= s->work > MOST_WORK || work_spend(s->q->work_limit, 1 + units / 64);
+	s->full |= s->work > MAX_WORK || work_spend(s->q->work_limit, 1 + units / 64);
 }
 
 /* ---- contents of zones ---- */
@@ -150,7 +150,7 @@ static void add_next(struct placement_search *s)
 	TABLE_EACH(at, &s->index, hash)
 		if (!memcmp(s->states.at + table_value(&s->index, at) * s->words, s->next, bytes))
 			return;
-	if (s->nstates == MOST_STATES) {
+	if (s->nstates == MAX_STATES) {
 		s->full = true;
 		if (s->first && !s->q->volumes_first)
 			s->crowded = s->q->replicas - s->next[STATE_WAITING];
@@ -556,13 +556,13 @@ static void add_starts(struct placement_search *s)
 }
 
 bool search_placements(const struct placement_question *q, const struct pod_filter *filter,
-                       enum failure_level level, struct placement_answer *ret,
+                       enum failure_level level, struct worst_placement_result *ret,
                        uint32_t *ret_crowded)
 {
 	struct placement_search s = {.q = q, .level = level, .ret = ret, .crowded = UINT32_MAX};
 	uint32_t others = 0; /* the most pods of other workloads that can close domains */
 
-	if (q->replicas > MOST_SEARCHED)
+	if (q->replicas > MAX_SEARCHED)
 		return false;
 	ARRAY_EACH(rule, filter->rules, filter->nrules)
 		if (rule->kind != RULE_TOGETHER)

@@ -17,7 +17,7 @@ static int compare_labels(const void *a, const void *b)
 {
 	const struct pod_label *x = a, *y = b;
 
-	return x->hash != y->hash ? by_number(x, y) : by_number(&x->workload, &y->workload);
+	return x->hash != y->hash ? bisect_compare(x, y) : bisect_compare(&x->workload, &y->workload);
 }
 
 void index_pods(struct pod_index *index, const struct manifests *m)
@@ -56,7 +56,7 @@ void find_pods(struct pod_index *index, const struct selector *s, const char *sp
 	if (label) {
 		uint32_t hash = hash_label(label->key, *label->values);
 		size_t i =
-			first_from(index->labels.at, index->labels.len, sizeof(*index->labels.at), hash);
+			bisect_first_from(index->labels.at, index->labels.len, sizeof(*index->labels.at), hash);
 
 		for (; i < index->labels.len && index->labels.at[i].hash == hash; i++)
 			add_match(index, s, space, scope, index->labels.at[i].workload);
@@ -170,7 +170,7 @@ static uint32_t count_matches(const struct pod_index *index, const struct worklo
 		if (other != w && (!t || term_selects_namespace(t, w->result.space, other->result.space)))
 			n += other->peak > other->result.replicas ? other->peak : other->result.replicas;
 	}
-	return n < MOST_REPLICAS ? (uint32_t)n : MOST_REPLICAS;
+	return n < MAX_WORKLOAD_REPLICAS ? (uint32_t)n : MAX_WORKLOAD_REPLICAS;
 }
 
 /* Pods with a required anti-affinity also keep out the pods that it selects. */
@@ -207,7 +207,7 @@ void count_other_pods(struct manifests *m)
 			if (d->own != COUNTS_ALL_PODS)
 				continue;
 			uint64_t n = count_matches(&index, w, spread ? NULL : d) + count_ownerless(m, w, d);
-			d->others = n < MOST_REPLICAS ? (uint32_t)n : MOST_REPLICAS;
+			d->others = n < MAX_WORKLOAD_REPLICAS ? (uint32_t)n : MAX_WORKLOAD_REPLICAS;
 		}
 	}
 	VEC_EACH(o, &m->other_pods)
@@ -260,7 +260,7 @@ static void limit_by_zone(struct manifests *m, const struct pod_index *index,
 	d->others_in_zone = (uint32_t)MIN(d->others, most + ownerless);
 }
 
-#define MOST_NEIGHBORS 64u /* with more, each pair would take too long, and they can be anywhere */
+#define MAX_NEIGHBORS 64u /* with more, each pair would take too long, and they can be anywhere */
 
 void limit_other_pods(struct manifests *m)
 {
@@ -273,7 +273,7 @@ void limit_other_pods(struct manifests *m)
 			    strcmp(d->key, HOST_LABEL) != 0)
 				continue;
 			find_pods(&index, &d->selector, NULL, w->result.file);
-			if (index.matches.len <= MOST_NEIGHBORS)
+			if (index.matches.len <= MAX_NEIGHBORS)
 				limit_by_zone(m, &index, w, d);
 		}
 }
@@ -304,7 +304,7 @@ static void tell_apart(struct arena *a, struct workload *w, const struct label *
 	if (!selector_matches(&w->selector, others))
 		return;
 	for (const struct label *l = w->rules.labels; l; l = l->next)
-		if (!is_version_label(l->key) && !is_any_of(label_value(others, l->key), l->value)) {
+		if (!is_version_label(l->key) && !text_is_any_of(label_value(others, l->key), l->value)) {
 			require_label(a, &w->selector, l->key, l->value);
 			return;
 		}
@@ -314,7 +314,8 @@ static void tell_apart(struct arena *a, struct workload *w, const struct label *
 			require_label(a, &w->selector, l->key, NULL);
 			return;
 		}
-	w->lookalikes = n < MOST_REPLICAS - w->lookalikes ? w->lookalikes + n : MOST_REPLICAS;
+	w->lookalikes = n < MAX_WORKLOAD_REPLICAS - w->lookalikes ? w->lookalikes + n :
+	                                                            MAX_WORKLOAD_REPLICAS;
 }
 
 void narrow_selectors(struct manifests *m)

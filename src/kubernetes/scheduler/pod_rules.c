@@ -8,15 +8,15 @@
 #include "kubernetes/scheduler/pod_rules_p.h"
 
 #define NAMESPACE_LABEL "kubernetes.io/metadata.name"
-#define MOST_SKEW 1000000u
+#define MAX_SKEW 1000000u
 
 /* ---- which pods of the workload a selector counts ---- */
 
 /* Running pods have the label already. */
 static bool is_own_revision(const struct pod_rules *r, const char *key)
 {
-	return is_any_of(key, DEPLOYMENT_REVISION, ROLLOUT_REVISION, STATEFUL_REVISION) &&
-	       (label_value(r->labels, key) || is_any_of(r->revision_label, key));
+	return text_is_any_of(key, DEPLOYMENT_REVISION, ROLLOUT_REVISION, STATEFUL_REVISION) &&
+	       (label_value(r->labels, key) || text_is_any_of(r->revision_label, key));
 }
 
 /*
@@ -31,7 +31,8 @@ static enum own_pods narrow_by_keys(const struct yaml_node *keys, const struct p
 		const char *key = yaml_text(k);
 
 		/* no two pods share these labels, which Kubernetes adds */
-		if (is_any_of(key, "statefulset.kubernetes.io/pod-name", "apps.kubernetes.io/pod-index"))
+		if (text_is_any_of(key, "statefulset.kubernetes.io/pod-name",
+		                   "apps.kubernetes.io/pod-index"))
 			return COUNTS_NO_POD;
 		if (is_own_revision(r, key))
 			own = COUNTS_REVISION;
@@ -81,7 +82,7 @@ static uint32_t read_number(const struct yaml_node *node, uint32_t otherwise)
 	const char *text = yaml_text(node);
 	unsigned long n = text ? strtoul(text, NULL, 10) : 0;
 
-	return !text || !n ? otherwise : n < MOST_SKEW ? (uint32_t)n : MOST_SKEW;
+	return !text || !n ? otherwise : n < MAX_SKEW ? (uint32_t)n : MAX_SKEW;
 }
 
 static struct src_pos pos_of(const struct yaml_node *node)

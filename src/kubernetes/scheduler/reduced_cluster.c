@@ -66,10 +66,10 @@ static int compare_nodes(const void *a, const void *b)
 {
 	const struct sorted_node *x = a, *y = b;
 
-	return x->type != y->type   ? by_number(&x->type, &y->type) :
-	       x->zone != y->zone   ? by_number(&x->zone, &y->zone) :
-	       x->class != y->class ? by_number(&x->class, &y->class) :
-	                              by_number(&x->node, &y->node);
+	return x->type != y->type   ? bisect_compare(&x->type, &y->type) :
+	       x->zone != y->zone   ? bisect_compare(&x->zone, &y->zone) :
+	       x->class != y->class ? bisect_compare(&x->class, &y->class) :
+	                              bisect_compare(&x->node, &y->node);
 }
 
 /* Zones with the same classes of nodes have the same type. */

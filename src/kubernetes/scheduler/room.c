@@ -9,7 +9,7 @@
 #include "kubernetes/scheduler/displaced_p.h"
 #include "kubernetes/scheduler/room_p.h"
 
-#define MOST_SUM ((int64_t)1 << 62)
+#define MAX_SUM ((int64_t)1 << 62)
 #define NO_GROUP UINT32_MAX
 
 /* Resources of which percentages are shown, and that of which each pod requests 1. */
@@ -90,7 +90,7 @@ struct room_search {
 	VEC(uint32_t) displaced;      /* kinds with pods that have no node, in ascending order */
 	/* [resource][displaced]: the same kinds, that with the largest pods first */
 	VEC(uint32_t) largest;
-	size_t doubtful;              /* index of the displaced kind that last might not fit */
+	size_t is_suspect;            /* index of the displaced kind that last might not fit */
 	int64_t *moving;              /* [resource]: what all pods without a node request */
 };
 
@@ -98,7 +98,7 @@ struct room_search {
 
 static int64_t add_times(int64_t sum, int64_t size, uint64_t n)
 {
-	return size && n > (uint64_t)((MOST_SUM - sum) / size) ? MOST_SUM : sum + size * (int64_t)n;
+	return size && n > (uint64_t)((MAX_SUM - sum) / size) ? MAX_SUM : sum + size * (int64_t)n;
 }
 
 static int64_t at_least_0(int64_t n)
@@ -111,7 +111,7 @@ static int compare_by_key(const void *a, const void *b, void *keys)
 	uint32_t x = *(const uint32_t *)a, y = *(const uint32_t *)b;
 	int64_t x_key = ((const int64_t *)keys)[x], y_key = ((const int64_t *)keys)[y];
 
-	return x_key != y_key ? (x_key > y_key) - (x_key < y_key) : by_number(a, b);
+	return x_key != y_key ? (x_key > y_key) - (x_key < y_key) : bisect_compare(a, b);
 }
 
 /* Sets `ret` to the numbers of all keys, least first. */
@@ -561,7 +561,7 @@ static void list_displaced(struct room_search *s)
 	ARRAY_EACH(node, s->failed, s->nfailed)
 		CSR_EACH(pod, &s->there, *node)
 			vec_push(&s->displaced, s->there.at[pod]);
-	vec_sort(&s->displaced, by_number);
+	vec_sort(&s->displaced, bisect_compare);
 	VEC_KEEP(kind, &s->displaced, kind == s->displaced.at || kind[-1] != *kind);
 	VEC_EACH(kind, &s->displaced)
 		s->kinds.at[*kind].moving = s->kinds.at[*kind].waiting;
@@ -666,13 +666,13 @@ static bool all_always_fit(struct room_search *s)
 			if (has_no_more_free(s, *s->failed, *node))
 				return true;
 	for (size_t i = 0; i < s->displaced.len; i++) {
-		size_t number = (s->doubtful + i) % s->displaced.len;
+		size_t number = (s->is_suspect + i) % s->displaced.len;
 		const struct pod_kind *k = displaced_kind(s, number);
 
 		if (!k->moving || k->like != k)
 			continue;
 		if (work_spend(s->q->work_limit, 1 + s->nnodes / 16) || !always_fits(s, k)) {
-			s->doubtful = number;
+			s->is_suspect = number;
 			return false;
 		}
 	}
@@ -682,10 +682,10 @@ static bool all_always_fit(struct room_search *s)
 }
 
 /* Answers for the nodes in `failed`. */
-static struct room_answer answer_failure(struct room_search *s, enum failure_level level,
+static struct room_result answer_failure(struct room_search *s, enum failure_level level,
                                          const char *domain)
 {
-	struct room_answer a = {.level = level, .domain = domain};
+	struct room_result a = {.level = level, .domain = domain};
 	struct unplaced_pods most = {0};
 
 	mark_failed(s, true);
@@ -726,7 +726,7 @@ static void take(struct room_search *s, uint32_t node, const int64_t *size)
 	for (size_t r = 0; r < s->resources.len; r++) {
 		int64_t *free = &s->free[r * s->nnodes + node];
 
-		*free = *free < size[r] - MOST_SUM ? -MOST_SUM : *free - size[r];
+		*free = *free < size[r] - MAX_SUM ? -MAX_SUM : *free - size[r];
 	}
 }
 
@@ -963,7 +963,7 @@ static int compare_free(const void *a, const void *b, void *search)
 
 /* ---- all failures ---- */
 
-static struct room_answer answer_node(struct room_search *s, uint32_t node)
+static struct room_result answer_node(struct room_search *s, uint32_t node)
 {
 	s->nfailed = 1;
 	*s->failed = node;
@@ -971,7 +971,7 @@ static struct room_answer answer_node(struct room_search *s, uint32_t node)
 }
 
 /* Answers once for nodes of a class with equal amounts. `ret`: [node] */
-static void answer_classes(struct room_search *s, struct room_answer *ret)
+static void answer_classes(struct room_search *s, struct room_result *ret)
 {
 	CLEANUP(free_pointer) uint64_t *hashes = hash_classes(s);
 	CLEANUP(free_pointer) struct node_class *classes = xcalloc(s->nnodes + 1, sizeof(*classes));
@@ -995,19 +995,20 @@ static void answer_classes(struct room_search *s, struct room_answer *ret)
 		vec_free(&class->spared);
 }
 
-static void answer_nodes(struct room_search *s, room_answer_list *ret)
+static void answer_nodes(struct room_search *s, room_result_list *ret)
 {
-	CLEANUP(free_pointer) struct room_answer *answers = xcalloc(s->nnodes + 1, sizeof(*answers));
+	CLEANUP(free_pointer)
+	struct room_result *room_results = xcalloc(s->nnodes + 1, sizeof(*room_results));
 
 	if (!s->q->placed)
-		answer_classes(s, answers);
+		answer_classes(s, room_results);
 	for (uint32_t i = 0; i < s->nnodes && !work_ended(s->q->work_limit); i++)
 		if (!s->was_down[i])
-			vec_push(ret, s->q->placed ? answer_node(s, i) : answers[i]);
+			vec_push(ret, s->q->placed ? answer_node(s, i) : room_results[i]);
 }
 
 /* Failures after which no node is left have no answer. */
-static void answer_all(struct room_search *s, room_answer_list *ret)
+static void answer_all(struct room_search *s, room_result_list *ret)
 {
 	uint32_t up = 0;
 
@@ -1028,7 +1029,7 @@ static void answer_all(struct room_search *s, room_answer_list *ret)
 		answer_nodes(s, ret);
 }
 
-void find_room(struct room_question *q, room_answer_list *ret)
+void find_room(struct room_question *q, room_result_list *ret)
 {
 	struct room_search s = {.q = q, .c = q->cluster, .nnodes = (uint32_t)q->cluster->nodes.len};
 
@@ -1064,7 +1065,7 @@ void find_room(struct room_question *q, room_answer_list *ret)
 	arena_release(&s.arena);
 }
 
-static bool has_less_room(const struct room_answer *a, const struct room_answer *b)
+static bool has_less_room(const struct room_result *a, const struct room_result *b)
 {
 	if (a->room != b->room)
 		return a->room > b->room;
@@ -1073,9 +1074,9 @@ static bool has_less_room(const struct room_answer *a, const struct room_answer 
 	return fmax(a->used[0], a->used[1]) > fmax(b->used[0], b->used[1]);
 }
 
-const struct room_answer *worst_room(const struct room_report *r, enum failure_level level)
+const struct room_result *room_worst_result(const struct room_report *r, enum failure_level level)
 {
-	const struct room_answer *worst = NULL;
+	const struct room_result *worst = NULL;
 
 	ARRAY_EACH(a, r->all, r->n)
 		if (a->level == level && (!worst || has_less_room(a, worst)))

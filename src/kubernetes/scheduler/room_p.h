@@ -37,6 +37,6 @@ struct room_question {
 };
 
 /* Answers for no failure, each zone and each node. `ret` is empty if the work was stopped. */
-void find_room(struct room_question *q, room_answer_list *ret);
+void find_room(struct room_question *q, room_result_list *ret);
 
 #endif

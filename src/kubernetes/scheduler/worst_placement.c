@@ -23,21 +23,21 @@ static uint32_t most_shown(const struct cluster *c, const uint32_t *pods, enum f
 
 /* ---- known answers ---- */
 
-static struct placement_answer copy_answer(const struct placement_question *q,
-                                           const struct placement_answer *answer)
+static struct worst_placement_result copy_result(const struct placement_question *q,
+                                                 const struct worst_placement_result *result)
 {
 	size_t n = q->cluster->nodes.len + 1;
-	struct placement_answer copy = *answer;
+	struct worst_placement_result copy = *result;
 
 	copy.pods = xcalloc(n, sizeof(*copy.pods));
-	memcpy(copy.pods, answer->pods, n * sizeof(*copy.pods));
+	memcpy(copy.pods, result->pods, n * sizeof(*copy.pods));
 	return copy;
 }
 
 void placement_cache_release(struct placement_cache *cache)
 {
 	VEC_EACH(c, &cache->all)
-		free_all(c->question, c->answer.pods);
+		free_all(c->question, c->result.pods);
 	vec_free(&cache->all);
 	vec_free(&cache->crowded);
 	table_release(&cache->index);
@@ -48,7 +48,7 @@ void placement_cache_release(struct placement_cache *cache)
 /* Searches unless it is known that there are too many placements. */
 static bool search_unless_crowded(const struct placement_question *q,
                                   const struct pod_filter *filter, enum failure_level level,
-                                  struct placement_answer *ret)
+                                  struct worst_placement_result *ret)
 {
 	uint32_t crowded = UINT32_MAX;
 
@@ -66,12 +66,12 @@ static bool search_unless_crowded(const struct placement_question *q,
 /* ---- the answer ---- */
 
 static void answer_question(const struct placement_question *q, const struct pod_filter *filter,
-                            enum failure_level level, struct placement_answer *ret)
+                            enum failure_level level, struct worst_placement_result *ret)
 {
 	size_t n = q->cluster->nodes.len + 1;
-	struct placement_answer searched = {.pods = xcalloc(n, sizeof(*searched.pods))};
+	struct worst_placement_result searched = {.pods = xcalloc(n, sizeof(*searched.pods))};
 
-	*ret = (struct placement_answer){.pods = xcalloc(n, sizeof(*ret->pods))};
+	*ret = (struct worst_placement_result){.pods = xcalloc(n, sizeof(*ret->pods))};
 	limit_placements(q, filter, level, ret);
 	/* without rules, all pods can be on one node, and the limits are exact */
 	if ((filter->nrules || q->volumes_first) && !(q->accepts_limits && ret->exact) &&
@@ -87,7 +87,7 @@ static void answer_question(const struct placement_question *q, const struct pod
 }
 
 void find_worst_placement(const struct placement_question *q, enum failure_level level,
-                          struct placement_answer *ret)
+                          struct worst_placement_result *ret)
 {
 	CLEANUP(sb_release) struct strbuf question = {0};
 	const struct pod_filter *filter = filter_of_rules(q->cluster, q->rules);
@@ -107,14 +107,14 @@ void find_worst_placement(const struct placement_question *q, enum failure_level
 		const struct cached_placement *c = &q->cache->all.at[table_value(&q->cache->index, at)];
 
 		if (c->len == question.len && !memcmp(c->question, sb_text(&question), c->len)) {
-			*ret = copy_answer(q, &c->answer);
+			*ret = copy_result(q, &c->result);
 			return;
 		}
 	}
 	answer_question(q, filter, level, ret);
 	table_add(&q->cache->index, hash, (uint32_t)q->cache->all.len);
 	vec_push(&q->cache->all, (struct cached_placement){
-		xstrndup(sb_text(&question), question.len), question.len, copy_answer(q, ret),
+		xstrndup(sb_text(&question), question.len), question.len, copy_result(q, ret),
 	});
 }
 
@@ -144,25 +144,25 @@ static void keep_fullest(const struct cluster *c, uint32_t *pods, uint32_t n,
 }
 
 void add_scale_down(const struct placement_question *q, const struct placement_question *peak,
-                    enum failure_level level, struct placement_answer *answer)
+                    enum failure_level level, struct worst_placement_result *result)
 {
-	struct placement_answer at_peak;
+	struct worst_placement_result at_peak;
 
 	find_worst_placement(peak, level, &at_peak);
 	keep_fullest(q->cluster, at_peak.pods, q->replicas, level);
 	for (enum failure_level l = 0; l < FAILURE_LEVELS; l++) {
 		uint32_t worst = at_peak.worst[l] < q->replicas ? at_peak.worst[l] : q->replicas;
 
-		if (worst <= answer->worst[l])
+		if (worst <= result->worst[l])
 			continue;
 		bool is_shown = most_shown(q->cluster, at_peak.pods, l) == worst;
-		answer->worst[l] = worst;
-		answer->exact &= at_peak.exact || is_shown;
-		answer->scaled_down[l] = !answer->fails[l] && q->replicas - worst < q->needs;
-		answer->fails[l] |= answer->scaled_down[l];
+		result->worst[l] = worst;
+		result->exact &= at_peak.exact || is_shown;
+		result->scaled_down[l] = !result->fails[l] && q->replicas - worst < q->needs;
+		result->fails[l] |= result->scaled_down[l];
 		if (l == level) {
-			memcpy(answer->pods, at_peak.pods, q->cluster->nodes.len * sizeof(*answer->pods));
-			answer->shown = is_shown;
+			memcpy(result->pods, at_peak.pods, q->cluster->nodes.len * sizeof(*result->pods));
+			result->shown = is_shown;
 		}
 	}
 	free(at_peak.pods);

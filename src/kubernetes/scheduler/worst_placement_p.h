@@ -32,7 +32,7 @@ struct placement_question {
 	bool volumes_first;        /* they exist before the pods, without regard to their rules */
 };
 
-struct placement_answer {
+struct worst_placement_result {
 	uint32_t first[FAILURE_LEVELS], worst[FAILURE_LEVELS]; /* the most pods in one domain */
 	bool pending;              /* some first placement leaves pods without a node */
 	uint32_t fewest;           /* pods with a node in any first placement */
@@ -50,7 +50,7 @@ struct placement_cache {
 	VEC(struct cached_placement {
 		char *question;
 		size_t len;
-		struct placement_answer answer;
+		struct worst_placement_result result;
 	}) all;
 	/* Rules that permit too many first placements, from a number of replicas on. */
 	VEC(struct crowded_rules { uint64_t filter; uint32_t replicas; }) crowded; /* by its hash */
@@ -62,14 +62,14 @@ void placement_cache_release(struct placement_cache *cache);
 
 /* `level`: the one that the example is about. */
 void find_worst_placement(const struct placement_question *q, enum failure_level level,
-                          struct placement_answer *ret);
+                          struct worst_placement_result *ret);
 
 /*
  * Adds to an answer what can be left when an autoscaler goes back from the pods of `peak` to those
  * of `q`. Any of them can be left, because controllers ignore zones when they remove pods.
  */
 void add_scale_down(const struct placement_question *q, const struct placement_question *peak,
-                    enum failure_level level, struct placement_answer *answer);
+                    enum failure_level level, struct worst_placement_result *result);
 /*
  * Whether too many pods may gather in one zone while another one has no nodes. They stay there when
  * it returns.
@@ -85,7 +85,7 @@ uint32_t *domain_limits(const struct placement_question *q, const struct pod_fil
 uint32_t *first_domain_limits(const struct placement_question *q, const struct pod_filter *filter,
                               enum failure_level level);
 void limit_placements(const struct placement_question *q, const struct pod_filter *filter,
-                      enum failure_level level, struct placement_answer *ret);
+                      enum failure_level level, struct worst_placement_result *ret);
 
 /* ---- placement_search.c: the exact answer for a small one ---- */
 
@@ -94,7 +94,7 @@ void limit_placements(const struct placement_question *q, const struct pod_filte
  * are already too many: more replicas have all of these, too.
  */
 bool search_placements(const struct placement_question *q, const struct pod_filter *filter,
-                       enum failure_level level, struct placement_answer *ret,
+                       enum failure_level level, struct worst_placement_result *ret,
                        uint32_t *ret_crowded);
 
 #endif

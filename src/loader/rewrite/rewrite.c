@@ -97,87 +97,88 @@ typedef VEC(struct list_change) list_change_list;
 static void find_changes(const struct member_rewrite *w, const struct new_members *shard,
                          list_change_list *ret)
 {
-	uint32_t g = shard->shard, n = shard_size(w->model, g), next = 0;
-	bool keeps_any = !is_new_member(shard->members.at);
+	uint32_t shard_id = shard->shard, n = shard_size(w->model, shard_id), next = 0;
+	bool keeps_any = !member_is_new(shard->members.at);
 
 	for (uint32_t i = 0; i < shard->members.len; i++) {
 		const struct listed_member *member = &shard->members.at[i];
-		bool is_stated = table_first(&w->stated_roles, hash_pair(g, i)) != TABLE_END;
+		bool is_stated = table_first(&w->stated_roles, hash_pair(shard_id, i)) != TABLE_END;
 		uint32_t replica = member->was;
 
 		/* a list never gets empty in between: if nothing else stays, the first item is reused */
-		if (is_new_member(member))
+		if (member_is_new(member))
 			replica = keeps_any || i ? (next > n ? next : n) : 0;
 		for (; next < replica; next++)
-			vec_push(ret, (struct list_change){g, next, NO_DOMAIN, ROLES});
-		if (replica >= n || is_stated || member->place != shard_places(w->model, g)[replica])
-			vec_push(ret, (struct list_change){g, replica, member->place,
-			                                      is_stated ? member->role : ROLES});
+			vec_push(ret, (struct list_change){shard_id, next, NO_DOMAIN, ROLES});
+		if (replica >= n || is_stated || member->place != shard_places(w->model, shard_id)[replica])
+			vec_push(ret, (struct list_change){shard_id, replica, member->place,
+			                                             is_stated ? member->role : ROLES});
 		next = replica + 1;
 	}
 	for (; next < n; next++)
-		vec_push(ret, (struct list_change){g, next, NO_DOMAIN, ROLES});
+		vec_push(ret, (struct list_change){shard_id, next, NO_DOMAIN, ROLES});
 }
 
 /* ---- checking the result ---- */
 
 /* Words such as "secondary" sort a list, so a member can have another index than it was given. */
-static uint32_t find_member(const struct model *now, uint32_t g, uint32_t i, domain_id place)
+static uint32_t find_member(const struct model *now, uint32_t shard, uint32_t i, domain_id place)
 {
-	if (shard_places(now, g)[i] == place)
+	if (shard_places(now, shard)[i] == place)
 		return i;
-	for (i = 0; i < shard_size(now, g) && shard_places(now, g)[i] != place; i++)
+	for (i = 0; i < shard_size(now, shard) && shard_places(now, shard)[i] != place; i++)
 		continue;
 	return i;
 }
 
 /* Returns whether the roles and the members of a shard follow from settings that change. */
-static bool has_new_settings(const struct member_rewrite *w, uint32_t g)
+static bool has_new_settings(const struct member_rewrite *w, uint32_t shard)
 {
 	ARRAY_EACH(setting, w->change->settings, w->change->nsettings)
-		if (w->ret->is_shared || setting->service == model_service_of(w->model, g))
+		if (w->ret->is_shared || setting->service == model_service_of(w->model, shard))
 			return true;
 	return false;
 }
 
 /* With new settings, a role only has to stay if an edit asks for it. */
-static bool is_role_wanted(const struct member_rewrite *w, uint32_t g,
+static bool is_role_wanted(const struct member_rewrite *w, uint32_t shard,
                            const struct listed_member *member)
 {
 	if (member->role == ROLES)
 		return false;
-	return !has_new_settings(w, g) || is_new_member(member) ||
-	       member->role != shard_roles(w->model, g)[member->was];
+	return !has_new_settings(w, shard) || member_is_new(member) ||
+	       member->role != shard_roles(w->model, shard)[member->was];
 }
 
 /* Returns whether a shard has these members. Notes the roles that have to be stated. */
-static bool has_members(struct member_rewrite *w, const struct model *now, uint32_t g,
+static bool has_members(struct member_rewrite *w, const struct model *now, uint32_t shard,
                         const member_list *members)
 {
 	bool same = true;
 
-	if (shard_size(now, g) != members->len)
+	if (shard_size(now, shard) != members->len)
 		return false;
 	for (uint32_t i = 0; i < members->len; i++) {
-		uint32_t at = find_member(now, g, i, members->at[i].place);
+		uint32_t at = find_member(now, shard, i, members->at[i].place);
 
 		if (at == members->len)
 			return false;
-		if (shard_roles(now, g)[at] != members->at[i].role &&
-		    is_role_wanted(w, g, &members->at[i])) {
-			table_add(&w->stated_roles, hash_pair(g, i), 0);
+		if (shard_roles(now, shard)[at] != members->at[i].role &&
+		    is_role_wanted(w, shard, &members->at[i])) {
+			table_add(&w->stated_roles, hash_pair(shard, i), 0);
 			same = false;
 		}
 	}
 	return same;
 }
 
-static bool is_unchanged(const struct model *old, const struct model *now, uint32_t g)
+static bool is_unchanged(const struct model *old, const struct model *now, uint32_t shard)
 {
-	uint32_t n = shard_size(old, g);
+	uint32_t n = shard_size(old, shard);
 
-	return n == shard_size(now, g) && !memcmp(shard_roles(old, g), shard_roles(now, g), n) &&
-	       !memcmp(shard_places(old, g), shard_places(now, g), n * sizeof(domain_id));
+	return n == shard_size(now, shard) &&
+	       !memcmp(shard_roles(old, shard), shard_roles(now, shard), n) &&
+	       !memcmp(shard_places(old, shard), shard_places(now, shard), n * sizeof(domain_id));
 }
 
 static bool is_result_correct(struct member_rewrite *w, const struct model *now)
@@ -187,18 +188,19 @@ static bool is_result_correct(struct member_rewrite *w, const struct model *now)
 	size_t changed = 0, skipped = 0;
 	bool correct = true;
 
-	if (count_own_shards(now) != count_own_shards(old) || now->ndomains != old->ndomains)
+	if (model_count_own_shards(now) != model_count_own_shards(old) ||
+	    now->ndomains != old->ndomains)
 		return false;
-	for (uint32_t g = 0, n = count_own_shards(old); g < n; g++) {
-		bool is_changed = changed < w->changed->len && w->changed->at[changed].shard == g;
-		bool is_skipped = skipped < r->skipped.len && r->skipped.at[skipped].shard == g;
+	for (uint32_t shard = 0, n = model_count_own_shards(old); shard < n; shard++) {
+		bool is_changed = changed < w->changed->len && w->changed->at[changed].shard == shard;
+		bool is_skipped = skipped < r->skipped.len && r->skipped.at[skipped].shard == shard;
 
-		correct &= !strcmp(str_text(old->strings, old->shards[g].name),
-		                   str_text(now->strings, now->shards[g].name));
+		correct &= !strcmp(str_text(old->strings, old->shards[shard].name),
+		                   str_text(now->strings, now->shards[shard].name));
 		if (is_changed && !is_skipped)
-			correct &= has_members(w, now, g, &w->changed->at[changed].members);
-		else if (!has_new_settings(w, g))
-			correct &= is_unchanged(old, now, g);
+			correct &= has_members(w, now, shard, &w->changed->at[changed].members);
+		else if (!has_new_settings(w, shard))
+			correct &= is_unchanged(old, now, shard);
 		changed += is_changed;
 		skipped += is_skipped;
 	}
@@ -234,7 +236,7 @@ static const char *write_members(struct member_rewrite *w)
 		return not_editable;
 	if (!rewrite_keys(w->source, w->model, w->change, w->ret))
 		return not_editable;
-	vec_sort(&w->ret->skipped, by_number);
+	vec_sort(&w->ret->skipped, bisect_compare);
 	return w->ret->files.len ? check_result(w) : NULL;
 }
 
@@ -244,13 +246,14 @@ static void state_new_roles(struct member_rewrite *w)
 	VEC_EACH(shard, w->changed)
 		for (uint32_t i = 0; i < shard->members.len; i++) {
 			const struct listed_member *member = &shard->members.at[i];
-			const uint32_t g = shard->shard;
+			const uint32_t shard_id = shard->shard;
 
-			if (is_new_member(member) || member->role == shard_roles(w->model, g)[member->was])
+			if (member_is_new(member) ||
+			    member->role == shard_roles(w->model, shard_id)[member->was])
 				continue;
 			ARRAY_EACH(edit, w->change->edits, w->change->nedits)
-				if (edit->shard == g && edit->from == edit->to && edit->to == member->place)
-					table_add(&w->stated_roles, hash_pair(g, i), 0);
+				if (edit->shard == shard_id && edit->from == edit->to && edit->to == member->place)
+					table_add(&w->stated_roles, hash_pair(shard_id, i), 0);
 		}
 }
 
@@ -310,7 +313,7 @@ bool rewrite_change(const struct source *source, const struct model *m,
 bool rewrite_edited(const struct source *source, const struct model *m,
                     const struct edit_log *edits, struct rewritten *ret, struct strbuf *why)
 {
-	const struct model_change change = change_of_groups(edits, 0, edits->made);
+	const struct model_change change = edit_log_change(edits, 0, edits->made);
 
 	return rewrite_change(source, m, &change, ret, why);
 }
@@ -328,7 +331,7 @@ static struct model *load_changed(const struct source *source, const struct mode
 	return rewritten_take_model(&r, source, &changed);
 }
 
-struct model_text text_of_model(const struct source *source)
+struct model_text rewrite_text_of_model(const struct source *source)
 {
 	struct model_text text = {.source = source, .bytes = source->len, .load = load_changed};
 	size_t n;

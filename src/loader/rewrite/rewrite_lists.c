@@ -390,7 +390,7 @@ const char not_editable[] = "written in a form that can't be edited automaticall
 
 static struct moving_shard moves_of(const struct rewriting *w, uint32_t shard)
 {
-	size_t first = first_from(w->moves, w->nmoves, sizeof(*w->moves), shard);
+	size_t first = bisect_first_from(w->moves, w->nmoves, sizeof(*w->moves), shard);
 	struct moving_shard ret = {.model = w->model, .shard = shard, .at = w->moves + first};
 
 	while (first + ret.n < w->nmoves && ret.at[ret.n].shard == shard)
@@ -775,7 +775,7 @@ static const char *find_listing(const struct rewriting *w, struct listing *l,
 			return "shared by services through an alias or a merge key; write 'replicas' in each service";
 	}
 	l->list = node_meant(l->site);
-	return why_unmovable(m, l->shards.at[0]);
+	return shard_why_unmovable(m, l->shards.at[0]);
 }
 
 static const char *write_listing(struct rewriting *w, struct listing *l, struct text_entry *e)
@@ -894,7 +894,7 @@ static size_t find_entries(struct rewriting *w)
 	w->entries = xcalloc(w->nmoves + 1, sizeof(*w->entries));
 	for (size_t i = 0; i < w->nmoves; i++)
 		if (!i || w->moves[i].shard != w->moves[i - 1].shard)
-			w->entries[n++].key_pos = shard_place(w->model, w->moves[i].shard);
+			w->entries[n++].key_pos = shard_position(w->model, w->moves[i].shard);
 	sort_stable(w->entries, n, sizeof(*w->entries), by_key);
 	for (size_t i = 0; i < n; i++)
 		if (!i || by_key(&w->entries[i], &w->entries[kept - 1]))
@@ -906,17 +906,18 @@ static size_t find_entries(struct rewriting *w)
 static void find_shards(struct rewriting *w, size_t nentries)
 {
 	const struct model *m = w->model;
-	const uint32_t nservices = count_own_services(m); /* implied ones share their positions */
+	const uint32_t nservices = model_count_own_services(m); /* implied ones share their positions */
 
 	ARRAY_EACH(service, m->services, nservices) {
-		for (uint32_t g = service->first_shard; g < service->first_shard + service->nshards; g++) {
+		for (uint32_t shard = service->first_shard; shard < service->first_shard + service->nshards;
+		     shard++) {
 			struct text_entry key = {
-				.key_pos = {m->shards[g].line, m->shards[g].col, 1, service->pos.file},
+				.key_pos = {m->shards[shard].line, m->shards[shard].col, 1, service->pos.file},
 			};
 			const struct text_entry *e = bsearch(&key, w->entries, nentries, sizeof(key), by_key);
 
 			if (e)
-				vec_push(&w->listings[e - w->entries].shards, g);
+				vec_push(&w->listings[e - w->entries].shards, shard);
 		}
 	}
 }

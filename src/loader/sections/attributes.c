@@ -10,11 +10,11 @@
 
 /* ---- values ---- */
 
-#define MOST_PRICE 1000000000
+#define MAX_PRICE 1000000000
 
 static bool is_decimal(const char *text)
 {
-	size_t end = decimal_length(text);
+	size_t end = amount_decimal_length(text);
 
 	if (end && (text[end] == 'e' || text[end] == 'E')) {
 		size_t sign = text[end + 1] == '-' || text[end + 1] == '+';
@@ -70,10 +70,10 @@ void read_price(struct loader *l, void *target, const struct field *field)
 
 	if (!s.text)
 		return;
-	if (is_decimal(s.text) && strtod(s.text, NULL) <= MOST_PRICE)
+	if (is_decimal(s.text) && strtod(s.text, NULL) <= MAX_PRICE)
 		*price = strtod(s.text, NULL);
 	else
-		error_at(l, BAD_NUMBER, s.pos, MSG_BAD_PRICE, shown(l, s.text), MOST_PRICE);
+		error_at(l, BAD_NUMBER, s.pos, MSG_BAD_PRICE, shown(l, s.text), MAX_PRICE);
 }
 
 RECORD(attribute,
@@ -101,7 +101,7 @@ static domain_id attributed_domain(struct loader *l, const struct entry *entry)
 	if (p == NO_PLACE || p < l->builder.model->ndomains)
 		return p;
 	struct diag *d = error_at(l, NOT_A_TREE_DOMAIN, entry->pos, MSG_IS_SHARED_DOMAIN,
-	                          shown_name(&l->errors, entry->name, entry->len));
+	                          load_shown_name(&l->errors, entry->name, entry->len));
 	add_hint(l, d, "set its attributes next to 'members', under 'shared'");
 	return NO_DOMAIN;
 }
@@ -112,7 +112,8 @@ static void read_own(struct loader *l, struct own_attributes *own, const struct 
 	struct range range;
 
 	if (!parse_range_name(l, &range, entry->name, entry->len, entry->pos) ||
-	    !events_repeat(l->events, range.count - 1, (struct amount){1, entry->len}, entry->pos))
+	    !events_repeat(l->events, range.count - 1, (struct expanded_size){1, entry->len},
+	                   entry->pos))
 		return;
 	for (uint64_t i = 0; i < range.count; i++) {
 		range_name(&range, i, &l->name);
@@ -184,7 +185,7 @@ void read_domains(struct loader *l)
 		read_attributes(l, &own, &e.now);
 	add_found_disks(l, &own);
 	m->nown_attributes = (uint32_t)own.all.len;
-	vec_sort(&own.all, by_number);
+	vec_sort(&own.all, bisect_compare);
 	m->own_attributes = ARENA_COPY(&m->arena, &own.all);
 	free_all(own.all.at, own.places.at);
 	table_release(&own.seen);

@@ -131,11 +131,11 @@ uint32_t find_loaded_service(const struct loader *l, const char *name)
 
 static void report_unknown_need(struct loader *l, struct scalar name)
 {
-	struct suggestion s = suggest_for(name.text);
+	struct did_you_mean s = did_you_mean_begin(name.text);
 
-	if (may_suggest(&l->errors, l->services.len))
+	if (load_may_suggest(&l->errors, l->services.len))
 		for (size_t i = 0; i < l->services.len; i++)
-			suggest_offer(&s, str_text(l->builder.model->strings, l->services.at[i].name));
+			did_you_mean_offer(&s, str_text(l->builder.model->strings, l->services.at[i].name));
 	struct diag *d = error_at(l, UNKNOWN_NEED, name.pos, MSG_UNKNOWN_SERVICE, shown(l, name.text));
 	load_error_suggest(&l->errors, d, &s);
 }

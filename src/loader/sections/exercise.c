@@ -56,11 +56,11 @@ static void read_roles(struct loader *l, void *target, const struct field *field
 
 static void read_write_latency(struct loader *l, void *target, const struct field *field)
 {
-	struct time_goal *goal = FIELD_TARGET(target, field);
+	struct time_requirement *requirement = FIELD_TARGET(target, field);
 	struct scalar s = take_text(l, "a duration");
 
-	goal->pos = s.pos;
-	goal->set = parse_duration(l, s, &goal->limit);
+	requirement->pos = s.pos;
+	requirement->set = parse_duration(l, s, &requirement->limit);
 }
 
 /* ---- runs_after ---- */

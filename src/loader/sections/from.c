@@ -171,14 +171,14 @@ static bool read_inventory(struct loader *l, struct export_contents *r,
 	for (size_t i = 0; i < from->files.len; i++)
 		ok = read_export(l, r, from->kind.text, from->files.at[i]) && ok;
 	ok = ok && inventory_finish(&r->inv);
-	for (uint32_t g = 0; ok && g + 1 < r->inv.shards.len; g++) {
+	for (uint32_t shard = 0; ok && shard + 1 < r->inv.shards.len; shard++) {
 		size_t n = r->services.len;
 
-		if (!n || r->services.at[n - 1].service != r->inv.shards.at[g].service)
+		if (!n || r->services.at[n - 1].service != r->inv.shards.at[shard].service)
 			vec_push(&r->services, (struct service_shards){
-				.service = r->inv.shards.at[g].service, .first = g,
+				.service = r->inv.shards.at[shard].service, .first = shard,
 			});
-		r->services.at[r->services.len - 1].end = g + 1;
+		r->services.at[r->services.len - 1].end = shard + 1;
 	}
 	return ok;
 }
@@ -231,20 +231,20 @@ static struct export_contents *find_cached(const struct loader *l, const struct 
 	return NULL;
 }
 
-static bool has_doubt(const struct inventory *inv, const char *id)
+static bool has_unknown(const struct inventory *inv, const char *id)
 {
-	VEC_EACH(d, &inv->doubts)
-		if (!strcmp(d->id, id))
+	VEC_EACH(u, &inv->unknowns)
+		if (!strcmp(u->id, id))
 			return true;
 	return false;
 }
 
 /*
  * The topology is read before the systems of the file. These can recognize more pods, so `inv` has
- * the same exports again, and may lack doubts that they raised the first time.
+ * the same exports again, and may lack unknowns that they raised the first time.
  */
-static void withdraw_settled_doubts(struct loader *l, const struct inventory *inv,
-                                    const struct from_text *from)
+static void withdraw_settled_unknowns(struct loader *l, const struct inventory *inv,
+                                      const struct from_text *from)
 {
 	CLEANUP(sb_release) struct strbuf key = {0};
 
@@ -253,9 +253,9 @@ static void withdraw_settled_doubts(struct loader *l, const struct inventory *in
 	const struct export_contents *first = find_cached(l, &key);
 	if (!first)
 		return;
-	VEC_EACH(d, &first->inv.doubts)
-		if (!has_doubt(inv, d->id))
-			withdraw_exported_doubt(l, d->id);
+	VEC_EACH(u, &first->inv.unknowns)
+		if (!has_unknown(inv, u->id))
+			withdraw_exported_unknown(l, u->id);
 }
 
 /*
@@ -281,7 +281,7 @@ static bool find_contents(struct loader *l, struct imported_export *t, const str
 			cache_key = (struct strbuf){0};
 		}
 		if (ok && l->own_pods.n)
-			withdraw_settled_doubts(l, &t->contents->inv, from);
+			withdraw_settled_unknowns(l, &t->contents->inv, from);
 	}
 	for (size_t i = 0; i < t->contents->diags.all.len; i++)
 		forward_diag(l, t, &t->contents->diags.all.at[i]);
@@ -359,14 +359,14 @@ static void store_system(struct loader *l, const struct found_service *s)
 static void store_service_settings(struct loader *l, const struct imported_export *t)
 {
 	const struct inventory *inv = &t->contents->inv;
-	struct suggestion s = suggest_for(t->service.text ? t->service.text : "");
+	struct did_you_mean s = did_you_mean_begin(t->service.text ? t->service.text : "");
 	bool any = false;
 
 	VEC_EACH(shards, &t->contents->services) {
 		const struct found_service *found = &inv->services.at[shards->service];
 		if (next_selected(t, shards->first, shards->end) == shards->end)
 			continue;
-		suggest_offer(&s, found->name);
+		did_you_mean_offer(&s, found->name);
 		if (!is_service_selected(t, shards->service))
 			continue;
 		any = shards->taken = true;
@@ -421,9 +421,9 @@ void report_services_left_out(struct loader *l)
 		                          SEVERITY_NOTE, r->selected, MSG_EXPORT_HAS_MORE, shown(l, first),
 		                          more);
 		add_hint(l, d, "add a service with 'service: %s'", shown(l, first));
-		add_stated_doubt(l, &(struct stated_doubt){.doubt = {
+		add_stated_unknown(l, &(struct stated_unknown){.unknown = {
 			.id = arena_printf(&l->arena, "left-out-%u", r->selected.line), .text = d->message,
-			.fix = d->hint, .reading = READING_NONE, .pos = r->selected,
+			.fix = d->hint, .interpretation = INTERPRET_NONE, .pos = r->selected,
 		}});
 	}
 }
@@ -521,7 +521,7 @@ static domain_id domain_named(const struct loader *l, const char *name)
 	const struct model *m = l->builder.model;
 	place_id found;
 
-	if (!name || resolve_place(m, name, strlen(name), &found, NULL, 0, NULL) != RESOLVE_OK ||
+	if (!name || place_resolve(m, name, strlen(name), &found, NULL, 0, NULL) != RESOLVE_OK ||
 	    found == ROOT || found >= m->ndomains)
 		return NO_DOMAIN;
 	return found;
@@ -569,27 +569,27 @@ bool import_leaves_out(const struct imported_export *t, uint32_t machine)
 	       t->domains[machine] == NO_DOMAIN;
 }
 
-bool import_domains_of(struct loader *l, struct imported_export *t, const struct found_shard *g,
+bool import_domains_of(struct loader *l, struct imported_export *t, const struct found_shard *shard,
                        domain_list *ret)
 {
-	const struct found_replica *copies = t->contents->inv.replicas.at + g->first;
+	const struct found_replica *copies = t->contents->inv.replicas.at + shard->first;
 	bool whole = true;
 
 	if (!t->domains)
 		t->domains = xcalloc(t->contents->inv.machines.len, sizeof(*t->domains));
-	vec_reserve(ret, g->nreplicas);
-	for (uint32_t i = 0; i < g->nreplicas; i++) {
+	vec_reserve(ret, shard->nreplicas);
+	for (uint32_t i = 0; i < shard->nreplicas; i++) {
 		domain_id *d = &t->domains[copies[i].machine];
 		if (*d == ROOT)
 			*d = find_machine(l, t, &t->contents->inv.machines.at[copies[i].machine]);
 		ret->at[i] = *d;
 		whole &= *d != NO_DOMAIN || import_leaves_out(t, copies[i].machine);
 	}
-	ret->len = whole ? g->nreplicas : 0;
+	ret->len = whole ? shard->nreplicas : 0;
 	return whole;
 }
 
-/* ---- doubts ---- */
+/* ---- unknowns ---- */
 
 #define ALL_KINDS (UINT32_MAX >> 1) /* as found_machine.up_for */
 
@@ -598,29 +598,39 @@ static uint8_t level_of_machines(const struct loader *l, const domain_list *mach
 	return machines->len ? l->builder.model->domains[machines->at[0]].level : 0;
 }
 
-/* `machines` replace those of the doubt. */
-static void add_exported_doubt(struct loader *l, const struct imported_export *t,
-                               const struct found_doubt *d, enum doubt_reading reading,
-                               const domain_list *machines)
+/* `machines` replace those of the unknown. */
+static void add_exported_unknown(struct loader *l, const struct imported_export *t,
+                                 const struct found_unknown *u, enum interpretation interpretation,
+                                 const domain_list *machines)
 {
-	add_stated_doubt(l, &(struct stated_doubt){.doubt = {
-		.id = d->id, .text = d->text, .run = d->run, .fix = d->fix, .reading = reading,
-		.machines = machines->at, .nmachines = (uint32_t)machines->len, .pos = t->pos,
-		.spare = d->spare, .is_movable = d->is_movable,
-		.level = reading == READING_LOCATION ? level_of_machines(l, machines) : 0,
-	}});
+	add_stated_unknown(
+		l,
+		&(struct stated_unknown){
+			.unknown = {
+				.id = u->id,
+				.text = u->text,
+				.run = u->run,
+				.fix = u->fix,
+				.interpretation = interpretation,
+				.machines = machines->at,
+				.nmachines = (uint32_t)machines->len,
+				.pos = t->pos,
+				.spare = u->spare,
+				.is_movable = u->is_movable,
+				.level = interpretation == INTERPRET_LOCATION ? level_of_machines(l, machines) : 0,
+			}});
 }
 
-/* The file describes its services itself, and a doubt whose machines it lacks isn't about it. */
+/* The file describes its services itself, and an unknown whose machines it lacks isn't about it. */
 static void add_if_relevant(struct loader *l, const struct imported_export *t,
-                            const struct found_doubt *d, const domain_list *machines)
+                            const struct found_unknown *u, const domain_list *machines)
 {
-	if (!d->services.len && (machines->len || !d->machines.len))
-		add_exported_doubt(l, t, d, d->form->reading, machines);
+	if (!u->services.len && (machines->len || !u->machines.len))
+		add_exported_unknown(l, t, u, u->form->interpretation, machines);
 }
 
 /* Without services from these exports, a file can be meant for the healthy state only. */
-void import_topology_doubts(struct loader *l, struct imported_export *t, const domain_id *domains)
+void import_topology_unknowns(struct loader *l, struct imported_export *t, const domain_id *domains)
 {
 	const struct inventory *inv = &t->contents->inv;
 
@@ -628,18 +638,18 @@ void import_topology_doubts(struct loader *l, struct imported_export *t, const d
 		if (m->domain != NOTHING && domains[m->domain] != NO_DOMAIN)
 			table_add(&t->contents->known_states, hash_mix(domains[m->domain]),
 			          m->flags & FOUND_DOWN ? ALL_KINDS : m->up_for);
-	VEC_EACH(d, &inv->doubts) {
+	VEC_EACH(u, &inv->unknowns) {
 		CLEANUP(vec_release) domain_list machines = {0};
 
-		VEC_EACH(machine, &d->machines) {
+		VEC_EACH(machine, &u->machines) {
 			const struct found_machine *m = &inv->machines.at[*machine];
-			bool matters = d->form->reading != READING_STATE ||
+			bool matters = u->form->interpretation != INTERPRET_STATE ||
 			               (m->flags & (FOUND_SUSPECT | FOUND_UNCLEAR));
 
 			if (matters && domains[m->domain] != NO_DOMAIN)
 				vec_push(&machines, domains[m->domain]);
 		}
-		add_if_relevant(l, t, d, &machines);
+		add_if_relevant(l, t, u, &machines);
 	}
 }
 
@@ -658,34 +668,36 @@ static bool is_state_in_topology(const struct loader *l, const struct found_mach
 	return false;
 }
 
-/* Returns the domain of a doubted machine, or NO_DOMAIN if the doubt doesn't apply to it here. */
-static domain_id find_doubted_machine(struct loader *l, const struct imported_export *t,
-                                      const struct found_doubt *d, uint32_t machine)
+/*
+ * Returns the domain of an uncertain machine, or NO_DOMAIN if the unknown doesn't apply to it here.
+ */
+static domain_id find_uncertain_machine(struct loader *l, const struct imported_export *t,
+                                        const struct found_unknown *u, uint32_t machine)
 {
 	const struct found_machine *m = &t->contents->inv.machines.at[machine];
 	domain_id used = t->domains ? t->domains[machine] : ROOT;
 
-	if (d->form->reading != READING_STATE)
+	if (u->form->interpretation != INTERPRET_STATE)
 		return used != ROOT ? used : look_up_machine(l, t, m);
 	return used == ROOT || used == NO_DOMAIN || is_state_in_topology(l, m, used) ? NO_DOMAIN : used;
 }
 
-void import_service_doubts(struct loader *l, const struct imported_export *t)
+void import_service_unknowns(struct loader *l, const struct imported_export *t)
 {
-	VEC_EACH(d, &t->contents->inv.doubts) {
+	VEC_EACH(u, &t->contents->inv.unknowns) {
 		CLEANUP(vec_release) domain_list machines = {0};
 		bool is_left_out = false;
 
-		VEC_EACH(machine, &d->machines) {
-			domain_id domain = find_doubted_machine(l, t, d, *machine);
+		VEC_EACH(machine, &u->machines) {
+			domain_id domain = find_uncertain_machine(l, t, u, *machine);
 
 			if (domain != NO_DOMAIN)
 				vec_push(&machines, domain);
 			is_left_out |= import_leaves_out(t, *machine);
 		}
-		if (is_left_out && d->form->reading == READING_STATE)
-			add_exported_doubt(l, t, d, READING_MORE, &(domain_list){0});
+		if (is_left_out && u->form->interpretation == INTERPRET_STATE)
+			add_exported_unknown(l, t, u, INTERPRET_MORE, &(domain_list){0});
 		else
-			add_if_relevant(l, t, d, &machines);
+			add_if_relevant(l, t, u, &machines);
 	}
 }

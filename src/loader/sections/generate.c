@@ -112,15 +112,16 @@ static void resolve_method(struct loader *l, struct generate *g)
 
 static void resolve_spread(struct loader *l, struct generate *g)
 {
-	ARRAY_EACH(goal, g->spread.spread, g->spread.nspread) {
-		uint32_t *most = goal->level == LEVEL_SHARED ? NULL : &g->rule.most[goal->level];
+	ARRAY_EACH(requirement, g->spread.spread, g->spread.nspread) {
+		uint32_t *most = requirement->level == LEVEL_SHARED ? NULL :
+		                                                      &g->rule.most[requirement->level];
 
 		if (!most)
-			error_at(l, BAD_SPREAD, goal->pos, MSG_GENERATE_SHARED_SPREAD);
-		else if (goal->kind != SPREAD_AT_MOST)
-			error_at(l, BAD_SPREAD, goal->pos, MSG_GENERATE_SPREAD_NUMBER);
-		else if (!*most || goal->count < *most)
-			*most = goal->count;
+			error_at(l, BAD_SPREAD, requirement->pos, MSG_GENERATE_SHARED_SPREAD);
+		else if (requirement->kind != SPREAD_AT_MOST)
+			error_at(l, BAD_SPREAD, requirement->pos, MSG_GENERATE_SPREAD_NUMBER);
+		else if (!*most || requirement->count < *most)
+			*most = requirement->count;
 	}
 }
 
@@ -241,7 +242,8 @@ static void report_too_much(struct loader *l, const struct generate *g, struct s
 static void generate_shards(struct loader *l, struct generate *g, const char *service,
                             struct src_pos pos)
 {
-	struct amount shard = {g->rule.replicas + 1, strlen(service) + strlen(g->count.text) + 1};
+	struct expanded_size shard = {g->rule.replicas + 1,
+	                              strlen(service) + strlen(g->count.text) + 1};
 	struct placement *p = placement_new(l->builder.model, &g->rule);
 	uint32_t room = placement_room(p);
 

@@ -12,7 +12,7 @@
 #include "loader/loader_p.h"
 #include "model/names.h"
 
-#define MOST_LOAD 1e18
+#define MAX_LOAD 1e18
 
 static const char *const kind_words[] = {
 	[LOAD_UNSET] = "", [LOAD_SHARE] = "a percentage", [LOAD_BYTES] = "bytes per second",
@@ -22,11 +22,11 @@ static const char *const kind_words[] = {
 /* Returns LOAD_UNSET if the text is no load. */
 static enum load_kind parse_load(const char *text, double *ret)
 {
-	size_t len = decimal_length(text);
+	size_t len = amount_decimal_length(text);
 	const char *unit = text + len, *why;
 	double number = len ? strtod(text, NULL) : 0;
 
-	if (!len || number > MOST_LOAD)
+	if (!len || number > MAX_LOAD)
 		return LOAD_UNSET;
 	*ret = number;
 	if (!*unit)
@@ -115,21 +115,22 @@ void add_load_entry(struct loader *l, unsigned level, domain_id d)
 
 /* ---- `load` in `survive` ---- */
 
-typedef VEC(struct load_goal) load_goal_list;
+typedef VEC(struct load_requirement) load_requirement_list;
 
-static void add_goal(struct loader *l, load_goal_list *goals, struct scalar level, double most)
+static void add_requirement(struct loader *l, load_requirement_list *requirements,
+                            struct scalar level, double most)
 {
 	uint8_t found = find_level(l, level.text, strlen(level.text), level.pos);
 
 	if (found)
-		vec_push(goals, (struct load_goal){found, most, level.pos});
+		vec_push(requirements, (struct load_requirement){found, most, level.pos});
 }
 
-void read_load_goals(struct loader *l, struct service *sv)
+void read_load_requirements(struct loader *l, struct service *sv)
 {
-	load_goal_list goals = {0};
+	load_requirement_list requirements = {0};
 
-	sv->load_goals_pos = current_event(l)->pos;
+	sv->load_requirements_pos = current_event(l)->pos;
 	if (is_at(l, EVENT_MAPPING)) {
 		/* {az: 80%} */
 		ENTRIES_EACH(e, l, "a level, a list of levels, or a mapping from levels to percentages") {
@@ -140,7 +141,7 @@ void read_load_goals(struct loader *l, struct service *sv)
 			if (!s.text)
 				continue;
 			if (parse_load(s.text, &most) == LOAD_SHARE && most > 0)
-				add_goal(l, &goals, level, most);
+				add_requirement(l, &requirements, level, most);
 			else
 				report_load(l, s, "write the most that a machine may carry, such as 80%");
 		}
@@ -150,13 +151,15 @@ void read_load_goals(struct loader *l, struct service *sv)
 		take_texts(l, &levels, "a level");
 		if (levels.len != 1 || strcmp(levels.at[0].text, "none") != 0)
 			for (size_t i = 0; i < levels.len; i++)
-				add_goal(l, &goals, levels.at[i], 1);
+				add_requirement(l, &requirements, levels.at[i], 1);
 	}
-	sv->load_goals = ARENA_MOVE(&l->builder.model->arena, &goals, &sv->nload_goals);
+	sv->load_requirements = ARENA_MOVE(&l->builder.model->arena, &requirements,
+	                                   &sv->nload_requirements);
 }
 
 /* Returns the first failure in `survive` that names the level, or NULL. */
-static const struct survive_goal *goal_with_level(const struct service *sv, uint8_t level)
+static const struct survive_requirement *requirement_with_level(const struct service *sv,
+                                                                uint8_t level)
 {
 	for (uint32_t i = 0; i < sv->nsurvive; i++)
 		for (uint32_t k = 0; k < sv->survive[i].nsteps; k++)
@@ -167,20 +170,20 @@ static const struct survive_goal *goal_with_level(const struct service *sv, uint
 }
 
 /* Without `load` in `survive`, each level there must leave enough room. */
-static void set_usual_goals(struct model *m, struct service *sv)
+static void set_usual_requirements(struct model *m, struct service *sv)
 {
-	load_goal_list goals = {0};
+	load_requirement_list requirements = {0};
 
-	if (sv->load_goals_pos.line || !sv->nsurvive)
+	if (sv->load_requirements_pos.line || !sv->nsurvive)
 		return;
 	for (unsigned level = 1; level <= m->nlevels + 1; level++) {
 		uint8_t at = level <= m->nlevels ? (uint8_t)level : LEVEL_SHARED;
-		const struct survive_goal *goal = goal_with_level(sv, at);
+		const struct survive_requirement *requirement = requirement_with_level(sv, at);
 
-		if (goal)
-			vec_push(&goals, (struct load_goal){at, 1, goal->pos});
+		if (requirement)
+			vec_push(&requirements, (struct load_requirement){at, 1, requirement->pos});
 	}
-	sv->load_goals = ARENA_MOVE(&m->arena, &goals, &sv->nload_goals);
+	sv->load_requirements = ARENA_MOVE(&m->arena, &requirements, &sv->nload_requirements);
 }
 
 /* ---- whether the loads of a file fit together ---- */
@@ -264,13 +267,14 @@ static void mark_serving(const struct model *m, const struct service *sv, struct
 {
 	bool one = sv->sem.has_leader && !sv->sem.copies.n;
 
-	for (uint32_t g = sv->first_shard; sv->load < 0 && g < sv->first_shard + sv->nshards; g++)
-		for (uint32_t i = 0; i < shard_size(m, g); i++) {
-			uint8_t role = shard_roles(m, g)[i];
+	for (uint32_t shard = sv->first_shard; sv->load < 0 && shard < sv->first_shard + sv->nshards;
+	     shard++)
+		for (uint32_t i = 0; i < shard_size(m, shard); i++) {
+			uint8_t role = shard_roles(m, shard)[i];
 
 			if (role != ROLE_VOTER && (one || role != ROLE_FOLLOWER))
 				continue;
-			known[shard_places(m, g)[i]].serves = true;
+			known[shard_places(m, shard)[i]].serves = true;
 			if (one)
 				break;
 		}
@@ -293,11 +297,11 @@ static void check_service(struct loader *l, const struct service *sv,
 	const struct model *m = l->model;
 	struct mixture load = {NO_DOMAIN, NO_DOMAIN}, most = {NO_DOMAIN, NO_DOMAIN};
 
-	for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++) {
-		for (uint32_t i = 0; i < shard_size(m, g); i++) {
-			domain_id d = shard_places(m, g)[i];
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
+		for (uint32_t i = 0; i < shard_size(m, shard); i++) {
+			domain_id d = shard_places(m, shard)[i];
 
-			if (!role_info[shard_roles(m, g)[i]].holds_live_copy)
+			if (!role_info[shard_roles(m, shard)[i]].holds_live_copy)
 				continue;
 			add_to_mixture(&most, d, known[d].most);
 			if (sv->load < 0 && known[d].serves)
@@ -358,10 +362,10 @@ void check_loads(struct loader *l)
 	if (l->load_entries.len || m->usual_load >= 0)
 		check_values(l);
 	ARRAY_EACH(sv, m->services, m->nservices) {
-		if (sv->nload_goals && !m->knows_load && !l->errors.count) {
-			struct diag *d = error_at(l, MISSING_KEY, sv->load_goals_pos, MSG_NO_LOADS);
+		if (sv->nload_requirements && !m->knows_load && !l->errors.count) {
+			struct diag *d = error_at(l, MISSING_KEY, sv->load_requirements_pos, MSG_NO_LOADS);
 			add_hint(l, d, "set 'load' under 'domains', or use the option --load 60%%");
 		}
-		set_usual_goals(m, sv);
+		set_usual_requirements(m, sv);
 	}
 }

@@ -12,56 +12,58 @@
 /* ---- spread ---- */
 
 /* Parses "3", "even" or "at least 3". */
-static bool parse_spread(struct loader *l, struct scalar s, struct spread_goal *goal)
+static bool parse_spread(struct loader *l, struct scalar s, struct spread_requirement *requirement)
 {
 	static const char at_least[] = "at least ";
 	size_t prefix = sizeof(at_least) - 1;
 
 	if (!strcmp(s.text, "even")) {
-		goal->kind = SPREAD_EVEN;
+		requirement->kind = SPREAD_EVEN;
 		return true;
 	}
 	if (!strncmp(s.text, at_least, prefix)) {
-		goal->kind = SPREAD_AT_LEAST;
+		requirement->kind = SPREAD_AT_LEAST;
 		s.text += prefix + strspn(s.text + prefix, BLANKS);
 	}
 	if (*s.text >= '0' && *s.text <= '9')
-		return parse_number(l, s, 1, MAX_COUNT, &goal->count);
+		return parse_number(l, s, 1, MAX_COUNT, &requirement->count);
 	struct diag *d = error_at(l, BAD_SPREAD, s.pos, MSG_BAD_SPREAD, shown(l, s.text));
 	add_hint(l, d, "a whole number, 'even' or 'at least N'");
 	return false;
 }
 
-typedef VEC(struct spread_goal) spread_list;
+typedef VEC(struct spread_requirement) spread_list;
 
-static void read_spread_mapping(struct loader *l, spread_list *goals)
+static void read_spread_mapping(struct loader *l, spread_list *requirements)
 {
 	ENTRIES_EACH(e, l, "a mapping from levels to numbers, or a list of levels") {
-		struct spread_goal goal = {.level = find_level(l, e.now.name, e.now.len, e.now.pos)};
+		struct spread_requirement requirement = {
+			.level = find_level(l, e.now.name, e.now.len, e.now.pos)};
 		struct scalar s = take_text(l, "a whole number, 'even' or 'at least N'");
-		goal.pos = s.pos;
-		if (s.text && parse_spread(l, s, &goal) && goal.level)
-			vec_push(goals, goal);
+		requirement.pos = s.pos;
+		if (s.text && parse_spread(l, s, &requirement) && requirement.level)
+			vec_push(requirements, requirement);
 	}
 }
 
 void read_spread(struct loader *l, void *target, const struct field *field)
 {
 	struct service *s = FIELD_TARGET(target, field);
-	spread_list goals = {0};
+	spread_list requirements = {0};
 
 	if (is_at(l, EVENT_MAPPING) || is_empty_value(l)) {
-		read_spread_mapping(l, &goals);
+		read_spread_mapping(l, &requirements);
 	} else {
 		ITEMS_EACH(l) {
 			struct scalar name = take_text(l, "the name of a level");
 			uint8_t level = name.text ? find_level(l, name.text, strlen(name.text), name.pos) : 0;
 
 			if (level) /* a level without a number allows one replica per domain */
-				vec_push(&goals, (struct spread_goal){level, SPREAD_AT_MOST, 1, name.pos});
+				vec_push(&requirements,
+				         (struct spread_requirement){level, SPREAD_AT_MOST, 1, name.pos});
 		}
 	}
-	s->spread = ARENA_MOVE(&l->builder.model->arena, &goals, &s->nspread);
+	s->spread = ARENA_MOVE(&l->builder.model->arena, &requirements, &s->nspread);
 }
 
 /* ---- survive: "2 rack + node then az" ---- */
@@ -171,15 +173,16 @@ static bool parse_steps(struct failure *f)
 	}
 }
 
-typedef VEC(struct survive_goal) survive_list;
+typedef VEC(struct survive_requirement) survive_list;
 
 /*
  * "{writes: [az], reads: [az]}" on one line is a single requirement, because one finding reports
  * both. On separate lines they stay two: each can have an ignore comment.
  */
-static bool add_to_same_line(survive_list *goals, struct scalar s, const bool targets[TARGETS])
+static bool add_to_same_line(survive_list *requirements, struct scalar s,
+                             const bool targets[TARGETS])
 {
-	VEC_EACH(g, goals) {
+	VEC_EACH(g, requirements) {
 		if (targets[TARGET_DATA] || g->targets[TARGET_DATA] || strcmp(g->text, s.text) != 0 ||
 		    g->pos.file != s.pos.file || g->pos.line != s.pos.line)
 			continue;
@@ -190,21 +193,21 @@ static bool add_to_same_line(survive_list *goals, struct scalar s, const bool ta
 	return false;
 }
 
-static void add_failure(struct loader *l, survive_list *goals, const bool targets[TARGETS])
+static void add_failure(struct loader *l, survive_list *requirements, const bool targets[TARGETS])
 {
 	struct scalar s = take_text(l, "a failure like 'az' or '2 rack + node'");
 	struct failure f = {.l = l, .text = s, .words = {l->builder.model, .rest = s.text}};
 
-	if (s.text && !add_to_same_line(goals, s, targets) && parse_steps(&f)) {
+	if (s.text && !add_to_same_line(requirements, s, targets) && parse_steps(&f)) {
 		struct arena *arena = &l->builder.model->arena;
-		struct survive_goal goal = {.text = arena_strdup(arena, s.text),
-		                            .accepts_loss = true,
-		                            .nsteps = (uint32_t)f.steps.len,
-		                            .repairs = f.repairs,
-		                            .pos = s.pos};
-		goal.steps = ARENA_COPY(arena, &f.steps);
-		memcpy(goal.targets, targets, sizeof(goal.targets));
-		vec_push(goals, goal);
+		struct survive_requirement requirement = {.text = arena_strdup(arena, s.text),
+		                                          .accepts_loss = true,
+		                                          .nsteps = (uint32_t)f.steps.len,
+		                                          .repairs = f.repairs,
+		                                          .pos = s.pos};
+		requirement.steps = ARENA_COPY(arena, &f.steps);
+		memcpy(requirement.targets, targets, sizeof(requirement.targets));
+		vec_push(requirements, requirement);
 	}
 	vec_free(&f.terms);
 	vec_free(&f.steps);
@@ -212,7 +215,7 @@ static void add_failure(struct loader *l, survive_list *goals, const bool target
 
 struct survive_draft {
 	struct service *service;
-	survive_list goals;
+	survive_list requirements;
 	struct scalar min_replicas;
 	/* first key that is a level, which is a mistake: only 'spread' has levels as keys */
 	struct scalar level;
@@ -226,7 +229,7 @@ static void read_target(struct loader *l, void *target, const struct field *fiel
 
 	targets[field->offset] = true;
 	ITEMS_EACH(l)
-		add_failure(l, &draft->goals, targets);
+		add_failure(l, &draft->requirements, targets);
 }
 
 /* Accepts "az: 2" instead of "2 az", so that report_levels() can show how to write it. */
@@ -265,7 +268,7 @@ static void read_target_load(struct loader *l, void *target, const struct field 
 	struct survive_draft *draft = target;
 
 	(void)field;
-	read_load_goals(l, draft->service);
+	read_load_requirements(l, draft->service);
 }
 
 RECORD(target, "a list of failures, or a mapping of writes, reads, data and load", take_level,
@@ -293,10 +296,10 @@ static void read_failure_list(struct loader *l, struct survive_draft *draft)
 		if (take_none(l))
 			draft->service->may_stop = true;
 		else
-			add_failure(l, &draft->goals, all);
+			add_failure(l, &draft->requirements, all);
 	}
-	if (draft->service->may_stop && draft->goals.len)
-		error_at(l, BAD_SURVIVE, draft->goals.at->pos, MSG_NONE_WITH_FAILURE);
+	if (draft->service->may_stop && draft->requirements.len)
+		error_at(l, BAD_SURVIVE, draft->requirements.at->pos, MSG_NONE_WITH_FAILURE);
 }
 
 void read_survive(struct loader *l, void *target, const struct field *field)
@@ -314,8 +317,8 @@ void read_survive(struct loader *l, void *target, const struct field *field)
 	uint32_t least = 0;
 	if (draft.min_replicas.text)
 		parse_number(l, draft.min_replicas, 1, MAX_STATED_REPLICAS, &least);
-	VEC_EACH(goal, &draft.goals)
-		goal->min_replicas = least;
-	s->survive = ARENA_MOVE(&l->builder.model->arena, &draft.goals, &s->nsurvive);
+	VEC_EACH(requirement, &draft.requirements)
+		requirement->min_replicas = least;
+	s->survive = ARENA_MOVE(&l->builder.model->arena, &draft.requirements, &s->nsurvive);
 	sb_release(&draft.levels);
 }

@@ -35,7 +35,7 @@ static const struct { const char *word, *help; } other_words[] = {
 enum role_order role_order(const char *word)
 {
 	for (size_t i = 0; i < COUNT_OF(common_words); i++)
-		if (is_same_word(common_words[i].word, word))
+		if (text_is_same_word(common_words[i].word, word))
 			return common_words[i].order;
 	return ROLE_IN_PLACE;
 }
@@ -45,7 +45,7 @@ static uint8_t own_role(const char *word)
 {
 	uint8_t role = 0;
 
-	while (role < ROLES && !is_same_word(role_info[role].name, word))
+	while (role < ROLES && !text_is_same_word(role_info[role].name, word))
 		role++;
 	return role;
 }
@@ -58,7 +58,7 @@ bool is_role_word(const char *word)
 static bool report_other_word(struct loader *l, struct scalar s)
 {
 	for (size_t i = 0; i < COUNT_OF(other_words); i++)
-		if (is_same_word(s.text, other_words[i].word)) {
+		if (text_is_same_word(s.text, other_words[i].word)) {
 			struct diag *d = error_at(l, UNKNOWN_ROLE, s.pos, MSG_BAD_ROLE, shown(l, s.text));
 
 			add_hint(l, d, "%s", other_words[i].help);

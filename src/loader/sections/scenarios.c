@@ -120,17 +120,18 @@ static void find_imported_stops(struct loader *l, stop_list *ret)
 	size_t next = 0;
 
 	for (uint32_t s = 0; s < m->nservices && l->found_effects.len; s++)
-		for (uint32_t g = m->services[s].first_shard;
-		     g < m->services[s].first_shard + m->services[s].nshards; g++)
-			for (uint32_t i = 0; i < shard_size(m, g); i++) {
+		for (uint32_t shard = m->services[s].first_shard;
+		     shard < m->services[s].first_shard + m->services[s].nshards; shard++)
+			for (uint32_t i = 0; i < shard_size(m, shard); i++) {
 				const struct found_effect *found = &l->found_effects.at[next];
-				bool is = next < l->found_effects.len && found->shard == g && found->replica == i;
+				bool is = next < l->found_effects.len && found->shard == shard &&
+				          found->replica == i;
 				vec_push(&all, (struct stoppable_replica){
-					s, g, shard_places(m, g)[i], is ? found->effect : KEEPS_RUNNING,
+					s, shard, shard_places(m, shard)[i], is ? found->effect : KEEPS_RUNNING,
 				});
 				next += is;
 			}
-	find_stops(all.at, all.len, m->ndomains, ret);
+	stops_find(all.at, all.len, m->ndomains, ret);
 }
 
 static struct step stop_imported_replicas(const stop_list *stops, struct arena *arena)
@@ -155,7 +156,7 @@ static struct step kill_found_domains(struct loader *l, struct arena *arena)
 	domain_list *down = &l->found_down;
 	struct step step = {arena_alloc(arena, down->len * sizeof(*step.actions)), 0};
 
-	vec_sort(down, by_number);
+	vec_sort(down, bisect_compare);
 	for (size_t i = 0; i < down->len; i++)
 		if (!i || down->at[i] != down->at[i - 1])
 			step.actions[step.nactions++] = action_on(VERB_KILL, down->at[i], NO_PLACE);
@@ -207,7 +208,7 @@ static bool is_current_name(const struct model *m, const char *name)
 	place_id unused;
 
 	return service_named(m, name, strlen(name)) != NO_SERVICE ||
-	       resolve_place(m, name, strlen(name), &unused, NULL, 0, NULL) != RESOLVE_UNKNOWN;
+	       place_resolve(m, name, strlen(name), &unused, NULL, 0, NULL) != RESOLVE_UNKNOWN;
 }
 
 void read_former_names(struct loader *l)
@@ -286,7 +287,7 @@ static place_id find_shown(struct loader *l, struct scenario_reader *p, struct s
 
 	if (!s.text || p->bad >= MAX_BAD_STEPS)
 		return NO_PLACE;
-	enum resolve_result result = resolve_place(p->m, s.text, len, &found, NULL, 0, NULL);
+	enum resolve_result result = place_resolve(p->m, s.text, len, &found, NULL, 0, NULL);
 	if (result == RESOLVE_OK)
 		return found;
 	report_place(l, p->m, result == RESOLVE_AMBIGUOUS ? AMBIGUOUS_DOMAIN : UNKNOWN_DOMAIN, s.text,

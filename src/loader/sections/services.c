@@ -8,13 +8,13 @@
 
 /* ---- fields ---- */
 
-static void read_time_goal(struct loader *l, void *target, const struct field *field)
+static void read_time_requirement(struct loader *l, void *target, const struct field *field)
 {
-	struct time_goal *goal = FIELD_TARGET(target, field);
+	struct time_requirement *requirement = FIELD_TARGET(target, field);
 	struct scalar s = take_text(l, "a duration");
 
-	goal->pos = s.pos;
-	goal->set = parse_duration(l, s, &goal->limit);
+	requirement->pos = s.pos;
+	requirement->set = parse_duration(l, s, &requirement->limit);
 }
 
 /*
@@ -105,8 +105,8 @@ static const struct field service_fields[] = {
 	{"spread", read_spread, offsetof(struct service_draft, service)},
 	{"survive", read_survive, offsetof(struct service_draft, service)},
 	{"needs", read_needs, 0},
-	{"rpo", read_time_goal, offsetof(struct service_draft, service.rpo)},
-	{"rto", read_time_goal, offsetof(struct service_draft, service.rto)},
+	{"rpo", read_time_requirement, offsetof(struct service_draft, service.rpo)},
+	{"rto", read_time_requirement, offsetof(struct service_draft, service.rto)},
 	{"may_lose", read_draft_loss, offsetof(struct service_draft, may_lose)},
 	{"traffic", read_draft_rate, offsetof(struct service_draft, traffic)},
 	{"size", read_draft_size, offsetof(struct service_draft, size)},
@@ -148,7 +148,7 @@ static bool read_parameter(struct loader *l, void *target, bool merging)
 		 */
 		const struct field *meant = service_field_meant(l, p.name);
 
-		if (!meant && !is_extension_key(p.name) && may_suggest(&l->errors, NSERVICE_FIELDS))
+		if (!meant && !is_extension_key(p.name) && load_may_suggest(&l->errors, NSERVICE_FIELDS))
 			meant = similar_field(service_fields, NSERVICE_FIELDS, p.name);
 		if (meant)
 			meant->read(l, draft, meant);
@@ -195,9 +195,9 @@ static void check_leaders(struct loader *l, const struct service *s)
 {
 	const struct model *m = l->builder.model;
 
-	for (uint32_t g = s->first_shard;
-	     l->leaderless && s->sem.has_leader && g < s->first_shard + s->nshards; g++) {
-		const struct shard *shard = &l->builder.shards.at[g];
+	for (uint32_t shard_id = s->first_shard;
+	     l->leaderless && s->sem.has_leader && shard_id < s->first_shard + s->nshards; shard_id++) {
+		const struct shard *shard = &l->builder.shards.at[shard_id];
 		const struct roleset *roles = &l->builder.rolesets.at[shard->roles];
 		if (has_voter(roles->roles, roles->len, true))
 			continue;
@@ -213,7 +213,7 @@ static void check_leaders(struct loader *l, const struct service *s)
 static void check_shards(struct loader *l, const struct service_draft *draft, size_t errors_before)
 {
 	const struct src_pos *shards = groups_key(draft), *replicas = &draft->seen[SERVICE_REPLICAS];
-	const char *name = shown_name(&l->errors, draft->entry.name, draft->entry.len);
+	const char *name = load_shown_name(&l->errors, draft->entry.name, draft->entry.len);
 
 	if (l->key_without_value.line) {
 		return; /* the lines below it may be the missing shards */

@@ -113,7 +113,7 @@ static void read_replica_mapping(struct loader *l)
 
 static void report_replicas(struct loader *l, const char *name, size_t len, struct src_pos pos)
 {
-	const char *clean = shown_name(&l->errors, name, len);
+	const char *clean = load_shown_name(&l->errors, name, len);
 
 	if (!l->places.len) {
 		struct diag *d = error_at(l, EMPTY_SHARD, pos, MSG_SHARD_WITHOUT_REPLICAS, clean);
@@ -193,13 +193,13 @@ static void add_shard(struct loader *l, const struct shard *same, const char *na
 
 /* Reads the replicas of the shard that is added next. */
 static void import_replicas(struct loader *l, struct imported_export *imported,
-                            const struct found_shard *g, struct src_pos pos)
+                            const struct found_shard *shard, struct src_pos pos)
 {
-	const struct found_replica *copies = import_inventory(imported)->replicas.at + g->first;
+	const struct found_replica *copies = import_inventory(imported)->replicas.at + shard->first;
 
 	vec_clear(&l->places);
 	vec_clear(&l->roles);
-	bool found = import_domains_of(l, imported, g, &l->places);
+	bool found = import_domains_of(l, imported, shard, &l->places);
 	vec_reserve(&l->roles, l->places.len);
 	for (uint32_t i = 0; i < l->places.len; i++) {
 		if (import_leaves_out(imported, copies[i].machine))
@@ -215,7 +215,7 @@ static void import_replicas(struct loader *l, struct imported_export *imported,
 			         (struct found_effect){(uint32_t)l->builder.shards.len, at, effect});
 	}
 	l->places.len = l->roles.len;
-	check_replicas(l, g->name, strlen(g->name), pos, !found);
+	check_replicas(l, shard->name, strlen(shard->name), pos, !found);
 }
 
 /*
@@ -225,7 +225,7 @@ static void import_replicas(struct loader *l, struct imported_export *imported,
 static void import_shards(struct loader *l, struct shard_names *names, struct src_pos pos)
 {
 	struct imported_export *imported = import_exports(l, false, pos);
-	const struct found_shard *g = NULL;
+	const struct found_shard *shard = NULL;
 
 	if (!imported)
 		return;
@@ -233,15 +233,15 @@ static void import_shards(struct loader *l, struct shard_names *names, struct sr
 	bool distinct = import_is_one_service(imported) && l->builder.shards.len == names->first;
 	uint32_t first = (uint32_t)l->builder.shards.len;
 	builder_reserve_shards(&l->builder, import_inventory(imported)->shards.len);
-	while ((g = import_next_shard(imported, g))) {
-		size_t len = strlen(g->name);
-		const struct shard *same = distinct ? NULL : shard_names_find(l, names, g->name, len);
-		import_replicas(l, imported, g, pos);
-		add_shard(l, same, g->name, len, pos);
+	while ((shard = import_next_shard(imported, shard))) {
+		size_t len = strlen(shard->name);
+		const struct shard *same = distinct ? NULL : shard_names_find(l, names, shard->name, len);
+		import_replicas(l, imported, shard, pos);
+		add_shard(l, same, shard->name, len, pos);
 	}
 	builder_mark_unlisted(&l->builder, first, SHARDS_IMPORTED);
 	names->use_table = true;
-	import_service_doubts(l, imported);
+	import_service_unknowns(l, imported);
 	import_release(imported);
 }
 
@@ -261,7 +261,7 @@ static void add_listed_shards(struct loader *l, struct shard_names *names, struc
 		name = &l->name;
 		if (!parse_range_name(l, &range, sb_text(&l->key), l->key.len, pos) ||
 		    !count_expansion(l, range.count - 1,
-		                     (struct amount){l->places.len + 1, l->key.len}, pos))
+		                     (struct expanded_size){l->places.len + 1, l->key.len}, pos))
 			return;
 	}
 	for (uint64_t i = 0; i < range.count; i++) {
@@ -332,16 +332,16 @@ static void import_single_shard(struct loader *l, void *target, const struct fie
 {
 	struct src_pos pos = current_event(l)->pos;
 	struct imported_export *imported = import_exports(l, false, pos);
-	const struct found_shard *g = imported ? import_next_shard(imported, NULL) : NULL;
+	const struct found_shard *shard = imported ? import_next_shard(imported, NULL) : NULL;
 
 	(void)target, (void)field;
-	if (g && import_next_shard(imported, g)) {
+	if (shard && import_next_shard(imported, shard)) {
 		struct diag *d = error_at(l, TOO_MANY_REPLICAS, pos, MSG_SEVERAL_EXPORTED_SHARDS);
 		add_hint(l, d,
 		         "use 'shards: {from: ...}' to import all, or select one with 'only' or 'service'");
-	} else if (g) {
-		import_replicas(l, imported, g, pos);
-		import_service_doubts(l, imported);
+	} else if (shard) {
+		import_replicas(l, imported, shard, pos);
+		import_service_unknowns(l, imported);
 	}
 	import_release(imported);
 }

@@ -79,7 +79,7 @@ void check_shared_name(struct loader *l, const struct shared *s)
 	place_id candidates[2], found;
 	size_t n;
 
-	if (resolve_place(m, name, str_len(m->strings, s->name), &found, candidates, 2, &n) !=
+	if (place_resolve(m, name, str_len(m->strings, s->name), &found, candidates, 2, &n) !=
 	    RESOLVE_AMBIGUOUS)
 		return;
 	struct diag *d = error_at(l, SHARED_NAME_TAKEN, s->pos, MSG_SHARED_IS_TOPOLOGY, shown(l, name));
@@ -114,7 +114,7 @@ static void read_members(struct loader *l, struct shared *s)
 
 /* Adds what the ranges in a stored node expand to. Returns false at the one that is too much. */
 static bool add_member_ranges(struct events *es, struct tape_range node, unsigned depth,
-                              struct amount *total)
+                              struct expanded_size *total)
 {
 	for (uint32_t i = node.start; i < node.end; i++) {
 		const struct taped *t = &es->tape.at[i];
@@ -129,9 +129,9 @@ static bool add_member_ranges(struct events *es, struct tape_range node, unsigne
 			continue;
 		total->nodes += range.count - 1;
 		total->bytes += (range.count - 1) * range.len;
-		if (budget_allows(es->budget, *total))
+		if (load_budget_allows(es->budget, *total))
 			continue;
-		es->budget->read = (struct amount){0};
+		es->budget->read = (struct expanded_size){0};
 		return events_repeat(es, 1, *total,
 		                     (struct src_pos){t->line, t->col, t->width, es->source->file});
 	}
@@ -140,7 +140,7 @@ static bool add_member_ranges(struct events *es, struct tape_range node, unsigne
 
 bool check_size_of_members(struct loader *l)
 {
-	struct amount total = l->budget.read;
+	struct expanded_size total = l->budget.read;
 
 	VEC_EACH(draft, &l->shared)
 		if (draft->events && !add_member_ranges(draft->events, draft->members, 0, &total))

@@ -6,8 +6,8 @@
 #include "loader/loader_p.h"
 #include "loader/unknowns_p.h"
 
-struct doubt_text {
-	struct scalar text, assumes, reading, level, run, fix, spare, movable, restarts;
+struct unknown_text {
+	struct scalar text, assumes, interpretation, level, run, fix, spare, movable, restarts;
 	domain_list machines;
 	setting_list services;
 	VEC(struct other_value) otherwise;
@@ -26,7 +26,7 @@ static void read_service_names(struct loader *l, void *target, const struct fiel
 
 static void read_other_values(struct loader *l, void *target, const struct field *field)
 {
-	struct doubt_text *d = target;
+	struct unknown_text *d = target;
 
 	(void)field;
 	ENTRIES_EACH(e, l, "a mapping from keys of the services to their other values") {
@@ -38,52 +38,57 @@ static void read_other_values(struct loader *l, void *target, const struct field
 }
 
 RECORD(doubt, "a mapping with 'text' and 'reading'", NULL,
-	{"text", read_setting, offsetof(struct doubt_text, text)},
-	{"assumes", read_setting, offsetof(struct doubt_text, assumes)},
-	{"reading", read_setting, offsetof(struct doubt_text, reading)},
-	{"machines", read_machines, offsetof(struct doubt_text, machines)},
-	{"level", read_setting, offsetof(struct doubt_text, level)},
-	{"services", read_service_names, offsetof(struct doubt_text, services)},
-	{"spare", read_setting, offsetof(struct doubt_text, spare)},
-	{"movable", read_setting, offsetof(struct doubt_text, movable)},
-	{"restarts", read_setting, offsetof(struct doubt_text, restarts)},
+	{"text", read_setting, offsetof(struct unknown_text, text)},
+	{"assumes", read_setting, offsetof(struct unknown_text, assumes)},
+	{"reading", read_setting, offsetof(struct unknown_text, interpretation)},
+	{"machines", read_machines, offsetof(struct unknown_text, machines)},
+	{"level", read_setting, offsetof(struct unknown_text, level)},
+	{"services", read_service_names, offsetof(struct unknown_text, services)},
+	{"spare", read_setting, offsetof(struct unknown_text, spare)},
+	{"movable", read_setting, offsetof(struct unknown_text, movable)},
+	{"restarts", read_setting, offsetof(struct unknown_text, restarts)},
 	{"else", read_other_values, 0},
-	{"run", read_setting, offsetof(struct doubt_text, run)},
-	{"fix", read_setting, offsetof(struct doubt_text, fix)});
+	{"run", read_setting, offsetof(struct unknown_text, run)},
+	{"fix", read_setting, offsetof(struct unknown_text, fix)});
 
 /* Returns -1 after an error. */
-static int parse_reading(struct loader *l, struct scalar word)
+static int parse_interpretation(struct loader *l, struct scalar word)
 {
-	const char *words[STATED_READINGS + 1] = {NULL};
+	const char *words[STATED_INTERPRETATIONS + 1] = {NULL};
 
-	memcpy(words, reading_names, STATED_READINGS * sizeof(*words));
+	memcpy(words, interpretation_names, STATED_INTERPRETATIONS * sizeof(*words));
 	return parse_word(l, UNKNOWN_WORD, "reading", word, words);
 }
 
-/* Returns the keys that a doubt with this reading lacks, as a text for a message, or NULL. */
-static const char *missing_keys(const struct doubt_text *d, enum doubt_reading reading)
+/*
+ * Returns the keys that an unknown with this interpretation lacks, as a text for a message, or
+ * NULL.
+ */
+static const char *missing_keys(const struct unknown_text *d, enum interpretation interpretation)
 {
-	if (reading != READING_NONE && !d->text.text)
+	if (interpretation != INTERPRET_NONE && !d->text.text)
 		return "'text', what is unknown";
 	if (d->assumes.text && !d->services.len)
 		return "'services' for 'assumes'";
-	if (reading == READING_LOCATION && !d->level.text)
+	if (interpretation == INTERPRET_LOCATION && !d->level.text)
 		return "'level', at which the location of its machines is unknown";
-	if (reading == READING_LEADER && !d->services.len)
+	if (interpretation == INTERPRET_LEADER && !d->services.len)
 		return "'services', whose leaders are unknown";
-	if ((reading == READING_BUDGET || reading == READING_EVICTION || d->spare.text) &&
+	if ((interpretation == INTERPRET_BUDGET || interpretation == INTERPRET_EVICTION ||
+	     d->spare.text) &&
 	    !d->machines.len)
 		return "'machines', with the machine of each pod";
-	if (reading == READING_VALUE && !(d->services.len && d->otherwise.len))
+	if (interpretation == INTERPRET_VALUE && !(d->services.len && d->otherwise.len))
 		return "'services' and 'else', the values that they have under this reading";
 	return NULL;
 }
 
-static void parse_pod_keys(struct loader *l, const struct doubt_text *d, struct doubt *ret)
+static void parse_pod_keys(struct loader *l, const struct unknown_text *d, struct unknown *ret)
 {
 	static const char *const truths[] = {"false", "true", NULL};
-	const bool counts_pods = ret->reading == READING_MORE || ret->reading == READING_BUDGET ||
-	                         ret->reading == READING_EVICTION;
+	const bool counts_pods = ret->interpretation == INTERPRET_MORE ||
+	                         ret->interpretation == INTERPRET_BUDGET ||
+	                         ret->interpretation == INTERPRET_EVICTION;
 
 	if (d->spare.text && !counts_pods)
 		error_at(l, UNKNOWN_WORD, d->spare.pos, MSG_DOUBT_SPARE);
@@ -91,57 +96,57 @@ static void parse_pod_keys(struct loader *l, const struct doubt_text *d, struct 
 		parse_number(l, d->spare, 0, UINT32_MAX - 1, &ret->spare);
 	if (d->movable.text)
 		ret->is_movable = parse_word(l, UNKNOWN_WORD, "value", d->movable, truths) > 0;
-	if (d->restarts.text && ret->reading != READING_MORE)
+	if (d->restarts.text && ret->interpretation != INTERPRET_MORE)
 		error_at(l, UNKNOWN_WORD, d->restarts.pos, MSG_DOUBT_RESTARTS);
 	else
 		ret->restarts = d->restarts.text;
 }
 
-/* Adds the doubt once for each of its services. */
-static void add_from_text(struct loader *l, const struct entry *entry, const struct doubt_text *d,
-                          enum doubt_reading reading)
+/* Adds the unknown once for each of its services. */
+static void add_from_text(struct loader *l, const struct entry *entry, const struct unknown_text *d,
+                          enum interpretation interpretation)
 {
-	struct stated_doubt stated = {
-		.doubt = {.id = entry->name, .text = d->text.text, .run = d->run.text, .fix = d->fix.text,
-		          .assumes = d->assumes.text,
-		          .reading = reading, .machines = d->machines.at,
-		          .nmachines = (uint32_t)d->machines.len, .pos = entry->pos},
+	struct stated_unknown stated = {
+		.unknown = {.id = entry->name, .text = d->text.text, .run = d->run.text, .fix = d->fix.text,
+		            .assumes = d->assumes.text,
+		            .interpretation = interpretation, .machines = d->machines.at,
+		            .nmachines = (uint32_t)d->machines.len, .pos = entry->pos},
 		.otherwise = d->otherwise.at, .notherwise = (uint32_t)d->otherwise.len, .is_written = true,
 	};
 
-	parse_pod_keys(l, d, &stated.doubt);
+	parse_pod_keys(l, d, &stated.unknown);
 	if (d->level.text)
-		stated.doubt.level = find_level(l, d->level.text, strlen(d->level.text), d->level.pos);
+		stated.unknown.level = find_level(l, d->level.text, strlen(d->level.text), d->level.pos);
 	if (!d->services.len)
-		add_stated_doubt(l, &stated);
+		add_stated_unknown(l, &stated);
 	VEC_EACH(name, &d->services) {
 		stated.service = name->text;
 		stated.service_pos = name->pos;
-		add_stated_doubt(l, &stated);
+		add_stated_unknown(l, &stated);
 	}
 }
 
-static void check_and_add(struct loader *l, const struct entry *entry, const struct doubt_text *d)
+static void check_and_add(struct loader *l, const struct entry *entry, const struct unknown_text *d)
 {
-	if (!(d->text.text || d->assumes.text) || !d->reading.text) {
+	if (!(d->text.text || d->assumes.text) || !d->interpretation.text) {
 		error_at(l, MISSING_KEY, entry->pos, MSG_DOUBT_INCOMPLETE);
 		return;
 	}
-	int reading = parse_reading(l, d->reading);
-	if (reading < 0)
+	int interpretation = parse_interpretation(l, d->interpretation);
+	if (interpretation < 0)
 		return;
-	const char *missing = missing_keys(d, (enum doubt_reading)reading);
+	const char *missing = missing_keys(d, (enum interpretation)interpretation);
 	if (missing)
-		error_at(l, MISSING_KEY, d->reading.pos, MSG_READING_INCOMPLETE, reading_names[reading],
-		         missing);
+		error_at(l, MISSING_KEY, d->interpretation.pos, MSG_READING_INCOMPLETE,
+		         interpretation_names[interpretation], missing);
 	else
-		add_from_text(l, entry, d, (enum doubt_reading)reading);
+		add_from_text(l, entry, d, (enum interpretation)interpretation);
 }
 
-void read_doubts(struct loader *l)
+void read_unknowns(struct loader *l)
 {
-	SECTION_EACH(e, l, SECTION_DOUBTS, "a mapping from IDs to doubts") {
-		struct doubt_text d = {0};
+	SECTION_EACH(e, l, SECTION_UNKNOWNS, "a mapping from IDs to doubts") {
+		struct unknown_text d = {0};
 		size_t errors = l->errors.count;
 
 		check_name(l, "doubt", e.now.name, e.now.len, e.now.pos);

@@ -93,10 +93,11 @@ static void add_level(struct loader *l, struct levels *levels)
 	if (!name.text)
 		return;
 	const char *why = !strcmp(name.text, "shared") || !strcmp(name.text, "root") ? "is reserved" :
-	                  strpbrk(name.text, " \t\n") ? "contains a blank" : name_fault(name.text, len);
+	                  strpbrk(name.text, " \t\n") ? "contains a blank" :
+	                                                text_name_fault(name.text, len);
 	if (why) {
 		struct diag *d = error_at(l, BAD_LEVELS, name.pos, MSG_BAD_LEVEL_NAME,
-		                          shown_name(&l->errors, name.text, len), why);
+		                          load_shown_name(&l->errors, name.text, len), why);
 		const char *listed = names_with_commas(l, name.text);
 		if (listed)
 			add_hint(l, d, "are commas missing? Write [%s]", listed);
@@ -298,7 +299,7 @@ static void import_topology(struct loader *l)
 		import_levels(l, inv, pos);
 		import_domains(l, inv, pos, ids);
 		import_shared(l, inv, pos, ids);
-		import_topology_doubts(l, imported, ids);
+		import_topology_unknowns(l, imported, ids);
 	}
 	import_release(imported);
 }
@@ -337,9 +338,10 @@ static const char *hint_for_text(const char *key)
 	static const char *const fields[] = {"type", "kind", "level", "label"};
 
 	for (size_t i = 0; i < COUNT_OF(fields); i++)
-		if (is_same_word(key, fields[i]))
+		if (text_is_same_word(key, fields[i]))
 			return "remove this line: a domain has no fields, and its depth is its level";
-	if (!is_same_word(key, "name") && !is_same_word(key, "region") && usual_level_name(key) == key)
+	if (!text_is_same_word(key, "name") && !text_is_same_word(key, "region") &&
+	    level_usual_name(key) == key)
 		return NULL;
 	return "write the name as the key, and the domains in it after the ':', as in 'az-1: [n1, n2]'";
 }

@@ -216,14 +216,14 @@ static const char *name_of_system(struct loader *l, struct service_draft *draft)
 		return only;
 	if (!lists_several(&l->builder, &draft->service))
 		return name;
-	const char *likely = likely_system_of(name, &l->arena);
+	const char *likely = system_likely_for(name, &l->arena);
 	draft->guesses_system = likely != NULL;
 	if (likely)
 		return likely;
-	const char *plain = plain_system_of(name, &l->arena);
+	const char *plain = system_plain_for(name, &l->arena);
 	if (!plain)
 		return name;
-	doubt_plain_system(l, draft, plain);
+	suspect_plain_system(l, draft, plain);
 	return plain;
 }
 
@@ -286,7 +286,7 @@ void apply_system(struct loader *l, struct service_draft *draft)
 	add_replica_system_need(&u);
 	if (adds_volume)
 		add_volume_need(&u);
-	add_value_doubts(&u, draft, written);
+	add_value_unknowns(&u, draft, written);
 	find_answered(&u);
 	written->used = u.system->used = true;
 	vec_free(&u.own);

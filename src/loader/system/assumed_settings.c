@@ -14,10 +14,10 @@ static const char other_system[] = "system"; /* in `else`: the service has anoth
 
 /* ---- premises ---- */
 
-struct doubt system_doubt(struct loader *l, const struct system *system, uint32_t service,
-                          const char *topic)
+struct unknown system_unknown(struct loader *l, const struct system *system, uint32_t service,
+                              const char *topic)
 {
-	return (struct doubt){
+	return (struct unknown){
 		.id = arena_printf(&l->builder.model->arena, "%s-%s", system->name, topic),
 		.service = service,
 		.need = {.service = NO_SERVICE, .mode = NEED_FREEZE},
@@ -272,7 +272,7 @@ void find_used_parameters(const struct system *s, const struct layer *own, param
 	const struct parameter *declared = find_parameter(&s->params, REPLICATION_FACTOR);
 	struct parameter *factor = find_parameter(params, REPLICATION_FACTOR);
 	if (factor)
-		factor->used |= !declared || has_formula(declared->value.text);
+		factor->used |= !declared || formula_is_in_text(declared->value.text);
 	if (declared)
 		mark_used(params, declared->value.text);
 }
@@ -446,15 +446,15 @@ static const struct assumed_setting *describe_setting(const struct settings_sear
 	return a;
 }
 
-static void add_setting_doubt(struct loader *l, const struct system *system,
-                              const struct assumed_setting *a, const char *text)
+static void add_setting_unknown(struct loader *l, const struct system *system,
+                                const struct assumed_setting *a, const char *text)
 {
-	struct doubt d = system_doubt(l, system, (uint32_t)l->services.len, a->names[0]);
+	struct unknown d = system_unknown(l, system, (uint32_t)l->services.len, a->names[0]);
 
-	d.reading = READING_VALUE;
+	d.interpretation = INTERPRET_VALUE;
 	d.assumes = text;
 	d.setting = a;
-	vec_push(&l->doubts, d);
+	vec_push(&l->unknowns, d);
 }
 
 void add_unused_setting(struct loader *l, const struct system *system, const struct parameter *set,
@@ -468,7 +468,7 @@ void add_unused_setting(struct loader *l, const struct system *system, const str
 	a->fixed = true;
 	a->effect = remark;
 	ignore_value(arena, a, set);
-	add_setting_doubt(l, system, a, "");
+	add_setting_unknown(l, system, a, "");
 }
 
 void add_assumed_settings(struct loader *l, const struct system *system, const parameter_list *own,
@@ -486,7 +486,7 @@ void add_assumed_settings(struct loader *l, const struct system *system, const p
 		if (!find_setting_use(&x, p, &use))
 			continue;
 		const struct assumed_setting *a = describe_setting(&x, &use);
-		add_setting_doubt(l, system, a, expanded(l, params, &x.counts, p->text.text));
+		add_setting_unknown(l, system, a, expanded(l, params, &x.counts, p->text.text));
 	}
 	VEC_EACH(set, own)
 		if (is_unknown_setting(system, params, set))

@@ -16,7 +16,7 @@ static const struct yaml_node *read_comparisons(const struct embedded *compariso
 	return tree->documents.len ? tree->documents.at[0] : NULL;
 }
 
-const struct system_comparison *compared_systems(struct arena *arena)
+const struct system_comparison *system_comparisons(struct arena *arena)
 {
 	CLEANUP(source_release) struct source source;
 	CLEANUP(yaml_tree_release) struct yaml_tree tree;
@@ -36,7 +36,7 @@ const struct system_comparison *compared_systems(struct arena *arena)
 	return list;
 }
 
-const char *compared_product(const struct system_comparison *compared, const char *system)
+const char *system_compared_product(const struct system_comparison *compared, const char *system)
 {
 	for (; compared->system; compared++)
 		if (!strcmp(compared->system, system))

@@ -41,7 +41,8 @@ static bool read_factor(struct loader *l, const parameter_list *params, const pa
 		return false;
 	const struct parameter *written = find_parameter(own, p->written);
 	const char *value = written && written->value.text ? written->value.text : p->value.text;
-	*ret = (struct factor){p, shown_text(&l->errors, p->written), shown(l, value), p->value.pos, 0};
+	*ret = (struct factor){p, load_shown_text(&l->errors, p->written), shown(l, value),
+	                       p->value.pos, 0};
 	if (is_whole_number(p->value.text) && strlen(p->value.text) <= 9)
 		ret->n = (uint32_t)strtoul(p->value.text, NULL, 10);
 	if (ret->n)
@@ -75,11 +76,11 @@ static void check_lists(const struct system_use *u, const struct factor *f)
 	const struct builder *b = &l->builder;
 	uint8_t within = read_level(u, SYSTEM_COPIES_IN);
 
-	for (uint32_t g = s->first_shard; g < s->first_shard + s->nshards; g++) {
-		uint32_t len = b->rolesets.at[b->shards.at[g].roles].len;
-		str_id name = b->shards.at[g].name;
+	for (uint32_t shard = s->first_shard; shard < s->first_shard + s->nshards; shard++) {
+		uint32_t len = b->rolesets.at[b->shards.at[shard].roles].len;
+		str_id name = b->shards.at[shard].name;
 
-		if (len == f->n || has_copies_in_each(b, g, within, f->n))
+		if (len == f->n || has_copies_in_each(b, shard, within, f->n))
 			continue;
 		struct diag *d = error_at(l, CLASHING_KEYS, f->pos, MSG_COPIES_DIFFER, f->name, f->value,
 		                          shown(l, str_text(b->model->strings, name)), len);
@@ -225,7 +226,8 @@ static void spread_over_widest(struct listed_machines *x, struct copies *c, stru
 }
 
 /* Returns the most copies in a domain of a level with `domains` domains. */
-static uint32_t most_in_domain(const struct spread_goal *g, uint32_t copies, uint32_t domains)
+static uint32_t most_in_domain(const struct spread_requirement *g, uint32_t copies,
+                               uint32_t domains)
 {
 	switch (g->kind) {
 	case SPREAD_EVEN:
@@ -480,7 +482,7 @@ static uint32_t derived_number(const struct system_use *u)
 {
 	const struct parameter *p = find_parameter(&u->params, REPLICATION_FACTOR);
 
-	if (!p || p->is_set || p->is_own || !has_formula(p->value.text))
+	if (!p || p->is_set || p->is_own || !formula_is_in_text(p->value.text))
 		return 0;
 	return evaluate_count(u, p->value);
 }

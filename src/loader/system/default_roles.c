@@ -54,7 +54,7 @@ struct role_meanings {
 static const struct role_name *find_role_name(const struct system_use *u, const char *word)
 {
 	ARRAY_EACH(name, u->system->role_names, u->is_custom ? 0 : u->system->nrole_names)
-		if (is_same_word(name->word, word))
+		if (text_is_same_word(name->word, word))
 			return name;
 	return NULL;
 }
@@ -146,7 +146,7 @@ static void check_role_words(const struct system_use *u, const struct role_meani
 
 		if (!meanings->known[use->word])
 			find_role(l, word);
-		else if (is_same_word("delayed", word.text) && !u->layer.fields[SYSTEM_LAG].pos.line)
+		else if (text_is_same_word("delayed", word.text) && !u->layer.fields[SYSTEM_LAG].pos.line)
 			add_hint(l,
 			         diag_add(l->errors.diags, "FL423", SEVERITY_NOTE, word.pos, MSG_UNKNOWN_DELAY),
 			         "set 'lag' of the service to the delay, or write 'role: non-voting' if the "
@@ -158,14 +158,14 @@ static void check_role_words(const struct system_use *u, const struct role_meani
 static void check_written_roles(struct loader *l, const struct service *s, uint32_t shard,
                                 const uint8_t *roles, uint32_t len)
 {
-	const struct shard *g = &l->builder.shards.at[shard];
+	const struct shard *found = &l->builder.shards.at[shard];
 	const struct strings *strings = l->builder.model->strings;
-	struct src_pos pos = {.line = g->line, .col = g->col, .file = s->pos.file};
+	struct src_pos pos = {.line = found->line, .col = found->col, .file = s->pos.file};
 
 	l->leaderless |= !has_voter(roles, len, true);
 	if (!l->role_words.len || has_voter(roles, len, false))
 		return;
-	error_at(l, NO_VOTER, pos, MSG_SHARD_WITHOUT_VOTER, shown(l, str_text(strings, g->name)));
+	error_at(l, NO_VOTER, pos, MSG_SHARD_WITHOUT_VOTER, shown(l, str_text(strings, found->name)));
 }
 
 /* Returns how many members vote if the file sets no roles. */
@@ -245,12 +245,12 @@ void set_default_roles(const struct system_use *u)
 	find_meanings(u, plain, all.at);
 	table_add(&index, hash_bytes(&plain, sizeof(plain)), 0);
 	check_role_words(u, all.at);
-	for (uint32_t g = s->first_shard; g < s->first_shard + s->nshards; g++) {
-		uint32_t now = b->shards.at[g].roles;
+	for (uint32_t shard = s->first_shard; shard < s->first_shard + s->nshards; shard++) {
+		uint32_t now = b->shards.at[shard].roles;
 
 		/* most shards have the same roles as the one before */
 		if (now != before || s->default_roles.outside) {
-			plain = count_plain_members(u->l, g);
+			plain = count_plain_members(u->l, shard);
 			uint32_t i = table_find_or_add(&index, hash_bytes(&plain, sizeof(plain)),
 			                               (uint32_t)all.len);
 
@@ -258,10 +258,10 @@ void set_default_roles(const struct system_use *u)
 				vec_push(&all, (struct role_meanings){0});
 				find_meanings(u, plain, &all.at[i]);
 			}
-			then = complete_roles(u->l, &all.at[i], s, g);
+			then = complete_roles(u->l, &all.at[i], s, shard);
 		}
 		before = now;
-		b->shards.at[g].roles = then;
+		b->shards.at[shard].roles = then;
 	}
 }
 
@@ -279,10 +279,11 @@ static void find_shard_members(const struct loader *l, uint32_t service, uint8_t
 
 		ARRAY_EACH(need, s->needs, s->nneeds)
 			needs |= need->service == service;
-		for (uint32_t g = s->first_shard; needs && g < s->first_shard + s->nshards; g++) {
-			const struct roleset *roles = &b->rolesets.at[b->shards.at[g].roles];
+		for (uint32_t shard = s->first_shard; needs && shard < s->first_shard + s->nshards;
+		     shard++) {
+			const struct roleset *roles = &b->rolesets.at[b->shards.at[shard].roles];
 			for (uint32_t i = 0; i < roles->len; i++)
-				found[b->replicas.at[b->first_replica.at[g] + i]] |=
+				found[b->replicas.at[b->first_replica.at[shard] + i]] |=
 					roles->roles[i] == ROLE_STANDBY ? IS_STANDBY : IS_OTHER;
 		}
 	}

@@ -143,7 +143,7 @@ const char *const system_field_names[NSYSTEM_FIELDS] = {
 	[SYSTEM_REPAIR] = "repair", [SYSTEM_ROLES] = "roles", [SYSTEM_REMOTE] = "remote",
 };
 
-bool is_reserved_name(const char *name)
+bool schema_is_reserved_name(const char *name)
 {
 	/* the other keys of services and systems in the first release */
 	static const char *const others[] = {
@@ -161,9 +161,9 @@ bool is_reserved_name(const char *name)
 static bool check_parameter(struct loader *l, const parameter_list *params,
                             const struct entry *entry, const struct parameter *p)
 {
-	const char *name = shown_name(&l->errors, entry->name, entry->len);
+	const char *name = load_shown_name(&l->errors, entry->name, entry->len);
 
-	if (is_reserved_name(entry->name))
+	if (schema_is_reserved_name(entry->name))
 		error_at(l, BAD_PARAMETER, entry->pos, MSG_PARAMETER_IS_FIELD, name);
 	else if (!entry->len || parameter_name_length(entry->name) != entry->len)
 		error_at(l, BAD_PARAMETER, entry->pos, MSG_BAD_PARAMETER_NAME, name);
@@ -230,9 +230,9 @@ static void read_aliases(struct loader *l, void *target, const struct field *fie
 	alias_list *aliases = FIELD_TARGET(target, field);
 
 	ENTRIES_EACH(e, l, "a mapping from a system's own names to parameters") {
-		if (is_reserved_name(e.now.name))
+		if (schema_is_reserved_name(e.now.name))
 			error_at(l, BAD_PARAMETER, e.now.pos, MSG_ALIAS_IS_FIELD,
-			         shown_name(&l->errors, e.now.name, e.now.len));
+			         load_shown_name(&l->errors, e.now.name, e.now.len));
 		if (aliases->len >= MAX_PARAMETERS) {
 			error_at(l, BAD_PARAMETER, e.now.pos, MSG_TOO_MANY_ALIASES, MAX_PARAMETERS);
 			events_skip(l->events);
@@ -449,7 +449,7 @@ static void read_product_field(struct loader *l, void *target, const struct fiel
 	struct system *system = target;
 	struct product_reader reader = {.arena = &l->arena, .errors = &l->errors};
 
-	read_product_key(&reader, &system->product, field->name, take_tree(l));
+	product_read_key(&reader, &system->product, field->name, take_tree(l));
 }
 
 static const struct field system_fields[] = {

@@ -101,7 +101,7 @@ bool is_region_with_zones(const struct model *m, domain_id d)
 {
 	const unsigned level = m->domains[d].level;
 
-	if (!level || !has_children(m, d) || is_machine_or_part(m, d + 1))
+	if (!level || !domain_has_children(m, d) || domain_is_machine_or_part(m, d + 1))
 		return false;
 	return level == level_of_system(m, "region") || level + 1 == level_meant(m, "az", 2);
 }
@@ -178,14 +178,14 @@ static uint32_t count_children(const struct model *m, domain_id parent)
 	return n;
 }
 
-static void doubt_zones(const struct system_use *u, domain_id region, uint32_t members)
+static void suspect_zones(const struct system_use *u, domain_id region, uint32_t members)
 {
 	struct model *m = u->l->builder.model;
 	const char *zone = place_level_name(m, region + 1), *name = place_name(m, region);
 	const char *service = str_text(m->strings, u->s->name);
 	const uint32_t zones = count_children(m, region);
-	struct doubt d = {
-		.id = PLACEMENT_DOUBT, .reading = READING_PLACE, .is_plausible = true,
+	struct unknown d = {
+		.id = PLACEMENT_UNKNOWN, .interpretation = INTERPRET_PLACE, .is_plausible = true,
 		.service = (uint32_t)u->l->services.len, .level = m->domains[region + 1].level,
 		.need.service = NO_SERVICE, .pos = u->s->pos,
 	};
@@ -201,7 +201,7 @@ static void doubt_zones(const struct system_use *u, domain_id region, uint32_t m
 		                      zone, name, service);
 		d.fix = arena_printf(&m->arena, "list its %ss instead of %s, the primary first", zone, name);
 	}
-	vec_push(&u->l->doubts, d);
+	vec_push(&u->l->unknowns, d);
 }
 
 /* Returns the first shard whose leader is on a region with zones, or NO_SHARD. */
@@ -223,7 +223,7 @@ static struct copies replace_region(const struct system_use *u, uint32_t shard)
 
 	derive_members(u, spread_over_zones);
 	if (!is_alone || count_children(b->model, region) < n) {
-		doubt_zones(u, region, n);
+		suspect_zones(u, region, n);
 		return (struct copies){0};
 	}
 	/* Even if each zone has a member, any of them may be the primary. */
@@ -245,6 +245,6 @@ struct copies place_in_zones(const struct system_use *u)
 	if (has_zones)
 		copies = replace_region(u, shard);
 	if (is_listed_once)
-		doubt_zone_redundancy(u, region);
+		suspect_zone_redundancy(u, region);
 	return copies;
 }

@@ -15,11 +15,11 @@
 
 static void report_choice(struct loader *l, const struct parameter *p, struct src_pos pos)
 {
-	struct suggestion s = suggest_for(p->value.text);
+	struct did_you_mean s = did_you_mean_begin(p->value.text);
 	CLEANUP(sb_release) struct strbuf all = {0};
 
 	for (uint32_t i = 0; i < p->nchoices; i++) {
-		suggest_offer(&s, p->choices[i].name);
+		did_you_mean_offer(&s, p->choices[i].name);
 		sb_addf(&all, "%s%s", i ? ", " : "", p->choices[i].name);
 	}
 	struct diag *d = error_at(l, BAD_CHOICE, pos, MSG_BAD_CHOICE, shown(l, p->value.text), p->name);
@@ -131,10 +131,10 @@ const char *chosen_text(struct loader *l, const struct parameter *p, struct src_
 static bool report_unknown_parameter(struct loader *l, const parameter_list *params,
                                      const char *name, struct src_pos pos)
 {
-	struct suggestion s = suggest_for(name);
+	struct did_you_mean s = did_you_mean_begin(name);
 
 	for (size_t i = 0; i < params->len; i++)
-		suggest_offer(&s, params->at[i].name);
+		did_you_mean_offer(&s, params->at[i].name);
 	struct diag *d = error_at(l, UNKNOWN_PARAMETER, pos, MSG_UNKNOWN_PARAMETER, shown(l, name));
 	load_error_suggest(&l->errors, d, &s);
 	return false;
@@ -213,7 +213,7 @@ struct scalar evaluate_setting(const struct system_use *u, struct scalar s)
 
 	s.pos = s.pos.line ? s.pos : u->pos;
 	s = expand_setting(u->l, &u->params, s);
-	if (!s.text || !has_formula(s.text))
+	if (!s.text || !formula_is_in_text(s.text))
 		return s;
 	if (sb_add_formulas(&sb, s.text, u->counts, &u->l->arena, &why)) {
 		s.text = arena_strdup(&u->l->arena, sb_text(&sb));
@@ -236,7 +236,7 @@ static bool is_level(const char *text, const char *at)
 
 	while (word > text && word[-1] == ' ')
 		word--;
-	return word < at && word > text && is_letter_or_digit(word[-1]) &&
+	return word < at && word > text && ascii_is_alnum(word[-1]) &&
 	       (word - text < 3 || strncmp(word - 3, "and", 3) != 0);
 }
 

@@ -41,7 +41,7 @@ static void check_name_is_free(struct loader *l, const struct service *s)
 	const char *name = str_text(m->strings, s->name);
 	place_id unused;
 
-	if (resolve_place(m, name, strlen(name), &unused, NULL, 0, NULL) == RESOLVE_UNKNOWN)
+	if (place_resolve(m, name, strlen(name), &unused, NULL, 0, NULL) == RESOLVE_UNKNOWN)
 		return;
 	struct diag *d = error_at(l, SHARED_NAME_TAKEN, s->pos, MSG_EXTERNAL_IS_DOMAIN, shown(l, name));
 

@@ -156,7 +156,7 @@ static bool are_machines_of_one_region(const struct model *m, struct replica_lis
 	const unsigned region = level_of_system(m, "region");
 
 	ARRAY_EACH(d, replicas.at, replicas.n)
-		if (!is_machine_or_part(m, *d) ||
+		if (!domain_is_machine_or_part(m, *d) ||
 		    domain_at_level(m, *d, region) != domain_at_level(m, replicas.at[0], region))
 			return false;
 	return true;
@@ -178,7 +178,7 @@ static bool look_like_global_instances(const struct model *m, struct replica_lis
 {
 	const domain_id first = replicas.at[0];
 
-	if (is_machine_or_part(m, first))
+	if (domain_is_machine_or_part(m, first))
 		return replicas.n < COPIES_IN_REGION;
 	if (m->domains[first].level <= level_of_system(m, "region"))
 		return is_region_with_zones(m, first);
@@ -247,7 +247,7 @@ static bool can_be_either(struct loader *l, const struct service_draft *draft)
 	if (draft->service.nshards != 1 || replicas.n % COPIES_IN_REGION == 0)
 		return false;
 	ARRAY_EACH(d, replicas.at, replicas.n)
-		if (m->domains[*d].level == region && (l->levels_pos.line || has_children(m, *d)))
+		if (m->domains[*d].level == region && (l->levels_pos.line || domain_has_children(m, *d)))
 			return false;
 	return true;
 }
@@ -271,10 +271,10 @@ void note_copies_by_name(struct loader *l, const struct service_draft *draft,
 	const struct replica_list replicas = replicas_of(&l->builder, &draft->service);
 	if (!word || !(look_like_instances(m, replicas) || can_be_either(l, draft)))
 		return;
-	struct doubt d = system_doubt(l, system, (uint32_t)l->services.len, "replicas_are");
-	d.reading = READING_STATED;
+	struct unknown d = system_unknown(l, system, (uint32_t)l->services.len, "replicas_are");
+	d.interpretation = INTERPRET_STATED;
 	d.assumes = arena_printf(&m->arena, "copies of the data, because of '%s' in its name", word);
 	d.fix = "write 'replicas_are: copies', or 'replicas_are: instances'";
 	d.pos = draft->service.pos;
-	vec_push(&l->doubts, d);
+	vec_push(&l->unknowns, d);
 }

@@ -32,7 +32,7 @@ const struct parameter_alias *next_alias(const struct system *system, const char
 	for (; i < system->aliases.len; i++) {
 		const char *alias = system->aliases.at[i].name;
 
-		if (known ? !ascii_casecmp(alias, name) : is_same_word(alias, name))
+		if (known ? !ascii_casecmp(alias, name) : text_is_same_word(alias, name))
 			return &system->aliases.at[i];
 	}
 	return NULL;
@@ -87,7 +87,7 @@ static bool hint_minimum(struct loader *l, struct diag *d, const struct paramete
 	const char *count = has_count ? shown(l, p->value.text) : "2";
 
 	for (size_t i = 0; i < COUNT_OF(keys); i++)
-		if (is_same_word(keys[i], p->name)) {
+		if (text_is_same_word(keys[i], p->name)) {
 			add_hint(l, d, "if %s of its replicas must be up, set 'write: %s, read: %s'", count, count,
 			         count);
 			return true;
@@ -98,7 +98,7 @@ static bool hint_minimum(struct loader *l, struct diag *d, const struct paramete
 /* Names the system that has a setting of corosync. */
 static bool hint_two_node(struct loader *l, struct diag *d, const struct parameter *p)
 {
-	if (!is_same_word("two_node", p->name))
+	if (!text_is_same_word("two_node", p->name))
 		return false;
 	add_hint(l, d, "this is a parameter of 'system: pacemaker'; for a quorum of one, set "
 	         "'write: 1, read: 1'");
@@ -128,7 +128,7 @@ static bool hint_extension(struct loader *l, struct diag *d, const struct parame
 	};
 
 	ARRAY_EACH(key, keys, COUNT_OF(keys))
-		if (is_same_word(*key, p->name)) {
+		if (text_is_same_word(*key, p->name)) {
 			add_hint(l, d, "write 'x-%s': keys that begin with 'x-' are for your own use", *key);
 			return true;
 		}
@@ -185,14 +185,14 @@ static void report_no_parameter(struct loader *l, const struct parameter *p,
                                 const struct system *system)
 {
 	const struct field *meant = service_field_meant(l, p->name);
-	struct suggestion s = suggest_for(p->name);
+	struct did_you_mean s = did_you_mean_begin(p->name);
 
-	for (size_t i = 0; i < l->service->nfields && may_suggest(&l->errors, 1); i++)
-		suggest_offer(&s, l->service->fields[i].name);
-	for (size_t i = 0; i < system->params.len && may_suggest(&l->errors, 1); i++)
-		suggest_offer(&s, system->params.at[i].name);
-	for (size_t i = 0; i < system->aliases.len && may_suggest(&l->errors, 1); i++)
-		suggest_offer(&s, system->aliases.at[i].name);
+	for (size_t i = 0; i < l->service->nfields && load_may_suggest(&l->errors, 1); i++)
+		did_you_mean_offer(&s, l->service->fields[i].name);
+	for (size_t i = 0; i < system->params.len && load_may_suggest(&l->errors, 1); i++)
+		did_you_mean_offer(&s, system->params.at[i].name);
+	for (size_t i = 0; i < system->aliases.len && load_may_suggest(&l->errors, 1); i++)
+		did_you_mean_offer(&s, system->aliases.at[i].name);
 	struct diag *d = error_at(l, UNKNOWN_KEY, p->key, MSG_UNKNOWN_SERVICE_KEY, shown(l, p->name),
 	                          shown(l, system->name));
 	l->errors.incomplete |= !p->value.text && !p->found; /* the next lines may belong to it */
@@ -201,7 +201,7 @@ static void report_no_parameter(struct loader *l, const struct parameter *p,
 	    (!has_own_minimum(system) && hint_minimum(l, d, p)) ||
 	    (!s.best && hint_members(l, d, p)))
 		return;
-	if (has_own_minimum(system) && is_same_word("min_replicas", p->name)) {
+	if (has_own_minimum(system) && text_is_same_word("min_replicas", p->name)) {
 		hint_parameters(l, d, system);
 		return;
 	}
@@ -249,7 +249,7 @@ static const char *alias_value(struct loader *l, const struct parameter_alias *a
 		sb_add(&sb, written);
 	}
 	sb_add(&sb, text);
-	if (has_formula(sb_text(&sb)) && is_whole_number(written) &&
+	if (formula_is_in_text(sb_text(&sb)) && is_whole_number(written) &&
 	    sb_add_formulas(&number, sb_text(&sb), NULL, &l->arena, &why))
 		return arena_strdup(&l->arena, sb_text(&number));
 	return with_unit(l, arena_strdup(&l->arena, sb_text(&sb)), unit_of(a->name, a->unit));
@@ -358,7 +358,7 @@ unsigned possible_level_above(const struct loader *l, const struct parameter *p,
 	if (!s->nshards || named_level_above(l, p, s))
 		return 0;
 	for (unsigned level = 1; level <= m->nlevels; level++)
-		if (is_level_of_unknown_kind(m, level) &&
+		if (level_has_unknown_kind(m, level) &&
 		    count_domains_above(&l->builder, s, level, 2, false) == 2)
 			return level;
 	return 0;
@@ -472,7 +472,7 @@ static void report_beyond_bound(struct loader *l, const struct parameter *p, int
 	if (*bound.text == '$' && bound.text[1] != '(')
 		sb_addf(&sb, " ('%s')", bound.text + 1);
 	struct diag *d = error_at(l, BAD_NUMBER, p->value.pos, "%s", sb_text(&sb));
-	if (has_formula(bound.text))
+	if (formula_is_in_text(bound.text))
 		add_hint(l, d, "this limit depends on the replicas and on other parameters; "
 		         "'faultline systems NAME' explains it");
 }
@@ -496,14 +496,14 @@ struct role_counts count_first_shard(const struct builder *b, const struct servi
 {
 	const struct roleset *roles = &b->rolesets.at[b->shards.at[s->first_shard].roles];
 
-	return count_copies(&s->sem.copies, roles->roles, roles->len);
+	return formula_count_copies(&s->sem.copies, roles->roles, roles->len);
 }
 
 const char *parameter_text(const struct system_use *u, const struct parameter *p)
 {
 	int64_t number;
 
-	if (!p->value.text || !has_formula(p->value.text) || !u->s->nshards)
+	if (!p->value.text || !formula_is_in_text(p->value.text) || !u->s->nshards)
 		return p->value.text;
 	struct role_counts counts = count_first_shard(&u->l->builder, u->s);
 	if (!evaluate_number(u->l, &u->params, p->value.text, &counts, &number))

@@ -34,7 +34,7 @@ static const char *text_by_roles(const struct system_use *u, struct scalar s)
 	if (!s.text || !strchr(s.text, '$'))
 		return NULL;
 	s = expand_field(u, s);
-	if (!s.text || !has_formula(s.text) ||
+	if (!s.text || !formula_is_in_text(s.text) ||
 	    !sb_add_formulas(&usual, s.text, &usual_counts, &u->l->arena, &why))
 		return NULL;
 	bool same = sb_add_formulas(&without, s.text, NULL, &u->l->arena, &why) &&
@@ -85,7 +85,7 @@ static void add_quorum_text(const struct system_use *u, struct quorum_source *q,
 	s = expand_field(u, s);
 	q->texts.of[field] = s.text;
 	q->pos[field] = s.pos;
-	q->formulas |= s.text && has_formula(s.text);
+	q->formulas |= s.text && formula_is_in_text(s.text);
 }
 
 /* "after: never" turns the fallback off, for use in parameters. Missing fields don't change. */
@@ -174,7 +174,7 @@ static bool resolve_for_roles(const struct system_use *u, const struct quorum_so
 	struct quorum_error errors[QUORUM_FIELDS];
 	struct semantics *sem = &u->s->sem;
 	size_t before = u->l->errors.count;
-	uint32_t n = resolve_quorums(u->l->builder.model, &q->texts, counts,
+	uint32_t n = quorums_resolve(u->l->builder.model, &q->texts, counts,
 	                             &u->l->builder.model->arena, sem, errors);
 
 	check_bounds(u->l, &u->params, counts);
@@ -200,14 +200,14 @@ static void resolve_by_roles(const struct system_use *u, const struct quorum_sou
 	CLEANUP(free_pointer) bool *used = xcalloc(b->rolesets.len + 1, sizeof *used);
 	bool ok = true;
 
-	for (uint32_t g = s->first_shard; g < s->first_shard + s->nshards; g++)
-		used[b->shards.at[g].roles] = true;
+	for (uint32_t shard = s->first_shard; shard < s->first_shard + s->nshards; shard++)
+		used[b->shards.at[shard].roles] = true;
 	for (uint32_t i = 0; i < b->rolesets.len && ok; i++) {
 		const struct roleset *roles = &b->rolesets.at[i];
 
 		if (!used[i])
 			continue;
-		struct role_counts counts = count_copies(&s->sem.copies, roles->roles, roles->len);
+		struct role_counts counts = formula_count_copies(&s->sem.copies, roles->roles, roles->len);
 		ok = resolve_for_roles(u, q, &counts);
 		vec_push(&all, (struct roleset_semantics){i, u->s->sem});
 	}

@@ -17,7 +17,7 @@ enum replica_layout layout_of(const struct builder *b, const struct service *s)
 		if (set->roles[i] == ROLE_BACKUP)
 			continue;
 		n++;
-		has_machine |= is_machine_or_part(m, places[i]);
+		has_machine |= domain_is_machine_or_part(m, places[i]);
 		has_other_region |=
 			domain_at_level(m, places[i], region) != domain_at_level(m, places[0], region);
 	}

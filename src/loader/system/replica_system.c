@@ -25,7 +25,7 @@ static uint8_t common_level(const struct builder *b, const struct service *s, un
 
 	for (size_t i = first; i < b->replicas.len; i++) {
 		const struct domain *d = &b->model->domains[b->replicas.at[i]];
-		bool has_parts = has_children(b->model, b->replicas.at[i]);
+		bool has_parts = domain_has_children(b->model, b->replicas.at[i]);
 
 		level = i == first ? d->level : level;
 		differs |= d->level != level;
@@ -85,8 +85,8 @@ static void add_shard_of(struct builder *b, domain_id d, bool is_managed, struct
 	uint8_t roles[MAX_REPLICAS];
 	uint32_t n = 0;
 	/* a provider uses none of the machines that the file lists */
-	const bool has_parts =
-		has_children(b->model, d) && !(is_managed && is_machine_or_part(b->model, d + 1));
+	const bool has_parts = domain_has_children(b->model, d) &&
+	                       !(is_managed && domain_is_machine_or_part(b->model, d + 1));
 
 	for (domain_id x = d + 1; x < domains[d].end && n < MAX_REPLICAS; x = domains[x].end)
 		if (has_parts)

@@ -25,7 +25,7 @@ uint8_t read_level(const struct system_use *u, enum system_field field)
 
 	if (!s.text || !strcmp(s.text, "none"))
 		return 0;
-	bool may_lack = !own || usual_level_name(s.text) != s.text || !strcmp(s.text, "root") ||
+	bool may_lack = !own || level_usual_name(s.text) != s.text || !strcmp(s.text, "root") ||
 	                is_whole_number(s.text);
 	unsigned level = may_lack ? level_of_system(u->l->builder.model, s.text)
 	                          : find_level(u->l, s.text, strlen(s.text), s.pos);
@@ -99,7 +99,7 @@ static void reconcile_keys(struct semantics *sem, const struct layer *layer)
 		sem->disk = sem->has_leader ? DISK_LEADER : DISK_QUORUM;
 	sem->discards_side |= sem->has_leader;
 	sem->leads_in_order &= sem->has_leader;
-	sem->arbiters_break_ties &= !counts_current_members(sem);
+	sem->arbiters_break_ties &= !semantics_count_current_members(sem);
 	/* under a leader, a member that lacks writes is out of sync, which `catch_up` says */
 	if (sem->returns_without == WITHOUT_WRITES && sem->has_leader) {
 		sem->returns_without = WITHOUT_NOTHING;

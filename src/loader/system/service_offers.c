@@ -63,7 +63,7 @@ static bool is_for_name(const char *const *names, const char *name)
 	const char *listed = listed_name_of(name);
 
 	for (const char *const *own = names; *own; own++)
-		if (is_same_word(*own, name) || is_same_word(*own, listed))
+		if (text_is_same_word(*own, name) || text_is_same_word(*own, listed))
 			return true;
 	return false;
 }
@@ -115,7 +115,7 @@ static void add_zone_change(const struct system_use *u, offered_changes *ret)
 		const struct offered_change change = {
 			.settings = &setting, .nsettings = 1, .against = LOSS | OUTAGE | 1u << AILMENT_PAUSE};
 
-		if (is_same_word(zones->key, setting.key)) {
+		if (text_is_same_word(zones->key, setting.key)) {
 			vec_push(ret, keep_change(u, change));
 			return;
 		}

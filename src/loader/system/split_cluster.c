@@ -43,7 +43,7 @@ static bool read_nodes(const struct builder *b, const struct service *s, struct 
 	ret->n = set->len;
 	ret->nmasters = 0;
 	for (uint32_t i = 0; i < set->len; i++) {
-		struct listed_node node = {.place = places[i], .host = machine_of(b->model, places[i]),
+		struct listed_node node = {.place = places[i], .host = domain_machine(b->model, places[i]),
 		                           .first = i, .is_master = set->roles[i] == ROLE_VOTER};
 
 		if (!node.is_master && set->roles[i] != ROLE_STANDBY)
@@ -154,13 +154,13 @@ static void replace_shard(struct loader *l, struct service *s, const struct node
 	builder_mark_unlisted(b, s->first_shard, SHARDS_SPLIT);
 }
 
-/* ---- doubts ---- */
+/* ---- unknowns ---- */
 
 /* An answer that takes one of the nodes names the split. */
-static void add_split_doubt(const struct system_use *u, const struct node_list *x)
+static void add_split_unknown(const struct system_use *u, const struct node_list *x)
 {
 	struct model *m = u->l->builder.model;
-	struct doubt d = system_doubt(u->l, u->system, (uint32_t)u->l->services.len, "shards");
+	struct unknown d = system_unknown(u->l, u->system, (uint32_t)u->l->services.len, "shards");
 	const char *names[MASTERS_NAMED];
 	struct strbuf text = {0};
 	uint32_t named = x->nmasters < MASTERS_NAMED ? x->nmasters : MASTERS_NAMED;
@@ -169,25 +169,25 @@ static void add_split_doubt(const struct system_use *u, const struct node_list *
 		names[i] = place_name(m, x->nodes[i].place);
 	sb_add_names(&text, names, named, x->nmasters);
 	sb_add(&text, " are its masters, with replicas as after 'redis-cli --cluster create'");
-	d.reading = READING_NONE;
+	d.interpretation = INTERPRET_NONE;
 	d.assumes = sb_to_arena(&text, &m->arena);
 	d.fix = "otherwise, list each master and its replicas under 'shards'";
 	d.pos = u->s->pos;
-	vec_push(&u->l->doubts, d);
+	vec_push(&u->l->unknowns, d);
 }
 
 /* Too few nodes for masters with replicas are one shard of a cluster, or a cluster of masters. */
-static void add_only_masters_doubt(const struct system_use *u, const struct node_list *x)
+static void add_only_masters_unknown(const struct system_use *u, const struct node_list *x)
 {
 	struct model *m = u->l->builder.model;
-	struct doubt d = system_doubt(u->l, u->system, (uint32_t)u->l->services.len, "shards");
+	struct unknown d = system_unknown(u->l, u->system, (uint32_t)u->l->services.len, "shards");
 	VEC(domain_id) machines = {0};
 
 	ARRAY_EACH(node, x->nodes, x->n)
 		vec_push(&machines, node->place);
-	vec_sort(&machines, by_number);
+	vec_sort(&machines, bisect_compare);
 	d.machines = ARENA_MOVE(&m->arena, &machines, &d.nmachines);
-	d.reading = READING_MORE;
+	d.interpretation = INTERPRET_MORE;
 	d.is_plausible = true;
 	d.text = arena_printf(&m->arena, "the file doesn't say which of the %u nodes of %s are masters",
 	                      (unsigned)x->n, str_text(m->strings, u->s->name));
@@ -195,7 +195,7 @@ static void add_only_masters_doubt(const struct system_use *u, const struct node
 	d.fix = arena_printf(&m->arena, "write 'replication_factor: 1' if all are, or %u for one master",
 	                     (unsigned)x->n);
 	d.pos = u->s->pos;
-	vec_push(&u->l->doubts, d);
+	vec_push(&u->l->unknowns, d);
 }
 
 /* ---- all together ---- */
@@ -237,7 +237,7 @@ bool split_cluster(const struct system_use *u, bool has_roles)
 		x.nmasters = copies ? x.n / copies : 0;
 	if (x.nmasters < FEWEST_MASTERS) {
 		if (!has_roles && !factor->is_set && x.n >= FEWEST_MASTERS && !has_needs(l))
-			add_only_masters_doubt(u, &x);
+			add_only_masters_unknown(u, &x);
 		return false;
 	}
 	if (has_roles && factor->is_set && copies != x.n / x.nmasters)
@@ -247,6 +247,6 @@ bool split_cluster(const struct system_use *u, bool has_roles)
 	replace_shard(l, u->s, &x);
 	factor->used = true;
 	if (x.nmasters < x.n)
-		add_split_doubt(u, &x);
+		add_split_unknown(u, &x);
 	return true;
 }

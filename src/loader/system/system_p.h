@@ -257,12 +257,12 @@ struct system *system_with_settings(struct loader *l, struct system *s, paramete
                                     struct src_pos pos);
 /* Applies `else` of settings that aren't as assumed to the parameters and the fields. */
 void apply_settings(struct loader *l, parameter_list *params, struct layer *layer);
-/* Returns an empty doubt about a service, with an ID such as "kafka-controllers". */
-struct doubt system_doubt(struct loader *l, const struct system *system, uint32_t service,
-                          const char *topic);
+/* Returns an empty unknown about a service, with an ID such as "kafka-controllers". */
+struct unknown system_unknown(struct loader *l, const struct system *system, uint32_t service,
+                              const char *topic);
 /*
- * Adds a doubt about the current service for each setting of the system. `own` has the parameters
- * as written, `params` those of the system.
+ * Adds an unknown about the current service for each setting of the system. `own` has the
+ * parameters as written, `params` those of the system.
  */
 void add_assumed_settings(struct loader *l, const struct system *system, const parameter_list *own,
                           const parameter_list *params, const struct layer *fields,
@@ -354,7 +354,7 @@ void apply_system(struct loader *l, struct service_draft *draft);
 
 /* ---- instances.c ---- */
 
-#define INSTANCES_TOPIC "instances" /* of the doubt whether replicas are instances */
+#define INSTANCES_TOPIC "instances" /* of the unknown whether replicas are instances */
 
 /*
  * Returns the system of a service. If that has an `instances_system`, and `replicas_are` isn't set,
@@ -375,7 +375,7 @@ bool lacks_volume(struct loader *l, const struct service_draft *draft, const str
 /* Returns whether replicas that count as copies of a volume can be meant as instances, too. */
 bool may_be_instances(struct loader *l, const struct service_draft *draft,
                       const struct system *system);
-/* Adds a doubt that names `replicas_are`, if only the name of the service makes them copies. */
+/* Adds an unknown that names `replicas_are`, if only the name of the service makes them copies. */
 void note_copies_by_name(struct loader *l, const struct service_draft *draft,
                          const struct system *system);
 
@@ -392,7 +392,7 @@ bool split_cluster(const struct system_use *u, bool has_roles);
 
 /* Removes the listed machines that are no members, and sets `names_members`. */
 void remove_non_members(struct system_use *u);
-#define PLACEMENT_DOUBT "placement" /* the ID of doubts with READING_PLACE */
+#define PLACEMENT_UNKNOWN "placement" /* the ID of unknowns with INTERPRET_PLACE */
 /* Returns whether a provider has zones in the domain, over which it can spread a service. */
 bool is_region_with_zones(const struct model *m, domain_id d);
 /*
@@ -407,8 +407,8 @@ struct copies place_in_zones(const struct system_use *u);
 /* Removes a key such as `multi_az` from the parameters, and returns what it says. */
 struct zone_choice take_zone_choice(struct loader *l, struct service_draft *draft,
                                     const struct system *system);
-/* For a service on a region: adds a doubt if its product may be in a single zone. */
-void doubt_zone_redundancy(const struct system_use *u, domain_id region);
+/* For a service on a region: adds an unknown if its product may be in a single zone. */
+void suspect_zone_redundancy(const struct system_use *u, domain_id region);
 
 /* ---- external.c ---- */
 
@@ -420,7 +420,7 @@ void add_external_places(struct loader *l);
 /* ---- vital_shards.c ---- */
 
 /*
- * Sets service.vital_shards, with a doubt if the names of shards decide. Call it after
+ * Sets service.vital_shards, with an unknown if the names of shards decide. Call it after
  * resolve_semantics().
  */
 void set_vital_shards(const struct system_use *u);
@@ -428,11 +428,11 @@ void set_vital_shards(const struct system_use *u);
 /* ---- unknown_system.c ---- */
 
 void report_no_such_system(struct loader *l, const char *name, struct src_pos pos);
-/* Notes that the current service counts as the plain setup of its product, and doubts that. */
-void doubt_plain_system(struct loader *l, const struct service_draft *draft, const char *plain);
-/* Returns the doubt, without a reading, whether the product of a service has this system. */
-struct doubt doubt_about_setup(struct loader *l, const struct service_draft *draft,
-                               const char *system);
+/* Notes that the current service counts as the plain setup of its product, and suspects that. */
+void suspect_plain_system(struct loader *l, const struct service_draft *draft, const char *plain);
+/* Returns the unknown, without a reading, whether the product of a service has this system. */
+struct unknown unknown_about_setup(struct loader *l, const struct service_draft *draft,
+                                   const char *system);
 
 /* ---- late_parameters.c ---- */
 
@@ -535,11 +535,11 @@ const struct changed_semantics *resolve_with_usual_copies(const struct system_us
 /* Returns whether the file sets one of the keys in `unless` of a premise. */
 bool answers_premise(const struct system_use *u, const struct system_premise *premise);
 /*
- * Adds the doubts about the system, settings and parameters of the current service, and warns of
+ * Adds the unknowns about the system, settings and parameters of the current service, and warns of
  * parameters that differ from its exports. `written` is its system before settings replace that.
  */
-void add_value_doubts(const struct system_use *u, struct service_draft *draft,
-                      struct system *written);
+void add_value_unknowns(const struct system_use *u, struct service_draft *draft,
+                        struct system *written);
 
 /* ---- replica_system.c ---- */
 

@@ -92,7 +92,7 @@ static bool is_typo(const char *name, const char *suggested)
 static void hint_systems(struct loader *l, struct diag *d, const char *name)
 {
 	const char *const *choices = system_choices_for(name, &l->errors.diags->arena);
-	struct suggestion s = suggest_for(name);
+	struct did_you_mean s = did_you_mean_begin(name);
 
 	if (choices) {
 		list_choices(l, d, choices);
@@ -102,13 +102,13 @@ static void hint_systems(struct loader *l, struct diag *d, const char *name)
 	if (list_systems(l, d, name_with_dashes(l, name), NULL))
 		return;
 	VEC_EACH(system, &l->systems)
-		suggest_offer(&s, (*system)->name);
+		did_you_mean_offer(&s, (*system)->name);
 	system_offer_names(&s);
 	if (is_typo(name, s.best)) {
 		load_error_suggest(&l->errors, d, &s);
 		return;
 	}
-	const char *keyword = closest_keyword(name);
+	const char *keyword = system_closest_keyword(name);
 	if (list_by_words(l, d, name) || (is_typo(name, keyword) && list_systems(l, d, keyword, NULL)))
 		return;
 	list_choices(l, d, basic_systems);
@@ -123,7 +123,7 @@ void report_no_such_system(struct loader *l, const char *name, struct src_pos po
 {
 	struct diag *d = error_at(l, UNKNOWN_SYSTEM, pos, MSG_UNKNOWN_SYSTEM, shown(l, name));
 
-	if (d && may_suggest(&l->errors, 1))
+	if (d && load_may_suggest(&l->errors, 1))
 		hint_systems(l, d, name);
 }
 
@@ -139,12 +139,12 @@ static void add_choice_of_system(struct strbuf *sb, const char *const *choices)
 	}
 }
 
-struct doubt doubt_about_setup(struct loader *l, const struct service_draft *draft,
-                               const char *system)
+struct unknown unknown_about_setup(struct loader *l, const struct service_draft *draft,
+                                   const char *system)
 {
 	struct arena *arena = &l->builder.model->arena;
 
-	return (struct doubt){
+	return (struct unknown){
 		.id = arena_printf(arena, "%s-setup", draft->entry.name),
 		.is_plausible = true,
 		.text = arena_printf(arena, "'%s' doesn't say how %s is set up; it counts as %s",
@@ -161,24 +161,24 @@ static int compare_machines(const void *a, const void *b)
 	return ORDER(*(const domain_id *)a, *(const domain_id *)b);
 }
 
-static void limit_to_shard(const struct builder *b, uint32_t shard, struct doubt *d)
+static void limit_to_shard(const struct builder *b, uint32_t shard, struct unknown *u)
 {
-	d->nmachines = b->rolesets.at[b->shards.at[shard].roles].len;
-	d->machines = arena_copy(&b->model->arena, b->replicas.at + b->first_replica.at[shard],
-	                         d->nmachines * sizeof(*d->machines));
-	sort_stable(d->machines, d->nmachines, sizeof(*d->machines), compare_machines);
+	u->nmachines = b->rolesets.at[b->shards.at[shard].roles].len;
+	u->machines = arena_copy(&b->model->arena, b->replicas.at + b->first_replica.at[shard],
+	                         u->nmachines * sizeof(*u->machines));
+	sort_stable(u->machines, u->nmachines, sizeof(*u->machines), compare_machines);
 }
 
-void doubt_plain_system(struct loader *l, const struct service_draft *draft, const char *plain)
+void suspect_plain_system(struct loader *l, const struct service_draft *draft, const char *plain)
 {
-	struct doubt d = doubt_about_setup(l, draft, plain);
+	struct unknown d = unknown_about_setup(l, draft, plain);
 	struct diag *note = diag_add(l->errors.diags, "FL429", SEVERITY_NOTE, draft->system.pos,
 	                             MSG_PLAIN_SYSTEM, shown(l, draft->system.text), plain);
 
 	add_hint(l, note, "%s", d.fix);
-	d.reading = READING_MORE;
+	d.interpretation = INTERPRET_MORE;
 	d.verbs = 1u << VERB_DRAIN | 1u << VERB_KILL | 1u << VERB_ISOLATE;
 	d.worse = "it waits for its replicas, or needs a majority";
 	limit_to_shard(&l->builder, draft->service.first_shard, &d);
-	vec_push(&l->doubts, d);
+	vec_push(&l->unknowns, d);
 }

@@ -1,4 +1,4 @@
-/* unknown_values - raises the doubts about the system, settings and parameters of a service */
+/* unknown_values - raises the unknowns about the system, settings and parameters of a service */
 #include <inttypes.h>
 #include <string.h>
 
@@ -40,7 +40,7 @@ static void copy_settings(struct loader *l, const struct known_premises *k,
                           const parameter_list *own)
 {
 	for (size_t i = k->first; i < k->first + k->n; i++) {
-		struct doubt d = l->doubts.at[i];
+		struct unknown d = l->unknowns.at[i];
 		const struct parameter *p = d.setting->set_by ? find_parameter(own, d.setting->set_by) :
 		                                                NULL;
 
@@ -54,7 +54,7 @@ static void copy_settings(struct loader *l, const struct known_premises *k,
 				a->pos = p->value.pos;
 			d.setting = a;
 		}
-		vec_push(&l->doubts, d);
+		vec_push(&l->unknowns, d);
 	}
 }
 
@@ -64,7 +64,7 @@ static void add_settings(struct loader *l, struct service_draft *draft, struct s
 	CLEANUP(sb_release) struct strbuf key = {0};
 	const bool common = add_semantics_key(&key, l, draft, system);
 	const uint64_t hash = hash_bytes(sb_text(&key), key.len);
-	const size_t first = l->doubts.len;
+	const size_t first = l->unknowns.len;
 
 	TABLE_EACH(i, &l->known_premises_index, hash) {
 		const struct known_premises *k =
@@ -76,26 +76,26 @@ static void add_settings(struct loader *l, struct service_draft *draft, struct s
 		}
 	}
 	add_assumed_settings(l, system, &draft->params, params, &draft->layer, &draft->service);
-	for (size_t i = first; i < l->doubts.len; i++) {
-		const struct assumed_setting *a = l->doubts.at[i].setting;
+	for (size_t i = first; i < l->unknowns.len; i++) {
+		const struct assumed_setting *a = l->unknowns.at[i].setting;
 		const struct other_value worst = {a->names[0], a->other};
 
 		if (a->other && !a->pos.line)
-			l->doubts.at[i].otherwise = resolve_otherwise(l, draft, system, &worst, 1);
+			l->unknowns.at[i].otherwise = resolve_otherwise(l, draft, system, &worst, 1);
 	}
 	if (!common)
 		return;
 	table_add(&l->known_premises_index, hash, (uint32_t)l->known_premises.len);
 	vec_push(&l->known_premises, (struct known_premises){
 		.key = arena_copy(&l->arena, sb_text(&key), key.len), .len = key.len, .first = first,
-		.n = (uint32_t)(l->doubts.len - first)});
+		.n = (uint32_t)(l->unknowns.len - first)});
 }
 
 /* ---- other values for which the input has evidence ---- */
 
-/* Adds a plausible doubt about the current service. Returns false if a value is invalid. */
+/* Adds a plausible unknown about the current service. Returns false if a value is invalid. */
 static bool add_plausible(struct loader *l, const struct service_draft *draft,
-                          struct system *system, struct doubt d, const struct other_value *values,
+                          struct system *system, struct unknown d, const struct other_value *values,
                           uint32_t n)
 {
 	struct strbuf worse = {0};
@@ -106,28 +106,32 @@ static bool add_plausible(struct loader *l, const struct service_draft *draft,
 
 	d.worse = d.worse ? d.worse : as_written;
 	d.otherwise = resolve_otherwise(l, draft, system, values, n);
-	d.reading = d.otherwise ? READING_VALUE : READING_MORE; /* what can't be simulated blocks */
+	/* what can't be simulated blocks */
+	d.interpretation = d.otherwise ? INTERPRET_VALUE : INTERPRET_MORE;
 	d.is_plausible = true;
 	d.service = (uint32_t)l->services.len;
-	vec_push(&l->doubts, d);
+	vec_push(&l->unknowns, d);
 	return d.otherwise;
 }
 
 static void add_stated_values(struct loader *l, const struct service_draft *draft,
                               struct system *system)
 {
-	VEC_EACH(stated, &l->stated_doubts) {
-		if (stated->doubt.reading != READING_VALUE || strcmp(stated->service, draft->entry.name))
+	VEC_EACH(stated, &l->stated_unknowns) {
+		if (stated->unknown.interpretation != INTERPRET_VALUE ||
+		    strcmp(stated->service, draft->entry.name))
 			continue;
-		if (add_plausible(l, draft, system, stated->doubt, stated->otherwise, stated->notherwise))
+		if (add_plausible(l, draft, system, stated->unknown, stated->otherwise, stated->notherwise))
 			continue;
-		struct diag *d = error_at(l, UNKNOWN_PARAMETER, stated->doubt.pos, MSG_ELSE_INVALID,
+		struct diag *d = error_at(l, UNKNOWN_PARAMETER, stated->unknown.pos, MSG_ELSE_INVALID,
 		                          shown(l, draft->entry.name));
 		add_hint(l, d, "'faultline systems %s' lists its parameters", shown(l, system->name));
 	}
 }
 
-/* A default that an export contradicts is a doubt. A value in the file is the user's decision. */
+/*
+ * A default that an export contradicts is an unknown. A value in the file is the user's decision.
+ */
 static void compare_with_export(const struct system_use *u, const struct service_draft *draft,
                                 struct system *written, const struct exported_parameter *exported)
 {
@@ -148,7 +152,7 @@ static void compare_with_export(const struct system_use *u, const struct service
 	if (p->is_set || l->errors.count)
 		return;
 	struct arena *arena = &l->builder.model->arena;
-	struct doubt d = system_doubt(l, u->system, NO_SERVICE, p->name);
+	struct unknown d = system_unknown(l, u->system, NO_SERVICE, p->name);
 	d.text = arena_printf(arena, "'%s' is %s by default, but %s in the export", p->name, here, there);
 	d.fix = arena_printf(arena, "set '%s' in the file", p->name);
 	d.pos = u->s->pos;
@@ -209,7 +213,7 @@ static bool lists_machines(const struct loader *l, const struct service_draft *d
 	                         draft->service.sem.min_fragments;
 
 	return draft->replicas.line && !l->source->is_imported &&
-	       !(stores_data && is_disk(b->model, first));
+	       !(stores_data && domain_is_disk(b->model, first));
 }
 
 static void add_usual_values(const struct system_use *u, const struct service_draft *draft,
@@ -227,8 +231,8 @@ static void add_usual_values(const struct system_use *u, const struct service_dr
 		return;
 	ARRAY_EACH(value, p->otherwise, p->notherwise)
 		vec_push(&values, (struct other_value){value->name, value->text});
-	struct doubt d = system_doubt(l, u->system, NO_SERVICE,
-	                              p->nconditions ? p->conditions->name : p->otherwise->name);
+	struct unknown d = system_unknown(l, u->system, NO_SERVICE,
+	                                  p->nconditions ? p->conditions->name : p->otherwise->name);
 	d.assumes = arena_strdup(arena, sb_text(&text));
 	d.worse = p->effect.text ? arena_strdup(arena, p->effect.text) : NULL;
 	d.fix = arena_strdup(arena, p->instead.text);
@@ -236,7 +240,7 @@ static void add_usual_values(const struct system_use *u, const struct service_dr
 	add_plausible(l, draft, written, d, values.at, (uint32_t)values.len);
 }
 
-/* ---- readings that only names decide against ---- */
+/* ---- interpretations that only names decide against ---- */
 
 /* A level with an unknown name can be that of datacenters, if these have several replicas. */
 static void add_possible_level(const struct system_use *u, const struct service_draft *draft,
@@ -250,7 +254,7 @@ static void add_possible_level(const struct system_use *u, const struct service_
 	                  l->builder.rolesets.at[l->builder.shards.at[u->s->first_shard].roles].len)
 		return;
 	const char *name = m->levels[level - 1];
-	struct doubt d = system_doubt(l, u->system, NO_SERVICE, p->name);
+	struct unknown d = system_unknown(l, u->system, NO_SERVICE, p->name);
 	d.text = arena_printf(&m->arena, "the file doesn't say whether each %s is a %s of %s", name,
 	                      p->name, draft->entry.name);
 	d.fix = arena_printf(&m->arena, "write '%s: %s', or '%s: root' if there is only one", p->name,
@@ -265,7 +269,7 @@ static void add_possible_instances(const struct system_use *u, const struct serv
 	struct loader *l = u->l;
 	struct arena *arena = &l->builder.model->arena;
 	const char *instances = name_of_instances_system(&l->builder, u->s, written);
-	struct doubt d = system_doubt(l, u->system, NO_SERVICE, INSTANCES_TOPIC);
+	struct unknown d = system_unknown(l, u->system, NO_SERVICE, INSTANCES_TOPIC);
 
 	d.text = arena_printf(arena, "the replicas of %s can be instances or copies of their volume",
 	                      draft->entry.name);
@@ -279,7 +283,7 @@ static void add_guessed_setup(struct loader *l, const struct service_draft *draf
 {
 	static const struct other_value unreplicated[] = {
 		{"write", "all"}, {"ack", "1"}, {"rebuild", "1"}, {"failover", "operator"}};
-	struct doubt d = doubt_about_setup(l, draft, likely->name);
+	struct unknown d = unknown_about_setup(l, draft, likely->name);
 	struct diag *note = diag_add(l->errors.diags, "FL429", SEVERITY_NOTE, draft->system.pos,
 	                             MSG_PLAIN_SYSTEM, shown(l, draft->system.text), likely->name);
 
@@ -311,15 +315,15 @@ static void add_guesses(const struct system_use *u, const struct service_draft *
 static void add_gap(const struct system_use *u, const struct system_premise *p)
 {
 	struct arena *arena = &u->l->builder.model->arena;
-	struct doubt d = system_doubt(u->l, u->system, (uint32_t)u->l->services.len, p->gap.text);
+	struct unknown d = system_unknown(u->l, u->system, (uint32_t)u->l->services.len, p->gap.text);
 
-	d.reading = READING_MORE;
+	d.interpretation = INTERPRET_MORE;
 	d.verbs = p->verbs;
 	d.is_plausible = true;
 	d.text = arena_strdup(arena, p->text.text);
 	d.worse = arena_strdup(arena, p->effect.text);
 	d.pos = u->s->pos;
-	vec_push(&u->l->doubts, d);
+	vec_push(&u->l->unknowns, d);
 }
 
 /* ---- services without a system ---- */
@@ -342,14 +346,14 @@ static bool has_role(const struct builder *b, const struct service *s, enum role
 static void add_unset_system(struct loader *l, const struct service_draft *draft,
                              struct system *raft)
 {
-	struct doubt d = {
-		.id = "system", .reading = READING_STATED, .service = (uint32_t)l->services.len,
+	struct unknown d = {
+		.id = "system", .interpretation = INTERPRET_STATED, .service = (uint32_t)l->services.len,
 		.assumes = "the system is raft, which needs a majority, since 'system' is not set",
 		.fix = "set 'system' to what it runs, or to stateless for an app",
 		.need.service = NO_SERVICE,
 	};
 
-	vec_push(&l->doubts, d);
+	vec_push(&l->unknowns, d);
 	if (!has_role(&l->builder, &draft->service, ROLE_STANDBY))
 		return;
 	d.id = "standbys";
@@ -365,12 +369,12 @@ static void add_misread_backup(struct loader *l, const struct service_draft *dra
 {
 	const char *failover = draft->layer.fields[SYSTEM_FAILOVER].text;
 
-	if (!failover || !is_same_word(failover, "auto") ||
+	if (!failover || !text_is_same_word(failover, "auto") ||
 	    !has_role(&l->builder, &draft->service, ROLE_BACKUP) ||
 	    has_role(&l->builder, &draft->service, ROLE_STANDBY))
 		return;
-	vec_push(&l->doubts, (struct doubt){
-		.id = "backup", .reading = READING_STATED, .service = (uint32_t)l->services.len,
+	vec_push(&l->unknowns, (struct unknown){
+		.id = "backup", .interpretation = INTERPRET_STATED, .service = (uint32_t)l->services.len,
 		.assumes = "the replica with the role 'backup' only has backups, and doesn't take over",
 		.fix = "if it does, write 'role: standby', or for a shared address 'system: keepalived'",
 		.need.service = NO_SERVICE,
@@ -383,7 +387,7 @@ static void report_idle_failover(struct loader *l, const struct service_draft *d
 	const struct scalar failover = draft->layer.fields[SYSTEM_FAILOVER];
 	const struct service *s = &draft->service;
 
-	if (!failover.text || !is_same_word(failover.text, "manual") ||
+	if (!failover.text || !text_is_same_word(failover.text, "manual") ||
 	    has_role(&l->builder, s, ROLE_STANDBY))
 		return;
 	struct diag *d = diag_add(l->errors.diags, "FL423", SEVERITY_NOTE, failover.pos,
@@ -411,8 +415,8 @@ static void add_idle_data_fields(const struct system_use *u, const struct servic
 	}
 }
 
-void add_value_doubts(const struct system_use *u, struct service_draft *draft,
-                      struct system *written)
+void add_value_unknowns(const struct system_use *u, struct service_draft *draft,
+                        struct system *written)
 {
 	struct loader *l = u->l;
 

@@ -39,16 +39,16 @@ static void note_pools_by_name(const struct system_use *u, uint32_t first_pool)
 {
 	struct loader *l = u->l;
 	struct arena *arena = &l->builder.model->arena;
-	struct doubt d = system_doubt(l, u->system, (uint32_t)l->services.len, "first_pool");
+	struct unknown d = system_unknown(l, u->system, (uint32_t)l->services.len, "first_pool");
 
-	d.reading = READING_STATED;
+	d.interpretation = INTERPRET_STATED;
 	d.assumes = "one pool, because of the names of its shards";
 	if (first_pool < u->s->nshards)
 		d.assumes = "several pools, because of the names of its shards";
 	d.fix = arena_printf(arena, "write how many shards the first pool has: 'first_pool: %u'",
 	                     (unsigned)first_pool);
 	d.pos = u->s->pos;
-	vec_push(&l->doubts, d);
+	vec_push(&l->unknowns, d);
 }
 
 static void check_first_pool(const struct system_use *u)

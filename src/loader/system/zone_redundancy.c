@@ -1,5 +1,5 @@
 /*
- * zone_redundancy - reads whether a managed service is in several zones, or doubts it
+ * zone_redundancy - reads whether a managed service is in several zones, or suspects it
  *
  * For many products, that is an option. A region in `replicas` doesn't say whether it was bought.
  */
@@ -25,7 +25,7 @@ static const struct zone_option *find_option(const struct service_draft *draft,
 static const struct zone_setting *find_setting(const struct zone_option *option, const char *key)
 {
 	ARRAY_EACH(setting, option->settings, option->nsettings)
-		if (is_same_word(setting->key, key))
+		if (text_is_same_word(setting->key, key))
 			return setting;
 	return NULL;
 }
@@ -35,9 +35,9 @@ static enum zone_count parse_zone_count(struct loader *l, const struct zone_sett
 {
 	const char *value = p->value.text ? p->value.text : "";
 
-	if (has_same_word(&setting->several, value))
+	if (product_has_same_word(&setting->several, value))
 		return ZONES_SEVERAL;
-	if (has_same_word(&setting->one, value))
+	if (product_has_same_word(&setting->one, value))
 		return ZONES_ONE;
 	struct diag *d = error_at(l, BAD_CHOICE, p->value.pos, MSG_BAD_CHOICE, shown(l, value),
 	                          shown(l, p->name));
@@ -128,7 +128,7 @@ struct zone_choice take_zone_choice(struct loader *l, struct service_draft *draf
 
 /* ---- silence ---- */
 
-void doubt_zone_redundancy(const struct system_use *u, domain_id region)
+void suspect_zone_redundancy(const struct system_use *u, domain_id region)
 {
 	const struct zone_option *option = u->zones.option;
 	const bool is_volume = u->system->instances_system.text;
@@ -140,10 +140,10 @@ void doubt_zone_redundancy(const struct system_use *u, domain_id region)
 	const char *zone = place_level_name(m, region + 1);
 
 	vec_push(
-		&u->l->doubts,
-		(struct doubt){
+		&u->l->unknowns,
+		(struct unknown){
 			.id = "zone-redundancy",
-			.reading = READING_PLACE,
+			.interpretation = INTERPRET_PLACE,
 			.is_plausible = true,
 			.is_zonal = true,
 			.text = arena_printf(&m->arena, "the file doesn't say whether %s has '%s: %s'",

@@ -37,7 +37,8 @@ static enum target lost_target(const struct batches_report *r, const struct drai
 	const struct outcome *o = evaluate_outcome(r->facts.engine, loss->transition);
 
 	for (enum target t = 0; t < TARGETS; t++)
-		if (protects_target(&r->facts.question->protects, t) && unserved_clients(t, o))
+		if (protection_covers_target(&r->facts.question->protects, t) &&
+		    outcome_unserved_clients(t, o))
 			return t;
 	return TARGETS;
 }
@@ -46,7 +47,7 @@ static enum target lost_target(const struct batches_report *r, const struct drai
 static const char *name_loss(const struct batches_report *r, const struct drain_loss *loss)
 {
 	static const char *const words[] = {[LOST_TO_FAILURES] = "headroom", [LOST_TO_LOAD] = "overload",
-	                                    [LOST_TO_BUDGET] = "budget", [LOST_IN_DOUBT] = "unknown"};
+	                                    [LOST_TO_BUDGET] = "budget", [LOST_UNCERTAIN] = "unknown"};
 
 	if (words[loss->when])
 		return words[loss->when];
@@ -62,18 +63,18 @@ static const char *name_loss(const struct batches_report *r, const struct drain_
 /* Adds the quorum that is lost, what is unknown, or else the reason in the text. */
 static void add_why(struct strbuf *sb, const struct batches_report *r, const struct undrainable *u)
 {
-	CLEANUP(answer_release) struct answer_form a = answer_for(model_of(r), r->look);
+	CLEANUP(document_release) struct document doc = document_for(model_of(r), r->look);
 	const struct drain_loss *loss = &u->loss;
 
-	if (loss->when == LOST_IN_DOUBT) {
+	if (loss->when == LOST_UNCERTAIN) {
 		sb_add(sb, "can't tell, because ");
-		sb_add_doubt(sb, model_of(r), loss->doubt);
+		sb_add_unknown(sb, model_of(r), loss->unknown);
 	} else if (loss->when == LOST_AT_ONCE && loss->harm != HARM_PAUSE &&
 	           lost_target(r, loss) != TARGETS) {
 		add_quorum(sb, r, lost_target(r, loss), loss->shard, loss->transition);
 	} else {
-		a.pause_limit = r->facts.question->pause;
-		sb_add(sb, why_undrainable(&a, r->facts.engine, u));
+		doc.pause_limit = r->facts.question->pause;
+		sb_add(sb, batches_why_undrainable(&doc, r->facts.engine, u));
 	}
 }
 
@@ -106,7 +107,7 @@ static void json_batch(struct json *j, const struct batches_report *r, const str
 		struct value *v = rows_add(&rows, model_of(r), "shard %u, %u, %u", t->shard, t->left,
 		                           t->needed);
 
-		add_quorum(value_sb(v), r, main_target(&r->facts.question->protects), t->shard,
+		add_quorum(value_sb(v), r, protection_main_target(&r->facts.question->protects), t->shard,
 		           t->transition);
 	}
 	rows_done(&rows);
@@ -169,7 +170,7 @@ static void batches_json(FILE *out, const struct batches_report *r)
 		export_status_json(&j, r->now);
 	json_add(&j, "level: %s, keep: %s, headroom: %u, partial: !%d, domains: %u, gone_already: %u, "
 	         "networks: ?%u, broken_already: %u, at_least: %u, proven: !%d, undecided: ?!%d",
-	         level_label(model_of(r), q->level), target_names[main_target(&q->protects)],
+	         level_label(model_of(r), q->level), target_names[protection_main_target(&q->protects)],
 	         q->headroom, q->protects.partial, b->domains, b->down_at_start, b->networks,
 	         b->broken_already, b->at_least, is_proven(b), b->undecided);
 	if (b->nuntried)
@@ -182,8 +183,8 @@ static void batches_json(FILE *out, const struct batches_report *r)
 	json_close(&j);
 	rows = rows_json(&j, "cannot", undrainable_columns, COUNT_OF(undrainable_columns));
 	add_undrainable(&rows, r);
-	if (b->doubts.len)
-		json_doubts(&j, model_of(r), &b->doubts);
+	if (b->unknowns.len)
+		json_unknowns(&j, model_of(r), &b->unknowns);
 	if (b->options || b->advice_ran_out)
 		json_advice_set(&j,
 		                &(struct advice_set){b->options, b->options != NULL, b->advice_ran_out});
@@ -194,11 +195,11 @@ static void batches_json(FILE *out, const struct batches_report *r)
 
 static void batches_text(FILE *out, const struct batches_report *r)
 {
-	CLEANUP(answer_release) struct answer_form a = answer_for(model_of(r), r->look);
+	CLEANUP(document_release) struct document doc = document_for(model_of(r), r->look);
 
-	answer_batches(&a, &r->facts);
-	add_already_down(&a, r->now);
-	answer_print(out, &a, r->look);
+	batches_describe(&doc, &r->facts);
+	add_already_down(&doc, r->now);
+	document_print(out, &doc, r->look);
 }
 
 void batches_print(FILE *out, enum format format, const struct batches_report *r)

@@ -55,19 +55,19 @@ static struct whole_domain widest_whole(const struct model *m, uint8_t level, co
 }
 
 /* Names the domains of a batch as far as they fit into `cells`, and counts the others. */
-static const char *name_domains(struct answer_form *a, uint8_t level, const struct batch *b,
+static const char *name_domains(struct document *doc, uint8_t level, const struct batch *b,
                                 int cells, bool *ret_is_complete)
 {
 	CLEANUP(sb_release) struct strbuf names = {0};
 	uint32_t named = 0;
 
 	while (named < b->n) {
-		const struct whole_domain whole = widest_whole(a->model, level, b, b->domains[named]);
-		const char *name = answer_text(a, whole.n > 1 ? "%sall of {place %u}" : "%s{place %u}",
-		                               named ? ", " : "", whole.place);
+		const struct whole_domain whole = widest_whole(doc->model, level, b, b->domains[named]);
+		const char *name = document_text(doc, whole.n > 1 ? "%sall of {place %u}" : "%s{place %u}",
+		                                 named ? ", " : "", whole.place);
 
 		cells -= text_cells(name);
-		if (named && cells < 0 && !a->is_verbose)
+		if (named && cells < 0 && !doc->is_verbose)
 			break;
 		sb_add(&names, name);
 		named += whole.n;
@@ -75,51 +75,51 @@ static const char *name_domains(struct answer_form *a, uint8_t level, const stru
 	*ret_is_complete = named == b->n;
 	if (named < b->n)
 		sb_addf(&names, " and %u more", b->n - named);
-	return answer_text(a, "%s", sb_text(&names));
+	return document_text(doc, "%s", sb_text(&names));
 }
 
-const char *name_batch(struct answer_form *a, uint8_t level, const struct batch *b)
+const char *batch_name(struct document *doc, uint8_t level, const struct batch *b)
 {
 	bool is_complete;
 
-	return name_domains(a, level, b, CELLS_IN_LINE, &is_complete);
+	return name_domains(doc, level, b, CELLS_IN_LINE, &is_complete);
 }
 
-static void add_csv_hint(struct answer_form *a, uint8_t level)
+static void add_csv_hint(struct document *doc, uint8_t level)
 {
-	answer_line(a, LABEL_MORE, "--verbose and --format csv list every {kind %u}", level);
+	document_line(doc, LABEL_MORE, "--verbose and --format csv list every {kind %u}", level);
 }
 
 /* ---- the table ---- */
 
-static void add_services_cell(struct answer_form *a, enum tone tone, struct batch_services s)
+static void add_services_cell(struct document *doc, enum tone tone, struct batch_services s)
 {
 	if (s.n)
-		answer_cell(a, tone, "%s", answer_list(a, s.at, s.n, SERVICES_SHOWN, sb_add_name_of_service));
+		document_cell(doc, tone, "%s", document_list(doc, s.at, s.n, SERVICES_SHOWN, sb_add_name_of_service));
 	else
-		answer_cell(a, TONE_FAINT, "-");
+		document_cell(doc, TONE_FAINT, "-");
 }
 
-static void add_pause_cell(struct answer_form *a, const struct batch *b)
+static void add_pause_cell(struct document *doc, const struct batch *b)
 {
 	if (!b->paused)
-		answer_cell(a, TONE_FAINT, "-");
+		document_cell(doc, TONE_FAINT, "-");
 	else if (b->pause == DURATION_NONE)
-		answer_cell(a, TONE_WARNING, "unknown");
+		document_cell(doc, TONE_WARNING, "unknown");
 	else
-		answer_cell(a, TONE_PLAIN, "{rough %jd}", b->pause);
+		document_cell(doc, TONE_PLAIN, "{rough %jd}", b->pause);
 }
 
-static const char *title_of_level(struct answer_form *a, uint8_t level)
+static const char *title_of_level(struct document *doc, uint8_t level)
 {
 	CLEANUP(sb_release) struct strbuf title = {0};
 
-	sb_add_level_word(&title, a->model, level, true);
+	sb_add_level_word(&title, doc->model, level, true);
 	title.text[0] = ascii_upper(title.text[0]);
-	return answer_text(a, "%s", sb_text(&title));
+	return document_text(doc, "%s", sb_text(&title));
 }
 
-static void add_table(struct answer_form *a, const struct batches_facts *f)
+static void add_table(struct document *doc, const struct batches_facts *f)
 {
 	bool has_pauses = false, has_stops = false;
 
@@ -127,36 +127,36 @@ static void add_table(struct answer_form *a, const struct batches_facts *f)
 		has_pauses |= b->paused > 0;
 		has_stops |= b->stopped.n > 0;
 	}
-	answer_column(a, COLUMN_OF_WORDS, "Batch");
-	answer_column(a, COLUMN_OF_WORDS, title_of_level(a, f->question->level));
+	document_column(doc, COLUMN_OF_WORDS, "Batch");
+	document_column(doc, COLUMN_OF_WORDS, title_of_level(doc, f->question->level));
 	if (has_pauses)
-		answer_column(a, COLUMN_OF_AMOUNTS, "Writes pause");
+		document_column(doc, COLUMN_OF_AMOUNTS, "Writes pause");
 	if (has_stops)
-		answer_column(a, COLUMN_OF_WORDS, "Stops");
-	answer_column(a, COLUMN_OF_WORDS, "Without a spare");
+		document_column(doc, COLUMN_OF_WORDS, "Stops");
+	document_column(doc, COLUMN_OF_WORDS, "Without a spare");
 	for (uint32_t i = 0; i < f->batches->nbatches; i++) {
 		const struct batch *b = &f->batches->batches[i];
 		bool is_complete;
 
-		answer_row(a);
-		answer_cell(a, TONE_PLAIN, "%u", i + 1);
-		answer_cell(a, TONE_STRONG, "%s",
-		            name_domains(a, f->question->level, b, CELLS_IN_TABLE, &is_complete));
+		document_row(doc);
+		document_cell(doc, TONE_PLAIN, "%u", i + 1);
+		document_cell(doc, TONE_STRONG, "%s",
+		              name_domains(doc, f->question->level, b, CELLS_IN_TABLE, &is_complete));
 		if (has_pauses)
-			add_pause_cell(a, b);
+			add_pause_cell(doc, b);
 		if (has_stops)
-			add_services_cell(a, TONE_BAD, b->stopped);
-		add_services_cell(a, TONE_WARNING, b->no_spare);
+			add_services_cell(doc, TONE_BAD, b->stopped);
+		add_services_cell(doc, TONE_WARNING, b->no_spare);
 		if (!is_complete)
-			add_csv_hint(a, f->question->level);
+			add_csv_hint(doc, f->question->level);
 	}
 }
 
-static void add_handovers(struct answer_form *a, const struct batch *b, uint32_t number)
+static void add_handovers(struct document *doc, const struct batch *b, uint32_t number)
 {
 	ARRAY_EACH(h, b->handovers, b->nhandovers) {
-		answer_add_handover(a, h);
-		answer_subject(a, "batch %u", number);
+		document_add_handover(doc, h);
+		document_subject(doc, "batch %u", number);
 	}
 }
 
@@ -167,65 +167,67 @@ static void add_batch_number(struct strbuf *sb, const struct model *m, uint32_t 
 }
 
 /* Adds what an operator does for a service after the batches that have its members. */
-static void add_completion(struct answer_form *a, const struct batches *b, uint32_t service)
+static void add_completion(struct document *doc, const struct batches *b, uint32_t service)
 {
 	CLEANUP(vec_release) VEC(uint32_t) numbers = {0};
 
 	for (uint32_t i = 0; i < b->nbatches; i++)
-		if (needs_operator(a->model, service, b->batches[i].domains, b->batches[i].n))
+		if (service_needs_operator(doc->model, service, b->batches[i].domains, b->batches[i].n))
 			vec_push(&numbers, i + 1);
 	if (!numbers.len)
 		return;
-	answer_add_completion(a, LABEL_THEN, service);
+	document_add_completion(doc, LABEL_THEN, service);
 	if (numbers.len == b->nbatches)
-		answer_subject(a, "each batch");
+		document_subject(doc, "each batch");
 	else
-		answer_subject(a, numbers.len == 1 ? "batch %s" : "batches %s",
-		               answer_list(a, numbers.at, numbers.len, numbers.len, add_batch_number));
+		document_subject(
+			doc, numbers.len == 1 ? "batch %s" : "batches %s",
+			document_list(doc, numbers.at, numbers.len, numbers.len, add_batch_number));
 }
 
 /* ---- domains that can't be drained ---- */
 
-static const char *why_harmed(struct answer_form *a, struct engine *e,
+static const char *why_harmed(struct document *doc, struct engine *e,
                               const struct drain_loss *loss)
 {
-	const uint32_t service = owner_of_service(a->model, model_service_of(a->model, loss->shard));
-	const trouble_set troubles = troubles_of(evaluate_outcome(e, loss->transition));
+	const uint32_t service = service_owner(doc->model, model_service_of(doc->model, loss->shard));
+	const shard_flags flags = shard_flags_of(evaluate_outcome(e, loss->transition));
 	CLEANUP(sb_release) struct strbuf text = {0};
 
 	if (loss->when == LOST_TO_FAILURES)
-		return answer_text(a, "{service %u} would survive fewer further failures", service);
+		return document_text(doc, "{service %u} would survive fewer further failures", service);
 	if (loss->when == LOST_ON_RETURN)
-		return answer_text(a, "{service %u} wouldn't recover when it is back", service);
+		return document_text(doc, "{service %u} wouldn't recover when it is back", service);
 	if (loss->harm == HARM_UNUSABLE)
-		return answer_text(a, "{service %u} doesn't run even with everything up", service);
+		return document_text(doc, "{service %u} doesn't run even with everything up", service);
 	if (loss->when == LOST_BEFORE)
-		return answer_text(a, "{service %u} has stopped, and needs it to recover", service);
+		return document_text(doc, "{service %u} has stopped, and needs it to recover", service);
 	if (loss->harm == HARM_PAUSE && loss->pause == DURATION_NONE)
-		return answer_text(a, "{service %u} would pause for an unknown time", service);
+		return document_text(doc, "{service %u} would pause for an unknown time", service);
 	if (loss->harm == HARM_PAUSE)
-		return answer_text(a, "{service %u} would pause for {about %jd}", service, loss->pause);
-	const enum condition condition =
-		troubles & STOP_TROUBLES ? condition_of_requests(troubles) : condition_of(troubles);
-	sb_add_services_with(&text, a->model, (struct service_count){.n = 1, .first = service},
-	                     condition, MOOD_WOULD);
-	return answer_text(a, "%s", sb_text(&text));
+		return document_text(doc, "{service %u} would pause for {about %jd}", service, loss->pause);
+	const enum health health =
+		flags & STOP_FLAGS ? health_of_requests(flags) : health_of(flags);
+	sb_add_services_with(&text, doc->model, (struct service_count){.n = 1, .first = service},
+	                     health, MOOD_WOULD);
+	return document_text(doc, "%s", sb_text(&text));
 }
 
-const char *why_undrainable(struct answer_form *a, struct engine *e, const struct undrainable *u)
+const char *batches_why_undrainable(struct document *doc, struct engine *e,
+                                    const struct undrainable *u)
 {
 	CLEANUP(sb_release) struct strbuf budget = {0};
 
 	switch (u->loss.when) {
-	case LOST_IN_DOUBT:
+	case LOST_UNCERTAIN:
 		return "can't tell whether it is safe";
 	case LOST_TO_LOAD:
-		return answer_text(a, "{place %u} would be overloaded", u->loss.machine);
+		return document_text(doc, "{place %u} would be overloaded", u->loss.machine);
 	case LOST_TO_BUDGET:
-		sb_add_doubt(&budget, a->model, u->loss.doubt);
-		return answer_text(a, "%s", sb_text(&budget));
+		sb_add_unknown(&budget, doc->model, u->loss.unknown);
+		return document_text(doc, "%s", sb_text(&budget));
 	default:
-		return why_harmed(a, e, &u->loss);
+		return why_harmed(doc, e, &u->loss);
 	}
 }
 
@@ -254,15 +256,16 @@ static bool add_refusal(refusal_list *all, size_t most, const char *why,
 	return true;
 }
 
-static void add_accepting_options(struct answer_form *a, const struct batches *b)
+static void add_accepting_options(struct document *doc, const struct batches *b)
 {
 	if (b->advice_ran_out)
-		answer_line(a, LABEL_NOT_CHECKED, "whether --pause, --partial or --may-stop allow more");
+		document_line(doc, LABEL_NOT_CHECKED,
+		              "whether --pause, --partial or --may-stop allow more");
 	if (!b->options)
 		return;
-	answer_line(a, LABEL_NEVER, "to accept that, add");
-	answer_command(a, "{text %s}", TEXT(&a->arena, sb_add_advice_options, b->options));
-	answer_add_advice_notes(a, b->options);
+	document_line(doc, LABEL_NEVER, "to accept that, add");
+	document_command(doc, "{text %s}", TEXT(&doc->arena, sb_add_advice_options, b->options));
+	document_add_advice_notes(doc, b->options);
 }
 
 static const char *refusal_template(const struct refusal *r)
@@ -272,29 +275,30 @@ static const char *refusal_template(const struct refusal *r)
 	return r->places.len > 1 ? "for any one of them, %s" : "%s";
 }
 
-static void add_refusals(struct answer_form *a, const struct batches_facts *f)
+static void add_refusals(struct document *doc, const struct batches_facts *f)
 {
 	CLEANUP(vec_release) refusal_list all = {0};
 	bool is_complete = true;
 
 	ARRAY_EACH(u, f->batches->undrainable, f->batches->nundrainable)
-		is_complete &= add_refusal(&all, a->is_verbose ? SIZE_MAX : REASONS_SHOWN,
-		                           why_undrainable(a, f->engine, u), u);
+		is_complete &= add_refusal(&all, doc->is_verbose ? SIZE_MAX : REASONS_SHOWN,
+		                           batches_why_undrainable(doc, f->engine, u), u);
 	VEC_EACH(r, &all) {
-		answer_line(a, LABEL_NEVER, refusal_template(r), r->why);
-		answer_subject(a, "%s",
-		               answer_list(a, r->places.at, r->places.len, NAMES_IN_SUBJECT, sb_add_place));
-		is_complete &= r->places.len == answer_limit(a, r->places.len, NAMES_IN_SUBJECT);
+		document_line(doc, LABEL_NEVER, refusal_template(r), r->why);
+		document_subject(
+			doc, "%s",
+			document_list(doc, r->places.at, r->places.len, NAMES_IN_SUBJECT, sb_add_place));
+		is_complete &= r->places.len == document_limit(doc, r->places.len, NAMES_IN_SUBJECT);
 		vec_free(&r->places);
 	}
-	add_accepting_options(a, f->batches);
+	add_accepting_options(doc, f->batches);
 	if (!is_complete)
-		add_csv_hint(a, f->question->level);
+		add_csv_hint(doc, f->question->level);
 }
 
 /* ---- the whole plan ---- */
 
-static void add_headline(struct answer_form *a, const struct batches_facts *f)
+static void add_headline(struct document *doc, const struct batches_facts *f)
 {
 	const struct batches *b = f->batches;
 	const uint8_t level = f->question->level;
@@ -302,17 +306,18 @@ static void add_headline(struct answer_form *a, const struct batches_facts *f)
 	const uint32_t planned = up - b->nundrainable - b->nuntried;
 
 	if (!up)
-		answer_headline(a, NULL, TONE_PLAIN, "There is no {kind %u} to drain.", level);
+		document_headline(doc, NULL, TONE_PLAIN, "There is no {kind %u} to drain.", level);
 	else if (!planned && b->nuntried)
-		answer_headline(a, NULL, TONE_PLAIN, "No batch was found before the search was stopped.");
+		document_headline(doc, NULL, TONE_PLAIN,
+		                  "No batch was found before the search was stopped.");
 	else if (!planned)
-		answer_headline(a, NULL, TONE_PLAIN, "No {kind %u} can be drained.", level);
+		document_headline(doc, NULL, TONE_PLAIN, "No {kind %u} can be drained.", level);
 	else if (planned == up && up > 2)
-		answer_headline(a, NULL, TONE_PLAIN, "All %u {kinds %u} can be drained, in "
-		                "{count %u|batch|batches}.", up, level, b->nbatches);
+		document_headline(doc, NULL, TONE_PLAIN, "All %u {kinds %u} can be drained, in "
+		                  "{count %u|batch|batches}.", up, level, b->nbatches);
 	else
-		answer_headline(a, NULL, TONE_PLAIN, "%u of %s can be drained, in {count %u|batch|batches}.",
-		                planned, count_domains(a, up, level), b->nbatches);
+		document_headline(doc, NULL, TONE_PLAIN, "%u of %s can be drained, in {count %u|batch|batches}.",
+		                  planned, document_count_domains(doc, up, level), b->nbatches);
 }
 
 /* Returns whether a batch drains several machines of the first shard of a service. */
@@ -332,54 +337,55 @@ static bool drains_several(const struct model *m, const struct batches *all, uin
 	return false;
 }
 
-static void add_doubts(struct answer_form *a, const struct batches *b)
+static void add_unknowns(struct document *doc, const struct batches *b)
 {
-	const struct model *m = a->model;
-	CLEANUP(named_doubt_release) struct named_doubt spread = {0};
+	const struct model *m = doc->model;
+	CLEANUP(named_unknown_release) struct named_unknown spread = {0};
 
-	if (b->doubts.len)
-		answer_line(a, LABEL_WHY, "the plan is cautious, because something is unknown");
-	VEC_EACH(d, &b->doubts)
-		answer_add_unknown(a, *d);
+	if (b->unknowns.len)
+		document_line(doc, LABEL_WHY, "the plan is cautious, because something is unknown");
+	VEC_EACH(u, &b->unknowns)
+		document_add_unknown(doc, *u);
 	/* a batch may drain several machines only because each copy should be in another rack */
-	ARRAY_EACH(d, m->doubts, m->ndoubts)
-		if (d->reading == READING_SPREAD && !d->is_assumed && !spread.about.len &&
-		    drains_several(m, b, d->service))
-			vec_push(&spread.about, d);
-	answer_add_named_doubt(a, &spread, DETAIL_DECISIVE);
-	answer_add_assumed_doubts(a);
+	ARRAY_EACH(u, m->unknowns, m->nunknowns)
+		if (u->interpretation == INTERPRET_SPREAD && !u->is_assumed && !spread.about.len &&
+		    drains_several(m, b, u->service))
+			vec_push(&spread.about, u);
+	document_add_named_unknown(doc, &spread, DETAIL_DECISIVE);
+	document_add_assumed_unknowns(doc);
 }
 
-static void add_limits(struct answer_form *a, const struct batches_facts *f)
+static void add_limits(struct document *doc, const struct batches_facts *f)
 {
 	const struct batches *b = f->batches;
 
 	if (b->nuntried)
-		answer_line(a, LABEL_NOT_CHECKED, "%s, because the search was stopped",
-		            answer_list(a, b->untried, b->nuntried, NAMES_IN_SUBJECT, sb_add_place));
+		document_line(doc, LABEL_NOT_CHECKED, "%s, because the search was stopped",
+		              document_list(doc, b->untried, b->nuntried, NAMES_IN_SUBJECT, sb_add_place));
 	else if (b->undecided)
-		answer_line(a, LABEL_NOT_CHECKED, "whether fewer batches are enough");
+		document_line(doc, LABEL_NOT_CHECKED, "whether fewer batches are enough");
 	if (b->headroom_undecided)
-		answer_line(a, LABEL_NOT_CHECKED, "some further failures, because there are too many");
+		document_line(doc, LABEL_NOT_CHECKED, "some further failures, because there are too many");
 	if (b->networks)
-		answer_line(a, LABEL_NO_EFFECT, "{count %u|network has|networks have} nothing to drain",
-		            b->networks);
+		document_line(doc, LABEL_NO_EFFECT, "{count %u|network has|networks have} nothing to drain",
+		              b->networks);
 }
 
-void answer_batches(struct answer_form *a, const struct batches_facts *f)
+void batches_describe(struct document *doc, const struct batches_facts *f)
 {
 	const struct batches *b = f->batches;
 
-	a->pause_limit = f->question->pause;
-	add_headline(a, f);
-	add_table(a, f);
+	doc->pause_limit = f->question->pause;
+	add_headline(doc, f);
+	add_table(doc, f);
 	for (uint32_t i = 0; i < b->nbatches; i++)
-		add_handovers(a, &b->batches[i], i + 1);
-	for (uint32_t service = 0; service < a->model->nservices; service++)
-		add_completion(a, b, service);
+		add_handovers(doc, &b->batches[i], i + 1);
+	for (uint32_t service = 0; service < doc->model->nservices; service++)
+		add_completion(doc, b, service);
 	if (b->nbatches > 1)
-		answer_line(a, LABEL_THEN, "let the replicas of each batch catch up before the next one");
-	add_refusals(a, f);
-	add_limits(a, f);
-	add_doubts(a, b);
+		document_line(doc, LABEL_THEN,
+		              "let the replicas of each batch catch up before the next one");
+	add_refusals(doc, f);
+	add_limits(doc, f);
+	add_unknowns(doc, b);
 }

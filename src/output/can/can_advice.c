@@ -9,9 +9,9 @@
 #include "output/words/advice_words.h"
 #include "output/words/load_words.h"
 
-enum { MOST_MOVES = 4, MOST_CHOICES = 4, MOST_IN_PART = 5 };
+enum { MAX_MOVES = 4, MAX_CHOICES = 4, MAX_IN_PART = 5 };
 
-static bool is_only_harm(const struct maintenance_answer *a, enum shard_harm harm)
+static bool is_only_harm(const struct maintenance_result *a, enum shard_harm harm)
 {
 	VEC_EACH(h, &a->harmed)
 		if (h->harm != harm)
@@ -25,73 +25,75 @@ static void add_suggest_command(struct can_parts *c, const char *options)
 	CLEANUP(sb_release) struct strbuf file = {0};
 
 	if (c->report->live) {
-		answer_command(&c->form, "{text %s} | faultline suggest -%s", c->report->live->export,
-		               options);
+		document_command(&c->form, "{text %s} | faultline suggest -%s", c->report->live->export,
+		                 options);
 		return;
 	}
 	if (c->report->several_files)
 		sb_add_clean(&file, c->report->file, strlen(c->report->file));
 	else
 		sb_add_word(&file, c->report->file);
-	answer_command(&c->form, "faultline suggest %s%s", sb_text(&file), options);
+	document_command(&c->form, "faultline suggest %s%s", sb_text(&file), options);
 }
 
 /* ---- what the adviser has tried ---- */
 
 static void add_edits(struct can_parts *c)
 {
-	const struct advice *edits = c->answer->edits;
+	const struct advice *edits = c->result->edits;
 	CLEANUP(vec_release) advice_lines lines = {0};
 	bool is_partial = false;
 
-	if (c->answer->advice_ran_out)
-		answer_line(&c->form, LABEL_NOT_CHECKED, "whether moves help, because that takes too long");
+	if (c->result->advice_ran_out)
+		document_line(&c->form, LABEL_NOT_CHECKED,
+		              "whether moves help, because that takes too long");
 	if (!edits)
 		return;
-	list_advice_steps(&c->form.arena, edits,
-	                  c->report->detail == DETAIL_ALL ? SIZE_MAX : MOST_MOVES, &lines);
+	advice_list_steps(&c->form.arena, edits,
+	                  c->report->detail == DETAIL_ALL ? SIZE_MAX : MAX_MOVES, &lines);
 	VEC_EACH(line, &lines)
-		answer_line(&c->form, LABEL_FIRST, "%s", line->text);
+		document_line(&c->form, LABEL_FIRST, "%s", line->text);
 	vec_clear(&lines);
-	list_advice_notes(&c->form.arena, edits, &lines);
+	advice_list_notes(&c->form.arena, edits, &lines);
 	VEC_EACH(note, &lines) {
 		const bool remains = !strcmp(note->label, "remains");
 
 		if (remains && !is_partial)
-			answer_line(&c->form, LABEL_FIRST, "and more, because this remains:");
+			document_line(&c->form, LABEL_FIRST, "and more, because this remains:");
 		is_partial |= remains;
 		if (remains)
-			answer_detail(&c->form, "%s", note->text);
+			document_detail(&c->form, "%s", note->text);
 		else if (c->report->detail == DETAIL_ALL || edits->change.nsettings ||
 		         edits->change.nedits == 1)
-			answer_detail(&c->form, "%s: %s", note->label, note->text);
+			document_detail(&c->form, "%s: %s", note->label, note->text);
 	}
 }
 
 static void add_options(struct can_parts *c)
 {
-	const struct advice *options = c->answer->options;
+	const struct advice *options = c->result->options;
 	CLEANUP(vec_release) advice_lines settings = {0};
 
 	if (!options)
 		return;
-	list_advice_steps(&c->form.arena, options, SIZE_MAX, &settings);
+	advice_list_steps(&c->form.arena, options, SIZE_MAX, &settings);
 	VEC_EACH(line, &settings)
-		answer_line(&c->form, LABEL_INSTEAD, "%s", line->text);
+		document_line(&c->form, LABEL_INSTEAD, "%s", line->text);
 	if (options->noptions) {
-		answer_line(&c->form, LABEL_INSTEAD, "if the %s is acceptable, add",
-		            is_only_harm(c->answer, HARM_PAUSE) ? "pause" : "outage");
-		answer_command(&c->form, "{text %s}", TEXT(&c->form.arena, sb_add_advice_options, options));
+		document_line(&c->form, LABEL_INSTEAD, "if the %s is acceptable, add",
+		              is_only_harm(c->result, HARM_PAUSE) ? "pause" : "outage");
+		document_command(&c->form, "{text %s}",
+		                 TEXT(&c->form.arena, sb_add_advice_options, options));
 	}
-	answer_add_advice_notes(&c->form, options);
+	document_add_advice_notes(&c->form, options);
 }
 
 /* ---- other first steps ---- */
 
 static void add_return(struct can_parts *c, place_id place)
 {
-	answer_line(&c->form, LABEL_FIRST, "bring back {place %u}", place);
-	answer_add_completions(&c->form, LABEL_FIRST, &place, 1);
+	document_line(&c->form, LABEL_FIRST, "bring back {place %u}", place);
+	document_add_completions(&c->form, LABEL_FIRST, &place, 1);
 }
 
 /* Names the command that orders the followers, if that keeps all machines within their capacity. */
@@ -101,13 +103,14 @@ static void add_other_followers(struct can_parts *c)
 	CLEANUP(sb_release) struct strbuf options = {0};
 	struct follower_orders found;
 
-	if (c->answer->harmed.len || c->answer->overloaded == NO_DOMAIN)
+	if (c->result->harmed.len || c->result->overloaded == NO_DOMAIN)
 		return;
-	order_followers(state_first_engine(c->question->start), NO_SERVICE, NULL, NULL, &arena, &found);
+	load_order_followers(state_first_engine(c->question->start), NO_SERVICE, NULL, NULL, &arena,
+	                     &found);
 	if (found.shards.len && found.overloaded == NO_DOMAIN) {
 		sb_add(&options, " --leaders");
 		sb_add_load_option(&options, c->form.model);
-		answer_line(&c->form, LABEL_FIRST, "reorder the replicas to spread the leaders, without copying data");
+		document_line(&c->form, LABEL_FIRST, "reorder the replicas to spread the leaders, without copying data");
 		add_suggest_command(c, sb_text(&options));
 	}
 	vec_free(&found.shards);
@@ -118,16 +121,16 @@ static void add_evacuations(struct can_parts *c)
 {
 	const struct model *m = c->form.model;
 
-	VEC_EACH(h, &c->answer->harmed) {
+	VEC_EACH(h, &c->result->harmed) {
 		const struct semantics *sem = shard_semantics(m, h->shard);
-		const struct outcome *is = state_outcome(c->answer->after, h->shard);
+		const struct outcome *is = state_outcome(c->result->after, h->shard);
 
 		if (h->harm != HARM_PAUSE || sem->has_leader || sem->handover != HANDOVER_NONE ||
 		    !sem->handover_command || is->rto == is->wait.length)
 			continue;
-		answer_line(&c->form, LABEL_FIRST, "to avoid the pause of {service %u}",
-		            model_service_of(m, h->shard));
-		answer_command(&c->form, "{text %s}", sem->handover_command);
+		document_line(&c->form, LABEL_FIRST, "to avoid the pause of {service %u}",
+		              model_service_of(m, h->shard));
+		document_command(&c->form, "{text %s}", sem->handover_command);
 	}
 }
 
@@ -136,7 +139,7 @@ static void list_stranded_domains(const struct can_parts *c, uint32_t shard, enu
                                   struct table *seen, place_list *ret)
 {
 	const struct model *m = c->form.model;
-	const uint8_t level = local_quorum_level(shard_semantics(m, shard), target);
+	const uint8_t level = semantics_local_quorum_level(shard_semantics(m, shard), target);
 	domain_id last = NO_DOMAIN;
 
 	if (!level)
@@ -147,7 +150,7 @@ static void list_stranded_domains(const struct can_parts *c, uint32_t shard, enu
 		last = domain_at_level(m, *place, level);
 		if (table_first(seen, last) != TABLE_END)
 			continue;
-		if (state_has_local_quorum(c->answer->after, shard, target, last))
+		if (state_has_local_quorum(c->result->after, shard, target, last))
 			continue;
 		if (state_has_local_quorum(c->question->start, shard, target, last)) {
 			table_add(seen, last, 0);
@@ -159,26 +162,26 @@ static void list_stranded_domains(const struct can_parts *c, uint32_t shard, enu
 /* The file doesn't list all clients, so some may be left without their local quorum. */
 static void add_client_moves(struct can_parts *c)
 {
-	struct answer_form *a = &c->form;
+	struct document *doc = &c->form;
 	CLEANUP(free_pointer) struct stranded_clients { struct table seen; place_list domains;
-	} *of = xcalloc(a->model->nservices + 1ul, sizeof(*of));
+	} *of = xcalloc(doc->model->nservices + 1ul, sizeof(*of));
 
-	VEC_EACH(h, &c->answer->harmed) {
-		struct stranded_clients *own = &of[model_service_of(a->model, h->shard)];
+	VEC_EACH(h, &c->result->harmed) {
+		struct stranded_clients *own = &of[model_service_of(doc->model, h->shard)];
 
-		if (!is_running(state_outcome(c->answer->after, h->shard)))
+		if (!outcome_is_running(state_outcome(c->result->after, h->shard)))
 			continue;
 		list_stranded_domains(c, h->shard, TARGET_WRITES, &own->seen, &own->domains);
 		list_stranded_domains(c, h->shard, TARGET_READS, &own->seen, &own->domains);
 	}
-	for (uint32_t service = 0; service < a->model->nservices; service++) {
+	for (uint32_t service = 0; service < doc->model->nservices; service++) {
 		place_list *domains = &of[service].domains;
 
 		if (domains->len)
-			answer_line(a, LABEL_FIRST,
-			            "send the clients of {service %u} in %s to another {kind %u}", service,
-			            answer_list(a, domains->at, domains->len, MOST_IN_PART, sb_add_place),
-			            a->model->domains[*domains->at].level);
+			document_line(doc, LABEL_FIRST,
+			              "send the clients of {service %u} in %s to another {kind %u}", service,
+			              document_list(doc, domains->at, domains->len, MAX_IN_PART, sb_add_place),
+			              doc->model->domains[*domains->at].level);
 		vec_free(domains);
 		table_release(&of[service].seen);
 	}
@@ -188,30 +191,30 @@ static void add_client_moves(struct can_parts *c)
 
 static void add_alternatives(struct can_parts *c)
 {
-	const struct maintenance_answer *a = c->answer;
+	const struct maintenance_result *a = c->result;
 	CLEANUP(vec_release) place_list others = {0};
 	const char *done = c->question->step->actions->verb == VERB_DRAIN ? "drained" : "killed";
 
 	VEC_EACH(other, &a->instead)
 		vec_push(&others, other->place);
 	if (a->part.len)
-		answer_line(&c->form, LABEL_INSTEAD, "%s alone can be %s",
-		            answer_list(&c->form, a->part.at, a->part.len, MOST_IN_PART, sb_add_place),
-		            done);
+		document_line(&c->form, LABEL_INSTEAD, "%s alone can be %s",
+		              document_list(&c->form, a->part.at, a->part.len, MAX_IN_PART, sb_add_place),
+		              done);
 	else if (others.len)
-		answer_line(&c->form, LABEL_INSTEAD, "%s can be %s",
-		            answer_choices(&c->form, others.at, others.len, MOST_CHOICES, sb_add_place),
-		            done);
+		document_line(&c->form, LABEL_INSTEAD, "%s can be %s",
+		              document_choices(&c->form, others.at, others.len, MAX_CHOICES, sb_add_place),
+		              done);
 }
 
 void add_can_advice(struct can_parts *c)
 {
-	const struct maintenance_answer *a = c->answer;
+	const struct maintenance_result *a = c->result;
 
 	VEC_EACH(service, &a->incomplete)
-		answer_add_completion(&c->form, LABEL_FIRST, *service);
+		document_add_completion(&c->form, LABEL_FIRST, *service);
 	VEC_EACH(handover, &a->handovers)
-		answer_add_handover(&c->form, handover);
+		document_add_handover(&c->form, handover);
 	add_evacuations(c);
 	add_client_moves(c);
 

@@ -21,13 +21,14 @@ const char *aimed_handover(const struct can_parts *c, const struct leader_handov
 		.shard = str_text(m->strings, m->shards[h->first].name),
 	};
 
-	return live ? live->aim(live->cluster, handover_command_of(m, h->first), &parties) : NULL;
+	return live ? live->aim(live->cluster, maintenance_handover_command(m, h->first), &parties) :
+	              NULL;
 }
 
 static const char *aimed_line_command(const struct can_parts *c, const char *command)
 {
-	VEC_EACH(h, &c->answer->handovers) {
-		if (strcmp(command, handover_command_of(c->form.model, h->first)) != 0)
+	VEC_EACH(h, &c->result->handovers) {
+		if (strcmp(command, maintenance_handover_command(c->form.model, h->first)) != 0)
 			continue;
 		const char *aimed = aimed_handover(c, h);
 
@@ -41,6 +42,6 @@ void aim_can_commands(struct can_parts *c)
 {
 	VEC_EACH(line, &c->form.lines)
 		if (line->command && c->report->live)
-			line->command = answer_text(&c->form, "{text %s}",
-			                            aimed_line_command(c, line->command));
+			line->command = document_text(&c->form, "{text %s}",
+			                              aimed_line_command(c, line->command));
 }

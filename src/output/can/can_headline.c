@@ -33,28 +33,28 @@ static void count_running(const struct outcome_table *t, struct service_count *r
                           struct service_count *ret_weak)
 {
 	const struct model *m = t->model;
-	CLEANUP(free_pointer) trouble_set *troubles = xcalloc(m->nservices + 1ul, sizeof(*troubles));
+	CLEANUP(free_pointer) shard_flags *flags = xcalloc(m->nservices + 1ul, sizeof(*flags));
 	CLEANUP(free_pointer) bool *has_row = xcalloc(m->nservices + 1ul, sizeof(*has_row));
 
 	VEC_EACH(line, &t->lines) {
-		troubles[owner_of_service(m, line->service)] |= line->troubles;
-		has_row[owner_of_service(m, line->service)] = true;
+		flags[service_owner(m, line->service)] |= line->flags;
+		has_row[service_owner(m, line->service)] = true;
 	}
 	for (uint32_t v = 0; v < m->nservices; v++) {
-		if (!has_row[v] || troubles[v] & STOP_TROUBLES)
+		if (!has_row[v] || flags[v] & STOP_FLAGS)
 			continue;
 		count_service(ret_running, v);
-		if (troubles[v] & TROUBLE_NO_SPARE)
+		if (flags[v] & SHARD_NO_SPARE)
 			count_service(ret_weak, v);
 	}
 }
 
 static void add_allowed_stops(struct strbuf *sb, const name_list *names)
 {
-	enum { MOST_NAMES = 3 };
+	enum { MAX_NAMES = 3 };
 
 	/* a count never stands for a single one */
-	sb_add_names(sb, names->at, names->len > MOST_NAMES + 1 ? MOST_NAMES : names->len, names->len);
+	sb_add_names(sb, names->at, names->len > MAX_NAMES + 1 ? MAX_NAMES : names->len, names->len);
 	sb_add(sb, names->len == 1 ? " stops, as allowed" : " stop, as allowed");
 }
 
@@ -78,9 +78,9 @@ static void add_what_runs(struct strbuf *sb, struct can_parts *c,
 	else if (!running.n)
 		sb_add(sb, "No service stops because of it");
 	else if (weak.n)
-		sb_add_services_with(sb, t->model, weak, CONDITION_NO_SPARE, MOOD_WOULD);
+		sb_add_services_with(sb, t->model, weak, HEALTH_NO_SPARE, MOOD_WOULD);
 	else
-		sb_add_services_with(sb, t->model, running, CONDITION_RUNNING, MOOD_IS);
+		sb_add_services_with(sb, t->model, running, HEALTH_RUNNING, MOOD_IS);
 }
 
 /* ---- a no ---- */
@@ -88,17 +88,17 @@ static void add_what_runs(struct strbuf *sb, struct can_parts *c,
 /* Returns false if the step adds no problem to any service, apart from stops that are allowed. */
 static bool add_new_problems(struct strbuf *sb, const struct model *m, const harmed_list *harmed)
 {
-	CLEANUP(free_pointer) trouble_set *troubles = xcalloc(m->nservices + 1ul, sizeof(*troubles));
-	trouble_set all = 0;
+	CLEANUP(free_pointer) shard_flags *flags = xcalloc(m->nservices + 1ul, sizeof(*flags));
+	shard_flags all = 0;
 
 	VEC_EACH(h, harmed) {
-		if (is_allowed_to_stop(m, h->shard) && h->troubles & STOP_TROUBLES)
+		if (is_allowed_to_stop(m, h->shard) && h->flags & STOP_FLAGS)
 			continue;
-		troubles[model_service_of(m, h->shard)] |= h->troubles & ~RESERVE_TROUBLES;
-		all |= h->troubles & ~RESERVE_TROUBLES;
+		flags[model_service_of(m, h->shard)] |= h->flags & ~RESERVE_FLAGS;
+		all |= h->flags & ~RESERVE_FLAGS;
 	}
 	if (all)
-		sb_add_overall(sb, m, troubles, MOOD_WOULD);
+		sb_add_overall(sb, m, flags, MOOD_WOULD);
 	return all != 0;
 }
 
@@ -111,7 +111,7 @@ static void add_worst_objection(struct strbuf *sb, const struct can_parts *c)
 		[HARM_REPAIR] = "It is needed to end an outage",
 		[HARM_UNUSABLE] = "A service on it can't work as configured",
 	};
-	const struct maintenance_answer *a = c->answer;
+	const struct maintenance_result *a = c->result;
 	const struct model *m = c->form.model;
 
 	if (add_new_problems(sb, m, &a->harmed))
@@ -122,7 +122,7 @@ static void add_worst_objection(struct strbuf *sb, const struct can_parts *c)
 		sb_add(sb, "The cluster hasn't settled");
 	else if (a->overloaded != NO_DOMAIN)
 		sb_add_phrase(sb, m, "{place %u} would be overloaded", a->overloaded);
-	else if (a->blocking.len && a->blocking.at->doubt->reading == READING_EVICTION)
+	else if (a->blocking.len && a->blocking.at->unknown->interpretation == INTERPRET_EVICTION)
 		sb_add(sb, "A workload would stop");
 	else
 		sb_add(sb, "A disruption budget forbids it");
@@ -130,17 +130,18 @@ static void add_worst_objection(struct strbuf *sb, const struct can_parts *c)
 
 void set_can_headline(struct can_parts *c, const struct outcome_table *t)
 {
-	const struct maintenance_answer *a = c->answer;
+	const struct maintenance_result *a = c->result;
 	CLEANUP(sb_release) struct strbuf question = {0}, count = {0};
 
-	sb_add_question(&question, c->question, a->allowed || is_answer_unknown(a));
-	if (is_answer_unknown(a)) {
-		answer_headline(&c->form, "no", TONE_WARNING, "can't tell whether %s.", sb_text(&question));
+	sb_add_question(&question, c->question, a->allowed || maintenance_is_undecided(a));
+	if (maintenance_is_undecided(a)) {
+		document_headline(&c->form, "no", TONE_WARNING, "can't tell whether %s.",
+		                  sb_text(&question));
 	} else if (a->allowed) {
 		add_what_runs(&count, c, t);
-		answer_headline(&c->form, "yes", TONE_STRONG, "%s. %s.", sb_text(&question), sb_text(&count));
+		document_headline(&c->form, "yes", TONE_STRONG, "%s. %s.", sb_text(&question), sb_text(&count));
 	} else {
 		add_worst_objection(&count, c);
-		answer_headline(&c->form, "no", TONE_BAD, "%s. %s.", sb_text(&question), sb_text(&count));
+		document_headline(&c->form, "no", TONE_BAD, "%s. %s.", sb_text(&question), sb_text(&count));
 	}
 }

@@ -10,7 +10,7 @@
 #include "output/words/unknown_lines.h"
 #include "output/words/unknown_words.h"
 
-static void json_harmed(struct json *j, const struct maintenance_answer *a)
+static void json_harmed(struct json *j, const struct maintenance_result *a)
 {
 	const struct model *m = engine_model(state_engine(a->after));
 
@@ -54,7 +54,7 @@ static void json_first_edits(struct json *j, const struct advice *a)
 	for (size_t i = 0; i < a->change.nedits; i++) {
 		const struct replica_edit *edit = &a->change.edits[i];
 
-		if (!is_move(edit) || parent_of_new_machine(a, i) != NO_DOMAIN) {
+		if (!edit_is_move(edit) || advice_parent_of_new_machine(a, i) != NO_DOMAIN) {
 			has_others = true;
 			continue;
 		}
@@ -66,7 +66,7 @@ static void json_first_edits(struct json *j, const struct advice *a)
 		json_add(j, "{do: 'edit'}");
 }
 
-static void json_tried_advice(struct json *j, const struct maintenance_answer *a)
+static void json_tried_advice(struct json *j, const struct maintenance_result *a)
 {
 	struct advice all[2];
 	struct advice_set set = {.at = all, .ran_out = a->advice_ran_out};
@@ -81,7 +81,7 @@ static void json_tried_advice(struct json *j, const struct maintenance_answer *a
 
 static void json_first(struct json *j, const struct can_parts *c)
 {
-	const struct maintenance_answer *a = c->answer;
+	const struct maintenance_result *a = c->result;
 	const struct model *m = j->model;
 
 	json_open_array(j, "first");
@@ -93,7 +93,7 @@ static void json_first(struct json *j, const struct can_parts *c)
 		json_add(j, "{do: 'hand-over'");
 		json_named_shard(j, m, h->first);
 		json_add(j, "shards: %u, command: %s, run: ?%s}", h->shards,
-		         handover_command_of(m, h->first), aimed_handover(c, h));
+		         maintenance_handover_command(m, h->first), aimed_handover(c, h));
 	}
 	VEC_EACH(machine, &a->catching_up)
 		json_add(j, "{do: 'wait', domain: place %u}", *machine);
@@ -106,40 +106,40 @@ static void json_first(struct json *j, const struct can_parts *c)
 
 static void json_verdict(struct json *j, const struct can_report *r)
 {
-	const struct maintenance_answer *a = r->answer;
+	const struct maintenance_result *a = r->result;
 	CLEANUP(sb_release) struct strbuf incomplete = {0}, skipped = {0};
-	CLEANUP(vec_release) doubt_list unchecked = {0};
+	CLEANUP(vec_release) unknown_list unchecked = {0};
 
-	if (a->doubts.len)
-		sb_add_doubt(&incomplete, j->model, a->doubts.at[0].doubt);
-	list_unchecked_doubts(r->question->start, NULL, &unchecked);
+	if (a->unknowns.len)
+		sb_add_unknown(&incomplete, j->model, a->unknowns.at[0].unknown);
+	unknowns_list_unchecked(r->question->start, NULL, &unchecked);
 	VEC_EACH(d, &unchecked) {
 		sb_add(&skipped, d == unchecked.at ? "" : "; ");
-		sb_add_doubt(&skipped, j->model, *d);
+		sb_add_unknown(&skipped, j->model, *d);
 	}
 	json_add(j, "can: !%d, incomplete: ?%s, skipped: ?%s", a->allowed, incomplete.text,
 	         skipped.text);
 }
 
-static const char *answer_word(const struct maintenance_answer *a)
+static const char *answer_word(const struct maintenance_result *a)
 {
-	if (is_answer_unknown(a))
+	if (maintenance_is_undecided(a))
 		return "unknown";
 	return a->allowed ? "yes" : "no";
 }
 
-static void json_all_doubts(struct json *j, const struct can_parts *c)
+static void json_all_unknowns(struct json *j, const struct can_parts *c)
 {
 	const struct can_report *r = c->report;
-	CLEANUP(vec_release) doubt_list deciding = {0};
+	CLEANUP(vec_release) unknown_list deciding = {0};
 
 	json_assumes(j, j->model, &c->named);
-	VEC_EACH(d, &r->answer->doubts)
-		vec_push(&deciding, d->doubt);
-	VEC_EACH(budget, &r->answer->blocking)
-		vec_push(&deciding, budget->doubt);
-	json_text(j, "answer", answer_word(r->answer));
-	json_doubts(j, j->model, &deciding);
+	VEC_EACH(u, &r->result->unknowns)
+		vec_push(&deciding, u->unknown);
+	VEC_EACH(budget, &r->result->blocking)
+		vec_push(&deciding, budget->unknown);
+	json_text(j, "answer", answer_word(r->result));
+	json_unknowns(j, j->model, &deciding);
 }
 
 static void json_caveats(struct json *j, const struct caveats *caveats)
@@ -163,10 +163,11 @@ static void json_caveats(struct json *j, const struct caveats *caveats)
 
 static void json_members(struct json *j, const struct can_parts *c)
 {
-	const struct absent_members *absent = &c->answer->absent;
+	const struct absent_members *absent = &c->result->absent;
 	CLEANUP(vec_release) place_list unasked = {0};
 
-	json_add(j, "settled: !%d", !has_absent_members(absent) && !c->question->has_unasked_members);
+	json_add(j, "settled: !%d",
+	         !maintenance_has_absent_members(absent) && !c->question->has_unasked_members);
 	list_unasked_members(c, &unasked);
 	if (unasked.len)
 		json_places(j, "unasked", j->model, unasked.at, (uint32_t)unasked.len);
@@ -197,7 +198,7 @@ static void json_drain(struct json *j, struct can_parts *c)
 void can_json(FILE *out, struct can_parts *c)
 {
 	const struct can_report *r = c->report;
-	const struct maintenance_answer *a = r->answer;
+	const struct maintenance_result *a = r->result;
 	const struct model *m = engine_model(state_engine(r->question->start));
 	struct json j = json_report(out, r->file);
 
@@ -229,7 +230,7 @@ void can_json(FILE *out, struct can_parts *c)
 		export_status_json(&j, r->now);
 	if (a->next.worst != NO_PLACE)
 		json_add(&j, "next: {domain: place %u, stops: %u, loses: %u}", a->next.worst,
-		         a->next.total.count[DAMAGE_STOP], a->next.total.count[DAMAGE_NO_DATA]);
+		         a->next.total.count[IMPACT_STOP], a->next.total.count[IMPACT_NO_DATA]);
 	if (a->risk.domain != NO_PLACE)
 		json_add(&j, "data_risk: {domain: place %u, data: %s, shards: %u}", a->risk.domain,
 		         data_names[a->risk.data], a->risk.affected);
@@ -238,7 +239,7 @@ void can_json(FILE *out, struct can_parts *c)
 	json_members(&j, c);
 	json_drain(&j, c);
 	json_caveats(&j, &c->caveats);
-	json_all_doubts(&j, c);
-	answer_json(&j, &c->form);
+	json_all_unknowns(&j, c);
+	document_json(&j, &c->form);
 	json_end(&j);
 }

@@ -1,4 +1,6 @@
-/* can_members - the members that are down, behind or in doubt before the step of `faultline can` */
+/*
+ * can_members - the members that are down, behind or uncertain before the step of `faultline can`
+ */
 #include "output/can/can_p.h"
 
 #include "analysis/unknowns/interpretations.h"
@@ -7,16 +9,16 @@
 #include "output/words/unknown_lines.h"
 #include "output/words/unknown_words.h"
 
-enum { MOST_SHOWN = 3, MOST_IN_ADVICE = 5 };
+enum { MAX_SHOWN = 3, MAX_IN_ADVICE = 5 };
 
-/* Returns the doubt about the state of a machine that the step takes, or NULL. */
-static const struct doubt *find_state_doubt(const struct can_parts *c, place_id place)
+/* Returns the unknown about the state of a machine that the step takes, or NULL. */
+static const struct unknown *find_state_unknown(const struct can_parts *c, place_id place)
 {
 	const struct model *m = c->form.model;
 
 	if (place >= m->ndomains || !step_takes_machine(m, c->question->step, place))
 		return NULL;
-	VEC_EACH(d, &c->answer->absent.unknown)
+	VEC_EACH(d, &c->result->absent.unknown)
 		ARRAY_EACH(machine, (*d)->machines, (*d)->nmachines)
 			if (*machine == place)
 				return *d;
@@ -25,10 +27,10 @@ static const struct doubt *find_state_doubt(const struct can_parts *c, place_id 
 
 bool takes_unsure_member(const struct can_parts *c)
 {
-	const struct absent_members *absent = &c->answer->absent;
+	const struct absent_members *absent = &c->result->absent;
 
 	VEC_EACH(place, &absent->down)
-		if (find_state_doubt(c, *place))
+		if (find_state_unknown(c, *place))
 			return true;
 	VEC_EACH(member, &absent->behind)
 		if (step_takes_machine(c->form.model, c->question->step, member->machine))
@@ -36,7 +38,7 @@ bool takes_unsure_member(const struct can_parts *c)
 	return false;
 }
 
-/* A machine that the step takes counts as up if its state is in doubt, so it isn't named here. */
+/* A machine that the step takes counts as up if its state is uncertain, so it isn't named here. */
 static void add_already_down(struct can_parts *c)
 {
 	CLEANUP(sb_release) struct strbuf text = {0};
@@ -47,24 +49,24 @@ static void add_already_down(struct can_parts *c)
 	struct export_status now = *c->report->now;
 
 	ARRAY_EACH(place, now.down, now.ndown) {
-		const struct doubt *doubt = find_state_doubt(c, *place);
+		const struct unknown *unknown = find_state_unknown(c, *place);
 
-		if (!doubt) {
+		if (!unknown) {
 			vec_push(&down, *place);
-		} else if (!c->answer->doubts.len) {
+		} else if (!c->result->unknowns.len) {
 			sb_clear(&text);
-			sb_add_doubt(&text, c->form.model, doubt);
-			answer_line(&c->form, LABEL_UNKNOWN, "%s", sb_text(&text));
+			sb_add_unknown(&text, c->form.model, unknown);
+			document_line(&c->form, LABEL_UNKNOWN, "%s", sb_text(&text));
 		}
 	}
 	now.down = down.at;
 	now.ndown = (uint32_t)down.len;
 	now.nstopped = 0; /* these are behind */
-	if (!any_down(&now))
+	if (!export_status_any_down(&now))
 		return;
 	sb_clear(&text);
 	sb_add_down(&text, &now);
-	answer_line(&c->form, LABEL_DOWN_ALREADY, "%s", sb_text(&text));
+	document_line(&c->form, LABEL_DOWN_ALREADY, "%s", sb_text(&text));
 }
 
 struct seen_member seen_member_at(const struct can_parts *c, domain_id machine)
@@ -77,23 +79,23 @@ struct seen_member seen_member_at(const struct can_parts *c, domain_id machine)
 
 static void add_behind(struct can_parts *c)
 {
-	const size_t n = c->answer->absent.behind.len;
-	const size_t shown = c->report->detail == DETAIL_ALL || n <= MOST_SHOWN ? n : MOST_SHOWN - 1;
+	const size_t n = c->result->absent.behind.len;
+	const size_t shown = c->report->detail == DETAIL_ALL || n <= MAX_SHOWN ? n : MAX_SHOWN - 1;
 
-	ARRAY_EACH(member, c->answer->absent.behind.at, shown) {
+	ARRAY_EACH(member, c->result->absent.behind.at, shown) {
 		const struct seen_member seen = seen_member_at(c, member->machine);
 
 		if (seen.fault)
-			answer_line(&c->form, LABEL_BEHIND, "{place %u} %s", member->machine, seen.fault);
+			document_line(&c->form, LABEL_BEHIND, "{place %u} %s", member->machine, seen.fault);
 		else if (seen.lag)
-			answer_line(&c->form, LABEL_BEHIND, "{place %u} lacks {text %s} of {service %u}",
-			            member->machine, seen.lag, member->service);
+			document_line(&c->form, LABEL_BEHIND, "{place %u} lacks {text %s} of {service %u}",
+			              member->machine, seen.lag, member->service);
 		else
-			answer_line(&c->form, LABEL_BEHIND, "{place %u} is not in sync with {service %u}",
-			            member->machine, member->service);
+			document_line(&c->form, LABEL_BEHIND, "{place %u} is not in sync with {service %u}",
+			              member->machine, member->service);
 	}
 	if (shown < n)
-		answer_line(&c->form, LABEL_BEHIND, "and %zu more", n - shown);
+		document_line(&c->form, LABEL_BEHIND, "and %zu more", n - shown);
 }
 
 void add_catching_up(struct can_parts *c, const place_id *machines, size_t n)
@@ -106,32 +108,32 @@ void add_catching_up(struct can_parts *c, const place_id *machines, size_t n)
 		vec_push(list, *machine);
 	}
 	if (faulty.len)
-		answer_line(&c->form, LABEL_FIRST, "get %s replicating again",
-		            answer_list(&c->form, faulty.at, faulty.len, MOST_IN_ADVICE, sb_add_place));
+		document_line(&c->form, LABEL_FIRST, "get %s replicating again",
+		              document_list(&c->form, faulty.at, faulty.len, MAX_IN_ADVICE, sb_add_place));
 	if (late.len)
-		answer_line(&c->form, LABEL_FIRST, "wait until %s %s caught up",
-		            answer_list(&c->form, late.at, late.len, MOST_IN_ADVICE, sb_add_place),
-		            late.len == 1 ? "has" : "have");
+		document_line(&c->form, LABEL_FIRST, "wait until %s %s caught up",
+		              document_list(&c->form, late.at, late.len, MAX_IN_ADVICE, sb_add_place),
+		              late.len == 1 ? "has" : "have");
 }
 
 /* For --settled. The other lines name what is down and behind. */
 static void add_unsettled(struct can_parts *c)
 {
-	const struct absent_members *absent = &c->answer->absent;
+	const struct absent_members *absent = &c->result->absent;
 	CLEANUP(vec_release) place_list faulty = {0};
 
 	VEC_EACH(d, &absent->unknown)
-		answer_add_unknown(&c->form, *d);
+		document_add_unknown(&c->form, *d);
 	if (absent->down.len)
-		answer_line(
+		document_line(
 			&c->form, LABEL_FIRST, "bring back %s",
-			answer_list(&c->form, absent->down.at, absent->down.len, MOST_SHOWN, sb_add_place));
+			document_list(&c->form, absent->down.at, absent->down.len, MAX_SHOWN, sb_add_place));
 	VEC_EACH(member, &absent->behind)
 		if (seen_member_at(c, member->machine).fault)
 			vec_push(&faulty, member->machine);
 	add_catching_up(c, faulty.at, faulty.len);
 	if (absent->behind.len > faulty.len)
-		answer_line(&c->form, LABEL_FIRST, "wait until all members have caught up");
+		document_line(&c->form, LABEL_FIRST, "wait until all members have caught up");
 }
 
 /* ---- what nobody has confirmed ---- */
@@ -141,28 +143,29 @@ void list_unasked_members(const struct can_parts *c, place_list *ret)
 	ARRAY_EACH(member, c->report->members, c->report->nmembers)
 		if (member->is_unasked)
 			vec_push(ret, member->machine);
-	vec_sort(ret, by_number);
+	vec_sort(ret, bisect_compare);
 }
 
 static void add_unasked(struct can_parts *c, const place_list *unasked)
 {
 	const struct live_source *live = c->report->live;
-	struct answer_form *a = &c->form;
-	const char *names = answer_list(a, unasked->at, unasked->len, MOST_SHOWN, sb_add_place);
+	struct document *doc = &c->form;
+	const char *names = document_list(doc, unasked->at, unasked->len, MAX_SHOWN, sb_add_place);
 	const char *server = live && live->server ? live->server : "one server";
 
-	answer_line(a, c->answer->allowed ? LABEL_NOT_CHECKED : LABEL_UNKNOWN,
-	            unasked->len == 1 ? "%s didn't answer for itself: this is {text %s}'s view" :
-	                                "%s didn't answer for themselves: this is {text %s}'s view",
-	            names, server);
-	if (!live || c->answer->allowed)
+	document_line(doc, c->result->allowed ? LABEL_NOT_CHECKED : LABEL_UNKNOWN,
+	              unasked->len == 1 ? "%s didn't answer for itself: this is {text %s}'s view" :
+	                                  "%s didn't answer for themselves: this is {text %s}'s view",
+	              names, server);
+	if (!live || c->result->allowed)
 		return;
 	if (!live->connect) {
-		answer_line(a, LABEL_FIND_OUT, "check that the commands of --dry-run work on each member");
+		document_line(doc, LABEL_FIND_OUT,
+		              "check that the commands of --dry-run work on each member");
 		return;
 	}
-	answer_line(a, LABEL_FIND_OUT, "name every member");
-	answer_command(a, "{text %s}", live->connect);
+	document_line(doc, LABEL_FIND_OUT, "name every member");
+	document_command(doc, "{text %s}", live->connect);
 }
 
 /* Saved exports only claim to be settled with --settled. */
@@ -170,7 +173,7 @@ static void add_unconfirmed(struct can_parts *c)
 {
 	CLEANUP(vec_release) place_list unasked = {0};
 	const bool needs_settled = c->question->needs_settled;
-	const bool is_claimed = c->answer->allowed && (needs_settled || c->report->live);
+	const bool is_claimed = c->result->allowed && (needs_settled || c->report->live);
 
 	list_unasked_members(c, &unasked);
 	if (unasked.len && (is_claimed || (needs_settled && c->report->live)))
@@ -178,14 +181,14 @@ static void add_unconfirmed(struct can_parts *c)
 	if (!is_claimed)
 		return;
 	ARRAY_EACH(fact, c->report->trusted, c->report->ntrusted)
-		answer_line(&c->form, LABEL_ASSUMES, "%s", *fact);
+		document_line(&c->form, LABEL_ASSUMES, "%s", *fact);
 }
 
 void add_can_members(struct can_parts *c)
 {
 	add_already_down(c);
 	add_behind(c);
-	if (c->answer->is_unsettled)
+	if (c->result->is_unsettled)
 		add_unsettled(c);
 	add_unconfirmed(c);
 }

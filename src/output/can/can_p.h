@@ -10,12 +10,12 @@ typedef VEC(const char *) name_list;
 /* What the parts are made from. */
 struct can_parts {
 	const struct maintenance_question *question;
-	const struct maintenance_answer *answer;
+	const struct maintenance_result *result;
 	const struct can_report *report;
 	struct caveats caveats;
-	struct named_doubt named; /* what a yes rests on, or what explains a no */
+	struct named_unknown named; /* what a yes rests on, or what explains a no */
 	name_list drained[DRAIN_FACTS]; /* of a yes: the names with each fact on the drained nodes */
-	struct answer_form form;
+	struct document form;
 };
 
 /* ---- can_headline.c ---- */
@@ -25,7 +25,7 @@ void set_can_headline(struct can_parts *c, const struct outcome_table *t);
 
 /* ---- can_members.c ---- */
 
-/* Adds the members that are down, behind or in doubt, and what --settled waits for. */
+/* Adds the members that are down, behind or uncertain, and what --settled waits for. */
 void add_can_members(struct can_parts *c);
 /* Returns whether the step takes a member that serves nothing, but isn't known to be down. */
 bool takes_unsure_member(const struct can_parts *c);
@@ -46,7 +46,7 @@ void aim_can_commands(struct can_parts *c);
 
 /* ---- can_objections.c: for a no ---- */
 
-/* Adds the reasons that no row shows: doubts, budgets, load and headroom. */
+/* Adds the reasons that no row shows: unknowns, budgets, load and headroom. */
 void add_can_objections(struct can_parts *c);
 
 /* ---- can_advice.c: for a no ---- */

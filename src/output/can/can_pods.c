@@ -6,7 +6,7 @@
 #include "base/prose.h"
 #include "base/text.h"
 
-enum { MOST_NAMED = 4 };
+enum { MAX_NAMED = 4 };
 
 static bool drains_machine(const struct can_parts *c, domain_id machine)
 {
@@ -37,8 +37,8 @@ void find_drained_pods(struct can_parts *c)
 	ARRAY_EACH(f, c->report->node_facts, c->report->nnode_facts)
 		if (drains_machine(c, f->machine))
 			vec_push(&c->drained[f->fact], f->name);
-	VEC_EACH(shard, &c->answer->restarted)
-		vec_push(&c->drained[DRAIN_RESTART], answer_text(&c->form, "{shard %u}", *shard));
+	VEC_EACH(shard, &c->result->restarted)
+		vec_push(&c->drained[DRAIN_RESTART], document_text(&c->form, "{shard %u}", *shard));
 	for (int fact = 0; fact < DRAIN_FACTS; fact++)
 		sort_without_repeats(&c->drained[fact]);
 }
@@ -59,22 +59,22 @@ const char *drain_command(struct can_parts *c)
 		sb_add(&command, " --delete-emptydir-data");
 	if (c->drained[DRAIN_UNMANAGED].len)
 		sb_add(&command, " --force");
-	return answer_text(&c->form, "{text %s}", sb_text(&command));
+	return document_text(&c->form, "{text %s}", sb_text(&command));
 }
 
 /* Adds a line about the workloads with a fact, if there are any. Both texts have one slot. */
-static void add_fact(struct can_parts *c, enum drain_fact fact, enum answer_label label,
+static void add_fact(struct can_parts *c, enum drain_fact fact, enum document_label label,
                      const char *about_one, const char *about_several)
 {
 	const name_list *all = &c->drained[fact];
-	const size_t shown = c->report->detail == DETAIL_ALL || all->len < MOST_NAMED ? all->len
-	                                                                              : MOST_NAMED;
+	const size_t shown = c->report->detail == DETAIL_ALL || all->len < MAX_NAMED ? all->len
+	                                                                             : MAX_NAMED;
 	CLEANUP(sb_release) struct strbuf names = {0};
 
 	if (!all->len)
 		return;
 	sb_add_names(&names, all->at, shown, all->len);
-	answer_line(&c->form, label, all->len == 1 ? about_one : about_several, sb_text(&names));
+	document_line(&c->form, label, all->len == 1 ? about_one : about_several, sb_text(&names));
 }
 
 static void add_unknown_leaders(struct can_parts *c)
@@ -85,15 +85,15 @@ static void add_unknown_leaders(struct can_parts *c)
 	for (uint32_t v = 0; v < m->nservices; v++) {
 		const uint32_t shard = m->services[v].first_shard;
 
-		if (is_leader_unknown(m, v) && m->services[v].nshards &&
-		    state_outcome(c->answer->after, shard)->live <
+		if (service_has_unknown_leader(m, v) && m->services[v].nshards &&
+		    state_outcome(c->result->after, shard)->live <
 		        state_outcome(c->question->start, shard)->live)
 			vec_push(&services, v);
 	}
 	if (services.len)
-		answer_line(&c->form, LABEL_LEADERS, "%s may have to elect a new one",
-		            answer_list(&c->form, services.at, services.len, MOST_NAMED,
-		                        sb_add_name_of_service));
+		document_line(&c->form, LABEL_LEADERS, "%s may have to elect a new one",
+		              document_list(&c->form, services.at, services.len, MAX_NAMED,
+		                            sb_add_name_of_service));
 }
 
 void add_can_pods(struct can_parts *c)
@@ -101,8 +101,8 @@ void add_can_pods(struct can_parts *c)
 	const char *command = drain_command(c);
 
 	if (command) {
-		answer_line(&c->form, LABEL_RUN, "%s", "");
-		answer_command(&c->form, "%s", command);
+		document_line(&c->form, LABEL_RUN, "%s", "");
+		document_command(&c->form, "%s", command);
 	}
 	add_fact(c, DRAIN_RESTART, LABEL_THEN, "%s restarts elsewhere", "%s restart elsewhere");
 	add_fact(c, DRAIN_SCRATCH, LABEL_THEN, "%s loses what is in its emptyDir",

@@ -6,18 +6,18 @@
 #include "output/words/step_lines.h"
 #include "output/words/unknown_words.h"
 
-enum { MOST_SHOWN = 3, MOST_KEPT_UP = 6 };
+enum { MAX_SHOWN = 3, MAX_KEPT_UP = 6 };
 
 /* ---- the next failure ---- */
 
 static void add_keep_up(struct can_parts *c)
 {
-	const place_list *all = &c->answer->risk.keep_up;
-	const size_t most = c->report->detail == DETAIL_ALL ? all->len : MOST_KEPT_UP;
+	const place_list *all = &c->result->risk.keep_up;
+	const size_t most = c->report->detail == DETAIL_ALL ? all->len : MAX_KEPT_UP;
 
 	if (all->len)
-		answer_line(&c->form, LABEL_KEEP_UP, "%s",
-		            answer_list(&c->form, all->at, all->len, most, sb_add_place));
+		document_line(&c->form, LABEL_KEEP_UP, "%s",
+		              document_list(&c->form, all->at, all->len, most, sb_add_place));
 }
 
 /* Any quorum without a spare may lose recent writes. It is news if it has the last current copy. */
@@ -30,100 +30,102 @@ static void add_data_risk(struct can_parts *c)
 		[DATA_LOST] = "if {place %u} fails meanwhile, the data of %s is offline",
 	};
 	static const bool is_usual[DATA_VERDICTS] = {[DATA_RECENT_LOST] = true};
-	const struct data_risk *r = &c->answer->risk;
-	struct answer_form *a = &c->form;
+	const struct data_risk *r = &c->result->risk;
+	struct document *doc = &c->form;
 
 	if (r->domain == NO_PLACE || (is_usual[r->data] && c->report->detail != DETAIL_ALL))
 		return;
-	const uint32_t service = model_service_of(a->model, r->first);
-	const char *name = a->model->services[service].implied
-	                           ? answer_text(a, "{service %u}", owner_of_service(a->model, service))
-	                           : answer_text(a, "{whose %u}", r->first);
+	const uint32_t service = model_service_of(doc->model, r->first);
+	const char *name = doc->model->services[service].implied ?
+	                       document_text(doc, "{service %u}", service_owner(doc->model, service)) :
+	                       document_text(doc, "{whose %u}", r->first);
 
 	if (r->affected > 1)
-		name = answer_text(a, "%s and %u more", name, r->affected - 1);
-	answer_line(a, LABEL_RISK, rest[r->data], r->domain, name);
+		name = document_text(doc, "%s and %u more", name, r->affected - 1);
+	document_line(doc, LABEL_RISK, rest[r->data], r->domain, name);
 }
 
-static uint32_t service_in_doubt(const struct model *m, const struct deciding_doubt *deciding)
+static uint32_t service_uncertain(const struct model *m, const struct deciding_unknown *deciding)
 {
-	if (deciding->doubt->service != NO_SERVICE)
-		return deciding->doubt->service;
-	return owner_of_service(m, model_service_of(m, deciding->harm.shard));
+	if (deciding->unknown->service != NO_SERVICE)
+		return deciding->unknown->service;
+	return service_owner(m, model_service_of(m, deciding->harm.shard));
 }
 
-static void add_doubted_spares(struct can_parts *c)
+static void add_uncertain_spares(struct can_parts *c)
 {
 	const struct model *m = c->form.model;
 
-	VEC_EACH(deciding, &c->answer->spare_doubts) {
-		CLEANUP(sb_release) struct strbuf doubt = {0}, reading = {0};
+	VEC_EACH(deciding, &c->result->spare_unknowns) {
+		CLEANUP(sb_release) struct strbuf unknown = {0}, interpretation = {0};
 
-		sb_add_doubt(&doubt, m, deciding->doubt);
-		sb_add_reading(&reading, m, deciding->doubt, c->question->step);
-		answer_line(&c->form, LABEL_UNKNOWN, "%s", sb_text(&doubt));
-		answer_line(&c->form, LABEL_RISK, "if %s, {service %u} has no spare", sb_text(&reading),
-		            service_in_doubt(m, deciding));
+		sb_add_unknown(&unknown, m, deciding->unknown);
+		sb_add_interpretation(&interpretation, m, deciding->unknown, c->question->step);
+		document_line(&c->form, LABEL_UNKNOWN, "%s", sb_text(&unknown));
+		document_line(&c->form, LABEL_RISK, "if %s, {service %u} has no spare",
+		              sb_text(&interpretation), service_uncertain(m, deciding));
 	}
 }
 
 static void add_automatic_repairs(struct can_parts *c)
 {
-	const struct maintenance_answer *a = c->answer;
+	const struct maintenance_result *a = c->result;
 
 	if (!a->repaired || c->report->detail != DETAIL_ALL)
 		return;
 	if (a->repaired_after)
-		answer_line(&c->form, LABEL_REPAIRS,
-		            "{count %u|shard gets|shards get} a new replica, after "
-		            "{least %jd} at the earliest",
-		            a->repaired, whole_seconds(a->repaired_after));
+		document_line(&c->form, LABEL_REPAIRS,
+		              "{count %u|shard gets|shards get} a new replica, after "
+		              "{least %jd} at the earliest",
+		              a->repaired, repair_whole_seconds(a->repaired_after));
 	else
-		answer_line(&c->form, LABEL_REPAIRS, "{count %u|shard gets|shards get} a new replica",
-		            a->repaired);
+		document_line(&c->form, LABEL_REPAIRS, "{count %u|shard gets|shards get} a new replica",
+		              a->repaired);
 }
 
 /* ---- voters and leaders that the answer takes for granted ---- */
 
 static void add_removed_voters(struct can_parts *c)
 {
-	struct answer_form *a = &c->form;
+	struct document *doc = &c->form;
 
 	VEC_EACH(removed, &c->caveats.voters)
-		answer_line(a, LABEL_FIRST, "check that {service %u} has removed %s from its voters",
-		            model_service_of(a->model, removed->shard),
-		            answer_list(a, removed->places.at, removed->places.len, MOST_KEPT_UP,
-		                        sb_add_place));
+		document_line(doc, LABEL_FIRST, "check that {service %u} has removed %s from its voters",
+		              model_service_of(doc->model, removed->shard),
+		              document_list(doc, removed->places.at, removed->places.len, MAX_KEPT_UP,
+		                            sb_add_place));
 }
 
-static void add_harm_as_leader(struct answer_form *a, const struct harm_as_leader *h)
+static void add_harm_as_leader(struct document *doc, const struct harm_as_leader *h)
 {
-	const char *command = shard_semantics(a->model, h->shard)->move_command;
+	const char *command = shard_semantics(doc->model, h->shard)->move_command;
 
 	if (h->harm == HARM_RECENT_WRITES)
-		answer_line(a, LABEL_RISK, "if {place %u} leads {shard %u}, writes may be lost", h->place,
-		            h->shard);
+		document_line(doc, LABEL_RISK, "if {place %u} leads {shard %u}, writes may be lost",
+		              h->place, h->shard);
 	else if (h->pause == DURATION_NONE)
-		answer_line(a, LABEL_RISK, "if {place %u} leads {shard %u}, writes pause", h->place, h->shard);
+		document_line(doc, LABEL_RISK, "if {place %u} leads {shard %u}, writes pause", h->place, h->shard);
 	else
-		answer_line(a, LABEL_RISK, "if {place %u} leads {shard %u}, writes pause for {about %jd}",
-		            h->place, h->shard, h->pause);
+		document_line(doc, LABEL_RISK,
+		              "if {place %u} leads {shard %u}, writes pause for {about %jd}", h->place,
+		              h->shard, h->pause);
 	if (!command)
 		return;
-	answer_line(a, LABEL_FIRST, "if {place %u} leads {shard %u}, hand over", h->place, h->shard);
-	answer_command(a, "{text %s}", command);
+	document_line(doc, LABEL_FIRST, "if {place %u} leads {shard %u}, hand over", h->place,
+	              h->shard);
+	document_command(doc, "{text %s}", command);
 }
 
 static void add_assumed_followers(struct can_parts *c)
 {
 	const size_t n = c->caveats.leaders.len;
-	const size_t shown = c->report->detail == DETAIL_ALL || n < MOST_SHOWN ? n : MOST_SHOWN;
+	const size_t shown = c->report->detail == DETAIL_ALL || n < MAX_SHOWN ? n : MAX_SHOWN;
 
 	ARRAY_EACH(h, c->caveats.leaders.at, shown)
 		add_harm_as_leader(&c->form, h);
 	if (shown < n)
-		answer_line(&c->form, LABEL_RISK, "the leader matters for {count %zu|more service|more "
-		            "services}", n - shown);
+		document_line(&c->form, LABEL_RISK, "the leader matters for {count %zu|more service|more "
+		              "services}", n - shown);
 }
 
 /* Returns the command that moves the leader of a paused line in advance, or NULL. */
@@ -135,15 +137,15 @@ static const char *handover_command(const struct can_parts *c, const struct outc
 	return shard_semantics(t->model, line->paused_shard)->move_command;
 }
 
-static void explain_optional_handover(struct answer_form *a, const struct outcome_table *t,
+static void explain_optional_handover(struct document *doc, const struct outcome_table *t,
                                       const struct outcome_line *line, const void *context)
 {
 	const char *command = handover_command(context, t, line);
 
 	if (!command)
 		return;
-	answer_line(a, LABEL_OPTIONAL, "switch over first, to time the pause");
-	answer_command(a, "{text %s}", command);
+	document_line(doc, LABEL_OPTIONAL, "switch over first, to time the pause");
+	document_command(doc, "{text %s}", command);
 }
 
 /* ---- disruption budgets ---- */
@@ -154,20 +156,20 @@ static void add_used_budgets(struct can_parts *c)
 	const struct model *m = c->form.model;
 	CLEANUP(sb_release) struct strbuf text = {0};
 
-	DOUBTS_EACH(d, m, NO_SERVICE) {
-		if (d->reading != READING_MORE || !d->spare || d->is_assumed || d->is_movable ||
-		    !count_taken_pods(c->question->start, c->question->step, d))
+	UNKNOWNS_EACH(u, m, NO_SERVICE) {
+		if (u->interpretation != INTERPRET_MORE || !u->spare || u->is_assumed || u->is_movable ||
+		    !step_count_taken_pods(c->question->start, c->question->step, u))
 			continue;
 		sb_clear(&text);
-		sb_add_doubt(&text, m, d);
-		answer_line(&c->form, LABEL_BUDGETS, "%s", sb_text(&text));
+		sb_add_unknown(&text, m, u);
+		document_line(&c->form, LABEL_BUDGETS, "%s", sb_text(&text));
 	}
-	VEC_EACH(budget, &c->answer->slowing) {
+	VEC_EACH(budget, &c->result->slowing) {
 		sb_clear(&text);
-		sb_add_doubt(&text, m, budget->doubt);
-		answer_line(&c->form, LABEL_BUDGETS, "%s", sb_text(&text));
-		answer_line(&c->form, LABEL_BUDGETS, "the drain waits while %u pods move, and they have room",
-		            budget->pods);
+		sb_add_unknown(&text, m, budget->unknown);
+		document_line(&c->form, LABEL_BUDGETS, "%s", sb_text(&text));
+		document_line(&c->form, LABEL_BUDGETS, "the drain waits while %u pods move, and they have room",
+		              budget->pods);
 	}
 }
 
@@ -187,23 +189,23 @@ static void add_afterward(struct can_parts *c)
 	CLEANUP(vec_release) place_list places = step_places(c->question->step);
 	const size_t before = c->form.lines.len;
 
-	answer_add_completions(&c->form, LABEL_THEN, places.at, (uint32_t)places.len);
+	document_add_completions(&c->form, LABEL_THEN, places.at, (uint32_t)places.len);
 	if (c->form.lines.len > before && c->report->now && may_hide_missed_writes(c->form.model))
-		answer_line(&c->form, LABEL_ASSUMES,
-		            "this was done after the last outage, because "
-		            "exports don't show missed writes");
+		document_line(&c->form, LABEL_ASSUMES,
+		              "this was done after the last outage, because "
+		              "exports don't show missed writes");
 }
 
 void add_can_precautions(struct can_parts *c, const struct outcome_table *t)
 {
-	add_doubted_spares(c);
+	add_uncertain_spares(c);
 	add_keep_up(c);
 	add_data_risk(c);
 	add_removed_voters(c);
 	add_assumed_followers(c);
-	answer_explain_lines(&c->form, t, explain_optional_handover, c, c->report->detail);
-	answer_add_pauses(&c->form, t, c->report->detail);
-	answer_add_load(&c->form, c->answer->machines);
+	document_explain_lines(&c->form, t, explain_optional_handover, c, c->report->detail);
+	document_add_pauses(&c->form, t, c->report->detail);
+	document_add_load(&c->form, c->result->machines);
 	add_automatic_repairs(c);
 	add_used_budgets(c);
 	add_can_pods(c);

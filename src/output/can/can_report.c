@@ -10,17 +10,17 @@
 static void add_table(struct can_parts *c, struct outcome_table *t)
 {
 	const struct maintenance_question *q = c->question;
-	CLEANUP(free_pointer) bool *concerned = find_concerned_shards(q, c->answer);
-	CLEANUP(free_pointer) doubt_bits *doubted = NULL;
-	const deciding_list *doubts = &c->answer->doubts;
+	CLEANUP(free_pointer) bool *concerned = maintenance_find_concerned_shards(q, c->result);
+	CLEANUP(free_pointer) unknown_bits *uncertain = NULL;
+	const deciding_list *unknowns = &c->result->unknowns;
 
-	if (doubts->len)
-		doubted = find_doubted_shards(c->answer->after, q->pause, doubts);
+	if (unknowns->len)
+		uncertain = unknowns_find_uncertain_shards(c->result->after, q->pause, unknowns);
 	outcome_table_init(t, &(struct outcome_source){
-		.state = c->answer->after, .only = concerned, .machines = c->answer->machines,
-		.doubts = doubted, .ndoubts = doubts->len,
+		.state = c->result->after, .only = concerned, .machines = c->result->machines,
+		.unknowns = uncertain, .nunknowns = unknowns->len,
 		.accepted_pause = q->pause == DURATION_NONE ? NULL : &q->pause});
-	answer_add_outcome_rows(&c->form, t, TENSE_THEN, c->report->detail);
+	document_add_outcome_rows(&c->form, t, TENSE_THEN, c->report->detail);
 }
 
 /* ---- lines of every answer ---- */
@@ -37,32 +37,32 @@ static void add_age(struct can_parts *c)
 		return;
 	while (unit + 1 < COUNT_OF(units) && oldest->seconds < 2 * units[unit].seconds)
 		unit++;
-	answer_line(&c->form, LABEL_ASSUMES,
-	            "nothing has changed since {file %s} was written, %ju %s ago", oldest->name,
-	            (uintmax_t)(oldest->seconds / units[unit].seconds), units[unit].name);
+	document_line(&c->form, LABEL_ASSUMES,
+	              "nothing has changed since {file %s} was written, %ju %s ago", oldest->name,
+	              (uintmax_t)(oldest->seconds / units[unit].seconds), units[unit].name);
 }
 
 static void add_unchecked(struct can_parts *c)
 {
-	CLEANUP(vec_release) doubt_list doubts = {0};
+	CLEANUP(vec_release) unknown_list unknowns = {0};
 
-	list_unchecked_doubts(c->question->start, c->question->step, &doubts);
-	VEC_EACH(d, &doubts) {
+	unknowns_list_unchecked(c->question->start, c->question->step, &unknowns);
+	VEC_EACH(u, &unknowns) {
 		CLEANUP(sb_release) struct strbuf text = {0};
 
-		sb_add_doubt(&text, c->form.model, *d);
-		answer_line(&c->form, LABEL_NOT_CHECKED, "%s", sb_text(&text));
+		sb_add_unknown(&text, c->form.model, *u);
+		document_line(&c->form, LABEL_NOT_CHECKED, "%s", sb_text(&text));
 	}
 }
 
 static void add_lines(struct can_parts *c, const struct outcome_table *t)
 {
-	const struct maintenance_answer *a = c->answer;
+	const struct maintenance_result *a = c->result;
 	const enum detail detail = c->report->detail;
 
 	add_can_members(c);
 	add_age(c);
-	answer_add_causes(&c->form, t, detail);
+	document_add_causes(&c->form, t, detail);
 	if (a->allowed) {
 		add_can_precautions(c, t);
 		add_unchecked(c);
@@ -71,31 +71,31 @@ static void add_lines(struct can_parts *c, const struct outcome_table *t)
 		add_can_advice(c);
 	}
 	if (detail == DETAIL_ALL)
-		answer_add_leader_moves(&c->form, &a->leader_moves, a->machines);
+		document_add_leader_moves(&c->form, &a->leader_moves, a->machines);
 	if (detail == DETAIL_ALL && !a->allowed)
-		answer_add_pauses(&c->form, t, detail);
-	answer_add_named_doubt(&c->form, &c->named, detail);
-	answer_add_assumed_doubts(&c->form);
-	answer_add_ignored_settings(&c->form, a->after);
+		document_add_pauses(&c->form, t, detail);
+	document_add_named_unknown(&c->form, &c->named, detail);
+	document_add_assumed_unknowns(&c->form);
+	document_add_ignored_settings(&c->form, a->after);
 	if (a->allowed)
-		answer_add_client_duties(&c->form, a->after);
+		document_add_client_duties(&c->form, a->after);
 }
 
 /* ---- the answer ---- */
 
 static void can_parts_begin(struct can_parts *c, const struct can_report *r)
 {
-	const struct maintenance_answer *a = r->answer;
+	const struct maintenance_result *a = r->result;
 	CLEANUP(outcome_table_release) struct outcome_table t;
 
-	*c = (struct can_parts){.question = r->question, .answer = a, .report = r,
+	*c = (struct can_parts){.question = r->question, .result = a, .report = r,
 	                        .form.model = engine_model(state_engine(a->after))};
 	c->form.pause_limit = r->question->pause;
-	find_caveats(r->question, a, r->from_exports, &c->caveats);
+	caveats_find(r->question, a, r->from_exports, &c->caveats);
 	if (a->allowed)
-		find_assumption(a->after, r->question->pause, &c->named);
-	else if (!is_answer_unknown(a))
-		find_doubt_about_stop(a->after, &c->named);
+		named_unknown_find_assumption(a->after, r->question->pause, &c->named);
+	else if (!maintenance_is_undecided(a))
+		named_unknown_find_for_stop(a->after, &c->named);
 	if (a->allowed)
 		find_drained_pods(c);
 	add_table(c, &t);
@@ -109,8 +109,8 @@ static void can_parts_release(struct can_parts *c)
 	for (int fact = 0; fact < DRAIN_FACTS; fact++)
 		vec_free(&c->drained[fact]);
 	caveats_release(&c->caveats);
-	named_doubt_release(&c->named);
-	answer_release(&c->form);
+	named_unknown_release(&c->named);
+	document_release(&c->form);
 }
 
 void can_print(FILE *out, enum format format, const struct can_report *r)
@@ -121,5 +121,5 @@ void can_print(FILE *out, enum format format, const struct can_report *r)
 	if (format == FORMAT_JSON)
 		can_json(out, &c);
 	else
-		answer_print(out, &c.form, r->look);
+		document_print(out, &c.form, r->look);
 }

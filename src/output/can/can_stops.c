@@ -3,36 +3,36 @@
 
 #include "analysis/unknowns/interpretations.h"
 
-enum { MOST_SERVICES = 5 };
+enum { MAX_SERVICES = 5 };
 
 typedef VEC(uint32_t) can_services;
 
 bool is_allowed_to_stop(const struct model *m, uint32_t shard)
 {
-	return m->services[owner_of_service(m, model_service_of(m, shard))].may_stop;
+	return m->services[service_owner(m, model_service_of(m, shard))].may_stop;
 }
 
 static void list_stopped_workloads(const struct can_parts *c, name_list *ret)
 {
 	const struct maintenance_question *q = c->question;
 
-	DOUBTS_EACH(d, c->form.model, NO_SERVICE)
-		if (d->reading == READING_EVICTION && d->is_assumed && d->workload &&
-		    count_taken_pods(q->start, q->step, d) > d->spare)
-			vec_push(ret, d->workload);
+	UNKNOWNS_EACH(u, c->form.model, NO_SERVICE)
+		if (u->interpretation == INTERPRET_EVICTION && u->is_assumed && u->workload &&
+		    step_count_taken_pods(q->start, q->step, u) > u->spare)
+			vec_push(ret, u->workload);
 }
 
 void list_allowed_stops(const struct can_parts *c, name_list *ret)
 {
 	const struct model *m = c->form.model;
 
-	for (uint32_t v = 0; v < count_own_services(m); v++) {
+	for (uint32_t v = 0; v < model_count_own_services(m); v++) {
 		const struct service *sv = &m->services[v];
 
 		for (uint32_t shard = sv->first_shard;
 		     sv->may_stop && shard < sv->first_shard + sv->nshards; shard++) {
-			if (is_running(state_outcome(c->answer->after, shard)) ||
-			    !is_running(state_outcome(c->question->start, shard)))
+			if (outcome_is_running(state_outcome(c->result->after, shard)) ||
+			    !outcome_is_running(state_outcome(c->question->start, shard)))
 				continue;
 			vec_push(ret, str_text(m->strings, sv->name));
 			break;
@@ -47,15 +47,15 @@ void add_protected_data(struct can_parts *c)
 	CLEANUP(free_pointer) bool *is_harmed = xcalloc(m->nservices + 1ul, sizeof(*is_harmed));
 	CLEANUP(vec_release) can_services services = {0};
 
-	VEC_EACH(h, &c->answer->harmed)
-		is_harmed[owner_of_service(m, model_service_of(m, h->shard))] = true;
+	VEC_EACH(h, &c->result->harmed)
+		is_harmed[service_owner(m, model_service_of(m, h->shard))] = true;
 	for (uint32_t v = 0; v < m->nservices; v++)
 		if (is_harmed[v] && m->services[v].may_stop)
 			vec_push(&services, v);
 	if (!services.len)
 		return;
 	const char *names =
-		answer_list(&c->form, services.at, services.len, MOST_SERVICES, sb_add_name_of_service);
+		document_list(&c->form, services.at, services.len, MAX_SERVICES, sb_add_name_of_service);
 
-	answer_line(&c->form, LABEL_WHY, "%s may stop, but not lose data", names);
+	document_line(&c->form, LABEL_WHY, "%s may stop, but not lose data", names);
 }

@@ -7,7 +7,7 @@
 
 #define FRESH_SECONDS 300 /* time enough to run the commands by hand, and to ask */
 
-struct old_export find_old_export(const struct source *source)
+struct old_export export_find_oldest(const struct source *source)
 {
 	struct old_export oldest = {0};
 	const time_t now = time(NULL);

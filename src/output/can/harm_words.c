@@ -56,9 +56,9 @@ void sb_add_question(struct strbuf *sb, const struct maintenance_question *q, bo
 
 void sb_add_why_harmed(struct strbuf *sb, const struct state *after, const struct harmed_shard *h)
 {
-	CLEANUP(shard_why_release) struct shard_why why = explain_shard(after, h->shard);
+	CLEANUP(shard_why_release) struct shard_why why = state_explain_shard(after, h->shard);
 	const bool is_about_either = h->harm == HARM_PARTIAL || h->harm == HARM_UNUSABLE;
-	const bool lacks_writes = why.outcome.writes != ANSWER_YES;
+	const bool lacks_writes = why.outcome.writes != AVAILABLE_YES;
 
 	if (h->harm == HARM_WRITES || (lacks_writes && (is_about_either || h->harm == HARM_REPAIR)))
 		why_write(sb, &why);
@@ -70,15 +70,15 @@ void sb_add_why_harmed(struct strbuf *sb, const struct state *after, const struc
 		why_rto(sb, why.model, h->shard, &why.outcome, why.outcome.wait.length - 1);
 }
 
-/* ---- under the reading of a doubt ---- */
+/* ---- under the interpretation of an unknown ---- */
 
-static const char *harm_to_unlisted(const struct doubt *d, enum shard_harm harm)
+static const char *harm_to_unlisted(const struct unknown *u, enum shard_harm harm)
 {
-	if (d->reading == READING_MORE)
-		return d->verbs ? "the real cluster can do worse than the simulation" : "it would stop";
-	if (d->reading == READING_BUDGET)
+	if (u->interpretation == INTERPRET_MORE)
+		return u->verbs ? "the real cluster can do worse than the simulation" : "it would stop";
+	if (u->interpretation == INTERPRET_BUDGET)
 		return "the drain would never end";
-	if (d->reading == READING_LEADER)
+	if (u->interpretation == INTERPRET_LEADER)
 		return "its failover would take too long, or lose writes";
 	return harm == HARM_HEADROOM ? "their quorum would have too little headroom" :
 	                               "they could lose their quorum";
@@ -87,10 +87,10 @@ static const char *harm_to_unlisted(const struct doubt *d, enum shard_harm harm)
 static void add_harm_to_service(struct strbuf *sb, const struct maintenance_question *q,
                                 uint32_t service, enum shard_harm harm)
 {
-	static const enum condition conditions[SHARD_HARMS] = {
-		[HARM_PARTIAL] = CONDITION_SOME_REQUESTS_FAIL, [HARM_PAUSE] = CONDITION_PAUSE,
-		[HARM_READS] = CONDITION_NO_READS, [HARM_WRITES] = CONDITION_DOWN,
-		[HARM_RECENT_WRITES] = CONDITION_MAY_LOSE_WRITES, [HARM_DATA] = CONDITION_DATA_OFFLINE,
+	static const enum health healths[SHARD_HARMS] = {
+		[HARM_PARTIAL] = HEALTH_SOME_REQUESTS_FAIL, [HARM_PAUSE] = HEALTH_PAUSE,
+		[HARM_READS] = HEALTH_NO_READS, [HARM_WRITES] = HEALTH_DOWN,
+		[HARM_RECENT_WRITES] = HEALTH_MAY_LOSE_WRITES, [HARM_DATA] = HEALTH_DATA_OFFLINE,
 	};
 	const struct model *m = engine_model(state_engine(q->start));
 
@@ -104,11 +104,11 @@ static void add_harm_to_service(struct strbuf *sb, const struct maintenance_ques
 		sb_add_phrase(sb, m, "{service %u} can't work as configured", service);
 	else
 		sb_add_services_with(sb, m, (struct service_count){.n = 1, .first = service},
-		                     conditions[harm], MOOD_WOULD);
+		                     healths[harm], MOOD_WOULD);
 }
 
-void sb_add_doubted_harm(struct strbuf *sb, const struct maintenance_question *q,
-                         const struct doubt *d, const struct doubted_harm *h)
+void sb_add_possible_harm(struct strbuf *sb, const struct maintenance_question *q,
+                          const struct unknown *u, const struct possible_harm *h)
 {
 	const struct model *m = engine_model(state_engine(q->start));
 
@@ -117,19 +117,20 @@ void sb_add_doubted_harm(struct strbuf *sb, const struct maintenance_question *q
 		return;
 	}
 	if (h->shard == NO_SHARD) {
-		sb_add(sb, harm_to_unlisted(d, h->harm));
+		sb_add(sb, harm_to_unlisted(u, h->harm));
 		return;
 	}
-	add_harm_to_service(sb, q, owner_of_service(m, model_service_of(m, h->shard)), h->harm);
+	add_harm_to_service(sb, q, service_owner(m, model_service_of(m, h->shard)), h->harm);
 }
 
 /* ---- handovers ---- */
 
-void answer_add_handover(struct answer_form *a, const struct leader_handover *h)
+void document_add_handover(struct document *doc, const struct leader_handover *h)
 {
 	if (h->shards > 1)
-		answer_line(a, LABEL_FIRST, "hand over %u shards of {service %u}", h->shards, h->service);
+		document_line(doc, LABEL_FIRST, "hand over %u shards of {service %u}", h->shards,
+		              h->service);
 	else
-		answer_line(a, LABEL_FIRST, "hand over {shard %u}", h->first);
-	answer_command(a, "{text %s}", handover_command_of(a->model, h->first));
+		document_line(doc, LABEL_FIRST, "hand over {shard %u}", h->first);
+	document_command(doc, "{text %s}", maintenance_handover_command(doc->model, h->first));
 }

@@ -8,7 +8,7 @@
 #include "yaml/tree.h"
 
 #define DEEPEST_CHART 4u
-#define MOST_CHARTS 64u /* that are searched for */
+#define MAX_CHARTS 64u /* that are searched for */
 #define LARGEST_CHART_FILE ((size_t)1 << 20)
 
 struct chart_search {
@@ -65,7 +65,7 @@ static const char *folder_of_chart(struct path_list *paths, const char *template
 
 	if (at < paths->all.len)
 		return paths->all.at[at];
-	if (paths->charts++ < MOST_CHARTS)
+	if (paths->charts++ < MAX_CHARTS)
 		search_chart(&s, ".", 0);
 	vec_push(&paths->all, s.found == 1 ? s.folder : s.name);
 	return paths->all.at[at];

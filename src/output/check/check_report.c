@@ -144,7 +144,7 @@ void report_end(struct report *r)
 	for (int i = 0; i <= SEVERITY_ERROR; i++)
 		sb_release(&state->lines[i]);
 	arena_release(&state->paths.arena);
-	answer_release(&state->closing);
+	document_release(&state->closing);
 	vec_free(&state->printed_codes);
 	free_all(r->skipped.at, r->unread.at, r->codes.at, state->results.text.text,
 	         state->suggest_command.text, state->results.all.at, state->paths.index.slots,

@@ -120,7 +120,7 @@ struct report_state {
 	size_t unchecked;            /* notes among these that only name a resource */
 	bool hides_places;           /* of all findings of a cause but the first */
 	VEC(const char *) printed_codes;
-	struct answer_form closing;  /* the table and the lines above the last one */
+	struct document closing;     /* the table and the lines above the last one */
 	bool hides_fixes;            /* of findings that are shown as assumptions */
 	size_t assumptions;          /* with those that `closing` has no room for */
 	struct strbuf suggest_command; /* that text recommends at the end */
@@ -249,11 +249,11 @@ bool is_shown_as_assumption(const struct report *r, const struct checked_file *f
 /* ---- requirement_table.c ---- */
 
 /* The names of the services about which the text says what is unknown. */
-typedef VEC(const char *) doubted_services;
+typedef VEC(const char *) uncertain_services;
 
 /* Adds it to the closing. Many services fold. */
 void add_requirement_table(struct report *r, const struct checked_file *file,
-                           doubted_services *ret);
+                           uncertain_services *ret);
 
 /* ---- last_line.c ---- */
 

@@ -102,7 +102,7 @@ unsigned count_repeats(struct report *r, const char *text)
 void compute_fingerprint(struct report *r, const char *path, const struct diag *d,
                          char out[SHA256_HEX])
 {
-	const char *parts[] = {path,       former_code(d->code),
+	const char *parts[] = {path,       code_former_name(d->code),
 	                       d->service, d->shard,
 	                       d->rule,    d->identity ? d->identity : d->message};
 	CLEANUP(sb_release) struct strbuf text = {0};

@@ -14,7 +14,7 @@
 #define SKIPPED_NAMED 3
 #define SERVICES_NAMED 4
 #define UNKNOWNS_SHOWN 3u
-#define MOST_ASSUMPTIONS 8u
+#define MAX_ASSUMPTIONS 8u
 #define FEWEST_ASSUMPTIONS 2u
 #define ROWS_AND_ASSUMPTIONS 16u /* that leave room for the verdict on 24 lines */
 
@@ -51,28 +51,28 @@ static size_t room_for_assumptions(const struct report *r)
 {
 	const size_t rows = MIN(r->state->closing.rows.len, ROWS_AND_ASSUMPTIONS - FEWEST_ASSUMPTIONS);
 
-	return MIN(ROWS_AND_ASSUMPTIONS - rows, MOST_ASSUMPTIONS);
+	return MIN(ROWS_AND_ASSUMPTIONS - rows, MAX_ASSUMPTIONS);
 }
 
 static void add_assumption(struct report *r, const struct checked_file *file, const char *text)
 {
-	struct answer_form *a = &r->state->closing;
+	struct document *doc = &r->state->closing;
 
 	if (r->state->assumptions++ >= room_for_assumptions(r))
 		return;
-	answer_line(a, LABEL_ASSUMES, "{text %s}", text);
+	document_line(doc, LABEL_ASSUMES, "{text %s}", text);
 	if (!file->is_alone)
-		answer_subject(a, "{file %s}", file_at_position(file, (struct src_pos){0})->name);
+		document_subject(doc, "{file %s}", file_at_position(file, (struct src_pos){0})->name);
 }
 
 /* Says what services count as whose system isn't known. */
 static void assume_systems(struct report *r, const struct checked_file *file)
 {
 	const struct model *m = file->model;
-	struct answer_form *a = &r->state->closing;
+	struct document *doc = &r->state->closing;
 	CLEANUP(vec_release) VEC(uint32_t) groups = {0}, with_standbys = {0};
 
-	for (uint32_t i = 0; i < count_own_services(m); i++) {
+	for (uint32_t i = 0; i < model_count_own_services(m); i++) {
 		const struct service *sv = &m->services[i];
 		uint32_t voters = 0, standbys = 0;
 
@@ -88,19 +88,20 @@ static void assume_systems(struct report *r, const struct checked_file *file)
 			vec_push(&with_standbys, i);
 	}
 	if (groups.len)
-		add_assumption(r, file, answer_text(a,
+		add_assumption(r, file, document_text(doc,
 			"for %s, the system is raft, which needs a majority, since 'system' is not set",
-			answer_list(a, groups.at, groups.len, SERVICES_NAMED, sb_add_name_of_service)));
+			document_list(doc, groups.at, groups.len, SERVICES_NAMED, sb_add_name_of_service)));
 	if (with_standbys.len)
 		add_assumption(
 			r, file,
-			answer_text(a, "for %s, standbys take over automatically, since 'system' is not set",
-		                answer_list(a, with_standbys.at, with_standbys.len, SERVICES_NAMED,
-		                            sb_add_name_of_service)));
+			document_text(doc,
+		                  "for %s, standbys take over automatically, since 'system' is not set",
+		                  document_list(doc, with_standbys.at, with_standbys.len, SERVICES_NAMED,
+		                                sb_add_name_of_service)));
 }
 
-/* Files have a finding for each of these doubts, but exports only for some. */
-static void add_unknowns(struct answer_form *a, const struct checked_file *file)
+/* Files have a finding for each of these unknowns, but exports only for some. */
+static void add_unknowns(struct document *doc, const struct checked_file *file)
 {
 	size_t n = 0;
 
@@ -109,19 +110,19 @@ static void add_unknowns(struct answer_form *a, const struct checked_file *file)
 
 		if (!(*d)->is_of_exports || n++ >= UNKNOWNS_SHOWN)
 			continue;
-		sb_add_doubt(&text, file->model, *d);
-		answer_line(a, LABEL_UNKNOWN, "%s", sb_text(&text));
+		sb_add_unknown(&text, file->model, *d);
+		document_line(doc, LABEL_UNKNOWN, "%s", sb_text(&text));
 		sb_clear(&text);
-		if (doubt_command(&text, *d)) {
-			answer_line(a, LABEL_FIND_OUT, "%s", "");
-			answer_command(a, "%s", sb_text(&text));
-		} else if (sb_add_doubt_fix(&text, file->model, *d)) {
-			answer_line(a, LABEL_FIND_OUT, "%s", sb_text(&text));
+		if (unknown_settling_command(&text, *d)) {
+			document_line(doc, LABEL_FIND_OUT, "%s", "");
+			document_command(doc, "%s", sb_text(&text));
+		} else if (sb_add_unknown_fix(&text, file->model, *d)) {
+			document_line(doc, LABEL_FIND_OUT, "%s", sb_text(&text));
 		}
 	}
 	if (n > UNKNOWNS_SHOWN)
-		answer_line(a, LABEL_UNKNOWN, "and %zu more, which 'faultline import' lists",
-		            n - UNKNOWNS_SHOWN);
+		document_line(doc, LABEL_UNKNOWN, "and %zu more, which 'faultline import' lists",
+		              n - UNKNOWNS_SHOWN);
 }
 
 /* Returns whether a finding that is printed implies an assumption, or has the same fix. */
@@ -136,12 +137,12 @@ static bool is_said_already(const struct diag_list *printed, const struct diag *
 	return false;
 }
 
-/* What the text doubts of a service's setup or coordinators, it doesn't also assume. */
-static bool is_doubted_instead(const doubted_services *doubted, const struct diag *d)
+/* What the text unknowns of a service's setup or coordinators, it doesn't also assume. */
+static bool is_uncertain_instead(const uncertain_services *uncertain, const struct diag *d)
 {
 	if (strcmp(d->code, "FL420") != 0 && strcmp(d->code, "FL429") != 0)
 		return false;
-	VEC_EACH(name, doubted)
+	VEC_EACH(name, uncertain)
 		if (!strcmp(*name, d->service))
 			return true;
 	return false;
@@ -150,22 +151,22 @@ static bool is_doubted_instead(const doubted_services *doubted, const struct dia
 static void add_to_closing(struct report *r, const struct checked_file *file,
                            const struct diag_list *printed)
 {
-	CLEANUP(vec_release) doubted_services doubted = {0};
+	CLEANUP(vec_release) uncertain_services uncertain = {0};
 
 	VEC_EACH(d, &printed->all)
 		if (d->service && !strcmp(d->code, "FL430"))
-			vec_push(&doubted, d->service);
+			vec_push(&uncertain, d->service);
 	r->state->closing.model = file->model;
 	if (file->is_alone && file->results && file->model->nservices)
-		add_requirement_table(r, file, &doubted);
+		add_requirement_table(r, file, &uncertain);
 	VEC_EACH(d, &file->diags->all)
 		if (is_shown_as_assumption(r, file, d) && !is_said_already(printed, d) &&
-		    !is_doubted_instead(&doubted, d)) {
+		    !is_uncertain_instead(&uncertain, d)) {
 			add_assumption(r, file, d->assumption);
 			r->state->hides_fixes = true;
 		}
 	if (file->is_alone && file->results)
-		answer_add_client_duties(&r->state->closing, NULL);
+		document_add_client_duties(&r->state->closing, NULL);
 	if (file->results)
 		add_unknowns(&r->state->closing, file);
 	if (file->analysis && file->show_tables)
@@ -215,7 +216,7 @@ static void print_start(struct report *r, const struct checked_file *file, bool 
 		export_status_text(r->set.out, file->now);
 	} else if (file->after && file->model) {
 		begin_part(r);
-		print_phrase(r->set.out, NULL, "{file %s}: checked after '{text %s}'\n", file->source->name,
+		phrase_print(r->set.out, NULL, "{file %s}: checked after '{text %s}'\n", file->source->name,
 		             file->after);
 	}
 }
@@ -283,15 +284,15 @@ static void add_skipped(struct report *r)
 		skipped[shown] = r->skipped.at[shown].name;
 	sb_add_names(&names, skipped, shown, r->skipped.len);
 	if (shown)
-		answer_line(&r->state->closing, LABEL_NOT_CHECKED, "%s (no 'faultline' key)", sb_text(&names));
+		document_line(&r->state->closing, LABEL_NOT_CHECKED, "%s (no 'faultline' key)", sb_text(&names));
 }
 
-static void add_command(struct answer_form *a, const struct strbuf *command)
+static void add_command(struct document *doc, const struct strbuf *command)
 {
 	if (!command->len)
 		return;
-	answer_line(a, LABEL_MORE, "%s", "");
-	answer_command(a, "%s", sb_text(command));
+	document_line(doc, LABEL_MORE, "%s", "");
+	document_command(doc, "%s", sb_text(command));
 }
 
 static void add_next_commands(struct report_state *state)
@@ -304,28 +305,28 @@ static void add_next_commands(struct report_state *state)
 	add_command(&state->closing, &explain);
 	add_command(&state->closing, &state->suggest_command);
 	if (state->hides_places && state->hides_fixes)
-		answer_line(&state->closing, LABEL_MORE, "--verbose shows each finding and assumption");
+		document_line(&state->closing, LABEL_MORE, "--verbose shows each finding and assumption");
 	else if (state->hides_places)
-		answer_line(&state->closing, LABEL_MORE, "--verbose shows each finding in its file");
+		document_line(&state->closing, LABEL_MORE, "--verbose shows each finding in its file");
 	else if (state->hides_fixes)
-		answer_line(&state->closing, LABEL_MORE, "--verbose shows how to verify the assumptions");
+		document_line(&state->closing, LABEL_MORE, "--verbose shows how to verify the assumptions");
 }
 
 static void text_end(struct report *r)
 {
-	struct answer_form *closing = &r->state->closing;
+	struct document *closing = &r->state->closing;
 
 	print_shared_causes(r);
 	if (r->set.quiet || (r->set.is_hook && has_passed(r)))
 		return;
 	if (r->state->assumptions > room_for_assumptions(r))
-		answer_line(closing, LABEL_ASSUMES, "and %zu more",
-		            r->state->assumptions - room_for_assumptions(r));
+		document_line(closing, LABEL_ASSUMES, "and %zu more",
+		              r->state->assumptions - room_for_assumptions(r));
 	add_skipped(r);
 	add_next_commands(r->state);
 	if (closing->rows.len || closing->lines.len) {
 		begin_part(r);
-		answer_print(r->set.out, closing, r->set.look);
+		document_print(r->set.out, closing, r->set.look);
 	}
 	begin_part(r);
 	print_last_line(r);

@@ -19,16 +19,17 @@
 #define EXCERPT_TOTAL 112 /* code points; longer lines are shortened */
 #define CUT_MARK "..."
 #define SERVICES_NAMED 8
-#define MOST_FULL_ENTRIES 2
+#define MAX_FULL_ENTRIES 2
 
-static const enum text_ink severity_ink[] = {
-	[SEVERITY_NOTE] = INK_NOTE, [SEVERITY_WARNING] = INK_WARNING, [SEVERITY_ERROR] = INK_ERROR,
+static const enum report_style severity_style[] = {
+	[SEVERITY_NOTE] = STYLE_NOTE, [SEVERITY_WARNING] = STYLE_WARNING,
+	[SEVERITY_ERROR] = STYLE_ERROR,
 };
 
 struct printer {
 	struct strbuf text;
 	const struct source *source;
-	bool colour;
+	bool color;
 	int width;  /* of the terminal; 0 if lines never wrap */
 	int gutter; /* width of the line numbers */
 	bool is_crowded; /* there are many entries, so those that name a service have no excerpt */
@@ -85,7 +86,7 @@ static int add_shown(struct strbuf *sb, const char *text, size_t len, int32_t cp
 static size_t count_for_window(const char *line, size_t len, size_t at)
 {
 	const size_t wanted = at + EXCERPT_TOTAL + 1;
-	const size_t ascii = ascii_length(line, len < wanted ? len : wanted);
+	const size_t ascii = text_ascii_length(line, len < wanted ? len : wanted);
 	const uint64_t most = (uint64_t)(wanted - ascii) * MAX_UTF8_BYTES;
 
 	return ascii + utf8_count(line + ascii, len - ascii < most ? len - ascii : (size_t)most);
@@ -108,14 +109,15 @@ static struct excerpt make_excerpt(const char *line, size_t len, struct src_pos 
 	for (size_t i = 0, points; i < len && at < w.to; at += points) {
 		/* skips ASCII before the window, except for the last character, which can begin an emoji */
 		const size_t hidden = at < w.from ? w.from - at : 0;
-		const size_t ascii = ascii_length(line + i, hidden < len - i ? hidden : len - i);
+		const size_t ascii = text_ascii_length(line + i, hidden < len - i ? hidden : len - i);
 		if (ascii > 1) {
 			points = ascii - 1;
 			i += points;
 			continue;
 		}
 		int32_t cp;
-		size_t bytes = utf8_next(line + i, len - i, &cp), emoji = emoji_length(line + i, len - i);
+		size_t bytes = utf8_next(line + i, len - i, &cp),
+			   emoji = text_emoji_length(line + i, len - i);
 
 		bytes = emoji ? emoji : bytes;
 		points = utf8_count(line + i, bytes);
@@ -139,12 +141,12 @@ static struct excerpt make_excerpt(const char *line, size_t len, struct src_pos 
 
 static void add_gutter(struct printer *p, const char *mark)
 {
-	sb_addf(&p->text, "%s%*s %s%s", ink_code(p->colour, INK_FAINT), p->gutter, "", mark,
-	        ink_code(p->colour, INK_PLAIN));
+	sb_addf(&p->text, "%s%*s %s%s", style_code(p->color, STYLE_FAINT), p->gutter, "", mark,
+	        style_code(p->color, STYLE_PLAIN));
 }
 
 /* Prints a source line with a marker below it: "^~~~", or "----" for the second position. */
-static void add_excerpt(struct printer *p, struct src_pos pos, bool second, enum text_ink colour,
+static void add_excerpt(struct printer *p, struct src_pos pos, bool second, enum report_style color,
                         const char *label)
 {
 	size_t len;
@@ -152,14 +154,14 @@ static void add_excerpt(struct printer *p, struct src_pos pos, bool second, enum
 	struct excerpt e = make_excerpt(line, len, pos);
 
 	add_gutter(p, "|\n");
-	sb_addf(&p->text, "%s%*u |%s %s\n", ink_code(p->colour, INK_FAINT), p->gutter, pos.line,
-	        ink_code(p->colour, INK_PLAIN), sb_text(&e.shown));
+	sb_addf(&p->text, "%s%*u |%s %s\n", style_code(p->color, STYLE_FAINT), p->gutter, pos.line,
+	        style_code(p->color, STYLE_PLAIN), sb_text(&e.shown));
 	add_gutter(p, "|");
-	sb_addf(&p->text, " %*s%s%s", e.before, "", ink_code(p->colour, colour), second ? "-" : "^");
+	sb_addf(&p->text, " %*s%s%s", e.before, "", style_code(p->color, color), second ? "-" : "^");
 	sb_repeat(&p->text, second ? "-" : "~", (size_t)e.marker_cells - 1);
 	if (label)
 		sb_add_phrase(&p->text, NULL, " {text %s}", label);
-	sb_addf(&p->text, "%s\n", ink_code(p->colour, INK_PLAIN));
+	sb_addf(&p->text, "%s\n", style_code(p->color, STYLE_PLAIN));
 	sb_release(&e.shown);
 }
 
@@ -169,13 +171,14 @@ static void add_excerpt(struct printer *p, struct src_pos pos, bool second, enum
 
 static void add_head(struct printer *p, const struct diag *d)
 {
-	const char *strong = ink_code(p->colour, INK_STRONG), *plain = ink_code(p->colour, INK_PLAIN);
+	const char *strong = style_code(p->color, STYLE_STRONG),
+			   *plain = style_code(p->color, STYLE_PLAIN);
 
 	sb_add_phrase(&p->text, NULL, "%s{file %s}", strong, source_file(p->source, d->pos.file)->name);
 	if (d->pos.line)
 		sb_addf(&p->text, ":%u:%u", d->pos.line, d->pos.col);
 	sb_add_phrase(&p->text, NULL, ": %s%s[%s]%s %s{text %s}%s\n",
-	              ink_code(p->colour, severity_ink[d->severity]), severity_name(d->severity),
+	              style_code(p->color, severity_style[d->severity]), severity_name(d->severity),
 	              d->code, plain, strong, d->message, plain);
 }
 
@@ -204,17 +207,17 @@ static void end_note_line(void *context)
 /* Prints "= fix: TEXT". A line that `continues` the last one has blanks instead of the label. */
 static void add_note_line(struct printer *p, const char *label, bool continues, const char *text)
 {
-	CLEANUP(answer_release) struct answer_form line = {.model = NULL};
+	CLEANUP(document_release) struct document line = {.model = NULL};
 	struct note_text note = {&p->text, p->gutter + (int)strlen(" = : ") + (int)strlen(label),
 	                         continues};
 
 	if (!continues) {
 		add_gutter(p, "= ");
-		sb_addf(&p->text, "%s%s: %s", ink_code(p->colour, INK_STRONG), label,
-		        ink_code(p->colour, INK_PLAIN));
+		sb_addf(&p->text, "%s%s: %s", style_code(p->color, STYLE_STRONG), label,
+		        style_code(p->color, STYLE_PLAIN));
 	}
-	answer_headline(&line, NULL, TONE_PLAIN, "{text %s}", text);
-	answer_lay_out(&line, &(struct answer_output){
+	document_headline(&line, NULL, TONE_PLAIN, "{text %s}", text);
+	document_lay_out(&line, &(struct document_output){
 		.put = put_note_piece, .end_line = end_note_line, .context = &note,
 		.width = p->width > note.indent ? p->width - note.indent : 0});
 }
@@ -236,7 +239,7 @@ static void add_excerpts(struct printer *p, const struct diag *d)
 	if (!p->source->text || (p->is_crowded && (d->fault || d->requirement)))
 		return;
 	if (d->pos.line)
-		add_excerpt(p, d->pos, false, severity_ink[d->severity], d->label);
+		add_excerpt(p, d->pos, false, severity_style[d->severity], d->label);
 	if (!d->also.line)
 		return;
 	if (d->also.file != d->pos.file) {
@@ -244,7 +247,7 @@ static void add_excerpts(struct printer *p, const struct diag *d)
 		sb_add_phrase(&p->text, NULL, "{file %s}:%u:%u\n",
 		              source_file(p->source, d->also.file)->name, d->also.line, d->also.col);
 	}
-	add_excerpt(p, d->also, true, INK_FAINT, d->also_message);
+	add_excerpt(p, d->also, true, STYLE_FAINT, d->also_message);
 }
 
 /* ---- the lines below the excerpt ---- */
@@ -487,7 +490,7 @@ static void add_root_cause(struct printer *p, const struct diag_list *all,
 void sb_add_entry(struct strbuf *sb, const struct source *source, const struct diag *d,
                   struct text_look look)
 {
-	struct printer p = {.source = source, .colour = look.colour, .width = look.width};
+	struct printer p = {.source = source, .color = look.color, .width = look.width};
 
 	add_entry(&p, &d, 1);
 	sb_add(sb, sb_text(&p.text));
@@ -498,7 +501,7 @@ void print_entry_note(FILE *out, uint32_t line, const char *label, const char *t
                       struct text_look look)
 {
 	struct printer p = {
-		.colour = look.colour, .width = look.width, .gutter = snprintf(NULL, 0, "%u", line),
+		.color = look.color, .width = look.width, .gutter = snprintf(NULL, 0, "%u", line),
 	};
 
 	add_note_line(&p, label, false, text);
@@ -517,9 +520,9 @@ static void end_entries(struct printer *p, FILE *out, const struct diag_list *di
 }
 
 void diagnostics_text(FILE *out, const struct source *source, const struct diag_list *diags,
-                      bool colour)
+                      bool color)
 {
-	struct printer p = {.source = source, .colour = colour};
+	struct printer p = {.source = source, .color = color};
 
 	for (size_t i = 0; i < diags->all.len; i++) {
 		const struct diag *d = &diags->all.at[i];
@@ -542,11 +545,11 @@ bool diagnostics_text_by_cause(FILE *out, const struct source *source,
                                const struct diag_list *diags, struct text_look look,
                                bool is_verbose)
 {
-	struct printer p = {.source = source, .colour = look.colour, .width = look.width};
+	struct printer p = {.source = source, .color = look.color, .width = look.width};
 	CLEANUP(finding_entries_release) finding_entries entries = {0};
 
 	finding_entries_arrange(diags, !is_verbose, &entries);
-	p.is_crowded = !is_verbose && entries.len > MOST_FULL_ENTRIES;
+	p.is_crowded = !is_verbose && entries.len > MAX_FULL_ENTRIES;
 	VEC_EACH(entry, &entries) {
 		const struct diag *first = *entry->findings.at;
 		const bool is_aside = p.is_crowded && diags->errors && is_lone_note(entry);

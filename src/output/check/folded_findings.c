@@ -3,9 +3,9 @@
 
 #include "output/check/check_report_p.h"
 
-#define MOST_ENTRIES 8u
+#define MAX_ENTRIES 8u
 #define ENTRIES_OF_FILE 3u /* that count, so that one long file doesn't fold the next */
-#define MOST_HEADLINES 3u
+#define MAX_HEADLINES 3u
 
 bool has_room_for_entry(const struct report *r, enum severity severity)
 {
@@ -13,7 +13,7 @@ bool has_room_for_entry(const struct report *r, enum severity severity)
 
 	for (int s = SEVERITY_ERROR; s >= (int)severity; s--)
 		entries += r->state->entries[s];
-	return r->set.verbose || entries < MOST_ENTRIES;
+	return r->set.verbose || entries < MAX_ENTRIES;
 }
 
 const char *lay_out_headline(struct report *r, const struct checked_file *file,
@@ -21,9 +21,9 @@ const char *lay_out_headline(struct report *r, const struct checked_file *file,
 {
 	const struct src_pos pos = complete_position(d->pos);
 
-	return answer_text(&r->state->closing, "{file %s}:%u:%u: %s[%s] {text %s}",
-	                   file_at_position(file, d->pos)->name, pos.line, pos.col,
-	                   severity_name(d->severity), d->code, d->message);
+	return document_text(&r->state->closing, "{file %s}:%u:%u: %s[%s] {text %s}",
+	                     file_at_position(file, d->pos)->name, pos.line, pos.col,
+	                     severity_name(d->severity), d->code, d->message);
 }
 
 static struct folded_code *find_code(struct report_state *state, const char *code,
@@ -44,7 +44,7 @@ void fold_findings(struct report *r, const char *code, enum severity severity, c
 {
 	struct folded_code *folded = find_code(r->state, code, severity);
 
-	if (folded->shown < MOST_HEADLINES) {
+	if (folded->shown < MAX_HEADLINES) {
 		sb_addf(&folded->headlines, "%s\n", headline);
 		folded->shown++;
 	}

@@ -32,7 +32,7 @@ static void add_text_lines(struct strbuf *sb, const char *text)
 
 /* ---- requirements ---- */
 
-struct goals {
+struct junit_requirements {
 	VEC(struct service_requirement) all;
 	struct table by_position; /* index in `all`, by service and position */
 };
@@ -44,16 +44,16 @@ static uint64_t key_of(const char *service, struct src_pos pos)
 }
 
 /* Returns the key of the requirement that a finding is about. */
-static uint64_t goal_of(const struct diag *d)
+static uint64_t requirement_of(const struct diag *d)
 {
 	return key_of(d->service, d->imported.line ? d->imported : d->pos);
 }
 
-static void collect_goals(const struct checked_file *file, struct goals *ret)
+static void collect_requirements(const struct checked_file *file, struct junit_requirements *ret)
 {
 	const struct model *m = file->model;
 
-	for (uint32_t s = 0; file->results && s < count_own_services(m); s++) {
+	for (uint32_t s = 0; file->results && s < model_count_own_services(m); s++) {
 		const struct service *sv = &m->services[s];
 		uint32_t n = checked_requirements_of(m, s);
 
@@ -68,7 +68,7 @@ static void collect_goals(const struct checked_file *file, struct goals *ret)
 	}
 }
 
-static void goals_release(struct goals *g)
+static void requirements_release(struct junit_requirements *g)
 {
 	vec_free(&g->all);
 	table_release(&g->by_position);
@@ -123,9 +123,10 @@ static void add_reason_element(struct suite *s, const char *element, const char 
 }
 
 static void add_finding_test(struct suite *s, const struct checked_file *file,
-                             const struct goals *goals, const struct diag *d)
+                             const struct junit_requirements *requirements, const struct diag *d)
 {
-	uint32_t at = d->service ? table_first(&goals->by_position, goal_of(d)) : TABLE_END;
+	uint32_t at = d->service ? table_first(&requirements->by_position, requirement_of(d)) :
+	                           TABLE_END;
 	bool fails = (int)d->severity >= file->fail_severity;
 	const char *path = path_at_position(s->r, file, d->pos);
 	CLEANUP(sb_release) struct strbuf name = {0}, text = {0};
@@ -134,7 +135,8 @@ static void add_finding_test(struct suite *s, const struct checked_file *file,
 	add_test_name(&name, d);
 	if (at != TABLE_END) {
 		sb_add(&name, ": ");
-		sb_add_requirement(&name, file->model, goals->all.at[table_value(&goals->by_position, at)],
+		sb_add_requirement(&name, file->model,
+		                   requirements->all.at[table_value(&requirements->by_position, at)],
 		                   REQUIREMENT_AS_SET, NO_PLACE);
 	}
 	sb_add_whole_message(&text, d);
@@ -165,18 +167,18 @@ static void add_suppressed_test(struct suite *s, const struct checked_file *file
 }
 
 /* Adds a test for each requirement that is met. */
-static void add_goal_tests(struct suite *s, const struct checked_file *file,
-                           const struct goals *goals)
+static void add_requirement_tests(struct suite *s, const struct checked_file *file,
+                                  const struct junit_requirements *requirements)
 {
 	const struct model *m = file->model;
 
-	for (size_t i = 0; i < goals->all.len; i++) {
-		struct service_requirement r = goals->all.at[i];
+	for (size_t i = 0; i < requirements->all.len; i++) {
+		struct service_requirement r = requirements->all.at[i];
 		const char *service = str_text(m->strings, m->services[r.service].name);
 		struct src_pos pos = requirement_pos(m, r);
 		CLEANUP(sb_release) struct strbuf name = {0};
 
-		if (result_of(file->results, r.service, r.item)->status != REQUIREMENT_MET)
+		if (requirement_result_of(file->results, r.service, r.item)->status != REQUIREMENT_MET)
 			continue;
 		sb_addf(&name, "%s: ", service);
 		sb_add_requirement(&name, m, r, REQUIREMENT_AS_SET, NO_PLACE);
@@ -229,16 +231,16 @@ static void end_suite(struct suite *s)
 static void junit_file(struct report *r, const struct checked_file *file)
 {
 	struct suite s = begin_suite(r, path_at_position(r, file, (struct src_pos){0}));
-	CLEANUP(goals_release) struct goals goals = {.all = {0}};
+	CLEANUP(requirements_release) struct junit_requirements requirements = {.all = {0}};
 
-	collect_goals(file, &goals);
+	collect_requirements(file, &requirements);
 	if (file->model) {
 		begin_test(&s, "the file loads", s.path, (struct src_pos){.line = 1});
 		sb_add(&s.cases, "/>\n");
 	}
-	add_goal_tests(&s, file, &goals);
+	add_requirement_tests(&s, file, &requirements);
 	VEC_EACH(d, &file->diags->all)
-		add_finding_test(&s, file, &goals, d);
+		add_finding_test(&s, file, &requirements, d);
 	for (size_t i = 0; file->suppressed && i < file->suppressed->len; i++)
 		add_suppressed_test(&s, file, &file->suppressed->at[i]);
 	end_suite(&s);

@@ -3,37 +3,37 @@
 
 static size_t count_requirements(const struct report_state *s)
 {
-	return s->requirements[REQUIREMENT_MET] + s->requirements[REQUIREMENT_IN_DOUBT] +
+	return s->requirements[REQUIREMENT_MET] + s->requirements[REQUIREMENT_UNCERTAIN] +
 	       s->requirements[REQUIREMENT_MISSED];
 }
 
 bool has_passed(const struct report *r)
 {
 	return !r->failed && !r->is_incomplete && !r->state->lacks_shards &&
-	       !r->state->requirements[REQUIREMENT_IN_DOUBT];
+	       !r->state->requirements[REQUIREMENT_UNCERTAIN];
 }
 
-static void set_verdict(struct answer_form *a, const struct report *r)
+static void set_verdict(struct document *doc, const struct report *r)
 {
 	const bool has_fault = r->errors || r->state->requirements[REQUIREMENT_MISSED];
 
-	a->tone = has_passed(r) && !has_fault ? TONE_STRONG : TONE_WARNING;
+	doc->tone = has_passed(r) && !has_fault ? TONE_STRONG : TONE_WARNING;
 	if (r->failed) {
-		a->verdict = "failed";
-		a->tone = TONE_BAD;
+		doc->verdict = "failed";
+		doc->tone = TONE_BAD;
 	} else if (r->is_incomplete) {
-		a->verdict = "incomplete";
+		doc->verdict = "incomplete";
 	} else if (!has_passed(r)) {
-		a->verdict = "can't tell";
+		doc->verdict = "can't tell";
 	} else {
-		a->verdict = has_fault ? "passed anyway" : "passed";
+		doc->verdict = has_fault ? "passed anyway" : "passed";
 	}
 }
 
 /* The counts of the line. The first one is the answer, and the others follow in parentheses. */
 typedef VEC(const char *) count_list;
 
-static void add_requirement_counts(struct answer_form *a, const struct report *r, count_list *ret)
+static void add_requirement_counts(struct document *doc, const struct report *r, count_list *ret)
 {
 	static const char *const words[REQUIREMENT_STATUSES] = {"met", "in doubt", "missed"};
 	const size_t *of = r->state->requirements, all = count_requirements(r->state);
@@ -42,23 +42,23 @@ static void add_requirement_counts(struct answer_form *a, const struct report *r
 	while (!of[worst])
 		worst--;
 	if (all == 1)
-		vec_push(ret, answer_text(a, "1 requirement is %s", words[worst]));
+		vec_push(ret, document_text(doc, "1 requirement is %s", words[worst]));
 	else
-		vec_push(ret, answer_text(a, "%zu of %zu requirements %s %s", of[worst], all,
-		                          of[worst] == 1 ? "is" : "are", words[worst]));
-	if (worst == REQUIREMENT_MISSED && of[REQUIREMENT_IN_DOUBT])
-		vec_push(ret, answer_text(a, "%zu in doubt", of[REQUIREMENT_IN_DOUBT]));
+		vec_push(ret, document_text(doc, "%zu of %zu requirements %s %s", of[worst], all,
+		                            of[worst] == 1 ? "is" : "are", words[worst]));
+	if (worst == REQUIREMENT_MISSED && of[REQUIREMENT_UNCERTAIN])
+		vec_push(ret, document_text(doc, "%zu in doubt", of[REQUIREMENT_UNCERTAIN]));
 }
 
-static void add_count(struct answer_form *a, size_t n, const char *one, const char *many,
+static void add_count(struct document *doc, size_t n, const char *one, const char *many,
                       count_list *ret)
 {
 	if (n)
-		vec_push(ret, answer_text(a, "%zu %s", n, n == 1 ? one : many));
+		vec_push(ret, document_text(doc, "%zu %s", n, n == 1 ? one : many));
 }
 
 /* What fails the run comes first. */
-static void list_counts(struct answer_form *a, const struct report *r, count_list *ret)
+static void list_counts(struct document *doc, const struct report *r, count_list *ret)
 {
 	const struct report_state *s = r->state;
 	const bool has_requirements = count_requirements(s);
@@ -68,37 +68,38 @@ static void list_counts(struct answer_form *a, const struct report *r, count_lis
 	if (s->lacks_shards && !r->failed && s->requirements[REQUIREMENT_MET] == count_requirements(s))
 		vec_push(ret, "the input doesn't show everything");
 	if (tells_requirements_first) {
-		add_requirement_counts(a, r, ret);
-		add_count(a, s->other_errors, "other error", "other errors", ret);
+		add_requirement_counts(doc, r, ret);
+		add_count(doc, s->other_errors, "other error", "other errors", ret);
 	} else {
 		if (s->without_requirements == r->files && !r->failed)
 			vec_push(ret, "no requirements are set");
-		add_count(a, s->printed[SEVERITY_ERROR], "error", "errors", ret);
+		add_count(doc, s->printed[SEVERITY_ERROR], "error", "errors", ret);
 	}
-	add_count(a, s->printed[SEVERITY_WARNING], "warning", "warnings", ret);
-	add_count(a, s->printed[SEVERITY_NOTE] - s->unchecked, "note", "notes", ret);
+	add_count(doc, s->printed[SEVERITY_WARNING], "warning", "warnings", ret);
+	add_count(doc, s->printed[SEVERITY_NOTE] - s->unchecked, "note", "notes", ret);
 	if (!ret->len)
 		vec_push(ret, "no findings");
 	if (has_requirements && !tells_requirements_first)
-		add_requirement_counts(a, r, ret);
-	add_count(a, r->suppressed, "suppressed", "suppressed", ret);
-	add_count(a, s->workloads, "workload checked", "workloads checked", ret);
-	add_count(a, s->unchecked, "resource not checked", "resources not checked", ret);
+		add_requirement_counts(doc, r, ret);
+	add_count(doc, r->suppressed, "suppressed", "suppressed", ret);
+	add_count(doc, s->workloads, "workload checked", "workloads checked", ret);
+	add_count(doc, s->unchecked, "resource not checked", "resources not checked", ret);
 	if (r->files > 1)
-		add_count(a, r->files, "file checked", "files checked", ret);
+		add_count(doc, r->files, "file checked", "files checked", ret);
 	if (s->without_requirements < r->files)
-		add_count(a, s->without_requirements, "without requirements", "without requirements", ret);
+		add_count(doc, s->without_requirements, "without requirements", "without requirements",
+		          ret);
 }
 
 void print_last_line(const struct report *r)
 {
-	CLEANUP(answer_release) struct answer_form a = {.model = NULL};
+	CLEANUP(document_release) struct document doc = {.model = NULL};
 	CLEANUP(vec_release) count_list counts = {0};
 	CLEANUP(sb_release) struct strbuf line = {0};
 
 	if (r->files) {
-		set_verdict(&a, r);
-		list_counts(&a, r, &counts);
+		set_verdict(&doc, r);
+		list_counts(&doc, r, &counts);
 	} else {
 		vec_push(&counts, "no files checked");
 	}
@@ -107,6 +108,6 @@ void print_last_line(const struct report *r)
 		sb_addf(&line, i == 1 ? " (%s" : ", %s", counts.at[i]);
 	if (counts.len > 1)
 		sb_addc(&line, ')');
-	a.headline = sb_text(&line);
-	answer_print(r->set.out, &a, r->set.look);
+	doc.headline = sb_text(&line);
+	document_print(r->set.out, &doc, r->set.look);
 }

@@ -23,7 +23,7 @@ static bool is_web_directory(const char *url)
 static void add_local_page(struct strbuf *sb)
 {
 	static const char *const manuals[] = {"../share/doc/faultline/docs", "docs"};
-	CLEANUP(free_pointer) char *program = program_path();
+	CLEANUP(free_pointer) char *program = platform_program_path();
 
 	if (!program)
 		return;

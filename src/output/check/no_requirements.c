@@ -5,7 +5,7 @@
 #include "output/words/phrases.h"
 
 #define POINTS_SHOWN 5u
-#define MOST_SHARDS 20000u /* that are tried, besides one of each placement class */
+#define MAX_SHARDS 20000u /* that are tried, besides one of each placement class */
 
 bool lacks_requirements(const struct checked_file *file)
 {
@@ -14,7 +14,7 @@ bool lacks_requirements(const struct checked_file *file)
 	if (!file->analysis || !m->nservices || m->nrules)
 		return false;
 	ARRAY_EACH(sv, m->services, m->nservices)
-		if (sv->nsurvive || sv->nspread || sv->nload_goals || sv->rpo.set || sv->rto.set)
+		if (sv->nsurvive || sv->nspread || sv->nload_requirements || sv->rpo.set || sv->rto.set)
 			return false;
 	return true;
 }
@@ -22,7 +22,7 @@ bool lacks_requirements(const struct checked_file *file)
 static void add_point(struct strbuf *sb, const struct model *m, const struct single_point *point)
 {
 	sb_add_phrase(sb, m, "  {domain %u} stops ", point->place);
-	if (point->nservices > 2 && point->nservices == count_own_services(m))
+	if (point->nservices > 2 && point->nservices == model_count_own_services(m))
 		sb_addf(sb, "all %u services", point->nservices);
 	else
 		sb_add_list_of(sb, m, point->services, point->nservices, SINGLE_POINT_SERVICES,
@@ -65,7 +65,7 @@ void no_requirements_text(FILE *out, const struct checked_file *file, bool with_
 	CLEANUP(single_points_release) struct single_points points = {.incomplete = false};
 	CLEANUP(sb_release) struct strbuf text = {0};
 
-	find_single_points(file->analysis, MOST_SHARDS, &points);
+	single_points_find(file->analysis, MAX_SHARDS, &points);
 	sb_add_phrase(&text, NULL, "{file %s}: no requirements are set. ", file->source->name);
 	add_points(&text, m, &points);
 	if (with_help && !file->imported && m->nlevels)

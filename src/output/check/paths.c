@@ -18,7 +18,7 @@ static char *folder_in(const char *variable)
 
 static char *repository_of(const char *path)
 {
-	CLEANUP(free_pointer) char *folder = folder_of(path);
+	CLEANUP(free_pointer) char *folder = path_directory(path);
 
 	return folder ? repository_above(folder) : NULL;
 }
@@ -36,7 +36,7 @@ static const char *path_inside(const char *path, char *const *folders, size_t n)
 static const char *find_path(struct arena *a, enum path_start start, const char *name)
 {
 	/* names such as <stdin> aren't files */
-	CLEANUP(free_pointer) char *path = *name == '<' ? NULL : path_in_real_folder(name);
+	CLEANUP(free_pointer) char *path = *name == '<' ? NULL : path_in_real_directory(name);
 	CLEANUP(free_pointer) char *simple = path_simplified(name);
 	char *workspace = folder_in("GITHUB_WORKSPACE"), *here = path_real(".");
 	char *folders[] = {workspace, folder_in("CI_PROJECT_DIR"), path ? repository_of(path) : NULL, here};
@@ -70,7 +70,7 @@ void sb_add_uri(struct strbuf *sb, const char *path)
 	if (*path == '/')
 		sb_add(sb, "file://");
 	for (; *path; path++)
-		if (is_letter_or_digit(*path) || strchr("/-._~", *path))
+		if (ascii_is_alnum(*path) || strchr("/-._~", *path))
 			sb_addc(sb, *path);
 		else
 			sb_addf(sb, "%%%02X", (unsigned)(unsigned char)*path);

@@ -10,33 +10,34 @@ static const char *const room_words[] = {
 	[ROOM_YES] = "yes", [ROOM_MAYBE] = "maybe", [ROOM_NO] = "no",
 };
 
-static void add_room_row(struct answer_form *a, const char *failure, const struct room_answer *room)
+static void add_room_row(struct document *doc, const char *failure, const struct room_result *room)
 {
 	if (!room)
 		return;
-	answer_row(a);
-	answer_cell(a, TONE_STRONG, "%s", failure);
-	answer_cell(a, room->room == ROOM_YES ? TONE_PLAIN : TONE_WARNING, "%s",
-	            room_words[room->room]);
-	answer_cell(a, TONE_PLAIN, "%s", room->pending ? answer_text(a, "%u", room->pending) : "-");
-	answer_cell(a, TONE_PLAIN, "{text %s}", room->domain && *room->domain ? room->domain : "-");
-	answer_cell(a, TONE_PLAIN, "%u%%", load_percent(room->used[0]));
-	answer_cell(a, TONE_PLAIN, "%u%%", load_percent(room->used[1]));
+	document_row(doc);
+	document_cell(doc, TONE_STRONG, "%s", failure);
+	document_cell(doc, room->room == ROOM_YES ? TONE_PLAIN : TONE_WARNING, "%s",
+	              room_words[room->room]);
+	document_cell(doc, TONE_PLAIN, "%s",
+	              room->pending ? document_text(doc, "%u", room->pending) : "-");
+	document_cell(doc, TONE_PLAIN, "{text %s}", room->domain && *room->domain ? room->domain : "-");
+	document_cell(doc, TONE_PLAIN, "%u%%", load_percent(room->used[0]));
+	document_cell(doc, TONE_PLAIN, "%u%%", load_percent(room->used[1]));
 }
 
 static void print_room_table(FILE *out, const struct room_report *room, struct text_look look)
 {
-	CLEANUP(answer_release) struct answer_form a = answer_for(NULL, look);
+	CLEANUP(document_release) struct document doc = document_for(NULL, look);
 
-	answer_headings(&a, "Failure", "Room");
-	answer_column(&a, COLUMN_OF_AMOUNTS, "Pending");
-	answer_column(&a, COLUMN_OF_WORDS, "Domain");
-	answer_column(&a, COLUMN_OF_AMOUNTS, "CPU");
-	answer_column(&a, COLUMN_OF_AMOUNTS, "Memory");
-	add_room_row(&a, "none", worst_room(room, FAILURE_OF_NOTHING));
-	add_room_row(&a, "any zone", worst_room(room, FAILURE_OF_ZONE));
-	add_room_row(&a, "any node", worst_room(room, FAILURE_OF_HOST));
-	answer_print(out, &a, look);
+	document_headings(&doc, "Failure", "Room");
+	document_column(&doc, COLUMN_OF_AMOUNTS, "Pending");
+	document_column(&doc, COLUMN_OF_WORDS, "Domain");
+	document_column(&doc, COLUMN_OF_AMOUNTS, "CPU");
+	document_column(&doc, COLUMN_OF_AMOUNTS, "Memory");
+	add_room_row(&doc, "none", room_worst_result(room, FAILURE_OF_NOTHING));
+	add_room_row(&doc, "any zone", room_worst_result(room, FAILURE_OF_ZONE));
+	add_room_row(&doc, "any node", room_worst_result(room, FAILURE_OF_HOST));
+	document_print(out, &doc, look);
 }
 
 /* Says after which failures pods wait for their disks. */
@@ -56,7 +57,7 @@ static void print_waiting(FILE *out, const struct room_report *room)
 
 void room_text(FILE *out, const char *file, const struct room_report *room, struct text_look look)
 {
-	print_phrase(out, NULL, "{file %s}", file);
+	phrase_print(out, NULL, "{file %s}", file);
 	if (room->files > 1)
 		fprintf(out, " and %u other%s", room->files - 1, room->files > 2 ? "s" : "");
 	fputs(": room for all pods after a failure\n", out);

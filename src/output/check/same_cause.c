@@ -65,7 +65,7 @@ bool have_same_fix(const struct diag *a, const struct diag *b)
 	const struct advice *x = a->advice->at, *y = b->advice->at;
 
 	return x->kind == y->kind && x->nsteps == y->nsteps && x->lacking.level == y->lacking.level &&
-	       is_same_change(&x->change, &y->change);
+	       model_change_equals(&x->change, &y->change);
 }
 
 static bool names_service(const struct fault *f, uint32_t service)

@@ -72,7 +72,7 @@ static const char *tag_of(const char *code)
 	return hundreds < COUNT_OF(tags) ? tags[hundreds] : "faultline";
 }
 
-/* Writes the meaning of a code, an example between `open` and `close`, and the remedy. */
+/* Writes the meaning of a code, an example between `open` and `close`, and the fix. */
 static void add_rule_help(struct json *j, const char *key, const struct rule *rule,
                           const char *open, const char *close)
 {
@@ -81,8 +81,8 @@ static void add_rule_help(struct json *j, const char *key, const struct rule *ru
 	sb_add(&text, rule->meaning ? rule->meaning : rule->title);
 	if (rule->example)
 		sb_addf(&text, "\n\nFor example:\n\n%s%s%s", open, rule->example, close);
-	if (rule->remedy)
-		sb_addf(&text, "\n\nWhat to do: %s", rule->remedy);
+	if (rule->fix)
+		sb_addf(&text, "\n\nWhat to do: %s", rule->fix);
 	json_text(j, key, sb_text(&text));
 }
 

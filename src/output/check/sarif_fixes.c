@@ -66,7 +66,7 @@ void fixes_add(struct json *j, struct report *r, struct fixes *f, const struct d
 	const struct advice *a = d->advice->at;
 	if (a->kind != ADVICE_CHANGES || f->bytes > MAX_FIXED_BYTES)
 		return;
-	f->bytes += text_of_model(f->file->source).bytes;
+	f->bytes += rewrite_text_of_model(f->file->source).bytes;
 	if (rewrite_change(f->file->source, a->model, &a->change, &changed, &why) && changed.files.len)
 		add_fix(j, r, f, a, &changed);
 }

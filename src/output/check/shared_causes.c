@@ -9,8 +9,8 @@
 #include "base/text.h"
 #include "output/check/check_report_p.h"
 
-#define MOST_NAMED 4u
-#define MOST_LISTED 20u /* findings of a file that each get a line */
+#define MAX_NAMED 4u
+#define MAX_LISTED 20u /* findings of a file that each get a line */
 
 static const char *cause_of(const struct diag *d)
 {
@@ -21,7 +21,8 @@ static struct shared_cause *find_cause(struct report_state *state, const struct 
 {
 	VEC_EACH(known, &state->causes)
 		if (known->severity == d->severity && !strcmp(known->code, d->code) &&
-		    (d->topic ? is_any_of(known->topic, d->topic) : !strcmp(known->cause, cause_of(d))))
+		    (d->topic ? text_is_any_of(known->topic, d->topic) :
+		                !strcmp(known->cause, cause_of(d))))
 			return known;
 	return NULL;
 }
@@ -42,17 +43,17 @@ static bool is_unchecked(const struct checked_file *file, const struct diag *d)
 }
 
 /* A name that is printed a second time gets its overlay or file. */
-static const char *name_in_list(struct answer_form *a, const struct shared_cause *cause,
+static const char *name_in_list(struct document *doc, const struct shared_cause *cause,
                                 const struct checked_file *file, const struct diag *d)
 {
 	const char *subject = d->service ? d->service : d->resource;
-	const char *name = answer_text(a, "{text %s}", subject ? subject : file->source->name);
+	const char *name = document_text(doc, "{text %s}", subject ? subject : file->source->name);
 
-	for (size_t i = 0; i < cause->names.len && i < MOST_NAMED && !cause->units; i++)
+	for (size_t i = 0; i < cause->names.len && i < MAX_NAMED && !cause->units; i++)
 		if (!strcmp(cause->names.at[i], name))
-			return d->overlay ?
-			           answer_text(a, "%s in {file %s}", name, d->overlay) :
-			           answer_text(a, "%s in {file %s}:%u", name, file->source->name, d->pos.line);
+			return d->overlay ? document_text(doc, "%s in {file %s}", name, d->overlay) :
+			                    document_text(doc, "%s in {file %s}:%u", name, file->source->name,
+			                                  d->pos.line);
 	return name;
 }
 
@@ -106,7 +107,7 @@ static bool may_share_entry(const struct checked_file *file, const struct diag *
 void hold_shared_causes(struct report *r, const struct checked_file *file,
                         struct diag_list *printed)
 {
-	const bool is_long = file->workloads && printed->all.len > MOST_LISTED;
+	const bool is_long = file->workloads && printed->all.len > MAX_LISTED;
 	const bool joins_topics = has_topic_with_several_causes(printed);
 	size_t kept = 0;
 
@@ -123,22 +124,22 @@ void hold_shared_causes(struct report *r, const struct checked_file *file,
 
 /* ---- the end ---- */
 
-static const char *name_some(struct answer_form *a, const char *const *names, size_t n)
+static const char *name_some(struct document *doc, const char *const *names, size_t n)
 {
 	CLEANUP(sb_release) struct strbuf text = {0};
 
-	sb_add_names(&text, names, n < MOST_NAMED ? n : MOST_NAMED, n);
-	return answer_text(a, "%s", sb_text(&text));
+	sb_add_names(&text, names, n < MAX_NAMED ? n : MAX_NAMED, n);
+	return document_text(doc, "%s", sb_text(&text));
 }
 
 static void print_cause(struct report *r, const struct shared_cause *cause)
 {
-	struct answer_form *a = &r->state->closing;
+	struct document *doc = &r->state->closing;
 	const size_t n = cause->names.len;
 
 	if (cause->units && n > 1 && !r->set.quiet && !r->set.is_hook) {
-		answer_line(a, LABEL_NOT_CHECKED, "%zu %s: %s", n, cause->units, name_some(a, cause->names.at, n));
-		answer_detail(a, "%s", cause->cause);
+		document_line(doc, LABEL_NOT_CHECKED, "%zu %s: %s", n, cause->units, name_some(doc, cause->names.at, n));
+		document_detail(doc, "%s", cause->cause);
 		return;
 	}
 	if (!has_room_for_entry(r, cause->severity)) {
@@ -150,7 +151,7 @@ static void print_cause(struct report *r, const struct shared_cause *cause)
 	fputs(cause->entry, r->set.out);
 	if (n == 1)
 		return;
-	print_entry_note(r->set.out, cause->line, "also", name_some(a, cause->names.at + 1, n - 1),
+	print_entry_note(r->set.out, cause->line, "also", name_some(doc, cause->names.at + 1, n - 1),
 	                 r->set.look);
 	if (cause->has_other_fixes)
 		print_entry_note(r->set.out, cause->line, "more",

@@ -104,7 +104,7 @@ static void add_service(struct tolerance_table *table, const struct model *m, st
 	analysis_tolerance_for_clients(a, service, &t);
 	table->is_undecided |= t.undecided;
 	for (uint32_t level = 1; level <= m->nlevels; level++) {
-		if (is_unused_level(m, level))
+		if (level_is_unused(m, level))
 			continue;
 		add_cell(table, sv, &t, level, &cells);
 		sb_add(&cells, t.undecided ? "+\n" : "\n");
@@ -121,10 +121,10 @@ static void print_lines(FILE *out, const struct model *m, const struct tolerance
 	CLEANUP(arena_release) struct arena arena = {0};
 
 	for (uint32_t level = 1; level <= m->nlevels; level++)
-		t.ncolumns += !is_unused_level(m, level);
+		t.ncolumns += !level_is_unused(m, level);
 	wide_table_add(&t, "Service", true);
 	for (uint8_t level = 1; level <= m->nlevels; level++)
-		if (!is_unused_level(m, level))
+		if (!level_is_unused(m, level))
 			wide_table_add(&t, TEXT(&arena, sb_add_level, m, level), false);
 	VEC_EACH(line, &table->lines) {
 		const char *names = TEXT(&arena, sb_add_names, line->names, NAMES_OF_LINE, line->nservices);
@@ -157,7 +157,7 @@ void tolerances_text(FILE *out, const char *file, const struct model *m, struct 
 	for (uint32_t i = 0; i < m->nservices; i++)
 		if (!m->services[i].implied)
 			add_service(&table, m, a, i);
-	print_phrase(out, NULL, "{file %s}: failure tolerance (simultaneous failures of any domains at a "
+	phrase_print(out, NULL, "{file %s}: failure tolerance (simultaneous failures of any domains at a "
 	             "level)\n", file);
 	print_lines(out, m, &table);
 	print_legend(out, a, &table);

@@ -5,43 +5,43 @@
 #include "output/document/document_columns.h"
 #include "output/words/phrases.h"
 
-#define MOST_ROWS 30u
+#define MAX_ROWS 30u
 #define FIRST_ROWS 10u /* of a longer table */
 
 static void print_workload_table(FILE *out, const struct workload_result *all, size_t n,
                                  struct text_look look)
 {
-	CLEANUP(answer_release) struct answer_form a = answer_for(NULL, look);
+	CLEANUP(document_release) struct document doc = document_for(NULL, look);
 
-	answer_column(&a, COLUMN_OF_WORDS, "Workload");
-	answer_column(&a, COLUMN_OF_WORDS, "Kind");
-	answer_column(&a, COLUMN_OF_AMOUNTS, "Replicas");
-	answer_column(&a, COLUMN_OF_AMOUNTS, "Needed");
-	answer_column(&a, COLUMN_OF_AMOUNTS, "In one zone");
-	answer_column(&a, COLUMN_OF_AMOUNTS, "On one node");
+	document_column(&doc, COLUMN_OF_WORDS, "Workload");
+	document_column(&doc, COLUMN_OF_WORDS, "Kind");
+	document_column(&doc, COLUMN_OF_AMOUNTS, "Replicas");
+	document_column(&doc, COLUMN_OF_AMOUNTS, "Needed");
+	document_column(&doc, COLUMN_OF_AMOUNTS, "In one zone");
+	document_column(&doc, COLUMN_OF_AMOUNTS, "On one node");
 	ARRAY_EACH(r, all, n) {
-		answer_row(&a);
-		answer_cell(&a, TONE_STRONG, "{text %s}", r->name);
-		answer_cell(&a, TONE_PLAIN, "{text %s}", r->kind);
-		answer_cell(&a, TONE_PLAIN, "%u", r->replicas);
-		answer_cell(&a, TONE_PLAIN, "%u", r->needs);
-		answer_cell(&a, TONE_PLAIN, r->exact ? "%u" : "<= %u", r->worst[FAILURE_OF_ZONE]);
-		answer_cell(&a, TONE_PLAIN, r->exact ? "%u" : "<= %u", r->worst[FAILURE_OF_HOST]);
+		document_row(&doc);
+		document_cell(&doc, TONE_STRONG, "{text %s}", r->name);
+		document_cell(&doc, TONE_PLAIN, "{text %s}", r->kind);
+		document_cell(&doc, TONE_PLAIN, "%u", r->replicas);
+		document_cell(&doc, TONE_PLAIN, "%u", r->needs);
+		document_cell(&doc, TONE_PLAIN, r->exact ? "%u" : "<= %u", r->worst[FAILURE_OF_ZONE]);
+		document_cell(&doc, TONE_PLAIN, r->exact ? "%u" : "<= %u", r->worst[FAILURE_OF_HOST]);
 	}
-	answer_print(out, &a, look);
+	document_print(out, &doc, look);
 }
 
 void workloads_text(FILE *out, const char *file, const struct reported_workloads *w, bool is_whole,
                     struct text_look look)
 {
-	const size_t shown = is_whole || w->n <= MOST_ROWS ? w->n : FIRST_ROWS;
+	const size_t shown = is_whole || w->n <= MAX_ROWS ? w->n : FIRST_ROWS;
 
 	if (!w->n && !w->stopped)
-		print_phrase(out, NULL, "{file %s}: no workloads with replicas, so there is nothing to "
+		phrase_print(out, NULL, "{file %s}: no workloads with replicas, so there is nothing to "
 		             "check\n", file);
 	if (!w->n)
 		return;
-	print_phrase(out, NULL, "{file %s}: most pods in one place that Kubernetes permits (%s%s)\n",
+	phrase_print(out, NULL, "{file %s}: most pods in one place that Kubernetes permits (%s%s)\n",
 	             file, w->nodes, w->assumed ? ", assumed; set them with --nodes" : "");
 	print_workload_table(out, w->all, shown, look);
 	if (shown < w->n)

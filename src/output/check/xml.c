@@ -12,7 +12,7 @@ void sb_add_xml(struct strbuf *sb, const char *text)
 	CLEANUP(sb_release) struct strbuf clean = {0};
 
 	sb_add_clean(&clean, text, strlen(text));
-	const char *bracket = sb_text(&clean) + ci_command_bracket(sb_text(&clean), clean.len);
+	const char *bracket = sb_text(&clean) + text_ci_command_bracket(sb_text(&clean), clean.len);
 	for (const char *at = sb_text(&clean); *at; at++) {
 		size_t i = 0;
 
@@ -20,7 +20,7 @@ void sb_add_xml(struct strbuf *sb, const char *text)
 			i++;
 		if (at == bracket) {
 			sb_add(sb, "&#91;");
-			bracket += 1 + ci_command_bracket(at + 1, strlen(at + 1));
+			bracket += 1 + text_ci_command_bracket(at + 1, strlen(at + 1));
 		} else if (i < COUNT_OF(entities)) {
 			sb_add(sb, entities[i].entity);
 		} else {

@@ -72,8 +72,8 @@ void compare_print(FILE *out, enum format format, const struct file_profiles *fi
 	} else if (format == FORMAT_TEXT) {
 		for (size_t i = 0; i < n; i++) {
 			if (n > 1)
-				print_phrase(out, NULL, i ? "\n{file %s}:\n" : "{file %s}:\n", files[i].file);
-			print_compare_answer(out, &files[i], look);
+				phrase_print(out, NULL, i ? "\n{file %s}:\n" : "{file %s}:\n", files[i].file);
+			print_compare_text(out, &files[i], look);
 		}
 	} else {
 		struct rows_out rows = rows_csv(out, columns, COUNT_OF(columns));

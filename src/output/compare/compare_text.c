@@ -9,21 +9,21 @@
 #include "output/words/unknown_lines.h"
 
 #define REASONS_SHOWN 10
-#define MOST_TRIALS 200000 /* shards times domains, to find the failures behind the times */
+#define MAX_TRIALS 200000 /* shards times domains, to find the failures behind the times */
 
 /* The failures behind the times of a service. `shard` is NO_SHARD where none is known. */
 struct worst_failures {
-	struct longest rpo, rto;
+	struct longest_time rpo, rto;
 };
 
-static struct worst_failures find_worst_failures(struct answer_form *a,
+static struct worst_failures find_worst_failures(struct document *doc,
                                                  const struct file_profiles *c, uint32_t service)
 {
 	struct worst_failures w = {.rpo.shard = NO_SHARD, .rto.shard = NO_SHARD};
-	struct level_goal any;
+	struct level_requirement any;
 
-	if ((uint64_t)c->model->nshards * c->model->level_count[c->level] <= MOST_TRIALS)
-		analysis_longest_times(c->analysis, service, survive_any(&any, 1, c->level), &a->arena,
+	if ((uint64_t)c->model->nshards * c->model->level_count[c->level] <= MAX_TRIALS)
+		analysis_longest_times(c->analysis, service, survive_any(&any, 1, c->level), &doc->arena,
 		                       &w.rpo, &w.rto);
 	if (w.rto.time != c->all[service].rto || !w.rto.by.nfailed)
 		w.rto.shard = NO_SHARD;
@@ -32,48 +32,48 @@ static struct worst_failures find_worst_failures(struct answer_form *a,
 	return w;
 }
 
-static const char *count_level(struct answer_form *a, uint32_t n, uint8_t level)
+static const char *count_level(struct document *doc, uint32_t n, uint8_t level)
 {
-	return answer_text(a, n == 1 ? "%u {kind %u}" : "%u {kinds %u}", n, level);
+	return document_text(doc, n == 1 ? "%u {kind %u}" : "%u {kinds %u}", n, level);
 }
 
 /* ---- cells ---- */
 
-static void add_tolerance_cell(struct answer_form *a, const struct profile *p, enum target target,
+static void add_tolerance_cell(struct document *doc, const struct profile *p, enum target target,
                                uint8_t level)
 {
 	const int32_t n = p->tolerance[target];
 
 	if (n == TOLERANCE_UNBREAKABLE)
-		answer_cell(a, TONE_PLAIN, "all");
+		document_cell(doc, TONE_PLAIN, "all");
 	else if (n == TOLERANCE_NOT_EVEN_HEALTHY)
-		answer_cell(a, TONE_BAD, "broken");
+		document_cell(doc, TONE_BAD, "broken");
 	else if (n)
-		answer_cell(a, TONE_PLAIN, "%s", count_level(a, (uint32_t)n, level));
+		document_cell(doc, TONE_PLAIN, "%s", count_level(doc, (uint32_t)n, level));
 	else
-		answer_cell(a, TONE_BAD, p->undecided ? "unknown" : "none");
+		document_cell(doc, TONE_BAD, p->undecided ? "unknown" : "none");
 }
 
-static void add_duration_cell(struct answer_form *a, duration time, const char *if_none)
+static void add_duration_cell(struct document *doc, duration time, const char *if_none)
 {
 	if (time == DURATION_NONE)
-		answer_cell(a, TONE_WARNING, "%s", if_none);
+		document_cell(doc, TONE_WARNING, "%s", if_none);
 	else
-		answer_cell(a, TONE_PLAIN, "{time %jd}", time);
+		document_cell(doc, TONE_PLAIN, "{time %jd}", time);
 }
 
-static void add_rpo_cell(struct answer_form *a, duration rpo, const struct longest *worst)
+static void add_rpo_cell(struct document *doc, duration rpo, const struct longest_time *worst)
 {
 	if (rpo != DURATION_NONE) {
-		answer_cell(a, TONE_PLAIN, "{exact %jd}", rpo);
+		document_cell(doc, TONE_PLAIN, "{exact %jd}", rpo);
 	} else if (worst->shard == NO_SHARD) {
-		answer_cell(a, TONE_WARNING, "up to all");
-	} else if (troubles_of(&worst->outcome) & (TROUBLE_DATA_OFFLINE | TROUBLE_DATA_LOST)) {
-		answer_cell(a, TONE_LOSS, "all data");
+		document_cell(doc, TONE_WARNING, "up to all");
+	} else if (shard_flags_of(&worst->outcome) & (SHARD_DATA_OFFLINE | SHARD_DATA_LOST)) {
+		document_cell(doc, TONE_LOSS, "all data");
 	} else {
-		answer_cell(a, TONE_WARNING, "unknown");
-		answer_line(a, LABEL_UNKNOWN,
-		            "how old the other copies are: set 'lag', or 'every' for backups");
+		document_cell(doc, TONE_WARNING, "unknown");
+		document_line(doc, LABEL_UNKNOWN,
+		              "how old the other copies are: set 'lag', or 'every' for backups");
 	}
 }
 
@@ -82,67 +82,68 @@ static bool has_known_traffic(const struct file_profiles *c, uint32_t service)
 	return c->all[service].traffic.is_set && !c->model->services[service].sem.copies.n;
 }
 
-static void add_traffic_cell(struct answer_form *a, const struct file_profiles *c, uint32_t service,
+static void add_traffic_cell(struct document *doc, const struct file_profiles *c, uint32_t service,
                              bool as_price)
 {
 	const struct service_traffic *t = &c->all[service].traffic;
 
 	if (!has_known_traffic(c, service))
-		answer_cell(a, TONE_FAINT, "-");
+		document_cell(doc, TONE_FAINT, "-");
 	else if (as_price)
-		answer_cell(a, TONE_PLAIN, "{money %f}", t->price_month);
+		document_cell(doc, TONE_PLAIN, "{money %f}", t->price_month);
 	else
-		answer_cell(a, TONE_PLAIN, "%s", rate_text(t->bytes_per_s, (char[32]){0}));
+		document_cell(doc, TONE_PLAIN, "%s", rate_text(t->bytes_per_s, (char[32]){0}));
 }
 
 /* ---- tables ---- */
 
-static void add_profile_table(struct answer_form *a, const struct file_profiles *c,
+static void add_profile_table(struct document *doc, const struct file_profiles *c,
                               const uint32_t *services, const struct worst_failures *worst,
                               size_t n)
 {
 	const bool has_traffic = model_sets_traffic(c->model);
 
-	answer_column(a, COLUMN_OF_WORDS, "Service");
-	answer_column(a, COLUMN_OF_AMOUNTS, "Runs in");
-	answer_column(a, COLUMN_OF_AMOUNTS, "Survives");
-	answer_column(a, COLUMN_OF_AMOUNTS, "RTO");
-	answer_column(a, COLUMN_OF_AMOUNTS, "RPO");
-	answer_column(a, COLUMN_OF_AMOUNTS, "Latency");
+	document_column(doc, COLUMN_OF_WORDS, "Service");
+	document_column(doc, COLUMN_OF_AMOUNTS, "Runs in");
+	document_column(doc, COLUMN_OF_AMOUNTS, "Survives");
+	document_column(doc, COLUMN_OF_AMOUNTS, "RTO");
+	document_column(doc, COLUMN_OF_AMOUNTS, "RPO");
+	document_column(doc, COLUMN_OF_AMOUNTS, "Latency");
 	if (has_traffic)
-		answer_column(a, COLUMN_OF_AMOUNTS, c->priced ? "Per month" : "Sends");
+		document_column(doc, COLUMN_OF_AMOUNTS, c->priced ? "Per month" : "Sends");
 	ARRAY_EACH(service, services, n) {
 		const struct profile *p = &c->all[*service];
 
-		begin_design_row(a, *service);
-		answer_cell(a, TONE_PLAIN, "%s", p->domains ? count_level(a, p->domains, c->level) : "-");
-		add_tolerance_cell(a, p, TARGET_WRITES, c->level);
-		add_duration_cell(a, rough_time(c->model, p->rto), "until repair");
-		add_rpo_cell(a, p->rpo, &worst[service - services].rpo);
-		add_duration_cell(a, p->write, "-");
+		begin_design_row(doc, *service);
+		document_cell(doc, TONE_PLAIN, "%s",
+		              p->domains ? count_level(doc, p->domains, c->level) : "-");
+		add_tolerance_cell(doc, p, TARGET_WRITES, c->level);
+		add_duration_cell(doc, rough_time(c->model, p->rto), "until repair");
+		add_rpo_cell(doc, p->rpo, &worst[service - services].rpo);
+		add_duration_cell(doc, p->write, "-");
 		if (has_traffic)
-			add_traffic_cell(a, c, *service, c->priced);
+			add_traffic_cell(doc, c, *service, c->priced);
 	}
 }
 
-static void add_detail_table(struct answer_form *a, const struct file_profiles *c,
+static void add_detail_table(struct document *doc, const struct file_profiles *c,
                              const uint32_t *services, size_t n)
 {
-	answer_column(a, COLUMN_OF_WORDS, "Service");
-	answer_column(a, COLUMN_OF_AMOUNTS, "Replicas");
-	answer_column(a, COLUMN_OF_AMOUNTS, "Reads survive");
-	answer_column(a, COLUMN_OF_AMOUNTS, "Data survives");
-	answer_column(a, COLUMN_OF_AMOUNTS, "Read latency");
-	answer_column(a, COLUMN_OF_AMOUNTS, "Sends");
+	document_column(doc, COLUMN_OF_WORDS, "Service");
+	document_column(doc, COLUMN_OF_AMOUNTS, "Replicas");
+	document_column(doc, COLUMN_OF_AMOUNTS, "Reads survive");
+	document_column(doc, COLUMN_OF_AMOUNTS, "Data survives");
+	document_column(doc, COLUMN_OF_AMOUNTS, "Read latency");
+	document_column(doc, COLUMN_OF_AMOUNTS, "Sends");
 	ARRAY_EACH(service, services, n) {
 		const struct profile *p = &c->all[*service];
 
-		begin_design_row(a, *service);
-		answer_cell(a, TONE_PLAIN, "%u", p->replicas);
-		add_tolerance_cell(a, p, TARGET_READS, c->level);
-		add_tolerance_cell(a, p, TARGET_DATA, c->level);
-		add_duration_cell(a, p->read, "-");
-		add_traffic_cell(a, c, *service, false);
+		begin_design_row(doc, *service);
+		document_cell(doc, TONE_PLAIN, "%u", p->replicas);
+		add_tolerance_cell(doc, p, TARGET_READS, c->level);
+		add_tolerance_cell(doc, p, TARGET_DATA, c->level);
+		add_duration_cell(doc, p->read, "-");
+		add_traffic_cell(doc, c, *service, false);
 	}
 }
 
@@ -166,10 +167,10 @@ static place_id find_stopping_domain(const struct file_profiles *c, uint32_t ser
 	return found;
 }
 
-static void begin_reason_row(struct answer_form *a, uint32_t service, place_id failed)
+static void begin_reason_row(struct document *doc, uint32_t service, place_id failed)
 {
-	begin_design_row(a, service);
-	answer_cell(a, TONE_PLAIN, "{place %u}", failed);
+	begin_design_row(doc, service);
+	document_cell(doc, TONE_PLAIN, "{place %u}", failed);
 }
 
 static bool lacks_restore_time(const struct model *m, uint32_t shard)
@@ -180,8 +181,8 @@ static bool lacks_restore_time(const struct model *m, uint32_t shard)
 	return false;
 }
 
-static void explain_stop(struct answer_form *a, const struct file_profiles *c, struct state *start,
-                         uint32_t service, const struct longest *rto)
+static void explain_stop(struct document *doc, const struct file_profiles *c, struct state *start,
+                         uint32_t service, const struct longest_time *rto)
 {
 	const struct cuts_report question = {.target = TARGET_WRITES, .service = service};
 	const bool is_longest = rto->shard != NO_SHARD && !target_holds(TARGET_WRITES, &rto->outcome);
@@ -189,77 +190,79 @@ static void explain_stop(struct answer_form *a, const struct file_profiles *c, s
 
 	if (failed == NO_PLACE)
 		return;
-	begin_reason_row(a, service, failed);
-	answer_cell(a, TONE_PLAIN, "stops: %s",
-	            explain_cut(a, start, &question, service, &(struct cut_set){{failed}, 1}));
+	begin_reason_row(doc, service, failed);
+	document_cell(doc, TONE_PLAIN, "stops: %s",
+	              explain_cut(doc, start, &question, service, &(struct cut_set){{failed}, 1}));
 	if (is_longest && rto->time == DURATION_NONE && lacks_restore_time(c->model, rto->shard))
-		answer_line(a, LABEL_UNKNOWN, "how long a restore of {service %u} takes: set 'restore'",
-		            service);
+		document_line(doc, LABEL_UNKNOWN, "how long a restore of {service %u} takes: set 'restore'",
+		              service);
 	if (!is_longest || rto->time == DURATION_NONE)
 		return;
-	answer_row(a);
-	answer_cell(a, TONE_PLAIN, "%s", "");
-	answer_cell(a, TONE_PLAIN, "%s", "");
-	answer_cell(a, TONE_PLAIN, "RTO: %s", explain_recovery_time(a, rto->shard, &rto->outcome));
+	document_row(doc);
+	document_cell(doc, TONE_PLAIN, "%s", "");
+	document_cell(doc, TONE_PLAIN, "%s", "");
+	document_cell(doc, TONE_PLAIN, "RTO: %s",
+	              explain_recovery_time(doc, rto->shard, &rto->outcome));
 }
 
-static void explain_pause(struct answer_form *a, uint32_t service, const struct longest *rto)
+static void explain_pause(struct document *doc, uint32_t service, const struct longest_time *rto)
 {
-	begin_reason_row(a, service, *rto->by.failed);
-	answer_cell(a, TONE_PLAIN, "pauses: %s", explain_recovery_time(a, rto->shard, &rto->outcome));
+	begin_reason_row(doc, service, *rto->by.failed);
+	document_cell(doc, TONE_PLAIN, "pauses: %s",
+	              explain_recovery_time(doc, rto->shard, &rto->outcome));
 }
 
 /* Stops come first. A service that stops for good with its only domain needs no row. */
-static void add_reason_table(struct answer_form *a, const struct file_profiles *c,
+static void add_reason_table(struct document *doc, const struct file_profiles *c,
                              const uint32_t *services, const struct worst_failures *worst, size_t n)
 {
-	CLEANUP(vec_release) named_ids rows = {0}, confined = {0};
+	CLEANUP(vec_release) named_ids rows = {0}, sandbox = {0};
 	struct state *start = design_start_state(c->analysis);
 
 	for (uint32_t i = 0; i < n; i++) {
 		const struct profile *p = &c->all[services[i]];
 
 		if (!p->tolerance[TARGET_WRITES] && p->domains == 1 && p->rto == DURATION_NONE)
-			vec_push(&confined, services[i]);
+			vec_push(&sandbox, services[i]);
 		else if (!p->tolerance[TARGET_WRITES])
 			vec_push(&rows, i);
 	}
 	for (uint32_t i = 0; i < n; i++)
 		if (c->all[services[i]].tolerance[TARGET_WRITES] > 0 && worst[i].rto.shard != NO_SHARD)
 			vec_push(&rows, i);
-	const size_t shown = answer_limit(a, rows.len, REASONS_SHOWN);
+	const size_t shown = document_limit(doc, rows.len, REASONS_SHOWN);
 
-	answer_headings(a, "Service", answer_text(a, "Worst {kind %u}", c->level));
-	answer_column(a, COLUMN_OF_WORDS, "If it fails");
+	document_headings(doc, "Service", document_text(doc, "Worst {kind %u}", c->level));
+	document_column(doc, COLUMN_OF_WORDS, "If it fails");
 	ARRAY_EACH(i, rows.at, shown)
 		if (c->all[services[*i]].tolerance[TARGET_WRITES])
-			explain_pause(a, services[*i], &worst[*i].rto);
+			explain_pause(doc, services[*i], &worst[*i].rto);
 		else
-			explain_stop(a, c, start, services[*i], &worst[*i].rto);
-	answer_add_rest(a, rows.len - shown, "service", "services");
-	if (confined.len)
-		answer_line(a, LABEL_WHY, "one {kind %u} has all of %s", c->level,
-		            design_service_names(a, &confined));
+			explain_stop(doc, c, start, services[*i], &worst[*i].rto);
+	document_add_rest(doc, rows.len - shown, "service", "services");
+	if (sandbox.len)
+		document_line(doc, LABEL_WHY, "one {kind %u} has all of %s", c->level,
+		              design_service_names(doc, &sandbox));
 	state_free(start);
 }
 
-static void add_latency_origins(struct answer_form *a, const struct file_profiles *c,
+static void add_latency_origins(struct document *doc, const struct file_profiles *c,
                                 const uint32_t *services, size_t n)
 {
 	const struct state *start = analysis_start(c->analysis);
 	struct engine *e = analysis_engine(c->analysis);
 	const struct model *m = engine_model(e);
-	CLEANUP(free_pointer) struct shard_latency *all = compute_latencies(e, start);
+	CLEANUP(free_pointer) struct shard_latency *all = latency_compute_all(e, start);
 	struct rtts *rtts = rtts_new(m, start);
 
-	include_inner_latencies(m, all);
+	latency_include_inner(m, all);
 	ARRAY_EACH(service, services, n) {
 		if (c->all[*service].write <= 0)
 			continue;
 		const struct timed_write w = find_timed_write(m, rtts, all, *service,
 		                                              c->all[*service].write);
 
-		add_latency_origin(a, &w);
+		add_latency_origin(doc, &w);
 	}
 	rtts_free(rtts);
 }
@@ -267,7 +270,7 @@ static void add_latency_origins(struct answer_form *a, const struct file_profile
 /* ---- the headline and the lines ---- */
 
 /* External services are in no domain, so they don't count. */
-static void add_compare_headline(struct answer_form *a, const struct file_profiles *c)
+static void add_compare_headline(struct document *doc, const struct file_profiles *c)
 {
 	CLEANUP(vec_release) named_ids undecided = {0};
 	uint32_t all = 0, surviving = 0;
@@ -281,64 +284,67 @@ static void add_compare_headline(struct answer_form *a, const struct file_profil
 			vec_push(&undecided, s);
 	}
 	if (undecided.len)
-		answer_line(a, LABEL_NOT_CHECKED, "some failures of %s: search limit reached",
-		            design_service_names(a, &undecided));
+		document_line(doc, LABEL_NOT_CHECKED, "some failures of %s: search limit reached",
+		              design_service_names(doc, &undecided));
 	if (undecided.len && surviving < all)
-		answer_headline(a, "unknown", TONE_WARNING,
-		                "can't tell for all services whether they survive a failure.");
+		document_headline(doc, "unknown", TONE_WARNING,
+		                  "can't tell for all services whether they survive a failure.");
 	else if (!surviving)
-		answer_headline(a, NULL, TONE_PLAIN,
-		                "None of your services survives every {kind %u} failure.", c->level);
+		document_headline(doc, NULL, TONE_PLAIN,
+		                  "None of your services survives every {kind %u} failure.", c->level);
 	else if (surviving == all)
-		answer_headline(a, NULL, TONE_PLAIN,
-		                "Every service survives the failure of any one {kind %u}.", c->level);
+		document_headline(doc, NULL, TONE_PLAIN,
+		                  "Every service survives the failure of any one {kind %u}.", c->level);
 	else
-		answer_headline(a, NULL, TONE_PLAIN,
-		                "%u of your %u services can survive the failure of any one {kind %u}.",
-		                surviving, all, c->level);
+		document_headline(doc, NULL, TONE_PLAIN,
+		                  "%u of your %u services can survive the failure of any one {kind %u}.",
+		                  surviving, all, c->level);
 }
 
-static void add_next_level(struct answer_form *a, uint8_t level)
+static void add_next_level(struct document *doc, uint8_t level)
 {
-	for (uint32_t next = level + 1u; next <= a->model->nlevels; next++)
-		if (a->model->level_count[next] > a->model->level_count[level]) {
-			answer_line(a, LABEL_MORE, "--level {level %u} compares smaller failures", next);
+	for (uint32_t next = level + 1u; next <= doc->model->nlevels; next++)
+		if (doc->model->level_count[next] > doc->model->level_count[level]) {
+			document_line(doc, LABEL_MORE, "--level {level %u} compares smaller failures", next);
 			return;
 		}
 }
 
-void print_compare_answer(FILE *out, const struct file_profiles *c, struct text_look look)
+void print_compare_text(FILE *out, const struct file_profiles *c, struct text_look look)
 {
-	CLEANUP(answer_release) struct answer_form a = answer_for(c->model, look);
+	CLEANUP(document_release) struct document doc = document_for(c->model, look);
 	CLEANUP(vec_release)
-	named_ids own = {.at = list_shown_services(c->model), .len = count_shown_services(c->model)};
+	named_ids own = {.at = model_list_shown_services(c->model),
+	                 .len = model_count_shown_services(c->model)};
 
 	VEC_KEEP(s, &own, !c->model->services[*s].outside);
 	const uint32_t *services = own.at;
-	const size_t n = own.len, shown = answer_limit(&a, n, SERVICES_IN_TABLE);
-	struct worst_failures *worst = arena_alloc(&a.arena, (shown + 1) * sizeof(*worst));
+	const size_t n = own.len, shown = document_limit(&doc, n, SERVICES_IN_TABLE);
+	struct worst_failures *worst = arena_alloc(&doc.arena, (shown + 1) * sizeof(*worst));
 
 	for (size_t i = 0; i < shown; i++)
-		worst[i] = find_worst_failures(&a, c, services[i]);
-	add_compare_headline(&a, c);
-	add_profile_table(&a, c, services, worst, shown);
-	answer_add_rest(&a, n - shown, "service", "services");
-	if (a.is_verbose) {
-		answer_print_table(out, &a, look);
-		add_detail_table(&a, c, services, shown);
+		worst[i] = find_worst_failures(&doc, c, services[i]);
+	add_compare_headline(&doc, c);
+	add_profile_table(&doc, c, services, worst, shown);
+	document_add_rest(&doc, n - shown, "service", "services");
+	if (doc.is_verbose) {
+		document_print_table(out, &doc, look);
+		add_detail_table(&doc, c, services, shown);
 	}
-	answer_print_table(out, &a, look);
-	add_reason_table(&a, c, services, worst, shown);
-	answer_line(&a, LABEL_TERMS, "a service survives if its writes resume automatically");
-	answer_line(&a, LABEL_TERMS, "RTO is the time without writes after the worst {kind %u} failure",
-	            c->level);
-	answer_line(&a, LABEL_TERMS, "RPO is what it can lose: the lag of a copy, or age of a backup");
-	answer_line(&a, LABEL_TERMS, "latency is what replication adds to a write");
-	add_next_level(&a, c->level);
-	add_external_services(&a);
-	answer_add_guesses(&a);
-	add_latency_origins(&a, c, services, shown);
+	document_print_table(out, &doc, look);
+	add_reason_table(&doc, c, services, worst, shown);
+	document_line(&doc, LABEL_TERMS, "a service survives if its writes resume automatically");
+	document_line(&doc, LABEL_TERMS,
+	              "RTO is the time without writes after the worst {kind %u} failure", c->level);
+	document_line(&doc, LABEL_TERMS,
+	              "RPO is what it can lose: the lag of a copy, or age of a backup");
+	document_line(&doc, LABEL_TERMS, "latency is what replication adds to a write");
+	add_next_level(&doc, c->level);
+	add_external_services(&doc);
+	document_add_guesses(&doc);
+	add_latency_origins(&doc, c, services, shown);
 	if (c->priced && model_sets_traffic(c->model))
-		answer_line(&a, LABEL_SOURCE, "costs of replication: 'traffic' and 'price' in the file");
-	answer_print(out, &a, look);
+		document_line(&doc, LABEL_SOURCE,
+		              "costs of replication: 'traffic' and 'price' in the file");
+	document_print(out, &doc, look);
 }

@@ -30,13 +30,13 @@ static bool has_backup_left(const struct shard_why *why)
 	return false;
 }
 
-static const char *shorten_reasons(struct answer_form *a, const struct reason_list *list)
+static const char *shorten_reasons(struct document *doc, const struct reason_list *list)
 {
 	const struct reason *r = list->all.at;
 
 	switch (list->all.len ? r->kind : REASON_KINDS) {
 	case REASON_RUNS_ONLY_ON:
-		return answer_text(a, "runs only on {domain %u}", r->place);
+		return document_text(doc, "runs only on {domain %u}", r->place);
 	case REASON_ALL_THERE:
 		return has_backup_left(list->why) ? "has only a backup elsewhere" : "runs nowhere else";
 	case REASON_MANUAL_FAILOVER:
@@ -44,47 +44,48 @@ static const char *shorten_reasons(struct answer_form *a, const struct reason_li
 	case REASON_ONLY_STANDBYS:
 		return "only standbys left; failover is manual";
 	case REASON_FEW_COPIES_LEFT:
-		return answer_text(a, "%u of %u copies left, needs %u", r->have, r->of, r->need);
+		return document_text(doc, "%u of %u copies left, needs %u", r->have, r->of, r->need);
 	case REASON_FEW_LEFT:
-		return answer_text(a,
-		                   r->member == NOUN_VOTE ? "%u of %u votes left, needs %u" :
-		                                            "%u of %u replicas left, needs %u",
-		                   r->have, r->of, r->need);
+		return document_text(doc,
+		                     r->member == NOUN_VOTE ? "%u of %u votes left, needs %u" :
+		                                              "%u of %u replicas left, needs %u",
+		                     r->have, r->of, r->need);
 	case REASON_PRIMARY_THERE:
 	case REASON_ACKNOWLEDGED_THERE:
 	case REASON_ONE_ACKNOWLEDGES:
 	case REASON_SOME_ACKNOWLEDGE:
 		if (list->why->outcome.rpo <= 0)
 			return "recent writes may not be copied yet";
-		return answer_text(a, "{time %jd} of writes may not be copied yet", list->why->outcome.rpo);
+		return document_text(doc, "{time %jd} of writes may not be copied yet",
+		                     list->why->outcome.rpo);
 	case REASON_ONLY_VOTER_DOWN:
 		if (list->all.len == 1 && r->member == NOUN_PRIMARY)
 			return "loses its primary; nothing takes over";
 		break;
 	case REASON_FEW_LEFT_INSIDE:
 		if (!list->why->outcome.live)
-			return answer_text(a, "no {kind %u} has enough copies left",
-			                   place_level(a->model, r->place));
+			return document_text(doc, "no {kind %u} has enough copies left",
+			                     place_level(doc->model, r->place));
 		break;
 	default:
 		break;
 	}
-	return TEXT(&a->arena, sb_add_reasons, list);
+	return TEXT(&doc->arena, sb_add_reasons, list);
 }
 
-static const char *explain_loss(struct answer_form *a, const struct shard_why *why,
-                                const struct situation *now)
+static const char *explain_loss(struct document *doc, const struct shard_why *why,
+                                const struct shard_snapshot *now)
 {
 	CLEANUP(reasons_release) struct reason_list reasons = {.why = why};
 
-	if (condition_of_data(now->troubles) == condition_of_data(0))
+	if (health_of_data(now->flags) == health_of_data(0))
 		return "loses recent writes if it has the leader";
 	/* without the failed places, the reason is what remains: a backup, or nothing */
-	list_loss_reasons(&reasons, (struct failed_places){0}, NO_PEER);
-	return shorten_reasons(a, &reasons);
+	reasons_for_loss(&reasons, (struct failed_places){0}, NO_PEER);
+	return shorten_reasons(doc, &reasons);
 }
 
-static const char *explain_wait(struct answer_form *a, const struct shard_why *why, uint32_t first,
+static const char *explain_wait(struct document *doc, const struct shard_why *why, uint32_t first,
                                 enum target target)
 {
 	CLEANUP(vec_release) named_ids needed = {0};
@@ -93,48 +94,49 @@ static const char *explain_wait(struct answer_form *a, const struct shard_why *w
 	ARRAY_EACH(need, why->all_unmet, why->nunmet) {
 		const bool stops = target == TARGET_READS ? need->stops_reads : need->stops_writes;
 
-		if (stops && need->service != first && !a->model->services[need->service].implied)
+		if (stops && need->service != first && !doc->model->services[need->service].implied)
 			vec_push(&needed, need->service);
 	}
-	return answer_text(a, "depends on %s",
-	                   answer_list(a, needed.at, needed.len, 2, sb_add_needed_service));
+	return document_text(doc, "depends on %s",
+	                     document_list(doc, needed.at, needed.len, 2, sb_add_needed_service));
 }
 
-static const char *explain_broken_shard(struct answer_form *a, const struct state *s,
+static const char *explain_broken_shard(struct document *doc, const struct state *s,
                                         enum target target, uint32_t shard,
                                         const struct cut_set *set)
 {
-	CLEANUP(shard_why_release) struct shard_why why = explain_shard(s, shard);
+	CLEANUP(shard_why_release) struct shard_why why = state_explain_shard(s, shard);
 	CLEANUP(reasons_release) struct reason_list reasons = {.why = &why};
-	const struct situation now = situation_of(s, &why);
+	const struct shard_snapshot now = snapshot_of(s, &why);
 	const struct quorum_count *q = &now.quorum;
 
 	if (target == TARGET_DATA)
-		return explain_loss(a, &why, &now);
+		return explain_loss(doc, &why, &now);
 	if (now.waits_for != NO_SERVICE)
-		return explain_wait(a, &why, now.waits_for, target);
+		return explain_wait(doc, &why, now.waits_for, target);
 	if (now.outcome.stopped_by_shard)
 		return "stops with another shard";
 	if (target == TARGET_WRITES && q->unit == UNIT_FRAGMENTS && q->level && q->up < q->needed)
-		return answer_text(a, "%u of %u {kinds %u} left, needs %u", q->up, q->of, q->level,
-		                   q->needed);
+		return document_text(doc, "%u of %u {kinds %u} left, needs %u", q->up, q->of, q->level,
+		                     q->needed);
 	if (target == TARGET_READS && now.outcome.live)
-		list_read_reasons(&reasons);
+		reasons_for_reads(&reasons);
 	else
-		list_stop_reasons(&reasons, (struct failed_places){set->domains, set->size});
-	return shorten_reasons(a, &reasons);
+		reasons_for_stop(&reasons, (struct failed_places){set->domains, set->size});
+	return shorten_reasons(doc, &reasons);
 }
 
-const char *explain_cut(struct answer_form *a, struct state *start, const struct cuts_report *r,
+const char *explain_cut(struct document *doc, struct state *start, const struct cuts_report *r,
                         uint32_t service, const struct cut_set *set)
 {
-	const struct service *sv = &a->model->services[service];
+	const struct service *sv = &doc->model->services[service];
 	CLEANUP(vec_release) named_ids intact = {0};
 	const char *why = "-";
 
-	for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++)
-		if (cuts_include_shard(a->model, r, g) && target_holds(r->target, state_outcome(start, g)))
-			vec_push(&intact, g);
+	for (uint32_t shard_id = sv->first_shard; shard_id < sv->first_shard + sv->nshards; shard_id++)
+		if (cuts_include_shard(doc->model, r, shard_id) &&
+		    target_holds(r->target, state_outcome(start, shard_id)))
+			vec_push(&intact, shard_id);
 	state_follow(start, &service, 1);
 	state_step_on(start, VERB_KILL, set->domains, set->size);
 	VEC_EACH(shard, &intact) {
@@ -143,7 +145,7 @@ const char *explain_cut(struct answer_form *a, struct state *start, const struct
 
 		if (target_holds(r->target, o))
 			continue;
-		why = explain_broken_shard(a, start, r->target, *shard, set);
+		why = explain_broken_shard(doc, start, r->target, *shard, set);
 		if (is_cause)
 			break;
 	}

@@ -122,25 +122,25 @@ static void cuts_by_shard(FILE *out, struct json *j, struct analysis *a,
 	if (!j)
 		csv = r->count_only ? rows_csv(out, level_columns, COUNT_OF(level_columns)) :
 		                      rows_csv(out, set_columns, COUNT_OF(set_columns));
-	for (uint32_t g = 0; g < m->nshards; g++) {
+	for (uint32_t shard = 0; shard < m->nshards; shard++) {
 		struct cut_sets cuts;
 
-		if (!cuts_include_shard(m, r, g))
+		if (!cuts_include_shard(m, r, shard))
 			continue;
-		work_set_progress(analysis_work_limit(a), "shards", g, m->nshards);
+		work_set_progress(analysis_work_limit(a), "shards", shard, m->nshards);
 		if (r->count_only)
-			cut_finder_count(finder, g, &cuts);
+			cut_finder_count(finder, shard, &cuts);
 		else
-			cut_finder_shard(finder, g, &cuts);
+			cut_finder_shard(finder, shard, &cuts);
 		if (j)
-			json_shard(j, m, r, paths, g, &cuts);
+			json_shard(j, m, r, paths, shard, &cuts);
 		else if (r->count_only)
-			add_counts(&csv, m, r, g, &cuts);
+			add_counts(&csv, m, r, shard, &cuts);
 		else
-			add_sets(&csv, m, r, g, &cuts);
+			add_sets(&csv, m, r, shard, &cuts);
 		/* a shard that is already broken, or whose search was incomplete, has at least one row */
 		if (!j && !cuts.ncounts && (cuts.broken_at_start || cuts.complete < r->max))
-			next_set(&csv, m, r, g, &cuts);
+			next_set(&csv, m, r, shard, &cuts);
 	}
 	if (!j)
 		rows_done(&csv);
@@ -164,6 +164,6 @@ void cuts_print(FILE *out, enum format format, struct analysis *a, const struct 
 	} else if (format == FORMAT_CSV) {
 		cuts_by_shard(out, NULL, a, r);
 	} else {
-		print_cuts_answer(out, a, r);
+		print_cuts_text(out, a, r);
 	}
 }

@@ -83,10 +83,10 @@ static struct service_cuts merge_service(struct analysis *a, struct cut_finder *
 	struct service_cuts all = {.service = service, .complete = r->max};
 	struct tallied_set top[SETS_IF_VERBOSE];
 
-	for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++) {
-		work_set_progress(analysis_work_limit(a), "shards", g, m->nshards);
-		if (cuts_show_shard(m, r, g))
-			merge_shard(finder, g, &sets, &all);
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
+		work_set_progress(analysis_work_limit(a), "shards", shard, m->nshards);
+		if (cuts_show_shard(m, r, shard))
+			merge_shard(finder, shard, &sets, &all);
 	}
 	all.too_many = sets.too_many;
 	if (!sets.too_many)
@@ -121,7 +121,7 @@ static int weakest_first(const void *x, const void *y)
 /* ---- the table ---- */
 
 struct cuts_table {
-	struct answer_form *a;
+	struct document *a;
 	const struct cuts_report *r;
 	struct state *start; /* NULL if there is no time to find reasons */
 	bool has_shards;
@@ -139,27 +139,27 @@ static void add_levels(struct strbuf *sb, const struct model *m, const struct cu
 	}
 }
 
-static void begin_service_row(struct answer_form *a, const struct service_cuts *c, bool is_first)
+static void begin_service_row(struct document *doc, const struct service_cuts *c, bool is_first)
 {
 	if (is_first) {
-		begin_design_row(a, c->service);
+		begin_design_row(doc, c->service);
 		return;
 	}
-	answer_row(a);
-	answer_cell(a, TONE_PLAIN, "%s", "");
+	document_row(doc);
+	document_cell(doc, TONE_PLAIN, "%s", "");
 }
 
-static void add_count_rows(struct answer_form *a, const struct service_cuts *c)
+static void add_count_rows(struct document *doc, const struct service_cuts *c)
 {
 	VEC_EACH(count, &c->counts) {
-		begin_service_row(a, c, count == c->counts.at);
-		answer_cell(a, TONE_PLAIN, "%s", TEXT(&a->arena, add_levels, a->model, count));
-		answer_cell(a, TONE_PLAIN, "%ju", (uintmax_t)count->cuts);
+		begin_service_row(doc, c, count == c->counts.at);
+		document_cell(doc, TONE_PLAIN, "%s", TEXT(&doc->arena, add_levels, doc->model, count));
+		document_cell(doc, TONE_PLAIN, "%ju", (uintmax_t)count->cuts);
 	}
 }
 
 /* Counts the sets that have no row: "and 12 more sets of 2 to 3". */
-static void add_further_sets(struct answer_form *a, const struct service_cuts *c, size_t shown)
+static void add_further_sets(struct document *doc, const struct service_cuts *c, size_t shown)
 {
 	const uint32_t most = c->counts.at[c->counts.len - 1].size;
 	uint32_t least = 0;
@@ -172,21 +172,22 @@ static void add_further_sets(struct answer_form *a, const struct service_cuts *c
 	}
 	if (!least)
 		return;
-	begin_service_row(a, c, false);
+	begin_service_row(doc, c, false);
 	if (least == most)
-		answer_cell(a, TONE_FAINT, "{count %ju|more set|more sets} of {count %u|failure|failures}",
-		            all - shown, least);
+		document_cell(doc, TONE_FAINT,
+		              "{count %ju|more set|more sets} of {count %u|failure|failures}", all - shown,
+		              least);
 	else
-		answer_cell(a, TONE_FAINT, "%ju more, of %u to %u failures", all - shown, least, most);
-	answer_line(a, LABEL_MORE,
-	            a->is_verbose ? "--format csv lists every set" :
-	                            "--verbose lists more sets, and --format csv all");
+		document_cell(doc, TONE_FAINT, "%ju more, of %u to %u failures", all - shown, least, most);
+	document_line(doc, LABEL_MORE,
+	              doc->is_verbose ? "--format csv lists every set" :
+	                                "--verbose lists more sets, and --format csv all");
 }
 
 /* Single points of failure come before the usual limit. */
 static size_t count_shown_sets(const struct cuts_table *t, const struct service_cuts *c)
 {
-	size_t shown = answer_limit(t->a, c->top.len, t->sets_of_service);
+	size_t shown = document_limit(t->a, c->top.len, t->sets_of_service);
 
 	while (shown < c->top.len && c->top.at[shown].set.size == 1)
 		shown++;
@@ -195,22 +196,22 @@ static size_t count_shown_sets(const struct cuts_table *t, const struct service_
 
 static void add_set_rows(const struct cuts_table *t, const struct service_cuts *c)
 {
-	struct answer_form *a = t->a;
+	struct document *doc = t->a;
 	const size_t shown = count_shown_sets(t, c);
 
 	ARRAY_EACH(s, c->top.at, shown) {
-		begin_service_row(a, c, s == c->top.at);
-		answer_cell(a, s->set.size == 1 ? TONE_BAD : TONE_PLAIN, "%s",
-		            TEXT(&a->arena, add_cut_members, a->model, &s->set));
+		begin_service_row(doc, c, s == c->top.at);
+		document_cell(doc, s->set.size == 1 ? TONE_BAD : TONE_PLAIN, "%s",
+		              TEXT(&doc->arena, add_cut_members, doc->model, &s->set));
 		if (t->has_shards)
-			answer_cell(a, TONE_PLAIN, "%u of %u", s->shards, c->shards);
-		answer_cell(a, TONE_PLAIN, "%s",
-		            t->start ? explain_cut(a, t->start, t->r, c->service, &s->set) : "-");
+			document_cell(doc, TONE_PLAIN, "%u of %u", s->shards, c->shards);
+		document_cell(doc, TONE_PLAIN, "%s",
+		              t->start ? explain_cut(doc, t->start, t->r, c->service, &s->set) : "-");
 	}
-	add_further_sets(a, c, shown);
+	add_further_sets(doc, c, shown);
 }
 
-static void add_cuts_table(struct answer_form *a, const struct analysis *analysis,
+static void add_cuts_table(struct document *doc, const struct analysis *analysis,
                            const struct cuts_report *r, const service_cuts_list *all)
 {
 	static const char *const titles[TARGETS] = {
@@ -218,7 +219,7 @@ static void add_cuts_table(struct answer_form *a, const struct analysis *analysi
 		"Reads stop if these fail",
 		"Data is at risk if these fail",
 	};
-	struct cuts_table t = {.a = a, .r = r};
+	struct cuts_table t = {.a = doc, .r = r};
 	size_t n = 0;
 
 	VEC_EACH(c, all) {
@@ -227,25 +228,25 @@ static void add_cuts_table(struct answer_form *a, const struct analysis *analysi
 	}
 	if (!n)
 		return;
-	const size_t shown = answer_limit(a, n, SERVICES_IN_TABLE);
+	const size_t shown = document_limit(doc, n, SERVICES_IN_TABLE);
 
 	t.sets_of_service = MAX(SETS_IN_TABLE / n, (size_t)SETS_OF_SERVICE);
-	answer_column(a, COLUMN_OF_WORDS, "Service");
-	answer_column(a, COLUMN_OF_WORDS, titles[r->target]);
+	document_column(doc, COLUMN_OF_WORDS, "Service");
+	document_column(doc, COLUMN_OF_WORDS, titles[r->target]);
 	if (t.has_shards)
-		answer_column(a, COLUMN_OF_AMOUNTS, "Shards");
+		document_column(doc, COLUMN_OF_AMOUNTS, "Shards");
 	if (r->count_only) {
-		answer_column(a, COLUMN_OF_AMOUNTS, "Such sets");
+		document_column(doc, COLUMN_OF_AMOUNTS, "Such sets");
 		ARRAY_EACH(c, all->at, shown)
-			add_count_rows(a, c);
+			add_count_rows(doc, c);
 	} else {
-		answer_column(a, COLUMN_OF_WORDS, "Why");
+		document_column(doc, COLUMN_OF_WORDS, "Why");
 		t.start = work_ended(analysis_work_limit(analysis)) ? NULL : design_start_state(analysis);
 		ARRAY_EACH(c, all->at, shown)
 			add_set_rows(&t, c);
 		state_free(t.start);
 	}
-	answer_add_rest(a, n - shown, "service", "services");
+	document_add_rest(doc, n - shown, "service", "services");
 }
 
 /* ---- the headline and the lines ---- */
@@ -253,12 +254,12 @@ static void add_cuts_table(struct answer_form *a, const struct analysis *analysi
 static const char *const effects[TARGETS] = {"stop writes", "stop reads", "risk data"};
 
 /* Names the services that the fewest failures break. Implied ones count for their owners. */
-static const char *name_weakest(struct answer_form *a, const service_cuts_list *all)
+static const char *name_weakest(struct document *doc, const service_cuts_list *all)
 {
 	uint32_t n = 0, of = 0, service = all->at->service;
 
 	VEC_EACH(c, all) {
-		if (a->model->services[c->service].implied || a->model->services[c->service].outside)
+		if (doc->model->services[c->service].implied || doc->model->services[c->service].outside)
 			continue;
 		of++;
 		if (fewest_failures(c) == fewest_failures(all->at)) {
@@ -268,17 +269,17 @@ static const char *name_weakest(struct answer_form *a, const service_cuts_list *
 	}
 	if (n > 1 && n == of)
 		return "every service";
-	return n > 1 ? answer_text(a, "%u of your %u services", n, of) :
-	               design_service_name(a, service);
+	return n > 1 ? document_text(doc, "%u of your %u services", n, of) :
+	               design_service_name(doc, service);
 }
 
-static void add_cuts_headline(struct answer_form *a, const struct cuts_report *r,
+static void add_cuts_headline(struct document *doc, const struct cuts_report *r,
                               const service_cuts_list *all)
 {
 	const uint32_t fewest = all->len ? fewest_failures(all->at) : UINT32_MAX;
 	const char *effect = effects[r->target];
-	const char *none = add_skipped_levels(a, &r->levels) ? "at these levels" :
-	                                                       "no single point of failure";
+	const char *none = add_skipped_levels(doc, &r->levels) ? "at these levels" :
+	                                                         "no single point of failure";
 	uint32_t complete = r->max, broken = 0;
 
 	VEC_EACH(c, all) {
@@ -286,23 +287,23 @@ static void add_cuts_headline(struct answer_form *a, const struct cuts_report *r
 		broken += c->broken_at_start;
 	}
 	if (fewest == 1)
-		answer_headline(a, "single point of failure", TONE_BAD, "one failure can %s in %s.", effect,
-		                name_weakest(a, all));
+		document_headline(doc, "single point of failure", TONE_BAD, "one failure can %s in %s.",
+		                  effect, name_weakest(doc, all));
 	else if (broken)
-		answer_headline(a, "already broken", TONE_BAD, "it takes no failure to %s in %s.", effect,
-		                TEXT(&a->arena, sb_add_shards, a->model, broken));
+		document_headline(doc, "already broken", TONE_BAD, "it takes no failure to %s in %s.",
+		                  effect, TEXT(&doc->arena, sb_add_shards, doc->model, broken));
 	else if (!complete)
-		answer_headline(a, "unknown", TONE_WARNING, "can't tell whether one failure can %s.",
-		                effect);
+		document_headline(doc, "unknown", TONE_WARNING, "can't tell whether one failure can %s.",
+		                  effect);
 	else if (fewest != UINT32_MAX)
-		answer_headline(a, none, TONE_STRONG, "%u failures can %s in %s.", fewest, effect,
-		                name_weakest(a, all));
+		document_headline(doc, none, TONE_STRONG, "%u failures can %s in %s.", fewest, effect,
+		                  name_weakest(doc, all));
 	else
-		answer_headline(a, none, TONE_STRONG, "{count %u|failure|failures at once} can't %s.",
-		                complete, effect);
+		document_headline(doc, none, TONE_STRONG, "{count %u|failure|failures at once} can't %s.",
+		                  complete, effect);
 }
 
-static void add_cuts_lines(struct answer_form *a, const struct cuts_report *r,
+static void add_cuts_lines(struct document *doc, const struct cuts_report *r,
                            const service_cuts_list *all)
 {
 	CLEANUP(vec_release) named_ids broken = {0}, safe = {0}, incomplete = {0}, crowded = {0};
@@ -316,30 +317,30 @@ static void add_cuts_lines(struct answer_form *a, const struct cuts_report *r,
 			vec_push(&crowded, c->service);
 		if (c->complete < r->max)
 			vec_push(&incomplete, c->service);
-		else if (!c->counts.len && !c->broken_at_start && !a->model->services[c->service].outside)
+		else if (!c->counts.len && !c->broken_at_start && !doc->model->services[c->service].outside)
 			vec_push(&safe, c->service);
 	}
-	add_broken_services(a, r->target, &broken);
+	add_broken_services(doc, r->target, &broken);
 	if (safe.len && safe.len < all->len)
-		answer_line(a, LABEL_NO_EFFECT, "{count %u|failure|failures} can't %s in %s", r->max,
-		            effects[r->target], design_service_names(a, &safe));
+		document_line(doc, LABEL_NO_EFFECT, "{count %u|failure|failures} can't %s in %s", r->max,
+		              effects[r->target], design_service_names(doc, &safe));
 	if (incomplete.len)
-		answer_line(a, LABEL_NOT_CHECKED, "sets of %u or more for %s: search limit reached",
-		            complete + 1, design_service_names(a, &incomplete));
+		document_line(doc, LABEL_NOT_CHECKED, "sets of %u or more for %s: search limit reached",
+		              complete + 1, design_service_names(doc, &incomplete));
 	if (crowded.len) {
-		answer_line(a, LABEL_NOT_CHECKED, "which sets of %s are the worst: there are too many",
-		            design_service_names(a, &crowded));
-		answer_detail(a, "a set counts once for each shard; try --shard or --levels");
+		document_line(doc, LABEL_NOT_CHECKED, "which sets of %s are the worst: there are too many",
+		              design_service_names(doc, &crowded));
+		document_detail(doc, "a set counts once for each shard; try --shard or --levels");
 	}
-	add_external_services(a);
-	answer_add_guesses(a);
+	add_external_services(doc);
+	document_add_guesses(doc);
 }
 
-void print_cuts_answer(FILE *out, struct analysis *analysis, const struct cuts_report *r)
+void print_cuts_text(FILE *out, struct analysis *analysis, const struct cuts_report *r)
 {
 	const struct model *m = engine_model(analysis_engine(analysis));
 	struct cut_finder *finder = cut_finder_new(analysis, r->target, &r->levels, r->max);
-	CLEANUP(answer_release) struct answer_form a = answer_for(m, r->look);
+	CLEANUP(document_release) struct document doc = document_for(m, r->look);
 	CLEANUP(vec_release) service_cuts_list all = {0};
 
 	for (uint32_t s = 0; s < m->nservices; s++) {
@@ -350,10 +351,10 @@ void print_cuts_answer(FILE *out, struct analysis *analysis, const struct cuts_r
 	}
 	cut_finder_free(finder);
 	vec_sort(&all, weakest_first);
-	add_cuts_headline(&a, r, &all);
-	add_cuts_table(&a, analysis, r, &all);
-	add_cuts_lines(&a, r, &all);
-	answer_print(out, &a, r->look);
+	add_cuts_headline(&doc, r, &all);
+	add_cuts_table(&doc, analysis, r, &all);
+	add_cuts_lines(&doc, r, &all);
+	document_print(out, &doc, r->look);
 	VEC_EACH(c, &all)
 		free_all(c->counts.at, c->top.at);
 }

@@ -97,10 +97,10 @@ static void find_points(struct points *all, struct analysis *a, const struct cut
 	all->of = arena_alloc(&all->arena, nplaces * sizeof(*all->of));
 	for (enum target t = 0; t < TARGETS; t++)
 		all->finders[t] = cut_finder_new(a, t, &r->levels, 1);
-	for (uint32_t g = 0; g < m->nshards; g++) {
-		work_set_progress(analysis_work_limit(a), "shards", g, m->nshards);
-		if (format == FORMAT_TEXT ? cuts_show_shard(m, r, g) : cuts_include_shard(m, r, g))
-			collect_shard_points(all, model_service_of(m, g), g);
+	for (uint32_t shard = 0; shard < m->nshards; shard++) {
+		work_set_progress(analysis_work_limit(a), "shards", shard, m->nshards);
+		if (format == FORMAT_TEXT ? cuts_show_shard(m, r, shard) : cuts_include_shard(m, r, shard))
+			collect_shard_points(all, model_service_of(m, shard), shard);
 	}
 	for (place_id p = 0; p < nplaces; p++) {
 		struct point point = all->of[p];
@@ -130,66 +130,70 @@ static void print_points_csv(FILE *out, const struct model *m, const struct poin
 
 /* ---- the answer ---- */
 
-static const char *name_victims(struct answer_form *a, const struct point *p, enum target t)
+static const char *name_victims(struct document *doc, const struct point *p, enum target t)
 {
-	const char *names = design_service_names(a, &p->services[t]);
+	const char *names = design_service_names(doc, &p->services[t]);
 
 	VEC_EACH(service, &p->services[t])
-		if (a->model->services[*service].nshards > 1)
-			return answer_text(a, "{count %u|shard|shards} of %s", p->shards[t], names);
+		if (doc->model->services[*service].nshards > 1)
+			return document_text(doc, "{count %u|shard|shards} of %s", p->shards[t], names);
 	return names;
 }
 
 /* Names the widest domain around it, whose row it often explains. */
-static const char *name_point(struct answer_form *a, place_id p)
+static const char *name_point(struct document *doc, place_id p)
 {
-	const struct model *m = a->model;
+	const struct model *m = doc->model;
 
 	if (p >= m->ndomains || m->domains[p].level < 2 || m->level_count[1] < 2)
-		return answer_text(a, "{domain %u}", p);
-	return answer_text(a, "{domain %u} in {place %u}", p, domain_at_level(m, p, 1));
+		return document_text(doc, "{domain %u}", p);
+	return document_text(doc, "{domain %u} in {place %u}", p, domain_at_level(m, p, 1));
 }
 
-static void add_point_row(struct answer_form *a, const struct point *p)
+static void add_point_row(struct document *doc, const struct point *p)
 {
-	answer_row(a);
-	answer_cell(a, TONE_STRONG, "%s", name_point(a, p->place));
+	document_row(doc);
+	document_cell(doc, TONE_STRONG, "%s", name_point(doc, p->place));
 	for (enum target t = 0; t < TARGETS; t++)
 		if (p->shards[t])
-			answer_cell(a, t == TARGET_DATA ? TONE_LOSS : TONE_BAD, "%s", name_victims(a, p, t));
+			document_cell(doc, t == TARGET_DATA ? TONE_LOSS : TONE_BAD, "%s",
+			              name_victims(doc, p, t));
 		else
-			answer_cell(a, TONE_FAINT, "-");
+			document_cell(doc, TONE_FAINT, "-");
 }
 
-static void answer_points(struct answer_form *a, const struct cuts_report *r,
-                          const struct points *all)
+static void describe_points(struct document *doc, const struct cuts_report *r,
+                            const struct points *all)
 {
-	const size_t shown = answer_limit(a, all->n, POINTS_SHOWN);
+	const size_t shown = document_limit(doc, all->n, POINTS_SHOWN);
 
 	for (enum target t = 0; t < TARGETS; t++)
-		add_broken_services(a, t, &all->broken_at_start[t]);
-	const bool is_broken = a->lines.len > 0;
-	const char *none = add_skipped_levels(a, &r->levels) ? "at these levels" :
-	                                                       "no single point of failure";
+		add_broken_services(doc, t, &all->broken_at_start[t]);
+	const bool is_broken = doc->lines.len > 0;
+	const char *none = add_skipped_levels(doc, &r->levels) ? "at these levels" :
+	                                                         "no single point of failure";
 
 	if (all->n)
-		answer_headline(a,
-		                answer_text(a, "{count %zu|single point|single points} of failure", all->n),
-		                TONE_BAD, "the failure of {domain %u} harms {count %zu|service|services}.",
-		                all->of->place, all->of->any.len);
+		document_headline(
+			doc, document_text(doc, "{count %zu|single point|single points} of failure", all->n),
+			TONE_BAD, "the failure of {domain %u} harms {count %zu|service|services}.",
+			all->of->place, all->of->any.len);
 	else if (all->is_incomplete)
-		answer_headline(a, "unknown", TONE_WARNING, "can't tell whether one failure does harm.");
+		document_headline(doc, "unknown", TONE_WARNING,
+		                  "can't tell whether one failure does harm.");
 	else if (is_broken)
-		answer_headline(a, "already broken", TONE_BAD, "no single failure breaks anything else.");
+		document_headline(doc, "already broken", TONE_BAD,
+		                  "no single failure breaks anything else.");
 	else
-		answer_headline(a, none, TONE_STRONG, "one failure stops nothing and risks no data.");
-	answer_headings(a, "If this fails", "Writes stop", "Reads stop", "Data at risk");
-	a->wrapping = UINT8_MAX - 1; /* all but the first column */
+		document_headline(doc, none, TONE_STRONG, "one failure stops nothing and risks no data.");
+	document_headings(doc, "If this fails", "Writes stop", "Reads stop", "Data at risk");
+	doc->wrapping = UINT8_MAX - 1; /* all but the first column */
 	ARRAY_EACH(p, all->of, shown)
-		add_point_row(a, p);
-	answer_add_rest(a, all->n - shown, "domain", "domains");
+		add_point_row(doc, p);
+	document_add_rest(doc, all->n - shown, "domain", "domains");
 	if (all->is_incomplete)
-		answer_line(a, LABEL_NOT_CHECKED, "some failures, because the search limit was reached");
+		document_line(doc, LABEL_NOT_CHECKED,
+		              "some failures, because the search limit was reached");
 }
 
 /* The point that explains each target of a service, or ROOT. */
@@ -207,7 +211,7 @@ static void choose_reasons(const struct points *all, struct point_reason *ret)
 }
 
 /* Reads only get a line if writes have none. */
-static void explain_service(struct answer_form *a, struct state *start, struct cuts_report question,
+static void explain_service(struct document *doc, struct state *start, struct cuts_report question,
                             uint32_t service, const struct point_reason *points)
 {
 	for (enum target t = 0; t < TARGETS; t++) {
@@ -216,30 +220,30 @@ static void explain_service(struct answer_form *a, struct state *start, struct c
 		if (points->of[t] == ROOT || (t == TARGET_READS && points->of[TARGET_WRITES] != ROOT))
 			continue;
 		question.target = t;
-		answer_line(a, LABEL_WHY, "if {place %u} fails: %s", points->of[t],
-		            explain_cut(a, start, &question, service, &set));
-		answer_subject(a, "%s", design_service_name(a, service));
+		document_line(doc, LABEL_WHY, "if {place %u} fails: %s", points->of[t],
+		              explain_cut(doc, start, &question, service, &set));
+		document_subject(doc, "%s", design_service_name(doc, service));
 	}
 }
 
-static void add_point_reasons(struct answer_form *a, const struct analysis *analysis,
+static void add_point_reasons(struct document *doc, const struct analysis *analysis,
                               const struct cuts_report *r, const struct points *all)
 {
 	if (!all->n || work_ended(analysis_work_limit(analysis)))
 		return;
-	CLEANUP(free_pointer) struct point_reason *of = xcalloc(a->model->nservices, sizeof(*of));
+	CLEANUP(free_pointer) struct point_reason *of = xcalloc(doc->model->nservices, sizeof(*of));
 	struct state *start = design_start_state(analysis);
 	size_t shown = 0;
 
 	choose_reasons(all, of);
-	for (uint32_t s = 0; s < a->model->nservices; s++) {
+	for (uint32_t s = 0; s < doc->model->nservices; s++) {
 		if (!of[s].of[TARGET_WRITES] && !of[s].of[TARGET_READS] && !of[s].of[TARGET_DATA])
 			continue;
-		if (shown++ == REASONS_SHOWN && !a->is_verbose) {
-			answer_line(a, LABEL_MORE, "--verbose explains the other services");
+		if (shown++ == REASONS_SHOWN && !doc->is_verbose) {
+			document_line(doc, LABEL_MORE, "--verbose explains the other services");
 			break;
 		}
-		explain_service(a, start, *r, s, &of[s]);
+		explain_service(doc, start, *r, s, &of[s]);
 	}
 	state_free(start);
 }
@@ -248,7 +252,7 @@ void print_single_points(FILE *out, enum format format, struct analysis *analysi
                          const struct cuts_report *r)
 {
 	const struct model *m = engine_model(analysis_engine(analysis));
-	CLEANUP(answer_release) struct answer_form a = answer_for(m, r->look);
+	CLEANUP(document_release) struct document doc = document_for(m, r->look);
 	CLEANUP(points_release) struct points all = {.n = 0};
 
 	find_points(&all, analysis, r, format);
@@ -256,9 +260,9 @@ void print_single_points(FILE *out, enum format format, struct analysis *analysi
 		print_points_csv(out, m, &all);
 		return;
 	}
-	answer_points(&a, r, &all);
-	add_point_reasons(&a, analysis, r, &all);
-	add_external_services(&a);
-	answer_add_guesses(&a);
-	answer_print(out, &a, r->look);
+	describe_points(&doc, r, &all);
+	add_point_reasons(&doc, analysis, r, &all);
+	add_external_services(&doc);
+	document_add_guesses(&doc);
+	document_print(out, &doc, r->look);
 }

@@ -38,9 +38,9 @@ static void json_service(struct json *j, const struct diff *d, uint32_t service)
 	         weaker = 0, stronger = 0;
 	bool changed = new || gone;
 
-	for (uint32_t g = s->first_shard; g < s->first_shard + s->nshards; g++) {
-		weaker += (senses_of_shard(d, g) & DIFF_WORSE) != 0;
-		stronger += (senses_of_shard(d, g) & DIFF_BETTER) != 0;
+	for (uint32_t shard = s->first_shard; shard < s->first_shard + s->nshards; shard++) {
+		weaker += (diff_senses_of_shard(d, shard) & DIFF_WORSE) != 0;
+		stronger += (diff_senses_of_shard(d, shard) & DIFF_BETTER) != 0;
 	}
 	VEC_EACH(c, &d->tolerances)
 		changed |= c->service == service;
@@ -68,7 +68,7 @@ static void json_services(struct json *j, const struct diff *d)
 		json_open_array(j, keys[side]);
 		for (uint32_t s = 0; s < m->nservices; s++)
 			if (d->services[side][s] == NO_MATCH)
-				json_text(j, NULL, name_in(m, m->services[s].name));
+				json_text(j, NULL, diff_name_in(m, m->services[s].name));
 		json_close(j);
 	}
 }
@@ -98,13 +98,14 @@ static void json_renames(struct json *j, const struct diff *d)
 
 	json_open_array(j, "services_renamed");
 	VEC_EACH(s, &d->service_renames)
-		json_add(j, "{from: %s, to: name %u}", name_in(old, old->services[s->at[DIFF_OLD]].name),
+		json_add(j, "{from: %s, to: name %u}",
+		         diff_name_in(old, old->services[s->at[DIFF_OLD]].name),
 		         new->services[s->at[DIFF_NEW]].name);
 	json_add(j, "], groups_renamed: [");
 	VEC_EACH(g, &d->shard_renames)
 		json_add(j, "{service: name %u, from: %s, to: name %u}",
 		         new->services[model_service_of(new, g->at[DIFF_NEW])].name,
-		         name_in(old, old->shards[g->at[DIFF_OLD]].name),
+		         diff_name_in(old, old->shards[g->at[DIFF_OLD]].name),
 		         new->shards[g->at[DIFF_NEW]].name);
 	json_close(j);
 }
@@ -187,8 +188,10 @@ void diff_json(FILE *out, const struct diff *d)
 	json_close(&j);
 	json_moves(&j, d);
 	json_findings(&j, d);
-	json_setting_changes(&j, "goals_loosened", "goal", d->goals.at, d->goals.len, DIFF_WORSE);
-	json_setting_changes(&j, "goals_tightened", "goal", d->goals.at, d->goals.len, DIFF_BETTER);
+	json_setting_changes(&j, "goals_loosened", "goal", d->requirements.at, d->requirements.len,
+	                     DIFF_WORSE);
+	json_setting_changes(&j, "goals_tightened", "goal", d->requirements.at, d->requirements.len,
+	                     DIFF_BETTER);
 	json_setting_changes(&j, "parameters", "name", d->parameters.at, d->parameters.len, 0);
 	json_domains(&j, d);
 	json_end(&j);

@@ -7,13 +7,13 @@
 
 void diff_text(FILE *out, const struct diff *d, struct text_look look)
 {
-	CLEANUP(diff_answer_release) struct diff_answer a;
+	CLEANUP(diff_document_release) struct diff_document a;
 
-	diff_answer_fill(d, look.is_verbose, &a);
+	diff_document_fill(d, look.is_verbose, &a);
 	ARRAY_EACH(part, a.parts, DIFF_PARTS) {
 		if (part->rows.len || (part->lines.len && !part->headline))
 			fputc('\n', out);
-		answer_print(out, part, look);
+		document_print(out, part, look);
 	}
 }
 
@@ -31,7 +31,7 @@ static void print_escaped(FILE *out, const char *text)
 	}
 }
 
-static void print_markdown_row(FILE *out, const struct answer_row *row)
+static void print_markdown_row(FILE *out, const struct document_row *row)
 {
 	ARRAY_EACH(cell, row->cells, row->ncells) {
 		fputs("| ", out);
@@ -41,24 +41,24 @@ static void print_markdown_row(FILE *out, const struct answer_row *row)
 	fputs("|\n", out);
 }
 
-static void print_markdown(FILE *out, const struct answer_form *a)
+static void print_markdown(FILE *out, const struct document *doc)
 {
-	if (a->headline) {
+	if (doc->headline) {
 		fputs("### ", out);
-		print_escaped(out, a->headline);
+		print_escaped(out, doc->headline);
 		fputc('\n', out);
 	}
-	if (a->rows.len) {
+	if (doc->rows.len) {
 		fputc('\n', out);
-		print_markdown_row(out, &a->headings);
-		for (uint8_t i = 0; i < a->headings.ncells; i++)
+		print_markdown_row(out, &doc->headings);
+		for (uint8_t i = 0; i < doc->headings.ncells; i++)
 			fputs("|---", out);
 		fputs("|\n", out);
 	}
-	VEC_EACH(row, &a->rows)
+	VEC_EACH(row, &doc->rows)
 		print_markdown_row(out, row);
-	VEC_EACH(line, &a->lines) {
-		fprintf(out, "\n**%s:** ", answer_labels[line->label]);
+	VEC_EACH(line, &doc->lines) {
+		fprintf(out, "\n**%s:** ", document_labels[line->label]);
 		print_escaped(out, line->text);
 		fputc('\n', out);
 	}
@@ -66,9 +66,9 @@ static void print_markdown(FILE *out, const struct answer_form *a)
 
 void diff_markdown(FILE *out, const struct diff *d)
 {
-	CLEANUP(diff_answer_release) struct diff_answer a;
+	CLEANUP(diff_document_release) struct diff_document a;
 
-	diff_answer_fill(d, false, &a);
+	diff_document_fill(d, false, &a);
 	ARRAY_EACH(part, a.parts, DIFF_PARTS)
 		print_markdown(out, part);
 }
@@ -76,8 +76,8 @@ void diff_markdown(FILE *out, const struct diff *d)
 void diff_markdown_without_old(FILE *out, const char *name, const char *is,
                                const struct diag_list *diags)
 {
-	CLEANUP(answer_release) struct answer_form a = {.model = NULL};
+	CLEANUP(document_release) struct document doc = {.model = NULL};
 
-	diff_answer_without_old(&a, name, is, diags);
-	print_markdown(out, &a);
+	diff_describe_without_old(&doc, name, is, diags);
+	print_markdown(out, &doc);
 }

@@ -18,9 +18,9 @@
 /* The rows of one topic in a table. */
 struct diff_rows {
 	const struct diff *d;
-	struct answer_form *a; /* its model is that of the new file */
-	unsigned sense;        /* of all rows; 0 for changes that are neither worse nor better */
-	uint64_t n;            /* with those that aren't shown */
+	struct document *a; /* its model is that of the new file */
+	unsigned sense;     /* of all rows; 0 for changes that are neither worse nor better */
+	uint64_t n;         /* with those that aren't shown */
 };
 
 /* Counts a row. Returns false if the topic has enough already. */
@@ -28,15 +28,15 @@ static bool begin_row(struct diff_rows *r)
 {
 	if (++r->n > TOPIC_ROWS && !r->a->is_verbose)
 		return false;
-	answer_row(r->a);
+	document_row(r->a);
 	return true;
 }
 
 static void end_topic(struct diff_rows *r)
 {
 	if (r->n > TOPIC_ROWS && !r->a->is_verbose) {
-		answer_row(r->a);
-		answer_cell(r->a, TONE_FAINT, "and %ju more", r->n - TOPIC_ROWS);
+		document_row(r->a);
+		document_cell(r->a, TONE_FAINT, "and %ju more", r->n - TOPIC_ROWS);
 	}
 	r->n = 0;
 }
@@ -45,10 +45,10 @@ static void end_topic(struct diff_rows *r)
 static void fill_row(struct diff_rows *r, const char *subject, const char *what, const char *before,
                      const char *now)
 {
-	answer_cell(r->a, TONE_PLAIN, "%s", subject);
-	answer_cell(r->a, TONE_PLAIN, "%s", what);
-	answer_cell(r->a, TONE_PLAIN, "%s", before);
-	answer_cell(r->a, r->sense == DIFF_WORSE ? TONE_BAD : TONE_STRONG, "%s", now);
+	document_cell(r->a, TONE_PLAIN, "%s", subject);
+	document_cell(r->a, TONE_PLAIN, "%s", what);
+	document_cell(r->a, TONE_PLAIN, "%s", before);
+	document_cell(r->a, r->sense == DIFF_WORSE ? TONE_BAD : TONE_STRONG, "%s", now);
 }
 
 /* Returns a name in either file. */
@@ -59,7 +59,7 @@ static const char *name_of(struct diff_rows *r, enum diff_side side, add_item_fn
 	if (id == NO_MATCH)
 		return NOTHING;
 	add(&name, diff_model(r->d, side), id);
-	return answer_text(r->a, "%s", sb_text(&name));
+	return document_text(r->a, "%s", sb_text(&name));
 }
 
 static void add_place_with_level(struct strbuf *sb, const struct model *m, place_id p)
@@ -69,22 +69,22 @@ static void add_place_with_level(struct strbuf *sb, const struct model *m, place
 
 /* ---- failure tolerance ---- */
 
-static const char *name_tolerance(struct answer_form *a, int32_t n)
+static const char *name_tolerance(struct document *doc, int32_t n)
 {
 	if (n == TOLERANCE_NOT_EVEN_HEALTHY)
 		return "broken";
-	return n == TOLERANCE_UNBREAKABLE ? "all" : answer_text(a, "%u", (unsigned)n);
+	return n == TOLERANCE_UNBREAKABLE ? "all" : document_text(doc, "%u", (unsigned)n);
 }
 
-static const char *name_survived(struct answer_form *a, uint8_t level, const char *const *targets,
+static const char *name_survived(struct document *doc, uint8_t level, const char *const *targets,
                                  size_t n)
 {
 	CLEANUP(sb_release) struct strbuf names = {0};
 
 	if (n == TARGETS)
-		return answer_text(a, "{kind %u} failures survived", level);
+		return document_text(doc, "{kind %u} failures survived", level);
 	sb_add_names(&names, targets, n, n);
-	return answer_text(a, "{kind %u} failures survived (%s)", level, sb_text(&names));
+	return document_text(doc, "{kind %u} failures survived (%s)", level, sb_text(&names));
 }
 
 /* Adds the change at a level. Targets with the same values share a row. */
@@ -98,7 +98,7 @@ static void add_tolerance_rows(struct diff_rows *r, const char *subject,
 		const char *targets[TARGETS];
 		size_t n = 0;
 
-		if (is_added[first] || sense_of_more(old, new, DIFF_BETTER) != r->sense)
+		if (is_added[first] || diff_sense_of_more(old, new, DIFF_BETTER) != r->sense)
 			continue;
 		for (enum target t = first; t < TARGETS; t++)
 			if (c->at[DIFF_OLD][t] == old && c->at[DIFF_NEW][t] == new) {
@@ -115,7 +115,7 @@ static bool has_tolerance_row(const struct diff_rows *r, uint32_t service)
 {
 	VEC_EACH(c, &r->d->tolerances)
 		for (enum target t = 0; t < TARGETS && c->service == service; t++)
-			if (sense_of_more(c->at[DIFF_OLD][t], c->at[DIFF_NEW][t], DIFF_BETTER) == r->sense)
+			if (diff_sense_of_more(c->at[DIFF_OLD][t], c->at[DIFF_NEW][t], DIFF_BETTER) == r->sense)
 				return true;
 	return false;
 }
@@ -124,7 +124,7 @@ static bool has_tolerance_row(const struct diff_rows *r, uint32_t service)
 static void add_service_tolerances(struct diff_rows *r)
 {
 	VEC_EACH(c, &r->d->tolerances) {
-		const uint32_t service = owner_of_service(r->a->model, c->service);
+		const uint32_t service = service_owner(r->a->model, c->service);
 
 		if (service == c->service || !has_tolerance_row(r, service))
 			add_tolerance_rows(r, name_of(r, DIFF_NEW, sb_add_name_of_service, service), c);
@@ -146,10 +146,10 @@ static const char *name_shards(struct diff_rows *r, struct changed_shards c)
 	const struct service *sv = &r->a->model->services[service];
 
 	if (sv->nshards == 1 || sv->implied)
-		return answer_text(r->a, "{service %u}", owner_of_service(r->a->model, service));
+		return document_text(r->a, "{service %u}", service_owner(r->a->model, service));
 	if (c.n == 1)
-		return answer_text(r->a, "{service %u}/{shard %u}", service, c.first);
-	return answer_text(r->a, "{service %u}/{shard %u} and %u more", service, c.first, c.n - 1);
+		return document_text(r->a, "{service %u}/{shard %u}", service, c.first);
+	return document_text(r->a, "{service %u}/{shard %u} and %u more", service, c.first, c.n - 1);
 }
 
 /* Adds a row for a property that is bad, and that the shards have gained or lost. */
@@ -168,20 +168,20 @@ static void add_shard_rows(struct diff_rows *r, uint32_t service)
 	const struct service *sv = &r->a->model->services[service];
 	struct changed_shards tolerance = {0}, copies = {0}, shared = {0};
 
-	for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++) {
-		count_shard(&tolerance, g, d->shard_senses[g] & r->sense);
-		count_shard(&copies, g, d->copies[g].sense & r->sense);
-		count_shard(&shared, g, d->shared_senses[g] & r->sense);
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
+		count_shard(&tolerance, shard, d->shard_senses[shard] & r->sense);
+		count_shard(&copies, shard, d->copies[shard].sense & r->sense);
+		count_shard(&shared, shard, d->shared_senses[shard] & r->sense);
 	}
 	if (!(tolerance.n + copies.n + shared.n) || has_tolerance_row(r, service) ||
-	    has_tolerance_row(r, owner_of_service(r->a->model, service)))
+	    has_tolerance_row(r, service_owner(r->a->model, service)))
 		return;
 	if (tolerance.n)
 		add_tolerance_rows(r, name_shards(r, tolerance),
 		                   &d->shard_examples[service][r->sense == DIFF_WORSE]);
 	if (copies.n)
-		add_weakness_row(r, copies, answer_text(r->a, "all copies in one {kind %u}",
-		                                        d->copies[copies.first].level));
+		add_weakness_row(r, copies, document_text(r->a, "all copies in one {kind %u}",
+		                                          d->copies[copies.first].level));
 	if (shared.n)
 		add_weakness_row(r, shared, "one shared domain breaks it");
 }
@@ -190,8 +190,8 @@ static void add_shard_rows(struct diff_rows *r, uint32_t service)
 
 static bool has_sense(const struct diff_rows *r, const struct failure_change *c, enum target t)
 {
-	return sense_of_more((int64_t)c->shards[DIFF_OLD][t], (int64_t)c->shards[DIFF_NEW][t],
-	                     DIFF_WORSE) == r->sense;
+	return diff_sense_of_more((int64_t)c->shards[DIFF_OLD][t], (int64_t)c->shards[DIFF_NEW][t],
+	                          DIFF_WORSE) == r->sense;
 }
 
 /* If shards were added, a domain that broke all of them breaks more now, which isn't worse. */
@@ -210,9 +210,9 @@ static void add_failure_row(struct diff_rows *r, const struct failure_change *c,
 	const enum diff_side side = c->place[DIFF_NEW] == NO_MATCH ? DIFF_OLD : DIFF_NEW;
 
 	if (has_sense(r, c, t) && begin_row(r))
-		fill_row(r, answer_text(r->a, "if %s fails", name_of(r, side, sb_add_place, c->place[side])),
-		         what, answer_text(r->a, "%ju", c->shards[DIFF_OLD][t]),
-		         answer_text(r->a, "%ju", c->shards[DIFF_NEW][t]));
+		fill_row(r, document_text(r->a, "if %s fails", name_of(r, side, sb_add_place, c->place[side])),
+		         what, document_text(r->a, "%ju", c->shards[DIFF_OLD][t]),
+		         document_text(r->a, "%ju", c->shards[DIFF_NEW][t]));
 }
 
 static void add_failure_rows(struct diff_rows *r, const struct failure_change *c)
@@ -232,9 +232,9 @@ static void add_failure_rows(struct diff_rows *r, const struct failure_change *c
 
 /* ---- requirements and parameters ---- */
 
-static const char *clean_or(struct answer_form *a, const char *text, const char *otherwise)
+static const char *clean_or(struct document *doc, const char *text, const char *otherwise)
 {
-	return text && *text ? answer_text(a, "{text %s}", text) : otherwise;
+	return text && *text ? document_text(doc, "{text %s}", text) : otherwise;
 }
 
 static void add_setting_rows(struct diff_rows *r, const struct setting_change *all, size_t n)
@@ -247,20 +247,20 @@ static void add_setting_rows(struct diff_rows *r, const struct setting_change *a
 	end_topic(r);
 }
 
-static void fill_worse_or_better(const struct diff *d, unsigned sense, struct answer_form *a)
+static void fill_worse_or_better(const struct diff *d, unsigned sense, struct document *doc)
 {
-	struct diff_rows r = {d, a, sense, .n = 0};
+	struct diff_rows r = {d, doc, sense, .n = 0};
 
-	answer_headings(a, sense == DIFF_WORSE ? "Worse" : "Better", "What", "Before", "Now");
+	document_headings(doc, sense == DIFF_WORSE ? "Worse" : "Better", "What", "Before", "Now");
 	add_service_tolerances(&r);
-	for (uint32_t s = 0; s < a->model->nservices; s++)
+	for (uint32_t s = 0; s < doc->model->nservices; s++)
 		add_shard_rows(&r, s);
 	end_topic(&r);
 	VEC_EACH(c, &d->failures)
 		if (failure_matters(&r, c))
 			add_failure_rows(&r, c);
 	end_topic(&r);
-	add_setting_rows(&r, d->goals.at, d->goals.len);
+	add_setting_rows(&r, d->requirements.at, d->requirements.len);
 }
 
 /* ---- findings ---- */
@@ -270,30 +270,30 @@ static void add_finding_row(struct diff_rows *r, const struct diag *finding, uin
 	if (!begin_row(r))
 		return;
 	if (times > 1)
-		answer_cell(r->a, TONE_STRONG, "%s %s, %ju times", severity_name(finding->severity),
-		            finding->code, times);
+		document_cell(r->a, TONE_STRONG, "%s %s, %ju times", severity_name(finding->severity),
+		              finding->code, times);
 	else
-		answer_cell(r->a, TONE_STRONG, "%s %s", severity_name(finding->severity), finding->code);
-	answer_cell(r->a, TONE_PLAIN, "%s", finding->message);
+		document_cell(r->a, TONE_STRONG, "%s %s", severity_name(finding->severity), finding->code);
+	document_cell(r->a, TONE_PLAIN, "%s", finding->message);
 }
 
-static void fill_findings(const struct diff *d, enum diff_side side, struct answer_form *a)
+static void fill_findings(const struct diff *d, enum diff_side side, struct document *doc)
 {
-	struct diff_rows r = {.d = d, .a = a};
+	struct diff_rows r = {.d = d, .a = doc};
 
-	answer_headings(a, side == DIFF_NEW ? "New" : "Resolved", "Finding");
+	document_headings(doc, side == DIFF_NEW ? "New" : "Resolved", "Finding");
 	VEC_EACH(k, &d->finding_types[side])
 		add_finding_row(&r, k->first, k->count);
 	end_topic(&r);
 }
 
-void diff_answer_without_old(struct answer_form *a, const char *name, const char *is,
-                             const struct diag_list *diags)
+void diff_describe_without_old(struct document *doc, const char *name, const char *is,
+                               const struct diag_list *diags)
 {
-	struct diff_rows r = {.a = a};
+	struct diff_rows r = {.a = doc};
 
-	answer_headline(a, NULL, TONE_PLAIN, "{file %s} %s", name, is);
-	answer_headings(a, "Code", "Finding");
+	document_headline(doc, NULL, TONE_PLAIN, "{file %s} %s", name, is);
+	document_headings(doc, "Code", "Finding");
 	for (size_t i = 0; diags && i < diags->all.len; i++)
 		if (diags->all.at[i].severity != SEVERITY_NOTE)
 			add_finding_row(&r, &diags->all.at[i], 1);
@@ -307,11 +307,11 @@ static void add_move_row(struct diff_rows *r, const struct replica_change *c)
 	const bool is_in_both = c->place[DIFF_OLD] != NO_MATCH && c->place[DIFF_NEW] != NO_MATCH;
 	const char *role = role_info[c->role[DIFF_NEW]].name;
 
-	if (c->shard >= count_own_shards(r->a->model) || !begin_row(r))
+	if (c->shard >= model_count_own_shards(r->a->model) || !begin_row(r))
 		return;
 	const char *shard = name_shards(r, (struct changed_shards){c->shard, 1});
 	if (is_in_both && c->role[DIFF_OLD] != c->role[DIFF_NEW])
-		fill_row(r, shard, answer_text(r->a, "role on {place %u}", c->place[DIFF_NEW]),
+		fill_row(r, shard, document_text(r->a, "role on {place %u}", c->place[DIFF_NEW]),
 		         role_info[c->role[DIFF_OLD]].name, role);
 	else
 		fill_row(r, shard, c->role[DIFF_NEW] == ROLE_VOTER ? "replica" : role,
@@ -331,8 +331,8 @@ static bool have_domains_in_common(const struct diff *d)
 static void add_move_rows(struct diff_rows *r)
 {
 	if (r->d->moves.len && !have_domains_in_common(r->d)) {
-		answer_row(r->a);
-		answer_cell(r->a, TONE_PLAIN, "every replica has moved: the files have no domain in common");
+		document_row(r->a);
+		document_cell(r->a, TONE_PLAIN, "every replica has moved: the files have no domain in common");
 		return;
 	}
 	VEC_EACH(c, &r->d->moves)
@@ -364,9 +364,9 @@ static void add_rename_rows(struct diff_rows *r)
 	VEC_EACH(g, &r->d->shard_renames) {
 		const uint32_t was = g->at[DIFF_OLD];
 		const struct service *sv = &old->services[model_service_of(old, was)];
-		const char *name = name_in(old, old->shards[was].name);
+		const char *name = diff_name_in(old, old->shards[was].name);
 
-		if (!sv->implied && strcmp(name, name_in(old, sv->name)) != 0)
+		if (!sv->implied && strcmp(name, diff_name_in(old, sv->name)) != 0)
 			add_rename_row(r, sb_add_name_of_shard, g);
 	}
 	end_topic(r);
@@ -388,13 +388,13 @@ static void add_service_rows(struct diff_rows *r, enum diff_side side)
 		[DIFF_OLD] = {"removed shards", "removed service"},
 		[DIFF_NEW] = {"new shards", "new service"},
 	};
-	const uint32_t nservices = count_own_services(diff_model(r->d, side));
+	const uint32_t nservices = model_count_own_services(diff_model(r->d, side));
 
 	for (uint32_t s = 0; s < nservices; s++)
 		if (r->d->shards_only[side][s] && begin_row(r))
 			fill_one_sided(r, side, name_of(r, side, sb_add_name_of_service, s),
 			               whats[side][r->d->services[side][s] == NO_MATCH],
-			               answer_text(r->a, "{count %ju|shard|shards}", r->d->shards_only[side][s]));
+			               document_text(r->a, "{count %ju|shard|shards}", r->d->shards_only[side][s]));
 	end_topic(r);
 }
 
@@ -431,7 +431,7 @@ static void add_domain_rows(struct diff_rows *r)
 			continue;
 		sb_add_list_of(&names, diff_model(r->d, side), r->d->domains_only[side].at,
 		               r->d->domains_only[side].len, NAMES_SHOWN, sb_add_place);
-		answer_row(r->a);
+		document_row(r->a);
 		fill_one_sided(r, side, "topology", whats[side], sb_text(&names));
 	}
 }
@@ -461,19 +461,19 @@ static const char *choose_headline(const struct diff *d)
 	return "{file %s} has no relevant differences from {file %s}";
 }
 
-void diff_answer_fill(const struct diff *d, bool is_verbose, struct diff_answer *ret)
+void diff_document_fill(const struct diff *d, bool is_verbose, struct diff_document *ret)
 {
-	struct answer_form *parts = ret->parts;
+	struct document *parts = ret->parts;
 	struct diff_rows changes = {.d = d, .a = &parts[DIFF_PART_CHANGED]};
 
 	ARRAY_EACH(part, parts, DIFF_PARTS)
-		*part = (struct answer_form){.model = diff_model(d, DIFF_NEW), .is_verbose = is_verbose};
-	answer_headline(&parts[DIFF_PART_HEADLINE], NULL, TONE_PLAIN, choose_headline(d),
-	                d->files[DIFF_NEW].name, d->files[DIFF_OLD].name);
+		*part = (struct document){.model = diff_model(d, DIFF_NEW), .is_verbose = is_verbose};
+	document_headline(&parts[DIFF_PART_HEADLINE], NULL, TONE_PLAIN, choose_headline(d),
+	                  d->files[DIFF_NEW].name, d->files[DIFF_OLD].name);
 	if (d->undecided)
-		answer_line(&parts[DIFF_PART_HEADLINE], LABEL_NOT_CHECKED,
-		            "some failures, because the search limit was reached");
-	answer_headings(changes.a, "Changed", "What", "Before", "Now");
+		document_line(&parts[DIFF_PART_HEADLINE], LABEL_NOT_CHECKED,
+		              "some failures, because the search limit was reached");
+	document_headings(changes.a, "Changed", "What", "Before", "Now");
 	if (have_services_in_common(d)) {
 		fill_worse_or_better(d, DIFF_WORSE, &parts[DIFF_PART_WORSE]);
 		fill_findings(d, DIFF_NEW, &parts[DIFF_PART_NEW_FINDINGS]);
@@ -488,11 +488,11 @@ void diff_answer_fill(const struct diff *d, bool is_verbose, struct diff_answer 
 	add_service_rows(&changes, DIFF_NEW);
 	add_service_rows(&changes, DIFF_OLD);
 	add_domain_rows(&changes);
-	answer_add_guesses(changes.a);
+	document_add_guesses(changes.a);
 }
 
-void diff_answer_release(struct diff_answer *a)
+void diff_document_release(struct diff_document *a)
 {
 	ARRAY_EACH(part, a->parts, DIFF_PARTS)
-		answer_release(part);
+		document_release(part);
 }

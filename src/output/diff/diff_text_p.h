@@ -10,12 +10,12 @@ enum diff_part {
 	DIFF_PART_RESOLVED, DIFF_PART_CHANGED, DIFF_PARTS
 };
 /* All parts but the first have a table, which may be empty. The last one says what is assumed. */
-struct diff_answer { struct answer_form parts[DIFF_PARTS]; };
+struct diff_document { struct document parts[DIFF_PARTS]; };
 
-void diff_answer_fill(const struct diff *d, bool is_verbose, struct diff_answer *ret);
-void diff_answer_release(struct diff_answer *a);
+void diff_document_fill(const struct diff *d, bool is_verbose, struct diff_document *ret);
+void diff_document_release(struct diff_document *a);
 /* See diff_markdown_without_old(). */
-void diff_answer_without_old(struct answer_form *a, const char *name, const char *is,
-                             const struct diag_list *diags);
+void diff_describe_without_old(struct document *doc, const char *name, const char *is,
+                               const struct diag_list *diags);
 
 #endif

@@ -1,4 +1,4 @@
-/* document - collects the parts of an answer */
+/* document - collects the parts of a document */
 #include "output/document/document.h"
 
 #include <assert.h>
@@ -7,7 +7,7 @@
 #include "base/table.h"
 #include "output/words/phrases.h"
 
-const char *const answer_labels[ANSWER_LABELS] = {
+const char *const document_labels[DOCUMENT_LABELS] = {
 	[LABEL_DOWN_ALREADY] = "already down",
 	[LABEL_BEHIND] = "behind",
 	[LABEL_NO_EFFECT] = "no effect",
@@ -15,7 +15,7 @@ const char *const answer_labels[ANSWER_LABELS] = {
 	[LABEL_GONE] = "gone",
 	[LABEL_STAYS_DOWN] = "stays down",
 	[LABEL_MISSED] = "missed",
-	[LABEL_IN_DOUBT] = "in doubt",
+	[LABEL_UNCERTAIN] = "in doubt",
 	[LABEL_WHY] = "why",
 	[LABEL_UNKNOWN] = "unknown",
 	[LABEL_RISK] = "risk",
@@ -47,27 +47,27 @@ const char *const answer_labels[ANSWER_LABELS] = {
 	[LABEL_MORE] = "more",
 };
 
-void answer_release(struct answer_form *a)
+void document_release(struct document *doc)
 {
-	vec_free(&a->rows);
-	vec_free(&a->lines);
-	arena_release(&a->arena);
-	*a = (struct answer_form){.model = a->model, .is_verbose = a->is_verbose};
+	vec_free(&doc->rows);
+	vec_free(&doc->lines);
+	arena_release(&doc->arena);
+	*doc = (struct document){.model = doc->model, .is_verbose = doc->is_verbose};
 }
 
 /* ---- texts ---- */
 
-static const char *keep_text(struct answer_form *a, const struct strbuf *text)
+static const char *keep_text(struct document *doc, const struct strbuf *text)
 {
-	return arena_strdup(&a->arena, sb_text(text));
+	return arena_strdup(&doc->arena, sb_text(text));
 }
 
-static const char *fill_template(struct answer_form *a, const char *fmt, va_list *ap)
+static const char *fill_template(struct document *doc, const char *fmt, va_list *ap)
 {
 	CLEANUP(sb_release) struct strbuf text = {0};
 
-	sb_vadd_phrase_with_limit(&text, a->model, a->pause_limit, fmt, ap);
-	return keep_text(a, &text);
+	sb_vadd_phrase_with_limit(&text, doc->model, doc->pause_limit, fmt, ap);
+	return keep_text(doc, &text);
 }
 
 /* Sets `ret` to the text of the template `fmt`, the last named parameter of the function. */
@@ -79,33 +79,33 @@ static const char *fill_template(struct answer_form *a, const char *fmt, va_list
 		va_end(ap); \
 	} while (0)
 
-const char *answer_text(struct answer_form *a, const char *fmt, ...)
+const char *document_text(struct document *doc, const char *fmt, ...)
 {
 	const char *text;
 
-	FILL_TEMPLATE(a, fmt, text);
+	FILL_TEMPLATE(doc, fmt, text);
 	return text;
 }
 
-size_t answer_limit(const struct answer_form *a, size_t n, size_t most)
+size_t document_limit(const struct document *doc, size_t n, size_t most)
 {
 	/* a name says more than "and 1 more" */
-	if (a->is_verbose || (most > 1 && n == most + 1))
+	if (doc->is_verbose || (most > 1 && n == most + 1))
 		return n;
 	return MIN(n, most);
 }
 
-const char *answer_list(struct answer_form *a, const uint32_t *ids, size_t n, size_t most,
-                        add_item_fn *add)
+const char *document_list(struct document *doc, const uint32_t *ids, size_t n, size_t most,
+                          add_item_fn *add)
 {
 	CLEANUP(sb_release) struct strbuf text = {0};
 
-	sb_add_list_of(&text, a->model, ids, n, MAX(most, answer_limit(a, n, most)), add);
-	return keep_text(a, &text);
+	sb_add_list_of(&text, doc->model, ids, n, MAX(most, document_limit(doc, n, most)), add);
+	return keep_text(doc, &text);
 }
 
-const char *answer_choices(struct answer_form *a, const uint32_t *ids, size_t n, size_t most,
-                           add_item_fn *add)
+const char *document_choices(struct document *doc, const uint32_t *ids, size_t n, size_t most,
+                             add_item_fn *add)
 {
 	CLEANUP(sb_release) struct strbuf text = {0};
 	const size_t shown = n < most ? n : most;
@@ -113,90 +113,90 @@ const char *answer_choices(struct answer_form *a, const uint32_t *ids, size_t n,
 	for (size_t i = 0; i < shown; i++) {
 		if (i)
 			sb_add(&text, i + 1 < shown ? ", " : " or ");
-		add(&text, a->model, ids[i]);
+		add(&text, doc->model, ids[i]);
 	}
-	return keep_text(a, &text);
+	return keep_text(doc, &text);
 }
 
 /* ---- the headline and the table ---- */
 
-void answer_headline(struct answer_form *a, const char *verdict, enum tone tone, const char *fmt,
-                     ...)
+void document_headline(struct document *doc, const char *verdict, enum tone tone, const char *fmt,
+                       ...)
 {
-	a->verdict = verdict ? arena_strdup(&a->arena, verdict) : NULL;
-	a->tone = tone;
-	FILL_TEMPLATE(a, fmt, a->headline);
+	doc->verdict = verdict ? arena_strdup(&doc->arena, verdict) : NULL;
+	doc->tone = tone;
+	FILL_TEMPLATE(doc, fmt, doc->headline);
 }
 
-void answer_headings_of(struct answer_form *a, const char *const *titles)
+void document_headings_of(struct document *doc, const char *const *titles)
 {
-	a->headings.ncells = 0;
+	doc->headings.ncells = 0;
 	for (; *titles; titles++) {
-		assert(a->headings.ncells < MOST_ANSWER_COLUMNS);
-		a->headings.cells[a->headings.ncells++] =
-			(struct answer_cell){arena_strdup(&a->arena, *titles), TONE_FAINT};
+		assert(doc->headings.ncells < MAX_DOCUMENT_COLUMNS);
+		doc->headings.cells[doc->headings.ncells++] =
+			(struct document_cell){arena_strdup(&doc->arena, *titles), TONE_FAINT};
 	}
 }
 
-struct answer_row *answer_row(struct answer_form *a)
+struct document_row *document_row(struct document *doc)
 {
-	vec_push(&a->rows, (struct answer_row){.ncells = 0});
-	return &a->rows.at[a->rows.len - 1];
+	vec_push(&doc->rows, (struct document_row){.ncells = 0});
+	return &doc->rows.at[doc->rows.len - 1];
 }
 
-void answer_cell(struct answer_form *a, enum tone tone, const char *fmt, ...)
+void document_cell(struct document *doc, enum tone tone, const char *fmt, ...)
 {
-	assert(a->rows.len && a->rows.at[a->rows.len - 1].ncells < MOST_ANSWER_COLUMNS);
-	struct answer_row *row = &a->rows.at[a->rows.len - 1];
-	struct answer_cell *cell = &row->cells[row->ncells++];
+	assert(doc->rows.len && doc->rows.at[doc->rows.len - 1].ncells < MAX_DOCUMENT_COLUMNS);
+	struct document_row *row = &doc->rows.at[doc->rows.len - 1];
+	struct document_cell *cell = &row->cells[row->ncells++];
 
 	cell->tone = tone;
-	FILL_TEMPLATE(a, fmt, cell->text);
+	FILL_TEMPLATE(doc, fmt, cell->text);
 }
 
 /* ---- labeled lines ---- */
 
-void answer_line(struct answer_form *a, enum answer_label label, const char *fmt, ...)
+void document_line(struct document *doc, enum document_label label, const char *fmt, ...)
 {
-	struct answer_line line = {.label = label};
+	struct document_line line = {.label = label};
 
-	FILL_TEMPLATE(a, fmt, line.text);
-	vec_push(&a->lines, line);
+	FILL_TEMPLATE(doc, fmt, line.text);
+	vec_push(&doc->lines, line);
 }
 
-static struct answer_line *last_line(const struct answer_form *a)
+static struct document_line *last_line(const struct document *doc)
 {
-	assert(a->lines.len);
-	return &a->lines.at[a->lines.len - 1];
+	assert(doc->lines.len);
+	return &doc->lines.at[doc->lines.len - 1];
 }
 
-void answer_detail(struct answer_form *a, const char *fmt, ...)
+void document_detail(struct document *doc, const char *fmt, ...)
 {
-	struct answer_line line = {last_line(a)->label, last_line(a)->subject, .is_detail = true};
+	struct document_line line = {last_line(doc)->label, last_line(doc)->subject, .is_detail = true};
 
-	FILL_TEMPLATE(a, fmt, line.text);
-	vec_push(&a->lines, line);
+	FILL_TEMPLATE(doc, fmt, line.text);
+	vec_push(&doc->lines, line);
 }
 
-void answer_subject(struct answer_form *a, const char *fmt, ...)
+void document_subject(struct document *doc, const char *fmt, ...)
 {
-	FILL_TEMPLATE(a, fmt, last_line(a)->subject);
+	FILL_TEMPLATE(doc, fmt, last_line(doc)->subject);
 }
 
-void answer_command(struct answer_form *a, const char *fmt, ...)
+void document_command(struct document *doc, const char *fmt, ...)
 {
-	FILL_TEMPLATE(a, fmt, last_line(a)->command);
+	FILL_TEMPLATE(doc, fmt, last_line(doc)->command);
 }
 
-void answer_pin_lines(struct answer_form *a)
+void document_pin_lines(struct document *doc)
 {
-	for (size_t i = a->lines.len; i > 0 && !a->lines.at[i - 1].is_pinned; i--) {
-		a->lines.at[i - 1].is_pinned = true;
-		a->lines.at[i - 1].rows_above = (uint32_t)a->rows.len;
+	for (size_t i = doc->lines.len; i > 0 && !doc->lines.at[i - 1].is_pinned; i--) {
+		doc->lines.at[i - 1].is_pinned = true;
+		doc->lines.at[i - 1].rows_above = (uint32_t)doc->rows.len;
 	}
 }
 
-static int rank_of_line(const struct answer_line *line)
+static int rank_of_line(const struct document_line *line)
 {
 	return line->is_pinned ? -1 : (int)line->label;
 }
@@ -206,7 +206,7 @@ static int by_rank(const void *a, const void *b)
 	return ORDER(rank_of_line(a), rank_of_line(b));
 }
 
-static bool may_repeat(const struct answer_line *line)
+static bool may_repeat(const struct document_line *line)
 {
 	return line->is_detail || line->is_instruction || line->is_pinned;
 }
@@ -217,7 +217,7 @@ static uint64_t hash_optional(const char *text)
 }
 
 /* Adds the line to `seen`. Returns whether it was new there. */
-static bool is_new_line(struct table *seen, const struct answer_line *line, uint32_t number)
+static bool is_new_line(struct table *seen, const struct document_line *line, uint32_t number)
 {
 	const uint64_t parts[] = {line->label, hash_optional(line->subject), hash_optional(line->text),
 	                          hash_optional(line->command)};
@@ -225,11 +225,11 @@ static bool is_new_line(struct table *seen, const struct answer_line *line, uint
 	return table_find_or_add(seen, hash_bytes(parts, sizeof(parts)), number) == number;
 }
 
-void answer_order_lines(struct answer_form *a)
+void document_order_lines(struct document *doc)
 {
 	CLEANUP(table_release) struct table seen = {0};
 
-	vec_sort(&a->lines, by_rank);
-	VEC_KEEP(line, &a->lines,
-	         may_repeat(line) || is_new_line(&seen, line, (uint32_t)(line - a->lines.at)));
+	vec_sort(&doc->lines, by_rank);
+	VEC_KEEP(line, &doc->lines,
+	         may_repeat(line) || is_new_line(&seen, line, (uint32_t)(line - doc->lines.at)));
 }

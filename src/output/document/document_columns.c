@@ -3,24 +3,25 @@
 
 #include <assert.h>
 
-void answer_column(struct answer_form *a, enum column_content content, const char *title)
+void document_column(struct document *doc, enum column_content content, const char *title)
 {
-	assert(a->headings.ncells < MOST_ANSWER_COLUMNS);
-	const uint8_t column = a->headings.ncells++;
+	assert(doc->headings.ncells < MAX_DOCUMENT_COLUMNS);
+	const uint8_t column = doc->headings.ncells++;
 
-	a->headings.cells[column] = (struct answer_cell){arena_strdup(&a->arena, title), TONE_FAINT};
+	doc->headings.cells[column] = (struct document_cell){arena_strdup(&doc->arena, title),
+	                                                     TONE_FAINT};
 	if (content == COLUMN_OF_WORDS)
-		a->wrapping |= (uint8_t)(1u << column);
+		doc->wrapping |= (uint8_t)(1u << column);
 	else
-		a->right_aligned |= (uint8_t)(1u << column);
+		doc->right_aligned |= (uint8_t)(1u << column);
 }
 
-void answer_add_rest(struct answer_form *a, size_t n, const char *one, const char *many)
+void document_add_rest(struct document *doc, size_t n, const char *one, const char *many)
 {
 	if (!n)
 		return;
-	answer_row(a);
-	answer_cell(a, TONE_FAINT, "and %zu more %s", n, n == 1 ? one : many);
-	if (!a->is_verbose)
-		answer_line(a, LABEL_MORE, "--verbose shows every row");
+	document_row(doc);
+	document_cell(doc, TONE_FAINT, "and %zu more %s", n, n == 1 ? one : many);
+	if (!doc->is_verbose)
+		document_line(doc, LABEL_MORE, "--verbose shows every row");
 }

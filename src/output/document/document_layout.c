@@ -1,4 +1,4 @@
-/* document_layout - arranges the headline, the table and the labeled lines of an answer */
+/* document_layout - arranges the headline, the table and the labeled lines of a document */
 #include "output/document/document.h"
 
 #include <limits.h>
@@ -18,10 +18,10 @@ enum {
 
 /* The position on the current line. Blanks are only written when a text follows them. */
 struct typesetter {
-	const struct answer_output *out;
+	const struct document_output *out;
 	int width;
 	int x, written;
-	bool has_part; /* an earlier part of the answer was written */
+	bool has_part; /* an earlier part of the document was written */
 };
 
 static int wider(int a, int b)
@@ -97,7 +97,7 @@ static size_t fit_words(const char *text, int cells)
 
 	if (!text[fits])
 		return fits;
-	const char *blank = find_last_byte(text, ' ', fits + 1);
+	const char *blank = text_find_last_byte(text, ' ', fits + 1);
 
 	return blank && blank > text ? (size_t)(blank - text) : 1 + strcspn(text + 1, " ");
 }
@@ -132,28 +132,28 @@ static void begin_part(struct typesetter *t)
 
 /* ---- the headline ---- */
 
-static void put_headline(struct typesetter *t, const struct answer_form *a)
+static void put_headline(struct typesetter *t, const struct document *doc)
 {
 	begin_part(t);
-	if (a->verdict) {
-		put_text(t, a->tone, a->verdict);
-		put_text(t, a->tone, ":");
+	if (doc->verdict) {
+		put_text(t, doc->tone, doc->verdict);
+		put_text(t, doc->tone, ":");
 		t->x++;
 	}
-	put_wrapped(t, TONE_PLAIN, a->headline, t->x <= t->width / 4 ? t->x : 0);
+	put_wrapped(t, TONE_PLAIN, doc->headline, t->x <= t->width / 4 ? t->x : 0);
 	end_line(t);
 }
 
 /* ---- the table ---- */
 
-struct answer_column { int x, w; bool begins_line; };
+struct document_column { int x, w; bool begins_line; };
 
-static int cells_of_branch(const struct answer_row *row)
+static int cells_of_branch(const struct document_row *row)
 {
 	return GAP * (row->depth < DEEPEST_ROW ? row->depth : DEEPEST_ROW);
 }
 
-static void measure_row(const struct answer_row *row, struct answer_column *columns)
+static void measure_row(const struct document_row *row, struct document_column *columns)
 {
 	if (row->ncells == 1)
 		return;
@@ -166,19 +166,19 @@ static void measure_row(const struct answer_row *row, struct answer_column *colu
 }
 
 /* The last column may wrap, so it needs less room than its widest cell. */
-static int cells_needed(const struct answer_column *column, bool is_last)
+static int cells_needed(const struct document_column *column, bool is_last)
 {
 	return is_last && column->w > NARROWEST_TEXT ? NARROWEST_TEXT : column->w;
 }
 
-static void place_columns(const struct typesetter *t, const struct answer_form *a,
-                          struct answer_column *columns)
+static void place_columns(const struct typesetter *t, const struct document *doc,
+                          struct document_column *columns)
 {
 	int x = t->out->indent;
-	uint8_t n = a->headings.ncells;
+	uint8_t n = doc->headings.ncells;
 
-	measure_row(&a->headings, columns);
-	VEC_EACH(row, &a->rows) {
+	measure_row(&doc->headings, columns);
+	VEC_EACH(row, &doc->rows) {
 		measure_row(row, columns);
 		n = row->ncells > n ? row->ncells : n;
 	}
@@ -191,7 +191,7 @@ static void place_columns(const struct typesetter *t, const struct answer_form *
 	}
 }
 
-static void put_first_cell(struct typesetter *t, const struct answer_row *row)
+static void put_first_cell(struct typesetter *t, const struct document_row *row)
 {
 	t->x += cells_of_branch(row);
 	if (row->depth && !row->is_part) {
@@ -201,12 +201,12 @@ static void put_first_cell(struct typesetter *t, const struct answer_row *row)
 	put_text(t, row->cells[0].tone, row->cells[0].text);
 }
 
-static void put_row(struct typesetter *t, const struct answer_form *a, const struct answer_row *row,
-                    const struct answer_column *columns)
+static void put_row(struct typesetter *t, const struct document *doc,
+                    const struct document_row *row, const struct document_column *columns)
 {
 	for (uint8_t i = 0; i < row->ncells; i++) {
-		const struct answer_cell *cell = &row->cells[i];
-		const bool is_number = a->right_aligned >> i & 1 && row->ncells > 1;
+		const struct document_cell *cell = &row->cells[i];
+		const bool is_number = doc->right_aligned >> i & 1 && row->ncells > 1;
 
 		if (columns[i].begins_line)
 			end_line(t);
@@ -238,7 +238,7 @@ static int cells_of_longest_word(const char *text)
 	return cells;
 }
 
-static void measure_wrapping_row(const struct answer_row *row, uint8_t wrapping,
+static void measure_wrapping_row(const struct document_row *row, uint8_t wrapping,
                                  struct column_layout *columns)
 {
 	if (row->ncells == 1)
@@ -257,12 +257,12 @@ static void narrow_columns(struct column_layout *columns, int room)
 {
 	int total = -GAP;
 
-	ARRAY_EACH(c, columns, MOST_ANSWER_COLUMNS)
+	ARRAY_EACH(c, columns, MAX_DOCUMENT_COLUMNS)
 		total += c->w ? c->w + GAP : 0;
 	for (; total > room; total--) {
 		struct column_layout *widest = NULL;
 
-		ARRAY_EACH(c, columns, MOST_ANSWER_COLUMNS)
+		ARRAY_EACH(c, columns, MAX_DOCUMENT_COLUMNS)
 			if (c->w > c->least && (!widest || c->w >= widest->w))
 				widest = c;
 		if (!widest)
@@ -272,7 +272,7 @@ static void narrow_columns(struct column_layout *columns, int room)
 }
 
 /* Writes what fits of a cell, and leaves the rest in it. */
-static void put_line_of_cell(struct typesetter *t, struct answer_cell *cell,
+static void put_line_of_cell(struct typesetter *t, struct document_cell *cell,
                              const struct column_layout *column)
 {
 	const size_t len = column->is_whole ? strlen(cell->text) : fit_words(cell->text, column->w);
@@ -283,8 +283,8 @@ static void put_line_of_cell(struct typesetter *t, struct answer_cell *cell,
 	cell->text += len + strspn(cell->text + len, " ");
 }
 
-void lay_out_row(const struct answer_output *out, const struct column_layout *columns,
-                 struct answer_cell *cells, size_t n)
+void document_lay_out_row(const struct document_output *out, const struct column_layout *columns,
+                          struct document_cell *cells, size_t n)
 {
 	struct typesetter t = {.out = out};
 
@@ -302,35 +302,35 @@ void lay_out_row(const struct answer_output *out, const struct column_layout *co
 	}
 }
 
-static void put_wrapping_row(const struct typesetter *t, struct answer_row row,
+static void put_wrapping_row(const struct typesetter *t, struct document_row row,
                              const struct column_layout *columns)
 {
 	const struct column_layout across = {.w = t->width - t->out->indent};
 
-	lay_out_row(t->out, row.ncells == 1 ? &across : columns, row.cells, row.ncells);
+	document_lay_out_row(t->out, row.ncells == 1 ? &across : columns, row.cells, row.ncells);
 }
 
-static void put_wrapping_table(struct typesetter *t, const struct answer_form *a)
+static void put_wrapping_table(struct typesetter *t, const struct document *doc)
 {
-	struct column_layout columns[MOST_ANSWER_COLUMNS] = {{0}};
+	struct column_layout columns[MAX_DOCUMENT_COLUMNS] = {{0}};
 
 	begin_part(t);
 	for (size_t i = 0; i < COUNT_OF(columns); i++)
-		columns[i].is_number = a->right_aligned >> i & 1;
-	measure_wrapping_row(&a->headings, UINT8_MAX, columns);
-	VEC_EACH(row, &a->rows)
-		measure_wrapping_row(row, a->wrapping, columns);
+		columns[i].is_number = doc->right_aligned >> i & 1;
+	measure_wrapping_row(&doc->headings, UINT8_MAX, columns);
+	VEC_EACH(row, &doc->rows)
+		measure_wrapping_row(row, doc->wrapping, columns);
 	narrow_columns(columns, (t->out->width ? t->out->width : USUAL_WIDTH) - t->out->indent);
-	put_wrapping_row(t, a->headings, columns);
-	VEC_EACH(row, &a->rows)
+	put_wrapping_row(t, doc->headings, columns);
+	VEC_EACH(row, &doc->rows)
 		put_wrapping_row(t, *row, columns);
 }
 
 /* ---- labeled lines ---- */
 
-/* Consecutive lines of an answer. */
+/* Consecutive lines of a document. */
 struct line_group {
-	const struct answer_line *at;
+	const struct document_line *at;
 	size_t len;
 };
 
@@ -345,14 +345,14 @@ static struct line_margins margins_for(const struct typesetter *t, struct line_g
 	int cells = 0;
 
 	VEC_EACH(line, &lines)
-		cells = wider(cells, (int)strlen(answer_labels[line->label]) + 1);
+		cells = wider(cells, (int)strlen(document_labels[line->label]) + 1);
 	const int after_labels = label_x + cells + GAP;
 	const bool is_narrow = t->width - after_labels < NARROWEST_TEXT;
 
 	return (struct line_margins){label_x, is_narrow ? label_x + GAP : after_labels};
 }
 
-static int cells_of_subjects(const struct answer_line *lines, size_t n)
+static int cells_of_subjects(const struct document_line *lines, size_t n)
 {
 	int cells = 0;
 
@@ -362,7 +362,7 @@ static int cells_of_subjects(const struct answer_line *lines, size_t n)
 	return cells;
 }
 
-static void put_command(struct typesetter *t, const struct answer_line *line, int text_x)
+static void put_command(struct typesetter *t, const struct document_line *line, int text_x)
 {
 	const int width = t->out->width ? t->out->width : USUAL_WIDTH;
 	const int cells = text_cells(line->command);
@@ -376,21 +376,21 @@ static void put_command(struct typesetter *t, const struct answer_line *line, in
 	put_text(t, TONE_STRONG, line->command);
 }
 
-static bool has_subject_of(const struct answer_line *line, const struct answer_line *previous)
+static bool has_subject_of(const struct document_line *line, const struct document_line *previous)
 {
 	return previous && previous->subject && !strcmp(previous->subject, line->subject);
 }
 
 /* Writes `n` lines with the same label. Neither it nor a subject is repeated. */
-static void put_lines_of_label(struct typesetter *t, const struct answer_line *lines, size_t n,
+static void put_lines_of_label(struct typesetter *t, const struct document_line *lines, size_t n,
                                struct line_margins margins)
 {
 	const int text_x = margins.text_x;
 	const int subjects_w = cells_of_subjects(lines, n);
-	const struct answer_line *previous = NULL;
+	const struct document_line *previous = NULL;
 
 	t->x = margins.label_x;
-	put_text(t, TONE_STRONG, answer_labels[lines->label]);
+	put_text(t, TONE_STRONG, document_labels[lines->label]);
 	put_text(t, TONE_STRONG, ":");
 	ARRAY_EACH(line, lines, n) {
 		move_to(t, text_x);
@@ -445,40 +445,40 @@ static struct line_group take_pinned_lines(struct line_group *rest, size_t nrows
 }
 
 /* The lines of a row begin in its second column. */
-static void put_table(struct typesetter *t, const struct answer_form *a, struct line_group pinned)
+static void put_table(struct typesetter *t, const struct document *doc, struct line_group pinned)
 {
-	struct answer_column columns[MOST_ANSWER_COLUMNS] = {{0}};
+	struct document_column columns[MAX_DOCUMENT_COLUMNS] = {{0}};
 
 	begin_part(t);
-	place_columns(t, a, columns);
+	place_columns(t, doc, columns);
 	const struct line_margins margins = margins_for(t, pinned, columns[1].x + GAP);
 
-	if (a->headings.ncells)
-		put_row(t, a, &a->headings, columns);
-	for (size_t nrows = 1; nrows <= a->rows.len; nrows++) {
+	if (doc->headings.ncells)
+		put_row(t, doc, &doc->headings, columns);
+	for (size_t nrows = 1; nrows <= doc->rows.len; nrows++) {
 		const struct line_group own = take_pinned_lines(&pinned, nrows);
 
-		put_row(t, a, &a->rows.at[nrows - 1], columns);
+		put_row(t, doc, &doc->rows.at[nrows - 1], columns);
 		put_lines(t, own, margins);
-		if (own.len && nrows < a->rows.len)
+		if (own.len && nrows < doc->rows.len)
 			begin_part(t);
 	}
 }
 
-void answer_lay_out(struct answer_form *a, const struct answer_output *out)
+void document_lay_out(struct document *doc, const struct document_output *out)
 {
 	struct typesetter t = {.out = out, .width = out->width ? out->width : INT_MAX};
 
-	answer_order_lines(a);
-	struct line_group lines = {a->lines.at, a->lines.len};
+	document_order_lines(doc);
+	struct line_group lines = {doc->lines.at, doc->lines.len};
 
-	if (a->headline)
-		put_headline(&t, a);
-	if (a->rows.len)
+	if (doc->headline)
+		put_headline(&t, doc);
+	if (doc->rows.len)
 		put_part_of_lines(&t, take_pinned_lines(&lines, 0));
-	if (a->rows.len && a->wrapping)
-		put_wrapping_table(&t, a);
-	else if (a->rows.len)
-		put_table(&t, a, take_pinned_lines(&lines, a->rows.len));
+	if (doc->rows.len && doc->wrapping)
+		put_wrapping_table(&t, doc);
+	else if (doc->rows.len)
+		put_table(&t, doc, take_pinned_lines(&lines, doc->rows.len));
 	put_part_of_lines(&t, lines);
 }

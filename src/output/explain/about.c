@@ -54,7 +54,7 @@ static void print_by_service(FILE *out, const struct model *m, const char *headi
 		add(&sb, m, sv);
 		if (!sb.len)
 			continue;
-		print_phrase(out, m, "%s  {name %u} ({text %s}): {text %s}\n", any ? "" : heading, sv->name,
+		phrase_print(out, m, "%s  {name %u} ({text %s}): {text %s}\n", any ? "" : heading, sv->name,
 		             sv->sem.system, sb_text(&sb));
 		any = true;
 	}
@@ -62,13 +62,13 @@ static void print_by_service(FILE *out, const struct model *m, const char *headi
 
 void about_print(FILE *out, const char *file, const struct model *m)
 {
-	print_phrase(out, NULL, *m->title ? "{text %s}: {text %s}\n" : "{text %s}%s\n", file, m->title);
+	phrase_print(out, NULL, *m->title ? "{text %s}: {text %s}\n" : "{text %s}%s\n", file, m->title);
 	if (*m->about) {
 		fputc('\n', out);
 		prose_print(out, m->about, 0);
 	}
 	ARRAY_EACH(s, m->scenarios, m->nscenarios) {
-		print_phrase(out, NULL, "\nScenario {text %s}:\n", s->name);
+		phrase_print(out, NULL, "\nScenario {text %s}:\n", s->name);
 		for (uint32_t i = 0; i < s->nsteps; i++) {
 			CLEANUP(sb_release) struct strbuf sb = {0};
 

@@ -51,15 +51,15 @@ static void find_clusters(const struct model *m, uint32_t *ret_first)
 }
 
 /* Returns the command that shows the setting of an assumption, or NULL if it has none. */
-static const char *command_of(const struct doubt *p)
+static const char *command_of(const struct unknown *p)
 {
 	return p->setting ? p->setting->run : NULL;
 }
 
 static bool has_settings(const struct model *m, uint32_t service)
 {
-	DOUBTS_EACH(d, m, service)
-		if (command_of(d))
+	UNKNOWNS_EACH(u, m, service)
+		if (command_of(u))
 			return true;
 	return false;
 }
@@ -81,7 +81,7 @@ static void add_expectation(struct strbuf *sb, const struct assumed_setting *a)
 }
 
 /* Adds "commits wait for a standby: synchronous_commit is on". */
-static void add_assumption(struct strbuf *sb, const struct doubt *p)
+static void add_assumption(struct strbuf *sb, const struct unknown *p)
 {
 	if (p->setting && !p->setting->run) {
 		sb_add_phrase(sb, NULL, "{text %s} in the file has no effect", p->setting->names[0]);
@@ -93,7 +93,7 @@ static void add_assumption(struct strbuf *sb, const struct doubt *p)
 		sb_add(sb, ": ");
 	if (p->setting)
 		add_expectation(sb, p->setting);
-	if (p->fix && p->reading == READING_SERVICE && !p->is_of_exports)
+	if (p->fix && p->interpretation == INTERPRET_SERVICE && !p->is_of_exports)
 		sb_add_phrase(sb, NULL, " ({text %s})", p->fix);
 }
 
@@ -110,7 +110,7 @@ static bool is_first_with_system(const struct model *m, uint32_t service)
 static void print_systems(FILE *out, const struct model *m)
 {
 	CLEANUP(arena_release) struct arena arena = {0};
-	const struct system_comparison *compared = compared_systems(&arena);
+	const struct system_comparison *compared = system_comparisons(&arena);
 	const char *heading = "\nSystems:\n";
 
 	for (uint32_t v = 0; v < m->nservices; v++) {
@@ -118,7 +118,7 @@ static void print_systems(FILE *out, const struct model *m)
 
 		if (m->services[v].without_system || !builtin_system(system) || !is_first_with_system(m, v))
 			continue;
-		const char *product = compared_product(compared, system);
+		const char *product = system_compared_product(compared, system);
 		if (product)
 			fprintf(out, "%s  %s: lab-tested with %s\n", heading, system, product);
 		else
@@ -134,19 +134,19 @@ void assumptions_print(FILE *out, const char *files, const struct model *m)
 	bool settings = false;
 
 	print_systems(out, m);
-	ARRAY_EACH(d, m->doubts, m->ndoubts) {
+	ARRAY_EACH(u, m->unknowns, m->nunknowns) {
 		CLEANUP(sb_release) struct strbuf sb = {0};
 
-		if (!d->assumes || m->services[d->service].without_system)
+		if (!u->assumes || m->services[u->service].without_system)
 			continue;
 		if (service == NO_SERVICE)
 			fputs("\nAssumptions:\n", out);
-		if (service != d->service)
-			print_phrase(out, m, "  {service %u} ({text %s}):\n", d->service,
-			             m->services[d->service].sem.system);
-		service = d->service;
-		settings |= command_of(d) != NULL;
-		add_assumption(&sb, d);
+		if (service != u->service)
+			phrase_print(out, m, "  {service %u} ({text %s}):\n", u->service,
+			             m->services[u->service].sem.system);
+		service = u->service;
+		settings |= command_of(u) != NULL;
+		add_assumption(&sb, u);
 		fprintf(out, "    - %s\n", sb_text(&sb));
 	}
 	sb_add_clean(&name, files, strlen(files));
@@ -155,21 +155,21 @@ void assumptions_print(FILE *out, const char *files, const struct model *m)
 		        "  faultline explain %s --commands > ask.sh\n"
 		        "  sh ask.sh > settings.txt\n"
 		        "  faultline check %s settings.txt\n", sb_text(&name), sb_text(&name));
-	print_guesses(out, m, (struct text_look){0});
+	document_print_guesses(out, m, (struct text_look){0});
 }
 
 /* ---- the script ---- */
 
-static bool has_command(const struct doubt *d, const char *run)
+static bool has_command(const struct unknown *u, const char *run)
 {
-	return command_of(d) && !strcmp(command_of(d), run);
+	return command_of(u) && !strcmp(command_of(u), run);
 }
 
 /* Returns whether an earlier setting of the same service has the same command. */
-static bool repeats_command(const struct model *m, const struct doubt *d)
+static bool repeats_command(const struct model *m, const struct unknown *u)
 {
-	for (const struct doubt *before = first_doubt_from(m, d->service); before < d; before++)
-		if (has_command(before, command_of(d)))
+	for (const struct unknown *before = unknowns_first_from(m, u->service); before < u; before++)
+		if (has_command(before, command_of(u)))
 			return true;
 	return false;
 }
@@ -177,18 +177,18 @@ static bool repeats_command(const struct model *m, const struct doubt *d)
 /* Prints each command once, after all that it shows. */
 static void print_commands(FILE *out, const struct model *m, uint32_t service)
 {
-	DOUBTS_EACH(d, m, service) {
-		if (!command_of(d) || repeats_command(m, d))
+	UNKNOWNS_EACH(u, m, service) {
+		if (!command_of(u) || repeats_command(m, u))
 			continue;
-		DOUBTS_EACH(shown, m, service) {
+		UNKNOWNS_EACH(shown, m, service) {
 			CLEANUP(sb_release) struct strbuf sb = {0};
 
-			if (!has_command(shown, command_of(d)))
+			if (!has_command(shown, command_of(u)))
 				continue;
 			add_assumption(&sb, shown);
 			fprintf(out, "# %s\n", sb_text(&sb));
 		}
-		fprintf(out, "%s\n", command_of(d));
+		fprintf(out, "%s\n", command_of(u));
 	}
 }
 

@@ -41,17 +41,17 @@ static void add_latency_shards(struct rows_out rows, const struct latency_report
 {
 	const struct model *m = r->model;
 
-	for (uint32_t g = 0; g < m->nshards; g++) {
-		const struct latency *l = r->now[g].of;
-		bool has_leader = m->services[model_service_of(m, g)].sem.has_leader;
+	for (uint32_t shard = 0; shard < m->nshards; shard++) {
+		const struct latency *l = r->now[shard].of;
+		bool has_leader = m->services[model_service_of(m, shard)].sem.has_leader;
 		/* the leader, from which times are measured, or NO_PEER if it serves no requests */
 		uint16_t leader = l[l[REQUEST_WRITE].from != NO_PEER ? REQUEST_WRITE : REQUEST_READ].from;
-		struct value *v = rows_add(&rows, m, "shard %u, place %u", g,
-		                           has_leader && leader != NO_PEER ? place_of_replica(m, g, leader)
-		                                                           : NO_PLACE);
+		struct value *v = rows_add(
+			&rows, m, "shard %u, place %u", shard,
+			has_leader && leader != NO_PEER ? place_of_replica(m, shard, leader) : NO_PLACE);
 
-		add_request(v, r, g, has_leader, REQUEST_WRITE);
-		add_request(v + 5, r, g, has_leader, REQUEST_READ);
+		add_request(v, r, shard, has_leader, REQUEST_WRITE);
+		add_request(v + 5, r, shard, has_leader, REQUEST_READ);
 	}
 	rows_done(&rows);
 }
@@ -104,5 +104,5 @@ void latency_print(FILE *out, enum format format, const struct latency_report *r
 	if (format == FORMAT_CSV)
 		add_latency_shards(rows_csv(out, shard_columns, COUNT_OF(shard_columns)), r);
 	else
-		(format == FORMAT_JSON ? latency_json : print_latency_answer)(out, r);
+		(format == FORMAT_JSON ? latency_json : print_latency_text)(out, r);
 }

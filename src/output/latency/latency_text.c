@@ -35,7 +35,7 @@ static void list_latencies(const struct latency_report *r, latency_list *ret, na
 		const struct service *sv = &r->model->services[i];
 		struct service_latency s = {.service = i};
 
-		if (is_part_of_service(sv) || sv->sem.copies.n || !sv->nshards)
+		if (service_is_part(sv) || sv->sem.copies.n || !sv->nshards)
 			continue;
 		for (enum request_kind kind = 0; kind < REQUESTS; kind++) {
 			latency_summarize(sv, r->now, kind, &s.now[kind]);
@@ -51,79 +51,79 @@ static void list_latencies(const struct latency_report *r, latency_list *ret, na
 
 /* ---- the table ---- */
 
-static void add_time_cell(struct answer_form *a, duration now, duration before)
+static void add_time_cell(struct document *doc, duration now, duration before)
 {
 	if (now == DURATION_NONE)
-		answer_cell(a, TONE_BAD, "stopped");
+		document_cell(doc, TONE_BAD, "stopped");
 	else if (now == before || before == DURATION_NONE)
-		answer_cell(a, TONE_PLAIN, "{time %jd}", now);
+		document_cell(doc, TONE_PLAIN, "{time %jd}", now);
 	else
-		answer_cell(a, now > before ? TONE_WARNING : TONE_PLAIN, "{time %jd}, was {time %jd}", now,
-		            before);
+		document_cell(doc, now > before ? TONE_WARNING : TONE_PLAIN, "{time %jd}, was {time %jd}",
+		              now, before);
 }
 
 /* Adds what the median hides. */
-static void add_outliers(struct answer_form *a, const struct latency_report *r,
+static void add_outliers(struct document *doc, const struct latency_report *r,
                          const struct service_latency *s, enum request_kind kind)
 {
 	const struct latency_summary *now = &s->now[kind];
-	const char *name = design_service_name(a, s->service);
+	const char *name = design_service_name(doc, s->service);
 
 	if (!now->timed)
 		return;
 	const duration farthest = r->now[now->worst_shard].of[kind].farthest;
 
 	if (now->timed < now->shards)
-		answer_line(a, LABEL_DOWN_ALREADY, "%ss in %u of %u shards of %s", request_names[kind],
-		            now->shards - now->timed, now->shards, name);
+		document_line(doc, LABEL_DOWN_ALREADY, "%ss in %u of %u shards of %s", request_names[kind],
+		              now->shards - now->timed, now->shards, name);
 	if (now->worst != now->median)
-		answer_line(a, LABEL_SLOWER, "%ss of {whose %u} take {time %jd}", request_names[kind],
-		            now->worst_shard, now->worst);
+		document_line(doc, LABEL_SLOWER, "%ss of {whose %u} take {time %jd}", request_names[kind],
+		              now->worst_shard, now->worst);
 	if (farthest > now->worst)
-		answer_line(a, LABEL_SLOWER,
-		            "%ss of %s take {time %jd} for clients at its farthest replica",
-		            request_names[kind], name, farthest);
+		document_line(doc, LABEL_SLOWER,
+		              "%ss of %s take {time %jd} for clients at its farthest replica",
+		              request_names[kind], name, farthest);
 	if (now->worst != now->median)
-		answer_line(a, LABEL_TERMS, "a service's row is about its median shard");
+		document_line(doc, LABEL_TERMS, "a service's row is about its median shard");
 }
 
-static void add_path_cells(struct answer_form *a, const struct latency_report *r,
+static void add_path_cells(struct document *doc, const struct latency_report *r,
                            const struct rtts *rtts, const struct service_latency *s)
 {
 	if (!s->now[REQUEST_WRITE].timed) {
-		answer_cell(a, TONE_FAINT, "-");
+		document_cell(doc, TONE_FAINT, "-");
 		return;
 	}
 	const struct timed_write w = find_timed_write(r->model, rtts, r->now, s->service,
 	                                              s->now[REQUEST_WRITE].median);
-	const char *trip = name_round_trip(a, &w);
+	const char *trip = name_round_trip(doc, &w);
 
-	answer_cell(a, TONE_PLAIN, "%s", name_awaited_copies(&w));
+	document_cell(doc, TONE_PLAIN, "%s", name_awaited_copies(&w));
 	if (!r->before)
-		answer_cell(a, TONE_PLAIN, "%s", trip ? trip : "-");
-	add_latency_origin(a, &w);
+		document_cell(doc, TONE_PLAIN, "%s", trip ? trip : "-");
+	add_latency_origin(doc, &w);
 }
 
-static void add_latency_table(struct answer_form *a, const struct latency_report *r,
+static void add_latency_table(struct document *doc, const struct latency_report *r,
                               const struct rtts *rtts, const latency_list *all)
 {
-	const size_t shown = answer_limit(a, all->len, SERVICES_IN_TABLE);
+	const size_t shown = document_limit(doc, all->len, SERVICES_IN_TABLE);
 
-	answer_column(a, COLUMN_OF_WORDS, "Service");
-	answer_column(a, COLUMN_OF_AMOUNTS, "Write");
-	answer_column(a, COLUMN_OF_AMOUNTS, "Read");
-	answer_column(a, COLUMN_OF_WORDS, "A write waits for");
+	document_column(doc, COLUMN_OF_WORDS, "Service");
+	document_column(doc, COLUMN_OF_AMOUNTS, "Write");
+	document_column(doc, COLUMN_OF_AMOUNTS, "Read");
+	document_column(doc, COLUMN_OF_WORDS, "A write waits for");
 	if (!r->before) /* otherwise, lines compare the paths */
-		answer_column(a, COLUMN_OF_WORDS, "Round trip");
+		document_column(doc, COLUMN_OF_WORDS, "Round trip");
 	ARRAY_EACH(s, all->at, shown) {
-		begin_design_row(a, s->service);
+		begin_design_row(doc, s->service);
 		for (enum request_kind kind = 0; kind < REQUESTS; kind++) {
-			add_time_cell(a, s->now[kind].median, s->before[kind].median);
-			add_outliers(a, r, s, kind);
+			add_time_cell(doc, s->now[kind].median, s->before[kind].median);
+			add_outliers(doc, r, s, kind);
 		}
-		add_path_cells(a, r, rtts, s);
+		add_path_cells(doc, r, rtts, s);
 	}
-	answer_add_rest(a, all->len - shown, "service", "services");
+	document_add_rest(doc, all->len - shown, "service", "services");
 }
 
 /* ---- what --after has changed ---- */
@@ -134,59 +134,59 @@ static uint32_t find_most_changed(const struct latency_report *r, const struct s
 	uint32_t found = NO_SHARD;
 	duration most = 0;
 
-	for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++) {
-		const duration now = r->now[g].of[REQUEST_WRITE].time;
-		const duration before = r->before ? r->before[g].of[REQUEST_WRITE].time : now;
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
+		const duration now = r->now[shard].of[REQUEST_WRITE].time;
+		const duration before = r->before ? r->before[shard].of[REQUEST_WRITE].time : now;
 
 		if (now == DURATION_NONE)
-			return g;
+			return shard;
 		if (before != DURATION_NONE && imaxabs(now - before) > most) {
 			most = imaxabs(now - before);
-			found = g;
+			found = shard;
 		}
 	}
 	return found;
 }
 
-static void add_path_detail(struct answer_form *a, const char *when, const struct timed_write *w)
+static void add_path_detail(struct document *doc, const char *when, const struct timed_write *w)
 {
 	const domain_id *places = shard_places(w->model, w->shard);
-	const char *trip = name_round_trip(a, w);
+	const char *trip = name_round_trip(doc, w);
 
 	if (!trip) {
-		answer_detail(a, "%s: waits for %s", when, name_awaited_copies(w));
+		document_detail(doc, "%s: waits for %s", when, name_awaited_copies(w));
 		return;
 	}
-	answer_detail(a, "%s: %s {place %u} waits for {place %u} (%s)", when,
-	              shard_semantics(w->model, w->shard)->has_leader ? "leader" : "member",
-	              places[w->latency.from], places[w->latency.by], trip);
+	document_detail(doc, "%s: %s {place %u} waits for {place %u} (%s)", when,
+	                shard_semantics(w->model, w->shard)->has_leader ? "leader" : "member",
+	                places[w->latency.from], places[w->latency.by], trip);
 }
 
-static void explain_change(struct answer_form *a, const struct latency_report *r,
+static void explain_change(struct document *doc, const struct latency_report *r,
                            const struct rtts *rtts, uint32_t shard)
 {
 	const struct timed_write now = {r->model, rtts, shard, r->now[shard].of[REQUEST_WRITE]};
-	const struct slower slower = find_slower_shard(r->state, rtts, shard);
+	const struct service_delay slower = latency_find_slower_shard(r->state, rtts, shard);
 	struct shard_why why = {.replicas = NULL};
 
 	state_why(r->state, shard, &why);
 	if (slower.why != SLOWER_NOT)
-		answer_line(a, LABEL_WHY, "{whose %u}: {domain %u} is slow, which adds {time %jd}", shard,
-		            slower.of, slower.longer);
+		document_line(doc, LABEL_WHY, "{whose %u}: {domain %u} is slow, which adds {time %jd}",
+		              shard, slower.of, slower.longer);
 	else
-		answer_line(a, LABEL_WHY, "{whose %u}: %s", shard, TEXT(&a->arena, why_write, &why));
+		document_line(doc, LABEL_WHY, "{whose %u}: %s", shard, TEXT(&doc->arena, why_write, &why));
 	if (now.latency.time == DURATION_NONE)
 		return;
 	const struct timed_write before = {r->model_before, rtts, shard,
 	                                   r->before[shard].of[REQUEST_WRITE]};
 
 	if (slower.why == SLOWER_NOT || slower.why == SLOWER_INSTEAD) {
-		add_path_detail(a, "before", &before);
-		add_path_detail(a, "now", &now);
+		add_path_detail(doc, "before", &before);
+		add_path_detail(doc, "now", &now);
 	}
 }
 
-static void explain_changes(struct answer_form *a, const struct latency_report *r,
+static void explain_changes(struct document *doc, const struct latency_report *r,
                             const struct rtts *rtts, const latency_list *all)
 {
 	size_t shown = 0;
@@ -196,11 +196,11 @@ static void explain_changes(struct answer_form *a, const struct latency_report *
 
 		if (shard == NO_SHARD)
 			continue;
-		if (shown++ == CHANGES_EXPLAINED && !a->is_verbose) {
-			answer_line(a, LABEL_MORE, "--verbose explains the other services");
+		if (shown++ == CHANGES_EXPLAINED && !doc->is_verbose) {
+			document_line(doc, LABEL_MORE, "--verbose explains the other services");
 			return;
 		}
-		explain_change(a, r, rtts, shard);
+		explain_change(doc, r, rtts, shard);
 	}
 }
 
@@ -215,20 +215,20 @@ static uint32_t find_most_slowed(const struct latency_report *r, const latency_l
 	VEC_EACH(s, all) {
 		const struct service *sv = &r->model->services[s->service];
 
-		for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++) {
-			const duration before = r->before[g].of[REQUEST_WRITE].time;
-			const duration longer = r->now[g].of[REQUEST_WRITE].time - before;
+		for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
+			const duration before = r->before[shard].of[REQUEST_WRITE].time;
+			const duration longer = r->now[shard].of[REQUEST_WRITE].time - before;
 
 			if (before != DURATION_NONE && longer > most) {
 				most = longer;
-				found = g;
+				found = shard;
 			}
 		}
 	}
 	return found;
 }
 
-static void add_latency_headline(struct answer_form *a, const struct latency_report *r,
+static void add_latency_headline(struct document *doc, const struct latency_report *r,
                                  const latency_list *all)
 {
 	const uint32_t slowed = r->before ? find_most_slowed(r, all) : NO_SHARD;
@@ -241,41 +241,42 @@ static void add_latency_headline(struct answer_form *a, const struct latency_rep
 		else if (s->now[REQUEST_WRITE].worst == worst)
 			vec_push(&slowest, s->service);
 	if (stopped.len)
-		answer_headline(a, "outage", TONE_BAD, "writes stop in %s.",
-		                design_service_names(a, &stopped));
+		document_headline(doc, "outage", TONE_BAD, "writes stop in %s.",
+		                  design_service_names(doc, &stopped));
 	else if (slowed != NO_SHARD)
-		answer_headline(
-			a, "slower", TONE_WARNING, "writes of %s take up to {time %jd} instead of {time %jd}.",
-			design_service_name(a, model_service_of(a->model, slowed)),
-			r->now[slowed].of[REQUEST_WRITE].time, r->before[slowed].of[REQUEST_WRITE].time);
+		document_headline(doc, "slower", TONE_WARNING,
+		                  "writes of %s take up to {time %jd} instead of {time %jd}.",
+		                  design_service_name(doc, model_service_of(doc->model, slowed)),
+		                  r->now[slowed].of[REQUEST_WRITE].time,
+		                  r->before[slowed].of[REQUEST_WRITE].time);
 	else if (worst)
-		answer_headline(a, r->before ? "not slower" : "latency", TONE_STRONG,
-		                "replication adds at most {time %jd} to a write, in %s.", worst,
-		                answer_list(a, slowest.at, slowest.len, 1, sb_add_row_name));
-	else if (count_unknown_placements(a->model))
-		answer_headline(a, "unknown", TONE_WARNING, "can't tell how long writes take.");
+		document_headline(doc, r->before ? "not slower" : "latency", TONE_STRONG,
+		                  "replication adds at most {time %jd} to a write, in %s.", worst,
+		                  document_list(doc, slowest.at, slowest.len, 1, sb_add_row_name));
+	else if (count_unknown_placements(doc->model))
+		document_headline(doc, "unknown", TONE_WARNING, "can't tell how long writes take.");
 	else
-		answer_headline(a, "latency", TONE_STRONG, "no write waits for the network.");
+		document_headline(doc, "latency", TONE_STRONG, "no write waits for the network.");
 }
 
-void print_latency_answer(FILE *out, const struct latency_report *r)
+void print_latency_text(FILE *out, const struct latency_report *r)
 {
-	CLEANUP(answer_release) struct answer_form a = answer_for(r->model, r->look);
+	CLEANUP(document_release) struct document doc = document_for(r->model, r->look);
 	CLEANUP(vec_release) latency_list all = {0};
 	CLEANUP(vec_release) named_ids others = {0};
 	struct rtts *rtts = rtts_new(r->model, r->state);
 
 	list_latencies(r, &all, &others);
-	answer_add_guesses(&a);
-	add_latency_headline(&a, r, &all);
-	add_latency_table(&a, r, rtts, &all);
-	explain_changes(&a, r, rtts, &all);
+	document_add_guesses(&doc);
+	add_latency_headline(&doc, r, &all);
+	add_latency_table(&doc, r, rtts, &all);
+	explain_changes(&doc, r, rtts, &all);
 	rtts_free(rtts);
-	answer_add_unknown_placements(&a);
+	document_add_unknown_placements(&doc);
 	if (others.len)
-		answer_line(&a, LABEL_NO_EFFECT, "nothing is replicated in %s",
-		            answer_list(&a, others.at, others.len, 2, sb_add_row_name));
+		document_line(&doc, LABEL_NO_EFFECT, "nothing is replicated in %s",
+		              document_list(&doc, others.at, others.len, 2, sb_add_row_name));
 	if (all.len)
-		answer_line(&a, LABEL_NOT_CHECKED, "the time for clients, processing and dependencies");
-	answer_print(out, &a, r->look);
+		document_line(&doc, LABEL_NOT_CHECKED, "the time for clients, processing and dependencies");
+	document_print(out, &doc, r->look);
 }

@@ -37,56 +37,58 @@ static domain_id crossed_domain(const struct model *m, domain_id own, domain_id 
 	return own;
 }
 
-const char *name_round_trip(struct answer_form *a, const struct timed_write *w)
+const char *name_round_trip(struct document *doc, const struct timed_write *w)
 {
 	if (!has_round_trip(w))
 		return NULL;
 	const domain_id *places = shard_places(w->model, w->shard);
 	const domain_id from = places[w->latency.from], to = places[w->latency.by];
 
-	return answer_text(a, "{domain %u} to {place %u}", crossed_domain(w->model, from, to),
-	                   crossed_domain(w->model, to, from));
+	return document_text(doc, "{domain %u} to {place %u}", crossed_domain(w->model, from, to),
+	                     crossed_domain(w->model, to, from));
 }
 
-static void add_rtt_origin(struct answer_form *a, const struct timed_write *w, domain_id from,
+static void add_rtt_origin(struct document *doc, const struct timed_write *w, domain_id from,
                            domain_id to)
 {
 	const duration rtt = rtt_between(w->rtts, from, to);
 	const uint8_t level = w->model->domains[crossed_domain(w->model, from, to)].level;
 
-	if (!is_rtt_assumed(w->rtts, from, to))
-		answer_line(a, LABEL_SOURCE, "round trips: 'rtt' in the file");
+	if (!rtt_is_assumed(w->rtts, from, to))
+		document_line(doc, LABEL_SOURCE, "round trips: 'rtt' in the file");
 	else if (level)
-		answer_line(a, LABEL_ASSUMES,
-		            from == to ? "round trips of {time %jd} inside {kinds %u}, as no 'rtt' is set" :
-		                         "round trips of {time %jd} between {kinds %u}, as no 'rtt' is set",
-		            rtt, level);
+		document_line(doc, LABEL_ASSUMES,
+		              from == to ?
+		                  "round trips of {time %jd} inside {kinds %u}, as no 'rtt' is set" :
+		                  "round trips of {time %jd} between {kinds %u}, as no 'rtt' is set",
+		              rtt, level);
 }
 
-static void add_protocol_cost(struct answer_form *a, const struct timed_write *w, duration rtt)
+static void add_protocol_cost(struct document *doc, const struct timed_write *w, duration rtt)
 {
 	const enum confirm confirm = shard_semantics(w->model, w->shard)->confirm;
-	const char *name = design_service_name(a, model_service_of(w->model, w->shard));
+	const char *name = design_service_name(doc, model_service_of(w->model, w->shard));
 
 	if (confirm == CONFIRM_TWO_PHASE)
-		answer_line(a, LABEL_SLOWER, "%s takes two round trips: to prepare, and to commit", name);
+		document_line(doc, LABEL_SLOWER, "%s takes two round trips: to prepare, and to commit",
+		              name);
 	else if (confirm == CONFIRM_EACH_OTHER && w->latency.time > rtt && !rtts_have_delays(w->rtts))
-		answer_line(a, LABEL_SLOWER, "members of %s also wait for each other: {time %jd} more",
-		            name, w->latency.time - rtt);
+		document_line(doc, LABEL_SLOWER, "members of %s also wait for each other: {time %jd} more",
+		              name, w->latency.time - rtt);
 }
 
-void add_latency_origin(struct answer_form *a, const struct timed_write *w)
+void add_latency_origin(struct document *doc, const struct timed_write *w)
 {
 	const domain_id *places = shard_places(w->model, w->shard);
 
 	if (w->latency.time <= 0)
 		return;
 	if (w->latency.by == NO_PEER)
-		add_rtt_origin(a, w, *places, *places);
+		add_rtt_origin(doc, w, *places, *places);
 	if (!has_round_trip(w))
 		return;
 	const domain_id from = places[w->latency.from], to = places[w->latency.by];
 
-	add_rtt_origin(a, w, from, to);
-	add_protocol_cost(a, w, rtt_between(w->rtts, from, to));
+	add_rtt_origin(doc, w, from, to);
+	add_protocol_cost(doc, w, rtt_between(w->rtts, from, to));
 }

@@ -31,7 +31,7 @@ static void print_answers(FILE *out, const struct state *s, struct slide_questio
 	sb_add_slide_question(&text, m, question);
 	print_filled(out, "      ", sb_text(&text));
 	for (uint32_t service = 0; service < m->nservices; service++) {
-		if (!is_asked_about(m, service))
+		if (!lesson_asks_about(m, service))
 			continue;
 		sb_clear(&text);
 		sb_add_phrase(&text, m, "{service %u}: ", service);
@@ -51,36 +51,36 @@ static void print_end_of_line(void *out)
 	fputc('\n', out);
 }
 
-static void print_section(FILE *out, const char *heading, struct answer_form *a)
+static void print_section(FILE *out, const char *heading, struct document *doc)
 {
 	print_filled(out, "      ", heading);
-	answer_lay_out(a, &(struct answer_output){
+	document_lay_out(doc, &(struct document_output){
 		.put = print_piece, .end_line = print_end_of_line, .context = out, .width = WIDTH,
 		.indent = ANSWER_INDENT, .is_dense = true});
 }
 
 static void print_reasons(FILE *out, const struct state *s)
 {
-	CLEANUP(answer_release) struct answer_form a = {.model = engine_model(state_engine(s))};
+	CLEANUP(document_release) struct document doc = {.model = engine_model(state_engine(s))};
 	CLEANUP(outcome_table_release) struct outcome_table t;
 
 	outcome_table_init(&t, &(struct outcome_source){.state = s});
-	answer_add_outcome_rows(&a, &t, TENSE_NOW, DETAIL_DECISIVE);
-	answer_add_causes(&a, &t, DETAIL_DECISIVE);
-	print_section(out, "Why?", &a);
+	document_add_outcome_rows(&doc, &t, TENSE_NOW, DETAIL_DECISIVE);
+	document_add_causes(&doc, &t, DETAIL_DECISIVE);
+	print_section(out, "Why?", &doc);
 }
 
 static void print_plan(FILE *out, const struct state *s)
 {
-	CLEANUP(answer_release) struct answer_form a = {.model = engine_model(state_engine(s))};
+	CLEANUP(document_release) struct document doc = {.model = engine_model(state_engine(s))};
 	CLEANUP(recovery_plan_release) struct recovery_plan plan;
 
-	plan_recovery(s, &plan);
-	answer_plan_of_slide(&a, s, &plan);
-	const char *headline = a.headline;
+	recovery_plan_find(s, &plan);
+	lesson_describe_plan(&doc, s, &plan);
+	const char *headline = doc.headline;
 
-	a.headline = NULL;
-	print_section(out, headline, &a);
+	doc.headline = NULL;
+	print_section(out, headline, &doc);
 }
 
 /* Prints "db: e1 #12, w1 #11 (#12 confirmed)". */

@@ -94,7 +94,7 @@ void sb_add_slide_question_heading(struct strbuf *sb, const struct model *m,
 	add_with_clients(sb, m, topics[q.topic].heading, q.clients);
 }
 
-unsigned count_choices(enum question_topic topic)
+unsigned question_count_choices(enum question_topic topic)
 {
 	unsigned n = 0;
 
@@ -103,7 +103,7 @@ unsigned count_choices(enum question_topic topic)
 	return n;
 }
 
-const struct choice_words *words_of_choice(enum question_topic topic, unsigned choice)
+const struct choice_words *question_choice_words(enum question_topic topic, unsigned choice)
 {
 	return &topics[topic].choices[choice];
 }
@@ -115,7 +115,7 @@ static bool is_read_only(const struct state *s, uint32_t service)
 	struct summary sum;
 
 	state_service_summary(s, service, &sum);
-	return sum.writes[ANSWER_NO] == sum.shards && !sum.reads[ANSWER_NO];
+	return sum.writes[AVAILABLE_NO] == sum.shards && !sum.reads[AVAILABLE_NO];
 }
 
 static bool has_lost_all(const struct state *s, uint32_t service)
@@ -128,9 +128,9 @@ static bool has_lost_all(const struct state *s, uint32_t service)
 
 /* A rounded time stays within the range of the right choice. */
 static void add_expected_time(struct strbuf *sb, const struct model *m, enum question_topic topic,
-                              struct expected is)
+                              struct expected_answer is)
 {
-	const duration next_choice = time_limits(topic)[is.choice];
+	const duration next_choice = expect_time_limits(topic)[is.choice];
 
 	if (topic == TOPIC_RTO)
 		sb_add_about_time(sb, m, is.time, next_choice - 1);
@@ -139,7 +139,7 @@ static void add_expected_time(struct strbuf *sb, const struct model *m, enum que
 }
 
 void sb_add_expected(struct strbuf *sb, const struct state *s, uint32_t service,
-                     enum question_topic topic, struct expected is)
+                     enum question_topic topic, struct expected_answer is)
 {
 	if (is.choice == NO_CHOICE)
 		sb_add(sb, "unknown");
@@ -147,8 +147,8 @@ void sb_add_expected(struct strbuf *sb, const struct state *s, uint32_t service,
 		sb_add(sb, "partly: reads only");
 	else if (topic == TOPIC_COST)
 		sb_add_phrase(sb, engine_model(state_engine(s)), "{money %f}", is.price);
-	else if (!time_limits(topic) || !is.time)
-		sb_add(sb, words_of_choice(topic, is.choice)->word);
+	else if (!expect_time_limits(topic) || !is.time)
+		sb_add(sb, question_choice_words(topic, is.choice)->word);
 	else if (is.time != DURATION_NONE)
 		add_expected_time(sb, engine_model(state_engine(s)), topic, is);
 	else if (topic == TOPIC_RPO)
@@ -157,19 +157,19 @@ void sb_add_expected(struct strbuf *sb, const struct state *s, uint32_t service,
 		sb_add(sb, topic == TOPIC_RTO ? "until repaired" : "no answer");
 }
 
-static bool is_for_class(enum answer_label label)
+static bool is_for_class(enum document_label label)
 {
 	return label == LABEL_GONE || label == LABEL_STAYS_DOWN || label == LABEL_MISSED ||
 	       label == LABEL_NEVER || label == LABEL_FIRST;
 }
 
-void answer_plan_of_slide(struct answer_form *a, const struct state *s,
+void lesson_describe_plan(struct document *doc, const struct state *s,
                           const struct recovery_plan *plan)
 {
 	if (!plan->nstopped) {
-		answer_headline(a, NULL, TONE_PLAIN, "Nothing has stopped, so no plan is needed.");
+		document_headline(doc, NULL, TONE_PLAIN, "Nothing has stopped, so no plan is needed.");
 		return;
 	}
-	answer_recovery_plan(a, s, plan);
-	VEC_KEEP(line, &a->lines, is_for_class(line->label));
+	recovery_plan_describe(doc, s, plan);
+	VEC_KEEP(line, &doc->lines, is_for_class(line->label));
 }

@@ -36,13 +36,13 @@ static void add_item(struct compared_items *t, const char *kind, const char *nam
 	vec_push(&t->all, (struct compared_item){arena_printf(&t->arena, "%s %s", kind, name), value});
 }
 
-static char *format_replicas(struct compared_items *t, const struct model *m, uint32_t g)
+static char *format_replicas(struct compared_items *t, const struct model *m, uint32_t shard)
 {
 	struct strbuf text = {0};
 
-	for (uint32_t i = 0; i < shard_size(m, g); i++) {
-		sb_add_path(&text, m, shard_places(m, g)[i]);
-		sb_addf(&text, " %u ", shard_roles(m, g)[i]);
+	for (uint32_t i = 0; i < shard_size(m, shard); i++) {
+		sb_add_path(&text, m, shard_places(m, shard)[i]);
+		sb_addf(&text, " %u ", shard_roles(m, shard)[i]);
 	}
 	return sb_to_arena(&text, &t->arena);
 }
@@ -65,11 +65,11 @@ static bool collect_items(struct compared_items *t, const struct model *m)
 		const char *name = str_text(m->strings, sv->name);
 
 		add_item(t, "service", name, "");
-		for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++)
+		for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++)
 			add_item(t, "shard",
 			         arena_printf(&t->arena, "%s/%s", name,
-			                      str_text(m->strings, m->shards[g].name)),
-			         format_replicas(t, m, g));
+			                      str_text(m->strings, m->shards[shard].name)),
+			         format_replicas(t, m, shard));
 	}
 	vec_sort(&t->all, by_name);
 	return true;
@@ -195,7 +195,7 @@ static bool is_unchanged(const struct source *current, const struct saved_sessio
 	char hash[SHA256_HEX];
 
 	return strcmp(sha256_hex(current->text, current->len, hash), e->about.hash) == 0 &&
-	       has_saved_inclusions(current, e);
+	       saved_file_has_inclusions(current, e);
 }
 
 /*
@@ -214,7 +214,7 @@ static void add_compared(struct strbuf *sb, struct source *current, const struct
 		sb_add(sb, " has changed since");
 		if (e->text)
 			source_from_text(&saved, "", e->text, e->len);
-		if (e->text && add_saved_inclusions(&saved, e, &why)) {
+		if (e->text && saved_file_add_inclusions(&saved, e, &why)) {
 			sb_add(sb, ": ");
 			add_differences(sb, &saved, current, now);
 		}
@@ -230,9 +230,9 @@ void sb_add_file_changes(struct strbuf *sb, const struct saved_session *e)
 	sb_add_file_name(sb, e->about.file);
 	if (!*e->about.path && *e->about.file == '<' && strcmp(e->about.file, "<stdin>") != 0)
 		sb_add(sb, " is built in"); /* "<example>" or a lesson */
-	else if (*e->about.path && !read_file_from_journal(&current, e->about.path, &why))
+	else if (*e->about.path && !saved_file_read(&current, e->about.path, &why))
 		sb_addf(sb, " is no longer readable (%s)", why);
-	else if (*e->about.path && looks_like_faultline_file(&current))
+	else if (*e->about.path && load_is_placement_file(&current))
 		add_compared(sb, &current, e);
 	else /* exports, manifests and standard input: the saved text is not theirs */
 		sb_add(sb, ": changes since then are not known");

@@ -42,7 +42,7 @@ static void json_about(struct json *j, const struct session_info *e)
 	json_time(j, "last", e->last);
 }
 
-static void explorations_json(FILE *out, const session_list *all)
+static void sessions_json(FILE *out, const session_list *all)
 {
 	struct json j = json_report(out, NULL);
 
@@ -55,7 +55,7 @@ static void explorations_json(FILE *out, const session_list *all)
 	json_end(&j);
 }
 
-static void explorations_text(FILE *out, const session_list *all)
+static void sessions_text(FILE *out, const session_list *all)
 {
 	if (!all->len) {
 		fputs("no saved sessions\n", out);
@@ -66,7 +66,7 @@ static void explorations_text(FILE *out, const session_list *all)
 
 		sb_add_steps(&steps, e);
 		sb_addf(&line, "%5lld  ", (long long)e->id);
-		sb_add_moment(&line, e->last);
+		sb_add_timestamp(&line, e->last);
 		sb_addf(&line, "  %-18s ", sb_text(&steps));
 		sb_add_clean(&line, e->file, strlen(e->file));
 		if (*e->name) {
@@ -145,18 +145,18 @@ static void add_nonzero_count(struct strbuf *sb, uint32_t n, const char *what)
 /* Adds "1 service stops; shards: 1 DOWN, 3 running; data: 1 offline; RPO 0, RTO unbounded". */
 static void add_outcome(struct strbuf *sb, const struct saved_outcome *o)
 {
-	static const enum condition conditions[STATUSES] = {
-		[STATUS_OK] = CONDITION_RUNNING, [STATUS_DEGRADED] = CONDITION_DEGRADED,
-		[STATUS_AT_RISK] = CONDITION_NO_SPARE, [STATUS_WRITE_ONLY] = CONDITION_NO_READS,
-		[STATUS_READ_ONLY] = CONDITION_READ_ONLY, [STATUS_STALE] = CONDITION_STALE_READS,
-		[STATUS_DOWN] = CONDITION_DOWN, [STATUS_SPLIT] = CONDITION_SPLIT_BRAIN};
+	static const enum health healths[STATUSES] = {
+		[STATUS_OK] = HEALTH_RUNNING, [STATUS_DEGRADED] = HEALTH_DEGRADED,
+		[STATUS_AT_RISK] = HEALTH_NO_SPARE, [STATUS_WRITE_ONLY] = HEALTH_NO_READS,
+		[STATUS_READ_ONLY] = HEALTH_READ_ONLY, [STATUS_STALE] = HEALTH_STALE_READS,
+		[STATUS_DOWN] = HEALTH_DOWN, [STATUS_SPLIT] = HEALTH_SPLIT_BRAIN};
 	static const char *const missing[DATA_VERDICTS] = {
 		[DATA_RECENT_LOST] = "may lack recent writes", [DATA_STALE] = "only on lagging replicas",
 		[DATA_BACKUP] = "only in a backup", [DATA_LOST] = "offline"};
 	CLEANUP(sb_release) struct strbuf shards = {0}, data = {0};
 
 	for (int s = STATUSES - 1; s >= 0; s--)
-		add_nonzero_count(&shards, o->status[s], condition_word(conditions[s]));
+		add_nonzero_count(&shards, o->status[s], health_word(healths[s]));
 	for (int d = DATA_VERDICTS - 1; missing[d]; d--)
 		add_nonzero_count(&data, o->data[d], missing[d]);
 	if (o->stopped) {
@@ -169,7 +169,7 @@ static void add_outcome(struct strbuf *sb, const struct saved_outcome *o)
 	sb_add_phrase(sb, NULL, "; RPO {time %jd}, RTO {time %jd}", o->rpo, o->rto);
 }
 
-static void exploration_text(FILE *out, const struct saved_session *e)
+static void session_text(FILE *out, const struct saved_session *e)
 {
 	const struct session_info *about = &e->about;
 	CLEANUP(sb_release) struct strbuf text = {0};
@@ -180,7 +180,7 @@ static void exploration_text(FILE *out, const struct saved_session *e)
 		sb_add_quoted(&text, about->name, strlen(about->name));
 	}
 	sb_add(&text, " of ");
-	sb_add_moment(&text, about->began);
+	sb_add_timestamp(&text, about->began);
 	sb_add(&text, ": ");
 	sb_add_steps(&text, about);
 	sb_addc(&text, '\n');
@@ -189,7 +189,7 @@ static void exploration_text(FILE *out, const struct saved_session *e)
 	CLEANUP(sb_release) struct strbuf actions = {0}, line = {0};
 	add_actions_for_whatif(&actions, e);
 	sb_addf(&line, "faultline log %lld --source | faultline whatif -", (long long)e->about.id);
-	if (has_placement_file(e))
+	if (saved_file_is_placement(e))
 		sb_add_command(&text, "faultline whatif", find_usable_name(&e->about), sb_text(&actions));
 	else
 		sb_add_command(&text, sb_text(&line), NULL, sb_text(&actions));
@@ -198,7 +198,7 @@ static void exploration_text(FILE *out, const struct saved_session *e)
 	sb_add(&text, "\n\n");
 	for (size_t i = 0; i < e->nsteps; i++) {
 		sb_addf(&text, "%3zu  ", i + 1);
-		sb_add_moment(&text, e->steps[i].at);
+		sb_add_timestamp(&text, e->steps[i].at);
 		sb_add_phrase(&text, NULL, "  {text %s}", e->steps[i].actions);
 		sb_add(&text, e->steps[i].undone ? "  (undone)\n       " : "\n       ");
 		add_outcome(&text, &e->steps[i].outcome);
@@ -207,7 +207,7 @@ static void exploration_text(FILE *out, const struct saved_session *e)
 	fputs(sb_text(&text), out);
 }
 
-static void exploration_json(FILE *out, const struct saved_session *e)
+static void session_json(FILE *out, const struct saved_session *e)
 {
 	struct json j = json_report(out, NULL);
 	CLEANUP(sb_release) struct strbuf actions = {0};
@@ -257,12 +257,12 @@ void sb_add_scenario(struct strbuf *sb, const struct saved_session *e)
 	}
 }
 
-void explorations_print(FILE *out, enum format format, const session_list *all)
+void log_print_sessions(FILE *out, enum format format, const session_list *all)
 {
-	(format == FORMAT_JSON ? explorations_json : explorations_text)(out, all);
+	(format == FORMAT_JSON ? sessions_json : sessions_text)(out, all);
 }
 
-void exploration_print(FILE *out, enum format format, const struct saved_session *e)
+void log_print_session(FILE *out, enum format format, const struct saved_session *e)
 {
-	(format == FORMAT_JSON ? exploration_json : exploration_text)(out, e);
+	(format == FORMAT_JSON ? session_json : session_text)(out, e);
 }

@@ -79,79 +79,80 @@ static void add_loss_services(struct rows_out *rows, struct analysis *a,
 
 /* ---- the answer ---- */
 
-static const char *chance_text(struct answer_form *a, const struct fleet_loss *l)
+static const char *chance_text(struct document *doc, const struct fleet_loss *l)
 {
 	if (l->exact)
-		return arena_printf(&a->arena, "%.3g%%", 100 * l->any_loss);
+		return arena_printf(&doc->arena, "%.3g%%", 100 * l->any_loss);
 	const double low = l->samples ? MAX(l->low, l->any_loss_at_least) : l->any_loss_at_least;
 	const double high = l->samples ? MIN(l->high, l->any_loss) : l->any_loss;
 
 	if (high - low < high / 200)
-		return arena_printf(&a->arena, "about %.3g%%", 100 * high);
+		return arena_printf(&doc->arena, "about %.3g%%", 100 * high);
 	if (l->samples)
-		answer_line(a, LABEL_TERMS, "a range is from random samples, with 95%% confidence");
-	return arena_printf(&a->arena, "%.3g%% to %.3g%%", 100 * low, 100 * high);
+		document_line(doc, LABEL_TERMS, "a range is from random samples, with 95%% confidence");
+	return arena_printf(&doc->arena, "%.3g%% to %.3g%%", 100 * low, 100 * high);
 }
 
-static void add_loss_row(struct answer_form *a, uint32_t service, const struct fleet_loss *l)
+static void add_loss_row(struct document *doc, uint32_t service, const struct fleet_loss *l)
 {
-	begin_design_row(a, service);
-	answer_cell(a, l->any_loss > 0 ? TONE_LOSS : TONE_PLAIN, "%s", chance_text(a, l));
-	if (!is_sharded(a->model))
+	begin_design_row(doc, service);
+	document_cell(doc, l->any_loss > 0 ? TONE_LOSS : TONE_PLAIN, "%s", chance_text(doc, l));
+	if (!model_is_sharded(doc->model))
 		return;
-	answer_cell(a, TONE_PLAIN, l->bounds ? "up to %s of %u" : "%s of %u",
-	            arena_printf(&a->arena, l->expected < 100 ? "%.3g" : "%.0f", l->expected),
-	            l->shards);
-	answer_cell(a, TONE_PLAIN, "%ju", (uintmax_t)l->sets);
-	if (a->is_verbose)
-		answer_cell(a, TONE_PLAIN, "%s", arena_printf(&a->arena, "%.1f", l->scatter_mean));
+	document_cell(doc, TONE_PLAIN, l->bounds ? "up to %s of %u" : "%s of %u",
+	              arena_printf(&doc->arena, l->expected < 100 ? "%.3g" : "%.0f", l->expected),
+	              l->shards);
+	document_cell(doc, TONE_PLAIN, "%ju", (uintmax_t)l->sets);
+	if (doc->is_verbose)
+		document_cell(doc, TONE_PLAIN, "%s", arena_printf(&doc->arena, "%.1f", l->scatter_mean));
 }
 
-static void add_loss_columns(struct answer_form *a, uint8_t level)
+static void add_loss_columns(struct document *doc, uint8_t level)
 {
-	answer_column(a, COLUMN_OF_WORDS, "Service");
-	answer_column(a, COLUMN_OF_AMOUNTS, "Chance of a loss");
-	if (!is_sharded(a->model))
+	document_column(doc, COLUMN_OF_WORDS, "Service");
+	document_column(doc, COLUMN_OF_AMOUNTS, "Chance of a loss");
+	if (!model_is_sharded(doc->model))
 		return;
-	answer_column(a, COLUMN_OF_AMOUNTS, "Shards lost on average");
-	answer_column(a, COLUMN_OF_AMOUNTS, "Replica sets");
-	answer_line(a, LABEL_TERMS, "a replica set is a distinct group of {kinds %u} with a shard",
-	            level);
-	answer_detail(a, "fewer sets make a loss rarer, but larger");
-	if (!a->is_verbose)
+	document_column(doc, COLUMN_OF_AMOUNTS, "Shards lost on average");
+	document_column(doc, COLUMN_OF_AMOUNTS, "Replica sets");
+	document_line(doc, LABEL_TERMS, "a replica set is a distinct group of {kinds %u} with a shard",
+	              level);
+	document_detail(doc, "fewer sets make a loss rarer, but larger");
+	if (!doc->is_verbose)
 		return;
-	answer_column(a, COLUMN_OF_AMOUNTS, "Scatter width");
-	answer_line(a, LABEL_TERMS, "scatter width is how many {kinds %u} one shares shards with",
-	            level);
+	document_column(doc, COLUMN_OF_AMOUNTS, "Scatter width");
+	document_line(doc, LABEL_TERMS, "scatter width is how many {kinds %u} one shares shards with",
+	              level);
 }
 
-static void print_loss_answer(FILE *out, struct analysis *analysis, const struct loss_report *r)
+static void print_loss_text(FILE *out, struct analysis *analysis, const struct loss_report *r)
 {
 	const struct model *m = engine_model(analysis_engine(analysis));
-	CLEANUP(answer_release) struct answer_form a = answer_for(m, r->look);
-	CLEANUP(free_pointer) uint32_t *services = list_shown_services(m);
-	const size_t n = count_shown_services(m), shown = answer_limit(&a, n, SERVICES_IN_TABLE);
+	CLEANUP(document_release) struct document doc = document_for(m, r->look);
+	CLEANUP(free_pointer) uint32_t *services = model_list_shown_services(m);
+	const size_t n = model_count_shown_services(m),
+				 shown = document_limit(&doc, n, SERVICES_IN_TABLE);
 	struct fleet_loss l;
 
 	analysis_fleet_loss(analysis, SHOWN_SERVICES, r->level, r->kill, r->seed, &l);
-	answer_headline(&a, "chance of data loss", l.any_loss > 0 ? TONE_LOSS : TONE_STRONG,
-	                r->kill == 1 ? "%s if %u of the %u {kinds %u} fails at random." :
-	                               "%s if %u of the %u {kinds %u} fail at once, at random.",
-	                chance_text(&a, &l), r->kill, l.domains, r->level);
+	document_headline(&doc, "chance of data loss", l.any_loss > 0 ? TONE_LOSS : TONE_STRONG,
+	                  r->kill == 1 ? "%s if %u of the %u {kinds %u} fails at random." :
+	                                 "%s if %u of the %u {kinds %u} fail at once, at random.",
+	                  chance_text(&doc, &l), r->kill, l.domains, r->level);
 	if (n > 1 && l.any_loss > 0)
-		answer_line(&a, LABEL_OVERALL, "%s that at least one service loses data",
-		            chance_text(&a, &l));
-	add_loss_columns(&a, r->level);
+		document_line(&doc, LABEL_OVERALL, "%s that at least one service loses data",
+		              chance_text(&doc, &l));
+	add_loss_columns(&doc, r->level);
 	ARRAY_EACH(service, services, shown) {
 		if (n > 1)
 			analysis_fleet_loss(analysis, *service, r->level, r->kill, r->seed, &l);
-		add_loss_row(&a, *service, &l);
+		add_loss_row(&doc, *service, &l);
 	}
-	answer_add_rest(&a, n - shown, "service", "services");
-	answer_add_guesses(&a);
-	answer_line(&a, LABEL_ASSUMES, "failed {kinds %u} never return; losing recent writes is a loss",
-	            r->level);
-	answer_print(out, &a, r->look);
+	document_add_rest(&doc, n - shown, "service", "services");
+	document_add_guesses(&doc);
+	document_line(&doc, LABEL_ASSUMES,
+	              "failed {kinds %u} never return; losing recent writes is a loss", r->level);
+	document_print(out, &doc, r->look);
 }
 
 void loss_print(FILE *out, enum format format, struct analysis *a, const struct loss_report *r)
@@ -174,7 +175,7 @@ void loss_print(FILE *out, enum format format, struct analysis *a, const struct 
 		return;
 	}
 	if (format == FORMAT_TEXT) {
-		print_loss_answer(out, a, r);
+		print_loss_text(out, a, r);
 		return;
 	}
 	rows = rows_csv(out, columns, COUNT_OF(columns));

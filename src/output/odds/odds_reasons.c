@@ -8,37 +8,38 @@
 
 /* ---- rates ---- */
 
-static const char *name_interval(struct answer_form *a, duration time)
+static const char *name_interval(struct document *doc, duration time)
 {
 	const double seconds = (double)time / 1e6, years = seconds / SECONDS_A_YEAR;
 
 	if (years < 0.99)
-		return rough_seconds(a, seconds);
+		return rough_seconds(doc, seconds);
 	if (years < 1.05)
 		return "year";
-	return arena_printf(&a->arena, years < 10 ? "%.2g years" : "%.0f years", years);
+	return arena_printf(&doc->arena, years < 10 ? "%.2g years" : "%.0f years", years);
 }
 
-static void add_rate(struct answer_form *a, const char *who, const struct attributes *rate)
+static void add_rate(struct document *doc, const char *who, const struct attributes *rate)
 {
 	if (rate->down > 0)
-		answer_line(a, LABEL_SOURCE, "'down' in the file: %s is down for %s a year", who,
-		            rough_seconds(a, rate->down * SECONDS_A_YEAR));
+		document_line(doc, LABEL_SOURCE, "'down' in the file: %s is down for %s a year", who,
+		              rough_seconds(doc, rate->down * SECONDS_A_YEAR));
 	else if (rate->down < 0 && rate->mtbf > 0 && rate->mttr > 0)
-		answer_line(a, LABEL_SOURCE, "'mtbf' and 'mttr': %s fails every %s, for {time %jd}", who,
-		            name_interval(a, rate->mtbf), rate->mttr);
+		document_line(doc, LABEL_SOURCE, "'mtbf' and 'mttr': %s fails every %s, for {time %jd}",
+		              who, name_interval(doc, rate->mtbf), rate->mttr);
 }
 
-void add_rates_of_levels(struct answer_form *a)
+void add_rates_of_levels(struct document *doc)
 {
-	for (uint32_t level = 1; level <= a->model->nlevels; level++)
-		add_rate(a, answer_text(a, "each {kind %u}", level), &a->model->level_attributes[level]);
+	for (uint32_t level = 1; level <= doc->model->nlevels; level++)
+		add_rate(doc, document_text(doc, "each {kind %u}", level),
+		         &doc->model->level_attributes[level]);
 }
 
 /* Adds the rate of a place, unless it is that of its level. */
-static void add_own_rate(struct answer_form *a, place_id p)
+static void add_own_rate(struct document *doc, place_id p)
 {
-	const struct model *m = a->model;
+	const struct model *m = doc->model;
 	const struct attributes own = place_attributes(m, p);
 
 	if (p != ROOT && p < m->ndomains) {
@@ -47,7 +48,7 @@ static void add_own_rate(struct answer_form *a, place_id p)
 		if (!ORDER(own.down, usual->down) && own.mtbf == usual->mtbf && own.mttr == usual->mttr)
 			return;
 	}
-	add_rate(a, answer_text(a, "{domain %u}", p), &own);
+	add_rate(doc, document_text(doc, "{domain %u}", p), &own);
 }
 
 /* ---- failures ---- */
@@ -95,29 +96,29 @@ struct cut_set find_overlap(const struct odds_subject *s, const struct importanc
 	return is_broken_by(s, &set) ? without_needless(s, set) : (struct cut_set){.size = 0};
 }
 
-void explain_outage(struct answer_form *a, const struct odds_subject *s, const struct cut_set *set)
+void explain_outage(struct document *doc, const struct odds_subject *s, const struct cut_set *set)
 {
-	const char *shard = str_text(a->model->strings, a->model->shards[s->shard].name);
+	const char *shard = str_text(doc->model->strings, doc->model->shards[s->shard].name);
 	const struct cuts_report question = {
 		.target = s->target, .service = s->service, .shard = shard};
 
 	ARRAY_EACH(place, set->domains, set->size)
-		add_own_rate(a, *place);
+		add_own_rate(doc, *place);
 	if (!set->size || *set->domains == ROOT)
 		return;
-	answer_row(a);
-	answer_cell(a, TONE_STRONG, "%s", design_service_name(a, s->service));
-	answer_cell(a, TONE_PLAIN, "%s", TEXT(&a->arena, add_cut_members, a->model, set));
-	answer_cell(a, TONE_PLAIN, "%s", explain_cut(a, s->start, &question, s->service, set));
+	document_row(doc);
+	document_cell(doc, TONE_STRONG, "%s", design_service_name(doc, s->service));
+	document_cell(doc, TONE_PLAIN, "%s", TEXT(&doc->arena, add_cut_members, doc->model, set));
+	document_cell(doc, TONE_PLAIN, "%s", explain_cut(doc, s->start, &question, s->service, set));
 }
 
-void explain_failover(struct answer_form *a, const struct odds_subject *s, place_id failed)
+void explain_failover(struct document *doc, const struct odds_subject *s, place_id failed)
 {
 	const struct outcome o = try_failures(s, &(struct cut_set){{failed}, 1});
 
-	add_own_rate(a, failed);
-	answer_row(a);
-	answer_cell(a, TONE_STRONG, "%s", design_service_name(a, s->service));
-	answer_cell(a, TONE_PLAIN, "{domain %u}", failed);
-	answer_cell(a, TONE_PLAIN, "pauses: %s", explain_recovery_time(a, s->shard, &o));
+	add_own_rate(doc, failed);
+	document_row(doc);
+	document_cell(doc, TONE_STRONG, "%s", design_service_name(doc, s->service));
+	document_cell(doc, TONE_PLAIN, "{domain %u}", failed);
+	document_cell(doc, TONE_PLAIN, "pauses: %s", explain_recovery_time(doc, s->shard, &o));
 }

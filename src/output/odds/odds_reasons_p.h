@@ -22,8 +22,8 @@ static inline bool breaks_alone(const struct importance *cause)
 /* Returns a minimal set of the first causes that break it only together, or an empty one. */
 struct cut_set find_overlap(const struct odds_subject *s, const struct importance *causes,
                             size_t n);
-void explain_outage(struct answer_form *a, const struct odds_subject *s, const struct cut_set *set);
-void explain_failover(struct answer_form *a, const struct odds_subject *s, place_id failed);
-void add_rates_of_levels(struct answer_form *a);
+void explain_outage(struct document *doc, const struct odds_subject *s, const struct cut_set *set);
+void explain_failover(struct document *doc, const struct odds_subject *s, place_id failed);
+void add_rates_of_levels(struct document *doc);
 
 #endif

@@ -68,7 +68,7 @@ static void add_odds_shard(void *context, uint32_t service, uint32_t shard,
 	}
 	if (g->failovers && !g->failovers[shard].lacks_rate)
 		values_set(v + 1 + TARGETS, NULL, "%g, %g", g->failovers[shard].seconds,
-		           yearly_downtime(odds->broken[TARGET_WRITES], &g->failovers[shard]));
+		           failover_yearly_downtime(odds->broken[TARGET_WRITES], &g->failovers[shard]));
 }
 
 static const struct report_column service_columns[] = {
@@ -118,8 +118,8 @@ static void odds_rows(FILE *out, struct json *j, struct analysis *a, const struc
 	CLEANUP(failover_times_release) struct failover_times failovers = {0};
 	CLEANUP(fleet_odds_release) struct fleet_odds f;
 
-	if (j && has_failure_rates(m))
-		find_failover_times(a, &failovers);
+	if (j && model_has_failure_rates(m))
+		failover_times_find(a, &failovers);
 	struct shard_rows shards = {&rows, m, failovers.undecided ? NULL : failovers.of};
 
 	odds_fleet(o, r->target, add_odds_shard, &shards, &f);
@@ -151,13 +151,13 @@ static void odds_rows(FILE *out, struct json *j, struct analysis *a, const struc
 void odds_print(FILE *out, enum format format, struct analysis *a, const struct odds_report *r)
 {
 	if (format == FORMAT_TEXT) {
-		print_odds_answer(out, a, r);
+		print_odds_text(out, a, r);
 	} else if (format == FORMAT_CSV) {
 		odds_rows(out, NULL, a, r);
 	} else {
 		struct json j = json_report(out, r->file);
 
-		json_bool(&j, "has_rates", has_failure_rates(engine_model(analysis_engine(a))));
+		json_bool(&j, "has_rates", model_has_failure_rates(engine_model(analysis_engine(a))));
 		odds_rows(out, &j, a, r);
 		json_stopped_early(&j, a);
 		json_end(&j);

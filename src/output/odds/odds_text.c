@@ -49,7 +49,7 @@ static void keep_worst_shard(void *context, uint32_t service, uint32_t shard,
 	struct odds_facts *f = context;
 	const struct failover_time failover = f->failovers.of ? f->failovers.of[shard] :
 	                                                        (struct failover_time){0};
-	const double most = yearly_downtime(odds->broken[f->target], &failover);
+	const double most = failover_yearly_downtime(odds->broken[f->target], &failover);
 
 	if (!f->services.len || f->services.at[f->services.len - 1].service != service)
 		vec_push(&f->services, (struct service_downtime){.service = service, .most = -1});
@@ -61,7 +61,7 @@ static void keep_worst_shard(void *context, uint32_t service, uint32_t shard,
 		return;
 	worst->shard = shard;
 	worst->most = most;
-	worst->least = yearly_downtime(odds->at_least[f->target], &failover);
+	worst->least = failover_yearly_downtime(odds->at_least[f->target], &failover);
 	worst->failover = failover;
 	worst->odds = *odds;
 }
@@ -79,9 +79,9 @@ static void find_odds_facts(struct analysis *a, const struct odds_report *r, str
 
 	*ret = (struct odds_facts){.target = r->target, .odds = odds_new(a, r->seed)};
 	if (r->target == TARGET_WRITES)
-		find_failover_times(a, &ret->failovers);
+		failover_times_find(a, &ret->failovers);
 	odds_leave_out_parts(ret->odds);
-	if (!is_sharded(m) && !r->look.is_verbose)
+	if (!model_is_sharded(m) && !r->look.is_verbose)
 		odds_only_bound_any(ret->odds);
 	odds_fleet(ret->odds, r->target, keep_worst_shard, ret, &ret->fleet);
 	vec_sort(&ret->services, most_downtime_first);
@@ -91,15 +91,15 @@ static void find_odds_facts(struct analysis *a, const struct odds_report *r, str
 
 /* ---- numbers ---- */
 
-static const char *time_within(struct answer_form *a, double least, double most)
+static const char *time_within(struct document *doc, double least, double most)
 {
 	if (most < 0.995 || most <= least * SAME_ESTIMATE)
-		return rough_seconds(a, most);
-	return rough_upper_bound(a, most);
+		return rough_seconds(doc, most);
+	return rough_upper_bound(doc, most);
 }
 
 /* Rounds down, at the first digit after the nines: "99.96%". */
-static const char *uptime_text(struct answer_form *a, double seconds)
+static const char *uptime_text(struct document *doc, double seconds)
 {
 	const double percent_down = 100 * seconds / SECONDS_A_YEAR;
 	double scale = 10;
@@ -109,15 +109,15 @@ static const char *uptime_text(struct answer_form *a, double seconds)
 		return "100%";
 	for (; digits < 5 && percent_down * scale < 1; digits++)
 		scale *= 10;
-	return arena_printf(&a->arena, "%.*f%%", digits,
+	return arena_printf(&doc->arena, "%.*f%%", digits,
 	                    100 - ceil(percent_down * scale * (1 - 1e-9)) / scale);
 }
 
-static const char *probability_text(struct answer_form *a, double least, double most)
+static const char *probability_text(struct document *doc, double least, double most)
 {
 	if (most <= least)
-		return arena_printf(&a->arena, "%.3g", most);
-	return arena_printf(&a->arena, "%.3g to %.3g", least, most);
+		return arena_printf(&doc->arena, "%.3g", most);
+	return arena_printf(&doc->arena, "%.3g to %.3g", least, most);
 }
 
 /* ---- services ---- */
@@ -128,31 +128,32 @@ static double outage_seconds(const struct odds_facts *f, const struct service_do
 }
 
 /* Without exact odds, domains have no shares, but single failures have been tried. */
-static const char *name_cause_of_estimate(struct answer_form *a, const struct odds_facts *f,
+static const char *name_cause_of_estimate(struct document *doc, const struct odds_facts *f,
                                           const struct service_downtime *d)
 {
 	if (!f->failovers.of || f->failovers.undecided)
 		return "unknown";
 	if (d->failover.outage_cause != ROOT)
-		return answer_text(a, "failures such as {domain %u}", d->failover.outage_cause);
+		return document_text(doc, "failures such as {domain %u}", d->failover.outage_cause);
 	return "overlapping failures";
 }
 
-static const char *name_outage_causes(struct answer_form *a, const struct odds_facts *f,
+static const char *name_outage_causes(struct document *doc, const struct odds_facts *f,
                                       const struct service_downtime *d)
 {
 	size_t n, similar = 0;
 	CLEANUP(free_pointer) struct importance *causes = odds_causes(f->odds, d->shard, f->target, &n);
 
 	if (!n || causes->share <= 0)
-		return name_cause_of_estimate(a, f, d);
+		return name_cause_of_estimate(doc, f, d);
 	if (!breaks_alone(causes))
 		return "overlapping failures";
 	ARRAY_EACH(cause, causes + 1, n - 1)
 		similar += breaks_alone(cause) && cause->share >= causes->share / 2;
 	if (similar)
-		return answer_text(a, "{domain %u} or {count %zu|other|others}", causes->place, similar);
-	return answer_text(a, "{domain %u} fails", causes->place);
+		return document_text(doc, "{domain %u} or {count %zu|other|others}", causes->place,
+		                     similar);
+	return document_text(doc, "{domain %u} fails", causes->place);
 }
 
 static bool is_broken_already(const struct odds_facts *f, const struct service_downtime *d)
@@ -165,7 +166,7 @@ static bool is_mostly_failovers(const struct odds_facts *f, const struct service
 	return d->failover.seconds > d->odds.at_least[f->target] * SECONDS_A_YEAR;
 }
 
-static const char *name_main_cause(struct answer_form *a, const struct odds_facts *f,
+static const char *name_main_cause(struct document *doc, const struct odds_facts *f,
                                    const struct service_downtime *d)
 {
 	if (d->most <= 0)
@@ -173,9 +174,9 @@ static const char *name_main_cause(struct answer_form *a, const struct odds_fact
 	if (is_broken_already(f, d))
 		return "broken already";
 	if (is_mostly_failovers(f, d))
-		return arena_printf(&a->arena, "failovers, %.*f a year", d->failover.count < 1 ? 2 : 1,
+		return arena_printf(&doc->arena, "failovers, %.*f a year", d->failover.count < 1 ? 2 : 1,
 		                    d->failover.count);
-	return name_outage_causes(a, f, d);
+	return name_outage_causes(doc, f, d);
 }
 
 static bool lacks_failovers(const struct odds_facts *f, const struct service_downtime *d)
@@ -183,62 +184,62 @@ static bool lacks_failovers(const struct odds_facts *f, const struct service_dow
 	return d->lacks_rate || f->failovers.undecided;
 }
 
-static void add_downtime_row(struct answer_form *a, const struct odds_facts *f,
+static void add_downtime_row(struct document *doc, const struct odds_facts *f,
                              const struct service_downtime *d)
 {
-	begin_design_row(a, d->service);
-	answer_cell(a, TONE_PLAIN, "%s", time_within(a, d->least, d->most));
+	begin_design_row(doc, d->service);
+	document_cell(doc, TONE_PLAIN, "%s", time_within(doc, d->least, d->most));
 	if (f->target == TARGET_WRITES && lacks_failovers(f, d))
-		answer_cell(a, TONE_WARNING, "unknown");
+		document_cell(doc, TONE_WARNING, "unknown");
 	else if (f->target == TARGET_WRITES)
-		answer_cell(a, TONE_PLAIN, "%s", rough_seconds(a, d->failover.seconds));
+		document_cell(doc, TONE_PLAIN, "%s", rough_seconds(doc, d->failover.seconds));
 	if (f->target != TARGET_DATA)
-		answer_cell(a, TONE_PLAIN, "%s", uptime_text(a, d->most));
-	answer_cell(a, TONE_PLAIN, "%s", name_main_cause(a, f, d));
+		document_cell(doc, TONE_PLAIN, "%s", uptime_text(doc, d->most));
+	document_cell(doc, TONE_PLAIN, "%s", name_main_cause(doc, f, d));
 }
 
-static void add_downtime_table(struct answer_form *a, const struct odds_facts *f)
+static void add_downtime_table(struct document *doc, const struct odds_facts *f)
 {
 	static const char *const titles[TARGETS] = {"Down a year", "No reads a year", "At risk a year"};
-	const size_t shown = answer_limit(a, f->services.len, SERVICES_IN_TABLE);
+	const size_t shown = document_limit(doc, f->services.len, SERVICES_IN_TABLE);
 
-	answer_column(a, COLUMN_OF_WORDS, "Service");
-	answer_column(a, COLUMN_OF_AMOUNTS, titles[f->target]);
+	document_column(doc, COLUMN_OF_WORDS, "Service");
+	document_column(doc, COLUMN_OF_AMOUNTS, titles[f->target]);
 	if (f->target == TARGET_WRITES)
-		answer_column(a, COLUMN_OF_AMOUNTS, "In failovers");
+		document_column(doc, COLUMN_OF_AMOUNTS, "In failovers");
 	if (f->target != TARGET_DATA)
-		answer_column(a, COLUMN_OF_AMOUNTS, "Uptime");
-	answer_column(a, COLUMN_OF_WORDS, "Main cause");
+		document_column(doc, COLUMN_OF_AMOUNTS, "Uptime");
+	document_column(doc, COLUMN_OF_WORDS, "Main cause");
 	ARRAY_EACH(d, f->services.at, shown)
-		add_downtime_row(a, f, d);
-	answer_add_rest(a, f->services.len - shown, "service", "services");
+		add_downtime_row(doc, f, d);
+	document_add_rest(doc, f->services.len - shown, "service", "services");
 }
 
-static void add_odds_headline(struct answer_form *a, const struct odds_facts *f)
+static void add_odds_headline(struct document *doc, const struct odds_facts *f)
 {
 	const struct service_downtime *d = f->services.at;
-	const char *time = time_within(a, d->least, d->most);
-	const char *name = design_service_name(a, d->service);
+	const char *time = time_within(doc, d->least, d->most);
+	const char *name = design_service_name(doc, d->service);
 
 	if (d->most <= 0 && !lacks_failovers(f, d))
-		answer_headline(a, NULL, TONE_PLAIN, "No domain with a failure rate affects %s.",
-		                target_names[f->target]);
+		document_headline(doc, NULL, TONE_PLAIN, "No domain with a failure rate affects %s.",
+		                  target_names[f->target]);
 	else if (f->target == TARGET_DATA)
-		answer_headline(a, "data at risk", TONE_STRONG, "%s a year for %s.", time, name);
+		document_headline(doc, "data at risk", TONE_STRONG, "%s a year for %s.", time, name);
 	else if (f->target == TARGET_READS)
-		answer_headline(a, "no reads", TONE_STRONG, "%s a year for %s, plus failovers.", time,
-		                name);
+		document_headline(doc, "no reads", TONE_STRONG, "%s a year for %s, plus failovers.", time,
+		                  name);
 	else if (lacks_failovers(f, d))
-		answer_headline(a, "downtime", TONE_STRONG, "%s a year for %s, plus failovers.", time,
-		                name);
+		document_headline(doc, "downtime", TONE_STRONG, "%s a year for %s, plus failovers.", time,
+		                  name);
 	else
-		answer_headline(a, "downtime", TONE_STRONG, "%s a year for %s, including failovers.", time,
-		                name);
+		document_headline(doc, "downtime", TONE_STRONG, "%s a year for %s, including failovers.",
+		                  time, name);
 }
 
 /* ---- further tables ---- */
 
-static void explain_main_cause(struct answer_form *a, const struct odds_facts *f,
+static void explain_main_cause(struct document *doc, const struct odds_facts *f,
                                const struct service_downtime *d, struct state *start)
 {
 	const struct odds_subject subject = {start, d->service, d->shard, f->target};
@@ -246,7 +247,7 @@ static void explain_main_cause(struct answer_form *a, const struct odds_facts *f
 	size_t n;
 
 	if (is_mostly_failovers(f, d)) {
-		explain_failover(a, &subject, d->failover.cause);
+		explain_failover(doc, &subject, d->failover.cause);
 		return;
 	}
 	CLEANUP(free_pointer) struct importance *causes = odds_causes(f->odds, d->shard, f->target, &n);
@@ -255,23 +256,23 @@ static void explain_main_cause(struct answer_form *a, const struct odds_facts *f
 		set = (struct cut_set){{causes->place}, 1};
 	else if (n)
 		set = find_overlap(&subject, causes, n);
-	explain_outage(a, &subject, &set);
+	explain_outage(doc, &subject, &set);
 }
 
-static void add_cause_table(struct answer_form *a, const struct analysis *analysis,
+static void add_cause_table(struct document *doc, const struct analysis *analysis,
                             const struct odds_facts *f)
 {
-	const size_t shown = answer_limit(a, f->services.len, REASONS_SHOWN);
+	const size_t shown = document_limit(doc, f->services.len, REASONS_SHOWN);
 	struct state *start = design_start_state(analysis);
 
-	answer_column(a, COLUMN_OF_WORDS, "Service");
-	answer_column(a, COLUMN_OF_WORDS, "Typical failure");
-	answer_column(a, COLUMN_OF_WORDS, "What happens");
+	document_column(doc, COLUMN_OF_WORDS, "Service");
+	document_column(doc, COLUMN_OF_WORDS, "Typical failure");
+	document_column(doc, COLUMN_OF_WORDS, "What happens");
 	ARRAY_EACH(d, f->services.at, shown)
 		if (d->most > 0 && !is_broken_already(f, d) && !work_ended(analysis_work_limit(analysis)))
-			explain_main_cause(a, f, d, start);
+			explain_main_cause(doc, f, d, start);
 	if (shown < f->services.len)
-		answer_line(a, LABEL_MORE, "--verbose explains the other services");
+		document_line(doc, LABEL_MORE, "--verbose explains the other services");
 	state_free(start);
 }
 
@@ -282,7 +283,7 @@ static bool is_ranking_useful(const struct odds_facts *f)
 	       f->fleet.covered_expected > f->fleet.expected[f->target] / 2;
 }
 
-static void add_importance_table(struct answer_form *a, const struct fleet_odds *f,
+static void add_importance_table(struct document *doc, const struct fleet_odds *f,
                                  const struct odds_report *r)
 {
 	const double least = r->always_ranks ? 0 : LEAST_SHARE;
@@ -291,59 +292,61 @@ static void add_importance_table(struct answer_form *a, const struct fleet_odds 
 
 	while (n < f->nimportance && f->importance[n].share > least)
 		n++;
-	answer_column(a, COLUMN_OF_WORDS, "Domain");
-	answer_column(a, COLUMN_OF_AMOUNTS, "Down a year");
-	answer_column(a, COLUMN_OF_AMOUNTS,
-	              f->target == TARGET_DATA ? "Share of all services' risk" :
-	                                         "Share of all services' outages");
-	if (a->is_verbose)
-		answer_column(a, COLUMN_OF_AMOUNTS, "Birnbaum importance");
+	document_column(doc, COLUMN_OF_WORDS, "Domain");
+	document_column(doc, COLUMN_OF_AMOUNTS, "Down a year");
+	document_column(doc, COLUMN_OF_AMOUNTS,
+	                f->target == TARGET_DATA ? "Share of all services' risk" :
+	                                           "Share of all services' outages");
+	if (doc->is_verbose)
+		document_column(doc, COLUMN_OF_AMOUNTS, "Birnbaum importance");
 	ARRAY_EACH(d, f->importance, MIN(n, top)) {
-		answer_row(a);
-		answer_cell(a, TONE_STRONG, "{domain %u}", d->place);
-		answer_cell(a, TONE_PLAIN, "%s", rough_seconds(a, d->down * SECONDS_A_YEAR));
-		answer_cell(a, TONE_PLAIN, "%s", TEXT(&a->arena, sb_add_percent, d->share));
-		if (a->is_verbose)
-			answer_cell(a, TONE_PLAIN, "%s", probability_text(a, d->birnbaum, d->birnbaum));
+		document_row(doc);
+		document_cell(doc, TONE_STRONG, "{domain %u}", d->place);
+		document_cell(doc, TONE_PLAIN, "%s", rough_seconds(doc, d->down * SECONDS_A_YEAR));
+		document_cell(doc, TONE_PLAIN, "%s", TEXT(&doc->arena, sb_add_percent, d->share));
+		if (doc->is_verbose)
+			document_cell(doc, TONE_PLAIN, "%s", probability_text(doc, d->birnbaum, d->birnbaum));
 	}
-	answer_add_rest(a, n - MIN(n, top), "domain", "domains");
+	document_add_rest(doc, n - MIN(n, top), "domain", "domains");
 	if (n && f->left_out)
-		answer_line(a, LABEL_NOT_CHECKED, "the table of domains leaves out %s without exact odds",
-		            TEXT(&a->arena, sb_add_shards, a->model, f->left_out));
+		document_line(doc, LABEL_NOT_CHECKED,
+		              "the table of domains leaves out %s without exact odds",
+		              TEXT(&doc->arena, sb_add_shards, doc->model, f->left_out));
 }
 
-static void add_probability_table(struct answer_form *a, const struct odds_facts *f)
+static void add_probability_table(struct document *doc, const struct odds_facts *f)
 {
-	answer_headings(a, "Probability for", "No writes", "No reads", "Data at risk");
-	a->wrapping = UINT8_MAX;
+	document_headings(doc, "Probability for", "No writes", "No reads", "Data at risk");
+	doc->wrapping = UINT8_MAX;
 	VEC_EACH(d, &f->services) {
-		answer_row(a);
-		answer_cell(a, TONE_STRONG, "{whose %u}", d->shard);
+		document_row(doc);
+		document_cell(doc, TONE_STRONG, "{whose %u}", d->shard);
 		for (enum target t = 0; t < TARGETS; t++)
-			answer_cell(a, TONE_PLAIN, "%s",
-			            probability_text(a, d->odds.at_least[t], d->odds.broken[t]));
+			document_cell(doc, TONE_PLAIN, "%s",
+			              probability_text(doc, d->odds.at_least[t], d->odds.broken[t]));
 	}
-	if (count_shown_shards(a->model) < 2)
+	if (model_count_shown_shards(doc->model) < 2)
 		return;
-	answer_row(a);
-	answer_cell(a, TONE_PLAIN, "any %s", shard_word(a->model, false));
+	document_row(doc);
+	document_cell(doc, TONE_PLAIN, "any %s", shard_word(doc->model, false));
 	ARRAY_EACH(any, f->fleet.any_shard, TARGETS)
-		answer_cell(a, TONE_PLAIN, "%s",
-		            probability_text(a, any->exact ? any->most : any->at_least, any->most));
+		document_cell(doc, TONE_PLAIN, "%s",
+		              probability_text(doc, any->exact ? any->most : any->at_least, any->most));
 }
 
 /* ---- lines ---- */
 
-static void add_rate_example(struct answer_form *a)
+static void add_rate_example(struct document *doc)
 {
-	answer_line(a, LABEL_FIND_OUT, "add the mean time between failures and to repair, such as");
-	answer_command(a, "domains: {{{level %u}: {{mtbf: 1y, mttr: 4h}}", lowest_level(a->model));
+	document_line(doc, LABEL_FIND_OUT, "add the mean time between failures and to repair, such as");
+	document_command(doc, "domains: {{{level %u}: {{mtbf: 1y, mttr: 4h}}",
+	                 model_lowest_level(doc->model));
 }
 
 /* Names the levels, and otherwise the places, that have no rate. */
-static void add_places_without_rates(struct answer_form *a)
+static void add_places_without_rates(struct document *doc)
 {
-	const struct model *m = a->model;
+	const struct model *m = doc->model;
 	CLEANUP(vec_release) named_ids places = {0};
 	struct level_set rated = {{false}};
 
@@ -353,16 +356,16 @@ static void add_places_without_rates(struct answer_form *a)
 			rated.has[level_index(place_level(m, p))] = true;
 		else if (!place_is_external(m, p))
 			vec_push(&places, p);
-	add_skipped_levels(a, &rated);
+	add_skipped_levels(doc, &rated);
 	VEC_KEEP(p, &places, level_set_has(&rated, m, *p));
 	if (places.len)
-		answer_line(a, LABEL_NOT_CHECKED, "failures of %s",
-		            answer_list(a, places.at, places.len, NAMES_IN_LINE, sb_add_place));
-	if (a->lines.len)
-		answer_detail(a, "the file has no 'mtbf' and 'mttr' for them");
+		document_line(doc, LABEL_NOT_CHECKED, "failures of %s",
+		              document_list(doc, places.at, places.len, NAMES_IN_LINE, sb_add_place));
+	if (doc->lines.len)
+		document_detail(doc, "the file has no 'mtbf' and 'mttr' for them");
 }
 
-static void add_failover_lines(struct answer_form *a, const struct odds_facts *f)
+static void add_failover_lines(struct document *doc, const struct odds_facts *f)
 {
 	CLEANUP(vec_release) named_ids unknown = {0};
 
@@ -370,16 +373,17 @@ static void add_failover_lines(struct answer_form *a, const struct odds_facts *f
 		if (d->lacks_rate)
 			vec_push(&unknown, d->service);
 	if (unknown.len) {
-		answer_line(a, LABEL_UNKNOWN, "how often failovers pause %s",
-		            design_service_names(a, &unknown));
-		answer_line(a, LABEL_FIND_OUT, "add 'mttr' to the domains that only have 'down'");
+		document_line(doc, LABEL_UNKNOWN, "how often failovers pause %s",
+		              design_service_names(doc, &unknown));
+		document_line(doc, LABEL_FIND_OUT, "add 'mttr' to the domains that only have 'down'");
 	}
 	if (f->failovers.undecided)
-		answer_line(a, LABEL_NOT_CHECKED, "some failovers, because the search limit was reached");
+		document_line(doc, LABEL_NOT_CHECKED,
+		              "some failovers, because the search limit was reached");
 }
 
 /* Data is at risk in most outages. It is news where that takes longer than the downtime. */
-static void add_data_risk(struct answer_form *a, const struct odds_facts *f)
+static void add_data_risk(struct document *doc, const struct odds_facts *f)
 {
 	CLEANUP(vec_release) named_ids services = {0};
 
@@ -388,74 +392,75 @@ static void add_data_risk(struct answer_form *a, const struct odds_facts *f)
 			vec_push(&services, d->service);
 	if (!services.len)
 		return;
-	answer_line(a, LABEL_RISK, "%s can lose data even while running",
-	            design_service_names(a, &services));
-	answer_line(a, LABEL_MORE, "--target data shows how long data is at risk, and why");
+	document_line(doc, LABEL_RISK, "%s can lose data even while running",
+	              design_service_names(doc, &services));
+	document_line(doc, LABEL_MORE, "--target data shows how long data is at risk, and why");
 }
 
-static void add_odds_lines(struct answer_form *a, const struct odds_facts *f)
+static void add_odds_lines(struct document *doc, const struct odds_facts *f)
 {
 	const struct any_shard_odds *any = &f->fleet.any_shard[f->target];
 
-	add_places_without_rates(a);
-	add_rates_of_levels(a);
-	add_external_services(a);
-	if (!has_failure_rates(a->model))
-		add_rate_example(a);
-	add_failover_lines(a, f);
-	add_data_risk(a, f);
-	if (is_sharded(a->model)) {
-		answer_line(a, LABEL_OVERALL,
-		            f->target == TARGET_DATA ? "some shard's data is at risk for %s a year" :
-		                                       "some shard is down for %s a year, plus failovers",
-		            time_within(a, any->at_least * SECONDS_A_YEAR, any->most * SECONDS_A_YEAR));
-		answer_line(a, LABEL_TERMS, "a service's row is about its worst shard");
+	add_places_without_rates(doc);
+	add_rates_of_levels(doc);
+	add_external_services(doc);
+	if (!model_has_failure_rates(doc->model))
+		add_rate_example(doc);
+	add_failover_lines(doc, f);
+	add_data_risk(doc, f);
+	if (model_is_sharded(doc->model)) {
+		document_line(doc, LABEL_OVERALL,
+		              f->target == TARGET_DATA ? "some shard's data is at risk for %s a year" :
+		                                         "some shard is down for %s a year, plus failovers",
+		              time_within(doc, any->at_least * SECONDS_A_YEAR, any->most * SECONDS_A_YEAR));
+		document_line(doc, LABEL_TERMS, "a service's row is about its worst shard");
 	}
 	if (f->target == TARGET_WRITES)
-		answer_line(a, LABEL_TERMS, "a service is down while it accepts no writes");
+		document_line(doc, LABEL_TERMS, "a service is down while it accepts no writes");
 	if (f->target == TARGET_DATA)
-		answer_line(a, LABEL_TERMS, "data at risk is lost if the failed domains never return");
-	answer_add_guesses(a);
-	answer_line(a, LABEL_ASSUMES, "domains fail independently, and nobody fails over by hand");
+		document_line(doc, LABEL_TERMS, "data at risk is lost if the failed domains never return");
+	document_add_guesses(doc);
+	document_line(doc, LABEL_ASSUMES, "domains fail independently, and nobody fails over by hand");
 }
 
 static bool has_own_replicas(const struct model *m)
 {
 	ARRAY_EACH(sv, m->services, m->nservices)
-		if (sv->nshards && !sv->outside && !is_part_of_service(sv))
+		if (sv->nshards && !sv->outside && !service_is_part(sv))
 			return true;
 	return false;
 }
 
-void print_odds_answer(FILE *out, struct analysis *analysis, const struct odds_report *r)
+void print_odds_text(FILE *out, struct analysis *analysis, const struct odds_report *r)
 {
 	const struct model *m = engine_model(analysis_engine(analysis));
-	CLEANUP(answer_release) struct answer_form a = answer_for(m, r->look);
+	CLEANUP(document_release) struct document doc = document_for(m, r->look);
 
 	if (!has_own_replicas(m)) {
-		answer_headline(&a, NULL, TONE_PLAIN, "The file has no service with replicas.");
+		document_headline(&doc, NULL, TONE_PLAIN, "The file has no service with replicas.");
 	} else if (odds_are_zero(analysis)) {
-		answer_headline(&a, "unknown", TONE_WARNING,
-		                "can't tell the downtime, because no domain has a failure rate.");
-		add_rate_example(&a);
-		answer_line(&a, LABEL_INSTEAD, "'faultline cuts' shows which failures stop each service");
-		answer_add_guesses(&a);
+		document_headline(&doc, "unknown", TONE_WARNING,
+		                  "can't tell the downtime, because no domain has a failure rate.");
+		add_rate_example(&doc);
+		document_line(&doc, LABEL_INSTEAD,
+		              "'faultline cuts' shows which failures stop each service");
+		document_add_guesses(&doc);
 	} else {
 		CLEANUP(odds_facts_release) struct odds_facts f;
 
 		find_odds_facts(analysis, r, &f);
-		add_odds_lines(&a, &f);
-		add_odds_headline(&a, &f);
-		add_downtime_table(&a, &f);
-		answer_print_table(out, &a, r->look);
-		add_cause_table(&a, analysis, &f);
-		answer_print_table(out, &a, r->look);
-		if (a.is_verbose) {
-			add_probability_table(&a, &f);
-			answer_print_table(out, &a, r->look);
+		add_odds_lines(&doc, &f);
+		add_odds_headline(&doc, &f);
+		add_downtime_table(&doc, &f);
+		document_print_table(out, &doc, r->look);
+		add_cause_table(&doc, analysis, &f);
+		document_print_table(out, &doc, r->look);
+		if (doc.is_verbose) {
+			add_probability_table(&doc, &f);
+			document_print_table(out, &doc, r->look);
 		}
 		if (r->always_ranks || is_ranking_useful(&f))
-			add_importance_table(&a, &f.fleet, r);
+			add_importance_table(&doc, &f.fleet, r);
 	}
-	answer_print(out, &a, r->look);
+	document_print(out, &doc, r->look);
 }

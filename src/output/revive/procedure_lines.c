@@ -24,9 +24,10 @@ static bool is_managed(const struct recovery_step *step)
 /* Returns whether the step makes a new leader or a new cluster out of the survivors. */
 static bool uses_survivors(const struct recovery_step *step)
 {
-	if (step->remedy == REMEDY_START)
+	if (step->recovery_action == RECOVERY_START)
 		return step->how && !step->advice.model->services[step->service].sem.start_command;
-	return (step->remedy == REMEDY_PROMOTE && !step->keeps_leader) || step->remedy == REMEDY_FORCE;
+	return (step->recovery_action == RECOVERY_PROMOTE && !step->keeps_leader) ||
+	       step->recovery_action == RECOVERY_FORCE;
 }
 
 static bool continues_with_survivors(const struct recovery_step *step)
@@ -50,7 +51,7 @@ const char *how_to_find_freshest(const struct recovery_step *step)
 
 static const char *risk_of(const struct recovery_step *step)
 {
-	if (step->remedy == REMEDY_LOWER)
+	if (step->recovery_action == RECOVERY_LOWER)
 		return "new writes have fewer copies";
 	if (continues_with_survivors(step) && step->loss.bound == DURATION_NONE)
 		return "the loss has no bound: it is whatever the survivors lack";
@@ -75,7 +76,8 @@ static const char *freshest_of(const struct recovery_step *step)
 		return stated(step, PROCEDURE_FRESHEST);
 	if (!step->has_choice || is_managed(step))
 		return NULL;
-	if (step->remedy == REMEDY_START && !uses_survivors(step) && (step->how || step->manual) &&
+	if (step->recovery_action == RECOVERY_START && !uses_survivors(step) &&
+	    (step->how || step->manual) &&
 	    !step->advice.model->services[step->service].sem.returns_without)
 		return "start with the member that has the latest writes";
 	return how_to_find_freshest(step);
@@ -92,30 +94,31 @@ const char *follow_up_of(const struct recovery_step *step)
 {
 	const char *own = stated(step, PROCEDURE_REJOIN);
 
-	if (step->remedy == REMEDY_LOWER)
+	if (step->recovery_action == RECOVERY_LOWER)
 		return "raise the quorum again once there are enough replicas";
 	if (own && uses_survivors(step))
 		return own;
-	if (!needs_fencing(step->remedy) || step->keeps_leader)
+	if (!recovery_needs_fencing(step->recovery_action) || step->keeps_leader)
 		return NULL;
 	return "rebuild the old members before clients can reach them";
 }
 
 /* Adds the words up to a newline, or up to a command in backticks and it. Returns the rest. */
-static const char *add_instruction(struct answer_form *a, enum answer_label label, const char *text)
+static const char *add_instruction(struct document *doc, enum document_label label,
+                                   const char *text)
 {
 	const char *end = text + strcspn(text, "`\n");
 	size_t len = (size_t)(end - text);
 
 	while (*end == '`' && len && strchr(": ", text[len - 1]))
 		len--;
-	answer_line(a, label, "{text %s}", arena_strndup(&a->arena, text, len));
-	a->lines.at[a->lines.len - 1].is_instruction = true;
+	document_line(doc, label, "{text %s}", arena_strndup(&doc->arena, text, len));
+	doc->lines.at[doc->lines.len - 1].is_instruction = true;
 	if (*end == '`') {
 		const char *command = end + 1;
 
 		len = strcspn(command, "`");
-		answer_command(a, "{text %s}", arena_strndup(&a->arena, command, len));
+		document_command(doc, "{text %s}", arena_strndup(&doc->arena, command, len));
 		end = command + len + (command[len] == '`');
 		end += strspn(end, ";,. ");
 	}
@@ -123,22 +126,22 @@ static const char *add_instruction(struct answer_form *a, enum answer_label labe
 }
 
 /* `subject` and `text` can be NULL. */
-static void add_instructions(struct answer_form *a, enum answer_label label, const char *subject,
+static void add_instructions(struct document *doc, enum document_label label, const char *subject,
                              const char *text)
 {
 	while (text && *text) {
-		text = add_instruction(a, label, text);
+		text = add_instruction(doc, label, text);
 		if (subject)
-			answer_subject(a, "%s", subject);
+			document_subject(doc, "%s", subject);
 	}
 }
 
 /* Adds each text once, with the services that it is for. */
-static void add_shared_texts(struct answer_form *a, enum answer_label label,
+static void add_shared_texts(struct document *doc, enum document_label label,
                              const struct recovery_step *steps, size_t n,
                              const char *(*text_of)(const struct recovery_step *))
 {
-	enum { MOST_SERVICES = 20 };
+	enum { MAX_SERVICES = 20 };
 	CLEANUP(free_pointer) bool *is_said = xcalloc(n + 1, sizeof(bool));
 
 	for (size_t first = 0; first < n; first++) {
@@ -156,56 +159,56 @@ static void add_shared_texts(struct answer_form *a, enum answer_label label,
 			if (!services.len || services.at[services.len - 1] != steps[i].service)
 				vec_push(&services, steps[i].service);
 		}
-		const char *names = answer_list(a, services.at, services.len, MOST_SERVICES,
-		                                sb_add_row_name);
+		const char *names = document_list(doc, services.at, services.len, MAX_SERVICES,
+		                                  sb_add_row_name);
 
-		add_instructions(a, label, names, text);
+		add_instructions(doc, label, names, text);
 	}
 }
 
-void answer_add_precautions(struct answer_form *a, const struct state *s,
-                            const struct recovery_step *steps, size_t n)
+void document_add_precautions(struct document *doc, const struct state *s,
+                              const struct recovery_step *steps, size_t n)
 {
-	enum { MOST_PLACES = 20 };
+	enum { MAX_PLACES = 20 };
 	CLEANUP(vec_release) place_list down = {0};
 	bool fences = false, overwrites = false;
 
 	ARRAY_EACH(step, steps, n) {
-		fences |= needs_fencing(step->remedy) || uses_survivors(step);
+		fences |= recovery_needs_fencing(step->recovery_action) || uses_survivors(step);
 		overwrites |= (continues_with_survivors(step) && !is_managed(step)) ||
 		              preparation_for(step);
 	}
 	if (fences)
-		list_marked_places(s, &down);
+		state_marked_places(s, &down);
 	if (down.len)
-		answer_line(a, LABEL_FIRST, "fence %s, so that nothing there runs or restarts",
-		            answer_list(a, down.at, down.len, MOST_PLACES, sb_add_place));
+		document_line(doc, LABEL_FIRST, "fence %s, so that nothing there runs or restarts",
+		              document_list(doc, down.at, down.len, MAX_PLACES, sb_add_place));
 	else if (fences)
-		answer_line(a, LABEL_FIRST, "make sure that no old member still runs");
-	add_shared_texts(a, LABEL_FIRST, steps, n, caution_about_operators);
-	add_shared_texts(a, LABEL_FIRST, steps, n, preparation_for);
+		document_line(doc, LABEL_FIRST, "make sure that no old member still runs");
+	add_shared_texts(doc, LABEL_FIRST, steps, n, caution_about_operators);
+	add_shared_texts(doc, LABEL_FIRST, steps, n, preparation_for);
 	if (overwrites)
-		answer_line(a, LABEL_FIRST, "keep a copy of each survivor's data");
+		document_line(doc, LABEL_FIRST, "keep a copy of each survivor's data");
 }
 
 static bool names_one_of_several(const struct recovery_step *step)
 {
-	return step->remedy == REMEDY_PROMOTE && !step->keeps_leader && step->has_choice &&
+	return step->recovery_action == RECOVERY_PROMOTE && !step->keeps_leader && step->has_choice &&
 	       step->places.len && !is_managed(step);
 }
 
-void answer_add_procedure(struct answer_form *a, const struct recovery_step *step)
+void document_add_procedure(struct document *doc, const struct recovery_step *step)
 {
-	add_instructions(a, LABEL_RISK, NULL, risk_of(step));
-	add_instructions(a, LABEL_FIND_OUT, NULL, freshest_of(step));
+	add_instructions(doc, LABEL_RISK, NULL, risk_of(step));
+	add_instructions(doc, LABEL_FIND_OUT, NULL, freshest_of(step));
 	if (names_one_of_several(step) && stated(step, PROCEDURE_FRESHEST))
-		answer_line(a, LABEL_FIND_OUT, "if another survivor is fresher than {place %u}, use it",
-		            *step->places.at);
-	add_instructions(a, LABEL_HOW, NULL, how_of(step));
-	add_instructions(a, LABEL_MANUAL, NULL, step->manual);
+		document_line(doc, LABEL_FIND_OUT, "if another survivor is fresher than {place %u}, use it",
+		              *step->places.at);
+	add_instructions(doc, LABEL_HOW, NULL, how_of(step));
+	add_instructions(doc, LABEL_MANUAL, NULL, step->manual);
 }
 
-void answer_add_follow_ups(struct answer_form *a, const struct recovery_step *steps, size_t n)
+void document_add_follow_ups(struct document *doc, const struct recovery_step *steps, size_t n)
 {
-	add_shared_texts(a, LABEL_THEN, steps, n, follow_up_of);
+	add_shared_texts(doc, LABEL_THEN, steps, n, follow_up_of);
 }

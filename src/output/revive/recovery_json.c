@@ -19,16 +19,18 @@ static void json_loss_and_time(struct json *j, struct recovery_loss loss, durati
 
 static void json_plan_step(struct json *j, const struct recovery_step *step)
 {
-	static const char *const remedies[REMEDIES] = {
-		[REMEDY_NONE] = "wait",         [REMEDY_REFILL] = "catch-up", [REMEDY_START] = "start",
-		[REMEDY_DEPLOY] = "redeploy",   [REMEDY_LOWER] = "lower",     [REMEDY_PROMOTE] = "promote",
-		[REMEDY_FORCE] = "force",       [REMEDY_ADD] = "add",         [REMEDY_RESTORE] = "restore",
-		[REMEDY_EMPTY] = "start-empty", [REMEDY_RECREATE] = "recreate",
+	static const char *const recovery_actions[RECOVERY_ACTIONS] = {
+		[RECOVERY_NONE] = "wait",         [RECOVERY_REFILL] = "catch-up",
+		[RECOVERY_START] = "start",       [RECOVERY_DEPLOY] = "redeploy",
+		[RECOVERY_LOWER] = "lower",       [RECOVERY_PROMOTE] = "promote",
+		[RECOVERY_FORCE] = "force",       [RECOVERY_ADD] = "add",
+		[RECOVERY_RESTORE] = "restore",   [RECOVERY_EMPTY] = "start-empty",
+		[RECOVERY_RECREATE] = "recreate",
 	};
 	const struct service *sv = &j->model->services[step->service];
 
 	json_add(j, "{step: %u, do: %s, service: name %u, shards: %u, on: [", step->stage + 1,
-	         remedies[step->remedy], sv->name, step->nshards);
+	         recovery_actions[step->recovery_action], sv->name, step->nshards);
 	VEC_EACH(place, &step->places)
 		json_path(j, NULL, j->model, *place);
 	json_close(j);
@@ -86,7 +88,7 @@ void json_recovery_plan(struct json *j, const struct recovery_plan *plan)
 
 /* ---- ways out ---- */
 
-enum { MOST_WRITTEN_ACTIONS = 100000 }; /* each service repeats all that has to come back for it */
+enum { MAX_WRITTEN_ACTIONS = 100000 }; /* each service repeats all that has to come back for it */
 
 struct service_advice {
 	uint32_t service;
@@ -102,13 +104,13 @@ void json_ways_out(struct json *j, const struct ways_out *ways)
 		VEC_EACH(way, &ways->comebacks[v])
 			vec_push(&all, (struct service_advice){v, &way->advice});
 	VEC_EACH(step, &ways->plan.steps)
-		if (step->remedy)
+		if (step->recovery_action)
 			vec_push(&all, (struct service_advice){step->service, &step->advice});
 	if (!all.len)
 		return;
 	j->model = ways->plan.advice.model;
 	json_open_array(j, "advice");
-	for (; written < all.len && nactions < MOST_WRITTEN_ACTIONS; written++) {
+	for (; written < all.len && nactions < MAX_WRITTEN_ACTIONS; written++) {
 		const struct service_advice *one = &all.at[written];
 
 		json_add(j, "{service: name %u", j->model->services[one->service].name);

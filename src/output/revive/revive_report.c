@@ -10,27 +10,27 @@
 #include "output/words/unknown_lines.h"
 
 /* The plan rests on the same settings and unlisted coordinators as the answer of `whatif`. */
-static void add_doubts(struct answer_form *a, const struct state *s)
+static void add_unknowns(struct document *doc, const struct state *s)
 {
-	CLEANUP(named_doubt_release) struct named_doubt doubt;
+	CLEANUP(named_unknown_release) struct named_unknown unknown;
 
-	find_named_doubt(s, DURATION_NONE, NO_SERVICE, &doubt);
-	a->model = engine_model(state_first_engine(s));
-	answer_add_named_doubt(a, &doubt, DETAIL_DECISIVE);
+	named_unknown_find(s, DURATION_NONE, NO_SERVICE, &unknown);
+	doc->model = engine_model(state_first_engine(s));
+	document_add_named_unknown(doc, &unknown, DETAIL_DECISIVE);
 }
 
 static void print_plan(FILE *out, const struct revive_report *r)
 {
-	CLEANUP(answer_release) struct answer_form a = answer_for(r->plan->advice.model, r->look);
+	CLEANUP(document_release) struct document doc = document_for(r->plan->advice.model, r->look);
 
 	if (r->plan->steps.len)
-		add_doubts(&a, r->state);
-	a.model = r->plan->advice.model;
-	answer_recovery_plan(&a, r->state, r->plan);
-	if (!a.headline && !a.lines.len)
+		add_unknowns(&doc, r->state);
+	doc.model = r->plan->advice.model;
+	recovery_plan_describe(&doc, r->state, r->plan);
+	if (!doc.headline && !doc.lines.len)
 		return;
 	fputc('\n', out);
-	answer_print(out, &a, r->look);
+	document_print(out, &doc, r->look);
 }
 
 static bool has_more_than_start_command(const struct recovery_step *step)
@@ -43,17 +43,18 @@ static bool has_more_than_start_command(const struct recovery_step *step)
 static bool repeats_revival(const struct revive_report *r)
 {
 	VEC_EACH(step, &r->plan->steps)
-		if (step->remedy > REMEDY_START || has_more_than_start_command(step))
+		if (step->recovery_action > RECOVERY_START || has_more_than_start_command(step))
 			return false;
-	return r->revivals->all.len && !brings_anything_back(r->revivals) && !r->revivals->stay_down;
+	return r->revivals->all.len && !revive_brings_anything_back(r->revivals) &&
+	       !r->revivals->stay_down;
 }
 
 static void revive_text(FILE *out, const struct revive_report *r)
 {
-	CLEANUP(answer_release) struct answer_form a = answer_for(r->plan->advice.model, r->look);
+	CLEANUP(document_release) struct document doc = document_for(r->plan->advice.model, r->look);
 
-	answer_revivals(&a, r->state, r->revivals, r->plan);
-	answer_print(out, &a, r->look);
+	revive_describe(&doc, r->state, r->revivals, r->plan);
+	document_print(out, &doc, r->look);
 	if (!repeats_revival(r))
 		print_plan(out, r);
 }

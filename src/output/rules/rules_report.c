@@ -32,7 +32,7 @@ void rule_text(FILE *out, const struct rule *r)
 		fputs("\nFor example:\n\n", out);
 		print_indented(out, r->example);
 	}
-	print_part(out, "What to do:\n\n", r->remedy);
+	print_part(out, "What to do:\n\n", r->fix);
 }
 
 void rules_print(FILE *out, enum format format)
@@ -48,7 +48,7 @@ void rules_print(FILE *out, enum format format)
 			json_add(&j, "{code: %s, severity: %s, title: %s, meaning: ?%s, example: ?%s, "
 			         "remedy: ?%s}",
 			         r->code, severity_name(r->severity), r->title, r->meaning, r->example,
-			         r->remedy);
+			         r->fix);
 		else
 			fprintf(out, "%s  %-8s %s\n", r->code, severity_name(r->severity), r->title);
 	if (format == FORMAT_JSON)

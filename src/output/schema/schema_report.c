@@ -85,7 +85,7 @@ static void add_service_keys(struct strbuf *sb, bool reserved)
 	for (size_t i = 0; i < nkey_lists; i++)
 		for (size_t key = 0; !strcmp(key_list_at(i).name, "service") && key < key_list_at(i).nkeys;
 		     key++)
-			if (!reserved || is_reserved_name(key_list_key(i, key)))
+			if (!reserved || schema_is_reserved_name(key_list_key(i, key)))
 				sb_addf(sb, "%s%s", sb->len ? "|" : "^(", key_list_key(i, key));
 	sb_add(sb, ")$");
 }

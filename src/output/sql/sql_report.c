@@ -101,9 +101,9 @@ static struct wide_table begin_text_table(FILE *out, char *const *names, uint32_
 	return table;
 }
 
-enum sql_end rows_print(FILE *out, enum rows_format format, const char *file,
-                        const struct sql_limits *limits, struct sql_query *query,
-                        struct sql_answer *ret, struct sql_problem *ret_problem)
+enum sql_end sql_print_rows(FILE *out, enum rows_format format, const char *file,
+                            const struct sql_limits *limits, struct sql_query *query,
+                            struct sql_result *ret, struct sql_problem *ret_problem)
 {
 	struct printed_rows r = {.file = out};
 	uint32_t n = sql_columns(query);
@@ -189,8 +189,8 @@ static void print_table(FILE *out, const struct sql_relation *r)
 	}
 }
 
-void tables_print(FILE *out, enum rows_format format, const struct sql_relation *relations,
-                  size_t n)
+void sql_print_tables(FILE *out, enum rows_format format, const struct sql_relation *relations,
+                      size_t n)
 {
 	for (size_t i = 0; i < n && format != ROWS_JSON; i++) {
 		fputs(i ? "\n" : "", out);

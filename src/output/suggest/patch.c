@@ -10,7 +10,7 @@
 
 #define CONTEXT 3 /* unchanged lines around changes */
 
-void moves_yaml(FILE *out, const struct source *source, const struct rewritten *r)
+void patch_print_yaml(FILE *out, const struct source *source, const struct rewritten *r)
 {
 	if (r->files.len && !r->files.at[0].file)
 		fwrite(sb_text(&r->files.at[0].text), 1, r->files.at[0].text.len, out);
@@ -32,7 +32,7 @@ typedef VEC(struct changed_lines) change_list;
 
 static size_t line_start(const struct source *s, size_t at)
 {
-	const char *before = find_last_byte(s->text, '\n', at);
+	const char *before = text_find_last_byte(s->text, '\n', at);
 
 	return before ? (size_t)(before - s->text) + 1 : 0;
 }
@@ -152,7 +152,7 @@ static void print_hunk(FILE *out, const struct source *s, const struct changed_l
 	print_lines(out, ' ', s->text + at, end - at);
 }
 
-void print_file_hunks(FILE *out, const struct source *s, const struct rewritten_file *f)
+void patch_print_file_hunks(FILE *out, const struct source *s, const struct rewritten_file *f)
 {
 	CLEANUP(arena_release) struct arena arena = {0};
 	CLEANUP(vec_release) change_list all = find_changed_lines(s, f, &arena);
@@ -218,7 +218,7 @@ static void print_name(FILE *out, const char *sign, const char *side, const char
 	        side, sb_text(&quoted));
 }
 
-char *moves_patch(FILE *out, const struct source *source, const struct rewritten *r)
+char *patch_print_moves(FILE *out, const struct source *source, const struct rewritten *r)
 {
 	CLEANUP(arena_release) struct arena names = {0};
 	CLEANUP(free_pointer) char *real = path_real(".");
@@ -233,7 +233,7 @@ char *moves_patch(FILE *out, const struct source *source, const struct rewritten
 
 		print_name(out, "---", "a/", name);
 		print_name(out, "+++", "b/", name);
-		print_file_hunks(out, source_file(source, r->files.at[i].file), &r->files.at[i]);
+		patch_print_file_hunks(out, source_file(source, r->files.at[i].file), &r->files.at[i]);
 	}
 	return strcmp(folder, here) ? xstrdup(folder) : NULL;
 }

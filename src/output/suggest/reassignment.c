@@ -53,7 +53,7 @@ static bool is_kafka(const struct model *m, const struct service *sv)
 {
 	bool has_settings = false; /* of another product */
 
-	DOUBTS_EACH(p, m, (uint32_t)(sv - m->services)) {
+	UNKNOWNS_EACH(p, m, (uint32_t)(sv - m->services)) {
 		if (p->setting && p->setting->nnames && !strcmp(p->setting->names[0], "acks"))
 			return strcmp(sv->sem.system, "mirrormaker") != 0;
 		has_settings |= p->setting && p->setting->nnames;
@@ -173,8 +173,8 @@ static void json_partition(struct json *j, const struct model *m, const member_l
 	json_close(j);
 }
 
-void members_kafka(FILE *out, const struct model *m, const changed_shards *changed,
-                   unwritten_list *ret_left)
+void reassignment_print_members(FILE *out, const struct model *m, const changed_shards *changed,
+                                unwritten_list *ret_left)
 {
 	struct reassignment p = {.m = m};
 	struct json j = json_to(out);
@@ -195,11 +195,11 @@ void members_kafka(FILE *out, const struct model *m, const changed_shards *chang
 	free(p.cluster);
 }
 
-void moves_kafka(FILE *out, const struct model *m, const struct replica_move *moves, size_t nmoves,
-                 unwritten_list *ret_left)
+void reassignment_print_moves(FILE *out, const struct model *m, const struct replica_move *moves,
+                              size_t nmoves, unwritten_list *ret_left)
 {
 	CLEANUP(changed_shards_release) changed_shards changed = {0};
 
 	members_after_moves(m, moves, nmoves, &changed);
-	members_kafka(out, m, &changed, ret_left);
+	reassignment_print_members(out, m, &changed, ret_left);
 }

@@ -10,7 +10,7 @@
 
 /* ---- the advice for a service ---- */
 
-uint32_t service_of_finding(const struct model *m, const struct diag *d)
+uint32_t suggest_service_of_finding(const struct model *m, const struct diag *d)
 {
 	return d->service ? service_named(m, d->service, strlen(d->service)) : NO_SERVICE;
 }
@@ -26,7 +26,7 @@ static void add_piece(suggested_advice *list, const struct advice *a)
 		if (known->kind != a->kind)
 			continue;
 		if (a->kind == ADVICE_LACKS ? known->lacking.service == a->lacking.service :
-		                              is_same_change(&known->change, &a->change))
+		                              model_change_equals(&known->change, &a->change))
 			return;
 	}
 	vec_push(list, *a);
@@ -57,20 +57,20 @@ static bool is_about(const struct diag *d, uint32_t service)
 }
 
 /* Returns whether another finding with the same requirement has a change that meets all of it. */
-static bool has_full_cure(const struct suggestions *s, const struct diag *d)
+static bool has_full_fix(const struct suggestions *s, const struct diag *d)
 {
 	VEC_EACH(other, &s->missed.all) {
 		if (!other->advice || !other->advice->n || other->fault->service != d->fault->service)
 			continue;
 		if (!d->requirement || !other->requirement || strcmp(d->requirement, other->requirement))
 			continue;
-		if (other->advice->at->kind == ADVICE_CHANGES && !is_partial_cure(other->advice->at))
+		if (other->advice->at->kind == ADVICE_CHANGES && !advice_is_partial(other->advice->at))
 			return true;
 	}
 	return false;
 }
 
-void list_suggested_advice(const struct suggestions *s, uint32_t service, suggested_advice *ret)
+void suggest_list_advice(const struct suggestions *s, uint32_t service, suggested_advice *ret)
 {
 	VEC_EACH(d, &s->missed.all) {
 		if (!d->advice || !d->advice->n || !is_about(d, service))
@@ -78,32 +78,32 @@ void list_suggested_advice(const struct suggestions *s, uint32_t service, sugges
 		if (d->fault->service != service && are_causes_advised(s, d))
 			continue;
 		ARRAY_EACH(a, d->advice->at, d->advice->n)
-			if (!is_partial_cure(a) || !has_full_cure(s, d))
+			if (!advice_is_partial(a) || !has_full_fix(s, d))
 				add_piece(ret, a);
 	}
 }
 
-static void add_fix(struct answer_form *a, const struct advice *advice)
+static void add_fix(struct document *doc, const struct advice *advice)
 {
 	enum { STEPS_SHOWN = 6 };
 	CLEANUP(vec_release) advice_lines steps = {0};
 
-	list_advice_steps(&a->arena, advice, STEPS_SHOWN, &steps);
-	answer_line(a, LABEL_FIX, advice->kind == ADVICE_LACKS ? "get %s" : "%s", steps.at->text);
+	advice_list_steps(&doc->arena, advice, STEPS_SHOWN, &steps);
+	document_line(doc, LABEL_FIX, advice->kind == ADVICE_LACKS ? "get %s" : "%s", steps.at->text);
 	ARRAY_EACH(step, steps.at + 1, steps.len - 1)
-		answer_detail(a, "and %s", step->text);
-	answer_add_advice_notes(a, advice);
+		document_detail(doc, "and %s", step->text);
+	document_add_advice_notes(doc, advice);
 }
 
 static bool is_advised(const suggested_advice *all, uint32_t service)
 {
 	VEC_EACH(a, all)
-		if (service_of_advice(a) == service)
+		if (advice_service(a) == service)
 			return true;
 	return false;
 }
 
-static void add_fixes(const struct suggest_facts *f, struct answer_form *a)
+static void add_fixes(const struct suggest_facts *f, struct document *doc)
 {
 	const struct suggestions *s = f->suggestions;
 	const struct state *start = analysis_start(f->analysis);
@@ -111,37 +111,37 @@ static void add_fixes(const struct suggest_facts *f, struct answer_form *a)
 
 	VEC_EACH(u, &s->unsolved) {
 		if (u->why->can_wait)
-			answer_line(a, LABEL_FIX, "%s", advise_waiting(start));
+			document_line(doc, LABEL_FIX, "%s", suggest_advise_waiting(start));
 		else if (start && u->why->lacking.count)
-			add_piece(&all, &(struct advice){a->model, ADVICE_LACKS, .lacking = u->why->lacking});
+			add_piece(&all, &(struct advice){doc->model, ADVICE_LACKS, .lacking = u->why->lacking});
 	}
-	list_suggested_advice(s, NO_SERVICE, &all);
+	suggest_list_advice(s, NO_SERVICE, &all);
 	VEC_EACH(advice, &all)
-		add_fix(a, advice);
+		add_fix(doc, advice);
 	VEC_EACH(d, &s->missed.all) {
 		if (d->advice && d->advice->ran_out)
-			answer_line(a, LABEL_NOT_CHECKED,
-			            "further fixes; --service tries more for one service");
+			document_line(doc, LABEL_NOT_CHECKED,
+			              "further fixes; --service tries more for one service");
 		else if (d->advice && !has_causes(d) && !is_advised(&all, d->fault->service))
-			answer_line(a, LABEL_FIX, "none was found for {text %s}", d->service);
+			document_line(doc, LABEL_FIX, "none was found for {text %s}", d->service);
 		else if (!d->advice && d->hint)
-			answer_line(a, LABEL_FIX, "%s", d->hint);
+			document_line(doc, LABEL_FIX, "%s", d->hint);
 	}
 }
 
 /* ---- shards without a solution ---- */
 
 /* Returns the service, "orders, orders-37" or "orders, 12 partitions". */
-static const char *name_shards(struct answer_form *a, uint32_t first, uint32_t n)
+static const char *name_shards(struct document *doc, uint32_t first, uint32_t n)
 {
-	const uint32_t service = model_service_of(a->model, first);
-	const struct service *sv = &a->model->services[service];
+	const uint32_t service = model_service_of(doc->model, first);
+	const struct service *sv = &doc->model->services[service];
 
 	if (n == sv->nshards)
-		return answer_text(a, "{service %u}", service);
+		return document_text(doc, "{service %u}", service);
 	if (n == 1)
-		return answer_text(a, "{service %u}, {shard %u}", service, first);
-	return answer_text(a, "{service %u}, %u {text %s}", service, n, unit_word(sv, true));
+		return document_text(doc, "{service %u}, {shard %u}", service, first);
+	return document_text(doc, "{service %u}, %u {text %s}", service, n, unit_word(sv, true));
 }
 
 /* A search that gave up has a result of its own for each shard, and they all say the same. */
@@ -151,7 +151,7 @@ static bool has_same_reason(const struct infeasibility *a, const struct infeasib
 }
 
 /* Adds a row for each reason among `n` shards of a service. */
-static void add_unsolved_rows(struct answer_form *a, const struct unsolved_shard *all, size_t n)
+static void add_unsolved_rows(struct document *doc, const struct unsolved_shard *all, size_t n)
 {
 	CLEANUP(free_pointer) bool *is_counted = xcalloc(n + 1, sizeof(*is_counted));
 
@@ -165,36 +165,38 @@ static void add_unsolved_rows(struct answer_form *a, const struct unsolved_shard
 				is_counted[k] = true;
 				alike++;
 			}
-		answer_row(a);
-		answer_cell(a, TONE_PLAIN, "%s", name_shards(a, all[i].shard, alike));
-		answer_cell(a, TONE_BAD, "%s", list_goals(a, &all[i].why->goals));
-		answer_cell(a, TONE_PLAIN, "%s", why_moves_fail(a, all[i].why));
+		document_row(doc);
+		document_cell(doc, TONE_PLAIN, "%s", name_shards(doc, all[i].shard, alike));
+		document_cell(doc, TONE_BAD, "%s",
+		              suggest_list_requirements(doc, &all[i].why->requirements));
+		document_cell(doc, TONE_PLAIN, "%s", suggest_why_moves_fail(doc, all[i].why));
 	}
 }
 
 /* ---- what `check` finds after the moves ---- */
 
-void sb_add_missed_goal(struct strbuf *sb, const struct diag *d)
+void sb_add_unmet_requirement(struct strbuf *sb, const struct diag *d)
 {
-	const bool is_failure = d->fault && d->fault->goal != NO_GOAL && d->fault->limit < LIMIT_RPO;
+	const bool is_failure = d->fault && d->fault->requirement != NO_REQUIREMENT &&
+	                        d->fault->limit < LIMIT_RPO;
 
 	sb_add_phrase(sb, NULL, is_failure ? "survive: {text %s}" : "{text %s}",
 	              d->requirement ? d->requirement : "-");
 }
 
-const char *why_still_missed(const struct diag *d)
+const char *suggest_why_still_missed(const struct diag *d)
 {
 	const bool has_reason = d->fault && !d->fault->limit && d->details;
 
 	return has_reason ? d->details[0] : d->message;
 }
 
-static void add_finding_row(struct answer_form *a, const struct diag *d)
+static void add_finding_row(struct document *doc, const struct diag *d)
 {
-	answer_row(a);
-	answer_cell(a, TONE_PLAIN, "{text %s}", d->service ? d->service : "-");
-	answer_cell(a, TONE_BAD, "%s", TEXT(&a->arena, sb_add_missed_goal, d));
-	answer_cell(a, TONE_PLAIN, "%s", why_still_missed(d));
+	document_row(doc);
+	document_cell(doc, TONE_PLAIN, "{text %s}", d->service ? d->service : "-");
+	document_cell(doc, TONE_BAD, "%s", TEXT(&doc->arena, sb_add_unmet_requirement, d));
+	document_cell(doc, TONE_PLAIN, "%s", suggest_why_still_missed(d));
 }
 
 /* A search that gave up knows less than the finding of its service, and none knows about lag. */
@@ -209,13 +211,13 @@ static bool has_better_finding(const struct suggestions *s, const struct unsolve
 	return false;
 }
 
-uint32_t answer_obstacles(const struct suggest_facts *f, struct answer_form *a)
+uint32_t suggest_describe_obstacles(const struct suggest_facts *f, struct document *doc)
 {
-	const struct model *m = a->model;
+	const struct model *m = doc->model;
 	const struct suggestions *s = f->suggestions;
 	CLEANUP(table_release) struct table with_row = {0}, causes = {0};
 
-	answer_headings(a, "Service", "Misses", "Why");
+	document_headings(doc, "Service", "Misses", "Why");
 	for (size_t first = 0, end = 0; first < s->unsolved.len; first = end) {
 		const uint32_t service = model_service_of(m, s->unsolved.at[first].shard);
 
@@ -223,18 +225,18 @@ uint32_t answer_obstacles(const struct suggest_facts *f, struct answer_form *a)
 			end++;
 		if (has_better_finding(s, &s->unsolved.at[first], service))
 			continue;
-		add_unsolved_rows(a, &s->unsolved.at[first], end - first);
+		add_unsolved_rows(doc, &s->unsolved.at[first], end - first);
 		table_add(&with_row, service, 0);
 		table_add(&causes, service, 0);
 	}
 	VEC_EACH(d, &s->missed.all) {
-		const uint32_t service = service_of_finding(m, d);
+		const uint32_t service = suggest_service_of_finding(m, d);
 
 		if (table_first(&with_row, service) == TABLE_END)
-			add_finding_row(a, d);
+			add_finding_row(doc, d);
 		table_find_or_add(&with_row, service, 0);
 		table_find_or_add(&causes, has_causes(d) ? d->fault->causes->service : service, 0);
 	}
-	add_fixes(f, a);
+	add_fixes(f, doc);
 	return (uint32_t)causes.len;
 }

@@ -20,26 +20,26 @@ static const struct model *model_of(const struct suggest_report *r)
 
 static void suggest_text(FILE *out, const struct suggest_report *r)
 {
-	CLEANUP(answer_release) struct answer_form moves = answer_for(model_of(r), r->look);
-	CLEANUP(answer_release) struct answer_form obstacles = answer_for(model_of(r), r->look);
+	CLEANUP(document_release) struct document moves = document_for(model_of(r), r->look);
+	CLEANUP(document_release) struct document obstacles = document_for(model_of(r), r->look);
 
-	answer_suggestions(&r->facts, &moves, &obstacles);
+	suggest_describe(&r->facts, &moves, &obstacles);
 	add_already_down(&moves, r->now);
-	answer_print(out, &moves, r->look);
+	document_print(out, &moves, r->look);
 	if (!obstacles.rows.len)
 		return;
 	fputc('\n', out);
-	answer_print(out, &obstacles, r->look);
+	document_print(out, &obstacles, r->look);
 }
 
 /* ---- notes for formats that have only the moves ---- */
 
 static void add_warnings(struct strbuf *sb, const struct suggest_report *r)
 {
-	CLEANUP(answer_release) struct answer_form a = {.model = model_of(r)};
+	CLEANUP(document_release) struct document doc = {.model = model_of(r)};
 
-	answer_suggest_warnings(&r->facts, &a);
-	VEC_EACH(line, &a.lines)
+	suggest_describe_warnings(&r->facts, &doc);
+	VEC_EACH(line, &doc.lines)
 		sb_addf(sb, line->label == LABEL_NOT_CHECKED ? "not checked: %s\n" : "%s\n", line->text);
 }
 
@@ -57,8 +57,8 @@ void sb_add_suggest_notes(struct strbuf *sb, const struct suggest_report *r)
 		              (uint64_t)s->unsolved.len);
 	if (s->missed.all.len && !s->unsolved.len)
 		sb_addf(sb, "%s, even after the moves; see --format text\n", s->missed.all.at->message);
-	VEC_EACH(g, &s->shards)
-		fewest &= g->fewest;
+	VEC_EACH(shard, &s->shards)
+		fewest &= shard->fewest;
 	sb_add(sb, fewest ? "" : "fewer moves may be enough: the search limit was reached\n");
 	VEC_EACH(c, &s->latencies) {
 		sb_add_phrase(sb, m, "{service %u}: ", c->service);
@@ -87,10 +87,10 @@ static bool was_down(const struct export_status *now, domain_id from)
 static void add_moves(struct rows_out rows, const struct model *m, const struct suggestions *s,
                       const struct export_status *now)
 {
-	VEC_EACH(g, &s->shards)
-		ARRAY_EACH(move, g->moves, g->nmoves)
-			rows_add(&rows, m, "shard %u, place %u, place %u, ?!%d", g->shard, move->from, move->to,
-			         was_down(now, move->from));
+	VEC_EACH(shard, &s->shards)
+		ARRAY_EACH(move, shard->moves, shard->nmoves)
+			rows_add(&rows, m, "shard %u, place %u, place %u, ?!%d", shard->shard, move->from,
+			         move->to, was_down(now, move->from));
 	rows_done(&rows);
 }
 
@@ -103,23 +103,23 @@ static const struct report_column shard_columns[] = {
 
 static void add_shard_rows(struct rows_out rows, const struct model *m, const struct suggestions *s)
 {
-	VEC_EACH(g, &s->shards) {
-		uint32_t missed = g->why_incomplete ? g->why_incomplete->missed.nspread +
-		                                          g->why_incomplete->missed.nsurvive :
-		                                      0;
-		bool leads = s->of_leaders && !g->order;
-		struct value *v = rows_add(&rows, m, "shard %u, %u, !%d, place %u, ?%g, ?%g", g->shard,
-		                           g->nmoves, g->fewest, leads ? g->led_from : NO_PLACE,
-		                           leads ? g->cost_before : -1, leads ? g->cost_after : -1);
+	VEC_EACH(shard, &s->shards) {
+		uint32_t missed = shard->why_incomplete ? shard->why_incomplete->missed.nspread +
+		                                              shard->why_incomplete->missed.nsurvive :
+		                                          0;
+		bool leads = s->of_leaders && !shard->order;
+		struct value *v = rows_add(&rows, m, "shard %u, %u, !%d, place %u, ?%g, ?%g", shard->shard,
+		                           shard->nmoves, shard->fewest, leads ? shard->led_from : NO_PLACE,
+		                           leads ? shard->cost_before : -1, leads ? shard->cost_after : -1);
 
 		for (uint32_t k = 0; k < missed; k++) {
 			CLEANUP(sb_release) struct strbuf sb = {0};
 
-			sb_add_goal(&sb, m, &g->why_incomplete->missed, k);
+			sb_add_suggest_requirement(&sb, m, &shard->why_incomplete->missed, k);
 			value_item(v, sb_text(&sb));
 		}
-		if (g->order)
-			value_places(v + 1, m, g->order, shard_size(m, g->shard));
+		if (shard->order)
+			value_places(v + 1, m, shard->order, shard_size(m, shard->shard));
 	}
 	rows_done(&rows);
 }
@@ -178,7 +178,7 @@ static bool begin_service_rows(const struct suggestions *s, uint32_t service, st
 		return false;
 	table_add(seen, service, 0);
 	vec_clear(ret);
-	list_suggested_advice(s, service, ret);
+	suggest_list_advice(s, service, ret);
 	return true;
 }
 
@@ -197,12 +197,12 @@ static void add_impossible(struct rows_out *rows, const struct suggest_report *r
 			vec_push(&advice, (struct advice){m, ADVICE_LACKS, .lacking = u->why->lacking});
 		sb_add_dead_end(value_sb(v), m, u->why);
 		if (u->why->can_wait)
-			value_item(v + 1, advise_waiting(analysis_start(r->facts.analysis)));
+			value_item(v + 1, suggest_advise_waiting(analysis_start(r->facts.analysis)));
 		add_instead(v + 1, &advice);
 		value_bool(v + 2, u->why->proven);
 	}
 	VEC_EACH(d, &s->missed.all) {
-		const uint32_t service = service_of_finding(m, d);
+		const uint32_t service = suggest_service_of_finding(m, d);
 
 		if (!begin_service_rows(s, service, &seen, &advice))
 			continue;
@@ -210,8 +210,8 @@ static void add_impossible(struct rows_out *rows, const struct suggest_report *r
 		struct strbuf *why = value_sb(v);
 
 		sb_addc(why, '\'');
-		sb_add_missed_goal(why, d);
-		sb_addf(why, "': %s", why_still_missed(d));
+		sb_add_unmet_requirement(why, d);
+		sb_addf(why, "': %s", suggest_why_still_missed(d));
 		add_instead(v + 1, &advice);
 		value_bool(v + 2, false);
 	}
@@ -222,7 +222,7 @@ static void json_further_advice(struct json *j, const struct suggestions *s)
 	CLEANUP(vec_release) suggested_advice all = {0};
 	bool ran_out = false;
 
-	list_suggested_advice(s, NO_SERVICE, &all);
+	suggest_list_advice(s, NO_SERVICE, &all);
 	VEC_EACH(d, &s->missed.all)
 		ran_out |= d->advice && d->advice->ran_out;
 	if (s->missed.all.len)

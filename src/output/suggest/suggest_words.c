@@ -20,17 +20,19 @@ static bool has_data(const struct model *m, const struct infeasibility *d)
 
 /* ---- requirements ---- */
 
-static void add_spread(struct strbuf *sb, const struct model *m, const struct spread_goal *goal)
+static void add_spread(struct strbuf *sb, const struct model *m,
+                       const struct spread_requirement *requirement)
 {
-	sb_add_phrase(sb, m, "spread: {{{level %u}", goal->level);
-	if (goal->kind == SPREAD_EVEN)
+	sb_add_phrase(sb, m, "spread: {{{level %u}", requirement->level);
+	if (requirement->kind == SPREAD_EVEN)
 		sb_add(sb, ": even}");
 	else
-		sb_addf(sb, goal->kind == SPREAD_AT_LEAST ? ": at least %u}" : ": %u}",
-		        goal->count);
+		sb_addf(sb, requirement->kind == SPREAD_AT_LEAST ? ": at least %u}" : ": %u}",
+		        requirement->count);
 }
 
-void sb_add_goal(struct strbuf *sb, const struct model *m, const struct goal_list *g, uint32_t i)
+void sb_add_suggest_requirement(struct strbuf *sb, const struct model *m,
+                                const struct requirement_list *g, uint32_t i)
 {
 	if (i < g->nspread) {
 		add_spread(sb, m, g->spread[i]);
@@ -39,30 +41,32 @@ void sb_add_goal(struct strbuf *sb, const struct model *m, const struct goal_lis
 	sb_add_phrase(sb, NULL, "survive: {text %s}", g->survive[i - g->nspread]->text);
 }
 
-typedef VEC(const char *) goal_texts;
+typedef VEC(const char *) requirement_texts;
 
 /* Lists each text once: requirements for different targets can have the same. */
-static void list_goal_texts(struct answer_form *a, const struct goal_list *g, goal_texts *ret)
+static void list_requirement_texts(struct document *doc, const struct requirement_list *g,
+                                   requirement_texts *ret)
 {
 	for (uint32_t i = 0; i < g->nspread + g->nsurvive; i++) {
-		CLEANUP(sb_release) struct strbuf goal = {0};
+		CLEANUP(sb_release) struct strbuf requirement = {0};
 		bool is_known = false;
 
-		sb_add_goal(&goal, a->model, g, i);
+		sb_add_suggest_requirement(&requirement, doc->model, g, i);
 		VEC_EACH(known, ret)
-			is_known |= !strcmp(*known, sb_text(&goal));
+			is_known |= !strcmp(*known, sb_text(&requirement));
 		if (!is_known)
-			vec_push(ret, answer_text(a, "%s", sb_text(&goal)));
+			vec_push(ret, document_text(doc, "%s", sb_text(&requirement)));
 	}
 }
 
 /* Adds all requirements: "'spread: {az: 1}' and 'survive: az'". */
-static void sb_add_goals(struct strbuf *sb, const struct model *m, const struct goal_list *g)
+static void sb_add_requirements(struct strbuf *sb, const struct model *m,
+                                const struct requirement_list *g)
 {
-	CLEANUP(answer_release) struct answer_form a = {.model = m};
-	CLEANUP(vec_release) goal_texts all = {0};
+	CLEANUP(document_release) struct document doc = {.model = m};
+	CLEANUP(vec_release) requirement_texts all = {0};
 
-	list_goal_texts(&a, g, &all);
+	list_requirement_texts(&doc, g, &all);
 	for (size_t i = 0; i < all.len; i++) {
 		if (i)
 			sb_add(sb, i + 1 < all.len ? ", " : " and ");
@@ -70,32 +74,34 @@ static void sb_add_goals(struct strbuf *sb, const struct model *m, const struct 
 	}
 }
 
-const char *list_goals(struct answer_form *a, const struct goal_list *g)
+const char *suggest_list_requirements(struct document *doc, const struct requirement_list *g)
 {
-	CLEANUP(vec_release) goal_texts all = {0};
+	CLEANUP(vec_release) requirement_texts all = {0};
 	CLEANUP(sb_release) struct strbuf text = {0};
 
-	list_goal_texts(a, g, &all);
+	list_requirement_texts(doc, g, &all);
 	for (size_t i = 0; i < all.len; i++)
 		sb_addf(&text, i ? ", %s" : "%s", all.at[i]);
-	return answer_text(a, "%s", all.len ? sb_text(&text) : "-");
+	return document_text(doc, "%s", all.len ? sb_text(&text) : "-");
 }
 
 /* ---- why there is no solution ---- */
 
-static const char *why_spread_fails(struct answer_form *a, const struct spread_goal *goal,
+static const char *why_spread_fails(struct document *doc,
+                                    const struct spread_requirement *requirement,
                                     const struct shortage *s)
 {
-	if (goal->kind == SPREAD_AT_LEAST && s->total < goal->count)
-		return answer_text(a, "it has only {count %u|replica|replicas}", s->total);
-	if (goal->kind == SPREAD_AT_MOST)
-		return answer_text(a, "it has %u replicas, and can use only %s", s->total,
-		                   count_domains(a, s->domains, s->level));
-	return answer_text(a, "it can use only %s", count_domains(a, s->domains, s->level));
+	if (requirement->kind == SPREAD_AT_LEAST && s->total < requirement->count)
+		return document_text(doc, "it has only {count %u|replica|replicas}", s->total);
+	if (requirement->kind == SPREAD_AT_MOST)
+		return document_text(doc, "it has %u replicas, and can use only %s", s->total,
+		                     document_count_domains(doc, s->domains, s->level));
+	return document_text(doc, "it can use only %s",
+	                     document_count_domains(doc, s->domains, s->level));
 }
 
 /* Even with each replica in a domain of its own, the failures take too many. */
-static const char *why_too_few_replicas(struct answer_form *a, const struct infeasibility *d,
+static const char *why_too_few_replicas(struct document *doc, const struct infeasibility *d,
                                         const char *replicas)
 {
 	const struct shortage *s = &d->shortage;
@@ -103,37 +109,40 @@ static const char *why_too_few_replicas(struct answer_form *a, const struct infe
 	if (s->total == 1 && !s->all_vote)
 		return "it stops without its primary";
 	if (s->total == 1)
-		return has_data(a->model, d) ? "it has only 1 replica" : "it has only 1 instance";
+		return has_data(doc->model, d) ? "it has only 1 replica" : "it has only 1 instance";
 	if (s->votes_needed > s->votes_left && s->votes_needed < s->total)
-		return answer_text(a, "it needs %u of its %u %s", s->votes_needed, s->total, replicas);
+		return document_text(doc, "it needs %u of its %u %s", s->votes_needed, s->total, replicas);
 	if (s->target == TARGET_DATA && s->votes_needed <= s->votes_left)
 		return "recent writes are on too few replicas";
 	if (s->in_fullest == 1 || s->votes_needed >= s->total)
-		return answer_text(a, "it needs all of its %s", replicas);
-	return answer_text(a, "it can't do without %u of its %u %s", s->in_fullest, s->total, replicas);
+		return document_text(doc, "it needs all of its %s", replicas);
+	return document_text(doc, "it can't do without %u of its %u %s", s->in_fullest, s->total,
+	                     replicas);
 }
 
-static const char *why_survive_fails(struct answer_form *a, const struct infeasibility *d)
+static const char *why_survive_fails(struct document *doc, const struct infeasibility *d)
 {
 	const struct shortage *s = &d->shortage;
 	const char *replicas = s->all_vote ? "replicas" : "voting replicas";
 
 	if (s->level == LEVEL_SHARED)
-		return answer_text(a, "%u of its %u %s can't leave {place %u}", s->in_fullest, s->total,
-		                   replicas, a->model->ndomains + s->shared);
+		return document_text(doc, "%u of its %u %s can't leave {place %u}", s->in_fullest, s->total,
+		                     replicas, doc->model->ndomains + s->shared);
 	if (s->fullest == s->domains)
-		return answer_text(a, "it can use only %s", count_domains(a, s->domains, s->level));
+		return document_text(doc, "it can use only %s",
+		                     document_count_domains(doc, s->domains, s->level));
 	if (s->in_fullest <= s->fullest)
-		return why_too_few_replicas(a, d, replicas);
+		return why_too_few_replicas(doc, d, replicas);
 	if (s->votes_needed > s->votes_left)
-		return answer_text(a, "in %s, a failure can leave %u of %u, and it needs %u",
-		                   count_domains(a, s->domains, s->level), s->votes_left, s->total,
-		                   s->votes_needed);
-	return answer_text(a, "in %s, it can lose %u of %u %s at once",
-	                   count_domains(a, s->domains, s->level), s->in_fullest, s->total, replicas);
+		return document_text(doc, "in %s, a failure can leave %u of %u, and it needs %u",
+		                     document_count_domains(doc, s->domains, s->level), s->votes_left,
+		                     s->total, s->votes_needed);
+	return document_text(doc, "in %s, it can lose %u of %u %s at once",
+	                     document_count_domains(doc, s->domains, s->level), s->in_fullest, s->total,
+	                     replicas);
 }
 
-const char *why_moves_fail(struct answer_form *a, const struct infeasibility *d)
+const char *suggest_why_moves_fail(struct document *doc, const struct infeasibility *d)
 {
 	if (d->crowded_out)
 		return "other services move to the machines it needs";
@@ -145,26 +154,26 @@ const char *why_moves_fail(struct answer_form *a, const struct infeasibility *d)
 		return "the only place that would help is for witnesses";
 	if (d->nowhere)
 		return "there is nowhere to move its replicas";
-	if (d->shortage.found && d->goals.nspread)
-		return why_spread_fails(a, d->goals.spread[0], &d->shortage);
+	if (d->shortage.found && d->requirements.nspread)
+		return why_spread_fails(doc, d->requirements.spread[0], &d->shortage);
 	if (d->shortage.found)
-		return why_survive_fails(a, d);
-	if (d->goals.nspread + d->goals.nsurvive > 1)
+		return why_survive_fails(doc, d);
+	if (d->requirements.nspread + d->requirements.nsurvive > 1)
 		return "no placement meets them together";
 	return "no placement meets it";
 }
 
 void sb_add_dead_end(struct strbuf *sb, const struct model *m, const struct infeasibility *d)
 {
-	CLEANUP(answer_release) struct answer_form a = {.model = m};
+	CLEANUP(document_release) struct document doc = {.model = m};
 
-	sb_add_goals(sb, m, &d->goals);
-	if (d->goals.nspread + d->goals.nsurvive)
+	sb_add_requirements(sb, m, &d->requirements);
+	if (d->requirements.nspread + d->requirements.nsurvive)
 		sb_add(sb, ": ");
-	sb_add(sb, why_moves_fail(&a, d));
+	sb_add(sb, suggest_why_moves_fail(&doc, d));
 }
 
-const char *advise_waiting(const struct state *start)
+const char *suggest_advise_waiting(const struct state *start)
 {
 	return start && state_partitioned(start) ?
 	           "wait until everything that is cut off or shut down is back" :
@@ -173,11 +182,11 @@ const char *advise_waiting(const struct state *start)
 
 /* ---- moves ---- */
 
-void sb_add_moves(struct strbuf *sb, const struct model *m, const struct shard_moves *g)
+void sb_add_moves(struct strbuf *sb, const struct model *m, const struct shard_moves *moves)
 {
-	for (uint32_t i = 0; i < g->nmoves; i++)
-		sb_add_phrase(sb, m, "%s{place %u} to {place %u}", i ? ", " : "", g->moves[i].from,
-		              g->moves[i].to);
+	for (uint32_t i = 0; i < moves->nmoves; i++)
+		sb_add_phrase(sb, m, "%s{place %u} to {place %u}", i ? ", " : "", moves->moves[i].from,
+		              moves->moves[i].to);
 }
 
 /* Returns whether a replica stays on a domain that is shut down. */
@@ -186,13 +195,14 @@ static bool waits_for_drained(const struct state *s, const struct suggestions *m
 	const struct model *m = engine_model(state_engine(s));
 	size_t next = 0;
 
-	for (uint32_t g = 0; g < m->nshards; g++) {
-		bool moves_some = moves && next < moves->shards.len && moves->shards.at[next].shard == g;
+	for (uint32_t shard = 0; shard < m->nshards; shard++) {
+		bool moves_some = moves && next < moves->shards.len &&
+		                  moves->shards.at[next].shard == shard;
 		const struct shard_moves *own = moves_some ? &moves->shards.at[next++] : NULL;
 		uint32_t moved = 0;
 
-		for (uint32_t i = 0; i < shard_size(m, g); i++) {
-			uint8_t gone = state_gone(s, shard_places(m, g)[i]);
+		for (uint32_t i = 0; i < shard_size(m, shard); i++) {
+			uint8_t gone = state_gone(s, shard_places(m, shard)[i]);
 
 			if (own && moved < own->nmoves && own->moves[moved].replica == i)
 				moved++;
@@ -210,12 +220,12 @@ static bool waits_for_partition(const struct state *s, const struct suggestions 
 	domain_id at[MAX_REPLICAS];
 	size_t next = 0;
 
-	for (uint32_t g = 0; state_partitioned(s) && g < m->nshards; g++) {
-		memcpy(at, shard_places(m, g), shard_size(m, g) * sizeof(*at));
-		for (; moves && next < moves->shards.len && moves->shards.at[next].shard == g; next++)
+	for (uint32_t shard = 0; state_partitioned(s) && shard < m->nshards; shard++) {
+		memcpy(at, shard_places(m, shard), shard_size(m, shard) * sizeof(*at));
+		for (; moves && next < moves->shards.len && moves->shards.at[next].shard == shard; next++)
 			ARRAY_EACH(move, moves->shards.at[next].moves, moves->shards.at[next].nmoves)
 				at[move->replica] = move->to;
-		for (uint32_t i = 0; i < shard_size(m, g); i++)
+		for (uint32_t i = 0; i < shard_size(m, shard); i++)
 			for (uint32_t k = 0; k < i; k++)
 				if (!state_connected(s, at[i], at[k]))
 					return true;
@@ -223,8 +233,8 @@ static bool waits_for_partition(const struct state *s, const struct suggestions 
 	return false;
 }
 
-const char *name_awaited(struct answer_form *a, const struct state *s,
-                         const struct suggestions *moves)
+const char *suggest_name_awaited(struct document *doc, const struct state *s,
+                                 const struct suggestions *moves)
 {
 	const uint32_t drained = state_count_marks(s, MARK_DRAINED);
 	const bool needs_drained = drained && waits_for_drained(s, moves);
@@ -239,14 +249,14 @@ const char *name_awaited(struct answer_form *a, const struct state *s,
 		return "everything that is shut down";
 	while (state_mark(s, p) != MARK_DRAINED)
 		p++;
-	return answer_text(a, "{place %u}", p);
+	return document_text(doc, "{place %u}", p);
 }
 
 void sb_add_wait_for_drained(struct strbuf *sb, const struct state *s,
                              const struct suggestions *moves)
 {
-	CLEANUP(answer_release) struct answer_form a = {.model = engine_model(state_engine(s))};
-	const char *awaited = name_awaited(&a, s, moves);
+	CLEANUP(document_release) struct document doc = {.model = engine_model(state_engine(s))};
+	const char *awaited = suggest_name_awaited(&doc, s, moves);
 
 	if (awaited)
 		sb_addf(sb, " when %s is back", awaited);
@@ -273,6 +283,6 @@ void sb_add_latency_change(struct strbuf *sb, const struct model *m, const struc
 	else
 		sb_addf(sb, "the slowest writes take %s instead of %s", name_latency(c->after.worst, after),
 		        name_latency(c->before.worst, before));
-	if (!has_own_rtt(m))
+	if (!model_sets_rtt(m))
 		sb_add(sb, " (estimated)");
 }

@@ -123,5 +123,5 @@ void traffic_print(FILE *out, enum format format, const struct analysis *a, cons
 	else if (format == FORMAT_JSON)
 		traffic_json(out, a, t, r);
 	else
-		print_traffic_answer(out, engine_model(analysis_engine(a)), t, r);
+		print_traffic_text(out, engine_model(analysis_engine(a)), t, r);
 }

@@ -19,7 +19,7 @@ static bool add_known(struct table *known, const char *service, const char *text
 }
 
 /* Lists the services and settings of a check that another one doesn't have. */
-static void list_missing(struct answer_form *a, const struct saved_check *check,
+static void list_missing(struct document *doc, const struct saved_check *check,
                          const struct saved_check *other, const char *verb, change_texts *ret)
 {
 	CLEANUP(table_release) struct table known = {0};
@@ -32,30 +32,30 @@ static void list_missing(struct answer_form *a, const struct saved_check *check,
 	VEC_EACH(s, &check->settings)
 		if (add_known(&known, s->service, "")) {
 			whole = s->service;
-			vec_push(ret, answer_text(a, "edit: %s service {text %s}", verb, whole));
+			vec_push(ret, document_text(doc, "edit: %s service {text %s}", verb, whole));
 		} else if (strcmp(s->service, whole) != 0 && add_known(&known, s->service, s->text)) {
-			vec_push(ret,
-			         answer_text(a, "edit of {text %s}: %s {text %s}", s->service, verb, s->text));
+			vec_push(ret, document_text(doc, "edit of {text %s}: %s {text %s}", s->service, verb,
+			                            s->text));
 		}
 }
 
-void list_recorded_edits(struct answer_form *a, const struct saved_check *before,
+void list_recorded_edits(struct document *doc, const struct saved_check *before,
                          const struct saved_check *after, change_texts *ret)
 {
 	CLEANUP(vec_release) change_texts all = {0};
 
 	if (before->settings.len && after->settings.len) {
-		list_missing(a, before, after, "removed", &all);
-		list_missing(a, after, before, "added", &all);
+		list_missing(doc, before, after, "removed", &all);
+		list_missing(doc, after, before, "added", &all);
 	}
 	if (!all.len && strcmp(before->file.hash, after->file.hash) != 0)
 		vec_push(&all, "edit: the file changed; no details were recorded");
-	const size_t shown = answer_limit(a, all.len, EDITS_SHOWN);
+	const size_t shown = document_limit(doc, all.len, EDITS_SHOWN);
 
 	ARRAY_EACH(text, all.at, shown)
 		vec_push(ret, *text);
 	if (shown < all.len) {
-		vec_push(ret, answer_text(a, "and %zu more edits", all.len - shown));
-		answer_line(a, LABEL_MORE, "--verbose shows every row");
+		vec_push(ret, document_text(doc, "and %zu more edits", all.len - shown));
+		document_line(doc, LABEL_MORE, "--verbose shows every row");
 	}
 }

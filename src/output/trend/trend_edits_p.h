@@ -7,8 +7,8 @@
 
 typedef VEC(const char *) change_texts;
 
-/* Appends the first few edits, as texts that belong to the answer. */
-void list_recorded_edits(struct answer_form *a, const struct saved_check *before,
+/* Appends the first few edits, as texts that belong to the document. */
+void list_recorded_edits(struct document *doc, const struct saved_check *before,
                          const struct saved_check *after, change_texts *ret);
 
 #endif

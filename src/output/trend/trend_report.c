@@ -29,7 +29,7 @@ struct series {
 	int32_t *values; /* [check] value or ABSENT */
 };
 struct trend {
-	struct answer_form form;
+	struct document form;
 	struct arena arena;
 	const check_list *checks;
 	VEC(struct series) all;
@@ -188,17 +188,17 @@ static void add_value(struct strbuf *sb, int32_t value)
 static void add_plot_row(struct trend *t, const char *name, const int32_t *values,
                          bool more_is_worse)
 {
-	struct answer_form *a = &t->form;
+	struct document *doc = &t->form;
 
-	answer_row(a);
-	answer_cell(a, TONE_PLAIN, "%s", name);
-	answer_cell(a, TONE_PLAIN, "%s",
-	            TEXT(&a->arena, add_plot, values, t->checks->len, more_is_worse));
+	document_row(doc);
+	document_cell(doc, TONE_PLAIN, "%s", name);
+	document_cell(doc, TONE_PLAIN, "%s",
+	              TEXT(&doc->arena, add_plot, values, t->checks->len, more_is_worse));
 	const size_t n = t->checks->len;
 	const int32_t shown[] = {values[0], worst_of(values, 0, n, more_is_worse), values[n - 1]};
 
 	ARRAY_EACH(value, shown, COUNT_OF(shown))
-		answer_cell(a, TONE_PLAIN, "%s", TEXT(&a->arena, add_value, *value));
+		document_cell(doc, TONE_PLAIN, "%s", TEXT(&doc->arena, add_value, *value));
 }
 
 static void add_finding_plots(struct trend *t)
@@ -233,32 +233,33 @@ static bool is_news(const struct trend *t, const struct series *s)
 }
 
 /* Names and messages are cleaned, because the journal may come from somebody else. */
-static const char *name_series(struct answer_form *a, const struct series *s)
+static const char *name_series(struct document *doc, const struct series *s)
 {
 	if (!strcmp(s->target, "writes"))
-		return answer_text(a, "{text %s} failures that {text %s} survives", s->level, s->service);
-	return answer_text(a, "{text %s} failures that {text %s} survives ({text %s})", s->level,
-	                   s->service, s->target);
+		return document_text(doc, "{text %s} failures that {text %s} survives", s->level,
+		                     s->service);
+	return document_text(doc, "{text %s} failures that {text %s} survives ({text %s})", s->level,
+	                     s->service, s->target);
 }
 
 static void add_plots(struct trend *t)
 {
-	struct answer_form *a = &t->form;
+	struct document *doc = &t->form;
 
 	VEC_EACH(s, &t->all)
-		if (a->is_verbose || is_news(t, s))
+		if (doc->is_verbose || is_news(t, s))
 			vec_push(&t->shown, s);
-	const size_t n = answer_limit(a, t->shown.len, SERIES_SHOWN);
+	const size_t n = document_limit(doc, t->shown.len, SERIES_SHOWN);
 
-	answer_column(a, COLUMN_OF_WORDS, "Number of");
-	answer_column(a, COLUMN_OF_WORDS, "Trend");
-	answer_column(a, COLUMN_OF_AMOUNTS, "First check");
-	answer_column(a, COLUMN_OF_AMOUNTS, "Worst");
-	answer_column(a, COLUMN_OF_AMOUNTS, "Latest");
+	document_column(doc, COLUMN_OF_WORDS, "Number of");
+	document_column(doc, COLUMN_OF_WORDS, "Trend");
+	document_column(doc, COLUMN_OF_AMOUNTS, "First check");
+	document_column(doc, COLUMN_OF_AMOUNTS, "Worst");
+	document_column(doc, COLUMN_OF_AMOUNTS, "Latest");
 	add_finding_plots(t);
 	ARRAY_EACH(s, t->shown.at, n)
-		add_plot_row(t, name_series(a, *s), (*s)->values, false);
-	answer_add_rest(a, t->shown.len - n, "tolerance", "tolerances");
+		add_plot_row(t, name_series(doc, *s), (*s)->values, false);
+	document_add_rest(doc, t->shown.len - n, "tolerance", "tolerances");
 }
 
 /* ---- text: history ---- */
@@ -269,8 +270,8 @@ static void list_findings(struct trend *t, size_t check, size_t other, const cha
 {
 	VEC_EACH(f, &t->checks->at[check].findings)
 		if (table_first(&t->findings, finding_key(other, f)) == TABLE_END)
-			vec_push(ret, answer_text(&t->form, "%s: {text %s}[{text %s}] {text %s}", what,
-			                          f->severity, f->code, f->message));
+			vec_push(ret, document_text(&t->form, "%s: {text %s}[{text %s}] {text %s}", what,
+			                            f->severity, f->code, f->message));
 }
 
 /* Returns the last earlier check that could load the file, or SIZE_MAX. */
@@ -283,16 +284,16 @@ static size_t find_loaded_before(const struct trend *t, size_t i)
 
 static void list_tolerance_changes(struct trend *t, size_t i, change_texts *ret)
 {
-	struct answer_form *a = &t->form;
+	struct document *doc = &t->form;
 	const size_t before = find_loaded_before(t, i);
 
 	if (before == SIZE_MAX || !is_loaded(t, i))
 		return;
 	VEC_EACH(s, &t->shown)
 		if ((*s)->values[i] != (*s)->values[before])
-			vec_push(ret, answer_text(a, "%s: %s, was %s", name_series(a, *s),
-			                          TEXT(&a->arena, add_value, (*s)->values[i]),
-			                          TEXT(&a->arena, add_value, (*s)->values[before])));
+			vec_push(ret, document_text(doc, "%s: %s, was %s", name_series(doc, *s),
+			                            TEXT(&doc->arena, add_value, (*s)->values[i]),
+			                            TEXT(&doc->arena, add_value, (*s)->values[before])));
 }
 
 /* Edits come before their effects, and are only listed if they have any. */
@@ -314,50 +315,51 @@ static void list_changes(struct trend *t, size_t i, change_texts *ret)
 		vec_push(ret, *text);
 }
 
-static const char *short_commit(struct answer_form *a, const struct saved_check *c)
+static const char *short_commit(struct document *doc, const struct saved_check *c)
 {
-	return answer_text(a, "{text %s}", arena_printf(&a->arena, "%.*s", SHORT_COMMIT, c->commit));
+	return document_text(doc, "{text %s}",
+	                     arena_printf(&doc->arena, "%.*s", SHORT_COMMIT, c->commit));
 }
 
-static void add_history_rows(struct answer_form *a, const struct saved_check *c,
+static void add_history_rows(struct document *doc, const struct saved_check *c,
                              const change_texts *changes, bool has_commits)
 {
-	const size_t shown = answer_limit(a, changes->len, CHANGES_SHOWN);
+	const size_t shown = document_limit(doc, changes->len, CHANGES_SHOWN);
 	const enum check_result result = result_of(c);
 
 	for (size_t i = 0; i < shown; i++) {
-		answer_row(a);
-		answer_cell(a, TONE_PLAIN, "%s", i ? "" : TEXT(&a->arena, sb_add_moment, c->at));
+		document_row(doc);
+		document_cell(doc, TONE_PLAIN, "%s", i ? "" : TEXT(&doc->arena, sb_add_timestamp, c->at));
 		if (has_commits)
-			answer_cell(a, TONE_PLAIN, "%s", i ? "" : short_commit(a, c));
-		answer_cell(a, result_words[result].tone, "%s", i ? "" : result_words[result].word);
-		answer_cell(a, TONE_PLAIN, "%s", changes->at[i]);
+			document_cell(doc, TONE_PLAIN, "%s", i ? "" : short_commit(doc, c));
+		document_cell(doc, result_words[result].tone, "%s", i ? "" : result_words[result].word);
+		document_cell(doc, TONE_PLAIN, "%s", changes->at[i]);
 	}
-	answer_add_rest(a, changes->len - shown, "change", "changes");
+	document_add_rest(doc, changes->len - shown, "change", "changes");
 }
 
 /* Lists the checks with changes, the newest first. */
 static void add_history(struct trend *t)
 {
-	struct answer_form *a = &t->form;
+	struct document *doc = &t->form;
 	size_t left = t->checks->len, shown = 0;
 	bool has_commits = false;
 
 	VEC_EACH(c, t->checks)
 		has_commits |= *c->commit != '\0';
 	if (has_commits)
-		answer_headings(a, "Checked", "Commit", "Result");
+		document_headings(doc, "Checked", "Commit", "Result");
 	else
-		answer_headings(a, "Checked", "Result");
-	answer_column(a, COLUMN_OF_WORDS, "Changes");
-	while (left && (shown < CHECKS_SHOWN || a->is_verbose)) {
+		document_headings(doc, "Checked", "Result");
+	document_column(doc, COLUMN_OF_WORDS, "Changes");
+	while (left && (shown < CHECKS_SHOWN || doc->is_verbose)) {
 		CLEANUP(vec_release) change_texts changes = {0};
 
 		list_changes(t, --left, &changes);
-		add_history_rows(a, &t->checks->at[left], &changes, has_commits);
+		add_history_rows(doc, &t->checks->at[left], &changes, has_commits);
 		shown += changes.len > 0;
 	}
-	answer_add_rest(a, left, "check", "checks");
+	document_add_rest(doc, left, "check", "checks");
 }
 
 static void add_trend_headline(struct trend *t)
@@ -367,47 +369,49 @@ static void add_trend_headline(struct trend *t)
 		[FAILS] = "a 'survive' requirement has not been met since %s.",
 		[BROKEN] = "the file has not loaded since %s.",
 	};
-	struct answer_form *a = &t->form;
+	struct document *doc = &t->form;
 	const struct saved_check *first = t->checks->at, *last = first + t->checks->len - 1;
 	const struct saved_check *since = last, *met = NULL;
 	const enum check_result result = result_of(last);
 
 	while (since > first && result_of(since - 1) == result)
 		since--;
-	answer_headline(a, result_words[result].word, result_words[result].tone, headlines[result],
-	                since == first ? "the first check" : TEXT(&a->arena, sb_add_moment, since->at));
-	answer_line(a, LABEL_OVERALL, "{count %zu|check|checks}, the latest on %s", t->checks->len,
-	            TEXT(&a->arena, sb_add_moment, last->at));
+	document_headline(
+		doc, result_words[result].word, result_words[result].tone, headlines[result],
+		since == first ? "the first check" : TEXT(&doc->arena, sb_add_timestamp, since->at));
+	document_line(doc, LABEL_OVERALL, "{count %zu|check|checks}, the latest on %s", t->checks->len,
+	              TEXT(&doc->arena, sb_add_timestamp, last->at));
 	VEC_EACH(c, t->checks)
 		if (result_of(c) == SURVIVES)
 			met = c;
 	if (met && met != last)
-		answer_line(a, LABEL_EARLIER, *met->commit ? "last met on %s, in %s" : "last met on %s%s",
-		            TEXT(&a->arena, sb_add_moment, met->at), short_commit(a, met));
+		document_line(doc, LABEL_EARLIER,
+		              *met->commit ? "last met on %s, in %s" : "last met on %s%s",
+		              TEXT(&doc->arena, sb_add_timestamp, met->at), short_commit(doc, met));
 }
 
-static void add_missed_requirements(struct answer_form *a, const struct saved_check *c)
+static void add_missed_requirements(struct document *doc, const struct saved_check *c)
 {
 	size_t shown = 0;
 
 	VEC_EACH(f, &c->findings) {
 		if (!is_survival_error(f))
 			continue;
-		if (shown++ == MISSES_SHOWN && !a->is_verbose) {
-			answer_line(a, LABEL_MORE, "--verbose explains the other errors");
+		if (shown++ == MISSES_SHOWN && !doc->is_verbose) {
+			document_line(doc, LABEL_MORE, "--verbose explains the other errors");
 			return;
 		}
 		if (f->requirement && *f->requirement && !strncmp(f->code, "FL2", 3))
-			answer_line(a, LABEL_MISSED, "'survive: {text %s}' of {text %s}", f->requirement,
-			            f->service);
-		answer_line(a, LABEL_WHY, "{text %s}", f->message);
+			document_line(doc, LABEL_MISSED, "'survive: {text %s}' of {text %s}", f->requirement,
+			              f->service);
+		document_line(doc, LABEL_WHY, "{text %s}", f->message);
 		if (f->reason && *f->reason)
-			answer_detail(a, "{text %s}", f->reason);
+			document_detail(doc, "{text %s}", f->reason);
 	}
 }
 
 /* If all requirements are met now, says why the last check that missed one did. */
-static void add_last_miss(struct answer_form *a, const check_list *checks)
+static void add_last_miss(struct document *doc, const check_list *checks)
 {
 	if (result_of(&checks->at[checks->len - 1]) != SURVIVES)
 		return;
@@ -415,8 +419,8 @@ static void add_last_miss(struct answer_form *a, const check_list *checks)
 		VEC_EACH(f, &checks->at[i].findings) {
 			if (!is_survival_error(f) || !f->reason || !*f->reason)
 				continue;
-			answer_line(a, LABEL_EARLIER, "{text %s}", f->message);
-			answer_detail(a, "{text %s}", f->reason);
+			document_line(doc, LABEL_EARLIER, "{text %s}", f->message);
+			document_detail(doc, "{text %s}", f->reason);
 			return;
 		}
 }
@@ -428,14 +432,14 @@ static void print_trend(FILE *out, struct trend *t, const char *file, struct tex
 		add_missed_requirements(&t->form, &t->checks->at[t->checks->len - 1]);
 		add_last_miss(&t->form, t->checks);
 		add_plots(t);
-		answer_print_table(out, &t->form, look);
+		document_print_table(out, &t->form, look);
 		add_history(t);
 	} else {
-		answer_headline(&t->form, "unknown", TONE_WARNING, "{file %s} has no recorded checks.",
-		                file);
-		answer_line(&t->form, LABEL_FIRST, "run 'faultline check --record' after each change");
+		document_headline(&t->form, "unknown", TONE_WARNING, "{file %s} has no recorded checks.",
+		                  file);
+		document_line(&t->form, LABEL_FIRST, "run 'faultline check --record' after each change");
 	}
-	answer_print(out, &t->form, look);
+	document_print(out, &t->form, look);
 }
 
 /* ---- CSV and JSON ---- */
@@ -537,12 +541,12 @@ bool trend_print(FILE *out, enum format format, const char *file, const check_li
 		}
 		rows_done(&rows);
 	} else {
-		struct trend t = {.form = answer_for(NULL, look), .checks = checks};
+		struct trend t = {.form = document_for(NULL, look), .checks = checks};
 		bool ok = collect_values(&t);
 
 		if (ok)
 			print_trend(out, &t, file, look);
-		answer_release(&t.form);
+		document_release(&t.form);
 		free_all(t.all.at, t.shown.at);
 		table_release(&t.series);
 		table_release(&t.findings);

@@ -25,6 +25,6 @@ void load_report_step(struct load_report *r, const struct state *s, const struct
 {
 	loads_in(r->loads, s, r->machines);
 	leader_moves_release(&r->moves);
-	find_leader_moves(r->loads, r->before, s, step, &r->moves);
+	leader_moves_find(r->loads, r->before, s, step, &r->moves);
 	state_step(r->before, step, NULL);
 }

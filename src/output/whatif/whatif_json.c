@@ -26,20 +26,20 @@ static void json_marked(struct json *j, const char *key, const struct state *s, 
 	json_close(j);
 }
 
-static void json_answers(struct json *j, const char *key, const uint32_t counts[ANSWERS],
-                         bool with_stale)
+static void json_availability(struct json *j, const char *key,
+                              const uint32_t counts[AVAILABILITIES], bool with_stale)
 {
 	json_open_object(j, key);
-	for (int a = 0; a < ANSWERS; a++)
-		if (a != ANSWER_STALE || with_stale)
-			json_int(j, answer_names[a], counts[a]);
+	for (int a = 0; a < AVAILABILITIES; a++)
+		if (a != AVAILABLE_STALE || with_stale)
+			json_int(j, availability_names[a], counts[a]);
 	json_close(j);
 }
 
 /* Writes the in-sync replicas of each side of a split brain, the reported side first. */
 static void json_sides(struct json *j, const struct state *s, uint32_t shard)
 {
-	CLEANUP(shard_why_release) struct shard_why w = explain_shard(s, shard);
+	CLEANUP(shard_why_release) struct shard_why w = state_explain_shard(s, shard);
 
 	json_open_array(j, "sides");
 	for (uint8_t side = 1; side <= w.outcome.sides; side++) {
@@ -79,11 +79,11 @@ static void json_members_only_in(struct json *j, const char *key, const struct m
 
 static void add_explanation(struct strbuf *sb, const struct state *s, uint32_t shard)
 {
-	CLEANUP(shard_why_release) struct shard_why w = explain_shard(s, shard);
+	CLEANUP(shard_why_release) struct shard_why w = state_explain_shard(s, shard);
 	CLEANUP(reasons_release) struct reason_list reasons = {.why = &w};
 
-	list_reasons(&reasons);
-	list_start_circle(&reasons, s);
+	reasons_for_outcome(&reasons);
+	reasons_for_start_circle(&reasons, s);
 	sb_add_reasons(sb, &reasons);
 }
 
@@ -104,8 +104,8 @@ void json_outcome(struct json *j, const struct state *s, uint32_t shard)
 	         o->empty, o->starting, o->paused, o->overwritten);
 	json_path(j, "leader", m, leads ? shard_places(m, shard)[o->leader] : NO_PLACE);
 	json_add(j, "status: %s, writes: %s, reads: %s, data: %s, fallback: !%d, unclean: !%d, "
-	         "split_brain: !%d", status_names[o->status], answer_names[o->writes],
-	         answer_names[o->reads], data_names[o->data], o->fallback, o->unclean, o->split);
+	         "split_brain: !%d", status_names[o->status], availability_names[o->writes],
+	         availability_names[o->reads], data_names[o->data], o->fallback, o->unclean, o->split);
 	if (o->split)
 		json_sides(j, s, shard);
 	add_explanation(&why, s, shard);
@@ -114,7 +114,7 @@ void json_outcome(struct json *j, const struct state *s, uint32_t shard)
 
 /* Writes how much longer the writes of a service take because of slow domains. */
 static void json_slower(struct json *j, const struct model *m, uint32_t service,
-                        const struct slower *is)
+                        const struct service_delay *is)
 {
 	const char *command = m->services[service].sem.move_command;
 
@@ -142,7 +142,8 @@ void json_state_summary(struct json *j, const struct state *s)
 	size_t nslow, ncuts;
 	const struct slow_mark *slow_marks = state_slow_marks(s, &nslow);
 	const struct cut *cuts = state_cuts(s, &ncuts);
-	CLEANUP(free_pointer) struct slower *slower = nslow ? find_slower_services(s) : NULL;
+	CLEANUP(free_pointer)
+	struct service_delay *slower = nslow ? latency_find_slower_services(s) : NULL;
 
 	j->model = m;
 	json_marked(j, "killed", s, MARK_KILLED);
@@ -168,8 +169,8 @@ void json_state_summary(struct json *j, const struct state *s)
 		state_service_summary(s, i, &sum);
 		json_add(j, "{name: name %u, status: %s, groups: %u", m->services[i].name,
 		         status_names[sum.worst], sum.shards);
-		json_answers(j, "writes", sum.writes, false);
-		json_answers(j, "reads", sum.reads, true);
+		json_availability(j, "writes", sum.writes, false);
+		json_availability(j, "reads", sum.reads, true);
 		json_open_object(j, "data");
 		for (int d = 0; d < DATA_VERDICTS; d++)
 			json_int(j, data_names[d], sum.data[d]);
@@ -190,17 +191,20 @@ static void json_repair(struct json *j, const struct state *s)
 
 	if (!r)
 		return;
-	group_repairs(s, r, &shards);
+	repair_list_groups(s, r, &shards);
 	json_add(j, "repair: {services: [");
-	VEC_EACH(g, &shards) {
-		json_add(j, "{name: name %u, replicas: %u", m->services[g->service].name, g->replicas);
-		if (g->bytes > 0)
-			json_double(j, "bytes", g->bytes);
-		if (g->wait)
-			json_add(j, "waits: %s, for: place %u}", repair_wait_names[g->wait], g->awaited);
+	VEC_EACH(shard, &shards) {
+		json_add(j, "{name: name %u, replicas: %u", m->services[shard->service].name,
+		         shard->replicas);
+		if (shard->bytes > 0)
+			json_double(j, "bytes", shard->bytes);
+		if (shard->wait)
+			json_add(j, "waits: %s, for: place %u}", repair_wait_names[shard->wait],
+			         shard->awaited);
 		else
-			json_add(j, "machines: %u, begins_s: seconds %jd, done_s: seconds %jd}", g->machines,
-			         m->services[g->service].repair.after, state_repair_time(s, g->service));
+			json_add(j, "machines: %u, begins_s: seconds %jd, done_s: seconds %jd}",
+			         shard->machines, m->services[shard->service].repair.after,
+			         state_repair_time(s, shard->service));
 	}
 	json_close(j);
 	if (r->fullest.machine != NO_DOMAIN)
@@ -228,14 +232,14 @@ static void json_leaders(struct json *j, const struct model *m, const struct loa
 void json_load_summary(struct json *j, const struct model *m, const struct machine_load *machines,
                        const double *limits)
 {
-	domain_id busiest = busiest_machine(m, machines);
+	domain_id busiest = load_busiest_machine(m, machines);
 
-	if (has_load_changed(m, machines))
+	if (load_has_changed(m, machines))
 		json_add(j, "busiest: {domain: place %u, before: %g, now: %g, certain: !%d}", busiest,
 		         machines[busiest].before, machines[busiest].now, machines[busiest].certain);
 	json_open_array(j, "too_much");
 	for (domain_id d = 1; d < m->ndomains; d++)
-		if (has_too_much(&machines[d], limits ? limits[d] : 1))
+		if (load_is_too_high(&machines[d], limits ? limits[d] : 1))
 			json_path(j, NULL, m, d);
 	json_close(j);
 }
@@ -261,10 +265,10 @@ static void json_state(struct json *j, const struct state *s, const struct load_
 		json_close(j);
 	}
 	json_open_array(j, "groups");
-	for (uint32_t g = 0; g < m->nshards; g++) {
+	for (uint32_t shard = 0; shard < m->nshards; shard++) {
 		json_open_object(j, NULL);
-		json_named_shard(j, m, g);
-		json_outcome(j, s, g);
+		json_named_shard(j, m, shard);
+		json_outcome(j, s, shard);
 		json_close(j);
 	}
 	json_close(j);
@@ -291,8 +295,8 @@ static void json_step(struct json *j, struct state *s, const struct step *step,
 	}
 	state_last_delta(s, &turn);
 	json_add(j, "], changed: {stopped: %u, back: %u, lost: %u, found: %u, newest: %u, leaders: %u}",
-	         turn.harm.count[DAMAGE_STOP], turn.back, turn.harm.count[DAMAGE_NO_DATA], turn.found,
-	         turn.harm.count[DAMAGE_RECENT_WRITES], turn.leaders);
+	         turn.harm.count[IMPACT_STOP], turn.back, turn.harm.count[IMPACT_NO_DATA], turn.found,
+	         turn.harm.count[IMPACT_RECENT_WRITES], turn.leaders);
 	load_report_step(r, s, step);
 	json_state(j, s, r);
 	json_close(j);
@@ -318,8 +322,8 @@ void whatif_json(FILE *out, const char *file, struct state *s, const struct step
 		load_report_step(&r, s, &steps[i]);
 	}
 	json_state(&j, s, &r);
-	json_doubts_of_steps(&j, s);
-	CLEANUP(ways_out_release) struct ways_out *ways = find_ways_out(s);
+	json_unknowns_of_steps(&j, s);
+	CLEANUP(ways_out_release) struct ways_out *ways = ways_out_find(s);
 	json_ways_out(&j, ways);
 	json_end(&j);
 }

@@ -48,19 +48,19 @@ static const char *name_new_member(const struct advice *a, uint32_t service, uin
 		return "a witness";
 	if (role == ROLE_ARBITER)
 		return "an arbiter";
-	if (only_adds_backups(sv) && !has_new_system(a, service))
+	if (service_only_adds_backups(sv) && !has_new_system(a, service))
 		return "a backup";
 	return sv->sem.min_fragments ? "a replica" : "an instance";
 }
 
 static void add_destination(struct strbuf *sb, const struct advice *a, size_t edit)
 {
-	const domain_id around = parent_of_new_machine(a, edit);
-	const bool is_further = edit && parent_of_new_machine(a, edit - 1) == around &&
+	const domain_id around = advice_parent_of_new_machine(a, edit);
+	const bool is_further = edit && advice_parent_of_new_machine(a, edit - 1) == around &&
 	                        a->change.edits[edit - 1].to != a->change.edits[edit].to;
 
 	if (around == NO_DOMAIN)
-		add_plain_place(sb, a->model, a->change.edits[edit].to);
+		sb_add_plain_place(sb, a->model, a->change.edits[edit].to);
 	else
 		sb_add(sb, is_further ? "another new machine" : "a new machine");
 	if (around != NO_DOMAIN && around != ROOT)
@@ -78,10 +78,10 @@ static void add_edit(struct strbuf *sb, const struct advice *a, size_t i)
 	} else if (edit->from == NO_DOMAIN) {
 		sb_add_phrase(sb, m, "add %s of {whose %u} %s ",
 		              name_new_member(a, model_service_of(m, edit->shard), edit->role), edit->shard,
-		              is_machine_or_part(m, edit->to) ? "on" : "in");
+		              domain_is_machine_or_part(m, edit->to) ? "on" : "in");
 	} else {
 		sb_add_phrase(sb, m, "move {whose %u} from ", edit->shard);
-		add_plain_place(sb, m, edit->from);
+		sb_add_plain_place(sb, m, edit->from);
 		sb_add(sb, " to ");
 	}
 	add_destination(sb, a, i);
@@ -156,7 +156,7 @@ static void list_settings(struct arena *arena, const struct advice *a, advice_li
 	}
 }
 
-void list_advice_steps(struct arena *arena, const struct advice *a, size_t most, advice_lines *ret)
+void advice_list_steps(struct arena *arena, const struct advice *a, size_t most, advice_lines *ret)
 {
 	const size_t n = a->change.nedits, shown = n > most ? most - 1 : n;
 
@@ -172,7 +172,7 @@ void list_advice_steps(struct arena *arena, const struct advice *a, size_t most,
 		          arena_printf(arena, "%zu more edits, which --format json lists", n - shown));
 }
 
-void list_advice_notes(struct arena *arena, const struct advice *a, advice_lines *ret)
+void advice_list_notes(struct arena *arena, const struct advice *a, advice_lines *ret)
 {
 	static const char *const labels[ADVICE_NOTE_KINDS] = {"how", "if", "cost", "remains"};
 
@@ -192,8 +192,8 @@ void sb_add_advice(struct strbuf *sb, const struct advice *a)
 	CLEANUP(arena_release) struct arena arena = {0};
 	CLEANUP(vec_release) advice_lines lines = {0};
 
-	list_advice_steps(&arena, a, STEPS_SHOWN, &lines);
-	list_advice_notes(&arena, a, &lines);
+	advice_list_steps(&arena, a, STEPS_SHOWN, &lines);
+	advice_list_notes(&arena, a, &lines);
 	if (a->kind == ADVICE_LACKS)
 		sb_add(sb, "get ");
 	VEC_EACH(line, &lines) {
@@ -205,13 +205,13 @@ void sb_add_advice(struct strbuf *sb, const struct advice *a)
 	}
 }
 
-void answer_add_advice_notes(struct answer_form *form, const struct advice *a)
+void document_add_advice_notes(struct document *doc, const struct advice *a)
 {
 	CLEANUP(vec_release) advice_lines notes = {0};
 
-	list_advice_notes(&form->arena, a, &notes);
+	advice_list_notes(&doc->arena, a, &notes);
 	VEC_EACH(note, &notes)
-		answer_detail(form, "%s: %s", note->label, note->text);
+		document_detail(doc, "%s: %s", note->label, note->text);
 }
 
 struct advice advice_on_listed_machines(struct arena *arena, const struct advice *a)
@@ -221,7 +221,7 @@ struct advice advice_on_listed_machines(struct arena *arena, const struct advice
 	struct advice listed = *a;
 
 	for (size_t i = 0; i < a->change.nedits; i++)
-		if (parent_of_new_machine(a, i) != NO_DOMAIN)
+		if (advice_parent_of_new_machine(a, i) != NO_DOMAIN)
 			vec_push(&shared, a->change.edits[i].to);
 	if (!shared.len)
 		return listed;
@@ -242,17 +242,17 @@ static void list_piece(struct arena *arena, const struct advice *a, advice_lines
 {
 	const size_t first = ret->len;
 
-	list_advice_steps(arena, a, STEPS_SHOWN, ret);
+	advice_list_steps(arena, a, STEPS_SHOWN, ret);
 	for (size_t i = first; i < ret->len; i++)
 		ret->at[i].label = "and";
 	if (a->kind == ADVICE_LACKS)
 		ret->at[first].label = "lacks";
 	else
 		ret->at[first].label = first ? "or" : "fix";
-	list_advice_notes(arena, a, ret);
+	advice_list_notes(arena, a, ret);
 }
 
-void set_advice_of_finding(struct arena *arena, const struct advice_set *set, struct diag *d)
+void advice_attach_to_finding(struct arena *arena, const struct advice_set *set, struct diag *d)
 {
 	CLEANUP(vec_release) advice_lines lines = {0};
 

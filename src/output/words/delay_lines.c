@@ -4,84 +4,85 @@
 #include "output/words/outcome_text.h"
 #include "output/words/slower_words.h"
 
-enum { MOST_SLOWER_SERVICES = 8, MOST_NAMED = 4 };
+enum { MAX_SLOWER_SERVICES = 8, MAX_NAMED = 4 };
 
 /* ---- a service that is slower ---- */
 
-static void add_cause(struct answer_form *a, const struct slower *is)
+static void add_cause(struct document *doc, const struct service_delay *is)
 {
 	if (is->why == SLOWER_LEADS)
-		answer_line(a, LABEL_WHY, "{place %u} is slow, and leads", is->of);
+		document_line(doc, LABEL_WHY, "{place %u} is slow, and leads", is->of);
 	else if (is->why == SLOWER_INSTEAD)
-		answer_line(a, LABEL_WHY, "{place %u} confirms writes instead of {place %u}", is->now, is->of);
-	else if (is->why == SLOWER_NEEDS && is_part_of_service(&a->model->services[is->needs]))
-		answer_line(a, LABEL_WHY, "one of its replicas is slow");
+		document_line(doc, LABEL_WHY, "{place %u} confirms writes instead of {place %u}", is->now, is->of);
+	else if (is->why == SLOWER_NEEDS && service_is_part(&doc->model->services[is->needs]))
+		document_line(doc, LABEL_WHY, "one of its replicas is slow");
 	else if (is->why == SLOWER_NEEDS)
-		answer_line(a, LABEL_WHY, "{service %u} is slower", is->needs);
+		document_line(doc, LABEL_WHY, "{service %u} is slower", is->needs);
 	else
-		answer_line(a, LABEL_WHY, "writes wait for {place %u}", is->of);
+		document_line(doc, LABEL_WHY, "writes wait for {place %u}", is->of);
 }
 
-static void add_replacement(struct answer_form *a, const struct slower *is)
+static void add_replacement(struct document *doc, const struct service_delay *is)
 {
 	if (is->replaced == REPLACED_NEVER && is->why == SLOWER_LEADS)
-		answer_line(a, LABEL_WHY, "only a person can replace {place %u}", is->of);
+		document_line(doc, LABEL_WHY, "only a person can replace {place %u}", is->of);
 	else if (is->replaced == REPLACED_NEVER)
-		answer_line(a, LABEL_WHY, "no failover replaces {place %u}", is->of);
+		document_line(doc, LABEL_WHY, "no failover replaces {place %u}", is->of);
 	else if (is->replaced == REPLACED_NO)
-		answer_line(a, LABEL_WHY, "no failover starts while {place %u} answers within {time %jd}",
-		            is->of, is->limit);
+		document_line(doc, LABEL_WHY,
+		              "no failover starts while {place %u} answers within {time %jd}", is->of,
+		              is->limit);
 	else if (is->replaced == REPLACED_YES)
-		answer_line(a, LABEL_THEN, "the others replace {place %u} after about {time %jd}", is->of,
-		            is->limit);
+		document_line(doc, LABEL_THEN, "the others replace {place %u} after about {time %jd}",
+		              is->of, is->limit);
 	else if (is->limit)
-		answer_line(a, LABEL_THEN, "the others may replace {place %u} after {time %jd}", is->of,
-		            is->limit);
+		document_line(doc, LABEL_THEN, "the others may replace {place %u} after {time %jd}", is->of,
+		              is->limit);
 	else
-		answer_line(a, LABEL_THEN, "the others may replace {place %u}", is->of);
+		document_line(doc, LABEL_THEN, "the others may replace {place %u}", is->of);
 }
 
-void answer_add_slower(struct answer_form *a, const struct state *s, uint32_t service,
-                       const struct slower *is)
+void document_add_slower(struct document *doc, const struct state *s, uint32_t service,
+                         const struct service_delay *is)
 {
 	CLEANUP(sb_release) struct strbuf help = {0};
-	const size_t first = a->lines.len;
+	const size_t first = doc->lines.len;
 
-	add_cause(a, is);
+	add_cause(doc, is);
 	if (is->why == SLOWER_LEADS || is->why == SLOWER_WAITS)
-		add_replacement(a, is);
+		add_replacement(doc, is);
 	if (sb_add_slower_help(&help, s, service, is))
-		answer_line(a, LABEL_WAY_OUT, "%s", sb_text(&help));
-	if (count_own_services(a->model) == 1)
+		document_line(doc, LABEL_WAY_OUT, "%s", sb_text(&help));
+	if (model_count_own_services(doc->model) == 1)
 		return;
-	for (size_t i = first; i < a->lines.len; i++)
-		a->lines.at[i].subject = answer_text(a, "{service %u}", service);
+	for (size_t i = first; i < doc->lines.len; i++)
+		doc->lines.at[i].subject = document_text(doc, "{service %u}", service);
 }
 
 /* ---- services whose writes take no longer ---- */
 
 typedef VEC(uint32_t) service_ids;
 
-static void add_noticed(struct answer_form *a, const service_ids *services, const char *fmt)
+static void add_noticed(struct document *doc, const service_ids *services, const char *fmt)
 {
 	if (services->len)
-		answer_line(a, LABEL_SLOWER, fmt,
-		            answer_list(a, services->at, services->len, MOST_NAMED, sb_add_row_name));
+		document_line(doc, LABEL_SLOWER, fmt,
+		              document_list(doc, services->at, services->len, MAX_NAMED, sb_add_row_name));
 }
 
 /* With a replication factor, nobody knows which data the slow machines lead. */
-static void add_touched_services(struct answer_form *a, const struct slower *all)
+static void add_touched_services(struct document *doc, const struct service_delay *all)
 {
 	CLEANUP(vec_release) service_ids known = {0}, unknown = {0};
 
-	for (uint32_t v = 0; v < count_own_services(a->model); v++) {
-		service_ids *list = a->model->services[v].sem.copies.n ? &unknown : &known;
+	for (uint32_t v = 0; v < model_count_own_services(doc->model); v++) {
+		service_ids *list = doc->model->services[v].sem.copies.n ? &unknown : &known;
 
 		if (all[v].touched && !all[v].longer)
 			vec_push(list, v);
 	}
-	add_noticed(a, &known, "only clients of the slow replicas of %s may notice");
-	add_noticed(a, &unknown, "writes to %s can take longer if their data is on a slow machine");
+	add_noticed(doc, &known, "only clients of the slow replicas of %s may notice");
+	add_noticed(doc, &unknown, "writes to %s can take longer if their data is on a slow machine");
 }
 
 /* ---- all services ---- */
@@ -100,7 +101,7 @@ static bool is_first_slow_machine(const struct state *s)
 	return false;
 }
 
-void answer_add_delays(struct answer_form *a, const struct state *s)
+void document_add_delays(struct document *doc, const struct state *s)
 {
 	const struct model *m = engine_model(state_engine(s));
 	bool uses_round_trips = false;
@@ -110,18 +111,18 @@ void answer_add_delays(struct answer_form *a, const struct state *s)
 	state_slow_marks(s, &nslow);
 	if (!nslow)
 		return;
-	CLEANUP(free_pointer) struct slower *all = find_slower_services(s);
+	CLEANUP(free_pointer) struct service_delay *all = latency_find_slower_services(s);
 
 	for (uint32_t v = 0; v < m->nservices; v++) {
-		if (is_part_of_service(&m->services[v]) || all[v].longer == DURATION_NONE || !all[v].longer)
+		if (service_is_part(&m->services[v]) || all[v].longer == DURATION_NONE || !all[v].longer)
 			continue;
-		if (n++ < MOST_SLOWER_SERVICES)
-			answer_add_slower(a, s, v, &all[v]);
+		if (n++ < MAX_SLOWER_SERVICES)
+			document_add_slower(doc, s, v, &all[v]);
 		uses_round_trips |= all[v].why == SLOWER_INSTEAD;
 	}
-	add_touched_services(a, all);
+	add_touched_services(doc, all);
 	if (is_first_slow_machine(s))
-		answer_line(a, LABEL_ASSUMES, "the whole machine is slow: for a slow disk, write 'disk' after the time");
-	if (uses_round_trips && !has_own_rtt(m))
-		answer_line(a, LABEL_ASSUMES, "typical round trips, because the file has no 'rtt'");
+		document_line(doc, LABEL_ASSUMES, "the whole machine is slow: for a slow disk, write 'disk' after the time");
+	if (uses_round_trips && !model_sets_rtt(m))
+		document_line(doc, LABEL_ASSUMES, "typical round trips, because the file has no 'rtt'");
 }

@@ -1,4 +1,6 @@
-/* forecast_words - conditions as labels of places, as counts of shards, and as cells of services */
+/*
+ * forecast_words - health levels as labels of places, as counts of shards, and as cells of services
+ */
 #include "output/words/forecast_words.h"
 
 #include "base/text.h"
@@ -12,30 +14,30 @@ void sb_add_failure_label(struct strbuf *sb, const struct model *m,
                           const struct forecast_total *total, int form)
 {
 	/* Even the shortest labels must not read as the present state. */
-	static const char *const labels[CONDITIONS][LABEL_FORMS] = {
-		[CONDITION_PAUSE] = {"would pause", "would pause", "would pause"},
-		[CONDITION_SOME_REQUESTS_FAIL] = {"would fail some requests", "some would fail", "some fail?"},
-		[CONDITION_MAY_LOSE_WRITES] = {"may lose writes", "may lose writes", "may lose"},
-		[CONDITION_LOST_WRITES] = {"would lose writes", "loses writes", "would lose"},
-		[CONDITION_DOWN] = {"would stop", "would stop", "would stop"},
-		[CONDITION_SPLIT_BRAIN] = {"would cause a split brain", "split brain?", "split?"},
-		[CONDITION_DATA_OFFLINE] = {"would take data offline", "data offline?", "offline?"},
-		[CONDITION_DATA_LOST] = {"would lose data", "data lost?", "data lost?"},
+	static const char *const labels[HEALTH_LEVELS][LABEL_FORMS] = {
+		[HEALTH_PAUSE] = {"would pause", "would pause", "would pause"},
+		[HEALTH_SOME_REQUESTS_FAIL] = {"would fail some requests", "some would fail", "some fail?"},
+		[HEALTH_MAY_LOSE_WRITES] = {"may lose writes", "may lose writes", "may lose"},
+		[HEALTH_LOST_WRITES] = {"would lose writes", "loses writes", "would lose"},
+		[HEALTH_DOWN] = {"would stop", "would stop", "would stop"},
+		[HEALTH_SPLIT_BRAIN] = {"would cause a split brain", "split brain?", "split?"},
+		[HEALTH_DATA_OFFLINE] = {"would take data offline", "data offline?", "offline?"},
+		[HEALTH_DATA_LOST] = {"would lose data", "data lost?", "data lost?"},
 	};
-	const enum condition c = condition_of_total(total);
+	const enum health c = health_of_total(total);
 	const bool has_amount = form < LABEL_FORMS - 1;
 
-	if (!is_problem(c)) {
-		sb_add(sb, are_all_out(total) ? "" : NO_OUTAGE);
+	if (!health_is_problem(c)) {
+		sb_add(sb, forecast_are_all_out(total) ? "" : NO_OUTAGE);
 		return;
 	}
 	sb_add(sb, labels[c][form]);
-	if (c == CONDITION_PAUSE && has_amount && total->pause != DURATION_NONE)
+	if (c == HEALTH_PAUSE && has_amount && total->pause != DURATION_NONE)
 		sb_add_phrase(sb, m, " {rough %jd}", total->pause);
-	if (c == CONDITION_DOWN && has_amount)
-		sb_addf(sb, " %u", total->count[DAMAGE_STOP]);
-	if (c == CONDITION_DOWN && form == 0)
-		sb_addf(sb, " %s", shard_word(m, total->count[DAMAGE_STOP] != 1));
+	if (c == HEALTH_DOWN && has_amount)
+		sb_addf(sb, " %u", total->count[IMPACT_STOP]);
+	if (c == HEALTH_DOWN && form == 0)
+		sb_addf(sb, " %s", shard_word(m, total->count[IMPACT_STOP] != 1));
 }
 
 void sb_add_failure_label_within(struct strbuf *sb, const struct model *m,
@@ -88,14 +90,14 @@ static bool add_shard_counts(struct strbuf *sb, const struct model *m,
 {
 	const uint32_t *n = total->count;
 	const struct shard_count counts[] = {
-		{n[DAMAGE_DATA_LOST], "loses its data", .many = "lose their data"},
-		{n[DAMAGE_NO_DATA] - n[DAMAGE_DATA_LOST], "has data offline", .many = "have data offline"},
-		{n[DAMAGE_SPLIT], "has a split brain", .many = "have a split brain"},
-		{n[DAMAGE_STOP_WITH_DATA], "stops", .many = "stop"},
-		{n[DAMAGE_WRITES_LOST], "loses writes", .many = "lose writes"},
-		{n[DAMAGE_WRITES_AT_RISK], "may lose", "may lose", total->rpo, " writes"},
-		{n[DAMAGE_SOME_REQUESTS], "fails some requests", .many = "fail some requests"},
-		{n[DAMAGE_PAUSE], "pauses", "pause", .time = rough_time(m, total->pause)},
+		{n[IMPACT_DATA_LOST], "loses its data", .many = "lose their data"},
+		{n[IMPACT_NO_DATA] - n[IMPACT_DATA_LOST], "has data offline", .many = "have data offline"},
+		{n[IMPACT_SPLIT], "has a split brain", .many = "have a split brain"},
+		{n[IMPACT_STOP_WITH_DATA], "stops", .many = "stop"},
+		{n[IMPACT_WRITES_LOST], "loses writes", .many = "lose writes"},
+		{n[IMPACT_WRITES_AT_RISK], "may lose", "may lose", total->rpo, " writes"},
+		{n[IMPACT_SOME_REQUESTS], "fails some requests", .many = "fail some requests"},
+		{n[IMPACT_PAUSE], "pauses", "pause", .time = rough_time(m, total->pause)},
 	};
 	struct fitted_list list = {sb, cells};
 
@@ -128,39 +130,39 @@ void sb_add_hurt_shards(struct strbuf *sb, const struct model *m,
 	if (text.len)
 		sb_add(sb, sb_text(&text));
 	else
-		sb_add(sb, are_all_out(total) ? NO_CHANGE : NO_OUTAGE);
+		sb_add(sb, forecast_are_all_out(total) ? NO_CHANGE : NO_OUTAGE);
 }
 
 /* ---- a service ---- */
 
-static void add_word(struct strbuf *sb, const struct model *m, const struct service_condition *of,
-                     enum condition c, enum mood mood)
+static void add_word(struct strbuf *sb, const struct model *m, const struct service_health *of,
+                     enum health c, enum mood mood)
 {
-	const struct condition_details details = {
+	const struct health_details details = {
 		.pause = of->pause, .rpo = of->rpo, .slower = of->slower, .waits_for = of->waits_for};
 
 	if (mood == MOOD_IS)
-		sb_add_condition(sb, m, c, &details);
+		sb_add_health(sb, m, c, &details);
 	else
-		sb_add_future_condition(sb, m, c, &details);
+		sb_add_future_health(sb, m, c, &details);
 }
 
 void sb_add_service_word(struct strbuf *sb, const struct model *m,
-                         const struct service_condition *c, enum mood mood)
+                         const struct service_health *c, enum mood mood)
 {
 	add_word(sb, m, c, c->worst, mood);
 }
 
 static void add_shards_with_worst(struct fitted_list *list, const struct service *sv,
-                                  const struct service_condition *c)
+                                  const struct service_health *c)
 {
 	CLEANUP(sb_release) struct strbuf part = {0}, unit = {0}, others = {0};
 	const uint32_t more = c->stopped > c->nworst ? c->stopped - c->nworst : 0;
 
 	if (c->nworst == c->nshards)
 		return;
-	if (c->worst == CONDITION_PAUSE || c->worst == CONDITION_OVERLOADED)
-		return; /* find_service_conditions() knows these only for a whole service */
+	if (c->worst == HEALTH_PAUSE || c->worst == HEALTH_OVERLOADED)
+		return; /* service_health_find_all() knows these only for a whole service */
 	sb_addf(&part, " in %u of %u", c->nworst, c->nshards);
 	sb_add_phrase(&unit, NULL, " {text %s}", unit_word(sv, true));
 	if (more)
@@ -172,7 +174,7 @@ static void add_shards_with_worst(struct fitted_list *list, const struct service
 }
 
 static void add_further_word(struct fitted_list *list, const struct model *m,
-                             const struct service_condition *of, enum condition c, enum mood mood)
+                             const struct service_health *of, enum health c, enum mood mood)
 {
 	CLEANUP(sb_release) struct strbuf item = {0};
 
@@ -182,32 +184,32 @@ static void add_further_word(struct fitted_list *list, const struct model *m,
 }
 
 void sb_add_service_extent(struct strbuf *sb, const struct model *m, uint32_t service,
-                           const struct service_condition *c, enum mood mood, int cells)
+                           const struct service_health *c, enum mood mood, int cells)
 {
 	struct fitted_list list = {sb, cells};
 
 	add_shards_with_worst(&list, &m->services[service], c);
-	if (c->worst >= CONDITION_DATA_OFFLINE)
+	if (c->worst >= HEALTH_DATA_OFFLINE)
 		return;
-	if (is_problem(c->requests) && c->requests != c->worst)
+	if (health_is_problem(c->requests) && c->requests != c->worst)
 		add_further_word(&list, m, c, c->requests, mood);
-	if (is_problem(c->data) && c->data != c->worst)
+	if (health_is_problem(c->data) && c->data != c->worst)
 		add_further_word(&list, m, c, c->data, mood);
-	if (c->pause && c->requests != CONDITION_PAUSE && !is_outage(c->worst))
-		add_further_word(&list, m, c, CONDITION_PAUSE, mood);
+	if (c->pause && c->requests != HEALTH_PAUSE && !health_is_outage(c->worst))
+		add_further_word(&list, m, c, HEALTH_PAUSE, mood);
 }
 
 void sb_add_service_change(struct strbuf *sb, const struct model *m, uint32_t service,
                            const struct service_change *change, int cells)
 {
-	const struct service_condition then = news_of_change(change);
+	const struct service_health then = service_change_news(change);
 	const size_t start = sb->len;
 
 	if (change->trend == TREND_SAME) {
 		sb_add(sb, NO_CHANGE);
 		return;
 	}
-	if (change->trend == TREND_RUNS_AGAIN && !is_problem(then.worst)) {
+	if (change->trend == TREND_RUNS_AGAIN && !health_is_problem(then.worst)) {
 		sb_add(sb, "runs again");
 		return;
 	}
@@ -216,17 +218,17 @@ void sb_add_service_change(struct strbuf *sb, const struct model *m, uint32_t se
 	sb_add_service_extent(sb, m, service, &then, MOOD_WOULD, cells);
 }
 
-enum condition sb_add_new_problems(struct strbuf *sb, const struct model *m,
-                                   const struct service_change *all)
+enum health sb_add_new_problems(struct strbuf *sb, const struct model *m,
+                                const struct service_change *all)
 {
-	CLEANUP(free_pointer) trouble_set *added = xcalloc(m->nservices + 1ul, sizeof(*added));
-	enum condition worst = CONDITION_RUNNING;
+	CLEANUP(free_pointer) shard_flags *added = xcalloc(m->nservices + 1ul, sizeof(*added));
+	enum health worst = HEALTH_RUNNING;
 
 	for (uint32_t service = 0; service < m->nservices; service++) {
-		added[service] = all[service].added & ~RESERVE_TROUBLES;
-		worst = worse_condition(worst, condition_of(added[service]));
+		added[service] = all[service].added & ~RESERVE_FLAGS;
+		worst = health_worse(worst, health_of(added[service]));
 	}
-	if (is_problem(worst))
+	if (health_is_problem(worst))
 		sb_add_overall(sb, m, added, MOOD_WOULD);
 	return worst;
 }

@@ -7,25 +7,25 @@
 
 struct predicate { const char *one, *many, *would; };
 
-static const struct predicate *predicate_of(enum condition c)
+static const struct predicate *predicate_of(enum health c)
 {
 	static const struct predicate stop = {"stops", "stop", "would stop"};
-	static const struct predicate predicates[CONDITIONS] = {
-		[CONDITION_RUNNING] = {"keeps running", "keep running", "would keep running"},
-		[CONDITION_DEGRADED] = {"keeps running", "keep running", "would keep running"},
-		[CONDITION_NO_SPARE] = {"has no spare", "have no spare", "would have no spare"},
-		[CONDITION_SLOW] = {"is slower", "are slower", "would be slower"},
-		[CONDITION_PAUSE] = {"pauses", "pause", "would pause"},
-		[CONDITION_OVERLOADED] = {"is overloaded", "are overloaded", "would be overloaded"},
-		[CONDITION_CUT_OFF] = {"is cut off", "are cut off", "would be cut off"},
-		[CONDITION_SOME_REQUESTS_FAIL] = {"fails some requests", "fail some requests",
-		                                  "would fail some requests"},
-		[CONDITION_CONFLICTS] = {"has conflicts", "have conflicts", "would have conflicts"},
-		[CONDITION_MAY_LOSE_WRITES] = {"may lose writes", "may lose writes", "may lose writes"},
-		[CONDITION_LOST_WRITES] = {"loses writes", "lose writes", "would lose writes"},
-		[CONDITION_SPLIT_BRAIN] = {"accepts writes on several sides", "accept writes on several sides",
-		                           "would accept writes on several sides"},
-		[CONDITION_DATA_LOST] = {"loses data", "lose data", "would lose data"},
+	static const struct predicate predicates[HEALTH_LEVELS] = {
+		[HEALTH_RUNNING] = {"keeps running", "keep running", "would keep running"},
+		[HEALTH_DEGRADED] = {"keeps running", "keep running", "would keep running"},
+		[HEALTH_NO_SPARE] = {"has no spare", "have no spare", "would have no spare"},
+		[HEALTH_SLOW] = {"is slower", "are slower", "would be slower"},
+		[HEALTH_PAUSE] = {"pauses", "pause", "would pause"},
+		[HEALTH_OVERLOADED] = {"is overloaded", "are overloaded", "would be overloaded"},
+		[HEALTH_CUT_OFF] = {"is cut off", "are cut off", "would be cut off"},
+		[HEALTH_SOME_REQUESTS_FAIL] = {"fails some requests", "fail some requests",
+		                               "would fail some requests"},
+		[HEALTH_CONFLICTS] = {"has conflicts", "have conflicts", "would have conflicts"},
+		[HEALTH_MAY_LOSE_WRITES] = {"may lose writes", "may lose writes", "may lose writes"},
+		[HEALTH_LOST_WRITES] = {"loses writes", "lose writes", "would lose writes"},
+		[HEALTH_SPLIT_BRAIN] = {"accepts writes on several sides", "accept writes on several sides",
+		                        "would accept writes on several sides"},
+		[HEALTH_DATA_LOST] = {"loses data", "lose data", "would lose data"},
 	};
 
 	return predicates[c].one ? &predicates[c] : &stop;
@@ -52,7 +52,7 @@ static const char *conjugate(const struct predicate *predicate, uint32_t n, enum
 }
 
 void sb_add_services_with(struct strbuf *sb, const struct model *m, struct service_count count,
-                          enum condition c, enum mood mood)
+                          enum health c, enum mood mood)
 {
 	add_counted_services(sb, m, count);
 	sb_addf(sb, " %s", conjugate(predicate_of(c), count.n, mood));
@@ -61,71 +61,71 @@ void sb_add_services_with(struct strbuf *sb, const struct model *m, struct servi
 /* ---- the worst of all services ---- */
 
 /* A quorum that we infer can stop while its owner runs. */
-static void add_implied_to_owners(const struct model *m, trouble_set *troubles)
+static void add_implied_to_owners(const struct model *m, shard_flags *flags)
 {
-	for (uint32_t v = count_own_services(m); v < m->nservices; v++) {
-		const trouble_set passed = is_part_of_service(&m->services[v]) ? RESERVE_TROUBLES
-		                                                               : ~STOP_TROUBLES;
+	for (uint32_t v = model_count_own_services(m); v < m->nservices; v++) {
+		const shard_flags passed = service_is_part(&m->services[v]) ? RESERVE_FLAGS
+		                                                            : ~STOP_FLAGS;
 
-		troubles[m->services[v].owner] |= troubles[v] & passed & ~TROUBLE_WAITS;
+		flags[m->services[v].owner] |= flags[v] & passed & ~SHARD_WAITS;
 	}
 }
 
-static uint32_t find_stopped_quorum(const struct model *m, const trouble_set *troubles)
+static uint32_t find_stopped_quorum(const struct model *m, const shard_flags *flags)
 {
-	for (uint32_t v = count_own_services(m); v < m->nservices; v++)
-		if (m->services[v].quorum_name && troubles[v] & STOP_TROUBLES)
+	for (uint32_t v = model_count_own_services(m); v < m->nservices; v++)
+		if (m->services[v].quorum_name && flags[v] & STOP_FLAGS)
 			return v;
 	return NO_SERVICE;
 }
 
-/* One count of a headline: the services with any of some troubles. */
+/* One count of a headline: the services with any of some flags. */
 struct clause {
-	trouble_set counted; /* 0 for all services */
+	shard_flags counted; /* 0 for all services */
 	const struct predicate *predicate;
 };
 struct clauses { struct clause at[3]; size_t len; };
 
-static void add_clause(struct clauses *clauses, trouble_set counted, enum condition c)
+static void add_clause(struct clauses *clauses, shard_flags counted, enum health c)
 {
 	clauses->at[clauses->len++] = (struct clause){counted, predicate_of(c)};
 }
 
-/* Chooses what clients notice, then what is gone for good. `all`: the troubles of any service */
-static void choose_outage_and_loss(trouble_set all, struct clauses *ret)
+/* Chooses what clients notice, then what is gone for good. `all`: the flags of any service */
+static void choose_outage_and_loss(shard_flags all, struct clauses *ret)
 {
 	static const struct predicate offline = {"has data offline", "have data offline",
 	                                         "would have data offline"};
 
-	if (all & TROUBLE_SPLIT)
-		add_clause(ret, TROUBLE_SPLIT, CONDITION_SPLIT_BRAIN);
+	if (all & SHARD_SPLIT)
+		add_clause(ret, SHARD_SPLIT, HEALTH_SPLIT_BRAIN);
 
-	if (all & STOP_TROUBLES)
-		add_clause(ret, STOP_TROUBLES, CONDITION_DOWN);
-	else if (all & TROUBLE_DATA_OFFLINE) /* in a forecast for services that have stopped already */
-		ret->at[ret->len++] = (struct clause){TROUBLE_DATA_OFFLINE, &offline};
-	else if (all & TROUBLE_SOME_CLIENTS && !(all & TROUBLE_SPLIT))
-		add_clause(ret, TROUBLE_SOME_CLIENTS, CONDITION_SOME_REQUESTS_FAIL);
+	if (all & STOP_FLAGS)
+		add_clause(ret, STOP_FLAGS, HEALTH_DOWN);
+	else if (all & SHARD_DATA_OFFLINE) /* in a forecast for services that have stopped already */
+		ret->at[ret->len++] = (struct clause){SHARD_DATA_OFFLINE, &offline};
+	else if (all & SHARD_SOME_CLIENTS && !(all & SHARD_SPLIT))
+		add_clause(ret, SHARD_SOME_CLIENTS, HEALTH_SOME_REQUESTS_FAIL);
 
-	if (all & TROUBLE_DATA_LOST)
-		add_clause(ret, TROUBLE_DATA_LOST | TROUBLE_WRITES_LOST, CONDITION_DATA_LOST);
-	else if (all & TROUBLE_WRITES_LOST)
-		add_clause(ret, TROUBLE_WRITES_LOST, CONDITION_LOST_WRITES);
+	if (all & SHARD_DATA_LOST)
+		add_clause(ret, SHARD_DATA_LOST | SHARD_WRITES_LOST, HEALTH_DATA_LOST);
+	else if (all & SHARD_WRITES_LOST)
+		add_clause(ret, SHARD_WRITES_LOST, HEALTH_LOST_WRITES);
 }
 
-static void choose_lesser_trouble(trouble_set all, struct clauses *ret)
+static void choose_lesser_flag(shard_flags all, struct clauses *ret)
 {
-	const enum condition worst = condition_of(all);
-	trouble_set counted = 0;
+	const enum health worst = health_of(all);
+	shard_flags counted = 0;
 
-	ARRAY_EACH(row, condition_scale.rows, condition_scale.nrows)
-		if (row->label == worst && worst > CONDITION_DEGRADED)
+	ARRAY_EACH(row, health_scale.rows, health_scale.nrows)
+		if (row->label == worst && worst > HEALTH_DEGRADED)
 			counted = row->all;
 	add_clause(ret, counted, worst);
 }
 
-static struct service_count count_services(const trouble_set *own, uint32_t nown,
-                                           trouble_set counted)
+static struct service_count count_services(const shard_flags *own, uint32_t nown,
+                                           shard_flags counted)
 {
 	struct service_count count = {.n = 0};
 
@@ -153,30 +153,30 @@ static void add_further_count(struct strbuf *sb, const struct model *m, struct s
 		sb_add_phrase(sb, m, ", {service %u} %s", count.first, verb);
 }
 
-void sb_add_overall(struct strbuf *sb, const struct model *m, const trouble_set *troubles,
+void sb_add_overall(struct strbuf *sb, const struct model *m, const shard_flags *flags,
                     enum mood mood)
 {
-	const uint32_t nown = count_own_services(m), quorum = find_stopped_quorum(m, troubles);
-	CLEANUP(free_pointer) trouble_set *own = xcalloc(m->nservices + 1ul, sizeof(*own));
+	const uint32_t nown = model_count_own_services(m), quorum = find_stopped_quorum(m, flags);
+	CLEANUP(free_pointer) shard_flags *own = xcalloc(m->nservices + 1ul, sizeof(*own));
 	struct clauses clauses = {.len = 0};
 	struct service_count previous = {.n = 0};
-	trouble_set all = 0;
+	shard_flags all = 0;
 
 	if (!nown) {
 		sb_add(sb, "there are no services");
 		return;
 	}
-	memcpy(own, troubles, m->nservices * sizeof(*own));
+	memcpy(own, flags, m->nservices * sizeof(*own));
 	add_implied_to_owners(m, own);
 	ARRAY_EACH(of_service, own, nown)
 		all |= *of_service;
 	choose_outage_and_loss(all, &clauses);
-	if (quorum != NO_SERVICE && !(all & (STOP_TROUBLES | TROUBLE_SPLIT))) {
+	if (quorum != NO_SERVICE && !(all & (STOP_FLAGS | SHARD_SPLIT))) {
 		previous = (struct service_count){.n = 1, .first = m->services[quorum].owner};
 		sb_add_phrase(sb, m, "{service %u} %s the quorum of its {text %s}", previous.first,
 		              mood == MOOD_IS ? "loses" : "would lose", m->services[quorum].quorum_name);
 	} else if (!clauses.len) {
-		choose_lesser_trouble(all, &clauses);
+		choose_lesser_flag(all, &clauses);
 	}
 	VEC_EACH(clause, &clauses) {
 		struct service_count count = count_services(own, nown, clause->counted);

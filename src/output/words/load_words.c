@@ -27,7 +27,7 @@ void sb_add_leads(struct strbuf *sb, const struct model *m, domain_id machine,
 
 /* ---- load ---- */
 
-bool has_load_changed(const struct model *m, const struct machine_load *machines)
+bool load_has_changed(const struct model *m, const struct machine_load *machines)
 {
 	for (domain_id d = 1; d < m->ndomains; d++)
 		if (machines[d].up && machines[d].now != machines[d].before)

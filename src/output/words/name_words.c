@@ -87,12 +87,12 @@ static bool names_level(const char *name, const char *level)
 	while (*name) {
 		size_t len = 0;
 
-		while (is_letter(name[len]))
+		while (ascii_is_letter(name[len]))
 			len++;
 		if (len && len < sizeof(word)) {
 			memcpy(word, name, len);
 			word[len] = '\0';
-			if (!strcmp(usual_level_name(word), usual_level_name(level)))
+			if (!strcmp(level_usual_name(word), level_usual_name(level)))
 				return true;
 		}
 		name += len ? len : 1;
@@ -138,11 +138,11 @@ void sb_add_money(struct strbuf *sb, const struct model *m, double price)
 	}
 }
 
-void add_plain_place(struct strbuf *sb, const struct model *m, place_id p)
+void sb_add_plain_place(struct strbuf *sb, const struct model *m, place_id p)
 {
 	const char *name = place_name(m, p);
 	const bool is_unclear = strlen(name) < 2 || !name[strspn(name, "0123456789")] ||
-	                        (p < m->ndomains && is_unknown_domain(m, p));
+	                        (p < m->ndomains && domain_is_unknown(m, p));
 
 	if (is_unclear)
 		sb_add_places(sb, m, &p, 1);
@@ -150,7 +150,7 @@ void add_plain_place(struct strbuf *sb, const struct model *m, place_id p)
 		sb_add_place(sb, m, p);
 }
 
-bool is_shard_name_ambiguous(const struct model *m, uint32_t shard)
+bool shard_name_is_ambiguous(const struct model *m, uint32_t shard)
 {
 	const char *name = str_text(m->strings, m->shards[shard].name);
 	const uint32_t own = model_service_of(m, shard);

@@ -7,12 +7,12 @@
 #include "model/topology.h"
 #include "output/words/phrases.h"
 
-#define MOST_REPLACED 4u /* members that one step removes */
+#define MAX_REPLACED 4u /* members that one step removes */
 
 /* Returns whether all actions of a step would have an effect. */
 static bool would_work(const struct state *s, const struct step *step)
 {
-	enum effect effects[MOST_REPLACED + 1];
+	enum effect effects[MAX_REPLACED + 1];
 	struct state *then = state_clone(s);
 	bool works = true;
 
@@ -31,9 +31,9 @@ static bool remove_members_down(const struct state *s, const struct action *add,
 	bool one = add->shard != NO_SHARD;
 	uint32_t first = one ? add->shard : sv->first_shard, n = one ? 1 : sv->nshards;
 
-	for (uint32_t g = first; g < first + n; g++)
-		for (uint32_t i = 0; i < shard_size(m, g); i++) {
-			domain_id d = shard_places(m, g)[i];
+	for (uint32_t shard = first; shard < first + n; shard++)
+		for (uint32_t i = 0; i < shard_size(m, shard); i++) {
+			domain_id d = shard_places(m, shard)[i];
 			uint32_t k = 0;
 
 			if (!(state_gone(s, d) & GONE_DOWN))
@@ -42,7 +42,7 @@ static bool remove_members_down(const struct state *s, const struct action *add,
 				k++;
 			if (k < ret->nactions)
 				continue;
-			if (k == MOST_REPLACED)
+			if (k == MAX_REPLACED)
 				return false;
 			ret->actions[ret->nactions++] = (struct action){
 				.verb = VERB_REMOVE, .place = d, .other = add->other, .service = add->service,
@@ -53,7 +53,7 @@ static bool remove_members_down(const struct state *s, const struct action *add,
 
 /* ---- `heal` of a domain that has no mark ---- */
 
-#define MOST_NAMED 3u /* domains in a recommended action */
+#define MAX_NAMED 3u /* domains in a recommended action */
 
 /* Returns whether one of two places contains a part of the other. NO_PLACE is everything. */
 static bool places_overlap(const struct model *m, place_id a, place_id b)
@@ -75,7 +75,7 @@ static bool places_overlap(const struct model *m, place_id a, place_id b)
 bool sb_add_other_heal(struct strbuf *sb, const struct state *s, place_id p)
 {
 	const struct model *m = engine_model(state_engine(s));
-	struct action heals[MOST_NAMED];
+	struct action heals[MAX_NAMED];
 	struct step step = {.actions = heals};
 	bool more = false;
 
@@ -84,7 +84,7 @@ bool sb_add_other_heal(struct strbuf *sb, const struct state *s, place_id p)
 
 		if (!marked || other == p || !places_overlap(m, p, other))
 			continue;
-		more = step.nactions == MOST_NAMED;
+		more = step.nactions == MAX_NAMED;
 		if (!more)
 			heals[step.nactions++] = action_on(VERB_HEAL, other, NO_PLACE);
 	}
@@ -161,7 +161,7 @@ static void add_why_not_replaced(struct strbuf *sb, const struct state *s, const
 void sb_add_effect_why(struct strbuf *sb, const struct state *s, const struct action *a,
                        enum effect effect)
 {
-	struct action actions[MOST_REPLACED + 1];
+	struct action actions[MAX_REPLACED + 1];
 	struct step step = {actions, 0};
 
 	if (effect == EFFECT_NO_MARK && a->verb == VERB_REPLACE && a->place != NO_PLACE)

@@ -9,8 +9,8 @@
 #include "output/words/vocabulary.h"
 
 enum {
-	MOST_ROWS = 16,
-	MOST_ROWS_OF_SERVICE = 4, /* in a table that is too long */
+	MAX_ROWS = 16,
+	MAX_ROWS_OF_SERVICE = 4, /* in a table that is too long */
 };
 
 /* ---- the order of rows ---- */
@@ -27,13 +27,13 @@ typedef VEC(struct listed_line) listed_lines;
 
 static bool is_affected(const struct outcome_line *line)
 {
-	return line->troubles || line->pause || line->doubts;
+	return line->flags || line->pause || line->unknowns;
 }
 
 /* A pause is over by now. */
-static trouble_set shown_troubles(const struct outcome_line *line, enum row_tense tense)
+static shard_flags shown_flags(const struct outcome_line *line, enum row_tense tense)
 {
-	return tense == TENSE_NOW ? line->troubles & ~TROUBLE_PAUSE : line->troubles;
+	return tense == TENSE_NOW ? line->flags & ~SHARD_PAUSE : line->flags;
 }
 
 static int worst_shown_first(const void *pa, const void *pb, void *context)
@@ -42,7 +42,7 @@ static int worst_shown_first(const void *pa, const void *pb, void *context)
 	const struct outcome_line *a = *(const struct outcome_line *const *)pa;
 	const struct outcome_line *b = *(const struct outcome_line *const *)pb;
 
-	return ORDER(condition_of(shown_troubles(b, *tense)), condition_of(shown_troubles(a, *tense)));
+	return ORDER(health_of(shown_flags(b, *tense)), health_of(shown_flags(a, *tense)));
 }
 
 /* Returns the service that passes its problem on to this line, or NO_SERVICE. */
@@ -53,27 +53,27 @@ static uint32_t find_cause(const struct outcome_table *t, const struct outcome_l
 		return line->now->waits_for;
 	if (line->now->limited_by != NO_SERVICE)
 		return line->now->limited_by;
-	if (condition_of_requests(shown_troubles(line, tense)) != CONDITION_PAUSE)
+	if (health_of_requests(shown_flags(line, tense)) != HEALTH_PAUSE)
 		return NO_SERVICE;
 	const struct pause wait = state_outcome(t->state, line->paused_shard)->wait;
 
-	return wait.length ? owner_of_service(t->model, wait.cause) : NO_SERVICE;
+	return wait.length ? service_owner(t->model, wait.cause) : NO_SERVICE;
 }
 
 static uint32_t find_parent(const struct outcome_table *t, const struct service_node *nodes,
                             uint32_t service, enum row_tense tense)
 {
-	const uint32_t owner = owner_of_service(t->model, service);
+	const uint32_t owner = service_owner(t->model, service);
 	const uint32_t cause = find_cause(t, nodes[service].lines.at[0], tense);
 
 	if (owner != service)
 		return nodes[owner].lines.len ? owner : NO_SERVICE;
-	if (cause == NO_SERVICE || owner_of_service(t->model, cause) == service ||
+	if (cause == NO_SERVICE || service_owner(t->model, cause) == service ||
 	    !nodes[cause].lines.len)
 		return NO_SERVICE;
-	const trouble_set of_cause = shown_troubles(nodes[cause].lines.at[0], tense);
+	const shard_flags of_cause = shown_flags(nodes[cause].lines.at[0], tense);
 
-	return of_cause & (STOP_TROUBLES | TROUBLE_SOME_CLIENTS | TROUBLE_PAUSE) ? cause : NO_SERVICE;
+	return of_cause & (STOP_FLAGS | SHARD_SOME_CLIENTS | SHARD_PAUSE) ? cause : NO_SERVICE;
 }
 
 /* Lists a service and all below it, without recursion: a chain can have thousands of links. */
@@ -118,7 +118,7 @@ static void list_by_cause(const struct outcome_table *t, const outcome_line_list
 			vec_push(&nodes[parent].children, *service);
 	}
 	VEC_EACH(service, &services) {
-		const uint32_t owner = owner_of_service(m, *service);
+		const uint32_t owner = service_owner(m, *service);
 
 		if (!nodes[*service].has_parent)
 			list_tree(nodes, *service, ret);
@@ -145,126 +145,126 @@ void sb_add_row_name(struct strbuf *sb, const struct model *m, uint32_t service)
 		sb_add_phrase(sb, m, "%s{service %u}%s", quote, service, quote);
 }
 
-static const char *name_of_service(struct answer_form *a, uint32_t service)
+static const char *name_of_service(struct document *doc, uint32_t service)
 {
-	return answer_list(a, &service, 1, 1, sb_add_row_name);
+	return document_list(doc, &service, 1, 1, sb_add_row_name);
 }
 
-static const char *name_of_shard(struct answer_form *a, uint32_t shard)
+static const char *name_of_shard(struct document *doc, uint32_t shard)
 {
-	const struct model *m = a->model;
+	const struct model *m = doc->model;
 	const uint32_t service = model_service_of(m, shard);
-	const char *owner = name_of_service(a, service);
-	const char *name = answer_text(a, "{shard %u}", shard);
+	const char *owner = name_of_service(doc, service);
+	const char *name = document_text(doc, "{shard %u}", shard);
 	const char *unit = unit_word(&m->services[service], false);
 
-	if (!strncmp(name, owner, strlen(owner)) && !is_shard_name_ambiguous(m, shard))
+	if (!strncmp(name, owner, strlen(owner)) && !shard_name_is_ambiguous(m, shard))
 		return name;
 	if (!strncmp(name, unit, strlen(unit)))
-		return answer_text(a, "%s, %s", owner, name);
-	return answer_text(a, "%s, {text %s} %s", owner, unit, name);
+		return document_text(doc, "%s, %s", owner, name);
+	return document_text(doc, "%s, {text %s} %s", owner, unit, name);
 }
 
-const char *answer_name_of_line(struct answer_form *a, const struct outcome_line *line)
+const char *document_name_of_line(struct document *doc, const struct outcome_line *line)
 {
-	const struct service *sv = &a->model->services[line->service];
-	const char *name = name_of_service(a, line->service);
+	const struct service *sv = &doc->model->services[line->service];
+	const char *name = name_of_service(doc, line->service);
 
 	if (sv->nshards == 1)
 		return name;
 	if (line->nshards == 1)
-		return name_of_shard(a, line->examples[0]);
+		return name_of_shard(doc, line->examples[0]);
 	if (line->nshards == sv->nshards)
-		return answer_text(a, "%s, %u {text %s}", name, sv->nshards, unit_word(sv, true));
-	return answer_text(a, "%s, %u of %u {text %s}", name, line->nshards, sv->nshards,
-	                   unit_word(sv, true));
+		return document_text(doc, "%s, %u {text %s}", name, sv->nshards, unit_word(sv, true));
+	return document_text(doc, "%s, %u of %u {text %s}", name, line->nshards, sv->nshards,
+	                     unit_word(sv, true));
 }
 
 struct row_form {
 	enum row_tense tense;
 	enum detail detail;
 	bool has_data;
-	size_t ndoubts;
+	size_t nunknowns;
 };
 
-static void add_quorum_cell(struct answer_form *a, const struct outcome_line *line)
+static void add_quorum_cell(struct document *doc, const struct outcome_line *line)
 {
 	CLEANUP(sb_release) struct strbuf text = {0};
 
-	sb_add_quorum(&text, a->model, line->now, line->sides, WORDING_FULL);
-	answer_cell(a, TONE_PLAIN, "%s", sb_text(&text));
+	sb_add_quorum(&text, doc->model, line->now, line->sides, WORDING_FULL);
+	document_cell(doc, TONE_PLAIN, "%s", sb_text(&text));
 }
 
-static void add_condition_cell(struct answer_form *a, const struct outcome_line *line,
-                               enum condition c)
+static void add_health_cell(struct document *doc, const struct outcome_line *line,
+                            enum health c)
 {
 	CLEANUP(sb_release) struct strbuf text = {0};
 
-	sb_add_condition(&text, a->model, c,
-	                 &(struct condition_details){.pause = line->pause,
-	                                             .slower = line->slower,
-	                                             .waits_for = line->now->waits_for,
-	                                             .pause_limit = a->pause_limit});
-	answer_cell(a, condition_terms[c].tone, "%s", sb_text(&text));
+	sb_add_health(&text, doc->model, c,
+	              &(struct health_details){.pause = line->pause,
+	                                       .slower = line->slower,
+	                                       .waits_for = line->now->waits_for,
+	                                       .pause_limit = doc->pause_limit});
+	document_cell(doc, health_terms[c].tone, "%s", sb_text(&text));
 }
 
-static void add_data_cell(struct answer_form *a, const struct outcome_line *line)
+static void add_data_cell(struct document *doc, const struct outcome_line *line)
 {
 	CLEANUP(sb_release) struct strbuf text = {0};
 
 	sb_add_data(&text, line->now);
-	answer_cell(a, condition_terms[condition_of_data(line->now->troubles)].tone, "%s",
-	            sb_text(&text));
+	document_cell(doc, health_terms[health_of_data(line->now->flags)].tone, "%s",
+	              sb_text(&text));
 }
 
-static void add_time_cells(struct answer_form *a, const struct outcome_line *line)
+static void add_time_cells(struct document *doc, const struct outcome_line *line)
 {
 	const struct outcome *o = &line->now->outcome;
 
-	answer_cell(a, TONE_PLAIN, "{exact %jd}", o->rpo);
-	answer_cell(a, TONE_PLAIN, "{rough %jd}",
-	            line->troubles & TROUBLE_NO_WRITES ? o->rto : line->pause);
+	document_cell(doc, TONE_PLAIN, "{exact %jd}", o->rpo);
+	document_cell(doc, TONE_PLAIN, "{rough %jd}",
+	              line->flags & SHARD_NO_WRITES ? o->rto : line->pause);
 }
 
 /* Several unknowns have numbers in the lines below the table. */
-static void add_doubt_cell(struct answer_form *a, doubt_bits doubts, size_t ndoubts)
+static void add_unknown_cell(struct document *doc, unknown_bits unknowns, size_t nunknowns)
 {
 	CLEANUP(sb_release) struct strbuf numbers = {0};
 
-	for (unsigned i = 0; i <= LAST_DOUBT_BIT; i++)
-		if (doubts & doubt_bit(i))
-			sb_addf(&numbers, i < LAST_DOUBT_BIT ? "(%u)" : "(%u or later)", i + 1);
-	if (!doubts)
-		answer_cell(a, TONE_PLAIN, "-");
+	for (unsigned i = 0; i <= LAST_UNKNOWN_BIT; i++)
+		if (unknowns & unknown_bit(i))
+			sb_addf(&numbers, i < LAST_UNKNOWN_BIT ? "(%u)" : "(%u or later)", i + 1);
+	if (!unknowns)
+		document_cell(doc, TONE_PLAIN, "-");
 	else
-		answer_cell(a, TONE_WARNING, "%s", ndoubts == 1 ? "yes" : sb_text(&numbers));
+		document_cell(doc, TONE_WARNING, "%s", nunknowns == 1 ? "yes" : sb_text(&numbers));
 }
 
-static void add_row(struct answer_form *a, struct listed_line listed, const struct row_form *form)
+static void add_row(struct document *doc, struct listed_line listed, const struct row_form *form)
 {
 	const struct outcome_line *line = listed.line;
-	const char *quorum_name = a->model->services[line->service].quorum_name;
-	struct answer_row *row = answer_row(a);
+	const char *quorum_name = doc->model->services[line->service].quorum_name;
+	struct document_row *row = document_row(doc);
 
 	row->depth = listed.depth;
 	row->is_part = quorum_name && listed.depth;
 	if (row->is_part)
-		answer_cell(a, TONE_PLAIN, "its {text %s}", quorum_name);
+		document_cell(doc, TONE_PLAIN, "its {text %s}", quorum_name);
 	else
-		answer_cell(a, TONE_PLAIN, "%s", answer_name_of_line(a, line));
-	add_quorum_cell(a, line);
-	add_condition_cell(a, line, condition_of_requests(shown_troubles(line, form->tense)));
+		document_cell(doc, TONE_PLAIN, "%s", document_name_of_line(doc, line));
+	add_quorum_cell(doc, line);
+	add_health_cell(doc, line, health_of_requests(shown_flags(line, form->tense)));
 	if (form->has_data)
-		add_data_cell(a, line);
+		add_data_cell(doc, line);
 	if (form->detail == DETAIL_ALL)
-		add_time_cells(a, line);
-	if (form->ndoubts)
-		add_doubt_cell(a, line->doubts, form->ndoubts);
+		add_time_cells(doc, line);
+	if (form->nunknowns)
+		add_unknown_cell(doc, line->unknowns, form->nunknowns);
 }
 
-static void add_headings(struct answer_form *a, const struct row_form *form)
+static void add_headings(struct document *doc, const struct row_form *form)
 {
-	const char *titles[MOST_ANSWER_COLUMNS] = {"Service", "Quorum"};
+	const char *titles[MAX_DOCUMENT_COLUMNS] = {"Service", "Quorum"};
 	size_t n = 2;
 
 	titles[n++] = form->tense == TENSE_NOW ? "Now" : "Then";
@@ -274,20 +274,20 @@ static void add_headings(struct answer_form *a, const struct row_form *form)
 		titles[n++] = "RPO";
 		titles[n++] = "RTO";
 	}
-	if (form->ndoubts)
+	if (form->nunknowns)
 		titles[n] = "In doubt";
-	answer_headings_of(a, titles);
+	document_headings_of(doc, titles);
 }
 
 /* ---- rows that are folded ---- */
 
-/* Adds a row for each condition among the lines that have none, the worst first. */
-static void add_folds(struct answer_form *a, const outcome_line_list *lines, const bool *is_shown,
+/* Adds a row for each health level among the lines that have none, the worst first. */
+static void add_folds(struct document *doc, const outcome_line_list *lines, const bool *is_shown,
                       const struct outcome_table *t)
 {
 	enum { FOLDED = 1, SHOWN };
 	CLEANUP(free_pointer) uint8_t *fate = xcalloc(t->model->nservices + 1ul, sizeof(*fate));
-	uint32_t services[CONDITIONS] = {0}, shards[CONDITIONS] = {0};
+	uint32_t services[HEALTH_LEVELS] = {0}, shards[HEALTH_LEVELS] = {0};
 
 	VEC_EACH(line, lines)
 		if (is_shown[*line - t->lines.at])
@@ -298,22 +298,22 @@ static void add_folds(struct answer_form *a, const outcome_line_list *lines, con
 		if (is_shown[line - t->lines.at] || t->model->services[line->service].implied)
 			continue;
 		if (fate[line->service] == SHOWN && is_affected(line)) {
-			shards[condition_of(line->troubles)] += line->nshards;
+			shards[health_of(line->flags)] += line->nshards;
 		} else if (!fate[line->service]) {
-			services[condition_of(line->troubles)]++;
+			services[health_of(line->flags)]++;
 			fate[line->service] = FOLDED;
 		}
 	}
-	for (enum condition c = CONDITIONS; c-- > 0;) {
-		const char *word = c == CONDITION_WAITS ? "WAITS FOR another" : condition_word(c);
+	for (enum health c = HEALTH_LEVELS; c-- > 0;) {
+		const char *word = c == HEALTH_WAITS ? "WAITS FOR another" : health_word(c);
 
 		if (shards[c]) {
-			answer_row(a);
-			answer_cell(a, TONE_FAINT, "and {count %u|more shard|more shards}: %s", shards[c], word);
+			document_row(doc);
+			document_cell(doc, TONE_FAINT, "and {count %u|more shard|more shards}: %s", shards[c], word);
 		}
 		if (services[c]) {
-			answer_row(a);
-			answer_cell(a, TONE_FAINT, "and %u more: %s", services[c], word);
+			document_row(doc);
+			document_cell(doc, TONE_FAINT, "and %u more: %s", services[c], word);
 		}
 	}
 }
@@ -328,11 +328,11 @@ static void keep_affected(outcome_line_list *lines, const struct outcome_table *
 	bool any = false;
 
 	VEC_EACH(line, &t->lines) {
-		const uint32_t owner = owner_of_service(t->model, line->service);
+		const uint32_t owner = service_owner(t->model, line->service);
 
 		any |= is_affected(line);
 		unaffected += !is_affected(line);
-		is_heading[owner] |= owner != line->service && is_affected(line) && !t->troubles[owner];
+		is_heading[owner] |= owner != line->service && is_affected(line) && !t->flags[owner];
 	}
 	if (any && unaffected > 1) /* a fold is as long as one row */
 		VEC_KEEP(line, lines, is_affected(*line) || is_heading[(*line)->service]);
@@ -344,10 +344,10 @@ static void keep_worst(outcome_line_list *lines, const struct model *m)
 	CLEANUP(free_pointer) uint8_t *kept = xcalloc(m->nservices + 1ul, sizeof(*kept));
 	size_t n = 0;
 
-	if (lines->len <= MOST_ROWS)
+	if (lines->len <= MAX_ROWS)
 		return;
 	VEC_EACH(line, lines) {
-		if (n == MOST_ROWS - 2 || kept[(*line)->service] == MOST_ROWS_OF_SERVICE)
+		if (n == MAX_ROWS - 2 || kept[(*line)->service] == MAX_ROWS_OF_SERVICE)
 			continue;
 		kept[(*line)->service]++;
 		lines->at[n++] = *line;
@@ -358,33 +358,33 @@ static void keep_worst(outcome_line_list *lines, const struct model *m)
 static bool has_unsafe_data(const struct outcome_table *t)
 {
 	VEC_EACH(line, &t->lines)
-		if (line->troubles & DATA_TROUBLES)
+		if (line->flags & DATA_FLAGS)
 			return true;
 	return false;
 }
 
-void answer_add_outcome_rows(struct answer_form *a, const struct outcome_table *t,
-                             enum row_tense tense, enum detail detail)
+void document_add_outcome_rows(struct document *doc, const struct outcome_table *t,
+                               enum row_tense tense, enum detail detail)
 {
 	const struct row_form form = {
 		tense, detail, tense == TENSE_NOW || detail == DETAIL_ALL || has_unsafe_data(t),
-		t->ndoubts};
+		t->nunknowns};
 	CLEANUP(free_pointer) bool *is_shown = xcalloc(t->lines.len + 1, sizeof(*is_shown));
 	CLEANUP(vec_release) outcome_line_list all = {0}, shown = {0};
 	CLEANUP(vec_release) listed_lines listed = {0};
 
-	list_worst_lines(t, &all);
-	list_worst_lines(t, &shown);
+	outcome_table_worst_lines(t, &all);
+	outcome_table_worst_lines(t, &shown);
 	if (detail == DETAIL_DECISIVE && tense == TENSE_NOW)
 		keep_affected(&shown, t);
 	if (detail == DETAIL_DECISIVE)
 		keep_worst(&shown, t->model);
 	vec_sort_with(&shown, worst_shown_first, &tense);
 	list_by_cause(t, &shown, tense, &listed);
-	add_headings(a, &form);
+	add_headings(doc, &form);
 	VEC_EACH(row, &listed) {
-		add_row(a, *row, &form);
+		add_row(doc, *row, &form);
 		is_shown[row->line - t->lines.at] = true;
 	}
-	add_folds(a, &all, is_shown, t);
+	add_folds(doc, &all, is_shown, t);
 }

@@ -28,7 +28,7 @@ static const char *add_conversion(struct strbuf *sb, const char *fmt, va_list *a
 	case 'f':
 	case 'g': sb_addf(sb, spec, va_arg(*ap, double)); break;
 	case 's': sb_addf(sb, spec, va_arg(*ap, const char *)); break;
-	default: sb_addf(sb, "%ju", (uintmax_t)next_integer(fmt + 1, ap));
+	default: sb_addf(sb, "%ju", (uintmax_t)sb_next_integer(fmt + 1, ap));
 	}
 	return fmt + len;
 }
@@ -52,7 +52,7 @@ static void add_shard_with_service(struct strbuf *sb, const struct model *m, uin
 	if (name == service)
 		return;
 	if (strstr(str_text(m->strings, name), str_text(m->strings, service)) &&
-	    !is_shard_name_ambiguous(m, shard))
+	    !shard_name_is_ambiguous(m, shard))
 		return;
 	sb_add(sb, " of ");
 	sb_add_name(sb, m, service);
@@ -91,11 +91,11 @@ static const char *add_placeholder(struct strbuf *sb, const struct model *m, dur
 	} else if (!strcmp(kind, "about")) {
 		sb_add_about_time(sb, m, va_arg(*ap, intmax_t), limit);
 	} else if (!strcmp(kind, "rough")) {
-		sb_add_exact_time(sb, round_estimate(m, va_arg(*ap, intmax_t), ROUND_NEAREST, limit));
+		sb_add_exact_time(sb, rough_estimate(m, va_arg(*ap, intmax_t), ROUND_NEAREST, limit));
 	} else if (!strcmp(kind, "most")) {
-		sb_add_exact_time(sb, round_estimate(m, va_arg(*ap, intmax_t), ROUND_UP, limit));
+		sb_add_exact_time(sb, rough_estimate(m, va_arg(*ap, intmax_t), ROUND_UP, limit));
 	} else if (!strcmp(kind, "least")) {
-		sb_add_exact_time(sb, round_estimate(m, va_arg(*ap, intmax_t), ROUND_DOWN, limit));
+		sb_add_exact_time(sb, rough_estimate(m, va_arg(*ap, intmax_t), ROUND_DOWN, limit));
 	} else if (!strcmp(kind, "size")) {
 		sb_add(sb, size_text(va_arg(*ap, double), buffer));
 	} else if (!strcmp(kind, "file")) {
@@ -105,7 +105,7 @@ static const char *add_placeholder(struct strbuf *sb, const struct model *m, dur
 		sb_add_clean(sb, text, strlen(text));
 	} else {
 		assert(!strcmp(kind, "count"));
-		add_count(sb, (uint64_t)next_integer(spec, ap), strchr(spec, '|') + 1);
+		add_count(sb, (uint64_t)sb_next_integer(spec, ap), strchr(spec, '|') + 1);
 	}
 	return strchr(spec, '}') + 1;
 }
@@ -143,7 +143,7 @@ void sb_add_phrase(struct strbuf *sb, const struct model *m, const char *fmt, ..
 	va_end(ap);
 }
 
-void print_phrase(FILE *out, const struct model *m, const char *fmt, ...)
+void phrase_print(FILE *out, const struct model *m, const char *fmt, ...)
 {
 	CLEANUP(sb_release) struct strbuf sb = {0};
 	va_list ap;

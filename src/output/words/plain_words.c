@@ -62,7 +62,7 @@ void sb_add_introduction(struct strbuf *sb, const struct model *m)
 	}
 	sb_add_count(sb, n, "service", "services");
 	sb_add(sb, " on ");
-	sb_add_count(sb, m->level_count[lowest_level(m)], "machine", "machines");
+	sb_add_count(sb, m->level_count[model_lowest_level(m)], "machine", "machines");
 	sb_addc(sb, '.');
 }
 
@@ -84,14 +84,14 @@ static void add_level_and_place(struct strbuf *sb, const struct model *m, place_
 	sb_add(sb, sb_text(&name));
 }
 
-void answer_failure(struct answer_form *a, const struct outcome_table *t,
-                    const struct ways_out *ways, const place_id *failed, uint32_t n)
+void document_describe_failure(struct document *doc, const struct outcome_table *t,
+                               const struct ways_out *ways, const place_id *failed, uint32_t n)
 {
 	CLEANUP(sb_release) struct strbuf count = {0};
 
-	sb_add_overall(&count, t->model, t->troubles, MOOD_IS);
-	answer_headline(a, NULL, TONE_PLAIN, n == 1 ? "If %s fails, %s." : "If %s fail, %s.",
-	                answer_list(a, failed, n, n, add_level_and_place), sb_text(&count));
-	answer_add_state(a, t, ways, DETAIL_DECISIVE);
-	answer_order_lines(a);
+	sb_add_overall(&count, t->model, t->flags, MOOD_IS);
+	document_headline(doc, NULL, TONE_PLAIN, n == 1 ? "If %s fails, %s." : "If %s fail, %s.",
+	                  document_list(doc, failed, n, n, add_level_and_place), sb_text(&count));
+	document_add_state(doc, t, ways, DETAIL_DECISIVE);
+	document_order_lines(doc);
 }

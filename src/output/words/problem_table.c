@@ -8,12 +8,12 @@
 #include "output/words/vocabulary.h"
 
 enum {
-	MOST_PROBLEMS = 200, /* each costs an evaluation */
-	FEW_PROBLEMS = 4,    /* of more, those with the same texts share a row */
-	FEW_WAITING = 2,     /* more services that would only wait have no rows beside their chain */
-	MOST_CHAINS = 4,
-	MOST_LINKS = 6,
-	MOST_NAMED = 3,
+	MAX_PROBLEMS = 200, /* each costs an evaluation */
+	FEW_PROBLEMS = 4,   /* of more, those with the same texts share a row */
+	FEW_WAITING = 2,    /* more services that would only wait have no rows beside their chain */
+	MAX_CHAINS = 4,
+	MAX_LINKS = 6,
+	MAX_NAMED = 3,
 };
 
 typedef VEC(uint32_t) service_list;
@@ -29,13 +29,13 @@ static struct outcome_table table_of_lines(const struct outcome_table *t,
 	return part;
 }
 
-static const char *name_of_problem(struct answer_form *a, const struct outcome_line *line)
+static const char *name_of_problem(struct document *doc, const struct outcome_line *line)
 {
-	const struct service *sv = &a->model->services[line->service];
+	const struct service *sv = &doc->model->services[line->service];
 
 	if (sv->quorum_name)
-		return answer_text(a, "{text %s} of {service %u}", sv->quorum_name, sv->owner);
-	return answer_name_of_line(a, line);
+		return document_text(doc, "{text %s} of {service %u}", sv->quorum_name, sv->owner);
+	return document_name_of_line(doc, line);
 }
 
 /* ---- chains ---- */
@@ -54,18 +54,18 @@ static void list_waiting(const struct outcome_table *t, const service_list *awai
 }
 
 /* Adds "consul lost quorum → vault → api → web". Returns false if nothing waits for the root. */
-static bool add_chain(struct answer_form *a, const struct outcome_table *t,
+static bool add_chain(struct document *doc, const struct outcome_table *t,
                       const struct outcome_line *root, bool *is_linked, const char *arrow)
 {
 	const struct quorum_count *q = &root->now->quorum;
 	const char *event = q->margin == QUORUM_LOST && q->needed > 1 ? "lost quorum" : "stopped";
-	const char *text = answer_text(a, "%s %s", name_of_problem(a, root), event);
+	const char *text = document_text(doc, "%s %s", name_of_problem(doc, root), event);
 	CLEANUP(vec_release) service_list link = {0};
 	int nlinks = 0;
 
 	is_linked[root->service] = true;
 	vec_push(&link, root->service);
-	for (; nlinks <= MOST_LINKS; nlinks++) {
+	for (; nlinks <= MAX_LINKS; nlinks++) {
 		service_list next = {0};
 
 		list_waiting(t, &link, is_linked, &next);
@@ -73,17 +73,18 @@ static bool add_chain(struct answer_form *a, const struct outcome_table *t,
 		link = next;
 		if (!link.len)
 			break;
-		const char *names = answer_list(a, link.at, link.len, MOST_NAMED, sb_add_name_of_service);
+		const char *names = document_list(doc, link.at, link.len, MAX_NAMED,
+		                                  sb_add_name_of_service);
 
-		text = answer_text(a, "%s %s %s", text, arrow, nlinks < MOST_LINKS ? names : "others");
+		text = document_text(doc, "%s %s %s", text, arrow, nlinks < MAX_LINKS ? names : "others");
 	}
 	if (nlinks)
-		answer_line(a, LABEL_WHY, "%s", text);
+		document_line(doc, LABEL_WHY, "%s", text);
 	return nlinks > 0;
 }
 
 /* Returns the services that are in a chain, [nservices], for the caller to free. */
-static bool *add_chains(struct answer_form *a, const struct outcome_table *t, const char *arrow)
+static bool *add_chains(struct document *doc, const struct outcome_table *t, const char *arrow)
 {
 	bool *is_linked = xcalloc(t->model->nservices + 1ul, sizeof(*is_linked));
 	CLEANUP(free_pointer) bool *is_awaited = xcalloc(t->model->nservices + 1ul, sizeof(bool));
@@ -93,10 +94,10 @@ static bool *add_chains(struct answer_form *a, const struct outcome_table *t, co
 		if (line->now->waits_for != NO_SERVICE)
 			is_awaited[line->now->waits_for] = true;
 	VEC_EACH(line, &t->lines) {
-		const bool is_root = line->now->waits_for == NO_SERVICE && line->troubles & STOP_TROUBLES;
+		const bool is_root = line->now->waits_for == NO_SERVICE && line->flags & STOP_FLAGS;
 
-		if (is_root && is_awaited[line->service] && nchains < MOST_CHAINS)
-			nchains += add_chain(a, t, line, is_linked, arrow);
+		if (is_root && is_awaited[line->service] && nchains < MAX_CHAINS)
+			nchains += add_chain(doc, t, line, is_linked, arrow);
 	}
 	return is_linked;
 }
@@ -104,8 +105,8 @@ static bool *add_chains(struct answer_form *a, const struct outcome_table *t, co
 /* Returns whether a chain says all about a line. */
 static bool only_waits(const struct outcome_line *line, const bool *is_linked)
 {
-	return condition_of(line->troubles) == CONDITION_WAITS && is_linked[line->service] &&
-	       !(line->troubles & DATA_TROUBLES);
+	return health_of(line->flags) == HEALTH_WAITS && is_linked[line->service] &&
+	       !(line->flags & DATA_FLAGS);
 }
 
 /* ---- the problems now ---- */
@@ -113,7 +114,7 @@ static bool only_waits(const struct outcome_line *line, const bool *is_linked)
 struct problem_row {
 	const struct outcome_line *line;
 	struct strbuf data;
-	struct answer_form ways_out;
+	struct document ways_out;
 	uint32_t nothers; /* further lines with the same texts */
 };
 typedef VEC(struct problem_row) problem_rows;
@@ -121,7 +122,7 @@ typedef VEC(struct problem_row) problem_rows;
 static void release_row(struct problem_row *row)
 {
 	sb_release(&row->data);
-	answer_release(&row->ways_out);
+	document_release(&row->ways_out);
 }
 
 static struct problem_row find_row(const struct outcome_table *t, const struct outcome_line *line,
@@ -132,7 +133,7 @@ static struct problem_row find_row(const struct outcome_table *t, const struct o
 	struct problem_row row = {.line = line, .ways_out.model = t->model};
 
 	sb_add_data(&row.data, line->now);
-	answer_add_ways_out(&row.ways_out, &part, ways, DETAIL_DECISIVE);
+	document_add_ways_out(&row.ways_out, &part, ways, DETAIL_DECISIVE);
 	return row;
 }
 
@@ -166,64 +167,64 @@ static void merge_equal_rows(problem_rows *rows)
 	rows->len = kept;
 }
 
-static void add_way_out_cell(struct answer_form *a, const struct answer_line *way, bool is_first)
+static void add_way_out_cell(struct document *doc, const struct document_line *way, bool is_first)
 {
 	const char *label = is_first ? "way out: " : way->label == LABEL_THEN ? "then " : "";
 
 	if (way->command)
-		answer_cell(a, TONE_PLAIN, "%s%s: %s", label, way->text, way->command);
+		document_cell(doc, TONE_PLAIN, "%s%s: %s", label, way->text, way->command);
 	else
-		answer_cell(a, TONE_PLAIN, "%s%s", label, way->text);
+		document_cell(doc, TONE_PLAIN, "%s%s", label, way->text);
 }
 
-static void add_missing_way_out(struct answer_form *a, const struct outcome_line *line)
+static void add_missing_way_out(struct document *doc, const struct outcome_line *line)
 {
 	if (line->now->waits_for != NO_SERVICE)
-		answer_cell(a, TONE_PLAIN, "waits for {service %u}", line->now->waits_for);
-	else if (!(line->troubles & (TROUBLE_WRITES_LOST | TROUBLE_DATA_LOST)))
-		answer_cell(a, TONE_FAINT, "no recovery is known");
+		document_cell(doc, TONE_PLAIN, "waits for {service %u}", line->now->waits_for);
+	else if (!(line->flags & (SHARD_WRITES_LOST | SHARD_DATA_LOST)))
+		document_cell(doc, TONE_FAINT, "no recovery is known");
 }
 
 /* Each further way out has a row of its own. */
-static void add_problem_row(struct answer_form *a, const struct problem_row *row)
+static void add_problem_row(struct document *doc, const struct problem_row *row)
 {
 	const struct outcome_line *line = row->line;
-	const char *name = name_of_problem(a, line);
+	const char *name = name_of_problem(doc, line);
 
 	if (row->nothers)
-		name = answer_text(a, "%s and %u more", name, row->nothers);
-	answer_row(a);
-	answer_cell(a, TONE_STRONG, "%s", name);
+		name = document_text(doc, "%s and %u more", name, row->nothers);
+	document_row(doc);
+	document_cell(doc, TONE_STRONG, "%s", name);
 	if (line->now->quorum.margin == QUORUM_LOST && !row->nothers)
-		answer_cell(
-			a, TONE_BAD, "%s",
-			TEXT(&a->arena, sb_add_quorum, a->model, line->now, line->sides, WORDING_SHORT));
-	if (line->troubles & DATA_TROUBLES)
-		answer_cell(a, condition_terms[condition_of_data(line->troubles)].tone, "%s",
-		            sb_text(&row->data));
+		document_cell(
+			doc, TONE_BAD, "%s",
+			TEXT(&doc->arena, sb_add_quorum, doc->model, line->now, line->sides, WORDING_SHORT));
+	if (line->flags & DATA_FLAGS)
+		document_cell(doc, health_terms[health_of_data(line->flags)].tone, "%s",
+		              sb_text(&row->data));
 	if (!row->ways_out.lines.len)
-		add_missing_way_out(a, line);
+		add_missing_way_out(doc, line);
 	VEC_EACH(way, &row->ways_out.lines) {
 		if (way > row->ways_out.lines.at) {
-			answer_row(a);
-			answer_cell(a, TONE_PLAIN, "%s", "");
+			document_row(doc);
+			document_cell(doc, TONE_PLAIN, "%s", "");
 		}
-		add_way_out_cell(a, way, way == row->ways_out.lines.at);
+		add_way_out_cell(doc, way, way == row->ways_out.lines.at);
 	}
 }
 
-static void add_problem_rows(struct answer_form *a, const struct outcome_table *t,
+static void add_problem_rows(struct document *doc, const struct outcome_table *t,
                              const struct ways_out *ways, const bool *is_linked)
 {
 	CLEANUP(vec_release) outcome_line_list lines = {0};
 	CLEANUP(vec_release) problem_rows rows = {0};
 	size_t hidden = 0;
 
-	list_worst_lines(t, &lines);
-	VEC_KEEP(line, &lines, is_problem(condition_of_situation((*line)->now)) ||
+	outcome_table_worst_lines(t, &lines);
+	VEC_KEEP(line, &lines, health_is_problem(health_of_snapshot((*line)->now)) ||
 	                       (*line)->now->outcome.incomplete);
 	VEC_EACH(line, &lines) {
-		if (rows.len == MOST_PROBLEMS) {
+		if (rows.len == MAX_PROBLEMS) {
 			hidden++;
 			continue;
 		}
@@ -237,80 +238,80 @@ static void add_problem_rows(struct answer_form *a, const struct outcome_table *
 	if (rows.len > FEW_PROBLEMS)
 		merge_equal_rows(&rows);
 	VEC_EACH(row, &rows) {
-		add_problem_row(a, row);
+		add_problem_row(doc, row);
 		release_row(row);
 	}
 	if (hidden) {
-		answer_row(a);
-		answer_cell(a, TONE_FAINT, "and %zu more", hidden);
+		document_row(doc);
+		document_cell(doc, TONE_FAINT, "and %zu more", hidden);
 	}
 }
 
 /* The line `more` names an option of `whatif`. */
-static void drop_hint_at_option(struct answer_form *a)
+static void drop_hint_at_option(struct document *doc)
 {
-	VEC_KEEP(line, &a->lines, line->label != LABEL_MORE);
+	VEC_KEEP(line, &doc->lines, line->label != LABEL_MORE);
 }
 
-void answer_add_problems(struct answer_form *a, const struct outcome_table *t,
-                         const struct ways_out *ways, const char *arrow)
+void document_add_problems(struct document *doc, const struct outcome_table *t,
+                           const struct ways_out *ways, const char *arrow)
 {
-	CLEANUP(free_pointer) bool *is_linked = add_chains(a, t, arrow);
+	CLEANUP(free_pointer) bool *is_linked = add_chains(doc, t, arrow);
 
-	add_problem_rows(a, t, ways, is_linked);
-	answer_add_sides(a, t);
-	answer_add_causes(a, t, DETAIL_DECISIVE);
-	answer_add_pauses(a, t, DETAIL_DECISIVE);
-	drop_hint_at_option(a);
+	add_problem_rows(doc, t, ways, is_linked);
+	document_add_sides(doc, t);
+	document_add_causes(doc, t, DETAIL_DECISIVE);
+	document_add_pauses(doc, t, DETAIL_DECISIVE);
+	drop_hint_at_option(doc);
 }
 
 /* ---- the problems after a step ---- */
 
-static void add_future_cell(struct answer_form *a, const struct outcome_line *line,
-                            enum condition c)
+static void add_future_cell(struct document *doc, const struct outcome_line *line,
+                            enum health c)
 {
 	CLEANUP(sb_release) struct strbuf text = {0};
 
-	sb_add_future_condition(&text, a->model, c, &(struct condition_details){
+	sb_add_future_health(&text, doc->model, c, &(struct health_details){
 		.pause = line->pause, .rpo = line->now->outcome.rpo, .slower = line->slower,
 		.waits_for = line->now->waits_for});
-	answer_cell(a, condition_terms[c].tone, "%s", sb_text(&text));
+	document_cell(doc, health_terms[c].tone, "%s", sb_text(&text));
 }
 
-static void add_future_row(struct answer_form *a, const struct outcome_line *line)
+static void add_future_row(struct document *doc, const struct outcome_line *line)
 {
 	CLEANUP(sb_release) struct strbuf quorum = {0};
 
-	sb_add_quorum(&quorum, a->model, line->now, line->sides, WORDING_FULL);
-	answer_row(a);
-	answer_cell(a, TONE_STRONG, "%s", name_of_problem(a, line));
-	answer_cell(a, TONE_PLAIN, "%s", sb_text(&quorum));
-	add_future_cell(a, line, condition_of_requests(line->troubles));
-	if (line->troubles & DATA_TROUBLES)
-		add_future_cell(a, line, condition_of_data(line->troubles));
+	sb_add_quorum(&quorum, doc->model, line->now, line->sides, WORDING_FULL);
+	document_row(doc);
+	document_cell(doc, TONE_STRONG, "%s", name_of_problem(doc, line));
+	document_cell(doc, TONE_PLAIN, "%s", sb_text(&quorum));
+	add_future_cell(doc, line, health_of_requests(line->flags));
+	if (line->flags & DATA_FLAGS)
+		add_future_cell(doc, line, health_of_data(line->flags));
 }
 
-void answer_add_future_problems(struct answer_form *a, const struct outcome_table *t,
-                                const trouble_set *fresh, const char *arrow)
+void document_add_future_problems(struct document *doc, const struct outcome_table *t,
+                                  const shard_flags *fresh, const char *arrow)
 {
 	CLEANUP(vec_release) VEC(struct outcome_line) harmed = {0};
 	CLEANUP(vec_release) outcome_line_list lines = {0};
 
 	VEC_EACH(line, &t->lines)
-		if (is_problem(condition_of(fresh[line - t->lines.at])))
+		if (health_is_problem(health_of(fresh[line - t->lines.at])))
 			vec_push(&harmed, *line);
 	const struct outcome_table part = table_of_lines(t, harmed.at, harmed.len);
-	CLEANUP(free_pointer) bool *is_linked = add_chains(a, &part, arrow);
+	CLEANUP(free_pointer) bool *is_linked = add_chains(doc, &part, arrow);
 
 	size_t nwaiting = 0;
 
-	list_worst_lines(&part, &lines);
+	outcome_table_worst_lines(&part, &lines);
 	VEC_EACH(line, &lines)
 		nwaiting += only_waits(*line, is_linked);
 	VEC_EACH(line, &lines)
 		if ((nwaiting <= FEW_WAITING || !only_waits(*line, is_linked)) &&
-		    a->rows.len < MOST_PROBLEMS)
-			add_future_row(a, *line);
-	answer_add_causes(a, &part, DETAIL_DECISIVE);
-	drop_hint_at_option(a);
+		    doc->rows.len < MAX_PROBLEMS)
+			add_future_row(doc, *line);
+	document_add_causes(doc, &part, DETAIL_DECISIVE);
+	drop_hint_at_option(doc);
 }

@@ -65,7 +65,7 @@ static void add_count(struct strbuf *sb, const struct model *m, const struct quo
 		sb_add(sb, " to read");
 }
 
-static void add_split_quorum(struct strbuf *sb, const struct situation *now,
+static void add_split_quorum(struct strbuf *sb, const struct shard_snapshot *now,
                              const uint16_t sides[2])
 {
 	uint16_t low = sides[0] < sides[1] ? sides[0] : sides[1];
@@ -80,15 +80,15 @@ static void add_split_quorum(struct strbuf *sb, const struct situation *now,
 }
 
 /* Empty replicas count as a spare, because they have the data before the next step. */
-static bool spares_only_new_replicas(const struct situation *now)
+static bool spares_only_new_replicas(const struct shard_snapshot *now)
 {
 	const struct outcome *o = &now->outcome;
 
-	return o->empty && has_spare(o) && now->quorum.unit == UNIT_VOTES &&
+	return o->empty && outcome_has_spare(o) && now->quorum.unit == UNIT_VOTES &&
 	       now->quorum.up == now->quorum.needed;
 }
 
-void sb_add_quorum(struct strbuf *sb, const struct model *m, const struct situation *now,
+void sb_add_quorum(struct strbuf *sb, const struct model *m, const struct shard_snapshot *now,
                    const uint16_t sides[2], enum wording form)
 {
 	const struct quorum_count *q = &now->quorum;
@@ -112,10 +112,10 @@ void sb_add_quorum(struct strbuf *sb, const struct model *m, const struct situat
 
 /* ---- Data ---- */
 
-void sb_add_data(struct strbuf *sb, const struct situation *now)
+void sb_add_data(struct strbuf *sb, const struct shard_snapshot *now)
 {
 	if (now->is_stateless)
 		sb_add(sb, "-");
 	else
-		sb_add_data_condition(sb, condition_of_data(now->troubles), now->outcome.rpo);
+		sb_add_data_health(sb, health_of_data(now->flags), now->outcome.rpo);
 }

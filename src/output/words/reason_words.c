@@ -161,7 +161,8 @@ static bool fill_word(struct reason_writer *w, const char *slot)
 	else if (!strcmp(slot, "the shard"))
 		word = m->services[model_service_of(m, shard)].nshards == 1 ? "the service" : "the shard";
 	else if (!strcmp(slot, "counted"))
-		word = counts_current_members(shard_semantics(m, shard)) ? "counted now" : "configured";
+		word = semantics_count_current_members(shard_semantics(m, shard)) ? "counted now" :
+		                                                                    "configured";
 	else if (!strcmp(slot, "not readable"))
 		word = r->is_elsewhere ? "not readable from this side of the partition" : "not readable";
 	else if (!strcmp(slot, "not writable"))
@@ -184,7 +185,7 @@ static bool fill_name(struct reason_writer *w, const char *slot)
 	else if (!strcmp(slot, "who") || !strcmp(slot, "place"))
 		sb_add_place(w->sb, m, r->place);
 	else if (!strcmp(slot, "plain place"))
-		add_plain_place(w->sb, m, r->place);
+		sb_add_plain_place(w->sb, m, r->place);
 	else if (!strcmp(slot, "level"))
 		sb_add_level(w->sb, m, r->level);
 	else if (!strcmp(slot, "domains"))
@@ -334,8 +335,8 @@ void sb_add_reasons_by_name(struct strbuf *sb, const struct reason_list *list)
 	add_texts(sb, list, true);
 }
 
-void answer_add_reasons(struct answer_form *a, const struct reason_list *list)
+void document_add_reasons(struct document *doc, const struct reason_list *list)
 {
 	VEC_EACH(r, &list->all)
-		answer_line(a, LABEL_WHY, "%s", TEXT(&a->arena, add_text, list->why, r, false));
+		document_line(doc, LABEL_WHY, "%s", TEXT(&doc->arena, add_text, list->why, r, false));
 }

@@ -1,10 +1,10 @@
-/* recovery_words - the phrases for remedies, their losses and their times */
+/* recovery_words - the phrases for recovery actions, their losses and their times */
 #include "output/words/recovery_words.h"
 
 #include "output/words/outcome_text.h"
 #include "output/words/phrases.h"
 
-enum { MOST_PLACES = 3 };
+enum { MAX_PLACES = 3 };
 
 static bool has_bound(struct recovery_loss loss)
 {
@@ -53,35 +53,37 @@ void sb_add_step_subject(struct strbuf *sb, const struct recovery_step *step)
 		              sv->shard_name.many ? sv->shard_name.many : "shards");
 }
 
-void sb_add_remedy(struct strbuf *sb, const struct recovery_step *step, const char *subject)
+void sb_add_recovery_action(struct strbuf *sb, const struct recovery_step *step,
+                            const char *subject)
 {
 	/* the words around the subject, and the whole text without one */
 	static const struct {
 		const char *before, *after, *alone;
-	} texts[REMEDIES] = {
-		[REMEDY_NONE] = {"wait for ", "", "wait"},
-		[REMEDY_REFILL] = {"let ", " catch up", "let its members catch up"},
-		[REMEDY_START] = {"start ", " by hand", "start it by hand"},
-		[REMEDY_DEPLOY] = {"redeploy ", "", "redeploy it"},
-		[REMEDY_LOWER] = {"lower the quorum of ", "", "lower its quorum"},
-		[REMEDY_ADD] = {"add a replica of ", "", "add a replica"},
-		[REMEDY_PROMOTE] = {"promote ", "", "promote another replica"},
-		[REMEDY_FORCE] = {"force a quorum of ", "", "force a quorum"},
-		[REMEDY_RESTORE] = {"restore ", "", "restore the backup"},
-		[REMEDY_EMPTY] = {"start ", " empty", "start it empty"},
-		[REMEDY_RECREATE] = {"recreate ", "", "recreate it"},
+	} texts[RECOVERY_ACTIONS] = {
+		[RECOVERY_NONE] = {"wait for ", "", "wait"},
+		[RECOVERY_REFILL] = {"let ", " catch up", "let its members catch up"},
+		[RECOVERY_START] = {"start ", " by hand", "start it by hand"},
+		[RECOVERY_DEPLOY] = {"redeploy ", "", "redeploy it"},
+		[RECOVERY_LOWER] = {"lower the quorum of ", "", "lower its quorum"},
+		[RECOVERY_ADD] = {"add a replica of ", "", "add a replica"},
+		[RECOVERY_PROMOTE] = {"promote ", "", "promote another replica"},
+		[RECOVERY_FORCE] = {"force a quorum of ", "", "force a quorum"},
+		[RECOVERY_RESTORE] = {"restore ", "", "restore the backup"},
+		[RECOVERY_EMPTY] = {"start ", " empty", "start it empty"},
+		[RECOVERY_RECREATE] = {"recreate ", "", "recreate it"},
 	};
 	const char *on = step->places.len ? " on " : "";
 
 	if (step->keeps_leader)
 		sb_addf(sb, "make %s synchronous%s", subject ? subject : "a standby", on);
 	else if (subject)
-		sb_addf(sb, "%s%s%s%s", texts[step->remedy].before, subject, texts[step->remedy].after, on);
-	else if (step->remedy == REMEDY_PROMOTE && step->places.len)
+		sb_addf(sb, "%s%s%s%s", texts[step->recovery_action].before, subject,
+		        texts[step->recovery_action].after, on);
+	else if (step->recovery_action == RECOVERY_PROMOTE && step->places.len)
 		sb_add(sb, "promote ");
 	else
-		sb_addf(sb, "%s%s", texts[step->remedy].alone, on);
-	sb_add_list_of(sb, step->advice.model, step->places.at, step->places.len, MOST_PLACES,
+		sb_addf(sb, "%s%s", texts[step->recovery_action].alone, on);
+	sb_add_list_of(sb, step->advice.model, step->places.at, step->places.len, MAX_PLACES,
 	               sb_add_place);
 }
 

@@ -21,7 +21,8 @@ static int by_service_and_fate(const void *a, const void *b)
 	                order_by(ORDER(x->wait, y->wait), ORDER(x->first, y->first)));
 }
 
-void group_repairs(const struct state *s, const struct repair_result *r, repair_group_list *ret)
+void repair_list_groups(const struct state *s, const struct repair_result *r,
+                        repair_group_list *ret)
 {
 	const struct model *m = engine_model(state_engine(s));
 	CLEANUP(table_release) struct table index = {0}, seen = {0};
@@ -49,15 +50,15 @@ void group_repairs(const struct state *s, const struct repair_result *r, repair_
 	vec_sort(ret, by_service_and_fate);
 	VEC_EACH(g, ret)
 		sort_stable(g->named, g->machines < NAMED_MACHINES ? g->machines : NAMED_MACHINES,
-		      sizeof(*g->named), by_number);
+		      sizeof(*g->named), bisect_compare);
 }
 
 static void group_shown_repairs(const struct state *s, repair_group_list *ret)
 {
 	const struct model *m = engine_model(state_engine(s));
 
-	group_repairs(s, state_repair_result(s), ret);
-	VEC_KEEP(g, ret, !is_part_of_service(&m->services[g->service]));
+	repair_list_groups(s, state_repair_result(s), ret);
+	VEC_KEEP(g, ret, !service_is_part(&m->services[g->service]));
 }
 
 static void add_system(struct strbuf *sb, const struct service *sv)
@@ -162,7 +163,8 @@ static void add_times(struct strbuf *sb, const struct state *s, const struct rep
 	else
 		sb_add(sb, "begins at once");
 	if (done != DURATION_NONE)
-		sb_add_phrase(sb, m, ", done after {least %jd} at the earliest", whole_seconds(done));
+		sb_add_phrase(sb, m, ", done after {least %jd} at the earliest",
+		              repair_whole_seconds(done));
 }
 
 void sb_add_first_repair(struct strbuf *sb, const struct state *s)
@@ -195,21 +197,22 @@ static const struct service *service_on(const struct model *m, domain_id machine
 	return NULL;
 }
 
-static void add_fullest(struct answer_form *a, const struct fullness *f)
+static void add_fullest(struct document *doc, const struct fullness *f)
 {
-	const struct service *sv = service_on(a->model, f->machine);
-	const uint8_t level = a->model->domains[f->machine].level;
+	const struct service *sv = service_on(doc->model, f->machine);
+	const uint8_t level = doc->model->domains[f->machine].level;
 
-	answer_line(a, LABEL_REPAIRS, "the fullest {kind %u} is {place %u}: %.0f%% before, %.0f%% now",
-	            level, f->machine, 100 * f->before / f->capacity, 100 * f->now / f->capacity);
+	document_line(doc, LABEL_REPAIRS,
+	              "the fullest {kind %u} is {place %u}: %.0f%% before, %.0f%% now", level,
+	              f->machine, 100 * f->before / f->capacity, 100 * f->now / f->capacity);
 	if (sv && sv->repair.fill < 100)
-		answer_line(a, LABEL_REPAIRS, "%s fills no {kind %u} above %u%%",
-		            TEXT(&a->arena, add_system, sv), level, sv->repair.fill);
+		document_line(doc, LABEL_REPAIRS, "%s fills no {kind %u} above %u%%",
+		              TEXT(&doc->arena, add_system, sv), level, sv->repair.fill);
 	if (sv && sv->repair.full)
-		answer_line(a, LABEL_REPAIRS, "{text %s}", sv->repair.full);
+		document_line(doc, LABEL_REPAIRS, "{text %s}", sv->repair.full);
 }
 
-void answer_add_repairs(struct answer_form *a, const struct state *s)
+void document_add_repairs(struct document *doc, const struct state *s)
 {
 	const struct repair_result *r = state_repair_result(s);
 	CLEANUP(vec_release) repair_group_list groups = {0};
@@ -218,10 +221,10 @@ void answer_add_repairs(struct answer_form *a, const struct state *s)
 		return;
 	group_shown_repairs(s, &groups);
 	VEC_EACH(group, &groups) {
-		answer_line(a, LABEL_REPAIRS, "%s", TEXT(&a->arena, add_repair, s, group));
+		document_line(doc, LABEL_REPAIRS, "%s", TEXT(&doc->arena, add_repair, s, group));
 		if (!group->wait)
-			answer_line(a, LABEL_REPAIRS, "%s", TEXT(&a->arena, add_times, s, group));
+			document_line(doc, LABEL_REPAIRS, "%s", TEXT(&doc->arena, add_times, s, group));
 	}
 	if (r->fullest.machine != NO_DOMAIN)
-		add_fullest(a, &r->fullest);
+		add_fullest(doc, &r->fullest);
 }

@@ -64,36 +64,37 @@ static bool add_step(struct strbuf *sb, const struct model *m, const struct surv
 	return step->nterms == 1 && step->terms[0].count == 1;
 }
 
-static void add_failures(struct strbuf *sb, const struct model *m, const struct survive_goal *goal,
-                         bool verb, place_id shown)
+static void add_failures(struct strbuf *sb, const struct model *m,
+                         const struct survive_requirement *requirement, bool verb, place_id shown)
 {
-	bool one = goal->nsteps == 1 && goal->steps[0].nterms == 1 &&
-	           goal->steps[0].terms[0].count == 1;
+	bool one = requirement->nsteps == 1 && requirement->steps[0].nterms == 1 &&
+	           requirement->steps[0].terms[0].count == 1;
 
 	if (one && shown != NO_PLACE) {
 		sb_add_place_and_kind(sb, m, shown);
 		sb_add(sb, verb ? " fails" : "");
 		return;
 	}
-	for (uint32_t i = 0; i < goal->nsteps; i++) {
+	for (uint32_t i = 0; i < requirement->nsteps; i++) {
 		sb_add(sb, i ? ", then " : "");
-		if (is_repair_step(&goal->steps[i])) {
+		if (survive_step_is_repair(&requirement->steps[i])) {
 			sb_add(sb, "the systems repair themselves");
 			continue;
 		}
-		bool single = add_step(sb, m, &goal->steps[i]);
+		bool single = add_step(sb, m, &requirement->steps[i]);
 		sb_add(sb, !verb ? "" : single ? " fails" : " fail");
 	}
 }
 
-static void add_survive(struct strbuf *sb, const struct model *m, const struct survive_goal *goal,
-                        enum requirement_form form, place_id shown)
+static void add_survive(struct strbuf *sb, const struct model *m,
+                        const struct survive_requirement *requirement, enum requirement_form form,
+                        place_id shown)
 {
 	static const char *const verbs[3][2] = {
 		{"must keep running", "keeps running"}, {"must stay readable", "stays readable"},
 		{"must keep its data", "keeps its data"},
 	};
-	int kept = goal->targets[TARGET_WRITES] ? 0 : goal->targets[TARGET_READS] ? 1 : 2;
+	int kept = requirement->targets[TARGET_WRITES] ? 0 : requirement->targets[TARGET_READS] ? 1 : 2;
 
 	if (form == REQUIREMENT_SHORT)
 		sb_add(sb, "must survive ");
@@ -103,46 +104,50 @@ static void add_survive(struct strbuf *sb, const struct model *m, const struct s
 		return;
 	if (form != REQUIREMENT_SHORT)
 		sb_add(sb, form == REQUIREMENT_IF ? "if " : " if ");
-	add_failures(sb, m, goal, form != REQUIREMENT_SHORT, shown);
-	if (goal->min_replicas > 1 && form != REQUIREMENT_IF)
-		sb_addf(sb, " (shards with %u or more replicas)", goal->min_replicas);
+	add_failures(sb, m, requirement, form != REQUIREMENT_SHORT, shown);
+	if (requirement->min_replicas > 1 && form != REQUIREMENT_IF)
+		sb_addf(sb, " (shards with %u or more replicas)", requirement->min_replicas);
 	sb_add(sb, form == REQUIREMENT_IF ? ", " : "");
 }
 
-static void add_spread(struct strbuf *sb, const struct model *m, const struct spread_goal *goal,
-                       enum requirement_form form)
+static void add_spread(struct strbuf *sb, const struct model *m,
+                       const struct spread_requirement *requirement, enum requirement_form form)
 {
 	bool must = form != REQUIREMENT_HOLDS, brief = form == REQUIREMENT_SHORT;
 
-	if (goal->kind == SPREAD_AT_MOST && !brief) {
+	if (requirement->kind == SPREAD_AT_MOST && !brief) {
 		sb_add_phrase(sb, m, "%s at most {count %u|replica|replicas} of a shard in one {kind %u}",
-		              must ? "must have" : "has", goal->count, goal->level);
+		              must ? "must have" : "has", requirement->count, requirement->level);
 		return;
 	}
 	sb_add(sb, must ? "must be spread " : "is spread ");
-	sb_add(sb, goal->kind == SPREAD_EVEN && !brief ? "evenly over " : "over ");
-	if (goal->kind == SPREAD_AT_LEAST && !brief)
-		sb_addf(sb, "at least %u ", goal->count);
-	sb_add_level_word(sb, m, goal->level, goal->kind != SPREAD_AT_LEAST || goal->count != 1);
+	sb_add(sb, requirement->kind == SPREAD_EVEN && !brief ? "evenly over " : "over ");
+	if (requirement->kind == SPREAD_AT_LEAST && !brief)
+		sb_addf(sb, "at least %u ", requirement->count);
+	sb_add_level_word(sb, m, requirement->level,
+	                  requirement->kind != SPREAD_AT_LEAST || requirement->count != 1);
 }
 
-static void add_time(struct strbuf *sb, const struct time_goal *goal, bool rpo, bool must)
+static void add_time(struct strbuf *sb, const struct time_requirement *requirement, bool rpo,
+                     bool must)
 {
 	if (!rpo)
-		sb_add_phrase(sb, NULL, "%s back within {exact %jd}", must ? "must be" : "is", goal->limit);
-	else if (goal->limit)
+		sb_add_phrase(sb, NULL, "%s back within {exact %jd}", must ? "must be" : "is",
+		              requirement->limit);
+	else if (requirement->limit)
 		sb_add_phrase(sb, NULL, "%s at most {exact %jd} of writes", must ? "must lose" : "loses",
-		              goal->limit);
+		              requirement->limit);
 	else
 		sb_add(sb, must ? "must lose no writes" : "loses no writes");
 }
 
-static void add_targets(struct strbuf *sb, const struct survive_goal *goal, const char *separator)
+static void add_targets(struct strbuf *sb, const struct survive_requirement *requirement,
+                        const char *separator)
 {
 	const char *before = " (";
 
 	for (enum target t = 0; t < TARGETS; t++)
-		if (goal->targets[t]) {
+		if (requirement->targets[t]) {
 			sb_addf(sb, "%s%s", before, target_names[t]);
 			before = separator;
 		}
@@ -150,14 +155,16 @@ static void add_targets(struct strbuf *sb, const struct survive_goal *goal, cons
 }
 
 static void add_spread_in_table(struct strbuf *sb, const struct model *m,
-                                const struct spread_goal *goal)
+                                const struct spread_requirement *requirement)
 {
-	if (goal->kind == SPREAD_EVEN)
-		sb_add_phrase(sb, m, "spread evenly over {kinds %u}", goal->level);
-	else if (goal->kind == SPREAD_AT_LEAST)
-		sb_add_phrase(sb, m, "spread over %u or more {kinds %u}", goal->count, goal->level);
+	if (requirement->kind == SPREAD_EVEN)
+		sb_add_phrase(sb, m, "spread evenly over {kinds %u}", requirement->level);
+	else if (requirement->kind == SPREAD_AT_LEAST)
+		sb_add_phrase(sb, m, "spread over %u or more {kinds %u}", requirement->count,
+		              requirement->level);
 	else
-		sb_add_phrase(sb, m, "spread at most %u per {level %u}", goal->count, goal->level);
+		sb_add_phrase(sb, m, "spread at most %u per {level %u}", requirement->count,
+		              requirement->level);
 }
 
 /* Test names in JUnit reports have this form, so REQUIREMENT_AS_SET must not change. */
@@ -171,22 +178,22 @@ static void add_as_set(struct strbuf *sb, const struct model *m, struct service_
 	if (kind == SPREAD && form == REQUIREMENT_IN_TABLE) {
 		add_spread_in_table(sb, m, &sv->spread[at]);
 	} else if (kind == SPREAD) {
-		const struct spread_goal *goal = &sv->spread[at];
+		const struct spread_requirement *requirement = &sv->spread[at];
 
-		sb_add_phrase(sb, m, "spread {level %u}", goal->level);
-		if (goal->kind == SPREAD_EVEN)
+		sb_add_phrase(sb, m, "spread {level %u}", requirement->level);
+		if (requirement->kind == SPREAD_EVEN)
 			sb_add(sb, " even");
 		else
-			sb_addf(sb, " at %s %u", goal->kind == SPREAD_AT_LEAST ? "least" : "most",
-			        goal->count);
+			sb_addf(sb, " at %s %u", requirement->kind == SPREAD_AT_LEAST ? "least" : "most",
+			        requirement->count);
 	} else if (kind == SURVIVE) {
-		const struct survive_goal *goal = &sv->survive[at];
-		bool all = goal->targets[TARGET_WRITES] && goal->targets[TARGET_READS] &&
-		           goal->targets[TARGET_DATA];
+		const struct survive_requirement *requirement = &sv->survive[at];
+		bool all = requirement->targets[TARGET_WRITES] && requirement->targets[TARGET_READS] &&
+		           requirement->targets[TARGET_DATA];
 
-		sb_add_phrase(sb, NULL, "survive {text %s}", goal->text);
+		sb_add_phrase(sb, NULL, "survive {text %s}", requirement->text);
 		if (!all)
-			add_targets(sb, goal, form == REQUIREMENT_IN_TABLE ? ", " : ") (");
+			add_targets(sb, requirement, form == REQUIREMENT_IN_TABLE ? ", " : ") (");
 	} else {
 		sb_add_phrase(sb, NULL, "%s {exact %jd}", kind == RPO ? "rpo" : "rto",
 		              (kind == RPO ? &sv->rpo : &sv->rto)->limit);

@@ -41,12 +41,12 @@ static struct time_leeway find_leeway(const struct model *m, duration time, dura
 	struct time_leeway l = {.time = time, .most = INT64_MAX};
 
 	keep_side_of_limit(&l, limit);
-	keep_side_of_limit(&l, accepted_pause(&without_rto));
+	keep_side_of_limit(&l, service_accepted_pause(&without_rto));
 	keep_side_of_limit(&l, LONG_PAUSE);
 	for (uint32_t i = 0; m && i < m->nservices; i++) {
 		const struct service *sv = &m->services[i];
 
-		keep_side_of_limit(&l, accepted_pause(sv));
+		keep_side_of_limit(&l, service_accepted_pause(sv));
 		stop_at(&l, sv->repair.after);
 		for (enum rto_part part = 0; part < RTO_PARTS; part++)
 			stop_at(&l, rto_part_length(&sv->sem, part));
@@ -89,7 +89,7 @@ static duration round_to_step(const struct time_leeway *l, duration step)
 	return is_in_leeway(l, farther) && below >= 20 * step ? farther : DURATION_NONE;
 }
 
-duration round_estimate(const struct model *m, duration time, enum time_rounding rounding,
+duration rough_estimate(const struct model *m, duration time, enum time_rounding rounding,
                         duration limit)
 {
 	const struct time_precision *precision = precisions;
@@ -115,7 +115,7 @@ duration round_estimate(const struct model *m, duration time, enum time_rounding
 
 void sb_add_about_time(struct strbuf *sb, const struct model *m, duration time, duration limit)
 {
-	const duration rounded = round_estimate(m, time, ROUND_NEAREST, limit);
+	const duration rounded = rough_estimate(m, time, ROUND_NEAREST, limit);
 
 	if (rounded != time)
 		sb_add(sb, "about ");

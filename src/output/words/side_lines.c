@@ -1,7 +1,7 @@
 /* side_lines - the lines `sides`: who is on each side of a partition, and what works there */
 #include "output/words/outcome_text.h"
 
-enum { MOST_SIDES = 4, MOST_PLACES = 4, MOST_SERVICES = 6 };
+enum { MAX_SIDES_SHOWN = 4, MAX_PLACES = 4, MAX_SERVICES = 6 };
 
 typedef VEC(uint32_t) id_list;
 
@@ -24,17 +24,17 @@ static void list_places(const struct outcome_table *t, unsigned side, id_list *r
 }
 
 /* Returns "dc2 and site3", or "everything but n4". */
-static const char *name_places(struct answer_form *a, const struct outcome_table *t, unsigned side)
+static const char *name_places(struct document *doc, const struct outcome_table *t, unsigned side)
 {
 	CLEANUP(vec_release) id_list own = {0}, others = {0};
 
 	list_places(t, side, &own);
-	if (own.len > MOST_PLACES && count_sides(t) == 2)
+	if (own.len > MAX_PLACES && count_sides(t) == 2)
 		list_places(t, 3 - side, &others);
-	if (!others.len || others.len > MOST_PLACES)
-		return answer_list(a, own.at, own.len, MOST_PLACES, sb_add_place);
-	return answer_text(a, "everything but %s",
-	                   answer_list(a, others.at, others.len, MOST_PLACES, sb_add_place));
+	if (!others.len || others.len > MAX_PLACES)
+		return document_list(doc, own.at, own.len, MAX_PLACES, sb_add_place);
+	return document_text(doc, "everything but %s",
+	                     document_list(doc, others.at, others.len, MAX_PLACES, sb_add_place));
 }
 
 /* Returns a domain without children on a side. */
@@ -42,7 +42,7 @@ static domain_id find_machine(const struct outcome_table *t, unsigned side)
 {
 	domain_id d = ROOT;
 
-	while (t->sides[d] != side || has_children(t->model, d))
+	while (t->sides[d] != side || domain_has_children(t->model, d))
 		d++;
 	return d;
 }
@@ -53,29 +53,30 @@ static bool accepts_all_writes(const struct state *s, const struct service *sv, 
 {
 	bool accepts_all = true;
 
-	for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++) {
-		enum answer writes = state_client_answers(s, g, clients).writes;
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
+		enum availability writes = state_client_availability(s, shard, clients).writes;
 
-		accepts_all &= writes == ANSWER_YES;
-		*accepts_some |= is_yes_or_partial(writes);
+		accepts_all &= writes == AVAILABLE_YES;
+		*accepts_some |= availability_serves(writes);
 	}
 	return accepts_all;
 }
 
-static void add_line_of_side(struct answer_form *a, const char *side, const char *what,
+static void add_line_of_side(struct document *doc, const char *side, const char *what,
                              const id_list *services)
 {
-	answer_line(a, LABEL_SIDES, what,
-	            answer_list(a, services->at, services->len, MOST_SERVICES, sb_add_name_of_service));
-	answer_subject(a, "%s", side);
+	document_line(
+		doc, LABEL_SIDES, what,
+		document_list(doc, services->at, services->len, MAX_SERVICES, sb_add_name_of_service));
+	document_subject(doc, "%s", side);
 }
 
 /* Adds what the clients on a side can write to. */
-static void add_side(struct answer_form *a, const struct outcome_table *t, unsigned side)
+static void add_side(struct document *doc, const struct outcome_table *t, unsigned side)
 {
 	const struct model *m = t->model;
 	const domain_id clients = find_machine(t, side);
-	const char *name = answer_text(a, "%u: %s", side, name_places(a, t, side));
+	const char *name = document_text(doc, "%u: %s", side, name_places(doc, t, side));
 	CLEANUP(vec_release) id_list whole = {0}, partly = {0};
 	uint32_t nservices = 0;
 
@@ -91,18 +92,18 @@ static void add_side(struct answer_form *a, const struct outcome_table *t, unsig
 			vec_push(&partly, v);
 	}
 	if (whole.len == nservices || (!whole.len && !partly.len)) {
-		answer_line(a, LABEL_SIDES, whole.len ? "clients can write" : "clients can't write");
-		answer_subject(a, "%s", name);
+		document_line(doc, LABEL_SIDES, whole.len ? "clients can write" : "clients can't write");
+		document_subject(doc, "%s", name);
 		return;
 	}
 	if (whole.len)
-		add_line_of_side(a, name, partly.len ? "clients can write to %s" : "clients can write only to %s",
+		add_line_of_side(doc, name, partly.len ? "clients can write to %s" : "clients can write only to %s",
 		                 &whole);
 	if (partly.len)
-		add_line_of_side(a, name, "clients can write to a part of %s", &partly);
+		add_line_of_side(doc, name, "clients can write to a part of %s", &partly);
 }
 
-static void add_guessed_sides(struct answer_form *a, const struct outcome_table *t)
+static void add_guessed_sides(struct document *doc, const struct outcome_table *t)
 {
 	CLEANUP(vec_release) id_list services = {0};
 
@@ -113,32 +114,33 @@ static void add_guessed_sides(struct answer_form *a, const struct outcome_table 
 			vec_push(&services, line->service);
 	}
 	if (services.len)
-		answer_line(a, LABEL_ASSUMES, "the larger side keeps %s, because the file doesn't say what "
-		            "decides a failover",
-		            answer_list(a, services.at, services.len, MOST_SERVICES, sb_add_row_name));
+		document_line(doc, LABEL_ASSUMES,
+		              "the larger side keeps %s, because the file doesn't say what "
+		              "decides a failover",
+		              document_list(doc, services.at, services.len, MAX_SERVICES, sb_add_row_name));
 }
 
 static bool can_any_side_write(const struct outcome_table *t)
 {
 	VEC_EACH(line, &t->lines)
-		if (!(line->troubles & TROUBLE_NO_WRITES) && !t->model->services[line->service].implied)
+		if (!(line->flags & SHARD_NO_WRITES) && !t->model->services[line->service].implied)
 			return true;
 	return false;
 }
 
-void answer_add_sides(struct answer_form *a, const struct outcome_table *t)
+void document_add_sides(struct document *doc, const struct outcome_table *t)
 {
-	add_guessed_sides(a, t);
+	add_guessed_sides(doc, t);
 	if (!t->sides)
 		return;
 	const unsigned nsides = count_sides(t);
 
-	if (nsides > MOST_SIDES && !can_any_side_write(t)) {
-		answer_line(a, LABEL_SIDES, "clients can't write on any of the %u", nsides);
+	if (nsides > MAX_SIDES_SHOWN && !can_any_side_write(t)) {
+		document_line(doc, LABEL_SIDES, "clients can't write on any of the %u", nsides);
 		return;
 	}
-	for (unsigned side = 1; side <= nsides && side <= MOST_SIDES; side++)
-		add_side(a, t, side);
-	if (nsides > MOST_SIDES)
-		answer_line(a, LABEL_SIDES, "and %u more", nsides - MOST_SIDES);
+	for (unsigned side = 1; side <= nsides && side <= MAX_SIDES_SHOWN; side++)
+		add_side(doc, t, side);
+	if (nsides > MAX_SIDES_SHOWN)
+		document_line(doc, LABEL_SIDES, "and %u more", nsides - MAX_SIDES_SHOWN);
 }

@@ -12,10 +12,10 @@ static bool has_live_replica(const struct state *s, uint32_t service, place_id p
 	const struct model *m = engine_model(state_engine(s));
 	const struct service *sv = &m->services[service];
 
-	for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++)
-		for (uint32_t i = 0; i < shard_size(m, g); i++)
-			if (place_covers(m, p, shard_places(m, g)[i]) &&
-			    !(transition_gone(state_engine(s), state_transition(s, g))[i] & GONE_DOWN))
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++)
+		for (uint32_t i = 0; i < shard_size(m, shard); i++)
+			if (place_covers(m, p, shard_places(m, shard)[i]) &&
+			    !(transition_gone(state_engine(s), state_transition(s, shard))[i] & GONE_DOWN))
 				return true;
 	return false;
 }
@@ -36,7 +36,7 @@ static void add_slow_domains(struct strbuf *sb, const struct state *s, uint32_t 
 }
 
 bool sb_add_slower_help(struct strbuf *sb, const struct state *s, uint32_t service,
-                        const struct slower *is)
+                        const struct service_delay *is)
 {
 	const struct model *m = engine_model(state_engine(s));
 	const char *command = m->services[service].sem.move_command;

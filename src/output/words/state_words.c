@@ -6,9 +6,9 @@
 #include "output/words/name_words.h"
 #include "output/words/phrases.h"
 
-const char *end_of_outage(const struct outcome *o, uint32_t replicas)
+const char *state_end_of_outage(const struct outcome *o, uint32_t replicas)
 {
-	if (o->writes != ANSWER_NO)
+	if (o->writes != AVAILABLE_NO)
 		return NULL;
 	if (o->held)
 		return "while it waits";

@@ -3,7 +3,7 @@
 
 #include "output/words/no_effect.h"
 
-enum { MOST_PLACES = 3 };
+enum { MAX_PLACES = 3 };
 
 /* ---- the step in a headline ---- */
 
@@ -17,7 +17,7 @@ static bool is_uniform(const struct step *step)
 	return step->nactions > 0;
 }
 
-const char *answer_name_of_step(struct answer_form *a, const struct step *step)
+const char *document_name_of_step(struct document *doc, const struct step *step)
 {
 	static const struct { const char *one, *many; } forms[VERBS] = {
 		[VERB_KILL] = {"if %s fails", "if %s fail"},
@@ -31,20 +31,22 @@ const char *answer_name_of_step(struct answer_form *a, const struct step *step)
 	const struct action *first = step->actions;
 
 	if (is_uniform(step) && forms[first->verb].one)
-		return answer_text(a, places.len == 1 ? forms[first->verb].one : forms[first->verb].many,
-		                   answer_list(a, places.at, places.len, MOST_PLACES, sb_add_place));
+		return document_text(doc,
+		                     places.len == 1 ? forms[first->verb].one : forms[first->verb].many,
+		                     document_list(doc, places.at, places.len, MAX_PLACES, sb_add_place));
 	if (step->nactions == 1 && first->verb == VERB_CUT)
-		return answer_text(a, "if {place %u} is cut from {place %u}", first->place, first->other);
-	if (step->nactions > MOST_PLACES)
-		return answer_text(a, "after these %u actions", step->nactions);
-	sb_add_step(&text, a->model, step);
-	return answer_text(a, "after '%s'", sb_text(&text));
+		return document_text(doc, "if {place %u} is cut from {place %u}", first->place,
+		                     first->other);
+	if (step->nactions > MAX_PLACES)
+		return document_text(doc, "after these %u actions", step->nactions);
+	sb_add_step(&text, doc->model, step);
+	return document_text(doc, "after '%s'", sb_text(&text));
 }
 
 /* ---- actions and repairs ---- */
 
-void answer_add_idle_actions(struct answer_form *a, const struct state *s, const struct step *step,
-                             const enum effect *effects)
+void document_add_idle_actions(struct document *doc, const struct state *s, const struct step *step,
+                               const enum effect *effects)
 {
 	for (uint32_t i = 0; i < step->nactions; i++) {
 		CLEANUP(sb_release) struct strbuf action = {0}, why = {0};
@@ -54,6 +56,6 @@ void answer_add_idle_actions(struct answer_form *a, const struct state *s, const
 		else if (!sb_add_still_down(&why, s, &step->actions[i]))
 			continue;
 		sb_add_action(&action, engine_model(state_engine(s)), &step->actions[i]);
-		answer_line(a, LABEL_NO_EFFECT, "'%s': %s", sb_text(&action), sb_text(&why));
+		document_line(doc, LABEL_NO_EFFECT, "'%s': %s", sb_text(&action), sb_text(&why));
 	}
 }

@@ -27,7 +27,7 @@ void sb_add_unit(struct strbuf *sb, const struct service *sv, bool many)
 
 static bool has_shards(const struct model *m)
 {
-	return count_shown_shards(m) != count_shown_services(m);
+	return model_count_shown_shards(m) != model_count_shown_services(m);
 }
 
 const char *shard_word(const struct model *m, bool many)
@@ -46,10 +46,10 @@ void sb_add_shard_count(struct strbuf *sb, const struct model *m, uint32_t shard
 {
 	struct shard_name unit = {"service", "services"};
 
-	if (count_shown_shards(m) > count_shown_services(m)) {
+	if (model_count_shown_shards(m) > model_count_shown_services(m)) {
 		unit = unit_of(&m->services[0]);
 		ARRAY_EACH(sv, m->services, m->nservices)
-			if (!is_part_of_service(sv) && strcmp(unit_of(sv).one, unit.one))
+			if (!service_is_part(sv) && strcmp(unit_of(sv).one, unit.one))
 				unit = plain_shard;
 	}
 	sb_add_count(sb, shards, unit.one, unit.many);

@@ -6,130 +6,131 @@
 #include "model/assumed_setting.h"
 #include "output/words/unknown_words.h"
 
-enum { MOST_SERVICES = 3, MAX_UNKNOWNS = 6 };
+enum { MAX_SERVICES = 3, MAX_UNKNOWNS = 6 };
 
-void list_reported_doubts(const struct model *m, doubt_list *ret)
+void unknowns_list_reported(const struct model *m, unknown_list *ret)
 {
-	CLEANUP(vec_release) doubt_list all = {0};
+	CLEANUP(vec_release) unknown_list all = {0};
 
-	ARRAY_EACH(d, m->doubts, m->ndoubts)
-		if (d->is_plausible || d->is_listed || d->is_assumed)
-			vec_push(&all, d);
-	list_first_of_each_id(&all, ret);
+	ARRAY_EACH(u, m->unknowns, m->nunknowns)
+		if (u->is_plausible || u->is_listed || u->is_assumed)
+			vec_push(&all, u);
+	unknowns_list_first_of_each_id(&all, ret);
 }
 
-void list_unchecked_doubts(const struct state *before, const struct step *step, doubt_list *ret)
+void unknowns_list_unchecked(const struct state *before, const struct step *step, unknown_list *ret)
 {
 	const struct model *m = engine_model(state_engine(before));
-	CLEANUP(vec_release) doubt_list all = {0};
+	CLEANUP(vec_release) unknown_list all = {0};
 
-	ARRAY_EACH(d, m->doubts, m->ndoubts)
-		if (d->reading == READING_NONE && d->text && !d->is_assumed &&
-		    (!step || !d->nmachines || step_takes_doubted(before, step, d)))
-			vec_push(&all, d);
-	list_first_of_each_id(&all, ret);
+	ARRAY_EACH(u, m->unknowns, m->nunknowns)
+		if (u->interpretation == INTERPRET_NONE && u->text && !u->is_assumed &&
+		    (!step || !u->nmachines || step_takes_uncertain(before, step, u)))
+			vec_push(&all, u);
+	unknowns_list_first_of_each_id(&all, ret);
 }
 
 /* ---- how to find out ---- */
 
-/* Returns whether the doubt has a command. */
-static bool add_command(struct answer_form *a, enum answer_label label, const struct doubt *d)
+/* Returns whether the unknown has a command. */
+static bool add_command(struct document *doc, enum document_label label, const struct unknown *u)
 {
 	CLEANUP(sb_release) struct strbuf command = {0}, expected = {0};
 
-	if (!doubt_command(&command, d))
+	if (!unknown_settling_command(&command, u))
 		return false;
-	if (d->setting) {
-		sb_add_expected_output(&expected, d->setting);
-		answer_line(a, label, "%s", sb_text(&expected));
+	if (u->setting) {
+		sb_add_expected_output(&expected, u->setting);
+		document_line(doc, label, "%s", sb_text(&expected));
 	} else {
-		answer_line(a, label, label == LABEL_FIND_OUT ? "run" : "to check, run");
+		document_line(doc, label, label == LABEL_FIND_OUT ? "run" : "to check, run");
 	}
-	answer_command(a, "%s", sb_text(&command));
+	document_command(doc, "%s", sb_text(&command));
 	return true;
 }
 
-/* Returns whether something in the file settles the doubt. */
-static bool add_fix(struct answer_form *a, enum answer_label label, const struct doubt *d,
+/* Returns whether something in the file settles the unknown. */
+static bool add_fix(struct document *doc, enum document_label label, const struct unknown *u,
                     bool is_alternative)
 {
 	CLEANUP(sb_release) struct strbuf fix = {0};
 
-	if (!sb_add_doubt_fix(&fix, a->model, d))
+	if (!sb_add_unknown_fix(&fix, doc->model, u))
 		return false;
-	answer_line(a, label, is_alternative ? "or %s" : "%s", sb_text(&fix));
+	document_line(doc, label, is_alternative ? "or %s" : "%s", sb_text(&fix));
 	return true;
 }
 
-void answer_add_unknown(struct answer_form *a, const struct doubt *d)
+void document_add_unknown(struct document *doc, const struct unknown *u)
 {
 	CLEANUP(sb_release) struct strbuf text = {0}, id = {0};
 
-	sb_add_doubt(&text, a->model, d);
-	answer_line(a, LABEL_UNKNOWN, "%s", sb_text(&text));
-	bool has_way = add_command(a, LABEL_FIND_OUT, d);
+	sb_add_unknown(&text, doc->model, u);
+	document_line(doc, LABEL_UNKNOWN, "%s", sb_text(&text));
+	bool has_way = add_command(doc, LABEL_FIND_OUT, u);
 
-	has_way |= add_fix(a, LABEL_FIND_OUT, d, has_way);
-	sb_add_shell_word(&id, d->id, "_-./:@");
-	answer_line(a, LABEL_FIND_OUT, has_way ? "or, if you know better, add" : "if you know better, add");
-	answer_command(a, "--assume {text %s}", sb_text(&id));
+	has_way |= add_fix(doc, LABEL_FIND_OUT, u, has_way);
+	sb_add_shell_word(&id, u->id, "_-./:@");
+	document_line(doc, LABEL_FIND_OUT, has_way ? "or, if you know better, add" : "if you know better, add");
+	document_command(doc, "--assume {text %s}", sb_text(&id));
 }
 
 /* ---- what a result assumes ---- */
 
-static void add_assumption(struct answer_form *a, const doubt_list *about)
+static void add_assumption(struct document *doc, const unknown_list *about)
 {
 	CLEANUP(vec_release) VEC(uint32_t) services = {0};
-	const struct doubt *first = about->at[0];
+	const struct unknown *first = about->at[0];
 
 	VEC_EACH(d, about)
 		vec_push(&services, (*d)->service);
 	const char *names =
-		answer_list(a, services.at, services.len, MOST_SERVICES, sb_add_name_of_service);
+		document_list(doc, services.at, services.len, MAX_SERVICES, sb_add_name_of_service);
 
-	if (first->reading == READING_COPIES)
-		answer_line(a, LABEL_ASSUMES, "each machine of %s has a copy, not only the usual %u", names,
-		            a->model->services[first->service].usual_copies.n);
-	else if (first->reading == READING_SERVICE)
-		answer_line(a, LABEL_ASSUMES, services.len == 1 ? "%s keeps {text %s}" : "%s keep {text %s}",
-		            names, first->assumes);
-	else if (count_own_services(a->model) > 1)
-		answer_line(a, LABEL_ASSUMES, "for %s, {text %s}", names, first->assumes);
+	if (first->interpretation == INTERPRET_COPIES)
+		document_line(doc, LABEL_ASSUMES, "each machine of %s has a copy, not only the usual %u",
+		              names, doc->model->services[first->service].usual_copies.n);
+	else if (first->interpretation == INTERPRET_SERVICE)
+		document_line(doc, LABEL_ASSUMES, services.len == 1 ? "%s keeps {text %s}" : "%s keep {text %s}",
+		              names, first->assumes);
+	else if (model_count_own_services(doc->model) > 1)
+		document_line(doc, LABEL_ASSUMES, "for %s, {text %s}", names, first->assumes);
 	else
-		answer_line(a, LABEL_ASSUMES, "{text %s}", first->assumes);
+		document_line(doc, LABEL_ASSUMES, "{text %s}", first->assumes);
 }
 
 /*
  * Names the services that count as Raft because they have no `system`. The one above includes it.
  */
-static void answer_add_unset_systems(struct answer_form *a)
+static void document_add_unset_systems(struct document *doc)
 {
 	CLEANUP(vec_release) VEC(uint32_t) services = {0};
 
-	for (uint32_t v = 0; v < a->model->nservices; v++)
-		if (a->model->services[v].without_system)
+	for (uint32_t v = 0; v < doc->model->nservices; v++)
+		if (doc->model->services[v].without_system)
 			vec_push(&services, v);
 	if (services.len)
-		answer_line(
-			a, LABEL_ASSUMES, "Raft for %s, since no 'system' is set",
-			answer_list(a, services.at, services.len, MOST_SERVICES, sb_add_name_of_service));
+		document_line(
+			doc, LABEL_ASSUMES, "Raft for %s, since no 'system' is set",
+			document_list(doc, services.at, services.len, MAX_SERVICES, sb_add_name_of_service));
 }
 
-void answer_add_guesses(struct answer_form *a)
+void document_add_guesses(struct document *doc)
 {
 	CLEANUP(vec_release) VEC(uint32_t) redundant = {0}, placed = {0};
 
-	answer_add_unset_systems(a);
-	ARRAY_EACH(d, a->model->doubts, a->model->ndoubts)
-		if (d->reading == READING_PLACE && d->level && doubt_is_open(d))
-			vec_push(d->is_zonal ? &redundant : &placed, d->service);
+	document_add_unset_systems(doc);
+	ARRAY_EACH(u, doc->model->unknowns, doc->model->nunknowns)
+		if (u->interpretation == INTERPRET_PLACE && u->level && unknown_is_open(u))
+			vec_push(u->is_zonal ? &redundant : &placed, u->service);
 	if (redundant.len)
-		answer_line(
-			a, LABEL_ASSUMES, "zone redundancy for %s, which the file doesn't confirm",
-			answer_list(a, redundant.at, redundant.len, MOST_SERVICES, sb_add_name_of_service));
+		document_line(
+			doc, LABEL_ASSUMES, "zone redundancy for %s, which the file doesn't confirm",
+			document_list(doc, redundant.at, redundant.len, MAX_SERVICES, sb_add_name_of_service));
 	if (placed.len)
-		answer_line(a, LABEL_ASSUMES, "the first zones for %s; the file doesn't say which it uses",
-		            answer_list(a, placed.at, placed.len, MOST_SERVICES, sb_add_name_of_service));
+		document_line(
+			doc, LABEL_ASSUMES, "the first zones for %s; the file doesn't say which it uses",
+			document_list(doc, placed.at, placed.len, MAX_SERVICES, sb_add_name_of_service));
 }
 
 /* ---- what the simulation leaves out ---- */
@@ -143,131 +144,134 @@ static bool has_failed_over(const struct state *s, const struct service *sv)
 		const struct outcome *o = state_outcome(s, shard);
 		const bool knows_leader = sv->sem.has_leader && o->leader != NO_PEER;
 
-		if (is_running(o) && (knows_leader ? o->leader != 0 : o->live < shard_size(m, shard)))
+		if (outcome_is_running(o) &&
+		    (knows_leader ? o->leader != 0 : o->live < shard_size(m, shard)))
 			return true;
 	}
 	return false;
 }
 
-static bool concerns_clients(const struct model *m, const struct state *s, const struct doubt *d)
+static bool concerns_clients(const struct model *m, const struct state *s, const struct unknown *u)
 {
-	if (d->reading != READING_CLIENTS || d->is_assumed)
+	if (u->interpretation != INTERPRET_CLIENTS || u->is_assumed)
 		return false;
-	const struct service *sv = &m->services[d->service];
+	const struct service *sv = &m->services[u->service];
 
 	return s ? has_failed_over(s, sv) : shard_copies(m, sv->first_shard) > 1;
 }
 
-void answer_add_client_duties(struct answer_form *a, const struct state *s)
+void document_add_client_duties(struct document *doc, const struct state *s)
 {
-	CLEANUP(vec_release) doubt_list left = {0}, same = {0};
+	CLEANUP(vec_release) unknown_list left = {0}, same = {0};
 
-	ARRAY_EACH(d, a->model->doubts, a->model->ndoubts)
-		if (concerns_clients(a->model, s, d))
-			vec_push(&left, d);
+	ARRAY_EACH(u, doc->model->unknowns, doc->model->nunknowns)
+		if (concerns_clients(doc->model, s, u))
+			vec_push(&left, u);
 	while (left.len) {
 		const char *duty = left.at[0]->assumes;
 
 		vec_clear(&same);
-		VEC_EACH(d, &left)
-			if (!strcmp((*d)->assumes, duty))
-				vec_push(&same, *d);
-		VEC_KEEP(d, &left, strcmp((*d)->assumes, duty) != 0);
-		add_assumption(a, &same);
+		VEC_EACH(u, &left)
+			if (!strcmp((*u)->assumes, duty))
+				vec_push(&same, *u);
+		VEC_KEEP(u, &left, strcmp((*u)->assumes, duty) != 0);
+		add_assumption(doc, &same);
 	}
 }
 
-void answer_add_ignored_settings(struct answer_form *a, const struct state *s)
+void document_add_ignored_settings(struct document *doc, const struct state *s)
 {
 	size_t shown = 0;
 
-	ARRAY_EACH(d, a->model->doubts, a->model->ndoubts) {
+	ARRAY_EACH(u, doc->model->unknowns, doc->model->nunknowns) {
 		struct summary now;
 
-		if (!d->setting || !d->setting->ignored)
+		if (!u->setting || !u->setting->ignored)
 			continue;
-		state_service_summary(s, d->service, &now);
-		if (!now.troubles || shown++ >= MOST_SERVICES)
+		state_service_summary(s, u->service, &now);
+		if (!now.flags || shown++ >= MAX_SERVICES)
 			continue;
-		answer_line(a, LABEL_NOT_CHECKED, "'{text %s}: {text %s}' of {service %u}",
-		            d->setting->set_by, d->setting->ignored, d->service);
-		if (d->setting->effect)
-			answer_detail(a, "{text %s}", d->setting->effect);
+		document_line(doc, LABEL_NOT_CHECKED, "'{text %s}: {text %s}' of {service %u}",
+		              u->setting->set_by, u->setting->ignored, u->service);
+		if (u->setting->effect)
+			document_detail(doc, "{text %s}", u->setting->effect);
 	}
-	if (shown > MOST_SERVICES)
-		answer_line(a, LABEL_NOT_CHECKED, "and %zu more, which 'faultline check' lists",
-		            shown - MOST_SERVICES);
+	if (shown > MAX_SERVICES)
+		document_line(doc, LABEL_NOT_CHECKED, "and %zu more, which 'faultline check' lists",
+		              shown - MAX_SERVICES);
 }
 
-/* ---- the doubt that an answer names ---- */
+/* ---- the unknown that an answer names ---- */
 
 /* What a file lacks is news only if it stops the service. A setting can be looked up at once. */
-static void add_way_to_check(struct answer_form *a, const struct doubt *d, enum detail detail)
+static void add_way_to_check(struct document *doc, const struct unknown *u, enum detail detail)
 {
-	const bool is_missing_service = d->reading == READING_SERVICE && !d->is_of_exports;
+	const bool is_missing_service = u->interpretation == INTERPRET_SERVICE && !u->is_of_exports;
 
-	if (!is_missing_service && add_command(a, LABEL_ASSUMES, d))
+	if (!is_missing_service && add_command(doc, LABEL_ASSUMES, u))
 		return;
-	if (detail == DETAIL_ALL || d->reading == READING_STATED)
-		add_fix(a, LABEL_ASSUMES, d, false);
+	if (detail == DETAIL_ALL || u->interpretation == INTERPRET_STATED)
+		add_fix(doc, LABEL_ASSUMES, u, false);
 }
 
-void answer_number_lines(struct answer_form *a, size_t first_line, size_t number)
+void document_number_lines(struct document *doc, size_t first_line, size_t number)
 {
-	for (size_t i = first_line; i < a->lines.len; i++)
-		a->lines.at[i].subject = answer_text(a, "(%zu)", number);
+	for (size_t i = first_line; i < doc->lines.len; i++)
+		doc->lines.at[i].subject = document_text(doc, "(%zu)", number);
 }
 
-static void add_unknowns(struct answer_form *a, const doubt_list *doubts, enum detail detail)
+static void add_unknowns(struct document *doc, const unknown_list *unknowns, enum detail detail)
 {
-	const size_t shown = detail == DETAIL_ALL ? doubts->len : MIN(doubts->len, MAX_UNKNOWNS);
+	const size_t shown = detail == DETAIL_ALL ? unknowns->len : MIN(unknowns->len, MAX_UNKNOWNS);
 
 	for (size_t i = 0; i < shown; i++) {
-		const size_t first_line = a->lines.len;
+		const size_t first_line = doc->lines.len;
 
-		answer_add_unknown(a, doubts->at[i]);
-		answer_line(a, LABEL_RISK, "if %s, the result is worse",
-		            TEXT(&a->arena, sb_add_reading, a->model, doubts->at[i], NULL));
+		document_add_unknown(doc, unknowns->at[i]);
+		document_line(doc, LABEL_RISK, "if %s, the result is worse",
+		              TEXT(&doc->arena, sb_add_interpretation, doc->model, unknowns->at[i], NULL));
 		if (shown > 1)
-			answer_number_lines(a, first_line, i + 1);
+			document_number_lines(doc, first_line, i + 1);
 	}
-	if (shown < doubts->len)
-		answer_line(a, LABEL_UNKNOWN, "and %zu more, which --verbose lists", doubts->len - shown);
+	if (shown < unknowns->len)
+		document_line(doc, LABEL_UNKNOWN, "and %zu more, which --verbose lists",
+		              unknowns->len - shown);
 }
 
-void answer_add_named_doubt(struct answer_form *a, const struct named_doubt *named,
-                            enum detail detail)
+void document_add_named_unknown(struct document *doc, const struct named_unknown *named,
+                                enum detail detail)
 {
 	if (named->decides)
-		add_unknowns(a, &named->about, detail);
+		add_unknowns(doc, &named->about, detail);
 	if (named->decides || !named->about.len)
 		return;
-	const struct doubt *d = named->about.at[0];
+	const struct unknown *u = named->about.at[0];
 
-	if (d->reading == READING_STATED && a->model->services[d->service].without_system)
-		answer_add_unset_systems(a);
+	if (u->interpretation == INTERPRET_STATED && doc->model->services[u->service].without_system)
+		document_add_unset_systems(doc);
 	else
-		add_assumption(a, &named->about);
-	add_way_to_check(a, d, detail);
+		add_assumption(doc, &named->about);
+	add_way_to_check(doc, u, detail);
 }
 
-void answer_add_assumed_doubts(struct answer_form *a)
+void document_add_assumed_unknowns(struct document *doc)
 {
-	CLEANUP(vec_release) doubt_list doubts = {0};
+	CLEANUP(vec_release) unknown_list unknowns = {0};
 
-	answer_add_unset_systems(a);
-	list_reported_doubts(a->model, &doubts);
-	VEC_EACH(d, &doubts) {
+	document_add_unset_systems(doc);
+	unknowns_list_reported(doc->model, &unknowns);
+	VEC_EACH(u, &unknowns) {
 		CLEANUP(sb_release) struct strbuf text = {0};
 
-		if (!(*d)->is_assumed)
+		if (!(*u)->is_assumed)
 			continue;
-		sb_add_doubt(&text, a->model, *d);
-		if ((*d)->reading == READING_SERVICE && (*d)->assumes)
-			answer_line(a, LABEL_ASSUMES, "{service %u} always has {text %s} (--assume {text %s})",
-			            (*d)->service, (*d)->assumes, (*d)->id);
+		sb_add_unknown(&text, doc->model, *u);
+		if ((*u)->interpretation == INTERPRET_SERVICE && (*u)->assumes)
+			document_line(doc, LABEL_ASSUMES,
+			              "{service %u} always has {text %s} (--assume {text %s})", (*u)->service,
+			              (*u)->assumes, (*u)->id);
 		else
-			answer_line(a, LABEL_ASSUMES, "it doesn't matter that %s (--assume {text %s})",
-			            sb_text(&text), (*d)->id);
+			document_line(doc, LABEL_ASSUMES, "it doesn't matter that %s (--assume {text %s})",
+			              sb_text(&text), (*u)->id);
 	}
 }

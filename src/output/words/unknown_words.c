@@ -43,82 +43,82 @@ void sb_add_expected_output(struct strbuf *sb, const struct assumed_setting *a)
 		sb_add_phrase(sb, NULL, "check that {text %s} is not set", name);
 	else if (!strcmp(expect, "?*"))
 		sb_add_phrase(sb, NULL, "check that {text %s} is not empty", name);
-	else if (is_expected_setting(a, NULL))
+	else if (setting_is_expected(a, NULL))
 		sb_add_phrase(sb, NULL, "check that {text %s} is '%s' or not set", name, sb_text(&value));
 	else
 		sb_add_phrase(sb, NULL, "check that {text %s} is '%s'", name, sb_text(&value));
 }
 
-/* ---- parts of a doubt ---- */
+/* ---- parts of an unknown ---- */
 
-void sb_add_doubt(struct strbuf *sb, const struct model *m, const struct doubt *d)
+void sb_add_unknown(struct strbuf *sb, const struct model *m, const struct unknown *u)
 {
-	if (d->text) {
-		sb_add_phrase(sb, NULL, "{text %s}", d->text);
-	} else if (d->reading == READING_COPIES) {
+	if (u->text) {
+		sb_add_phrase(sb, NULL, "{text %s}", u->text);
+	} else if (u->interpretation == INTERPRET_COPIES) {
 		sb_add_phrase(sb, m, "the file doesn't say how many copies {service %u} keeps on its %u "
-		              "machines", d->service, shard_size(m, m->services[d->service].first_shard));
-	} else if (d->reading != READING_SERVICE) {
-		sb_add_phrase(sb, m, "the file doesn't confirm for {service %u} that {text %s}", d->service,
-		              d->assumes);
-	} else if (d->need.service != NO_SERVICE) {
+		              "machines", u->service, shard_size(m, m->services[u->service].first_shard));
+	} else if (u->interpretation != INTERPRET_SERVICE) {
+		sb_add_phrase(sb, m, "the file doesn't confirm for {service %u} that {text %s}", u->service,
+		              u->assumes);
+	} else if (u->need.service != NO_SERVICE) {
 		sb_add_phrase(sb, m, "{service %u} depends on {text %s}, but has no 'needs' for them",
-		              d->service, d->assumes);
+		              u->service, u->assumes);
 	} else {
-		sb_add_phrase(sb, m, "{service %u} needs {text %s}, which %s", d->service, d->assumes,
-		              d->is_of_exports ? "the exports don't show" : "the file lacks");
+		sb_add_phrase(sb, m, "{service %u} needs {text %s}, which %s", u->service, u->assumes,
+		              u->is_of_exports ? "the exports don't show" : "the file lacks");
 	}
 }
 
-static void add_state_reading(struct strbuf *sb, const struct model *m, const struct doubt *d,
+static void add_state_reading(struct strbuf *sb, const struct model *m, const struct unknown *u,
                               const struct step *step)
 {
 	uint32_t taken = 0;
 
-	ARRAY_EACH(machine, d->machines, d->nmachines)
+	ARRAY_EACH(machine, u->machines, u->nmachines)
 		taken += step && step_takes_machine(m, step, *machine);
-	if (d->nmachines == 1)
-		sb_add_phrase(sb, m, "{place %u} is %s", d->machines[0], taken ? "up" : "down");
-	else if (taken == d->nmachines)
+	if (u->nmachines == 1)
+		sb_add_phrase(sb, m, "{place %u} is %s", u->machines[0], taken ? "up" : "down");
+	else if (taken == u->nmachines)
 		sb_add(sb, "they are up");
 	else
 		sb_add(sb, taken ? "the others are down" : "they are down");
 }
 
-void sb_add_reading(struct strbuf *sb, const struct model *m, const struct doubt *d,
-                    const struct step *step)
+void sb_add_interpretation(struct strbuf *sb, const struct model *m, const struct unknown *u,
+                           const struct step *step)
 {
-	if (d->worse)
-		sb_add_phrase(sb, NULL, "{text %s}", d->worse);
-	else if (d->reading == READING_STATE)
-		add_state_reading(sb, m, d, step);
-	else if (d->reading == READING_BUDGET)
+	if (u->worse)
+		sb_add_phrase(sb, NULL, "{text %s}", u->worse);
+	else if (u->interpretation == INTERPRET_STATE)
+		add_state_reading(sb, m, u, step);
+	else if (u->interpretation == INTERPRET_BUDGET)
 		sb_add(sb, "an evicted pod doesn't become ready elsewhere");
-	else if (d->reading == READING_LEADER)
-		sb_add_phrase(sb, m, "the leader of {service %u} is there", d->service);
-	else if (d->restarts)
+	else if (u->interpretation == INTERPRET_LEADER)
+		sb_add_phrase(sb, m, "the leader of {service %u} is there", u->service);
+	else if (u->restarts)
 		sb_add(sb, "it must keep running");
-	else if (d->spare)
+	else if (u->spare)
 		sb_add(sb, "it can't spare more");
-	else if (d->reading == READING_MORE)
+	else if (u->interpretation == INTERPRET_MORE)
 		sb_add(sb, "a shard that isn't listed has no spare");
-	else if (d->reading == READING_LOCATION)
-		sb_add_phrase(sb, m, "that is the same {kind %u}", d->level);
-	else if (d->reading == READING_PLACE)
+	else if (u->interpretation == INTERPRET_LOCATION)
+		sb_add_phrase(sb, m, "that is the same {kind %u}", u->level);
+	else if (u->interpretation == INTERPRET_PLACE)
 		sb_add(sb, step ? "it runs there" : "it runs in a domain that fails");
-	else if (d->reading == READING_COPIES)
-		sb_addf(sb, "it keeps the usual %u copies", m->services[d->service].usual_copies.n);
-	else if (d->reading == READING_SERVICE && d->need.service != NO_SERVICE)
-		sb_add_phrase(sb, m, "it needs {service %u}", d->need.service);
-	else if (d->reading == READING_SERVICE)
+	else if (u->interpretation == INTERPRET_COPIES)
+		sb_addf(sb, "it keeps the usual %u copies", m->services[u->service].usual_copies.n);
+	else if (u->interpretation == INTERPRET_SERVICE && u->need.service != NO_SERVICE)
+		sb_add_phrase(sb, m, "it needs {service %u}", u->need.service);
+	else if (u->interpretation == INTERPRET_SERVICE)
 		sb_add(sb, "they run on the same machines");
 	else
 		sb_add(sb, "that isn't so");
 }
 
-const char *doubt_command(struct strbuf *buffer, const struct doubt *d)
+const char *unknown_settling_command(struct strbuf *buffer, const struct unknown *u)
 {
-	const char *run = d->setting ? d->setting->run : d->run;
+	const char *run = u->setting ? u->setting->run : u->run;
 
 	if (!run)
 		return NULL;
@@ -127,10 +127,10 @@ const char *doubt_command(struct strbuf *buffer, const struct doubt *d)
 	return sb_text(buffer);
 }
 
-bool sb_add_doubt_fix(struct strbuf *sb, const struct model *m, const struct doubt *d)
+bool sb_add_unknown_fix(struct strbuf *sb, const struct model *m, const struct unknown *u)
 {
-	if (d->reading == READING_COPIES) {
-		const struct service *sv = &m->services[d->service];
+	if (u->interpretation == INTERPRET_COPIES) {
+		const struct service *sv = &m->services[u->service];
 		const uint32_t listed = shard_size(m, sv->first_shard);
 
 		if (sv->usual_copies.all)
@@ -141,11 +141,12 @@ bool sb_add_doubt_fix(struct strbuf *sb, const struct model *m, const struct dou
 			        "'replication_factor: %u' if each machine has a copy", listed);
 		return true;
 	}
-	if (d->reading == READING_SERVICE && d->is_of_exports) { /* there may be no file to edit */
-		sb_add(sb, d->run ? "" : "add an export of them");
-		return !d->run;
+	/* there may be no file to edit */
+	if (u->interpretation == INTERPRET_SERVICE && u->is_of_exports) {
+		sb_add(sb, u->run ? "" : "add an export of them");
+		return !u->run;
 	}
-	if (d->fix)
-		sb_add_phrase(sb, NULL, "{text %s}", d->fix);
-	return d->fix;
+	if (u->fix)
+		sb_add_phrase(sb, NULL, "{text %s}", u->fix);
+	return u->fix;
 }

@@ -1,4 +1,4 @@
-/* vocabulary - the word for each condition */
+/* vocabulary - the word for each health level */
 #include "output/words/vocabulary.h"
 
 #include <string.h>
@@ -10,62 +10,62 @@
 
 #define ALL_UP "ALL SERVICES UP"
 
-const struct condition_term condition_terms[CONDITIONS] = {
-	[CONDITION_RUNNING] = {
+const struct health_term health_terms[HEALTH_LEVELS] = {
+	[HEALTH_RUNNING] = {
 		"running", "it serves all requests, and all replicas are up",
 		"ok", ALL_UP, TONE_PLAIN},
-	[CONDITION_DEGRADED] = {
+	[HEALTH_DEGRADED] = {
 		"degraded", "it serves all requests, but a replica is missing",
 		"degraded", ALL_UP, TONE_PLAIN},
-	[CONDITION_NO_SPARE] = {
+	[HEALTH_NO_SPARE] = {
 		"no spare", "it serves all requests, but has lost its last spare",
 		"at risk", "NO SPARE", TONE_WARNING},
-	[CONDITION_SLOW] = {
+	[HEALTH_SLOW] = {
 		"slower", "writes wait for a slow machine",
 		"slow", "SLOW", TONE_WARNING},
-	[CONDITION_PAUSE] = {
+	[HEALTH_PAUSE] = {
 		"pauses", "writes stop for a while, and resume automatically",
 		"pause", "PAUSE", TONE_WARNING},
-	[CONDITION_OVERLOADED] = {
+	[HEALTH_OVERLOADED] = {
 		"OVERLOADED", "one of its machines is over capacity",
 		"overload", "OVERLOAD", TONE_WARNING},
-	[CONDITION_CUT_OFF] = {
+	[HEALTH_CUT_OFF] = {
 		"CUT OFF", "it accepts writes only inside an isolated domain",
 		"cut off", "CUT OFF", TONE_BAD},
-	[CONDITION_SOME_REQUESTS_FAIL] = {
+	[HEALTH_SOME_REQUESTS_FAIL] = {
 		"SOME REQUESTS FAIL", "it runs, but not for all clients",
 		"partial outage", "PARTIAL OUTAGE", TONE_BAD},
-	[CONDITION_CONFLICTS] = {
+	[HEALTH_CONFLICTS] = {
 		"conflicts", "the sides of a partition keep writing, and must merge their writes later",
 		"split brain", "SPLIT BRAIN", TONE_WARNING},
-	[CONDITION_MAY_LOSE_WRITES] = {
+	[HEALTH_MAY_LOSE_WRITES] = {
 		"may lose writes", "acknowledged writes are missing, but can still come back",
 		"data at risk", "DATA AT RISK", TONE_WARNING},
-	[CONDITION_LOST_WRITES] = {
+	[HEALTH_LOST_WRITES] = {
 		"LOST WRITES", "acknowledged writes are permanently lost",
 		"data loss", "DATA LOSS", TONE_LOSS},
-	[CONDITION_WAITS] = {
+	[HEALTH_WAITS] = {
 		"WAITS FOR", "it has stopped only because a dependency has stopped",
 		"outage", "OUTAGE", TONE_BAD},
-	[CONDITION_NO_READS] = {
+	[HEALTH_NO_READS] = {
 		"NO READS", "it accepts writes, but can't serve current data",
 		"outage", "OUTAGE", TONE_BAD},
-	[CONDITION_READ_ONLY] = {
+	[HEALTH_READ_ONLY] = {
 		"READ-ONLY", "it serves reads, but accepts no writes",
 		"outage", "OUTAGE", TONE_BAD},
-	[CONDITION_STALE_READS] = {
+	[HEALTH_STALE_READS] = {
 		"STALE READS", "it accepts no writes, and reads may return old data",
 		"outage", "OUTAGE", TONE_BAD},
-	[CONDITION_DOWN] = {
+	[HEALTH_DOWN] = {
 		"DOWN", "it serves neither reads nor writes",
 		"outage", "OUTAGE", TONE_BAD},
-	[CONDITION_SPLIT_BRAIN] = {
+	[HEALTH_SPLIT_BRAIN] = {
 		"SPLIT BRAIN", "several sides of a partition accept writes",
 		"split brain", "SPLIT BRAIN", TONE_BAD},
-	[CONDITION_DATA_OFFLINE] = {
+	[HEALTH_DATA_OFFLINE] = {
 		"DATA OFFLINE", "too few copies are up; the data comes back with them",
 		"outage", "DATA OFFLINE", TONE_LOSS},
-	[CONDITION_DATA_LOST] = {
+	[HEALTH_DATA_LOST] = {
 		"DATA LOST", "no copy is left, whatever comes back",
 		"data loss", "DATA LOSS", TONE_LOSS},
 };
@@ -82,21 +82,21 @@ void sb_add_needed_service(struct strbuf *sb, const struct model *m, uint32_t se
 
 /* ---- a word with its details ---- */
 
-/* Returns the template of a condition whose duration is known, or NULL if it has none. */
-static const char *word_with_time(const struct model *m, enum condition c,
-                                  const struct condition_details *details, duration *ret)
+/* Returns the template of a health level whose duration is known, or NULL if it has none. */
+static const char *word_with_time(const struct model *m, enum health c,
+                                  const struct health_details *details, duration *ret)
 {
 	switch (c) {
-	case CONDITION_SLOW:
+	case HEALTH_SLOW:
 		*ret = details->slower;
 		return "{time %jd} slower";
-	case CONDITION_PAUSE:
-		*ret = round_estimate(m, details->pause, ROUND_NEAREST, details->pause_limit);
+	case HEALTH_PAUSE:
+		*ret = rough_estimate(m, details->pause, ROUND_NEAREST, details->pause_limit);
 		return "pauses {exact %jd}";
-	case CONDITION_MAY_LOSE_WRITES:
+	case HEALTH_MAY_LOSE_WRITES:
 		*ret = details->rpo;
 		return "may lose {exact %jd}";
-	case CONDITION_LOST_WRITES:
+	case HEALTH_LOST_WRITES:
 		*ret = details->rpo;
 		return "LOST {exact %jd}";
 	default:
@@ -104,8 +104,8 @@ static const char *word_with_time(const struct model *m, enum condition c,
 	}
 }
 
-static void add_word(struct strbuf *sb, const struct model *m, enum condition c,
-                     const struct condition_details *details)
+static void add_word(struct strbuf *sb, const struct model *m, enum health c,
+                     const struct health_details *details)
 {
 	duration time = 0;
 	const char *form = word_with_time(m, c, details, &time);
@@ -113,27 +113,27 @@ static void add_word(struct strbuf *sb, const struct model *m, enum condition c,
 	if (form && time && time != DURATION_NONE)
 		sb_add_phrase(sb, NULL, form, time);
 	else
-		sb_add(sb, condition_word(c));
+		sb_add(sb, health_word(c));
 }
 
-static void add_awaited(struct strbuf *sb, const struct model *m, enum condition c,
-                        const struct condition_details *details)
+static void add_awaited(struct strbuf *sb, const struct model *m, enum health c,
+                        const struct health_details *details)
 {
-	if (c != CONDITION_WAITS)
+	if (c != HEALTH_WAITS)
 		return;
 	sb_addc(sb, ' ');
 	sb_add_needed_service(sb, m, details->waits_for);
 }
 
-void sb_add_condition(struct strbuf *sb, const struct model *m, enum condition c,
-                      const struct condition_details *details)
+void sb_add_health(struct strbuf *sb, const struct model *m, enum health c,
+                   const struct health_details *details)
 {
 	add_word(sb, m, c, details);
 	add_awaited(sb, m, c, details);
 }
 
-void sb_add_future_condition(struct strbuf *sb, const struct model *m, enum condition c,
-                             const struct condition_details *details)
+void sb_add_future_health(struct strbuf *sb, const struct model *m, enum health c,
+                          const struct health_details *details)
 {
 	const size_t start = sb->len;
 
@@ -143,12 +143,12 @@ void sb_add_future_condition(struct strbuf *sb, const struct model *m, enum cond
 	add_awaited(sb, m, c, details);
 }
 
-void sb_add_data_condition(struct strbuf *sb, enum condition c, duration rpo)
+void sb_add_data_health(struct strbuf *sb, enum health c, duration rpo)
 {
-	if (c == CONDITION_RUNNING)
+	if (c == HEALTH_RUNNING)
 		sb_add(sb, "safe");
-	else if (c >= CONDITION_DATA_OFFLINE)
-		sb_add(sb, condition_word(c) + strlen("DATA "));
+	else if (c >= HEALTH_DATA_OFFLINE)
+		sb_add(sb, health_word(c) + strlen("DATA "));
 	else
-		add_word(sb, NULL, c, &(struct condition_details){.rpo = rpo});
+		add_word(sb, NULL, c, &(struct health_details){.rpo = rpo});
 }

@@ -5,7 +5,7 @@
 
 #include "output/words/recovery_words.h"
 
-enum { MOST_PLACES = 4 };
+enum { MAX_PLACES = 4 };
 
 /* ---- members that are back, but lack something ---- */
 
@@ -19,7 +19,8 @@ static bool has_replica_in(const struct model *m, uint32_t shard, const place_id
 	return false;
 }
 
-bool needs_operator(const struct model *m, uint32_t service, const place_id *places, uint32_t n)
+bool service_needs_operator(const struct model *m, uint32_t service, const place_id *places,
+                            uint32_t n)
 {
 	const struct service *sv = &m->services[service];
 
@@ -29,24 +30,24 @@ bool needs_operator(const struct model *m, uint32_t service, const place_id *pla
 	return false;
 }
 
-void answer_add_completion(struct answer_form *a, enum answer_label label, uint32_t service)
+void document_add_completion(struct document *doc, enum document_label label, uint32_t service)
 {
-	const struct semantics *sem = &a->model->services[service].sem;
+	const struct semantics *sem = &doc->model->services[service].sem;
 
 	if (sem->returns_without == WITHOUT_VOTE)
-		answer_line(a, label, "let the restarted members of {service %u} vote again", service);
+		document_line(doc, label, "let the restarted members of {service %u} vote again", service);
 	else
-		answer_line(a, label, "copy the missed writes of {service %u}", service);
+		document_line(doc, label, "copy the missed writes of {service %u}", service);
 	if (sem->return_command)
-		answer_command(a, "{text %s}", sem->return_command);
+		document_command(doc, "{text %s}", sem->return_command);
 }
 
-void answer_add_completions(struct answer_form *a, enum answer_label label, const place_id *places,
-                            uint32_t n)
+void document_add_completions(struct document *doc, enum document_label label,
+                              const place_id *places, uint32_t n)
 {
-	for (uint32_t service = 0; service < a->model->nservices; service++)
-		if (needs_operator(a->model, service, places, n))
-			answer_add_completion(a, label, service);
+	for (uint32_t service = 0; service < doc->model->nservices; service++)
+		if (service_needs_operator(doc->model, service, places, n))
+			document_add_completion(doc, label, service);
 }
 
 /* ---- what comes back ---- */
@@ -59,7 +60,7 @@ static void list_places_of(const struct comeback *way, enum verb verb, place_lis
 }
 
 /* Returns "bring back a or b". Several comebacks each heal one place. */
-static const char *name_comebacks(struct answer_form *a, const struct comeback *ways, size_t n)
+static const char *name_comebacks(struct document *doc, const struct comeback *ways, size_t n)
 {
 	CLEANUP(vec_release) place_list healed = {0}, joined = {0};
 
@@ -68,13 +69,13 @@ static const char *name_comebacks(struct answer_form *a, const struct comeback *
 	list_places_of(ways, VERB_JOIN, &joined);
 	if (!healed.len)
 		return "end the partition";
-	return answer_text(a, joined.len ? "bring back %s, and end the partition" : "bring back %s",
-	                   (n > 1 ? answer_choices : answer_list)(a, healed.at, healed.len, MOST_PLACES,
-	                                                          sb_add_place));
+	return document_text(doc, joined.len ? "bring back %s, and end the partition" : "bring back %s",
+	                     (n > 1 ? document_choices : document_list)(doc, healed.at, healed.len,
+	                                                                MAX_PLACES, sb_add_place));
 }
 
 /* Returns " (loses up to 1 s)", or an empty text. */
-static const char *name_costs(struct answer_form *a, const struct advice *advice, duration time)
+static const char *name_costs(struct document *doc, const struct advice *advice, duration time)
 {
 	CLEANUP(sb_release) struct strbuf costs = {0};
 
@@ -83,9 +84,9 @@ static const char *name_costs(struct answer_form *a, const struct advice *advice
 			sb_addf(&costs, "%s%s", costs.len ? ", " : "", note->text);
 	if (time > 0) {
 		sb_add(&costs, costs.len ? ", about " : "about ");
-		sb_add_estimate(&costs, a->model, time);
+		sb_add_estimate(&costs, doc->model, time);
 	}
-	return costs.len ? answer_text(a, " (%s)", sb_text(&costs)) : "";
+	return costs.len ? document_text(doc, " (%s)", sb_text(&costs)) : "";
 }
 
 static bool share_line(const struct comeback *a, const struct comeback *b)
@@ -94,60 +95,61 @@ static bool share_line(const struct comeback *a, const struct comeback *b)
 	       a->loss.extent == b->loss.extent && a->loss.bound == b->loss.bound;
 }
 
-static void add_comebacks(struct answer_form *a, const comeback_list *ways,
+static void add_comebacks(struct document *doc, const comeback_list *ways,
                           const struct outcome_line *line)
 {
-	const struct semantics *sem = &a->model->services[line->service].sem;
+	const struct semantics *sem = &doc->model->services[line->service].sem;
 
 	for (size_t first = 0, end = 0; first < ways->len; first = end) {
 		const struct comeback *way = &ways->at[first];
-		const bool names_costs = line->troubles & DATA_TROUBLES &&
-		                         !(line->troubles & TROUBLE_SPLIT);
+		const bool names_costs = line->flags & DATA_FLAGS &&
+		                         !(line->flags & SHARD_SPLIT);
 
 		while (end < ways->len && share_line(way, &ways->at[end]))
 			end++;
-		answer_line(a, LABEL_WAY_OUT, "%s%s%s", first ? "or " : "",
-		            name_comebacks(a, way, end - first),
-		            names_costs ? name_costs(a, &way->advice, 0) : "");
+		document_line(doc, LABEL_WAY_OUT, "%s%s%s", first ? "or " : "",
+		              name_comebacks(doc, way, end - first),
+		              names_costs ? name_costs(doc, &way->advice, 0) : "");
 		if (way->advice.nsteps > 1)
-			answer_line(a, LABEL_WAY_OUT, "then start it by hand");
+			document_line(doc, LABEL_WAY_OUT, "then start it by hand");
 		if (way->advice.nsteps > 1 && sem->start_command)
-			answer_command(a, "{text %s}", sem->start_command);
+			document_command(doc, "{text %s}", sem->start_command);
 	}
 	if (ways->len && sem->returns_without)
-		answer_add_completion(a, LABEL_WAY_OUT, line->service);
+		document_add_completion(doc, LABEL_WAY_OUT, line->service);
 }
 
 /* ---- what an operator can do without them ---- */
 
-static const char *name_connective(struct answer_form *a, const struct recovery_step *step,
+static const char *name_connective(struct document *doc, const struct recovery_step *step,
                                    bool is_first)
 {
 	if (!is_first)
 		return "then ";
-	const char *alternative = a->lines.len ? "or " : "";
+	const char *alternative = doc->lines.len ? "or " : "";
 	if (step->after == NO_SERVICE)
 		return alternative;
-	return answer_text(a, "%safter %s, ", alternative,
-	                   TEXT(&a->arena, sb_add_row_name, a->model, step->after));
+	return document_text(doc, "%safter %s, ", alternative,
+	                     TEXT(&doc->arena, sb_add_row_name, doc->model, step->after));
 }
 
-static void add_plan_steps(struct answer_form *a, const struct outcome_table *t,
+static void add_plan_steps(struct document *doc, const struct outcome_table *t,
                            const struct outcome_line *line, const struct recovery_plan *plan)
 {
-	const transition_id situation = state_transition(t->state, line->examples[0]);
+	const transition_id snapshot = state_transition(t->state, line->examples[0]);
 	bool is_first = true;
 
 	VEC_EACH(step, &plan->steps) {
-		if (step->service != line->service || !step->remedy || !is_step_for(step, situation) ||
-		    (step->remedy == REMEDY_START && line->now->outcome.incomplete))
+		if (step->service != line->service || !step->recovery_action ||
+		    !recovery_step_is_for(step, snapshot) ||
+		    (step->recovery_action == RECOVERY_START && line->now->outcome.incomplete))
 			continue;
-		answer_line(a, LABEL_WAY_OUT, "%s%s%s%s", name_connective(a, step, is_first),
-		            TEXT(&a->arena, sb_add_remedy, step, NULL),
-		            step->may_be_impossible ? ", if possible" : "",
-		            name_costs(a, &step->advice, step->is_time_assumed ? 0 : step->takes));
-		if (step->remedy == REMEDY_START && step->how && !strchr(step->how, '`'))
-			answer_command(a, "{text %s}", step->how);
+		document_line(doc, LABEL_WAY_OUT, "%s%s%s%s", name_connective(doc, step, is_first),
+		              TEXT(&doc->arena, sb_add_recovery_action, step, NULL),
+		              step->may_be_impossible ? ", if possible" : "",
+		              name_costs(doc, &step->advice, step->is_time_assumed ? 0 : step->takes));
+		if (step->recovery_action == RECOVERY_START && step->how && !strchr(step->how, '`'))
+			document_command(doc, "{text %s}", step->how);
 		is_first = false;
 	}
 }
@@ -158,35 +160,35 @@ static void add_plan_steps(struct answer_form *a, const struct outcome_table *t,
 static bool recovers_with_another(const struct outcome_table *t, const struct outcome_line *line)
 {
 	const uint32_t awaited = line->now->waits_for;
-	const uint32_t owner = owner_of_service(t->model, line->service);
+	const uint32_t owner = service_owner(t->model, line->service);
 
 	if (owner != line->service)
-		return t->troubles[owner] & STOP_TROUBLES;
+		return t->flags[owner] & STOP_FLAGS;
 	return awaited != NO_SERVICE && !t->model->services[awaited].implied &&
-	       t->troubles[awaited] & STOP_TROUBLES && !line->now->outcome.starting;
+	       t->flags[awaited] & STOP_FLAGS && !line->now->outcome.starting;
 }
 
-static void explain_way_out(struct answer_form *a, const struct outcome_table *t,
+static void explain_way_out(struct document *doc, const struct outcome_table *t,
                             const struct outcome_line *line, const void *context)
 {
 	const struct ways_out *ways = context;
 
 	if (line->now->outcome.incomplete)
-		answer_add_completion(a, LABEL_WAY_OUT, line->service);
-	if (!is_problem(condition_of_situation(line->now)))
+		document_add_completion(doc, LABEL_WAY_OUT, line->service);
+	if (!health_is_problem(health_of_snapshot(line->now)))
 		return;
 	if (ways && !recovers_with_another(t, line))
-		add_comebacks(a, &ways->comebacks[line->service], line);
-	if (!a->lines.len && line->troubles & TROUBLE_CUT_OFF)
-		answer_line(a, LABEL_WAY_OUT, "end the partition");
+		add_comebacks(doc, &ways->comebacks[line->service], line);
+	if (!doc->lines.len && line->flags & SHARD_CUT_OFF)
+		document_line(doc, LABEL_WAY_OUT, "end the partition");
 	if (ways)
-		add_plan_steps(a, t, line, &ways->plan);
-	if (line->troubles & TROUBLE_SPLIT && !(line->troubles & TROUBLE_CONFLICTS))
-		answer_line(a, LABEL_RISK, "when the partition ends, only one side keeps its writes");
+		add_plan_steps(doc, t, line, &ways->plan);
+	if (line->flags & SHARD_SPLIT && !(line->flags & SHARD_CONFLICTS))
+		document_line(doc, LABEL_RISK, "when the partition ends, only one side keeps its writes");
 }
 
-void answer_add_ways_out(struct answer_form *a, const struct outcome_table *t,
-                         const struct ways_out *ways, enum detail detail)
+void document_add_ways_out(struct document *doc, const struct outcome_table *t,
+                           const struct ways_out *ways, enum detail detail)
 {
-	answer_explain_lines(a, t, explain_way_out, ways, detail);
+	document_explain_lines(doc, t, explain_way_out, ways, detail);
 }

@@ -17,22 +17,22 @@ static void add_listed(struct strbuf *sb, const struct shard_why *why,
 
 void why_sentence(struct strbuf *sb, const struct shard_why *w)
 {
-	add_listed(sb, w, list_reasons);
+	add_listed(sb, w, reasons_for_outcome);
 }
 
 void why_write(struct strbuf *sb, const struct shard_why *w)
 {
-	add_listed(sb, w, list_write_reasons);
+	add_listed(sb, w, reasons_for_writes);
 }
 
 void why_read(struct strbuf *sb, const struct shard_why *w)
 {
-	add_listed(sb, w, list_read_reasons);
+	add_listed(sb, w, reasons_for_reads);
 }
 
 void why_data(struct strbuf *sb, const struct shard_why *w)
 {
-	add_listed(sb, w, list_data_reasons);
+	add_listed(sb, w, reasons_for_data);
 }
 
 void sb_add_rto_part(struct strbuf *sb, const struct model *m, enum rto_part part,
@@ -57,7 +57,7 @@ void why_rto(struct strbuf *sb, const struct model *m, uint32_t shard, const str
 		sb_add(sb, first ? "" : " + ");
 		sb_add_rto_part(sb, m, p, o);
 		if (p == RTO_NEEDS)
-			length = round_estimate(m, length, ROUND_NEAREST, limit);
+			length = rough_estimate(m, length, ROUND_NEAREST, limit);
 		if (length == DURATION_NONE)
 			sb_add(sb, " unknown");
 		else
@@ -76,11 +76,11 @@ static uint32_t find_unavailable_shard(const struct state *s, const struct unmet
 {
 	const struct service *sv = &engine_model(state_engine(s))->services[need->service];
 
-	for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++) {
-		const struct outcome *o = state_outcome(s, g);
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
+		const struct outcome *o = state_outcome(s, shard);
 
-		if (!is_yes_or_partial(need->mode == NEED_DOWN ? o->reads : o->writes))
-			return g;
+		if (!availability_serves(need->mode == NEED_DOWN ? o->reads : o->writes))
+			return shard;
 	}
 	return NO_SHARD;
 }
@@ -94,11 +94,11 @@ bool why_first_link(struct strbuf *sb, const struct state *s, uint32_t shard)
 	for (state_why(s, at, &w); w.unmet.service != NO_SERVICE; state_why(s, at, &w)) {
 		CLEANUP(reasons_release) struct reason_list circle = {.why = &w};
 
-		list_start_circle(&circle, s);
+		reasons_for_start_circle(&circle, s);
 		sb_add_reasons(sb, &circle);
 		if (circle.all.len || links++ > m->nservices)
 			return true; /* a circular dependency has no start */
-		if (is_part_of_service(&m->services[w.unmet.service]))
+		if (service_is_part(&m->services[w.unmet.service]))
 			break; /* its owner explains it */
 		service = w.unmet.service;
 		at = find_unavailable_shard(s, &w.unmet);
@@ -127,11 +127,11 @@ static const char *const cost_words[DATA_VERDICTS] = {
 
 void why_accept(struct strbuf *sb, const struct outcome *then)
 {
-	if (is_yes_or_partial(then->writes))
+	if (availability_serves(then->writes))
 		sb_add(sb, "writes resume");
 	else
 		sb_add(sb,
-		       is_yes_or_partial(then->reads) ? "reads resume, but writes do not" : "it remains unavailable");
+		       availability_serves(then->reads) ? "reads resume, but writes do not" : "it remains unavailable");
 	sb_addf(sb, "; %s", cost_words[then->data]);
 	if (then->data != DATA_SAFE)
 		sb_add_phrase(sb, NULL, " (RPO {exact %jd})", then->rpo);

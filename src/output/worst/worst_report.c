@@ -109,7 +109,7 @@ void worst_level_json(struct json *j, uint8_t level, const struct worst *w, bool
 	json_close(j);
 }
 
-void write_outages_json(struct json *j, const struct write_outages *outages)
+void worst_write_outages_json(struct json *j, const struct write_outages *outages)
 {
 	const struct model *m = j->model;
 
@@ -144,14 +144,14 @@ static const struct report_column slow_columns[] = {
 
 static void slow_ranking_text(FILE *out, const struct slow_ranking *r, struct text_look look)
 {
-	CLEANUP(answer_release) struct answer_form a = {.model = r->model};
+	CLEANUP(document_release) struct document doc = {.model = r->model};
 
-	answer_slow_ranking(&a, r);
-	answer_print(out, &a, look);
+	worst_describe_slow(&doc, r);
+	document_print(out, &doc, look);
 }
 
-void slow_ranking_print(FILE *out, enum format format, const char *file,
-                        const struct slow_ranking *r, struct text_look look)
+void worst_print_slow(FILE *out, enum format format, const char *file,
+                      const struct slow_ranking *r, struct text_look look)
 {
 	if (format == FORMAT_TEXT) {
 		slow_ranking_text(out, r, look);

@@ -19,7 +19,7 @@ void worst_facts_add(struct worst_facts *f, uint8_t level, const struct worst *w
 	ARRAY_EACH(target, w->of, TARGETS)
 		searched.proven &= target->proven;
 	vec_push(&f->levels, searched);
-	list_set_damage(f->analysis, level, w, &f->damage);
+	worst_list_affected_services(f->analysis, level, w, &f->impact);
 	VEC_EACH(pause, &w->pauses)
 		vec_push(&f->pauses, *pause);
 }
@@ -27,118 +27,120 @@ void worst_facts_add(struct worst_facts *f, uint8_t level, const struct worst *w
 /* Short pauses are only worth a line if nothing worse happens. */
 void worst_facts_finish(struct worst_facts *f)
 {
-	f->has_more_pauses = confirm_pauses(f->analysis, &f->pauses, f->top, !f->damage.len);
+	f->has_more_pauses = worst_confirm_pauses(f->analysis, &f->pauses, f->top, !f->impact.len);
 }
 
 void worst_facts_release(struct worst_facts *f)
 {
-	damage_list_release(&f->damage);
+	affected_services_release(&f->impact);
 	free_all(f->levels.at, f->busiest.at, f->pauses.at);
 }
 
 /* ---- the ranking ---- */
 
-static const char *name_set(struct answer_form *a, const struct set_damage *d, uint32_t size)
+static const char *name_set(struct document *doc, const struct affected_services *d, uint32_t size)
 {
-	return answer_list(a, d->domains, size, size, sb_add_place);
+	return document_list(doc, d->domains, size, size, sb_add_place);
 }
 
-static const char *name_broken(struct answer_form *a, const broken_services *services,
+static const char *name_broken(struct document *doc, const broken_services *services,
                                uint32_t nshards, size_t most)
 {
-	const char *names = answer_list(a, services->at, services->len, most, sb_add_name_of_service);
+	const char *names = document_list(doc, services->at, services->len, most,
+	                                  sb_add_name_of_service);
 
-	if (nshards == services->len && a->model->services[services->at[0]].nshards == 1)
+	if (nshards == services->len && doc->model->services[services->at[0]].nshards == 1)
 		return names;
 	if (services->len > most)
-		return answer_text(a, "%u shards of %zu services", nshards, services->len);
-	return answer_text(a, "{count %u|shard|shards} of %s", nshards, names);
+		return document_text(doc, "%u shards of %zu services", nshards, services->len);
+	return document_text(doc, "{count %u|shard|shards} of %s", nshards, names);
 }
 
-static bool has_partial_column(const struct answer_form *a)
+static bool has_partial_column(const struct document *doc)
 {
-	return a->headings.ncells > USUAL_COLUMNS;
+	return doc->headings.ncells > USUAL_COLUMNS;
 }
 
-static void add_broken_cell(struct answer_form *a, enum tone tone, const broken_services *services,
+static void add_broken_cell(struct document *doc, enum tone tone, const broken_services *services,
                             uint32_t nshards)
 {
-	const int widest = NAMES_W / (has_partial_column(a) ? 3 : 2);
+	const int widest = NAMES_W / (has_partial_column(doc) ? 3 : 2);
 	size_t most = NAMES_SHOWN;
 
 	if (!nshards) {
-		answer_cell(a, TONE_FAINT, "-");
+		document_cell(doc, TONE_FAINT, "-");
 		return;
 	}
-	while (most > 1 && text_cells(name_broken(a, services, nshards, most)) > widest)
+	while (most > 1 && text_cells(name_broken(doc, services, nshards, most)) > widest)
 		most--;
-	const char *names = name_broken(a, services, nshards, most);
+	const char *names = name_broken(doc, services, nshards, most);
 
-	if (has_partial_column(a) && services->len > 1 && text_cells(names) > widest)
-		names = count_shards(a, nshards);
-	answer_cell(a, tone, "%s", names);
+	if (has_partial_column(doc) && services->len > 1 && text_cells(names) > widest)
+		names = document_count_shards(doc, nshards);
+	document_cell(doc, tone, "%s", names);
 }
 
-static void add_damage_cells(struct answer_form *a, const struct set_damage *d)
+static void add_impact_cells(struct document *doc, const struct affected_services *d)
 {
-	add_broken_cell(a, TONE_BAD, &d->stopped, d->total.count[DAMAGE_STOP]);
-	add_broken_cell(a, TONE_LOSS, &d->unsafe, d->total.count[DAMAGE_UNSAFE]);
-	if (has_partial_column(a))
-		add_broken_cell(a, TONE_BAD, &d->partial, d->total.count[DAMAGE_SOME_REQUESTS]);
+	add_broken_cell(doc, TONE_BAD, &d->stopped, d->total.count[IMPACT_STOP]);
+	add_broken_cell(doc, TONE_LOSS, &d->unsafe, d->total.count[IMPACT_UNSAFE]);
+	if (has_partial_column(doc))
+		add_broken_cell(doc, TONE_BAD, &d->partial, d->total.count[IMPACT_SOME_REQUESTS]);
 }
 
-static void add_headings(struct answer_form *a, const struct worst_facts *f)
+static void add_headings(struct document *doc, const struct worst_facts *f)
 {
 	const char *partial = NULL;
 
-	VEC_EACH(d, &f->damage)
+	VEC_EACH(d, &f->impact)
 		if (d->partial.len)
 			partial = "Some requests fail";
-	answer_headings(a, "Level", "Failure", "Stops", "Data at risk", partial);
+	document_headings(doc, "Level", "Failure", "Stops", "Data at risk", partial);
 }
 
-static void add_level_rows(struct answer_form *a, const struct worst_facts *f,
+static void add_level_rows(struct document *doc, const struct worst_facts *f,
                            const struct searched_level *l)
 {
-	const size_t before = a->rows.len;
+	const size_t before = doc->rows.len;
 
-	VEC_EACH(d, &f->damage) {
+	VEC_EACH(d, &f->impact) {
 		if (d->level != l->level)
 			continue;
-		answer_row(a);
-		answer_cell(a, TONE_PLAIN, "{level %u}", l->level);
-		answer_cell(a, TONE_STRONG, "%s", name_set(a, d, f->size));
-		add_damage_cells(a, d);
+		document_row(doc);
+		document_cell(doc, TONE_PLAIN, "{level %u}", l->level);
+		document_cell(doc, TONE_STRONG, "%s", name_set(doc, d, f->size));
+		add_impact_cells(doc, d);
 	}
-	if (a->rows.len > before || !f->damage.len || !l->proven || l->domains < f->size)
+	if (doc->rows.len > before || !f->impact.len || !l->proven || l->domains < f->size)
 		return;
-	answer_row(a);
-	answer_cell(a, TONE_PLAIN, "{level %u}", l->level);
-	answer_cell(a, TONE_PLAIN, "any");
-	add_damage_cells(a, &(struct set_damage){.level = l->level});
+	document_row(doc);
+	document_cell(doc, TONE_PLAIN, "{level %u}", l->level);
+	document_cell(doc, TONE_PLAIN, "any");
+	add_impact_cells(doc, &(struct affected_services){.level = l->level});
 }
 
-static void add_search_limit(struct answer_form *a, const struct worst_facts *f,
+static void add_search_limit(struct document *doc, const struct worst_facts *f,
                              const struct searched_level *l)
 {
 	if (l->undecided)
-		answer_line(a, LABEL_NOT_CHECKED, "{kinds %u}, because the time was up", l->level);
+		document_line(doc, LABEL_NOT_CHECKED, "{kinds %u}, because the time was up", l->level);
 	else if (!l->proven && l->domains >= f->size)
-		answer_line(a, LABEL_NOT_CHECKED, "some sets of {kinds %u}, so there may be a worse one",
-		            l->level);
+		document_line(doc, LABEL_NOT_CHECKED,
+		              "some sets of {kinds %u}, so there may be a worse one", l->level);
 }
 
 /* ---- pauses ---- */
 
-static const char *name_failure(struct answer_form *a, const place_id *domains, uint32_t n)
+static const char *name_failure(struct document *doc, const place_id *domains, uint32_t n)
 {
-	return answer_text(a, n == 1 ? "if %s fails" : "if %s fail",
-	                   answer_list(a, domains, n, n, sb_add_place));
+	return document_text(doc, n == 1 ? "if %s fails" : "if %s fail",
+	                     document_list(doc, domains, n, n, sb_add_place));
 }
 
-static const char *name_length(struct answer_form *a, duration pause)
+static const char *name_length(struct document *doc, duration pause)
 {
-	return pause == DURATION_NONE ? "for an unknown time" : answer_text(a, "{about %jd}", pause);
+	return pause == DURATION_NONE ? "for an unknown time" :
+	                                document_text(doc, "{about %jd}", pause);
 }
 
 /* Returns the longest pause that a service gets from a dependency, and doesn't accept. */
@@ -146,7 +148,7 @@ static struct worst_pause passed_pause_of(const struct worst_facts *f, uint32_t 
 {
 	const struct write_outage *o = f->outages->waiting ? &f->outages->waiting[service] : NULL;
 
-	if (!o || o->place == NO_PLACE || o->delta.harm.count[DAMAGE_NO_WRITES])
+	if (!o || o->place == NO_PLACE || o->delta.harm.count[IMPACT_NO_WRITES])
 		return (struct worst_pause){.length = 0};
 	return (struct worst_pause){
 		.service = service, .length = o->delta.pause.length, .ndomains = 1, .domains = {o->place}};
@@ -155,7 +157,7 @@ static struct worst_pause passed_pause_of(const struct worst_facts *f, uint32_t 
 /* Returns the longest pause that a service doesn't accept. */
 static struct worst_pause longest_pause(const struct model *m, const struct worst_facts *f)
 {
-	const uint32_t nown = count_own_services(m);
+	const uint32_t nown = model_count_own_services(m);
 	struct worst_pause longest = {.length = 0};
 
 	if (f->pauses.len && !f->pauses.at[0].is_accepted)
@@ -177,7 +179,7 @@ static bool waits_as_long(const struct model *m, const struct worst_facts *f,
 
 	if (duration_max(passed, own->length) != passed)
 		return false;
-	return owner_of_service(m, f->outages->waiting[own->service].delta.pause.cause) != own->service;
+	return service_owner(m, f->outages->waiting[own->service].delta.pause.cause) != own->service;
 }
 
 static bool is_same_pause(const struct worst_pause *x, const struct worst_pause *y)
@@ -186,33 +188,33 @@ static bool is_same_pause(const struct worst_pause *x, const struct worst_pause 
 }
 
 /* Neighbors with the same pause share a line. */
-static void add_pauses(struct answer_form *a, const struct worst_facts *f)
+static void add_pauses(struct document *doc, const struct worst_facts *f)
 {
 	CLEANUP(vec_release) VEC(uint32_t) services = {0};
 
 	VEC_EACH(pause, &f->pauses) {
 		const bool is_last = pause == &f->pauses.at[f->pauses.len - 1];
 
-		if (!waits_as_long(a->model, f, pause))
+		if (!waits_as_long(doc->model, f, pause))
 			vec_push(&services, pause->service);
 		if (!services.len || (!is_last && is_same_pause(pause, pause + 1)))
 			continue;
-		answer_line(a, LABEL_PAUSES, "%s %s", name_length(a, pause->length),
-		            name_failure(a, pause->domains, pause->ndomains));
-		answer_subject(a, "%s", answer_list(a, services.at, services.len, services.len,
-		                                    sb_add_name_of_service));
+		document_line(doc, LABEL_PAUSES, "%s %s", name_length(doc, pause->length),
+		              name_failure(doc, pause->domains, pause->ndomains));
+		document_subject(doc, "%s", document_list(doc, services.at, services.len, services.len,
+		                                          sb_add_name_of_service));
 		vec_clear(&services);
 	}
 	if (f->has_more_pauses)
-		answer_line(a, LABEL_MORE, "a larger --top names more services that pause");
+		document_line(doc, LABEL_MORE, "a larger --top names more services that pause");
 }
 
 /* ---- the headline ---- */
 
-static void headline_without_damage(struct answer_form *a, const struct worst_facts *f)
+static void headline_without_impact(struct document *doc, const struct worst_facts *f)
 {
 	const char *verdict = analysis_start(f->analysis) ? "no further outage" : "no outage";
-	const struct worst_pause pause = longest_pause(a->model, f);
+	const struct worst_pause pause = longest_pause(doc->model, f);
 	bool has_sets = false, proven = true;
 
 	VEC_EACH(l, &f->levels) {
@@ -220,74 +222,75 @@ static void headline_without_damage(struct answer_form *a, const struct worst_fa
 		proven &= l->proven || l->domains < f->size;
 	}
 	if (!has_sets)
-		answer_headline(a, "nothing to try", TONE_WARNING, "too few domains can fail.");
+		document_headline(doc, "nothing to try", TONE_WARNING, "too few domains can fail.");
 	else if (!proven)
-		answer_headline(a, "incomplete", TONE_WARNING, "no tested failure breaks anything.");
+		document_headline(doc, "incomplete", TONE_WARNING, "no tested failure breaks anything.");
 	else if (pause.length)
-		answer_headline(a, condition_terms[CONDITION_PAUSE].verdict, TONE_WARNING,
-		                "%s, {service %u} pauses %s. Nothing worse happens.",
-		                name_failure(a, pause.domains, pause.ndomains), pause.service,
-		                name_length(a, pause.length));
+		document_headline(doc, health_terms[HEALTH_PAUSE].verdict, TONE_WARNING,
+		                  "%s, {service %u} pauses %s. Nothing worse happens.",
+		                  name_failure(doc, pause.domains, pause.ndomains), pause.service,
+		                  name_length(doc, pause.length));
 	else if (f->size == 1)
-		answer_headline(a, verdict, TONE_STRONG, "no single failure stops a service or risks data.");
+		document_headline(doc, verdict, TONE_STRONG, "no single failure stops a service or risks data.");
 	else
-		answer_headline(a, verdict, TONE_STRONG, "no %u failures stop a service or risk data.",
-		                f->size);
+		document_headline(doc, verdict, TONE_STRONG, "no %u failures stop a service or risk data.",
+		                  f->size);
 }
 
 /* Returns "db stops", "2 of 5 services stop" or "db fails some requests". */
-static const char *count_outage(struct answer_form *a, const struct set_damage *d)
+static const char *count_outage(struct document *doc, const struct affected_services *d)
 {
-	const uint32_t stopped = d->total.count[DAMAGE_STOP], all = count_own_shards(a->model);
+	const uint32_t stopped = d->total.count[IMPACT_STOP], all = model_count_own_shards(doc->model);
 
 	if (!stopped) {
 		const struct service_count partial = {.n = (uint32_t)d->partial.len,
 		                                      .first = d->partial.at[0]};
 
-		return TEXT(&a->arena, sb_add_services_with, a->model, partial,
-		            CONDITION_SOME_REQUESTS_FAIL, MOOD_IS);
+		return TEXT(&doc->arena, sb_add_services_with, doc->model, partial,
+		            HEALTH_SOME_REQUESTS_FAIL, MOOD_IS);
 	}
 	if (all == 1)
-		return answer_text(a, "{service %u} stops", d->stopped.at[0]);
+		return document_text(doc, "{service %u} stops", d->stopped.at[0]);
 	if (stopped == all)
-		return answer_text(a, "all %s stop", count_shards(a, all));
-	return answer_text(a, "%u of %s %s", stopped, count_shards(a, all),
-	                   stopped == 1 ? "stops" : "stop");
+		return document_text(doc, "all %s stop", document_count_shards(doc, all));
+	return document_text(doc, "%u of %s %s", stopped, document_count_shards(doc, all),
+	                     stopped == 1 ? "stops" : "stop");
 }
 
 /* Returns the same, followed by the data that is at risk. */
-static const char *count_damage(struct answer_form *a, const struct set_damage *d)
+static const char *count_impact(struct document *doc, const struct affected_services *d)
 {
-	const uint32_t unsafe = d->total.count[DAMAGE_UNSAFE];
+	const uint32_t unsafe = d->total.count[IMPACT_UNSAFE];
 
 	if (!d->stopped.len && !d->partial.len)
-		return answer_text(a, "data of {count %zu|service|services} is at risk", d->unsafe.len);
+		return document_text(doc, "data of {count %zu|service|services} is at risk", d->unsafe.len);
 	if (!unsafe)
-		return count_outage(a, d);
-	if (count_own_shards(a->model) == 1)
-		return answer_text(a, "%s and has data at risk", count_outage(a, d));
-	if (unsafe == count_own_shards(a->model) && unsafe == d->total.count[DAMAGE_STOP])
-		return answer_text(a, "%s and have data at risk", count_outage(a, d));
-	return answer_text(a, "%s, %s %s data at risk", count_outage(a, d),
-	                   d->stopped.len ? answer_text(a, "%u", unsafe) : count_shards(a, unsafe),
-	                   unsafe == 1 ? "has" : "have");
+		return count_outage(doc, d);
+	if (model_count_own_shards(doc->model) == 1)
+		return document_text(doc, "%s and has data at risk", count_outage(doc, d));
+	if (unsafe == model_count_own_shards(doc->model) && unsafe == d->total.count[IMPACT_STOP])
+		return document_text(doc, "%s and have data at risk", count_outage(doc, d));
+	return document_text(
+		doc, "%s, %s %s data at risk", count_outage(doc, d),
+		d->stopped.len ? document_text(doc, "%u", unsafe) : document_count_shards(doc, unsafe),
+		unsafe == 1 ? "has" : "have");
 }
 
-static void add_headline(struct answer_form *a, const struct worst_facts *f)
+static void add_headline(struct document *doc, const struct worst_facts *f)
 {
-	const struct set_damage *worst = f->damage.at;
+	const struct affected_services *worst = f->impact.at;
 
-	if (!f->damage.len) {
-		headline_without_damage(a, f);
+	if (!f->impact.len) {
+		headline_without_impact(doc, f);
 		return;
 	}
-	VEC_EACH(d, &f->damage)
-		if (most_damage_first(d, worst) < 0)
+	VEC_EACH(d, &f->impact)
+		if (worst_impact_first(d, worst) < 0)
 			worst = d;
 	const bool fails_requests = worst->stopped.len || worst->partial.len;
 
-	answer_headline(a, "worst", fails_requests ? TONE_BAD : TONE_LOSS, "%s, %s.",
-	                name_failure(a, worst->domains, f->size), count_damage(a, worst));
+	document_headline(doc, "worst", fails_requests ? TONE_BAD : TONE_LOSS, "%s, %s.",
+	                  name_failure(doc, worst->domains, f->size), count_impact(doc, worst));
 }
 
 /* ---- services that can't write because of a dependency ---- */
@@ -308,126 +311,131 @@ static bool is_same_outage(const struct write_outage *x, const struct write_outa
 {
 	return x->place == y->place && x->delta.pause.cause == y->delta.pause.cause &&
 	       x->delta.pause.length == y->delta.pause.length &&
-	       !x->delta.harm.count[DAMAGE_NO_WRITES] == !y->delta.harm.count[DAMAGE_NO_WRITES];
+	       !x->delta.harm.count[IMPACT_NO_WRITES] == !y->delta.harm.count[IMPACT_NO_WRITES];
 }
 
 /* Adds one line for the first rows that have the same outage. Returns their number. */
-static size_t add_outage(struct answer_form *a, const struct outage_row *rows, size_t n)
+static size_t add_outage(struct document *doc, const struct outage_row *rows, size_t n)
 {
 	const struct step_delta *d = &rows->outage->delta;
-	const uint32_t cause = owner_of_service(a->model, d->pause.cause);
+	const uint32_t cause = service_owner(doc->model, d->pause.cause);
 	const place_id failed = rows->outage->place;
 	CLEANUP(vec_release) VEC(uint32_t) services = {0};
 
 	for (size_t i = 0; i < n && is_same_outage(rows->outage, rows[i].outage); i++)
 		vec_push(&services, rows[i].service);
 	if (d->pause.length != DURATION_NONE)
-		answer_line(a, LABEL_PAUSES, "{about %jd} if {place %u} fails, waiting for {service %u}",
-		            d->pause.length, failed, cause);
-	else if (d->harm.count[DAMAGE_NO_WRITES])
-		answer_line(a, LABEL_WHY, "%s for {service %u} if {place %u} fails",
-		            services.len == 1 ? "waits" : "wait", cause, failed);
+		document_line(doc, LABEL_PAUSES,
+		              "{about %jd} if {place %u} fails, waiting for {service %u}", d->pause.length,
+		              failed, cause);
+	else if (d->harm.count[IMPACT_NO_WRITES])
+		document_line(doc, LABEL_WHY, "%s for {service %u} if {place %u} fails",
+		              services.len == 1 ? "waits" : "wait", cause, failed);
 	else
-		answer_line(a, LABEL_PAUSES, "for an unknown time if {place %u} fails, waiting for "
-		            "{service %u}", failed, cause);
-	answer_subject(a, "%s",
-	               answer_list(a, services.at, services.len, services.len, sb_add_name_of_service));
+		document_line(doc, LABEL_PAUSES, "for an unknown time if {place %u} fails, waiting for "
+		              "{service %u}", failed, cause);
+	document_subject(
+		doc, "%s",
+		document_list(doc, services.at, services.len, services.len, sb_add_name_of_service));
 	return services.len;
 }
 
-static void add_outages(struct answer_form *a, const struct worst_facts *f)
+static void add_outages(struct document *doc, const struct worst_facts *f)
 {
 	CLEANUP(vec_release) VEC(struct outage_row) rows = {0};
-	const uint32_t nservices = f->outages->waiting ? count_own_services(a->model) : 0;
+	const uint32_t nservices = f->outages->waiting ? model_count_own_services(doc->model) : 0;
 
 	for (uint32_t v = 0; v < nservices; v++) {
 		const struct write_outage *o = &f->outages->waiting[v];
 
-		if (o->place != NO_PLACE && owner_of_service(a->model, o->delta.pause.cause) != v)
+		if (o->place != NO_PLACE && service_owner(doc->model, o->delta.pause.cause) != v)
 			vec_push(&rows, (struct outage_row){v, o});
 	}
 	vec_sort(&rows, longest_first);
 	const size_t shown = rows.len < f->top ? rows.len : f->top;
 
 	for (size_t i = 0; i < shown;)
-		i += add_outage(a, &rows.at[i], shown - i);
+		i += add_outage(doc, &rows.at[i], shown - i);
 	if (rows.len > f->top)
-		answer_line(a, LABEL_MORE, "--top %zu names every service that waits for another", rows.len);
+		document_line(doc, LABEL_MORE, "--top %zu names every service that waits for another", rows.len);
 	if (f->outages->incomplete)
-		answer_line(a, LABEL_NOT_CHECKED, "some failures of dependencies, which may take longer");
+		document_line(doc, LABEL_NOT_CHECKED,
+		              "some failures of dependencies, which may take longer");
 }
 
 /* Without loads, leaders only matter where a machine has many. */
-static void add_busiest(struct answer_form *a, const struct busiest_failure *b)
+static void add_busiest(struct document *doc, const struct busiest_failure *b)
 {
 	CLEANUP(sb_release) struct strbuf text = {0};
 
-	if (a->model->knows_load) {
-		sb_add_overload(&text, a->model, b->machine, &b->load, LOAD_MUST);
-		answer_line(a, LABEL_LOAD, "if {place %u} fails, %s", b->failed, sb_text(&text));
-	} else if (is_sharded(a->model)) {
-		sb_add_leads(&text, a->model, b->machine, &b->load);
-		answer_line(a, LABEL_LEADERS, "if {place %u} fails, %s", b->failed, sb_text(&text));
+	if (doc->model->knows_load) {
+		sb_add_overload(&text, doc->model, b->machine, &b->load, LOAD_MUST);
+		document_line(doc, LABEL_LOAD, "if {place %u} fails, %s", b->failed, sb_text(&text));
+	} else if (model_is_sharded(doc->model)) {
+		sb_add_leads(&text, doc->model, b->machine, &b->load);
+		document_line(doc, LABEL_LEADERS, "if {place %u} fails, %s", b->failed, sb_text(&text));
 	}
 }
 
-void answer_worst(struct answer_form *a, const struct worst_facts *f)
+void worst_describe(struct document *doc, const struct worst_facts *f)
 {
-	add_headline(a, f);
-	add_headings(a, f);
+	add_headline(doc, f);
+	add_headings(doc, f);
 	VEC_EACH(l, &f->levels) {
-		add_level_rows(a, f, l);
-		add_search_limit(a, f, l);
+		add_level_rows(doc, f, l);
+		add_search_limit(doc, f, l);
 	}
-	add_pauses(a, f);
-	add_outages(a, f);
+	add_pauses(doc, f);
+	add_outages(doc, f);
 	VEC_EACH(b, &f->busiest)
-		add_busiest(a, b);
-	if (f->damage.len)
-		answer_line(a, LABEL_MORE,
-		            "'faultline whatif' shows the causes of each, and how to recover");
-	answer_add_guesses(a);
+		add_busiest(doc, b);
+	if (f->impact.len)
+		document_line(doc, LABEL_MORE,
+		              "'faultline whatif' shows the causes of each, and how to recover");
+	document_add_guesses(doc);
 }
 
 /* ---- slow domains ---- */
 
 /* Returns how many services have no result, because their system chooses the machines. */
-static size_t add_unknown_placements(struct answer_form *a)
+static size_t add_unknown_placements(struct document *doc)
 {
 	CLEANUP(vec_release) VEC(uint32_t) services = {0};
 
-	for (uint32_t v = 0; v < a->model->nservices; v++)
-		if (a->model->services[v].sem.copies.n)
+	for (uint32_t v = 0; v < doc->model->nservices; v++)
+		if (doc->model->services[v].sem.copies.n)
 			vec_push(&services, v);
 	if (services.len)
-		answer_line(a, LABEL_NOT_CHECKED, "%s: with 'replication_factor', any machine may have a "
-		            "shard", answer_list(a, services.at, services.len, NAMES_SHOWN,
-		                                 sb_add_name_of_service));
+		document_line(
+			doc, LABEL_NOT_CHECKED,
+			"%s: with 'replication_factor', any machine may have a "
+			"shard",
+			document_list(doc, services.at, services.len, NAMES_SHOWN, sb_add_name_of_service));
 	return services.len;
 }
 
-void answer_slow_ranking(struct answer_form *a, const struct slow_ranking *r)
+void worst_describe_slow(struct document *doc, const struct slow_ranking *r)
 {
 	const duration late = r->late_ms * (duration)1000;
-	const size_t unknown = add_unknown_placements(a);
+	const size_t unknown = add_unknown_placements(doc);
 
 	if (r->domains.len)
-		answer_headline(a, "worst", TONE_WARNING, r->disk ?
-		                "if the disks of {place %u} are {time %jd} late, {count %u|shard slows|shards slow} down." :
-		                "if {place %u} is {time %jd} late, {count %u|shard slows|shards slow} down.",
-		                r->domains.at[0].place, late, r->domains.at[0].shards);
+		document_headline(doc, "worst", TONE_WARNING, r->disk ?
+		                  "if the disks of {place %u} are {time %jd} late, {count %u|shard slows|shards slow} down." :
+		                  "if {place %u} is {time %jd} late, {count %u|shard slows|shards slow} down.",
+		                  r->domains.at[0].place, late, r->domains.at[0].shards);
 	else if (unknown)
-		answer_headline(a, "can't tell", TONE_WARNING, "a slow {kind %u} may slow down "
-		                "{count %zu|service|services}.", r->level, unknown);
+		document_headline(doc, "can't tell", TONE_WARNING, "a slow {kind %u} may slow down "
+		                  "{count %zu|service|services}.", r->level, unknown);
 	else
-		answer_headline(a, "no effect", TONE_STRONG, "no single {kind %u} slows down any shard.",
-		                r->level);
-	answer_headings(a, "If slow", "Slower shards", "By up to");
-	a->right_aligned = 1 << 1 | 1 << 2;
+		document_headline(doc, "no effect", TONE_STRONG,
+		                  "no single {kind %u} slows down any shard.", r->level);
+	document_headings(doc, "If slow", "Slower shards", "By up to");
+	doc->right_aligned = 1 << 1 | 1 << 2;
 	for (size_t i = 0; i < r->domains.len && i < r->top; i++) {
-		answer_row(a);
-		answer_cell(a, TONE_STRONG, "{place %u}", r->domains.at[i].place);
-		answer_cell(a, TONE_PLAIN, "%u", r->domains.at[i].shards);
-		answer_cell(a, TONE_PLAIN, "{time %jd}", r->domains.at[i].longer);
+		document_row(doc);
+		document_cell(doc, TONE_STRONG, "{place %u}", r->domains.at[i].place);
+		document_cell(doc, TONE_PLAIN, "%u", r->domains.at[i].shards);
+		document_cell(doc, TONE_PLAIN, "{time %jd}", r->domains.at[i].longer);
 	}
 }

@@ -24,13 +24,13 @@
 #define OPEN_PAUSE_US 20000
 #define OPEN_SECONDS 3 /* no attempt begins later */
 
-static bool set_errno_trouble(struct journal *j)
+static bool set_errno_error(struct journal *j)
 {
-	return journal_set_standard_trouble(j,
-	                                    errno == EROFS                     ? JOURNAL_READ_ONLY :
-	                                    errno == ENOSPC || errno == EDQUOT ? JOURNAL_FULL :
-	                                                                         JOURNAL_UNREACHABLE,
-	                                    strerror(errno));
+	return journal_set_standard_error(j,
+	                                  errno == EROFS                     ? JOURNAL_READ_ONLY :
+	                                  errno == ENOSPC || errno == EDQUOT ? JOURNAL_FULL :
+	                                                                       JOURNAL_UNREACHABLE,
+	                                  strerror(errno));
 }
 
 /*
@@ -42,17 +42,17 @@ static bool prepare_file(struct journal *j)
 	int create = j->mode == JOURNAL_WRITE ? O_CREAT : 0;
 	struct stat st;
 
-	if (create && !make_folders_of(j->path))
-		return set_errno_trouble(j);
+	if (create && !path_make_directories(j->path))
+		return set_errno_error(j);
 	int fd = open(j->path, create | O_RDONLY | O_NONBLOCK | O_CLOEXEC, 0600);
 	if (fd < 0 && !create && (errno == ENOENT || errno == ENOTDIR))
-		return journal_set_trouble(
+		return journal_set_error(
 			j, JOURNAL_MISSING, "no journal yet: '%s' is created by the first session", j->path);
 	if (fd < 0)
-		return set_errno_trouble(j);
+		return set_errno_error(j);
 	bool regular = fstat(fd, &st) == 0 && S_ISREG(st.st_mode);
 	close(fd);
-	return regular || journal_set_standard_trouble(j, JOURNAL_FOREIGN, "it is not a regular file");
+	return regular || journal_set_standard_error(j, JOURNAL_FOREIGN, "it is not a regular file");
 }
 
 /* ---- migrating the schema ---- */
@@ -86,7 +86,7 @@ static bool back_up_journal(struct journal *j, int64_t from)
 	if (ok && rename(sb_text(&temporary), sb_text(&name)) == 0)
 		return true;
 	unlink(sb_text(&temporary));
-	return journal_set_trouble(
+	return journal_set_error(
 		j, JOURNAL_FAILED,
 		"the journal '%s' is of an older version, and can't be copied to '%s' before it is "
 		"changed: make room there, or use --journal FILE",
@@ -151,10 +151,10 @@ static bool check_and_migrate(struct journal *j)
 	db_exec(j->db, "COMMIT");
 	bool is_empty = !is[ID] && !is[VERSION] && !is[TABLES];
 	if (is[ID] != JOURNAL_ID && !is_empty)
-		return journal_set_standard_trouble(j, JOURNAL_FOREIGN,
-		                                    "the database belongs to another program");
+		return journal_set_standard_error(j, JOURNAL_FOREIGN,
+		                                  "the database belongs to another program");
 	if (is[VERSION] > j->version)
-		return journal_set_trouble(
+		return journal_set_error(
 			j, JOURNAL_NEWER,
 			"the journal '%s' is of version %lld, and this faultline knows up to %d: use a newer "
 			"faultline, or --journal FILE",
@@ -207,7 +207,7 @@ static bool open_database(struct journal *j)
 	sb_add(&name, immutable ? "?immutable=1" : "");
 	int code = sqlite3_open_v2(sb_text(&name), &j->db, mode | SQLITE_OPEN_NOMUTEX, NULL);
 	if (!j->db)
-		return journal_set_standard_trouble(j, JOURNAL_FAILED, "no memory");
+		return journal_set_standard_error(j, JOURNAL_FAILED, "no memory");
 	if (code != SQLITE_OK)
 		return journal_set_sqlite_error(j);
 	journal_harden(j);
@@ -224,7 +224,7 @@ static bool set_modes(struct journal *j)
 {
 	bool ok;
 
-	if (is_on_local_disk(j->path)) {
+	if (platform_is_on_local_disk(j->path)) {
 		ok = db_exec(j->db, "PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL");
 	} else {
 		sqlite3_busy_timeout(j->db, 0);
@@ -245,7 +245,7 @@ static bool open_once(struct journal *j)
 	if (ok && sqlite3_db_readonly(j->db, "main") != 1)
 		ok = set_modes(j);
 	else if (ok && j->mode == JOURNAL_WRITE)
-		ok = journal_set_standard_trouble(j, JOURNAL_READ_ONLY, strerror(EACCES));
+		ok = journal_set_standard_error(j, JOURNAL_READ_ONLY, strerror(EACCES));
 	if (ok) {
 		journal_clear_error(j);
 	} else {
@@ -261,7 +261,7 @@ static void open_patiently(struct journal *j)
 	double deadline = monotonic_now() + OPEN_SECONDS;
 
 	for (j->attempts = 1; !open_once(j); j->attempts++) {
-		if (j->trouble != JOURNAL_BUSY || j->attempts == OPEN_TRIES || monotonic_now() >= deadline)
+		if (j->error != JOURNAL_BUSY || j->attempts == OPEN_TRIES || monotonic_now() >= deadline)
 			return;
 		usleep(OPEN_PAUSE_US);
 	}
@@ -295,7 +295,7 @@ void journal_close(struct journal *j)
 
 /* ---- transactions ---- */
 
-static bool is_permanent(enum journal_trouble t)
+static bool is_permanent(enum journal_error t)
 {
 	return t == JOURNAL_ENDLESS || t == JOURNAL_BROKEN || t == JOURNAL_FOREIGN ||
 	       t == JOURNAL_NEWER || t == JOURNAL_MISSING;
@@ -304,14 +304,14 @@ static bool is_permanent(enum journal_trouble t)
 bool journal_ready(struct journal *j)
 {
 	if (!j->db)
-		return !is_permanent(j->trouble) && open_once(j);
+		return !is_permanent(j->error) && open_once(j);
 	journal_set_time_limit(j, j->time_limit);
 	return true;
 }
 
 bool journal_transaction(struct journal *j)
 {
-	if (!journal_ready(j) || is_permanent(j->trouble))
+	if (!journal_ready(j) || is_permanent(j->error))
 		return false;
 	if (!sqlite3_get_autocommit(j->db)) /* an earlier rollback has failed */
 		db_exec(j->db, "ROLLBACK");
@@ -325,7 +325,7 @@ bool journal_end(struct journal *j, bool ok)
 {
 	if (ok && db_exec(j->db, "COMMIT"))
 		return true;
-	if (j->trouble == JOURNAL_FINE)
+	if (j->error == JOURNAL_FINE)
 		journal_set_sqlite_error(j);
 	if (!sqlite3_get_autocommit(j->db))
 		db_exec(j->db, "ROLLBACK");

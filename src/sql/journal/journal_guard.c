@@ -53,7 +53,7 @@ bool journal_has_room(struct journal *j, size_t rows, const struct arena *a)
 {
 	j->rows += rows;
 	return (j->rows <= MAX_ROWS && a->used <= MAX_BYTES) ||
-	       journal_set_standard_trouble(j, JOURNAL_ENDLESS, "it is too large");
+	       journal_set_standard_error(j, JOURNAL_ENDLESS, "it is too large");
 }
 
 bool journal_row(struct journal *j, sqlite3_stmt *st, const struct arena *a)
@@ -136,5 +136,5 @@ bool has_own_schema(struct journal *j, int64_t version)
 	if (!is || sqlite3_reset(is) != SQLITE_OK)
 		return journal_set_sqlite_error(j);
 	return !difference.len ||
-	       journal_set_standard_trouble(j, JOURNAL_FOREIGN, sb_text(&difference));
+	       journal_set_standard_error(j, JOURNAL_FOREIGN, sb_text(&difference));
 }

@@ -13,7 +13,7 @@ struct journal {
 	int version;
 	sqlite3 *db; /* NULL if not open */
 	unsigned attempts; /* that journal_open made */
-	enum journal_trouble trouble;
+	enum journal_error error;
 	struct strbuf why;
 	double time_limit;  /* CPU time limit for a single operation */
 	double deadline; /* of the current operation, compared with sql_seconds */
@@ -29,10 +29,10 @@ extern const int journal_version; /* number of migrations */
 /* ---- journal_errors.c: setting an error returns false ---- */
 
 __attribute__((format(printf, 3, 4)))
-bool journal_set_trouble(struct journal *j, enum journal_trouble t, const char *fmt, ...);
+bool journal_set_error(struct journal *j, enum journal_error t, const char *fmt, ...);
 /* Adds `what` to the standard sentence of this error. `what` may contain untrusted names. */
-bool journal_set_standard_trouble(struct journal *j, enum journal_trouble t,
-                                  const char *what);
+bool journal_set_standard_error(struct journal *j, enum journal_error t,
+                                const char *what);
 void journal_clear_error(struct journal *j);
 /* Sets SQLite's current error, and returns false. */
 bool journal_set_sqlite_error(struct journal *j);

@@ -7,7 +7,7 @@
 
 static bool is_readable(struct journal *j)
 {
-	return journal_ready(j) && j->trouble != JOURNAL_BROKEN && j->trouble != JOURNAL_ENDLESS;
+	return journal_ready(j) && j->error != JOURNAL_BROKEN && j->error != JOURNAL_ENDLESS;
 }
 
 /* ---- list of sessions ---- */
@@ -246,12 +246,12 @@ bool journal_prune(struct journal *j, int64_t before, struct pruned *ret)
 		return false;
 	journal_set_time_limit(j, JOURNAL_PRUNING_FACTOR * j->time_limit);
 	bool ok = delete_rows(j, "DELETE FROM explorations WHERE last < ?1", before,
-	                      &ret->explorations) &&
+	                      &ret->sessions) &&
 	          delete_rows(j, "DELETE FROM checks WHERE at < ?1", before, &ret->checks) &&
 	          journal_delete_unused(j);
 	if (!journal_end(j, ok))
 		return false;
-	if (ret->explorations || ret->checks)
+	if (ret->sessions || ret->checks)
 		db_exec(j->db, "VACUUM");
 	return true;
 }

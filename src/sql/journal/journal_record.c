@@ -149,7 +149,7 @@ static bool write_edits(struct recording *r, int64_t id)
 	return db_run(st);
 }
 
-static int64_t insert_exploration(struct recording *r)
+static int64_t insert_session(struct recording *r)
 {
 	DB_STATEMENT st = db_prepare(
 		r->j->db, "INSERT INTO explorations(file, path, content, began, last, token) "
@@ -181,7 +181,7 @@ static bool write_all(struct recording *r, int64_t *ret_id)
 		r->has_changed = true;
 		VEC_EACH(e, &r->steps)
 			e->written = false;
-		*ret_id = insert_exploration(r);
+		*ret_id = insert_session(r);
 	}
 	if (!*ret_id)
 		return false;

@@ -2,7 +2,7 @@
 #include "sql/journal/journal_p.h"
 
 /* Sessions. steps.number begins at 1. rpo and rto are in microseconds, or NULL if unbounded. */
-static const char explorations[] =
+static const char sessions[] =
 	"CREATE TABLE contents("
 	"  id INTEGER PRIMARY KEY,"
 	"  hash TEXT NOT NULL UNIQUE,"
@@ -102,6 +102,6 @@ static const char causes[] = "ALTER TABLE findings ADD COLUMN requirement TEXT;"
 							 "CREATE INDEX settings_by_check ON settings(checked);";
 
 const char *const journal_schema[] = {
-	explorations, checks, tokens, inclusions, member_actions, loads_and_moves, causes,
+	sessions, checks, tokens, inclusions, member_actions, loads_and_moves, causes,
 };
 const int journal_version = COUNT_OF(journal_schema);

@@ -8,7 +8,7 @@
 #include "base/path.h"
 #include "loader/loader.h"
 
-bool read_file_from_journal(struct source *source, const char *path, const char **ret_why)
+bool saved_file_read(struct source *source, const char *path, const char **ret_why)
 {
 	struct stat st;
 
@@ -23,13 +23,13 @@ bool read_file_from_journal(struct source *source, const char *path, const char 
 	return false;
 }
 
-bool has_placement_file(const struct saved_session *e)
+bool saved_file_is_placement(const struct saved_session *e)
 {
 	CLEANUP(source_release) struct source current = {0};
 	const char *why;
 
-	return read_file_from_journal(&current, e->about.path, &why) &&
-	       looks_like_faultline_file(&current);
+	return saved_file_read(&current, e->about.path, &why) &&
+	       load_is_placement_file(&current);
 }
 
 static void save_inclusions(struct saved_file *file, const struct source *source, struct arena *a)
@@ -70,8 +70,8 @@ void saved_file_set_hash(struct saved_file *file)
 		sha256_hex(file->text ? file->text : "", file->len, file->hash);
 }
 
-bool add_saved_inclusions(struct source *source, const struct saved_session *e,
-                          const char **ret_why)
+bool saved_file_add_inclusions(struct source *source, const struct saved_session *e,
+                               const char **ret_why)
 {
 	ARRAY_EACH(k, e->inclusions, e->ninclusions) {
 		struct inclusion inclusion = {(uint16_t)k->parent, (uint16_t)k->number, k->written};
@@ -87,7 +87,7 @@ bool add_saved_inclusions(struct source *source, const struct saved_session *e,
 	return true;
 }
 
-bool has_saved_inclusions(const struct source *source, const struct saved_session *e)
+bool saved_file_has_inclusions(const struct source *source, const struct saved_session *e)
 {
 	size_t n;
 	const struct inclusion *all = source_inclusions(source, &n);

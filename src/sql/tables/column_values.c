@@ -40,18 +40,18 @@ uint32_t query_shard_named(struct query *q, uint32_t service, const char *name, 
 	uint64_t key = hash_bytes(name, len);
 	uint32_t best = NO_SHARD;
 
-	for (uint32_t g = q->shards_indexed ? 0 : m->nshards; g-- > 0;)
-		table_add(&q->shard_names, hash_bytes(str_text(m->strings, m->shards[g].name),
-		                                      str_len(m->strings, m->shards[g].name)), g);
+	for (uint32_t shard = q->shards_indexed ? 0 : m->nshards; shard-- > 0;)
+		table_add(&q->shard_names, hash_bytes(str_text(m->strings, m->shards[shard].name),
+		                                      str_len(m->strings, m->shards[shard].name)), shard);
 	q->shards_indexed = true;
 	TABLE_EACH(at, &q->shard_names, key) {
-		uint32_t g = table_value(&q->shard_names, at);
-		str_id s = m->shards[g].name;
+		uint32_t shard = table_value(&q->shard_names, at);
+		str_id s = m->shards[shard].name;
 
-		if (g < best && str_len(m->strings, s) == len &&
+		if (shard < best && str_len(m->strings, s) == len &&
 		    !memcmp(str_text(m->strings, s), name, len) &&
-		    (service == NO_SERVICE || model_service_of(m, g) == service))
-			best = g;
+		    (service == NO_SERVICE || model_service_of(m, shard) == service))
+			best = shard;
 	}
 	return best;
 }
@@ -86,8 +86,8 @@ void give_outcome(const struct query *q, const struct state *s, uint32_t shard,
 
 	switch (column) {
 	case OUTCOME_STATUS: sql_give_word(out, status_names[o->status]); break;
-	case OUTCOME_WRITES: sql_give_word(out, answer_names[o->writes]); break;
-	case OUTCOME_READS: sql_give_word(out, answer_names[o->reads]); break;
+	case OUTCOME_WRITES: sql_give_word(out, availability_names[o->writes]); break;
+	case OUTCOME_READS: sql_give_word(out, availability_names[o->reads]); break;
 	case OUTCOME_DATA: sql_give_word(out, data_names[o->data]); break;
 	case OUTCOME_RPO: give_bounded_time(out, o->rpo); break;
 	case OUTCOME_RTO: give_bounded_time(out, o->rto); break;

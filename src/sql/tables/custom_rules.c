@@ -32,7 +32,7 @@ static struct src_pos position_of(const struct rule_reporter *t, const struct ru
 	const struct model *m = t->m;
 
 	if (message->shard < m->nshards)
-		return shard_place(m, message->shard);
+		return shard_position(m, message->shard);
 	return message->service < m->nservices ? m->services[message->service].pos :
 	                                         m->rules[message->rule].pos;
 }
@@ -120,17 +120,17 @@ static void handle_messages(struct rule_reporter *t, const struct strbuf *writte
 	}
 }
 
-static void report_exit(struct rule_reporter *t, const struct confined_end *end)
+static void report_exit(struct rule_reporter *t, const struct sandbox_end *end)
 {
 	static const char *const why[] = {
-		[CONFINED_LATE] = "it takes too long", [CONFINED_LARGE] = "it takes too much memory",
-		[CONFINED_CRASHED] = "SQLite crashed",
+		[SANDBOX_LATE] = "it takes too long", [SANDBOX_LARGE] = "it takes too much memory",
+		[SANDBOX_CRASHED] = "SQLite crashed",
 	};
 	struct rule_message started = {
-		.rule = t->started, .kind = end->how == CONFINED_CRASHED ? RULE_FAILED : RULE_STOPPED,
+		.rule = t->started, .kind = end->how == SANDBOX_CRASHED ? RULE_FAILED : RULE_STOPPED,
 	};
 
-	if (end->how != CONFINED_DONE && t->started != NO_RULE && !t->ended)
+	if (end->how != SANDBOX_DONE && t->started != NO_RULE && !t->ended)
 		report_problem(t, &started, why[end->how]);
 }
 
@@ -159,22 +159,22 @@ void query_check_rules(struct analysis *a, const struct sql_limits *limits, stru
 {
 	struct rule_reporter t = {engine_model(analysis_engine(a)), diags, NO_RULE, false};
 	struct rules_run run = {a, *limits};
-	struct confined_limits confined = {limits->seconds > 0 ? limits->seconds + EXTRA_SECONDS : 0,
-	                                   limits->bytes};
+	struct sandbox_limits sandbox = {limits->seconds > 0 ? limits->seconds + EXTRA_SECONDS : 0,
+	                                 limits->bytes};
 	CLEANUP(sb_release) struct strbuf written = {0};
-	struct confined_end end;
+	struct sandbox_end end;
 	const char *why;
 
 	if (!t.m->nrules)
 		return;
-	struct sandboxed_child *c = confine(&confined, run_custom_rules, &run, &why);
+	struct sandboxed_child *c = sandbox_start(&sandbox, run_custom_rules, &run, &why);
 	if (!c) {
 		report_problem(&t, &(struct rule_message){.kind = RULE_FAILED}, why);
 		return;
 	}
-	while (confined_read(c, -1, &written))
+	while (sandbox_read(c, -1, &written))
 		continue;
-	end = confined_end(c);
+	end = sandbox_finish(c);
 	handle_messages(&t, &written);
 	report_exit(&t, &end);
 	report_not_run(&t);

@@ -36,14 +36,15 @@ static const struct sql_column replica_columns[REPLICA_LEVELS] = {
 /* Rows are mostly read in order, so hint[0] caches the last shard. */
 static uint32_t shard_of(struct sql_cursor *c, const struct model *m)
 {
-	uint32_t g = (uint32_t)c->hint[0], row = (uint32_t)c->row;
+	uint32_t shard = (uint32_t)c->hint[0], row = (uint32_t)c->row;
 
-	if (g + 1 < m->nshards && row >= m->first_replica[g + 1])
-		g++;
-	if (row < m->first_replica[g] || row >= m->first_replica[g + 1])
-		g = (uint32_t)last_upto(m->first_replica, m->nshards, sizeof(*m->first_replica), row);
-	c->hint[0] = g;
-	return g;
+	if (shard + 1 < m->nshards && row >= m->first_replica[shard + 1])
+		shard++;
+	if (row < m->first_replica[shard] || row >= m->first_replica[shard + 1])
+		shard = (uint32_t)bisect_last_upto(m->first_replica, m->nshards, sizeof(*m->first_replica),
+		                                   row);
+	c->hint[0] = shard;
+	return shard;
 }
 
 /* ---- current state of a shard's replicas ---- */
@@ -104,27 +105,27 @@ static void replica_value(struct sql_cursor *c, uint32_t column, struct sql_out 
 	struct query *q = c->context;
 	const struct model *m = q->m;
 	domain_id at = m->replicas[c->row];
-	uint32_t g = column == REPLICA_ID || column == REPLICA_DOMAIN || column >= REPLICA_LEVELS ?
-	                 0 :
-	                 shard_of(c, m);
-	uint32_t n = (uint32_t)c->row - m->first_replica[g];
+	uint32_t shard = column == REPLICA_ID || column == REPLICA_DOMAIN || column >= REPLICA_LEVELS ?
+	                     0 :
+	                     shard_of(c, m);
+	uint32_t n = (uint32_t)c->row - m->first_replica[shard];
 	domain_id above = column < REPLICA_LEVELS ? NO_DOMAIN :
 	                                            domain_at_level(m, at, column - REPLICA_LEVELS + 1);
-	uint8_t acting = column == REPLICA_ACTING ? details_of(c, q, g)->role : ROLES;
+	uint8_t acting = column == REPLICA_ACTING ? details_of(c, q, shard)->role : ROLES;
 
 	switch (column) {
 	case REPLICA_ID: sql_give_int(out, (int64_t)c->row); break;
-	case REPLICA_SHARD: sql_give_int(out, g); break;
-	case REPLICA_SERVICE: sql_give_int(out, model_service_of(m, g)); break;
+	case REPLICA_SHARD: sql_give_int(out, shard); break;
+	case REPLICA_SERVICE: sql_give_int(out, model_service_of(m, shard)); break;
 	case REPLICA_N: sql_give_int(out, n + 1); break;
 	case REPLICA_DOMAIN: sql_give_int(out, at); break;
-	case REPLICA_ROLE: sql_give_word(out, role_info[shard_roles(m, g)[n]].name); break;
+	case REPLICA_ROLE: sql_give_word(out, role_info[shard_roles(m, shard)[n]].name); break;
 	case REPLICA_ACTING: sql_give_word(out, acting < ROLES ? role_info[acting].name : NULL); break;
-	case REPLICA_LIVE: sql_give_int(out, takes_part(c, q, g)); break;
-	case REPLICA_PRESENT: sql_give_int(out, is_replica_present(c, q, g)); break;
+	case REPLICA_LIVE: sql_give_int(out, takes_part(c, q, shard)); break;
+	case REPLICA_PRESENT: sql_give_int(out, is_replica_present(c, q, shard)); break;
 	case REPLICA_LEADER:
-		sql_give_int(out, m->services[model_service_of(m, g)].sem.has_leader &&
-		                  state_outcome(q->state, g)->leader == n);
+		sql_give_int(out, m->services[model_service_of(m, shard)].sem.has_leader &&
+		                  state_outcome(q->state, shard)->leader == n);
 		break;
 	default:
 		if (above != NO_DOMAIN)
@@ -150,7 +151,8 @@ static domain_id domain_at(struct sql_cursor *c, const struct model *m, uint64_t
 	for (int i = 0; i < 8 && d + 1 < m->ndomains && position >= on_first[d + 1]; i++)
 		d++;
 	if (position < on_first[d] || position >= on_first[d + 1])
-		d = (domain_id)last_upto(on_first, m->ndomains, sizeof(*on_first), (uint32_t)position);
+		d = (domain_id)bisect_last_upto(on_first, m->ndomains, sizeof(*on_first),
+		                                (uint32_t)position);
 	c->hint[1] = d;
 	return d;
 }
@@ -160,11 +162,11 @@ static bool replica_at(struct sql_cursor *c, uint64_t position, uint32_t n, uint
 {
 	const struct model *m = ((struct query *)c->context)->m;
 	domain_id d = domain_at(c, m, position);
-	uint32_t g = model_shards_on(m)->shards[position];
+	uint32_t shard = model_shards_on(m)->shards[position];
 
-	for (uint32_t r = m->first_replica[g]; r < m->first_replica[g + 1]; r++)
+	for (uint32_t r = m->first_replica[shard]; r < m->first_replica[shard + 1]; r++)
 		if (m->replicas[r] == d && n-- == 0) {
-			c->hint[0] = g;
+			c->hint[0] = shard;
 			*ret = r;
 			return true;
 		}
@@ -177,7 +179,7 @@ static domain_id domain_of_level(const struct model *m, const struct sql_wanted 
 	place_id p;
 
 	if (!w->len || *w->text != '/' ||
-	    resolve_place(m, w->text, w->len, &p, NULL, 0, NULL) != RESOLVE_OK)
+	    place_resolve(m, w->text, w->len, &p, NULL, 0, NULL) != RESOLVE_OK)
 		return NO_DOMAIN;
 	return p < m->ndomains && m->domains[p].level == level ? p : NO_DOMAIN;
 }

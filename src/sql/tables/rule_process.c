@@ -167,7 +167,7 @@ static bool run_rule(struct rule_run *a)
 	static const char too_many[] = "the findings take too much memory";
 	double started = sql_seconds();
 	CLEANUP(sql_problem_release) struct sql_problem problem = {0};
-	struct sql_answer answer = {0};
+	struct sql_result answer = {0};
 	enum sql_end end;
 	char rows[32];
 

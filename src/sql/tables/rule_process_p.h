@@ -28,7 +28,7 @@ struct rules_run {
 	struct sql_limits limits;  /* for all rules together, except for `rows` */
 };
 
-/* Runs all custom rules in the healthy state until a limit is reached. For confine(). */
+/* Runs all custom rules in the healthy state until a limit is reached. For sandbox_start(). */
 int run_custom_rules(void *context, FILE *out);
 
 #endif

@@ -43,8 +43,10 @@ static void give_summary(const struct query *q, uint32_t service, uint32_t colum
 	state_service_summary(q->state, service, &s);
 	switch (column) {
 	case SERVICE_STATUS: sql_give_word(out, status_names[s.worst]); break;
-	case SERVICE_NO_WRITES: sql_give_int(out, s.writes[ANSWER_NO]); break;
-	case SERVICE_NO_READS: sql_give_int(out, s.reads[ANSWER_NO] + s.reads[ANSWER_STALE]); break;
+	case SERVICE_NO_WRITES: sql_give_int(out, s.writes[AVAILABLE_NO]); break;
+	case SERVICE_NO_READS:
+		sql_give_int(out, s.reads[AVAILABLE_NO] + s.reads[AVAILABLE_STALE]);
+		break;
 	case SERVICE_UNSAFE: sql_give_int(out, s.shards - s.data[DATA_SAFE]); break;
 	case SERVICE_LOST: sql_give_int(out, s.data[DATA_LOST]); break;
 	case SERVICE_RPO: give_bounded_time(out, s.rpo); break;
@@ -74,7 +76,7 @@ static void service_value(struct sql_cursor *c, uint32_t column, struct sql_out 
 {
 	struct query *q = c->context;
 	const struct service *sv = &q->m->services[c->row];
-	const struct time_goal *target = column == SERVICE_RPO_TARGET ? &sv->rpo : &sv->rto;
+	const struct time_requirement *target = column == SERVICE_RPO_TARGET ? &sv->rpo : &sv->rto;
 
 	switch (column) {
 	case SERVICE_ID: sql_give_int(out, (int64_t)c->row); break;
@@ -125,7 +127,7 @@ static void need_value(struct sql_cursor *c, uint32_t column, struct sql_out *ou
 {
 	const struct query *q = c->context;
 	struct need_row row = q->needs.at[c->row];
-	const struct need *need = listed_need(&q->m->services[row.service], row.need);
+	const struct need *need = service_listed_need(&q->m->services[row.service], row.need);
 
 	switch (column) {
 	case NEED_SERVICE: sql_give_int(out, row.service); break;
@@ -177,7 +179,7 @@ static void scenario_value(struct sql_cursor *c, uint32_t column, struct sql_out
 void add_service_tables(struct query *q)
 {
 	for (uint32_t s = 0; s < q->m->nservices; s++)
-		for (uint32_t i = 0; i < count_listed_needs(&q->m->services[s]); i++)
+		for (uint32_t i = 0; i < service_count_listed_needs(&q->m->services[s]); i++)
 			vec_push(&q->needs, (struct need_row){s, i});
 	for (uint32_t s = 0; s < q->m->nscenarios; s++)
 		for (uint32_t i = 0; i < q->m->scenarios[s].nsteps; i++)

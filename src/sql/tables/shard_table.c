@@ -40,17 +40,17 @@ static void give_why(const struct query *q, uint32_t shard, struct sql_out *out)
 static void shard_value(struct sql_cursor *c, uint32_t column, struct sql_out *out)
 {
 	const struct query *q = c->context;
-	uint32_t g = (uint32_t)c->row;
+	uint32_t shard = (uint32_t)c->row;
 
 	switch (column) {
-	case SHARD_ID: sql_give_int(out, g); break;
-	case SHARD_SERVICE: sql_give_int(out, service_of(c, q->m, g)); break;
-	case SHARD_NAME: give_string(out, q->m, q->m->shards[g].name); break;
-	case SHARD_REPLICAS: sql_give_int(out, shard_size(q->m, g)); break;
-	case SHARD_WHY: give_why(q, g, out); break;
-	case SHARD_LINE: give_line(out, q->m, q->m->shards[g].line); break;
-	case SHARD_FILE: give_file(out, q->m, q->m->services[service_of(c, q->m, g)].pos); break;
-	default: give_outcome(q, q->state, g, (enum outcome_column)(column - SHARD_OUTCOME), out);
+	case SHARD_ID: sql_give_int(out, shard); break;
+	case SHARD_SERVICE: sql_give_int(out, service_of(c, q->m, shard)); break;
+	case SHARD_NAME: give_string(out, q->m, q->m->shards[shard].name); break;
+	case SHARD_REPLICAS: sql_give_int(out, shard_size(q->m, shard)); break;
+	case SHARD_WHY: give_why(q, shard, out); break;
+	case SHARD_LINE: give_line(out, q->m, q->m->shards[shard].line); break;
+	case SHARD_FILE: give_file(out, q->m, q->m->services[service_of(c, q->m, shard)].pos); break;
+	default: give_outcome(q, q->state, shard, (enum outcome_column)(column - SHARD_OUTCOME), out);
 	}
 }
 

@@ -138,14 +138,14 @@ static void find_named(const struct model *m, const struct sql_wanted *w, sql_ro
 	place_id one;
 	size_t n = 0;
 
-	if (resolve_place(m, w->text, w->len, &one, NULL, 0, &n) == RESOLVE_OK) {
+	if (place_resolve(m, w->text, w->len, &one, NULL, 0, &n) == RESOLVE_OK) {
 		if (one < m->ndomains)
 			vec_push(ret, one);
 		return;
 	}
 	CLEANUP(free_pointer) place_id *all = xcalloc(n + 1, sizeof(*all));
 	if (n)
-		resolve_place(m, w->text, w->len, &one, all, n, &n);
+		place_resolve(m, w->text, w->len, &one, all, n, &n);
 	ARRAY_EACH(p, all, n)
 		if (*p < m->ndomains)
 			vec_push(ret, *p);
@@ -242,7 +242,7 @@ void add_topology_tables(struct query *q)
 	uint32_t n = q->m->ndomains, inner = 1;
 
 	for (domain_id d = 1; d < n; d++)
-		inner += has_children(q->m, d);
+		inner += domain_has_children(q->m, d);
 	const struct sql_path domain_paths[] = {
 		PATH_BY_ROW(DOMAIN_ID), PATH_FOUND(DOMAIN_PARENT, inner), PATH_FOUND(DOMAIN_NAME, n),
 		PATH_FOUND(DOMAIN_PATH, n)};

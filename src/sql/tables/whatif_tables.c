@@ -106,8 +106,10 @@ static void verdict_value(struct sql_cursor *c, uint32_t column, struct sql_out 
 	switch (column) {
 	case VERDICT_SHARDS: sql_give_int(out, s.shards); break;
 	case VERDICT_STATUS: sql_give_word(out, status_names[s.worst]); break;
-	case VERDICT_NO_WRITES: sql_give_int(out, s.writes[ANSWER_NO]); break;
-	case VERDICT_NO_READS: sql_give_int(out, s.reads[ANSWER_NO] + s.reads[ANSWER_STALE]); break;
+	case VERDICT_NO_WRITES: sql_give_int(out, s.writes[AVAILABLE_NO]); break;
+	case VERDICT_NO_READS:
+		sql_give_int(out, s.reads[AVAILABLE_NO] + s.reads[AVAILABLE_STALE]);
+		break;
 	case VERDICT_UNSAFE: sql_give_int(out, s.shards - s.data[DATA_SAFE]); break;
 	case VERDICT_LOST: sql_give_int(out, s.data[DATA_LOST]); break;
 	case VERDICT_SPLIT: sql_give_int(out, s.status[STATUS_SPLIT]); break;

@@ -83,34 +83,34 @@ const char *query_text(const struct background_query *q, size_t row, uint32_t i)
 void background_query_end(struct background_query *q)
 {
 	if (q->working)
-		confined_end(q->working);
+		sandbox_finish(q->working);
 	sb_release(&q->arrived);
 	vec_free(&q->rows);
 	*q = (struct background_query){.working = NULL};
 }
 
 void background_query_start(struct ui *ui, struct background_query *q,
-                            const struct confined_limits *limits, confined_work *work)
+                            const struct sandbox_limits *limits, sandbox_work *work)
 {
-	static const struct confined_limits usual = {.seconds = 60, .bytes = (size_t)4 << 30};
+	static const struct sandbox_limits usual = {.seconds = 60, .bytes = (size_t)4 << 30};
 
 	background_query_end(q);
 	q->started = true;
 	q->version = state_version(ui->state);
-	q->working = confine(limits ? limits : &usual, work, ui, &q->why);
+	q->working = sandbox_start(limits ? limits : &usual, work, ui, &q->why);
 }
 
 bool background_query_wait(struct background_query *q, int ms)
 {
 	static const char *const why[] = {
-		[CONFINED_LATE] = "it takes too long", [CONFINED_LARGE] = "it takes too much memory",
-		[CONFINED_CRASHED] = "it was ended by a mistake in the program",
+		[SANDBOX_LATE] = "it takes too long", [SANDBOX_LARGE] = "it takes too much memory",
+		[SANDBOX_CRASHED] = "it was ended by a mistake in the program",
 	};
 
 	if (!q->working)
 		return false;
-	if (!confined_read(q->working, ms, &q->arrived)) {
-		q->why = why[confined_end(q->working).how];
+	if (!sandbox_read(q->working, ms, &q->arrived)) {
+		q->why = why[sandbox_finish(q->working).how];
 		q->working = NULL;
 	}
 	while (take_row(q))
@@ -154,7 +154,7 @@ bool open_query_stop(struct ui *ui)
 
 	if (!q->working)
 		return false;
-	confined_end(q->working);
+	sandbox_finish(q->working);
 	q->working = NULL;
 	q->stopped = true;
 	return true;

@@ -31,7 +31,7 @@ const char *query_text(const struct background_query *q, size_t row, uint32_t i)
  * the child has a copy. `limits`: NULL for the usual ones.
  */
 void background_query_start(struct ui *ui, struct background_query *q,
-                            const struct confined_limits *limits, confined_work *work);
+                            const struct sandbox_limits *limits, sandbox_work *work);
 /* Waits up to `ms` milliseconds for rows. Returns false when the query has ended. */
 bool background_query_wait(struct background_query *q, int ms);
 void background_query_end(struct background_query *q);

@@ -90,8 +90,8 @@ struct ui {
 	struct {
 		unsigned page;
 		uint64_t subject;
-	} sheet_pane; /* a new subject starts at page 0 */
-	struct present present;
+	} table_pane; /* a new subject starts at page 0 */
+	struct current_state current;
 	struct selected_step step;
 	struct forecast_cache forecasts;
 	struct split_brain sides;
@@ -111,7 +111,7 @@ struct ui {
 	char *searched;                  /* the last word of a search, or NULL */
 	struct step_history history;
 	struct edits edits;
-	struct hand hand;
+	struct pending_move pending_move;
 	enum details_topic topic;
 	enum view_id details_from; /* the panel that had the focus before the details */
 };
@@ -150,12 +150,12 @@ static inline bool must_wait(struct ui *ui, uint64_t cost, uint32_t budget)
 	return waits;
 }
 
-static inline enum condition condition_of_service(const struct state *s, uint32_t service)
+static inline enum health health_of_service(const struct state *s, uint32_t service)
 {
 	struct summary sum;
 
 	state_service_summary(s, service, &sum);
-	return condition_of_summary(&sum);
+	return health_of_summary(&sum);
 }
 
 static inline const char *service_name(const struct ui *ui, uint32_t service)
@@ -188,7 +188,7 @@ uint32_t find_places_to_restore(const struct ui *ui, uint32_t shard, uint32_t mo
 bool shard_has_replica_in(const struct model *m, uint32_t shard, place_id p);
 /* Returns what else takes the place down: a shared domain, "its parent", or "everything in it". */
 const char *name_cause(const struct ui *ui, const struct domain_status *status);
-struct status_look { enum text_style ink; const char *word; };
+struct status_look { enum text_style style; const char *word; };
 /* Returns whether nothing is killed, drained or cut off. */
 bool all_is_up(const struct ui *ui);
 /* Returns whether any domain or shard is down, so that messages say "next failure". */
@@ -207,8 +207,8 @@ const char *mark_after_name(const struct ui *ui, place_id p);
 /* The same for a box on a phone, where nodes have no room for a mark: it has that of any node. */
 const char *mark_after_box(const struct ui *ui, domain_id d);
 
-/* Conditions that need action are drawn as a badge. */
-extern const enum text_style condition_inks[CONDITIONS];
+/* Health levels that need action are drawn as a badge. */
+extern const enum text_style health_styles[HEALTH_LEVELS];
 
 /* ---- focus and selection (focus.c) ---- */
 

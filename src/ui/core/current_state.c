@@ -20,13 +20,13 @@ static int compare_memberships(const void *a, const void *b)
 /* Machines that carry too much already count only if they get more. */
 static void count_overloads(void *context, const struct failure_load *f)
 {
-	struct present *present = context;
+	struct current_state *present = context;
 
 	for (uint32_t i = 0; i < f->ntouched; i++) {
 		const struct machine_load *load = &f->machines[f->touched[i]];
 
 		present->overloads_if_killed[f->failed] +=
-			has_too_much(load, 1) && load->now > present->machines[f->touched[i]].now;
+			load_is_too_high(load, 1) && load->now > present->machines[f->touched[i]].now;
 	}
 }
 
@@ -35,7 +35,7 @@ static void count_overloads(void *context, const struct failure_load *f)
 
 static void find_overloads_if_killed(struct ui *ui)
 {
-	struct present *present = &ui->present;
+	struct current_state *present = &ui->current;
 	const struct model *m = ui->m;
 	struct level_set levels;
 
@@ -47,12 +47,12 @@ static void find_overloads_if_killed(struct ui *ui)
 	present->overloads_if_killed = xcalloc(m->ndomains + m->nshared,
 	                                       sizeof(*present->overloads_if_killed));
 	memset(&levels, true, sizeof(levels));
-	each_failure_load(present->loads, ui->state, &levels, NULL, count_overloads, present);
+	load_for_each_failure(present->loads, ui->state, &levels, NULL, count_overloads, present);
 }
 
 static void loads_update(struct ui *ui)
 {
-	struct present *present = &ui->present;
+	struct current_state *present = &ui->current;
 	uint32_t others;
 
 	if (!present->loads)
@@ -63,13 +63,13 @@ static void loads_update(struct ui *ui)
 	if (ui->m->knows_load)
 		loads_in(present->loads, ui->state, present->machines);
 	find_overloads_if_killed(ui);
-	if (most_overloaded(ui->m, present->machines, &others) == NO_DOMAIN)
+	if (load_most_overloaded(ui->m, present->machines, &others) == NO_DOMAIN)
 		return;
 	present->overloads = xcalloc(ui->m->ndomains, sizeof(*present->overloads));
 	for (domain_id d = 1; d < ui->m->ndomains; d++) {
 		unsigned percent = load_percent(present->machines[d].now);
 
-		if (has_too_much(&present->machines[d], 1))
+		if (load_is_too_high(&present->machines[d], 1))
 			snprintf(present->overloads[d], sizeof(present->overloads[d]), "%u%%",
 			         percent < 99999 ? percent : 99999);
 	}
@@ -77,9 +77,9 @@ static void loads_update(struct ui *ui)
 
 /* ---- following the state ---- */
 
-void present_update(struct ui *ui)
+void current_update(struct ui *ui)
 {
-	struct present *present = &ui->present;
+	struct current_state *present = &ui->current;
 
 	if (present->version == state_version(ui->state))
 		return;
@@ -94,30 +94,30 @@ void present_update(struct ui *ui)
 	size_t nslow;
 	state_slow_marks(ui->state, &nslow);
 	free(present->slower);
-	present->slower = nslow ? find_slower_services(ui->state) : NULL;
+	present->slower = nslow ? latency_find_slower_services(ui->state) : NULL;
 	rtts_free(present->rtts); /* has the delays of slow domains */
 	present->rtts = NULL;
-	free(present->conditions);
-	present->conditions = NULL;
+	free(present->by_health);
+	present->by_health = NULL;
 	ways_out_release(&present->ways);
 }
 
 /* Only results that are computed on first use change. */
-static struct present *cache_of(const struct ui *ui)
+static struct current_state *cache_of(const struct ui *ui)
 {
-	return (struct present *)&ui->present;
+	return (struct current_state *)&ui->current;
 }
 
-const struct service_condition *present_conditions(const struct ui *ui)
+const struct service_health *current_service_health(const struct ui *ui)
 {
-	struct present *present = cache_of(ui);
+	struct current_state *present = cache_of(ui);
 
-	if (!present->conditions) {
-		present->conditions = xcalloc(ui->m->nservices + 1ul, sizeof(*present->conditions));
-		find_service_conditions(ui->state, present->overloads ? present->loads : NULL, MOMENT_NOW,
-		                        present->conditions);
+	if (!present->by_health) {
+		present->by_health = xcalloc(ui->m->nservices + 1ul, sizeof(*present->by_health));
+		service_health_find_all(ui->state, present->overloads ? present->loads : NULL, MOMENT_NOW,
+		                        present->by_health);
 	}
-	return present->conditions;
+	return present->by_health;
 }
 
 #define MAX_SHARDS_EXPLAINED 50000 /* more would take longer than a frame */
@@ -127,52 +127,52 @@ bool is_too_large_to_explain(const struct ui *ui)
 	return ui->m->nshards > MAX_SHARDS_EXPLAINED;
 }
 
-const struct ways_out *present_ways_out(const struct ui *ui)
+const struct ways_out *current_ways_out(const struct ui *ui)
 {
-	if (!ui->present.ways && !is_too_large_to_explain(ui))
-		cache_of(ui)->ways = find_ways_out(ui->state);
-	return ui->present.ways;
+	if (!ui->current.ways && !is_too_large_to_explain(ui))
+		cache_of(ui)->ways = ways_out_find(ui->state);
+	return ui->current.ways;
 }
 
 /* ---- latency of writes ---- */
 
 static const struct rtts *round_trips(struct ui *ui)
 {
-	if (!ui->present.rtts)
-		ui->present.rtts = rtts_new(engine_model(state_first_engine(ui->state)), ui->state);
-	return ui->present.rtts;
+	if (!ui->current.rtts)
+		ui->current.rtts = rtts_new(engine_model(state_first_engine(ui->state)), ui->state);
+	return ui->current.rtts;
 }
 
-duration present_write_time(struct ui *ui, uint32_t shard, transition_id s)
+duration current_write_time(struct ui *ui, uint32_t shard, transition_id s)
 {
 	struct shard_latency latency;
 
-	compute_latency(state_engine(ui->state), round_trips(ui), shard, s, &latency);
+	latency_compute(state_engine(ui->state), round_trips(ui), shard, s, &latency);
 	return latency.of[REQUEST_WRITE].time;
 }
 
-struct slower present_slower_shard(struct ui *ui, uint32_t shard)
+struct service_delay current_slower_shard(struct ui *ui, uint32_t shard)
 {
-	return find_slower_shard(ui->state, round_trips(ui), shard);
+	return latency_find_slower_shard(ui->state, round_trips(ui), shard);
 }
 
-void present_init(struct ui *ui)
+void current_init(struct ui *ui)
 {
-	present_update(ui);
-	struct present *present = &ui->present;
+	current_update(ui);
+	struct current_state *present = &ui->current;
 	for (uint32_t i = 0; i < ui->m->nshared; i++)
 		for (uint32_t k = 0; k < ui->m->shared[i].nmembers; k++)
 			vec_push(&present->members, (struct membership){ui->m->shared[i].members[k], i});
 	vec_sort(&present->members, compare_memberships);
 }
 
-void present_release(struct ui *ui)
+void current_release(struct ui *ui)
 {
-	struct present *present = &ui->present;
+	struct current_state *present = &ui->current;
 
 	rtts_free(present->rtts);
 	loads_free(present->loads);
 	free_all(present->members.at, present->slower, present->machines, present->overloads,
-	         present->overloads_if_killed, present->conditions);
+	         present->overloads_if_killed, present->by_health);
 	ways_out_release(&present->ways);
 }

@@ -13,13 +13,13 @@
 
 struct membership { domain_id member; uint32_t shared; };
 
-struct present {
+struct current_state {
 	uint64_t version;
 	struct summary summary;
 	uint32_t killed, drained;
 	VEC(struct membership) members;  /* of shared domains, sorted by member */
 	struct rtts *rtts;               /* computed on first use */
-	struct slower *slower;           /* [nservices]; NULL if no domain is slow */
+	struct service_delay *slower;    /* [nservices]; NULL if no domain is slow */
 	/* the load of machines now: [domain] */
 	struct loads *loads;
 	struct machine_load *machines;
@@ -28,27 +28,27 @@ struct present {
 	/* [place] how many machines its failure would overload; NULL if that isn't known */
 	uint32_t *overloads_if_killed;
 	/* [nservices], computed on first use */
-	struct service_condition *conditions;
+	struct service_health *by_health;
 	struct ways_out *ways;
 };
-void present_init(struct ui *ui);
-void present_release(struct ui *ui);
+void current_init(struct ui *ui);
+void current_release(struct ui *ui);
 /* Discards everything if the state has changed. */
-void present_update(struct ui *ui);
+void current_update(struct ui *ui);
 
-/* Returns the condition of each service now: [nservices]. */
-const struct service_condition *present_conditions(const struct ui *ui);
+/* Returns the health of each service now: [nservices]. */
+const struct service_health *current_service_health(const struct ui *ui);
 /* Returns whether there are too many shards to look for ways out, or for a split brain. */
 bool is_too_large_to_explain(const struct ui *ui);
 /* Returns what ends the outage of each service, or NULL if there are too many shards. */
-const struct ways_out *present_ways_out(const struct ui *ui);
-/* Returns the style for a condition that a step would cause. */
-enum text_style style_of_forecast(enum condition c);
+const struct ways_out *current_ways_out(const struct ui *ui);
+/* Returns the style for a health level that a step would cause. */
+enum text_style style_of_forecast(enum health c);
 
-/* Returns the latency of a write in a situation of the shard, or DURATION_NONE if writes stop. */
-duration present_write_time(struct ui *ui, uint32_t shard, transition_id s);
+/* Returns the latency of a write in a given state of the shard, or DURATION_NONE if writes stop. */
+duration current_write_time(struct ui *ui, uint32_t shard, transition_id s);
 /* Returns how much longer its writes take because of slow domains. */
-struct slower present_slower_shard(struct ui *ui, uint32_t shard);
+struct service_delay current_slower_shard(struct ui *ui, uint32_t shard);
 
 /* Returns whether a place is up, and isn't the placeholder "unknown" for missing locations. */
 bool can_fail(const struct ui *ui, place_id p);

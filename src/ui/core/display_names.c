@@ -100,7 +100,7 @@ static int width_of_service_name(const struct ui *ui, uint32_t service)
 {
 	const struct service *sv = &ui->m->services[service];
 
-	if (is_part_of_service(sv))
+	if (service_is_part(sv))
 		return 0;
 	return larger(text_cells(service_name(ui, service)),
 	              sv->quorum_name ? text_cells("  its ") + text_cells(sv->quorum_name) : 0);
@@ -126,7 +126,7 @@ place_id same_place(const struct ui *ui, const struct ui *other, place_id p)
 		return p;
 	const char *path = place_path(other->m, p, &arena);
 
-	return resolve_place(ui->m, path, strlen(path), &p, NULL, 0, NULL) == RESOLVE_OK ? p : NO_PLACE;
+	return place_resolve(ui->m, path, strlen(path), &p, NULL, 0, NULL) == RESOLVE_OK ? p : NO_PLACE;
 }
 
 uint32_t same_shard(const struct ui *ui, const struct ui *other, uint32_t shard)

@@ -35,7 +35,7 @@ static void replace_log(struct edit_log *log, const struct edit_log *by)
 
 static size_t count_edits_from(const struct edit_log *log, size_t group)
 {
-	const struct model_change change = change_of_groups(log, group, log->made);
+	const struct model_change change = edit_log_change(log, group, log->made);
 
 	return change.nedits + change.nsettings;
 }
@@ -43,10 +43,10 @@ static size_t count_edits_from(const struct edit_log *log, size_t group)
 void ui_set_edits(struct ui *ui, const struct model *unedited, const struct edit_log *made,
                   const struct edit_log *saved)
 {
-	size_t common = count_common_groups(made, saved);
+	size_t common = edit_log_common_groups(made, saved);
 
 	ui->edits.unsaved = count_edits_from(made, common) + count_edits_from(saved, common);
-	if (ui->edits.editor.saves_at_once || have_same_result(unedited, made, saved))
+	if (ui->edits.editor.saves_at_once || edits_have_same_result(unedited, made, saved))
 		ui->edits.unsaved = 0;
 	replace_log(&ui->edits.made, made);
 	replace_log(&ui->edits.saved, saved);
@@ -58,10 +58,10 @@ void ui_mark_edits_saved(struct ui *ui)
 	ui->edits.unsaved = 0;
 }
 
-void ui_set_file_trouble(struct ui *ui, const char *text)
+void ui_set_file_problem(struct ui *ui, const char *text)
 {
-	free(ui->edits.trouble);
-	ui->edits.trouble = text ? ui_clean(text) : NULL;
+	free(ui->edits.problem);
+	ui->edits.problem = text ? ui_clean(text) : NULL;
 }
 
 void edits_release(struct ui *ui)
@@ -69,7 +69,7 @@ void edits_release(struct ui *ui)
 	edit_log_release(&ui->edits.made);
 	edit_log_release(&ui->edits.saved);
 	edit_log_release(&ui->edits.wanted);
-	free(ui->edits.trouble);
+	free(ui->edits.problem);
 }
 
 /* ---- making, undoing and redoing ---- */
@@ -96,7 +96,7 @@ static bool have_steps_changed_members(const struct ui *ui, uint32_t shard)
 bool edits_check_shard(struct ui *ui, uint32_t shard)
 {
 	CLEANUP(sb_release) struct strbuf name = {0};
-	const char *why = why_unmovable(ui->m, shard);
+	const char *why = shard_why_unmovable(ui->m, shard);
 
 	sb_add_phrase(&name, ui->m, "{name %u}", ui->m->shards[shard].name);
 	if (why)
@@ -207,11 +207,11 @@ static bool is_swap(const struct replica_edit e[2])
 void sb_add_group_words(struct strbuf *sb, const struct model *m, const struct edit_log *log,
                         size_t group)
 {
-	const struct model_change change = change_of_groups(log, group, group + 1);
+	const struct model_change change = edit_log_change(log, group, group + 1);
 	bool only_moves = !change.nsettings;
 
 	ARRAY_EACH(edit, change.edits, change.nedits)
-		only_moves &= is_move(edit);
+		only_moves &= edit_is_move(edit);
 	if (only_moves && change.nedits == 2 && is_swap(change.edits))
 		sb_add_phrase(sb, m, "{name %u}: {place %u} and {place %u} swapped roles",
 		              m->shards[change.edits->shard].name, change.edits->to, change.edits->from);
@@ -226,7 +226,7 @@ void sb_add_group_words(struct strbuf *sb, const struct model *m, const struct e
 
 void sb_add_edit_lines(struct strbuf *sb, const struct ui *ui)
 {
-	const struct model_change all = change_of_groups(&ui->edits.made, 0, ui->edits.made.made);
+	const struct model_change all = edit_log_change(&ui->edits.made, 0, ui->edits.made.made);
 
 	ARRAY_EACH(setting, all.settings, all.nsettings) {
 		sb_add_setting_edit(sb, ui->m, setting);
@@ -247,8 +247,8 @@ void sb_add_file_label(struct strbuf *sb, const struct ui *ui)
 		sb_add_phrase(sb, NULL, "{count %zu|edit|edits} not saved", e->unsaved);
 	else if (e->made.made && edits_are_planned(ui))
 		sb_add_phrase(sb, NULL, "{count %zu|edit|edits} only planned", count_edits_from(&e->made, 0));
-	if (e->trouble)
-		sb_addf(sb, "%s%s", sb->len > start ? "; " : "", e->trouble);
+	if (e->problem)
+		sb_addf(sb, "%s%s", sb->len > start ? "; " : "", e->problem);
 }
 
 /* ---- questions ---- */

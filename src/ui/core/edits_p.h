@@ -8,7 +8,7 @@ struct edits {
 	struct ui_editor editor;
 	struct edit_log made, saved, wanted;
 	size_t unsaved;
-	char *trouble;            /* see ui_set_file_trouble */
+	char *problem;            /* see ui_set_file_problem */
 	/* what a yes leads to if the open question is about edits, and otherwise UI_GO_ON */
 	enum ui_effect confirmed;
 };

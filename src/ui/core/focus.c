@@ -45,7 +45,7 @@ struct list *ui_front_list(struct ui *ui)
 void ui_focus(struct ui *ui, enum view_id panel)
 {
 	ui->focus = panel;
-	if (panel != VIEW_WHY) {
+	if (panel != VIEW_DETAILS) {
 		ui->details_from = panel;
 		ui->topic = panel == VIEW_TIMELINE ? ABOUT_STEP : ABOUT_SELECTION;
 	}
@@ -63,7 +63,7 @@ void ui_open_details(struct ui *ui, enum details_topic topic)
 {
 	while (ui->open != VIEW_NONE)
 		ui_close(ui);
-	ui_focus(ui, VIEW_WHY);
+	ui_focus(ui, VIEW_DETAILS);
 	ui->topic = topic;
 }
 
@@ -140,7 +140,7 @@ size_t ui_places(const struct ui *ui, place_id ret[2])
 	if (v->places)
 		return v->places(ui, ret);
 	ret[0] = v->place ? v->place(ui) : ui_place_in(ui, ui->focus);
-	if (ret[0] == NO_PLACE && ui->focus == VIEW_WHY && ui->topic <= ABOUT_PROBLEMS)
+	if (ret[0] == NO_PLACE && ui->focus == VIEW_DETAILS && ui->topic <= ABOUT_PROBLEMS)
 		ret[0] = ui_place_in(ui, ui->subject);
 	return ret[0] != NO_PLACE;
 }

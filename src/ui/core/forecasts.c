@@ -21,7 +21,7 @@ void forecasts_forget(struct ui *ui)
 
 	VEC_EACH(f, &cache->known) {
 		free(f->changes);
-		answer_release(&f->answer);
+		document_release(&f->answer);
 	}
 	vec_clear(&cache->known);
 	background_query_end(&cache->query);
@@ -141,10 +141,10 @@ static void merge_rows(const struct forecast *f, const struct replica_table *row
                        struct service_change *ret)
 {
 	for (uint32_t shard = 0; shard < rows->model->nshards; shard++) {
-		const struct service_change *change = change_of_shard(f, shard);
+		const struct service_change *change = service_change_of_shard(f, shard);
 
 		if (change)
-			merge_change(&ret[rows->row_of[shard]], change);
+			service_change_merge(&ret[rows->row_of[shard]], change);
 	}
 }
 
@@ -161,7 +161,7 @@ static struct cached_forecast answer_request(const struct ui *ui, struct forecas
 	struct cached_forecast result = {
 		.key = key_of_request(ui, request),
 		.total = f->total,
-		.damaged = count_damaged_services(f),
+		.impacted = forecast_count_services(f),
 		.nchanges = request->rows ? request->rows->rows.len : ui->m->nservices,
 		.answer.model = engine_model(state_engine(f->then)),
 	};
@@ -184,18 +184,18 @@ static int write_forecasts(void *context, FILE *out)
 	const struct ui *ui = context;
 	CLEANUP(forecast_release) struct forecast f;
 
-	forecast_init(&f, ui->state, ui->present.loads);
+	forecast_init(&f, ui->state, ui->current.loads);
 	VEC_EACH(request, &ui->forecasts.asked) {
 		struct cached_forecast result = answer_request(ui, &f, request);
 		CLEANUP(sb_release) struct strbuf bytes = {0};
 
 		sb_addn(&bytes, (const char *)&result, sizeof(result));
 		sb_addn(&bytes, (const char *)result.changes, result.nchanges * sizeof(*result.changes));
-		pack_answer(&bytes, &result.answer);
+		pack_document(&bytes, &result.answer);
 		query_write_row(out, bytes.text, bytes.len, NULL, 0);
 		fflush(out);
 		free(result.changes);
-		answer_release(&result.answer);
+		document_release(&result.answer);
 	}
 	return 0;
 }
@@ -209,8 +209,8 @@ static struct cached_forecast unpack_forecast(const struct ui *ui, const char *b
 
 	result.changes = xmalloc(size + 1);
 	memcpy(result.changes, bytes + sizeof(result), size);
-	result.answer = (struct answer_form){.model = ui->m};
-	unpack_answer(bytes + sizeof(result) + size, &result.answer);
+	result.answer = (struct document){.model = ui->m};
+	unpack_document(bytes + sizeof(result) + size, &result.answer);
 	return result;
 }
 
@@ -255,7 +255,7 @@ static void compute_here(struct ui *ui, const forecast_requests *missing, uint32
 	const uint32_t cost = ui->m->nshards + 8 * ui->m->nservices + ui->m->ndomains / 8;
 	CLEANUP(forecast_release) struct forecast f;
 
-	forecast_init(&f, ui->state, ui->present.loads);
+	forecast_init(&f, ui->state, ui->current.loads);
 	VEC_EACH(request, missing) {
 		if (!*budget)
 			break;
@@ -305,7 +305,7 @@ const struct service_change *known_changes(const struct ui *ui, enum forecast_su
 
 bool awaits_selection_forecast(const struct ui *ui)
 {
-	const bool is_shown = ui->layout.table.h || ui->open == VIEW_RANKING;
+	const bool is_shown = ui->layout.table.h || ui->open == VIEW_WORST;
 
 	if (!is_shown || !has_selected_step(ui) || ui->forecasts.why_not)
 		return false;

@@ -43,17 +43,17 @@ struct forecast_request {
 	place_id place;                   /* for IF_PLACE_FAILS */
 	const struct replica_table *rows; /* gets a change for each row; or NULL */
 	/* writes an answer while the state after the steps exists; or NULL */
-	void (*explain)(struct answer_form *a, const struct ui *ui, const struct forecast *f);
+	void (*explain)(struct document *a, const struct ui *ui, const struct forecast *f);
 };
 typedef VEC(struct forecast_request) forecast_requests;
 
 struct cached_forecast {
 	uint64_t key;
 	struct forecast_total total;     /* of shards */
-	struct damaged_services damaged;
+	struct impacted_services impacted;
 	size_t nchanges;
 	struct service_change *changes;  /* for each requested row, or else for each service */
-	struct answer_form answer;
+	struct document answer;
 };
 
 struct forecast_cache {

@@ -34,7 +34,7 @@ static int rows_for_all(const struct ui *ui, enum view_id panel)
 
 static int rows_of_table(const struct ui *ui, int max_services)
 {
-	int services = least((int)count_shown_services(ui->m), max_services);
+	int services = least((int)model_count_shown_services(ui->m), max_services);
 
 	return services ? services + 1 : 0;
 }
@@ -75,13 +75,13 @@ static void layout_domains(struct layout *l, const struct ui *ui, int gap)
 	l->panel[VIEW_DOMAINS] = skip_marker_column(ui, VIEW_DOMAINS, (struct rect){r.x, r.y, r.w, h});
 	/* all rows below the map are about this shard */
 	if (ui->domains == VIEW_MAP && ui->mapped != NO_SHARD) {
-		l->panel[VIEW_WHY] = (struct rect){r.x, r.y + h, r.w, r.h - h};
+		l->panel[VIEW_DETAILS] = (struct rect){r.x, r.y + h, r.w, r.h - h};
 		return;
 	}
 	struct rect free = {r.x + 1, r.y + h, r.w - 1, r.h - h};
 	l->table = next_block(&free, rows_of_table(ui, MAX_SERVICES), gap);
 	if (ui->h >= PROBLEMS_SCREEN)
-		l->problems = next_block(&free, ui->views[VIEW_WHY]->summary_rows(ui, free.w), gap);
+		l->problems = next_block(&free, ui->views[VIEW_DETAILS]->summary_rows(ui, free.w), gap);
 	/* the table of services extends into rows that are still free */
 	int more = least(free.h, rows_of_table(ui, INT_MAX - 1) - l->table.h);
 	if (!l->table.h || free.h <= 0)
@@ -100,9 +100,9 @@ static void layout_list(struct layout *l, const struct ui *ui, enum view_id focu
 		rows_for_view(&r, rows_for_all(ui, focus), r.h >= 2 * details ? details : r.h / 3, gap);
 
 	l->panel[focus] = (struct rect){r.x, r.y, r.w, h};
-	l->panel[VIEW_WHY] = (struct rect){r.x, r.y + h, r.w, r.h - h};
-	if (l->panel[VIEW_WHY].h < 2)
-		l->panel[VIEW_WHY].h = 0;
+	l->panel[VIEW_DETAILS] = (struct rect){r.x, r.y + h, r.w, r.h - h};
+	if (l->panel[VIEW_DETAILS].h < 2)
+		l->panel[VIEW_DETAILS].h = 0;
 }
 
 /* ---- narrow screens ---- */
@@ -113,7 +113,7 @@ static void layout_list(struct layout *l, const struct ui *ui, enum view_id focu
 static int rows_of_forecasts(const struct ui *ui, bool *ret_drain)
 {
 	const int most = 1 + 2 * (ui->h >= SHORT_H) + 2 * (ui->h >= ROOMY_H);
-	const int services = least((int)count_shown_services(ui->m), most);
+	const int services = least((int)model_count_shown_services(ui->m), most);
 
 	*ret_drain = services && ui->h >= ROOMY_H;
 	return services ? 1 + services * (ui_has_long_names(ui) ? 2 : 1) + 2 * *ret_drain
@@ -122,7 +122,7 @@ static int rows_of_forecasts(const struct ui *ui, bool *ret_drain)
 
 static void add_problems(struct layout *l, const struct ui *ui, int gap)
 {
-	int h = ui->views[VIEW_WHY]->summary_rows(ui, ui->w - 2);
+	int h = ui->views[VIEW_DETAILS]->summary_rows(ui, ui->w - 2);
 
 	if (!h)
 		return;
@@ -144,7 +144,7 @@ static void layout_narrow_map(struct layout *l, const struct ui *ui, int gap)
 	l->panel[VIEW_DOMAINS] = (struct rect){1, y, ui->w - 2, h};
 	l->content_h = y + h;
 	if (ui->mapped != NO_SHARD) {
-		l->panel[VIEW_WHY] = (struct rect){0, l->content_h, ui->w - 1, l->window.h};
+		l->panel[VIEW_DETAILS] = (struct rect){0, l->content_h, ui->w - 1, l->window.h};
 		l->content_h += l->window.h;
 	} else if (ui->h >= SHORT_H) {
 		add_problems(l, ui, gap);
@@ -175,7 +175,7 @@ static void layout_narrow(struct layout *l, const struct ui *ui, enum view_id fo
 	l->body = (struct rect){0, headline + gap, ui->w - 1, l->window.h - headline - gap};
 	if (focus == VIEW_DOMAINS && ui->domains == VIEW_MAP && ui->open == VIEW_NONE) {
 		layout_narrow_map(l, ui, gap);
-	} else if (focus == VIEW_DOMAINS || focus == VIEW_WHY || ui->h < SHORT_H) {
+	} else if (focus == VIEW_DOMAINS || focus == VIEW_DETAILS || ui->h < SHORT_H) {
 		l->panel[focus] = skip_marker_column(ui, focus, l->body);
 	} else {
 		layout_list(l, ui, focus, gap);
@@ -186,7 +186,7 @@ void layout_make(struct layout *l, const struct ui *ui, enum view_id focus)
 {
 	/* services come before blank rows */
 	const bool is_airy = ui->h >= ROOMY_H ||
-	                     (ui->h >= SHORT_H && count_own_services(ui->m) <= FEW_SERVICES);
+	                     (ui->h >= SHORT_H && model_count_own_services(ui->m) <= FEW_SERVICES);
 	struct blanks blank = {
 		.above_table = ui->h >= 22, .above_signs = ui->h >= 29,
 		.above_view = is_airy, .below_title = is_airy,
@@ -208,7 +208,7 @@ void layout_make(struct layout *l, const struct ui *ui, enum view_id focus)
 	if (l->kind == LAYOUT_NARROW)
 		layout_narrow(l, ui, focus);
 	else if (l->kind != LAYOUT_TINY) {
-		if (l->kind == LAYOUT_SMALL || focus == VIEW_WHY || has_grid)
+		if (l->kind == LAYOUT_SMALL || focus == VIEW_DETAILS || has_grid)
 			l->panel[focus] = skip_marker_column(ui, focus, l->body);
 		else if (focus == VIEW_DOMAINS)
 			layout_domains(l, ui, blank.above_table);

@@ -1,4 +1,4 @@
-/* packed_document - the table and the labeled lines of an answer as bytes. */
+/* packed_document - the table and the labeled lines of a document as bytes. */
 #include "ui/core/state_report_p.h"
 
 #include <string.h>
@@ -27,7 +27,7 @@ static void pack_text(struct strbuf *sb, const char *text)
 		sb_addn(sb, text, strlen(text) + 1);
 }
 
-static const char *unpack_text(const char **at, struct answer_form *owner)
+static const char *unpack_text(const char **at, struct document *owner)
 {
 	const uint32_t size = unpack_number(at);
 	const char *text = size ? arena_strndup(&owner->arena, *at, size - 1) : NULL;
@@ -36,7 +36,7 @@ static const char *unpack_text(const char **at, struct answer_form *owner)
 	return text;
 }
 
-static void pack_row(struct strbuf *sb, const struct answer_row *row)
+static void pack_row(struct strbuf *sb, const struct document_row *row)
 {
 	pack_number(sb, row->ncells);
 	ARRAY_EACH(cell, row->cells, row->ncells) {
@@ -45,9 +45,9 @@ static void pack_row(struct strbuf *sb, const struct answer_row *row)
 	}
 }
 
-static struct answer_row unpack_row(const char **at, struct answer_form *owner)
+static struct document_row unpack_row(const char **at, struct document *owner)
 {
-	struct answer_row row = {.ncells = (uint8_t)unpack_number(at)};
+	struct document_row row = {.ncells = (uint8_t)unpack_number(at)};
 
 	for (uint8_t i = 0; i < row.ncells; i++) {
 		row.cells[i].tone = (enum tone)unpack_number(at);
@@ -56,7 +56,7 @@ static struct answer_row unpack_row(const char **at, struct answer_form *owner)
 	return row;
 }
 
-static void pack_line(struct strbuf *sb, const struct answer_line *line)
+static void pack_line(struct strbuf *sb, const struct document_line *line)
 {
 	pack_number(sb, line->label);
 	pack_number(sb, line->is_detail);
@@ -68,9 +68,9 @@ static void pack_line(struct strbuf *sb, const struct answer_line *line)
 	pack_text(sb, line->command);
 }
 
-static struct answer_line unpack_line(const char **at, struct answer_form *owner)
+static struct document_line unpack_line(const char **at, struct document *owner)
 {
-	struct answer_line line = {.label = (enum answer_label)unpack_number(at)};
+	struct document_line line = {.label = (enum document_label)unpack_number(at)};
 
 	line.is_detail = unpack_number(at);
 	line.is_instruction = unpack_number(at);
@@ -82,19 +82,19 @@ static struct answer_line unpack_line(const char **at, struct answer_form *owner
 	return line;
 }
 
-void pack_answer(struct strbuf *sb, const struct answer_form *a)
+void pack_document(struct strbuf *sb, const struct document *doc)
 {
-	pack_text(sb, a->headline);
-	pack_row(sb, &a->headings);
-	pack_number(sb, a->rows.len);
-	VEC_EACH(row, &a->rows)
+	pack_text(sb, doc->headline);
+	pack_row(sb, &doc->headings);
+	pack_number(sb, doc->rows.len);
+	VEC_EACH(row, &doc->rows)
 		pack_row(sb, row);
-	pack_number(sb, a->lines.len);
-	VEC_EACH(line, &a->lines)
+	pack_number(sb, doc->lines.len);
+	VEC_EACH(line, &doc->lines)
 		pack_line(sb, line);
 }
 
-void unpack_answer(const char *bytes, struct answer_form *ret)
+void unpack_document(const char *bytes, struct document *ret)
 {
 	ret->headline = unpack_text(&bytes, ret);
 	ret->headings = unpack_row(&bytes, ret);
@@ -102,5 +102,5 @@ void unpack_answer(const char *bytes, struct answer_form *ret)
 		vec_push(&ret->rows, unpack_row(&bytes, ret));
 	for (uint32_t n = unpack_number(&bytes); n > 0; n--)
 		vec_push(&ret->lines, unpack_line(&bytes, ret));
-	answer_order_lines(ret);
+	document_order_lines(ret);
 }

@@ -7,7 +7,7 @@
 
 #include "ui/core/background_query_p.h"
 
-enum hand_task { HAND_EMPTY, HAND_MOVES, HAND_ADDS, HAND_REMOVES };
+enum move_task { PENDING_NONE, PENDING_MOVE, PENDING_ADD, PENDING_REMOVE };
 
 enum edit_verdict {
 	EDIT_UNREQUIRED, /* nothing is required of the shard */
@@ -33,8 +33,8 @@ struct edit_preview {
 /* The edit that a column stands for. */
 struct column_edit { bool is_known, exists; struct replica_edit edit; };
 
-struct hand {
-	enum hand_task task;
+struct pending_move {
+	enum move_task task;
 	edit_list choices;        /* the replicas of the selection, the misplaced ones first */
 	size_t choice;            /* the one that is held */
 	struct homes *homes;      /* of that one; NULL while it is removed */

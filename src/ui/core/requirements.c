@@ -20,7 +20,7 @@
 
 /*
  * The record of a row is a struct missed without its pointers, followed by the shards and by the
- * places. The last row has a bool for each service: whether it is in doubt.
+ * places. The last row has a bool for each service: whether it is uncertain.
  */
 enum { MESSAGE, REASON, HELP, TEXTS };
 
@@ -50,7 +50,7 @@ static void write_finding(FILE *out, const struct model *m, const struct diag *d
 	for (size_t i = 0; d->domains && d->domains[i]; i++) {
 		place_id p;
 
-		if (resolve_place(m, d->domains[i], strlen(d->domains[i]), &p, NULL, 0, NULL) == RESOLVE_OK)
+		if (place_resolve(m, d->domains[i], strlen(d->domains[i]), &p, NULL, 0, NULL) == RESOLVE_OK)
 			sb_addn(&places, (const char *)&p, sizeof(p));
 	}
 	f.nplaces = (uint32_t)(places.len / sizeof(*f.places));
@@ -63,29 +63,29 @@ static void write_finding(FILE *out, const struct model *m, const struct diag *d
 	query_write_row(out, record.text, record.len, texts, TEXTS);
 }
 
-static void find_doubted_services(struct engine *e, bool *ret)
+static void find_uncertain_services(struct engine *e, bool *ret)
 {
 	struct analysis *a = analysis_new(e);
 	struct level_table t;
 
 	level_table_begin(&t, a, NULL);
-	for (uint32_t service = 0; service < count_own_services(t.model); service++)
+	for (uint32_t service = 0; service < model_count_own_services(t.model); service++)
 		level_table_add_row(&t, service);
-	level_table_mark_doubts(&t);
+	level_table_mark_unknowns(&t);
 	VEC_EACH(row, &t.rows)
 		ARRAY_EACH(cell, row->cells, t.nlevels)
-			ret[row->service] |= cell->mark == LEVEL_IN_DOUBT;
+			ret[row->service] |= cell->mark == LEVEL_UNCERTAIN;
 	level_table_release(&t);
 	analysis_free(a);
 }
 
-static void write_doubts(FILE *out, const struct ui *ui)
+static void write_unknowns(FILE *out, const struct ui *ui)
 {
-	CLEANUP(free_pointer) bool *doubted = xcalloc(ui->m->nservices + 1ul, sizeof(bool));
+	CLEANUP(free_pointer) bool *uncertain = xcalloc(ui->m->nservices + 1ul, sizeof(bool));
 
-	if (ui->m->ndoubts && !is_too_large_for_frame(ui))
-		find_doubted_services(state_engine(ui->state), doubted);
-	query_write_row(out, doubted, ui->m->nservices, NULL, 0);
+	if (ui->m->nunknowns && !is_too_large_for_frame(ui))
+		find_uncertain_services(state_engine(ui->state), uncertain);
+	query_write_row(out, uncertain, ui->m->nservices, NULL, 0);
 }
 
 static int run_check(void *context, FILE *out)
@@ -99,7 +99,7 @@ static int run_check(void *context, FILE *out)
 	checker->find(checker->with, e, &found);
 	VEC_EACH(d, &found.all)
 		write_finding(out, ui->m, d, find_service(ui, d->service, &last));
-	write_doubts(out, ui);
+	write_unknowns(out, ui);
 	return 0;
 }
 
@@ -165,8 +165,8 @@ static uint64_t hash_members(const struct state *s)
 		return 0;
 	uint64_t hash = hash_bytes(m->replicas, m->nreplicas * sizeof(*m->replicas));
 
-	for (uint32_t g = 0; g < m->nshards; g++)
-		hash = hash_mix(hash ^ hash_bytes(shard_roles(m, g), shard_size(m, g)));
+	for (uint32_t shard = 0; shard < m->nshards; shard++)
+		hash = hash_mix(hash ^ hash_bytes(shard_roles(m, shard), shard_size(m, shard)));
 	return hash;
 }
 
@@ -211,8 +211,8 @@ bool requirements_wait(struct ui *ui, int ms)
 
 			m->counts = !is_repeated(rs, i);
 			rs->missed += m->counts;
-			for (uint32_t g = 0; g < m->nshards; g++)
-				rs->shards[m->shards[g]] = true;
+			for (uint32_t shard = 0; shard < m->nshards; shard++)
+				rs->shards[m->shards[shard]] = true;
 		}
 	}
 	return true; /* views need an update */
@@ -250,7 +250,7 @@ void requirements_release(struct ui *ui)
 
 bool missed_by_shard(const struct missed *m, uint32_t shard)
 {
-	size_t at = first_from(m->shards, m->nshards, sizeof(*m->shards), shard);
+	size_t at = bisect_first_from(m->shards, m->nshards, sizeof(*m->shards), shard);
 
 	return at < m->nshards && m->shards[at] == shard;
 }
@@ -283,15 +283,15 @@ bool requirements_missed_by_shard(const struct ui *ui, uint32_t shard)
 	return ui->requirements.shards && ui->requirements.shards[shard];
 }
 
-bool is_service_in_doubt(const struct ui *ui, uint32_t service)
+bool is_service_uncertain(const struct ui *ui, uint32_t service)
 {
 	const struct background_query *q = &ui->requirements.query;
 
 	if (ui->requirements.progress != CHECK_DONE)
 		return false;
-	const bool *doubted = query_record(q, q->rows.len - 1);
+	const bool *uncertain = query_record(q, q->rows.len - 1);
 
-	return doubted[service];
+	return uncertain[service];
 }
 
 bool sb_add_missed_requirement(struct strbuf *sb, const struct ui *ui, const struct missed *m,

@@ -39,8 +39,8 @@ bool missed_by_shard(const struct missed *m, uint32_t shard);
 /* Returns whether the place overlaps a place whose failure violates the requirement. */
 bool missed_near(const struct ui *ui, const struct missed *m, place_id p);
 bool requirements_missed_by_shard(const struct ui *ui, uint32_t shard);
-/* Returns whether the table of `check` marks a single failure as in doubt for the service. */
-bool is_service_in_doubt(const struct ui *ui, uint32_t service);
+/* Returns whether the table of `check` marks a single failure as uncertain for the service. */
+bool is_service_uncertain(const struct ui *ui, uint32_t service);
 /*
  * Adds the requirement in words, see output/words/why_words.h. Returns false if the finding isn't
  * about a requirement in the file; its message is then the best description.

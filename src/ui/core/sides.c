@@ -35,9 +35,9 @@ void sides_update(struct ui *ui)
 		return;
 	*s = (struct split_brain){
 		.known = true, .version = state_version(ui->state), .shard = NO_SHARD};
-	bool any = ui->present.summary.troubles & TROUBLE_SPLIT && !is_too_large_to_explain(ui);
-	for (uint32_t g = ui->m->nshards; any && g-- > 0;)
-		s->shard = state_outcome(ui->state, g)->split ? g : s->shard;
+	bool any = ui->current.summary.flags & SHARD_SPLIT && !is_too_large_to_explain(ui);
+	for (uint32_t shard = ui->m->nshards; any && shard-- > 0;)
+		s->shard = state_outcome(ui->state, shard)->split ? shard : s->shard;
 	if (s->shard == NO_SHARD)
 		return;
 	state_why(ui->state, s->shard, &why);

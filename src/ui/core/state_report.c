@@ -14,31 +14,31 @@
 #include "output/words/vocabulary.h"
 
 void make_outcome_table(struct outcome_table *t, const struct ui *ui, const struct state *s,
-                        struct answer_form *a)
+                        struct document *doc)
 {
 	CLEANUP(free_pointer) struct machine_load *machines = NULL;
 
 	if (ui->m->knows_load) {
 		machines = xcalloc(ui->m->ndomains, sizeof(*machines));
-		loads_in(ui->present.loads, s, machines);
+		loads_in(ui->current.loads, s, machines);
 	}
-	if (machines && a)
-		answer_add_load(a, machines);
+	if (machines && doc)
+		document_add_load(doc, machines);
 	outcome_table_init(t, &(struct outcome_source){.state = s, .machines = machines});
 }
 
-bool add_doubt_lines(struct answer_form *a, const struct outcome_table *t, bool *doubted)
+bool add_unknown_lines(struct document *doc, const struct outcome_table *t, bool *uncertain)
 {
-	CLEANUP(named_doubt_release) struct named_doubt doubt;
+	CLEANUP(named_unknown_release) struct named_unknown unknown;
 
-	find_named_doubt(t->state, DURATION_NONE, NO_SERVICE, &doubt);
-	a->model = engine_model(state_first_engine(t->state));
-	answer_add_named_doubt(a, &doubt, DETAIL_DECISIVE);
-	a->model = t->model;
-	for (uint32_t shard = 0; doubted && doubt.of_shard && shard < t->model->nshards; shard++)
-		if (doubt.of_shard[shard])
-			doubted[model_service_of(t->model, shard)] = true;
-	return doubt.decides && t->worst < CONDITION_LOST_WRITES;
+	named_unknown_find(t->state, DURATION_NONE, NO_SERVICE, &unknown);
+	doc->model = engine_model(state_first_engine(t->state));
+	document_add_named_unknown(doc, &unknown, DETAIL_DECISIVE);
+	doc->model = t->model;
+	for (uint32_t shard = 0; uncertain && unknown.of_shard && shard < t->model->nshards; shard++)
+		if (unknown.of_shard[shard])
+			uncertain[model_service_of(t->model, shard)] = true;
+	return unknown.decides && t->worst < HEALTH_LOST_WRITES;
 }
 
 const char *arrow_of_chains(const struct ui *ui)
@@ -46,43 +46,43 @@ const char *arrow_of_chains(const struct ui *ui)
 	return ui->ascii ? "->" : "→";
 }
 
-/* ---- a report as bytes: its verdict, troubles and doubts by service, and the answer ---- */
+/* ---- a report as bytes: its verdict, flags and unknowns by service, and the answer ---- */
 
-struct packed_verdict { enum condition worst; bool is_in_doubt; };
+struct packed_verdict { enum health worst; bool is_uncertain; };
 
 static void pack_report(struct strbuf *sb, const struct ui *ui)
 {
-	CLEANUP(answer_release) struct answer_form a = {.model = ui->m};
-	CLEANUP(free_pointer) bool *doubted = xcalloc(ui->m->nservices + 1ul, sizeof(bool));
+	CLEANUP(document_release) struct document doc = {.model = ui->m};
+	CLEANUP(free_pointer) bool *uncertain = xcalloc(ui->m->nservices + 1ul, sizeof(bool));
 	CLEANUP(outcome_table_release) struct outcome_table t;
 
-	make_outcome_table(&t, ui, ui->state, &a);
-	CLEANUP(ways_out_release) struct ways_out *ways = find_ways_out(t.state);
-	answer_add_problems(&a, &t, ways, arrow_of_chains(ui));
-	answer_add_repairs(&a, ui->state);
-	answer_add_delays(&a, ui->state);
-	answer_add_ignored_settings(&a, ui->state);
-	answer_add_client_duties(&a, ui->state);
-	const struct packed_verdict verdict = {t.worst, add_doubt_lines(&a, &t, doubted)};
+	make_outcome_table(&t, ui, ui->state, &doc);
+	CLEANUP(ways_out_release) struct ways_out *ways = ways_out_find(t.state);
+	document_add_problems(&doc, &t, ways, arrow_of_chains(ui));
+	document_add_repairs(&doc, ui->state);
+	document_add_delays(&doc, ui->state);
+	document_add_ignored_settings(&doc, ui->state);
+	document_add_client_duties(&doc, ui->state);
+	const struct packed_verdict verdict = {t.worst, add_unknown_lines(&doc, &t, uncertain)};
 
 	sb_addn(sb, (const char *)&verdict, sizeof(verdict));
-	sb_addn(sb, (const char *)t.troubles, ui->m->nservices * sizeof(*t.troubles));
-	sb_addn(sb, (const char *)doubted, ui->m->nservices);
-	pack_answer(sb, &a);
+	sb_addn(sb, (const char *)t.flags, ui->m->nservices * sizeof(*t.flags));
+	sb_addn(sb, (const char *)uncertain, ui->m->nservices);
+	pack_document(sb, &doc);
 }
 
 static void unpack_report(struct ui *ui, const char *bytes)
 {
 	struct state_report *r = &ui->report;
-	const size_t size = ui->m->nservices * sizeof(*r->troubles);
+	const size_t size = ui->m->nservices * sizeof(*r->flags);
 	struct packed_verdict verdict;
 
 	memcpy(&verdict, bytes, sizeof(verdict));
-	memcpy(r->troubles, bytes + sizeof(verdict), size);
-	memcpy(r->doubted, bytes + sizeof(verdict) + size, ui->m->nservices);
-	unpack_answer(bytes + sizeof(verdict) + size + ui->m->nservices, &r->answer);
+	memcpy(r->flags, bytes + sizeof(verdict), size);
+	memcpy(r->uncertain, bytes + sizeof(verdict) + size, ui->m->nservices);
+	unpack_document(bytes + sizeof(verdict) + size + ui->m->nservices, &r->answer);
 	r->worst = verdict.worst;
-	r->is_in_doubt = verdict.is_in_doubt;
+	r->is_uncertain = verdict.is_uncertain;
 	r->is_complete = true;
 }
 
@@ -101,34 +101,34 @@ static void take_totals(struct ui *ui)
 {
 	struct state_report *r = &ui->report;
 
-	r->worst = condition_of_summary(&ui->present.summary);
+	r->worst = health_of_summary(&ui->current.summary);
 	for (uint32_t v = 0; v < ui->m->nservices; v++) {
 		struct summary sum;
 
 		state_service_summary(ui->state, v, &sum);
-		r->troubles[v] = sum.troubles;
+		r->flags[v] = sum.flags;
 	}
 }
 
-void report_release(struct ui *ui)
+void state_report_release(struct ui *ui)
 {
 	background_query_end(&ui->report.query);
-	answer_release(&ui->report.answer);
-	free_all(ui->report.troubles, ui->report.doubted);
+	document_release(&ui->report.answer);
+	free_all(ui->report.flags, ui->report.uncertain);
 }
 
-void report_update(struct ui *ui)
+void state_report_update(struct ui *ui)
 {
 	CLEANUP(sb_release) struct strbuf bytes = {0};
 
 	if (ui->report.version == state_version(ui->state) + 1)
 		return;
-	present_update(ui);
-	report_release(ui);
+	current_update(ui);
+	state_report_release(ui);
 	ui->report = (struct state_report){
 		.version = state_version(ui->state) + 1,
-		.doubted = xcalloc(ui->m->nservices + 1ul, sizeof(bool)),
-		.troubles = xcalloc(ui->m->nservices + 1ul, sizeof(trouble_set))};
+		.uncertain = xcalloc(ui->m->nservices + 1ul, sizeof(bool)),
+		.flags = xcalloc(ui->m->nservices + 1ul, sizeof(shard_flags))};
 	if (is_too_large_for_frame(ui)) {
 		take_totals(ui);
 		return;
@@ -137,11 +137,11 @@ void report_update(struct ui *ui)
 	unpack_report(ui, bytes.text);
 }
 
-bool report_work(struct ui *ui, uint32_t budget)
+bool state_report_work(struct ui *ui, uint32_t budget)
 {
 	struct state_report *r = &ui->report;
 
-	report_update(ui);
+	state_report_update(ui);
 	if (r->is_complete || must_wait(ui, ui->m->nshards, budget))
 		return false;
 	if (!r->query.started)
@@ -151,14 +151,14 @@ bool report_work(struct ui *ui, uint32_t budget)
 	if (r->query.rows.len) {
 		unpack_report(ui, query_record(&r->query, 0));
 	} else {
-		answer_line(&r->answer, LABEL_NOT_CHECKED, "the problems: %s",
-		            r->query.why ? r->query.why : "there was no answer");
+		document_line(&r->answer, LABEL_NOT_CHECKED, "the problems: %s",
+		              r->query.why ? r->query.why : "there was no answer");
 		r->is_complete = true;
 	}
 	return false;
 }
 
-const char *report_badge(const struct ui *ui)
+const char *state_report_badge(const struct ui *ui)
 {
-	return ui->report.is_in_doubt ? "UNKNOWN" : condition_terms[ui->report.worst].badge;
+	return ui->report.is_uncertain ? "UNKNOWN" : health_terms[ui->report.worst].badge;
 }

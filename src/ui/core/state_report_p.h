@@ -7,40 +7,40 @@
 #include "ui/core/background_query_p.h"
 
 struct state_report {
-	uint64_t version;          /* of the state, plus 1 */
-	bool is_complete;          /* until then, only what the totals of the state show is known */
-	bool is_in_doubt;          /* something unknown decides the result */
-	enum condition worst;
-	trouble_set *troubles;     /* [nservices] */
-	bool *doubted;             /* [nservices] something unknown decides its result */
-	struct answer_form answer; /* see output/words/problem_table.h */
+	uint64_t version;       /* of the state, plus 1 */
+	bool is_complete;       /* until then, only what the totals of the state show is known */
+	bool is_uncertain;      /* something unknown decides the result */
+	enum health worst;
+	shard_flags *flags;     /* [nservices] */
+	bool *uncertain;        /* [nservices] something unknown decides its result */
+	struct document answer; /* see output/words/problem_table.h */
 	struct background_query query;
 };
 
-/* Follows the state. With many shards, report_work has to complete the report. */
-void report_update(struct ui *ui);
+/* Follows the state. With many shards, state_report_work has to complete the report. */
+void state_report_update(struct ui *ui);
 /* Returns whether there is more to do. */
-bool report_work(struct ui *ui, uint32_t budget);
-void report_release(struct ui *ui);
+bool state_report_work(struct ui *ui, uint32_t budget);
+void state_report_release(struct ui *ui);
 /* Returns the word for the state of everything: "OUTAGE". */
-const char *report_badge(const struct ui *ui);
+const char *state_report_badge(const struct ui *ui);
 
 /* ---- for forecasts, which are reports about other states ---- */
 
-/* Makes the table of a state. Adds the line about its load to `a`, unless that is NULL. */
+/* Makes the table of a state. Adds the line about its load to `doc`, unless that is NULL. */
 void make_outcome_table(struct outcome_table *t, const struct ui *ui, const struct state *s,
-                        struct answer_form *a);
+                        struct document *doc);
 /*
  * Adds the lines about what is unknown. Returns whether that decides the result, and marks the
- * services concerned in `doubted`, unless that is NULL.
+ * services concerned in `uncertain`, unless that is NULL.
  */
-bool add_doubt_lines(struct answer_form *a, const struct outcome_table *t, bool *doubted);
+bool add_unknown_lines(struct document *doc, const struct outcome_table *t, bool *uncertain);
 const char *arrow_of_chains(const struct ui *ui);
 
 /* ---- packed_document.c: an answer as bytes, for the way from a child process ---- */
 
-void pack_answer(struct strbuf *sb, const struct answer_form *a);
+void pack_document(struct strbuf *sb, const struct document *doc);
 /* Replaces the headline and the headings of `ret`, and adds the rest. It copies the texts. */
-void unpack_answer(const char *bytes, struct answer_form *ret);
+void unpack_document(const char *bytes, struct document *ret);
 
 #endif

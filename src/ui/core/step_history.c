@@ -91,7 +91,7 @@ uint32_t find_equal_step(const struct ui *ui, uint32_t before, const struct step
 {
 	uint32_t next = next_after(ui, before, before);
 
-	while (next != START && !same_step(&step_history_step(ui, next)->step, step))
+	while (next != START && !step_equals(&step_history_step(ui, next)->step, step))
 		next = next_after(ui, before, next);
 	return next;
 }
@@ -228,8 +228,8 @@ static void save_delta(struct step_result *result, const struct state *s)
 static void complete_result(const struct ui *ui, struct step_result *result, const struct state *s)
 {
 	save_delta(result, s);
-	result->conditions = xcalloc(ui->m->nservices + 1ul, sizeof(*result->conditions));
-	find_service_conditions(s, ui->present.loads, MOMENT_OF_STEP, result->conditions);
+	result->by_health = xcalloc(ui->m->nservices + 1ul, sizeof(*result->by_health));
+	service_health_find_all(s, ui->current.loads, MOMENT_OF_STEP, result->by_health);
 }
 
 void step_history_save_result(struct ui *ui)
@@ -246,7 +246,7 @@ bool step_history_work(struct ui *ui, uint32_t *budget)
 		struct history_step *step = step_history_step(ui, i);
 		size_t touched;
 
-		if (step->result.conditions || step->dropped)
+		if (step->result.by_health || step->dropped)
 			continue;
 		if (!*budget || must_wait(ui, ui->m->nshards, *budget))
 			return true;
@@ -342,11 +342,11 @@ static uint32_t count_matching_steps(const struct ui *ui, const struct scenario 
 	if (number > sc->nsteps)
 		return 0;
 	for (uint32_t i = at; i != START; i = step_history_step(ui, i)->before)
-		if (!same_step(&step_history_step(ui, i)->step,
-		               &sc->steps[step_history_step(ui, i)->number - 1]))
+		if (!step_equals(&step_history_step(ui, i)->step,
+		                 &sc->steps[step_history_step(ui, i)->number - 1]))
 			return 0;
 	while (step_history_is_on_line(ui, at) && n < ui->history.line.len && n < sc->nsteps &&
-	       same_step(&step_history_step(ui, ui->history.line.at[n])->step, &sc->steps[n]))
+	       step_equals(&step_history_step(ui, ui->history.line.at[n])->step, &sc->steps[n]))
 		n++;
 	return n > number ? n : number;
 }
@@ -389,7 +389,7 @@ void step_history_release(struct ui *ui)
 	struct step_history *st = &ui->history;
 
 	VEC_EACH(s, &st->all)
-		free_all(s->step.actions, s->result.conditions);
+		free_all(s->step.actions, s->result.by_health);
 	history_cursor_release(&st->result_cursor);
 	free_all(st->all.at, st->line.at);
 }

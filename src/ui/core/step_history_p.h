@@ -16,7 +16,7 @@ struct step_result {
 	bool known;
 	struct step_delta delta;
 	/* [nservices] after the step; NULL until step_history_work has found them */
-	struct service_condition *conditions;
+	struct service_health *by_health;
 };
 struct history_step {
 	struct step step;        /* owned; START has no actions */

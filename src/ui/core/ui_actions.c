@@ -77,7 +77,7 @@ static void add_part(struct strbuf *sb, const struct model *m, uint32_t n, const
 static void add_consequences(struct strbuf *sb, const struct ui *ui, const struct history_step *at)
 {
 	const struct step_delta *turn = &at->result.delta;
-	bool harm = is_problem(condition_of_total(&turn->harm));
+	bool harm = health_is_problem(health_of_total(&turn->harm));
 
 	add_part(sb, ui->m, turn->resumed, "more ", "accepts writes", "accept writes");
 	add_part(sb, ui->m, turn->found, "", "has its data back", "have their data back");
@@ -85,7 +85,7 @@ static void add_consequences(struct strbuf *sb, const struct ui *ui, const struc
 		sb_add(sb, sb->len ? "; " : "");
 		sb_add_count(sb, turn->rejoined, "split brain ended", "split brains ended");
 	}
-	if (!harm && (sb->len || is_restoring(&at->step) || is_problem(ui->report.worst)))
+	if (!harm && (sb->len || is_restoring(&at->step) || health_is_problem(ui->report.worst)))
 		return;
 	sb_add(sb, sb->len ? "; " : "");
 	sb_add_hurt_shards(sb, ui->m, &turn->harm, UI_MAX_W);
@@ -99,7 +99,7 @@ static void show_step_result(struct ui *ui)
 
 	if (ui_shows_grid(ui) && !ui->typed)
 		return; /* the grid says it all */
-	report_update(ui);
+	state_report_update(ui);
 	add_step_summary(&text, ui, &here->step);
 	if (state_repair_result(ui->state))
 		sb_add_first_repair(&more, ui->state);
@@ -178,7 +178,7 @@ static void show_refused_action(struct ui *ui, const struct action *a, enum effe
 /* Notifies the views and the journal. Shows a problem of the journal as a notice. */
 static void notify_step(struct ui *ui, enum ui_moved how)
 {
-	present_update(ui);
+	current_update(ui);
 	requirements_follow_members(ui);
 	if (how != UI_UNDID)
 		step_history_save_result(ui);
@@ -203,8 +203,8 @@ static uint32_t predict_effects(const struct ui *ui, const struct step *step, en
 
 	for (uint32_t i = 0; i < step->nactions; i++) {
 		effects[i] = state_predict_effect(ui->state, &step->actions[i]);
-		commands |= is_command(step->actions[i].verb);
-		others |= effects[i] == EFFECT_DONE && !is_command(step->actions[i].verb);
+		commands |= verb_is_command(step->actions[i].verb);
+		others |= effects[i] == EFFECT_DONE && !verb_is_command(step->actions[i].verb);
 	}
 	if (commands && !others) {
 		struct state *then = state_clone(ui->state);
@@ -344,7 +344,7 @@ void actions_heal(struct ui *ui)
 	place_id missing[16] = {NO_PLACE};
 	struct targets targets;
 	/* the details of a shard, in a line that is about no domain */
-	bool is_in_details = ui->focus == VIEW_WHY && shard != NO_SHARD && ui_place(ui) == NO_PLACE;
+	bool is_in_details = ui->focus == VIEW_DETAILS && shard != NO_SHARD && ui_place(ui) == NO_PLACE;
 
 	if (ui->open != VIEW_NONE || (ui->focus != VIEW_SHARDS && !is_in_details)) {
 		find_targets(ui, &targets);
@@ -439,9 +439,9 @@ static bool add_accept_cost(struct strbuf *sb, const struct ui *ui, const step_l
 			if (!o->accepted)
 				continue;
 			shards++;
-			writing += !(troubles_of(o) & TROUBLE_NO_WRITES);
-			losing_data += condition_of_data(troubles_of(o)) >= CONDITION_DATA_OFFLINE;
-			losing_writes += (troubles_of(o) & (TROUBLE_WRITES_LOST | TROUBLE_WRITES_AT_RISK)) != 0;
+			writing += !(shard_flags_of(o) & SHARD_NO_WRITES);
+			losing_data += health_of_data(shard_flags_of(o)) >= HEALTH_DATA_OFFLINE;
+			losing_writes += (shard_flags_of(o) & (SHARD_WRITES_LOST | SHARD_WRITES_AT_RISK)) != 0;
 			rpo = duration_max(rpo, o->rpo);
 			last = *o;
 		}
@@ -496,11 +496,11 @@ void actions_answer(struct ui *ui, bool yes)
 
 bool accept_helps(const struct ui *ui, uint32_t shard, struct outcome *ret_then)
 {
-	const trouble_set now = troubles_of(state_outcome(ui->state, shard));
+	const shard_flags now = shard_flags_of(state_outcome(ui->state, shard));
 
 	*ret_then = state_outcome_if_accepted(ui->state, shard);
 	return (ret_then->accepted || ret_then->started) &&
-	       now & ~troubles_of(ret_then) & STOP_TROUBLES;
+	       now & ~shard_flags_of(ret_then) & STOP_FLAGS;
 }
 
 void actions_accept(struct ui *ui)
@@ -532,7 +532,7 @@ void actions_accept(struct ui *ui)
 		sb_add_action(&about, ui->m, &accept);
 		take_or_confirm(ui, sb_text(&about));
 	} else {
-		bool writes = !(troubles_of(state_outcome(ui->state, shard)) & TROUBLE_NO_WRITES);
+		bool writes = !(shard_flags_of(state_outcome(ui->state, shard)) & SHARD_NO_WRITES);
 
 		show_refused_action(ui, &accept, writes ? EFFECT_NOT_NEEDED : EFFECT_NOT_ENOUGH);
 	}

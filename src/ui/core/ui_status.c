@@ -13,15 +13,16 @@ static enum mark mark_of_gone(uint8_t gone)
 	return gone & GONE_LOST ? MARK_KILLED : gone & GONE_DOWN ? MARK_DRAINED : MARK_NONE;
 }
 
-static size_t first_membership(const struct present *present, domain_id d)
+static size_t first_membership(const struct current_state *present, domain_id d)
 {
-	return first_from(present->members.at, present->members.len, sizeof(*present->members.at), d);
+	return bisect_first_from(present->members.at, present->members.len,
+	                         sizeof(*present->members.at), d);
 }
 
 static bool is_marked_through_shared(const struct ui *ui, domain_id d, enum mark mark,
                                      uint32_t *ret)
 {
-	const struct present *present = &ui->present;
+	const struct current_state *present = &ui->current;
 
 	for (size_t i = first_membership(present, d);
 	     i < present->members.len && present->members.at[i].member == d; i++) {
@@ -50,7 +51,7 @@ static const struct cut *find_cut(const struct ui *ui, place_id p)
 
 static const struct cut *find_shared_cut(const struct ui *ui, domain_id d, uint32_t *ret_shared)
 {
-	const struct present *present = &ui->present;
+	const struct current_state *present = &ui->current;
 	const struct cut *cut = NULL;
 
 	for (size_t i = first_membership(present, d);
@@ -158,12 +159,12 @@ bool shard_has_replica_in(const struct model *m, uint32_t shard, place_id p)
 bool can_fail(const struct ui *ui, place_id p)
 {
 	return domain_status_of(ui, p).mark == MARK_NONE &&
-	       (p >= ui->m->ndomains || !is_unknown_domain(ui->m, p));
+	       (p >= ui->m->ndomains || !domain_is_unknown(ui->m, p));
 }
 
 bool contains_everything(const struct model *m, place_id p)
 {
-	return p < m->ndomains && has_children(m, p) && m->domains[p].end == m->ndomains &&
+	return p < m->ndomains && domain_has_children(m, p) && m->domains[p].end == m->ndomains &&
 	       m->domains[p].parent == p - 1 && (p == ROOT + 1 || contains_everything(m, p - 1));
 }
 
@@ -172,12 +173,12 @@ bool all_is_up(const struct ui *ui)
 	size_t cuts;
 
 	state_cuts(ui->state, &cuts);
-	return !cuts && !ui->present.killed && !ui->present.drained;
+	return !cuts && !ui->current.killed && !ui->current.drained;
 }
 
 bool anything_is_down(const struct ui *ui)
 {
-	return !all_is_up(ui) || is_outage(condition_of_summary(&ui->present.summary));
+	return !all_is_up(ui) || health_is_outage(health_of_summary(&ui->current.summary));
 }
 
 const char *question_about_boxes(const struct ui *ui)
@@ -189,9 +190,9 @@ const char *question_about_boxes(const struct ui *ui)
 const struct status_look *domain_status_look(const struct domain_status *status)
 {
 	static const struct status_look marks[] = {
-		[MARK_DRAINED] = {INK_DRAINED, "SHUT DOWN"},
-		[MARK_KILLED] = {INK_KILLED, "DEAD"},
-	}, cut_off = {INK_CUT, "CUT OFF"}, link_cut = {INK_CUT, "LINK CUT"};
+		[MARK_DRAINED] = {STYLE_DRAINED, "SHUT DOWN"},
+		[MARK_KILLED] = {STYLE_KILLED, "DEAD"},
+	}, cut_off = {STYLE_CUT, "CUT OFF"}, link_cut = {STYLE_CUT, "LINK CUT"};
 
 	if (status->mark != MARK_NONE)
 		return &marks[status->mark];
@@ -201,7 +202,7 @@ const struct status_look *domain_status_look(const struct domain_status *status)
 /* Returns whether the place is slow itself, or because of a shared domain. */
 static bool is_marked_slow(const struct ui *ui, place_id p)
 {
-	const struct present *present = &ui->present;
+	const struct current_state *present = &ui->current;
 	bool slow = state_slow_mark(ui->state, p) != NULL;
 
 	for (size_t i = p < ui->m->ndomains ? first_membership(present, p) : present->members.len;
@@ -214,16 +215,16 @@ const char *mark_after_name(const struct ui *ui, place_id p)
 {
 	if (domain_status_of(ui, p).cut)
 		return "";
-	if (ui->present.overloads && p < ui->m->ndomains && *ui->present.overloads[p])
-		return ui->present.overloads[p];
-	return ui->present.slower && is_marked_slow(ui, p) ? "SLOW" : "";
+	if (ui->current.overloads && p < ui->m->ndomains && *ui->current.overloads[p])
+		return ui->current.overloads[p];
+	return ui->current.slower && is_marked_slow(ui, p) ? "SLOW" : "";
 }
 
 const char *mark_after_box(const struct ui *ui, domain_id d)
 {
 	const struct domain *domains = ui->m->domains;
 	const char *mark = mark_after_name(ui, d);
-	bool any = ui->present.slower || ui->present.overloads;
+	bool any = ui->current.slower || ui->current.overloads;
 
 	for (domain_id c = d + 1; any && c < domains[d].end; c = domains[c].end) {
 		if (domains[c].end != c + 1 || (state_gone(ui->state, c) & GONE_DOWN))
@@ -235,22 +236,22 @@ const char *mark_after_box(const struct ui *ui, domain_id d)
 	return mark;
 }
 
-const enum text_style condition_inks[CONDITIONS] = {
-	[CONDITION_RUNNING] = INK_FAINT, [CONDITION_DEGRADED] = INK_PLAIN,
-	[CONDITION_NO_SPARE] = INK_AT_RISK, [CONDITION_NO_READS] = INK_STOPPED,
-	[CONDITION_SLOW] = INK_AT_RISK, [CONDITION_PAUSE] = INK_AT_RISK,
-	[CONDITION_OVERLOADED] = INK_AT_RISK, [CONDITION_CUT_OFF] = INK_STOPS,
-	[CONDITION_SOME_REQUESTS_FAIL] = INK_STOPS, [CONDITION_CONFLICTS] = INK_ASIDE,
-	[CONDITION_MAY_LOSE_WRITES] = INK_ASIDE, [CONDITION_LOST_WRITES] = INK_LOSES,
-	[CONDITION_WAITS] = INK_STOPPED,
-	[CONDITION_READ_ONLY] = INK_STOPPED, [CONDITION_STALE_READS] = INK_STOPPED,
-	[CONDITION_DOWN] = INK_STOPPED, [CONDITION_SPLIT_BRAIN] = INK_SPLIT,
-	[CONDITION_DATA_OFFLINE] = INK_LOST, [CONDITION_DATA_LOST] = INK_LOST,
+const enum text_style health_styles[HEALTH_LEVELS] = {
+	[HEALTH_RUNNING] = STYLE_FAINT, [HEALTH_DEGRADED] = STYLE_PLAIN,
+	[HEALTH_NO_SPARE] = STYLE_AT_RISK, [HEALTH_NO_READS] = STYLE_STOPPED,
+	[HEALTH_SLOW] = STYLE_AT_RISK, [HEALTH_PAUSE] = STYLE_AT_RISK,
+	[HEALTH_OVERLOADED] = STYLE_AT_RISK, [HEALTH_CUT_OFF] = STYLE_STOPS,
+	[HEALTH_SOME_REQUESTS_FAIL] = STYLE_STOPS, [HEALTH_CONFLICTS] = STYLE_ASIDE,
+	[HEALTH_MAY_LOSE_WRITES] = STYLE_ASIDE, [HEALTH_LOST_WRITES] = STYLE_LOSES,
+	[HEALTH_WAITS] = STYLE_STOPPED,
+	[HEALTH_READ_ONLY] = STYLE_STOPPED, [HEALTH_STALE_READS] = STYLE_STOPPED,
+	[HEALTH_DOWN] = STYLE_STOPPED, [HEALTH_SPLIT_BRAIN] = STYLE_SPLIT,
+	[HEALTH_DATA_OFFLINE] = STYLE_LOST, [HEALTH_DATA_LOST] = STYLE_LOST,
 };
 
-enum text_style style_of_forecast(enum condition c)
+enum text_style style_of_forecast(enum health c)
 {
-	if (!is_problem(c))
-		return INK_FAINT;
-	return c == CONDITION_PAUSE ? INK_PLAIN : ink_of_tone(condition_terms[c].tone);
+	if (!health_is_problem(c))
+		return STYLE_FAINT;
+	return c == HEALTH_PAUSE ? STYLE_PLAIN : style_of_tone(health_terms[c].tone);
 }

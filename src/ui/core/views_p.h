@@ -6,13 +6,13 @@
 #include "ui/ui.h"
 #include "ui/widget/widget_p.h"
 
-struct sheet;
+struct ui_table;
 
 /* Panels first, in the order of their keys, then what opens over them. VIEW_NONE: nothing does. */
 enum view_id {
 	VIEW_DOMAINS,
 	VIEW_SHARDS,
-	VIEW_WHY,
+	VIEW_DETAILS,
 	VIEW_TIMELINE,
 	PANELS,
 	VIEW_MAP = PANELS,
@@ -21,15 +21,15 @@ enum view_id {
 	VIEW_SAVE,
 	VIEW_LESSON,
 	VIEW_STAGE,
-	/* The answers in the overlay. Each has rows and keys, and draws nothing: see SHEET_VIEW. */
+	/* The answers in the overlay. Each has rows and keys, and draws nothing: see UI_TABLE_VIEW. */
 	VIEW_SERVICES,
-	VIEW_RANKING,
+	VIEW_WORST,
 	VIEW_TOGETHER,
 	VIEW_REVIVE,
-	VIEW_MOVES,
+	VIEW_SUGGEST,
 	VIEW_COMPARE,
 	VIEW_SQL,
-	VIEW_EXPLORATIONS,
+	VIEW_SESSIONS,
 	VIEWS,
 	VIEW_NONE = VIEWS
 };
@@ -72,7 +72,7 @@ struct view {
 	/* Subtracts the work done from *budget. Returns whether there is more to do. */
 	bool (*work)(struct ui *ui, uint32_t *budget);
 	/* The background query of the view, and what it is about besides the state, such as a level. */
-	confined_work *query;
+	sandbox_work *query;
 	uint64_t (*subject)(const struct ui *ui);
 
 	/* The selected place and shard. Actions apply to the place, or to one or two `places`. */
@@ -81,8 +81,8 @@ struct view {
 	uint32_t (*shard)(const struct ui *ui);
 	const struct view_names *names;
 	/* The table that the view shows, or a function that returns it. */
-	const struct sheet *sheet;
-	const struct sheet *(*choose_sheet)(const struct ui *ui);
+	const struct ui_table *table;
+	const struct ui_table *(*choose_table)(const struct ui *ui);
 	void (*arrange)(struct ui *ui); /* updates its columns or its cursor before each frame */
 
 	/* ---- keys and clicks ---- */

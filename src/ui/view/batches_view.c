@@ -11,11 +11,11 @@
 #include "output/words/name_words.h"
 #include "ui/view/overlay_p.h"
 
-struct maintenance_view {
+struct batches_view {
 	struct list list;
 	struct batches_question question;
 };
-#define MAINTENANCE(of) VIEW_STATE(of, struct maintenance_view, VIEW_TOGETHER)
+#define MAINTENANCE(of) VIEW_STATE(of, struct batches_view, VIEW_TOGETHER)
 
 /* ---- in the background process ---- */
 
@@ -24,50 +24,52 @@ enum { COL_BATCH, COL_DOMAINS, COL_NO_SPARE, COLUMNS };
 
 #define SERVICES_NAMED 4u
 
-static const char *name_services(struct answer_form *a, const uint32_t *services, size_t n)
+static const char *name_services(struct document *doc, const uint32_t *services, size_t n)
 {
-	return answer_list(a, services, n, SERVICES_NAMED, sb_add_name_of_service);
+	return document_list(doc, services, n, SERVICES_NAMED, sb_add_name_of_service);
 }
 
-static void write_batch(FILE *out, struct answer_form *a, uint8_t level, const struct batch *b,
+static void write_batch(FILE *out, struct document *doc, uint8_t level, const struct batch *b,
                         uint32_t number)
 {
-	answer_row(a);
-	answer_cell(a, TONE_STRONG, "batch %u", number);
-	answer_cell(a, TONE_PLAIN, "%s", name_batch(a, level, b));
+	document_row(doc);
+	document_cell(doc, TONE_STRONG, "batch %u", number);
+	document_cell(doc, TONE_PLAIN, "%s", batch_name(doc, level, b));
 	if (b->no_spare.n) {
-		answer_cell(a, TONE_PLAIN, "{count %zu|service has|services have} no spare",
-		            (size_t)b->no_spare.n);
-		answer_line(a, LABEL_RISK, "no spare: %s", name_services(a, b->no_spare.at, b->no_spare.n));
+		document_cell(doc, TONE_PLAIN, "{count %zu|service has|services have} no spare",
+		              (size_t)b->no_spare.n);
+		document_line(doc, LABEL_RISK, "no spare: %s",
+		              name_services(doc, b->no_spare.at, b->no_spare.n));
 	}
 	if (b->stopped.n)
-		answer_line(a, LABEL_COST, "it stops %s", name_services(a, b->stopped.at, b->stopped.n));
+		document_line(doc, LABEL_COST, "it stops %s",
+		              name_services(doc, b->stopped.at, b->stopped.n));
 	ARRAY_EACH(h, b->handovers, b->nhandovers)
-		answer_line(a, LABEL_FIRST, "hand over the leadership of {service %u}",
-		            owner_of_service(a->model, h->service));
+		document_line(doc, LABEL_FIRST, "hand over the leadership of {service %u}",
+		              service_owner(doc->model, h->service));
 	if (!b->paused)
-		answer_headline(a, NULL, TONE_PLAIN, "No writes pause.");
+		document_headline(doc, NULL, TONE_PLAIN, "No writes pause.");
 	else if (b->pause == DURATION_NONE)
-		answer_headline(a, NULL, TONE_PLAIN, "Writes pause for an unknown time.");
+		document_headline(doc, NULL, TONE_PLAIN, "Writes pause for an unknown time.");
 	else
-		answer_headline(a, NULL, TONE_PLAIN, "Writes pause for up to {most %jd}.", b->pause);
-	overlay_write_row(out, a, b->domains, b->n * sizeof(*b->domains));
+		document_headline(doc, NULL, TONE_PLAIN, "Writes pause for up to {most %jd}.", b->pause);
+	overlay_write_row(out, doc, b->domains, b->n * sizeof(*b->domains));
 }
 
-static void write_undrainable(FILE *out, struct answer_form *a, struct engine *e,
+static void write_undrainable(FILE *out, struct document *doc, struct engine *e,
                               const struct undrainable *u)
 {
-	const char *why = why_undrainable(a, e, u);
+	const char *why = batches_why_undrainable(doc, e, u);
 
-	answer_row(a);
-	answer_cell(a, TONE_STRONG, "never");
-	answer_cell(a, TONE_WARNING, "{place %u}", u->place);
-	answer_cell(a, TONE_WARNING, "%s", why);
-	answer_headline(a, NULL, TONE_PLAIN,
-	                u->after_others ? "{place %u} can't be shut down after the batches: %s." :
-	                                  "{place %u} can't be shut down, not even alone: %s.",
-	                u->place, why);
-	overlay_write_row(out, a, &u->place, sizeof(u->place));
+	document_row(doc);
+	document_cell(doc, TONE_STRONG, "never");
+	document_cell(doc, TONE_WARNING, "{place %u}", u->place);
+	document_cell(doc, TONE_WARNING, "%s", why);
+	document_headline(doc, NULL, TONE_PLAIN,
+	                  u->after_others ? "{place %u} can't be shut down after the batches: %s." :
+	                                    "{place %u} can't be shut down, not even alone: %s.",
+	                  u->place, why);
+	overlay_write_row(out, doc, &u->place, sizeof(u->place));
 }
 
 static int write_batches(void *context, FILE *out)
@@ -75,7 +77,7 @@ static int write_batches(void *context, FILE *out)
 	const struct ui *ui = context;
 	const struct batches_question *question = &MAINTENANCE(ui)->question;
 	struct analysis *a = analysis_after(ui->state);
-	CLEANUP(answer_release) struct answer_form texts = {.model = engine_model(analysis_engine(a))};
+	CLEANUP(document_release) struct document texts = {.model = engine_model(analysis_engine(a))};
 	CLEANUP(batches_release) struct batches found;
 
 	analysis_batches(a, question, &found);
@@ -83,7 +85,7 @@ static int write_batches(void *context, FILE *out)
 		write_batch(out, &texts, question->level, &found.batches[i], i + 1);
 	ARRAY_EACH(u, found.undrainable, found.nundrainable)
 		write_undrainable(out, &texts, analysis_engine(a), u);
-	answer_headline(&texts, NULL, TONE_PLAIN, "Nothing of this level is up.");
+	document_headline(&texts, NULL, TONE_PLAIN, "Nothing of this level is up.");
 	overlay_write_summary(out, &texts);
 	analysis_free(a);
 	return 0;
@@ -107,7 +109,7 @@ static uint64_t subject_of_batches(const struct ui *ui)
 
 /* ---- the table ---- */
 
-static const struct sheet_column batch_columns[COLUMNS] = {
+static const struct ui_table_column batch_columns[COLUMNS] = {
 	[COL_BATCH] = {"When", .max_cells = 0},
 	[COL_DOMAINS] = {"What it shuts down", .max_cells = 50, .narrow = NARROW_BESIDE},
 	[COL_NO_SPARE] = {"Meanwhile", .max_cells = 26, .rank = 1},
@@ -115,24 +117,24 @@ static const struct sheet_column batch_columns[COLUMNS] = {
 
 static void draw_batches_settings(const struct ui *ui, struct pen *p)
 {
-	pen_putf(p, INK_PLAIN, "keeps %s  ", name_kept(MAINTENANCE(ui)->question.protects.keep));
+	pen_putf(p, STYLE_PLAIN, "keeps %s  ", name_kept(MAINTENANCE(ui)->question.protects.keep));
 	put_level_setting(ui, p, MAINTENANCE(ui)->question.level);
 }
 
-static const struct sheet batches_sheet = {
+static const struct ui_table batches_table = {
 	.name = "Shut down together",
 	.columns = batch_columns,
 	.ncolumns = COLUMNS,
 	.question = "What can be shut down together?",
 	.settings = draw_batches_settings,
-	OVERLAY_SHEET,
+	OVERLAY_TABLE,
 };
 
 /* ---- keys ---- */
 
 static bool open_maintenance(struct ui *ui)
 {
-	struct maintenance_view *t = MAINTENANCE(ui);
+	struct batches_view *t = MAINTENANCE(ui);
 
 	if (!ui->m->nlevels) {
 		ui_say(ui, "The file has nothing that could be shut down");
@@ -140,14 +142,14 @@ static bool open_maintenance(struct ui *ui)
 	}
 	if (is_hidden_by_quiz(ui, "what can be shut down"))
 		return false;
-	t->question = usual_batches_question(ui_widest_level(ui));
+	t->question = batches_default_question(ui_widest_level(ui));
 	t->list = (struct list){0};
 	return true;
 }
 
 static void change_batch_level(struct ui *ui, int by)
 {
-	struct maintenance_view *t = MAINTENANCE(ui);
+	struct batches_view *t = MAINTENANCE(ui);
 
 	t->question.level = (uint8_t)next_level(ui, t->question.level, by, false);
 	t->list = (struct list){0};
@@ -185,8 +187,8 @@ static void mark_batch(struct ui *ui)
 }
 
 const struct view together_view = {
-	.size = sizeof(struct maintenance_view),
-	.sheet = &batches_sheet,
+	.size = sizeof(struct batches_view),
+	.table = &batches_table,
 	OVERLAY_VIEW,
 	.query = write_batches,
 	.subject = subject_of_batches,

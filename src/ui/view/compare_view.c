@@ -23,8 +23,8 @@ struct compare {
 	struct history_cursor cursors[STEPS];
 	struct comparison changes;
 	bool known;
-	struct sheet_column columns[COLUMNS];
-	struct sheet sheet;
+	struct ui_table_column columns[COLUMNS];
+	struct ui_table table;
 };
 #define COMPARE(of) VIEW_STATE(of, struct compare, VIEW_COMPARE)
 
@@ -117,7 +117,7 @@ static bool compute_comparison(struct ui *ui, uint32_t *budget)
 
 	c->known = !more;
 	if (c->known)
-		VEC_KEEP(d, &c->changes.all, !is_part_of_service(&ui->m->services[d->service]));
+		VEC_KEEP(d, &c->changes.all, !service_is_part(&ui->m->services[d->service]));
 	return more;
 }
 
@@ -180,16 +180,16 @@ static void add_changed_shards(struct strbuf *sb, const struct ui *ui, const str
 /* Draws " DOWN ", or "no spare, LOST 1 s, pauses 9 s". */
 static void put_shard_outcome(struct pen *p, const struct state *s, uint32_t shard)
 {
-	const struct situation now = situation_of_shard(s, shard);
+	const struct shard_snapshot now = snapshot_of_shard(s, shard);
 	const struct model *m = engine_model(state_engine(s));
 	CLEANUP(sb_release) struct strbuf pause = {0};
 	const int left = p->x;
 
-	put_situation(m, p, &now);
-	if (now.outcome.rto && is_running(&now.outcome))
-		sb_add_condition(&pause, m, CONDITION_PAUSE,
-		                 &(struct condition_details){.pause = now.outcome.rto});
-	pen_put_clause(p, left, INK_FAINT, sb_text(&pause));
+	put_snapshot(m, p, &now);
+	if (now.outcome.rto && outcome_is_running(&now.outcome))
+		sb_add_health(&pause, m, HEALTH_PAUSE,
+		              &(struct health_details){.pause = now.outcome.rto});
+	pen_put_clause(p, left, STYLE_FAINT, sb_text(&pause));
 }
 
 static void draw_change_cell(const struct ui *ui, size_t row, int column, struct pen *p)
@@ -199,7 +199,7 @@ static void draw_change_cell(const struct ui *ui, size_t row, int column, struct
 
 	if (column == COL_SHARD) {
 		add_changed_shards(&name, ui, d);
-		pen_put(p, INK_STRONG, sb_text(&name));
+		pen_put(p, STYLE_STRONG, sb_text(&name));
 	} else {
 		put_shard_outcome(p, COMPARE(ui)->cursors[column - COL_FIRST].state, d->first[0]);
 	}
@@ -212,14 +212,14 @@ static void add_change_sentence(const struct ui *ui, size_t row, struct strbuf *
 
 	for (int i = 0; i < STEPS; i++) {
 		const struct model *m = engine_model(state_engine(c->cursors[i].state));
-		const struct leaders leaders = find_leaders(c->cursors[i].state, d->first[0]);
+		const struct leaders leaders = leaders_find(c->cursors[i].state, d->first[0]);
 
 		sb_addf(sb, "%s%s: ", i ? " " : "", c->names[i]);
 		if (d->moved && d->n == 1 && leaders.nknown == 1)
 			sb_add_phrase(sb, m, "led by {place %u}; ",
 			              shard_places(m, d->first[0])[leaders.known[0]]);
 		CLEANUP(shard_why_release)
-		struct shard_why why = explain_shard(c->cursors[i].state, d->first[0]);
+		struct shard_why why = state_explain_shard(c->cursors[i].state, d->first[0]);
 		why_sentence(sb, &why);
 		sb_addc(sb, '.');
 	}
@@ -240,9 +240,9 @@ static void add_no_changes_text(const struct ui *ui, struct strbuf *sb)
 		sb_addf(sb, "Comparing %s%s", shard_word(ui->m, true), glyph(ui->ascii, GLYPH_PENDING));
 }
 
-static const struct sheet *get_compare_sheet(const struct ui *ui)
+static const struct ui_table *get_compare_table(const struct ui *ui)
 {
-	return &COMPARE(ui)->sheet;
+	return &COMPARE(ui)->table;
 }
 
 /* ---- the view ---- */
@@ -251,12 +251,12 @@ static void init_compare(struct ui *ui)
 {
 	struct compare *c = COMPARE(ui);
 
-	c->columns[COL_SHARD] = (struct sheet_column){"Shard", "Service", .max_cells = 40};
-	c->columns[COL_FIRST] = (struct sheet_column){c->titles[0], .max_cells = 34};
-	c->columns[COL_SECOND] = (struct sheet_column){
+	c->columns[COL_SHARD] = (struct ui_table_column){"Shard", "Service", .max_cells = 40};
+	c->columns[COL_FIRST] = (struct ui_table_column){c->titles[0], .max_cells = 34};
+	c->columns[COL_SECOND] = (struct ui_table_column){
 		c->titles[1], .max_cells = 34, .narrow = NARROW_BESIDE,
 		.before = glyph(ui->ascii, GLYPH_THEN)};
-	c->sheet = (struct sheet){
+	c->table = (struct ui_table){
 		.name = "Compare",
 		.columns = c->columns,
 		.ncolumns = COLUMNS,
@@ -277,7 +277,7 @@ const struct view compare_view = {
 	.size = sizeof(struct compare),
 	.start = init_compare,
 	.release = release_compare,
-	.choose_sheet = get_compare_sheet,
-	SHEET_VIEW,
+	.choose_table = get_compare_table,
+	UI_TABLE_VIEW,
 	.work = compute_comparison,
 };

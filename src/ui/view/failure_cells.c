@@ -39,11 +39,11 @@ void put_level_setting(const struct ui *ui, struct pen *p, unsigned level)
 	else
 		sb_add_level_word(&name, ui->m, (uint8_t)level, true);
 	if (ui_is_narrow(ui)) {
-		pen_put(p, INK_FAINT, sb_text(&name));
+		pen_put(p, STYLE_FAINT, sb_text(&name));
 		return;
 	}
-	pen_put(p, INK_KEY, ui->ascii ? "< >" : "←→");
-	pen_putf(p, INK_FAINT, " %s", sb_text(&name));
+	pen_put(p, STYLE_KEY, ui->ascii ? "< >" : "←→");
+	pen_putf(p, STYLE_FAINT, " %s", sb_text(&name));
 }
 
 /* ---- effects ---- */
@@ -61,5 +61,5 @@ const char *effects_next(unsigned shown)
 void put_effects_setting(struct pen *p, unsigned shown)
 {
 	if (shown != ALL_EFFECTS)
-		pen_putf(p, INK_PLAIN, "%s  ", effect_names[shown]);
+		pen_putf(p, STYLE_PLAIN, "%s  ", effect_names[shown]);
 }

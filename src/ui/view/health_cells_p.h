@@ -1,4 +1,4 @@
-/* health_cells - draws the condition of a service or a shard, in the words of `whatif`. */
+/* health_cells - draws the health of a service or a shard, in the words of `whatif`. */
 #ifndef UI_VIEW_HEALTH_CELLS_P_H
 #define UI_VIEW_HEALTH_CELLS_P_H
 
@@ -7,17 +7,19 @@
 #include "ui/core/core_p.h"
 
 /* Draws " READ-ONLY  in 2 of 6 partitions, may lose 1 s", as far as it fits. */
-void put_service_condition(const struct ui *ui, struct pen *p, uint32_t service,
-                           const struct service_condition *c);
+void put_service_health(const struct ui *ui, struct pen *p, uint32_t service,
+                        const struct service_health *c);
 void put_service_change(const struct ui *ui, struct pen *p, uint32_t service,
                         const struct service_change *f);
-/* Draws the name for a list in the order of list_shown_services(): "logs", "  its masters". */
+/*
+ * Draws the name for a list in the order of model_list_shown_services(): "logs", "  its masters".
+ */
 void put_listed_service(const struct ui *ui, struct pen *p, uint32_t service);
 
 /* Draws the columns Now and Data of its row in `whatif`: " DOWN ", "no spare, LOST 1 s". */
-void put_situation(const struct model *m, struct pen *p, const struct situation *now);
+void put_snapshot(const struct model *m, struct pen *p, const struct shard_snapshot *now);
 
 /* Adds a word of at most 11 cells, without names or times: "WAITS", "may lose". */
-void sb_add_brief_condition(struct strbuf *sb, enum condition c, enum mood mood);
+void sb_add_brief_health(struct strbuf *sb, enum health c, enum mood mood);
 
 #endif

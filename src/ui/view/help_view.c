@@ -36,20 +36,20 @@ static void write_heading(struct ui *ui, const char *text)
 
 	if (ls->all.len && ls->all.at[ls->all.len - 1].nspans)
 		lines_begin(ls, NO_PLACE);
-	lines_start(ls, help_is_narrow(ui) ? INK_FAINT : INK_STRONG, text);
+	lines_start(ls, help_is_narrow(ui) ? STYLE_FAINT : STYLE_STRONG, text);
 }
 
-static void write_entry(struct ui *ui, enum text_style ink, const char *name, const char *text)
+static void write_entry(struct ui *ui, enum text_style style, const char *name, const char *text)
 {
 	struct lines *ls = &HELP(ui)->lines;
 	int cells = text_cells(name) + 2;
 
-	lines_start(ls, ink, name);
+	lines_start(ls, style, name);
 	if (help_is_narrow(ui) && cells > COLUMN) {
 		lines_begin(ls, NO_PLACE);
 		cells = 0;
 	}
-	lines_wrap_on(ls, INK_PLAIN, cells > COLUMN ? cells : COLUMN, COLUMN, HELP(ui)->wrapped_w,
+	lines_wrap_on(ls, STYLE_PLAIN, cells > COLUMN ? cells : COLUMN, COLUMN, HELP(ui)->wrapped_w,
 	              text);
 }
 
@@ -98,7 +98,7 @@ static void link_spans(struct ui *ui, size_t first, const struct ui_command *c)
 	for (size_t i = first; i < ls->spans.len; i++) {
 		ls->spans.at[i].link = (uint16_t)(LINK_LEAVE + (c - ui->commands));
 		if (ui->touch)
-			ls->spans.at[i].ink = INK_LINK;
+			ls->spans.at[i].style = STYLE_LINK;
 	}
 }
 
@@ -221,12 +221,12 @@ static void write_short_help(struct ui *ui, const struct short_help *row, int x)
 	const size_t first = ls->spans.len;
 
 	if (!row->command) {
-		lines_tab(ls, x, INK_STRONG, row->label);
+		lines_tab(ls, x, STYLE_STRONG, row->label);
 		return;
 	}
 	if (!ui->touch)
-		lines_tab(ls, x, INK_KEY, ui_key(ui, row->command));
-	lines_tab(ls, ui->touch ? x : x + KEY_W, INK_PLAIN, row->label);
+		lines_tab(ls, x, STYLE_KEY, ui_key(ui, row->command));
+	lines_tab(ls, ui->touch ? x : x + KEY_W, STYLE_PLAIN, row->label);
 	link_spans(ui, first, command_of(ui, row));
 }
 
@@ -258,33 +258,34 @@ static void write_signs(struct ui *ui)
 	if (h->opened_from & MODE_REPLICAS)
 		write_grid_legend(&h->lines, ui, h->wrapped_w);
 	else if (h->opened_from & MODE_MAP)
-		lines_wrap(&h->lines, NO_PLACE, INK_FAINT, 0, h->wrapped_w,
+		lines_wrap(&h->lines, NO_PLACE, STYLE_FAINT, 0, h->wrapped_w,
 		           "A filled domain has failed. A frame says what its failure would do.");
 }
 
 /* ---- the other pages ---- */
 
-static const struct { enum text_style ink; const char *word, *meaning; } glossary[] = {
-	{INK_KILLED, "DEAD", "a domain that failed: it stopped without warning"},
-	{INK_DRAINED, "SHUT DOWN", "shut down cleanly: writes are saved, and no replica moves"},
-	{INK_CUT, "CUT OFF", "up, but without a network connection to the rest"},
-	{INK_CUT, "LINK CUT", "up, but can't reach one of the others"},
-	{INK_STRONG, "120%", "up, but it must carry more than it can, because others failed"},
-	{INK_STRONG, "SLOW", "up, but it answers later, or its disk does"},
-	{INK_STRONG, "domain", "what can fail as a whole: a region, a zone, a rack, a machine"},
-	{INK_STRONG, "shard", "a part of the data, and its replicas"},
-	{INK_STRONG, "quorum", "the replicas that must be up and reach each other to accept writes"},
-	{INK_STRONG, "shared", "domains that fail together: a power feed, a switch, a software update"},
-	{INK_STRONG, "requirement", "'spread', 'survive', 'rpo' or 'rto' of a service in the file"},
-	{INK_STRONG, "RPO", "how much of the recent writes is lost, as a time"},
-	{INK_STRONG, "RTO", "how long no writes are accepted"},
-	{INK_STRONG, "leader", "the replica that accepts writes and sends them to the others"},
-	{INK_STRONG, "replica", "has the data, and a vote for the next leader"},
-	{INK_STRONG, "witness", "votes, but has no data (also an arbiter)"},
-	{INK_STRONG, "learner", "has the data, but no vote"},
-	{INK_STRONG, "standby", "follows the leader, and can be promoted in its place"},
-	{INK_STRONG, "in sync", "has every confirmed write"},
-	{INK_STRONG, "side", "domains that can reach each other while the network is cut"},
+static const struct { enum text_style style; const char *word, *meaning; } glossary[] = {
+	{STYLE_KILLED, "DEAD", "a domain that failed: it stopped without warning"},
+	{STYLE_DRAINED, "SHUT DOWN", "shut down cleanly: writes are saved, and no replica moves"},
+	{STYLE_CUT, "CUT OFF", "up, but without a network connection to the rest"},
+	{STYLE_CUT, "LINK CUT", "up, but can't reach one of the others"},
+	{STYLE_STRONG, "120%", "up, but it must carry more than it can, because others failed"},
+	{STYLE_STRONG, "SLOW", "up, but it answers later, or its disk does"},
+	{STYLE_STRONG, "domain", "what can fail as a whole: a region, a zone, a rack, a machine"},
+	{STYLE_STRONG, "shard", "a part of the data, and its replicas"},
+	{STYLE_STRONG, "quorum", "the replicas that must be up and reach each other to accept writes"},
+	{STYLE_STRONG, "shared",
+	 "domains that fail together: a power feed, a switch, a software update"},
+	{STYLE_STRONG, "requirement", "'spread', 'survive', 'rpo' or 'rto' of a service in the file"},
+	{STYLE_STRONG, "RPO", "how much of the recent writes is lost, as a time"},
+	{STYLE_STRONG, "RTO", "how long no writes are accepted"},
+	{STYLE_STRONG, "leader", "the replica that accepts writes and sends them to the others"},
+	{STYLE_STRONG, "replica", "has the data, and a vote for the next leader"},
+	{STYLE_STRONG, "witness", "votes, but has no data (also an arbiter)"},
+	{STYLE_STRONG, "learner", "has the data, but no vote"},
+	{STYLE_STRONG, "standby", "follows the leader, and can be promoted in its place"},
+	{STYLE_STRONG, "in sync", "has every confirmed write"},
+	{STYLE_STRONG, "side", "domains that can reach each other while the network is cut"},
 };
 
 static void write_command(struct ui *ui, const struct ui_command *c)
@@ -296,10 +297,10 @@ static void write_command(struct ui *ui, const struct ui_command *c)
 	if (!keys.len)
 		sb_addf(&keys, ":%s", c->name);
 	if (ui->touch)
-		lines_wrap(&HELP(ui)->lines, NO_PLACE, INK_PLAIN, 2, HELP(ui)->wrapped_w,
+		lines_wrap(&HELP(ui)->lines, NO_PLACE, STYLE_PLAIN, 2, HELP(ui)->wrapped_w,
 		           help_of_command(ui, c));
 	else
-		write_entry(ui, INK_KEY, sb_text(&keys), help_of_command(ui, c));
+		write_entry(ui, STYLE_KEY, sb_text(&keys), help_of_command(ui, c));
 	link_spans(ui, first, c);
 }
 
@@ -336,14 +337,14 @@ static void write_prompt_keys(struct ui *ui)
 {
 	write_heading(ui, "At the prompt");
 	if (!ui->page) {
-		write_entry(ui, INK_KEY, "sql SELECT", "ask about this state in SQL");
-		write_entry(ui, INK_KEY, "open FILE", "open another file");
+		write_entry(ui, STYLE_KEY, "sql SELECT", "ask about this state in SQL");
+		write_entry(ui, STYLE_KEY, "open FILE", "open another file");
 	}
 	for (const struct prompt_key *k = ui->prompt_keys; k->help; k++) {
 		CLEANUP(sb_release) struct strbuf names = {0};
 
 		sb_add_keys(&names, k->keys, COUNT_OF(k->keys));
-		write_entry(ui, INK_KEY, sb_text(&names), k->help);
+		write_entry(ui, STYLE_KEY, sb_text(&names), k->help);
 	}
 }
 
@@ -362,10 +363,10 @@ static void write_help(struct ui *ui, int width)
 	if (!ui->touch)
 		write_prompt_keys(ui);
 	write_heading(ui, "Words: capitals need action now");
-	for (int i = 0; i < CONDITIONS; i++)
-		write_entry(ui, INK_STRONG, condition_word(i), condition_terms[i].meaning);
+	for (int i = 0; i < HEALTH_LEVELS; i++)
+		write_entry(ui, STYLE_STRONG, health_word(i), health_terms[i].meaning);
 	ARRAY_EACH(entry, glossary, COUNT_OF(glossary))
-		write_entry(ui, entry->ink, entry->word, entry->meaning);
+		write_entry(ui, entry->style, entry->word, entry->meaning);
 }
 
 /* ---- searching ---- */
@@ -437,18 +438,18 @@ static void draw_help_title(const struct ui *ui, struct pen *p)
 	const char *back = ui_key(ui, "back");
 
 	if (help_is_narrow(ui)) {
-		pen_put(p, INK_STRONG, ui->touch ? "More" : "Help");
+		pen_put(p, STYLE_STRONG, ui->touch ? "More" : "Help");
 		return;
 	}
-	pen_put(p, INK_STRONG, "Help");
+	pen_put(p, STYLE_STRONG, "Help");
 	if (l->n > l->rows && !l->top)
-		pen_putf(p, INK_FAINT, "   %s: all keys, and the words", ui_key(ui, "page-down"));
+		pen_putf(p, STYLE_FAINT, "   %s: all keys, and the words", ui_key(ui, "page-down"));
 	else if (l->n > l->rows)
-		pen_putf(p, INK_FAINT, "   lines %zu to %zu of %zu", l->top + 1, l->top + l->rows, l->n);
+		pen_putf(p, STYLE_FAINT, "   lines %zu to %zu of %zu", l->top + 1, l->top + l->rows, l->n);
 	pen_skip(&end, pen_room(&end) - text_cells(back) - 6);
 	int x = end.x;
-	pen_put(&end, INK_KEY, back);
-	pen_put(&end, INK_FAINT, " back");
+	pen_put(&end, STYLE_KEY, back);
+	pen_put(&end, STYLE_FAINT, " back");
 	ui_link_command(ui, p->g, x, end.y, end.x - x, "back");
 }
 
@@ -463,7 +464,7 @@ static void draw_help(const struct ui *ui, struct grid *g, struct rect r, bool f
 	if ((int)h->list.rows < r.h && h->list.top + h->list.rows < h->list.n) {
 		struct pen below = pen_at(g, r.x + 2, r.y + r.h - 1, r.w - 2);
 
-		pen_putf(&below, INK_FAINT, "%s %s", g->ascii ? "Down:" : "↓",
+		pen_putf(&below, STYLE_FAINT, "%s %s", g->ascii ? "Down:" : "↓",
 		         h->list.top ? "more" : "every action, view by view");
 	}
 	if (h->found && at >= h->list.top && at < h->list.top + h->list.rows) {

@@ -3,7 +3,7 @@
  * selected one. A child process writes it, and starts again when the state changes.
  *
  * The file of a command has the `query` that writes the rows, and says what Enter does with the
- * record of a row. Its sheet includes OVERLAY_SHEET, and its view OVERLAY_VIEW.
+ * record of a row. Its table includes OVERLAY_TABLE, and its view OVERLAY_VIEW.
  */
 #ifndef UI_OVERLAY_P_H
 #define UI_OVERLAY_P_H
@@ -12,14 +12,14 @@
 
 /* ---- in the child process. Both empty the answer, so that it can be filled again. ---- */
 
-/* `a` has one row, for the table. Its headline and its lines are for the pane. */
-void overlay_write_row(FILE *out, struct answer_form *a, const void *record, size_t size);
+/* `doc` has one row, for the table. Its headline and its lines are for the pane. */
+void overlay_write_row(FILE *out, struct document *doc, const void *record, size_t size);
 
 /*
- * Call it after the last row, or not at all. The lines of `a` end the pane of every row. Its
+ * Call it after the last row, or not at all. The lines of `doc` end the pane of every row. Its
  * headline is only shown if there are no rows.
  */
-void overlay_write_summary(FILE *out, struct answer_form *a);
+void overlay_write_summary(FILE *out, struct document *doc);
 
 /* ---- about the open overlay ---- */
 
@@ -33,10 +33,10 @@ struct overlay_record overlay_record(const struct ui *ui, size_t row);
 struct overlay_record overlay_selected_record(const struct ui *ui);
 
 void overlay_draw_cell(const struct ui *ui, size_t row, int column, struct pen *p);
-void overlay_explain(const struct ui *ui, size_t row, struct answer_form *ret);
+void overlay_explain(const struct ui *ui, size_t row, struct document *ret);
 
-#define OVERLAY_SHEET \
+#define OVERLAY_TABLE \
 	.rows = overlay_count_rows, .cell = overlay_draw_cell, .explain = overlay_explain
-#define OVERLAY_VIEW SHEET_VIEW, .work = open_query_work
+#define OVERLAY_VIEW UI_TABLE_VIEW, .work = open_query_work
 
 #endif

@@ -35,7 +35,7 @@ enum { COL_PLACES, COL_SHARDS, COL_LOSS, COL_TIME, COLUMNS };
 #define PARTS_NAMED 6
 #define SHARDS_NAMED 10
 
-static void write_row(FILE *out, struct answer_form *a, enum row_kind kind, struct step step)
+static void write_row(FILE *out, struct document *doc, enum row_kind kind, struct step step)
 {
 	const size_t size = sizeof(struct revive_record) + step.nactions * sizeof(*step.actions);
 	CLEANUP(free_pointer) struct revive_record *record = xcalloc(1, size);
@@ -43,7 +43,7 @@ static void write_row(FILE *out, struct answer_form *a, enum row_kind kind, stru
 	record->kind = kind;
 	for (uint32_t i = 0; i < step.nactions; i++)
 		record->actions[i] = step.actions[i];
-	overlay_write_row(out, a, record, size);
+	overlay_write_row(out, doc, record, size);
 }
 
 static void add_revived_place(struct strbuf *sb, const struct model *m, const struct action *a)
@@ -99,7 +99,7 @@ static void write_revival(FILE *out, const struct ui *ui, const struct revivals 
 	const struct model *m = ui->m;
 	CLEANUP(vec_release) VEC(struct action) actions = {0};
 	CLEANUP(sb_release) struct strbuf places = {0}, shards = {0}, sentence = {0};
-	CLEANUP(answer_release) struct answer_form a = {.model = m};
+	CLEANUP(document_release) struct document doc = {.model = m};
 
 	for (uint32_t i = 0; i < r->n; i++)
 		vec_push(&actions, r->parts[i].action);
@@ -122,58 +122,59 @@ static void write_revival(FILE *out, const struct ui *ui, const struct revivals 
 		        all->stay_down == 1 ? "stays" : "stay");
 	if (!all->smallest)
 		sb_add(&sentence, " Less may be enough: the search limit was reached.");
-	answer_row(&a);
-	answer_cell(&a, TONE_STRONG, "%s", sb_text(&places));
-	answer_cell(&a, TONE_PLAIN, "%s", sb_text(&shards));
-	answer_cell(&a, r->unsafe ? TONE_LOSS : TONE_PLAIN, r->unsafe ? "writes" : "nothing");
-	answer_headline(&a, NULL, TONE_PLAIN, "%s", sb_text(&sentence));
-	write_row(out, &a, ROW_COMEBACK, (struct step){actions.at, (uint32_t)actions.len});
+	document_row(&doc);
+	document_cell(&doc, TONE_STRONG, "%s", sb_text(&places));
+	document_cell(&doc, TONE_PLAIN, "%s", sb_text(&shards));
+	document_cell(&doc, r->unsafe ? TONE_LOSS : TONE_PLAIN, r->unsafe ? "writes" : "nothing");
+	document_headline(&doc, NULL, TONE_PLAIN, "%s", sb_text(&sentence));
+	write_row(out, &doc, ROW_COMEBACK, (struct step){actions.at, (uint32_t)actions.len});
 }
 
 static void write_plan_heading(FILE *out, const struct ui *ui, const struct recovery_plan *plan)
 {
-	CLEANUP(answer_release) struct answer_form a = {.model = ui->m};
+	CLEANUP(document_release) struct document doc = {.model = ui->m};
 
-	answer_plan_summary(&a, ui->state, plan);
-	answer_row(&a);
-	answer_cell(&a, TONE_STRONG, "If nothing comes back:");
-	answer_cell(&a, TONE_PLAIN, "%u of %u%s", plan->nrecovered, plan->nstopped,
-	            is_sharded(ui->m) ? " services" : "");
-	write_row(out, &a, ROW_PLAN, (struct step){NULL, 0});
+	recovery_plan_summarize(&doc, ui->state, plan);
+	document_row(&doc);
+	document_cell(&doc, TONE_STRONG, "If nothing comes back:");
+	document_cell(&doc, TONE_PLAIN, "%u of %u%s", plan->nrecovered, plan->nstopped,
+	              model_is_sharded(ui->m) ? " services" : "");
+	write_row(out, &doc, ROW_PLAN, (struct step){NULL, 0});
 }
 
 static void write_plan_step(FILE *out, const struct ui *ui, const struct recovery_step *step)
 {
-	CLEANUP(answer_release) struct answer_form a = {.model = ui->m};
-	const char *subject = TEXT(&a.arena, sb_add_step_subject, step);
-	const bool is_ready = step->remedy && !step->stage;
+	CLEANUP(document_release) struct document doc = {.model = ui->m};
+	const char *subject = TEXT(&doc.arena, sb_add_step_subject, step);
+	const bool is_ready = step->recovery_action && !step->stage;
 
-	answer_row(&a);
-	answer_cell(&a, is_ready ? TONE_STRONG : TONE_PLAIN, "%u. %s", step->stage + 1,
-	            TEXT(&a.arena, sb_add_remedy, step, subject));
-	answer_cell(&a, TONE_PLAIN, "%u", step->ends_outage ? step->nshards : 0);
-	answer_add_step_costs(&a, step);
-	if (!step->remedy)
-		answer_headline(&a, NULL, TONE_PLAIN, "%s follows automatically.", subject);
+	document_row(&doc);
+	document_cell(&doc, is_ready ? TONE_STRONG : TONE_PLAIN, "%u. %s", step->stage + 1,
+	              TEXT(&doc.arena, sb_add_recovery_action, step, subject));
+	document_cell(&doc, TONE_PLAIN, "%u", step->ends_outage ? step->nshards : 0);
+	document_add_step_costs(&doc, step);
+	if (!step->recovery_action)
+		document_headline(&doc, NULL, TONE_PLAIN, "%s follows automatically.", subject);
 	else if (!is_ready)
-		answer_headline(&a, NULL, TONE_PLAIN, "Step %u comes first.", step->stage);
+		document_headline(&doc, NULL, TONE_PLAIN, "Step %u comes first.", step->stage);
 	else
-		answer_headline(&a, NULL, TONE_PLAIN, "This %s.", TEXT(&a.arena, sb_add_cost, step->loss));
-	answer_add_precautions(&a, ui->state, step, 1);
-	answer_add_procedure(&a, step);
-	answer_add_follow_ups(&a, step, 1);
-	answer_pin_lines(&a);
-	answer_remove_subjects(&a);
+		document_headline(&doc, NULL, TONE_PLAIN, "This %s.",
+		                  TEXT(&doc.arena, sb_add_cost, step->loss));
+	document_add_precautions(&doc, ui->state, step, 1);
+	document_add_procedure(&doc, step);
+	document_add_follow_ups(&doc, step, 1);
+	document_pin_lines(&doc);
+	document_remove_subjects(&doc);
 	/* the pane is short, and its headline has the loss */
-	VEC_KEEP(line, &a.lines, line->label != LABEL_RISK || !step->loss.extent);
-	write_row(out, &a, ROW_STEP, is_ready ? *step->advice.steps : (struct step){NULL, 0});
+	VEC_KEEP(line, &doc.lines, line->label != LABEL_RISK || !step->loss.extent);
+	write_row(out, &doc, ROW_STEP, is_ready ? *step->advice.steps : (struct step){NULL, 0});
 }
 
 static void write_plan(FILE *out, const struct ui *ui)
 {
 	CLEANUP(recovery_plan_release) struct recovery_plan plan;
 
-	plan_recovery(ui->state, &plan);
+	recovery_plan_find(ui->state, &plan);
 	if (plan.nstopped || plan.steps.len)
 		write_plan_heading(out, ui, &plan);
 	VEC_EACH(step, &plan.steps)
@@ -182,17 +183,17 @@ static void write_plan(FILE *out, const struct ui *ui)
 
 static void write_summary(FILE *out, const struct ui *ui)
 {
-	CLEANUP(answer_release) struct answer_form a = {.model = ui->m};
+	CLEANUP(document_release) struct document doc = {.model = ui->m};
 
 	if (all_is_up(ui))
-		answer_headline(&a, NULL, TONE_PLAIN, "Everything is up: nothing has to come back.");
-	else if (!is_outage(condition_of_summary(&ui->present.summary)))
-		answer_headline(&a, NULL, TONE_PLAIN, "Nothing has to come back: all %s are running.",
-		                shard_word(ui->m, true));
+		document_headline(&doc, NULL, TONE_PLAIN, "Everything is up: nothing has to come back.");
+	else if (!health_is_outage(health_of_summary(&ui->current.summary)))
+		document_headline(&doc, NULL, TONE_PLAIN, "Nothing has to come back: all %s are running.",
+		                  shard_word(ui->m, true));
 	else
-		answer_headline(&a, NULL, TONE_PLAIN, "Nothing that comes back makes a %s run again.",
-		                shard_word(ui->m, false));
-	overlay_write_summary(out, &a);
+		document_headline(&doc, NULL, TONE_PLAIN, "Nothing that comes back makes a %s run again.",
+		                  shard_word(ui->m, false));
+	overlay_write_summary(out, &doc);
 }
 
 static int write_revivals(void *context, FILE *out)
@@ -200,7 +201,7 @@ static int write_revivals(void *context, FILE *out)
 	const struct ui *ui = context;
 	CLEANUP(revivals_release) struct revivals found;
 
-	find_revivals(ui->state, NULL, &found);
+	revivals_find(ui->state, NULL, &found);
 	for (size_t i = 0; i < found.all.len; i++)
 		write_revival(out, ui, &found, &found.all.at[i]);
 	write_plan(out, ui);
@@ -210,19 +211,19 @@ static int write_revivals(void *context, FILE *out)
 
 /* ---- the table ---- */
 
-static const struct sheet_column revival_columns[COLUMNS] = {
+static const struct ui_table_column revival_columns[COLUMNS] = {
 	[COL_PLACES] = {"What comes back", .max_cells = 60},
 	[COL_SHARDS] = {"Shards back", "Services back", .rank = 1},
 	[COL_LOSS] = {"Loses", .before = "loses"},
 	[COL_TIME] = {"Done after", .before = "after"},
 };
 
-static const struct sheet revive_sheet = {
+static const struct ui_table revive_table = {
 	.name = "Come back first",
 	.columns = revival_columns,
 	.ncolumns = COLUMNS,
 	.question = "What should come back first?",
-	OVERLAY_SHEET,
+	OVERLAY_TABLE,
 };
 
 /* ---- keys ---- */
@@ -286,7 +287,7 @@ static void add_key_word(const struct ui *ui, const char *command, struct strbuf
 
 const struct view revive_view = {
 	.size = sizeof(struct revive_view),
-	.sheet = &revive_sheet,
+	.table = &revive_table,
 	OVERLAY_VIEW,
 	.query = write_revivals,
 	.open = open_revive,

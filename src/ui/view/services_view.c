@@ -8,76 +8,76 @@
 #include "output/words/unknown_lines.h"
 #include "ui/view/health_cells_p.h"
 
-enum { COL_SERVICE, COL_NOW, COL_FIRST_LEVEL, COLUMNS = COL_FIRST_LEVEL + MOST_LEVEL_COLUMNS };
+enum { COL_SERVICE, COL_NOW, COL_FIRST_LEVEL, COLUMNS = COL_FIRST_LEVEL + MAX_LEVEL_COLUMNS };
 
 struct services {
 	struct list list;
-	struct sheet sheet;
-	struct sheet_column columns[COLUMNS];
+	struct ui_table table;
+	struct ui_table_column columns[COLUMNS];
 	struct arena titles;
 };
 
 #define SERVICES(of) VIEW_STATE(of, struct services, VIEW_SERVICES)
 
 /* The record of a row. Its cells are those of the levels. */
-struct service_record { uint32_t service; uint8_t nlevels, levels[MOST_LEVEL_COLUMNS]; };
+struct service_record { uint32_t service; uint8_t nlevels, levels[MAX_LEVEL_COLUMNS]; };
 
 /* ---- in the child process ---- */
 
-static void add_requirements(struct answer_form *a, const struct requirement_results *results,
+static void add_requirements(struct document *doc, const struct requirement_results *results,
                              uint32_t service)
 {
 	CLEANUP(sb_release) struct strbuf met = {0};
 
 	for (uint32_t i = results->first[service]; i < results->first[service + 1]; i++) {
 		const struct requirement_result *r = &results->all.at[i];
-		const char *text = TEXT(&a->arena, sb_add_checked_requirement, a->model, r);
+		const char *text = TEXT(&doc->arena, sb_add_checked_requirement, doc->model, r);
 
 		if (r->status != REQUIREMENT_MET)
-			answer_line(a, r->status == REQUIREMENT_MISSED ? LABEL_MISSED : LABEL_IN_DOUBT, "%s: %s",
-			            text, r->reason ? r->reason : "see 'faultline check'");
+			document_line(doc, r->status == REQUIREMENT_MISSED ? LABEL_MISSED : LABEL_UNCERTAIN, "%s: %s",
+			              text, r->reason ? r->reason : "see 'faultline check'");
 		else if (requirement_counts(r))
 			sb_addf(&met, "%s%s", met.len ? ", " : "", text);
 	}
 	if (met.len)
-		answer_headline(a, NULL, TONE_PLAIN, "Met while everything is up: %s.", sb_text(&met));
-	else if (!a->lines.len)
-		answer_headline(a, NULL, TONE_PLAIN, "It has no requirements.");
+		document_headline(doc, NULL, TONE_PLAIN, "Met while everything is up: %s.", sb_text(&met));
+	else if (!doc->lines.len)
+		document_headline(doc, NULL, TONE_PLAIN, "It has no requirements.");
 }
 
-static void add_level(struct answer_form *a, const struct ui *ui, const struct level_table *t,
+static void add_level(struct document *doc, const struct ui *ui, const struct level_table *t,
                       const struct level_row *row, unsigned column)
 {
 	const struct level_cell *cell = &row->cells[column];
 	const bool has_mark = cell->mark != LEVEL_UNMARKED;
 
-	answer_cell(a, level_cell_tone(cell), "%s%s%s",
-	            has_mark ? level_mark_text(cell->mark, ui->ascii) : "", has_mark ? " " : "",
-	            TEXT(&a->arena, sb_add_level_cell, t, row, column, LEVEL_FORM_WORST));
+	document_cell(doc, level_cell_tone(cell), "%s%s%s",
+	              has_mark ? level_mark_text(cell->mark, ui->ascii) : "", has_mark ? " " : "",
+	              TEXT(&doc->arena, sb_add_level_cell, t, row, column, LEVEL_FORM_WORST));
 	if (cell->harm.place != NO_PLACE)
-		answer_line(a, LABEL_RISK, "if {place %u} fails: %s", cell->harm.place,
-		            TEXT(&a->arena, sb_add_level_cell, t, row, column, LEVEL_FORM_FULL));
-	if (cell->doubt)
-		answer_add_unknown(a, cell->doubt);
+		document_line(doc, LABEL_RISK, "if {place %u} fails: %s", cell->harm.place,
+		              TEXT(&doc->arena, sb_add_level_cell, t, row, column, LEVEL_FORM_FULL));
+	if (cell->unknown)
+		document_add_unknown(doc, cell->unknown);
 }
 
 static void write_service(FILE *out, const struct ui *ui, const struct level_table *t,
                           const struct level_row *row, const struct requirement_results *results)
 {
 	struct service_record record = {.service = row->service, .nlevels = t->nlevels};
-	struct answer_form a = {.model = t->model};
+	struct document doc = {.model = t->model};
 
 	memcpy(record.levels, t->levels, sizeof(record.levels));
 	if (ui->requirements.checker.is_grader)
-		answer_headline(&a, NULL, TONE_PLAIN,
-		                "The exercise may require more: %s shows what is missed.",
-		                ui_key(ui, "why"));
+		document_headline(&doc, NULL, TONE_PLAIN,
+		                  "The exercise may require more: %s shows what is missed.",
+		                  ui_key(ui, "why"));
 	else
-		add_requirements(&a, results, row->service);
-	answer_row(&a);
+		add_requirements(&doc, results, row->service);
+	document_row(&doc);
 	for (unsigned column = 0; column < t->nlevels; column++)
-		add_level(&a, ui, t, row, column);
-	overlay_write_row(out, &a, &record, sizeof(record));
+		add_level(&doc, ui, t, row, column);
+	overlay_write_row(out, &doc, &record, sizeof(record));
 }
 
 static void find_results(struct engine *e, struct requirement_results *ret)
@@ -98,17 +98,17 @@ static int write_services(void *context, FILE *out)
 	struct analysis *a = is_at_start ? analysis_new(state_engine(ui->state)) :
 	                                   analysis_after(ui->state);
 	CLEANUP(requirement_results_release) struct requirement_results results;
-	struct answer_form summary = {.model = ui->m};
+	struct document summary = {.model = ui->m};
 	struct level_table t;
 
 	find_results(state_engine(ui->state), &results);
 	level_table_begin(&t, a, is_at_start ? &results : NULL);
-	for (uint32_t service = 0; service < count_own_services(ui->m); service++)
+	for (uint32_t service = 0; service < model_count_own_services(ui->m); service++)
 		level_table_add_row(&t, service);
-	level_table_mark_doubts(&t);
+	level_table_mark_unknowns(&t);
 	VEC_EACH(row, &t.rows)
 		write_service(out, ui, &t, row, &results);
-	answer_headline(&summary, NULL, TONE_PLAIN, "The file has no services.");
+	document_headline(&summary, NULL, TONE_PLAIN, "The file has no services.");
 	overlay_write_summary(out, &summary);
 	level_table_release(&t);
 	analysis_free(a);
@@ -124,16 +124,16 @@ static void draw_service_cell(const struct ui *ui, size_t row, int column, struc
 	if (!record)
 		return;
 	if (column == COL_SERVICE)
-		pen_put(p, INK_STRONG, service_name(ui, record->service));
+		pen_put(p, STYLE_STRONG, service_name(ui, record->service));
 	else if (column == COL_NOW)
-		put_service_condition(ui, p, record->service, &present_conditions(ui)[record->service]);
+		put_service_health(ui, p, record->service, &current_service_health(ui)[record->service]);
 	else if (ui->forecasts_hidden)
-		pen_put(p, INK_FAINT, "you say first");
+		pen_put(p, STYLE_FAINT, "you say first");
 	else
 		overlay_draw_cell(ui, row, column - COL_FIRST_LEVEL, p);
 }
 
-static void explain_service(const struct ui *ui, size_t row, struct answer_form *ret)
+static void explain_service(const struct ui *ui, size_t row, struct document *ret)
 {
 	if (!ui->forecasts_hidden)
 		overlay_explain(ui, row, ret);
@@ -157,28 +157,28 @@ static void arrange_services(struct ui *ui)
 	const int nlevels = first ? first->nlevels : 0;
 
 	release_titles(ui);
-	s->columns[COL_SERVICE] = (struct sheet_column){"Service", .max_cells = 24};
-	s->columns[COL_NOW] = (struct sheet_column){
+	s->columns[COL_SERVICE] = (struct ui_table_column){"Service", .max_cells = 24};
+	s->columns[COL_NOW] = (struct ui_table_column){
 		"Now", .max_cells = 20, .narrow = NARROW_BESIDE,
-		.is_off = ui->report.worst == CONDITION_RUNNING};
+		.is_off = ui->report.worst == HEALTH_RUNNING};
 	for (int i = 0; i < nlevels; i++) {
 		const char *title = TEXT(&s->titles, sb_add_level_word, ui->m, first->levels[i], false);
 
-		s->columns[COL_FIRST_LEVEL + i] = (struct sheet_column){
+		s->columns[COL_FIRST_LEVEL + i] = (struct ui_table_column){
 			title, .rank = nlevels - 1 - i, .before = arena_printf(&s->titles, "%s:", title)};
 	}
-	s->sheet = (struct sheet){.name = "Services",
-	                          .columns = s->columns,
-	                          .ncolumns = COL_FIRST_LEVEL + nlevels,
-	                          .add_question = add_services_question,
-	                          .rows = overlay_count_rows,
-	                          .cell = draw_service_cell,
-	                          .explain = explain_service};
+	s->table = (struct ui_table){.name = "Services",
+	                             .columns = s->columns,
+	                             .ncolumns = COL_FIRST_LEVEL + nlevels,
+	                             .add_question = add_services_question,
+	                             .rows = overlay_count_rows,
+	                             .cell = draw_service_cell,
+	                             .explain = explain_service};
 }
 
-static const struct sheet *get_services_sheet(const struct ui *ui)
+static const struct ui_table *get_services_table(const struct ui *ui)
 {
-	return &SERVICES(ui)->sheet;
+	return &SERVICES(ui)->table;
 }
 
 static void open_service_details(struct ui *ui)
@@ -192,7 +192,7 @@ static void open_service_details(struct ui *ui)
 const struct view services_view = {
 	.size = sizeof(struct services),
 	.release = release_titles,
-	.choose_sheet = get_services_sheet,
+	.choose_table = get_services_table,
 	OVERLAY_VIEW,
 	.arrange = arrange_services,
 	.query = write_services,

@@ -15,7 +15,7 @@ struct sessions {
 	VEC(struct session_row) all;
 	int64_t chosen;
 };
-#define SESSIONS(of) VIEW_STATE(of, struct sessions, VIEW_EXPLORATIONS)
+#define SESSIONS(of) VIEW_STATE(of, struct sessions, VIEW_SESSIONS)
 
 void session_set_name(struct ui *ui, const char *name)
 {
@@ -81,7 +81,7 @@ static bool open_sessions(struct ui *ui)
 /* ---- the table ---- */
 
 enum { COL_NAME, COL_STEPS, COL_USED, COLUMNS };
-static const struct sheet_column session_columns[COLUMNS] = {
+static const struct ui_table_column session_columns[COLUMNS] = {
 	[COL_NAME] = {"Name", .max_cells = 40},
 	[COL_STEPS] = {"Steps", .before = "steps:"},
 	[COL_USED] = {"Last used", .rank = 1},
@@ -96,15 +96,15 @@ static void draw_session_cell(const struct ui *ui, size_t row, int column, struc
 {
 	if (row < ui->m->nscenarios) {
 		if (column == COL_NAME)
-			pen_put(p, INK_STRONG, ui->m->scenarios[row].name);
+			pen_put(p, STYLE_STRONG, ui->m->scenarios[row].name);
 		else if (column == COL_STEPS)
-			pen_putf(p, INK_PLAIN, "%u", ui->m->scenarios[row].nsteps);
+			pen_putf(p, STYLE_PLAIN, "%u", ui->m->scenarios[row].nsteps);
 		else
-			pen_put(p, INK_FAINT, "scenario of the file");
+			pen_put(p, STYLE_FAINT, "scenario of the file");
 		return;
 	}
 	const struct session_row *s = &SESSIONS(ui)->all.at[row - ui->m->nscenarios];
-	pen_put(p, column == COL_NAME ? INK_STRONG : INK_PLAIN,
+	pen_put(p, column == COL_NAME ? STYLE_STRONG : STYLE_PLAIN,
 	        column == COL_NAME ? s->name : column == COL_STEPS ? s->steps : s->when);
 }
 
@@ -121,7 +121,7 @@ static void add_session_steps(const struct ui *ui, size_t row, struct strbuf *sb
 	sb_add_sequence(sb, ui->m, sc->steps, sc->nsteps);
 }
 
-static const struct sheet sessions_sheet = {
+static const struct ui_table sessions_table = {
 	.name = "Sessions",
 	.columns = session_columns,
 	.ncolumns = COLUMNS,
@@ -155,7 +155,7 @@ static void start_selected_session(struct ui *ui)
 
 void session_start_scenario(struct ui *ui, const char *name)
 {
-	struct suggestion near = suggest_for(name);
+	struct did_you_mean near = did_you_mean_begin(name);
 	CLEANUP(sb_release) struct strbuf close = {0};
 
 	for (uint32_t i = 0; i < ui->m->nscenarios; i++) {
@@ -163,24 +163,24 @@ void session_start_scenario(struct ui *ui, const char *name)
 			play_scenario(ui, &ui->m->scenarios[i]);
 			return;
 		}
-		suggest_offer(&near, ui->m->scenarios[i].name);
+		did_you_mean_offer(&near, ui->m->scenarios[i].name);
 	}
 	sb_add_suggestion(&close, &near);
 	if (!ui->m->nscenarios)
 		ui_say(ui, "the file has no scenarios");
 	else if (!*name)
-		ui_toggle(ui, VIEW_EXPLORATIONS);
+		ui_toggle(ui, VIEW_SESSIONS);
 	else if (near.best)
 		ui_say(ui, "the file has no scenario '%s'%s", name, sb_text(&close));
 	else
 		ui_say(ui, "the file has no scenario '%s': :scenario lists them", name);
 }
 
-const struct view explorations_view = {
+const struct view sessions_view = {
 	.size = sizeof(struct sessions),
 	.release = release_sessions,
-	.sheet = &sessions_sheet,
-	SHEET_VIEW,
+	.table = &sessions_table,
+	UI_TABLE_VIEW,
 	.open = open_sessions,
 	.enter = start_selected_session,
 };

@@ -13,17 +13,17 @@
 #include "model/names.h"
 #include "output/words/why_words.h"
 
-/* ---- conditions ---- */
+/* ---- health levels ---- */
 
-/* The condition of a word, in the order of outcome_words. */
+/* The health of a word, in the order of outcome_words. */
 static bool has_outcome(const struct ui *ui, const struct filter_term *t, uint32_t shard)
 {
-	const trouble_set troubles = troubles_of(state_outcome(ui->state, shard));
+	const shard_flags flags = shard_flags_of(state_outcome(ui->state, shard));
 	const bool is[] = {
-		!troubles,
-		troubles & TROUBLE_NO_WRITES,
-		troubles & (TROUBLE_NO_READS | TROUBLE_STALE_READS),
-		troubles & (TROUBLE_WRITES_AT_RISK | TROUBLE_WRITES_LOST),
+		!flags,
+		flags & SHARD_NO_WRITES,
+		flags & (SHARD_NO_READS | SHARD_STALE_READS),
+		flags & (SHARD_WRITES_AT_RISK | SHARD_WRITES_LOST),
 	};
 
 	return is[t->number];
@@ -66,7 +66,7 @@ static bool is_led_from(const struct ui *ui, const struct filter_term *t, uint32
 		return false;
 	if (!o->split && !is_up_in(ui, t, shard, o->leader)) /* the quick test that most shards fail */
 		return false;
-	const struct leaders leaders = find_leaders(ui->state, shard);
+	const struct leaders leaders = leaders_find(ui->state, shard);
 
 	ARRAY_EACH(leader, leaders.known, leaders.nknown)
 		if (is_up_in(ui, t, shard, *leader))
@@ -89,7 +89,7 @@ static bool has_live(const struct ui *ui, const struct filter_term *t, uint32_t 
 
 static bool has_reason(const struct ui *ui, const struct filter_term *t, uint32_t shard)
 {
-	CLEANUP(shard_why_release) struct shard_why why = explain_shard(ui->state, shard);
+	CLEANUP(shard_why_release) struct shard_why why = state_explain_shard(ui->state, shard);
 	CLEANUP(sb_release) struct strbuf sentence = {0};
 
 	why_sentence(&sentence, &why);
@@ -133,7 +133,7 @@ static bool read_places(struct filter_term *t, const struct model *m, const char
 	place_id one;
 
 	vec_reserve(&t->places, MAX_SAME_NAME);
-	if (resolve_place(m, name, len, &one, t->places.at, MAX_SAME_NAME, &n) == RESOLVE_OK) {
+	if (place_resolve(m, name, len, &one, t->places.at, MAX_SAME_NAME, &n) == RESOLVE_OK) {
 		t->places.at[0] = one;
 		n = 1;
 	}
@@ -340,13 +340,13 @@ void sb_add_term(struct strbuf *sb, const char *what, const char *name)
 static void offer_values(struct completions *o, const struct model *m, size_t key)
 {
 	if (key_terms[key].read == read_places)
-		offer_action_words(o, m, (const char *const[]){verb_names[VERB_KILL]}, 1);
+		completions_add_action_words(o, m, (const char *const[]){verb_names[VERB_KILL]}, 1);
 	else if (key_terms[key].read == read_service)
-		offer_services(o, m);
+		completions_add_services(o, m);
 	for (unsigned i = 0; key_terms[key].read == read_status && i < STATUSES; i++)
-		offer(o, status_names[i], NULL);
+		completions_add(o, status_names[i], NULL);
 	for (unsigned i = 0; key_terms[key].read == read_data && i < DATA_VERDICTS; i++)
-		offer(o, data_names[i], NULL);
+		completions_add(o, data_names[i], NULL);
 }
 
 size_t filter_offer(struct completions *o, const struct model *m, const char *text, size_t at)
@@ -360,15 +360,15 @@ size_t filter_offer(struct completions *o, const struct model *m, const char *te
 
 		if (at - from < len || strncmp(text + from, key_terms[i].key, len) != 0)
 			continue;
-		offers_begin(o, text + from + len, at - from - len);
+		completions_begin(o, text + from + len, at - from - len);
 		offer_values(o, m, i);
 		return from + len;
 	}
-	offers_begin(o, text + from, at - from);
+	completions_begin(o, text + from, at - from);
 	for (size_t i = 0; i < COUNT_OF(outcome_words); i++)
-		offer(o, outcome_words[i], NULL);
+		completions_add(o, outcome_words[i], NULL);
 	for (size_t i = 0; i < COUNT_OF(key_terms); i++)
 		if (!key_terms[i].has_spaces)
-			offer(o, key_terms[i].key, NULL);
+			completions_add(o, key_terms[i].key, NULL);
 	return from;
 }

@@ -35,7 +35,7 @@ static const struct { const char *name, *about; } extras[EXTRAS] = {
 struct shard_row {
 	uint32_t shard;
 	struct shard_why why;
-	struct situation now;
+	struct shard_snapshot now;
 	struct leaders leaders;
 };
 
@@ -83,7 +83,7 @@ static void show_columns(struct ui *ui, unsigned on)
 
 	forget_values(cs);
 	cs->shown = on;
-	cs->has_odds = has_failure_rates(ui->m);
+	cs->has_odds = model_has_failure_rates(ui->m);
 	for (int i = 0; i < EXTRAS; i++)
 		if (on >> i & 1)
 			sb_addf(&said, "%s%s: %s", said.len ? "; " : "", extras[i].name, extras[i].about);
@@ -188,8 +188,8 @@ static bool extra_columns_work(struct ui *ui, const uint32_t *shards, size_t n, 
 			vec_clear(&cs->values);
 		struct shard_values new = {
 			.shard = shard,
-			.write_time = present_write_time(ui, shard, state_transition(ui->state, shard)),
-			.bytes_per_s = has_chosen_machines(ui->m, shard) ? AMOUNT_NONE :
+			.write_time = current_write_time(ui, shard, state_transition(ui->state, shard)),
+			.bytes_per_s = shard_has_chosen_machines(ui->m, shard) ? AMOUNT_NONE :
 			               traffic_of_shard(state_engine(ui->state), shard,
 			                                state_transition(ui->state, shard)),
 		};
@@ -335,16 +335,16 @@ void shards_list_in(struct ui *ui, place_id p)
 	shards_list(ui, sb_text(&filter), VIEW_DOMAINS);
 }
 
-#define SEVERITIES (2u * CONDITIONS * CONDITIONS)
+#define SEVERITIES (2u * HEALTH_LEVELS * HEALTH_LEVELS)
 
 /* Returns 0 for the worst shards. */
 static unsigned severity_rank(const struct ui *ui, uint32_t shard)
 {
-	const trouble_set troubles = troubles_of(state_outcome(ui->state, shard));
-	unsigned condition = CONDITIONS - 1 - condition_of(troubles);
-	unsigned data = CONDITIONS - 1 - (troubles & DATA_TROUBLES ? condition_of_data(troubles) : 0);
+	const shard_flags flags = shard_flags_of(state_outcome(ui->state, shard));
+	unsigned health = HEALTH_LEVELS - 1 - health_of(flags);
+	unsigned data = HEALTH_LEVELS - 1 - (flags & DATA_FLAGS ? health_of_data(flags) : 0);
 
-	return (condition * CONDITIONS + data) * 2 + !requirements_missed_by_shard(ui, shard);
+	return (health * HEALTH_LEVELS + data) * 2 + !requirements_missed_by_shard(ui, shard);
 }
 
 /* Sorts all shards by counting them. Equal ones stay in the order of the file. */
@@ -353,12 +353,12 @@ static void sort_shards(struct ui *ui)
 	struct shards *gs = SHARDS(ui);
 	uint32_t first[SEVERITIES + 1] = {0};
 
-	for (uint32_t g = 0; g < ui->m->nshards; g++)
-		first[severity_rank(ui, g) + 1]++;
+	for (uint32_t shard = 0; shard < ui->m->nshards; shard++)
+		first[severity_rank(ui, shard) + 1]++;
 	for (unsigned rank = 0; rank < SEVERITIES; rank++)
 		first[rank + 1] += first[rank];
-	for (uint32_t g = 0; g < ui->m->nshards; g++)
-		gs->order[first[severity_rank(ui, g)]++] = g;
+	for (uint32_t shard = 0; shard < ui->m->nshards; shard++)
+		gs->order[first[severity_rank(ui, shard)]++] = shard;
 	gs->version = state_version(ui->state);
 	gs->uses_requirements = ui->requirements.progress == CHECK_DONE;
 	restart_filter(ui);
@@ -403,7 +403,7 @@ static void show_filtered(struct ui *ui)
 static bool is_hidden_shard(const struct ui *ui, uint32_t shard)
 {
 	return shard >= SHARDS(ui)->nown &&
-	       is_part_of_service(&ui->m->services[model_service_of(ui->m, shard)]);
+	       service_is_part(&ui->m->services[model_service_of(ui->m, shard)]);
 }
 
 static bool compute_shards(struct ui *ui, uint32_t *budget)
@@ -445,11 +445,11 @@ static void init_shards(struct ui *ui)
 	gs->order = xcalloc(n, sizeof(uint32_t));
 	gs->shown = xcalloc(n, sizeof(uint32_t));
 	gs->next_shown = xcalloc(n, sizeof(uint32_t));
-	gs->nown = count_own_shards(ui->m);
-	for (uint32_t g = 0; g < ui->m->nshards; g++) {
-		gs->order[g] = g;
-		if (!is_hidden_shard(ui, g))
-			gs->shown[gs->nshown++] = g;
+	gs->nown = model_count_own_shards(ui->m);
+	for (uint32_t shard = 0; shard < ui->m->nshards; shard++) {
+		gs->order[shard] = shard;
+		if (!is_hidden_shard(ui, shard))
+			gs->shown[gs->nshown++] = shard;
 	}
 	gs->names_w = longest_name(ui, ui->m->nshards, width_of_shard_name);
 	gs->list.n = gs->nshown;
@@ -483,7 +483,7 @@ enum shard_column { COL_NAME, COL_STATUS, COL_LIVE, COL_LATENCY, COL_ODDS, COL_T
                     COL_RTO, COL_LEADER, COLUMNS };
 
 /* Their widths are fixed, so that they don't jump when rows change. */
-static const struct sheet_column shard_columns[COLUMNS] = {
+static const struct ui_table_column shard_columns[COLUMNS] = {
 	[COL_NAME] = {"Shard", .max_cells = 16},
 	[COL_STATUS] = {"Now", .cells = 26, .max_cells = 24, .link = LINK_ORDER + ORDER_WORST,
 	                .narrow = NARROW_BESIDE},
@@ -514,15 +514,15 @@ static void draw_narrow_title(const struct ui *ui, struct pen p)
 
 	if (gs->filter.text)
 		sb_addf(&count, "%u of ", gs->nshown);
-	sb_add_count(&count, count_shown_shards(ui->m), "shard", "shards");
+	sb_add_count(&count, model_count_shown_shards(ui->m), "shard", "shards");
 	if (gs->filtering || !shards_are_ordered(ui))
 		sb_addf(&count, " %s", glyph(ui->ascii, GLYPH_PENDING));
-	grid_put(p.g, end, p.y, p.end - end, INK_LINK, link);
+	grid_put(p.g, end, p.y, p.end - end, STYLE_LINK, link);
 	ui_link_command(ui, p.g, end, p.y, p.end - end, "filter");
 	p.end = end - 1;
-	pen_put_clause(&p, left, INK_FAINT, sb_text(&count));
+	pen_put_clause(&p, left, STYLE_FAINT, sb_text(&count));
 	if (gs->nshown > 1)
-		pen_put_clause(&p, left, INK_FAINT, order_names[gs->order_by]);
+		pen_put_clause(&p, left, STYLE_FAINT, order_names[gs->order_by]);
 }
 
 /* On wide screens, its row has the headings. */
@@ -570,7 +570,7 @@ static void add_shard_note(struct strbuf *note, const struct ui *ui, const struc
 	const struct shard_why *w = &row->why;
 	const struct outcome *o = &w->outcome;
 	const bool lacks_service = w->unmet.service != NO_SERVICE && row->now.waits_for == NO_SERVICE &&
-	                           !is_part_of_service(&ui->m->services[w->unmet.service]);
+	                           !service_is_part(&ui->m->services[w->unmet.service]);
 	uint32_t cut_off = 0;
 
 	for (uint32_t i = 0; i < w->nreplicas; i++)
@@ -593,10 +593,10 @@ static void add_shard_note(struct strbuf *note, const struct ui *ui, const struc
 		sb_add(note, "requirement missed");
 }
 
-static enum text_style add_data_cell(struct strbuf *sb, const struct situation *now)
+static enum text_style add_data_cell(struct strbuf *sb, const struct shard_snapshot *now)
 {
 	sb_add_data(sb, now);
-	return style_of_forecast(condition_of_data(now->troubles));
+	return style_of_forecast(health_of_data(now->flags));
 }
 
 /* Adds "for 9 s" if writes resumed by themselves, otherwise "until promoted". */
@@ -604,13 +604,13 @@ static enum text_style add_rto_cell(struct strbuf *sb, const struct model *m,
                                     const struct shard_row *row)
 {
 	const struct outcome *o = &row->why.outcome;
-	const char *end = end_of_outage(o, row->why.nreplicas);
+	const char *end = state_end_of_outage(o, row->why.nreplicas);
 
 	if (!o->rto || end)
 		sb_add(sb, o->rto ? end : "no");
 	else
 		sb_add_phrase(sb, m, "for {rough %jd}", o->rto);
-	return o->rto ? INK_PLAIN : INK_FAINT;
+	return o->rto ? STYLE_PLAIN : STYLE_FAINT;
 }
 
 /* Adds the text of a cell, except for the status and the leader. Returns its style. */
@@ -619,12 +619,12 @@ static enum text_style add_shard_cell(struct strbuf *sb, const struct ui *ui, en
 {
 	const struct outcome *o = &row->why.outcome;
 	const struct shard_values *m = values_of(ui, row->shard);
-	bool writes = !(row->now.troubles & TROUBLE_NO_WRITES);
+	bool writes = !(row->now.flags & SHARD_NO_WRITES);
 	char text[32];
 
 	if (c == COL_LIVE) {
 		sb_addf(sb, "%u of %u up", o->live, row->why.nreplicas);
-		return o->live < row->why.nreplicas ? INK_PLAIN : INK_FAINT;
+		return o->live < row->why.nreplicas ? STYLE_PLAIN : STYLE_FAINT;
 	}
 	if (c == COL_RPO)
 		return add_data_cell(sb, &row->now);
@@ -642,7 +642,7 @@ static enum text_style add_shard_cell(struct strbuf *sb, const struct ui *ui, en
 		sb_addf(sb, m->exact ? "%.3g" : "<=%.2g", m->stop_probability);
 	else
 		sb_add(sb, "?"); /* 0 would mean that it never fails */
-	return writes && m ? INK_PLAIN : INK_FAINT;
+	return writes && m ? STYLE_PLAIN : STYLE_FAINT;
 }
 
 /* Shortens the leader's name rather than the note. */
@@ -657,11 +657,11 @@ static void put_leader(const struct ui *ui, struct pen *p, const struct shard_ro
 	add_leader_name(&name, ui, row, room - (note.len ? text_cells(sb_text(&note)) + 2 : 0));
 	if (!name.len && ui_is_narrow(ui))
 		return;
-	pen_put(p, INK_PLAIN, sb_text(&name));
-	pen_put(p, INK_FAINT, name.len && note.len ? ", " : "");
-	pen_put(p, INK_ASIDE, fitted);
+	pen_put(p, STYLE_PLAIN, sb_text(&name));
+	pen_put(p, STYLE_FAINT, name.len && note.len ? ", " : "");
+	pen_put(p, STYLE_ASIDE, fitted);
 	if (!note.len && !shard_semantics(ui->m, row->shard)->has_leader)
-		pen_put(p, INK_FAINT, "needs none");
+		pen_put(p, STYLE_FAINT, "needs none");
 }
 
 /* A name that is too long is shortened together with the others, so that they stay different. */
@@ -680,7 +680,7 @@ static void put_shard_name(const struct ui *ui, size_t at, struct pen *p)
 		names[i] = (struct row_name){ui_clean(sb_text(&name)), cells};
 	}
 	names_fit(names, n, ui->ascii);
-	pen_put(p, INK_STRONG, names[at - first].text);
+	pen_put(p, STYLE_STRONG, names[at - first].text);
 	names_free(names, n);
 }
 
@@ -692,7 +692,7 @@ static void draw_shard_cell(const struct ui *ui, size_t at, int column, struct p
 	if (column == COL_NAME) {
 		put_shard_name(ui, at, p);
 	} else if (column == COL_STATUS) {
-		put_situation(ui->m, p, &row->now);
+		put_snapshot(ui->m, p, &row->now);
 	} else if (column == COL_LEADER) {
 		put_leader(ui, p, row);
 	} else if (column != COL_RTO || row->why.outcome.rto || !ui_is_narrow(ui)) {
@@ -708,8 +708,8 @@ static void draw_shard_rows(const struct ui *ui, struct grid *g, struct rect r)
 {
 	const struct shards *gs = SHARDS(ui);
 	CLEANUP(arena_release) struct arena titles = {0};
-	struct sheet_column columns[COLUMNS];
-	const struct sheet sheet = {
+	struct ui_table_column columns[COLUMNS];
+	const struct ui_table table = {
 		.columns = columns, .ncolumns = COLUMNS, .cell = draw_shard_cell, .narrow_brief = true};
 
 	for (enum shard_column c = 0; c < COLUMNS; c++) {
@@ -722,7 +722,7 @@ static void draw_shard_rows(const struct ui *ui, struct grid *g, struct rect r)
 	columns[COL_NAME].cells = larger(gs->names_w, columns[COL_NAME].max_cells);
 	if (gs->filtering || !shards_are_ordered(ui))
 		columns[COL_NAME].title = arena_printf(&titles, "Shard %s", glyph(ui->ascii, GLYPH_PENDING));
-	sheet_draw_rows(ui, &sheet, &gs->list, g, r, !ui_is_narrow(ui));
+	ui_table_draw_rows(ui, &table, &gs->list, g, r, !ui_is_narrow(ui));
 }
 
 /* Writes what the filter is, or what is wrong with it. Narrow screens have a link that ends it. */
@@ -738,10 +738,11 @@ static struct lines write_filter(const struct ui *ui, int width)
 	if (f->error)
 		sb_add(&text, f->error);
 	else if (!ui_is_narrow(ui))
-		sb_addf(&text, "filtered: %u of %u (%s)", gs->nshown, count_shown_shards(ui->m), f->text);
+		sb_addf(&text, "filtered: %u of %u (%s)", gs->nshown, model_count_shown_shards(ui->m),
+		        f->text);
 	else
 		sb_addf(&text, gs->nshown ? "Filter: %s" : "No shard passes the filter: %s", f->text);
-	lines_start(&ls, f->error || !ui_is_narrow(ui) ? INK_NOTICE : INK_FAINT, sb_text(&text));
+	lines_start(&ls, f->error || !ui_is_narrow(ui) ? STYLE_NOTICE : STYLE_FAINT, sb_text(&text));
 	if (!ui_is_narrow(ui))
 		return ls;
 	lines_wrap_last(&ls, width);
@@ -760,10 +761,10 @@ static void draw_shards(const struct ui *ui, struct grid *g, struct rect r, bool
 	(void)focused;
 	draw_shard_rows(ui, g, (struct rect){r.x, r.y, r.w, r.h - foot_rows});
 	if (!ui->m->nshards)
-		pen_put(&first, INK_FAINT,
+		pen_put(&first, STYLE_FAINT,
 		        ui_is_narrow(ui) ? "The file has no shards." : "the file has no shards");
 	else if (!SHARDS(ui)->list.n && !ui_is_narrow(ui))
-		pen_putf(&first, INK_FAINT, "no shard passes the filter: %s ends it", ui_key(ui, "back"));
+		pen_putf(&first, STYLE_FAINT, "no shard passes the filter: %s ends it", ui_key(ui, "back"));
 	lines_put(&foot, 0, g,
 	          (struct rect){r.x + marker, r.y + r.h - foot_rows, r.w - marker, foot_rows});
 }
@@ -776,9 +777,9 @@ static void explain_visible_rows(struct ui *ui)
 
 	forget_visible_rows(gs);
 	for (size_t i = gs->list.top; i < list_end(&gs->list); i++) {
-		struct shard_row row = {gs->shown[i], .why = explain_shard(ui->state, gs->shown[i])};
+		struct shard_row row = {gs->shown[i], .why = state_explain_shard(ui->state, gs->shown[i])};
 
-		row.now = situation_of(ui->state, &row.why);
+		row.now = snapshot_of(ui->state, &row.why);
 		row.leaders = leaders_of(ui->state, &row.why);
 		vec_push(&gs->visible, row);
 	}
@@ -821,7 +822,8 @@ static uint32_t count_shard_rows(const struct ui *ui)
 {
 	CLEANUP(lines_release) struct lines foot = write_filter(ui, ui->w - 2);
 
-	return MAX(count_shown_shards(ui->m), 1u) * (ui_is_narrow(ui) ? 2 : 1) + (uint32_t)foot.all.len;
+	return MAX(model_count_shown_shards(ui->m), 1u) * (ui_is_narrow(ui) ? 2 : 1) +
+	       (uint32_t)foot.all.len;
 }
 
 void shards_select_as(struct ui *ui, const struct ui *other)

@@ -24,8 +24,8 @@ struct sql_view {
 	char *text;                  /* the query of `shown` */
 	char *pending_text;          /* the query that is running */
 	size_t first_column;         /* leftmost visible column */
-	struct sheet_column columns[SHEET_COLUMNS];
-	struct sheet sheet;
+	struct ui_table_column columns[UI_TABLE_COLUMNS];
+	struct ui_table table;
 };
 #define SQL(of) VIEW_STATE(of, struct sql_view, VIEW_SQL)
 
@@ -54,7 +54,7 @@ static int write_sql_result(void *context, FILE *out)
 {
 	const struct ui *ui = context;
 	CLEANUP(sql_problem_release) struct sql_problem problem = {0};
-	struct sql_answer found = {0};
+	struct sql_result found = {0};
 	struct query *query = query_new(ui->state, NULL);
 	struct sql_query *q = sql_prepare(query_sql(query), SQL(ui)->pending_text, &problem);
 	struct sql_writer w = {.out = out, .n = q ? sql_columns(q) : 0};
@@ -85,8 +85,8 @@ static int write_sql_result(void *context, FILE *out)
 
 void sql_view_start(struct ui *ui, const char *text)
 {
-	struct confined_limits limits = {sql_limits_on_screen.seconds + EXTRA_SECONDS,
-	                                 sql_limits_on_screen.bytes};
+	struct sandbox_limits limits = {sql_limits_on_screen.seconds + EXTRA_SECONDS,
+	                                sql_limits_on_screen.bytes};
 	struct background_query *q = &ui->queries[VIEW_SQL];
 
 	sql_view_stop(ui);
@@ -177,7 +177,7 @@ static void draw_sql_settings(const struct ui *ui, struct pen *p)
 	sb_add_count(&n, count_sql_rows(ui), "row", "rows");
 	if (v->first_column)
 		sb_addf(&n, ", from column %zu of %zu", v->first_column + 1, count_sql_columns(v));
-	pen_put(p, INK_FAINT, sb_text(&n));
+	pen_put(p, STYLE_FAINT, sb_text(&n));
 }
 
 static void draw_sql_cell(const struct ui *ui, size_t row, int column, struct pen *p)
@@ -187,9 +187,9 @@ static void draw_sql_cell(const struct ui *ui, size_t row, int column, struct pe
 		query_text(&v->shown, row + 1, (uint32_t)(v->first_column + (size_t)column));
 	int cells = text_cells(text);
 
-	if (v->columns[column].right && pen_room(p) < SHEET_WIDEST && cells < pen_room(p))
+	if (v->columns[column].right && pen_room(p) < UI_TABLE_WIDEST && cells < pen_room(p))
 		pen_skip(p, pen_room(p) - cells);
-	pen_put(p, column ? INK_PLAIN : INK_STRONG, text);
+	pen_put(p, column ? STYLE_PLAIN : STYLE_STRONG, text);
 }
 
 /* Shows the full text of cells that are cut. On narrow screens, shows all cells of the row. */
@@ -209,9 +209,9 @@ static void add_cut_cells(const struct ui *ui, size_t row, struct strbuf *sb)
 	}
 }
 
-static const struct sheet *get_sql_sheet(const struct ui *ui)
+static const struct ui_table *get_sql_table(const struct ui *ui)
 {
-	return &SQL(ui)->sheet;
+	return &SQL(ui)->table;
 }
 
 static void arrange_sql(struct ui *ui)
@@ -219,7 +219,7 @@ static void arrange_sql(struct ui *ui)
 	struct sql_view *v = SQL(ui);
 	size_t n = count_sql_columns(v);
 
-	v->sheet = (struct sheet){
+	v->table = (struct ui_table){
 		.name = "SQL",
 		.columns = v->columns,
 		.question = v->text ? v->text : "",
@@ -230,8 +230,8 @@ static void arrange_sql(struct ui *ui)
 		.empty_text = "The answer has no rows.",
 		.narrow_brief = true,
 	};
-	for (size_t i = v->first_column; i < n && v->sheet.ncolumns < SHEET_COLUMNS; i++)
-		v->columns[v->sheet.ncolumns++] = (struct sheet_column){
+	for (size_t i = v->first_column; i < n && v->table.ncolumns < UI_TABLE_COLUMNS; i++)
+		v->columns[v->table.ncolumns++] = (struct ui_table_column){
 			.title = query_text(&v->shown, 0, (uint32_t)i),
 			.max_cells = MAX_CELL_W,
 			.right = end_of_result(&v->shown)[ONLY_NUMBERS + i] != 0};
@@ -257,8 +257,8 @@ static void release_sql(struct ui *ui)
 const struct view sql_view = {
 	.size = sizeof(struct sql_view),
 	.release = release_sql,
-	.choose_sheet = get_sql_sheet,
-	SHEET_VIEW,
+	.choose_table = get_sql_table,
+	UI_TABLE_VIEW,
 	.arrange = arrange_sql,
 	.aside = scroll_sql_columns,
 };

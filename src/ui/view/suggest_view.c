@@ -20,7 +20,7 @@ struct proposal {
 	struct list list;
 	uint32_t shard; /* or NO_SHARD for the whole file */
 };
-#define PROPOSAL(of) VIEW_STATE(of, struct proposal, VIEW_MOVES)
+#define PROPOSAL(of) VIEW_STATE(of, struct proposal, VIEW_SUGGEST)
 
 /* ---- in the background process ---- */
 
@@ -32,7 +32,7 @@ struct change_record {
 	uint32_t is_move; /* such rows come first, and are always applied */
 };
 
-static void write_change_row(FILE *out, struct answer_form *a, const struct model_change *change,
+static void write_change_row(FILE *out, struct document *doc, const struct model_change *change,
                              bool is_suggested_move)
 {
 	const struct change_record head = {(uint32_t)change->nsettings, (uint32_t)change->nedits,
@@ -44,7 +44,7 @@ static void write_change_row(FILE *out, struct answer_form *a, const struct mode
 		sb_addn(&record, (const char *)setting, sizeof(*setting));
 	ARRAY_EACH(edit, change->edits, change->nedits)
 		sb_addn(&record, (const char *)edit, sizeof(*edit));
-	overlay_write_row(out, a, record.text, record.len);
+	overlay_write_row(out, doc, record.text, record.len);
 }
 
 static const struct diag *first_miss_of(const struct suggestions *s, uint32_t service)
@@ -55,48 +55,50 @@ static const struct diag *first_miss_of(const struct suggestions *s, uint32_t se
 	return NULL;
 }
 
-static void explain_moves(struct answer_form *a, const struct ui *ui, const struct suggestions *s,
-                          const struct shard_moves *g)
+static void explain_moves(struct document *doc, const struct ui *ui, const struct suggestions *s,
+                          const struct shard_moves *moves)
 {
-	const struct diag *left = first_miss_of(s, model_service_of(ui->m, g->shard));
+	const struct diag *left = first_miss_of(s, model_service_of(ui->m, moves->shard));
 
 	if (left)
-		answer_headline(a, NULL, TONE_PLAIN, "This remains: %s.", left->message);
-	else if (!g->why_incomplete)
-		answer_headline(a, NULL, TONE_PLAIN, "{shard %u} then meets its requirements.", g->shard);
+		document_headline(doc, NULL, TONE_PLAIN, "This remains: %s.", left->message);
+	else if (!moves->why_incomplete)
+		document_headline(doc, NULL, TONE_PLAIN, "{shard %u} then meets its requirements.",
+		                  moves->shard);
 	VEC_EACH(change, &s->latencies)
-		if (change->service == model_service_of(ui->m, g->shard))
-			answer_line(a, LABEL_THEN, "%s", TEXT(&a->arena, sb_add_latency_change, ui->m, change));
-	if (has_nothing_to_copy(ui->state, g->shard))
-		answer_line(a, LABEL_RISK, "the moves don't bring back its data");
-	if (!g->fewest)
-		answer_line(a, LABEL_NOT_CHECKED, "fewer moves: the search limit was reached");
+		if (change->service == model_service_of(ui->m, moves->shard))
+			document_line(doc, LABEL_THEN, "%s",
+			              TEXT(&doc->arena, sb_add_latency_change, ui->m, change));
+	if (suggest_has_nothing_to_copy(ui->state, moves->shard))
+		document_line(doc, LABEL_RISK, "the moves don't bring back its data");
+	if (!moves->fewest)
+		document_line(doc, LABEL_NOT_CHECKED, "fewer moves: the search limit was reached");
 }
 
 static void write_moves(FILE *out, const struct ui *ui, const struct suggestions *s,
-                        const struct shard_moves *g)
+                        const struct shard_moves *moves)
 {
-	struct answer_form a = {.model = ui->m};
+	struct document doc = {.model = ui->m};
 
-	ARRAY_EACH(move, g->moves, g->nmoves) {
+	ARRAY_EACH(move, moves->moves, moves->nmoves) {
 		const struct replica_edit edit = {move->shard, move->replica, move->from, move->to,
 		                                  shard_roles(ui->m, move->shard)[move->replica]};
 
-		answer_row(&a);
-		answer_cell(&a, TONE_STRONG, "{name %u}", ui->m->shards[g->shard].name);
-		answer_cell(&a, TONE_PLAIN, "move from {place %u} to {place %u}", move->from, move->to);
-		explain_moves(&a, ui, s, g);
-		write_change_row(out, &a, &(struct model_change){.edits = &edit, .nedits = 1}, true);
+		document_row(&doc);
+		document_cell(&doc, TONE_STRONG, "{name %u}", ui->m->shards[moves->shard].name);
+		document_cell(&doc, TONE_PLAIN, "move from {place %u} to {place %u}", move->from, move->to);
+		explain_moves(&doc, ui, s, moves);
+		write_change_row(out, &doc, &(struct model_change){.edits = &edit, .nedits = 1}, true);
 	}
 }
 
-static void add_reason(struct answer_form *a, const struct suggestions *s,
+static void add_reason(struct document *doc, const struct suggestions *s,
                        const struct advice *advice)
 {
 	VEC_EACH(d, &s->missed.all)
 		for (size_t i = 0; d->advice && i < d->advice->n; i++)
-			if (is_same_change(&d->advice->at[i].change, &advice->change)) {
-				answer_line(a, LABEL_WHY, "%s", d->message);
+			if (model_change_equals(&d->advice->at[i].change, &advice->change)) {
+				document_line(doc, LABEL_WHY, "%s", d->message);
 				return;
 			}
 }
@@ -107,32 +109,32 @@ static void write_advice(FILE *out, const struct suggestions *s, const struct ad
 	CLEANUP(arena_release) struct arena arena = {0};
 	CLEANUP(vec_release) advice_lines steps = {0};
 	const struct advice advice = advice_on_listed_machines(&arena, tried);
-	struct answer_form a = {.model = advice.model};
+	struct document doc = {.model = advice.model};
 
-	list_advice_steps(&arena, &advice, STEPS_SHOWN, &steps);
-	answer_row(&a);
-	answer_cell(&a, TONE_STRONG, "{service %u}", service_of_advice(&advice));
+	advice_list_steps(&arena, &advice, STEPS_SHOWN, &steps);
+	document_row(&doc);
+	document_cell(&doc, TONE_STRONG, "{service %u}", advice_service(&advice));
 	if (advice.kind == ADVICE_LACKS) {
-		answer_cell(&a, TONE_WARNING, "lacks %s", steps.at->text);
-		answer_headline(&a, NULL, TONE_PLAIN, "No edit helps until the topology has that.");
-		overlay_write_row(out, &a, NULL, 0);
+		document_cell(&doc, TONE_WARNING, "lacks %s", steps.at->text);
+		document_headline(&doc, NULL, TONE_PLAIN, "No edit helps until the topology has that.");
+		overlay_write_row(out, &doc, NULL, 0);
 		return;
 	}
-	answer_cell(&a, advice.kind == ADVICE_ACCEPTS ? TONE_WARNING : TONE_PLAIN,
-	            steps.len > 1 ? "%s%s, and more" : "%s%s",
-	            advice.kind == ADVICE_ACCEPTS ? "or, " : "", steps.at->text);
-	add_reason(&a, s, tried);
+	document_cell(&doc, advice.kind == ADVICE_ACCEPTS ? TONE_WARNING : TONE_PLAIN,
+	              steps.len > 1 ? "%s%s, and more" : "%s%s",
+	              advice.kind == ADVICE_ACCEPTS ? "or, " : "", steps.at->text);
+	add_reason(&doc, s, tried);
 	VEC_EACH(step, &steps)
-		answer_line(&a, LABEL_FIX, "%s", step->text);
-	answer_add_advice_notes(&a, &advice);
-	write_change_row(out, &a, &advice.change, false);
+		document_line(&doc, LABEL_FIX, "%s", step->text);
+	document_add_advice_notes(&doc, &advice);
+	write_change_row(out, &doc, &advice.change, false);
 }
 
 static void write_advice_of_kind(FILE *out, const struct suggestions *s, enum advice_kind kind)
 {
 	CLEANUP(vec_release) suggested_advice all = {0};
 
-	list_suggested_advice(s, NO_SERVICE, &all);
+	suggest_list_advice(s, NO_SERVICE, &all);
 	VEC_EACH(advice, &all)
 		if (advice->kind == kind)
 			write_advice(out, s, advice);
@@ -140,20 +142,20 @@ static void write_advice_of_kind(FILE *out, const struct suggestions *s, enum ad
 
 static void write_dead_end(FILE *out, const struct model *m, const char *name, const char *why)
 {
-	struct answer_form a = {.model = m};
+	struct document doc = {.model = m};
 
-	answer_row(&a);
-	answer_cell(&a, TONE_STRONG, "{text %s}", name);
-	answer_cell(&a, TONE_WARNING, "no fix was found");
-	answer_line(&a, LABEL_WHY, "%s", why);
-	overlay_write_row(out, &a, NULL, 0);
+	document_row(&doc);
+	document_cell(&doc, TONE_STRONG, "{text %s}", name);
+	document_cell(&doc, TONE_WARNING, "no fix was found");
+	document_line(&doc, LABEL_WHY, "%s", why);
+	overlay_write_row(out, &doc, NULL, 0);
 }
 
 static bool has_real_advice(const struct suggestions *s, uint32_t service)
 {
 	CLEANUP(vec_release) suggested_advice all = {0};
 
-	list_suggested_advice(s, service, &all);
+	suggest_list_advice(s, service, &all);
 	VEC_EACH(advice, &all)
 		if (advice->kind != ADVICE_ACCEPTS)
 			return true;
@@ -176,25 +178,26 @@ static void write_dead_ends(FILE *out, const struct model *m, const struct sugge
 
 static void write_summary(FILE *out, const struct ui *ui, const struct suggestions *s, bool is_late)
 {
-	struct answer_form a = {.model = ui->m};
+	struct document doc = {.model = ui->m};
 
 	if (is_late)
-		answer_headline(&a, NULL, TONE_PLAIN, "Nothing was found in time.");
-	else if (s->ndoubts)
-		answer_headline(&a, NULL, TONE_PLAIN,
-		                "Nothing has to move, but requirements are in doubt.");
+		document_headline(&doc, NULL, TONE_PLAIN, "Nothing was found in time.");
+	else if (s->nunknowns)
+		document_headline(&doc, NULL, TONE_PLAIN,
+		                  "Nothing has to move, but requirements are in doubt.");
 	else if (PROPOSAL(ui)->shard != NO_SHARD)
-		answer_headline(&a, NULL, TONE_PLAIN, "Nothing has to change for {shard %u}%s.",
-		                PROPOSAL(ui)->shard,
-		                TEXT(&a.arena, sb_add_wait_for_drained, ui->state, NULL));
+		document_headline(&doc, NULL, TONE_PLAIN, "Nothing has to change for {shard %u}%s.",
+		                  PROPOSAL(ui)->shard,
+		                  TEXT(&doc.arena, sb_add_wait_for_drained, ui->state, NULL));
 	else
-		answer_headline(&a, NULL, TONE_PLAIN, "Nothing has to change: all requirements are met%s.",
-		                TEXT(&a.arena, sb_add_wait_for_drained, ui->state, NULL));
-	ARRAY_EACH(doubt, s->doubts, s->ndoubts)
-		answer_line(&a, LABEL_UNKNOWN, "%s", *doubt);
+		document_headline(&doc, NULL, TONE_PLAIN,
+		                  "Nothing has to change: all requirements are met%s.",
+		                  TEXT(&doc.arena, sb_add_wait_for_drained, ui->state, NULL));
+	ARRAY_EACH(unknown, s->unknowns, s->nunknowns)
+		document_line(&doc, LABEL_UNKNOWN, "%s", *unknown);
 	if (is_late)
-		answer_line(&a, LABEL_NOT_CHECKED, "the rest, because the search stopped after 20 s");
-	overlay_write_summary(out, &a);
+		document_line(&doc, LABEL_NOT_CHECKED, "the rest, because the search stopped after 20 s");
+	overlay_write_summary(out, &doc);
 }
 
 static int write_suggestions(void *context, FILE *out)
@@ -213,8 +216,8 @@ static int write_suggestions(void *context, FILE *out)
 	advise_moves(a, &checker->text, &q, (struct finding_filter){checker->suppress, checker->with},
 	             &s);
 	analysis_free(a);
-	VEC_EACH(g, &s.shards)
-		write_moves(out, ui, &s, g);
+	VEC_EACH(found, &s.shards)
+		write_moves(out, ui, &s, found);
 	write_advice_of_kind(out, &s, ADVICE_CHANGES);
 	write_advice_of_kind(out, &s, ADVICE_LACKS);
 	write_dead_ends(out, ui->m, &s);
@@ -230,7 +233,7 @@ static uint64_t subject_of_moves(const struct ui *ui)
 
 /* ---- the table ---- */
 
-static const struct sheet_column move_columns[COLUMNS] = {
+static const struct ui_table_column move_columns[COLUMNS] = {
 	[COL_SHARD] = {"Shard", "Service", .max_cells = 40},
 	[COL_MOVE] = {"Change", .max_cells = 0},
 };
@@ -243,12 +246,12 @@ static void add_moves_question(const struct ui *ui, struct strbuf *sb)
 		sb_add_phrase(sb, ui->m, "What should change for {shard %u}?", PROPOSAL(ui)->shard);
 }
 
-static const struct sheet moves_sheet = {
+static const struct ui_table moves_table = {
 	.name = "Moves",
 	.columns = move_columns,
 	.ncolumns = COLUMNS,
 	.add_question = add_moves_question,
-	OVERLAY_SHEET,
+	OVERLAY_TABLE,
 };
 
 /* ---- keys ---- */
@@ -340,9 +343,9 @@ static void label_enter(const struct ui *ui, const char *command, struct strbuf 
 	              count_moves(ui));
 }
 
-const struct view moves_view = {
+const struct view suggest_view = {
 	.size = sizeof(struct proposal),
-	.sheet = &moves_sheet,
+	.table = &moves_table,
 	OVERLAY_VIEW,
 	.query = write_suggestions,
 	.subject = subject_of_moves,

@@ -1,5 +1,5 @@
 /*
- * timeline_view - all steps of the session, with undone ones and other branches, and the condition
+ * timeline_view - all steps of the session, with undone ones and other branches, and the health
  * of each service after them.
  */
 #include "ui/view/health_cells_p.h"
@@ -166,11 +166,11 @@ void timeline_draw_steps(const struct ui *ui, struct grid *g, struct rect r)
 
 		uint32_t last = st->line.len ? st->line.at[st->line.len - 1] : START;
 		sb_add_branch(&name, step_history_step(ui, last)->branch, 'A');
-		pen_putf(&p, INK_FOCUS, "branch %s: ", sb_text(&name));
+		pen_putf(&p, STYLE_FOCUS, "branch %s: ", sb_text(&name));
 	}
 	size_t first = first_visible_step(ui, pen_room(&p));
 	if (first)
-		pen_putf(&p, INK_FAINT, "%s %s ", glyph(ui->ascii, GLYPH_PENDING),
+		pen_putf(&p, STYLE_FAINT, "%s %s ", glyph(ui->ascii, GLYPH_PENDING),
 		         glyph(ui->ascii, GLYPH_THEN));
 	size_t here = state_position(ui->state);
 	for (size_t i = first; i <= state_length(ui->state) && pen_room(&p) > 0; i++) {
@@ -182,16 +182,20 @@ void timeline_draw_steps(const struct ui *ui, struct grid *g, struct rect r)
 
 			pen_skip(&p, 3);
 			if (!ui_is_narrow(ui)) {
-				pen_put(&p, INK_KEY, ui_key(ui, "redo"));
+				pen_put(&p, STYLE_KEY, ui_key(ui, "redo"));
 				pen_skip(&p, 1);
 			}
-			pen_put(&p, INK_FAINT, taken ? "redo " : "next: ");
+			pen_put(&p, STYLE_FAINT, taken ? "redo " : "next: ");
 		} else if (i > first) {
-			pen_putf(&p, INK_FAINT, " %s ", glyph(ui->ascii, GLYPH_THEN));
+			pen_putf(&p, STYLE_FAINT, " %s ", glyph(ui->ascii, GLYPH_THEN));
 		}
 		int x = p.x;
 		add_step_of_line(&text, ui, i);
-		pen_put(&p, i > here ? INK_FAINT : i == here ? INK_STRONG : INK_PLAIN, sb_text(&text));
+		pen_put(&p,
+		        i > here  ? STYLE_FAINT :
+		        i == here ? STYLE_STRONG :
+		                    STYLE_PLAIN,
+		        sb_text(&text));
 		if (i < LINK_ROW - LINK_STEP)
 			grid_link(g, x, p.y, p.x - x, (uint16_t)(LINK_STEP + i));
 	}
@@ -206,8 +210,8 @@ static bool was_service_hurt(const struct ui *ui, uint32_t service)
 	for (uint32_t i = 0; i < ui->history.all.len; i++) {
 		const struct step_result *came = &step_history_step(ui, i)->result;
 
-		if (came->conditions && !step_history_is_hidden(ui, i) &&
-		    does_damage(came->conditions[service].worst))
+		if (came->by_health && !step_history_is_hidden(ui, i) &&
+		    health_is_failing(came->by_health[service].worst))
 			return true;
 	}
 	return false;
@@ -223,15 +227,15 @@ static int count_service_columns(const struct ui *ui, int width)
 {
 	const int fit = (width - 1 - width_of_steps(width) - REST_W) / (SERVICE_W + 2);
 
-	return least(ui_is_narrow(ui) ? 1 : least(fit, SHEET_COLUMNS - 2),
-	             (int)count_shown_services(ui->m));
+	return least(ui_is_narrow(ui) ? 1 : least(fit, UI_TABLE_COLUMNS - 2),
+	             (int)model_count_shown_services(ui->m));
 }
 
 static void update_timeline(struct ui *ui, struct rect r)
 {
 	struct timeline *t = TIMELINE(ui);
-	CLEANUP(free_pointer) uint32_t *shown = list_shown_services(ui->m);
-	const uint32_t nshown = count_shown_services(ui->m);
+	CLEANUP(free_pointer) uint32_t *shown = model_list_shown_services(ui->m);
+	const uint32_t nshown = model_count_shown_services(ui->m);
 	uint32_t at = 0;
 
 	update_timeline_rows(ui);
@@ -266,7 +270,7 @@ static void put_step_name(const struct ui *ui, struct pen *p, uint32_t at)
 		sb_add(&remark, "  after step ");
 		sb_add_step_number(&remark, ui, s->before);
 	}
-	pen_left(p, NUMBER_W, INK_FAINT, sb_text(&number));
+	pen_left(p, NUMBER_W, STYLE_FAINT, sb_text(&number));
 	sb_add_history_step(&text, ui, at);
 	int room = pen_room(p) - text_cells(sb_text(&remark));
 	if (room < 8 && !here) {
@@ -274,8 +278,8 @@ static void put_step_name(const struct ui *ui, struct pen *p, uint32_t at)
 		room = pen_room(p);
 	}
 	CLEANUP(free_pointer) char *name = name_fit(sb_text(&text), room, ui->ascii);
-	pen_put(p, here ? INK_STRONG : taken || at == START ? INK_PLAIN : INK_FAINT, name);
-	pen_put(p, here ? INK_FOCUS : INK_FAINT, sb_text(&remark));
+	pen_put(p, here ? STYLE_STRONG : taken || at == START ? STYLE_PLAIN : STYLE_FAINT, name);
+	pen_put(p, here ? STYLE_FOCUS : STYLE_FAINT, sb_text(&remark));
 }
 
 /* ---- narrow screens: a step, and below it the services that are down after it ---- */
@@ -284,23 +288,23 @@ static void put_step_name(const struct ui *ui, struct pen *p, uint32_t at)
 static void put_worst_result(const struct ui *ui, struct pen *p, uint32_t at)
 {
 	const struct step_result *came = &step_history_step(ui, at)->result;
-	const struct service_condition *all = came->conditions;
+	const struct service_health *all = came->by_health;
 	uint32_t worst = 0, hurt = 0;
 
 	for (uint32_t s = 0; s < ui->m->nservices; s++) {
-		if (is_part_of_service(&ui->m->services[s]))
+		if (service_is_part(&ui->m->services[s]))
 			continue;
-		hurt += is_problem(all[s].worst);
+		hurt += health_is_problem(all[s].worst);
 		if (all[s].worst > all[worst].worst)
 			worst = s;
 	}
-	if (all[worst].worst == CONDITION_RUNNING) {
-		pen_put(p, INK_FAINT, "all running");
+	if (all[worst].worst == HEALTH_RUNNING) {
+		pen_put(p, STYLE_FAINT, "all running");
 		return;
 	}
-	names_put(p->g, p->x, p->y, LONG_NAME, INK_PLAIN, service_name(ui, worst));
+	names_put(p->g, p->x, p->y, LONG_NAME, STYLE_PLAIN, service_name(ui, worst));
 	pen_skip(p, least(text_cells(service_name(ui, worst)), LONG_NAME) + 1);
-	put_service_condition(ui, p, worst, &all[worst]);
+	put_service_health(ui, p, worst, &all[worst]);
 	if (hurt > 1)
 		pen_hint(p, " and %u more", hurt - 1);
 }
@@ -310,38 +314,38 @@ static void put_worst_result(const struct ui *ui, struct pen *p, uint32_t at)
 static void draw_step_cell(const struct ui *ui, size_t at, int column, struct pen *p)
 {
 	const struct timeline *t = TIMELINE(ui);
-	const struct service_condition *all = step_history_step(ui, (uint32_t)at)->result.conditions;
+	const struct service_health *all = step_history_step(ui, (uint32_t)at)->result.by_health;
 
 	if (column > t->ncolumns)
 		return;
 	if (!column)
 		put_step_name(ui, p, (uint32_t)at);
 	else if (!all || step_history_is_hidden(ui, (uint32_t)at))
-		pen_put(p, INK_FAINT, glyph(ui->ascii, GLYPH_PENDING));
+		pen_put(p, STYLE_FAINT, glyph(ui->ascii, GLYPH_PENDING));
 	else if (ui_is_narrow(ui))
 		put_worst_result(ui, p, (uint32_t)at);
 	else
-		put_service_condition(ui, p, t->services[column - 1], &all[t->services[column - 1]]);
+		put_service_health(ui, p, t->services[column - 1], &all[t->services[column - 1]]);
 }
 
 static void draw_timeline(const struct ui *ui, struct grid *g, struct rect r, bool focused)
 {
 	const struct timeline *t = TIMELINE(ui);
-	const uint32_t hidden = count_shown_services(ui->m) - (uint32_t)t->ncolumns;
-	struct sheet_column columns[SHEET_COLUMNS] = {
+	const uint32_t hidden = model_count_shown_services(ui->m) - (uint32_t)t->ncolumns;
+	struct ui_table_column columns[UI_TABLE_COLUMNS] = {
 		{"Step", .cells = width_of_steps(r.w), .shortens = true}};
-	struct sheet sheet = {
+	struct ui_table table = {
 		.columns = columns, .ncolumns = 1, .ids = t->rows.at, .cell = draw_step_cell};
 	CLEANUP(sb_release) struct strbuf rest = {0};
 
 	(void)focused;
 	ARRAY_EACH(service, t->services, (size_t)t->ncolumns)
-		columns[sheet.ncolumns++] = (struct sheet_column){service_name(ui, *service),
-		                                                  .cells = SERVICE_W, .shortens = true};
+		columns[table.ncolumns++] = (struct ui_table_column){service_name(ui, *service),
+		                                                     .cells = SERVICE_W, .shortens = true};
 	sb_addf(&rest, "%u more", hidden);
-	columns[sheet.ncolumns++] = (struct sheet_column){rest.text, .is_off = !hidden, .rank = 1};
-	sheet_draw_rows(ui, &sheet, &t->list, g, ui_is_narrow(ui) ? rect_with_title(r) : r,
-	                !ui_is_narrow(ui));
+	columns[table.ncolumns++] = (struct ui_table_column){rest.text, .is_off = !hidden, .rank = 1};
+	ui_table_draw_rows(ui, &table, &t->list, g, ui_is_narrow(ui) ? rect_with_title(r) : r,
+	                   !ui_is_narrow(ui));
 }
 
 /* Needs a row for each step. The details of the selected step use the rest of the space. */

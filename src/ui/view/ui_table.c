@@ -16,7 +16,7 @@ enum {
 	MIN_QUESTION_W = 40 /* minimum room for a question that is cut */
 };
 
-void sb_add_sheet_question(struct strbuf *sb, const struct ui *ui, const struct sheet *s)
+void sb_add_table_question(struct strbuf *sb, const struct ui *ui, const struct ui_table *s)
 {
 	if (s->add_question)
 		s->add_question(ui, sb);
@@ -32,8 +32,9 @@ struct item_flow { struct grid *g; struct rect r; int x, row; };
 /* Badges have blanks that belong to them. */
 static bool is_gap(const struct cell *c)
 {
-	return c->cp == ' ' && c->ink != INK_STOPPED && c->ink != INK_SPLIT && c->ink != INK_LOST &&
-	       c->ink != INK_KILLED && c->ink != INK_DRAINED && c->ink != INK_CUT;
+	return c->cp == ' ' && c->style != STYLE_STOPPED && c->style != STYLE_SPLIT &&
+	       c->style != STYLE_LOST && c->style != STYLE_KILLED && c->style != STYLE_DRAINED &&
+	       c->style != STYLE_CUT;
 }
 
 static void begin_row(struct item_flow *f)
@@ -78,23 +79,23 @@ static void flow_text(struct item_flow *f, const struct grid *scratch, int cells
 }
 
 /* Draws a cell on the scratch grid. Returns its width. */
-static int draw_scratch_cell(const struct ui *ui, const struct sheet *s, struct grid *scratch,
+static int draw_scratch_cell(const struct ui *ui, const struct ui_table *s, struct grid *scratch,
                              size_t row, int column, int room)
 {
-	const struct sheet_column *c = &s->columns[column];
+	const struct ui_table_column *c = &s->columns[column];
 
-	grid_reset(scratch, SHEET_WIDEST, 1);
-	struct pen p = pen_at(scratch, 0, 0, c->shortens ? room : SHEET_WIDEST);
+	grid_reset(scratch, UI_TABLE_WIDEST, 1);
+	struct pen p = pen_at(scratch, 0, 0, c->shortens ? room : UI_TABLE_WIDEST);
 	if (c->before && ui_is_narrow(ui))
-		pen_putf(&p, INK_FAINT, "%s ", c->before);
+		pen_putf(&p, STYLE_FAINT, "%s ", c->before);
 	int left = p.x;
 	s->cell(ui, s->ids ? s->ids[row] : row, column, &p);
 	return p.x > left ? p.x : 0;
 }
 
 /* Draws as many rows as `r` has, or nothing if `g` is NULL. Returns how many it needs. */
-static int sheet_put_item(const struct ui *ui, const struct sheet *s, size_t row, struct grid *g,
-                          struct rect r)
+static int ui_table_put_item(const struct ui *ui, const struct ui_table *s, size_t row,
+                             struct grid *g, struct rect r)
 {
 	struct item_flow f = {g, r, 0, 0};
 	CLEANUP(grid_release) struct grid scratch;
@@ -114,7 +115,7 @@ static int sheet_put_item(const struct ui *ui, const struct sheet *s, size_t row
 			break;
 		else if (f.x) {
 			if (place == NARROW_BELOW && f.g && f.row < f.r.h && f.x < f.r.w)
-				grid_put(f.g, f.r.x + f.x, f.r.y + f.row, 1, INK_FAINT, ",");
+				grid_put(f.g, f.r.x + f.x, f.r.y + f.row, 1, STYLE_FAINT, ",");
 			f.x += place == NARROW_BELOW ? 2 : 1;
 		}
 		below |= place == NARROW_BELOW;
@@ -125,14 +126,14 @@ static int sheet_put_item(const struct ui *ui, const struct sheet *s, size_t row
 
 /* ---- the columns of a table ---- */
 
-static const char *column_title(const struct ui *ui, const struct sheet_column *c)
+static const char *column_title(const struct ui *ui, const struct ui_table_column *c)
 {
-	bool has_single_shards = count_shown_shards(ui->m) == count_shown_services(ui->m);
+	bool has_single_shards = model_count_shown_shards(ui->m) == model_count_shown_services(ui->m);
 
 	return has_single_shards && c->title_for_services ? c->title_for_services : c->title;
 }
 
-static int total_width(const struct sheet *s, const int widths[SHEET_COLUMNS])
+static int total_width(const struct ui_table *s, const int widths[UI_TABLE_COLUMNS])
 {
 	int sum = -GAP;
 
@@ -142,8 +143,8 @@ static int total_width(const struct sheet *s, const int widths[SHEET_COLUMNS])
 }
 
 /* Sets each column's width to that of its widest cell in these rows, or of its heading. */
-static void measure_columns(const struct ui *ui, const struct sheet *s, size_t from, size_t end,
-                            size_t step, int widths[SHEET_COLUMNS])
+static void measure_columns(const struct ui *ui, const struct ui_table *s, size_t from, size_t end,
+                            size_t step, int widths[UI_TABLE_COLUMNS])
 {
 	CLEANUP(grid_release) struct grid scratch;
 
@@ -154,7 +155,8 @@ static void measure_columns(const struct ui *ui, const struct sheet *s, size_t f
 			continue;
 		widths[i] = text_cells(column_title(ui, &s->columns[i]));
 		for (size_t row = from; row < end; row += step)
-			widths[i] = larger(widths[i], draw_scratch_cell(ui, s, &scratch, row, i, SHEET_WIDEST));
+			widths[i] = larger(widths[i],
+			                   draw_scratch_cell(ui, s, &scratch, row, i, UI_TABLE_WIDEST));
 	}
 }
 
@@ -162,9 +164,9 @@ static void measure_columns(const struct ui *ui, const struct sheet *s, size_t f
  * Makes the columns fit. First they shrink to their `max_cells`, then those of the highest rank are
  * hidden, and at last the rightmost ones are cut.
  */
-static void fit_columns(const struct sheet *s, int room, int widths[SHEET_COLUMNS])
+static void fit_columns(const struct ui_table *s, int room, int widths[UI_TABLE_COLUMNS])
 {
-	int left = room, wanted[SHEET_COLUMNS];
+	int left = room, wanted[UI_TABLE_COLUMNS];
 
 	memcpy(wanted, widths, sizeof(wanted));
 	for (int i = s->ncolumns; i-- > 0 && total_width(s, widths) > room;)
@@ -189,33 +191,33 @@ static void fit_columns(const struct sheet *s, int room, int widths[SHEET_COLUMN
 	}
 }
 
-struct sheet_parts {
+struct ui_table_parts {
 	struct lines question;
 	bool table;         /* else its rows are items */
 	int item_rows;
-	struct rect text;   /* the whole sheet without the column of the marker */
+	struct rect text;   /* the whole table without the column of the marker */
 	struct rect rows;
 };
 
 /* The caller releases the question. On wide screens, it is in the title. */
-static struct sheet_parts lay_out_sheet(const struct ui *ui, const struct sheet *s, size_t n,
-                                        struct rect r)
+static struct ui_table_parts lay_out_table(const struct ui *ui, const struct ui_table *s, size_t n,
+                                           struct rect r)
 {
-	struct sheet_parts p = {.table = true, .item_rows = 1, .text = rect_after_marker(r)};
+	struct ui_table_parts p = {.table = true, .item_rows = 1, .text = rect_after_marker(r)};
 	CLEANUP(sb_release) struct strbuf question = {0};
-	int widths[SHEET_COLUMNS], below = pane_height(r.h + 1) + 1;
+	int widths[UI_TABLE_COLUMNS], below = pane_height(r.h + 1) + 1;
 
 	if (ui_is_narrow(ui)) {
-		sb_add_sheet_question(&question, ui, s);
+		sb_add_table_question(&question, ui, s);
 		measure_columns(ui, s, 0, n, n / MAX_SAMPLE + 1, widths);
 		p.table = s->ncolumns <= 2 && total_width(s, widths) <= p.text.w;
 		p.item_rows = 1; /* of the tallest item, so that all have the same */
 		for (size_t row = 0; !p.table && row < n; row += n / MAX_SAMPLE + 1)
-			p.item_rows = larger(p.item_rows, sheet_put_item(ui, s, row, NULL, p.text));
+			p.item_rows = larger(p.item_rows, ui_table_put_item(ui, s, row, NULL, p.text));
 		p.item_rows = least(p.item_rows, larger(2, p.text.h / 2));
 	}
 	if (r.h >= 10 && question.len)
-		lines_wrap(&p.question, NO_PLACE, INK_PLAIN, 0, p.text.w, sb_text(&question));
+		lines_wrap(&p.question, NO_PLACE, STYLE_PLAIN, 0, p.text.w, sb_text(&question));
 	int above = (int)p.question.all.len + p.table;
 	below = larger(below, r.h - above - (int)MIN(n, (size_t)UI_MAX_H) * p.item_rows - 1);
 	if (!(s->sentence || s->explain) || r.h <= 8)
@@ -226,31 +228,31 @@ static struct sheet_parts lay_out_sheet(const struct ui *ui, const struct sheet 
 
 /* ---- the title ---- */
 
-static int cells_of_settings(const struct ui *ui, const struct sheet *s)
+static int cells_of_settings(const struct ui *ui, const struct ui_table *s)
 {
 	CLEANUP(grid_release) struct grid scratch;
 
 	grid_init(&scratch, ui->ascii);
-	grid_reset(&scratch, SHEET_WIDEST, 1);
-	struct pen p = pen_at(&scratch, 0, 0, SHEET_WIDEST);
+	grid_reset(&scratch, UI_TABLE_WIDEST, 1);
+	struct pen p = pen_at(&scratch, 0, 0, UI_TABLE_WIDEST);
 	s->settings(ui, &p);
 	return p.x;
 }
 
 /* If room is short, leaves out the settings first, then the question. */
-static void put_sheet_title(const struct ui *ui, const struct sheet *s, struct pen *p)
+static void put_table_title(const struct ui *ui, const struct ui_table *s, struct pen *p)
 {
 	CLEANUP(sb_release) struct strbuf question = {0};
 	int cells = s->settings ? cells_of_settings(ui, s) : 0;
 
 	pen_skip(p, 1);
-	pen_putf(p, INK_CHOSEN, " %s ", s->name);
-	sb_add_sheet_question(&question, ui, s);
+	pen_putf(p, STYLE_CHOSEN, " %s ", s->name);
+	sb_add_table_question(&question, ui, s);
 	if (ui_is_narrow(ui)) /* the question is below */
 		p->end = least(p->end, ui->w - 1);
 	else if (text_cells(sb_text(&question)) + cells + 4 <= pen_room(p) ||
 	         (!cells && pen_room(p) > MIN_QUESTION_W))
-		pen_putf(p, INK_STRONG, "  %s", sb_text(&question));
+		pen_putf(p, STYLE_STRONG, "  %s", sb_text(&question));
 	if (cells && cells + 2 <= pen_room(p)) {
 		p->x = p->end - cells;
 		s->settings(ui, p);
@@ -259,8 +261,9 @@ static void put_sheet_title(const struct ui *ui, const struct sheet *s, struct p
 
 /* ---- drawing ---- */
 
-static void put_table_row(const struct ui *ui, const struct sheet *s, struct grid *g, struct rect r,
-                          size_t row, const int widths[SHEET_COLUMNS], bool selected)
+static void put_table_row(const struct ui *ui, const struct ui_table *s, struct grid *g,
+                          struct rect r, size_t row, const int widths[UI_TABLE_COLUMNS],
+                          bool selected)
 {
 	int x = r.x;
 
@@ -271,18 +274,18 @@ static void put_table_row(const struct ui *ui, const struct sheet *s, struct gri
 			continue;
 		s->cell(ui, s->ids ? s->ids[row] : row, i, &p);
 		for (int name = x; selected && x == r.x && name < x + widths[i]; name++)
-			if (grid_at(g, name, r.y)->ink == INK_STRONG)
-				grid_at(g, name, r.y)->ink = INK_CHOSEN;
+			if (grid_at(g, name, r.y)->style == STYLE_STRONG)
+				grid_at(g, name, r.y)->style = STYLE_CHOSEN;
 		x += widths[i] + GAP;
 	}
 }
 
-static void put_headings(const struct ui *ui, const struct sheet *s, struct pen p,
-                         const int widths[SHEET_COLUMNS])
+static void put_headings(const struct ui *ui, const struct ui_table *s, struct pen p,
+                         const int widths[UI_TABLE_COLUMNS])
 {
 	for (int i = 0; i < s->ncolumns; i++) {
-		const struct sheet_column *c = &s->columns[i];
-		const enum text_style style = c->is_forecast ? INK_FOCUS : INK_FAINT;
+		const struct ui_table_column *c = &s->columns[i];
+		const enum text_style style = c->is_forecast ? STYLE_FOCUS : STYLE_FAINT;
 		const int x = p.x;
 
 		if (!widths[i])
@@ -293,12 +296,12 @@ static void put_headings(const struct ui *ui, const struct sheet *s, struct pen 
 	}
 }
 
-void sheet_draw_rows(const struct ui *ui, const struct sheet *s, const struct list *l,
-                     struct grid *g, struct rect r, bool is_table)
+void ui_table_draw_rows(const struct ui *ui, const struct ui_table *s, const struct list *l,
+                        struct grid *g, struct rect r, bool is_table)
 {
 	const struct rect text = rect_after_marker(r);
 	const bool is_short = l->n <= MAX_SAMPLE; /* then its columns stay while it scrolls */
-	int widths[SHEET_COLUMNS] = {0};
+	int widths[UI_TABLE_COLUMNS] = {0};
 
 	if (l->n && is_table) {
 		measure_columns(ui, s, is_short ? 0 : l->top, is_short ? l->n : list_end(l), 1, widths);
@@ -311,20 +314,20 @@ void sheet_draw_rows(const struct ui *ui, const struct sheet *s, const struct li
 		if (is_table)
 			put_table_row(ui, s, g, at, i, widths, i == l->cur);
 		else
-			sheet_put_item(ui, s, i, g, at);
+			ui_table_put_item(ui, s, i, g, at);
 		if (l->cur < l->n)
 			list_mark(l, g, r, i, true);
 	}
 	list_put_rest(l, g, (struct rect){r.x - !ui_is_narrow(ui), r.y, r.w, r.h});
 }
 
-/* ---- views that consist of a sheet ---- */
+/* ---- views that consist of a table ---- */
 
-const struct sheet *open_sheet(const struct ui *ui)
+const struct ui_table *open_table(const struct ui *ui)
 {
 	const struct view *v = ui->open == VIEW_NONE ? NULL : ui->views[ui->open];
 
-	return !v ? NULL : v->choose_sheet ? v->choose_sheet(ui) : v->sheet;
+	return !v ? NULL : v->choose_table ? v->choose_table(ui) : v->table;
 }
 
 static struct list *open_list(const struct ui *ui)
@@ -338,17 +341,17 @@ static void rewind_pane_for_new_subject(struct ui *ui)
 	                          ui_front(ui)->subject ? ui_front(ui)->subject(ui) : 0};
 	const uint64_t subject = hash_bytes(parts, sizeof(parts));
 
-	if (subject != ui->sheet_pane.subject)
-		ui->sheet_pane.page = 0;
-	ui->sheet_pane.subject = subject;
+	if (subject != ui->table_pane.subject)
+		ui->table_pane.page = 0;
+	ui->table_pane.subject = subject;
 }
 
-void sheet_view_update(struct ui *ui, struct rect r)
+void ui_table_view_update(struct ui *ui, struct rect r)
 {
 	if (ui_front(ui)->arrange)
 		ui_front(ui)->arrange(ui);
-	size_t n = open_sheet(ui)->rows(ui);
-	struct sheet_parts parts = lay_out_sheet(ui, open_sheet(ui), n, r);
+	size_t n = open_table(ui)->rows(ui);
+	struct ui_table_parts parts = lay_out_table(ui, open_table(ui), n, r);
 
 	if (n)
 		list_resize_items(open_list(ui), n, ui_is_narrow(ui) ? parts.item_rows : 0, parts.rows.h);
@@ -359,20 +362,20 @@ void sheet_view_update(struct ui *ui, struct rect r)
 	lines_release(&parts.question);
 }
 
-void sheet_view_title(const struct ui *ui, struct pen *p)
+void ui_table_view_title(const struct ui *ui, struct pen *p)
 {
-	put_sheet_title(ui, open_sheet(ui), p);
+	put_table_title(ui, open_table(ui), p);
 }
 
-void write_sheet_pane(struct pane *p, const struct ui *ui)
+void write_table_pane(struct pane *p, const struct ui *ui)
 {
-	const struct sheet *s = open_sheet(ui);
+	const struct ui_table *s = open_table(ui);
 	const struct list *l = open_list(ui);
-	CLEANUP(answer_release) struct answer_form a = {.model = ui->m};
+	CLEANUP(document_release) struct document doc = {.model = ui->m};
 	CLEANUP(sb_release) struct strbuf text = {0};
 
 	if (s->explain)
-		s->explain(ui, l->cur, &a);
+		s->explain(ui, l->cur, &doc);
 	else if (!l->n && s->add_empty_text)
 		s->add_empty_text(ui, &text);
 	else if (!l->n)
@@ -380,10 +383,10 @@ void write_sheet_pane(struct pane *p, const struct ui *ui)
 	else if (s->sentence)
 		s->sentence(ui, l->cur, &text);
 	if (text.len)
-		a.headline = sb_text(&text);
-	if (a.headline)
-		pane_fact(p, INK_PLAIN, "%s", a.headline);
-	pane_add_answer(p, &a);
+		doc.headline = sb_text(&text);
+	if (doc.headline)
+		pane_fact(p, STYLE_PLAIN, "%s", doc.headline);
+	pane_add_document(p, &doc);
 }
 
 /* The first cell of the selected row is its title. */
@@ -392,24 +395,24 @@ static void add_pane_title(struct pane *p, const struct ui *ui)
 	CLEANUP(grid_release) struct grid scratch;
 
 	grid_init(&scratch, ui->ascii);
-	draw_scratch_cell(ui, open_sheet(ui), &scratch, open_list(ui)->cur, 0, p->width);
+	draw_scratch_cell(ui, open_table(ui), &scratch, open_list(ui)->cur, 0, p->width);
 	sb_add_row(&p->title, &scratch, 0);
 }
 
-void sheet_view_draw(const struct ui *ui, struct grid *g, struct rect r, bool focused)
+void ui_table_view_draw(const struct ui *ui, struct grid *g, struct rect r, bool focused)
 {
-	const struct sheet *s = open_sheet(ui);
+	const struct ui_table *s = open_table(ui);
 	const struct list *l = open_list(ui);
-	struct sheet_parts parts = lay_out_sheet(ui, s, l->n, r);
+	struct ui_table_parts parts = lay_out_table(ui, s, l->n, r);
 	struct rect text = parts.text;
-	CLEANUP(pane_release) struct pane about = {.width = text.w, .page = ui->sheet_pane.page};
+	CLEANUP(pane_release) struct pane about = {.width = text.w, .page = ui->table_pane.page};
 	CLEANUP(sb_release) struct strbuf how = {0};
 
 	(void)focused;
 	lines_put(&parts.question, 0, g, text);
 	lines_release(&parts.question);
-	sheet_draw_rows(ui, s, l, g, parts.rows, parts.table);
-	write_sheet_pane(&about, ui);
+	ui_table_draw_rows(ui, s, l, g, parts.rows, parts.table);
+	write_table_pane(&about, ui);
 	text.y = parts.rows.y + (l->n ? parts.rows.h : 0);
 	text.h = r.y + r.h - text.y;
 	if (!l->n) {
@@ -431,16 +434,16 @@ bool is_hidden_by_quiz(struct ui *ui, const char *what)
 	return ui->forecasts_hidden;
 }
 
-static bool sheet_row_has(const struct ui *ui, uint64_t row, const char *word)
+static bool ui_table_row_has(const struct ui *ui, uint64_t row, const char *word)
 {
-	const struct sheet *s = open_sheet(ui);
+	const struct ui_table *s = open_table(ui);
 	CLEANUP(sb_release) struct strbuf text = {0};
 	CLEANUP(grid_release) struct grid scratch;
 
 	grid_init(&scratch, ui->ascii);
-	grid_reset(&scratch, SHEET_WIDEST, s->ncolumns);
+	grid_reset(&scratch, UI_TABLE_WIDEST, s->ncolumns);
 	for (int i = 0; i < s->ncolumns; i++) {
-		struct pen p = pen_at(&scratch, 0, i, SHEET_WIDEST);
+		struct pen p = pen_at(&scratch, 0, i, UI_TABLE_WIDEST);
 
 		s->cell(ui, (size_t)row, i, &p);
 	}
@@ -448,4 +451,4 @@ static bool sheet_row_has(const struct ui *ui, uint64_t row, const char *word)
 	return ascii_casestr(sb_text(&text), word) != NULL;
 }
 
-const struct view_names sheet_row_names = {.of = "row", .has = sheet_row_has};
+const struct view_names ui_table_row_names = {.of = "row", .has = ui_table_row_has};

@@ -8,9 +8,9 @@
 #include "base/completions.h"
 #include "ui/core/core_p.h"
 
-extern const struct view shards_view, why_view, timeline_view;
-extern const struct view help_view, ranking_view, sql_view, explorations_view, services_view,
-	together_view, revive_view, map_view, lesson_view, stage_view, compare_view, moves_view,
+extern const struct view shards_view, details_view, timeline_view;
+extern const struct view help_view, worst_view, sql_view, sessions_view, services_view,
+	together_view, revive_view, map_view, lesson_view, stage_view, compare_view, suggest_view,
 	replicas_view, save_view;
 
 /* ---- the grid of replicas: its state is in replicas/replicas_p.h ---- */
@@ -25,7 +25,7 @@ const struct pane *write_whole_grid_pane(struct ui *ui, int width);
 /* Adds the problems of the pane, for other views. */
 void write_problems(struct pane *p, const struct ui *ui);
 
-#define MOST_PROBLEM_ROWS 12 /* below the map */
+#define MAX_PROBLEM_ROWS 12 /* below the map */
 /* Returns whether a place can be selected without a zoom. */
 bool grid_has_header(const struct ui *ui, place_id p);
 /* Takes the zoom and the cursor of `other`, a ui of the same file before it was reloaded. */
@@ -194,8 +194,8 @@ struct picture_request {
 	place_id lit;   /* to highlight, or NO_PLACE */
 	const struct ledger *ledger; /* for the current state, or NULL */
 };
-/* Draws the current state into `sheet`, with a margin of one cell on each side. */
-void grid_picture_draw(struct ui *ui, struct replicas *picture, struct grid *sheet,
+/* Draws the current state into `table`, with a margin of one cell on each side. */
+void grid_picture_draw(struct ui *ui, struct replicas *picture, struct grid *table,
                        const struct picture_request *request);
 
 /* ---- lesson: slides and quiz questions; its state is in lesson_p.h ---- */
@@ -333,19 +333,19 @@ bool details_only_scroll(const struct ui *ui);
 /*
  * Selects the next (1) or the previous (-1) moment of the recovery. Returns false if none is shown.
  */
-bool why_move_moment(struct ui *ui, int by);
+bool details_move_moment(struct ui *ui, int by);
 
-/* ---- sheet: the table of every list (ui_table.c) ---- */
+/* ---- table: the table of every list (ui_table.c) ---- */
 
-#define SHEET_COLUMNS 40
-#define SHEET_WIDEST 400 /* columns of the scratch grid that measures cells */
+#define UI_TABLE_COLUMNS 40
+#define UI_TABLE_WIDEST 400 /* columns of the scratch grid that measures cells */
 /* Where a cell is on a narrow screen. The first column is always the name of the row. */
 enum narrow_place {
 	NARROW_BELOW,  /* below the name, after a comma if it isn't the first cell there */
 	NARROW_BESIDE, /* directly after the cell before it */
 	NARROW_HIDDEN,
 };
-struct sheet_column {
+struct ui_table_column {
 	const char *title;
 	const char *title_for_services; /* if each service has one shard; NULL: the same */
 	int max_cells; /* maximum width if room is short; 0: as wide as its cells */
@@ -359,9 +359,9 @@ struct sheet_column {
 	const char *before; /* word before the cell on narrow screens: "from" */
 	bool shortens; /* the cell leaves out what doesn't fit, so it never wraps */
 };
-struct sheet {
+struct ui_table {
 	const char *name; /* "Worst failures" */
-	const struct sheet_column *columns;
+	const struct ui_table_column *columns;
 	int ncolumns;
 	/* "Which two do the most damage together?", or a function that adds it */
 	const char *question;
@@ -370,10 +370,10 @@ struct sheet {
 	void (*settings)(const struct ui *ui, struct pen *p);
 	size_t (*rows)(const struct ui *ui);
 	const uint32_t *ids; /* what `cell` gets instead of the index of each row; may be NULL */
-	/* Draws a cell. INK_STRONG in the first column becomes INK_CHOSEN in the selected row. */
+	/* Draws a cell. STYLE_STRONG in the first column becomes STYLE_CHOSEN in the selected row. */
 	void (*cell)(const struct ui *ui, size_t row, int column, struct pen *p);
 	/* Fills the pane about a row, or without rows says why. It replaces the next three. */
-	void (*explain)(const struct ui *ui, size_t row, struct answer_form *ret);
+	void (*explain)(const struct ui *ui, size_t row, struct document *ret);
 	/* Adds a sentence about a row. May be NULL. */
 	void (*sentence)(const struct ui *ui, size_t row, struct strbuf *sb);
 	/* the text that replaces the rows if there are none, or a function that adds it */
@@ -382,28 +382,28 @@ struct sheet {
 	/* on narrow screens, leaves out cells that don't fit into the second row */
 	bool narrow_brief;
 };
-/* Returns the sheet of the open view, or NULL if it has none. */
-const struct sheet *open_sheet(const struct ui *ui);
-void sb_add_sheet_question(struct strbuf *sb, const struct ui *ui, const struct sheet *s);
+/* Returns the table of the open view, or NULL if it has none. */
+const struct ui_table *open_table(const struct ui *ui);
+void sb_add_table_question(struct strbuf *sb, const struct ui *ui, const struct ui_table *s);
 
 /* Writes the text about the selected row, or the one that stands for an empty table. */
-void write_sheet_pane(struct pane *p, const struct ui *ui);
+void write_table_pane(struct pane *p, const struct ui *ui);
 
 /*
  * Draws the visible rows of a list into `r`. As a table, it has its headings in the row above. With
  * the cursor past the end, no row can be selected.
  */
-void sheet_draw_rows(const struct ui *ui, const struct sheet *s, const struct list *l,
-                     struct grid *g, struct rect r, bool is_table);
+void ui_table_draw_rows(const struct ui *ui, const struct ui_table *s, const struct list *l,
+                        struct grid *g, struct rect r, bool is_table);
 
-/* The overlay: a question, the sheet that answers it, and a pane about the selected row. */
-void sheet_view_update(struct ui *ui, struct rect r);
-void sheet_view_title(const struct ui *ui, struct pen *p);
-void sheet_view_draw(const struct ui *ui, struct grid *g, struct rect r, bool focused);
-extern const struct view_names sheet_row_names; /* finds words in any cell of a row */
-#define SHEET_VIEW \
-	.prepare = sheet_view_update, .title = sheet_view_title, .draw = sheet_view_draw, \
-	.names = &sheet_row_names
+/* The overlay: a question, the table that answers it, and a pane about the selected row. */
+void ui_table_view_update(struct ui *ui, struct rect r);
+void ui_table_view_title(const struct ui *ui, struct pen *p);
+void ui_table_view_draw(const struct ui *ui, struct grid *g, struct rect r, bool focused);
+extern const struct view_names ui_table_row_names; /* finds words in any cell of a row */
+#define UI_TABLE_VIEW \
+	.prepare = ui_table_view_update, .title = ui_table_view_title, .draw = ui_table_view_draw, \
+	.names = &ui_table_row_names
 
 /*
  * Returns whether quiz mode hides the view, and then shows a message. `what`: for example "the

@@ -10,7 +10,7 @@
 #include "output/words/unit_words.h"
 #include "ui/view/health_cells_p.h"
 
-enum { PAIR = 2, MOST_PAIRS = 100, MOST_SINGLES = 200, MOST_NAMED = 8 };
+enum { PAIR = 2, MAX_PAIRS = 100, MAX_SINGLES = 200, MAX_NAMED = 8 };
 
 struct ranking {
 	struct list list;
@@ -21,7 +21,7 @@ struct ranking {
 	bool shows_pairs;
 };
 
-#define RANKING(of) VIEW_STATE(of, struct ranking, VIEW_RANKING)
+#define RANKING(of) VIEW_STATE(of, struct ranking, VIEW_WORST)
 
 typedef VEC(struct ranked) ranked_list;
 
@@ -37,19 +37,19 @@ static void rank_failure(ranked_list *all, size_t at)
 {
 	struct ranked moved = all->at[at];
 
-	for (; at > 0 && is_worse_failure(&moved.total, &all->at[at - 1].total); at--)
+	for (; at > 0 && forecast_is_worse(&moved.total, &all->at[at - 1].total); at--)
 		all->at[at] = all->at[at - 1];
 	all->at[at] = moved;
 }
 
-/* Returns whether the place contains the new one, whose failure does the same damage. */
+/* Returns whether the place contains the new one, whose failure has the same impact. */
 static bool is_implied_by(const struct ui *ui, const struct ranked *one, const struct ranked *new)
 {
 	if (*one->places >= ui->m->ndomains || !domain_contains(ui->m, *one->places, *new->places))
 		return false;
 	if (one->total.pause != new->total.pause)
 		return false;
-	return compare_forecasts(&one->total, &new->total, BY_PROBLEMS) == 0;
+	return forecast_compare(&one->total, &new->total, BY_PROBLEMS) == 0;
 }
 
 static bool is_candidate(const struct ui *ui, place_id p)
@@ -73,16 +73,16 @@ static uint32_t rank_singles(const struct ui *ui, ranked_list *ret)
 		while (!f.is_complete)
 			forecast_place(ui->state, p, MARK_KILLED, ui->m->nshards + 1, &f);
 		const struct ranked new = {{p, NO_PLACE},
-		                           .total = effects_on(&f.total, RANKING(ui)->effects)};
+		                           .total = forecast_effects_on(&f.total, RANKING(ui)->effects)};
 
-		if (!new.total.count[DAMAGE_ANY]) {
+		if (!new.total.count[IMPACT_ANY]) {
 			harmless++;
 			continue;
 		}
 		VEC_KEEP(one, ret, !is_implied_by(ui, one, &new));
 		vec_push(ret, new);
 		rank_failure(ret, ret->len - 1);
-		ret->len = MIN(ret->len, (size_t)MOST_SINGLES);
+		ret->len = MIN(ret->len, (size_t)MAX_SINGLES);
 	}
 	return harmless;
 }
@@ -129,7 +129,7 @@ static bool find_pairs(const struct ui *ui, ranked_list *ret)
 		if (r->effects == ALL_EFFECTS || r->effects == t)
 			vec_push(&finders, cut_finder_new(a, t, &levels, PAIR));
 	for (uint32_t shard = 0; shard < ui->m->nshards; shard++) {
-		if (is_part_of_service(&ui->m->services[model_service_of(ui->m, shard)]))
+		if (service_is_part(&ui->m->services[model_service_of(ui->m, shard)]))
 			continue;
 		VEC_EACH(finder, &finders) {
 			struct cut_sets cuts;
@@ -148,33 +148,34 @@ static bool find_pairs(const struct ui *ui, ranked_list *ret)
 static void rank_pairs(const struct ui *ui, ranked_list *pairs)
 {
 	vec_sort(pairs, compare_pairs);
-	pairs->len = MIN(pairs->len, (size_t)MOST_PAIRS);
+	pairs->len = MIN(pairs->len, (size_t)MAX_PAIRS);
 	for (size_t i = 0; i < pairs->len; i++) {
 		struct step_delta delta;
 
 		state_step_on(ui->state, VERB_KILL, pairs->at[i].places, PAIR);
 		state_last_delta(ui->state, &delta);
 		state_undo(ui->state);
-		pairs->at[i].total = effects_on(&delta.harm, RANKING(ui)->effects);
+		pairs->at[i].total = forecast_effects_on(&delta.harm, RANKING(ui)->effects);
 		rank_failure(pairs, i);
 	}
 }
 
 /* ---- the rows ---- */
 
-enum { COL_FAILURE, COL_DAMAGE, COLUMNS };
+enum { COL_FAILURE, COL_IMPACT, COLUMNS };
 
-static void begin_row(struct answer_form *a, const place_id places[PAIR])
+static void begin_row(struct document *doc, const place_id places[PAIR])
 {
-	const char *first = TEXT(&a->arena, sb_add_place_and_kind, a->model, places[0]);
+	const char *first = TEXT(&doc->arena, sb_add_place_and_kind, doc->model, places[0]);
 
-	answer_row(a);
+	document_row(doc);
 	if (places[1] != NO_PLACE)
-		answer_cell(a, TONE_STRONG, "{place %u} and {place %u}", places[0], places[1]);
-	else if (places[0] < a->model->ndomains)
-		answer_cell(a, TONE_STRONG, "%s ({kind %u})", first, place_level(a->model, places[0]));
+		document_cell(doc, TONE_STRONG, "{place %u} and {place %u}", places[0], places[1]);
+	else if (places[0] < doc->model->ndomains)
+		document_cell(doc, TONE_STRONG, "%s ({kind %u})", first,
+		              place_level(doc->model, places[0]));
 	else
-		answer_cell(a, TONE_STRONG, "%s", first);
+		document_cell(doc, TONE_STRONG, "%s", first);
 }
 
 /* What the user has just killed keeps a row, so that the same key heals it. */
@@ -182,63 +183,63 @@ static void write_unranked_choice(FILE *out, const struct ui *ui)
 {
 	const struct ranked chosen = {.places = {RANKING(ui)->chosen[0], RANKING(ui)->chosen[1]}};
 	const struct domain_status status = domain_status_of(ui, chosen.places[0]);
-	struct answer_form a = {.model = ui->m};
+	struct document doc = {.model = ui->m};
 
-	begin_row(&a, chosen.places);
+	begin_row(&doc, chosen.places);
 	if (status.origin != ORIGIN_NONE)
-		answer_cell(&a, TONE_BAD, "%s", domain_status_look(&status)->word);
+		document_cell(&doc, TONE_BAD, "%s", domain_status_look(&status)->word);
 	else
-		answer_cell(&a, TONE_FAINT, "not among the worst");
-	overlay_write_row(out, &a, &chosen, sizeof(chosen));
+		document_cell(&doc, TONE_FAINT, "not among the worst");
+	overlay_write_row(out, &doc, &chosen, sizeof(chosen));
 }
 
 static void write_failures(FILE *out, const struct ui *ui, const ranked_list *all)
 {
-	struct answer_form a = {.model = ui->m};
+	struct document doc = {.model = ui->m};
 	bool lacks_chosen = RANKING(ui)->chosen[0] != NO_PLACE;
 
 	VEC_EACH(one, all) {
-		begin_row(&a, one->places);
+		begin_row(&doc, one->places);
 		if (one->only_together)
-			answer_headline(&a, NULL, TONE_PLAIN, "%u %s %s hurt only if both fail.",
-			                one->only_together, shard_word(ui->m, one->only_together != 1),
-			                one->only_together == 1 ? "is" : "are");
-		overlay_write_row(out, &a, one, sizeof(*one));
+			document_headline(&doc, NULL, TONE_PLAIN, "%u %s %s hurt only if both fail.",
+			                  one->only_together, shard_word(ui->m, one->only_together != 1),
+			                  one->only_together == 1 ? "is" : "are");
+		overlay_write_row(out, &doc, one, sizeof(*one));
 		lacks_chosen &= !is_chosen(ui, one);
 	}
 	if (lacks_chosen)
 		write_unranked_choice(out, ui);
 }
 
-static void write_singles(FILE *out, const struct ui *ui, struct answer_form *summary)
+static void write_singles(FILE *out, const struct ui *ui, struct document *summary)
 {
 	CLEANUP(vec_release) ranked_list all = {0};
 	const uint32_t harmless = rank_singles(ui, &all);
-	struct answer_form a = {.model = ui->m};
+	struct document doc = {.model = ui->m};
 
 	write_failures(out, ui, &all);
-	answer_headline(summary, NULL, TONE_PLAIN, "Nothing is up that could fail.");
+	document_headline(summary, NULL, TONE_PLAIN, "Nothing is up that could fail.");
 	if (!harmless)
 		return;
-	answer_row(&a);
-	answer_cell(&a, TONE_FAINT, all.len ? "{count %u|other|others}" : "{count %u|domain|domains}",
-	            harmless);
-	answer_cell(&a, TONE_FAINT, NO_OUTAGE);
-	overlay_write_row(out, &a, NULL, 0);
+	document_row(&doc);
+	document_cell(&doc, TONE_FAINT,
+	              all.len ? "{count %u|other|others}" : "{count %u|domain|domains}", harmless);
+	document_cell(&doc, TONE_FAINT, NO_OUTAGE);
+	overlay_write_row(out, &doc, NULL, 0);
 }
 
-static void write_pairs(FILE *out, const struct ui *ui, struct answer_form *summary)
+static void write_pairs(FILE *out, const struct ui *ui, struct document *summary)
 {
 	const unsigned level = RANKING(ui)->level;
 	CLEANUP(vec_release) ranked_list all = {0};
 
 	if ((level == LEVEL_SHARED ? ui->m->nshared : ui->m->level_count[level]) < PAIR)
-		answer_headline(summary, NULL, TONE_PLAIN, "There are no two domains of this level.");
+		document_headline(summary, NULL, TONE_PLAIN, "There are no two domains of this level.");
 	else if (find_pairs(ui, &all))
-		answer_headline(summary, NULL, TONE_PLAIN,
-		                "No two of them break anything that neither breaks alone.");
+		document_headline(summary, NULL, TONE_PLAIN,
+		                  "No two of them break anything that neither breaks alone.");
 	else
-		answer_line(summary, LABEL_NOT_CHECKED, "some pairs, because there are too many");
+		document_line(summary, LABEL_NOT_CHECKED, "some pairs, because there are too many");
 	rank_pairs(ui, &all);
 	write_failures(out, ui, &all);
 }
@@ -246,7 +247,7 @@ static void write_pairs(FILE *out, const struct ui *ui, struct answer_form *summ
 static int write_ranking(void *context, FILE *out)
 {
 	const struct ui *ui = context;
-	struct answer_form summary = {.model = ui->m};
+	struct document summary = {.model = ui->m};
 
 	if (RANKING(ui)->shows_pairs)
 		write_pairs(out, ui, &summary);
@@ -271,48 +272,49 @@ static const struct ranked *ranked_in_row(const struct ui *ui, size_t row)
 	return record.size ? record.at : NULL;
 }
 
-/* The damage is worded for the room that it has. */
+/* The impact is worded for the room that it has. */
 static void draw_ranking_cell(const struct ui *ui, size_t row, int column, struct pen *p)
 {
 	const struct ranked *one = ranked_in_row(ui, row);
-	CLEANUP(sb_release) struct strbuf damage = {0};
+	CLEANUP(sb_release) struct strbuf impact = {0};
 
-	if (column != COL_DAMAGE || !one || !one->total.count[DAMAGE_ANY]) {
+	if (column != COL_IMPACT || !one || !one->total.count[IMPACT_ANY]) {
 		overlay_draw_cell(ui, row, column, p);
 		return;
 	}
-	sb_add_hurt_shards(&damage, ui->m, &one->total, pen_room(p));
-	pen_put(p, style_of_forecast(condition_of_total(&one->total)), sb_text(&damage));
+	sb_add_hurt_shards(&impact, ui->m, &one->total, pen_room(p));
+	pen_put(p, style_of_forecast(health_of_total(&one->total)), sb_text(&impact));
 }
 
-static enum condition condition_for_target(const struct service_change *f, unsigned target)
+static enum health health_for_target(const struct service_change *f, unsigned target)
 {
 	if (f->trend == TREND_SAME)
-		return CONDITION_RUNNING;
-	const struct service_condition then = news_of_change(f);
+		return HEALTH_RUNNING;
+	const struct service_health then = service_change_news(f);
 
 	if (target == ALL_EFFECTS)
 		return then.worst;
 	return target == TARGET_DATA ? then.data : then.requests;
 }
 
-/* Adds a row for each condition that the selected failure leads to, the worst first. */
-static void add_harmed_services(struct answer_form *a, const struct ui *ui)
+/* Adds a row for each health level that the selected failure leads to, the worst first. */
+static void add_harmed_services(struct document *doc, const struct ui *ui)
 {
 	const struct service_change *changes = known_changes(ui, IF_STEP_IS_TAKEN);
 
-	for (enum condition c = CONDITIONS - 1; changes && is_problem(c); c--) {
+	for (enum health c = HEALTH_LEVELS - 1; changes && health_is_problem(c); c--) {
 		CLEANUP(vec_release) VEC(uint32_t) services = {0};
 
 		for (uint32_t s = 0; s < ui->m->nservices; s++)
-			if (condition_for_target(&changes[s], RANKING(ui)->effects) == c)
+			if (health_for_target(&changes[s], RANKING(ui)->effects) == c)
 				vec_push(&services, s);
 		if (!services.len)
 			continue;
-		answer_row(a);
-		answer_cell(a, condition_terms[c].tone, "%s", TEXT(&a->arena, sb_add_brief_condition, c, MOOD_WOULD));
-		answer_cell(a, TONE_PLAIN, "%s",
-		            answer_list(a, services.at, services.len, MOST_NAMED, sb_add_name_of_service));
+		document_row(doc);
+		document_cell(doc, health_terms[c].tone, "%s", TEXT(&doc->arena, sb_add_brief_health, c, MOOD_WOULD));
+		document_cell(
+			doc, TONE_PLAIN, "%s",
+			document_list(doc, services.at, services.len, MAX_NAMED, sb_add_name_of_service));
 	}
 }
 
@@ -327,7 +329,7 @@ static const struct missed *requirement_violated_by(const struct ui *ui, const s
 	return NULL;
 }
 
-static void explain_failure(const struct ui *ui, size_t row, struct answer_form *ret)
+static void explain_failure(const struct ui *ui, size_t row, struct document *ret)
 {
 	const struct ranked *one = ranked_in_row(ui, row);
 	const struct missed *missed = one ? requirement_violated_by(ui, one) : NULL;
@@ -336,7 +338,7 @@ static void explain_failure(const struct ui *ui, size_t row, struct answer_form 
 	if (one && selects_failure(ui))
 		add_harmed_services(ret, ui);
 	if (missed)
-		answer_line(ret, LABEL_MISSED, "%s", TEXT(&ret->arena, sb_add_missed_by_service, ui, missed));
+		document_line(ret, LABEL_MISSED, "%s", TEXT(&ret->arena, sb_add_missed_by_service, ui, missed));
 }
 
 static void add_ranking_question(const struct ui *ui, struct strbuf *sb)
@@ -354,12 +356,12 @@ static void draw_ranking_settings(const struct ui *ui, struct pen *p)
 		put_level_setting(ui, p, RANKING(ui)->level);
 }
 
-static const struct sheet_column ranking_columns[COLUMNS] = {
+static const struct ui_table_column ranking_columns[COLUMNS] = {
 	[COL_FAILURE] = {"What fails", .max_cells = 44},
-	[COL_DAMAGE] = {"What happens", .shortens = true},
+	[COL_IMPACT] = {"What happens", .shortens = true},
 };
 
-static const struct sheet ranking_sheet = {
+static const struct ui_table ranking_table = {
 	.name = "Worst failures",
 	.columns = ranking_columns,
 	.ncolumns = COLUMNS,
@@ -418,7 +420,7 @@ static void go_to_top(struct ranking *r)
 static bool open_ranking(struct ui *ui)
 {
 	if (RANKING(ui)->chosen[0] != NO_PLACE) /* the rows may have one for it */
-		background_query_end(&ui->queries[VIEW_RANKING]);
+		background_query_end(&ui->queries[VIEW_WORST]);
 	go_to_top(RANKING(ui));
 	return !is_hidden_by_quiz(ui, "the worst failures");
 }
@@ -479,10 +481,10 @@ static void init_ranking(struct ui *ui)
 	RANKING(ui)->effects = ALL_EFFECTS;
 }
 
-const struct view ranking_view = {
+const struct view worst_view = {
 	.size = sizeof(struct ranking),
 	.start = init_ranking,
-	.sheet = &ranking_sheet,
+	.table = &ranking_table,
 	OVERLAY_VIEW,
 	.arrange = follow_chosen_row,
 	.query = write_ranking,

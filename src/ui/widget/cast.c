@@ -22,8 +22,8 @@ static void add_escape_codes(struct strbuf *sb, struct text_attrs p)
 	sb_add(sb, "\033[0");
 	for (size_t i = 0; i < sizeof(codes) / sizeof(*codes); i++)
 		sb_add(sb, p.attrs & codes[i].attr ? codes[i].code : "");
-	if (p.colour >= 0)
-		sb_addf(sb, ";38;5;%d", p.colour);
+	if (p.color >= 0)
+		sb_addf(sb, ";38;5;%d", p.color);
 	if (p.paper >= 0)
 		sb_addf(sb, ";48;5;%d", p.paper);
 	sb_addc(sb, 'm');
@@ -118,8 +118,8 @@ void cast_add_header(struct strbuf *sb, const struct screen_recording *r)
 	sb_add_clean(&clean, title, strlen(title));
 	json_add(&j, "{version: 2, width: %d, height: %d, duration: %g, title: %s, theme: {", r->w,
 	         r->h, r->ms / 1000.0, sb_text(&clean));
-	add_theme_color(&j, "fg", shade_ink(r->theme));
-	add_theme_color(&j, "bg", shade_paper(r->theme));
+	add_theme_color(&j, "fg", shade_foreground(r->theme));
+	add_theme_color(&j, "bg", shade_background(r->theme));
 	json_text(&j, "palette", palette);
 	json_close(&j);
 	json_close(&j);

@@ -8,15 +8,18 @@
 #include "ui/widget/grid.h"
 #include "ui/widget/theme.h"
 
-const char *const ink_names[INKS] = {
-	[INK_PLAIN] = "plain", [INK_FAINT] = "faint", [INK_STRONG] = "strong", [INK_FRAME] = "frame",
-	[INK_FOCUS] = "focus", [INK_KEY] = "key", [INK_NOTICE] = "notice", [INK_OK] = "ok",
-	[INK_DEGRADED] = "degraded", [INK_AT_RISK] = "at-risk", [INK_STOPPED] = "stopped",
-	[INK_SPLIT] = "split", [INK_LOST] = "lost", [INK_ASIDE] = "aside", [INK_KILLED] = "killed",
-	[INK_DRAINED] = "drained", [INK_CUT] = "cut", [INK_STOPS] = "stops", [INK_LOSES] = "loses",
-	[INK_CHOSEN] = "chosen", [INK_BADGE_OK] = "badge-ok", [INK_BADGE_RISK] = "badge-risk",
-	[INK_KILLED_BODY] = "killed-body", [INK_DRAINED_BODY] = "drained-body",
-	[INK_LINK] = "link",
+const char *const style_names[STYLES] = {
+	[STYLE_PLAIN] = "plain", [STYLE_FAINT] = "faint", [STYLE_STRONG] = "strong",
+	[STYLE_FRAME] = "frame",
+	[STYLE_FOCUS] = "focus", [STYLE_KEY] = "key", [STYLE_NOTICE] = "notice", [STYLE_OK] = "ok",
+	[STYLE_DEGRADED] = "degraded", [STYLE_AT_RISK] = "at-risk", [STYLE_STOPPED] = "stopped",
+	[STYLE_SPLIT] = "split", [STYLE_LOST] = "lost", [STYLE_ASIDE] = "aside",
+	[STYLE_KILLED] = "killed",
+	[STYLE_DRAINED] = "drained", [STYLE_CUT] = "cut", [STYLE_STOPS] = "stops",
+	[STYLE_LOSES] = "loses",
+	[STYLE_CHOSEN] = "chosen", [STYLE_BADGE_OK] = "badge-ok", [STYLE_BADGE_RISK] = "badge-risk",
+	[STYLE_KILLED_BODY] = "killed-body", [STYLE_DRAINED_BODY] = "drained-body",
+	[STYLE_LINK] = "link",
 };
 
 void grid_init(struct grid *g, bool ascii)
@@ -59,7 +62,7 @@ static const char *check_cell(const struct grid *g, int x, int y)
 		return "something else than ASCII stands in a grid for ASCII";
 	if (cp_cells(c->cp) == 2 && (x + 1 == g->w || grid_at(g, x + 1, y)->cp))
 		return "a wide character has one cell";
-	return c->ink < INKS ? NULL : "a cell has an ink that there is not";
+	return c->style < STYLES ? NULL : "a cell has an ink that there is not";
 }
 
 const char *grid_check(const struct grid *g)
@@ -92,30 +95,31 @@ static void clear_wide_neighbor(struct grid *g, int x, int y)
 		grid_at(g, x + 1, y)->cp = ' ';
 }
 
-static void set_cell(struct grid *g, int x, int y, enum text_style ink, int32_t cp)
+static void set_cell(struct grid *g, int x, int y, enum text_style style, int32_t cp)
 {
 	struct cell *c = grid_at(g, x, y);
 
 	clear_wide_neighbor(g, x, y);
-	*c = (struct cell){.cp = cp, .ink = (uint8_t)ink, .selected = c->selected};
+	*c = (struct cell){.cp = cp, .style = (uint8_t)style, .selected = c->selected};
 }
 
-static void set_character(struct grid *g, int x, int y, enum text_style ink, int32_t cp, int cells)
+static void set_character(struct grid *g, int x, int y, enum text_style style, int32_t cp,
+                          int cells)
 {
 	if (g->ascii && cp > '~')
 		for (int i = 0; i < cells; i++)
-			set_cell(g, x + i, y, ink, '?');
+			set_cell(g, x + i, y, style, '?');
 	else if (cells == 2) {
-		set_cell(g, x, y, ink, cp);
-		set_cell(g, x + 1, y, ink, ' ');
+		set_cell(g, x, y, style, cp);
+		set_cell(g, x + 1, y, style, ' ');
 		grid_at(g, x + 1, y)->cp = 0;
 	} else {
-		set_cell(g, x, y, ink, cp);
+		set_cell(g, x, y, style, cp);
 	}
 }
 
-static int put_clean(struct grid *g, int x, int y, int cells, enum text_style ink, const char *text,
-                     size_t len)
+static int put_clean(struct grid *g, int x, int y, int cells, enum text_style style,
+                     const char *text, size_t len)
 {
 	int used = 0;
 
@@ -127,7 +131,7 @@ static int put_clean(struct grid *g, int x, int y, int cells, enum text_style in
 		if (wide > cells - used)
 			break;
 		if (wide)
-			set_character(g, x + used, y, ink, cp, wide);
+			set_character(g, x + used, y, style, cp, wide);
 		else if (used && !g->ascii && !cp_is_hostile(cp)) /* curses can't join emoji */
 			add_mark(grid_at(g, x + used - (grid_at(g, x + used - 1, y)->cp ? 1 : 2), y), cp);
 		used += wide;
@@ -135,7 +139,7 @@ static int put_clean(struct grid *g, int x, int y, int cells, enum text_style in
 	return used;
 }
 
-int grid_put(struct grid *g, int x, int y, int cells, enum text_style ink, const char *text)
+int grid_put(struct grid *g, int x, int y, int cells, enum text_style style, const char *text)
 {
 	const char *ellipsis = glyph(g->ascii, GLYPH_PENDING);
 	int tail = text_cells(ellipsis);
@@ -148,15 +152,15 @@ int grid_put(struct grid *g, int x, int y, int cells, enum text_style ink, const
 	sb_add_clean(&g->scratch, text, strlen(text));
 	const char *clean = sb_text(&g->scratch);
 	if (text_cells(clean) <= cells || cells <= tail)
-		return put_clean(g, x, y, cells, ink, clean, strlen(clean));
-	int used = put_clean(g, x, y, cells - tail, ink, clean, text_fit(clean, cells - tail));
-	return used + put_clean(g, x + used, y, tail, ink, ellipsis, strlen(ellipsis));
+		return put_clean(g, x, y, cells, style, clean, strlen(clean));
+	int used = put_clean(g, x, y, cells - tail, style, clean, text_fit(clean, cells - tail));
+	return used + put_clean(g, x + used, y, tail, style, ellipsis, strlen(ellipsis));
 }
 
-void grid_fill(struct grid *g, int x, int y, int cells, enum text_style ink, const char *one)
+void grid_fill(struct grid *g, int x, int y, int cells, enum text_style style, const char *one)
 {
 	for (int i = 0; i < cells; i++)
-		grid_put(g, x + i, y, 1, ink, one);
+		grid_put(g, x + i, y, 1, style, one);
 }
 
 void grid_select(struct grid *g, int x, int y, int cells)
@@ -186,12 +190,12 @@ struct pen pen_at(struct grid *g, int x, int y, int cells)
 	return (struct pen){g, x, y, x + cells};
 }
 
-void pen_put(struct pen *p, enum text_style ink, const char *text)
+void pen_put(struct pen *p, enum text_style style, const char *text)
 {
-	p->x += grid_put(p->g, p->x, p->y, pen_room(p), ink, text);
+	p->x += grid_put(p->g, p->x, p->y, pen_room(p), style, text);
 }
 
-void pen_putf(struct pen *p, enum text_style ink, const char *fmt, ...)
+void pen_putf(struct pen *p, enum text_style style, const char *fmt, ...)
 {
 	CLEANUP(sb_release) struct strbuf text = {0};
 	va_list ap;
@@ -199,7 +203,7 @@ void pen_putf(struct pen *p, enum text_style ink, const char *fmt, ...)
 	va_start(ap, fmt);
 	sb_vaddf(&text, fmt, ap);
 	va_end(ap);
-	pen_put(p, ink, sb_text(&text));
+	pen_put(p, style, sb_text(&text));
 }
 
 static int limit_to_room(const struct pen *p, int cells)
@@ -207,20 +211,20 @@ static int limit_to_room(const struct pen *p, int cells)
 	return cells < pen_room(p) ? cells : pen_room(p);
 }
 
-void pen_left(struct pen *p, int cells, enum text_style ink, const char *text)
+void pen_left(struct pen *p, int cells, enum text_style style, const char *text)
 {
 	cells = limit_to_room(p, cells);
-	grid_put(p->g, p->x, p->y, cells, ink, text);
+	grid_put(p->g, p->x, p->y, cells, style, text);
 	p->x += cells;
 }
 
-void pen_right(struct pen *p, int cells, enum text_style ink, const char *text)
+void pen_right(struct pen *p, int cells, enum text_style style, const char *text)
 {
 	int wide = text_cells(text);
 
 	cells = limit_to_room(p, cells);
 	grid_put(p->g, p->x + (wide < cells ? cells - wide : 0), p->y, wide < cells ? wide : cells,
-	         ink, text);
+	         style, text);
 	p->x += cells;
 }
 
@@ -265,12 +269,12 @@ void grid_print(struct strbuf *sb, const struct grid *g, enum grid_format format
 			for (int x = 0, end; x < g->w; x = end) {
 				const struct cell *c = grid_at(g, x, y);
 
-				for (end = x + 1; end < g->w && c->ink == grid_at(g, end, y)->ink &&
+				for (end = x + 1; end < g->w && c->style == grid_at(g, end, y)->style &&
 				     c->selected == grid_at(g, end, y)->selected;)
 					end++;
-				if (c->ink == INK_PLAIN && !c->selected)
+				if (c->style == STYLE_PLAIN && !c->selected)
 					continue;
-				sb_addf(sb, "%s%d-%d %s%s", gap, x, end - 1, ink_names[c->ink],
+				sb_addf(sb, "%s%d-%d %s%s", gap, x, end - 1, style_names[c->style],
 				        c->selected ? " selected" : "");
 				gap = ", ";
 			}

@@ -30,27 +30,27 @@ void lines_begin(struct lines *ls, place_id place)
 	vec_push(&ls->all, (struct line){place, ls->section, ls->spans.len, 0});
 }
 
-static void add_span(struct lines *ls, enum text_style ink, int column, const char *text,
+static void add_span(struct lines *ls, enum text_style style, int column, const char *text,
                      size_t len)
 {
-	vec_push(&ls->spans, (struct span){ink, column, ls->text.len, len, 0});
+	vec_push(&ls->spans, (struct span){style, column, ls->text.len, len, 0});
 	sb_addn(&ls->text, text, len);
 	sb_addc(&ls->text, '\0');
 	ls->all.at[ls->all.len - 1].nspans++;
 }
 
-void lines_add(struct lines *ls, enum text_style ink, const char *text)
+void lines_add(struct lines *ls, enum text_style style, const char *text)
 {
-	add_span(ls, ink, -1, text, strlen(text));
+	add_span(ls, style, -1, text, strlen(text));
 }
 
-void lines_start(struct lines *ls, enum text_style ink, const char *text)
+void lines_start(struct lines *ls, enum text_style style, const char *text)
 {
 	lines_begin(ls, NO_PLACE);
-	lines_add(ls, ink, text);
+	lines_add(ls, style, text);
 }
 
-void lines_addf(struct lines *ls, enum text_style ink, const char *fmt, ...)
+void lines_addf(struct lines *ls, enum text_style style, const char *fmt, ...)
 {
 	CLEANUP(sb_release) struct strbuf text = {0};
 	va_list ap;
@@ -58,18 +58,18 @@ void lines_addf(struct lines *ls, enum text_style ink, const char *fmt, ...)
 	va_start(ap, fmt);
 	sb_vaddf(&text, fmt, ap);
 	va_end(ap);
-	lines_add(ls, ink, sb_text(&text));
+	lines_add(ls, style, sb_text(&text));
 }
 
 void lines_add_link(struct lines *ls, uint16_t link, const char *text)
 {
-	lines_add(ls, INK_LINK, text);
+	lines_add(ls, STYLE_LINK, text);
 	ls->spans.at[ls->spans.len - 1].link = link;
 }
 
-void lines_tab(struct lines *ls, int column, enum text_style ink, const char *text)
+void lines_tab(struct lines *ls, int column, enum text_style style, const char *text)
 {
-	add_span(ls, ink, column, text, strlen(text));
+	add_span(ls, style, column, text, strlen(text));
 }
 
 void lines_append(struct lines *ls, const struct lines *more)
@@ -77,7 +77,7 @@ void lines_append(struct lines *ls, const struct lines *more)
 	VEC_EACH(line, &more->all) {
 		lines_begin(ls, line->place);
 		ARRAY_EACH(s, more->spans.at + line->first_span, line->nspans)
-			add_span(ls, s->ink, s->column, more->text.text + s->start, s->len);
+			add_span(ls, s->style, s->column, more->text.text + s->start, s->len);
 	}
 }
 
@@ -96,7 +96,7 @@ static size_t wrapped_length(const char *text, int width)
 	return at ? at : fits ? fits : strlen(text);
 }
 
-void lines_wrap_on(struct lines *ls, enum text_style ink, int from, int indent, int width,
+void lines_wrap_on(struct lines *ls, enum text_style style, int from, int indent, int width,
                    const char *text)
 {
 	place_id place = ls->all.at[ls->all.len - 1].place;
@@ -107,7 +107,7 @@ void lines_wrap_on(struct lines *ls, enum text_style ink, int from, int indent, 
 	for (int column = from;; column = indent) {
 		size_t len = wrapped_length(rest, width - column > 8 ? width - column : 8);
 
-		add_span(ls, ink, column, rest, len);
+		add_span(ls, style, column, rest, len);
 		rest += len;
 		while (*rest == ' ')
 			rest++;
@@ -117,11 +117,11 @@ void lines_wrap_on(struct lines *ls, enum text_style ink, int from, int indent, 
 	}
 }
 
-void lines_wrap(struct lines *ls, place_id place, enum text_style ink, int indent, int width,
+void lines_wrap(struct lines *ls, place_id place, enum text_style style, int indent, int width,
                 const char *text)
 {
 	lines_begin(ls, place);
-	lines_wrap_on(ls, ink, 0, indent, width, text);
+	lines_wrap_on(ls, style, 0, indent, width, text);
 }
 
 /* Returns the bytes of the first row for lines_wrap_last. */
@@ -160,7 +160,7 @@ size_t lines_wrap_last(struct lines *ls, int width)
 
 			if (from >= to)
 				continue;
-			add_span(ls, s->ink, -1, sb_text(&text) + from, to - from);
+			add_span(ls, s->style, -1, sb_text(&text) + from, to - from);
 			ls->spans.at[ls->spans.len - 1].link = s->link;
 		}
 		at = end + (text.text[end] == ' ');
@@ -178,7 +178,7 @@ static void draw_line(const struct lines *ls, const struct line *line, struct pe
 		if (s->column >= 0)
 			p.x = left + s->column;
 		int x = p.x;
-		pen_put(&p, s->ink, ls->text.text + s->start);
+		pen_put(&p, s->style, ls->text.text + s->start);
 		if (s->link)
 			grid_link(p.g, x, p.y, p.x - x, s->link);
 	}
@@ -268,17 +268,17 @@ void pen_hint(struct pen *p, const char *fmt, ...)
 			*next = '\0';
 		if (text_cells(at) > pen_room(p))
 			return;
-		pen_put(p, INK_FAINT, at);
+		pen_put(p, STYLE_FAINT, at);
 		pen_skip(p, next ? 2 : 0);
 	}
 }
 
-void pen_put_clause(struct pen *p, int left, enum text_style ink, const char *text)
+void pen_put_clause(struct pen *p, int left, enum text_style style, const char *text)
 {
 	int gap = p->x > left ? 2 : 0;
 
 	if (!*text || gap + text_cells(text) > pen_room(p))
 		return;
-	pen_put(p, INK_FAINT, gap ? ", " : "");
-	pen_put(p, ink, text);
+	pen_put(p, STYLE_FAINT, gap ? ", " : "");
+	pen_put(p, style, text);
 }

@@ -53,14 +53,14 @@ void list_put_rest(const struct list *l, struct grid *g, struct rect r)
 	if (!(above | below) || y >= r.h)
 		return;
 	if (!l->item_rows)
-		pen_putf(&p, INK_FAINT, "%zu of %zu", l->cur + 1, l->n);
+		pen_putf(&p, STYLE_FAINT, "%zu of %zu", l->cur + 1, l->n);
 	if (above)
-		pen_putf(&p, INK_FAINT, !l->item_rows ? ", %zu more above" :
-		                        g->ascii      ? "%zu more above" : "↑ %zu more", above);
+		pen_putf(&p, STYLE_FAINT, !l->item_rows ? ", %zu more above" :
+		                          g->ascii      ? "%zu more above" : "↑ %zu more", above);
 	pen_skip(&p, l->item_rows && above && below ? 2 : 0);
 	if (below)
-		pen_putf(&p, INK_FAINT, !l->item_rows ? ", %zu more below" :
-		                        g->ascii      ? "%zu more below" : "↓ %zu more", below);
+		pen_putf(&p, STYLE_FAINT, !l->item_rows ? ", %zu more below" :
+		                          g->ascii      ? "%zu more below" : "↓ %zu more", below);
 }
 
 void list_to_start(struct list *l)
@@ -127,7 +127,7 @@ void list_mark(const struct list *l, struct grid *g, struct rect r, size_t i, bo
 	list_link(l, g, r, i);
 	if (i != l->cur)
 		return;
-	grid_put(g, r.x, y, 1, INK_STRONG, glyph(g->ascii, GLYPH_SELECTED));
+	grid_put(g, r.x, y, 1, STYLE_STRONG, glyph(g->ascii, GLYPH_SELECTED));
 	if (!focused)
 		return;
 	for (int row = 0; row < l->item_rows; row++)

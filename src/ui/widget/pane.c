@@ -36,7 +36,7 @@ void pane_fact(struct pane *p, enum text_style style, const char *fmt, ...)
 }
 
 /* Texts follow each other from `indent` on. Only a text that is longer than a line is divided. */
-static void add_cells(struct pane *p, const struct answer_cell *cells, size_t n, int indent)
+static void add_cells(struct pane *p, const struct document_cell *cells, size_t n, int indent)
 {
 	int x = 0;
 
@@ -50,25 +50,25 @@ static void add_cells(struct pane *p, const struct answer_cell *cells, size_t n,
 			x = indent;
 		}
 		if (w)
-			lines_wrap_on(&p->lines, ink_of_tone(cell->tone), x, indent, p->width, cell->text);
+			lines_wrap_on(&p->lines, style_of_tone(cell->tone), x, indent, p->width, cell->text);
 		x = larger(w ? x + w + GAP : x, indent);
 	}
 }
 
-static void add_labeled_line(struct pane *p, const struct answer_line *line, bool is_first,
+static void add_labeled_line(struct pane *p, const struct document_line *line, bool is_first,
                              int indent)
 {
 	CLEANUP(sb_release) struct strbuf label = {0}, text = {0};
 
 	if (is_first)
-		sb_addf(&label, "%s:", answer_labels[line->label]);
+		sb_addf(&label, "%s:", document_labels[line->label]);
 	if (line->subject)
 		sb_addf(&text, "%s: ", line->subject);
 	sb_add(&text, line->text);
 	if (line->command)
 		sb_addf(&text, "%s%s", *line->text ? ": " : "", line->command);
-	const struct answer_cell cells[] = {{sb_text(&label), TONE_FAINT},
-	                                    {sb_text(&text), TONE_PLAIN}};
+	const struct document_cell cells[] = {{sb_text(&label), TONE_FAINT},
+	                                      {sb_text(&text), TONE_PLAIN}};
 
 	add_cells(p, cells, COUNT_OF(cells), indent);
 }
@@ -76,13 +76,13 @@ static void add_labeled_line(struct pane *p, const struct answer_line *line, boo
 /*
  * Finds where each column begins if the rows are a table. Returns false if that would wrap a row.
  */
-static bool align_rows(const struct pane *p, const struct answer_form *a, int indent,
+static bool align_rows(const struct pane *p, const struct document *doc, int indent,
                        int starts[ALIGNED + 1])
 {
 	starts[0] = 0;
 	for (int column = 0; column < ALIGNED; column++) {
 		starts[column + 1] = larger(starts[column], indent);
-		VEC_EACH(row, &a->rows) {
+		VEC_EACH(row, &doc->rows) {
 			if (column >= row->ncells)
 				continue;
 			const int end = starts[column] + text_cells(row->cells[column].text);
@@ -96,12 +96,12 @@ static bool align_rows(const struct pane *p, const struct answer_form *a, int in
 	return true;
 }
 
-static void add_rows(struct pane *p, const struct answer_form *a, int indent)
+static void add_rows(struct pane *p, const struct document *doc, int indent)
 {
 	int starts[ALIGNED + 1];
-	const bool is_table = align_rows(p, a, indent, starts);
+	const bool is_table = align_rows(p, doc, indent, starts);
 
-	VEC_EACH(row, &a->rows) {
+	VEC_EACH(row, &doc->rows) {
 		if (!is_table) {
 			add_cells(p, row->cells, row->ncells, indent);
 			continue;
@@ -109,31 +109,31 @@ static void add_rows(struct pane *p, const struct answer_form *a, int indent)
 		p->lines.section++;
 		lines_begin(&p->lines, NO_PLACE);
 		for (int i = 0; i < row->ncells; i++)
-			lines_wrap_on(&p->lines, ink_of_tone(row->cells[i].tone), starts[i], indent, p->width,
+			lines_wrap_on(&p->lines, style_of_tone(row->cells[i].tone), starts[i], indent, p->width,
 			              row->cells[i].text);
 	}
 }
 
-void pane_add_answer(struct pane *p, const struct answer_form *a)
+void pane_add_document(struct pane *p, const struct document *doc)
 {
 	int widest = 0;
 
-	VEC_EACH(row, &a->rows)
+	VEC_EACH(row, &doc->rows)
 		if (text_cells(row->cells[0].text) <= least(WIDEST_NAME, p->width / 4))
 			widest = larger(widest, text_cells(row->cells[0].text));
-	VEC_EACH(line, &a->lines)
-		widest = larger(widest, text_cells(answer_labels[line->label]) + 1);
-	add_rows(p, a, widest + GAP);
-	VEC_EACH(line, &a->lines) {
-		const bool begins_label = line == a->lines.at || line[-1].label != line->label;
+	VEC_EACH(line, &doc->lines)
+		widest = larger(widest, text_cells(document_labels[line->label]) + 1);
+	add_rows(p, doc, widest + GAP);
+	VEC_EACH(line, &doc->lines) {
+		const bool begins_label = line == doc->lines.at || line[-1].label != line->label;
 
 		if (line->is_pinned)
 			add_labeled_line(p, line, begins_label, widest + GAP);
 	}
-	for (enum answer_label label = 0; label < ANSWER_LABELS; label++) {
+	for (enum document_label label = 0; label < DOCUMENT_LABELS; label++) {
 		size_t n = 0;
 
-		VEC_EACH(line, &a->lines)
+		VEC_EACH(line, &doc->lines)
 			if (line->label == label && !line->is_pinned)
 				add_labeled_line(p, line, n++ == 0, widest + GAP);
 	}
@@ -150,7 +150,7 @@ void put_rule(struct grid *g, struct rect r, enum text_style style, const char *
 {
 	struct pen p = pen_at(g, r.x + 1, r.y, r.w - 2);
 
-	grid_fill(g, r.x, r.y, r.w, INK_FRAME, g->ascii ? "-" : "─");
+	grid_fill(g, r.x, r.y, r.w, STYLE_FRAME, g->ascii ? "-" : "─");
 	if (*title)
 		pen_putf(&p, style, " %s ", title);
 }
@@ -200,9 +200,9 @@ void pane_draw(const struct pane *p, struct grid *g, struct rect r, const char *
 	}
 	const int cells = text_cells(sb_text(&more)), x = r.x + r.w - 1 - cells;
 
-	put_rule(g, r, INK_FRAME, "");
-	put_rule(g, (struct rect){r.x, r.y, r.w - cells, 1}, INK_FOCUS, sb_text(&p->title));
-	grid_put(g, x, r.y, cells, INK_FAINT, sb_text(&more));
+	put_rule(g, r, STYLE_FRAME, "");
+	put_rule(g, (struct rect){r.x, r.y, r.w - cells, 1}, STYLE_FOCUS, sb_text(&p->title));
+	grid_put(g, x, r.y, cells, STYLE_FAINT, sb_text(&more));
 	grid_link(g, x, r.y, cells, link);
 	lines_put(&p->lines, top, g, (struct rect){r.x, r.y + 1, r.w, (int)(end - top)});
 }

@@ -7,11 +7,11 @@
 static inline struct text_attrs screen_recording_paint(const struct screen_recording *r,
                                                        const struct cell *c)
 {
-	return theme_paint(r->theme, r->depth, (enum text_style)c->ink, c->selected);
+	return theme_paint(r->theme, r->depth, (enum text_style)c->style, c->selected);
 }
 static inline bool same_paint(struct text_attrs a, struct text_attrs b)
 {
-	return a.colour == b.colour && a.paper == b.paper && a.attrs == b.attrs;
+	return a.color == b.color && a.paper == b.paper && a.attrs == b.attrs;
 }
 
 /* ---- cast.c ---- */

@@ -29,21 +29,21 @@ static void add_xml_character(struct strbuf *sb, int32_t cp)
 
 static uint32_t paper_color(const struct screen_recording *r, struct text_attrs p)
 {
-	return p.paper >= 0 ? shade_of(r->theme, p.paper) : shade_paper(r->theme);
+	return p.paper >= 0 ? shade_of(r->theme, p.paper) : shade_background(r->theme);
 }
 
 static uint32_t text_color(const struct screen_recording *r, struct text_attrs p)
 {
-	return p.attrs & ATTR_REVERSE ? paper_color(r, p) : shade_of(r->theme, p.colour);
+	return p.attrs & ATTR_REVERSE ? paper_color(r, p) : shade_of(r->theme, p.color);
 }
 
 /* A full block is drawn as background. */
 static uint32_t background_color(const struct screen_recording *r, const struct cell *c)
 {
 	struct text_attrs p = screen_recording_paint(r, c);
-	bool inked = (p.attrs & ATTR_REVERSE) != 0;
+	bool styled = (p.attrs & ATTR_REVERSE) != 0;
 
-	return inked != (c->cp == BLOCK) ? shade_of(r->theme, p.colour) : paper_color(r, p);
+	return styled != (c->cp == BLOCK) ? shade_of(r->theme, p.color) : paper_color(r, p);
 }
 
 static void add_backgrounds(struct strbuf *sb, const struct screen_recording *r,
@@ -54,7 +54,7 @@ static void add_backgrounds(struct strbuf *sb, const struct screen_recording *r,
 
 		for (end = x + 1; end < g->w && background_color(r, grid_at(g, end, y)) == back;)
 			end++;
-		if (back != shade_paper(r->theme))
+		if (back != shade_background(r->theme))
 			sb_addf(sb, "<rect x=\"%d\" y=\"%d\" width=\"%d\" height=\"%d\" fill=\"#%06x\"/>\n",
 			        x * CELL_W, y * CELL_H, (end - x) * CELL_W, CELL_H, back);
 	}
@@ -223,7 +223,7 @@ static void add_words(struct strbuf *sb, const struct screen_recording *r, const
 		sb_addf(sb, " textLength=\"%d\"", (end - x) * CELL_W);
 	struct text_attrs p = screen_recording_paint(r, grid_at(g, x, y));
 	uint32_t shade = text_color(r, p);
-	if (shade != shade_ink(r->theme))
+	if (shade != shade_foreground(r->theme))
 		sb_addf(sb, " fill=\"#%06x\"", shade);
 	sb_add(sb, p.attrs & ATTR_BOLD ? " font-weight=\"bold\"" : "");
 	sb_add(sb, p.attrs & ATTR_DIM ? " opacity=\".6\"" : "");
@@ -278,12 +278,12 @@ void svg_add_all(struct strbuf *sb, const struct screen_recording *r)
 		add_xml_character(sb, cp);
 	}
 	sb_addf(sb, "</title>\n<rect width=\"%d\" height=\"%d\" rx=\"6\" fill=\"#%06x\"/>\n", w, h,
-	        shade_paper(r->theme));
+	        shade_background(r->theme));
 	/* browsers ignore xml:space, and would stretch text that has several spaces */
 	sb_add(sb, "<style>text{white-space:pre}</style>\n");
 	sb_addf(sb, "<g transform=\"translate(%d %d)\" fill=\"#%06x\" xml:space=\"preserve\""
 	            " font-family=\"DejaVu Sans Mono, Menlo, Consolas, monospace\" font-size=\"%d\">\n",
-	        MARGIN, MARGIN, shade_ink(r->theme), FONT);
+	        MARGIN, MARGIN, shade_foreground(r->theme), FONT);
 	if (r->all.len == 1)
 		sb_add(sb, r->all.at[0].body ? r->all.at[0].body : "");
 	else {

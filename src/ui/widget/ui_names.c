@@ -170,9 +170,9 @@ char *name_fit(const char *name, int cells, bool ascii)
 	return one.text;
 }
 
-void names_put(struct grid *g, int x, int y, int cells, enum text_style ink, const char *name)
+void names_put(struct grid *g, int x, int y, int cells, enum text_style style, const char *name)
 {
 	CLEANUP(free_pointer) char *fitted = name_fit(name, cells, g->ascii);
 
-	grid_put(g, x, y, cells, ink, fitted);
+	grid_put(g, x, y, cells, style, fitted);
 }

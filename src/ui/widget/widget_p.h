@@ -102,7 +102,7 @@ struct row_name { char *text; int cells; };
  */
 void names_fit(struct row_name *names, size_t n, bool ascii);
 /* Draws a name, shortened if it is too long. */
-void names_put(struct grid *g, int x, int y, int cells, enum text_style ink, const char *name);
+void names_put(struct grid *g, int x, int y, int cells, enum text_style style, const char *name);
 void names_free(struct row_name *names, size_t n);
 /* Returns a clean copy of a single name, shortened if it is too long. The caller frees it. */
 char *name_fit(const char *name, int cells, bool ascii);
@@ -111,7 +111,7 @@ char *name_fit(const char *name, int cells, bool ascii);
 
 /* Text with several styles. A line can belong to a place, which actions and Enter then apply to. */
 /* column -1: continues after the previous span. link: target of a click, 0 for none */
-struct span { enum text_style ink; int column; size_t start, len; uint16_t link; };
+struct span { enum text_style style; int column; size_t start, len; uint16_t link; };
 struct line { place_id place; unsigned section; size_t first_span, nspans; };
 struct lines {
 	struct strbuf text;
@@ -130,22 +130,22 @@ struct list_anchor { unsigned section; place_id place; size_t nth; };
 void lines_clear(struct lines *ls);
 void lines_release(struct lines *ls);
 void lines_begin(struct lines *ls, place_id place);
-void lines_add(struct lines *ls, enum text_style ink, const char *text);
+void lines_add(struct lines *ls, enum text_style style, const char *text);
 /* Begins a line without a place, with this text. */
-void lines_start(struct lines *ls, enum text_style ink, const char *text);
+void lines_start(struct lines *ls, enum text_style style, const char *text);
 __attribute__((format(printf, 3, 4)))
-void lines_addf(struct lines *ls, enum text_style ink, const char *fmt, ...);
+void lines_addf(struct lines *ls, enum text_style style, const char *fmt, ...);
 /* Adds text that can be clicked. */
 void lines_add_link(struct lines *ls, uint16_t link, const char *text);
 /* Adds text that starts at `column`. */
-void lines_tab(struct lines *ls, int column, enum text_style ink, const char *text);
+void lines_tab(struct lines *ls, int column, enum text_style style, const char *text);
 /* Adds other lines to the current section, without their links. */
 void lines_append(struct lines *ls, const struct lines *more);
 /* Adds lines of at most `width` cells, wrapped at spaces. All but the first are indented. */
-void lines_wrap(struct lines *ls, place_id place, enum text_style ink, int indent, int width,
+void lines_wrap(struct lines *ls, place_id place, enum text_style style, int indent, int width,
                 const char *text);
 /* Continues the current line at column `from` and wraps into new lines. */
-void lines_wrap_on(struct lines *ls, enum text_style ink, int from, int indent, int width,
+void lines_wrap_on(struct lines *ls, enum text_style style, int from, int indent, int width,
                    const char *text);
 
 /*
@@ -182,7 +182,7 @@ void pane_release(struct pane *p);
 __attribute__((format(printf, 3, 4)))
 void pane_fact(struct pane *p, enum text_style style, const char *fmt, ...);
 /* Adds a fact for each row and each labeled line. */
-void pane_add_answer(struct pane *p, const struct answer_form *a);
+void pane_add_document(struct pane *p, const struct document *doc);
 
 /* `how`: shows the facts that don't fit, as in "press 3"; may be NULL. `link` does the same. */
 void pane_draw(const struct pane *p, struct grid *g, struct rect r, const char *how, uint16_t link);
@@ -193,14 +193,14 @@ int pane_height(int view_h);
 /* Draws "─ title ────" in the first row of `r`. */
 void put_rule(struct grid *g, struct rect r, enum text_style style, const char *title);
 
-/* ---- answers ---- */
+/* ---- documents ---- */
 
-enum text_style ink_of_tone(enum tone tone);
+enum text_style style_of_tone(enum tone tone);
 
-/* As in struct answer_output. */
-struct answer_frame { int width, indent; bool is_ascii, is_dense; };
-/* Adds the headline, the table and the labeled lines of an answer, as new lines. */
-void lines_add_answer(struct lines *ls, struct answer_form *a, struct answer_frame frame);
+/* As in struct document_output. */
+struct document_frame { int width, indent; bool is_ascii, is_dense; };
+/* Adds the headline, the table and the labeled lines of a document, as new lines. */
+void lines_add_document(struct lines *ls, struct document *doc, struct document_frame frame);
 
 /* ---- small elements ---- */
 
@@ -211,7 +211,7 @@ __attribute__((format(printf, 2, 3)))
 void pen_hint(struct pen *p, const char *fmt, ...);
 
 /* Draws ", 2 of 3 up" if it fits completely. `left`: where the first clause of the row begins. */
-void pen_put_clause(struct pen *p, int left, enum text_style ink, const char *text);
+void pen_put_clause(struct pen *p, int left, enum text_style style, const char *text);
 
 /* ---- names of keys ---- */
 

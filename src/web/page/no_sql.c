@@ -23,7 +23,7 @@ void sql_problem_release(struct sql_problem *p) { sb_release(&p->message); }
 uint32_t sql_columns(const struct sql_query *q) { (void)q; return 0; }
 const char *sql_column_name(const struct sql_query *q, uint32_t i) { (void)q, (void)i; return ""; }
 enum sql_end sql_run(struct sql_query *q, const struct sql_limits *limits, sql_row *row,
-                     void *context, struct sql_answer *ret, struct sql_problem *ret_problem)
+                     void *context, struct sql_result *ret, struct sql_problem *ret_problem)
 {
 	(void)q, (void)limits, (void)row, (void)context, (void)ret, (void)ret_problem;
 	return SQL_WRONG;

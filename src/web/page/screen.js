@@ -65,7 +65,7 @@ function cellAt({ w, words }, x, y) {
   let text = '';
   for (let i = start; i < start + 4 && words[i]; i++)
     text += String.fromCodePoint(words[i]);
-  inkNames[ink] ??= getText(explorer, explorer.web_ink_name(ink));
+  inkNames[ink] ??= getText(explorer, explorer.web_style_name(ink));
   return {
     character: words[start], /* 0 in the second cell of a wide character */
     isWide: x + 1 < w && words[start + 5] === 0,

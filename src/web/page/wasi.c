@@ -16,7 +16,7 @@ char *realpath(const char *path, char *resolved)
 	return NULL;
 }
 
-void prefer_huge_pages(void *at, size_t size)
+void platform_prefer_huge_pages(void *at, size_t size)
 {
 	(void)at;
 	(void)size;
@@ -28,7 +28,7 @@ void tzset(void)
 
 /* ---- child processes ---- */
 
-HOST("fork") int page_fork(confined_work *work, void *context);
+HOST("fork") int page_fork(sandbox_work *work, void *context);
 /* Returns the number of bytes copied, 0 at the end, or -1 if nothing has arrived yet. */
 HOST("read") int page_read(int child, char *to, size_t size);
 /* Returns whether it failed. */
@@ -44,7 +44,7 @@ static int number_of(const struct sandboxed_child *c)
 static char *output;
 static size_t output_len;
 
-size_t EXPORT(web_child)(confined_work *work, void *context)
+size_t EXPORT(web_child)(sandbox_work *work, void *context)
 {
 	FILE *out = open_memstream(&output, &output_len);
 
@@ -57,15 +57,15 @@ char *EXPORT(web_child_output)(void)
 	return output;
 }
 
-struct sandboxed_child *confine(const struct confined_limits *limits, confined_work *work,
-                                void *context, const char **ret_why)
+struct sandboxed_child *sandbox_start(const struct sandbox_limits *limits, sandbox_work *work,
+                                      void *context, const char **ret_why)
 {
 	(void)limits;
 	*ret_why = NULL;
 	return (struct sandboxed_child *)(uintptr_t)page_fork(work, context);
 }
 
-bool confined_read(struct sandboxed_child *c, int ms, struct strbuf *ret)
+bool sandbox_read(struct sandboxed_child *c, int ms, struct strbuf *ret)
 {
 	char chunk[4096];
 	int n;
@@ -76,9 +76,9 @@ bool confined_read(struct sandboxed_child *c, int ms, struct strbuf *ret)
 	return n < 0;
 }
 
-struct confined_end confined_end(struct sandboxed_child *c)
+struct sandbox_end sandbox_finish(struct sandboxed_child *c)
 {
 	bool failed = page_end(number_of(c));
 
-	return (struct confined_end){.how = failed ? CONFINED_CRASHED : CONFINED_DONE};
+	return (struct sandbox_end){.how = failed ? SANDBOX_CRASHED : SANDBOX_DONE};
 }

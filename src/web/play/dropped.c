@@ -20,9 +20,9 @@
 
 enum text_kind kind_of_text(const struct source *source)
 {
-	if (is_manifest(source, false) || load_is_export(source))
+	if (manifest_is_recognized(source, false) || load_is_export(source))
 		return TEXT_EXPORT;
-	return looks_like_faultline_file(source) ? TEXT_PLACEMENT : TEXT_OTHER;
+	return load_is_placement_file(source) ? TEXT_PLACEMENT : TEXT_OTHER;
 }
 
 /* Returns enum text_kind. */
@@ -238,7 +238,7 @@ const char *EXPORT(play_open_files)(void)
 	bool ok = open_placement(answer);
 	if (!ok && dropped.len) {
 		struct source first = source_of(&dropped.at[0]);
-		bool manifests = is_manifest(&first, false);
+		bool manifests = manifest_is_recognized(&first, false);
 
 		source_release(&first);
 		ok = (manifests ? import_manifests : import_exports)(answer);

@@ -34,7 +34,7 @@ static void pack_text_model(const struct explored_text *t, const step_list *step
 		.steps = steps->at, .nsteps = (uint32_t)steps->len,
 	};
 
-	find_ignore_comments(&t->source, &arena, &file.ignored);
+	ignore_comments_find(&t->source, &arena, &file.ignored);
 	VEC_KEEP(comment, &file.ignored, *comment->reason); /* others have no effect */
 	pack_shared_file(&(struct packer){.out = ret}, &file);
 	vec_free(&file.ignored);
@@ -87,7 +87,7 @@ static struct model_text attach_text(struct model *shown)
 		return (struct model_text){0};
 	for (uint32_t v = 0; v < shown->nservices; v++)
 		shown->services[v].offers = t->model->services[v].offers;
-	return text_of_model(&t->source);
+	return rewrite_text_of_model(&t->source);
 }
 
 void suppress_ignored(void *source, struct diag_list *diags)
@@ -95,13 +95,13 @@ void suppress_ignored(void *source, struct diag_list *diags)
 	CLEANUP(vec_release) ignore_comment_list ignored = {0};
 	CLEANUP(vec_release) suppressed_list suppressed = {0};
 
-	find_ignore_comments(source, &diags->arena, &ignored);
+	ignore_comments_find(source, &diags->arena, &ignored);
 	suppress_findings(diags, &ignored, &(struct selection){0}, &suppressed);
 }
 
 static void find_missed_in_text(void *source, struct engine *e, struct diag_list *ret)
 {
-	find_missed_requirements(e, suppress_ignored, source, ret);
+	check_missed_requirements(e, suppress_ignored, source, ret);
 }
 
 static bool preview_edits(void *with, const struct edit_log *edits, placement_visitor *visit,

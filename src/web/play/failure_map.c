@@ -23,7 +23,7 @@
 #include "web/page/page_p.h"
 #include "web/play/play_p.h"
 
-#define MOST_MOVES 200u
+#define MAX_MOVES 200u
 #define PLAN_WORK 20u     /* WORK_UNITS of work for moves, which takes at most a second */
 
 static const struct model *model;
@@ -33,15 +33,16 @@ static struct json *answer;
 
 /* ---- the map ---- */
 
-#define MOST_BOXES 1200u  /* domains on the map */
-#define MOST_COLUMNS 6u   /* services that are named on each machine; more are only counted */
-#define MOST_SHARED 40u
+#define MAX_BOXES 1200u   /* domains on the map */
+#define MAX_COLUMNS 6u    /* services that are named on each machine; more are only counted */
+#define MAX_SHARED 40u
 
 static bool must_survive(const struct model *m, uint8_t level)
 {
 	for (uint32_t i = 0; i < m->nservices; i++)
-		ARRAY_EACH(goal, m->services[i].survive, m->services[i].nsurvive) {
-			if (goal->nsteps && goal->steps[0].nterms && goal->steps[0].terms[0].level == level)
+		ARRAY_EACH(requirement, m->services[i].survive, m->services[i].nsurvive) {
+			if (requirement->nsteps && requirement->steps[0].nterms &&
+			    requirement->steps[0].terms[0].level == level)
 				return true;
 		}
 	return false;
@@ -66,7 +67,7 @@ static uint8_t deepest_shown_level(const struct model *m)
 	uint32_t boxes = 0;
 	uint8_t level = 0;
 
-	while (level < m->nlevels && (!level || boxes + m->level_count[level + 1] <= MOST_BOXES))
+	while (level < m->nlevels && (!level || boxes + m->level_count[level + 1] <= MAX_BOXES))
 		boxes += m->level_count[++level];
 	return level;
 }
@@ -101,13 +102,13 @@ static struct copy_count *count_copies(const struct model *m, uint32_t columns)
 	struct copy_count *all = xcalloc((size_t)m->ndomains * columns + 1, sizeof(*all));
 	uint8_t deepest = deepest_shown_level(m);
 
-	for (uint32_t g = 0; g < m->nshards; g++)
-		for (uint32_t i = 0; i < shard_size(m, g); i++) {
-			domain_id place = shard_places(m, g)[i], d = domain_at_level(m, place, deepest);
+	for (uint32_t shard = 0; shard < m->nshards; shard++)
+		for (uint32_t i = 0; i < shard_size(m, shard); i++) {
+			domain_id place = shard_places(m, shard)[i], d = domain_at_level(m, place, deepest);
 			struct copy_count *c = &all[(size_t)(d == NO_DOMAIN ? place : d) * columns +
-			                        (columns > 1 ? model_service_of(m, g) : 0)];
+			                        (columns > 1 ? model_service_of(m, shard) : 0)];
 
-			(*(role_info[shard_roles(m, g)[i]].holds_data ? &c->data : &c->votes))++;
+			(*(role_info[shard_roles(m, shard)[i]].holds_data ? &c->data : &c->votes))++;
 		}
 	return all;
 }
@@ -115,7 +116,7 @@ static struct copy_count *count_copies(const struct model *m, uint32_t columns)
 static void add_service_names(struct json *j, const struct model *m)
 {
 	json_open_array(j, "services");
-	for (uint32_t i = 0; i < m->nservices && m->nservices <= MOST_COLUMNS; i++) {
+	for (uint32_t i = 0; i < m->nservices && m->nservices <= MAX_COLUMNS; i++) {
 		CLEANUP(sb_release) struct strbuf name = {0}, one = {0}, many = {0};
 
 		sb_add_name(&name, m, m->services[i].name);
@@ -142,7 +143,7 @@ static void add_reference(struct json *j, const struct model *m, place_id p)
  */
 static void add_domains(struct json *j, const struct model *m)
 {
-	uint32_t columns = m->nservices <= MOST_COLUMNS ? m->nservices : 1;
+	uint32_t columns = m->nservices <= MAX_COLUMNS ? m->nservices : 1;
 	CLEANUP(free_pointer) struct copy_count *copies = count_copies(m, columns);
 	uint8_t deepest = deepest_shown_level(m);
 
@@ -157,7 +158,7 @@ static void add_domains(struct json *j, const struct model *m)
 		json_add(j, "{id: %u, name: %s", d, sb_text(&name));
 		add_reference(j, m, d);
 		json_int(j, "level", at->level);
-		if (at->level == deepest || !has_children(m, d))
+		if (at->level == deepest || !domain_has_children(m, d))
 			json_int(j, "inside", at->end - d - 1);
 		json_open_array(j, "copies");
 		for (uint32_t i = 0; i < columns; i++) {
@@ -183,7 +184,7 @@ static void add_map(struct json *j, const struct model *m)
 	add_service_names(j, m);
 	add_domains(j, m);
 	json_open_array(j, "shared");
-	for (uint32_t i = 0; i < m->nshared && i < MOST_SHARED; i++) {
+	for (uint32_t i = 0; i < m->nshared && i < MAX_SHARED; i++) {
 		CLEANUP(sb_release) struct strbuf name = {0}, kind = {0};
 
 		sb_add_name(&name, m, m->shared[i].name);
@@ -205,7 +206,7 @@ struct survey {
 };
 static struct survey survey;
 
-void answers_about(const struct model *m)
+void failure_map_set_placement(const struct model *m)
 {
 	const struct scenario *as_found = m ? scenario_named(m, AS_FOUND) : NULL;
 
@@ -224,7 +225,7 @@ void answers_about(const struct model *m)
 	survey = (struct survey){.next = 1, .worst = NO_PLACE};
 }
 
-void answers_steps(step_list *ret)
+void failure_map_steps(step_list *ret)
 {
 	const struct state *s = now ? now : found;
 
@@ -248,9 +249,9 @@ static void compare_with_worst(place_id p, const struct forecast_total *i)
 	const bool is_smaller = survey.worst < model->ndomains && p < model->ndomains &&
 	                        model->domains[p].level > model->domains[survey.worst].level;
 
-	if (!is_problem(condition_of_total(i)) || is_worse_failure(&survey.of_worst, i))
+	if (!health_is_problem(health_of_total(i)) || forecast_is_worse(&survey.of_worst, i))
 		return;
-	if (is_smaller || is_worse_failure(i, &survey.of_worst)) {
+	if (is_smaller || forecast_is_worse(i, &survey.of_worst)) {
 		survey.worst = p;
 		survey.of_worst = *i;
 	}
@@ -269,7 +270,7 @@ static void survey_next(void)
 			return;
 		compare_with_worst(survey.next, i);
 		sb_add_failure_label(&label, model, i, 0);
-		json_add(answer, "[%u, !%d, %s]", survey.next, does_damage(condition_of_total(i)),
+		json_add(answer, "[%u, !%d, %s]", survey.next, health_is_failing(health_of_total(i)),
 		         sb_text(&label));
 	}
 	survey.next++;
@@ -313,7 +314,7 @@ const char *EXPORT(play_survey)(uint32_t ms)
 
 /* ---- failures that people try ---- */
 
-static void add_cells(const struct answer_row *row)
+static void add_cells(const struct document_row *row)
 {
 	json_open_array(answer, "cells");
 	ARRAY_EACH(cell, row->cells, row->ncells)
@@ -322,12 +323,12 @@ static void add_cells(const struct answer_row *row)
 }
 
 /* Adds the table and the labeled lines. The first row has the headings. */
-static void add_form(const struct answer_form *a)
+static void add_form(const struct document *doc)
 {
-	json_text(answer, "sentence", a->headline);
+	json_text(answer, "sentence", doc->headline);
 	json_open_array(answer, "rows");
-	for (size_t i = 0; a->rows.len && i <= a->rows.len; i++) {
-		const struct answer_row *row = i ? &a->rows.at[i - 1] : &a->headings;
+	for (size_t i = 0; doc->rows.len && i <= doc->rows.len; i++) {
+		const struct document_row *row = i ? &doc->rows.at[i - 1] : &doc->headings;
 
 		json_add(answer, "{depth: %u", row->depth);
 		add_cells(row);
@@ -335,9 +336,9 @@ static void add_form(const struct answer_form *a)
 	}
 	json_close(answer);
 	json_open_array(answer, "lines");
-	VEC_EACH(line, &a->lines)
+	VEC_EACH(line, &doc->lines)
 		json_add(answer, "{label: %s, subject: %s, text: %s, command: %s}",
-		         answer_labels[line->label], line->subject ? line->subject : "", line->text,
+		         document_labels[line->label], line->subject ? line->subject : "", line->text,
 		         line->command ? line->command : "");
 	json_close(answer);
 }
@@ -346,7 +347,7 @@ static void add_form(const struct answer_form *a)
 static void add_stopped_services(void)
 {
 	json_open_array(answer, "stopped");
-	for (uint32_t i = 0; i < count_own_services(model); i++) {
+	for (uint32_t i = 0; i < model_count_own_services(model); i++) {
 		struct summary sum;
 
 		state_service_summary(now, i, &sum);
@@ -359,7 +360,7 @@ static void add_stopped_services(void)
 /* Lets these places fail in the state that was found, and adds what happens. */
 static void add_effects_of(const place_id *failed, uint32_t n)
 {
-	CLEANUP(answer_release) struct answer_form form = {.model = model};
+	CLEANUP(document_release) struct document doc = {.model = model};
 	CLEANUP(outcome_table_release) struct outcome_table t;
 	struct step_delta all;
 
@@ -368,10 +369,10 @@ static void add_effects_of(const place_id *failed, uint32_t n)
 	state_step_on(now, VERB_KILL, failed, n);
 	state_last_delta(now, &all);
 	outcome_table_init(&t, &(struct outcome_source){.state = now});
-	CLEANUP(ways_out_release) struct ways_out *ways = find_ways_out(t.state);
-	answer_failure(&form, &t, ways, failed, n);
-	add_form(&form);
-	json_bool(answer, "hurts", is_problem(condition_of_total(&all.harm)));
+	CLEANUP(ways_out_release) struct ways_out *ways = ways_out_find(t.state);
+	document_describe_failure(&doc, &t, ways, failed, n);
+	add_form(&doc);
+	json_bool(answer, "hurts", health_is_problem(health_of_total(&all.harm)));
 	add_stopped_services();
 }
 
@@ -418,7 +419,7 @@ static void add_moves(const struct suggestions *s)
 
 		for (uint32_t k = 0; k < g->nmoves; k++)
 			vec_push(&moves, g->moves[k]);
-		if (i >= MOST_MOVES)
+		if (i >= MAX_MOVES)
 			continue;
 		sb_add_phrase(&name, model, "{shard %u}", g->shard);
 		sb_add_moves(&text, model, g);
@@ -443,7 +444,7 @@ static void add_kafka_plan(void)
 	size_t len;
 	FILE *out = open_memstream(&text, &len);
 
-	moves_kafka(out, model, moves.at, moves.len, &left);
+	reassignment_print_moves(out, model, moves.at, moves.len, &left);
 	fclose(out);
 	if (moves.len && !left.len)
 		json_text(answer, "kafka", text);
@@ -461,7 +462,7 @@ static void add_obstacle(const struct suggestions *s)
 	const struct infeasibility *why = s->unsolved.at[0].why;
 	sb_add_dead_end(&text, model, why);
 	json_text(answer, "obstacle", sb_text(&text));
-	list_suggested_advice(s, NO_SERVICE, &all);
+	suggest_list_advice(s, NO_SERVICE, &all);
 	VEC_KEEP(advice, &all, advice->kind != ADVICE_ACCEPTS);
 	if (!all.len)
 		return;
@@ -476,16 +477,16 @@ static void add_missing_needs(void)
 	CLEANUP(vec_release) VEC(const char *) seen = {0};
 
 	json_open_array(answer, "assumes");
-	ARRAY_EACH(d, model->doubts, model->ndoubts) {
-		bool known = !d->assumes || d->setting || d->need.service != NO_SERVICE ||
-		             d->is_of_exports || model->services[d->service].without_system;
+	ARRAY_EACH(u, model->unknowns, model->nunknowns) {
+		bool known = !u->assumes || u->setting || u->need.service != NO_SERVICE ||
+		             u->is_of_exports || model->services[u->service].without_system;
 
 		for (size_t n = 0; n < seen.len && !known; n++)
-			known = !strcmp(seen.at[n], d->assumes);
+			known = !strcmp(seen.at[n], u->assumes);
 		if (known)
 			continue;
-		vec_push(&seen, d->assumes);
-		json_text(answer, NULL, d->assumes);
+		vec_push(&seen, u->assumes);
+		json_text(answer, NULL, u->assumes);
 	}
 	json_close(answer);
 }

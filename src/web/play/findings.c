@@ -7,7 +7,7 @@
 #include "output/check/diagnostics.h"
 #include "web/play/play_p.h"
 
-#define MOST_FINDINGS 100
+#define MAX_FINDINGS 100
 
 static struct json answer;
 
@@ -39,7 +39,7 @@ static bool names_command(const char *at, size_t len)
 	static const char program[] = "faultline ";
 	const char *found = memmem(at, len, program, strlen(program));
 
-	if (found && found + strlen(program) < at + len && is_lower_case(found[strlen(program)]))
+	if (found && found + strlen(program) < at + len && ascii_is_lower(found[strlen(program)]))
 		return true;
 	for (size_t i = 0; i < COUNT_OF(options); i++) {
 		size_t n = strlen(options[i]);
@@ -146,7 +146,7 @@ void add_findings(struct json *j, const struct source *source, struct diag_list 
 {
 	diag_sort(diags);
 	json_open_array(j, "findings");
-	for (size_t i = 0; i < diags->all.len && i < MOST_FINDINGS; i++)
+	for (size_t i = 0; i < diags->all.len && i < MAX_FINDINGS; i++)
 		add_finding(j, source, &diags->all.at[i]);
 	json_close(j);
 	json_add(j, "errors: %zu, warnings: %zu", diags->errors, diags->warnings);

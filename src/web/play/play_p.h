@@ -1,6 +1,6 @@
 /*
  * play_p - shared by the C files of the playground. play.c passes each valid placement to
- * answers_about. The functions of the page then return JSON.
+ * failure_map_set_placement. The functions of the page then return JSON.
  */
 #ifndef WEB_PLAY_PLAY_P_H
 #define WEB_PLAY_PLAY_P_H
@@ -32,9 +32,9 @@ void explore_text(const struct source *text, const step_list *steps, const struc
 /* ---- failure_map.c: a map, and sentences about failures ---- */
 
 /* Borrows the model until the next call. NULL: there is none. */
-void answers_about(const struct model *m);
+void failure_map_set_placement(const struct model *m);
 /* Adds the steps to the state that the map shows. They are borrowed until the next failure. */
-void answers_steps(step_list *ret);
+void failure_map_steps(step_list *ret);
 
 /* ---- dropped.c ---- */
 

@@ -29,8 +29,8 @@ static bool is_in_builtin_system(const char *text)
 
 	for (const struct embedded *e = builtin_systems; e->name; e++)
 		for (const char *at = e->text; (at = strstr(at, text)); at++)
-			if ((at == e->text || !(is_letter(at[-1]) || is_digit(at[-1]))) &&
-			    !(is_letter(at[len]) || is_digit(at[len])))
+			if ((at == e->text || !(ascii_is_letter(at[-1]) || ascii_is_digit(at[-1]))) &&
+			    !(ascii_is_letter(at[len]) || ascii_is_digit(at[len])))
 				return true;
 	return false;
 }
@@ -130,8 +130,10 @@ static void leave_out_own_word(struct renaming *r, struct shard_name *name)
 		*name = (struct shard_name){0};
 }
 
-/* Returns whether a text of the file sets the setting of a doubt, so that nothing is left of it. */
-static bool has_own_setting(struct renaming *r, const struct doubt *p)
+/*
+ * Returns whether a text of the file sets the setting of an unknown, so that nothing is left of it.
+ */
+static bool has_own_setting(struct renaming *r, const struct unknown *p)
 {
 	const struct assumed_setting *a = p->setting;
 	const struct semantics *sem = p->otherwise ? &p->otherwise->sem : NULL;
@@ -147,32 +149,32 @@ static bool has_own_setting(struct renaming *r, const struct doubt *p)
 	return false;
 }
 
-/* Removes the texts of a doubt that have names of the file. Returns whether any is left. */
-static bool rename_doubt(struct renaming *r, struct doubt *d, uint32_t number)
+/* Removes the texts of an unknown that have names of the file. Returns whether any is left. */
+static bool rename_unknown(struct renaming *r, struct unknown *u, uint32_t number)
 {
-	if (has_own_setting(r, d))
+	if (has_own_setting(r, u))
 		return false;
-	if (d->otherwise && !d->setting && !builtin_system(d->otherwise->sem.system))
+	if (u->otherwise && !u->setting && !builtin_system(u->otherwise->sem.system))
 		return false;
-	d->id = arena_printf(&r->to->arena, "doubt-%u", number);
-	d->text = d->text ? "something about the cluster is unknown" : NULL;
-	d->worse = d->restarts = d->workload = NULL;
-	leave_out_own(r, &d->assumes);
-	leave_out_own(r, &d->run);
-	leave_out_own(r, &d->fix);
-	shorten_position(&d->pos, 0);
-	return d->text || d->assumes;
+	u->id = arena_printf(&r->to->arena, "doubt-%u", number);
+	u->text = u->text ? "something about the cluster is unknown" : NULL;
+	u->worse = u->restarts = u->workload = NULL;
+	leave_out_own(r, &u->assumes);
+	leave_out_own(r, &u->run);
+	leave_out_own(r, &u->fix);
+	shorten_position(&u->pos, 0);
+	return u->text || u->assumes;
 }
 
-static void rename_doubts(struct renaming *r)
+static void rename_unknowns(struct renaming *r)
 {
 	struct model *m = r->to;
 	uint32_t kept = 0;
 
-	for (uint32_t i = 0; i < m->ndoubts; i++)
-		if (rename_doubt(r, &m->doubts[i], kept + 1))
-			m->doubts[kept++] = m->doubts[i];
-	m->ndoubts = kept;
+	for (uint32_t i = 0; i < m->nunknowns; i++)
+		if (rename_unknown(r, &m->unknowns[i], kept + 1))
+			m->unknowns[kept++] = m->unknowns[i];
+	m->nunknowns = kept;
 }
 
 static bool is_builtin_setting(struct renaming *r, const char *set_by)
@@ -217,13 +219,13 @@ static void rename_shards(struct renaming *r, uint32_t service)
 	           *name = str_text(r->to->strings, sv->name);
 
 	for (uint32_t i = 0; i < sv->nshards; i++) {
-		uint32_t g = sv->first_shard + i;
-		struct shard *shard = &r->to->shards[g];
+		uint32_t shard_id = sv->first_shard + i;
+		struct shard *shard = &r->to->shards[shard_id];
 
-		if (sv->nshards == 1 && !strcmp(str_text(strings, r->from->shards[g].name), old))
+		if (sv->nshards == 1 && !strcmp(str_text(strings, r->from->shards[shard_id].name), old))
 			shard->name = sv->name;
 		else if (sv->implied)
-			shard->name = name_of_replica(r, g);
+			shard->name = name_of_replica(r, shard_id);
 		else
 			shard->name = numbered(r->to, name, i);
 		shard->col = 0;
@@ -239,7 +241,7 @@ static void rename_domains(struct model *m)
 	for (domain_id d = 1; d < m->ndomains; d++) {
 		struct domain *domain = &m->domains[d];
 
-		if (!is_unknown_domain(m, d)) /* "unknown" has a meaning */
+		if (!domain_is_unknown(m, d)) /* "unknown" has a meaning */
 			domain->name = numbered(m, place_level_name(m, d), ++count[domain->level]);
 		shorten_position(&domain->pos, 0);
 	}
@@ -252,7 +254,7 @@ static void rename_domains(struct model *m)
 
 /* ---- the copy ---- */
 
-struct model *copy_with_neutral_names(const struct model *m)
+struct model *neutral_names_copy_model(const struct model *m)
 {
 	CLEANUP(sb_release) struct strbuf bytes = {0};
 	struct renaming r = {.from = m};
@@ -261,7 +263,7 @@ struct model *copy_with_neutral_names(const struct model *m)
 	const unsigned char *at = (const unsigned char *)sb_text(&bytes);
 	r.to = pack_model(&(struct packer){.at = at, .end = at + bytes.len}, NULL);
 	rename_domains(r.to);
-	rename_doubts(&r);
+	rename_unknowns(&r);
 	for (uint32_t i = 0; i < r.to->nservices; i++) {
 		struct service *sv = &r.to->services[i];
 
@@ -305,7 +307,7 @@ struct model *copy_with_neutral_names(const struct model *m)
 
 /* ---- what a page has of the file's own systems ---- */
 
-struct own_texts find_own_texts(const struct model *m)
+struct own_texts neutral_names_find_own_texts(const struct model *m)
 {
 	struct renaming r = {.from = m};
 	struct own_texts own = {.names = false};
@@ -323,9 +325,9 @@ struct own_texts find_own_texts(const struct model *m)
 			own.parameters |= !is_builtin_setting(&r, sv->set_by[f]);
 		own.texts |= sv->repair.full && !is_builtin_text(&r, sv->repair.full);
 	}
-	ARRAY_EACH(d, m->doubts, m->ndoubts)
-		own.texts |= d->assumes && !m->services[d->service].without_system &&
-		             !is_builtin_text(&r, d->assumes);
+	ARRAY_EACH(u, m->unknowns, m->nunknowns)
+		own.texts |= u->assumes && !m->services[u->service].without_system &&
+		             !is_builtin_text(&r, u->assumes);
 	table_release(&r.known);
 	return own;
 }

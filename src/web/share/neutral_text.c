@@ -48,7 +48,7 @@ static size_t squeeze(char *text, size_t len, bool joins)
 /* Removes differences of case and white space. Returns NULL if the text isn't valid UTF-8. */
 static char *fold(const char *text, size_t *len)
 {
-	char *folded = normalize_characters(text, len, true);
+	char *folded = characters_normalize(text, len, true);
 
 	if (folded)
 		*len = squeeze(folded, *len, true);
@@ -99,13 +99,13 @@ static void add_other_name(struct new_names *n, const char *old, size_t len, con
 /* Adds what shards are named after: "orders" of "orders-0", and both parts of "shop:orders". */
 static void add_topics(struct new_names *n)
 {
-	for (uint32_t g = 0; g < n->from->nshards; g++) {
-		const char *name = str_text(n->from->strings, n->from->shards[g].name);
-		const struct service *sv = &n->to->services[model_service_of(n->to, g)];
+	for (uint32_t shard = 0; shard < n->from->nshards; shard++) {
+		const char *name = str_text(n->from->strings, n->from->shards[shard].name);
+		const struct service *sv = &n->to->services[model_service_of(n->to, shard)];
 		const char *now = str_text(n->to->strings, sv->name);
 		size_t all = strlen(name), len = all, colon = strcspn(name, ":");
 
-		while (len && is_digit(name[len - 1]))
+		while (len && ascii_is_digit(name[len - 1]))
 			len--;
 		if (len && len < all && strchr("-_.", name[len - 1]))
 			add_other_name(n, name, len - 1, now);
@@ -123,7 +123,7 @@ static void add_hosts(struct new_names *n)
 		const char *name = n->imported->names[i].name, *domain = n->imported->names[i].domain;
 		place_id p;
 
-		if (resolve_place(n->from, domain, strlen(domain), &p, NULL, 0, NULL) != RESOLVE_OK)
+		if (place_resolve(n->from, domain, strlen(domain), &p, NULL, 0, NULL) != RESOLVE_OK)
 			continue;
 		add_other_name(n, name, strlen(name), place_name(n->to, p));
 		add_other_name(n, name, strcspn(name, "."), place_name(n->to, p));
@@ -232,7 +232,7 @@ static const char *find_new_name(const struct new_names *n, const char *text, si
 	if (memchr(text, '/', len)) {
 		CLEANUP(free_pointer) char *path = xstrndup(text, len);
 
-		if (resolve_place(n->from, path, squeeze(path, len, true), &p, NULL, 0, NULL) ==
+		if (place_resolve(n->from, path, squeeze(path, len, true), &p, NULL, 0, NULL) ==
 		        RESOLVE_OK && p != ROOT)
 			return place_name(n->to, p);
 	}
@@ -245,7 +245,8 @@ static const char *find_new_name(const struct new_names *n, const char *text, si
 /* ASCII, Latin, Greek, Cyrillic and Armenian. Other scripts can have words without spaces. */
 static bool is_in_word(int32_t cp)
 {
-	return cp < 0x80 ? is_letter((char)cp) || is_digit((char)cp) : cp >= 0xc0 && cp < 0x590;
+	return cp < 0x80 ? ascii_is_letter((char)cp) || ascii_is_digit((char)cp) :
+	                   cp >= 0xc0 && cp < 0x590;
 }
 
 /* Returns for each byte whether a word can begin or end before it. */

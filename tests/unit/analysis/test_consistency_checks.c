@@ -97,7 +97,7 @@ static void state__is_looked_through(void **state)
 	FINDS(state_check(s), s->at[0], evaluate_healthy(s->engine, 0));
 	FINDS(state_check(s), s->at[0], s->at[1]);
 	FINDS(state_check(s), s->population.shards.at[s->at[0]], 7);
-	FINDS(state_check(s), s->answer_counts[0].writes[ANSWER_YES], 7);
+	FINDS(state_check(s), s->availability_counts[0].writes[AVAILABLE_YES], 7);
 	FINDS(state_check(s), s->position, s->history.len + 1);
 }
 
@@ -152,13 +152,13 @@ static void grid__is_looked_through(void **state)
 	(void)state;
 	grid_init(&g, false);
 	grid_reset(&g, 8, 2);
-	grid_put(&g, 1, 0, 7, INK_PLAIN, "a\xe4\xb8\x96" "b");
+	grid_put(&g, 1, 0, 7, STYLE_PLAIN, "a\xe4\xb8\x96" "b");
 	FINDS(grid_check(&g), grid_at(&g, 0, 1)->cp, 0);
 	FINDS(grid_check(&g), grid_at(&g, 3, 0)->cp, 'x');
 	FINDS(grid_check(&g), grid_at(&g, 0, 0)->cp, 0x1b);
 	FINDS(grid_check(&g), grid_at(&g, 0, 0)->cp, 0x202e);
 	FINDS(grid_check(&g), grid_at(&g, 7, 0)->cp, 0x4e16);
-	FINDS(grid_check(&g), grid_at(&g, 0, 0)->ink, INKS);
+	FINDS(grid_check(&g), grid_at(&g, 0, 0)->style, STYLES);
 	FINDS(grid_check(&g), g.ascii, true);
 	grid_release(&g);
 }

@@ -94,8 +94,8 @@ static void find_longest_times(struct analysis *a)
 {
 	for (uint32_t service = 0; service < a->model->nservices; service++) {
 		CLEANUP(arena_release) struct arena arena = {0};
-		struct longest rpo, rto;
-		struct level_goal any;
+		struct longest_time rpo, rto;
+		struct level_requirement any;
 
 		analysis_longest_times(a, service, survive_any(&any, 1, AZ), &arena, &rpo, &rto);
 	}
@@ -188,7 +188,7 @@ static void ask_for_a_drain(struct analysis *a)
 	struct state *s = state_at_start(a);
 	const struct maintenance_question q = {
 		.start = s, .step = &(struct step){&drain, 1}, .pause = DURATION_NONE};
-	struct maintenance_answer answer;
+	struct maintenance_result answer;
 
 	maintenance_check(&q, &answer);
 	maintenance_release(&answer);
@@ -201,7 +201,7 @@ static void find_worst_machines(struct analysis *a)
 	struct worst w;
 
 	analysis_worst(a, NODE, 1, 3, &w);
-	add_write_outages(a, NODE, &outages);
+	worst_add_write_outages(a, NODE, &outages);
 	worst_release(&w);
 	free_all(outages.of, outages.waiting);
 }
@@ -267,8 +267,8 @@ static void ten_times_the_machines__are_about_ten_times_the_work(void **state)
 /* ---- Ctrl-C ---- */
 
 /* Evaluated replicas, which take less than a tenth of a second. */
-#define MOST_BETWEEN_CHECKS ((uint64_t)1 << 20)
-#define MOST_TO_VERIFY_BATCHES ((uint64_t)3 << 20)
+#define MAX_BETWEEN_CHECKS ((uint64_t)1 << 20)
+#define MAX_TO_VERIFY_BATCHES ((uint64_t)3 << 20)
 
 static struct {
 	uint64_t interrupt_at; /* value of replicas_evaluated */
@@ -295,9 +295,9 @@ static void assert_stops(struct analysed *f, task_fn *task, uint64_t after)
 	task(f->analysis);
 	analysis_set_work_limit(f->analysis, NULL);
 	assert_true(limit.ended == WORK_INTERRUPTED || after); /* else it may be complete before */
-	assert_in_range(user.longest_gap, 0, MOST_BETWEEN_CHECKS);
+	assert_in_range(user.longest_gap, 0, MAX_BETWEEN_CHECKS);
 	assert_in_range(replicas_evaluated - user.last_check, 0,
-	                task == find_batches ? MOST_TO_VERIFY_BATCHES : MOST_BETWEEN_CHECKS);
+	                task == find_batches ? MAX_TO_VERIFY_BATCHES : MAX_BETWEEN_CHECKS);
 }
 
 static void large_shards__stop_at_ctrl_c(void **state)
@@ -369,8 +369,8 @@ static bool same_write_outages(struct analysis *a, struct analysis *b, uint8_t l
 	struct write_outages x = {0}, y = {0};
 	bool same = true;
 
-	add_write_outages(a, level, &x);
-	add_write_outages(b, level, &y);
+	worst_add_write_outages(a, level, &x);
+	worst_add_write_outages(b, level, &y);
 	for (uint32_t service = 0; service < a->model->nservices; service++)
 		same &= x.of[service].place == y.of[service].place &&
 		        x.of[service].delta.pause.length == y.of[service].delta.pause.length;
@@ -514,7 +514,7 @@ static void no_random_set__breaks_what_a_large_shard_survives(void **state)
 	(void)state;
 	for (uint64_t seed = first; seed < first + cases; seed++) {
 		struct rng r = rng_seeded(seed);
-		struct level_goal any;
+		struct level_requirement any;
 		struct survival found;
 		struct analysed f;
 

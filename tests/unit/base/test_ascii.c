@@ -18,9 +18,9 @@ static void bytes__have_the_class_and_case_of_the_c_locale(void **state)
 {
 	(void)state;
 	for (int c = 0; c < 256; c++) {
-		assert_int_equal(is_digit((char)c), isdigit(c) != 0);
-		assert_int_equal(is_letter((char)c), isalpha(c) != 0);
-		assert_int_equal(is_letter_or_digit((char)c), isalnum(c) != 0);
+		assert_int_equal(ascii_is_digit((char)c), isdigit(c) != 0);
+		assert_int_equal(ascii_is_letter((char)c), isalpha(c) != 0);
+		assert_int_equal(ascii_is_alnum((char)c), isalnum(c) != 0);
 		assert_int_equal((unsigned char)ascii_lower((char)c), tolower(c));
 		assert_int_equal((unsigned char)ascii_upper((char)c), toupper(c));
 	}

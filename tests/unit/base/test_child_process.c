@@ -68,16 +68,16 @@ static int change(void *context, FILE *out)
 	return 0;
 }
 
-static struct confined_end run(struct confined_limits limits, confined_work *work, void *context, struct strbuf *text)
+static struct sandbox_end run(struct sandbox_limits limits, sandbox_work *work, void *context, struct strbuf *text)
 {
 	const char *why;
-	struct sandboxed_child *c = confine(&limits, work, context, &why);
+	struct sandboxed_child *c = sandbox_start(&limits, work, context, &why);
 
 	if (!c)
 		fail_msg("no process: %s", why);
-	while (confined_read(c, -1, text))
+	while (sandbox_read(c, -1, text))
 		continue;
-	return confined_end(c);
+	return sandbox_finish(c);
 }
 
 /* ---- tests ---- */
@@ -85,10 +85,10 @@ static struct confined_end run(struct confined_limits limits, confined_work *wor
 static void what_is_found__arrives_with_the_status(void **state)
 {
 	struct strbuf text = {0};
-	struct confined_end end = run((struct confined_limits){5, 64 * MB}, say, "forty two", &text);
+	struct sandbox_end end = run((struct sandbox_limits){5, 64 * MB}, say, "forty two", &text);
 
 	(void)state;
-	assert_int_equal(end.how, CONFINED_DONE);
+	assert_int_equal(end.how, SANDBOX_DONE);
 	assert_int_equal(end.status, 7);
 	assert_string_equal(sb_text(&text), "forty two");
 	sb_release(&text);
@@ -98,10 +98,10 @@ static void much__arrives_whole(void **state)
 {
 	size_t n = 3 * MB + 17;
 	struct strbuf text = {0};
-	struct confined_end end = run((struct confined_limits){20, 64 * MB}, say_much, &n, &text);
+	struct sandbox_end end = run((struct sandbox_limits){20, 64 * MB}, say_much, &n, &text);
 
 	(void)state;
-	assert_int_equal(end.how, CONFINED_DONE);
+	assert_int_equal(end.how, SANDBOX_DONE);
 	assert_int_equal(text.len, n);
 	for (size_t i = 0; i < n; i++)
 		if (text.text[i] != 'a' + (int)(i % 26))
@@ -113,10 +113,10 @@ static void too_much__is_cut_off(void **state)
 {
 	size_t n = 9 * MB;
 	struct strbuf text = {0};
-	struct confined_end end = run((struct confined_limits){20, 8 * MB}, say_much, &n, &text);
+	struct sandbox_end end = run((struct sandbox_limits){20, 8 * MB}, say_much, &n, &text);
 
 	(void)state;
-	assert_int_equal(end.how, CONFINED_LARGE);
+	assert_int_equal(end.how, SANDBOX_LARGE);
 	assert_true(text.len <= 8 * MB);
 	sb_release(&text);
 }
@@ -124,10 +124,10 @@ static void too_much__is_cut_off(void **state)
 static void what_has_no_end__is_ended(void **state)
 {
 	struct strbuf text = {0};
-	struct confined_end end = run((struct confined_limits){0.1, 0}, spin, NULL, &text);
+	struct sandbox_end end = run((struct sandbox_limits){0.1, 0}, spin, NULL, &text);
 
 	(void)state;
-	assert_int_equal(end.how, CONFINED_LATE);
+	assert_int_equal(end.how, SANDBOX_LATE);
 	assert_string_equal(sb_text(&text), "begun");
 	sb_release(&text);
 }
@@ -135,17 +135,17 @@ static void what_has_no_end__is_ended(void **state)
 /* Without a limit, the child runs until the caller ends it. */
 static void whoever_does_not_wait__ends_it(void **state)
 {
-	struct confined_limits none = {0};
+	struct sandbox_limits none = {0};
 	struct strbuf text = {0};
 	const char *why;
-	struct sandboxed_child *c = confine(&none, spin, NULL, &why);
+	struct sandboxed_child *c = sandbox_start(&none, spin, NULL, &why);
 
 	(void)state;
 	assert_non_null(c);
 	while (!text.len)
-		assert_true(confined_read(c, 1, &text));
-	assert_true(confined_read(c, 0, &text));
-	assert_int_equal(confined_end(c).how, CONFINED_CRASHED);
+		assert_true(sandbox_read(c, 1, &text));
+	assert_true(sandbox_read(c, 0, &text));
+	assert_int_equal(sandbox_finish(c).how, SANDBOX_CRASHED);
 	sb_release(&text);
 }
 
@@ -158,20 +158,20 @@ static void what_takes_all_memory__is_ended(void **state)
 	(void)eat, (void)ask_for_all;
 	skip(); /* the sanitizer's allocator doesn't work with memory limits */
 #endif
-	if (!address_space_size())
+	if (!platform_address_space_size())
 		skip(); /* as on macOS, where a child has no such limit */
-	assert_int_equal(run((struct confined_limits){20, 64 * MB}, eat, NULL, &text).how, CONFINED_LARGE);
-	assert_int_equal(run((struct confined_limits){20, 64 * MB}, ask_for_all, NULL, &text).how, CONFINED_LARGE);
+	assert_int_equal(run((struct sandbox_limits){20, 64 * MB}, eat, NULL, &text).how, SANDBOX_LARGE);
+	assert_int_equal(run((struct sandbox_limits){20, 64 * MB}, ask_for_all, NULL, &text).how, SANDBOX_LARGE);
 	sb_release(&text);
 }
 
 static void a_crash__is_told_with_its_signal(void **state)
 {
 	struct strbuf text = {0};
-	struct confined_end end = run((struct confined_limits){5, 0}, crash, NULL, &text);
+	struct sandbox_end end = run((struct sandbox_limits){5, 0}, crash, NULL, &text);
 
 	(void)state;
-	assert_int_equal(end.how, CONFINED_CRASHED);
+	assert_int_equal(end.how, SANDBOX_CRASHED);
 	assert_int_equal(end.signal, SIGABRT);
 	sb_release(&text);
 }
@@ -182,7 +182,7 @@ static void nothing__is_changed_by_it(void **state)
 	struct strbuf text = {0};
 
 	(void)state;
-	run((struct confined_limits){5, 64 * MB}, change, &value, &text);
+	run((struct sandbox_limits){5, 64 * MB}, change, &value, &text);
 	assert_int_equal(value, 1);
 	sb_release(&text);
 }
@@ -198,8 +198,8 @@ static void inherited_signals__change_nothing(void **state)
 	signal(SIGCHLD, SIG_IGN);
 	signal(SIGPROF, SIG_IGN);
 	sigprocmask(SIG_SETMASK, &all, &before);
-	assert_int_equal(run((struct confined_limits){0.1, 0}, spin, NULL, &text).how, CONFINED_LATE);
-	assert_int_equal(run((struct confined_limits){5, 0}, say, "", &text).status, 7);
+	assert_int_equal(run((struct sandbox_limits){0.1, 0}, spin, NULL, &text).how, SANDBOX_LATE);
+	assert_int_equal(run((struct sandbox_limits){5, 0}, say, "", &text).status, 7);
 	sigprocmask(SIG_SETMASK, &before, NULL);
 	signal(SIGPROF, SIG_DFL);
 	sb_release(&text);

@@ -171,7 +171,7 @@ static void list__is_said_with_commas_and_a_last_word(void **state)
 
 static const char *fault(const char *name)
 {
-	return name_fault(name, strlen(name));
+	return text_name_fault(name, strlen(name));
 }
 
 static void name__is_any_harmless_text_without_slash(void **state)
@@ -190,7 +190,7 @@ static void name__is_any_harmless_text_without_slash(void **state)
 	assert_string_equal(fault("a\xff"), "is not valid UTF-8");
 	assert_null(fault("🗄️ store 👨‍👩‍👧‍👦"));
 	assert_string_equal(fault("🗄\xe2\x80\x8d"), "contains an invisible character");
-	assert_string_equal(name_fault("a\0b", 3), "contains a control character");
+	assert_string_equal(text_name_fault("a\0b", 3), "contains a control character");
 }
 
 static void distance__counts_edits(void **state)
@@ -263,10 +263,10 @@ static void distance__is_that_of_the_slow_way(void **state)
 static const char *suggest(const char *wanted)
 {
 	static const char *const verbs[] = { "kill", "drain", "heal", "cut", "isolate", "join", "accept" };
-	struct suggestion s = suggest_for(wanted);
+	struct did_you_mean s = did_you_mean_begin(wanted);
 
 	for (size_t i = 0; i < sizeof(verbs) / sizeof(*verbs); i++)
-		suggest_offer(&s, verbs[i]);
+		did_you_mean_offer(&s, verbs[i]);
 	return s.best;
 }
 
@@ -286,11 +286,11 @@ static void suggestion__is_the_closest_within_a_third(void **state)
 /* Expects this suggestion for `wanted`. `names` ends with NULL. */
 static void assert_suggested(const char *wanted, const char *const *names, const char *expected)
 {
-	struct suggestion s = suggest_for(wanted);
+	struct did_you_mean s = did_you_mean_begin(wanted);
 	struct strbuf sb = {0};
 
 	while (*names)
-		suggest_offer(&s, *names++);
+		did_you_mean_offer(&s, *names++);
 	sb_add_suggestion(&sb, &s);
 	assert_string_equal(sb_text(&sb), expected);
 	sb_release(&sb);
@@ -342,16 +342,16 @@ static void suggestions__ignore_case_and_composition(void **state)
 
 static void released_suggestion__is_the_first_with_the_fewest_edits(void **state)
 {
-	struct suggestion s = suggest_for("us-east-1Z");
+	struct did_you_mean s = did_you_mean_begin("us-east-1Z");
 	struct strbuf sb = {0};
 
 	(void)state;
-	suggest_offer(&s, "us-east-1z");
-	suggest_offer(&s, "us-east-1");
+	did_you_mean_offer(&s, "us-east-1z");
+	did_you_mean_offer(&s, "us-east-1");
 	sb_add_released_suggestion(&sb, &s);
 	assert_string_equal(sb_text(&sb), "; did you mean 'us-east-1z'?");
-	s = suggest_for("AZ");
-	suggest_offer(&s, "az");
+	s = did_you_mean_begin("AZ");
+	did_you_mean_offer(&s, "az");
 	assert_null(s.released);
 	sb_release(&sb);
 }

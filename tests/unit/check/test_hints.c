@@ -514,7 +514,7 @@ static void must_be_gone(const struct row *r)
 	for (size_t i = 0; i < diags.all.len; i++)
 		if (is_of_file(diags.all.at[i].code) || !strcmp(diags.all.at[i].code, r->code)) {
 			show(r->right, &diags);
-			fail_msg("%s: the help '%s' does not help", r->code, r->help ? r->help : rule_by_code(r->code)->remedy);
+			fail_msg("%s: the help '%s' does not help", r->code, r->help ? r->help : rule_by_code(r->code)->fix);
 		}
 	diag_release(&diags);
 }

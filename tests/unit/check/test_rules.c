@@ -68,7 +68,7 @@ static void rules__have_each_a_meaning_an_example_and_a_remedy(void **state)
 	(void)state;
 	for (const struct rule *r = rules; r->code; r++) {
 		must_be_prose(r, "meaning", r->meaning);
-		must_be_prose(r, "remedy", r->remedy);
+		must_be_prose(r, "remedy", r->fix);
 		assert_true(r->title && *r->title && r->title[strlen(r->title) - 1] != '.');
 		assert_true(r->example && *r->example && r->example[strlen(r->example) - 1] != '\n');
 	}

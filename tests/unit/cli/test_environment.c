@@ -27,7 +27,7 @@ static char *split(const char *text)
 	struct strbuf sb = {0};
 	const char *why = NULL;
 
-	if (!split_words(text, &arena, &words, &why))
+	if (!shell_split_words(text, &arena, &words, &why))
 		sb_addf(&sb, "!%s", why);
 	else
 		for (size_t i = 0; i < words.len; i++)

@@ -295,7 +295,7 @@ static void write_file(const char *path, const char *text)
 	assert_int_equal(fclose(out), 0);
 }
 
-static void keep_an_exploration(void)
+static void keep_an_session(void)
 {
 	struct journal *j = journal_open("journal.db", JOURNAL_WRITE);
 	struct saved_file file = {.name = "all.yaml", .path = "", .text = all_yaml, .len = strlen(all_yaml)};
@@ -358,7 +358,7 @@ static int set_up(void **state)
 		return -1;
 	write_file("set/all.yaml", all_yaml);
 	write_file("set/.faultline.yaml", settings_yaml);
-	keep_an_exploration();
+	keep_an_session();
 	keep_two_checks();
 	return 0;
 }

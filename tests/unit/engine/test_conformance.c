@@ -49,29 +49,29 @@ static bool truth_of(const json_t *shard, const char *member, bool otherwise)
 }
 
 /* Returns the first replica in the leader's domain, or `otherwise` if the example names none. */
-static uint16_t leader_of(const json_t *shard, const struct model *m, uint32_t g, uint16_t otherwise)
+static uint16_t leader_of(const json_t *shard, const struct model *m, uint32_t shard_id, uint16_t otherwise)
 {
 	const char *path = text_of(shard, "leader");
 	place_id place = NO_PLACE;
 	size_t candidates;
 
-	if (!*path || shard_places(m, g)[otherwise] == place)
+	if (!*path || shard_places(m, shard_id)[otherwise] == place)
 		return otherwise;
-	assert_int_equal(resolve_place(m, path, strlen(path), &place, NULL, 0, &candidates), RESOLVE_OK);
-	if (shard_places(m, g)[otherwise] == place)
+	assert_int_equal(place_resolve(m, path, strlen(path), &place, NULL, 0, &candidates), RESOLVE_OK);
+	if (shard_places(m, shard_id)[otherwise] == place)
 		return otherwise; /* several replicas can be in one domain */
-	for (uint16_t i = 0; i < shard_size(m, g); i++)
-		if (shard_places(m, g)[i] == place)
+	for (uint16_t i = 0; i < shard_size(m, shard_id); i++)
+		if (shard_places(m, shard_id)[i] == place)
 			return i;
 	fail_msg("%s leads, and is not of the group", path);
 	return otherwise;
 }
 
 /* Converts the expected result of a shard. Missing members are taken from `o`. */
-static struct outcome expected_outcome(const json_t *shard, const struct model *m, uint32_t g, struct outcome o)
+static struct outcome expected_outcome(const json_t *shard, const struct model *m, uint32_t shard_id, struct outcome o)
 {
-	o.writes = word_in(text_of(shard, "writes"), answer_names, ANSWERS);
-	o.reads = word_in(text_of(shard, "reads"), answer_names, ANSWERS);
+	o.writes = word_in(text_of(shard, "writes"), availability_names, AVAILABILITIES);
+	o.reads = word_in(text_of(shard, "reads"), availability_names, AVAILABILITIES);
 	o.data = word_in(text_of(shard, "data"), data_names, DATA_VERDICTS);
 	o.status = word_in(text_of(shard, "status"), status_names, STATUSES);
 	o.live = (uint16_t)json_integer_value(json_object_get(shard, "live"));
@@ -80,20 +80,21 @@ static struct outcome expected_outcome(const json_t *shard, const struct model *
 	o.split = truth_of(shard, "split_brain", o.split);
 	o.unclean = truth_of(shard, "unclean", o.unclean);
 	o.fallback = truth_of(shard, "fallback", o.fallback);
-	o.leader = leader_of(shard, m, g, o.leader);
+	o.leader = leader_of(shard, m, shard_id, o.leader);
 	return o;
 }
 
-static bool shard_is_as_expected(const struct player *p, const json_t *shard, const struct model *m, uint32_t g,
+static bool shard_is_as_expected(const struct player *p, const json_t *shard, const struct model *m, uint32_t shard_id,
                                  const struct outcome *actual)
 {
-	struct outcome expected = expected_outcome(shard, m, g, *actual);
+	struct outcome expected = expected_outcome(shard, m, shard_id, *actual);
 	struct strbuf text = {0};
 	bool same;
 
-	assert_string_equal(str_text(m->strings, m->services[model_service_of(m, g)].name), text_of(shard, "service"));
-	assert_string_equal(str_text(m->strings, m->shards[g].name), text_of(shard, "name"));
-	assert_int_equal(shard_size(m, g), json_integer_value(json_object_get(shard, "replicas")));
+	assert_string_equal(str_text(m->strings, m->services[model_service_of(m, shard_id)].name), text_of(shard, "service"));
+	assert_string_equal(str_text(m->strings, m->shards[shard_id].name), text_of(shard, "name"));
+	assert_int_equal(shard_size(m, shard_id),
+	                 json_integer_value(json_object_get(shard, "replicas")));
 	same = outcomes_equal(&expected, actual, true);
 	if (!same) {
 		sb_addf(&text, "%s/%s\nexpected: ", text_of(shard, "service"), text_of(shard, "name"));
@@ -118,10 +119,10 @@ static bool case_holds(const struct player *p, const struct worked_case *c)
 	for (size_t i = 0; i < steps.len; i++)
 		p->step(game, &steps.at[i]);
 	assert_int_equal(m->nshards, json_array_size(shards));
-	for (uint32_t g = 0; g < m->nshards; g++) {
-		struct outcome o = p->outcome(game, g);
+	for (uint32_t shard = 0; shard < m->nshards; shard++) {
+		struct outcome o = p->outcome(game, shard);
 
-		holds = shard_is_as_expected(p, json_array_get(shards, g), m, g, &o) && holds;
+		holds = shard_is_as_expected(p, json_array_get(shards, shard), m, shard, &o) && holds;
 	}
 	p->close(game);
 	vec_free(&steps);
@@ -291,7 +292,7 @@ static json_int_t listed_shards(const json_t *listed, const struct sets *s)
 			const char *path = json_string_value(json_array_get(domains, k));
 			place_id place = NO_PLACE;
 
-			assert_int_equal(resolve_place(s->m, path, strlen(path), &place, NULL, 0, &candidates),
+			assert_int_equal(place_resolve(s->m, path, strlen(path), &place, NULL, 0, &candidates),
 			                 RESOLVE_OK);
 			for (size_t j = 0; j < s->size; j++)
 				found += s->members[j] == place;
@@ -311,9 +312,9 @@ static void count_broken(const struct state *healthy, struct state *world, const
 		kills[i] = (struct action){VERB_KILL, s->members[i], NO_PLACE, NO_SERVICE, NO_SHARD};
 	state_step(world, &(struct step){kills, (uint32_t)s->size}, NULL);
 	memset(ret, 0, TARGETS * sizeof(*ret));
-	for (uint32_t g = 0; g < s->m->nshards; g++)
+	for (uint32_t shard = 0; shard < s->m->nshards; shard++)
 		for (unsigned t = 0; t < TARGETS; t++)
-			ret[t] += twin_broken(state_outcome(world, g), t) && !twin_broken(state_outcome(healthy, g), t);
+			ret[t] += twin_broken(state_outcome(world, shard), t) && !twin_broken(state_outcome(healthy, shard), t);
 	assert_true(state_undo(world));
 }
 

@@ -83,9 +83,9 @@ static void followed_services__behave_as_in_a_whole_state(void **state)
 
 /* ---- troubled shards ---- */
 
-static bool is_listed(const troubled_list *troubled, transition_id at)
+static bool is_listed(const disrupted_list *disrupted, transition_id at)
 {
-	VEC_EACH(t, troubled)
+	VEC_EACH(t, disrupted)
 		if (t->at == at)
 			return true;
 	return false;
@@ -94,9 +94,9 @@ static bool is_listed(const troubled_list *troubled, transition_id at)
 /* Compares the list, and the RTO of each service, with the outcomes of all shards. */
 static void compare_with_all_shards(const struct analysed *f, uint64_t seed, const struct state *s)
 {
-	CLEANUP(vec_release) troubled_list troubled = {0};
+	CLEANUP(vec_release) disrupted_list disrupted = {0};
 
-	list_troubled(s, &s->population, &troubled);
+	list_disrupted(s, &s->population, &disrupted);
 	for (uint32_t service = 0; service < f->model->nservices; service++) {
 		const struct service *sv = &f->model->services[service];
 		duration longest = 0;
@@ -104,7 +104,7 @@ static void compare_with_all_shards(const struct analysed *f, uint64_t seed, con
 		for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
 			const struct outcome *own = transition_outcome(s->engine, s->at[shard]);
 
-			if ((own->rto || own->writes == ANSWER_NO) && !is_listed(&troubled, s->at[shard]))
+			if ((own->rto || own->writes == AVAILABLE_NO) && !is_listed(&disrupted, s->at[shard]))
 				analysed_fail(f, seed, "a troubled shard isn't listed");
 			longest = duration_max(longest, state_outcome(s, shard)->rto);
 		}
@@ -113,7 +113,7 @@ static void compare_with_all_shards(const struct analysed *f, uint64_t seed, con
 	}
 }
 
-static void troubled_shards__explain_all_times(void **state)
+static void disrupted_shards__explain_all_times(void **state)
 {
 	const uint64_t first = first_seed(1), cases = random_cases(1500);
 
@@ -138,7 +138,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(followed_services__behave_as_in_a_whole_state),
-		cmocka_unit_test(troubled_shards__explain_all_times),
+		cmocka_unit_test(disrupted_shards__explain_all_times),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -140,16 +140,16 @@ static void six_copies__lose_an_az_without_writes_and_one_node_more_without_read
 			"services: {s: {write: 4, read: 3, " OF_SIX "}}\n");
 		struct outcome o = then(&s, "kill a");
 
-		assert_int_equal(o.writes, ANSWER_YES);
-		assert_int_equal(o.reads, ANSWER_YES);
+		assert_int_equal(o.writes, AVAILABLE_YES);
+		assert_int_equal(o.reads, AVAILABLE_YES);
 		assert_int_equal(o.data, DATA_SAFE);
 		o = then(&s, "heal a then kill a 3");
-		assert_int_equal(o.writes, ANSWER_NO);
-		assert_int_equal(o.reads, ANSWER_YES);
+		assert_int_equal(o.writes, AVAILABLE_NO);
+		assert_int_equal(o.reads, AVAILABLE_YES);
 		assert_int_equal(o.data, DATA_SAFE);
 		assert_int_equal(o.status, STATUS_READ_ONLY);
 		o = then(&s, "heal then kill a 3 5");
-		assert_int_equal(o.reads, ANSWER_NO);
+		assert_int_equal(o.reads, AVAILABLE_NO);
 		assert_int_equal(o.data, DATA_RECENT_LOST);
 		step_history_ends(&s);
 	}
@@ -170,8 +170,8 @@ static void erasure_set__of_12_and_4_reads_until_five_are_down(void **state)
 			for (int n = 1; n <= down; n++)
 				sb_addf(&kill, " n%d", n);
 			o = then(&s, sb_text(&kill));
-			assert_int_equal(o.writes, down <= 3 ? ANSWER_YES : ANSWER_NO);
-			assert_int_equal(o.reads, down <= 4 ? ANSWER_YES : ANSWER_NO);
+			assert_int_equal(o.writes, down <= 3 ? AVAILABLE_YES : AVAILABLE_NO);
+			assert_int_equal(o.reads, down <= 4 ? AVAILABLE_YES : AVAILABLE_NO);
 			assert_int_equal(o.data, down <= 4 ? DATA_SAFE : DATA_LOST);
 			sb_release(&kill);
 			step_history_ends(&s);
@@ -188,7 +188,7 @@ static void async_standby__takes_over_without_the_newest_second_which_never_come
 			"replicas: [old, {at: new, role: standby}]}}\n");
 		struct outcome o = then(&s, "kill old");
 
-		assert_int_equal(o.writes, ANSWER_YES);
+		assert_int_equal(o.writes, AVAILABLE_YES);
 		assert_true(o.promoted);
 		assert_int_equal(o.leader, 1);
 		assert_int_equal(o.data, DATA_STALE);
@@ -201,7 +201,7 @@ static void async_standby__takes_over_without_the_newest_second_which_never_come
 		assert_int_equal(o.rpo, 1000000);
 		/* repeats the steps in reverse; no data is lost or recovered */
 		o = then(&s, "drain new");
-		assert_int_equal(o.writes, ANSWER_YES);
+		assert_int_equal(o.writes, AVAILABLE_YES);
 		assert_int_equal(o.leader, 0);
 		assert_int_equal(o.data, DATA_STALE);
 		assert_int_equal(o.rpo, 1000000);
@@ -218,8 +218,8 @@ static void must_stop_and_lose_nothing(const struct player *p, const char *how, 
 
 	sb_addf(&actions, "kill %d%s%d", first, how, second);
 	o = then(&s, sb_text(&actions));
-	assert_int_equal(o.writes, ANSWER_NO);
-	assert_int_equal(o.reads, ANSWER_YES);
+	assert_int_equal(o.writes, AVAILABLE_NO);
+	assert_int_equal(o.reads, AVAILABLE_YES);
 	assert_int_equal(o.data, DATA_SAFE);
 	assert_int_equal(o.rpo, 0);
 	sb_release(&actions);

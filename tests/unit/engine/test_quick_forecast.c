@@ -40,29 +40,29 @@ static struct state *later_than(const struct state *now)
 /*
  * Returns whether the step ends one side of a split brain, so that its writes are lost permanently.
  */
-static bool ends_a_side(const struct state *now, const struct state *after, const struct state *later, uint32_t g)
+static bool ends_a_side(const struct state *now, const struct state *after, const struct state *later, uint32_t shard)
 {
 	struct shard_why then = {0}, otherwise = {0};
 
-	if (!state_outcome(now, g)->split)
+	if (!state_outcome(now, shard)->split)
 		return false;
-	state_why(after, g, &then);
-	state_why(later, g, &otherwise);
+	state_why(after, shard, &then);
+	state_why(later, shard, &otherwise);
 	return then.final_data > otherwise.final_data;
 }
 
 static bool loses_data(const struct state *now, const struct state *after,
-                       const struct state *later, uint32_t g)
+                       const struct state *later, uint32_t shard)
 {
-	return state_outcome(after, g)->data > state_outcome(now, g)->data ||
-	       state_outcome(after, g)->step_data > state_outcome(later, g)->step_data ||
-	       ends_a_side(now, after, later, g);
+	return state_outcome(after, shard)->data > state_outcome(now, shard)->data ||
+	       state_outcome(after, shard)->step_data > state_outcome(later, shard)->step_data ||
+	       ends_a_side(now, after, later, shard);
 }
 
 /* Shorter pauses aren't reported. The limit is the service's RTO, or 10 s without one. */
 static bool is_long_pause(const struct model *m, uint32_t shard, duration pause)
 {
-	const struct time_goal *rto = &m->services[model_service_of(m, shard)].rto;
+	const struct time_requirement *rto = &m->services[model_service_of(m, shard)].rto;
 
 	return pause && (pause == DURATION_NONE || (rto->set ? pause > rto->limit : pause >= 10 * 1000000));
 }
@@ -74,29 +74,30 @@ static struct forecast_total true_total(const struct model *m, const struct stat
 	struct state *later = later_than(now);
 	struct forecast_total n = {0};
 
-	for (uint32_t g = 0; g < m->nshards; g++) {
-		const struct outcome *a = state_outcome(now, g), *b = state_outcome(after, g);
+	for (uint32_t shard = 0; shard < m->nshards; shard++) {
+		const struct outcome *a = state_outcome(now, shard), *b = state_outcome(after, shard);
 
-		bool inside = has_replica_there(m, g, now, after, p);
-		bool loses = loses_data(now, after, later, g);
-		bool stops_writing = is_yes_or_partial(a->writes) && !is_yes_or_partial(b->writes);
-		bool stops_reading = !is_yes_or_partial(b->reads) && b->reads > a->reads; /* old reads, too */
+		bool inside = has_replica_there(m, shard, now, after, p);
+		bool loses = loses_data(now, after, later, shard);
+		bool stops_writing = availability_serves(a->writes) && !availability_serves(b->writes);
+		bool stops_reading = !availability_serves(b->reads) && b->reads > a->reads; /* old reads, too */
 
 		n.shards_there += inside;
 		n.working_there += inside && a->status <= STATUS_AT_RISK;
-		n.count[DAMAGE_NO_WRITES] += stops_writing;
-		n.count[b->reads == ANSWER_STALE ? DAMAGE_STALE_READS : DAMAGE_NO_READS] += stops_reading;
-		n.count[DAMAGE_UNSAFE] += loses;
-		n.count[DAMAGE_NO_DATA] += a->data != DATA_LOST && b->data == DATA_LOST;
-		n.count[DAMAGE_STOP] += stops_writing || stops_reading;
-		n.count[DAMAGE_SPLIT] += !a->split && b->split;
+		n.count[IMPACT_NO_WRITES] += stops_writing;
+		n.count[b->reads == AVAILABLE_STALE ? IMPACT_STALE_READS : IMPACT_NO_READS] +=
+			stops_reading;
+		n.count[IMPACT_UNSAFE] += loses;
+		n.count[IMPACT_NO_DATA] += a->data != DATA_LOST && b->data == DATA_LOST;
+		n.count[IMPACT_STOP] += stops_writing || stops_reading;
+		n.count[IMPACT_SPLIT] += !a->split && b->split;
 		if (b->data != DATA_LOST && (loses || (!a->split && b->split))) {
-			n.count[DAMAGE_RECENT_WRITES]++;
+			n.count[IMPACT_RECENT_WRITES]++;
 			n.rpo = duration_max(n.rpo, b->rpo);
 		}
-		if (is_long_pause(m, g, b->rto) && b->rto != state_outcome(later, g)->rto &&
-		    is_yes_or_partial(a->writes) && is_yes_or_partial(b->writes)) {
-			n.count[DAMAGE_PAUSE]++;
+		if (is_long_pause(m, shard, b->rto) && b->rto != state_outcome(later, shard)->rto &&
+		    availability_serves(a->writes) && availability_serves(b->writes)) {
+			n.count[IMPACT_PAUSE]++;
 			n.pause = duration_max(n.pause, b->rto);
 		}
 	}
@@ -108,16 +109,16 @@ static void sb_add_total(struct strbuf *sb, const char *name, const struct forec
 {
 	sb_addf(sb, "%s: %u shards there, %u work; RPO %lld, pause %lld; by enum damage:", name,
 	        n->shards_there, n->working_there, (long long)n->rpo, (long long)n->pause);
-	ARRAY_EACH(count, n->count, DAMAGES)
+	ARRAY_EACH(count, n->count, IMPACTS)
 		sb_addf(sb, " %u", *count);
 	sb_addc(sb, '\n');
 }
 
-static bool same_damage(const struct forecast_total *a, const struct forecast_total *b)
+static bool same_impact(const struct forecast_total *a, const struct forecast_total *b)
 {
-	static const enum damage compared[] = {
-		DAMAGE_NO_DATA, DAMAGE_SPLIT, DAMAGE_STOP, DAMAGE_NO_WRITES, DAMAGE_NO_READS,
-		DAMAGE_STALE_READS, DAMAGE_UNSAFE, DAMAGE_RECENT_WRITES, DAMAGE_PAUSE};
+	static const enum impact compared[] = {
+		IMPACT_NO_DATA, IMPACT_SPLIT, IMPACT_STOP, IMPACT_NO_WRITES, IMPACT_NO_READS,
+		IMPACT_STALE_READS, IMPACT_UNSAFE, IMPACT_RECENT_WRITES, IMPACT_PAUSE};
 
 	ARRAY_EACH(d, compared, COUNT_OF(compared))
 		if (a->count[*d] != b->count[*d])
@@ -135,7 +136,7 @@ static void total_must_be(struct random_state *w, place_id p, enum mark mark, co
 	const struct forecast_total found = forecast.total;
 
 	if (found.shards_there == expected->shards_there &&
-	    found.working_there == expected->working_there && same_damage(&found, expected))
+	    found.working_there == expected->working_there && same_impact(&found, expected))
 		return;
 	sb_add_trial(&sb, &w->t);
 	sb_add_total(&sb, "foretold", &found);
@@ -154,13 +155,13 @@ static void turn_must_be(struct random_state *w, const struct state *after, plac
 	uint32_t resumed = 0, rejoined = 0;
 
 	state_last_delta(after, &turn);
-	for (uint32_t g = 0; g < w->t.m->nshards; g++) {
-		const struct outcome *a = state_outcome(w->s, g), *b = state_outcome(after, g);
+	for (uint32_t shard = 0; shard < w->t.m->nshards; shard++) {
+		const struct outcome *a = state_outcome(w->s, shard), *b = state_outcome(after, shard);
 
-		resumed += !is_yes_or_partial(a->writes) && is_yes_or_partial(b->writes);
+		resumed += !availability_serves(a->writes) && availability_serves(b->writes);
 		rejoined += a->split && !b->split;
 	}
-	if (same_damage(&turn.harm, expected) && turn.resumed == resumed && turn.rejoined == rejoined)
+	if (same_impact(&turn.harm, expected) && turn.resumed == resumed && turn.rejoined == rejoined)
 		return;
 	fail_msg("seed %llu: what killing %s came to is not what is told", (unsigned long long)w->t.seed,
 	         place_name(w->t.m, p));
@@ -175,11 +176,11 @@ static bool is_unsettled(const struct random_state *w)
 	struct state *later = later_than(w->s);
 	bool changes = false;
 
-	for (uint32_t g = 0; g < w->t.m->nshards; g++) {
-		const struct outcome *a = state_outcome(w->s, g), *b = state_outcome(later, g);
+	for (uint32_t shard = 0; shard < w->t.m->nshards; shard++) {
+		const struct outcome *a = state_outcome(w->s, shard), *b = state_outcome(later, shard);
 
-		changes |= is_yes_or_partial(a->writes) != is_yes_or_partial(b->writes) ||
-		           is_yes_or_partial(a->reads) != is_yes_or_partial(b->reads) ||
+		changes |= availability_serves(a->writes) != availability_serves(b->writes) ||
+		           availability_serves(a->reads) != availability_serves(b->reads) ||
 		           a->data != b->data || a->split != b->split || a->status != b->status;
 	}
 	state_free(later);
@@ -190,19 +191,19 @@ static bool is_unsettled(const struct random_state *w)
 static void services_must_be(const struct forecast *f, const struct state *after)
 {
 	const uint32_t n = engine_model(state_engine(after))->nservices;
-	CLEANUP(free_pointer) struct service_condition *all = xcalloc(n + 1ul, sizeof(*all));
+	CLEANUP(free_pointer) struct service_health *all = xcalloc(n + 1ul, sizeof(*all));
 
-	find_service_conditions(after, NULL, MOMENT_OF_STEP, all);
+	service_health_find_all(after, NULL, MOMENT_OF_STEP, all);
 	ARRAY_EACH(is, all, n) {
-		const struct service_condition *told = &f->services[is - all].then;
+		const struct service_health *told = &f->services[is - all].then;
 
 		assert_int_equal(told->worst, is->worst);
 		assert_int_equal(told->data, is->data);
 		assert_int_equal(told->stopped, is->stopped);
 		assert_int_equal(told->rpo, is->rpo);
-		if (is->worst != CONDITION_PAUSE)
+		if (is->worst != HEALTH_PAUSE)
 			assert_int_equal(told->nworst, is->nworst);
-		if (!is_outage(is->worst))
+		if (!health_is_outage(is->worst))
 			assert_int_equal(told->pause, is->pause);
 	}
 }
@@ -221,18 +222,18 @@ static void check_total(struct random_state *w)
 		expected = true_total(engine_model(state_engine(w->s)), w->s, after, p);
 		turn_must_be(w, after, p, &expected);
 		forecast_failure(&f, p);
-		assert_true(same_damage(&f.total, &expected));
+		assert_true(same_impact(&f.total, &expected));
 		services_must_be(&f, after);
 		if (!unsettled)
 			total_must_be(w, p, MARK_KILLED, &expected);
-		for (uint32_t g = 0; g < w->t.m->nshards; g++) {
+		for (uint32_t shard = 0; shard < w->t.m->nshards; shard++) {
 			struct outcome then =
-				*evaluate_outcome(state_engine(w->s), evaluate_if_killed(w->s, g, p));
+				*evaluate_outcome(state_engine(w->s), evaluate_if_killed(w->s, shard, p));
 
 			/* forecasts for one shard use the current state of its dependencies */
-			if (!w->t.m->services[model_service_of(w->t.m, g)].nneeds)
-				outcomes_must_equal(&w->t, place_name(w->t.m, p), g, "foretold", then, "happened",
-				                    *state_outcome(after, g));
+			if (!w->t.m->services[model_service_of(w->t.m, shard)].nneeds)
+				outcomes_must_equal(&w->t, place_name(w->t.m, p), shard, "foretold", then,
+				                    "happened", *state_outcome(after, shard));
 		}
 		state_free(after);
 	}
@@ -297,8 +298,8 @@ static uint32_t count_old_reads(const struct state *now, const struct state *aft
 {
 	uint32_t n = 0;
 
-	for (uint32_t g = 0; g < shards; g++)
-		n += state_outcome(now, g)->reads == ANSWER_STALE && state_outcome(after, g)->reads == ANSWER_NO;
+	for (uint32_t shard = 0; shard < shards; shard++)
+		n += state_outcome(now, shard)->reads == AVAILABLE_STALE && state_outcome(after, shard)->reads == AVAILABLE_NO;
 	return n;
 }
 
@@ -307,8 +308,8 @@ static uint32_t count_losses_if_moved(const struct state *after, uint32_t shards
 {
 	uint32_t n = 0;
 
-	for (uint32_t g = 0; g < shards; g++)
-		n += state_outcome(after, g)->data == DATA_SAFE && state_outcome(after, g)->data_if_moved != DATA_SAFE;
+	for (uint32_t shard = 0; shard < shards; shard++)
+		n += state_outcome(after, shard)->data == DATA_SAFE && state_outcome(after, shard)->data_if_moved != DATA_SAFE;
 	return n;
 }
 
@@ -316,14 +317,16 @@ static uint32_t count_broken(const struct random_state *w, const struct state *a
                              const struct forecast_total *total, enum target t)
 {
 	if (t == TARGET_WRITES)
-		return total->count[DAMAGE_NO_WRITES];
+		return total->count[IMPACT_NO_WRITES];
 	if (t == TARGET_READS)
-		return count_unreadable(total) - count_old_reads(w->s, after, w->t.m->nshards);
-	uint32_t unsafe = total->count[DAMAGE_UNSAFE] + count_losses_if_moved(after, w->t.m->nshards);
+		return forecast_count_unreadable(total) - count_old_reads(w->s, after, w->t.m->nshards);
+	uint32_t unsafe = total->count[IMPACT_UNSAFE] + count_losses_if_moved(after, w->t.m->nshards);
 	struct state *later = later_than(w->s);
 
-	for (uint32_t g = 0; g < w->t.m->nshards; g++) /* `worst` leaves out what was never safe */
-		unsafe -= state_outcome(w->s, g)->data != DATA_SAFE && loses_data(w->s, after, later, g);
+	/* `worst` leaves out what was never safe */
+	for (uint32_t shard = 0; shard < w->t.m->nshards; shard++)
+		unsafe -= state_outcome(w->s, shard)->data != DATA_SAFE &&
+		          loses_data(w->s, after, later, shard);
 	state_free(later);
 	return unsafe;
 }
@@ -334,7 +337,7 @@ static void compare_worst(struct random_state *w, const struct worst *worst, pla
 
 	step_with_action(after, VERB_KILL, p);
 	const struct forecast_total happened = true_total(engine_model(state_engine(w->s)), w->s, after, p);
-	const struct forecast_total foretold = total_if_marked(w->s, p, MARK_KILLED);
+	const struct forecast_total foretold = forecast_total_if_marked(w->s, p, MARK_KILLED);
 
 	for (enum target t = 0; t < TARGETS; t++) {
 		uint64_t found = shards_broken_by(&worst->of[t], p);
@@ -429,7 +432,7 @@ static void check_missing_room(struct random_state *w)
 		;
 	memset(levels, true, sizeof(levels));
 	struct state *s = state_clone(w->s);
-	found = find_missing_room(s, levels, UINT32_MAX, (uint32_t[MAX_LEVELS + 1]){0});
+	found = repair_find_missing_room(s, levels, UINT32_MAX, (uint32_t[MAX_LEVELS + 1]){0});
 	state_free(s);
 	for (unsigned level = 1; level <= w->t.m->nlevels; level++) {
 		const struct missing_room *here = found + level * n;

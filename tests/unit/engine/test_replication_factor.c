@@ -254,8 +254,8 @@ static struct worst worst_of(const struct model *m, const struct state *s)
 {
 	struct worst w = {0};
 
-	for (uint32_t g = 0; g < m->nshards; g++) {
-		const struct outcome *o = state_outcome(s, g);
+	for (uint32_t shard = 0; shard < m->nshards; shard++) {
+		const struct outcome *o = state_outcome(s, shard);
 
 		w.writes = o->writes > w.writes ? o->writes : w.writes;
 		w.reads = o->reads > w.reads ? o->reads : w.reads;
@@ -270,10 +270,10 @@ static void redirect_writes(const struct model *full, const struct state *s, dur
 {
 	const struct semantics *sem = shard_semantics(full, 0);
 
-	for (uint32_t g = 0; sem->writes_elsewhere && all->writes == ANSWER_NO && g < full->nshards; g++) {
-		if (state_outcome(s, g)->writes == ANSWER_NO)
+	for (uint32_t shard = 0; sem->writes_elsewhere && all->writes == AVAILABLE_NO && shard < full->nshards; shard++) {
+		if (state_outcome(s, shard)->writes == AVAILABLE_NO)
 			continue;
-		all->writes = state_outcome(s, g)->writes;
+		all->writes = state_outcome(s, shard)->writes;
 		all->rto = pause ? sem->detect : 0;
 	}
 }
@@ -305,7 +305,7 @@ static void compare_steps(uint64_t seed, uint32_t *ret_met)
 		redirect_writes(full, y, one.rto, &all);
 		ret_met[one.writes]++;
 		const struct repair_result *repairs = state_repair_result(x);
-		ret_met[ANSWERS] += repairs && repairs->nreplicas && !repairs->replicas[0].wait;
+		ret_met[AVAILABILITIES] += repairs && repairs->nreplicas && !repairs->replicas[0].wait;
 		check_reasons(x);
 		/* leaders move back to machines that return, so their next failure is a pause again */
 		bool returned = !c.leaderless && strstr(sb_text(&actions), "heal");
@@ -318,8 +318,8 @@ static void compare_steps(uint64_t seed, uint32_t *ret_met)
 		             : one.writes != all.writes || one.reads != all.reads ||
 		                       (!longer && (one.data != all.data || one.rto != all.rto))) {
 			print_message("seed %llu\n%s%s\nwrites %s, written out %s; reads %s, %s; data %s, %s; rto %lld, %lld\n",
-			              (unsigned long long)seed, sb_text(&yaml), sb_text(&actions), answer_names[one.writes],
-			              answer_names[all.writes], answer_names[one.reads], answer_names[all.reads],
+			              (unsigned long long)seed, sb_text(&yaml), sb_text(&actions), availability_names[one.writes],
+			              availability_names[all.writes], availability_names[one.reads], availability_names[all.reads],
 			              data_names[one.data], data_names[all.data], (long long)one.rto, (long long)all.rto);
 			fail();
 		}
@@ -337,14 +337,15 @@ static void compare_steps(uint64_t seed, uint32_t *ret_met)
 
 static void test_same_as_written_out(void **state)
 {
-	uint32_t met[ANSWERS + 1] = {0}; /* by answer of writes; the last one: repairs */
+	uint32_t met[AVAILABILITIES + 1] = {0}; /* by answer of writes; the last one: repairs */
 
 	(void)state;
 	uint64_t first = first_seed(1);
 	for (uint32_t i = 0, n = random_cases(2000); i < n; i++)
 		compare_steps(first + i, met);
 	if (!cases_are_overridden())
-		assert_true(met[ANSWER_YES] && met[ANSWER_NO] && met[ANSWER_PARTIAL] && met[ANSWERS]);
+		assert_true(met[AVAILABLE_YES] && met[AVAILABLE_NO] && met[AVAILABLE_PARTIAL] &&
+		            met[AVAILABILITIES]);
 }
 
 int main(void)

@@ -12,22 +12,22 @@
 #include "engine/harm.h"
 #include "output/words/vocabulary.h"
 
-static void each_scale__ranks_or_ignores_every_trouble(void **state)
+static void each_scale__ranks_or_ignores_every_flag(void **state)
 {
-	const struct scale *const scales[] = {&condition_scale, &harm_scale, &loss_scale};
+	const struct scale *const scales[] = {&health_scale, &harm_scale, &loss_scale};
 
 	(void)state;
 	ARRAY_EACH(scale, scales, COUNT_OF(scales))
-		for (trouble_set trouble = 1; trouble & ALL_TROUBLES; trouble <<= 1) {
-			const bool is_ranked = scale_label(*scale, trouble) != 0;
+		for (shard_flags flag = 1; flag & ALL_SHARD_FLAGS; flag <<= 1) {
+			const bool is_ranked = scale_label(*scale, flag) != 0;
 
-			assert_int_not_equal(is_ranked, ((*scale)->ignored & trouble) != 0);
+			assert_int_not_equal(is_ranked, ((*scale)->ignored & flag) != 0);
 		}
 }
 
-static void each_row__applies_to_its_own_troubles(void **state)
+static void each_row__applies_to_its_own_flags(void **state)
 {
-	const struct scale *const scales[] = {&condition_scale, &harm_scale, &loss_scale};
+	const struct scale *const scales[] = {&health_scale, &harm_scale, &loss_scale};
 
 	(void)state;
 	ARRAY_EACH(scale, scales, COUNT_OF(scales))
@@ -41,48 +41,49 @@ static struct outcome outcome_with(uint8_t writes, uint8_t reads, uint8_t data)
 	return (struct outcome){.writes = writes, .reads = reads, .data = data, .step_data = data};
 }
 
-static void a_change_from_health__has_the_troubles_of_its_outcome(void **state)
+static void a_change_from_health__has_the_flags_of_its_outcome(void **state)
 {
-	static const uint8_t all_writes[] = {ANSWER_YES, ANSWER_PARTIAL, ANSWER_NO};
-	const struct outcome healthy = outcome_with(ANSWER_YES, ANSWER_YES, DATA_SAFE);
+	static const uint8_t all_writes[] = {AVAILABLE_YES, AVAILABLE_PARTIAL, AVAILABLE_NO};
+	const struct outcome healthy = outcome_with(AVAILABLE_YES, AVAILABLE_YES, DATA_SAFE);
 
 	(void)state;
 	ARRAY_EACH(writes, all_writes, COUNT_OF(all_writes))
-		for (uint8_t reads = 0; reads < ANSWERS; reads++)
+		for (uint8_t reads = 0; reads < AVAILABILITIES; reads++)
 			for (uint8_t data = 0; data < DATA_VERDICTS; data++) {
 				const struct outcome o = outcome_with(*writes, reads, data);
 
-				assert_int_equal(troubles_between(&healthy, &healthy, &o, 0), troubles_of(&o));
-				assert_int_equal(troubles_between(&o, &o, &o, 0), 0);
-				assert_int_equal(is_running(&o), !(troubles_of(&o) & STOP_TROUBLES));
+				assert_int_equal(shard_flags_between(&healthy, &healthy, &o, 0),
+				                 shard_flags_of(&o));
+				assert_int_equal(shard_flags_between(&o, &o, &o, 0), 0);
+				assert_int_equal(outcome_is_running(&o), !(shard_flags_of(&o) & STOP_FLAGS));
 			}
 }
 
 static void the_manual__has_each_word_with_its_meaning(void **state)
 {
 	FILE *page = fopen("docs/concepts.md", "r");
-	bool is_listed[CONDITIONS] = {false};
+	bool is_listed[HEALTH_LEVELS] = {false};
 	char line[1024];
 
 	(void)state;
 	assert_non_null(page);
 	while (fgets(line, sizeof(line), page))
-		for (enum condition c = 0; c < CONDITIONS; c++)
-			is_listed[c] |= strstr(line, condition_terms[c].word) &&
-			                strstr(line, condition_terms[c].meaning) &&
-			                strstr(line, condition_terms[c].verdict);
+		for (enum health c = 0; c < HEALTH_LEVELS; c++)
+			is_listed[c] |= strstr(line, health_terms[c].word) &&
+			                strstr(line, health_terms[c].meaning) &&
+			                strstr(line, health_terms[c].verdict);
 	fclose(page);
-	for (enum condition c = 0; c < CONDITIONS; c++)
+	for (enum health c = 0; c < HEALTH_LEVELS; c++)
 		if (!is_listed[c])
-			fail_msg("docs/concepts.md lacks '%s'", condition_terms[c].word);
+			fail_msg("docs/concepts.md lacks '%s'", health_terms[c].word);
 }
 
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(each_scale__ranks_or_ignores_every_trouble),
-		cmocka_unit_test(each_row__applies_to_its_own_troubles),
-		cmocka_unit_test(a_change_from_health__has_the_troubles_of_its_outcome),
+		cmocka_unit_test(each_scale__ranks_or_ignores_every_flag),
+		cmocka_unit_test(each_row__applies_to_its_own_flags),
+		cmocka_unit_test(a_change_from_health__has_the_flags_of_its_outcome),
 		cmocka_unit_test(the_manual__has_each_word_with_its_meaning),
 	};
 

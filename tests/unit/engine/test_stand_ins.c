@@ -105,8 +105,8 @@ static bool are_same(const struct model *m, uint32_t shard, struct outcome a, st
 
 static bool have_same_outcomes(const struct model *m, const struct state *a, const struct state *b)
 {
-	for (uint32_t g = 0; g < m->nshards; g++)
-		if (!are_same(m, g, *state_outcome(a, g), *state_outcome(b, g)))
+	for (uint32_t shard = 0; shard < m->nshards; shard++)
+		if (!are_same(m, shard, *state_outcome(a, shard), *state_outcome(b, shard)))
 			return false;
 	return true;
 }
@@ -186,11 +186,11 @@ static void check_forecasts(const struct analysed *f, const struct state *start,
 	const place_id place = random_domain(f->model, r);
 	struct assumed_mark failure = assume_mark(start, place, MARK_KILLED);
 
-	for (uint32_t g = 0; g < f->model->nshards && !f->engine->needs.any; g++) {
-		const transition_id quick = transition_of_assumed_mark(start, g, &failure);
-		const transition_id real = evaluate_if_killed(start, g, place);
+	for (uint32_t shard = 0; shard < f->model->nshards && !f->engine->needs.any; shard++) {
+		const transition_id quick = transition_of_assumed_mark(start, shard, &failure);
+		const transition_id real = evaluate_if_killed(start, shard, place);
 
-		if (!are_same(f->model, g, *evaluate_outcome(f->engine, quick),
+		if (!are_same(f->model, shard, *evaluate_outcome(f->engine, quick),
 		              *evaluate_outcome(f->engine, real)))
 			analysed_fail(f, seed, "the forecast with stand-ins has another outcome");
 	}
@@ -242,10 +242,10 @@ static size_t count_transitions_of_forecasts(uint32_t machines)
 	begin_fleet(&f, machines, "stateless");
 	struct state *s = state_new(f.engine);
 	for (domain_id d = 1; d < f.model->ndomains; d++) {
-		const struct forecast_total total = total_if_marked(s, d, MARK_KILLED);
+		const struct forecast_total total = forecast_total_if_marked(s, d, MARK_KILLED);
 
 		assert_int_equal(total.working_there, 2);
-		assert_int_equal(total.count[DAMAGE_STOP], 0);
+		assert_int_equal(total.count[IMPACT_STOP], 0);
 	}
 	const size_t n = engine_transition_count(f.engine);
 	state_free(s);

@@ -40,11 +40,11 @@ static void lives_must_equal(struct random_state *w, place_id p, const struct st
 {
 	if (state_partitioned(w->s))
 		return;
-	for (uint32_t g = 0; g < w->t.m->nshards; g++)
-		if (state_outcome(after, g)->live != state_outcome(w->s, g)->live &&
-		    !waits_for_coordinator(w->t.m, g))
-			outcomes_differ(&w->t, place_name(w->t.m, p), g, "before", state_outcome(w->s, g), "after",
-			                state_outcome(after, g));
+	for (uint32_t shard = 0; shard < w->t.m->nshards; shard++)
+		if (state_outcome(after, shard)->live != state_outcome(w->s, shard)->live &&
+		    !waits_for_coordinator(w->t.m, shard))
+			outcomes_differ(&w->t, place_name(w->t.m, p), shard, "before", state_outcome(w->s, shard), "after",
+			                state_outcome(after, shard));
 }
 
 static void check_heal(struct random_state *w)
@@ -164,9 +164,9 @@ static void check_order(struct random_state *w)
 	s = state_new(e);
 	for (size_t i = 0; i < steps.len; i++)
 		state_step(s, &steps.at[i], NULL);
-	for (uint32_t g = 0; g < m->nshards; g++)
-		outcomes_must_equal(&w->t, "order", same_shard(m, g, w->t.m), "as written",
-		                    *state_outcome(w->s, same_shard(m, g, w->t.m)), "reversed", *state_outcome(s, g));
+	for (uint32_t shard = 0; shard < m->nshards; shard++)
+		outcomes_must_equal(&w->t, "order", same_shard(m, shard, w->t.m), "as written",
+		                    *state_outcome(w->s, same_shard(m, shard, w->t.m)), "reversed", *state_outcome(s, shard));
 	state_free(s);
 	engine_free(e);
 	vec_free(&steps);
@@ -269,12 +269,12 @@ static void check_touched(struct random_state *w)
 			assert_false(is_touched[touched[k]]);
 			is_touched[touched[k]] = true;
 		}
-		for (uint32_t g = 0; g < w->t.m->nshards; g++)
-			if (!is_touched[g]) {
-				struct outcome was = *state_outcome(before, g), is = *state_outcome(s, g);
+		for (uint32_t shard = 0; shard < w->t.m->nshards; shard++)
+			if (!is_touched[shard]) {
+				struct outcome was = *state_outcome(before, shard), is = *state_outcome(s, shard);
 
 				was.rto = is.rto;
-				outcomes_must_equal(&w->t, "a step that did not touch it", g, "before", was, "after", is);
+				outcomes_must_equal(&w->t, "a step that did not touch it", shard, "before", was, "after", is);
 			}
 		free(is_touched);
 		state_free(before);

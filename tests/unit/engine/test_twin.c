@@ -356,16 +356,16 @@ static void two_azs_that_hear_a_third__are_not_two_halves(void **state)
 	(void)state;
 	/* both sides see two of three replicas, but the third one has only one vote */
 	assert_false(o.split);
-	assert_int_equal(o.writes, ANSWER_YES);
+	assert_int_equal(o.writes, AVAILABLE_YES);
 	assert_int_equal(o.leader, 0);
 	assert_int_equal(o.live, 2);
 	/* the third replica reaches both, so nobody else can write */
 	o = in_three_azs("write: all", "cut z1 z2");
-	assert_int_equal(o.writes, ANSWER_YES);
+	assert_int_equal(o.writes, AVAILABLE_YES);
 	assert_int_equal(o.live, 3);
 	/* without the third, there are two sides with one replica each */
 	o = in_three_azs("write: majority", "cut z1 z2 and kill z3");
-	assert_int_equal(o.writes, ANSWER_NO);
+	assert_int_equal(o.writes, AVAILABLE_NO);
 	assert_int_equal(o.live, 1);
 	o = in_three_azs("write: any", "cut z1 z2 and kill z3");
 	assert_true(o.split);
@@ -460,7 +460,7 @@ static void a_side_without_its_coordinator__stays_stopped_after_a_restart(void *
 		for (size_t k = 0; k < steps.len; k++)
 			players[p].step(game, &steps.at[k]);
 		o = players[p].outcome(game, 1);
-		assert_int_equal(o.writes, ANSWER_YES);
+		assert_int_equal(o.writes, AVAILABLE_YES);
 		assert_int_equal(o.leader, 2);
 		assert_false(o.split);
 		players[p].close(game);

@@ -325,7 +325,7 @@ static char *written_of(const char *text, size_t len, bool loads)
 	return made_of(text, len, loads, NULL);
 }
 
-static size_t count_blocking_doubts(const char *yaml)
+static size_t count_blocking_unknowns(const char *yaml)
 {
 	size_t n = 0;
 
@@ -334,7 +334,7 @@ static size_t count_blocking_doubts(const char *yaml)
 	return n;
 }
 
-/* Texts of doubts name the first entry that has them, and skipped lines, so only the rest must be equal. */
+/* Texts of unknowns name the first entry that has them, and skipped lines, so only the rest must be equal. */
 static bool is_same_placement(const char *a, const char *b)
 {
 	const char *end_a = strstr(a, "\ndoubts:"), *end_b = strstr(b, "\ndoubts:");
@@ -347,7 +347,7 @@ static void assert_same(const char *file, const char *how, const char *expected,
 {
 	char *got = written_of(sb_text(text), text->len, true);
 
-	if (!got || !is_same_placement(got, expected) || count_blocking_doubts(got) < count_blocking_doubts(expected))
+	if (!got || !is_same_placement(got, expected) || count_blocking_unknowns(got) < count_blocking_unknowns(expected))
 		fail_msg("%s %s is read otherwise:\n%s\nnot\n%s", file, how, got ? got : "(refused)", expected);
 	free(got);
 }
@@ -1019,13 +1019,13 @@ static void many_shards__come_out_in_order(void **state)
 	assert_int_equal(inv.replicas.len, SHARDS * 3);
 	for (uint32_t i = 0; i < SHARDS; i++) {
 		uint32_t number = i % (SHARDS / 2) * 2 + i / (SHARDS / 2), found;
-		const struct found_shard *g = &inv.shards.at[i];
-		assert_int_equal(sscanf(g->name, "long-and-alike-%u", &found), 1);
+		const struct found_shard *shard = &inv.shards.at[i];
+		assert_int_equal(sscanf(shard->name, "long-and-alike-%u", &found), 1);
 		assert_int_equal(found, number);
-		assert_int_equal(g->nreplicas, 3);
+		assert_int_equal(shard->nreplicas, 3);
 		for (uint32_t c = 0; c < 3; c++) {
 			uint32_t node, near;
-			assert_int_equal(sscanf(inv.machines.at[inv.replicas.at[g->first + c].machine].name, "n%u", &node), 1);
+			assert_int_equal(sscanf(inv.machines.at[inv.replicas.at[shard->first + c].machine].name, "n%u", &node), 1);
 			near = (node + 50 - number % 50) % 50;
 			assert_true(near < 3);
 		}
@@ -1063,10 +1063,10 @@ static double load_takings(unsigned exports, const struct strbuf *export)
 		fail_msg("%s", diags.all.at[0].message);
 	double seconds = (double)(clock() - start) / CLOCKS_PER_SEC;
 	assert_int_equal(m->nshards, SERVICES);
-	for (uint32_t g = 0; g < m->nshards; g++) {
+	for (uint32_t shard = 0; shard < m->nshards; shard++) {
 		char name[16];
-		snprintf(name, sizeof(name), "g%u", g);
-		assert_string_equal(str_text(m->strings, m->shards[g].name), name);
+		snprintf(name, sizeof(name), "g%u", shard);
+		assert_string_equal(str_text(m->strings, m->shards[shard].name), name);
 	}
 	model_free(m);
 	diag_release(&diags);
@@ -1175,12 +1175,13 @@ static void add_model(struct strbuf *sb, const struct model *m)
 	}
 	for (uint32_t s = 0; s < m->nservices; s++) {
 		const struct service *sv = &m->services[s];
-		if (sv->implied) /* for exports, a missing quorum is a doubt instead */
+		if (sv->implied) /* for exports, a missing quorum is an unknown instead */
 			continue;
-		for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++) {
-			sb_addf(sb, "%s %s:", str_text(m->strings, sv->name), str_text(m->strings, m->shards[g].name));
-			for (uint32_t r = 0; r < shard_size(m, g); r++)
-				sb_addf(sb, " %u %s", shard_places(m, g)[r], role_info[shard_roles(m, g)[r]].name);
+		for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
+			sb_addf(sb, "%s %s:", str_text(m->strings, sv->name), str_text(m->strings, m->shards[shard].name));
+			for (uint32_t r = 0; r < shard_size(m, shard); r++)
+				sb_addf(sb, " %u %s", shard_places(m, shard)[r],
+				        role_info[shard_roles(m, shard)[r]].name);
 			sb_addc(sb, '\n');
 		}
 	}

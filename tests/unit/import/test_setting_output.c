@@ -17,7 +17,7 @@
 /* Outputs of real servers, if a version is named. */
 static const struct {
 	const char *run, *names[3], *expect[4], *text;
-	enum setting_answer answer;
+	enum setting_lookup answer;
 	const char *value;
 } outputs[] = {
 	/* PostgreSQL 15.18 */
@@ -60,14 +60,14 @@ static const struct {
 	{"ceph osd dump", {"noout"}, {"false", "absent"}, "flags noout,sortbitwise\n", SETTING_DIFFERS, "true"},
 };
 
-static enum setting_answer find(const char *text, const char *service, const struct assumed_setting *a,
+static enum setting_lookup find(const char *text, const char *service, const struct assumed_setting *a,
                                 struct setting_in_output *ret)
 {
 	struct model *m = given_model("faultline: 1\nlevels: [node]\ntopology: [n1]\nservices:\n  db: {replicas: [n1]}\n"
 	                              "  crm: {replicas: [n1]}\n  old one: {replicas: [n1]}\n  new: {replicas: [n1]}\n"
 	                              "  orders: {replicas: [n1]}\n  kafka: {groups: {logs-0: [n1], logs-1: [n1]}}\n");
-	enum setting_answer answer =
-		find_setting_in_output(text, strlen(text), m, service_named(m, service, strlen(service)), a, ret);
+	enum setting_lookup answer =
+		setting_output_find(text, strlen(text), m, service_named(m, service, strlen(service)), a, ret);
 
 	model_free(m);
 	return answer;
@@ -84,7 +84,7 @@ static void each_system__has_its_own_form(void **state)
 			a.nnames++;
 		while (a.nexpect < COUNT(outputs[i].expect) && a.expect[a.nexpect])
 			a.nexpect++;
-		enum setting_answer answer = find(outputs[i].text, "db", &a, &is);
+		enum setting_lookup answer = find(outputs[i].text, "db", &a, &is);
 		if (answer != outputs[i].answer || strcmp(is.value, outputs[i].value) != 0)
 			fail_msg("%zu: %s in '%s' is %d '%s'", i, a.names[0], outputs[i].text, (int)answer, is.value);
 	}
@@ -98,7 +98,7 @@ static void output__belongs_to_the_services_before_it(void **state)
 	struct setting_in_output is;
 
 	(void)state;
-	assert_true(is_setting_output(text, strlen(text)));
+	assert_true(setting_output_is_known(text, strlen(text)));
 	assert_int_equal(find(text, "crm", &a, &is), SETTING_EXPECTED);
 	assert_int_equal(find(text, "old one", &a, &is), SETTING_DIFFERS);
 	assert_int_equal(is.line, 4);

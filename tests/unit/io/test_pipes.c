@@ -254,7 +254,7 @@ static void each_export__is_read_from_pipes_like_from_a_file(void **state)
 		if (!is_file(samples.gl_pathv[i]) || !is_sampled(i))
 			continue;
 		export = open_export(samples.gl_pathv[i]);
-		for (size_t k = 0; k < COUNT_OF(commands) && !looks_like_faultline_file(&export); k++) {
+		for (size_t k = 0; k < COUNT_OF(commands) && !load_is_placement_file(&export); k++) {
 			compare_ways(&export, commands[k]);
 			n++;
 		}

@@ -959,8 +959,8 @@ static void pods__are_manifests_unless_exported(void **state)
 		struct source source;
 
 		source_from_text(&source, "pod.yaml", cases[i].text, strlen(cases[i].text));
-		assert_int_equal(is_manifest(&source, true), cases[i].is);
-		assert_false(is_manifest(&source, false));
+		assert_int_equal(manifest_is_recognized(&source, true), cases[i].is);
+		assert_false(manifest_is_recognized(&source, false));
 		source_release(&source);
 	}
 }
@@ -1233,7 +1233,8 @@ static void room__counts_pods_without_a_workload(void **state)
 		sb_addf(&text, "%s%s", ZONE_NODE("a") ZONE_NODE("b") POD("p", "web", OWNER("ReplicaSet", "web"), "nodeName: a"),
 		        all[i].pods);
 		check_running(&c, sb_text(&text));
-		assert_int_equal(worst_room(manifests_room(c.m, 0), all[i].level)->room, all[i].room);
+		assert_int_equal(room_worst_result(manifests_room(c.m, 0), all[i].level)->room,
+		                 all[i].room);
 		end_check(&c);
 	}
 }

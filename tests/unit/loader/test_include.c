@@ -148,7 +148,7 @@ static void what_is_included__is_as_if_it_stood_here(void **state)
 	assert_string_equal(name_of(f, f->model->domains[1].pos), "topology.yaml");
 	assert_int_equal(f->model->domains[1].pos.line, 4);
 	assert_string_equal(name_of(f, f->model->services[0].pos), "a.yaml");
-	assert_string_equal(name_of(f, shard_place(f->model, 0)), "a.yaml");
+	assert_string_equal(name_of(f, shard_position(f->model, 0)), "a.yaml");
 	assert_int_equal(f->model->nfiles, 2);
 }
 

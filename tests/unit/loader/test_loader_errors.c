@@ -710,7 +710,7 @@ static void a_foreign_file_named_by_hand__is_explained(void **state)
 		struct source source;
 
 		source_from_text(&source, "a.yaml", files[i].text, strlen(files[i].text));
-		report_foreign_file(&source, &dl);
+		load_report_foreign_file(&source, &dl);
 		assert_int_equal(dl.errors, 1);
 		assert_string_equal(dl.all.at[0].code, "FL004");
 		assert_string_equal(dl.all.at[0].message, files[i].message);

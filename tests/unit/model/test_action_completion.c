@@ -54,21 +54,21 @@ static void random_words__are_never_led_past(void **state)
 		struct completions o = {0};
 
 		add_random_word(&word, &rng);
-		offers_begin(&o, sb_text(&word), word.len);
+		completions_begin(&o, sb_text(&word), word.len);
 		for (size_t i = 0; i < nwords; i++) {
 			add_random_word(&word, &rng);
 			words[i] = xstrdup(sb_text(&word));
-			if (!offers_are_complete(&o))
-				offer(&o, words[i], NULL);
+			if (!completions_are_complete(&o))
+				completions_add(&o, words[i], NULL);
 		}
 		expected = tried_common(words, nwords, o.typed);
-		common = offers_common(&o);
+		common = completions_common(&o);
 		if (!expected)
 			assert_null(common);
 		else
 			assert_string_equal(common, expected);
 		assert_true(o.all.len <= MAX_OFFERS + 20);
-		offers_release(&o);
+		completions_release(&o);
 		free(common);
 		free(expected);
 		for (size_t i = 0; i < nwords; i++)
@@ -115,12 +115,12 @@ static size_t add_offered_words(const struct model *m, struct random *rng, struc
 	while (n < most) {
 		struct completions o = {0};
 
-		offers_begin(&o, "", 0);
-		offer_action_words(&o, m, words, n);
+		completions_begin(&o, "", 0);
+		completions_add_action_words(&o, m, words, n);
 		if (!o.all.len)
 			fail_msg("nothing after '%s'", n ? words[n - 1] : "");
 		words[n++] = arena_strdup(arena, o.all.at[random_below(rng, (uint32_t)o.all.len)].word);
-		offers_release(&o);
+		completions_release(&o);
 	}
 	return n;
 }
@@ -131,11 +131,11 @@ static bool is_whole(const struct model *m, const char *const *words, size_t n)
 	struct completions o = {0};
 	bool whole = false;
 
-	offers_begin(&o, "then", 4);
-	offer_action_words(&o, m, words, n);
+	completions_begin(&o, "then", 4);
+	completions_add_action_words(&o, m, words, n);
 	for (size_t i = 0; i < o.all.len; i++)
 		whole |= !strcmp(o.all.at[i].word, "then");
-	offers_release(&o);
+	completions_release(&o);
 	return whole;
 }
 
@@ -171,13 +171,13 @@ static void each_place__is_offered_by_its_name(void **state)
 		struct completions o = {0};
 		place_id named = NO_PLACE;
 
-		offers_begin(&o, place_name(m, p), strlen(place_name(m, p)));
-		offer_action_words(&o, m, kill, 1);
+		completions_begin(&o, place_name(m, p), strlen(place_name(m, p)));
+		completions_add_action_words(&o, m, kill, 1);
 		for (size_t i = 0; i < o.all.len && named != p; i++)
-			if (resolve_place(m, o.all.at[i].word, strlen(o.all.at[i].word), &named, NULL, 0, NULL) != RESOLVE_OK)
+			if (place_resolve(m, o.all.at[i].word, strlen(o.all.at[i].word), &named, NULL, 0, NULL) != RESOLVE_OK)
 				assert_string_equal(o.all.at[i].about, "another action");
 		assert_int_equal(named, p);
-		offers_release(&o);
+		completions_release(&o);
 	}
 }
 
@@ -186,12 +186,12 @@ static void assert_next(const struct model *m, const char *text, size_t from, co
 	struct completions o = {0};
 	struct strbuf found = {0};
 
-	assert_int_equal(offer_in_action_text(&o, m, text, strlen(text)), from);
+	assert_int_equal(completions_add_in_action_text(&o, m, text, strlen(text)), from);
 	for (size_t i = 0; i < o.all.len; i++)
 		sb_addf(&found, "%s%s", i ? " " : "", o.all.at[i].word);
 	assert_string_equal(sb_text(&found), expected);
 	sb_release(&found);
-	offers_release(&o);
+	completions_release(&o);
 }
 
 static void texts__end_where_the_cursor_is(void **state)

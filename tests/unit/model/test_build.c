@@ -103,8 +103,8 @@ static void service__of_a_shard_is_the_one_that_holds_it(void **state)
 	const struct model *m = *state;
 
 	assert_int_equal(m->nservices, 4);
-	for (uint32_t g = 0; g < 3; g++)
-		assert_int_equal(model_service_of(m, g), 0);
+	for (uint32_t shard = 0; shard < 3; shard++)
+		assert_int_equal(model_service_of(m, shard), 0);
 	assert_int_equal(model_service_of(m, 3), 2);
 }
 
@@ -234,11 +234,11 @@ static void million_shards__are_sealed_quickly(void **state)
 		builder_close_domain(&b);
 	}
 	model_seal_domains(&b);
-	for (uint32_t g = 0; g < SHARDS; g++) {
+	for (uint32_t shard = 0; shard < SHARDS; shard++) {
 		domain_id places[3];
 
 		for (uint32_t r = 0; r < 3; r++)
-			places[r] = 1 + (g * 7919 + r * 3001) % NODES;
+			places[r] = 1 + (shard * 7919 + r * 3001) % NODES;
 		builder_add_shard(&b, str_add(b.model->strings, "group", 5), (struct src_pos){0}, places, voters, 3);
 	}
 	add_service_of_all(&b);

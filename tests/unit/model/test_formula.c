@@ -42,7 +42,7 @@ static const struct row { const char *text, *result, *why; } rows[] = {
 
 static void formulas__have_these_results(void **state)
 {
-	struct role_counts counts = count_roles(roles, sizeof roles);
+	struct role_counts counts = formula_count_roles(roles, sizeof roles);
 	struct arena arena = {0};
 
 	(void)state;

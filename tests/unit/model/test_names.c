@@ -41,7 +41,7 @@ static const char *resolved(const struct model *m, const char *ref)
 	struct arena a = {0};
 	place_id p = NO_PLACE;
 	size_t n = 0;
-	enum resolve_result r = resolve_place(m, ref, strlen(ref), &p, NULL, 0, &n);
+	enum resolve_result r = place_resolve(m, ref, strlen(ref), &p, NULL, 0, &n);
 
 	if (r == RESOLVE_OK)
 		snprintf(text, sizeof(text), "%s", place_path(m, p, &a));
@@ -113,12 +113,12 @@ static void candidates__are_given_as_far_as_there_is_room(void **state)
 	place_id unused, one[1] = { NO_PLACE }, all[3] = { NO_PLACE, NO_PLACE, NO_PLACE };
 	size_t n = 0;
 
-	assert_int_equal(resolve_place(m, "rack-1", 6, &unused, all, 3, &n), RESOLVE_AMBIGUOUS);
+	assert_int_equal(place_resolve(m, "rack-1", 6, &unused, all, 3, &n), RESOLVE_AMBIGUOUS);
 	assert_int_equal(n, 2);
 	assert_int_equal(all[0], place_of(m, "dc-a/rack-1"));
 	assert_int_equal(all[1], place_of(m, "us-b/dc-b/rack-1"));
 	assert_int_equal(all[2], NO_PLACE);
-	assert_int_equal(resolve_place(m, "rack-1/n-1", 10, &unused, one, 1, &n), RESOLVE_AMBIGUOUS);
+	assert_int_equal(place_resolve(m, "rack-1/n-1", 10, &unused, one, 1, &n), RESOLVE_AMBIGUOUS);
 	assert_int_equal(n, 2);
 	assert_int_equal(one[0], place_of(m, "dc-a/rack-1/n-1"));
 }
@@ -152,7 +152,8 @@ static void reason__suggests_or_lists(void **state)
 	struct arena a = {0};
 
 	for (size_t i = 0; i < sizeof(reasons) / sizeof(*reasons); i++) {
-		struct name_error error = resolve_why(*state, reasons[i].ref, strlen(reasons[i].ref), &a);
+		struct name_error error = place_resolve_why(*state, reasons[i].ref, strlen(reasons[i].ref),
+		                                            &a);
 		assert_string_equal(error.message, reasons[i].why);
 		assert_string_equal(error.identity, reasons[i].identity ? reasons[i].identity : error.message);
 	}
@@ -166,7 +167,7 @@ static void reason__lists_at_most_five(void **state)
 	struct arena a = {0};
 
 	(void)state;
-	assert_string_equal(resolve_why(m, "r", 1, &a).message,
+	assert_string_equal(place_resolve_why(m, "r", 1, &a).message,
 	                    "'r' could be any of 7 domains: '/a1/r', '/a2/r', '/a3/r', '/a4/r', '/a5/r' and 2 more");
 	arena_release(&a);
 	model_free(m);
@@ -234,11 +235,11 @@ static void child__is_found_below_its_parent_only(void **state)
 {
 	const struct model *m = *state;
 
-	assert_int_equal(child_named(m, place_of(m, "eu"), "us", 2), place_of(m, "eu/us"));
-	assert_int_equal(child_named(m, ROOT, "us", 2), place_of(m, "/us"));
-	assert_int_equal(child_named(m, ROOT, "us-a", 4), NO_DOMAIN);
-	assert_int_equal(child_named(m, ROOT, "feed-7", 6), NO_DOMAIN);
-	assert_int_equal(child_named(m, ROOT, "", 0), NO_DOMAIN);
+	assert_int_equal(domain_child_named(m, place_of(m, "eu"), "us", 2), place_of(m, "eu/us"));
+	assert_int_equal(domain_child_named(m, ROOT, "us", 2), place_of(m, "/us"));
+	assert_int_equal(domain_child_named(m, ROOT, "us-a", 4), NO_DOMAIN);
+	assert_int_equal(domain_child_named(m, ROOT, "feed-7", 6), NO_DOMAIN);
+	assert_int_equal(domain_child_named(m, ROOT, "", 0), NO_DOMAIN);
 }
 
 static void services_shards_and_levels__are_found_by_name(void **state)
@@ -310,14 +311,14 @@ static void check_all_refs(const struct model *m, const char *ref, unsigned dept
 
 		snprintf(longer, sizeof(longer), "%s%c", ref, *name);
 		expected = slow_count(m, longer, &slow);
-		result = resolve_place(m, longer, strlen(longer), &fast, NULL, 0, &n);
+		result = place_resolve(m, longer, strlen(longer), &fast, NULL, 0, &n);
 		if (result != (expected == 0 ? RESOLVE_UNKNOWN : expected == 1 ? RESOLVE_OK : RESOLVE_AMBIGUOUS))
 			fail_msg("'%s' should name %zu domains", longer, expected);
 		if (expected == 1)
 			assert_int_equal(fast, slow);
 		if (expected > 1)
 			assert_int_equal(n, expected);
-		assert_int_equal(resolve_place(m, longer, strlen(longer), &fast, NULL, 0, NULL), result);
+		assert_int_equal(place_resolve(m, longer, strlen(longer), &fast, NULL, 0, NULL), result);
 		strcat(longer, "/");
 		if (depth > 1)
 			check_all_refs(m, longer, depth - 1);
@@ -393,7 +394,7 @@ static double time_of_references(const struct model *m, unsigned skipped, enum r
 		snprintf(ref, sizeof(ref), "az-%u/dc-%u/rack-%u/n-%u", i % 100, i % 100 / 2, i % 40, i % 20);
 		for (unsigned skip = 0; skip < skipped; skip++)
 			at = strchr(at, '/') + 1;
-		assert_int_equal(resolve_place(m, at, strlen(at), &p, NULL, 0, NULL), expected);
+		assert_int_equal(place_resolve(m, at, strlen(at), &p, NULL, 0, NULL), expected);
 	}
 	return (double)(clock() - begin) / CLOCKS_PER_SEC;
 }

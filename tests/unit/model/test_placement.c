@@ -16,7 +16,7 @@
 #include "model/build.h"
 #include "model/placement.h"
 
-enum { LEVELS = 4, MOST_CANDIDATES = 14, SHARDS = 25, MOST_REPLICAS = 5 };
+enum { LEVELS = 4, MAX_CANDIDATES = 14, SHARDS = 25, MAX_TESTED_REPLICAS = 5 };
 
 /* ---- random numbers ---- */
 
@@ -75,7 +75,7 @@ static struct model *random_tree(struct rng *r)
 
 	builder_init(&b);
 	builder_levels(&b, level_names, LEVELS);
-	grow(&b, r, 0, MOST_CANDIDATES);
+	grow(&b, r, 0, MAX_CANDIDATES);
 	model_seal_domains(&b);
 	return model_seal(&b);
 }
@@ -123,12 +123,12 @@ struct twin {
 	const struct model *m;
 	const struct placement_rule *rule;
 	struct random random;
-	uint32_t pool[MOST_CANDIDATES];
-	domain_id chosen[MOST_REPLICAS];
+	uint32_t pool[MAX_CANDIDATES];
+	domain_id chosen[MAX_TESTED_REPLICAS];
 	uint32_t nchosen;
-	domain_id sets[1000][MOST_REPLICAS];
+	domain_id sets[1000][MAX_TESTED_REPLICAS];
 	uint32_t nsets;
-	domain_id ring[MOST_CANDIDATES];
+	domain_id ring[MAX_CANDIDATES];
 	uint32_t nring;
 };
 
@@ -198,7 +198,7 @@ static void twin_make_sets(struct twin *t)
 /* Stores the candidates inside d in ring order and returns their number. */
 static uint32_t twin_order(const struct twin *t, domain_id d, domain_id *out)
 {
-	domain_id lists[4][MOST_CANDIDATES];
+	domain_id lists[4][MAX_CANDIDATES];
 	uint32_t lens[4] = {0}, taken[4] = {0}, n = 0, total = 0;
 
 	for (uint32_t c = 0; c < t->rule->ncandidates; c++)
@@ -276,7 +276,7 @@ static void random_rule(struct rng *r, const struct model *m, struct placement_r
 	uint32_t n = 0;
 
 	*rule = (struct placement_rule){ .method = (enum placement_method)rng_below(r, 3), .seed = rng_below(r, 1000),
-	                                 .replicas = 1 + rng_below(r, MOST_REPLICAS), .scatter = 1 + rng_below(r, 20) };
+	                                 .replicas = 1 + rng_below(r, MAX_TESTED_REPLICAS), .scatter = 1 + rng_below(r, 20) };
 	for (unsigned level = 1; level <= LEVELS; level++)
 		if (rng_percent(r, 30)) {
 			rule->most[level] = 1 + rng_below(r, 3);
@@ -300,13 +300,13 @@ static void compare(const struct model *m, const struct placement_rule *rule, ui
 	*t = (struct twin){ .m = m, .rule = rule, .random = { rule->seed } };
 	if (room == rule->replicas) {
 		assert_true(placement_begin(p));
-		for (uint32_t g = 0; g < SHARDS; g++) {
-			domain_id fast[MAX_PLACED], slow[MOST_REPLICAS];
+		for (uint32_t shard = 0; shard < SHARDS; shard++) {
+			domain_id fast[MAX_PLACED], slow[MAX_TESTED_REPLICAS];
 
 			assert_true(placement_next(p, fast));
-			twin_shard(t, g, slow);
+			twin_shard(t, shard, slow);
 			if (memcmp(fast, slow, rule->replicas * sizeof *fast))
-				fail_msg("case %u, group %u: places differ", number, g);
+				fail_msg("case %u, group %u: places differ", number, shard);
 		}
 		assert_int_equal(placement_sets(p), t->nsets);
 	}
@@ -322,7 +322,7 @@ static void placements__are_those_of_the_twin(void **state)
 	(void)state;
 	for (uint32_t i = 0; i < cases; i++) {
 		struct model *m = random_tree(&r);
-		domain_id candidates[MOST_CANDIDATES];
+		domain_id candidates[MAX_CANDIDATES];
 		struct placement_rule rule;
 
 		random_rule(&r, m, &rule, candidates);
@@ -382,7 +382,7 @@ static void copysets_of_5000_nodes__are_8333_of_scatter_width_10(void **state)
 	assert_int_equal(rule.ncandidates, NODES);
 	assert_true(placement_begin(p));
 	assert_int_equal(placement_sets(p), SETS);
-	for (uint32_t g = 0; g < COPIES * SETS; g++) {
+	for (uint32_t shard = 0; shard < COPIES * SETS; shard++) {
 		domain_id places[COPIES];
 
 		assert_true(placement_next(p, places));
@@ -428,7 +428,7 @@ static void spread_copysets__use_every_node(void **state)
 	struct placement *p = placement_new(m, &rule);
 	assert_true(placement_begin(p));
 	assert_in_range(placement_sets(p), 200 * 4 / 3 - 6, 200 * 4 / 3);
-	for (uint32_t g = 0; g < placement_sets(p); g++) {
+	for (uint32_t shard = 0; shard < placement_sets(p); shard++) {
 		domain_id places[3];
 
 		placement_next(p, places);

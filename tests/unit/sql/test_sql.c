@@ -131,7 +131,7 @@ static bool add_row(void *context, const struct sql_value *values, uint32_t n)
 static const struct sql_limits some = {10000000, 20, (size_t)16 << 20, 100000, 0};
 
 static enum sql_end ask(struct sql *db, const char *text, const struct sql_limits *limits, struct strbuf *rows,
-                        struct sql_answer *answer, struct sql_problem *problem)
+                        struct sql_result *answer, struct sql_problem *problem)
 {
 	struct sql_query *q = sql_prepare(db, text, problem);
 	enum sql_end end = SQL_WRONG;
@@ -145,7 +145,7 @@ static enum sql_end ask(struct sql *db, const char *text, const struct sql_limit
 static void must_answer(struct sql *db, const char *text, const char *expected)
 {
 	struct strbuf rows = {0};
-	struct sql_answer answer = {0};
+	struct sql_result answer = {0};
 	struct sql_problem problem = {0};
 
 	if (ask(db, text, &some, &rows, &answer, &problem) != SQL_ANSWERED)
@@ -160,7 +160,7 @@ static void must_end(struct sql *db, const char *text, const struct sql_limits *
                      const char *message, size_t at)
 {
 	struct strbuf rows = {0};
-	struct sql_answer answer = {0};
+	struct sql_result answer = {0};
 	struct sql_problem problem = {0};
 	enum sql_end found = ask(db, text, limits, &rows, &answer, &problem);
 
@@ -268,7 +268,7 @@ static void queries_of_the_command__have_no_limit_on_steps(void **state)
 	};
 	CLEANUP(sb_release) struct strbuf rows = {0};
 	CLEANUP(sql_problem_release) struct sql_problem problem = {0};
-	struct sql_answer answer = {0};
+	struct sql_result answer = {0};
 
 	sql_relation(*state, &costly, NULL);
 	assert_int_equal(ask(*state, "SELECT sum(id) FROM costly", &sql_limits_by_hand, &rows, &answer, &problem),
@@ -350,7 +350,7 @@ static void rows__are_limited_and_that_is_told(void **state)
 {
 	struct sql_limits limits = {10000000, 20, (size_t)16 << 20, 1000, 0};
 	struct strbuf rows = {0};
-	struct sql_answer answer;
+	struct sql_result answer;
 	struct sql_problem problem = {0};
 
 	assert_int_equal(ask(*state, "SELECT id FROM numbers", &limits, &rows, &answer, &problem), SQL_ANSWERED);
@@ -391,7 +391,7 @@ static void add_comparison(struct strbuf *sb, struct rng *r)
 static char *rows_of(struct sql *db, const char *text)
 {
 	struct strbuf rows = {0};
-	struct sql_answer answer;
+	struct sql_result answer;
 	struct sql_problem problem = {0};
 
 	if (ask(db, text, &some, &rows, &answer, &problem) != SQL_ANSWERED)

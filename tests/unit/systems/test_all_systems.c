@@ -98,7 +98,7 @@ static void systems__take_writes_and_reads_while_everything_lives(void **state)
 		struct engine *e = engine_new(m);
 		struct state *s = state_new(e);
 		const struct outcome *o = state_outcome(s, 0);
-		if (o->writes != ANSWER_YES || o->reads != ANSWER_YES || o->data != DATA_SAFE || o->status != STATUS_OK)
+		if (o->writes != AVAILABLE_YES || o->reads != AVAILABLE_YES || o->data != DATA_SAFE || o->status != STATUS_OK)
 			fail_msg("'%s' is %s with everything alive", b->name, status_names[o->status]);
 		state_free(s);
 		engine_free(e);
@@ -118,13 +118,13 @@ static void sb_add_semantics(struct strbuf *sb, const struct semantics *s)
 		sb_addf(sb, "write %s read %s ack %d %s; ", both[i]->write.text, both[i]->read.text, both[i]->ack_rule,
 		        both[i]->ack_rule == ACK_EXPR ? both[i]->ack.text : "");
 	sb_addf(sb, "fallback %d %lld, rebuild %u, leader %d, stale %d, failover %d, fencing %d, unclean %d, ", s->has_fallback,
-	        s->has_fallback ? (long long)s->fallback_after : 0, s->min_fragments, s->has_leader, serves_stale(s), s->failover,
+	        s->has_fallback ? (long long)s->fallback_after : 0, s->min_fragments, s->has_leader, semantics_serve_stale(s), s->failover,
 	        s->fencing, s->unclean != UNCLEAN_MANUAL);
 	sb_addf(sb, "electorate %d %u, flush %lld, ", s->electorate, s->floor, (long long)s->flush);
 	sb_addf(sb, "empty %d, restart %d, partial %d, ", s->empty, s->restart, s->pauses);
 	sb_addf(sb, "catch_up %d, arbiter_votes %d, start_empty %d, ", s->keeps_gaps, s->arbiters_break_ties, s->starts_empty);
 	sb_addf(sb, "handover %d, unflushed %d, standbys %u, confirm %d, frozen %d, ",
-	        hands_over_first(s) ? HANDOVER_BEFORE : s->handover, s->unflushed,
+	        semantics_move_over_first(s) ? HANDOVER_BEFORE : s->handover, s->unflushed,
 	        s->min_standbys, s->confirm, s->frozen);
 	sb_addf(sb, "coordinator %d, changes %d, blame %d, rejoin %d, crashes %d, fallback ends %d, disk %d, ", s->coordinator, s->member_changes,
 	        s->blames, s->rejoin, s->crashes_count, s->fallback_ends, s->disk);
@@ -169,9 +169,9 @@ static bool semantics_with(const char *system, const char *parameter, const char
 	if (m) {
 		sb_add_semantics(ret, &m->services[0].sem);
 		sb_addf(ret, ", apart %u", m->services[0].repair.apart);
-		ARRAY_EACH(d, m->doubts, m->ndoubts)
-			if (doubt_is_open(d))
-				sb_addf(ret, ", doubt %s", d->id);
+		ARRAY_EACH(u, m->unknowns, m->nunknowns)
+			if (unknown_is_open(u))
+				sb_addf(ret, ", doubt %s", u->id);
 		sb_addf(ret, ", repair after %lld, %u roles, remote outside %u", (long long)m->services[0].repair.after,
 		        m->services[0].default_roles.n, m->services[0].default_roles.outside);
 		ARRAY_EACH(role, m->services[0].default_roles.in_order, m->services[0].default_roles.n)

@@ -79,7 +79,7 @@ static bool differs_after(const char *before, const char *after, const char *sto
 
 	play_actions(sa, story);
 	play_actions(sb, story);
-	const uint32_t db = a->services[count_own_services(a) - 1].first_shard;
+	const uint32_t db = a->services[model_count_own_services(a) - 1].first_shard;
 	bool worse = is_worse(state_outcome(sa, db), state_outcome(sb, db)) ||
 	             is_worse(state_outcome(sb, db), state_outcome(sa, db));
 	state_free(sa);
@@ -133,8 +133,8 @@ static void each_setting__changes_an_answer(void **state)
 	for (const struct embedded *b = builtin_systems; b->name; b++) {
 		struct model *m = placement_of(b->name);
 
-		for (uint32_t i = 0; m && i < m->ndoubts; i++) {
-			const struct assumed_setting *a = m->doubts[i].setting;
+		for (uint32_t i = 0; m && i < m->nunknowns; i++) {
+			const struct assumed_setting *a = m->unknowns[i].setting;
 
 			settings += a != NULL;
 			if (!a || !a->other)

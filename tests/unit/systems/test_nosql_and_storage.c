@@ -28,10 +28,10 @@ struct baseline_findings {
 	duration rto;
 };
 
-#define YES ANSWER_YES
-#define PARTIAL ANSWER_PARTIAL
-#define STALE ANSWER_STALE
-#define NO ANSWER_NO
+#define YES AVAILABLE_YES
+#define PARTIAL AVAILABLE_PARTIAL
+#define STALE AVAILABLE_STALE
+#define NO AVAILABLE_NO
 #define SAFE DATA_SAFE
 #define TAIL DATA_RECENT_LOST
 #define OLD DATA_STALE

@@ -292,7 +292,7 @@ static void add_semantics(struct strbuf *sb, const char *system, const char *par
 	const struct semantics *s = &m->services[0].sem;
 	sb_addf(sb, "write %s, read %s, ack %d %s, rebuild %u, unclean %d, electorate %d, flush %lld, detect %lld, after %lld",
 	        s->quorums.write.text, s->quorums.read.text, s->quorums.ack_rule,
-	        s->quorums.ack_rule == ACK_EXPR ? s->quorums.ack.text : "", s->min_fragments, s->unclean != UNCLEAN_MANUAL, counts_current_members(s),
+	        s->quorums.ack_rule == ACK_EXPR ? s->quorums.ack.text : "", s->min_fragments, s->unclean != UNCLEAN_MANUAL, semantics_count_current_members(s),
 	        (long long)s->flush, (long long)s->detect, (long long)s->fallback_after);
 	model_free(m);
 	sb_release(&yaml);

@@ -89,8 +89,8 @@ static void read_screen(struct world *w)
 
 static bool stops_in(const struct outcome *was, const struct outcome *is)
 {
-	return (is_yes_or_partial(was->writes) && !is_yes_or_partial(is->writes)) ||
-	       (!is_yes_or_partial(is->reads) && is->reads > was->reads);
+	return (availability_serves(was->writes) && !availability_serves(is->writes)) ||
+	       (!availability_serves(is->reads) && is->reads > was->reads);
 }
 
 static bool step_stops(const struct world *w, struct step step, uint32_t service)
@@ -99,9 +99,9 @@ static bool step_stops(const struct world *w, struct step step, uint32_t service
 	bool found = false;
 
 	state_step(then, &step, NULL);
-	for (uint32_t g = 0; g < w->m->nshards; g++)
-		if (service == NO_SERVICE || model_service_of(w->m, g) == service)
-			found |= stops_in(state_outcome(w->s, g), state_outcome(then, g));
+	for (uint32_t shard = 0; shard < w->m->nshards; shard++)
+		if (service == NO_SERVICE || model_service_of(w->m, shard) == service)
+			found |= stops_in(state_outcome(w->s, shard), state_outcome(then, shard));
 	state_free(then);
 	return found;
 }
@@ -117,11 +117,11 @@ static struct losses losses_of(const struct world *w, place_id p, uint32_t servi
 	struct losses l = {0};
 
 	state_step(then, &(struct step){&a, 1}, NULL);
-	for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++) {
-		const struct outcome *was = state_outcome(w->s, g), *is = state_outcome(then, g);
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
+		const struct outcome *was = state_outcome(w->s, shard), *is = state_outcome(then, shard);
 
-		l.writes += is_yes_or_partial(was->writes) && !is_yes_or_partial(is->writes);
-		l.reads += is_yes_or_partial(was->reads) && !is_yes_or_partial(is->reads);
+		l.writes += availability_serves(was->writes) && !availability_serves(is->writes);
+		l.reads += availability_serves(was->reads) && !availability_serves(is->reads);
 		l.data += was->data != DATA_LOST && is->data == DATA_LOST;
 	}
 	state_free(then);
@@ -146,7 +146,7 @@ static bool runs(const struct world *w, uint32_t service)
 	struct summary sum;
 
 	state_service_summary(w->s, service, &sum);
-	return !is_outage(condition_of_summary(&sum));
+	return !health_is_outage(health_of_summary(&sum));
 }
 
 static void must_hold(const struct world *w, bool holds, const char *claim, place_id p)
@@ -170,18 +170,18 @@ static unsigned check_table(struct world *w)
 		return 0;
 	for (uint32_t s = 0; s < w->m->nservices; s++) {
 		const struct service_change *f = &known_changes(w->ui, IF_STEP_IS_TAKEN)[s];
-		const enum condition c = condition_of_change(f);
+		const enum health c = health_of_change(f);
 		CLEANUP(sb_release) struct strbuf text = {0};
 
 		sb_add_service_change(&text, w->m, s, f, UI_MAX_W);
-		if (!is_outage(c))
+		if (!health_is_outage(c))
 			must_hold(w, !stops(w, VERB_KILL, p, s), sb_text(&text), p);
-		else if (runs(w, s) && c != CONDITION_SPLIT_BRAIN)
+		else if (runs(w, s) && c != HEALTH_SPLIT_BRAIN)
 			must_hold(w, stops(w, VERB_KILL, p, s), sb_text(&text), p);
 		if (losses_of(w, p, s).data)
 			must_hold(w, !strncmp(sb_text(&text), "data ", 5), sb_text(&text), p);
 		if (known_changes(w->ui, IF_SELECTION_IS_DRAINED) && stops(w, VERB_DRAIN, p, s))
-			must_hold(w, is_outage(condition_of_change(&known_changes(w->ui, IF_SELECTION_IS_DRAINED)[s])), "drain", p);
+			must_hold(w, health_is_outage(health_of_change(&known_changes(w->ui, IF_SELECTION_IS_DRAINED)[s])), "drain", p);
 		checked++;
 	}
 	if (strstr(sb_text(&w->screen), "is shut down instead: " NO_OUTAGE))
@@ -201,7 +201,7 @@ static unsigned check_places(struct world *w)
 		if (!i)
 			continue;
 		sb_add_failure_label(&label, w->m, i, 0);
-		if (!is_outage(condition_of_total(i)))
+		if (!health_is_outage(health_of_total(i)))
 			must_hold(w, !stops(w, VERB_KILL, p, NO_SERVICE), sb_text(&label), p);
 		if (strstr(sb_text(&label), SAYS_WOULD_STOP))
 			must_hold(w, stops(w, VERB_KILL, p, NO_SERVICE), sb_text(&label), p);

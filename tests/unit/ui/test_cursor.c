@@ -49,7 +49,7 @@ static place_id place_of(const struct fixture *f, const char *name)
 	size_t candidates;
 	place_id p;
 
-	assert_int_equal(resolve_place(f->m, name, strlen(name), &p, NULL, 0, &candidates), RESOLVE_OK);
+	assert_int_equal(place_resolve(f->m, name, strlen(name), &p, NULL, 0, &candidates), RESOLVE_OK);
 	return p;
 }
 
@@ -152,7 +152,7 @@ static void shards__keep_the_one_at_the_top_while_it_is_looked_at(void **state)
 	assert_true(ui_list(f.ui, VIEW_SHARDS)->cur > 0);
 	press(&f, "g1:kill b c<Enter>2");
 	assert_int_equal(ui_list(f.ui, VIEW_SHARDS)->cur, 0);
-	assert_true(condition_of_shard(state_outcome(f.s, ui_shard_in(f.ui, VIEW_SHARDS))) != CONDITION_RUNNING);
+	assert_true(health_of_shard(state_outcome(f.s, ui_shard_in(f.ui, VIEW_SHARDS))) != HEALTH_RUNNING);
 	release(&f);
 }
 
@@ -404,7 +404,7 @@ static const char *list_kept(void *with, struct ui *ui)
 	return NULL;
 }
 
-static void explorations__keep_their_row(void **state)
+static void sessions__keep_their_row(void **state)
 {
 	const struct ui_journal journal = {.list = list_kept};
 	struct fixture f = given();
@@ -478,7 +478,7 @@ static void k_twice__is_about_one_thing(void **state)
 			go_somewhere(&f, &r);
 			if (ui_place(f.ui) == NO_PLACE)
 				continue;
-			if (f.ui->open == VIEW_RANKING)
+			if (f.ui->open == VIEW_WORST)
 				ui_places(f.ui, before);
 			else
 				before[0] = ui_place(f.ui);
@@ -523,7 +523,7 @@ int main(void)
 		cmocka_unit_test(ranking__keeps_its_row_in_another_order),
 		cmocka_unit_test(pairs__toggle_the_pair_that_they_are_on),
 		cmocka_unit_test(timeline__keeps_its_step),
-		cmocka_unit_test(explorations__keep_their_row),
+		cmocka_unit_test(sessions__keep_their_row),
 		cmocka_unit_test(answers__keep_their_row),
 		cmocka_unit_test(k_twice__is_about_one_thing),
 	};

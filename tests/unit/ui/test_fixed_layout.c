@@ -19,7 +19,7 @@
 #include "ui/view/replicas/replicas_p.h"
 
 #define SEED 20261227u
-enum { MOST_SERVICES = 24 };
+enum { MAX_SERVICES = 24 };
 
 static void add_random_service(struct strbuf *sb, struct rng *r, uint32_t number, uint32_t nodes)
 {
@@ -47,7 +47,7 @@ static void add_random_file(struct strbuf *sb, struct rng *r)
 	}
 	sb_add(sb, rng_percent(r, 30) ? "shared: {feed: {members: [n0, n3]}}\n" : "");
 	sb_add(sb, "services:\n");
-	for (uint32_t i = 0, n = 1 + rng_below(r, MOST_SERVICES); i < n; i++)
+	for (uint32_t i = 0, n = 1 + rng_below(r, MAX_SERVICES); i < n; i++)
 		add_random_service(sb, r, i, nodes);
 }
 
@@ -152,8 +152,8 @@ static const char *choose_keys(const struct ui *ui, struct rng *r)
 		"27",      "47",
 	};
 
-	return hand_is_full(ui) ? holding[rng_below(r, COUNT_OF(holding))] :
-	                          usual[rng_below(r, COUNT_OF(usual))];
+	return move_is_pending(ui) ? holding[rng_below(r, COUNT_OF(holding))] :
+	                             usual[rng_below(r, COUNT_OF(usual))];
 }
 
 /* Returns the number of edits. */

@@ -17,22 +17,22 @@
 
 #define SEED 20251221u
 
-/* Number of shards by condition, for one service or all. */
-/* The shards of a service by their condition in the table of `whatif`, where pauses are over. */
-struct counts { uint32_t shards, in[CONDITIONS]; };
+/* Number of shards by health, for one service or all. */
+/* The shards of a service by their health in the table of `whatif`, where pauses are over. */
+struct counts { uint32_t shards, in[HEALTH_LEVELS]; };
 
 static struct counts count(const struct outcome_table *t, uint32_t service)
 {
 	struct counts c = {.shards = 0};
 
 	VEC_EACH(line, &t->lines) {
-		const trouble_set troubles = line->troubles & ~(TROUBLE_PAUSE | TROUBLE_CUT_OFF);
+		const shard_flags flags = line->flags & ~(SHARD_PAUSE | SHARD_CUT_OFF);
 
 		if (line->service != service)
 			continue;
 		c.shards += line->nshards;
-		c.in[condition_of(troubles)] += line->nshards - line->ncut_off;
-		c.in[condition_of(troubles | TROUBLE_CUT_OFF)] += line->ncut_off;
+		c.in[health_of(flags)] += line->nshards - line->ncut_off;
+		c.in[health_of(flags | SHARD_CUT_OFF)] += line->ncut_off;
 	}
 	return c;
 }
@@ -40,14 +40,14 @@ static struct counts count(const struct outcome_table *t, uint32_t service)
 /* Appends the start of a row in the table of services: "s0 READ-ONLY in 1 of 6". */
 static void add_expected_row(struct strbuf *sb, const char *name, const struct counts *c)
 {
-	const enum condition now = worst_condition(c->in);
-	const bool has_amount = now == CONDITION_MAY_LOSE_WRITES || now == CONDITION_LOST_WRITES;
+	const enum health now = health_worst(c->in);
+	const bool has_amount = now == HEALTH_MAY_LOSE_WRITES || now == HEALTH_LOST_WRITES;
 
 	if (has_amount)
-		sb_addf(sb, "%s %s", name, now == CONDITION_LOST_WRITES ? "LOST" : "may lose");
+		sb_addf(sb, "%s %s", name, now == HEALTH_LOST_WRITES ? "LOST" : "may lose");
 	else
-		sb_addf(sb, "%s %s", name, condition_word(now));
-	if (c->in[now] < c->shards && !has_amount && now != CONDITION_WAITS)
+		sb_addf(sb, "%s %s", name, health_word(now));
+	if (c->in[now] < c->shards && !has_amount && now != HEALTH_WAITS)
 		sb_addf(sb, " in %u of %u ", c->in[now], c->shards);
 }
 
@@ -92,7 +92,7 @@ static void assert_screen_is_so(struct fixture *f)
 	CLEANUP(sb_release) struct strbuf badge = {0};
 
 	outcome_table_init(&t, &(struct outcome_source){.state = f->s});
-	sb_addf(&badge, "  %s", condition_terms[t.worst].badge);
+	sb_addf(&badge, "  %s", health_terms[t.worst].badge);
 	assert_shows(screen(f), sb_text(&badge));
 	for (uint32_t i = 0; i < f->m->nservices; i++)
 		assert_service_is_so(f, &t, i);
@@ -132,8 +132,8 @@ static void numbers__are_what_counting_comes_to(void **state)
 		plan_make(&plan, &r);
 		sb_add_plan(&text, &plan, IN_ORDER);
 		f = open_text(sb_text(&text), 200, 60, true);
-		ARRAY_EACH(doubt, f.m->doubts, f.m->ndoubts) /* an open one replaces the badge */
-			doubt->is_assumed = true;
+		ARRAY_EACH(unknown, f.m->unknowns, f.m->nunknowns) /* an open one replaces the badge */
+			unknown->is_assumed = true;
 		press(&f, "1e");
 		for (int step = 0; step < 4; step++) {
 			press(&f, steps[rng_below(&r, COUNT_OF(steps))]);

@@ -62,10 +62,10 @@ static void themes_colours_and_keys__go_by_name(void **state)
 
 	assert_int_equal(m.diags.all.len, 0);
 	assert_int_equal(m.p.theme, CHOICE_CONTRAST);
-	assert_true(m.p.paints.is_set[INK_AT_RISK] && m.p.paints.is_set[INK_FRAME] && !m.p.paints.is_set[INK_LOST]);
-	assert_int_equal(m.p.paints.attrs[INK_AT_RISK].colour, 214);
-	assert_int_equal(m.p.paints.attrs[INK_AT_RISK].attrs, ATTR_BOLD);
-	assert_int_equal(m.p.paints.attrs[INK_OK].colour, -1);
+	assert_true(m.p.paints.is_set[STYLE_AT_RISK] && m.p.paints.is_set[STYLE_FRAME] && !m.p.paints.is_set[STYLE_LOST]);
+	assert_int_equal(m.p.paints.attrs[STYLE_AT_RISK].color, 214);
+	assert_int_equal(m.p.paints.attrs[STYLE_AT_RISK].attrs, ATTR_BOLD);
+	assert_int_equal(m.p.paints.attrs[STYLE_OK].color, -1);
 	for (const struct ui_command *c = m.p.commands; c->name; c++)
 		if (!strcmp(c->name, "undo")) {
 			assert_int_equal(c->keys[1], K_CTRL('u'));

@@ -96,7 +96,7 @@ static void assert_sane(const struct grid *g)
 	assert_in_range(g->cursor_x, 0, g->w - 1);
 	assert_in_range(g->cursor_y, 0, g->h - 1);
 	for (int i = 0; i < g->w * g->h; i++) {
-		assert_in_range(g->cells[i].ink, 0, INKS - 1);
+		assert_in_range(g->cells[i].style, 0, STYLES - 1);
 		assert_false(g->cells[i].cp && cp_is_hostile(g->cells[i].cp));
 	}
 }
@@ -217,16 +217,16 @@ static bool does_nothing(const struct random_state *w, const struct step *step)
 	bool nothing = true;
 
 	state_step(then, step, NULL);
-	for (uint32_t g = 0; g < w->m->nshards; g++) {
-		const struct outcome *was = state_outcome(w->s, g), *is = state_outcome(then, g);
+	for (uint32_t shard = 0; shard < w->m->nshards; shard++) {
+		const struct outcome *was = state_outcome(w->s, shard), *is = state_outcome(then, shard);
 
-		nothing &= is_yes_or_partial(was->writes) <= is_yes_or_partial(is->writes) && is_yes_or_partial(was->reads) <= is_yes_or_partial(is->reads) &&
+		nothing &= availability_serves(was->writes) <= availability_serves(is->writes) && availability_serves(was->reads) <= availability_serves(is->reads) &&
 		           is->data <= was->data && is->split <= was->split;
 	}
 	state_last_delta(then, &turn);
 	state_free(then);
 	/* more missing data doesn't change the result if some is already missing */
-	return nothing && !turn.harm.count[DAMAGE_RECENT_WRITES];
+	return nothing && !turn.harm.count[IMPACT_RECENT_WRITES];
 }
 
 /* Returns whether the map, as it is read out, forecasts no effect of the selected failure. */

@@ -70,7 +70,7 @@ static void find_missed(struct opened *o, bool *shards, uint32_t *ret_findings)
 	ignore_comment_list remarks = {0};
 	suppressed_list suppressed = {0};
 
-	find_ignore_comments(&o->source, &diags.arena, &remarks);
+	ignore_comments_find(&o->source, &diags.arena, &remarks);
 	check_model(a, CHECK_EACH_SHARD, NULL, &diags);
 	suppress_findings(&diags, &remarks, &all, &suppressed);
 	for (size_t i = 0; i < diags.all.len; i++) {
@@ -103,9 +103,9 @@ static void compare(const char *path)
 	assert_int_equal(o.f.ui->requirements.progress, CHECK_DONE);
 	if (!!findings != !!o.f.ui->requirements.missed)
 		fail_msg("%s: check has %u findings, the explorer %u", path, findings, o.f.ui->requirements.missed);
-	for (uint32_t g = 0; g < o.f.m->nshards; g++)
-		if (shards[g] != requirements_missed_by_shard(o.f.ui, g))
-			fail_msg("%s: group %u is otherwise in check", path, g);
+	for (uint32_t shard = 0; shard < o.f.m->nshards; shard++)
+		if (shards[shard] != requirements_missed_by_shard(o.f.ui, shard))
+			fail_msg("%s: group %u is otherwise in check", path, shard);
 	if (findings)
 		assert_shows(screen(&o.f), " missed");
 	else
@@ -132,7 +132,7 @@ static void badge__is_green_after_the_check(void **state)
 		const struct lines *ls = &o.f.ui->sentences;
 		const struct span *badge = &ls->spans.at[ls->all.at[0].first_span];
 		assert_string_equal(ls->text.text + badge->start, " ALL SERVICES UP ");
-		assert_int_equal(badge->ink, done ? INK_BADGE_OK : INK_STRONG);
+		assert_int_equal(badge->style, done ? STYLE_BADGE_OK : STYLE_STRONG);
 		ui_finish_work(o.f.ui);
 	}
 	close_all(&o);

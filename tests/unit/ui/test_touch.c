@@ -219,7 +219,7 @@ static void wrapped_lines__have_every_word(void **state)
 		for (uint32_t n = 1 + rng_below(&r, 20); n; n--) {
 			const char *word = words[rng_below(&r, COUNT_OF(words))];
 
-			lines_addf(&ls, rng_below(&r, 2) ? INK_PLAIN : INK_STRONG, "%s%s", word, n > 1 ? " " : "");
+			lines_addf(&ls, rng_below(&r, 2) ? STYLE_PLAIN : STYLE_STRONG, "%s%s", word, n > 1 ? " " : "");
 			sb_addf(&whole, "%s%s", word, n > 1 ? " " : "");
 		}
 		nrows = lines_wrap_last(&ls, width);

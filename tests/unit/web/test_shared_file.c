@@ -82,7 +82,7 @@ static void check_file(const char *path)
 
 	assert_true(source_read(&source, path, &why));
 	file.model = load(&source);
-	find_ignore_comments(&source, &arena, &file.ignored);
+	ignore_comments_find(&source, &arena, &file.ignored);
 	write_file(&first, &file);
 	copy = read_file(&first, &arena);
 	write_file(&second, &copy);
@@ -137,9 +137,9 @@ static void moves_of_generated_shards__are_refused(void **state)
 	file.model = load(&source);
 	write_file(&packed, &file);
 	copy = read_file(&packed, &arena);
-	assert_null(why_unmovable(copy.model, 0));
-	for (uint32_t g = 1; g < copy.model->nshards; g++)
-		assert_non_null(strstr(why_unmovable(copy.model, g), "placed by 'generate'"));
+	assert_null(shard_why_unmovable(copy.model, 0));
+	for (uint32_t shard = 1; shard < copy.model->nshards; shard++)
+		assert_non_null(strstr(shard_why_unmovable(copy.model, shard), "placed by 'generate'"));
 	model_free(file.model);
 	model_free(copy.model);
 	source_release(&source);

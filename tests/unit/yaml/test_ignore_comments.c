@@ -99,7 +99,7 @@ static void assert_remarks(const char *text, size_t len, const char *expected)
 	struct source source;
 
 	source_from_text(&source, "a.yaml", text, len);
-	find_ignore_comments(&source, &arena, &remarks);
+	ignore_comments_find(&source, &arena, &remarks);
 	for (size_t i = 0; i < remarks.len; i++)
 		sb_addf(&found, "%u:%s:%s\n", remarks.at[i].line, remarks.at[i].codes, remarks.at[i].reason);
 	if (strcmp(sb_text(&found), expected))
@@ -145,7 +145,7 @@ static void a_remark_on_a_whole_file__is_told_apart(void **state)
 		struct source source;
 
 		source_from_text(&source, "a.yaml", text, strlen(text));
-		find_ignore_comments(&source, &arena, &remarks);
+		ignore_comments_find(&source, &arena, &remarks);
 		assert_int_equal(remarks.len, i < known);
 		if (remarks.len)
 			assert_int_equal(remarks.at[0].whole_file, texts[i].whole_file);

@@ -377,7 +377,7 @@ static bool may_be_ours(const char *text)
 	bool may;
 
 	source_from_text(&s, "test", text, strlen(text));
-	may = looks_like_faultline_file(&s);
+	may = load_is_placement_file(&s);
 	source_release(&s);
 	return may;
 }

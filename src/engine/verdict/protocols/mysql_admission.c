@@ -15,7 +15,7 @@
 static bool stays_in_group(const struct eval *ev, const struct step_input *now, uint16_t i)
 {
 	const struct shard_state *before = ev->before;
-	const bool leaves = before->config.wrote && counts_current_members(ev->class->sem) &&
+	const bool leaves = before->config.wrote && semantics_count_current_members(ev->class->sem) &&
 	                    !is_marked(before->faults[i]) && is_drained(now->faults, i) &&
 	                    is_marked(now->faults[i]);
 

@@ -14,7 +14,7 @@
 struct shard_failure {
 	place_id place;
 	int64_t severity;         /* higher is worse */
-	trouble_set troubles;     /* that are new, and all that make it an outage */
+	shard_flags flags;        /* that are new, and all that make it an outage */
 	struct outcome outcome;
 	duration before, after; /* latencies */
 };
@@ -35,16 +35,16 @@ struct recovery_timeline {
 };
 
 /* What the selected step of the timeline changed. */
-struct why_step {
+struct details_step {
 	uint32_t at;
 	bool known;
 	struct history_cursor after;
-	struct answer_form answer;
+	struct document answer;
 	struct recovery_timeline recovery;
 };
 
 /* What the text is about. */
-struct why_subject {
+struct details_subject {
 	uint32_t shard, step; /* step: of the timeline, or START if none is shown */
 	place_id place;
 	enum details_topic topic;
@@ -58,14 +58,14 @@ struct why {
 	size_t heading;          /* line of the heading of the next failures, or 0 */
 	struct strbuf title;
 	size_t first_line; /* where the text opens */
-	struct why_subject subject;
+	struct details_subject subject;
 	/* failures that would hurt the selected shard */
 	uint32_t shard;
 	uint64_t version;
 	place_id next_place;     /* next place whose failure is tried */
 	shard_failures harmful;
 	shard_failures delays;    /* those that only change its write latency */
-	struct named_doubt doubt;        /* what the state of its service rests on */
+	struct named_unknown unknown;    /* what the state of its service rests on */
 	/* the selected domain; the following members are for this place and version */
 	place_id place;
 	uint64_t place_version;
@@ -76,52 +76,55 @@ struct why {
 	uint32_t slowest_shard;
 	struct traffic *traffic; /* for traffic_version; NULL: not computed yet */
 	uint64_t traffic_version;
-	struct why_step step;
+	struct details_step step;
 };
-#define WHY(of) VIEW_STATE(of, struct why, VIEW_WHY)
+#define WHY(of) VIEW_STATE(of, struct why, VIEW_DETAILS)
 
 /* Sections of the text, roughly in display order: those of a shard, then those of a place. */
-enum why_section {
-	WHY_PROBLEMS, WHY_MARKED, WHY_SENTENCE, WHY_REPLICAS, WHY_REPAIRS, WHY_MISSED, WHY_FAILURES,
-	WHY_DELAYS, WHY_NEEDS, WHY_ACTED_ON, WHY_STATUS,
-	WHY_IMPACTS, WHY_PLACE_MISSED, WHY_PLACE_DELAYS, WHY_SHARED, WHY_TRAFFIC, WHY_SIDES,
+enum details_section {
+	DETAILS_PROBLEMS, DETAILS_MARKED, DETAILS_SENTENCE, DETAILS_REPLICAS, DETAILS_REPAIRS,
+	DETAILS_MISSED, DETAILS_FAILURES,
+	DETAILS_DELAYS, DETAILS_NEEDS, DETAILS_ACTED_ON, DETAILS_STATUS,
+	DETAILS_IMPACTS, DETAILS_PLACE_MISSED, DETAILS_PLACE_DELAYS, DETAILS_SHARED, DETAILS_TRAFFIC,
+	DETAILS_SIDES,
 };
-static inline void why_begin_section(struct ui *ui, enum why_section section)
+static inline void details_begin_section(struct ui *ui, enum details_section section)
 {
 	WHY(ui)->lines.section = section;
 }
 
 /* Adds wrapped text as new lines. */
-static inline void why_write_wrapped(struct ui *ui, enum text_style ink, int width,
-                                     const char *text)
+static inline void details_write_wrapped(struct ui *ui, enum text_style style, int width,
+                                         const char *text)
 {
-	lines_wrap(&WHY(ui)->lines, NO_PLACE, ink, 2, width, text);
+	lines_wrap(&WHY(ui)->lines, NO_PLACE, style, 2, width, text);
 }
 
-static inline void why_write_answer(struct ui *ui, struct answer_form *a, int indent, int width)
+static inline void details_write_document(struct ui *ui, struct document *doc, int indent,
+                                          int width)
 {
-	lines_add_answer(&WHY(ui)->lines, a, (struct answer_frame){
+	lines_add_document(&WHY(ui)->lines, doc, (struct document_frame){
 		.width = width, .indent = indent, .is_ascii = ui->ascii, .is_dense = true});
 }
 
 /* Compute which next failures would hurt. They return whether there is more to do. */
-bool why_work_shard(struct ui *ui, uint32_t shard, uint32_t *budget);
-bool why_work_place(struct ui *ui, place_id p, uint32_t *budget);
+bool details_work_shard(struct ui *ui, uint32_t shard, uint32_t *budget);
+bool details_work_place(struct ui *ui, place_id p, uint32_t *budget);
 
 /* Add violated requirements with reasons and help (requirement_details.c). */
-void why_write_missed_of_shard(struct ui *ui, uint32_t shard, int width);
+void details_write_missed_of_shard(struct ui *ui, uint32_t shard, int width);
 
 /* Add the details of a shard or a place. */
-void why_write_shard(struct ui *ui, uint32_t shard, int width);
-void why_write_place(struct ui *ui, place_id p, int width);
+void details_write_shard(struct ui *ui, uint32_t shard, int width);
+void details_write_place(struct ui *ui, place_id p, int width);
 /* Adds a line for the place under the cursor if the new text doesn't mention it. */
-void why_write_selected_place(struct ui *ui, place_id p);
+void details_write_selected_place(struct ui *ui, place_id p);
 
 /* ---- details of a step (ui/view/details/step_details.c) ---- */
 
-bool why_work_step(struct ui *ui, uint32_t *budget);
-void why_release_step(struct ui *ui);
-void why_write_step(struct ui *ui, int width);
+bool details_work_step(struct ui *ui, uint32_t *budget);
+void details_release_step(struct ui *ui);
+void details_write_step(struct ui *ui, int width);
 
 duration recovery_moment(const struct recovery_timeline *c);
 /* Returns the number of shards that don't accept writes at the selected moment. */
@@ -131,31 +134,31 @@ uint32_t recovery_count_waiting(const struct recovery_timeline *c);
  * Computes the latency of a shard if the place fails. Returns false if writes are stopped or the
  * latency doesn't change.
  */
-bool why_find_delay(struct ui *ui, uint32_t shard, place_id p, struct shard_failure *ret);
-void why_write_delays_of_shard(struct ui *ui, int width);
+bool details_find_delay(struct ui *ui, uint32_t shard, place_id p, struct shard_failure *ret);
+void details_write_delays_of_shard(struct ui *ui, int width);
 /* Add replication traffic if the file has write rates (domain_details.c). */
-void why_write_traffic_of_shard(struct ui *ui, uint32_t shard, int width);
-void why_release_traffic(struct ui *ui);
+void details_write_traffic_of_shard(struct ui *ui, uint32_t shard, int width);
+void details_release_traffic(struct ui *ui);
 
 /*
  * Adds a sentence and what a command would do: "Killed. Press R to bring it back." On narrow
  * screens, which don't name keys, that is a link.
  */
-void why_write_action(struct ui *ui, enum text_style ink, int width, const char *text,
-                      const char *command, const char *what);
+void details_write_action(struct ui *ui, enum text_style style, int width, const char *text,
+                          const char *command, const char *what);
 
 /* ---- latency_details.c ---- */
 
 /* Adds the slowest shard once all shards of the place are evaluated. */
-void why_write_delays_of_place(struct ui *ui, int width);
+void details_write_delays_of_place(struct ui *ui, int width);
 
 /* ---- requirement_details.c ---- */
 
-void why_write_missed_of_place(struct ui *ui, place_id p, int width);
+void details_write_missed_of_place(struct ui *ui, place_id p, int width);
 
 /* ---- file_details.c ---- */
 
-void why_write_file(struct ui *ui, int width);
+void details_write_file(struct ui *ui, int width);
 
 /* ---- problem_details.c ---- */
 

@@ -18,11 +18,11 @@ static uint32_t shard_in_details(const struct ui *ui)
 	return ui_shard_in(ui, ui->subject);
 }
 
-static struct why_subject find_subject(const struct ui *ui)
+static struct details_subject find_subject(const struct ui *ui)
 {
 	const bool has_selection = ui->topic <= ABOUT_PROBLEMS;
 
-	return (struct why_subject){
+	return (struct details_subject){
 		.topic = ui->topic,
 		.step = ui->topic == ABOUT_STEP ? timeline_selected(ui) : START,
 		.shard = has_selection ? shard_in_details(ui) : NO_SHARD,
@@ -31,13 +31,14 @@ static struct why_subject find_subject(const struct ui *ui)
 	};
 }
 
-static bool same_subject(const struct why_subject *a, const struct why_subject *b)
+static bool same_subject(const struct details_subject *a, const struct details_subject *b)
 {
 	return a->topic == b->topic && a->step == b->step && a->shard == b->shard &&
 	       a->place == b->place && a->subject_changes == b->subject_changes;
 }
 
-static void add_details_title(struct strbuf *sb, const struct ui *ui, const struct why_subject *of)
+static void add_details_title(struct strbuf *sb, const struct ui *ui,
+                              const struct details_subject *of)
 {
 	static const char *const titles[] = {[ABOUT_SELECTION] = "Details",
 	                                     [ABOUT_PROBLEMS] = "Problems",
@@ -52,7 +53,7 @@ static void add_details_title(struct strbuf *sb, const struct ui *ui, const stru
 		sb_addf(sb, ", 1 of %u shards", count_skipped_shards(ui));
 }
 
-static void write_details(struct ui *ui, const struct why_subject *of, int width)
+static void write_details(struct ui *ui, const struct details_subject *of, int width)
 {
 	struct lines *ls = &WHY(ui)->lines;
 
@@ -70,26 +71,26 @@ static void write_details(struct ui *ui, const struct why_subject *of, int width
 	if (of->topic == ABOUT_PROBLEMS)
 		problems_write(ui, width);
 	if (of->topic == ABOUT_FILE) {
-		why_write_file(ui, width);
+		details_write_file(ui, width);
 	} else if (of->topic == ABOUT_STEP) {
-		why_write_step(ui, width);
+		details_write_step(ui, width);
 	} else if (of->shard != NO_SHARD) {
-		why_begin_section(ui, WHY_MARKED);
+		details_begin_section(ui, DETAILS_MARKED);
 		if (of->topic == ABOUT_PROBLEMS)
 			lines_begin(ls, NO_PLACE);
-		why_write_shard(ui, of->shard, width);
+		details_write_shard(ui, of->shard, width);
 	} else if (of->place != NO_PLACE) {
 		place_id p = of->place;
 		CLEANUP(sb_release) struct strbuf name = {0}, level = {0};
 
 		sb_add_place_and_kind(&name, ui->m, p);
 		sb_add_place_level(&level, ui->m, p, false);
-		why_begin_section(ui, WHY_MARKED);
+		details_begin_section(ui, DETAILS_MARKED);
 		lines_begin(ls, NO_PLACE);
-		lines_start(ls, INK_FOCUS, sb_text(&name));
+		lines_start(ls, STYLE_FOCUS, sb_text(&name));
 		if (p < ui->m->ndomains)
-			lines_addf(ls, INK_FAINT, " (%s)", sb_text(&level));
-		why_write_place(ui, p, width);
+			lines_addf(ls, STYLE_FAINT, " (%s)", sb_text(&level));
+		details_write_place(ui, p, width);
 	}
 }
 
@@ -127,9 +128,9 @@ static bool lines_find(const struct lines *ls, struct list_anchor a, size_t *ret
 static void update_details(struct ui *ui, struct rect r)
 {
 	struct why *w = WHY(ui);
-	struct why_subject subject = find_subject(ui);
+	struct details_subject subject = find_subject(ui);
 	bool is_new = !w->lines.all.len || !same_subject(&subject, &w->subject) ||
-	              (ui->focus != VIEW_WHY && !w->list.cur);
+	              (ui->focus != VIEW_DETAILS && !w->list.cur);
 	struct list_anchor anchor = {0};
 	size_t at;
 
@@ -146,8 +147,8 @@ static void update_details(struct ui *ui, struct rect r)
 	if (is_new) {
 		w->list = (struct list){.top = w->first_line, .cur = w->first_line};
 	} else {
-		if (!lines_find(&w->lines, anchor, &at) && ui->focus == VIEW_WHY) {
-			why_write_selected_place(ui, anchor.place);
+		if (!lines_find(&w->lines, anchor, &at) && ui->focus == VIEW_DETAILS) {
+			details_write_selected_place(ui, anchor.place);
 			at = w->lines.all.len - 1;
 		}
 		list_follow(&w->list, w->lines.all.len, at);
@@ -166,10 +167,10 @@ static bool compute_details(struct ui *ui, uint32_t *budget)
 	if (ui_explains_grid(ui))
 		return ui->views[VIEW_REPLICAS]->work(ui, budget);
 	if (ui->topic == ABOUT_STEP)
-		return why_work_step(ui, budget) || problems_work(ui, budget);
-	why_release_step(ui);
-	if (shard != NO_SHARD ? why_work_shard(ui, shard, budget) :
-	    p != NO_PLACE && why_work_place(ui, p, budget))
+		return details_work_step(ui, budget) || problems_work(ui, budget);
+	details_release_step(ui);
+	if (shard != NO_SHARD ? details_work_shard(ui, shard, budget) :
+	    p != NO_PLACE && details_work_place(ui, p, budget))
 		return true;
 	return problems_work(ui, budget);
 }
@@ -180,16 +181,16 @@ static void draw_details_title(const struct ui *ui, struct pen *p)
 	const struct list *l = &WHY(ui)->list;
 	CLEANUP(sb_release) struct strbuf position = {0};
 
-	put_rule(p->g, (struct rect){p->x + 1, p->y, pen_room(p) - 1, 1}, INK_FOCUS,
+	put_rule(p->g, (struct rect){p->x + 1, p->y, pen_room(p) - 1, 1}, STYLE_FOCUS,
 	         sb_text(&WHY(ui)->title));
 	if (l->n <= l->rows || ui_is_narrow(ui))
 		return;
 	sb_addf(&position, " lines %zu to %zu of %zu", l->top + 1, list_end(l), l->n);
-	if (ui->focus != VIEW_WHY && !ui->touch)
+	if (ui->focus != VIEW_DETAILS && !ui->touch)
 		sb_addf(&position, ": press %s", ui_key(ui, ui->focus == VIEW_SHARDS ? "enter" : "why"));
 	sb_addc(&position, ' ');
 	pen_skip(p, pen_room(p) - 1 - (int)position.len);
-	pen_put(p, INK_FAINT, sb_text(&position));
+	pen_put(p, STYLE_FAINT, sb_text(&position));
 }
 
 /* On narrow screens, only the first rows are below a list, and a link to the others. */
@@ -210,7 +211,7 @@ static void draw_details(const struct ui *ui, struct grid *g, struct rect r, boo
 	} else if (narrow && shown.n > w->list.rows) {
 		struct pen more = pen_at(g, r.x + 1, r.y + (int)shown.rows, r.w - 1);
 
-		pen_put(&more, INK_LINK, "More about it");
+		pen_put(&more, STYLE_LINK, "More about it");
 		ui_link_command(ui, g, r.x + 1, more.y, more.x - r.x - 1,
 		                ui->topic == ABOUT_STEP ? "why" : "enter");
 	}
@@ -263,7 +264,7 @@ static void init_details(struct ui *ui)
 
 	w->shard = NO_SHARD;
 	w->place = NO_PLACE;
-	w->subject = (struct why_subject){.shard = NO_SHARD, .place = NO_PLACE};
+	w->subject = (struct details_subject){.shard = NO_SHARD, .place = NO_PLACE};
 }
 
 static void release_details(struct ui *ui)
@@ -271,13 +272,13 @@ static void release_details(struct ui *ui)
 	struct why *w = WHY(ui);
 
 	lines_release(&w->lines);
-	why_release_step(ui);
-	why_release_traffic(ui);
-	named_doubt_release(&w->doubt);
+	details_release_step(ui);
+	details_release_traffic(ui);
+	named_unknown_release(&w->unknown);
 	free_all(w->harmful.at, w->delays.at, w->title.text);
 }
 
-const struct view why_view = {
+const struct view details_view = {
 	.size = sizeof(struct why),
 	.start = init_details,
 	.release = release_details,

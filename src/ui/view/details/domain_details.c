@@ -19,13 +19,13 @@
 #include "ui/view/view_p.h"
 
 /* Returns whether the results for a place are for this one and up to date. */
-static inline bool why_knows_place(const struct ui *ui, place_id p)
+static inline bool details_knows_place(const struct ui *ui, place_id p)
 {
 	return WHY(ui)->place == p && WHY(ui)->place_version == state_version(ui->state);
 }
 
-void why_write_action(struct ui *ui, enum text_style ink, int width, const char *text,
-                      const char *command, const char *what)
+void details_write_action(struct ui *ui, enum text_style style, int width, const char *text,
+                          const char *command, const char *what)
 {
 	struct lines *ls = &WHY(ui)->lines;
 	CLEANUP(sb_release) struct strbuf action = {0};
@@ -33,12 +33,12 @@ void why_write_action(struct ui *ui, enum text_style ink, int width, const char 
 	if (!ui_is_narrow(ui)) {
 		sb_addf(&action, "%s %s %s to %s.", text, ui_press_word(ui, "Press"),
 		        ui_key(ui, command), what);
-		why_write_wrapped(ui, ink, width, sb_text(&action));
+		details_write_wrapped(ui, style, width, sb_text(&action));
 		return;
 	}
 	sb_addf(&action, "%c%s", ascii_upper(*what), what + 1);
 	lines_begin(ls, NO_PLACE);
-	lines_addf(ls, INK_PLAIN, "%s ", text);
+	lines_addf(ls, STYLE_PLAIN, "%s ", text);
 	lines_add_link(ls, link_to_command(ui, command), sb_text(&action));
 	lines_wrap_last(ls, width);
 }
@@ -47,11 +47,11 @@ void why_write_action(struct ui *ui, enum text_style ink, int width, const char 
  * Writes "If it fails: 3 shards stop". `marked`: number of marked domains, or 0 for a single place.
  * `i` is NULL while the forecast isn't known.
  */
-static void why_write_forecast(struct ui *ui, enum mark mark, size_t marked,
-                               const struct forecast_total *i, int width)
+static void details_write_forecast(struct ui *ui, enum mark mark, size_t marked,
+                                   const struct forecast_total *i, int width)
 {
 	const bool fails = mark == MARK_KILLED;
-	const enum condition c = i ? condition_of_total(i) : CONDITION_RUNNING;
+	const enum health c = i ? health_of_total(i) : HEALTH_RUNNING;
 	CLEANUP(sb_release) struct strbuf text = {0};
 
 	if (marked > 1)
@@ -63,11 +63,12 @@ static void why_write_forecast(struct ui *ui, enum mark mark, size_t marked,
 		sb_add_hurt_shards(&text, ui->m, i, UI_MAX_W);
 	else
 		sb_add(&text, glyph(ui->ascii, GLYPH_PENDING));
-	why_write_wrapped(ui, is_problem(c) ? style_of_forecast(c) : INK_PLAIN, width, sb_text(&text));
+	details_write_wrapped(ui, health_is_problem(c) ? style_of_forecast(c) : STYLE_PLAIN, width,
+	                      sb_text(&text));
 }
 
 /* Adds the rows that `can` has for the step. */
-static void add_affected_rows(struct answer_form *a, const struct ui *ui, const struct forecast *f)
+static void add_affected_rows(struct document *doc, const struct ui *ui, const struct forecast *f)
 {
 	CLEANUP(free_pointer) bool *is_affected = xcalloc(ui->m->nshards + 1ul, sizeof(*is_affected));
 	CLEANUP(outcome_table_release) struct outcome_table t;
@@ -77,7 +78,7 @@ static void add_affected_rows(struct answer_form *a, const struct ui *ui, const 
 	ARRAY_EACH(shard, affected, naffected)
 		is_affected[*shard] = true;
 	outcome_table_init(&t, &(struct outcome_source){.state = f->then, .only = is_affected});
-	answer_add_outcome_rows(a, &t, TENSE_THEN, DETAIL_DECISIVE);
+	document_add_outcome_rows(doc, &t, TENSE_THEN, DETAIL_DECISIVE);
 }
 
 static struct forecast_request request_rows(enum forecast_subject subject, place_id p)
@@ -88,7 +89,7 @@ static struct forecast_request request_rows(enum forecast_subject subject, place
 static void write_affected_rows(struct ui *ui, const struct cached_forecast *f, int width)
 {
 	if (f && !ui->forecasts_hidden) /* the layout only sorts its lines */
-		why_write_answer(ui, (struct answer_form *)&f->answer, 2, width);
+		details_write_document(ui, (struct document *)&f->answer, 2, width);
 }
 
 /* Computes the forecasts that have rows, if the panel is on the screen. */
@@ -100,7 +101,7 @@ static bool work_on_rows(struct ui *ui, place_id p, uint32_t *budget)
 		{.subject = IF_MARKED_ARE_DRAINED},
 	};
 
-	if (!layout_has(&ui->layout, VIEW_WHY))
+	if (!layout_has(&ui->layout, VIEW_DETAILS))
 		return false;
 	return forecasts_work(ui, requests, ui->marked.len ? COUNT_OF(requests) : 1, budget);
 }
@@ -115,7 +116,7 @@ static bool work_on_rows(struct ui *ui, place_id p, uint32_t *budget)
 #define MAX_SHARDS 200000u /* takes about 40 ms */
 #define MAX_FLOWS 3
 
-void why_release_traffic(struct ui *ui)
+void details_release_traffic(struct ui *ui)
 {
 	struct why *w = WHY(ui);
 
@@ -134,7 +135,7 @@ static const struct traffic *current_traffic(struct ui *ui)
 		return NULL;
 	if (w->traffic && w->traffic_version == state_version(ui->state))
 		return w->traffic;
-	why_release_traffic(ui);
+	details_release_traffic(ui);
 	w->traffic = xcalloc(1, sizeof(*w->traffic));
 	w->traffic_version = state_version(ui->state);
 	struct analysis *a = analysis_after(ui->state);
@@ -153,7 +154,7 @@ static void add_monthly_price(struct strbuf *sb, const struct ui *ui, const stru
 	sb_add(sb, " a month");
 }
 
-static void why_write_traffic_of_place(struct ui *ui, place_id p, int width)
+static void details_write_traffic_of_place(struct ui *ui, place_id p, int width)
 {
 	const struct traffic *t = current_traffic(ui);
 	uint32_t shown = 0;
@@ -173,25 +174,25 @@ static void why_write_traffic_of_place(struct ui *ui, place_id p, int width)
 		sb_addf(&text, " of %s%s", f->assumed ? "some " : "",
 		        bandwidth_text(f->bandwidth, bandwidth));
 		add_monthly_price(&text, ui, t, f->price_month);
-		lines_wrap(&WHY(ui)->lines, f->to, used > 1 ? INK_AT_RISK : INK_PLAIN, 2, width,
+		lines_wrap(&WHY(ui)->lines, f->to, used > 1 ? STYLE_AT_RISK : STYLE_PLAIN, 2, width,
 		           sb_text(&text));
 		shown++;
 	}
 }
 
-void why_write_traffic_of_shard(struct ui *ui, uint32_t shard, int width)
+void details_write_traffic_of_shard(struct ui *ui, uint32_t shard, int width)
 {
 	const struct traffic *t = current_traffic(ui);
 	uint32_t service = model_service_of(ui->m, shard);
 	CLEANUP(sb_release) struct strbuf text = {0};
 	char sent[32];
 
-	if (!t || !t->services[service].is_set || has_chosen_machines(ui->m, shard))
+	if (!t || !t->services[service].is_set || shard_has_chosen_machines(ui->m, shard))
 		return;
 	sb_addf(&text, "its service sends %s to replicas",
 	        rate_text(t->services[service].bytes_per_s, sent));
 	add_monthly_price(&text, ui, t, t->services[service].price_month);
-	lines_wrap(&WHY(ui)->lines, NO_PLACE, INK_PLAIN, 2, width, sb_text(&text));
+	lines_wrap(&WHY(ui)->lines, NO_PLACE, STYLE_PLAIN, 2, width, sb_text(&text));
 }
 
 static enum domain_side side_of_shard(const struct ui *ui, const struct shard_why *why, place_id p)
@@ -217,16 +218,16 @@ static uint32_t visit_shard(struct ui *ui, uint32_t shard)
 	bool partitioned = state_partitioned(ui->state);
 	struct shard_failure delay;
 
-	if (is_part_of_service(&ui->m->services[model_service_of(ui->m, shard)]))
+	if (service_is_part(&ui->m->services[model_service_of(ui->m, shard)]))
 		return 1;
 	if (partitioned) {
-		CLEANUP(shard_why_release) struct shard_why why = explain_shard(ui->state, shard);
+		CLEANUP(shard_why_release) struct shard_why why = state_explain_shard(ui->state, shard);
 		struct side_tally *side = &WHY(ui)->sides[side_of_shard(ui, &why, WHY(ui)->place)];
 
 		if (!side->n++)
 			side->first = shard;
 	}
-	if (why_find_delay(ui, shard, w->place, &delay) &&
+	if (details_find_delay(ui, shard, w->place, &delay) &&
 	    (!w->ndelayed++ || delay.after > w->slowest.after)) {
 		w->slowest = delay;
 		w->slowest_shard = shard;
@@ -237,13 +238,13 @@ static uint32_t visit_shard(struct ui *ui, uint32_t shard)
 #define SHARDS_PER_VISIT 16 /* shards to skip for one visit of the budget */
 
 /* Goes through the shards worst first, so that the worst shard of each side becomes its example. */
-bool why_work_place(struct ui *ui, place_id p, uint32_t *budget)
+bool details_work_place(struct ui *ui, place_id p, uint32_t *budget)
 {
 	struct why *w = WHY(ui);
 
 	if (forecasts_work_on_total(ui, p, MARK_KILLED, budget) || !shards_are_ordered(ui))
 		return true;
-	if (!why_knows_place(ui, p)) {
+	if (!details_knows_place(ui, p)) {
 		w->place = p;
 		w->place_version = state_version(ui->state);
 		w->next_shard = w->ndelayed = 0;
@@ -262,26 +263,26 @@ bool why_work_place(struct ui *ui, place_id p, uint32_t *budget)
 }
 
 /* Adds which side of a partition the shards of a place are on. */
-static void why_write_sides(struct ui *ui, place_id p, int width)
+static void details_write_sides(struct ui *ui, place_id p, int width)
 {
 	const struct why *w = WHY(ui);
 
-	why_begin_section(ui, WHY_SIDES);
-	if (!why_knows_place(ui, p) || w->next_shard < ui->m->nshards) {
-		lines_start(&WHY(ui)->lines, INK_FAINT, glyph(ui->ascii, GLYPH_PENDING));
+	details_begin_section(ui, DETAILS_SIDES);
+	if (!details_knows_place(ui, p) || w->next_shard < ui->m->nshards) {
+		lines_start(&WHY(ui)->lines, STYLE_FAINT, glyph(ui->ascii, GLYPH_PENDING));
 		return;
 	}
 	static const struct {
 		enum domain_side side;
-		enum text_style ink;
+		enum text_style style;
 		const char *one, *many;
 	} side_texts[] = {
-		{SIDE_BOTH, INK_STOPS, "is in split brain: each side accepts its own writes",
+		{SIDE_BOTH, STYLE_STOPS, "is in split brain: each side accepts its own writes",
 	     "are in split brain: each side accepts its own writes"},
-		{SIDE_OTHER, INK_CUT,
+		{SIDE_OTHER, STYLE_CUT,
 	     "is shown as the other side sees it: its replicas here are unreachable",
 	     "are shown as the other side sees them: their replicas here are unreachable"},
-		{SIDE_HERE, INK_CUT, "is shown as this side sees it", "are shown as this side sees them"},
+		{SIDE_HERE, STYLE_CUT, "is shown as this side sees it", "are shown as this side sees them"},
 	};
 	for (size_t i = 0; i < COUNT_OF(side_texts); i++) {
 		uint32_t n = WHY(ui)->sides[side_texts[i].side].n;
@@ -293,7 +294,7 @@ static void why_write_sides(struct ui *ui, place_id p, int width)
 		if (n > 1)
 			sb_addf(&text, " and %u more", n - 1);
 		sb_addf(&text, " %s", n == 1 ? side_texts[i].one : side_texts[i].many);
-		why_write_wrapped(ui, side_texts[i].ink, width, sb_text(&text));
+		details_write_wrapped(ui, side_texts[i].style, width, sb_text(&text));
 	}
 }
 
@@ -310,23 +311,23 @@ static bool changes_marked(const struct ui *ui, enum verb verb)
 	return false;
 }
 
-static void why_write_marked(struct ui *ui, int width)
+static void details_write_marked(struct ui *ui, int width)
 {
 	if (!ui->marked.len)
 		return;
 	if (!changes_marked(ui, VERB_KILL)) {
-		why_write_action(ui, INK_STRONG, width, "All marked domains are killed.", "restore",
-		                 "bring them back");
+		details_write_action(ui, STYLE_STRONG, width, "All marked domains are killed.", "restore",
+		                     "bring them back");
 		return;
 	}
 	const struct cached_forecast *f = known_forecast(ui, request_rows(IF_MARKED_FAIL, NO_PLACE));
 
-	why_write_forecast(ui, MARK_KILLED, ui->marked.len, f ? &f->total : NULL, width);
+	details_write_forecast(ui, MARK_KILLED, ui->marked.len, f ? &f->total : NULL, width);
 	write_affected_rows(ui, f, width);
 	if (!changes_marked(ui, VERB_DRAIN))
 		return;
 	f = known_forecast(ui, (struct forecast_request){.subject = IF_MARKED_ARE_DRAINED});
-	why_write_forecast(ui, MARK_DRAINED, ui->marked.len, f ? &f->total : NULL, width);
+	details_write_forecast(ui, MARK_DRAINED, ui->marked.len, f ? &f->total : NULL, width);
 }
 
 /* ---- status and partitions ---- */
@@ -357,7 +358,7 @@ static void add_partitions_of(struct strbuf *sb, const struct ui *ui, place_id p
  */
 static void write_partitions(struct ui *ui, place_id p, int width)
 {
-	const struct present *present = &ui->present;
+	const struct current_state *present = &ui->current;
 	CLEANUP(sb_release) struct strbuf text = {0};
 
 	add_partitions_of(&text, ui, p, true);
@@ -370,7 +371,7 @@ static void write_partitions(struct ui *ui, place_id p, int width)
 				                  false);
 	}
 	if (text.len)
-		why_write_wrapped(ui, INK_CUT, width, sb_text(&text));
+		details_write_wrapped(ui, STYLE_CUT, width, sb_text(&text));
 }
 
 static void write_place_status(struct ui *ui, place_id p, int width)
@@ -383,14 +384,14 @@ static void write_place_status(struct ui *ui, place_id p, int width)
 		return;
 	}
 	if (status.origin == ORIGIN_OWN) {
-		why_write_action(ui, INK_STRONG, width,
-		                 status.mark == MARK_KILLED ? "Killed." : "Shut down.", "restore",
-		                 "bring it back");
+		details_write_action(ui, STYLE_STRONG, width,
+		                     status.mark == MARK_KILLED ? "Killed." : "Shut down.", "restore",
+		                     "bring it back");
 		return;
 	}
 	sb_addf(&text, "%s because %s is.", status.mark == MARK_KILLED ? "Down" : "Shut down",
 	        name_cause(ui, &status));
-	why_write_wrapped(ui, INK_STRONG, width, sb_text(&text));
+	details_write_wrapped(ui, STYLE_STRONG, width, sb_text(&text));
 }
 
 static void write_place_forecasts(struct ui *ui, place_id p, int width)
@@ -399,27 +400,27 @@ static void write_place_forecasts(struct ui *ui, place_id p, int width)
 	CLEANUP(sb_release) struct strbuf text = {0};
 
 	if (ui->forecasts_hidden && ui_is_narrow(ui)) {
-		why_write_action(ui, INK_PLAIN, width, "Quiz mode hides what would happen.", "predict",
-		                 "end it");
+		details_write_action(ui, STYLE_PLAIN, width, "Quiz mode hides what would happen.",
+		                     "predict", "end it");
 		return;
 	}
 	if (ui->forecasts_hidden) {
 		sb_addf(&text, "Quiz mode: predict first, then %s reveals it (%s: off)",
 		        ui_key(ui, "toggle-kill"), ui_key(ui, "predict"));
-		why_write_wrapped(ui, INK_FAINT, width, sb_text(&text));
+		details_write_wrapped(ui, STYLE_FAINT, width, sb_text(&text));
 		return;
 	}
 	if (mark != MARK_KILLED) {
-		why_write_forecast(ui, MARK_KILLED, 0, known_total(ui, p, MARK_KILLED), width);
+		details_write_forecast(ui, MARK_KILLED, 0, known_total(ui, p, MARK_KILLED), width);
 		write_affected_rows(ui, known_forecast(ui, request_rows(IF_PLACE_FAILS, p)), width);
 	}
 	if (mark == MARK_NONE && !(p >= ui->m->ndomains && ui->m->shared[p - ui->m->ndomains].apart))
-		why_write_forecast(ui, MARK_DRAINED, 0, known_total(ui, p, MARK_DRAINED), width);
+		details_write_forecast(ui, MARK_DRAINED, 0, known_total(ui, p, MARK_DRAINED), width);
 }
 
 static void write_shared_domains(struct ui *ui, place_id p, int width)
 {
-	const struct present *present = &ui->present;
+	const struct current_state *present = &ui->current;
 
 	for (size_t i = 0; i < present->members.len; i++) {
 		const struct shared *sh = &ui->m->shared[present->members.at[i].shared];
@@ -433,27 +434,27 @@ static void write_shared_domains(struct ui *ui, place_id p, int width)
 			sb_addf(&text, " (%s)", str_text(ui->m->strings, sh->kind));
 		if (sh->nmembers > 1)
 			sb_addf(&text, ", shared by %u domains", sh->nmembers);
-		why_write_wrapped(ui, INK_PLAIN, width, sb_text(&text));
+		details_write_wrapped(ui, STYLE_PLAIN, width, sb_text(&text));
 	}
 }
 
-void why_write_place(struct ui *ui, place_id p, int width)
+void details_write_place(struct ui *ui, place_id p, int width)
 {
-	why_begin_section(ui, WHY_MARKED);
-	why_write_marked(ui, width);
-	why_begin_section(ui, WHY_STATUS);
+	details_begin_section(ui, DETAILS_MARKED);
+	details_write_marked(ui, width);
+	details_begin_section(ui, DETAILS_STATUS);
 	write_place_status(ui, p, width);
-	why_begin_section(ui, WHY_IMPACTS);
+	details_begin_section(ui, DETAILS_IMPACTS);
 	if (!ui->marked.len) /* with marked domains, keys don't apply to the selected one */
 		write_place_forecasts(ui, p, width);
-	why_begin_section(ui, WHY_PLACE_MISSED);
-	why_write_missed_of_place(ui, p, width);
-	why_begin_section(ui, WHY_PLACE_DELAYS);
-	if (why_knows_place(ui, p) && !ui->forecasts_hidden)
-		why_write_delays_of_place(ui, width);
-	why_begin_section(ui, WHY_TRAFFIC);
-	why_write_traffic_of_place(ui, p, width);
-	why_begin_section(ui, WHY_SHARED);
+	details_begin_section(ui, DETAILS_PLACE_MISSED);
+	details_write_missed_of_place(ui, p, width);
+	details_begin_section(ui, DETAILS_PLACE_DELAYS);
+	if (details_knows_place(ui, p) && !ui->forecasts_hidden)
+		details_write_delays_of_place(ui, width);
+	details_begin_section(ui, DETAILS_TRAFFIC);
+	details_write_traffic_of_place(ui, p, width);
+	details_begin_section(ui, DETAILS_SHARED);
 	if (p < ui->m->ndomains)
 		write_shared_domains(ui, p, width);
 	else {
@@ -467,7 +468,7 @@ void why_write_place(struct ui *ui, place_id p, int width)
 		}
 		if (sh->nmembers > 16)
 			sb_addf(&text, " and %u more", sh->nmembers - 16);
-		why_write_wrapped(ui, INK_PLAIN, width, sb_text(&text));
+		details_write_wrapped(ui, STYLE_PLAIN, width, sb_text(&text));
 	}
-	why_write_sides(ui, p, width);
+	details_write_sides(ui, p, width);
 }

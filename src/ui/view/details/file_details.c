@@ -13,7 +13,7 @@ bool has_description(const struct ui *ui)
 	return *ui->m->about != '\0';
 }
 
-static void write_paragraphs(struct lines *ls, enum text_style ink, int indent, int width,
+static void write_paragraphs(struct lines *ls, enum text_style style, int indent, int width,
                              const char *text)
 {
 	CLEANUP(sb_release) struct strbuf paragraph = {0};
@@ -29,7 +29,7 @@ static void write_paragraphs(struct lines *ls, enum text_style ink, int indent, 
 			continue;
 		lines_begin(ls, NO_PLACE);
 		if (paragraph.len)
-			lines_wrap_on(ls, ink, indent, indent, width, sb_text(&paragraph));
+			lines_wrap_on(ls, style, indent, indent, width, sb_text(&paragraph));
 		sb_clear(&paragraph);
 		if (*text == '\n') {
 			lines_begin(ls, NO_PLACE);
@@ -38,16 +38,16 @@ static void write_paragraphs(struct lines *ls, enum text_style ink, int indent, 
 	}
 }
 
-void why_write_file(struct ui *ui, int width)
+void details_write_file(struct ui *ui, int width)
 {
 	struct lines *ls = &WHY(ui)->lines;
 
 	if (ui_is_narrow(ui) && *ui->m->title && *ui->m->about) {
 		/* the top of the screen may have cut it off */
-		write_paragraphs(ls, INK_STRONG, 0, width, ui->m->title);
+		write_paragraphs(ls, STYLE_STRONG, 0, width, ui->m->title);
 		lines_begin(ls, NO_PLACE);
 	}
-	write_paragraphs(ls, INK_PLAIN, 0, width, ui->m->about);
+	write_paragraphs(ls, STYLE_PLAIN, 0, width, ui->m->about);
 	for (size_t i = 0; i < ui->history.line.len; i++) {
 		uint32_t at = ui->history.line.at[i];
 		const char *says = step_history_text(ui, at);
@@ -61,9 +61,9 @@ void why_write_file(struct ui *ui, int width)
 			WHY(ui)->first_line = ls->all.len;
 		sb_add_history_step(&step, ui, at);
 		lines_begin(ls, NO_PLACE);
-		lines_addf(ls, INK_STRONG, "%zu %s", i + 1, sb_text(&step));
+		lines_addf(ls, STYLE_STRONG, "%zu %s", i + 1, sb_text(&step));
 		if (at == step_history_here(ui))
-			lines_addf(ls, INK_FOCUS, " %s", glyph(ui->ascii, GLYPH_HERE));
-		write_paragraphs(ls, INK_PLAIN, 2, width, says);
+			lines_addf(ls, STYLE_FOCUS, " %s", glyph(ui->ascii, GLYPH_HERE));
+		write_paragraphs(ls, STYLE_PLAIN, 2, width, says);
 	}
 }

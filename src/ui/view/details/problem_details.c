@@ -4,7 +4,7 @@
 
 bool problems_work(struct ui *ui, uint32_t *budget)
 {
-	return report_work(ui, *budget);
+	return state_report_work(ui, *budget);
 }
 
 void problems_write(struct ui *ui, int width)
@@ -13,7 +13,7 @@ void problems_write(struct ui *ui, int width)
 
 	write_problems(&p, ui);
 	if (!p.lines.all.len)
-		pane_fact(&p, INK_FAINT, "Nothing is down or at risk.");
+		pane_fact(&p, STYLE_FAINT, "Nothing is down or at risk.");
 	lines_append(&WHY(ui)->lines, &p.lines);
 }
 
@@ -22,7 +22,7 @@ int problems_rows(const struct ui *ui, int width)
 	CLEANUP(pane_release) struct pane p = {.width = width};
 
 	write_problems(&p, ui);
-	return p.lines.all.len ? least((int)p.lines.all.len + 1, MOST_PROBLEM_ROWS) : 0;
+	return p.lines.all.len ? least((int)p.lines.all.len + 1, MAX_PROBLEM_ROWS) : 0;
 }
 
 void problems_draw(const struct ui *ui, struct grid *g, struct rect r)

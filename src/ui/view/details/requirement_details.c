@@ -24,15 +24,15 @@ static void write_missed(struct ui *ui, const struct missed *m, int width)
 	}
 	if (m->nshards > 1)
 		sb_addf(&text, " (%u shards)", m->nshards);
-	why_write_wrapped(ui, INK_STOPS, width, sb_text(&text));
+	details_write_wrapped(ui, STYLE_STOPS, width, sb_text(&text));
 	sb_clear(&text);
 	sb_addf(&text, "  %s", m->reason ? m->reason : "");
 	if (m->reason)
-		why_write_wrapped(ui, INK_PLAIN, width, sb_text(&text));
+		details_write_wrapped(ui, STYLE_PLAIN, width, sb_text(&text));
 	sb_clear(&text);
 	sb_addf(&text, "  fix: %s", m->help ? m->help : "");
 	if (m->help && m->counts)
-		why_write_wrapped(ui, INK_PLAIN, width, sb_text(&text));
+		details_write_wrapped(ui, STYLE_PLAIN, width, sb_text(&text));
 }
 
 /* The check is about the file with everything up, so it would mislead after a failure. */
@@ -41,14 +41,14 @@ static bool shows_missed(const struct ui *ui)
 	return !ui->forecasts_hidden && !state_position(ui->state);
 }
 
-void why_write_missed_of_shard(struct ui *ui, uint32_t shard, int width)
+void details_write_missed_of_shard(struct ui *ui, uint32_t shard, int width)
 {
 	VEC_EACH(m, &ui->requirements.all)
 		if (shows_missed(ui) && missed_by_shard(m, shard))
 			write_missed(ui, m, width);
 }
 
-void why_write_missed_of_place(struct ui *ui, place_id p, int width)
+void details_write_missed_of_place(struct ui *ui, place_id p, int width)
 {
 	uint32_t n = 0;
 
@@ -58,7 +58,7 @@ void why_write_missed_of_place(struct ui *ui, place_id p, int width)
 	if (n <= MAX_FINDINGS)
 		return;
 	lines_begin(&WHY(ui)->lines, NO_PLACE);
-	lines_addf(&WHY(ui)->lines, INK_FAINT,
+	lines_addf(&WHY(ui)->lines, STYLE_FAINT,
 	           ui_is_narrow(ui) ? "%u more missed" : "%u more missed: %s %s for all services",
 	           n - MAX_FINDINGS, ui_press_word(ui, "press"), ui_key(ui, "services"));
 }

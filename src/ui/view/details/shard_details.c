@@ -51,7 +51,7 @@ static place_id end_of_places(const struct ui *ui)
 	return ui->m->ndomains + ui->m->nshared;
 }
 
-#define MOST_COMPARED 100000u /* shards of a file for which what an answer rests on is found */
+#define MAX_COMPARED 100000u /* shards of a file for which what an answer rests on is found */
 #define PLACES_PER_VISIT 16 /* places without a replica to skip for one visit of the budget */
 
 /* Records the failure of `p` if it adds a problem, or changes the latency. */
@@ -60,16 +60,16 @@ static void try_failure(struct ui *ui, uint32_t shard, place_id p)
 	struct why *w = WHY(ui);
 	struct shard_failure harm = {.place = p}, delay;
 
-	harm.troubles = troubles_if_killed(ui->state, shard, p, &harm.outcome);
-	harm.severity = condition_of(harm.troubles) * CONDITIONS + condition_of_data(harm.troubles);
-	if (is_problem(condition_of(harm.troubles)))
+	harm.flags = shard_flags_if_killed(ui->state, shard, p, &harm.outcome);
+	harm.severity = health_of(harm.flags) * HEALTH_LEVELS + health_of_data(harm.flags);
+	if (health_is_problem(health_of(harm.flags)))
 		vec_push(&w->harmful, harm);
-	if (why_find_delay(ui, shard, p, &delay))
+	if (details_find_delay(ui, shard, p, &delay))
 		vec_push(&w->delays, delay);
 }
 
 /* Tries the failure of each place that contains a replica. Others can't hurt the shard. */
-bool why_work_shard(struct ui *ui, uint32_t shard, uint32_t *budget)
+bool details_work_shard(struct ui *ui, uint32_t shard, uint32_t *budget)
 {
 	struct why *w = WHY(ui);
 
@@ -96,9 +96,9 @@ bool why_work_shard(struct ui *ui, uint32_t shard, uint32_t *budget)
 		return true;
 	sort_failures(ui->m, &w->harmful);
 	sort_failures(ui->m, &w->delays);
-	named_doubt_release(&w->doubt);
-	if (state_position(ui->state) && ui->m->nshards <= MOST_COMPARED)
-		find_named_doubt(ui->state, DURATION_NONE, model_service_of(ui->m, shard), &w->doubt);
+	named_unknown_release(&w->unknown);
+	if (state_position(ui->state) && ui->m->nshards <= MAX_COMPARED)
+		named_unknown_find(ui->state, DURATION_NONE, model_service_of(ui->m, shard), &w->unknown);
 	return false;
 }
 
@@ -115,7 +115,7 @@ static void add_harm(struct strbuf *sb, const struct ui *ui, uint32_t shard,
                      const struct shard_failure *d)
 {
 	struct service_change forecast = {
-		.then = condition_of_equal_shards(d->troubles, 1), .added = d->troubles};
+		.then = service_health_of_equal_shards(d->flags, 1), .added = d->flags};
 
 	forecast.then.rpo = d->outcome.rpo;
 	forecast.then.pause = d->outcome.rto;
@@ -128,31 +128,31 @@ static void write_next_failures(struct ui *ui, uint32_t shard, int width)
 	struct lines *ls = &w->lines;
 
 	if (ui->forecasts_hidden || !are_failures_known(ui, shard)) {
-		lines_start(ls, INK_FRAME, "Next failures that would hurt");
-		lines_addf(ls, INK_FAINT, " %s", ui->forecasts_hidden ? "?" : glyph(ui->ascii, GLYPH_PENDING));
+		lines_start(ls, STYLE_FRAME, "Next failures that would hurt");
+		lines_addf(ls, STYLE_FAINT, " %s", ui->forecasts_hidden ? "?" : glyph(ui->ascii, GLYPH_PENDING));
 		return;
 	}
-	if (!w->harmful.len && !is_running(state_outcome(ui->state, shard)))
+	if (!w->harmful.len && !outcome_is_running(state_outcome(ui->state, shard)))
 		return;
 	if (!w->harmful.len) {
-		lines_start(ls, INK_FRAME, "Next failures that would hurt: ");
+		lines_start(ls, STYLE_FRAME, "Next failures that would hurt: ");
 		if (ui_is_narrow(ui))
 			lines_begin(ls, NO_PLACE);
-		lines_add(ls, INK_OK, "none, it survives any single one");
+		lines_add(ls, STYLE_OK, "none, it survives any single one");
 		return;
 	}
-	lines_start(ls, INK_FRAME, ui_is_narrow(ui) ? "Next failures that would hurt"
-	                                            : "Next failures that would hurt, worst first");
+	lines_start(ls, STYLE_FRAME, ui_is_narrow(ui) ? "Next failures that would hurt"
+	                                              : "Next failures that would hurt, worst first");
 	VEC_EACH(d, &w->harmful) {
 		CLEANUP(sb_release) struct strbuf name = {0}, level = {0}, harm = {0};
 
 		sb_add_short(&name, ui->m, d->place);
 		sb_add_place_level(&level, ui->m, d->place, false);
 		lines_begin(ls, d->place);
-		lines_addf(ls, INK_FAINT, "  %s ", sb_text(&level));
-		lines_addf(ls, INK_PLAIN, "%s: ", sb_text(&name));
+		lines_addf(ls, STYLE_FAINT, "  %s ", sb_text(&level));
+		lines_addf(ls, STYLE_PLAIN, "%s: ", sb_text(&name));
 		add_harm(&harm, ui, shard, d);
-		lines_add(ls, style_of_forecast(condition_of(d->troubles)), sb_text(&harm));
+		lines_add(ls, style_of_forecast(health_of(d->flags)), sb_text(&harm));
 		if (ui_is_narrow(ui))
 			lines_wrap_last(ls, width);
 	}
@@ -160,11 +160,11 @@ static void write_next_failures(struct ui *ui, uint32_t shard, int width)
 
 /* ---- dependencies ---- */
 
-static void write_labeled(struct ui *ui, const char *label, enum text_style ink, int from,
+static void write_labeled(struct ui *ui, const char *label, enum text_style style, int from,
                           int width, const char *text)
 {
-	lines_start(&WHY(ui)->lines, INK_FRAME, label);
-	lines_wrap_on(&WHY(ui)->lines, ink, from, from <= 11 ? from : 4, width, text);
+	lines_start(&WHY(ui)->lines, STYLE_FRAME, label);
+	lines_wrap_on(&WHY(ui)->lines, style, from, from <= 11 ? from : 4, width, text);
 }
 
 /* Adds all direct and indirect dependents, nearest first. */
@@ -199,7 +199,7 @@ static void write_dependencies(struct ui *ui, uint32_t shard, int width)
 	CLEANUP(sb_release) struct strbuf needs = {0}, needed = {0};
 
 	ARRAY_EACH(need, sv->needs, sv->nneeds) {
-		if (is_part_of_service(&ui->m->services[need->service]))
+		if (service_is_part(&ui->m->services[need->service]))
 			continue;
 		sb_add(&needs, needs.len ? ", " : "");
 		sb_add_needed_service(&needs, ui->m, need->service);
@@ -207,21 +207,21 @@ static void write_dependencies(struct ui *ui, uint32_t shard, int width)
 	}
 	add_dependents(&needed, ui, service);
 	if (needs.len)
-		write_labeled(ui, "needs", INK_PLAIN, 11, width, sb_text(&needs));
+		write_labeled(ui, "needs", STYLE_PLAIN, 11, width, sb_text(&needs));
 	if (needed.len)
-		write_labeled(ui, "needed by", INK_PLAIN, 11, width, sb_text(&needed));
+		write_labeled(ui, "needed by", STYLE_PLAIN, 11, width, sb_text(&needed));
 }
 
 /* ---- the state of the shard and of its replicas ---- */
 
 static const struct status_look *look_of_replica(enum replica_state state)
 {
-	static const struct status_look up = {INK_PLAIN, "up"}, others[REPLICA_STATES] = {
-		[REPLICA_BEHIND] = {INK_FAINT, "behind"},
-		[REPLICA_CUT_OFF] = {INK_CUT, "CUT OFF"},
-		[REPLICA_WAITS] = {INK_FAINT, "waits"},
-		[REPLICA_SHUT_DOWN] = {INK_DRAINED, "SHUT DOWN"},
-		[REPLICA_FAILED] = {INK_KILLED, "DEAD"},
+	static const struct status_look up = {STYLE_PLAIN, "up"}, others[REPLICA_STATES] = {
+		[REPLICA_BEHIND] = {STYLE_FAINT, "behind"},
+		[REPLICA_CUT_OFF] = {STYLE_CUT, "CUT OFF"},
+		[REPLICA_WAITS] = {STYLE_FAINT, "waits"},
+		[REPLICA_SHUT_DOWN] = {STYLE_DRAINED, "SHUT DOWN"},
+		[REPLICA_FAILED] = {STYLE_KILLED, "DEAD"},
 	};
 
 	return others[state].word ? &others[state] : &up;
@@ -250,7 +250,7 @@ static void add_replica_location(struct strbuf *sb, const struct ui *ui, domain_
 /* The replicas of a shard, and where the columns of their rows begin. */
 struct replica_rows {
 	const struct shard_why *why;
-	const struct situation *now;
+	const struct shard_snapshot *now;
 	struct leaders leaders;
 	int names_w, text_x;
 };
@@ -265,7 +265,7 @@ static const char *role_name_of(const struct replica_rows *rows, uint32_t i)
 {
 	const struct replica_why *r = &rows->why->replicas[i];
 
-	if (is_known_leader(&rows->leaders, i))
+	if (leader_is_known(&rows->leaders, i))
 		return "leader";
 	if (r->role >= ROLES)
 		return "no member";
@@ -282,25 +282,25 @@ static void write_replica(struct ui *ui, const struct replica_rows *rows, uint32
 	CLEANUP(sb_release) struct strbuf text = {0}, place = {0};
 
 	lines_begin(ls, r->place);
-	lines_add(ls, INK_STRONG, name);
+	lines_add(ls, STYLE_STRONG, name);
 	if (text_cells(name) > rows->names_w)
 		lines_begin(ls, r->place);
-	lines_tab(ls, rows->names_w + 1, look->ink, "");
-	lines_addf(ls, look->ink, " %s ", look->word);
+	lines_tab(ls, rows->names_w + 1, look->style, "");
+	lines_addf(ls, look->style, " %s ", look->word);
 	add_replica_location(&place, ui, r->place);
 	sb_addf(&text, "%s%s%s", role_name_of(rows, i), place.len ? ", " : "", sb_text(&place));
 	if (r->side)
 		sb_addf(&text, ", accepts writes on side %u", r->side);
 	else if (r->follows_side)
 		sb_addf(&text, ", follows side %u", r->follows_side);
-	lines_wrap_on(ls, r->live ? INK_PLAIN : INK_FAINT, rows->text_x, rows->text_x, width,
+	lines_wrap_on(ls, r->live ? STYLE_PLAIN : STYLE_FAINT, rows->text_x, rows->text_x, width,
 	              sb_text(&text));
 }
 
 static void write_replicas(struct ui *ui, uint32_t shard, int width)
 {
-	CLEANUP(shard_why_release) struct shard_why why = explain_shard(ui->state, shard);
-	const struct situation now = situation_of(ui->state, &why);
+	CLEANUP(shard_why_release) struct shard_why why = state_explain_shard(ui->state, shard);
+	const struct shard_snapshot now = snapshot_of(ui->state, &why);
 	struct replica_rows rows = {&why, &now, .leaders = leaders_of(ui->state, &why)};
 	int states_w = 0;
 
@@ -319,22 +319,22 @@ static void write_replicas(struct ui *ui, uint32_t shard, int width)
 /* ---- lost data and possible repairs ---- */
 
 /* Adds how to bring back what the shard lacks, and how to continue without it. */
-static void write_remedies(struct ui *ui, uint32_t shard, int width)
+static void write_fixes(struct ui *ui, uint32_t shard, int width)
 {
 	struct outcome then;
 	bool can_continue = accept_helps(ui, shard, &then);
-	bool loses_writes = can_continue && troubles_of(&then) & LOSS_TROUBLES;
+	bool loses_writes = can_continue && shard_flags_of(&then) & LOSS_FLAGS;
 	place_id lacks[2];
 	uint32_t n = find_places_to_restore(ui, shard, 2, lacks);
 	CLEANUP(sb_release) struct strbuf text = {0};
 
-	if (!(troubles_of(state_outcome(ui->state, shard)) & TROUBLE_NO_WRITES))
+	if (!(shard_flags_of(state_outcome(ui->state, shard)) & SHARD_NO_WRITES))
 		return;
 	if (ui_is_narrow(ui)) { /* the last row has the command that heals */
 		if (can_continue)
-			why_write_action(ui, INK_PLAIN, width,
-			                 loses_writes ? "Give up the missing writes:" : "Don't wait:",
-			                 "accept-group", n || !then.started ? "continue with what is up" : "start it");
+			details_write_action(ui, STYLE_PLAIN, width,
+			                     loses_writes ? "Give up the missing writes:" : "Don't wait:",
+			                     "accept-group", n || !then.started ? "continue with what is up" : "start it");
 		return;
 	}
 	if (n)
@@ -346,88 +346,88 @@ static void write_remedies(struct ui *ui, uint32_t shard, int width)
 		        n || !then.started ? "continue with what is up" : "start it",
 		        loses_writes ? ": the missing writes are then permanently lost" : "");
 	if (text.len)
-		lines_wrap(&WHY(ui)->lines, NO_PLACE, INK_PLAIN, 0, width, sb_text(&text));
+		lines_wrap(&WHY(ui)->lines, NO_PLACE, STYLE_PLAIN, 0, width, sb_text(&text));
 }
 
 /* ---- the row and the labeled lines of `whatif` ---- */
 
-static void add_delay(struct answer_form *a, struct ui *ui, uint32_t shard)
+static void add_delay(struct document *doc, struct ui *ui, uint32_t shard)
 {
-	if (!ui->present.slower)
+	if (!ui->current.slower)
 		return;
-	const struct slower is = present_slower_shard(ui, shard);
+	const struct service_delay is = current_slower_shard(ui, shard);
 
 	if (is.longer > 0)
-		answer_add_slower(a, ui->state, model_service_of(ui->m, shard), &is);
+		document_add_slower(doc, ui->state, model_service_of(ui->m, shard), &is);
 }
 
 static void write_labeled_lines(struct ui *ui, const struct outcome_table *t, uint32_t shard,
                                 int width)
 {
-	CLEANUP(answer_release) struct answer_form a = {.model = ui->m};
+	CLEANUP(document_release) struct document doc = {.model = ui->m};
 	CLEANUP(sb_release) struct strbuf root_cause = {0};
 
-	answer_add_causes(&a, t, DETAIL_ALL);
+	document_add_causes(&doc, t, DETAIL_ALL);
 	if (why_first_link(&root_cause, ui->state, shard))
-		answer_line(&a, LABEL_WHY, "%s", sb_text(&root_cause));
-	answer_add_ways_out(&a, t, present_ways_out(ui), DETAIL_ALL);
-	answer_add_pauses(&a, t, DETAIL_ALL);
-	add_delay(&a, ui, shard);
-	answer_remove_subjects(&a);
+		document_line(&doc, LABEL_WHY, "%s", sb_text(&root_cause));
+	document_add_ways_out(&doc, t, current_ways_out(ui), DETAIL_ALL);
+	document_add_pauses(&doc, t, DETAIL_ALL);
+	add_delay(&doc, ui, shard);
+	document_remove_subjects(&doc);
 	if (!ui->forecasts_hidden && are_failures_known(ui, shard))
-		answer_add_named_doubt(&a, &WHY(ui)->doubt, DETAIL_DECISIVE);
-	why_write_answer(ui, &a, 0, width);
+		document_add_named_unknown(&doc, &WHY(ui)->unknown, DETAIL_DECISIVE);
+	details_write_document(ui, &doc, 0, width);
 }
 
-void why_write_shard(struct ui *ui, uint32_t shard, int width)
+void details_write_shard(struct ui *ui, uint32_t shard, int width)
 {
 	CLEANUP(outcome_table_release) struct outcome_table t;
-	CLEANUP(answer_release) struct answer_form row = {.model = ui->m};
+	CLEANUP(document_release) struct document row = {.model = ui->m};
 
 	outcome_table_of_shard(
 		&t,
 		&(struct outcome_source){.state = ui->state,
-	                             .machines = ui->present.overloads ? ui->present.machines : NULL},
+	                             .machines = ui->current.overloads ? ui->current.machines : NULL},
 		shard);
-	why_begin_section(ui, WHY_SENTENCE);
-	answer_add_outcome_rows(&row, &t, TENSE_NOW, ui_is_narrow(ui) ? DETAIL_DECISIVE : DETAIL_ALL);
-	why_write_answer(ui, &row, 0, width);
-	why_begin_section(ui, WHY_REPLICAS);
+	details_begin_section(ui, DETAILS_SENTENCE);
+	document_add_outcome_rows(&row, &t, TENSE_NOW, ui_is_narrow(ui) ? DETAIL_DECISIVE : DETAIL_ALL);
+	details_write_document(ui, &row, 0, width);
+	details_begin_section(ui, DETAILS_REPLICAS);
 	write_replicas(ui, shard, width);
-	why_begin_section(ui, WHY_REPAIRS);
+	details_begin_section(ui, DETAILS_REPAIRS);
 	write_labeled_lines(ui, &t, shard, width);
-	write_remedies(ui, shard, width);
-	why_begin_section(ui, WHY_MISSED);
-	why_write_missed_of_shard(ui, shard, width);
+	write_fixes(ui, shard, width);
+	details_begin_section(ui, DETAILS_MISSED);
+	details_write_missed_of_shard(ui, shard, width);
 	lines_begin(&WHY(ui)->lines, NO_PLACE);
-	why_begin_section(ui, WHY_FAILURES);
+	details_begin_section(ui, DETAILS_FAILURES);
 	WHY(ui)->heading = WHY(ui)->lines.all.len;
 	write_next_failures(ui, shard, width);
-	why_begin_section(ui, WHY_DELAYS);
+	details_begin_section(ui, DETAILS_DELAYS);
 	if (are_failures_known(ui, shard) && !ui->forecasts_hidden)
-		why_write_delays_of_shard(ui, width);
-	why_begin_section(ui, WHY_TRAFFIC);
-	why_write_traffic_of_shard(ui, shard, width);
-	why_begin_section(ui, WHY_NEEDS);
+		details_write_delays_of_shard(ui, width);
+	details_begin_section(ui, DETAILS_TRAFFIC);
+	details_write_traffic_of_shard(ui, shard, width);
+	details_begin_section(ui, DETAILS_NEEDS);
 	write_dependencies(ui, shard, width);
 }
 
-void why_write_selected_place(struct ui *ui, place_id p)
+void details_write_selected_place(struct ui *ui, place_id p)
 {
 	struct domain_status status = domain_status_of(ui, p);
 	struct lines *ls = &WHY(ui)->lines;
 	const char *mark = mark_after_name(ui, p);
 	CLEANUP(sb_release) struct strbuf name = {0}, level = {0};
 
-	why_begin_section(ui, WHY_ACTED_ON);
+	details_begin_section(ui, DETAILS_ACTED_ON);
 	sb_add_short(&name, ui->m, p);
 	sb_add_place_level(&level, ui->m, p, false);
 	lines_begin(ls, p);
-	lines_addf(ls, INK_FAINT, "  %s ", sb_text(&level));
-	lines_addf(ls, INK_PLAIN, "%s  ", sb_text(&name));
+	lines_addf(ls, STYLE_FAINT, "  %s ", sb_text(&level));
+	lines_addf(ls, STYLE_PLAIN, "%s  ", sb_text(&name));
 	if (status.origin == ORIGIN_NONE)
-		lines_addf(ls, INK_FAINT, *mark ? "up, %s" : "up", mark);
+		lines_addf(ls, STYLE_FAINT, *mark ? "up, %s" : "up", mark);
 	else
-		lines_addf(ls, domain_status_look(&status)->ink, " %s ",
+		lines_addf(ls, domain_status_look(&status)->style, " %s ",
 		           domain_status_look(&status)->word);
 }

@@ -35,7 +35,7 @@ static duration phase_length(const struct model *m, const struct recovery *r, en
 
 static const char *end_of_recovery(const struct ui *ui, const struct recovery *r)
 {
-	return end_of_outage(&r->outcome, shard_size(ui->m, r->first));
+	return state_end_of_outage(&r->outcome, shard_size(ui->m, r->first));
 }
 
 static void count_recovery(struct recovery_timeline *c, const struct model *m, uint32_t service,
@@ -108,9 +108,9 @@ static void recovery_collect(struct recovery_timeline *c, const struct state *s)
 	for (uint32_t v = 0; v < m->nservices; v++) {
 		const struct service *sv = &m->services[v];
 
-		for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++)
-			if (state_outcome(s, g)->rto && !is_part_of_service(sv))
-				count_recovery(c, m, v, g, state_outcome(s, g));
+		for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++)
+			if (state_outcome(s, shard)->rto && !service_is_part(sv))
+				count_recovery(c, m, v, shard, state_outcome(s, shard));
 	}
 	vec_sort(&c->all, compare_recoveries);
 	collect_moments(c, m);
@@ -154,7 +154,7 @@ static void write_bar(struct lines *ls, const struct ui *ui, const struct recove
 
 	whole = whole > 0 ? whole : 1;
 	for (int i = 0; i < whole; i++)
-		lines_add(ls, i < past || has_ended(c, end) ? INK_FRAME : INK_AT_RISK,
+		lines_add(ls, i < past || has_ended(c, end) ? STYLE_FRAME : STYLE_AT_RISK,
 		          ui->ascii ? "=" : "━");
 }
 
@@ -180,7 +180,7 @@ static void add_recovery_name(struct strbuf *sb, const struct ui *ui, const stru
 {
 	if (r->n == 1)
 		sb_add_shard_brief(sb, ui, r->first);
-	else if (count_shown_services(ui->m) == 1)
+	else if (model_count_shown_services(ui->m) == 1)
 		sb_add_count(sb, r->n, "shard", "shards");
 	else
 		sb_add(sb, service_name(ui, r->service));
@@ -208,19 +208,19 @@ static void write_recoveries(struct ui *ui, const struct recovery_timeline *c, i
 		sb_add_phrase(&length, ui->m, "{rough %jd}", r->outcome.rto);
 		add_recovery_name(&name, ui, r);
 		lines_begin(ls, NO_PLACE);
-		lines_wrap_on(ls, INK_STRONG, 0, 0, width, sb_text(&name));
+		lines_wrap_on(ls, STYLE_STRONG, 0, 0, width, sb_text(&name));
 		if (text_cells(sb_text(&name)) + 2 > x)
 			lines_begin(ls, NO_PLACE);
-		lines_tab(ls, x, INK_PLAIN, "");
+		lines_tab(ls, x, STYLE_PLAIN, "");
 		/* those without an end are longer than any other */
 		write_bar(ls, ui, c, r, endless && r->outcome.rto != DURATION_NONE ? bar * 3 / 5 : bar);
-		lines_tab(ls, end, has_ended(c, r->outcome.rto) ? INK_OK : INK_PLAIN,
+		lines_tab(ls, end, has_ended(c, r->outcome.rto) ? STYLE_OK : STYLE_PLAIN,
 		          end_of_recovery(ui, r) ? end_of_recovery(ui, r) : sb_text(&length));
 		if (end + END_W + 16 >= width)
 			continue;
 		add_phases(&phases, ui, r, counts);
-		lines_tab(ls, end + END_W, INK_FAINT, "");
-		lines_addf(ls, INK_FAINT, "%.*s",
+		lines_tab(ls, end + END_W, STYLE_FAINT, "");
+		lines_addf(ls, STYLE_FAINT, "%.*s",
 		           (int)text_fit_clauses(sb_text(&phases), width - end - END_W), sb_text(&phases));
 	}
 }
@@ -230,7 +230,7 @@ static void recovery_write(struct ui *ui, const struct recovery_timeline *c, int
 	struct lines *ls = &WHY(ui)->lines;
 	duration moment = recovery_moment(c);
 	CLEANUP(sb_release) struct strbuf accepted = {0}, at = {0};
-	uint32_t all = count_shown_shards(ui->m);
+	uint32_t all = model_count_shown_shards(ui->m);
 
 	if (!c->all.len)
 		return;
@@ -240,78 +240,78 @@ static void recovery_write(struct ui *ui, const struct recovery_timeline *c, int
 	lines_begin(ls, NO_PLACE);
 	if (!ui_is_narrow(ui)) {
 		/* "Recovery     after 9 s, 13 of 14 shards accepted writes" */
-		lines_add(ls, INK_FAINT, "Recovery");
-		lines_tab(ls, NAME_W, INK_STRONG, moment ? "after " : "right after the step");
-		lines_add(ls, INK_STRONG, moment ? sb_text(&at) : "");
-		lines_add(ls, INK_PLAIN, sb_text(&accepted));
+		lines_add(ls, STYLE_FAINT, "Recovery");
+		lines_tab(ls, NAME_W, STYLE_STRONG, moment ? "after " : "right after the step");
+		lines_add(ls, STYLE_STRONG, moment ? sb_text(&at) : "");
+		lines_add(ls, STYLE_PLAIN, sb_text(&accepted));
 		if (c->moments.len > 1 && width >= 90) {
 			const char *earlier = ui_key(ui, "earlier-moment"), *later = ui_key(ui, "later-moment");
 
-			lines_tab(ls, width - 21, INK_KEY, earlier);
-			lines_add(ls, INK_FAINT, " earlier   ");
-			lines_add(ls, INK_KEY, later);
-			lines_add(ls, INK_FAINT, " later");
+			lines_tab(ls, width - 21, STYLE_KEY, earlier);
+			lines_add(ls, STYLE_FAINT, " earlier   ");
+			lines_add(ls, STYLE_KEY, later);
+			lines_add(ls, STYLE_FAINT, " later");
 		}
 		write_recoveries(ui, c, width);
 		return;
 	}
-	lines_add(ls, INK_FAINT, "Recovery: how long writes stopped");
+	lines_add(ls, STYLE_FAINT, "Recovery: how long writes stopped");
 	write_recoveries(ui, c, width);
 	lines_begin(ls, NO_PLACE);
 	lines_begin(ls, NO_PLACE);
 	/* "Right after the step, 0 of 60 shards accepted writes." with links to other moments */
-	lines_addf(ls, INK_PLAIN, moment ? "After %s" : "Right after the step", sb_text(&at));
-	lines_addf(ls, INK_PLAIN, "%s.", sb_text(&accepted));
+	lines_addf(ls, STYLE_PLAIN, moment ? "After %s" : "Right after the step", sb_text(&at));
+	lines_addf(ls, STYLE_PLAIN, "%s.", sb_text(&accepted));
 	lines_wrap_last(ls, width);
 	if (c->moments.len < 2)
 		return;
 	lines_begin(ls, NO_PLACE);
 	lines_add_link(ls, link_to_command(ui, "earlier-moment"), "Earlier");
-	lines_add(ls, INK_PLAIN, "     ");
+	lines_add(ls, STYLE_PLAIN, "     ");
 	lines_add_link(ls, link_to_command(ui, "later-moment"), "Later");
 }
 
 /* ---- the answer ---- */
 
-static void add_step_headline(struct answer_form *a, const struct ui *ui, uint32_t at,
+static void add_step_headline(struct document *doc, const struct ui *ui, uint32_t at,
                               const struct outcome_table *t)
 {
 	CLEANUP(sb_release) struct strbuf number = {0}, step = {0}, count = {0};
 
 	sb_add_step_number(&number, ui, at);
 	sb_add_history_step(&step, ui, at);
-	sb_add_overall(&count, t->model, t->troubles, MOOD_IS);
-	answer_headline(a, answer_text(a, "Step %s, %s", sb_text(&number), sb_text(&step)), TONE_STRONG,
-	                "%s.", sb_text(&count));
+	sb_add_overall(&count, t->model, t->flags, MOOD_IS);
+	document_headline(doc, document_text(doc, "Step %s, %s", sb_text(&number), sb_text(&step)),
+	                  TONE_STRONG, "%s.", sb_text(&count));
 }
 
-static void answer_step(struct ui *ui, struct why_step *w)
+static void describe_step(struct ui *ui, struct details_step *w)
 {
 	const struct state *s = w->after.state;
 	const struct model *m = engine_model(state_engine(s));
 	CLEANUP(free_pointer) struct machine_load *machines = xcalloc(m->ndomains, sizeof(*machines));
 	CLEANUP(ways_out_release)
-	struct ways_out *ways = is_too_large_to_explain(ui) ? NULL : find_ways_out(s);
+	struct ways_out *ways = is_too_large_to_explain(ui) ? NULL : ways_out_find(s);
 	CLEANUP(outcome_table_release) struct outcome_table t;
-	struct answer_form *a = &w->answer;
+	struct document *doc = &w->answer;
 
 	if (m->knows_load)
-		loads_in(ui->present.loads, s, machines);
+		loads_in(ui->current.loads, s, machines);
 	outcome_table_init(&t, &(struct outcome_source){.state = s, .machines = machines});
-	a->model = m;
-	add_step_headline(a, ui, w->at, &t);
-	answer_add_outcome_rows(a, &t, TENSE_NOW, DETAIL_DECISIVE);
-	answer_add_sides(a, &t);
-	answer_add_causes(a, &t, DETAIL_DECISIVE);
-	answer_add_ways_out(a, &t, ways, DETAIL_DECISIVE);
-	answer_add_repairs(a, s);
-	answer_add_delays(a, s);
-	answer_add_load(a, machines);
+	doc->model = m;
+	add_step_headline(doc, ui, w->at, &t);
+	document_add_outcome_rows(doc, &t, TENSE_NOW, DETAIL_DECISIVE);
+	document_add_sides(doc, &t);
+	document_add_causes(doc, &t, DETAIL_DECISIVE);
+	document_add_ways_out(doc, &t, ways, DETAIL_DECISIVE);
+	document_add_repairs(doc, s);
+	document_add_delays(doc, s);
+	document_add_load(doc, machines);
 }
 
-bool why_work_step(struct ui *ui, uint32_t *budget)
+bool details_work_step(struct ui *ui, uint32_t *budget)
 {
-	struct why_step *w = &WHY(ui)->step;
+	struct details_step *w = &WHY(ui)->step;
 
 	if (w->known && w->at == timeline_selected(ui))
 		return false;
@@ -320,32 +320,32 @@ bool why_work_step(struct ui *ui, uint32_t *budget)
 	w->at = timeline_selected(ui);
 	history_cursor_go(ui, &w->after, w->at);
 	recovery_collect(&w->recovery, w->after.state);
-	answer_release(&w->answer);
+	document_release(&w->answer);
 	if (w->at != START)
-		answer_step(ui, w);
+		describe_step(ui, w);
 	w->known = true;
 	*budget -= *budget < ui->m->nshards ? *budget : ui->m->nshards;
 	return false;
 }
 
-void why_release_step(struct ui *ui)
+void details_release_step(struct ui *ui)
 {
-	struct why_step *w = &WHY(ui)->step;
+	struct details_step *w = &WHY(ui)->step;
 
 	history_cursor_release(&w->after);
-	answer_release(&w->answer);
+	document_release(&w->answer);
 	free_all(w->recovery.all.at, w->recovery.moments.at);
-	*w = (struct why_step){0};
+	*w = (struct details_step){0};
 }
 
 static bool is_step_known(const struct ui *ui)
 {
-	const struct why_step *w = &WHY(ui)->step;
+	const struct details_step *w = &WHY(ui)->step;
 
 	return w->known && w->at == timeline_selected(ui);
 }
 
-bool why_move_moment(struct ui *ui, int by)
+bool details_move_moment(struct ui *ui, int by)
 {
 	struct recovery_timeline *c = &WHY(ui)->step.recovery;
 
@@ -357,18 +357,18 @@ bool why_move_moment(struct ui *ui, int by)
 }
 
 /* The bars of the recovery replace the lines `pauses`. */
-void why_write_step(struct ui *ui, int width)
+void details_write_step(struct ui *ui, int width)
 {
-	struct why_step *of = &WHY(ui)->step;
+	struct details_step *of = &WHY(ui)->step;
 	struct lines *ls = &WHY(ui)->lines;
 
 	if (step_history_is_hidden(ui, of->at) || !is_step_known(ui)) {
-		lines_start(ls, INK_FAINT, glyph(ui->ascii, GLYPH_PENDING));
+		lines_start(ls, STYLE_FAINT, glyph(ui->ascii, GLYPH_PENDING));
 		return;
 	}
 	if (of->at == START)
-		lines_start(ls, INK_PLAIN, "Start: everything is up.");
-	why_write_answer(ui, &of->answer, 0, width);
+		lines_start(ls, STYLE_PLAIN, "Start: everything is up.");
+	details_write_document(ui, &of->answer, 0, width);
 	if (of->recovery.all.len) {
 		lines_begin(ls, NO_PLACE);
 		recovery_write(ui, &of->recovery, width);

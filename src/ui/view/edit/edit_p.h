@@ -13,30 +13,30 @@
 #include "ui/core/commands_p.h"
 #include "ui/core/core_p.h"
 
-static inline bool hand_is_full(const struct ui *ui)
+static inline bool move_is_pending(const struct ui *ui)
 {
-	return ui->hand.task != HAND_EMPTY;
+	return ui->pending_move.task != PENDING_NONE;
 }
 
 /* ---- pending_move.c ---- */
 
-/* Holds the selected replica, or a new one, over the best column. `task` is an enum hand_task. */
-void hand_pick_up(struct ui *ui, int task);
+/* Holds the selected replica, or a new one, over the best column. `task` is an enum move_task. */
+void move_pick_up(struct ui *ui, int task);
 /* Runs a command if it has another meaning now, or refuses it. Returns false to let it run. */
-bool hand_takes_command(struct ui *ui, const struct ui_command *c);
+bool move_takes_command(struct ui *ui, const struct ui_command *c);
 /* Holds the first of the choices. A new replica starts in `column`, others in their own. */
-void hand_hold_first(struct ui *ui, enum hand_task task, uint32_t column);
+void move_hold_first(struct ui *ui, enum move_task task, uint32_t column);
 /* Chooses the column of a domain, and an option inside it. Returns false if it has none. */
-bool hand_aim_at(struct ui *ui, domain_id d);
-void hand_say_how_to_end(struct ui *ui);
+bool move_aim_at(struct ui *ui, domain_id d);
+void move_say_how_to_end(struct ui *ui);
 /* A click while a replica is held chooses a column, and a second one drops it there. */
-void hand_click(struct ui *ui, int x);
+void move_click(struct ui *ui, int x);
 /* Call it after any other click, which may begin a drag. */
-void hand_press(struct ui *ui, int x, int y);
-void hand_drag(struct ui *ui, int x, bool is_released);
+void move_press(struct ui *ui, int x, int y);
+void move_drag(struct ui *ui, int x, bool is_released);
 /* Collects previews, and asks for missing ones. Returns whether there is more to do. */
-bool hand_work(struct ui *ui, int wait_ms);
-void hand_release(struct ui *ui);
+bool move_work(struct ui *ui, int wait_ms);
+void move_release(struct ui *ui);
 
 /* ---- make_leader.c ---- */
 
@@ -51,20 +51,20 @@ uint32_t first_leader(const struct ui *ui, uint32_t shard);
 /*
  * Runs "move db a4 c2", or the name of a domain for a held replica. Returns false for other text.
  */
-bool hand_takes_text(struct ui *ui, const char *text);
+bool move_takes_text(struct ui *ui, const char *text);
 
 /* ---- move_choices.c ---- */
 
 /*
- * Lists the replicas that the selection stands for, or for HAND_ADDS a new one for each shard. A
+ * Lists the replicas that the selection stands for, or for PENDING_ADD a new one for each shard. A
  * header stands for the misplaced ones in it, or else for those elsewhere.
  */
-void list_selected_replicas(const struct ui *ui, enum hand_task task, edit_list *ret);
+void list_selected_replicas(const struct ui *ui, enum move_task task, edit_list *ret);
 /* The same for the shards and the place of an action. */
-void list_named_replicas(const struct ui *ui, enum hand_task task, const struct action *named,
+void list_named_replicas(const struct ui *ui, enum move_task task, const struct action *named,
                          edit_list *ret);
-/* Returns whether hand_pick_up would find a replica to move. It is quick. */
-bool hand_can_pick_up(const struct ui *ui);
+/* Returns whether move_pick_up would find a replica to move. It is quick. */
+bool move_can_pick_up(const struct ui *ui);
 /* Lists the edits of the held replica that end in a column. Returns the index of the best one. */
 size_t list_edits_in_column(struct ui *ui, uint32_t column, edit_list *ret);
 
@@ -86,12 +86,12 @@ void previews_forget(struct ui *ui);
 /* A row of the query. Its texts are these, and then three for each fact. */
 enum { PREVIEW_REASON, PREVIEW_QUORUM, PREVIEW_UP, PREVIEW_FACTS };
 
-#define MOST_FACTS 16
+#define MAX_FACTS 16
 struct preview_record {
 	enum edit_verdict verdict;
 	duration latency;
 	uint32_t nfacts;
-	uint8_t styles[MOST_FACTS];
+	uint8_t styles[MAX_FACTS];
 };
 /* Writes a row for each edit that the hand of this ui asks about. */
 int write_previews(void *ui, FILE *out);
@@ -101,21 +101,21 @@ void sb_add_write_latency(struct strbuf *sb, duration latency);
 /* ---- move_words.c: what to draw. All texts are clean ---- */
 
 /* Returns "MOVING", and adds "A replica of sessions, from a4 to c2." */
-const char *sb_add_hand_headline(struct strbuf *sb, const struct ui *ui);
+const char *sb_add_move_headline(struct strbuf *sb, const struct ui *ui);
 
 /* Returns "drop here?", and the answer for a column: a word, or a sign if that is too long. */
-const char *hand_question(const struct ui *ui);
-struct status_look hand_answer(const struct ui *ui, uint32_t column, int cells);
+const char *move_question(const struct ui *ui);
+struct status_look move_verdict_text(const struct ui *ui, uint32_t column, int cells);
 /* Returns "There is no machine for it", which "here" or "in zone-a" follows. */
 const char *why_no_edit(const struct ui *ui);
 /* Returns "Its requirements are met.", or "" if there are none or the preview hasn't arrived. */
 const char *verdict_after_drop(const struct ui *ui);
 /* Writes the verdict about the edit, and what it changes. */
-void write_hand_pane(struct pane *p, const struct ui *ui);
+void write_move_pane(struct pane *p, const struct ui *ui);
 /* Draws the last row of the screen. */
-void put_hand_keys(const struct ui *ui, struct pen *p);
+void put_move_keys(const struct ui *ui, struct pen *p);
 /* Adds all of this as sentences, for screen readers. */
-void sb_add_spoken_hand(struct strbuf *sb, const struct ui *ui);
+void sb_add_spoken_move(struct strbuf *sb, const struct ui *ui);
 
 /* ---- what the grid provides: replicas/grid_selection.c ---- */
 

@@ -7,7 +7,7 @@ uint32_t first_leader(const struct ui *ui, uint32_t shard)
 {
 	struct engine *e = state_first_engine(ui->state);
 
-	if (!shard_semantics(ui->m, shard)->has_leader || has_chosen_machines(ui->m, shard))
+	if (!shard_semantics(ui->m, shard)->has_leader || shard_has_chosen_machines(ui->m, shard))
 		return ANY_REPLICA;
 	const uint32_t leader = evaluate_outcome(e, evaluate_healthy(e, shard))->leader;
 
@@ -21,7 +21,7 @@ static const char *find_swap(const struct ui *ui, struct replica_edit ret[2])
 
 	if (!ui_shows_grid(ui) || !grid_is_row_selected(ui))
 		return "Select a replica first, with the arrow keys.";
-	list_selected_replicas(ui, HAND_MOVES, &selected);
+	list_selected_replicas(ui, PENDING_MOVE, &selected);
 	if (!selected.len)
 		return "Select a replica first, with the arrow keys.";
 	const struct replica_edit *next = &selected.at[0];

@@ -53,19 +53,19 @@ static void rank_replicas_in(const struct ui *ui, uint32_t shard, place_id p, ra
 			ret->at[i].rank = CROWDED;
 }
 
-static void rank_edits_of(const struct ui *ui, enum hand_task task, uint32_t shard, place_id p,
+static void rank_edits_of(const struct ui *ui, enum move_task task, uint32_t shard, place_id p,
                           ranked_edits *ret)
 {
 	enum misplacement rank = requirements_missed_by_shard(ui, shard) ? MISPLACED : WELL_PLACED;
 
-	if (task == HAND_ADDS)
+	if (task == PENDING_ADD)
 		vec_push(ret, (struct ranked_edit){
 			rank, edit_that_adds(ui->m, shard, shard_places(ui->m, shard)[0])});
 	else
 		rank_replicas_in(ui, shard, p, ret);
 }
 
-void list_named_replicas(const struct ui *ui, enum hand_task task, const struct action *named,
+void list_named_replicas(const struct ui *ui, enum move_task task, const struct action *named,
                          edit_list *ret)
 {
 	const struct service *sv = &ui->m->services[named->service];
@@ -98,7 +98,7 @@ static place_id column_of_selection(const struct ui *ui, place_id selected)
 	return column != NO_DOMAIN ? column : selected;
 }
 
-static void list_replicas_in(const struct ui *ui, enum hand_task task, place_id p, edit_list *ret)
+static void list_replicas_in(const struct ui *ui, enum move_task task, place_id p, edit_list *ret)
 {
 	CLEANUP(vec_release) selected_shards shards = {0};
 	CLEANUP(vec_release) ranked_edits ranked = {0};
@@ -114,15 +114,15 @@ static void list_replicas_in(const struct ui *ui, enum hand_task task, place_id 
 			vec_push(ret, r->edit);
 }
 
-void list_selected_replicas(const struct ui *ui, enum hand_task task, edit_list *ret)
+void list_selected_replicas(const struct ui *ui, enum move_task task, edit_list *ret)
 {
 	if (ui_place(ui) != NO_PLACE)
 		list_replicas_in(ui, task, ui_place(ui), ret);
-	if (!ret->len && task == HAND_MOVES && !grid_is_row_selected(ui))
+	if (!ret->len && task == PENDING_MOVE && !grid_is_row_selected(ui))
 		list_replicas_in(ui, task, ROOT, ret);
 }
 
-bool hand_can_pick_up(const struct ui *ui)
+bool move_can_pick_up(const struct ui *ui)
 {
 	return grid_is_row_selected(ui) || (ui->requirements.missed && !ui->forecasts_hidden);
 }
@@ -131,7 +131,7 @@ bool hand_can_pick_up(const struct ui *ui)
 
 static size_t list_removals(const struct ui *ui, uint32_t column, edit_list *ret)
 {
-	const struct replica_edit *held = &ui->hand.choices.at[ui->hand.choice];
+	const struct replica_edit *held = &ui->pending_move.choices.at[ui->pending_move.choice];
 	const domain_id *places = shard_places(ui->m, held->shard);
 	const uint8_t *roles = shard_roles(ui->m, held->shard);
 	size_t best = SIZE_MAX;
@@ -148,27 +148,27 @@ static size_t list_removals(const struct ui *ui, uint32_t column, edit_list *ret
 
 size_t list_edits_in_column(struct ui *ui, uint32_t column, edit_list *ret)
 {
-	const struct hand *h = &ui->hand;
-	struct replica_edit edit = h->choices.at[h->choice];
+	const struct pending_move *move = &ui->pending_move;
+	struct replica_edit edit = move->choices.at[move->choice];
 	domain_id within = grid_columns(ui)->all.at[column];
 	CLEANUP(vec_release) place_list homes = {0};
 	size_t best = 0;
 
 	vec_clear(ret);
-	if (h->task == HAND_REMOVES)
+	if (move->task == PENDING_REMOVE)
 		return list_removals(ui, column, ret);
 	if (within != NO_DOMAIN)
-		list_homes(h->homes, within, &homes);
+		homes_list(move->homes, within, &homes);
 	domain_id best_home = edit.from; /* in an exercise, the student chooses */
 
 	if (homes.len && !ui->requirements.checker.is_grader)
-		best_home = find_best_home(h->homes, &homes);
+		best_home = homes_find_best(move->homes, &homes);
 
 	VEC_EACH(home, &homes) {
 		if (*home == best_home)
 			best = ret->len;
 		edit.to = *home;
-		vec_push(ret, h->task == HAND_ADDS ? edit_that_adds(ui->m, edit.shard, *home) : edit);
+		vec_push(ret, move->task == PENDING_ADD ? edit_that_adds(ui->m, edit.shard, *home) : edit);
 	}
 	return best;
 }
@@ -197,7 +197,7 @@ static int distance_between(const struct model *m, domain_id from, domain_id to)
 static int rank_target(struct ui *ui, const struct replica_edit *held, domain_id d)
 {
 	const domain_id from = held->from != NO_DOMAIN ? held->from : held->to;
-	const bool flaws[] = {!is_good_home(ui->hand.homes, d), state_gone(ui->state, d) != 0,
+	const bool flaws[] = {!home_is_good(ui->pending_move.homes, d), state_gone(ui->state, d) != 0,
 	                      has_replica_in_column(ui, held->shard, d)};
 	int rank = 0;
 
@@ -206,24 +206,24 @@ static int rank_target(struct ui *ui, const struct replica_edit *held, domain_id
 	return rank * (MAX_LEVELS + 1) + distance_between(ui->m, from, d);
 }
 
-#define MOST_RANKED_COLUMNS 64
+#define MAX_RANKED_COLUMNS 64
 
 domain_id find_first_target(struct ui *ui)
 {
-	const struct replica_edit *held = &ui->hand.choices.at[ui->hand.choice];
+	const struct replica_edit *held = &ui->pending_move.choices.at[ui->pending_move.choice];
 	domain_id best = NO_DOMAIN;
 	int best_rank = 0, nranked = 0;
 
 	VEC_EACH(column, &grid_columns(ui)->all) {
 		CLEANUP(vec_release) place_list homes = {0};
 
-		if (*column == NO_DOMAIN || nranked == MOST_RANKED_COLUMNS)
+		if (*column == NO_DOMAIN || nranked == MAX_RANKED_COLUMNS)
 			break;
-		list_homes(ui->hand.homes, *column, &homes);
+		homes_list(ui->pending_move.homes, *column, &homes);
 		VEC_KEEP(home, &homes, *home != held->from);
 		if (!homes.len)
 			continue;
-		const domain_id home = find_best_home(ui->hand.homes, &homes);
+		const domain_id home = homes_find_best(ui->pending_move.homes, &homes);
 		const int rank = rank_target(ui, held, home);
 
 		if (nranked++ == 0 || rank < best_rank) {

@@ -141,24 +141,25 @@ static enum text_style add_outcome(struct strbuf *sb, const struct state *s, uin
                                    bool is_future)
 {
 	const struct model *m = engine_model(state_engine(s));
-	struct shard_why why = explain_shard(s, shard);
-	struct situation now = situation_of(s, &why);
-	duration accepted = accepted_pause(&m->services[model_service_of(m, shard)]);
-	enum condition condition =
-		condition_of(now.troubles | (is_future ? troubles_of_pause(&now.outcome, accepted) : 0));
-	struct condition_details details = {
+	struct shard_why why = state_explain_shard(s, shard);
+	struct shard_snapshot now = snapshot_of(s, &why);
+	duration accepted = service_accepted_pause(&m->services[model_service_of(m, shard)]);
+	enum health health =
+		health_of(now.flags | (is_future ? shard_flags_of_pause(&now.outcome, accepted) : 0));
+	struct health_details details = {
 		.pause = now.outcome.rto, .rpo = now.outcome.rpo, .waits_for = now.waits_for};
 
 	shard_why_release(&why);
-	if (is_future && !is_problem(condition)) /* a missing spare would look like a disadvantage */
-		condition = CONDITION_RUNNING;
+	/* a missing spare would look like a disadvantage */
+	if (is_future && !health_is_problem(health))
+		health = HEALTH_RUNNING;
 	if (is_future)
-		sb_add_future_condition(sb, m, condition, &details);
+		sb_add_future_health(sb, m, health, &details);
 	else
-		sb_add_condition(sb, m, condition, &details);
-	if (condition == CONDITION_RUNNING)
-		return INK_OK;
-	return is_future ? style_of_forecast(condition) : condition_inks[condition];
+		sb_add_health(sb, m, health, &details);
+	if (health == HEALTH_RUNNING)
+		return STYLE_OK;
+	return is_future ? style_of_forecast(health) : health_styles[health];
 }
 
 /* Begins a row of the comparison. Its two values follow. */
@@ -181,7 +182,7 @@ static void compare_present(struct edit_comparison *c, const struct compared_pla
 
 	for (size_t i = 0; i < state_position(now); i++)
 		state_step(then, state_step_at(now, i), NULL);
-	const struct situation shard = situation_of_shard(then, c->edit->shard);
+	const struct shard_snapshot shard = snapshot_of_shard(then, c->edit->shard);
 
 	sb_add_quorum(&c->texts.at[PREVIEW_QUORUM], after->m, &shard, (uint16_t[2]){0}, WORDING_SHORT);
 	sb_addf(&c->texts.at[PREVIEW_UP], "%u/%u", shard.outcome.live,
@@ -201,8 +202,8 @@ static void add_new_place(place_list *places, place_id p)
 
 static void mark_required_levels(const struct service *sv, bool levels[MAX_LEVELS + 1])
 {
-	ARRAY_EACH(goal, sv->survive, sv->nsurvive)
-		ARRAY_EACH(step, goal->steps, goal->nsteps)
+	ARRAY_EACH(requirement, sv->survive, sv->nsurvive)
+		ARRAY_EACH(step, requirement->steps, requirement->nsteps)
 			ARRAY_EACH(term, step->terms, step->nterms)
 				if (term->level != LEVEL_SHARED)
 					levels[term->level] = true;
@@ -216,7 +217,7 @@ static void list_failures(const struct edit_comparison *c, place_list *ret)
 	CLEANUP(vec_release) place_list replicas = {0};
 	bool levels[MAX_LEVELS + 1] = {false};
 
-	levels[c->ui->hand.level] = true;
+	levels[c->ui->pending_move.level] = true;
 	mark_required_levels(&m->services[model_service_of(m, shard)], levels);
 	if (c->edit->to != NO_DOMAIN)
 		vec_push(&replicas, c->edit->to);
@@ -224,7 +225,7 @@ static void list_failures(const struct edit_comparison *c, place_list *ret)
 		vec_push(&replicas, c->edit->from);
 	ARRAY_EACH(d, shard_places(m, shard), shard_size(m, shard))
 		vec_push(&replicas, *d);
-	for (size_t i = 0; i < replicas.len && ret->len < MOST_FACTS; i++) {
+	for (size_t i = 0; i < replicas.len && ret->len < MAX_FACTS; i++) {
 		for (domain_id d = replicas.at[i]; d != ROOT; d = m->domains[d].parent)
 			if (levels[m->domains[d].level])
 				add_new_place(ret, d);
@@ -232,9 +233,9 @@ static void list_failures(const struct edit_comparison *c, place_list *ret)
 			if (place_covers(m, p, replicas.at[i]))
 				add_new_place(ret, p);
 	}
-	if (ret->len > MOST_FACTS - 2) /* leaves room for the present and the latency */
-		ret->len = MOST_FACTS - 2;
-	vec_sort(ret, by_number);
+	if (ret->len > MAX_FACTS - 2) /* leaves room for the present and the latency */
+		ret->len = MAX_FACTS - 2;
+	vec_sort(ret, bisect_compare);
 }
 
 /* Each failure begins with everything up, as a requirement does. */
@@ -275,7 +276,7 @@ static duration write_latency_of(const struct compared_placement *p, uint32_t sh
 	struct rtts *rtts = rtts_new(p->m, NULL);
 	struct shard_latency latency;
 
-	compute_latency(p->engine, rtts, shard, evaluate_healthy(p->engine, shard), &latency);
+	latency_compute(p->engine, rtts, shard, evaluate_healthy(p->engine, shard), &latency);
 	rtts_free(rtts);
 	return latency.of[REQUEST_WRITE].time;
 }
@@ -286,7 +287,7 @@ static void compare_latencies(struct edit_comparison *c, const struct compared_p
 	                           write_latency_of(after, c->edit->shard)};
 
 	c->record.latency = times[1];
-	sb_add(begin_fact(c), has_own_rtt(after->m) ? "Write latency" : "Estimated write latency");
+	sb_add(begin_fact(c), model_sets_rtt(after->m) ? "Write latency" : "Estimated write latency");
 	for (int i = 0; i < 2; i++)
 		sb_add_write_latency(add_text(c), times[i]);
 }
@@ -342,7 +343,7 @@ int write_previews(void *context, FILE *out)
 	struct edit_comparison c = {
 		.ui = ui, .before = {ui->m, state_first_engine(ui->state), &ui->requirements.checker}};
 
-	VEC_EACH(edit, &ui->hand.asked) {
+	VEC_EACH(edit, &ui->pending_move.asked) {
 		CLEANUP(sb_release) struct strbuf why = {0};
 
 		c.edit = edit;

@@ -17,15 +17,15 @@ static const char *role_word(enum role role)
 
 static bool holds_leader(const struct ui *ui)
 {
-	const struct replica_edit *e = &ui->hand.edit;
+	const struct replica_edit *e = &ui->pending_move.edit;
 
-	return ui->hand.task != HAND_ADDS && e->replica == first_leader(ui, e->shard);
+	return ui->pending_move.task != PENDING_ADD && e->replica == first_leader(ui, e->shard);
 }
 
-const char *sb_add_hand_headline(struct strbuf *sb, const struct ui *ui)
+const char *sb_add_move_headline(struct strbuf *sb, const struct ui *ui)
 {
-	const struct hand *h = &ui->hand;
-	const struct replica_edit *e = &h->edit;
+	const struct pending_move *move = &ui->pending_move;
+	const struct replica_edit *e = &move->edit;
 	const char *role = role_word(e->role);
 
 	if (holds_leader(ui))
@@ -33,48 +33,49 @@ const char *sb_add_hand_headline(struct strbuf *sb, const struct ui *ui)
 	else
 		sb_addf(sb, "%s %s", *role == 'a' ? "An" : "A", role);
 	sb_add_phrase(sb, ui->m, " of {name %u}", ui->m->shards[e->shard].name);
-	if (h->task == HAND_MOVES && e->from != e->to)
+	if (move->task == PENDING_MOVE && e->from != e->to)
 		sb_add_phrase(sb, ui->m, ", from {place %u} to {place %u}", e->from, e->to);
-	else if (h->task == HAND_MOVES)
+	else if (move->task == PENDING_MOVE)
 		sb_add_phrase(sb, ui->m, ", from {place %u}", e->from);
-	else if (h->options.len)
-		sb_add_phrase(sb, ui->m, ", on {place %u}", h->task == HAND_ADDS ? e->to : e->from);
+	else if (move->options.len)
+		sb_add_phrase(sb, ui->m, ", on {place %u}", move->task == PENDING_ADD ? e->to : e->from);
 	sb_addc(sb, '.');
-	if (h->task == HAND_MOVES)
+	if (move->task == PENDING_MOVE)
 		return "MOVING";
-	return h->task == HAND_ADDS ? "ADDING" : "REMOVING";
+	return move->task == PENDING_ADD ? "ADDING" : "REMOVING";
 }
 
 /* ---- the answer in each column ---- */
 
-const char *hand_question(const struct ui *ui)
+const char *move_question(const struct ui *ui)
 {
 	static const char *const questions[] = {
-		[HAND_MOVES] = "drop here?", [HAND_ADDS] = "add here?", [HAND_REMOVES] = "remove?"};
+		[PENDING_MOVE] = "drop here?", [PENDING_ADD] = "add here?", [PENDING_REMOVE] = "remove?"};
 
-	return questions[ui->hand.task];
+	return questions[ui->pending_move.task];
 }
 
 static const struct { const char *word, *brief, *sentence; enum text_style style; } verdicts[] = {
-	[EDIT_UNREQUIRED] = {"ok", "ok", "Nothing is required of it", INK_PLAIN},
-	[EDIT_MEETS] = {"yes", "ok", "Its requirements would be met", INK_OK},
-	[EDIT_MISSES] = {"no", "no", "A requirement would be missed", INK_STOPS},
-	[EDIT_IMPOSSIBLE] = {"can't", "-", "Not possible", INK_STOPS},
-	[EDIT_UNKNOWN] = {"unknown", "?", "Unknown", INK_AT_RISK},
+	[EDIT_UNREQUIRED] = {"ok", "ok", "Nothing is required of it", STYLE_PLAIN},
+	[EDIT_MEETS] = {"yes", "ok", "Its requirements would be met", STYLE_OK},
+	[EDIT_MISSES] = {"no", "no", "A requirement would be missed", STYLE_STOPS},
+	[EDIT_IMPOSSIBLE] = {"can't", "-", "Not possible", STYLE_STOPS},
+	[EDIT_UNKNOWN] = {"unknown", "?", "Unknown", STYLE_AT_RISK},
 };
 
 /* Returns the edit that a column shows: the one that is aimed at, or its best, or NULL. */
-static const struct replica_edit *edit_of_column(const struct hand *h, uint32_t column)
+static const struct replica_edit *edit_of_column(const struct pending_move *move, uint32_t column)
 {
-	if (column == h->column)
-		return h->options.len ? &h->edit : NULL;
-	return column < h->best.len && h->best.at[column].exists ? &h->best.at[column].edit : NULL;
+	if (column == move->column)
+		return move->options.len ? &move->edit : NULL;
+	return column < move->best.len && move->best.at[column].exists ? &move->best.at[column].edit :
+	                                                                 NULL;
 }
 
-struct status_look hand_answer(const struct ui *ui, uint32_t column, int cells)
+struct status_look move_verdict_text(const struct ui *ui, uint32_t column, int cells)
 {
-	const struct hand *h = &ui->hand;
-	const struct replica_edit *edit = edit_of_column(h, column);
+	const struct pending_move *move = &ui->pending_move;
+	const struct replica_edit *edit = edit_of_column(move, column);
 	const struct edit_preview *preview = edit ? preview_of_edit(ui, edit) : NULL;
 
 	if (preview) {
@@ -83,9 +84,9 @@ struct status_look hand_answer(const struct ui *ui, uint32_t column, int cells)
 
 		return (struct status_look){verdicts[v].style, fits ? verdicts[v].word : verdicts[v].brief};
 	}
-	if (edit || column >= h->best.len || !h->best.at[column].is_known)
-		return (struct status_look){INK_FAINT, glyph(ui->ascii, GLYPH_PENDING)};
-	return (struct status_look){INK_FAINT, "-"};
+	if (edit || column >= move->best.len || !move->best.at[column].is_known)
+		return (struct status_look){STYLE_FAINT, glyph(ui->ascii, GLYPH_PENDING)};
+	return (struct status_look){STYLE_FAINT, "-"};
 }
 
 /* ---- the pane ---- */
@@ -93,7 +94,7 @@ struct status_look hand_answer(const struct ui *ui, uint32_t column, int cells)
 /* Adds "On c2, in rack-c1", or "Without a4". */
 static void add_pane_title(struct strbuf *sb, const struct ui *ui)
 {
-	const struct replica_edit *e = &ui->hand.edit;
+	const struct replica_edit *e = &ui->pending_move.edit;
 
 	if (e->to == NO_DOMAIN) {
 		sb_add_phrase(sb, ui->m, "Without {place %u}", e->from);
@@ -113,12 +114,13 @@ static bool is_changed(const struct compared_fact *fact)
 
 const char *why_no_edit(const struct ui *ui)
 {
-	return ui->hand.task == HAND_REMOVES ? "It has no replica" : "There is no machine for it";
+	return ui->pending_move.task == PENDING_REMOVE ? "It has no replica" :
+	                                                 "There is no machine for it";
 }
 
 const char *verdict_after_drop(const struct ui *ui)
 {
-	const struct edit_preview *preview = preview_of_edit(ui, &ui->hand.edit);
+	const struct edit_preview *preview = preview_of_edit(ui, &ui->pending_move.edit);
 
 	if (preview && preview->verdict == EDIT_MEETS)
 		return "Its requirements are met.";
@@ -130,33 +132,33 @@ static const struct edit_preview *explained_preview(const struct ui *ui)
 {
 	const struct edit_preview *impossible = NULL;
 
-	if (ui->hand.edit.from != ui->hand.edit.to)
-		return preview_of_edit(ui, &ui->hand.edit);
-	VEC_EACH(preview, &ui->hand.previews) {
+	if (ui->pending_move.edit.from != ui->pending_move.edit.to)
+		return preview_of_edit(ui, &ui->pending_move.edit);
+	VEC_EACH(preview, &ui->pending_move.previews) {
 		if (preview->verdict == EDIT_IMPOSSIBLE)
 			impossible = preview;
 		else if (preview->edit.from != preview->edit.to)
-			return preview_of_edit(ui, &ui->hand.edit);
+			return preview_of_edit(ui, &ui->pending_move.edit);
 	}
-	return impossible ? impossible : preview_of_edit(ui, &ui->hand.edit);
+	return impossible ? impossible : preview_of_edit(ui, &ui->pending_move.edit);
 }
 
 static void write_change(struct pane *p, const struct compared_fact *fact)
 {
 	p->lines.section++;
 	lines_begin(&p->lines, NO_PLACE);
-	lines_addf(&p->lines, INK_PLAIN, "%s: ", fact->label);
+	lines_addf(&p->lines, STYLE_PLAIN, "%s: ", fact->label);
 	lines_add(&p->lines, fact->style, fact->after);
-	lines_addf(&p->lines, INK_PLAIN, " instead of %s.", fact->before);
+	lines_addf(&p->lines, STYLE_PLAIN, " instead of %s.", fact->before);
 	lines_wrap_last(&p->lines, p->width);
 }
 
-void write_hand_pane(struct pane *p, const struct ui *ui)
+void write_move_pane(struct pane *p, const struct ui *ui)
 {
 	const struct edit_preview *preview = explained_preview(ui);
 
-	if (!ui->hand.options.len) {
-		pane_fact(p, INK_FAINT, "%s here.", why_no_edit(ui));
+	if (!ui->pending_move.options.len) {
+		pane_fact(p, STYLE_FAINT, "%s here.", why_no_edit(ui));
 		return;
 	}
 	add_pane_title(&p->title, ui);
@@ -164,9 +166,9 @@ void write_hand_pane(struct pane *p, const struct ui *ui)
 		return;
 	pane_fact(p, verdicts[preview->verdict].style, "%s%s%s.", verdicts[preview->verdict].sentence,
 	          *preview->reason ? ": " : "", preview->reason);
-	if (preview->verdict == EDIT_IMPOSSIBLE && ui->hand.task == HAND_REMOVES && holds_leader(ui) &&
-	    shard_size(ui->m, preview->edit.shard) > 1)
-		pane_fact(p, INK_PLAIN, "Make another replica the leader first: select it, and %s %s.",
+	if (preview->verdict == EDIT_IMPOSSIBLE && ui->pending_move.task == PENDING_REMOVE &&
+	    holds_leader(ui) && shard_size(ui->m, preview->edit.shard) > 1)
+		pane_fact(p, STYLE_PLAIN, "Make another replica the leader first: select it, and %s %s.",
 		          ui_press_word(ui, "press"), ui_key(ui, "make-leader"));
 	ARRAY_EACH(fact, preview->facts, preview->nfacts)
 		if (is_changed(fact))
@@ -180,11 +182,12 @@ static domain_id edited_machine(const struct replica_edit *e)
 	return e->to == NO_DOMAIN ? e->from : e->to;
 }
 
-static size_t index_of_aimed_option(const struct hand *h)
+static size_t index_of_aimed_option(const struct pending_move *move)
 {
 	size_t i = 0;
 
-	while (h->options.at[i].to != h->edit.to || h->options.at[i].replica != h->edit.replica)
+	while (move->options.at[i].to != move->edit.to ||
+	       move->options.at[i].replica != move->edit.replica)
 		i++;
 	return i;
 }
@@ -192,60 +195,61 @@ static size_t index_of_aimed_option(const struct hand *h)
 /* Adds "node: c1 [c2] c3 c4", or "node 2 of 40" if that needs more than `cells`. */
 static void add_options(struct strbuf *sb, const struct ui *ui, int cells)
 {
-	const struct hand *h = &ui->hand;
-	size_t aimed = index_of_aimed_option(h);
+	const struct pending_move *move = &ui->pending_move;
+	size_t aimed = index_of_aimed_option(move);
 	CLEANUP(sb_release) struct strbuf names = {0};
 
-	sb_add_place_level(sb, ui->m, edited_machine(&h->edit), false);
-	for (size_t i = 0; i < h->options.len && text_cells(sb_text(&names)) <= cells; i++)
+	sb_add_place_level(sb, ui->m, edited_machine(&move->edit), false);
+	for (size_t i = 0; i < move->options.len && text_cells(sb_text(&names)) <= cells; i++)
 		sb_add_phrase(&names, ui->m, i == aimed ? " [{text %s}]" : " {text %s}",
-		              place_name(ui->m, edited_machine(&h->options.at[i])));
+		              place_name(ui->m, edited_machine(&move->options.at[i])));
 	if (text_cells(sb_text(sb)) + 1 + text_cells(sb_text(&names)) <= cells)
 		sb_addf(sb, ":%s", sb_text(&names));
 	else
-		sb_addf(sb, " %zu of %zu", aimed + 1, h->options.len);
+		sb_addf(sb, " %zu of %zu", aimed + 1, move->options.len);
 }
 
 static const char *const drop_words[] = {
-	[HAND_MOVES] = "drop", [HAND_ADDS] = "add", [HAND_REMOVES] = "remove"};
+	[PENDING_MOVE] = "drop", [PENDING_ADD] = "add", [PENDING_REMOVE] = "remove"};
 
 #define KEY_GAP 3
 
 /* Draws a key and its label if they fit. A touch screen has only the label, as a button. */
-static void put_hand_key(const struct ui *ui, struct pen *p, const char *command, const char *keys,
+static void put_move_key(const struct ui *ui, struct pen *p, const char *command, const char *keys,
                          const char *label)
 {
 	int x = p->x;
 
 	if (!ui->touch && text_cells(keys) + 1 + text_cells(label) <= pen_room(p)) {
-		pen_put(p, INK_KEY, keys);
-		pen_putf(p, INK_FAINT, " %s", label);
+		pen_put(p, STYLE_KEY, keys);
+		pen_putf(p, STYLE_FAINT, " %s", label);
 	} else if (ui->touch && text_cells(label) <= pen_room(p)) {
-		pen_putf(p, INK_STRONG, "%c%s", ascii_upper(*label), label + 1);
+		pen_putf(p, STYLE_STRONG, "%c%s", ascii_upper(*label), label + 1);
 	}
 	ui_link_command(ui, p->g, x, p->y, p->x - x, command);
 	pen_skip(p, p->x > x ? KEY_GAP : 0);
 }
 
-void put_hand_keys(const struct ui *ui, struct pen *p)
+void put_move_keys(const struct ui *ui, struct pen *p)
 {
-	const struct hand *h = &ui->hand;
-	bool is_next_other = h->choices.at[(h->choice + 1) % h->choices.len].shard != h->edit.shard;
+	const struct pending_move *move = &ui->pending_move;
+	bool is_next_other = move->choices.at[(move->choice + 1) % move->choices.len].shard !=
+	                     move->edit.shard;
 	const char *vertical = ui->ascii ? "Up/Dn" : "↑↓";
 	CLEANUP(sb_release) struct strbuf level = {0}, options = {0};
 
 	sb_add_level_word(&level, ui->m, grid_columns(ui)->level, false);
 	if (!ui->touch)
-		put_hand_key(ui, p, "unfold", ui->ascii ? "<->" : "←→", sb_text(&level));
-	put_hand_key(ui, p, "enter", ui_key(ui, "enter"), drop_words[h->task]);
-	put_hand_key(ui, p, "back", ui_key(ui, "back"), "cancel");
-	if (h->choices.len > 1)
-		put_hand_key(ui, p, "next-panel", ui_key(ui, "next-panel"),
+		put_move_key(ui, p, "unfold", ui->ascii ? "<->" : "←→", sb_text(&level));
+	put_move_key(ui, p, "enter", ui_key(ui, "enter"), drop_words[move->task]);
+	put_move_key(ui, p, "back", ui_key(ui, "back"), "cancel");
+	if (move->choices.len > 1)
+		put_move_key(ui, p, "next-panel", ui_key(ui, "next-panel"),
 		             is_next_other ? "next shard" : "next replica");
-	if (h->options.len < 2)
+	if (move->options.len < 2)
 		return;
 	add_options(&options, ui, ui->touch ? 0 : pen_room(p) - text_cells(vertical) - 1);
-	put_hand_key(ui, p, "down", vertical, sb_text(&options));
+	put_move_key(ui, p, "down", vertical, sb_text(&options));
 }
 
 /* ---- for screen readers ---- */
@@ -255,34 +259,34 @@ static void add_spoken_columns(struct strbuf *sb, const struct ui *ui)
 	struct column_range shown = grid_shown_columns(ui);
 
 	for (uint32_t i = shown.first; i <= shown.last; i++) {
-		const struct replica_edit *edit = edit_of_column(&ui->hand, i);
+		const struct replica_edit *edit = edit_of_column(&ui->pending_move, i);
 
 		if (!edit)
 			continue;
 		sb_add_phrase(sb, ui->m, "%sIn {place %u}, on {place %u}",
-		              i == ui->hand.column ? "Selected: " : "", grid_columns(ui)->all.at[i],
+		              i == ui->pending_move.column ? "Selected: " : "", grid_columns(ui)->all.at[i],
 		              edited_machine(edit));
 		const struct edit_preview *preview = preview_of_edit(ui, edit);
 
 		if (preview) {
 			sb_addf(sb, ": %s. Write latency: %s", verdicts[preview->verdict].sentence,
-			        has_own_rtt(ui->m) || preview->latency <= 0 ? "" : "estimated ");
+			        model_sets_rtt(ui->m) || preview->latency <= 0 ? "" : "estimated ");
 			sb_add_write_latency(sb, preview->latency);
 		}
 		sb_add(sb, ".\n");
 	}
 }
 
-void sb_add_spoken_hand(struct strbuf *sb, const struct ui *ui)
+void sb_add_spoken_move(struct strbuf *sb, const struct ui *ui)
 {
 	CLEANUP(pane_release) struct pane p = {.width = UI_MAX_W};
 
 	add_spoken_columns(sb, ui);
-	write_hand_pane(&p, ui);
+	write_move_pane(&p, ui);
 	if (p.title.len)
 		sb_addf(sb, "%s:\n", sb_text(&p.title));
 	sb_add_lines(sb, &p.lines);
 	if (ui->typed)
 		sb_addf(sb, "Type enter to %s it, back to cancel, or the name of another domain.\n",
-		        drop_words[ui->hand.task]);
+		        drop_words[ui->pending_move.task]);
 }

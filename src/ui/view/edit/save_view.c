@@ -5,7 +5,7 @@
 
 #include "base/text.h"
 
-#define MOST_LINES 10000 /* of a patch; nobody reads more here */
+#define MAX_LINES 10000 /* of a patch; nobody reads more here */
 
 struct saving {
 	struct list list;
@@ -55,13 +55,13 @@ static bool open_saving(struct ui *ui)
 
 /* ---- the lines ---- */
 
-static enum text_style ink_of_patch_line(const char *line)
+static enum text_style style_of_patch_line(const char *line)
 {
 	if (!strncmp(line, "--- ", 4) || !strncmp(line, "+++ ", 4) || *line == '@')
-		return INK_FAINT;
+		return STYLE_FAINT;
 	if (*line == '+')
-		return INK_OK;
-	return *line == '-' ? INK_STOPS : INK_PLAIN;
+		return STYLE_OK;
+	return *line == '-' ? STYLE_STOPS : STYLE_PLAIN;
 }
 
 static bool is_in_word(char c)
@@ -100,7 +100,7 @@ static const char *find_old_line(const text_lines *lines, size_t at)
 
 	while (first && *lines->at[first - 1] == '+')
 		first--;
-	while (removed < first && ink_of_patch_line(lines->at[first - removed - 1]) == INK_STOPS)
+	while (removed < first && style_of_patch_line(lines->at[first - removed - 1]) == STYLE_STOPS)
 		removed++;
 	return *lines->at[at] == '+' && at - first < removed ? lines->at[at - removed] : NULL;
 }
@@ -111,15 +111,15 @@ static void write_patch_line(struct lines *ls, const text_lines *lines, size_t a
 	const struct changed_words r = old ? find_changed_words(line, old) :
 	                                     (struct changed_words){0, 0};
 
-	lines_addf(ls, ink_of_patch_line(line), "%.*s", (int)r.from, line);
-	lines_addf(ls, INK_BADGE_OK, "%.*s", (int)(r.to - r.from), line + r.from);
-	lines_add(ls, ink_of_patch_line(line), line + r.to);
+	lines_addf(ls, style_of_patch_line(line), "%.*s", (int)r.from, line);
+	lines_addf(ls, STYLE_BADGE_OK, "%.*s", (int)(r.to - r.from), line + r.from);
+	lines_add(ls, style_of_patch_line(line), line + r.to);
 }
 
 /* Lists the first lines of a text, sanitized. Returns whether these are all. */
 static bool split_lines(const char *text, struct arena *arena, text_lines *ret)
 {
-	while (*text && ret->len < MOST_LINES) {
+	while (*text && ret->len < MAX_LINES) {
 		const size_t len = strcspn(text, "\n");
 
 		vec_push(ret, TEXT(arena, sb_add_clean, text, len - (len && text[len - 1] == '\r')));
@@ -135,7 +135,7 @@ static void write_note(struct lines *ls, const char *note, int width)
 		size_t len = strcspn(note, "\n");
 
 		sb_add_clean(&clean, note, len);
-		lines_wrap(ls, NO_PLACE, INK_NOTICE, 0, width, sb_text(&clean));
+		lines_wrap(ls, NO_PLACE, STYLE_NOTICE, 0, width, sb_text(&clean));
 		note += len + (note[len] == '\n');
 	}
 	if (ls->all.len)
@@ -167,12 +167,12 @@ static void write_offer(struct saving *s, int width)
 		if (s->offer.is_patch)
 			write_patch_line(&s->lines, &lines, i);
 		else
-			lines_add(&s->lines, INK_PLAIN, lines.at[i]);
+			lines_add(&s->lines, STYLE_PLAIN, lines.at[i]);
 		if (text_cells(lines.at[i]) > width)
 			wrap_with_indent(&s->lines, width);
 	}
 	if (!is_whole)
-		lines_start(&s->lines, INK_NOTICE, "The rest is too long to show.");
+		lines_start(&s->lines, STYLE_NOTICE, "The rest is too long to show.");
 	s->wrapped_w = width;
 }
 
@@ -192,7 +192,7 @@ static void draw_saving_title(const struct ui *ui, struct pen *p)
 {
 	const struct list *l = &SAVING(ui)->list;
 
-	pen_putf(p, INK_FOCUS, " %s ", sb_text(&SAVING(ui)->offer.title));
+	pen_putf(p, STYLE_FOCUS, " %s ", sb_text(&SAVING(ui)->offer.title));
 	if (l->n > l->rows)
 		pen_hint(p, "lines %zu to %zu of %zu ", l->top + 1, l->top + l->rows, l->n);
 }
@@ -217,12 +217,12 @@ void sb_add_spoken_offer(struct strbuf *sb, const struct ui *ui)
 	VEC_EACH(note, &notes)
 		sb_addf(sb, "%s\n", *note);
 	VEC_EACH(line, &lines) {
-		const enum text_style style = ink_of_patch_line(*line);
+		const enum text_style style = style_of_patch_line(*line);
 
 		if (!offer->is_patch)
 			sb_addf(sb, "%s\n", *line);
-		else if (style == INK_OK || style == INK_STOPS)
-			sb_addf(sb, "%s line: %s\n", style == INK_OK ? "New" : "Old",
+		else if (style == STYLE_OK || style == STYLE_STOPS)
+			sb_addf(sb, "%s line: %s\n", style == STYLE_OK ? "New" : "Old",
 			        *line + 1 + strspn(*line + 1, " "));
 	}
 	sb_add(sb, is_whole ? "" : "The rest is too long to show.\n");

@@ -8,7 +8,7 @@
 
 static bool find_domain(const struct ui *ui, const char *name, size_t len, place_id *ret)
 {
-	return resolve_place(ui->m, name, len, ret, NULL, 0, NULL) == RESOLVE_OK &&
+	return place_resolve(ui->m, name, len, ret, NULL, 0, NULL) == RESOLVE_OK &&
 	       *ret < ui->m->ndomains;
 }
 
@@ -25,7 +25,7 @@ static void aim_by_name(struct ui *ui, domain_id d)
 	CLEANUP(sb_release) struct strbuf text = {0};
 
 	zoom_out_to(ui, d);
-	if (hand_aim_at(ui, d))
+	if (move_aim_at(ui, d))
 		return;
 	sb_add_phrase(&text, ui->m, "%s in {place %u}.", why_no_edit(ui), d);
 	ui_say(ui, "%s", sb_text(&text));
@@ -46,7 +46,7 @@ static bool parse_replica(const struct ui *ui, const char *text, size_t len, str
 }
 
 /* Picks up the replica of "SHARD DOMAIN". For a move, a third word can say where to hold it. */
-static void pick_up_by_name(struct ui *ui, enum hand_task task, const char *text, size_t len)
+static void pick_up_by_name(struct ui *ui, enum move_task task, const char *text, size_t len)
 {
 	CLEANUP(arena_release) struct arena arena = {0};
 	const char *why, *unused;
@@ -56,7 +56,7 @@ static void pick_up_by_name(struct ui *ui, enum hand_task task, const char *text
 
 	while (last && text[last - 1] != ' ')
 		last--;
-	if (task == HAND_MOVES && parse_replica(ui, text, last, &arena, &named, &unused)) {
+	if (task == PENDING_MOVE && parse_replica(ui, text, last, &arena, &named, &unused)) {
 		if (!find_domain(ui, text + last, len - last, &to)) {
 			ui_say(ui, "The last word must name one machine or domain.");
 			return;
@@ -65,15 +65,15 @@ static void pick_up_by_name(struct ui *ui, enum hand_task task, const char *text
 		ui_say(ui, "%s", why);
 		return;
 	}
-	list_named_replicas(ui, task, &named, &ui->hand.choices);
-	if (!ui->hand.choices.len) {
+	list_named_replicas(ui, task, &named, &ui->pending_move.choices);
+	if (!ui->pending_move.choices.len) {
 		ui_say(ui, "It has no replica there.");
 		return;
 	}
 	zoom_out_to(ui, named.place);
-	hand_hold_first(ui, task, grid_columns(ui)->of[named.place].first);
-	if (hand_is_full(ui) && (task == HAND_ADDS || to != NO_PLACE))
-		aim_by_name(ui, task == HAND_ADDS ? named.place : to);
+	move_hold_first(ui, task, grid_columns(ui)->of[named.place].first);
+	if (move_is_pending(ui) && (task == PENDING_ADD || to != NO_PLACE))
+		aim_by_name(ui, task == PENDING_ADD ? named.place : to);
 }
 
 /* Returns false for the name of a command, which runs as its key does. */
@@ -86,11 +86,11 @@ static bool take_text_while_holding(struct ui *ui, const char *text, size_t len)
 	if (find_domain(ui, text, len, &p))
 		aim_by_name(ui, p);
 	else
-		hand_say_how_to_end(ui);
+		move_say_how_to_end(ui);
 	return true;
 }
 
-bool hand_takes_text(struct ui *ui, const char *text)
+bool move_takes_text(struct ui *ui, const char *text)
 {
 	size_t len = strlen(text), word = strcspn(text, " ");
 	const struct ui_command *c = ui_find_command(ui, text, word);
@@ -98,11 +98,11 @@ bool hand_takes_text(struct ui *ui, const char *text)
 
 	while (len && text[len - 1] == ' ')
 		len--;
-	if (hand_is_full(ui))
+	if (move_is_pending(ui))
 		return take_text_while_holding(ui, text, len);
-	if (!c || c->run_with != hand_pick_up || word >= len)
+	if (!c || c->run_with != move_pick_up || word >= len)
 		return false;
 	show_grid->run_with(ui, show_grid->with);
-	pick_up_by_name(ui, (enum hand_task)c->with, text + word + 1, len - word - 1);
+	pick_up_by_name(ui, (enum move_task)c->with, text + word + 1, len - word - 1);
 	return true;
 }

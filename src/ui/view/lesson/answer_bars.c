@@ -16,12 +16,12 @@ static const char *sign_of_part(const struct ui *ui, enum bar_part part)
 	return ui->ascii ? bar_parts[part].ascii : bar_parts[part].sign;
 }
 
-static double amount_of(const struct expected *is)
+static double amount_of(const struct expected_answer *is)
 {
 	return is->time == DURATION_NONE ? is->price : (double)is->time;
 }
 
-static double amount_of_part(const struct expected *is, enum bar_part part)
+static double amount_of_part(const struct expected_answer *is, enum bar_part part)
 {
 	if (part == BAR_MAIN)
 		return amount_of(is) - (double)(is->detecting + is->rerouting);
@@ -61,13 +61,13 @@ void write_bar_legend(const struct ui *ui, struct lines *ls, uint32_t question, 
 			sb_addf(&legend, "%s%s %s", legend.len ? "  " : "", sign_of_part(ui, part),
 			        bar_parts[part].phase);
 	if (x + text_cells(sb_text(&legend)) <= end)
-		lines_tab(ls, x, INK_FAINT, sb_text(&legend));
+		lines_tab(ls, x, STYLE_FAINT, sb_text(&legend));
 }
 
 void write_answer_bar(const struct ui *ui, struct lines *ls, const struct quiz_row *row,
                       uint32_t question, int x, int end)
 {
-	const struct expected *is = &row->answers[question];
+	const struct expected_answer *is = &row->answers[question];
 	const enum question_topic topic = LESSON(ui)->answered.at[question].topic;
 	const int longest = end - x - 1;
 	const double cells_per_unit = longest / find_largest_amount(LESSON(ui), question);
@@ -86,5 +86,5 @@ void write_answer_bar(const struct ui *ui, struct lines *ls, const struct quiz_r
 		sb_repeat(&bar, sign_of_part(ui, BAR_MAIN), (size_t)longest);
 		sb_addc(&bar, '>');
 	}
-	lines_tab(ls, x, topic == TOPIC_RTO ? INK_STOPS : INK_FOCUS, sb_text(&bar));
+	lines_tab(ls, x, topic == TOPIC_RTO ? STYLE_STOPS : STYLE_FOCUS, sb_text(&bar));
 }

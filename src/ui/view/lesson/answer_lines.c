@@ -5,18 +5,18 @@
 #include "base/text.h"
 #include "output/words/outcome_text.h"
 
-enum { COLUMN_GAP = 2, SHORTEST_BAR = 16, MOST_ANSWERED_ROWS = 200 };
+enum { COLUMN_GAP = 2, SHORTEST_BAR = 16, MAX_ANSWERED_ROWS = 200 };
 
 static size_t count_shown_rows(const struct lesson *l)
 {
-	return l->rows.len < MOST_ANSWERED_ROWS ? l->rows.len : MOST_ANSWERED_ROWS;
+	return l->rows.len < MAX_ANSWERED_ROWS ? l->rows.len : MAX_ANSWERED_ROWS;
 }
 
 /* ---- an answer, and the remark on its guess ---- */
 
 struct quiz_cell {
 	struct strbuf answer, remark;
-	enum text_style answer_ink, remark_ink;
+	enum text_style answer_style, remark_style;
 };
 
 static void quiz_cell_release(struct quiz_cell *cell)
@@ -24,23 +24,23 @@ static void quiz_cell_release(struct quiz_cell *cell)
 	free_all(cell->answer.text, cell->remark.text);
 }
 
-static enum text_style ink_of_answer(enum question_topic topic, struct expected is)
+static enum text_style style_of_answer(enum question_topic topic, struct expected_answer is)
 {
 	if (is.choice == NO_CHOICE)
-		return INK_PLAIN;
+		return STYLE_PLAIN;
 	if (!is.choice)
-		return INK_OK;
-	return is.choice + 1u == count_choices(topic) ? INK_STOPS : INK_AT_RISK;
+		return STYLE_OK;
+	return is.choice + 1u == question_count_choices(topic) ? STYLE_STOPS : STYLE_AT_RISK;
 }
 
 /* Adds " (right)", " (you said no)" or " (12 of 20 right)". */
-static void add_remark(struct quiz_cell *cell, enum question_topic topic, struct expected is,
+static void add_remark(struct quiz_cell *cell, enum question_topic topic, struct expected_answer is,
                        const struct quiz_answer *g, const char *you_said)
 {
-	enum judgment judgment = judge_guess(topic, is, chosen_answer(g));
+	enum judgment judgment = expect_judge_guess(topic, is, chosen_answer(g));
 	unsigned votes = lesson_count_votes(g);
 
-	cell->remark_ink = judgment == GUESS_RIGHT ? INK_OK : INK_STRONG;
+	cell->remark_style = judgment == GUESS_RIGHT ? STYLE_OK : STYLE_STRONG;
 	if (judgment == GUESS_NONE)
 		return;
 	if (votes && is.choice != NO_CHOICE)
@@ -49,7 +49,7 @@ static void add_remark(struct quiz_cell *cell, enum question_topic topic, struct
 		sb_add(&cell->remark, " (right)");
 	else
 		sb_addf(&cell->remark, " (%s %s%s)", you_said,
-		        words_of_choice(topic, chosen_answer(g))->word,
+		        question_choice_words(topic, chosen_answer(g))->word,
 		        judgment == GUESS_OPEN ? ": possible" : "");
 }
 
@@ -57,8 +57,8 @@ static struct quiz_cell find_cell(const struct ui *ui, const struct quiz_row *ro
                                     uint32_t question)
 {
 	enum question_topic topic = LESSON(ui)->answered.at[question].topic;
-	struct expected is = row->answers[question];
-	struct quiz_cell cell = {.answer_ink = ink_of_answer(topic, is)};
+	struct expected_answer is = row->answers[question];
+	struct quiz_cell cell = {.answer_style = style_of_answer(topic, is)};
 
 	sb_add_expected(&cell.answer, ui->state, row->service, topic, is);
 	add_remark(&cell, topic, is, &row->guesses[question], ui_is_narrow(ui) ? "you:" : "you said");
@@ -70,8 +70,8 @@ static void write_cell(const struct ui *ui, struct lines *ls, const struct quiz_
 {
 	CLEANUP(quiz_cell_release) struct quiz_cell cell = find_cell(ui, row, question);
 
-	lines_tab(ls, x, cell.answer_ink, sb_text(&cell.answer));
-	lines_add(ls, cell.remark_ink, sb_text(&cell.remark));
+	lines_tab(ls, x, cell.answer_style, sb_text(&cell.answer));
+	lines_add(ls, cell.remark_style, sb_text(&cell.remark));
 }
 
 /* Returns its width. */
@@ -81,7 +81,7 @@ static int write_heading(const struct ui *ui, struct lines *ls, uint32_t questio
 
 	sb_add_slide_question_heading(&heading, ui->m, LESSON(ui)->answered.at[question]);
 	if (ls)
-		lines_tab(ls, x, INK_FAINT, sb_text(&heading));
+		lines_tab(ls, x, STYLE_FAINT, sb_text(&heading));
 	return text_cells(sb_text(&heading));
 }
 
@@ -119,7 +119,7 @@ static void write_columns(const struct ui *ui, struct lines *ls, const int *x, u
 		CLEANUP(free_pointer) char *name =
 			name_fit(service_name(ui, row->service), x[first] - COLUMN_GAP, ui->ascii);
 
-		lines_start(ls, INK_STRONG, name);
+		lines_start(ls, STYLE_STRONG, name);
 		for (uint32_t q = first; q < end; q++)
 			write_cell(ui, ls, row, q, x[q]);
 		if (has_bars)
@@ -152,27 +152,27 @@ void write_answer_table(const struct ui *ui, struct lines *ls, int width)
 
 /* ---- reasons ---- */
 
-static void find_plan(const struct state *s, struct answer_form *ret)
+static void find_plan(const struct state *s, struct document *ret)
 {
 	CLEANUP(recovery_plan_release) struct recovery_plan plan;
 
-	plan_recovery(s, &plan);
-	answer_plan_of_slide(ret, s, &plan);
+	recovery_plan_find(s, &plan);
+	lesson_describe_plan(ret, s, &plan);
 }
 
-static void find_reasons(struct ui *ui, enum reasons_form form, struct answer_form *ret)
+static void find_reasons(struct ui *ui, enum reasons_form form, struct document *ret)
 {
 	CLEANUP(outcome_table_release) struct outcome_table t;
 
-	answer_release(ret);
+	document_release(ret);
 	ret->model = ui->m;
 	outcome_table_init(&t, &(struct outcome_source){.state = ui->state});
 	if (form == REASONS_PLAN)
 		find_plan(ui->state, ret);
 	else if (form == REASONS_CAUSES)
-		answer_add_causes(ret, &t, DETAIL_DECISIVE);
+		document_add_causes(ret, &t, DETAIL_DECISIVE);
 	else
-		answer_add_state_lines(ret, &t, present_ways_out(ui), DETAIL_DECISIVE);
+		document_add_state_lines(ret, &t, current_ways_out(ui), DETAIL_DECISIVE);
 }
 
 void write_reasons(struct ui *ui, struct lines *ls, int width, enum reasons_form form)
@@ -182,7 +182,7 @@ void write_reasons(struct ui *ui, struct lines *ls, int width, enum reasons_form
 	if (l->reasons_form != form)
 		find_reasons(ui, form, &l->reasons);
 	l->reasons_form = form;
-	lines_add_answer(
+	lines_add_document(
 		ls, &l->reasons,
-		(struct answer_frame){.width = width, .is_ascii = ui->ascii, .is_dense = true});
+		(struct document_frame){.width = width, .is_ascii = ui->ascii, .is_dense = true});
 }

@@ -2,7 +2,7 @@
  * lesson - slides: those of a lesson, a quiz question, or the steps of a scenario or timeline.
  *
  * slide_layout.c lays out all of them, with the parts from slide_text.c, quiz_lines.c and
- * answer_lines.c. lesson_view.c shows the sheet to somebody who answers, and presentation.c to an
+ * answer_lines.c. lesson_view.c shows the table to somebody who answers, and presentation.c to an
  * audience. slides.c has the logic of lessons.
  */
 #ifndef UI_LESSON_P_H
@@ -14,7 +14,7 @@
 
 /* ---- slide_layout.c: the text, the grid, and the questions or answers, below each other ---- */
 
-struct slide_sheet {
+struct slide_layout {
 	struct lines speech, lines;
 	struct replicas *picture;
 	struct grid cells;       /* of the picture */
@@ -22,17 +22,17 @@ struct slide_sheet {
 	int margin;              /* on both sides, on a very wide screen */
 	int speech_y, picture_y, lines_y;
 };
-void slide_sheet_init(struct slide_sheet *sheet);
-void slide_sheet_release(struct slide_sheet *sheet);
+void slide_layout_init(struct slide_layout *layout);
+void slide_layout_release(struct slide_layout *layout);
 /* Writes all parts, and finds their positions. Without a slide, it shows the last step taken. */
-void slide_sheet_write(struct ui *ui, struct slide_sheet *sheet, const struct lesson_step *slide,
-                       struct rect r);
-static inline int slide_sheet_rows(const struct slide_sheet *sheet)
+void slide_layout_write(struct ui *ui, struct slide_layout *layout, const struct lesson_step *slide,
+                        struct rect r);
+static inline int slide_layout_rows(const struct slide_layout *layout)
 {
-	return sheet->lines_y + (int)sheet->lines.all.len;
+	return layout->lines_y + (int)layout->lines.all.len;
 }
 /* Draws the rows from `top` on. A click on a line follows the link in its `section`. */
-void slide_sheet_draw(const struct slide_sheet *sheet, int top, struct grid *g, struct rect r);
+void slide_layout_draw(const struct slide_layout *layout, int top, struct grid *g, struct rect r);
 
 /* ---- state ---- */
 
@@ -43,7 +43,7 @@ struct presentation {
 	bool has_audience_screen;  /* the audience has a screen of its own */
 	bool has_explorer_keys;    /* see presentation_has_explorer_keys */
 	bool black, notes;
-	struct slide_sheet sheet;
+	struct slide_layout layout;
 };
 #define PRESENTATION(of) VIEW_STATE(of, struct presentation, VIEW_STAGE)
 
@@ -57,7 +57,7 @@ struct quiz_answer {
 struct quiz_row {
 	uint32_t service;
 	struct quiz_answer guesses[MAX_QUESTIONS];
-	struct expected answers[MAX_QUESTIONS]; /* see lesson_update_answers */
+	struct expected_answer answers[MAX_QUESTIONS]; /* see lesson_update_answers */
 };
 
 /* The guesses about a row on a slide that isn't shown now. */
@@ -70,11 +70,11 @@ struct kept_guesses {
 struct score { uint32_t right, answered; };
 enum reasons_form { REASONS_OUTDATED, REASONS_CAUSES, REASONS_FOR_OPERATORS, REASONS_PLAN };
 struct lesson {
-	struct list list;          /* the rows of the sheet */
-	struct slide_sheet sheet;
+	struct list list;          /* the rows of the table */
+	struct slide_layout layout;
 	VEC(struct quiz_row) rows;
 	size_t asked;              /* the row whose answer the keys change */
-	bool asked_moved;          /* the sheet has to scroll to that row, or to the answers */
+	bool asked_moved;          /* the table has to scroll to that row, or to the answers */
 	bool is_stacked;           /* the choices are below each other, for one row at a time */
 	int asked_y, asked_h;      /* the lines to scroll to */
 	uint32_t slide;            /* index of the slide in the file's lesson */
@@ -83,7 +83,7 @@ struct lesson {
 	/* what the answers in `rows` are for: questions, and the version of the state plus 1 */
 	struct questions answered;
 	uint64_t version;
-	struct answer_form reasons; /* the lines below the answers, for that state */
+	struct document reasons; /* the lines below the answers, for that state */
 	enum reasons_form reasons_form;
 	struct ledger ledger; /* up to the slide; without a state if the lesson has no writes */
 	VEC(struct kept_guesses) kept;

@@ -16,7 +16,7 @@ static void move_lesson_cursor(struct ui *ui, long by)
 
 static void scroll_to_asked(struct lesson *l)
 {
-	long top = (long)l->list.top, rows = (long)l->list.rows, y = l->sheet.lines_y + l->asked_y;
+	long top = (long)l->list.top, rows = (long)l->list.rows, y = l->layout.lines_y + l->asked_y;
 
 	if (y + l->asked_h > top + rows)
 		top = y + l->asked_h - rows;
@@ -28,14 +28,14 @@ static void scroll_to_asked(struct lesson *l)
 static void update_lesson(struct ui *ui, struct rect r)
 {
 	struct lesson *l = LESSON(ui);
-	struct slide_sheet *sheet = &l->sheet;
+	struct slide_layout *layout = &l->layout;
 
 	if (!lesson_slide(ui))
 		return;
 	l->asked_y = 0;
 	l->asked_h = (int)l->rows.len + 1; /* the answers, unless a question is open */
-	slide_sheet_write(ui, sheet, lesson_slide(ui), r);
-	int rows = slide_sheet_rows(sheet);
+	slide_layout_write(ui, layout, lesson_slide(ui), r);
+	int rows = slide_layout_rows(layout);
 
 	/* the last row then says what is further down */
 	list_resize(&l->list, (size_t)rows, r.h - (rows > r.h));
@@ -59,15 +59,15 @@ static void draw_lesson(const struct ui *ui, struct grid *g, struct rect r, bool
 	if (!lesson_slide(ui))
 		return;
 	r.h = (int)l->list.rows;
-	slide_sheet_draw(&l->sheet, (int)l->list.top, g, r);
+	slide_layout_draw(&l->layout, (int)l->list.top, g, r);
 	if (end == (int)l->list.n)
 		return;
-	bool hides_question = lesson_is_asking(ui) && l->sheet.lines_y >= end;
+	bool hides_question = lesson_is_asking(ui) && l->layout.lines_y >= end;
 
-	pen_putf(&hint, INK_LINK, "%s%s below", g->ascii ? "" : "↓ ",
+	pen_putf(&hint, STYLE_LINK, "%s%s below", g->ascii ? "" : "↓ ",
 	         hides_question ? "The question is" : "More");
 	if (!ui->touch)
-		pen_putf(&hint, INK_LINK, " (%s scrolls)", ui_key(ui, "down"));
+		pen_putf(&hint, STYLE_LINK, " (%s scrolls)", ui_key(ui, "down"));
 }
 
 void lesson_hint(struct ui *ui)
@@ -80,7 +80,8 @@ void lesson_hint(struct ui *ui)
 	}
 	uint32_t service = LESSON(ui)->rows.at[LESSON(ui)->asked].service;
 	const struct service *sv = &ui->m->services[service];
-	CLEANUP(shard_why_release) struct shard_why why = explain_shard(ui->state, sv->first_shard);
+	CLEANUP(shard_why_release)
+	struct shard_why why = state_explain_shard(ui->state, sv->first_shard);
 
 	why_write(&text, &why);
 	ui_say(ui, "%s now: %s", service_name(ui, service), sb_text(&text));
@@ -103,9 +104,9 @@ static void init_lesson(struct ui *ui)
 {
 	struct lesson *l = LESSON(ui);
 
-	slide_sheet_init(&l->sheet);
+	slide_layout_init(&l->layout);
 	for (uint32_t s = 0; s < ui->m->nservices; s++)
-		if (is_asked_about(ui->m, s))
+		if (lesson_asks_about(ui->m, s))
 			vec_push(&l->rows, (struct quiz_row){.service = s});
 	for (uint32_t i = 0; i < ui->m->nlesson; i++)
 		vec_push(&l->scores, (struct score){0});
@@ -117,8 +118,8 @@ static void release_lesson(struct ui *ui)
 {
 	struct lesson *l = LESSON(ui);
 
-	slide_sheet_release(&l->sheet);
-	answer_release(&l->reasons);
+	slide_layout_release(&l->layout);
+	document_release(&l->reasons);
 	arena_release(&l->arena);
 	ledger_release(&l->ledger);
 	free_all(l->kept.at, l->rows.at, l->scores.at);

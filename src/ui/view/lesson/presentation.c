@@ -15,7 +15,7 @@ static const struct lesson_step *shown_slide(const struct ui *ui)
 
 static void update_presentation(struct ui *ui, struct rect r)
 {
-	slide_sheet_write(ui, &PRESENTATION(ui)->sheet, shown_slide(ui), r);
+	slide_layout_write(ui, &PRESENTATION(ui)->layout, shown_slide(ui), r);
 	list_resize(&PRESENTATION(ui)->list, 0, 0);
 }
 
@@ -27,7 +27,7 @@ static void draw_presentation_title(const struct ui *ui, struct pen *p)
 static void draw_presentation(const struct ui *ui, struct grid *g, struct rect r, bool focused)
 {
 	(void)focused;
-	slide_sheet_draw(&PRESENTATION(ui)->sheet, 0, g, r);
+	slide_layout_draw(&PRESENTATION(ui)->layout, 0, g, r);
 }
 
 bool presentation_is_black(const struct ui *ui)
@@ -148,14 +148,14 @@ static void add_label(const struct ui *ui, const char *command, struct strbuf *s
 
 static void init_presentation(struct ui *ui)
 {
-	slide_sheet_init(&PRESENTATION(ui)->sheet);
-	PRESENTATION(ui)->sheet.is_for_audience = true;
+	slide_layout_init(&PRESENTATION(ui)->layout);
+	PRESENTATION(ui)->layout.is_for_audience = true;
 	PRESENTATION(ui)->return_to = VIEW_NONE;
 }
 
 static void release_presentation(struct ui *ui)
 {
-	slide_sheet_release(&PRESENTATION(ui)->sheet);
+	slide_layout_release(&PRESENTATION(ui)->layout);
 }
 
 const struct view stage_view = {

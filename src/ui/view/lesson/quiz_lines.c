@@ -36,7 +36,7 @@ static void write_question(const struct ui *ui, struct lines *ls, int width)
 	sb_add_slide_question(&text, ui->m, lesson_question(ui));
 	if (n > 1)
 		sb_addf(&text, " (%u of %u)", LESSON(ui)->question + 1, n);
-	lines_wrap(ls, NO_PLACE, INK_FOCUS, 0, width, sb_text(&text));
+	lines_wrap(ls, NO_PLACE, STYLE_FOCUS, 0, width, sb_text(&text));
 }
 
 /* Adds "(*) yes", or with votes "(12) yes". */
@@ -49,14 +49,14 @@ static void add_choice(struct strbuf *sb, enum question_topic topic, const struc
 		sb_addf(sb, is_chosen ? "(%u) " : " %u  ", g->votes[choice]);
 	else
 		sb_add(sb, is_chosen ? "(*) " : "( ) ");
-	sb_add(sb, words_of_choice(topic, choice)->word);
+	sb_add(sb, question_choice_words(topic, choice)->word);
 }
 
 /* ---- a row for each service ---- */
 
 static int width_of_choice(enum question_topic topic, unsigned choice)
 {
-	return RADIO_W + text_cells(words_of_choice(topic, choice)->word) + CHOICE_GAP;
+	return RADIO_W + text_cells(question_choice_words(topic, choice)->word) + CHOICE_GAP;
 }
 
 static int width_of_names(const struct ui *ui)
@@ -69,7 +69,7 @@ static bool do_rows_fit(const struct ui *ui, int width)
 	enum question_topic topic = lesson_question(ui).topic;
 	int needed = width_of_names(ui) - CHOICE_GAP; /* the last choice needs no gap */
 
-	for (unsigned i = 0; i < count_choices(topic); i++)
+	for (unsigned i = 0; i < question_count_choices(topic); i++)
 		needed += width_of_choice(topic, i);
 	return !ui_is_narrow(ui) && needed <= width;
 }
@@ -82,13 +82,13 @@ static void write_row(const struct ui *ui, struct lines *ls, size_t row)
 	int x = width_of_names(ui);
 
 	begin_line(ls, lesson_link_to_answer(row, NO_CHOICE));
-	lines_add(ls, INK_KEY, is_asked ? "> " : "  ");
-	lines_add(ls, is_asked ? INK_CHOSEN : INK_STRONG, name_of_row(ui, row));
-	for (unsigned i = 0; i < count_choices(topic); i++) {
+	lines_add(ls, STYLE_KEY, is_asked ? "> " : "  ");
+	lines_add(ls, is_asked ? STYLE_CHOSEN : STYLE_STRONG, name_of_row(ui, row));
+	for (unsigned i = 0; i < question_count_choices(topic); i++) {
 		CLEANUP(sb_release) struct strbuf text = {0};
 
 		add_choice(&text, topic, g, i);
-		lines_tab(ls, x, g->choice == i ? INK_STRONG : INK_PLAIN, sb_text(&text));
+		lines_tab(ls, x, g->choice == i ? STYLE_STRONG : STYLE_PLAIN, sb_text(&text));
 		ls->spans.at[ls->spans.len - 1].link = lesson_link_to_answer(row, i);
 		x += width_of_choice(topic, i);
 	}
@@ -99,23 +99,23 @@ static void write_advice(const struct ui *ui, struct lines *ls)
 {
 	unsigned choice = lesson_current_guess(ui)->choice;
 
-	lines_start(ls, INK_FAINT, "  ");
+	lines_start(ls, STYLE_FAINT, "  ");
 	if (choice != NO_CHOICE) {
-		const struct choice_words *words = words_of_choice(lesson_question(ui).topic, choice);
+		const struct choice_words *words = question_choice_words(lesson_question(ui).topic, choice);
 
-		lines_addf(ls, INK_FAINT, "%s: %s", words->word, words->meaning);
+		lines_addf(ls, STYLE_FAINT, "%s: %s", words->word, words->meaning);
 	} else if (ui->touch) {
-		lines_add(ls, INK_FAINT, "Choose an answer, then Next.");
+		lines_add(ls, STYLE_FAINT, "Choose an answer, then Next.");
 	} else {
-		lines_addf(ls, INK_FAINT, "%s and %s: answer.", ui_key(ui, "answer-before"),
+		lines_addf(ls, STYLE_FAINT, "%s and %s: answer.", ui_key(ui, "answer-before"),
 		           ui_key(ui, "answer"));
 	}
 	if (ui->touch)
 		return;
 	if (LESSON(ui)->asked + 1 < LESSON(ui)->rows.len)
-		lines_addf(ls, INK_FAINT, "   %s: next service", ui_key(ui, "down"));
+		lines_addf(ls, STYLE_FAINT, "   %s: next service", ui_key(ui, "down"));
 	else if (choice != NO_CHOICE)
-		lines_addf(ls, INK_FAINT, "   %s: go on", ui_key(ui, "next-slide"));
+		lines_addf(ls, STYLE_FAINT, "   %s: go on", ui_key(ui, "next-slide"));
 }
 
 static void write_rows(struct ui *ui, struct lines *ls)
@@ -140,8 +140,8 @@ static void write_stacked_choices(const struct ui *ui, struct lines *ls, enum st
 	enum question_topic topic = lesson_question(ui).topic;
 	size_t row = LESSON(ui)->asked;
 
-	lines_start(ls, INK_CHOSEN, name_of_row(ui, row));
-	for (unsigned i = 0; i < count_choices(topic); i++) {
+	lines_start(ls, STYLE_CHOSEN, name_of_row(ui, row));
+	for (unsigned i = 0; i < question_count_choices(topic); i++) {
 		CLEANUP(sb_release) struct strbuf text = {0};
 		uint16_t link = lesson_link_to_answer(row, i);
 
@@ -149,11 +149,12 @@ static void write_stacked_choices(const struct ui *ui, struct lines *ls, enum st
 			begin_line(ls, 0);
 		add_choice(&text, topic, guess_of_row(ui, row), i);
 		begin_line(ls, link);
-		lines_add(ls, INK_STRONG, sb_text(&text));
+		lines_add(ls, STYLE_STRONG, sb_text(&text));
 		if (form == STACKED_PLAIN)
 			continue;
 		begin_line(ls, link);
-		lines_wrap_on(ls, INK_FAINT, RADIO_W, RADIO_W, width, words_of_choice(topic, i)->meaning);
+		lines_wrap_on(ls, STYLE_FAINT, RADIO_W, RADIO_W, width,
+		              question_choice_words(topic, i)->meaning);
 	}
 }
 
@@ -164,16 +165,16 @@ static void write_folded_row(const struct ui *ui, struct lines *ls, size_t row, 
 	const char *action = choice == NO_CHOICE ? "Answer" : "Change";
 
 	begin_line(ls, lesson_link_to_answer(row, NO_CHOICE));
-	lines_addf(ls, INK_STRONG, "%s  ", name_of_row(ui, row));
+	lines_addf(ls, STYLE_STRONG, "%s  ", name_of_row(ui, row));
 	if (choice != NO_CHOICE)
-		lines_add(ls, INK_PLAIN, words_of_choice(lesson_question(ui).topic, choice)->word);
-	lines_tab(ls, width - text_cells(action), INK_LINK, action);
+		lines_add(ls, STYLE_PLAIN, question_choice_words(lesson_question(ui).topic, choice)->word);
+	lines_tab(ls, width - text_cells(action), STYLE_LINK, action);
 }
 
 static void write_stacked(struct ui *ui, struct lines *ls, int width, int room)
 {
 	struct lesson *l = LESSON(ui);
-	int nchoices = (int)count_choices(lesson_question(ui).topic);
+	int nchoices = (int)question_count_choices(lesson_question(ui).topic);
 	int spare = room - (int)(ls->all.len + l->rows.len) - 1;
 	enum stacked_form form = (enum stacked_form)least(larger(spare / nchoices, STACKED_PLAIN),
 	                                                  STACKED_SPACED);
@@ -215,12 +216,12 @@ static void write_votes(const struct ui *ui, struct lines *ls, size_t row)
 	const struct quiz_answer *g = guess_of_row(ui, row);
 	const char *separator = ": ";
 
-	lines_start(ls, INK_STRONG, name_of_row(ui, row));
-	for (unsigned i = 0; i < count_choices(topic); i++) {
+	lines_start(ls, STYLE_STRONG, name_of_row(ui, row));
+	for (unsigned i = 0; i < question_count_choices(topic); i++) {
 		if (!g->votes[i])
 			continue;
-		lines_addf(ls, INK_PLAIN, "%s%u for %s", separator, g->votes[i],
-		           words_of_choice(topic, i)->word);
+		lines_addf(ls, STYLE_PLAIN, "%s%u for %s", separator, g->votes[i],
+		           question_choice_words(topic, i)->word);
 		separator = ", ";
 	}
 }
@@ -231,11 +232,11 @@ void write_quiz_for_audience(const struct ui *ui, struct lines *ls, int width)
 	int meanings_x = MARKER_W + text_cells("10-50 ms") + CHOICE_GAP;
 
 	write_question(ui, ls, width);
-	for (unsigned i = 0; i < count_choices(topic); i++) {
+	for (unsigned i = 0; i < question_count_choices(topic); i++) {
 		lines_begin(ls, NO_PLACE);
-		lines_tab(ls, MARKER_W, INK_STRONG, words_of_choice(topic, i)->word);
-		lines_wrap_on(ls, INK_PLAIN, meanings_x, meanings_x, width,
-		              words_of_choice(topic, i)->meaning);
+		lines_tab(ls, MARKER_W, STYLE_STRONG, question_choice_words(topic, i)->word);
+		lines_wrap_on(ls, STYLE_PLAIN, meanings_x, meanings_x, width,
+		              question_choice_words(topic, i)->meaning);
 	}
 	for (size_t row = 0; row < LESSON(ui)->rows.len; row++)
 		if (lesson_count_votes(guess_of_row(ui, row)))

@@ -7,46 +7,47 @@ enum {
 	USUAL_SPEECH_H = 3, /* the picture stays in its place on all slides with no more text */
 	CAUSES_H = 2,       /* rows that a scenario keeps for its reasons */
 	MAX_SPEECH_W = 110, /* longer lines would be hard to follow */
-	MAX_SHEET_W = 150,
+	MAX_TABLE_W = 150,
 };
 
-void slide_sheet_init(struct slide_sheet *sheet)
+void slide_layout_init(struct slide_layout *layout)
 {
-	*sheet = (struct slide_sheet){.picture = grid_picture_new()};
-	grid_init(&sheet->cells, false);
+	*layout = (struct slide_layout){.picture = grid_picture_new()};
+	grid_init(&layout->cells, false);
 }
 
-void slide_sheet_release(struct slide_sheet *sheet)
+void slide_layout_release(struct slide_layout *layout)
 {
-	lines_release(&sheet->speech);
-	lines_release(&sheet->lines);
-	grid_picture_free(sheet->picture);
-	grid_release(&sheet->cells);
+	lines_release(&layout->speech);
+	lines_release(&layout->lines);
+	grid_picture_free(layout->picture);
+	grid_release(&layout->cells);
 }
 
 /* ---- the parts ---- */
 
 /* Returns the rows for the lines. All slides keep as many, so the picture keeps its size. */
-static int count_kept_rows(const struct ui *ui, const struct slide_sheet *sheet,
+static int count_kept_rows(const struct ui *ui, const struct slide_layout *layout,
                            const struct lesson_step *slide)
 {
 	if (!slide)
 		return CAUSES_H;
-	return larger((int)LESSON(ui)->rows.len + 2, sheet->is_for_audience ? (int)MAX_CHOICES + 1 : 0);
+	return larger((int)LESSON(ui)->rows.len + 2,
+	              layout->is_for_audience ? (int)MAX_CHOICES + 1 : 0);
 }
 
-static void draw_sheet_picture(struct ui *ui, struct slide_sheet *sheet,
+static void draw_slide_picture(struct ui *ui, struct slide_layout *layout,
                                const struct lesson_step *slide, int w, int room)
 {
 	const struct lesson *l = LESSON(ui);
 	const bool is_lesson = slide && slide != &l->quiz;
 
-	sheet->cells.ascii = ui->ascii;
+	layout->cells.ascii = ui->ascii;
 	grid_picture_draw(
-		ui, sheet->picture, &sheet->cells,
+		ui, layout->picture, &layout->cells,
 		&(struct picture_request){.w = w,
-	                              .h = room - least(count_kept_rows(ui, sheet, slide), room / 2),
-	                              .may_grow = !sheet->is_for_audience,
+	                              .h = room - least(count_kept_rows(ui, layout, slide), room / 2),
+	                              .may_grow = !layout->is_for_audience,
 	                              .is_lesson = is_lesson,
 	                              .lit = slide ? slide->show : NO_PLACE,
 	                              .ledger = is_lesson && l->ledger.shards.len ? &l->ledger : NULL});
@@ -93,35 +94,35 @@ static void write_notes(struct ui *ui, const struct lesson_step *slide, struct l
 		lines_begin(ls, NO_PLACE);
 	for (char *at = about; (at = strchr(at, '\n'));)
 		*at = ' ';
-	lines_wrap(ls, NO_PLACE, INK_FAINT, 0, width, *about ? about : "The file has no notes.");
+	lines_wrap(ls, NO_PLACE, STYLE_FAINT, 0, width, *about ? about : "The file has no notes.");
 }
 
-void slide_sheet_write(struct ui *ui, struct slide_sheet *sheet, const struct lesson_step *slide,
-                       struct rect r)
+void slide_layout_write(struct ui *ui, struct slide_layout *layout, const struct lesson_step *slide,
+                        struct rect r)
 {
-	const int w = least(r.w, MAX_SHEET_W), gap = (r.h >= 18) + (r.h >= 40);
+	const int w = least(r.w, MAX_TABLE_W), gap = (r.h >= 18) + (r.h >= 40);
 
-	write_speech(ui, slide, &sheet->speech, least(w, MAX_SPEECH_W));
-	const int speech_h = (int)sheet->speech.all.len;
+	write_speech(ui, slide, &layout->speech, least(w, MAX_SPEECH_W));
+	const int speech_h = (int)layout->speech.all.len;
 
-	sheet->margin = (r.w - w) / 2;
-	sheet->speech_y = gap;
-	sheet->picture_y = gap + (speech_h ? larger(speech_h, gap ? USUAL_SPEECH_H : 0) + gap : 0);
-	lines_clear(&sheet->lines);
-	if (PRESENTATION(ui)->notes && sheet->is_for_audience == (ui->open == VIEW_STAGE)) {
-		grid_reset(&sheet->cells, w, 0);
-		sheet->lines_y = sheet->picture_y;
-		write_notes(ui, slide, &sheet->lines, w);
+	layout->margin = (r.w - w) / 2;
+	layout->speech_y = gap;
+	layout->picture_y = gap + (speech_h ? larger(speech_h, gap ? USUAL_SPEECH_H : 0) + gap : 0);
+	lines_clear(&layout->lines);
+	if (PRESENTATION(ui)->notes && layout->is_for_audience == (ui->open == VIEW_STAGE)) {
+		grid_reset(&layout->cells, w, 0);
+		layout->lines_y = layout->picture_y;
+		write_notes(ui, slide, &layout->lines, w);
 		return;
 	}
-	draw_sheet_picture(ui, sheet, slide, w, r.h - sheet->picture_y - gap);
-	sheet->lines_y = sheet->picture_y + sheet->cells.h + gap;
+	draw_slide_picture(ui, layout, slide, w, r.h - layout->picture_y - gap);
+	layout->lines_y = layout->picture_y + layout->cells.h + gap;
 	if (!slide || !lesson_is_asking(ui))
-		write_results(ui, slide, &sheet->lines, w, r.h - sheet->lines_y);
-	else if (sheet->is_for_audience)
-		write_quiz_for_audience(ui, &sheet->lines, w);
+		write_results(ui, slide, &layout->lines, w, r.h - layout->lines_y);
+	else if (layout->is_for_audience)
+		write_quiz_for_audience(ui, &layout->lines, w);
 	else
-		write_quiz(ui, &sheet->lines, w, r.h - sheet->lines_y);
+		write_quiz(ui, &layout->lines, w, r.h - layout->lines_y);
 }
 
 /* ---- drawing ---- */
@@ -148,13 +149,13 @@ static void draw_picture_row(const struct grid *cells, int y, struct grid *g, st
 	}
 }
 
-void slide_sheet_draw(const struct slide_sheet *sheet, int top, struct grid *g, struct rect r)
+void slide_layout_draw(const struct slide_layout *layout, int top, struct grid *g, struct rect r)
 {
 	for (int i = 0; i < r.h; i++) {
-		struct rect row = {r.x + sheet->margin, r.y + i, r.w - sheet->margin, 1};
+		struct rect row = {r.x + layout->margin, r.y + i, r.w - layout->margin, 1};
 
-		draw_text_row(&sheet->speech, top + i - sheet->speech_y, g, row);
-		draw_picture_row(&sheet->cells, top + i - sheet->picture_y, g, row);
-		draw_text_row(&sheet->lines, top + i - sheet->lines_y, g, row);
+		draw_text_row(&layout->speech, top + i - layout->speech_y, g, row);
+		draw_picture_row(&layout->cells, top + i - layout->picture_y, g, row);
+		draw_text_row(&layout->lines, top + i - layout->lines_y, g, row);
 	}
 }

@@ -11,7 +11,7 @@ static void write_end(const struct ui *ui, struct lines *ls, int width)
 	CLEANUP(sb_release) struct strbuf text = {0};
 
 	if (ui->touch) {
-		lines_start(ls, INK_PLAIN, ui->next_lesson ? "Next lesson: " : "End of the lesson. ");
+		lines_start(ls, STYLE_PLAIN, ui->next_lesson ? "Next lesson: " : "End of the lesson. ");
 		if (ui->next_lesson)
 			lines_add_link(ls, link_to_command(ui, "next-slide"), ui->next_title);
 		else if (ui->open == VIEW_LESSON)
@@ -24,7 +24,7 @@ static void write_end(const struct ui *ui, struct lines *ls, int width)
 	else
 		sb_addf(&text, "End of the lesson. %s %s to try it yourself.", ui_press_word(ui, "Press"),
 		        ui_key(ui, "try"));
-	lines_wrap(ls, NO_PLACE, INK_FOCUS, 0, width, sb_text(&text));
+	lines_wrap(ls, NO_PLACE, STYLE_FOCUS, 0, width, sb_text(&text));
 }
 
 static void write_steps(const struct ui *ui, const struct step *steps, size_t n, struct lines *ls,
@@ -33,7 +33,7 @@ static void write_steps(const struct ui *ui, const struct step *steps, size_t n,
 	CLEANUP(sb_release) struct strbuf text = {0};
 
 	sb_add_sequence(&text, ui->m, steps, n);
-	lines_wrap(ls, NO_PLACE, INK_STRONG, 0, width, sb_text(&text));
+	lines_wrap(ls, NO_PLACE, STYLE_STRONG, 0, width, sb_text(&text));
 }
 
 /* The explanation of an answer takes the place of the question's text. */
@@ -43,9 +43,9 @@ static void write_slide_text(const struct ui *ui, const struct lesson_step *slid
 	const bool explains = slide->explain && !lesson_is_asking(ui);
 
 	if (slide->say && !(explains && slide->act == LESSON_ASK))
-		lines_wrap(ls, NO_PLACE, INK_STRONG, 0, width, slide->say);
+		lines_wrap(ls, NO_PLACE, STYLE_STRONG, 0, width, slide->say);
 	if (explains)
-		lines_wrap(ls, NO_PLACE, INK_STRONG, 0, width, slide->explain);
+		lines_wrap(ls, NO_PLACE, STYLE_STRONG, 0, width, slide->explain);
 	if (!ls->all.len && slide->nsteps && !lesson_is_asking(ui))
 		write_steps(ui, slide->steps, slide->nsteps, ls, width);
 	if (lesson_is_at_end(ui))
@@ -66,7 +66,7 @@ static void write_opening(const struct ui *ui, struct lines *ls, int width)
 		end[1] = '\0';
 	const bool is_whole = *text && strlen(text) < LONGEST_OPENING;
 
-	lines_wrap(ls, NO_PLACE, INK_STRONG, 0, width, is_whole ? text : "Nothing has failed yet.");
+	lines_wrap(ls, NO_PLACE, STYLE_STRONG, 0, width, is_whole ? text : "Nothing has failed yet.");
 }
 
 void write_speech(const struct ui *ui, const struct lesson_step *slide, struct lines *ls, int width)
@@ -78,7 +78,7 @@ void write_speech(const struct ui *ui, const struct lesson_step *slide, struct l
 	if (slide)
 		write_slide_text(ui, slide, ls, width);
 	else if (narration)
-		lines_wrap(ls, NO_PLACE, INK_STRONG, 0, width, narration);
+		lines_wrap(ls, NO_PLACE, STYLE_STRONG, 0, width, narration);
 	else if (taken)
 		write_steps(ui, state_step_at(ui->state, taken - 1), 1, ls, width);
 	else
@@ -104,12 +104,12 @@ void put_slide_title(const struct ui *ui, const struct lesson_step *slide, struc
 
 	add_counter(&counter, ui, slide);
 	p->end -= (int)counter.len + 2;
-	grid_put(p->g, p->end + 1, p->y, (int)counter.len, INK_FAINT, sb_text(&counter));
-	pen_put(p, INK_STRONG, is_quiz ? "What do you expect?" : title);
+	grid_put(p->g, p->end + 1, p->y, (int)counter.len, STYLE_FAINT, sb_text(&counter));
+	pen_put(p, STYLE_STRONG, is_quiz ? "What do you expect?" : title);
 	if (!is_quiz && pen_room(p) >= 32)
-		pen_put(p, INK_STRONG, " (simulation)");
+		pen_put(p, STYLE_STRONG, " (simulation)");
 	if (total.answered)
 		sb_addf(&score, "%u of %u right  ", total.right, total.answered);
 	if (pen_room(p) > (int)score.len)
-		pen_right(p, pen_room(p), INK_FAINT, sb_text(&score));
+		pen_right(p, pen_room(p), STYLE_FAINT, sb_text(&score));
 }

@@ -69,7 +69,8 @@ static void prepare_state(struct ui *ui, uint32_t slide)
 		for (uint32_t k = 0; k < ui->m->lesson[i].nsteps; k++, kept++) {
 			const struct step *step = &ui->m->lesson[i].steps[k];
 
-			if (kept < state_position(ui->state) && same_step(state_step_at(ui->state, kept), step))
+			if (kept < state_position(ui->state) &&
+			    step_equals(state_step_at(ui->state, kept), step))
 				continue;
 			undo_to(ui, kept);
 			actions_take(ui, step);
@@ -270,8 +271,8 @@ static struct score score_guesses(const struct lesson *l)
 
 	VEC_EACH(row, &l->rows)
 		for (uint32_t i = 0; i < l->answered.n; i++) {
-			enum judgment judgment = judge_guess(l->answered.at[i].topic, row->answers[i],
-			                                     chosen_answer(&row->guesses[i]));
+			enum judgment judgment = expect_judge_guess(l->answered.at[i].topic, row->answers[i],
+			                                            chosen_answer(&row->guesses[i]));
 
 			score.answered += judgment == GUESS_RIGHT || judgment == GUESS_WRONG;
 			score.right += judgment == GUESS_RIGHT;
@@ -432,7 +433,7 @@ void lesson_change_answer(struct ui *ui, int by)
 
 	if (!g)
 		return;
-	int n = (int)count_choices(lesson_question(ui).topic);
+	int n = (int)question_count_choices(lesson_question(ui).topic);
 
 	if (g->choice == NO_CHOICE)
 		g->choice = 0;

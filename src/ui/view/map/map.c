@@ -301,7 +301,7 @@ static void enter_map_item(struct ui *ui)
 		/* enters the domain that contains the hidden ones, or scrolls if it is already entered */
 		MAP(ui)->first_shown = p;
 		enter_domain(ui, ui->m->domains[p].parent, p);
-	} else if (!map_is_shared(ui, p) && has_children(ui->m, p)) {
+	} else if (!map_is_shared(ui, p) && domain_has_children(ui->m, p)) {
 		enter_domain(ui, p, p + 1);
 	} else {
 		shards_list_in(ui, p);

@@ -45,14 +45,14 @@ bool map_has_boxes(const struct ui *ui, domain_id d)
 	if (m->domains[d].level >= MAP(ui)->deepest_box_level)
 		return false;
 	for (domain_id c = d + 1; c < m->domains[d].end; c = m->domains[c].end)
-		if (has_children(m, c))
+		if (domain_has_children(m, c))
 			return true;
 	return false;
 }
 
 domain_id map_box_content(const struct ui *ui, domain_id d)
 {
-	while (map_count_children(ui->m, d, 1) == 1 && has_children(ui->m, d + 1) &&
+	while (map_count_children(ui->m, d, 1) == 1 && domain_has_children(ui->m, d + 1) &&
 	       ui->m->domains[d].level < MAP(ui)->deepest_box_level)
 		d++;
 	return d;
@@ -84,7 +84,7 @@ void sb_add_map_fullness(struct strbuf *sb, const struct ui *ui, place_id p)
 
 	if (p < ui->m->ndomains && shows_fullness(ui) && !state_gone(ui->state, p))
 		f = state_fullness(ui->state, p);
-	if (f.capacity > 0 && !(ui->present.overloads && *ui->present.overloads[p])) /* that wins */
+	if (f.capacity > 0 && !(ui->current.overloads && *ui->current.overloads[p])) /* that wins */
 		sb_addf(sb, " %.0f%%", 100 * f.now / f.capacity);
 }
 
@@ -111,7 +111,7 @@ int map_longest_name(const struct ui *ui, domain_id d)
 
 	for (domain_id c = d + 1; c < m->domains[d].end; c = m->domains[c].end)
 		longest = larger(longest, text_cells(map_short_name(m, c)) + 1);
-	return longest + (ui->present.overloads ? 5 : shows_fullness(ui) ? 4 : 0);
+	return longest + (ui->current.overloads ? 5 : shows_fullness(ui) ? 4 : 0);
 }
 
 /* ---- the width of a box ---- */
@@ -159,7 +159,7 @@ static struct box_needs needed_width(const struct ui *ui, domain_id d)
 	struct box_needs sum = {0, 0};
 	domain_id in = map_box_content(ui, d);
 
-	if (!has_children(ui->m, in))
+	if (!domain_has_children(ui->m, in))
 		return (struct box_needs){ROW_W, larger(ROW_W, text_cells(map_short_name(ui->m, d)) + 2)};
 	if (!map_has_boxes(ui, in))
 		return needed_width_of_innermost(ui, in, title);
@@ -312,7 +312,7 @@ static int place_box(struct ui *ui, domain_id d, struct rect r)
 	domain_id in = map_box_content(ui, d);
 	int pad = 1 + map->pad;
 
-	if (!has_children(ui->m, in)) {
+	if (!domain_has_children(ui->m, in)) {
 		map_add_item(map, d, MAP_ROW, r);
 		return 1;
 	}
@@ -470,7 +470,7 @@ void map_lay_out(struct ui *ui, struct rect r)
 	struct map *map = MAP(ui);
 
 	map->form = FORM_ROWS;
-	if (r.w < 1 || r.h < 1 || !has_children(ui->m, map->shown_domain))
+	if (r.w < 1 || r.h < 1 || !domain_has_children(ui->m, map->shown_domain))
 		return;
 	if (map->folded || !place_all(ui, r))
 		map_place_rows(ui, r);
@@ -480,14 +480,14 @@ enum frame_look { FRAME_PLAIN, FRAME_HEAVY, FRAME_DASHED, FRAME_ASCII, FRAME_LOO
 
 /* ---- the state of each item ---- */
 
-/* Returns CONDITION_RUNNING if nobody would notice the failure, or if that isn't known yet. */
-static enum condition danger_of_place(const struct ui *ui, place_id p)
+/* Returns HEALTH_RUNNING if nobody would notice the failure, or if that isn't known yet. */
+static enum health danger_of_place(const struct ui *ui, place_id p)
 {
 	const struct forecast_total *i = known_total(ui, p, MARK_KILLED);
 
-	if (!i || domain_status_of(ui, p).mark != MARK_NONE || !is_problem(condition_of_total(i)))
-		return CONDITION_RUNNING;
-	return condition_of_total(i);
+	if (!i || domain_status_of(ui, p).mark != MARK_NONE || !health_is_problem(health_of_total(i)))
+		return HEALTH_RUNNING;
+	return health_of_total(i);
 }
 
 struct drawing find_status_of_boxes(const struct ui *ui, struct grid *g)
@@ -502,7 +502,7 @@ struct drawing find_status_of_boxes(const struct ui *ui, struct grid *g)
 
 		s->status = domain_status_of(ui, item->place);
 		s->total = item->look == MAP_HIDDEN ? NULL : known_total(ui, item->place, MARK_KILLED);
-		s->danger = s->total ? danger_of_place(ui, item->place) : CONDITION_RUNNING;
+		s->danger = s->total ? danger_of_place(ui, item->place) : HEALTH_RUNNING;
 	}
 	for (size_t i = 0; i < map->items.len; i++) {
 		struct tile *s = &d.tiles[i];
@@ -520,9 +520,9 @@ struct drawing find_status_of_boxes(const struct ui *ui, struct grid *g)
 	return d;
 }
 
-enum text_style label_style(enum condition danger)
+enum text_style label_style(enum health danger)
 {
-	return does_damage(danger) ? style_of_forecast(danger) : INK_FAINT;
+	return health_is_failing(danger) ? style_of_forecast(danger) : STYLE_FAINT;
 }
 
 bool will_lose_writes(const struct ui *ui, place_id p)
@@ -546,32 +546,35 @@ void put_map_frame(const struct drawing *d, const struct map_item *item, const s
 {
 	bool is_cut = s->status.origin != ORIGIN_NONE;
 	struct rect r = item->r;
-	bool tells = d->labels && does_damage(s->danger) && (is_selected || s->danger > s->inside);
-	enum text_style ink = tells ? label_style(s->danger) : is_selected ? INK_FOCUS : INK_FRAME;
+	bool tells = d->labels && health_is_failing(s->danger) &&
+	             (is_selected || s->danger > s->inside);
+	enum text_style style = tells       ? label_style(s->danger) :
+	                        is_selected ? STYLE_FOCUS :
+	                                      STYLE_FRAME;
 	const struct frame_glyphs *f = &frames[d->g->ascii   ? FRAME_ASCII
 	                                       : is_selected ? FRAME_HEAVY
 	                                       : is_cut      ? FRAME_DASHED
 	                                                     : FRAME_PLAIN];
 	int right = r.x + r.w - 1, bottom = r.y + r.h - 1;
 
-	grid_fill(d->g, r.x, r.y, r.w, ink, f->across);
-	grid_fill(d->g, r.x, bottom, r.w, ink, f->across);
+	grid_fill(d->g, r.x, r.y, r.w, style, f->across);
+	grid_fill(d->g, r.x, bottom, r.w, style, f->across);
 	for (int y = r.y; y <= bottom; y++) {
-		grid_put(d->g, r.x, y, 1, ink, f->down);
-		grid_put(d->g, right, y, 1, ink, f->down);
+		grid_put(d->g, r.x, y, 1, style, f->down);
+		grid_put(d->g, right, y, 1, style, f->down);
 	}
 	for (int i = 0; i < 4; i++)
-		grid_put(d->g, i % 2 ? right : r.x, i / 2 ? bottom : r.y, 1, ink, f->corners[i]);
+		grid_put(d->g, i % 2 ? right : r.x, i / 2 ? bottom : r.y, 1, style, f->corners[i]);
 }
 
 /* ---- names ---- */
 
-void put_box_name(const struct ui *ui, struct pen *p, enum text_style ink, const char *name,
+void put_box_name(const struct ui *ui, struct pen *p, enum text_style style, const char *name,
                   bool is_selected)
 {
 	const char *sign = is_selected && ui->ascii ? ">" : " ";
 
-	pen_putf(p, is_selected ? INK_CHOSEN : ink, "%s%s%s", sign, name,
+	pen_putf(p, is_selected ? STYLE_CHOSEN : style, "%s%s%s", sign, name,
 	         is_selected && ui->ascii ? "<" : " ");
 }
 
@@ -587,7 +590,7 @@ void put_only_children(const struct ui *ui, struct pen *p, place_id place)
 	for (domain_id d = place + 1; d <= inner && d < ui->m->ndomains; d++) {
 		if (text_cells(place_name(ui->m, d)) + 4 > pen_room(p))
 			return;
-		pen_putf(p, INK_FAINT, "%s %s ", glyph(ui->ascii, GLYPH_THEN), place_name(ui->m, d));
+		pen_putf(p, STYLE_FAINT, "%s %s ", glyph(ui->ascii, GLYPH_THEN), place_name(ui->m, d));
 	}
 }
 
@@ -616,25 +619,27 @@ void sb_add_partition(struct strbuf *sb, const struct map_item *item, const stru
 	}
 }
 
-enum text_style body_ink(const struct tile *s)
+enum text_style body_style(const struct tile *s)
 {
-	return s->status.mark == MARK_KILLED ? INK_KILLED_BODY : INK_DRAINED_BODY;
+	return s->status.mark == MARK_KILLED ? STYLE_KILLED_BODY : STYLE_DRAINED_BODY;
 }
 
 bool is_weak_spot(const struct drawing *d, const struct tile *s)
 {
-	bool is_as_bad_as_frame = is_problem(s->danger) && s->frame && s->danger == s->frame->danger;
+	bool is_as_bad_as_frame = health_is_problem(s->danger) && s->frame &&
+	                          s->danger == s->frame->danger;
 
-	return d->labels && (does_damage(s->danger) || is_as_bad_as_frame);
+	return d->labels && (health_is_failing(s->danger) || is_as_bad_as_frame);
 }
 
-enum text_style node_ink(const struct drawing *d, const struct tile *s, bool has_replica)
+enum text_style node_style(const struct drawing *d, const struct tile *s, bool has_replica)
 {
 	if (is_filled(s))
-		return body_ink(s);
+		return body_style(s);
 	if (shows_replicas(d->ui))
-		return has_replica ? INK_STRONG : INK_FAINT;
-	return is_weak_spot(d, s) && does_damage(s->danger) ? label_style(s->danger) : INK_PLAIN;
+		return has_replica ? STYLE_STRONG : STYLE_FAINT;
+	return is_weak_spot(d, s) && health_is_failing(s->danger) ? label_style(s->danger) :
+	                                                            STYLE_PLAIN;
 }
 
 /* ---- boxes that only count their domains ---- */
@@ -648,12 +653,13 @@ static struct counts count_inside(const struct ui *ui, domain_id d)
 
 	for (domain_id c = d + 1; c < m->domains[d].end; c = m->domains[c].end) {
 		const struct forecast_total *total = known_total(ui, c, MARK_KILLED);
-		const enum condition danger = danger_of_place(ui, c);
+		const enum health danger = danger_of_place(ui, c);
 
 		counts.n++;
 		counts.known += total || !can_fail(ui, c);
-		counts.safe += total && can_fail(ui, c) && !is_problem(danger) && !are_all_out(total);
-		counts.pauses += danger == CONDITION_PAUSE;
+		counts.safe += total && can_fail(ui, c) && !health_is_problem(danger) &&
+		               !forecast_are_all_out(total);
+		counts.pauses += danger == HEALTH_PAUSE;
 	}
 	return counts;
 }
@@ -664,14 +670,14 @@ static void put_harmless(const struct drawing *d, struct pen *p, struct counts c
 	if (!d->labels)
 		return;
 	if (counts.known < counts.n) {
-		pen_putf(p, INK_FAINT, ": %s", glyph(d->g->ascii, GLYPH_PENDING));
+		pen_putf(p, STYLE_FAINT, ": %s", glyph(d->g->ascii, GLYPH_PENDING));
 	} else if (counts.safe == counts.n) {
-		pen_put(p, INK_FAINT, ": " NO_OUTAGE);
+		pen_put(p, STYLE_FAINT, ": " NO_OUTAGE);
 	} else {
 		if (counts.safe)
-			pen_putf(p, INK_FAINT, ": %u can fail", counts.safe);
+			pen_putf(p, STYLE_FAINT, ": %u can fail", counts.safe);
 		if (counts.pauses)
-			pen_putf(p, INK_FAINT, "%s%u pause%s", counts.safe ? ", " : ": ", counts.pauses,
+			pen_putf(p, STYLE_FAINT, "%s%u pause%s", counts.safe ? ", " : ": ", counts.pauses,
 			         counts.pauses == 1 ? "s" : "");
 	}
 }
@@ -681,7 +687,7 @@ bool has_weak_spot_inside(const struct ui *ui, place_id p)
 	domain_id inner = map_box_content(ui, p);
 
 	for (domain_id c = inner + 1; c < ui->m->domains[inner].end; c = ui->m->domains[c].end)
-		if (does_damage(danger_of_place(ui, c)))
+		if (health_is_failing(danger_of_place(ui, c)))
 			return true;
 	return false;
 }
@@ -697,25 +703,25 @@ static void put_notable_children(const struct drawing *d, struct pen p, domain_i
 	for (int down = 1; down >= 0; down--)
 		for (domain_id c = inner + 1; c < m->domains[inner].end; c = m->domains[c].end) {
 			struct domain_status status = domain_status_of(d->ui, c);
-			enum condition danger = danger_of_place(d->ui, c);
+			enum health danger = danger_of_place(d->ui, c);
 			bool is_down = status.mark != MARK_NONE;
 			const char *name = map_short_name(m, c);
 
-			if (is_down != (bool)down || (!is_down && !(d->labels && does_damage(danger))))
+			if (is_down != (bool)down || (!is_down && !(d->labels && health_is_failing(danger))))
 				continue;
 			if (rest || text_cells(name) + (is_down ? 9 : 2) + 8 > pen_room(&p)) {
 				rest++;
 				continue;
 			}
 			if (is_down)
-				pen_putf(&p, domain_status_look(&status)->ink, " %s %s ", name,
+				pen_putf(&p, domain_status_look(&status)->style, " %s %s ", name,
 				         domain_status_look(&status)->word);
 			else
 				pen_putf(&p, label_style(danger), "%s!", name);
 			pen_skip(&p, 1);
 		}
 	if (rest)
-		pen_putf(&p, INK_FAINT, "%u more", rest);
+		pen_putf(&p, STYLE_FAINT, "%u more", rest);
 }
 
 void put_child_counts(const struct drawing *d, const struct map_item *item)
@@ -728,7 +734,7 @@ void put_child_counts(const struct drawing *d, const struct map_item *item)
 		return;
 	CLEANUP(sb_release) struct strbuf level = {0};
 	sb_add_level_word(&level, d->ui->m, d->ui->m->domains[inner].level + 1, counts.n != 1);
-	pen_putf(&p, INK_PLAIN, "%u %s", counts.n, sb_text(&level));
+	pen_putf(&p, STYLE_PLAIN, "%u %s", counts.n, sb_text(&level));
 	if (!ui_is_narrow(d->ui)) {
 		put_harmless(d, &p, counts);
 		p = pen_at(d->g, item->r.x + 2, item->r.y + 2, item->r.w - 4);
@@ -736,7 +742,7 @@ void put_child_counts(const struct drawing *d, const struct map_item *item)
 		put_harmless(d, &p, counts);
 		return;
 	} else {
-		pen_put(&p, INK_PLAIN, ": ");
+		pen_put(&p, STYLE_PLAIN, ": ");
 	}
 	put_notable_children(d, p, inner);
 }

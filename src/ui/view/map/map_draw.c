@@ -36,17 +36,17 @@ place_id map_place(const struct ui *ui)
  * be wrong.
  */
 static void add_overload_label(struct strbuf *sb, const struct ui *ui, const struct map_item *item,
-                               enum condition danger)
+                               enum health danger)
 {
-	const uint32_t *overloads = ui->present.overloads_if_killed;
-	uint32_t n = overloads && danger < CONDITION_OVERLOADED ? overloads[item->place] : 0;
+	const uint32_t *overloads = ui->current.overloads_if_killed;
+	uint32_t n = overloads && danger < HEALTH_OVERLOADED ? overloads[item->place] : 0;
 
 	for (int form = 0; n && form < 3; form++) {
 		sb_clear(sb);
 		sb_add(sb, form == 0 ? "would overload" : form == 1 ? "overloads" : "overload");
 		if (form < 2) {
 			sb_addf(sb, " %" PRIu32 " ", n);
-			sb_add_level_word(sb, ui->m, lowest_level(ui->m), n > 1);
+			sb_add_level_word(sb, ui->m, model_lowest_level(ui->m), n > 1);
 		}
 		if (text_cells(sb_text(sb)) + 4 <= item->r.w)
 			return;
@@ -58,7 +58,7 @@ static void put_forecast_label(const struct drawing *d, const struct map_item *i
                                const struct tile *s)
 {
 	CLEANUP(sb_release) struct strbuf label = {0};
-	enum text_style ink = label_style(s->danger);
+	enum text_style style = label_style(s->danger);
 
 	if (!d->labels)
 		return;
@@ -80,9 +80,9 @@ static void put_forecast_label(const struct drawing *d, const struct map_item *i
 	int cells = least(text_cells(sb_text(&label)), item->r.w - 4);
 	int right = item->r.x + item->r.w - (cells + 4 < item->r.w ? 2 : 1);
 	struct pen p = pen_at(d->g, right - cells - 2, item->r.y + item->r.h - 1, cells + 2);
-	pen_put(&p, ink, " ");
-	pen_left(&p, cells, ink, sb_text(&label));
-	pen_put(&p, ink, " ");
+	pen_put(&p, style, " ");
+	pen_left(&p, cells, style, sb_text(&label));
+	pen_put(&p, style, " ");
 }
 
 /* If the name is too long, leaves out that of its parent. The caller frees the text. */
@@ -133,14 +133,14 @@ static void put_box_title(const struct drawing *d, const struct map_item *item,
 	if (item->r.w < 8 || tight) /* the name comes before the line around it */
 		p = pen_at(d->g, item->r.x + 1, item->r.y, item->r.w - 2 - (tight ? word - 2 : 0));
 	add_box_title(&title, d->ui, item, pen_room(&p) - 2);
-	put_box_name(d->ui, &p, INK_STRONG, sb_text(&title), is_selected);
+	put_box_name(d->ui, &p, STYLE_STRONG, sb_text(&title), is_selected);
 	const char *mark = mark_after_name(d->ui, item->place);
 	if (*mark && pen_room(&p) > text_cells(mark))
-		pen_putf(&p, INK_PLAIN, "%s ", mark);
+		pen_putf(&p, STYLE_PLAIN, "%s ", mark);
 	put_only_children(d->ui, &p, item->place);
 	if (cut.len && item->r.w > word + 2) {
 		p = pen_at(d->g, item->r.x + item->r.w - 1 - word + 2 * tight, item->r.y, word);
-		pen_putf(&p, INK_CUT, tight ? "%s" : " %s ", sb_text(&cut));
+		pen_putf(&p, STYLE_CUT, tight ? "%s" : " %s ", sb_text(&cut));
 	}
 }
 
@@ -160,21 +160,21 @@ static void put_filled(const struct drawing *d, const struct map_item *item, con
 {
 	const struct status_look *look = domain_status_look(&s->status);
 	bool own = s->status.origin == ORIGIN_OWN, inside = s->in_filled;
-	enum text_style head = inside ? body_ink(s) : look->ink;
+	enum text_style head = inside ? body_style(s) : look->style;
 	struct pen p = pen_at(d->g, item->r.x, item->r.y, item->r.w);
 	CLEANUP(sb_release) struct strbuf name = {0};
 	const char *text = word_beside(s, place_name(d->ui->m, item->place), item->r.w - 2);
 	int word = inside && !own ? 0 : text_cells(text);
 
 	for (int y = item->r.y; y < item->r.y + item->r.h; y++)
-		grid_fill(d->g, item->r.x, y, item->r.w, y == item->r.y ? head : body_ink(s), " ");
+		grid_fill(d->g, item->r.x, y, item->r.w, y == item->r.y ? head : body_style(s), " ");
 	/* only names that don't need the column are indented */
 	int indent = text_cells(place_name(d->ui->m, item->place)) != item->r.w - word - 2;
 	pen_skip(&p, indent);
 	add_box_title(&name, d->ui, item, item->r.w - word - 2 - indent);
 	put_box_name(d->ui, &p, head, sb_text(&name), is_selected);
 	if (word && pen_room(&p) >= word) /* with a blank after it, unless the name needs the room */
-		pen_right(&p, pen_room(&p) - (pen_room(&p) > word), look->ink, text);
+		pen_right(&p, pen_room(&p) - (pen_room(&p) > word), look->style, text);
 }
 
 static void put_box(const struct drawing *d, const struct map_item *item, const struct tile *s,
@@ -191,7 +191,7 @@ static void put_box(const struct drawing *d, const struct map_item *item, const 
 		else
 			sb_add_own_replicas(d->ui, &text, item->place);
 		if (text.len)
-			pen_putf(&p, INK_STRONG, " %s ", sb_text(&text));
+			pen_putf(&p, STYLE_STRONG, " %s ", sb_text(&text));
 	}
 	put_forecast_label(d, item, s);
 	if (item->look == MAP_COUNTED)
@@ -210,37 +210,37 @@ static void put_node_services(const struct ui *ui, struct pen *p, domain_id d)
 	for (uint32_t k = on->first[d]; k < on->first[d + 1]; k++) {
 		uint32_t service = model_service_of(ui->m, on->shards[k]);
 
-		if (is_part_of_service(&ui->m->services[service]))
-			service = owner_of_service(ui->m, service);
+		if (service_is_part(&ui->m->services[service]))
+			service = service_owner(ui->m, service);
 		if (service == last)
 			continue;
 		last = service;
 		const char *name = service_name(ui, service);
 		if (shown == n && text_cells(name) + 10 <= pen_room(p)) {
-			pen_putf(p, INK_FAINT, "%s%s", n ? ", " : "", name);
+			pen_putf(p, STYLE_FAINT, "%s%s", n ? ", " : "", name);
 			shown++;
 		}
 		n++;
 	}
 	if (n > shown)
-		pen_putf(p, INK_FAINT, "%s%s more", shown ? ", " : "", short_number(n - shown, rest));
+		pen_putf(p, STYLE_FAINT, "%s%s more", shown ? ", " : "", short_number(n - shown, rest));
 	else if (!n)
-		pen_put(p, INK_FAINT, glyph(ui->ascii, GLYPH_NOTHING));
+		pen_put(p, STYLE_FAINT, glyph(ui->ascii, GLYPH_NOTHING));
 }
 
 /* Draws the name of a node with the sign after it. Returns the pen after them. */
 static struct pen put_node_name(const struct drawing *d, const struct map_item *item,
-                                const char *name, const char *sign, enum text_style ink)
+                                const char *name, const char *sign, enum text_style style)
 {
 	struct pen p = pen_at(d->g, item->r.x, item->r.y, item->r.w);
 
-	if (ink != INK_CHOSEN || !d->ui->ascii) {
-		pen_putf(&p, ink, "%s%s", name, sign);
+	if (style != STYLE_CHOSEN || !d->ui->ascii) {
+		pen_putf(&p, style, "%s%s", name, sign);
 		return p;
 	}
 	if (text_cells(name) + 2 > item->r.w) /* covers the gaps beside it */
 		p = pen_at(d->g, item->r.x - 1, item->r.y, item->r.w + 2);
-	pen_putf(&p, ink, ">%s<%s", name, sign);
+	pen_putf(&p, style, ">%s<%s", name, sign);
 	return p;
 }
 
@@ -264,24 +264,24 @@ static void put_node(const struct drawing *d, const struct map_item *item, const
 	CLEANUP(free_pointer) char *fitted = name_fit(short_name, larger(room, 1), d->ui->ascii);
 
 	sb_addf(&name, "%s%s", mark_sign(d->ui, item->place), is_named ? fitted : word);
-	enum text_style ink =
-		own ? domain_status_look(&s->status)->ink : node_ink(d, s, replicas.len > 0);
-	struct pen p = put_node_name(d, item, sb_text(&name), sign, is_selected ? INK_CHOSEN : ink);
+	enum text_style style =
+		own ? domain_status_look(&s->status)->style : node_style(d, s, replicas.len > 0);
+	struct pen p = put_node_name(d, item, sb_text(&name), sign, is_selected ? STYLE_CHOSEN : style);
 	const char *gap = uses_replica_letters(d->ui) ? " " : "  ";
 	int kept = replicas.len ? text_cells(gap) + text_cells(sb_text(&replicas)) : 0;
 	int spare = pen_room(&p) - text_cells(mark) - kept;
 
 	if (*mark && spare >= !*sign) /* the sign can take the place of the blank */
-		pen_putf(&p, INK_PLAIN, "%s%s", spare ? " " : "", mark);
+		pen_putf(&p, STYLE_PLAIN, "%s%s", spare ? " " : "", mark);
 	if (*cut && pen_room(&p) > text_cells(cut) + kept)
-		pen_putf(&p, INK_CUT, " %s", cut);
+		pen_putf(&p, STYLE_CUT, " %s", cut);
 	sb_add_map_fullness(&full, d->ui, item->place);
 	if (!is_filled(s))
-		pen_put(&p, INK_PLAIN, sb_text(&full));
+		pen_put(&p, STYLE_PLAIN, sb_text(&full));
 	if (own && is_named)
-		pen_putf(&p, ink, " %s", word);
+		pen_putf(&p, style, " %s", word);
 	if (replicas.len)
-		pen_putf(&p, is_filled(s) ? ink : INK_STRONG, "%s%s", gap, sb_text(&replicas));
+		pen_putf(&p, is_filled(s) ? style : STYLE_STRONG, "%s%s", gap, sb_text(&replicas));
 	else if (MAP(d->ui)->form == FORM_SERVICES && !shows_replicas(d->ui) && !is_filled(s)) {
 		pen_skip(&p, *sign ? 1 : 2);
 		put_node_services(d->ui, &p, item->place);
@@ -303,7 +303,7 @@ static void put_hidden_count(const struct drawing *d, const struct map_item *ite
 		sb_addf(&text, "+%s ", short_number(item->nhidden, n));
 		sb_add_place_level(&text, d->ui->m, item->place, item->nhidden != 1);
 	}
-	pen_put(&p, is_selected ? INK_CHOSEN : INK_FAINT, sb_text(&text));
+	pen_put(&p, is_selected ? STYLE_CHOSEN : STYLE_FAINT, sb_text(&text));
 }
 
 /* Draws "side 2" in an outermost box, in the lowest row with enough room at its right end. */
@@ -317,7 +317,7 @@ static void put_partition_side(const struct drawing *d, const struct map_item *i
 
 	for (int y = item->r.y + item->r.h - 2; side && x > item->r.x + 1 && y > item->r.y; y--)
 		if (grid_is_blank(d->g, x - 1, y, cells + 2)) {
-			grid_put(d->g, x, y, cells, INK_STRONG, text);
+			grid_put(d->g, x, y, cells, STYLE_STRONG, text);
 			return;
 		}
 }
@@ -359,7 +359,7 @@ void map_draw(const struct ui *ui, struct grid *g, struct rect r, bool focused)
 	put_map_foot(&d, r);
 	free(d.tiles);
 	if (!map->items.len)
-		grid_put(g, r.x, r.y, r.w, INK_FAINT, "The file has no domains.");
+		grid_put(g, r.x, r.y, r.w, STYLE_FAINT, "The file has no domains.");
 	if (focused && map_selected(ui)) {
 		g->cursor_x = map_selected(ui)->r.x;
 		g->cursor_y = map_selected(ui)->r.y;

@@ -59,9 +59,10 @@ static void put_narrow_shared(const struct drawing *d, const struct map_item *it
 	uint32_t most = MAX_MEMBERS;
 
 	sb_addf(&title, "%s%s", mark_sign(d->ui, item->place), name);
-	put_box_name(d->ui, &p, is_filled(s) ? look->ink : INK_STRONG, sb_text(&title), is_selected);
+	put_box_name(d->ui, &p, is_filled(s) ? look->style : STYLE_STRONG, sb_text(&title),
+	             is_selected);
 	if (is_filled(s)) {
-		pen_putf(&p, look->ink, " %s ", look->word);
+		pen_putf(&p, look->style, " %s ", look->word);
 	} else if (d->labels && s->total && !are_members_down(d->ui, item->place)) {
 		sb_add_failure_label_within(&label, d->ui->m, s->total, pen_room(&p) - 1);
 		pen_putf(&p, label_style(s->danger), " %s", sb_text(&label));
@@ -71,7 +72,7 @@ static void put_narrow_shared(const struct drawing *d, const struct map_item *it
 		add_members(&members, d->ui->m, item->place, most);
 	} while (text_cells(sb_text(&members)) + 2 > pen_room(&p) && --most > 0);
 	if (most > 0)
-		pen_putf(&p, INK_FAINT, "  %s", sb_text(&members));
+		pen_putf(&p, STYLE_FAINT, "  %s", sb_text(&members));
 }
 
 int label_cells(const struct model *m, const struct forecast_total *total, int form)
@@ -98,18 +99,18 @@ void put_shared(const struct drawing *d, const struct map_item *item, const stru
 	sb_add(&name, mark_sign(d->ui, item->place));
 	sb_add_place_and_kind(&name, d->ui->m, item->place);
 	if (is_selected)
-		put_box_name(d->ui, &p, INK_STRONG, sb_text(&name), true);
+		put_box_name(d->ui, &p, STYLE_STRONG, sb_text(&name), true);
 	else
-		pen_put(&p, is_filled(s) ? INK_KILLED : INK_STRONG, sb_text(&name));
+		pen_put(&p, is_filled(s) ? STYLE_KILLED : STYLE_STRONG, sb_text(&name));
 	if (is_filled(s))
-		pen_putf(&p, domain_status_look(&s->status)->ink, " %s ",
+		pen_putf(&p, domain_status_look(&s->status)->style, " %s ",
 		         domain_status_look(&s->status)->word);
 	int label = has_label ? label_cells(d->ui->m, s->total, LABEL_FORMS - 2) + 2 : 0;
 	do {
 		sb_clear(&members);
 		add_members(&members, d->ui->m, item->place, most);
 	} while (text_cells(sb_text(&members)) + 2 + label > pen_room(&p) && most-- > 0);
-	pen_putf(&p, INK_FAINT, "  %s", sb_text(&members));
+	pen_putf(&p, STYLE_FAINT, "  %s", sb_text(&members));
 	if (!has_label || are_members_down(d->ui, item->place))
 		return;
 	sb_add_failure_label_within(&forecast, d->ui->m, s->total, pen_room(&p) - 2);
@@ -137,12 +138,12 @@ static void put_partitions(const struct ui *ui, struct pen p)
 	const struct cut *cuts = state_cuts(ui->state, &n);
 	const char *before = "";
 
-	pen_left(&p, SHARED_X, INK_FAINT, "Cut");
+	pen_left(&p, SHARED_X, STYLE_FAINT, "Cut");
 	for (size_t i = 0; i < n; i++) {
 		if (cuts[i].other == NO_PLACE)
 			continue;
-		pen_putf(&p, INK_PLAIN, "%s%s", before, place_name(ui->m, cuts[i].place));
-		pen_putf(&p, INK_PLAIN, " from %s", place_name(ui->m, cuts[i].other));
+		pen_putf(&p, STYLE_PLAIN, "%s%s", before, place_name(ui->m, cuts[i].place));
+		pen_putf(&p, STYLE_PLAIN, " from %s", place_name(ui->m, cuts[i].other));
 		before = ", ";
 	}
 }
@@ -159,7 +160,7 @@ static bool has_weak_spot(const struct drawing *d)
 		const struct tile *s = &d->tiles[i];
 
 		if (item->look == MAP_COUNTED && !is_filled(s) ? has_weak_spot_inside(d->ui, item->place) :
-		    item->look == MAP_LABELED ? does_damage(s->danger) :
+		    item->look == MAP_LABELED ? health_is_failing(s->danger) :
 		    (item->look == MAP_ROW || item->look == MAP_NAME) && is_weak_spot(d, s))
 			return true;
 	}
@@ -190,7 +191,7 @@ static void put_narrow_foot(const struct drawing *d, struct rect r)
 		if (map_is_shared(d->ui, item->place))
 			y = item->r.y + 1;
 	if (y > map->foot_y)
-		grid_put(d->g, r.x, map->foot_y, SHARED_X - 1, INK_FAINT, "Shared");
+		grid_put(d->g, r.x, map->foot_y, SHARED_X - 1, STYLE_FAINT, "Shared");
 	if (map_has_cuts(d->ui) && y < end)
 		put_partitions(d->ui, pen_at(d->g, r.x, y++, r.w));
 	if (!has_narrow_legend(d) || y >= end)
@@ -200,8 +201,8 @@ static void put_narrow_foot(const struct drawing *d, struct rect r)
 		put_replica_letters(d->ui, &p);
 		return;
 	}
-	pen_put(&p, INK_STRONG, "!");
-	pen_put(&p, INK_FAINT, "  weak spot: it alone does damage");
+	pen_put(&p, STYLE_STRONG, "!");
+	pen_put(&p, STYLE_FAINT, "  weak spot: it alone does damage");
 }
 
 void put_map_foot(const struct drawing *d, struct rect r)
@@ -214,17 +215,17 @@ void put_map_foot(const struct drawing *d, struct rect r)
 		return;
 	}
 	if (map->legend_rows && has_weak_spot(d)) {
-		pen_left(&p, SHARED_X, INK_STRONG, "!");
-		pen_put(&p, INK_FAINT, "weak spot: its failure alone already does damage");
+		pen_left(&p, SHARED_X, STYLE_STRONG, "!");
+		pen_put(&p, STYLE_FAINT, "weak spot: its failure alone already does damage");
 	} else if (map->legend_rows && map->service != NO_SERVICE) {
-		pen_put(&p, INK_STRONG, service_name(d->ui, map->service));
-		pen_put(&p, INK_FAINT, "  replicas: ");
+		pen_put(&p, STYLE_STRONG, service_name(d->ui, map->service));
+		pen_put(&p, STYLE_FAINT, "  replicas: ");
 		put_replica_letters(d->ui, &p);
 	} else if (map->legend_rows && uses_replica_letters(d->ui)) {
 		put_replica_letters(d->ui, &p);
 	}
 	if (d->ui->m->nshared)
-		grid_put(d->g, r.x, map->foot_y + map->legend_rows, SHARED_X, INK_FAINT, "Shared");
+		grid_put(d->g, r.x, map->foot_y + map->legend_rows, SHARED_X, STYLE_FAINT, "Shared");
 	if (map_has_cuts(d->ui))
 		put_partitions(d->ui,
 		               pen_at(d->g, r.x, map->foot_y + map->legend_rows + (d->ui->m->nshared > 0),

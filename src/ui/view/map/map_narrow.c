@@ -14,9 +14,9 @@
 
 enum {
 	BOX_W = 19,           /* minimum columns of a box, so that "may lose writes" fits */
-	MOST_SCREENS = 3,     /* boxes with nodes can be this many times as high as the screen */
+	MAX_SCREENS = 3,      /* boxes with nodes can be this many times as high as the screen */
 	COUNTED_H = 3,
-	MOST_PACKED = 12,     /* more nodes are aligned in columns */
+	MAX_PACKED = 12,      /* more nodes are aligned in columns */
 };
 
 const char *word_of_node(const struct ui *ui, domain_id d)
@@ -34,7 +34,7 @@ static int place_nodes(struct ui *ui, domain_id d, struct rect r)
 	/* the cell before a node belongs to it, too, if it is for fingers */
 	int before = map->node_h > 1, least_w = before ? FINGER_W - 1 : 0, x = 0;
 	uint32_t most = (uint32_t)larger(0, (map->end - r.y) * r.w / 2);
-	bool is_packed = map_count_children(ui->m, d, MOST_PACKED) <= MOST_PACKED;
+	bool is_packed = map_count_children(ui->m, d, MAX_PACKED) <= MAX_PACKED;
 
 	if (map_count_children(ui->m, d, most) > most)
 		return map->end + 1;
@@ -65,7 +65,7 @@ static bool is_box_with_nodes(const struct ui *ui, domain_id d)
 {
 	domain_id in = map_box_content(ui, d);
 
-	return has_children(ui->m, in) && !map_has_boxes(ui, in);
+	return domain_has_children(ui->m, in) && !map_has_boxes(ui, in);
 }
 
 /* Returns the first row below the box. */
@@ -119,8 +119,9 @@ static int place_side_by_side(struct ui *ui, domain_id first, domain_id end, str
 /* Returns whether the domain is a row. `in`: the domain whose children would be in its box. */
 static bool is_row(const struct ui *ui, domain_id in)
 {
-	return !has_children(ui->m, in) || (MAP(ui)->form == FORM_LABELED &&
-	                                    ui->m->domains[in].level >= MAP(ui)->deepest_box_level);
+	return !domain_has_children(ui->m, in) ||
+	       (MAP(ui)->form == FORM_LABELED &&
+	        ui->m->domains[in].level >= MAP(ui)->deepest_box_level);
 }
 
 /* Returns the columns for names of rows, so that their labels are aligned. */
@@ -213,7 +214,7 @@ static bool try_form(struct ui *ui, enum map_form form, unsigned level, struct r
 static bool find_form(struct ui *ui, int node_h, struct rect r, int room)
 {
 	unsigned all = ui->m->nlevels + 1, top = ui->m->domains[MAP(ui)->shown_domain].level + 1;
-	int scrolled = least(r.h, ui->h * MOST_SCREENS);
+	int scrolled = least(r.h, ui->h * MAX_SCREENS);
 
 	MAP(ui)->node_h = node_h;
 	if (MAP(ui)->folded)
@@ -282,7 +283,7 @@ void map_lay_out_narrow(struct ui *ui, struct rect r)
 
 	map->form = FORM_ROWS;
 	map->foot_y = r.y;
-	if (boxes.h < 1 || r.w < BOX_W || !has_children(ui->m, map->shown_domain))
+	if (boxes.h < 1 || r.w < BOX_W || !domain_has_children(ui->m, map->shown_domain))
 		return;
 	int room = least(ui->layout.map_room, r.h) - nshared;
 	if (!(ui->touch && find_form(ui, FINGER_H, boxes, room)) && !find_form(ui, 1, boxes, room)) {

@@ -50,10 +50,10 @@ static enum text_style add_label(const struct drawing *d, const struct map_item 
 			sb_add_replica_counts(sb, d->ui, item->place);
 		else if (speaks_for_nodes(d, item))
 			add_roles(d->ui, sb, item->place);
-		return is_filled(s) ? body_ink(s) : INK_STRONG;
+		return is_filled(s) ? body_style(s) : STYLE_STRONG;
 	}
 	if (!d->labels || is_filled(s))
-		return INK_FAINT;
+		return STYLE_FAINT;
 	if (!s->total)
 		sb_add(sb, glyph(d->ui->ascii, GLYPH_PENDING));
 	else if (cells >= (int)sizeof(loses_writes) - 1 && is_losing_side(d->ui, item->place, s))
@@ -67,7 +67,7 @@ static enum text_style add_label(const struct drawing *d, const struct map_item 
  * Draws " text " at the right end of a border, with a piece of the border after it if there is
  * room. `p` ends before the corner. `after_name`: there already is a blank before it.
  */
-static void put_in_border(struct pen *p, enum text_style ink, const char *text, bool after_name)
+static void put_in_border(struct pen *p, enum text_style style, const char *text, bool after_name)
 {
 	int room = pen_room(p), cells = least(text_cells(text), room - 2 + after_name);
 	bool has_blank = !after_name || room > cells + 2;
@@ -76,9 +76,9 @@ static void put_in_border(struct pen *p, enum text_style ink, const char *text, 
 		return;
 	pen_skip(p, larger(0, room - cells - 2 - has_blank));
 	if (has_blank)
-		pen_put(p, ink, " ");
-	pen_left(p, cells, ink, text);
-	pen_put(p, ink, " ");
+		pen_put(p, style, " ");
+	pen_left(p, cells, style, text);
+	pen_put(p, style, " ");
 }
 
 /* ---- names ---- */
@@ -114,7 +114,7 @@ static void put_side(const struct drawing *d, const struct map_item *item, const
 	char text[24];
 
 	snprintf(text, sizeof(text), "side %u", side);
-	put_in_border(p, INK_STRONG, side ? text : "", after_name);
+	put_in_border(p, STYLE_STRONG, side ? text : "", after_name);
 }
 
 static void put_framed(const struct drawing *d, const struct map_item *item, const struct tile *s,
@@ -124,7 +124,7 @@ static void put_framed(const struct drawing *d, const struct map_item *item, con
 	CLEANUP(sb_release) struct strbuf title = {0}, cut = {0}, label = {0}, shortest = {0};
 	struct pen top = pen_at(d->g, r.x + 2, r.y, r.w - 3);
 	struct pen foot = pen_at(d->g, r.x + 1, r.y + r.h - 1, r.w - 2);
-	enum text_style ink;
+	enum text_style style;
 	int room = pen_room(&top) - 2;
 	bool is_entered = item->place == MAP(d->ui)->shown_domain;
 
@@ -138,16 +138,16 @@ static void put_framed(const struct drawing *d, const struct map_item *item, con
 		sb_add_path_to(&title, d->ui, item->place,
 		               room - text_cells(place_name(d->ui->m, item->place)) - LONGEST_LABEL);
 	add_title(d->ui, item->place, room - text_cells(sb_text(&title)), &title);
-	put_box_name(d->ui, &top, INK_STRONG, sb_text(&title), is_selected);
+	put_box_name(d->ui, &top, STYLE_STRONG, sb_text(&title), is_selected);
 	const char *mark = item->place < d->ui->m->ndomains ? mark_after_box(d->ui, item->place) : "";
 	if (*mark && text_cells(mark) < pen_room(&top))
-		pen_putf(&top, INK_PLAIN, "%s ", mark);
+		pen_putf(&top, STYLE_PLAIN, "%s ", mark);
 	if (cut.len && text_cells(sb_text(&cut)) < pen_room(&top)) {
-		pen_putf(&top, INK_CUT, "%s ", sb_text(&cut));
+		pen_putf(&top, STYLE_CUT, "%s ", sb_text(&cut));
 		sb_clear(&cut);
 	}
 	if (item->label_above) {
-		ink = add_label(d, item, s, pen_room(&top) - 1, &label);
+		style = add_label(d, item, s, pen_room(&top) - 1, &label);
 		/* directly after a partition, it would seem to belong to it */
 		if (!s->status.cut || text_cells(sb_text(&label)) + 4 <= pen_room(&top)) {
 			struct pen names = top;
@@ -156,14 +156,14 @@ static void put_framed(const struct drawing *d, const struct map_item *item, con
 			if (!is_entered)
 				put_only_children(d->ui, &names, item->place);
 			top.x = names.x;
-			put_in_border(&top, ink, sb_text(&label), true);
+			put_in_border(&top, style, sb_text(&label), true);
 		}
 		put_side(d, item, s, &foot, false);
 		return;
 	}
 	put_side(d, item, s, &top, true);
-	ink = add_label(d, item, s, pen_room(&foot) - 2, &label);
-	put_in_border(&foot, cut.len ? INK_CUT : ink, sb_text(cut.len ? &cut : &label), false);
+	style = add_label(d, item, s, pen_room(&foot) - 2, &label);
+	put_in_border(&foot, cut.len ? STYLE_CUT : style, sb_text(cut.len ? &cut : &label), false);
 }
 
 static void put_filled(const struct drawing *d, const struct map_item *item, const struct tile *s,
@@ -171,14 +171,14 @@ static void put_filled(const struct drawing *d, const struct map_item *item, con
 {
 	const struct status_look *look = domain_status_look(&s->status);
 	bool has_word = !s->in_filled || s->status.origin == ORIGIN_OWN;
-	enum text_style head = s->in_filled ? body_ink(s) : look->ink;
+	enum text_style head = s->in_filled ? body_style(s) : look->style;
 	struct rect r = item->r;
 	struct pen p = pen_at(d->g, r.x, r.y, r.w);
 	CLEANUP(sb_release) struct strbuf name = {0}, replicas = {0};
 	int word = has_word ? text_cells(look->word) + 1 : 0, indent = is_framed(item) ? 2 : 0;
 
 	for (int y = r.y; y < r.y + r.h; y++)
-		grid_fill(d->g, r.x, y, r.w, y == r.y ? head : body_ink(s), " ");
+		grid_fill(d->g, r.x, y, r.w, y == r.y ? head : body_style(s), " ");
 	add_title(d->ui, item->place, r.w - word - 2, &name);
 	pen_skip(&p, least(indent, r.w - word - 2 - text_cells(sb_text(&name))));
 	put_box_name(d->ui, &p, head, sb_text(&name), is_selected);
@@ -187,7 +187,7 @@ static void put_filled(const struct drawing *d, const struct map_item *item, con
 	else if (has_word && pen_room(&p) > word)
 		pen_skip(&p, 1);
 	if (has_word)
-		pen_put(&p, look->ink, look->word);
+		pen_put(&p, look->style, look->word);
 	if (!shows_replicas(d->ui) || !speaks_for_nodes(d, item))
 		return;
 	add_label(d, item, s, r.w - 4, &replicas);
@@ -195,7 +195,7 @@ static void put_filled(const struct drawing *d, const struct map_item *item, con
 		p = pen_at(d->g, r.x + 2, r.y + r.h - 1, r.w - 3);
 	else
 		pen_skip(&p, 2);
-	pen_put(&p, r.h > 1 ? body_ink(s) : head, sb_text(&replicas));
+	pen_put(&p, r.h > 1 ? body_style(s) : head, sb_text(&replicas));
 }
 
 /* ---- rows ---- */
@@ -207,7 +207,8 @@ static void put_filled(const struct drawing *d, const struct map_item *item, con
 static void put_name_row(const struct drawing *d, const struct map_item *item,
                          const struct tile *s, bool is_selected)
 {
-	bool has_label = item->look == MAP_LABELED, is_harmful = d->labels && does_damage(s->danger);
+	bool has_label = item->look == MAP_LABELED,
+		 is_harmful = d->labels && health_is_failing(s->danger);
 	bool has_sign = has_label ? is_harmful : is_weak_spot(d, s);
 	int cells = has_label ? item->name_cells : item->r.w - 3;
 	struct pen p = pen_at(d->g, item->r.x, item->r.y, item->r.w);
@@ -219,16 +220,16 @@ static void put_name_row(const struct drawing *d, const struct map_item *item,
 	CLEANUP(free_pointer) char *name = name_fit(is_cut ? own : whole, cells, d->ui->ascii);
 
 	sb_addf(&title, "%s%s%s", mark_sign(d->ui, item->place), name, has_sign ? "!" : "");
-	put_box_name(d->ui, &p, has_sign && is_harmful ? label_style(s->danger) : INK_STRONG,
+	put_box_name(d->ui, &p, has_sign && is_harmful ? label_style(s->danger) : STYLE_STRONG,
 	             sb_text(&title), is_selected);
 	if (has_label)
 		pen_skip(&p, larger(0, item->r.x + cells + 3 - p.x));
 	sb_add_partition(&cut, item, s, d->ui);
 	if (cut.len)
-		pen_putf(&p, INK_CUT, "%s  ", sb_text(&cut));
-	enum text_style ink = add_label(d, item, s, pen_room(&p), &label);
+		pen_putf(&p, STYLE_CUT, "%s  ", sb_text(&cut));
+	enum text_style style = add_label(d, item, s, pen_room(&p), &label);
 	if (has_label || shows_replicas(d->ui))
-		pen_put(&p, ink, sb_text(&label));
+		pen_put(&p, style, sb_text(&label));
 }
 
 /* Draws a node beside others, with a word if it failed or is cut off alone. */
@@ -243,21 +244,21 @@ static void put_node(const struct drawing *d, const struct map_item *item, const
 	const char *sign = is_weak_spot(d, s) ? "!" : is_own && d->ui->ascii ? "x" : "";
 	CLEANUP(free_pointer) char *name = name_fit(map_short_name(d->ui->m, item->place),
 	                                            larger(1, item->r.w - 1), d->ui->ascii);
-	enum text_style ink;
+	enum text_style style;
 
 	if (shows_replicas(d->ui))
 		sb_add_replicas(d->ui, &replicas, item->place);
-	ink = is_own ? domain_status_look(&s->status)->ink : node_ink(d, s, replicas.len > 0);
+	style = is_own ? domain_status_look(&s->status)->style : node_style(d, s, replicas.len > 0);
 	/* signs are in the gaps beside it */
 	if (is_selected && d->ui->ascii)
-		pen_putf(&p, INK_CHOSEN, ">%s<%s", name, sign);
+		pen_putf(&p, STYLE_CHOSEN, ">%s<%s", name, sign);
 	else
-		pen_putf(&p, is_selected ? INK_CHOSEN : ink, "%s%s%s", mark, name, sign);
+		pen_putf(&p, is_selected ? STYLE_CHOSEN : style, "%s%s%s", mark, name, sign);
 	sb_add_map_fullness(&full, d->ui, item->place);
-	pen_put(&p, INK_FAINT, sb_text(&full));
+	pen_put(&p, STYLE_FAINT, sb_text(&full));
 	const char *word = word_of_node(d->ui, item->place);
 	if (*word && text_cells(word) + 1 <= pen_room(&p))
-		pen_putf(&p, domain_status_look(&s->status)->ink, " %s", word);
+		pen_putf(&p, domain_status_look(&s->status)->style, " %s", word);
 }
 
 void put_narrow_item(const struct drawing *d, const struct map_item *item, const struct tile *s,

@@ -34,11 +34,11 @@ struct drawing {
 	const struct ui *ui;
 	struct grid *g;
 	bool labels;             /* whether forecasts are shown: not in quiz mode or with replicas */
-	int label_form[CONDITIONS]; /* the longest form of each label that fits every box */
+	int label_form[HEALTH_LEVELS]; /* the longest form of each label that fits every box */
 	struct tile {
 		const struct forecast_total *total; /* NULL: not known yet */
 		/* what its failure would cause, and the worst of the frames inside */
-		enum condition danger, inside;
+		enum health danger, inside;
 		struct domain_status status;
 		const struct tile *frame;    /* innermost frame around it, or NULL */
 		bool in_filled;              /* an enclosing box has failed or is drained */
@@ -63,7 +63,7 @@ bool will_lose_writes(const struct ui *ui, place_id p);
 /* Returns whether that is the worst to say about it, so that its label does. */
 static inline bool is_losing_side(const struct ui *ui, place_id p, const struct tile *s)
 {
-	return does_damage(s->danger) && !is_outage(s->danger) && will_lose_writes(ui, p);
+	return health_is_failing(s->danger) && !health_is_outage(s->danger) && will_lose_writes(ui, p);
 }
 
 /* ---- elements of boxes ---- */
@@ -79,7 +79,7 @@ const char *map_word_of_cut(const struct domain_status *status);
 void put_map_frame(const struct drawing *d, const struct map_item *item, const struct tile *s,
                    bool is_selected);
 /* Draws " c-rack-1 ", highlighted if selected. Without colors, a selected name is ">c-rack-1<". */
-void put_box_name(const struct ui *ui, struct pen *p, enum text_style ink, const char *name,
+void put_box_name(const struct ui *ui, struct pen *p, enum text_style style, const char *name,
                   bool is_selected);
 /* Adds the names of only children, which share the box of their parent, as long as they fit. */
 void put_only_children(const struct ui *ui, struct pen *p, place_id place);
@@ -91,9 +91,9 @@ const char *mark_sign(const struct ui *ui, place_id p);
  */
 void sb_add_partition(struct strbuf *sb, const struct map_item *item, const struct tile *s,
                       const struct ui *ui);
-enum text_style label_style(enum condition danger);
-enum text_style body_ink(const struct tile *s);
-enum text_style node_ink(const struct drawing *d, const struct tile *s, bool has_replica);
+enum text_style label_style(enum health danger);
+enum text_style body_style(const struct tile *s);
+enum text_style node_style(const struct drawing *d, const struct tile *s, bool has_replica);
 
 /* ---- replicas ---- */
 

@@ -15,9 +15,9 @@ const char *role_word(uint8_t role)
 
 const char *replica_role_name(const struct ui *ui, uint32_t shard, uint32_t i)
 {
-	const struct leaders leaders = find_leaders(ui->state, shard);
+	const struct leaders leaders = leaders_find(ui->state, shard);
 
-	return is_known_leader(&leaders, i) ? "leader" : role_word(shard_roles(ui->m, shard)[i]);
+	return leader_is_known(&leaders, i) ? "leader" : role_word(shard_roles(ui->m, shard)[i]);
 }
 
 /* ---- counts for a whole service ---- */
@@ -41,12 +41,12 @@ static enum replica_kind kind_among(const struct ui *ui, uint32_t shard, uint32_
 
 	if (state_gone(ui->state, shard_places(ui->m, shard)[i]))
 		return REPLICA_DOWN;
-	return is_known_leader(leaders, i) ? REPLICA_LEADER : by_role[shard_roles(ui->m, shard)[i]];
+	return leader_is_known(leaders, i) ? REPLICA_LEADER : by_role[shard_roles(ui->m, shard)[i]];
 }
 
 static enum replica_kind kind_of_replica(const struct ui *ui, uint32_t shard, uint32_t i)
 {
-	const struct leaders leaders = find_leaders(ui->state, shard);
+	const struct leaders leaders = leaders_find(ui->state, shard);
 
 	return kind_among(ui, shard, i, &leaders);
 }
@@ -63,7 +63,7 @@ static void count_replicas(const struct ui *ui, struct replica_counts *st, uint3
 			table_find_or_add(&index, state_transition(ui->state, shard), (uint32_t)leaders.len);
 
 		if (at == leaders.len)
-			vec_push(&leaders, find_leaders(ui->state, shard));
+			vec_push(&leaders, leaders_find(ui->state, shard));
 		for (uint32_t i = 0; i < shard_size(ui->m, shard); i++)
 			st->sums[shard_places(ui->m, shard)[i] + 1]
 					[kind_among(ui, shard, i, &leaders.at[at])]++;
@@ -132,8 +132,8 @@ void put_replica_letters(const struct ui *ui, struct pen *p)
 			n += (int)kind_of_replica(ui, shard, i) == k;
 		if (!n)
 			continue;
-		pen_putf(p, INK_STRONG, "%c", replica_kinds[k].letter);
-		pen_putf(p, INK_FAINT, " %s  ", replica_kinds[k].name);
+		pen_putf(p, STYLE_STRONG, "%c", replica_kinds[k].letter);
+		pen_putf(p, STYLE_FAINT, " %s  ", replica_kinds[k].name);
 	}
 }
 

@@ -6,11 +6,11 @@
 #include "base/text.h"
 
 /* More replicas in a cell have no names, or become a count. */
-enum { MOST_NAMED = 3, MOST_MARKS = 5, MOST_DENSE_MARKS = 2 };
+enum { MAX_NAMED = 3, MAX_MARKS = 5, MAX_DENSE_MARKS = 2 };
 
 size_t first_mark_in(const struct shown_line *line, uint32_t column)
 {
-	return first_from(line->marks.at, line->marks.len, sizeof(*line->marks.at), column);
+	return bisect_first_from(line->marks.at, line->marks.len, sizeof(*line->marks.at), column);
 }
 
 /* ---- the text of a cell ---- */
@@ -24,7 +24,7 @@ struct cell_writer {
 	size_t nmarks;
 	struct grid *g;     /* NULL: draws nothing */
 	int x, y, end;
-	enum text_style fill; /* of a column that is down, or INK_PLAIN */
+	enum text_style fill; /* of a column that is down, or STYLE_PLAIN */
 	bool has_cursor;
 	bool is_measured;   /* its width must not depend on the state */
 	int wanted_x;       /* `found` is the machine of the last mark that begins before it */
@@ -41,11 +41,11 @@ static struct cell_writer writer_for(const struct ui *ui, const struct shown_lin
 		.nmarks = first_mark_in(line, column + 1) - first, .found = NO_PLACE};
 }
 
-static void emit(struct cell_writer *w, enum text_style ink, const char *text)
+static void emit(struct cell_writer *w, enum text_style style, const char *text)
 {
 	if (w->g)
-		grid_put(w->g, w->x, w->y, w->end - w->x, w->fill && ink != INK_CHOSEN ? w->fill : ink,
-		         text);
+		grid_put(w->g, w->x, w->y, w->end - w->x,
+		         w->fill && style != STYLE_CHOSEN ? w->fill : style, text);
 	w->x += text_cells(text);
 }
 
@@ -53,7 +53,7 @@ static void emit(struct cell_writer *w, enum text_style ink, const char *text)
 static void emit_pointer(const struct cell_writer *w, int x)
 {
 	if (w->g && (w->ui->ascii || w->fill))
-		grid_put(w->g, x - 1, w->y, 1, INK_FOCUS, glyph(true, GLYPH_SELECTED));
+		grid_put(w->g, x - 1, w->y, 1, STYLE_FOCUS, glyph(true, GLYPH_SELECTED));
 }
 
 /* Returns whether a place has the replica of a mark, or for a count all of its column. */
@@ -65,19 +65,19 @@ static bool has_mark(const struct cell_writer *w, place_id p, const struct repli
 	return d != NO_DOMAIN && place_covers(w->ui->m, p, d);
 }
 
-static enum text_style ink_of_mark(const struct cell_writer *w, const struct replica_mark *mark)
+static enum text_style style_of_mark(const struct cell_writer *w, const struct replica_mark *mark)
 {
 	const struct replicas *v = REPLICAS(w->ui);
 	const place_id crowd = v->crowds[v->line_rows.at[w->line->first]].domain;
 
 	if ((v->cursor.part == ON_SHARED || v->cursor.part == ON_MARKS) &&
 	    has_mark(w, v->cursor.place, mark))
-		return INK_CHOSEN;
+		return STYLE_CHOSEN;
 	if (mark->is_partial || mark->strain)
-		return INK_AT_RISK;
+		return STYLE_AT_RISK;
 	if (w->line->is_weak && all_is_up(w->ui) && crowd != NO_DOMAIN && has_mark(w, crowd, mark))
-		return INK_AT_RISK;
-	return ink_of_replica(mark->state);
+		return STYLE_AT_RISK;
+	return style_of_replica(mark->state);
 }
 
 static bool has_name(const struct cell_writer *w, const struct replica_mark *mark)
@@ -108,20 +108,20 @@ static void emit_mark(struct cell_writer *w, const struct replica_mark *mark, en
 	const bool is_named = form < CELL_MARKS_ONLY && has_name(w, mark);
 	const char *strain = w->is_measured || form == CELL_DENSE ? "" : strain_signs[mark->strain];
 	CLEANUP(sb_release) struct strbuf name = {0};
-	enum text_style ink = w->g ? ink_of_mark(w, mark) : INK_PLAIN;
+	enum text_style style = w->g ? style_of_mark(w, mark) : STYLE_PLAIN;
 
 	if (w->x <= w->wanted_x || w->found == NO_PLACE)
 		w->found = mark->place;
 	if (selected) {
 		if (form != CELL_DENSE || mark == w->marks)
 			emit_pointer(w, w->x);
-		ink = INK_CHOSEN;
+		style = STYLE_CHOSEN;
 	}
-	emit(w, ink, mark->is_partial ? sign_of_partial(w->ui) : sign_of_replica(w->ui, mark->state));
-	emit(w, ink, is_named && !*strain ? " " : strain);
+	emit(w, style, mark->is_partial ? sign_of_partial(w->ui) : sign_of_replica(w->ui, mark->state));
+	emit(w, style, is_named && !*strain ? " " : strain);
 	if (is_named)
 		add_machine_name(&name, w->ui, mark->place, form);
-	emit(w, ink == INK_OK ? INK_FAINT : ink, sb_text(&name));
+	emit(w, style == STYLE_OK ? STYLE_FAINT : style, sb_text(&name));
 }
 
 /* In a picture, the mark is followed by its last write, and may have a box. */
@@ -130,15 +130,15 @@ static void emit_pictured_mark(struct cell_writer *w, const struct replica_mark 
 {
 	const int start = w->x, padding = REPLICAS(w->ui)->has_boxes ? 2 : 0;
 	CLEANUP(sb_release) struct strbuf write = {0};
-	const enum text_style ink = add_write_of_mark(&write, w->ui, w->line, mark);
+	const enum text_style style = add_write_of_mark(&write, w->ui, w->line, mark);
 
 	w->x += padding;
 	emit_mark(w, mark, form);
-	emit(w, ink, sb_text(&write));
+	emit(w, style, sb_text(&write));
 	w->x += padding;
 	if (w->g && padding)
 		put_mark_box(w->g, start, w->y, w->x - start,
-		             w->fill ? w->fill : ink_of_replica(mark->state));
+		             w->fill ? w->fill : style_of_replica(mark->state));
 }
 
 static void emit_marks(struct cell_writer *w, enum cell_form form)
@@ -172,28 +172,28 @@ static void emit_named_marks(struct cell_writer *w, enum cell_form form)
 	list_machines_of_cell(w, &machines);
 	const bool are_the_same = w->line->nshards == 1 || machines.len == w->nmarks;
 
-	emit_marks(w, are_the_same && w->nmarks <= MOST_NAMED ? form : CELL_MARKS_ONLY);
+	emit_marks(w, are_the_same && w->nmarks <= MAX_NAMED ? form : CELL_MARKS_ONLY);
 	if (are_the_same || !has_name(w, w->marks))
 		return;
 	if (w->has_cursor && selected < w->ui->m->ndomains)
 		add_machine_name(&names, w->ui, selected, form);
 	else if (machines.len)
 		add_machine_range(&names, w->ui, machines.at, machines.len, form);
-	emit(w, w->has_cursor ? INK_CHOSEN : INK_FAINT, names.len ? " " : "");
-	emit(w, w->has_cursor ? INK_CHOSEN : INK_FAINT, sb_text(&names));
+	emit(w, w->has_cursor ? STYLE_CHOSEN : STYLE_FAINT, names.len ? " " : "");
+	emit(w, w->has_cursor ? STYLE_CHOSEN : STYLE_FAINT, sb_text(&names));
 }
 
 /* ---- counts ---- */
 
 static bool counts_machines(const struct ui *ui, const struct shown_line *line)
 {
-	return has_chosen_machines(ui->m, row_of_line(REPLICAS(ui), line)->first);
+	return shard_has_chosen_machines(ui->m, row_of_line(REPLICAS(ui), line)->first);
 }
 
 static bool is_counted(const struct cell_writer *w, enum cell_form form)
 {
 	return is_summary(w->line) || counts_machines(w->ui, w->line) ||
-	       w->nmarks > (form == CELL_DENSE ? MOST_DENSE_MARKS : MOST_MARKS);
+	       w->nmarks > (form == CELL_DENSE ? MAX_DENSE_MARKS : MAX_MARKS);
 }
 
 bool is_counted_cell(const struct ui *ui, const struct shown_line *line, uint32_t column)
@@ -205,11 +205,13 @@ bool is_counted_cell(const struct ui *ui, const struct shown_line *line, uint32_
 
 static void emit_count(struct cell_writer *w, const struct replica_mark *sum)
 {
-	const enum text_style ink = w->has_cursor ? INK_CHOSEN : w->g ? ink_of_mark(w, sum) : INK_PLAIN;
+	const enum text_style style = w->has_cursor ? STYLE_CHOSEN :
+	                              w->g          ? style_of_mark(w, sum) :
+	                                              STYLE_PLAIN;
 	char number[16];
 
-	emit(w, ink, short_number(sum->count, number));
-	emit(w, ink, sum->is_partial ? sign_of_partial(w->ui) : sign_of_replica(w->ui, sum->state));
+	emit(w, style, short_number(sum->count, number));
+	emit(w, style, sum->is_partial ? sign_of_partial(w->ui) : sign_of_replica(w->ui, sum->state));
 }
 
 /* Writes "16●", or "16◒" if some of them serve nothing. */
@@ -220,8 +222,8 @@ static void emit_total(struct cell_writer *w)
 	ARRAY_EACH(mark, w->marks + 1, w->nmarks - 1) {
 		sum.count += mark->count;
 		sum.is_partial |= mark->is_partial ||
-			serves_nothing(mark->state) != serves_nothing(sum.state);
-		if (mark->state != sum.state && !serves_nothing(sum.state))
+			replica_serves_nothing(mark->state) != replica_serves_nothing(sum.state);
+		if (mark->state != sum.state && !replica_serves_nothing(sum.state))
 			sum.state = REPLICA_UP;
 	}
 	emit_count(w, &sum);
@@ -245,7 +247,7 @@ static void emit_counts(struct cell_writer *w)
 			continue;
 		w->x += w->x > start;
 		emit_count(w, sum);
-		emit(w, INK_AT_RISK, strain_signs[sum->strain]);
+		emit(w, STYLE_AT_RISK, strain_signs[sum->strain]);
 	}
 }
 
@@ -254,7 +256,7 @@ static void emit_counts(struct cell_writer *w)
 static void emit_cell(struct cell_writer *w, enum cell_form form)
 {
 	if (!w->nmarks) {
-		emit(w, INK_FRAME, w->ui->ascii ? "." : "·");
+		emit(w, STYLE_FRAME, w->ui->ascii ? "." : "·");
 	} else if (!is_counted(w, form)) {
 		if (form < CELL_MARKS_ONLY)
 			emit_named_marks(w, form);
@@ -311,8 +313,8 @@ static enum text_style fill_of_column(const struct ui *ui, uint32_t column)
 	enum mark mark = d == NO_DOMAIN ? MARK_NONE : domain_status_of(ui, d).mark;
 
 	if (mark == MARK_NONE)
-		return INK_PLAIN;
-	return mark == MARK_KILLED ? INK_KILLED_BODY : INK_DRAINED_BODY;
+		return STYLE_PLAIN;
+	return mark == MARK_KILLED ? STYLE_KILLED_BODY : STYLE_DRAINED_BODY;
 }
 
 void put_column_fills(const struct ui *ui, struct grid *g, int y)
@@ -340,11 +342,11 @@ static bool has_text(const struct grid *g, int x, int y)
 
 static bool is_filled(const struct cell *c)
 {
-	return c->ink == INK_KILLED_BODY || c->ink == INK_DRAINED_BODY;
+	return c->style == STYLE_KILLED_BODY || c->style == STYLE_DRAINED_BODY;
 }
 
 /* Moves the mark at `x` to the first empty cell of a column that is up, if there is one. */
-static void move_to_living_column(struct grid *g, int x, int end, int y, enum text_style ink)
+static void move_to_living_column(struct grid *g, int x, int end, int y, enum text_style style)
 {
 	struct cell *from = grid_at(g, x, y);
 
@@ -352,7 +354,7 @@ static void move_to_living_column(struct grid *g, int x, int end, int y, enum te
 		if (is_filled(to) || to->cp != dot_of(g))
 			continue;
 		to->cp = from->cp;
-		to->ink = (uint8_t)ink;
+		to->style = (uint8_t)style;
 		from->cp = ' ';
 		return;
 	}
@@ -367,7 +369,7 @@ static void put_span(const struct ui *ui, struct grid *g, const struct shown_lin
 	const struct shown_column *last = shown_column(l, mark->columns.last);
 	int x = first ? first->x : l->columns.at[0].x;
 	int end = least(last ? last->x + last->w - 2 : l->columns_end - 1, g->w);
-	enum text_style ink = ink_of_replica(mark->state);
+	enum text_style style = style_of_replica(mark->state);
 
 	if (mark->columns.last < l->first_column || (!first && mark->columns.first > l->first_column))
 		return;
@@ -375,12 +377,12 @@ static void put_span(const struct ui *ui, struct grid *g, const struct shown_lin
 		x++;
 	if (first && x < end && is_filled(grid_at(g, x, y)) && mark->state < REPLICA_SHUT_DOWN &&
 	    !has_text(g, x + 1, y) && writer_for(ui, line, mark->columns.first).nmarks == 1)
-		move_to_living_column(g, x, end, y, ink);
+		move_to_living_column(g, x, end, y, style);
 	for (; x < end; x++) {
 		const struct cell *c = grid_at(g, x, y);
 
 		if (c->cp != '-' && !has_text(g, x - 1, y) && !has_text(g, x, y) && !has_text(g, x + 1, y))
-			grid_put(g, x, y, 1, is_filled(c) ? (enum text_style)c->ink : ink,
+			grid_put(g, x, y, 1, is_filled(c) ? (enum text_style)c->style : style,
 			         g->ascii ? "-" : "─");
 	}
 }

@@ -6,17 +6,17 @@
 #include "ui/view/edit/edit_p.h"
 
 /* What can happen besides services that stop, the worst first. */
-static const struct other_harm { enum damage damage; enum text_style style; }
+static const struct other_harm { enum impact impact; enum text_style style; }
 other_harms[] = {
-	{DAMAGE_NO_DATA, INK_LOSES}, {DAMAGE_WRITES_LOST, INK_LOSES},
-	{DAMAGE_SPLIT, INK_STOPS}, {DAMAGE_SOME_REQUESTS, INK_STOPS},
-	{DAMAGE_WRITES_AT_RISK, INK_AT_RISK}, {DAMAGE_OVERLOAD, INK_AT_RISK},
+	{IMPACT_NO_DATA, STYLE_LOSES}, {IMPACT_WRITES_LOST, STYLE_LOSES},
+	{IMPACT_SPLIT, STYLE_STOPS}, {IMPACT_SOME_REQUESTS, STYLE_STOPS},
+	{IMPACT_WRITES_AT_RISK, STYLE_AT_RISK}, {IMPACT_OVERLOAD, STYLE_AT_RISK},
 };
 
 static const struct other_harm *find_other_harm(const struct cached_forecast *f)
 {
 	ARRAY_EACH(harm, other_harms, COUNT_OF(other_harms))
-		if (f && f->damaged.all.count[harm->damage])
+		if (f && f->impacted.all.count[harm->impact])
 			return harm;
 	return NULL;
 }
@@ -40,14 +40,14 @@ bool has_other_harm(const struct ui *ui)
 
 static void put_count(struct pen *p, const struct cached_forecast *f)
 {
-	const uint32_t n = f->damaged.all.count[DAMAGE_STOP];
+	const uint32_t n = f->impacted.all.count[IMPACT_STOP];
 	const struct other_harm *harm = find_other_harm(f);
 	char number[16];
 
 	if (text_cells(short_number(n, number)) < pen_room(p))
-		pen_put(p, n ? INK_STOPS : INK_FAINT, number);
+		pen_put(p, n ? STYLE_STOPS : STYLE_FAINT, number);
 	else
-		pen_putf(p, INK_STOPS, ">%.*s", pen_room(p) - 2, "9999");
+		pen_putf(p, STYLE_STOPS, ">%.*s", pen_room(p) - 2, "9999");
 	if (harm)
 		pen_put(p, harm->style, "*");
 }
@@ -63,14 +63,14 @@ static void put_unit_of_counts(const struct ui *ui, struct grid *g)
 	const char *unit = text_cells(sb_text(&text)) <= room ? sb_text(&text) : "services";
 
 	if (l->rest_y != l->forecast_y && text_cells(unit) <= room)
-		grid_put(g, l->columns_end, l->forecast_y, room, INK_FAINT, unit);
+		grid_put(g, l->columns_end, l->forecast_y, room, STYLE_FAINT, unit);
 }
 
 void put_forecast_row(const struct ui *ui, struct grid *g)
 {
 	const struct grid_layout *l = &REPLICAS(ui)->layout;
 
-	grid_put(g, l->r.x, l->forecast_y, l->plan.names_w - 1, INK_FAINT, "would stop");
+	grid_put(g, l->r.x, l->forecast_y, l->plan.names_w - 1, STYLE_FAINT, "would stop");
 	for (uint32_t i = 0; i < l->columns.len; i++) {
 		const struct cached_forecast *f = forecast_of_place(ui, failing_domain(ui, i));
 		struct pen p = pen_at(g, l->columns.at[i].x, l->forecast_y, l->plan.column_w);
@@ -78,7 +78,7 @@ void put_forecast_row(const struct ui *ui, struct grid *g)
 		if (f)
 			put_count(&p, f);
 		else if (failing_domain(ui, i) != NO_PLACE)
-			pen_put(&p, INK_FAINT, glyph(ui->ascii, GLYPH_PENDING));
+			pen_put(&p, STYLE_FAINT, glyph(ui->ascii, GLYPH_PENDING));
 	}
 	put_unit_of_counts(ui, g);
 }
@@ -121,8 +121,8 @@ void put_lower_matrix(const struct ui *ui, struct grid *g)
 	int y = l->matrix_y;
 
 	add_matrix_title(&title, ui);
-	sb_add(&title, hand_is_full(ui) ? ", before this edit" : "");
-	put_rule(g, (struct rect){l->r.x, y++, l->r.w, 1}, INK_STRONG, sb_text(&title));
+	sb_add(&title, move_is_pending(ui) ? ", before this edit" : "");
+	put_rule(g, (struct rect){l->r.x, y++, l->r.w, 1}, STYLE_STRONG, sb_text(&title));
 	for (size_t i = v->list.top; i < list_end(&v->list) && y < l->pane.y; i++, y++) {
 		put_line_label(ui, g, &v->lines.at[i], y);
 		put_matrix_cells(ui, g, &v->lines.at[i], y);

@@ -382,8 +382,9 @@ void plan_grid(struct ui *ui)
 static enum verdict_column content_of(const struct ui *ui, enum verdict_column column)
 {
 	const struct grid_plan *p = &REPLICAS(ui)->layout.plan;
-	const bool has_forecast = has_selected_step(ui) && !ui->forecasts_hidden && !hand_is_full(ui);
-	const bool is_calm = all_is_up(ui) && ui->report.worst == CONDITION_RUNNING;
+	const bool has_forecast = has_selected_step(ui) && !ui->forecasts_hidden &&
+	                          !move_is_pending(ui);
+	const bool is_calm = all_is_up(ui) && ui->report.worst == HEALTH_RUNNING;
 
 	if (column == VERDICT_FORECAST && !has_forecast)
 		return VERDICT_COLUMNS;

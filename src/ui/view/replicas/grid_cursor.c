@@ -57,10 +57,10 @@ static void move_along_band(struct ui *ui, int by)
 }
 
 /* That a service with one replica stops with it is no news, so these only break ties. */
-static bool is_worse_column(const struct damaged_services *a, const struct damaged_services *b)
+static bool is_worse_column(const struct impacted_services *a, const struct impacted_services *b)
 {
-	return order_by(compare_forecasts(&a->replicated, &b->replicated, BY_ALL_DAMAGE),
-	                compare_forecasts(&a->all, &b->all, BY_ALL_DAMAGE)) > 0;
+	return order_by(forecast_compare(&a->replicated, &b->replicated, BY_ALL_IMPACTS),
+	                forecast_compare(&a->all, &b->all, BY_ALL_IMPACTS)) > 0;
 }
 
 /* Returns the column on the screen whose failure does the most harm, once that is known. */
@@ -78,7 +78,7 @@ static uint32_t find_worst_column(const struct ui *ui)
 			continue;
 		if (!f)
 			return v->layout.first_column;
-		if (!worst || is_worse_column(&f->damaged, &worst->damaged)) {
+		if (!worst || is_worse_column(&f->impacted, &worst->impacted)) {
 			worst = f;
 			found = i;
 		}

@@ -19,13 +19,13 @@ static void put_forecast_title(const struct ui *ui, struct grid *g)
 	if (text_cells(title.text) > w && text_cells(title.text) - text_cells(verb) <= w &&
 	    y > l->r.y && grid_is_blank(g, l->columns_end, y - 1, x + w - l->columns_end)) {
 		*verb = '\0';
-		grid_put(g, x, y - 1, w, INK_FOCUS, title.text);
-		grid_put(g, x, y, w, INK_FOCUS, verb + 1);
+		grid_put(g, x, y - 1, w, STYLE_FOCUS, title.text);
+		grid_put(g, x, y, w, STYLE_FOCUS, verb + 1);
 		return;
 	}
 	sb_clear(&title);
 	add_selected_step(&title, ui, w);
-	grid_put(g, x, y, w, INK_FOCUS, sb_text(&title));
+	grid_put(g, x, y, w, STYLE_FOCUS, sb_text(&title));
 }
 
 static void put_verdict_titles(const struct ui *ui, struct grid *g)
@@ -34,7 +34,7 @@ static void put_verdict_titles(const struct ui *ui, struct grid *g)
 
 	for (enum verdict_column c = 0; c < VERDICT_FORECAST; c++)
 		if (l->verdicts[c].w)
-			grid_put(g, l->verdicts[c].x, l->lines_y - 1, l->verdicts[c].w, INK_FAINT,
+			grid_put(g, l->verdicts[c].x, l->lines_y - 1, l->verdicts[c].w, STYLE_FAINT,
 			         c == VERDICT_QUORUM && l->plan.verdict_w[c] < QUORUM_W ? "Up" : verdict_titles[c]);
 	if (l->verdicts[VERDICT_FORECAST].w)
 		put_forecast_title(ui, g);
@@ -49,9 +49,9 @@ static void put_verdicts(const struct ui *ui, struct grid *g, const struct shown
 
 		if (!l->verdicts[c].w)
 			continue;
-		const enum text_style ink = add_verdict(&text, ui, line, c, l->verdicts[c].w);
+		const enum text_style style = add_verdict(&text, ui, line, c, l->verdicts[c].w);
 
-		grid_put(g, l->verdicts[c].x, y, l->verdicts[c].w, ink, sb_text(&text));
+		grid_put(g, l->verdicts[c].x, y, l->verdicts[c].w, style, sb_text(&text));
 	}
 }
 
@@ -77,8 +77,8 @@ static void select_line(const struct ui *ui, struct grid *g, int y)
 	const struct shown_column *c = shown_column(&v->layout, v->cursor.column);
 
 	for (int x = v->layout.r.x; x < g->w; x++)
-		grid_at(g, x, y)->selected = grid_at(g, x, y)->ink != INK_CHOSEN;
-	grid_put(g, v->layout.r.x - 1, y, 1, INK_FOCUS, glyph(ui->ascii, GLYPH_SELECTED));
+		grid_at(g, x, y)->selected = grid_at(g, x, y)->style != STYLE_CHOSEN;
+	grid_put(g, v->layout.r.x - 1, y, 1, STYLE_FOCUS, glyph(ui->ascii, GLYPH_SELECTED));
 	g->cursor_x = least(c ? c->x : v->layout.r.x, g->w - 1);
 	g->cursor_y = y;
 }
@@ -123,7 +123,7 @@ static void put_lines(const struct ui *ui, struct grid *g, int end)
 			select_line(ui, g, y);
 	}
 	if (!v->is_filled)
-		grid_put(g, l->r.x, l->first_line_y, l->r.w, INK_FAINT, glyph(ui->ascii, GLYPH_PENDING));
+		grid_put(g, l->r.x, l->first_line_y, l->r.w, STYLE_FAINT, glyph(ui->ascii, GLYPH_PENDING));
 }
 
 /* ---- what is scrolled away ---- */
@@ -141,15 +141,15 @@ static void put_hidden_lines(const struct ui *ui, struct pen *p)
 			continue;
 		above += i < v->list.top;
 		below += i >= v->list.top;
-		hurt += is_problem(condition_of_situation(situation_of_line(v, line)));
+		hurt += health_is_problem(health_of_snapshot(snapshot_of_line(v, line)));
 	}
 	if (!above && !below)
 		return;
-	pen_put(p, INK_KEY, !above ? "" : ui->ascii ? "^" : "↑");
-	pen_put(p, INK_KEY, !below ? "" : ui->ascii ? "v" : "↓");
-	pen_putf(p, INK_FAINT, " %zu more", above + below);
+	pen_put(p, STYLE_KEY, !above ? "" : ui->ascii ? "^" : "↑");
+	pen_put(p, STYLE_KEY, !below ? "" : ui->ascii ? "v" : "↓");
+	pen_putf(p, STYLE_FAINT, " %zu more", above + below);
 	if (hurt)
-		pen_putf(p, INK_STOPS, ", %zu hurt", hurt);
+		pen_putf(p, STYLE_STOPS, ", %zu hurt", hurt);
 	pen_skip(p, 3);
 }
 
@@ -157,7 +157,7 @@ static void put_hidden_columns(struct pen *p, size_t n, const char *where)
 {
 	if (!n)
 		return;
-	pen_putf(p, INK_FAINT, "%zu more %s %s", n, n == 1 ? "column" : "columns", where);
+	pen_putf(p, STYLE_FAINT, "%zu more %s %s", n, n == 1 ? "column" : "columns", where);
 	pen_skip(p, 3);
 }
 
@@ -178,7 +178,7 @@ static void put_rest(const struct ui *ui, struct grid *g)
 static void put_pane(const struct ui *ui, struct grid *g)
 {
 	const struct replicas *v = REPLICAS(ui);
-	const bool can_open = !hand_is_full(ui);
+	const bool can_open = !move_is_pending(ui);
 	CLEANUP(sb_release) struct strbuf how = {0};
 
 	sb_addf(&how, "press %s", ui_key(ui, "why"));
@@ -190,7 +190,7 @@ void draw_grid(const struct ui *ui, struct grid *g, struct rect r, bool focused)
 {
 	const struct replicas *v = REPLICAS(ui);
 	const struct grid_layout *l = &v->layout;
-	const bool has_forecasts = !ui->forecasts_hidden && !hand_is_full(ui);
+	const bool has_forecasts = !ui->forecasts_hidden && !move_is_pending(ui);
 	CLEANUP(lines_release) struct lines legend = {0};
 
 	(void)r, (void)focused;

@@ -12,8 +12,8 @@ static bool add_recoveries(struct strbuf *sb, const struct ui *ui, const struct 
 {
 	uint32_t n = 0, first = 0;
 
-	for (uint32_t s = count_own_services(ui->m); s-- > 0;)
-		if (ui->report.troubles[s] & STOP_TROUBLES && !(then->troubles[s] & STOP_TROUBLES)) {
+	for (uint32_t s = model_count_own_services(ui->m); s-- > 0;)
+		if (ui->report.flags[s] & STOP_FLAGS && !(then->flags[s] & STOP_FLAGS)) {
 			n++;
 			first = s;
 		}
@@ -30,39 +30,39 @@ static void add_harmless_count(struct strbuf *sb, const struct ui *ui,
 {
 	if (add_recoveries(sb, ui, then) || (ui->step.heals && !ui->step.typed))
 		return;
-	if (then->worst < CONDITION_NO_SPARE)
+	if (then->worst < HEALTH_NO_SPARE)
 		sb_add(sb, "all services would keep running");
-	else if (!is_problem(then->worst))
-		sb_add_overall(sb, then->model, then->troubles, MOOD_WOULD);
+	else if (!health_is_problem(then->worst))
+		sb_add_overall(sb, then->model, then->flags, MOOD_WOULD);
 	else if (selects_failure(ui))
-		sb_add(sb,
-		       is_outage(then->worst) ? "no other service would stop" : "no service would stop");
+		sb_add(sb, health_is_outage(then->worst) ? "no other service would stop" :
+		                                           "no service would stop");
 	else
 		sb_add(sb, "a problem would remain");
 }
 
-static void explain_step(struct answer_form *a, const struct ui *ui, const struct forecast *f)
+static void explain_step(struct document *doc, const struct ui *ui, const struct forecast *f)
 {
 	CLEANUP(outcome_table_release) struct outcome_table then;
 	CLEANUP(sb_release) struct strbuf count = {0};
 
-	make_outcome_table(&then, ui, f->then, a);
-	CLEANUP(free_pointer) trouble_set *added = xcalloc(then.lines.len + 1, sizeof(*added));
+	make_outcome_table(&then, ui, f->then, doc);
+	CLEANUP(free_pointer) shard_flags *added = xcalloc(then.lines.len + 1, sizeof(*added));
 
 	for (uint32_t shard = 0; shard < ui->m->nshards; shard++) {
-		const struct service_change *change = change_of_shard(f, shard);
+		const struct service_change *change = service_change_of_shard(f, shard);
 
 		if (change)
 			added[outcome_line_of(&then, shard) - then.lines.at] |= change->added;
 	}
-	if (!is_problem(sb_add_new_problems(&count, then.model, f->services)))
+	if (!health_is_problem(sb_add_new_problems(&count, then.model, f->services)))
 		add_harmless_count(&count, ui, &then);
 	if (count.len)
-		answer_headline(a, NULL, TONE_PLAIN, "%s", sb_text(&count));
-	answer_add_future_problems(a, &then, added, arrow_of_chains(ui));
-	if (add_doubt_lines(a, &then, NULL))
-		answer_headline(a, NULL, TONE_PLAIN, "the result is unknown");
-	VEC_KEEP(line, &a->lines, line->label != LABEL_ASSUMES); /* the step itself will say so */
+		document_headline(doc, NULL, TONE_PLAIN, "%s", sb_text(&count));
+	document_add_future_problems(doc, &then, added, arrow_of_chains(ui));
+	if (add_unknown_lines(doc, &then, NULL))
+		document_headline(doc, NULL, TONE_PLAIN, "the result is unknown");
+	VEC_KEEP(line, &doc->lines, line->label != LABEL_ASSUMES); /* the step itself will say so */
 }
 
 /* ---- requests and results ---- */

@@ -11,11 +11,11 @@ static uint8_t find_first_level(const struct model *m)
 	uint32_t counts[MAX_LEVELS + 1];
 	uint8_t found = 0;
 
-	count_columns(m, ROOT, counts);
+	replica_columns_count(m, ROOT, counts);
 	for (uint8_t level = 1; level <= m->nlevels && counts[found] < 3; level++)
 		if (counts[level] > counts[level - 1])
 			found = level;
-	return found ? found : (uint8_t)larger(lowest_level(m), 1);
+	return found ? found : (uint8_t)larger(model_lowest_level(m), 1);
 }
 
 /* Changes the columns. The cursor goes to the header of a place, or of the column that has it. */
@@ -60,7 +60,7 @@ static bool shows_deeper_level(struct ui *ui, uint8_t first, place_id selected)
 	const uint8_t breaking = find_breaking_level(ui);
 	const bool is_large = ui->w >= LARGE_W && ui->h >= LARGE_H && !REPLICAS(ui)->is_picture;
 
-	if (breaking > first && breaking < lowest_level(ui->m) &&
+	if (breaking > first && breaking < model_lowest_level(ui->m) &&
 	    try_level(ui, breaking, selected) >= FIT_SQUEEZED)
 		return true;
 	return is_large && deeper && try_level(ui, deeper, selected) == FIT_WORDS;
@@ -91,9 +91,9 @@ void fit_level(struct ui *ui)
 	const uint8_t level = find_first_level(ui->m);
 	const uint8_t higher = next_dividing_level(ui->m, ROOT, level, -1);
 	/* a slide is about what fails together, so it names machines in the cells */
-	const bool avoids_level = v->is_picture && level == lowest_level(ui->m);
+	const bool avoids_level = v->is_picture && level == model_lowest_level(ui->m);
 
-	const enum column_fit needed = level == lowest_level(ui->m) ? FIT_WHOLE : FIT_SQUEEZED;
+	const enum column_fit needed = level == model_lowest_level(ui->m) ? FIT_WHOLE : FIT_SQUEEZED;
 
 	if (shows_story_level(ui, level, selected) || shows_deeper_level(ui, level, selected))
 		return;
@@ -218,7 +218,7 @@ static bool continues_editing(const struct ui *ui, const struct ui *other)
 	if (!ui_edits(ui)->groups.len && !ui_edits(other)->groups.len)
 		return false;
 	if (ui->m->ndomains != other->m->ndomains || ui->m->nshared != other->m->nshared ||
-	    count_own_shards(ui->m) != count_own_shards(other->m))
+	    model_count_own_shards(ui->m) != model_count_own_shards(other->m))
 		return false;
 	for (domain_id d = 0; d < ui->m->ndomains; d++)
 		if (ui->m->domains[d].level != other->m->domains[d].level ||

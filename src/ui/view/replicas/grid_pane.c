@@ -14,9 +14,9 @@
 
 void write_problems(struct pane *p, const struct ui *ui)
 {
-	if (!ui->report.is_complete && ui->report.worst > CONDITION_RUNNING)
-		pane_fact(p, INK_FAINT, "%s", glyph(ui->ascii, GLYPH_PENDING));
-	pane_add_answer(p, &ui->report.answer);
+	if (!ui->report.is_complete && ui->report.worst > HEALTH_RUNNING)
+		pane_fact(p, STYLE_FAINT, "%s", glyph(ui->ascii, GLYPH_PENDING));
+	pane_add_document(p, &ui->report.answer);
 }
 
 static bool has_problems(const struct ui *ui)
@@ -27,8 +27,8 @@ static bool has_problems(const struct ui *ui)
 static void write_present(struct pane *p, const struct ui *ui)
 {
 	sb_add(&p->title, "Now");
-	if (!is_problem(ui->report.worst) && !ui->report.is_in_doubt && ui->report.is_complete)
-		pane_fact(p, INK_PLAIN, "All services are running.");
+	if (!health_is_problem(ui->report.worst) && !ui->report.is_uncertain && ui->report.is_complete)
+		pane_fact(p, STYLE_PLAIN, "All services are running.");
 	write_problems(p, ui);
 }
 
@@ -57,7 +57,7 @@ static void write_last_reserve(struct pane *p, const struct ui *ui)
 	if (ui->step.typed || ui->step.actions.len != 1 || r->service == NO_SERVICE)
 		return;
 	if (ui->step.actions.at[0].place == v->columns.all.at[v->cursor.column])
-		pane_fact(p, INK_PLAIN, "%s would lose its last %s.", service_name(ui, r->service),
+		pane_fact(p, STYLE_PLAIN, "%s would lose its last %s.", service_name(ui, r->service),
 		          replica_state_words[r->state]);
 }
 
@@ -69,12 +69,12 @@ static void write_unrequired(struct pane *p, const struct ui *ui, const struct c
 	if (ui->requirements.progress != CHECK_DONE || ui->requirements.missed || !all_is_up(ui))
 		return;
 	VEC_EACH(line, &v->lines) {
-		const uint32_t service = owner_of_service(ui->m, row_of_line(v, line)->service);
+		const uint32_t service = service_owner(ui->m, row_of_line(v, line)->service);
 
 		if (line->kind == LINE_SINGLES || checked_requirements_of(ui->m, service) ||
-		    !is_outage(future_of_line(ui, line, f).then.worst))
+		    !health_is_outage(future_of_line(ui, line, f).then.worst))
 			continue;
-		pane_fact(p, INK_FAINT, "The file requires nothing of %s.", service_name(ui, service));
+		pane_fact(p, STYLE_FAINT, "The file requires nothing of %s.", service_name(ui, service));
 		return;
 	}
 }
@@ -90,14 +90,14 @@ static void write_forecast(struct pane *p, const struct ui *ui)
 	if (f && f->answer.headline) {
 		sb_add(&step, f->answer.headline);
 		capitalize_sentence(&step, ui);
-		pane_fact(p, INK_STRONG, "%s.", sb_text(&step));
+		pane_fact(p, STYLE_STRONG, "%s.", sb_text(&step));
 		write_unrequired(p, ui, f);
-		pane_add_answer(p, &f->answer);
+		pane_add_document(p, &f->answer);
 		write_last_reserve(p, ui);
 	} else if (ui->forecasts.why_not) {
-		pane_fact(p, INK_FAINT, "There is no forecast: %s.", ui->forecasts.why_not);
+		pane_fact(p, STYLE_FAINT, "There is no forecast: %s.", ui->forecasts.why_not);
 	} else {
-		pane_fact(p, INK_FAINT, "%s%s", sb_text(&step), glyph(ui->ascii, GLYPH_PENDING));
+		pane_fact(p, STYLE_FAINT, "%s%s", sb_text(&step), glyph(ui->ascii, GLYPH_PENDING));
 	}
 }
 
@@ -105,27 +105,28 @@ static void write_forecast(struct pane *p, const struct ui *ui)
 
 static void write_reasons(struct pane *p, const struct ui *ui, uint32_t shard)
 {
-	CLEANUP(shard_why_release) struct shard_why why = explain_shard(ui->state, shard);
-	CLEANUP(answer_release) struct answer_form a = {.model = ui->m};
+	CLEANUP(shard_why_release) struct shard_why why = state_explain_shard(ui->state, shard);
+	CLEANUP(document_release) struct document doc = {.model = ui->m};
 	CLEANUP(reasons_release) struct reason_list reasons = {.why = &why};
 
-	list_reasons(&reasons);
-	answer_add_reasons(&a, &reasons);
-	pane_add_answer(p, &a);
+	reasons_for_outcome(&reasons);
+	document_add_reasons(&doc, &reasons);
+	pane_add_document(p, &doc);
 }
 
-static void write_fix_and_doubts(struct pane *p, const struct ui *ui, const struct shown_line *line)
+static void write_fix_and_unknowns(struct pane *p, const struct ui *ui,
+                                   const struct shown_line *line)
 {
 	const struct replica_row *row = row_of_line(REPLICAS(ui), line);
 	const struct missed *m = finding_of_row(ui, row);
-	CLEANUP(answer_release) struct answer_form a = {.model = ui->m};
+	CLEANUP(document_release) struct document doc = {.model = ui->m};
 
 	if (m && m->help)
-		answer_line(&a, LABEL_FIX, "%s", m->help);
-	DOUBTS_EACH(d, ui->m, row->service)
-		if (doubt_is_open(d) && is_line_in_doubt(ui, line))
-			answer_add_unknown(&a, d);
-	pane_add_answer(p, &a);
+		document_line(&doc, LABEL_FIX, "%s", m->help);
+	UNKNOWNS_EACH(u, ui->m, row->service)
+		if (unknown_is_open(u) && is_line_uncertain(ui, line))
+			document_add_unknown(&doc, u);
+	pane_add_document(p, &doc);
 }
 
 static void write_line(struct pane *p, const struct ui *ui, const struct shown_line *line)
@@ -136,12 +137,12 @@ static void write_line(struct pane *p, const struct ui *ui, const struct shown_l
 	if (v->cursor.place < ui->m->ndomains && v->cursor.place != ROOT)
 		sb_add_phrase(&p->title, ui->m, ", on {kind %u} {place %u}",
 		              ui->m->domains[v->cursor.place].level, v->cursor.place);
-	if (is_problem(condition_of_situation(situation_of_line(v, line))) || !has_forecast(ui))
+	if (health_is_problem(health_of_snapshot(snapshot_of_line(v, line))) || !has_forecast(ui))
 		write_reasons(p, ui, row_of_line(v, line)->first);
 	if (line->is_weak)
 		write_weak_spot(p, ui, line);
 	if (!ui->forecasts_hidden && line->kind != LINE_SINGLES)
-		write_fix_and_doubts(p, ui, line);
+		write_fix_and_unknowns(p, ui, line);
 }
 
 /* ---- the subject ---- */
@@ -150,7 +151,7 @@ static void write_line(struct pane *p, const struct ui *ui, const struct shown_l
 static bool is_about_present(const struct ui *ui)
 {
 	const struct replicas *v = REPLICAS(ui);
-	const bool is_calm = all_is_up(ui) && ui->report.worst == CONDITION_RUNNING;
+	const bool is_calm = all_is_up(ui) && ui->report.worst == HEALTH_RUNNING;
 
 	if (has_forecast(ui) && (ui->step.typed || is_calm))
 		return false;
@@ -167,8 +168,8 @@ void write_grid_pane(struct ui *ui, int width, bool is_whole)
 	const bool has_weak_spots_first = is_whole && !is_present && ui->requirements.missed;
 
 	pane_begin(p, width);
-	if (hand_is_full(ui)) {
-		write_hand_pane(p, ui);
+	if (move_is_pending(ui)) {
+		write_move_pane(p, ui);
 		return;
 	}
 	if (shows_matrix(ui))
@@ -184,7 +185,7 @@ void write_grid_pane(struct ui *ui, int width, bool is_whole)
 	if (has_forecast(ui) && (!is_present || is_whole || shows_matrix(ui)))
 		write_forecast(p, ui);
 	if (is_whole && !is_present && has_problems(ui)) {
-		pane_fact(p, INK_FOCUS, "Now");
+		pane_fact(p, STYLE_FOCUS, "Now");
 		write_problems(p, ui);
 	}
 	if (!has_weak_spots_first && (is_whole || !selected_line(v)))

@@ -64,7 +64,7 @@ static uint8_t find_level_of_lesson(const struct model *m)
 
 	ARRAY_EACH(slide, m->lesson, m->nlesson)
 		ARRAY_EACH(step, slide->steps, slide->nsteps)
-			level = deepen_level(m, step, level, lowest_level(m) - 1);
+			level = deepen_level(m, step, level, model_lowest_level(m) - 1);
 	return level;
 }
 
@@ -139,11 +139,11 @@ static void put_level_names(const struct ui *ui, struct grid *g)
 	const struct replicas *v = REPLICAS(ui);
 
 	for (int band = 0; band < v->nbands && v->nbands > 1; band++)
-		grid_put(g, v->layout.r.x, band, v->layout.plan.names_w - 1, INK_FAINT,
+		grid_put(g, v->layout.r.x, band, v->layout.plan.names_w - 1, STYLE_FAINT,
 		         ui->m->levels[v->bands[band] - 1]);
 }
 
-static void draw_picture(struct ui *ui, struct grid *sheet)
+static void draw_picture(struct ui *ui, struct grid *table)
 {
 	struct replicas *v = REPLICAS(ui);
 	struct rect r = {.x = 1, .w = v->picture.w, .h = v->picture.h};
@@ -152,7 +152,7 @@ static void draw_picture(struct ui *ui, struct grid *sheet)
 	v->has_boxes = false;
 	set_story_level(
 		v, v->picture.is_lesson ? find_level_of_lesson(ui->m) : find_level_of_timeline(ui));
-	report_update(ui);
+	state_report_update(ui);
 	replicas_update(ui);
 	if (!v->columns.all.len)
 		return;
@@ -163,13 +163,13 @@ static void draw_picture(struct ui *ui, struct grid *sheet)
 	choose_picture_lines(ui);
 	lay_out_largest(ui, r);
 	r.h = v->layout.pane.y;
-	grid_reset(sheet, r.w + 2, r.h);
-	draw_grid(ui, sheet, r, false);
-	put_level_names(ui, sheet);
-	put_write_news(ui, sheet);
+	grid_reset(table, r.w + 2, r.h);
+	draw_grid(ui, table, r, false);
+	put_level_names(ui, table);
+	put_write_news(ui, table);
 }
 
-void grid_picture_draw(struct ui *ui, struct replicas *picture, struct grid *sheet,
+void grid_picture_draw(struct ui *ui, struct replicas *picture, struct grid *table,
                        const struct picture_request *request)
 {
 	struct replicas *explorers = REPLICAS(ui);
@@ -182,8 +182,8 @@ void grid_picture_draw(struct ui *ui, struct replicas *picture, struct grid *she
 	ui->own[VIEW_REPLICAS] = picture;
 	ui->forecasts_hidden = true;
 	ui->w = request->w + 2;
-	grid_reset(sheet, ui->w, 0);
-	draw_picture(ui, sheet);
+	grid_reset(table, ui->w, 0);
+	draw_picture(ui, table);
 	ui->w = screen_w;
 	ui->forecasts_hidden = were_hidden;
 	ui->own[VIEW_REPLICAS] = explorers;

@@ -86,7 +86,7 @@ static void lay_out_picture(struct ui *ui, struct grid_layout *l)
 static void lay_out_above(struct ui *ui, struct grid_layout *l, int end)
 {
 	struct replicas *v = REPLICAS(ui);
-	const bool holds = hand_is_full(ui) && selected_line(v);
+	const bool holds = move_is_pending(ui) && selected_line(v);
 	const int room = end - l->r.y - count_frame_rows(ui) - (v->sides != NULL) - holds;
 	const bool scrolls = (int)v->lines.len * l->pitch > room;
 	const bool has_rest_row =

@@ -22,7 +22,7 @@ static bool service_has(const struct ui *ui, uint32_t service, const char *word)
 {
 	const struct service *sv = &ui->m->services[service];
 
-	return sv->nshards && !is_part_of_service(sv) && ascii_casestr(service_name(ui, service), word);
+	return sv->nshards && !service_is_part(sv) && ascii_casestr(service_name(ui, service), word);
 }
 
 /* A shard is only a match of its own if its service isn't one. */
@@ -32,7 +32,7 @@ static bool shard_has(const struct ui *ui, uint32_t shard, const char *word)
 		return false;
 	const uint32_t service = model_service_of(ui->m, shard);
 
-	return !is_part_of_service(&ui->m->services[service]) && !service_has(ui, service, word);
+	return !service_is_part(&ui->m->services[service]) && !service_has(ui, service, word);
 }
 
 static bool grid_name_has(const struct ui *ui, uint64_t at, const char *word)

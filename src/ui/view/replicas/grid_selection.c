@@ -1,4 +1,4 @@
-/* grid_selection - what the grid tells the hand about its columns and its selection. */
+/* grid_selection - what the grid tells a pending move about its columns and its selection. */
 #include "ui/view/edit/edit_p.h"
 #include "ui/view/replicas/replicas_p.h"
 

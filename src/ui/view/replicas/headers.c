@@ -81,32 +81,32 @@ int header_width(const struct ui *ui, domain_id d, enum header_form form)
 
 /* ---- drawing ---- */
 
-struct header_look { const char *sign; enum text_style ink; bool is_down; };
+struct header_look { const char *sign; enum text_style style; bool is_down; };
 
 static struct header_look look_of_header(const struct ui *ui, domain_id d)
 {
 	const uint8_t *strains = REPLICAS(ui)->strains;
 
 	if (d == NO_DOMAIN)
-		return (struct header_look){"", INK_FAINT, false};
+		return (struct header_look){"", STYLE_FAINT, false};
 	const struct domain_status status = domain_status_of(ui, d);
 
 	if (status.mark == MARK_KILLED)
-		return (struct header_look){sign_of_replica(ui, REPLICA_FAILED), INK_KILLED, true};
+		return (struct header_look){sign_of_replica(ui, REPLICA_FAILED), STYLE_KILLED, true};
 	if (status.mark == MARK_DRAINED)
-		return (struct header_look){sign_of_replica(ui, REPLICA_SHUT_DOWN), INK_DRAINED, true};
+		return (struct header_look){sign_of_replica(ui, REPLICA_SHUT_DOWN), STYLE_DRAINED, true};
 	if (status.cut)
-		return (struct header_look){ui->ascii ? "/" : "⊘", INK_CUT, true};
+		return (struct header_look){ui->ascii ? "/" : "⊘", STYLE_CUT, true};
 	if (strains && strains[d])
-		return (struct header_look){strain_signs[strains[d]], INK_AT_RISK, false};
-	return (struct header_look){"", INK_STRONG, false};
+		return (struct header_look){strain_signs[strains[d]], STYLE_AT_RISK, false};
+	return (struct header_look){"", STYLE_STRONG, false};
 }
 
 static void put_bracket(struct grid *g, int x, int y, int cells)
 {
-	grid_fill(g, x, y, cells, INK_FRAME, g->ascii ? "-" : "─");
-	grid_put(g, x, y, 1, INK_FRAME, g->ascii ? "+" : "╭");
-	grid_put(g, x + cells - 1, y, 1, INK_FRAME, g->ascii ? "+" : "╮");
+	grid_fill(g, x, y, cells, STYLE_FRAME, g->ascii ? "-" : "─");
+	grid_put(g, x, y, 1, STYLE_FRAME, g->ascii ? "+" : "╭");
+	grid_put(g, x + cells - 1, y, 1, STYLE_FRAME, g->ascii ? "+" : "╮");
 }
 
 /*
@@ -134,9 +134,9 @@ static void add_header_text(struct strbuf *sb, const struct ui *ui, const struct
 /* Where the color of a header says something else, or there is none, signs show the cursor. */
 static void put_cursor_around(struct grid *g, int x, int y, int cells, const struct header_span *h)
 {
-	grid_put(g, x - 1, y, 1, INK_FOCUS, glyph(g->ascii, GLYPH_SELECTED));
+	grid_put(g, x - 1, y, 1, STYLE_FOCUS, glyph(g->ascii, GLYPH_SELECTED));
 	if (g->ascii && x + cells < h->x + h->w)
-		grid_put(g, x + cells, y, 1, INK_FOCUS, "<");
+		grid_put(g, x + cells, y, 1, STYLE_FOCUS, "<");
 }
 
 static void put_header(const struct ui *ui, struct grid *g, const struct header_span *h, int band)
@@ -158,15 +158,16 @@ static void put_header(const struct ui *ui, struct grid *g, const struct header_
 		put_bracket(g, h->x, y, h->w - 1);
 		x += (h->w - 1 - cells) / 2;
 		if (cells + 5 <= h->w)
-			grid_fill(g, x - 1, y, cells + 2, INK_PLAIN, " ");
+			grid_fill(g, x - 1, y, cells + 2, STYLE_PLAIN, " ");
 	} else if (is_column && (look.is_down || (is_selected && !ui->ascii))) {
-		grid_fill(g, x, y, h->w - 1, look.is_down ? look.ink : INK_CHOSEN, " ");
+		grid_fill(g, x, y, h->w - 1, look.is_down ? look.style : STYLE_CHOSEN, " ");
 	}
-	grid_put(g, x, y, cells, is_selected && !look.is_down ? INK_CHOSEN : look.ink, sb_text(&text));
+	grid_put(g, x, y, cells, is_selected && !look.is_down ? STYLE_CHOSEN : look.style,
+	         sb_text(&text));
 	if (is_selected && (ui->ascii || look.is_down))
 		put_cursor_around(g, x, y, cells, h);
 	if (h->d != NO_DOMAIN && ui_is_marked(ui, h->d))
-		grid_put(g, x - 1, y, 1, INK_FOCUS, glyph(ui->ascii, GLYPH_MARKED));
+		grid_put(g, x - 1, y, 1, STYLE_FOCUS, glyph(ui->ascii, GLYPH_MARKED));
 	if (is_selected) {
 		g->cursor_x = least(x, g->w - 1);
 		g->cursor_y = y;
@@ -199,7 +200,7 @@ static void put_dropped_prefix(const struct ui *ui, struct grid *g)
 	const int cells = text_cells(sb_text(&prefix));
 
 	if (cells + 2 <= l->plan.names_w)
-		grid_put(g, l->r.x + l->plan.names_w - cells - 2, l->lines_y - 1, cells, INK_FAINT,
+		grid_put(g, l->r.x + l->plan.names_w - cells - 2, l->lines_y - 1, cells, STYLE_FAINT,
 		         sb_text(&prefix));
 }
 
@@ -250,7 +251,7 @@ void put_sides(const struct ui *ui, struct grid *g)
 	const struct replicas *v = REPLICAS(ui);
 	const struct grid_layout *l = &v->layout;
 
-	grid_put(g, l->r.x, l->sides_y, l->plan.names_w - 1, INK_AT_RISK,
+	grid_put(g, l->r.x, l->sides_y, l->plan.names_w - 1, STYLE_AT_RISK,
 	         l->plan.names_w > text_cells("network side") ? "network side" : "side");
 	for (uint32_t i = 0; i < l->columns.len; i++) {
 		const struct shown_column *c = &l->columns.at[i];
@@ -260,11 +261,11 @@ void put_sides(const struct ui *ui, struct grid *g)
 		if (d == NO_DOMAIN)
 			continue;
 		add_sides_of(&text, ui, d, c->w - 1);
-		grid_put(g, c->x, l->sides_y, c->w - 1, INK_AT_RISK, sb_text(&text));
+		grid_put(g, c->x, l->sides_y, c->w - 1, STYLE_AT_RISK, sb_text(&text));
 		if (!i || are_on_one_side(v, d, v->columns.all.at[l->first_column + i - 1]))
 			continue;
 		for (int y = l->lines_y; y <= l->sides_y; y++)
 			if (grid_is_blank(g, c->x - 1, y, 1))
-				grid_put(g, c->x - 1, y, 1, INK_AT_RISK, ui->ascii ? "|" : "┊");
+				grid_put(g, c->x - 1, y, 1, STYLE_AT_RISK, ui->ascii ? "|" : "┊");
 	}
 }

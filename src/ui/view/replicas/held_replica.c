@@ -7,7 +7,7 @@
 #include "output/words/name_words.h"
 #include "ui/view/edit/edit_p.h"
 
-struct held_mark { const char *sign; enum text_style ink; domain_id place; bool is_held; };
+struct held_mark { const char *sign; enum text_style style; domain_id place; bool is_held; };
 typedef VEC(struct held_mark) held_marks;
 
 static enum replica_state state_after_drop(const struct ui *ui, const struct replica_edit *e)
@@ -30,19 +30,19 @@ static enum replica_state state_after_drop(const struct ui *ui, const struct rep
 static void list_held_marks(const struct ui *ui, uint32_t column, held_marks *ret)
 {
 	const struct replicas *v = REPLICAS(ui);
-	const struct hand *h = &ui->hand;
-	const struct replica_edit *e = &h->edit;
-	const uint8_t *states = table_replica_states(&v->table, e->shard);
-	bool is_aimed = h->options.len && column == h->column;
+	const struct pending_move *move = &ui->pending_move;
+	const struct replica_edit *e = &move->edit;
+	const uint8_t *states = replica_table_states(&v->table, e->shard);
+	bool is_aimed = move->options.len && column == move->column;
 
 	for (uint32_t i = 0; i < shard_size(ui->m, e->shard); i++) {
 		domain_id d = shard_places(ui->m, e->shard)[i];
 		struct held_mark mark =
-			{sign_of_replica(ui, states[i]), ink_of_replica(states[i]), d, false};
+			{sign_of_replica(ui, states[i]), style_of_replica(states[i]), d, false};
 
-		if (i == e->replica && (h->task == HAND_MOVES || is_aimed)) {
+		if (i == e->replica && (move->task == PENDING_MOVE || is_aimed)) {
 			mark.is_held = is_aimed && (e->to == e->from || e->to == NO_DOMAIN);
-			mark.ink = INK_FAINT;
+			mark.style = STYLE_FAINT;
 			if (!is_aimed || e->to != e->from)
 				mark.sign = ui->ascii ? "_" : "◌";
 		}
@@ -50,7 +50,7 @@ static void list_held_marks(const struct ui *ui, uint32_t column, held_marks *re
 			vec_push(ret, mark);
 	}
 	if (is_aimed && e->to != e->from && e->to != NO_DOMAIN)
-		vec_push(ret, (struct held_mark){sign_of_replica(ui, state_after_drop(ui, e)), INK_CHOSEN,
+		vec_push(ret, (struct held_mark){sign_of_replica(ui, state_after_drop(ui, e)), STYLE_CHOSEN,
 		                                 e->to, true});
 }
 
@@ -87,7 +87,7 @@ static int put_held_marks(const struct ui *ui, struct pen *p, const held_marks *
 		cells += (cells ? gap : 0) + text_cells(sb_text(&text));
 		if (!p)
 			continue;
-		pen_put(p, mark->is_held ? INK_CHOSEN : mark->ink, sb_text(&text));
+		pen_put(p, mark->is_held ? STYLE_CHOSEN : mark->style, sb_text(&text));
 		pen_skip(p, gap);
 	}
 	return cells;
@@ -97,11 +97,11 @@ static int put_held_marks(const struct ui *ui, struct pen *p, const held_marks *
 static void put_packed_cell(const struct ui *ui, struct pen *p, const held_marks *marks,
                             uint32_t column)
 {
-	const struct replica_edit *e = &ui->hand.edit;
-	const bool is_aimed = column == ui->hand.column;
+	const struct replica_edit *e = &ui->pending_move.edit;
+	const bool is_aimed = column == ui->pending_move.column;
 	const bool has_gap = e->from != NO_DOMAIN && e->from != e->to &&
 	                     REPLICAS(ui)->columns.of[e->from].first == column;
-	const enum text_style style = is_aimed ? INK_CHOSEN : INK_PLAIN;
+	const enum text_style style = is_aimed ? STYLE_CHOSEN : STYLE_PLAIN;
 	const int x = p->x;
 	char number[16];
 
@@ -126,7 +126,7 @@ static void put_held_cell(const struct ui *ui, struct grid *g, uint32_t column, 
 
 	list_held_marks(ui, column, &marks);
 	if (!marks.len)
-		vec_push(&marks, (struct held_mark){ui->ascii ? "." : "·", INK_FRAME,
+		vec_push(&marks, (struct held_mark){ui->ascii ? "." : "·", STYLE_FRAME,
 		                                    REPLICAS(ui)->columns.all.at[column], false});
 	/* the signs around the held replica may take the gaps beside the cell */
 	const int before = marks.at[0].is_held;
@@ -146,7 +146,7 @@ static void put_held_cell(const struct ui *ui, struct grid *g, uint32_t column, 
 static void put_state_after(const struct ui *ui, struct grid *g, int y)
 {
 	const struct grid_layout *l = &REPLICAS(ui)->layout;
-	const struct edit_preview *preview = preview_of_edit(ui, &ui->hand.edit);
+	const struct edit_preview *preview = preview_of_edit(ui, &ui->pending_move.edit);
 	const int quorum_w = l->verdicts[VERDICT_QUORUM].w, x = l->verdicts[VERDICT_NOW].x;
 	struct pen below = pen_at(g, x, l->drop_y, g->w - x);
 
@@ -154,7 +154,7 @@ static void put_state_after(const struct ui *ui, struct grid *g, int y)
 		return;
 	const struct compared_fact *now = &preview->facts[0];
 
-	grid_put(g, l->verdicts[VERDICT_QUORUM].x, y, quorum_w, INK_PLAIN,
+	grid_put(g, l->verdicts[VERDICT_QUORUM].x, y, quorum_w, STYLE_PLAIN,
 	         text_cells(preview->quorum) <= quorum_w ? preview->quorum : preview->up);
 	grid_put(g, x, y, g->w - x, now->style, now->after);
 	if (strcmp(now->before, now->after) != 0 && !l->plan.is_stacked && l->drop_y < l->pane.y)
@@ -166,12 +166,12 @@ static void put_answers(const struct ui *ui, struct grid *g)
 	const struct grid_layout *l = &REPLICAS(ui)->layout;
 	struct pen p = pen_at(g, l->r.x, l->drop_y, l->r.w);
 
-	pen_right(&p, l->plan.names_w - 1, INK_FOCUS, hand_question(ui));
+	pen_right(&p, l->plan.names_w - 1, STYLE_FOCUS, move_question(ui));
 	for (uint32_t i = 0; i < l->columns.len; i++) {
 		const struct shown_column *c = &l->columns.at[i];
-		const struct status_look answer = hand_answer(ui, l->first_column + i, c->w - 1);
+		const struct status_look answer = move_verdict_text(ui, l->first_column + i, c->w - 1);
 
-		grid_put(g, c->x, l->drop_y, c->w - 1, answer.ink, answer.word);
+		grid_put(g, c->x, l->drop_y, c->w - 1, answer.style, answer.word);
 	}
 }
 
@@ -181,13 +181,13 @@ void put_held_line(const struct ui *ui, struct grid *g, int y)
 	const struct grid_layout *l = &REPLICAS(ui)->layout;
 	CLEANUP(sb_release) struct strbuf name = {0};
 
-	grid_fill(g, l->r.x, y, l->r.w, INK_PLAIN, " ");
-	sb_add_name(&name, ui->m, ui->m->shards[ui->hand.edit.shard].name);
-	names_put(g, l->r.x, y, l->plan.names_w - 1, INK_STRONG, sb_text(&name));
+	grid_fill(g, l->r.x, y, l->r.w, STYLE_PLAIN, " ");
+	sb_add_name(&name, ui->m, ui->m->shards[ui->pending_move.edit.shard].name);
+	names_put(g, l->r.x, y, l->plan.names_w - 1, STYLE_STRONG, sb_text(&name));
 	for (uint32_t i = 0; i < l->columns.len; i++)
 		put_held_cell(ui, g, l->first_column + i, y);
 	if (l->drop_y < l->pane.y && !ui->forecasts_hidden) {
-		grid_fill(g, l->r.x, l->drop_y, l->r.w, INK_PLAIN, " ");
+		grid_fill(g, l->r.x, l->drop_y, l->r.w, STYLE_PLAIN, " ");
 		put_answers(ui, g);
 	}
 	put_state_after(ui, g, y + l->plan.is_stacked);

@@ -24,7 +24,7 @@ static uint32_t *find_lines_of_rows(const struct replicas *v)
 static uint32_t earlier_inferred_shard(const struct ui *ui, const struct ui *other, uint32_t shard)
 {
 	const uint32_t same = same_shard(other, ui, shard);
-	const uint32_t owner = owner_of_service(ui->m, model_service_of(ui->m, shard));
+	const uint32_t owner = service_owner(ui->m, model_service_of(ui->m, shard));
 
 	return same != NO_SHARD ? same : MIN(ui->m->services[owner].first_shard, other->m->nshards - 1);
 }
@@ -33,7 +33,7 @@ void keep_lines_of(struct ui *ui, const struct ui *other)
 {
 	const struct replicas *was = REPLICAS(other);
 	struct kept_lines *kept = &REPLICAS(ui)->kept;
-	const uint32_t nown = count_own_shards(ui->m);
+	const uint32_t nown = model_count_own_shards(ui->m);
 
 	forget_kept_lines(REPLICAS(ui));
 	if (!was->kept.of_shard && !was->lines.len)

@@ -10,7 +10,7 @@ static const char *const strain_words[STRAINS] = {"", "slow", "overloaded"};
 struct legend {
 	bool states[REPLICA_STATES], strains[STRAINS], roles[ROLES];
 	uint32_t further_shards; /* after a name, as an example; or 0 */
-	bool has_partial, has_weak_rows, has_doubts, has_spans, has_writes;
+	bool has_partial, has_weak_rows, has_unknowns, has_spans, has_writes;
 	uint32_t shards, replicas, machines; /* the first number of each kind, as an example; or 0 */
 };
 
@@ -28,12 +28,12 @@ static void add_cell_to_legend(struct legend *legend, const struct ui *ui,
 		legend->has_spans |= mark->columns.first != mark->columns.last;
 		legend->has_partial |= mark->is_partial;
 		if (is_counted && v->layout.plan.cell_form == CELL_DENSE)
-			legend->has_partial |=
-				serves_nothing(mark->state) != serves_nothing(line->marks.at[first].state);
+			legend->has_partial |= replica_serves_nothing(mark->state) !=
+			                       replica_serves_nothing(line->marks.at[first].state);
 	}
-	uint32_t *example =
-		has_chosen_machines(ui->m,
-		                    row_of_line(v, line)->first) ? &legend->machines : &legend->replicas;
+	uint32_t *example = shard_has_chosen_machines(ui->m, row_of_line(v, line)->first) ?
+	                        &legend->machines :
+	                        &legend->replicas;
 
 	if (!is_counted || *example > 1)
 		return;
@@ -57,7 +57,7 @@ static void add_to_legend(struct legend *legend, const struct ui *ui, const stru
 	if (line->has_namesake)
 		legend->further_shards = line->nshards - 1;
 	legend->has_weak_rows |= line->is_weak;
-	legend->has_doubts |= is_line_in_doubt(ui, line);
+	legend->has_unknowns |= is_line_uncertain(ui, line);
 }
 
 /* Returns the name of the roles on the screen that have this mark. */
@@ -76,7 +76,7 @@ static const char *legend_word(const struct legend *legend, enum replica_state s
 
 struct legend_writer { struct lines *lines; int width, x; };
 
-static void put_entry(struct legend_writer *w, enum text_style ink, const char *sign,
+static void put_entry(struct legend_writer *w, enum text_style style, const char *sign,
                       const char *word)
 {
 	int cells = text_cells(sign) + 1 + text_cells(word);
@@ -85,13 +85,13 @@ static void put_entry(struct legend_writer *w, enum text_style ink, const char *
 		lines_begin(w->lines, NO_PLACE);
 		w->x = 0;
 	}
-	lines_tab(w->lines, w->x, ink, sign);
-	lines_addf(w->lines, INK_FAINT, " %s", word);
+	lines_tab(w->lines, w->x, style, sign);
+	lines_addf(w->lines, STYLE_FAINT, " %s", word);
 	w->x += cells + 2;
 }
 
 /* Draws "(6) = 6 shards". */
-static void put_example(struct legend_writer *w, enum text_style ink, const char *before,
+static void put_example(struct legend_writer *w, enum text_style style, const char *before,
                         uint32_t n,
                         const char *after, const char *thing)
 {
@@ -102,32 +102,32 @@ static void put_example(struct legend_writer *w, enum text_style ink, const char
 		return;
 	sb_addf(&sign, "%s%s%s", before, short_number(n, number), after);
 	sb_addf(&word, "= %s %s%s", number, thing, n == 1 ? "" : "s");
-	put_entry(w, ink, sb_text(&sign), sb_text(&word));
+	put_entry(w, style, sb_text(&sign), sb_text(&word));
 }
 
 static void put_signs_of_lines(struct legend_writer *w, const struct ui *ui,
                                const struct legend *legend)
 {
 	if (legend->has_partial)
-		put_entry(w, INK_AT_RISK, sign_of_partial(ui), "some are down");
+		put_entry(w, STYLE_AT_RISK, sign_of_partial(ui), "some are down");
 	if (REPLICAS(ui)->picture.is_lesson && state_partitioned(ui->state))
-		put_entry(w, INK_AT_RISK, ui->ascii ? "/" : "⊘", "link cut");
+		put_entry(w, STYLE_AT_RISK, ui->ascii ? "/" : "⊘", "link cut");
 	if (legend->has_writes)
-		put_entry(w, INK_STRONG, "#N", "last write");
+		put_entry(w, STYLE_STRONG, "#N", "last write");
 	if (legend->has_spans)
-		put_entry(w, INK_OK, ui->ascii ? "R--" : "●──", "in all of these");
-	put_example(w, INK_OK, "", legend->replicas, sign_of_replica(ui, REPLICA_UP), "replica");
-	put_example(w, INK_OK, "", legend->machines, sign_of_replica(ui, REPLICA_UP),
+		put_entry(w, STYLE_OK, ui->ascii ? "R--" : "●──", "in all of these");
+	put_example(w, STYLE_OK, "", legend->replicas, sign_of_replica(ui, REPLICA_UP), "replica");
+	put_example(w, STYLE_OK, "", legend->machines, sign_of_replica(ui, REPLICA_UP),
 	            "machine");
 	if (shown_label_form(ui) == LABEL_FORM_SHORT)
-		put_example(w, INK_PLAIN, "(", legend->shards, ")", "shard");
-	put_example(w, INK_PLAIN, "+", legend->further_shards, "", "more shard");
+		put_example(w, STYLE_PLAIN, "(", legend->shards, ")", "shard");
+	put_example(w, STYLE_PLAIN, "+", legend->further_shards, "", "more shard");
 	if (legend->has_weak_rows)
-		put_entry(w, INK_AT_RISK, "!", "weak spot");
-	if (legend->has_doubts)
-		put_entry(w, INK_AT_RISK, "?", "in doubt");
-	if (has_other_harm(ui) && !hand_is_full(ui))
-		put_entry(w, INK_AT_RISK, "*", "data or requests at risk");
+		put_entry(w, STYLE_AT_RISK, "!", "weak spot");
+	if (legend->has_unknowns)
+		put_entry(w, STYLE_AT_RISK, "?", "in doubt");
+	if (has_other_harm(ui) && !move_is_pending(ui))
+		put_entry(w, STYLE_AT_RISK, "*", "data or requests at risk");
 }
 
 void write_grid_legend(struct lines *ls, const struct ui *ui, int width)
@@ -141,10 +141,10 @@ void write_grid_legend(struct lines *ls, const struct ui *ui, int width)
 			add_to_legend(&legend, ui, &v->lines.at[i]);
 	for (enum replica_state state = 0; state < REPLICA_STATES; state++)
 		if (legend.states[state])
-			put_entry(&w, ink_of_replica(state), sign_of_replica(ui, state),
+			put_entry(&w, style_of_replica(state), sign_of_replica(ui, state),
 			          legend_word(&legend, state));
 	for (enum strain strain = STRAIN_SLOW; strain < STRAINS; strain++)
 		if (legend.strains[strain])
-			put_entry(&w, INK_AT_RISK, strain_signs[strain], strain_words[strain]);
+			put_entry(&w, STYLE_AT_RISK, strain_signs[strain], strain_words[strain]);
 	put_signs_of_lines(&w, ui, &legend);
 }

@@ -83,7 +83,7 @@ static void add_shards_of_line(struct strbuf *sb, const struct shown_line *line,
 
 static const char *flags_of_line(const struct ui *ui, const struct shown_line *line)
 {
-	if (is_line_in_doubt(ui, line))
+	if (is_line_uncertain(ui, line))
 		return line->is_weak ? " !?" : " ?";
 	return line->is_weak ? " !" : "";
 }
@@ -113,37 +113,37 @@ void put_line_label(const struct ui *ui, struct grid *g, const struct shown_line
 	int room = pen_room(&p) - text_cells(sb_text(&shards)) - text_cells(flags_of_line(ui, line));
 	const int prefix_w = larger(room - text_cells(sb_text(&name)), 2);
 
-	pen_skip(&p, grid_put(g, p.x, y, prefix_w, INK_FAINT, sb_text(&prefix)));
+	pen_skip(&p, grid_put(g, p.x, y, prefix_w, STYLE_FAINT, sb_text(&prefix)));
 	room -= p.x - l->r.x;
 	CLEANUP(free_pointer) char *fitted = name_fit(sb_text(&name), larger(room, 4), ui->ascii);
 
-	pen_put(&p, is_heading ? INK_FAINT : INK_STRONG, fitted);
-	pen_put(&p, INK_FAINT, is_heading ? "/" : sb_text(&shards));
-	pen_put(&p, INK_AT_RISK, flags_of_line(ui, line));
+	pen_put(&p, is_heading ? STYLE_FAINT : STYLE_STRONG, fitted);
+	pen_put(&p, STYLE_FAINT, is_heading ? "/" : sb_text(&shards));
+	pen_put(&p, STYLE_AT_RISK, flags_of_line(ui, line));
 }
 
-/* ---- conditions in little room ---- */
+/* ---- health levels in little room ---- */
 
 /* Requests that fail matter more than a risk. */
-static struct service_condition in_one_word(struct service_condition c)
+static struct service_health in_one_word(struct service_health c)
 {
-	if (c.worst == CONDITION_MAY_LOSE_WRITES && c.requests == CONDITION_SOME_REQUESTS_FAIL)
-		return only_requests(&c);
+	if (c.worst == HEALTH_MAY_LOSE_WRITES && c.requests == HEALTH_SOME_REQUESTS_FAIL)
+		return service_health_of_requests(&c);
 	return c;
 }
 
 static void add_fitting_word(struct strbuf *sb, const struct ui *ui,
-                             const struct service_condition *c, enum mood mood, int cells)
+                             const struct service_health *c, enum mood mood, int cells)
 {
 	/* all lines that wait have the same wording */
 	const int longest_wait = text_cells("WAITS FOR ") + REPLICAS(ui)->layout.plan.awaited_w;
 
 	sb_add_service_word(sb, ui->m, c, mood);
-	if (larger(text_cells(sb_text(sb)), c->worst == CONDITION_WAITS ? longest_wait : 0) <= cells)
+	if (larger(text_cells(sb_text(sb)), c->worst == HEALTH_WAITS ? longest_wait : 0) <= cells)
 		return;
 	sb_clear(sb);
-	sb_add_brief_condition(sb, c->worst, mood);
-	if (c->worst != CONDITION_WAITS)
+	sb_add_brief_health(sb, c->worst, mood);
+	if (c->worst != HEALTH_WAITS)
 		return;
 	CLEANUP(sb_release) struct strbuf name = {0};
 
@@ -153,15 +153,15 @@ static void add_fitting_word(struct strbuf *sb, const struct ui *ui,
 }
 
 /* Adds "DOWN", or "DOWN in 2 of 6" if that is true of only some of the line's shards. */
-static void add_line_condition(struct strbuf *sb, const struct ui *ui,
-                               const struct shown_line *line, const struct service_condition *c,
-                               enum mood mood, int cells)
+static void add_line_health(struct strbuf *sb, const struct ui *ui,
+                            const struct shown_line *line, const struct service_health *c,
+                            enum mood mood, int cells)
 {
 	CLEANUP(sb_release) struct strbuf word = {0}, part = {0};
 
 	add_fitting_word(&word, ui, c, mood, cells);
 	sb_add(sb, sb_text(&word));
-	if (c->nworst >= line->nshards || c->worst <= CONDITION_OVERLOADED)
+	if (c->nworst >= line->nshards || c->worst <= HEALTH_OVERLOADED)
 		return;
 	const int room = cells - text_cells(sb_text(&word));
 
@@ -176,44 +176,44 @@ static void add_line_condition(struct strbuf *sb, const struct ui *ui,
 
 /* ---- now ---- */
 
-/* Returns what a situation doesn't show, and sets the delay of writes. */
-static trouble_set find_strains_of_line(const struct ui *ui, const struct shown_line *line,
+/* Returns what a snapshot doesn't show, and sets the delay of writes. */
+static shard_flags find_strains_of_line(const struct ui *ui, const struct shown_line *line,
                                         duration *ret_slower)
 {
 	const uint32_t service = row_of_line(REPLICAS(ui), line)->service;
-	trouble_set troubles = 0;
+	shard_flags flags = 0;
 
 	*ret_slower = line->slower;
 	VEC_EACH(mark, &line->marks)
 		if (mark->strain == STRAIN_OVERLOADED)
-			troubles |= TROUBLE_OVERLOAD;
-	if (ui->present.slower && line->nshards > 1 && line->kind != LINE_SINGLES)
-		*ret_slower = ui->present.slower[service].longer;
-	return *ret_slower > 0 ? troubles | TROUBLE_SLOW : troubles;
+			flags |= SHARD_OVERLOAD;
+	if (ui->current.slower && line->nshards > 1 && line->kind != LINE_SINGLES)
+		*ret_slower = ui->current.slower[service].longer;
+	return *ret_slower > 0 ? flags | SHARD_SLOW : flags;
 }
 
-/* `seen`: the troubles that the cell is about. */
-static struct service_condition present_of_line(const struct ui *ui, const struct shown_line *line,
-                                                trouble_set seen)
+/* `seen`: the flags that the cell is about. */
+static struct service_health present_of_line(const struct ui *ui, const struct shown_line *line,
+                                             shard_flags seen)
 {
 	const struct replicas *v = REPLICAS(ui);
-	struct service_condition sum = {.nworst = 0};
+	struct service_health sum = {.nworst = 0};
 	duration slower;
-	const trouble_set strains = find_strains_of_line(ui, line, &slower);
+	const shard_flags strains = find_strains_of_line(ui, line, &slower);
 
 	ARRAY_EACH(at, &v->line_rows.at[line->first], line->nrows) {
 		const struct replica_row *row = &v->table.rows.at[*at];
-		const struct situation *now = row_situation(&v->table, row);
-		trouble_set troubles = now->troubles | strains;
+		const struct shard_snapshot *now = replica_row_snapshot(&v->table, row);
+		shard_flags flags = now->flags | strains;
 
-		if (is_cut_off(ui->state, row->first))
-			troubles |= TROUBLE_CUT_OFF;
-		struct service_condition part = condition_of_equal_shards(troubles & seen, row->nshards);
+		if (shard_is_cut_off(ui->state, row->first))
+			flags |= SHARD_CUT_OFF;
+		struct service_health part = service_health_of_equal_shards(flags & seen, row->nshards);
 
 		part.rpo = now->outcome.rpo;
 		part.slower = slower;
 		part.waits_for = now->waits_for;
-		merge_condition(&sum, &part);
+		service_health_merge(&sum, &part);
 	}
 	return in_one_word(sum);
 }
@@ -221,20 +221,20 @@ static struct service_condition present_of_line(const struct ui *ui, const struc
 static enum text_style add_quorum(struct strbuf *sb, const struct ui *ui,
                                   const struct shown_line *line, int cells)
 {
-	static const enum text_style inks[] = {
-		[QUORUM_SPARE] = INK_PLAIN, [QUORUM_NO_SPARE] = INK_PLAIN, [QUORUM_LOST] = INK_STOPS};
+	static const enum text_style styles[] = {
+		[QUORUM_SPARE] = STYLE_PLAIN, [QUORUM_NO_SPARE] = STYLE_PLAIN, [QUORUM_LOST] = STYLE_STOPS};
 	const struct replicas *v = REPLICAS(ui);
-	const struct situation *now = situation_of_line(v, line);
+	const struct shard_snapshot *now = snapshot_of_line(v, line);
 	const domain_id *places = shard_places(ui->m, row_of_line(v, line)->first);
 	uint16_t sides[2] = {0};
 
 	if (line->kind == LINE_SINGLES) {
 		sb_add(sb, cells < QUORUM_W - 1 ? "" : "1 of each");
-		return INK_PLAIN;
+		return STYLE_PLAIN;
 	}
 	if (cells < QUORUM_W - 1) {
 		sb_addf(sb, "%u/%u", now->outcome.live, shard_size(v->table.model, row_of_line(v, line)->first));
-		return inks[now->quorum.margin];
+		return styles[now->quorum.margin];
 	}
 	for (size_t i = 0; i < COUNT_OF(sides) && v->sides && line->nrows == 1; i++)
 		if (now->speakers[i] != NO_PEER)
@@ -251,7 +251,7 @@ static enum text_style add_quorum(struct strbuf *sb, const struct ui *ui,
 		sb_addf(sb, "%u%s, needs %u", now->quorum.up, now->quorum.up < 10 ? " up" : "",
 		        now->quorum.needed);
 	}
-	return now->outcome.split ? INK_STOPS : inks[now->quorum.margin];
+	return now->outcome.split ? STYLE_STOPS : styles[now->quorum.margin];
 }
 
 /* Without the column Data, the column Now has the worst of both. */
@@ -260,87 +260,87 @@ static enum text_style add_now(struct strbuf *sb, const struct ui *ui,
                                int cells)
 {
 	const bool has_data = REPLICAS(ui)->layout.verdicts[VERDICT_DATA].w > 0;
-	const struct service_condition now = present_of_line(ui, line,
-	                                                     has_data ? ~DATA_TROUBLES : ALL_TROUBLES);
+	const struct service_health now = present_of_line(ui, line,
+	                                                  has_data ? ~DATA_FLAGS : ALL_SHARD_FLAGS);
 
-	add_line_condition(sb, ui, line, &now, MOOD_IS, cells);
-	return condition_inks[now.worst];
+	add_line_health(sb, ui, line, &now, MOOD_IS, cells);
+	return health_styles[now.worst];
 }
 
 static enum text_style add_data(struct strbuf *sb, const struct ui *ui,
                                 const struct shown_line *line)
 {
-	const struct service_condition now = present_of_line(ui, line, DATA_TROUBLES);
+	const struct service_health now = present_of_line(ui, line, DATA_FLAGS);
 
-	if (now.worst == CONDITION_RUNNING && line->kind != LINE_SINGLES)
-		sb_add_data(sb, situation_of_line(REPLICAS(ui), line));
+	if (now.worst == HEALTH_RUNNING && line->kind != LINE_SINGLES)
+		sb_add_data(sb, snapshot_of_line(REPLICAS(ui), line));
 	else
-		sb_add_data_condition(sb, now.worst, now.rpo);
-	return condition_inks[now.worst];
+		sb_add_data_health(sb, now.worst, now.rpo);
+	return health_styles[now.worst];
 }
 
 /* ---- forecasts ---- */
 
-static trouble_set shown_effects(const struct ui *ui)
+static shard_flags shown_effects(const struct ui *ui)
 {
-	static const trouble_set of_target[TARGETS] = {
-		[TARGET_WRITES] = TROUBLE_NO_WRITES | TROUBLE_PAUSE | TROUBLE_SOME_CLIENTS,
-		[TARGET_READS] = TROUBLE_NO_READS | TROUBLE_STALE_READS | TROUBLE_SOME_CLIENTS,
-		[TARGET_DATA] = DATA_TROUBLES,
+	static const shard_flags of_target[TARGETS] = {
+		[TARGET_WRITES] = SHARD_NO_WRITES | SHARD_PAUSE | SHARD_SOME_CLIENTS,
+		[TARGET_READS] = SHARD_NO_READS | SHARD_STALE_READS | SHARD_SOME_CLIENTS,
+		[TARGET_DATA] = DATA_FLAGS,
 	};
 	const unsigned effects = REPLICAS(ui)->effects;
 
-	return effects && ui->grid_mode == GRID_MATRIX ? of_target[effects - 1] : ALL_TROUBLES;
+	return effects && ui->grid_mode == GRID_MATRIX ? of_target[effects - 1] : ALL_SHARD_FLAGS;
 }
 
 struct service_change future_of_line(const struct ui *ui, const struct shown_line *line,
                                      const struct cached_forecast *f)
 {
-	const trouble_set shown = shown_effects(ui);
+	const shard_flags shown = shown_effects(ui);
 	struct service_change sum = {.added = 0};
 
 	ARRAY_EACH(row, &REPLICAS(ui)->line_rows.at[line->first], line->nrows)
-		if (shown == ALL_TROUBLES || f->changes[*row].then.troubles & shown)
-			merge_change(&sum, &f->changes[*row]);
-	if (shown == ALL_TROUBLES)
+		if (shown == ALL_SHARD_FLAGS || f->changes[*row].then.flags & shown)
+			service_change_merge(&sum, &f->changes[*row]);
+	if (shown == ALL_SHARD_FLAGS)
 		sum.then = in_one_word(sum.then);
-	else if (shown == DATA_TROUBLES)
-		sum.then = only_data(&sum.then);
+	else if (shown == DATA_FLAGS)
+		sum.then = service_health_of_data(&sum.then);
 	else
-		sum.then = only_requests(&sum.then);
+		sum.then = service_health_of_requests(&sum.then);
 	return sum;
 }
 
 /* What is so already, or what nobody would notice, is faint. */
 static enum text_style style_of_change(const struct service_change *change)
 {
-	const struct service_condition *then = &change->then;
+	const struct service_health *then = &change->then;
 
-	if (then->worst == CONDITION_NO_SPARE)
-		return INK_PLAIN;
-	if (!is_problem(then->worst) || !is_problem(condition_of(change->added)))
-		return INK_FAINT;
-	return ink_of_tone(condition_terms[then->worst].tone);
+	if (then->worst == HEALTH_NO_SPARE)
+		return STYLE_PLAIN;
+	if (!health_is_problem(then->worst) || !health_is_problem(health_of(change->added)))
+		return STYLE_FAINT;
+	return style_of_tone(health_terms[then->worst].tone);
 }
 
 /* Adds "no spare, pauses 2 s": what lasts comes first. Returns false if it adds nothing. */
-static bool add_state_and_pause(struct strbuf *sb, const struct ui *ui, struct service_condition c,
+static bool add_state_and_pause(struct strbuf *sb, const struct ui *ui, struct service_health c,
                                 int cells)
 {
 	CLEANUP(sb_release) struct strbuf text = {0};
 
-	if (!c.pause || c.worst > CONDITION_PAUSE || shown_effects(ui) != ALL_TROUBLES)
+	if (!c.pause || c.worst > HEALTH_PAUSE || shown_effects(ui) != ALL_SHARD_FLAGS)
 		return false;
-	const bool is_long = c.worst == CONDITION_PAUSE;
+	const bool is_long = c.worst == HEALTH_PAUSE;
 
-	c.worst = condition_of(c.troubles & ~TROUBLE_PAUSE);
-	if (c.worst != CONDITION_RUNNING) {
+	c.worst = health_of(c.flags & ~SHARD_PAUSE);
+	if (c.worst != HEALTH_RUNNING) {
 		sb_add_service_word(&text, ui->m, &c, MOOD_WOULD);
 		sb_add(&text, ", ");
 	}
 	const size_t lasting = text.len;
 
-	c.worst = CONDITION_PAUSE;
+	c.worst = HEALTH_PAUSE;
 	sb_add_service_word(&text, ui->m, &c, MOOD_WOULD);
 	if (text_cells(sb_text(&text)) > cells && is_long && lasting) {
 		text.len = lasting;
@@ -358,12 +358,12 @@ enum text_style add_future_of_line(struct strbuf *sb, const struct ui *ui,
 {
 	if (!f) {
 		sb_add(sb, glyph(ui->ascii, GLYPH_PENDING));
-		return INK_FAINT;
+		return STYLE_FAINT;
 	}
 	const struct service_change change = future_of_line(ui, line, f);
 
 	if (!add_state_and_pause(sb, ui, change.then, cells))
-		add_line_condition(sb, ui, line, &change.then, MOOD_WOULD, cells);
+		add_line_health(sb, ui, line, &change.then, MOOD_WOULD, cells);
 	return style_of_change(&change);
 }
 

@@ -9,18 +9,18 @@
 #include "base/text.h"
 
 enum {
-	MOST_FITTED_COLUMNS = 40,
+	MAX_FITTED_COLUMNS = 40,
 	STATE_SIGN_W = 2, /* after the name of a domain */
 	STATE_W = 12,
 	FULL_STATE_W = 19, /* "DATA OFFLINE", "SOME REQUESTS FAIL" and a gap */
 	FULL_QUORUM_W = 23,
 	DATA_W = 17,
 	DATA_SCREEN_W = 108, /* from this width on, Data can have a column */
-	MOST_PADDING = 4,
+	MAX_PADDING = 4,
 };
 
 struct picture_widths {
-	int columns[MOST_FITTED_COLUMNS], verdicts[VERDICT_COLUMNS];
+	int columns[MAX_FITTED_COLUMNS], verdicts[VERDICT_COLUMNS];
 	int left; /* cells; negative if it doesn't fit */
 };
 
@@ -94,7 +94,7 @@ static void spend_left_cells(struct picture_widths *p, size_t ncolumns, int widt
 		widen_all(p, &p->verdicts[VERDICT_DATA], 1, DATA_W);
 	widen_all(p, p->columns, ncolumns, STATE_SIGN_W - 1);
 	widen_all(p, quorum, *quorum > 0, FULL_QUORUM_W - *quorum);
-	widen_all(p, p->columns, ncolumns, least(p->left / (int)ncolumns, MOST_PADDING));
+	widen_all(p, p->columns, ncolumns, least(p->left / (int)ncolumns, MAX_PADDING));
 }
 
 static void place_picture_columns(struct grid_layout *l, const struct picture_widths *p, size_t n)
@@ -128,7 +128,7 @@ void fit_picture_columns(struct ui *ui)
 	struct grid_layout *l = &REPLICAS(ui)->layout;
 	const size_t n = REPLICAS(ui)->columns.all.len;
 
-	ARRAY_EACH(form, forms, n <= MOST_FITTED_COLUMNS ? COUNT_OF(forms) : 0) {
+	ARRAY_EACH(form, forms, n <= MAX_FITTED_COLUMNS ? COUNT_OF(forms) : 0) {
 		struct picture_widths p = measure_picture(ui, form->cells, form->has_quorum);
 
 		if (p.left < 0)

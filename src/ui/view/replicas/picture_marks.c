@@ -19,14 +19,14 @@ enum text_style add_write_of_mark(struct strbuf *sb, const struct ui *ui,
 	CLEANUP(sb_release) struct strbuf write = {0};
 
 	if (!sl)
-		return INK_PLAIN;
+		return STYLE_PLAIN;
 	const enum tone tone = sb_add_last_write(&write, sl, mark->place);
 
 	sb_addf(sb, " %-4s", sb_text(&write));
-	return tone == TONE_LOSS ? INK_LOST : ink_of_tone(tone);
+	return tone == TONE_LOSS ? STYLE_LOST : style_of_tone(tone);
 }
 
-void put_mark_box(struct grid *g, int x, int y, int w, enum text_style ink)
+void put_mark_box(struct grid *g, int x, int y, int w, enum text_style style)
 {
 	static const char *const parts[2][3][3] = {
 		{{"╭", "─", "╮"}, {"│", NULL, "│"}, {"╰", "─", "╯"}},
@@ -36,10 +36,10 @@ void put_mark_box(struct grid *g, int x, int y, int w, enum text_style ink)
 	for (int row = 0; row < 3; row++) {
 		const char *const *part = parts[g->ascii][row];
 
-		grid_put(g, x, y - 1 + row, 1, ink, part[0]);
+		grid_put(g, x, y - 1 + row, 1, style, part[0]);
 		if (part[1])
-			grid_fill(g, x + 1, y - 1 + row, w - 2, ink, part[1]);
-		grid_put(g, x + w - 1, y - 1 + row, 1, ink, part[2]);
+			grid_fill(g, x + 1, y - 1 + row, w - 2, style, part[1]);
+		grid_put(g, x + w - 1, y - 1 + row, 1, style, part[2]);
 	}
 }
 
@@ -61,7 +61,7 @@ void put_write_news(const struct ui *ui, struct grid *g)
 			sb_clear(&news);
 			sb_add_write_news(&news, ui->m, sl, true);
 		}
-		grid_put(g, x, y_of_line(v, i) + 1 + is_stacked, g->w - x, ink_of_tone(tone),
+		grid_put(g, x, y_of_line(v, i) + 1 + is_stacked, g->w - x, style_of_tone(tone),
 		         sb_text(&news));
 	}
 }

@@ -1,12 +1,12 @@
 /* replica_signs - the sign, the style and the word for each state of a replica. */
 #include "ui/view/replicas/replicas_p.h"
 
-static const struct { const char *utf8, *ascii; enum text_style ink; } looks[REPLICA_STATES] = {
-	[REPLICA_LEADS] = {"★", "L", INK_OK},          [REPLICA_UP] = {"●", "R", INK_OK},
-	[REPLICA_WITNESSES] = {"▲", "W", INK_OK},      [REPLICA_FOLLOWS] = {"○", "S", INK_OK},
-	[REPLICA_BACKS_UP] = {"◇", "B", INK_OK},       [REPLICA_BEHIND] = {"◐", "?", INK_AT_RISK},
-	[REPLICA_CUT_OFF] = {"◌", "_", INK_FAINT},     [REPLICA_WAITS] = {"◌", "_", INK_FAINT},
-	[REPLICA_SHUT_DOWN] = {"□", "#", INK_STRONG},  [REPLICA_FAILED] = {"✕", "X", INK_STOPS},
+static const struct { const char *utf8, *ascii; enum text_style style; } looks[REPLICA_STATES] = {
+	[REPLICA_LEADS] = {"★", "L", STYLE_OK},        [REPLICA_UP] = {"●", "R", STYLE_OK},
+	[REPLICA_WITNESSES] = {"▲", "W", STYLE_OK},    [REPLICA_FOLLOWS] = {"○", "S", STYLE_OK},
+	[REPLICA_BACKS_UP] = {"◇", "B", STYLE_OK},     [REPLICA_BEHIND] = {"◐", "?", STYLE_AT_RISK},
+	[REPLICA_CUT_OFF] = {"◌", "_", STYLE_FAINT},   [REPLICA_WAITS] = {"◌", "_", STYLE_FAINT},
+	[REPLICA_SHUT_DOWN] = {"□", "#", STYLE_STRONG}, [REPLICA_FAILED] = {"✕", "X", STYLE_STOPS},
 };
 const char *const replica_state_words[REPLICA_STATES] = {
 	[REPLICA_LEADS] = "leader", [REPLICA_UP] = "replica", [REPLICA_WITNESSES] = "witness",
@@ -26,7 +26,7 @@ const char *sign_of_partial(const struct ui *ui)
 	return ui->ascii ? "%" : "◒";
 }
 
-enum text_style ink_of_replica(enum replica_state state)
+enum text_style style_of_replica(enum replica_state state)
 {
-	return looks[state].ink;
+	return looks[state].style;
 }

@@ -154,10 +154,10 @@ static inline const struct replica_row *row_of_line(const struct replicas *v,
 {
 	return &v->table.rows.at[v->line_rows.at[line->first]];
 }
-static inline const struct situation *situation_of_line(const struct replicas *v,
-                                                        const struct shown_line *line)
+static inline const struct shard_snapshot *snapshot_of_line(const struct replicas *v,
+                                                            const struct shown_line *line)
 {
-	return row_situation(&v->table, row_of_line(v, line));
+	return replica_row_snapshot(&v->table, row_of_line(v, line));
 }
 /* Returns whether the cells of a line count the replicas of all of its shards. */
 static inline bool is_summary(const struct shown_line *line)
@@ -212,7 +212,7 @@ bool is_weak_row(const struct ui *ui, uint32_t row);
 place_id first_breaking_place(const struct ui *ui);
 
 /* Returns whether something unknown could make the result of a line worse. */
-bool is_line_in_doubt(const struct ui *ui, const struct shown_line *line);
+bool is_line_uncertain(const struct ui *ui, const struct shown_line *line);
 
 /* ---- weak_spot_texts.c ---- */
 
@@ -301,7 +301,7 @@ void fit_picture_columns(struct ui *ui);
 enum text_style add_write_of_mark(struct strbuf *sb, const struct ui *ui,
                                   const struct shown_line *line, const struct replica_mark *mark);
 /* Draws a frame in the first and the last of `w` cells, and in the rows above and below. */
-void put_mark_box(struct grid *g, int x, int y, int w, enum text_style ink);
+void put_mark_box(struct grid *g, int x, int y, int w, enum text_style style);
 /* Draws what has become of the writes, below the verdicts of each line. */
 void put_write_news(const struct ui *ui, struct grid *g);
 
@@ -319,7 +319,7 @@ void add_machine_range(struct strbuf *sb, const struct ui *ui, const domain_id *
 
 const char *sign_of_replica(const struct ui *ui, enum replica_state state);
 const char *sign_of_partial(const struct ui *ui);
-enum text_style ink_of_replica(enum replica_state state);
+enum text_style style_of_replica(enum replica_state state);
 extern const char *const replica_state_words[REPLICA_STATES], *const strain_signs[STRAINS];
 
 /* ---- headers.c ---- */

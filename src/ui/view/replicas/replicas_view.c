@@ -38,7 +38,7 @@ static void enter_selection(struct ui *ui)
 }
 
 /* Returns whether the system plans for an operator to step in. */
-static bool awaits_operator(const struct situation *now)
+static bool awaits_operator(const struct shard_snapshot *now)
 {
 	return now->outcome.starting ||
 	       now->outcome.rto_parts & (1u << RTO_OPERATOR | 1u << RTO_RESTORE);
@@ -55,8 +55,8 @@ static const struct shown_line *find_line_to_accept(const struct ui *ui)
 		return selected_line(v);
 	VEC_EACH(line, &v->lines)
 		if (line->kind != LINE_HEADING &&
-		    situation_of_line(v, line)->troubles & TROUBLE_NO_WRITES &&
-		    awaits_operator(situation_of_line(v, line)))
+		    snapshot_of_line(v, line)->flags & SHARD_NO_WRITES &&
+		    awaits_operator(snapshot_of_line(v, line)))
 			return line;
 	return NULL;
 }
@@ -71,7 +71,7 @@ static uint32_t shard_to_accept(const struct ui *ui)
 static void add_accept_word(const struct ui *ui, struct strbuf *sb)
 {
 	const uint32_t shard = shard_to_accept(ui);
-	const struct situation *now = situation_of_line(REPLICAS(ui), find_line_to_accept(ui));
+	const struct shard_snapshot *now = snapshot_of_line(REPLICAS(ui), find_line_to_accept(ui));
 	const uint16_t leader = state_outcome_if_accepted(ui->state, shard).leader;
 
 	if (now->outcome.starting)
@@ -243,7 +243,7 @@ static bool compute_grid(struct ui *ui, uint32_t *budget)
 		prepare_grid(ui, v->layout.r);
 		return true;
 	}
-	return report_work(ui, *budget) || compute_grid_forecasts(ui, budget);
+	return state_report_work(ui, *budget) || compute_grid_forecasts(ui, budget);
 }
 
 static void init_replicas(struct ui *ui)

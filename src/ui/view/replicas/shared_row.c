@@ -16,14 +16,14 @@ static enum text_style add_shared_entry(struct strbuf *name, struct strbuf *labe
 	sb_add_place_and_kind(name, ui->m, p);
 	if (status.mark != MARK_NONE || status.cut) {
 		sb_addf(label, " %s ", domain_status_look(&status)->word);
-		return domain_status_look(&status)->ink;
+		return domain_status_look(&status)->style;
 	}
-	if (!f || !f->damaged.all.count[DAMAGE_STOP]) {
+	if (!f || !f->impacted.all.count[IMPACT_STOP]) {
 		sb_add(label, mark_after_name(ui, p));
-		return INK_AT_RISK;
+		return STYLE_AT_RISK;
 	}
-	sb_addf(label, "would stop %u", f->damaged.all.count[DAMAGE_STOP]);
-	return INK_STOPS;
+	sb_addf(label, "would stop %u", f->impacted.all.count[IMPACT_STOP]);
+	return STYLE_STOPS;
 }
 
 static int width_of_entry(const struct ui *ui, place_id p)
@@ -89,17 +89,17 @@ static void put_shared_entry(const struct ui *ui, struct pen *pen, place_id p)
 	const struct grid_cursor *cursor = &REPLICAS(ui)->cursor;
 	bool is_selected = cursor->part == ON_SHARED && cursor->place == p;
 	CLEANUP(sb_release) struct strbuf name = {0}, label = {0};
-	enum text_style ink = add_shared_entry(&name, &label, ui, p);
+	enum text_style style = add_shared_entry(&name, &label, ui, p);
 
 	if (is_selected) {
 		pen->g->cursor_x = least(pen->x, pen->g->w - 1);
 		pen->g->cursor_y = pen->y;
 	}
 	if (is_selected && ui->ascii)
-		grid_put(pen->g, pen->x - 1, pen->y, 1, INK_CHOSEN, glyph(true, GLYPH_SELECTED));
-	pen_put(pen, is_selected ? INK_CHOSEN : INK_STRONG, sb_text(&name));
+		grid_put(pen->g, pen->x - 1, pen->y, 1, STYLE_CHOSEN, glyph(true, GLYPH_SELECTED));
+	pen_put(pen, is_selected ? STYLE_CHOSEN : STYLE_STRONG, sb_text(&name));
 	pen_skip(pen, label.len > 0);
-	pen_put(pen, ink, sb_text(&label));
+	pen_put(pen, style, sb_text(&label));
 	pen_skip(pen, SHARED_GAP);
 }
 
@@ -109,7 +109,7 @@ void put_shared_row(const struct ui *ui, struct grid *g)
 	struct pen pen = pen_at(g, l->r.x, l->shared_y, l->r.w);
 	struct shown_shared shown = find_shown_shared(ui);
 
-	pen_left(&pen, l->plan.names_w, INK_FAINT, "shared");
+	pen_left(&pen, l->plan.names_w, STYLE_FAINT, "shared");
 	for (place_id p = shown.first; p < shown.end; p++)
 		put_shared_entry(ui, &pen, p);
 	if (shown.end - shown.first < ui->m->nshared)

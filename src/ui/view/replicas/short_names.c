@@ -8,7 +8,7 @@
 #include "model/names.h"
 #include "output/words/name_words.h"
 
-#define MOST_NEIGHBORS 200 /* a domain with more children drops only its own name from theirs */
+#define MAX_NEIGHBORS 200 /* a domain with more children drops only its own name from theirs */
 
 static bool is_separator(char c)
 {
@@ -35,11 +35,11 @@ size_t shared_prefix_length(const struct model *m, domain_id d)
 	const char *name = place_name(m, d);
 	size_t shared = strlen(name) - 1, n = 0;
 
-	for (; other < m->domains[parent].end && n < MOST_NEIGHBORS; other = m->domains[other].end) {
+	for (; other < m->domains[parent].end && n < MAX_NEIGHBORS; other = m->domains[other].end) {
 		shared = common_length(name, place_name(m, other), shared);
 		n++;
 	}
-	if (n == 1 || n == MOST_NEIGHBORS)
+	if (n == 1 || n == MAX_NEIGHBORS)
 		shared = common_length(name, place_name(m, parent), strlen(name) - 1);
 	if (shared && shared + 1 < strlen(name) && is_separator(name[shared]) && n == 1)
 		shared++;

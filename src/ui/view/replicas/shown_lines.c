@@ -14,7 +14,7 @@
 enum {
 	FEWEST_FOLDED = 4,
 	FEWEST_IN_NAMESPACES = 6,
-	MOST_LISTED_SHARDS = 2000, /* of a service whose machines are named */
+	MAX_LISTED_SHARDS = 2000, /* of a service whose machines are named */
 };
 
 void release_lines(struct replicas *v)
@@ -30,7 +30,7 @@ void release_lines(struct replicas *v)
 
 const char *namespace_of_service(const struct ui *ui, uint32_t service)
 {
-	const char *dot = strrchr(service_name(ui, owner_of_service(ui->m, service)), '.');
+	const char *dot = strrchr(service_name(ui, service_owner(ui->m, service)), '.');
 
 	return dot ? dot + 1 : "";
 }
@@ -38,7 +38,7 @@ const char *namespace_of_service(const struct ui *ui, uint32_t service)
 /* Workloads of Kubernetes are named "etcd.kube-system". Host names have more dots. */
 static bool has_namespaces(const struct ui *ui)
 {
-	const uint32_t n = count_own_services(ui->m);
+	const uint32_t n = model_count_own_services(ui->m);
 	uint32_t with_one_dot = 0;
 
 	for (uint32_t s = 0; s < n; s++) {
@@ -74,7 +74,7 @@ static bool join_by_key(struct table *lines, uint64_t key, struct sorted_row *r)
 
 static bool is_foldable(const struct ui *ui, const struct sorted_row *r)
 {
-	return !r->is_misplaced && r->owner == r->service && has_one_replica(ui->m, r->service);
+	return !r->is_misplaced && r->owner == r->service && service_has_one_replica(ui->m, r->service);
 }
 
 static void follow_kept_line(const struct ui *ui, struct sorted_row *r)
@@ -100,17 +100,17 @@ static size_t join_placements(const struct ui *ui, sorted_rows *ret)
 	for (uint32_t i = 0; i < t->rows.len; i++) {
 		const struct replica_row *row = &t->rows.at[i];
 		struct sorted_row r = {
-			.row = i, .service = row->service, .owner = owner_of_service(ui->m, row->service),
+			.row = i, .service = row->service, .owner = service_owner(ui->m, row->service),
 			.kind = row->is_mixed ? LINE_SUMMARY : LINE_PLACEMENT,
 			.is_misplaced = is_misplaced_row(ui, i)};
 
-		if (is_part_of_service(&ui->m->services[row->service]))
+		if (service_is_part(&ui->m->services[row->service]))
 			continue;
 		if (REPLICAS(ui)->kept.of_shard)
 			follow_kept_line(ui, &r);
 		const uint64_t key[] = {
 			r.kept, r.service, r.is_misplaced, r.kind,
-			r.kind == LINE_PLACEMENT ? hash_placement(t, row->first) : 0};
+			r.kind == LINE_PLACEMENT ? replica_table_hash_placement(t, row->first) : 0};
 
 		n += join_by_key(&lines, hash_bytes(key, sizeof(key)), &r);
 		vec_push(ret, r);
@@ -229,11 +229,11 @@ static int compare_sorted_rows(const void *a, const void *b)
 
 static bool is_worse_row(const struct replicas *v, uint32_t a, uint32_t b)
 {
-	const struct situation *x = row_situation(&v->table, &v->table.rows.at[a]);
-	const struct situation *y = row_situation(&v->table, &v->table.rows.at[b]);
+	const struct shard_snapshot *x = replica_row_snapshot(&v->table, &v->table.rows.at[a]);
+	const struct shard_snapshot *y = replica_row_snapshot(&v->table, &v->table.rows.at[b]);
 
-	if (condition_of_situation(x) != condition_of_situation(y))
-		return condition_of_situation(x) > condition_of_situation(y);
+	if (health_of_snapshot(x) != health_of_snapshot(y))
+		return health_of_snapshot(x) > health_of_snapshot(y);
 	return (int64_t)x->quorum.up - x->quorum.needed < (int64_t)y->quorum.up - y->quorum.needed;
 }
 
@@ -347,14 +347,14 @@ static void list_machines(const struct ui *ui, struct shown_line *line)
 	const struct service *sv = &ui->m->services[row_of_line(v, line)->service];
 	CLEANUP(table_release) struct table rows = {0}, seen = {0};
 
-	if (line->nshards == 1 || sv->nshards > MOST_LISTED_SHARDS)
+	if (line->nshards == 1 || sv->nshards > MAX_LISTED_SHARDS)
 		return;
 	ARRAY_EACH(row, &v->line_rows.at[line->first], line->nrows)
 		table_add(&rows, hash_mix(*row), 0);
-	for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++) {
-		if (table_first(&rows, hash_mix(v->table.row_of[g])) == TABLE_END)
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
+		if (table_first(&rows, hash_mix(v->table.row_of[shard])) == TABLE_END)
 			continue;
-		ARRAY_EACH(d, shard_places(ui->m, g), shard_size(ui->m, g))
+		ARRAY_EACH(d, shard_places(ui->m, shard), shard_size(ui->m, shard))
 			if (table_find_or_add(&seen, hash_mix(*d), (uint32_t)line->machines.len) ==
 			    line->machines.len)
 				vec_push(&line->machines, *d);
@@ -366,7 +366,7 @@ static void list_machines(const struct ui *ui, struct shown_line *line)
 static void hide_elected_leader(const struct ui *ui, struct shown_line *line)
 {
 	if (!semantics_elect_leader(shard_semantics(ui->m, row_of_line(REPLICAS(ui), line)->first)) ||
-	    situation_of_line(REPLICAS(ui), line)->troubles & TROUBLE_SPLIT)
+	    snapshot_of_line(REPLICAS(ui), line)->flags & SHARD_SPLIT)
 		return;
 	for (size_t i = 0; i < line->marks.len; i++)
 		if (line->marks.at[i].state == REPLICA_LEADS)
@@ -383,15 +383,15 @@ const struct shown_line *prepare_line(struct ui *ui, size_t at)
 		return line;
 	line->is_prepared = true;
 	if (is_summary(line)) {
-		count_row_marks(&v->table, rows, line->nrows, &line->marks);
+		replica_marks_count(&v->table, rows, line->nrows, &line->marks);
 	} else {
-		list_row_marks(&v->table, rows, line->nrows, &line->marks);
+		replica_marks_list(&v->table, rows, line->nrows, &line->marks);
 		list_machines(ui, line);
 		if (v->has_namespaces)
 			hide_elected_leader(ui, line);
 	}
-	if (ui->present.slower)
-		line->slower = present_slower_shard(ui, row_of_line(v, line)->first).longer;
+	if (ui->current.slower)
+		line->slower = current_slower_shard(ui, row_of_line(v, line)->first).longer;
 	return line;
 }
 

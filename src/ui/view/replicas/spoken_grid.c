@@ -3,7 +3,7 @@
 
 #include "output/words/phrases.h"
 
-#define MOST_SPOKEN_MARKS 24
+#define MAX_SPOKEN_MARKS 24
 
 /* Adds "a2 dead" or "1 leader". */
 static void add_spoken_mark(struct strbuf *sb, const struct ui *ui, const struct replica_mark *mark,
@@ -26,7 +26,7 @@ static void add_spoken_cells(struct strbuf *sb, const struct ui *ui, const struc
 	const replica_marks *marks = &line->marks;
 	const bool is_named = line->nshards == 1 || line->machines.len == marks->len;
 
-	for (size_t i = 0; i < marks->len && i < MOST_SPOKEN_MARKS; i++) {
+	for (size_t i = 0; i < marks->len && i < MAX_SPOKEN_MARKS; i++) {
 		const struct replica_mark *mark = &marks->at[i];
 		domain_id column = REPLICAS(ui)->columns.all.at[mark->columns.first];
 
@@ -40,8 +40,8 @@ static void add_spoken_cells(struct strbuf *sb, const struct ui *ui, const struc
 			sb_add_phrase(sb, ui->m, ". In {place %u}: ", column);
 		add_spoken_mark(sb, ui, mark, is_named);
 	}
-	if (marks->len > MOST_SPOKEN_MARKS)
-		sb_addf(sb, ", and %zu more", marks->len - MOST_SPOKEN_MARKS);
+	if (marks->len > MAX_SPOKEN_MARKS)
+		sb_addf(sb, ", and %zu more", marks->len - MAX_SPOKEN_MARKS);
 }
 
 static void add_spoken_line(struct strbuf *sb, const struct ui *ui, const struct shown_line *line)

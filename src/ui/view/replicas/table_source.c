@@ -11,7 +11,7 @@ uint8_t next_dividing_level(const struct model *m, domain_id within, uint8_t lev
 {
 	uint32_t counts[MAX_LEVELS + 1];
 
-	count_columns(m, within, counts);
+	replica_columns_count(m, within, counts);
 	for (int next = level + by; next >= 1 && next <= (int)m->nlevels; next += by)
 		if (counts[next] > counts[next - 1])
 			return (uint8_t)next;
@@ -79,7 +79,7 @@ static uint8_t *find_strains(const struct ui *ui)
 	size_t nslow;
 	const struct slow_mark *slow = state_slow_marks(ui->state, &nslow);
 
-	if (!nslow && !ui->present.overloads)
+	if (!nslow && !ui->current.overloads)
 		return NULL;
 	uint8_t *strains = xcalloc(m->ndomains, sizeof(*strains));
 
@@ -91,7 +91,7 @@ static uint8_t *find_strains(const struct ui *ui)
 			memset(strains + *d, STRAIN_SLOW, m->domains[*d].end - *d);
 	}
 	for (domain_id d = 0; d < m->ndomains; d++) {
-		if (ui->present.overloads && *ui->present.overloads[d])
+		if (ui->current.overloads && *ui->current.overloads[d])
 			strains[d] = STRAIN_OVERLOADED;
 		if (state_gone(ui->state, d))
 			strains[d] = STRAIN_NONE;
@@ -108,7 +108,7 @@ static void begin_table(struct ui *ui)
 		forecasts_forget(ui);
 	v->version = state_version(ui->state) + 1;
 	v->strains = find_strains(ui);
-	v->sides = find_partition_sides(ui->state, NULL, 0);
+	v->sides = partition_sides_find(ui->state, NULL, 0);
 	v->progress = ui->requirements.progress;
 	replica_table_begin(&v->table, &(struct replica_source){.state = ui->state,
 	                                                        .columns = &v->columns,

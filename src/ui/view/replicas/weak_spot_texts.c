@@ -6,7 +6,7 @@
 #include "output/words/phrases.h"
 #include "output/words/vocabulary.h"
 
-#define MOST_WRITTEN 100
+#define MAX_WRITTEN 100
 
 static void add_crowd(struct strbuf *sb, const struct ui *ui, uint32_t shard,
                       const struct crowded_domain *crowd)
@@ -21,7 +21,7 @@ static void add_crowd(struct strbuf *sb, const struct ui *ui, uint32_t shard,
 		sb_addf(sb, "%u of its %u %s ", crowd->voters, crowd->of, members);
 	if (crowd->domain >= ui->m->ndomains)
 		sb_add_phrase(sb, ui->m, "are on {place %u}", crowd->domain);
-	else if (is_unknown_domain(ui->m, crowd->domain))
+	else if (domain_is_unknown(ui->m, crowd->domain))
 		sb_add(sb, "have no known location");
 	else
 		sb_add_phrase(sb, ui->m, "are in {place %u}", crowd->domain);
@@ -33,10 +33,10 @@ static void add_consequence(struct strbuf *sb, const struct ui *ui, const struct
 {
 	const struct cached_forecast *f = m->nplaces == 1 ? forecast_of_place(ui, m->places[0]) : NULL;
 
-	const enum condition then = f && all_is_up(ui) ? future_of_line(ui, line, f).then.worst :
-	                                                 CONDITION_RUNNING;
+	const enum health then = f && all_is_up(ui) ? future_of_line(ui, line, f).then.worst :
+	                                              HEALTH_RUNNING;
 
-	if (!is_problem(then)) {
+	if (!health_is_problem(then)) {
 		sb_add(sb, ", but misses that");
 		return;
 	}
@@ -69,8 +69,8 @@ static void add_weakness(struct strbuf *sb, const struct ui *ui, const struct sh
 static void write_flagged(struct pane *p, const char *text)
 {
 	p->lines.section++;
-	lines_start(&p->lines, INK_AT_RISK, "! ");
-	lines_wrap_on(&p->lines, INK_PLAIN, 2, 2, p->width, text);
+	lines_start(&p->lines, STYLE_AT_RISK, "! ");
+	lines_wrap_on(&p->lines, STYLE_PLAIN, 2, 2, p->width, text);
 }
 
 /* The shards of a line can be crowded in different machines, so only the first one is named. */
@@ -122,11 +122,11 @@ void write_weak_spots(struct pane *p, const struct ui *ui)
 	if (ui->forecasts_hidden || write_missed_criteria(p, ui))
 		return;
 	VEC_EACH(line, &REPLICAS(ui)->lines)
-		if (line->is_weak && line != selected_line(REPLICAS(ui)) && n++ < MOST_WRITTEN)
+		if (line->is_weak && line != selected_line(REPLICAS(ui)) && n++ < MAX_WRITTEN)
 			write_weak_spot(p, ui, line);
 	VEC_EACH(m, &ui->requirements.all)
-		if (m->counts && !m->nshards && m->service == NO_SERVICE && n++ < MOST_WRITTEN)
+		if (m->counts && !m->nshards && m->service == NO_SERVICE && n++ < MAX_WRITTEN)
 			write_flagged(p, m->message);
-	if (n > MOST_WRITTEN)
-		pane_fact(p, INK_FAINT, "and %zu more weak spots", n - MOST_WRITTEN);
+	if (n > MAX_WRITTEN)
+		pane_fact(p, STYLE_FAINT, "and %zu more weak spots", n - MAX_WRITTEN);
 }

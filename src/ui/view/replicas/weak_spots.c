@@ -5,7 +5,7 @@
 
 #include "model/shown_services.h"
 
-#define MOST_CROWDS_TRIED 1000 /* rows; each takes an evaluation */
+#define MAX_CROWDS_TRIED 1000 /* rows; each takes an evaluation */
 
 const struct missed *finding_of_row(const struct ui *ui, const struct replica_row *row)
 {
@@ -30,12 +30,13 @@ static struct crowded_domain find_crowd(const struct ui *ui, const struct replic
 	const struct missed *m = finding_of_row(ui, row);
 
 	for (uint32_t i = 0; m && i < m->nplaces; i++) {
-		struct crowded_domain crowd = count_crowd(ui->state, row->first, m->places[i]);
+		struct crowded_domain crowd = replica_table_count_crowd(ui->state, row->first,
+		                                                        m->places[i]);
 
 		if (crowd.domain != NO_DOMAIN)
 			return crowd;
 	}
-	return find_crowded_column(&REPLICAS(ui)->table, row);
+	return replica_table_crowded_column(&REPLICAS(ui)->table, row);
 }
 
 void find_crowds(struct ui *ui)
@@ -52,7 +53,7 @@ void find_crowds(struct ui *ui)
 		const struct replica_row *row = &v->table.rows.at[i];
 
 		v->crowds[i].domain = NO_DOMAIN;
-		if (tried == MOST_CROWDS_TRIED || !(row->flagged || row->is_crowded) ||
+		if (tried == MAX_CROWDS_TRIED || !(row->flagged || row->is_crowded) ||
 		    meets_own_requirements(ui, row))
 			continue;
 		v->crowds[i] = find_crowd(ui, row);
@@ -73,7 +74,7 @@ bool needs_several_replicas(const struct ui *ui, uint32_t service)
 	const struct outcome alone =
 		outcome_after(e, evaluate_healthy(e, shard), failures, LIMITS_AS_BEFORE);
 
-	return troubles_of(&alone) & TROUBLE_NO_WRITES;
+	return shard_flags_of(&alone) & SHARD_NO_WRITES;
 }
 
 static bool has_one_copy(const struct model *m, uint32_t shard)
@@ -81,7 +82,7 @@ static bool has_one_copy(const struct model *m, uint32_t shard)
 	const struct semantics *sem = shard_semantics(m, shard);
 
 	return sem->min_fragments && sem->data_in == DATA_IN_MEMBERS &&
-	       (is_on_one_machine(m, shard) ||
+	       (shard_is_on_one_machine(m, shard) ||
 	        (shard_size(m, shard) > 1 && shard_copies(m, shard) == 1));
 }
 
@@ -107,7 +108,7 @@ place_id first_breaking_place(const struct ui *ui)
 	VEC_EACH(m, &ui->requirements.all) {
 		if (m->nplaces != 1 || ui->forecasts_hidden)
 			continue;
-		if (m - ui->requirements.all.at >= MOST_CROWDS_TRIED && found != NO_PLACE)
+		if (m - ui->requirements.all.at >= MAX_CROWDS_TRIED && found != NO_PLACE)
 			break;
 		if (m->service != NO_SERVICE && needs_several_replicas(ui, m->service))
 			return m->places[0];
@@ -117,11 +118,11 @@ place_id first_breaking_place(const struct ui *ui)
 	return found;
 }
 
-bool is_line_in_doubt(const struct ui *ui, const struct shown_line *line)
+bool is_line_uncertain(const struct ui *ui, const struct shown_line *line)
 {
 	const uint32_t service = row_of_line(REPLICAS(ui), line)->service;
 
 	if (ui->forecasts_hidden || line->kind == LINE_HEADING || line->kind == LINE_SINGLES)
 		return false;
-	return ui->report.doubted[service] || is_service_in_doubt(ui, service);
+	return ui->report.uncertain[service] || is_service_uncertain(ui, service);
 }

@@ -37,7 +37,7 @@ static void begin_with(struct fixture *f, struct model *m, const char *actions)
 	for (size_t i = 0; i < f->steps.len; i++)
 		state_step(f->start, &f->steps.at[i], NULL);
 	f->analysis = *actions ? analysis_after(f->start) : analysis_new(f->engine);
-	f->question = usual_batches_question(0);
+	f->question = batches_default_question(0);
 	f->question.protects.keep = TARGET_WRITES;
 }
 
@@ -316,7 +316,7 @@ static void a_takeover__is_a_pause(void **state)
 static char *usual_plan(struct fixture *f, const char *yaml, duration pause)
 {
 	begin(f, yaml, "");
-	f->question = usual_batches_question(2);
+	f->question = batches_default_question(2);
 	f->question.pause = pause;
 	analysis_batches(f->analysis, &f->question, &f->batches);
 	return plan_text(f);
@@ -366,12 +366,12 @@ static void a_refusal__names_the_root_cause(void **state)
 
 /* ---- comparison with every sequence of batches ---- */
 
-#define MOST_PLACES 6
+#define MAX_PLACES 6
 
 struct state_style {
 	struct fixture f;
 	struct twin *twin;       /* the state after the batches so far */
-	place_id places[MOST_PLACES];
+	place_id places[MAX_PLACES];
 	uint32_t n;
 	uint64_t seed;
 	const char *yaml, *actions;
@@ -389,7 +389,7 @@ static void fail_look(const struct state_style *k, const char *what)
 
 static void step_twin(const struct state_style *k, enum verb verb, uint32_t set)
 {
-	struct action actions[MOST_PLACES + 1];
+	struct action actions[MAX_PLACES + 1];
 	uint32_t n = 0;
 
 	for (uint32_t i = 0; i < k->n; i++)
@@ -406,8 +406,8 @@ static struct outcomes outcomes_now(const struct state_style *k)
 {
 	struct outcomes ret = {0};
 
-	for (uint32_t g = 0; g < k->f.model->nshards; g++)
-		ret.of[g] = twin_outcome(k->twin, g);
+	for (uint32_t shard = 0; shard < k->f.model->nshards; shard++)
+		ret.of[shard] = twin_outcome(k->twin, shard);
 	return ret;
 }
 
@@ -436,13 +436,13 @@ static bool is_worse(const struct state_style *k, const struct outcome *was, con
 		       (is->data_if_moved > was->data_if_moved || duration_max(is->rpo, was->rpo) != was->rpo);
 	if (k->f.question.protects.partial)
 		return !twin_broken(was, keep) && twin_broken(is, keep);
-	return (unserved_clients(keep, is) & ~unserved_clients(keep, was)) != 0;
+	return (outcome_unserved_clients(keep, is) & ~outcome_unserved_clients(keep, was)) != 0;
 }
 
 static bool any_worse(const struct state_style *k, const struct outcomes *was, const struct outcomes *is)
 {
-	for (uint32_t g = 0; g < k->f.model->nshards; g++)
-		if (counts(k, g) && is_worse(k, &was->of[g], &is->of[g]))
+	for (uint32_t shard = 0; shard < k->f.model->nshards; shard++)
+		if (counts(k, shard) && is_worse(k, &was->of[shard], &is->of[shard]))
 			return true;
 	return false;
 }
@@ -465,13 +465,13 @@ static bool takes_domain(const struct state_style *k, uint32_t set, uint32_t sha
 /* Returns whether a drain takes the target from a shard, or a replica from one that lacks it. */
 static bool any_harmed(const struct state_style *k, uint32_t set, const struct outcomes *was, const struct outcomes *is)
 {
-	for (uint32_t g = 0; g < k->f.model->nshards; g++) {
-		const bool is_broken = twin_broken(&was->of[g], k->f.question.protects.keep) || was->of[g].split;
+	for (uint32_t shard = 0; shard < k->f.model->nshards; shard++) {
+		const bool is_broken = twin_broken(&was->of[shard], k->f.question.protects.keep) || was->of[shard].split;
 
-		if (!counts(k, g))
+		if (!counts(k, shard))
 			continue;
-		if (is_broken ? is->of[g].live < was->of[g].live || takes_domain(k, set, g) :
-		                is_worse(k, &was->of[g], &is->of[g]))
+		if (is_broken ? is->of[shard].live < was->of[shard].live || takes_domain(k, set, shard) :
+		                is_worse(k, &was->of[shard], &is->of[shard]))
 			return true;
 	}
 	return false;
@@ -492,7 +492,7 @@ static void undo_steps(const struct state_style *k, int n)
 static bool take_batch(const struct state_style *k, uint32_t set)
 {
 	const uint32_t failures = k->f.question.headroom ? k->n : 0;
-	struct outcomes undrained[MOST_PLACES], now;
+	struct outcomes undrained[MAX_PLACES], now;
 
 	twin_step(k->twin, &(struct step){NULL, 0});
 	const struct outcomes before = outcomes_now(k);
@@ -602,8 +602,8 @@ static bool compare(const struct state_style *k)
 	return b->at_least == b->nbatches || !can_do_in(k, told, b->nbatches - 1);
 }
 
-/* An open doubt about where replicas are in a zone can cost batches, but each is still safe. */
-static void play_plan_with_doubt(const struct state_style *stated)
+/* An open unknown about where replicas are in a zone can cost batches, but each is still safe. */
+static void play_plan_with_unknown(const struct state_style *stated)
 {
 	struct state_style k = *stated;
 
@@ -622,7 +622,7 @@ static void choose_level(struct state_style *k, struct rng *r)
 	for (place_id p = 1; p < k->f.model->ndomains + k->f.model->nshared; p++) {
 		uint8_t of = p < k->f.model->ndomains ? k->f.model->domains[p].level : LEVEL_SHARED;
 
-		if (of == k->f.question.level && k->n++ < MOST_PLACES)
+		if (of == k->f.question.level && k->n++ < MAX_PLACES)
 			k->places[k->n - 1] = p;
 	}
 }
@@ -639,7 +639,7 @@ static bool has_plain_failures(const struct state_style *k)
 		if (sv->nneeds)
 			return false;
 	ARRAY_EACH(d, m->replicas, m->nreplicas)
-		if (has_children(m, *d))
+		if (domain_has_children(m, *d))
 			return false;
 	return k->f.question.level != LEVEL_SHARED;
 }
@@ -664,7 +664,8 @@ static void batches__are_what_all_sequences_show(void **state)
 		k.yaml = sb_text(&yaml);
 		k.actions = sb_text(&actions);
 		struct model *m = given_model(k.yaml);
-		const bool has_doubt = model_assume(m, "placement"); /* the twin takes the file as stated */
+		/* the twin takes the file as stated */
+		const bool has_unknown = model_assume(m, "placement");
 
 		begin_with(&k.f, m, k.actions);
 		choose_level(&k, &rng);
@@ -673,13 +674,13 @@ static void batches__are_what_all_sequences_show(void **state)
 		k.f.question.headroom = rng_percent(&rng, 60) && has_plain_failures(&k);
 		k.f.question.protects.service = rng_percent(&rng, 20) ? rng_below(&rng, k.f.model->nservices) : NO_SERVICE;
 		analysis_batches(k.f.analysis, &k.f.question, &k.f.batches);
-		if (k.n <= MOST_PLACES) {
+		if (k.n <= MAX_PLACES) {
 			k.twin = twin_new(k.f.model);
 			for (size_t at = 0; at < k.f.steps.len; at++)
 				twin_step(k.twin, &k.f.steps.at[at]);
 			as_few += compare(&k);
-			if (has_doubt)
-				play_plan_with_doubt(&k);
+			if (has_unknown)
+				play_plan_with_unknown(&k);
 			twin_free(k.twin);
 			compared++;
 		}

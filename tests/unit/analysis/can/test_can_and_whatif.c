@@ -17,7 +17,7 @@
 #include "systems/catalog.h"
 
 #define SEED 20261222u
-#define MOST_NODES 18u
+#define MAX_NODES 18u
 
 /* ---- random placements ---- */
 
@@ -58,7 +58,7 @@ static const struct embedded *random_system(struct rng *r)
 static void add_replicas(struct strbuf *sb, struct rng *r, const struct placement *p)
 {
 	static const char *const roles[] = {"voter", "standby", "learner", "arbiter", "backup"};
-	uint32_t nodes[MOST_NODES] = {0}, n = 1 + rng_below(r, p->nodes < 7 ? p->nodes : 7);
+	uint32_t nodes[MAX_NODES] = {0}, n = 1 + rng_below(r, p->nodes < 7 ? p->nodes : 7);
 	bool plain = rng_percent(r, 70);
 
 	for (uint32_t i = 0; i < p->nodes; i++)
@@ -190,15 +190,15 @@ static const char *harm_in_whatif(const struct question *q, uint32_t shard)
 	const struct service *sv = &q->m->services[model_service_of(q->m, shard)];
 
 	if (is->writes > was->writes)
-		return is->writes == ANSWER_PARTIAL ? "writes stop for some clients" : "writes stop";
+		return is->writes == AVAILABLE_PARTIAL ? "writes stop for some clients" : "writes stop";
 	if (is->reads > was->reads)
 		return "reads stop, are old, or stop for some clients";
 	if (is->data > was->data || (is->split && !was->split))
 		return "data is lost";
-	if (is_yes_or_partial(was->writes) && is->rto && is->rto != was->rto &&
-	    (is->rto == DURATION_NONE || is->rto > accepted_pause(sv)))
+	if (availability_serves(was->writes) && is->rto && is->rto != was->rto &&
+	    (is->rto == DURATION_NONE || is->rto > service_accepted_pause(sv)))
 		return "writes pause for too long";
-	if (is_yes_or_partial(was->writes) && is_yes_or_partial(was->reads) && !was->split)
+	if (availability_serves(was->writes) && availability_serves(was->reads) && !was->split)
 		return NULL;
 	for (uint32_t i = 0; i < shard_size(q->m, shard); i++) {
 		domain_id d = shard_places(q->m, shard)[i];
@@ -215,20 +215,20 @@ static void compare(struct question *q, const char *yaml, const char *actions, s
 {
 	struct maintenance_question ask = {.start = q->start, .step = &q->steps.at[q->steps.len - 1],
 	                                   .pause = DURATION_NONE};
-	struct maintenance_answer a;
+	struct maintenance_result a;
 
 	maintenance_check(&ask, &a);
 	t->allowed += a.allowed;
 	t->refused += !a.allowed;
 	t->after_failures += a.allowed && q->steps.len > 1;
 	bool harmless = true;
-	for (uint32_t g = 0; g < q->m->nshards; g++) {
-		const char *harm = harm_in_whatif(q, g);
+	for (uint32_t shard = 0; shard < q->m->nshards; shard++) {
+		const char *harm = harm_in_whatif(q, shard);
 
 		harmless &= !harm;
 		if (a.allowed && harm)
 			fail_msg("'can' says yes, but 'whatif' says of service %u: %s\n%s\nfaultline can FILE %s\n",
-			         model_service_of(q->m, g), harm, yaml, actions);
+			         model_service_of(q->m, shard), harm, yaml, actions);
 	}
 	/* the outcomes don't show whether more of the writes or of the clients are lost than before */
 	if (a.harmed.len && harmless && a.harmed.at[0].harm != HARM_PARTIAL &&
@@ -271,9 +271,9 @@ struct plan_trial {
 };
 
 static void ask_can(const struct plan_trial *t, const place_id *places, uint32_t n,
-                    struct maintenance_answer *ret)
+                    struct maintenance_result *ret)
 {
-	struct action drains[MOST_NODES];
+	struct action drains[MAX_NODES];
 
 	for (uint32_t i = 0; i < n; i++)
 		drains[i] = action_on(VERB_DRAIN, places[i], NO_PLACE);
@@ -290,7 +290,7 @@ static void fail_plan(const struct plan_trial *t, const char *what, place_id p)
 }
 
 /* Does what the 'first' line of an answer says: the batch is up afterwards, and others lead. */
-static void hand_over(struct plan_trial *t, const struct batch *b, const struct maintenance_answer *a)
+static void hand_over(struct plan_trial *t, const struct batch *b, const struct maintenance_result *a)
 {
 	CLEANUP(vec_release) VEC(struct action) promotions = {0};
 
@@ -301,7 +301,7 @@ static void hand_over(struct plan_trial *t, const struct batch *b, const struct 
 
 		promote.service = h->service;
 		promote.shard = h->first;
-		if (!is_yes_or_partial(state_outcome(t->state, h->first)->writes))
+		if (!availability_serves(state_outcome(t->state, h->first)->writes))
 			vec_push(&promotions, promote);
 	}
 	state_step(t->state, &(struct step){promotions.at, (uint32_t)promotions.len}, NULL);
@@ -310,7 +310,7 @@ static void hand_over(struct plan_trial *t, const struct batch *b, const struct 
 
 static void drain_batch(struct plan_trial *t, const struct batch *b)
 {
-	struct maintenance_answer a;
+	struct maintenance_result a;
 
 	ask_can(t, b->domains, b->n, &a);
 	if (a.handovers.len != b->nhandovers)
@@ -333,7 +333,7 @@ static void drain_batch(struct plan_trial *t, const struct batch *b)
 /* `can` doesn't ask whether a machine starts again. */
 static void confirm_refusal(struct plan_trial *t, const struct undrainable *u)
 {
-	struct maintenance_answer a;
+	struct maintenance_result a;
 
 	if (u->after_others || u->loss.when == LOST_ON_RETURN)
 		return;
@@ -355,7 +355,7 @@ static void every_batch__gets_a_yes_from_can(void **state)
 	for (uint32_t round = 0; round < rounds; round++) {
 		CLEANUP(sb_release) struct strbuf yaml = {0}, actions = {0};
 		CLEANUP(batches_release) struct batches b;
-		struct batches_question ask = usual_batches_question(rng_percent(&r, 70) ? 3 : 2);
+		struct batches_question ask = batches_default_question(rng_percent(&r, 70) ? 3 : 2);
 		struct model *m = random_model(&r, &yaml, &actions);
 		struct question q;
 

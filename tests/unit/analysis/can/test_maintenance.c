@@ -32,7 +32,7 @@ struct asked {
 	struct arena arena;
 	step_list steps;
 	struct maintenance_question q;
-	struct maintenance_answer a;
+	struct maintenance_result a;
 };
 
 /* Checks the last step of `actions`. */
@@ -90,7 +90,7 @@ static void a_safe_drain__names_the_worst_next_failure(void **state)
 	assert_true(a.a.allowed);
 	assert_int_equal(a.a.no_spare.len, 30);
 	assert_true(a.a.risk.keep_up.len > 0);
-	assert_int_equal(a.a.next.total.count[DAMAGE_STOP], 20);
+	assert_int_equal(a.a.next.total.count[IMPACT_STOP], 20);
 	end(&a);
 }
 
@@ -187,7 +187,7 @@ static void domains_instead__are_allowed_with_headroom_at_their_own_level(void *
 
 static bool works(const struct outcome *o)
 {
-	return is_yes_or_partial(o->writes) && is_yes_or_partial(o->reads) && !o->split;
+	return availability_serves(o->writes) && availability_serves(o->reads) && !o->split;
 }
 
 /* Returns whether a domain with a replica of the shard was up, and is down after the last step. */
@@ -204,9 +204,9 @@ static bool takes_replica(const struct asked *q, uint32_t shard)
 
 static bool harms(const struct asked *q, const struct twin *was, const struct twin *is, uint32_t shard)
 {
-	const struct time_goal *rto = &q->m->services[model_service_of(q->m, shard)].rto;
+	const struct time_requirement *rto = &q->m->services[model_service_of(q->m, shard)].rto;
 	struct outcome a = twin_outcome(was, shard), b = twin_outcome(is, shard);
-	bool pauses = is_yes_or_partial(a.writes) && b.rto && b.rto != a.rto &&
+	bool pauses = availability_serves(a.writes) && b.rto && b.rto != a.rto &&
 	              (b.rto == DURATION_NONE || (rto->set ? b.rto > rto->limit : b.rto >= ACCEPTED));
 
 	return b.writes > a.writes || b.reads > a.reads || b.data > a.data || (b.split && !a.split) || pauses ||
@@ -237,14 +237,14 @@ static bool is_harmless(const struct asked *q, bool *ret_unclear)
 
 	twin_step(is, &steps->at[steps->len - 1]);
 	*ret_unclear = false;
-	for (uint32_t g = 0; g < m->nshards; g++) {
-		struct outcome o = twin_outcome(was, g);
+	for (uint32_t shard = 0; shard < m->nshards; shard++) {
+		struct outcome o = twin_outcome(was, shard);
 
 		*ret_unclear |= o.data != DATA_SAFE && o.data != DATA_LOST;
-		*ret_unclear |= o.writes == ANSWER_PARTIAL || o.reads == ANSWER_PARTIAL;
-		*ret_unclear |= !is_yes_or_partial(o.writes) &&
-		                m->services[model_service_of(m, g)].nneeds;
-		harmless &= !harms(q, was, is, g);
+		*ret_unclear |= o.writes == AVAILABLE_PARTIAL || o.reads == AVAILABLE_PARTIAL;
+		*ret_unclear |= !availability_serves(o.writes) &&
+		                m->services[model_service_of(m, shard)].nneeds;
+		harmless &= !harms(q, was, is, shard);
 	}
 	twin_free(was);
 	twin_free(is);
@@ -261,13 +261,15 @@ static void add_question(struct strbuf *sb, const struct plan *p, struct rng *r)
 		sb_addf(sb, " and %s d%u", verb, (unsigned)rng_below(r, p->ndomains));
 }
 
-/* An open doubt about where replicas are in a zone can only turn a yes into a no, and is named. */
-static void assert_doubt_only_refuses(const char *yaml, const char *actions, bool as_stated)
+/*
+ * An open unknown about where replicas are in a zone can only turn a yes into a no, and is named.
+ */
+static void assert_unknown_only_refuses(const char *yaml, const char *actions, bool as_stated)
 {
 	struct asked a;
 
 	ask(&a, given_model(yaml), actions, 0);
-	assert_true(a.a.allowed == (as_stated && !a.a.doubts.len));
+	assert_true(a.a.allowed == (as_stated && !a.a.unknowns.len));
 	end(&a);
 }
 
@@ -290,11 +292,12 @@ static void answers__are_those_of_the_twin(void **state)
 			sb_add_random_actions(&actions, &plan, &r, 1 + rng_below(&r, 3));
 		add_question(&actions, &plan, &r);
 		struct model *m = given_model(sb_text(&text));
-		const bool has_doubt = model_assume(m, "placement"); /* the twin takes the file as stated */
+		/* the twin takes the file as stated */
+		const bool has_unknown = model_assume(m, "placement");
 
 		ask(&a, m, sb_text(&actions), 0);
-		if (has_doubt)
-			assert_doubt_only_refuses(sb_text(&text), sb_text(&actions), a.a.allowed);
+		if (has_unknown)
+			assert_unknown_only_refuses(sb_text(&text), sb_text(&actions), a.a.allowed);
 		harmless = is_harmless(&a, &unclear);
 		if (unclear) {
 			end(&a);
@@ -326,7 +329,7 @@ static bool survives(const struct state *before, uint32_t shard, place_id d)
 static bool is_on_larger_domain(const struct model *m, uint32_t shard)
 {
 	for (uint32_t i = 0; i < shard_size(m, shard); i++)
-		if (has_children(m, shard_places(m, shard)[i]))
+		if (domain_has_children(m, shard_places(m, shard)[i]))
 			return true;
 	return false;
 }
@@ -361,11 +364,11 @@ static void with_headroom__no_failure_newly_stops_a_shard(void **state)
 		sb_addf(&actions, "drain d%u", (unsigned)rng_below(&r, plan.ndomains));
 		ask(&a, given_model(sb_text(&text)), sb_text(&actions), 1);
 		unsigned level = a.m->domains[a.q.step->actions[0].place].level;
-		for (uint32_t g = 0; a.a.allowed && g < a.m->nshards; g++)
-			if (!a.m->services[model_service_of(a.m, g)].nneeds && !is_on_larger_domain(a.m, g) &&
-			    a_failure_newly_stops(&a, a.s, g, level)) {
+		for (uint32_t shard = 0; a.a.allowed && shard < a.m->nshards; shard++)
+			if (!a.m->services[model_service_of(a.m, shard)].nneeds &&
+			    !is_on_larger_domain(a.m, shard) && a_failure_newly_stops(&a, a.s, shard, level)) {
 				fprintf(stderr, "%s\nfaultline can FILE %s --headroom 1\n", sb_text(&text), sb_text(&actions));
-				fail_msg("round %u, group %u", round, g);
+				fail_msg("round %u, group %u", round, shard);
 			}
 		allowed += a.a.allowed;
 		end(&a);

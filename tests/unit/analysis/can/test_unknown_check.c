@@ -1,6 +1,6 @@
 /*
- * Tests that a yes holds under the readings of doubts. The slow twins write each world that a doubt
- * stands for as a file without doubts, and ask about that.
+ * Tests that a yes holds under the interpretations of unknowns. The slow twins write each world
+ * that an unknown stands for as a file without unknowns, and ask about that.
  */
 #include <setjmp.h>
 #include <stdarg.h>
@@ -21,14 +21,14 @@
 
 #define ZONES "faultline: 1\nlevels: [zone, node]\ntopology: {a: [a1, a2], b: [b1, b2], c: [c1, c2]}\n"
 
-/* Adds "yes", "no", or the IDs of the deciding doubts. Starts from 'as-found', like `can`. */
+/* Adds "yes", "no", or the IDs of the deciding unknowns. Starts from 'as-found', like `can`. */
 static void add_answer(struct strbuf *sb, const char *yaml, const char *actions, const char *assumed)
 {
 	CLEANUP(arena_release) struct arena arena = {0};
 	struct model *m = given_model(yaml);
 	const struct scenario *found = scenario_named(m, AS_FOUND);
 	CLEANUP(vec_release) step_list steps = given_steps(m, actions, &arena);
-	struct maintenance_answer a;
+	struct maintenance_result a;
 
 	if (assumed)
 		assert_true(model_assume(m, assumed));
@@ -37,11 +37,11 @@ static void add_answer(struct strbuf *sb, const char *yaml, const char *actions,
 	for (uint32_t i = 0; found && i < found->nsteps; i++)
 		state_step(s, &found->steps[i], NULL);
 	maintenance_check(&(struct maintenance_question){.start = s, .step = steps.at, .pause = DURATION_NONE}, &a);
-	if (!a.doubts.len)
+	if (!a.unknowns.len)
 		sb_add(sb, a.allowed ? "yes" : "no");
-	VEC_EACH(d, &a.doubts)
-		sb_addf(sb, "%s%s", d == a.doubts.at ? "" : d->alone ? " or " : " and ", d->doubt->id);
-	assert_false(a.allowed && a.doubts.len);
+	VEC_EACH(u, &a.unknowns)
+		sb_addf(sb, "%s%s", u == a.unknowns.at ? "" : u->alone ? " or " : " and ", u->unknown->id);
+	assert_false(a.allowed && a.unknowns.len);
 	maintenance_release(&a);
 	state_free(s);
 	engine_free(e);
@@ -69,7 +69,7 @@ static bool is_yes(const char *yaml, const char *actions)
 	return !strcmp(sb_text(&got), "yes");
 }
 
-/* ---- each reading ---- */
+/* ---- each interpretation ---- */
 
 #define THREE "services: {db: {system: etcd, replicas: [a1, b1, c1]}}\n"
 #define STATE(machine) machine ": {text: unknown, reading: state, machines: [" machine "]}"
@@ -86,7 +86,7 @@ static void unknown_state__is_down_but_up_if_the_step_takes_it(void **state)
 	assert_assuming(ZONES "doubts: {" STATE("c1") "}\n" THREE, "drain b1", "c1", "yes");
 }
 
-static void doubts__can_decide_together(void **state)
+static void unknowns__can_decide_together(void **state)
 {
 	static const char yaml[] = ZONES "doubts: {" STATE("b1") ", " STATE("c2") ", " STATE("c1") "}\n"
 		"services: {db: {system: etcd, replicas: [a1, a2, b1, b2, c1]}}\n";
@@ -243,7 +243,7 @@ static void random_unknown_states__give_a_yes_only_if_every_state_does(void **st
 	for (uint64_t seed = first_seed(73); rounds--; seed++) {
 		struct rng r = rng_seeded(seed);
 		struct cluster c = random_cluster(&r);
-		CLEANUP(sb_release) struct strbuf services = {0}, doubted = {0};
+		CLEANUP(sb_release) struct strbuf services = {0}, uncertain = {0};
 		uint32_t unknown = random_machines(&r, 1 + rng_below(&r, 2)) & ~c.down;
 		uint32_t stated_down = c.down | (unknown & rng_below(&r, 1u << MACHINES));
 		bool always = true;
@@ -255,16 +255,16 @@ static void random_unknown_states__give_a_yes_only_if_every_state_does(void **st
 			sb_add(&services, "]}\n");
 		}
 		if (unknown) {
-			sb_add(&doubted, "doubts: {x: {text: unknown, reading: state, machines: [");
-			add_machines(&doubted, unknown, ", ");
-			sb_add(&doubted, "]}}\n");
+			sb_add(&uncertain, "doubts: {x: {text: unknown, reading: state, machines: [");
+			add_machines(&uncertain, unknown, ", ");
+			sb_add(&uncertain, "]}}\n");
 		}
-		sb_add(&doubted, sb_text(&services));
+		sb_add(&uncertain, sb_text(&services));
 		for (uint32_t down = 0; down < 1u << MACHINES; down++)
 			if (!(down & ~unknown))
 				always &= is_yes_in(&c, sb_text(&services), c.down | down);
-		if (is_yes_in(&c, sb_text(&doubted), stated_down) != always)
-			fail_msg("seed %ju: %s%s%s", (uintmax_t)seed, sb_text(&c.head), sb_text(&doubted), sb_text(&c.step));
+		if (is_yes_in(&c, sb_text(&uncertain), stated_down) != always)
+			fail_msg("seed %ju: %s%s%s", (uintmax_t)seed, sb_text(&c.head), sb_text(&uncertain), sb_text(&c.step));
 		kept += always;
 		turned += !always && is_yes_in(&c, sb_text(&services), stated_down);
 		free_all(c.head.text, c.step.text);
@@ -323,11 +323,11 @@ static void batches__are_those_that_can_allows(void **state)
 	struct batches b;
 
 	(void)state;
-	const struct batches_question question = usual_batches_question(2);
+	const struct batches_question question = batches_default_question(2);
 	analysis_batches(a, &question, &b);
 	assert_int_equal(b.nundrainable, 0);
 	assert_int_equal(b.nbatches, 3);
-	assert_string_equal(b.doubts.at[0]->id, "kafka-controllers");
+	assert_string_equal(b.unknowns.at[0]->id, "kafka-controllers");
 	ARRAY_EACH(batch, b.batches, b.nbatches) {
 		assert_int_equal(batch->n, 2);
 		assert_int_equal(m->domains[batch->domains[0]].parent, m->domains[batch->domains[1]].parent);
@@ -338,35 +338,35 @@ static void batches__are_those_that_can_allows(void **state)
 	model_free(m);
 }
 
-static void assert_doubted(const char *yaml, const char *expected)
+static void assert_uncertain(const char *yaml, const char *expected)
 {
-	CLEANUP(vec_release) doubted_requirements found = {0};
+	CLEANUP(vec_release) uncertain_requirements found = {0};
 	struct model *m = given_model(yaml);
 	struct engine *e = engine_new(m);
 	struct analysis *a = analysis_new(e);
 
-	find_doubted_requirements(a, &found);
-	assert_string_equal(found.len ? found.at[0].doubt->id : "", expected);
+	uncertain_requirements_find(a, &found);
+	assert_string_equal(found.len ? found.at[0].unknown->id : "", expected);
 	analysis_free(a);
 	engine_free(e);
 	model_free(m);
 }
 
-static void requirements__are_doubted_only_if_the_reading_breaks_them(void **state)
+static void requirements__are_uncertain_only_if_the_reading_breaks_them(void **state)
 {
 	(void)state;
-	assert_doubted(ZONES KAFKA("survive: {writes: [zone]}, "), "");
-	assert_doubted(ZONES KAFKA("replication_factor: 6, survive: {writes: [2 zone]}, "), "kafka-controllers");
-	assert_doubted(ZONES KAFKA("replication_factor: 6, survive: {writes: [3 zone]}, "), "");
-	assert_doubted(ZONES "services:\n  log: {system: kafka, replicas: [a1, a2, b1]}\n"
-	               "  app: {system: load-balancer, needs: [log], survive: [zone], replicas: [a1, b1]}\n", "kafka-controllers");
+	assert_uncertain(ZONES KAFKA("survive: {writes: [zone]}, "), "");
+	assert_uncertain(ZONES KAFKA("replication_factor: 6, survive: {writes: [2 zone]}, "), "kafka-controllers");
+	assert_uncertain(ZONES KAFKA("replication_factor: 6, survive: {writes: [3 zone]}, "), "");
+	assert_uncertain(ZONES "services:\n  log: {system: kafka, replicas: [a1, a2, b1]}\n"
+	                 "  app: {system: load-balancer, needs: [log], survive: [zone], replicas: [a1, b1]}\n", "kafka-controllers");
 }
 
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(unknown_state__is_down_but_up_if_the_step_takes_it),
-		cmocka_unit_test(doubts__can_decide_together),
+		cmocka_unit_test(unknowns__can_decide_together),
 		cmocka_unit_test(unseen_shards__block_only_their_machines),
 		cmocka_unit_test(unknown_location__is_in_the_domain_of_the_step),
 		cmocka_unit_test(other_values__are_tried_one_at_a_time),
@@ -375,7 +375,7 @@ int main(void)
 		cmocka_unit_test(random_unknown_states__give_a_yes_only_if_every_state_does),
 		cmocka_unit_test(random_unseen_controllers__give_a_yes_only_if_every_even_placement_does),
 		cmocka_unit_test(batches__are_those_that_can_allows),
-		cmocka_unit_test(requirements__are_doubted_only_if_the_reading_breaks_them),
+		cmocka_unit_test(requirements__are_uncertain_only_if_the_reading_breaks_them),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

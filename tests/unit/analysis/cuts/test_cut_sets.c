@@ -400,9 +400,9 @@ static bool may_recover(const struct model *m, const struct service *sv)
 	for (uint32_t i = 0; i < m->nshared; i++)
 		if (m->shared[i].apart)
 			return true;
-	for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++)
-		for (uint32_t i = 0; i < shard_size(m, g); i++)
-			if (shard_roles(m, g)[i] == ROLE_STANDBY)
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++)
+		for (uint32_t i = 0; i < shard_size(m, shard); i++)
+			if (shard_roles(m, shard)[i] == ROLE_STANDBY)
 				return true;
 	return sv->sem.has_fallback || sv->sem.fencing == FENCING_NONE; /* it can have a split brain */
 }
@@ -419,10 +419,10 @@ static uint32_t smallest_cut(const struct analysed *f, const struct service *sv,
 
 	levels.has[level] = true;
 	finder = cut_finder_new(f->analysis, target, &levels, PLAN_REPLICAS);
-	for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++) {
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
 		struct cut_sets cuts;
 
-		cut_finder_shard(finder, g, &cuts);
+		cut_finder_shard(finder, shard, &cuts);
 		assert_int_equal(cuts.complete, PLAN_REPLICAS);
 		if (cuts.broken_at_start)
 			smallest = 0;
@@ -484,9 +484,9 @@ static void follow_cut_sets(uint64_t seed, bool after)
 		analysed_random(&f, &r, after);
 		for (uint32_t s = 0; s < f.model->nservices; s++)
 			assert_tolerance_is_one_less(&f, s, seed + i);
-		for (uint32_t g = 0; g < f.model->nshards; g++)
-			if (!may_recover(f.model, &f.model->services[model_service_of(f.model, g)]))
-				assert_supersets_break(&f, g, seed + i);
+		for (uint32_t shard = 0; shard < f.model->nshards; shard++)
+			if (!may_recover(f.model, &f.model->services[model_service_of(f.model, shard)]))
+				assert_supersets_break(&f, shard, seed + i);
 		analysed_end(&f);
 	}
 }

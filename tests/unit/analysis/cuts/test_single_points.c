@@ -20,7 +20,7 @@ static void assert_points(const char *yaml, uint32_t most_shards, const char *ex
 	struct analysed f;
 
 	analysed_healthy(&f, yaml);
-	find_single_points(f.analysis, most_shards, &points);
+	single_points_find(f.analysis, most_shards, &points);
 	VEC_EACH(point, &points.all)
 		sb_add_phrase(&found, f.model, "{place %u}=%u ", point->place, point->nservices);
 	sb_add(&found, points.incomplete ? "..." : "");
@@ -87,7 +87,7 @@ static void compare_with_failures(const struct analysed *f, uint64_t seed)
 	uint32_t *listed = xcalloc(nplaces, sizeof(*listed));
 	struct single_points points;
 
-	find_single_points(f->analysis, UINT32_MAX, &points);
+	single_points_find(f->analysis, UINT32_MAX, &points);
 	VEC_EACH(point, &points.all)
 		listed[point->place] = point->nservices;
 	for (place_id p = ROOT + 1; p < nplaces; p++)

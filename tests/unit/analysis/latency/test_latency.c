@@ -36,7 +36,7 @@ static void begin(struct fixture *f, const char *yaml, const char *actions)
 	for (size_t i = 0; i < steps.len; i++)
 		state_step(f->state, &steps.at[i], NULL);
 	vec_free(&steps);
-	f->times = compute_latencies(f->engine, f->state);
+	f->times = latency_compute_all(f->engine, f->state);
 }
 
 static void end(struct fixture *f)
@@ -273,8 +273,8 @@ static void assert_rtt(const char *yaml, const char *a, const char *b, duration 
 	struct rtts *r = rtts_new(m, NULL);
 	place_id x, y;
 
-	assert_int_equal(resolve_place(m, a, strlen(a), &x, NULL, 0, NULL), RESOLVE_OK);
-	assert_int_equal(resolve_place(m, b, strlen(b), &y, NULL, 0, NULL), RESOLVE_OK);
+	assert_int_equal(place_resolve(m, a, strlen(a), &x, NULL, 0, NULL), RESOLVE_OK);
+	assert_int_equal(place_resolve(m, b, strlen(b), &y, NULL, 0, NULL), RESOLVE_OK);
 	assert_int_equal(rtt_between(r, x, y), expected);
 	assert_int_equal(rtt_between(r, y, x), expected);
 	rtts_free(r);
@@ -631,7 +631,7 @@ static void slow_time(const struct state_style *k, const struct semantics *sem, 
 	bool any = false;
 
 	*ret_best = *ret_farthest = DURATION_NONE;
-	if (!is_yes_or_partial(kind == REQUEST_READ ? o->reads : o->writes))
+	if (!availability_serves(kind == REQUEST_READ ? o->reads : o->writes))
 		return;
 	for (uint32_t i = 0; i < k->why.nreplicas; i++) {
 		duration time;
@@ -727,9 +727,9 @@ static void times__are_those_of_the_quickest_set_of_answers(void **state)
 		sb_add_plan(&yaml, &p, IN_ORDER);
 		sb_add_distances(&yaml, &p, &rng);
 		begin(&f, sb_text(&yaml), sb_text(&actions));
-		for (uint32_t g = 0; g < f.model->nshards; g++, shards++) {
-			compare(&f, g, seed + i, sb_text(&yaml), sb_text(&actions));
-			timed += f.times[g].of[REQUEST_WRITE].time != DURATION_NONE;
+		for (uint32_t shard = 0; shard < f.model->nshards; shard++, shards++) {
+			compare(&f, shard, seed + i, sb_text(&yaml), sb_text(&actions));
+			timed += f.times[shard].of[REQUEST_WRITE].time != DURATION_NONE;
 		}
 		end(&f);
 		sb_release(&yaml);
@@ -838,7 +838,7 @@ static struct plain_write plain_write_of(struct state_style *k, const struct sem
 	bool any = false;
 
 	k->slow = slow;
-	for (uint32_t i = 0; i < k->why.nreplicas && is_yes_or_partial(o->writes); i++) {
+	for (uint32_t i = 0; i < k->why.nreplicas && availability_serves(o->writes); i++) {
 		if (!k->replicas[i].live || (sem->has_leader ? i != o->leader : !may_coordinate(&k->replicas[i])))
 			continue;
 		struct plain_write w = plain_write_from(k, sem, q, i);
@@ -888,7 +888,8 @@ static duration plain_reason(struct state_style *k, const struct semantics *sem,
 }
 
 /* Compares a service with the reasons of its shards. Dependencies must be removed. */
-static bool compare_slower(const struct fixture *f, uint32_t service, const struct slower *fast)
+static bool compare_slower(const struct fixture *f, uint32_t service,
+                           const struct service_delay *fast)
 {
 	const struct service *sv = &f->model->services[service];
 	char most[64] = "", is[64] = "";
@@ -896,13 +897,13 @@ static bool compare_slower(const struct fixture *f, uint32_t service, const stru
 	duration longest = 0;
 	bool different = false;
 
-	for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++) {
-		struct state_style k = {.m = f->model, .s = f->state, .shard = g};
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
+		struct state_style k = {.m = f->model, .s = f->state, .shard = shard};
 		char why[64];
 
 		k.why.replicas = k.replicas;
-		state_why(f->state, g, &k.why);
-		duration longer = plain_reason(&k, shard_semantics(f->model, g), why);
+		state_why(f->state, shard, &k.why);
+		duration longer = plain_reason(&k, shard_semantics(f->model, shard), why);
 		if (!longer)
 			continue;
 		different |= shards++ && strncmp(why, most, 5) != 0;
@@ -943,7 +944,7 @@ static void reasons__follow_the_plain_rule(void **state)
 		sb_add_plan(&yaml, &p, IN_ORDER);
 		sb_add_distances(&yaml, &p, &rng);
 		begin(&f, sb_text(&yaml), sb_text(&actions));
-		struct slower *all = find_slower_services(f.state);
+		struct service_delay *all = latency_find_slower_services(f.state);
 		for (uint32_t v = 0; v < f.model->nservices; v++) {
 			slower += all[v].longer > 0;
 			if (!compare_slower(&f, v, &all[v]))

@@ -6,7 +6,7 @@
  *
  *   id, truth, source  what is tested, and how it is known
  *   input, actions     a placement file and its steps
- *   expect             for each step, the members of struct slower for some services, with times in
+ *   expect             for each step, the members of struct service_delay for some services, with times in
  *                      milliseconds, and the lines of 'whatif' as 'text'
  *   measured           how long a write took after the last step, and before 'slow'
  *
@@ -62,7 +62,7 @@ static json_t *domain_json(const struct model *m, domain_id d)
 	return json_string(str_text(m->strings, m->domains[d].name));
 }
 
-static json_t *slower_json(const struct model *m, const struct slower *is)
+static json_t *slower_json(const struct model *m, const struct service_delay *is)
 {
 	json_t *all = json_pack("{sfsfsi}", "longer", (double)is->longer / 1000, "farthest",
 	                        (double)is->farthest / 1000, "shards", (int)is->shards);
@@ -118,7 +118,7 @@ static size_t count_missing_texts(const struct play *p, size_t nsteps, const jso
 }
 
 /* Compares the last step with the real cluster. */
-static size_t compare_measured(const struct worked_case *c, const struct model *m, const struct slower *is)
+static size_t compare_measured(const struct worked_case *c, const struct model *m, const struct service_delay *is)
 {
 	const json_t *real = json_object_get(c->json, "measured");
 	const char *service = json_string_value(json_object_get(real, "service"));
@@ -146,7 +146,7 @@ static size_t try_case(const struct worked_case *c)
 		const json_t *expected = json_array_get(json_object_get(c->json, "expect"), i);
 
 		state_step(p.state, &p.steps.at[i], NULL);
-		struct slower *is = find_slower_services(p.state);
+		struct service_delay *is = latency_find_slower_services(p.state);
 		for (uint32_t v = 0; v < p.m->nservices; v++) {
 			const char *name = str_text(p.m->strings, p.m->services[v].name);
 			json_t *members = slower_json(p.m, &is[v]);
@@ -299,7 +299,7 @@ static void the_worst_domain_is_found_by_trying_each(void **state)
 		slow_domain_list found = {0};
 		size_t n = 0;
 
-		find_worst_slow_domains(p.state, levels[i / 2], 200, disk, &found);
+		latency_find_worst_slow_domains(p.state, levels[i / 2], 200, disk, &found);
 		for (place_id at = 1; at < p.m->ndomains + p.m->nshared; at++) {
 			struct state *s = state_clone(p.state);
 			struct action slow = action_on(VERB_SLOW, at, NO_PLACE);
@@ -314,7 +314,7 @@ static void the_worst_domain_is_found_by_trying_each(void **state)
 			slow.late_ms = 200;
 			slow.disk = disk;
 			state_step(s, &(struct step){&slow, 1}, NULL);
-			struct slower *all = find_slower_services(s);
+			struct service_delay *all = latency_find_slower_services(s);
 			for (uint32_t v = 0; v < p.m->nservices; v++)
 				if (all[v].longer > 0) {
 					shards += all[v].shards;

@@ -31,7 +31,7 @@ static unsigned count_fate(const struct shard_ledger *sl, enum write_fate fate, 
 static const char *find_contradiction(const struct ledger *l, const struct shard_ledger *sl)
 {
 	const struct outcome *o = state_outcome(l->state, sl->shard);
-	const unsigned writers = o->split ? o->sides : o->writes != ANSWER_NO;
+	const unsigned writers = o->split ? o->sides : o->writes != AVAILABLE_NO;
 
 	if (count_fate(sl, WRITE_LOST, 0) && o->data == DATA_SAFE)
 		return "a write is lost, but the data is safe";
@@ -198,7 +198,7 @@ static int count_fewest_acknowledgers(const struct engine *e)
 
 		for (unsigned i = 0; i < 5; i++)
 			there[i] = set >> i & 1;
-		if (evaluate_expression(e, 0, EXPR_ACK, there) == ANSWER_YES)
+		if (evaluate_expression(e, 0, EXPR_ACK, there) == AVAILABLE_YES)
 			fewest = MIN(fewest, __builtin_popcount(set));
 	}
 	return fewest;

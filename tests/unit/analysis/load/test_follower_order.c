@@ -31,21 +31,21 @@ static struct case_ random_case(uint64_t seed)
 	static const char *const survive[] = {"[node]", "[az]", "[az, node]", "{load: {node: 80%, az: 80%}}"};
 	struct rng r = rng_seeded(seed);
 	struct case_ c = {.seed = seed, .nshards = 1 + rng_below(&r, LISTS), .copies = 3 + rng_below(&r, 2)};
-	uint32_t goal = rng_below(&r, 4);
+	uint32_t requirement = rng_below(&r, 4);
 
 	c.system = systems[rng_below(&r, 3)];
-	c.survive = survive[goal];
-	c.most = goal == 3 ? 0.8 : 1;
+	c.survive = survive[requirement];
+	c.most = requirement == 3 ? 0.8 : 1;
 	for (uint32_t i = 0; i < MACHINES; i++)
 		c.loads[i] = 10 * rng_below(&r, 12);
-	for (uint32_t g = 0; g < c.nshards; g++) {
+	for (uint32_t shard = 0; shard < c.nshards; shard++) {
 		uint32_t machines[MACHINES] = {0, 1, 2, 3, 4, 5};
 
 		for (uint32_t i = 0; i < c.copies; i++) {
 			uint32_t other = i + rng_below(&r, MACHINES - i), chosen = machines[other];
 
 			machines[other] = machines[i];
-			machines[i] = c.lists[g][i] = chosen;
+			machines[i] = c.lists[shard][i] = chosen;
 		}
 	}
 	return c;
@@ -58,10 +58,10 @@ static void sb_add_case(struct strbuf *sb, const struct case_ *c)
 	for (uint32_t i = 0; i < MACHINES; i++)
 		sb_addf(sb, "  m%u: {load: %u%%}\n", i, c->loads[i]);
 	sb_addf(sb, "services:\n  db:\n    {system: %s, survive: %s, shards: {", c->system, c->survive);
-	for (uint32_t g = 0; g < c->nshards; g++) {
-		sb_addf(sb, "%ss%u: [", g ? ", " : "", g);
+	for (uint32_t shard = 0; shard < c->nshards; shard++) {
+		sb_addf(sb, "%ss%u: [", shard ? ", " : "", shard);
 		for (uint32_t i = 0; i < c->copies; i++)
-			sb_addf(sb, "%sm%u", i ? ", " : "", c->lists[g][i]);
+			sb_addf(sb, "%sm%u", i ? ", " : "", c->lists[shard][i]);
 		sb_add(sb, "]");
 	}
 	sb_add(sb, "}}\n");
@@ -96,8 +96,8 @@ static uint32_t kill_each(const struct case_ *c, struct after *ret)
 		bool required = false;
 		struct state *s = state_new(e);
 
-		for (uint32_t i = 0; i < m->services[0].nload_goals; i++)
-			required |= m->services[0].load_goals[i].level == m->domains[failed].level;
+		for (uint32_t i = 0; i < m->services[0].nload_requirements; i++)
+			required |= m->services[0].load_requirements[i].level == m->domains[failed].level;
 		state_step_on(s, VERB_KILL, &failed, 1);
 		loads_in(l, s, machines);
 		for (domain_id d = 1; d < m->ndomains && required; d++) {
@@ -118,13 +118,13 @@ static uint32_t kill_each(const struct case_ *c, struct after *ret)
 #define SMALL 1e-6
 
 /* Returns the machine that leads a shard after a failure. */
-static uint32_t next_of(const struct case_ *c, const struct after *now, uint32_t failure, uint32_t g)
+static uint32_t next_of(const struct case_ *c, const struct after *now, uint32_t failure, uint32_t shard)
 {
 	uint32_t i = 0;
 
-	while (i + 1 < c->copies && now->down[failure][c->lists[g][i]])
+	while (i + 1 < c->copies && now->down[failure][c->lists[shard][i]])
 		i++;
-	return c->lists[g][i];
+	return c->lists[shard][i];
 }
 
 /* Tries all orders that relieve a machine, and takes the best one. */
@@ -135,22 +135,22 @@ static bool relieve(struct case_ *c, const struct after *now, uint32_t nfailures
 	struct case_ changed = *c;
 	bool found = false;
 
-	for (uint32_t g = 0; g < c->nshards; g++) {
-		if (!now->down[failure][c->lists[g][0]] || next_of(c, now, failure, g) != machine)
+	for (uint32_t shard = 0; shard < c->nshards; shard++) {
+		if (!now->down[failure][c->lists[shard][0]] || next_of(c, now, failure, shard) != machine)
 			continue;
 		uint32_t from = 1;
 
-		while (c->lists[g][from] != machine)
+		while (c->lists[shard][from] != machine)
 			from++;
 		for (uint32_t to = from + 1; to < c->copies; to++) {
 			struct case_ other = *c;
 			struct after then;
 			double highest = 0;
 
-			if (now->down[failure][c->lists[g][to]])
+			if (now->down[failure][c->lists[shard][to]])
 				continue;
-			other.lists[g][from] = c->lists[g][to];
-			other.lists[g][to] = machine;
+			other.lists[shard][from] = c->lists[shard][to];
+			other.lists[shard][to] = machine;
 			kill_each(&other, &then);
 			for (uint32_t f = 0; f < nfailures; f++)
 				for (uint32_t i = 0; i < MACHINES; i++)

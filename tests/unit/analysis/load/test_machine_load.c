@@ -52,7 +52,7 @@ static json_t *pair(double before, double now)
 static void add_machines(json_t *all, const struct model *m, const struct machine_load *machines)
 {
 	json_t *load = json_object(), *leads = json_object(), *too_much = json_array();
-	domain_id busiest = busiest_machine(m, machines);
+	domain_id busiest = load_busiest_machine(m, machines);
 
 	for (domain_id d = 1; d < m->ndomains; d++) {
 		const struct machine_load *x = &machines[d];
@@ -61,7 +61,7 @@ static void add_machines(json_t *all, const struct model *m, const struct machin
 			json_object_set_new(load, name_of(m, d), pair(tenths(x->before), tenths(x->now)));
 		if (x->up && x->leads != x->leads_before)
 			json_object_set_new(leads, name_of(m, d), pair(x->leads_before, x->leads));
-		if (has_too_much(x, 1))
+		if (load_is_too_high(x, 1))
 			json_array_append_new(too_much, json_string(name_of(m, d)));
 	}
 	if (json_object_size(load))
@@ -76,14 +76,14 @@ static void add_texts(json_t *all, const struct model *m, const struct leader_mo
                       const struct machine_load *machines)
 {
 	CLEANUP(sb_release) struct strbuf can = {0};
-	CLEANUP(answer_release) struct answer_form a = {.model = m};
+	CLEANUP(document_release) struct document doc = {.model = m};
 	json_t *text = json_array();
 	uint32_t others;
-	domain_id worst = most_overloaded(m, machines, &others);
+	domain_id worst = load_most_overloaded(m, machines, &others);
 
-	answer_add_leader_moves(&a, moves, machines);
-	answer_add_load(&a, machines);
-	VEC_EACH(line, &a.lines)
+	document_add_leader_moves(&doc, moves, machines);
+	document_add_load(&doc, machines);
+	VEC_EACH(line, &doc.lines)
 		json_array_append_new(text, json_string(line->text));
 	json_object_set_new(all, "text", text);
 	if (worst == NO_DOMAIN)
@@ -111,14 +111,16 @@ static json_t *play(const struct model *m, const char *actions)
 			state_step(before, &steps.at[i], NULL);
 	}
 	loads_in(l, s, machines);
-	find_leader_moves(l, before, s, &steps.at[steps.len - 1], &moves);
+	leader_moves_find(l, before, s, &steps.at[steps.len - 1], &moves);
 	add_machines(all, m, machines);
 	add_texts(all, m, &moves, machines);
 	for (size_t i = 0; i < moves.to.len; i++)
 		json_object_set_new(moved, name_of(m, moves.to.at[i].to), json_integer(moves.to.at[i].shards));
-	for (uint32_t g = 0; g < m->nshards; g++)
-		if (state_outcome(s, g)->writes == ANSWER_NO && state_outcome(s, g)->reads == ANSWER_NO)
-			json_array_append_new(stopped, json_string(str_text(m->strings, m->shards[g].name)));
+	for (uint32_t shard = 0; shard < m->nshards; shard++)
+		if (state_outcome(s, shard)->writes == AVAILABLE_NO &&
+		    state_outcome(s, shard)->reads == AVAILABLE_NO)
+			json_array_append_new(stopped,
+			                      json_string(str_text(m->strings, m->shards[shard].name)));
 	json_object_set_new(all, "moved", moved);
 	json_object_set_new(all, "stopped", stopped);
 	leader_moves_release(&moves);
@@ -221,16 +223,16 @@ static void serve(struct plain_shard *g, bool followers, int role)
 	}
 }
 
-static struct plain_shard look_at(const struct plain *p, const struct state *s, uint32_t g)
+static struct plain_shard look_at(const struct plain *p, const struct state *s, uint32_t shard)
 {
-	struct plain_shard ret = {.n = shard_size(engine_model(state_engine(s)), g)};
+	struct plain_shard ret = {.n = shard_size(engine_model(state_engine(s)), shard)};
 	struct shard_why why = {.replicas = ret.replicas};
-	const struct outcome *o = state_outcome(s, g);
-	const struct semantics *sem = &p->m->services[model_service_of(p->m, g)].sem;
-	uint16_t first = state_outcome(p->start, g)->leader;
+	const struct outcome *o = state_outcome(s, shard);
+	const struct semantics *sem = &p->m->services[model_service_of(p->m, shard)].sem;
+	uint16_t first = state_outcome(p->start, shard)->leader;
 
-	state_why(s, g, &why);
-	ret.works = o->writes != ANSWER_NO || o->reads != ANSWER_NO;
+	state_why(s, shard, &why);
+	ret.works = o->writes != AVAILABLE_NO || o->reads != AVAILABLE_NO;
 	if (!ret.works)
 		return ret;
 	if (!sem->has_leader || o->leader >= ret.n) {
@@ -243,8 +245,8 @@ static struct plain_shard look_at(const struct plain *p, const struct state *s, 
 		serve(&ret, false, ROLE_VOTER);
 	if (ret.nat) {
 		ret.nat = 1;
-	} else if (leader->live && first < shard_size(p->m, g) &&
-	           shard_places(p->m, g)[first] == leader->place) {
+	} else if (leader->live && first < shard_size(p->m, shard) &&
+	           shard_places(p->m, shard)[first] == leader->place) {
 		ret.at[ret.nat++] = leader->place;
 	} else if (leader->live) {
 		serve(&ret, false, leader->configured_role);
@@ -273,34 +275,34 @@ static void divide(struct plain *p, domain_id d)
 
 	for (int reading = 0; reading < 2 && !served; reading++)
 		for (int counting = 1; counting >= 0; counting--)
-			for (uint32_t g = 0; g < p->m->nshards; g++) {
-				struct plain_shard s = look_at(p, p->start, g);
+			for (uint32_t shard = 0; shard < p->m->nshards; shard++) {
+				struct plain_shard s = look_at(p, p->start, shard);
 
 				if (!reading && is_in(s.at, s.nat, d)) {
 					served += counting;
-					p->part[d][g] = counting ? 0 : p->before[d] / served;
+					p->part[d][shard] = counting ? 0 : p->before[d] / served;
 				}
 				for (uint32_t i = 0; i < s.n && reading; i++)
 					if (s.replicas[i].place == d && is_copy(&s.replicas[i]) &&
-					    !p->m->services[model_service_of(p->m, g)].sem.leads_in_order) {
+					    !p->m->services[model_service_of(p->m, shard)].sem.leads_in_order) {
 						copies += counting;
-						p->reads[d][g] = counting ? 0 : p->before[d] / copies;
+						p->reads[d][shard] = counting ? 0 : p->before[d] / copies;
 					}
 			}
 }
 
-static void add_plain_parts(const struct plain *p, const struct plain_shard *s, uint32_t g, double *sum)
+static void add_plain_parts(const struct plain *p, const struct plain_shard *s, uint32_t shard, double *sum)
 {
 	double gone[DOMAINS], rest = 0;
 	uint32_t ngone = 0, taken = 0;
 
 	for (domain_id d = 1; d < p->m->ndomains; d++)
-		if (p->part[d][g] > 0 && is_in(s->at, s->nat, d))
-			sum[d] += p->part[d][g];
-		else if (p->part[d][g] > 0)
-			gone[ngone++] = p->part[d][g];
+		if (p->part[d][shard] > 0 && is_in(s->at, s->nat, d))
+			sum[d] += p->part[d][shard];
+		else if (p->part[d][shard] > 0)
+			gone[ngone++] = p->part[d][shard];
 	for (uint32_t i = 0; i < s->nat && taken < ngone; i++) {
-		struct plain_shard first = look_at(p, p->start, g);
+		struct plain_shard first = look_at(p, p->start, shard);
 
 		if (!is_in(first.at, first.nat, s->at[i]))
 			sum[s->at[i]] += gone[taken++];
@@ -311,7 +313,7 @@ static void add_plain_parts(const struct plain *p, const struct plain_shard *s, 
 		sum[s->at[i]] += rest / s->nat;
 }
 
-static void add_plain_reads(const struct plain *p, const struct plain_shard *s, uint32_t g, double *sum)
+static void add_plain_reads(const struct plain *p, const struct plain_shard *s, uint32_t shard, double *sum)
 {
 	domain_id copies[PLAN_REPLICAS * 4];
 	uint32_t n = 0;
@@ -320,8 +322,8 @@ static void add_plain_reads(const struct plain *p, const struct plain_shard *s, 
 		if (is_copy(&s->replicas[i]))
 			copies[n++] = s->replicas[i].place;
 	for (domain_id d = 1; d < p->m->ndomains; d++)
-		for (uint32_t i = 0; i < n && p->reads[d][g] > 0 && !is_in(copies, n, d); i++)
-			sum[copies[i]] += p->reads[d][g] / n;
+		for (uint32_t i = 0; i < n && p->reads[d][shard] > 0 && !is_in(copies, n, d); i++)
+			sum[copies[i]] += p->reads[d][shard] / n;
 }
 
 /* Computes the load of all machines in a state. */
@@ -331,17 +333,17 @@ static void plain_loads(const struct plain *p, const struct state *s, double *re
 
 	for (domain_id d = 1; d < p->m->ndomains; d++) {
 		ret[d] = p->before[d];
-		for (uint32_t g = 0; g < p->m->nshards; g++)
-			ret[d] -= p->part[d][g];
+		for (uint32_t shard = 0; shard < p->m->nshards; shard++)
+			ret[d] -= p->part[d][shard];
 	}
-	for (uint32_t g = 0; g < p->m->nshards; g++) {
-		struct plain_shard now = look_at(p, s, g);
+	for (uint32_t shard = 0; shard < p->m->nshards; shard++) {
+		struct plain_shard now = look_at(p, s, shard);
 		double load = 0;
 
 		for (domain_id d = 1; d < p->m->ndomains; d++)
-			load += p->part[d][g];
+			load += p->part[d][shard];
 		if (now.together)
-			add_plain_parts(p, &now, g, ret);
+			add_plain_parts(p, &now, shard, ret);
 		for (uint32_t i = 0; i < now.nat && !now.together; i++)
 			if (now.nat == 1) {
 				ret[now.at[i]] += load;
@@ -350,7 +352,7 @@ static void plain_loads(const struct plain *p, const struct state *s, double *re
 				whole[now.at[i]] = fmax(whole[now.at[i]], load);
 			}
 		if (now.works)
-			add_plain_reads(p, &now, g, ret);
+			add_plain_reads(p, &now, shard, ret);
 	}
 	for (domain_id d = 1; d < p->m->ndomains; d++)
 		ret[d] = fmax(0, ret[d] + fmax(voted[d], whole[d])) / p->size[d];
@@ -361,9 +363,9 @@ static void plain_loads(const struct plain *p, const struct state *s, double *re
 /* Returns whether a shard has two replicas on one domain, whose parts nobody can tell apart. */
 static bool has_double_replica(const struct model *m)
 {
-	for (uint32_t g = 0; g < m->nshards; g++)
-		for (uint32_t i = 0; i < shard_size(m, g); i++)
-			if (is_in(shard_places(m, g), i, shard_places(m, g)[i]))
+	for (uint32_t shard = 0; shard < m->nshards; shard++)
+		for (uint32_t i = 0; i < shard_size(m, shard); i++)
+			if (is_in(shard_places(m, shard), i, shard_places(m, shard)[i]))
 				return true;
 	return false;
 }
@@ -489,9 +491,9 @@ static void check_failures(struct random_state *w)
 	struct expected_failures x = {w, l, start};
 	memset(&levels, true, sizeof(levels));
 	loads_in(l, w->s, start);
-	each_failure_load(l, w->s, &levels, NULL, compare_failure, &x);
+	load_for_each_failure(l, w->s, &levels, NULL, compare_failure, &x);
 	if (!state_position(w->s))
-		each_failure_load(l, NULL, &levels, NULL, compare_failure, &x);
+		load_for_each_failure(l, NULL, &levels, NULL, compare_failure, &x);
 	loads_free(l);
 }
 

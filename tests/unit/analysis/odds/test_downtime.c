@@ -26,8 +26,8 @@ static void begin_cluster(struct analysed *f, struct rng *r, bool is_wide)
 		sb_addf(&yaml, "  n%d: {mtbf: 9d, mttr: 1d}\n", node);
 	sb_addf(&yaml, "services:\n  db:\n    {system: %s, shards: {",
 	        systems[rng_below(r, COUNT_OF(systems))]);
-	for (uint32_t g = 0; g < 3; g++)
-		sb_addf(&yaml, "g%u: [n%u, n%u], ", g, g + 1, 4 + rng_below(r, 4));
+	for (uint32_t shard = 0; shard < 3; shard++)
+		sb_addf(&yaml, "g%u: [n%u, n%u], ", shard, shard + 1, 4 + rng_below(r, 4));
 	for (uint32_t node = 9; is_wide && node < NODES; node += 2)
 		sb_addf(&yaml, "g%u: [n%u, n%u], ", node, node, node + 1);
 	sb_addf(&yaml, "}}\n  user: {system: %s, replicas: [n6, n7, n8], needs: {db: pass}}\n",
@@ -55,11 +55,11 @@ static void add_set(const struct analysed *f, uint32_t set, struct plain_odds *r
 	for (enum target t = 0; t < TARGETS; t++) {
 		bool any = false;
 
-		for (uint32_t g = 0; g < f->model->nshards; g++) {
-			if (target_holds(t, state_outcome(s, g)))
+		for (uint32_t shard = 0; shard < f->model->nshards; shard++) {
+			if (target_holds(t, state_outcome(s, shard)))
 				continue;
-			ret->broken[g][t] += p;
-			ret->stopped_by_shard += state_outcome(s, g)->stopped_by_shard;
+			ret->broken[shard][t] += p;
+			ret->stopped_by_shard += state_outcome(s, shard)->stopped_by_shard;
 			any = true;
 		}
 		ret->any[t] += any ? p : 0;
@@ -92,13 +92,13 @@ static void shards_that_break_with_others__have_the_odds_of_all_states(void **st
 			add_set(&f, set, &plain);
 		struct odds *o = odds_new(f.analysis, ODDS_SEED);
 
-		for (uint32_t g = 0; g < f.model->nshards; g++) {
+		for (uint32_t shard = 0; shard < f.model->nshards; shard++) {
 			struct shard_odds found;
 
-			odds_shard(o, g, &found);
+			odds_shard(o, shard, &found);
 			assert_true(found.exact || is_wide);
 			for (enum target t = 0; t < TARGETS; t++)
-				assert_within(&f, seed, found.at_least[t], plain.broken[g][t], found.broken[t]);
+				assert_within(&f, seed, found.at_least[t], plain.broken[shard][t], found.broken[t]);
 		}
 		if (!is_wide) {
 			CLEANUP(fleet_odds_release) struct fleet_odds fleet;
@@ -141,12 +141,12 @@ static void failover_times__are_the_sum_of_all_pauses(void **state)
 		struct analysed f;
 
 		begin_cluster(&f, &r, false);
-		find_failover_times(f.analysis, &times);
+		failover_times_find(f.analysis, &times);
 		assert_false(times.undecided);
-		for (uint32_t g = 0; g < f.model->nshards; g++) {
-			assert_within(&f, seed, times.of[g].seconds, plain_failover_seconds(&f, g),
-			              times.of[g].seconds);
-			total += times.of[g].seconds;
+		for (uint32_t shard = 0; shard < f.model->nshards; shard++) {
+			assert_within(&f, seed, times.of[shard].seconds, plain_failover_seconds(&f, shard),
+			              times.of[shard].seconds);
+			total += times.of[shard].seconds;
 		}
 		analysed_end(&f);
 	}

@@ -131,8 +131,8 @@ static void try_all(const struct player *who, void *game, const struct model *m,
 				kills[step.nactions++] = (struct action){.verb = VERB_KILL, .place = domains[i],
 				                                         .other = NO_PLACE};
 		who->step(game, &step);
-		for (uint32_t g = 0; g < m->nshards; g++) {
-			struct outcome o = who->outcome(game, g);
+		for (uint32_t shard = 0; shard < m->nshards; shard++) {
+			struct outcome o = who->outcome(game, shard);
 
 			lost += twin_broken(&o, TARGET_DATA);
 		}
@@ -189,7 +189,7 @@ static void try_model(uint64_t seed, bool after, uint32_t *asked)
 	for (domain_id d = 1; d < m->ndomains; d++)
 		if (m->domains[d].level == level && !(state_gone(start, d) & GONE_LOST))
 			domains[n++] = d;
-	assert_int_equal(loss_domains(a, (uint8_t)level), n);
+	assert_int_equal(odds_loss_domains(a, (uint8_t)level), n);
 	if (n) {
 		kill = 1 + rng_below(&r, n);
 		try_all(who, game, m, domains, n, kill, &brute);

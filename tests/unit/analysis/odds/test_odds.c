@@ -77,12 +77,12 @@ static void brute_force(struct brute *b, const struct player *who, const step_li
 		bool any_shard[TARGETS] = {false};
 
 		kill_set(b, who, game, set);
-		for (uint32_t g = 0; g < b->m->nshards; g++) {
-			struct outcome o = who->outcome(game, g);
+		for (uint32_t shard = 0; shard < b->m->nshards; shard++) {
+			struct outcome o = who->outcome(game, shard);
 
 			for (enum target t = 0; t < TARGETS; t++)
 				if (twin_broken(&o, t)) {
-					b->broken[g][t] += p;
+					b->broken[shard][t] += p;
 					any_shard[t] = true;
 				}
 		}
@@ -117,9 +117,9 @@ static double odds_of(const char *yaml, const char *shard, enum target t)
 	struct shard_odds found;
 	double p = -1;
 
-	for (uint32_t g = 0; g < m->nshards; g++)
-		if (!strcmp(str_text(m->strings, m->shards[g].name), shard)) {
-			odds_shard(o, g, &found);
+	for (uint32_t shard_id = 0; shard_id < m->nshards; shard_id++)
+		if (!strcmp(str_text(m->strings, m->shards[shard_id].name), shard)) {
+			odds_shard(o, shard_id, &found);
 			assert_true(found.exact);
 			p = found.broken[t];
 		}
@@ -260,7 +260,7 @@ static const char *const counted[] = {
 	"  [a(1..4), b(1..4), {at: a5, role: learner}, {at: a6, role: backup}, {at: b5, role: arbiter}]}}\n",
 };
 
-static double pivotal_at(const struct shard_answer *answer, place_id p)
+static double pivotal_at(const struct odds_result *answer, place_id p)
 {
 	for (uint32_t i = 0; i < answer->nplaces; i++)
 		if (answer->places[i] == p)
@@ -285,12 +285,12 @@ static void sets_and_counts__agree(void **state)
 		by_sets = odds_new(a, ODDS_SEED);
 		by_counts = odds_new(a, ODDS_SEED);
 		for (enum target t = 0; t < TARGETS; t++) {
-			struct shard_answer p = {.nplaces = 0}, q = {.nplaces = 0};
+			struct odds_result p = {.nplaces = 0}, q = {.nplaces = 0};
 
-			assert_true(exact_shard_answer(by_sets, exact_shard_find(by_sets, 0, 0, false), 0, true,
+			assert_true(exact_shard_result(by_sets, exact_shard_find(by_sets, 0, 0, false), 0, true,
 			                               t, &p));
 			assert_true(p.by_sets);
-			assert_true(counted_answer(by_counts, 0, true, t, &q));
+			assert_true(counted_result(by_counts, 0, true, t, &q));
 			assert_near(q.odds.broken[t], p.odds.broken[t]);
 			assert_true(p.odds.broken[t] > 0);
 			assert_non_null(p.pivotal);
@@ -398,18 +398,18 @@ static void compare_interval(const struct trial *t, const char *what, uint32_t s
 
 static void compare_shards(const struct trial *t, struct odds *o, const struct brute *b, uint32_t *bounds)
 {
-	for (uint32_t g = 0; g < t->m->nshards; g++) {
+	for (uint32_t shard = 0; shard < t->m->nshards; shard++) {
 		struct shard_odds found;
 
-		odds_shard(o, g, &found);
+		odds_shard(o, shard, &found);
 		*bounds += !found.exact;
 		for (enum target target = 0; target < TARGETS; target++) {
-			double p = b->broken[g][target];
+			double p = b->broken[shard][target];
 
 			if (found.exact && !agree(found.broken[target], p))
-				disagree(t, "exact", g, target, found.broken[target], p);
+				disagree(t, "exact", shard, target, found.broken[target], p);
 			if (!found.exact)
-				compare_interval(t, "shard", g, target, found.at_least[target], found.broken[target],
+				compare_interval(t, "shard", shard, target, found.at_least[target], found.broken[target],
 				                 p);
 		}
 	}
@@ -417,14 +417,14 @@ static void compare_shards(const struct trial *t, struct odds *o, const struct b
 
 static void compare_simulations(const struct trial *t, struct odds *o, const struct brute *b)
 {
-	for (uint32_t g = 0; g < t->m->nshards; g++) {
+	for (uint32_t shard = 0; shard < t->m->nshards; shard++) {
 		struct shard_odds found = {.broken = {1, 1, 1}};
 
-		simulate_shard(o, model_service_of(t->m, g), g, &found);
+		simulate_shard(o, model_service_of(t->m, shard), shard, &found);
 		for (enum target target = 0; target < TARGETS; target++) {
 			assert_true(found.broken[target] - found.at_least[target] < 0.1);
-			compare_interval(t, "simulated shard", g, target, found.at_least[target], found.broken[target],
-			                 b->broken[g][target]);
+			compare_interval(t, "simulated shard", shard, target, found.at_least[target], found.broken[target],
+			                 b->broken[shard][target]);
 		}
 	}
 }
@@ -438,8 +438,8 @@ static void compare_importance(const struct trial *t, struct odds *o, struct bru
 	double all = 0;
 
 	odds_fleet(o, target, NULL, NULL, &f);
-	for (uint32_t g = 0; g < t->m->nshards; g++)
-		all += b->broken[g][target];
+	for (uint32_t shard = 0; shard < t->m->nshards; shard++)
+		all += b->broken[shard][target];
 	for (enum target any = 0; any < TARGETS; any++) {
 		if (f.any_shard[any].exact && !agree(f.any_shard[any].most, b->any_shard[any]))
 			disagree(t, "some group", NO_SHARD, any, f.any_shard[any].most, b->any_shard[any]);
@@ -455,12 +455,12 @@ static void compare_importance(const struct trial *t, struct odds *o, struct bru
 		memcpy(held, down, sizeof(held));
 		held[i] = 1;
 		brute_force(b, who, &t->before, held);
-		for (uint32_t g = 0; g < t->m->nshards; g++)
-			with += b->broken[g][target];
+		for (uint32_t shard = 0; shard < t->m->nshards; shard++)
+			with += b->broken[shard][target];
 		held[i] = 0;
 		brute_force(b, who, &t->before, held);
-		for (uint32_t g = 0; g < t->m->nshards; g++)
-			without += b->broken[g][target];
+		for (uint32_t shard = 0; shard < t->m->nshards; shard++)
+			without += b->broken[shard][target];
 		for (size_t k = 0; k < f.nimportance; k++)
 			if (f.importance[k].place == b->places[i]) {
 				found = f.importance[k].birnbaum;

@@ -48,7 +48,7 @@ static void sb_add_revivals(struct strbuf *sb, const struct failed *f)
 {
 	struct revivals r;
 
-	find_revivals(f->s, NULL, &r);
+	revivals_find(f->s, NULL, &r);
 	assert_true(r.smallest);
 	for (size_t i = 0; i < r.all.len; i++) {
 		for (uint32_t k = 0; k < r.all.at[i].n; k++)
@@ -99,7 +99,7 @@ static void shards_that_wait_for_a_person__are_accepted(void **state)
 	struct revivals r;
 
 	(void)state;
-	find_revivals(f.s, NULL, &r);
+	revivals_find(f.s, NULL, &r);
 	assert_int_equal(r.nshards, 2);
 	assert_int_equal(r.stay_down, 0);
 	assert_int_equal(r.all.len, 1);
@@ -115,7 +115,7 @@ static void shards_that_wait_for_a_person__are_accepted(void **state)
 
 static bool is_down(const struct state *s, uint32_t shard)
 {
-	return !is_yes_or_partial(state_outcome(s, shard)->writes) || !is_yes_or_partial(state_outcome(s, shard)->reads);
+	return !availability_serves(state_outcome(s, shard)->writes) || !availability_serves(state_outcome(s, shard)->reads);
 }
 
 #define RETURNS_MOST 12
@@ -125,12 +125,13 @@ struct all_returns { struct action at[64]; uint32_t n; };
 /* Returns whether a shard that is down has stopped replicas, and one of its replicas is here. */
 static bool has_stopped_shard(const struct failed *f, domain_id d)
 {
-	for (uint32_t g = 0; g < f->m->nshards; g++) {
+	for (uint32_t shard = 0; shard < f->m->nshards; shard++) {
 		struct shard_why why = {0};
 
-		state_why(f->s, g, &why);
-		for (uint32_t i = 0; is_down(f->s, g) && why.stopped && i < shard_size(f->m, g); i++)
-			if (shard_places(f->m, g)[i] == d)
+		state_why(f->s, shard, &why);
+		for (uint32_t i = 0; is_down(f->s, shard) && why.stopped && i < shard_size(f->m, shard);
+		     i++)
+			if (shard_places(f->m, shard)[i] == d)
 				return true;
 	}
 	return false;
@@ -195,10 +196,10 @@ static bool restores(const struct failed *f, const struct all_returns *all, uint
 	             *alone = after_return(f, all, 0, NULL);
 	bool ok = true;
 
-	for (uint32_t g = 0; g < f->m->nshards; g++)
-		ok &= !is_down(alone, g) || is_down(whole, g) ||
-		      (!is_down(then, g) &&
-		       (!count_accepts(r) || state_outcome(then, g)->data_if_moved <= state_outcome(whole, g)->data_if_moved));
+	for (uint32_t shard = 0; shard < f->m->nshards; shard++)
+		ok &= !is_down(alone, shard) || is_down(whole, shard) ||
+		      (!is_down(then, shard) &&
+		       (!count_accepts(r) || state_outcome(then, shard)->data_if_moved <= state_outcome(whole, shard)->data_if_moved));
 	state_free(whole);
 	state_free(alone);
 	state_free(then);
@@ -246,7 +247,7 @@ static void assert_smallest(const struct failed *f, const char *text, struct pla
 
 	if (all.n > RETURNS_MOST)
 		return;
-	find_revivals(f->s, NULL, &r);
+	revivals_find(f->s, NULL, &r);
 	if (r.in_turn) { /* the sets are those of separate steps */
 		for (size_t i = 0; i < r.all.len; i++)
 			assert_true(is_followable(f, &r, &r.all.at[i]));

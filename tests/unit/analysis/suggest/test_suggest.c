@@ -45,7 +45,7 @@ static void sb_add_suggestions(struct strbuf *sb, const struct model *m, const s
 			sb_add_short(sb, m, move->to);
 			for (uint32_t n = 0; left && n < left->missed.nspread + left->missed.nsurvive; n++) {
 				sb_add(sb, n ? ", " : " but ");
-				sb_add_goal(sb, m, &left->missed, n);
+				sb_add_suggest_requirement(sb, m, &left->missed, n);
 			}
 		}
 	for (size_t i = 0; i < s->unsolved.len; i++)
@@ -167,7 +167,7 @@ static void the_region_of_an_outside_service__is_the_last_choice(void **state)
 	                 &all, "s a2 > c1");
 }
 
-static void impossible_goals__are_proven_so(void **state)
+static void impossible_requirements__are_proven_so(void **state)
 {
 	(void)state;
 	assert_suggested("services: {s: {survive: 2 az, replicas: [a1, a2, b1]}}", NULL, &all, "none for s");
@@ -203,8 +203,8 @@ static void a_level__is_where_they_go(void **state)
 
 /* ---- comparison with every placement ---- */
 
-#define MOST_PLACEMENTS 800u
-#define MOST_GOALS 8u
+#define MAX_PLACEMENTS 800u
+#define MAX_REQUIREMENTS 8u
 
 /* The cost of a solution. Lower is better, and the first different number decides. */
 struct distance { uint32_t shared, crossing[MAX_LEVELS + 1]; };
@@ -222,24 +222,26 @@ struct brute {
 	struct distance nearest;
 };
 
-static bool survives(struct analysis *a, const struct survive_goal *goal)
+static bool survives(struct analysis *a, const struct survive_requirement *requirement)
 {
 	struct arena arena = {0};
 	struct survival s;
 	bool holds = true;
 
 	for (enum target t = 0; t < TARGETS; t++)
-		holds &= !goal->targets[t] || placement_class_holds(analysis_placement_class(a, 0), t);
-	for (enum target t = 0; t < TARGETS && holds && analysis_needs_simulation(a, 0, goal); t++) {
+		holds &= !requirement->targets[t] ||
+		         placement_class_holds(analysis_placement_class(a, 0), t);
+	for (enum target t = 0; t < TARGETS && holds && analysis_needs_simulation(a, 0, requirement);
+	     t++) {
 		struct need_failure f;
 
-		if (!goal->targets[t])
+		if (!requirement->targets[t])
 			continue;
-		analysis_find_need_failure(a, 0, t, goal, &arena, &f);
+		analysis_find_need_failure(a, 0, t, requirement, &arena, &f);
 		holds = !f.found;
 	}
-	if (holds && !analysis_needs_simulation(a, 0, goal)) {
-		analysis_survive(a, 0, goal, &s);
+	if (holds && !analysis_needs_simulation(a, 0, requirement)) {
+		analysis_survive(a, 0, requirement, &s);
 		holds = s.holds[TARGET_WRITES] && s.holds[TARGET_READS] && s.holds[TARGET_DATA];
 	}
 	arena_release(&arena);
@@ -287,7 +289,7 @@ static bool is_taken(const struct brute *b, uint32_t replica)
 
 	for (uint32_t i = 0; i < b->n; i++)
 		taken |= i != replica && b->places[i] == at;
-	return taken && at != shard_places(b->m, b->shard)[replica] && !has_children(b->m, at);
+	return taken && at != shard_places(b->m, b->shard)[replica] && !domain_has_children(b->m, at);
 }
 
 /* Returns whether a domain has replicas, and none of them has data. */
@@ -295,11 +297,11 @@ static bool has_only_witnesses(const struct model *m, domain_id d)
 {
 	bool any = false;
 
-	for (uint32_t g = 0; g < count_own_shards(m); g++)
-		for (uint32_t i = 0; i < shard_size(m, g); i++) {
-			if (!domain_contains(m, d, shard_places(m, g)[i]))
+	for (uint32_t shard = 0; shard < model_count_own_shards(m); shard++)
+		for (uint32_t i = 0; i < shard_size(m, shard); i++) {
+			if (!domain_contains(m, d, shard_places(m, shard)[i]))
 				continue;
-			if (role_info[shard_roles(m, g)[i]].holds_data)
+			if (role_info[shard_roles(m, shard)[i]].holds_data)
 				return false;
 			any = true;
 		}
@@ -312,7 +314,7 @@ static bool is_for_witnesses(const struct brute *b, uint32_t replica, domain_id 
 	const uint8_t *roles = shard_roles(b->m, b->shard);
 	bool reserved = false;
 
-	for (uint32_t i = 0; i < b->n && !has_children(b->m, d); i++)
+	for (uint32_t i = 0; i < b->n && !domain_has_children(b->m, d); i++)
 		reserved |= shard_places(b->m, b->shard)[i] == d && !role_info[roles[i]].holds_data;
 	for (; d != ROOT; d = b->m->domains[d].parent)
 		reserved |= has_only_witnesses(b->m, d);
@@ -396,7 +398,7 @@ static bool some_hold(struct brute *b, uint32_t from, uint32_t moves)
 {
 	if (!moves)
 		return try_placement(b);
-	for (uint32_t i = from; i < b->n && b->judged < MOST_PLACEMENTS; i++) {
+	for (uint32_t i = from; i < b->n && b->judged < MAX_PLACEMENTS; i++) {
 		domain_id was = b->places[i];
 
 		for (domain_id d = 1; d < b->m->ndomains; d++) {
@@ -437,21 +439,26 @@ static uint32_t suggested_moves(const struct suggestions *s, const struct brute 
 }
 
 /* Compares the moves with the nearest solution that has the same number of moves. */
-static void compare_nearest(const struct analysed *f, const struct shard_moves *g, uint64_t seed)
+static void compare_nearest(const struct analysed *f, const struct shard_moves *moves,
+                            uint64_t seed)
 {
 	const struct model *m = f->model;
-	struct brute b = {.m = m, .sv = &m->services[model_service_of(m, g->shard)], .shard = g->shard,
-	                  .n = shard_size(m, g->shard), .start = f->start, .all = true};
+	struct brute b = {.m = m,
+	                  .sv = &m->services[model_service_of(m, moves->shard)],
+	                  .shard = moves->shard,
+	                  .n = shard_size(m, moves->shard),
+	                  .start = f->start,
+	                  .all = true};
 	domain_id to[PLAN_REPLICAS];
 	struct distance d;
 
-	memcpy(to, shard_places(m, g->shard), b.n * sizeof(*to));
+	memcpy(to, shard_places(m, moves->shard), b.n * sizeof(*to));
 	memcpy(b.places, to, b.n * sizeof(*to));
-	for (uint32_t i = 0; i < g->nmoves; i++)
-		to[g->moves[i].replica] = g->moves[i].to;
-	some_hold(&b, 0, g->nmoves);
+	for (uint32_t i = 0; i < moves->nmoves; i++)
+		to[moves->moves[i].replica] = moves->moves[i].to;
+	some_hold(&b, 0, moves->nmoves);
 	d = distance_of(&b, to);
-	if (b.judged < MOST_PLACEMENTS && compare_distances(&b.nearest, &d) < 0)
+	if (b.judged < MAX_PLACEMENTS && compare_distances(&b.nearest, &d) < 0)
 		analysed_fail(f, seed, "there is a nearer solution");
 }
 
@@ -467,15 +474,15 @@ static void compare_shards(const struct analysed *f, const struct suggestions *s
 {
 	const struct model *m = f->model;
 
-	for (uint32_t g = 0; g < m->nshards; g++) {
-		struct brute b = {.m = m, .sv = &m->services[model_service_of(m, g)], .shard = g,
-		                  .n = shard_size(m, g), .start = f->start};
+	for (uint32_t shard = 0; shard < m->nshards; shard++) {
+		struct brute b = {.m = m, .sv = &m->services[model_service_of(m, shard)], .shard = shard,
+		                  .n = shard_size(m, shard), .start = f->start};
 		uint32_t fewest = fewest_moves(&b), found = suggested_moves(s, &b);
 		char what[96];
 
-		if (b.judged >= MOST_PLACEMENTS || fewest == found)
+		if (b.judged >= MAX_PLACEMENTS || fewest == found)
 			continue;
-		snprintf(what, sizeof(what), "group %u: %u moves were found, %u will do, of %u replicas", g, found, fewest,
+		snprintf(what, sizeof(what), "group %u: %u moves were found, %u will do, of %u replicas", shard, found, fewest,
 		         b.n);
 		analysed_fail(f, seed, what);
 	}
@@ -485,11 +492,11 @@ static void compare_shards(const struct analysed *f, const struct suggestions *s
 static void try_moves(const struct analysed *f, const struct suggestions *s, uint64_t seed)
 {
 	for (size_t i = 0; i < s->shards.len; i++) {
-		uint32_t g = s->shards.at[i].shard;
-		struct brute b = {.m = f->model, .sv = &f->model->services[model_service_of(f->model, g)], .shard = g,
-		                  .n = shard_size(f->model, g), .start = f->start};
+		uint32_t shard = s->shards.at[i].shard;
+		struct brute b = {.m = f->model, .sv = &f->model->services[model_service_of(f->model, shard)], .shard = shard,
+		                  .n = shard_size(f->model, shard), .start = f->start};
 
-		memcpy(b.places, shard_places(f->model, g), b.n * sizeof(*b.places));
+		memcpy(b.places, shard_places(f->model, shard), b.n * sizeof(*b.places));
 		if (s->shards.at[i].why_incomplete) {
 			b.sv = s->shards.at[i].why_incomplete->reduced_service;
 			b.some_stay = s->shards.at[i].why_incomplete->too_few_destinations;
@@ -497,7 +504,7 @@ static void try_moves(const struct analysed *f, const struct suggestions *s, uin
 		for (uint32_t k = 0; k < s->shards.at[i].nmoves; k++) {
 			const struct replica_move *move = &s->shards.at[i].moves[k];
 
-			if (move->shard != g || b.places[move->replica] != move->from || move->from == move->to ||
+			if (move->shard != shard || b.places[move->replica] != move->from || move->from == move->to ||
 			    !is_available(&b, move->to))
 				analysed_fail(f, seed, "a move from elsewhere, or to nowhere");
 			b.places[move->replica] = move->to;
@@ -512,25 +519,28 @@ static void try_missed(const struct analysed *f, const struct suggestions *s, ui
 {
 	for (size_t i = 0; i < s->unsolved.len; i++) {
 		const struct infeasibility *why = s->unsolved.at[i].why;
-		uint32_t g = s->unsolved.at[i].shard;
+		uint32_t shard = s->unsolved.at[i].shard;
 
 		for (uint32_t k = 0; why->reduced_service && k < why->missed.nsurvive; k++) {
-			struct survive_goal goals[MOST_GOALS];
+			struct survive_requirement requirements[MAX_REQUIREMENTS];
 			struct service sv = *why->reduced_service;
-			struct brute b = {.m = f->model, .sv = &sv, .shard = g, .n = shard_size(f->model, g),
+			struct brute b = {.m = f->model,
+			                  .sv = &sv,
+			                  .shard = shard,
+			                  .n = shard_size(f->model, shard),
 			                  .start = f->start};
 
-			assert_true(sv.nsurvive < MOST_GOALS);
-			memcpy(goals, sv.survive, sv.nsurvive * sizeof(*goals));
-			goals[sv.nsurvive++] = *why->missed.survive[k];
-			sv.survive = goals;
-			if (fewest_moves(&b) <= b.n && b.judged < MOST_PLACEMENTS)
+			assert_true(sv.nsurvive < MAX_REQUIREMENTS);
+			memcpy(requirements, sv.survive, sv.nsurvive * sizeof(*requirements));
+			requirements[sv.nsurvive++] = *why->missed.survive[k];
+			sv.survive = requirements;
+			if (fewest_moves(&b) <= b.n && b.judged < MAX_PLACEMENTS)
 				analysed_fail(f, seed, "a goal was left out that could hold");
 		}
 	}
 }
 
-static void sb_add_random_goals(struct strbuf *sb, struct rng *r, const struct plan *p)
+static void sb_add_random_requirements(struct strbuf *sb, struct rng *r, const struct plan *p)
 {
 	static const char *const levels[] = {"region", "az", "rack", "node"};
 	static const char *const spreads[] = {"1", "1", "2", "even", "at least 2", "at least 3"};
@@ -559,7 +569,7 @@ static void sb_add_random_goals(struct strbuf *sb, struct rng *r, const struct p
 	}
 }
 
-static void random_goals(struct analysed *f, struct rng *r, uint32_t plays, bool after)
+static void random_requirements(struct analysed *f, struct rng *r, uint32_t plays, bool after)
 {
 	struct plan plan = {0};
 	struct strbuf yaml = {0}, actions = {0};
@@ -569,11 +579,12 @@ static void random_goals(struct analysed *f, struct rng *r, uint32_t plays, bool
 	if (rng_percent(r, 60))
 		plan.nservices = 1;
 	for (uint32_t s = 0; s < plan.nservices; s++) {
-		struct strbuf goals = {0};
+		struct strbuf requirements = {0};
 
-		sb_add_random_goals(&goals, r, &plan);
-		strncat(plan.services[s].fields, sb_text(&goals), sizeof(plan.services[s].fields) - 400);
-		sb_release(&goals);
+		sb_add_random_requirements(&requirements, r, &plan);
+		strncat(plan.services[s].fields, sb_text(&requirements),
+		        sizeof(plan.services[s].fields) - 400);
+		sb_release(&requirements);
 	}
 	sb_add_plan(&yaml, &plan, IN_ORDER);
 	if (after)
@@ -595,7 +606,7 @@ static void suggest_for_random_models(uint64_t seed, uint32_t plays, bool after,
 		struct suggestions s;
 		struct analysed f;
 
-		random_goals(&f, &r, plays, after);
+		random_requirements(&f, &r, plays, after);
 		analysis_suggest(f.analysis, &all, &s);
 		try_moves(&f, &s, seed + i);
 		try_missed(&f, &s, seed + i);
@@ -641,8 +652,8 @@ static void sb_add_irregular_cluster(struct strbuf *sb, struct rng *r)
 		sb_add(sb, "]}\n");
 	}
 	sb_add(sb, "services:\n  s:\n    spread: {node: 1}\n    survive: [az, shared]\n    groups:\n");
-	for (uint32_t g = 0; g < 400; g++) {
-		sb_addf(sb, "      g%u: [", g);
+	for (uint32_t shard = 0; shard < 400; shard++) {
+		sb_addf(sb, "      g%u: [", shard);
 		for (uint32_t i = 0; i < 4; i++) {
 			uint32_t node = (i * 10 + rng_below(r, 10)) % 40;
 
@@ -710,7 +721,7 @@ static void the_emptiest_destination__is_known_after_each_move(void **state)
 		struct work_limit w = {0};
 		struct analysed f;
 
-		random_goals(&f, &r, PLAY_ALL & ~PLAY_CUTS, i % 2);
+		random_requirements(&f, &r, PLAY_ALL & ~PLAY_CUTS, i % 2);
 		bare_topology_begin(&t, f.model, f.start, &w);
 		machines_begin(&machines, f.model);
 		uint32_t *load = xcalloc(f.model->ndomains, sizeof(*load));
@@ -746,7 +757,7 @@ int main(void)
 		cmocka_unit_test(after_a_failure__no_controller_moves_to_a_broker),
 		cmocka_unit_test(data__never_moves_to_a_witness),
 		cmocka_unit_test(the_region_of_an_outside_service__is_the_last_choice),
-		cmocka_unit_test(impossible_goals__are_proven_so),
+		cmocka_unit_test(impossible_requirements__are_proven_so),
 		cmocka_unit_test(a_large_shard_in_two_zones__is_proven_impossible),
 		cmocka_unit_test(a_level__is_where_they_go),
 		cmocka_unit_test(plain_models__move_as_few_as_by_brute_force),
@@ -756,6 +767,6 @@ int main(void)
 		cmocka_unit_test(the_emptiest_destination__is_known_after_each_move),
 	};
 
-	keep_freed_memory(); /* each placement creates an engine */
+	platform_keep_freed_memory(); /* each placement creates an engine */
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

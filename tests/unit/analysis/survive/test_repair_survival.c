@@ -33,10 +33,10 @@ static void repair(struct state *s)
 static void add_broken(const struct state *start, const struct state *now, const struct service *sv,
                        bool broken[TARGETS])
 {
-	for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++)
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++)
 		for (enum target t = 0; t < TARGETS; t++)
-			broken[t] |= target_holds(t, state_outcome(start, g)) &&
-			             !target_holds(t, state_outcome(now, g));
+			broken[t] |= target_holds(t, state_outcome(start, shard)) &&
+			             !target_holds(t, state_outcome(now, shard));
 }
 
 static void try_all(const struct model *m, struct engine *e, const struct service *sv,
@@ -83,8 +83,8 @@ static void same_as_every_combination(void **state)
 		uint8_t level = (uint8_t)(1 + rng_below(&r, m->nlevels));
 		struct survive_term term = {1, level};
 		struct survive_step steps[] = {{&term, 1}, {NULL, 0}, {&term, 1}};
-		struct survive_goal goal = {.targets = {true, true, true}, .steps = steps, .nsteps = 3,
-		                            .repairs = true};
+		struct survive_requirement requirement = {
+			.targets = {true, true, true}, .steps = steps, .nsteps = 3, .repairs = true};
 
 		for (uint32_t i = 0; i < m->nservices; i++) {
 			bool broken[TARGETS] = {false};
@@ -94,7 +94,7 @@ static void same_as_every_combination(void **state)
 				CLEANUP(arena_release) struct arena arena = {0};
 				struct need_failure f;
 
-				analysis_find_need_failure(a, i, t, &goal, &arena, &f);
+				analysis_find_need_failure(a, i, t, &requirement, &arena, &f);
 				if (f.found != broken[t] || f.undecided)
 					fail_msg("seed %u: service %u, %s at level %u: expected %d, found %d\n%s",
 					         (unsigned)seed, i, target_names[t], level, broken[t], f.found,

@@ -54,8 +54,8 @@ static void assert_classes(const char *rest, const char *expected)
 	uint32_t shards = 0;
 
 	begin(&f, rest);
-	for (uint32_t g = 0; g < f.model->nshards; g++)
-		sb_addf(&found, "%s%u", g ? " " : "", analysis_class_of(f.analysis, g));
+	for (uint32_t shard = 0; shard < f.model->nshards; shard++)
+		sb_addf(&found, "%s%u", shard ? " " : "", analysis_class_of(f.analysis, shard));
 	assert_string_equal(sb_text(&found), expected);
 	for (uint32_t i = 0; i < analysis_class_count(f.analysis); i++)
 		shards += analysis_placement_class(f.analysis, i)->nshards;
@@ -264,7 +264,7 @@ static void assert_counterexample(const struct fixture *f, const struct countere
 
 	for (uint8_t step = 0; step < 2; step++) {
 		vec_clear(&places);
-		add_counterexample_places(f->analysis, shard, w, step, &places);
+		counterexample_add_places(f->analysis, shard, w, step, &places);
 		sb_add(&found, step ? " then" : "");
 		for (size_t i = 0; i < places.len; i++)
 			sb_addf(&found, "%s%s", sb_text(&found)[0] ? " " : "", place_name(f->model, places.at[i]));
@@ -287,7 +287,7 @@ static void a_counterexample__names_each_shards_own_domains(void **state)
 	assert_true(s.broken_by[TARGET_WRITES].found);
 	assert_counterexample(&f, &s.broken_by[TARGET_WRITES], 0, "a1 then b");
 	assert_counterexample(&f, &s.broken_by[TARGET_WRITES], 1, "c2 then a");
-	assert_int_equal(evaluate_outcome(f.engine, counterexample_transition(f.analysis, 1, &s.broken_by[TARGET_WRITES]))->writes, ANSWER_NO);
+	assert_int_equal(evaluate_outcome(f.engine, counterexample_transition(f.analysis, 1, &s.broken_by[TARGET_WRITES]))->writes, AVAILABLE_NO);
 	end(&f);
 }
 
@@ -408,7 +408,7 @@ static void a_sequence_too_long_to_follow__is_undecided(void **state)
 
 /* ---- comparison with every set of failures ---- */
 
-#define MOST_SETS 4000 /* for a requirement; random ones with more sets are skipped */
+#define MAX_SETS 4000 /* for a requirement; random ones with more sets are skipped */
 
 /* A random model with a survive requirement for all services. */
 struct trial {
@@ -421,7 +421,7 @@ struct trial {
 	struct analysis *a;
 	struct survive_term terms[2][2];
 	struct survive_step steps[2];
-	struct survive_goal goal;
+	struct survive_requirement requirement;
 };
 
 static void random_step(struct trial *t, uint32_t step)
@@ -447,12 +447,12 @@ static void trial_start(struct trial *t, uint64_t seed, bool needs, bool after)
 	t->m = t->f.model;
 	t->e = t->f.engine;
 	t->a = t->f.analysis;
-	t->goal.nsteps = rng_percent(&t->rng, 30) ? 2 : 1;
-	t->goal.steps = t->steps;
-	for (uint32_t i = 0; i < t->goal.nsteps; i++)
+	t->requirement.nsteps = rng_percent(&t->rng, 30) ? 2 : 1;
+	t->requirement.steps = t->steps;
+	for (uint32_t i = 0; i < t->requirement.nsteps; i++)
 		random_step(t, i);
 	for (enum target g = 0; g < TARGETS; g++)
-		t->goal.targets[g] = true;
+		t->requirement.targets[g] = true;
 }
 
 static void trial_end(struct trial *t)
@@ -469,7 +469,7 @@ static struct state *trial_state(const struct trial *t)
 /* Enumerates the sets of places that can fail in each step, as kill actions. */
 struct sets {
 	const struct trial *t;
-	const struct survive_goal *goal;
+	const struct survive_requirement *requirement;
 	struct action actions[2][PLAN_DOMAINS + PLAN_SHARED];
 	uint32_t nactions[2];
 	void (*visit)(void *context, const struct state *s);
@@ -503,7 +503,7 @@ static bool play(struct sets *s)
 {
 	struct state *state = trial_state(s->t);
 
-	for (uint32_t i = 0; i < s->goal->nsteps; i++)
+	for (uint32_t i = 0; i < s->requirement->nsteps; i++)
 		state_step(state, &(struct step){ s->actions[i], s->nactions[i] }, NULL);
 	s->visit(s->context, state);
 	state_free(state);
@@ -517,7 +517,7 @@ static bool take_places(struct sets *s, uint32_t step, uint32_t term, place_id f
 	if (!left)
 		return take_term(s, step, term + 1);
 	for (place_id p = from; p < m->ndomains + m->nshared; p++) {
-		if (!is_of_level(m, p, s->goal->steps[step].terms[term].level) || !analysed_can_fail(&s->t->f, p))
+		if (!is_of_level(m, p, s->requirement->steps[step].terms[term].level) || !analysed_can_fail(&s->t->f, p))
 			continue;
 		s->actions[step][s->nactions[step]++] = (struct action){ VERB_KILL, p, NO_PLACE, NO_SERVICE, NO_SHARD };
 		if (!take_places(s, step, term, p + 1, left - 1))
@@ -533,9 +533,9 @@ static bool take_term(struct sets *s, uint32_t step, uint32_t term)
 	const struct survive_step *at;
 	uint32_t want, there = 0;
 
-	if (step == s->goal->nsteps)
+	if (step == s->requirement->nsteps)
 		return play(s);
-	at = &s->goal->steps[step];
+	at = &s->requirement->steps[step];
 	if (term == at->nterms)
 		return take_term(s, step + 1, 0);
 	want = wanted(at, term);
@@ -548,10 +548,12 @@ static bool take_term(struct sets *s, uint32_t step, uint32_t term)
  * Kills each set that the requirement allows, starting from a new state. Returns false if there are
  * more than `most`.
  */
-static bool try_all(const struct trial *t, const struct survive_goal *goal, uint64_t most,
-                    void (*visit)(void *context, const struct state *s), void *context)
+static bool try_all(const struct trial *t, const struct survive_requirement *requirement,
+                    uint64_t most, void (*visit)(void *context, const struct state *s),
+                    void *context)
 {
-	struct sets s = { .t = t, .goal = goal, .visit = visit, .context = context, .left = most };
+	struct sets s = {
+		.t = t, .requirement = requirement, .visit = visit, .context = context, .left = most};
 
 	return take_term(&s, 0, 0);
 }
@@ -566,12 +568,12 @@ static void keep_worst(void *context, const struct state *s)
 {
 	struct all_sets *all = context;
 
-	for (uint32_t g = 0; g < all->nshards; g++) {
-		const struct outcome *o = state_outcome(s, g);
-		struct worst *w = &all->of[g];
+	for (uint32_t shard = 0; shard < all->nshards; shard++) {
+		const struct outcome *o = state_outcome(s, shard);
+		struct worst *w = &all->of[shard];
 
-		w->broken[TARGET_WRITES] |= o->writes == ANSWER_NO;
-		w->broken[TARGET_READS] |= o->reads == ANSWER_NO || o->reads == ANSWER_STALE;
+		w->broken[TARGET_WRITES] |= o->writes == AVAILABLE_NO;
+		w->broken[TARGET_READS] |= o->reads == AVAILABLE_NO || o->reads == AVAILABLE_STALE;
 		w->broken[TARGET_DATA] |= o->data_if_moved != DATA_SAFE;
 		w->rpo = duration_max(w->rpo, o->rpo_if_moved);
 		w->rto = duration_max(w->rto, o->rto);
@@ -592,10 +594,10 @@ static struct outcome outcome_of_counterexample(const struct trial *t, uint32_t 
 	struct arena arena = {0};
 	struct outcome o;
 
-	for (uint8_t step = 0; step < t->goal.nsteps; step++) {
+	for (uint8_t step = 0; step < t->requirement.nsteps; step++) {
 		place_list places = {0};
 
-		add_counterexample_places(t->a, shard, w, step, &places);
+		counterexample_add_places(t->a, shard, w, step, &places);
 		struct action *actions = arena_alloc(&arena, (places.len + 1) * sizeof(*actions));
 		for (size_t i = 0; i < places.len; i++)
 			actions[i] = (struct action){ VERB_KILL, places.at[i], NO_PLACE, NO_SERVICE, NO_SHARD };
@@ -612,9 +614,9 @@ static void compare_shard(const struct trial *t, uint32_t shard, const struct wo
 {
 	struct survival s;
 
-	if (analysis_needs_simulation(t->a, model_service_of(t->m, shard), &t->goal))
+	if (analysis_needs_simulation(t->a, model_service_of(t->m, shard), &t->requirement))
 		return; /* compare_service() checks these by service */
-	analysis_survive(t->a, analysis_class_of(t->a, shard), &t->goal, &s);
+	analysis_survive(t->a, analysis_class_of(t->a, shard), &t->requirement, &s);
 	if (s.undecided)
 		fail_trial(t, shard, "a search of few sets gave up");
 	for (enum target g = 0; g < TARGETS; g++) {
@@ -645,9 +647,9 @@ static void compare_survival(bool after)
 
 		trial_start(&t, seed + i, false, after);
 		all.nshards = t.m->nshards;
-		if (try_all(&t, &t.goal, MOST_SETS, keep_worst, &all)) {
-			for (uint32_t g = 0; g < all.nshards; g++)
-				compare_shard(&t, g, &all.of[g]);
+		if (try_all(&t, &t.requirement, MAX_SETS, keep_worst, &all)) {
+			for (uint32_t shard = 0; shard < all.nshards; shard++)
+				compare_shard(&t, shard, &all.of[shard]);
 			compared++;
 		}
 		trial_end(&t);
@@ -684,13 +686,13 @@ static bool found_to_break(const struct trial *t, uint32_t service, enum target 
 	for (uint32_t i = first; i < end; i++) {
 		struct survival s;
 
-		if (analysis_needs_simulation(t->a, service, &t->goal))
+		if (analysis_needs_simulation(t->a, service, &t->requirement))
 			break;
-		analysis_survive(t->a, i, &t->goal, &s);
+		analysis_survive(t->a, i, &t->requirement, &s);
 		broken |= placement_class_holds(analysis_placement_class(t->a, i), target) && !s.holds[target];
 	}
-	broken = broken && !(target == TARGET_READS && analysis_reads_continue(t->a, service, &t->goal));
-	analysis_find_need_failure(t->a, service, target, &t->goal, &arena, &failure);
+	broken = broken && !(target == TARGET_READS && analysis_reads_continue(t->a, service, &t->requirement));
+	analysis_find_need_failure(t->a, service, target, &t->requirement, &arena, &failure);
 	if (failure.undecided)
 		fail_trial(t, service, "a search of few sets gave up");
 	arena_release(&arena);
@@ -701,13 +703,13 @@ static void compare_service(const struct trial *t, uint32_t service, const struc
 {
 	const struct service *sv = &t->m->services[service];
 
-	bool played = analysis_needs_simulation(t->a, service, &t->goal);
+	bool played = analysis_needs_simulation(t->a, service, &t->requirement);
 
 	for (enum target target = 0; target < (played ? TARGETS : TARGET_DATA); target++) {
 		bool breaks = false, found = found_to_break(t, service, target);
 
-		for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++)
-			breaks |= all->of[g].broken[target] && analysed_holds(&t->f, g, target);
+		for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++)
+			breaks |= all->of[shard].broken[target] && analysed_holds(&t->f, shard, target);
 		if (breaks != found)
 			fail_trial(t, service, breaks ? "a set breaks a group, and is not found" :
 			                                "nothing breaks what is said to break");
@@ -719,16 +721,16 @@ static void compare_times(const struct trial *t, uint32_t service, const struct 
 {
 	const struct service *sv = &t->m->services[service];
 	struct arena arena = {0};
-	struct longest rpo, rto;
+	struct longest_time rpo, rto;
 	duration worst_rpo = 0, worst_rto = 0;
 
-	for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++) {
-		if (analysed_holds(&t->f, g, TARGET_DATA))
-			worst_rpo = duration_max(worst_rpo, all->of[g].rpo);
-		if (analysed_holds(&t->f, g, TARGET_WRITES))
-			worst_rto = duration_max(worst_rto, all->of[g].rto);
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
+		if (analysed_holds(&t->f, shard, TARGET_DATA))
+			worst_rpo = duration_max(worst_rpo, all->of[shard].rpo);
+		if (analysed_holds(&t->f, shard, TARGET_WRITES))
+			worst_rto = duration_max(worst_rto, all->of[shard].rto);
 	}
-	if (!analysis_longest_times(t->a, service, &t->goal, &arena, &rpo, &rto) || rpo.time != worst_rpo || rto.time != worst_rto)
+	if (!analysis_longest_times(t->a, service, &t->requirement, &arena, &rpo, &rto) || rpo.time != worst_rpo || rto.time != worst_rto)
 		fail_trial(t, service, "the longest times differ");
 	arena_release(&arena);
 }
@@ -739,15 +741,15 @@ static void compare_longest(const struct trial *t, uint32_t service, const struc
 	const struct service *sv = &t->m->services[service];
 	duration worst_rpo = 0, worst_rto = 0, rpo, rto;
 
-	for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++) {
-		if (analysed_holds(&t->f, g, TARGET_DATA))
-			worst_rpo = duration_max(worst_rpo, all->of[g].rpo);
-		if (analysed_holds(&t->f, g, TARGET_WRITES))
-			worst_rto = duration_max(worst_rto, all->of[g].rto);
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
+		if (analysed_holds(&t->f, shard, TARGET_DATA))
+			worst_rpo = duration_max(worst_rpo, all->of[shard].rpo);
+		if (analysed_holds(&t->f, shard, TARGET_WRITES))
+			worst_rto = duration_max(worst_rto, all->of[shard].rto);
 	}
-	if (!analysis_longest_time(t->a, service, &t->goal, true, &rpo) || rpo != worst_rpo)
+	if (!analysis_longest_time(t->a, service, &t->requirement, true, &rpo) || rpo != worst_rpo)
 		fail_trial(t, service, "the longest RPO differs");
-	if (!analysis_longest_time(t->a, service, &t->goal, false, &rto) || rto != worst_rto)
+	if (!analysis_longest_time(t->a, service, &t->requirement, false, &rto) || rto != worst_rto)
 		fail_trial(t, service, "the longest RTO differs");
 }
 
@@ -762,9 +764,9 @@ static void compare_survival_with_needs(bool after)
 
 		trial_start(&t, seed + i, true, after);
 		all.nshards = t.m->nshards;
-		if (try_all(&t, &t.goal, MOST_SETS, keep_worst, &all))
+		if (try_all(&t, &t.requirement, MAX_SETS, keep_worst, &all))
 			for (uint32_t s = 0; s < t.m->nservices; s++)
-				if (t.m->services[s].nneeds || analysis_needs_simulation(t.a, s, &t.goal)) {
+				if (t.m->services[s].nneeds || analysis_needs_simulation(t.a, s, &t.requirement)) {
 					compare_service(&t, s, &all);
 					compare_times(&t, s, &all);
 					compare_longest(&t, s, &all);
@@ -793,7 +795,7 @@ static void a_need_of_all_of_many_shards__is_decided_by_these(void **state)
 {
 	struct survive_term three_drives = { .level = 3, .count = 3 };
 	struct survive_step step = { &three_drives, 1 };
-	struct survive_goal goal = { .steps = &step, .nsteps = 1, .targets = {true, true} };
+	struct survive_requirement requirement = {.steps = &step, .nsteps = 1, .targets = {true, true}};
 	struct strbuf yaml = {0};
 	struct arena arena = {0};
 	struct need_failure failure;
@@ -811,7 +813,7 @@ static void a_need_of_all_of_many_shards__is_decided_by_these(void **state)
 	assert_int_equal(t.at[TARGET_WRITES][3], 7);
 	assert_int_equal(t.at[TARGET_READS][3], 4);
 	for (enum target target = 0; target < TARGET_DATA; target++) {
-		analysis_find_need_failure(f.analysis, 0, target, &goal, &arena, &failure);
+		analysis_find_need_failure(f.analysis, 0, target, &requirement, &arena, &failure);
 		assert_false(failure.found || failure.undecided);
 	}
 	arena_release(&arena);
@@ -824,7 +826,7 @@ static void a_chain_of_needs__stops_with_the_first_failures_in_the_file_that_sto
 {
 	struct survive_term two_nodes = { .level = 3, .count = 2 };
 	struct survive_step step = { &two_nodes, 1 };
-	struct survive_goal goal = { .steps = &step, .nsteps = 1, .targets = {true, true} };
+	struct survive_requirement requirement = {.steps = &step, .nsteps = 1, .targets = {true, true}};
 	struct arena arena = {0};
 	struct need_failure failure;
 	struct fixture f;
@@ -833,7 +835,7 @@ static void a_chain_of_needs__stops_with_the_first_failures_in_the_file_that_sto
 	begin(&f, "services:\n  s1: {replicas: [a2, b3, c1], needs: [s2]}\n  s2: {replicas: [a3, b1, c2], needs: [s3]}\n"
 	      "  s3: {replicas: [a1, b2, c3]}");
 	for (enum target target = 0; target < TARGET_DATA; target++) {
-		analysis_find_need_failure(f.analysis, 0, target, &goal, &arena, &failure);
+		analysis_find_need_failure(f.analysis, 0, target, &requirement, &arena, &failure);
 		assert_true(failure.found);
 		assert_int_equal(failure.needed, 1);
 		assert_int_equal(failure.nfailed, 2);
@@ -849,14 +851,14 @@ static void compare_tolerance(const struct trial *t, uint8_t level, uint32_t sha
 {
 	struct survive_term term = { .level = level };
 	struct survive_step step = { &term, 1 };
-	struct survive_goal goal = { .steps = &step, .nsteps = 1 };
+	struct survive_requirement requirement = { .steps = &step, .nsteps = 1 };
 	int32_t expected[TARGETS] = { TOLERANCE_UNBREAKABLE, TOLERANCE_UNBREAKABLE, TOLERANCE_UNBREAKABLE };
 	struct tolerance found;
 
 	for (term.count = t->m->level_count[level] + 1; term.count--;) {
 		struct all_sets all = { .nshards = t->m->nshards };
 
-		try_all(t, &goal, UINT64_MAX, keep_worst, &all);
+		try_all(t, &requirement, UINT64_MAX, keep_worst, &all);
 		for (enum target g = 0; g < TARGETS; g++)
 			if (all.of[shard].broken[g])
 				expected[g] = (int32_t)term.count - 1;

@@ -326,7 +326,7 @@ static void ask_shard(const struct state *s, uint32_t shard, struct asked *ret)
 static bool gets_writes(const struct asked *a, uint32_t i)
 {
 	return i != a->source && a->replicas[i].live && a->roles[i] != ROLE_ARBITER && a->roles[i] != ROLE_BACKUP &&
-	       is_yes_or_partial(a->why.outcome.writes);
+	       availability_serves(a->why.outcome.writes);
 }
 
 /* Returns whether the replica is down and will need data that another one has. */
@@ -376,8 +376,8 @@ static void slow_shard(const struct state *s, uint32_t shard, struct sums *ret)
 static void slow_sums(const struct state *s, struct sums *ret)
 {
 	*ret = (struct sums){.n = 0};
-	for (uint32_t g = 0; g < engine_model(state_engine(s))->nshards; g++)
-		slow_shard(s, g, ret);
+	for (uint32_t shard = 0; shard < engine_model(state_engine(s))->nshards; shard++)
+		slow_shard(s, shard, ret);
 }
 
 /*
@@ -391,11 +391,11 @@ static void slow_returns(const struct state *before, const struct state *then, s
 
 	*missed = *whole = (struct sums){.n = 0};
 	slow_sums(then, busy);
-	for (uint32_t g = 0; g < m->nshards; g++) {
+	for (uint32_t shard = 0; shard < m->nshards; shard++) {
 		struct asked was, is;
 
-		ask_shard(before, g, &was);
-		ask_shard(then, g, &is);
+		ask_shard(before, shard, &was);
+		ask_shard(then, shard, &is);
 		for (uint32_t i = 0; i < is.why.nreplicas; i++) {
 			double k = slow_share(is.sv), size = is.sv->size / k;
 
@@ -503,14 +503,14 @@ static const char *compare_leaders(const struct fixture *f)
 	struct leader_prices *prices = leader_prices_new(f->analysis);
 	const char *wrong = NULL;
 
-	for (uint32_t g = 0; prices && g < f->model->nshards && !wrong; g++) {
+	for (uint32_t shard = 0; prices && shard < f->model->nshards && !wrong; shard++) {
 		struct cheapest_leader found;
 		double now, least;
 		struct asked a;
 
-		ask_shard(f->state, g, &a);
+		ask_shard(f->state, shard, &a);
 		if (!a.sv->sem.has_leader || a.sv->traffic <= 0 || a.source >= a.why.nreplicas) {
-			wrong = leader_prices_of(prices, g, &found) ? "who leads for less where nobody leads" : NULL;
+			wrong = leader_prices_of(prices, shard, &found) ? "who leads for less where nobody leads" : NULL;
 			continue;
 		}
 		now = least = slow_price_from(&a, a.source);
@@ -519,7 +519,7 @@ static const char *compare_leaders(const struct fixture *f)
 			if (a.replicas[i].live && role_info[a.roles[i]].leads &&
 			    !(outside && fails_with_others(a.m, a.replicas[i].place)))
 				least = fmin(least, slow_price_from(&a, i));
-		if (leader_prices_of(prices, g, &found) != (now > 0))
+		if (leader_prices_of(prices, shard, &found) != (now > 0))
 			wrong = "whether a leader costs anything";
 		else if (now > 0 && (!close_to(found.cost_before, now) || !close_to(found.cost_after, least)))
 			wrong = "the price of the cheapest leader";

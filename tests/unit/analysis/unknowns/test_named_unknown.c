@@ -19,31 +19,31 @@
 #define FIVE "faultline: 1\nlevels: [rack, node]\n" \
 	"topology: {r1: [a], r2: [b], r3: [c], r4: [d], r5: [e]}\nservices:\n"
 
-/* Plays the steps, and compares the first line about a doubt. "" is for none. Open doubts only count for "unknown". */
+/* Plays the steps, and compares the first line about an unknown. "" is for none. Open unknowns only count for "unknown". */
 static void assert_premise(const char *yaml, const char *actions, const char *expected)
 {
 	CLEANUP(sb_release) struct strbuf found = {0};
 	struct model *m = given_model(yaml);
 	struct engine *e = engine_new(m);
 	struct state *s = state_new(e);
-	CLEANUP(named_doubt_release) struct named_doubt p;
-	CLEANUP(answer_release) struct answer_form a = {.model = m};
+	CLEANUP(named_unknown_release) struct named_unknown p;
+	CLEANUP(document_release) struct document a = {.model = m};
 
 	play_actions(s, actions);
 	if (!strncmp(expected, "unknown", strlen("unknown")))
-		find_named_doubt(s, DURATION_NONE, NO_SERVICE, &p);
+		named_unknown_find(s, DURATION_NONE, NO_SERVICE, &p);
 	else
-		find_assumption(s, DURATION_NONE, &p);
-	answer_add_named_doubt(&a, &p, DETAIL_DECISIVE);
+		named_unknown_find_assumption(s, DURATION_NONE, &p);
+	document_add_named_unknown(&a, &p, DETAIL_DECISIVE);
 	if (a.lines.len)
-		sb_addf(&found, "%s: %s", answer_labels[a.lines.at->label], a.lines.at->text);
+		sb_addf(&found, "%s: %s", document_labels[a.lines.at->label], a.lines.at->text);
 	assert_string_equal(sb_text(&found), expected);
 	state_free(s);
 	engine_free(e);
 	model_free(m);
 }
 
-static void an_open_doubt__comes_first_if_it_changes_the_result(void **state)
+static void an_open_unknown__comes_first_if_it_changes_the_result(void **state)
 {
 	static const char unknown_state[] = FIVE "  db: {system: etcd, replicas: [a, b, c]}\n"
 		"doubts: {c: {text: c has no row, reading: state, machines: c, run: ping c}}\n";
@@ -135,11 +135,11 @@ static void what_is_added__is_no_premise(void **state)
 
 		sb_addf(&yaml, FIVE "  db: {system: %s, replicas: [a, b, c]}\n", b->name);
 		struct model *m = model_or_null(sb_text(&yaml));
-		for (uint32_t i = 0; m && i < m->ndoubts; i++) {
-			const char *fix = m->doubts[i].fix;
+		for (uint32_t i = 0; m && i < m->nunknowns; i++) {
+			const char *fix = m->unknowns[i].fix;
 			char system[64], need[64], mode[64];
 
-			if (m->doubts[i].reading != READING_SERVICE)
+			if (m->unknowns[i].interpretation != INTERPRET_SERVICE)
 				continue;
 			assert_int_equal(sscanf(fix, "add them with the system %63[^,], and needs: {%63[^:]: %63[^}]}",
 			                        system, need, mode), 3);
@@ -148,9 +148,9 @@ static void what_is_added__is_no_premise(void **state)
 			                     "  db: {system: %s, needs: {%s: %s}, replicas: [a, b, c]}\n",
 			        need, system, b->name, need, mode);
 			struct model *with = given_model(sb_text(&fixed));
-			DOUBTS_EACH(d, with, 1)
-				if (d->assumes && !strcmp(d->assumes, m->doubts[i].assumes))
-					fail_msg("%s: '%s' is still missing", b->name, d->assumes);
+			UNKNOWNS_EACH(u, with, 1)
+				if (u->assumes && !strcmp(u->assumes, m->unknowns[i].assumes))
+					fail_msg("%s: '%s' is still missing", b->name, u->assumes);
 			model_free(with);
 			added++;
 		}
@@ -204,10 +204,10 @@ static void count_lines(const char *topology, uint32_t *answers, uint32_t *lines
 		for (enum verb verb = VERB_KILL; verb <= VERB_DRAIN; verb++) {
 			struct action action = action_on(verb, d, NO_PLACE);
 			struct state *s = state_new(e);
-			CLEANUP(named_doubt_release) struct named_doubt p;
+			CLEANUP(named_unknown_release) struct named_unknown p;
 
 			state_step(s, &(struct step){.actions = &action, .nactions = 1}, NULL);
-			find_named_doubt(s, DURATION_NONE, NO_SERVICE, &p);
+			named_unknown_find(s, DURATION_NONE, NO_SERVICE, &p);
 			++*answers;
 			*lines += p.about.len && p.about.at[0]->setting;
 			state_free(s);
@@ -285,7 +285,7 @@ static void a_wrong_value__is_an_error(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(an_open_doubt__comes_first_if_it_changes_the_result),
+		cmocka_unit_test(an_open_unknown__comes_first_if_it_changes_the_result),
 		cmocka_unit_test(a_failover__rests_on_those_who_decide),
 		cmocka_unit_test(a_missing_service__fails_with_the_same_machines),
 		cmocka_unit_test(machines__are_more_than_copies),

@@ -33,14 +33,14 @@ static struct service_totals totals_of_shards(const struct state *s, const struc
 {
 	struct service_totals sum = {.shards = sv->nshards};
 
-	for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++) {
-		const struct outcome *o = state_outcome(s, g);
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
+		const struct outcome *o = state_outcome(s, shard);
 
 		sum.stopped += o->status > STATUS_AT_RISK;
 		sum.missing_data += o->data != DATA_SAFE;
-		if (o->writes != ANSWER_NO)
+		if (o->writes != AVAILABLE_NO)
 			sum.pause = duration_max(sum.pause, o->rto);
-		sum.pauses_long |= shard_harm_now(o, accepted_pause(sv)) == HARM_PAUSE;
+		sum.pauses_long |= shard_harm_now(o, service_accepted_pause(sv)) == HARM_PAUSE;
 	}
 	return sum;
 }
@@ -54,7 +54,7 @@ static void compare_service(const struct outcome_table *t, uint32_t service)
 		if (line->service != service)
 			continue;
 		got.shards += line->nshards;
-		got.stopped += is_outage(condition_of(line->troubles)) ? line->nshards : 0;
+		got.stopped += health_is_outage(health_of(line->flags)) ? line->nshards : 0;
 		got.missing_data += line->now->outcome.data != DATA_SAFE ? line->nshards : 0;
 		got.pause = duration_max(got.pause, line->pause);
 	}
@@ -62,23 +62,23 @@ static void compare_service(const struct outcome_table *t, uint32_t service)
 	assert_int_equal(got.stopped, want.stopped);
 	assert_int_equal(got.missing_data, want.missing_data);
 	assert_int_equal(got.pause, want.pause);
-	assert_true(!want.missing_data || t->worst >= CONDITION_MAY_LOSE_WRITES);
-	assert_true(!want.pauses_long || t->worst >= CONDITION_PAUSE);
+	assert_true(!want.missing_data || t->worst >= HEALTH_MAY_LOSE_WRITES);
+	assert_true(!want.pauses_long || t->worst >= HEALTH_PAUSE);
 }
 
 static void check_verdict(const struct outcome_table *t)
 {
-	CLEANUP(answer_release) struct answer_form a = {.model = t->model};
+	CLEANUP(document_release) struct document doc = {.model = t->model};
 	CLEANUP(sb_release) struct strbuf text = {0};
 	bool has_paused = false;
 
 	VEC_EACH(line, &t->lines)
 		has_paused |= line->pause != 0;
-	answer_add_pauses(&a, t, DETAIL_DECISIVE);
-	assert_int_equal(a.lines.len > 0, has_paused);
-	sb_add_overall(&text, t->model, t->troubles, MOOD_IS);
+	document_add_pauses(&doc, t, DETAIL_DECISIVE);
+	assert_int_equal(doc.lines.len > 0, has_paused);
+	sb_add_overall(&text, t->model, t->flags, MOOD_IS);
 	assert_int_equal(!strcmp(sb_text(&text), "all 4 services keep running"),
-	                 t->worst <= CONDITION_DEGRADED);
+	                 t->worst <= HEALTH_DEGRADED);
 }
 
 static void add_random_actions(struct strbuf *sb, struct random *r)
@@ -98,7 +98,7 @@ static void lines_and_verdict__agree_with_each_shard(void **state)
 	struct engine *e = engine_new(m);
 	struct machine_load *machines = xcalloc(m->ndomains, sizeof(*machines));
 	struct random r = {1};
-	unsigned seen[CONDITIONS] = {0};
+	unsigned seen[HEALTH_LEVELS] = {0};
 
 	(void)state;
 	for (unsigned i = 0; i < CASES; i++) {
@@ -122,7 +122,7 @@ static void lines_and_verdict__agree_with_each_shard(void **state)
 		vec_free(&steps);
 		arena_release(&arena);
 	}
-	assert_true(seen[CONDITION_RUNNING] && seen[CONDITION_PAUSE] && seen[CONDITION_DOWN]);
+	assert_true(seen[HEALTH_RUNNING] && seen[HEALTH_PAUSE] && seen[HEALTH_DOWN]);
 	free(machines);
 	engine_free(e);
 	model_free(m);

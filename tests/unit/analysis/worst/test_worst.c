@@ -216,9 +216,9 @@ static void take_step(const struct brute *b, uint64_t ret[TARGETS])
 	for (uint32_t i = 0; i < b->size; i++)
 		dead[i] = b->places[b->chosen[i]];
 	s = analysed_after_failures(b->f, dead, b->size);
-	for (uint32_t g = 0; g < m->nshards; g++)
+	for (uint32_t shard = 0; shard < m->nshards; shard++)
 		for (enum target t = 0; t < TARGETS; t++)
-			ret[t] += analysed_breaks(b->f, s, g, t);
+			ret[t] += analysed_breaks(b->f, s, shard, t);
 	state_free(s);
 }
 
@@ -329,8 +329,8 @@ static void sb_add_crowd(struct strbuf *sb, struct rng *r, uint32_t nodes, uint3
 	sb_add(sb, "]\nservices:\n");
 	for (uint32_t s = 0; s < 2; s++) {
 		sb_addf(sb, "  s%u: %s, groups: {", s, kinds[rng_below(r, 5)]);
-		for (uint32_t g = 0; g < shards; g++) {
-			sb_addf(sb, "%sg%u: [", g ? ", " : "", g);
+		for (uint32_t shard = 0; shard < shards; shard++) {
+			sb_addf(sb, "%sg%u: [", shard ? ", " : "", shard);
 			for (uint32_t n = 2 + rng_below(r, most_replicas - 1), i = 0; i < n; i++)
 				sb_addf(sb, "%sn%u", i ? ", " : "", rng_below(r, nodes));
 			sb_add(sb, "]");

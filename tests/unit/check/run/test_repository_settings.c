@@ -162,11 +162,11 @@ static void excluded__is_what_any_of_them_excludes(void **state)
 	make("r/.faultline.yaml", "exclude: [/a/*.yaml]\n");
 	make("r/a/.faultline.yaml", "exclude: old\n");
 	f = settings_for(&s, "r/a/x.yaml");
-	path = path_in_real_folder("r/a/x.yaml");
+	path = path_in_real_directory("r/a/x.yaml");
 	assert_string_equal(settings_exclude(f, path, &who)->text, "/a/*.yaml");
 	assert_string_equal(who->source.name, "r/.faultline.yaml");
 	free(path);
-	path = path_in_real_folder("r/a/x.yml");
+	path = path_in_real_directory("r/a/x.yml");
 	assert_null(settings_exclude(f, path, &who));
 	free(path);
 	repository_settings_release(&s);

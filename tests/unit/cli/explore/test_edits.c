@@ -69,7 +69,7 @@ static char *screen_of(struct explorer_session *s, const char *view)
 	grid_init(&g, false);
 	ui_render(ui, WIDTH, HEIGHT, &g);
 	ui->edits = edits;
-	grid_fill(&g, 0, ui->layout.steps_y, WIDTH, INK_PLAIN, " "); /* it says "redo" or "next" */
+	grid_fill(&g, 0, ui->layout.steps_y, WIDTH, STYLE_PLAIN, " "); /* it says "redo" or "next" */
 	grid_print(&text, &g, GRID_CELLS);
 	return text.text;
 }
@@ -119,12 +119,12 @@ static uint32_t count_missing(const struct ui *ui, uint32_t shard, bool *ret_has
 static void drop_and_compare(struct explorer_session *s, struct edit_counts *counts, uint64_t seed)
 {
 	const struct ui *ui = s->current->ui;
-	const struct replica_edit edit = ui->hand.edit;
+	const struct replica_edit edit = ui->pending_move.edit;
 	const struct edit_preview *preview = preview_of_edit(ui, &edit);
 	size_t made = ui_edits(ui)->made;
 	bool is_missed;
 
-	if (!ui->hand.options.len || edit.from == edit.to) {
+	if (!ui->pending_move.options.len || edit.from == edit.to) {
 		press_keys(s, "<Esc>");
 		return;
 	}
@@ -155,7 +155,7 @@ static void act_at_random(struct explorer_session *s, struct rng *r, struct edit
 	press_arrows(s, r, 1 + rng_below(r, 4));
 	if (strcmp(key, "Ey") != 0 || ui_count_unsaved_edits(s->current->ui))
 		press_keys(s, key);
-	if (!hand_is_full(s->current->ui))
+	if (!move_is_pending(s->current->ui))
 		return;
 	press_arrows(s, r, rng_below(r, 3));
 	drop_and_compare(s, counts, seed);
@@ -249,7 +249,7 @@ static void keys__do_not_wait_for_the_preview(void **state)
 	open_file_with(&s, "  db: {survive: [az], replicas: [a1, a2, b1]}\n  web: {replicas: [c1]}\n");
 	ARRAY_EACH(key, keys, COUNT_OF(keys))
 		ui_update(s.current->ui, &(struct event){.kind = EVENT_KEY, .key = *key});
-	assert_int_equal(s.current->ui->hand.previews.len, 0);
+	assert_int_equal(s.current->ui->pending_move.previews.len, 0);
 	press_keys(&s, "<Enter>");
 	assert_non_null(strstr(s.current->subject.source.text, "[a1, c2, b1]"));
 	explorer_model_free(s.current);
@@ -300,7 +300,7 @@ static void replicas_that_cannot_be_written__say_so_when_picked_up(void **state)
 	open_file_with(&s, "  made: {shards: {generate: {count: 2, replicas: 3}}}\n"
 	                   "  one: &s {replicas: [a1]}\n  two: *s\n");
 	assert_spoken(&s, ":move made a<Enter>", "is placed by 'generate'");
-	assert_false(hand_is_full(s.current->ui));
+	assert_false(move_is_pending(s.current->ui));
 	assert_spoken(&s, ":move one a1<Enter>", "Not possible: one is shared by services");
 	assert_spoken(&s, "<Right><Enter>", "Not changed: one is shared by services");
 	assert_int_equal(ui_edits(s.current->ui)->made, 0);

@@ -44,7 +44,7 @@ static void take(struct session *s, const char *actions)
 	vec_free(&steps);
 	s->line.len = s->position++;
 	vec_push(&s->line, (uint32_t)s->steps.len);
-	vec_push(&s->steps, (struct saved_step){.actions = arena_strdup(&s->arena, actions), .outcome = outcome_to_keep(s->state)});
+	vec_push(&s->steps, (struct saved_step){.actions = arena_strdup(&s->arena, actions), .outcome = session_outcome_to_keep(s->state)});
 }
 
 static void undo(struct session *s)
@@ -76,7 +76,7 @@ static void replay(struct session *s)
 	state_free(s->state);
 	s->state = again;
 	s->ui = ui_new(s->state, &(struct ui_options){.name = "test.yaml"});
-	add_undone_branches(s->ui, s->engine, &e);
+	undone_branches_add(s->ui, s->engine, &e);
 }
 
 static void end(struct session *s)
@@ -166,7 +166,7 @@ static bool has_step(const struct session *s, const struct saved_step *kept, str
 		if (strcmp(sb_text(&text), kept->actions) != 0)
 			continue;
 		history_cursor_go(s->ui, stand, i);
-		outcome = outcome_to_keep(stand->state);
+		outcome = session_outcome_to_keep(stand->state);
 		if (!memcmp(outcome.status, kept->outcome.status, sizeof(outcome.status)) &&
 		    !memcmp(outcome.data, kept->outcome.data, sizeof(outcome.data)) && outcome.rto == kept->outcome.rto)
 			return true;

@@ -130,16 +130,16 @@ static void add_shards(json_t *all, const struct state *s)
 	const struct model *m = engine_model(state_engine(s));
 	json_t *shorts = json_array(), *stopped = json_array(), *members = json_object();
 
-	for (uint32_t g = 0; g < m->nshards; g++) {
+	for (uint32_t shard = 0; shard < m->nshards; shard++) {
 		bool complete = true;
 
-		for (uint32_t i = 0; i < shard_size(m, g); i++)
-			complete &= !(state_gone(s, shard_places(m, g)[i]) & GONE_DOWN);
+		for (uint32_t i = 0; i < shard_size(m, shard); i++)
+			complete &= !(state_gone(s, shard_places(m, shard)[i]) & GONE_DOWN);
 		if (!complete)
-			json_array_append_new(shorts, json_string(shard_name(m, g)));
-		if (state_outcome(s, g)->writes == ANSWER_NO)
-			json_array_append_new(stopped, json_string(shard_name(m, g)));
-		json_object_set_new(members, shard_name(m, g), members_json(m, g));
+			json_array_append_new(shorts, json_string(shard_name(m, shard)));
+		if (state_outcome(s, shard)->writes == AVAILABLE_NO)
+			json_array_append_new(stopped, json_string(shard_name(m, shard)));
+		json_object_set_new(members, shard_name(m, shard), members_json(m, shard));
 	}
 	sort_texts(shorts);
 	sort_texts(stopped);

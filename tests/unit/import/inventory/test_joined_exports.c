@@ -16,11 +16,11 @@
 #include "import/exports.h"
 #include "import/placement/write_placement.h"
 
-#define MOST_FILES 5
+#define MAX_TESTED_FILES 5
 #define COUNT(a) (sizeof(a) / sizeof(*(a)))
 
 /* `lists` is the number of files at the end that contain only machines. */
-static const struct { const char *files[MOST_FILES]; size_t lists; } sets[] = {
+static const struct { const char *files[MAX_TESTED_FILES]; size_t lists; } sets[] = {
 	{{"import-join/shards.txt", "import-join/kube.json", "import-join/cages.csv"}, 1},
 	{{"import-join/topics.txt", "import-join/brokers.txt", "import-join/kube.json"}, 0},
 	{{"import-join/tree.json", "import-join/pgs.json", "import-lost/nodes.json"}, 1},
@@ -64,7 +64,7 @@ struct choice { const char *file; bool topology; };
 static char *imported(const struct choice *chosen, size_t n)
 {
 	struct import_options options = {.yaml = yaml_to_json};
-	struct source sources[MOST_FILES];
+	struct source sources[MAX_TESTED_FILES];
 	struct diag_list diags = {0};
 	struct inventory inv;
 	char *yaml = NULL;
@@ -99,7 +99,7 @@ static size_t first_choice(size_t set, struct choice *ret)
 {
 	size_t n = 0;
 
-	for (; n < MOST_FILES && sets[set].files[n]; n++)
+	for (; n < MAX_TESTED_FILES && sets[set].files[n]; n++)
 		ret[n] = (struct choice){sets[set].files[n], false};
 	return n;
 }
@@ -149,7 +149,7 @@ static void the_order_of_files__does_not_matter(void **state)
 
 	(void)state;
 	for (size_t set = 0; set < COUNT(sets); set++) {
-		struct choice chosen[MOST_FILES];
+		struct choice chosen[MAX_TESTED_FILES];
 		size_t n = first_choice(set, chosen);
 		char *expected = imported(chosen, n);
 		for (int round = 0; round < 8; round++) {
@@ -169,7 +169,7 @@ static void a_list_of_machines__may_be_a_topology(void **state)
 {
 	(void)state;
 	for (size_t set = 0; set < COUNT(sets); set++) {
-		struct choice chosen[MOST_FILES];
+		struct choice chosen[MAX_TESTED_FILES];
 		size_t n = first_choice(set, chosen);
 		char *expected = imported(chosen, n);
 		for (size_t i = n - sets[set].lists; i < n; i++)

@@ -34,14 +34,14 @@ static void the_actions__stop_what_must_stop_and_nothing_else(void **state)
 		stop_list stops = {0};
 
 		for (uint32_t s = 0; s < services; s++)
-			for (uint32_t g = 0; g < shards; g++)
+			for (uint32_t shard = 0; shard < shards; shard++)
 				for (uint32_t p = random_below(&random, 3); p < PLACES && n < COUNT(replicas); p += 2)
 					replicas[n++] = (struct stoppable_replica){
-						s, s * shards + g, p,
+						s, s * shards + shard, p,
 						random_below(&random, 4) < weight ? MUST_STOP : random_below(&random, 3) ?
 						KEEPS_RUNNING : CAN_STOP,
 					};
-		find_stops(replicas, n, PLACES, &stops);
+		stops_find(replicas, n, PLACES, &stops);
 		for (size_t i = 0; i < n; i++) {
 			bool stopped = false;
 
@@ -62,7 +62,7 @@ static void a_place__needs_one_action_if_all_replicas_there_stop(void **state)
 	(void)state;
 	for (uint32_t i = 0; i < COUNT(replicas); i++)
 		replicas[i] = (struct stoppable_replica){0, i / 2, i % 2, i % 2 ? MUST_STOP : KEEPS_RUNNING};
-	find_stops(replicas, COUNT(replicas), PLACES, &stops);
+	stops_find(replicas, COUNT(replicas), PLACES, &stops);
 	assert_int_equal(stops.len, 1);
 	assert_int_equal(stops.at[0].shard, EVERY);
 	assert_int_equal(stops.at[0].place, 1);

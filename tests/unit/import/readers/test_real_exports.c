@@ -18,8 +18,8 @@
 #include "yaml/source.h"
 
 #define COUNT(a) (sizeof(a) / sizeof(*(a)))
-#define MOST_FORMATS 9
-#define MOST_FILES 5
+#define MAX_FORMATS 9
+#define MAX_TESTED_FILES 5
 
 /*
  * `formats` are files of one state, separated by spaces if they belong together. Each is imported
@@ -27,7 +27,7 @@
  * note, a warning or an error that each import must have. Without `expected`, all are errors.
  */
 static const struct sample {
-	const char *state, *formats[MOST_FORMATS], *beside, *expected, *message;
+	const char *state, *formats[MAX_FORMATS], *beside, *expected, *message;
 } samples[] = {
 	/* n3 leads; later, it was killed, and n1 leads */
 	{"etcd-up", {"members.json", "members.simple", "members.table", "members.fields"}, NULL, "etcd: n1 n2 n3", NULL},
@@ -120,45 +120,45 @@ static const char *name_of_machine(const struct inventory *inv, uint32_t machine
 	return inv->domains.at[inv->machines.at[machine].domain].name;
 }
 
-static void describe_shard(struct strbuf *sb, const struct inventory *inv, const struct found_shard *g)
+static void describe_shard(struct strbuf *sb, const struct inventory *inv, const struct found_shard *shard)
 {
 	static const char *const roles[] = {
 		[ROLE_VOTER] = "", [ROLE_FOLLOWER] = ":follower", [ROLE_STANDBY] = ":standby", [ROLE_LEARNER] = ":learner",
 		[ROLE_WITNESS] = ":witness", [ROLE_ARBITER] = ":arbiter",
 	};
 
-	sb_addf(sb, "%s%s:", sb->len ? "; " : "", g->name);
-	for (uint32_t i = 0; i < g->nreplicas; i++) {
-		const struct found_replica *r = &inv->replicas.at[g->first + i];
+	sb_addf(sb, "%s%s:", sb->len ? "; " : "", shard->name);
+	for (uint32_t i = 0; i < shard->nreplicas; i++) {
+		const struct found_replica *r = &inv->replicas.at[shard->first + i];
 		sb_addf(sb, " %s%s%s", name_of_machine(inv, r->machine), roles[r->role], r->stopped ? ":stopped" : "");
 	}
 }
 
-static bool has_stopped_replica(const struct inventory *inv, const struct found_shard *g)
+static bool has_stopped_replica(const struct inventory *inv, const struct found_shard *shard)
 {
-	for (uint32_t i = 0; i < g->nreplicas; i++)
-		if (inv->replicas.at[g->first + i].stopped)
+	for (uint32_t i = 0; i < shard->nreplicas; i++)
+		if (inv->replicas.at[shard->first + i].stopped)
 			return true;
 	return false;
 }
 
-static void count_shards(struct strbuf *sb, const struct inventory *inv, const struct found_shard *g, size_t n)
+static void count_shards(struct strbuf *sb, const struct inventory *inv, const struct found_shard *shard, size_t n)
 {
 	size_t stopped = 0;
 
-	sb_addf(sb, "%s%s: %zu with %u replicas", sb->len ? "; " : "", inv->services.at[g->service].name, n, g->nreplicas);
+	sb_addf(sb, "%s%s: %zu with %u replicas", sb->len ? "; " : "", inv->services.at[shard->service].name, n, shard->nreplicas);
 	for (size_t i = 0; i < n; i++)
-		if (has_stopped_replica(inv, &g[i]))
-			sb_addf(sb, "%s %s", stopped++ ? "" : ",", g[i].name);
+		if (has_stopped_replica(inv, &shard[i]))
+			sb_addf(sb, "%s %s", stopped++ ? "" : ",", shard[i].name);
 	sb_add(sb, stopped ? " stopped" : "");
 }
 
-/* Returns the number of shards of the same service and size, beginning with `g`. */
-static size_t count_similar(const struct inventory *inv, const struct found_shard *g)
+/* Returns the number of shards of the same service and size, beginning with `shard`. */
+static size_t count_similar(const struct inventory *inv, const struct found_shard *shard)
 {
 	size_t n = 1;
 
-	while (g + n < inv->shards.at + inv->shards.len - 1 && g[n].service == g->service && g[n].nreplicas == g->nreplicas)
+	while (shard + n < inv->shards.at + inv->shards.len - 1 && shard[n].service == shard->service && shard[n].nreplicas == shard->nreplicas)
 		n++;
 	return n;
 }
@@ -191,7 +191,7 @@ struct result { struct strbuf text; struct diag_list diags; };
 static struct result import_files(const char *state, const char *files)
 {
 	struct import_options options = {.yaml = yaml_to_json};
-	struct source sources[MOST_FILES];
+	struct source sources[MAX_TESTED_FILES];
 	struct result result = {0};
 	struct inventory inv;
 	char *names = xstrdup(files), *rest = names, *name;
@@ -202,7 +202,7 @@ static struct result import_files(const char *state, const char *files)
 		const char *why;
 		char path[256];
 		snprintf(path, sizeof(path), "tests/fixtures/import-real-%s/%s", state, name);
-		assert_true(n < MOST_FILES);
+		assert_true(n < MAX_TESTED_FILES);
 		if (!source_read(&sources[n], path, &why))
 			fail_msg("%s: %s", path, why);
 		inventory_read(&inv, &(struct export){
@@ -239,7 +239,7 @@ static void each_format__gives_what_was_so(void **state)
 
 	(void)state;
 	for (size_t i = 0; i < COUNT(samples); i++) {
-		for (size_t f = 0; f < MOST_FORMATS && samples[i].formats[f]; f++) {
+		for (size_t f = 0; f < MAX_FORMATS && samples[i].formats[f]; f++) {
 			struct strbuf files = {0};
 			sb_addf(&files, "%s%s%s", samples[i].beside ? samples[i].beside : "", samples[i].beside ? " " : "",
 			        samples[i].formats[f]);

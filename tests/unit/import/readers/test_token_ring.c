@@ -17,24 +17,24 @@
 #include "base/strbuf.h"
 #include "import/exports.h"
 
-enum { DCS = 2, RACKS = 3, MOST_NODES = 8, MOST_TOKENS = 24 };
+enum { DCS = 2, RACKS = 3, MAX_NODES = 8, MAX_TOKENS = 24 };
 
 struct cluster {
 	unsigned nodes, tokens, copies[DCS];
-	struct { unsigned dc, rack; } node[MOST_NODES];
-	unsigned owner[MOST_TOKENS]; /* tokens are 0, 10, 20, ... */
+	struct { unsigned dc, rack; } node[MAX_NODES];
+	unsigned owner[MAX_TOKENS]; /* tokens are 0, 10, 20, ... */
 };
 
 static struct cluster draw_cluster(struct random *r)
 {
-	struct cluster c = {.nodes = 1 + random_below(r, MOST_NODES)};
+	struct cluster c = {.nodes = 1 + random_below(r, MAX_NODES)};
 
 	for (unsigned i = 0; i < c.nodes; i++) {
 		c.node[i].dc = random_below(r, DCS);
 		c.node[i].rack = random_below(r, RACKS);
 		c.owner[i] = i; /* each node has at least one token */
 	}
-	c.tokens = c.nodes + random_below(r, MOST_TOKENS - c.nodes + 1);
+	c.tokens = c.nodes + random_below(r, MAX_TOKENS - c.nodes + 1);
 	for (unsigned i = c.nodes; i < c.tokens; i++)
 		c.owner[i] = random_below(r, c.nodes);
 	for (unsigned i = c.tokens; i > 1; i--) {
@@ -62,7 +62,7 @@ static unsigned racks_of(const struct cluster *c, unsigned dc)
 /* Returns the nodes of a datacenter with replicas of the range that ends at this token, as bits. */
 static unsigned choose(const struct cluster *c, unsigned token, unsigned dc)
 {
-	unsigned chosen = 0, racks = 0, n = 0, passed[MOST_NODES], npassed = 0;
+	unsigned chosen = 0, racks = 0, n = 0, passed[MAX_NODES], npassed = 0;
 
 	for (unsigned i = 0; i < c->tokens && n < c->copies[dc]; i++) {
 		unsigned node = c->owner[(token + i) % c->tokens], rack = 1u << c->node[node].rack;
@@ -120,15 +120,15 @@ static void check_cluster(const struct cluster *c, bool ring_first)
 	assert_true(inventory_finish(&inv));
 	assert_int_equal(inv.shards.len, c->tokens + 1);
 	for (unsigned i = 0; i < c->tokens; i++) {
-		const struct found_shard *g = &inv.shards.at[i];
-		unsigned end = ((unsigned)atoi(g->name) / 10 + 1) % c->tokens, expected = 0, found = 0;
+		const struct found_shard *shard = &inv.shards.at[i];
+		unsigned end = ((unsigned)atoi(shard->name) / 10 + 1) % c->tokens, expected = 0, found = 0;
 		for (unsigned dc = 0; dc < DCS; dc++)
 			expected |= choose(c, end, dc);
-		for (uint32_t k = g->first; k < g->first + g->nreplicas; k++)
+		for (uint32_t k = shard->first; k < shard->first + shard->nreplicas; k++)
 			found |= 1u << atoi(inv.machines.at[inv.replicas.at[k].machine].name + 1);
 		if (found != expected)
-			fail_msg("the range behind %s has the nodes %x, not %x:\n%s", g->name, found, expected,
-			         sb_text(&texts[!ring_first]));
+			fail_msg("the range behind %s has the nodes %x, not %x:\n%s", shard->name, found,
+			         expected, sb_text(&texts[!ring_first]));
 	}
 	inventory_release(&inv);
 	diag_release(&diags);

@@ -46,7 +46,7 @@ static void release_plan(struct planned *p)
 	source_release(&p->source);
 }
 
-static void assert_same(const struct placement_answer *a, const struct twin_answer *t, const char *text)
+static void assert_same(const struct worst_placement_result *a, const struct twin_answer *t, const char *text)
 {
 	struct strbuf found = {0}, expected = {0};
 
@@ -67,12 +67,12 @@ static void assert_same(const struct placement_answer *a, const struct twin_answ
 }
 
 /* Limits for large workloads are never too low. */
-static void assert_limited(const struct planned *p, const struct placement_answer *exact, const char *text)
+static void assert_limited(const struct planned *p, const struct worst_placement_result *exact, const char *text)
 {
 	const struct workload *w = p->m->workloads.at;
 	struct placement_question q = question_of(p->m, w);
 	uint32_t pods[PLAN_NODES] = {0};
-	struct placement_answer limits = {.pods = pods};
+	struct worst_placement_result limits = {.pods = pods};
 
 	if (q.volumes_first || w->peak)
 		return;
@@ -102,11 +102,11 @@ static void worst_placement__is_that_of_a_slow_scheduler(void **state)
 		scheduler_plan_make(&plan, &r);
 		read_plan(&p, &plan, &text);
 		const struct workload *w = p.m->workloads.at;
-		memcpy(asked, w->answer.pods, plan.nnodes * sizeof(*asked));
+		memcpy(asked, w->worst.pods, plan.nnodes * sizeof(*asked));
 		struct twin_answer twin = twin_schedule(&plan, w->result.needs, asked);
-		if (!twin.given_up && w->answer.exact) {
-			assert_same(&w->answer, &twin, sb_text(&text));
-			assert_limited(&p, &w->answer, sb_text(&text));
+		if (!twin.given_up && w->worst.exact) {
+			assert_same(&w->worst, &twin, sb_text(&text));
+			assert_limited(&p, &w->worst, sb_text(&text));
 			compared++;
 		}
 		release_plan(&p);

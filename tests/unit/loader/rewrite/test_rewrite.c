@@ -158,7 +158,7 @@ static domain_id domain_in(const struct model *m, const char *name, size_t len)
 {
 	place_id found;
 
-	if (resolve_place(m, name, len, &found, NULL, 0, NULL) != RESOLVE_OK)
+	if (place_resolve(m, name, len, &found, NULL, 0, NULL) != RESOLVE_OK)
 		fail_msg("no domain %.*s", (int)len, name);
 	return found;
 }
@@ -348,10 +348,10 @@ static void add_services(struct layout *l)
 		sb_add(&l->text, l->flow ? "    groups: {" : "    groups:\n");
 		if (l->merges && rng_percent(l->r, 20))
 			sb_add(&l->text, l->flow ? "<<: *common, " : "      <<: *common\n");
-		for (uint32_t g = 0, shards = 1 + rng_below(l->r, 5); g < shards; g++) {
+		for (uint32_t shard = 0, shards = 1 + rng_below(l->r, 5); shard < shards; shard++) {
 			add_shard(l, 6);
 			if (l->flow)
-				sb_add(&l->text, g + 1 < shards ? ", " : "}");
+				sb_add(&l->text, shard + 1 < shards ? ", " : "}");
 			else
 				add_comment(l, "\n");
 		}
@@ -390,14 +390,14 @@ static void make_moves(struct moved_file *f, struct rng *r)
 	uint32_t percent = rng_percent(r, 30) ? 100 : 30;
 	domain_id to = 0;
 
-	for (uint32_t g = 0; g < m->nshards; g++)
-		for (uint32_t i = 0; i < shard_size(m, g) && i < 3; i++) {
+	for (uint32_t shard = 0; shard < m->nshards; shard++)
+		for (uint32_t i = 0; i < shard_size(m, shard) && i < 3; i++) {
 			if (!rng_percent(r, i ? percent / 3 : percent))
 				continue;
 			if (!to || rng_percent(r, 20))
 				to = 1 + rng_below(r, m->ndomains - 1);
-			if (to != shard_places(m, g)[i])
-				add_move(f, g, i, to);
+			if (to != shard_places(m, shard)[i])
+				add_move(f, shard, i, to);
 		}
 }
 
@@ -424,12 +424,13 @@ static void assert_moved(const struct moved_file *f, uint64_t seed)
 	source_from_text(&again, "again.yaml", text_now(f), strlen(text_now(f)));
 	struct model *m = loaded(&again);
 	assert_int_equal(m->nshards, f->model->nshards);
-	for (uint32_t g = 0; g < m->nshards; g++) {
-		assert_int_equal(shard_size(m, g), shard_size(f->model, g));
-		assert_memory_equal(shard_roles(m, g), shard_roles(f->model, g), shard_size(m, g));
-		for (uint32_t i = 0; i < shard_size(m, g); i++)
-			if (shard_places(m, g)[i] != place_wanted(f, g, i))
-				fail_msg("seed %llu: group %u\n%s\n--- is now\n%s", (unsigned long long)seed, g, f->source.text, text_now(f));
+	for (uint32_t shard = 0; shard < m->nshards; shard++) {
+		assert_int_equal(shard_size(m, shard), shard_size(f->model, shard));
+		assert_memory_equal(shard_roles(m, shard), shard_roles(f->model, shard),
+		                    shard_size(m, shard));
+		for (uint32_t i = 0; i < shard_size(m, shard); i++)
+			if (shard_places(m, shard)[i] != place_wanted(f, shard, i))
+				fail_msg("seed %llu: group %u\n%s\n--- is now\n%s", (unsigned long long)seed, shard, f->source.text, text_now(f));
 	}
 	model_free(m);
 	source_release(&again);
@@ -470,7 +471,7 @@ static void assert_patch(const struct moved_file *f, uint64_t seed)
 	assert_non_null(patch);
 	named.name = file_names[seed % COUNT_OF(file_names)];
 	const char *name = seed % COUNT_OF(file_names) == 3 ? "t.yaml" : named.name;
-	assert_null(moves_patch(patch, &named, &f->now));
+	assert_null(patch_print_moves(patch, &named, &f->now));
 	fclose(patch);
 	write_file(name, f->source.text, f->source.len);
 	if (f->now.files.len && system("git apply --whitespace=nowarn patch"))
@@ -505,7 +506,7 @@ static void a_file_outside_the_working_directory__is_patched_above_it(void **sta
 	FILE *patch = fopen("../patch", "w");
 	struct source named = f.source;
 	named.name = "../t.yaml";
-	char *above = moves_patch(patch, &named, &f.now);
+	char *above = patch_print_moves(patch, &named, &f.now);
 	fclose(patch);
 	assert_non_null(above);
 	assert_int_equal(chdir(above), 0);
@@ -658,14 +659,15 @@ static void add_random_edit(const struct model *m, struct edit_log *log, struct 
 
 	assert_true(edit_members(m, log, &changed, &why));
 	struct model *now = model_with_members(m, changed.at, changed.len);
-	uint32_t g = rng_below(r, m->nshards), i = rng_below(r, shard_size(now, g));
+	uint32_t shard = rng_below(r, m->nshards), i = rng_below(r, shard_size(now, shard));
 	domain_id to = 1 + rng_below(r, m->ndomains - 1);
-	struct replica_edit edit = {g, i, shard_places(now, g)[i], to, shard_roles(now, g)[i]};
+	struct replica_edit edit = {shard, i, shard_places(now, shard)[i], to,
+	                            shard_roles(now, shard)[i]};
 
 	if (rng_percent(r, 40))
 		edit.to = NO_DOMAIN;
 	else if (rng_percent(r, 60))
-		edit = edit_that_adds(now, g, to);
+		edit = edit_that_adds(now, shard, to);
 	model_free_members(now);
 	edit_log_add(log, &edit, 1, 0);
 	log->made -= !edit_members(m, log, &after, &why);
@@ -683,7 +685,7 @@ static size_t count_comments(const char *text)
 /* Each can take the comment in its line along. */
 static size_t count_removals(const struct edit_log *log)
 {
-	const struct model_change change = change_of_groups(log, 0, log->made);
+	const struct model_change change = edit_log_change(log, 0, log->made);
 	size_t n = 0;
 
 	ARRAY_EACH(edit, change.edits, change.nedits)

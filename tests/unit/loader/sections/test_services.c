@@ -26,7 +26,7 @@ static void a_service__lays_its_fields_over_its_system_and_that_over_what_it_is_
 	assert_true(s->sem.lag == 2000000);
 	assert_true(s->sem.detect == 10000000);
 	assert_true(s->sem.backup_interval == DURATION_NONE);
-	assert_true(serves_stale(&s->sem) && s->sem.has_leader && !s->sem.has_fallback);
+	assert_true(semantics_serve_stale(&s->sem) && s->sem.has_leader && !s->sem.has_fallback);
 	assert_int_equal(s->sem.min_fragments, 1);
 	assert_int_equal(s->quorum_pos.line, 29);
 	assert_int_equal(s->quorum_pos.col, 10);
@@ -107,15 +107,15 @@ static void members_that_come_and_go__and_memory_are_said_by_systems_and_service
 	const struct semantics *t = &loaded_service(m, "t")->sem, *u = &loaded_service(m, "u")->sem;
 
 	(void)state;
-	assert_false(counts_current_members(plain) || plain->unclean || plain->flush);
+	assert_false(semantics_count_current_members(plain) || plain->unclean || plain->flush);
 	assert_int_equal(plain->floor, 1);
-	assert_true(counts_current_members(s) && !s->unclean && s->flush == 10000000);
+	assert_true(semantics_count_current_members(s) && !s->unclean && s->flush == 10000000);
 	assert_int_equal(s->floor, 3);
 	assert_int_equal(s->failover, FAILOVER_QUORUM);
-	assert_true(counts_current_members(t) && t->unclean && t->flush == 120000000);
+	assert_true(semantics_count_current_members(t) && t->unclean && t->flush == 120000000);
 	assert_int_equal(t->floor, 5);
 	assert_int_equal(t->failover, FAILOVER_NONE);
-	assert_false(counts_current_members(u) || u->flush);
+	assert_false(semantics_count_current_members(u) || u->flush);
 	model_free(m);
 }
 
@@ -164,7 +164,7 @@ static void survive__accepts_any_name_of_a_level(void **state)
 	model_free(m);
 }
 
-static void goals__keep_their_kinds_and_places(void **state)
+static void requirements__keep_their_kinds_and_places(void **state)
 {
 	struct model *m = load_valid(whole_file);
 	const struct service *s = loaded_service(m, "orders");
@@ -269,18 +269,18 @@ static void a_circle_of_needs__may_have_a_start_in_it(void **state)
 static void shards__have_their_replicas_in_listed_order_with_ranges_expanded(void **state)
 {
 	struct model *m = load_valid(whole_file);
-	uint32_t g = loaded_shard(m, "orders", "o-1");
+	uint32_t shard = loaded_shard(m, "orders", "o-1");
 
 	(void)state;
 	assert_int_equal(loaded_service(m, "orders")->nshards, 4);
-	assert_int_equal(shard_size(m, g), 5);
-	assert_int_equal(shard_places(m, g)[1], loaded_domain(m, "k-4"));
-	assert_int_equal(shard_places(m, g)[3], loaded_domain(m, "us-a/rack-2/n-09"));
-	assert_int_equal(shard_roles(m, g)[1], ROLE_WITNESS);
-	assert_int_equal(shard_roles(m, g)[3], ROLE_VOTER);
-	assert_int_equal(shard_roles(m, g)[4], ROLE_LEARNER);
-	assert_int_equal(m->shards[g].line, 37);
-	assert_int_equal(m->shards[g].col, 7);
+	assert_int_equal(shard_size(m, shard), 5);
+	assert_int_equal(shard_places(m, shard)[1], loaded_domain(m, "k-4"));
+	assert_int_equal(shard_places(m, shard)[3], loaded_domain(m, "us-a/rack-2/n-09"));
+	assert_int_equal(shard_roles(m, shard)[1], ROLE_WITNESS);
+	assert_int_equal(shard_roles(m, shard)[3], ROLE_VOTER);
+	assert_int_equal(shard_roles(m, shard)[4], ROLE_LEARNER);
+	assert_int_equal(m->shards[shard].line, 37);
+	assert_int_equal(m->shards[shard].col, 7);
 	assert_int_equal(shard_size(m, loaded_shard(m, "meta", "meta")), 3);
 	model_free(m);
 }
@@ -301,9 +301,9 @@ static void shards_by_rule__are_numbered_and_stand_where_the_rule_does(void **st
 	(void)state;
 	m = load_valid("faultline: 1\nlevels: [az, rack]\ntopology: {'az-(1..3)': ['r-(1..2)']}\n"
 	               "services: {racks: {groups: {generate: {count: 5, replicas: 2, level: rack, in: az-2}}}}\n");
-	for (uint32_t g = 0; g < 5; g++)
+	for (uint32_t shard = 0; shard < 5; shard++)
 		for (uint32_t i = 0; i < 2; i++)
-			assert_true(domain_contains(m, loaded_domain(m, "az-2"), shard_places(m, g)[i]));
+			assert_true(domain_contains(m, loaded_domain(m, "az-2"), shard_places(m, shard)[i]));
 	model_free(m);
 
 	m = load_valid(text);
@@ -311,13 +311,13 @@ static void shards_by_rule__are_numbered_and_stand_where_the_rule_does(void **st
 	assert_int_equal(kv->nshards, 30);
 	assert_int_equal(loaded_shard(m, "kv", "kv-0"), kv->first_shard);
 	assert_int_equal(loaded_shard(m, "kv", "kv-29"), kv->first_shard + 29);
-	for (uint32_t g = kv->first_shard; g < kv->first_shard + kv->nshards; g++) {
-		const domain_id *at = shard_places(m, g);
+	for (uint32_t shard = kv->first_shard; shard < kv->first_shard + kv->nshards; shard++) {
+		const domain_id *at = shard_places(m, shard);
 
-		assert_int_equal(shard_size(m, g), 3);
-		assert_int_equal(shard_roles(m, g)[2], ROLE_WITNESS);
-		assert_int_equal(m->shards[g].line, 7);
-		assert_int_equal(m->shards[g].col, 7);
+		assert_int_equal(shard_size(m, shard), 3);
+		assert_int_equal(shard_roles(m, shard)[2], ROLE_WITNESS);
+		assert_int_equal(m->shards[shard].line, 7);
+		assert_int_equal(m->shards[shard].col, 7);
 		for (int i = 0; i < 3; i++) {
 			assert_false(domain_contains(m, loaded_domain(m, "az-2"), at[i]));
 			assert_int_equal(m->domains[at[i]].level, 3);
@@ -358,7 +358,7 @@ int main(void)
 		cmocka_unit_test(members_that_come_and_go__and_memory_are_said_by_systems_and_services),
 		cmocka_unit_test(what_members_do__is_said_by_systems_and_services),
 		cmocka_unit_test(survive__accepts_any_name_of_a_level),
-		cmocka_unit_test(goals__keep_their_kinds_and_places),
+		cmocka_unit_test(requirements__keep_their_kinds_and_places),
 		cmocka_unit_test(spread__may_be_a_level),
 		cmocka_unit_test(names__are_equal_however_their_accents_are_composed),
 		cmocka_unit_test(needs__have_mode_count_and_level),

@@ -85,10 +85,10 @@ static void embedded_file__has_results_of_builtin_systems(void **state)
 	struct yaml_tree tree;
 	struct diag_list diags = {0};
 	CLEANUP(arena_release) struct arena arena = {0};
-	const struct system_comparison *compared = compared_systems(&arena);
+	const struct system_comparison *compared = system_comparisons(&arena);
 
 	(void)state;
-	assert_null(compared_product(compared, "raft"));
+	assert_null(system_compared_product(compared, "raft"));
 	source_from_text(&source, "", embedded_comparisons.text, embedded_comparisons.len);
 	assert_true(yaml_tree_read(&tree, &source, &diags));
 	assert_int_equal(tree.documents.len, 1);
@@ -99,7 +99,7 @@ static void embedded_file__has_results_of_builtin_systems(void **state)
 		if (!builtin_system(k->text))
 			fail_msg("there is no system '%s'", k->text);
 		assert_line(yaml_get(k->value, "product"));
-		assert_string_equal(compared_product(compared, k->text),
+		assert_string_equal(system_compared_product(compared, k->text),
 		                    yaml_text(yaml_get(k->value, "product")));
 		assert_in_range(number_of(k->value, "scenarios"), 1, number_of(k->value, "steps"));
 		assert_int_equal(number_of(k->value, "agree") + number_of(k->value, "optimistic") +

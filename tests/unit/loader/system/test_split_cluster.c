@@ -47,15 +47,15 @@ static void assert_split(const struct model *m, uint32_t nodes, uint32_t copies)
 	CLEANUP(free_pointer) uint8_t *role_of = xcalloc(m->ndomains, 1);
 
 	assert_int_equal(nshards, nodes / copies);
-	for (uint32_t g = 0; g < nshards; g++) {
-		const domain_id *places = shard_places(m, g);
+	for (uint32_t shard = 0; shard < nshards; shard++) {
+		const domain_id *places = shard_places(m, shard);
 
-		assert_in_range(shard_size(m, g), nodes / nshards, (nodes + nshards - 1) / nshards);
-		for (uint32_t i = 0; i < shard_size(m, g); i++) {
+		assert_in_range(shard_size(m, shard), nodes / nshards, (nodes + nshards - 1) / nshards);
+		for (uint32_t i = 0; i < shard_size(m, shard); i++) {
 			assert_int_equal(role_of[places[i]], 0);
-			assert_int_equal(shard_roles(m, g)[i], i ? ROLE_STANDBY : ROLE_VOTER);
+			assert_int_equal(shard_roles(m, shard)[i], i ? ROLE_STANDBY : ROLE_VOTER);
 			assert_true(!i || m->domains[places[i]].parent != m->domains[places[0]].parent);
-			role_of[places[i]] = (uint8_t)(1 + shard_roles(m, g)[i]);
+			role_of[places[i]] = (uint8_t)(1 + shard_roles(m, shard)[i]);
 		}
 	}
 	assert_int_equal(shard_size(m, masters), nodes);

@@ -28,13 +28,13 @@ static struct diag *error_at(struct fixture *f, uint32_t line, uint32_t col, uin
 }
 
 /* Returns the printed text. The caller frees it. */
-static char *printed(struct fixture *f, bool colour)
+static char *printed(struct fixture *f, bool color)
 {
 	FILE *out = tmpfile();
 	size_t len;
 	char *text;
 
-	diagnostics_text(out, &f->source, &f->diags, colour);
+	diagnostics_text(out, &f->source, &f->diags, color);
 	len = (size_t)ftell(out);
 	text = calloc(1, len + 1);
 	rewind(out);
@@ -250,7 +250,7 @@ static void no_line__starts_with_what_a_file_says(void **state)
 	diag_release(&f.diags);
 }
 
-static void colour__is_the_only_use_of_escapes(void **state)
+static void color__is_the_only_use_of_escapes(void **state)
 {
 	struct fixture f;
 	char *plain, *coloured;
@@ -372,7 +372,7 @@ int main(void)
 		cmocka_unit_test(shards_details_and_a_hint__follow_as_remarks),
 		cmocka_unit_test(a_diagnostic_of_the_whole_file__has_no_line),
 		cmocka_unit_test(no_line__starts_with_what_a_file_says),
-		cmocka_unit_test(colour__is_the_only_use_of_escapes),
+		cmocka_unit_test(color__is_the_only_use_of_escapes),
 		cmocka_unit_test(findings_beyond_the_cap__are_counted),
 		cmocka_unit_test(json__has_what_is_known_and_leaves_out_the_rest),
 	};

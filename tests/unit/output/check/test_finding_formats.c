@@ -375,7 +375,7 @@ static void assert_sarif_rule(const json_t *rule)
 
 		assert_non_null(strstr(help, row->meaning));
 		assert_non_null(strstr(help, row->example));
-		assert_non_null(strstr(help, row->remedy));
+		assert_non_null(strstr(help, row->fix));
 	}
 }
 
@@ -635,7 +635,7 @@ static void junit__is_taken_by_another_reader(void **state)
 	free(text);
 }
 
-static void junit__passes_goals_that_hold_and_no_others(void **state)
+static void junit__passes_requirements_that_hold_and_no_others(void **state)
 {
 	char *text = REPORTED(FINDINGS_junit, hostile);
 
@@ -845,7 +845,7 @@ int main(void)
 		cmocka_unit_test(sarif__says_why_an_invalid_url_gives_no_links),
 		cmocka_unit_test(junit__is_well_formed_and_counts_right),
 		cmocka_unit_test(junit__is_taken_by_another_reader),
-		cmocka_unit_test(junit__passes_goals_that_hold_and_no_others),
+		cmocka_unit_test(junit__passes_requirements_that_hold_and_no_others),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

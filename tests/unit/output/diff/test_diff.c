@@ -74,7 +74,7 @@ static void sb_add_random_shards(struct strbuf *sb, struct rng *r, struct rng ch
 	                                    "[%s, {at: %s}, %s]"};
 	char names[3][8];
 
-	for (uint32_t g = 0; g < SHARDS; g++) {
+	for (uint32_t shard = 0; shard < SHARDS; shard++) {
 		const char *form = forms[rng_below(r, 5)];
 		uint32_t at[3] = {rng_below(r, 4), 4 + rng_below(r, 4), 8 + rng_below(r, 4)};
 
@@ -84,7 +84,7 @@ static void sb_add_random_shards(struct strbuf *sb, struct rng *r, struct rng ch
 			continue;
 		for (int i = 0; i < 3; i++)
 			snprintf(names[i], sizeof names[i], "n%u", at[i]);
-		sb_addf(sb, "      g%u: ", rng_percent(&changes, percent / 4) ? 100 + g : g);
+		sb_addf(sb, "      g%u: ", rng_percent(&changes, percent / 4) ? 100 + shard : shard);
 		sb_addf(sb, form, names[0], names[1], names[2]); /* NOLINT */
 		sb_addc(sb, '\n');
 	}
@@ -144,8 +144,8 @@ static void unchanged_shards__make_no_difference(void **state)
 			diag_release(&j[side].found);
 			j[side].found = (struct diag_list){0};
 			check_model(j[side].f.analysis, CHECK_EACH_SHARD, unchanged[side], &j[side].found);
-			for (uint32_t g = 0; g < files[side].model->nshards; g++)
-				left_out += unchanged[side][g];
+			for (uint32_t shard = 0; shard < files[side].model->nshards; shard++)
+				left_out += unchanged[side][shard];
 		}
 		few = told(files);
 		if (strcmp(all, few) != 0)
@@ -247,7 +247,7 @@ static void assert_senses(const char *old, const char *new, unsigned expected)
 	forget(&b);
 }
 
-static void goals__are_looser_when_less_is_asked_for(void **state)
+static void requirements__are_looser_when_less_is_asked_for(void **state)
 {
 	static const char *const looser[][2] = {
 		{"survive: [node]", "rto: 0s"}, {"survive: [az]", "survive: [node]"}, {"survive: [2 node]", "survive: [node]"},
@@ -337,7 +337,7 @@ static void a_file_and_itself__differ_in_nothing_if_the_time_is_up(void **state)
 	forget(&new);
 }
 
-static void goals__include_those_of_narrower_levels(void **state)
+static void requirements__include_those_of_narrower_levels(void **state)
 {
 	(void)state;
 	static const struct { const char *old, *new; unsigned senses; } all[] = {
@@ -426,10 +426,10 @@ int main(void)
 		cmocka_unit_test(swapped_files__swap_worse_and_better),
 		cmocka_unit_test(what_is_called_otherwise__moves_nothing),
 		cmocka_unit_test(a_service_with_another_name__is_known_again),
-		cmocka_unit_test(goals__are_looser_when_less_is_asked_for),
+		cmocka_unit_test(requirements__are_looser_when_less_is_asked_for),
 		cmocka_unit_test(more_of_the_same__is_not_worse),
 		cmocka_unit_test(a_shard_that_got_weak__is_worse_where_another_was),
-		cmocka_unit_test(goals__include_those_of_narrower_levels),
+		cmocka_unit_test(requirements__include_those_of_narrower_levels),
 		cmocka_unit_test(a_level_with_a_synonym__is_the_same_level),
 		cmocka_unit_test(custom_rules__are_requirements),
 	};

@@ -19,53 +19,53 @@ static void put_line_end(void *context)
 	sb_addc(context, '\n');
 }
 
-static struct strbuf lay_out(struct answer_form *a, int width)
+static struct strbuf lay_out(struct document *doc, int width)
 {
 	struct strbuf sb = {0};
 
-	answer_lay_out(a, &(struct answer_output){
+	document_lay_out(doc, &(struct document_output){
 		.put = put_piece, .end_line = put_line_end, .context = &sb, .width = width, .indent = 2});
 	return sb;
 }
 
-static void add_row(struct answer_form *a, uint8_t depth, const char *service, const char *quorum,
+static void add_row(struct document *doc, uint8_t depth, const char *service, const char *quorum,
                     const char *then)
 {
-	answer_row(a)->depth = depth;
-	answer_cell(a, TONE_PLAIN, "%s", service);
-	answer_cell(a, TONE_PLAIN, "%s", quorum);
-	answer_cell(a, TONE_PLAIN, "%s", then);
+	document_row(doc)->depth = depth;
+	document_cell(doc, TONE_PLAIN, "%s", service);
+	document_cell(doc, TONE_PLAIN, "%s", quorum);
+	document_cell(doc, TONE_PLAIN, "%s", then);
 }
 
-static void fill(struct answer_form *a)
+static void fill(struct document *doc)
 {
-	answer_headline(a, "no", TONE_BAD, "zone-a can't be drained. 2 services would stop.");
-	answer_headings(a, "Service", "Quorum", "Then");
-	add_row(a, 0, "vault", "1 up, needs 2", "DOWN");
-	add_row(a, 1, "api", "4 of 6 up", "WAITS FOR vault");
-	answer_row(a);
-	answer_cell(a, TONE_FAINT, "and 37 more: no spare");
-	answer_line(a, LABEL_INSTEAD, "zone-b");
-	answer_line(a, LABEL_FIRST, "move vault from a4 to a new machine in zone-c");
-	answer_line(a, LABEL_FIRST, "hand over db");
-	answer_command(a, "patronictl switchover --force main-db");
-	answer_line(a, LABEL_INSTEAD, "zone-b");
+	document_headline(doc, "no", TONE_BAD, "zone-a can't be drained. 2 services would stop.");
+	document_headings(doc, "Service", "Quorum", "Then");
+	add_row(doc, 0, "vault", "1 up, needs 2", "DOWN");
+	add_row(doc, 1, "api", "4 of 6 up", "WAITS FOR vault");
+	document_row(doc);
+	document_cell(doc, TONE_FAINT, "and 37 more: no spare");
+	document_line(doc, LABEL_INSTEAD, "zone-b");
+	document_line(doc, LABEL_FIRST, "move vault from a4 to a new machine in zone-c");
+	document_line(doc, LABEL_FIRST, "hand over db");
+	document_command(doc, "patronictl switchover --force main-db");
+	document_line(doc, LABEL_INSTEAD, "zone-b");
 }
 
-static void assert_layout(struct answer_form *a, int width, const char *expected)
+static void assert_layout(struct document *doc, int width, const char *expected)
 {
-	CLEANUP(sb_release) struct strbuf sb = lay_out(a, width);
+	CLEANUP(sb_release) struct strbuf sb = lay_out(doc, width);
 
 	assert_string_equal(sb_text(&sb), expected);
 }
 
 static void answer__has_aligned_parts_and_says_nothing_twice(void **state)
 {
-	CLEANUP(answer_release) struct answer_form a = {0};
+	CLEANUP(document_release) struct document doc = {0};
 
 	(void)state;
-	fill(&a);
-	assert_layout(&a, 0,
+	fill(&doc);
+	assert_layout(&doc, 0,
 	              "no: zone-a can't be drained. 2 services would stop.\n"
 	              "\n"
 	              "  Service  Quorum         Then\n"
@@ -80,11 +80,11 @@ static void answer__has_aligned_parts_and_says_nothing_twice(void **state)
 
 static void narrow_answer__wraps_below_its_texts_but_not_in_commands(void **state)
 {
-	CLEANUP(answer_release) struct answer_form a = {0};
+	CLEANUP(document_release) struct document doc = {0};
 
 	(void)state;
-	fill(&a);
-	assert_layout(&a, 38,
+	fill(&doc);
+	assert_layout(&doc, 38,
 	              "no: zone-a can't be drained. 2\n"
 	              "    services would stop.\n"
 	              "\n"
@@ -105,16 +105,16 @@ static void narrow_answer__wraps_below_its_texts_but_not_in_commands(void **stat
 
 static void subjects__have_a_column_and_are_not_repeated(void **state)
 {
-	CLEANUP(answer_release) struct answer_form a = {0};
+	CLEANUP(document_release) struct document doc = {0};
 
 	(void)state;
-	answer_line(&a, LABEL_WAY_OUT, "bring back a2");
-	answer_subject(&a, "sessions");
-	answer_line(&a, LABEL_WAY_OUT, "bring back a3");
-	answer_subject(&a, "db");
-	answer_line(&a, LABEL_WAY_OUT, "or promote d1");
-	answer_subject(&a, "db");
-	assert_layout(&a, 0,
+	document_line(&doc, LABEL_WAY_OUT, "bring back a2");
+	document_subject(&doc, "sessions");
+	document_line(&doc, LABEL_WAY_OUT, "bring back a3");
+	document_subject(&doc, "db");
+	document_line(&doc, LABEL_WAY_OUT, "or promote d1");
+	document_subject(&doc, "db");
+	assert_layout(&doc, 0,
 	              "  way out:  sessions  bring back a2\n"
 	              "            db        bring back a3\n"
 	              "                      or promote d1\n");
@@ -132,16 +132,16 @@ static struct strbuf without_blanks(const char *text)
 
 static void any_width__keeps_every_character_in_order(void **state)
 {
-	CLEANUP(answer_release) struct answer_form a = {0};
+	CLEANUP(document_release) struct document doc = {0};
 
 	(void)state;
-	fill(&a);
-	answer_line(&a, LABEL_WHY, "東京 と 大阪 の あいだ is cut");
-	answer_subject(&a, "a-service-with-a-name-that-is-too-long");
-	CLEANUP(sb_release) struct strbuf wide = lay_out(&a, 0), all = without_blanks(wide.text);
+	fill(&doc);
+	document_line(&doc, LABEL_WHY, "東京 と 大阪 の あいだ is cut");
+	document_subject(&doc, "a-service-with-a-name-that-is-too-long");
+	CLEANUP(sb_release) struct strbuf wide = lay_out(&doc, 0), all = without_blanks(wide.text);
 
 	for (int width = 1; width < 100; width++) {
-		CLEANUP(sb_release) struct strbuf text = lay_out(&a, width);
+		CLEANUP(sb_release) struct strbuf text = lay_out(&doc, width);
 		CLEANUP(sb_release) struct strbuf characters = without_blanks(text.text);
 
 		assert_string_equal(characters.text, all.text);

@@ -39,21 +39,21 @@ static void assert_failure(const char *services, const char *place, const char *
 	struct model *m = load_valid(sb_text(&text));
 	struct engine *e = engine_new(m);
 	struct state *s = state_new(e);
-	struct answer_form a = {.model = m};
+	struct document doc = {.model = m};
 	struct outcome_table t;
 	place_id failed = loaded_domain(m, place);
 
 	state_step_on(s, VERB_KILL, &failed, 1);
 	outcome_table_init(&t, &(struct outcome_source){.state = s});
-	CLEANUP(ways_out_release) struct ways_out *ways = find_ways_out(t.state);
-	answer_failure(&a, &t, ways, &failed, 1);
-	assert_string_equal(a.headline, expected);
+	CLEANUP(ways_out_release) struct ways_out *ways = ways_out_find(t.state);
+	document_describe_failure(&doc, &t, ways, &failed, 1);
+	assert_string_equal(doc.headline, expected);
 	sb_clear(&text);
-	ARRAY_EACH(cell, a.rows.at->cells, a.rows.at->ncells)
+	ARRAY_EACH(cell, doc.rows.at->cells, doc.rows.at->ncells)
 		sb_addf(&text, "%s%s", text.len ? " | " : "", cell->text);
 	assert_string_equal(sb_text(&text), row);
 	sb_release(&text);
-	answer_release(&a);
+	document_release(&doc);
 	outcome_table_release(&t);
 	state_free(s);
 	engine_free(e);

@@ -41,7 +41,7 @@ static struct played begin(const char *services)
 static void every_kind__has_a_text_whose_slots_are_filled(void **state)
 {
 	CLEANUP(played_release) struct played p = begin("s: {write: all, fallback: {write: any}, replicas: [a1, b1]}");
-	CLEANUP(shard_why_release) struct shard_why why = explain_shard(p.state, 0);
+	CLEANUP(shard_why_release) struct shard_why why = state_explain_shard(p.state, 0);
 
 	(void)state;
 	for (enum reason_kind kind = 0; kind < REASON_KINDS; kind++)
@@ -63,10 +63,10 @@ static void each_dependency__has_the_reason_of_its_own_failure(void **state)
 
 	(void)state;
 	act(&p, "kill a");
-	CLEANUP(shard_why_release) struct shard_why why = explain_shard(p.state, 0);
+	CLEANUP(shard_why_release) struct shard_why why = state_explain_shard(p.state, 0);
 	CLEANUP(reasons_release) struct reason_list list = {&why};
 
-	list_reasons(&list);
+	reasons_for_outcome(&list);
 	assert_int_equal(list.all.len, 2);
 	assert_int_equal(list.all.at[0].kind, REASON_NEED_NOT_READABLE);
 	assert_int_equal(*list.all.at[0].ids, 3);
@@ -75,7 +75,7 @@ static void each_dependency__has_the_reason_of_its_own_failure(void **state)
 }
 
 /* Host 0 of each datacenter has the app. Two of its other hosts that are down cost it the local quorum. */
-static enum answer answer_by_counting(const struct played *p)
+static enum availability document_by_counting(const struct played *p)
 {
 	bool has_quorum = false, has_app = false, is_stranded = false;
 
@@ -90,8 +90,8 @@ static enum answer answer_by_counting(const struct played *p)
 		is_stranded |= is_up && down >= 2;
 	}
 	if (!has_app || !has_quorum)
-		return ANSWER_NO;
-	return is_stranded ? ANSWER_PARTIAL : ANSWER_YES;
+		return AVAILABLE_NO;
+	return is_stranded ? AVAILABLE_PARTIAL : AVAILABLE_YES;
 }
 
 static void dependent__fails_only_where_an_instance_lacks_its_local_quorum(void **state)
@@ -117,8 +117,8 @@ static void dependent__fails_only_where_an_instance_lacks_its_local_quorum(void 
 				act(&p, arena_printf(&p.arena, "drain %c", dc));
 			else
 				act(&p, arena_printf(&p.arena, "drain %c%u", dc, rng_below(&r, 4)));
-			assert_int_equal(state_outcome(p.state, 0)->writes, answer_by_counting(&p));
-			assert_int_equal(state_outcome(p.state, 0)->reads, answer_by_counting(&p));
+			assert_int_equal(state_outcome(p.state, 0)->writes, document_by_counting(&p));
+			assert_int_equal(state_outcome(p.state, 0)->reads, document_by_counting(&p));
 		}
 	}
 }

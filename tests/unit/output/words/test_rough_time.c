@@ -152,7 +152,7 @@ static void check_random_time(uint64_t seed)
 
 	assert_true(as_read(time) == time);
 	for (enum time_rounding way = ROUND_NEAREST; way <= ROUND_DOWN; way++) {
-		const duration read = as_read(round_estimate(&m, time, way, limits[2]));
+		const duration read = as_read(rough_estimate(&m, time, way, limits[2]));
 
 		ARRAY_EACH(limit, limits, COUNT_OF(limits))
 			if ((read > *limit) != (time > *limit))

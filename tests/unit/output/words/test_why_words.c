@@ -548,10 +548,10 @@ static void a_chain_of_needs__is_followed_to_the_first_link_that_broke(void **st
 
 static bool why_start_circle(struct strbuf *sb, const struct state *s, uint32_t shard)
 {
-	CLEANUP(shard_why_release) struct shard_why why = explain_shard(s, shard);
+	CLEANUP(shard_why_release) struct shard_why why = state_explain_shard(s, shard);
 	CLEANUP(reasons_release) struct reason_list reasons = {.why = &why};
 
-	list_start_circle(&reasons, s);
+	reasons_for_start_circle(&reasons, s);
 	sb_add_reasons(sb, &reasons);
 	return reasons.all.len;
 }

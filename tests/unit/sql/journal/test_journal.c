@@ -79,7 +79,7 @@ static struct journal *opened(const char *path)
 	struct journal *j = journal_open(path, JOURNAL_WRITE);
 
 	assert_string_equal(journal_why(j), "");
-	assert_int_equal(journal_trouble(j), JOURNAL_FINE);
+	assert_int_equal(journal_error(j), JOURNAL_FINE);
 	return j;
 }
 
@@ -241,7 +241,7 @@ static void nothing_done__leaves_nothing_and_a_name_does(void **state)
 	journal_close(j);
 }
 
-static void a_text__is_stored_once_and_goes_with_its_last_exploration(void **state)
+static void a_text__is_stored_once_and_goes_with_its_last_session(void **state)
 {
 	struct fixture *f = *state;
 	struct journal *j;
@@ -259,9 +259,9 @@ static void a_text__is_stored_once_and_goes_with_its_last_exploration(void **sta
 	assert_true(journal_delete(j, 1, &found));
 	assert_false(found);
 	assert_true(journal_prune(j, 2000, &pruned));
-	assert_int_equal(pruned.explorations, 0);
+	assert_int_equal(pruned.sessions, 0);
 	assert_true(journal_prune(j, 2001, &pruned));
-	assert_int_equal(pruned.explorations, 1);
+	assert_int_equal(pruned.sessions, 1);
 	assert_int_equal(db_number(j->db, "SELECT (SELECT count(*) FROM contents) + (SELECT count(*) FROM steps)", -1), 0);
 	journal_close(j);
 }
@@ -358,13 +358,13 @@ static void put_file(const char *path, const void *bytes, size_t len)
 	fclose(out);
 }
 
-static void assert_refused(const char *path, enum journal_trouble trouble, const char *says)
+static void assert_refused(const char *path, enum journal_error error, const char *says)
 {
 	struct journal *j = journal_open(path, JOURNAL_WRITE);
 	struct saved_file file = given_file("cluster.yaml", "x");
 	struct recording *r = recording_new(j, &file, 1);
 
-	assert_int_equal(journal_trouble(j), trouble);
+	assert_int_equal(journal_error(j), error);
 	assert_non_null(strstr(journal_why(j), says));
 	assert_non_null(strstr(journal_why(j), path));
 	assert_false(recording_step(r, "kill a", 1, &outcome));
@@ -436,7 +436,7 @@ static void a_damaged_journal__is_told(void **state)
 		struct recording *r = recording_new(j, &file, 1);
 
 		assert_false(recording_step(r, "kill a", 1, &outcome));
-		assert_int_equal(journal_trouble(j), JOURNAL_BROKEN);
+		assert_int_equal(journal_error(j), JOURNAL_BROKEN);
 		assert_non_null(strstr(journal_why(j), "move it away"));
 		recording_free(r);
 		journal_close(j);
@@ -565,7 +565,7 @@ static void reading__makes_nothing(void **state)
 	struct fixture *f = *state;
 	struct journal *j = journal_open(f->path, JOURNAL_READ);
 
-	assert_int_equal(journal_trouble(j), JOURNAL_MISSING);
+	assert_int_equal(journal_error(j), JOURNAL_MISSING);
 	assert_int_equal(access(f->path, F_OK), -1);
 	journal_close(j);
 }
@@ -609,7 +609,7 @@ static void write_with(const char *path, const char *const *schema, int version)
 {
 	struct journal *j = journal_open_with(path, JOURNAL_WRITE, schema, version);
 
-	assert_int_equal(journal_trouble(j), JOURNAL_FINE);
+	assert_int_equal(journal_error(j), JOURNAL_FINE);
 	assert_true(db_exec(j->db, "INSERT INTO contents VALUES(1, 'x', 13, 'faultline: 1');"
 	                    "INSERT INTO explorations(id, file, path, content, began, last) "
 	                    "VALUES(1, 'old.yaml', '', 1, 1, 1);"
@@ -633,7 +633,7 @@ static void every_schema_ever_released__is_migrated_and_kept_aside(void **state)
 		assert_steps(j, 1, "/old");
 		journal_close(j);
 		j = journal_open_with(aside, JOURNAL_WRITE, journal_schema, version);
-		assert_int_equal(journal_trouble(j), JOURNAL_FINE);
+		assert_int_equal(journal_error(j), JOURNAL_FINE);
 		assert_int_equal(db_number(j->db, "SELECT count(*) FROM steps WHERE actions = '/old'", -1), 1);
 		journal_close(j);
 	}
@@ -787,7 +787,7 @@ static void a_journal_with_member_actions__is_left_alone_by_older_programs(void 
 	one_step(f->path, "add kv b");
 	hash_file(f->path, before);
 	j = journal_open_with(f->path, JOURNAL_WRITE, journal_schema, 4);
-	assert_int_equal(journal_trouble(j), JOURNAL_NEWER);
+	assert_int_equal(journal_error(j), JOURNAL_NEWER);
 	assert_non_null(strstr(journal_why(j), "knows up to 4"));
 	journal_close(j);
 	hash_file(f->path, after);
@@ -843,10 +843,10 @@ static void a_migration_that_fails__changes_nothing(void **state)
 
 	write_with(f->path, first_schema, 1);
 	j = journal_open_with(f->path, JOURNAL_WRITE, bad, 2);
-	assert_int_not_equal(journal_trouble(j), JOURNAL_FINE);
+	assert_int_not_equal(journal_error(j), JOURNAL_FINE);
 	journal_close(j);
 	j = journal_open_with(f->path, JOURNAL_WRITE, first_schema, 1);
-	assert_int_equal(journal_trouble(j), JOURNAL_FINE);
+	assert_int_equal(journal_error(j), JOURNAL_FINE);
 	assert_int_equal(db_number(j->db, "SELECT count(*) FROM sqlite_schema WHERE name = 'half'", -1), 0);
 	assert_int_equal(db_number(j->db, "SELECT count(*) FROM steps WHERE actions = '/old'", -1), 1);
 	journal_close(j);
@@ -923,10 +923,10 @@ static void a_held_journal__is_tried_again(void **state)
 	assert_true(db_exec(other, "BEGIN IMMEDIATE"));
 	sqlite3_busy_timeout(j->db, 10);
 	assert_false(recording_step(r, "a", 1, &outcome));
-	assert_int_equal(journal_trouble(j), JOURNAL_BUSY);
+	assert_int_equal(journal_error(j), JOURNAL_BUSY);
 	assert_true(db_exec(other, "COMMIT"));
 	assert_true(recording_step(r, "b", 2, &outcome));
-	assert_int_equal(journal_trouble(j), JOURNAL_FINE);
+	assert_int_equal(journal_error(j), JOURNAL_FINE);
 	assert_steps(j, 1, "a; b");
 	sqlite3_close(other);
 	recording_free(r);
@@ -943,13 +943,13 @@ static void a_journal_that_stays_locked__is_given_up_after_two_waits(void **stat
 	assert_int_equal(sqlite3_open(f->path, &other), SQLITE_OK);
 	assert_true(db_exec(other, "PRAGMA journal_mode = DELETE; BEGIN EXCLUSIVE"));
 	struct journal *j = journal_open(f->path, JOURNAL_WRITE);
-	assert_int_equal(journal_trouble(j), JOURNAL_BUSY);
+	assert_int_equal(journal_error(j), JOURNAL_BUSY);
 	assert_in_range(j->attempts, 1, 2);
 	sqlite3_close(other);
 	journal_close(j);
 }
 
-static void an_exploration_deleted_while_it_goes_on__is_written_anew(void **state)
+static void a_session_deleted_while_it_goes_on__is_written_anew(void **state)
 {
 	struct fixture *f = *state;
 	struct journal *j = opened(f->path);
@@ -974,7 +974,7 @@ int main(void)
 		TEST(what_is_included__is_read_back_and_forgotten_with_it),
 		TEST(undone_steps__are_kept_as_undone),
 		TEST(nothing_done__leaves_nothing_and_a_name_does),
-		TEST(a_text__is_stored_once_and_goes_with_its_last_exploration),
+		TEST(a_text__is_stored_once_and_goes_with_its_last_session),
 		TEST(the_list__is_newest_first_and_filtered),
 		TEST(checks__are_read_back_in_order),
 		TEST(the_file__is_the_owner_s_alone),
@@ -999,7 +999,7 @@ int main(void)
 		TEST(two_writers__lose_no_step),
 		TEST(a_held_journal__is_tried_again),
 		TEST(a_journal_that_stays_locked__is_given_up_after_two_waits),
-		TEST(an_exploration_deleted_while_it_goes_on__is_written_anew),
+		TEST(a_session_deleted_while_it_goes_on__is_written_anew),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

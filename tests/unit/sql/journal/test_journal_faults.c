@@ -234,7 +234,7 @@ static char *kept(const char *path)
 	struct saved_session e = {0};
 	struct strbuf text = {0};
 
-	if (journal_trouble(j) != JOURNAL_MISSING) {
+	if (journal_error(j) != JOURNAL_MISSING) {
 		assert_string_equal(journal_why(j), "");
 		{
 			DB_STATEMENT st = db_prepare(j->db, "PRAGMA integrity_check");
@@ -359,7 +359,7 @@ static void a_full_disk__is_told_as_one(void **state)
 
 	plan_fault(FAULT_FULL, 1, true);
 	r = script(j);
-	assert_int_equal(journal_trouble(j), JOURNAL_FULL);
+	assert_int_equal(journal_error(j), JOURNAL_FULL);
 	assert_non_null(strstr(journal_why(j), "the disk is full"));
 	assert_null(strstr(journal_why(j), "step")); /* only for those who take some */
 	assert_non_null(strstr(journal_retry(j), "each step tries again"));

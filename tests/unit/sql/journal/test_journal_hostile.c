@@ -113,7 +113,7 @@ static void another_schema__is_refused_and_named(void **state)
 
 		make_changed(f, odd[i].sql);
 		j = journal_open(f->path, JOURNAL_WRITE);
-		assert_int_equal(journal_trouble(j), JOURNAL_FOREIGN);
+		assert_int_equal(journal_error(j), JOURNAL_FOREIGN);
 		if (!strstr(journal_why(j), odd[i].says))
 			fail_msg("%s\nis refused so: %s", odd[i].sql, journal_why(j));
 		journal_close(j);
@@ -129,11 +129,11 @@ static void an_older_schema__is_looked_at_before_it_is_changed(void **state)
 	journal_close(j);
 	change(f->path, "CREATE VIEW mine AS SELECT 1");
 	j = journal_open(f->path, JOURNAL_WRITE);
-	assert_int_equal(journal_trouble(j), JOURNAL_FOREIGN);
+	assert_int_equal(journal_error(j), JOURNAL_FOREIGN);
 	journal_close(j);
 	change(f->path, "DROP VIEW mine");
 	j = journal_open(f->path, JOURNAL_WRITE);
-	assert_int_equal(journal_trouble(j), JOURNAL_FINE);
+	assert_int_equal(journal_error(j), JOURNAL_FINE);
 	journal_close(j);
 }
 
@@ -145,7 +145,7 @@ static void statistics__are_fine(void **state)
 
 	make_changed(f, "ANALYZE");
 	j = journal_open(f->path, JOURNAL_READ);
-	assert_int_equal(journal_trouble(j), JOURNAL_FINE);
+	assert_int_equal(journal_error(j), JOURNAL_FINE);
 	journal_close(j);
 }
 
@@ -230,16 +230,16 @@ static void a_table_without_end__is_ended(void **state)
 	make_journal(f->path);
 	make_endless(f->path, "checks");
 	j = journal_open(f->path, JOURNAL_READ);
-	assert_int_equal(journal_trouble(j), JOURNAL_FINE);
+	assert_int_equal(journal_error(j), JOURNAL_FINE);
 	j->time_limit = 0.2;
 	assert_false(journal_checks(j, NULL, "other.yaml", 0, &arena, &checks));
-	assert_int_equal(journal_trouble(j), JOURNAL_ENDLESS);
+	assert_int_equal(journal_error(j), JOURNAL_ENDLESS);
 	assert_non_null(strstr(journal_why(j), "it takes too long"));
 	journal_close(j);
 	j = journal_open(f->path, JOURNAL_WRITE);
 	j->time_limit = 0.05;
 	assert_false(journal_prune(j, 0, &pruned));
-	assert_int_equal(journal_trouble(j), JOURNAL_ENDLESS);
+	assert_int_equal(journal_error(j), JOURNAL_ENDLESS);
 	journal_close(j);
 	check_list_release(&checks);
 	arena_release(&arena);

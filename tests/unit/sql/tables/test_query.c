@@ -91,7 +91,7 @@ static bool add_row(void *context, const struct sql_value *values, uint32_t n)
 static char *ask(const struct trial *t, const char *text)
 {
 	struct strbuf rows = {0};
-	struct sql_answer answer;
+	struct sql_result answer;
 	struct sql_problem problem = {0};
 	struct sql_query *q = sql_prepare(query_sql(t->q), text, &problem);
 
@@ -128,18 +128,18 @@ static void sb_add_limit(struct strbuf *sb, duration d)
 		sb_addf(sb, "%.15g", duration_seconds(d));
 }
 
-static void sb_add_twin_outcome(struct strbuf *sb, const struct model *m, const struct twin *twin, uint32_t g)
+static void sb_add_twin_outcome(struct strbuf *sb, const struct model *m, const struct twin *twin, uint32_t shard)
 {
-	struct outcome o = twin_outcome(twin, g);
+	struct outcome o = twin_outcome(twin, shard);
 
-	sb_addf(sb, "%u|%s|%s|%s|%s|", g, status_names[o.status], answer_names[o.writes], answer_names[o.reads],
+	sb_addf(sb, "%u|%s|%s|%s|%s|", shard, status_names[o.status], availability_names[o.writes], availability_names[o.reads],
 	        data_names[o.data]);
 	sb_add_limit(sb, o.rpo);
 	sb_addc(sb, '|');
 	sb_add_limit(sb, o.rto);
 	sb_addf(sb, "|%u|", o.live);
-	if (m->services[model_service_of(m, g)].sem.has_leader)
-		sb_addf(sb, "%u", m->first_replica[g] + o.leader);
+	if (m->services[model_service_of(m, shard)].sem.has_leader)
+		sb_addf(sb, "%u", m->first_replica[shard] + o.leader);
 	sb_addf(sb, "|%d|%d\n", o.fallback, o.split);
 }
 
@@ -153,8 +153,8 @@ static void shards__stand_as_the_twin_says(void **state)
 		struct strbuf expected = {0};
 
 		trial_start(&t, seed);
-		for (uint32_t g = 0; g < t.m->nshards; g++)
-			sb_add_twin_outcome(&expected, t.m, t.twin, g);
+		for (uint32_t shard = 0; shard < t.m->nshards; shard++)
+			sb_add_twin_outcome(&expected, t.m, t.twin, shard);
 		must_be(&t, "SELECT id, " OUTCOME " FROM grps", &expected);
 		trial_end(&t);
 	}
@@ -174,11 +174,11 @@ static void trials__come_to_what_the_twin_says(void **state)
 			uint32_t lost = 0, stopped = 0;
 
 			twin_step(t.twin, &(struct step){&kill, 1});
-			for (uint32_t g = 0; g < t.m->nshards; g++) {
-				struct outcome o = twin_outcome(t.twin, g);
+			for (uint32_t shard = 0; shard < t.m->nshards; shard++) {
+				struct outcome o = twin_outcome(t.twin, shard);
 
 				lost += o.data == DATA_LOST;
-				stopped += o.writes == ANSWER_NO;
+				stopped += o.writes == AVAILABLE_NO;
 			}
 			twin_undo(t.twin);
 			sb_addf(&expected, "%u|%u|%u|%u\n", d, t.m->nshards, stopped, lost);
@@ -209,8 +209,8 @@ static void outcomes_of_actions__are_those_of_the_twin(void **state)
 			vec_free(&steps);
 			arena_release(&arena);
 		}
-		for (uint32_t g = 0; g < t.m->nshards; g++)
-			sb_add_twin_outcome(&expected, t.m, t.twin, g);
+		for (uint32_t shard = 0; shard < t.m->nshards; shard++)
+			sb_add_twin_outcome(&expected, t.m, t.twin, shard);
 		must_be(&t, sb_text(&text), &expected);
 		sb_release(&more);
 		sb_release(&text);
@@ -302,16 +302,17 @@ static void replicas__are_those_of_the_model(void **state)
 		struct strbuf expected = {0}, text = {0};
 
 		trial_start(&t, seed);
-		for (uint32_t g = 0; g < t.m->nshards; g++) {
+		for (uint32_t shard = 0; shard < t.m->nshards; shard++) {
 			struct replica_why seats[PLAN_REPLICAS];
 			struct shard_why why = {.replicas = seats};
 
-			state_why(t.s, g, &why);
-			for (uint32_t i = 0; i < shard_size(t.m, g); i++) {
-				domain_id d = shard_places(t.m, g)[i];
+			state_why(t.s, shard, &why);
+			for (uint32_t i = 0; i < shard_size(t.m, shard); i++) {
+				domain_id d = shard_places(t.m, shard)[i];
 
-				sb_addf(&expected, "%u|%u|%u|%u|%u|%s|%s|%d|%d", t.m->first_replica[g] + i, g,
-				        model_service_of(t.m, g), i + 1, d, role_info[shard_roles(t.m, g)[i]].name,
+				sb_addf(&expected, "%u|%u|%u|%u|%u|%s|%s|%d|%d", t.m->first_replica[shard] + i,
+				        shard, model_service_of(t.m, shard), i + 1, d,
+				        role_info[shard_roles(t.m, shard)[i]].name,
 				        seats[i].role < ROLES ? role_info[seats[i].role].name : "", seats[i].live,
 				        !is_gone(&t, d, false) && !seats[i].empty);
 				for (uint32_t level = 1; level <= t.m->nlevels; level++) {

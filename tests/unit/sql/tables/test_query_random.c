@@ -85,7 +85,7 @@ static bool is_function(const struct sql_relation *r)
 static void copy_table(struct fixture *f, const struct sql_relation *r)
 {
 	struct strbuf create = {0}, insert = {0}, all = {0};
-	struct sql_answer answer;
+	struct sql_result answer;
 	struct sql_problem problem = {0};
 	struct sql_query *q;
 	sqlite3_stmt *statement;
@@ -161,7 +161,7 @@ static bool add_row(void *rows, const struct sql_value *values, uint32_t n)
 
 static void answer_of_ours(const struct fixture *f, const char *text, struct strbuf *rows)
 {
-	struct sql_answer answer;
+	struct sql_result answer;
 	struct sql_problem problem = {0};
 	struct sql_query *q = sql_prepare(query_sql(f->query), text, &problem);
 
@@ -239,10 +239,10 @@ static void must_agree(const struct fixture *f, const char *text, bool ordered, 
 
 /* ---- random queries ---- */
 
-#define MOST_TABLES 3
-#define MOST_COLUMNS 4
+#define MAX_TABLES 3
+#define MAX_COLUMNS 4
 
-struct dice { struct rng rng; const struct sql_relation *from[MOST_TABLES]; uint32_t nfrom; };
+struct dice { struct rng rng; const struct sql_relation *from[MAX_TABLES]; uint32_t nfrom; };
 
 /* Appends a column of one of the tables, for example "t1.az". */
 static void add_column(struct strbuf *sb, struct dice *d)
@@ -253,7 +253,7 @@ static void add_column(struct strbuf *sb, struct dice *d)
 	sb_addf(sb, "t%u.\"%s\"", table, r->columns[rng_below(&d->rng, r->ncolumns)].name);
 }
 
-static void add_condition(struct strbuf *sb, struct dice *d)
+static void add_health(struct strbuf *sb, struct dice *d)
 {
 	static const char *const comparisons[] = {" = ", " = ", " = ", " < ", " >= ", " IS ", " != "};
 	static const char *const values[] = {
@@ -278,7 +278,7 @@ static void add_condition(struct strbuf *sb, struct dice *d)
 
 static void add_from(struct strbuf *sb, struct dice *d, const struct fixture *f)
 {
-	d->nfrom = 1 + rng_below(&d->rng, MOST_TABLES);
+	d->nfrom = 1 + rng_below(&d->rng, MAX_TABLES);
 	for (uint32_t i = 0; i < d->nfrom; i++) {
 		do
 			d->from[i] = &f->tables[rng_below(&d->rng, (uint32_t)f->ntables)];
@@ -288,7 +288,7 @@ static void add_from(struct strbuf *sb, struct dice *d, const struct fixture *f)
 	/* joins need more conditions to limit the number of rows */
 	for (uint32_t i = 0, n = rng_below(&d->rng, 2) + (d->nfrom - 1) * 2; i < n; i++) {
 		sb_add(sb, i ? " AND " : " WHERE ");
-		add_condition(sb, d);
+		add_health(sb, d);
 	}
 }
 
@@ -304,8 +304,8 @@ static void add_list(struct strbuf *sb, const struct strbuf *columns, const uint
  */
 static bool add_query(struct strbuf *sb, struct dice *d, const struct fixture *f)
 {
-	struct strbuf from = {0}, columns[MOST_COLUMNS] = {{0}};
-	uint32_t n = 1 + rng_below(&d->rng, MOST_COLUMNS), order[MOST_COLUMNS] = {0}, nordered = rng_below(&d->rng, n + 1);
+	struct strbuf from = {0}, columns[MAX_COLUMNS] = {{0}};
+	uint32_t n = 1 + rng_below(&d->rng, MAX_COLUMNS), order[MAX_COLUMNS] = {0}, nordered = rng_below(&d->rng, n + 1);
 	bool shards = rng_percent(&d->rng, 60), distinct = rng_percent(&d->rng, 25);
 
 	add_from(&from, d, f);

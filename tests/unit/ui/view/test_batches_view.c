@@ -34,8 +34,8 @@ static void batches__are_marked_and_drained_in_one_step(void **state)
 	press(&f, "D");
 	assert_int_equal(state_length(f.s), 1);
 	assert_int_equal(state_count_marks(f.s, MARK_DRAINED), 2);
-	for (uint32_t g = 0; g < f.m->nshards; g++)
-		assert_true(!strcmp(str_text(f.m->strings, f.m->shards[g].name), "only") || is_yes_or_partial(state_outcome(f.s, g)->writes));
+	for (uint32_t shard = 0; shard < f.m->nshards; shard++)
+		assert_true(!strcmp(str_text(f.m->strings, f.m->shards[shard].name), "only") || availability_serves(state_outcome(f.s, shard)->writes));
 	release(&f);
 }
 
@@ -56,7 +56,7 @@ static void levels__are_gone_through_in_both_directions(void **state)
 /* Compares the forecast for each service with the result of the step. */
 static void assert_told_is_so(struct fixture *f)
 {
-	struct service_condition *told = xcalloc(f->m->nservices, sizeof(*told));
+	struct service_health *told = xcalloc(f->m->nservices, sizeof(*told));
 	struct summary is;
 	struct targets targets;
 
@@ -79,8 +79,8 @@ static void assert_told_is_so(struct fixture *f)
 	press(f, f->ui->step.heals ? "R" : "K");
 	for (uint32_t s = 0; s < f->m->nservices; s++) {
 		state_service_summary(f->s, s, &is);
-		assert_int_equal(told[s].worst, condition_of_summary(&is));
-		assert_int_equal(told[s].nworst, is.conditions[told[s].worst]);
+		assert_int_equal(told[s].worst, health_of_summary(&is));
+		assert_int_equal(told[s].nworst, is.by_health[told[s].worst]);
 		assert_int_equal(told[s].stopped, is.stopped);
 		assert_int_equal(told[s].rpo, is.rpo);
 	}

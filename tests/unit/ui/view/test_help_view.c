@@ -70,10 +70,10 @@ static void commands_in_the_help__can_be_clicked(void **state)
 	assert_int_equal(state_position(f.s), 1);
 	press(&f, "?");
 	click(&f, "worst failures");
-	assert_int_equal(f.ui->open, VIEW_RANKING);
+	assert_int_equal(f.ui->open, VIEW_WORST);
 	press(&f, "?");
 	click(&f, "two at once");
-	assert_int_equal(f.ui->open, VIEW_RANKING);
+	assert_int_equal(f.ui->open, VIEW_WORST);
 	assert_int_equal(state_position(f.s), 1);
 	press(&f, "<Esc>?");
 	click(&f, "find a name"); /* a domain, not a word of the help */

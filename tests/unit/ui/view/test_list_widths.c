@@ -131,8 +131,8 @@ static const int widths[] = {80, 100, 120, 160, 200, 250};
 struct look_at { const char *keys; enum view_id view; int words; /* in a name */ size_t least; /* number of rows */ };
 static const struct look_at lists[] = {
 	{"2", VIEW_SHARDS, 1, 6},
-	{"1/rack<Enter>w", VIEW_RANKING, 1, 2},
-	{"1/rack<Enter>wp", VIEW_RANKING, 4, 6},
+	{"1/rack<Enter>w", VIEW_WORST, 1, 2},
+	{"1/rack<Enter>wp", VIEW_WORST, 4, 6},
 };
 
 /* Returns the rows of the list. Its headings are in the row above. */

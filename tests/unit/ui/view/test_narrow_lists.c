@@ -56,7 +56,7 @@ static void both_rows__select_the_item(void **state)
 {
 	(void)state;
 	static const struct { const char *keys, *name; enum view_id view; } lists[] = {
-		{"2", " kv-2", VIEW_SHARDS}, {"6", " solo", VIEW_SERVICES}, {"w", " az-1 (AZ)", VIEW_RANKING},
+		{"2", " kv-2", VIEW_SHARDS}, {"6", " solo", VIEW_SERVICES}, {"w", " az-1 (AZ)", VIEW_WORST},
 	};
 
 	for (size_t i = 0; i < COUNT_OF(lists); i++)

@@ -38,10 +38,10 @@ static void the_plan__is_taken_one_step_at_a_time(void **state)
 	assert_shows(screen(&f), "take this step");
 	assert_int_equal(state_position(f.ui->state), 1);
 	assert_shows(press(&f, "<Enter>"), "1. promote db on d2");
-	assert_true(is_running(state_outcome(f.ui->state, 0)));
-	assert_false(is_running(state_outcome(f.ui->state, 1)));
+	assert_true(outcome_is_running(state_outcome(f.ui->state, 0)));
+	assert_false(outcome_is_running(state_outcome(f.ui->state, 1)));
 	press(&f, "<Enter>");
-	assert_true(is_running(state_outcome(f.ui->state, 1)));
+	assert_true(outcome_is_running(state_outcome(f.ui->state, 1)));
 	assert_int_equal(state_count_marks(f.ui->state, MARK_KILLED), 1);
 	release(&f);
 }

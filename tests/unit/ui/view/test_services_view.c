@@ -35,8 +35,8 @@ static uint32_t count_passing(struct fixture *f, bool (*is)(const struct fixture
 {
 	uint32_t n = 0;
 
-	for (uint32_t g = 0; g < f->m->nshards; g++)
-		n += is(f, g);
+	for (uint32_t other = 0; other < f->m->nshards; other++)
+		n += is(f, other);
 	return n;
 }
 
@@ -51,42 +51,43 @@ static void assert_filter(struct fixture *f, const char *text, bool (*is)(const 
 		fail_msg("'%s' shows %u groups, not %u", text, shown(f), n);
 }
 
-static bool has_replica(const struct fixture *f, uint32_t g, const char *az)
+static bool has_replica(const struct fixture *f, uint32_t shard, const char *az)
 {
-	for (uint32_t i = 0; i < shard_size(f->m, g); i++)
-		for (domain_id d = shard_places(f->m, g)[i]; d != ROOT; d = f->m->domains[d].parent)
+	for (uint32_t i = 0; i < shard_size(f->m, shard); i++)
+		for (domain_id d = shard_places(f->m, shard)[i]; d != ROOT; d = f->m->domains[d].parent)
 			if (!strcmp(place_name(f->m, d), az))
 				return true;
 	return false;
 }
 
-static bool is_stopped(const struct fixture *f, uint32_t g)
+static bool is_stopped(const struct fixture *f, uint32_t shard)
 {
-	return !is_yes_or_partial(state_outcome(f->s, g)->writes);
+	return !availability_serves(state_outcome(f->s, shard)->writes);
 }
 
-static bool is_of(const struct fixture *f, uint32_t g, const char *service)
+static bool is_of(const struct fixture *f, uint32_t shard, const char *service)
 {
-	return !strcmp(str_text(f->m->strings, f->m->services[model_service_of(f->m, g)].name), service);
+	return !strcmp(str_text(f->m->strings, f->m->services[model_service_of(f->m, shard)].name), service);
 }
 
-static bool stopped_each(const struct fixture *f, uint32_t g) { return is_stopped(f, g) && is_of(f, g, "each"); }
-static bool goes_on_in_2(const struct fixture *f, uint32_t g) { return !is_stopped(f, g) && has_replica(f, g, "az-2"); }
-static bool in_any_rack_1(const struct fixture *f, uint32_t g) { return has_replica(f, g, "rack-1"); }
-static bool few_live(const struct fixture *f, uint32_t g) { return state_outcome(f->s, g)->live < 3 && is_of(f, g, "kv"); }
-static bool two_live(const struct fixture *f, uint32_t g) { return state_outcome(f->s, g)->live == 2; }
-static bool two_live_in_1(const struct fixture *f, uint32_t g) { return two_live(f, g) && has_replica(f, g, "az-1"); }
-static bool is_troubled(const struct fixture *f, uint32_t g)
+static bool stopped_each(const struct fixture *f, uint32_t shard) { return is_stopped(f, shard) && is_of(f, shard, "each"); }
+static bool goes_on_in_2(const struct fixture *f, uint32_t shard) { return !is_stopped(f, shard) && has_replica(f, shard, "az-2"); }
+static bool in_any_rack_1(const struct fixture *f, uint32_t shard) { return has_replica(f, shard, "rack-1"); }
+static bool few_live(const struct fixture *f, uint32_t shard) { return state_outcome(f->s, shard)->live < 3 && is_of(f, shard, "kv"); }
+static bool two_live(const struct fixture *f, uint32_t shard) { return state_outcome(f->s, shard)->live == 2; }
+static bool two_live_in_1(const struct fixture *f, uint32_t shard) { return two_live(f, shard) && has_replica(f, shard, "az-1"); }
+static bool is_disrupted(const struct fixture *f, uint32_t shard)
 {
-	return state_outcome(f->s, g)->status != STATUS_OK || state_outcome(f->s, g)->data != DATA_SAFE;
+	return state_outcome(f->s, shard)->status != STATUS_OK ||
+	       state_outcome(f->s, shard)->data != DATA_SAFE;
 }
-static bool is_led_from_az_3(const struct fixture *f, uint32_t g)
+static bool is_led_from_az_3(const struct fixture *f, uint32_t shard)
 {
-	domain_id at = shard_places(f->m, g)[state_outcome(f->s, g)->leader];
-	const struct situation now = situation_of_shard(f->s, g);
+	domain_id at = shard_places(f->m, shard)[state_outcome(f->s, shard)->leader];
+	const struct shard_snapshot now = snapshot_of_shard(f->s, shard);
 	const bool has_stepped_down = now.quorum.margin == QUORUM_LOST && !now.quorum.for_reads;
 
-	return f->m->services[model_service_of(f->m, g)].sem.has_leader && !state_gone(f->s, at) &&
+	return f->m->services[model_service_of(f->m, shard)].sem.has_leader && !state_gone(f->s, at) &&
 	       !now.leader_is_guessed && !has_stepped_down &&
 	       !strcmp(place_name(f->m, f->m->domains[f->m->domains[at].parent].parent == ROOT
 	                                ? at : f->m->domains[f->m->domains[at].parent].parent), "az-3");
@@ -106,7 +107,7 @@ static void terms__have_to_hold_all(void **state)
 	assert_filter(&f, "because:e live=2 in:az-1", two_live_in_1);
 	assert_filter(&f, "because:'e' live=2 in:az-1", two_live_in_1);
 	assert_filter(&f, "because:e not live<2 not live>2 in:az-1", two_live_in_1);
-	assert_filter(&f, "not ok", is_troubled);
+	assert_filter(&f, "not ok", is_disrupted);
 	assert_filter(&f, "leader:az-3", is_led_from_az_3);
 	assert_shows(press(&f, "fin:nowhere<Enter>"), "there is no in:nowhere");
 	release(&f);
@@ -140,9 +141,9 @@ static void a_domain__leads_to_its_shards_and_back(void **state)
 }
 
 /* Returns the worst row of `whatif` for the service, after any single failure at the level. */
-static enum condition worst_at(struct fixture *f, uint8_t level, uint32_t service)
+static enum health worst_at(struct fixture *f, uint8_t level, uint32_t service)
 {
-	enum condition worst = CONDITION_RUNNING;
+	enum health worst = HEALTH_RUNNING;
 
 	for (domain_id d = 1; d < f->m->ndomains; d++) {
 		if (f->m->domains[d].level != level)
@@ -153,8 +154,8 @@ static enum condition worst_at(struct fixture *f, uint8_t level, uint32_t servic
 		state_step_on(then, VERB_KILL, &d, 1);
 		outcome_table_init(&t, &(struct outcome_source){.state = then});
 		VEC_EACH(line, &t.lines)
-			if (line->service == service && is_problem(condition_of(line->troubles)))
-				worst = worse_condition(worst, condition_of(line->troubles));
+			if (line->service == service && health_is_problem(health_of(line->flags)))
+				worst = health_worse(worst, health_of(line->flags));
 		outcome_table_release(&t);
 		state_free(then);
 	}
@@ -164,11 +165,11 @@ static enum condition worst_at(struct fixture *f, uint8_t level, uint32_t servic
 static void services__tell_the_worst_of_each_level(void **state)
 {
 	struct fixture f = open_text(many, 160, 40, true);
-	static const char *const words[CONDITIONS] = {[CONDITION_RUNNING] = "pauses 2 s",
-	                                              [CONDITION_WAITS] = "WAITS",
-	                                              [CONDITION_READ_ONLY] = "READ-ONLY",
-	                                              [CONDITION_DOWN] = "DOWN",
-	                                              [CONDITION_DATA_OFFLINE] = "DOWN"};
+	static const char *const words[HEALTH_LEVELS] = {[HEALTH_RUNNING] = "pauses 2 s",
+	                                                 [HEALTH_WAITS] = "WAITS",
+	                                                 [HEALTH_READ_ONLY] = "READ-ONLY",
+	                                                 [HEALTH_DOWN] = "DOWN",
+	                                                 [HEALTH_DATA_OFFLINE] = "DOWN"};
 
 	(void)state;
 	press(&f, "6");

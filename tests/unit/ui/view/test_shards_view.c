@@ -55,16 +55,16 @@ static void columns__are_latency_and_odds_from_here_on(void **state)
 		press(&f, done[i]);
 		a = analysis_after(f.s);
 		o = odds_new(a, ODDS_SEED);
-		for (uint32_t g = 0; g < f.m->nshards; g++) {
-			const struct shard_values *m = values_of(&f, g);
+		for (uint32_t shard = 0; shard < f.m->nshards; shard++) {
+			const struct shard_values *m = values_of(&f, shard);
 			struct shard_odds odds;
 
-			odds_shard(o, g, &odds);
+			odds_shard(o, shard, &odds);
 			assert_non_null(m);
 			assert_true(m->exact && odds.exact &&
 			            m->stop_probability == odds.broken[TARGET_WRITES]);
 			assert_true(m->stop_probability > 0);
-			assert_true(m->write_time == write_time_of(rtts, f.s, g));
+			assert_true(m->write_time == write_time_of(rtts, f.s, shard));
 		}
 		odds_free(o);
 		analysis_free(a);

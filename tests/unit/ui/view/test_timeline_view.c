@@ -131,31 +131,31 @@ static void assert_came(const struct step_result *came, const json_t *before, co
 		          (!is(a, "data", "safe") || json_is_true(json_object_get(a, "split_brain")));
 	}
 	json_array_foreach(json_object_get(after, "services"), i, service) {
-		const struct service_condition *c = &came->conditions[i];
+		const struct service_health *c = &came->by_health[i];
 
 		assert_seconds(c->rpo, seconds(service, "rpo_s"));
-		if (!is_outage(c->worst))
+		if (!health_is_outage(c->worst))
 			assert_seconds(c->pause, seconds(service, "rto_s"));
 	}
 	assert_true(came->known);
-	assert_int_equal(came->delta.harm.count[DAMAGE_STOP], stops);
+	assert_int_equal(came->delta.harm.count[IMPACT_STOP], stops);
 	assert_int_equal(came->delta.back, back);
-	assert_int_equal(came->delta.harm.count[DAMAGE_NO_DATA], lost);
+	assert_int_equal(came->delta.harm.count[IMPACT_NO_DATA], lost);
 	assert_int_equal(came->delta.found, found);
 	assert_int_equal(came->delta.leaders, leaders);
 	/* losing more writes doesn't change the outcome, so the exact number is unknown here */
-	assert_in_range(came->delta.harm.count[DAMAGE_RECENT_WRITES], worse, unsafe);
+	assert_in_range(came->delta.harm.count[IMPACT_RECENT_WRITES], worse, unsafe);
 }
 
 static void assert_changed(const struct step_result *came, const json_t *step)
 {
 	const json_t *changed = json_object_get(step, "changed");
 
-	assert_int_equal(came->delta.harm.count[DAMAGE_STOP], json_integer_value(json_object_get(changed, "stopped")));
+	assert_int_equal(came->delta.harm.count[IMPACT_STOP], json_integer_value(json_object_get(changed, "stopped")));
 	assert_int_equal(came->delta.back, json_integer_value(json_object_get(changed, "back")));
-	assert_int_equal(came->delta.harm.count[DAMAGE_NO_DATA], json_integer_value(json_object_get(changed, "lost")));
+	assert_int_equal(came->delta.harm.count[IMPACT_NO_DATA], json_integer_value(json_object_get(changed, "lost")));
 	assert_int_equal(came->delta.found, json_integer_value(json_object_get(changed, "found")));
-	assert_int_equal(came->delta.harm.count[DAMAGE_RECENT_WRITES], json_integer_value(json_object_get(changed, "newest")));
+	assert_int_equal(came->delta.harm.count[IMPACT_RECENT_WRITES], json_integer_value(json_object_get(changed, "newest")));
 	assert_int_equal(came->delta.leaders, json_integer_value(json_object_get(changed, "leaders")));
 }
 
@@ -259,7 +259,7 @@ static void assert_reported(struct fixture *f, const struct state *other, uint32
 	FILE *out = tmpfile();
 	json_t *json;
 
-	against_json(out, "random.yaml", &(struct state_after_steps){other, NULL, 0}, &(struct state_after_steps){f->s, NULL, 0});
+	whatif_against_json(out, "random.yaml", &(struct state_after_steps){other, NULL, 0}, &(struct state_after_steps){f->s, NULL, 0});
 	rewind(out);
 	json = json_loadf(out, JSON_REJECT_DUPLICATES, NULL);
 	assert_non_null(json);
@@ -477,8 +477,8 @@ static void assert_as_taken(struct fixture *f)
 		assert_int_equal(step_history_step(f->ui, f->ui->history.line.at[i])->number, i + 1);
 		state_step(again, &step_history_step(f->ui, f->ui->history.line.at[i])->step, NULL);
 	}
-	for (uint32_t g = 0; g < f->m->nshards; g++)
-		assert_true(outcomes_equal(state_outcome(again, g), state_outcome(f->s, g), false));
+	for (uint32_t shard = 0; shard < f->m->nshards; shard++)
+		assert_true(outcomes_equal(state_outcome(again, shard), state_outcome(f->s, shard), false));
 	state_free(again);
 }
 

@@ -23,11 +23,11 @@ static struct harm harm_of_step(const struct fixture *f, enum verb verb, place_i
 	struct harm h = {0};
 
 	state_step(then, &(struct step){&a, 1}, NULL);
-	for (uint32_t g = 0; g < f->m->nshards; g++) {
-		const struct outcome was = *state_outcome(f->s, g), is = *state_outcome(then, g);
+	for (uint32_t shard = 0; shard < f->m->nshards; shard++) {
+		const struct outcome was = *state_outcome(f->s, shard), is = *state_outcome(then, shard);
 
-		h.stop += is_yes_or_partial(was.writes) && !is_yes_or_partial(is.writes);
-		h.unread += is_yes_or_partial(was.reads) && !is_yes_or_partial(is.reads);
+		h.stop += availability_serves(was.writes) && !availability_serves(is.writes);
+		h.unread += availability_serves(was.reads) && !availability_serves(is.reads);
 		h.lost += was.data != DATA_LOST && is.data == DATA_LOST;
 		h.newest += is.data != DATA_LOST && (is.data > was.data || (is.split && !was.split));
 	}
@@ -42,16 +42,16 @@ static void assert_harm_is_true(struct fixture *f, const char *ref)
 	const struct forecast_total *told;
 	struct harm real;
 
-	assert_int_equal(resolve_place(f->m, ref, strlen(ref), &p, NULL, 0, &candidates), RESOLVE_OK);
+	assert_int_equal(place_resolve(f->m, ref, strlen(ref), &p, NULL, 0, &candidates), RESOLVE_OK);
 	ui_go(f->ui, p);
 	screen(f);
 	told = known_total(f->ui, p, MARK_KILLED);
 	real = harm_of_step(f, VERB_KILL, p);
 	assert_non_null(told);
-	assert_int_equal(told->count[DAMAGE_NO_WRITES], real.stop);
-	assert_int_equal(count_unreadable(told), real.unread);
-	assert_int_equal(told->count[DAMAGE_RECENT_WRITES], real.newest);
-	assert_int_equal(told->count[DAMAGE_NO_DATA], real.lost);
+	assert_int_equal(told->count[IMPACT_NO_WRITES], real.stop);
+	assert_int_equal(forecast_count_unreadable(told), real.unread);
+	assert_int_equal(told->count[IMPACT_RECENT_WRITES], real.newest);
+	assert_int_equal(told->count[IMPACT_NO_DATA], real.lost);
 }
 
 static void predicted_harm__is_what_the_kill_does(void **state)
@@ -77,11 +77,11 @@ static void predicted_drain__is_what_the_drain_does(void **state)
 		struct harm real = harm_of_step(&f, VERB_DRAIN, p);
 		struct forecast_total total;
 
-		total = total_if_marked(f.s, p, MARK_DRAINED);
-		assert_int_equal(total.count[DAMAGE_NO_WRITES], real.stop);
-		assert_int_equal(count_unreadable(&total), real.unread);
-		assert_int_equal(total.count[DAMAGE_RECENT_WRITES], real.newest);
-		assert_int_equal(total.count[DAMAGE_NO_DATA], real.lost);
+		total = forecast_total_if_marked(f.s, p, MARK_DRAINED);
+		assert_int_equal(total.count[IMPACT_NO_WRITES], real.stop);
+		assert_int_equal(forecast_count_unreadable(&total), real.unread);
+		assert_int_equal(total.count[IMPACT_RECENT_WRITES], real.newest);
+		assert_int_equal(total.count[IMPACT_NO_DATA], real.lost);
 	}
 	release(&f);
 }
@@ -94,7 +94,7 @@ static void newest_writes__are_counted_and_told(void **state)
 		"faultline: 1\nlevels: [region, node]\ntopology: {a: [n1], b: [n2]}\nservices:\n"
 		"  db: {write: 1, read: 1, failover: auto, replicas: [n1, {at: n2, role: standby}]}\n", 80, 24, true);
 
-	assert_int_equal(known_total(f.ui, ui_place(f.ui), MARK_KILLED)->count[DAMAGE_RECENT_WRITES], 1);
+	assert_int_equal(known_total(f.ui, ui_place(f.ui), MARK_KILLED)->count[IMPACT_RECENT_WRITES], 1);
 	press(&f, "w");
 	assert_shows(row(&f, NULL), "n1 (node)");
 	assert_shows(row(&f, NULL), "1 service loses writes");
@@ -140,11 +140,11 @@ static void count_both(const struct state *s, place_id a, place_id b, uint32_t r
 	state_step(then[3], &(struct step){NULL, 0}, NULL);
 	for (enum target t = 0; t < TARGETS; t++) {
 		ret[t] = 0;
-		for (uint32_t g = 0; g < engine_model(state_engine(s))->nshards; g++) {
+		for (uint32_t shard = 0; shard < engine_model(state_engine(s))->nshards; shard++) {
 			bool holds[4];
 
 			for (int i = 0; i < 4; i++)
-				holds[i] = target_holds(t, state_outcome(then[i], g));
+				holds[i] = target_holds(t, state_outcome(then[i], shard));
 			ret[t] += !holds[0] && holds[1] && holds[2] && holds[3];
 		}
 	}
@@ -161,19 +161,21 @@ static void assert_pair_is_so(struct fixture *f, const struct ranked *pair, enum
 	count_both(f->s, pair->places[0], pair->places[1], both);
 	assert_int_equal(pair->only_together, both[t]);
 	state_last_delta(then, &turn);
-	turn.harm = effects_on(&turn.harm, t);
-	assert_int_equal(pair->total.count[DAMAGE_NO_WRITES], turn.harm.count[DAMAGE_NO_WRITES]);
-	assert_int_equal(count_unreadable(&pair->total), count_unreadable(&turn.harm));
-	assert_int_equal(pair->total.count[DAMAGE_RECENT_WRITES], turn.harm.count[DAMAGE_RECENT_WRITES]);
-	assert_int_equal(pair->total.count[DAMAGE_NO_DATA], turn.harm.count[DAMAGE_NO_DATA]);
+	turn.harm = forecast_effects_on(&turn.harm, t);
+	assert_int_equal(pair->total.count[IMPACT_NO_WRITES], turn.harm.count[IMPACT_NO_WRITES]);
+	assert_int_equal(forecast_count_unreadable(&pair->total),
+	                 forecast_count_unreadable(&turn.harm));
+	assert_int_equal(pair->total.count[IMPACT_RECENT_WRITES], turn.harm.count[IMPACT_RECENT_WRITES]);
+	assert_int_equal(pair->total.count[IMPACT_NO_DATA], turn.harm.count[IMPACT_NO_DATA]);
 	state_free(then);
 }
 
 static bool is_worse(const struct ranked *a, const struct ranked *b, enum target t)
 {
-	struct forecast_total x = effects_on(&a->total, t), y = effects_on(&b->total, t);
+	struct forecast_total x = forecast_effects_on(&a->total, t),
+						  y = forecast_effects_on(&b->total, t);
 
-	return is_worse_failure(&x, &y);
+	return forecast_is_worse(&x, &y);
 }
 
 /*
@@ -286,7 +288,7 @@ static void stop_after(struct fixture *f, const char *keys)
 {
 	for (; *keys; keys++)
 		ui_update(f->ui, &(struct event){.kind = EVENT_KEY, .key = *keys});
-	view_query_start(f->ui, VIEW_RANKING);
+	view_query_start(f->ui, VIEW_WORST);
 	ui_update(f->ui, &(struct event){.kind = EVENT_KEY, .key = K_ESC});
 }
 
@@ -313,7 +315,7 @@ static void work_on_failures__can_be_stopped(void **state)
 
 	stop_after(&f, "w");
 	assert_shows(screen(&f), "Stopped. The answer is incomplete.");
-	assert_int_equal(f.ui->queries[VIEW_RANKING].stopped, true);
+	assert_int_equal(f.ui->queries[VIEW_WORST].stopped, true);
 	assert_shows(screen(&f), "incomplete");
 	assert_hides(press(&f, "p<Right>"), "incomplete");
 	assert_hides(press(&f, "<Esc>"), "Worst failures");
@@ -354,7 +356,7 @@ static void pairs__start_again_after_a_stop(void **state)
 	struct fixture f = open_text(example, 120, 60, true);
 
 	stop_after(&f, "wp");
-	assert_true(f.ui->queries[VIEW_RANKING].stopped);
+	assert_true(f.ui->queries[VIEW_WORST].stopped);
 	assert_shows(screen(&f), "incomplete");
 	assert_shows(press(&f, "ww"), "Which two do the most damage together?");
 	assert_hides(screen(&f), "incomplete");
@@ -398,7 +400,7 @@ static void long_pane__scrolls_through_all_lines(void **state)
 	sb_add(&seen, first);
 	for (int page = 0; page < 9 && !strstr(sb_text(&seen), "earlier line"); page++)
 		sb_add(&seen, press(&f, "<Space>"));
-	write_sheet_pane(&whole, f.ui);
+	write_table_pane(&whole, f.ui);
 	sb_add_lines(&lines, &whole.lines);
 	for (char *word = strtok(lines.text, " \n"); word; word = strtok(NULL, " \n"))
 		assert_shows(sb_text(&seen), word);

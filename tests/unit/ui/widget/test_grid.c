@@ -34,9 +34,9 @@ static void text__is_cut_with_an_ellipsis(void **state)
 	(void)state;
 	struct grid g = blank(20, 2, false);
 
-	assert_int_equal(grid_put(&g, 0, 0, 8, INK_PLAIN, "us-east-1a"), 8);
+	assert_int_equal(grid_put(&g, 0, 0, 8, STYLE_PLAIN, "us-east-1a"), 8);
 	assert_row(&g, 0, "us-east…");
-	assert_int_equal(grid_put(&g, 0, 1, 10, INK_PLAIN, "us-east-1a"), 10);
+	assert_int_equal(grid_put(&g, 0, 1, 10, STYLE_PLAIN, "us-east-1a"), 10);
 	assert_row(&g, 1, "us-east-1a");
 	grid_release(&g);
 }
@@ -46,10 +46,10 @@ static void text__outside_the_grid_is_left_out(void **state)
 	(void)state;
 	struct grid g = blank(4, 1, false);
 
-	assert_int_equal(grid_put(&g, 0, 1, 4, INK_PLAIN, "x"), 0);
-	assert_int_equal(grid_put(&g, 4, 0, 4, INK_PLAIN, "x"), 0);
-	assert_int_equal(grid_put(&g, -1, 0, 4, INK_PLAIN, "x"), 0);
-	assert_int_equal(grid_put(&g, 2, 0, 40, INK_PLAIN, "abc"), 2);
+	assert_int_equal(grid_put(&g, 0, 1, 4, STYLE_PLAIN, "x"), 0);
+	assert_int_equal(grid_put(&g, 4, 0, 4, STYLE_PLAIN, "x"), 0);
+	assert_int_equal(grid_put(&g, -1, 0, 4, STYLE_PLAIN, "x"), 0);
+	assert_int_equal(grid_put(&g, 2, 0, 40, STYLE_PLAIN, "abc"), 2);
 	assert_row(&g, 0, "  a…");
 	grid_release(&g);
 }
@@ -74,13 +74,13 @@ static void wide_characters__are_never_halved(void **state)
 	(void)state;
 	struct grid g = blank(10, 3, false);
 
-	grid_put(&g, 0, 0, 4, INK_PLAIN, "東京都");
+	grid_put(&g, 0, 0, 4, STYLE_PLAIN, "東京都");
 	assert_row(&g, 0, "東…");
-	grid_put(&g, 0, 1, 10, INK_PLAIN, "東京");
-	grid_put(&g, 1, 1, 1, INK_PLAIN, "x");
+	grid_put(&g, 0, 1, 10, STYLE_PLAIN, "東京");
+	grid_put(&g, 1, 1, 1, STYLE_PLAIN, "x");
 	assert_row(&g, 1, " x京");
-	grid_put(&g, 0, 2, 10, INK_PLAIN, "東京");
-	grid_put(&g, 2, 2, 1, INK_PLAIN, "x");
+	grid_put(&g, 0, 2, 10, STYLE_PLAIN, "東京");
+	grid_put(&g, 2, 2, 1, STYLE_PLAIN, "x");
 	assert_row(&g, 2, "東x");
 	grid_release(&g);
 }
@@ -90,11 +90,11 @@ static void marks__stay_on_their_character(void **state)
 	(void)state;
 	struct grid g = blank(10, 1, false);
 
-	assert_int_equal(grid_put(&g, 0, 0, 10, INK_PLAIN, "e\xcc\x81x"), 2);
+	assert_int_equal(grid_put(&g, 0, 0, 10, STYLE_PLAIN, "e\xcc\x81x"), 2);
 	assert_int_equal(grid_at(&g, 0, 0)->marks[0], 0x301);
 	assert_int_equal(grid_at(&g, 1, 0)->cp, 'x');
 	assert_row(&g, 0, "e\xcc\x81x");
-	grid_put(&g, 0, 0, 10, INK_PLAIN, "a\xcc\x81\xcc\x81\xcc\x81\xcc\x81\xcc\x81");
+	grid_put(&g, 0, 0, 10, STYLE_PLAIN, "a\xcc\x81\xcc\x81\xcc\x81\xcc\x81\xcc\x81");
 	assert_row(&g, 0, "a\xcc\x81\xcc\x81\xcc\x81x");
 	grid_release(&g);
 }
@@ -104,7 +104,7 @@ static void hostile_text__is_written_out(void **state)
 	(void)state;
 	struct grid g = blank(40, 1, false);
 
-	grid_put(&g, 0, 0, 40, INK_PLAIN, "a\x1b[2J\xe2\x80\xae" "b\xff");
+	grid_put(&g, 0, 0, 40, STYLE_PLAIN, "a\x1b[2J\xe2\x80\xae" "b\xff");
 	assert_row(&g, 0, "a\\x1b[2J<U+202E>b\\xff");
 	grid_release(&g);
 }
@@ -114,7 +114,7 @@ static void ascii_grid__keeps_the_columns(void **state)
 	(void)state;
 	struct grid g = blank(12, 1, true);
 
-	assert_int_equal(grid_put(&g, 0, 0, 12, INK_PLAIN, "é東|"), 4);
+	assert_int_equal(grid_put(&g, 0, 0, 12, STYLE_PLAIN, "é東|"), 4);
 	assert_row(&g, 0, "???|");
 	grid_release(&g);
 }
@@ -125,9 +125,9 @@ static void pen__aligns_in_columns(void **state)
 	struct grid g = blank(12, 1, false);
 	struct pen p = pen_at(&g, 0, 0, 10);
 
-	pen_left(&p, 4, INK_PLAIN, "ab");
-	pen_right(&p, 3, INK_PLAIN, "7");
-	pen_putf(&p, INK_PLAIN, "%s", "tail");
+	pen_left(&p, 4, STYLE_PLAIN, "ab");
+	pen_right(&p, 3, STYLE_PLAIN, "7");
+	pen_putf(&p, STYLE_PLAIN, "%s", "tail");
 	assert_row(&g, 0, "ab    7ta…");
 	assert_int_equal(pen_room(&p), 0);
 	grid_release(&g);
@@ -139,8 +139,8 @@ static void cells_format__tells_inks_apart_from_text(void **state)
 	struct grid g = blank(8, 2, false);
 	struct strbuf text = {0};
 
-	grid_put(&g, 0, 0, 8, INK_PLAIN, "a b");
-	grid_put(&g, 4, 0, 2, INK_LOST, "xy");
+	grid_put(&g, 0, 0, 8, STYLE_PLAIN, "a b");
+	grid_put(&g, 4, 0, 2, STYLE_LOST, "xy");
 	grid_select(&g, 6, 0, 2);
 	grid_print(&text, &g, GRID_CELLS);
 	assert_string_equal(sb_text(&text), "|a b xy\n  4-5 lost, 6-7 plain selected\n|\n\n");
@@ -154,9 +154,9 @@ static void states__have_words_of_their_own(void **state)
 {
 	(void)state;
 
-	for (int a = 0; a < CONDITIONS; a++)
+	for (int a = 0; a < HEALTH_LEVELS; a++)
 		for (int b = 0; b < a; b++)
-			assert_string_not_equal(condition_word(a), condition_word(b));
+			assert_string_not_equal(health_word(a), health_word(b));
 }
 
 static void glyphs__take_one_cell_and_ascii_ones_are_ascii(void **state)
@@ -176,15 +176,17 @@ static void selection__stands_out_and_mono_has_no_color(void **state)
 {
 	(void)state;
 
-	for (int ink = 0; ink < INKS; ink++) {
+	for (int style = 0; style < STYLES; style++) {
 		for (int depth = DEPTH_MONO; depth <= DEPTH_256; depth++) {
-			struct text_attrs plain = theme_paint(THEME_DARK, (enum depth)depth, INK_PLAIN, false),
-			             selected = theme_paint(THEME_DARK, (enum depth)depth, INK_PLAIN, true);
+			struct text_attrs plain = theme_paint(THEME_DARK, (enum depth)depth, STYLE_PLAIN,
+			                                      false),
+							  selected = theme_paint(THEME_DARK, (enum depth)depth, STYLE_PLAIN,
+			                                         true);
 
 			assert_true(selected.attrs != plain.attrs || selected.paper != plain.paper);
 		}
-		assert_int_equal(theme_paint(THEME_LIGHT, DEPTH_MONO, (enum text_style)ink, false).colour, -1);
-		assert_true(theme_paint(THEME_DARK, DEPTH_8, (enum text_style)ink, false).colour < 8);
+		assert_int_equal(theme_paint(THEME_LIGHT, DEPTH_MONO, (enum text_style)style, false).color, -1);
+		assert_true(theme_paint(THEME_DARK, DEPTH_8, (enum text_style)style, false).color < 8);
 	}
 }
 
@@ -192,11 +194,11 @@ static void own_colors__have_green_for_healthy_and_no_dark_blue(void **state)
 {
 	(void)state;
 
-	for (int ink = 0; ink < INKS; ink++) {
-		struct text_attrs p = theme_paint(THEME_DARK, DEPTH_8, (enum text_style)ink, false);
+	for (int style = 0; style < STYLES; style++) {
+		struct text_attrs p = theme_paint(THEME_DARK, DEPTH_8, (enum text_style)style, false);
 
-		assert_int_equal(p.colour == 2, ink == INK_OK);
-		assert_true(p.colour != 4 || p.attrs & ATTR_BOLD);
+		assert_int_equal(p.color == 2, style == STYLE_OK);
+		assert_true(p.color != 4 || p.attrs & ATTR_BOLD);
 	}
 }
 

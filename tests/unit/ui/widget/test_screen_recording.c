@@ -30,7 +30,7 @@ static void scribble(struct grid *g, struct rng *r)
 	for (int i = 0; i < 6; i++) {
 		int x = (int)rng_below(r, W), y = (int)rng_below(r, H);
 
-		grid_put(g, x, y, 1 + (int)rng_below(r, 12), (enum text_style)rng_below(r, INKS),
+		grid_put(g, x, y, 1 + (int)rng_below(r, 12), (enum text_style)rng_below(r, STYLES),
 		         words[rng_below(r, sizeof(words) / sizeof(*words))]);
 		if (rng_percent(r, 20))
 			grid_select(g, 0, y, W);
@@ -50,7 +50,7 @@ static void assert_row_is(VTermScreen *screen, const struct grid *g, int y)
 		assert_int_equal(is.chars[0] ? is.chars[1] : 0, c->marks[0]);
 		assert_int_equal(is.width, cp_cells(c->cp));
 		if (c->cp != ' ')
-			assert_int_equal(is.attrs.reverse, !!(theme_paint(THEME_DARK, DEPTH_256, (enum text_style)c->ink,
+			assert_int_equal(is.attrs.reverse, !!(theme_paint(THEME_DARK, DEPTH_256, (enum text_style)c->style,
 			                                                  c->selected).attrs & ATTR_REVERSE));
 	}
 }
@@ -127,9 +127,9 @@ static void an_svg__has_all_characters(void **state)
 	(void)state;
 	grid_init(&g, false);
 	grid_reset(&g, W, H);
-	grid_put(&g, 0, 0, W, INK_PLAIN, "a <b> & 東");
-	grid_put(&g, 0, 1, W, INK_LOST, "gone \xef\xbf\xbf");
-	grid_put(&g, 0, 2, W, INK_PLAIN, "##vso[x]"); /* a command in the logs of Azure */
+	grid_put(&g, 0, 0, W, STYLE_PLAIN, "a <b> & 東");
+	grid_put(&g, 0, 1, W, STYLE_LOST, "gone \xef\xbf\xbf");
+	grid_put(&g, 0, 2, W, STYLE_PLAIN, "##vso[x]"); /* a command in the logs of Azure */
 	screen_recording_add(&r, &g, 0, NULL);
 	screen_recording_end(&r, &text);
 	assert_non_null(strstr(sb_text(&text), ">a &lt;b&gt; &amp;</text>"));

@@ -224,7 +224,7 @@ static const char cluster[] =
 
 static void names_count_in_file_order(void **state)
 {
-	struct model *m = given_model(cluster), *renamed = copy_with_neutral_names(m);
+	struct model *m = given_model(cluster), *renamed = neutral_names_copy_model(m);
 	CLEANUP(sb_release) struct strbuf names = {0};
 
 	(void)state;
@@ -267,7 +267,7 @@ static void names_in_a_text(void **state)
 		{"in secret/folder or folder", "in directory or directory"},
 		{"", ""},
 	};
-	struct model *m = given_model(cluster), *renamed = copy_with_neutral_names(m);
+	struct model *m = given_model(cluster), *renamed = neutral_names_copy_model(m);
 	const struct source source = {.name = "secret/folder/eu.yaml"};
 	struct imported_name names[] = {{"k-12.example.net", "h2"}, {"10.0.0.7", "h2"}, {"12", "h2"}};
 	const struct imported imported = {.names = names, .nnames = COUNT_OF(names)};
@@ -289,7 +289,7 @@ static void parts_of_names_in_a_text(void **state)
 		"faultline: 1\nlevels: [host]\ntopology: [db1.corp.net, host.corp.net]\n"
 		"services: {kafka: {groups: {orders-0: [db1.corp.net], shard-1: [db1.corp.net],\n"
 		"                            'shop:mails': [db1.corp.net]}}}\n");
-	struct model *renamed = copy_with_neutral_names(m);
+	struct model *renamed = neutral_names_copy_model(m);
 	CLEANUP(sb_release) struct strbuf sb = {0};
 
 	(void)state;
@@ -343,7 +343,7 @@ static void contents_of_own_systems(void **state)
 /* The renamed placement behaves like the original one. */
 static void same_outcomes(void **state)
 {
-	struct model *m = given_model(cluster), *renamed = copy_with_neutral_names(m);
+	struct model *m = given_model(cluster), *renamed = neutral_names_copy_model(m);
 	struct engine *a = engine_new(m), *b = engine_new(renamed);
 
 	(void)state;
@@ -354,8 +354,9 @@ static void same_outcomes(void **state)
 
 		state_step(one, &step, NULL);
 		state_step(other, &step, NULL);
-		for (uint32_t g = 0; g < m->nshards; g++)
-			assert_true(outcomes_equal(state_outcome(one, g), state_outcome(other, g), true));
+		for (uint32_t shard = 0; shard < m->nshards; shard++)
+			assert_true(
+				outcomes_equal(state_outcome(one, shard), state_outcome(other, shard), true));
 		state_free(one);
 		state_free(other);
 	}

@@ -63,10 +63,10 @@ static void assert_delays_are_counted(struct fixture *f, place_id p)
 	uint32_t slowed = 0;
 
 	assert_int_equal(WHY(f->ui)->place, p);
-	for (uint32_t g = 0; g < f->m->nshards; g++) {
+	for (uint32_t shard = 0; shard < f->m->nshards; shard++) {
 		struct shard_failure delay;
 
-		slowed += place_has_domain(f->m, g, p) && why_find_delay(f->ui, g, p, &delay);
+		slowed += place_has_domain(f->m, shard, p) && details_find_delay(f->ui, shard, p, &delay);
 	}
 	assert_int_equal(WHY(f->ui)->ndelayed, slowed);
 }
@@ -311,17 +311,17 @@ static void services_that_would_be_hit__add_up(void **state)
 			total = known_total(f.ui, ui_place(f.ui), MARK_KILLED);
 			const struct service_change *changes = known_changes(f.ui, IF_STEP_IS_TAKEN);
 
-			if (!changes || o->heals || !total || f.ui->present.killed ||
-			    f.ui->present.summary.stopped)
+			if (!changes || o->heals || !total || f.ui->current.killed ||
+			    f.ui->current.summary.stopped)
 				continue;
 			for (uint32_t s = 0; s < f.m->nservices; s++) {
-				const struct service_condition *then = &changes[s].then;
+				const struct service_health *then = &changes[s].then;
 
-				stops += then->stopped - present_conditions(f.ui)[s].stopped;
-				lost += then->worst >= CONDITION_DATA_OFFLINE ? then->nworst : 0;
+				stops += then->stopped - current_service_health(f.ui)[s].stopped;
+				lost += then->worst >= HEALTH_DATA_OFFLINE ? then->nworst : 0;
 			}
-			assert_int_equal(stops, total->count[DAMAGE_STOP]);
-			assert_int_equal(lost, total->count[DAMAGE_NO_DATA]);
+			assert_int_equal(stops, total->count[IMPACT_STOP]);
+			assert_int_equal(lost, total->count[IMPACT_NO_DATA]);
 			hit++;
 		}
 		release(&f);

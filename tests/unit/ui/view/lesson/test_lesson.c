@@ -27,34 +27,34 @@
 
 static bool both_go_on(struct outcome o)
 {
-	return is_yes_or_partial(o.writes) && is_yes_or_partial(o.reads);
+	return availability_serves(o.writes) && availability_serves(o.reads);
 }
 
 /*
  * Returns whether no two replicas share a domain, so that each domain failure affects one replica.
  */
-static bool stands_apart(const struct model *m, uint32_t g)
+static bool stands_apart(const struct model *m, uint32_t shard)
 {
-	for (uint32_t i = 0; i < shard_size(m, g); i++)
-		for (uint32_t k = 0; k < shard_size(m, g); k++)
-			if (i != k && domain_contains(m, shard_places(m, g)[i], shard_places(m, g)[k]))
+	for (uint32_t i = 0; i < shard_size(m, shard); i++)
+		for (uint32_t k = 0; k < shard_size(m, shard); k++)
+			if (i != k && domain_contains(m, shard_places(m, shard)[i], shard_places(m, shard)[k]))
 				return false;
 	return true;
 }
 
 /* Kills the domain of each replica in turn. */
-static bool can_spare_any(const struct state *s, const struct model *m, uint32_t g)
+static bool can_spare_any(const struct state *s, const struct model *m, uint32_t shard)
 {
-	const struct outcome now = *state_outcome(s, g);
+	const struct outcome now = *state_outcome(s, shard);
 
-	for (uint32_t i = 0; i < shard_size(m, g); i++) {
-		if (state_gone(s, shard_places(m, g)[i]))
+	for (uint32_t i = 0; i < shard_size(m, shard); i++) {
+		if (state_gone(s, shard_places(m, shard)[i]))
 			continue;
-		const struct outcome then =
-			*evaluate_outcome(state_engine(s), evaluate_if_killed(s, g, shard_places(m, g)[i]));
+		const struct outcome then = *evaluate_outcome(
+			state_engine(s), evaluate_if_killed(s, shard, shard_places(m, shard)[i]));
 
-		if (!both_go_on(then) || loses_clients(TARGET_WRITES, &now, &then) ||
-		    loses_clients(TARGET_READS, &now, &then))
+		if (!both_go_on(then) || outcome_loses_clients(TARGET_WRITES, &now, &then) ||
+		    outcome_loses_clients(TARGET_READS, &now, &then))
 			return false;
 	}
 	return true;
@@ -74,14 +74,14 @@ static void assert_expected(const struct state *s, const struct model *m, uint32
 	const struct service *sv = &m->services[service];
 	bool all_run = true, some_answer = false, all_safe = true, has_spare = true, are_apart = true;
 
-	for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++) {
-		const struct outcome *o = state_outcome(s, g);
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
+		const struct outcome *o = state_outcome(s, shard);
 
-		all_run &= o->writes == ANSWER_YES && o->reads == ANSWER_YES;
-		some_answer |= o->writes != ANSWER_NO || o->reads != ANSWER_NO;
+		all_run &= o->writes == AVAILABLE_YES && o->reads == AVAILABLE_YES;
+		some_answer |= o->writes != AVAILABLE_NO || o->reads != AVAILABLE_NO;
 		all_safe &= o->data == DATA_SAFE;
-		has_spare &= both_go_on(*o) && can_spare_any(s, m, g);
-		are_apart &= stands_apart(m, g);
+		has_spare &= both_go_on(*o) && can_spare_any(s, m, shard);
+		are_apart &= stands_apart(m, shard);
 	}
 	assert_int_equal(choice_of(s, service, TOPIC_RUNS) == RUNS_FULLY, all_run);
 	assert_int_equal(choice_of(s, service, TOPIC_RUNS) == RUNS_NOT, !some_answer);
@@ -228,7 +228,7 @@ static void lessons__ask_what_is_worth_asking(void **state)
 static void assert_slide_fits(struct fixture *f, const char *name, bool with_reasons)
 {
 	const struct lesson *l = LESSON(f->ui);
-	size_t needed = (size_t)l->sheet.lines_y + (l->answered.n ? l->rows.len + 1 : 0);
+	size_t needed = (size_t)l->layout.lines_y + (l->answered.n ? l->rows.len + 1 : 0);
 
 	if (lesson_is_asking(f->ui) || with_reasons)
 		needed = l->list.n;
@@ -262,7 +262,7 @@ static void questions__fit_a_projector(void **state)
 		struct fixture f = open_lesson(e, 80, 24);
 
 		for (press(&f, "P"); !lesson_is_at_end(f.ui); press(&f, "<Space>"))
-			if (slide_sheet_rows(&PRESENTATION(f.ui)->sheet) > 22)
+			if (slide_layout_rows(&PRESENTATION(f.ui)->layout) > 22)
 				fail_msg("%s is cut:\n%s", e->name, screen(&f));
 		release(&f);
 	}
@@ -299,7 +299,7 @@ static char *picture_of_slide(struct fixture *f)
 {
 	const char *at = screen(f);
 
-	for (int y = 0; y <= LESSON(f->ui)->sheet.picture_y; y++)
+	for (int y = 0; y <= LESSON(f->ui)->layout.picture_y; y++)
 		at = strchr(at, '\n') + 1;
 	return xstrndup(at, (size_t)(strstr(at, "\n\n Space next") - at));
 }
@@ -698,7 +698,8 @@ static void small_screens__show_all_answers(void **state)
 				enum question_topic topic = lesson_question(f.ui).topic;
 
 				assert_shows(press(&f, "<Right>"), "\n (*) ");
-				assert_shows(screen(&f), words_of_choice(topic, count_choices(topic) - 1)->word);
+				assert_shows(screen(&f),
+				             question_choice_words(topic, question_count_choices(topic) - 1)->word);
 				press(&f, "<Down>");
 			}
 			press(&f, "<Space>");

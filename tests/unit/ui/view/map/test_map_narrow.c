@@ -126,18 +126,18 @@ static void boxes__touch_and_never_overlap(void **state)
 	for (uint32_t round = 0, rounds = random_cases(150); round < rounds; round++) {
 		int w = 40 + (int)rng_below(&r, 40), h = 12 + (int)rng_below(&r, 49);
 		struct fixture f = open_random(&r, w, h);
-		struct rect sheet = {1, (int)rng_below(&r, 9), w - 2, h + (int)rng_below(&r, 300)};
+		struct rect table = {1, (int)rng_below(&r, 9), w - 2, h + (int)rng_below(&r, 300)};
 		struct map *map = f.ui->own[VIEW_MAP];
 
 		for (int entered = 0; entered < 2; entered++) {
 			domain_view_choose(f.ui, VIEW_MAP);
 			f.ui->layout.map_room = 1 + (int)rng_below(&r, (uint32_t)h);
-			map_view.prepare(f.ui, sheet);
+			map_view.prepare(f.ui, table);
 			assert_true(map->items.len > 0);
-			assert_apart(f.m, map, sheet);
-			assert_no_gaps(map, sheet);
-			grid_reset(&f.grid, w, sheet.y + sheet.h);
-			map_view.draw(f.ui, &f.grid, sheet, true);
+			assert_apart(f.m, map, table);
+			assert_no_gaps(map, table);
+			grid_reset(&f.grid, w, table.y + table.h);
+			map_view.draw(f.ui, &f.grid, table, true);
 			assert_null(grid_check(&f.grid));
 			for (int y = 0; y < f.grid.h; y++)
 				assert_true(grid_at(&f.grid, 0, y)->cp == ' ' && grid_at(&f.grid, w - 1, y)->cp == ' ');

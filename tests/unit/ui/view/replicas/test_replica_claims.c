@@ -118,7 +118,7 @@ static void must_hold(const struct claim *c, bool holds, const char *what)
 	        sb_text(&screen), json_dumps(c->answer, 0));
 	fail_msg("seed %llu, row %d: %s", (unsigned long long)c->w->seed, c->y, what);
 }
-#define MUST(c, condition) must_hold((c), (condition), #condition)
+#define MUST(c, health) must_hold((c), (health), #health)
 
 static void read_text(const struct grid *g, int x, int y, int cells, char *ret)
 {
@@ -241,7 +241,7 @@ static void compare_marks(const struct claim *c, struct compared *n)
 	MUST(c, sum_of(marks, "LRWSB") <= live && live <= sum_of(marks, "LRWSB?"));
 	if (c->line->nshards == 1 && is(c, "writes", "yes") && *text_of(c, "leader") &&
 	    shard_semantics(c->w->ui->m, c->shard)->min_fragments &&
-	    !situation_of_shard(c->w->s, c->shard).leader_is_guessed) {
+	    !snapshot_of_shard(c->w->s, c->shard).leader_is_guessed) {
 		MUST(c, marks['L'] == 1);
 		n->leaders++;
 	}
@@ -270,7 +270,8 @@ static bool read_quorum(const char *cell, long *ret_up, long *ret_needed)
 static void compare_quorum(const struct claim *c, struct compared *n)
 {
 	const char *cell = c->verdicts[VERDICT_QUORUM], *why = text_of(c, "why");
-	enum text_style ink = grid_at(&c->w->grid, REPLICAS(c->w->ui)->layout.verdicts[0].x, c->y)->ink;
+	enum text_style style =
+		grid_at(&c->w->grid, REPLICAS(c->w->ui)->layout.verdicts[0].x, c->y)->style;
 	long up = -1, needed = -1, have, need;
 	int end = 0;
 
@@ -281,7 +282,7 @@ static void compare_quorum(const struct claim *c, struct compared *n)
 	bool holds = read_quorum(cell, &up, &needed);
 	bool works = is(c, "status", "ok") || is(c, "status", "degraded") || is(c, "status", "at-risk");
 
-	MUST(c, holds == (ink != INK_STOPS));
+	MUST(c, holds == (style != STYLE_STOPS));
 	MUST(c, up <= json_integer_value(json_object_get(c->answer, "live")) || has(why, "arbiter"));
 	if (works)
 		MUST(c, holds);
@@ -390,14 +391,14 @@ static void check_forecasts(const struct world *w, struct compared *n)
 		state_step_on(then, VERB_KILL, d, 1);
 		json_t *whatif = ask_whatif(then);
 
-		ARRAY_EACH(sv, w->ui->m->services, count_own_services(w->ui->m)) {
+		ARRAY_EACH(sv, w->ui->m->services, model_count_own_services(w->ui->m)) {
 			bool stops = false;
 
-			for (uint32_t g = sv->first_shard; g < sv->first_shard + sv->nshards; g++)
-				stops |= has_stopped(whatif, g) && !has_stopped(w->whatif, g);
+			for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++)
+				stops |= has_stopped(whatif, shard) && !has_stopped(w->whatif, shard);
 			stopping += stops;
 		}
-		if (f->damaged.all.count[DAMAGE_STOP] != stopping)
+		if (f->impacted.all.count[IMPACT_STOP] != stopping)
 			fail_msg("seed %llu: %s stops %u", (unsigned long long)w->seed, place_name(w->ui->m, *d), stopping);
 		n->stops += stopping;
 		json_decref(whatif);

@@ -139,7 +139,7 @@ static void selected_mark__is_reversed_without_colors(void **state)
 	press(&f, "j");
 	const struct cell *mark = grid_at(&f.grid, f.grid.cursor_x, f.grid.cursor_y);
 
-	assert_true(theme_paint(THEME_DARK, DEPTH_MONO, mark->ink, mark->selected).attrs & ATTR_REVERSE);
+	assert_true(theme_paint(THEME_DARK, DEPTH_MONO, mark->style, mark->selected).attrs & ATTR_REVERSE);
 	release(&f);
 }
 
@@ -463,7 +463,7 @@ static void details__have_the_whole_pane_and_follow_the_state(void **state)
 	assert_shows(press(&f, "K"), "more lines: press 3");
 	assert_hides(screen(&f), "assumes:");
 	assert_shows(press(&f, "3"), "assumes:");
-	assert_int_equal(f.ui->focus, VIEW_WHY);
+	assert_int_equal(f.ui->focus, VIEW_DETAILS);
 	assert_shows(press(&f, "u"), "2 services " SAYS_WOULD_STOP ".");
 	assert_selects(&f, "3", "zone-b");
 	assert_true(ui_shows_grid(f.ui));
