@@ -4,18 +4,6 @@
 
 #include "exercises/grade.h"
 
-/* ---- student_names.c ---- */
-
-bool has_yaml_name(const char *path);
-/*
- * Returns who handed in a file or a directory, as far as its path tells. `exercise` is the name of
- * the exercise. The result is in the arena.
- */
-const char *student_of_path(const char *path, bool is_directory, const char *exercise,
-                            struct arena *arena);
-
-/* ---- submission_files.c ---- */
-
 struct graded_files {
 	const struct assignment *assignment;
 	grade_list grades;

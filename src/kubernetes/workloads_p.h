@@ -171,7 +171,7 @@ struct manifest_file {
 	const struct source *source;
 	struct diag_list *diags;
 	struct yaml_tree tree;
-	uint32_t scope; /* files of other scopes belong to other clusters: see scopes.c */
+	uint32_t scope; /* files of other scopes belong to other clusters: see manifests.c */
 	bool scope_has_workloads;
 	const char *path; /* to compare directories */
 	bool is_affected; /* see affected.c */
@@ -646,10 +646,5 @@ void read_exported(struct manifests *m, size_t file, const struct yaml_node *doc
 
 /* Finds out whether all pods have room after a failure, for each cluster of the run. */
 void check_room(struct manifests *m);
-
-/* ---- scopes.c ---- */
-
-/* Sets the scope of each file, once all workloads are known. */
-void assign_scopes(struct manifests *m);
 
 #endif

@@ -747,19 +747,6 @@ void check_other_range(struct loader *l, const char *text, size_t len, struct sr
 /* Returns the line with "faultline: 1", even if it is mistyped, or 0. */
 uint32_t find_version_line(const struct source *source);
 
-/* ---- format_version.c ---- */
-
-/*
- * Finds the key `faultline`, and checks the version. It is mostly the first key. Keys before it are
- * stored, and replayed afterwards. Then the current event is the first of these keys, or the next.
- */
-enum load_result find_version(struct load_errors *f, struct events *es,
-                              struct src_pos *ret_pos);
-/*
- * Explains why a line "faultline: 1" isn't a top-level key. Returns false if there is no such line.
- */
-bool explain_version(struct load_errors *f, const struct source *source);
-
 /* ---- dependencies.c ---- */
 
 /* Returns the service with this name among those read so far, or NO_SERVICE. */

@@ -118,9 +118,4 @@ void add_recovery_action_steps(struct planner *x, uint32_t service);
 size_t add_plan_step(struct planner *x, uint32_t service, enum recovery_action recovery_action);
 void join_plan_step(struct planner *x, struct stopped_group *group, size_t step);
 
-/* ---- fates.c ---- */
-
-/* Fills in what becomes of each service, the totals, and the notes of the advice. */
-void conclude_plan(struct planner *x);
-
 #endif

@@ -2,7 +2,7 @@
  * maintenance - the question of `faultline can` while it is being answered
  *
  * maintenance.c takes the step, and harmed_shards.c judges it. If it is refused, first_steps.c and
- * other_domains.c look for what can be done instead.
+ * maintenance.c look for what can be done instead.
  */
 #ifndef ANALYSIS_CAN_MAINTENANCE_P_H
 #define ANALYSIS_CAN_MAINTENANCE_P_H
@@ -95,16 +95,6 @@ static inline bool can_take_over(enum role role)
 bool find_incomplete_services(const struct maintenance *x, struct maintenance_result *ret);
 void find_first_repair(const struct maintenance *x, struct maintenance_result *ret);
 void find_catching_up(const struct maintenance *x, struct maintenance_result *ret);
-
-/* ---- other_domains.c ---- */
-
-/*
- * Tries the neighbors of the domain first. Then it tries other parents as a whole, or else the
- * domains in them.
- */
-void find_other_domains(struct maintenance *x, struct maintenance_result *ret);
-/* Finds as many domains of the step as can be taken down together, in their order. */
-void find_largest_part(struct maintenance *x, struct maintenance_result *ret);
 
 /* ---- unknown_leaders.c ---- */
 

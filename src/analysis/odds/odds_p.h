@@ -4,7 +4,7 @@
  * The set of failed locations decides whether a shard is broken. Locations fail with the places
  * around them, and each place has its own probability. exact_odds.c adds up all sets of failed
  * locations, and counted_odds.c only uses the numbers of equivalent replicas. odds.c selects the
- * method for a shard. What that leaves out, residual.c bounds and sampled_shard.c estimates.
+ * method for a shard. It bounds what that leaves out, and sampled_shard.c estimates it.
  * fleet.c adds up all shards. loss.c is about random failures of a given number of domains.
  *
  * Probabilities are never subtracted from 1, so that small ones keep their precision.
@@ -107,7 +107,7 @@ struct odds {
 	struct work_budget budget;
 	uint64_t seed;
 	bool without_parts, only_bounds_any;
-	/* for exact_odds.c and residual.c */
+	/* for exact_odds.c and odds.c */
 	struct arena arena;
 	VEC(struct known_table) tables;
 	struct table index;
@@ -283,16 +283,7 @@ struct cached_odds {
 /* Uses `down`, or `mtbf` and `mttr` together. A place without them never fails. */
 struct place_odds availability_of(const struct model *m, place_id p);
 
-/* ---- residual.c ---- */
-
-/*
- * Returns the probability that all children of a domain fail, by domain. Children fail
- * independently unless a shared domain takes down several. Then the smallest of their probabilities
- * is the upper bound. Children have higher numbers than their parents, so the loop runs backwards.
- */
-double *find_closed(const struct odds *o);
-/* Returns an upper bound for networks and for domains that fail with all their children. */
-double residual_of_shard(struct odds *o, uint32_t service, uint32_t shard);
+/* ---- sampled_fleet.c ---- */
 
 /*
  * If that is rare, every sample contains at least one broken shard, picked by its probability. Its
@@ -309,8 +300,6 @@ struct fleet_sums {
 	double others[TARGETS];
 	uint32_t most_replicas; /* in the largest shard of `blocks` */
 };
-
-/* ---- sampled_fleet.c ---- */
 
 /* Narrows the bounds of the probability that any shard is broken. */
 void simulate_fleet(struct odds *o, const struct fleet_sums *sums,

@@ -32,12 +32,6 @@ bool rewrite_lists(const struct source *source, const struct model *m,
 bool add_text_changes(struct rewritten *r, const struct source *source,
                       const text_changes *changes);
 
-/* ---- rewrite_keys.c ---- */
-
-/* Adds the settings of a change to `ret`. Returns false if one can't be written. */
-bool rewrite_keys(const struct source *source, const struct model *m,
-                  const struct model_change *change, struct rewritten *ret);
-
 /* ---- list_layout.c ---- */
 
 /*

@@ -200,11 +200,6 @@ static inline size_t end_of_replicas_read(const struct builder *b, const struct 
 	return end < b->first_replica.len ? b->first_replica.at[end] : b->replicas.len;
 }
 
-/* ---- replica_layout.c ---- */
-
-/* For the current service. Backups don't count. */
-enum replica_layout layout_of(const struct builder *b, const struct service *s);
-
 /* ---- systems.c ---- */
 
 /*

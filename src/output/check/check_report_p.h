@@ -48,16 +48,9 @@ struct annotated_place {
 struct annotated_place place_to_annotate(struct report *r, const struct checked_file *file,
                                          const struct diag *d);
 
-/* ---- manual_link.c ---- */
+/* ---- sarif.c ---- */
 
 #define MANUAL_URL_VARIABLE "FAULTLINE_MANUAL_URL"
-
-/*
- * Adds the URI of the page of codes: below the URL in MANUAL_URL_VARIABLE, or else in the copy of
- * the manual that came with the program. Adds nothing without either. Returns false if the variable
- * has an invalid URL.
- */
-bool sb_add_page_of_codes(struct strbuf *sb);
 
 /* ---- xml.c ---- */
 
@@ -232,20 +225,6 @@ bool diagnostics_text_by_cause(FILE *out, const struct source *source,
                                const struct diag_list *diags, struct text_look look,
                                bool is_verbose);
 
-/* ---- printed_findings.c ---- */
-
-/*
- * Sets `ret` to a shallow copy of the findings that the text prints as such. The caller frees
- * ret->all. It has no assumptions, and nothing that an error implies, unless these fail the run.
- */
-void select_printed_findings(const struct report *r, const struct checked_file *file,
-                             struct diag_list *ret);
-/* Returns whether an error says that the same service misses the same requirement anyway. */
-bool is_implied_by_error(const struct diag_list *all, const struct diag *d);
-/* Returns whether the text shows a finding on an `assumes` line instead. */
-bool is_shown_as_assumption(const struct report *r, const struct checked_file *file,
-                            const struct diag *d);
-
 /* ---- requirement_table.c ---- */
 
 /* The names of the services about which the text says what is unknown. */
@@ -261,13 +240,6 @@ void add_requirement_table(struct report *r, const struct checked_file *file,
 bool has_passed(const struct report *r);
 /* Prints "failed: 2 of 4 requirements are missed (1 warning)". */
 void print_last_line(const struct report *r);
-
-/* ---- no_requirements.c ---- */
-
-/* Returns whether a file was loaded, has services, and requires nothing of them. */
-bool lacks_requirements(const struct checked_file *file);
-/* Prints that, with the single points of failure, and optionally how to add a requirement. */
-void no_requirements_text(FILE *out, const struct checked_file *file, bool with_help);
 
 /* ---- tolerances.c ---- */
 
@@ -295,10 +267,5 @@ struct fixes {
 	const struct checked_file *file;
 	size_t bytes; /* that were loaded to write them */
 };
-
-/* ---- sarif_fixes.c ---- */
-
-/* Adds the member `fixes` to a SARIF result if there is a fix for its finding. `f` may be NULL. */
-void fixes_add(struct json *j, struct report *r, struct fixes *f, const struct diag *d);
 
 #endif

@@ -2,10 +2,13 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "analysis/cuts/single_points.h"
 #include "base/prose.h"
+#include "model/advice.h"
 #include "output/check/check_report_p.h"
 #include "output/export_status.h"
 #include "output/log/log_report.h"
+#include "output/words/name_words.h"
 #include "output/words/phrases.h"
 #include "output/words/unknown_lines.h"
 #include "output/words/unknown_words.h"
@@ -17,6 +20,147 @@
 #define MAX_ASSUMPTIONS 8u
 #define FEWEST_ASSUMPTIONS 2u
 #define ROWS_AND_ASSUMPTIONS 16u /* that leave room for the verdict on 24 lines */
+
+/* ---- which findings are printed ---- */
+
+static bool fails_run(const struct checked_file *file, const struct diag *d)
+{
+	return (int)d->severity >= file->fail_severity;
+}
+
+/* Returns whether the text shows a finding on an `assumes` line instead. */
+static bool is_shown_as_assumption(const struct report *r, const struct checked_file *file,
+                                   const struct diag *d)
+{
+	return d->assumption && !r->set.verbose && !fails_run(file, d);
+}
+
+/* Returns whether an error says that the same service misses the same requirement anyway. */
+static bool is_implied_by_error(const struct diag_list *all, const struct diag *d)
+{
+	if (!d->requirement || !d->service || d->severity == SEVERITY_ERROR)
+		return false;
+	VEC_EACH(other, &all->all)
+		if (other->severity == SEVERITY_ERROR && other->requirement && other->service &&
+		    !strcmp(other->requirement, d->requirement) && !strcmp(other->service, d->service))
+			return true;
+	return false;
+}
+
+static bool is_note_with_fix_of_error(const struct diag_list *all, const struct diag *d)
+{
+	if (d->severity != SEVERITY_NOTE || !has_tried_advice(d) ||
+	    d->advice->at->kind != ADVICE_CHANGES)
+		return false;
+	VEC_EACH(other, &all->all)
+		if (other->severity == SEVERITY_ERROR && have_same_fix(other, d))
+			return true;
+	return false;
+}
+
+static bool is_printed(const struct report *r, const struct checked_file *file,
+                       const struct diag *d)
+{
+	if (r->set.verbose || fails_run(file, d))
+		return true;
+	if (d->severity == SEVERITY_NOTE && r->set.is_hook && file->workloads && !d->is_undecided)
+		return false; /* one line names what isn't checked */
+	if (d->severity == SEVERITY_NOTE && !d->is_undecided && r->set.is_hook && !r->failed)
+		return false;
+	return !is_shown_as_assumption(r, file, d) && !is_implied_by_error(file->diags, d) &&
+	       !is_note_with_fix_of_error(file->diags, d);
+}
+
+/*
+ * Sets `ret` to a shallow copy of the findings that the text prints as such. The caller frees
+ * ret->all. It has no assumptions, and nothing that an error implies, unless these fail the run.
+ */
+static void select_printed_findings(const struct report *r, const struct checked_file *file,
+                                    struct diag_list *ret)
+{
+	*ret = *file->diags;
+	memset(&ret->all, 0, sizeof(ret->all));
+	VEC_EACH(d, &file->diags->all)
+		if (is_printed(r, file, d))
+			vec_push(&ret->all, *d);
+		else
+			diag_discount(ret, d->severity);
+}
+
+/* ---- files without requirements ---- */
+
+#define POINTS_SHOWN 5u
+#define MAX_SHARDS 20000u /* that are tried, besides one of each placement class */
+
+/* Returns whether a file was loaded, has services, and requires nothing of them. */
+static bool lacks_requirements(const struct checked_file *file)
+{
+	const struct model *m = file->model;
+
+	if (!file->analysis || !m->nservices || m->nrules)
+		return false;
+	ARRAY_EACH(sv, m->services, m->nservices)
+		if (sv->nsurvive || sv->nspread || sv->nload_requirements || sv->rpo.set || sv->rto.set)
+			return false;
+	return true;
+}
+
+static void add_point(struct strbuf *sb, const struct model *m, const struct single_point *point)
+{
+	sb_add_phrase(sb, m, "  {domain %u} stops ", point->place);
+	if (point->nservices > 2 && point->nservices == model_count_own_services(m))
+		sb_addf(sb, "all %u services", point->nservices);
+	else
+		sb_add_list_of(sb, m, point->services, point->nservices, SINGLE_POINT_SERVICES,
+		               sb_add_name_of_service);
+	sb_addc(sb, '\n');
+}
+
+static void add_points(struct strbuf *sb, const struct model *m, const struct single_points *points)
+{
+	size_t shown = points->all.len <= POINTS_SHOWN + 1 ? points->all.len : POINTS_SHOWN;
+
+	if (!shown) {
+		sb_add(sb, points->incomplete ? "No single failure stops the tested shards.\n" :
+		                                "No single failure stops a service.\n");
+		return;
+	}
+	sb_add(sb, "Single points of failure:\n");
+	ARRAY_EACH(point, points->all.at, shown)
+		add_point(sb, m, point);
+	if (shown < points->all.len)
+		sb_addf(sb, "  and %s%zu more\n", points->incomplete ? "at least " : "",
+		        points->all.len - shown);
+	else if (points->incomplete)
+		sb_add(sb, "  and perhaps more: not all shards were tried\n");
+}
+
+/* Returns the widest level with several domains, or else the lowest level. */
+static uint8_t level_to_require(const struct model *m)
+{
+	uint8_t level = 1;
+
+	while (level < m->nlevels && m->level_count[level] < 2)
+		level++;
+	return level;
+}
+
+/* Prints that, with the single points of failure, and optionally how to add a requirement. */
+static void no_requirements_text(FILE *out, const struct checked_file *file, bool with_help)
+{
+	const struct model *m = file->model;
+	CLEANUP(single_points_release) struct single_points points = {.incomplete = false};
+	CLEANUP(sb_release) struct strbuf text = {0};
+
+	single_points_find(file->analysis, MAX_SHARDS, &points);
+	sb_add_phrase(&text, NULL, "{file %s}: no requirements are set. ", file->source->name);
+	add_points(&text, m, &points);
+	if (with_help && !file->imported && m->nlevels)
+		sb_add_phrase(&text, m, "  = fix: add 'survive: [{level %u}]' to each service that must "
+		              "outlive the failure of one {level %u}\n", level_to_require(m),
+		              level_to_require(m));
+	fputs(sb_text(&text), out);
+}
 
 /* ---- the lines above the last one ---- */
 

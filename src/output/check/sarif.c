@@ -5,11 +5,140 @@
  * no text is empty, and that a run has at most 25,000 results. Regions have a single line, because
  * a pull request shows an alert only if all of its lines were changed.
  */
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/ascii.h"
+#include "base/path.h"
+#include "base/platform.h"
+#include "base/text.h"
 #include "check/rule_list.h"
+#include "loader/rewrite/rewrite.h"
 #include "output/check/check_report_p.h"
+#include "output/words/advice_words.h"
+
+/* ---- fixes ---- */
+
+/* Each fix takes a load of the file, and editors parse it again, too. */
+#define MAX_FIXED_BYTES ((size_t)16 << 20) /* for all fixes of a file */
+
+/* Converts a byte offset to a line and a column, both from 1. */
+static struct src_pos pos_at(const struct source *s, size_t byte)
+{
+	struct src_pos pos = {.line = 0, .file = s->file};
+	size_t next = 0, len;
+	const char *line, *begin = s->text;
+
+	while (next <= byte && (line = source_next_line(s, &next, &len))) {
+		begin = line;
+		pos.line++;
+	}
+	size_t start = (size_t)(begin - s->text);
+	pos.col = (uint32_t)(byte > start ? utf8_count(begin, byte - start) : 0) + 1;
+	return pos;
+}
+
+static void add_fix(struct json *j, struct report *r, const struct fixes *f, const struct advice *a,
+                    const struct rewritten *changed)
+{
+	CLEANUP(arena_release) struct arena arena = {0};
+	CLEANUP(sb_release) struct strbuf words = {0};
+	const struct advice listed = advice_on_listed_machines(&arena, a);
+
+	sb_add(&words, "Change the real system first: ");
+	sb_add_advice(&words, &listed);
+	CLEANUP(sb_release) struct strbuf description = {0};
+	sb_add_sarif_message(&description, sb_text(&words));
+	json_add(j, "fixes: [{description: {text: %s}, artifactChanges: [", sb_text(&description));
+	VEC_EACH(file, &changed->files) {
+		const struct source *s = source_file(f->file->source, file->file);
+		CLEANUP(sb_release) struct strbuf uri = {0};
+
+		sb_add_uri(&uri,
+		           path_at_position(r, f->file, (struct src_pos){.line = 1, .file = file->file}));
+		json_add(j, "{artifactLocation: {uri: %s}, replacements: [", sb_text(&uri));
+		VEC_EACH(c, &file->changes) {
+			struct src_pos start = pos_at(s, c->start), end = pos_at(s, c->end);
+
+			json_add(j, "{deletedRegion: {startLine: %u, startColumn: %u, endLine: %u, "
+			         "endColumn: %u}, insertedContent: {text: %s}}", start.line, start.col,
+			         end.line, end.col, c->text);
+		}
+		json_add(j, "]}");
+	}
+	json_add(j, "]}]");
+}
+
+/* Adds the member `fixes` to a SARIF result if there is a fix for its finding. `f` may be NULL. */
+static void fixes_add(struct json *j, struct report *r, struct fixes *f, const struct diag *d)
+{
+	CLEANUP(rewritten_release) struct rewritten changed = {0};
+	CLEANUP(sb_release) struct strbuf why = {0};
+
+	if (!f || f->file->imported || !d->advice || !d->advice->n)
+		return;
+	const struct advice *a = d->advice->at;
+	if (a->kind != ADVICE_CHANGES || f->bytes > MAX_FIXED_BYTES)
+		return;
+	f->bytes += rewrite_text_of_model(f->file->source).bytes;
+	if (rewrite_change(f->file->source, a->model, &a->change, &changed, &why) && changed.files.len)
+		add_fix(j, r, f, a, &changed);
+}
+
+/* ---- the link to the manual ---- */
+
+#define PAGE_OF_CODES "reference/codes.md"
+
+/* Accepts only what stays a valid URI if a path and a fragment are appended. */
+static bool is_web_directory(const char *url)
+{
+	static const char allowed[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
+	                              "-._~:/@!$&'()*+,;=%";
+	const bool has_scheme = !strncmp(url, "https://", 8) || !strncmp(url, "http://", 7);
+
+	return has_scheme && !url[strspn(url, allowed)];
+}
+
+/* `make install` puts the program into PREFIX/bin, and `make` at the top of the sources. */
+static void add_local_page(struct strbuf *sb)
+{
+	static const char *const manuals[] = {"../share/doc/faultline/docs", "docs"};
+	CLEANUP(free_pointer) char *program = platform_program_path();
+
+	if (!program)
+		return;
+	ARRAY_EACH(manual, manuals, COUNT_OF(manuals)) {
+		CLEANUP(sb_release) struct strbuf path = {0};
+
+		sb_addn(&path, program, (size_t)(path_file_name(program) - program));
+		sb_addf(&path, "%s/" PAGE_OF_CODES, *manual);
+		CLEANUP(free_pointer) char *page = path_real(sb_text(&path));
+
+		if (page) {
+			sb_add_uri(sb, page);
+			return;
+		}
+	}
+}
+
+/*
+ * Adds the URI of the page of codes: below the URL in MANUAL_URL_VARIABLE, or else in the copy of
+ * the manual that came with the program. Adds nothing without either. Returns false if the variable
+ * has an invalid URL.
+ */
+static bool sb_add_page_of_codes(struct strbuf *sb)
+{
+	const char *url = getenv(MANUAL_URL_VARIABLE);
+
+	if (!url || !*url) {
+		add_local_page(sb);
+		return true;
+	}
+	if (!is_web_directory(url))
+		return false;
+	sb_addf(sb, "%s%s" PAGE_OF_CODES, url, url[strlen(url) - 1] == '/' ? "" : "/");
+	return true;
+}
 
 /* ---- text and locations ---- */
 

@@ -148,15 +148,6 @@ void write_answer_table(const struct ui *ui, struct lines *ls, int width);
 /* Writes labeled lines of `whatif`, whose rows the picture has, or the plan of `revive`. */
 void write_reasons(struct ui *ui, struct lines *ls, int width, enum reasons_form form);
 
-/* ---- answer_bars.c ---- */
-
-/* Returns whether the answers to a question are amounts that bars can compare. */
-bool has_answer_bars(const struct lesson *l, uint32_t question);
-/* These continue the current line in the cells from `x` to `end`. */
-void write_bar_legend(const struct ui *ui, struct lines *ls, uint32_t question, int x, int end);
-void write_answer_bar(const struct ui *ui, struct lines *ls, const struct quiz_row *row,
-                      uint32_t question, int x, int end);
-
 /* ---- slide_text.c: without a slide, these are about the timeline ---- */
 
 /* Writes the text of the slide, and what comes after the last one. */

@@ -394,11 +394,6 @@ void move_grid_cursor(struct ui *ui, long by);
 void move_grid_cursor_aside(struct ui *ui, int by);
 bool click_grid(struct ui *ui, int x, int y);
 
-/* ---- grid_search.c ---- */
-
-/* services, domains and shards */
-extern const struct view_names grid_names;
-
 /* ---- grid_levels.c ---- */
 
 /* Unless the user has chosen a level, shows the one that suits the screen and the requirements. */
