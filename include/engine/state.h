@@ -7,6 +7,10 @@
  * Each distinct transition of a shard is evaluated once and gets a number. A state is an array of
  * these numbers. A step visits only the shards on changed domains, their dependents, and the shards
  * that the previous step left unsettled. An RTO, for one, belongs only to its step.
+ *
+ * A step that adds or removes members moves the state to another engine. Its model comes from
+ * model_with_members(), and shares everything except the members, so all numbers stay the same.
+ * state_engine() returns the current engine: don't keep its model across steps.
  */
 #ifndef ENGINE_STATE_H
 #define ENGINE_STATE_H

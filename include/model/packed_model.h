@@ -1,4 +1,10 @@
-/* packed_model - a model as bytes, which another program can read without its files */
+/*
+ * packed_model - a model as bytes, which another program can read without its files
+ *
+ * The same code writes and reads: PACK(p, s->apart) writes a field, or sets it to the value that
+ * was read. Numbers have no fixed size, so 64-bit programs and the 32-bit page understand each
+ * other.
+ */
 #ifndef MODEL_PACKED_MODEL_H
 #define MODEL_PACKED_MODEL_H
 

@@ -5,6 +5,16 @@
  * outcome and the next shard_state. Each transition is evaluated once, cached for the life of the
  * engine, and identified by a number. There are few of them: a million shards with three replicas
  * each often share some dozens.
+ *
+ *   shard_state 2  --  step_input: n1 fails  -->  outcome: writes yes, data safe;  shard_state 5
+ *   \__________________________________ transition 17 _________________________________________/
+ *
+ * engine_with_members() caches the engines for other members, for undo and redo, and
+ * carry_transition() translates what is known about each shard.
+ *
+ * A shard can have 50,000 replicas, so size new scratch arrays by their shard, and never clear one
+ * of MAX_REPLICAS as a whole. `replicas_evaluated` counts the work of all engines, so that tests
+ * can check its growth without a clock.
  */
 #ifndef ENGINE_ENGINE_P_H
 #define ENGINE_ENGINE_P_H

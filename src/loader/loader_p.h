@@ -3,6 +3,14 @@
  *
  * A reader is called at the first event of its value. It must consume the whole value, even if the
  * value is invalid.
+ *
+ * This is how a line becomes a replica. load_with_levels() reads the top-level keys with
+ * record_read_pairs(), which reads a mapping by a table of its keys. read_services() and
+ * read_shards() take one event after another from events_next(), which follows aliases.
+ * take_domains() finds the domains, and builder_add_shard() adds the shard and its replicas.
+ *
+ * The limits for untrusted files are in yaml/source.h, yaml/events.c and model/ids.h. expansions.c
+ * checks them in advance.
  */
 #ifndef LOADER_LOADER_P_H
 #define LOADER_LOADER_P_H

@@ -9,6 +9,13 @@
  *
  * A forecast visits every shard. To rank many failures, get their totals from forecast_place() or
  * state_last_service_deltas(), and compare them with forecast_compare().
+ *
+ * All forecasts use the same three rules: shard_flags_between() says what is new for a shard,
+ * impacts_of() which impact that is, and forecast_compare() which failure is worse.
+ * forecast_place() counts a loss only for the storage, and not for the virtual machines on it.
+ *
+ * `worst` and `cuts` search with tables of outcomes instead. tests/properties/single_failures.py
+ * requires them, `can` and the grid to agree with `whatif` about every single failure.
  */
 #ifndef ANALYSIS_WHATIF_FORECAST_H
 #define ANALYSIS_WHATIF_FORECAST_H

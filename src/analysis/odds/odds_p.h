@@ -8,6 +8,9 @@
  * fleet.c adds up all shards. loss.c is about random failures of a given number of domains.
  *
  * Probabilities are never subtracted from 1, so that small ones keep their precision.
+ *
+ * Birnbaum's importance comes out of the same sums. If the probability that any shard is broken
+ * would take too long to compute, sampled_fleet.c estimates it by importance sampling.
  */
 #ifndef ANALYSIS_ODDS_ODDS_P_H
 #define ANALYSIS_ODDS_ODDS_P_H

@@ -9,6 +9,10 @@
  * leader (settle.c), data (durability.c), split brain (split_brain.c), re-replication (settle.c),
  * and the RTO (rto.c). The status comes last, because it compares the result with trial failures
  * (status.c).
+ *
+ * The faults of a replica say why it is unavailable, as GONE_ bits. The viewpoint is the replica
+ * whose side of a partition is reported. A pending loss is of writes that are gone unless a replica
+ * comes back. To settle is what a shard does automatically after a step.
  */
 #ifndef ENGINE_STEP_P_H
 #define ENGINE_STEP_P_H

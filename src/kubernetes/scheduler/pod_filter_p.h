@@ -1,6 +1,8 @@
 /*
  * pod_filter - which nodes accept one more pod of a workload: the filters of the scheduler, for
  * given nodes and the pods on them.
+ *
+ * Workloads with the same scheduling rules share one filter: see filter_of_rules().
  */
 #ifndef KUBERNETES_SCHEDULER_POD_FILTER_P_H
 #define KUBERNETES_SCHEDULER_POD_FILTER_P_H

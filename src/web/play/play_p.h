@@ -1,6 +1,9 @@
 /*
  * play_p - shared by the C files of the playground. play.c passes each valid placement to
  * failure_map_set_placement. The functions of the page then return JSON.
+ *
+ * `make play` builds it like the shared page (web/page/page_p.h), and adds libyaml, the loader,
+ * imports and manifests. Edits are written into the text: see explored_text.c.
  */
 #ifndef WEB_PLAY_PLAY_P_H
 #define WEB_PLAY_PLAY_P_H
