@@ -1,8 +1,14 @@
 /*
- * adviser - finds what fixes a bad answer, by changing the placement and asking again.
+ * adviser - finds fixes by changing a copy of the placement and asking the same question again
  *
- * It tries what the products offer, in the order in which an engineer would, and drops whatever
- * breaks a requirement. Its allowance is an amount of work, so all machines give the same advice.
+ * Each function takes the result of one command, and adds advice to it (struct advice in
+ * model/advice.h): replicas to move or add, settings to change, or options that accept the harm.
+ * The candidates come from `offers` in the system's definition, in the order in which an engineer
+ * would try them. advice/recovery has the ways out of an outage.
+ *
+ * Changes are tried before they are proposed, and dropped if they break a requirement. The caller's
+ * model never changes. The search is limited by an amount of work, its allowance, and not by time,
+ * so all machines give the same advice.
  */
 #ifndef ADVICE_ADVISER_H
 #define ADVICE_ADVISER_H
@@ -12,19 +18,19 @@
 #include "model/changed_model.h"
 
 /*
- * Gives advice to the findings of `check` that have a fault, in the arena of the list. `a` is the
- * analysis that found them, and `text` is that of its model before any steps.
+ * Adds advice to each finding that has a struct fault, in the arena of `findings`. `a` is the
+ * analysis that found them. `text` is the source from which its model was loaded.
  */
 void advise_findings(struct analysis *a, const struct model_text *text, struct diag_list *findings);
 
-/* Sets `edits` and `options` of an answer that is no. */
+/* For a step that `can` refuses, sets result->edits and result->options to what would allow it. */
 void advise_maintenance(const struct maintenance_question *q, const struct model_text *text,
                         struct maintenance_result *result);
 
-/* Sets `options` of a plan that leaves out some domains. */
+/* If some domains can't be drained, sets b->options to command-line options that allow more. */
 void advise_batches(const struct analysis *a, const struct batches_question *q, struct batches *b);
 
-/* Removes the findings that the user ignores. Without a function, none is removed. */
+/* apply(with, findings) removes the findings that the user ignores. `apply` can be NULL. */
 struct finding_filter {
 	void (*apply)(void *with, struct diag_list *findings);
 	void *with;

@@ -1,14 +1,24 @@
 /*
- * analysis - groups shards into placement classes, so that equal shards are analyzed only once
+ * analysis - the starting point for questions about many failures
  *
- * A placement class is a set of shards of one service that no failure can tell apart. Their
- *replicas share domains of each level, and shared domains, in the same way. They also start in the
- *same state. A million shards usually have a few dozen placement classes.
+ * The engine evaluates one step. An analysis asks it about all failures of a kind, from one start
+ * state, which it never changes. Each subdirectory has the computation for one command, or one that
+ * commands share (survive, load, reasons, unknowns). They return data, and print nothing. Searches
+ * have limits, and a result that reached one says so, usually as `undecided`.
+ *
+ * A struct analysis groups shards into placement classes, so that equal shards are analyzed once. A
+ * placement class is a set of shards of one service that no failure can tell apart. Their replicas
+ * share domains of each level, and shared domains, in the same way. They also start in the same
+ * state. A million shards usually have a few dozen placement classes.
  *
  *	struct analysis *a = analysis_new(engine);
  *	for (uint32_t i = 0; i < analysis_class_count(a); i++)
  *		use(analysis_placement_class(a, i));
  *	analysis_free(a);
+ *
+ * A target is what a failure can break: writes, reads or data. A place is a topology domain or a
+ * shared domain. In comments, [x] gives the length or the index of an array. Values of type
+ * `duration` are in microseconds.
  *
  * Creating an analysis takes one pass over the shards: 0.3 seconds for a million shards with three
  * replicas. An analysis and everything created from it must be used by one thread only.
@@ -28,13 +38,13 @@ struct placement_class {
 	uint32_t first_shard; /* first shard of the class */
 	uint32_t nshards;
 	uint16_t n;          /* number of replicas */
-	uint16_t copies;     /* of each shard if there are fewer than replicas, otherwise 0 */
+	uint16_t copies;     /* copies of each shard, if fewer than `n`; otherwise 0 */
 	transition_id start;  /* before the analyzed failures: healthy, or as in the start state */
 	const uint8_t *gone; /* [n] GONE_* bits of each replica at the start */
-	/* bits 1 << enum target: doesn't hold at the start, or after a step without actions */
+	/* targets (1 << enum target) that don't hold at the start, or after an empty step */
 	uint8_t broken;
 	uint8_t limited;     /* targets that don't hold in full then: see target_holds_fully() */
-	const uint8_t *roles;
+	const uint8_t *roles; /* [n] enum role of each replica */
 	/*
 	 * [level - 1][replica] index of the first replica in the same domain of that level, or
 	 * IN_NO_DOMAIN if the replica is placed above the level
@@ -57,7 +67,7 @@ struct placement_class {
 
 struct analysis;
 
-/* Starts from the healthy state. */
+/* Returns an analysis of the healthy state. Borrows the engine. Free it with analysis_free(). */
 struct analysis *analysis_new(struct engine *e);
 /*
  * Starts from a state, which is borrowed and must not change. Shards of a placement class then also
@@ -66,17 +76,18 @@ struct analysis *analysis_new(struct engine *e);
  */
 struct analysis *analysis_after(const struct state *s);
 /*
- * The same, but faster if most shards are as in the state of `before`. That analysis must live
- * longer than the new one.
+ * Like analysis_after(), but faster if most shards are as in the start state of `before`, which
+ * must outlive the new analysis.
  */
 struct analysis *analysis_after_step(const struct analysis *before, const struct state *s);
 /*
- * The same in parts. Call analysis_continue(), which handles up to so many more shards, until it
- * returns true. Before that, the analysis can only be freed.
+ * Like analysis_after(), but incremental. Each analysis_continue() classifies up to `shards` more
+ * shards, and returns true when all are done. Until then, the analysis can only be continued or
+ * freed.
  */
 struct analysis *analysis_begin(const struct state *s);
 bool analysis_continue(struct analysis *a, uint32_t shards);
-/* Returns NULL for the healthy state. */
+/* Returns the start state, or NULL if the analysis starts from the healthy state. */
 const struct state *analysis_start(const struct analysis *a);
 /*
  * Creates an analysis for an engine whose model differs only in the semantics of its services. It
@@ -86,8 +97,8 @@ const struct state *analysis_start(const struct analysis *a);
  */
 struct analysis *analysis_with_engine(const struct analysis *a, struct engine *other);
 /*
- * Sets the work control, which can end searches early; NULL for none (default). It is borrowed.
- * Once it has ended, searches return what they have found, as if they had reached their own limits.
+ * Sets the work limit, which can end searches early; NULL for none (default). It is borrowed. Once
+ * it has ended, searches return what they have found, as if they had reached their own limits.
  */
 void analysis_set_work_limit(struct analysis *a, struct work_limit *w);
 struct work_limit *analysis_work_limit(const struct analysis *a);
@@ -99,15 +110,16 @@ struct engine *analysis_engine(const struct analysis *a);
  */
 const char *analysis_check(struct analysis *a);
 
-/* Placement classes are in the order of their first shards, so those of a service are contiguous.
- */
+/* Classes are numbered in the order of their first shards, so each service's are contiguous. */
 uint32_t analysis_class_count(const struct analysis *a);
 const struct placement_class *analysis_placement_class(const struct analysis *a, uint32_t i);
+/* Returns the number of a shard's placement class. */
 uint32_t analysis_class_of(const struct analysis *a, uint32_t shard);
 /* Returns the placement classes of a service as the range [*ret_first, *ret_end). */
 void analysis_service_classes(const struct analysis *a, uint32_t service, uint32_t *ret_first,
                               uint32_t *ret_end);
 
+/* analysis_service_classes() for CLASSES_EACH: returns the end of the range. */
 static inline uint32_t analysis_end_of_classes(const struct analysis *a, uint32_t service,
                                                uint32_t *ret_first)
 {
@@ -117,7 +129,7 @@ static inline uint32_t analysis_end_of_classes(const struct analysis *a, uint32_
 	return end;
 }
 
-/* Iterates over them: CLASSES_EACH(i, a, service) use(analysis_placement_class(a, i)); */
+/* Iterates `i` over the numbers of a service's placement classes. */
 #define CLASSES_EACH(i, a, service) \
 	for (uint32_t i, i##_end = analysis_end_of_classes((a), (service), &i); i < i##_end; i++)
 
@@ -188,6 +200,7 @@ static inline uint8_t place_level(const struct model *m, place_id p)
 	return p < m->ndomains ? m->domains[p].level : LEVEL_SHARED;
 }
 
+/* Returns whether the level of a place is in the set. */
 static inline bool level_set_has(const struct level_set *s, const struct model *m, place_id p)
 {
 	return s->has[p < m->ndomains ? m->domains[p].level : 0];

@@ -7,24 +7,25 @@
 /* A dependency, maybe an indirect one, that the failure breaks by itself. */
 struct fault_cause {
 	uint32_t service;
-	uint32_t needed;    /* the direct dependency that passes it on */
-	enum target target; /* that it misses */
+	uint32_t needed;    /* the direct dependency through which the outage arrives */
+	enum target target; /* what `service` loses */
 };
 
-/* The key of the service that can allow the time of a fault. */
+/* The service's key that could be raised to accept fault.time: `may_lose`, `rpo` or `rto`. */
 enum time_limit { LIMIT_NONE, LIMIT_MAY_LOSE, LIMIT_RPO, LIMIT_RTO };
 
 #define NO_REQUIREMENT UINT32_MAX
-#define CODE_BEYOND_PRODUCT "FL437" /* no advice may lead to it */
+#define CODE_BEYOND_PRODUCT "FL437" /* a placement that the product can't have; never advised */
 
-/* It has numbers instead of pointers, so that it also fits a model with edits. */
+/* The problem behind a finding. It uses indexes, so it also applies to an edited model. */
 struct fault {
 	uint32_t service;
 	enum ailment ailment;
-	uint32_t requirement; /* the missed one in `survive` of the service, or NO_REQUIREMENT */
-	uint8_t level;        /* over which its replicas may have to spread, or LEVEL_SHARED */
+	/* index of the missed one in the service's `survive`, or NO_REQUIREMENT */
+	uint32_t requirement;
+	uint8_t level; /* the level that replicas may have to spread over, or LEVEL_SHARED */
 	enum time_limit limit;
-	duration time;                    /* of the loss or the pause; DURATION_NONE without a bound */
+	duration time;                    /* length of the loss or pause; DURATION_NONE: unbounded */
 	bool is_about_distance;           /* its replicas are too far apart, and not too close */
 	bool is_after_steps;              /* it was found in a state that isn't the healthy one */
 	bool has_example_shard;           /* the shard of the finding stands for the whole service */

@@ -35,6 +35,7 @@ uint32_t spread_excess(const struct placement_class *f, uint8_t level, uint32_t 
 /* Returns how many replicas may share a domain. Not for `at least` requirements. */
 uint32_t spread_allowed(const struct placement_class *f, const struct service *sv,
                         const struct spread_requirement *requirement);
+/* Returns whether the shards of a class meet a `spread` requirement of their service `sv`. */
 bool spread_holds(const struct placement_class *f, const struct service *sv,
                   const struct spread_requirement *requirement);
 

@@ -21,18 +21,21 @@
 
 enum { MAX_LEVEL_COLUMNS = MAX_DOCUMENT_COLUMNS - 1 };
 
-/* From best to worst. Only LEVEL_UNCERTAIN also occurs without a requirement. */
+/*
+ * Whether the requirements for a cell are met, from best to worst. A cell without a requirement is
+ * LEVEL_UNMARKED or LEVEL_UNCERTAIN.
+ */
 enum level_mark { LEVEL_UNMARKED, LEVEL_MET, LEVEL_UNCERTAIN, LEVEL_MISSED, LEVEL_MARKS };
 
 struct level_cell {
 	struct level_harm harm;
 	enum level_mark mark;
-	const struct unknown *unknown; /* under whose reading it is worse, or NULL */
+	const struct unknown *unknown; /* an unknown that could make the harm worse, or NULL */
 };
 
 struct level_row {
 	uint32_t service;
-	uint8_t depth; /* it waits for the last row with a smaller depth */
+	uint8_t depth; /* indentation: the service waits for the nearest row above with less depth */
 	struct level_cell cells[MAX_LEVEL_COLUMNS];
 };
 
@@ -51,16 +54,16 @@ struct level_table {
 void level_table_begin(struct level_table *ret, struct analysis *a,
                        const struct requirement_results *results);
 void level_table_release(struct level_table *t);
-/* Takes time for the service and its dependencies. The result is valid until the rows change. */
+/* Computes and appends the row of a service. The result is valid until the rows change. */
 const struct level_row *level_table_add_row(struct level_table *t, uint32_t service);
-/* Moves each row below the one that it waits for. */
+/* Moves the row of each service below the dependency that it waits for, and sets `depth`. */
 void level_table_nest(struct level_table *t);
 /*
  * Marks the cells of all rows that stop or lose data only under an open unknown. That takes an
  * analysis for each kind of unknown, so large models, and those after steps, are left as they are.
  */
 void level_table_mark_unknowns(struct level_table *t);
-/* Returns whether a mark in the row of its service stands for a result. */
+/* Returns whether a cell of the row covers this requirement, so that it needs no extra line. */
 bool level_is_marked_in_row(const struct level_table *t, const struct level_row *row,
                             const struct requirement_result *r);
 
@@ -74,10 +77,10 @@ enum level_form { LEVEL_FORM_FULL, LEVEL_FORM_WORST, LEVEL_FORM_SHORT, LEVEL_FOR
 /* Adds the words of a cell, without its mark. */
 void sb_add_level_cell(struct strbuf *sb, const struct level_table *t, const struct level_row *row,
                        unsigned column, enum level_form form);
-/* Returns a text of one cell, which is blank for LEVEL_UNMARKED. */
+/* Returns the symbol for a mark, one screen cell wide. It is blank for LEVEL_UNMARKED. */
 const char *level_mark_text(enum level_mark mark, bool is_ascii);
 enum tone level_cell_tone(const struct level_cell *cell);
-/* Adds the headings and the rows to an answer, in the longest form that fits into `width` cells. */
+/* Adds the table to a document, in the longest form that fits into `width` cells. */
 void level_table_describe(struct document *doc, const struct level_table *t, int width,
                           bool is_ascii);
 

@@ -5,13 +5,19 @@
 #include "analysis/analysis.h"
 #include "base/diag.h"
 
-/* Returns whether a finding is one: FL1xx, FL2xx and FL3xx, except for warnings. */
+/* Returns whether a finding is a missed requirement: FL1xx to FL3xx, except for warnings. */
 bool finding_is_missed_requirement(const struct diag *d);
-/* `suppress` removes the findings that the user ignores. */
+/*
+ * Checks the healthy state, and lists the missed requirements in `ret`, sorted. Calls
+ * suppress(with, ret) to remove the findings that the user ignores.
+ */
 void check_missed_requirements(struct engine *e, void (*suppress)(void *with, struct diag_list *dl),
                                void *with, struct diag_list *ret);
 
-/* Like check_model() with CHECK_MERGED, for the whole file and the services in `only`, or all. */
+/*
+ * Like check_model() with CHECK_MERGED, but runs the rules for services only on those that are set
+ * in `only`, [nservices]. NULL selects all. Rules for the whole file always run.
+ */
 void check_services(struct analysis *a, const bool *only, struct diag_list *diags);
 
 #endif

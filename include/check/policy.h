@@ -14,8 +14,8 @@
 
 struct policy_rule {
 	const char *code;   /* code or prefix of codes */
-	const char *glob;   /* relative to the directory; NULL for all files in it */
-	const char *folder; /* a real path */
+	const char *glob;   /* relative to `folder`; NULL for all files in it */
+	const char *folder; /* real path of the settings file's directory */
 	int severity;       /* enum severity or POLICY_IGNORE */
 	/* number of settings files that are closer to the checked file */
 	unsigned distance;
@@ -25,8 +25,8 @@ struct policy_rule {
 typedef VEC(struct policy_rule) policy;
 
 /*
- * Returns the rule for a code in the file with this real path, or NULL. `wanted` codes were
- * selected by name and are not ignored.
+ * Returns the rule that applies to a code in the file with this real path, or NULL. `wanted`: the
+ * user selected the code by name, so rules that ignore it don't apply.
  */
 const struct policy_rule *policy_find(const policy *p, const char *code, bool wanted,
                                       const char *path);

@@ -17,8 +17,8 @@ enum requirement_status {
 struct requirement_result {
 	uint32_t service;
 	/*
-	 * its number as in output/words/requirement_words.h; the load requirements of the service
-	 * follow these
+	 * the requirement's number within the service, as in output/words/requirement_words.h. Load
+	 * requirements come last
 	 */
 	uint32_t item;
 	enum requirement_status status;
@@ -29,7 +29,7 @@ struct requirement_result {
 
 struct requirement_results {
 	VEC(struct requirement_result) all; /* by service and item */
-	uint32_t *first;                    /* [nservices + 1] in `all` */
+	uint32_t *first; /* [nservices + 1] index of each service's first result in `all` */
 	/* open unknowns about shards that the model may lack: no requirement was checked for these */
 	VEC(const struct unknown *) unseen;
 	struct arena arena;
@@ -43,6 +43,7 @@ static inline struct requirement_result *requirement_result_of(const struct requ
 {
 	return &r->all.at[r->first[service] + item];
 }
+/* Returns whether reports include this result in their counts. */
 static inline bool requirement_counts(const struct requirement_result *r)
 {
 	return !r->is_implicit || r->status != REQUIREMENT_MET;
@@ -51,7 +52,10 @@ static inline bool requirement_counts(const struct requirement_result *r)
 void sb_add_checked_requirement(struct strbuf *sb, const struct model *m,
                                 const struct requirement_result *r);
 
-/* Does the same as check_model(), and makes the results worse by what it finds. */
+/*
+ * Like check_model(), but also records missed and uncertain requirements in `results`, which
+ * requirement_results_begin() has prepared. A result never gets better.
+ */
 void check_requirements(struct analysis *a, enum check_detail detail, const bool *left_out,
                         struct diag_list *diags, struct requirement_results *results);
 

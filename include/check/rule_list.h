@@ -1,4 +1,14 @@
-/* rule_list - the table of rules, and the findings of `faultline check` */
+/*
+ * rule_list - the rules of `faultline check`, and the function that runs them
+ *
+ * This is the main header of `check`. A struct rule describes a code, such as FL201. check_model()
+ * runs the rules on an analysis, and adds a finding (struct diag) for each violation. Afterward,
+ * suppress.h and policy.h filter the findings, advice/adviser.h adds fixes, and output/check prints
+ * them. requirement_results.h says whether each requirement is met, whatever the filters hide.
+ *
+ * Rules print nothing and never change the model. The text of a finding can be reworded, but its
+ * code and its identity, from which fingerprints are computed, never change.
+ */
 #ifndef CHECK_RULE_LIST_H
 #define CHECK_RULE_LIST_H
 
@@ -19,7 +29,8 @@ const struct rule *rule_by_code(const char *code); /* ignores case; can return N
 #define CODE_AS_FOUND "FL416" /* the scenario 'as-found' breaks shards */
 
 /*
- * One finding for each cause, with a count and examples; or one for each shard.
+ * CHECK_MERGED reports one finding for each cause, with a count and examples. CHECK_EACH_SHARD
+ * reports one for each shard, and has two cheaper forms:
  *
  *    CHECK_UNIDENTIFIED   for each shard, without `identity`, which only fingerprints need
  *    CHECK_WITHOUT_TEXTS  the same findings in the same order, but those about shards have no

@@ -23,6 +23,7 @@ struct selection {
  */
 bool selection_parse(struct selection *s, const char *select, const char *ignore,
                      struct strbuf *why);
+/* Returns whether a code is selected and not ignored. */
 bool selection_has(const struct selection *s, const char *code);
 static inline bool selection_has_all(const struct selection *s)
 {
@@ -37,18 +38,19 @@ static inline void selection_release(struct selection *s)
 
 /* Returns whether a word is a code, or the start of one. */
 bool code_is_known(const char *word, size_t len);
-/* Adds one that isn't, with a correction: "'FL4O1'; did you mean 'FL401'?". */
+/* Adds an unknown code with a correction: "'FL4O1'; did you mean 'FL401'?". */
 void sb_add_unknown_code(struct strbuf *sb, const char *word, size_t len);
 /*
  * Returns whether a code, or all codes with a prefix, are file errors. These can't be ignored or
  * get another severity.
  */
 bool code_is_of_file(const char *code);
-/* Returns the code that such findings had before they got their own, or else `code` itself. */
+/* Returns the older code that `code` was split from, or else `code` itself. */
 const char *code_former_name(const char *code);
-/* Returns whether a code, or its former one, has a prefix in any case. */
+/* Returns whether a code, or its code_former_name(), begins with `prefix`. Ignores case. */
 bool code_has_prefix(const char *code, const char *prefix);
 
+/* A finding that the user has hidden, and the reason given. */
 struct suppressed {
 	struct diag diag;
 	const char *reason; /* as in the file; can contain control characters */

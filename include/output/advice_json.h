@@ -7,7 +7,7 @@
 
 /* Writes the members of a piece of advice into the open object. */
 void json_advice_members(struct json *j, const struct advice *a);
-/* Writes the key `advice`, and `advice_ran_out` if it did. Writes nothing for NULL. */
+/* Writes the member `advice`, and `advice_ran_out` if set->ran_out. Writes nothing for NULL. */
 void json_advice_set(struct json *j, const struct advice_set *set);
 
 #endif

@@ -14,7 +14,7 @@
 
 struct export_status {
 	const struct model *model;
-	const char *after;         /* actions of the user after that, or NULL */
+	const char *after; /* actions that the user applied to the exported state, or NULL */
 	/* the scenario of a placement file that sets what was down; NULL for exports */
 	const char *scenario;
 	place_id *down, *slow;     /* without those that were healed again */
@@ -25,8 +25,8 @@ struct export_status {
 };
 
 /*
- * Fills `ret`, to be released. `a` starts from this state, and `found` has the steps that killed
- * what was down.
+ * Fills `ret`, which the caller releases. `a` starts from the exported state, and `found` has the
+ * steps that killed what was down.
  */
 void export_status_compute(struct analysis *a, const struct scenario *found,
                            struct export_status *ret);

@@ -24,14 +24,14 @@
 #include "base/strbuf.h"
 #include "model/ids.h"
 
-#define JSON_DEPTH 32
+#define JSON_DEPTH 32 /* the deepest nesting of objects and arrays */
 
 struct json {
 	FILE *out;          /* NULL: everything stays in `text`, which the caller releases */
 	struct strbuf text; /* buffered output */
-	const struct model *model; /* of the names and places in json_add */
+	const struct model *model; /* resolves names and places in json_add() */
 	unsigned depth;
-	char closer[JSON_DEPTH];
+	char closer[JSON_DEPTH]; /* '}' or ']' for each open container */
 	bool filled[JSON_DEPTH]; /* the container at this depth has a value */
 };
 
@@ -43,6 +43,7 @@ static inline struct json json_to(FILE *out)
 struct json json_report(FILE *out, const char *file);
 void json_open_object(struct json *j, const char *key);
 void json_open_array(struct json *j, const char *key);
+/* Closes the innermost open object or array. */
 void json_close(struct json *j);
 /* Closes what is open, ends the document with a newline, and frees memory. */
 void json_end(struct json *j);
@@ -51,6 +52,7 @@ void json_end(struct json *j);
  * belongs to the caller.
  */
 struct json json_element_writer(const struct json *j);
+/* Appends finished JSON from json_element_writer() to the current array. */
 void json_raw(struct json *j, const char *text, size_t len);
 
 /*

@@ -14,7 +14,7 @@
 struct text_look {
 	bool color;
 	bool is_ascii;
-	int width; /* of the terminal, or 0 if the output is none: then no line wraps */
+	int width; /* in cells; 0 if the output isn't a terminal, and then no line wraps */
 	bool is_verbose;
 };
 
@@ -31,7 +31,8 @@ void document_print(FILE *out, struct document *doc, struct text_look look);
  */
 void document_print_table(FILE *out, struct document *doc, struct text_look look);
 /*
- * Prints the lines about unset systems and guessed zones, for reports that have no labeled lines.
+ * Prints an empty line and document_add_guesses(), if there are any guesses: unset systems and
+ * zones. It is for reports that have no labeled lines of their own.
  */
 void document_print_guesses(FILE *out, const struct model *m, struct text_look look);
 /* Writes `headline`, `columns`, `rows` and `lines`. */

@@ -5,6 +5,9 @@
  * of one service until a problem is gone, with places from placing.c. acceptance.c drafts what only
  * accepts it, and trial_notes.c turns a trial into advice. The files for_*.c use these for one
  * command each.
+ *
+ * A draft is a set of edits, and a trial is a draft with the problems that remain after it. Trials
+ * belong to the adviser, and are valid until adviser_end().
  */
 #ifndef ADVICE_ADVISER_P_H
 #define ADVICE_ADVISER_P_H
@@ -16,10 +19,10 @@
 #include "model/changed_model.h"
 #include "model/machines.h"
 
-/* A unit of the allowance is about a microsecond. */
+/* Limits for adviser.allowance. A unit of work takes about a microsecond. */
 enum { QUICK_ALLOWANCE = 150000, THOROUGH_ALLOWANCE = 1500000 };
 
-/* A finding of `check`, or a reason for a no of `can`. */
+/* A finding of `check`, or a reason why `can` refuses a step. */
 struct open_problem {
 	uint32_t service;     /* or NO_SERVICE */
 	uint64_t key;         /* equal for the same problem in another trial */
@@ -49,10 +52,11 @@ struct demand {
 	enum target target;
 };
 
+/* A draft that was applied to a copy of the model, and the result. */
 struct trial {
 	struct advice_draft draft;
-	bool is_valid;          /* the edits fit, and the question was answered */
-	open_problems problems; /* of all services */
+	bool is_valid;          /* the edits apply, the check finished, and they break no requirement */
+	open_problems problems; /* what remains, in all services */
 	struct demand demand;   /* `requirement` is NULL if none was checked */
 	bool meets_demand;
 };
@@ -61,10 +65,10 @@ struct trial {
 struct machine_room {
 	struct machines machines;
 	uint32_t service;
-	enum machine_use *uses; /* [domain] for that service */
+	enum machine_use *uses; /* [domain] whether `service` can use the machine */
 	uint32_t *load;         /* [domain] replicas of all services */
 	bool *is_closed;        /* [domain] it is down, or in an unknown domain */
-	bool *only_witnesses;   /* [domain] */
+	bool *only_witnesses;   /* [domain] it only has witnesses, so no data goes there */
 	struct rtts *rtts;
 };
 
@@ -75,19 +79,19 @@ struct adviser {
 	struct model_change made;  /* edits that come before all advice */
 	const struct state *start; /* requirements are checked after its steps; or NULL */
 	const struct state *down;  /* no replica goes to what is down in it; or NULL */
-	/* Adds the problems that a further question has with a model. It can be NULL. */
+	/* Appends the problems that `question` has with the model of `e`. Can be NULL. */
 	void (*ask)(struct adviser *adviser, struct engine *e, open_problems *ret);
 	const void *question;
-	uint64_t allowance;
-	struct work_limit *work_limit; /* of the command, or NULL */
-	struct arena *results;
+	uint64_t allowance;            /* the work that is left */
+	struct work_limit *work_limit; /* the command's time limit, or NULL */
+	struct arena *results;         /* owns the advice that is returned */
 
-	const struct model *m; /* with `made` */
-	const struct trial *unchanged;
-	bool ran_out;
+	const struct model *m;         /* `origin` with the edits in `made` */
+	const struct trial *unchanged; /* the trial without any edits */
+	bool ran_out;                  /* some work was skipped for lack of allowance */
 	struct arena arena;
-	struct subject_of_trial *subject; /* has `m` */
-	struct analysis *analysis;        /* of `m`, after `start` */
+	struct subject_of_trial *subject; /* the changed model that `m` belongs to */
+	struct analysis *analysis;        /* analyzes `m` after the steps of `start` */
 	VEC(struct trial *) trials;
 	struct machine_room room;
 };
@@ -108,14 +112,19 @@ void draft_append(struct advice_draft *draft, const struct advice_draft *more);
 void add_advice_note(advice_notes *notes, enum advice_note_kind kind, const char *text);
 void advice_draft_release(struct advice_draft *draft);
 
-/* Returns NULL if the draft doesn't fit, breaks a requirement, or can't be afforded. */
+/*
+ * Applies a draft to a copy of the model and checks it, also against `demand` unless that is NULL.
+ * Returns NULL if the draft can't be applied, breaks a requirement, or exceeds the allowance.
+ */
 const struct trial *try_draft(struct adviser *adviser, const struct advice_draft *draft,
                               const struct demand *demand);
-/* Returns a new state of an engine after the same steps as `like`. */
+/* Returns a state of `e` that has taken the same steps as `like`, for the caller to free. */
 struct state *repeat_steps(const struct state *like, struct engine *e);
+/* Returns open_problem.key for a finding. */
 uint64_t key_of_finding(const struct diag *d);
-/* Returns NULL if the trial doesn't have it. */
+/* Returns the trial's problem with this key, or NULL. */
 const struct open_problem *find_problem(const struct trial *t, uint64_t key);
+/* Returns whether the service and its implied quorums meet the demand by their own replicas. */
 bool meets_demand(struct analysis *a, const struct demand *demand);
 
 /* ---- placing.c ---- */
@@ -124,42 +133,49 @@ bool meets_demand(struct analysis *a, const struct demand *demand);
 struct layout_plan {
 	uint32_t service;
 	const uint32_t *shards;
-	uint32_t nshards;           /* 0: all */
-	uint8_t level;              /* they spread over its domains */
-	const struct step *vacated; /* if not NULL, moves leave its domains instead */
+	uint32_t nshards;           /* 0: all shards of the service */
+	uint8_t level;              /* spread the replicas over the domains of this level */
+	const struct step *vacated; /* if not NULL, move replicas off this step's domains instead */
 	bool may_leave_region;
 	bool gathers;         /* replicas go to where most of them are */
 	uint32_t adds, moves; /* for each shard; fewer move if that is enough */
-	uint8_t role;         /* of the new ones, or ROLES for the usual one */
+	uint8_t role;         /* role of new replicas, or ROLES for the usual one */
 };
 
-/* Appends the edits. Returns false if there are none, or if there is no room for new replicas. */
+/* Appends the edits for a plan. Returns false if there are none, or new replicas have no room. */
 bool plan_layout(struct adviser *adviser, const struct layout_plan *plan, edit_list *ret);
-/* The same for moves of first replicas, so that each domain of the level leads as many shards. */
+/*
+ * Like plan_layout(), but moves first replicas, so that the level's domains lead equally many
+ * shards.
+ */
 bool plan_leader_moves(struct adviser *adviser, const struct layout_plan *plan, edit_list *ret);
 /* Returns whether an edit goes to a machine of other services, and so needs a new one beside it. */
 bool needs_new_machine(struct adviser *adviser, const struct replica_edit *edit);
+/* Returns whether an edit puts a replica in another region. */
 bool leaves_region(const struct model *m, const struct replica_edit *edit);
-/* Returns whether its round trip puts the new place as far away as another region. */
+/* Returns whether an edit's destination is as far away as another region, by round-trip time. */
 bool is_long_way(struct adviser *adviser, const struct replica_edit *edit);
 
 /* ---- fix_search.c ---- */
 
 struct fix_question {
-	const struct trial *base;           /* its edits come first, and are of other services */
+	const struct trial *base;           /* edits of other services, which are applied first */
 	uint32_t service;                   /* the one to change */
-	const struct open_problem *problem; /* of `base` */
+	const struct open_problem *problem; /* the problem in `base` to fix */
 	const struct demand *demand;        /* if not NULL, meeting it is enough */
 	const struct step *vacated;         /* see struct layout_plan */
 };
 
-/* Returns the real change that fixes the problem and most others of its service, or NULL. */
+/*
+ * Returns a change that fixes the problem, and as many others of its service as possible, or NULL.
+ * It never just accepts the problem.
+ */
 const struct trial *find_fix(struct adviser *adviser, const struct fix_question *q);
-/* The same for moves to another region, which find_fix() only makes to survive a region. */
+/* Like find_fix(), but moves to another region even if no region has to be survived. */
 const struct trial *find_distant_fix(struct adviser *adviser, const struct fix_question *q);
-/* The same for a setting that trades safety for availability. */
+/* Like find_fix(), with a setting that trades safety for availability. */
 const struct trial *find_weaker_setting(struct adviser *adviser, const struct fix_question *q);
-/* Returns the new domains with which moves would fix it. Their count is 0 if there are none. */
+/* Returns the domains to add so that moves can fix the problem. Their count is 0 if none help. */
 struct lacking_domains find_lacking_domains(struct adviser *adviser, const struct fix_question *q);
 
 /* ---- acceptance.c ---- */
@@ -172,26 +188,38 @@ const struct trial *accept_any_loss(struct adviser *adviser, const struct trial 
 
 /* ---- options.c ---- */
 
-enum { MAX_STOPPED = 5 }; /* services that advice offers to let stop */
-typedef VEC(const char *) option_words;
+enum { MAX_STOPPED = 5 };               /* the most services that advice lists for --may-stop */
+typedef VEC(const char *) option_words; /* command-line arguments */
 
-/* Returns the longest pause of any shard, because --pause replaces every `rto`; or 0 for none. */
+/*
+ * Returns the --pause that would allow the step, or 0 if pauses aren't the only harm or have no
+ * bound. It covers the longest pause of any shard, because --pause replaces every `rto`.
+ */
 duration pause_to_accept(const struct maintenance_result *a);
-/* Lets the lone servers stop, and if they are the only cause, the services that wait for them. */
+/*
+ * Sets `may_stop` in `m` for the single-server services that the step stops, and appends their
+ * --may-stop options to `ret`. If nothing else causes a stop, does the same for the services that
+ * wait for them.
+ */
 void allow_stops(const struct maintenance_result *a, struct model *m, option_words *ret);
 
 /* ---- trial_notes.c ---- */
 
 /*
- * Says what remains of a requirement, or with NULL of the no of `can`. The result is in `results`.
+ * Turns a trial into advice, allocated in adviser->results. Its notes say what remains of the
+ * requirement behind `asked`, or if that is NULL, of the objections of `can`.
  */
 struct advice advice_of_trial(struct adviser *adviser, const struct trial *t, enum advice_kind kind,
                               const struct open_problem *asked);
+/* Returns the advice to add the lacking domains. */
 struct advice advice_of_lack(struct adviser *adviser, const struct lacking_domains *lacking);
 
 /* ---- for_check.c ---- */
 
-/* Advises the findings from the adviser's state. It begins and ends the adviser. */
+/*
+ * Adds advice to the findings. Takes a filled-in adviser, and calls adviser_begin() and
+ * adviser_end() itself.
+ */
 void advise_with(struct adviser *adviser, struct diag_list *findings);
 
 #endif

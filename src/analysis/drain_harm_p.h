@@ -7,14 +7,14 @@
 
 /* What a maintenance step does to a shard. */
 struct shard_step {
-	const struct outcome *was, *is;
-	shard_flags flags;  /* those that the step adds */
-	bool takes_replica; /* it only matters if the shard has stopped, or has lost data before */
+	const struct outcome *was, *is; /* before and after the step */
+	shard_flags flags;              /* the flags that the step adds */
+	bool takes_replica; /* the step takes a replica; only matters if the shard was broken before */
 	bool may_stop;      /* see may_stop() */
 	duration may_lose;  /* see service_accepted_loss() */
 };
 
-/* The harm to a part of a service only counts through that service. */
+/* Returns whether harm to a service counts. Harm to a part only counts through its owner. */
 static inline bool counts_harm_to(const struct protection *only, const struct model *m,
                                   uint32_t service)
 {
@@ -33,6 +33,7 @@ enum shard_harm maintenance_harm(const struct shard_step *step, const struct pro
 bool loses_protected(const struct protection *only, duration may_lose, const struct outcome *was,
                      const struct outcome *is);
 
+/* Up to `most` more domains of a level fail during the maintenance. */
 struct further_failures { uint8_t level; uint32_t most; const struct protection *only; };
 enum headroom { HEADROOM_KEPT, HEADROOM_UNKNOWN, HEADROOM_LOST };
 /*

@@ -13,8 +13,9 @@
 struct symmetry {
 	const struct model *m;
 	uint32_t service;
-	uint8_t widest;  /* of the levels that matter; the domains above it are left out */
-	uint64_t *shape; /* [domain] equal for subtrees that can be swapped; NULL before the begin */
+	uint8_t widest; /* the widest level that matters; domains above it are left out */
+	/* [domain] equal for subtrees that can be swapped; NULL before symmetry_begin() */
+	uint64_t *shape;
 };
 
 /*
@@ -24,7 +25,7 @@ struct symmetry {
 #define ANY_LEVEL 1u
 void symmetry_begin(struct symmetry *y, struct analysis *a, uint32_t service, uint8_t level);
 void symmetry_release(struct symmetry *y);
-/* Failures that are alike have the same key. */
+/* Returns a key for `n` failed places. Failures that are alike have the same key. */
 uint64_t symmetry_key(const struct symmetry *y, const place_id *failed, size_t n);
 
 #endif

@@ -1,4 +1,15 @@
-/* check - state of a check, and functions that the rules share */
+/*
+ * check - the state of a running check, and the functions that the rules in check/rules share
+ *
+ * A rule is a rule_fn. check.c calls it once for the file or once for each service, with a struct
+ * check that names the current service. The rule queries the analysis, and calls report_finding()
+ * for shards, or report_text() for a whole service or file.
+ *
+ * A rule that finds a requirement missed or uncertain also calls set_result(). It describes a
+ * problem with set_fault(), and leaves the search for a fix to advice/adviser.h.
+ *
+ * Below, `class` is the number of a placement class: see analysis/analysis.h.
+ */
 #ifndef CHECK_CHECK_P_H
 #define CHECK_CHECK_P_H
 
@@ -25,25 +36,27 @@ struct shared_texts {
 	const char ***paths; /* [place] a list with only its path, or NULL until a finding needs it */
 };
 
+/* What a rule works with. Pointers are valid until the check ends. */
 struct check {
 	struct analysis *a;
 	struct engine *engine;
 	const struct model *m;
 	enum check_detail detail;
 	const bool *left_out; /* indexed by shard; NULL to check all */
-	struct diag_list *diags;
+	struct diag_list *diags;       /* receives the findings; its arena owns their texts */
 	struct lagging_model *lagging; /* created on demand */
 	struct shared_texts *texts;
-	const struct rtts *rtts;
+	const struct rtts *rtts;      /* round-trip times between domains */
 	struct leader_prices *prices; /* NULL if the file sets no prices or no traffic */
-	uint8_t right_levels[MAX_LEVELS + 1]; /* see levels_find_right() */
-	struct requirement_results *results; /* or NULL */
-	struct state **trial; /* for root_cause.c, which creates it on demand */
+	/* [level] the level at which its domains really are, or 0: see levels_find_right() */
+	uint8_t right_levels[MAX_LEVELS + 1];
+	struct requirement_results *results; /* NULL if the caller doesn't want them */
+	struct state **trial;                /* scratch state, which root_cause.c creates on demand */
 	/* the current service; `sv` is NULL for checks of the whole file */
 	uint32_t service;
 	const struct service *sv;
-	uint32_t first, end; /* its placement classes */
-	const void *context; /* of the finding that is being reported */
+	uint32_t first, end; /* its placement classes are [first, end) */
+	const void *context; /* finding.context, during report_finding() */
 	bool is_dependency;  /* the finding is about a service that needs the current one */
 };
 
@@ -56,24 +69,24 @@ void check_only_requirements(struct analysis *a, struct diag_list *diags);
 
 /* Domains that fail at the same time. */
 struct failure_round {
-	uint32_t end; /* in `failed` */
-	bool is_after_repair;
+	uint32_t end;         /* one past its last domain in finding_text.failed */
+	bool is_after_repair; /* a `repair` step comes before it */
 };
 
 /* The texts of a finding. Each is a whole template with names and numbers in its slots. */
 struct finding_text {
 	struct strbuf message;           /* the headline: what is wrong */
-	struct strbuf why, further_why;
+	struct strbuf why, further_why;  /* the reasons, one line each */
 	struct strbuf hint, alternative; /* what to do, where the adviser can't try anything */
-	/* for several causes: lines after `why`; in the list's arena */
+	/* further lines after `why`, one for each cause; in the arena of check.diags */
 	VEC(const char *) causes;
 	struct fault *fault;             /* see set_fault() */
-	struct strbuf assumption;        /* as in struct diag */
+	struct strbuf assumption; /* if set, text reports show the finding as this `assumes` line */
 	struct strbuf identity;          /* see identify() */
 	const char *requirement;         /* as in struct diag */
-	place_id *domains;               /* in the list's arena, or `failed` */
+	place_id *domains; /* the domains involved; in the arena of check.diags, or `failed.at` */
 	uint32_t ndomains;
-	/* set by failure_text.c */
+	/* the failures that lead to the finding; set by failure_text.c */
 	place_list failed;
 	VEC(struct failure_round) rounds;
 	struct strbuf when;  /* "n1 fails and then rack-2 fails" */
@@ -86,13 +99,13 @@ struct finding_text {
  */
 __attribute__((format(printf, 3, 4)))
 void identify(const struct check *c, struct finding_text *w, const char *fmt, ...);
-/* The same for domains: "az a and node n1". */
+/* Like identify(), but appends a list of domains: "az a and node n1". */
 void identify_places(const struct check *c, struct finding_text *w, const place_id *places,
                      uint32_t n);
 
 /*
- * Asks the adviser for a fix, and returns the fault for further facts. The findings for the shards
- * of a service share one. `requirement` can be NULL.
+ * Marks the finding as one that the adviser should try to fix. Returns w->fault, which the first
+ * call creates, so that the rule can add facts. `requirement` is the missed one, or NULL.
  */
 struct fault *set_fault(const struct check *c, struct finding_text *w, enum ailment ailment,
                         const struct survive_requirement *requirement);
@@ -101,21 +114,22 @@ struct fault *set_fault(const struct check *c, struct finding_text *w, enum ailm
 struct finding {
 	const char *code;
 	struct src_pos pos;
-	/* Returns whether it concerns the shards of a placement class. NULL: all classes. */
+	/* Returns whether the finding applies to a placement class. NULL: to all classes. */
 	bool (*concerns)(const struct check *c, uint32_t class);
-	/* Returns whether it concerns a shard of these classes. NULL: all shards. */
+	/* Returns whether it applies to one shard of such a class. NULL: to all shards. */
 	bool (*concerns_shard)(const struct check *c, uint32_t shard);
 	/* Writes the texts for a shard. */
 	void (*describe)(const struct check *c, uint32_t shard, struct finding_text *ret);
-	const void *context; /* these functions get it in `c` */
-	bool is_undecided;   /* as in struct diag */
+	const void *context; /* passed to the callbacks as c->context */
+	bool is_undecided;   /* the finding says that a result isn't known */
 };
 
 /* Reports a finding once with a count and examples, or for each shard; see enum check_detail. */
 void report_finding(const struct check *c, const struct finding *f);
 /*
- * Reports a finding for the current service, or for the file if c->sv is NULL. `shard`: the number
- * of the shard that it is about, in the arena of the findings, or NULL.
+ * Adds a finding for the current service, or for the file if c->sv is NULL, and returns it. `shard`
+ * is NULL, or points to the number of the shard concerned, in the arena of c->diags. The caller
+ * still releases `w`.
  */
 struct diag *report_text(const struct check *c, const char *code, struct src_pos pos,
                          const uint32_t *shard, struct finding_text *w);
@@ -123,7 +137,10 @@ void finding_text_release(struct finding_text *w);
 
 /* ---- requirement_results.c ---- */
 
-/* Return the number of a requirement of the current service: see struct requirement_result. */
+/*
+ * The *_item() functions return the number of a requirement of the current service, for
+ * set_result(). time_item() returns the number of `rpo`, or of `rto` if `rpo` is false.
+ */
 static inline uint32_t spread_item(const struct check *c,
                                    const struct spread_requirement *requirement)
 {
@@ -140,7 +157,7 @@ static inline uint32_t time_item(const struct check *c, bool rpo)
 }
 uint32_t load_item(const struct check *c, const struct load_requirement *requirement);
 
-/* Sets the result of a requirement of the current service, unless it has one that is as bad. */
+/* Sets the result of a requirement of the current service, unless it is as bad already. */
 __attribute__((format(printf, 4, 5)))
 void set_result(const struct check *c, uint32_t item, enum requirement_status status,
                 const char *reason, ...);
@@ -159,6 +176,7 @@ static inline const char *members_of(const struct check *c)
 {
 	return c->sv->sem.min_fragments ? "replicas" : "instances";
 }
+/* Returns how many replicas of each shard in the class have a vote. */
 uint32_t count_voters(const struct placement_class *f);
 /* Returns whether shards meet the target before any failure. */
 static inline bool is_met_when_healthy(const struct check *c, uint32_t class, enum target target)
@@ -176,8 +194,8 @@ static inline uint8_t wider(uint8_t a, uint8_t b)
 uint8_t widest_level(const struct survive_requirement *requirement);
 
 /*
- * Returns the first expression from `from` to `to` - 1 that can't be satisfied even by all
- * replicas, or -1.
+ * Returns the first quorum expression (EXPR_*) in [from, to) that can't be satisfied even with all
+ * replicas up, or -1.
  */
 int impossible_expression(const struct check *c, const struct placement_class *f, int from, int to);
 /* Returns whether an expression can't be satisfied, ignoring the fallback. */
@@ -186,17 +204,21 @@ static inline bool has_impossible_expression(const struct check *c, uint32_t cla
 	return impossible_expression(c, analysis_placement_class(c->a, class), EXPR_WRITE,
 	                             EXPR_FALLBACK_WRITE) >= 0;
 }
+/* Returns whether a quorum expression (EXPR_*) says who must acknowledge a write. */
 static inline bool is_ack(int expression)
 {
 	return expression == EXPR_ACK || expression == EXPR_FALLBACK_ACK;
 }
-/* Returns the quorums that contain the expression: the normal ones or those of the fallback. */
+/* Returns the quorums that contain an EXPR_* expression: the normal or the fallback quorums. */
 const struct quorums *quorums_with(const struct check *c, const struct placement_class *f,
                                    int expression);
 
 /* ---- lagging.c ---- */
 
-/* Reports data that a requirement only keeps while all replicas are in sync. `of` is by class. */
+/*
+ * Reports data that survives the failures of a requirement only while all replicas are in sync
+ * (FL408). `of` has the requirement's result for each placement class of the service.
+ */
 void evaluate_lagging(const struct check *c, const struct survive_requirement *requirement,
                       const struct survival *of);
 void lagging_model_release(struct lagging_model *lagging);
@@ -230,30 +252,38 @@ static inline void select_service(struct check *c, uint32_t service)
 
 /* Checks the current service, or the whole file, and reports findings. */
 typedef void rule_fn(const struct check *c);
+/* Rules for the current service. The tables in check.c list the codes that each rule reports. */
 rule_fn evaluate_spread, evaluate_survival, evaluate_pitfalls, evaluate_latency, evaluate_leaders;
 rule_fn evaluate_generated, evaluate_need_modes, evaluate_missing_needs,
         evaluate_assumptions, evaluate_assumed_spread, evaluate_unused_settings, evaluate_nesting;
 rule_fn evaluate_product_limits, evaluate_locations, evaluate_unmodeled_data;
-/* the whole file */
+/* Rules for the whole file. */
 rule_fn evaluate_uncertain_requirements, evaluate_long_pauses;
 rule_fn evaluate_levels, evaluate_traffic, evaluate_untested, evaluate_room;
 rule_fn evaluate_load, evaluate_shared_rtt;
 
 /* ---- scenarios.c ---- */
 
-/* Files can be older than the actions from `stop` on, so scenarios with such names come first. */
+/*
+ * Reports scenarios that hide an action with the same name (FL419). Such a scenario wins, because
+ * the file may be older than `stop` and the later actions.
+ */
 void evaluate_scenarios(const struct check *c);
+/* Reports that the scenario 'as-found' has an outage that the check doesn't cover (FL416). */
 void evaluate_found(const struct check *c);
 
 /* ---- failure_text.c ---- */
 
-/* These set the failures of a finding, and their texts. */
+/*
+ * Each replaces `failed`, `rounds`, `when` and `names` in `ret`: with the failures of a
+ * counterexample, with those that break a dependency, or with a single place.
+ */
 void set_counterexample(const struct check *c, uint32_t shard, const struct counterexample *w,
                         struct finding_text *ret);
 void set_need_failures(const struct check *c, const struct need_failure *f,
                        struct finding_text *ret);
 void set_failure(const struct check *c, place_id p, struct finding_text *ret);
-/* Appends these failures to the identity. */
+/* Appends the failures in `w` to its identity: see identify(). */
 void identify_failures(const struct check *c, struct finding_text *w);
 
 /* ---- reasons.c ---- */
@@ -269,12 +299,16 @@ const char *loss_words(enum data_verdict data);
 
 /* ---- root_cause.c ---- */
 
-/* A service that the failures of a finding break by themselves, and that the current one needs. */
+/* A service that the current one needs, and that a finding's failures break directly. */
 struct root_cause {
-	uint32_t needed;    /* the direct dependency that passes it on; NO_SERVICE: the current one */
+	/*
+	 * the direct dependency through which the outage arrives; NO_SERVICE if the current service
+	 * itself is the cause
+	 */
+	uint32_t needed;
 	uint32_t service;   /* where the chain of dependencies begins; never an implied one */
-	uint32_t shard;     /* of that service; NO_SHARD if the failures break none */
-	enum target target; /* that this shard misses */
+	uint32_t shard;     /* a broken shard of `service`, or NO_SHARD */
+	enum target target; /* what that shard loses */
 	struct shard_why why;
 };
 typedef VEC(struct root_cause) root_cause_list;
@@ -284,7 +318,7 @@ typedef VEC(struct root_cause) root_cause_list;
  */
 void find_root_causes(const struct check *c, const struct finding_text *w, enum target target,
                       root_cause_list *ret);
-/* Sets the reasons, and the causes of the fault. */
+/* Writes the causes into `w`: as `why` lines, and into its fault for the adviser. */
 void explain_root_causes(const struct check *c, const struct survive_requirement *requirement,
                          const root_cause_list *causes, struct finding_text *w);
 
@@ -299,21 +333,26 @@ void evaluate_needs(const struct check *c, const struct survive_requirement *req
 
 /* The worst RPO and RTO of the current service over all its requirements. */
 struct times {
-	struct survival *of;          /* by placement class - first; only the times are set */
+	struct survival *of;          /* [class - check.first] only the times are set */
 	struct longest_time rpo, rto; /* including dependencies and networks */
 	bool undecided;               /* the real times may be longer */
-	bool has_untried;             /* the same because of a requirement, which reports it itself */
+	bool has_untried; /* like `undecided`, but a `survive` requirement reports that itself */
 };
 
+/* An `rpo` or `rto` requirement, and the times to compare it with. */
 struct time_finding {
 	const struct times *times;
 	const struct time_requirement *requirement;
-	bool rpo;
+	bool rpo; /* false: the requirement is `rto` */
 };
 
-/* `of` has the results for the requirement, by placement class. */
+/*
+ * Raises the times in `t` to the worst after the failures of one requirement. `of` has that
+ * requirement's results, [class - c->first].
+ */
 void times_add(const struct check *c, struct times *t,
                const struct survive_requirement *requirement, const struct survival *of);
+/* Reports a missed `rpo` or `rto` (FL301, FL302), or one that can't be checked. */
 void evaluate_time(const struct check *c, const struct time_finding *t);
 
 #endif

@@ -5,7 +5,7 @@
 #include "output/document/document.h"
 #include "output/export_status.h"
 
-/* `now` may be NULL. */
+/* Adds the line, unless `now` is NULL or nothing was down. */
 static inline void add_already_down(struct document *doc, const struct export_status *now)
 {
 	CLEANUP(sb_release) struct strbuf down = {0};

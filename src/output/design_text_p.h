@@ -1,6 +1,6 @@
 /*
- * design_text - the text of cuts, odds, latency, traffic and compare. Their reports have the
- * formats for programs.
+ * design_text - the text output of the design commands: cuts, odds, latency, traffic and compare.
+ * Their *_report.c files write JSON and CSV.
  */
 #ifndef OUTPUT_DESIGN_TEXT_P_H
 #define OUTPUT_DESIGN_TEXT_P_H
@@ -13,7 +13,7 @@
 #include "output/traffic/traffic_report.h"
 
 enum { SERVICES_IN_TABLE = 30, NAMES_IN_LINE = 4 };
-typedef VEC(uint32_t) named_ids;
+typedef VEC(uint32_t) named_ids; /* numbers of services to name in a line */
 
 void print_cuts_text(FILE *out, struct analysis *analysis, const struct cuts_report *r);
 /* Prints one table for all targets, as text or CSV. */
@@ -35,12 +35,17 @@ void begin_design_row(struct document *doc, uint32_t service);
 const char *explain_recovery_time(struct document *doc, uint32_t shard, const struct outcome *o);
 /* Returns a time with two digits, for estimates: "6.6 h". */
 const char *rough_seconds(struct document *doc, double seconds);
+/* Like rough_seconds(), but rounds up: "up to 6.7 h". */
 const char *rough_upper_bound(struct document *doc, double seconds);
-/* Says that their own outages are left out. */
+/* Adds a line that outages of external services aren't checked, if there are such services. */
 void add_external_services(struct document *doc);
 
+/* Returns whether a shard matches r->service and r->shard. */
 bool cuts_include_shard(const struct model *m, const struct cuts_report *r, uint32_t shard);
-/* The cut sets of a service have the effect of its parts, so text has these only on request. */
+/*
+ * Like cuts_include_shard(), for text. It shows the parts of a service only on request, because the
+ * service's own cut sets include their effect.
+ */
 bool cuts_show_shard(const struct model *m, const struct cuts_report *r, uint32_t shard);
 /* Names the services that are broken without a failure. */
 void add_broken_services(struct document *doc, enum target target, const named_ids *services);
@@ -49,7 +54,7 @@ bool add_skipped_levels(struct document *doc, const struct level_set *levels);
 
 /* ---- write_path.c ---- */
 
-/* A write to a shard, in the model that has the members of its time. */
+/* A write to a shard. `model` has the members at the time of the write. */
 struct timed_write {
 	const struct model *model;
 	const struct rtts *rtts;
@@ -57,15 +62,15 @@ struct timed_write {
 	struct latency latency;
 };
 
-/* Returns the path for the first shard of a service whose writes take `time`. There must be one. */
+/* Returns the write to the service's first shard whose writes take `time`. There must be one. */
 struct timed_write find_timed_write(const struct model *m, const struct rtts *rtts,
                                     const struct shard_latency *all, uint32_t service,
                                     duration time);
-/* Returns "a quorum" or "its only copy". */
+/* Returns what the write waits for, such as "a quorum" or "its only copy". */
 const char *name_awaited_copies(const struct timed_write *w);
 /* Returns "az a to b" for the longest round trip, or NULL if there is none between replicas. */
 const char *name_round_trip(struct document *doc, const struct timed_write *w);
-/* Says where the time of that round trip comes from, and what the protocol adds to it. */
+/* Adds where the time of the longest round trip comes from, and what the protocol adds to it. */
 void add_latency_origin(struct document *doc, const struct timed_write *w);
 
 /* ---- cut_reasons.c ---- */

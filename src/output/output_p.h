@@ -13,7 +13,7 @@
 struct machine_load;
 /*
  * Writes the members `busiest`, if a load has changed, and `too_much`: see analysis/load/load.h.
- * `limits` has what each machine may carry, or is NULL for all that it can.
+ * `limits` has each machine's highest allowed share of its capacity, or is NULL for 100%.
  */
 void json_load_summary(struct json *j, const struct model *m, const struct machine_load *machines,
                        const double *limits);
@@ -43,7 +43,7 @@ void json_places(struct json *j, const char *key, const struct model *m, const p
 struct document;
 /* Returns for how many services the system chooses the machines of each shard. */
 uint32_t count_unknown_placements(const struct model *m);
-/* Name them, if there are any. */
+/* These name the services that count_unknown_placements() counts, if there are any. */
 void document_add_unknown_placements(struct document *doc);
 void json_unknown_placements(struct json *j, const struct model *m);
 

@@ -7,10 +7,10 @@
 
 /* Writes the member `assumes`, if the unknown is about what a system assumes. */
 void json_assumes(struct json *j, const struct model *m, const struct named_unknown *named);
-/* Writes the member `doubts`: the deciding ones, which have different IDs, and then the others. */
+/* Writes the member `doubts`: the `deciding` unknowns, one for each ID, and then the others. */
 void json_unknowns(struct json *j, const struct model *m, const unknown_list *deciding);
 
-/* Writes what the result of the steps that led to a state rests on. */
+/* Writes the unknowns and assumptions that the result of a state's steps depends on. */
 void json_unknowns_of_steps(struct json *j, const struct state *s);
 
 #endif

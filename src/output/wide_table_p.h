@@ -1,6 +1,6 @@
 /*
- * wide_table - prints a table with more rows or columns than an answer holds. The first rows decide
- * the widths, the others are streamed, and no cell is wrapped or shortened.
+ * wide_table - prints a table with more rows or columns than a document holds. The first rows
+ * decide the widths, the others are streamed, and no cell is wrapped or shortened.
  */
 #ifndef OUTPUT_WIDE_TABLE_P_H
 #define OUTPUT_WIDE_TABLE_P_H
@@ -9,15 +9,15 @@
 
 #include "output/document/table_rows.h"
 
-/* Set the first four members. */
+/* Set the first four members, and zero the rest. */
 struct wide_table {
 	FILE *out;
 	size_t ncolumns;
 	int indent;
-	bool is_ruled; /* below the headings */
-	bool is_measured;
+	bool is_ruled;    /* draw a line below the headings */
+	bool is_measured; /* the widths are fixed */
 	VEC(struct column_layout) columns;
-	struct strbuf texts; /* of the cells that wait to be printed, each followed by a NUL byte */
+	struct strbuf texts; /* cells that wait to be printed, each followed by a NUL byte */
 	size_t ncells;
 };
 

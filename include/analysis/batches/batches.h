@@ -4,6 +4,10 @@
  * Each batch is drained as a whole and comes back before the next one. It passes the same test as
  * a drain in analysis/can/maintenance.h, at its turn and after its handovers, and its return stops
  * nothing. Batches with leaders come last.
+ *
+ * analysis_batches() takes a struct batches_question and fills a struct batches. The search is a
+ * heuristic, so the result has a lower bound for the number of batches. Every batch in it has been
+ * simulated.
  */
 #ifndef ANALYSIS_BATCHES_BATCHES_H
 #define ANALYSIS_BATCHES_BATCHES_H
@@ -14,13 +18,13 @@
 #define BATCH_TIGHTEST 3 /* shards listed for each batch */
 
 struct batches_question {
-	uint8_t level;
-	struct protection protects;
-	duration pause;    /* as in struct maintenance_question */
-	uint32_t headroom; /* up to MAINTENANCE_MAX_HEADROOM */
+	uint8_t level;              /* the level whose domains are drained, or LEVEL_SHARED */
+	struct protection protects; /* which harm counts */
+	duration pause;             /* longest accepted pause; DURATION_NONE: each service's own */
+	uint32_t headroom;          /* further failures to allow for, up to MAINTENANCE_MAX_HEADROOM */
 };
 
-/* Returns the question of `can`, for all domains of a level. */
+/* Returns a question for all domains of a level, with the defaults of `can`. */
 static inline struct batches_question batches_default_question(uint8_t level)
 {
 	return (struct batches_question){level, {TARGETS, .service = NO_SERVICE}, DURATION_NONE, 0};
@@ -33,6 +37,7 @@ struct low_headroom_shard {
 	uint32_t left, needed; /* votes, domains with enough votes, or replicas with the data */
 };
 
+/* Domains that can be drained together. The arrays are in batches.arena. */
 struct batch {
 	const place_id *domains; /* in file order */
 	uint32_t n;
@@ -44,30 +49,31 @@ struct batch {
 	uint32_t unreadable; /* shards that accept writes meanwhile, but serve no reads */
 	uint32_t paused; /* shards that pause writes, for example until a standby is promoted */
 	duration pause;  /* longest of these pauses; DURATION_NONE: unknown */
-	/* services in the file with a shard that has no spare, and with one that stops as accepted */
+	/* services with a shard that has no spare meanwhile, and services that stop and may do so */
 	struct batch_services { const uint32_t *at; uint32_t n; } no_spare, stopped;
 	const struct leader_handover *handovers; /* what an operator does first */
 	uint32_t nhandovers;
 };
 
+/* When or why draining a batch does harm. */
 enum drain_failure {
 	LOST_NOTHING,
 	LOST_AT_ONCE,     /* a shard is harmed while the batch is drained */
 	LOST_TO_FAILURES, /* after further failures, which it would survive without the batch */
 	LOST_ON_RETURN,   /* when the batch comes back */
-	LOST_BEFORE,      /* it is broken already, and would lose another replica */
+	LOST_BEFORE,      /* a shard is broken already, and would lose another replica */
 	LOST_TO_LOAD,     /* a machine would be overloaded */
 	LOST_TO_BUDGET,   /* a disruption budget permits no eviction */
-	LOST_UNCERTAIN,   /* not as stated, but under the interpretation of an unknown */
+	LOST_UNCERTAIN,   /* only if an unknown turns out badly */
 };
 
 /* Why domains can't be drained. */
 struct drain_loss {
 	enum drain_failure when;
-	/* the root cause, if the loss is that of a shard; otherwise NO_SHARD */
+	/* the harmed shard that is the root cause; NO_SHARD if the loss isn't about a shard */
 	uint32_t shard;
 	enum shard_harm harm;
-	transition_id transition; /* of the shard at that time, before any further failures */
+	transition_id transition; /* the shard's transition then, before any further failures */
 	duration pause;           /* for HARM_PAUSE */
 	domain_id machine;        /* for LOST_TO_LOAD */
 	const struct unknown *unknown; /* for LOST_TO_BUDGET and LOST_UNCERTAIN */
@@ -89,7 +95,7 @@ struct batches {
 	uint32_t nundrainable;
 	const place_id *untried; /* if `undecided`: domains without a result */
 	uint32_t nuntried;
-	uint32_t domains;        /* all domains of the level */
+	uint32_t domains;         /* number of domains of the level */
 	const place_id *down;     /* [down_at_start] domains that were down or drained at the start */
 	uint32_t down_at_start;
 	uint32_t networks;       /* shared domains that are networks; these can't be drained */
@@ -104,9 +110,9 @@ struct batches {
 	bool undecided;
 	unknown_list unknowns; /* one for each ID that made a batch smaller, or a domain undrainable */
 	bool headroom_undecided; /* search limit reached: some further failures weren't tried */
-	const struct advice
-		*options; /* from advise_batches(): with them, more can be drained; or NULL */
-	bool advice_ran_out;
+	/* from advise_batches(): options with which more can be drained, or NULL */
+	const struct advice *options;
+	bool advice_ran_out; /* advise_batches() reached its work limit */
 };
 
 /* Finds batches that can be drained in the returned order, from the start state of the analysis. */

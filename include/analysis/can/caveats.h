@@ -22,7 +22,10 @@ struct caveats {
 	VEC(struct harm_as_leader) leaders;
 };
 
-/* `knows_leaders`: the model has the leaders of a running cluster, before any step. */
+/*
+ * Finds the caveats of the result `a`. `knows_leaders`: the model has the real leaders of a running
+ * cluster, and no step has been taken.
+ */
 void caveats_find(const struct maintenance_question *q, const struct maintenance_result *a,
                    bool knows_leaders, struct caveats *ret);
 void caveats_release(struct caveats *p);

@@ -11,14 +11,14 @@
 #include "engine/state.h"
 
 struct data_risk {
-	VEC(uint32_t) shards; /* shards for which some domain is such a risk */
-	place_list keep_up;   /* those domains, and all whose failure would newly cost any client */
+	VEC(uint32_t) shards; /* shards whose data one more failure puts at risk */
+	place_list keep_up;   /* domains whose failure would do that, or newly affect any client */
 	/* The domain whose failure leaves the least of the data; NO_PLACE: there is no risk. */
 	place_id domain;
 	enum data_verdict data; /* what is left then */
-	uint32_t affected;      /* shards of which no more than that is left */
+	uint32_t affected;      /* number of shards with that verdict */
 	uint32_t first;         /* the first of them */
-	duration rpo;           /* its recent writes that are lost, for DATA_RECENT_LOST */
+	duration rpo;           /* for DATA_RECENT_LOST: the span of writes that this shard loses */
 };
 
 /*

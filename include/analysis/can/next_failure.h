@@ -5,14 +5,14 @@
 #include "analysis/analysis.h"
 
 struct next_failure {
-	/* The worst of these domains in the order BY_NEXT_FAILURE. */
+	/* The domain whose failure is worst in the order BY_NEXT_FAILURE, and its impact. */
 	place_id worst; /* NO_PLACE: no single failure breaks a shard */
 	struct forecast_total total;
-	/* For each target, the domain that breaks the most shards. No shards: none does. */
+	/* For each target, the domain that breaks the most shards. `shards` is 0 if none breaks any. */
 	struct next_broken { place_id domain; uint64_t shards; } of[TARGETS];
 };
 
-/* Tries each domain of a level. `a` starts from the state. */
+/* Tries the failure of each domain of a level, from the start state of the analysis. */
 void next_failure_find(struct analysis *a, uint8_t level, struct next_failure *ret);
 
 #endif

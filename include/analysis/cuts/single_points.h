@@ -1,4 +1,9 @@
-/* single_points - finds the domains whose failure alone stops writes or reads of a service */
+/*
+ * single_points - finds the domains whose failure alone stops writes or reads of a service
+ *
+ * These are the minimal cut sets of size one, merged over all services. The general search of
+ * `faultline cuts` is struct cut_finder in analysis/survive/survive.h.
+ */
 #ifndef ANALYSIS_CUTS_SINGLE_POINTS_H
 #define ANALYSIS_CUTS_SINGLE_POINTS_H
 
@@ -8,7 +13,7 @@
 
 struct single_point {
 	place_id place;
-	uint32_t nservices;                       /* that it stops, without implied ones */
+	uint32_t nservices;                       /* services that it stops, without implied ones */
 	uint32_t services[SINGLE_POINT_SERVICES]; /* the first ones */
 };
 

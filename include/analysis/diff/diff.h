@@ -8,6 +8,9 @@
  *
  * Services and shards are matched by name, and domains by path. If they were renamed or moved, they
  * are matched by their replicas. Swapping the files swaps worse and better.
+ *
+ * diff_new() does all the work, and borrows both files (struct diff_file). diff_result.h has the
+ * members of struct diff, and output/diff prints them.
  */
 #ifndef ANALYSIS_DIFF_DIFF_H
 #define ANALYSIS_DIFF_DIFF_H
@@ -29,7 +32,7 @@ void diff_unchanged_shards(const struct source *const sources[DIFF_SIDES],
 struct diff_file {
 	const char *name;
 	const struct model *model;
-	struct analysis *analysis;        /* of the healthy state */
+	struct analysis *analysis;        /* starts from the healthy state */
 	const struct diag_list *findings; /* one for each shard, except for unchanged ones */
 };
 
@@ -51,6 +54,7 @@ enum diff_sense {
 	DIFF_BETTER = 2,
 	DIFF_CHANGED = 4, /* any difference that is reported */
 };
+/* Returns the enum diff_sense bits of all changes. A diff can be both worse and better. */
 unsigned diff_senses(const struct diff *d);
 
 typedef VEC(const struct diag *) diag_pointers;

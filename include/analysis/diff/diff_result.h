@@ -7,9 +7,7 @@
 
 #define NO_MATCH UINT32_MAX
 
-/*
- * Maps numbers of each side to those of the other side. Items without a counterpart have NO_MATCH.
- */
+/* [side][number] the same item's number on the other side, or NO_MATCH. */
 typedef uint32_t *match_map[DIFF_SIDES];
 
 /* the number of a renamed domain, service or shard in each file */
@@ -19,13 +17,13 @@ struct rename_pair { uint32_t at[DIFF_SIDES]; };
 struct tolerance_change {
 	uint32_t service;  /* service and level of the new file */
 	uint8_t level;
-	int32_t at[DIFF_SIDES][TARGETS];
+	int32_t at[DIFF_SIDES][TARGETS]; /* the tolerances, as in struct tolerance */
 };
 
 /* a shard with all copies in one domain of a level, only now (worse) or only before (better) */
 struct copies_change {
-	uint8_t level;     /* of the new file, the widest one; 0: no change */
-	uint8_t sense;
+	uint8_t level; /* the widest such level in the new file; 0: no change */
+	uint8_t sense; /* DIFF_WORSE or DIFF_BETTER */
 };
 
 /* a domain whose failure breaks a different number of shards than before */
@@ -34,19 +32,19 @@ struct failure_change {
 	uint64_t shards[DIFF_SIDES][TARGETS];
 };
 
-struct replica_change {
-	uint32_t shard;                /* of the new file */
+struct replica_change { /* a replica that was moved, added or removed, or has another role */
+	uint32_t shard;     /* its number in the new file */
 	domain_id place[DIFF_SIDES];   /* NO_MATCH if the replica was added or removed */
 	uint8_t role[DIFF_SIDES];
 };
 
 /* a changed requirement, parameter or shared domain, as text */
 struct setting_change {
-	const char *service;           /* "" for the whole file; `service` and `what` are not clean */
+	const char *service; /* "" for the whole file; `service` and `what` aren't sanitized */
 	const char *what;
 	const char *at[DIFF_SIDES];    /* NULL if not set */
-	bool is_one_of_several;        /* as the failures of `survive`: others can remain */
-	unsigned sense;
+	bool is_one_of_several;        /* an item of a list, such as `survive`: others can remain */
+	unsigned sense;                /* enum diff_sense */
 };
 
 /* number of findings with the same code and service */
@@ -64,7 +62,7 @@ enum content_match { SAME_PLACEMENT, SAME_NAMES, SAME_REPLICAS, CONTENT_MATCHES 
 struct diff {
 	struct arena arena;
 	struct diff_file files[DIFF_SIDES];
-	unsigned senses;
+	unsigned senses;   /* enum diff_sense bits of all changes */
 	bool undecided;    /* a search stopped early, so some tolerances may be higher */
 
 	match_map places, services, shards;
@@ -78,8 +76,8 @@ struct diff {
 	VEC(struct rename_pair) service_renames, shard_renames;
 	/* shards of the old file that have a new name, by hash of service and old name */
 	struct table renamed;
-	VEC(struct rename_pair) renames;
-	VEC(domain_id) domains_only[DIFF_SIDES]; /* only the outermost ones */
+	VEC(struct rename_pair) renames;         /* renamed domains */
+	VEC(domain_id) domains_only[DIFF_SIDES]; /* domains in only one file, without their children */
 	/* [domain] hashes of the contents, without its own name, when they are first needed */
 	uint64_t *contents[DIFF_SIDES][CONTENT_MATCHES];
 
@@ -110,12 +108,13 @@ static inline const char *diff_name_in(const struct model *m, str_id name)
 	return str_text(m->strings, name);
 }
 
+/* Returns the enum diff_sense bits for a shard of the new file. */
 static inline unsigned diff_senses_of_shard(const struct diff *d, uint32_t shard)
 {
 	return d->shard_senses[shard] | d->copies[shard].sense | d->shared_senses[shard];
 }
 
-/* Returns whether a change of a number is better or worse. `more` says what an increase is. */
+/* Returns DIFF_WORSE, DIFF_BETTER, or 0 for no change. `more` is what an increase means. */
 static inline unsigned diff_sense_of_more(int64_t before, int64_t now, enum diff_sense more)
 {
 	return before == now                                  ? 0 :

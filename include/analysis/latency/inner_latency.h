@@ -5,8 +5,9 @@
 #include "analysis/latency/latency.h"
 
 /*
- * latency_compute_all() has these round trips in the parts of services. Raises the times of their
- * owners to them, for answers that don't show parts. `by` becomes NO_PEER then. `all` is [nshards].
+ * Raises the latencies of each service to the latencies of its parts, such as the zones inside a
+ * replica, for output that doesn't show parts. A raised latency gets NO_PEER in `by`. `all` is the
+ * result of latency_compute_all(), [nshards].
  */
 void latency_include_inner(const struct model *m, struct shard_latency *all);
 

@@ -1,6 +1,9 @@
 /*
  * latency - computes how long writes and reads take, from the round trips between replicas
  *
+ * A struct rtts has the round-trip times of a model. latency_compute() turns them into a struct
+ * latency for each kind of request. Durations are in microseconds.
+ *
  * A write starts at the leader. It takes until the replicas that have answered satisfy `ack`. With
  * `ack: insync`, it takes until all in-sync replicas have answered, and with `ack: leader` it takes
  * no time. A read takes until the answers satisfy `read`, or with `read_from: one` until enough
@@ -30,11 +33,11 @@ bool model_sets_rtt(const struct model *m);
 /*
  * Round trips between domains, from the `rtt` attributes and `links` of a file, or from defaults.
  *
- * The round trip between two places is that of the smallest domain that contains both. For two
- * replicas in one domain, it is that domain's own. A domain without `rtt` uses that of its level,
- * or else the default for its level_name_for_network(): rack 0.1 ms, dc 0.5 ms, az 1 ms, region
- * 1.5 ms, and mostly 80 ms for the root. Levels with other names use the value of the parent
- * domain, which is an upper limit.
+ * Two places have the `rtt` of the smallest domain that contains both. For two replicas in one
+ * domain, it is that domain's own. A domain without `rtt` uses its level's, or else the default for
+ * its level_name_for_network(): rack 0.1 ms, dc 0.5 ms, az 1 ms, region 1.5 ms, and mostly 80 ms
+ * for the root. Levels with other names use the value of the parent domain, which is an upper
+ * limit.
  *
  * A link applies to all places in its two domains. If several links apply, the one with the deepest
  * ends counts, by the sum of both levels, and then the first in the file.
@@ -43,15 +46,12 @@ bool model_sets_rtt(const struct model *m);
 struct rtts;
 
 /*
- * Borrows the model, which must be that of the state or of the state before its first step. With a
- * state, it also has the delays of `slow`. NULL: no domain is slow.
+ * Returns the round trips of a model, which it borrows. If `s` isn't NULL, they include the delays
+ * of its `slow` actions, and `m` must be the state's current or original model.
  */
 struct rtts *rtts_new(const struct model *m, const struct state *s);
 void rtts_free(struct rtts *r);
-/*
- * Returns the round trip between two domains. If they are the same, returns that between two places
- * in it.
- */
+/* Returns the round trip between two domains, or if a == b, between two places inside it. */
 duration rtt_between(const struct rtts *r, domain_id a, domain_id b);
 /*
  * Returns whether round trips depend only on the levels that two places share. That is so without
@@ -79,7 +79,7 @@ struct shard_latency { struct latency of[REQUESTS]; };
 void latency_compute(struct engine *e, const struct rtts *r, uint32_t shard, transition_id s,
                      struct shard_latency *ret);
 
-/* Returns the latencies of all shards, for the caller to free. NULL: in the healthy state. */
+/* Returns [nshards] latencies, for the caller to free. `s` is NULL for the healthy state. */
 struct shard_latency *latency_compute_all(struct engine *e, const struct state *s);
 
 /* Latencies over all shards of a service. */
@@ -89,6 +89,7 @@ struct latency_summary {
 	duration median, worst;
 	uint32_t worst_shard; /* first shard with the worst time, or NO_SHARD */
 };
+/* Summarizes one service. `all` is the result of latency_compute_all(). */
 void latency_summarize(const struct service *sv, const struct shard_latency *all,
                        enum request_kind kind, struct latency_summary *ret);
 
@@ -104,7 +105,7 @@ void latency_summarize(const struct service *sv, const struct shard_latency *all
 struct slowdown {
 	struct domain_member_ref death;        /* the failure after which writes take longest */
 	struct latency before, after; /* write latency */
-	bool found;
+	bool found;                   /* false: no failure slows writes that much */
 };
 
 #define SLOWDOWN_REPLICAS 32 /* larger shards are skipped */
@@ -124,7 +125,7 @@ struct slowdowns {
 };
 
 void slowdowns_release(struct slowdowns *s);
-/* The result is valid until the next call. */
+/* Returns the worst slowdown of a shard, which is valid until the next call. */
 const struct slowdown *slowdown_of(struct slowdowns *s, uint32_t shard);
 /* Returns the failed place for one shard. */
 place_id slowdown_place(const struct analysis *a, uint32_t shard, const struct slowdown *s);
@@ -136,8 +137,8 @@ place_id slowdown_place(const struct analysis *a, uint32_t shard, const struct s
  *
  * A slow domain stops nothing, so nobody may replace it. Writes take longer if it leads, or if
  * there is no quorum without it. The delay is the time of a write with the marks of `slow`, minus
- * the time in the same state without them: see analysis/latency/latency.h. A service also waits for
- * the services that it needs with mode `pass`. The simulated leader stays, however slow it is.
+ * the time in the same state without them. A service also waits for the services that it needs with
+ * mode `pass`. The simulated leader stays, however slow it is.
  *
  * tests/unit/analysis/latency/test_slow_domains.c compares the results with real clusters.
  */
@@ -171,11 +172,11 @@ enum slower_help {
 };
 extern const char *const slower_help_names[SLOWER_HELPS];
 
-/* The delay of a service, which is that of its slowest shard. */
+/* How much slow domains delay the writes of a service, measured at its slowest shard. */
 struct service_delay {
-	duration longer;   /* DURATION_NONE: it accepts no writes */
+	duration longer;   /* time added to a write; DURATION_NONE: it accepts no writes */
 	duration farthest; /* without a leader, the delay for clients of the worst member */
-	uint32_t shards;   /* that are slower */
+	uint32_t shards;   /* number of slower shards */
 	uint32_t shard;    /* the slowest, and the first of equals; NO_SHARD if none is slower */
 	bool touched;      /* a slow domain that is up has one of its replicas */
 	enum slower_why why;
@@ -183,14 +184,14 @@ struct service_delay {
 	domain_id now;     /* only for SLOWER_INSTEAD: the member that answers before it */
 	uint32_t needs;    /* only for SLOWER_NEEDS: the slower service */
 	enum slower_replaced replaced; /* only for SLOWER_LEADS and SLOWER_WAITS */
-	duration limit;    /* after which the others replace it; 0: unknown */
+	duration limit;                /* timeout after which the slow member is replaced; 0: unknown */
 	enum slower_help help;
 };
 
 /* Returns the delay of each service, [nservices], for the caller to free. */
 struct service_delay *latency_find_slower_services(const struct state *s);
-/* The same for one shard, without the services that it needs. `r` has the delays of `s`. */
 struct rtts;
+/* Returns the delay of one shard, ignoring dependencies. `r` must have the delays of `s`. */
 struct service_delay latency_find_slower_shard(const struct state *s, const struct rtts *r,
                                                uint32_t shard);
 
@@ -199,13 +200,14 @@ struct service_delay latency_find_slower_shard(const struct state *s, const stru
 /* What one slow domain does if no other is slow. */
 struct slow_domain {
 	place_id place;
-	uint32_t shards; /* that are slower; never 0 */
+	uint32_t shards; /* number of slower shards; never 0 */
 	duration longer; /* the longest delay */
 };
 typedef VEC(struct slow_domain) slow_domain_list;
 /*
- * Tries each domain of a level, or LEVEL_SHARED, that is up in the state. Appends those that slow
- * any shard: most shards first, then the longest delay, then in the order of the file.
+ * Delays each domain of a level or LEVEL_SHARED that is up by `late_ms`, one at a time; with
+ * `disk`, only its disk. Appends those that slow any shard: most shards first, then the longest
+ * delay, then in the order of the file.
  */
 void latency_find_worst_slow_domains(const struct state *s, uint8_t level, uint32_t late_ms,
                                      bool disk, slow_domain_list *ret);

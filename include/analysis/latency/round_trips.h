@@ -6,7 +6,7 @@
 
 /* Returns whether the round trip between two domains is a default, and not from the file. */
 bool rtt_is_assumed(const struct rtts *r, domain_id a, domain_id b);
-/* Returns whether `slow` adds to some of them. */
+/* Returns whether a `slow` action delays any round trip. */
 bool rtts_have_delays(const struct rtts *r);
 
 #endif

@@ -1,4 +1,10 @@
-/* expect - the right answers to the questions of a lesson, for each service. */
+/*
+ * expect - the right answers to the questions of a lesson, for each service.
+ *
+ * A slide asks about a topic, such as whether data is lost. expect_answer() derives a struct
+ * expected_answer from the simulated state, and expect_judge_guess() compares a student's choice
+ * with it. ledger.h follows individual writes through the slides.
+ */
 #ifndef ANALYSIS_LESSON_EXPECT_H
 #define ANALYSIS_LESSON_EXPECT_H
 
@@ -9,24 +15,27 @@
 enum { RUNS_FULLY, RUNS_PARTLY, RUNS_NOT };
 enum { LOSS_NONE, LOSS_POSSIBLE, LOSS_CERTAIN };
 enum { WRITERS_ONE, WRITERS_SEVERAL, WRITERS_NONE };
-enum { CHOICE_YES, CHOICE_NO }; /* of TOPIC_SPARE and TOPIC_WRITES */
+enum { CHOICE_YES, CHOICE_NO }; /* for TOPIC_SPARE and TOPIC_WRITES */
 enum { READS_CURRENT, READS_STALE, READS_FAIL };
 extern const struct scale loss_scale;
 #define MAX_CHOICES 5u
 #define NO_CHOICE MAX_CHOICES
 
-/* Returns the times below which each choice but the last applies, ending with 0. NULL: no time. */
+/*
+ * Returns the exclusive upper limit of each choice but the last, followed by 0. Returns NULL if the
+ * topic doesn't ask for a time.
+ */
 const duration *expect_time_limits(enum question_topic topic);
 
 struct expected_answer {
 	uint8_t choice; /* NO_CHOICE if it is unknown */
-	duration time; /* of a topic with expect_time_limits(); DURATION_NONE if unbounded or unknown */
-	/* of TOPIC_RTO: the start of `time` until the failure is noticed, and its end for clients */
+	duration time;  /* if the topic asks for a time; DURATION_NONE: unbounded or unknown */
+	/* for TOPIC_RTO: the parts of `time` to detect the failure, and to reroute clients */
 	duration detecting, rerouting;
-	double price; /* of TOPIC_COST, per month */
+	double price; /* for TOPIC_COST, per month */
 };
 
-/* It is about the state after its last step, and takes time for each shard of the service. */
+/* Returns the right answer after the state's last step. Visits each shard of the service. */
 struct expected_answer expect_answer(const struct state *s, uint32_t service,
                                      struct slide_question question);
 
@@ -34,6 +43,7 @@ enum judgment {
 	GUESS_NONE, GUESS_RIGHT, GUESS_WRONG,
 	GUESS_OPEN, /* it may come true, such as a loss that depends on what happens next */
 };
+/* Compares the choice `guess` with the right answer `is`. NO_CHOICE gives GUESS_NONE. */
 enum judgment expect_judge_guess(enum question_topic topic, struct expected_answer is,
                                  unsigned guess);
 

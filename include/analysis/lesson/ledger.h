@@ -14,8 +14,8 @@
 #include "engine/state.h"
 #include "model/lesson.h"
 
-#define FIRST_WRITE 11u     /* the last one before the lesson, which every replica has */
-#define LEDGER_REPLICAS 12u /* at most: a write tries each set of them */
+#define FIRST_WRITE 11u     /* number of the last write before the lesson; every replica has it */
+#define LEDGER_REPLICAS 12u /* the most replicas in a shard, because a write tries each subset */
 
 typedef uint32_t replica_set; /* a bit for each replica, in listed order */
 
@@ -30,7 +30,7 @@ struct ledger_write {
 	uint32_t number;
 	char side; /* 'a', 'b' and so on if several sides have confirmed a write, else '\0' */
 	enum write_fate fate;
-	replica_set holders;
+	replica_set holders; /* the replicas that have it */
 	domain_id only_on; /* the one replica that has it, or had it when it was lost; or NO_DOMAIN */
 };
 
@@ -56,7 +56,7 @@ struct ledger {
 	struct state *state;
 	VEC(struct shard_ledger) shards;
 	uint32_t last_number;
-	bool has_new_write; /* nothing has happened since it was confirmed */
+	bool has_new_write; /* nothing has happened since the last write was confirmed */
 };
 
 /*

@@ -21,21 +21,22 @@
 #include "analysis/analysis.h"
 #include "base/mem.h"
 
+/* How load is divided among shards in the healthy state, and caches. */
 struct loads;
 
-/* Borrows the engine, which must be that of the file: see state_first_engine(). */
+/* Borrows the engine, which must have the file's original members: see state_first_engine(). */
 struct loads *loads_new(struct engine *e);
 void loads_free(struct loads *l);
 
 /*
- * Loads are shares of what the machine can carry: 1 is full. They are rounded to billionths, so
- * that equal ones can be compared. All are 0 if the file has no `load`.
+ * Loads are shares of the machine's capacity: 1 is full. They are rounded to billionths, so that
+ * equal ones can be compared. All are 0 if the file has no `load`.
  */
 struct machine_load {
-	/* Shards that it leads. Where votes decide, an average. */
+	/* Number of shards that it leads. Where an election decides, the expected number. */
 	double leads_before, leads;
-	double before, now;
-	bool certain; /* false if `now` depends on votes: it is the most that the machine may get */
+	double before, now; /* load with everything up, and in the state */
+	bool certain;       /* false if an election decides: then `now` is the most that it may get */
 	bool up;      /* some replica on it is up, and reached by clients */
 };
 
@@ -53,7 +54,7 @@ void loads_in(struct loads *l, const struct state *s, struct machine_load *ret);
 
 /* Returns the busiest machine that is up, or NO_DOMAIN. The first one of equals. */
 domain_id load_busiest_machine(const struct model *m, const struct machine_load *machines);
-/* Returns the busiest machine that has too much, or NO_DOMAIN, and how many others have. */
+/* Returns the busiest overloaded machine, or NO_DOMAIN. *ret_others counts the other ones. */
 domain_id load_most_overloaded(const struct model *m, const struct machine_load *machines,
                                uint32_t *ret_others);
 /*
@@ -64,20 +65,20 @@ uint32_t load_next_service_on(const struct model *m, domain_id machine, uint32_t
 /* Sets ret[service] if a machine with a replica of it carries too much. */
 void load_find_overloaded_services(const struct model *m, const struct machine_load *machines,
                                    bool *ret);
-/* Returns the machine that leads the most shards of those that lead more than before. */
+/* Among machines that lead more shards than before, returns the one with most, or NO_DOMAIN. */
 domain_id load_most_promoted(const struct model *m, const struct machine_load *machines);
 
 /* ---- where leaders move ---- */
 
 struct leader_moves {
 	place_list from;    /* what the step takes down */
-	/* domains at the level of the first one, in the order of the file */
+	/* where the new leaders are, at the level of the first place in `from`; in file order */
 	VEC(struct leader_destination { domain_id to; uint32_t shards; }) to;
-	double voted;       /* shards for which votes decide who leads */
+	double voted;       /* number of shards whose next leader an election decides */
 	double left;        /* shards that nobody leads now */
 };
 
-/* Finds where the leaders move that are on domains which a step kills, drains or isolates. */
+/* Finds where leadership goes from the domains that a step kills, drains or isolates. */
 void leader_moves_find(struct loads *l, const struct state *before, const struct state *after,
                        const struct step *step, struct leader_moves *ret);
 void leader_moves_release(struct leader_moves *moves);
@@ -90,7 +91,7 @@ struct failure_load {
 	const domain_id *touched; /* in any order */
 	uint32_t ntouched;
 	const struct machine_load *machines; /* only those in `touched` are set */
-	const struct state *state; /* after it; only for try_failures() */
+	const struct state *state;           /* the state after the failure; only for try_failures() */
 };
 typedef void failure_load_fn(void *context, const struct failure_load *f);
 

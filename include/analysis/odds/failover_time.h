@@ -13,14 +13,14 @@
 #define SECONDS_A_YEAR (365.25 * 24 * 60 * 60)
 
 struct failover_time {
-	double seconds, count; /* in a year */
+	double seconds, count; /* total pause and number of failovers, per year */
 	/* the place that adds the most, and its seconds in a year; 0 if there is none */
 	float most_seconds;
 	place_id cause;
 	/* the same among the places whose failure alone stops its writes */
 	float most_outage_seconds;
 	place_id outage_cause;
-	bool lacks_rate; /* a place pauses it whose `down` doesn't say how often it fails */
+	bool lacks_rate; /* a place that pauses the shard has only `down`, and so no failure rate */
 };
 
 struct failover_times {

@@ -1,12 +1,15 @@
 /*
  * odds - computes the probability that a shard is broken
  *
+ * Create a struct odds for an analysis. Then odds_shard() answers for one shard, and odds_fleet()
+ * for the fleet, which means all shards. Probabilities are from 0 to 1.
+ *
  * Broken means that writes are `no`, reads are `no` or `stale`, or data is not `safe` if failed
  * domains never come back.
  *
  * Each domain, shared domain and the root fails independently. The probability is `down`, or mttr /
- * (mtbf + mttr), or 0. Attributes of a domain override those of its level one by one. A replica is
- * up if nothing above it has failed. All failures are one step from the start state.
+ * (mtbf + mttr), or 0. A domain's attributes override its level's one by one. A replica is up if
+ * nothing above it has failed. All failures are one step from the start state.
  *
  * Results are exact if the number of combinations is within limits. Otherwise they are bounds, and
  * `exact` is false. Shards of a placement class only differ in their probabilities.
@@ -27,10 +30,11 @@ struct odds; /* caches results for an analysis, which is borrowed */
 bool odds_are_zero(const struct analysis *a);
 /* Default seed of the simulations. The same seed gives the same results on every machine. */
 #define ODDS_SEED 1
+/* Borrows the analysis. `seed` is for simulated results. Free it with odds_free(). */
 struct odds *odds_new(struct analysis *a, uint64_t seed);
-/* Keeps the parts of services out of odds_fleet(). Their owners still have their effect. */
+/* Excludes parts (see service_is_part()) from odds_fleet(). They still affect their owners. */
 void odds_leave_out_parts(struct odds *o);
-/* Lets odds_fleet() only bound `any_shard`, which can take most of its time. */
+/* Makes odds_fleet() settle for bounds on `any_shard`, which can save most of its time. */
 void odds_only_bound_any(struct odds *o);
 void odds_free(struct odds *o);
 
@@ -61,21 +65,21 @@ struct service_odds {
 	uint32_t shards, bounds;  /* bounds: number of shards with bounds instead of exact results */
 	double expected[TARGETS]; /* expected number of broken shards, or its upper bound */
 	double expected_at_least[TARGETS];
-	/* by the requested target, then by the others; the first of equal shards */
+	/* most likely to lose the requested target; other targets and file order break ties */
 	uint32_t worst_shard;
 	struct shard_odds worst;
 };
 
 /* Probability that any shard is broken. */
 struct any_shard_odds {
-	double at_least, most;
+	double at_least, most; /* lower and upper bound */
 	/* simulated: the bounds are an interval with a confidence of ODDS_CONFIDENCE */
 	bool exact, simulated;
 };
 #define ODDS_CONFIDENCE 0.99
 
 struct fleet_odds {
-	struct service_odds *services;
+	struct service_odds *services; /* [nservices] */
 	uint32_t bounds; /* number of shards with bounds instead of exact results */
 	double expected[TARGETS], expected_at_least[TARGETS];
 	struct any_shard_odds any_shard[TARGETS];
@@ -83,7 +87,7 @@ struct fleet_odds {
 	/* shards that `importance` doesn't cover, because they have only bounds or take too long */
 	uint32_t left_out;
 	double covered_expected; /* expected number of broken shards among the others, for `target` */
-	/* of the shards that it covers, for `target`; only places that contribute */
+	/* the places that contribute to `covered_expected` */
 	struct importance *importance;
 	size_t nimportance;
 };
@@ -133,7 +137,7 @@ struct fleet_loss {
 	double estimate, low, high; /* Wilson score interval with a confidence of 95% */
 };
 
-/* As NO_SERVICE, but without the parts at the end of the model. Parts have no data. */
+/* Selects all services like NO_SERVICE, but not their parts, which have no data. */
 #define SHOWN_SERVICES (NO_SERVICE - 1)
 /*
  * Analyzes one service, or all for NO_SERVICE. `level` is a level of the topology, and `kill` must

@@ -5,6 +5,10 @@
  *
  *	reasons_for_outcome(&reasons);
  *	sb_add_reasons(sb, &reasons); (output/words/reason_words.h)
+ *
+ * Each reasons_for_*() function selects the reasons for one kind of output, from the engine's
+ * explanation of a shard (struct shard_why). A struct reason is data, and reasons.inc has the text
+ * for each kind. Select and test reasons by their kinds, and never search a finished text.
  */
 #ifndef ANALYSIS_REASONS_REASONS_H
 #define ANALYSIS_REASONS_REASONS_H
@@ -25,11 +29,12 @@ enum member_noun {
 	NOUN_ACTIVE_INSTANCE,
 };
 
-/* Members that the text of its kind doesn't use are 0. */
+/* The values for the slots in the kind's text in reasons.inc. Unused members are 0. */
 struct reason {
 	enum reason_kind kind;
 	enum reason_topic about;
 	enum member_noun member;
+	/* counts, as in "{have} of {of} are available, {need} are needed" */
 	uint32_t have, need, of, others;
 	place_id place;
 	struct { uint32_t have, need, of; } there; /* the votes in `place`; `of` only if they suffice */
@@ -42,7 +47,7 @@ struct reason {
 	bool is_elsewhere;    /* the dependency works on another side of a partition */
 	bool needs_operator;  /* waiting doesn't end it */
 	bool is_of_some_data; /* the system chooses the machines, and this is the worst choice */
-	bool is_of_one_side;  /* of a split brain, as seen from `place` */
+	bool is_of_one_side;  /* it is about one side of a split brain, as seen from `place` */
 };
 
 struct reason_list {
@@ -62,24 +67,27 @@ bool shard_lacks_own_quorum(const struct shard_why *why, enum target target);
 
 /* The complete explanation, which is never empty. */
 void reasons_for_outcome(struct reason_list *list);
-/* One part of it, even if nothing is wrong. */
+/* The explanation of only writes, reads or data, even if nothing is wrong with them. */
 void reasons_for_writes(struct reason_list *list);
 void reasons_for_reads(struct reason_list *list);
 void reasons_for_data(struct reason_list *list);
 /* The services of a circular dependency that keeps the shard from starting, if there is one. */
 void reasons_for_start_circle(struct reason_list *list, const struct state *s);
 
-/* What the row of a shard in a table leaves open. Needs `replicas`. */
+/* The causes that the shard's row in a table doesn't show. Needs why->replicas. */
 void reasons_for_problem(struct reason_list *list, const struct state *s,
                          const struct shard_snapshot *now);
-/* Why a row says "3 up, needs 2" about five members, if it does. Needs only `model` and `shard`. */
+/*
+ * The reason why a quorum is smaller than the listed members suggest, as in "3 up, needs 2" with
+ * five members. Needs only why->model and why->shard.
+ */
 void reasons_for_smaller_quorum(struct reason_list *list, const struct quorum_count *quorum);
 
 /* The failures that led to an outcome, for a finding. */
 struct failed_places { const place_id *at; size_t n; };
-/* Why they stop the shard. */
+/* Why these failures stop the shard. */
 void reasons_for_stop(struct reason_list *list, struct failed_places failed);
-/* Why they lose its data. `leader` is the replica that led before them. */
+/* Why these failures lose the shard's data. `leader` is the replica that led before them. */
 void reasons_for_loss(struct reason_list *list, struct failed_places failed, uint16_t leader);
 
 #endif

@@ -10,18 +10,19 @@
 
 /* ---- without the failed domains ---- */
 
+/* What an operator does for a shard that has stopped. */
 enum recovery_action {
-	RECOVERY_NONE,   /* it follows by itself, once its dependencies run */
-	RECOVERY_REFILL, /* time passes until its new members have the data */
-	RECOVERY_START,  /* members that wait for an operator */
-	RECOVERY_DEPLOY, /* new instances of a service without data */
-	RECOVERY_LOWER,  /* the number of replicas that writes need */
-	RECOVERY_ADD,    /* a new replica, if that number can't be lowered */
-	RECOVERY_PROMOTE,
-	RECOVERY_FORCE, /* the survivors continue without their quorum */
-	RECOVERY_RESTORE,
-	RECOVERY_EMPTY,    /* it starts without its data */
-	RECOVERY_RECREATE, /* the same on new members, if it has no data worth keeping */
+	RECOVERY_NONE,     /* nothing: it recovers once its dependencies run */
+	RECOVERY_REFILL,   /* wait until its new members have the data */
+	RECOVERY_START,    /* start members that wait for an operator */
+	RECOVERY_DEPLOY,   /* deploy new instances of a service without data */
+	RECOVERY_LOWER,    /* lower the number of replicas that writes need */
+	RECOVERY_ADD,      /* add a replica, if that number can't be lowered */
+	RECOVERY_PROMOTE,  /* promote a standby */
+	RECOVERY_FORCE,    /* the survivors continue without their quorum */
+	RECOVERY_RESTORE,  /* restore a backup */
+	RECOVERY_EMPTY,    /* start without the data */
+	RECOVERY_RECREATE, /* start empty on new members, if no data is worth keeping */
 	RECOVERY_ACTIONS
 };
 
@@ -41,10 +42,10 @@ enum loss_extent {
 };
 struct recovery_loss {
 	enum loss_extent extent;
-	duration bound; /* DURATION_NONE if there is none */
+	duration bound; /* the longest span of lost writes; DURATION_NONE: unbounded */
 };
 
-/* What a person needs for a step if the system has no `operator`. */
+/* The time that a person needs for a step if the system doesn't set `operator`: 30 minutes. */
 #define USUAL_OPERATOR_TIME ((duration)30 * 60 * 1000000)
 
 /* One recovery action for the shards of one service. */
@@ -53,20 +54,22 @@ struct recovery_step {
 	enum recovery_action recovery_action;
 	uint32_t stage; /* from 0; the steps of a stage don't depend on each other */
 	uint32_t service, nshards;
-	uint32_t after;               /* the dependency that is back last before it, or NO_SERVICE */
-	VEC(transition_id) snapshots; /* of its shards before the plan */
+	uint32_t after; /* the last dependency to recover before this step, or NO_SERVICE */
+	VEC(transition_id) snapshots; /* the transitions of its shards before the plan */
 	place_list places; /* the survivors or the new members; empty if shards differ in them */
 	const char *how;   /* the product's procedure, with commands in backticks; or NULL */
 	const char *manual;     /* the vendor's procedure and page, or NULL */
 	bool may_be_impossible; /* it forces a quorum, and the product isn't known to allow that */
 	bool keeps_leader; /* it promotes a standby to a synchronous replica, and not to the leader */
 	bool has_choice;   /* several survivors have data */
-	bool ends_outage;  /* otherwise, a further step does */
+	bool ends_outage;  /* false: a further step is needed */
 	struct recovery_loss loss;
-	duration takes, done_after; /* the latter since the failure; DURATION_NONE if unknown */
+	/* its length, and its end since the failure; DURATION_NONE if unknown */
+	duration takes, done_after;
 	bool is_time_assumed;       /* `takes` includes USUAL_OPERATOR_TIME */
 };
 
+/* Returns whether a step applies to the shards that had this transition before the plan. */
 static inline bool recovery_step_is_for(const struct recovery_step *step, transition_id snapshot)
 {
 	VEC_EACH(own, &step->snapshots)
@@ -75,16 +78,16 @@ static inline bool recovery_step_is_for(const struct recovery_step *step, transi
 	return false;
 }
 
-/* What becomes of a service. Of its shards, the one with the last of these decides. */
+/* What becomes of a service in a plan. If its shards differ, the highest value counts. */
 enum fate {
 	FATE_KEEPS_RUNNING,
 	FATE_RUNS_APART, /* only inside an isolated domain, so it must not be forced outside */
 	FATE_RECOVERS,
 	/* it stays down: */
-	FATE_NOT_TRIED, /* the allowance of work ran out */
-	FATE_NO_WAY,
-	FATE_WAITS, /* for a dependency that stays down */
-	FATE_EXTERNAL,
+	FATE_NOT_TRIED,   /* the allowance of work ran out */
+	FATE_NO_WAY,      /* no recovery action helps */
+	FATE_WAITS,       /* for a dependency that stays down */
+	FATE_EXTERNAL,    /* it is an external service */
 	FATE_NO_ROOM,     /* no domain is up that could take it */
 	FATE_SHUT_DOWN,   /* members were only drained, so it is better to start them */
 	FATE_PARTITIONED, /* voters still run on another side */
@@ -95,9 +98,9 @@ enum fate {
 
 struct service_fate {
 	enum fate fate;
-	uint32_t nshards;          /* with that fate */
-	uint32_t waits_for;        /* for FATE_WAITS */
-	struct recovery_loss loss; /* in all, with that of automatic failovers */
+	uint32_t nshards;          /* number of shards with that fate */
+	uint32_t waits_for;        /* for FATE_WAITS: the dependency */
+	struct recovery_loss loss; /* the total, including what automatic failovers lose */
 	duration done_after;
 	bool misses_rpo, misses_rto;
 };
@@ -106,12 +109,12 @@ struct recovery_plan {
 	struct advice advice;            /* the whole plan: a step for each stage */
 	VEC(struct recovery_step) steps; /* by stage */
 	struct service_fate *services;   /* [nservices] */
-	uint32_t nstopped, nrecovered;   /* services of the file */
+	uint32_t nstopped, nrecovered;   /* numbers of services, without implied ones */
 	duration done_after;
 	struct arena arena;
 };
 
-/* ---- with them ---- */
+/* ---- if failed domains come back ---- */
 
 /* What can come back to end the problems of a service. */
 struct comeback {
@@ -121,6 +124,7 @@ struct comeback {
 };
 typedef VEC(struct comeback) comeback_list;
 
+/* Both ways to end an outage: failed domains come back, or a plan does without them. */
 struct ways_out {
 	uint32_t nservices;
 	comeback_list *comebacks; /* [nservices] alternatives */

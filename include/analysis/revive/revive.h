@@ -1,4 +1,10 @@
-/* revive - finds what to restore first: the fewest failed places whose return is enough */
+/*
+ * revive - finds what to restore first: the fewest failed places whose return is enough
+ *
+ * revivals_find() fills a struct revivals with alternative sets (struct revival), each of which
+ * brings back the same shards. The state doesn't change. recovery_plan.h has the other half of
+ * `faultline revive`: how to continue if nothing returns.
+ */
 #ifndef ANALYSIS_REVIVE_REVIVE_H
 #define ANALYSIS_REVIVE_REVIVE_H
 
@@ -25,7 +31,7 @@ struct revival {
 	struct revival_part *parts;
 	uint32_t n;
 	uint32_t unsafe; /* shards that run again, but have lost writes or data */
-	uint32_t first_unsafe;
+	uint32_t first_unsafe; /* the first such shard, if there is one */
 };
 
 struct revivals {
@@ -47,7 +53,7 @@ static inline bool revive_brings_anything_back(const struct revivals *r)
 	return r->all.len && r->all.at->n && r->all.at->parts->action.verb != VERB_ACCEPT;
 }
 
-/* `w` can end the search, or is NULL. */
+/* Finds the smallest sets that end the outages in a state. `w` can end the search, or is NULL. */
 void revivals_find(const struct state *s, struct work_limit *w, struct revivals *ret);
 void revivals_release(struct revivals *r);
 

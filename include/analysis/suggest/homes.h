@@ -1,9 +1,10 @@
 /*
  * homes - the machines that one replica can go to, and the best of them inside any domain
  *
- * The order is that of `suggest`: machines on which the shard meets its requirements come first,
- * then those that are up, that the service can use, and that are emptiest. It only looks at the
- * shard itself, so it is quick, but it is no verdict: that takes a check of the changed placement.
+ * Such a machine is called a home. Homes are ranked as in `suggest`: machines on which the shard
+ * meets its requirements come first, then those that are up, that the service can use, and that are
+ * emptiest. It only looks at the shard itself, so it is quick, but it is no verdict: that takes a
+ * check of the changed placement.
  */
 #ifndef ANALYSIS_SUGGEST_HOMES_H
 #define ANALYSIS_SUGGEST_HOMES_H
@@ -14,8 +15,9 @@
 struct homes;
 
 /*
- * `edit` has the shard and the replica, or NO_DOMAIN in `from` for a new one. They are those before
- * the first step. Takes time for each domain and each replica. The state must not change meanwhile.
+ * Prepares the search for one replica. `edit` names its shard and, in `from`, its domain before the
+ * state's first step, or NO_DOMAIN for a new replica. Visits each domain and each replica. The
+ * state must not change until homes_free().
  */
 struct homes *homes_new(const struct state *s, const struct replica_edit *edit);
 void homes_free(struct homes *h); /* NULL is allowed */
@@ -25,7 +27,7 @@ void homes_free(struct homes *h); /* NULL is allowed */
  * on a higher level, the only home is the domain around it.
  */
 void homes_list(const struct homes *h, domain_id within, place_list *ret);
-/* Returns the best one of such a list, which must not be empty. */
+/* Returns the best home in a result of homes_list(), which must not be empty. */
 domain_id homes_find_best(struct homes *h, const place_list *homes);
 
 /* Returns whether the shard itself would meet its requirements with this home. */

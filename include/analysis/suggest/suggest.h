@@ -5,6 +5,10 @@
  * dependency gets the requirement, too. If the start state has failures, replicas leave the failed
  * domains, and none moves there or across a partition. Then the moves meet as many requirements as
  * possible. Data never moves to a machine or a site that only has witnesses or arbiters.
+ *
+ * analysis_suggest() fills a struct suggestions: a struct shard_moves for each shard that moves
+ * help, and a struct infeasibility where they aren't enough. The model doesn't change. Commands
+ * call it through advise_moves() in advice/adviser.h, which also checks the changed placement.
  */
 #ifndef ANALYSIS_SUGGEST_SUGGEST_H
 #define ANALYSIS_SUGGEST_SUGGEST_H
@@ -16,11 +20,11 @@
 
 struct suggest_question {
 	uint32_t service; /* NO_SERVICE: all */
-	const uint32_t *shard; /* only this one of the service, or NULL */
+	const uint32_t *shard; /* only this shard of the service, or NULL for all */
 	uint8_t level; /* only move to domains of this level; 0: to the current level of each replica */
 	bool keeps_regions; /* no replica goes to a region in which its service has none */
 	bool brief;                         /* only the moves: no reasons or latencies */
-	/* has the requirements for `service`; NULL: the usual ones */
+	/* a service whose requirements replace the ones of `service`, or NULL */
 	const struct service *requirements;
 };
 
@@ -53,12 +57,12 @@ struct requirement_list {
 struct shortage {
 	bool found;            /* false: there is no such proof; all placements were tried */
 	uint8_t level;
-	uint32_t domains;      /* of the level, with room for replicas */
+	uint32_t domains; /* domains of the level with room for replicas */
 	/* in any placement, the `fullest` domains with the most replicas hold at least `in_fullest` */
 	uint32_t fullest, in_fullest;
 	uint32_t total;        /* replicas of the shard */
 	enum target target;    /* for `survive`: first target that breaks if these domains fail */
-	uint32_t votes_left;   /* then */
+	uint32_t votes_left;   /* votes that remain after that failure */
 	bool all_vote;         /* every replica of the shard has a vote */
 	uint32_t votes_needed; /* for writes; 0: not only the number of votes matters */
 	/* if `level` is LEVEL_SHARED: the shared domain, with `domains` destinations outside of it */
@@ -72,13 +76,13 @@ struct shortage {
 struct infeasibility {
 	uint32_t shard;    /* first of these shards */
 	bool proven;       /* false: no moves were found, but there may be some */
-	bool crowded_out;  /* there are some, but only to machines that other services move to */
-	bool needs_foreign_machines; /* there are some, but only to machines of other systems */
-	bool needs_witness_site; /* there are some, but they put data where only witnesses are */
+	bool crowded_out;  /* moves exist, but only to machines that other services move to */
+	bool needs_foreign_machines; /* moves exist, but only to machines of other systems */
+	bool needs_witness_site;     /* moves exist, but they put data where only witnesses are */
 	bool nowhere;      /* no domain is left that replicas can move to */
 	struct requirement_list requirements;
 	struct shortage shortage;
-	struct lacking_domains lacking;
+	struct lacking_domains lacking; /* new domains that would make a solution possible */
 	bool can_wait; /* moves help once drained and cut off domains are back */
 	/*
 	 * After failures, or with inherited requirements: the service with only the requirements that
@@ -112,13 +116,13 @@ struct suggestions {
 	VEC(struct unsolved_shard) unsolved;
 	VEC(struct latency_change) latencies; /* services whose write latency changes */
 	struct diag_list missed; /* from advise_moves(): what `check` finds afterward, with advice */
-	const char *const *unknowns; /* likewise: what is unknown, and decides a requirement */
+	const char *const *unknowns; /* from advise_moves(): unknowns that decide a requirement */
 	size_t nunknowns;
 	bool of_leaders;                  /* the result is from suggest_leaders() */
 	/* the rest is only from suggest_leaders() */
 	bool unpriced;                    /* the file lacks prices, or traffic */
 	bool knows_load;                  /* the file has loads */
-	bool tried_failures;              /* these were checked after some failure */
+	bool tried_failures;              /* loads were checked after some failure */
 	bool requires_shared;             /* a requirement can keep leaders out of shared domains */
 	uint32_t with_fragments;          /* first service with erasure coding, or NO_SERVICE */
 	/* the machine that must still carry more than it may after a failure, or NO_DOMAIN */
@@ -129,9 +133,10 @@ struct suggestions {
 /* Returns whether the replicas that haven't failed are too few to have the data of the shard. */
 bool suggest_has_nothing_to_copy(const struct state *s, uint32_t shard);
 
+/* Finds the moves, from the start state of the analysis. The caller releases `ret`. */
 void analysis_suggest(struct analysis *a, const struct suggest_question *q,
                       struct suggestions *ret);
-/* Appends the moves of a service, or with NO_SERVICE of all. */
+/* Appends the moves of a service as edits. NO_SERVICE selects all services. */
 void suggest_list_edits(const struct model *m, const struct suggestions *s, uint32_t service,
                         edit_list *ret);
 /*

@@ -8,8 +8,8 @@
 struct level_harm {
 	enum health requests; /* HEALTH_RUNNING unless requests fail */
 	enum health data;
-	uint32_t waits_for; /* for HEALTH_WAITS */
-	duration pause;     /* of shards that accept writes afterward */
+	uint32_t waits_for; /* for HEALTH_WAITS: the dependency */
+	duration pause;     /* the longest pause among shards that accept writes afterward */
 	duration rpo;
 	place_id place;     /* the first of the worst failures; NO_PLACE if none does harm */
 	bool is_incomplete; /* some failures weren't tried, so it may be worse */
@@ -22,8 +22,8 @@ struct harm_search {
 };
 
 /*
- * Writes ret[nlevels]. A level can be LEVEL_SHARED. Loads don't count. Takes time only for the
- * service and its dependencies.
+ * Finds the harm to a service for each of `levels`, which can include LEVEL_SHARED, and writes
+ * ret[nlevels]. Overloads don't count. Visits only the service and its dependencies.
  */
 void level_harms_find(struct harm_search *search, uint32_t service, const uint8_t *levels,
                       size_t nlevels, struct level_harm *ret);

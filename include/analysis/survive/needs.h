@@ -16,13 +16,13 @@ struct need_failure {
 	 * analysis_needs_simulation()
 	 */
 	uint32_t needed;
-	/* if they were simulated: a dependency that they stop in all domains, or NULL */
+	/* if the failures were simulated: a dependency that they stop in all domains, or NULL */
 	const struct need *stopped;
 	place_id *failed; /* failed domains, in the caller's arena */
 	/* [nfailed] step of each failure, ascending; NULL: all fail at once */
 	uint32_t *failed_in_step;
 	uint32_t nfailed;
-	const struct survive_requirement *requirement; /* that `failed_in_step` refers to, or NULL */
+	const struct survive_requirement *requirement; /* has the steps of `failed_in_step`; or NULL */
 	bool undecided; /* search limit reached before a failure was found */
 };
 
@@ -96,7 +96,8 @@ struct simulated_times {
 /*
  * Finds the times that depend on other services. Calls analysis_longest_times() if the times of a
  * requirement need a simulation, or if a dependency may stop the service. Otherwise it finds the
- * longest pause that a dependency causes. Returns false if those of analysis_survive() count, too.
+ * longest pause that a dependency causes. Returns true if `ret` replaces the times from
+ * analysis_survive(), and false if the longer of the two counts.
  */
 bool analysis_simulate_times(struct analysis *a, uint32_t service,
                              const struct survive_requirement *requirement, struct arena *arena,

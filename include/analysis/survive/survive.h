@@ -1,4 +1,14 @@
-/* survive - finds out whether a shard survives a failure, and a counterexample if not */
+/*
+ * survive - finds out whether a shard survives a failure, and a counterexample if not
+ *
+ * A `survive` requirement stands for many sets of failures, such as any two racks.
+ * analysis_survive() tries them for one placement class, and fills a struct survival. This header
+ * also has the failure tolerance of a service, and the minimal cut sets of a shard.
+ *
+ * Failures happen in the start state of the analysis. Results are exact unless they say that a
+ * search limit was reached. analysis_survive() assumes that dependencies stay as they are, so a
+ * verdict on a service also needs needs.h.
+ */
 #ifndef ANALYSIS_SURVIVE_SURVIVE_H
 #define ANALYSIS_SURVIVE_SURVIVE_H
 
@@ -12,11 +22,11 @@
 struct counterexample {
 	struct domain_member_ref *units; /* in the memory of the analysis */
 	uint16_t nunits;
-	bool found;
+	bool found; /* false: there is no counterexample */
 };
 
 struct survival {
-	/* after any failures of the requirement; true for targets that were not requested */
+	/* whether each target survives all failures of the requirement; true if it wasn't requested */
 	bool holds[TARGETS];
 	struct counterexample broken_by[TARGETS];
 	/* outcome_unserved_clients() of each requested target, for all of these failures together */
@@ -38,19 +48,23 @@ struct survival {
 /* Adds the levels that the `survive` requirements of a service name. */
 void survive_levels(const struct service *sv, struct level_set *ret);
 
-/* Returns a requirement for all targets: any `count` domains of a level fail at once. */
+/* Storage for the result of survive_any(). */
 struct level_requirement {
 	struct survive_term term;
 	struct survive_step step;
 	struct survive_requirement requirement;
 };
+/*
+ * Returns a requirement for all targets, stored in `g`: any `count` domains of a level fail at
+ * once.
+ */
 const struct survive_requirement *survive_any(struct level_requirement *g, uint32_t count,
                                               uint8_t level);
-/* The same as the file would require it, so that `may_lose` applies. */
+/* Like survive_any(), but `may_lose` applies, as it does to requirements in the file. */
 const struct survive_requirement *survive_require_any(struct level_requirement *g, uint32_t count,
                                                       uint8_t level);
 
-/* Returns how much a service may lose without missing a requirement. */
+/* Returns the span of recent writes that a service may lose without missing a requirement. */
 static inline duration survive_accepts_loss(const struct model *m, uint32_t service,
                                             const struct survive_requirement *requirement)
 {
@@ -112,10 +126,12 @@ struct tolerance {
 	bool reached[MAX_LEVELS + 1];
 };
 
+/* Computes the tolerance of a service at every level, including its dependencies. */
 void analysis_tolerance(struct analysis *a, uint32_t service, struct tolerance *ret);
 /*
- * The same for the tolerance that is shown to users, in which local quorums count: failures inside
- * a datacenter must not end its quorum, because its clients are still there. They fail with it.
+ * Like analysis_tolerance(), but local quorums count, as in the tolerance that users see. Failures
+ * inside a datacenter must not end its quorum, because its clients are still there. If the whole
+ * datacenter fails, so do its clients.
  */
 void analysis_tolerance_for_clients(struct analysis *a, uint32_t service, struct tolerance *ret);
 /* Computes the tolerance of one placement class if dependencies stay as they are at the start. */
@@ -172,9 +188,9 @@ struct cut_finder;
 struct cut_finder *cut_finder_new(struct analysis *a, enum target target,
                                   const struct level_set *levels, uint32_t max);
 void cut_finder_free(struct cut_finder *f);
-/* The result is valid until the next call. */
+/* Finds the minimal cut sets of a shard. The arrays in `ret` are valid until the next call. */
 void cut_finder_shard(struct cut_finder *f, uint32_t shard, struct cut_sets *ret);
-/* The same without `sets`. That takes no time for each set if the placement class decides them. */
+/* Like cut_finder_shard() without `sets`, which is faster if the placement class decides them. */
 void cut_finder_count(struct cut_finder *f, uint32_t shard, struct cut_sets *ret);
 
 #endif

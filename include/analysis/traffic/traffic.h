@@ -1,6 +1,9 @@
 /*
  * traffic - computes replication traffic, its cost, and how long replicas take to catch up
  *
+ * analysis_traffic() fills a struct traffic: a flow for each link, totals for each service, and the
+ * effect of each single failure. Prices are in the file's currency, for a month of 30 days.
+ *
  * The leader sends each write once to every other replica that is up, except arbiters and backups.
  * Without a leader, the first voter that is up does. With `relay`, the leader sends it once to each
  * other domain of that level, and the first replica there forwards it to the others in the domain.
@@ -10,7 +13,7 @@
  *
  * Traffic between two places uses the link between two sibling domains: those that contain the
  * places, directly inside the smallest domain that contains both. Each direction is separate. The
- * bandwidth is that of the common domain. An entry of `links` with a bandwidth replaces this for
+ * bandwidth comes from the common domain. An entry of `links` with a bandwidth replaces this for
  * all traffic between its two ends. Prices are found in the same way, but separately. Links without
  * a price are free.
  */
@@ -24,6 +27,7 @@
 /* Times are in seconds. INFINITY: no bandwidth is left to catch up. Negative: unknown. */
 #define TIME_UNKNOWN (-1.0)
 
+/* The traffic over one link, in one direction. */
 struct traffic_flow {
 	domain_id from, to;
 	double bytes_per_s;
@@ -118,8 +122,9 @@ static inline bool traffic_has_cheaper_leader(const struct cheapest_leader *l)
 	return l->cost_after < l->cost_before * 0.9;
 }
 /*
- * Returns false if the shard sends nothing, has no leader or has more than 256 replicas. A leader
- * with which data no longer survives a shared domain isn't considered.
+ * Finds the cheapest leader of a shard. Returns false if the shard sends nothing, has no leader or
+ * has more than 256 replicas. A leader with which data no longer survives a shared domain isn't
+ * considered.
  */
 bool leader_prices_of(struct leader_prices *p, uint32_t shard, struct cheapest_leader *ret);
 

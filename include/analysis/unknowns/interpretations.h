@@ -1,8 +1,8 @@
 /*
  * interpretations - the placement and its steps as they would be if some unknowns came out badly.
  *
- * Domains, services and shards have the same numbers as in the stated model. Services that the
- * file lacks come after its own.
+ * Domains, services and shards have the same numbers as in the stated model, which is the one that
+ * the input describes. Services that the file lacks come after its own.
  *
  *	struct interpreter r;
  *
@@ -18,18 +18,19 @@
 #include "analysis/unknowns/unknown_lists.h"
 #include "engine/state.h"
 
-typedef VEC(struct action) read_actions;
+typedef VEC(struct action) read_actions; /* the actions of a step under an interpretation */
 
+/* How pessimistically unknowns are interpreted. */
 enum interpretation_strength {
 	READ_PLAUSIBLY, /* as clusters are usually set up: a yes must hold under this */
 	/*
-	 * The same, but nothing needs a missing service. If the loss of its quorum is harm enough, this
-	 * saves each step from visiting all shards of the services that would.
+	 * Like READ_PLAUSIBLY, but no service depends on one that the file lacks. If the loss of that
+	 * service's quorum is harm enough, steps then needn't visit all shards of its dependents.
 	 */
 	READ_QUORUMS_ALONE,
 	/*
 	 * Without any help from what the file lacks: a missing service has a member on every machine
-	 * and replaces no leader, and copies aren't spread. This shows what an answer rests on.
+	 * and replaces no leader, and copies aren't spread. This shows what an answer assumes.
 	 */
 	READ_AT_WORST,
 };
@@ -40,7 +41,7 @@ struct interpreter {
 	/* for each unknown: the quorum that its machines of unknown location form, or NO_SHARD */
 	VEC(uint32_t) quorums;
 	struct model *model;   /* NULL if the unknowns change only steps */
-	struct engine *engine; /* of `model`, or else the stated one */
+	struct engine *engine; /* for `model`, or else the stated engine */
 };
 
 /*
@@ -50,13 +51,14 @@ struct interpreter {
 void interpreter_begin(struct interpreter *r, struct engine *stated, const unknown_list *unknowns,
                        enum interpretation_strength strength);
 /*
- * The same, but replicas of unknown place are in what `step` takes, or else in what is down in `s`.
+ * Like interpreter_begin(), but puts replicas of unknown location in the domains that `step` takes
+ * down, or else in those that are down in `s`.
  */
 void interpreter_begin_for(struct interpreter *r, const struct state *s, const struct step *step,
                            const unknown_list *unknowns, enum interpretation_strength strength);
-/* Returns whether that makes a difference for these unknowns. */
+/* Returns whether any unknown is about where replicas are, and so needs interpreter_begin_for(). */
 bool unknowns_have_unplaced_replicas(const unknown_list *unknowns);
-/* Free the states of the interpretation first. */
+/* Free the states from interpreter_replay() before you call this. */
 void interpreter_end(struct interpreter *r);
 
 /*
@@ -65,7 +67,7 @@ void interpreter_end(struct interpreter *r);
  */
 struct state *interpreter_replay(const struct interpreter *r, const struct state *stated,
                                  size_t nsteps, const struct step *next);
-/* Returns whether `next` has an effect on that, because it takes a machine of unknown state. */
+/* Returns whether `next` takes a machine of unknown state, which affects interpreter_replay(). */
 bool interpreter_depends_on_step(const struct interpreter *r, const struct step *next);
 
 /*
@@ -83,11 +85,14 @@ bool step_takes_machine(const struct model *m, const struct step *step, domain_i
  */
 bool step_takes_uncertain(const struct state *before, const struct step *step,
                           const struct unknown *u);
-/* Returns how many of the machines of an unknown the step takes, with repeated ones. */
+/*
+ * Returns how many of u->machines are up in `before` and taken down by the step. A machine that is
+ * listed several times, once for each pod, counts each time.
+ */
 uint32_t step_count_taken_pods(const struct state *before, const struct step *step,
                                const struct unknown *u);
 
-/* Returns how many of the first steps of a state are those of the scenario 'as-found'. */
+/* Returns how many of a state's first steps come from the scenario 'as-found'. */
 size_t state_as_found_steps(const struct state *s);
 
 #endif

@@ -10,8 +10,9 @@
 
 /* The placement under the interpretation of all open unknowns with one ID. */
 struct interpreted_analysis {
-	struct analysis *stated, *read;
-	const struct unknown **behind; /* [nservices] its own unknown, that of a dependency, or NULL */
+	struct analysis *stated, *read; /* as the input states it, and under the interpretation */
+	/* [nservices] the unknown about the service or a dependency, or NULL */
+	const struct unknown **behind;
 };
 typedef void interpreted_analysis_fn(const struct interpreted_analysis *under, void *context);
 /*
@@ -31,7 +32,7 @@ struct uncertain_requirement {
 };
 typedef VEC(struct uncertain_requirement) uncertain_requirements;
 
-/* Lists them by the ID of the unknown. */
+/* Lists the uncertain requirements, grouped by the ID of their unknown. */
 void uncertain_requirements_find(struct analysis *a, uncertain_requirements *ret);
 
 #endif

@@ -16,9 +16,9 @@ void unknowns_list_open(const struct model *m, unknown_list *ret);
 void unknowns_list_first_of_each_id(const unknown_list *all, unknown_list *ret);
 void unknowns_list_with_id(const unknown_list *all, const char *id, unknown_list *ret);
 /*
- * Lists the unknowns whose interpretations one model and state can have together. Round 0 has none
- * with another value, and round n also has the nth of each service. None has INTERPRET_MORE, which
- * can't be simulated. Returns false after the last round.
+ * Lists unknowns whose interpretations can be applied together. Call it with `round` 0, 1 and so
+ * on, until it returns false. Round 0 has no unknown with INTERPRET_VALUE, and round n adds the nth
+ * one of each service. INTERPRET_MORE is left out, because it can't be simulated.
  */
 bool unknowns_choose_round(const unknown_list *all, uint32_t round, unknown_list *ret);
 

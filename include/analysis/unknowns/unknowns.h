@@ -1,6 +1,11 @@
 /*
  * unknowns - finds the unknowns that would change an answer.
  *
+ * An unknown is a fact that the input lacks, and its interpretation is what is true if it turns out
+ * badly. A yes must hold both as stated and under the interpretations of all open unknowns. A
+ * struct unknown_check tests that before a step. A struct named_unknown says afterward which
+ * unknowns a result depends on. interpretations.h builds the models for both.
+ *
  * `can`, its suggestions and `batches` all ask unknown_check_allows(), so a step that one of them
  * offers is never one that another can't vouch for.
  */
@@ -14,7 +19,7 @@
 
 /* What a step must not do. */
 struct unknown_rules {
-	duration pause;    /* longest accepted pause of writes; DURATION_NONE: that of each service */
+	duration pause;    /* longest accepted pause of writes; DURATION_NONE: each service's own */
 	uint32_t headroom; /* further failures that must do no more harm than now */
 	/* only the loss of this target counts, and no overload; TARGETS: every harm counts */
 	enum target keep;
@@ -24,14 +29,14 @@ struct unknown_rules {
 /* What a step would do under an interpretation, and doesn't do as stated. */
 struct possible_harm {
 	enum shard_harm harm;  /* the worst one; HARM_NONE if only a machine is overloaded */
-	uint32_t nshards;      /* with this harm */
+	uint32_t nshards;      /* number of shards with this harm */
 	uint32_t shard;        /* the first of them; NO_SHARD if it is one that the file lacks */
 	domain_id overloaded;  /* or NO_DOMAIN */
 };
 
 /* An unknown under whose interpretation a step does harm. */
 struct deciding_unknown {
-	const struct unknown *unknown; /* of those with its ID, the one about the harmed service */
+	const struct unknown *unknown; /* if several share the ID, the one about the harmed service */
 	struct possible_harm harm;
 	bool alone;                    /* false: only together with the other deciding ones */
 };
@@ -61,7 +66,7 @@ bool unknown_check_was_undecided(const struct unknown_check *c);
  */
 void unknown_check_explain(struct unknown_check *c, const struct step *step, deciding_list *ret);
 
-/* ---- after steps: what does the result rest on? ---- */
+/* ---- after steps: what does the result assume? ---- */
 
 /* A bit for each unknown of a list. The last bit also stands for all later ones. */
 typedef uint32_t unknown_bits;
@@ -71,15 +76,13 @@ static inline unknown_bits unknown_bit(size_t index)
 	return (unknown_bits)1 << MIN(index, LAST_UNKNOWN_BIT);
 }
 
+/* The unknowns that an answer mentions. */
 struct named_unknown {
 	/* if they decide, an unknown for each ID; otherwise unknowns with the same ID, or none */
 	unknown_list about;
-	/*
-	 * The result would be worse under a plausible interpretation. Otherwise it only rests on the
-	 * unknown.
-	 */
+	/* a plausible interpretation makes the result worse; if false, it's only an assumption */
 	bool decides;
-	/* [nshards] those under which it would be worse; NULL if none decides */
+	/* [nshards] the unknowns in `about` that make each shard worse; NULL if none decides */
 	unknown_bits *of_shard;
 };
 
@@ -87,12 +90,15 @@ struct named_unknown {
  * Finds every open unknown under whose interpretation a shard would have been worse after one of
  * the steps that led to a state. Without any, finds the assumption that matters most: one that
  * explains why a service stopped, what the file lacks, or a setting. `pause` is the longest
- * accepted one, or DURATION_NONE for those of the services. `service` is the only one whose shards
+ * accepted one, or DURATION_NONE for each service's own. `service` is the only one whose shards
  * count, or NO_SERVICE for all. Takes a few times as long as the steps, and copies of the model.
  */
 void named_unknown_find(const struct state *s, duration pause, uint32_t service,
                         struct named_unknown *ret);
-/* Returns `of_shard` for the unknowns that decide about the last step, for the caller to free. */
+/*
+ * Returns [nshards], for the caller to free: bits for the `unknowns` under which each shard would
+ * be worse after the last step.
+ */
 unknown_bits *unknowns_find_uncertain_shards(const struct state *s, duration pause,
                                              const deciding_list *unknowns);
 /* Like named_unknown_find(), but without the open unknowns, which the caller has considered. */

@@ -1,6 +1,10 @@
 /*
  * forecast - what steps would do to each shard and each service, found on a copy of a state.
  *
+ * analysis/whatif has the facts that `whatif` and the explorer display. shard_snapshot.h describes
+ * one shard, replica_table.h and outcome_table.h group equal shards into rows, and service_health.h
+ * sums up a service. A struct forecast compares a state with the one after some steps.
+ *
  *	CLEANUP(forecast_release) struct forecast f;
  *
  *	forecast_init(&f, state, NULL);
@@ -23,16 +27,16 @@
 #include "analysis/whatif/service_health.h"
 
 enum health_trend {
-	TREND_OTHER,
+	TREND_OTHER,      /* neither of the following */
 	TREND_SAME,       /* it has a problem, and the steps add none */
 	TREND_RUNS_AGAIN, /* its outage ends */
 };
 
 /* What the steps do to a service, or to some shards. */
 struct service_change {
-	struct service_health then;
+	struct service_health then; /* after the steps */
 	shard_flags added;       /* new or worse; a shard that has stopped doesn't stop again */
-	impact_mask impacts;     /* the same as impact */
+	impact_mask impacts;     /* the kinds of impact that `added` amounts to */
 	enum health_trend trend; /* only for a whole service */
 };
 
@@ -40,22 +44,26 @@ struct forecast {
 	/* [nservices] the caller can limit the next forecasts to these services; NULL for all */
 	const bool *only;
 	/* the results, which are valid until the next forecast */
-	struct state *then;
+	struct state *then;              /* the state after the steps */
 	struct service_change *services; /* [nservices]; parts have none */
-	struct forecast_total total;     /* of shards */
+	struct forecast_total total;     /* the impact, counted in shards */
 	struct forecaster *work;         /* private */
 };
 
 /* Borrows the state, which must not change. Without `loads`, nothing is overloaded. */
 void forecast_init(struct forecast *f, const struct state *now, struct loads *loads);
 void forecast_release(struct forecast *f);
-/* For a service, a pause counts in any of the steps. For a shard, it counts in the last one. */
+/*
+ * Takes `n` steps on a copy of the state, and sets the results. A service counts a pause in any of
+ * the steps, and a shard only in the last one.
+ */
 void forecast_steps(struct forecast *f, const struct step *steps, size_t n);
+/* Calls forecast_steps() with one step that kills `p`. */
 void forecast_failure(struct forecast *f, place_id p);
 
-/* Returns NULL for a shard of a part, or of a service that `only` leaves out. */
+/* Returns the last forecast for a shard, or NULL if its service is a part or not in `only`. */
 const struct service_change *service_change_of_shard(const struct forecast *f, uint32_t shard);
-/* `sum` starts as all zeros. */
+/* Adds `part` to `sum`, which starts as all zeros. */
 void service_change_merge(struct service_change *sum, const struct service_change *part);
 
 /* Returns the health after the steps, without the writes that were missing before them. */

@@ -10,9 +10,11 @@ struct leaders {
 	bool is_elected; /* one more was elected, and nobody can foresee which */
 };
 
-/* `why` is the result of state_explain_shard(). */
+/* Returns the leaders of the shard that `why`, a result of state_explain_shard(), is about. */
 struct leaders leaders_of(const struct state *s, const struct shard_why *why);
+/* Like leaders_of(), by the number of the shard. */
 struct leaders leaders_find(const struct state *s, uint32_t shard);
+/* Returns whether a replica is one of l->known. */
 bool leader_is_known(const struct leaders *l, uint32_t replica);
 
 #endif

@@ -16,23 +16,23 @@ struct outcome_line {
 	uint32_t service, nshards;
 	uint32_t examples[LINE_EXAMPLES]; /* its first shards */
 	const struct shard_snapshot *now;
-	shard_flags flags;     /* those of the snapshot, and all that an outcome alone doesn't show */
-	duration pause;        /* the longest one in the last step, if the shards accept writes */
+	shard_flags flags;     /* the snapshot's flags, and those that an outcome alone doesn't show */
+	duration pause;        /* longest pause in the last step, if the shards accept writes */
 	uint32_t paused_shard; /* the first shard with that pause */
-	bool pauses_differ;
+	bool pauses_differ;    /* some shards pause for less than `pause` */
 	duration slower;       /* how much longer the slowest writes take */
 	uint32_t ncut_off;     /* shards that accept writes only inside an isolated domain */
-	unknown_bits unknowns; /* under which one of its shards would be worse */
-	uint16_t sides[2];     /* of now->speakers, or 0 */
+	unknown_bits unknowns; /* the unknowns that could make one of its shards worse */
+	uint16_t sides[2];     /* the sides of the partition that now->speakers are on, or 0 */
 };
 typedef VEC(const struct outcome_line *) outcome_line_list;
 
-/* What a table is made of. It borrows all of it. Only the state is required. */
+/* The input of a table, which borrows all of it. Only `state` is required. */
 struct outcome_source {
 	const struct state *state;
 	const struct machine_load *machines; /* [ndomains] */
 	const bool *only;                    /* [nshards] the shards that get lines */
-	const duration *accepted_pause;      /* replaces the one that each service accepts */
+	const duration *accepted_pause;      /* overrides the pause that each service accepts */
 	const unknown_bits *unknowns;        /* [nshards] see struct named_unknown */
 	size_t nunknowns;
 	bool are_pauses_over;                /* the last step only killed what was down long before */
@@ -42,19 +42,20 @@ struct outcome_table {
 	const struct state *state;
 	const struct model *model;
 	VEC(struct outcome_line) lines; /* by service */
-	shard_flags *flags;             /* [nservices] of all lines of each */
+	shard_flags *flags;             /* [nservices] the flags of all its lines together */
 	enum health worst;
 	size_t nunknowns;               /* as in the source; 0 if no line has any */
 	uint16_t *sides;                /* see engine/network/partition_sides.h; may be NULL */
 	struct replica_columns columns;
 	struct replica_table replicas;
 	uint32_t *line_of_row;          /* see outcome_line_of */
-	struct shard_snapshot only_snapshot; /* replaces them in the table of one shard */
+	/* used instead of `replicas` by outcome_table_of_shard() */
+	struct shard_snapshot only_snapshot;
 };
 
 /* The table is valid while the state doesn't change, and can't be moved. Visits each replica. */
 void outcome_table_init(struct outcome_table *t, const struct outcome_source *source);
-/* The same with a line for only one shard, whatever the size of the file. `only` is ignored. */
+/* Like outcome_table_init() for one shard, without visiting the others. Ignores source->only. */
 void outcome_table_of_shard(struct outcome_table *t, const struct outcome_source *source,
                             uint32_t shard);
 void outcome_table_release(struct outcome_table *t);

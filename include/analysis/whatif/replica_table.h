@@ -12,6 +12,7 @@
 
 /* ---- columns: replica_columns.c ---- */
 
+/* The columns from `first` to `last`, inclusive. */
 struct column_range { uint32_t first, last; };
 struct replica_columns {
 	domain_id within;        /* ROOT, or the only domain whose parts have columns */
@@ -37,7 +38,7 @@ void replica_columns_count(const struct model *m, domain_id within, uint32_t ret
 /* Why a machine that is up does its work badly. */
 enum strain { STRAIN_NONE, STRAIN_SLOW, STRAIN_OVERLOADED, STRAINS };
 
-/* What a table is made of. It borrows all of it. The arrays may be NULL. */
+/* The input of a table, which borrows all of it. The arrays may be NULL. */
 struct replica_source {
 	const struct state *state;
 	const struct replica_columns *columns;
@@ -45,7 +46,8 @@ struct replica_source {
 	const uint32_t *groups; /* [nshards] only shards with the same number share a row */
 	const uint8_t *strains; /* [ndomains] enum strain */
 	const uint16_t *sides;  /* [ndomains] see engine/network/partition_sides.h */
-	bool picks_winners;     /* of elections, although another replica could have won */
+	/* show the simulated winner of an election, although another could have won */
+	bool picks_winners;
 };
 
 struct replica_row {
@@ -78,7 +80,7 @@ struct replica_table {
 
 /* Starts an empty table. It is valid while the source doesn't change. */
 void replica_table_begin(struct replica_table *t, const struct replica_source *source);
-/* Adds shards, and subtracts the work from *budget. Returns whether there are more. */
+/* Adds shards, and subtracts the work from *budget. Returns true if shards remain. */
 bool replica_table_fill(struct replica_table *t, uint32_t *budget);
 void replica_table_release(struct replica_table *t);
 
@@ -95,7 +97,7 @@ struct replica_mark {
 	enum replica_state state;
 	enum strain strain;
 	uint32_t count;
-	domain_id place; /* in the first shard; NO_DOMAIN for a count */
+	domain_id place; /* its domain in the first shard; NO_DOMAIN from replica_marks_count() */
 	bool is_partial; /* in some of the shards, it serves nothing */
 };
 typedef VEC(struct replica_mark) replica_marks;
@@ -112,15 +114,21 @@ void replica_marks_list(const struct replica_table *t, const uint32_t *rows, siz
 void replica_marks_count(const struct replica_table *t, const uint32_t *rows, size_t n,
                          replica_marks *ret);
 
-/* A domain with several of a shard's voters, whose failure alone would stop the healthy shard. */
+/*
+ * A domain with several of a shard's voters (`voters` out of `of`), whose failure alone would stop
+ * the healthy shard.
+ */
 struct crowded_domain { domain_id domain; uint32_t voters, of; };
 /*
- * Finds such a column for the first shard of a row. Only counts a shard that can spare a replica
- * and uses other columns, too. `domain` is NO_DOMAIN if there is none.
+ * Finds a column that is a crowded domain for the first shard of a row. Only counts a shard that
+ * can spare a replica and uses other columns, too. `domain` is NO_DOMAIN if there is none.
  */
 struct crowded_domain replica_table_crowded_column(const struct replica_table *t,
                                                    const struct replica_row *row);
-/* The same for any place, and for a shard with all of its voters there, too. */
+/*
+ * Tests whether `p` is a crowded domain of a shard, even with all voters. If not, `domain` is
+ * NO_DOMAIN.
+ */
 struct crowded_domain replica_table_count_crowd(const struct state *s, uint32_t shard, place_id p);
 
 #endif

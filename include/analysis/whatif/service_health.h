@@ -14,19 +14,20 @@ struct service_health {
 	enum health requests, data; /* the worst of each kind */
 	uint32_t nshards;
 	uint32_t nworst;            /* shards with the worst health */
-	uint32_t nrequests, ndata;  /* the same for each kind; only after service_health_merge() */
+	/* shards with the health in `requests` and `data`; set by service_health_merge() */
+	uint32_t nrequests, ndata;
 	uint32_t stopped;           /* shards with any outage */
-	shard_flags flags;          /* of any shard */
-	uint32_t waits_for;         /* for HEALTH_WAITS */
-	duration pause;             /* of the last step, however short */
-	duration rpo, slower;
+	shard_flags flags;          /* the flags of all shards together */
+	uint32_t waits_for;         /* for HEALTH_WAITS: the dependency */
+	duration pause;             /* the pause in the last step, however short */
+	duration rpo, slower;       /* the span of writes at risk, and the time added to a write */
 };
 
 /* Returns the health of shards with the same flags, without its times. */
 struct service_health service_health_of_equal_shards(shard_flags flags, uint32_t nshards);
-/* `sum` starts as all zeros. */
+/* Adds `part` to `sum`, which starts as all zeros. */
 void service_health_merge(struct service_health *sum, const struct service_health *part);
-/* Lets all shards pause. */
+/* Records a pause of all shards, with SHARD_PAUSE if it is longer than the service accepts. */
 void service_health_add_pause(struct service_health *c, const struct service *sv, duration pause);
 /* Return a copy whose worst health is about the requests, or about the data. */
 struct service_health service_health_of_requests(const struct service_health *c);

@@ -26,7 +26,7 @@ static inline bool replica_serves_nothing(enum replica_state state)
 
 struct shard_snapshot {
 	struct outcome outcome;
-	/* with SHARD_WAITS, and with what the parts of its service lack in reserve */
+	/* the outcome's flags, plus SHARD_WAITS and any lack of spares in the service's parts */
 	shard_flags flags;
 	struct quorum_count quorum;
 	uint32_t waits_for; /* the dependency that keeps it from working, or NO_SERVICE */
@@ -43,7 +43,10 @@ struct shard_snapshot snapshot_of(const struct state *s, const struct shard_why 
 struct shard_snapshot snapshot_of_shard(const struct state *s, uint32_t shard);
 /* Returns a key that shards of the service `sv` only share if their snapshots are equal. */
 uint64_t snapshot_key(const struct state *s, const struct service *sv, uint32_t shard);
-/* With a replication factor, replica `i` is a machine, which only is up, cut off or down. */
+/*
+ * Returns the state of replica `i`. In a service with a replication factor, `i` is a machine, which
+ * can only be up, cut off or down.
+ */
 enum replica_state replica_state_of(const struct state *s, const struct shard_why *why,
                                     const struct shard_snapshot *now, uint32_t i);
 /*

@@ -3,9 +3,12 @@
  *
  * All failures happen in one step from the start state of the analysis. A shard counts as broken if
  * its writes are `no`, its reads are `no` or `stale`, or its data is not `safe`. Shards that were
- * broken at the start don't count, and neither do those of implied services. All sets of one and
+ * broken at the start don't count, and neither do shards of implied services. All sets of one and
  * two domains are evaluated. Larger sets extend the best smaller ones: their numbers are exact, but
  * there may be a worse set.
+ *
+ * analysis_worst() fills a struct worst for one level, and notes the longest pause of each service
+ * on the way. The other functions add the details that `faultline worst` prints.
  */
 #ifndef ANALYSIS_WORST_WORST_H
 #define ANALYSIS_WORST_WORST_H
@@ -20,31 +23,32 @@ struct worst_set {
 	uint64_t shards;   /* shards that it breaks; never 0 */
 };
 
+/* The worst sets for one target. */
 struct worst_target {
 	struct worst_set *sets; /* most shards first; equal ones in byte order of their paths */
 	size_t nsets;
 	bool proven; /* false: there may be worse sets */
 };
 
-/* Failures after which a service accepts writes again by itself. */
+/* A service's longest pause of writes that ends automatically, and the failures behind it. */
 struct worst_pause {
 	uint32_t service;
 	duration length; /* 0 if there is none */
 	uint32_t ndomains;
 	place_id domains[WORST_MAX_SIZE];
-	bool is_accepted; /* set by worst_confirm_pauses() */
+	bool is_accepted; /* the service accepts a pause this long; set by worst_confirm_pauses() */
 };
 typedef VEC(struct worst_pause) worst_pauses;
 
 struct worst {
 	struct arena arena;
-	uint32_t size;
+	uint32_t size;    /* domains in each set */
 	uint32_t domains; /* domains of the level that can fail */
 	bool after;       /* something had failed before: shards that it broke don't count */
 	bool undecided;   /* stopped before anything was evaluated */
 	struct worst_target of[TARGETS];
 	struct worst_target partial; /* by the shards that keep running, but lose clients */
-	/* the longest one of each service among the evaluated sets, if its dependencies keep running */
+	/* each service's longest pause among the evaluated sets, if its dependencies keep running */
 	worst_pauses pauses;
 };
 
@@ -57,8 +61,9 @@ void analysis_worst(struct analysis *a, uint8_t level, uint32_t size, size_t top
 void worst_release(struct worst *w);
 
 /*
- * Tries the pauses of one or more searches with all dependencies, and keeps the longest one of up
- * to `top` services. Those that aren't accepted come first. Returns whether it left some untried.
+ * Simulates the pauses with all dependencies, and reduces the list to the longest pause of up to
+ * `top` services. Accepted pauses come last, and are dropped without `keeps_accepted`. Returns true
+ * if it left some untried.
  */
 bool worst_confirm_pauses(struct analysis *a, worst_pauses *pauses, size_t top,
                           bool keeps_accepted);
@@ -70,17 +75,17 @@ typedef VEC(uint32_t) broken_services;
 struct affected_services {
 	uint8_t level;
 	place_id domains[WORST_MAX_SIZE];
-	broken_services stopped; /* writes or reads */
-	broken_services unsafe;  /* data */
-	broken_services partial; /* some clients */
-	struct forecast_total total; /* of their shards; only what BY_BROKEN_SHARDS counts */
+	broken_services stopped;     /* lose writes or reads */
+	broken_services unsafe;      /* have data at risk */
+	broken_services partial;     /* stop serving some clients */
+	struct forecast_total total; /* counted in shards; only what BY_BROKEN_SHARDS compares */
 };
 typedef VEC(struct affected_services) affected_services_list;
 
-/* Adds each set of any target once: those that stop the most shards first. */
+/* Appends an entry for each distinct set in `w`, those that stop the most shards first. */
 void worst_list_affected_services(struct analysis *a, uint8_t level, const struct worst *w,
                                   affected_services_list *ret);
-/* The order BY_BROKEN_SHARDS. Takes two `struct affected_services`. */
+/* Compares two `struct affected_services` for sorting, in the order BY_BROKEN_SHARDS. */
 int worst_impact_first(const void *a, const void *b);
 void affected_services_release(affected_services_list *all);
 
@@ -91,7 +96,8 @@ struct write_outages {
 	 * caller to free; starts as NULL.
 	 */
 	struct write_outage { place_id place; struct step_delta delta; } *of;
-	struct write_outage *waiting; /* the same without failures that would stop it anyway */
+	/* like `of`, without failures that would stop the service anyway */
+	struct write_outage *waiting;
 	bool incomplete; /* search limit reached: there may be worse ones */
 };
 /* Adds the failures of a level. Of equally long outages, the first one stays. */
@@ -106,8 +112,8 @@ struct busiest_failure {
 typedef VEC(struct busiest_failure) busiest_list;
 
 /*
- * Adds one for each level in `survive` at which some machine gets more than before. `level` is the
- * only one to try, or 0 for all.
+ * Appends the busiest failure of each level in `survive` at which some machine gets more than
+ * before. `level` is the only level to try, or 0 for all.
  */
 void worst_find_busiest_failures(const struct analysis *a, uint8_t level, busiest_list *ret);
 

@@ -5,25 +5,28 @@
 #include "base/diag.h"
 #include "yaml/tree.h"
 
-#define BASELINE_KEY "faultline-baseline"
-#define BASELINE_ID_DIGITS 16
-#define PIPED_FILE "-"
+#define BASELINE_KEY "faultline-baseline" /* the top-level key of a baseline */
+#define BASELINE_ID_DIGITS 16             /* length of baseline_entry.id */
+#define PIPED_FILE "-"                    /* baseline_entry.file for standard input */
 
-/* Paths are relative to the directory of the baseline. */
+/* An accepted finding. Paths are relative to the directory of the baseline. */
 struct baseline_entry {
 	const char *file, *code, *message;
 	const char *id; /* a hash of what the finding is about, without its position or wording */
 	const char *overlay, *template, *resource, *service, *shard; /* each can be NULL */
 	enum severity severity;
 	struct src_pos pos;
-	bool is_used; /* by a finding of this run */
+	bool is_used; /* a finding of this run has matched it */
 };
 typedef VEC(struct baseline_entry) baseline_entries;
 
-/* Returns false after an error in `diags`. The texts of the entries belong to `tree`. */
+/*
+ * Parses a baseline into `ret`. Returns false after adding an error to `diags`. The texts of the
+ * entries belong to `tree`.
+ */
 bool baseline_read(const struct source *source, struct yaml_tree *tree, struct diag_list *diags,
                    baseline_entries *ret);
-/* Sorts the entries, and replaces the file. Returns false with errno. */
+/* Sorts the entries, and replaces the file. On failure, returns false and sets errno. */
 bool baseline_write(const char *path, baseline_entries *entries);
 
 #endif

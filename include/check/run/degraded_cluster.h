@@ -7,9 +7,9 @@
 #include "output/export_status.h"
 
 /*
- * Adds the findings of a cluster that was exported with something down: those of its healthy state,
+ * Checks a cluster that was exported with something down. Adds the findings for its healthy state,
  * errors for shards that lost writes, reads or data, and warnings for requirements that are missed
- * only at the moment.
+ * only at the moment. `degraded` starts from the exported state, which `now` describes.
  */
 void check_degraded(struct analysis *healthy, struct analysis *degraded,
                     const struct export_status *now, enum check_detail detail,

@@ -1,4 +1,13 @@
-/* repository_settings - finds and reads .faultline.yaml files */
+/*
+ * repository_settings - finds and reads .faultline.yaml files
+ *
+ * check/run has what a run of `check` needs besides the rules: these settings, the accepted
+ * findings (baseline_file.h), and the check of a cluster with something down (degraded_cluster.h).
+ *
+ * A struct repository_settings reads each file once and owns it, so a struct settings_file is valid
+ * until repository_settings_release(). A parameter `f` is the nearest settings file, and stands for
+ * the chain of its parents as well.
+ */
 #ifndef CHECK_RUN_REPOSITORY_SETTINGS_H
 #define CHECK_RUN_REPOSITORY_SETTINGS_H
 
@@ -8,6 +17,7 @@
 #include "kubernetes/manifests.h"
 #include "loader/settings.h"
 
+/* The lowest severity that fails a run. */
 enum fail_on { FAIL_ON_ERROR, FAIL_ON_WARNING, FAIL_ON_NOTE, FAIL_ON_NEVER };
 extern const char *const fail_words[]; /* by enum fail_on */
 
@@ -31,7 +41,7 @@ struct settings_file {
 	const char *baseline;           /* path from the working directory, or NULL */
 	int format, fail_on;            /* index of the word, or -1 if not set */
 	policy policy;                  /* rules of this file, followed by those further up */
-	workload_setting_list workloads; /* those further up, followed by those of this file */
+	workload_setting_list workloads;    /* settings from files further up, then from this file */
 	bool reported;                      /* the errors were reported; set by the caller */
 };
 
@@ -47,7 +57,7 @@ struct repository_settings {
 struct settings_file *settings_for(struct repository_settings *s, const char *name);
 /* Returns the settings file with this name, or NULL if it isn't one or doesn't exist. */
 struct settings_file *settings_named(struct repository_settings *s, const char *name);
-/* Returns the nearest settings that apply to all of the files. */
+/* Returns the nearest settings that apply to all of the files, or NULL. */
 struct settings_file *settings_for_all(struct repository_settings *s, const char *const *names,
                                        size_t n);
 
@@ -58,7 +68,7 @@ const struct settings_file *settings_of_fail_on(const struct settings_file *f);
 const struct settings_file *settings_of_nodes(const struct settings_file *f);
 /* Returns the nearest settings that have errors or can't be read, or NULL. */
 struct settings_file *settings_with_errors(struct settings_file *f);
-/* Returns what applies to a Kubernetes manifest with these nearest settings, which can be NULL. */
+/* Returns the settings for the Kubernetes manifest `name`. `f` can be NULL. */
 struct manifest_settings settings_of_manifest(const struct settings_file *f, const char *name,
                                               bool named_by_user);
 /* Returns the pattern that excludes this real path, with its file in `ret_who`, or NULL. */

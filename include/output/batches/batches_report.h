@@ -1,4 +1,9 @@
-/* batches_report - maintenance batches: which domains can be drained together. */
+/*
+ * batches_report - prints the result of `faultline batches` as text, JSON or CSV
+ *
+ * A struct batches_report borrows a finished plan from analysis/batches. batches_text.h turns the
+ * plan into a document.
+ */
 #ifndef OUTPUT_BATCHES_BATCHES_REPORT_H
 #define OUTPUT_BATCHES_BATCHES_REPORT_H
 
@@ -17,7 +22,7 @@ struct batches_report {
 	struct text_look look;
 };
 
-/* CSV has each domain with its batch, or with the reason why it can't be drained. */
+/* Prints the plan. CSV has each domain with its batch, or with the reason why it has none. */
 void batches_print(FILE *out, enum format format, const struct batches_report *r);
 
 #endif

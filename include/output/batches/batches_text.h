@@ -14,7 +14,7 @@ struct batches_facts {
 /* Adds a row for each batch, what to do first, and the domains that can't be drained. */
 void batches_describe(struct document *doc, const struct batches_facts *f);
 
-/* ---- parts of it. The texts belong to the document. ---- */
+/* ---- single texts, which belong to the document ---- */
 
 /* Returns "all of az-1a, n7 and 3 more". */
 const char *batch_name(struct document *doc, uint8_t level, const struct batch *b);

@@ -7,9 +7,10 @@
  *	report_file(&r, &judged);
  *	report_end(&r);
  *
- * A table has a row for each format, with functions for the beginning, each file and the end. All
- * text from files and their names is escaped, so that it can't add lines, workflow commands or XML
- * elements.
+ * A struct report counts the findings of each struct checked_file, and decides whether the run has
+ * failed. Each format is a struct findings_format, with functions for the beginning, each file and
+ * the end. All text from files and their names is escaped, so that it can't add lines, workflow
+ * commands or XML elements.
  */
 #ifndef OUTPUT_CHECK_CHECK_REPORT_H
 #define OUTPUT_CHECK_CHECK_REPORT_H
@@ -32,11 +33,11 @@ enum findings_format_number {
 #undef X
 };
 
-/* the results for one file */
 struct export_status;
 struct reported_workloads;
 struct room_report;
 
+/* The results for one file. */
 struct checked_file {
 	const struct source *source;
 	const struct diag_list *diags; /* sorted */
@@ -51,7 +52,7 @@ struct checked_file {
 	bool imported;                 /* generated from exports, so there is no text to edit */
 	/* lowest severity that fails the run; above SEVERITY_ERROR: none */
 	int fail_severity;
-	const struct reported_workloads *workloads; /* of a Kubernetes manifest, or NULL */
+	const struct reported_workloads *workloads; /* NULL unless it is a Kubernetes manifest */
 	const struct room_report *room; /* for the pods of a Kubernetes cluster, or NULL */
 	const struct requirement_results *results; /* or NULL */
 	/* for text only; JSON always has the workloads, the room and the tolerances */
@@ -65,7 +66,7 @@ struct report_options {
 	FILE *out;
 	struct text_look look;
 	bool quiet;
-	bool verbose;        /* text prints every finding as such, and every row */
+	bool verbose;        /* text prints every finding and every row, without folding */
 	bool is_hook;        /* text shows only warnings, unless the run fails */
 	bool suppressed;     /* include suppressed findings in formats that can mark them */
 	const char *version; /* version of faultline */
@@ -115,6 +116,7 @@ struct findings_format {
 extern const struct findings_format *const findings_formats[];
 extern const char *const findings_format_names[];              /* ends with NULL */
 
+/* Starts a report. `format` is an enum findings_format_number. */
 void report_begin(struct report *r, int format, const struct report_options *set);
 /*
  * Adds a file to the report. A finding in an included file is reported only once, unless the format
@@ -122,8 +124,8 @@ void report_begin(struct report *r, int format, const struct report_options *set
  */
 void report_file(struct report *r, const struct checked_file *file);
 /*
- * Adds a file that was not checked. `why` it is unreadable, or NULL if it was skipped because it
- * isn't a placement file. Both texts must stay valid until report_end.
+ * Adds a file that was not checked. `why` says why it is unreadable, or is NULL if it was skipped
+ * because it isn't a placement file. Both texts must stay valid until report_end.
  */
 void report_unchecked(struct report *r, const char *name, const char *why);
 /* Ends the report and frees its memory. The counts stay valid. */

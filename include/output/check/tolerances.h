@@ -6,7 +6,10 @@
 
 #include "output/json.h"
 
-/* Returns "all", "broken", or a number in `out`. */
+/*
+ * Returns "all" for TOLERANCE_UNBREAKABLE, "broken" for TOLERANCE_NOT_EVEN_HEALTHY, or else the
+ * number, written to `out`.
+ */
 const char *tolerance_text(int32_t tolerance, char out[16]);
 /* Writes a tolerance, or null if every domain may fail. */
 void json_tolerance(struct json *j, const char *key, int32_t tolerance);

@@ -12,8 +12,8 @@ struct reported_workloads {
 	const struct workload_result *all;
 	size_t n;
 	const char *nodes; /* "3 zones of 3 nodes" */
-	bool assumed;      /* nobody set the nodes */
-	bool stopped;      /* others were not checked in time */
+	bool assumed;      /* `nodes` is the default, because the user set none */
+	bool stopped;      /* time ran out before all workloads were checked */
 };
 
 #endif

@@ -1,4 +1,9 @@
-/* compare_report - failure tolerance, recovery and cost of services side by side. */
+/*
+ * compare_report - failure tolerance, recovery and cost of services side by side.
+ *
+ * Prints the result of `faultline compare`: a struct file_profiles for each file, with the profiles
+ * from analysis/compare.
+ */
 #ifndef OUTPUT_COMPARE_COMPARE_REPORT_H
 #define OUTPUT_COMPARE_COMPARE_REPORT_H
 
@@ -14,7 +19,7 @@ struct file_profiles {
 	const struct model *model;
 	struct analysis *analysis;
 	struct profile *all;
-	uint8_t level;
+	uint8_t level; /* the level whose failures the profiles are about */
 	bool priced; /* the file sets prices of traffic */
 };
 

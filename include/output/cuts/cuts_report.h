@@ -1,6 +1,9 @@
 /*
- * cuts_report - minimal cut sets. Text merges those of a service's shards, CSV and JSON list them
- * by shard.
+ * cuts_report - minimal cut sets. Text merges the sets of a service's shards, CSV and JSON list
+ * them by shard.
+ *
+ * A struct cuts_report has the question of `faultline cuts`. There can be millions of sets, so
+ * cuts_print() runs the search itself (struct cut_finder), one shard at a time.
  */
 #ifndef OUTPUT_CUTS_CUTS_REPORT_H
 #define OUTPUT_CUTS_CUTS_REPORT_H
@@ -13,9 +16,9 @@
 
 struct cuts_report {
 	const char *file;
-	enum target target;
-	struct level_set levels;
-	uint32_t max;
+	enum target target;      /* what the sets break */
+	struct level_set levels; /* the levels of their domains */
+	uint32_t max;            /* the most domains in a set, up to CUTS_MAX_SIZE */
 	bool count_only;      /* only count the sets by levels */
 	bool all_targets;     /* text and CSV have one table of single points of failure */
 	uint32_t service;     /* only this service, or NO_SERVICE */

@@ -1,4 +1,9 @@
-/* diff_report - prints a comparison as text, Markdown or JSON */
+/*
+ * diff_report - prints a comparison as text, Markdown or JSON
+ *
+ * All formats display a struct diff from analysis/diff, which decides what is worse or better. Text
+ * and Markdown are made from the same documents.
+ */
 #ifndef OUTPUT_DIFF_DIFF_REPORT_H
 #define OUTPUT_DIFF_DIFF_REPORT_H
 
@@ -9,11 +14,11 @@
 
 /* Writes the result for reviewers, followed by the reasons, worst first. */
 void diff_text(FILE *out, const struct diff *d, struct text_look look);
-/* The same with escaped names, so that they can't add markup, links or mentions. */
+/* Like diff_text(), as Markdown. Names are escaped, and can't add markup, links or mentions. */
 void diff_markdown(FILE *out, const struct diff *d);
 /*
- * Writes the same as Markdown for a file without an old version: "NAME is new", and its errors and
- * warnings. `diags` may be NULL.
+ * Writes Markdown for a file that can't be compared: `name` followed by `is`, such as "is new" or
+ * "is gone", and the errors and warnings in `diags`, which may be NULL.
  */
 void diff_markdown_without_old(FILE *out, const char *name, const char *is,
                                const struct diag_list *diags);

@@ -1,5 +1,5 @@
 /*
- * document - a document as data: a headline, a table and labeled lines.
+ * document - the answer of a command as data: a headline, a table and labeled lines.
  *
  *	no: zone-a can't be drained. 2 services would stop.
  *
@@ -43,10 +43,10 @@ enum document_label {
 	LABEL_DOWN_ALREADY, /* what was down before the question */
 	LABEL_BEHIND,       /* members that are up, but haven't caught up */
 	LABEL_NO_EFFECT,    /* an action that changed nothing */
-	LABEL_SIDES,        /* of a partition */
-	LABEL_GONE, /* data that has no copy left */
+	LABEL_SIDES,        /* the sides of a partition */
+	LABEL_GONE,         /* data that has no copy left */
 	LABEL_STAYS_DOWN,
-	LABEL_MISSED,       /* requirements */
+	LABEL_MISSED, /* requirements */
 	LABEL_UNCERTAIN,
 	LABEL_WHY,
 	LABEL_UNKNOWN,  /* what could change the answer */
@@ -55,8 +55,8 @@ enum document_label {
 	LABEL_WAY_OUT,  /* what ends an outage */
 	LABEL_FIX,      /* a change to the file or to the cluster */
 	LABEL_FIRST,    /* what to do before the step */
-	LABEL_HOW, /* the procedure of a product */
-	LABEL_MANUAL, /* where its vendor describes that */
+	LABEL_HOW,      /* the procedure of a product */
+	LABEL_MANUAL,   /* where its vendor describes that */
 	LABEL_OPTIONAL, /* what makes the step smoother */
 	LABEL_INSTEAD,
 	LABEL_NEVER,   /* what can't be done at all */
@@ -76,7 +76,7 @@ enum document_label {
 	LABEL_ASSUMES,
 	LABEL_TERMS, /* what a column means */
 	LABEL_SOURCE,
-	LABEL_MORE,  /* where to find what isn't shown */
+	LABEL_MORE, /* where to find what isn't shown */
 	DOCUMENT_LABELS
 };
 extern const char *const document_labels[DOCUMENT_LABELS];
@@ -89,7 +89,7 @@ struct document_row {
 	struct document_cell cells[MAX_DOCUMENT_COLUMNS];
 	uint8_t ncells; /* a single cell runs across the table: "and 37 more: no spare" */
 	uint8_t depth;  /* rows above 0 follow from the last row with a smaller depth */
-	bool is_part;   /* it is a part of that row, and doesn't wait for it */
+	bool is_part;   /* it shows a part of that parent row, and not a service that waits for it */
 };
 
 struct document_line {
@@ -100,14 +100,14 @@ struct document_line {
 	bool is_detail;      /* it belongs to the line before it, and is indented */
 	bool is_instruction; /* it is a part of a procedure, and stays even if it repeats a line */
 	bool is_pinned;      /* see document_pin_lines() */
-	uint32_t rows_above; /* if it is pinned */
+	uint32_t rows_above; /* if it is pinned: the number of table rows before it */
 };
 
 /* A document with only a model is empty. Each part is optional. */
 struct document {
-	const struct model *model; /* of the names in the templates; NULL if they have none */
+	const struct model *model; /* resolves names in templates; NULL if they have none */
 	const char *verdict;       /* the first words, before a colon */
-	enum tone tone;            /* of the verdict */
+	enum tone tone;            /* the verdict's tone */
 	const char *headline;
 	struct document_row headings;
 	uint8_t right_aligned;     /* 1 << column, for numbers */
@@ -122,14 +122,14 @@ void document_release(struct document *doc);
 
 /* ---- document.c: filling it in ---- */
 
-/* `verdict` may be NULL. */
+/* Sets the first line: "verdict: headline". `verdict` may be NULL. */
 __attribute__((format(printf, 4, 5)))
 void document_headline(struct document *doc, const char *verdict, enum tone tone, const char *fmt,
                        ...);
 
 #define document_headings(a, ...) \
 	document_headings_of((a), (const char *const[]){__VA_ARGS__, NULL})
-/* `titles` ends with NULL. */
+/* Sets the column headings. `titles` ends with NULL. */
 void document_headings_of(struct document *doc, const char *const *titles);
 /* Begins a row. The result is valid until the next row begins. */
 struct document_row *document_row(struct document *doc);
@@ -156,15 +156,18 @@ void document_command(struct document *doc, const char *fmt, ...);
  */
 void document_pin_lines(struct document *doc);
 
-/* Returns how many of `n` items to show, if `most` are usually enough. */
+/*
+ * Returns how many of `n` items to show: up to `most`, but all if the document is verbose. If
+ * `most` is above 1, it never leaves out just one item.
+ */
 size_t document_limit(const struct document *doc, size_t n, size_t most);
 /* Returns a sanitized text for a slot of another template. It belongs to the document. */
 __attribute__((format(printf, 2, 3)))
 const char *document_text(struct document *doc, const char *fmt, ...);
-/* The same for a list of places, services or shards: "a, b and 3 more". */
+/* Like document_text(), for a list of places, services or shards: "a, b and 3 more". */
 const char *document_list(struct document *doc, const uint32_t *ids, size_t n, size_t most,
                           add_item_fn *add);
-/* The same for alternatives: "a, b or c". It leaves out those after the first `most`. */
+/* Like document_list(), for alternatives: "a, b or c". Leaves out those after the first `most`. */
 const char *document_choices(struct document *doc, const uint32_t *ids, size_t n, size_t most,
                              add_item_fn *add);
 
@@ -179,12 +182,15 @@ struct document_output {
 	void (*end_line)(void *context);
 	void *context;
 	int width;     /* in cells; 0 if lines never wrap */
-	int indent;    /* of the table and the lines */
+	int indent;    /* cells before the table and the labeled lines */
 	bool is_ascii;
 	bool is_dense; /* no empty line between the parts */
 };
 
-/* Long texts wrap below their own start. Columns that don't fit continue on the next line. */
+/*
+ * Sends a document to `out`. Long texts wrap below their own start. Columns that don't fit continue
+ * on the next line.
+ */
 void document_lay_out(struct document *doc, const struct document_output *out);
 
 #endif

@@ -8,7 +8,10 @@ enum column_content { COLUMN_OF_WORDS, COLUMN_OF_AMOUNTS }; /* words wrap, amoun
 
 /* Adds a column to the table. `title` is sanitized. */
 void document_column(struct document *doc, enum column_content content, const char *title);
-/* Ends a shortened table with "and 3 more links", and says that --verbose has them. */
+/*
+ * Ends a shortened table with "and 3 more links", and says that --verbose has them. `one` and
+ * `many` are the singular and the plural. Does nothing if `n` is 0.
+ */
 void document_add_rest(struct document *doc, size_t n, const char *one, const char *many);
 
 #endif

@@ -1,4 +1,9 @@
-/* about - prints the description of a placement file: title, text and scenarios. */
+/*
+ * about - prints the description of a placement file: title, text and scenarios.
+ *
+ * `faultline explain FILE` prints this and the assumptions (assumptions.h). Both need only the
+ * model, and simulate nothing.
+ */
 #ifndef OUTPUT_EXPLAIN_ABOUT_H
 #define OUTPUT_EXPLAIN_ABOUT_H
 

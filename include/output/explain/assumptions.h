@@ -1,4 +1,4 @@
-/* assumptions - prints what the answers about a file rest on. */
+/* assumptions - prints what the answers about a file assume. */
 #ifndef OUTPUT_EXPLAIN_ASSUMPTIONS_H
 #define OUTPUT_EXPLAIN_ASSUMPTIONS_H
 
@@ -7,8 +7,8 @@
 #include "model/ids.h"
 
 /*
- * Prints what answers rest on, by service. Prints nothing if there is nothing. `files`: the files
- * as words for a shell.
+ * Prints the systems of a model and their assumptions, by service. `files` has the names of the
+ * input files, quoted for a shell, for the commands that it suggests.
  */
 void assumptions_print(FILE *out, const char *files, const struct model *m);
 /* Prints a script with the commands that show the settings: see import/setting_output.h. */

@@ -1,6 +1,9 @@
 /*
  * latency_report - write and read latencies. Text has a table of services, CSV lists shards, and
  * JSON has both.
+ *
+ * A struct latency_report borrows the results of latency_compute_all(). After actions, it has two,
+ * so that the report can show what they changed.
  */
 #ifndef OUTPUT_LATENCY_LATENCY_REPORT_H
 #define OUTPUT_LATENCY_LATENCY_REPORT_H
@@ -18,11 +21,11 @@ struct latency_report {
 	const struct shard_latency *before; /* in the healthy state; NULL if `now` is that state */
 	const char *after;              /* the actions between both states, or NULL */
 	struct text_look look;
-	const struct state *state;        /* of `now` */
+	const struct state *state;        /* the state that `now` was computed for */
 	const struct model *model_before; /* has the members that `before` refers to */
 };
 
-/* CSV has the latencies of each shard. */
+/* Prints the result of `faultline latency`. */
 void latency_print(FILE *out, enum format format, const struct latency_report *r);
 
 #endif

@@ -1,4 +1,9 @@
-/* lesson_report - prints a lesson as a page for the teacher. */
+/*
+ * lesson_report - prints a lesson as a page for the teacher.
+ *
+ * The answers come from analysis/lesson. question_words.h and ledger_words.h have their wording,
+ * which the slides in the explorer also use.
+ */
 #ifndef OUTPUT_LESSON_LESSON_REPORT_H
 #define OUTPUT_LESSON_LESSON_REPORT_H
 

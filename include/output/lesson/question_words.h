@@ -9,12 +9,15 @@
 /* All text is sanitized. */
 
 struct questions { struct slide_question at[MAX_QUESTIONS]; uint32_t n; };
-/* Returns the questions of a slide. One that asks without naming any has the usual two. */
+/*
+ * Returns the questions of a slide. One that asks without naming any gets TOPIC_RUNS and
+ * TOPIC_DATA.
+ */
 struct questions questions_of_slide(const struct lesson_step *slide);
 
 /* Adds "Is data lost?". */
 void sb_add_slide_question(struct strbuf *sb, const struct model *m, struct slide_question q);
-/* Adds its short form, for the column of a table: "Data lost". */
+/* Adds the short form of a question, for a column heading: "Data lost". */
 void sb_add_slide_question_heading(struct strbuf *sb, const struct model *m,
                                    struct slide_question q);
 
@@ -22,7 +25,7 @@ struct choice_words { const char *word, *meaning; };
 unsigned question_count_choices(enum question_topic topic);
 const struct choice_words *question_choice_words(enum question_topic topic, unsigned choice);
 
-/* Adds "maybe", "partly: reads only", or a time such as "24 h". */
+/* Adds the right answer: "maybe", "partly: reads only", or a time such as "24 h". */
 void sb_add_expected(struct strbuf *sb, const struct state *s, uint32_t service,
                      enum question_topic topic, struct expected_answer is);
 

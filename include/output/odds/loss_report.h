@@ -12,8 +12,8 @@
 struct loss_report {
 	const char *file;
 	uint8_t level;
-	uint32_t kill;
-	uint64_t seed;
+	uint32_t kill; /* how many domains of the level fail */
+	uint64_t seed; /* for simulated results */
 	struct text_look look;
 };
 

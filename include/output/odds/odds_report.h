@@ -1,4 +1,9 @@
-/* odds_report - probabilities of outages and data loss, from failure rates. */
+/*
+ * odds_report - probabilities of outages and data loss, from failure rates.
+ *
+ * A struct odds_report has the options of `faultline odds`, and odds_print() runs analysis/odds
+ * with them. loss_report.h is for a fixed number of random failures instead.
+ */
 #ifndef OUTPUT_ODDS_ODDS_REPORT_H
 #define OUTPUT_ODDS_ODDS_REPORT_H
 
@@ -13,12 +18,12 @@ struct odds_report {
 	const char *file;
 	enum target target;   /* for importance and worst shards */
 	size_t top;           /* maximum number of domains by importance */
-	bool always_ranks;    /* the text lists them even if failovers matter more */
+	bool always_ranks;    /* text ranks the domains even if failovers matter more */
 	uint64_t seed;        /* for simulated results */
 	struct text_look look;
 };
 
-/* CSV has the probabilities of each shard. */
+/* Computes and prints the odds. CSV has the probabilities of each shard. */
 void odds_print(FILE *out, enum format format, struct analysis *a, const struct odds_report *r);
 
 #endif

@@ -1,4 +1,10 @@
-/* revive_report - the answer of `faultline revive`. */
+/*
+ * revive_report - the answer of `faultline revive`.
+ *
+ * A struct revive_report borrows both ways out of the outage in `state`: what to bring back
+ * (analysis/revive), and the plan for doing without it (advice/recovery). Both have been simulated.
+ * The products' procedures that are printed beside the plan have not.
+ */
 #ifndef OUTPUT_REVIVE_REVIVE_REPORT_H
 #define OUTPUT_REVIVE_REVIVE_REPORT_H
 
@@ -16,6 +22,7 @@ struct revive_report {
 	const struct recovery_plan *plan;
 	struct text_look look;
 };
+/* Prints JSON for FORMAT_JSON, and otherwise text. */
 void revive_print(FILE *out, enum format format, const struct revive_report *r);
 
 #endif

@@ -6,7 +6,10 @@
 #include "analysis/revive/revive.h"
 #include "output/document/document.h"
 
-/* The table has the steps of the first set. The other sets are `instead` lines. */
+/*
+ * Fills in the answer. The table has the steps of the best set in `r`, and the other sets are
+ * `instead` lines.
+ */
 void revive_describe(struct document *doc, const struct state *s, const struct revivals *r,
                      const struct recovery_plan *plan);
 

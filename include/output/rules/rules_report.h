@@ -1,4 +1,8 @@
-/* rules_report - the list of rules, and the explanation of one. */
+/*
+ * rules_report - the list of rules, and the explanation of one.
+ *
+ * All texts come from the table `rules` in check/rule_list.h.
+ */
 #ifndef OUTPUT_RULES_RULES_REPORT_H
 #define OUTPUT_RULES_RULES_REPORT_H
 

@@ -6,7 +6,7 @@
 
 #include "loader/rewrite/rewrite.h"
 
-/* Writes the complete main file with the changes. */
+/* Writes the complete main file with the changes in `r`. */
 void patch_print_yaml(FILE *out, const struct source *source, const struct rewritten *r);
 /*
  * Writes a unified diff of all changed files, for `git apply` or `patch -p1`. Returns the directory

@@ -14,7 +14,7 @@ typedef VEC(struct unwritten_moves) unwritten_list;
  */
 void reassignment_print_members(FILE *out, const struct model *m, const changed_shards *changed,
                                 unwritten_list *ret_left);
-/* The same for moves. */
+/* Like reassignment_print_members(), for a list of moves. */
 void reassignment_print_moves(FILE *out, const struct model *m, const struct replica_move *moves,
                               size_t nmoves, unwritten_list *ret_left);
 

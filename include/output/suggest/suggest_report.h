@@ -1,5 +1,9 @@
 /*
  * suggest_report - replica moves that fix missed requirements, or leader changes that save costs.
+ *
+ * A struct suggest_report borrows the result of analysis/suggest, and suggest_print() writes it as
+ * text, JSON or CSV. patch.h and reassignment.h write the same moves in forms that tools can apply.
+ * Nothing here changes a file.
  */
 #ifndef OUTPUT_SUGGEST_SUGGEST_REPORT_H
 #define OUTPUT_SUGGEST_SUGGEST_REPORT_H
@@ -19,7 +23,7 @@ struct suggest_report {
 	struct text_look look;
 };
 
-/* CSV has the moves or leader changes. */
+/* Prints the suggestions. CSV has only the moves or leader changes. */
 void suggest_print(FILE *out, enum format format, const struct suggest_report *r);
 /* Adds a line for each limit or side effect of the moves, for formats that have only the moves. */
 void sb_add_suggest_notes(struct strbuf *sb, const struct suggest_report *r);

@@ -6,7 +6,7 @@
 #include "output/document/document.h"
 
 struct suggest_facts {
-	const struct analysis *analysis; /* of the state before the moves */
+	const struct analysis *analysis; /* starts from the state before the moves */
 	const struct suggestions *suggestions;
 	/* what `check` reports until the domains that are shut down are back */
 	const char *const *missed;
@@ -24,19 +24,20 @@ void suggest_describe_warnings(const struct suggest_facts *f, struct document *d
 
 /* ---- suggest_obstacles.c ---- */
 
-/* Fills the second form. Returns how many services need a change of their own. */
+/* Fills `obstacles` of suggest_describe(). Returns how many services need a change of their own. */
 uint32_t suggest_describe_obstacles(const struct suggest_facts *f, struct document *doc);
 
-/*
- * Lists the advice for what is missed after the moves, each piece once. It takes NO_SERVICE, too.
- */
 typedef VEC(struct advice) suggested_advice;
-void suggest_list_advice(const struct suggestions *s, uint32_t service, suggested_advice *ret);
 /*
- * These are about a finding in `missed`: its service or NO_SERVICE, "survive: az", and the reason.
+ * Lists the advice for what a service still misses after the moves, without duplicates. NO_SERVICE
+ * selects all services.
  */
+void suggest_list_advice(const struct suggestions *s, uint32_t service, suggested_advice *ret);
+/* Returns the service of a finding in suggestions.missed, or NO_SERVICE. */
 uint32_t suggest_service_of_finding(const struct model *m, const struct diag *d);
+/* Adds the requirement that such a finding is about: "survive: az". */
 void sb_add_unmet_requirement(struct strbuf *sb, const struct diag *d);
+/* Returns the reason for such a finding. The text belongs to the finding. */
 const char *suggest_why_still_missed(const struct diag *d);
 
 #endif

@@ -13,10 +13,10 @@
 
 /* Returns a reason such as "it has only 1 replica". */
 const char *suggest_why_moves_fail(struct document *doc, const struct infeasibility *d);
-/* Returns the alternative for shards with `can_wait`. */
+/* Returns the static text "wait until ..." for shards with `can_wait`. `start` can be NULL. */
 const char *suggest_advise_waiting(const struct state *start);
 
-/* For formats that have one string: the requirements with the reason. */
+/* Adds the requirements that moves can't meet, and the reason, as one string. */
 void sb_add_dead_end(struct strbuf *sb, const struct model *m, const struct infeasibility *d);
 
 /* Adds the moves of a shard: "a1 to d2, b1 to c4". */
@@ -28,14 +28,14 @@ void sb_add_moves(struct strbuf *sb, const struct model *m, const struct shard_m
  */
 const char *suggest_name_awaited(struct document *doc, const struct state *s,
                                  const struct suggestions *moves);
-/* Adds " when n1 is back" for it. */
+/* Adds " when n1 is back" with the result of suggest_name_awaited(), or nothing if that is NULL. */
 void sb_add_wait_for_drained(struct strbuf *sb, const struct state *s,
                              const struct suggestions *moves);
 
-/* Adds requirement `i`, such as "survive: 2 rack". Those of `spread` come first. */
+/* Adds requirement `i`, such as "survive: 2 rack". `spread` requirements are numbered first. */
 void sb_add_suggest_requirement(struct strbuf *sb, const struct model *m,
                                 const struct requirement_list *g, uint32_t i);
-/* Returns them without quotes, for a table, or "-". */
+/* Returns all requirements in the list without quotes, for a table, or "-". */
 const char *suggest_list_requirements(struct document *doc, const struct requirement_list *g);
 
 /* Adds "writes take 80 ms instead of 1.5 ms". */

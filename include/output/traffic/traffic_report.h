@@ -1,6 +1,9 @@
 /*
  * traffic_report - replication traffic between domains, its cost, and how long replicas take to
  * catch up.
+ *
+ * It displays a struct traffic from analysis/traffic. A struct traffic_report has the options of
+ * `faultline traffic`.
  */
 #ifndef OUTPUT_TRAFFIC_TRAFFIC_REPORT_H
 #define OUTPUT_TRAFFIC_TRAFFIC_REPORT_H
@@ -19,7 +22,7 @@ struct traffic_report {
 	struct text_look look;
 };
 
-/* CSV has the traffic between domains. */
+/* Prints `t`, the result of analysis_traffic() for `a`. CSV has the traffic between domains. */
 void traffic_print(FILE *out, enum format format, const struct analysis *a, const struct traffic *t,
                    const struct traffic_report *r);
 

@@ -1,6 +1,8 @@
 /*
  * trend_report - how the findings and failure tolerances of a file changed over recorded checks,
  * oldest first.
+ *
+ * `faultline trend` displays what the journal has recorded, and checks nothing again.
  */
 #ifndef OUTPUT_TREND_TREND_REPORT_H
 #define OUTPUT_TREND_TREND_REPORT_H

@@ -1,4 +1,10 @@
-/* whatif_report - the effects of steps, as an answer or as JSON. */
+/*
+ * whatif_report - prints the effects of steps, for `faultline whatif`
+ *
+ * whatif_text() and whatif_json() take the steps themselves, so they change the caller's state. The
+ * facts come from analysis/whatif/outcome_table.h, and the rows and lines from
+ * output/words/outcome_text.h, which the explorer shares.
+ */
 #ifndef OUTPUT_WHATIF_WHATIF_REPORT_H
 #define OUTPUT_WHATIF_WHATIF_REPORT_H
 
@@ -12,7 +18,7 @@
 struct whatif_question {
 	const struct step *steps;
 	size_t nsteps;
-	size_t nfound; /* the first steps, which only kill what was found down */
+	size_t nfound;      /* how many of the first steps only kill what was found down */
 	enum detail detail; /* with DETAIL_ALL, each step has an answer of its own */
 	struct text_look look;
 };

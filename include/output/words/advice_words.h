@@ -9,20 +9,26 @@ typedef VEC(struct diag_line) advice_lines;
 
 /* Lists what to do, without labels: "move db from a1 to b1". The last line may count the rest. */
 void advice_list_steps(struct arena *arena, const struct advice *a, size_t most, advice_lines *ret);
-/* Lists how it is done, what it costs and what remains, with these labels. */
+/* Lists labeled lines that say how the advice is carried out, what it costs and what remains. */
 void advice_list_notes(struct arena *arena, const struct advice *a, advice_lines *ret);
-/* Adds both on one line, for formats that have a single text. */
+/* Adds the steps and the notes on one line, for formats that have a single text. */
 void sb_add_advice(struct strbuf *sb, const struct advice *a);
 /* Adds "set 'w: majority' for db". */
 void sb_add_setting_edit(struct strbuf *sb, const struct model *m,
                          const struct setting_edit *setting);
-/* Adds the options, quoted for a shell. */
+/* Adds the command-line options that the advice proposes, quoted for a shell. */
 void sb_add_advice_options(struct strbuf *sb, const struct advice *a);
 
-/* Returns advice that can be applied as it is: it names the machines that stand for new ones. */
+/*
+ * Returns a copy of the advice that can be applied to the file as it is. Instead of asking for new
+ * machines, it uses existing ones, with a note that other services run there.
+ */
 struct advice advice_on_listed_machines(struct arena *arena, const struct advice *a);
 
-/* Copies a set into a finding, with its lines, its `hint` and its `alternative`. */
+/*
+ * Sets `advice`, `advice_lines`, `hint` and `alternative` of a finding, in `arena`. The pieces in
+ * set->at aren't copied.
+ */
 void advice_attach_to_finding(struct arena *arena, const struct advice_set *set, struct diag *d);
 /* Adds the notes as details of the last line. */
 void document_add_advice_notes(struct document *doc, const struct advice *a);

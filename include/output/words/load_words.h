@@ -5,17 +5,17 @@
 #include "analysis/load/load.h"
 #include "base/strbuf.h"
 
-/* Returns a share as whole percents, but never 100 for more than that. */
+/* Rounds a share of capacity to a whole percentage. A share above 1 gives at least 101. */
 unsigned load_percent(double share);
 
-/* Adds "b05 leads 10 shards instead of 5", or "about 10" if votes decide. */
+/* Adds "b05 leads 10 shards instead of 5", or "about 10" if elections decide. */
 void sb_add_leads(struct strbuf *sb, const struct model *m, domain_id machine,
                   const struct machine_load *load);
 
 /* Returns whether the load of a machine that is up has changed. */
 bool load_has_changed(const struct model *m, const struct machine_load *machines);
 
-/* What a machine must carry: after a failure, after a step of the user, or with a suggestion */
+/* The wording of an overload: after a failure, after a user's step, or despite a suggestion. */
 enum load_mood { LOAD_MUST, LOAD_WOULD, LOAD_STILL };
 /* Adds "b05 would run at 120% of capacity or more", or "b05 may run at 120% of capacity". */
 void sb_add_overload(struct strbuf *sb, const struct model *m, domain_id machine,

@@ -19,7 +19,7 @@ static inline const char *level_label(const struct model *m, uint8_t level)
 	return level == LEVEL_SHARED ? "shared" : m->levels[level - 1];
 }
 void sb_add_level(struct strbuf *sb, const struct model *m, uint8_t level);
-/* Adds the level as used in a sentence: "rack", "AZs", "shared domain". */
+/* Adds the level as used in a sentence: "rack", "shared domain", or with `many` "AZs". */
 void sb_add_level_word(struct strbuf *sb, const struct model *m, uint8_t level, bool many);
 /* The same for the level of a place, or "root" for the top domain. */
 void sb_add_place_level(struct strbuf *sb, const struct model *m, place_id p, bool many);
@@ -27,8 +27,9 @@ void sb_add_place_level(struct strbuf *sb, const struct model *m, place_id p, bo
 void sb_add_place(struct strbuf *sb, const struct model *m, place_id p);
 /* Appends the name of a domain. One that could be read as a word or a number gets its level. */
 void sb_add_plain_place(struct strbuf *sb, const struct model *m, place_id p);
-/* Adds "a, b and 3 more", with at most `most` places, services or shards. `add` writes each. */
+/* Adds the name of the place, service or shard `id`. sb_add_place() is such a function. */
 typedef void add_item_fn(struct strbuf *sb, const struct model *m, uint32_t id);
+/* Adds "a, b and 3 more", with at most `most` places, services or shards. `add` writes each. */
 void sb_add_list_of(struct strbuf *sb, const struct model *m, const uint32_t *ids, size_t n,
                     size_t most, add_item_fn *add);
 /*

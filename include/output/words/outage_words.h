@@ -7,7 +7,7 @@
 
 /* Adds "writes and reads stop for 3 shards". `targets` has a bit for each enum target. */
 void sb_add_broken(struct strbuf *sb, unsigned targets, uint64_t shards);
-/* The same for the number of shards by target. Adds nothing if all are 0. */
+/* Like sb_add_broken(), with a number of shards for each target. Adds nothing if all are 0. */
 void sb_add_all_broken(struct strbuf *sb, const uint64_t shards[TARGETS]);
 
 #endif

@@ -21,7 +21,10 @@ enum row_tense {
 /* Adds the services that are affected, the worst first. Each stands below the one it waits for. */
 void document_add_outcome_rows(struct document *doc, const struct outcome_table *t,
                                enum row_tense tense, enum detail detail);
-/* Adds "search" or "masters of search", so that it can begin a line of a CI log. */
+/*
+ * Adds "search" or "masters of search". Quotes a name that a CI log could take for a command at the
+ * start of a line.
+ */
 void sb_add_row_name(struct strbuf *sb, const struct model *m, uint32_t service);
 /* Returns "sessions", "orders-37", "orders, 6 partitions" or "orders, 2 of 6 partitions". */
 const char *document_name_of_line(struct document *doc, const struct outcome_line *line);
@@ -37,7 +40,7 @@ typedef void explain_line_fn(struct document *about, const struct outcome_table 
  */
 void document_explain_lines(struct document *doc, const struct outcome_table *t,
                             explain_line_fn *explain, const void *context, enum detail detail);
-/* For a screen that says elsewhere what all lines are about. */
+/* Removes the subjects of the lines, for a screen that says elsewhere what they are about. */
 void document_remove_subjects(struct document *doc);
 
 /* ---- cause_lines.c ---- */
@@ -54,10 +57,10 @@ void document_add_ways_out(struct document *doc, const struct outcome_table *t,
                            const struct ways_out *ways, enum detail detail);
 /* Adds what an operator must do for the members of a service that are back, but lack something. */
 void document_add_completion(struct document *doc, enum document_label label, uint32_t service);
-/* Returns whether a service needs that once these places are back. */
+/* Returns whether an operator must act for a service's members once these places are back. */
 bool service_needs_operator(const struct model *m, uint32_t service, const place_id *places,
                             uint32_t n);
-/* Adds the line for each such service. */
+/* Calls document_add_completion() for each service for which service_needs_operator() is true. */
 void document_add_completions(struct document *doc, enum document_label label,
                               const place_id *places, uint32_t n);
 

@@ -9,8 +9,9 @@
 enum wording { WORDING_FULL, WORDING_SHORT };
 
 /*
- * Adds "2 up, needs 2", "12 drives, needs 12", "primary down" or "1 of 2 up". `sides` has those of
- * now->speakers, or 0 if they aren't known: see engine/network/partition_sides.h.
+ * Adds "2 up, needs 2", "12 drives, needs 12", "primary down" or "1 of 2 up". `sides` has the sides
+ * of the partition that now->speakers are on, or 0 if they aren't known: see
+ * engine/network/partition_sides.h.
  */
 void sb_add_quorum(struct strbuf *sb, const struct model *m, const struct shard_snapshot *now,
                    const uint16_t sides[2], enum wording form);

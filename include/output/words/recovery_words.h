@@ -29,7 +29,7 @@ void sb_add_fate(struct strbuf *sb, const struct model *m, const struct service_
  */
 void recovery_plan_describe(struct document *doc, const struct state *s,
                             const struct recovery_plan *plan);
-/* The same without the steps: what is gone, what stays down, and what is missed. */
+/* Like recovery_plan_describe() without the steps: what is gone, stays down or is missed. */
 void recovery_plan_summarize(struct document *doc, const struct state *s,
                              const struct recovery_plan *plan);
 /* Adds two cells: what a step loses, and when it is done. */
@@ -37,7 +37,10 @@ void document_add_step_costs(struct document *doc, const struct recovery_step *s
 
 /* ---- procedure_lines.c ---- */
 
-/* These return the product's instructions, or else general ones, or NULL if the step needs none. */
+/*
+ * These return instructions for before a step, for choosing the survivor with the latest writes,
+ * and for afterward. Each is the product's own text, a general one, or NULL if there is none.
+ */
 const char *preparation_for(const struct recovery_step *step);
 const char *how_to_find_freshest(const struct recovery_step *step);
 const char *follow_up_of(const struct recovery_step *step);

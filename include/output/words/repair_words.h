@@ -13,10 +13,10 @@ struct repair_group {
 	uint32_t service;
 	enum repair_wait wait;
 	domain_id awaited;    /* for WAITS_LEVEL */
-	uint32_t replicas, machines;
+	uint32_t replicas, machines;     /* how many replicas, and how many machines got them */
 	domain_id named[NAMED_MACHINES]; /* the first machines that got replicas */
 	double bytes;
-	uint32_t first;       /* index of the first one in struct repair_result */
+	uint32_t first; /* index of its first replica in struct repair_result */
 };
 typedef VEC(struct repair_group) repair_group_list;
 

@@ -10,16 +10,17 @@
 #include "model/ids.h"
 #include "model/service.h"
 
-/* Items are numbered: those of `spread`, then those of `survive`, then `rpo` and `rto` if set. */
+/* One requirement. Items are numbered from 0: `spread`, `survive`, then `rpo` and `rto` if set. */
 struct service_requirement { uint32_t service, item; };
 
+/* Returns the number of requirements of a service. */
 static inline uint32_t requirements_of(const struct model *m, uint32_t service)
 {
 	const struct service *sv = &m->services[service];
 
 	return sv->nspread + sv->nsurvive + sv->rpo.set + sv->rto.set;
 }
-/* Returns how many of these are checked: `rpo` and `rto` need the failures in `survive`. */
+/* Returns how many requirements are checked: `rpo` and `rto` need the failures in `survive`. */
 static inline uint32_t checked_requirements_of(const struct model *m, uint32_t service)
 {
 	const struct service *sv = &m->services[service];
@@ -39,7 +40,7 @@ enum requirement_form {
 	REQUIREMENT_AS_SET, /* "survive az (writes)", with the words of the file */
 	REQUIREMENT_IN_TABLE, /* the same, but "(writes, reads)" instead of "(writes) (reads)" */
 };
-/* If `shown` isn't NO_PLACE, the text names this place instead of "any one AZ". */
+/* Adds a requirement. If `shown` isn't NO_PLACE, names this place instead of "any one AZ". */
 void sb_add_requirement(struct strbuf *sb, const struct model *m, struct service_requirement r,
                         enum requirement_form form, place_id shown);
 

@@ -19,7 +19,7 @@ void document_add_repairs(struct document *doc, const struct state *s);
 
 /* Says why slow domains delay writes, what helps, and whose clients may notice them. */
 void document_add_delays(struct document *doc, const struct state *s);
-/* The same for one service whose writes take longer. */
+/* Like document_add_delays(), for one service whose writes take longer. */
 void document_add_slower(struct document *doc, const struct state *s, uint32_t service,
                          const struct service_delay *is);
 

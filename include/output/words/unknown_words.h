@@ -14,12 +14,15 @@ struct assumed_setting;
 /* Adds what is unknown, as a clause: "n3 isn't in status.txt". */
 void sb_add_unknown(struct strbuf *sb, const struct model *m, const struct unknown *u);
 /*
- * Adds its less favorable interpretation, as a clause: "n3 is down". `step` is the one that is
- * asked about, or NULL.
+ * Adds an unknown's less favorable interpretation, as a clause: "n3 is down". `step` is the one
+ * that is asked about, or NULL.
  */
 void sb_add_interpretation(struct strbuf *sb, const struct model *m, const struct unknown *u,
                            const struct step *step);
-/* Returns the command that settles an unknown in a buffer, or NULL if it has none. */
+/*
+ * Writes the command that settles an unknown to `buffer`. Returns its text, or NULL if there is
+ * none.
+ */
 const char *unknown_settling_command(struct strbuf *buffer, const struct unknown *u);
 /* Adds what to write in the file to settle an unknown. Returns false if there is nothing. */
 bool sb_add_unknown_fix(struct strbuf *sb, const struct model *m, const struct unknown *u);

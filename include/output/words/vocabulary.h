@@ -3,6 +3,11 @@
  *
  * Each word has one meaning. Words in capitals need action, and a forecast has the same words in
  * lower case. docs/concepts.md lists them with their JSON values.
+ *
+ * This is the main header of output/words, which has the wording that commands, rules and the
+ * explorer share. There, sb_add_*() functions append text to a buffer, and document_add_*()
+ * functions add rows or labeled lines to a document. Texts are whole templates (phrases.h), and
+ * names in them are sanitized.
  */
 #ifndef OUTPUT_WORDS_VOCABULARY_H
 #define OUTPUT_WORDS_VOCABULARY_H
@@ -14,8 +19,8 @@
 struct health_term {
 	const char *word;    /* "STALE READS" */
 	const char *meaning; /* "it accepts no writes, and reads may return old data" */
-	const char *verdict; /* if it is the worst of all: the first word of `whatif` */
-	const char *badge;   /* and the badge of the explorer */
+	const char *verdict; /* the first word of `whatif`, if no service is worse */
+	const char *badge;   /* the explorer's badge in that case */
 	enum tone tone;
 };
 extern const struct health_term health_terms[HEALTH_LEVELS];
@@ -25,17 +30,17 @@ static inline const char *health_word(enum health c)
 	return health_terms[c].word;
 }
 
-/* What some words include. A duration of 0 or DURATION_NONE is left out. */
+/* The values in words such as "pauses 9 s". A duration of 0 or DURATION_NONE is left out. */
 struct health_details {
 	duration pause, rpo, slower;
 	duration pause_limit; /* as in struct document */
-	uint32_t waits_for;   /* for HEALTH_WAITS */
+	uint32_t waits_for;   /* for HEALTH_WAITS: the dependency */
 };
 
 /* Adds "no spare", "pauses 9 s", "WAITS FOR vault" or "DATA OFFLINE". */
 void sb_add_health(struct strbuf *sb, const struct model *m, enum health c,
                    const struct health_details *details);
-/* The same for what would happen: "stale reads", "waits for vault". */
+/* Like sb_add_health(), for what would happen: "stale reads", "waits for vault". */
 void sb_add_future_health(struct strbuf *sb, const struct model *m, enum health c,
                           const struct health_details *details);
 /*
@@ -48,13 +53,13 @@ void sb_add_needed_service(struct strbuf *sb, const struct model *m, uint32_t se
 
 /* ---- headline_words.c ---- */
 
-/* Some services with a health level. One alone is named. */
+/* The `n` services with some health. If `n` is 1, the text names the service `first`. */
 struct service_count {
 	uint32_t n, first;
 	uint32_t of; /* all services, if the headline says so; otherwise 0 */
 };
 
-enum mood { MOOD_IS, MOOD_WOULD };
+enum mood { MOOD_IS, MOOD_WOULD }; /* "stops", or "would stop" */
 /*
  * Adds "2 of 5 services stop", "billing would stop" or "all 3 services have no spare". With any
  * outage but a split brain and lost data, a service "stops".
@@ -64,8 +69,8 @@ void sb_add_services_with(struct strbuf *sb, const struct model *m, struct servi
 
 /*
  * Counts the outage and the loss, as in "5 of 8 services stop, 2 lose writes", or else the worst
- * lesser flag. `flags` is [nservices], and an implied service counts for its owner.
- * MOOD_IS says of how many services.
+ * lesser flag. `flags` is [nservices], and an implied service counts for its owner. Only MOOD_IS
+ * includes the total ("of 8").
  */
 void sb_add_overall(struct strbuf *sb, const struct model *m, const shard_flags *flags,
                     enum mood mood);

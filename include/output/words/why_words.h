@@ -8,7 +8,7 @@
 #include "base/strbuf.h"
 #include "engine/state.h"
 
-/* `w` is the result of state_why for `shard`. w->replicas may be NULL. */
+/* `w` is the result of state_why() for a shard. w->replicas may be NULL. */
 
 /* Adds a complete explanation, never empty: "the primary is unavailable". */
 void why_sentence(struct strbuf *sb, const struct shard_why *w);
@@ -21,7 +21,7 @@ void why_data(struct strbuf *sb, const struct shard_why *w);
 /* Adds the parts of the RTO, if it has any: "detect 9 s + elect 2 s + reroute 60 s". */
 void why_rto(struct strbuf *sb, const struct model *m, uint32_t shard, const struct outcome *o,
              duration limit); /* for rough_estimate() */
-/* Adds the name of one part, without its length: "detect", "wait for postgres". */
+/* Adds the name of one part of the RTO, without its length: "detect", "wait for postgres". */
 void sb_add_rto_part(struct strbuf *sb, const struct model *m, enum rto_part part,
                      const struct outcome *o);
 

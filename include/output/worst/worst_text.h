@@ -9,14 +9,14 @@
 /* How far the search got at a level. */
 struct searched_level {
 	uint8_t level;
-	uint32_t domains; /* that can fail */
+	uint32_t domains; /* number of domains that can fail */
 	bool undecided;   /* nothing was tried */
 	bool proven;      /* there is no worse set */
 };
 
 struct worst_facts {
 	struct analysis *analysis;
-	uint32_t size;                       /* of each set */
+	uint32_t size;                       /* domains in each set */
 	size_t top;                          /* outages to name */
 	const struct write_outages *outages; /* `of` can be NULL */
 	busiest_list busiest;
@@ -26,8 +26,9 @@ struct worst_facts {
 	worst_pauses pauses;
 	bool has_more_pauses;
 };
+/* Adds the result of analysis_worst() for one level. */
 void worst_facts_add(struct worst_facts *f, uint8_t level, const struct worst *w);
-/* Call it after the last level. */
+/* Confirms the pauses, and keeps the longest. Call it after the last worst_facts_add(). */
 void worst_facts_finish(struct worst_facts *f);
 void worst_facts_release(struct worst_facts *f);
 
@@ -38,8 +39,8 @@ struct slow_ranking {
 	const struct model *model;
 	uint8_t level;
 	uint64_t top; /* domains to list */
-	uint32_t late_ms;
-	bool disk;
+	uint32_t late_ms; /* the delay that was tried */
+	bool disk;        /* only disks are slow */
 	slow_domain_list domains;
 };
 void worst_describe_slow(struct document *doc, const struct slow_ranking *r);

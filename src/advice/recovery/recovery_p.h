@@ -1,4 +1,10 @@
-/* recovery - what the parts of the recovery planner share */
+/*
+ * recovery - what the parts of the recovery planner share
+ *
+ * recovery_actions.c chooses the action for one shard, planner.c orders the actions into stages and
+ * simulates them, and comebacks.c tries what can return. If an action leaves its shards down, the
+ * planner excludes it and makes another attempt.
+ */
 #ifndef ADVICE_RECOVERY_RECOVERY_P_H
 #define ADVICE_RECOVERY_RECOVERY_P_H
 
@@ -12,7 +18,7 @@ static inline const struct model *model_of_state(const struct state *s)
 	return engine_model(state_engine(s));
 }
 
-/* Returns whether new members take the place of all old ones. Its action is a `restore`. */
+/* Returns whether new members replace all old ones. The engine simulates that as `restore`. */
 static inline bool replaces_members(enum recovery_action recovery_action)
 {
 	return recovery_action == RECOVERY_RESTORE || recovery_action == RECOVERY_RECREATE;
@@ -20,6 +26,7 @@ static inline bool replaces_members(enum recovery_action recovery_action)
 
 /* ---- losses.c ---- */
 
+/* Returns the worst data loss among the shards in a summary. */
 struct recovery_loss loss_of_summary(const struct summary *sum);
 /* Returns what a recovery action loses that wasn't lost for good before it. */
 struct recovery_loss loss_of_recovery_action(enum recovery_action recovery_action,
@@ -30,11 +37,11 @@ struct recovery_loss greater_loss(struct recovery_loss a, struct recovery_loss b
 
 /* ---- new_homes.c ---- */
 
-/* The domains that can take new members. It starts with only the state. */
+/* The domains that can take new members. Set `s`, and zero the rest. */
 struct new_homes {
 	const struct state *s;
 	place_list usable[MAX_LEVELS + 1]; /* by level, in ascending order */
-	uint32_t *nreplicas;               /* [ndomains] with those that the plan adds */
+	uint32_t *nreplicas;               /* [ndomains] replicas in each, including planned ones */
 };
 struct prescription;
 /* Chooses domains for the new members of a shard, or fewer if there is no room. */
@@ -47,17 +54,17 @@ void new_homes_release(struct new_homes *homes);
 /* What to do next for a shard that has stopped. */
 struct prescription {
 	enum recovery_action recovery_action;
-	enum fate obstacle; /* for RECOVERY_NONE */
-	const char *how, *manual;
-	bool reacts_to_accept; /* even if that isn't its recovery action */
-	bool has_choice, keeps_leader;
-	struct outcome accepted; /* after an accept */
+	enum fate obstacle;       /* for RECOVERY_NONE: why no action is possible */
+	const char *how, *manual; /* as in struct recovery_step */
+	bool reacts_to_accept;    /* `accept` affects the shard, even if another action is chosen */
+	bool has_choice, keeps_leader; /* as in struct recovery_step */
+	struct outcome accepted;       /* the outcome after `accept`, the forced recovery */
 	uint32_t nnew;           /* members that it needs on other domains */
-	domain_id near;          /* where these should be */
+	domain_id near;          /* where the new members should be */
 };
 /* Chooses the recovery action that loses the least, among those that aren't excluded. */
 struct prescription prescribe(const struct state *s, uint32_t shard, recovery_action_set excluded);
-/* Lists the members that an accept continues with. */
+/* Lists the members with which a shard continues after a forced recovery. */
 void list_survivors(const struct state *s, uint32_t shard, const struct prescription *p,
                     place_list *ret);
 /* Sets `takes` and `is_time_assumed`. */
@@ -67,13 +74,13 @@ void estimate_time(struct recovery_step *step, const struct semantics *sem);
 
 /* The shards of a service that have stopped in the same situation. */
 struct stopped_group {
-	transition_id snapshot;
-	uint32_t service, sample, nshards;
-	recovery_action_set useless; /* it stayed down with them in an earlier attempt */
-	recovery_action_set taken;   /* in this attempt */
+	transition_id snapshot;            /* their transition before the plan */
+	uint32_t service, sample, nshards; /* `sample` is the shard that stands for all */
+	recovery_action_set useless;       /* actions that left it down in an earlier attempt */
+	recovery_action_set taken;         /* actions taken in this attempt */
 	bool is_open;                /* it neither runs, nor has been given up */
 	enum fate fate;
-	struct outcome before; /* the current stage */
+	struct outcome before; /* its outcome before the current stage */
 	struct prescription next;
 	size_t step; /* its step in the current stage, or NO_PLAN_STEP */
 };
@@ -82,17 +89,17 @@ struct stopped_group {
 struct planned_service {
 	struct stopped_group *groups;
 	uint32_t ngroups;
-	bool is_needed; /* by another service */
-	bool has_steps;
+	bool is_needed; /* another service depends on it */
+	bool has_steps; /* the plan has a step for it */
 	/* its recovery actions are evaluated for the samples, and not taken on the state */
 	bool is_sampled;
 };
 
 struct planner {
 	const struct state *start;
-	const struct model *m; /* of `start` */
-	struct state *trial;   /* NULL until a step is taken */
-	bool may_sample;
+	const struct model *m; /* the model of `start` */
+	struct state *trial;   /* copy of `start` that takes the steps; NULL before the first */
+	bool may_sample;       /* allows planned_service.is_sampled */
 	VEC(struct stopped_group) groups; /* by service */
 	struct planned_service *services; /* [nservices] */
 	struct new_homes homes;
@@ -101,11 +108,13 @@ struct planner {
 	struct recovery_plan *plan;
 };
 
+/* Returns the state after the stages so far. */
 static inline const struct state *planned_state(const struct planner *x)
 {
 	return x->trial ? x->trial : x->start;
 }
 
+/* Like recovery_plan_find(). `may_sample`: for large services, try only one shard of each group. */
 void make_plan(const struct state *s, bool may_sample, struct recovery_plan *ret);
 
 /* ---- plan_steps.c ---- */
@@ -116,6 +125,7 @@ void make_plan(const struct state *s, bool may_sample, struct recovery_plan *ret
 void add_recovery_action_steps(struct planner *x, uint32_t service);
 /* Returns the index of a new step without actions. */
 size_t add_plan_step(struct planner *x, uint32_t service, enum recovery_action recovery_action);
+/* Adds the shards of a group to the plan's step with this index. */
 void join_plan_step(struct planner *x, struct stopped_group *group, size_t step);
 
 #endif

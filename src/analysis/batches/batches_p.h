@@ -4,6 +4,10 @@
  * level_places.c lists the places. partition.c puts them into batches, and asks drain_check.c
  * whether each placement class would be harmed then. That is fast, but only a forecast. batches.c
  * verifies the result with batch_simulation.c, which puts each batch to the test of `can`.
+ *
+ * Below, a `place` is an index in batch_planner.places, and not a place_id. A large shard has so
+ * many replicas that large_shards.c keeps a running sum for each batch, called a share, instead of
+ * visiting them all.
  */
 #ifndef ANALYSIS_BATCHES_BATCHES_P_H
 #define ANALYSIS_BATCHES_BATCHES_P_H
@@ -16,7 +20,7 @@
 /* Votes, domains or replicas with data: how many are left, and how many are needed. */
 struct margin { uint32_t left, needed; };
 
-/* The batch of each place, or NO_BATCH. */
+/* `of` has the batch of each place, or NO_BATCH. `n` is the number of batches. */
 struct batch_partition { uint32_t *of, n; };
 #define NO_BATCH UINT32_MAX
 
@@ -27,9 +31,9 @@ struct batch_fit { uint32_t excluded, tried; };
 struct batch_share {
 	uint32_t batch;
 	uint32_t next;    /* index of another share of the shard, or NO_INDEX */
-	uint32_t domains; /* their number */
-	uint64_t kinds;   /* the sum of their kinds */
-	domain_id around; /* contains all of them */
+	uint32_t domains; /* number of domains */
+	uint64_t kinds;   /* sum of large_class.kinds over these domains */
+	domain_id around; /* a domain that contains all of them */
 	fault_changes drained;
 };
 
@@ -38,7 +42,7 @@ struct large_class {
 	/* [replica] for the first one in each domain, a hash that equivalent domains share; else 0 */
 	uint64_t *kinds;
 	uint32_t harmless; /* see count_harmless_drains() */
-	bool may_recover;  /* so a part of a harmless set of domains can be harmful */
+	bool may_recover;  /* a subset of a harmless set of domains can be harmful */
 };
 
 struct batch_planner {
@@ -55,7 +59,7 @@ struct batch_planner {
 	uint32_t *index_of;
 	bool has_large_shards; /* only if the places are in the tree */
 	bool *drainable;
-	/* [nplaces] at the start: it leads some shard, and so many services that have only one */
+	/* [nplaces] at the start: whether it leads any shard, and how many one-shard services */
 	struct place_leaders { bool any; uint32_t services; } *leaders;
 
 	/* ---- whether a shard is harmed with some of its domains drained ---- */
@@ -72,7 +76,7 @@ struct batch_planner {
 	bool some_may_promote, some_have_dependencies, some_hand_over;
 	struct table headroom; /* enum headroom, by placement class and transition */
 	uint64_t work;   /* evaluated replicas */
-	/* the same if each forecast evaluated all replicas, so that shortcuts don't change the plan */
+	/* `work` as if each forecast evaluated all replicas, so that shortcuts don't change the plan */
 	uint64_t effort;
 	bool gave_up;    /* the work limit is reached, and all further results are unknown */
 	/* results that are `false` only because a single shard took too much work */
@@ -103,11 +107,11 @@ struct batch_planner {
 	size_t start;        /* number of steps before the first batch */
 	place_id *step_places; /* [nplaces] scratch */
 	struct maintenance_question question; /* its step is the batch that is being tried */
-	struct maintenance judge;             /* of steps from `state` */
+	struct maintenance judge;             /* judges steps from `state`, as `can` does */
 	bool judges_headroom;                 /* false: the forecast of drain_check.c is exact */
 	/* some shards are large, and no loads tell replicas apart */
 	bool has_stand_ins;
-	/* of the last simulate_batch(): the harm without handovers, and the handovers against it */
+	/* from the last simulate_batch(): the harm without handovers, and those that avoid it */
 	struct maintenance_result unprepared;
 	uint64_t overtime;  /* replicas that were evaluated after the time limit or Ctrl-C */
 
@@ -120,7 +124,7 @@ struct batch_planner {
 	/* places that can't be drained in their batch after all */
 	VEC(struct removed { uint32_t place; struct drain_loss loss; }) removed;
 	bool *early;      /* [nplaces] can't be drained after the others, so its batch comes first */
-	uint32_t nearly;
+	uint32_t nearly;  /* number of `early` places */
 	bool repeat;          /* another place became early, so all batches are simulated again */
 	bool puts_leaders_last;
 	uint32_t *current;    /* [nplaces] scratch: the current batch */
@@ -128,7 +132,7 @@ struct batch_planner {
 	VEC(struct batch) batches;
 };
 
-/* The places of a batch, and one more. */
+/* The places i with batch_of[i] == batch, and the place `extra`. */
 struct drain_set { const uint32_t *batch_of; uint32_t batch, extra; };
 
 /* Iterates over the shards with a replica in a place. */
@@ -145,6 +149,7 @@ struct shard_cursor {
 
 /* ---- level_places.c ---- */
 
+/* Sets `places`, `nplaces` and `index_of`. */
 void list_level_places(struct batch_planner *p);
 /* Sets `leaders`. Needs `traits` and `containing`. */
 void count_leaders(struct batch_planner *p);
@@ -153,7 +158,7 @@ void count_leaders(struct batch_planner *p);
  * up to one in the tree, or up to nshared shared domains.
  */
 uint32_t list_containing_places(const struct batch_planner *p, domain_id d, uint32_t *ret);
-/* Returns NO_SHARD at the end. It can return a shard that isn't large several times. */
+/* Returns the next shard, or NO_SHARD at the end. Shards that aren't large can repeat. */
 uint32_t next_shard_in(struct shard_cursor *c);
 /* Returns the replicas of a large shard in a domain of the tree. */
 struct replica_range replicas_in_domain(const struct batch_planner *p, uint32_t shard, domain_id d);
@@ -162,6 +167,7 @@ struct replica_range replicas_in_domain(const struct batch_planner *p, uint32_t 
 
 /* Counts work in evaluated replicas. Returns false, and sets gave_up, at the limit. */
 bool planner_spend(struct batch_planner *p, uint64_t work);
+/* Returns whether a domain is inside one of the places of the set. */
 bool is_domain_drained(const struct batch_planner *p, domain_id d, struct drain_set c);
 /*
  * Returns the harm to the shard when these places are drained first, after a handover if one is
@@ -169,7 +175,7 @@ bool is_domain_drained(const struct batch_planner *p, domain_id d, struct drain_
  * `unfinished`.
  */
 enum shard_harm forecast_harm(struct batch_planner *p, uint32_t shard, struct drain_set c);
-/* The same for these replicas of a shard of the class. */
+/* Like forecast_harm(), for a shard of the class with these replicas drained. */
 enum shard_harm forecast_for_class(struct batch_planner *p, uint32_t class,
                                    const fault_changes *drained);
 static inline bool shard_survives_drain(struct batch_planner *p, uint32_t shard, struct drain_set c)
@@ -199,7 +205,7 @@ uint32_t first_share(const struct batch_planner *p, uint32_t shard);
 bool share_survives_drain(struct batch_planner *p, uint32_t shard, uint32_t share, uint32_t place);
 /* Moves a place to a batch or to NO_BATCH, and updates the shares. */
 void move_place(struct batch_planner *p, struct batch_partition *in, uint32_t place, uint32_t to);
-/* Makes the shares those of another partition. */
+/* Rebuilds the shares for another partition. */
 void count_shares(struct batch_planner *p, const struct batch_partition *of);
 void large_shards_release(struct batch_planner *p);
 
@@ -207,11 +213,14 @@ void large_shards_release(struct batch_planner *p);
 
 /*
  * Returns the first batch from `from` on that the place can be added to, or to->n. The shares must
- * be those of this partition.
+ * have been counted for `to`.
  */
 uint32_t first_fitting_batch(struct batch_planner *p, const struct batch_partition *to,
                              uint32_t place, uint32_t from);
-/* Continues from equally good solutions but keeps the first one, which follows the file. */
+/*
+ * Sets p->partition to as few batches as it can find, by trying several orders of the places. Among
+ * equally good solutions, it keeps the first, which follows the file.
+ */
 void find_batch_partition(struct batch_planner *p);
 /*
  * Renumbers the batches: those with an `early` place first, those with leaders last if that is

@@ -15,12 +15,12 @@ struct maintenance {
 	const struct maintenance_question *q;
 	const struct model *m;
 	struct state *settled;   /* initial state after a step without actions, in which pauses end */
-	uint8_t level;           /* of the first domain: for the next failure, and other choices */
+	uint8_t level; /* level of the step's first domain, for next failures and alternatives */
 	struct analysis *before; /* analysis of `settled`, created on demand */
-	/* borrowed, or NULL: that of a state which only differs from `settled` in its leaders */
+	/* borrowed analysis of a state that differs from `settled` only in its leaders, or NULL */
 	struct analysis *like;
-	bool some_may_stop;
-	bool has_unknown_leaders; /* some unknown is about that */
+	bool some_may_stop;       /* some service has `may_stop` */
+	bool has_unknown_leaders; /* some unknown is about who leads */
 	struct state *healthy;   /* the state with everything up, created on demand */
 	struct loads *loads;
 	struct machine_load *before_step, *after_step; /* [domain] */
@@ -31,13 +31,16 @@ struct maintenance {
 	bool *solved;            /* [harmed] a handover is enough for the shard */
 	size_t nsolved;
 	bool is_undecided;       /* a search for further failures reached its limit */
-	bool refuses_undecided;  /* that rules out the step, whatever other searches find */
+	bool refuses_undecided;  /* reaching that limit rules out the step */
 	uint64_t shards_instead; /* number of shards of all domains that were tried instead */
 };
 
 /* ---- next_failure.c ---- */
 
-/* Failures that lose data come first, then those that stop shards, and those that pause them. */
+/*
+ * Makes `d` ret->worst if killing it is worse than ret->total. Losing data is worst, then stopping
+ * shards, then pausing them.
+ */
 void keep_worse_failure(const struct state *s, domain_id d, struct next_failure *ret);
 
 /* ---- harmed_shards.c ---- */
@@ -55,7 +58,7 @@ domain_id first_overloaded_machine(struct maintenance *x, const struct step *ste
                                    const struct state *after);
 /* Returns the level of the further failures during the maintenance of a place. */
 uint8_t further_failure_level(const struct model *m, place_id p);
-/* Adds that level, and for a shared domain also LEVEL_SHARED. */
+/* Adds further_failure_level() to `ret`, and for a shared domain also LEVEL_SHARED. */
 void add_further_failure_levels(const struct model *m, place_id p, struct level_set *ret);
 /*
  * Lists the shards that the last step of `after` harmed, with the worst harm first. If `shard`
@@ -91,14 +94,22 @@ static inline bool can_take_over(enum role role)
 {
 	return role_info[role].leads || role == ROLE_STANDBY;
 }
-/* Returns whether the step is allowed once members that are back have all that they lack. */
+/*
+ * Returns whether the step is allowed once an operator has restored the votes or data of members
+ * that are back. If so, lists their services in ret->incomplete.
+ */
 bool find_incomplete_services(const struct maintenance *x, struct maintenance_result *ret);
+/* Adds the first failed or drained place whose return allows the step to ret->returns, if any. */
 void find_first_repair(const struct maintenance *x, struct maintenance_result *ret);
+/* Sets ret->catching_up if the step is allowed once the lagging members have caught up. */
 void find_catching_up(const struct maintenance *x, struct maintenance_result *ret);
 
 /* ---- unknown_leaders.c ---- */
 
-/* No election takes longer. If the leader is unknown, only this file judges shorter pauses. */
+/*
+ * An upper bound for elections. If the leader is unknown, only unknown_leaders.c judges shorter
+ * pauses.
+ */
 #define ANY_ELECTION ((duration)5 * 60 * 1000000)
 /* Adds the unknowns about leaders under which a step does harm. */
 void list_deciding_leaders(const struct maintenance *x, const struct step *step, budget_list *ret);
@@ -107,7 +118,7 @@ void list_deciding_leaders(const struct maintenance *x, const struct step *step,
 
 /* Returns whether find_budgets() would find anything for a step. */
 bool is_held_up(const struct maintenance *x, const struct step *step);
-/* Sets `blocking`, `may_block` and `slowing` of the answer. */
+/* Sets ret->blocking, ret->may_block and ret->slowing from the pod disruption budgets. */
 void find_budgets(const struct maintenance *x, struct maintenance_result *ret);
 
 /* ---- absent_members.c ---- */

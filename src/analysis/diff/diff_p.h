@@ -1,4 +1,9 @@
-/* diff - the stages of comparing two files, in the order in which diff_new() calls them */
+/*
+ * diff - the stages of comparing two files, in the order in which diff_new() calls them
+ *
+ * The diff_pair_*() functions match items of the old and the new file. The diff_find_*() functions
+ * compare matched items, and fill in the members of struct diff (diff_result.h).
+ */
 #ifndef ANALYSIS_DIFF_DIFF_P_H
 #define ANALYSIS_DIFF_DIFF_P_H
 
@@ -13,6 +18,7 @@ static inline uint64_t diff_name_key(const char *service, const char *shard)
 {
 	return hash_mix(hash_bytes(service, strlen(service))) + hash_bytes(shard, strlen(shard));
 }
+/* Lists the replicas that changed in `moves`. */
 void diff_find_moves(struct diff *d);
 
 /* ---- requirement_changes.c: requirements, systems and their parameters ---- */
@@ -27,6 +33,7 @@ void diff_pair_places(struct diff *d);
 /* ---- tolerance_changes.c ---- */
 
 void diff_find_tolerances(struct diff *d);
+/* Sets `copies`: the shards that have all copies in one domain in only one of the files. */
 void diff_find_copies(struct diff *d);
 void diff_find_shared_failures(struct diff *d);
 void diff_find_failures(struct diff *d);

@@ -32,8 +32,8 @@ struct rtts {
 	/* [domain] members that a lookup reads, close together in memory */
 	struct domain_rtt { domain_id parent, end; duration rtt; } *domains;
 	struct link_index links;
-	bool by_level;
-	/* [domain] of slow ones, in ms; NULL if none is slow */
+	bool by_level; /* see rtts_by_level() */
+	/* [domain] delays from `slow`, in milliseconds; NULL if no domain is slow */
 	struct lateness { uint32_t machine, disk; } *late;
 };
 
@@ -51,17 +51,19 @@ struct slow_shard {
 
 /* ---- round_trips.c ---- */
 
-/* If several places around a domain are slow, the longest delay counts. */
+/* Adds the delay of a `slow` action. If several cover a domain, the longest counts. */
 void rtts_slow_down(struct rtts *r, const struct slow_mark *mark);
 
 /* ---- latency.c ---- */
 
-/* Computes a request that starts at a replica, or at the leader, or without one at the best one. */
+/* Times a request that starts at the replica `from`. */
 void time_request(const struct request_scene *sc, uint16_t from, struct request *ret);
+/* Times a request that starts at the leader, or without one, at the fastest starting point. */
 void time_best_request(const struct request_scene *sc, struct request *ret);
 
 /* ---- slow_domains.c ---- */
 
+/* Prepares `x` for compare_write_times(). It borrows `rtts` and `s`. */
 void slow_shard_of(struct slow_shard *x, const struct rtts *rtts, const struct state *s,
                    uint32_t shard);
 /*

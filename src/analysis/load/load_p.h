@@ -16,12 +16,12 @@ struct servers {
 	uint16_t first;      /* replica on the machine that led with everything up, or NO_PEER */
 	struct servers *next; /* for another `first` and the same transition, or NULL */
 	bool works;          /* it accepts writes, or serves reads */
-	/* all of them serve it, each a part; otherwise one of them serves it alone */
+	/* together: each replica in `at` serves a part; otherwise one of them serves all */
 	bool together, led;  /* led: the leader is up */
 	uint16_t n, nlive, ncopies;
-	const uint16_t *at;
+	const uint16_t *at;     /* [n] replicas that serve it, or may be elected to */
 	const uint16_t *live;   /* replicas that are up */
-	const uint16_t *copies; /* of these, the ones that can serve reads */
+	const uint16_t *copies; /* [ncopies] live replicas that can serve reads */
 };
 
 struct servers_cache {
@@ -31,22 +31,22 @@ struct servers_cache {
 };
 
 struct loads {
-	struct engine *engine;       /* of the file */
+	struct engine *engine; /* has the file's original members */
 	const struct model *m;
 	struct servers_cache servers; /* for this engine */
-	/* for the last two other ones, which have other members, as before and after a step */
+	/* for the last two engines with other members, such as before and after a step */
 	struct servers_cache elsewhere[2];
 	bool last_elsewhere;          /* index of the one that was used last */
 	uint16_t *first;             /* [shard] replica that leads with everything up, or NO_PEER */
 	/* [domain] */
 	struct machine {
-		double size;             /* what it can carry */
+		double size;             /* its capacity */
 		double before;           /* its load with everything up */
-		double rest;             /* of `before`, what belongs to no shard */
-		double part;             /* of each shard that it serves, for each weight of its service */
-		double reads;            /* of each shard with a copy on it, if it serves none */
+		double rest;             /* the part of `before` that belongs to no shard */
+		double part;  /* load per shard that it serves, per unit of the service's weight */
+		double reads; /* load per shard with a copy on it, if it only serves reads */
 		bool by_traffic;         /* weights are the traffic of services; otherwise 1 */
-		double leads;            /* shards with everything up */
+		double leads;            /* number of shards that it leads with everything up */
 	} *machines;
 	bool any_reads;              /* some machines only serve reads */
 
@@ -56,11 +56,11 @@ struct loads {
 	VEC(struct lost_part { domain_id machine; double load; }) lost;
 };
 
-/* What all shards ask of a machine. */
+/* The load that all shards put on a machine. */
 struct machine_sum {
-	double certain;
-	double voted;                /* equal parts of shards for which votes decide */
-	double whole;                /* the largest of these shards as a whole */
+	double certain; /* load that doesn't depend on elections */
+	double voted;   /* its equal share of the shards whose leader is elected */
+	double whole;   /* the full load of the largest such shard */
 	double leads;
 	int32_t nvoted;              /* number of these shards */
 	bool up;
@@ -75,17 +75,18 @@ struct machine_sums {
 /* Who serves a shard with everything up, and in a state. */
 struct served_shard {
 	uint32_t service;
-	const domain_id *first_places, *places; /* of its replicas */
+	const domain_id *first_places, *places; /* its replicas with everything up, and now */
 	const struct servers *first, *now;
-	double load;                 /* what it asks of all of its servers together */
+	double load; /* total over all of its servers */
 };
 
 /* ---- load.c ---- */
 
+/* Returns who serves a shard after the transition `t` of engine `e`, and with everything up. */
 struct served_shard find_served_shard(struct loads *l, struct engine *e, uint32_t service,
                                       uint32_t shard, transition_id t);
 
-/* Returns what a shard asks of a machine that serves it with everything up, as one of `servers`. */
+/* Returns a shard's load on the machine `d`, one of its `servers`, with everything up. */
 static inline double part_of(const struct loads *l, uint32_t service, domain_id d, uint16_t servers)
 {
 	const struct service *sv = &l->m->services[service];
@@ -95,6 +96,7 @@ static inline double part_of(const struct loads *l, uint32_t service, domain_id 
 	                       machine->part * (machine->by_traffic ? sv->traffic : 1);
 }
 
+/* Returns the sum for a machine, and records the machine in `touched`. */
 static inline struct machine_sum *touch(struct machine_sums *sums, domain_id d)
 {
 	if (sums->seen && !sums->seen[d]) {
@@ -107,18 +109,19 @@ static inline struct machine_sum *touch(struct machine_sums *sums, domain_id d)
 /* Shares the load of a lost machine among those that serve the shard now, and have its data. */
 void share_lost_load(const struct loads *l, struct machine_sums *sums, uint32_t service,
                      const domain_id *places, const struct servers *now, struct lost_part part);
-/* Returns what a shard asks of all of its servers together, with everything up. */
+/* Returns the total load of a shard over all its servers, with everything up. */
 double load_of_shard(const struct loads *l, const struct served_shard *shard);
 /* Adds the reads of machines that no longer have a copy of the shard to those that do. */
 void add_read_load(struct loads *l, struct machine_sums *sums, const struct served_shard *shard,
                    double sign);
-/* Adds what a shard asks of each machine, or subtracts it with `sign` -1. `whole` can only grow. */
+/* Adds a shard's load to each machine, or subtracts it with `sign` -1. `whole` can only grow. */
 void add_served_shard(struct loads *l, struct machine_sums *sums, const struct served_shard *shard,
                       double sign);
 /* Adds all shards in a state. */
 void add_load_of_all_shards(struct loads *l, struct machine_sums *sums, const struct state *s);
-/* Returns the load of a machine with everything up, without the members about a state. */
+/* Returns the load of a machine with everything up. set_load_now() sets the other members. */
 struct machine_load load_before(const struct loads *l, domain_id d);
+/* Sets `leads`, `now`, `certain` and `up` from the machine's sum. */
 void set_load_now(const struct loads *l, domain_id d, const struct machine_sum *sum,
                   struct machine_load *ret);
 
@@ -135,7 +138,7 @@ void try_failures(struct loads *l, const struct state *start, const struct level
 /* ---- servers.c ---- */
 
 void servers_cache_release(struct servers_cache *c);
-/* Adds the result for a new transition. */
+/* The slow path of servers_of(): computes the result, and adds it to the cache. */
 const struct servers *find_servers(struct servers_cache *c, struct engine *e, uint32_t shard,
                                    transition_id t, uint16_t first);
 
@@ -170,7 +173,7 @@ static inline void add_to_leaders(struct machine_sums *sums, const domain_id *pl
 	}
 }
 
-/* The result is valid until the cache is used for another engine. */
+/* Returns who serves a shard after `t`. Valid until the cache is used for another engine. */
 static inline const struct servers *servers_of(struct servers_cache *c, struct engine *e,
                                                uint32_t shard, transition_id t, uint16_t first)
 {

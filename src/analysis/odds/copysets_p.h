@@ -18,7 +18,7 @@ struct copysets {
 	struct arena arena;
 	struct work_budget budget;
 	uint32_t first_shard, end_shard, first_class, end_class;
-	struct domain_numbers domains; /* of the level, in the order of the file */
+	struct domain_numbers domains;   /* the level's domains, in file order */
 	VEC(struct impact_table) tables; /* without duplicates */
 	struct impact_table *of; /* [class] */
 	uint32_t *table_of;      /* [class] index in `tables`; NO_TABLE: too large */
@@ -31,6 +31,7 @@ struct copysets {
 
 /* ---- copysets.c ---- */
 
+/* Finds the copysets at a level. `service` can also be NO_SERVICE or SHOWN_SERVICES. */
 void copysets_init(struct copysets *c, struct analysis *a, uint32_t service, uint8_t level);
 void copysets_release(struct copysets *c);
 /* Computes the scatter width: how many domains share a set with each one. */
@@ -38,6 +39,7 @@ void copysets_scatter(const struct copysets *c, struct fleet_loss *ret);
 
 /* ---- inline, for hot loops ---- */
 
+/* Returns whether the failure of the set with this number puts data at risk. */
 static inline bool is_at_risk(const struct impact_table *t, uint32_t number)
 {
 	return t->broken[number] >> TARGET_DATA & 1;

@@ -1,11 +1,12 @@
 /*
  * odds - private declarations of analysis/odds.
  *
- * The set of failed locations decides whether a shard is broken. Locations fail with the places
- * around them, and each place has its own probability. exact_odds.c adds up all sets of failed
- * locations, and counted_odds.c only uses the numbers of equivalent replicas. odds.c selects the
- * method for a shard. It bounds what that leaves out, and sampled_shard.c estimates it.
- * fleet.c adds up all shards. loss.c is about random failures of a given number of domains.
+ * A location is a domain with a replica. The set of failed locations decides whether a shard is
+ * broken. Locations fail with the places around them, and each place has its own probability.
+ * exact_odds.c adds up all sets of failed locations, and counted_odds.c only uses the numbers of
+ * equivalent replicas. odds.c selects the method for a shard. It bounds what that leaves out, and
+ * sampled_shard.c estimates it. fleet.c adds up all shards. loss.c is about random failures of a
+ * given number of domains.
  *
  * Probabilities are never subtracted from 1, so that small ones keep their precision.
  *
@@ -29,7 +30,7 @@
 
 /* ---- sums and random numbers ---- */
 
-/* A precise sum of many terms of different sizes (Neumaier 1974). */
+/* A compensated sum of many terms of different sizes (Neumaier 1974). */
 struct sum { double total, rest; };
 static inline void sum_add(struct sum *s, double x)
 {
@@ -127,6 +128,7 @@ struct odds {
 	VEC(double) pivotal;
 };
 
+/* Returns whether odds_fleet() includes a service. */
 static inline bool is_in_fleet(const struct odds *o, uint32_t service)
 {
 	return !o->without_parts || !service_is_part(&o->model->services[service]);
@@ -143,10 +145,13 @@ struct odds_result {
 	const double *pivotal; /* NULL: not requested, or unknown */
 	bool by_sets;          /* exact, and odds_find_shard() finds its sets */
 };
-/* `ret` is valid until the next call. */
+/*
+ * Computes the odds of one shard, and with `pivotal` also ret->pivotal for `target`. `ret` is valid
+ * until the next call.
+ */
 void odds_result_of(struct odds *o, uint32_t service, uint32_t shard, bool pivotal,
                     enum target target, struct odds_result *ret);
-/* The same without random samples, which only narrow bounds. Returns false for bounds. */
+/* Like odds_result_of(), but doesn't sample to narrow bounds. Returns true if it is exact. */
 bool compute_or_bound(struct odds *o, uint32_t service, uint32_t shard, bool pivotal,
                       enum target target, struct odds_result *ret);
 /*
@@ -157,6 +162,7 @@ const struct exact_shard *odds_find_shard(struct odds *o, uint32_t shard);
 
 /* ---- spreading.c ---- */
 
+/* Returns whether the outage of one shard can stop the other shards of the service. */
 static inline bool stops_as_a_whole(const struct service *sv)
 {
 	return sv->vital_shards && sv->nshards > 1;
@@ -166,7 +172,7 @@ static inline bool depends_on_others(const struct service *sv)
 {
 	return sv->nneeds || stops_as_a_whole(sv);
 }
-/* Lists the services with these other replicas. */
+/* Lists the dependencies of a service, and the service itself if it stops_as_a_whole(). */
 void list_deciding_services(struct analysis *a, uint32_t service, service_list *ret);
 /*
  * Returns the targets that other shards break for all shards of a service, as bits. `limits` are
@@ -178,11 +184,12 @@ uint8_t broken_in_trial(struct failure_trial *t, uint32_t service, uint32_t shar
 
 /* ---- broken_shards.c ---- */
 
+/* Evaluates all shards after one set of failures. */
 struct fleet_failure {
 	const struct odds *odds;
 	struct failure_trial trial; /* trial.failed has the failed places; change it between calls */
 	bool *failed;             /* [domain] scratch; false between calls */
-	uint8_t *limits_at_start; /* [service] from its dependencies */
+	uint8_t *limits_at_start; /* [service] limits from its dependencies */
 };
 void fleet_failure_init(struct fleet_failure *f, const struct odds *o);
 void fleet_failure_release(struct fleet_failure *f);
@@ -201,7 +208,7 @@ void count_broken_shards(struct fleet_failure *f, uint8_t targets, uint32_t most
  */
 const struct exact_shard *exact_shard_find(struct odds *o, uint32_t service, uint32_t shard,
                                            bool ignore_needs);
-/* Returns false if the budget is used up. */
+/* Computes the odds from `s`, as in odds_result_of(). Returns false if the budget is used up. */
 bool exact_shard_result(struct odds *o, const struct exact_shard *s, uint32_t shard, bool pivotal,
                         enum target target, struct odds_result *ret);
 /* Updates the probabilities of the sets of failed locations for one more cause. */
@@ -216,8 +223,8 @@ bool exact_fleet(struct odds *o, struct any_shard_odds ret[TARGETS]);
 bool list_failing_places(struct odds *o, uint32_t service, uint32_t shard, size_t most,
                          place_list *ret);
 /*
- * Does the same with all places that may fail and matter, instead of locations. It covers networks,
- * domains that fail with all their children, and dependencies within a domain.
+ * Like exact_shard_find(), with all places that may fail and matter, instead of locations. It
+ * covers networks, domains that fail with all their children, and dependencies within a domain.
  */
 const struct exact_shard *exact_shard_by_places(struct odds *o, uint32_t service, uint32_t shard);
 
@@ -243,15 +250,18 @@ bool counted_result(struct odds *o, uint32_t shard, bool pivotal, enum target ta
  * Chernoff bounds. It is also valid if almost all values are 0, or almost all are 1.
  */
 void find_interval(double sum, double n, double *ret_low, double *ret_high);
-/* Narrows certain bounds by an interval that overlaps them. Returns whether they changed. */
+/*
+ * Narrows the proven bounds [*least, *most] to an overlapping interval. Returns whether they
+ * changed.
+ */
 bool narrow_bounds(double low, double high, double *least, double *most);
 /* Narrows the bounds in `ret` with a simulation of the shard, if there is time for it. */
 void simulate_shard(struct odds *o, uint32_t service, uint32_t shard, struct shard_odds *ret);
 
 /*
- * Evaluates all sets of failed locations, including those of dependencies, and adds up the
- * probabilities of the sets that break something. tests/unit/analysis/odds/test_odds.c compares the
- * results with all sets of places that may fail, each killed in a state.
+ * exact_odds.c evaluates all sets of failed locations, including the dependencies' locations, and
+ * adds up the probabilities of the sets that break something. tests/unit/analysis/odds/test_odds.c
+ * compares the results with all sets of places that may fail, each killed in a state.
  */
 
 /* a step on a state takes at least as long as evaluating this many replicas */
@@ -259,9 +269,10 @@ void simulate_shard(struct odds *o, uint32_t service, uint32_t shard, struct sha
 
 /* The result of list_deciding_services(), and its locations. */
 struct dependencies {
+	/* few: `at` has room for all locations. The others say which members have been computed */
 	bool listed, few, has_bounds, has_residual;
-	double most[TARGETS]; /* see dependency_bounds() */
-	double residual;      /* see residual_of_dependencies() */
+	double most[TARGETS]; /* upper bound for the probability that other shards add */
+	double residual; /* bound for the probability that a replica's domain loses all its children */
 	uint64_t replicas;
 	uint32_t n;
 	domain_id at[MAX_LOCATIONS];
@@ -289,10 +300,10 @@ struct place_odds availability_of(const struct model *m, place_id p);
 /* ---- sampled_fleet.c ---- */
 
 /*
- * If that is rare, every sample contains at least one broken shard, picked by its probability. Its
- * weight is 1 / the number of broken shards in the sample (Karp, Luby: Monte-Carlo algorithms for
- * enumeration and reliability problems, FOCS 1983). That keeps the interval narrow even for very
- * small probabilities.
+ * Estimates the probability that any shard is broken. If that is rare, every sample contains at
+ * least one broken shard, picked by its probability. Its weight is 1 / the number of broken shards
+ * in the sample (Karp, Luby: Monte-Carlo algorithms for enumeration and reliability problems, FOCS
+ * 1983). That keeps the interval narrow even for very small probabilities.
  */
 
 /* Sums over all shards: exact results by sets, and the upper bounds of all others. */
@@ -310,7 +321,7 @@ void simulate_fleet(struct odds *o, const struct fleet_sums *sums,
 
 /* ---- importance.c ---- */
 
-/* `sums` has the sum of `pivotal` over shards for each place. */
+/* Adds one shard's `pivotal` values to `sums`, [place]. */
 void importance_add(double *sums, const struct odds_result *result);
 /*
  * Returns the places that contribute. `of_all` is the expected number of broken shards. Orders

@@ -1,4 +1,8 @@
-/* reasons - shared by the files that list the reasons of one topic each */
+/*
+ * reasons - shared by the files that list the reasons of one topic each
+ *
+ * Each list_*() function appends the reasons that apply to list->why, which may be none.
+ */
 #ifndef ANALYSIS_REASONS_REASONS_P_H
 #define ANALYSIS_REASONS_REASONS_P_H
 
@@ -42,6 +46,7 @@ void push_reason(struct reason_list *list, struct reason reason);
 bool list_quorum_terms(struct reason_list *list, enum reason_topic about, bool with_other);
 /* The same for the expression that acknowledges writes. Skips terms that are also in `write`. */
 void list_ack_terms(struct reason_list *list);
+/* Returns whether list_ack_terms() has anything to list. */
 bool has_ack_terms(const struct shard_why *why);
 
 /* ---- need_reasons.c ---- */
@@ -70,14 +75,16 @@ void list_inactive_replicas(struct reason_list *list);
 
 bool has_waiting_replicas(const struct shard_why *why);
 void list_waiting_replicas(struct reason_list *list);
+/* Replicas that have lost their votes, if writes fail for lack of votes. */
 void list_former_members(struct reason_list *list);
 void list_empty_replicas(struct reason_list *list);
 void list_paused_members(struct reason_list *list);
+/* Members that are back without their vote or some writes. `with_repair` sets `needs_operator`. */
 void list_incomplete_members(struct reason_list *list, bool with_repair);
 
 /* ---- data_reasons.c ---- */
 
-/* How the last step has lost data of the shard's own. It must have lost some. */
+/* How the last step lost the shard's own data. Only call it if the step did. */
 void list_loss_of_step(struct reason_list *list);
 /* Returns whether no data is missing yet, but only one side of a partition will keep its writes. */
 bool loses_writes_of_sides(const struct shard_why *why);

@@ -33,10 +33,11 @@ struct hop { uint16_t from; uint8_t kind, parted_level; };
  */
 struct replica_traffic { double writes, backup, missed, whole; };
 
+/* A carrier: the bandwidth (bytes per second) and the price (per GB) between two domains. */
 struct link_props {
 	domain_id from, to;
 	double bandwidth, price;
-	bool assumed;
+	bool assumed; /* the bandwidth is a default */
 };
 
 /*
@@ -54,7 +55,7 @@ struct carriers {
 	struct table index;  /* by both domains */
 };
 
-/* A flow, with the changes by the current failure. */
+/* A lane: a flow, with the changes by the current failure. */
 struct link_load {
 	struct traffic_flow flow;
 	double most_of_service;  /* bytes per second of flow.service */
@@ -74,6 +75,7 @@ struct link_load {
  */
 struct hop_count { int32_t writes, backups, away; };
 
+/* A load: what one service sends over one carrier. `lane` is an index in traffic_work.lanes. */
 struct link_traffic {
 	uint32_t service, lane;
 	double price;            /* per GB */
@@ -86,6 +88,7 @@ struct link_traffic {
 /* A change in what one replica sends to another. */
 struct hop_change { uint16_t from, to; uint8_t parted_level; struct hop_count by; };
 struct changes { struct hop_change *all; uint32_t n; };
+/* A cached result of hop_changes_between(). */
 struct known_changes { uint32_t class; transition_id from, then; struct changes c; };
 
 /*
@@ -109,7 +112,7 @@ struct traffic_work {
 	struct arena arena;
 
 	/* the traffic after failures */
-	struct level_set levels;  /* of the failures to evaluate */
+	struct level_set levels;  /* the levels whose failures are evaluated */
 	struct losses **losses;   /* [class] NULL: not computed yet */
 	VEC(struct known_changes) known;
 	struct table known_index;
@@ -149,11 +152,11 @@ struct traffic_work {
 
 /*
  * Replicas that fail together, because a domain contains exactly these replicas of the shard.
- * `beyond` has the changes beyond those of the smaller losses inside. So the changes for a domain
+ * `beyond` has the changes that the smaller losses inside don't cause. So the changes for a domain
  * are the sum over all losses in it.
  */
 struct loss {
-	uint8_t level;  /* of the innermost such domain */
+	uint8_t level;  /* level of the innermost such domain */
 	uint16_t at;    /* first replica in that domain */
 	struct changes beyond;
 };
@@ -175,7 +178,7 @@ struct losses {
 
 /* Returns the replica that sends the writes, or NO_PEER if none is up. */
 uint16_t find_sending_replica(struct engine *e, transition_id s);
-/* Returns zeros for services that store nothing. */
+/* Returns what one replica receives, and misses while it is `away`. All 0 without stored data. */
 struct replica_traffic replica_traffic_of(const struct service *sv, duration away);
 /*
  * Lists the hop of each replica for the shards of a placement class after a transition, if `source`
@@ -196,11 +199,16 @@ bool model_sets_price(const struct model *m);
 
 /* ---- link_loads.c ---- */
 
-/* Returns the load of a service between two places that part at a level. Adds it if it is new. */
+/*
+ * Returns the index in w->loads for a service between two places that part at a level. Adds the
+ * load if it is new.
+ */
 uint32_t load_between(struct traffic_work *w, uint32_t service, uint8_t parted_level, domain_id a,
                       domain_id b);
+/* Like list_hops(), with the source from find_sending_replica(). */
 void list_class_hops(const struct traffic_work *w, uint32_t class, transition_id s,
                      struct hop *ret);
+/* Returns the hop of each replica in the start state. The array belongs to `w`. */
 const struct hop *hops_now(struct traffic_work *w, uint32_t class);
 /*
  * Returns the seconds to send `bytes` over the free bandwidth of a lane. `more`: additional traffic
@@ -217,6 +225,7 @@ const struct losses *find_class_losses(struct traffic_work *w, uint32_t class);
 
 /* ---- failure_traffic.c ---- */
 
+/* Computes what each single failure changes, and stores it in w->ret. */
 void evaluate_failure_traffic(struct traffic_work *w);
 
 /* ---- inline, for hot loops ---- */
@@ -244,6 +253,7 @@ static inline struct hop_count count_hop(const struct hop *h)
 	return (struct hop_count){h->kind == HOP_WRITES, h->kind == HOP_BACKUP, h->kind == HOP_AWAY};
 }
 
+/* Returns the bytes per second that these hops of a service carry. */
 static inline double load_bytes(const struct traffic_work *w, uint32_t service,
                                 const struct hop_count *t)
 {

@@ -29,9 +29,10 @@ struct shards_by_domain {
  */
 enum { RANKED_BY_CLIENTS = TARGETS, RANKED_BY_SHARED, RANKINGS };
 
-/* A service that others depend on, and the answers (enum availability) of its best shards. */
+/* A service that others depend on, and the enum availability of its best shards. */
 struct needed_service { uint32_t service; uint8_t writes, reads; };
 
+/* Counts the shards that sets of domains break. Domains have the numbers in `numbers`. */
 struct set_impact {
 	struct analysis *a;
 	const struct domain_numbers *numbers;
@@ -43,7 +44,7 @@ struct set_impact {
 	VEC(struct needed_service) needed;
 	/*
 	 * [domain] indexes in `needed` of the services with a replica of their best shard in it. Sets
-	 * with the domain are simulated if they change the answers of one of these services
+	 * with the domain are simulated if they change the availability of one of these services
 	 */
 	service_list *needed_in;
 	/* some shards stop with another one (`shard_outage`), or lose data with their storage */
@@ -60,7 +61,7 @@ struct set_impact {
 	struct symmetry symmetry;   /* only begun if some services are always simulated */
 	struct table simulated;     /* index in `results`, by symmetry_key() */
 	VEC(struct set_result { int32_t of[RANKINGS]; }) results;
-	bool incomplete; /* some sets were skipped because of that limit */
+	bool incomplete; /* some sets were skipped because of `most_simulated` */
 };
 
 #define STEP_WORK 32u /* cost of a step that affects no shard */

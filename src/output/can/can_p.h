@@ -7,20 +7,20 @@
 
 typedef VEC(const char *) name_list;
 
-/* What the parts are made from. */
+/* The facts for the answer, and the document that the functions below fill. */
 struct can_parts {
 	const struct maintenance_question *question;
 	const struct maintenance_result *result;
 	const struct can_report *report;
 	struct caveats caveats;
-	struct named_unknown named; /* what a yes rests on, or what explains a no */
-	name_list drained[DRAIN_FACTS]; /* of a yes: the names with each fact on the drained nodes */
-	struct document form;
+	struct named_unknown named;     /* what a yes assumes, or what explains a no */
+	name_list drained[DRAIN_FACTS]; /* for a yes: the names with each fact on the drained nodes */
+	struct document form;           /* the answer */
 };
 
 /* ---- can_headline.c ---- */
 
-/* `t` has the shards that the step concerns. */
+/* Sets the verdict and the headline. `t` has the shards that the step concerns. */
 void set_can_headline(struct can_parts *c, const struct outcome_table *t);
 
 /* ---- can_members.c ---- */
@@ -31,7 +31,7 @@ void add_can_members(struct can_parts *c);
 bool takes_unsure_member(const struct can_parts *c);
 /* Says what to do about members that are behind. Waiting doesn't help one that is locked. */
 void add_catching_up(struct can_parts *c, const place_id *machines, size_t n);
-/* Returns what exports show about a machine, which can be nothing. */
+/* Returns what exports show about a machine. If they show nothing, only `machine` is set. */
 struct seen_member seen_member_at(const struct can_parts *c, domain_id machine);
 void list_unasked_members(const struct can_parts *c, place_list *ret);
 
@@ -39,9 +39,9 @@ void list_unasked_members(const struct can_parts *c, place_list *ret);
 
 /* Returns a command with the address and the options of the cluster that was asked, if any was. */
 const char *aimed_command(const struct can_parts *c, const char *command);
-/* Returns the whole command for a handover in that cluster, or NULL. */
+/* Returns the complete handover command for the cluster that was asked, or NULL. */
 const char *aimed_handover(const struct can_parts *c, const struct leader_handover *h);
-/* Aims the commands of all lines. */
+/* Applies aimed_command() to the commands in all lines of the answer. */
 void aim_can_commands(struct can_parts *c);
 
 /* ---- can_objections.c: for a no ---- */
@@ -65,10 +65,12 @@ void add_can_precautions(struct can_parts *c, const struct outcome_table *t);
 void find_drained_pods(struct can_parts *c);
 /* Returns the command that drains the Kubernetes nodes of the step, or NULL if it has none. */
 const char *drain_command(struct can_parts *c);
+/* Adds the drain command, and what it does to pods: restarts, lost emptyDirs and switchovers. */
 void add_can_pods(struct can_parts *c);
 
 /* ---- can_stops.c ---- */
 
+/* Returns whether the shard's service, or its owner, has `may_stop`. */
 bool is_allowed_to_stop(const struct model *m, uint32_t shard);
 /* Lists the services and Kubernetes workloads that the step stops, and that may stop. */
 void list_allowed_stops(const struct can_parts *c, name_list *ret);

@@ -15,12 +15,12 @@
 
 /* ---- paths.c ---- */
 
-/* Paths of files in a report, because finding one takes several system calls. */
+/* Cache of the paths in a report, because finding one takes several system calls. */
 struct path_list {
 	struct arena arena;
-	struct table index; /* of `all`, by hash of the file name */
+	struct table index; /* index in `all`, by hash of the file name */
 	VEC(const char *) all;
-	unsigned charts; /* whose directories are among them */
+	unsigned charts; /* number of Helm charts whose directories were looked up */
 };
 
 /*
@@ -76,9 +76,9 @@ struct pending_results {
 struct shared_cause {
 	const char *code, *cause;
 	enum severity severity;
-	const char *entry, *headline; /* of the first one */
-	const char *topic;            /* or NULL */
-	bool has_other_fixes;
+	const char *entry, *headline; /* the texts of the first finding */
+	const char *topic;            /* joins findings with different causes, or NULL */
+	bool has_other_fixes;         /* the findings share only the topic, and not the cause */
 	uint32_t line;
 	const char *units; /* for resources that aren't checked: what they are; or NULL */
 	VEC(const char *) names;
@@ -89,7 +89,7 @@ struct folded_code {
 	const char *code;
 	enum severity severity;
 	struct strbuf headlines;
-	size_t shown, n;
+	size_t shown, n; /* findings in `headlines`, and in total */
 };
 
 struct report_state {
@@ -98,25 +98,25 @@ struct report_state {
 	struct strbuf lines[SEVERITY_ERROR + 1];
 	struct pending_results results;
 	struct path_list paths;
-	struct table repeats;
+	struct table repeats;  /* for count_repeats() */
 	struct table reported; /* hashes of reported findings with their positions */
 	/* for text */
 	bool has_text;               /* something is printed already */
-	size_t without_requirements; /* files */
+	size_t without_requirements; /* number of files without any */
 	size_t requirements[REQUIREMENT_STATUSES], workloads;
 	bool lacks_shards;           /* a file may not show all that its requirements are about */
 	size_t printed[SEVERITY_ERROR + 1]; /* findings, with those beyond the cap */
-	size_t other_errors;         /* those of them that aren't about a requirement */
-	size_t entries[SEVERITY_ERROR + 1]; /* that were printed in full */
+	size_t other_errors;                /* printed errors that aren't about a requirement */
+	size_t entries[SEVERITY_ERROR + 1]; /* entries that were printed in full */
 	VEC(struct folded_code) folded;
 	VEC(struct shared_cause) causes;
-	size_t unchecked;            /* notes among these that only name a resource */
-	bool hides_places;           /* of all findings of a cause but the first */
+	size_t unchecked;  /* `causes` that only name unchecked resources */
+	bool hides_places; /* some findings were folded or merged, so their positions aren't shown */
 	VEC(const char *) printed_codes;
 	struct document closing;     /* the table and the lines above the last one */
-	bool hides_fixes;            /* of findings that are shown as assumptions */
-	size_t assumptions;          /* with those that `closing` has no room for */
-	struct strbuf suggest_command; /* that text recommends at the end */
+	bool hides_fixes;            /* some findings are shown as assumptions, without their fixes */
+	size_t assumptions;          /* their number, even if `closing` has no room for all */
+	struct strbuf suggest_command; /* the command that the text recommends at the end */
 	struct report_counts { size_t tests, failures, errors, skipped; } counts;
 };
 
@@ -132,26 +132,28 @@ static inline void begin_part(struct report *r)
 
 /* ---- diagnostics.c ---- */
 
+/* Adds the entry of a finding, as diagnostics_text() prints it. */
 void sb_add_entry(struct strbuf *sb, const struct source *source, const struct diag *d,
                   struct text_look look);
-/* Continues the entry of a finding in this line. */
+/* Prints "= label: text" below an entry. `line` is the entry's line number, for the indentation. */
 void print_entry_note(FILE *out, uint32_t line, const char *label, const char *text,
                       struct text_look look);
 
 /* ---- shared_causes.c ---- */
 
-/* Takes the findings out of `printed` that may share their entry with those of other files. */
+/* Takes the findings out of `printed` that may share an entry with findings in other files. */
 void hold_shared_causes(struct report *r, const struct checked_file *file,
                         struct diag_list *printed);
 void print_shared_causes(struct report *r);
 
 /* ---- folded_findings.c ---- */
 
-/* Less severe entries never take the room of this one. */
+/* Returns whether one more entry can be printed in full. Less severe entries don't count. */
 bool has_room_for_entry(const struct report *r, enum severity severity);
+/* Returns "file:line:col: error[FL201] message". The text belongs to the report. */
 const char *lay_out_headline(struct report *r, const struct checked_file *file,
                              const struct diag *d);
-/* Adds `n` findings, of which the first has this headline. */
+/* Records `n` findings for print_folded_findings(). `headline` is from the first one. */
 void fold_findings(struct report *r, const char *code, enum severity severity, const char *headline,
                    size_t n);
 /* Takes all findings out of `printed` if there is no room for them. */
@@ -185,7 +187,7 @@ void sb_add_whole_message(struct strbuf *sb, const struct diag *d);
  * a backslash only in a text that could be read as a link, because viewers may show it elsewhere.
  */
 void sb_add_sarif_message(struct strbuf *sb, const char *text);
-/* "2 errors, 1 note in 3 files (1 suppressed)". */
+/* Adds "2 errors, 1 note in 3 files (1 suppressed)". */
 void sb_add_summary(struct strbuf *sb, const struct report *r);
 /* Returns how often the report has had this text, including this time. */
 unsigned count_repeats(struct report *r, const char *text);
@@ -198,24 +200,29 @@ void compute_fingerprint(struct report *r, const char *path, const struct diag *
 
 /* ---- same_cause.c ---- */
 
-/* Findings with one root cause, which the first one names. One with several is in each entry. */
+/*
+ * Findings with one root cause, which the first one names. A finding with several causes is in
+ * several entries.
+ */
 struct finding_entry {
 	VEC(const struct diag *) findings;
 };
 typedef VEC(struct finding_entry) finding_entries;
 
 /*
- * Puts the worst entries first. Without `folds`, each finding about a failure has its own. Compares
- * all pairs, so the list must have a cap.
+ * Groups findings into entries, the worst first. Without `folds`, each finding about a failure gets
+ * its own entry. Compares all pairs, so `diags` must be short.
  */
 void finding_entries_arrange(const struct diag_list *diags, bool folds, finding_entries *ret);
 void finding_entries_release(finding_entries *all);
 bool entry_has_finding(const struct finding_entry *entry, const struct diag *d);
-/* Returns whether it says that failed domains stop or pause a service, or lose its data. */
+/* Returns whether a finding says that failed domains stop or pause a service, or lose its data. */
 bool is_about_failure(const struct diag *d);
+/* Returns whether the adviser has found any advice for a finding. */
 bool has_tried_advice(const struct diag *d);
+/* Returns whether the best advice for a finding is to accept the problem. */
 bool can_only_be_accepted(const struct diag *d);
-/* Compares their best advice. */
+/* Returns whether two findings have the same best advice, or else the same hint and domains. */
 bool have_same_fix(const struct diag *a, const struct diag *b);
 
 /* ---- diagnostics.c ---- */
@@ -230,13 +237,16 @@ bool diagnostics_text_by_cause(FILE *out, const struct source *source,
 /* The names of the services about which the text says what is unknown. */
 typedef VEC(const char *) uncertain_services;
 
-/* Adds it to the closing. Many services fold. */
+/*
+ * Adds the table of services against levels to r->state->closing, shortened if there are many
+ * services. Lists the services whose unknowns it names in `ret`.
+ */
 void add_requirement_table(struct report *r, const struct checked_file *file,
                            uncertain_services *ret);
 
 /* ---- last_line.c ---- */
 
-/* Returns whether a run passes without reservations. */
+/* Returns whether a run has passed, is complete, and leaves no requirement uncertain. */
 bool has_passed(const struct report *r);
 /* Prints "failed: 2 of 4 requirements are missed (1 warning)". */
 void print_last_line(const struct report *r);
@@ -250,7 +260,7 @@ void tolerances_json(struct json *j, const char *key, const struct model *m, str
 
 /* ---- workloads_report.c ---- */
 
-/* Prints a table under a heading with the name of the file. */
+/* Prints the table of workloads under the name of the file. `is_whole`: never shorten it. */
 void workloads_text(FILE *out, const char *file, const struct reported_workloads *w, bool is_whole,
                     struct text_look look);
 /* Writes the array `workloads` of the JSON of `check`. */
@@ -263,9 +273,10 @@ void room_text(FILE *out, const char *file, const struct room_report *room, stru
 /* Writes the array `room` with all failures. */
 void room_json(struct json *j, const struct room_report *room);
 
+/* The state of sarif.c while it writes the fixes for one file. */
 struct fixes {
 	const struct checked_file *file;
-	size_t bytes; /* that were loaded to write them */
+	size_t bytes; /* YAML that was loaded for them so far, which is limited */
 };
 
 #endif

@@ -12,12 +12,12 @@
 
 #define MAX_TALLIED ((uint32_t)4 << 20) /* distinct sets */
 
-/* Initialize it with `max` alone. */
+/* Set `max`, and zero the rest. */
 struct cut_tally {
-	uint32_t max;   /* domains in a set */
+	uint32_t max;   /* the most domains in a set */
 	uint32_t nsets; /* distinct ones, numbered in the order of their first addition */
 	bool too_many;  /* some sets were left out */
-	/* for each set: its shards, and `max` domains, of which the unused ones are ROOT */
+	/* for each set: its number of shards, and `max` domains, of which the unused ones are ROOT */
 	VEC(uint32_t) words;
 	uint32_t *slots; /* [nslots] a hash table with the number of each set plus 1 */
 	uint32_t nslots; /* a power of two, or 0 */
