@@ -3,6 +3,10 @@
  *
  * An exercise is a placement file with a section `exercise`. Its services are the starting point,
  * and their `survive`, `spread`, `rpo` and `rto` are requirements for the submission.
+ *
+ * struct assignment is the loaded exercise, and each requirement is a struct criterion. grade.h
+ * turns a student's submission into a struct grade. Criteria always come from the exercise, so a
+ * submission can't weaken them.
  */
 #ifndef EXERCISES_ASSIGNMENT_H
 #define EXERCISES_ASSIGNMENT_H
@@ -12,7 +16,7 @@
 #include "yaml/source.h"
 #include "yaml/tree.h"
 
-/* Borrows the source and the model. */
+/* The caller sets the first three fields, which are borrowed, and calls assignment_open(). */
 struct assignment {
 	const char *name;            /* "three-replicas" */
 	const struct source *source;
@@ -33,7 +37,7 @@ void assignment_release(struct assignment *a);
 
 enum criterion_kind {
 	CRITERION_MACHINES,
-	CRITERION_OF_SERVICE, /* `item` is that of a struct service_requirement */
+	CRITERION_OF_SERVICE, /* `item` is as in struct service_requirement */
 	CRITERION_LATENCY,
 	CRITERION_RUNS_AFTER, /* `item` is the index in `runs_after` */
 };

@@ -28,7 +28,7 @@ struct graded_criterion {
 	const char *service; /* or NULL */
 	bool is_met;
 	const char *reason;  /* the failure that breaks it, or the measured value; may be NULL */
-	const char *actions; /* that show this failure, or NULL */
+	const char *actions; /* the actions that reproduce this failure, or NULL */
 };
 
 /* A setting that the submission deleted, and the value of the starting file that is used for it. */
@@ -43,15 +43,15 @@ struct grade {
 	bool is_attempt; /* the file is meant as a submission to this exercise, though maybe invalid */
 	enum grade_result result;
 	VEC(struct graded_criterion) criteria;
-	uint32_t nmet;
-	struct diag_list errors;      /* why it is invalid, with positions in the submission */
-	VEC(const char *) ignored;    /* changes that had no effect: "topology", "db.survive" */
+	uint32_t nmet;             /* number of criteria that are met */
+	struct diag_list errors;   /* why it is invalid, with positions in the submission */
+	VEC(const char *) ignored; /* changes that had no effect: "topology", "db.survive" */
 	VEC(struct kept_setting) kept;
 	struct arena arena;
 };
 typedef VEC(struct grade) grade_list;
 
-/* Borrows the name of the submission. The caller releases the result. */
+/* Grades a submission. The result borrows its name; release it with grade_release(). */
 struct grade grade_submission(const struct assignment *a, const struct source *submission);
 /* The grade of a file or directory from which no submission can be read. */
 struct grade grade_invalid(const struct assignment *a, const char *file, const char *why);

@@ -7,8 +7,9 @@
 struct graded_files {
 	const struct assignment *assignment;
 	grade_list grades;
-	bool has_several_paths; /* then an empty directory is that of a student, and not of the class */
-	bool has_directory;
+	/* the user named several paths, so an empty directory is one student's, not the class's */
+	bool has_several_paths;
+	bool has_directory; /* set once grade_path() was given a directory */
 	struct arena arena;
 };
 /*

@@ -1,4 +1,10 @@
-/* git - reads files at a git revision */
+/*
+ * git - reads files at a git revision
+ *
+ * It runs the git program, and only reads from the repository. struct git_repository locates a file
+ * in its work tree, and struct git_file has its text at a revision. Error texts are "clean": they
+ * have no control characters, and can be printed as they are.
+ */
 #ifndef GIT_GIT_H
 #define GIT_GIT_H
 
@@ -21,13 +27,17 @@ struct git_file {
 struct git_repository {
 	const char *top;  /* real path of the work tree */
 	const char *path; /* path of the requested file, relative to `top` */
-	bool set;         /* set by git's environment variables, because there is no .git */
+	bool set;         /* there is no .git, and git's environment variables name the repository */
 };
 
-/* Runs git at the top of a repository and adds its output to `ret`. Returns false if it fails. */
+/*
+ * Runs git at the top of a repository, and adds its output to `ret`. `arguments` has at most 11
+ * words, followed by NULL. If git fails, returns false and adds its message to `ret_why`.
+ */
 bool git_run(const struct git_repository *r, const char *const *arguments,
              struct strbuf *ret, struct strbuf *ret_why);
 
+/* Returns whether a path ends in .yaml or .yml. */
 bool git_is_yaml_file(const char *path);
 
 /* Finds the repository of a file. Returns false with a clean sentence if there is none. */

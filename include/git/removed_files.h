@@ -13,7 +13,10 @@
 void git_list_deleted(const char *revision, const char *directory, struct arena *arena,
                       word_list *ret);
 
-/* Finds a deleted file with much of the same text. Returns false if there is none. */
+/*
+ * Finds the file that `now` was renamed from: a file of `revision` that has since been deleted, and
+ * has much of the same text. Returns false if there is none.
+ */
 bool git_find_renamed(const char *revision, const struct source *now, struct arena *a,
                       struct git_file *ret);
 

@@ -1,4 +1,4 @@
-/* live_outputs - what an import knows besides the exports if the cluster has just been asked */
+/* live_outputs - the extra input of an import that has just queried a running cluster */
 #ifndef IMPORT_LIVE_OUTPUTS_H
 #define IMPORT_LIVE_OUTPUTS_H
 
@@ -6,22 +6,25 @@
 
 struct inventory;
 
-/* The output of a command under `ask` of a kind. */
+/* The output of a command that import/readers/KIND.yaml lists under `ask`. */
 struct live_reply {
 	const char *server; /* as the user named it, or NULL */
-	const char *text;   /* NULL if the server didn't answer, and empty if it refused to */
+	const char *text;   /* NULL if the server didn't answer; empty if it refused the command */
 };
 
 struct live_outputs {
-	const char *kind; /* of the answers; NULL for a command that the user wrote */
+	const char *kind; /* "kafka"; NULL for a command that the user wrote */
 	const struct live_reply *replies;
 	size_t nreplies;
-	/* for servers that the exports call otherwise: the addresses and names of each, as words */
+	/*
+	 * name lookups for servers that have another name in the exports; each text lists the server's
+	 * addresses and names as words
+	 */
 	const struct live_reply *lookups;
 	size_t nlookups;
 	/* the finished import of the same commands, a moment earlier; or NULL */
 	const struct inventory *earlier_sample;
-	/* hosts that the question names: each is a machine, even if no output has it */
+	/* hosts that the user asks about: each becomes a machine, even if no output has it */
 	const char *const *hosts;
 	size_t nhosts;
 	/* the user's own command, or options for the tools */

@@ -24,19 +24,23 @@ enum setting_lookup {
 
 #define LONGEST_SETTING 80
 struct setting_in_output {
-	char value[LONGEST_SETTING]; /* the first unexpected one, or the last one; maybe shortened */
-	uint32_t line, col;          /* of the name; line 0 if there is none */
+	/* the first unexpected value, or else the last; may be shortened */
+	char value[LONGEST_SETTING];
+	uint32_t line, col; /* position of the setting's name; line 0 if there is none */
 };
 
 /* Returns whether a text is such output, and not an export that `import` supports. */
 bool setting_output_is_known(const char *text, size_t len);
 /*
- * Returns the next line after this one that begins the output for services of which the model has
- * none, or 0.
+ * Finds a line such as "+ : shop orders" that names no service of the model. Returns the number of
+ * the first one after line `after`, counted from 1, or 0 if there is none.
  */
 uint32_t setting_output_next_unknown_service(const char *text, size_t len, const struct model *m,
                                              uint32_t after);
-/* If a setting occurs several times, all values must be expected. */
+/*
+ * Looks up a setting that `service` assumes, and compares the values. If it occurs several times,
+ * the result is SETTING_EXPECTED only if all values are as expected.
+ */
 enum setting_lookup setting_output_find(const char *text, size_t len, const struct model *m,
                                         uint32_t service, const struct assumed_setting *a,
                                         struct setting_in_output *ret);

@@ -5,7 +5,10 @@
 #include "base/strbuf.h"
 #include "import/exports.h"
 
-/* NULL: not given. `scheme` ends with "://", `user` with '@', and `path` includes the query. */
+/*
+ * The parts of an address; NULL if not given. `scheme` ends with "://", `user` with '@', and `path`
+ * includes the query.
+ */
 struct address { const char *scheme, *user, *host, *port, *path; };
 
 /* Splits "https://ana@es1:9200/prod", "b1", "[::1]:9092" or "::1". */
@@ -13,7 +16,10 @@ struct address address_read(struct arena *a, const char *text);
 /* Adds the host. An IPv6 address gets brackets if a port can follow, and none otherwise. */
 void sb_add_host(struct strbuf *sb, const char *host, bool brackets);
 
-/* How the tools of a system get the scheme and the path of an address: see `schemes` of a kind. */
+/*
+ * How the tools of a system get the scheme and the path of an address: see `schemes` in
+ * import/readers/KIND.yaml.
+ */
 struct address_use {
 	bool keeps_scheme;   /* it stays before the host, although the command has no URL */
 	/* the word with the whole address, in place of the usual option; or NULL */
@@ -23,8 +29,8 @@ struct address_use {
 };
 
 /*
- * Finds out how an address is passed on. This is the only place that decides about its parts: it
- * returns EXIT_USAGE after a message for one that the commands would drop.
+ * Decides how each part of the address `text` is passed to the system's tools; no other code does.
+ * Returns EXIT_OK, or EXIT_USAGE after a message if the commands would drop a part.
  */
 int address_find_use(const struct export_commands *system, const char *text, struct arena *a,
                      struct address_use *ret);

@@ -1,4 +1,14 @@
-/* filled_command - makes the words of a command from its form and from what the user gave */
+/*
+ * filled_command - builds the command lines that read a running cluster
+ *
+ * faultline reaches a cluster only through the product's own tools. This directory decides what to
+ * run, and cli/live runs it. A struct command_form is a template from import/readers/KIND.yaml, and
+ * struct connection_arguments has the user's addresses, values and options for it. The resulting
+ * argument lists go into a struct polled_command (polled_command.h).
+ *
+ * A command that is shown has its secrets masked (secrets.h). The use of each argument is tracked,
+ * so that none is dropped silently.
+ */
 #ifndef LIVE_FILLED_COMMAND_H
 #define LIVE_FILLED_COMMAND_H
 
@@ -8,7 +18,10 @@
 
 #define HOST "HOST"
 
-/* Words in capitals that are replaced by WORD=VALUE. An address replaces HOST. */
+/*
+ * A placeholder in a command, such as KEYSPACE, which the user sets with WORD=VALUE. HOST isn't
+ * among them: an address replaces it.
+ */
 struct capital_word {
 	const char *name;
 	bool secret;
@@ -16,6 +29,7 @@ struct capital_word {
 enum { CAPITAL_WORDS = 7 };
 extern const struct capital_word capital_words[CAPITAL_WORDS];
 
+/* The user's value for a placeholder, or NULL, and whether any command has used it. */
 struct given_value {
 	const char *text;
 	bool used;
@@ -33,29 +47,33 @@ struct connection_arguments {
 	struct arena arena;    /* owns all results */
 	word_list words;       /* SYSTEM [ADDRESS]... [WORD=VALUE]... */
 	word_list options;     /* for `tool` */
-	size_t ninner_options; /* the first of these are a part of --connect */
+	size_t ninner_options; /* how many leading `options` were written inside --connect */
 	struct export_commands system;
-	struct given_value values[CAPITAL_WORDS];
+	struct given_value values[CAPITAL_WORDS]; /* in the order of capital_words */
 	VEC(struct server) servers;
 	struct via via;
 	const char *tool; /* the program that gets the options */
 
 	bool address_used;
 	bool user_used;          /* an address is a part of a URL, which can have a user */
-	bool whole_address_used; /* by the system's own tools, not only its host by another one's */
+	/* the system's own tools got an address; it isn't enough that another tool got the host */
+	bool whole_address_used;
 	bool options_used;
 	const char *missing;  /* the first placeholder without a value */
 	const char *conflict; /* an option that both an address and the user's options set, or NULL */
 };
 
-/* A command of the system, which can have several forms. */
+/* One way to write a command of the system, with placeholders. */
 struct command_form {
-	const char *line, *address;
-	bool reads_parts;  /* see export_command.list_parts */
-	size_t options_at; /* where more options belong in the line, or 0 for behind the program */
+	const char *line, *address; /* address: an option with HOST to add for an address, or NULL */
+	bool reads_parts;           /* see export_command.list_parts */
+	size_t options_at; /* byte offset in `line` for more options; 0: right after the program */
 };
 
-/* Returns the words that run a form, followed by NULL. `shown`: without secrets. */
+/*
+ * Fills in a form for the server `given`. Returns the arguments, followed by NULL, in f->arena.
+ * With `shown`, secrets are masked.
+ */
 const char *const *filled_command_words(struct connection_arguments *f,
                                         const struct command_form *form, const char *program,
                                         const struct server *given, bool shown);

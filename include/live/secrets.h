@@ -11,11 +11,12 @@
 void sb_add_without_secrets(struct arena *a, const char *program, const char *const *words,
                             size_t n, word_list *ret);
 
-/* of options, variables and hosts */
+/* The characters in names of options, variables and hosts. */
 #define NAME_CHARACTERS "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789_.-"
 
 /*
- * Adds a word, with `instead` for the secret in "https://ana:SECRET@es1:9200" or all of the user.
+ * Adds `word`, with `instead` in place of the secret in an address such as
+ * "https://ana:SECRET@es1:9200". With `whole`, omits all of "ana:SECRET@".
  */
 void sb_add_masked_address(struct strbuf *sb, const char *word, bool whole, const char *instead);
 

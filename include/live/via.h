@@ -4,15 +4,18 @@
 
 #include "base/shell_words.h"
 
-/* Zeroed, it runs commands here. */
+/* A command prefix such as "ssh bastion". If it is zeroed, commands run locally. */
 struct via {
-	word_list words, shown; /* the latter without secrets */
-	bool quotes;            /* it passes its arguments to a shell */
+	word_list words, shown; /* shown: the same words with secrets masked */
+	bool quotes;            /* it passes its arguments to a shell, so they must be quoted */
 };
 
 /* Reads the text of --via, which can be NULL. Returns an exit status. */
 int via_read(struct via *ret, const char *text, struct arena *a);
-/* Returns the words that run a command. Both end with NULL. `shown`: without secrets. */
+/*
+ * Returns `command` with the prefix before it. Both `command` and the result end with NULL. With
+ * `shown`, the prefix has its secrets masked.
+ */
 const char *const *via_words(const struct via *via, const word_list *command, bool shown,
                              struct arena *a);
 static inline void via_release(struct via *via)

@@ -1,11 +1,16 @@
-/* session_recorder - saves a session of the explorer to the journal */
+/*
+ * session_recorder - saves a session of the explorer to the journal
+ *
+ * The explorer does no I/O, and the journal knows nothing about states, so this directory connects
+ * them. A struct session_recorder implements struct ui_journal (ui/ui.h), and writes each step,
+ * undo and redo when it happens. A failed write never stops the explorer: the next one tries again.
+ * undone_branches.h restores the branches of a saved session.
+ */
 #ifndef SESSION_SESSION_RECORDER_H
 #define SESSION_SESSION_RECORDER_H
 
 #include "sql/journal/journal.h"
 #include "ui/ui.h"
-
-/* Saves a session to the journal. It implements struct ui_journal of ui/ui.h. */
 
 struct session_recorder;
 
@@ -21,11 +26,12 @@ void session_recorder_begin(struct session_recorder *k, const struct state *s);
 void session_recorder_keep_edits(struct session_recorder *k, const struct model *m,
                                  const struct edit_log *edits);
 /*
- * Records other edits, and the outcomes that the steps have with them. `s` is the new state.
- * Returns a message as struct ui_journal does.
+ * Replaces the session's edits, and records the outcomes that its steps have with them. `s` is the
+ * new state. Returns a message for the user, or NULL.
  */
 const char *session_recorder_set_edits(struct session_recorder *k, const struct state *s,
                                        const struct edit_log *edits);
+/* Returns the callbacks for ui_options.journal. They borrow `k`. */
 struct ui_journal session_recorder_interface(struct session_recorder *k);
 /* Returns the number of the session in the journal, or 0 if nothing was saved. */
 int64_t session_recorder_id(const struct session_recorder *k);

@@ -46,7 +46,7 @@ struct sql_out;
 void sql_give_int(struct sql_out *out, int64_t value);
 void sql_give_real(struct sql_out *out, double value);
 void sql_give_text(struct sql_out *out, const char *text, size_t len); /* text is copied */
-/* The text must live as long as the database. */
+/* Like sql_give_text(), but without a copy: the text must live as long as the database. */
 void sql_give_word(struct sql_out *out, const char *text);
 
 /* Orders of a scan: by row number, by the relation's index, or any order (rows found by `find`). */
@@ -75,6 +75,7 @@ struct sql_wanted {
 typedef VEC(uint64_t) sql_rows;
 struct sql_value { enum sql_type type; int64_t number; double real; const char *text; size_t len; };
 
+/* A read-only table, or a table-valued function. */
 struct sql_relation {
 	const char *name, *about;
 	const struct sql_column *columns;
@@ -92,7 +93,7 @@ struct sql_relation {
 	 */
 	void (*span)(struct sql_cursor *c, const struct sql_path *path, const struct sql_wanted *w,
 	             uint64_t *ret_first, uint64_t *ret_end);
-	uint64_t (*positions)(void *context);
+	uint64_t (*positions)(void *context); /* returns the number of positions in the index */
 	/* Returns the n-th row (from 0) at a position of the index, or false if there is none. */
 	bool (*row_at)(struct sql_cursor *c, uint64_t position, uint32_t n, uint64_t *ret);
 	/* For SQL_BY_FINDING: adds all wanted rows. It may add others, which SQLite filters out. */
@@ -132,9 +133,10 @@ struct sql_limits {
 	int length;
 	bool (*interrupted)(void); /* returns whether the user wants to stop the query; may be NULL */
 };
+/* The limits for `faultline sql`, for custom rules, and for :sql in the explorer. */
 extern const struct sql_limits sql_limits_by_hand, sql_limits_of_rules, sql_limits_on_screen;
 
-/* Returns the CPU time used by this process. */
+/* Returns the CPU time used by this process, in seconds. */
 double sql_seconds(void);
 
 enum sql_end {
@@ -154,6 +156,7 @@ void sql_problem_release(struct sql_problem *p);
 /* Compiles a single SELECT, EXPLAIN or VALUES statement, or returns NULL. The text is copied. */
 struct sql_query *sql_prepare(struct sql *db, const char *text, struct sql_problem *ret);
 void sql_query_free(struct sql_query *q);
+/* Returns the number of columns in the result. */
 uint32_t sql_columns(const struct sql_query *q);
 const char *sql_column_name(const struct sql_query *q, uint32_t column);
 

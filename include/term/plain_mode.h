@@ -7,7 +7,7 @@ struct ui;
 
 /*
  * Line mode of the explorer, for screen readers and scripts. Runs until the end of the input or
- * 'quit'. Of the options, it uses the functions. Returns an exit status.
+ * 'quit'. It uses only the callbacks in `options`. Returns an exit status.
  */
 int plain_run(struct ui *ui, const struct term_options *options);
 

@@ -1,4 +1,11 @@
-/* term - the explorer on a real terminal. This is the only layer that uses curses. */
+/*
+ * term - the explorer on a real terminal. This is the only layer that uses curses.
+ *
+ * term_run() is the event loop. It decodes input into events for ui_update(), shows the grid that
+ * ui_view() draws, and calls ui_work() while no key waits. What keys mean is up to the ui, and
+ * files are up to the callbacks in struct term_options. The terminal is restored on exit, even
+ * after a crash.
+ */
 #ifndef TERM_TERM_H
 #define TERM_TERM_H
 
@@ -28,13 +35,13 @@ struct term_options {
 	const struct own_paints *own; /* custom colors, or NULL for the theme's own */
 	bool ask_theme; /* query the terminal's background color; `theme` is used until it answers */
 	/*
-	 * Opens the file or session that the user has chosen (ui_chosen). Returns the ui to continue
+	 * Opens the file or session that the user has chosen (see UI_OPEN). Returns the ui to continue
 	 * with, or NULL after showing a notice in this one. The pointer may be NULL.
 	 */
 	struct ui *(*open)(void *with, struct ui *ui);
-	/* The same for reading the current file again. */
+	/* Like `open`, for reading the current file again. */
 	struct ui *(*reload)(void *with, struct ui *ui);
-	/* And for UI_EDIT and UI_SAVE. */
+	/* Like `open`, for UI_EDIT and UI_SAVE. */
 	struct ui *(*edit)(void *with, struct ui *ui);
 	struct ui *(*save)(void *with, struct ui *ui);
 	/* Writes the screen to files and shows a notice about it. May be NULL. */
@@ -44,7 +51,7 @@ struct term_options {
 	 * be the same one, or NULL if there is nothing new to show. The pointer may be NULL.
 	 */
 	struct ui *(*follow)(void *with, struct ui *ui);
-	void *with;
+	void *with; /* the first argument of each callback */
 };
 
 /* Returns whether the locale uses UTF-8. setlocale must have been called. */

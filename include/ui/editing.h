@@ -10,6 +10,9 @@
  *	ui_free(ui);
  *
  * If that fails, it shows a notice in the old ui, which still has its old edits.
+ *
+ * model/edits.h has the log of edits, and ui/core/edits.c their order among the steps.
+ * loader/rewrite writes them into the file's text, and cli/explore/save_edits.c saves it.
  */
 #ifndef UI_EDITING_H
 #define UI_EDITING_H
@@ -19,7 +22,7 @@
 struct ui;
 struct ui_checker;
 
-/* What saving would do. The texts need not be clean. */
+/* What saving would do. The texts need not be sanitized. */
 struct save_offer {
 	struct strbuf title;    /* "Changes to shop.yaml" */
 	struct strbuf text;     /* what would be written: a patch, a plan, or a list of edits */
@@ -30,15 +33,19 @@ struct save_offer {
 
 typedef void placement_visitor(void *context, const struct model *m, const struct ui_checker *c);
 
-/* A program without these functions has no text: it only changes members, and lists the edits. */
+/*
+ * Callbacks for the text of the placement. A program without a text leaves them NULL: edits then
+ * only change the model, and saving lists them.
+ */
 struct ui_editor {
-	void *with;
+	void *with; /* the first argument of each callback */
 	/*
 	 * Calls `visit` with the placement that the edits lead to. Returns false with the reason if
 	 * there is none. It is called in a child process, so it may be slow.
 	 */
 	bool (*preview)(void *with, const struct edit_log *edits, placement_visitor *visit,
 	                void *context, struct strbuf *why);
+	/* Describes what saving would do. */
 	void (*offer)(void *with, const struct ui *ui, struct save_offer *ret);
 	bool saves_at_once; /* each edit goes into a text that the user has, so nothing is offered */
 };
@@ -56,11 +63,17 @@ bool ui_differs_from_files(const struct ui *ui);
 /* Says which edits lead from `unedited` to the model of the ui. The logs are copied. */
 void ui_set_edits(struct ui *ui, const struct model *unedited, const struct edit_log *made,
                   const struct edit_log *saved);
-/* Takes the wanted edits, the selection and the branches of `before`, and says what has changed. */
+/*
+ * After UI_EDIT, copies the wanted edits, the selection and the branches from `before` to the new
+ * ui, and shows what has changed. `unedited` is the model without any edits.
+ */
 void ui_continue_after_edit(struct ui *ui, const struct ui *before, const struct model *unedited);
 void ui_mark_edits_saved(struct ui *ui);
 
-/* Adds "sessions: moved from a4 to c2", or "3 replicas moved". */
+/*
+ * Describes a group of edits, which are made and undone together: "sessions: moved from a4 to c2",
+ * or "3 replicas moved".
+ */
 void sb_add_group_words(struct strbuf *sb, const struct model *m, const struct edit_log *log,
                         size_t group);
 

@@ -1,6 +1,10 @@
 /*
  * ui - the explorer without a terminal: it takes events and draws a grid of cells.
  *
+ * A struct ui shows one state of one placement. ui_update() handles a struct event, and returns an
+ * enum ui_effect for whatever the caller must do outside. ui_view() draws into a struct grid. The
+ * terminal, the web page, `render` and the tests all use it this way.
+ *
  * It reads no clock and does no I/O, so the same events always give the same grid. Slow results,
  * such as the impact of a failure on a million shards, are computed by ui_work in small steps
  * between events. Until they are known, the screen shows them as pending.
@@ -8,6 +12,9 @@
  *	struct ui *ui = ui_new(state, &(struct ui_options){.name = "cluster.yaml"});
  *	ui_type(ui, "jjK:drain eu-1<Enter>");
  *	ui_render(ui, 80, 24, &grid);
+ *
+ * src/ui has the frame, with the table of keys in commands.c. It calls the views in ui/view, which
+ * share ui/core, and draw with ui/widget.
  */
 #ifndef UI_UI_H
 #define UI_UI_H
@@ -63,19 +70,21 @@ struct event {
 enum ui_effect { UI_GO_ON, UI_REPAINT, UI_SUSPEND, UI_QUIT, UI_OPEN, UI_COPY, UI_RELOAD,
                  UI_PICTURE, UI_EDIT, UI_SAVE };
 
-/*
- * Saves the session. Functions may return a message for the user, for example why it couldn't be
- * saved and what to do, or NULL.
- */
+/* How the state has moved through the history. */
 enum ui_moved {
 	UI_STEPPED, /* took a new step */
 	UI_PLAYED,  /* took a step of a scenario or of another branch */
 	UI_UNDID, UI_REDID,
 };
+/*
+ * Callbacks that save the session. Each gets `with` first. They can return a message for the user,
+ * such as why the session couldn't be saved and what to do, or NULL.
+ */
 struct ui_journal {
 	void *with;
 	/* Called after each step, undo and redo. */
 	const char *(*moved)(void *with, const struct state *s, enum ui_moved moved);
+	/* Gives the session a name. */
 	const char *(*name)(void *with, const struct state *s, const char *name);
 	/* Passes all saved sessions to ui_add_saved_session, newest first. */
 	const char *(*list)(void *with, struct ui *ui);
@@ -88,11 +97,11 @@ struct ui_journal {
  * child process, so it may be slow and modify any memory.
  */
 struct ui_checker {
-	void *with;
+	void *with; /* the first argument of each callback */
 	void (*find)(void *with, struct engine *e, struct diag_list *ret);
 	/* for advice: removes the findings that the user ignores, or is NULL */
 	void (*suppress)(void *with, struct diag_list *findings);
-	struct model_text text;
+	struct model_text text; /* the placement's text, so that advice can try changes to it */
 	/* `find` grades the answer to an exercise, so nothing may suggest a fix */
 	bool is_grader;
 };
@@ -101,18 +110,18 @@ struct ui_options {
 	const char *name; /* name of the file, for the top line; copied */
 	/* Imported exports as command-line arguments, or NULL if `name` is a placement file. Copied. */
 	const char *exports;
-	bool manifests;    /* they are Kubernetes manifests */
+	bool manifests;    /* `exports` are Kubernetes manifests */
 	const char *nodes; /* --nodes for `exports`, or NULL. Copied. */
 	int64_t session;   /* the saved session that has the placement if no file does, else 0 */
-	bool ascii;
-	bool replicas;    /* starts with the grid instead of the map, unless the screen is narrow */
+	bool ascii;        /* draws only ASCII characters */
+	/* starts with the grid of replicas instead of the map, unless the screen is narrow */
+	bool replicas;
 	bool live;        /* the state of a running cluster, which is read again and again */
 	bool typed;       /* messages show names of commands instead of keys */
 	bool page;        /* a web page, which can't quit, suspend or write files */
 	bool touch;       /* commands are buttons in the last row, without their keys */
 	int w, h;         /* initial size; 0 means 80 x 24 */
-	const struct ui_command
-		*commands; /* with custom keys (ui/ui.h), or NULL for the defaults */
+	const struct ui_command *commands; /* preferences.commands, or NULL for the default keys */
 	const struct ui_journal *journal; /* NULL if sessions aren't saved */
 	struct ui_checker checker;        /* if `find` is NULL, requirements aren't checked */
 	struct ui_editor editor;
@@ -133,17 +142,18 @@ struct ui_options {
 struct ui *ui_new(struct state *s, const struct ui_options *options);
 void ui_free(struct ui *ui);
 
+/* Handles an event, and returns what the caller must do next. */
 enum ui_effect ui_update(struct ui *ui, const struct event *ev);
 /* Shows a message until the next key. */
 void ui_notice(struct ui *ui, const char *text);
-/* Shows the steps that are ahead, which are those of this scenario, as slides. */
+/* Shows the steps that can be redone as slides. They must be the steps of the scenario `name`. */
 void ui_play_scenario(struct ui *ui, const char *name);
-/* Lets the grid open at the level where the steps of the timeline happen. */
+/* Makes the grid of replicas open at the level where the steps of the timeline happen. */
 void ui_show_level_of_steps(struct ui *ui);
 /* Adds a row to the list of saved sessions. Texts must be safe to display, and are copied. */
 void ui_add_saved_session(struct ui *ui, int64_t id, const char *when, const char *name,
                           const char *steps);
-/* Lets that list open with the cursor on this session. */
+/* Makes the list of saved sessions open with the cursor on this session. */
 void ui_preselect_session(struct ui *ui, int64_t id);
 
 /* The target of UI_OPEN: a file, or if it is NULL, the saved session ui_chosen_session. */
@@ -174,24 +184,26 @@ void ui_restore_selection(struct ui *ui, const struct ui *other);
 const char *ui_prompt_text(const struct ui *ui);
 /* Returns whether the next key answers a question: 'y', or anything else for no. */
 bool ui_is_asking(const struct ui *ui);
-/* Returns whether the command `back` would leave something. */
+/* Returns whether the command `back` would do anything, such as close a view. */
 bool ui_can_go_back(const struct ui *ui);
 /*
- * Returns the first row of the part that belongs to the commands in the last row: what the selected
- * failure would do, and the steps.
+ * Returns the screen row where the bottom part begins: the forecast for the selection, the steps,
+ * and the row of commands.
  */
 int ui_commands_y(const struct ui *ui);
 /* Adds the current message, the badge, and the sentences at the top, for screen readers. */
 void sb_add_ui_headline(struct strbuf *sb, const struct ui *ui);
 /* Works until about `budget` shards have been visited. Returns whether there is more to do. */
 bool ui_work(struct ui *ui, uint32_t budget);
-/* The same, but leaves work that can't be divided until the next picture is on the screen. */
+/* Like ui_work(), but postpones large indivisible work until the next frame is on the screen. */
 bool ui_work_urgently(struct ui *ui, uint32_t budget);
 /* Draws the current frame and sets the grid to the size of the ui. */
 void ui_view(struct ui *ui, struct grid *g);
 
+/* Draws the current slide for the audience's own screen, in `w` x `h` cells. */
 void ui_draw_presentation(struct ui *ui, int w, int h, struct grid *g);
 
+/* Works until nothing on the screen is pending. */
 void ui_finish_work(struct ui *ui);
 /* Sets the size, finishes all work, and draws. */
 void ui_render(struct ui *ui, int w, int h, struct grid *g);
@@ -214,8 +226,9 @@ void ui_add_branch(struct ui *ui, const struct step *steps, size_t n);
  * For plain text mode: runs a typed command or answers the current question, and finishes all work.
  */
 enum ui_effect ui_run_text(struct ui *ui, const char *text);
-/* The message, the sentences at the top, and up to `rows` rows of the open view. */
+/* The screen as text. said: the message. totals: the sentences at the top. view: the open view. */
 struct plain_screen { struct strbuf said, totals, view; unsigned view_id; };
+/* Describes the screen for plain text mode, with up to `rows` rows of the open view. */
 void ui_read_out(struct ui *ui, int rows, struct plain_screen *ret);
 /* Adds the help for plain text mode, one line for each command. */
 void ui_typed_help(struct strbuf *sb);
@@ -225,7 +238,10 @@ void ui_typed_help(struct strbuf *sb);
  * string belongs to the ui. Messages must use this function, because users can change the keys.
  */
 const char *ui_key(const struct ui *ui, const char *command);
-/* Returns the word before it: "press" or "Press", or "type" or "Type" for a name. */
+/*
+ * Returns the verb to put before ui_key(): `press`, which is "press" or "Press", or else "type" or
+ * "Type" if commands are typed.
+ */
 const char *ui_press_word(const struct ui *ui, const char *press);
 /* Adds the table of keys, one line for each command. NULL: the default commands. */
 void ui_keys_text(struct strbuf *sb, const struct ui_command *commands);
@@ -253,7 +269,8 @@ struct preferences {
 };
 
 /*
- * Reports errors and conflicting keys to `diags`, with their positions. Valid settings still apply.
+ * Resolves the settings that were read from the user's file. Reports errors and conflicting keys to
+ * `diags`, with their positions. Valid settings still apply.
  */
 void preferences_make(const struct raw_preferences *said, struct diag_list *diags,
                       struct preferences *ret);

@@ -23,8 +23,8 @@ bool is_chosen_key(const struct exercise_service *service, const char *key);
 void check_choices(const struct assignment *a, const struct yaml_node *submission,
                    struct diag_list *errors);
 /*
- * Makes the loader's note that a setting has no effect an error, if the submission sets it at
- * `pos`.
+ * `note` is the loader's note that the setting at `pos` in the submission has no effect. If the
+ * student chose that setting, adds it to `errors`.
  */
 void check_idle_setting(const struct assignment *a, const struct yaml_node *submission,
                         const struct diag *note, struct src_pos pos, struct diag_list *errors);
@@ -34,10 +34,11 @@ void check_machines(const struct model *m, const struct yaml_node *submission,
 
 /* ---- submission_text.c ---- */
 
+/* The text of the exercise, with a submission's choices in it. */
 struct submission_text {
 	struct strbuf text;
-	struct source source; /* of `text` */
-	/* of each line in the submission; line 0 if it is of the exercise */
+	struct source source; /* wraps `text` for the loader */
+	/* for each line of `text`, its position in the submission; line 0: it is from the exercise */
 	VEC(struct src_pos) origins;
 };
 /*

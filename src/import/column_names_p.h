@@ -26,10 +26,11 @@ static inline bool is_heading_of(struct slice heading, enum heading_use use)
 {
 	return heading_rank(heading, use) != SIZE_MAX;
 }
-bool is_state_heading(struct slice heading); /* whether the machine is up, such as "Power state" */
+/* Returns whether a heading, such as "Power state", is about whether the machine is up. */
+bool is_state_heading(struct slice heading);
 /*
- * Returns whether a heading can mean a number of things, such as "rack_units" or "Cores". Its
- * column does if it also has only numbers.
+ * Returns whether a heading can mean a count, such as "rack_units" or "Cores". The column is a
+ * count if all its cells are numbers as well.
  */
 bool is_count_heading(struct slice heading);
 /* Returns the level that --level sets for a column or a label, or NULL. */

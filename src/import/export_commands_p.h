@@ -5,8 +5,8 @@
 #include "import/reader_p.h"
 
 /*
- * Returns the server whose output belongs in this file, as --how calls it, such as n3 for
- * "postgres-n3.txt". Sets the kind of that output. Returns an empty slice for other names.
+ * Returns the server in a file name that follows --how, such as "n3" for "postgres-n3.txt", and
+ * sets *ret_kind to the output's kind. Returns an empty slice for other names.
  */
 struct slice server_of_output(const char *path, const struct kind **ret_kind);
 /* The same for an output whose kind is known. */

@@ -1,10 +1,15 @@
-/* kinds - the list of all kinds of exports */
+/*
+ * kinds - the list of all kinds of exports
+ *
+ * A kind is a product whose exports can be imported. Each has two files in readers/: X.c defines
+ * its struct kind with a parser for each format, and X.yaml has its texts and commands. Readers
+ * only report what they see, through reader_p.h. Files can come in any order, so whatever depends
+ * on several of them waits for inv_call_at_end().
+ */
 #ifndef IMPORT_KINDS_P_H
 #define IMPORT_KINDS_P_H
 
 #include "import/reader_p.h"
-
-/* Each kind is in a file of readers/. */
 
 extern const struct kind *const export_kinds[]; /* ends with NULL */
 extern const struct kind cassandra_kind, ceph_kind, cockroachdb_kind, consul_kind, csv_kind,

@@ -2,9 +2,13 @@
  * reader - functions for readers of exports: they parse the text of an export and fill the
  * inventory.
  *
- * Each kind is a file in readers/ with a table of its shapes. docs/dev/importers.md describes how
- * to add one. `where` is always a slice of the text that is being read, for the position of a
- * message. Functions copy their arguments if they need them later.
+ * A kind is a product, and a shape is one of its output formats. Each kind has a file readers/X.c
+ * with a table of its shapes, and texts in readers/X.yaml. docs/dev/importers.md describes how to
+ * add one. `where` is always a slice of the text that is being read, for the position of a message.
+ * Functions copy their arguments if they need them later.
+ *
+ * Machines, levels, services and shards are indexes in the arrays of struct inventory. A word in
+ * backquotes "of the kind" is a key in its YAML file.
  */
 #ifndef IMPORT_READER_P_H
 #define IMPORT_READER_P_H
@@ -71,6 +75,7 @@ static inline bool has_own_tables(const struct kind *kind)
 	return kind && kind->own_tables;
 }
 
+/* The context in which one output is read. */
 struct reader {
 	struct inventory *inv;
 	const struct kind *kind;
@@ -81,16 +86,16 @@ struct reader {
 	uint16_t source;               /* number of the output, counted over all files */
 	/* only locations of machines are used: see struct export */
 	bool topology;
-	struct jr *json;               /* for FORM_JSON: positioned before the first value */
-	const char *file;              /* file name for messages */
-	struct slice server;           /* whose output it is, if the name of the file says */
+	struct jr *json;     /* for FORM_JSON: positioned before the first value */
+	const char *file;    /* file name for messages */
+	struct slice server; /* the server that printed it, if the file name says so */
 	/*
 	 * the text was YAML, which can look complete when it is truncated: readers must check the end
 	 */
 	bool endless;
 	/* name for services without one; NULL: not looked up yet */
 	const char *unnamed;
-	/* set by a reader if the output is that of one of the kind's `relatives`, such as "nomad" */
+	/* set by a reader if the output comes from one of the kind's `relatives`, such as "nomad" */
 	const char *relative;
 };
 
@@ -115,7 +120,7 @@ static inline const char *kind_text(const struct reader *r, const char *key)
 {
 	return kind_subtext(r, key, NULL);
 }
-/* Returns the title of a kind, or that of `relative` if this isn't NULL and has its own. */
+/* Returns the title of `relative` if that isn't NULL and has one, and otherwise the kind's. */
 static inline const char *title_of_kind(const struct kind *kind, const char *relative)
 {
 	const char *own = relative ? text_of_kind(kind->name, "titles", relative) : NULL;
@@ -134,10 +139,12 @@ void report_at(struct reader *r, const char *code, struct slice where, const cha
 #define NOTE_GUESSED "FL098"
 #define NOTE_INCOMPLETE "FL099"
 /*
- * Counts a message, which is reported once, with its first position. `code` is NOTE_SKIPPED, which
- * is an unknown that answers only name, or NOTE_GUESSED. What can be too favorable needs
- * inv_add_unknown(). If the text has alternatives for one and several, such as "[pod is|pods are]
- * on no node", its number precedes it. The text is one of base/messages.inc.
+ * Counts an occurrence of a note. Each note is reported once, at its first position. `code` is
+ * NOTE_GUESSED, or NOTE_SKIPPED, which results list but which never changes them. If the gap could
+ * make a result too favorable, use inv_add_unknown() instead.
+ *
+ * `text` comes from base/messages.inc. If it has a singular and a plural, such as "[pod is|pods
+ * are] on no node", the count precedes it.
  */
 void count_note(struct reader *r, struct slice where, const char *code, const char *text);
 /* Removes a message that no longer applies, because another export has what was missing. */
@@ -146,23 +153,27 @@ void withdraw_note(struct reader *r, const char *text);
 /* ---- unknowns: what a reader saw that leaves a fact open ---- */
 
 /*
- * Counts an unknown, and returns it until the next call. All with the same form are one. With
- * INTERPRET_MORE, it is about all machines of the kind.
+ * Counts an occurrence of an unknown, and returns its entry, which is valid until the next call.
+ * Occurrences with the same form share an entry. With INTERPRET_MORE, it is about all machines of
+ * the kind.
  */
 struct found_unknown *inv_add_unknown(struct reader *r, struct slice where,
                                       const struct unknown_form *form);
 /*
- * The same for one machine. An unknown about its state ends if any export shows that it is up or
- * down, whatever their order.
+ * Like inv_add_unknown(), for one machine. An unknown about its state ends if any export shows that
+ * it is up or down, whatever their order.
  */
 struct found_unknown *inv_unknown_add_machine(struct reader *r, struct slice where,
                                               const struct unknown_form *form, uint32_t machine);
-/* The same at the first position of the machine, for functions of inv_call_at_end(). */
+/*
+ * Like inv_unknown_add_machine(), at the machine's first position. For inv_call_at_end() callbacks,
+ * which have no text to point at.
+ */
 void inv_unknown_add_seen_machine(struct reader *r, const struct unknown_form *form,
                                   uint32_t machine);
 /*
- * The same for a parameter of a service, or for the key "system". `value` is the less favorable
- * one. Both must live as long as the inventory.
+ * Like inv_add_unknown(), for a parameter of a service, or for the key "system". `value` is its
+ * less favorable value. `key` and `value` must live as long as the inventory.
  */
 struct found_unknown *inv_add_unknown_value(struct reader *r, struct slice where,
                                             const struct unknown_form *form, uint32_t service,
@@ -186,7 +197,10 @@ struct list_page {
 };
 /* Adds a page. If rows or the last page are missing after all files, the unknown is raised. */
 void inv_add_page(struct reader *r, const struct unknown_form *form, struct list_page page);
-/* Reports a row without a field that the tool always prints. For whole outputs, see `fields`. */
+/*
+ * Reports a row without a field that the tool always prints. For whole outputs, see `fields` of the
+ * kind.
+ */
 void inv_lacks_field(struct reader *r, struct slice where, struct slice name);
 
 /* ---- states ---- */
@@ -198,16 +212,25 @@ void inv_lacks_field(struct reader *r, struct slice where, struct slice name);
 enum seen_state { SEEN_NOTHING, SEEN_UP, SEEN_DOWN };
 /* Looks a word up in `up` and `down` of the kind, without regard to case. */
 enum seen_state state_of_word(const struct reader *r, struct slice word);
-/* Sets the state of a machine by such a word. Any other word, or none, leaves it unknown. */
+/*
+ * Sets a machine's state by state_of_word(), and returns it. An unrecognized or empty word leaves
+ * the state unknown.
+ */
 enum seen_state inv_state_word(struct reader *r, uint32_t machine, struct slice word,
                                struct slice where);
-/* Declares that this output has no states at all. `states` of the kind is the command that has. */
+/*
+ * Declares that this output doesn't show whether machines are up. `states` of the kind is the
+ * command that does.
+ */
 void inv_lacks_states(struct reader *r);
 /* Declares that the machines which this output names were down, unless it shows them up. */
 void inv_shows_all_up(struct reader *r);
-/* Declares that this output lists all that are up of what the kind calls a `machine`. */
+/* Declares that this output lists every `machine` of the kind, such as a broker, that is up. */
 void inv_lists_all_up(struct reader *r);
-/* Returns a new machine for a member that a count shows, and no list. Add its replicas. */
+/*
+ * Returns a new placeholder machine for a member that the export counts but doesn't list. The
+ * caller adds its replicas.
+ */
 uint32_t inv_unseen_member(struct reader *r, struct slice where);
 
 /* ---- machines ---- */
@@ -237,6 +260,7 @@ void inv_add_id(struct reader *r, uint32_t machine, struct slice id);
 uint32_t inv_machine_at_address(struct reader *r, struct slice address, struct slice where);
 /* Sets the host that a machine runs on, without its port and the brackets of IPv6. */
 void inv_set_host(struct reader *r, uint32_t machine, struct slice host);
+/* Adds bits of enum found_flags to a machine. */
 void inv_set_flags(struct reader *r, uint32_t machine, unsigned flags);
 /* Returns an array with NOTHING for each machine. The caller frees it. */
 uint32_t *inv_new_machine_map(const struct reader *r);
@@ -247,8 +271,9 @@ uint32_t *inv_new_machine_map(const struct reader *r);
  */
 void inv_join_machines(struct reader *r, const uint32_t *same);
 /*
- * Adds a pod that runs on a machine. inv_pod_name() adds its names. If other exports use one, they
- * mean a member on that machine. `service` is the one whose replica the pod is, or NOTHING.
+ * Adds a pod that runs on a machine, and returns its index. inv_pod_name() adds its names. If other
+ * exports use one, they mean a member on that machine. `service` is the one whose replica the pod
+ * is, or NOTHING.
  */
 uint32_t inv_pod(struct reader *r, uint32_t machine, uint32_t service);
 void inv_pod_name(struct reader *r, uint32_t pod, struct slice name);
@@ -316,7 +341,10 @@ void inv_link_shared(struct reader *r, uint32_t machine, uint32_t shared, bool f
  */
 double read_disk_size(struct reader *r, struct slice text, bool binary);
 double read_disk_number(struct reader *r, struct slice text, unsigned unit);
-/* Returns the use of a disk from the bytes that are available. Everything else counts as used. */
+/*
+ * Returns the used bytes of a disk: all that aren't available. Returns AMOUNT_NONE if a size is
+ * unknown, or if `available` exceeds `capacity`.
+ */
 double disk_use(struct reader *r, double capacity, double available, struct slice where);
 /*
  * Returns false, and reports it, if the sizes in a row of text contradict each other. One of them
@@ -324,11 +352,11 @@ double disk_use(struct reader *r, double capacity, double available, struct slic
  */
 bool disk_adds_up(struct reader *r, double capacity, double used, double available,
                   struct slice where);
-/* Sets how many bytes the disks of a machine can hold, and hold. A capacity of 0 is unknown. */
+/* Sets the total and the used bytes of a machine's disks. A capacity of 0 means unknown. */
 void inv_set_disk(struct reader *r, uint32_t machine, double capacity, double used);
 /*
- * Does the same for lists without locations: another export must have the machine, with this name
- * or else this address.
+ * inv_add_disk() is inv_set_disk() for lists without locations: another export must have the
+ * machine, with this name or else this address.
  */
 struct listed_disk { struct slice name, address, where; double capacity, used; };
 void inv_add_disk(struct reader *r, struct listed_disk disk);
@@ -336,8 +364,8 @@ void inv_add_disk(struct reader *r, struct listed_disk disk);
 /* ---- services, shards, replicas ---- */
 
 /*
- * Returns the service with this name. Adds it if it is new. Without a name (at: NULL), the name is
- * that of --service or the default of the kind.
+ * Returns the service with this name. Adds it if it is new. Without a name (at: NULL), the name
+ * comes from --service, or is the kind's default.
  */
 uint32_t inv_service(struct reader *r, struct slice name, struct slice where);
 /* Sets a parameter by faultline's name for it. Replaces an earlier value. */
@@ -349,23 +377,23 @@ void inv_set_parameter(struct reader *r, uint32_t service, const char *key, stru
 void inv_set_level_parameter(struct reader *r, uint32_t service, const char *key,
                              const struct level_limits *levels, const char *comment);
 /*
- * Makes all other services of this kind depend on `service`, if it exists. `mode` is that of
- * `needs` in a placement file: with "freeze", they keep running, but can't elect a leader.
+ * Makes all other services of this kind depend on `service`, if it exists. `mode` is as for `needs`
+ * in a placement file: with "freeze", they keep running, but can't elect a leader.
  */
 void inv_add_dependency(struct reader *r, const char *service, const char *mode);
-/* Sets the system of a shard's service to a text of this kind, such as "masters". */
+/* Sets the system of a shard's service to the kind's text under `key`, such as "masters". */
 static inline void inv_set_system(struct reader *r, uint32_t shard, const char *key)
 {
 	r->inv->services.at[r->inv->shards.at[shard].service].system = kind_text(r, key);
 }
-/* Adds a shard. Replicas are added with inv_add_replica(). */
+/* Adds a shard, and returns its index. Add its replicas with inv_add_replica(). */
 uint32_t inv_add_shard(struct reader *r, uint32_t service, struct slice name, struct slice where);
 /*
  * Returns the shard with this name in this export. Adds it if it is new. For exports with a line
  * for each replica.
  */
 uint32_t inv_shard(struct reader *r, uint32_t service, struct slice name, struct slice where);
-/* Adds a service with a single shard of the same name. For lists of members. */
+/* For lists of members: adds a service with one shard of the same name. Returns the shard. */
 static inline uint32_t inv_single_shard(struct reader *r, struct slice name, struct slice where)
 {
 	uint32_t service = inv_service(r, name, where);
@@ -396,7 +424,7 @@ static inline void inv_mark_lagging(struct reader *r)
 	if (!r->topology)
 		r->inv->replicas.at[r->inv->replicas.len - 1].lagging = true;
 }
-/* Says how far a machine with a lagging replica is behind, for answers. `unit` is a plural. */
+/* Records how far a machine's replica is behind, for display. `unit` is a plural. */
 void inv_set_lag(struct reader *r, uint32_t machine, uint64_t amount, const char *unit);
 /*
  * Marks a shard that serves nothing, for example because it has no leader. `enough` is the number

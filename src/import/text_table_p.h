@@ -20,12 +20,12 @@
 #include "import/text/lines_p.h"
 
 enum table_column_flags {
-	CELL_REQUIRED = 1,     /* tables of this form always have this heading */
-	CELL_FOREIGN = 2, /* tables of this form never have this heading */
-	CELL_FILLED = 4,  /* never empty */
-	CELL_BY_ROW = 8,  /* table_form.placed returns whether it is empty or filled */
-	CELL_WORDS = 16,  /* can contain spaces */
-	CELL_JOINED = 32, /* JSON: has all values of a list, separated by commas, not only the first */
+	CELL_REQUIRED = 1, /* tables of this form always have this heading */
+	CELL_FOREIGN = 2,  /* tables of this form never have this heading */
+	CELL_FILLED = 4,   /* never empty */
+	CELL_BY_ROW = 8,   /* table_form.filling returns whether it is empty or filled */
+	CELL_WORDS = 16,   /* can contain spaces */
+	CELL_JOINED = 32,  /* JSON: has all values of a list, separated by commas, not only the first */
 };
 
 #define MAX_HEADINGS 5
@@ -34,7 +34,7 @@ struct table_column {
 	const char *names[MAX_HEADINGS];  /* possible headings; case doesn't matter */
 	/* returns whether a cell can have this content; NULL: anything */
 	bool (*fits)(struct slice cell);
-	unsigned flags;
+	unsigned flags; /* enum table_column_flags */
 };
 
 #define MAX_COLUMNS 20
@@ -47,6 +47,7 @@ enum row_filling {
 	FILLING_FULL,    /* they are filled, and so are most other columns */
 };
 
+/* The constant description of a table that a tool prints. */
 struct table_form {
 	/* the first `ncells` columns are read; the others only help to assign cells to columns */
 	struct table_column columns[MAX_COLUMNS];
@@ -82,7 +83,9 @@ typedef VEC(struct text_word) word_list;
 enum split { SPLIT_NONE, SPLIT_AMBIGUOUS, SPLIT_DONE };
 
 bool column_has_heading(const struct table_column *column, struct slice heading);
+/* Returns the column of the form that has this heading, or NULL. */
 const struct table_column *column_for_heading(const struct table_form *form, struct slice heading);
+/* Replaces the contents of `ret` with the headings in a line. */
 void find_headings(const struct table_form *form, struct slice line, heading_list *ret);
 /*
  * Assigns the words of a row to the headings, and sets a cell for each heading. Returns
@@ -99,7 +102,10 @@ static inline void ignore_alignment(heading_list *headings)
 /* Returns the number of rows in a line, by counting the words that `is_row_word` recognizes. */
 size_t count_rows(const struct table_form *form, struct slice line);
 
-/* Functions for table_column.fits. The first line defines one that accepts words such as "a|b". */
+/*
+ * Functions for table_column.fits. CELL_IS_ANY defines one that accepts the words in a list such as
+ * "a|b".
+ */
 #define CELL_IS_ANY(name, words) \
 	static bool name(struct slice cell) { return slice_is_any(cell, words); }
 /* only digits */
@@ -175,7 +181,7 @@ struct text_table {
 	bool single;          /* JSON: the text is a single object, one of several documents */
 	size_t widest;        /* length of the longest line in characters; 0 if not computed yet */
 	uint64_t rows;
-	unsigned faults;
+	unsigned faults;       /* number of rows that couldn't be read */
 	bool partial, endless; /* the frame isn't closed yet; this kind of frame is never closed */
 };
 
@@ -190,8 +196,9 @@ struct text_table text_table_open(struct reader *r, const struct table_form *for
 bool text_table_next(struct text_table *t);
 /* Closes the table before its last row, and warns if its end is missing. */
 void text_table_close(struct text_table *t);
-/* `first`: the line must begin with a heading of the form. */
+/* Returns whether a line has the form's headings. `first`: it must also begin with one. */
 bool has_table_headings(const struct table_form *form, struct slice line, bool first);
+/* Returns whether a line can be a row of a table that was printed without headings. */
 bool is_unheaded_row(const struct table_form *form, struct slice line);
 
 #endif

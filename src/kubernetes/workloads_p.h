@@ -1,6 +1,19 @@
 /*
  * workloads - the resources of a run: workloads with their scheduling rules, and disruption
  * budgets.
+ *
+ * This header is shared by all parts of the manifest check, which work on one struct manifests:
+ *
+ * - kubernetes/resources reads each struct resource into a struct workload, a struct budget and so
+ *   on. Once all files are read, it applies autoscalers, volumes and ConfigMaps to the workloads.
+ * - kubernetes/operators does the same for custom resources.
+ * - kubernetes/scheduler finds the worst placement of each workload.
+ * - kubernetes/rules decides what a workload must survive, reports findings, and tries fixes.
+ *
+ * A `space` is a namespace, and a `file` is an index in manifests.files. A "scope" is a set of
+ * files that describe one cluster; files that define the same workload get different scopes.
+ * "Assumed nodes" come from a size such as "3x3" instead of an export. Texts and lists belong to
+ * manifests.arena or to the YAML tree of a file.
  */
 #ifndef KUBERNETES_WORKLOADS_P_H
 #define KUBERNETES_WORKLOADS_P_H
@@ -11,104 +24,113 @@
 #include "kubernetes/scheduler/pod_rules_p.h"
 #include "kubernetes/scheduler/worst_placement_p.h"
 
-/* Pools of one cluster with the same task, such as one in each zone. */
+/* Workloads ("pools") that do the same job in one database cluster, such as one in each zone. */
 struct pool_group {
-	const char *name;              /* of the cluster */
+	const char *name;              /* the database cluster's name */
 	struct selector selector;      /* matches the pods of all pools */
 	struct workload *first, *last; /* the others follow the first as `next_pool` */
-	uint32_t pools, replicas;
-	bool has_copy_in_each;         /* of all data, so that pods of only one pool may be down */
-	uint32_t needs, drain_needs;   /* as those of a workload, of the replicas of all pools */
+	uint32_t pools, replicas;      /* how many pools, and how many pods in all of them */
+	/* each pool has a copy of all data, so pods of only one pool may be down */
+	bool has_copy_in_each;
+	/* how many of `replicas` must stay up after a failure, and during a drain */
+	uint32_t needs, drain_needs;
 };
 
 /* How a Deployment or a Rollout is updated. */
 struct update_strategy {
 	const char *surge, *unavailable; /* "1" or "25%"; NULL: all old pods stop first */
-	bool keeps_old_pods;           /* blue-green */
-	const char *path;              /* of the mapping with these limits, or NULL */
+	bool keeps_old_pods;             /* blue-green */
+	const char *path;                /* YAML path of the mapping with these limits, or NULL */
 };
 
-/* Where the only disk of all pods keeps them. */
+/* A volume claim that all pods of a workload mount, and where it forces them to run. */
 struct shared_claim {
 	const char *name;              /* NULL: they have no such claim */
 	enum volume_scope scope;       /* VOLUME_ANYWHERE: it isn't known */
 	bool is_for_one_pod;           /* ReadWriteOncePod */
 };
 
+/* A set of pods from one template, such as a StatefulSet, or a Ceph pool. */
 struct workload {
 	struct workload_result result;
-	const char *owner;             /* the name of the resource that has it */
+	const char *owner; /* name of the resource that defines it */
 	struct pod_rules rules;
-	struct selector selector;      /* matches its pods and lookalikes; empty: it is not known */
-	uint32_t lookalikes;           /* other pods that no label tells from its own */
-	bool names_no_space;           /* so that it isn't known where it is installed */
-	bool labels_are_known;         /* false: an operator adds labels that are not known here */
-	bool is_unknown;               /* see `unknown_value` of a resource */
-	bool has_no_rules;             /* its operator has no scheduling rules */
-	bool has_racks;                /* its operator has racks instead of spread constraints */
-	const char *count_key;         /* has the number of its pods, such as "replicas" */
-	const char *rules_in;          /* where its custom resource has such constraints, or NULL */
-	bool completes_spread;         /* its operator requires them, and selects its pods */
-	bool is_ceph_pool;             /* it has replicas of data, and no pods */
-	uint32_t pool_needs;           /* of these replicas */
-	const char *part_of;           /* a cluster that can have several such workloads; or NULL */
-	const char *task;              /* of the workload in that cluster */
-	struct selector group_selector; /* matches the pods of all of them */
-	struct pool_group *group;      /* if there are several, or NULL */
-	bool has_one_copy;             /* of the data of its group */
-	struct workload *next_pool;    /* of the group, or NULL */
-	const char *template;          /* the file of a Helm chart, or NULL */
+	struct selector selector; /* matches its pods and lookalikes; empty: it is not known */
+	uint32_t lookalikes;      /* number of other pods that no label tells from its own */
+	bool names_no_space;      /* it names no namespace, so it could be installed in any */
+	bool labels_are_known;    /* false: an operator adds labels that are not known here */
+	/* it depends on a variable without a value, so it isn't checked */
+	bool is_unknown;
+	bool has_no_rules;     /* its operator has no scheduling rules */
+	bool has_racks;        /* its operator has racks instead of spread constraints */
+	const char *count_key; /* the key with the number of pods, such as "replicas" */
+	const char *rules_in;  /* where its custom resource takes spread constraints, or NULL */
+	/* its operator makes spread constraints required, and adds their selector */
+	bool completes_spread;
+	bool is_ceph_pool;   /* it has replicas of data, and no pods */
+	uint32_t pool_needs; /* for a Ceph pool: how many replicas must be up */
+	/* a database cluster that can have several such workloads; or NULL */
+	const char *part_of;
+	const char *task;               /* the workload's job in that cluster */
+	struct selector group_selector; /* matches the pods of all workloads with that job */
+	struct pool_group *group;       /* NULL unless several workloads have that job */
+	bool has_one_copy;              /* it holds one copy of its group's data */
+	struct workload *next_pool;     /* the next workload in `group`, or NULL */
+	const char *template;           /* the file of a Helm chart, or NULL */
 	struct src_pos pos, replicas_pos;
-	bool may_have_one_pod;         /* its autoscaler permits that */
-	uint32_t peak;                 /* the most pods that its autoscaler permits, or 0 */
+	bool may_have_one_pod;               /* its autoscaler can scale it down to one pod */
+	uint32_t peak;                       /* the most pods that its autoscaler permits, or 0 */
 	const struct autoscaler *autoscaler; /* or NULL */
-	bool starts_in_order;          /* a StatefulSet: each pod waits for the one before */
+	bool starts_in_order;                /* a StatefulSet: each pod waits for the one before */
 	struct update_strategy update;
-	const struct yaml_node *claims; /* volumeClaimTemplates, or NULL */
-	const struct yaml_node *containers; /* of the pod template, or NULL */
-	const struct yaml_node *mounted; /* volumes of the pod template, or NULL */
+	const struct yaml_node *claims;     /* volumeClaimTemplates, or NULL */
+	const struct yaml_node *containers; /* the pod template's containers, or NULL */
+	const struct yaml_node *mounted;    /* volumes of the pod template, or NULL */
 	enum volume_scope volumes;
+	/* volumes are created before the pods, and ignore their rules */
 	bool volumes_first;
 	struct shared_claim shared_claim;
 	enum member_need need;
 	struct data_copies data;
-	uint32_t drain_needs;          /* as `result.needs`, while all others are up */
-	bool has_parts;                /* its pods have different parts of the data */
-	bool has_no_data;              /* that another workload doesn't have, too */
-	bool is_arbiter;               /* its pods vote, but have no data */
-	const struct workload *arbiter; /* of this workload, or NULL */
-	const struct quantity *requests; /* of each pod, if it is known how much room nodes have */
-	const struct yaml_node *requested_in; /* the specification that has them, or NULL */
-	const struct budget *budget;   /* the only one that matches its pods, or NULL */
-	uint64_t evictable;            /* pods that this budget lets a drain take at once */
-	bool has_unused_budget;        /* a budget that may be meant for it was reported */
-	bool has_host_ports;           /* two of its pods can't run on the same node */
-	bool is_kept_apart;            /* other pods can keep its pods from nodes */
-	const char *survive;           /* set for this workload, or NULL */
-	struct src_pos system_pos;     /* of an annotation */
-	bool system_is_set;            /* by an annotation or setting, not by an image */
-	enum failure_level required;   /* a level, or FAILURE_OF_NOTHING */
+	uint32_t drain_needs;           /* how many pods must stay up during a drain */
+	bool has_parts;                 /* its pods have different parts of the data */
+	bool has_no_data;               /* it has no data, or only copies of another workload's */
+	bool is_arbiter;                /* its pods vote, but have no data */
+	const struct workload *arbiter; /* the workload with this one's arbiters, or NULL */
+	/* what each pod requests; set if the capacity of the nodes is known */
+	const struct quantity *requests;
+	const struct yaml_node *requested_in; /* the spec that has the requests, or NULL */
+	const struct budget *budget;          /* the only one that matches its pods, or NULL */
+	uint64_t evictable;                   /* pods that this budget lets a drain take at once */
+	bool has_unused_budget;               /* a budget that may be meant for it was reported */
+	bool has_host_ports;                  /* two of its pods can't run on the same node */
+	bool is_kept_apart;                   /* other pods can keep its pods from nodes */
+	const char *survive;         /* "zone", "node" or "none" if set for this workload, or NULL */
+	struct src_pos system_pos;   /* position of the annotation that sets the system */
+	bool system_is_set;          /* an annotation or setting names the system, not an image */
+	enum failure_level required; /* the failure that it must survive, or FAILURE_OF_NOTHING */
 	struct worst_placement_result worst;
 };
 
+/* A PodDisruptionBudget, written in a manifest or created by an operator. */
 struct budget {
 	const char *name, *space;
 	struct selector selector;
 	const char *min_available, *max_unavailable; /* "2", "50%", or NULL */
-	struct src_pos pos;            /* of that value; line 0: it is a default of an operator */
+	struct src_pos pos;              /* position of that limit; line 0: an operator's default */
 	const struct yaml_node *written; /* the spec of a PodDisruptionBudget, or NULL */
-	bool is_unknown;                 /* see `unknown_value` of a resource */
-	bool is_fixed;                 /* its operator has no setting for it */
+	bool is_unknown;                 /* it depends on a variable without a value */
+	bool is_fixed;                   /* its operator has no setting for it */
 	bool names_no_space;
-	const char *template;
+	const char *template;          /* the file of a Helm chart, or NULL */
 	size_t file;
 };
 
 struct storage_class {
 	const char *name, *provisioner;
-	bool waits;                    /* for the first pod: WaitForFirstConsumer */
-	bool is_default;               /* for claims without a class */
-	bool is_redundant;             /* its disks can be used from several zones */
+	bool waits;                         /* volumeBindingMode is WaitForFirstConsumer */
+	bool is_default;                    /* for claims without a class */
+	bool is_redundant;                  /* its disks can be used from several zones */
 	const struct yaml_node *topologies; /* allowedTopologies, or NULL */
 	size_t file;
 	const struct storage_class *next;
@@ -116,19 +138,19 @@ struct storage_class {
 
 /* What changes the number of replicas of a workload. */
 struct autoscaler {
-	const char *kind, *name, *space; /* of the workload */
-	const char *own_kind, *own_name;
+	const char *kind, *name, *space; /* identify the workload that it scales */
+	const char *own_kind, *own_name; /* identify the autoscaler itself */
 	bool names_no_space;
-	bool is_unknown;               /* see `unknown_value` of a resource */
-	const char *least_key;         /* such as "minReplicas" */
-	uint32_t least, most;
+	bool is_unknown;       /* it depends on a variable without a value */
+	const char *least_key; /* such as "minReplicas" */
+	uint32_t least, most;  /* minimum and maximum replicas */
 	size_t file;
 	const struct autoscaler *next;
 };
 
 #define JETSTREAM_SYSTEM "nats-jetstream"
 
-/* Its pods are on all nodes that accept them. */
+/* A DaemonSet, whose pods take room on all nodes that accept them. */
 struct daemon_set {
 	const char *name;
 	struct pod_rules rules;
@@ -141,18 +163,18 @@ struct daemon_set {
 #define JOB_LABEL "batch.kubernetes.io/job-name"
 
 enum pod_owner {
-	OWNER_UNKNOWN,     /* or they don't run for long enough to matter: they are never counted */
-	OWNER_NONE,        /* a single Pod */
-	OWNER_JOB,         /* they come and go */
+	OWNER_UNKNOWN, /* also for pods too short-lived to matter; they are never counted */
+	OWNER_NONE,    /* a single Pod */
+	OWNER_JOB,     /* they come and go */
 	OWNER_DAEMON_SET,
 	OWNER_REPLICA_SET,
 };
 
-/* Pods that belong to no workload, such as those of a DaemonSet. Selectors can match them. */
+/* Pods that belong to no workload, such as a DaemonSet's. Selectors can match them. */
 struct other_pods {
 	const char *kind, *name;
 	enum pod_owner owner;
-	uint32_t pods;                 /* that run at once */
+	uint32_t pods; /* how many run at once */
 	struct pod_rules rules;
 	size_t file;
 };
@@ -161,10 +183,10 @@ struct other_pods {
 
 /* A pod of an export. */
 struct running_pod {
-	uint32_t workload;             /* that replaces it elsewhere, or NOT_REPLACED */
-	const char *node;              /* or NULL: it is pending */
+	uint32_t workload; /* index of the workload that replaces it, or NOT_REPLACED */
+	const char *node;  /* or NULL: it is pending */
 	const struct quantity *requests;
-	bool has_disk;                 /* that exists already */
+	bool has_disk; /* it has a persistent disk already */
 };
 
 struct manifest_file {
@@ -174,9 +196,9 @@ struct manifest_file {
 	uint32_t scope; /* files of other scopes belong to other clusters: see manifests.c */
 	bool scope_has_workloads;
 	const char *path; /* to compare directories */
-	bool is_affected; /* see affected.c */
+	bool is_affected; /* it has changed, or its findings can depend on a file that has */
 	bool has_variables;
-	bool has_wrong_amounts; /* so that it isn't known what its pods request */
+	bool has_wrong_amounts; /* a quantity is invalid, so its pods' requests are unknown */
 };
 
 /* A variable whose default was taken. `unseen`: see struct variable_set. */
@@ -201,25 +223,27 @@ struct resource {
 	bool names_no_space;           /* `space` is "default" then, which is only a guess */
 	const struct label *labels;
 	const char *template;                  /* the file of a Helm chart, or NULL */
-	const struct yaml_node *unknown_value; /* has a variable, so that it isn't checked; or NULL */
+	/* a value with an unresolved variable, which keeps the resource from being checked; or NULL */
+	const struct yaml_node *unknown_value;
 	struct assumed_variable assumed;
 	size_t file;
 };
 
 struct manifests {
 	const struct cluster *cluster;
-	struct cluster *named_cluster; /* a copy with other names, or NULL */
+	/* owned: a cluster with the manifests' zone names, or with exported nodes; or NULL */
+	struct cluster *named_cluster;
 	struct manifest_options set;
 	struct arena arena;
 	VEC(struct manifest_file) files;
 	VEC(struct resource_origin) origins; /* in the order of the files */
 	struct manifests *former;            /* see manifests_add_former(); or NULL */
 	struct diag_list former_diags;
-	size_t checked_files;          /* the first ones, whose workloads all have results */
+	size_t checked_files; /* number of leading files whose workloads all have results */
 	VEC(struct workload) workloads;
 	VEC(struct budget) budgets;
-	VEC(struct resource) operated; /* of operators; they refer to each other */
-	VEC(struct resource) unchecked; /* may get a note */
+	VEC(struct resource) operated;  /* custom resources of known operators */
+	VEC(struct resource) unchecked; /* other resources, which may get a note */
 	VEC(struct resource) claims, limit_ranges, secrets, config_maps;
 	const struct storage_class *classes;
 	const struct autoscaler *autoscalers;
@@ -227,17 +251,17 @@ struct manifests {
 	VEC(struct other_pods) other_pods;
 	struct table other_kinds;      /* from what pods of an export have in common to `other_pods` */
 	VEC(struct running_pod) running;
-	struct table running_kinds;    /* from what pods have in common to their workload */
-	struct table running_names;    /* their namespaces and names */
-	struct table running_daemons;  /* those of the DaemonSets that have pods among them */
+	struct table running_kinds;   /* from what pods have in common to their workload */
+	struct table running_names;   /* the namespaces and names of the pods in `running` */
+	struct table running_daemons; /* the same for the DaemonSets that own exported pods */
 	VEC(struct cluster_room {
-		size_t file;               /* the first one that has pods of the cluster */
+		size_t file; /* the first file that has pods of the cluster */
 		room_result_list room_results;
 		struct room_report report;
 	}) rooms;
 	struct placement_cache cache;
 	VEC(struct workload_result) results;
-	VEC(struct src_pos) positions;
+	VEC(struct src_pos) positions; /* see manifests_positions() */
 };
 
 /*
@@ -252,24 +276,32 @@ static inline bool can_apply_to(const struct manifests *m, size_t file, const st
 
 /* ---- workloads.c ---- */
 
-/* Whether a workload may be installed in a namespace. `is_guess`: nobody has named that one. */
+/*
+ * Returns whether a workload may be installed in `space`. `is_guess`: `space` is only the default
+ * for a resource that names no namespace.
+ */
 bool may_be_in_space(const struct workload *w, const char *space, bool is_guess);
 /* Whether two workloads are in the same namespace of the same cluster. */
 bool are_neighbors(const struct manifests *m, const struct workload *a, const struct workload *b);
+/* Returns whether two paths are in the same directory. */
 bool are_in_one_folder(const char *a, const char *b);
 /* Leaves a workload unchecked. It still has labels for the selectors of others. */
 void set_aside(struct manifests *m, struct workload *w);
+/*
+ * Returns whether a workload has volume claim templates, or mounts a claim or a hostPath in pods
+ * that are not replaced at once.
+ */
 bool has_disks(const struct workload *w);
-/* Whether its pods may be a quorum although the image doesn't show that. */
+/* Whether a workload's pods may be a quorum although the image doesn't show that. */
 bool may_vote_unseen(const struct workload *w);
-/* 3 for the same file, 2 for files of one directory, else 1. */
+/* Returns 3 if `a` and `b` are the same file, 2 if they are in one directory, and otherwise 1. */
 unsigned closeness(const struct manifests *m, size_t a, size_t b);
 
 #define MAX_WORKLOAD_REPLICAS 1000000u
 
 /*
- * Adds a workload with as many pods as `replicas` says, or `otherwise`. It is valid until the next
- * one is added.
+ * Adds a workload with as many pods as `replicas` says, or with `otherwise` if that is missing. The
+ * result is valid until the next workload is added.
  */
 struct workload *add_workload(const struct resource *r, const char *name,
                               const struct yaml_node *replicas, uint32_t otherwise);
@@ -281,19 +313,20 @@ void add_other_pods(const struct resource *r, const struct yaml_node *pod);
 	diag_error((r)->m->files.at[(r)->file].diags, (code), (node)->pos, __VA_ARGS__)
 /* A number of replicas, or `otherwise` if it is missing. Anything else is an error. */
 uint32_t replica_number(const struct resource *r, const struct yaml_node *node, uint32_t otherwise);
-/* What the pods of a specification request. Wrong amounts are warnings, and prevent an answer. */
+/* Returns what a pod spec requests. An invalid amount is a warning, and prevents the room check. */
 const struct quantity *requests_of(struct manifests *m, size_t file, const struct yaml_node *spec);
-/* `spec` is that of a pod, or a mapping whose `resources` are for each pod. */
+/* Sets w->requests from a pod spec, or from a mapping whose `resources` apply to each pod. */
 void set_requests(const struct resource *r, struct workload *w, const struct yaml_node *spec);
+/* Returns the input of find_worst_placement() for a workload. */
 struct placement_question question_of(struct manifests *m, const struct workload *w);
-/* Asks about another number of pods. */
+/* Changes `q` to be about the same workload with another number of pods. */
 void resize_question(struct placement_question *q, const struct workload *w, uint32_t replicas);
 /* As find_worst_placement(), including what the workload's autoscaler can leave. */
 void place_workload(const struct placement_question *q, const struct workload *w,
                     enum failure_level level, struct worst_placement_result *ret);
 /*
- * Whether its pods should restart in another domain after a failure. A member of a system that
- * votes should wait instead, because it would share a domain with another one.
+ * Whether a workload's pods should restart in another domain after a failure. A member of a system
+ * that votes should wait instead, because it would share a domain with another one.
  */
 static inline bool should_restart_elsewhere(const struct workload *w)
 {
@@ -301,16 +334,22 @@ static inline bool should_restart_elsewhere(const struct workload *w)
 }
 /*
  * Whether lost pods are replaced while their nodes are still listed. Pods with names of their own,
- * such as those of a StatefulSet, are not.
+ * as in a StatefulSet, are not.
  */
 bool restarts_at_once(const struct workload *w);
 /* Returns whether the pods of a workload have data that is lost with all of them. */
 bool has_data(const struct workload *w);
-/* An error if its pods may have data or somebody has set what it must survive, else a warning. */
+/*
+ * Returns the severity of a workload's findings: an error if its pods may have data or the user has
+ * set what it must survive, and otherwise a warning.
+ */
 enum severity severity_for(const struct workload *w);
 /* Whether a selector can't match the pods, also if an operator adds labels that are not known. */
 bool surely_differs(const struct selector *s, const struct workload *w);
-/* Whether such pods can stay on a failed node, or be placed there, because of a toleration. */
+/*
+ * Returns whether a toleration lets pods stay on a failed node, or be placed there. It is false
+ * unless restarts_at_once() is true.
+ */
 bool tolerates_failure(const struct workload *w);
 
 /* ---- resources.c ---- */
@@ -321,7 +360,7 @@ bool tolerates_failure(const struct workload *w);
  */
 void read_document(struct manifests *m, size_t file, const struct yaml_node *document,
                    const struct yaml_node *list, unsigned depth);
-/* Its pods take room on the nodes, but never move. */
+/* Adds a DaemonSet. Its pods take room on the nodes, but never move. */
 void read_daemon_set(const struct resource *r);
 /* Whether pods with this specification use ports of their node, so that it can run only one. */
 bool has_host_ports(const struct yaml_node *pod_spec);
@@ -346,7 +385,7 @@ bool is_listed_patch(const struct resource *r);
 void report_patch(const struct resource *r, const char *why);
 /* Adds a note that a resource is skipped. `why` and `hint` can be NULL. */
 void report_skipped(const struct resource *r, const char *why, const char *hint);
-/* The same, where `units` says what several such resources are. */
+/* Like report_skipped(). `units` is the plural noun under which several such notes are grouped. */
 void report_skipped_as(const struct resource *r, const char *units, const char *why,
                        const char *hint);
 /* Adds a note for a patch, or if a custom resource seems to create several pods. */
@@ -356,9 +395,12 @@ bool has_unread_pods(const struct manifests *m, const char *space);
 
 /* ---- variables.c ---- */
 
-/* Changes the tree of a resource, and sets its `unknown_value` and `assumed`. */
+/*
+ * Replaces the Flux variables in a resource's tree, and sets its `unknown_value` and `assumed`.
+ * cli/check/flux_variables.c finds their values.
+ */
 void substitute_variables(struct resource *r);
-/* Adds a note for either. */
+/* Reports a resource's `unknown_value`, or else the variable whose default was assumed. */
 void report_variables(const struct resource *r);
 /* Sets aside the workloads that depend on an unknown value, once they have their autoscalers. */
 void set_unknown_aside(struct manifests *m);
@@ -366,13 +408,17 @@ void set_unknown_aside(struct manifests *m);
 /* ---- autoscalers.c ---- */
 
 bool is_target_of(const struct autoscaler *a, const struct workload *w);
+/* Finds a workload's autoscaler, and takes its minimum and maximum number of pods from it. */
 void apply_autoscaler(const struct manifests *m, struct workload *w);
 
 /* ---- affected.c ---- */
 
 /* Marks the files whose workloads use a changed resource, once they have their autoscalers. */
 void mark_affected_workloads(struct manifests *m);
-/* Marks the rest of their quorums, and the budgets of all these, once groups are known. */
+/*
+ * Also marks the files with the other workloads of the affected quorums, and with the budgets of
+ * all affected workloads. Call it once groups are known.
+ */
 void mark_affected_budgets(struct manifests *m);
 
 /* ---- origins.c ---- */
@@ -384,9 +430,15 @@ void set_origins(struct manifests *m);
 
 /* ---- pinned_hosts.c ---- */
 
-/* Replaces names of hosts by nodes of a size, in different zones. Returns how many there are. */
+/*
+ * Replaces the host names in `rules` with assumed nodes in different zones. Returns the number of
+ * hosts.
+ */
 uint32_t assume_hosts(struct manifests *m, struct pod_rules *rules);
-/* Removes the names of hosts from a copy of rules. Returns that as advice, or NULL without any. */
+/*
+ * Removes the host names from `rules`, which must be a copy. Returns that change as advice, or NULL
+ * if the rules name no hosts.
+ */
 const char *unpin_hosts(struct arena *a, struct pod_rules *rules);
 
 /* ---- refused_values.c ---- */
@@ -410,21 +462,25 @@ void report_all_pods(struct manifests *m);
 
 /* ---- assumed_nodes.c ---- */
 
-/* Names the zones of a size as the manifests do. */
+/* Gives the zones of assumed nodes the names that the manifests use. */
 void name_zones(struct manifests *m);
-/* Removes rules for labels that nodes of a size lack, with a note. */
+/* Removes a workload's rules about labels that assumed nodes lack, and adds a note. */
 void assume_labels(struct manifests *m, struct workload *w);
 
 /* ---- pool_groups.c ---- */
 
 /* Finds the pools that belong together, and the workloads that their system joins. */
 void find_pool_groups(struct manifests *m);
-/* Checks them, once each workload has a result. */
+/* Checks each group of pools as a whole, once each workload has a result. */
 void check_pool_groups(struct manifests *m);
 
 /* ---- requirements.c ---- */
 
-/* A zone if there are three or more, else a node, unless a level is set. `survive`: or NULL. */
+/*
+ * Returns the failure that a workload must survive: the level in `survive`, or if that is NULL, in
+ * the options. The default is a zone if there are three or more, and otherwise a node. Returns
+ * FAILURE_OF_NOTHING for fewer than two replicas.
+ */
 enum failure_level find_required_level(const struct manifests *m, const char *survive,
                                        uint32_t replicas);
 /* Sets the system and the failure that `.faultline.yaml` has for a workload. */
@@ -435,9 +491,14 @@ void apply_workload_settings(const struct manifests *m, struct workload *w);
  */
 uint32_t pods_needed(const struct manifests *m, const struct workload *w, uint32_t replicas,
                      enum failure_level level);
-/* Whether the settings of its system let it lose no pod, however many it has. */
+/*
+ * Returns whether a workload's system is set up so that it can't lose a pod, however many it has.
+ */
 bool has_no_spare_copy(const struct workload *w);
-/* Whether it survives each failure that leaves enough pods, whichever of them have which data. */
+/*
+ * Returns whether the number of surviving pods alone decides if a workload survives, whichever pods
+ * have which data.
+ */
 bool needs_only_pods(const struct workload *w, uint32_t replicas, enum failure_level level);
 /* Sets what a workload must survive, and how many pods it needs. */
 void find_requirements(struct manifests *m, struct workload *w);
@@ -459,24 +520,26 @@ void add_why(struct manifests *m, struct diag *d, const char *fmt, ...);
 
 /* ---- workload_findings.c ---- */
 
-/* " (max-replicas = 1)": the setting that decides how many pods it needs. */
+/* Returns the setting that decides how many pods a workload needs: " (max-replicas = 1)". */
 const char *reason_of_need(struct arena *a, const struct workload *w);
+/* Like severity_for(), but a warning in a single-node cluster unless `survive` is set. */
 enum severity failure_severity(const struct manifests *m, const struct workload *w);
 /*
- * Reports pods of several workloads that gather while a zone is gone. `q` is about all of them,
- * with the rules of `w`.
+ * Reports pods of several workloads that can gather in one zone while another is gone. `q` is about
+ * all of them, with the rules of `w`.
  */
 void report_common_gathering(struct manifests *m, const struct workload *w, const char *name,
                              const struct placement_question *q);
+/* Adds the findings that follow from a workload's result. */
 void report_workload(struct manifests *m, struct workload *w);
 
 /* ---- room_findings.c ---- */
 
 /* Reports spread constraints that count a failed domain, if the nodes of the pods are unknown. */
 void report_failed_domains(struct manifests *m, const struct workload *w);
-/* How many pods a rule keeps out, and its number among the required ones about the workload. */
+/* How many pods a rule keeps pending, and its index among the workload's required rules. */
 struct held_rule { uint32_t pods, rule; };
-/* Reports a spread constraint that does so after a failure of the level. */
+/* Reports a spread constraint that keeps pods pending after a failure of the level. */
 void report_held_pods(struct manifests *m, const struct workload *w, enum failure_level level,
                       struct held_rule held);
 /* Reports the worst failure of each level after which pods have no room. */
@@ -490,17 +553,22 @@ bool has_placed_pods(const struct manifests *m, const struct workload *w);
 /* ---- config_maps.c ---- */
 
 /*
- * Corrects whether its pods vote by the ConfigMaps that it mounts. Call it once scopes are known.
+ * Corrects whether a workload's pods vote, by the ConfigMaps that it mounts. Call it once scopes
+ * are known.
  */
 void apply_configuration(const struct manifests *m, struct workload *w);
 
+/* Returns whether a workload mounts the ConfigMap with this name. */
 bool mounts_config(const struct workload *w, const char *name);
-/* Adds the ConfigMaps that it mounts, and the variables and arguments of its containers. */
+/* Adds the ConfigMaps that a workload mounts, and the variables and arguments of its containers. */
 void sb_add_configuration(struct strbuf *sb, const struct manifests *m, const struct workload *w);
 
 /* ---- kustomized.c ---- */
 
-/* Sets aside the workloads and budgets that a kustomization may change. True: it has warned. */
+/*
+ * Leaves the workloads and budgets unchecked that a kustomization may change. Returns whether it
+ * has added a warning.
+ */
 bool set_changed_aside(struct manifests *m);
 
 /* ---- containers.c ---- */
@@ -517,13 +585,14 @@ void find_volume_scope(struct manifests *m, struct workload *w);
 
 /*
  * Disks that exist before their pods are spread over all zones. If their class excludes some, they
- * count as disks that wait, which may be in any of the others. Call it once zones have their names.
+ * count as WaitForFirstConsumer disks, which may be in any of the others. Call it once zones have
+ * their names.
  */
 void limit_early_disks(const struct manifests *m, struct workload *w);
 
-/* Says how the claim that all its pods mount restricts them, and what to do. */
+/* Returns a text about how w->shared_claim restricts the pods, and what to do. */
 const char *explain_shared_claim(struct arena *a, const struct workload *w);
-/* Where the disks of its pods keep them. A disk of an unknown class is in a zone. */
+/* Returns where a workload's disks keep its pods. A disk of an unknown class is in a zone. */
 enum volume_scope scope_of_disks(const struct manifests *m, const struct workload *w);
 /* Whether the parameters of a StorageClass ask for disks in several zones. */
 bool has_redundant_disks(const struct yaml_node *parameters);
@@ -531,8 +600,8 @@ bool has_redundant_disks(const struct yaml_node *parameters);
 /* ---- misplaced_keys.c ---- */
 
 /*
- * Reports keys that are almost one of those that are read here: Kubernetes ignores them, and their
- * rules with them.
+ * Reports keys of `mapping` that look like typos of the `known` ones. Kubernetes ignores them, and
+ * their rules with them.
  */
 void check_keys(const struct resource *r, const struct yaml_node *mapping,
                 const char *const *known);
@@ -543,7 +612,7 @@ void check_workload_keys(const struct resource *r, const struct yaml_node *pod);
 
 /* Sets how many pods of other workloads each rule counts, once scopes are known. */
 void count_other_pods(struct manifests *m);
-/* Then sets how many of these their own rules permit in one zone. */
+/* After count_other_pods(), sets how many of those pods their own rules permit in one zone. */
 void limit_other_pods(struct manifests *m);
 /* Adds labels to the selector of each workload until it matches no other pods, if possible. */
 void narrow_selectors(struct manifests *m);
@@ -569,22 +638,25 @@ void check_unused_budget(struct manifests *m, struct pod_index *index,
 /* ---- fixes.c ---- */
 
 /*
- * "labelSelector: {matchLabels: {app: db}}", with the whole selector of the workload: a part of it
- * may match pods of others, which would then count, too.
+ * Returns "labelSelector: {matchLabels: {app: db}}", with the whole selector of the workload: a
+ * part of it may match pods of others, which would then count, too.
  */
 const char *selector_text(const struct selector *selector, struct arena *a);
 /*
- * What follows a change that lets `replicas` pods survive a failure of the level: "; any zone may
- * then fail" if that is certain, and what to do about disks that exist.
+ * Returns the end of the advice for a change that lets `replicas` pods survive a failure of the
+ * level: "; any zone may then fail" if that is certain, and what to do about disks that exist.
  */
 const char *promise_text(struct manifests *m, const struct workload *w, uint32_t replicas,
                          enum failure_level level);
-/* Why no rule lets so many pods survive, with what to change instead; or NULL if one may. */
+/*
+ * If no rule can let `replicas` pods survive a failure of the level, returns why, and what to
+ * change instead. Otherwise returns NULL.
+ */
 const char *explain_too_few_domains(struct manifests *m, const struct workload *w,
                                     uint32_t replicas, enum failure_level level);
 /*
- * ", in place of the existing one" if the API server would refuse one more required constraint for
- * the key. Otherwise empty.
+ * Returns ", in place of the existing one" if the API server would refuse one more required
+ * constraint for the key. Otherwise empty.
  */
 const char *replacement_text(const struct workload *w, const char *key);
 /* The minDomains that keeps `pods` from gathering while a domain of the level is gone. */
@@ -606,7 +678,7 @@ const char *exclude_other_pods(struct manifests *m, const struct workload *w,
 const char *start_without_pins(struct manifests *m, const struct workload *w);
 /* Whether a workload that names no namespace survives in one that its anti-affinity lists. */
 bool survives_in_listed_namespace(struct manifests *m, const struct workload *w);
-/* What to change so that its pods don't gather while a zone is gone, or NULL. */
+/* Returns advice that keeps the pods from gathering in one zone while another is gone, or NULL. */
 const char *prevent_gathering(struct manifests *m, const struct workload *w);
 /* What to change so that a workload survives what it must, or NULL. Texts belong to the arena. */
 const char *choose_fix(struct manifests *m, const struct workload *w);
@@ -619,25 +691,25 @@ void read_annotations(const struct resource *r, const struct yaml_node *metadata
 
 /* ---- arbiters.c ---- */
 
-/* The rules among these that also count the pods of another workload. */
+/* Returns the rules in `own` that also count the pods of `other`. */
 struct pod_rules common_rules(struct arena *a, const struct pod_rules *own,
                               const struct workload *other);
 /* Finds the arbiters of all workloads. */
 void find_arbiters(struct manifests *m);
 /* A selector for the pods of a workload and of its arbiter. Empty if they share no label. */
 struct selector selector_with_arbiter(struct arena *a, const struct workload *w);
-/* Asks about the pods of a workload and of its arbiter, with these rules. */
+/* Like question_of(), for the pods of a workload and its arbiter together, with these rules. */
 struct placement_question question_with_arbiter(struct manifests *m, const struct workload *w,
                                                 const struct pod_rules *rules);
-/* Whether it survives with its arbiter if these rules are about the pods of both. */
+/* Whether a workload survives with its arbiter if these rules are about the pods of both. */
 bool survives_with_arbiter(struct manifests *m, const struct workload *w,
                            const struct pod_rules *rules);
 
 /* ---- running_pods.c ---- */
 
 /*
- * Reads the pods of an export. Pods with the same owner, rules and requests are a workload.
- * `list`: the one that has the document among its items, or NULL. Its items can omit their kind.
+ * Reads the pods of an export. Pods with the same owner, rules and requests are a workload. `list`:
+ * the resource that has the document among its items, or NULL. Its items can omit their kind.
  */
 void read_exported(struct manifests *m, size_t file, const struct yaml_node *document,
                    const struct yaml_node *list);

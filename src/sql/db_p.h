@@ -37,7 +37,7 @@ sqlite3_stmt *db_query(sqlite3 *db, const char *sql, const char *types, ...);
 /* Binds new values in the same way, and runs a statement without rows. Returns false on error. */
 __attribute__((format(printf, 2, 3)))
 bool db_write(sqlite3_stmt *st, const char *types, ...);
-/* Runs statements that return nothing. */
+/* Runs statements without rows. Returns false on error. */
 static inline bool db_exec(sqlite3 *db, const char *sql)
 {
 	return sqlite3_exec(db, sql, NULL, NULL, NULL) == SQLITE_OK;
@@ -54,6 +54,7 @@ int64_t db_number(sqlite3 *db, const char *sql, int64_t missing);
 
 /* Returns a column as text, or "" for NULL. Valid until the next step. */
 const char *db_text(sqlite3_stmt *st, int column);
+/* Like db_text(), but returns a copy in the arena. */
 static inline const char *db_copy(sqlite3_stmt *st, int column, struct arena *a)
 {
 	return arena_strdup(a, db_text(st, column));

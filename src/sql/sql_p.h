@@ -24,7 +24,7 @@ struct sql {
 	/* a table is being declared; the authorizer must then allow changes of SQLite's schema */
 	bool declaring;
 	bool may_sort;         /* the query being prepared may depend on the order of rows */
-	/* of the running query */
+	/* The rest is about the running query. */
 	const struct sql_limits *limits;
 	uint64_t steps;
 	double last_check;         /* last check of the clock */

@@ -29,7 +29,7 @@
 /* A key sequence of this terminal from terminfo, in addition to the common ones. */
 struct key_string { const char *bytes; int32_t key; };
 
-/* The answer to BACKGROUND_QUERY. */
+/* The terminal's reply to the query for its background color. */
 enum background { BACKGROUND_UNKNOWN, BACKGROUND_DARK, BACKGROUND_LIGHT };
 
 #define SEQUENCE_MAX 64 /* stored bytes of a sequence; the rest is parsed but not stored */
@@ -39,9 +39,9 @@ struct terminal_input {
 	size_t nstrings;
 	bool mouse; /* mouse reports are enabled; otherwise they are ignored */
 	enum background background;
-	struct event event;       /* the last one */
-	bool has_event;           /* it wasn't taken yet */
-	mbstate_t partial;        /* state of an incomplete character */
+	struct event event; /* the last complete event */
+	bool has_event;     /* `event` hasn't been returned yet */
+	mbstate_t partial;  /* state of an incomplete character */
 	/* An incomplete sequence, from ESC on. `len` is 0 if there is none, and may be too large. */
 	char sequence[SEQUENCE_MAX];
 	size_t len;
@@ -80,6 +80,7 @@ void screen_init(const struct term_options *options);
 void screen_set_theme(enum theme theme, bool background_known);
 /* Draws the grid and places the cursor. Only changes are sent to the terminal. */
 void screen_show(const struct grid *g);
+/* Makes the next screen_show() redraw the whole terminal. */
 void screen_repaint(void);
 void screen_release(void);
 
@@ -87,7 +88,10 @@ void screen_release(void);
 
 /* The second terminal shows the slides to the audience. The first one keeps the keys and notes. */
 
-/* Returns false if the terminal was closed and a notice about it was shown. */
+/*
+ * Draws the current slide. Returns false if the terminal was closed and a notice about it was
+ * shown.
+ */
 bool projector_show(struct projector *p, struct ui *ui);
 
 #endif

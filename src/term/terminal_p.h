@@ -34,7 +34,10 @@ void terminal_forget(void);
 void restore_prepare(void);
 /* Writes to the terminal directly, not through curses. */
 void terminal_write(const char *text, size_t len);
-/* The handler has its own stack, because the crash may be a stack overflow. */
+/*
+ * Install and remove the handlers that restore the terminal after a crash or an unexpected exit.
+ * The signal handler has its own stack, because the crash may be a stack overflow.
+ */
 void restore_guard(void);
 void restore_unguard(void);
 /* Enable and disable features that curses doesn't support: bracketed paste and mouse reports. */

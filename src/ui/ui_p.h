@@ -38,8 +38,8 @@ void prompt_release(struct ui *ui);
 void prompt_open(struct ui *ui, enum prompt_kind kind, const char *text);
 bool prompt_is_open(const struct ui *ui);
 /*
- * Handles a key. After Enter, *ret_text is the text, which the caller runs and frees. Otherwise it
- * is NULL.
+ * Handles a key, and returns the kind of prompt that got it. After Enter, *ret_text is the text,
+ * which the caller runs and frees. Otherwise it is NULL.
  */
 enum prompt_kind prompt_key(struct ui *ui, int32_t key, char **ret_text);
 void prompt_paste(struct ui *ui, const char *text);
@@ -48,6 +48,7 @@ const char *prompt_text(const struct ui *ui, enum prompt_kind kind);
 /* Draws the prompt in the row of steps, and its keys in the row below. */
 void prompt_draw(const struct ui *ui, struct grid *g);
 
+/* Runs the text that was entered at a prompt of this kind. */
 void prompt_run(struct ui *ui, enum prompt_kind kind, const char *text);
 
 /* Shows the domains as a grid (VIEW_REPLICAS) or a map (VIEW_MAP). */
@@ -73,11 +74,12 @@ void sentences_update(struct ui *ui);
 enum { TABS = 4 };
 struct tab { enum view_id view; const char *command, *name; };
 extern const struct tab tabs[TABS];
-/* Returns the view whose tab is highlighted. The details belong to the one that led there. */
+/* Returns the view whose tab is highlighted. The details belong to the view that led there. */
 enum view_id ui_open_tab(const struct ui *ui);
 
 /* Updates the views with new results, so that drawing needs no changes. */
 void ui_prepare_frame(struct ui *ui);
+/* Returns the rectangle of the view that is open over the panels, without its title row. */
 struct rect frame_open_inside(const struct ui *ui);
 /* Draws the last row: keys that are useful now. */
 void key_bar_draw(const struct ui *ui, struct grid *g);
@@ -91,25 +93,30 @@ void search_again(struct ui *ui, int by);
 void search_for(struct ui *ui, const char *word);
 /* Continues a search in many names. Returns whether there is more to do. */
 bool search_work(struct ui *ui, uint32_t *budget);
-/* Ends it before the next event, but not before its match is selected. */
+/* Ends the search before the next event. If it has no match yet, it first looks for one. */
 void search_stop(struct ui *ui);
 
 /* ---- service_table.c ---- */
 
-/* If the rows don't all fit, the services that are hit hardest come first. */
+/* Draws the table of services. If they don't all fit, the hardest hit come first. */
 void service_table_draw(const struct ui *ui, struct grid *g, struct rect r);
 
 /* ---- title_row.c ---- */
 
+/* Returns the width of all tabs. With `brief`, only the open tab is shown. */
 int cells_of_tabs(const struct ui *ui, bool brief);
 void put_tabs(const struct ui *ui, struct grid *g, bool brief);
-/* If there isn't enough room, the note about quiz mode replaces the title. */
+/* Draws the title. If there isn't enough room, the note about quiz mode replaces it. */
 void put_title(const struct ui *ui, struct pen *p);
-/* A long title ends after a whole word. A click on it opens the description of the file. */
+/*
+ * Draws the top of a narrow screen. A long title ends after a whole word. A click on it opens the
+ * description of the file.
+ */
 void put_narrow_top(const struct ui *ui, struct grid *g);
 
 /* ---- steps_row.c ---- */
 
+/* Draws the last rows: the prompt, or else the key bar below the message or the steps. */
 void put_bottom(const struct ui *ui, struct grid *g);
 
 /* ---- scroll.c ---- */

@@ -6,11 +6,17 @@
  * inventory_finish() then applies the rules that are the same for all kinds. It finds the levels,
  * replaces characters that names can't have, merges machines, finds out which were down, and sorts
  * everything. Guesses, skipped content and errors are reported as diagnostics with positions. Users
- * of the result, such as the YAML writer and `load`, read its arrays and don't depend on kinds.
+ * of the result, such as the YAML writer and the loader, read its arrays and don't depend on kinds.
  *
  * Strings are in the arena of the inventory or in the text of an export, which must outlive it.
  *
- * Fields marked "final" are set by inventory_finish().
+ * Machines, services, shards and the like refer to each other by their indexes in the arrays of
+ * struct inventory. Fields marked "final" are set by inventory_finish().
+ *
+ * Each kind has the same rules for evidence that conflicts or is missing. They are in
+ * import/inventory/disputes.c for exports that disagree about a member, other_clusters.c for
+ * exports of different clusters, two_names.c for machines with two names, and gaps.c for members in
+ * no shard or quorum.
  */
 #ifndef IMPORT_INVENTORY_INVENTORY_H
 #define IMPORT_INVENTORY_INVENTORY_H
@@ -34,23 +40,24 @@
 struct failed_command {
 	const char *name; /* for messages: "kafka-topics.sh" */
 	const char *run;  /* the whole command, or NULL */
-	const char *kind; /* of its output, such as "kafka"; NULL: it can be about any machine */
+	/* the kind of its output, such as "kafka"; NULL: it can be about any machine */
+	const char *kind;
 };
 
 /* Options of an import. Zeros are the defaults. */
 struct import_options {
-	/* converts YAML to JSON, because only `load` parses YAML; NULL: YAML is not recognized */
+	/* converts YAML to JSON for the readers; NULL: YAML is not recognized */
 	void (*yaml)(const char *text, size_t len, struct yaml_meaning *ret);
 	/* "NAME=KEY": the label KEY is the level NAME; in the order of the levels */
 	const char *const *levels;
 	size_t nlevels;
-	const char *service;                 /* name for services without one in the export */
-	const char *const *only, *const *except; /* patterns for names of shards */
+	const char *service;                     /* name for services without one in the export */
+	const char *const *only, *const *except; /* shard name patterns to include and to exclude */
 	size_t nonly, nexcept;
 	/* "topic": creates a service for each topic, not one for each set of parameters */
 	const char *per;
 	bool as_of_now;                      /* imports lagging replicas as learners */
-	/* for a plan with both: uses the proposed placement instead of the current one */
+	/* if a reassignment plan has a current and a proposed placement, uses the proposed one */
 	bool proposed;
 	/* a placement file refers to the exports, so messages don't recommend options of `import` */
 	bool in_file;
@@ -59,9 +66,9 @@ struct import_options {
 	/* the command has no options for exports, so messages don't recommend any */
 	bool without_options;
 	/*
-	 * Texts that `inventory.members` had after earlier imports, the newest first. The first one
-	 * that has a machine of the first export's kind in common with these exports is used: its
-	 * members that are missing now were down.
+	 * The values of `inventory.members` after earlier imports, newest first. The import uses the
+	 * first text that shares a machine with these exports, counting only machines of the first
+	 * export's kind. Members that this text has and the exports lack count as down.
 	 */
 	const char *const *earlier;
 	size_t nearlier;
@@ -77,9 +84,11 @@ struct import_options {
 	size_t nfailed;
 	/* pods without data are used, too, so that no message says that they are skipped */
 	bool uses_all_pods;
-	struct pod_products own_systems;     /* of the placement file, to recognize their pods */
+	/* systems defined in the placement file, to recognize their pods */
+	struct pod_products own_systems;
 };
 
+/* Bits of found_machine.flags. */
 enum found_flags {
 	FOUND_UP = 1,      /* an export shows that the machine is up */
 	FOUND_DOWN = 2,    /* an export says that it is down */
@@ -98,21 +107,23 @@ enum found_flags {
 	FOUND_CAN_HOST = 1024, /* in a list of machines that can run replicas of other systems */
 	FOUND_IN_LOCATED_EXPORT = 2048, /* in an export that has locations */
 	FOUND_UNKNOWN_LEVEL = 4096,     /* final: a level of its location is unknown */
-	FOUND_UNASSIGNED = 8192,        /* not a machine: it represents all lost ones */
-	/* another machine has all that exports say about it; set together with FOUND_MERGED */
+	FOUND_UNASSIGNED = 8192,        /* not a real machine: it stands for all lost machines */
+	/* a duplicate whose facts were moved to another machine; set together with FOUND_MERGED */
 	FOUND_FORGOTTEN = 16384,
 	/* only earlier exports have it: see import_options.earlier */
 	FOUND_MISSING = 32768,
 	FOUND_UNCLEAR = 1 << 16,     /* an export has no known word for its state */
 	FOUND_PLACEHOLDER = 1 << 17, /* it stands for a member that no export lists */
 	FOUND_POD = 1 << 18,         /* final: it is a pod on its host */
-	/* it is missing in a list of all that are up, but another process on it is up */
+	/* a list of all members that are up lacks it, but another process on it is up */
 	FOUND_DISPUTED = 1 << 19,
-	FOUND_NAMELESS = 1 << 20, /* its real name is unknown for now, so it isn't remembered */
+	/* its real name is unknown for now, so `inventory.members` omits it */
+	FOUND_NAMELESS = 1 << 20,
 };
 
 struct kind;
 
+/* What a kind places replicas on: a host, or a process such as a broker or an OSD. */
 struct found_machine {
 	const char *name;    /* final: as shown to users */
 	/* name to use without FOUND_CONFIRMED, such as "controller-101"; or NULL */
@@ -123,37 +134,42 @@ struct found_machine {
 	const char *host;    /* the host that it runs on, or NULL if unknown */
 	const char *word;    /* what the kind calls a machine: "broker", "node" */
 	struct src_pos pos;
-	uint32_t labels;     /* first label, or NOTHING */
+	uint32_t labels;       /* first of a linked list in inventory.labels, or NOTHING */
 	uint32_t shared_links; /* first link to a shared domain, or NOTHING */
-	uint32_t domain;     /* final: index in `domains`, or NOTHING for FOUND_MERGED */
-	uint32_t flags;
-	/* a bit for each kind: those that saw it up, and (final) those that have replicas on it */
+	uint32_t domain;       /* final: index in `domains`, or NOTHING for FOUND_MERGED */
+	uint32_t flags;        /* enum found_flags */
+	/*
+	 * Sets with a bit for each kind. up_for: kinds whose exports show the machine up. member_of
+	 * (final): kinds that have replicas on it.
+	 */
 	uint32_t up_for, member_of;
-	uint16_t source;     /* last export that named it */
-	uint32_t named;      /* last entry of it in inventory_work.named_machines */
+	uint16_t source; /* last export that named it */
+	uint32_t named;  /* index of its last entry in inventory_work.named_machines */
 	/* kind of the list that sets FOUND_IN_LIST, or NULL; list_source is its export */
 	const struct kind *list;
 	uint16_t list_source;
 	uint32_t outer_host; /* final: the outermost machine that it runs on, or NOTHING */
-	/* bytes that its disks can hold, and hold; AMOUNT_NONE if unknown */
+	/* total and used bytes of its disks; AMOUNT_NONE if unknown */
 	double capacity, used;
 	const char *lag;     /* how far its replica is behind, such as "11 MB"; or NULL */
 	const char *fault;   /* why it doesn't replicate, such as "is locked against writes"; or NULL */
-	const char *contact; /* where it answered for itself, or where to ask it; or NULL */
+	const char *contact; /* the address at which it replied or can be asked, or NULL */
 	bool is_unnoticed;   /* it didn't answer, but the cluster still lists it as up */
-	bool is_unasked;     /* it could be asked itself, but only others say that it is up */
+	/* only other members say that it is up, although it could be asked directly */
+	bool is_unasked;
 	const char *ambiguous_name; /* final: one of its names that several machines have, or NULL */
 };
 
 /* A label of a machine, which can be a level of its location. */
 struct found_label {
-	uint32_t next;
-	uint16_t level;      /* index in inventory.levels */
-	uint16_t source;     /* export that sets it; --topology overrides others */
+	uint32_t next;   /* index of the machine's next label, or NOTHING */
+	uint16_t level;  /* index in inventory.levels */
+	uint16_t source; /* export that sets it; --topology overrides others */
 	const char *value;
 	struct src_pos pos;
 };
 
+/* A level of the topology, such as "rack". */
 struct found_level {
 	const char *name;
 	bool set_by_user;    /* set by --level */
@@ -161,9 +177,11 @@ struct found_level {
 };
 
 #define MAX_LEVEL_LIMITS 12
+/* At most `most` replicas in each domain of a level, which is an index in inventory.levels. */
 struct level_limit { uint32_t level, most; };
 struct level_limits { struct level_limit at[MAX_LEVEL_LIMITS]; uint32_t n; };
 
+/* A key and a value that an imported service gets in the placement file. */
 struct found_setting {
 	const char *key, *value; /* "min_insync", "2" */
 	/* `value` is a flow mapping in YAML syntax, such as "{rack: 1}", not plain text */
@@ -183,8 +201,8 @@ struct found_service {
 	const char *comment;     /* or NULL */
 	VEC(struct found_setting) settings;
 	struct src_pos pos;
-	bool single;             /* has one shard with the name of the service */
-	bool lacks_volumes;      /* members without a disk, which is why they count as stateless */
+	bool single;        /* has one shard with the name of the service */
+	bool lacks_volumes; /* it counts as stateless only because its pods have no volumes */
 	/* each shard is a cluster of its own in one domain, such as a datacenter of Consul */
 	bool federated;
 	bool superseded;         /* final: skipped, because another export has its shards */
@@ -201,23 +219,27 @@ struct found_shard {
 	uint16_t source;         /* export that has it */
 	bool inexact;            /* another export that has the same shard takes precedence */
 	bool lacks_copy;         /* the system has yet to replace a copy that no export places */
-	uint8_t enough;          /* it served nothing: see inv_mark_unavailable(); 0: it worked */
+	/*
+	 * 0 if the shard worked. If it served nothing: how many replicas it needs, or UINT8_MAX for a
+	 * majority of its voters.
+	 */
+	uint8_t enough;
 };
 
 struct found_replica {
 	uint32_t machine;
-	uint16_t rank;           /* sort key of replicas; replicas of equal rank are sorted by name */
-	uint8_t role;            /* enum role */
-	bool lagging : 1;        /* not in sync */
-	bool stalls : 1;         /* and writes would wait for it, even if it votes already */
-	bool keeps_vote : 1;     /* the cluster hasn't removed it from its voters, even if it is down */
-	bool has_position : 1;   /* an output shows how far it is */
-	bool is_idle : 1;        /* it has told its position, but wasn't seen to advance */
-	bool shows_link : 1;     /* an output would show if it had just been cut off */
-	bool shows_pause : 1;    /* or if it were paused or locked */
-	bool usual : 1;          /* a voter, or what its system makes of a replica without a role */
-	bool missing : 1;        /* only earlier exports have it: see import_options.earlier */
-	bool stopped : 1;        /* final: was up, but served nothing */
+	uint16_t rank;         /* sort key of replicas; replicas of equal rank are sorted by name */
+	uint8_t role;          /* enum role */
+	bool lagging : 1;      /* not in sync */
+	bool stalls : 1;       /* it lags, and writes would wait for it, even if it votes already */
+	bool keeps_vote : 1;   /* the cluster hasn't removed it from its voters, even if it is down */
+	bool has_position : 1; /* an output shows its position in the log */
+	bool is_idle : 1;      /* it reported its position, but wasn't seen to advance */
+	bool shows_link : 1;   /* an output would show if it had just been cut off */
+	bool shows_pause : 1;  /* an output would show if it were paused or locked */
+	bool usual : 1;        /* no role is given: it votes, unless its system has another default */
+	bool missing : 1;      /* only earlier exports have it: see import_options.earlier */
+	bool stopped : 1;      /* final: was up, but served nothing */
 };
 
 /* A domain of the final tree, in pre-order. */
@@ -226,7 +248,7 @@ struct found_domain {
 	/* shortest end of its path that is unique in the file */
 	const char *reference;
 	uint32_t machine;        /* or NOTHING */
-	/* of its machine if replicas are at this level, otherwise AMOUNT_NONE */
+	/* disk bytes of its machine if replicas are at this level, otherwise AMOUNT_NONE */
 	double capacity, used;
 	uint8_t depth;           /* 1 is the first level */
 	bool down;
@@ -237,7 +259,7 @@ struct found_name { uint32_t domain; const char *name; };
 
 /* A shared domain, such as a power panel, whose failure takes down several machines. */
 struct found_shared {
-	/* identifies it among those of the same kind: its number or its name */
+	/* its number or its name; unique among shared domains of the same kind */
 	const char *key;
 	const char *name, *kind; /* kind: "power", or NULL */
 	const char *site;        /* added before the name if others have the same one; or NULL */
@@ -252,7 +274,7 @@ struct inventory {
 
 	VEC(struct found_machine) machines;
 	VEC(struct found_label) labels;
-	/* final: from the largest to the smallest; the last one is that of the machines */
+	/* final: from the largest level to the smallest, which has the machines */
 	VEC(struct found_level) levels;
 	VEC(struct found_service) services;
 	/* final: sorted by service and name, followed by an extra one without a service */
@@ -263,8 +285,9 @@ struct inventory {
 	stop_list stops;
 	/* final: sorted by name; those without members are removed */
 	VEC(struct found_shared) shared;
-	VEC(uint32_t) service_order;         /* final: services that have shards, by name */
-	VEC(struct found_name) other_names;  /* final: only with `in_memory` */
+	VEC(uint32_t) service_order;        /* final: services that have shards, by name */
+	VEC(struct found_name) other_names; /* final; filled only with options.in_memory */
+	/* what `kubectl drain` would run into on each machine */
 	VEC(struct found_drain_fact {
 		enum drain_fact fact;
 		uint32_t machine;
@@ -272,7 +295,7 @@ struct inventory {
 	})
 	drain_facts;
 	VEC(struct found_unknown) unknowns;  /* all that the exports leave unknown */
-	/* final, with `in_memory`: what a yes assumes about members, because no output shows it */
+	/* final, with options.in_memory: what a yes from `can` assumes, because no output shows it */
 	VEC(const char *) trusted;
 	/* final: a member that seems current stands still, while others have advanced */
 	bool has_standstill;
@@ -281,7 +304,10 @@ struct inventory {
 	const char *no_requirement;          /* why no service gets a default requirement, or NULL */
 	/* final: all members, as a text for `import_options.earlier`; or NULL */
 	const char *members;
-	/* final: number of members that only an earlier text had, and its index or SIZE_MAX */
+	/*
+	 * Final. missing: how many members only an earlier import had. same_cluster: the index of that
+	 * import in options.earlier, or SIZE_MAX.
+	 */
 	size_t missing, same_cluster;
 
 	struct inventory_work *work;         /* private to src/import */
@@ -295,8 +321,9 @@ const char *inventory_members_without_locations(const char *members, struct aren
 /* Completes the inventory after all exports are read. Returns false if there are any errors. */
 bool inventory_finish(struct inventory *inv);
 /*
- * Reports each kind of `inv` whose states none of `all` shows: a machine that was down counts as
- * up. inventory_finish() does this, except with `in_file`.
+ * Reports each kind in `inv` for which none of the `n` inventories in `all` shows whether machines
+ * are up, so that a machine that was down counts as up. inventory_finish() does this itself, except
+ * with options.in_file.
  */
 void inventory_report_unknown_states(const struct inventory *inv,
                                      const struct inventory *const *all, size_t n,

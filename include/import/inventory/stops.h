@@ -14,10 +14,11 @@
 
 #define EVERY UINT32_MAX /* all shards of a service, or all places of a shard */
 
+/* What the actions must do to a replica, to reproduce the state in the exports. */
 enum stop_effect {
 	KEEPS_RUNNING,
 	MUST_STOP,
-	CAN_STOP, /* it was down, and not in sync with the others */
+	CAN_STOP, /* either is fine: it was down, and not in sync with the others */
 };
 
 struct stoppable_replica {
@@ -30,8 +31,8 @@ struct found_stop { uint32_t service, shard, place; };
 typedef VEC(struct found_stop) stop_list;
 
 /*
- * Appends the actions for these replicas. Those of a service must be adjacent, and so must those of
- * a shard. Places have numbers below `nplaces`.
+ * Appends the actions for these replicas to `ret`. The replicas of each service must be adjacent,
+ * and so must the replicas of each shard. Places have numbers below `nplaces`.
  */
 void stops_find(const struct stoppable_replica *replicas, size_t n, uint32_t nplaces,
                 stop_list *ret);

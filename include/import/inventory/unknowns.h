@@ -1,7 +1,7 @@
 /*
  * unknowns - what the exports of an inventory leave unknown.
  *
- * A placement that is made of them has these in its section `doubts`, and the findings FL097 to
+ * An imported placement lists these unknowns in its section `doubts`, and the findings FL097 to
  * FL099 show them at their positions in the exports.
  */
 #ifndef IMPORT_INVENTORY_UNKNOWNS_H
@@ -15,24 +15,27 @@
 #include "model/unknowns.h"
 
 /*
- * A cause of unknowns. In its texts, "[pod is|pods are]" has the words for one and for several, and
- * the number then precedes the text, unless that names {machines} or begins with a placeholder.
- * {file} is the name of the export, {title} that of its system, and {detail} what the reader added.
+ * The constant description of one cause of unknowns.
+ *
+ * Its texts are templates. "[pod is|pods are]" has the singular and the plural. The count then
+ * precedes the text, unless the text contains {machines} or begins with a placeholder. {file} is
+ * the export's name, {title} the system's name, and {detail} what the reader added.
  */
 struct unknown_form {
 	const char *id;      /* "pages"; the ID for --assume is then "netbox-pages" */
 	/*
-	 * INTERPRET_NONE for what was skipped, or another one that a file can state. INTERPRET_LOCATION
-	 * is about the last level
+	 * What is true if the unknown turns out badly: INTERPRET_NONE for skipped input, or any
+	 * interpretation that a placement file can state. INTERPRET_LOCATION is about the last level.
 	 */
 	enum interpretation interpretation;
 	const char *text;    /* what is unknown; completes "can't tell, because ..." */
 	const char *run;     /* the command that settles it, or NULL */
 	const char *fix;     /* what else to do, or NULL */
-	/* the finding, if it was released with other words than `text`; "" for no finding */
+	/* the finding's message, if it was released with other words than `text`; "": no finding */
 	const char *message;
 	/*
-	 * of the finding; NULL: FL097 for INTERPRET_NONE, FL098 for a value or `starts_down`, or FL099
+	 * The finding's code. NULL means FL097 for INTERPRET_NONE, FL098 for INTERPRET_VALUE or
+	 * `starts_down`, and otherwise FL099.
 	 */
 	const char *code;
 	bool is_premise;     /* INTERPRET_NONE: `text` is what results about its services assume */
@@ -41,26 +44,35 @@ struct unknown_form {
 
 struct kind;
 
+/* The occurrences of one unknown. Fields marked "final" are set by inventory_finish(). */
 struct found_unknown {
 	const struct unknown_form *form;
 	const struct kind *kind;      /* NULL if it is about all exports */
-	const char *relative;         /* of that kind, for {title}; or NULL */
-	uint32_t kind_bit;            /* as in found_machine.up_for; only set by readers */
-	const char *file, *detail;    /* of its first occurrence; can be NULL */
+	/* a product with the same tools as `kind`, for {title}; or NULL */
+	const char *relative;
+	uint32_t kind_bit;         /* as in found_machine.up_for; only set by readers */
+	const char *file, *detail; /* {file} and {detail} of the first occurrence, or NULL */
 	struct src_pos pos;
-	uint64_t n;                   /* how often it occurred */
-	uint32_t order;               /* among unknowns and notes, by their first occurrence */
-	/* final: machines that have a domain, in the order of domains; none stands for all */
+	uint64_t n;     /* how often it occurred */
+	uint32_t order; /* rank among all unknowns and notes, by first occurrence */
+	/*
+	 * The machines concerned; empty means all. Final: only machines that have a domain, in the
+	 * order of domains.
+	 */
 	VEC(uint32_t) machines;
-	/* the unknown ends if none has shards; final: those that have, and none for INTERPRET_MORE */
+	/*
+	 * The services concerned. The unknown is dropped if none of them has shards. Final: only
+	 * services with shards, and empty for INTERPRET_MORE.
+	 */
 	VEC(uint32_t) services;
-	/* as in struct unknown */
-	uint32_t spare;
-	bool is_movable;
+	uint32_t spare;  /* how many of its pods a step may take */
+	bool is_movable; /* evicted pods have no data, and start wherever there is room */
+	/* INTERPRET_MORE: a single-replica service that a drain only restarts elsewhere, or NULL */
 	const char *restarts;
-	const char *key, *value;      /* INTERPRET_VALUE: what the services have otherwise */
-	bool is_lost_by_reference;    /* final: a placement file that refers to the exports lacks it */
-	const char *id, *text, *run, *fix; /* final; the last two can be NULL */
+	const char *key, *value;   /* INTERPRET_VALUE: a setting and its less favorable value */
+	bool is_lost_by_reference; /* final: a placement file that refers to the exports lacks it */
+	/* final: the form's texts, filled in; `run` and `fix` can be NULL */
+	const char *id, *text, *run, *fix;
 };
 
 #endif

@@ -2,6 +2,10 @@
  * from_exports - makes a placement of the output of a system's own tools. `import` writes it to a
  * file, and other commands use it directly.
  *
+ * struct exports is an import in progress. The result is always the text of a placement file
+ * (write_placement.h), which is loaded like any other. struct imported (imported.h) keeps what the
+ * text can't hold, such as positions in the exports.
+ *
  *	struct exports e;
  *	exports_begin(&e, &options);
  *	for each file: exports_read(&e, &source, path, false);
@@ -23,19 +27,19 @@ struct exports {
 	/* Options that the caller sets after exports_begin(), like those in `inv.options`. */
 	const char *const *formats; /* "KIND" for all files, or "FILE=KIND" for one */
 	size_t nformats;
-	const char *survive;     /* level of the default requirement, "none", or NULL to choose it */
-	bool allows_no_shards;   /* a placement needs no shards */
+	const char *survive;   /* level of the default requirement, "none", or NULL to choose it */
+	bool allows_no_shards; /* a placement without shards isn't an error */
 
-	struct source source;    /* the exports are its other files, numbered from 1 */
+	struct source source;    /* owns the exports as its additional files, numbered from 1 */
 	struct diag_list diags;  /* findings about the exports */
-	const char *wrong_level; /* error message if `survive` is no level, or NULL */
+	const char *wrong_level; /* error message if `survive` isn't a level, or NULL */
 	struct inventory inv;
 	VEC(struct export) files;
 	VEC(const struct source *) settings; /* output of `faultline explain FILE --commands` */
 	struct strbuf title, systems;
 };
 
-/* `options.yaml` isn't needed. `e` must not move. */
+/* Begins an import. The caller needn't set `options->yaml`. `e` must not move afterward. */
 void exports_begin(struct exports *e, const struct import_options *options);
 /*
  * Reads an export and takes ownership of `file`. `topology`: use only the locations of machines.
@@ -52,8 +56,8 @@ bool exports_combine(struct exports *e, bool refers);
 void exports_end(struct exports *e);
 
 /*
- * Adds " --from" or another option of an `import` command, or "", and a word for it, quoted for a
- * shell.
+ * Adds an argument to an `import` command line: `option`, such as " --from" or "", then a space,
+ * and `word` quoted for a shell.
  */
 void sb_add_import_word(struct strbuf *sb, const char *option, const char *word);
 

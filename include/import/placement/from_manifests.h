@@ -9,9 +9,12 @@
 members_needed_fn members_needed;
 
 /*
- * Makes a placement of manifests, the worst that they permit, as exports_to_placement does. Takes
- * ownership of `sources`, which become the other files of `ret`. `nodes` is the option that sets
- * the nodes, or NULL, for the command in the text. `set.members_needed` isn't needed.
+ * Creates the worst placement that the `n` manifests in `sources` permit, as a text in memory.
+ * Takes ownership of the sources, which become the additional files of `ret`. Returns false if
+ * there are errors, which are in `ret_imported`.
+ *
+ * `nodes` is the option that set the nodes, or NULL; it appears in the command that the text
+ * quotes. The caller needn't set `set.members_needed`.
  */
 bool manifests_to_placement(const struct cluster *cluster, const char *nodes,
                             struct manifest_options set, struct source *sources, size_t n,

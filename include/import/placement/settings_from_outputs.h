@@ -1,4 +1,7 @@
-/* settings_from_outputs - takes or compares the settings that the output of their commands shows */
+/*
+ * settings_from_outputs - imports or verifies a cluster's real settings, from the output of the
+ * commands that `faultline explain FILE --commands` lists
+ */
 #ifndef IMPORT_PLACEMENT_SETTINGS_FROM_OUTPUTS_H
 #define IMPORT_PLACEMENT_SETTINGS_FROM_OUTPUTS_H
 
@@ -10,8 +13,8 @@ void settings_compare_with_outputs(const struct model *m, const struct source *o
                                    struct diag_list *diags);
 
 /*
- * Sets what the outputs show in the services of the inventory. They are in the same order in a
- * placement.
+ * Copies the settings that e->settings show into the services of e->inv. Relies on the services
+ * having the same order in the inventory and in its placement.
  */
 void settings_take_from_outputs(struct exports *e);
 

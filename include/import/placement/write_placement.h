@@ -15,18 +15,23 @@ struct referred_exports {
 	const char *kind;         /* format of all exports, or NULL */
 };
 
-/* Writes the file. `command` created it, for the first line. `refer`: NULL to write all data. */
+/*
+ * Writes a finished inventory as a placement file, whose first line quotes `command`. With `refer`,
+ * the file refers to the exports; if it is NULL, the file contains all data.
+ */
 void inventory_yaml(FILE *out, const struct inventory *inv, const char *command, const char *title,
                     const struct referred_exports *refer);
 
-/* the result of an import */
+/* What an import read and wrote, for its JSON report. */
 struct import_account {
 	const char *command, *output;  /* output: the file that was written, or NULL */
-	const char *placement;         /* its text if no file was written; NULL after errors */
+	/* the placement's text if no file was written; NULL after errors */
+	const char *placement;
 	const struct export *exports;  /* after inventory_read */
 	size_t nexports;
 	const struct source *source;   /* all exports, for the positions of findings */
 };
+/* Writes the report of `faultline import` as JSON. */
 void import_json(FILE *out, const struct inventory *inv, const struct import_account *account);
 
 /* Adds a title for the placement, such as "Kafka, from topics.txt and brokers.txt". */

@@ -1,8 +1,8 @@
-/* drain_facts - what `kubectl drain` meets on a node, beyond what decides whether it may run */
+/* drain_facts - what `kubectl drain` runs into on a node, apart from what makes it safe or not */
 #ifndef KUBERNETES_PODS_DRAIN_FACTS_H
 #define KUBERNETES_PODS_DRAIN_FACTS_H
 
-/* Each comes with a machine and a name. */
+/* Each fact comes with a machine, and with the name of a node, workload or pod. */
 enum drain_fact {
 	DRAIN_NODE,       /* the machine is the node with this name */
 	/* this workload has an emptyDir there, which kubectl deletes only if told to */

@@ -10,12 +10,13 @@
 
 #include "base/mem.h"
 
+/* A linked list of labels. NULL is the empty list. */
 struct label {
 	const char *key, *value;
 	const struct label *next;
 };
 
-/* Adds a label before `rest`. */
+/* Returns the list `rest` with a new label in front. */
 const struct label *label_new(struct arena *a, const char *key, const char *value,
                               const struct label *rest);
 /* The value of a label, or NULL. */

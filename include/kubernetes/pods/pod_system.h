@@ -1,6 +1,11 @@
 /*
- * pod_system - the replication system that a Kubernetes pod shows, by the key `kubernetes` of each
- * system. Manifests and exports of a running cluster both ask here.
+ * pod_system - recognizes the replicated system that a Kubernetes pod runs, by the key `kubernetes`
+ * in each system's file
+ *
+ * kubernetes/pods has what manifests and exports of a running cluster both need to know about pods,
+ * so that both get the same result: the system (here), how many pods must be up (pods_needed.h),
+ * and what a selector matches (labels.h). The caller parses its own format into a struct container
+ * for each container, and struct pod_system accumulates what they show.
  */
 #ifndef KUBERNETES_PODS_POD_SYSTEM_H
 #define KUBERNETES_PODS_POD_SYSTEM_H
@@ -22,21 +27,21 @@ struct container {
 
 struct pod_system {
 	/* set by the caller */
-	struct pod_products own;    /* systems of a file, which come before the built-in ones */
-	struct text_array claims;   /* the names of its volume claims */
+	struct pod_products own;  /* systems of a file, which come before the built-in ones */
+	struct text_array claims; /* the names of the pod's volume claims */
 
 	struct pod_product product; /* its name is NULL if the pod shows none */
 	enum member_need need;
-	bool has_no_data;           /* replicas of a master, or nodes that only answer requests */
+	bool has_no_data; /* the pods only copy a master, or only route requests */
 	bool is_arbiter;
-	uint32_t containers;        /* that were added */
-	/* a system that divides its data among the pods, also if they vote, too; or a NULL name */
+	uint32_t containers; /* how many were added so far */
+	/* a system that divides its data among the pods, even if they also vote; or a NULL name */
 	struct pod_product divided;
 };
 
 /* Call it for each container of a pod. The one with the strictest need decides. */
 void pod_system_add_container(struct pod_system *system, const struct container *container);
-/* Call it afterward. Labels only count if the containers show no system. */
+/* Call it after the last container. Labels only count if the containers show no system. */
 void pod_system_add_labels(struct pod_system *system, const struct label *labels);
 void container_release(struct container *container);
 

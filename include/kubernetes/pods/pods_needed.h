@@ -9,18 +9,22 @@
 
 /* How many copies a system has of each part of its data. */
 struct data_copies {
-	const char *system;            /* for which this is true */
-	uint32_t copies;               /* 0: not known */
-	uint32_t quorum;               /* of these that must be up */
-	bool ignores_zones;            /* the system is known to put them on any pods */
-	bool is_complete;              /* nothing else decides which pods have which data */
-	const char *source;            /* "max-replicas = 1"; NULL for the system's default */
+	const char *system; /* the system that these numbers are for */
+	uint32_t copies;    /* 0: not known */
+	uint32_t quorum;    /* how many of the copies must be up */
+	bool ignores_zones; /* the system is known to put copies on any pods */
+	bool is_complete;   /* nothing else decides which pods have which data */
+	/* the deciding setting, such as "max-replicas = 1"; NULL for the system's default */
+	const char *source;
 	const char *fix;               /* how to let it lose more pods, or NULL */
 };
 
-/* Returns what a system has by default. Its quorum is 0 if that isn't known. */
+/* Returns a system's default copies. The quorum is 0 if they aren't known. */
 struct data_copies pods_usual_copies(struct pod_product product);
-/* Whether any pods that fail together can have copies of the same data. */
+/*
+ * Returns whether pods that fail together can hold copies of the same data. `zone_fails`: they are
+ * the pods of one zone, instead of one node.
+ */
 bool pods_can_share_copies(const struct data_copies *data, uint32_t replicas, bool zone_fails);
 /* Returns how many pods have to be up for their votes. */
 uint32_t pods_for_votes(enum member_need need, uint32_t replicas);
@@ -34,10 +38,16 @@ uint32_t pods_for_copies(const struct data_copies *data, uint32_t replicas, uint
 
 #define PARITY_VARIABLE "MINIO_STORAGE_CLASS_STANDARD"
 
-/* The copies of a MinIO pool. `class`: the value of that variable, or NULL. */
+/*
+ * Returns the copies of a MinIO pool with `drives` drives in each server. `class` is the value of
+ * PARITY_VARIABLE, or NULL.
+ */
 struct data_copies erasure_set_of(struct arena *a, uint32_t servers, uint32_t drives,
                                   const char *class);
-/* Replaces `data` by a weaker pool, if a container names the servers and drives of one. */
+/*
+ * If a container names the servers and drives of a MinIO pool that is weaker than `data`, replaces
+ * `data` with that pool's copies.
+ */
 void erasure_sets_add(struct arena *a, const struct container *c, struct data_copies *data);
 
 #endif

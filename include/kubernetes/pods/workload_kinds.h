@@ -5,6 +5,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 
+/* What keeps a pod running, and thus what happens after it is evicted or lost. */
 enum pod_keeper {
 	KEPT_BY_NOBODY,   /* a pod without an owner, which nothing replaces */
 	KEPT_BY_IDENTITY, /* a StatefulSet: the same pod comes back, with its volumes */
@@ -15,7 +16,10 @@ enum pod_keeper {
 	KEPT_BY_OPERATOR, /* any other resource, such as a StrimziPodSet */
 };
 
-/* `kind` is that of a workload or of a pod's owner, and needs no NUL. `len` is 0 without one. */
+/*
+ * Classifies the `kind` of a workload or of a pod's owner, which needn't end in a NUL. `len` is 0
+ * for a pod without an owner.
+ */
 enum pod_keeper pod_keeper_of(const char *kind, size_t len);
 
 static inline bool pod_is_replaced_at_once(enum pod_keeper keeper)
@@ -33,7 +37,8 @@ static inline bool pod_is_bound_to_node(enum pod_keeper keeper)
 
 /*
  * Returns how many bytes of the name of a pod's owner are the name of its workload: the ReplicaSet
- * "web-5d8f7c9b6d" belongs to the Deployment "web". `hash` is the pod's label above, or NULL.
+ * "web-5d8f7c9b6d" belongs to the Deployment "web". `hash` is the pod's TEMPLATE_HASH_LABEL, or
+ * NULL.
  */
 size_t workload_name_length(const char *kind, const char *owner, const char *hash);
 

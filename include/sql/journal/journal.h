@@ -1,6 +1,10 @@
 /*
  * journal - saved explorer sessions, and results of `check --record`, in a single SQLite file.
  *
+ * struct journal is the open file. A struct recording writes one session, struct saved_session is a
+ * session that was read back, and struct saved_check is one run of `check`. Journals of earlier
+ * releases are migrated when they are opened.
+ *
  *	struct journal *j = journal_open("/home/me/.local/state/faultline/journal.db", JOURNAL_WRITE);
  *	struct recording *r = recording_new(j, &file, began);
  *	if (!recording_step(r, "kill /eu/eu-1", now, &outcome))
@@ -49,9 +53,12 @@ struct journal *journal_open(const char *path, enum journal_mode mode);
 void journal_close(struct journal *j); /* NULL is allowed */
 /* Returns the result of the last operation. */
 enum journal_error journal_error(const struct journal *j);
-/* Returns a sentence with the error and what to do, or "", valid until the next call. Not clean. */
+/*
+ * Returns a sentence with the error and what to do, or "". It is valid until the next call, and
+ * isn't sanitized.
+ */
 const char *journal_why(const struct journal *j);
-/* Returns the end of that sentence if the next step tries again, else "". */
+/* Returns words to add to journal_why() if the next step tries to write again, or else "". */
 const char *journal_retry(const struct journal *j);
 
 /* ---- writing sessions ---- */
@@ -79,6 +86,7 @@ struct saved_inclusion {
 	char hash[SHA256_HEX];
 };
 
+/* The placement file of a session or a check. */
 struct saved_file {
 	const char *name; /* as given by the user */
 	const char *path; /* absolute, or "" for the built-in example */
@@ -134,19 +142,20 @@ struct session_info {
 	int64_t id, began, last; /* last: time of the last step, or `began` if there are none */
 	const char *name;        /* may be "" */
 	const char *file, *path, *hash;
-	uint32_t nsteps, nundone;
+	uint32_t nsteps, nundone; /* number of steps, and of undone steps */
 };
 typedef VEC(struct session_info) session_list;
 
+/* Selects the sessions that journal_list() returns. */
 struct log_filter {
-	const char *path;  /* absolute path of the file, or NULL for any */
-	const char *file;  /* name of the file; matches in addition to `path` */
-	int64_t since;     /* time of the last step, or later */
+	const char *path; /* absolute path of the file, or NULL for any */
+	const char *file; /* name of the file; matches in addition to `path` */
+	int64_t since;    /* only sessions whose last step is at this time or later */
 	/* text in the name of the session or file, or in an action, ignoring ASCII case; or NULL */
 	const char *text;
 	uint32_t limit;    /* 0: no limit */
 };
-/* Newest first. Returns false on error, see journal_why. */
+/* Lists sessions, newest first. Returns false on error, see journal_why. */
 bool journal_list(struct journal *j, const struct log_filter *filter, struct arena *a,
                   session_list *ret);
 
@@ -165,9 +174,13 @@ struct saved_session {
 	size_t nsteps;
 };
 enum journal_found { JOURNAL_FOUND, JOURNAL_NO_SUCH, JOURNAL_UNREAD };
+/* Reads a whole session. JOURNAL_UNREAD means an error: see journal_why. */
 enum journal_found journal_read(struct journal *j, int64_t id, struct arena *a,
                                 struct saved_session *ret);
-/* Adds the first `most` steps that aren't undone: "kill a then heal a". */
+/*
+ * Adds the first `most` steps of a session that aren't undone: "kill a then heal a". Returns false
+ * on error.
+ */
 bool journal_actions(struct journal *j, int64_t id, uint32_t most, struct arena *a,
                      struct strbuf *ret);
 
@@ -175,7 +188,7 @@ bool journal_actions(struct journal *j, int64_t id, uint32_t most, struct arena 
 
 /*
  * These delete one session, or all sessions and checks that ended before a time. They also delete
- * file contents that are no longer used.
+ * file contents that are no longer used. Both return false on error.
  */
 bool journal_delete(struct journal *j, int64_t id, bool *ret_found);
 struct pruned { uint32_t sessions, checks; };
@@ -183,13 +196,14 @@ bool journal_prune(struct journal *j, int64_t before, struct pruned *ret);
 
 /* ---- checks ---- */
 
+/* A tolerance: the service survives any number of failures at the level. */
 #define TOLERATES_ANY INT32_MAX
 
 struct saved_finding {
 	const char *code, *severity, *service; /* "" if it isn't about a service */
-	uint64_t shards; /* number of shards, or of findings that are about no shard */
-	const char *message;                   /* of the first finding */
-	const char *requirement, *reason;      /* of the same; NULL or "" if not known */
+	uint64_t shards;                  /* number of shards, or of findings that are about no shard */
+	const char *message;              /* from the first finding that this entry counts */
+	const char *requirement, *reason; /* from the same finding; NULL or "" if not known */
 };
 
 /* Something that the file says about a service, such as "replica on node a1 in zone a". */
@@ -197,6 +211,7 @@ struct saved_setting {
 	const char *service, *text;
 };
 
+/* How many domains of a level can fail before a service loses `target`: writes, reads or data. */
 struct saved_tolerance {
 	const char *service, *target, *level;
 	int32_t value; /* TOLERATES_ANY, or -1 if the target isn't met even without failures */
@@ -215,7 +230,10 @@ typedef VEC(struct saved_check) check_list;
 
 /* Writes a check in one transaction. Returns false on error, see journal_why. */
 bool journal_check(struct journal *j, const struct saved_check *c);
-/* Reads the checks of a file, oldest first, by its absolute path, or by name if `path` is NULL. */
+/*
+ * Reads the checks of a file, oldest first, by its absolute path, or by name if `path` is NULL.
+ * Returns false on error.
+ */
 bool journal_checks(struct journal *j, const char *path, const char *name, int64_t since,
                     struct arena *a, check_list *ret);
 void check_list_release(check_list *checks);

@@ -18,7 +18,10 @@ void saved_file_set_hash(struct saved_file *file);
  * name a regular file. Otherwise like source_read.
  */
 bool saved_file_read(struct source *source, const char *path, const char **ret_why);
-/* Returns whether the file of a session is a placement file on disk, and no export or manifest. */
+/*
+ * Returns whether the file of a session is a placement file on disk, and not an export or a
+ * manifest.
+ */
 bool saved_file_is_placement(const struct saved_session *e);
 /*
  * Adds the inclusions from a saved session to a source. If one is missing, returns false and sets

@@ -1,6 +1,10 @@
 /*
  * query - SQL tables for a placement and its state, and custom rules
  *
+ * A struct query is a database (sql/sql.h) with all tables registered. The tables are defined by
+ * subject in sql/tables. Their names and columns are released, and don't follow renames in the
+ * code.
+ *
  * Tables contain no copies. They read the model, the state and analyses when a query needs a value.
  * Ids are numbers of the model, so a subtree is a range: `r.domain BETWEEN d.id AND d.last`.
  * Unbounded times are infinite.
@@ -21,10 +25,12 @@ struct query;
  * the state's engine, or NULL to create one on demand.
  */
 struct query *query_new(struct state *s, struct analysis *a);
-/* Lets the hints of findings try settings, too. */
+/* Supplies the placement's text, so that the fixes in the table `findings` can change settings. */
 void query_set_text(struct query *q, struct model_text text);
 void query_free(struct query *q);
+/* Returns the database for sql_prepare(). It belongs to `q`. */
 struct sql *query_sql(struct query *q);
+/* Returns the descriptions of all *ret_n tables. They belong to `q`. */
 const struct sql_relation *query_relations(const struct query *q, size_t *ret_n);
 
 /*

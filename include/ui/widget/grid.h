@@ -6,6 +6,9 @@
  * All text is sanitized when it is drawn, so cells never contain control characters, and it is only
  * truncated between characters. In an ASCII grid, every other character becomes '?', once for each
  * cell that it would fill.
+ *
+ * All of ui/widget draws into a struct grid, usually through a struct pen, or exports one.
+ * Positions count from 0 at the top left, and widths are in cells.
  */
 #ifndef UI_WIDGET_GRID_H
 #define UI_WIDGET_GRID_H
@@ -41,9 +44,9 @@ extern const char *const style_names[STYLES]; /* "at-risk" */
 #define CELL_MARKS 3
 
 struct cell {
-	int32_t cp;                /* 0 is the second cell of a wide character */
+	int32_t cp;                /* Unicode code point; 0 in the second cell of a wide character */
 	int32_t marks[CELL_MARKS]; /* combining characters, ended by 0; excess ones are dropped */
-	uint8_t style;
+	uint8_t style;             /* enum text_style */
 	bool selected;             /* in the selected row */
 	uint16_t link;             /* target of a click, defined by the code that draws; 0: none */
 };
@@ -62,7 +65,7 @@ void grid_release(struct grid *g);
 void grid_reset(struct grid *g, int w, int h);
 
 /*
- * Returns why a terminal couldn't show the grid, or NULL if it is valid. For base/mem.h and tests.
+ * Returns why a terminal couldn't show the grid, or NULL if it is valid. For CHECKED() and tests.
  */
 const char *grid_check(const struct grid *g);
 
@@ -78,6 +81,7 @@ static inline struct cell *grid_at(const struct grid *g, int x, int y)
 int grid_put(struct grid *g, int x, int y, int cells, enum text_style style, const char *text);
 /* Repeats a character that is one cell wide. */
 void grid_fill(struct grid *g, int x, int y, int cells, enum text_style style, const char *glyph);
+/* Highlights `cells` cells from (x, y) as selected. */
 void grid_select(struct grid *g, int x, int y, int cells);
 bool grid_is_blank(const struct grid *g, int x, int y, int cells);
 /* Sets the link of cells that have none yet. Drawing over a cell removes its link. */
@@ -98,6 +102,7 @@ struct pen {
 	struct grid *g;
 	int x, y, end;
 };
+/* Returns a pen at (x, y) that can draw `cells` cells. */
 struct pen pen_at(struct grid *g, int x, int y, int cells);
 void pen_put(struct pen *p, enum text_style style, const char *text);
 __attribute__((format(printf, 3, 4)))
@@ -106,6 +111,7 @@ void pen_putf(struct pen *p, enum text_style style, const char *fmt, ...);
 void pen_left(struct pen *p, int cells, enum text_style style, const char *text);
 void pen_right(struct pen *p, int cells, enum text_style style, const char *text);
 void pen_skip(struct pen *p, int cells);
+/* Returns how many cells the pen can still draw. */
 static inline int pen_room(const struct pen *p)
 {
 	return p->end > p->x ? p->end - p->x : 0;

@@ -18,14 +18,15 @@ enum recording_format {
 	RECORDING_CAST, /* asciicast v2, with a marker at each screen that has a label */
 };
 
+/* One screen in the output format, and how many milliseconds it is shown. */
 struct recorded { char *body; uint32_t ms; };
 struct screen_recording {
 	enum recording_format format;
 	enum theme theme;
-	enum depth depth;          /* DEPTH_MONO or DEPTH_256 */
-	const char *title;         /* any text; not copied */
-	int w, h;                  /* of the largest screen */
-	uint32_t ms;               /* total duration */
+	enum depth depth;  /* DEPTH_MONO or DEPTH_256 */
+	const char *title; /* any text; not copied */
+	int w, h;          /* cells of the largest screen */
+	uint32_t ms;       /* total duration */
 	VEC(struct recorded) all;
 	VEC(char *) shown;         /* for a cast: the current rows on the screen */
 };

@@ -19,19 +19,22 @@ const char *glyph(bool ascii, enum glyph g);
 
 /* Themes for dark and light backgrounds. The last two have a contrast of at least 10:1. */
 enum theme { THEME_DARK, THEME_LIGHT, THEME_CONTRAST_DARK, THEME_CONTRAST_LIGHT };
+/* Returns the theme with the same contrast for a light or a dark background. */
 static inline enum theme theme_on(enum theme theme, bool light)
 {
 	return theme < THEME_CONTRAST_DARK ? light ? THEME_LIGHT : THEME_DARK
 	                                   : light ? THEME_CONTRAST_LIGHT : THEME_CONTRAST_DARK;
 }
+/* How many colors the terminal has. */
 enum depth { DEPTH_MONO, DEPTH_8, DEPTH_16, DEPTH_256 };
 enum { ATTR_BOLD = 1, ATTR_DIM = 2, ATTR_UNDERLINE = 4, ATTR_REVERSE = 8 };
 /* Colors are indices of the terminal's palette, or -1 for its default. */
 struct text_attrs {
 	int16_t color; /* foreground */
 	int16_t paper; /* background */
-	uint8_t attrs;
+	uint8_t attrs; /* ATTR_ bits */
 };
+/* Returns the colors and attributes of a style. `selected`: in the selected row. */
 struct text_attrs theme_paint(enum theme theme, enum depth depth, enum text_style style,
                               bool selected);
 /*

@@ -1,4 +1,10 @@
-/* neutral_names - copies a model with neutral names, so that others can see it */
+/*
+ * neutral_names - anonymizes a model, so that it can be shared
+ *
+ * The copy has the same structure and semantics, so it gives the same results. neutral_text.h
+ * replaces the same names in free text, and struct own_texts says what a model has from the user's
+ * own systems.
+ */
 #ifndef WEB_SHARE_NEUTRAL_NAMES_H
 #define WEB_SHARE_NEUTRAL_NAMES_H
 
@@ -13,12 +19,12 @@
  */
 struct model *neutral_names_copy_model(const struct model *m);
 
-/* What the services have from systems that are not built in. */
+/* Which kinds of text the services have from systems that are not built in. */
 struct own_texts {
-	bool names;      /* of systems */
-	bool parameters; /* their names, and words for their values */
-	bool commands;   /* for operators */
-	bool texts;      /* about repairs and dependencies */
+	bool names;      /* names of systems */
+	bool parameters; /* names of parameters, and words for their values */
+	bool commands;   /* commands for operators */
+	bool texts;      /* texts about repairs and dependencies */
 };
 
 struct own_texts neutral_names_find_own_texts(const struct model *m);

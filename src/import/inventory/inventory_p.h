@@ -26,26 +26,37 @@ void report_refused(struct inventory *inv, const struct kind *kind, const char *
 
 /* ---- inventory_work: data that is needed only until inventory_finish() returns ---- */
 
+/* The memory that inv_kind_memory() returns for a kind. */
 struct kind_memory { const struct kind *kind; void *memory; };
+/* A function that inv_call_at_end() has registered. */
 struct end_callback { struct reader r; void (*finish)(struct reader *r); };
 struct alias { const char *name; uint32_t machine; };
+/* A pod from inv_pod(): the machine that it runs on, and its service or NOTHING. */
 struct pod { uint32_t machine, service; };
 struct pod_name { const char *name; uint32_t pod; };
 struct ordered_level { uint32_t level; uint16_t source; }; /* levels in the order of an export */
+/* What one output says about a machine. `flags`: enum found_flags. */
 struct named_machine { uint32_t machine; uint16_t source; uint32_t flags; const char *host; };
+/* A note that occurred `n` times, first at `pos`: see count_note(). */
 struct counted_note { const char *text; uint64_t n; struct src_pos pos; uint32_t order; };
 struct paged_list { /* all pages of a list: see inv_add_page() */
 	struct found_unknown unknown;
 	uint64_t rows, total;
 	bool continues, ends;
 };
-/* feeds: the machine stays up as long as one of the domains that feed it does */
+/*
+ * An entry in a machine's linked list of shared domains. With `feeds`, the machine stays up as long
+ * as one of the domains that feed it does.
+ */
 struct shared_link { uint32_t next, shared; bool feeds; };
+/* A service that the other services of its kind need: see inv_add_dependency(). */
 struct found_dependency { const struct kind *kind; const char *service, *mode; };
+/* What the member `self` sees of its cluster, as a hash: see report_other_view(). */
 struct member_view { struct slice self; uint64_t state; struct src_pos pos; };
+/* A kind that needs a separate configuration store, as Patroni does. */
 struct needed_store { const struct kind *kind; struct src_pos pos; };
-struct log_sample { /* what a member said about its log */
-	uint64_t end;
+struct log_sample {    /* what a member said about its log */
+	uint64_t end;      /* the position at which its log ends */
 	bool has_advanced; /* between any two samples so far */
 };
 struct unplaced_disk { /* see inv_add_disk() */
@@ -57,27 +68,27 @@ struct unplaced_disk { /* see inv_add_disk() */
 struct read_output { /* an output that was read; see reader.source */
 	const struct kind *kind;
 	const struct export_shape *shape;
-	const char *relative; /* see struct reader */
-	uint32_t kind_bit; /* the same for all outputs of its kind */
+	const char *relative; /* the related product that printed it, such as "nomad"; or NULL */
+	uint32_t kind_bit;    /* the same for all outputs of its kind */
 	const char *file;
 	struct slice text;
 	struct text_locator locator;
 	struct src_pos pos;
-	bool topology; /* given with --topology */
-	bool located;  /* has locations */
-	bool unread;   /* a table without a readable row */
-	bool zones;    /* its racks are zones: see turn_racks_into_zones() */
-	bool stateless; /* doesn't show which machines were down */
+	bool topology;     /* given with --topology */
+	bool located;      /* has locations */
+	bool unread;       /* a table without a readable row */
+	bool zones;        /* its racks are zones: see turn_racks_into_zones() */
+	bool stateless;    /* doesn't show which machines were down */
 	bool shows_all_up; /* see inv_shows_all_up() */
 	bool lists_all_up; /* see inv_lists_all_up() */
-	bool auxiliary; /* is about other machines than those with data, such as controllers */
-	bool view;      /* what one member sees: others can see something else at the same time */
+	bool auxiliary;    /* is about other machines than those with data, such as controllers */
+	bool view;         /* one member's view: others can see something else at the same time */
 };
 
 struct inventory_work {
 	struct table machine_index, number_index, alias_index, service_index, shard_index, shared_index;
 	VEC(struct shared_link) shared_links;
-	VEC(struct alias) aliases, printed_ids;
+	VEC(struct alias) aliases, printed_ids; /* from inv_add_alias() and inv_add_id() */
 	VEC(struct pod) pods;
 	VEC(struct pod_name) pod_names;
 	VEC(struct ordered_level) ordered_levels;
@@ -87,17 +98,17 @@ struct inventory_work {
 	 */
 	bool replicas_unordered;
 	VEC(uint32_t) replica_shards;
-	VEC(struct counted_note) notes; /* guesses that can't be too favorable */
+	VEC(struct counted_note) notes; /* guesses that can't make a result too favorable */
 	uint32_t raised;                /* number of notes and unknowns so far */
 	VEC(struct paged_list) paged_lists;
 	struct table page_index;
-	unsigned unseen; /* the number of the last member of inv_unseen_member() */
+	unsigned unseen; /* the number that inv_unseen_member() gave to its last member */
 	VEC(struct found_dependency) dependencies;
 	VEC(struct needed_store) needed_stores;
 	VEC(struct unplaced_disk) disks;
 	/* an entry for each machine and output that names it, with its state there */
 	VEC(struct named_machine) named_machines;
-	VEC(const struct kind *) service_kinds;
+	VEC(const struct kind *) service_kinds; /* [service] the kind that added it */
 	VEC(struct kind_memory) memories;
 	VEC(struct end_callback) end_callbacks;
 	VEC(struct read_output) sources;
@@ -112,6 +123,7 @@ struct inventory_work {
 	uint64_t mentions;
 };
 
+/* Returns whether an output was given with --topology, so that only its locations count. */
 static inline bool is_topology(const struct inventory_work *w, uint16_t source)
 {
 	return w->sources.at[source].topology;
@@ -137,7 +149,10 @@ static inline struct found_label *find_machine_label(struct inventory *inv, uint
 void add_machine_label(struct inventory *inv, uint32_t machine, struct found_label label);
 /* Returns the index of a level. Adds it if it is new. */
 uint32_t level_number(struct inventory *inv, const char *name);
-/* Counts an unknown, and returns it. Those with the same form, kind, key and value are one. */
+/*
+ * Counts an occurrence of an unknown, and returns its entry, which is valid until the next call.
+ * Occurrences with the same form, kind, key and value share an entry.
+ */
 struct found_unknown *add_unknown(struct inventory *inv, struct found_unknown unknown);
 void release_unknown(struct found_unknown *u);
 /* Removes the unknowns for which the condition, which can use `d`, holds. */
@@ -154,7 +169,8 @@ static inline bool starts_down(const struct found_machine *m)
 	return m->flags & (FOUND_DOWN | FOUND_SUSPECT);
 }
 /*
- * The same as count_note(), for other positions. That of a shard is only computed if it is needed.
+ * Like count_note(), but at a given position, or at a shard's position. The latter is only computed
+ * if it is needed.
  */
 void count_note_at(struct inventory *inv, struct src_pos pos, const char *code, const char *text);
 void count_shard_note(struct inventory *inv, const struct found_shard *shard, const char *code,
@@ -172,7 +188,7 @@ static inline struct src_pos position_of_shard(struct inventory *inv,
 const char *make_valid_name(struct inventory *inv, const char *name, struct src_pos pos);
 bool is_valid_name(const char *name);
 
-/* Makes the replicas of each shard adjacent, from `first` on. */
+/* Makes the replicas of each shard adjacent, starting at found_shard.first. */
 void gather_replicas(struct inventory *inv);
 /* Returns the index after the last replica of a shard. Call gather_replicas() first. */
 static inline uint32_t end_of_replicas(const struct inventory *inv, size_t shard)
@@ -180,6 +196,7 @@ static inline uint32_t end_of_replicas(const struct inventory *inv, size_t shard
 	return shard + 1 < inv->shards.len ? inv->shards.at[shard + 1].first :
 	                                     (uint32_t)inv->replicas.len;
 }
+/* Links a machine to all shared domains of its host. */
 void copy_shared_links(struct inventory *inv, uint32_t machine, uint32_t host);
 
 /* ---- host_names.c, machines.c, levels.c, disks.c, shards.c ---- */
@@ -198,15 +215,12 @@ int compare_host_names(const char *a, const char *b);
 bool continues_with_domain(const char *longer, const char *text);
 /* Returns whether two names can belong to one machine, such as "db1" and "db1.example.net". */
 bool can_be_same_host(const char *a, const char *b);
-/*
- * Returns whether `dependency` refers to this service. `dependency` is a dependency of other
- * services.
- */
+/* Returns whether `service` is the service that `dependency` names. */
 bool is_dependency(const struct inventory *inv, uint32_t service,
                    const struct found_dependency *dependency);
 /* Returns whether the other services of its kind depend on a service, which has no user data. */
 bool is_coordinator(const struct inventory *inv, uint32_t service);
-/* Adds what is known about the disk of another entry of the machine, or of its host. */
+/* Copies what is known about disks from `other`, which is a duplicate of `machine` or its host. */
 void copy_disk(struct inventory *inv, uint32_t machine, uint32_t other);
 /* Returns the machine with this name, or NOTHING. Doesn't look for aliases. */
 uint32_t machine_named(const struct inventory *inv, struct slice name);
@@ -240,13 +254,16 @@ void report_other_view(struct reader *r, struct slice self, uint64_t state, stru
 
 typedef VEC(uint32_t) machine_list;
 
-/* Returns whether the server with this name was asked in vain, so that it counts as down. */
+/* Returns whether the server with this name was asked and didn't reply, so it counts as down. */
 bool has_no_reply(const struct inventory *inv, const char *name);
-/* Finds the machines with this address. If one has the same port, too, it is the only one. */
+/* Finds the machines at a server's address. If one also has the same port, finds only that one. */
 void find_machines_at(struct inventory *inv, const char *server, machine_list *ret);
-/* A server that doesn't answer can still be up for the others, whatever they say about it. */
+/* Adds an unknown for a machine that didn't reply to us: its peers may still reach it. */
 void suspect_silent_machine(struct inventory *inv, uint32_t machine);
-/* For a kind with `local`, whose healthy members can be silent: the state is unknown. */
+/*
+ * Marks the state of a machine that didn't reply as unknown. For kinds with the key `local`, whose
+ * healthy members need not be reachable.
+ */
 void suspect_unreachable_machine(struct reader *r, uint32_t machine);
 /* Adds a server that serves nothing as a member, if its system drops those from its lists. */
 void add_dropped_member(struct inventory *inv, const char *server);
@@ -264,35 +281,52 @@ bool report_repeated_states(struct inventory *inv);
 bool report_other_clusters(struct inventory *inv);
 /* adds members that only earlier exports have: see import_options.earlier */
 void add_missing_members(struct inventory *inv);
-void mark_named_servers(struct inventory *inv); /* by whether they answered the exports' commands */
+/* Sets the states of the servers that the user named, by whether they replied. */
+void mark_named_servers(struct inventory *inv);
+/* Decides who is up, from what members said about themselves. */
 void apply_member_replies(struct inventory *inv);
+/* Decides who has caught up, from the members' log positions. */
 void compare_positions(struct inventory *inv);
-/* a system that removes failed voters needs fewer votes only after it has noticed the failure */
+/*
+ * Keeps the votes of failed members in the count. A system that removes failed voters needs fewer
+ * votes only after it has noticed the failure.
+ */
 void keep_unnoticed_votes(struct inventory *inv);
+/* Fills inv->trusted. */
 void list_trusted_facts(struct inventory *inv);
-void save_members(struct inventory *inv); /* sets `members`, with those that were added */
+/* Sets inv->members, including the members from add_missing_members(). */
+void save_members(struct inventory *inv);
 void add_asked_hosts(struct inventory *inv); /* see live_outputs.hosts */
 void place_disks(struct inventory *inv); /* finds the machines of inv_add_disk() */
 /* turns racks into zones if another export has zones with these names */
 void turn_racks_into_zones(struct inventory *inv);
 /* merges machines that several exports name, and finds out which were down */
 void match_machines(struct inventory *inv);
-void join_spellings(struct inventory *inv); /* a part of it: "n2" and "N2.example.com" */
+/* A part of match_machines(): joins spellings such as "n2" and "N2.example.com". */
+void join_spellings(struct inventory *inv);
 /* raises unknowns about members that are down in only some outputs, or for a minority */
 void suspect_disputes(struct inventory *inv);
 /* sorts levels, and turns racks with names of cloud zones into zones */
 void choose_levels(struct inventory *inv);
-/* builds the tree of domains, and makes names unique */
+/* Builds the tree of domains, and makes names unique. Returns false after an error. */
 bool build_domains(struct inventory *inv);
-void list_server_names(struct inventory *inv); /* adds the user's to `other_names` */
+/* Adds the user's names for servers to inv->other_names. */
+void list_server_names(struct inventory *inv);
 void find_disks(struct inventory *inv); /* sets the capacity and the use of domains */
 void resolve_shared_domains(struct inventory *inv); /* finds the members of shared domains */
+/* Merges and names services, and filters and sorts shards. Returns false after an error. */
 bool finish_shards(struct inventory *inv);
 void report_missing_locations(struct inventory *inv); /* reports machines without a location */
+/* Adds unknowns for members that the exports don't clearly show as up or down. */
 void suspect_unknown_states(struct inventory *inv);
 /* raises unknowns about missing rows, pages and outputs */
 void suspect_gaps(struct inventory *inv);
+/*
+ * Adds an unknown where members of different systems share a host, so that each member's name could
+ * mean the whole host.
+ */
 void suspect_members_of_one_host(struct inventory *inv);
-void finish_unknowns(struct inventory *inv); /* sets their final fields, and reports them */
+/* Sets the final fields of all unknowns, and reports them. */
+void finish_unknowns(struct inventory *inv);
 
 #endif

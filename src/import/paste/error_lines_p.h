@@ -5,8 +5,8 @@
 #include "import/reader_p.h"
 
 /*
- * Raises an unknown for each error in the text of an export that is in one of its outputs, or
- * beside one without a prompt between them. `first` is the number of its first output.
+ * Adds an unknown for each error message in `text`, a whole export, that is inside an output, or
+ * next to one without a prompt between them. `first` is the number of the export's first output.
  */
 void suspect_error_lines(const struct reader *r, struct slice text, size_t first);
 

@@ -1,4 +1,11 @@
-/* pasted_text - finds the outputs of several commands in a text that was pasted or logged */
+/*
+ * pasted_text - finds the outputs of several commands in a text that was pasted or logged
+ *
+ * People paste whole terminal sessions, with prompts, log prefixes and error messages. The files of
+ * import/paste recognize these, so that a reader gets only its own output. struct outputs iterates
+ * over a cleaned text, and yields a struct output for each command. Signs that an output is
+ * incomplete, such as an error or a filter, become unknowns.
+ */
 #ifndef IMPORT_PASTE_PASTED_TEXT_P_H
 #define IMPORT_PASTE_PASTED_TEXT_P_H
 
@@ -22,11 +29,12 @@ struct outputs {
 	struct arena *arena;  /* for error messages */
 	/* where the next output begins; for JSON, the caller moves it to the end of the value */
 	size_t at;
-	struct text_lines lines; /* as of the last output, for what they have cached */
+	struct text_lines lines; /* the iterator as of the last output, kept for its cache */
 	struct line_filter filter;
 	struct json_filter json_filter;
 };
 void outputs_init(struct outputs *all, const struct cleaned *clean, struct arena *arena);
+/* Finds the next output. Returns false at the end of the text. */
 bool outputs_next(struct outputs *all, struct output *ret);
 
 #endif

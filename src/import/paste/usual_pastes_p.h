@@ -6,7 +6,7 @@
 
 struct pasted_member {
 	struct slice name;
-	struct slice service; /* empty: that of the paste */
+	struct slice service; /* empty: usual_paste.service */
 	bool leads, is_witness, is_down;
 };
 struct pasted_members {
@@ -15,17 +15,18 @@ struct pasted_members {
 	uint64_t unlisted;    /* members that are only counted, because they are down */
 };
 
+/* A commonly pasted output, and how to draft a placement file from it. */
 struct usual_paste {
 	const char *what;     /* "the status of a Proxmox VE cluster" */
 	const char *marks[2]; /* a line begins with the first one, and the text has the second one */
 	void (*read_line)(struct pasted_members *m, struct slice line);
-	const char *service, *keys; /* of the draft */
+	const char *service, *keys; /* the drafted service's name, and its other keys as YAML */
 	const char *to_check;       /* what the draft guesses or lacks; an imperative */
 	bool is_foreign;            /* no importer recognizes it */
 	const char *kind;           /* the importer for other outputs of its product, or NULL */
 };
 
-/* Returns what a text is, or NULL. */
+/* Returns the commonly pasted output that a text matches, or NULL. */
 const struct usual_paste *find_usual_paste(struct slice text);
 
 #endif

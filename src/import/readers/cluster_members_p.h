@@ -11,6 +11,7 @@
 #include "import/member_reports_p.h"
 #include "import/reader_p.h"
 
+/* Bits of cluster_member.facts. */
 enum {
 	MEMBER_LISTED = 1,  /* in a list of all members; set by cluster_add() */
 	MEMBER_COUNTS = 2,  /* in an export that is not a --topology; set by cluster_add() */
@@ -26,14 +27,14 @@ struct cluster_member {
 	uint32_t machine;
 	enum role role;
 	struct member_report own; /* if the member itself printed the row; `machine` is ignored */
-	unsigned facts;         /* after cluster_join(), those of all exports */
+	unsigned facts;           /* MEMBER_ bits; after cluster_join(), from all exports */
 
 	/* set by cluster_add() */
-	unsigned own_facts;     /* those of this row alone */
+	unsigned own_facts; /* MEMBER_ bits of this row alone */
 	struct cluster_member *next;
 	struct cluster_member *same; /* the row that represents the member; NULL: this one */
-	size_t replica;              /* index + 1; 0: none yet */
-	uint16_t source;             /* the output */
+	size_t replica;              /* its index in inventory.replicas + 1; 0: none yet */
+	uint16_t source;             /* number of the output that has the row */
 };
 
 /* The exports of a cluster. It is part of the memory of a kind, and zeroed at first. */
@@ -82,20 +83,23 @@ static inline const struct cluster_member *member_of_row(const struct cluster_me
 		m = m->same;
 	return m;
 }
-/* Returns whether a member has an address that no member of the list has. */
+/* Returns whether an export lists all members, and this member isn't among them. */
 static inline bool is_stranger(const struct cluster_rows *c, const struct cluster_member *m)
 {
 	return c->listed && !(m->facts & MEMBER_LISTED);
 }
 /*
- * Records that `n` members were down, but not which ones. Members with any of the facts `known`
- * were not. The others stay unknown, and `n` of them start as down.
+ * Records that `n` members were down, without knowing which. Members with any of the MEMBER_ bits
+ * in `known` are ruled out. The states of the others are unknown, and `n` of them start as down.
  */
 void cluster_unknown_states(struct reader *r, const struct cluster_rows *c, size_t n,
                             unsigned known);
 /* Records that the members had no leader or no quorum: see inv_mark_unavailable(). */
 void cluster_mark_unavailable(struct reader *r, const struct cluster_rows *c);
-/* Records that a member was up, but cut off or behind. Call both after cluster_join(). */
+/*
+ * Records that a member was up, but cut off or behind. Like cluster_mark_unavailable(), it must
+ * follow cluster_join().
+ */
 void cluster_mark_lagging(struct inventory *inv, const struct cluster_rows *c,
                           const struct cluster_member *m);
 

@@ -12,10 +12,10 @@
 struct csv {
 	const char *at, *end;
 	char separator;
-	slice_list cells;     /* of the current row, trimmed */
-	struct slice row;     /* the current row */
-	bool open;            /* the last cell has an opening quote but no closing one */
-	struct arena *arena;  /* has cells that contain quotes */
+	slice_list cells;    /* the current row's cells, trimmed */
+	struct slice row;    /* the current row */
+	bool open;           /* the last cell has an opening quote but no closing one */
+	struct arena *arena; /* memory for cells that contain quotes */
 };
 
 static inline void csv_begin(struct csv *c, struct slice text, char separator, struct arena *arena)
@@ -23,13 +23,13 @@ static inline void csv_begin(struct csv *c, struct slice text, char separator, s
 	*c = (struct csv){.at = text.at, .end = text.at + text.len, .separator = separator,
 	                  .arena = arena};
 }
-/* Reads the next row. Skips empty rows and comments. */
+/* Reads the next row, and skips empty rows and comments. Returns false at the end. */
 bool csv_next(struct csv *c);
 static inline void csv_release(struct csv *c)
 {
 	vec_free(&c->cells);
 }
-/* Returns the first of the separators with which a function accepts a line as headings, or '\0'. */
+/* Returns the first of `separators` with which `fits` accepts the line as headings, or '\0'. */
 char csv_separator(struct slice line, const char *separators, bool (*fits)(const struct csv *c));
 /*
  * Returns a cell of the current row. It is empty if the row is too short or `column` is SIZE_MAX.

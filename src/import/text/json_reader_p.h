@@ -27,11 +27,11 @@ enum jr_event {
 };
 
 struct jr {
-	enum jr_event event;  /* the last event */
-	struct slice key;     /* decoded key of the value; at: NULL in an array */
-	struct slice value;   /* of a scalar: a decoded string, or a number as written */
-	struct slice token;   /* position of the value, for messages */
-	unsigned depth;       /* number of open containers, including one that has just begun */
+	enum jr_event event; /* the last event */
+	struct slice key;    /* decoded key of the value; at: NULL in an array */
+	struct slice value;  /* for a scalar: the decoded string, or the number as written */
+	struct slice token;  /* position of the value, for messages */
+	unsigned depth;      /* number of open containers, including one that has just begun */
 
 	bool shell;           /* set this after jr_init() to accept output of MongoDB's shells */
 
@@ -39,7 +39,7 @@ struct jr {
 
 	const char *end;      /* private from here on */
 	struct slice text;
-	struct arena *arena;  /* has strings that contained escapes */
+	struct arena *arena; /* memory for strings that contained escapes */
 	struct {
 		bool array, filled;
 		struct slice key;
@@ -54,6 +54,7 @@ static inline void jr_init(struct jr *j, struct slice text, struct arena *arena)
 {
 	*j = (struct jr){.text = text, .at = text.at, .end = text.at + text.len, .arena = arena};
 }
+/* Reads the next scalar, or the beginning or end of a container. Returns the new j->event. */
 enum jr_event jr_next(struct jr *j);
 
 /*
@@ -102,7 +103,7 @@ void jr_fields(struct jr *j, const struct jr_field *fields, void *target);
 /* The same with the fields as arguments: jr_read(j, &s, {"id", .text = &s.id}) */
 #define jr_read(j, target, ...) \
 	jr_fields(j, (const struct jr_field[]){__VA_ARGS__, {.path = NULL}}, target)
-/* Begins to read the value at `place` again, if there is one. */
+/* Sets `ret` to a second reader at the value at `place`. If place.at is NULL, it has no values. */
 static inline void jr_reopen(const struct jr *j, struct slice place, struct jr *ret)
 {
 	jr_init(ret, slice_between(place.at ? place.at : j->end, j->end), j->arena);

@@ -8,8 +8,8 @@
 struct text_lines {
 	const char *at, *end;
 	/*
-	 * The next LF or the end of the text, and the next CR before it or the same. Cached to read
-	 * lines that end in CR, and several outputs in a line, in linear time.
+	 * feed: the next LF, or the end of the text. turn: the next CR before `feed`, or else `feed`.
+	 * Cached to read lines that end in CR, and several outputs in a line, in linear time.
 	 */
 	const char *feed, *turn;
 	struct slice now; /* the current line */
@@ -18,6 +18,7 @@ static inline struct text_lines lines_of(struct slice text)
 {
 	return (struct text_lines){.at = text.at, .end = text.at + text.len};
 }
+/* Sets l->now to the next line. Returns false at the end. */
 bool lines_next(struct text_lines *l);
 
 #endif

@@ -1,4 +1,10 @@
-/* slice - compares, searches and splits parts of an export's text */
+/*
+ * slice - compares, searches and splits parts of an export's text
+ *
+ * The parsers in import/text, for lines, CSV, JSON and columns, all return struct slice. A slice
+ * isn't a copy, and doesn't end in a NUL, so the text must outlive it. Because it points into the
+ * export, it also serves as the position for a message (text_locator_p.h).
+ */
 #ifndef IMPORT_TEXT_SLICE_P_H
 #define IMPORT_TEXT_SLICE_P_H
 
@@ -6,8 +12,6 @@
 
 #include "base/table.h"
 #include "base/text.h"
-
-/* Slices of an export's text. They are not copies: the text must outlive them. */
 
 struct slice {
 	const char *at; /* NULL if there is none */
@@ -53,7 +57,7 @@ static inline size_t slice_count(struct slice s, char c)
 }
 /* Compares without regard to the case of ASCII letters. */
 bool slice_is_like(struct slice s, const char *word);
-/* Returns whether it is one of the words in a list such as "active|failed". */
+/* Returns whether `s` is one of the words in a list such as "active|failed". */
 bool slice_is_any(struct slice s, const char *words);
 /* The same without regard to the case of ASCII letters. The words are in lower case. */
 bool slice_is_like_any(struct slice s, const char *words);
@@ -65,9 +69,9 @@ static inline uint64_t slice_hash(struct slice s)
 {
 	return hash_bytes(s.at, s.len);
 }
-/* Returns whether it is not empty and contains only these characters. */
+/* Returns whether `s` is not empty and contains only these characters. */
 bool slice_has_only(struct slice s, const char *characters);
-/* Returns the first occurrence of `word`, or NULL. */
+/* Returns the first occurrence of `part` in `s`, or NULL. */
 const char *slice_find_part(struct slice s, struct slice part);
 static inline const char *slice_find(struct slice s, const char *word)
 {
@@ -94,7 +98,7 @@ static inline struct slice slice_after_last(struct slice s, char c)
 
 	return at ? slice_between(at + 1, s.at + s.len) : s;
 }
-/* Returns the text between two others, or an empty slice if they aren't there. */
+/* Returns the text between `before` and `after`, or an empty slice if either is missing. */
 static inline struct slice slice_inside(struct slice s, const char *before, const char *after)
 {
 	struct slice rest = slice_after(s, before);
@@ -118,13 +122,13 @@ struct slice slice_trim(struct slice s);
 /* Removes these characters from both ends. */
 struct slice slice_strip(struct slice s, const char *characters);
 /*
- * Returns the text before the next separator, or all of it, and removes both from `rest`. Returns
- * false if nothing is left. `rest->at` is NULL after the last part, which can be empty.
+ * Sets *ret to the text before the next separator, or all of it, and removes both from `rest`.
+ * Returns false if nothing is left. `rest->at` is NULL after the last part, which can be empty.
  */
 bool slice_cut(struct slice *rest, char separator, struct slice *ret);
 /* Returns whether a list such as "myself,master" contains the whole word. */
 bool slice_list_has(struct slice list, char separator, const char *word);
-/* Returns the next word, and removes it from `rest`. Returns false if there is none. */
+/* Moves the next word from `rest` to *ret. Returns false if there is none. */
 bool slice_word(struct slice *rest, struct slice *ret);
 /*
  * Returns the host of an address or a URL, without scheme, port, path and brackets. Accepts

@@ -21,6 +21,7 @@ struct text_locator {
 struct text_locator new_text_locator(struct slice text, uint16_t file);
 /* Removes up to `indent` spaces and tabs from the beginning of a line. */
 struct slice skip_indent(struct slice line, uint32_t indent);
+/* Returns the position of `what` in the file. Its line is 0 if `what` isn't part of the text. */
 struct src_pos locate_text(struct text_locator *p, struct slice what);
 
 #endif

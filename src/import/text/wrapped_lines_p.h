@@ -10,7 +10,7 @@ size_t widest_line(struct slice text);
 /*
  * Joins two lines that were one before a program wrapped them. Terminals break lines at their
  * width, even inside words, and spaces at the end of a line can be lost. Other programs break lines
- * between words. `other` selects the less likely of these.
+ * between words. `other` selects the less likely of these. `widest` is the result of widest_line().
  */
 struct slice join_wrapped(struct slice first, struct slice second, size_t widest, bool other,
                           struct arena *arena);
@@ -21,7 +21,7 @@ struct slice join_wrapped(struct slice first, struct slice second, size_t widest
  */
 struct reader;
 struct record_form {
-	bool (*begins)(struct slice line);
+	bool (*begins)(struct slice line);   /* whether a record starts in this line */
 	bool (*is_whole)(struct slice text); /* the text is a complete record and nothing else */
 };
 struct record_lines {
@@ -34,6 +34,7 @@ struct record_lines {
 	size_t widest; /* 0 if not computed yet */
 };
 struct record_lines records_of(struct reader *r, const struct record_form *form);
+/* Sets r->now to the next record or other line. Returns false at the end. */
 bool records_next(struct record_lines *r);
 
 #endif

@@ -3,6 +3,10 @@
  *
  * Each reader gives the pods the labels and the default rules of the operator, as far as they are
  * documented. Rules of a pod template in the resource are read as for any other pod.
+ *
+ * A reader turns one struct resource into the struct workload and struct budget entries that the
+ * operator would create. operators.c has the table of readers. They run after all files are read,
+ * because custom resources refer to each other. Results belong to the arena of r->m.
  */
 #ifndef KUBERNETES_OPERATORS_OPERATORS_P_H
 #define KUBERNETES_OPERATORS_OPERATORS_P_H
@@ -19,7 +23,7 @@ typedef VEC(const char *) name_list;
 
 /* ---- parts.c ---- */
 
-/* Adds labels; the list ends with a NULL key. */
+/* Returns `rest` with the labels in `pairs` added. `pairs` ends with a NULL key. */
 const struct label *with_labels(const struct resource *r, const struct label_pair *pairs,
                                 const struct label *rest);
 /* A selector for the first `n` labels. */
@@ -27,10 +31,13 @@ struct selector selector_for(const struct resource *r, const struct label_pair *
                              size_t n);
 /* A selector for a single label. */
 struct selector selector_of(const struct resource *r, const char *key, const char *value);
-/* The budget of an operator: `set` is a number in the resource, or NULL for the default. */
+/*
+ * Adds the disruption budget that an operator creates. Its maxUnavailable is the value `set` in the
+ * resource, or `otherwise` if `set` is NULL.
+ */
 void add_operator_budget(const struct resource *r, struct selector selector,
                          const struct yaml_node *set, const char *otherwise);
-/* A budget that is written as in a PodDisruptionBudget. */
+/* Adds a budget whose `spec` is written as in a PodDisruptionBudget. */
 void add_written_budget(const struct resource *r, struct selector selector,
                         const struct yaml_node *spec);
 /*
@@ -39,7 +46,10 @@ void add_written_budget(const struct resource *r, struct selector selector,
  */
 void set_system(struct workload *w, const char *system, enum member_need need,
                 const char *rules_in);
-/* A rule that the operator adds: pods prefer, or must have, different domains. */
+/*
+ * Adds an operator's anti-affinity: the pods prefer, or with `required` must have, nodes with
+ * different values of the label `key`.
+ */
 void keep_apart(const struct resource *r, struct workload *w, const char *key, bool required,
                 struct src_pos pos);
 bool has_annotation(const struct resource *r, const char *key, const char *value);
@@ -51,7 +61,10 @@ void report_missing_key(const struct resource *r, const char *key);
  */
 void divide_evenly(const struct resource *r, struct workload *w, const char *key,
                    name_list *names, const struct yaml_node *named_in);
-/* Whether a resource is closer to a pool than `best`, which can be NULL. */
+/*
+ * Returns whether the file of `r` is closer to the file of `pool` than the file of `best` is, as
+ * closeness() measures it. True if `best` is NULL.
+ */
 bool is_closer(const struct resource *r, const struct resource *best,
                const struct resource *pool);
 
@@ -59,7 +72,10 @@ bool is_closer(const struct resource *r, const struct resource *best,
 
 /* The closest Kafka resource of a node pool or a topic, or NULL. */
 const struct resource *find_kafka(const struct resource *part);
-/* The copies of the topics of a cluster that can lose the fewest brokers. `kafka`: or NULL. */
+/*
+ * Returns the copies of the topics that can lose the fewest brokers. `kafka` is their cluster's
+ * resource, or NULL.
+ */
 struct data_copies weakest_topics(const struct resource *kafka);
 
 /* ---- the readers of resources, in a file for each operator ---- */
@@ -67,13 +83,15 @@ struct data_copies weakest_topics(const struct resource *kafka);
 void read_ceph_cluster(const struct resource *r);
 void read_ceph_pool(const struct resource *r);
 void read_ceph_filesystem(const struct resource *r);
-/* An object store, or a zone of several. */
+/* Reads a CephObjectStore or a CephObjectZone. */
 void read_ceph_store(const struct resource *r);
 void read_kafka(const struct resource *r);
 void read_kafka_pool(const struct resource *r);
 void read_minio_tenant(const struct resource *r);
 void read_tidb(const struct resource *r);
+/* Reads a CloudNativePG Cluster. */
 void read_postgres(const struct resource *r);
+/* These read an EtcdCluster of etcd.aenix.io and of operator.etcd.io. */
 void read_aenix_etcd(const struct resource *r);
 void read_etcd(const struct resource *r);
 void read_elastic(const struct resource *r);

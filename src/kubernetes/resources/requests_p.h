@@ -13,6 +13,7 @@
 #define MEMORY_RESOURCE "memory"
 #define PODS_RESOURCE "pods"
 
+/* A linked list with an amount for each resource. */
 struct quantity {
 	const char *resource;
 	int64_t n;
@@ -21,17 +22,17 @@ struct quantity {
 
 /* The amount of a resource, or 0. */
 int64_t amount_of(const struct quantity *all, const char *resource);
-/* Wrong quantities are reported and left out. */
+/* The context for reading quantities. Invalid ones are reported and left out. */
 struct amount_reader {
 	struct arena *arena;
 	struct diag_list *diags;
-	enum severity severity; /* of these messages */
-	bool failed;
+	enum severity severity;          /* for messages about invalid quantities */
+	bool failed;                     /* set once a quantity was invalid */
 	const struct quantity *defaults; /* for containers without a request or a limit; or NULL */
 };
 /* Reads a mapping of quantities. */
 const struct quantity *read_amounts(struct amount_reader *r, const struct yaml_node *mapping);
-/* Adds the amounts of resources that `all` lacks. */
+/* Returns `all`, plus the amounts in `more` for the resources that `all` lacks. */
 const struct quantity *add_missing_amounts(struct arena *a, const struct quantity *all,
                                            const struct quantity *more);
 /* What a pod with this specification requests, as the scheduler counts it. */

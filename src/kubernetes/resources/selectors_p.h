@@ -25,11 +25,11 @@ struct selector read_label_selector(struct arena *a, const struct yaml_node *lab
 /* A list of expressions, added before `rest`. */
 struct match_expression *read_expressions(struct arena *a, const struct yaml_node *list,
                                           struct match_expression *rest);
-/* "{matchLabels: {app: etcd, tier: store}}", as a manifest has it */
+/* Adds a selector as a manifest has it: "{matchLabels: {app: etcd, tier: store}}". */
 void sb_add_selector_yaml(struct strbuf *sb, const struct selector *s);
 /*
- * Adds why a selector doesn't match: "it asks for app=etcd, the pods have app=web". `pods`: more
- * about them, such as " of 'db'".
+ * Adds why a selector doesn't match: "it asks for app=etcd, the pods have app=web". `pods` is
+ * inserted after "the pods", such as " of 'db'".
  */
 void sb_add_difference(struct strbuf *sb, const struct selector *s, const struct label *labels,
                        const char *pods);

@@ -23,6 +23,7 @@ static inline bool is_key_of_level(const char *key, enum failure_level level)
 	return level == FAILURE_OF_ZONE ? is_zone_key(key) : !strcmp(key, HOST_LABEL);
 }
 
+/* Returns the node label whose values are the domains of a level. */
 static inline const char *key_of_level(enum failure_level level)
 {
 	return level == FAILURE_OF_ZONE ? ZONE_LABEL : HOST_LABEL;
@@ -45,9 +46,9 @@ struct cluster_node {
 	const char *name;
 	const struct label *labels;
 	const struct taint *taints;
-	uint32_t zone; /* a node without a zone label is a zone of its own */
+	uint32_t zone; /* index in cluster.zones; a node without a zone label is a zone of its own */
 	const struct quantity *allocatable; /* NULL: not known */
-	bool is_down;  /* it isn't ready */
+	bool is_down;                       /* it isn't ready */
 };
 
 #define NO_DOMAIN UINT32_MAX
@@ -55,13 +56,13 @@ struct cluster_node {
 /* The nodes by their value of a label. */
 struct label_domains {
 	const char *key;
-	uint32_t n;       /* different values */
+	uint32_t n;       /* number of different values */
 	uint32_t *domain; /* [node]: the number of its value, or NO_DOMAIN; NULL if `n` is 0 */
 };
 
 struct known_filter { const char *key; size_t len; const struct pod_filter *filter; };
 
-/* Those that were asked for, and the filters of pod_filter.c. */
+/* A cache for cluster_domains() and filter_of_rules(). */
 struct known_domains {
 	struct arena arena;
 	VEC(struct label_domains) all;
@@ -74,15 +75,16 @@ struct cluster {
 	struct arena arena;
 	struct yaml_tree tree;     /* has the texts of nodes that were read */
 	VEC(struct cluster_node) nodes;
-	VEC(const char *) zones;   /* names; NULL for a zone that is only one node without a label */
-	uint32_t nlabeled;         /* zones with a name */
-	uint32_t size[2];          /* zones, and nodes in each; 0 for nodes that were read */
+	VEC(const char *) zones; /* names; NULL for a zone that is only one node without a label */
+	uint32_t nlabeled;       /* number of zones with a name */
+	uint32_t size[2];        /* for "3x2": zones, and nodes in each; 0 for nodes from an export */
 	struct known_domains *known; /* a cache, which also changes in a constant cluster */
-	const struct quantity *least_allocatable; /* what each node with known amounts has */
+	/* the minimum of each resource over the nodes with known amounts */
+	const struct quantity *least_allocatable;
 	bool has_amounts;          /* it is known how much room a node has */
 };
 
-/* The number of the zone of a node, or that of the node itself. */
+/* Returns the index of a node's zone for FAILURE_OF_ZONE, and otherwise `node`. */
 static inline size_t domain_of_node(const struct cluster *c, size_t node, enum failure_level level)
 {
 	return level == FAILURE_OF_ZONE ? c->nodes.at[node].zone : node;
@@ -91,11 +93,14 @@ static inline size_t domain_of_node(const struct cluster *c, size_t node, enum f
 /* Numbers the values of a label. The array belongs to the cluster. */
 struct label_domains cluster_domains(const struct cluster *c, const char *key);
 
-/* The nodes among the documents of exports, which must outlive the cluster. */
+/* Creates a cluster from the Node resources in `n` exports, which must outlive it. */
 struct cluster *cluster_of_exports(const struct yaml_tree *const *trees, size_t n,
                                    struct amount_reader *amounts);
 
-/* The same size with other names of zones. `names`: one for each; NULL keeps the usual name. */
+/*
+ * Creates a cluster of the same size with other zone names. `names` has one for each zone, or NULL
+ * for a zone that keeps its default name.
+ */
 struct cluster *cluster_with_zones(const struct cluster *c, const char *const *names);
 
 #endif

@@ -17,7 +17,7 @@ enum node_presence {
 	NODE_REMOVED,  /* left the cluster, so that it doesn't count for anything */
 };
 
-/* What is on a node. `new` is 0 except during a rolling update. */
+/* The workload's pods on a node, by revision. `new` is 0 except during a rolling update. */
 struct node_pods {
 	uint16_t old, new;
 	uint16_t waiting;  /* pods without a node whose volume is on this one */
@@ -27,28 +27,28 @@ struct node_pods {
 /* A required rule that counts pods of the workload by domain. */
 struct filter_rule {
 	enum rule_kind kind;
-	bool per_revision;
+	bool per_revision; /* it counts only pods of the same revision */
 	bool honors_taints;
 	uint32_t max_skew, min_domains;
-	uint32_t others;    /* pods of other workloads that count, too; they can be in any domains */
-	uint32_t others_in_zone; /* see struct domain_rule */
-	uint32_t *domain;   /* [node]; NO_DOMAIN: the node doesn't count for the rule */
+	uint32_t others; /* pods of other workloads that count, too; they can be in any domains */
+	uint32_t others_in_zone; /* the most of `others` that can be in one zone; 0: all */
+	uint32_t *domain;        /* [node]; NO_DOMAIN: the node doesn't count for the rule */
 	uint32_t ndomains;
-	uint32_t more;      /* domains without pods that were left out: see reduced_cluster.c */
-	uint32_t first;     /* of its domains in struct domain_counts */
+	uint32_t more;  /* domains without pods that were left out: see reduced_cluster.c */
+	uint32_t first; /* index of its first domain in the arrays of struct domain_counts */
 };
 
 struct pod_filter {
-	uint64_t hash;      /* of everything below; only of filter_of_rules() */
+	uint64_t hash; /* a hash of all other fields; set only by filter_of_rules() */
 	uint32_t nnodes, nzones;
 	bool *usable;       /* [node]: it can run pods of the workload at all */
 	uint32_t *zone;     /* [node] */
 	struct filter_rule *rules;
 	uint32_t nrules;
-	uint32_t ndomains;  /* of all rules */
+	uint32_t ndomains; /* summed over all rules */
 };
 
-/* The filter belongs to the cluster. Workloads with the same rules share one. */
+/* Returns the filter for these rules. It belongs to the cluster, which caches it. */
 const struct pod_filter *filter_of_rules(const struct cluster *c, const struct pod_rules *r);
 /* The same without the nodes of a zone, so that they count for no rule. `arena` owns it. */
 const struct pod_filter *filter_without_zone(const struct cluster *c, const struct pod_rules *r,
@@ -60,12 +60,14 @@ void pod_filter_number_domains(struct pod_filter *f);
 struct domain_counts {
 	uint32_t *pods[REVISIONS]; /* [domain] */
 	bool *known;               /* [domain]: it has a node that counts */
-	uint32_t *least;           /* [rule * REVISIONS + revision]: of spread rules */
-	uint32_t placed;
+	/* [rule * REVISIONS + revision]: a spread rule's minimum over its domains */
+	uint32_t *least;
+	uint32_t placed; /* number of pods on all nodes */
 };
 
 struct domain_counts domain_counts_new(const struct pod_filter *f);
 void domain_counts_free(struct domain_counts *counts);
+/* Recounts `ret`, which is from domain_counts_new(). `pods` has an element for each node. */
 void count_pods(const struct pod_filter *f, const struct node_pods *pods,
                 struct domain_counts *ret);
 /* Counts one more pod of the old revision, on a node that is present. */

@@ -11,14 +11,14 @@ struct pod_label { uint32_t hash, workload; };
 struct pod_index {
 	const struct manifests *m;
 	VEC(struct pod_label) labels; /* sorted */
-	VEC(uint32_t) matches;        /* of the last selector */
+	VEC(uint32_t) matches;        /* the result of find_pods(): indexes in m->workloads */
 };
 
 /* Creates the index of all workloads. Release it with pod_index_release(). */
 void index_pods(struct pod_index *index, const struct manifests *m);
 /*
- * Finds the workloads of a namespace whose pods match; of all namespaces if `space` is NULL.
- * `file`: the one that has the selector.
+ * Sets index->matches to the workloads whose pods match, in the namespace `space`, or in any if
+ * that is NULL. `file` is the index of the file that has the selector.
  */
 void find_pods(struct pod_index *index, const struct selector *s, const char *space,
                size_t file);
@@ -26,7 +26,7 @@ void pod_index_release(struct pod_index *index);
 /* Whether a selector in `file` matches these pods, in the namespace unless that is NULL. */
 bool selects_other_pods(const struct manifests *m, const struct selector *s, const char *space,
                         size_t file, const struct other_pods *pods);
-/* Whether pods of a namespace match that belong to no workload. `file` has the selector. */
+/* Returns whether a selector in `file` matches any pods in `space` that belong to no workload. */
 bool matches_other_pods(const struct manifests *m, const struct selector *s,
                         const char *space, size_t file);
 

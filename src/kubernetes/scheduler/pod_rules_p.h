@@ -8,7 +8,7 @@
 /* Which pods of the same workload a selector counts. */
 enum own_pods {
 	COUNTS_NO_POD,
-	COUNTS_REVISION, /* those of the same revision of a Deployment */
+	COUNTS_REVISION, /* only pods of the same revision of a Deployment */
 	COUNTS_ALL_PODS,
 };
 
@@ -21,23 +21,24 @@ enum rule_kind {
 /* A rule that counts pods by domain. */
 struct domain_rule {
 	enum rule_kind kind;
-	const char *key;          /* of the topology */
-	bool required;            /* for a spread constraint: DoNotSchedule */
+	const char *key; /* topologyKey */
+	bool required;   /* for a spread constraint: DoNotSchedule */
 	enum own_pods own;
 	uint32_t others;          /* pods of other workloads that it counts */
-	uint32_t others_in_zone;  /* for anti-affinity by node: the most of them in a zone; 0: all */
+	/* for anti-affinity by node: the most of `others` in a zone; 0: all */
+	uint32_t others_in_zone;
 	struct selector selector;
 	struct src_pos pos;
 	const struct yaml_node *written; /* NULL: an operator, a port or a disk implies the rule */
 	struct domain_rule *next;
 
-	/* of a spread constraint */
+	/* only for a spread constraint */
 	uint32_t max_skew, min_domains;
 	bool ignores_affinity;    /* nodeAffinityPolicy: Ignore */
 	bool honors_taints;       /* nodeTaintsPolicy: Honor */
 	struct src_pos mode_pos, skew_pos; /* mode: whenUnsatisfiable; line 0: not set */
 
-	/* of an affinity term */
+	/* only for an affinity term */
 	bool other_namespaces;    /* it may select pods of namespaces that are not known here */
 	bool wrong_namespace;     /* it selects the labels of its own pods, in another namespace */
 	const struct yaml_node *namespaces; /* a list of names, or NULL */
@@ -46,7 +47,7 @@ struct domain_rule {
 
 struct toleration {
 	const char *key, *value, *effect; /* NULL: any */
-	bool exists;
+	bool exists;                      /* operator: Exists */
 	bool expires;                     /* it has tolerationSeconds */
 	struct src_pos pos;
 	const struct toleration *next;
@@ -70,20 +71,20 @@ struct disk_topology {
 #define STATEFUL_REVISION "controller-revision-hash"
 
 struct pod_rules {
-	const struct label *labels; /* of the pods */
+	const struct label *labels; /* the pods' labels */
 	const char *space;          /* their namespace */
-	const char *revision_label; /* that their controller adds, or NULL */
-	const char *node_name;      /* their node, without regard to written rules; or NULL */
+	const char *revision_label; /* the label that their controller adds for a revision, or NULL */
+	const char *node_name;      /* nodeName, which bypasses the written rules; or NULL */
 	struct disk_topology *disk_topologies; /* exclude nodes, which still count for other rules */
 	struct selector node_selector;
-	bool has_node_terms;        /* any of them must match */
+	bool has_node_terms; /* one of `node_terms` must match */
 	struct node_term *node_terms;
 	const struct toleration *tolerations;
 	struct domain_rule *domain_rules; /* spread constraints first */
 	const struct quantity *requests; /* a node with less is too small; NULL: not known */
 };
 
-/* Reads the rules of a pod specification. `ret` has its labels, namespace and revision. */
+/* Reads the rules of a pod spec. The caller has set `labels`, `space` and `revision_label`. */
 void read_pod_rules(struct arena *a, const struct yaml_node *spec, struct pod_rules *ret);
 /* Adds a copy of a rule before others of its kind. */
 void add_domain_rule(struct arena *a, struct domain_rule rule, struct pod_rules *ret);
@@ -101,9 +102,9 @@ void read_node_affinity(struct arena *a, const struct yaml_node *affinity, struc
 /* Lets a term of pod affinity count the pods of its own workload, whose labels it selects. */
 void count_own_pods(struct arena *a, const struct pod_rules *r, struct domain_rule *term);
 
-/* Whether a list has a text. */
+/* Returns whether a YAML sequence contains this scalar. */
 bool has_item(const struct yaml_node *list, const char *text);
-/* Whether a term of a pod in the namespace `own` selects pods in another one. */
+/* Returns whether an affinity term of a pod in the namespace `own` selects pods in `space`. */
 bool term_selects_namespace(const struct domain_rule *t, const char *own, const char *space);
 /* Whether the scheduler enforces a rule for these pods. */
 bool rule_is_enforced(const struct pod_rules *r, const struct domain_rule *rule);
@@ -120,6 +121,7 @@ const struct toleration *toleration_of_failure(const struct pod_rules *r, enum t
 bool node_is_large_enough(const struct pod_rules *r, const struct cluster_node *node);
 /* Whether the pods tolerate the taints that keep pods from the node. */
 bool taints_are_tolerated(const struct pod_rules *r, const struct cluster_node *node);
+/* Returns whether selectors, taints and storage classes all let the pods run on the node. */
 static inline bool node_is_open(const struct pod_rules *r, const struct cluster_node *node)
 {
 	return node_is_selected(r, node) && taints_are_tolerated(r, node) &&

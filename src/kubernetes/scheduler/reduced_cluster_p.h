@@ -5,7 +5,7 @@
 #include "kubernetes/scheduler/pod_filter_p.h"
 
 struct reduced_zone {
-	uint32_t first, n; /* its nodes */
+	uint32_t first, n; /* the range of its nodes */
 	uint32_t type;     /* equal for interchangeable zones, which are next to each other */
 };
 
@@ -18,7 +18,10 @@ struct reduced_cluster {
 	uint32_t nzones;
 };
 
-/* `pods`: the most that exist at once. */
+/*
+ * Keeps as many of the interchangeable nodes in `whole` as `pods` pods can use, the most that exist
+ * at once. The caller releases r->arena.
+ */
 void reduced_cluster_init(struct reduced_cluster *r, const struct pod_filter *whole,
                           uint32_t pods);
 

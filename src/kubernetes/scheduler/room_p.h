@@ -14,18 +14,18 @@
 /* Pods of a workload that can run on the same nodes. */
 struct room_pods {
 	const struct workload *w;
-	const struct quantity *requests;  /* of each pod */
-	uint32_t pods;                  /* that must run */
-	const uint32_t *on;             /* their nodes, except those of pending ones */
-	uint32_t placed;                /* pods in `on` */
-	uint32_t zone;                  /* of their disks, or NO_DOMAIN */
-	enum volume_scope disk;         /* where a disk keeps them, if its place isn't known */
+	const struct quantity *requests; /* what each pod requests */
+	uint32_t pods;                   /* how many must run */
+	const uint32_t *on;              /* the node of each pod that isn't pending */
+	uint32_t placed;                 /* length of `on` */
+	uint32_t zone;                   /* the zone of their disks, or NO_DOMAIN */
+	enum volume_scope disk;          /* where a disk keeps them, if its place isn't known */
 
-	/* set: the most that a spread constraint keeps out after one failure */
+	/* set by find_room(): the most pods that a spread constraint keeps pending after a failure */
 	struct held_rule held[FAILURE_LEVELS];
 };
 
-/* A pod that doesn't move, such as that of a DaemonSet. */
+/* A pod that doesn't move, such as a DaemonSet's. */
 struct fixed_pod { uint32_t node; const struct quantity *requests; };
 
 struct room_question {
@@ -36,7 +36,10 @@ struct room_question {
 	VEC(struct fixed_pod) fixed;
 };
 
-/* Answers for no failure, each zone and each node. `ret` is empty if the work was stopped. */
+/*
+ * Adds a result for no failure, then for each zone and each node. `ret` is empty if the work was
+ * stopped.
+ */
 void find_room(struct room_question *q, room_result_list *ret);
 
 #endif

@@ -11,13 +11,13 @@ struct journal {
 	enum journal_mode mode;
 	const char *const *schema; /* see journal_schema */
 	int version;
-	sqlite3 *db; /* NULL if not open */
-	unsigned attempts; /* that journal_open made */
+	sqlite3 *db;       /* NULL if not open */
+	unsigned attempts; /* how often journal_open tried to open the file */
 	enum journal_error error;
 	struct strbuf why;
-	double time_limit;  /* CPU time limit for a single operation */
-	double deadline; /* of the current operation, compared with sql_seconds */
-	size_t rows;     /* rows read by the current operation */
+	double time_limit; /* CPU seconds for a single operation */
+	double deadline;   /* the value of sql_seconds() at which the current operation is stopped */
+	size_t rows;       /* rows read by the current operation */
 };
 
 /* ---- journal_schema.c ---- */
@@ -39,7 +39,7 @@ bool journal_set_sqlite_error(struct journal *j);
 
 /* ---- journal_guard.c ---- */
 
-/* factor of the time limit for pruning, because it is what makes a slow journal small again */
+/* Pruning gets this multiple of the time limit, because it makes a slow journal small again. */
 #define JOURNAL_PRUNING_FACTOR 12
 
 /* Sets the CPU time limit of the next operation. */
@@ -49,9 +49,9 @@ void journal_set_time_limit(struct journal *j, double seconds);
  * error otherwise.
  */
 bool journal_has_room(struct journal *j, size_t rows, const struct arena *a);
-/* Steps to the next row, within these limits. */
+/* Steps to the next row. Returns false at the end, on error, or if journal_has_room() fails. */
 bool journal_row(struct journal *j, sqlite3_stmt *st, const struct arena *a);
-/* Call after the last row. Returns false with the error if there should be more. */
+/* Call it after the loop over the rows. Returns false if an error or a limit ended the loop. */
 bool journal_rows_end(struct journal *j, sqlite3_stmt *st, const struct arena *a);
 /* Returns a time in milliseconds since 1970, limited to the years 1 to 9999. */
 int64_t db_time(sqlite3_stmt *st, int column);
@@ -59,7 +59,7 @@ int64_t db_time(sqlite3_stmt *st, int column);
 /* Configures the connection for an untrusted file. Must be called before anything is read. */
 void journal_harden(struct journal *j);
 /*
- * Compares the sorted tables and indexes with those that the first `version` migrations create.
+ * Compares the sorted tables and indexes with the ones that the first `version` migrations create.
  * Returns false with the first difference, or if they can't be read.
  */
 bool has_own_schema(struct journal *j, int64_t version);
@@ -77,7 +77,8 @@ bool journal_ready(struct journal *j);
 
 /*
  * Begins a write transaction, which fails with JOURNAL_READ. journal_end() commits it. If `ok` is
- * false, it rolls it back instead, and sets SQLite's error if there is no other one.
+ * false, it rolls it back instead, and sets SQLite's error if there is no other one. Both return
+ * false on failure.
  */
 bool journal_transaction(struct journal *j);
 bool journal_end(struct journal *j, bool ok);

@@ -30,6 +30,7 @@ struct query {
 	struct sql_relation tables[QUERY_TABLES];
 
 	struct analysis *analysis;
+	/* `analysis` was created on demand, and is freed with the query */
 	bool own_analysis;
 	const char **paths;             /* cache by place; NULL if not computed or too large */
 	uint32_t trials;                /* number of open what-if cursors */
@@ -40,15 +41,17 @@ struct query {
 	uint64_t traffic_version;       /* version of the state for `traffic` */
 	struct model_text text_of_file; /* zeroed if it isn't known */
 	struct diag_list findings;
-	bool checked, has_texts;        /* `findings` is set, and with texts */
+	bool checked, has_texts; /* `findings` was computed; it also has the messages */
 	VEC(struct scenario_step) scenario_steps; /* rows of `scenarios` */
-	VEC(struct membership_row) memberships; /* rows of `shared_members` */
+	VEC(struct membership_row) memberships;   /* rows of `shared_members` */
 	VEC(struct need_row) needs;
 };
 
+/* Returns the analysis, and creates it on first use. */
 struct analysis *query_analysis(struct query *q);
 /* Returns the replication traffic in the current state. */
 const struct traffic *query_traffic(struct query *q);
+/* Passes the path of a place to `out` as the column's value, as all give_ functions do. */
 void give_path(struct query *q, place_id p, struct sql_out *out);
 /* Returns the first shard with this name, or NO_SHARD. `service` can be NO_SERVICE. */
 uint32_t query_shard_named(struct query *q, uint32_t service, const char *name, size_t len);
@@ -81,7 +84,7 @@ enum outcome_column {
 void give_outcome(const struct query *q, const struct state *s, uint32_t shard,
                   enum outcome_column column, struct sql_out *out);
 
-/* For DURATION_NONE, give_time() returns NULL and give_bounded_time() infinity. */
+/* These pass seconds. For DURATION_NONE, give_time() passes NULL, give_bounded_time() infinity. */
 static inline void give_time(struct sql_out *out, duration d)
 {
 	if (d != DURATION_NONE)
@@ -95,7 +98,7 @@ static inline void give_string(struct sql_out *out, const struct model *m, str_i
 {
 	sql_give_word(out, str_text(m->strings, s));
 }
-/* These return NULL if the model was not loaded from a file. */
+/* These pass NULL if the model was not loaded from a file. */
 void give_line(struct sql_out *out, const struct model *m, uint32_t line);
 static inline void give_file(struct sql_out *out, const struct model *m, struct src_pos pos)
 {

@@ -34,18 +34,19 @@ enum {
 };
 
 struct ui_command {
-	const char *name;  /* name at the prompt */
-	unsigned modes;
-	int32_t keys[4];
+	const char *name; /* name at the prompt */
+	unsigned modes;   /* MODE_ bits */
+	int32_t keys[4];  /* see enum key; unused ones are 0 */
 	const char *help;
 	void (*run)(struct ui *ui); /* NULL: calls run_with */
 	void (*run_with)(struct ui *ui, int with);
-	int with;
+	int with; /* the argument for run_with */
 };
 /* Returns the command with this name, or NULL if there is none. */
 const struct ui_command *ui_find_command(const struct ui *ui, const char *name, size_t len);
-/* A key while text is typed at the prompt. */
+/* How far a key moves the cursor at the prompt. */
 enum prompt_unit { OVER_CHARACTER, OVER_WORD, OVER_LINE };
+/* A key while text is typed at the prompt. */
 struct prompt_key {
 	int32_t keys[3];
 	const char *help;

@@ -5,6 +5,13 @@
  * A view is a constant table of functions (views_p.h) with its own state, which only the view's
  * file can access. Views never call the frame around them (src/ui). They call each other through
  * view_p.h, or through ui->views if any view will do.
+ *
+ * Nothing tells a cache about a step. Each stores the state_version() that it was computed for, and
+ * starts over when that differs. Slow results come from functions with a `budget`, which counts
+ * shard visits: they subtract their work, and return whether there is more to do.
+ *
+ * A "place" is a topology domain or a shared one. Widths are in cells, and a "clean" text has no
+ * control characters.
  */
 #ifndef UI_CORE_P_H
 #define UI_CORE_P_H
@@ -20,7 +27,11 @@
 
 /* A question to confirm: steps that lose data, or a branch to delete. */
 struct question {
-	struct strbuf text, summary, cost; /* text is empty if there is no question */
+	/*
+	 * text: the whole question; empty if there is none. summary and cost: the action and what it
+	 * loses, for the message after a yes.
+	 */
+	struct strbuf text, summary, cost;
 	step_list steps;
 	struct arena arena;   /* memory of `steps` */
 	uint32_t delete_from; /* first step of the branch to delete, or START */
@@ -34,17 +45,18 @@ struct name_search {
 	int by;                         /* direction: 1 or -1 */
 	uint64_t at, left, end;         /* the next name, how many remain, and the number of all */
 	uint64_t nmatches;
-	uint64_t match, position;       /* the first match, and its number from 1 in the whole list */
-	bool is_other_panel;
+	uint64_t match, position; /* the first match, and its number from 1 in the whole list */
+	bool is_other_panel;      /* the search has continued in the other panel */
 };
 
 /* The cells of the grid can have forecasts instead of replicas. */
 enum grid_mode { GRID_REPLICAS, GRID_MATRIX };
 
+/* What the details panel explains. */
 enum details_topic {
-	ABOUT_SELECTION, /* of the panel `subject` */
-	ABOUT_PROBLEMS,  /* all of them, and the selection */
-	ABOUT_STEP,      /* the one that is selected in the timeline */
+	ABOUT_SELECTION, /* the selection in the panel ui->subject */
+	ABOUT_PROBLEMS,  /* all problems, and the selection */
+	ABOUT_STEP,      /* the step that is selected in the timeline */
 	ABOUT_FILE,
 };
 
@@ -75,7 +87,8 @@ struct ui {
 	enum view_id focus, subject;
 	enum view_id domains;       /* VIEW_MAP or VIEW_REPLICAS */
 	bool domain_view_chosen;    /* `domains` was chosen by the user, not by the screen size */
-	bool prefers_replicas;      /* until then, it is the grid, unless the screen is narrow */
+	/* until the user chooses, `domains` is the grid, unless the screen is narrow */
+	bool prefers_replicas;
 	enum grid_mode grid_mode;
 	uint32_t mapped;            /* shard whose replicas are shown on the map, or NO_SHARD */
 	enum view_id open;          /* view over the panels, or VIEW_NONE */
@@ -84,9 +97,9 @@ struct ui {
 	bool is_urgent, postponed;  /* see must_wait() */
 	struct name_search search;
 	struct layout layout;
-	bool is_measuring;          /* see layout_for_map */
-	int scrolled;               /* rows of the content above the window */
-	place_id scrolled_to;       /* the selection when `scrolled` last followed it */
+	bool is_measuring;    /* set while layout_for_map() runs */
+	int scrolled;         /* rows of the content above the window */
+	place_id scrolled_to; /* the selection when `scrolled` last followed it */
 	struct {
 		unsigned page;
 		uint64_t subject;
@@ -99,10 +112,10 @@ struct ui {
 	struct lines sentences;          /* the headline; it wraps only on narrow screens */
 	struct requirements requirements;
 	VEC(place_id) marked; /* targets of the next action, in the order in which they were marked */
-	char *wanted_file;               /* file to open next, or NULL */
-	char *next_lesson, *next_title;  /* or NULL */
-	enum ui_effect effect;           /* of the current event */
-	bool forgets;                    /* see ui_take_forget */
+	char *wanted_file;    /* file to open next, or NULL */
+	char *next_lesson, *next_title; /* or NULL */
+	enum ui_effect effect;          /* what ui_update() returns for the current event */
+	bool forgets;                   /* see ui_take_forget */
 	const struct ui_journal *journal;
 	/* Both are shown until the next key. notice: a problem with the journal. */
 	struct strbuf message, notice;
@@ -131,7 +144,7 @@ static inline bool ui_shows_grid(const struct ui *ui)
 	return ui->open == VIEW_NONE && ui->focus == VIEW_DOMAINS && ui->domains == VIEW_REPLICAS;
 }
 
-/* Returns whether the details have all of the grid's pane, so that the grid must stay current. */
+/* Returns whether the details show the grid's pane in full, so that the grid must stay current. */
 static inline bool ui_explains_grid(const struct ui *ui)
 {
 	return ui->open == VIEW_NONE && ui->topic == ABOUT_PROBLEMS && ui->subject == VIEW_DOMAINS &&
@@ -165,12 +178,13 @@ static inline const char *service_name(const struct ui *ui, uint32_t service)
 
 /* ---- status of a place, and its cause (ui_status.c) ---- */
 
+/* Why a place is down: it has a mark itself, or a shared domain or an ancestor has one. */
 enum origin { ORIGIN_NONE, ORIGIN_OWN, ORIGIN_SHARED, ORIGIN_ABOVE,
               ORIGIN_WITHIN /* everything inside it is down */ };
 struct domain_status {
 	enum mark mark;
 	enum origin origin;
-	uint32_t shared;       /* if ORIGIN_SHARED */
+	uint32_t shared; /* for ORIGIN_SHARED: the index of the shared domain */
 	/* if MARK_NONE: the closest partition that cuts off the place, or NULL */
 	const struct cut *cut;
 };
@@ -199,12 +213,14 @@ const char *question_about_boxes(const struct ui *ui);
 const struct status_look *domain_status_look(const struct domain_status *status);
 
 /*
- * Returns the mark after the name of a place that is up: "120%" for a machine that must carry more
- * than it can, "SLOW", or "". Only the first that
- * is true is shown, and what has failed has the word above instead.
+ * Returns the label after the name of a place that is up: "120%" for a machine over capacity, or
+ * else "SLOW", or else "". A place that is down shows domain_status_look() instead.
  */
 const char *mark_after_name(const struct ui *ui, place_id p);
-/* The same for a box on a phone, where nodes have no room for a mark: it has that of any node. */
+/*
+ * Like mark_after_name(), for a box on a narrow screen. Its nodes have no room for a label, so the
+ * box shows the worst of theirs.
+ */
 const char *mark_after_box(const struct ui *ui, domain_id d);
 
 /* Health levels that need action are drawn as a badge. */
@@ -217,7 +233,9 @@ enum view_id ui_front_id(const struct ui *ui);
 const struct view *ui_front(const struct ui *ui);
 /* Returns the view inside a panel. Only the panel of the domains has a choice. */
 enum view_id ui_in_panel(const struct ui *ui, enum view_id panel);
+/* Returns the MODE_ bits (commands_p.h) that decide which commands work now. */
 unsigned ui_mode(const struct ui *ui);
+/* Returns the cursor and scroll position of a view. */
 struct list *ui_list(struct ui *ui, enum view_id view);
 struct list *ui_front_list(struct ui *ui);
 void ui_focus(struct ui *ui, enum view_id panel);
@@ -229,16 +247,16 @@ void ui_go(struct ui *ui, place_id p);
 void ui_release_view(struct ui *ui, enum view_id view);
 /* Opens a view over the panels, or closes it if it is open. */
 void ui_toggle(struct ui *ui, int view);
-/* Returns false if no view was open. */
+/* Closes the view over the panels. Returns false if none was open. */
 bool ui_close(struct ui *ui);
-/* Returns the number of selected places (0 to 2), which are the targets of actions. */
+/* Stores the selected places, which are the targets of actions. Returns their number, 0 to 2. */
 size_t ui_places(const struct ui *ui, place_id ret[2]);
 /* Finds the targets of an action: the selected pair, or the marked domains, or the selected one. */
 struct targets { const place_id *at; size_t len; place_id selected[2]; };
 void ui_targets(const struct ui *ui, struct targets *ret);
 /*
- * Returns whether all are dead, or for MARK_DRAINED also shut down, only because of other places:
- * those around them, inside them, or shared ones.
+ * Returns whether all targets are dead, or for MARK_DRAINED dead or shut down, only because of
+ * other places: their ancestors, their descendants, or shared domains.
  */
 bool are_down_by_others(const struct ui *ui, const struct targets *targets, enum mark mark);
 /* Returns the first selected place, or NO_PLACE. */
@@ -248,6 +266,7 @@ place_id ui_place_in(const struct ui *ui, enum view_id panel);
 uint32_t ui_shard_in(const struct ui *ui, enum view_id panel);
 /* Returns the shard that a forced recovery would be for, or NO_SHARD. */
 uint32_t ui_shard_to_accept(const struct ui *ui);
+/* Returns whether the user has marked the place as a target of the next action. */
 bool ui_is_marked(const struct ui *ui, place_id p);
 
 /*
@@ -266,6 +285,7 @@ enum {
 	LINK_ANSWER = 0x900, /* an answer to a question of a lesson, see lesson_link_to_answer */
 	LINK_STEP = 0x1000, /* plus the number of the step in the timeline */
 };
+/* Returns the value for cell.link that runs the command with this name. */
 uint16_t link_to_command(const struct ui *ui, const char *command);
 /* Makes a click on these cells run the command. */
 void ui_link_command(const struct ui *ui, struct grid *g, int x, int y, int cells,
@@ -282,6 +302,7 @@ void key_names_release(struct ui *ui);
  */
 bool ui_offers(const struct ui *ui, const char *command);
 
+/* Replaces the message that is shown until the next key. */
 __attribute__((format(printf, 2, 3)))
 void ui_say(struct ui *ui, const char *fmt, ...);
 /* Returns a copy of a name from the file without control characters. The caller frees it. */
@@ -294,16 +315,17 @@ char *ui_short_name(const struct ui *ui, place_id p);
  */
 place_id same_place(const struct ui *ui, const struct ui *other, place_id p);
 uint32_t same_shard(const struct ui *ui, const struct ui *other, uint32_t shard);
-/* Leaves it alone if it begins with the name of a service. */
+/* Capitalizes the first letter of `sb`, unless it begins with the name of a service. */
 void capitalize_sentence(struct strbuf *sb, const struct ui *ui);
+/* Returns the width of the longest service name. */
 int longest_service_name(const struct ui *ui);
 /* Returns whether names of services leave too little room for a forecast beside them. */
 bool ui_has_long_names(const struct ui *ui);
 /* Appends the service and the name of the shard: "orders/7". */
 void sb_add_shard(struct strbuf *sb, const struct ui *ui, uint32_t shard);
-/* Returns whether this text contains the word, in any letter case. */
+/* Returns whether the text of sb_add_shard() contains the word, in any letter case. */
 bool shard_name_contains(const struct ui *ui, uint32_t shard, const char *word);
-/* Omits the service if the name of the shard starts with it: "orders-7". */
+/* Like sb_add_shard(), but omits the service if the shard's name starts with it: "orders-7". */
 void sb_add_shard_brief(struct strbuf *sb, const struct ui *ui, uint32_t shard);
 /*
  * Returns the width of the longest of `n` names. `cells` returns the width of one. With very many
@@ -311,8 +333,8 @@ void sb_add_shard_brief(struct strbuf *sb, const struct ui *ui, uint32_t shard);
  */
 int longest_name(const struct ui *ui, uint32_t n, int (*cells)(const struct ui *ui, uint32_t i));
 /*
- * Returns the column of texts beside names: after `name`, unless an earlier name is longer. A name
- * with more than `longest` cells doesn't count, and reaches into the column.
+ * Aligns texts beside names: returns `column`, raised if necessary to 2 cells past `name`. A name
+ * wider than `longest` doesn't raise it, and reaches into the column.
  */
 int column_after(int column, const char *name, int longest);
 

@@ -11,19 +11,20 @@
 #include "engine/evaluate.h"
 #include "ui/ui.h"
 
+/* A domain, and the index of a shared domain that it belongs to. */
 struct membership { domain_id member; uint32_t shared; };
 
 struct current_state {
 	uint64_t version;
 	struct summary summary;
-	uint32_t killed, drained;
-	VEC(struct membership) members;  /* of shared domains, sorted by member */
-	struct rtts *rtts;               /* computed on first use */
-	struct service_delay *slower;    /* [nservices]; NULL if no domain is slow */
+	uint32_t killed, drained;       /* number of places with each mark */
+	VEC(struct membership) members; /* the members of all shared domains, sorted by member */
+	struct rtts *rtts;              /* computed on first use */
+	struct service_delay *slower;   /* [nservices]; NULL if no domain is slow */
 	/* the load of machines now: [domain] */
 	struct loads *loads;
 	struct machine_load *machines;
-	/* [domain] "120%" for a machine that must carry more than it can, or ""; NULL if all are "" */
+	/* [domain] "120%" for a machine over capacity, or ""; NULL if all are "" */
 	char (*overloads)[8];
 	/* [place] how many machines its failure would overload; NULL if that isn't known */
 	uint32_t *overloads_if_killed;
@@ -47,7 +48,7 @@ enum text_style style_of_forecast(enum health c);
 
 /* Returns the latency of a write in a given state of the shard, or DURATION_NONE if writes stop. */
 duration current_write_time(struct ui *ui, uint32_t shard, transition_id s);
-/* Returns how much longer its writes take because of slow domains. */
+/* Returns how much longer a shard's writes take because of slow domains. */
 struct service_delay current_slower_shard(struct ui *ui, uint32_t shard);
 
 /* Returns whether a place is up, and isn't the placeholder "unknown" for missing locations. */
@@ -59,13 +60,14 @@ bool contains_everything(const struct model *m, place_id p);
 
 #define MAX_SIDES_SHOWN 3
 struct split_brain {
-	uint64_t version;             /* of the state */
-	bool known, more;             /* more: there are more than MAX_SIDES_SHOWN sides */
-	uint32_t shard;               /* first shard in split brain, or NO_SHARD */
+	uint64_t version; /* state_version() that this is for */
+	bool known, more; /* more: there are more than MAX_SIDES_SHOWN sides */
+	uint32_t shard;   /* first shard in split brain, or NO_SHARD */
 	/* number of sides, and the side (from 1) that keeps its writes; 0 if not known */
 	unsigned count, survivor;
 	domain_id leaders[MAX_SIDES_SHOWN];
 };
+/* Brings ui->sides up to date with the state. */
 void sides_update(struct ui *ui);
 /*
  * Returns the side of a domain (from 1), or 0 if there is no split brain or the domain is on

@@ -6,9 +6,9 @@
 
 struct edits {
 	struct ui_editor editor;
-	struct edit_log made, saved, wanted;
-	size_t unsaved;
-	char *problem;            /* see ui_set_file_problem */
+	struct edit_log made, saved, wanted; /* in force, last saved, and requested by UI_EDIT */
+	size_t unsaved;                      /* see ui_count_unsaved_edits */
+	char *problem;                       /* see ui_set_file_problem */
 	/* what a yes leads to if the open question is about edits, and otherwise UI_GO_ON */
 	enum ui_effect confirmed;
 };
@@ -18,8 +18,12 @@ void edits_release(struct ui *ui);
 bool edits_check_shard(struct ui *ui, uint32_t shard);
 /* Asks the program for the placement with one more group of edits. */
 void edits_make(struct ui *ui, const struct replica_edit *edits, size_t n);
+/* Like edits_make(), for any change of the model, such as a suggested one. */
 void edits_make_change(struct ui *ui, const struct model_change *change);
-/* These return false if a step comes first, or if there is no such edit. */
+/*
+ * Request that the last edit is undone, or the next one redone. They return false if there is no
+ * such edit, or if a step has to be undone or redone first.
+ */
 bool edits_undo(struct ui *ui);
 bool edits_redo(struct ui *ui);
 /* A new step was taken: all edits in force are before it, and undone ones are forgotten. */
@@ -35,6 +39,7 @@ void sb_add_file_label(struct strbuf *sb, const struct ui *ui);
 void edits_ask(struct ui *ui, const char *question, enum ui_effect confirmed);
 /* Turns the effect of an event into a question if it would drop unsaved edits. */
 void edits_ask_before_leaving(struct ui *ui);
+/* Handles the user's answer to the question of edits_ask(). */
 void edits_answer(struct ui *ui, bool yes);
 
 #endif

@@ -32,7 +32,7 @@ bool selects_failure(const struct ui *ui);
 
 enum forecast_subject {
 	IF_PLACE_FAILS,
-	IF_STEP_IS_TAKEN, /* the selected one */
+	IF_STEP_IS_TAKEN, /* the selected step, ui->step */
 	IF_SELECTION_IS_DRAINED,
 	IF_MARKED_FAIL,
 	IF_MARKED_ARE_DRAINED,
@@ -42,14 +42,14 @@ struct forecast_request {
 	enum forecast_subject subject;
 	place_id place;                   /* for IF_PLACE_FAILS */
 	const struct replica_table *rows; /* gets a change for each row; or NULL */
-	/* writes an answer while the state after the steps exists; or NULL */
+	/* fills cached_forecast.answer while the state after the steps exists; or NULL */
 	void (*explain)(struct document *a, const struct ui *ui, const struct forecast *f);
 };
 typedef VEC(struct forecast_request) forecast_requests;
 
 struct cached_forecast {
-	uint64_t key;
-	struct forecast_total total;     /* of shards */
+	uint64_t key;                /* identifies the request */
+	struct forecast_total total; /* counts of the shards that are affected */
 	struct impacted_services impacted;
 	size_t nchanges;
 	struct service_change *changes;  /* for each requested row, or else for each service */
@@ -57,15 +57,15 @@ struct cached_forecast {
 };
 
 struct forecast_cache {
-	uint64_t version;                /* of the state */
+	uint64_t version;                               /* state_version() that the cache is for */
 	struct quick_forecast *totals[MARK_KILLED + 1]; /* [mark][place], or NULL */
 	VEC(struct cached_forecast) known;
 	/* the child process, if there are many shards */
 	struct background_query query;
 	forecast_requests asked;
-	VEC(uint64_t) asked_keys;        /* as they were when it started */
-	size_t ntaken;                   /* rows of the query that are in `known` */
-	const char *why_not;             /* why there are no more, or NULL */
+	VEC(uint64_t) asked_keys; /* the keys of `asked` when the child started */
+	size_t ntaken;            /* rows of the query that are in `known` */
+	const char *why_not;      /* why no more forecasts will arrive, or NULL */
 };
 
 /* Discards everything if the state has changed. */
@@ -74,26 +74,35 @@ void forecasts_update(struct ui *ui);
 void forecasts_forget(struct ui *ui);
 void forecasts_release(struct ui *ui);
 
-/* Computes those that are missing, in this order. Earlier results may move. */
+/*
+ * Computes the requested forecasts that are missing, in order. Invalidates the pointers that
+ * known_forecast() has returned.
+ */
 bool forecasts_work(struct ui *ui, const struct forecast_request *requests, size_t n,
                     uint32_t *budget);
-/* Returns NULL if it isn't known yet. */
+/* Returns the cached forecast for a request, or NULL if it isn't known yet. */
 const struct cached_forecast *known_forecast(const struct ui *ui, struct forecast_request request);
 
-/* The same for only the total of a place, which is much faster. */
+/*
+ * Compute and look up only the total for killing or draining a place, which is much faster. The
+ * total is NULL until it is known.
+ */
 bool forecasts_work_on_total(struct ui *ui, place_id p, enum mark mark, uint32_t *budget);
 const struct forecast_total *known_total(const struct ui *ui, place_id p, enum mark mark);
 
-/* The same for each service after the selected step, and after a drain instead: [nservices]. */
+/*
+ * Compute and look up the change of each service after the selected step, and after a drain
+ * instead. The result is [nservices], or NULL until it is known.
+ */
 bool forecasts_work_on_selection(struct ui *ui, uint32_t *budget);
 const struct service_change *known_changes(const struct ui *ui, enum forecast_subject subject);
-/* Returns whether the screen waits for these. */
+/* Returns whether the screen still waits for forecasts_work_on_selection(). */
 bool awaits_selection_forecast(const struct ui *ui);
-/* Minimum screen width to show both side by side. */
+/* Minimum screen width to show the forecasts for a failure and for a drain side by side. */
 #define TWO_FORECASTS_W 140
 
 /* Returns whether a pass over all shards takes so long that a child process has to make it. */
 bool is_too_large_for_frame(const struct ui *ui);
-#define CHILD_WAIT_MS 4 /* between two looks at the keys */
+#define CHILD_WAIT_MS 4 /* how long to wait for a child process before checking for keys */
 
 #endif

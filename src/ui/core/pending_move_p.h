@@ -9,24 +9,26 @@
 
 enum move_task { PENDING_NONE, PENDING_MOVE, PENDING_ADD, PENDING_REMOVE };
 
+/* Whether the shard meets its requirements after an edit. */
 enum edit_verdict {
 	EDIT_UNREQUIRED, /* nothing is required of the shard */
-	EDIT_MEETS, EDIT_MISSES,
-	EDIT_IMPOSSIBLE, /* the file can't be changed so */
+	EDIT_MEETS,
+	EDIT_MISSES,
+	EDIT_IMPOSSIBLE, /* the edit can't be written into the file */
 	EDIT_UNKNOWN,    /* the preview has failed */
 };
 
-/* One row of the comparison: "if zone-a fails", "stops", "pauses 2 s". */
+/* One row of the comparison: "if zone-a fails", "stops", "pauses 2 s". `style` is for `after`. */
 struct compared_fact { const char *label, *before, *after; enum text_style style; /* after */ };
 
 /* What one edit would lead to. Its texts are clean. */
 struct edit_preview {
 	struct replica_edit edit;
 	enum edit_verdict verdict;
-	const char *reason; /* for the last three verdicts, and otherwise "" */
-	duration latency;   /* of writes while everything is up, or DURATION_NONE */
-	const char *quorum, *up;     /* after the edit and the steps: "2 up, needs 2", "2/3" */
-	struct compared_fact *facts; /* the first one is about the present */
+	const char *reason;      /* for EDIT_MISSES, EDIT_IMPOSSIBLE and EDIT_UNKNOWN; otherwise "" */
+	duration latency;        /* write latency while everything is up, or DURATION_NONE */
+	const char *quorum, *up; /* after the edit and the steps: "2 up, needs 2", "2/3" */
+	struct compared_fact *facts; /* the first one is about the current state */
 	uint32_t nfacts;
 };
 
@@ -36,17 +38,17 @@ struct column_edit { bool is_known, exists; struct replica_edit edit; };
 struct pending_move {
 	enum move_task task;
 	edit_list choices;        /* the replicas of the selection, the misplaced ones first */
-	size_t choice;            /* the one that is held */
-	struct homes *homes;      /* of that one; NULL while it is removed */
+	size_t choice;            /* index of the held replica in `choices` */
+	struct homes *homes;      /* where the held replica can go; NULL for PENDING_REMOVE */
 	struct replica_edit edit; /* what Enter does, if `options` isn't empty */
-	uint32_t column;          /* of the grid */
+	uint32_t column;          /* the grid column that it is held over */
 	edit_list options;        /* all edits in that column */
 
 	domain_id within;         /* the columns that `best` is for: see struct replica_columns */
 	uint8_t level;
-	VEC(struct column_edit) best;
+	VEC(struct column_edit) best; /* [column] the best edit in it */
 
-	VEC(struct edit_preview) previews; /* those that have arrived */
+	VEC(struct edit_preview) previews; /* the previews that have arrived */
 	struct arena arena;                /* their texts */
 	struct background_query query;
 	edit_list asked;                   /* the query has a row for each, in this order */

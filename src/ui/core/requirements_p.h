@@ -1,4 +1,4 @@
-/* requirements - those that the healthy placement misses, found by the rules of `check`. */
+/* requirements - the requirements that the healthy placement misses, found as `check` does. */
 #ifndef UI_REQUIREMENTS_P_H
 #define UI_REQUIREMENTS_P_H
 
@@ -20,10 +20,10 @@ enum check_progress { CHECK_NONE, CHECK_WANTED, CHECK_RUNS, CHECK_DONE, CHECK_FA
 struct requirements {
 	struct ui_checker checker;
 	enum check_progress progress;
-	struct background_query query, fixes;
-	uint64_t members;          /* a hash of those that are checked; 0 for those of the file */
-	uint32_t missed;           /* number of requirements */
-	VEC(struct missed) all;    /* in the order of the file */
+	struct background_query query, fixes; /* run the check, and the search for fixes */
+	uint64_t members;       /* hash of the shard members that were checked; 0: as in the file */
+	uint32_t missed;        /* number of missed requirements */
+	VEC(struct missed) all; /* in the order of the file */
 	bool *shards; /* [nshards] whether the shard misses a requirement; NULL if not known yet */
 };
 /* Forgets the result if a step, or undoing it, has changed the members of shards. */
@@ -32,12 +32,17 @@ void requirements_follow_members(struct ui *ui);
 void requirements_begin(struct ui *ui);
 /* Waits up to `ms` milliseconds for the result. Returns whether there is more to do. */
 bool requirements_wait(struct ui *ui, int ms);
-/* The same for the `help` of each finding. That is slow, so it begins when one is shown. */
+/*
+ * Like requirements_wait(), for the `help` of each finding. That is slow, so it begins only once
+ * `are_shown` says that a finding is on the screen.
+ */
 bool fixes_work(struct ui *ui, bool are_shown, int ms);
 void requirements_release(struct ui *ui);
+/* Returns whether the finding is about this shard. */
 bool missed_by_shard(const struct missed *m, uint32_t shard);
 /* Returns whether the place overlaps a place whose failure violates the requirement. */
 bool missed_near(const struct ui *ui, const struct missed *m, place_id p);
+/* Returns whether the shard is known to miss any requirement. */
 bool requirements_missed_by_shard(const struct ui *ui, uint32_t shard);
 /* Returns whether the table of `check` marks a single failure as uncertain for the service. */
 bool is_service_uncertain(const struct ui *ui, uint32_t service);
@@ -53,6 +58,7 @@ bool sb_add_missed_requirement(struct strbuf *sb, const struct ui *ui, const str
  */
 void sb_add_missed_by(struct strbuf *sb, const struct ui *ui, const struct missed *m,
                       const char *subject);
+/* Like sb_add_missed_by(), with the finding's service as the subject. */
 void sb_add_missed_by_service(struct strbuf *sb, const struct ui *ui, const struct missed *m);
 /*
  * Adds "1 requirement missed", or the progress of the check. `whole` includes the reason if the

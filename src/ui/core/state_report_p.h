@@ -7,9 +7,9 @@
 #include "ui/core/background_query_p.h"
 
 struct state_report {
-	uint64_t version;       /* of the state, plus 1 */
-	bool is_complete;       /* until then, only what the totals of the state show is known */
-	bool is_uncertain;      /* something unknown decides the result */
+	uint64_t version;  /* state_version() that the report is for, plus 1 */
+	bool is_complete;  /* until then, only what the totals of the state show is known */
+	bool is_uncertain; /* something unknown decides the result */
 	enum health worst;
 	shard_flags *flags;     /* [nservices] */
 	bool *uncertain;        /* [nservices] something unknown decides its result */
@@ -17,9 +17,12 @@ struct state_report {
 	struct background_query query;
 };
 
-/* Follows the state. With many shards, state_report_work has to complete the report. */
+/*
+ * Starts a new report if the state has changed. With many shards, state_report_work() has to
+ * complete it in a child process.
+ */
 void state_report_update(struct ui *ui);
-/* Returns whether there is more to do. */
+/* Continues an incomplete report. Returns whether there is more to do. */
 bool state_report_work(struct ui *ui, uint32_t budget);
 void state_report_release(struct ui *ui);
 /* Returns the word for the state of everything: "OUTAGE". */
@@ -35,9 +38,10 @@ void make_outcome_table(struct outcome_table *t, const struct ui *ui, const stru
  * services concerned in `uncertain`, unless that is NULL.
  */
 bool add_unknown_lines(struct document *doc, const struct outcome_table *t, bool *uncertain);
+/* Returns the arrow between the services in a dependency chain: "→", or "->" in ASCII. */
 const char *arrow_of_chains(const struct ui *ui);
 
-/* ---- packed_document.c: an answer as bytes, for the way from a child process ---- */
+/* ---- packed_document.c: a document as bytes, to send it from a child process ---- */
 
 void pack_document(struct strbuf *sb, const struct document *doc);
 /* Replaces the headline and the headings of `ret`, and adds the rest. It copies the texts. */

@@ -1,6 +1,9 @@
 /*
  * step_history - a tree of all steps taken. The state follows one line through it, and undone steps
  * stay in the tree as branches.
+ *
+ * Steps are identified by their index in step_history.all. The "line" is the path from the start
+ * through the current step to the last step that can be redone.
  */
 #ifndef UI_STEP_HISTORY_P_H
 #define UI_STEP_HISTORY_P_H
@@ -11,6 +14,7 @@
 /* A separate state that moves through the history. Zeroed before its first use. */
 struct history_cursor { struct state *state; uint32_t at; };
 
+/* The root of the tree: the state before any step. Also stands for "no step". */
 #define START 0u
 struct step_result {
 	bool known;
@@ -19,12 +23,12 @@ struct step_result {
 	struct service_health *by_health;
 };
 struct history_step {
-	struct step step;        /* owned; START has no actions */
-	uint32_t before;         /* previous step, or START */
-	uint32_t number;         /* number of steps from the start, which is 0 */
-	uint32_t branch;         /* 0 is the first branch */
-	bool dropped;
-	bool taken;              /* it was in force at some time, not only planned */
+	struct step step; /* owned; START has no actions */
+	uint32_t before;  /* previous step, or START */
+	uint32_t number;  /* number of steps from the start, which is 0 */
+	uint32_t branch;  /* 0 is the first branch */
+	bool dropped;     /* deleted by step_history_drop() */
+	bool taken;       /* it was in force at some time, not only planned */
 	struct step_result result;
 };
 struct step_history {
@@ -43,20 +47,22 @@ uint32_t step_history_here(const struct ui *ui);
 bool step_history_is_on_line(const struct ui *ui, uint32_t at);
 /* Returns whether the step's result is still hidden in quiz mode. */
 bool step_history_is_hidden(const struct ui *ui, uint32_t at);
-/* Adds "A", "B", and so on, if the first one is 'A'. */
+/* Adds the letter of a branch: "A", "B" and so on if `first` is 'A'. */
 void sb_add_branch(struct strbuf *sb, uint32_t branch, char first);
 /* Adds "3", or "4b" on another branch. */
 void sb_add_step_number(struct strbuf *sb, const struct ui *ui, uint32_t at);
+/* Adds the actions of a step, or "start". */
 void sb_add_history_step(struct strbuf *sb, const struct ui *ui, uint32_t at);
 /* Returns the text for this step in a scenario of the file, or NULL. */
 const char *step_history_text(const struct ui *ui, uint32_t at);
 
 /* Adds the step that the state has just taken. */
 void step_history_add(struct ui *ui);
+/* Stores what the current step changed in its `result`. */
 void step_history_save_result(struct ui *ui);
 /* Returns the next step on the same branch, or START if there is none. */
 uint32_t step_history_next(const struct ui *ui, uint32_t at);
-/* Returns an equal step that was taken from this one before, or START. */
+/* Returns the successor of `before` that equals `step`, or START if there is none. */
 uint32_t find_equal_step(const struct ui *ui, uint32_t before, const struct step *step);
 /* Adds steps from the start to the tree without taking them. Returns the last one. */
 uint32_t step_history_plan(struct ui *ui, const struct step *steps, size_t n);
@@ -86,6 +92,7 @@ void step_history_drop(struct ui *ui, uint32_t from);
  */
 void step_history_import(struct ui *ui, const struct ui *other);
 
+/* Computes the missing results of steps within *budget. Returns whether there is more to do. */
 bool step_history_work(struct ui *ui, uint32_t *budget);
 /* Moves a separate state to the step `to`. The caller releases the cursor. */
 void history_cursor_go(const struct ui *ui, struct history_cursor *cursor, uint32_t to);

@@ -8,8 +8,8 @@
 /* Takes a step and shows its result, or why its last refused action changed nothing. */
 void actions_take(struct ui *ui, const struct step *step);
 /*
- * Kills or drains the selected places in one step. Heals them if they are already killed or
- * drained.
+ * Kills or drains the selected places in one step. `verb` is an enum verb. Heals them if they are
+ * already killed or drained.
  */
 void actions_toggle(struct ui *ui, int verb);
 /*
@@ -17,7 +17,10 @@ void actions_toggle(struct ui *ui, int verb);
  * EFFECT_ALREADY if it heals them, else why it does nothing.
  */
 enum effect actions_would_toggle(const struct ui *ui, enum verb verb);
-/* Heals the selected places. In the list of shards, all places that the selected one lacks. */
+/*
+ * Heals the selected places. In the list of shards, heals all places that keep replicas of the
+ * selected shard down.
+ */
 void actions_heal(struct ui *ui);
 void actions_repair(struct ui *ui); /* lets time pass */
 /*
@@ -29,6 +32,7 @@ void actions_cut(struct ui *ui);
 void actions_slow(struct ui *ui);
 /* Forces the recovery of the selected shard. Asks first if data would be lost. */
 void actions_accept(struct ui *ui);
+/* Handles the user's answer to ui->question. */
 void actions_answer(struct ui *ui, bool yes);
 void actions_clear_question(struct ui *ui);
 /* Runs typed actions, see docs/concepts.md. */

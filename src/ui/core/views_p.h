@@ -16,15 +16,16 @@ enum view_id {
 	VIEW_TIMELINE,
 	PANELS,
 	VIEW_MAP = PANELS,
-	VIEW_REPLICAS, /* one of them is in VIEW_DOMAINS, which is no view itself */
+	/* the panel VIEW_DOMAINS isn't a view itself: it shows VIEW_MAP or VIEW_REPLICAS */
+	VIEW_REPLICAS,
 	VIEW_HELP,
 	VIEW_SAVE,
 	VIEW_LESSON,
-	VIEW_STAGE,
-	/* The answers in the overlay. Each has rows and keys, and draws nothing: see UI_TABLE_VIEW. */
+	VIEW_STAGE, /* presentation mode */
+	/* Tables over the panels. Each supplies rows and keys, and UI_TABLE_VIEW draws it. */
 	VIEW_SERVICES,
 	VIEW_WORST,
-	VIEW_TOGETHER,
+	VIEW_TOGETHER, /* maintenance batches */
 	VIEW_REVIVE,
 	VIEW_SUGGEST,
 	VIEW_COMPARE,
@@ -34,9 +35,13 @@ enum view_id {
 	VIEW_NONE = VIEWS
 };
 
-/* Names for the search, by index. The last three are NULL if there is one for each row. */
+/*
+ * The names that the search looks through, by index. `count`, `selected` and `go` are NULL if there
+ * is one name for each row of the view's list.
+ */
 struct view_names {
 	const char *of; /* what they are names of: "domain" */
+	/* whether name `at` contains the word */
 	bool (*has)(const struct ui *ui, uint64_t at, const char *word);
 	uint64_t (*count)(const struct ui *ui);
 	uint64_t (*selected)(const struct ui *ui);
@@ -44,9 +49,9 @@ struct view_names {
 };
 
 /*
- * `prepare` and `draw` are required, and `title` over the panels. All other functions
- * may be NULL. Drawing functions get a const ui, so `prepare` must compute everything that a frame
- * needs.
+ * The constant description of a view. `prepare` and `draw` are required, and so is `title` for a
+ * view that opens over the panels. All other functions may be NULL. Drawing functions get a const
+ * ui, so `prepare` must compute everything that a frame needs.
  */
 struct view {
 	/* size of the view's state, which starts with a struct list and is zeroed first */
@@ -87,9 +92,9 @@ struct view {
 
 	/* ---- keys and clicks ---- */
 	bool (*open)(struct ui *ui); /* returns false after a message if the view can't be opened */
-	void (*move)(struct ui *ui, long by);   /* up and down; NULL: moves the cursor of the list */
-	bool scrolls;                           /* or scrolls the list, which has no cursor */
-	void (*aside)(struct ui *ui, int by);   /* left (-1) and right (1) */
+	void (*move)(struct ui *ui, long by); /* up and down; NULL: moves the cursor of the list */
+	bool scrolls;                         /* up and down scroll the list, which has no cursor */
+	void (*aside)(struct ui *ui, int by); /* left (-1) and right (1) */
 	/* Unfolds everything or one level. If `all` is false, folds instead. */
 	void (*unfold)(struct ui *ui, bool all);
 	/*
@@ -110,7 +115,7 @@ struct view {
 	/* ---- notifications ---- */
 	void (*focused)(struct ui *ui); /* the view got the keyboard focus */
 	void (*closed)(struct ui *ui);  /* the view was closed and the panels are visible again */
-	/* whether its selection determines the details panel */
+	/* its selection has begun (`yes`) or ceased to determine the details panel */
 	void (*watched)(struct ui *ui, bool yes);
 	void (*moved)(struct ui *ui, enum ui_moved how); /* a step was taken, undone or redone */
 	/* In quiz mode, asks for a prediction before it takes the steps. */

@@ -10,23 +10,30 @@
 
 #include "ui/view/view_p.h"
 
-/* ---- in the child process. Both empty the answer, so that it can be filled again. ---- */
+/* ---- in the child process. Both empty `doc`, so that it can be filled again. ---- */
 
-/* `doc` has one row, for the table. Its headline and its lines are for the pane. */
+/*
+ * Sends one row, with `size` bytes of `record` for the view's own use. `doc` has the row's cells,
+ * and a headline and lines for the pane.
+ */
 void overlay_write_row(FILE *out, struct document *doc, const void *record, size_t size);
 
 /*
- * Call it after the last row, or not at all. The lines of `doc` end the pane of every row. Its
- * headline is only shown if there are no rows.
+ * Sends what applies to all rows. Call it after the last row, or not at all. The lines of `doc` end
+ * the pane of every row. Its headline is only shown if there are no rows.
  */
 void overlay_write_summary(FILE *out, struct document *doc);
 
 /* ---- about the open overlay ---- */
 
 size_t overlay_count_rows(const struct ui *ui);
+/* Returns whether all rows have arrived. */
 bool overlay_is_complete(const struct ui *ui);
 
-/* Valid until more rows arrive. `size` is 0 if there is no such row, or if it has no record. */
+/*
+ * The record from overlay_write_row(), valid until more rows arrive. `size` is 0 if there is no
+ * such row, or if it has no record.
+ */
 struct overlay_record { const void *at; size_t size; };
 
 struct overlay_record overlay_record(const struct ui *ui, size_t row);

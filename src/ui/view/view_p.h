@@ -1,6 +1,13 @@
 /*
  * view - functions that views call from each other, and the state of views that consist of
  * several files.
+ *
+ * Each view is a constant struct view (ui/core/views_p.h) in a file or directory of ui/view. It
+ * computes in `work`, lays itself out in `prepare`, and only reads in `draw`. Views display the
+ * verdicts of the engine and the analyses, and never derive their own.
+ *
+ * A list is described by a struct ui_table, and ui_table.c draws all of them. overlay_p.h fills
+ * such a table from a child process.
  */
 #ifndef UI_VIEW_P_H
 #define UI_VIEW_P_H
@@ -20,7 +27,7 @@ extern const struct view help_view, worst_view, sql_view, sessions_view, service
 void replicas_update(struct ui *ui);
 /* Writes the pane below the grid, once the selected step is known. */
 void replicas_write_pane(struct ui *ui);
-/* Returns it with all problems and weak spots, for the details. */
+/* Returns the grid's pane with all problems and weak spots, for the details. */
 const struct pane *write_whole_grid_pane(struct ui *ui, int width);
 /* Adds the problems of the pane, for other views. */
 void write_problems(struct pane *p, const struct ui *ui);
@@ -39,9 +46,9 @@ void write_grid_legend(struct lines *ls, const struct ui *ui, int width);
 void sb_add_spoken_grid(struct strbuf *sb, struct ui *ui);
 void list_grid_columns(const struct ui *ui, place_list *ret);
 
-/* ---- moves ---- */
+/* ---- suggested moves (suggest_view.c) ---- */
 
-/* Returns whether the view lists any moves that Enter can try. */
+/* Returns whether the suggestions are complete, and Enter can try the selected one. */
 bool moves_can_be_tried(const struct ui *ui);
 
 /* ---- saving ---- */
@@ -96,7 +103,7 @@ enum replica_kind {
 	REPLICA_STANDBY, REPLICA_BACKUP, REPLICA_DOWN, REPLICA_KINDS
 };
 struct replica_counts {
-	uint64_t version;
+	uint64_t version;             /* version of the state that the counts are for */
 	uint32_t service, next_shard; /* next shard to count */
 	/* [ndomains + 1]: sums over all domains before each one; NULL: not started */
 	uint32_t (*sums)[REPLICA_KINDS];
@@ -119,14 +126,17 @@ struct map {
 	bool folded;                 /* by the user: only the outermost domains, as rows */
 	/* first child to show if they don't all fit; ROOT: no preference */
 	domain_id first_shown;
-	place_id first_shared;       /* the same for shared domains; NO_PLACE: no preference */
-	place_id select_next;        /* selected after the next layout; NO_PLACE: keep the selection */
-	int foot_y;                  /* first row below the boxes; the legend is there if it fits */
-	int legend_rows;             /* rows of the legend: 1 or 0 */
-	struct rect layout_rect;     /* rectangle that `items` are for; h 0: needs a new layout */
-	int layout_room;             /* layout.map_room that they are for */
-	uint32_t needed_rows;        /* rows that it fills if it gets all available space */
-	/* its replicas are shown, or those of ui->mapped; if neither is set, forecasts are */
+	place_id first_shared;   /* the same for shared domains; NO_PLACE: no preference */
+	place_id select_next;    /* selected after the next layout; NO_PLACE: keep the selection */
+	int foot_y;              /* first row below the boxes; the legend is there if it fits */
+	int legend_rows;         /* rows of the legend: 1 or 0 */
+	struct rect layout_rect; /* rectangle that `items` are for; h 0: needs a new layout */
+	int layout_room;         /* layout.map_room that `items` are for */
+	uint32_t needed_rows;    /* rows that it fills if it gets all available space */
+	/*
+	 * The service whose replicas are shown, or NO_SERVICE. If ui->mapped isn't set either, the map
+	 * shows forecasts.
+	 */
 	uint32_t service;
 	struct replica_counts replica_counts;
 };
@@ -164,7 +174,7 @@ const char *map_short_name(const struct model *m, domain_id d);
 /* Finds the rows that the map needs at the size of the screen. */
 void map_fit(struct ui *ui);
 /*
- * Cycles through the replicas of the selected shard, those of all shards of its service, and
+ * Cycles through the replicas of the selected shard, the replicas of all shards of its service, and
  * forecasts.
  */
 void map_show_next(struct ui *ui);
@@ -188,11 +198,11 @@ struct replicas;
 struct replicas *grid_picture_new(void);
 void grid_picture_free(struct replicas *picture);
 struct picture_request {
-	int w, h;       /* it gets the rows that it needs, about `h` at most */
+	int w, h;       /* the picture takes as many rows as it needs, up to about `h` */
 	bool may_grow;  /* its slide scrolls, so a few more rows are better than missing services */
 	bool is_lesson; /* it shows the winner of an election, and names machines in the cells */
-	place_id lit;   /* to highlight, or NO_PLACE */
-	const struct ledger *ledger; /* for the current state, or NULL */
+	place_id lit;   /* the place to highlight, or NO_PLACE */
+	const struct ledger *ledger; /* the lesson's writes in the current state, or NULL */
 };
 /* Draws the current state into `table`, with a margin of one cell on each side. */
 void grid_picture_draw(struct ui *ui, struct replicas *picture, struct grid *table,
@@ -206,13 +216,14 @@ void grid_picture_draw(struct ui *ui, struct replicas *picture, struct grid *tab
  */
 void lesson_turn(struct ui *ui, int by);
 /*
- * On a touch screen, whether "back" leads from the explorer to the lesson, and not further, because
- * the page was opened with the lesson.
+ * Returns whether the ui was opened with the lesson. On a touch screen, "back" then leads from the
+ * explorer to the lesson, and no further.
  */
 bool lesson_is_start(const struct ui *ui);
 void lesson_set_start(struct ui *ui);
 /* Returns whether the lesson is open, at its beginning. */
 bool lesson_is_on_first_slide(const struct ui *ui);
+/* Returns whether a question is open, and its answer isn't revealed yet. */
 bool lesson_is_asking(const struct ui *ui);
 /* Turns quiz mode on or off: it asks for a prediction before each step. */
 void lesson_toggle_quiz(struct ui *ui);
@@ -231,6 +242,7 @@ void lesson_type_votes(struct ui *ui, int digit);
 
 /* Makes a second screen for the audience follow the open view. */
 void presentation_follow(struct ui *ui);
+/* Turns to the next slide (1) or the previous one (-1). On a black screen, only ends that. */
 void presentation_turn(struct ui *ui, int by);
 /* Returns whether the audience should see a black screen now. */
 bool presentation_is_black(const struct ui *ui);
@@ -253,11 +265,13 @@ void shards_select_as(struct ui *ui, const struct ui *other);
 void shards_list_in(struct ui *ui, place_id p);
 
 /*
- * Opens the details of the first of these shards of a service. Takes `shards`, [nshards], or NULL
- * for all. Esc returns to `from`.
+ * Opens the details of the first shard of a service that is set in `shards`. Takes ownership of
+ * `shards`, which is [nshards], or NULL for all. Esc returns to the view `from`.
  */
 void explain_service_shards(struct ui *ui, uint32_t service, bool *shards, enum view_id from);
-/* Returns how many shards these details stand for, or 0 for other details. */
+/*
+ * Returns how many shards the details of explain_service_shards() stand for; 0 for other details.
+ */
 uint32_t count_skipped_shards(const struct ui *ui);
 /* Returns whether the list only leads to the details of a shard, so that Esc skips it. */
 bool shards_are_skipped(const struct ui *ui);
@@ -269,7 +283,7 @@ bool shards_are_skipped(const struct ui *ui);
 struct filter_term {
 	bool (*passes)(const struct ui *ui, const struct filter_term *t, uint32_t shard);
 	bool negated;
-	unsigned statuses, verdicts; /* bits */
+	unsigned statuses, verdicts; /* a bit for each status and each data verdict that passes */
 	VEC(place_id) places;
 	uint32_t number;
 	/* comparison with `number`; `equal` also means an exact match of `text` */
@@ -282,6 +296,7 @@ struct filter {
 	bool *only;   /* [nshards] the shards that can pass, or NULL for all */
 	VEC(struct filter_term) terms;
 };
+/* Replaces the filter with the terms in `text`. An unknown name sets f->error. */
 void filter_set(struct filter *f, const struct model *m, const char *text);
 bool filter_passes(const struct ui *ui, const struct filter *f, uint32_t shard);
 void filter_release(struct filter *f);
@@ -311,7 +326,7 @@ struct shard_values {
 	double bytes_per_s;      /* bytes per second to its replicas; AMOUNT_NONE: unknown */
 };
 struct extra_columns {
-	unsigned shown; /* bits */
+	unsigned shown; /* a bit for each optional column that is shown */
 	bool has_odds;  /* the file has failure probabilities */
 	uint64_t version;
 	struct analysis *analysis;
@@ -348,17 +363,18 @@ enum narrow_place {
 struct ui_table_column {
 	const char *title;
 	const char *title_for_services; /* if each service has one shard; NULL: the same */
-	int max_cells; /* maximum width if room is short; 0: as wide as its cells */
-	int cells;     /* a width that doesn't depend on the rows; 0: they are measured */
-	bool is_off;
+	int max_cells;                  /* maximum width if room is short; 0: as wide as its cells */
+	int cells;        /* a width that doesn't depend on the rows; 0: they are measured */
+	bool is_off;      /* the column isn't shown */
 	bool is_forecast; /* its heading stands out */
-	uint16_t link; /* of the heading */
-	int rank;      /* columns of higher rank are hidden first if room is short; 0: never */
-	bool right;    /* right-align the heading */
+	uint16_t link;    /* the target of a click on the heading, or 0 */
+	int rank;         /* columns of higher rank are hidden first if room is short; 0: never */
+	bool right;       /* right-align the heading */
 	enum narrow_place narrow;
 	const char *before; /* word before the cell on narrow screens: "from" */
 	bool shortens; /* the cell leaves out what doesn't fit, so it never wraps */
 };
+/* The description of a list: its columns, and callbacks for its rows. */
 struct ui_table {
 	const char *name; /* "Worst failures" */
 	const struct ui_table_column *columns;
@@ -372,7 +388,10 @@ struct ui_table {
 	const uint32_t *ids; /* what `cell` gets instead of the index of each row; may be NULL */
 	/* Draws a cell. STYLE_STRONG in the first column becomes STYLE_CHOSEN in the selected row. */
 	void (*cell)(const struct ui *ui, size_t row, int column, struct pen *p);
-	/* Fills the pane about a row, or without rows says why. It replaces the next three. */
+	/*
+	 * Fills the pane about a row, or says why there are no rows. If it is set, `sentence`,
+	 * `empty_text` and `add_empty_text` aren't used.
+	 */
 	void (*explain)(const struct ui *ui, size_t row, struct document *ret);
 	/* Adds a sentence about a row. May be NULL. */
 	void (*sentence)(const struct ui *ui, size_t row, struct strbuf *sb);
@@ -413,7 +432,10 @@ bool is_hidden_by_quiz(struct ui *ui, const char *what);
 
 /* ---- effects that lists of failures show (failure_cells.c) ---- */
 
-/* Returns the name of the next setting: "writes only", "all effects". */
+/*
+ * Returns the name of the setting after `shown`, which is an enum target or ALL_EFFECTS: "writes
+ * only", "all effects".
+ */
 const char *effects_next(unsigned shown);
 /* Draws the setting, unless it is ALL_EFFECTS. */
 void put_effects_setting(struct pen *p, unsigned shown);
@@ -460,7 +482,7 @@ bool sql_view_take_result(struct ui *ui);
  * before it.
  */
 void compare_selected(struct ui *ui);
-/* Moves both to their previous (-1) or next step (1). */
+/* Moves both compared states to their previous (-1) or next step (1). */
 void compare_move(struct ui *ui, int by);
 /* Adds the steps that lead to the first (0) or to the second state (1). */
 void compare_add_steps(struct strbuf *sb, const struct ui *ui, int side);
@@ -468,6 +490,7 @@ void compare_add_steps(struct strbuf *sb, const struct ui *ui, int side);
 /* ---- timeline ---- */
 
 void timeline_draw_steps(const struct ui *ui, struct grid *g, struct rect r);
+/* Returns the selected step, as an index in ui->history.all. */
 uint32_t timeline_selected(const struct ui *ui);
 void timeline_select(struct ui *ui, uint32_t at);
 /*
@@ -475,6 +498,7 @@ void timeline_select(struct ui *ui, uint32_t at);
  * new branch.
  */
 void timeline_branch(struct ui *ui);
+/* Asks whether to delete the branch of the selected step. */
 void timeline_drop(struct ui *ui);
 
 /* ---- saved sessions and scenarios ---- */

@@ -16,7 +16,7 @@ static inline bool same_paint(struct text_attrs a, struct text_attrs b)
 
 /* ---- cast.c ---- */
 
-/* `kind`: "o" for output, "m" for a marker. */
+/* Adds an asciicast event at `ms` from the start. `kind`: "o" for output, "m" for a marker. */
 void cast_add_event(struct strbuf *sb, uint32_t ms, const char *kind, const char *data);
 void cast_add_header(struct strbuf *sb, const struct screen_recording *r);
 
@@ -25,6 +25,7 @@ void cast_add_header(struct strbuf *sb, const struct screen_recording *r);
 /* Add a single screen, without the parts that a recording has only once. */
 void svg_add_screen(struct strbuf *sb, const struct screen_recording *r,
                     const struct grid *g);
+/* Adds the whole SVG document, with all screens of the recording. */
 void svg_add_all(struct strbuf *sb, const struct screen_recording *r);
 
 #endif

@@ -1,6 +1,10 @@
 /*
  * widget - building blocks of screens that don't depend on their content: rectangles, lists with
  * a cursor, text, and names of keys.
+ *
+ * struct list is a cursor with a scroll position, struct lines is styled text, and struct pane is a
+ * titled block of facts. They draw into a struct grid, and know nothing about struct ui. Widths are
+ * in cells, and a "clean" text has no control characters.
  */
 #ifndef UI_WIDGET_P_H
 #define UI_WIDGET_P_H
@@ -37,8 +41,8 @@ static inline struct rect rect_after_marker(struct rect r)
 /* ---- list: a cursor and a scroll position ---- */
 
 struct list {
-	size_t n, cur, top;
-	size_t rows;    /* visible rows */
+	size_t n, cur, top; /* number of rows, the selected row, and the first visible row */
+	size_t rows;        /* visible rows */
 	/* cursor position when the view last stored it; differs if the user moved the cursor */
 	size_t stored_cur;
 	bool chosen;    /* the user has moved the cursor */
@@ -46,10 +50,11 @@ struct list {
 	int item_rows;
 };
 
+/* Sets the length of the list to `n`, with room for `rows` on the screen. */
 void list_resize(struct list *l, size_t n, int rows);
 /*
- * Reserves the last row for list_put_rest if the rows don't all fit. On a narrow screen, each row
- * of the list has `item_rows` rows of the screen, on a wide one 0.
+ * Like list_resize(), but reserves the last row for list_put_rest if the rows don't all fit. On a
+ * narrow screen, each row of the list has `item_rows` rows of the screen, on a wide one 0.
  */
 void list_resize_items(struct list *l, size_t n, int item_rows, int rows);
 /* Returns the rows of the screen for each row of the list, on wide screens 1. */
@@ -66,8 +71,10 @@ static inline size_t list_end(const struct list *l)
 int list_row_y(const struct list *l, struct rect r, size_t i);
 /* Goes to the first row without choosing it. */
 void list_to_start(struct list *l);
+/* These move the cursor as the user's choice, and scroll to keep it visible. */
 void list_go(struct list *l, size_t to);
 void list_move(struct list *l, long by);
+/* Scrolls by `by` rows, and moves the cursor only to keep it visible. */
 void list_scroll(struct list *l, long by);
 /*
  * Changes the number of rows to `n` and moves the cursor to `to`, where its row is now. The row
@@ -81,6 +88,7 @@ static inline bool list_was_moved(const struct list *l)
 
 /* Link ids of rows: LINK_ROW plus the position on the screen. */
 #define LINK_ROW 0x8000
+/* Makes a click on row `i` select it. */
 void list_link(const struct list *l, struct grid *g, struct rect r, size_t i);
 
 /* Links row `i` and draws the marker if it is selected. With the focus, also highlights it. */
@@ -103,16 +111,21 @@ struct row_name { char *text; int cells; };
 void names_fit(struct row_name *names, size_t n, bool ascii);
 /* Draws a name, shortened if it is too long. */
 void names_put(struct grid *g, int x, int y, int cells, enum text_style style, const char *name);
+/* Frees the texts and the array. */
 void names_free(struct row_name *names, size_t n);
 /* Returns a clean copy of a single name, shortened if it is too long. The caller frees it. */
 char *name_fit(const char *name, int cells, bool ascii);
 
 /* ---- lines ---- */
 
-/* Text with several styles. A line can belong to a place, which actions and Enter then apply to. */
-/* column -1: continues after the previous span. link: target of a click, 0 for none */
+/*
+ * A part of lines.text in one style. Column -1 continues after the previous span. `link` is the
+ * target of a click, or 0.
+ */
 struct span { enum text_style style; int column; size_t start, len; uint16_t link; };
+/* A range of spans. Actions and Enter apply to its place, unless that is NO_PLACE. */
 struct line { place_id place; unsigned section; size_t first_span, nspans; };
+/* Text with several styles. */
 struct lines {
 	struct strbuf text;
 	VEC(struct span) spans;
@@ -129,7 +142,9 @@ struct list_anchor { unsigned section; place_id place; size_t nth; };
 
 void lines_clear(struct lines *ls);
 void lines_release(struct lines *ls);
+/* Begins an empty line about a place, or NO_PLACE. */
 void lines_begin(struct lines *ls, place_id place);
+/* Adds text to the current line. */
 void lines_add(struct lines *ls, enum text_style style, const char *text);
 /* Begins a line without a place, with this text. */
 void lines_start(struct lines *ls, enum text_style style, const char *text);
@@ -156,6 +171,7 @@ size_t lines_wrap_last(struct lines *ls, int width);
 
 /* Draws the lines from `top` on that fit. Only their own links can be clicked. */
 void lines_put(const struct lines *ls, size_t top, struct grid *g, struct rect r);
+/* Draws the lines as the rows of the list `l`, and marks its cursor if `focused`. */
 void lines_draw(const struct lines *ls, const struct list *l, struct grid *g, struct rect r,
                 bool focused);
 
@@ -167,14 +183,18 @@ void sb_add_lines(struct strbuf *sb, const struct lines *ls);
 
 /* ---- the pane about the selection (pane.c) ---- */
 
-/* A fact is a section of the lines. It is shown as a whole, or counted in the row of the title. */
+/*
+ * A title above a list of facts. Each fact is a section of `lines`, and is either shown whole or
+ * counted as hidden in the title row.
+ */
 struct pane {
 	struct strbuf title;
 	struct lines lines;
 	int width;
-	unsigned page; /* of the facts that is drawn; the first one follows the last */
+	unsigned page; /* the page of facts to draw; it wraps around after the last */
 };
 
+/* Empties the pane, and sets the width at which new facts wrap. */
 void pane_begin(struct pane *p, int width);
 void pane_release(struct pane *p);
 
@@ -184,10 +204,13 @@ void pane_fact(struct pane *p, enum text_style style, const char *fmt, ...);
 /* Adds a fact for each row and each labeled line. */
 void pane_add_document(struct pane *p, const struct document *doc);
 
-/* `how`: shows the facts that don't fit, as in "press 3"; may be NULL. `link` does the same. */
+/*
+ * Draws the pane. If some facts don't fit, the title row counts them, followed by `how`, such as
+ * "press 3", unless that is NULL. A click on that note follows `link`.
+ */
 void pane_draw(const struct pane *p, struct grid *g, struct rect r, const char *how, uint16_t link);
 
-/* Returns its rows, with the title, in a view of this height. */
+/* Returns the rows of a pane, including its title, in a view of this height. */
 int pane_height(int view_h);
 
 /* Draws "─ title ────" in the first row of `r`. */

@@ -1,6 +1,10 @@
 /*
  * details - the details panel: what its files share. details_view.c selects what is explained, and
  * each other file writes a part of the text.
+ *
+ * struct why is the panel's state. The details_work_ functions compute slow results within *budget,
+ * and return whether there is more to do. The details_write_ functions append what is known so far
+ * to why.lines, wrapped at `width` cells.
  */
 #ifndef UI_VIEW_DETAILS_DETAILS_P_H
 #define UI_VIEW_DETAILS_DETAILS_P_H
@@ -13,10 +17,10 @@
 /* A failure that would hurt a shard, or only change its write latency. */
 struct shard_failure {
 	place_id place;
-	int64_t severity;         /* higher is worse */
-	shard_flags flags;        /* that are new, and all that make it an outage */
+	int64_t severity;  /* higher is worse */
+	shard_flags flags; /* the new flags, and all flags that make it an outage */
 	struct outcome outcome;
-	duration before, after; /* latencies */
+	duration before, after; /* write latency without and with the failure */
 };
 typedef VEC(struct shard_failure) shard_failures;
 /*
@@ -25,7 +29,7 @@ typedef VEC(struct shard_failure) shard_failures;
  */
 enum domain_side { SIDE_WHOLE, SIDE_HERE, SIDE_OTHER, SIDE_BOTH, SIDES };
 
-/* Shards of a service with the same recovery. */
+/* The `n` shards of a service that recover in the same way; `first` is the first of them. */
 struct recovery { uint32_t service, first, n; struct outcome outcome; };
 /* How shards recover after a step (step_details.c). */
 struct recovery_timeline {
@@ -36,7 +40,7 @@ struct recovery_timeline {
 
 /* What the selected step of the timeline changed. */
 struct details_step {
-	uint32_t at;
+	uint32_t at; /* index of the step in the history */
 	bool known;
 	struct history_cursor after;
 	struct document answer;
@@ -45,27 +49,28 @@ struct details_step {
 
 /* What the text is about. */
 struct details_subject {
-	uint32_t shard, step; /* step: of the timeline, or START if none is shown */
+	uint32_t shard, step; /* step: the selected step of the timeline, or START if none is shown */
 	place_id place;
 	enum details_topic topic;
-	uint64_t subject_changes;  /* of the ui */
+	uint64_t subject_changes; /* a copy of ui->subject_changes */
 };
 struct traffic;
 
+/* The state of the details panel. */
 struct why {
 	struct list list;
 	struct lines lines;
 	size_t heading;          /* line of the heading of the next failures, or 0 */
 	struct strbuf title;
-	size_t first_line; /* where the text opens */
+	size_t first_line; /* the line that is shown first when the text opens */
 	struct details_subject subject;
 	/* failures that would hurt the selected shard */
 	uint32_t shard;
 	uint64_t version;
 	place_id next_place;     /* next place whose failure is tried */
 	shard_failures harmful;
-	shard_failures delays;    /* those that only change its write latency */
-	struct named_unknown unknown;    /* what the state of its service rests on */
+	shard_failures delays;        /* failures that only change its write latency */
+	struct named_unknown unknown; /* an unknown that its service's state depends on */
 	/* the selected domain; the following members are for this place and version */
 	place_id place;
 	uint64_t place_version;
@@ -80,7 +85,7 @@ struct why {
 };
 #define WHY(of) VIEW_STATE(of, struct why, VIEW_DETAILS)
 
-/* Sections of the text, roughly in display order: those of a shard, then those of a place. */
+/* Sections of the text, roughly in display order: first for a shard, then for a place. */
 enum details_section {
 	DETAILS_PROBLEMS, DETAILS_MARKED, DETAILS_SENTENCE, DETAILS_REPLICAS, DETAILS_REPAIRS,
 	DETAILS_MISSED, DETAILS_FAILURES,
@@ -126,6 +131,7 @@ bool details_work_step(struct ui *ui, uint32_t *budget);
 void details_release_step(struct ui *ui);
 void details_write_step(struct ui *ui, int width);
 
+/* Returns the selected moment, as the time since the step; 0 if there is none. */
 duration recovery_moment(const struct recovery_timeline *c);
 /* Returns the number of shards that don't accept writes at the selected moment. */
 uint32_t recovery_count_waiting(const struct recovery_timeline *c);
@@ -164,7 +170,7 @@ void details_write_file(struct ui *ui, int width);
 
 bool problems_work(struct ui *ui, uint32_t *budget);
 void problems_write(struct ui *ui, int width);
-/* Return the rows that a block needs on narrow screens, or 0 if it would be empty. */
+/* Returns the rows that the block of problems needs on narrow screens, or 0 if it is empty. */
 int problems_rows(const struct ui *ui, int width);
 
 #endif

@@ -3,8 +3,12 @@
  *
  * While a replica is held, the grid stays on the screen, and these files get its keys.
  * pending_move.c has the keys and the mouse, move_choices.c finds what the selection means, and
- * move_preview.c asks move_effects.c what each edit would lead to. move_words.c has all that is
- * said, and replicas/held_replica.c draws its line.
+ * move_preview.c asks move_effects.c what each edit would lead to. move_words.c has all texts, and
+ * replicas/held_replica.c draws its line.
+ *
+ * The state is ui->pending_move. A "choice" is a replica that could be held, and an "option" is an
+ * edit in the current column. Nothing here changes the model: previews run in a child process, and
+ * a drop asks the program for a new ui (ui/editing.h).
  */
 #ifndef UI_VIEW_EDIT_EDIT_P_H
 #define UI_VIEW_EDIT_EDIT_P_H
@@ -22,17 +26,25 @@ static inline bool move_is_pending(const struct ui *ui)
 
 /* Holds the selected replica, or a new one, over the best column. `task` is an enum move_task. */
 void move_pick_up(struct ui *ui, int task);
-/* Runs a command if it has another meaning now, or refuses it. Returns false to let it run. */
+/*
+ * While a replica is held, handles or refuses a command whose meaning differs now. Returns false if
+ * the caller should run the command as usual.
+ */
 bool move_takes_command(struct ui *ui, const struct ui_command *c);
 /* Holds the first of the choices. A new replica starts in `column`, others in their own. */
 void move_hold_first(struct ui *ui, enum move_task task, uint32_t column);
 /* Chooses the column of a domain, and an option inside it. Returns false if it has none. */
 bool move_aim_at(struct ui *ui, domain_id d);
+/* Shows which keys make and cancel the edit. */
 void move_say_how_to_end(struct ui *ui);
 /* A click while a replica is held chooses a column, and a second one drops it there. */
 void move_click(struct ui *ui, int x);
 /* Call it after any other click, which may begin a drag. */
 void move_press(struct ui *ui, int x, int y);
+/*
+ * Follows a drag to screen column `x`. A release in another grid column drops the replica there;
+ * any other release puts it back.
+ */
 void move_drag(struct ui *ui, int x, bool is_released);
 /* Collects previews, and asks for missing ones. Returns whether there is more to do. */
 bool move_work(struct ui *ui, int wait_ms);
@@ -57,7 +69,7 @@ bool move_takes_text(struct ui *ui, const char *text);
 
 /*
  * Lists the replicas that the selection stands for, or for PENDING_ADD a new one for each shard. A
- * header stands for the misplaced ones in it, or else for those elsewhere.
+ * header stands for the misplaced replicas in its domain, or else for misplaced replicas elsewhere.
  */
 void list_selected_replicas(const struct ui *ui, enum move_task task, edit_list *ret);
 /* The same for the shards and the place of an action. */
@@ -68,22 +80,25 @@ bool move_can_pick_up(const struct ui *ui);
 /* Lists the edits of the held replica that end in a column. Returns the index of the best one. */
 size_t list_edits_in_column(struct ui *ui, uint32_t column, edit_list *ret);
 
-/* Returns the best other machine for it in any column, or NO_DOMAIN. */
+/* Returns the best other machine for the held replica in any column, or NO_DOMAIN. */
 domain_id find_first_target(struct ui *ui);
 
 /* ---- move_preview.c ---- */
 
 /* Returns NULL if the preview isn't known yet. */
 const struct edit_preview *preview_of_edit(const struct ui *ui, const struct replica_edit *edit);
-/* Starts a query for those of the edits without a preview, unless the running one has them all. */
+/* Starts a query for the edits that lack a preview, unless the running query covers them all. */
 void previews_request(struct ui *ui, const edit_list *edits);
-/* Returns whether the query is still running. */
+/* Waits up to `wait_ms` for previews. Returns whether the query is still running. */
 bool previews_collect(struct ui *ui, int wait_ms);
 void previews_forget(struct ui *ui);
 
 /* ---- move_effects.c ---- */
 
-/* A row of the query. Its texts are these, and then three for each fact. */
+/*
+ * Indexes of the texts in a row of the preview query. From PREVIEW_FACTS on, each fact has three:
+ * its label, before and after.
+ */
 enum { PREVIEW_REASON, PREVIEW_QUORUM, PREVIEW_UP, PREVIEW_FACTS };
 
 #define MAX_FACTS 16
@@ -93,18 +108,19 @@ struct preview_record {
 	uint32_t nfacts;
 	uint8_t styles[MAX_FACTS];
 };
-/* Writes a row for each edit that the hand of this ui asks about. */
+/* In the child process, writes a row for each edit in pending_move.asked of a struct ui. */
 int write_previews(void *ui, FILE *out);
 /* Adds "1.5 ms", "local" if a write waits for no other replica, or "-" if it isn't known. */
 void sb_add_write_latency(struct strbuf *sb, duration latency);
 
-/* ---- move_words.c: what to draw. All texts are clean ---- */
+/* ---- move_words.c: what to draw. All texts are sanitized ---- */
 
 /* Returns "MOVING", and adds "A replica of sessions, from a4 to c2." */
 const char *sb_add_move_headline(struct strbuf *sb, const struct ui *ui);
 
-/* Returns "drop here?", and the answer for a column: a word, or a sign if that is too long. */
+/* Returns the label of the row below the held replica: "drop here?". */
 const char *move_question(const struct ui *ui);
+/* Returns that row's verdict for a column: a word, or a sign if the word exceeds `cells`. */
 struct status_look move_verdict_text(const struct ui *ui, uint32_t column, int cells);
 /* Returns "There is no machine for it", which "here" or "in zone-a" follows. */
 const char *why_no_edit(const struct ui *ui);
@@ -114,7 +130,7 @@ const char *verdict_after_drop(const struct ui *ui);
 void write_move_pane(struct pane *p, const struct ui *ui);
 /* Draws the last row of the screen. */
 void put_move_keys(const struct ui *ui, struct pen *p);
-/* Adds all of this as sentences, for screen readers. */
+/* Describes the pending edit and its verdict in sentences, for screen readers. */
 void sb_add_spoken_move(struct strbuf *sb, const struct ui *ui);
 
 /* ---- what the grid provides: replicas/grid_selection.c ---- */

@@ -1,9 +1,13 @@
 /*
- * lesson - slides: those of a lesson, a quiz question, or the steps of a scenario or timeline.
+ * lesson - slides for a lesson, a quiz question, or the steps of a scenario or timeline.
  *
  * slide_layout.c lays out all of them, with the parts from slide_text.c, quiz_lines.c and
- * answer_lines.c. lesson_view.c shows the table to somebody who answers, and presentation.c to an
+ * answer_lines.c. lesson_view.c shows them to somebody who answers, and presentation.c to an
  * audience. slides.c has the logic of lessons.
+ *
+ * struct lesson has the current slide and the guesses, and struct slide_layout what is on the
+ * screen. The right answers are computed from the simulated state by analysis/lesson, and worded by
+ * output/lesson. ui/view/replicas/grid_picture.c draws a slide's grid, called its "picture".
  */
 #ifndef UI_LESSON_P_H
 #define UI_LESSON_P_H
@@ -15,12 +19,12 @@
 /* ---- slide_layout.c: the text, the grid, and the questions or answers, below each other ---- */
 
 struct slide_layout {
-	struct lines speech, lines;
+	struct lines speech, lines; /* the text above the picture; the questions or answers below it */
 	struct replicas *picture;
-	struct grid cells;       /* of the picture */
-	bool is_for_audience;    /* which can neither scroll nor choose answers */
-	int margin;              /* on both sides, on a very wide screen */
-	int speech_y, picture_y, lines_y;
+	struct grid cells;                /* the picture, as drawn */
+	bool is_for_audience;             /* an audience can neither scroll nor choose answers */
+	int margin;                       /* on both sides, on a very wide screen */
+	int speech_y, picture_y, lines_y; /* the first row of each part */
 };
 void slide_layout_init(struct slide_layout *layout);
 void slide_layout_release(struct slide_layout *layout);
@@ -40,17 +44,18 @@ struct presentation {
 	struct list list;
 	bool shows_lesson;         /* shows a lesson instead of the timeline */
 	enum view_id return_to;
-	bool has_audience_screen;  /* the audience has a screen of its own */
-	bool has_explorer_keys;    /* see presentation_has_explorer_keys */
-	bool black, notes;
+	bool has_audience_screen; /* the audience has a screen of its own */
+	bool has_explorer_keys;   /* see presentation_has_explorer_keys */
+	bool black, notes;        /* the screen is blacked out; the speaker's notes are shown */
 	struct slide_layout layout;
 };
 #define PRESENTATION(of) VIEW_STATE(of, struct presentation, VIEW_STAGE)
 
+/* The guess for one question. */
 struct quiz_answer {
-	uint8_t choice;                /* or NO_CHOICE */
-	bool typing;                   /* the next digit continues the number */
-	uint16_t votes[MAX_CHOICES];   /* votes of the audience */
+	uint8_t choice;              /* index of the chosen answer, or NO_CHOICE */
+	bool typing;                 /* the next digit continues the number */
+	uint16_t votes[MAX_CHOICES]; /* votes of the audience */
 };
 
 /* A service that is asked about, with the guesses about it and what has happened to it. */
@@ -68,6 +73,7 @@ struct kept_guesses {
 };
 
 struct score { uint32_t right, answered; };
+/* Which lines explain the answers. REASONS_OUTDATED: they have to be computed again. */
 enum reasons_form { REASONS_OUTDATED, REASONS_CAUSES, REASONS_FOR_OPERATORS, REASONS_PLAN };
 struct lesson {
 	struct list list;          /* the rows of the table */
@@ -85,12 +91,13 @@ struct lesson {
 	uint64_t version;
 	struct document reasons; /* the lines below the answers, for that state */
 	enum reasons_form reasons_form;
-	struct ledger ledger; /* up to the slide; without a state if the lesson has no writes */
+	/* what happened to the lesson's writes up to this slide; has no state if there are none */
+	struct ledger ledger;
 	VEC(struct kept_guesses) kept;
 	/* A quiz question about a step of the user takes precedence over the slide. */
-	struct lesson_step quiz;   /* nsteps 0: there is none */
-	struct arena arena;        /* memory of `quiz` */
-	bool was_revealed;         /* the slide, before that question */
+	struct lesson_step quiz; /* nsteps 0: there is none */
+	struct arena arena;      /* memory of `quiz` */
+	bool was_revealed;       /* `revealed` before the quiz question interrupted the slide */
 	enum view_id return_to;
 	bool quiz_mode;            /* ask before every step */
 	bool is_start;             /* the ui was opened with the lesson */
@@ -102,7 +109,7 @@ struct lesson {
 
 /* Returns the current slide or quiz question, or NULL if there is neither. */
 const struct lesson_step *lesson_slide(const struct ui *ui);
-/* Returns the questions of the slide. A slide with only text keeps those of the one before it. */
+/* Returns the questions of the slide. A slide with only text keeps the previous slide's. */
 struct questions lesson_questions(const struct ui *ui);
 /* Returns the open question. Only valid while lesson_is_asking(). */
 struct slide_question lesson_question(const struct ui *ui);
@@ -125,13 +132,16 @@ bool lesson_is_at_end(const struct ui *ui);
 struct score lesson_score(const struct lesson *l);
 void lesson_forget_guesses(struct ui *ui);
 
+/* Shows the current slide. Returns false after a message if the file has no lesson. */
 bool lesson_open(struct ui *ui);
 /*
  * After a quiz question, returns to the view where the step was taken. After a lesson, returns to
  * the explorer.
  */
 void lesson_close(struct ui *ui);
+/* Changes the current guess to the next choice (1) or the previous one (-1). */
 void lesson_change_answer(struct ui *ui, int by);
+/* Opens a quiz question about these steps, before they are taken. */
 void lesson_predict_steps(struct ui *ui, const struct step *steps, size_t n);
 
 /* ---- quiz_lines.c ---- */
@@ -145,7 +155,7 @@ void write_quiz_for_audience(const struct ui *ui, struct lines *ls, int width);
 
 /* Writes the answers of each row, and whether the guesses were right. */
 void write_answer_table(const struct ui *ui, struct lines *ls, int width);
-/* Writes labeled lines of `whatif`, whose rows the picture has, or the plan of `revive`. */
+/* Writes why the answers are right: the labeled lines of `whatif`, or the plan of `revive`. */
 void write_reasons(struct ui *ui, struct lines *ls, int width, enum reasons_form form);
 
 /* ---- slide_text.c: without a slide, these are about the timeline ---- */

@@ -1,6 +1,10 @@
 /*
- * map - functions that the files of the map share. map_boxes.c has the layout and the elements of
- * boxes, map_draw.c draws the map, and map_narrow.c does both for narrow screens.
+ * map - the view "Map": the topology as nested boxes, each labeled with what its failure would do
+ *
+ * The layout is a list of struct map_item in struct map (view_p.h), with parents before children.
+ * For each frame, a struct drawing adds a struct tile with the status and the forecast of each
+ * item. map_boxes.c has the layout and the elements of boxes, and map_draw.c draws the map.
+ * map_narrow.c and map_narrow_draw.c do the same for narrow screens.
  */
 #ifndef UI_VIEW_MAP_MAP_P_H
 #define UI_VIEW_MAP_MAP_P_H
@@ -9,7 +13,7 @@
 
 /* ---- layout ---- */
 
-/* Returns the number of children. Stops counting at most + 1. */
+/* Returns the number of children of `d`, or `most` + 1 if there are more than `most`. */
 uint32_t map_count_children(const struct model *m, domain_id d, uint32_t most);
 /* Returns the columns of the longest name in a box, with 1 for the sign after it. */
 int map_longest_name(const struct ui *ui, domain_id d);
@@ -18,6 +22,7 @@ int map_longest_name(const struct ui *ui, domain_id d);
  * leaves room for it.
  */
 void sb_add_map_fullness(struct strbuf *sb, const struct ui *ui, place_id p);
+/* Returns whether the box of `d` contains further boxes, and not only nodes. */
 bool map_has_boxes(const struct ui *ui, domain_id d);
 struct map_item *map_add_item(struct map *map, domain_id d, enum map_look look, struct rect r);
 /* Lays out the children as rows. If they don't all fit, "+N" counts the hidden ones. */
@@ -52,15 +57,21 @@ static inline bool is_framed(const struct map_item *item)
 {
 	return item->look == MAP_BOX || item->look == MAP_COUNTED;
 }
+/* Returns whether a tile is drawn filled, because its place is killed or drained. */
 static inline bool is_filled(const struct tile *s)
 {
 	return s->status.mark != MARK_NONE;
 }
-/* Returns whether its failure alone stops or loses anything, or is as bad as that of its box. */
+/*
+ * Returns whether a tile's failure alone stops or loses anything, or is as bad as the failure of
+ * the box around it.
+ */
 bool is_weak_spot(const struct drawing *d, const struct tile *s);
 /* Returns whether the place is on the side of a split brain that will lose its writes. */
 bool will_lose_writes(const struct ui *ui, place_id p);
-/* Returns whether that is the worst to say about it, so that its label does. */
+/*
+ * Returns whether will_lose_writes() is the worst fact about a place, so that its label shows it.
+ */
 static inline bool is_losing_side(const struct ui *ui, place_id p, const struct tile *s)
 {
 	return health_is_failing(s->danger) && !health_is_outage(s->danger) && will_lose_writes(ui, p);
@@ -92,6 +103,7 @@ const char *mark_sign(const struct ui *ui, place_id p);
 void sb_add_partition(struct strbuf *sb, const struct map_item *item, const struct tile *s,
                       const struct ui *ui);
 enum text_style label_style(enum health danger);
+/* Returns the style for the inside of a killed or drained box. */
 enum text_style body_style(const struct tile *s);
 enum text_style node_style(const struct drawing *d, const struct tile *s, bool has_replica);
 
@@ -120,7 +132,7 @@ void sb_add_own_replicas(const struct ui *ui, struct strbuf *sb, domain_id d);
  * are down or do damage. A narrow screen has only one row, for the names if there are any.
  */
 void put_child_counts(const struct drawing *d, const struct map_item *item);
-/* Returns whether a child of that box alone does damage. */
+/* Returns whether the failure of a single child of `p` does damage. */
 bool has_weak_spot_inside(const struct ui *ui, place_id p);
 /* Returns the rows below the shared domains on a narrow screen, which depend on the state. */
 int map_count_changing_rows(const struct ui *ui);
@@ -132,7 +144,9 @@ void put_narrow_item(const struct drawing *d, const struct map_item *item, const
 
 /* ---- map_foot.c ---- */
 
+/* Returns the width of a forecast's label, in a `form` of sb_add_failure_label(). */
 int label_cells(const struct model *m, const struct forecast_total *total, int form);
+/* Draws a shared domain below the boxes. */
 void put_shared(const struct drawing *d, const struct map_item *item, const struct tile *s,
                 bool is_selected);
 /* Draws the legend, and the labels of the other rows below the boxes. */

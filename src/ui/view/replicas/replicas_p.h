@@ -1,6 +1,11 @@
 /*
  * replicas - the view "Replicas": domains across, services down, and a mark for each replica.
  *
+ * struct replicas is the view's state. A "row" of its table has shards with the same placement, and
+ * a "line" (struct shown_line) shows one or more rows on the screen. A "band" is a row of headers
+ * for one level. The "matrix" has forecasts in the cells instead of replicas, and a "picture" is
+ * the grid on a slide. Widths are in terminal cells.
+ *
  * From top to bottom it has the headers, the lines, the forecast for each column, the shared
  * domains, and the pane. analysis/whatif/replica_table.h computes the rows, shown_lines.c makes
  * lines of them, and grid_forecasts.c asks about failures. grid_columns.c and grid_rows.c find the
@@ -8,6 +13,8 @@
  *
  * The sizes are planned once for a screen and a zoom, so that no step or edit moves a column or the
  * pane.
+ *
+ * The grid only displays verdicts. Its quorum numbers come from engine/quorum_count.h.
  */
 #ifndef UI_REPLICAS_P_H
 #define UI_REPLICAS_P_H
@@ -33,16 +40,19 @@ struct shown_line {
 	enum line_kind kind;
 	uint32_t first, nrows;   /* range of `line_rows`; the worst row is first */
 	uint32_t nshards;
-	bool is_weak;
-	bool has_namesake;       /* its service has another line with several shards */
-	bool has_heading;        /* it is below the heading of its namespace */
-	bool is_prepared;        /* the rest is only computed for lines that are drawn */
+	bool is_weak;      /* it is marked with `!`: see is_weak_row() */
+	bool has_namesake; /* its service has another line with several shards */
+	bool has_heading;  /* it is below the heading of its namespace */
+	bool is_prepared;  /* the rest is only computed for lines that are drawn */
 	replica_marks marks;
-	VEC(domain_id) machines; /* of all of its shards, ascending; empty if there are too many */
+	/* the machines of all its shards, ascending; empty if there are too many */
+	VEC(domain_id) machines;
 	duration slower;         /* how much longer the writes of its first shard take */
 };
 
-/* The lines before the first edit. Later ones keep their order, and never merge. */
+/*
+ * The lines as they were before the first edit. After edits, they keep their order and never merge.
+ */
 struct kept_lines {
 	uint32_t *of_shard; /* [nshards] the index of its line; NULL if no lines are kept */
 	VEC(enum line_kind) kinds;
@@ -69,19 +79,20 @@ struct grid_cursor {
 /* From the most detailed form to the densest. */
 enum cell_form { CELL_NAMES, CELL_SHORT_NAMES, CELL_MARKS_ONLY, CELL_DENSE };
 enum header_form { HEADER_FULL, HEADER_SHORT };
+/* The columns to the right of the replicas. */
 enum verdict_column { VERDICT_QUORUM, VERDICT_NOW, VERDICT_DATA, VERDICT_FORECAST,
                      VERDICT_COLUMNS };
 
 struct shown_column { int x, w; }; /* `w` includes the gap after it */
 
-#define WORD_COLUMN_W 12 /* "stale reads", and a gap */
-#define QUORUM_W 14      /* "3 up, needs 2", and a gap; a narrower column has only "3/5" */
-#define MEASURED_COLUMNS 300 /* only the first ones decide about the widths */
+#define WORD_COLUMN_W 12     /* "stale reads", and a gap */
+#define QUORUM_W 14          /* "3 up, needs 2", and a gap; a narrower column has only "3/5" */
+#define MEASURED_COLUMNS 300 /* only this many columns are measured to choose the widths */
 
 /* The sizes that only another screen, zoom or mode changes. Widths include the gap after them. */
 struct grid_plan {
-	uint64_t made_for;
-	bool is_final;                    /* the lines and the findings were known */
+	uint64_t made_for; /* identifies the screen, zoom and mode of this plan */
+	bool is_final;     /* the lines and the findings were known */
 	int nlines;
 	int awaited_w;                    /* the longest name of a dependency, without a gap */
 	int long_names_w;                 /* the longest label in LABEL_FORM_LONG, without a gap */
@@ -104,51 +115,58 @@ struct grid_layout {
 	int lines_y, first_line_y;        /* the end of the headers; a blank row may follow */
 	int pitch;                        /* rows from one line to the next */
 	int lines_end;
-	/* -1 if it isn't shown. drop: below a held replica. rest: what is scrolled away */
+	/*
+	 * Screen rows of optional parts, or -1 if not shown. drop_y: the verdicts below a held replica.
+	 * rest_y: the note about what is scrolled away.
+	 */
 	int drop_y, sides_y, rest_y, forecast_y, shared_y, matrix_y;
 	struct rect legend, pane;
 };
 
+/* The columns are the domains of `level` inside `within`. */
 struct zoom { domain_id within; uint8_t level; };
 
 struct replicas {
-	struct list list;                 /* of `lines` */
-	bool is_picture;                  /* see grid_picture.c */
-	struct picture_request picture;   /* all zeros in the explorer */
-	bool has_boxes;                   /* a large picture has one around each replica */
-	uint8_t story_level;              /* where the steps of a lesson or scenario happen, or 0 */
+	struct list list;               /* the cursor and scroll position in `lines` */
+	bool is_picture;                /* it is drawn on a slide: see grid_picture.c */
+	struct picture_request picture; /* all zeros in the explorer */
+	bool has_boxes;                 /* a large picture has a box around each replica */
+	uint8_t story_level;            /* where the steps of a lesson or scenario happen, or 0 */
 	struct replica_columns columns;
-	VEC(struct zoom) zooms;           /* those that Esc returns to */
-	bool level_chosen;                /* by the user, not by the size of the screen */
-	uint64_t fitted_for;              /* the size and the finding that the level was chosen for */
-	uint8_t bands[MAX_BANDS];         /* their levels; the last one has the columns */
+	VEC(struct zoom) zooms; /* the earlier zooms, which Esc returns to */
+	/* the user chose the level, so it doesn't follow the screen size */
+	bool level_chosen;
+	uint64_t fitted_for;      /* the size and the finding that the level was chosen for */
+	uint8_t bands[MAX_BANDS]; /* the level of each band; the last one has the columns */
 	int nbands;
 
 	struct replica_table table;
-	uint64_t version;                 /* of the state that the table is for; 0: none */
-	enum check_progress progress;     /* of the requirements, when the table was started */
-	bool is_filled;
-	uint8_t *strains;                 /* see struct replica_source */
-	uint16_t *sides;
-	struct crowded_domain *crowds;    /* [rows] */
-	const struct missed **findings;   /* [nservices] about a service as a whole; or NULL */
+	uint64_t version;               /* version of the state that the table is for; 0: none */
+	enum check_progress progress;   /* ui->requirements.progress when the table was started */
+	bool is_filled;                 /* the table is complete */
+	uint8_t *strains;               /* [ndomains] enum strain: slow or overloaded */
+	uint16_t *sides;                /* [ndomains] each domain's side of a partition */
+	struct crowded_domain *crowds;  /* [rows] a domain with too many of the row's voters */
+	const struct missed **findings; /* [nservices] about a service as a whole; or NULL */
 
 	VEC(struct shown_line) lines;
-	VEC(uint32_t) line_rows;
-	int lines_room;                   /* that `lines` are for; 0: they are outdated */
-	bool lines_in_quiz;
+	VEC(uint32_t) line_rows; /* indexes in table.rows; each line has a range of them */
+	/* the page height that `lines` are for; 0: they are outdated */
+	int lines_room;
+	bool lines_in_quiz; /* `lines` were made in quiz mode */
 	struct kept_lines kept;
 	bool has_namespaces;              /* the lines have headings */
 	bool is_unfolded;                 /* the user wants a line for each single replica */
 
-	unsigned effects;                 /* that the matrix shows: enum target plus 1, or 0 for all */
+	unsigned effects; /* what the matrix shows: enum target plus 1, or 0 for all */
 	struct grid_cursor cursor;
 	struct grid_layout layout;
 	struct pane pane;
-	bool is_outdated;                 /* background work has changed what the layout rests on */
+	bool is_outdated; /* background work has changed the inputs of the layout */
 };
 #define REPLICAS(of) VIEW_STATE(of, struct replicas, VIEW_REPLICAS)
 
+/* Returns the worst row of a line. */
 static inline const struct replica_row *row_of_line(const struct replicas *v,
                                                     const struct shown_line *line)
 {
@@ -203,12 +221,19 @@ bool fill_grid_table(struct ui *ui, uint32_t *budget);
 void find_crowds(struct ui *ui);
 /* Returns a requirement that a row misses, or NULL. */
 const struct missed *finding_of_row(const struct ui *ui, const struct replica_row *row);
+/* Returns whether a service has several replicas, and can't accept writes with only one. */
 bool needs_several_replicas(const struct ui *ui, uint32_t service);
 /* Returns whether a row misses a requirement, or has too many voters in one domain. */
 bool is_misplaced_row(const struct ui *ui, uint32_t row);
-/* The same, or it has the only copy of its data. In quiz mode, no row is either. */
+/*
+ * Returns whether a row is misplaced, or has the only copy of its data. In quiz mode, no row is
+ * misplaced or weak.
+ */
 bool is_weak_row(const struct ui *ui, uint32_t row);
-/* Returns the first place whose failure breaks a requirement, that of a quorum if there is one. */
+/*
+ * Returns the first place whose failure alone breaks a requirement, preferring services that need a
+ * quorum. Returns NO_PLACE if there is none, and in quiz mode.
+ */
 place_id first_breaking_place(const struct ui *ui);
 
 /* Returns whether something unknown could make the result of a line worse. */
@@ -216,7 +241,7 @@ bool is_line_uncertain(const struct ui *ui, const struct shown_line *line);
 
 /* ---- weak_spot_texts.c ---- */
 
-/* Add a fact for the `!` of a line, and for each `!`. */
+/* Add to the pane why one line is marked with `!`, or why each such line is. */
 void write_weak_spot(struct pane *p, const struct ui *ui, const struct shown_line *line);
 void write_weak_spots(struct pane *p, const struct ui *ui);
 
@@ -225,15 +250,19 @@ void write_weak_spots(struct pane *p, const struct ui *ui);
 /* Makes the lines for a page of `room` lines. */
 void choose_lines(struct ui *ui, int room);
 void release_lines(struct replicas *v);
-/* Returns a line with its marks. */
+/* Returns the line with this index, after computing the fields that drawing needs. */
 const struct shown_line *prepare_line(struct ui *ui, size_t line);
+/* Returns the index of the line with this shard, or else the first selectable line. */
 size_t line_of_shard(const struct replicas *v, uint32_t shard);
 /* Returns what follows the dot in "etcd.kube-system", or "". */
 const char *namespace_of_service(const struct ui *ui, uint32_t service);
 
 /* ---- kept_lines.c ---- */
 
-/* `other` has the same topology and the same shards of the file. */
+/*
+ * Keeps the lines of `other`, the ui before an edit: see struct kept_lines. Both must have the same
+ * topology, and the same shards in their files.
+ */
 void keep_lines_of(struct ui *ui, const struct ui *other);
 void forget_kept_lines(struct replicas *v);
 
@@ -242,9 +271,9 @@ void forget_kept_lines(struct replicas *v);
 extern const char *const verdict_titles[VERDICT_FORECAST];
 /* Adds "orders-37", "orders" or "23 single pods". */
 void add_line_name(struct strbuf *sb, const struct ui *ui, const struct shown_line *line);
-/* Returns the cells that the label of a line needs. */
 enum label_form { LABEL_FORM_SHORT, LABEL_FORM_LONG }; /* "orders (6)", "orders (6 shards)" */
 enum label_form shown_label_form(const struct ui *ui);
+/* Returns the cells that the label of a line needs. */
 int line_label_width(const struct ui *ui, const struct shown_line *line, enum label_form form);
 /* Draws "orders (6) !" */
 void put_line_label(const struct ui *ui, struct grid *g, const struct shown_line *line, int y);
@@ -253,7 +282,7 @@ void put_line_label(const struct ui *ui, struct grid *g, const struct shown_line
  */
 enum text_style add_verdict(struct strbuf *sb, const struct ui *ui, const struct shown_line *line,
                             enum verdict_column column, int cells);
-/* The same for what a step would do. */
+/* Like add_verdict(), for what the forecast `f` would do to the line. */
 enum text_style add_future_of_line(struct strbuf *sb, const struct ui *ui,
                                    const struct shown_line *line, const struct cached_forecast *f,
                                    int cells);
@@ -268,7 +297,7 @@ void add_selected_step(struct strbuf *sb, const struct ui *ui, int cells);
 /* Return the requests for the failure of a place, and for the selected step with its answer. */
 struct forecast_request request_for_place(const struct ui *ui, place_id p);
 struct forecast_request request_for_selection(const struct ui *ui);
-/* Return NULL if it isn't known yet, or if there is nothing that could fail. */
+/* Return the forecast, or NULL if it isn't known yet or there is nothing that could fail. */
 const struct cached_forecast *forecast_of_place(const struct ui *ui, place_id p);
 const struct cached_forecast *forecast_of_selection(const struct ui *ui);
 
@@ -307,7 +336,10 @@ void put_write_news(const struct ui *ui, struct grid *g);
 
 /* ---- short_names.c ---- */
 
-/* Returns the bytes at the start of a name that its neighbors have, too, if they are worth it. */
+/*
+ * Returns how many leading bytes of a domain's name its siblings share, up to a separator. Returns
+ * 0 if that is too short to be worth omitting.
+ */
 size_t shared_prefix_length(const struct model *m, domain_id d);
 /* Adds "ip-10-0-12-34.ec2.internal", or for CELL_SHORT_NAMES "…34". */
 void add_machine_name(struct strbuf *sb, const struct ui *ui, domain_id d, enum cell_form form);
@@ -336,11 +368,11 @@ void put_sides(const struct ui *ui, struct grid *g);
 
 /* Draws how many services the failure of each column would stop. */
 void put_forecast_row(const struct ui *ui, struct grid *g);
-/* Returns whether that row has a `*`, for harm to data or requests. */
+/* Returns whether the forecast row has a `*`, for harm to data or requests. */
 bool has_other_harm(const struct ui *ui);
 /* Draws what the failure of each column would do to a line. */
 void put_matrix_cells(const struct ui *ui, struct grid *g, const struct shown_line *line, int y);
-/* Draws that for all lines, below the grid. */
+/* Draws the matrix cells of all lines below the grid. */
 void put_lower_matrix(const struct ui *ui, struct grid *g);
 /* Adds "If this AZ fails too". */
 void add_matrix_title(struct strbuf *sb, const struct ui *ui);
@@ -355,21 +387,25 @@ static inline bool shows_matrix(const struct ui *ui)
 /* A picture names shared domains only when one is selected or has failed, to give nothing away. */
 bool shows_shared_row(const struct ui *ui);
 void put_shared_row(const struct ui *ui, struct grid *g);
-/* Lists those on the screen. */
+/* Lists the shared domains that are on the screen. */
 void list_shown_shared(const struct ui *ui, place_list *ret);
 /* Returns the shared domain at this column of the screen, or NO_PLACE. */
 place_id shared_domain_at(const struct ui *ui, int x);
 
 /* ---- grid_columns.c ---- */
 
-/* How well the columns fit a width, from the worst to the best. */
+/*
+ * How well the columns fit a width: only by scrolling, only without the quorum column, completely,
+ * or with room for a word in each column.
+ */
 enum column_fit { FIT_SCROLLING, FIT_SQUEEZED, FIT_WHOLE, FIT_WORDS };
-/* It is about the headers alone while there are no lines. */
+/* Measures the grid against `width`. While there are no lines, only the headers count. */
 enum column_fit how_columns_fit(const struct ui *ui, int width);
-/* Makes the plan of the layout for its rectangle, unless it has one. */
+/* Computes layout.plan for layout.r, unless the plan is still valid. */
 void plan_grid(struct ui *ui);
 /* Sets the positions of the columns, with the cursor among them. */
 void place_columns(struct ui *ui);
+/* Returns whether the screen is so narrow that a line's verdicts are below its cells. */
 bool is_stacked_grid(const struct ui *ui);
 
 /* ---- grid_rows.c ---- */
@@ -392,6 +428,7 @@ void select_header(struct ui *ui, domain_id d);
 void select_line_of_shard(struct ui *ui, uint32_t shard);
 void move_grid_cursor(struct ui *ui, long by);
 void move_grid_cursor_aside(struct ui *ui, int by);
+/* Selects what is at this cell of the screen. Returns false if there is nothing. */
 bool click_grid(struct ui *ui, int x, int y);
 
 /* ---- grid_levels.c ---- */
@@ -401,6 +438,7 @@ void fit_level(struct ui *ui);
 /* Returns the level of the columns after a zoom into the selected header, or 0 if there is none. */
 uint8_t level_inside(const struct ui *ui);
 void zoom_in(struct ui *ui, struct zoom zoom, place_id selected);
+/* Goes back to the previous zoom. Returns false if the grid isn't zoomed. */
 bool zoom_out(struct ui *ui);
 void change_level(struct ui *ui, bool deeper);
 /* Zooms into the domains around a place that has no header, as far as is needed to give it one. */
