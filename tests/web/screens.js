@@ -59,14 +59,21 @@ const run = (folder, ...words) => execFileSync(faultline, words, {
 });
 
 /* A page opens with the grid, unless it is narrow. */
+const opensWithGrid = (size) => parseInt(size, 10) >= 56;
+
 function render(folder, name, actions, size, keys) {
   return run(folder, 'render', name, ...actions, '--format=cells', '--size=' + size,
-    '--keys=' + keys, ...parseInt(size, 10) >= 56 ? ['--panel=replicas'] : []);
+    '--keys=' + keys, ...opensWithGrid(size) ? ['--panel=replicas'] : []);
 }
 
 /* Returns the bytes of an element of a page. */
 function element(html, id) {
   return Buffer.from(html.match(new RegExp(`id="${id}"[^>]*>([^<]*)<`))[1], 'base64');
+}
+
+function finishWork(page) {
+  while (page.web_work(1000000))
+    continue;
 }
 
 let compiled = null; /* the program, which is the same in all pages */
@@ -80,6 +87,9 @@ function openPage(html, size) {
   const file = element(html, 'file');
   calls.web_resize(...size.split('x').map(Number));
   calls.web_open(putBytes(calls, file), file.length);
+  /* `--panel` waits for the forecasts, which move the selection to the weakest domain. */
+  if (opensWithGrid(size))
+    finishWork(calls);
   return calls;
 }
 
@@ -92,8 +102,7 @@ function type(page, keys) {
 /* Presses a key as the browser does, which can open another file or try moves. */
 function press(page, key) {
   page.web_key(key, false);
-  while (page.web_work(1000000))
-    continue;
+  finishWork(page);
 }
 
 /* ---- comparing ---- */
@@ -156,8 +165,12 @@ function checkMoves(file, places, html, random) {
   const original = path.join(root, path.dirname(file)), name = path.basename(file);
   const folder = path.join(moved, path.dirname(file));
   const size = anyOf(SIZES, random);
-  /* Before the first step, the page names the moves, but the file doesn't know about them. */
-  const keys = `1<Esc>:kill ${anyOf(places, random)}<Enter>` + random(8);
+  /*
+   * The page keeps its selection through an edit, while the new file opens on its own weakest
+   * domain, so `g` selects the same one in both. Before the first step, the page names the moves,
+   * but the file doesn't know about them.
+   */
+  const keys = `1<Esc>g:kill ${anyOf(places, random)}<Enter>` + random(8);
   const page = openPage(html, size);
 
   fs.cpSync(original, folder, { recursive: true, force: false }); /* with included files */
