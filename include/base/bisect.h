@@ -9,6 +9,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+/* Returns the number at the start of element `i`. Elements have `size` bytes. */
 static inline uint32_t bisect_key(const void *items, size_t size, size_t i)
 {
 	return *(const uint32_t *)(const void *)((const char *)items + i * size);

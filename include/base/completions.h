@@ -2,7 +2,7 @@
  * completions - candidates for the completion of a partly typed word, with descriptions.
  *
  *	struct completions o = {0};
- *	completions_begin(&o, "ki");
+ *	completions_begin(&o, "ki", 2);
  *	completions_add(&o, "kill", "an action");
  *	... o.all, completions_common(&o) ...
  *	completions_release(&o);

@@ -30,6 +30,7 @@ static inline void csr_init(struct csr *c, size_t rows)
 	*c = (struct csr){.first = xcalloc(rows + 2, sizeof(*c->first))};
 }
 
+/* Counts a value that csr_put() will add to a row. */
 static inline void csr_count(struct csr *c, uint32_t row)
 {
 	c->first[row + 2]++;

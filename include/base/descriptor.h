@@ -1,4 +1,4 @@
-/* descriptor - operations on file descriptors for which macOS lacks the call that Linux has. */
+/* descriptor - portable replacements for calls on file descriptors that macOS lacks */
 #ifndef BASE_DESCRIPTOR_H
 #define BASE_DESCRIPTOR_H
 

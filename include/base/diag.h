@@ -39,25 +39,28 @@ struct diag {
 	const char *code;
 	enum severity severity;
 	bool is_undecided;       /* it says that a result isn't known */
-	bool is_about_placement; /* other places for replicas may resolve it */
+	bool is_about_placement; /* moving replicas may resolve it */
 	struct src_pos pos;
 	/* lower case, no full stop, names in single quotes, no control characters */
 	const char *message;
 	const char *label;        /* shown beside the marker under the line, or NULL */
 	const char *identity;     /* text for fingerprints instead of the message, or NULL */
 	const char *hint;         /* what to do next, or NULL */
-	const char *alternative;  /* what to do instead of that, or NULL */
+	const char *alternative;  /* what to do instead of the hint, or NULL */
 	const struct fault *fault;       /* what advice has to fix (analysis/fault.h), or NULL */
 	const struct advice_set *advice; /* what was tried and helps (model/advice.h), or NULL */
-	/* its words, shown instead of `hint` and `alternative`; they end with a NULL label. Or NULL */
+	/*
+	 * the advice as text, shown instead of `hint` and `alternative`; ends with a NULL label. Or
+	 * NULL
+	 */
 	const struct diag_line *advice_lines;
 	/* the failure or the rule that it is about, as in the file: "2 rack + node"; or NULL */
 	const char *requirement;
-	/* for a note that only says what results assume: the sentence that text shows instead */
+	/* for a note that only says what results assume: the sentence that text output shows instead */
 	const char *assumption;
 	/*
-	 * The text for people prints findings with the same code and cause once, and lists the others
-	 * with their variants: what is different in their hints. Both can be NULL.
+	 * Text output prints findings with the same code and `cause` once. It lists the others with
+	 * their `variant`, which is what differs in their hints. Both can be NULL.
 	 */
 	const char *cause, *variant;
 	const char *topic; /* joins findings with different causes in a long report, or NULL */
@@ -75,7 +78,7 @@ struct diag {
 	const char **domains;     /* full paths of affected domains; NULL-terminated, or NULL */
 	const char **details;     /* reasons, one per line; NULL-terminated, or NULL */
 	const char **examples;    /* names of affected shards; NULL-terminated, or NULL */
-	const char *units;        /* what their system calls them: "partitions"; NULL: "shards" */
+	const char *units;        /* the system's word for shards: "partitions"; NULL: "shards" */
 	uint32_t count;           /* number of affected shards; 0 and 1 mean only `shard` */
 	const uint32_t *shards;   /* numbers of these shards in the model, ascending, or NULL */
 };
@@ -103,7 +106,7 @@ __attribute__((format(printf, 5, 0)))
 struct diag *diag_vadd(struct diag_list *dl, const char *code, enum severity severity,
                        struct src_pos pos, const char *fmt, va_list ap);
 
-/* The same, with a finished text. */
+/* Like diag_add(), with a finished text. */
 struct diag *diag_add_text(struct diag_list *dl, const char *code, enum severity severity,
                            struct src_pos pos, const struct strbuf *text);
 

@@ -25,7 +25,7 @@ struct did_you_mean {
 	const char *wanted, *best; /* best is the first of `close`, or NULL */
 	const char *close[5];      /* the closest candidates, limited to this number; borrowed */
 	size_t nclose;             /* total number of closest candidates */
-	const char *released;      /* the name in the first released wording, for identities; or NULL */
+	const char *released;      /* what the first release would suggest, for fingerprints; or NULL */
 	unsigned distance, length_difference, released_distance; /* private */
 };
 static inline struct did_you_mean did_you_mean_begin(const char *wanted)
@@ -33,6 +33,7 @@ static inline struct did_you_mean did_you_mean_begin(const char *wanted)
 	return (struct did_you_mean){.wanted = wanted, .distance = UINT32_MAX,
 	                             .released_distance = UINT32_MAX};
 }
+/* Considers one valid name. Borrows it. */
 void did_you_mean_offer(struct did_you_mean *s, const char *candidate);
 /* Adds "'kill' or 'kilo'". */
 void sb_add_close(struct strbuf *sb, const struct did_you_mean *s);

@@ -16,10 +16,12 @@ struct strings; /* owns the text of all strings */
 
 struct strings *strings_new(void);
 void strings_free(struct strings *s);
+/* Returns the number of a string, and stores a copy if it is new. */
 str_id str_intern(struct strings *s, const char *text, size_t len);
 str_id str_add(struct strings *s, const char *text, size_t len);
 /* Returns the number of an interned string, or 0 if it is unknown or empty. */
 str_id str_find(const struct strings *s, const char *text, size_t len);
+/* NUL-terminated */
 const char *str_text(const struct strings *s, str_id id);
 size_t str_len(const struct strings *s, str_id id);
 /* Returns the memory in use, for benchmarks. */

@@ -9,7 +9,7 @@
 #define CONFLICT_ADVICE \
 	"keep one of the versions between '<<<<<<<' and '>>>>>>>', and remove the lines that mark them"
 
-/* Returns whether a line is a marker of seven such signs, maybe with a name after it. */
+/* Returns whether a line is seven times `sign`, such as '<', maybe with a name after it. */
 bool merge_conflict_is_marker(const char *line, size_t len, char sign);
 /* Returns the first line that begins or ends a conflict, or NULL. */
 const char *merge_conflict_find(const char *text, size_t len);

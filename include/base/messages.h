@@ -10,7 +10,10 @@
 #undef REWORDED
 #undef IDENTITY
 
-/* Returns the identity of a message, or of a part of one: `text` itself unless it is reworded. */
+/*
+ * Returns the identity of a message, or of a part of one: its first released wording, which
+ * fingerprints hash. That is `text` itself unless it has been reworded.
+ */
 const char *message_identity(const char *text);
 
 #endif

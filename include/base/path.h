@@ -30,8 +30,8 @@ char *path_in_real_directory(const char *path);
  */
 const char *path_relative_to(const char *path, const char *folder);
 /*
- * Returns whether a file exists, and a link leads from it out of `root`, which must be a real path.
- * Messages would then quote a file of somebody else.
+ * Returns whether a file exists, and a symbolic link leads from it out of `root`, which must be a
+ * real path. Messages must not quote such a file, because it may be somebody else's.
  */
 bool path_leads_outside(const char *path, const char *root);
 /*

@@ -67,7 +67,10 @@ clockid_t platform_coarse_clock(void);
 /* Uses libmd, or CommonCrypto on macOS. */
 void platform_sha256(const void *data, size_t len, unsigned char out[SHA256_BYTES]);
 
-/* On Linux, copies those that it may, such as access control lists, to an open file. */
+/*
+ * On Linux, copies the extended attributes of `path`, such as access control lists, to an open
+ * file, as far as it is permitted.
+ */
 void platform_copy_extended_attributes(const char *path, int fd);
 /* Returns whether new files in a directory get its group. */
 bool platform_passes_group_on(const struct stat *directory);

@@ -29,7 +29,7 @@ struct program {
 
 struct process {
 	pid_t pid; /* 0 if it is not running */
-	bool apart;
+	bool apart; /* as in struct program */
 };
 
 /* Starts a program with default signal handlers. On failure returns false and sets errno. */
@@ -44,12 +44,13 @@ bool process_has_ended(struct process *p, int ms, int *ret_status);
  * Sends SIGTERM, and SIGKILL after a second. With `apart`, also ends the children of the program.
  */
 void process_stop(struct process *p);
+/* Returns whether a status from process_wait() means that the program exited with 0. */
 bool process_succeeded(int status);
 
 /*
  * Runs a program without input, and adds at most `most` bytes of its output. Returns false if it
  * can't be run, prints more or fails. Then `why` gets the first line of its error output or another
- * reason, with control characters.
+ * reason, which may contain control characters.
  */
 bool process_ask(const struct program *what, size_t most, struct strbuf *ret, struct strbuf *why);
 

@@ -31,7 +31,10 @@ struct range {
 	size_t nparts;
 };
 
-/* Returns true for valid names, even without a range. Otherwise sets *ret_why to a static text. */
+/*
+ * Parses a name, with or without ranges. Returns false if it is invalid, with a static message in
+ * *ret_why.
+ */
 bool range_parse(struct range *r, const char *text, size_t len, const char **ret_why);
 /* Sets `name` to name number `i`. The leftmost range changes slowest. */
 void range_name(const struct range *r, uint64_t i, struct strbuf *name);

@@ -28,7 +28,10 @@ void sb_addc(struct strbuf *sb, char c);
 __attribute__((format(printf, 2, 3)))
 void sb_addf(struct strbuf *sb, const char *fmt, ...);
 void sb_vaddf(struct strbuf *sb, const char *fmt, va_list ap);
-/* Returns the next argument: an integer, as in "%d", "%u", "%zu" or "%jd". `type`: "d", "u", ... */
+/*
+ * For printf-like functions: returns the next argument, which is an integer. `type` is its
+ * conversion without the percent sign: "d", "u", "zu" or "jd".
+ */
 intmax_t sb_next_integer(const char *type, va_list *ap);
 void sb_add_base64(struct strbuf *sb, const char *data, size_t len);
 void sb_repeat(struct strbuf *sb, const char *text, size_t times);

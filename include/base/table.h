@@ -26,7 +26,9 @@ struct table {
 	size_t len, mask; /* there are mask + 1 slots, a power of two, or none if the table is empty */
 };
 
+/* Adds an entry, even if the key already has one. */
 void table_add(struct table *t, uint64_t key, uint32_t value);
+/* These return the position of a key's first entry, and of the one after `at`, or TABLE_END. */
 uint32_t table_first(const struct table *t, uint64_t key);
 uint32_t table_next(const struct table *t, uint64_t key, uint32_t at);
 /*
@@ -41,13 +43,14 @@ uint32_t table_find_or_add(struct table *t, uint64_t key, uint32_t new);
 /* Iterates over the entries of a key: TABLE_EACH(at, &index, key) use(table_value(&index, at)); */
 #define TABLE_EACH(at, t, key) \
 	for (uint32_t at = table_first((t), (key)); at != TABLE_END; at = table_next((t), (key), at))
-/* Count a key, to find those that occur several times. */
+/* Returns whether a key has more than one entry. */
 static inline bool table_has_several(const struct table *t, uint64_t key)
 {
 	uint32_t first = table_first(t, key);
 
 	return first != TABLE_END && table_next(t, key, first) != TABLE_END;
 }
+/* Records an occurrence of a key, for table_has_several(). It stores at most two. */
 static inline void table_count(struct table *t, uint64_t key)
 {
 	if (!table_has_several(t, key))
@@ -84,6 +87,7 @@ static inline uint64_t hash_text(uint64_t hash, const char *text)
 {
 	return hash_mix(hash ^ hash_bytes(text ? text : "", text ? strlen(text) : 0));
 }
+/* Returns a key for two numbers. Different pairs never collide. */
 static inline uint64_t hash_pair(uint32_t a, uint32_t b)
 {
 	return (uint64_t)a << 32 | b;

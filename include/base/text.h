@@ -86,7 +86,7 @@ const char *text_find_last_byte(const char *text, char c, size_t len);
 /* Compares two words without regard to case, spaces, dashes, underscores and dots. */
 bool text_is_same_word(const char *a, const char *b);
 /*
- * Returns whether a text is one of several: text_is_any_of(kind, "Job", "CloneSet"). It can be
+ * Returns whether a text is one of several: text_is_any_of(kind, "Job", "CloneSet"). `text` can be
  * NULL.
  */
 #define text_is_any_of(text, ...) text_is_in_list((text), (const char *const[]){__VA_ARGS__, NULL})

@@ -25,8 +25,8 @@ const char *text_encoding_name(enum text_encoding encoding);
 bool sb_add_decoded(struct strbuf *sb, enum text_encoding encoding, const char *text, size_t len);
 
 /*
- * Adds an advice for a text that is not valid UTF-8 from byte `bad` on: a command to convert the
- * file, or another way. Guesses the encoding from the bytes that letters have.
+ * Adds advice for a text that is not valid UTF-8 from byte `bad` on: a command to convert the file,
+ * or another way. Guesses the encoding from the bytes that letters have.
  */
 void sb_add_conversion(struct strbuf *sb, const char *file, const char *text, size_t len,
                        size_t bad);

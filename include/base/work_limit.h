@@ -28,29 +28,32 @@ extern const char *const work_end_names[WORK_ENDS];
 
 struct work_limit {
 	double deadline;                /* compared with monotonic_now(); 0 for none */
-	uint64_t allowance;             /* units after which the work ends on any machine; 0 for none */
+	uint64_t allowance; /* limit in units, which is the same on every machine; 0 for none */
 	bool (*interrupted)(void);      /* returns whether to stop; may be NULL */
-	enum work_end ended;
+	enum work_end ended;            /* why the work has to stop, or WORK_CONTINUES */
 	/*
 	 * Progress: `done` of `of` items, or an unknown total if `of` is 0. A signal handler may read
 	 * it.
 	 */
 	const char *volatile doing;     /* name of the current task, or NULL */
 	volatile uint64_t done, of;
-	uint64_t units;                 /* since the clock was last read */
-	uint64_t spent;                 /* units before that */
+	uint64_t units; /* units spent since the clock was last read */
+	uint64_t spent; /* units spent before that */
 };
 
 /* Returns the monotonic clock in seconds. */
 double monotonic_now(void);
-/* Returns a limit for a part of the work, which also ends with `outer`. That may be NULL. */
+/*
+ * Returns a limit of `allowance` units for a part of the work. It also ends with `outer`, which may
+ * be NULL.
+ */
 struct work_limit work_limit_within(const struct work_limit *outer, uint64_t allowance);
 /* Reads the clock now. Returns whether the work has to stop. */
 bool work_read_clock(struct work_limit *w);
 
 /*
- * Counts units of work. Returns whether the work has to stop, and then always returns true. `w` may
- * be NULL.
+ * Counts units of work. Returns whether the work has to stop; once it has, every later call returns
+ * true. `w` may be NULL.
  */
 static inline bool work_spend(struct work_limit *w, uint64_t units)
 {

@@ -12,7 +12,7 @@ struct shard_diff {
 	uint32_t service;
 	struct outcome a, b; /* with the leader of the first of these shards */
 	bool moved;          /* each of these shards has a different leader in b */
-	uint32_t n, first[DIFF_EXAMPLES];  /* the first ones, in file order */
+	uint32_t n, first[DIFF_EXAMPLES]; /* their number, and the first ones in file order */
 };
 
 struct comparison {
@@ -25,7 +25,7 @@ struct comparison {
 	uint32_t next;       /* next shard to compare */
 	uint32_t n;          /* shards found so far that differ */
 	VEC(struct shard_diff) all; /* sorted at the end: worst outcome in b first, then worst in a */
-	struct table index;
+	struct table index;         /* finds the entries of `all` */
 };
 
 /* Borrows the states. They must not change until the comparison is done. */

@@ -17,10 +17,10 @@ typedef uint32_t transition_id;
 /* Returns the transition of a shard in the healthy state. */
 transition_id evaluate_healthy(struct engine *e, uint32_t shard);
 /*
- * For a shard whose replicas were moved to other domains (model/build.h), if its
- * quorum expressions name levels. evaluate_moved_replicas() evaluates the shard by its current
- * locations from now on. It returns a number for evaluate_previous_locations(), which switches back
- * to these locations, or EVALUATE_NEEDS_NEW_ENGINE if that needs a new engine.
+ * For searches that move a shard's replicas within the model, if its quorum expressions name
+ * levels. After evaluate_moved_replicas(), the engine evaluates the shard at its current locations.
+ * The result identifies these locations, so that evaluate_previous_locations() can switch back to
+ * them. It is EVALUATE_NEEDS_NEW_ENGINE if the engine has no room for more locations.
  */
 #define EVALUATE_NEEDS_NEW_ENGINE UINT32_MAX
 uint32_t evaluate_moved_replicas(struct engine *e, uint32_t shard);
@@ -38,13 +38,13 @@ const uint8_t *transition_gone(struct engine *e, transition_id s);
 /*
  * Returns the outcome of a shard if these replicas fail now, without the status.
  * `dependency_limits` has the bits that evaluate_dependency_limits() returns for each dependency,
- * or-ed together, or is LIMITS_AS_BEFORE. It is for searches that try many failures: the engine
- * caches a limited number of outcomes, and no state for a next step.
+ * or-ed together, or is LIMITS_AS_BEFORE. The function is for searches that try many failures: the
+ * engine caches a limited number of outcomes, and no state for a next step.
  */
 #define LIMITS_AS_BEFORE UINT32_MAX
 struct outcome outcome_after(struct engine *e, transition_id before, const uint8_t *failures,
                              uint32_t dependency_limits);
-/* The new faults of a replica, or its failure. A list has each replica at most once. */
+/* A replica's index, and the GONE_* bits that it gets. A list has each replica at most once. */
 struct fault_change { uint16_t replica; uint8_t faults; };
 typedef VEC(struct fault_change) fault_changes;
 /*
@@ -64,30 +64,31 @@ transition_id evaluate_step(struct engine *e, transition_id before, const uint8_
 /* The same for a list. With `may_stand_in`, equivalent replicas may fail instead. */
 transition_id evaluate_step_of_changes(struct engine *e, transition_id before,
                                        const fault_changes *failures, bool may_stand_in);
-/* How a service answers: enum availability of its best shard, and of the worst one (all_). */
+/* The enum availability of a service's best shard, and with `all_` of its worst shard. */
 struct service_availability { uint8_t writes, all_writes, reads, all_reads; };
-/* Returns the limits that a dependency imposes if the service that is needed answers like this. */
+/*
+ * Returns the limits, such as "no writes", that a dependency with this availability imposes on its
+ * dependent. They are bits for outcome_after(); 0 means none.
+ */
 uint8_t evaluate_dependency_limits(const struct need *need,
                                    const struct service_availability *needed);
 /*
- * Returns how long a service pauses if one that it needs pauses writes for that long. With mode
- * `read-only`, it notices only pauses that are longer than its own detection time. If the other
- * service is its `detector`, writes also continue until then.
+ * Returns how long service `sv` pauses if a dependency pauses writes for `pause`. With the mode
+ * `read-only`, it notices only pauses that are longer than its own detection time. If the
+ * dependency is its `detector`, that time is also subtracted.
  */
 duration evaluate_passed_pause(const struct service *sv, const struct need *need, duration pause);
 /* Returns whether failures of a service are detected only while a dependency has a leader. */
 bool evaluate_has_detector(const struct service *sv);
 /*
  * Returns the outcome of a shard whose service gets pauses from its dependencies. They count only
- * if the shard accepts writes. A shared one must be longer than that of the shard itself.
+ * if the shard accepts writes. `passed.shared` counts only if it is longer than the shard's own
+ * pause.
  */
 struct outcome evaluate_with_pauses(const struct outcome *o, struct passed_pauses passed);
+/* Returns the outcome of a transition, valid until the engine evaluates another step. */
 const struct outcome *evaluate_outcome(const struct engine *e, transition_id s);
-/*
- * Returns whether the given replicas (nonzero, in listed order) satisfy a configured quorum
- * expression of the shard. Without an `ack` expression, EXPR_ACK evaluates `write`. If there are
- * fewer copies than replicas, `there` is about the copies.
- */
+/* The configured quorum expressions. Without an `ack` expression, EXPR_ACK means `write`. */
 enum evaluated_expr {
 	EXPR_WRITE,
 	EXPR_READ,
@@ -98,6 +99,10 @@ enum evaluated_expr {
 	EXPR_FALLBACK_ACK,
 	EVALUATED_EXPRS
 };
+/*
+ * Returns whether the replicas that are nonzero in `there`, in listed order, satisfy an expression
+ * of the shard. If it has fewer copies than replicas, `there` is about the copies.
+ */
 enum availability evaluate_expression(const struct engine *e, uint32_t shard,
                                       enum evaluated_expr which, const uint8_t *there);
 /*
@@ -109,11 +114,11 @@ struct responders {
 	bool writes, reads;     /* the shard accepts writes, is readable */
 	bool has_leader;
 	uint16_t leader;        /* NO_PEER if no leader is up */
-	/* in force. With ACK_INSYNC a write waits for all replicas with RESPONDS_TO_WRITES. */
+	/* The rule in force. With ACK_INSYNC a write waits for all replicas with RESPONDS_TO_WRITES. */
 	enum ack_rule ack_rule;
-	uint16_t n;
+	uint16_t n;             /* number of replicas */
 	const uint8_t *may;     /* [n] RESPONDS_* bits */
-	const struct eval *eval;
+	const struct eval *eval; /* private to the engine */
 };
 /* up and acknowledges writes; with ACK_INSYNC also in sync */
 #define RESPONDS_TO_WRITES 1u
@@ -135,8 +140,8 @@ transition_id evaluate_if_killed(const struct state *s, uint32_t shard, place_id
 void evaluate_why(struct engine *e, uint32_t shard, transition_id s, struct shard_why *ret);
 
 /*
- * The same as engine_new(), but shards are degraded instead of at risk. That saves a trial of each
- * replica's failure for each new placement.
+ * Like engine_new(), but never finds out whether a shard has a spare, so STATUS_AT_RISK becomes
+ * STATUS_DEGRADED. That saves a trial of each replica's failure for each new placement.
  */
 struct engine *engine_new_without_risk(const struct model *m);
 

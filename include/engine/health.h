@@ -7,7 +7,7 @@
 
 #include "engine/shard_flags.h"
 
-/* From best to worst. */
+/* From best to worst. "Results" in docs/concepts.md defines each level. */
 enum health {
 	HEALTH_RUNNING, HEALTH_DEGRADED, HEALTH_NO_SPARE,
 	HEALTH_SLOW, HEALTH_PAUSE, HEALTH_OVERLOADED, HEALTH_CUT_OFF,
@@ -21,7 +21,7 @@ enum health {
 
 extern const struct scale health_scale;
 
-/* Returns the worst health. The flags must be those of one shard. */
+/* Returns the worst health that the flags show. They must all come from one shard. */
 static inline enum health health_of(shard_flags flags)
 {
 	return (enum health)scale_label(&health_scale, flags);
@@ -47,13 +47,16 @@ static inline enum health health_worse(enum health a, enum health b)
 	return a > b ? a : b;
 }
 
-/* Returns whether somebody notices it, rather than it only having less in reserve. */
+/* Returns whether clients notice this health, which is worse than a loss of redundancy. */
 static inline bool health_is_problem(enum health c)
 {
 	return c > HEALTH_NO_SPARE;
 }
 
-/* Returns whether it fails requests or endangers data, and doesn't only delay them. */
+/*
+ * Returns whether a shard with this health fails requests or endangers data, and doesn't only delay
+ * them.
+ */
 static inline bool health_is_failing(enum health c)
 {
 	return c > HEALTH_OVERLOADED;
@@ -64,23 +67,24 @@ static inline bool health_is_outage(enum health c)
 	return c >= HEALTH_WAITS;
 }
 
-/* Returns the worst health that has shards. `shards` has their number for each one. */
+/* Returns the worst health of any shard, given the number of shards with each health. */
 enum health health_worst(const uint32_t shards[HEALTH_LEVELS]);
 
 /* Totals over the shards of a service, or of all services. */
 struct summary {
 	uint32_t shards;
+	/* the number of shards with each value */
 	uint32_t writes[AVAILABILITIES], reads[AVAILABILITIES], data[DATA_VERDICTS], status[STATUSES];
-	uint32_t lost_for_good; /* of data[DATA_LOST] */
+	uint32_t lost_for_good; /* how many of data[DATA_LOST] are lost permanently */
 	uint8_t worst;       /* enum status */
 	duration rpo, rto;   /* the largest of any shard; DURATION_NONE if unbounded */
 	/*
-	 * What people are shown. The shards of a part (see service_is_part) don't count for all
-	 * services, and what they lack in reserve counts for their owner.
+	 * The number of shards with each health, as people see it. The total of all services leaves out
+	 * hidden parts (service_is_part), whose lost redundancy counts for their owner.
 	 */
 	uint32_t by_health[HEALTH_LEVELS];
-	uint32_t stopped;
-	shard_flags flags; /* of any shard */
+	uint32_t stopped;  /* shards that refuse writes or current reads */
+	shard_flags flags; /* the union of the shards' flags */
 };
 
 static inline enum health health_of_summary(const struct summary *sum)

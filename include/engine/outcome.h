@@ -1,4 +1,9 @@
-/* outcome - the outcome of a state for a shard, and summed up for services. */
+/*
+ * outcome - all that the engine says about a shard after a step: whether it serves writes and
+ * reads, which data is missing (RPO), and how long writes stop (RTO).
+ *
+ * Views and reports use the facts in engine/shard_flags.h instead of these raw values.
+ */
 #ifndef ENGINE_OUTCOME_H
 #define ENGINE_OUTCOME_H
 
@@ -10,15 +15,22 @@
 /* From best to worst. Writes are never AVAILABLE_STALE. */
 enum availability {
 	AVAILABLE_YES,
-	AVAILABLE_PARTIAL,
-	AVAILABLE_STALE,
+	AVAILABLE_PARTIAL, /* only for some clients */
+	AVAILABLE_STALE,   /* reads may return old data */
 	AVAILABLE_NO,
 	AVAILABILITIES
 };
+/*
+ * From best to worst: all acknowledged writes are there, recent writes are missing, only lagging
+ * copies are left, only a backup is left, or too few copies are up to have the data at all.
+ */
 enum data_verdict {
 	DATA_SAFE, DATA_RECENT_LOST, DATA_STALE, DATA_BACKUP, DATA_LOST, DATA_VERDICTS
 };
-/* from best to worst */
+/*
+ * From best to worst. A degraded shard lacks a replica, and one at risk has lost its last spare. A
+ * stale shard accepts no writes, and its reads may be old. STATUS_SPLIT is a split brain.
+ */
 enum status {
 	STATUS_OK, STATUS_DEGRADED, STATUS_AT_RISK, STATUS_WRITE_ONLY, STATUS_READ_ONLY,
 	STATUS_STALE, STATUS_DOWN, STATUS_SPLIT, STATUSES
@@ -31,7 +43,10 @@ extern const char *const availability_names[AVAILABILITIES];
 extern const char *const data_names[DATA_VERDICTS];
 extern const char *const status_names[STATUSES];
 
-/* The parts of an RTO in chronological order. Bits of outcome.rto_parts. */
+/*
+ * The parts of an RTO in chronological order, for outcome.rto_parts. Most are named after their
+ * timer in struct semantics.
+ */
 enum rto_part {
 	RTO_NEEDS, /* until its dependencies accept writes again: outcome.wait */
 	RTO_DETECT, RTO_DETECT_MEMBER, RTO_DETECT_SLOW, RTO_FALLBACK, RTO_OPERATOR, RTO_COLD_START,
@@ -47,8 +62,9 @@ extern const char *const rto_part_names[RTO_PARTS];
  */
 struct pause { duration length; uint32_t cause; };
 /*
- * The pauses that a service gets from its dependencies. The shared one runs at the same time as its
- * own. Until the `detector` has a new leader, no failure of a member is detected.
+ * The pauses that a service gets from its dependencies. `shared` runs at the same time as the
+ * service's own pause. `detector` comes before it: no failure of a member is detected until the
+ * dependency that detects failures has a new leader.
  */
 struct passed_pauses { struct pause shared, detector; };
 
@@ -74,7 +90,7 @@ struct outcome {
 	bool restored;         /* the shard was restored from a backup in this step */
 	bool unclean;          /* a stale replica became leader in this step, without an operator */
 	bool started;          /* a forced recovery started replicas that waited to start */
-	/* only dependencies block writes; `rto` is `wait` and what the shard needs after it */
+	/* only dependencies block writes; `rto` is `wait` plus the shard's own recovery */
 	bool held;
 	bool fallback;         /* the service is in fallback mode */
 	/* 1 << enum rto_part; 0 if rto is 0, or unbounded without waiting for a dependency */
@@ -88,7 +104,7 @@ struct outcome {
 	uint16_t incomplete;   /* replicas that are back, but lack something: see `returns_without` */
 	bool completed;        /* a `repair` gave such replicas what they lacked in this step */
 	bool stopped_by_shard; /* it only stops because another shard does: see `shard_outage` */
-	/* empty members elected a leader, and its missing data replaced that of the others */
+	/* empty members elected a leader without data, which then overwrote the other members */
 	bool overwritten;
 	/*
 	 * index of the leader in listed order; only for services with `leader: one`. NO_PEER if the
@@ -97,8 +113,8 @@ struct outcome {
 	uint16_t leader;
 	duration rpo, rto;     /* DURATION_NONE if unbounded */
 	/*
-	 * `data` and `rpo` if the leadership may have moved before the step. Then the leader isn't
-	 * certain to be among the members that are left. Requirements are checked with these.
+	 * `data` and `rpo` if the leadership may have moved before the step, so that the leader isn't
+	 * certain to be among the survivors. Requirements are checked with these two.
 	 */
 	uint8_t data_if_moved;
 	duration rpo_if_moved;
@@ -115,6 +131,7 @@ struct outcome {
 };
 #define LAST_UNSERVED_BIT 62u
 
+/* Returns whether at least some clients are served, and not with stale data. */
 static inline bool availability_serves(unsigned availability)
 {
 	return availability == AVAILABLE_YES || availability == AVAILABLE_PARTIAL;

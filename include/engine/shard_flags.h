@@ -13,27 +13,27 @@
 #include "model/requirements.h"
 
 enum shard_flag {
-	SHARD_REPLICA_SHORT = 1 << 0,
-	SHARD_NO_SPARE = 1 << 1,       /* it has less to spare than with everything up */
-	SHARD_SOME_CLIENTS = 1 << 2,   /* writes or reads work, but not for everybody */
+	SHARD_REPLICA_SHORT = 1 << 0, /* a replica is missing */
+	SHARD_NO_SPARE = 1 << 1,      /* it has less to spare than with everything up */
+	SHARD_SOME_CLIENTS = 1 << 2,  /* writes or reads work, but not for everybody */
 	SHARD_STALE_READS = 1 << 3,
 	SHARD_NO_READS = 1 << 4,
 	SHARD_NO_WRITES = 1 << 5,
 	SHARD_SPLIT = 1 << 6,          /* several sides of a partition accept writes */
-	SHARD_CONFLICTS = 1 << 7,      /* and all of them keep theirs */
+	SHARD_CONFLICTS = 1 << 7,      /* these sides all keep their writes, and must merge them */
 	SHARD_WRITES_AT_RISK = 1 << 8, /* acknowledged writes are missing, and may come back */
-	SHARD_WRITES_LOST = 1 << 9,    /* they can't */
-	SHARD_DATA_OFFLINE = 1 << 10,
-	SHARD_DATA_LOST = 1 << 11,
+	SHARD_WRITES_LOST = 1 << 9,    /* acknowledged writes are lost permanently */
+	SHARD_DATA_OFFLINE = 1 << 10,  /* too few copies are up; the data comes back with them */
+	SHARD_DATA_LOST = 1 << 11,     /* no copy is left, whatever comes back */
 	/*
 	 * An outcome alone doesn't show these: see shard_flags_of_pause() and
 	 * analysis/whatif/outcome_table.h.
 	 */
-	SHARD_PAUSE = 1 << 12,         /* writes pause for longer than accepted, and resume */
-	SHARD_WAITS = 1 << 13,         /* it has stopped only because a dependency has */
-	SHARD_SLOW = 1 << 14,
-	SHARD_OVERLOAD = 1 << 15,      /* of a machine with one of its replicas */
-	SHARD_CUT_OFF = 1 << 16,       /* it accepts writes only inside an isolated domain */
+	SHARD_PAUSE = 1 << 12,    /* writes pause for longer than accepted, and resume */
+	SHARD_WAITS = 1 << 13,    /* it has stopped only because a dependency has */
+	SHARD_SLOW = 1 << 14,     /* writes wait for a slow machine */
+	SHARD_OVERLOAD = 1 << 15, /* a machine with one of its replicas is over capacity */
+	SHARD_CUT_OFF = 1 << 16,  /* it accepts writes only inside an isolated domain */
 };
 typedef uint32_t shard_flags;
 
@@ -53,12 +53,13 @@ shard_flags shard_flags_of(const struct outcome *o);
  */
 shard_flags shard_flags_of_pause(const struct outcome *o, duration accepted);
 /*
- * Returns the flags that a change adds or makes worse. `idle` is the outcome if nothing had
- * happened: what that loses is no consequence of the change, and neither is its pause.
+ * Returns the flags that a change from `was` to `is` adds or makes worse. `idle` is the outcome
+ * after a step without actions: its losses and its pause aren't blamed on the change. `accepted` is
+ * the longest pause that does no harm.
  */
 shard_flags shard_flags_between(const struct outcome *was, const struct outcome *idle,
                                 const struct outcome *is, duration accepted);
-/* Returns those of them about writes and reads that would have come without the change, too. */
+/* Returns the new flags about writes and reads that would also have come without the change. */
 shard_flags shard_flags_of_time(const struct outcome *was, const struct outcome *idle,
                                 const struct outcome *is);
 
@@ -68,13 +69,13 @@ static inline bool outcome_is_running(const struct outcome *o)
 	return availability_serves(o->writes) && availability_serves(o->reads);
 }
 
-/* Returns whether it serves nothing current. With `shard_outage`, other shards then stop. */
+/* Returns whether a shard serves nothing current. With `shard_outage`, other shards then stop. */
 static inline bool outcome_serves_nothing(const struct outcome *o)
 {
 	return o->writes == AVAILABLE_NO && !availability_serves(o->reads);
 }
 
-/* It has a spare if it serves the same clients after the failure of any one more replica. */
+/* Returns whether a shard serves the same clients after the failure of any one more replica. */
 static inline bool outcome_has_spare(const struct outcome *o)
 {
 	return outcome_is_running(o) && o->spare == SPARE_FOR_ALL;
@@ -82,6 +83,7 @@ static inline bool outcome_has_spare(const struct outcome *o)
 
 /* ---- clients ---- */
 
+/* Returns whether writes or current reads work for at least some clients, or the data is safe. */
 bool target_holds(enum target t, const struct outcome *o);
 /*
  * Returns the clients of a shard that don't get the target, as bits: none if it holds for all
@@ -97,6 +99,7 @@ static inline bool outcome_loses_clients(enum target t, const struct outcome *wa
 
 /* ---- scales ---- */
 
+/* A shard with `all` of these flags gets the label, such as an enum health. */
 struct scale_row { shard_flags all; unsigned label; };
 /* A test requires each scale to rank or to ignore every flag. */
 struct scale {

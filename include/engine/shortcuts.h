@@ -1,8 +1,9 @@
 /*
  * shortcuts - what a search may skip. A mistake here is a wrong yes, so no analysis decides it.
  *
- * Of interchangeable replicas, a search fails only one. And if a shard can't recover, whatever
- * includes a failure that breaks it breaks it, too.
+ * There are two shortcuts. If replicas are interchangeable, a search tries only one of them. And if
+ * more failures can't bring a shard back, every superset of a failure that breaks it also breaks
+ * it.
  */
 #ifndef ENGINE_SHORTCUTS_H
 #define ENGINE_SHORTCUTS_H

@@ -9,10 +9,10 @@
 #include "engine/state.h"
 
 /*
- * While this is on, steps may take down stand-ins. All outcomes are those of the real step, but
- * what the state says about single replicas isn't. So the only step that may follow one is
- * state_bring_back() for the same places, which were up before, and then empty steps. Undo all of
- * them before turning it off.
+ * While this is on, steps may take down stand-ins. All outcomes are the same as after the real
+ * step, but what the state says about single replicas isn't. So such a step may only be followed by
+ * state_bring_back() for the same places, which were up before, and then by empty steps. Undo all
+ * of these steps before turning it off.
  */
 void state_use_stand_ins(struct state *s, bool use);
 /*
@@ -20,7 +20,7 @@ void state_use_stand_ins(struct state *s, bool use);
  * same marks. If stand-ins leave no trace, the real replicas wouldn't either.
  */
 bool state_is_like(const struct state *s, const struct state *other);
-/* Returns whether some shard is large enough for that to make a difference. */
+/* Returns whether some shard is large enough for stand-ins to make a difference. */
 bool engine_has_stand_ins(const struct engine *e);
 
 #endif

@@ -1,16 +1,39 @@
 /*
  * state - takes steps (failures, repairs, partitions) on a model and returns the outcomes.
  *
- * An engine works for one constant model and can have any number of states. They share its cache of
- * evaluated transitions, so all of them belong to one thread.
+ * This is the engine's main header. The main types are:
  *
- * Each distinct transition of a shard is evaluated once and gets a number. A state is an array of
- * these numbers. A step visits only the shards on changed domains, their dependents, and the shards
- * that the previous step left unsettled. An RTO, for one, belongs only to its step.
+ *   struct engine     the caches for one model, which any number of states share
+ *   struct state      what has failed, the condition of each shard, and the steps for undo
+ *   struct step       actions that happen at the same time (model/actions.h)
+ *   struct outcome    the result for one shard (engine/outcome.h)
+ *   struct shard_why  the facts that explain an outcome
  *
- * A step that adds or removes members moves the state to another engine. Its model comes from
- * model_with_members(), and shares everything except the members, so all numbers stay the same.
- * state_engine() returns the current engine: don't keep its model across steps.
+ * A typical use:
+ *
+ *	struct engine *e = engine_new(m);
+ *	struct state *s = state_new(e);
+ *
+ *	state_step_on(s, VERB_KILL, &zone, 1);
+ *	use(health_of_shard(state_outcome(s, shard)));
+ *	state_undo(s);
+ *
+ * engine/shard_flags.h turns outcomes into facts, which engine/health.h, engine/harm.h and
+ * engine/forecast_total.h rank. engine/evaluate.h evaluates one shard without a state.
+ *
+ * A *mark* is what `kill` or `drain` leaves on a place. In a network partition, an outcome
+ * describes one side of the shard, the *reported side*, as one replica sees it.
+ *
+ * Invariants:
+ * 1. An engine works for one constant model. Its states share its caches, so all of them belong to
+ *    one thread.
+ * 2. Each distinct transition of a shard is evaluated once and gets a number. A state is an array
+ *    of these numbers.
+ * 3. A step visits only the shards on changed domains, their dependents, and the shards whose
+ *    outcome changes with time alone. For example, a pause belongs only to the step that caused it.
+ * 4. A step that adds or removes members moves the state to another engine, and so do its undo and
+ *    redo. The new model shares everything except the members, so all numbers stay the same.
+ *    state_engine() returns the current engine: don't keep its model across steps.
  */
 #ifndef ENGINE_STATE_H
 #define ENGINE_STATE_H
@@ -31,65 +54,66 @@ const struct model *engine_model(const struct engine *e);
 /* Returns all services, [nservices], each after those that it needs while it runs. */
 const uint32_t *engine_service_order(const struct engine *e);
 size_t engine_transition_count(const struct engine *e); /* evaluated so far */
-size_t engine_bytes(const struct engine *e);
+size_t engine_bytes(const struct engine *e);            /* memory in use */
 /* Replicas that all engines have evaluated or visited: a measure of work without a clock. */
 extern uint64_t replicas_evaluated;
 
 /*
  * Check the internal consistency by a second, slow computation. Return a description of the first
- * mistake, or NULL if there is none. For base/mem.h and tests.
+ * mistake, or NULL if there is none. For CHECKED() (base/mem.h) and tests.
  */
 const char *engine_check(struct engine *e);
 const char *state_check(const struct state *s);
 /* Adds a dump of the internal structures, for debugging. */
 void sb_add_state(struct strbuf *sb, const struct state *s);
 
-/*
- * A state changes its engine in a step that adds or removes members, and when that step is undone
- * or redone. The new engine has a model with these members. The numbers of domains, services and
- * shards stay the same.
- */
-struct state *state_new(struct engine *e);        /* healthy state */
+/* Returns the healthy state, in which nothing has failed. */
+struct state *state_new(struct engine *e);        /* borrows the engine */
 struct state *state_clone(const struct state *s); /* includes the history */
 void state_free(struct state *s);
-struct engine *state_engine(const struct state *s);
+struct engine *state_engine(const struct state *s); /* changes with the members: see invariant 4 */
 struct engine *state_first_engine(const struct state *s); /* the engine before the first step */
 
 /* The result of each action of a step. */
 enum effect {
 	EFFECT_DONE,
-	EFFECT_ALREADY,     /* already killed, or already drained */
-	EFFECT_KILLED,      /* drain of a killed domain: no effect */
-	EFFECT_NO_MARK,     /* heal of a domain that was not killed or drained itself */
-	EFFECT_NOT_NEEDED,  /* accept, but the shard accepts writes */
-	EFFECT_NOT_ENOUGH,  /* accept, but too few replicas are up */
-	EFFECT_NO_CUT,      /* join without such a partition */
-	EFFECT_TOO_MANY,    /* more partitions than MAX_SEGMENTS allows */
-	EFFECT_NO_DRAIN,    /* drain of a network, which has nothing to move elsewhere */
-	EFFECT_NEED_HOLDS,  /* accept, but a dependency blocks writes */
-	EFFECT_NO_BACKUP,   /* restore without an available backup */
-	EFFECT_NO_ROOM,     /* restore, but too few replicas are up to hold the data */
+	EFFECT_ALREADY,    /* already killed, or already drained */
+	EFFECT_KILLED,     /* drain of a killed domain: no effect */
+	EFFECT_NO_MARK,    /* heal of a domain that was not killed or drained itself */
+	EFFECT_NOT_NEEDED, /* accept, but the shard accepts writes */
+	EFFECT_NOT_ENOUGH, /* accept, but too few replicas are up */
+	EFFECT_NO_CUT,     /* join without such a partition */
+	EFFECT_TOO_MANY,   /* more partitions than MAX_SEGMENTS allows */
+	EFFECT_NO_DRAIN,   /* drain of a network, which has nothing to move elsewhere */
+	EFFECT_NEED_HOLDS, /* accept, but a dependency blocks writes */
+	EFFECT_NO_BACKUP,  /* restore without an available backup */
+	EFFECT_NO_ROOM,    /* restore, but too few replicas are up to hold the data */
 	/* add or remove, but the shard accepts no writes and can't commit the change */
 	EFFECT_NO_QUORUM,
-	EFFECT_NEEDS,       /* add or remove, but a dependency that the change needs is down */
-	/* add or remove that the system refuses: see enum member_changes */
-	EFFECT_MINORITY, EFFECT_UNHEALTHY, EFFECT_ABSENT,
-	EFFECT_SPLIT,       /* add or remove in a split brain */
-	EFFECT_MEMBER,      /* add of an existing member with the same role */
-	EFFECT_NO_MEMBER,   /* remove of something that is not a member */
-	EFFECT_FULL,        /* add beyond the maximum number of members */
-	EFFECT_LAST,        /* remove of the last members that can lead or that have the data */
+	EFFECT_NEEDS, /* add or remove, but a dependency that the change needs is down */
+	/*
+	 * add or remove that the system refuses (enum member_changes): it leaves no majority up, adds a
+	 * member while a voter is down, or lists a member that is down
+	 */
+	EFFECT_MINORITY,
+	EFFECT_UNHEALTHY,
+	EFFECT_ABSENT,
+	EFFECT_SPLIT,        /* add or remove in a split brain */
+	EFFECT_MEMBER,       /* add of an existing member with the same role */
+	EFFECT_NO_MEMBER,    /* remove of something that is not a member */
+	EFFECT_FULL,         /* add beyond the maximum number of members */
+	EFFECT_LAST,         /* remove of the last members that can lead or that have the data */
 	EFFECT_NOTHING_DOWN, /* repair, but every domain is up */
 	EFFECT_ONLY_STOPPED, /* the same, but some replicas are stopped or cut off */
-	EFFECT_DOWN,         /* slow, but it was killed or drained itself */
-	EFFECT_NOT_SLOW,     /* as fast as before, but it was not slow itself */
+	EFFECT_DOWN,         /* slow, but the domain itself was killed or drained */
+	EFFECT_NOT_SLOW,     /* slow by 0, but the domain itself was not slow */
 	EFFECTS
 };
 /* Returns the reason in English ("writes already work"), or NULL for EFFECT_DONE. */
 const char *effect_why(enum effect e);
 /*
- * Predicts the result of an action. Returns EFFECT_DONE for commands, whose result is only known
- * after the step.
+ * Predicts the result of an action. Returns EFFECT_DONE if verb_is_command(), because then only the
+ * step shows the result.
  */
 enum effect state_predict_effect(const struct state *s, const struct action *a);
 /* Returns whether only the step shows the result of an action: accept, restore, add, remove. */
@@ -103,16 +127,19 @@ void state_step(struct state *s, const struct step *step, enum effect *effects);
 /* Applies one action to several places, as a single step. */
 void state_step_on(struct state *s, enum verb verb, const place_id *places, uint32_t n);
 
-/* Heals the places. In the same step, an operator gives the members what they return without. */
+/*
+ * Heals the places. In the same step, an operator does the routine work that returning members
+ * need, such as unsealing Vault.
+ */
 void state_bring_back(struct state *s, const place_id *places, uint32_t n);
 
 /*
- * Limits the next steps to these services and all that they depend on, or ends that if `n` is 0.
- * Steps then take no time for other services, and nothing may be asked about those. The steps must
- * not change members or repair, and have to be undone before the next call.
+ * Limits the next steps to these services and all that they depend on, or lifts the limit if `n` is
+ * 0. Steps then take no time for other services, and nothing may be asked about those. The steps
+ * must not change members or repair, and have to be undone before the next call.
  */
 void state_follow(struct state *s, const uint32_t *services, size_t n);
-/* Returns these services and their dependencies. There are none if steps aren't limited. */
+/* Returns the services given to state_follow() and their dependencies; none without a limit. */
 const uint32_t *state_followed(const struct state *s, size_t *ret_n);
 
 bool state_undo(struct state *s); /* false at the start */
@@ -121,7 +148,7 @@ bool state_redo(struct state *s); /* false at the end */
 void state_plan(struct state *s, const struct step *steps, size_t n);
 size_t state_position(const struct state *s); /* number of steps in force */
 size_t state_length(const struct state *s);   /* includes undone steps */
-const struct step *state_step_at(const struct state *s, size_t i);
+const struct step *state_step_at(const struct state *s, size_t i); /* counts from 0 */
 
 /* Returns the shards that the last step or redo visited. Only valid before an undo. */
 const uint32_t *state_touched(const struct state *s, size_t *ret_n);
@@ -141,7 +168,7 @@ bool state_same_leader(const struct state *a, const struct state *b, uint32_t sh
 uint64_t state_version(const struct state *s);
 
 enum mark { MARK_NONE, MARK_DRAINED, MARK_KILLED };
-enum mark state_mark(const struct state *s, place_id p); /* only its own */
+enum mark state_mark(const struct state *s, place_id p); /* ignores the marks of ancestors */
 /*
  * GONE_* bits: why a domain or a replica is unavailable. Those for replicas only are never set for
  * a domain.
@@ -161,6 +188,7 @@ enum mark state_mark(const struct state *s, place_id p); /* only its own */
 #define GONE_UNREACHABLE 4u
 /* for replicas only: stopped because it sees too few members; with GONE_DOWN */
 #define GONE_PAUSED 64u
+/* Returns the GONE_* bits of a domain, or 0 if it is up. */
 uint8_t state_gone(const struct state *s, domain_id d);
 /*
  * The same, but only because of marks on the domain, on its ancestors and on shared domains.
@@ -168,12 +196,12 @@ uint8_t state_gone(const struct state *s, domain_id d);
  */
 uint8_t state_gone_by_marks(const struct state *s, domain_id d);
 uint32_t state_count_marks(const struct state *s, enum mark mark);
-/* Lists the places that were killed or drained themselves. */
+/* Appends the places that were killed or drained themselves. */
 void state_marked_places(const struct state *s, place_list *ret);
 
 /*
  * The domains that answer later because of `slow`, or whose disks do, in the order of the actions.
- * A domain has one such mark, and is up. Outcomes don't depend on them: see
+ * A domain has at most one such mark, and is up. Outcomes don't depend on these marks: see
  * analysis/latency/latency.h.
  */
 struct slow_mark { place_id place; uint32_t late_ms; bool disk; };
@@ -198,6 +226,10 @@ bool state_connected(const struct state *s, domain_id a, domain_id b);
  */
 uint32_t state_need_of_members(const struct state *s, uint32_t shard);
 
+/*
+ * Returns the outcome of a shard, with the effects of its dependencies. Copy it to keep it across a
+ * step or any other evaluation in the same engine.
+ */
 const struct outcome *state_outcome(const struct state *s, uint32_t shard);
 /*
  * enum availability: the best that the clients in a domain get from the replicas that they reach.
@@ -226,7 +258,7 @@ struct term_result {
 	/* votes, or domains with enough votes for a scoped term */
 	uint32_t have, need;
 	uint32_t of;                /* configured votes or domains */
-	bool holds, partial;
+	bool holds, partial;        /* `partial`: it holds only for the clients in some domains */
 	/* scoped: the first domain without enough votes, or NO_DOMAIN, and its votes */
 	domain_id short_domain;
 	uint32_t short_have, short_need;
@@ -235,15 +267,17 @@ struct term_result {
 	uint32_t scarce_have, scarce_need, scarce_of;
 };
 #define MAX_TALLIES 8
+/* The votes for each term of a quorum expression. */
 struct verdict_why {
 	struct term_result tallies[MAX_TALLIES];
 	uint32_t ntallies;          /* only the first MAX_TALLIES terms are included */
 };
+/* The facts about one replica after a step. */
 struct replica_why {
 	domain_id place;
 	uint8_t role;               /* now; ROLES if it was removed from the configuration */
 	uint8_t configured_role;
-	bool live, present;          /* as seen from the reported side of a partition */
+	bool live, present; /* it is up; it still has its data. Both as seen from the reported side */
 	bool cut_off;                /* up, but unreachable from the reported side */
 	bool empty;                  /* replaced and not yet re-replicated */
 	bool starting;               /* back, but waits for a dependency or for other members */
@@ -257,63 +291,69 @@ struct replica_why {
 	/* in a split brain, the side that it writes with, or follows; 1 is the reported one, 0 none */
 	uint8_t side, follows_side;
 	uint8_t role_there;          /* its role on that side; same as `role` without one */
-	bool in_write_set, follower; /* now, after the step has settled */
-	bool was_in_write_set;       /* before the last step */
+	bool in_write_set, follower; /* it is in sync; it follows asynchronously. Both after the step */
+	bool was_in_write_set;       /* it was in sync before the last step */
 };
-#define NO_PEER UINT16_MAX
+#define NO_PEER UINT16_MAX /* instead of a replica's index */
 #define MAX_UNMET 16
+/* The facts behind a shard's outcome. Fields named first_* are indexes of replicas. */
 struct shard_why {
 	const struct model *model;
 	uint32_t shard;
 	struct outcome outcome;
-	/* ack is empty if `ack` is no expression, or the same as `write` */
+	/* `ack` is empty if the key `ack` isn't an expression, or is the same as `write` */
 	struct verdict_why write, ack, read;
-	uint32_t holders_live, holders_needed; /* in-sync replicas with data that are up */
+	/* in-sync replicas with data: how many are up, and needed */
+	uint32_t holders_live, holders_needed;
 	bool nobody_leads;                     /* `leader: one`, but no replica that is up can lead */
-	uint32_t copies_present, min_fragments; /* replicas with data, except backups */
-	/* in-sync replicas before the step; those of them that are lost now */
+	/* replicas with data, except backups: how many are left, and needed to reconstruct it */
+	uint32_t copies_present, min_fragments;
+	/* the number of in-sync replicas before the step, and how many of them are lost now */
 	uint32_t set_before, set_lost;
-	/* of the others: those that lost unflushed data; those whose recent writes are discarded */
+	/* how many of the remaining ones lost unflushed data, or have their recent writes discarded */
 	uint32_t set_unflushed, set_discarded;
 	bool copied_loss; /* only the leader lost unflushed data, and others have copied its data */
 	bool forced_minority;                  /* an operator continued with too few of the voters */
 	bool leader_lagged;                    /* the new leader was stale when it was promoted */
-	uint32_t voteless;                     /* replicas that are up, but are no members any more */
+	uint32_t voteless;                     /* replicas that are up, but are no longer members */
 	uint16_t first_voteless;
 	/* `data` is the worst of these: last step, losses that can still be undone, permanent losses */
 	uint8_t step_data, remembered_data, final_data;
-	/* effects of unavailable dependencies; see service.needs */
+	/* effects of unavailable dependencies (service.needs); `need_limits`: some requests fail */
 	bool need_stops_writes, need_stops_reads, need_limits, need_freezes;
 	bool need_stops_members; /* members can't be added, replaced or repaired */
-	/* reads may be stale because those of a dependency may be */
+	/* reads may be stale because a dependency's reads may be */
 	bool need_ages;
 	bool frozen_stop; /* frozen by a dependency, and can't replace a lost leader or replica */
-	uint32_t standbys;                     /* up after the step */
+	uint32_t standbys;                     /* standbys that are up after the step */
 	uint32_t seated;                       /* standbys that became voters in this step */
-	bool standby_leads;                    /* one of these is the leader */
+	bool standby_leads;                    /* one of the `seated` standbys is the leader */
 	/* replicas that are unavailable because of a dependency in their domain */
 	uint32_t unserved;
 	/* replicas that wait after an outage until others are back, or an operator starts them */
 	uint32_t waiting;
-	bool awaits_one;      /* one of those that are awaited is enough */
-	bool started_by_hand; /* an operator must start them, also when the others are back */
-	bool separated;       /* members of a component that start once the partition ends */
-	/* of these, new voters that can't acknowledge before a majority of the others is up */
+	bool awaits_one;      /* the waiting replicas need only one of the awaited ones */
+	bool started_by_hand; /* an operator must start them, even when the others are back */
+	bool separated;       /* they form a Galera component, and start once the partition ends */
+	/*
+	 * waiting replicas that are new voters, and can't acknowledge before a majority of the others
+	 * is up
+	 */
 	uint32_t joining;
 	uint32_t joined; /* new voters that waited, until the others acknowledged them in this step */
-	/* and those that other members mark as stale, and that mark these */
+	/* waiting replicas that mark others as stale, and are marked as stale by them (GlusterFS) */
 	uint32_t blaming;
-	/* replicas that are up and know an older component, so that the others wait */
+	/* replicas that are up and know an older Galera component, so that the others wait */
 	uint32_t older;
 	uint16_t first_older;
 	uint32_t stopped;                      /* replicas that a `stop` has stopped */
-	uint16_t first_incomplete;             /* of outcome.incomplete */
+	uint16_t first_incomplete;             /* the first replica that outcome.incomplete counts */
 	/* why reads stop despite a quorum: the members that are up lack writes, or a recent leader */
 	bool misses_writes, never_synced;
-	uint32_t stopping_shard;               /* with outcome.stopped_by_shard */
+	uint32_t stopping_shard; /* with outcome.stopped_by_shard: the shard that stops this one */
 	/* another side of the partition could go on instead, and the larger one was assumed */
 	bool side_is_guessed;
-	uint32_t empty_down; /* of outcome.empty: those whose machines are down */
+	uint32_t empty_down; /* replicas in outcome.empty whose machines are down */
 	/* replaced members that counted before they had the data */
 	uint32_t voted_empty;
 	/*
@@ -325,12 +365,13 @@ struct shard_why {
 	 */
 	struct unmet_need {
 		uint32_t service;
-		uint8_t mode;
+		uint8_t mode;            /* enum need_mode */
 		bool all;                /* all shards of the dependency are required */
 		bool met;                /* still available, but limits the service */
 		uint32_t shards, going, partly;
 		bool elsewhere;
-		bool stops_writes, stops_reads, limits_reads, makes_stale; /* of the whole shard */
+		/* its effects on the whole shard */
+		bool stops_writes, stops_reads, limits_reads, makes_stale;
 		domain_id within;        /* NO_DOMAIN for a dependency without `in` */
 	} unmet;
 	/* all such dependencies, the most serious first; `more_unmet` others have no room here */
@@ -351,8 +392,9 @@ struct shard_why {
 	uint32_t nreplicas;
 	struct replica_why *replicas; /* array of the caller with shard_size() entries, or NULL */
 };
+/* Explains the outcome of a shard. The caller sets ret->replicas first. */
 void state_why(const struct state *s, uint32_t shard, struct shard_why *ret);
-/* The same with the replicas, which the caller releases. */
+/* The same, but allocates `replicas`. Release the result with shard_why_release(). */
 struct shard_why state_explain_shard(const struct state *s, uint32_t shard);
 void shard_why_release(struct shard_why *why);
 
@@ -365,9 +407,10 @@ struct quick_forecast {
 	uint64_t cursor;
 };
 /*
- * The fast way to the total for killing or draining `p`: it takes no step unless services have
- * dependencies. Visits at most `budget` shards, so call it until it returns true. Start again after
- * a step.
+ * Computes the impact of killing or draining `p`, without changing the state. It takes no step
+ * unless services have dependencies. Visits at most `budget` shards, so call it until it returns
+ * true. Start again after a step. A loss of data counts only for the storage, not for the virtual
+ * machines on it.
  */
 bool forecast_place(const struct state *s, place_id p, enum mark mark, uint32_t budget,
                     struct quick_forecast *forecast);

@@ -2,6 +2,10 @@
 #ifndef IO_EXIT_STATUS_H
 #define IO_EXIT_STATUS_H
 
+/*
+ * EXIT_FINDINGS also stands for an invalid file or a refusal. EXIT_STOPPED means that results are
+ * incomplete, because of a time limit or Ctrl-C. docs/ci.md has the details.
+ */
 enum { EXIT_OK = 0, EXIT_FINDINGS = 1, EXIT_USAGE = 2, EXIT_IO = 3, EXIT_STOPPED = 4 };
 
 static inline int worse_status(int a, int b)

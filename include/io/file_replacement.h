@@ -13,11 +13,11 @@
 #include "base/strbuf.h"
 
 struct replacement {
-	char *path;              /* without links, so that these stay */
-	struct strbuf temporary; /* empty if there is no such file */
+	char *path;              /* with symbolic links resolved, so that they aren't replaced */
+	struct strbuf temporary; /* path of the new file; empty if there is none */
 };
 
-/* Returns what a new file in its place would lose, as in "its owner"; or NULL. */
+/* Returns what replacing a file would lose, such as "its owner", or NULL. */
 const char *replacement_would_lose(const char *path);
 
 /*
@@ -25,7 +25,8 @@ const char *replacement_would_lose(const char *path);
  * with errno. The caller releases `r` in any case.
  */
 bool replacement_prepare(struct replacement *r, const char *path, const char *text, size_t len);
-bool replacement_commit(struct replacement *r); /* returns false with errno */
+/* Renames the new file to the old one's name. Returns false with errno. */
+bool replacement_commit(struct replacement *r);
 /* Deletes the new file unless it was committed. Keeps errno. */
 void replacement_release(struct replacement *r);
 

@@ -17,7 +17,7 @@ bool input_file_has_type(const char *path, mode_t type);
 
 /* Returns whether a file can be read only once. */
 bool input_file_is_pipe(const char *path);
-/* Like source_read, but also returns the text that was kept of a pipe. */
+/* Like source_read, but uses the kept text of a pipe that was read before. */
 bool input_file_read(struct source *ret, const char *path, const char **ret_why);
 /* Releases a file that will be read again, and keeps the text of a pipe for that. */
 void input_file_return(struct source *file, const char *path);

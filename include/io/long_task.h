@@ -24,9 +24,12 @@ struct long_task {
 
 /* Begins the work. `budget` is its time limit, or 0; `doing` is the first progress text. */
 void long_task_begin(struct long_task *w, duration budget, const char *doing);
-/* From now on, Ctrl-C ends the work instead of the program. For the time after loading a file. */
+/* From now on, Ctrl-C ends the work instead of the program. Call it after loading. */
 void long_task_catch_interrupts(struct long_task *w);
-/* Removes the progress line and prints the result. Returns `status`, or EXIT_STOPPED at least. */
+/*
+ * Removes the progress line and prints the result. Returns `status`, or EXIT_STOPPED after a
+ * message if the work ended early.
+ */
 int long_task_end(struct long_task *w, int status);
 
 /* Handles Ctrl-C without a struct long_task: the first is recorded, the next ends the process. */

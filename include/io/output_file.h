@@ -30,7 +30,7 @@ struct output_file {
 #define ERROR_IS_INPUT (-1)
 /* Records a file that was read, so that no output replaces it under any of its names. */
 void output_file_protect_input(const char *path);
-/* Makes an exception for one file, whose new version the output is. */
+/* Lets the output replace one input file, because it is the new version of that file. */
 void output_file_allow_update(const char *path);
 
 /* Returns false with errno if the file can't be written. Don't call output_file_end then. */

@@ -1,14 +1,12 @@
-/* progress - the progress line on the terminal */
+/* progress - shows the progress of long work in a line on the terminal */
 #ifndef IO_PROGRESS_H
 #define IO_PROGRESS_H
 
 #include "base/work_limit.h"
 
-/* Shows the progress of long work in a line on the terminal. */
-
 /*
- * Shows the progress of `w` until progress_end, starting one second after `begun`. Returns false if
- * there is no terminal.
+ * Shows the progress of `w` until progress_end, starting one second after `begun`, a time from
+ * monotonic_now(). Returns false if there is no terminal.
  */
 bool progress_begin(struct work_limit *w, double begun);
 /*

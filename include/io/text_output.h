@@ -1,6 +1,4 @@
-/*
- * text_output - standard output and standard error for text, in which no line is a command for CI
- */
+/* text_output - streams for text that escape what CI systems would run as commands */
 #ifndef IO_TEXT_OUTPUT_H
 #define IO_TEXT_OUTPUT_H
 

@@ -11,14 +11,14 @@
 
 /* These tables are generated. They end with a NULL name. */
 extern const struct embedded embedded_example;   /* used when no file is given */
-extern const struct embedded embedded_shop;      /* the explorer opens it instead */
+extern const struct embedded embedded_shop; /* the explorer's default, instead of the example */
 /* from topologies/lessons, in order, with names such as "1-one-rack" */
 extern const struct embedded builtin_lessons[];
 /* from topologies/exercises, in order, with names such as "e1-three-replicas" */
 extern const struct embedded builtin_exercises[];
 /* src/systems/compared.yaml: results of comparisons with real clusters, by system */
 extern const struct embedded embedded_comparisons;
-/* from src/loader, with placeholders that the program fills in */
+/* the JSON schemas in src/loader, with placeholders that the program fills in */
 extern const struct embedded embedded_schemas[];
 
 /* ---- system/known_parameters.c ---- */
@@ -46,7 +46,7 @@ const struct known_parameter *system_parameters(const struct embedded *system, s
 
 /* ---- system/comparisons.c ---- */
 
-/* A built-in system, and the product that the lab compared it with. */
+/* A built-in system, and the real product that tests/lab has compared it with. */
 struct system_comparison {
 	const char *system, *product;
 };

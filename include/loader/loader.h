@@ -1,5 +1,20 @@
 /*
- * loader - loads YAML files into a model, with a position for each error
+ * loader - loads YAML files into a model, with a position for each error.
+ *
+ * load_model() turns a struct source (yaml/source.h) into a struct model (model/model.h), and
+ * collects its messages in a struct diag_list. The work is divided like this:
+ *
+ *   loader           includes, mappings and values, references to domains: see loader_p.h
+ *   loader/sections  a reader for each part of a file, with the table of its keys
+ *   loader/system    turns `system` and its parameters into semantics: see system_p.h
+ *   loader/rewrite   writes edits back into the user's text
+ *
+ * Invariants:
+ * 1. Loading continues after an error where it can, to report the others as well. It prints
+ *    nothing.
+ * 2. A file with any error gives no model, and LOAD_FAILED comes with at least one error.
+ * 3. A file is read as a stream of events, so a million shards need no tree in memory.
+ * 4. What a file leaves open is listed in the model as an unknown (model/unknowns.h).
  */
 #ifndef LOADER_LOADER_H
 #define LOADER_LOADER_H

@@ -14,8 +14,9 @@
 void completions_add_action_words(struct completions *o, const struct model *m,
                                   const char *const *words, size_t nwords);
 /*
- * The same for a text of actions that ends after `len` bytes. Its last word may be incomplete and
- * have an open quote. Sets the typed text of `o` to that word, and returns its offset.
+ * Like completions_add_action_words(), for a text of actions that ends after `len` bytes. Its last
+ * word may be incomplete and have an open quote. Sets the typed text of `o` to that word, and
+ * returns its offset.
  */
 size_t completions_add_in_action_text(struct completions *o, const struct model *m,
                                       const char *text, size_t len);

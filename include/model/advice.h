@@ -1,8 +1,9 @@
 /*
  * advice - what to do about a bad answer, as data: edits of the placement, actions, or options.
  *
- * Whoever makes advice has applied it, and has asked the same question again. Text, JSON, SARIF and
- * the explorer only display it. All texts are sanitized, and all parts are in the maker's arena.
+ * The code that creates advice has tried it: it applied the advice, and repeated the analysis.
+ * Text, JSON, SARIF and the explorer only display it. All texts are sanitized, and all parts are in
+ * its creator's arena.
  */
 #ifndef MODEL_ADVICE_H
 #define MODEL_ADVICE_H
@@ -22,30 +23,31 @@ enum advice_kind {
 /* A fact about following a piece of advice. */
 enum advice_note_kind {
 	NOTE_HOW,     /* what to do in the real system */
-	NOTE_IF,      /* what must be true of it */
+	NOTE_IF,      /* what must be true of the real system */
 	NOTE_COST,    /* what gets worse, or is lost */
 	NOTE_REMAINS, /* what is still wrong afterward */
 	ADVICE_NOTE_KINDS
 };
 struct advice_note { enum advice_note_kind kind; const char *text; };
 
-/* New domains that a service can't do without. The file doesn't have them, so they are no edit. */
+/* New domains that a service needs. No edit can refer to them, because the file lacks them. */
 struct lacking_domains {
 	uint32_t count; /* 0: none are lacking */
 	uint8_t level;
 	domain_id inside; /* their parent, or ROOT if it doesn't matter */
 	uint32_t service;
-	uint32_t new_replicas, moves; /* that the service needs with them */
-	uint8_t role;                 /* of the new replicas */
+	uint32_t new_replicas, moves; /* how many replicas the service must then add, and move */
+	uint8_t role;                 /* the enum role of the new replicas */
 };
 
-/* Each part can be empty. */
+/* One proposal: edits, steps to take, options to pass, or domains to add. Each can be empty. */
 struct advice {
-	const struct model *model; /* which has its domains, services and shards */
+	const struct model *model; /* the model that its domains, services and shards refer to */
 	enum advice_kind kind;
 	struct model_change change;
 	/*
-	 * [change.nedits] or NULL: `to` belongs to other services, and stands for a machine beside it
+	 * [change.nedits] or NULL: whether the edit's destination belongs to other services, and only
+	 * stands for a new machine beside it
 	 */
 	const bool *needs_new_machine;
 	const struct step *steps;
@@ -57,7 +59,10 @@ struct advice {
 	size_t nnotes;
 };
 
-/* Returns the domain that gets a new machine for an edit, or NO_DOMAIN if `to` itself is meant. */
+/*
+ * Returns the domain in which edit number `edit` needs a new machine, or NO_DOMAIN if the edit uses
+ * its destination itself.
+ */
 static inline domain_id advice_parent_of_new_machine(const struct advice *a, size_t edit)
 {
 	if (!a->needs_new_machine || !a->needs_new_machine[edit])
@@ -67,16 +72,17 @@ static inline domain_id advice_parent_of_new_machine(const struct advice *a, siz
 
 /* Returns the first service that advice edits, or the one that lacks domains. */
 uint32_t advice_service(const struct advice *advice);
+/* Returns whether a problem remains after following the advice: it has a NOTE_REMAINS. */
 bool advice_is_partial(const struct advice *a);
 
-/* Returns the time that people would write for at least this one: 35m for 1890 s. */
+/* Rounds a time up to a value that people would write: 35m for 1890 s. */
 duration advice_round_time_up(duration time);
 
 /* Alternatives, the best one first. */
 struct advice_set {
 	const struct advice *at;
 	size_t n;
-	bool ran_out; /* the allowance of work was spent, so others may help, too */
+	bool ran_out; /* the search reached its work limit, so there may be more alternatives */
 };
 
 #endif

@@ -1,4 +1,4 @@
-/* assumed_setting - settings of real systems that answers rest on, and that no export shows */
+/* assumed_setting - a setting of a real system that results assume, because no export shows it */
 #ifndef MODEL_ASSUMED_SETTING_H
 #define MODEL_ASSUMED_SETTING_H
 
@@ -12,35 +12,38 @@
 #define ABSENT_SETTING "absent"
 
 struct assumed_setting {
-	const char *const *names;  /* of the setting in the output of `run`; the first one is its key */
+	const char *const *names; /* its names in the output of `run`; the first one is its key */
 	uint32_t nnames;
 	/* Expected values, as patterns with * and [0-9]. The first is the default, or the file's. */
 	const char *const *expect;
 	uint32_t nexpect;
-	const char *unit;          /* of plain numbers: "ms", or NULL */
+	const char *unit;          /* the unit of numbers that have none: "ms", or NULL */
 	const char *run;           /* the read-only command that shows it */
-	const char *effect;        /* what goes wrong otherwise, or NULL */
+	const char *effect;        /* what goes wrong with an unexpected value, or NULL */
 	const char *other;         /* the most harmful value, or NULL */
 	/* The key that sets it in the file, which can be another name, or NULL. */
 	const char *set_by;
-	struct src_pos pos;        /* of the value in the file; line 0: not set */
-	bool fixed;                /* results are always those for the expected values */
+	struct src_pos pos; /* where the file sets the value; line 0: not set */
+	bool fixed;         /* results assume the expected values, whatever the file sets */
 	/*
-	 * If `fixed`, another value in the file, or NULL. If there are no expected values, the system
-	 * lacks the setting, and `run` is NULL.
+	 * If `fixed`, the unexpected value that the file sets, or NULL. If there are no expected
+	 * values, the system lacks the setting, and `run` is NULL.
 	 */
 	const char *ignored;
 	struct src_pos ignored_pos;
 };
 
-/* Reads a duration of a setting: "30s", "30000" with the unit "ms", "PT30S" or "00:00:30". */
+/*
+ * Parses a setting's value as a duration: "30s", "30000" with the unit "ms", "PT30S" or "00:00:30".
+ * Returns false if it isn't one.
+ */
 bool setting_read_duration(const char *text, const char *unit, duration *ret);
 /*
  * Returns whether a value fits a pattern. Case doesn't matter, "on" is "true", and "30000" is "30s"
  * if the unit is "ms".
  */
 bool setting_value_fits(const char *pattern, const char *value, const char *unit);
-/* Returns whether a value fits any pattern. NULL: the output lacks the setting. */
+/* Returns whether a value fits a pattern in `expect`. Pass NULL if the output lacks the setting. */
 bool setting_is_expected(const struct assumed_setting *a, const char *value);
 
 #endif

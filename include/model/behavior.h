@@ -18,9 +18,10 @@ enum behavior_type {
 	BEHAVIOR_COMMAND,   /* const char * */
 };
 
+/* A word that a key accepts. */
 struct behavior_choice {
 	const char *word;
-	int64_t value; /* of the member */
+	int64_t value; /* what it stores in the key's member of struct semantics */
 	const char *help;
 };
 
@@ -35,23 +36,27 @@ enum recovery_way {
 	RECOVERY_MEMBERSHIP = 1 << 4, /* failed members no longer count in later steps */
 	RECOVERY_STANDBY = 1 << 5,    /* a standby can take over, if only with an operator */
 };
-typedef uint8_t recovery_set;
+typedef uint8_t recovery_set; /* bits of enum recovery_way */
 
 struct behavior_key {
 	const char *name;
 	enum behavior_type type;
-	size_t offset, size; /* of its member in struct semantics; size 0 if it has none */
+	size_t offset, size; /* locate its member in struct semantics; size 0 if it has none */
 	/*
-	 * The default, as a file would write it, or an earlier key whose value is the default. Without
-	 * both, the member is 0, NULL or DURATION_NONE.
+	 * `preset` is the default, as a file would write it. `same_as` names an earlier key whose value
+	 * is the default. If both are NULL, the member is 0, NULL or DURATION_NONE.
 	 */
 	const char *preset, *same_as;
 	const char *default_help; /* describes a default that the loader derives; or NULL */
-	uint32_t least, most;
+	uint32_t least, most;     /* the range of a BEHAVIOR_NUMBER */
 	struct behavior_choice choices[MAX_BEHAVIOR_CHOICES + 1]; /* end with a NULL word */
-	recovery_set may_recover[MAX_BEHAVIOR_CHOICES]; /* what each value of a word makes possible */
+	/* by the value of a choice: the recoveries that it makes possible */
+	recovery_set may_recover[MAX_BEHAVIOR_CHOICES];
 	bool has_own_reader; /* its meaning depends on the replicas, so it is read with them */
-	/* no parameter may have this name; never set it for a new key, because files may use that */
+	/*
+	 * No parameter may have this name. Never set it for a new key, because existing files may
+	 * already have such a parameter.
+	 */
 	bool is_reserved;
 	const char *help;
 };
@@ -61,7 +66,7 @@ extern const size_t nbehavior_keys;
 
 /* Returns NULL if there is none. */
 const struct behavior_key *behavior_key_named(const char *name);
-/* Returns the choice with this value of the member, or NULL. */
+/* Returns the key's choice that stores this value, or NULL. */
 const struct behavior_choice *behavior_choice_of(const struct behavior_key *key, int64_t value);
 
 /* Returns the member of a key, which has the type that enum behavior_type names. */
@@ -69,7 +74,7 @@ static inline void *behavior_member(const struct semantics *sem, const struct be
 {
 	return (char *)(uintptr_t)sem + key->offset;
 }
-/* These are for words, numbers, durations and levels. */
+/* Get and set a key's member as a number. Only for words, numbers, durations and levels. */
 int64_t behavior_value(const struct semantics *sem, const struct behavior_key *key);
 void behavior_set(struct semantics *sem, const struct behavior_key *key, int64_t value);
 

@@ -13,19 +13,23 @@
 
 #define ANY_REPLICA UINT32_MAX
 
+/* Moves, adds or removes one replica, or changes its role. */
 struct replica_edit {
 	uint32_t shard;
-	/* Its index at the time of the edit, or ANY_REPLICA. It only tells equal replicas apart. */
+	/*
+	 * The replica's index in the shard at the time of the edit, or ANY_REPLICA. It only tells equal
+	 * replicas apart.
+	 */
 	uint32_t replica;
 	domain_id from; /* NO_DOMAIN: the replica is new */
-	domain_id to;   /* NO_DOMAIN: it is removed. The same as `from`: it gets the role */
-	uint8_t role;   /* ROLES if it isn't known, or for a new replica whatever the file implies */
+	domain_id to;   /* NO_DOMAIN: it is removed. Equal to `from`: only its role changes */
+	uint8_t role;   /* enum role, or ROLES if unknown; a new replica then gets the default role */
 };
 typedef VEC(struct replica_edit) edit_list;
 
 enum { MAX_SETTING_KEY = 64, MAX_SETTING_VALUE = 188 };
 
-/* A key of a service, such as `system`, and its new value in YAML. It has no pointers to copy. */
+/* A key of a service, such as `system`, and its new value in YAML. It can be copied by value. */
 struct setting_edit {
 	uint32_t service;
 	char key[MAX_SETTING_KEY], value[MAX_SETTING_VALUE];
@@ -47,7 +51,7 @@ static inline bool edit_is_move(const struct replica_edit *edit)
 }
 
 bool model_change_equals(const struct model_change *a, const struct model_change *b);
-/* Returns false if a text is too long. `replaces` can be NULL. */
+/* Fills `ret`. Returns false if a text is too long for it. `replaces` can be NULL. */
 bool setting_edit_of(uint32_t service, const char *key, const char *value, const char *replaces,
                      struct setting_edit *ret);
 /* Returns the edit that gives a shard one more replica, with the role that the file implies. */
@@ -57,20 +61,20 @@ struct replica_edit edit_that_adds(const struct model *m, uint32_t shard, domain
 
 /* Edits that are made, undone and redone together. */
 struct edit_group {
-	size_t end;   /* in `all`; the group begins at the end of the one before */
+	size_t end;   /* one past its last edit in edit_log.all; the next group begins there */
 	size_t steps; /* number of simulated steps that were taken before it */
-	size_t settings_end; /* in `settings` */
+	size_t settings_end; /* the same in edit_log.settings */
 };
 
-/* A zeroed log is empty. */
+/* The edits of a session, with undo and redo. A zeroed log is empty. */
 struct edit_log {
 	edit_list all;
 	setting_edits settings;
 	VEC(struct edit_group) groups;
-	size_t made; /* groups in force; the others were undone, and can be redone */
+	size_t made; /* number of groups in force; later ones were undone, and can be redone */
 };
 
-/* Adds a group after those in force. Undone ones are forgotten. */
+/* Adds a group after the groups in force, and forgets undone ones. `steps`: see edit_group. */
 void edit_log_add(struct edit_log *log, const struct replica_edit *edits, size_t n, size_t steps);
 void edit_log_add_change(struct edit_log *log, const struct model_change *change, size_t steps);
 /* Returns the groups from `first` to `end` - 1 as one change, which borrows from the log. */
@@ -79,12 +83,14 @@ void edit_log_forget_undone(struct edit_log *log);
 struct edit_log edit_log_copy(const struct edit_log *log);
 void edit_log_release(struct edit_log *log);
 
-/* Returns the index of the first edit of a group. With `made`, that is the number in force. */
+/*
+ * Returns the index of a group's first edit. For log->made, that is the number of edits in force.
+ */
 static inline size_t edit_group_start(const struct edit_log *log, size_t group)
 {
 	return group ? log->groups.at[group - 1].end : 0;
 }
-/* Returns how many groups in force two logs begin with that are the same in both. */
+/* Returns the length of the common prefix of two logs, in groups that are in force. */
 size_t edit_log_common_groups(const struct edit_log *a, const struct edit_log *b);
 
 /* ---- their result ---- */
@@ -99,9 +105,10 @@ void changed_shards_release(changed_shards *changed);
  */
 bool edit_members(const struct model *m, const struct edit_log *log, changed_shards *ret,
                   struct strbuf *why);
-/* The same for a change. New members can have ROLES, until edits_imply_roles() is called. */
+/* The same for a change. New members can have the role ROLES until edits_imply_roles(). */
 bool members_after_change(const struct model *m, const struct model_change *change,
                           changed_shards *ret, struct strbuf *why);
+/* Gives each member with the role ROLES the role that the file implies for it. */
 void edits_imply_roles(const struct model *m, changed_shards *changed);
 /* Finds the members after moves. Each replica can move only once. */
 void members_after_moves(const struct model *m, const struct replica_move *moves, size_t n,

@@ -2,6 +2,9 @@
  * expr - quorum expressions such as "majority and 1 in each az".
  *
  * Each term has two thresholds: at least m of D domains must each have at least t of their votes.
+ *
+ * In "majority in each dc", the count ("majority") sets t, and the scope ("each") sets m. An
+ * expression holds if all of its terms do.
  */
 #ifndef MODEL_EXPR_H
 #define MODEL_EXPR_H
@@ -12,6 +15,10 @@
 #include "base/mem.h"
 
 enum count_kind { COUNT_NUMBER, COUNT_MAJORITY, COUNT_ALL };
+/*
+ * Which domains need the votes: the shard as a whole, each domain, more than half of them,
+ * `scope_number` of them, or the domain that gets the request.
+ */
 enum scope_kind { SCOPE_WHOLE, SCOPE_EACH, SCOPE_MOST, SCOPE_NUMBER, SCOPE_LOCAL };
 
 struct term {
@@ -41,7 +48,7 @@ static inline uint32_t term_votes(const struct term *t, uint32_t n)
 {
 	return t->count == COUNT_NUMBER ? t->number : t->count == COUNT_ALL ? n : n / 2 + 1;
 }
-/* Returns the number of domains that need enough votes, of `d`. It is 1 for SCOPE_WHOLE. */
+/* Returns how many of `d` domains must have enough votes. It is 1 for SCOPE_WHOLE. */
 static inline uint32_t term_domains(const struct term *t, uint32_t d)
 {
 	return t->scope == SCOPE_EACH ? d : t->scope == SCOPE_MOST ? d / 2 + 1 :

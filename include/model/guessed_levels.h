@@ -1,4 +1,4 @@
-/* guessed_levels - the levels of domains by their names, such as rack-7 and us-east-1a */
+/* guessed_levels - guesses the levels of domains from names such as rack-7 and us-east-1a */
 #ifndef MODEL_GUESSED_LEVELS_H
 #define MODEL_GUESSED_LEVELS_H
 
@@ -14,20 +14,22 @@ extern const char *const usual_levels[USUAL_LEVELS];
 uint32_t levels_deepest_path(const struct model *m, domain_id ret[MAX_LEVELS + 1]);
 /*
  * Finds levels whose domains were read at the wrong level, because the topology has fewer levels
- * than 'levels'. For example, rack-7 is at level dc. Sets each level to the one where its domains
- * are, or to 0.
+ * than 'levels'. For example, rack-7 is at level dc. Sets ret[level] to the level at which the
+ * domains meant for it were read, or to 0 if nothing is wrong.
  */
 void levels_find_right(const struct model *m, uint8_t ret[MAX_LEVELS + 1]);
 /*
- * Finds the best levels for the depth of the topology. They include those that the file refers to:
- * all of them, or only those that have domains now. A replica at depth `deepest` must be at level
- * `wanted` or below it. Returns their number, or 0.
+ * Chooses as many of the model's levels as the topology is deep, so that they best fit the names of
+ * the domains. Writes them to `ret` from the top, and returns their number, or 0 if no choice fits.
+ *
+ * The choice includes the levels that the file refers to; without `with_empty`, only those that
+ * have domains now. If it includes level `wanted`, that is no deeper than `deepest`.
  */
 uint32_t levels_that_fit(const struct model *m, bool with_empty, uint8_t wanted, uint8_t deepest,
                          uint8_t ret[MAX_LEVELS]);
 /*
- * Returns better names for the default levels if the names of domains contradict these, or NULL.
- * The levels of the topology come first, and then those without domains.
+ * Returns better names for the default levels if the names of domains contradict the defaults, or
+ * NULL. The levels of the topology come first, and then those without domains.
  */
 const char **levels_guess(const struct model *m, struct arena *arena);
 

@@ -28,7 +28,7 @@ typedef VEC(place_id) place_list;
 
 #define MAX_LEVELS 100          /* limit of the file format */
 #define MAX_DOMAINS 1000000u    /* limit of the file format, after expansion */
-#define MAX_REPLICAS 50000u     /* of one shard, which numbers them with 16 bits */
-#define MAX_STATED_REPLICAS 4096u /* in a setting such as `floor` */
+#define MAX_REPLICAS 50000u     /* in one shard, which numbers them with 16 bits */
+#define MAX_STATED_REPLICAS 4096u /* the largest count in a setting such as `floor` */
 
 #endif

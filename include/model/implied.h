@@ -4,7 +4,7 @@
 
 #include "model/service.h"
 
-/* Returns the number of shards that the file has. Those of implied services come after them. */
+/* Returns the number of shards in the file's own services. Implied shards come after them. */
 uint32_t model_count_own_shards(const struct model *m);
 /* Returns whether some service in the file has several shards. */
 static inline bool model_is_sharded(const struct model *m)

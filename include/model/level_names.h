@@ -1,4 +1,4 @@
-/* level_names - finds levels by their names, and by other names for the same */
+/* level_names - finds levels by their names and by synonyms, such as "zone" for "az" */
 #ifndef MODEL_LEVEL_NAMES_H
 #define MODEL_LEVEL_NAMES_H
 
@@ -16,15 +16,17 @@ unsigned level_named(const struct model *m, const char *name, size_t len);
  */
 const char *level_usual_name(const char *name);
 /*
- * Returns the name that decides how far apart the places in a level are, for defaults of the
- * network; 0 is the root. The widest level is "room" if it is a part of a datacenter, and "dc" if
- * its name isn't known and nothing larger than racks is inside. "member" and other names that
- * exports have for machines are "node" there. Otherwise, as level_usual_name().
+ * Returns the name that selects the network defaults for a level; 0 is the root. It is
+ * level_usual_name(), unless the widest level has an unusual name. That level counts as:
+ * - "room" if its name means a part of a datacenter
+ * - "node" if its name means a machine, as "member" does in exports
+ * - "region" if it contains zones
+ * - "dc" if no other level is a region, a zone or a datacenter
  */
 const char *level_name_for_network(const struct model *m, uint8_t level);
 /*
  * Returns the level that a system refers to, or 0. A level with this name comes first, then one
- * with another name for the same: "Datacenters" for "dc".
+ * with a synonym: "Datacenters" for "dc".
  */
 unsigned level_meant(const struct model *m, const char *name, size_t len);
 /* The same, but a level of unknown kind directly above zones is the region. */
@@ -35,8 +37,8 @@ bool level_has_unknown_kind(const struct model *m, unsigned level);
 /* Returns the machine of a disk or a process. Returns other domains as they are. */
 domain_id domain_machine(const struct model *m, domain_id d);
 /*
- * Returns whether a domain is a machine or in one. If no level has a name for machines, these are
- * the leaves of the topology, unless they can be zones.
+ * Returns whether a domain is a machine or inside one. If no level's name means machines, the
+ * leaves of the topology count as machines, unless they can be zones.
  */
 bool domain_is_machine_or_part(const struct model *m, domain_id d);
 /* Returns whether a domain is in a machine, or its level has a name for disks. */

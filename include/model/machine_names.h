@@ -7,14 +7,13 @@
 #include "model/ids.h"
 
 /*
- * Adds another name of a machine, such as its address. `domain` is a reference to it. Only
- * model_find_other_name() uses these names.
+ * Adds another name for a machine, such as its address. `domain` is the machine's name or path.
+ * Only model_find_other_name() uses these names.
  */
 void model_add_other_name(struct model *m, const char *name, const char *domain);
 /*
- * Finds the machine that people mean with another name than that of its domain: an added one, its
- * host name with or without the domain name, or its number. Returns false if there is none, or if
- * several machines have it.
+ * Finds a machine by something other than its domain's name: an added name, its host name with or
+ * without the DNS domain, or its number. Returns false if no machine matches, or several do.
  */
 bool model_find_other_name(const struct model *m, const char *name, place_id *ret);
 

@@ -24,12 +24,18 @@
 enum machine_use {
 	MACHINE_USABLE,
 	MACHINE_LAST_CHOICE, /* usable, but belongs to another cluster */
-	/* the same, but either cluster has a single shard, and so lists machines of its own */
+	/*
+	 * belongs to another cluster, and either cluster has a single shard, so its machines are its
+	 * own
+	 */
 	MACHINE_DEDICATED,
-	MACHINE_OF_OTHERS,   /* runs a system that the service shares no machine with */
+	MACHINE_OF_OTHERS, /* runs a system that the service shares no machine with */
 };
 
-/* Returns whether advice may move a replica there. A system's own repair avoids only others. */
+/*
+ * Returns whether advice may move a replica to such a machine. A system's own repair avoids only
+ * MACHINE_OF_OTHERS.
+ */
 static inline bool machine_is_offered(enum machine_use use)
 {
 	return use == MACHINE_USABLE || use == MACHINE_LAST_CHOICE;
@@ -46,7 +52,7 @@ struct machines {
 	VEC(struct added_system { domain_id domain; uint32_t system; }) added;
 };
 
-/* Takes time for each replica of the model. */
+/* Indexes the machines, in time proportional to the number of replicas. Borrows `m`. */
 void machines_begin(struct machines *k, const struct model *m);
 void machines_end(struct machines *k);
 /* Lets replicas on a disk count for all disks of its machine in later calls of machine_uses(). */
@@ -56,7 +62,10 @@ void machines_add(struct machines *k, uint32_t service, domain_id domain);
 /* Returns how the service can use each domain. The caller frees the array. */
 enum machine_use *machine_uses(const struct machines *k, uint32_t service);
 
-/* Marks the domains that have witnesses or arbiters and no other replica, and all inside them. */
+/*
+ * Sets ret[domain] for the domains whose only replicas are witnesses or arbiters, and for all
+ * domains inside them.
+ */
 void machines_find_witness_sites(const struct model *m, bool *ret);
 
 #endif

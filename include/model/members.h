@@ -11,19 +11,22 @@
 #include "model/roles.h"
 
 /*
- * A replica of a changed shard. `was` is its previous index, or NEW_MEMBER. It is
- * member_as_filled() for a replica that its system moved to another machine: it already has the
- * data, and acts in a role that can differ from the listed one. `home` is the machine before the
- * first such move.
+ * A replica of a changed shard. `was` is its previous index, or NEW_MEMBER if it was added.
+ *
+ * A *filled* member is a replica that its system has moved to another machine in a repair. It
+ * already has the data, and acts in a role that can differ from the listed one. Its `was` comes
+ * from member_as_filled(), and `home` is its machine before the first such move.
  */
 struct listed_member { domain_id place; uint8_t role; uint16_t was; domain_id home; };
 typedef VEC(struct listed_member) member_list;
 #define NEW_MEMBER UINT16_MAX
 #define LAST_FILLED_MEMBER (NEW_MEMBER - 1)
-static inline uint16_t member_as_filled(unsigned role) /* or ROLES, if it was removed */
+/* Returns `was` for a filled member that acts in `role`, which is ROLES if it was removed. */
+static inline uint16_t member_as_filled(unsigned role)
 {
 	return (uint16_t)(LAST_FILLED_MEMBER - role);
 }
+/* Returns whether a member has no previous index: it was added or filled. */
 static inline bool member_is_new(const struct listed_member *m)
 {
 	return m->was >= LAST_FILLED_MEMBER - ROLES;
@@ -32,13 +35,13 @@ static inline bool member_is_filled(const struct listed_member *m)
 {
 	return member_is_new(m) && m->was != NEW_MEMBER;
 }
-/* Returns the role that such a replica acts in. */
+/* Returns the role that a filled member acts in. */
 static inline uint8_t member_filled_role(const struct listed_member *m)
 {
 	return (uint8_t)(LAST_FILLED_MEMBER - m->was);
 }
 
-/* Returns the current members of a shard. */
+/* Replaces the contents of `ret` with the current members of a shard. */
 void members_of_shard(const struct model *m, uint32_t shard, member_list *ret);
 
 enum member_change {
@@ -50,9 +53,8 @@ enum member_change {
 };
 /*
  * Applies an `add` or `remove` action. New members are appended. If the domain has a member
- * already, that one gets the new role. `remove` removes all members inside the domain. The list
- * of a `restore` keeps only its backups and new members. It only changes if the result is
- * MEMBERS_CHANGED.
+ * already, that one gets the new role. `remove` removes all members inside the domain. A `restore`
+ * keeps only backups and new members. The list only changes if the result is MEMBERS_CHANGED.
  */
 enum member_change members_change(const struct model *m, const struct action *a,
                                   member_list *members);
@@ -69,7 +71,10 @@ struct new_members { uint32_t shard; member_list members; };
  */
 struct model *model_with_members(const struct model *m, const struct new_members *changed,
                                  size_t n);
-/* The same without other members. The caller may change its services, and replace its arrays. */
+/*
+ * Returns such a copy with the same members, but its own array of services. The caller may change
+ * the services, and replace the other arrays.
+ */
 struct model *model_with_own_services(const struct model *m);
 void model_free_members(struct model *m);
 

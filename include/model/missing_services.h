@@ -1,6 +1,4 @@
-/*
- * missing_services - adds services that the file lacks, to find out whether an answer rests on them
- */
+/* missing_services - adds services that the file lacks, to find out whether they change a result */
 #ifndef MODEL_MISSING_SERVICES_H
 #define MODEL_MISSING_SERVICES_H
 
@@ -11,16 +9,16 @@
 #include "model/need.h"
 #include "model/semantics.h"
 
-/* A service with one shard that works while most of its members are up. */
+/* A service with one shard that works while a majority of its members is up. */
 struct missing_service {
 	str_id name;
 	const domain_id *places; /* each has a member, unless `copies` says that fewer have one */
 	uint32_t nplaces;        /* 1 to MAX_REPLICAS */
 	struct copies copies;
-	uint32_t elsewhere;      /* further members, which are always up */
+	uint32_t elsewhere; /* number of further members, which are always up */
 };
 
-/* A dependency that a service lacks. Missing services are numbered after those of the model. */
+/* A dependency that a service lacks. Missing services are numbered after the model's own. */
 struct missing_need {
 	uint32_t needed_by, service;
 	enum need_mode mode;

@@ -24,11 +24,12 @@ struct name_error {
 	const char *headline; /* with suggestions or candidates */
 	const char *examples; /* some names that exist, if there is no suggestion; or NULL */
 	const char *message;  /* both together */
-	const char *identity; /* of a finding: see base/diag.h */
+	const char *identity; /* the text for a finding's fingerprint: see base/diag.h */
 };
+/* Explains why place_resolve() failed. The texts are in the arena. */
 struct name_error place_resolve_why(const struct model *m, const char *ref, size_t len,
                                     struct arena *arena);
-/* Between the two parts of the message. SQLite passes on an error only as one text. */
+/* Separates `headline` from `examples` in `message`, because SQLite passes on only one text. */
 #define BEFORE_EXAMPLE_NAMES "; the topology has "
 
 /*
@@ -44,8 +45,9 @@ const char *place_name(const struct model *m, place_id p);
 /* Returns "az", "rack", ... or "shared" or "root". */
 const char *place_level_name(const struct model *m, place_id p);
 /*
- * A domain "unknown" collects machines whose location is not known, so it doesn't count as another
- * zone. Inside another domain, its name includes the level: "unknown-rack".
+ * Returns whether a domain's name is "unknown". Such a domain collects machines whose location is
+ * not known, so it doesn't count as another zone. Inside another domain, its name includes the
+ * level: "unknown-rack".
  */
 bool name_is_unknown(const char *name, const char *level);
 static inline bool domain_is_unknown(const struct model *m, domain_id d)
@@ -61,8 +63,8 @@ uint32_t model_count_known_domains(const struct model *m, uint8_t level);
 domain_id domain_child_named(const struct model *m, domain_id parent, const char *name, size_t len);
 uint32_t service_named(const struct model *m, const char *name, size_t len); /* or NO_SERVICE */
 /*
- * Returns the shard of a service with that name, or NO_SHARD. Searches all shards of the service.
- * Those from `from` on come first, which is fast for names in file order.
+ * Returns the shard of a service with that name, or NO_SHARD. The search begins at shard `from` and
+ * wraps around, which is fast for names in file order.
  */
 uint32_t shard_named_from(const struct model *m, uint32_t service, const char *name, size_t len,
                           uint32_t from);
@@ -74,7 +76,7 @@ static inline uint32_t shard_named(const struct model *m, uint32_t service, cons
 
 /* Called by the builder when all topology domains and shared domains are complete. */
 void model_index_names(struct model *m);
-/* Makes the last shared domain available by name, if it was added after that. */
+/* Makes the last shared domain available by name, if it was added after model_index_names(). */
 void model_index_last_shared(struct model *m);
 void model_free_names(struct model *m);
 size_t model_names_bytes(const struct model *m);

@@ -7,6 +7,17 @@
 
 #include "base/diag.h"
 
+/*
+ * What happens to a service while its dependency is unavailable:
+ *
+ *   NEED_PASS            writes need the dependency's writes, and reads need its reads
+ *   NEED_DOWN            everything stops while the dependency serves no current reads
+ *   NEED_READ_ONLY       writes stop while the dependency accepts no writes
+ *   NEED_FREEZE          the service keeps running, but can't fail over
+ *   NEED_START           running replicas continue, but none can start
+ *   NEED_NO_NEW_MEMBERS  members can't be added, removed or replaced
+ *   NEED_OPTIONAL        nothing
+ */
 enum need_mode {
 	NEED_PASS, NEED_DOWN, NEED_READ_ONLY, NEED_FREEZE, NEED_START, NEED_NO_NEW_MEMBERS,
 	NEED_OPTIONAL, /* only in service.optional_needs */
@@ -14,7 +25,7 @@ enum need_mode {
 };
 extern const char *const need_mode_names[NEED_MODES + 1]; /* ends with NULL */
 struct need {
-	uint32_t service;
+	uint32_t service; /* the service that is needed */
 	enum need_mode mode;
 	bool all;          /* `of: all`: all shards of the dependency must be available */
 	/*

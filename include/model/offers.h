@@ -6,9 +6,9 @@
 #include "model/roles.h"
 #include "model/service.h"
 
-/* What can be wrong with a service. A change is only tried against those that it names. */
+/* What can be wrong with a service. A change is only tried against the ailments that it names. */
 enum ailment {
-	AILMENT_LOSS,
+	AILMENT_LOSS, /* it can lose data */
 	AILMENT_OUTAGE,
 	AILMENT_PAUSE,
 	AILMENT_LAG,     /* it accepts writes with too few replicas in sync */
@@ -17,45 +17,54 @@ enum ailment {
 };
 typedef unsigned ailment_set; /* 1 << enum ailment */
 
-/* `replaces`: the name under which the service sets the same now, or NULL. */
+/* A key and its new value. `replaces` is the name that the service uses for it now, or NULL. */
 struct offered_setting {
 	const char *key, *value, *replaces;
 };
 
-/* How many standbys and learners become voters, or else the arbiters. */
+/* Who becomes a voter: nobody, one standby or learner, all of them, or the arbiters. */
 enum new_voters { VOTERS_SAME, VOTERS_ONE_MORE, VOTERS_ALL, VOTERS_ARBITERS };
 
+/* A change of the configuration that advice can propose. */
 struct offered_change {
 	struct offered_setting *settings;
 	uint32_t nsettings;
 	enum new_voters voters;
-	ailment_set against;
+	ailment_set against;      /* what it may help against */
 	bool weakens;             /* it trades safety for availability */
-	const char *how, *cost;   /* can be NULL */
-	const char *const *names; /* of `system` that it is for, ending with NULL; NULL for all */
+	/* the instruction for the real system, and what gets worse; each can be NULL */
+	const char *how, *cost;
+	/* the values of `system` that it applies to, ending with NULL; NULL for all */
+	const char *const *names;
 };
 
-/* The instructions for an operator, a fork or a managed service. Each text can be NULL. */
+/*
+ * The instructions for a Kubernetes operator, a fork or a managed service. Each text can be NULL.
+ */
 struct product_variant {
-	const char *const *names; /* of `system` that it is for, ending with NULL */
+	const char *const *names; /* the values of `system` that it applies to, ending with NULL */
+	/*
+	 * instructions for moving and adding a replica, and a fork's name for the program in commands
+	 */
 	const char *how_to_move, *how_to_add, *program;
-	struct offered_setting *hows; /* with the instruction as the value of each key */
+	struct offered_setting *hows; /* for each key, `value` is the instruction for changing it */
 	uint32_t nhows;
 	const struct product_variant *next;
 };
 
 struct offers {
-	const struct product_variant *variants; /* only in a system */
+	const struct product_variant *variants; /* a linked list in a system; NULL in a service */
 	struct offered_change *changes;
 	uint32_t nchanges;
-	bool never_moves, never_adds;
+	bool never_moves, never_adds; /* advice must not move replicas, or add any */
 	const char *how_to_move, *how_to_add, *how_to_add_tiebreaker; /* can be NULL */
 	bool has_tiebreaker;
 	enum role tiebreaker;  /* the role of a member that only votes */
 	uint32_t most_voters;  /* 0: any number */
-	bool is_in_one_region; /* its voters can't be in several */
+	bool is_in_one_region; /* its voters can't be in several regions */
 };
 
+/* Returns the offers of a service, which can be empty, but are never NULL. */
 static inline const struct offers *offers_of(const struct service *sv)
 {
 	static const struct offers none;
@@ -63,7 +72,7 @@ static inline const struct offers *offers_of(const struct service *sv)
 	return sv->offers ? sv->offers : &none;
 }
 
-/* Returns whether a service is a lone server, whose further entries are backups. */
+/* Returns whether a service is a lone server: any further replica is a backup by default. */
 static inline bool service_only_adds_backups(const struct service *sv)
 {
 	const struct default_roles *roles = &sv->default_roles;

@@ -15,6 +15,7 @@
 
 /* Writes `m` and returns it, or creates the model that is read. */
 struct model *pack_model(struct packer *p, const struct model *m);
+/* Writes a list of steps, or reads one into the packer's arena. */
 void pack_steps(struct packer *p, struct step **steps, uint32_t *nsteps);
 
 #endif

@@ -47,8 +47,8 @@ enum placement_method {
 
 struct placement_rule {
 	enum placement_method method;
-	uint32_t replicas;              /* of each shard: 1 to MAX_PLACED */
-	uint32_t most[MAX_LEVELS + 1];  /* by level; 0 for no limit */
+	uint32_t replicas;             /* in each shard: 1 to MAX_PLACED */
+	uint32_t most[MAX_LEVELS + 1]; /* by level: a shard's replicas in one domain; 0 for no limit */
 	/* for copysets: scatter width, the number of candidates that each one shares shards with */
 	uint32_t scatter;
 	uint64_t seed;
@@ -69,8 +69,8 @@ uint32_t placement_room(const struct placement *p);
  */
 bool placement_begin(struct placement *p);
 /*
- * Returns the domains of the next shard, in the order of its replicas. Returns false if a ring
- * takes too much work.
+ * Writes the domains of the next shard to `places`, in the order of its replicas. Returns false if
+ * a ring takes too much work.
  */
 bool placement_next(struct placement *p, domain_id *places);
 /* Returns the number of copysets, or 0 for other methods. */

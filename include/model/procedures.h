@@ -18,7 +18,7 @@ enum procedure {
 	PROCEDURE_FRESHEST, /* finds the survivor with the latest writes */
 	PROCEDURE_REJOIN,   /* what must happen before the old members return */
 	PROCEDURE_SOURCE,   /* where the manual says all this */
-	PROCEDURE_TESTED,   /* what the lab has followed on a real cluster */
+	PROCEDURE_TESTED,   /* which steps were tested on a real cluster (tests/lab) */
 	PROCEDURES
 };
 
@@ -30,14 +30,16 @@ enum forcing {
 };
 
 struct procedures {
-	const char *of[PROCEDURES]; /* a line for each instruction; or NULL */
+	/* the text of each procedure, with one instruction on each line; or NULL */
+	const char *of[PROCEDURES];
 	enum forcing forcing;
 	bool covers_restore; /* PROCEDURE_SOURCE also says how to restore a backup */
 	/* Only in a system, which can stand for several products: */
-	const char *const *names;      /* of `system` that they are for, ending with NULL; or NULL */
+	const char *const *names;      /* the `system` values that they are for, then NULL; or NULL */
 	const struct procedures *next; /* for other names */
 };
 
+/* Returns the procedures of a service, which can be empty, but are never NULL. */
 static inline const struct procedures *procedures_of(const struct service *sv)
 {
 	static const struct procedures none;

@@ -8,14 +8,15 @@
 #include "model/ids.h"
 #include "model/semantics.h"
 
-#define MAX_REBUILD 1000000u
+#define MAX_REBUILD 1000000u /* the largest value of the key `rebuild` */
 
 /* An error in a field, with the text after its formulas were evaluated. */
 struct quorum_error { enum quorum_field field; const char *text, *why; };
 
 /*
- * Sets the quorums and `rebuild` of `sem`, whose other fields must be set. Allocates texts in
- * `arena`. `counts` may be NULL if no text has a formula. Returns the number of errors.
+ * Sets the quorums and `min_fragments` of `sem`, whose other fields must be set. Allocates texts in
+ * `arena`. `counts` may be NULL if no text has a formula. Returns the number of errors, which it
+ * writes to `ret`.
  */
 uint32_t quorums_resolve(const struct model *m, const struct quorum_texts *texts,
                          const struct role_counts *counts, struct arena *arena,

@@ -9,12 +9,13 @@
 #include "model/ids.h"
 #include "model/shard.h"
 
+/* `replica`: index in the shard */
 struct located_replica { domain_id domain; uint16_t replica; };
 struct replica_range { const struct located_replica *at; size_t len; };
 
-#define LOOKUP_COST 32u /* a pass sees so many replicas in the time of one lookup */
+#define LOOKUP_COST 32u /* a pass visits this many replicas in the time of one lookup */
 
-/* Returns whether so many calls of replicas_between() are faster than a pass over the shard. */
+/* Returns whether this many calls of replicas_between() are faster than a pass over the shard. */
 static inline bool replica_index_is_cheaper(const struct model *m, uint32_t shard, uint64_t lookups)
 {
 	return (lookups + 1) * LOOKUP_COST < shard_size(m, shard);

@@ -8,6 +8,10 @@
 #include "base/diag.h"
 #include "base/duration.h"
 
+/*
+ * Anti-affinity: at most `count` replicas of a shard in one domain of the level, an even
+ * distribution, or replicas in at least `count` domains.
+ */
 enum spread_kind { SPREAD_AT_MOST, SPREAD_EVEN, SPREAD_AT_LEAST };
 struct spread_requirement {
 	uint8_t level; /* or LEVEL_SHARED */
@@ -16,10 +20,14 @@ struct spread_requirement {
 	struct src_pos pos;
 };
 
+/* What a `survive` requirement protects. */
 enum target { TARGET_WRITES, TARGET_READS, TARGET_DATA, TARGETS };
 extern const char *const target_names[TARGETS];
 
-/* A required failure: a sequence of steps, each with a sum of terms. */
+/*
+ * A required failure is a sequence of steps, each with a sum of terms: "2 rack + node". A term
+ * stands for the failure of any `count` domains of a level.
+ */
 struct survive_term { uint32_t count; uint8_t level; /* or LEVEL_SHARED */ };
 struct survive_step { struct survive_term *terms; uint32_t nterms; };
 /* Returns whether time passes in a step, so that the systems repair themselves. */
@@ -30,7 +38,7 @@ static inline bool survive_step_is_repair(const struct survive_step *s)
 
 struct survive_requirement {
 	const char *text;              /* as written in the file: "2 rack + node" */
-	bool targets[TARGETS];
+	bool targets[TARGETS];         /* what must survive, by enum target */
 	struct survive_step *steps;
 	uint32_t nsteps;
 	bool repairs;                  /* some step is a repair */
@@ -40,15 +48,13 @@ struct survive_requirement {
 	struct src_pos pos;
 };
 
+/* An upper limit such as `rpo` or `rto`. It only applies if `set` is true. */
 struct time_requirement { bool set; duration limit; struct src_pos pos; };
 
-/*
- * After the failure of any domain of a level, no machine may carry more than this share of what it
- * can.
- */
+/* After the failure of any domain of a level, no machine's load may exceed `most`. */
 struct load_requirement {
 	uint8_t level; /* or LEVEL_SHARED */
-	double most;
+	double most;   /* a share of its capacity: 0.8 for 80% */
 	struct src_pos pos;
 };
 

@@ -5,7 +5,12 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-/* A follower votes and has data, but can never lead, even if it is up and in sync. */
+/*
+ * A voter votes, acknowledges writes, has the data, and can lead. A follower does the same, but
+ * never leads. A witness votes and acknowledges, but has only recent writes. An arbiter only votes.
+ * Learners and standbys have a lagging copy and no vote: a standby can be promoted, a learner only
+ * in a forced recovery. A backup has to be restored.
+ */
 enum role {
 	ROLE_VOTER, ROLE_FOLLOWER, ROLE_WITNESS, ROLE_ARBITER, ROLE_LEARNER, ROLE_STANDBY, ROLE_BACKUP,
 	ROLES
@@ -22,9 +27,12 @@ extern const struct role_info role_info[ROLES];
 
 /* The roles of members for which nobody sets one. */
 struct default_roles {
-	uint8_t *in_order; /* the last one repeats */
+	uint8_t *in_order; /* [n] enum role, by position in the list; the last one repeats */
 	uint32_t n;        /* 0: all are voters */
-	/* members in another domain of this level than the first voter have the role `remote`; or 0 */
+	/*
+	 * Members outside the first voter's domain at level `outside` get the role `remote`. `outside`
+	 * is 0 if there is no such rule.
+	 */
 	uint8_t outside, remote;
 };
 

@@ -1,7 +1,11 @@
 /*
  * semantics - how a system replicates: its quorums, failover, restarts, repairs and timers.
  *
- * Most members of struct semantics are a key in the file of a system: see model/behavior_keys.inc.
+ * Most fields of struct semantics are a key in the file of a system: see model/behavior_keys.inc.
+ *
+ * In the comments, a member is a replica of a shard. A seat is a voter's position in the quorum,
+ * which a standby can take over. A coordinator is a dependency with the mode `freeze`, such as
+ * ZooKeeper for Kafka.
  */
 #ifndef MODEL_SEMANTICS_H
 #define MODEL_SEMANTICS_H
@@ -13,12 +17,16 @@
 #include "model/expr.h"
 #include "model/requirements.h"
 
+/* Who must acknowledge a write: a quorum (quorums.ack), all in-sync replicas, or the leader. */
 enum ack_rule { ACK_EXPR, ACK_INSYNC, ACK_LEADER };
+/* How a standby is promoted. */
 enum failover {
-	FAILOVER_AUTO, FAILOVER_MANUAL, FAILOVER_NONE,
-	FAILOVER_QUORUM, /* members with a quorum give empty seats to standbys */
-	FAILOVER_REFILL, /* manual, but members that accept writes give empty seats to standbys */
-	FAILOVER_OPERATOR, /* only an operator replaces the leader, also by a voter */
+	FAILOVER_AUTO,     /* automatically, if writes would otherwise stop */
+	FAILOVER_MANUAL,   /* by a person */
+	FAILOVER_NONE,     /* only in a forced recovery or an unclean election */
+	FAILOVER_QUORUM,   /* members with a quorum give empty seats to standbys */
+	FAILOVER_REFILL,   /* manual, but members that accept writes give empty seats to standbys */
+	FAILOVER_OPERATOR, /* every failover is manual, even to another voter */
 	/*
 	 * as FAILOVER_QUORUM, but a standby only replaces the voter of its own shard in a service that
 	 * needs this one
@@ -27,71 +35,78 @@ enum failover {
 };
 /* What members that aren't up to date do with reads. */
 enum stale {
-	STALE_NONE,
-	STALE_SERVE,
-	STALE_SYNCED,    /* only members serve them that have had a leader since their start */
-	STALE_COMMITTED, /* none serves them, but reads lag behind writes that too few members have */
+	STALE_NONE,      /* they don't serve reads */
+	STALE_SERVE,     /* they serve reads if no current replica can */
+	STALE_SYNCED,    /* the same, but only if they have had a leader since they started */
+	STALE_COMMITTED, /* they serve none, and reads don't see writes that too few members have */
 };
 /* Whether a stale replica can become leader without an operator. */
 enum unclean {
 	UNCLEAN_MANUAL, UNCLEAN_AUTO,
 	UNCLEAN_FAILURE, /* as UNCLEAN_AUTO, but not after a clean shutdown of the leader */
 };
-/* What the listed replicas are, in a system that has both. */
+/* Whether the listed replicas are copies of the data, or instances above it, as in Aurora. */
 enum replicas_are { REPLICAS_ARE_UNSTATED, REPLICAS_ARE_COPIES, REPLICAS_ARE_INSTANCES };
+/* What prevents a split brain. With FENCING_QUORUM, at most one side accepts writes. */
 enum fencing {
-	FENCING_QUORUM, FENCING_NONE,
-	FENCING_OPERATOR, /* only an operator makes another side write, too */
+	FENCING_QUORUM,
+	FENCING_NONE,
+	FENCING_OPERATOR, /* a split brain only happens if an operator forces a promotion */
 };
-/* The replicas over which votes are counted. The current members settle with each working step. */
+/*
+ * The replicas over which votes are counted. The current members are the replicas that were up
+ * after the last step in which writes worked.
+ */
 enum electorate {
-	ELECTORATE_CONFIGURED,
-	ELECTORATE_LIVE,    /* current members; one that is drained leaves at once */
-	ELECTORATE_SETTLED, /* current members; one that is drained counts until the shard settled */
+	ELECTORATE_CONFIGURED, /* all members, up or not */
+	ELECTORATE_LIVE,       /* current members; one that is drained leaves at once */
+	ELECTORATE_SETTLED,    /* current members; a drained one counts as long as a failed one */
 	ELECTORATE_LEAVING, /* as ELECTORATE_LIVE, but one that is drained also leaves below `floor` */
 };
 /* What a member that returns lacks until an operator acts: `returns_without`. */
 enum returns_without {
 	WITHOUT_NOTHING,
-	WITHOUT_WRITES, /* those that it missed; it gets new ones */
+	WITHOUT_WRITES, /* the writes that it missed; it gets new ones */
 	WITHOUT_VOTE,   /* it takes no part at all, as a sealed Vault server */
 };
 /* What happens to the other shards of a service while one is neither writable nor readable. */
 enum shard_outage {
-	OUTAGE_ALONE,
+	OUTAGE_ALONE, /* nothing */
 	OUTAGE_STOPS_ALL,
-	OUTAGE_STOPS_POOLS, /* with several pools, writes stop; reads also if it is in the first */
+	/* with several pools, writes stop; reads also if the shard is in the first pool */
+	OUTAGE_STOPS_POOLS,
 };
 /* What a replaced member may do before it has the data. */
 enum empty {
-	EMPTY_WAITS, EMPTY_VOTES,
-	EMPTY_FOLLOWS, /* it votes, but never leads */
+	EMPTY_WAITS,   /* it has no vote until it has caught up */
+	EMPTY_VOTES,   /* it votes at once */
+	EMPTY_FOLLOWS, /* it votes at once, but leads only once it has caught up */
 	EMPTY_QUORUM,  /* it waits until a quorum of the others fills it */
-	/* it waits, but the others copy the empty disk of a leader that is back before they notice */
-	EMPTY_LEADS,   /* which leads on */
-	EMPTY_WIPES,   /* which doesn't lead any more */
+	/* It waits. But if a leader is back before the others notice, they copy its empty disk, and: */
+	EMPTY_LEADS, /* it keeps leading */
+	EMPTY_WIPES, /* the shard has no leader until an operator starts it */
 };
-/* Who starts a shard that has lost all of its data: `start_empty`. */
+/* Who starts a shard that has lost all of its data: nobody, an operator, or the system itself. */
 enum empty_start { EMPTY_START_NEVER, EMPTY_START_ACCEPT, EMPTY_START_AUTO };
 /* What a shard waits for after all of its members were down. */
 enum restart {
 	RESTART_QUORUM,
 	RESTART_ALL,       /* all last in-sync replicas */
 	RESTART_LAST,      /* the replica that failed last */
-	RESTART_CLEAN,     /* one that was stopped in order, or all last in-sync replicas */
+	RESTART_CLEAN,     /* one that was shut down cleanly, or all last in-sync replicas */
 	RESTART_MANUAL,    /* an operator */
-	RESTART_COMPONENT, /* all members that formed the last quorum, also after its loss */
+	RESTART_COMPONENT, /* all members of the last quorum, even if only a majority was down */
 	RESTART_ANY,       /* nobody: each copy accepts writes by itself */
-	RESTART_ADMITTED,  /* a majority that has kept running, also if not all were down */
+	RESTART_ADMITTED,  /* a running majority that admits members, even if not all were down */
 	RESTART_MEET,      /* both of two voting members */
 };
 /* How a leader that is drained gives up its role. */
 enum handover {
 	HANDOVER_UNSET,     /* a member takes over without a pause, a standby needs its promotion */
-	HANDOVER_BEFORE,    /* without any pause */
+	HANDOVER_BEFORE,    /* before it stops: writes pause only for `switchover` */
 	HANDOVER_ANNOUNCED, /* the others elect at once */
 	HANDOVER_NONE,      /* the others notice it as after a failure */
-	HANDOVER_LOSSY,     /* as HANDOVER_BEFORE, but without the last writes */
+	HANDOVER_LOSSY,     /* as HANDOVER_BEFORE, but the next leader lacks the last writes */
 };
 /* What pauses if it needs a member that returned in the same step. */
 enum rejoin {
@@ -99,20 +114,26 @@ enum rejoin {
 	REJOIN_LATE,      /* writes */
 	REJOIN_LATE_VOTE, /* only a change of the leader */
 };
-/* What a shard does that lost a replica while a dependency keeps it from electing a leader. */
+/*
+ * What a shard does if it loses its leader or an in-sync replica while its coordinator is down. It
+ * accepts no writes in any case.
+ */
 enum frozen {
-	FROZEN_SERVES,   /* it serves reads */
-	FROZEN_LEADER,   /* only its leader serves them */
-	FROZEN_STOPS,    /* it serves nothing */
-	FROZEN_MEMBERS,  /* as FROZEN_SERVES, but for any member, and also without a leader */
-	FROZEN_FAILSAFE, /* as FROZEN_SERVES, but even for a member that only follows */
+	FROZEN_SERVES, /* it serves reads */
+	FROZEN_LEADER, /* only its leader serves them */
+	FROZEN_STOPS,  /* it serves nothing */
+	/* as FROZEN_SERVES, but after the loss of any member, and also without a leader */
+	FROZEN_MEMBERS,
+	FROZEN_FAILSAFE, /* as FROZEN_SERVES, but even after the loss of a standby */
 };
-/* What needs the dependencies of a service, besides writes and reads. */
+/* Which cluster operations wait for the dependencies of a service. */
 enum coordinator {
-	COORDINATOR_LEADERS, /* elections need those with `freeze` */
-	COORDINATOR_MEMBERS, /* new, replaced and repaired members need all; elections need none */
-	COORDINATOR_BOTH,    /* both, and members that start need all */
-	COORDINATOR_DECIDES, /* the same, and a leader that reaches those with `freeze` leads on */
+	COORDINATOR_LEADERS, /* elections wait for coordinators */
+	/* adding, replacing and repairing members waits for all dependencies; elections never wait */
+	COORDINATOR_MEMBERS,
+	COORDINATOR_BOTH, /* both, and starting a member also waits for all dependencies */
+	/* the same, and a leader keeps its role while it reaches its coordinators */
+	COORDINATOR_DECIDES,
 };
 /* Which members confirm a write. */
 enum confirm {
@@ -123,36 +144,37 @@ enum confirm {
 };
 /* Whose disks a write waits for. */
 enum disk_use {
-	DISK_LEADER, /* the disk of the leader, and then those of the members that confirm */
-	DISK_QUORUM, /* those of the members that confirm; the leader is one of them, if needed */
-	DISK_OWN,    /* only that of the member that gets the write */
+	DISK_LEADER, /* the leader's disk, and then the confirming members' disks */
+	DISK_QUORUM, /* the confirming members' disks; the leader's only if it is one of them */
+	DISK_OWN,    /* only the disk of the member that gets the write */
 };
 /* Which changes of members the system refuses. */
 enum member_changes {
 	CHANGES_ANY,      /* none while the shard accepts writes */
-	CHANGES_MAJORITY, /* those that leave no majority of the new members up */
+	CHANGES_MAJORITY, /* changes that leave no majority of the new members up */
 	CHANGES_HEALTHY,  /* the same, and new members while a voter is down */
 	/*
 	 * as CHANGES_MAJORITY, but a learner that becomes a voter can't acknowledge the change, so
 	 * writes can wait for others
 	 */
 	CHANGES_ACKNOWLEDGED,
-	CHANGES_PRESENT,  /* those after which a listed member is down; a step makes one list */
-	CHANGES_OTHERS,   /* as CHANGES_MAJORITY, but a new member doesn't count as up */
+	CHANGES_PRESENT, /* changes after which a member is down; those in a step count as one */
+	CHANGES_OTHERS,  /* as CHANGES_MAJORITY, but a new member doesn't count as up */
 };
 /* Where acknowledged data is that isn't on disk yet. */
 enum unflushed {
 	UNFLUSHED_MEMBERS, /* in the memory of each member */
-	UNFLUSHED_LEADER,  /* only in that of the leader, because its disk is copied */
+	UNFLUSHED_LEADER,  /* only in the leader's memory, because its disk is what is copied */
 };
 
-/* How a system replaces the replicas of failed machines by itself: see engine/repair/repair.h. */
+/* How a system automatically replaces lost replicas: see engine/repair/repair.h. */
 struct repair {
 	bool is_described;    /* false: nobody has said how the system does it */
 	bool happens;         /* false: a person replaces them */
 	duration after;       /* how long a machine must be down */
 	uint8_t except;       /* a failed domain at this level or above it is waited for; 0: none is */
-	uint32_t least;       /* a machine is given up only while this percentage of them is in */
+	/* it gives up machines only while at least this percentage of them isn't given up */
+	uint32_t least;
 	bool needs_data;      /* enough data is sufficient; otherwise the shard must accept writes */
 	bool must_spread;     /* replicas wait if 'spread' can't be met */
 	uint8_t apart;        /* no domain at this level gets a second replica; 0: any may */
@@ -164,17 +186,18 @@ struct repair {
 
 /*
  * Where the copies of a shard are if it has fewer than replicas are listed: `replication_factor`.
- * The listed machines are then those of the cluster, and each part of the data is on some of them.
- * The most copies in each domain of a level are in the order of the levels, the deepest first.
+ * The listed machines are then the whole cluster, and each part of the data is on some of them. A
+ * copy_limit allows at most `most` copies in each domain of a level. The limits are sorted by
+ * level, the deepest first.
  */
-#define MAX_COPIES 32u      /* of one shard, if there are fewer than machines */
+#define MAX_COPIES 32u /* in one shard, if it has fewer copies than machines */
 #define MAX_COPY_LIMITS 8u
 struct copy_limit { uint8_t level; uint32_t most; };
 struct copies {
-	uint32_t n;             /* 0: each listed replica is a copy */
+	uint32_t n;             /* the replication factor; 0: each listed replica is a copy */
 	uint32_t all;           /* copies of the shard: `n`, or the sum over all domains */
 	uint8_t within;         /* `n` counts in each domain of this level; 0 for the whole shard */
-	uint8_t nlimits;        /* without effect if they leave too little room for all copies */
+	uint8_t nlimits; /* the limits don't apply if they leave too little room for all copies */
 	/* the system meets the limits of this level and deeper ones by itself; 0 if none */
 	uint8_t ensured;
 	bool fill_limits;       /* some domain has as many copies as each limit allows */
@@ -189,21 +212,21 @@ struct quorums {
 	enum ack_rule ack_rule;
 };
 
-/* Whose losses of data a service has: its own, those of its storage, or none. */
+/* Where the data of a service is: on its replicas, in its dependencies, or nowhere. */
 enum data_in { DATA_IN_MEMBERS, DATA_IN_NEEDS, DATA_IN_NONE };
 
 /*
- * Replication semantics of a service: those of its system, overridden by fields of the service.
- * A member needs a row in model/behavior_keys.inc, or a line in pack_semantics().
+ * Replication semantics of a service: the system's keys, overridden by the service's own. A new
+ * field needs a row in model/behavior_keys.inc, or a line in pack_semantics().
  */
 struct semantics {
 	const char *system;     /* display name */
 	struct quorums quorums;
-	bool has_fallback;
-	duration fallback_after;
-	bool fallback_ends;     /* `after_restart: ends`: only the leader's memory has the mode */
+	bool has_fallback;       /* it has a fallback mode: weaker quorums that keep it available */
+	duration fallback_after; /* how long it takes to enter that mode */
+	bool fallback_ends;      /* `after_restart: ends`: the mode ends when the leader restarts */
 	bool leader_falls_back; /* `fallback_by: leader`: nobody else enters the mode */
-	struct quorums fallback;
+	struct quorums fallback; /* the quorums in fallback mode */
 	/* replicas or fragments needed to reconstruct the data; 0 for stateless services */
 	uint32_t min_fragments;
 	bool has_leader;        /* `leader: one` */
@@ -237,16 +260,19 @@ struct semantics {
 	uint32_t min_standbys;  /* standbys and learners that must be up for writes */
 	enum confirm confirm;
 	enum disk_use disk;
-	uint32_t syncs;         /* of each disk that a write waits for; at least 1 */
+	uint32_t syncs; /* how many syncs of each disk a write waits for; at least 1 */
 	enum frozen frozen;
 	enum coordinator coordinator;
-	/* `detector: coordinator`: a coordinator that lost its leader replaces it before it detects */
+	/*
+	 * `detector: coordinator`: the coordinator's leader detects failures. If it has failed as well,
+	 * it is replaced first
+	 */
 	bool coordinator_detects;
 	enum member_changes member_changes;
 	/* `blame: stale`: members remember who missed writes, and don't serve with them alone */
 	bool blames;
 	enum rejoin rejoin;
-	/* `after_crash: rejoins`: a member that is back at once has failed for the others */
+	/* `after_crash: rejoins`: the others treat even a quick restart as a failure */
 	bool crashes_count;
 	/* a write is sent once to each domain of this level, and copied inside it; 0 if not */
 	uint8_t relay;
@@ -256,20 +282,29 @@ struct semantics {
 	 */
 	duration flush;
 	enum unflushed unflushed;
-	duration lag, backup_interval, restore;             /* DURATION_NONE if unknown */
-	duration detect, elect, promote, operator, reroute; /* 0 by default */
+	/*
+	 * how far asynchronous replicas are behind, the time between backups, and the time to restore
+	 * one; DURATION_NONE if unknown
+	 */
+	duration lag, backup_interval, restore;
+	/*
+	 * the times to detect a failure, elect a leader, promote a standby, get an operator to act, and
+	 * send clients to the new leader; 0 by default
+	 */
+	duration detect, elect, promote, operator, reroute;
 	struct copies copies;
 	duration elect_after_cut; /* instead of `elect`, after a partition without a quorum */
 	/* `next_leader: first`: the first listed voter that is up leads; else nobody knows which */
 	bool leads_in_order;
 	duration detect_slow; /* instead of `detect`, for a member that is up, but doesn't keep up */
-	/* `read_from: one`: a read waits for no more members than have the data together */
+	/* `read_from: one`: one member answers a read, or with erasure coding as many as it takes */
 	bool reads_one;
 	/* only one side of a split brain keeps its writes: with a leader, or `after_split: discard` */
 	bool discards_side;
 	enum data_in data_in;
 	enum returns_without returns_without;
-	const char *return_command; /* what an operator runs to give the member that; or NULL */
+	/* what an operator runs to give a returning member what it lacks; or NULL */
+	const char *return_command;
 	enum shard_outage shard_outage;
 	uint32_t first_pool;    /* how many shards the first pool has; 0 if their names decide */
 	enum replicas_are replicas_are;
@@ -287,6 +322,7 @@ static inline bool semantics_can_lower_quorum(const struct semantics *sem)
 {
 	return sem->lowers_quorum && !sem->has_fallback;
 }
+/* Returns whether lagging replicas can serve reads. */
 static inline bool semantics_serve_stale(const struct semantics *sem)
 {
 	return sem->stale == STALE_SERVE || sem->stale == STALE_SYNCED;
@@ -333,7 +369,7 @@ enum quorum_field {
 };
 struct quorum_texts {
 	const char *of[QUORUM_FIELDS];
-	const char *fencing, *flush, *switchover; /* NULL if they are the same for all shards */
+	const char *fencing, *flush, *switchover; /* NULL if the value is the same for all shards */
 };
 /*
  * Returns whether a majority of votes elects the leader. An elected leader gets recent writes from
@@ -348,7 +384,7 @@ uint8_t semantics_local_quorum_level(const struct semantics *sem, enum target t)
 /* The semantics of shards with these roles, an index into m->rolesets. */
 struct roleset_semantics { uint32_t roles; struct semantics sem; };
 
-/* What another setting changes in a service: see the members of struct service. */
+/* How a service would behave with another setting. The members are as in struct service. */
 struct changed_semantics {
 	struct semantics sem;
 	const struct quorum_texts *formulas;

@@ -1,4 +1,10 @@
-/* service - a replicated service, with its semantics, requirements and dependencies */
+/*
+ * service - a replicated service, with its semantics, requirements and dependencies
+ *
+ * An *implied* service isn't in the file: the loader derives it from another service, its owner. It
+ * is either a quorum that people see, such as the masters of a Redis Cluster, or a hidden *part*
+ * that models the inside of replicas, such as the zones of a region.
+ */
 #ifndef MODEL_SERVICE_H
 #define MODEL_SERVICE_H
 
@@ -13,8 +19,8 @@
 
 /* What the services of a system are for. */
 enum purpose {
-	PURPOSE_DATA,
-	PURPOSE_ROUTING, /* it only leads clients to others */
+	PURPOSE_DATA,    /* it stores or serves the users' data */
+	PURPOSE_ROUTING, /* it only routes clients to other services */
 	PURPOSE_CONTROL, /* it schedules or coordinates, and keeps only its own data */
 };
 
@@ -32,7 +38,8 @@ struct service {
 	const struct quorum_texts *formulas; /* NULL if all shards have the same semantics */
 	/* System parameters derived from the topology, for display: "dc: region", or "". */
 	const char *assumed;
-	const char *root_parameter; /* the only one of these if its level is "root", or NULL */
+	/* the only parameter in `assumed`, if its level is "root"; otherwise NULL */
+	const char *root_parameter;
 	/*
 	 * Names of the system parameters that determine a quorum field, for messages: "'min_insync'",
 	 * "'write_quorum' or 'ensemble'". NULL if the field is set itself.
@@ -46,14 +53,15 @@ struct service {
 	struct survive_requirement *survive;
 	uint32_t nsurvive;
 	struct time_requirement rpo, rto;
-	duration may_lose; /* recent writes whose loss is accepted; DURATION_NONE for all data */
+	/* the accepted loss of recent writes, as a time; DURATION_NONE for all data */
+	duration may_lose;
 	/* bytes written per second to each shard, and bytes stored in it; AMOUNT_NONE if not set */
 	double traffic, size;
-	double load; /* what clients ask of each shard, in the unit of max_load; or AMOUNT_NONE */
-	/* from `load` in `survive`, or one for each level there */
+	double load; /* the clients' load on each shard, in the unit of max_load; or AMOUNT_NONE */
+	/* from `load` in `survive`, or else one for each level that `survive` names */
 	struct load_requirement *load_requirements;
 	uint32_t nload_requirements;
-	/* of the value of `load` in `survive`; line 0 if not set */
+	/* position of the value of `load` in `survive`; line 0 if not set */
 	struct src_pos load_requirements_pos;
 	struct repair repair;
 	bool without_system;  /* the file says nothing about its system, so it is the built-in raft */
@@ -67,12 +75,12 @@ struct service {
 	place_id outside;
 	struct default_roles default_roles;
 	/*
-	 * What the system usually has, if `replicas` lists more machines and the file doesn't say how
-	 * many copies there are; otherwise n is 0. If only `all` is 0, results are only known for a
-	 * copy on each machine.
+	 * The system's usual replication factor, if `replicas` lists more machines and the file doesn't
+	 * say how many copies there are; otherwise n is 0. If only `all` is 0, results are only known
+	 * for a copy on each machine.
 	 */
 	struct copies usual_copies;
-	/* what it does with these, because quorums can depend on their number; or NULL */
+	/* the semantics with `usual_copies`, because quorums can depend on their number; or NULL */
 	const struct changed_semantics *with_usual_copies;
 	struct need *needs;
 	uint32_t nneeds;
@@ -80,13 +88,13 @@ struct service {
 	struct need *optional_needs;
 	uint32_t noptional_needs;
 	/*
-	 * With `shard_outage`, the number of leading shards whose outage stops the reads of all others.
-	 * The outage of any shard then stops all writes. 0 if shards are independent.
+	 * With `shard_outage`, an outage of one of the first `vital_shards` shards stops the reads of
+	 * all others, and an outage of any shard stops all writes. 0 if shards are independent.
 	 */
 	uint32_t vital_shards;
 	bool implied; /* not in the file, but derived from the replicas of another service */
-	uint32_t owner;          /* if implied: that service */
-	const char *quorum_name; /* if implied, and no part of its owner: "masters", "volume" */
+	uint32_t owner;          /* if implied: the service that it was derived from */
+	const char *quorum_name; /* if implied and not a part: "masters", "volume"; otherwise NULL */
 	/* its system has a `replica_system`, which isn't used because replicas are on several levels */
 	bool ignores_replica_system;
 	struct src_pos pos;        /* position of its name */
@@ -105,6 +113,7 @@ static inline uint32_t service_count_listed_needs(const struct service *sv)
 	return sv->nneeds + sv->noptional_needs;
 }
 
+/* Returns dependency `i`. The optional ones are numbered after the others. */
 static inline const struct need *service_listed_need(const struct service *sv, uint32_t i)
 {
 	return i < sv->nneeds ? &sv->needs[i] : &sv->optional_needs[i - sv->nneeds];
@@ -145,7 +154,7 @@ static inline const struct semantics *shard_semantics(const struct model *m, uin
 {
 	return semantics_of_roles(&m->services[model_service_of(m, shard)], m->shards[shard].roles);
 }
-/* Returns the number of replicas that have the same data: fewer than listed with a factor. */
+/* Returns how many replicas have the same data: the replication factor, or else all of them. */
 static inline uint32_t shard_copies(const struct model *m, uint32_t shard)
 {
 	const struct copies *copies = &m->services[model_service_of(m, shard)].sem.copies;

@@ -12,16 +12,20 @@
 struct shard {
 	str_id name;
 	uint32_t roles;         /* index into m->rolesets: the role of each replica, in listed order */
-	uint32_t line, col;
+	uint32_t line, col;     /* position of its name, in the file that has its service */
 };
 
+/* The enum role of each replica of a shard. Shards with the same roles share one. */
 struct roleset { uint8_t *roles; uint32_t len; };
 
 enum shards_origin {
 	SHARDS_IMPORTED,  /* from an export */
 	SHARDS_GENERATED, /* by `generate` */
-	SHARDS_SPLIT,     /* from one list of all nodes */
-	SHARDS_DERIVED,   /* the file lists a region instead of zones, or more than the members */
+	SHARDS_SPLIT,     /* by dividing one list of all nodes, as for Redis Cluster */
+	/*
+	 * the loader chose the members: the file lists a region, or also machines that aren't members
+	 */
+	SHARDS_DERIVED,
 };
 
 /* A range of shards whose replicas aren't listed in the file, so they can't be moved there. */
@@ -41,10 +45,12 @@ struct shards_on {
 
 /* Returns the service of a shard by binary search. */
 uint32_t model_service_of(const struct model *m, uint32_t shard);
+/* Returns the number of replicas. */
 static inline uint32_t shard_size(const struct model *m, uint32_t shard)
 {
 	return m->first_replica[shard + 1] - m->first_replica[shard];
 }
+/* Returns the domain of each replica, in listed order. */
 static inline const domain_id *shard_places(const struct model *m, uint32_t shard)
 {
 	return m->replicas + m->first_replica[shard];
@@ -54,6 +60,7 @@ static inline domain_id member_home(const struct model *m, uint32_t shard, uint3
 {
 	return (m->homes ? m->homes : m->replicas)[m->first_replica[shard] + i];
 }
+/* Returns the enum role of each replica, in listed order. */
 static inline const uint8_t *shard_roles(const struct model *m, uint32_t shard)
 {
 	return m->rolesets[m->shards[shard].roles].roles;

@@ -1,4 +1,9 @@
-/* shown_services - the services that people see: all but the parts that the loader adds. */
+/*
+ * shown_services - the services that people see.
+ *
+ * These are all but the *parts*: services that the loader adds to model the inside of replicas,
+ * such as the zones of a region.
+ */
 #ifndef MODEL_SHOWN_SERVICES_H
 #define MODEL_SHOWN_SERVICES_H
 
@@ -11,12 +16,15 @@ static inline bool shard_is_of_part(const struct model *m, uint32_t shard)
 }
 uint32_t model_count_shown_services(const struct model *m);
 uint32_t model_count_shown_shards(const struct model *m);
-/* Lists them for the caller to free: each service of the file, followed by its quorums. */
+/*
+ * Returns the numbers of the shown services: each service of the file, followed by the quorums that
+ * the loader added for it. The caller frees the array.
+ */
 uint32_t *model_list_shown_services(const struct model *m);
 
-/* A replica that is a whole zone or region is more than one machine. */
+/* Returns whether a shard has one replica, which is on a machine and not a whole zone or region. */
 bool shard_is_on_one_machine(const struct model *m, uint32_t shard);
-/* Returns whether a service is such a shard. The grid can show all of these in one line. */
+/* Returns whether a service has a single shard, which is on one machine. */
 bool service_has_one_replica(const struct model *m, uint32_t service);
 
 #endif

@@ -1,8 +1,8 @@
 /*
  * single_shard_model - a model with one shard in the domains of another model
  *
- * It evaluates the shard at other locations. It has the semantics and requirements of its service,
- * but no dependencies.
+ * Searches use it to try a shard at other locations. The shard has the semantics and requirements
+ * of its service, but no dependencies.
  */
 #ifndef MODEL_SINGLE_SHARD_MODEL_H
 #define MODEL_SINGLE_SHARD_MODEL_H

@@ -25,18 +25,18 @@
  */
 struct attributes {
 	double down;          /* probability of being down */
-	duration mtbf, mttr;
-	duration rtt;
+	duration mtbf, mttr;  /* mean time between failures, and to repair */
+	duration rtt;         /* round-trip time between two domains inside */
 	/*
 	 * Bandwidth between two domains inside, in bytes per second in each direction, and the price
 	 * per GB. Shared domains have neither.
 	 */
 	double bandwidth, price;
-	/* bytes that the disks of a machine can hold, and hold; only of topology domains */
+	/* bytes that a machine's disks can hold, and bytes in use; only for topology domains */
 	double capacity, used;
 	/*
-	 * What a machine carries at peak: an amount, or a share of what it can carry, 0.6 for "60%".
-	 * `max_load` is what it can carry, in the unit that the file uses for all loads.
+	 * A machine's peak load is either an amount (`load`) or a share of its capacity (`load_share`,
+	 * 0.6 for "60%"). `max_load` is that capacity, in the unit that the file uses for all loads.
 	 */
 	double load, load_share, max_load;
 };
@@ -52,6 +52,7 @@ struct domain {
 	struct src_pos pos;
 };
 
+/* A shared domain: domains from any branches of the tree that fail together. */
 struct shared {
 	str_id name, kind; /* kind is free text, and may be empty */
 	domain_id *members;
@@ -61,9 +62,12 @@ struct shared {
 	 * that member, but no domain fails
 	 */
 	bool apart;
-	/* It has no members, and only stands for an external service, so that actions can name that. */
+	/*
+	 * It has no members, and only stands for an external service, so that actions can name the
+	 * service.
+	 */
 	bool is_external;
-	uint32_t service; /* if it is external */
+	uint32_t service; /* with `is_external`: the service that it stands for */
 	struct attributes attributes;
 	struct src_pos pos;
 };
@@ -72,7 +76,7 @@ struct shared {
 struct link {
 	domain_id a, b;
 	duration rtt;
-	double bandwidth, price;
+	double bandwidth, price; /* as in struct attributes */
 };
 
 /* Returns whether a level is a default one that the topology doesn't have. */
@@ -95,12 +99,14 @@ static inline bool domain_goes_down_with_children(const struct model *m, domain_
 {
 	return domain_has_children(m, d) && !m->domains[d].has_managed;
 }
+/* Returns whether `inner` is `outer` or inside it. */
 static inline bool domain_contains(const struct model *m, domain_id outer, domain_id inner)
 {
 	return inner >= outer && inner < m->domains[outer].end;
 }
 /* Returns the attributes of a place. Unset ones of a topology domain come from its level. */
 struct attributes place_attributes(const struct model *m, place_id p);
+/* Returns whether a place is the shared domain that stands for an external service. */
 static inline bool place_is_external(const struct model *m, place_id p)
 {
 	return p >= m->ndomains && m->shared[p - m->ndomains].is_external;

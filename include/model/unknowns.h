@@ -21,25 +21,26 @@
 
 struct changed_semantics;
 
+/* What is true if an unknown turns out badly. "Its" refers to the unknown. */
 enum interpretation {
-	/* those that a file can state */
-	INTERPRET_NONE,     /* none is known: the unknown is only named, if a step takes its machines */
-	INTERPRET_STATE,    /* its machines are down, but up if the step takes them */
+	/* interpretations that a file can state */
+	INTERPRET_NONE,     /* none is known: it is only mentioned, if a step takes its machines down */
+	INTERPRET_STATE,    /* its machines are down, except those that the step itself takes down */
 	INTERPRET_MORE,     /* an unseen shard without a spare is on each of its machines */
-	INTERPRET_LOCATION, /* its machines are in the domain that the step takes at its level */
+	INTERPRET_LOCATION, /* its machines are in whichever domain of `level` the step takes down */
 	INTERPRET_VALUE,    /* the service has another setting, or another system */
 	INTERPRET_BUDGET,   /* a drain that evicts more than `spare` of its pods never ends */
 	/* a step that takes more than `spare` of its pods stops an unlisted workload */
 	INTERPRET_EVICTION,
 	INTERPRET_LEADER, /* any member of the service leads, not necessarily the first */
-	/* those that come from systems */
+	/* interpretations that come from systems */
 	INTERPRET_SERVICE, /* the service needs another one, whose members are on its own machines */
 	INTERPRET_MANUAL,  /* nothing replaces the leaders of the service */
 	INTERPRET_COPIES,  /* not each listed machine has a copy, but only service.usual_copies */
 	INTERPRET_SPREAD,  /* all copies can be in one domain */
-	INTERPRET_STATED,  /* the stated one is less favorable: named if the service stops */
+	INTERPRET_STATED,  /* the model already has the worse case: mentioned if the service stops */
 	INTERPRET_PLACE,   /* its replicas are wherever a failure hurts most: see `level` */
-	INTERPRET_CLIENTS, /* clients stay on the old leader: only named, after a failover */
+	INTERPRET_CLIENTS, /* clients stay on the old leader: only mentioned, after a failover */
 	INTERPRETATIONS
 };
 #define STATED_INTERPRETATIONS (INTERPRET_LEADER + 1)
@@ -47,8 +48,8 @@ extern const char *const interpretation_names[INTERPRETATIONS];
 
 /* The dependency that a service has under INTERPRET_SERVICE. */
 struct suspected_need {
-	uint32_t service; /* the file has it, although `needs` lacks it; otherwise NO_SERVICE */
-	uint32_t members; /* how many it usually has; 0 if it usually runs on other machines */
+	uint32_t service; /* a service of the file that `needs` doesn't list; otherwise NO_SERVICE */
+	uint32_t members; /* its usual number of members; 0 if it usually runs on other machines */
 	enum need_mode mode;
 };
 
@@ -56,35 +57,35 @@ struct unknown {
 	const char *id;      /* for --assume: "kafka-controllers" */
 	/* It has at least one of these two texts. */
 	const char *text;    /* what is unknown, as a clause: "n3 isn't in status.txt" */
-	const char *assumes; /* what the stated model rests on: "a majority of sentinels" */
-	const char *worse;   /* for INTERPRET_VALUE, if plausible: "min_insync is 2" */
+	const char *assumes; /* what the stated model assumes: "a majority of sentinels" */
+	const char *worse;   /* for a plausible INTERPRET_VALUE, the worse case: "min_insync is 2" */
 	const char *run;     /* the command that settles it, or NULL */
 	const char *fix;     /* what to write in the file, or NULL */
 	enum interpretation interpretation;
 	/*
 	 * The input has evidence for the interpretation, or it is the usual setup, so a yes must hold
-	 * under it. Other unknowns, such as rare settings, are only named below an answer that rests on
-	 * them.
+	 * under it. Other unknowns, such as rare settings, are only mentioned below an answer that
+	 * depends on them.
 	 */
 	bool is_plausible;
 	bool is_listed;      /* the section `doubts` or an export states it */
 	bool is_of_exports;  /* it is about exports that were read now, not about a file */
 	bool is_assumed;     /* the user has settled it: see model_assume() */
 	uint32_t service;    /* or NO_SERVICE */
-	domain_id *machines; /* sorted; none stands for all */
+	domain_id *machines; /* the machines that it is about, sorted; an empty list means all */
 	uint32_t nmachines;
 	/*
 	 * For INTERPRET_MORE, INTERPRET_BUDGET and INTERPRET_EVICTION: the number of pods that a step
-	 * may take. With any, `machines` has a machine once for each of its pods.
+	 * may take down. If it isn't 0, `machines` has a machine once for each of its pods.
 	 */
 	uint32_t spare;
 	bool is_movable;     /* evicted pods have no data, and start wherever there is room */
 	/*
 	 * For INTERPRET_MORE: the name of a service with a single replica, or NULL. A drain only
-	 * restarts that elsewhere, and the unknown decides whether it may.
+	 * restarts this service elsewhere, and the unknown decides whether it may.
 	 */
 	const char *restarts;
-	const char *workload; /* "NAME.NAMESPACE" if it is about the pods of one, or NULL */
+	const char *workload; /* "NAME.NAMESPACE" if it is about the pods of one workload, or NULL */
 	/*
 	 * For INTERPRET_LOCATION; can be LEVEL_SHARED. For INTERPRET_PLACE, the level of the zones
 	 * among which a provider has chosen, or 0 if replicas are on any machine in their domains.
@@ -96,7 +97,7 @@ struct unknown {
 	 * shards. It applies to steps with one of these actions: 1 << enum verb.
 	 */
 	uint32_t verbs;
-	struct suspected_need need;
+	struct suspected_need need; /* for INTERPRET_SERVICE */
 	/* for INTERPRET_VALUE: the setting, if `assumes` of the system lists it; otherwise NULL */
 	const struct assumed_setting *setting;
 	/* for INTERPRET_VALUE: what the service does then. NULL if the file has the setting */
@@ -110,7 +111,7 @@ static inline bool unknown_is_open(const struct unknown *u)
 	return u->is_plausible && !u->is_assumed;
 }
 
-/* Iterates over pointers to the unknowns about service `v`, or with NO_SERVICE about none. */
+/* Iterates over pointers to the unknowns about service `v`, which can be NO_SERVICE. */
 #define UNKNOWNS_EACH(d, m, v) \
 	for (const struct unknown *d = unknowns_first_from((m), (v)); \
 	     d < (m)->unknowns + (m)->nunknowns && d->service == (v); d++)
@@ -118,8 +119,8 @@ static inline bool unknown_is_open(const struct unknown *u)
 const struct unknown *unknowns_first_from(const struct model *m, uint32_t service);
 
 /*
- * Settles all unknowns whose ID matches a pattern as stated, in a model that no engine uses yet.
- * Returns false if there is none.
+ * For --assume: settles all unknowns whose ID matches a pattern in favor of the stated model. No
+ * engine may use the model yet. Returns false if no ID matches.
  */
 bool model_assume(struct model *m, const char *pattern);
 /* Returns whether nothing shows which member of a service leads. */

@@ -1,7 +1,16 @@
 /*
- * catalog - the built-in systems: the files of src/systems, embedded at build time
+ * catalog - the built-in systems: the YAML files in src/systems, embedded at build time.
  *
- * A file is read when it is first asked for. Results last as long as the program.
+ * A *system* describes a product, such as Kafka. This directory finds systems by name, and reads
+ * what they say about the product. loader/system reads how they behave.
+ *
+ *   struct embedded       the name and text of a file; a pointer to one identifies a system
+ *   struct catalog_entry  what has been read from that file
+ *   struct product        its names, fixes and recovery procedures (product.h)
+ *   struct pod_signs      how to recognize its pods in Kubernetes (pod_signs.h)
+ *
+ * A file is read when it is first asked for. Entries are constant, and last as long as the program.
+ * Adding a system takes no C code: see docs/dev/contributing.md.
  */
 #ifndef SYSTEMS_CATALOG_H
 #define SYSTEMS_CATALOG_H
@@ -40,10 +49,13 @@ static inline const struct embedded *system_base(const struct embedded *system)
 
 /* Returns the systems that have the key `kubernetes`. It reads all files. */
 struct pod_products builtin_pod_products(void);
-/* Returns that key of a system, or empty signs if it has none. `name` can be unknown or NULL. */
+/*
+ * Returns a system's `kubernetes` key, or empty signs if it has none. `name` can be unknown or
+ * NULL.
+ */
 const struct pod_signs *builtin_pod_signs(const char *name);
 
-/* Returns whether the system has roles for replicas without one. Otherwise, these are voters. */
+/* Returns whether the system sets default roles. Otherwise, replicas are voters by default. */
 bool system_has_roles(const struct embedded *system);
 /* Returns whether a word is one of the system's `keywords` or a part of its name. */
 bool system_has_keyword(const struct embedded *system, const char *word);
@@ -68,24 +80,33 @@ bool names_cloud_provider(const char *name);
  * them, in the arena. Returns NULL for other names.
  */
 const char *const *system_choices_for(const char *name, struct arena *arena);
-/* How the replicas of a service are listed: see ambiguous.yaml. */
+/*
+ * Where the replicas of a service are: none are listed, on one machine or zone, on several zones of
+ * a region, on one whole region, or in several regions. See ambiguous.yaml.
+ */
 enum replica_layout {
 	LAYOUT_WITHOUT_REPLICAS, LAYOUT_ALONE, LAYOUT_ON_ZONES, LAYOUT_ON_REGION, LAYOUT_ON_REGIONS,
 	LAYOUT_OTHER
 };
 /* Returns the system that an ambiguous name means for a service with this layout, or NULL. */
 const char *system_of_layout(const char *name, enum replica_layout layout, struct arena *arena);
-/* Returns what such a product does with several replicas and no further tools, or NULL. */
+/*
+ * For an ambiguous name, returns the system that the product has with several replicas and no
+ * further tools: "primary-standby" for "postgres". Or NULL.
+ */
 const char *system_plain_for(const char *name, struct arena *arena);
-/* Returns the usual one of several setups, which may promise too much; or NULL. */
+/*
+ * For an ambiguous name, returns the system of the usual setup, which may promise too much. Or
+ * NULL.
+ */
 const char *system_likely_for(const char *name, struct arena *arena);
 /* Returns whether a service sets a key to a value that fits a pattern. */
 typedef bool setting_test(const void *context, const char *key, const char *pattern);
 /* Returns the system that a built-in one becomes with the settings of a service, or NULL. */
 const char *system_of_settings(const char *system, setting_test *has, const void *context);
-/* Returns the names that have a system for some layout, followed by NULL. */
+/* Returns the ambiguous names that system_of_layout() can resolve, followed by NULL. */
 const char *const *system_names_for_layouts(struct arena *arena);
-/* Lines of the same kind for a product that isn't known. */
+/* Lines as from system_choices_for(), with general systems to suggest for an unknown product. */
 extern const char *const basic_systems[];
 /* Offers all names for which system_meant_by() has a system. */
 void system_offer_names(struct did_you_mean *s);

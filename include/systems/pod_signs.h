@@ -1,7 +1,7 @@
 /*
  * pod_signs - the key `kubernetes` of a system: how its pods are recognized, and how many it needs
  *
- * Lists of patterns are those of fnmatch. A text matches a list if it matches one of its patterns,
+ * Patterns have the syntax of fnmatch(). A text matches a list if it matches one of its patterns,
  * and none of those that begin with "!".
  */
 #ifndef SYSTEMS_POD_SIGNS_H
@@ -23,7 +23,7 @@ enum member_need {
 enum container_fact {
 	FACT_CONTAINER, /* its name */
 	FACT_COMMAND,   /* its command and arguments in one line, with a space before and after each */
-	FACT_ARGUMENT,  /* one of these words */
+	FACT_ARGUMENT,  /* any one word of its command and arguments */
 	FACT_ENV,       /* a variable, as NAME=VALUE */
 	FACT_PORT,      /* the name of a port */
 	FACT_CLAIM,     /* the name of a volume claim of its pod */
@@ -32,7 +32,7 @@ enum container_fact {
 
 enum container_role {
 	CONTAINER_VOTER,
-	CONTAINER_ONLY_VOTER,   /* it has no part of the data besides */
+	CONTAINER_ONLY_VOTER, /* it votes, but stores no part of the data */
 	CONTAINER_ARBITER,
 	CONTAINER_WITHOUT_DATA, /* such as a replica of a master, or a node that only routes requests */
 	CONTAINER_CLIENT,       /* it has the image of the system, but isn't a member */
@@ -54,17 +54,18 @@ struct container_rule {
 };
 
 struct pod_signs {
-	struct text_array images;
+	struct text_array images;   /* patterns for the container image */
 	struct text_array labels;   /* as KEY=VALUE; for pods whose containers show no system */
 	enum member_need need;
-	bool divides_data;          /* among its pods; always with NEEDS_DATA */
-	uint32_t copies;            /* of each part, of which a majority must be up; 0 if not known */
-	bool has_erasure_sets;      /* its arguments name servers and drives, as those of MinIO do */
+	bool divides_data;     /* each pod has only a part of the data; always with NEEDS_DATA */
+	uint32_t copies;       /* copies of each part; a majority must be up. 0 if not known */
+	bool has_erasure_sets; /* its arguments name servers and drives, as in MinIO */
 	const struct container_rule *rules;
 	uint32_t nrules;
 	const char *group_label;    /* joins workloads that each have one copy of the data; or NULL */
-	struct text_array no_votes_with; /* a configuration with which any one pod is enough */
-	/* The others are for exports, and can be NULL. */
+	/* patterns for configuration text with which pods don't vote, so any one is enough */
+	struct text_array no_votes_with;
+	/* The remaining members are for exports. The texts can be NULL. */
 	enum cordon_reaction on_cordon;
 	const char *voters;         /* the system of the pods that vote, if that is another one */
 	const char *without_leader; /* the system to assume as well if no label shows the leader */

@@ -1,7 +1,7 @@
 /*
  * product - what the definition of a system says about its product, besides how it behaves
  *
- * Built-in systems and those of a placement file have the same keys, and the same reader.
+ * Built-in systems and systems in a placement file have the same keys, and the same reader.
  */
 #ifndef SYSTEMS_PRODUCT_H
 #define SYSTEMS_PRODUCT_H
@@ -11,18 +11,20 @@
 #include "yaml/errors.h"
 #include "yaml/tree.h"
 
-/* What a system stands for if that isn't one product. */
+/* Whether a system stands for one product, any group of voters, or any instances without votes. */
 enum generality { GENERAL_NOT, GENERAL_QUORUM, GENERAL_INSTANCES };
 
 struct product {
-	struct text_array names; /* besides that of the system */
+	struct text_array names; /* other names that mean this system */
 	struct shard_name shard_name;
 	enum purpose purpose;
-	bool states_purpose;
+	bool states_purpose; /* the definition sets `purpose` */
 	enum generality general;
-	/* the name is newer than the first release, so a namesake in a file is unrelated */
+	/*
+	 * the system was added after the first release, so a user's system with its name is unrelated
+	 */
 	bool is_late;
-	struct text_array late_params;
+	struct text_array late_params; /* parameters that were added after the system's release */
 	const struct pod_signs *pods; /* or NULL */
 	const struct offers *offers;  /* or NULL */
 	const struct procedures *procedures; /* or NULL */

@@ -6,10 +6,11 @@
 
 struct zone_setting {
 	const char *key;
-	struct text_array several, one; /* its values, by the number of zones */
+	struct text_array several, one; /* the values that mean several zones, and one zone */
 };
 
 struct zone_option {
+	/* the product names and built-in systems that it applies to */
 	struct text_array names, systems;
 	bool is_usual;                       /* it has several zones unless the file says otherwise */
 	const struct zone_setting *settings; /* the vendor's own one is the first */

@@ -27,10 +27,14 @@ struct load_errors {
 	size_t errors_before;    /* in `diags`, before loading */
 };
 
-/* Like diag_error(). Names in the message must come from load_shown_name() or load_shown_text(). */
+/*
+ * Reports an error, like diag_error(). The result is never NULL, even for a duplicate. Names in the
+ * message must come from load_shown_name() or load_shown_text().
+ */
 __attribute__((format(printf, 4, 5)))
 struct diag *load_error(struct load_errors *f, enum load_code code, struct src_pos pos,
                         const char *fmt, ...);
+/* Adds a second position to an error, with a note such as "first occurrence", which it borrows. */
 void load_error_also(struct diag *d, struct src_pos also, const char *message);
 /* Adds the hint "did you mean 'x'?" if a similar name was found. */
 void load_error_suggest(struct load_errors *f, struct diag *d, const struct did_you_mean *s);
@@ -57,8 +61,8 @@ static inline const char *load_shown_text(struct load_errors *f, const char *tex
 bool load_may_suggest(struct load_errors *f, size_t candidates);
 
 /*
- * Reports errors that were taken for consequences if nothing else explains why the source can't be
- * loaded. Call it at the end of a load that has failed. Afterwards, there is at least one error.
+ * Call it at the end of a load that has failed. If no other error explains the failure, it reports
+ * the errors that were hidden as mere consequences. Afterwards, there is at least one error.
  */
 void load_errors_finish(struct load_errors *f);
 void load_errors_release(struct load_errors *f);

@@ -26,14 +26,14 @@ struct text_node {
 	bool flow;                    /* a list or mapping in brackets */
 	char quote;                   /* quote of a scalar, ' or "; 0 if there is none */
 	bool ignored;                 /* inside an ignored key, "x-..." */
-	uint8_t fate;                 /* for the caller */
+	uint8_t fate;                 /* free for the caller to use */
 	size_t start, content, end;   /* offsets in bytes; `content` is after its anchor and tag */
 	const char *text;             /* text of a scalar */
 	size_t len;
 	/* anchor of the node, or the one that an alias refers to; can be NULL */
 	const char *anchor;
 	struct text_node *first, *last, *next; /* children; in a mapping: key, value, key, value */
-	struct text_node *target;     /* of an alias */
+	struct text_node *target;              /* for an alias: the node that it refers to */
 	/* all aliases of this node, in file order */
 	struct text_node *aliases, *last_alias, *next_alias;
 	struct text_entry *entry;     /* requested entry with this value, or NULL */
@@ -52,7 +52,10 @@ struct text_nodes {
 	VEC(struct text_node *) latest; /* by name: the latest node with this anchor */
 };
 
-/* Reads a file that can be loaded. `entries` must be sorted by position, without duplicates. */
+/*
+ * Finds the key and value of each entry in a file that is known to load. `entries` must be sorted
+ * by position, without duplicates.
+ */
 void nodes_read(struct text_nodes *nodes, const struct source *source, struct text_entry *entries,
                 size_t nentries);
 void nodes_release(struct text_nodes *nodes);

@@ -15,6 +15,7 @@
 #include "base/diag.h"
 #include "yaml/source.h"
 
+/* EVENT_STOP: reading has been given up. EVENT_LIST and EVENT_MAPPING start their nodes. */
 enum node_event_kind {
 	EVENT_STOP, EVENT_SCALAR, EVENT_ALIAS, EVENT_LIST, EVENT_LIST_END, EVENT_MAPPING,
 	EVENT_MAPPING_END, EVENT_DOCUMENT /* its start */, EVENT_END /* of the file */,
@@ -28,7 +29,7 @@ struct node_event {
 	bool replayed;      /* comes from the tape of events.c */
 	uint32_t tape;      /* index on the tape, or NO_TAPE */
 	const char *text;   /* text of a scalar, NUL-terminated, or name of an alias */
-	uint32_t len;       /* of the text of a scalar */
+	uint32_t len;       /* length of a scalar's text in bytes */
 	struct src_pos pos;
 	const char *anchor; /* name of its anchor, or NULL; not replayed */
 };
@@ -49,8 +50,9 @@ void yaml_reader_free(struct yaml_reader *r);
 
 /* Returns the next event, or NULL after the end or an error. It is valid until the next call. */
 const struct node_event *yaml_reader_next(struct yaml_reader *r);
+/* Returns the error after which yaml_reader_next() has returned NULL. */
 const struct yaml_problem *yaml_problem(const struct yaml_reader *r);
-/* The first value so far with a tag, such as !!binary. Line 0: there is none. */
+/* Returns the position of the first value so far with a tag, such as !!binary; or line 0. */
 struct src_pos yaml_first_tag(const struct yaml_reader *r);
 
 #endif

@@ -1,4 +1,22 @@
-/* source - the text of a file and its lines, with the other files that are loaded with it */
+/*
+ * source - the text of a file and its lines, with the other files that are loaded with it.
+ *
+ * This is the main header of yaml, which knows YAML syntax, but not what a placement means.
+ * Everything starts from a struct source, which can be read in these ways:
+ *
+ *   reader.h   a stream of events as they are written
+ *   events.h   a stream with aliases expanded, for placement files, which can be huge
+ *   tree.h     a whole tree of values, for manifests and other small files
+ *   nodes.h    the byte ranges of chosen nodes, for editing the text
+ *
+ * Errors are collected with their positions (errors.h), and have stable codes (codes.h).
+ *
+ * Invariants:
+ * 1. Only this directory uses libyaml.
+ * 2. A source converts UTF-16 and UTF-32 to UTF-8. Lines and columns count from 1.
+ * 3. Files are untrusted, so their size, their nesting and their growth by aliases are limited: see
+ *    the MAX_ constants here and in events.h, and struct load_budget.
+ */
 #ifndef YAML_SOURCE_H
 #define YAML_SOURCE_H
 
@@ -40,7 +58,7 @@ struct source {
 	bool not_on_disk;     /* private: includes can't be read from disk */
 	/* for a source from source_from_text; set it before loading. NULL: includes are errors */
 	const struct include_provider *provider;
-	/* load of machines without one, as a share, or NULL; set it before loading */
+	/* the default load of machines (0.6 for 60%), or NULL; set it before loading */
 	const double *usual_load;
 	bool is_imported;     /* the text was made from exports or manifests; set it before loading */
 	struct source_files *files; /* private: the other files that are loaded together, or NULL */
@@ -111,7 +129,7 @@ const char *const *source_missing_files(const struct source *s, size_t *ret_n);
 /* Replaces the text of a source but keeps its other files. */
 void source_set_text(struct source *s, const char *text, size_t len);
 
-#define MAX_FILES 4096u /* that can be loaded together, including the main file */
+#define MAX_FILES 4096u /* files that can be loaded together, including the main file */
 
 /* A file other than the main file. */
 struct other_source {

@@ -11,12 +11,12 @@ struct yaml_meaning {
 	char *json;          /* allocated with malloc, as is `fault`; NULL after an error */
 	size_t len;
 	char *fault;         /* error message, or NULL */
-	struct src_pos pos;
+	struct src_pos pos;  /* position of the error */
 };
 
 /*
- * Converts an export from YAML to JSON, for import_options.yaml. The limits for placement files
- * apply. Aliases are errors, because exports don't have any.
+ * Converts an export from YAML to JSON, as the callback `yaml` in struct import_options. The limits
+ * for placement files apply. Aliases are errors, because exports don't have any.
  */
 void yaml_to_json(const char *text, size_t len, struct yaml_meaning *ret);
 

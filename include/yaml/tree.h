@@ -15,18 +15,18 @@
 struct yaml_node {
 	enum yaml_kind { YAML_TEXT, YAML_LIST, YAML_MAPPING } kind;
 	bool plain;                     /* a scalar without quotes */
-	uint32_t len;                   /* of `text` */
+	uint32_t len;                   /* length of `text` in bytes */
 	struct src_pos pos;
-	const char *text;               /* of a scalar */
+	const char *text;               /* for a scalar */
 	const struct yaml_node *first;  /* the first item of a list, or the first key of a mapping */
-	const struct yaml_node *value;  /* of a key */
-	const struct yaml_node *next;
+	const struct yaml_node *value;  /* for a key: its value */
+	const struct yaml_node *next;   /* the next item or key, or NULL */
 	uint32_t size;                  /* nodes in it, with aliases expanded */
 };
 
 struct yaml_tree {
 	struct arena arena;                     /* has all nodes and texts */
-	VEC(const struct yaml_node *) documents; /* those that are not empty */
+	VEC(const struct yaml_node *) documents; /* the root of each document that isn't empty */
 	struct src_pos first_tag;                /* see yaml_first_tag() */
 };
 
@@ -37,9 +37,12 @@ struct yaml_tree {
 bool yaml_tree_read(struct yaml_tree *t, const struct source *source, struct diag_list *diags);
 void yaml_tree_release(struct yaml_tree *t);
 
-/* The value of a key, also of a merged mapping. NULL: `mapping` is no mapping or lacks the key. */
+/*
+ * Returns the value of a key, also from a mapping that is merged with "<<". Returns NULL if
+ * `mapping` isn't a mapping or lacks the key.
+ */
 const struct yaml_node *yaml_get(const struct yaml_node *mapping, const char *key);
-/* The value at the end of a path of keys, such as "spec.template.metadata". */
+/* Returns the value at the end of a path of keys, such as "spec.template.metadata", or NULL. */
 const struct yaml_node *yaml_path(const struct yaml_node *mapping, const char *path);
 /* The first item of a list, or the first key of a mapping. NULL: `node` has none. */
 static inline const struct yaml_node *yaml_first(const struct yaml_node *node)

@@ -12,9 +12,11 @@
  * engine_with_members() caches the engines for other members, for undo and redo, and
  * carry_transition() translates what is known about each shard.
  *
- * A shard can have 50,000 replicas, so size new scratch arrays by their shard, and never clear one
- * of MAX_REPLICAS as a whole. `replicas_evaluated` counts the work of all engines, so that tests
- * can check its growth without a clock.
+ * Large shards stay fast because a failure is a list of the replicas that it changes. Equivalent
+ * lists have the same code (change_codes.c), and in trial steps the first one stands in for the
+ * others (stand_ins.c). A shard can have 50,000 replicas, so size new scratch arrays by their
+ * shard, and never clear one of MAX_REPLICAS as a whole. `replicas_evaluated` counts the work of
+ * all engines, so that tests can check its growth without a clock.
  */
 #ifndef ENGINE_ENGINE_P_H
 #define ENGINE_ENGINE_P_H
@@ -65,7 +67,7 @@ struct needs {
 	VEC(struct local_need) local_needs;
 	/* [nservices] the first local need for each service, or NO_LOCAL_NEED */
 	uint32_t *first_local_need;
-	/* [ndomains] number of a domain among those of its level; NULL without local needs */
+	/* [ndomains] the index of a domain within its level; NULL without local needs */
 	uint32_t *rank;
 	/* [level][rank] the reverse, for levels with local needs */
 	domain_id *domain_at_rank[MAX_LEVELS + 1];
@@ -97,18 +99,19 @@ struct transition {
 	uint32_t before, after;  /* numbers of shard_states */
 	uint64_t code;           /* hash of the input: see faults_code() */
 	const uint8_t *events;   /* as in step_input */
-	bool accept, restore;
+	bool accept, restore;    /* the step forces a recovery, or restores a backup */
 	bool partitioned;
 	uint8_t limits;          /* LIMIT_* bits of the step */
 	uint8_t steadiness;      /* enum steadiness: computed on demand */
 	uint32_t needs_met;      /* 1 + transition_with_needs_met(), or 0 until that is called */
 	struct outcome outcome;
 };
+/* Whether a further step without actions leaves the outcome as it is. */
 enum steadiness { STEADINESS_UNKNOWN, STEADY, UNSTEADY };
 
 /*
- * An outcome of outcome_after(). `failures` is their faults_code(), or code_of_changes() if a shard
- * has more than PACKED_REPLICAS.
+ * A cached result of outcome_after(). `failures` comes from faults_code(), or code_of_changes() if
+ * a shard has more than PACKED_REPLICAS.
  */
 struct known_outcome {
 	uint64_t failures;
@@ -158,7 +161,8 @@ struct engine {
 	struct known_outcome *known_outcomes; /* by hash; a new one replaces the old */
 	uint32_t nknown_outcomes;             /* a power of two, or 0 before the first */
 	uint64_t nstored_outcomes;            /* since the table was enlarged */
-	VEC(const struct shard_symmetry *) symmetries; /* of states of large shards: change_codes.c */
+	/* for the states of large shards: change_codes.c */
+	VEC(const struct shard_symmetry *) symmetries;
 	struct table symmetry_index;                   /* by the number of the shard_state */
 	struct table stand_ins;                        /* transitions by their changes: stand_ins.c */
 
@@ -179,10 +183,13 @@ struct engine {
 
 /* ---- marks.c ---- */
 
-/* Sets `tops` if it is NULL. Only states need it, and `suggest` has many engines without any. */
+/* Sets `tops` if it is NULL. Only states need it, and `suggest` has many engines without states. */
 void find_outermost_domains(struct engine *e);
 
-/* The domains of a place without those inside another one, in ascending order. */
+/*
+ * The domains of a place, without those inside another one: `list` in ascending order, or `one` if
+ * `list` is NULL.
+ */
 struct outermost_domains { domain_id one; const domain_id *list; uint32_t n; };
 static inline domain_id outermost_domain_at(const struct outermost_domains *t, uint32_t i)
 {
@@ -274,7 +281,7 @@ transition_id transition_with_needs_met(struct engine *e, transition_id s);
 const uint8_t *transition_unready(struct engine *e, transition_id s);
 /*
  * Evaluates the step of a transition again, to explain it. The result is valid until the next call.
- * For a shard with fewer copies than machines, it is that of the worst placement, and engine.copies
+ * For a shard with fewer copies than machines, it describes the worst placement, and engine.copies
  * has the index of each copy's machine.
  */
 struct eval *transition_eval(struct engine *e, transition_id s);
@@ -295,7 +302,7 @@ bool all_placements_fill(const struct engine *e, const struct shard_state *c);
 
 /* ---- change_codes.c ---- */
 
-/* Appends the replicas whose bytes differ. */
+/* Appends a change for each of the `n` replicas whose GONE_* bits differ between the arrays. */
 void list_fault_changes(const uint8_t *unchanged, const uint8_t *changed, uint16_t n,
                         fault_changes *ret);
 /*
@@ -356,6 +363,7 @@ bool same_outcomes(const struct outcome *a, const struct outcome *b);
 
 /* Computes whether an empty step would leave the outcome as it is, and caches the result. */
 bool transition_compute_steadiness(struct engine *e, transition_id s);
+/* Returns whether an empty step would leave the outcome as it is. */
 static inline bool transition_settled(struct engine *e, transition_id s)
 {
 	uint8_t steadiness = e->transitions.at[s].steadiness;
@@ -382,7 +390,9 @@ transition_id carry_transition(struct engine *from, struct engine *to, uint32_t 
 /* Returns whether replica `i` is a backup that still exists. */
 bool is_intact_backup(const struct shard_state *c, uint16_t i);
 bool has_intact_backup(const struct shard_state *c);
+/* Returns whether a member isn't new, and was up and running in the state before the change. */
 bool member_is_ready(const struct shard_state *c, const struct listed_member *m);
+/* Returns whether a member is ready, and has a copy that is in sync or follows the leader. */
 bool member_has_data(const struct shard_state *c, const struct listed_member *m);
 
 #endif

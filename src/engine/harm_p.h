@@ -4,7 +4,7 @@
 
 #include "engine/state_p.h"
 
-/* Shards with the same transitions. `shard` is the first one. */
+/* `n` shards that go from transition `was` to `is`. `shard` is the first one. */
 struct shard_change { transition_id was, is; uint32_t shard, n; };
 
 /*
@@ -13,39 +13,39 @@ struct shard_change { transition_id was, is; uint32_t shard, n; };
  */
 struct unvisited {
 	const struct state *then; /* after the step */
-	/* [nservices] pauses from dependencies, and if nothing had happened; NULL if none can occur */
+	/* [nservices] pauses from dependencies, with and without the step; NULL if none can occur */
 	const struct passed_pauses *now, *idle;
 	/* the following are computed on demand */
-	uint64_t *visited;        /* see visited_shards() */
-	uint32_t *writers;        /* [nservices] how many of these accept writes */
+	uint64_t *visited; /* bitmap of the shards that the step visited */
+	uint32_t *writers; /* [nservices] how many visited shards accept writes */
 };
 
 /* ---- harm.c ---- */
 
-/* Adds the new problems of the shards, and returns them. */
+/* Counts the new problems of these shards in `ret`, and returns their flags. */
 shard_flags count_harm(struct engine *e, const struct shard_change *c,
                        const struct passed_pause *passed, struct forecast_total *ret);
 
 /* ---- last_step.c ---- */
 
-/* Adds the shards of a service that the step didn't visit, and returns their pause. */
+/* Counts the unvisited shards of a service in `ret` if they pause too long. Returns that pause. */
 struct pause count_unvisited(struct unvisited *u, uint32_t service, struct forecast_total *ret);
 
 /* ---- inline, for hot loops ---- */
 
-/* Returns whether a pause is harm. Without the change, the shard would pause for `idle`. */
+/* Returns whether the pause `now` does harm. Without the change, it would be `idle`. */
 static inline bool is_harmful_pause(duration now, duration idle, duration accepted)
 {
 	return now && now != idle && (now == DURATION_NONE || now > accepted);
 }
 
-/* Old reads are worse than current ones, and better than none. */
+/* Returns whether reads have become stale or stopped. Stale reads are better than none. */
 static inline bool are_reads_worse(const struct outcome *was, const struct outcome *is)
 {
 	return !availability_serves(is->reads) && is->reads > was->reads;
 }
 
-/* A quick test, as most failures don't harm most of the millions of shards. */
+/* Returns false if a change certainly does no harm. This quick test rules out most shards. */
 static inline bool may_harm(const struct outcome *was, const struct outcome *is,
                             const struct passed_pause *passed)
 {
@@ -57,6 +57,7 @@ static inline bool may_harm(const struct outcome *was, const struct outcome *is,
 	       is->split | was->split | (is->rto != 0) | (passed->now.shared.length != 0);
 }
 
+/* Returns the pauses that a service gets from its dependencies. */
 static inline struct passed_pause passed_to(const struct unvisited *u, uint32_t service)
 {
 	static const struct passed_pause none;

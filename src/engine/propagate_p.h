@@ -1,11 +1,17 @@
-/* propagate - what the files share that move the shards of a step */
+/*
+ * propagate - moves the shards that a step affects to their next transitions.
+ *
+ * The pending work is in struct propagation (state_p.h). The functions named schedule_* and visit_*
+ * only add services and shards to it; move_service_shards() evaluates them.
+ */
 #ifndef ENGINE_PROPAGATE_P_H
 #define ENGINE_PROPAGATE_P_H
 
 #include "engine/state_p.h"
 
-#define NO_TRANSITION UINT32_MAX /* of a shard before its first one */
+#define NO_TRANSITION UINT32_MAX /* a shard has this before its first transition */
 
+/* What the input of a step can contain. The simpler kinds have faster paths. */
 enum input_kind {
 	INPUT_FAILURES,  /* only failures and the limits of dependencies */
 	INPUT_PARTITION, /* only failures and a partition into few segments */
@@ -15,10 +21,11 @@ enum input_kind {
 
 /* ---- affected_shards.c ---- */
 
+/* Marks a service as pending, unless state_follow() excludes it. */
 void schedule_service(struct state *s, uint32_t service);
-/* Visits all shards of a service. */
+/* Marks all shards of a service as affected. */
 void visit_all_shards(struct state *s, uint32_t service);
-/* The shards from `first` up to, but not including, `end` have been visited. */
+/* Clears the marks of the shards from `first` to `end` - 1, after they have been visited. */
 void forget_visits(struct state *s, uint32_t first, uint32_t end);
 /* Visits the shards with a local need in a domain where its availability may have changed. */
 void visit_local_changes(struct state *s);
@@ -38,14 +45,17 @@ enum input_kind input_kind_of(const struct state *s, uint32_t service);
 transition_id next_transition(struct state *s, uint32_t service, enum input_kind kind,
                               uint32_t shard, transition_id from);
 /*
- * A step can change any part of a million shards. So the first loop has no unpredictable branches:
- * it always writes to the lists, which have room, and only then advances their end.
+ * Moves the affected shards of a service to their next transitions, as far as *budget allows, and
+ * subtracts the work. Returns whether the service is done.
+ *
+ * A step can change any part of a million shards, so the loop has no unpredictable branches: it
+ * always writes to the lists, which have room, and only then advances their end.
  */
 bool move_service_shards(struct state *s, uint32_t service, uint64_t *budget);
 
 /* ---- startup_cycles.c ---- */
 
-/* Moves all shards of the cycle. Returns their number. */
+/* Moves all shards of a circular dependency to their next transitions. Returns their number. */
 uint64_t start_need_cycle(struct state *s, const struct need_cycle *cycle);
 
 #endif

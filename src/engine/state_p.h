@@ -5,6 +5,9 @@
  * domains that are down, and segments.c which of them can reach each other. affected_shards.c finds
  * the shards to visit. propagate.c moves each to its next transition, one service after another.
  * limits.c passes the effects on to dependent services.
+ *
+ * A mark says that a place was killed or drained. A transition is one step of one shard
+ * (engine_p.h). Limits are the effects of dependencies, as LIMIT_* bits (shard_p.h).
  */
 #ifndef ENGINE_STATE_P_H
 #define ENGINE_STATE_P_H
@@ -28,7 +31,7 @@ struct segments {
 	VEC(uint32_t) size; /* number of domains in each segment */
 	/* [n][words] bit matrix of segments that reach each other; NULL with one segment */
 	uint64_t *reaches;
-	uint32_t words;
+	uint32_t words;    /* in each row of `reaches` */
 	uint32_t *reached; /* [n] domains in reach, up to a majority; NULL with one segment */
 };
 
@@ -40,9 +43,9 @@ bool segments_add(struct segments *sg, const struct model *m, const struct cut *
 /* Computes which segments reach each other. Call it after segments_add() for all partitions. */
 void segments_find_reachable(struct segments *sg, const struct model *m, const struct cut *cuts,
                              size_t ncuts);
-/* Then computes `reached`. Domains that are `down` don't count. */
+/* Computes `reached`, after segments_find_reachable(). Domains that are `down` don't count. */
 void segments_count_reached(struct segments *sg, const struct model *m, const domain_id_list *down);
-/* The first two, starting without partitions. There must not be too many of them. */
+/* Computes the segments and `reaches` from scratch. The cuts must fit into MAX_SEGMENTS. */
 void segments_rebuild(struct segments *sg, const struct model *m, const struct cut *cuts,
                       size_t ncuts);
 void segments_copy(struct segments *to, const struct segments *from, const struct model *m);
@@ -56,10 +59,12 @@ static inline bool segments_separated(const struct segments *sg, uint16_t a, uin
 {
 	return sg->reaches && !(sg->reaches[(size_t)a * sg->words + b / 64] >> b % 64 & 1);
 }
+/* Returns whether two segments reach each other, only a common third one, or neither. */
 enum separation segments_separation(const struct segments *sg, uint16_t a, uint16_t b);
 
 /* ---- the state ---- */
 
+/* For undo: a shard's transition, and a place's enum mark, before a step. */
 struct visited_shard { uint32_t shard; transition_id was; };
 struct mark_change { place_id place; uint8_t was; };
 
@@ -73,9 +78,10 @@ struct step_record {
 	VEC(struct slow_mark) slow; /* the slow domains before the step, if it changed them */
 	bool slow_saved;
 	bool segments_changed;    /* by a partition, or by a network that failed or was repaired */
-	domain_id_list down_at_cut; /* that of the state before the step, if it changed segments */
+	domain_id_list down_at_cut; /* state.down_at_cut before the step, if it changed segments */
 	bool commands;            /* it has an accept or a restore, or `completes` */
-	bool completes;           /* it has a `repair`, and members may return without something */
+	/* it has a `repair`, which gives members what they lack: see `returns_without` */
+	bool completes;
 	bool heals;               /* a heal or a replacement had an effect */
 	bool meets_stopped;       /* with `heals`: some replicas were stopped before the step */
 	/* it changes members, or what is known of repairs; undone by replaying the previous steps */
@@ -99,15 +105,16 @@ struct need_counts {
 	uint16_t *segment;        /* [n]; NULL without partitions */
 	/* [n] shards with a replica in the domain that satisfy the need for clients in the segment */
 	uint32_t *availability;
-	uint32_t *alive;          /* [n] of these, shards with a replica in the domain that is up */
+	uint32_t *alive; /* [n] how many of these have a replica in the domain that is up */
 };
 
 /* A domain in which a local need may have become available or unavailable. */
 struct local_change { uint32_t local_need, rank; };
 
+/* The counts that decide whether a domain is gone. */
 struct mark_counts {
-	uint32_t killed_shared, drained_shared;   /* shared domains that the domain belongs to */
-	uint32_t children_live, children_present; /* that are up, and that are not lost */
+	uint32_t killed_shared, drained_shared;   /* its shared domains that are killed, and drained */
+	uint32_t children_live, children_present; /* its children that are up, and that are not lost */
 };
 
 struct repairs;
@@ -123,7 +130,7 @@ struct state {
 	struct engine *origin;       /* engine of the state before its first step */
 	struct engine *engine;
 	const struct model *model;
-	const struct shards_on *on;
+	const struct shards_on *on; /* the model's index of shards by domain */
 
 	/* marks.c */
 	uint8_t *mark;               /* enum mark of each place */
@@ -138,7 +145,7 @@ struct state {
 
 	/* actions.c */
 	VEC(struct cut) cuts;        /* in force, in the order of their creation */
-	VEC(struct cut) all_cuts;    /* the same and killed networks */
+	VEC(struct cut) all_cuts;    /* `cuts`, and the partitions from killed networks */
 	struct segments segments;
 	/* the domains that were down when the segments last changed; later failures move no leader */
 	domain_id_list down_at_cut;
@@ -158,19 +165,19 @@ struct state {
 	transition_id *at;            /* current transition of each shard */
 	struct population population;
 	VEC(domain_id) changed;      /* domains whose `gone` changed in the current step */
-	struct propagation *propagation; /* of the current step */
+	struct propagation *propagation; /* the remaining work of the current step */
 	VEC(uint32_t) followed;      /* services whose shards move; empty for all: see state_follow() */
 	bool *is_followed;           /* [nservices] the same as flags; NULL before the first list */
 	bool uses_stand_ins;         /* see state_use_stand_ins() */
-	size_t real_steps;           /* then, the number of steps before the first with stand-ins */
+	size_t real_steps; /* with stand-ins: the number of steps before the first that used them */
 
-	struct repairs *repairs;     /* repair.c: what they did; NULL before the first one */
+	struct repairs *repairs; /* repair.c: what repairs have done; NULL before the first one */
 
 	/* state.c */
 	VEC(struct step_record) history;
 	size_t position;             /* number of steps in force */
-	size_t log_bytes;
-	VEC(uint32_t) unsettled_at_start;
+	size_t log_bytes;            /* memory of the undo data */
+	VEC(uint32_t) unsettled_at_start; /* like step_record.unsettled, for the healthy state */
 	uint64_t version;
 
 	/* caches, which state_changed() forgets; NULL if not computed yet */
@@ -179,7 +186,7 @@ struct state {
 	struct assumed_needs *assumed_needs;
 	struct forecast_jobs *forecast_jobs;
 	double *used;                /* [ndomains] bytes on each machine: see repair/used_bytes.c */
-	struct summary *summaries;   /* of each service, then the total */
+	struct summary *summaries;   /* one for each service, then the total */
 	VEC(uint32_t) touched;       /* shards that the last step visited */
 	VEC(uint32_t) affected;      /* see state_affected() */
 	bool has_touched, has_affected;
@@ -203,7 +210,7 @@ struct state *compute_healthy_state(struct engine *e);
 void discard_undo_data(struct state *s, struct step_record *r);
 struct step step_copy(const struct step *step);
 void step_record_release(struct state *s, struct step_record *r);
-/* Must be called after each change of the shards. */
+/* Drops the state's caches. It must be called after each change of the shards. */
 void state_changed(struct state *s);
 /* Returns to the healthy state before the first step. Keeps the history. */
 void reset_to_healthy(struct state *s);
@@ -221,7 +228,8 @@ struct state *copy_for_trial(const struct state *from);
 
 /*
  * Shards are calm if they accept writes and reads without a pause, no replica waits or is stopped,
- * and an empty step would change nothing. All others are disrupted.
+ * and an empty step would change nothing. All others are disrupted. Pauses and waiting times begin
+ * at disrupted shards, so a step costs only what it affects.
  */
 struct disrupted { transition_id at; uint32_t service, nshards; };
 typedef VEC(struct disrupted) disrupted_list;
@@ -245,10 +253,12 @@ void population_release(struct population *p);
 /* ---- marks.c ---- */
 
 extern const uint8_t mark_gone_bits[]; /* GONE_* bits by enum mark */
+/* Returns whether a place is a network, whose failure separates its members but kills none. */
 static inline bool place_is_apart(const struct model *m, place_id p)
 {
 	return p >= m->ndomains && m->shared[p - m->ndomains].apart;
 }
+/* Clears all marks, so that every domain is up. */
 void marks_start(struct state *s);
 void marks_copy(struct state *to, const struct state *from);
 void marks_set(struct state *s, place_id p, enum mark mark);
@@ -275,9 +285,13 @@ struct assumed_mark {
 	uint8_t gone;
 	VEC(struct gone_above) above; /* sorted by domain */
 };
-/* For a network (`effect: apart`) it covers only the domains inside. */
+/*
+ * Returns the effect of a mark without setting it. The caller releases the result. For a network
+ * (`effect: apart`), it covers only the domains inside.
+ */
 struct assumed_mark assume_mark(const struct state *s, place_id p, enum mark mark);
 void assumed_mark_release(struct assumed_mark *assumed);
+/* These return the GONE_* bits that the mark would give a domain: one above the place, or any. */
 uint8_t assumed_gone_above(const struct assumed_mark *assumed, domain_id d);
 static inline uint8_t assumed_gone(const struct assumed_mark *assumed, const struct model *m,
                                    domain_id d)
@@ -296,6 +310,7 @@ static inline uint8_t assumed_gone(const struct assumed_mark *assumed, const str
 void apply_actions(struct state *s, struct step_record *r, enum effect *effects);
 /* Finds the larger sides after a change of the segments. Call it once `gone` is up to date. */
 void weigh_sides(struct state *s, struct step_record *r);
+/* These undo what a step did to the partitions, and to the slow domains. */
 void restore_cuts(struct state *s, const struct step_record *r);
 void restore_slow_marks(struct state *s, const struct step_record *r);
 
@@ -306,10 +321,10 @@ struct stopping_shard { uint32_t shard; bool stops_reads; };
 struct stopping_shard find_stopping_shard(const struct state *s, uint32_t service);
 /* Returns whether all shards of the service paused until a failure in one pool was detected. */
 bool stalls_all_pools(const struct state *s, uint32_t service);
-/* Changes what the service answers its dependents in `n` segments. */
+/* Applies the stop to the availabilities that the service's dependents see in `n` segments. */
 void stop_availability(struct service_availability *availability, uint32_t n,
                        struct stopping_shard by);
-/* Changes the outcome of a shard of the service, apart from its RTO. */
+/* Applies the stop to the outcome of another shard of the service, apart from its RTO. */
 void stop_with_shard(struct outcome *o, struct stopping_shard by);
 /*
  * Adds the shards of a service that have stopped in `s` only because another one has. `before` has
@@ -352,6 +367,9 @@ void local_needs_count(struct state *s, uint32_t service, uint32_t shard, transi
                        uint32_t by);
 /* Counts all shards of a service again. */
 void local_needs_recount(struct state *s, uint32_t service);
+/*
+ * Returns the index in needs.local_needs of a service's dependency number `need`, or NO_LOCAL_NEED.
+ */
 uint32_t local_need_of(const struct state *s, uint32_t service, uint32_t need);
 /* Returns whether a local need of a service is satisfied for a replica on domain d. */
 bool local_need_met(const struct state *s, uint32_t service, uint32_t need, domain_id d);
@@ -380,9 +398,9 @@ struct shard_scratch {
 	struct partition partition;
 	/* The members from here on have room for the largest shard, and aren't initialized. */
 	uint8_t faults[MAX_REPLICAS], events[MAX_REPLICAS];
-	uint16_t part_of[MAX_REPLICAS];
-	uint16_t segment[MAX_REPLICAS]; /* of each part */
-	uint8_t limits[MAX_REPLICAS], rank[MAX_REPLICAS]; /* of each part */
+	uint16_t part_of[MAX_REPLICAS];                   /* as in struct partition */
+	uint16_t segment[MAX_REPLICAS];                   /* the segment of each part */
+	uint8_t limits[MAX_REPLICAS], rank[MAX_REPLICAS]; /* as in struct partition */
 };
 /* Returns the input of a shard for the current state. Its arrays are in s->shard_scratch. */
 struct step_input state_input(const struct state *s, uint32_t service, uint32_t shard,
@@ -417,12 +435,12 @@ static inline struct cached_transition *cached_transition(struct transition_cach
 
 /* Returns whether the current step uses stand-ins, and nothing in it asks which replicas are up. */
 bool may_use_stand_ins(const struct state *s, uint32_t service);
-/* The same as transition_after(), but for a large shard it may be that of an equivalent step. */
+/* Like transition_after(), but for a large shard it may return an equivalent step's transition. */
 transition_id transition_of_stand_ins(struct engine *e, transition_id before,
                                       struct step_input input);
 /*
- * The same for a shard of a state, and a step that only changes marks, or one more mark. They take
- * no time for the replicas that stay as they are.
+ * The same for a shard of a state: after a step that only changes marks, and with one more mark.
+ * These functions take no time for the replicas that stay as they are.
  */
 transition_id transition_of_changed_domains(const struct state *s, uint32_t shard,
                                             transition_id from);
@@ -441,6 +459,7 @@ void propagation_undo(struct state *s, const struct step_record *r);
 
 /* ---- next_transition.c ---- */
 
+/* Sets the current transition of a shard, and updates the counts that depend on it. */
 void set_shard_transition(struct state *s, uint32_t service, uint32_t shard, transition_id at);
 
 /* ---- pauses.c ---- */
@@ -453,7 +472,7 @@ void find_passed_pauses(const struct state *s, const struct population *p, bool 
                         struct passed_pauses *ret);
 /* Returns the same as state_passed_pauses(), but for a following step without actions. */
 const struct passed_pauses *state_idle_pauses(const struct state *s);
-/* Returns what a step between two states of one engine passes to a service. */
+/* Returns the pauses that a service gets from dependencies in a step from `was` to `is`. */
 struct passed_pause passed_pause_between(const struct state *was, const struct state *is,
                                          uint32_t service);
 void pause_cache_free(struct pause_cache *c);
@@ -484,13 +503,14 @@ const struct outcome *state_storage_loss(const struct state *s, uint32_t service
  * and its storage. Returns NULL if no service has storage. The caller frees the array.
  */
 struct outcome *find_storage_losses(const struct state *s);
-/* Makes the fields about data at least as bad as those of `storage`. */
+/* Makes the fields about data at least as bad as in `storage`. */
 void add_storage_loss(struct outcome *o, const struct outcome *storage);
 
 /* ---- quick_forecast.c ---- */
 
 /* An unfinished computation of a place's forecast. */
 struct forecast_job {
+	/* its ID, and when it was last used: from the counters in forecast_jobs */
 	uint64_t serial, used;
 	struct state *shadow;     /* state for the trial step; NULL before it */
 	bool counted, taken;      /* the shards in the place are counted; the trial step is complete */
@@ -524,15 +544,15 @@ struct shard_stop { uint32_t shard; const struct action *by; };
 struct propagation {
 	struct step_record *r;
 	struct transition_cache transition_cache;
-	VEC(struct shard_stop) stops; /* of the step, sorted by shard */
-	const struct action *last_heal; /* of the step, or NULL */
+	VEC(struct shard_stop) stops;   /* the step's stops, sorted by shard */
+	const struct action *last_heal; /* the step's last heal, or NULL */
 	uint64_t *affected;       /* bitmap of the shards to visit */
-	size_t nvisits;           /* at most so many are left */
+	size_t nvisits;           /* an upper bound for the shards left to visit */
 	uint64_t *pending;        /* bitmap of services to visit, by position in needs.order */
 	uint32_t next;            /* no service before this position is pending */
 	uint32_t service;         /* the current service */
 	uint32_t shard;           /* none of its shards before this one is affected */
-	bool moving;
+	bool moving;              /* the current service has shards left to move */
 	bool without_accepts;     /* ignore the accepts of the step */
 	bool starting;            /* there is no previous state: shards get their healthy transitions */
 	bool members_changed;     /* members changed: cached inputs of shards are not valid */
@@ -565,7 +585,7 @@ uint16_t reported_replica(const struct state *s, uint32_t shard);
 typedef VEC(struct new_members) new_member_list;
 /* Replaces lost replicas. Adds shards with new members to `ret`, in ascending order. */
 void repair_members(struct state *s, new_member_list *ret);
-struct repairs *repairs_share(struct repairs *r); /* for a copy of the state */
+struct repairs *repairs_share(struct repairs *r); /* adds a reference, for a copied state */
 void repairs_release(struct repairs *r);
 
 /* ---- repair/return_members.c ---- */
@@ -583,12 +603,12 @@ void find_shards_affected_by_members(struct state *s, struct step_record *r,
 /* The same for the first state of an engine: all shards get their healthy transitions. */
 void start_all_shards(struct state *s, struct step_record *r);
 void propagation_release(struct state *s);
-/* Returns whether a pass over all shards is faster than so many model_shards_on() entries. */
+/* Returns whether a pass over all shards is faster than this many model_shards_on() entries. */
 bool is_pass_cheaper(const struct state *s, uint64_t entries);
 /* The shards that an accept, restore, add, remove or stop is for: `first` to `end` - 1. */
 struct shard_range { uint32_t first, end; };
 struct shard_range shards_of_command(const struct model *m, const struct action *a);
-/* Returns whether the shard is one of them. */
+/* Returns whether a shard is in shards_of_command(). */
 bool is_for_shard(const struct model *m, const struct action *a, uint32_t shard);
 /* Returns whether a `stop` or a `heal` concerns replicas in the domain. */
 bool is_for_domain(const struct model *m, const struct action *a, domain_id d);

@@ -1,8 +1,15 @@
 /*
  * loader - state of loading, and functions that the readers of sections share
  *
+ * This is also the main header of loader/sections, which has a file for each part of a placement
+ * file. struct loader has all state, and a struct record lists the keys of a mapping with their
+ * readers.
+ *
  * A reader is called at the first event of its value. It must consume the whole value, even if the
- * value is invalid.
+ * value is invalid. Functions named take_* consume a value, and parse_* work on a text that was
+ * already taken. A section that comes before what it refers to is stored on the tape
+ * (yaml/events.h), and read later. Domains are sealed before services are read, and the model
+ * before scenarios, lessons and exercises.
  *
  * This is how a line becomes a replica. load_with_levels() reads the top-level keys with
  * record_read_pairs(), which reads a mapping by a table of its keys. read_services() and
@@ -50,13 +57,19 @@ struct mapping {
 
 /* What a value should have been, which decides the hint for one of another type. */
 enum value_shape {
-	SHAPE_TEXT = 0, SHAPE_LIST = 1, SHAPE_MAPPING = 2,
-	SHAPE_OF_NAMES = 4, SHAPE_OF_REPLICAS = 8, SHAPE_OF_STEPS = 16, /* its items */
+	SHAPE_TEXT = 0,
+	SHAPE_LIST = 1,
+	SHAPE_MAPPING = 2,
+	/* what its items are */
+	SHAPE_OF_NAMES = 4,
+	SHAPE_OF_REPLICAS = 8,
+	SHAPE_OF_STEPS = 16,
 };
 
 /*
  * Starts a mapping. An empty value is the same as {}. For anything else, it reports that `expected`
- * is missing, skips the value and returns false.
+ * is missing, skips the value and returns false. `shapes` has the bits of enum value_shape that the
+ * caller accepts.
  */
 bool mapping_begin(struct loader *l, struct mapping *map, const char *expected, unsigned shapes);
 /*
@@ -156,7 +169,7 @@ void record_read(struct loader *l, const struct record *record, void *target, st
 /* The same from the first key on, after the start of the mapping. */
 void record_read_pairs(struct loader *l, const struct record *record, void *target,
                        struct src_pos *seen);
-/* Such keys are for people and other tools. */
+/* Returns whether a key is an extension for people and other tools, which the loader ignores. */
 static inline bool is_extension_key(const char *name)
 {
 	return !strncmp(name, "x-", 2);
@@ -183,6 +196,7 @@ struct arena load_record(const struct source *source, struct diag_list *diags,
  * NULL.
  */
 const struct field *service_field_meant(const struct loader *l, const char *key);
+/* Reports a key at `again` that already occurred at `first`. */
 void report_duplicate(struct loader *l, enum load_code code, const char *name, size_t len,
                       struct src_pos again, struct src_pos first);
 
@@ -193,18 +207,20 @@ struct cached_ref;
 
 typedef VEC(domain_id) domain_list;
 
+/* A shared domain whose members stay on the tape until domains can be resolved. */
 struct shared_draft {
 	struct shared shared;
 	struct tape_range members;
 	struct events *events; /* the file with `members` */
 };
 
+/* An entry of `needs`, until all services are known. */
 struct raw_need {
-	uint32_t service;
+	uint32_t service; /* the service that has the dependency */
 	enum need_mode mode;
 	bool all;
 	uint8_t level; /* level of `in`, or 0 if not set */
-	struct scalar name;
+	struct scalar name; /* the service that it needs */
 	bool is_plain; /* the file sets no mode */
 };
 
@@ -212,7 +228,7 @@ struct raw_need {
 struct replica_service {
 	uint32_t service;
 	const char *name, *system;
-	uint8_t volume_level; /* if it has the data of the service: that of the regions; otherwise 0 */
+	uint8_t volume_level; /* if it is the service's storage volume: the level of regions; else 0 */
 };
 
 /*
@@ -243,22 +259,24 @@ struct exported_parameter {
 struct exported_system {
 	const struct exported_system *next;
 	uint32_t service;
-	const char *name, *rules_out; /* see found_service */
+	/* `rules_out`: systems that it can't have, separated by spaces; or NULL */
+	const char *name, *rules_out;
 	struct src_pos pos;
 };
 
 /*
- * Roles that depend on the system of a service, until it is known: ROLE_UNSET if the file sets
- * none, and above it the index of a word in `role_words`. They count as voters.
+ * Placeholders for roles until the service's system is known. ROLE_UNSET means that the file sets
+ * none, and ROLE_UNSET + 1 + i stands for loader.role_words[i]. Both count as voters meanwhile.
  */
 #define ROLE_UNSET ROLES
 #define MAX_ROLE_WORDS (UINT8_MAX - ROLE_UNSET - 1)
 
-/* The order of the members in a list: the first one leads. */
+/* Where a role's name moves a member in its list: to the front (leader), nowhere, or to the end. */
 enum role_order { ROLE_LEADS, ROLE_IN_PLACE, ROLE_FOLLOWS };
 
+/* A product's own name for a role, such as "primary". */
 struct role_word { const char *text; enum role_order order; };
-/* Where a replica has a word that perhaps nobody knows, by its index in `role_words`. */
+/* Where the file uses role_words[word], to report it if the system doesn't know that word. */
 struct role_use { uint8_t word; struct src_pos pos; };
 
 /* The units of loads. Only machines can have a percentage, and only `max_load` a plain number. */
@@ -268,6 +286,7 @@ enum load_kind { LOAD_UNSET, LOAD_SHARE, LOAD_BYTES, LOAD_REQUESTS, LOAD_PLAIN }
 struct load_entry {
 	domain_id domain;
 	uint8_t level; /* 0 for a service */
+	/* `load`, `max_load` */
 	struct load_value { enum load_kind kind; struct src_pos pos; } load, most;
 };
 
@@ -284,16 +303,19 @@ struct file {
 	struct events events;
 	struct tape_range sections[NSECTIONS];
 	struct src_pos seen[MAX_FIELDS]; /* position of each top-level key */
-	bool read;                     /* completely */
+	bool read;                       /* it has been read completely */
 	bool appended;                 /* has a second header: see read_appended_header() */
 	bool block;                    /* the top level is in block style, so each key starts a line */
 	bool at_services;              /* the services are its current value, and not in `sections` */
 };
 
-/* A replica that was up and served nothing, or was not in sync before it went down. */
+/* A replica that an export shows as up but not serving, or as out of sync before it went down. */
 struct found_effect { uint32_t shard, replica; enum stop_effect effect; };
 
-/* The settings that services with the same system, roles and keys assume. */
+/*
+ * A cache entry: the `n` unknowns about assumed settings that are the same for all services with
+ * the same system, roles and keys.
+ */
 struct known_premises {
 	const char *key;
 	size_t len;
@@ -306,12 +328,12 @@ struct embedded;
 struct loader {
 	struct source *source;           /* the main file, which owns the others */
 	struct load_errors errors;
-	struct events *events;           /* of the current file */
+	struct events *events; /* the events of the current file */
 	struct builder builder;
 	struct arena arena;              /* freed after loading */
 	struct load_budget budget;
-	uint64_t expanded_nodes;         /* in shards from rules and ranges so far */
-	bool expansions_added;           /* all of them were added up in advance: see expansions.c */
+	uint64_t expanded_nodes; /* nodes in the shards from `generate` and ranges so far */
+	bool expansions_added;   /* all such nodes were added up in advance: see expansions.c */
 
 	VEC(struct file *) opened;       /* by file number; NULL if not opened yet */
 	/* files that were read: included files come before the files that include them */
@@ -336,12 +358,12 @@ struct loader {
 	VEC(const char *) taken_services; /* names in exports; private to from.c */
 	/* parameters from the exports of the current service */
 	VEC(struct exported_parameter) exported_parameters;
-	const struct exported_system *exported_systems; /* of all services, the last one first */
+	const struct exported_system *exported_systems; /* for all services, the last one first */
 	domain_list found_down;          /* domains that were down at the time of the export */
-	VEC(struct domain_attributes) found_disks; /* of imported domains */
+	VEC(struct domain_attributes) found_disks; /* disk sizes of imported domains */
 	VEC(struct load_entry) load_entries;
-	struct load_entry load_entry;    /* of the attributes that are being read */
-	VEC(struct found_effect) found_effects; /* of imported replicas; in order */
+	struct load_entry load_entry;           /* for the attributes that are being read */
+	VEC(struct found_effect) found_effects; /* in the order of the imported replicas */
 	struct table siblings;           /* maps parent and name to a domain */
 
 	/* position of the first domain at each level; line 0 if there is none */
@@ -357,7 +379,8 @@ struct loader {
 	VEC(struct known_premises) known_premises;
 	struct table known_premises_index;
 	const struct embedded **builtins; /* by service; private to missing_needs.c */
-	VEC(uint32_t) answered; /* by service: bits of the `assumes` that the file answers (`unless`) */
+	/* by service: a bit for each entry of `assumes` that the file settles with a key in `unless` */
+	VEC(uint32_t) answered;
 	VEC(struct unknown) unknowns;    /* in any order */
 	VEC(struct stated_unknown) stated_unknowns;
 	struct table stated_unknown_index;
@@ -376,11 +399,11 @@ struct loader {
 	 */
 	struct src_pos key_without_value;
 	bool merging;                    /* the current key comes from a merge ('<<') */
-	VEC(uint8_t) roles;
-	/* words of the current service for roles that aren't the program's */
+	VEC(uint8_t) roles;              /* roles of the replicas of the current shard */
+	/* role names in the current service that aren't built in */
 	VEC(struct role_word) role_words;
 	VEC(struct role_use) role_uses;
-	struct upper_level_replicas upper_replicas; /* of the current service */
+	struct upper_level_replicas upper_replicas; /* in the current service */
 	/* a shard of the service has no possible leader */
 	bool leaderless;
 };
@@ -424,12 +447,13 @@ static inline bool is_empty_value(const struct loader *l)
 	return is_at(l, EVENT_SCALAR) && current_event(l)->plain && !current_event(l)->len;
 }
 
+/* Returns a size with one more node: a name of `len` bytes. */
 static inline struct expanded_size with_name(struct expanded_size a, size_t len)
 {
 	return (struct expanded_size){a.nodes + 1, a.bytes + len};
 }
 
-/* The same, but also frees the vector, and sets *ret_n to the number of its elements. */
+/* Like ARENA_COPY(), but also frees the vector, and sets *ret_n to the number of its elements. */
 #define ARENA_MOVE(arena, v, ret_n) \
 	(*(ret_n) = (uint32_t)(v)->len, arena_move((arena), (v)->at, (v)->len * sizeof(*(v)->at)))
 static inline void *arena_move(struct arena *a, void *data, uint64_t size)
@@ -485,14 +509,14 @@ struct scalar take_text_or(struct loader *l, const char *expected, unsigned shap
  * file".
  */
 void take_texts(struct loader *l, setting_list *ret, const char *expected);
-/* Reports an invalid name. `what` is its kind, such as "domain". */
+/* Returns whether a name is valid, and reports it if not. `what` is its kind, such as "domain". */
 bool check_name(struct loader *l, const char *what, const char *name, size_t len,
                 struct src_pos pos);
 /* Parses a name that can contain ranges, and reports errors. `range` borrows the text. */
 bool parse_range_name(struct loader *l, struct range *range, const char *text, size_t len,
                       struct src_pos pos);
 
-/* These report invalid values at the position of `s`. */
+/* These return false if the value is invalid, and report it at the position of `s`. */
 bool parse_duration(struct loader *l, struct scalar s, duration *ret);
 bool parse_number(struct loader *l, struct scalar s, uint32_t least, uint32_t most, uint32_t *ret);
 /*
@@ -543,7 +567,7 @@ uint8_t find_level(struct loader *l, const char *text, size_t len, struct src_po
 void read_levels(struct loader *l, void *target, const struct field *field);
 /* Sets the levels of the imported topology, or the default levels. */
 void default_levels(struct loader *l);
-/* Checks that the levels of the file match those of the imported topology. */
+/* Checks that the file and its imported topology have the same levels. */
 void check_imported_levels(struct loader *l);
 void read_topology(struct loader *l, void *target, const struct field *field);
 /* Seals domains and levels. Afterwards, references can be resolved. */
@@ -576,9 +600,9 @@ void finish_services(struct loader *l);
 /* ---- shards.c and generate.c ---- */
 
 /*
- * These read the keys `groups` and `replicas` of a service, and add shards to the builder.
- * read_shards() returns the position of `generate` if its shards can be on all machines, else line
- * 0.
+ * These read the keys `shards` (or `groups`) and `replicas` of a service, and add shards to the
+ * builder. read_shards() returns the position of `generate` if its shards can be on all machines,
+ * else line 0.
  */
 struct src_pos read_shards(struct loader *l, const char *service);
 void read_replicas(struct loader *l, const char *shard, struct src_pos pos);
@@ -589,8 +613,8 @@ void read_replicas(struct loader *l, const char *shard, struct src_pos pos);
 bool read_generate(struct loader *l, const char *service, struct src_pos pos);
 #define MAX_GENERATED 100000000u /* shards; the limit for expanded nodes is usually reached first */
 /*
- * Counts the shards of a rule or a range before they are made. Reports an error and returns false
- * if they exceed a limit, alone or together with those that follow. In expansions.c.
+ * Counts the shards of a `generate` rule or a range before they are made. Reports an error and
+ * returns false if they exceed a limit, alone or together with those that follow. In expansions.c.
  */
 bool count_expansion(struct loader *l, uint64_t shards, struct expanded_size each,
                      struct src_pos pos);
@@ -610,7 +634,10 @@ static inline void record_upper_level(struct loader *l, domain_id d, uint8_t wri
 
 /* Returns the role with this name. If there is none, reports an error and returns ROLE_VOTER. */
 enum role find_role(struct loader *l, struct scalar s);
-/* The same for a replica, whose system can have other names. The text can be missing. */
+/*
+ * Returns the enum role of a replica, or a placeholder (see ROLE_UNSET) if `s` has no text or a
+ * name that only the system may know.
+ */
 uint8_t read_role(struct loader *l, struct scalar s);
 /* Returns whether a word is a role, or a word such as "primary" that every system shares. */
 bool is_role_word(const char *word);
@@ -636,7 +663,7 @@ void read_survive(struct loader *l, void *service, const struct field *field);
 /* These need the sealed model. */
 void read_scenarios(struct loader *l);
 void read_lesson(struct loader *l);
-/* Comes before the sections with actions, which accept these names. */
+/* Call it before reading the sections with actions, which accept former names. */
 void read_former_names(struct loader *l);
 
 /* ---- exercise.c ---- */
@@ -647,7 +674,7 @@ void read_exercise(struct loader *l);
 
 void read_probability(struct loader *l, void *target, const struct field *field);
 void read_positive_duration(struct loader *l, void *target, const struct field *field);
-/* Reads a size for `capacity`, or else a rate. 0 is a mistake. */
+/* Reads a size for `capacity`, or else a rate. Reports 0 as an error. */
 void read_positive_amount(struct loader *l, void *target, const struct field *field);
 /* Reads a price per GB. */
 void read_price(struct loader *l, void *target, const struct field *field);
@@ -665,8 +692,9 @@ void read_price(struct loader *l, void *target, const struct field *field);
 /* ---- included_files.c: finds included files and exports ---- */
 
 /*
- * Returns the file that `parent` includes as `written`, or its `export` for `from`. A new file is
- * read and added to l->source. If that fails, reports an error and returns NULL.
+ * Returns the file that `parent` names with the path `written`: in `include`, or with `export` in
+ * `from`. A new file is read and added to l->source. If that fails, reports an error and returns
+ * NULL.
  *
  * The export and `parent` may be untrusted, so the export must be in the directory of `parent` or
  * below it.
@@ -682,8 +710,8 @@ struct found_shard;
 struct imported_export;
 
 /*
- * Reads the exports of a `from` key, starting at its mapping. `pos` is the position of the key. If
- * that fails, reports an error and returns NULL.
+ * Reads the exports of a `from` key, starting at its mapping. `pos` is the position of the key, and
+ * `topology` is false if it belongs to a service. If that fails, reports an error and returns NULL.
  */
 struct imported_export *import_exports(struct loader *l, bool topology, struct src_pos pos);
 void import_release(struct imported_export *t); /* `t` can be NULL */
@@ -712,7 +740,7 @@ void import_service_unknowns(struct loader *l, const struct imported_export *t);
 
 /* Reads "60%" or an amount. 0 needs no unit. */
 void read_machine_load(struct loader *l, void *target, const struct field *field);
-/* Reads what a machine can carry: an amount, or a plain number. */
+/* Reads the load capacity of a machine: an amount, or a plain number. */
 void read_max_load(struct loader *l, void *target, const struct field *field);
 /* Remembers where the loads in the last attributes were set: for a level, or for a domain. */
 void add_load_entry(struct loader *l, unsigned level, domain_id d);
@@ -725,12 +753,18 @@ void check_loads(struct loader *l);
 
 /* ---- implied_quorums.c ---- */
 
-/* Adds the quorums that run in the processes of services. Call it after resolve_needs(). */
+/*
+ * Adds a service for each quorum that runs inside another service's processes, and that the file
+ * doesn't list. Call it after resolve_needs().
+ */
 void add_implied_quorums(struct loader *l);
 
 /* ---- missing_needs.c ---- */
 
-/* Sets `advised` of all dependencies, and adds the unknowns about what the file lacks. */
+/*
+ * Compares each service with `assumes` of its system. Sets need.advised of all dependencies, and
+ * adds the unknowns about what the file lacks.
+ */
 void find_premises(struct loader *l);
 /* Returns whether a provider runs the service, on machines that the file doesn't list. */
 bool is_managed(const struct loader *l, const struct service *s);
@@ -745,7 +779,7 @@ void settle_wide_replicas(struct loader *l);
 
 /* ---- other_ranges.c: ranges as other tools write them, such as web[1-4] ---- */
 
-/* Returns the name with ranges as this format has them, or NULL if it has no other range. */
+/* Returns the name with its ranges in our syntax, "web(1..4)", or NULL if it has no such range. */
 const char *with_own_ranges(struct loader *l, const char *text, size_t len);
 /* Warns if the name of a single domain has such a range. */
 void check_other_range(struct loader *l, const char *text, size_t len, struct src_pos pos);
@@ -760,9 +794,9 @@ uint32_t find_version_line(const struct source *source);
 /* Returns the service with this name among those read so far, or NO_SERVICE. */
 uint32_t find_loaded_service(const struct loader *l, const char *name);
 void read_needs(struct loader *l, void *target, const struct field *field);
-/* Reports replicas above the level in `in`. Call it after those of the service have been read. */
+/* Reports replicas above the level in `in`. Call it after reading the service's replicas. */
 void check_needs(struct loader *l, uint32_t service);
-/* Sets `needs` of all services, and reports unknown and circular ones. Call it after the last. */
+/* After the last service: sets `needs` of all services, and reports unknown and circular ones. */
 void resolve_needs(struct loader *l);
 
 #endif

@@ -12,18 +12,18 @@ struct other_value { const char *key, *value; };
 /* An unknown that a file or an export states. */
 struct stated_unknown {
 	/*
-	 * `id`, `text` and `reading`, and if it has them `assumes`, `run`, `fix`, `machines`, `level`,
-	 * `spare`, `is_movable`, `restarts` and `pos`
+	 * It must have `id`, `text` and `interpretation`, and can have `assumes`, `run`, `fix`,
+	 * `machines`, `level`, `spare`, `is_movable`, `restarts` and `pos`.
 	 */
 	struct unknown unknown;
 	/* The name of the service that it is about, or NULL. INTERPRET_VALUE needs one. */
 	const char *service;
 	const struct other_value *otherwise; /* for INTERPRET_VALUE */
 	uint32_t notherwise;
-	struct src_pos service_pos; /* of that name */
+	struct src_pos service_pos; /* position of the service's name */
 	bool is_written;            /* it is in the section `doubts`, and not from `from` */
 	bool is_repeated;           /* it was added more than once */
-	bool is_withdrawn;
+	bool is_withdrawn;          /* see withdraw_exported_unknown() */
 };
 
 /*

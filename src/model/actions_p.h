@@ -7,9 +7,9 @@
 
 /* The operands of an action. With `each`, several operands are separate actions. */
 struct verb_form {
-	size_t least, most;
+	size_t least, most; /* number of operands */
 	bool each;
-	const char *takes;
+	const char *takes; /* describes them, for error messages */
 };
 enum operand { OPERAND_PLACE, OPERAND_SERVICE, OPERAND_ROLE };
 
@@ -24,7 +24,7 @@ extern const char word_separators[];
 enum operand operand_at(enum verb verb, size_t n);
 /* Returns VERBS if no action has this name. */
 enum verb verb_named(const char *word);
-/* The same for the first word of an action, which can be another name. */
+/* Like verb_named(), but also accepts "promote" for `accept`. */
 enum verb verb_beginning_with(const char *word);
 /* Returns whether the word is "and" or "then". */
 bool is_connective(const char *word);
@@ -35,7 +35,7 @@ bool is_connective(const char *word);
 bool sb_add_word_of(struct strbuf *sb, const char **text);
 /*
  * Finds SERVICE or SERVICE/SHARD, and tries the shards from `from` on first. *ret_shard is NO_SHARD
- * for the former. Returns false if there is none.
+ * for a plain SERVICE. Returns false if there is none.
  */
 bool find_service_or_shard(const struct model *m, const char *word, uint32_t from,
                            uint32_t *ret_service, uint32_t *ret_shard);
@@ -53,7 +53,7 @@ void sb_add_service_reference(struct strbuf *sb, const struct model *m, uint32_t
                               uint32_t shard);
 
 typedef VEC(const char *) word_vec;
-/* Returns false if a quote is not closed. */
+/* Splits a text into words, which are in the arena. Returns false if a quote is not closed. */
 bool split_action_words(const char *text, struct arena *arena, word_vec *ret);
 
 #endif

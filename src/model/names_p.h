@@ -7,6 +7,7 @@
 #include "base/table.h"
 #include "model/ids.h"
 
+/* Another name for a machine, such as its address: see model/machine_names.h. */
 struct other_name { const char *text; domain_id domain; };
 
 struct model_names {
@@ -18,6 +19,7 @@ struct model_names {
 	VEC(struct other_name) others;
 };
 
+/* The domains that have one name. */
 struct name_owners {
 	const domain_id *at;
 	uint32_t len;
@@ -32,7 +34,10 @@ struct ref {
 
 /* Returns the domains with this name, sorted by parent. */
 struct name_owners owners_of(const struct model_names *mn, str_id name);
-/* Returns false if a part is not the name of any domain, or if there are too many parts. */
+/*
+ * Splits a path at its slashes. Returns false if a part is not the name of any domain, or if there
+ * are too many parts.
+ */
 bool ref_split(const struct model *m, const char *text, size_t len, struct ref *r);
 
 #endif

@@ -11,11 +11,12 @@ struct text_array product_texts(struct product_reader *r, const struct yaml_node
 /* Returns the index of the value of `key` in `words`, which end with NULL. After an error, 0. */
 unsigned product_word(struct product_reader *r, const char *key, const struct yaml_node *node,
                       const char *const *words);
+/* Reads "true" or "false". After an error, returns false. */
 bool product_flag(struct product_reader *r, const char *key, const struct yaml_node *node);
 
 /* Returns the index of a key. Reports an unknown one, and returns -1. */
 int index_of_key(struct product_reader *r, const struct yaml_node *key, const char *const *keys);
-/* Reports a value of another kind. `expected` describes the right one. */
+/* Returns whether a node has this kind. If not, reports an error that says what is `expected`. */
 bool is_of_kind(struct product_reader *r, const struct yaml_node *node, enum yaml_kind kind,
                 const char *expected);
 #define WORDS(...) (const char *const[]){__VA_ARGS__, NULL}

@@ -1,4 +1,12 @@
-/* partition_sides - numbers the sides of a network partition. */
+/*
+ * partition_sides - numbers the sides of a network partition.
+ *
+ * This directory works out who reaches whom after `cut`, `isolate` or the failure of a network.
+ * Inside the engine, domains that no cut separates form a *segment* (struct segments in state_p.h),
+ * and dependencies are evaluated for each segment. Reaching is symmetric, but not transitive: after
+ * `cut a b`, c still reaches both. A *side* is a group of segments that reach each other and
+ * nothing else, so not every partition has sides.
+ */
 #ifndef ENGINE_NETWORK_PARTITION_SIDES_H
 #define ENGINE_NETWORK_PARTITION_SIDES_H
 

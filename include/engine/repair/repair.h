@@ -2,7 +2,11 @@
  * repair - what a `repair` step did: time passed until each system had replaced what it can.
  *
  * Each system gives up machines that are down, and replaces their replicas one after another. The
- * result has no partial states. struct repair in model/model.h has the rules of each system.
+ * result has no partial states. struct repair in model/semantics.h has the rules of each system.
+ *
+ * A struct repair_result has a struct lost_replica for each replica that was lost, with its new
+ * machine or the reason why it waits. A repair that replaces replicas changes members, so the state
+ * gets another engine and model (engine/state.h).
  */
 #ifndef ENGINE_REPAIR_REPAIR_H
 #define ENGINE_REPAIR_REPAIR_H
@@ -14,9 +18,9 @@ enum repair_wait {
 	WAITS_NOT,      /* it was replaced */
 	WAITS_SYSTEM,   /* the system doesn't replace replicas by itself */
 	WAITS_UNKNOWN,  /* nobody has described what the system does */
-	WAITS_LEVEL,    /* the system waits for a domain of this size */
-	WAITS_LEAST,    /* too many machines are out already */
-	WAITS_NEED,     /* the system needs a dependency for that, which is down */
+	WAITS_LEVEL,    /* the failed domain is so large that the system waits for its return */
+	WAITS_LEAST,    /* the system has given up too many machines already */
+	WAITS_NEED,     /* a dependency that the repair needs is down */
 	WAITS_QUORUM,   /* the shard accepts no writes, so its members can't change */
 	WAITS_DATA,     /* too few replicas with data are left */
 	WAITS_MACHINES, /* no machine is left that has no replica of the shard */
@@ -28,11 +32,11 @@ extern const char *const repair_wait_names[WAITS];
 
 struct lost_replica {
 	uint32_t shard;
-	uint16_t replica;
+	uint16_t replica; /* its index in the shard */
 	enum repair_wait wait;
 	domain_id from, to;  /* `to` is NO_DOMAIN if it waits */
 	domain_id awaited;   /* for WAITS_LEVEL: the failed domain that the system waits for */
-	double bytes;        /* 0 if unknown */
+	double bytes;        /* its size; 0 if unknown */
 };
 
 /* How full a machine was before the last repair, and is now: bytes used and its capacity. */

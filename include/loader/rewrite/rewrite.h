@@ -1,8 +1,9 @@
 /*
  * rewrite - changes replicas and settings in the text of a placement file
  *
- * Only these keys and references change. Comments, anchors, order, quotes, line ends and
- * layout stay.
+ * The result is a struct rewritten, with the new text of each changed file. Nothing is written to
+ * disk. Only the edited keys and references change: comments, anchors, order, quotes, line ends and
+ * layout stay. The new text is loaded again, to check that it means what was intended.
  *
  *	struct rewritten r;
  *	rewrite_moves(source, model, moves, nmoves, &r);
@@ -31,7 +32,7 @@ typedef VEC(struct text_change) text_changes;
 struct rewritten_file {
 	uint16_t file;                    /* file number for source_file() */
 	text_changes changes;             /* in ascending order, not overlapping */
-	struct strbuf text;
+	struct strbuf text;               /* the whole new text */
 };
 
 /*
@@ -45,7 +46,7 @@ struct rewritten {
 	VEC(struct rewritten_file) files; /* changed files, by number */
 	VEC(struct unwritten_moves) skipped; /* in ascending order */
 	uint32_t nshards;                 /* number of shards whose moves were written */
-	bool is_shared;                   /* as in struct changed_model */
+	bool is_shared; /* a changed setting also applies to others, by a YAML alias */
 	struct source checked_source;     /* private: the new text, as it was loaded to check it */
 	struct model *checked_model;
 };
@@ -57,6 +58,7 @@ struct rewritten {
  */
 bool rewrite_edited(const struct source *source, const struct model *m,
                     const struct edit_log *edits, struct rewritten *ret, struct strbuf *why);
+/* The same for one change instead of a log. */
 bool rewrite_change(const struct source *source, const struct model *m,
                     const struct model_change *change, struct rewritten *ret, struct strbuf *why);
 /* Returns what change_model() needs to edit and load a source, which it borrows. */
@@ -74,8 +76,8 @@ void rewrite_moves(const struct source *source, const struct model *m,
 void rewritten_source(const struct rewritten *r, const struct source *source, const char *name,
                       struct source *ret);
 /*
- * The same with its model, for the caller to free. It takes what was loaded to check the result, so
- * call it only once. The name is that of `source`.
+ * Like rewritten_source(), with the name of `source`, and also returns the model for the caller to
+ * free. It takes over what was loaded to check the result, so call it only once.
  */
 struct model *rewritten_take_model(struct rewritten *r, const struct source *source,
                                    struct source *ret_source);

@@ -1,11 +1,11 @@
 /*
  * repair - the rule of the `repair` action: see engine/repair/repair.h.
  *
- * repair_members() lets each service give up machines. Then it finds a machine for each lost
- * replica of the shards whose members can change. return_members() undoes this after a `heal` for
- * systems that do. Both return the new members of shards. The models remember where the replicas
- * were at first (struct listed_member), and struct repairs everything else.
- * repair_find_missing_room() only tries the repair of one failure after another.
+ * repair_members() lets each service give up machines: it no longer waits for their return. Then it
+ * finds a machine for each lost replica of the shards whose members can change. return_members()
+ * undoes this after a `heal` for systems that do. Both return the new members of shards. The models
+ * remember where the replicas were at first (struct listed_member), and struct repairs everything
+ * else. repair_find_missing_room() only tries the repair of one failure after another.
  */
 #ifndef ENGINE_REPAIR_P_H
 #define ENGINE_REPAIR_P_H
@@ -21,13 +21,13 @@ struct repairs {
 	struct table given_up;  /* pairs of a service and a machine: given_up_key() */
 	VEC(uint64_t) pairs;    /* the same, in order */
 	double *used_before;    /* [ndomains] bytes on each machine before the last repair */
-	duration *times;        /* [nservices] of the last repair */
+	duration *times;        /* [nservices] how long the last repair took */
 	VEC(struct lost_replica) replicas;
 	struct repair_result result;
 	size_t step;            /* position of the state after the repair; 0 after a `heal` */
 };
 
-/* Members that are up, and serve the reported side of a partition. */
+/* The domains of the members that are up, and serve the reported side of a partition. */
 struct serving { domain_id at[MAX_REPLICAS]; uint32_t n; };
 
 /* ---- the work of one step ---- */
@@ -37,27 +37,27 @@ struct repair_work {
 	const struct model *m;       /* with the members before this step */
 	const struct model *first;   /* with the members of the file */
 	struct repairs *is;          /* the result */
-	struct machines kinds;
+	struct machines kinds;       /* which machines each service can use */
 	struct arena arena;          /* memory of some arrays */
 	double *capacity;            /* [ndomains]; NULL if none is known */
-	double *unknown_sizes, *used; /* [ndomains] bytes: see used_bytes.c */
+	double *unknown_sizes, *used; /* [ndomains] see find_unknown_sizes() and find_used_bytes() */
 	double *received;            /* [ndomains] bytes in this repair */
-	double *owed;                /* [ndomains] for systems that choose by hash */
-	uint32_t *replicas_on;       /* [ndomains] */
+	double *owed; /* [ndomains] credit in the weighted round robin that stands for a hash */
+	uint32_t *replicas_on; /* [ndomains] number of replicas */
 
 	/* the current service */
 	uint32_t service;
-	enum machine_use *uses;
-	unsigned level;              /* of the machines below */
-	uint32_t nmachines;          /* that the service can use, up or down */
+	enum machine_use *uses; /* [ndomains] how the service can use each domain */
+	unsigned level;         /* the level of the machines that the next fields describe */
+	uint32_t nmachines;     /* machines that the service can use, up or down */
 	bool same_capacity;
 	double *weight;              /* [ndomains + 1] capacity of all machines before each domain */
-	domain_id *emptiest;         /* [ndomains] of the machines inside that are up, or NO_DOMAIN */
-	double size;                 /* of the replica that `emptiest` is for */
+	domain_id *emptiest; /* [ndomains] the emptiest machine inside that is up, or NO_DOMAIN */
+	double size;         /* bytes of the replica that `emptiest` was computed for */
 
 	/* the current shard */
 	const member_list *members;  /* with new replicas */
-	enum repair_wait unchangeable;
+	enum repair_wait unchangeable; /* why its members can't change, or WAITS_NOT */
 	struct serving serving;
 	/* for `spread`, which ignores backups: members that are up, and number of the others */
 	domain_id up[MAX_REPLICAS];
@@ -73,11 +73,11 @@ static inline bool is_up(const struct state *s, domain_id d)
 /* ---- divided_copies.c ---- */
 
 /*
- * Divides the copies of a shard among its machines, if it has fewer: by capacity, as far as the
- * system permits so many in each domain. `most` limits the copies on each machine, or is NULL.
- * Writes the copies on each machine, such as 0.6. Returns how many have no room.
+ * For a shard with fewer copies than machines: divides the copies among the machines by capacity,
+ * within the system's limits for each domain. `most` limits the copies on each machine, or is NULL.
+ * Writes each machine's share to `ret`, such as 0.6 copies. Returns how many copies have no room.
  */
-#define COPIES_ROUNDED 1e-6 /* fewer than these are rounding errors */
+#define COPIES_ROUNDED 1e-6 /* a smaller number of copies is a rounding error */
 double divide_copies(const struct model *m, const struct copies *copies, const domain_id *machines,
                      uint32_t n, const double *most, double *ret);
 /* Returns whether the limits for domains leave room for all copies on these machines. */
@@ -86,45 +86,57 @@ bool copies_fit_limits(const struct model *m, const struct copies *copies,
 
 /* ---- repair.c ---- */
 
-/* Returns a new memory with what still holds: machines that are up are no longer given up. */
+/*
+ * Returns a new struct repairs with what still holds of the state's earlier repairs: machines that
+ * are up are no longer given up.
+ */
 struct repairs *remember_repairs(const struct state *s);
 void begin_repair_work(struct repair_work *w, const struct state *s);
-/* Call it before the first lost replica of a service. */
+/* Makes a service the current one. Call it before the service's first lost replica. */
 void begin_repair_of(struct repair_work *w, uint32_t service);
 /* Replaces the lost replicas of a shard. Returns whether any was replaced. */
 bool repair_group(struct repair_work *w, uint32_t shard, member_list *members);
-void end_repair_work(struct repair_work *w); /* leaves w->is */
+void end_repair_work(struct repair_work *w); /* frees everything but w->is */
 
 /*
- * Members can change if the shard accepts writes. Some systems only need every acknowledged write,
- * and that is always needed to fill a new replica. Sides of a split brain don't agree.
+ * Lists the serving members of a shard. Returns why its members can't change, or WAITS_NOT. They
+ * can change if the shard accepts writes. Some systems only need every acknowledged write, and that
+ * is always needed to fill a new replica. Sides of a split brain don't agree.
  */
 enum repair_wait find_serving(const struct state *s, uint32_t service, uint32_t shard,
                               struct serving *ret);
 
 /* ---- destination.c ---- */
 
-/* Returns whether a new replica on this machine would reach all of them. */
+/* Returns whether a new replica on this machine would reach all serving members. */
 bool reaches_all_serving(const struct state *s, const struct serving *serving, domain_id machine);
 /* Prepares `up`, `nmissing` and `most` for the current shard. */
 void begin_spread(struct repair_work *w);
+/* Updates w->emptiest[d] from the children of `d`. */
 void find_emptiest_inside(struct repair_work *w, domain_id d);
 /* Finds the machines of a level that the current service can use. */
 void list_repair_machines(struct repair_work *w, unsigned level);
-/* Finds the machine that gets a new replica. Returns the reason if there is none. */
+/* Finds the machine for a new replica of `size` bytes. Returns WAITS_NOT, or why there is none. */
 enum repair_wait find_repair_destination(struct repair_work *w, double size, domain_id *ret);
 
 /* ---- used_bytes.c ---- */
 
-/* Returns the size of replica i of a shard. `unknown` is from find_unknown_sizes(). */
+/* Returns the size of replica i of a shard in bytes. `unknown` is from find_unknown_sizes(). */
 double replica_size(const struct model *m, const double *unknown, uint32_t service, uint32_t shard,
                     uint32_t i);
 /* Returns the size of each copy of a shard that is divided among its machines. */
 double copy_size(const struct model *first, const double *unknown, uint32_t service,
                  uint32_t shard);
-/* If a machine has `used`, its replicas without a known size are equal parts of the rest of it. */
+/*
+ * Estimates the bytes of a replica without a known size on each machine, [ndomains]: such replicas
+ * share what remains of the machine's `used`. `first` is the model before any repair. Returns NULL
+ * if the file has no sizes at all. The caller frees the array.
+ */
 double *find_unknown_sizes(const struct model *first);
-/* Only the replicas that came or left since the file change its `used`. */
+/*
+ * Returns the bytes on each machine in `m`, [ndomains]: what it used in `first`, adjusted for the
+ * replicas that have come or left since. The caller frees the array.
+ */
 double *find_used_bytes(const struct model *m, const struct model *first, const double *unknown);
 
 /* ---- given_up.c ---- */
@@ -137,9 +149,12 @@ static inline bool is_given_up(const struct repairs *r, uint32_t service, domain
 {
 	return r && table_first(&r->given_up, given_up_key(service, machine)) != TABLE_END;
 }
-/* Returns the widest failed domain that the system waits for if this machine is down. */
+/* Returns the widest failed domain around a machine that the system waits for, or NO_DOMAIN. */
 domain_id awaited_domain(const struct repair_work *w, domain_id machine);
-/* Machines are domains of the levels that the service has replicas on. */
+/*
+ * Lets the current service give up the machines that are down, as far as its rules allow. Machines
+ * are the domains at the levels that it has replicas on.
+ */
 void give_up_machines(struct repair_work *w);
 
 #endif

@@ -1,4 +1,8 @@
-/* before_step - questions about a replica before a step, and about what the step does to it */
+/*
+ * before_step - questions about a replica before a step, and about what the step does to it
+ *
+ * In all functions, `i` is the replica's index, and `c` is the shard's state before the step.
+ */
 #ifndef ENGINE_BEFORE_STEP_P_H
 #define ENGINE_BEFORE_STEP_P_H
 
@@ -14,14 +18,15 @@ static inline note_set notes_before(const struct shard_state *c, uint16_t i)
 	return c->notes ? c->notes[i] : 0;
 }
 
+/* Returns whether the replica had its data: it was neither killed nor replaced by an empty one. */
 static inline bool was_present(const struct shard_state *c, uint16_t i)
 {
 	return is_present(c->faults, i) && !(unready_before(c, i) & UNREADY_EMPTY);
 }
 
 /*
- * Returns whether it had data in memory: it was neither killed nor drained, and did not wait to
- * start.
+ * Returns whether the replica had data in memory: it was neither killed nor drained, and did not
+ * wait to start.
  */
 static inline bool was_running(const struct shard_state *c, uint16_t i)
 {
@@ -35,7 +40,7 @@ static inline bool was_down(const struct shard_state *c, uint16_t i)
 	return is_marked(c->faults[i]) || (unready_before(c, i) & down);
 }
 
-/* Returns whether it was drained, and hasn't started since. */
+/* Returns whether the replica was shut down cleanly, and hasn't started since. */
 static inline bool was_stopped_in_order(const struct shard_state *c, uint16_t i)
 {
 	note_set notes = notes_before(c, i);
@@ -43,34 +48,38 @@ static inline bool was_stopped_in_order(const struct shard_state *c, uint16_t i)
 	return (c->faults[i] == GONE_DOWN && !(notes & NOTE_ABORTED)) || (notes & NOTE_CLEAN);
 }
 
+/* Returns whether the replica was in sync and had a vote when the shard last worked. */
 static inline bool in_last_set(const struct shard_state *c, uint16_t i)
 {
 	return (c->config.members[i] & MEMBER_IN_SYNC) && member_in_electorate(c->config.members[i]);
 }
 
+/* Returns whether the step kills and heals the replica. */
 static inline bool was_restarted(const uint8_t *events, const uint8_t *faults, uint16_t i)
 {
 	return events && (events[i] & REPLICA_RESTARTED) && !is_marked(faults[i]);
 }
 
+/* Returns the LIMIT_* bits that dependencies impose where the replica is. */
 static inline uint8_t limits_at(const struct step_input *now, uint16_t i)
 {
 	return now->partition ? now->partition->limits[now->partition->part_of[i]] : now->limits;
 }
 
-/* Returns whether it has to start to be up after the step, also after a quick restart. */
+/* Returns whether the replica has to start to be up after the step, as after a quick restart. */
 static inline bool has_to_start(const struct eval *ev, const struct step_input *now, uint16_t i)
 {
 	return was_down(ev->before, i) || was_restarted(now->events, now->faults, i);
 }
 
+/* Returns whether the replica runs before, during and after the step. */
 static inline bool keeps_running(const struct eval *ev, const struct step_input *now, uint16_t i)
 {
 	return !has_to_start(ev, now, i) && !is_marked(now->faults[i]) &&
 	       !(ev->unready[i] & (UNREADY_EMPTY | UNREADY_STOPPED));
 }
 
-/* Returns whether it has to start, and a dependency prevents that. */
+/* Returns whether the replica has to start, and a dependency prevents that. */
 static inline bool waits_for_dependency(const struct eval *ev, const struct step_input *now,
                                         uint16_t i)
 {

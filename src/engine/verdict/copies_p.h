@@ -2,10 +2,10 @@
  * copies - shards with fewer copies than machines.
  *
  * The file lists the machines of a cluster, and each part of the data is on some of them (struct
- * copies, model/model.h). Such a shard represents all placements that the system can choose, and
- * its outcome is the worst one. Machines that no step told apart are of one *kind*, so placements
- * on the same kinds have the same state. A placement is evaluated like any other shard, as a shard
- * of the class `class->placement`.
+ * copies, model/semantics.h). Such a shard represents all placements that the system can choose,
+ * and its outcome is the worst one. Machines that no step told apart are of one *kind*, so
+ * placements on the same kinds have the same state. A placement is evaluated like any other shard,
+ * as a shard of the class `class->placement`.
  *
  *	machines     n1 n2 n3 n4 n5, three copies
  *	kill n1      kinds: n1 is 0, the others are 1
@@ -29,7 +29,7 @@ struct placements {
 	const uint32_t *states;  /* [n] numbers of shard_states */
 };
 
-/* Machines that can have a copy each at the same time: as many as possible, up to all copies. */
+/* A largest set of machines that can each have a copy at the same time, up to all copies. */
 struct copy_room { uint16_t n, machines[MAX_COPIES]; };
 
 /* The placements during a step, which splits kinds of machines that it treats differently. */
@@ -41,12 +41,12 @@ struct kind_split {
 	uint16_t example[MAX_KINDS];    /* a machine of each kind */
 	VEC(uint8_t) kinds;             /* as in struct placements */
 	VEC(uint32_t) states;           /* before the step, and after it once the caller sets them */
-	struct copy_room room[MAX_KINDS]; /* of each kind, until they are merged */
+	struct copy_room room[MAX_KINDS]; /* for each kind, until kinds are merged */
 	bool incomplete;                /* there are more kinds or placements than the limits */
 	uint8_t *kind_of;               /* [machines] */
 };
 
-/* The state of a shard before its first step. All placements have the state 0. */
+/* Returns the placements of a shard before its first step. All of them have the state 0. */
 struct placements first_placements(const struct shard_class *k,
                                    const struct quorum_levels *quorum_levels, struct arena *arena);
 /* Lists the placements that the input of a step tells apart. */
@@ -61,6 +61,7 @@ struct placement_input {
 	struct partition partition;
 	struct step_input input;        /* without its code */
 };
+/* Extracts the input for one placement from `now`, the input for the whole shard. */
 void split_input(const struct kind_split *s, uint32_t placement, const struct step_input *now,
                  struct placement_input *ret);
 /*
@@ -73,7 +74,7 @@ struct placements split_end(struct kind_split *s, const struct shard_state *stat
 void split_machines(const struct kind_split *s, uint32_t placement, uint16_t *ret);
 void split_release(struct kind_split *s);
 
-/* Combines the outcome of the shard with that of one more placement: the worst of each. */
+/* Merges one more placement's outcome into the shard's, keeping the worse value of each field. */
 void add_placement_outcome(struct outcome *all, const struct outcome *one);
 /* Returns a number that is higher for worse outcomes. */
 uint64_t outcome_severity(const struct outcome *o);

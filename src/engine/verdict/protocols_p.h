@@ -1,7 +1,12 @@
 /*
  * protocols - how particular products start again, each in a file of protocols/
  *
- * A behavior key selects each protocol. unready.c calls them in order, and only if it does.
+ * A behavior key selects each protocol, and its functions are only called for systems with that
+ * key, mostly by unready.c. Each file cites its source and numbers its rules.
+ *
+ * The functions work on the evaluation of one step (struct eval), and `i` is a replica's index.
+ * They keep no state of their own: what later steps must know goes into the UNREADY_* and NOTE_*
+ * bits of replicas.
  */
 #ifndef ENGINE_PROTOCOLS_P_H
 #define ENGINE_PROTOCOLS_P_H
@@ -10,43 +15,64 @@
 
 /* ---- galera_component.c: `restart: component` ---- */
 
-/* `outage`: the quorum was lost before this step. */
+/*
+ * Sets NOTE_LEFT for members that were shut down cleanly, so that a later kill doesn't look like a
+ * crash. `outage`: the quorum was lost before this step.
+ */
 void galera_note_leavers(struct eval *ev, const struct step_input *now, bool outage);
-/* The next two are for a step after the quorum was lost. */
+/*
+ * After the quorum was lost: marks the members that have no record of the last primary component
+ * (the members of the last quorum), or a record of an older one.
+ */
 void galera_find_old_views(struct eval *ev);
+/* After the quorum was lost: returns whether some member keeps the component from recovering. */
 bool galera_waits(const struct eval *ev, const struct step_input *now);
+/* Returns whether the others wait for replica i: it is in the component, and not back. */
 bool galera_awaits(const struct eval *ev, uint16_t i);
 
 /* ---- kafka_eligible_leaders.c: `restart: clean` ---- */
 
+/* Sets NOTE_ABORTED for replicas that are drained without controllers, which counts as a crash. */
 void kafka_note_aborted_stops(struct eval *ev, const struct step_input *now);
-/* `waits` has the reasons why the replica can't start. */
+/*
+ * Sets NOTE_CLEAN if a replica was shut down cleanly, and now waits for a dependency. `waits` has
+ * the UNREADY_* bits that keep it from starting.
+ */
 void kafka_note_clean_stop(struct eval *ev, uint16_t i, uint8_t waits);
+/* Returns whether the shard waits for missing replicas, because none that is up can lead alone. */
 bool kafka_waits_for_crashed(const struct eval *ev, const struct step_input *now);
+/* Returns whether the others wait for replica i: it has all committed records, and is not back. */
 bool kafka_awaits(const struct eval *ev, uint16_t i);
 
 /* ---- kafka_last_replica.c: `restart: last` ---- */
 
+/* Sets UNREADY_FAILED_EARLIER for replicas that must wait for the one that failed last. */
 void kafka_find_earlier_failures(struct eval *ev, const struct step_input *now);
 
 /* ---- full_restart.c: `restart: all` and `restart: manual` ---- */
 
+/* Returns whether all in-sync replicas were down, and wait for each other or for an operator. */
 bool full_restart_waits(const struct eval *ev);
 
 /* ---- mysql_admission.c: `restart: admitted` ---- */
 
+/* Returns whether replica i starts, and reaches no running majority that could admit it. */
 bool mysql_awaits_admission(const struct eval *ev, const struct step_input *now, uint16_t i);
+/* Returns whether a member that waits for admission serves stale reads meanwhile. */
 bool mysql_answers_outside_group(const struct eval *ev);
 
 /* ---- corosync_wait_for_all.c: `restart: meet` ---- */
 
+/* Returns whether replica i starts in a cluster of two voters, and doesn't reach both. */
 bool corosync_waits_for_all(const struct eval *ev, const struct step_input *now, uint16_t i);
+/* Returns whether replica i is a voter that is down, so that the other one waits for it. */
 bool corosync_awaits(const struct eval *ev, uint16_t i);
 
 /* ---- gluster_blame.c: `blame: stale` ---- */
 
-/* Call it after the shard has settled with writes. */
+/* Records which bricks blame which for missed writes. Call it after settling with writes. */
 void gluster_update_blame(struct eval *ev);
+/* Returns whether brick i is stale, blames others, and reaches no unblamed brick to heal from. */
 bool gluster_waits_for_source(const struct eval *ev, const struct step_input *now, uint16_t i);
 
 /* ---- vault_seal.c: `returns_without: vote` ---- */
@@ -56,6 +82,7 @@ bool vault_stays_sealed(struct eval *ev, const struct step_input *now, uint16_t 
 
 /* ---- redis_empty_master.c: `empty: wipes` ---- */
 
+/* If the master is back with an empty disk, empties the running replicas that reach it. */
 void redis_wipe_replicas(struct eval *ev, const struct step_input *now);
 
 #endif

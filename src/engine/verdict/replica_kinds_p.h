@@ -5,17 +5,20 @@
 #include "engine/verdict/step_p.h"
 #include "model/behavior.h"
 
-/* `roles` has the bit 1 << enum role of each replica. */
+/*
+ * These return the ways in which more failures can leave a shard better off. `roles` has the bit 1
+ * << enum role of each replica.
+ */
 recovery_set recoveries_with_roles(const struct semantics *sem, unsigned roles);
 recovery_set recoveries_of_shard(const struct shard_state *state);
 
 /* What must not depend on which replica of a kind fails. */
 enum likeness {
-	SAME_OUTCOME, /* of that step */
+	SAME_OUTCOME, /* the outcome of the step in which it fails */
 	SAME_FUTURE,  /* also its status, and what the shard does afterward */
 };
 
-/* Returns all that a state says about a replica, except where it is and whether it leads. */
+/* Packs all that a state says about a replica, except where it is and whether it leads. */
 static inline uint64_t replica_traits(const struct shard_state *state, uint16_t replica)
 {
 	uint64_t traits = state->class->roles[replica];
@@ -31,7 +34,7 @@ static inline uint64_t replica_traits(const struct shard_state *state, uint16_t 
  * no two are interchangeable. The sides of a partition aren't considered.
  */
 bool order_matters(const struct shard_state *state, enum likeness likeness);
-/* Otherwise, interchangeable replicas have the same kind. */
+/* Returns a number that interchangeable replicas share. Not valid if order_matters(). */
 uint64_t replica_kind(const struct shard_state *state, uint16_t replica, enum likeness likeness);
 
 #endif

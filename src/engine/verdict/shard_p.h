@@ -30,7 +30,7 @@
  *	region     0        0        0        1
  */
 #define NO_LOCAL_DOMAIN UINT16_MAX
-/* six expressions of up to eight terms, each with its own level, and those of struct copies */
+/* six expressions of up to eight terms, each with its own level, and the levels in struct copies */
 #define MAX_QUORUM_LEVELS (48 + MAX_COPY_LIMITS + 1)
 
 struct shard_class {
@@ -47,19 +47,22 @@ struct shard_class {
 	const uint16_t *nesting;     /* [nnesting][n] domains of each level, starting with level 1 */
 	/* class of a single placement if there are fewer copies than replicas: copies_p.h; or NULL */
 	const struct shard_class *placement;
-	uint8_t ncopy_limits; /* of sem->copies.limits that count; 0 if they leave too little room */
-	/*
-	 * with `failover: shard`, [n] which replica each member is in the services that need this one:
-	 * the shard and the position there; NO_LOCAL_DOMAIN if none
-	 */
+	/* how many of sem->copies.limits apply; 0 if they leave too little room */
+	uint8_t ncopy_limits;
+	/* with `failover: shard`: `own_shard` and `position` are set */
 	bool has_own_shards;
 	bool is_managed;             /* a provider runs it, so a drain takes whole zones or regions */
 	bool can_freeze;             /* it has a dependency with `freeze`: its coordinator */
+	/*
+	 * [n] which replica each member is in the services that need this one: its shard, and its
+	 * position there; NO_LOCAL_DOMAIN if none
+	 */
 	const uint16_t *own_shard, *position;
 	/* the healthy state, once it is computed by propagate.c or engine.c */
 	bool healthy_known;
 	uint8_t healthy_limits;      /* LIMIT_* bits that dependencies impose in that state */
-	uint32_t healthy; /* transition of most shards; evaluate_healthy() returns that of any shard */
+	/* the healthy transition of most shards; evaluate_healthy() is right for all */
+	uint32_t healthy;
 };
 
 /* The distinct levels in the quorum expressions of a service. */
@@ -119,7 +122,7 @@ static inline uint16_t class_copy_group(const struct shard_class *k, const struc
 
 /* ---- members ---- */
 
-#define MEMBER_ROLE 7u       /* enum role, or MEMBER_REMOVED */
+#define MEMBER_ROLE 7u       /* mask for its enum role, or MEMBER_REMOVED */
 #define MEMBER_REMOVED ROLES /* removed by a forced recovery: no longer counts */
 #define MEMBER_IN_SYNC 8u    /* in sync: has every acknowledged write */
 #define MEMBER_ASYNC 16u     /* follows asynchronously */
@@ -142,6 +145,7 @@ static inline const struct role_info *member_info(uint8_t member)
 	return role < ROLES ? &role_info[role] : &removed;
 }
 
+/* Returns whether a member's vote counts now. The electorate is the set of such members. */
 static inline bool member_in_electorate(uint8_t member)
 {
 	return member_info(member)->votes && !(member & (MEMBER_NONVOTING | MEMBER_LEAVING));
@@ -150,7 +154,7 @@ static inline bool member_acknowledges(uint8_t member)
 {
 	return member_info(member)->acknowledges && member_in_electorate(member);
 }
-/* Returns whether it votes and has data: voters, and followers, which never lead. */
+/* Returns whether a member votes and has data: voters, and followers, which never lead. */
 static inline bool member_votes_with_data(uint8_t member)
 {
 	return member_info(member)->votes && member_info(member)->holds_data;
@@ -162,7 +166,7 @@ static inline bool is_live(const uint8_t *faults, uint16_t i)
 {
 	return !faults[i];
 }
-/* Returns whether it was drained, but not killed. */
+/* Returns whether the replica was drained, but not killed. */
 static inline bool is_drained(const uint8_t *faults, uint16_t i)
 {
 	return faults[i] == GONE_DOWN;
@@ -186,16 +190,17 @@ struct vote_scope {
 enum availability quorum_availability(const struct vote_scope *scope, const struct expr *e,
                                       const uint8_t *have);
 
-/* Returns the replicas in domains that lack the votes for a local term, as in struct outcome. */
+/* Returns the replicas in domains that lack a local quorum, as in outcome.unserved_writes. */
 uint64_t quorum_unserved(const struct vote_scope *scope, const struct expr *e, const uint8_t *have);
 
-/* The votes for one term, and the first domain without enough votes. */
+/* The votes for one term, and the first domain without enough: see struct term_result. */
 struct count {
 	uint32_t have, need, of;
 	uint16_t short_domain;
 	uint32_t short_have, short_need;
 	bool holds, partial;
 };
+/* Counts the votes that the replicas in `have` give to one term. */
 void quorum_count(const struct vote_scope *scope, const struct term *t, const uint8_t *have,
                   struct count *ret);
 
@@ -283,12 +288,13 @@ bool fills_without_quorum(const struct shard_class *k, const uint8_t *members,
                           const uint8_t *faults);
 
 /*
- * With `allow_stale`, voters that are up count instead of in-sync replicas. That is for promotions
- * and elections that accept a stale replica. durability.c finds out which writes are lost then.
+ * Returns whether the shard accepts writes. With `allow_stale`, voters that are up count instead of
+ * in-sync replicas. That is for promotions and elections that accept a stale replica. durability.c
+ * finds out which writes are lost then.
  */
 enum availability evaluate_writes(const struct vote_scope *scope, const struct criteria *criteria,
                                   bool allow_stale);
-/* `leader` serves reads alone in some systems while a dependency prevents an election. */
+/* The same for reads. In some systems, only `leader` serves them while the shard is frozen. */
 enum availability evaluate_reads(const struct vote_scope *scope, const struct criteria *criteria,
                                  uint16_t leader, bool allow_stale);
 
@@ -316,7 +322,7 @@ static inline bool lacks_leader_to_fill(const struct shard_class *k, const uint8
 	return waits_for_new_leader(k, faults, leader) ||
 	       (sem->has_leader && others_may_lag && !is_live(faults, leader));
 }
-/* Returns whether a dependency prevents changes of the leader, or with FROZEN_MEMBERS of any. */
+/* Returns whether a dependency prevents replacing the leader, or with FROZEN_MEMBERS any member. */
 static inline bool is_frozen(const struct shard_class *k, uint8_t limits)
 {
 	return (limits & LIMIT_FROZEN) &&
@@ -353,21 +359,22 @@ struct promotion_candidates {
 	uint16_t standby[MAX_REPLICAS], seat[MAX_REPLICAS];
 	uint16_t nstandbys, nseats;
 };
-/* Appends the replicas of another role that are up. */
+/* Appends the replicas with this role that are up to q->standby, the most current ones first. */
 void promotion_add_role(struct promotion_candidates *q, const struct shard_class *k,
                         const uint8_t *members, const uint8_t *faults, unsigned role);
+/* Returns how many promotions are possible: each takes a standby and a seat. */
 uint16_t promotion_length(const struct promotion_candidates *q);
 /* Makes standby i a voter. The voter that it replaces becomes a standby. */
 void promote_candidate(uint8_t *members, const struct promotion_candidates *q, uint16_t i);
 /*
  * Promotes as few replicas as needed to accept writes, but at least `fewest`. `members` must be
- * those of `scope`. Returns the number, or -1 without any change if that doesn't help.
+ * scope->members. Returns the number, or -1 without any change if that doesn't help.
  */
 int promote_fewest(const struct vote_scope *scope, const struct criteria *criteria,
                    uint8_t *members, const struct promotion_candidates *q, uint16_t fewest);
 /*
- * Promotes standbys if that makes the shard accept writes. Returns the number. `ret_candidates` has
- * the replicas.
+ * With automatic failover, promotes standbys if that makes the shard accept writes. Returns how
+ * many; they are the first ones in `ret_candidates`.
  */
 int promote_standbys(const struct vote_scope *scope, const struct criteria *criteria,
                      uint8_t *members, struct promotion_candidates *ret_candidates);
@@ -379,7 +386,7 @@ void replace_down_voters(const struct shard_class *k, uint8_t *members, const ui
 /* Removes voters that are still down from the configuration, so that quorums are smaller. */
 void remove_vacant_voters(const struct shard_class *k, uint8_t *members, const uint8_t *faults);
 /*
- * Changes `members`, which must be those of `scope`, as an operator does who continues with the
+ * Changes `members`, which must be scope->members, as an operator does who continues with the
  * replicas that are up. Promotes standbys, then learners. If that is not enough, removes the voters
  * that are still down, unless writes and reads don't get better without them. Returns whether
  * writes are accepted.
@@ -398,7 +405,7 @@ void update_electorate(const struct shard_class *k, uint8_t *members, const uint
  * voter of its own shard.
  */
 void update_in_sync_members(const struct shard_class *k, uint8_t *members, const uint8_t *faults);
-/* Returns whether it is a voter that is up, and in sync according to `set`. */
+/* Returns whether replica i is a voter that is up, and has MEMBER_IN_SYNC in `set`. */
 bool is_electable(const uint8_t *members, const uint8_t *set, const uint8_t *faults, uint16_t i);
 /*
  * Returns the next leader: the old one if it is up and in sync according to `set`, or else the

@@ -1,4 +1,8 @@
-/* sides - what the files share that evaluate the sides of a network partition */
+/*
+ * sides - finds the replica that can write for a side of a network partition.
+ *
+ * A coordinator is a dependency that decides who leads, such as etcd for Patroni.
+ */
 #ifndef ENGINE_VERDICT_SIDES_P_H
 #define ENGINE_VERDICT_SIDES_P_H
 
@@ -6,6 +10,7 @@
 
 /* Whether and how a side can write. */
 enum write_path { CANT_WRITE, WRITES_DIRECTLY, WRITES_AFTER_PROMOTION };
+/* `noptions` for find_writer(): only in-sync voters may write, or any replica with data. */
 enum { CANDIDATE_OPTIONS = 2, WRITE_OPTIONS };
 
 /* ---- viewpoint.c ---- */
@@ -22,8 +27,9 @@ enum write_path can_write_from(struct eval *ev, uint16_t i, const struct evaluat
  */
 bool try_fallback(const struct eval *ev, struct evaluated_side *side);
 /*
- * With `coordinator: decides`, the coordinator keeps a leader that it reaches, so replica i doesn't
- * replace it. One that isn't in the file is where both meet, unless i reaches more domains.
+ * With `coordinator: decides`, returns whether the coordinator keeps the leader because it reaches
+ * it, so that replica i can't take over. A coordinator that the file lacks counts as being in a
+ * place that both reach, unless i reaches more domains.
  */
 bool coordinator_keeps(const struct eval *ev, uint16_t leader, uint16_t i);
 /*
@@ -32,21 +38,22 @@ bool coordinator_keeps(const struct eval *ev, uint16_t leader, uint16_t i);
  */
 bool detector_stays_with_leader(const struct eval *ev, uint16_t leader, uint16_t i);
 /*
- * Returns whether a member that only the coordinator promotes meets the leader there, which is up.
- * That is a standby, or any member if neither votes nor fencing decide who leads.
+ * Returns whether replica i can only be promoted by the coordinator, which still reaches the
+ * running leader. That applies to a standby, or to any member if neither votes nor fencing decide
+ * who leads.
  */
 bool shares_coordinator(const struct eval *ev, const struct evaluated_side *side, uint16_t i);
 /*
- * Returns the replica that writes for a side, or NO_VIEWPOINT. Tries the fallback mode last. Those
- * that are `taken` (nonzero, one byte for each replica) don't count. If no votes elect the leader,
- * a side with a lower rank comes first, even if it needs a promotion or the fallback mode.
+ * Returns the replica that writes for a side, or NO_VIEWPOINT. Tries the fallback mode last.
+ * Replicas that are `taken` (nonzero, one byte for each replica) don't count. If no votes elect the
+ * leader, a side with a lower rank comes first, even if it needs a promotion or the fallback mode.
  */
 uint16_t find_writer(struct eval *ev, struct evaluated_side *side, int noptions,
                      const uint8_t *taken);
 
 /* ---- inline, for hot loops ---- */
 
-/* Returns whether it is a voter that is up and, for services with data, in sync. */
+/* Returns whether replica i is a voter that is up and, for services with data, in sync. */
 static inline bool is_candidate(const struct eval *ev, const uint8_t *members, uint16_t i)
 {
 	return is_live(ev->faults_real, i) && member_role(members[i]) == ROLE_VOTER &&

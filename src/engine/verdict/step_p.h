@@ -1,18 +1,31 @@
 /*
- * step - the effect of one step on a shard, as defined in docs/concepts.md. A pure function of the
- * shard's previous state and of the faults of its replicas after the actions.
+ * step - the effect of one step on one shard, as defined in docs/concepts.md: quorum, failover,
+ * split brain, lost data and pauses. This is the main header of engine/verdict.
  *
- * step_evaluate() fills a `struct eval` in this order: replicas that can't start (unready.c),
- * members that stop by themselves (rto.c), end of a split brain and the reported side of a
- * partition (split_brain.c), a restore (accept.c), votes of members without data (blank.c), a
- * forced recovery (accept.c), writes and reads (shard_availability.c and promotion.c), the next
- * leader (settle.c), data (durability.c), split brain (split_brain.c), re-replication (settle.c),
- * and the RTO (rto.c). The status comes last, because it compares the result with trial failures
- * (status.c).
+ *   struct shard_class  what is constant about a shard (shard_p.h)
+ *   struct shard_state  what it remembers between steps
+ *   struct step_input   what a step does to its replicas
+ *   struct eval         the work in progress, and at the end the outcome
  *
- * The faults of a replica say why it is unavailable, as GONE_ bits. The viewpoint is the replica
- * whose side of a partition is reported. A pending loss is of writes that are gone unless a replica
- * comes back. To settle is what a shard does automatically after a step.
+ * The outcome and the next state are a pure function of the previous state and the input. The
+ * engine relies on that to cache transitions, so whatever a later step depends on must be in struct
+ * shard_state. Replicas are identified by their index `i` in listed order, and arrays marked [n]
+ * have an entry for each.
+ *
+ * step_evaluate() works in this order:
+ * 1. replicas that can't start (unready.c), or that stop by themselves (paused_members.c)
+ * 2. the end of a split brain (rejoin.c), and the reported side of a partition (viewpoint.c)
+ * 3. a restore (accept.c), votes of members without data (blank.c), a forced recovery (accept.c)
+ * 4. writes and reads (shard_availability.c, promotion.c), and the next leader (settle.c)
+ * 5. lost data (durability.c), and a new split brain (split_brain.c)
+ * 6. re-replication (settle.c, returns.c), and the RTO (rto.c)
+ *
+ * The status comes last, because it compares the result with trial failures (status.c).
+ *
+ * The *faults* of a replica say why it is unavailable, as GONE_* bits. It is *marked* if it was
+ * killed or drained, and *present* if it still has its data. The *viewpoint* is the replica whose
+ * side of a partition is reported. A *pending loss* is a set of writes that are gone unless a
+ * replica comes back. To *settle* is what a shard does automatically after a step.
  */
 #ifndef ENGINE_STEP_P_H
 #define ENGINE_STEP_P_H
@@ -33,11 +46,14 @@ struct config {
 	/* with `wrote` in a partition, the replica whose view was used; otherwise NO_VIEWPOINT */
 	uint16_t viewpoint;
 	const uint8_t *members; /* [n] */
-	/* [n] in a pending loss, else NULL: whether each was replaced, and so has only later writes */
+	/*
+	 * [n] in a pending loss, else NULL: whether each replica was replaced, and so has only later
+	 * writes
+	 */
 	const uint8_t *replaced;
 };
 
-/* Returns whether the next step depends on `wrote`. Others don't set it, to have fewer states. */
+/* Returns whether the next step depends on config.wrote. If not, it stays false to save states. */
 static inline bool remembers_writes(const struct semantics *sem)
 {
 	return semantics_count_current_members(sem) || sem->resume;
@@ -46,13 +62,13 @@ static inline bool remembers_writes(const struct semantics *sem)
 /* Whether two parts of a partition reach each other, or at least a third place that both reach. */
 enum separation { CONNECTED, MEET_ELSEWHERE, SEPARATED };
 
-/* Which replicas reach each other in a partition. Those of a part reach the same others. */
+/* Which replicas reach each other in a partition. Replicas in one *part* reach the same others. */
 struct partition {
 	uint16_t nparts;
 	const uint16_t *part_of;    /* [n] */
 	const uint8_t *unreachable; /* [nparts][nparts]: enum separation */
 	const uint8_t *limits;      /* [nparts]: LIMIT_* bits that dependencies impose on the part */
-	/* [nparts]: the part with the lowest one may write; see rank_parts() */
+	/* [nparts]: the part with the lowest rank is preferred for writes; see rank_parts() */
 	const uint8_t *rank;
 };
 
@@ -77,17 +93,17 @@ static inline bool partition_connects(const struct partition *p, uint16_t i, uin
  * an outage. With `restart: component`, its older view keeps the others from restarting.
  */
 #define UNREADY_FAILED_EARLIER 32u
-#define UNREADY_FORGOT 64u  /* stopped in order, so it doesn't know the last component */
+#define UNREADY_FORGOT 64u   /* shut down cleanly, so it has no record of the last component */
 #define UNREADY_STOPPED 128u /* up, but its copy of the shard serves nothing (`stop`) */
 
 /* What later steps must know of a replica, whether it is up or not. */
 typedef uint16_t note_set;
 #define NOTE_JOINING 1u /* a learner that became a voter, and can't acknowledge that itself */
-#define NOTE_BLAMES 2u  /* out of sync, and marks others as stale that were so before */
-#define NOTE_BLAMED 4u  /* one of these others */
-/* with `restart: component`: stopped in order before it was killed, so it knows no component */
+#define NOTE_BLAMES 2u  /* out of sync, and marks the replicas as stale that fell behind earlier */
+#define NOTE_BLAMED 4u  /* marked as stale by a replica with NOTE_BLAMES */
+/* with `restart: component`: shut down cleanly before it was killed, so it knows no component */
 #define NOTE_LEFT 8u
-/* with `restart: clean`: stopped in order, and can't start because a dependency is missing */
+/* with `restart: clean`: shut down cleanly, and can't start because a dependency is missing */
 #define NOTE_CLEAN 16u
 #define NOTE_CAUGHT_UP 32u /* got the last writes of a drained leader, which nobody has replaced */
 #define NOTE_UNSYNCED 64u /* with `stale: synced`: has had no leader since it started */
@@ -117,14 +133,14 @@ struct shard_state {
 	const struct shard_class *class;
 	struct baseline baseline;
 	struct config config;
-	/* enum data_verdict: permanent losses; also those if the leadership had moved before */
+	/* enum data_verdict of permanent losses; for `_if_moved`, see struct outcome */
 	uint8_t final_data, final_data_if_moved;
 	/* frozen, and lost a leader since: accepts no writes until the dependency is back */
 	bool blocked_by_freeze;
 	bool uncommitted;                  /* with `stale: committed`: its last writes were hidden */
 	uint8_t election;                  /* enum election: what the next leader waits for */
 	duration final_rpo, final_rpo_if_moved;
-	const uint8_t *faults;             /* [n] because of marks and dependencies */
+	const uint8_t *faults;             /* [n] GONE_* bits because of marks and dependencies */
 	const uint8_t *unready;            /* [n] UNREADY_* bits, or NULL */
 	const note_set *notes;             /* [n] NOTE_* bits, or NULL */
 	/*
@@ -147,7 +163,7 @@ struct shard_state {
 #define REPLICA_REPLACED 1u  /* replaced by an empty one */
 #define REPLICA_RESTARTED 2u /* killed and healed */
 #define REPLICA_STOPPED 4u   /* its copy of the shard is stopped */
-#define REPLICA_HEALED 8u    /* so a stopped copy starts again */
+#define REPLICA_HEALED 8u    /* healed, so a stopped copy starts again */
 #define REPLICA_COMPLETED 16u /* an operator gives it what it lacks: see `returns_without` */
 
 /* The input of a step for one shard. */
@@ -156,7 +172,7 @@ struct step_input {
 	const uint8_t *faults;             /* [n] GONE_* bits after the actions of the step */
 	/* the operator forces a recovery, or restores the shard from a backup */
 	bool accept, restore;
-	uint8_t limits; /* LIMIT_* bits; in a partition, those of the parts are used instead */
+	uint8_t limits;        /* LIMIT_* bits; in a partition, partition->limits is used instead */
 	const uint8_t *events; /* [n] REPLICA_* bits, or NULL */
 	const struct partition *partition; /* NULL if all replicas reach each other */
 };
@@ -169,7 +185,7 @@ struct step_input {
 
 /*
  * A side of a split brain that is not the reported one. The fields after `accepts_writes` are only
- * valid if it does.
+ * valid if that is true.
  */
 struct split_side {
 	struct config config;                 /* at the start of the step, with members_before */
@@ -179,7 +195,7 @@ struct split_side {
 	uint16_t viewpoint;                   /* the replica whose view it writes with */
 	const struct quorums *quorums;        /* in force */
 	bool promoted;                        /* standbys were promoted */
-	uint8_t *members_evaluated;           /* [n] those that it writes with, before it settles */
+	uint8_t *members_evaluated; /* [n] the members that it writes with, before it settles */
 };
 
 /*
@@ -189,7 +205,7 @@ struct split_side {
 struct eval {
 	const struct shard_class *class;
 	const struct quorum_levels *quorum_levels;
-	const struct quorums *quorums;          /* in force; those of the fallback mode may differ */
+	const struct quorums *quorums;          /* in force: the normal ones, or the fallback mode's */
 	const struct quorums *quorums_after;    /* in force after settling, which may end that mode */
 	const struct shard_state *before;
 	const struct partition *partition;
@@ -200,14 +216,17 @@ struct eval {
 	note_set notes[MAX_REPLICAS];           /* NOTE_* bits; at the end, those after settling */
 	uint8_t faults_real[MAX_REPLICAS];      /* faults_marked with the effects of `unready` */
 	const uint8_t *events;                  /* as in step_input */
-	/* EMPTY_VOTER if it votes without data, and MEMBER_IN_SYNC if it was in sync before */
+	/*
+	 * for each replica: EMPTY_VOTER if it votes without data, and MEMBER_IN_SYNC if it was in sync
+	 * before
+	 */
 	uint8_t empty_voter[MAX_REPLICAS];
 	uint16_t viewpoint;                     /* in a partition, the replica whose view is reported */
 	/* faults_real as seen from the viewpoint: unreachable replicas are down */
 	const uint8_t *faults;
 	uint8_t faults_seen[MAX_REPLICAS];      /* memory for `faults` in a partition */
 	uint8_t faults_settled[MAX_REPLICAS];   /* after settling, which re-replicates empty replicas */
-	uint8_t limits;
+	uint8_t limits;                         /* LIMIT_* bits at the viewpoint */
 
 	/* members of the reported side */
 	struct config config;                   /* before the step, with members_before */
@@ -225,20 +244,20 @@ struct eval {
 	bool restored, started, unclean; /* `recovery_forced` is set for an unclean election, too */
 	bool overwritten; /* a leader without data replaced the data of the others */
 	bool completed;     /* an operator gave members that are back what they lacked */
-	bool started_empty; /* it was started without data */
+	bool started_empty; /* the shard was started without data */
 	bool lowered;       /* an operator lowered its quorum, which is the fallback mode */
 	bool forced_minority; /* an operator continued with too few of the voters */
 	/* an operator promotes a replica that the reported side, which accepts writes, can't reach */
 	bool promotes_elsewhere;
 	bool elected_early; /* votes elected another leader, but writes wait for something else */
-	bool blocked_by_freeze;
-	/* it was blocked until a stale replica led on a side that reaches the dependency */
+	bool blocked_by_freeze; /* as in struct shard_state */
+	/* the shard was blocked until a stale replica led on a side that reaches the dependency */
 	bool others_blocked;
 	enum election election;                 /* shard_state.election after the step */
 	bool fallback, entered_fallback;        /* fallback mode after the step; started in this step */
 	/* a voter had to be noticed as down, or as too slow, before a standby replaced it */
 	bool must_detect_loss, must_detect_slow;
-	bool leader_outrun; /* it failed and is back, but one that stayed up leads */
+	bool leader_outrun; /* the leader failed and is back, but a member that stayed up took over */
 	bool handed_over;   /* a member that counts has the last writes of the old leader */
 	bool leader_lagged;                     /* the new leader was stale */
 	/* members whose writes are discarded; they count as killed */
@@ -263,7 +282,7 @@ struct eval {
 	duration final_rpo, final_rpo_if_moved;
 	struct config pending[MAX_PENDING];     /* after the step */
 	uint8_t *pending_members[MAX_PENDING], *pending_replaced[MAX_PENDING]; /* memory for them */
-	bool pending_is_safe[MAX_PENDING];      /* it is only kept for its gap */
+	bool pending_is_safe[MAX_PENDING]; /* nothing is lost; it is only kept because of has_gap() */
 	uint32_t npending;
 	struct outcome outcome;
 
@@ -304,7 +323,10 @@ void step_find_unserved(const struct eval *ev, struct outcome *o);
 
 /* Sets `spare` and `status` of the outcome. Overwrites `trial`. */
 void step_status(struct eval *ev, struct eval *trial);
-/* Tries the failure of each replica that is up in `live_faults`. */
+/*
+ * Returns whom the shard serves after one more failure. Tries each replica that is up in
+ * `live_faults`, and overwrites `trial`.
+ */
 enum spare step_spare(struct eval *trial, const struct shard_state *c,
                       const struct quorum_levels *quorum_levels, const uint8_t *live_faults,
                       uint8_t limits);
@@ -322,7 +344,7 @@ void find_unready(struct eval *ev, const struct step_input *now);
 void update_faults_real(struct eval *ev); /* computes faults_real again */
 /* Returns whether the replica was in sync at a complete outage and is not back. */
 bool is_awaited(const struct eval *ev, uint16_t i);
-/* Returns `reads`, or stale ones if only replicas that wait to start can serve any. */
+/* Returns ev->reads, or AVAILABLE_STALE if only replicas that wait to start can serve reads. */
 enum availability reads_with_waiting(const struct eval *ev);
 
 /* ---- step_members.c: members that a step starts or stops ---- */
@@ -341,21 +363,22 @@ const uint8_t *events_of_running(const struct shard_state *before, const uint8_t
 /* Returns whether all replicas that were in sync last are up, but were replaced. */
 bool last_set_is_empty(const struct eval *ev);
 /*
- * Returns whether this is the leader, was up before the step, and is back with an empty disk. The
- * others don't notice that.
+ * Returns whether the replica is the leader, was up before the step, and is back with an empty
+ * disk. The others don't notice that.
  */
 bool returned_empty(const struct eval *ev, uint16_t leader);
 bool killed_in_step(const struct eval *ev, uint16_t i); /* present before, but not after the step */
 /* Returns whether the replica is up and started in this step. */
 bool started_in_step(const struct eval *ev, uint16_t i);
-/* Returns whether it stopped in this step because a dependency in its domain failed. */
+/* Returns whether the replica stopped in this step because a dependency in its domain failed. */
 bool stopped_in_step(const struct eval *ev, uint16_t i);
-bool drained_in_step(const struct eval *ev, uint16_t i); /* it served before the step */
-/* Returns whether it failed while it was running, also if it is back already. */
+/* Returns whether the replica served before the step, and is drained now. */
+bool drained_in_step(const struct eval *ev, uint16_t i);
+/* Returns whether the replica failed while it was running, even if it is back already. */
 bool lost_memory(const struct eval *ev, uint16_t i);
 /*
  * Returns whether the loss of the leader's memory affects all members: only the leader had the
- * data, or it leads on after a restart, and the others copy what it has.
+ * data, or it keeps leading after a restart, and the others copy what it has.
  */
 bool all_lose_memory_of(const struct eval *ev, uint16_t leader);
 /*
@@ -363,20 +386,21 @@ bool all_lose_memory_of(const struct eval *ev, uint16_t leader);
  * take that for a failure.
  */
 bool failed_and_back(const struct eval *ev, uint16_t i);
-/* Returns whether it has not failed since it was in sync. An orderly stop is no failure. */
+/* Returns whether the replica has not failed since it was in sync. A drain isn't a failure. */
 bool stayed_up(const struct eval *ev, uint16_t i);
 /*
  * Marks replicas that were killed while running with MEMBER_LOST_UNFLUSHED: unflushed data is lost.
- * `leader` is that of the members.
+ * `leader` leads these members.
  */
 void mark_unflushed_members(const struct eval *ev, uint16_t leader, uint8_t *members);
-/* Sets `replaced` for those of `members` that were in sync, and are empty now. */
+/* Sets replaced[i] for the members that were in sync, and are empty now. */
 void mark_replaced_members(const struct eval *ev, const uint8_t *members, uint8_t *replaced);
 /* Removes drained members from the electorate. `members` belong to the side. */
 void mark_leaving_members(const struct eval *ev, const struct config *side, uint8_t *members);
 
 /* ---- returns.c: what members lack after they return ---- */
 
+/* Returns whether an operator gives the replica what it lacks in this step. */
 static inline bool is_completed_by_operator(const struct eval *ev, uint16_t i)
 {
 	return ev->events && (ev->events[i] & REPLICA_COMPLETED);
@@ -387,7 +411,7 @@ bool has_gap(const struct shard_class *k, const struct config *pending);
 bool misses_writes(const struct eval *ev);
 /* With `stale: synced`, returns whether no copy that is up has had a leader since its start. */
 bool has_no_synced_copy(const struct eval *ev);
-/* Returns what is left of `reads` for these two reasons. */
+/* Returns `reads`, reduced if misses_writes() or has_no_synced_copy() applies. */
 enum availability reads_after_returns(const struct eval *ev, enum availability writes,
                                       enum availability reads);
 /* Closes gaps, and notes who has a leader now. Call it after the shard has settled. */
@@ -397,22 +421,22 @@ bool is_incomplete(const struct eval *ev, uint16_t i);
 
 /* ---- paused_members.c: members that stop because they see too few others ---- */
 
-/* Updates `unready` and `faults_real`. */
+/* Stops such members, by updating `unready` and `faults_real`. */
 void pause_members(struct eval *ev);
-/* Starts them by a forced recovery. Returns whether there were any. */
+/* Starts paused members in a forced recovery. Returns whether there were any. */
 bool resume_members(struct eval *ev);
 
 /* ---- blank.c: members that vote without data after a replacement ---- */
 
 #define EMPTY_VOTER 1u
 /*
- * Lets them vote if the shard would accept no writes otherwise. They may elect a leader without
- * data (`overwritten`).
+ * Lets empty members vote if the shard would accept no writes otherwise. They may elect a leader
+ * without data (`overwritten`).
  */
 void let_empty_members_vote(struct eval *ev);
 /*
- * With `empty: leads`, a leader that returns with an empty disk before the others notice leads on.
- * They copy its empty data (`overwritten`).
+ * With `empty: leads`, a leader that returns with an empty disk before the others notice keeps
+ * leading. They copy its empty data (`overwritten`).
  */
 void lead_with_empty_disk(struct eval *ev);
 /*
@@ -420,7 +444,7 @@ void lead_with_empty_disk(struct eval *ev);
  * without it. Returns false without any change if the system can't do that, or if there is data.
  */
 bool start_empty(struct eval *ev);
-void undo_start(struct eval *ev);
+void undo_start(struct eval *ev); /* reverts start_empty() */
 /* Returns the MEMBER_* flags from before the step. */
 static inline uint8_t member_before(const struct eval *ev, uint16_t i)
 {
@@ -433,12 +457,12 @@ static inline bool reaches(const struct eval *ev, uint16_t i, uint16_t j)
 {
 	return partition_connects(ev->partition, i, j);
 }
-/* Returns whether its part of a partition reaches all dependencies with `freeze`. */
+/* Returns whether the replica reaches all dependencies with `freeze`. Needs a partition. */
 static inline bool reaches_coordinator(const struct eval *ev, uint16_t i)
 {
 	return !(ev->partition->limits[ev->partition->part_of[i]] & LIMIT_FROZEN);
 }
-/* Returns whether the reported side can't reach the replica, or whether that one paused. */
+/* Returns whether the replica has paused, or the reported side can't reach it. */
 static inline bool cut_off(const struct eval *ev, uint16_t i)
 {
 	return (ev->faults_real[i] & GONE_PAUSED) ||
@@ -490,7 +514,9 @@ struct criteria criteria_of_side(const struct eval *ev, const struct evaluated_s
 
 /* Counts the replicas with data that are up, without backups. */
 uint32_t live_copies(const struct eval *ev);
+/* Carries out `restore` if the shard has stopped and a backup helps. Then sets ev->restored. */
 void restore(struct eval *ev);
+/* Carries out `accept`: an operator continues with the surviving replicas, if that is needed. */
 void force_recovery(struct eval *ev);
 /* With `start_empty: auto`, starts a shard that has lost all of its data. */
 void restart_empty_automatically(struct eval *ev);
@@ -524,8 +550,10 @@ void sides_rank(struct eval *ev);
 
 /* ---- durability.c ---- */
 
+/* Finds out which data is missing, and whether permanently. Sets the data verdicts and RPOs. */
 void evaluate_durability(struct eval *ev);
-void add_split_losses(struct eval *ev); /* needs the result of sides_find_split() */
+/* Adds the writes that a split brain will discard. Call it after sides_find_split(). */
+void add_split_losses(struct eval *ev);
 
 /* ---- settle.c: what a shard does by itself after the step ---- */
 
@@ -543,8 +571,9 @@ void remove_leaving_members(const struct shard_class *k, uint8_t *members);
 /* Returns whether a member that can't be reached looks like one that is too slow. */
 bool is_slow(const struct eval *ev, uint16_t i);
 /*
- * `waits_for_operator`: writes stop until an accept. `old_leader`: the one before the step, or the
- * one that a forced recovery or a restore chose.
+ * Returns how long writes stop, or DURATION_NONE if unbounded, and sets *ret_parts to bits of enum
+ * rto_part. `waits_for_operator`: writes stop until an `accept`. `old_leader`: the leader before
+ * the step, or the one that a forced recovery or a restore chose.
  */
 duration evaluate_rto(const struct eval *ev, bool waits_for_operator, uint16_t old_leader,
                       uint16_t *ret_parts);

@@ -19,7 +19,7 @@ struct list_change {
 	uint8_t role;     /* to be written; ROLES: the file implies it */
 };
 
-extern const char not_editable[];
+extern const char not_editable[]; /* a reason for struct unwritten_moves */
 
 /*
  * Adds the changed files and the skipped shards to `ret`. `changes` are sorted by shard and
@@ -36,7 +36,7 @@ bool add_text_changes(struct rewritten *r, const struct source *source,
 
 /*
  * Appends the separator of a list or mapping: a comma in flow style, otherwise a new line with the
- * indentation of `first`.
+ * indentation of the byte at offset `first`, and `dash`.
  */
 void sb_add_separator(struct strbuf *sb, const struct source *s, bool flow, size_t first,
                       const char *dash);
@@ -57,8 +57,8 @@ void find_bytes_of_item(const struct source *s, const struct text_node *list,
 size_t find_end_of_item(const struct source *s, const struct text_node *list,
                         const struct text_node *item);
 /*
- * Adds the changes after the last item that stays. `added` has the new items, each after
- * sb_add_item_separator(), and must last as long as the changes. It can be empty.
+ * Adds the changes that end a list after `last`, its last remaining item. `added` has the new
+ * items, each after sb_add_item_separator(), and must last as long as the changes. It can be empty.
  */
 void end_list(const struct source *s, const struct text_node *list, const struct text_node *last,
               const char *added, text_changes *ret);

@@ -1,8 +1,20 @@
 /*
- * system - replication semantics as written in files: fields and parameters of systems
+ * system - turns a service's `system` and its parameters into struct semantics.
  *
- * A system inherits the fields of the system in `like`, and a service those of its system. Fields
- * stay text until everything is inherited, because they can contain parameters.
+ * A *field* is a key that describes behavior, such as `write` (model/behavior_keys.inc). A
+ * *parameter* is a value that a service can set, and that fields refer to as $name. A *premise* is
+ * an entry of `assumes`: something that results take for granted.
+ *
+ *   struct system         a definition, built in or from the file
+ *   struct layer          the fields that one system or service sets, as text
+ *   struct service_draft  a service as the file has it
+ *   struct system_use     a system combined with one service, while apply_system() works
+ *
+ * Invariants:
+ * 1. A system inherits the fields of the system in `like`, and a service inherits its system's.
+ *    Fields stay text until everything is inherited, because they can contain parameters.
+ * 2. A field or parameter that was added after the first release is *late*. If a user's system has
+ *    a parameter with that name, the user's parameter wins, so old files keep their meaning.
  */
 #ifndef LOADER_SYSTEM_SYSTEM_P_H
 #define LOADER_SYSTEM_SYSTEM_P_H
@@ -34,7 +46,7 @@ enum fallback_field { FALLBACK_AFTER, FALLBACK_WRITE, FALLBACK_READ, FALLBACK_AC
 enum repair_field { REPAIR_AFTER, REPAIR_EXCEPT, REPAIR_LEAST, REPAIR_NEEDS, REPAIR_SPREAD,
                     REPAIR_CHOOSE, REPAIR_FILL, REPAIR_FULL, REPAIR_SPEED, REPAIR_APART,
                     NREPAIR_FIELDS };
-extern const char mapping_is_set[];
+extern const char mapping_is_set[]; /* the text of a field whose value is a mapping */
 
 struct layer {
 	union {
@@ -48,7 +60,7 @@ struct layer {
 	bool has_fallback; /* `fallback` is set here; "none" and {} turn it off */
 };
 
-/* These read the rows of layer_fields.inc. */
+/* Readers for the keys in layer_fields.inc. read_word_list() joins the words with spaces. */
 void read_fallback(struct loader *l, void *target, const struct field *field);
 void read_repair(struct loader *l, void *target, const struct field *field);
 void read_word_list(struct loader *l, void *target, const struct field *field);
@@ -76,20 +88,20 @@ struct parameter {
 	uint32_t nchoices;    /* 0 if any text is allowed */
 	/* choices are versions; a version between them behaves like the one before it */
 	bool versions;
-	const char *minimum, *maximum; /* of its value; NULL if there is none */
+	const char *minimum, *maximum; /* bounds for its value; NULL if there is none */
 	const char *unit;     /* unit of plain numbers, or NULL */
 	/* for a level: the default is the first of these levels that has domains above the replicas */
 	struct text_array above;
 	uint32_t sites;       /* `above` only applies if the replicas are in that many domains */
 	/* levels of `above` that separate sites only if the replicas are in exactly two domains */
 	struct text_array pairs;
-	bool late;            /* see late_parameters.c */
+	bool late;            /* added after the system's release: see late_parameters.c */
 	bool is_own;          /* a system of the file declares and uses it, so it isn't built in */
-	/* its `else` applies if the value isn't expected; or NULL */
+	/* the premise whose `else` applies if the value isn't an expected one; or NULL */
 	const struct system_premise *premise;
 };
 
-/* of a system, including inherited ones; parameters are found by linear search */
+/* The limit for one system, including inherited parameters. They are found by linear search. */
 #define MAX_PARAMETERS 200
 
 typedef VEC(struct parameter) parameter_list;
@@ -106,32 +118,35 @@ typedef VEC(struct parameter_alias) alias_list;
 
 /* The name that the real system has for a role, which can depend on parameters. */
 struct role_name { const char *word; struct scalar role; };
-#define NON_MEMBER "none" /* instead of a role */
+#define NON_MEMBER "none" /* instead of a role: the machine isn't a member */
 
 /* Where the members of a needed service are by default: `runs_in`. */
 enum runs_in { RUNS_ELSEWHERE, RUNS_IN_NODES, RUNS_IN_SHARDS };
 #define FEWEST_MASTERS 3u /* with RUNS_IN_SHARDS; fewer shards are only a part of a cluster */
 
 /*
- * What answers about the system rest on. If `service` is set, the file can have it: a service with
- * `system`, or another one with this keyword, which is needed with `mode`.
+ * An entry of `assumes`: something that results about the system take for granted.
+ *
+ * If `service` is set, the premise is about a dependency, which is needed with `mode`. The file can
+ * provide it as a service with the system in `system`, or with another system that has `service` as
+ * a keyword.
  */
 struct system_premise {
 	struct scalar text;
-	struct scalar service, system, mode; /* `service` is also a name for it */
-	struct scalar members; /* of `service`, if they are usually on the same machines */
+	struct scalar service, system, mode; /* `service` also names the dependency */
+	struct scalar members; /* the dependency's size, if it usually runs on the same machines */
 	enum runs_in runs_in;
 	bool is_of_clients;   /* it says what clients must do after a failover */
-	struct scalar copies; /* only for 'replicas' with more members than this */
+	struct scalar copies; /* it only applies if `replicas` lists more members than this */
 	/* names of a setting in the output of `run`; the first one is a parameter or an alias */
 	struct text_array settings;
-	struct scalar run, effect;
+	struct scalar run, effect; /* the command that shows the setting; what goes wrong otherwise */
 	/* Patterns of expected values, and of others, the most harmful first. */
 	struct text_array expect, other;
-	const char *unit;                     /* of plain numbers, or NULL */
-	/* what to write if it isn't so, and the keys with which a file says that it is, or isn't */
+	const char *unit; /* unit of plain numbers, or NULL */
+	/* what to write in the file if the premise is false */
 	struct scalar instead;
-	struct text_array unless;
+	struct text_array unless; /* keys with which a file says whether it is true */
 	struct choice *otherwise; /* fields and parameters, and their values if it isn't as assumed */
 	uint32_t notherwise;
 	/* for a known gap of the model: its name, the actions it concerns, and settings it needs */
@@ -150,9 +165,12 @@ struct system {
 	struct scalar like;
 	/* If a file's system inherits these keys, the name in `like` that selects their entries. */
 	const char *offers_name, *procedures_name;
-	/* system inside each replica that is on that level */
+	/* the system inside each replica that is a whole domain at `replica_level` */
 	struct scalar replica_system, replica_level;
-	/* for instances in one region, and in several: see choose_system(); not inherited */
+	/*
+	 * the systems to use if the replicas are instances, in one region and in several: see
+	 * choose_system(). They aren't inherited
+	 */
 	struct scalar instances_system, global_instances_system;
 	struct scalar zones;            /* see place_in_zones() */
 	struct product product;
@@ -184,15 +202,15 @@ struct system_use {
 	struct service *s;
 	struct src_pos pos;    /* position of errors in fields without one */
 	struct layer layer;    /* the fields of the system, and those that the service overrides */
-	parameter_list params; /* those of the system, with the values of the service */
-	parameter_list own;    /* as the file sets them */
+	parameter_list params; /* the system's parameters, with the service's values */
+	parameter_list own;    /* the service's parameters, as the file sets them */
 	const struct role_counts *counts; /* for formulas, or NULL if they can't depend on roles */
 	struct zone_choice zones;
 	bool names_members;    /* the roles in the file say which listed machines are members */
 	bool is_custom;        /* the service sets fields, but names no system */
 };
 
-/* Returns the end of the replicas of a service in the builder. */
+/* Returns the index in b->replicas that follows the last replica of a service. */
 static inline size_t end_of_replicas_read(const struct builder *b, const struct service *s)
 {
 	const size_t end = (size_t)s->first_shard + s->nshards;
@@ -219,7 +237,7 @@ void release_systems(struct loader *l);
 
 /* ---- definition.c ---- */
 
-/* The keys that set each field; NULL for those that SYSTEM_REMOTE includes. */
+/* The key that sets each field; NULL for the fields inside `remote`. */
 extern const char *const system_field_names[NSYSTEM_FIELDS];
 /*
  * Returns whether a field was added after the first release. If a system in a file already has a
@@ -245,8 +263,8 @@ static inline bool has_usual_values(const struct system_premise *p)
  */
 void find_used_parameters(const struct system *s, const struct layer *own, parameter_list *params);
 /*
- * Returns the system that a service really has: another one if a setting says so, as acks=1 of
- * Kafka. Then removes parameters from `own` that this system doesn't have.
+ * Returns the system that a service really has: another one if a setting says so, such as Kafka's
+ * acks=1. Then removes parameters from `own` that this system doesn't have.
  */
 struct system *system_with_settings(struct loader *l, struct system *s, parameter_list *own,
                                     struct src_pos pos);
@@ -257,18 +275,18 @@ struct unknown system_unknown(struct loader *l, const struct system *system, uin
                               const char *topic);
 /*
  * Adds an unknown about the current service for each setting of the system. `own` has the
- * parameters as written, `params` those of the system.
+ * parameters as written, and `params` has the system's.
  */
 void add_assumed_settings(struct loader *l, const struct system *system, const parameter_list *own,
                           const parameter_list *params, const struct layer *fields,
                           struct service *s);
-/* Adds the same for a key that has no effect with this system. `remark` is static, or NULL. */
+/* Adds an unknown for a key that has no effect with this system. `remark` is static, or NULL. */
 void add_unused_setting(struct loader *l, const struct system *system, const struct parameter *set,
                         const char *remark);
 
 /* ---- copies.c ---- */
 
-/* The parameter that all systems have: the number of copies, if that isn't that of the replicas. */
+/* A parameter of all systems: the number of copies, if there are fewer than listed replicas. */
 #define REPLICATION_FACTOR "replication_factor"
 /*
  * Sets s->sem.copies and s->usual_copies. Its shards and their roles must be complete. `is_list`:
@@ -288,6 +306,7 @@ static inline size_t parameter_name_length(const char *text)
 {
 	return strspn(text, "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789_-");
 }
+/* Returns NULL if there is none. */
 struct parameter *find_parameter(const parameter_list *params, const char *name);
 /*
  * Returns the text for a parameter's value. If the value isn't one of the choices, reports an error
@@ -295,8 +314,8 @@ struct parameter *find_parameter(const parameter_list *params, const char *name)
  */
 const char *chosen_text(struct loader *l, const struct parameter *p, struct src_pos pos);
 /*
- * Replaces parameters in a setting. On errors, its text is NULL. Its position becomes that of the
- * last parameter in it that the service sets.
+ * Replaces the parameters in a field's text by their values. After an error, the result has a NULL
+ * text. It gets the position of the last of these parameters that the service sets.
  */
 struct scalar expand_setting(struct loader *l, const parameter_list *params, struct scalar s);
 /*
@@ -305,8 +324,8 @@ struct scalar expand_setting(struct loader *l, const parameter_list *params, str
 const char *counting_parameters(struct loader *l, const parameter_list *params, const char *text);
 
 /*
- * Also evaluates formulas, for settings that can't depend on the replicas of a shard. Errors in a
- * setting without a position are reported at u->pos.
+ * Like expand_setting(), but also evaluates formulas, for settings that can't depend on the
+ * replicas of a shard. Errors in a setting without a position are reported at u->pos.
  */
 struct scalar evaluate_setting(const struct system_use *u, struct scalar s);
 
@@ -314,11 +333,12 @@ struct scalar evaluate_setting(const struct system_use *u, struct scalar s);
 
 /* Sets the roles of the service's replicas that depend on its system. */
 void set_default_roles(const struct system_use *u);
-/* Returns whether the system calls a machine so that is no member, such as an agent. */
+/* Returns whether a role name, such as "agent", means a machine that isn't a member. */
 bool is_word_for_non_member(const struct system_use *u, const char *word);
 /*
- * With `failover: shard`, makes those members standbys that are nothing else in the shards of the
- * services that need theirs. Many users list all machines.
+ * For quorums with `failover: shard`: makes a member a standby if it is only a standby in the
+ * shards of the dependent services. Many users list all machines in the quorum, not only the
+ * voters.
  */
 void set_roles_of_voters(struct loader *l);
 
@@ -349,12 +369,15 @@ void apply_system(struct loader *l, struct service_draft *draft);
 
 /* ---- instances.c ---- */
 
-#define INSTANCES_TOPIC "instances" /* of the unknown whether replicas are instances */
+#define INSTANCES_TOPIC "instances" /* in the ID of the unknown whether replicas are instances */
 
 /*
- * Returns the system of a service. If that has an `instances_system`, and `replicas_are` isn't set,
- * fewer than six replicas on machines of a region are instances, unless the file has both, sets how
- * the copies behave, or names the service after what the instances need, such as "volume".
+ * Returns the system that a service gets: `system`, or its `instances_system` if the replicas are
+ * instances above a storage volume, as in Aurora.
+ *
+ * Without `replicas_are`, fewer than six replicas on machines of a region count as instances. They
+ * don't if the file has both instances and a volume, sets how the copies behave, or names the
+ * service after what the instances need, such as "volume".
  */
 struct system *choose_system(struct loader *l, const struct service_draft *draft,
                              struct system *system);
@@ -370,7 +393,7 @@ bool lacks_volume(struct loader *l, const struct service_draft *draft, const str
 /* Returns whether replicas that count as copies of a volume can be meant as instances, too. */
 bool may_be_instances(struct loader *l, const struct service_draft *draft,
                       const struct system *system);
-/* Adds an unknown that names `replicas_are`, if only the name of the service makes them copies. */
+/* Adds an unknown about `replicas_are` if only the service's name makes its replicas copies. */
 void note_copies_by_name(struct loader *l, const struct service_draft *draft,
                          const struct system *system);
 
@@ -385,15 +408,15 @@ bool split_cluster(const struct system_use *u, bool has_roles);
 
 /* ---- derived_members.c: call these before set_default_roles() ---- */
 
-/* Removes the listed machines that are no members, and sets `names_members`. */
+/* Removes the listed machines that aren't members, and sets `names_members`. */
 void remove_non_members(struct system_use *u);
 #define PLACEMENT_UNKNOWN "placement" /* the ID of unknowns with INTERPRET_PLACE */
 /* Returns whether a provider has zones in the domain, over which it can spread a service. */
 bool is_region_with_zones(const struct model *m, domain_id d);
 /*
- * If the system has `zones`, replaces a leader on a region by that many members in its zones.
- * Returns the copies that the service has then, if the zones are listed as the machines of a
- * cluster are.
+ * If the system has `zones`, replaces a leader on a region by that many members in its zones. If
+ * the members can be in any zones of the region, all zones are listed, and the result has the
+ * number of copies among them. Otherwise its `n` is 0.
  */
 struct copies place_in_zones(const struct system_use *u);
 
@@ -407,9 +430,12 @@ void suspect_zone_redundancy(const struct system_use *u, domain_id region);
 
 /* ---- external.c ---- */
 
-/* If the system is `external`, gives the service its replica, and marks it. */
+/* If the system is `external`, marks the service, and gives it one replica on the root. */
 void place_outside(struct loader *l, struct service_draft *draft, const struct system *system);
-/* Adds the places that stand for external services. Call it after the last service. */
+/*
+ * Adds a shared domain without members for each external service, so that actions can name it. Call
+ * it after the last service.
+ */
 void add_external_places(struct loader *l);
 
 /* ---- vital_shards.c ---- */
@@ -423,9 +449,12 @@ void set_vital_shards(const struct system_use *u);
 /* ---- unknown_system.c ---- */
 
 void report_no_such_system(struct loader *l, const char *name, struct src_pos pos);
-/* Notes that the current service counts as the plain setup of its product, and suspects that. */
+/*
+ * Reports that the current service is assumed to have the system `plain`, its product's setup
+ * without further tools, and adds an unknown about that.
+ */
 void suspect_plain_system(struct loader *l, const struct service_draft *draft, const char *plain);
-/* Returns the unknown, without a reading, whether the product of a service has this system. */
+/* Returns an unknown about whether a service really has this system, with no interpretation yet. */
 struct unknown unknown_about_setup(struct loader *l, const struct service_draft *draft,
                                    const char *system);
 
@@ -445,12 +474,15 @@ const struct system *without_replaced_parameters(struct loader *l, const struct 
 /* ---- setting_parameters.c ---- */
 
 extern const char setting_value[]; /* "$value": the value of a setting, in `else` */
-/* Returns whether a value has an own consequence, as in {detect: $value}, so any value is valid. */
+/* Returns whether `else` uses the value itself, as in {detect: $value}, so any value is valid. */
 bool takes_any_value(const struct system_premise *p);
 /* Returns the first parameter that a name sets in a system, or NULL. */
 struct parameter *parameter_set_by(const struct system *s, const parameter_list *params,
                                    const char *name);
-/* Adds the parameter, or gives an inherited one the meaning that it has in this system. */
+/*
+ * Adds the parameter for a premise's setting, or gives an inherited one the meaning that it has in
+ * this system.
+ */
 void declare_setting(struct loader *l, struct system *s,
                      const struct system_premise *premise);
 
@@ -486,7 +518,7 @@ unsigned possible_level_above(const struct loader *l, const struct parameter *p,
                               const struct service *s);
 /* Returns whether the service sets a parameter that has a minimum or a maximum. */
 bool has_bounds(const parameter_list *params);
-/* Reports values beyond these, for shards with these replicas. */
+/* Reports parameters outside their minimum and maximum, for shards with these replicas. */
 void check_bounds(struct loader *l, const parameter_list *params, const struct role_counts *counts);
 
 /* ---- resolve_semantics.c ---- */
@@ -556,14 +588,19 @@ void end_implied_service(struct loader *l, struct service *s, const char *system
 bool has_imported_shards(const struct loader *l, const struct service *s);
 /* Finds the built-in system of each service so far. Call it before find_lacking_quorum(). */
 void find_builtin_systems(struct loader *l);
-/* Returns the premise with `runs_in` of a handwritten service, if the file has no such service. */
+/*
+ * Returns the premise about a quorum that runs inside a service (`runs_in`), if the file has no
+ * service for that quorum. Otherwise, and for imported shards, returns NULL.
+ */
 const struct system_premise *find_lacking_quorum(struct loader *l, const struct service *s);
 
 /* ---- service_offers.c ---- */
 
-/* Sets what the service can change. `written` is its `system` as in the file, or NULL. */
+/* Sets service.offers. `written` is the service's `system` as in the file, or NULL. */
 void find_offers(const struct system_use *u, const char *written);
-/* Returns the model's copy of the recovery procedures for that name, or NULL. */
+/*
+ * Copies the system's recovery procedures for a product name into the model. NULL if it has none.
+ */
 const struct procedures *keep_procedures(const struct system_use *u, const struct system *system,
                                          const char *name);
 
