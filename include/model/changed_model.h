@@ -2,7 +2,7 @@
  * changed_model - the one way to get the model that edits lead to.
  *
  * The result is what loading the edited text gives. Domains and the services and shards of the file
- * keep their numbers, and what options have set in the model stays.
+ * keep their numbers, and the effects of --may-stop and --assume stay.
  *
  *	CLEANUP(changed_model_release) struct changed_model then;
  *
@@ -15,26 +15,31 @@
 #include "model/edits.h"
 
 /*
- * The text that a model was loaded from: see rewrite_text_of_model(). A shared page has a zeroed
- * one.
+ * The text that a model was loaded from, as rewrite_text_of_model() returns it. If it is zeroed, as
+ * in a shared page, replicas are changed in memory and settings can't be changed.
  */
 struct model_text {
 	const struct source *source;
-	size_t bytes;
+	size_t bytes; /* the size of the text; a large one is only loaded again if necessary */
 	/*
-	 * Returns NULL if the change can't be written. `*ret_is_shared` is as in struct changed_model.
+	 * Writes the change into a copy of the text, and loads that. Returns NULL if either fails. Sets
+	 * `*ret_is_shared` if a YAML alias makes a changed setting apply to other services as well.
 	 */
 	struct model *(*load)(const struct source *source, const struct model *m,
 	                      const struct model_change *change, bool *ret_is_shared);
 };
 
 struct changed_model {
-	struct model *model;
-	bool is_shared; /* other services use the text of a changed setting, too, by an alias */
+	struct model *model; /* NULL if the change was refused */
+	struct strbuf why;   /* the reason for a refusal; not sanitized */
+	bool is_shared;      /* a YAML alias makes a changed setting apply to other services as well */
 	struct model *loaded, *with_members; /* private */
 };
 
-/* Returns false if the change doesn't fit, or makes the file invalid. `ret` borrows from `m`. */
+/*
+ * Returns false if the change doesn't fit the model, or makes the file invalid. Release `ret` in
+ * any case, and before `m`, from which it borrows.
+ */
 bool change_model(const struct model *m, const struct model_text *text,
                   const struct model_change *change, struct changed_model *ret);
 void changed_model_release(struct changed_model *c);

@@ -6,6 +6,7 @@
  */
 #include "analysis/reasons/reasons.h"
 #include "check/check_p.h"
+#include "engine/sweep.h"
 #include "output/words/name_words.h"
 #include "output/words/phrases.h"
 
@@ -21,8 +22,8 @@ static bool has_repair(const struct finding_text *w)
 	return false;
 }
 
-/* Returns the state after the failures of a finding, in which only the current service counts. */
-static struct state *begin_trial(const struct check *c, const struct finding_text *w)
+/* Tries the failures of a finding. Only the current service counts in the resulting state. */
+static struct sweep begin_trial(const struct check *c, const struct finding_text *w)
 {
 	struct action repair = action_on(VERB_REPAIR, NO_PLACE, NO_PLACE);
 	const struct state *start = analysis_start(c->a);
@@ -30,22 +31,17 @@ static struct state *begin_trial(const struct check *c, const struct finding_tex
 
 	if (!*c->trial)
 		*c->trial = start ? state_clone(start) : state_new(c->engine);
-	state_follow(*c->trial, &c->service, !has_repair(w));
+	struct sweep sweep = sweep_begin(*c->trial);
+
+	if (!has_repair(w))
+		sweep_follow(&sweep, c->service);
 	VEC_EACH(round, &w->rounds) {
 		if (round->is_after_repair)
 			state_step(*c->trial, &(struct step){&repair, 1}, NULL);
 		state_step_on(*c->trial, VERB_KILL, w->failed.at + begin, round->end - begin);
 		begin = round->end;
 	}
-	return *c->trial;
-}
-
-static void end_trial(const struct check *c)
-{
-	const struct state *start = analysis_start(c->a);
-
-	while (state_position(*c->trial) > (start ? state_position(start) : 0))
-		state_undo(*c->trial);
+	return sweep;
 }
 
 static uint32_t first_broken_shard(const struct state *s, const struct service *sv,
@@ -126,7 +122,8 @@ static bool follow_dependencies(struct cause_search *search, const struct root_c
 void find_root_causes(const struct check *c, const struct finding_text *w, enum target target,
                       root_cause_list *ret)
 {
-	struct cause_search search = {.state = begin_trial(c, w),
+	CLEANUP(sweep_end) struct sweep sweep = begin_trial(c, w);
+	struct cause_search search = {.state = sweep.state,
 	                              .is_queued = xcalloc(c->m->nservices, sizeof(bool))};
 	struct root_cause own = {.needed = NO_SERVICE, .service = c->service, .target = target,
 	                         .shard = first_broken_shard(search.state, c->sv, target)};
@@ -147,7 +144,6 @@ void find_root_causes(const struct check *c, const struct finding_text *w, enum 
 	}
 	if (!ret->len)
 		vec_push(ret, own);
-	end_trial(c);
 	free_all(search.queue.at, search.is_queued);
 }
 

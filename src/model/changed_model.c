@@ -70,18 +70,20 @@ static void keep_options(const struct model *from, struct model *to)
 	}
 }
 
-static struct model *change_members_in_memory(const struct model *m, const edit_list *edits)
+static struct model *change_members_in_memory(const struct model *m, const edit_list *edits,
+                                              struct strbuf *why)
 {
 	const struct model_change change = {.edits = edits->at, .nedits = edits->len};
 	CLEANUP(changed_shards_release) changed_shards changed = {0};
-	CLEANUP(sb_release) struct strbuf why = {0};
 
 	if (!edits->len)
 		return model_with_own_services(m);
 	VEC_EACH(edit, edits)
-		if (shard_has_derived_members(m, edit->shard))
+		if (shard_has_derived_members(m, edit->shard)) {
+			sb_add(why, "these replicas are derived from other parts of the file");
 			return NULL;
-	if (!members_after_change(m, &change, &changed, &why))
+		}
+	if (!members_after_change(m, &change, &changed, why))
 		return NULL;
 	edits_imply_roles(m, &changed);
 	return model_with_members(m, changed.at, changed.len);
@@ -106,13 +108,15 @@ bool change_model(const struct model *m, const struct model_text *text,
 
 		if (text->load)
 			ret->model = ret->loaded = text->load(text->source, m, &of_text, &ret->is_shared);
-		if (!ret->loaded)
+		if (!ret->loaded) {
+			sb_add(&ret->why, "the file can't be loaded with this change");
 			return false;
+		}
 		keep_options(m, ret->loaded);
 		m = ret->loaded;
 	}
 	if (in_memory.len || !needs_loading)
-		ret->model = ret->with_members = change_members_in_memory(m, &in_memory);
+		ret->model = ret->with_members = change_members_in_memory(m, &in_memory, &ret->why);
 	return ret->model != NULL;
 }
 
@@ -120,5 +124,6 @@ void changed_model_release(struct changed_model *c)
 {
 	model_free_members(c->with_members);
 	model_free(c->loaded);
+	sb_release(&c->why);
 	*c = (struct changed_model){0};
 }

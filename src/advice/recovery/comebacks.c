@@ -2,6 +2,7 @@
 #include "advice/recovery/recovery_p.h"
 
 #include "advice/recovery/recovery.h"
+#include "engine/sweep.h"
 #include "model/service.h"
 #include "output/words/recovery_words.h"
 
@@ -12,7 +13,7 @@ enum { MAX_SINGLE_PLACES = 8 };
 struct comeback_search {
 	const struct state *start;
 	const struct model *m;
-	struct state *trial;
+	struct sweep sweep;
 	shard_flags *unwanted; /* [nservices] what has to end; 0 if there is no problem */
 	bool *needs_repair;    /* [nservices] its members or those of a dependency return incomplete */
 	struct ways_out *ways;
@@ -41,7 +42,7 @@ static bool is_unsolved(const struct comeback_search *x, uint32_t service)
 /* Returns what the trial has lost, unless the service had lost that for good before. */
 static struct recovery_loss new_loss(const struct comeback_search *x, uint32_t service)
 {
-	const struct summary now = summary_of(x->start, service), then = summary_of(x->trial, service);
+	const struct summary now = summary_of(x->start, service), then = summary_of(x->sweep.state, service);
 	const struct recovery_loss loss = loss_of_summary(&then);
 	const shard_flags permanent = SHARD_WRITES_LOST | SHARD_DATA_LOST;
 
@@ -56,7 +57,7 @@ static void keep_if_solved(struct comeback_search *x, uint32_t service, const st
 {
 	struct arena *arena = &x->ways->plan.arena;
 
-	if (!x->unwanted[service] || summary_of(x->trial, service).flags & x->unwanted[service])
+	if (!x->unwanted[service] || summary_of(x->sweep.state, service).flags & x->unwanted[service])
 		return;
 	struct comeback way = {.advice = {.model = x->m,
 	                                  .steps = arena_copy(arena, steps, nsteps * sizeof(*steps)),
@@ -76,13 +77,11 @@ static struct step try_actions(struct comeback_search *x, const struct action *a
 {
 	struct action *own = arena_alloc(&x->ways->plan.arena, (n + 1) * sizeof(*own));
 
-	if (!x->trial)
-		x->trial = state_clone(x->start);
-	while (state_position(x->trial) > state_position(x->start))
-		state_undo(x->trial);
+	if (!x->sweep.state)
+		x->sweep = sweep_begin(state_clone(x->start));
 	memcpy(own, actions, n * sizeof(*own));
 	own[n] = action_completing_returns();
-	state_step(x->trial, &(struct step){own, (uint32_t)n + 1}, NULL);
+	sweep_try(&x->sweep, &(struct step){own, (uint32_t)n + 1});
 	own[n] = action_on(VERB_REPAIR, NO_PLACE, NO_PLACE);
 	return (struct step){own, (uint32_t)n};
 }
@@ -129,14 +128,14 @@ static void try_starts(struct comeback_search *x, struct step everything)
 		struct action accept = action_on(VERB_ACCEPT, NO_PLACE, NO_PLACE);
 
 		accept.service = v;
-		if (is_unsolved(x, v) && waits_for_start(x->trial, &x->m->services[v]))
+		if (is_unsolved(x, v) && waits_for_start(x->sweep.state, &x->m->services[v]))
 			vec_push(&accepts, accept);
 	}
 	if (!accepts.len)
 		return;
 	struct step steps[] = {everything,
 	                       {ARENA_COPY(&x->ways->plan.arena, &accepts), (uint32_t)accepts.len}};
-	state_step(x->trial, &steps[1], NULL);
+	state_step(x->sweep.state, &steps[1], NULL);
 	VEC_EACH(accept, &accepts) {
 		steps[0] = step_for(x, accept->service, everything);
 		keep_if_solved(x, accept->service, steps, COUNT_OF(steps));
@@ -213,8 +212,8 @@ struct ways_out *ways_out_find(const struct state *s)
 			unwanted[v] = unwanted_flags(summary_of(s, v).flags);
 	if (is_any_unsolved(&x))
 		try_comebacks(&x);
-	if (x.trial)
-		state_free(x.trial);
+	if (x.sweep.state)
+		state_free(x.sweep.state);
 	return ways;
 }
 

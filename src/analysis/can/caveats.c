@@ -1,6 +1,7 @@
 /* caveats - finds the voters and leaders that an answer of `faultline can` takes for granted */
 #include "analysis/can/caveats.h"
 #include "analysis/can/maintenance_p.h"
+#include "engine/sweep.h"
 
 /* ---- members that have lost their votes ---- */
 
@@ -24,16 +25,14 @@ static bool lacks_quorum_at_once(const struct maintenance *x, const place_list *
                                  uint32_t shard)
 {
 	CLEANUP(vec_release) VEC(struct action) actions = {0};
+	CLEANUP(sweep_end) struct sweep sweep = sweep_begin(x->healthy);
 
 	VEC_EACH(place, down)
 		vec_push(&actions, action_on(VERB_KILL, *place, NO_PLACE));
 	ARRAY_EACH(a, x->q->step->actions, x->q->step->nactions)
 		vec_push(&actions, *a);
-	state_step(x->healthy, &(struct step){actions.at, (uint32_t)actions.len}, NULL);
-	const bool is_lost = lacks_quorum(x->healthy, shard);
-
-	state_undo(x->healthy);
-	return is_lost;
+	sweep_try(&sweep, &(struct step){actions.at, (uint32_t)actions.len});
+	return lacks_quorum(sweep.state, shard);
 }
 
 /* Returns whether it has added the shard. */
@@ -139,14 +138,15 @@ static void add_harm_as_leader(const struct maintenance *x, struct state *trial,
 {
 	const place_id leader = leader_place(x, shard);
 	const duration accepted = longest_accepted(x, model_service_of(x->m, shard));
+	struct action stop = action_on(find_stopping_action(x, follower)->verb, leader, NO_PLACE);
+	CLEANUP(sweep_end) struct sweep sweep = sweep_begin(trial);
 
-	state_step_on(trial, find_stopping_action(x, follower)->verb, &leader, 1);
+	sweep_try(&sweep, &(struct step){&stop, 1});
 	const enum shard_harm harm = shard_harm_between(x->settled, trial, shard, accepted);
 	const struct outcome is = *state_outcome(trial, shard);
 
 	if (is_harm_of_failover(harm, &is))
 		vec_push(&ret->leaders, (struct harm_as_leader){shard, follower, harm, is.rto});
-	state_undo(trial);
 }
 
 /* Tries one shard of each service: the first of which the step stops a follower, but no leader. */

@@ -14,7 +14,7 @@
 #include "analysis/unknowns/interpretations.h"
 #include "base/mem.h"
 #include "engine/evaluate.h"
-#include "engine/stand_ins.h"
+#include "engine/sweep.h"
 
 /* ---- the state before the step ---- */
 
@@ -515,12 +515,11 @@ bool overloads_machine(struct maintenance *x, domain_id d)
 bool harms_nothing(struct maintenance *x, struct state *s, const struct step *step)
 {
 	CLEANUP(vec_release) harmed_list harmed = {0};
+	CLEANUP(sweep_end) struct sweep sweep = sweep_begin(s);
 
 	x->is_undecided = false;
-	state_use_stand_ins(s, !x->q->headroom); /* headroom depends on which replicas are left */
-	state_step(s, step, NULL);
+	sweep_use_stand_ins(&sweep, !x->q->headroom); /* headroom depends on which replicas are left */
+	sweep_try(&sweep, step);
 	list_harmed_shards(x, step, s, NO_SHARD, true, &harmed);
-	state_undo(s);
-	state_use_stand_ins(s, false);
 	return !harmed.len && !x->is_undecided;
 }

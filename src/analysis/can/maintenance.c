@@ -7,6 +7,7 @@
 #include "base/bisect.h"
 #include "base/mem.h"
 #include "engine/repair/repair.h"
+#include "engine/sweep.h"
 #include "model/names.h"
 
 /* ---- domains that can be taken down instead ---- */
@@ -84,9 +85,9 @@ static void find_largest_part(struct maintenance *x, struct maintenance_result *
 		part.actions[part.nactions++] = requested->actions[i];
 		bool allowed = harms_nothing(x, s, &part) && !is_held_up(x, &part);
 		if (allowed && x->m->knows_load) {
-			state_step(s, &part, NULL);
-			allowed = first_overloaded_machine(x, &part, s) == NO_DOMAIN;
-			state_undo(s);
+			CLEANUP(sweep_end) struct sweep sweep = sweep_begin(s);
+
+			allowed = first_overloaded_machine(x, &part, sweep_try(&sweep, &part)) == NO_DOMAIN;
 		}
 		if (allowed && unknown_check_allows(x->unknowns, &part))
 			vec_push(&ret->part, requested->actions[i].place);

@@ -14,6 +14,7 @@
 #include "analysis/unknowns/interpretations.h"
 #include "analysis/unknowns/unknowns.h"
 #include "engine/stand_ins.h"
+#include "engine/sweep.h"
 
 #define KEPT_ALONE 8u /* each has states, and can have a copy of the model */
 
@@ -95,14 +96,14 @@ static domain_id judge_step(struct unknown_check *c, struct step_judge *j, const
                             harmed_list *ret)
 {
 	domain_id overloaded = NO_DOMAIN;
+	CLEANUP(sweep_end) struct sweep sweep = sweep_begin(j->scratch);
 
-	state_step(j->scratch, step, NULL);
+	sweep_try(&sweep, step);
 	list_harmed_shards(&j->x, step, j->scratch, NO_SHARD, false, ret);
 	c->was_undecided |= j->x.is_undecided;
 	VEC_KEEP(h, ret, is_protected(c, j, h));
 	if (!ret->len && c->rules.keep == TARGETS)
 		overloaded = first_overloaded_machine(&j->x, step, j->scratch);
-	state_undo(j->scratch);
 	return overloaded;
 }
 

@@ -10,6 +10,7 @@
 #include "analysis/load/load_p.h"
 #include "base/bisect.h"
 #include "engine/stand_ins.h"
+#include "engine/sweep.h"
 
 /* A shard that votes may bring to a machine in the start state. */
 struct vote { domain_id machine; uint32_t shard; double load; };
@@ -413,14 +414,13 @@ static bool keeps_all_leaders(struct trials *t, place_id failed)
 {
 	bool keeps = true;
 	size_t n;
+	CLEANUP(sweep_end) struct sweep sweep = sweep_begin(t->state);
 
-	state_use_stand_ins(t->state, true);
-	state_step_on(t->state, VERB_KILL, &failed, 1);
+	sweep_use_stand_ins(&sweep, true);
+	sweep_fail(&sweep, &failed, 1);
 	const uint32_t *touched = state_touched(t->state, &n);
 	for (size_t i = 0; i < n && keeps; i++)
 		keeps = keeps_leader(t, touched[i]);
-	state_undo(t->state);
-	state_use_stand_ins(t->state, false);
 	return keeps;
 }
 
@@ -436,7 +436,9 @@ static uint64_t try_failure(struct trials *t, place_id p)
 		finish_failure(t, p);
 		return 1;
 	}
-	state_step_on(t->state, VERB_KILL, &p, 1);
+	CLEANUP(sweep_end) struct sweep sweep = sweep_begin(t->state);
+
+	sweep_fail(&sweep, &p, 1);
 	const uint32_t *touched = state_touched(t->state, &n);
 	for (size_t i = 0; i < n; i++) {
 		uint32_t shard = touched[i];
@@ -455,7 +457,6 @@ static uint64_t try_failure(struct trials *t, place_id p)
 		t->changed[shard] = t->failure;
 	}
 	finish_failure(t, p);
-	state_undo(t->state);
 	return n + 1;
 }
 

@@ -2,7 +2,7 @@
 #include "analysis/odds/failover_time.h"
 
 #include "analysis/odds/odds_p.h"
-#include "engine/stand_ins.h"
+#include "engine/sweep.h"
 
 #define MAX_FAILOVER_WORK ((uint64_t)1 << 29) /* evaluated replicas, which take some seconds */
 #define RATE_UNKNOWN (-1.0)
@@ -54,14 +54,11 @@ static void note_outage(struct failover_time *t, const struct failing_place *f)
 	t->outage_cause = f->place;
 }
 
-/* Returns the work that it took. */
-static uint64_t add_failure(struct state *s, const struct failing_place *f,
-                            struct failover_time *all)
+static void add_failure(struct sweep *sweep, const struct failing_place *f,
+                        struct failover_time *all)
 {
-	const uint64_t before = replicas_evaluated;
+	const struct state *s = sweep_fail(sweep, &f->place, 1);
 	size_t n;
-
-	state_step_on(s, VERB_KILL, &f->place, 1);
 	const uint32_t *affected = state_affected(s, &n);
 
 	ARRAY_EACH(shard, affected, n) {
@@ -72,8 +69,7 @@ static uint64_t add_failure(struct state *s, const struct failing_place *f,
 		else if (o->rto)
 			add_pause(&all[*shard], f, o->rto);
 	}
-	state_undo(s);
-	return replicas_evaluated - before + n + STEP_REPLICAS;
+	sweep_spend(sweep, sweep_evaluated(sweep) + n + STEP_REPLICAS);
 }
 
 void failover_times_find(struct analysis *a, struct failover_times *ret)
@@ -81,25 +77,24 @@ void failover_times_find(struct analysis *a, struct failover_times *ret)
 	const struct model *m = a->model;
 	const uint32_t nplaces = m->ndomains + m->nshared;
 	struct state *s = state_at_start(a);
-	uint64_t total = 0;
 
 	*ret = (struct failover_times){.of = xcalloc(m->nshards + 1ul, sizeof(*ret->of))};
 	state_step(s, &(struct step){NULL, 0}, NULL); /* ends the pauses of earlier steps */
-	state_use_stand_ins(s, true);
+	struct sweep sweep = sweep_begin(s);
+
+	sweep_use_stand_ins(&sweep, true);
+	sweep_limit(&sweep, a->work_limit, MAX_FAILOVER_WORK);
 	for (place_id p = ROOT + 1; p < nplaces; p++) {
 		const struct failing_place f = {p, failures_a_year(m, p),
 		                                place_down_probability(m, p) * SECONDS_A_YEAR};
 
 		if ((f.rate <= 0 && f.seconds_down <= 0) || !place_can_fail(a, p))
 			continue;
-		ret->undecided = total > MAX_FAILOVER_WORK || work_ended(a->work_limit);
+		ret->undecided = sweep_must_stop(&sweep);
 		if (ret->undecided)
 			break;
 		work_set_progress(a->work_limit, "failovers", p, nplaces);
-		const uint64_t work = add_failure(s, &f, ret->of);
-
-		work_spend(a->work_limit, work);
-		total += work;
+		add_failure(&sweep, &f, ret->of);
 	}
 	state_free(s);
 }

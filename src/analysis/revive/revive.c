@@ -19,6 +19,7 @@
 #include "base/sort.h"
 #include "base/table.h"
 #include "engine/evaluate.h"
+#include "engine/sweep.h"
 #include "model/implied.h"
 #include "model/topology.h"
 
@@ -36,7 +37,7 @@ struct revival_search {
 	VEC(struct action) accepts; /* of services that a person must start; part of each set */
 	VEC(struct down_shard) down; /* shards that are down and can run again */
 	bool in_turn;               /* repairs are separate steps, in the order of `repairs` */
-	size_t start;               /* position of `s` before any repairs */
+	struct sweep sweep; /* of `s`; a trial is a set of repairs */
 	uint32_t *chosen, n;        /* indexes in `repairs` */
 	bool *excluded;             /* [returns] */
 	uint32_t tries;
@@ -58,7 +59,7 @@ static void take(struct revival_search *x, struct action *actions, uint32_t n, e
 }
 
 /*
- * Takes these repairs and all accepts, until undo_repairs(). `effects` has room for all of them, or
+ * Takes these repairs and all accepts, until sweep_undo(). `effects` has room for all of them, or
  * is NULL.
  */
 static void apply_repairs(struct revival_search *x, const uint32_t *set, uint32_t n,
@@ -84,12 +85,6 @@ static void apply_repairs(struct revival_search *x, const uint32_t *set, uint32_
 		take(x, actions + n, naccepts, effects ? effects + n : NULL);
 }
 
-static void undo_repairs(struct revival_search *x)
-{
-	while (state_position(x->s) > x->start)
-		state_undo(x->s);
-}
-
 static bool is_restored(const struct revival_search *x, const struct down_shard *d)
 {
 	return !is_down(x->s, d->shard) &&
@@ -104,7 +99,7 @@ static uint32_t first_down_after(struct revival_search *x, const uint32_t *set, 
 	apply_repairs(x, set, n, NULL);
 	while (i < x->down.len && is_restored(x, &x->down.at[i]))
 		i++;
-	undo_repairs(x);
+	sweep_undo(&x->sweep);
 	work_spend(x->work_limit, i + 1);
 	return i < x->down.len ? x->down.at[i].shard : NO_SHARD;
 }
@@ -151,11 +146,11 @@ static void order_repairs(struct revival_search *x, uint32_t *order, uint32_t n)
 		uint32_t best = i, most = 0, least_unsafe = UINT32_MAX, first = order[i];
 
 		for (uint32_t k = i; k < n; k++) {
+			CLEANUP(sweep_end) struct sweep sweep = sweep_begin(x->s);
 			uint32_t unsafe;
 
 			take(x, &x->repairs.at[order[k]], 1, NULL);
 			uint32_t running = count_running(x, &unsafe);
-			state_undo(x->s);
 			if (unsafe > least_unsafe || (unsafe == least_unsafe && running <= most))
 				continue;
 			best = k;
@@ -166,7 +161,7 @@ static void order_repairs(struct revival_search *x, uint32_t *order, uint32_t n)
 		order[best] = first;
 		take(x, &x->repairs.at[order[i]], 1, NULL);
 	}
-	undo_repairs(x);
+	sweep_undo(&x->sweep);
 }
 
 static uint32_t find_first_unsafe(const struct revival_search *x)
@@ -193,7 +188,7 @@ static uint32_t follow(struct revival_search *x, const uint32_t *order, bool rev
 		before = running > before ? running : before;
 	}
 	r->first_unsafe = find_first_unsafe(x);
-	undo_repairs(x);
+	sweep_undo(&x->sweep);
 	return before;
 }
 
@@ -334,7 +329,7 @@ static void filter_accepts(struct revival_search *x, const struct down_shard *al
 		runs[service] |= !is_down(x->s, all[i].shard);
 		loses[service] |= state_outcome(x->s, all[i].shard)->data_if_moved > all[i].data;
 	}
-	undo_repairs(x);
+	sweep_undo(&x->sweep);
 	VEC_KEEP(a, &x->accepts, *effect++ == EFFECT_DONE && runs[a->service] && !loses[a->service]);
 }
 
@@ -371,7 +366,7 @@ static size_t take_running(struct revival_search *x, struct down_shard *all, siz
 		else
 			vec_push(&x->down, all[i]);
 	}
-	undo_repairs(x);
+	sweep_undo(&x->sweep);
 	return left;
 }
 
@@ -387,7 +382,7 @@ static void list_all_down(struct revival_search *x, shard_list *ret)
 	for (uint32_t shard = 0, end = model_count_own_shards(x->m); shard < end; shard++)
 		if (is_down(x->s, shard))
 			vec_push(ret, (struct down_shard){shard, DATA_SAFE});
-	undo_repairs(x);
+	sweep_undo(&x->sweep);
 }
 
 /* Returns whether more shards run after all repairs if they are taken one after the other. */
@@ -403,7 +398,7 @@ static bool is_better_in_turn(struct revival_search *x, size_t left)
 	apply_repairs(x, x->chosen, (uint32_t)x->repairs.len, NULL);
 	VEC_EACH(d, &down)
 		left -= left && is_down(x->s, d->shard);
-	undo_repairs(x);
+	sweep_undo(&x->sweep);
 	x->in_turn = left;
 	return left;
 }
@@ -443,7 +438,7 @@ void revivals_find(const struct state *s, struct work_limit *w, struct revivals 
 	*ret = (struct revivals){.smallest = true};
 	list_repairs(&x, s);
 	x.s = state_clone(s);
-	x.start = state_position(s);
+	x.sweep = sweep_begin(x.s);
 	ret->failed = (uint32_t)x.repairs.len;
 	x.chosen = xcalloc(x.repairs.len + 1, sizeof(*x.chosen));
 	x.excluded = xcalloc(x.repairs.len + 1, sizeof(*x.excluded));

@@ -10,6 +10,7 @@
 #include "analysis/survive/needs.h"
 #include "analysis/survive/survive_p.h"
 #include "analysis/whatif/shard_snapshot.h"
+#include "engine/sweep.h"
 
 /* In the unit of cost_of_simulation(): for all services together, and for any further one. */
 enum { SIMULATION_ALLOWANCE = 200000, CHEAP_SIMULATION = 2000 };
@@ -157,34 +158,32 @@ static void add_shard(struct level_harm *harm, const struct state *s, const stru
 }
 
 /* What is wrong with the shards that a failure doesn't affect. */
-static struct level_harm harm_without_failure(struct state *s, const struct service *sv)
+static struct level_harm harm_without_failure(struct sweep *sweep, const struct service *sv)
 {
 	CLEANUP(table_release) struct table seen = {0};
 	struct level_harm harm = no_harm;
+	const struct state *s = sweep_fail(sweep, NULL, 0);
 
-	state_step(s, &(struct step){NULL, 0}, NULL);
 	for (uint32_t i = 0; i < sv->nshards; i++)
 		add_shard(&harm, s, sv, sv->first_shard + i, &seen);
-	state_undo(s);
 	return harm;
 }
 
 /* Returns the number of affected shards. */
-static size_t try_failure(struct state *s, const struct service *sv, place_id p,
+static size_t try_failure(struct sweep *sweep, const struct service *sv, place_id p,
                           struct level_harm *ret)
 {
 	CLEANUP(table_release) struct table seen = {0};
 	const struct level_harm before = *ret;
 	size_t n;
 
-	state_step_on(s, VERB_KILL, &p, 1);
+	const struct state *s = sweep_fail(sweep, &p, 1);
 	const uint32_t *affected = state_affected(s, &n);
 	ARRAY_EACH(shard, affected, n)
 		if (*shard >= sv->first_shard && *shard < sv->first_shard + sv->nshards)
 			add_shard(ret, s, sv, *shard, &seen);
 	if (has_grown(&before, ret))
 		ret->place = p;
-	state_undo(s);
 	return n;
 }
 
@@ -196,16 +195,22 @@ static void simulate_levels(struct analysis *a, uint32_t service, const service_
 
 	if (!a->scratch)
 		a->scratch = state_at_start(a);
-	state_follow(a->scratch, &service, 1);
+	CLEANUP(sweep_end) struct sweep sweep = sweep_begin(a->scratch);
+
+	sweep_follow(&sweep, service);
+	sweep_limit(&sweep, a->work_limit, SWEEP_UNLIMITED);
 	places_around_services(a, NULL, needed, &places);
-	const struct level_harm idle = harm_without_failure(a->scratch, sv);
+	const struct level_harm idle = harm_without_failure(&sweep, sv);
 
 	for (size_t i = 0; i < nlevels; i++) {
 		ret[i] = idle;
-		VEC_EACH(p, &places)
-			if (place_level(a->model, *p) == levels[i] && !work_ended(a->work_limit))
-				work_spend(a->work_limit,
-				           cost_of_step(try_failure(a->scratch, sv, *p, &ret[i]), needed->len));
+		VEC_EACH(p, &places) {
+			if (place_level(a->model, *p) != levels[i] || sweep_must_stop(&sweep))
+				continue;
+			const size_t affected = try_failure(&sweep, sv, *p, &ret[i]);
+
+			sweep_spend(&sweep, cost_of_step(affected, needed->len));
+		}
 	}
 }
 

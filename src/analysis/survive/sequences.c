@@ -5,6 +5,7 @@
 #include "analysis/analysis_p.h"
 #include "analysis/survive/needs.h"
 #include "analysis/survive/survive_p.h"
+#include "engine/sweep.h"
 
 /* ---- requirements that need a simulation ---- */
 
@@ -175,12 +176,13 @@ static bool apply_step(struct failure_sequence *q, uint32_t step)
 		return false;
 	for (size_t i = 0; i < chosen.len && chosen.at[i].place != NO_PLACE; i++)
 		vec_push(&q->failed, (struct step_failure){chosen.at[i].place, step});
-	state_step(q->state, &(struct step){chosen.at, (uint32_t)chosen.len}, NULL);
+	CLEANUP(sweep_end) struct sweep sweep = sweep_begin(q->state);
+
+	sweep_try(&sweep, &(struct step){chosen.at, (uint32_t)chosen.len});
 	q->step = (action_list){0};
 	bool ended = step + 1 < q->nsimulated ? choose_term(q, step + 1, 0) : q->visit(q);
 	vec_free(&q->step);
 	q->step = chosen;
-	state_undo(q->state);
 	q->failed.len = failed;
 	return ended;
 }

@@ -4,6 +4,7 @@
 #include "analysis/analysis_p.h"
 #include "analysis/traffic/traffic.h"
 #include "analysis/traffic/traffic_p.h"
+#include "engine/sweep.h"
 
 /* ---- how one failure changes the traffic on links ---- */
 
@@ -309,9 +310,9 @@ static void evaluate_failure(struct traffic_work *w, uint32_t failure)
 		return;
 	}
 	if (w->state) {
-		state_step_on(w->state, VERB_KILL, &result->place, 1);
-		add_visited(w, w->state);
-		state_undo(w->state);
+		CLEANUP(sweep_end) struct sweep sweep = sweep_begin(w->state);
+
+		add_visited(w, sweep_fail(&sweep, &result->place, 1));
 	}
 	/* what changes without any failure doesn't count */
 	bool changes = false;

@@ -5,6 +5,7 @@
 #include "analysis/whatif/outcome_table.h"
 #include "base/table.h"
 #include "engine/harm.h"
+#include "engine/sweep.h"
 #include "model/shown_services.h"
 
 /* ---- a shard at one point in time ---- */
@@ -136,6 +137,7 @@ struct equal_changes {
 #define NO_CHANGES UINT32_MAX
 
 struct forecaster {
+	struct sweep sweep; /* of forecast.then */
 	struct loads *loads;
 	struct point_in_time now, then;
 	struct state *idle; /* after a step in which nothing happens */
@@ -286,6 +288,7 @@ void forecast_init(struct forecast *f, const struct state *now, struct loads *lo
 	state_step(work->idle, &(struct step){NULL, 0}, NULL);
 	work->changes_of = xcalloc(m->nshards + 1ul, sizeof(*work->changes_of));
 	*f = (struct forecast){.then = state_clone(now), .work = work};
+	work->sweep = sweep_begin(f->then);
 	f->services = xcalloc(m->nservices + 1ul, sizeof(*f->services));
 }
 
@@ -301,8 +304,7 @@ static void forget_last_forecast(struct forecast *f)
 {
 	const struct model *m = f->work->now.model;
 
-	while (state_position(f->then) > state_position(f->work->now.state))
-		state_undo(f->then);
+	sweep_undo(&f->work->sweep);
 	vec_clear(&f->work->changes);
 	memset(f->work->changes_of, 0xff, m->nshards * sizeof(*f->work->changes_of));
 	memset(f->services, 0, m->nservices * sizeof(*f->services));

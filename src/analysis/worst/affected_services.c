@@ -5,6 +5,7 @@
 #include "analysis/worst/worst.h"
 #include "analysis/worst/worst_p.h"
 #include "base/sort.h"
+#include "engine/sweep.h"
 #include "model/implied.h"
 
 /* Sets of each target that are described even after the time limit. */
@@ -22,7 +23,7 @@ static void list_root_causes_first(const struct model *m, const bool *is_broken,
 			vec_push(ret, v);
 }
 
-static void find_impact(struct analysis *a, struct state *s, uint32_t size,
+static void find_impact(struct analysis *a, struct sweep *sweep, uint32_t size,
                         struct affected_services *ret)
 {
 	const struct model *m = a->model;
@@ -32,7 +33,7 @@ static void find_impact(struct analysis *a, struct state *s, uint32_t size,
 	const uint32_t nown = model_count_own_shards(m);
 	size_t n;
 
-	state_step_on(s, VERB_KILL, ret->domains, size);
+	const struct state *s = sweep_fail(sweep, ret->domains, size);
 	const uint32_t *affected = state_affected(s, &n);
 	ARRAY_EACH(shard, affected, n) {
 		if (*shard >= nown)
@@ -53,8 +54,7 @@ static void find_impact(struct analysis *a, struct state *s, uint32_t size,
 			ret->total.count[IMPACT_SOME_REQUESTS]++;
 		}
 	}
-	state_undo(s);
-	work_spend(a->work_limit, n + m->nservices + STEP_WORK);
+	sweep_spend(sweep, n + m->nservices + STEP_WORK);
 	list_root_causes_first(m, is_stopped, &ret->stopped);
 	list_root_causes_first(m, is_unsafe, &ret->unsafe);
 	list_root_causes_first(m, is_partial, &ret->partial);
@@ -74,7 +74,7 @@ void worst_list_affected_services(struct analysis *a, uint8_t level, const struc
 	const size_t first = ret->len, bytes = w->size * sizeof(place_id);
 	const struct worst_target rankings[] = {
 		w->of[TARGET_WRITES], w->of[TARGET_READS], w->of[TARGET_DATA], w->partial};
-	struct state *s = NULL;
+	struct sweep sweep = {.state = NULL};
 
 	ARRAY_EACH(target, rankings, COUNT_OF(rankings))
 		for (size_t i = 0; i < target->nsets; i++) {
@@ -86,11 +86,14 @@ void worst_list_affected_services(struct analysis *a, uint8_t level, const struc
 			memcpy(d.domains, target->sets[i].domains, bytes);
 			if (table_find_or_add(&seen, hash_bytes(d.domains, bytes), number) != number)
 				continue;
-			s = s ? s : state_at_start(a);
-			find_impact(a, s, w->size, &d);
+			if (!sweep.state) {
+				sweep = sweep_begin(state_at_start(a));
+				sweep_limit(&sweep, a->work_limit, SWEEP_UNLIMITED);
+			}
+			find_impact(a, &sweep, w->size, &d);
 			vec_push(ret, d);
 		}
-	state_free(s);
+	state_free(sweep.state);
 	if (ret->len > first)
 		sort_stable(ret->at + first, ret->len - first, sizeof(*ret->at), worst_impact_first);
 }

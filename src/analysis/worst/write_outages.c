@@ -9,7 +9,7 @@
 #include "analysis/whatif/shard_snapshot.h"
 #include "analysis/worst/worst.h"
 #include "analysis/worst/worst_p.h"
-#include "engine/stand_ins.h"
+#include "engine/sweep.h"
 #include "model/names.h"
 
 /* Limit of affected shards, which allows about a second for each level. */
@@ -73,12 +73,13 @@ static void simulate_candidates(struct write_outages *w, struct analysis *a,
                                 const place_list *places)
 {
 	CLEANUP(free_pointer) struct step_delta *deltas = xcalloc(a->model->nservices, sizeof(*deltas));
-	struct state *s = state_at_start(a);
+	struct sweep sweep = sweep_begin(state_at_start(a));
 	uint64_t work = 0;
 
-	state_use_stand_ins(s, true);
+	sweep_use_stand_ins(&sweep, true);
+	sweep_limit(&sweep, a->work_limit, SWEEP_UNLIMITED);
 	for (size_t i = 0; i < places->len; i++) {
-		bool stopped = work > MAX_SHARDS_AFFECTED || work_ended(a->work_limit);
+		bool stopped = work > MAX_SHARDS_AFFECTED || sweep_must_stop(&sweep);
 		size_t affected;
 
 		w->incomplete |= stopped;
@@ -86,17 +87,16 @@ static void simulate_candidates(struct write_outages *w, struct analysis *a,
 			break;
 		if (places->at[i] < a->model->ndomains && domain_is_unknown(a->model, places->at[i]))
 			continue; /* a placeholder, which can't fail */
-		const uint64_t before = replicas_evaluated;
-		state_step_on(s, VERB_KILL, &places->at[i], 1);
+		const struct state *s = sweep_fail(&sweep, &places->at[i], 1);
+
 		state_last_service_deltas(s, deltas);
 		for (uint32_t service = 0; service < a->model->nservices; service++)
 			keep_longer_outage(w, s, service, places->at[i], &deltas[service]);
 		state_touched(s, &affected);
-		state_undo(s);
 		work += affected + STEP_WORK;
-		work_spend(a->work_limit, replicas_evaluated - before + a->model->nservices);
+		sweep_spend(&sweep, sweep_evaluated(&sweep) + a->model->nservices);
 	}
-	state_free(s);
+	state_free(sweep.state);
 }
 
 void worst_add_write_outages(struct analysis *a, uint8_t level, struct write_outages *w)

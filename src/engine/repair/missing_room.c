@@ -8,6 +8,7 @@
 #include "base/bisect.h"
 #include "base/sort.h"
 #include "engine/repair/repair_p.h"
+#include "engine/sweep.h"
 
 struct full_domain { domain_id d; double used; uint32_t replicas; };
 
@@ -111,18 +112,18 @@ static uint32_t try_level(struct repair_work *w, struct state *s, unsigned level
 	full_list domains = {0};
 	uint32_t tried = 0;
 	CLEANUP(free_pointer) double *used = xcalloc(w->m->ndomains, sizeof(*used));
+	CLEANUP(sweep_end) struct sweep sweep = sweep_begin(s);
 
 	memcpy(used, w->used, w->m->ndomains * sizeof(*used));
 	list_domains(w, level, &domains);
 	size_t i = 0;
 	for (; i < domains.len && (!i || (uint64_t)tried + domains.at[i].replicas <= most); i++) {
 		tried += domains.at[i].replicas;
-		state_step_on(s, VERB_KILL, &(place_id){domains.at[i].d}, 1);
+		sweep_fail(&sweep, &(place_id){domains.at[i].d}, 1);
 		w->is = remember_repairs(s);
 		try_repair(w);
 		keep_worst(w, domains.at[i].d, ret);
 		forget_trial(w, used);
-		state_undo(s);
 	}
 	*ret_untried = (uint32_t)(domains.len - i);
 	vec_free(&domains);

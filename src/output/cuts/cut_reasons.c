@@ -1,4 +1,5 @@
 /* cut_reasons - why a set of domains breaks a service: the reasons of `check`, short for a cell */
+#include "analysis/whatif/lookahead.h"
 #include "output/design_text_p.h"
 #include "output/words/phrases.h"
 #include "output/words/reason_words.h"
@@ -101,25 +102,23 @@ static const char *explain_wait(struct document *doc, const struct shard_why *wh
 	                     document_list(doc, needed.at, needed.len, 2, sb_add_needed_service));
 }
 
-static const char *explain_broken_shard(struct document *doc, const struct state *s,
-                                        enum target target, uint32_t shard,
+static const char *explain_broken_shard(struct document *doc, const struct shard_why *why,
+                                        const struct shard_snapshot *now, enum target target,
                                         const struct cut_set *set)
 {
-	CLEANUP(shard_why_release) struct shard_why why = state_explain_shard(s, shard);
-	CLEANUP(reasons_release) struct reason_list reasons = {.why = &why};
-	const struct shard_snapshot now = snapshot_of(s, &why);
-	const struct quorum_count *q = &now.quorum;
+	CLEANUP(reasons_release) struct reason_list reasons = {.why = why};
+	const struct quorum_count *q = &now->quorum;
 
 	if (target == TARGET_DATA)
-		return explain_loss(doc, &why, &now);
-	if (now.waits_for != NO_SERVICE)
-		return explain_wait(doc, &why, now.waits_for, target);
-	if (now.outcome.stopped_by_shard)
+		return explain_loss(doc, why, now);
+	if (now->waits_for != NO_SERVICE)
+		return explain_wait(doc, why, now->waits_for, target);
+	if (now->outcome.stopped_by_shard)
 		return "stops with another shard";
 	if (target == TARGET_WRITES && q->unit == UNIT_FRAGMENTS && q->level && q->up < q->needed)
 		return document_text(doc, "%u of %u {kinds %u} left, needs %u", q->up, q->of, q->level,
 		                     q->needed);
-	if (target == TARGET_READS && now.outcome.live)
+	if (target == TARGET_READS && now->outcome.live)
 		reasons_for_reads(&reasons);
 	else
 		reasons_for_stop(&reasons, (struct failed_places){set->domains, set->size});
@@ -130,26 +129,16 @@ const char *explain_cut(struct document *doc, struct state *start, const struct 
                         uint32_t service, const struct cut_set *set)
 {
 	const struct service *sv = &doc->model->services[service];
-	CLEANUP(vec_release) named_ids intact = {0};
-	const char *why = "-";
+	CLEANUP(vec_release) named_ids shards = {0};
+	CLEANUP(shard_why_release) struct shard_why why = {.replicas = NULL};
+	struct shard_snapshot then;
 
-	for (uint32_t shard_id = sv->first_shard; shard_id < sv->first_shard + sv->nshards; shard_id++)
-		if (cuts_include_shard(doc->model, r, shard_id) &&
-		    target_holds(r->target, state_outcome(start, shard_id)))
-			vec_push(&intact, shard_id);
-	state_follow(start, &service, 1);
-	state_step_on(start, VERB_KILL, set->domains, set->size);
-	VEC_EACH(shard, &intact) {
-		const struct outcome *o = state_outcome(start, *shard);
-		const bool is_cause = !o->stopped_by_shard;
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++)
+		if (cuts_include_shard(doc->model, r, shard))
+			vec_push(&shards, shard);
+	const struct suspected_cut cut = {set->domains, set->size, shards.at, shards.len, r->target};
 
-		if (target_holds(r->target, o))
-			continue;
-		why = explain_broken_shard(doc, start, r->target, *shard, set);
-		if (is_cause)
-			break;
-	}
-	state_undo(start);
-	state_follow(start, NULL, 0);
-	return why;
+	if (!lookahead_broken_shard(start, &cut, &why, &then))
+		return "-";
+	return explain_broken_shard(doc, &why, &then, r->target, set);
 }

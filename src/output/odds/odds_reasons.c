@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "analysis/odds/failover_time.h"
+#include "analysis/whatif/lookahead.h"
 #include "output/design_text_p.h"
 
 /* ---- rates ---- */
@@ -53,22 +54,11 @@ static void add_own_rate(struct document *doc, place_id p)
 
 /* ---- failures ---- */
 
-static struct outcome try_failures(const struct odds_subject *s, const struct cut_set *set)
-{
-	state_follow(s->start, &s->service, 1);
-	state_step_on(s->start, VERB_KILL, set->domains, set->size);
-	const struct outcome o = *state_outcome(s->start, s->shard);
-
-	state_undo(s->start);
-	state_follow(s->start, NULL, 0);
-	return o;
-}
-
 static bool is_broken_by(const struct odds_subject *s, const struct cut_set *set)
 {
 	if (!set->size)
 		return false;
-	const struct outcome o = try_failures(s, set);
+	const struct outcome o = lookahead_outcome(s->start, s->shard, set->domains, set->size);
 
 	return !target_holds(s->target, &o);
 }
@@ -114,7 +104,7 @@ void explain_outage(struct document *doc, const struct odds_subject *s, const st
 
 void explain_failover(struct document *doc, const struct odds_subject *s, place_id failed)
 {
-	const struct outcome o = try_failures(s, &(struct cut_set){{failed}, 1});
+	const struct outcome o = lookahead_outcome(s->start, s->shard, &failed, 1);
 
 	add_own_rate(doc, failed);
 	document_row(doc);

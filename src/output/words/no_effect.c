@@ -1,6 +1,7 @@
 /* no_effect - explains why an action has changed nothing. */
 #include "output/words/no_effect.h"
 
+#include "analysis/whatif/lookahead.h"
 #include "base/mem.h"
 #include "model/service.h"
 #include "model/shard.h"
@@ -13,13 +14,11 @@
 static bool would_work(const struct state *s, const struct step *step)
 {
 	enum effect effects[MAX_REPLACED + 1];
-	struct state *then = state_clone(s);
 	bool works = true;
 
-	state_step(then, step, effects);
+	lookahead_effects(s, step, effects);
 	for (uint32_t i = 0; i < step->nactions; i++)
 		works &= effects[i] == EFFECT_DONE;
-	state_free(then);
 	return works;
 }
 

@@ -7,11 +7,13 @@
 
 #include "sql/tables/query_p.h"
 
+#include "engine/sweep.h"
+
 #define MAX_TRIALS 16 /* limit for open cursors, because each has a state of all shards */
 
 struct whatif_trial {
 	struct state *state;
-	size_t start;         /* number of steps in the original state */
+	struct sweep sweep; /* of `state` */
 	uint64_t version;     /* version of the original state when it was copied */
 	struct arena arena;   /* memory of the last call */
 };
@@ -50,11 +52,10 @@ static const char *trial_call(struct sql_cursor *c, const char *const *arguments
 	}
 	if (!t->state) {
 		t->state = state_clone(q->state);
-		t->start = state_position(t->state);
+		t->sweep = sweep_begin(t->state);
 		t->version = state_version(q->state);
 	}
-	while (state_position(t->state) > t->start)
-		state_undo(t->state);
+	sweep_undo(&t->sweep);
 	if (!actions_parse_text(q->m, arguments[0], &t->arena, &steps, &why))
 		return why;
 	apply_steps(c, t, &steps);

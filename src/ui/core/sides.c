@@ -1,30 +1,7 @@
 /* sides - the sides of a split brain: their leaders, and which side keeps its writes. */
 #include "ui/core/core_p.h"
 
-/*
- * Returns the side whose leader stays leader after the partition while the other sides lose their
- * writes, or 0.
- */
-static unsigned find_surviving_side(const struct ui *ui, uint32_t shard,
-                                    const struct shard_why *now)
-{
-	struct state *then = state_clone(ui->state);
-	CLEANUP(vec_release) VEC(struct action) joins = {0};
-	size_t n;
-	const struct cut *cuts = state_cuts(ui->state, &n);
-	struct shard_why after = {.replicas = NULL};
-	unsigned stays = 0;
-
-	for (size_t i = 0; i < n; i++)
-		vec_push(&joins, action_on(VERB_JOIN, cuts[i].place, cuts[i].other));
-	state_step(then, &(struct step){joins.at, (uint32_t)joins.len}, NULL);
-	state_why(then, shard, &after);
-	for (unsigned i = 0; i < now->outcome.sides && i < MAX_SIDES; i++)
-		if (now->apart && after.sides_met && now->speakers[i] == after.outcome.leader)
-			stays = i + 1;
-	state_free(then);
-	return stays;
-}
+#include "analysis/whatif/lookahead.h"
 
 void sides_update(struct ui *ui)
 {
@@ -46,7 +23,7 @@ void sides_update(struct ui *ui)
 	for (unsigned i = 0; i < s->count; i++)
 		s->leaders[i] = shard_places(ui->m, s->shard)[why.speakers[i]];
 	if (shard_semantics(ui->m, s->shard)->has_leader)
-		s->survivor = find_surviving_side(ui, s->shard, &why);
+		s->survivor = lookahead_surviving_side(ui->state, &why);
 }
 
 /* Returns whether the place, or a member of a shared one, is inside the domain. */

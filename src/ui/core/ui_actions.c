@@ -1,6 +1,7 @@
 /* ui_actions - the user's actions on the simulated system. */
 #include "ui/core/ui_actions_p.h"
 
+#include "analysis/whatif/lookahead.h"
 #include "base/prose.h"
 #include "base/text.h"
 #include "model/names.h"
@@ -206,12 +207,8 @@ static uint32_t predict_effects(const struct ui *ui, const struct step *step, en
 		commands |= verb_is_command(step->actions[i].verb);
 		others |= effects[i] == EFFECT_DONE && !verb_is_command(step->actions[i].verb);
 	}
-	if (commands && !others) {
-		struct state *then = state_clone(ui->state);
-
-		state_step(then, step, effects);
-		state_free(then);
-	}
+	if (commands && !others)
+		lookahead_effects(ui->state, step, effects);
 	for (uint32_t i = 0; i < step->nactions; i++)
 		n += effects[i] == EFFECT_DONE;
 	return n;
@@ -421,44 +418,23 @@ void actions_clear_question(struct ui *ui)
  */
 static bool add_accept_cost(struct strbuf *sb, const struct ui *ui, const step_list *steps)
 {
-	bool accepts = has_verb(steps->at, steps->len, VERB_ACCEPT, true);
-	struct state *then = accepts ? state_clone(ui->state) : NULL;
-	uint32_t shards = 0, writing = 0, losing_data = 0, losing_writes = 0;
-	struct outcome last = {.accepted = false};
-	duration rpo = 0;
-	char span[32];
+	if (!has_verb(steps->at, steps->len, VERB_ACCEPT, true))
+		return false;
+	const struct forced_recoveries forced =
+		lookahead_forced_recoveries(ui->state, steps->at, steps->len);
 
-	for (size_t i = 0; then && i < steps->len; i++) {
-		size_t n;
-
-		state_step(then, &steps->at[i], NULL);
-		const uint32_t *touched = state_touched(then, &n);
-		for (size_t k = 0; k < n; k++) {
-			const struct outcome *o = state_outcome(then, touched[k]);
-
-			if (!o->accepted)
-				continue;
-			shards++;
-			writing += !(shard_flags_of(o) & SHARD_NO_WRITES);
-			losing_data += health_of_data(shard_flags_of(o)) >= HEALTH_DATA_OFFLINE;
-			losing_writes += (shard_flags_of(o) & (SHARD_WRITES_LOST | SHARD_WRITES_AT_RISK)) != 0;
-			rpo = duration_max(rpo, o->rpo);
-			last = *o;
-		}
-	}
-	state_free(then);
-	if (shards == 1)
-		why_accept(sb, &last);
-	if (shards < 2)
-		return shards;
-	sb_addf(sb, "%u of %u shards %s writes again", writing, shards,
-	        writing == 1 ? "accepts" : "accept");
-	if (losing_writes)
-		sb_add_phrase(sb, NULL, "; {count %u|loses|lose} writes", losing_writes);
-	if (losing_data)
-		sb_add_phrase(sb, NULL, "; {count %u|loses|lose} all data", losing_data);
-	if (losing_writes || losing_data)
-		sb_addf(sb, " (RPO %s)", duration_text(rpo, span));
+	if (forced.shards == 1)
+		why_accept(sb, &forced.last);
+	if (forced.shards < 2)
+		return forced.shards;
+	sb_addf(sb, "%u of %u shards %s writes again", forced.writing, forced.shards,
+	        forced.writing == 1 ? "accepts" : "accept");
+	if (forced.losing_writes)
+		sb_add_phrase(sb, NULL, "; {count %u|loses|lose} writes", forced.losing_writes);
+	if (forced.losing_data)
+		sb_add_phrase(sb, NULL, "; {count %u|loses|lose} all data", forced.losing_data);
+	if (forced.losing_writes || forced.losing_data)
+		sb_add_phrase(sb, NULL, " (RPO {time %jd})", forced.rpo);
 	else
 		sb_add(sb, "; nothing is lost");
 	return true;

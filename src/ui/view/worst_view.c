@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "analysis/survive/survive.h"
+#include "analysis/whatif/lookahead.h"
 #include "output/words/forecast_words.h"
 #include "output/words/name_words.h"
 #include "output/words/state_words.h"
@@ -150,12 +151,9 @@ static void rank_pairs(const struct ui *ui, ranked_list *pairs)
 	vec_sort(pairs, compare_pairs);
 	pairs->len = MIN(pairs->len, (size_t)MAX_PAIRS);
 	for (size_t i = 0; i < pairs->len; i++) {
-		struct step_delta delta;
+		const struct forecast_total total = lookahead_total(ui->state, pairs->at[i].places, PAIR);
 
-		state_step_on(ui->state, VERB_KILL, pairs->at[i].places, PAIR);
-		state_last_delta(ui->state, &delta);
-		state_undo(ui->state);
-		pairs->at[i].total = forecast_effects_on(&delta.harm, RANKING(ui)->effects);
+		pairs->at[i].total = forecast_effects_on(&total, RANKING(ui)->effects);
 		rank_failure(pairs, i);
 	}
 }

@@ -7,9 +7,11 @@
 #include <string.h>
 
 #include "analysis/latency/latency.h"
+#include "analysis/whatif/lookahead.h"
 #include "base/bisect.h"
 #include "base/text.h"
 #include "engine/harm.h"
+#include "model/changed_model.h"
 #include "model/names.h"
 #include "output/words/phrases.h"
 #include "output/words/quorum_words.h"
@@ -136,20 +138,16 @@ static void judge_requirements(struct edit_comparison *c, const struct compared_
 
 /* ---- facts ---- */
 
-/* Adds what a shard does in a state, or what it would do. */
-static enum text_style add_outcome(struct strbuf *sb, const struct state *s, uint32_t shard,
-                                   bool is_future)
+/* Adds what a shard does, or what it would do. */
+static enum text_style add_outcome(struct strbuf *sb, const struct model *m, uint32_t shard,
+                                   const struct shard_snapshot *now, bool is_future)
 {
-	const struct model *m = engine_model(state_engine(s));
-	struct shard_why why = state_explain_shard(s, shard);
-	struct shard_snapshot now = snapshot_of(s, &why);
 	duration accepted = service_accepted_pause(&m->services[model_service_of(m, shard)]);
 	enum health health =
-		health_of(now.flags | (is_future ? shard_flags_of_pause(&now.outcome, accepted) : 0));
+		health_of(now->flags | (is_future ? shard_flags_of_pause(&now->outcome, accepted) : 0));
 	struct health_details details = {
-		.pause = now.outcome.rto, .rpo = now.outcome.rpo, .waits_for = now.waits_for};
+		.pause = now->outcome.rto, .rpo = now->outcome.rpo, .waits_for = now->waits_for};
 
-	shard_why_release(&why);
 	/* a missing spare would look like a disadvantage */
 	if (is_future && !health_is_problem(health))
 		health = HEALTH_RUNNING;
@@ -169,27 +167,26 @@ static struct strbuf *begin_fact(struct edit_comparison *c)
 	return add_text(c);
 }
 
-static void add_outcomes(struct edit_comparison *c, struct state *const states[2], bool is_future)
+static void add_outcomes(struct edit_comparison *c, const struct compared_placement *after,
+                         const struct shard_snapshot *unedited, const struct shard_snapshot *edited,
+                         bool is_future)
 {
-	add_outcome(add_text(c), states[0], c->edit->shard, is_future);
+	add_outcome(add_text(c), c->before.m, c->edit->shard, unedited, is_future);
 	c->record.styles[c->record.nfacts - 1] =
-		(uint8_t)add_outcome(add_text(c), states[1], c->edit->shard, is_future);
+		(uint8_t)add_outcome(add_text(c), after->m, c->edit->shard, edited, is_future);
 }
 
 static void compare_present(struct edit_comparison *c, const struct compared_placement *after)
 {
-	struct state *now = c->ui->state, *then = state_new(after->engine);
-
-	for (size_t i = 0; i < state_position(now); i++)
-		state_step(then, state_step_at(now, i), NULL);
-	const struct shard_snapshot shard = snapshot_of_shard(then, c->edit->shard);
+	const struct shard_snapshot unedited = snapshot_of_shard(c->ui->state, c->edit->shard);
+	const struct shard_snapshot shard =
+		lookahead_in_other_model(c->ui->state, after->engine, c->edit->shard);
 
 	sb_add_quorum(&c->texts.at[PREVIEW_QUORUM], after->m, &shard, (uint16_t[2]){0}, WORDING_SHORT);
 	sb_addf(&c->texts.at[PREVIEW_UP], "%u/%u", shard.outcome.live,
 	        shard_size(after->m, c->edit->shard));
 	sb_add(begin_fact(c), "Now");
-	add_outcomes(c, (struct state *const[]){now, then}, false);
-	state_free(then);
+	add_outcomes(c, after, &unedited, &shard, false);
 }
 
 static void add_new_place(place_list *places, place_id p)
@@ -241,24 +238,18 @@ static void list_failures(const struct edit_comparison *c, place_list *ret)
 /* Each failure begins with everything up, as a requirement does. */
 static void compare_failures(struct edit_comparison *c, const struct compared_placement *after)
 {
-	struct state *const states[2] = {state_new(c->before.engine), state_new(after->engine)};
-	uint32_t service = model_service_of(c->before.m, c->edit->shard);
+	const uint32_t shard = c->edit->shard;
 	CLEANUP(vec_release) place_list failures = {0};
+	struct shard_snapshot unedited[MAX_FACTS], edited[MAX_FACTS];
 
 	list_failures(c, &failures);
-	for (int i = 0; i < 2; i++)
-		state_follow(states[i], &service, 1);
-	VEC_EACH(p, &failures) {
-		for (int i = 0; i < 2; i++)
-			state_step_on(states[i], VERB_KILL, p, 1);
+	lookahead_single_failures(c->before.engine, shard, failures.at, failures.len, unedited);
+	lookahead_single_failures(after->engine, shard, failures.at, failures.len, edited);
+	for (size_t i = 0; i < failures.len; i++) {
 		sb_add_phrase(begin_fact(c), c->before.m, "If %s{place %u} fails",
-		              state_position(c->ui->state) ? "only " : "", *p);
-		add_outcomes(c, states, true);
-		for (int i = 0; i < 2; i++)
-			state_undo(states[i]);
+		              state_position(c->ui->state) ? "only " : "", failures.at[i]);
+		add_outcomes(c, after, &unedited[i], &edited[i], true);
 	}
-	for (int i = 0; i < 2; i++)
-		state_free(states[i]);
 }
 
 void sb_add_write_latency(struct strbuf *sb, duration latency)
@@ -313,16 +304,14 @@ static void compare_with(void *context, const struct model *m, const struct ui_c
 /* Without a text to load again, an edit only changes the members. */
 static bool compare_with_members(struct edit_comparison *c, struct strbuf *why)
 {
-	CLEANUP(edit_log_release) struct edit_log log = {0};
-	CLEANUP(changed_shards_release) changed_shards changed = {0};
+	const struct model_change change = {.edits = c->edit, .nedits = 1};
+	CLEANUP(changed_model_release) struct changed_model changed;
 
-	edit_log_add(&log, c->edit, 1, 0);
-	if (!edit_members(c->before.m, &log, &changed, why))
+	if (!change_model(c->before.m, &(struct model_text){0}, &change, &changed)) {
+		sb_add(why, sb_text(&changed.why));
 		return false;
-	struct model *m = model_with_members(c->before.m, changed.at, changed.len);
-
-	compare_with(c, m, c->before.checker);
-	model_free_members(m);
+	}
+	compare_with(c, changed.model, c->before.checker);
 	return true;
 }
 
