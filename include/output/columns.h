@@ -1,18 +1,23 @@
 /*
  * columns - prints rows as CSV or JSON, from a single table of columns.
  *
+ *	enum { COL_NAME, COL_RPO };
  *	static const struct report_column columns[] = {
- *		{.key = "name"},
- *		{.key = "rpo_s"},
+ *		[COL_NAME] = {.key = "name"},
+ *		[COL_RPO] = {.key = "rpo_s"},
  *	};
  *	struct rows_out out = rows_csv(stdout, columns, COUNT_OF(columns));
  *
  *	for (each service) {
- *		rows_add(&out, m, "name %u, seconds %jd", sv->name, rpo);
+ *		struct value *row = rows_next(&out);
+ *
+ *		value_name(&row[COL_NAME], m, sv->name);
+ *		value_seconds(&row[COL_RPO], rpo);
  *	}
  *	rows_done(&out);
  *
- * Rows are streamed.
+ * Each row is printed when the next one begins. A value that isn't set is absent: CSV has an empty
+ * field for it, and JSON has no member.
  */
 #ifndef OUTPUT_COLUMNS_H
 #define OUTPUT_COLUMNS_H
@@ -35,12 +40,12 @@ enum value_type {
 	VALUE_BOOL,
 	VALUE_INT,
 	VALUE_REAL,
-	VALUE_SECONDS,
-	VALUE_MS, /* duration in this unit */
+	VALUE_SECONDS, /* a duration, printed in seconds */
+	VALUE_MS,      /* a duration, printed in milliseconds */
 	VALUE_TEXT,
 	VALUE_LIST,   /* texts, each followed by a NUL byte */
 	VALUE_PLACES, /* domains, with their full paths */
-	VALUE_PLACE,
+	VALUE_PLACE,  /* one domain, which JSON has as a text instead of an array */
 };
 
 struct value {
@@ -50,7 +55,7 @@ struct value {
 		int64_t number;
 		double real;
 		duration time;
-		const struct model *model; /* model of the domains */
+		const struct model *model; /* has the names for VALUE_PLACES and VALUE_PLACE */
 	};
 };
 
@@ -73,15 +78,47 @@ static inline void value_real(struct value *v, double real)
 	v->type = VALUE_REAL;
 	v->real = real;
 }
+/* Sets true, or leaves the value absent. */
+static inline void value_flag(struct value *v, bool is_set)
+{
+	if (is_set)
+		value_bool(v, true);
+}
+/* Leaves the value absent if the number is negative, which stands for unknown. */
+static inline void value_known_real(struct value *v, double real)
+{
+	if (real >= 0)
+		value_real(v, real);
+}
+/* Sets a duration that is printed in seconds, or null for DURATION_NONE. */
+static inline void value_seconds(struct value *v, duration time)
+{
+	v->type = time == DURATION_NONE ? VALUE_NULL : VALUE_SECONDS;
+	v->time = time;
+}
+/* Sets a duration that is printed in milliseconds, or null for DURATION_NONE. */
+static inline void value_ms(struct value *v, duration time)
+{
+	v->type = time == DURATION_NONE ? VALUE_NULL : VALUE_MS;
+	v->time = time;
+}
 /* Makes the value a text. Returns its buffer, to add to. */
 static inline struct strbuf *value_sb(struct value *v)
 {
 	v->type = VALUE_TEXT;
 	return &v->text;
 }
+/* Copies the text. NULL leaves the value absent. */
 static inline void value_text(struct value *v, const char *text)
 {
-	sb_add(value_sb(v), text);
+	if (text)
+		sb_add(value_sb(v), text);
+}
+/* Copies the text. NULL and "" leave the value absent. */
+static inline void value_nonempty_text(struct value *v, const char *text)
+{
+	if (text && *text)
+		value_text(v, text);
 }
 static inline void value_name(struct value *v, const struct model *m, str_id name)
 {
@@ -93,7 +130,12 @@ static inline void value_item(struct value *v, const char *text)
 	v->type = VALUE_LIST;
 	sb_addn(&v->text, text, strlen(text) + 1);
 }
+/* Copies the places, which are printed with their full paths. */
 void value_places(struct value *v, const struct model *m, const place_id *places, uint32_t n);
+/* Sets one place, which is printed with its full path. NO_PLACE leaves the value absent. */
+void value_place(struct value *v, const struct model *m, place_id place);
+/* Sets two values: the name of the shard's service, and the name of the shard. */
+void value_shard(struct value *service, struct value *name, const struct model *m, uint32_t shard);
 
 /* ---- columns ---- */
 
@@ -114,11 +156,12 @@ struct rows_out {
 	bool members;         /* write to the current object instead of an array */
 	const struct report_column *columns;
 	uint32_t n;
-	struct value *values; /* of the current row */
-	bool has_row;           /* there is a current row */
+	struct value *values; /* [n] the current row */
+	bool has_row;         /* a row has begun, and isn't printed yet */
 	struct strbuf line;
 };
 
+/* Prints the heading of a CSV table. Borrows the `n` columns. */
 struct rows_out rows_csv(FILE *out, const struct report_column *columns, uint32_t n);
 /*
  * Begins an array in `j`. If `key` is NULL, there is a single row, whose values become members of
@@ -126,20 +169,8 @@ struct rows_out rows_csv(FILE *out, const struct report_column *columns, uint32_
  */
 struct rows_out rows_json(struct json *j, const char *key, const struct report_column *columns,
                           uint32_t n);
-/* Ends the current row and begins the next one. Returns its values: one a column, all absent. */
+/* Prints the current row and begins the next. Returns its values, by column and all absent. */
 struct value *rows_next(struct rows_out *r);
-/*
- * Sets the next values of a row, in the form of json_add without keys:
- *
- *	v = values_set(v, m, "shard %u, ms %jd, ?%s, ?!%d, -, place %u", g, time, help, down, at);
- *
- * `shard %u` sets two values, the names of the service and the shard. Values after `?` stay absent
- * if they are 0, false, empty, NULL, or for `%g` negative. `-` leaves one absent. Returns the next
- * value. rows_add begins a row with such values.
- */
-__attribute__((format(printf, 3, 4)))
-struct value *values_set(struct value *v, const struct model *m, const char *form, ...);
-#define rows_add(r, ...) values_set(rows_next(r), __VA_ARGS__)
 /* Ends the last row and frees memory. */
 void rows_done(struct rows_out *r);
 

@@ -128,9 +128,18 @@ void grade_print_solution(FILE *out, const struct assignment *a, const struct gr
 
 /* ---- a table, for the teacher ---- */
 
+enum {
+	COL_FILE, COL_EXERCISE, COL_RESULT, COL_MET, COL_TOTAL, COL_IGNORED, COL_PROBLEMS, COL_STUDENT,
+};
 static const struct report_column grade_columns[] = {
-	{.key = "file"},  {.key = "exercise"}, {.key = "result"},   {.key = "met"},
-	{.key = "total"}, {.key = "ignored"},  {.key = "problems"}, {.key = "student"},
+	[COL_FILE] = {.key = "file"},
+	[COL_EXERCISE] = {.key = "exercise"},
+	[COL_RESULT] = {.key = "result"},
+	[COL_MET] = {.key = "met"},
+	[COL_TOTAL] = {.key = "total"},
+	[COL_IGNORED] = {.key = "ignored"},
+	[COL_PROBLEMS] = {.key = "problems"},
+	[COL_STUDENT] = {.key = "student"},
 };
 
 /* Adds the errors of an invalid submission, or else what it misses. */
@@ -169,11 +178,18 @@ static void print_grades_as_csv(FILE *out, const struct assignment *a, const gra
 	struct rows_out rows = rows_csv(out, grade_columns, COUNT_OF(grade_columns));
 	CLEANUP(arena_release) struct arena arena = {0};
 
-	VEC_EACH(g, all)
-		rows_add(&rows, NULL, "%s, %s, %s, %u, %zu, ?%s, ?%s, %s", g->file, a->name,
-		         result_names[g->result], g->nmet, g->criteria.len,
-		         TEXT(&arena, add_ignored_keys, g), TEXT(&arena, add_problems, g, SIZE_MAX),
-		         g->student);
+	VEC_EACH(g, all) {
+		struct value *row = rows_next(&rows);
+
+		value_text(&row[COL_FILE], g->file);
+		value_text(&row[COL_EXERCISE], a->name);
+		value_text(&row[COL_RESULT], result_names[g->result]);
+		value_int(&row[COL_MET], g->nmet);
+		value_int(&row[COL_TOTAL], (int64_t)g->criteria.len);
+		value_nonempty_text(&row[COL_IGNORED], TEXT(&arena, add_ignored_keys, g));
+		value_nonempty_text(&row[COL_PROBLEMS], TEXT(&arena, add_problems, g, SIZE_MAX));
+		value_text(&row[COL_STUDENT], g->student);
+	}
 	rows_done(&rows);
 }
 

@@ -1,5 +1,4 @@
 /* columns - prints rows as CSV or JSON */
-#include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -17,6 +16,20 @@ void value_places(struct value *v, const struct model *m, const place_id *places
 	v->type = VALUE_PLACES;
 	v->model = m;
 	sb_addn(&v->text, (const char *)places, n * sizeof(*places));
+}
+
+void value_place(struct value *v, const struct model *m, place_id place)
+{
+	if (place == NO_PLACE)
+		return;
+	value_places(v, m, &place, 1);
+	v->type = VALUE_PLACE;
+}
+
+void value_shard(struct value *service, struct value *name, const struct model *m, uint32_t shard)
+{
+	value_name(service, m, m->services[model_service_of(m, shard)].name);
+	value_name(name, m, m->shards[shard].name);
 }
 
 static const place_id *value_places_of(const struct value *v, uint32_t *ret_n)
@@ -257,83 +270,6 @@ struct value *rows_next(struct rows_out *r)
 		sb_clear(&r->values[i].text);
 	}
 	return r->values;
-}
-
-static void set_number(struct value *v, const struct model *m, char kind, intmax_t n)
-{
-	place_id place = (place_id)n;
-
-	switch (kind) {
-	case '!': value_bool(v, n); break;
-	case 'n': value_name(v, m, (str_id)n); break;
-	case 'p':
-		value_places(v, m, &place, 1);
-		v->type = VALUE_PLACE;
-		break;
-	case 'm':
-	case 's':
-		v->type = n == DURATION_NONE ? VALUE_NULL : kind == 'm' ? VALUE_MS : VALUE_SECONDS;
-		v->time = n;
-		break;
-	default: value_int(v, n);
-	}
-}
-
-/* Sets a value to the next argument. `type` is its conversion, without the percent sign. */
-static void set_argument(struct value *v, const struct model *m, char kind, bool optional,
-                         const char *type, va_list *ap)
-{
-	if (*type == 's') {
-		const char *text = va_arg(*ap, const char *);
-
-		if (text && (*text || !optional))
-			value_text(v, text);
-	} else if (*type == 'g') {
-		double real = va_arg(*ap, double);
-
-		if (real >= 0 || !optional)
-			value_real(v, real);
-	} else {
-		intmax_t n = sb_next_integer(type, ap);
-
-		if ((n || !optional) && (kind != 'p' || n != NO_PLACE))
-			set_number(v, m, kind, n);
-	}
-}
-
-/* Sets two values: the names of a shard's service and of the shard. */
-static void set_shard_names(struct value *v, const struct model *m, uint32_t shard)
-{
-	value_name(&v[0], m, m->services[model_service_of(m, shard)].name);
-	value_name(&v[1], m, m->shards[shard].name);
-}
-
-struct value *values_set(struct value *v, const struct model *m, const char *form, ...)
-{
-	va_list ap;
-
-	va_start(ap, form);
-	for (; *form; form += strspn(form, ", ")) {
-		bool optional = *form == '?', is_shard = !strncmp(form, "shard ", 6);
-		char kind = form[optional];
-
-		form += strcspn(form, "-%") + 1;
-		if (kind == '-') {
-			v++;
-			continue;
-		}
-		const char *type = form;
-		form += *type == 'z' || *type == 'j' ? 2 : 1;
-		if (is_shard) {
-			set_shard_names(v, m, (uint32_t)sb_next_integer(type, &ap));
-			v += 2;
-		} else {
-			set_argument(v, m, kind, optional, type, &ap);
-			v++;
-		}
-	}
-	va_end(ap);
-	return v;
 }
 
 void rows_done(struct rows_out *r)

@@ -80,8 +80,13 @@ static void add_why(struct strbuf *sb, const struct batches_report *r, const str
 
 /* ---- CSV and JSON ---- */
 
+enum { TIGHT_SERVICE, TIGHT_SHARD, TIGHT_LEFT, TIGHT_NEEDED, TIGHT_WHY };
 static const struct report_column tight_columns[] = {
-	{.key = "service"}, {.key = "name"}, {.key = "left"}, {.key = "needed"}, {.key = "why"},
+	[TIGHT_SERVICE] = {.key = "service"},
+	[TIGHT_SHARD] = {.key = "name"},
+	[TIGHT_LEFT] = {.key = "left"},
+	[TIGHT_NEEDED] = {.key = "needed"},
+	[TIGHT_WHY] = {.key = "why"},
 };
 
 static void json_handovers(struct json *j, const struct model *m, const struct batch *b)
@@ -104,11 +109,13 @@ static void json_batch(struct json *j, const struct batches_report *r, const str
 	json_add(j, "unreadable: ?%u", b->unreadable);
 	struct rows_out rows = rows_json(j, "tightest", tight_columns, COUNT_OF(tight_columns));
 	ARRAY_EACH(t, b->tightest, b->ntightest) {
-		struct value *v = rows_add(&rows, model_of(r), "shard %u, %u, %u", t->shard, t->left,
-		                           t->needed);
+		struct value *row = rows_next(&rows);
 
-		add_quorum(value_sb(v), r, protection_main_target(&r->facts.question->protects), t->shard,
-		           t->transition);
+		value_shard(&row[TIGHT_SERVICE], &row[TIGHT_SHARD], model_of(r), t->shard);
+		value_int(&row[TIGHT_LEFT], t->left);
+		value_int(&row[TIGHT_NEEDED], t->needed);
+		add_quorum(value_sb(&row[TIGHT_WHY]), r,
+		           protection_main_target(&r->facts.question->protects), t->shard, t->transition);
 	}
 	rows_done(&rows);
 	json_handovers(j, model_of(r), b);
@@ -117,23 +124,31 @@ static void json_batch(struct json *j, const struct batches_report *r, const str
 }
 
 /* CSV also has the domains that can be drained, with their batch. */
+enum {
+	COL_BATCH, COL_DOMAIN, COL_SERVICE, COL_SHARD, COL_LOSS, COL_AFTER_OTHERS, COL_WHY, COL_DOWN,
+};
 static const struct report_column undrainable_columns[] = {
-	{.key = "batch", .outer = true}, {.key = "domain"}, {.key = "service"}, {.key = "name"},
-	{.key = "loss"}, {.key = "after_others"}, {.key = "why"}, {.key = "down"},
+	[COL_BATCH] = {.key = "batch", .outer = true},
+	[COL_DOMAIN] = {.key = "domain"},
+	[COL_SERVICE] = {.key = "service"},
+	[COL_SHARD] = {.key = "name"},
+	[COL_LOSS] = {.key = "loss"},
+	[COL_AFTER_OTHERS] = {.key = "after_others"},
+	[COL_WHY] = {.key = "why"},
+	[COL_DOWN] = {.key = "down"},
 };
 
 static void add_undrainable(struct rows_out *rows, const struct batches_report *r)
 {
 	ARRAY_EACH(u, r->facts.batches->undrainable, r->facts.batches->nundrainable) {
-		struct value *v;
+		struct value *row = rows_next(rows);
 
-		if (u->loss.shard == NO_SHARD)
-			v = rows_add(rows, model_of(r), "-, place %u, -, -, %s, ?!%d", u->place,
-			             name_loss(r, &u->loss), u->after_others);
-		else
-			v = rows_add(rows, model_of(r), "-, place %u, shard %u, %s, ?!%d", u->place,
-			             u->loss.shard, name_loss(r, &u->loss), u->after_others);
-		add_why(value_sb(v), r, u);
+		value_place(&row[COL_DOMAIN], model_of(r), u->place);
+		if (u->loss.shard != NO_SHARD)
+			value_shard(&row[COL_SERVICE], &row[COL_SHARD], model_of(r), u->loss.shard);
+		value_text(&row[COL_LOSS], name_loss(r, &u->loss));
+		value_flag(&row[COL_AFTER_OTHERS], u->after_others);
+		add_why(value_sb(&row[COL_WHY]), r, u);
 	}
 	rows_done(rows);
 }
@@ -147,10 +162,18 @@ static void batches_csv(FILE *out, const struct batches_report *r)
 	                                COUNT_OF(undrainable_columns) - !shows_down);
 
 	for (uint32_t i = 0; i < b->nbatches; i++)
-		for (uint32_t k = 0; k < b->batches[i].n; k++)
-			rows_add(&rows, model_of(r), "%u, place %u", i + 1, b->batches[i].domains[k]);
-	for (uint32_t i = 0; i < b->down_at_start; i++)
-		rows_add(&rows, model_of(r), "-, place %u, -, -, -, -, -, !%d", b->down[i], true);
+		ARRAY_EACH(domain, b->batches[i].domains, b->batches[i].n) {
+			struct value *row = rows_next(&rows);
+
+			value_int(&row[COL_BATCH], i + 1);
+			value_place(&row[COL_DOMAIN], model_of(r), *domain);
+		}
+	ARRAY_EACH(domain, b->down, b->down_at_start) {
+		struct value *row = rows_next(&rows);
+
+		value_place(&row[COL_DOMAIN], model_of(r), *domain);
+		value_bool(&row[COL_DOWN], true);
+	}
 	add_undrainable(&rows, r);
 }
 

@@ -9,23 +9,35 @@
 #include "output/words/name_words.h"
 #include "output/words/phrases.h"
 
-static const struct report_column columns[] = {
-	{.key = "file", .outer = true},
-	{.key = "level", .outer = true},
-	{.key = "name"},
-	{.key = "replicas"},
-	{.key = "domains"},
-	{.key = "writes", .object = "tolerance"},
-	{.key = "reads", .object = "tolerance"},
-	{.key = "data", .object = "tolerance"},
-	{.key = "rpo_s"},
-	{.key = "rto_s"},
-	{.key = "write_s"},
-	{.key = "read_s"},
-	{.key = "bytes_per_s"},
-	{.key = "price_month"},
-	{.key = "undecided"},
+enum {
+	COL_FILE, COL_LEVEL, COL_SERVICE, COL_REPLICAS, COL_DOMAINS, COL_WRITES, COL_READS, COL_DATA,
+	COL_RPO, COL_RTO, COL_WRITE_TIME, COL_READ_TIME, COL_TRAFFIC, COL_PRICE, COL_UNDECIDED,
 };
+static const struct report_column columns[] = {
+	[COL_FILE] = {.key = "file", .outer = true},
+	[COL_LEVEL] = {.key = "level", .outer = true},
+	[COL_SERVICE] = {.key = "name"},
+	[COL_REPLICAS] = {.key = "replicas"},
+	[COL_DOMAINS] = {.key = "domains"},
+	[COL_WRITES] = {.key = "writes", .object = "tolerance"},
+	[COL_READS] = {.key = "reads", .object = "tolerance"},
+	[COL_DATA] = {.key = "data", .object = "tolerance"},
+	[COL_RPO] = {.key = "rpo_s"},
+	[COL_RTO] = {.key = "rto_s"},
+	[COL_WRITE_TIME] = {.key = "write_s"},
+	[COL_READ_TIME] = {.key = "read_s"},
+	[COL_TRAFFIC] = {.key = "bytes_per_s"},
+	[COL_PRICE] = {.key = "price_month"},
+	[COL_UNDECIDED] = {.key = "undecided"},
+};
+
+static void set_tolerance(struct value *v, int32_t tolerance)
+{
+	if (tolerance == TOLERANCE_UNBREAKABLE)
+		value_null(v);
+	else
+		value_int(v, tolerance);
+}
 
 static void add_profile_rows(struct rows_out *out, const struct file_profiles *c)
 {
@@ -33,18 +45,25 @@ static void add_profile_rows(struct rows_out *out, const struct file_profiles *c
 		const struct profile *p = &c->all[s];
 		/* traffic is unknown if the system chooses the machines of each shard */
 		bool known = p->traffic.is_set && !c->model->services[s].sem.copies.n;
-		struct value *v = rows_add(out, c->model, "%s, %s, name %u, %u, %u", c->file,
-		                           level_label(c->model, c->level), c->model->services[s].name,
-		                           p->replicas, p->domains);
+		struct value *row = rows_next(out);
 
-		for (enum target t = 0; t < TARGETS; t++, v++)
-			if (p->tolerance[t] == TOLERANCE_UNBREAKABLE)
-				value_null(v);
-			else
-				value_int(v, p->tolerance[t]);
-		values_set(v, NULL, "seconds %jd, seconds %jd, seconds %jd, seconds %jd, ?%g, ?%g, ?!%d",
-		           p->rpo, p->rto, p->write, p->read, known ? p->traffic.bytes_per_s : -1,
-		           known && c->priced ? p->traffic.price_month : -1, p->undecided);
+		value_text(&row[COL_FILE], c->file);
+		value_text(&row[COL_LEVEL], level_label(c->model, c->level));
+		value_name(&row[COL_SERVICE], c->model, c->model->services[s].name);
+		value_int(&row[COL_REPLICAS], p->replicas);
+		value_int(&row[COL_DOMAINS], p->domains);
+		set_tolerance(&row[COL_WRITES], p->tolerance[TARGET_WRITES]);
+		set_tolerance(&row[COL_READS], p->tolerance[TARGET_READS]);
+		set_tolerance(&row[COL_DATA], p->tolerance[TARGET_DATA]);
+		value_seconds(&row[COL_RPO], p->rpo);
+		value_seconds(&row[COL_RTO], p->rto);
+		value_seconds(&row[COL_WRITE_TIME], p->write);
+		value_seconds(&row[COL_READ_TIME], p->read);
+		if (known)
+			value_known_real(&row[COL_TRAFFIC], p->traffic.bytes_per_s);
+		if (known && c->priced)
+			value_known_real(&row[COL_PRICE], p->traffic.price_month);
+		value_flag(&row[COL_UNDECIDED], p->undecided);
 	}
 }
 

@@ -11,47 +11,57 @@
 
 #define MAX_LISTED 10000 /* cut sets of a shard in JSON */
 
+enum { COL_SERVICE, COL_SHARD, COL_BROKEN, COL_COMPLETE, COL_MEMBERS, COL_CUTS };
 #define SHARD_COLUMNS \
-	{.key = "service", .outer = true}, {.key = "group", .outer = true}, \
-	{.key = "broken_already", .outer = true}, {.key = "complete_up_to", .outer = true}
+	[COL_SERVICE] = {.key = "service", .outer = true}, \
+	[COL_SHARD] = {.key = "group", .outer = true}, \
+	[COL_BROKEN] = {.key = "broken_already", .outer = true}, \
+	[COL_COMPLETE] = {.key = "complete_up_to", .outer = true}
 
 static const struct report_column level_columns[] = {
 	SHARD_COLUMNS,
-	{.key = "levels"},
-	{.key = "cuts"},
+	[COL_MEMBERS] = {.key = "levels"},
+	[COL_CUTS] = {.key = "cuts"},
 };
-static const struct report_column set_columns[] = {SHARD_COLUMNS, {.key = "domains"}};
+static const struct report_column set_columns[] = {
+	SHARD_COLUMNS,
+	[COL_MEMBERS] = {.key = "domains"},
+};
 
-/* Begins a row. Returns the value of the first column that describes the set. */
+/* Returns a new row, in which the columns about the shard are set. */
 static struct value *next_set(struct rows_out *rows, const struct model *m,
                               const struct cuts_report *r, uint32_t shard,
                               const struct cut_sets *cuts)
 {
-	struct value *v = rows_add(rows, m, "shard %u, !%d", shard, cuts->broken_at_start);
+	struct value *row = rows_next(rows);
 
+	value_shard(&row[COL_SERVICE], &row[COL_SHARD], m, shard);
+	value_bool(&row[COL_BROKEN], cuts->broken_at_start);
 	if (cuts->complete < r->max)
-		value_int(v, cuts->complete);
-	return v + 1;
+		value_int(&row[COL_COMPLETE], cuts->complete);
+	return row;
 }
 
 static void add_counts(struct rows_out *rows, const struct model *m, const struct cuts_report *r,
                        uint32_t shard, const struct cut_sets *cuts)
 {
 	ARRAY_EACH(count, cuts->counts, cuts->ncounts) {
-		struct value *v = next_set(rows, m, r, shard, cuts);
+		struct value *row = next_set(rows, m, r, shard, cuts);
 
 		for (uint32_t k = 0; k < count->size; k++)
-			value_item(v, level_label(m, count->levels[k]));
-		value_int(v + 1, (int64_t)count->cuts);
+			value_item(&row[COL_MEMBERS], level_label(m, count->levels[k]));
+		value_int(&row[COL_CUTS], (int64_t)count->cuts);
 	}
 }
 
 static void add_sets(struct rows_out *rows, const struct model *m, const struct cuts_report *r,
                      uint32_t shard, const struct cut_sets *cuts)
 {
-	for (size_t i = 0; i < cuts->nsets; i++)
-		value_places(next_set(rows, m, r, shard, cuts), m, cuts->sets[i].domains,
-		             cuts->sets[i].size);
+	ARRAY_EACH(set, cuts->sets, cuts->nsets) {
+		struct value *row = next_set(rows, m, r, shard, cuts);
+
+		value_places(&row[COL_MEMBERS], m, set->domains, set->size);
+	}
 }
 
 /* Returns the path of a place as a JSON string. `paths` keeps them, [place]. */

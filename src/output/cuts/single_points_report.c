@@ -116,15 +116,25 @@ static void find_points(struct points *all, struct analysis *a, const struct cut
 
 static void print_points_csv(FILE *out, const struct model *m, const struct points *all)
 {
+	enum { COL_WRITES, COL_READS, COL_DATA, COL_DOMAIN, COL_SERVICES };
 	static const struct report_column columns[] = {
-		{.key = "writes"}, {.key = "reads"},    {.key = "data"},
-		{.key = "domain"}, {.key = "services"},
+		[COL_WRITES] = {.key = "writes"},
+		[COL_READS] = {.key = "reads"},
+		[COL_DATA] = {.key = "data"},
+		[COL_DOMAIN] = {.key = "domain"},
+		[COL_SERVICES] = {.key = "services"},
 	};
 	struct rows_out rows = rows_csv(out, columns, COUNT_OF(columns));
 
-	ARRAY_EACH(p, all->of, all->n)
-		rows_add(&rows, m, "%u, %u, %u, place %u, %zu", p->shards[TARGET_WRITES],
-		         p->shards[TARGET_READS], p->shards[TARGET_DATA], p->place, p->any.len);
+	ARRAY_EACH(p, all->of, all->n) {
+		struct value *row = rows_next(&rows);
+
+		value_int(&row[COL_WRITES], p->shards[TARGET_WRITES]);
+		value_int(&row[COL_READS], p->shards[TARGET_READS]);
+		value_int(&row[COL_DATA], p->shards[TARGET_DATA]);
+		value_place(&row[COL_DOMAIN], m, p->place);
+		value_int(&row[COL_SERVICES], (int64_t)p->any.len);
+	}
 	rows_done(&rows);
 }
 

@@ -23,29 +23,47 @@
 		.key = (key_), .object = "some_group", .inner = "estimate" \
 	}
 
-static const struct report_column columns[] = {
-	{.key = "name"},
-	{.key = "groups"},
-	{.key = "domains"},
-	{.key = "replica_sets"},
-	{.key = "mean", .object = "scatter_width"},
-	{.key = "most", .object = "scatter_width"},
-	{.key = "expected_unsafe"},
-	{.key = "exact"},
-	{.key = "expected_at_least"},
-	SOME("exact"),
-	SOME("probability"),
-	SOME("at_least"),
-	SOME("at_most"),
-	ESTIMATE("probability"),
-	ESTIMATE("low"),
-	ESTIMATE("high"),
-	ESTIMATE("confidence"),
-	ESTIMATE("interval"),
-	ESTIMATE("samples"),
-	ESTIMATE("hits"),
-	ESTIMATE("seed"),
+enum {
+	COL_SERVICE, COL_SHARDS, COL_DOMAINS, COL_SETS, COL_SCATTER_MEAN, COL_SCATTER_MOST,
+	COL_EXPECTED, COL_EXACT, COL_EXPECTED_AT_LEAST, COL_SOME_EXACT, COL_SOME_PROBABILITY,
+	COL_SOME_AT_LEAST, COL_SOME_AT_MOST, COL_ESTIMATE, COL_LOW, COL_HIGH, COL_CONFIDENCE,
+	COL_INTERVAL, COL_SAMPLES, COL_HITS, COL_SEED,
 };
+static const struct report_column columns[] = {
+	[COL_SERVICE] = {.key = "name"},
+	[COL_SHARDS] = {.key = "groups"},
+	[COL_DOMAINS] = {.key = "domains"},
+	[COL_SETS] = {.key = "replica_sets"},
+	[COL_SCATTER_MEAN] = {.key = "mean", .object = "scatter_width"},
+	[COL_SCATTER_MOST] = {.key = "most", .object = "scatter_width"},
+	[COL_EXPECTED] = {.key = "expected_unsafe"},
+	[COL_EXACT] = {.key = "exact"},
+	[COL_EXPECTED_AT_LEAST] = {.key = "expected_at_least"},
+	[COL_SOME_EXACT] = SOME("exact"),
+	[COL_SOME_PROBABILITY] = SOME("probability"),
+	[COL_SOME_AT_LEAST] = SOME("at_least"),
+	[COL_SOME_AT_MOST] = SOME("at_most"),
+	[COL_ESTIMATE] = ESTIMATE("probability"),
+	[COL_LOW] = ESTIMATE("low"),
+	[COL_HIGH] = ESTIMATE("high"),
+	[COL_CONFIDENCE] = ESTIMATE("confidence"),
+	[COL_INTERVAL] = ESTIMATE("interval"),
+	[COL_SAMPLES] = ESTIMATE("samples"),
+	[COL_HITS] = ESTIMATE("hits"),
+	[COL_SEED] = ESTIMATE("seed"),
+};
+
+static void set_estimate(struct value *row, const struct fleet_loss *l)
+{
+	value_real(&row[COL_ESTIMATE], l->estimate);
+	value_real(&row[COL_LOW], l->low);
+	value_real(&row[COL_HIGH], l->high);
+	value_real(&row[COL_CONFIDENCE], 0.95);
+	value_text(&row[COL_INTERVAL], "Wilson");
+	value_int(&row[COL_SAMPLES], (int64_t)l->samples);
+	value_int(&row[COL_HITS], (int64_t)l->hits);
+	value_int(&row[COL_SEED], (int64_t)l->seed);
+}
 
 /* Adds a row for a service, or for all of them with NO_SERVICE. */
 static void add_loss(struct rows_out *rows, struct analysis *a, const struct loss_report *r,
@@ -55,17 +73,27 @@ static void add_loss(struct rows_out *rows, struct analysis *a, const struct los
 	struct fleet_loss l;
 
 	analysis_fleet_loss(a, service, r->level, r->kill, r->seed, &l);
-	struct value *v = rows_add(rows, m, "-, %u, %u, %jd, %g, %u, %g", l.shards, l.domains,
-	                           (intmax_t)l.sets, l.scatter_mean, l.scatter_most, l.expected);
+	struct value *row = rows_next(rows);
+
 	if (service < m->nservices)
-		value_name(rows->values, m, m->services[service].name);
-	if (l.bounds)
-		values_set(v, NULL, "!%d, %g", false, l.expected_at_least);
-	v = values_set(v + 2, NULL, "!%d, ?%g, %g, %g", l.exact, l.exact ? l.any_loss : -1,
-	               l.any_loss_at_least, l.any_loss);
+		value_name(&row[COL_SERVICE], m, m->services[service].name);
+	value_int(&row[COL_SHARDS], l.shards);
+	value_int(&row[COL_DOMAINS], l.domains);
+	value_int(&row[COL_SETS], (int64_t)l.sets);
+	value_real(&row[COL_SCATTER_MEAN], l.scatter_mean);
+	value_int(&row[COL_SCATTER_MOST], l.scatter_most);
+	value_real(&row[COL_EXPECTED], l.expected);
+	if (l.bounds) {
+		value_bool(&row[COL_EXACT], false);
+		value_real(&row[COL_EXPECTED_AT_LEAST], l.expected_at_least);
+	}
+	value_bool(&row[COL_SOME_EXACT], l.exact);
+	if (l.exact)
+		value_known_real(&row[COL_SOME_PROBABILITY], l.any_loss);
+	value_real(&row[COL_SOME_AT_LEAST], l.any_loss_at_least);
+	value_real(&row[COL_SOME_AT_MOST], l.any_loss);
 	if (l.samples)
-		values_set(v, NULL, "%g, %g, %g, %g, %s, %jd, %jd, %jd", l.estimate, l.low, l.high, 0.95,
-		           "Wilson", l.samples, l.hits, l.seed);
+		set_estimate(row, &l);
 }
 
 static void add_loss_services(struct rows_out *rows, struct analysis *a,

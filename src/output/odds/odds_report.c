@@ -8,11 +8,12 @@
 #include "output/odds/odds_report.h"
 #include "output/output_p.h"
 
+enum { IMPORTANCE_DOMAIN, IMPORTANCE_DOWN, IMPORTANCE_BIRNBAUM, IMPORTANCE_SHARE };
 static const struct report_column importance_columns[] = {
-	{.key = "domain"},
-	{.key = "down"},
-	{.key = "birnbaum"},
-	{.key = "share"},
+	[IMPORTANCE_DOMAIN] = {.key = "domain"},
+	[IMPORTANCE_DOWN] = {.key = "down"},
+	[IMPORTANCE_BIRNBAUM] = {.key = "birnbaum"},
+	[IMPORTANCE_SHARE] = {.key = "share"},
 };
 
 static void add_importance(struct rows_out rows, const struct model *m, const struct fleet_odds *f,
@@ -20,8 +21,12 @@ static void add_importance(struct rows_out rows, const struct model *m, const st
 {
 	for (size_t i = 0; i < f->nimportance && i < top; i++) {
 		const struct importance *d = &f->importance[i];
+		struct value *row = rows_next(&rows);
 
-		rows_add(&rows, m, "place %u, %g, %g, %g", d->place, d->down, d->birnbaum, d->share);
+		value_place(&row[IMPORTANCE_DOMAIN], m, d->place);
+		value_real(&row[IMPORTANCE_DOWN], d->down);
+		value_real(&row[IMPORTANCE_BIRNBAUM], d->birnbaum);
+		value_real(&row[IMPORTANCE_SHARE], d->share);
 	}
 	rows_done(&rows);
 }
@@ -30,14 +35,23 @@ static void add_importance(struct rows_out rows, const struct model *m, const st
 	{.key = (writes), .object = (object_)}, {.key = (reads), .object = (object_)}, \
 	{.key = (data), .object = (object_)}
 
+enum {
+	COL_SERVICE,
+	COL_SHARD,
+	COL_BROKEN,
+	COL_EXACT = COL_BROKEN + TARGETS,
+	COL_AT_LEAST,
+	COL_FAILOVER = COL_AT_LEAST + TARGETS,
+	COL_DOWNTIME,
+};
 static const struct report_column shard_columns[] = {
-	{.key = "service"},
-	{.key = "name"},
-	TARGET_COLUMNS(NULL, "writes_down", "reads_down", "data_unsafe"),
-	{.key = "exact"},
-	TARGET_COLUMNS("at_least", "writes_down", "reads_down", "data_unsafe"),
-	{.key = "failover_s_year"},
-	{.key = "downtime_s_year"},
+	[COL_SERVICE] = {.key = "service"},
+	[COL_SHARD] = {.key = "name"},
+	[COL_BROKEN] = TARGET_COLUMNS(NULL, "writes_down", "reads_down", "data_unsafe"),
+	[COL_EXACT] = {.key = "exact"},
+	[COL_AT_LEAST] = TARGET_COLUMNS("at_least", "writes_down", "reads_down", "data_unsafe"),
+	[COL_FAILOVER] = {.key = "failover_s_year"},
+	[COL_DOWNTIME] = {.key = "downtime_s_year"},
 };
 #define JSON_ONLY_COLUMNS 2 /* at the end; CSV keeps its released columns */
 
@@ -47,34 +61,48 @@ struct shard_rows {
 	const struct failover_time *failovers; /* [shard]; NULL if they aren't known */
 };
 
-/* Sets a value for each target. Returns the next one. */
-static struct value *add_targets(struct value *v, const double values[TARGETS])
+/* Sets the values of TARGET_COLUMNS. */
+static void set_targets(struct value *v, const double values[TARGETS])
 {
 	for (enum target t = 0; t < TARGETS; t++)
-		value_real(v++, values[t]);
-	return v;
+		value_real(&v[t], values[t]);
 }
 
 static void add_odds_shard(void *context, uint32_t service, uint32_t shard,
                            const struct shard_odds *odds)
 {
 	const struct shard_rows *g = context;
-	struct value *v = add_targets(rows_add(g->rows, g->m, "shard %u", shard), odds->broken);
+	struct value *row = rows_next(g->rows);
 
 	(void)service;
+	value_shard(&row[COL_SERVICE], &row[COL_SHARD], g->m, shard);
+	set_targets(&row[COL_BROKEN], odds->broken);
 	if (!odds->exact) {
-		value_bool(v, false);
-		add_targets(v + 1, odds->at_least);
+		value_bool(&row[COL_EXACT], false);
+		set_targets(&row[COL_AT_LEAST], odds->at_least);
 	}
-	if (g->failovers && !g->failovers[shard].lacks_rate)
-		values_set(v + 1 + TARGETS, NULL, "%g, %g", g->failovers[shard].seconds,
-		           failover_yearly_downtime(odds->broken[TARGET_WRITES], &g->failovers[shard]));
+	if (!g->failovers || g->failovers[shard].lacks_rate)
+		return;
+	value_real(&row[COL_FAILOVER], g->failovers[shard].seconds);
+	value_real(&row[COL_DOWNTIME],
+	           failover_yearly_downtime(odds->broken[TARGET_WRITES], &g->failovers[shard]));
 }
 
+enum {
+	SERVICE_NAME,
+	SERVICE_SHARDS,
+	SERVICE_EXPECTED,
+	SERVICE_EXACT = SERVICE_EXPECTED + TARGETS,
+	SERVICE_AT_LEAST,
+	SERVICE_WORST_SHARD = SERVICE_AT_LEAST + TARGETS,
+};
 static const struct report_column service_columns[] = {
-	{.key = "name"}, {.key = "groups"},
-	TARGET_COLUMNS("expected_down", "writes", "reads", "data"), {.key = "exact"},
-	TARGET_COLUMNS("expected_at_least", "writes", "reads", "data"), {.key = "worst_group"},
+	[SERVICE_NAME] = {.key = "name"},
+	[SERVICE_SHARDS] = {.key = "groups"},
+	[SERVICE_EXPECTED] = TARGET_COLUMNS("expected_down", "writes", "reads", "data"),
+	[SERVICE_EXACT] = {.key = "exact"},
+	[SERVICE_AT_LEAST] = TARGET_COLUMNS("expected_at_least", "writes", "reads", "data"),
+	[SERVICE_WORST_SHARD] = {.key = "worst_group"},
 };
 
 static void json_targets(struct json *j, const char *key, const double values[TARGETS])
@@ -128,15 +156,17 @@ static void odds_rows(FILE *out, struct json *j, struct analysis *a, const struc
 		rows = rows_json(j, "services", service_columns, COUNT_OF(service_columns));
 		for (uint32_t s = 0; s < m->nservices; s++) {
 			const struct service_odds *odds = &f.services[s];
-			struct value *v = rows_add(&rows, m, "name %u, %u", m->services[s].name, odds->shards);
+			struct value *row = rows_next(&rows);
 
-			v = add_targets(v, odds->expected);
+			value_name(&row[SERVICE_NAME], m, m->services[s].name);
+			value_int(&row[SERVICE_SHARDS], odds->shards);
+			set_targets(&row[SERVICE_EXPECTED], odds->expected);
 			if (odds->bounds) {
-				value_bool(v, false);
-				add_targets(v + 1, odds->expected_at_least);
+				value_bool(&row[SERVICE_EXACT], false);
+				set_targets(&row[SERVICE_AT_LEAST], odds->expected_at_least);
 			}
 			if (odds->worst_shard != NO_SHARD)
-				value_name(v + 1 + TARGETS, m, m->shards[odds->worst_shard].name);
+				value_name(&row[SERVICE_WORST_SHARD], m, m->shards[odds->worst_shard].name);
 		}
 		rows_done(&rows);
 		json_fleet(j, m, &f);

@@ -70,8 +70,13 @@ void sb_add_suggest_notes(struct strbuf *sb, const struct suggest_report *r)
 
 /* ---- CSV and JSON ---- */
 
+enum { MOVE_SERVICE, MOVE_SHARD, MOVE_FROM, MOVE_TO, MOVE_DOWN };
 static const struct report_column move_columns[] = {
-	{.key = "service"}, {.key = "group"}, {.key = "from"}, {.key = "to"}, {.key = "down"},
+	[MOVE_SERVICE] = {.key = "service"},
+	[MOVE_SHARD] = {.key = "group"},
+	[MOVE_FROM] = {.key = "from"},
+	[MOVE_TO] = {.key = "to"},
+	[MOVE_DOWN] = {.key = "down"},
 };
 
 /* Returns whether the replica is on a domain that was already down. */
@@ -88,17 +93,31 @@ static void add_moves(struct rows_out rows, const struct model *m, const struct 
                       const struct export_status *now)
 {
 	VEC_EACH(shard, &s->shards)
-		ARRAY_EACH(move, shard->moves, shard->nmoves)
-			rows_add(&rows, m, "shard %u, place %u, place %u, ?!%d", shard->shard, move->from,
-			         move->to, was_down(now, move->from));
+		ARRAY_EACH(move, shard->moves, shard->nmoves) {
+			struct value *row = rows_next(&rows);
+
+			value_shard(&row[MOVE_SERVICE], &row[MOVE_SHARD], m, shard->shard);
+			value_place(&row[MOVE_FROM], m, move->from);
+			value_place(&row[MOVE_TO], m, move->to);
+			value_flag(&row[MOVE_DOWN], was_down(now, move->from));
+		}
 	rows_done(&rows);
 }
 
+enum {
+	COL_SERVICE, COL_SHARD, COL_MOVES, COL_FEWEST, COL_LEADER, COL_OLD_PRICE, COL_NEW_PRICE,
+	COL_MISSED, COL_ORDER,
+};
 static const struct report_column shard_columns[] = {
-	{.key = "service"}, {.key = "name"}, {.key = "moves"}, {.key = "fewest"}, {.key = "leader"},
-	{.key = "old", .object = "price_month"}, {.key = "new", .object = "price_month"},
-	{.key = "missed"}, /* requirements that are missed even after the moves */
-	{.key = "order"},  /* the new list, if only followers change places */
+	[COL_SERVICE] = {.key = "service"},
+	[COL_SHARD] = {.key = "name"},
+	[COL_MOVES] = {.key = "moves"},
+	[COL_FEWEST] = {.key = "fewest"},
+	[COL_LEADER] = {.key = "leader"},
+	[COL_OLD_PRICE] = {.key = "old", .object = "price_month"},
+	[COL_NEW_PRICE] = {.key = "new", .object = "price_month"},
+	[COL_MISSED] = {.key = "missed"}, /* requirements that are missed even after the moves */
+	[COL_ORDER] = {.key = "order"}, /* the new list, if only followers change places */
 };
 
 static void add_shard_rows(struct rows_out rows, const struct model *m, const struct suggestions *s)
@@ -107,31 +126,46 @@ static void add_shard_rows(struct rows_out rows, const struct model *m, const st
 		uint32_t missed = shard->why_incomplete ? shard->why_incomplete->missed.nspread +
 		                                              shard->why_incomplete->missed.nsurvive :
 		                                          0;
-		bool leads = s->of_leaders && !shard->order;
-		struct value *v = rows_add(&rows, m, "shard %u, %u, !%d, place %u, ?%g, ?%g", shard->shard,
-		                           shard->nmoves, shard->fewest, leads ? shard->led_from : NO_PLACE,
-		                           leads ? shard->cost_before : -1, leads ? shard->cost_after : -1);
+		struct value *row = rows_next(&rows);
 
+		value_shard(&row[COL_SERVICE], &row[COL_SHARD], m, shard->shard);
+		value_int(&row[COL_MOVES], shard->nmoves);
+		value_bool(&row[COL_FEWEST], shard->fewest);
+		if (s->of_leaders && !shard->order) {
+			value_place(&row[COL_LEADER], m, shard->led_from);
+			value_known_real(&row[COL_OLD_PRICE], shard->cost_before);
+			value_known_real(&row[COL_NEW_PRICE], shard->cost_after);
+		}
 		for (uint32_t k = 0; k < missed; k++) {
 			CLEANUP(sb_release) struct strbuf sb = {0};
 
 			sb_add_suggest_requirement(&sb, m, &shard->why_incomplete->missed, k);
-			value_item(v, sb_text(&sb));
+			value_item(&row[COL_MISSED], sb_text(&sb));
 		}
 		if (shard->order)
-			value_places(v + 1, m, shard->order, shard_size(m, shard->shard));
+			value_places(&row[COL_ORDER], m, shard->order, shard_size(m, shard->shard));
 	}
 	rows_done(&rows);
 }
 
+enum { UNSOLVED_SERVICE, UNSOLVED_SHARD, UNSOLVED_WHY, UNSOLVED_INSTEAD, UNSOLVED_PROVEN };
 static const struct report_column unsolved_columns[] = {
-	{.key = "service"}, {.key = "name"}, {.key = "why"}, {.key = "instead"}, {.key = "proven"},
+	[UNSOLVED_SERVICE] = {.key = "service"},
+	[UNSOLVED_SHARD] = {.key = "name"},
+	[UNSOLVED_WHY] = {.key = "why"},
+	[UNSOLVED_INSTEAD] = {.key = "instead"},
+	[UNSOLVED_PROVEN] = {.key = "proven"},
 };
 
+enum {
+	LATENCY_SERVICE, LATENCY_OLD_MEDIAN, LATENCY_NEW_MEDIAN, LATENCY_OLD_WORST, LATENCY_NEW_WORST,
+};
 static const struct report_column latency_columns[] = {
-	{.key = "service"},
-	{.key = "old", .object = "median_ms"}, {.key = "new", .object = "median_ms"},
-	{.key = "old", .object = "worst_ms"}, {.key = "new", .object = "worst_ms"},
+	[LATENCY_SERVICE] = {.key = "service"},
+	[LATENCY_OLD_MEDIAN] = {.key = "old", .object = "median_ms"},
+	[LATENCY_NEW_MEDIAN] = {.key = "new", .object = "median_ms"},
+	[LATENCY_OLD_WORST] = {.key = "old", .object = "worst_ms"},
+	[LATENCY_NEW_WORST] = {.key = "new", .object = "worst_ms"},
 };
 
 static void suggest_csv(FILE *out, const struct suggest_report *r)
@@ -190,30 +224,34 @@ static void add_impossible(struct rows_out *rows, const struct suggest_report *r
 	CLEANUP(vec_release) suggested_advice advice = {0};
 
 	VEC_EACH(u, &s->unsolved) {
-		struct value *v = rows_add(rows, m, "shard %u", u->shard);
+		struct value *row = rows_next(rows);
 
+		value_shard(&row[UNSOLVED_SERVICE], &row[UNSOLVED_SHARD], m, u->shard);
 		begin_service_rows(s, model_service_of(m, u->shard), &seen, &advice);
 		if (!advice.len && u->why->lacking.count)
 			vec_push(&advice, (struct advice){m, ADVICE_LACKS, .lacking = u->why->lacking});
-		sb_add_dead_end(value_sb(v), m, u->why);
+		sb_add_dead_end(value_sb(&row[UNSOLVED_WHY]), m, u->why);
 		if (u->why->can_wait)
-			value_item(v + 1, suggest_advise_waiting(analysis_start(r->facts.analysis)));
-		add_instead(v + 1, &advice);
-		value_bool(v + 2, u->why->proven);
+			value_item(&row[UNSOLVED_INSTEAD],
+			           suggest_advise_waiting(analysis_start(r->facts.analysis)));
+		add_instead(&row[UNSOLVED_INSTEAD], &advice);
+		value_bool(&row[UNSOLVED_PROVEN], u->why->proven);
 	}
 	VEC_EACH(d, &s->missed.all) {
 		const uint32_t service = suggest_service_of_finding(m, d);
 
 		if (!begin_service_rows(s, service, &seen, &advice))
 			continue;
-		struct value *v = rows_add(rows, m, "shard %u", m->services[service].first_shard);
-		struct strbuf *why = value_sb(v);
+		struct value *row = rows_next(rows);
+		struct strbuf *why = value_sb(&row[UNSOLVED_WHY]);
 
+		value_shard(&row[UNSOLVED_SERVICE], &row[UNSOLVED_SHARD], m,
+		            m->services[service].first_shard);
 		sb_addc(why, '\'');
 		sb_add_unmet_requirement(why, d);
 		sb_addf(why, "': %s", suggest_why_still_missed(d));
-		add_instead(v + 1, &advice);
-		value_bool(v + 2, false);
+		add_instead(&row[UNSOLVED_INSTEAD], &advice);
+		value_bool(&row[UNSOLVED_PROVEN], false);
 	}
 }
 
@@ -246,10 +284,15 @@ static void suggest_json(FILE *out, const struct suggest_report *r)
 	json_further_advice(&j, s);
 	if (s->latencies.len) {
 		rows = rows_json(&j, "write_latency", latency_columns, COUNT_OF(latency_columns));
-		VEC_EACH(c, &s->latencies)
-			rows_add(&rows, m, "name %u, ms %jd, ms %jd, ms %jd, ms %jd",
-			         m->services[c->service].name, c->before.typical, c->after.typical,
-			         c->before.worst, c->after.worst);
+		VEC_EACH(c, &s->latencies) {
+			struct value *row = rows_next(&rows);
+
+			value_name(&row[LATENCY_SERVICE], m, m->services[c->service].name);
+			value_ms(&row[LATENCY_OLD_MEDIAN], c->before.typical);
+			value_ms(&row[LATENCY_NEW_MEDIAN], c->after.typical);
+			value_ms(&row[LATENCY_OLD_WORST], c->before.worst);
+			value_ms(&row[LATENCY_NEW_WORST], c->after.worst);
+		}
 		rows_done(&rows);
 	}
 	json_warnings(&j, r);

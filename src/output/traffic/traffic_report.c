@@ -7,36 +7,50 @@
 #include "output/output_p.h"
 #include "output/traffic/traffic_report.h"
 
+enum {
+	FLOW_FROM, FLOW_TO, FLOW_BYTES, FLOW_BANDWIDTH, FLOW_ASSUMED, FLOW_USED, FLOW_PRICE,
+	FLOW_WORST_DOMAIN, FLOW_WORST_BYTES, FLOW_WORST_USED,
+};
 static const struct report_column flow_columns[] = {
-	{.key = "from"},
-	{.key = "to"},
-	{.key = "bytes_per_s"},
-	{.key = "bandwidth"},
-	{.key = "assumed"},
-	{.key = "used"},
-	{.key = "price_month"},
-	{.key = "domain", .object = "worst"},
-	{.key = "bytes_per_s", .object = "worst"},
-	{.key = "used", .object = "worst"},
+	[FLOW_FROM] = {.key = "from"},
+	[FLOW_TO] = {.key = "to"},
+	[FLOW_BYTES] = {.key = "bytes_per_s"},
+	[FLOW_BANDWIDTH] = {.key = "bandwidth"},
+	[FLOW_ASSUMED] = {.key = "assumed"},
+	[FLOW_USED] = {.key = "used"},
+	[FLOW_PRICE] = {.key = "price_month"},
+	[FLOW_WORST_DOMAIN] = {.key = "domain", .object = "worst"},
+	[FLOW_WORST_BYTES] = {.key = "bytes_per_s", .object = "worst"},
+	[FLOW_WORST_USED] = {.key = "used", .object = "worst"},
 };
 
 static void add_flow(struct rows_out *rows, const struct model *m, const struct traffic *t,
                      const struct traffic_flow *f)
 {
-	struct value *v = rows_add(rows, m, "place %u, place %u, %g, %g, ?!%d, %g, ?%g, place %u",
-	                           f->from, f->to, f->bytes_per_s, f->bandwidth, f->assumed,
-	                           f->bytes_per_s / f->bandwidth, t->priced ? f->price_month : -1,
-	                           f->worst);
+	struct value *row = rows_next(rows);
 
+	value_place(&row[FLOW_FROM], m, f->from);
+	value_place(&row[FLOW_TO], m, f->to);
+	value_real(&row[FLOW_BYTES], f->bytes_per_s);
+	value_real(&row[FLOW_BANDWIDTH], f->bandwidth);
+	value_flag(&row[FLOW_ASSUMED], f->assumed);
+	value_real(&row[FLOW_USED], f->bytes_per_s / f->bandwidth);
+	if (t->priced)
+		value_known_real(&row[FLOW_PRICE], f->price_month);
 	if (f->worst != NO_PLACE) {
-		value_real(v, f->worst_bytes_per_s);
-		value_real(v + 1, f->worst_bytes_per_s / f->bandwidth);
+		value_place(&row[FLOW_WORST_DOMAIN], m, f->worst);
+		value_real(&row[FLOW_WORST_BYTES], f->worst_bytes_per_s);
+		value_real(&row[FLOW_WORST_USED], f->worst_bytes_per_s / f->bandwidth);
 	}
 }
 
+enum { SERVICE_NAME, SERVICE_BYTES, SERVICE_PRICE, SERVICE_CATCH_UP, SERVICE_REFILL };
 static const struct report_column service_columns[] = {
-	{.key = "name"},       {.key = "bytes_per_s"}, {.key = "price_month"},
-	{.key = "catch_up_s"}, {.key = "refill_s"},
+	[SERVICE_NAME] = {.key = "name"},
+	[SERVICE_BYTES] = {.key = "bytes_per_s"},
+	[SERVICE_PRICE] = {.key = "price_month"},
+	[SERVICE_CATCH_UP] = {.key = "catch_up_s"},
+	[SERVICE_REFILL] = {.key = "refill_s"},
 };
 
 static void add_service(struct rows_out *rows, const struct model *m, const struct traffic *t,
@@ -44,21 +58,31 @@ static void add_service(struct rows_out *rows, const struct model *m, const stru
 {
 	const struct service_traffic *s = &t->services[service];
 	const struct service *sv = &m->services[service];
+	struct value *row = rows_next(rows);
 
-	rows_add(rows, m, "name %u, %g, ?%g, ?%g, ?%g", sv->name, s->bytes_per_s,
-	         t->priced ? s->price_month : -1, s->is_set ? s->catch_up_s : TIME_UNKNOWN,
-	         s->is_set ? s->refill_s : TIME_UNKNOWN);
+	value_name(&row[SERVICE_NAME], m, sv->name);
+	value_real(&row[SERVICE_BYTES], s->bytes_per_s);
+	if (t->priced)
+		value_known_real(&row[SERVICE_PRICE], s->price_month);
+	if (s->is_set) {
+		value_known_real(&row[SERVICE_CATCH_UP], s->catch_up_s);
+		value_known_real(&row[SERVICE_REFILL], s->refill_s);
+	}
 }
 
+enum {
+	FAILURE_DOMAIN, FAILURE_BYTES, FAILURE_BUSIEST_FROM, FAILURE_BUSIEST_TO, FAILURE_BUSIEST_BYTES,
+	FAILURE_BUSIEST_USED, FAILURE_CATCH_UP, FAILURE_REFILL,
+};
 static const struct report_column failure_columns[] = {
-	{.key = "domain"},
-	{.key = "bytes_per_s"},
-	{.key = "from", .object = "busiest"},
-	{.key = "to", .object = "busiest"},
-	{.key = "bytes_per_s", .object = "busiest"},
-	{.key = "used", .object = "busiest"},
-	{.key = "catch_up_s"},
-	{.key = "refill_s"},
+	[FAILURE_DOMAIN] = {.key = "domain"},
+	[FAILURE_BYTES] = {.key = "bytes_per_s"},
+	[FAILURE_BUSIEST_FROM] = {.key = "from", .object = "busiest"},
+	[FAILURE_BUSIEST_TO] = {.key = "to", .object = "busiest"},
+	[FAILURE_BUSIEST_BYTES] = {.key = "bytes_per_s", .object = "busiest"},
+	[FAILURE_BUSIEST_USED] = {.key = "used", .object = "busiest"},
+	[FAILURE_CATCH_UP] = {.key = "catch_up_s"},
+	[FAILURE_REFILL] = {.key = "refill_s"},
 };
 
 static void add_failure(struct rows_out *rows, const struct model *m, const struct traffic *t,
@@ -66,11 +90,18 @@ static void add_failure(struct rows_out *rows, const struct model *m, const stru
 {
 	const struct traffic_flow *f = &t->flows[d->busiest];
 	double busiest = d->busiest_bytes_per_s;
+	struct value *row = rows_next(rows);
 
-	rows_add(rows, m, "place %u, %g, place %u, place %u, ?%g, ?%g, ?%g, ?%g", d->place,
-	         d->bytes_per_s, busiest > 0 ? f->from : NO_PLACE, busiest > 0 ? f->to : NO_PLACE,
-	         busiest > 0 ? busiest : -1, busiest > 0 ? busiest / f->bandwidth : -1, d->catch_up_s,
-	         d->refill_s);
+	value_place(&row[FAILURE_DOMAIN], m, d->place);
+	value_real(&row[FAILURE_BYTES], d->bytes_per_s);
+	if (busiest > 0) {
+		value_place(&row[FAILURE_BUSIEST_FROM], m, f->from);
+		value_place(&row[FAILURE_BUSIEST_TO], m, f->to);
+		value_real(&row[FAILURE_BUSIEST_BYTES], busiest);
+		value_known_real(&row[FAILURE_BUSIEST_USED], busiest / f->bandwidth);
+	}
+	value_known_real(&row[FAILURE_CATCH_UP], d->catch_up_s);
+	value_known_real(&row[FAILURE_REFILL], d->refill_s);
 }
 
 static void add_flows(struct rows_out rows, const struct model *m, const struct traffic *t)

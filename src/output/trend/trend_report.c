@@ -505,8 +505,13 @@ static void print_trend(FILE *out, struct trend *t, const char *file, struct tex
 
 /* ---- CSV and JSON ---- */
 
+enum { FINDING_CODE, FINDING_SEVERITY, FINDING_SERVICE, FINDING_SHARDS, FINDING_MESSAGE };
 static const struct report_column finding_columns[] = {
-	{.key = "code"}, {.key = "severity"}, {.key = "service"}, {.key = "groups"}, {.key = "message"},
+	[FINDING_CODE] = {.key = "code"},
+	[FINDING_SEVERITY] = {.key = "severity"},
+	[FINDING_SERVICE] = {.key = "service"},
+	[FINDING_SHARDS] = {.key = "groups"},
+	[FINDING_MESSAGE] = {.key = "message"},
 };
 
 static bool same_at(const struct saved_check *c, size_t i, size_t k, bool target_too)
@@ -553,9 +558,15 @@ static void trend_json(FILE *out, const char *file, const check_list *checks)
 		         c->file.hash, result_of(c) == SURVIVES, c->errors, c->warnings, c->notes);
 		struct rows_out rows = rows_json(&j, "findings", finding_columns, COUNT_OF(finding_columns));
 
-		VEC_EACH(f, &c->findings)
-			rows_add(&rows, NULL, "%s, %s, ?%s, %jd, %s", f->code, f->severity, f->service,
-			         f->shards, f->message);
+		VEC_EACH(f, &c->findings) {
+			struct value *row = rows_next(&rows);
+
+			value_text(&row[FINDING_CODE], f->code);
+			value_text(&row[FINDING_SEVERITY], f->severity);
+			value_nonempty_text(&row[FINDING_SERVICE], f->service);
+			value_int(&row[FINDING_SHARDS], f->shards);
+			value_text(&row[FINDING_MESSAGE], f->message);
+		}
 		rows_done(&rows);
 		json_tolerances(&j, c);
 		json_close(&j);
@@ -563,27 +574,42 @@ static void trend_json(FILE *out, const char *file, const check_list *checks)
 	json_end(&j);
 }
 
+enum {
+	COL_AT, COL_COMMIT, COL_SURVIVABLE, COL_ERRORS, COL_WARNINGS, COL_NOTES, COL_SERVICE,
+	COL_TARGET, COL_LEVEL, COL_TOLERANCE,
+};
 static const struct report_column tolerance_columns[] = {
-	{.key = "at"}, {.key = "commit"}, {.key = "survivable"},
-	{.key = "errors"}, {.key = "warnings"}, {.key = "notes"},
-	{.key = "service", .quoted = true}, {.key = "target", .quoted = true},
-	{.key = "level", .quoted = true}, {.key = "tolerance"},
+	[COL_AT] = {.key = "at"},
+	[COL_COMMIT] = {.key = "commit"},
+	[COL_SURVIVABLE] = {.key = "survivable"},
+	[COL_ERRORS] = {.key = "errors"},
+	[COL_WARNINGS] = {.key = "warnings"},
+	[COL_NOTES] = {.key = "notes"},
+	[COL_SERVICE] = {.key = "service", .quoted = true},
+	[COL_TARGET] = {.key = "target", .quoted = true},
+	[COL_LEVEL] = {.key = "level", .quoted = true},
+	[COL_TOLERANCE] = {.key = "tolerance"},
 };
 
 /* Adds a tolerance of a check. `k` is NULL if the check has none. */
 static void add_tolerance(struct rows_out *rows, const struct saved_check *c,
                           const struct saved_tolerance *k)
 {
-	struct value *v = rows_next(rows);
+	struct value *row = rows_next(rows);
 
-	sb_add_utc(value_sb(v), c->at);
-	v = values_set(v + 1, NULL, "?%s, !%d, %jd, %jd, %jd", c->commit, result_of(c) == SURVIVES,
-	               c->errors, c->warnings, c->notes);
+	sb_add_utc(value_sb(&row[COL_AT]), c->at);
+	value_nonempty_text(&row[COL_COMMIT], c->commit);
+	value_bool(&row[COL_SURVIVABLE], result_of(c) == SURVIVES);
+	value_int(&row[COL_ERRORS], c->errors);
+	value_int(&row[COL_WARNINGS], c->warnings);
+	value_int(&row[COL_NOTES], c->notes);
 	if (!k)
 		return;
-	v = values_set(v, NULL, "%s, %s, %s", k->service, k->target, k->level);
+	value_text(&row[COL_SERVICE], k->service);
+	value_text(&row[COL_TARGET], k->target);
+	value_text(&row[COL_LEVEL], k->level);
 	if (k->value != TOLERATES_ANY)
-		value_int(v, k->value);
+		value_int(&row[COL_TOLERANCE], k->value);
 }
 
 bool trend_print(FILE *out, enum format format, const char *file, const check_list *checks,

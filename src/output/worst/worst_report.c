@@ -7,9 +7,13 @@
 #include "output/words/name_words.h"
 #include "output/worst/worst_report.h"
 
+enum { COL_LEVEL, COL_BREAKS, COL_REMARK, COL_DOMAINS, COL_SHARDS };
 static const struct report_column columns[] = {
-	{.key = "level", .outer = true}, {.key = "breaks", .outer = true},
-	{.key = "remark", .outer = true}, {.key = "domains"}, {.key = "groups"},
+	[COL_LEVEL] = {.key = "level", .outer = true},
+	[COL_BREAKS] = {.key = "breaks", .outer = true},
+	[COL_REMARK] = {.key = "remark", .outer = true},
+	[COL_DOMAINS] = {.key = "domains"},
+	[COL_SHARDS] = {.key = "groups"},
 };
 
 static bool same_sets(const struct worst *w, enum target a, enum target b)
@@ -26,17 +30,17 @@ static bool same_sets(const struct worst *w, enum target a, enum target b)
 	return true;
 }
 
-/* Begins a row for all targets that have the same sets as `target`. Returns its remark. */
+/* Returns a new row for all targets that have the same sets as `target`. */
 static struct value *next_row(struct rows_out *rows, const struct model *m, uint8_t level,
                               const struct worst *w, enum target target)
 {
-	struct value *v = rows_next(rows);
+	struct value *row = rows_next(rows);
 
-	value_text(v, level_label(m, level));
+	value_text(&row[COL_LEVEL], level_label(m, level));
 	for (enum target t = target; t < TARGETS; t++)
 		if (same_sets(w, target, t))
-			value_item(v + 1, target_names[t]);
-	return v + 2;
+			value_item(&row[COL_BREAKS], target_names[t]);
+	return row;
 }
 
 static void add_sets(struct rows_out *rows, const struct model *m, uint8_t level,
@@ -45,12 +49,12 @@ static void add_sets(struct rows_out *rows, const struct model *m, uint8_t level
 	const struct worst_target *t = &w->of[target];
 
 	ARRAY_EACH(set, t->sets, t->nsets) {
-		struct value *v = next_row(rows, m, level, w, target);
+		struct value *row = next_row(rows, m, level, w, target);
 
 		if (!t->proven)
-			value_text(v, "perhaps not the worst");
-		value_places(v + 1, m, set->domains, w->size);
-		value_int(v + 2, (int64_t)set->shards);
+			value_text(&row[COL_REMARK], "perhaps not the worst");
+		value_places(&row[COL_DOMAINS], m, set->domains, w->size);
+		value_int(&row[COL_SHARDS], (int64_t)set->shards);
 	}
 }
 
@@ -75,7 +79,10 @@ static const char *remark_without_sets(const struct worst *w, enum target target
 void worst_rows(struct rows_out *rows, const struct model *m, uint8_t level, const struct worst *w)
 {
 	if (why_unknown(w)) {
-		rows_add(rows, m, "%s, -, %s", level_label(m, level), why_unknown(w));
+		struct value *row = rows_next(rows);
+
+		value_text(&row[COL_LEVEL], level_label(m, level));
+		value_text(&row[COL_REMARK], why_unknown(w));
 		return;
 	}
 	for (enum target t = 0; t < TARGETS; t++) {
@@ -83,7 +90,7 @@ void worst_rows(struct rows_out *rows, const struct model *m, uint8_t level, con
 			continue; /* printed with that target */
 		add_sets(rows, m, level, w, t);
 		if (!w->of[t].nsets)
-			value_text(next_row(rows, m, level, w, t), remark_without_sets(w, t));
+			value_text(&next_row(rows, m, level, w, t)[COL_REMARK], remark_without_sets(w, t));
 	}
 }
 
@@ -127,20 +134,27 @@ void worst_write_outages_json(struct json *j, const struct write_outages *outage
 
 /* ---- slow domains ---- */
 
+enum { SLOW_LEVEL, SLOW_DOMAIN, SLOW_SHARDS, SLOW_LONGER };
+static const struct report_column slow_columns[] = {
+	[SLOW_LEVEL] = {.key = "level", .outer = true},
+	[SLOW_DOMAIN] = {.key = "domain"},
+	[SLOW_SHARDS] = {.key = "slower"},
+	[SLOW_LONGER] = {.key = "longer_ms"},
+};
+
 static void add_slow_domains(struct rows_out rows, const struct slow_ranking *r)
 {
 	for (size_t i = 0; i < r->domains.len && i < r->top; i++) {
 		const struct slow_domain *d = &r->domains.at[i];
+		struct value *row = rows_next(&rows);
 
-		rows_add(&rows, r->model, "%s, place %u, %u, ms %jd", level_label(r->model, r->level),
-		         d->place, d->shards, d->longer);
+		value_text(&row[SLOW_LEVEL], level_label(r->model, r->level));
+		value_place(&row[SLOW_DOMAIN], r->model, d->place);
+		value_int(&row[SLOW_SHARDS], d->shards);
+		value_ms(&row[SLOW_LONGER], d->longer);
 	}
 	rows_done(&rows);
 }
-
-static const struct report_column slow_columns[] = {
-	{.key = "level", .outer = true}, {.key = "domain"}, {.key = "slower"}, {.key = "longer_ms"},
-};
 
 static void slow_ranking_text(FILE *out, const struct slow_ranking *r, struct text_look look)
 {

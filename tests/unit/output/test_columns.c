@@ -14,15 +14,16 @@
 #include "output/columns.h"
 #include "output/wide_table_p.h"
 
+enum { COL_NAME, COL_SHARDS, COL_RTO, COL_RPO, COL_SHARE, COL_SAFE, COL_HIDDEN, COL_LEVEL };
 static const struct report_column columns[] = {
-	{.key = "name"},
-	{.key = "groups"},
-	{.key = "rto_s", .object = "worst"},
-	{.key = "rpo_ms", .object = "worst"},
-	{.key = "share"},
-	{.key = "safe"},
-	{.key = NULL},
-	{.key = "level", .outer = true},
+	[COL_NAME] = {.key = "name"},
+	[COL_SHARDS] = {.key = "groups"},
+	[COL_RTO] = {.key = "rto_s", .object = "worst"},
+	[COL_RPO] = {.key = "rpo_ms", .object = "worst"},
+	[COL_SHARE] = {.key = "share"},
+	[COL_SAFE] = {.key = "safe"},
+	[COL_HIDDEN] = {.key = NULL},
+	[COL_LEVEL] = {.key = "level", .outer = true},
 };
 
 enum { CSV, JSON };
@@ -57,14 +58,24 @@ static void end(struct output *o, int format)
 static void assert_rows(int format, const char *expected)
 {
 	struct output o;
-	struct value *v;
 
 	begin(&o, format, columns, COUNT_OF(columns));
-	rows_add(&o.rows, NULL, "%s, %d, seconds %jd, ms %jd, %g, !%d, %s, ?%s", "orders", 12,
-	         (intmax_t)1500000, (intmax_t)1500, 0.5, true, "a, b", "az");
-	v = rows_next(&o.rows);
-	value_text(v, "x");
-	value_null(v + 1);
+	struct value *row = rows_next(&o.rows);
+
+	value_text(&row[COL_NAME], "orders");
+	value_int(&row[COL_SHARDS], 12);
+	value_seconds(&row[COL_RTO], 1500000);
+	value_ms(&row[COL_RPO], 1500);
+	value_known_real(&row[COL_SHARE], 0.5);
+	value_flag(&row[COL_SAFE], true);
+	value_text(&row[COL_HIDDEN], "a, b");
+	value_nonempty_text(&row[COL_LEVEL], "az");
+	row = rows_next(&o.rows);
+	value_text(&row[COL_NAME], "x");
+	value_null(&row[COL_SHARDS]);
+	value_known_real(&row[COL_SHARE], -1);
+	value_flag(&row[COL_SAFE], false);
+	value_nonempty_text(&row[COL_LEVEL], "");
 	end(&o, format);
 	assert_string_equal(o.text, expected);
 	free(o.text);
@@ -163,7 +174,7 @@ static void numbers__that_are_none_are_null(void **state)
 	(void)state;
 	value_real(&v, INFINITY);
 	assert_value(JSON, &v, "null");
-	values_set(&v, NULL, "seconds %jd", DURATION_NONE);
+	value_seconds(&v, DURATION_NONE);
 	assert_value(JSON, &v, "null");
 	assert_value(CSV, &v, "\n");
 }
