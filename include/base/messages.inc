@@ -1015,7 +1015,7 @@ IDENTITY(ID_ONLY_DOMAIN,
          " is the only domain of its level: whatever is in it has nowhere else to live")
 IDENTITY(ID_STRONGER_DEPENDENCY, "a dependency is stronger than that of the system")
 IDENTITY(ID_ASSUMED_SPREAD,
-         "'{name %u}' meets 'survive' only if no {level %u} has more than {count %u|copy|copies}")
+         "'{name %u}' meets 'survive' only if no {level %u} has more than {count %u} [copy|copies]")
 IDENTITY(ID_UNUSED_SETTING, "the setting '%s' doesn't change results")
 IDENTITY(ID_MIXED_LEVELS, "replicas on different levels count as single machines")
 IDENTITY(ID_SHARED_RTT, "the 'rtt' of a shared domain has no effect")

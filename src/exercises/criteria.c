@@ -60,7 +60,7 @@ void sb_add_criterion(struct strbuf *sb, const struct model *m, const struct cri
 {
 	switch (c->kind) {
 	case CRITERION_MACHINES:
-		sb_add_phrase(sb, m, "use at most {count %u|machine|machines}", m->exercise->max_machines);
+		sb_add_phrase(sb, m, "use at most {count %u} [machine|machines]", m->exercise->max_machines);
 		break;
 	case CRITERION_OF_SERVICE:
 		add_requirement_of_service(sb, m, c);

@@ -53,7 +53,7 @@ static enum text_style add_requirements(struct strbuf *sb, const struct ui *ui)
 		return rs->missed ? STYLE_AT_RISK : STYLE_PLAIN;
 	}
 	if (rs->missed) {
-		sb_add_phrase(sb, NULL, "{count %u|requirement is|requirements are} missed.", rs->missed);
+		sb_add_phrase(sb, NULL, "{count %u} [requirement is|requirements are] missed.", rs->missed);
 		return STYLE_AT_RISK;
 	}
 	if (rs->progress != CHECK_DONE) {

@@ -1,9 +1,10 @@
 /*
- * reasons - each kind of reason, and its text: REASON(kind, text).
+ * reasons - each kind of reason, and its text as a template (base/template.h): REASON(kind, text).
  *
- *	{have} {place} ...   a member of struct reason; output/words/reason_words.c has all slots
- *	[is|are]             for one and for several: by the last count or list (not {of}), else `have`
- *	<...>                only if the reason has a place
+ * Slots such as {have} and {place} are members of struct reason; output/words/reason_words.c has
+ * all of them. {in place} and {votes there} bring their own blank or colon, and add nothing if the
+ * reason has no place. A plural such as [is|are] follows the last {have}, {need}, {others} or
+ * {places} before it, or else the member `have`.
  */
 
 /* ---- quorums ---- */
@@ -12,23 +13,23 @@ REASON(ONLY_MEMBER_UP, "its only {member} is up")
 REASON(ONLY_MEMBER_DOWN, "its only {member} is unavailable")
 REASON(ONLY_VOTER_UP, "the {member} is up")
 REASON(ONLY_VOTER_DOWN, "the {member} is unavailable")
-REASON(NEEDED_REPLICA_UP, "the only replica needed< in {place}> to {purpose} is up")
+REASON(NEEDED_REPLICA_UP, "the only replica needed{in place} to {purpose} is up")
 REASON(ENOUGH_VOTES,
-       "{have} of {of} {member}s< in {place}> [is|are] available, {need} [is|are] needed to {purpose}")
-REASON(NO_VOTE, "no {member}< in {place}> is available to {purpose}")
-REASON(NO_VOTES, "none of the {need} {member}s needed< in {place}> to {purpose} is available")
-REASON(FEW_VOTES, "only {have of need} {member}s needed< in {place}> to {purpose} [is|are] available")
+       "{have} of {of} {member}s{in place} [is|are] available, {need} [is|are] needed to {purpose}")
+REASON(NO_VOTE, "no {member}{in place} is available to {purpose}")
+REASON(NO_VOTES, "none of the {need} {member}s needed{in place} to {purpose} is available")
+REASON(FEW_VOTES, "only {have of need} {member}s needed{in place} to {purpose} [is|are] available")
 REASON(NO_VOTE_IN_DOMAIN, "{place} has no {member}, and each {level} needs one to {purpose}")
 REASON(NO_VOTES_IN_DOMAIN,
        "{place} has none of the {need} {member}s required in each {level} to {purpose}")
 REASON(FEW_VOTES_IN_DOMAIN,
        "{place} has only {have of need} {member}s required in each {level} to {purpose}")
 REASON(DOMAINS_WITH_VOTES, "{have} of {of} domains at level {level} [has|have] enough {member}s to "
-       "{purpose}, {need} [is|are] needed<: {place} has {votes there}>")
+       "{purpose}, {need} [is|are] needed{votes there}")
 REASON(NO_DOMAIN_WITH_VOTES, "no domain at level {level} has enough {member}s to {purpose}, {need} "
-       "[is|are] needed<: {place} has {votes there}>")
+       "[is|are] needed{votes there}")
 REASON(SOME_LOCAL_QUORUMS, "only {have} of {of} domains at level {level} [has|have] enough {member}s "
-       "to {purpose}<: {place} has {votes there}>")
+       "to {purpose}{votes there}")
 REASON(FEW_CONFIGURED, "{need} {member}s are needed to {purpose}, but only {of} are {counted}")
 REASON(FEW_DOMAINS_CONFIGURED, "{member}s in {need} domains at level {level} are needed to {purpose}, "
        "but only {of} are {counted}")

@@ -1,4 +1,4 @@
-/* phrases - texts with placeholders for names, counts and durations. */
+/* phrases - texts with slots for names, counts and durations. */
 #ifndef OUTPUT_WORDS_PHRASES_H
 #define OUTPUT_WORDS_PHRASES_H
 
@@ -9,7 +9,8 @@
 #include "model/ids.h"
 
 /*
- * Adds a text like sb_addf. These placeholders add clean text:
+ * Adds a template (base/template.h) with arguments, as sb_addf does. It can have these slots, which
+ * escape control characters:
  *
  *	{place %u} {level %u} {service %u} {shard %u}   the name, by the number in the model
  *	{domain %u}                                     with its level: "az a"
@@ -21,18 +22,20 @@
  *	{rough %jd} {about %jd}                         an estimate: "30 min", "about 30 min"
  *	{most %jd} {least %jd}                          an estimated bound, rounded up or down
  *	{whose %u}                                      a shard, with its service if the name lacks it
- *	{count %u|shard is|shards are}                  "1 shard is", "2 shards are", "no shards are"
+ *	{count %u} [shard is|shards are]                "1 shard is", "2 shards are", "no shards are"
  *
- * "{{" adds a brace. Numbers can be %u, %zu or %ju. Without names, prices and estimates, `m` can be
- * NULL.
+ * Numbers can be %u, %zu or %ju. Without names, prices and estimates, `m` can be NULL.
  */
 __attribute__((format(printf, 3, 4)))
 void sb_add_phrase(struct strbuf *sb, const struct model *m, const char *fmt, ...);
 void sb_vadd_phrase(struct strbuf *sb, const struct model *m, const char *fmt, va_list *ap);
-/* The same with one more limit that estimates aren't rounded across: see rough_estimate(). */
+/*
+ * Adds a phrase in which no estimate is rounded to the other side of `limit`, so that a time above
+ * the limit never looks like one below it. 0 is no limit. See rough_estimate().
+ */
 void sb_vadd_phrase_with_limit(struct strbuf *sb, const struct model *m, duration limit,
                                const char *fmt, va_list *ap);
-/* Prints such a text. */
+/* Prints what sb_add_phrase() would add, without a newline. */
 __attribute__((format(printf, 3, 4)))
 void phrase_print(FILE *out, const struct model *m, const char *fmt, ...);
 

@@ -9,8 +9,8 @@
 static inline const char *document_count_shards(struct document *doc, uint32_t n)
 {
 	if (model_is_sharded(doc->model))
-		return document_text(doc, "{count %u|shard|shards}", n);
-	return document_text(doc, "{count %u|service|services}", n);
+		return document_text(doc, "{count %u} [shard|shards]", n);
+	return document_text(doc, "{count %u} [service|services]", n);
 }
 
 /* Returns "3 racks". */

@@ -175,10 +175,10 @@ void evaluate_assumed_spread(const struct check *c)
 	sb_add_phrase(&w.message, c->m, "the file doesn't say how '{name %u}' spreads its copies",
 	              c->sv->name);
 	sb_add_phrase(&w.why, c->m, "it meets 'survive' only if no {level %u} has more than "
-	              "{count %u|copy|copies}", limit->level, limit->most);
+	              "{count %u} [copy|copies]", limit->level, limit->most);
 	hint_spread(c, limit->level, limit->most, &w);
 	identify(c, &w, ID_ASSUMED_SPREAD, c->sv->name, limit->level, limit->most);
-	sb_add_phrase(&w.assumption, c->m, "{name %u} keeps at most {count %u|copy|copies} in each "
+	sb_add_phrase(&w.assumption, c->m, "{name %u} keeps at most {count %u} [copy|copies] in each "
 	              "{kind %u}", c->sv->name, limit->most, limit->level);
 	report_text(c, "FL428", c->sv->pos, NULL, &w);
 }

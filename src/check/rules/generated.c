@@ -146,7 +146,7 @@ void evaluate_generated(const struct check *c)
 	find_owners(c, &o);
 	if (o.wrong && o.right >= shard_size(c->m, c->sv->first_shard)) {
 		sb_add_phrase(&w.message, c->m, "'{name %u}' has generated shards on "
-		              "{count %u|machine|machines} of other services", c->sv->name, o.wrong);
+		              "{count %u} [machine|machines] of other services", c->sv->name, o.wrong);
 		sb_add_phrase(&w.why, c->m, "{domain %u} is listed only for {service %u}", o.first,
 		              o.other[o.first]);
 		hint_machines(c, &o, &w.hint);

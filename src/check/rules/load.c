@@ -96,7 +96,7 @@ static void report_overload(const struct check *c, const struct load_requirement
 	sb_addf(&w.why, "it runs at %u%% now, and the limit is %u%%", load_percent(o->load.before),
 	        load_percent(requirement->most));
 	if (o->others)
-		sb_add_phrase(&w.further_why, NULL, "{count %u|other machine|other machines} %s also exceed it",
+		sb_add_phrase(&w.further_why, NULL, "{count %u} [other machine|other machines] %s also exceed it",
 		              o->others, o->any_uncertain ? "may" : "would");
 	identify_overload(c, requirement, o, &w);
 	const struct state *start = analysis_start(c->a);

@@ -64,10 +64,10 @@ static void describe_impossible(const struct check *c, uint32_t shard, struct fi
 	         is->expr->text, voters, voters == 1 ? "" : "s");
 	sb_add_phrase(&ret->message, c->m, "'{shard %u}' can never satisfy %s'%s: {text %s}'", shard,
 	              fallback ? "its fallback's " : "", is->name, is->expr->text);
-	sb_add_phrase(&ret->why, NULL, "it has {count %u|voting replica|voting replicas}", voters);
+	sb_add_phrase(&ret->why, NULL, "it has {count %u} [voting replica|voting replicas]", voters);
 	sb_add_setting_name(&setting, c->sv, fallback ? is->fallback : is->field);
 	sb_add_phrase(&ret->hint, NULL,
-	              "lower %s so that {count %u|voting replica is|voting replicas are} "
+	              "lower %s so that {count %u} [voting replica is|voting replicas are] "
 	              "enough",
 	              sb_text(&setting), count_answering(fp, e));
 	sb_add(&ret->alternative, "list the missing replicas");

@@ -50,7 +50,7 @@ static void report_untried(const struct check *c, uint8_t level, uint32_t untrie
 	sb_add_phrase(&w.message, c->m, "can't tell whether '{name %u}' has room to repair each {kind %u}",
 	              c->sv->name, level);
 	sb_add_phrase(&w.why, NULL, "it has for those with the most data, and "
-	              "{count %u|other was|others were} not tried", untried);
+	              "{count %u} [other was|others were] not tried", untried);
 	sb_add(&w.hint, "set a longer --budget to check more of them");
 	identify(c, &w, ID_ROOM_UNDECIDED, c->sv->name, level);
 	report_text(c, "FL313", c->sv->pos, NULL, &w)->is_undecided = true;

@@ -181,7 +181,7 @@ void offer_unsaved_edits(const struct explorer_session *s)
 	const char *when = TEXT(&arena, sb_add_timestamp, e.about.last);
 
 	ui_preselect_session(ui, e.about.id);
-	ui_notice(ui, TEXT(&arena, sb_add_phrase, NULL, "{count %zu|unsaved edit|unsaved edits} from %s: %s %s, then %s.",
+	ui_notice(ui, TEXT(&arena, sb_add_phrase, NULL, "{count %zu} [unsaved edit|unsaved edits] from %s: %s %s, then %s.",
 	                   n, when, ui_press_word(ui, "press"),
 	                   ui_key(ui, "explorations"), ui_key(ui, "enter")));
 }

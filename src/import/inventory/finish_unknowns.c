@@ -6,6 +6,7 @@
 #include "base/messages.h"
 #include "base/path.h"
 #include "base/prose.h"
+#include "base/template.h"
 #include "import/inventory/inventory_p.h"
 #include "import/reader_p.h"
 
@@ -129,57 +130,46 @@ static void add_machine_names(struct strbuf *sb, const struct inventory *inv,
 	sb_add_names(sb, names, n, u->machines.len);
 }
 
-/* Adds the value of a placeholder such as "{file}". Returns its length, or 0 for other text. */
-static size_t add_placeholder(struct strbuf *sb, const struct inventory *inv,
-                              const struct found_unknown *u, struct slice rest)
+struct unknown_context {
+	const struct inventory *inv;
+	const struct found_unknown *unknown;
+};
+
+static bool fill_slot(struct template_writer *w, const char *slot)
 {
+	const struct unknown_context *context = w->context;
+	const struct found_unknown *u = context->unknown;
 	const char *value = NULL;
 
-	if (slice_begins(rest, "{machines}"))
-		add_machine_names(sb, inv, u);
-	else if (slice_begins(rest, "{file}"))
+	if (!strcmp(slot, "machines"))
+		add_machine_names(w->sb, context->inv, u);
+	else if (!strcmp(slot, "file"))
 		value = u->file ? path_file_name(u->file) : "the output";
-	else if (slice_begins(rest, "{title}"))
+	else if (!strcmp(slot, "title"))
 		value = u->kind ? title_of_kind(u->kind, u->relative) : NULL;
-	else if (slice_begins(rest, "{detail}"))
+	else if (!strcmp(slot, "detail"))
 		value = u->detail;
 	else
-		return 0;
+		return false;
 	if (value)
-		sb_add_clean(sb, value, strlen(value));
-	return slice_before(rest, "}").len + 1;
+		sb_add_clean(w->sb, value, strlen(value));
+	return true;
 }
 
-/* Adds "3 pods are on no node" for the text "[pod is|pods are] on no node". */
-static void add_counted_text(struct strbuf *sb, const char *text, uint64_t n)
-{
-	struct slice rest = slice_of(text), part, one;
-
-	if (slice_find(rest, "[") && !slice_find(rest, "{machines}") && !slice_begins(rest, "{"))
-		sb_addf(sb, "%" PRIu64 " ", n);
-	while (slice_cut(&rest, '[', &part)) {
-		sb_addn(sb, part.at, part.len);
-		if (!slice_cut(&rest, '|', &one) || !slice_cut(&rest, ']', &part))
-			break;
-		part = n == 1 ? one : part;
-		sb_addn(sb, part.at, part.len);
-	}
-}
-
+/* Returns "3 pods are on no node" for the text "[pod is|pods are] on no node". */
 static const char *filled_text(struct inventory *inv, const struct found_unknown *u,
                                const char *text)
 {
-	CLEANUP(sb_release) struct strbuf counted = {0};
+	const struct unknown_context context = {inv, u};
 	struct strbuf filled = {0};
+	struct template_writer w = {.sb = &filled, .fill = fill_slot, .context = &context};
 
-	add_counted_text(&counted, text, strstr(text, "{machines}") ? u->machines.len : u->n);
-	for (struct slice rest = slice_of(sb_text(&counted)); rest.len;) {
-		size_t len = add_placeholder(&filled, inv, u, rest);
-
-		if (!len)
-			sb_addc(&filled, *rest.at);
-		rest = slice_from(rest, len ? len : 1);
-	}
+	w.count = u->n;
+	if (template_has_slot(text, "machines"))
+		w.count = u->machines.len;
+	else if (template_has_plural(text) && *text != '{')
+		sb_addf(&filled, "%" PRIu64 " ", w.count);
+	template_write(&w, text);
 	return sb_to_arena(&filled, &inv->arena);
 }
 

@@ -314,9 +314,9 @@ static void add_headline(struct document *doc, const struct batches_facts *f)
 		document_headline(doc, NULL, TONE_PLAIN, "No {kind %u} can be drained.", level);
 	else if (planned == up && up > 2)
 		document_headline(doc, NULL, TONE_PLAIN, "All %u {kinds %u} can be drained, in "
-		                  "{count %u|batch|batches}.", up, level, b->nbatches);
+		                  "{count %u} [batch|batches].", up, level, b->nbatches);
 	else
-		document_headline(doc, NULL, TONE_PLAIN, "%u of %s can be drained, in {count %u|batch|batches}.",
+		document_headline(doc, NULL, TONE_PLAIN, "%u of %s can be drained, in {count %u} [batch|batches].",
 		                  planned, document_count_domains(doc, up, level), b->nbatches);
 }
 
@@ -367,7 +367,7 @@ static void add_limits(struct document *doc, const struct batches_facts *f)
 	if (b->headroom_undecided)
 		document_line(doc, LABEL_NOT_CHECKED, "some further failures, because there are too many");
 	if (b->networks)
-		document_line(doc, LABEL_NO_EFFECT, "{count %u|network has|networks have} nothing to drain",
+		document_line(doc, LABEL_NO_EFFECT, "{count %u} [network has|networks have] nothing to drain",
 		              b->networks);
 }
 

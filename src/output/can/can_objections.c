@@ -53,7 +53,7 @@ static void add_other_harms(struct can_parts *c)
 		              names, many ? "are" : "is");
 	names = name_harmed(c, HARM_HEADROOM, &many);
 	if (names)
-		document_line(doc, LABEL_WHY, "%s would not survive {count %u|more failure|more failures}",
+		document_line(doc, LABEL_WHY, "%s would not survive {count %u} [more failure|more failures]",
 		              names, c->question->headroom);
 }
 
@@ -95,7 +95,7 @@ static void add_overload(struct can_parts *c)
 	if (a->is_limited)
 		document_line(&c->form, LABEL_WHY, "its limit is %u%%", load_percent(a->limits[a->overloaded]));
 	if (a->other_overloads)
-		document_line(&c->form, LABEL_WHY, "{count %u|other|others} would be over %s",
+		document_line(&c->form, LABEL_WHY, "{count %u} [other|others] would be over %s",
 		              a->other_overloads, a->is_limited ? "the limit" : "capacity");
 }
 
@@ -188,7 +188,7 @@ static void add_assumed_leaders(struct can_parts *c)
 static void add_undecided(struct can_parts *c)
 {
 	document_line(&c->form, LABEL_UNKNOWN,
-	              "there are too many ways for {count %u|more domain|more domains} to fail",
+	              "there are too many ways for {count %u} [more domain|more domains] to fail",
 	              c->question->headroom);
 	document_line(&c->form, LABEL_FIND_OUT, "ask with a smaller --headroom");
 }

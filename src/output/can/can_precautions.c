@@ -75,11 +75,11 @@ static void add_automatic_repairs(struct can_parts *c)
 		return;
 	if (a->repaired_after)
 		document_line(&c->form, LABEL_REPAIRS,
-		              "{count %u|shard gets|shards get} a new replica, after "
+		              "{count %u} [shard gets|shards get] a new replica, after "
 		              "{least %jd} at the earliest",
 		              a->repaired, repair_whole_seconds(a->repaired_after));
 	else
-		document_line(&c->form, LABEL_REPAIRS, "{count %u|shard gets|shards get} a new replica",
+		document_line(&c->form, LABEL_REPAIRS, "{count %u} [shard gets|shards get] a new replica",
 		              a->repaired);
 }
 
@@ -124,8 +124,8 @@ static void add_assumed_followers(struct can_parts *c)
 	ARRAY_EACH(h, c->caveats.leaders.at, shown)
 		add_harm_as_leader(&c->form, h);
 	if (shown < n)
-		document_line(&c->form, LABEL_RISK, "the leader matters for {count %zu|more service|more "
-		              "services}", n - shown);
+		document_line(&c->form, LABEL_RISK,
+		              "the leader matters for {count %zu} more [service|services]", n - shown);
 }
 
 /* Returns the command that moves the leader of a paused line in advance, or NULL. */

@@ -95,7 +95,7 @@ static void add_harm_to_service(struct strbuf *sb, const struct maintenance_ques
 	const struct model *m = engine_model(state_engine(q->start));
 
 	if (harm == HARM_HEADROOM)
-		sb_add_phrase(sb, m, "{service %u} would not survive {count %u|more failure|more failures}",
+		sb_add_phrase(sb, m, "{service %u} would not survive {count %u} [more failure|more failures]",
 		              service, q->headroom);
 	else if (harm == HARM_REPAIR)
 		sb_add_phrase(sb, m, "{service %u} is failing already, and would lose another replica",

@@ -82,7 +82,7 @@ void sb_add_summary(struct strbuf *sb, const struct report *r)
 	add_part(sb, start, r->notes, "note", "notes");
 	if (sb->len == start)
 		sb_add(sb, "no findings");
-	sb_add_phrase(sb, NULL, " in {count %zu|file|files}", r->files);
+	sb_add_phrase(sb, NULL, " in {count %zu} [file|files]", r->files);
 	if (r->suppressed)
 		sb_addf(sb, " (%zu suppressed)", r->suppressed);
 }

@@ -23,57 +23,6 @@ struct state *design_start_state(const struct analysis *analysis)
 	return start ? state_clone(start) : state_new(analysis_engine(analysis));
 }
 
-static bool has_backup_left(const struct shard_why *why)
-{
-	ARRAY_EACH(r, why->replicas, why->nreplicas)
-		if (r->live && r->role == ROLE_BACKUP)
-			return true;
-	return false;
-}
-
-static const char *shorten_reasons(struct document *doc, const struct reason_list *list)
-{
-	const struct reason *r = list->all.at;
-
-	switch (list->all.len ? r->kind : REASON_KINDS) {
-	case REASON_RUNS_ONLY_ON:
-		return document_text(doc, "runs only on {domain %u}", r->place);
-	case REASON_ALL_THERE:
-		return has_backup_left(list->why) ? "has only a backup elsewhere" : "runs nowhere else";
-	case REASON_MANUAL_FAILOVER:
-		return "loses its primary; failover is manual";
-	case REASON_ONLY_STANDBYS:
-		return "only standbys left; failover is manual";
-	case REASON_FEW_COPIES_LEFT:
-		return document_text(doc, "%u of %u copies left, needs %u", r->have, r->of, r->need);
-	case REASON_FEW_LEFT:
-		return document_text(doc,
-		                     r->member == NOUN_VOTE ? "%u of %u votes left, needs %u" :
-		                                              "%u of %u replicas left, needs %u",
-		                     r->have, r->of, r->need);
-	case REASON_PRIMARY_THERE:
-	case REASON_ACKNOWLEDGED_THERE:
-	case REASON_ONE_ACKNOWLEDGES:
-	case REASON_SOME_ACKNOWLEDGE:
-		if (list->why->outcome.rpo <= 0)
-			return "recent writes may not be copied yet";
-		return document_text(doc, "{time %jd} of writes may not be copied yet",
-		                     list->why->outcome.rpo);
-	case REASON_ONLY_VOTER_DOWN:
-		if (list->all.len == 1 && r->member == NOUN_PRIMARY)
-			return "loses its primary; nothing takes over";
-		break;
-	case REASON_FEW_LEFT_INSIDE:
-		if (!list->why->outcome.live)
-			return document_text(doc, "no {kind %u} has enough copies left",
-			                     place_level(doc->model, r->place));
-		break;
-	default:
-		break;
-	}
-	return TEXT(&doc->arena, sb_add_reasons, list);
-}
-
 static const char *explain_loss(struct document *doc, const struct shard_why *why,
                                 const struct shard_snapshot *now)
 {
@@ -83,7 +32,7 @@ static const char *explain_loss(struct document *doc, const struct shard_why *wh
 		return "loses recent writes if it has the leader";
 	/* without the failed places, the reason is what remains: a backup, or nothing */
 	reasons_for_loss(&reasons, (struct failed_places){0}, NO_PEER);
-	return shorten_reasons(doc, &reasons);
+	return document_brief_reasons(doc, &reasons);
 }
 
 static const char *explain_wait(struct document *doc, const struct shard_why *why, uint32_t first,
@@ -122,7 +71,7 @@ static const char *explain_broken_shard(struct document *doc, const struct shard
 		reasons_for_reads(&reasons);
 	else
 		reasons_for_stop(&reasons, (struct failed_places){set->domains, set->size});
-	return shorten_reasons(doc, &reasons);
+	return document_brief_reasons(doc, &reasons);
 }
 
 const char *explain_cut(struct document *doc, struct state *start, const struct cuts_report *r,

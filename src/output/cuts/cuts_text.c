@@ -175,7 +175,7 @@ static void add_further_sets(struct document *doc, const struct service_cuts *c,
 	begin_service_row(doc, c, false);
 	if (least == most)
 		document_cell(doc, TONE_FAINT,
-		              "{count %ju|more set|more sets} of {count %u|failure|failures}", all - shown,
+		              "{count %ju} [more set|more sets] of {count %u} [failure|failures]", all - shown,
 		              least);
 	else
 		document_cell(doc, TONE_FAINT, "%ju more, of %u to %u failures", all - shown, least, most);
@@ -299,7 +299,7 @@ static void add_cuts_headline(struct document *doc, const struct cuts_report *r,
 		document_headline(doc, none, TONE_STRONG, "%u failures can %s in %s.", fewest, effect,
 		                  name_weakest(doc, all));
 	else
-		document_headline(doc, none, TONE_STRONG, "{count %u|failure|failures at once} can't %s.",
+		document_headline(doc, none, TONE_STRONG, "{count %u} [failure|failures at once] can't %s.",
 		                  complete, effect);
 }
 
@@ -322,7 +322,7 @@ static void add_cuts_lines(struct document *doc, const struct cuts_report *r,
 	}
 	add_broken_services(doc, r->target, &broken);
 	if (safe.len && safe.len < all->len)
-		document_line(doc, LABEL_NO_EFFECT, "{count %u|failure|failures} can't %s in %s", r->max,
+		document_line(doc, LABEL_NO_EFFECT, "{count %u} [failure|failures] can't %s in %s", r->max,
 		              effects[r->target], design_service_names(doc, &safe));
 	if (incomplete.len)
 		document_line(doc, LABEL_NOT_CHECKED, "sets of %u or more for %s: search limit reached",

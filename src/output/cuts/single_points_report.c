@@ -146,7 +146,7 @@ static const char *name_victims(struct document *doc, const struct point *p, enu
 
 	VEC_EACH(service, &p->services[t])
 		if (doc->model->services[*service].nshards > 1)
-			return document_text(doc, "{count %u|shard|shards} of %s", p->shards[t], names);
+			return document_text(doc, "{count %u} [shard|shards] of %s", p->shards[t], names);
 	return names;
 }
 
@@ -185,8 +185,8 @@ static void describe_points(struct document *doc, const struct cuts_report *r,
 
 	if (all->n)
 		document_headline(
-			doc, document_text(doc, "{count %zu|single point|single points} of failure", all->n),
-			TONE_BAD, "the failure of {domain %u} harms {count %zu|service|services}.",
+			doc, document_text(doc, "{count %zu} [single point|single points] of failure", all->n),
+			TONE_BAD, "the failure of {domain %u} harms {count %zu} [service|services].",
 			all->of->place, all->of->any.len);
 	else if (all->is_incomplete)
 		document_headline(doc, "unknown", TONE_WARNING,

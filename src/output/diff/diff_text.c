@@ -394,7 +394,7 @@ static void add_service_rows(struct diff_rows *r, enum diff_side side)
 		if (r->d->shards_only[side][s] && begin_row(r))
 			fill_one_sided(r, side, name_of(r, side, sb_add_name_of_service, s),
 			               whats[side][r->d->services[side][s] == NO_MATCH],
-			               document_text(r->a, "{count %ju|shard|shards}", r->d->shards_only[side][s]));
+			               document_text(r->a, "{count %ju} [shard|shards]", r->d->shards_only[side][s]));
 	end_topic(r);
 }
 

@@ -26,7 +26,7 @@ static void add_copies(struct strbuf *sb, const struct model *m, const struct se
 
 	if (!c->n)
 		return;
-	sb_add_phrase(sb, m, "{count %u|copy|copies} on %u machines", c->all,
+	sb_add_phrase(sb, m, "{count %u} [copy|copies] on %u machines", c->all,
 	              shard_size(m, sv->first_shard));
 	if (c->within)
 		sb_addf(sb, ", %u in each %s", c->n, m->levels[c->within - 1]);

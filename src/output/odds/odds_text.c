@@ -151,7 +151,7 @@ static const char *name_outage_causes(struct document *doc, const struct odds_fa
 	ARRAY_EACH(cause, causes + 1, n - 1)
 		similar += breaks_alone(cause) && cause->share >= causes->share / 2;
 	if (similar)
-		return document_text(doc, "{domain %u} or {count %zu|other|others}", causes->place,
+		return document_text(doc, "{domain %u} or {count %zu} [other|others]", causes->place,
 		                     similar);
 	return document_text(doc, "{domain %u} fails", causes->place);
 }

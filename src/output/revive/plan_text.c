@@ -36,7 +36,7 @@ static const char *count_recovered(struct document *doc, const struct recovery_p
 		return "only a part of what has stopped";
 	if (plan->nrecovered < plan->nstopped)
 		return document_text(doc, "%u of %u services", plan->nrecovered, plan->nstopped);
-	return document_text(doc, "{count %u|service|services}", plan->nstopped);
+	return document_text(doc, "{count %u} [service|services]", plan->nstopped);
 }
 
 static void set_headline(struct document *doc, const struct state *s,

@@ -78,7 +78,7 @@ static void add_other_sets(struct document *doc, const struct revivals *r)
 	for (size_t i = 1; i < r->all.len && i < SETS_SHOWN; i++)
 		add_other_set(doc, &r->all.at[i], &r->all.at[0]);
 	if (r->all.len > SETS_SHOWN)
-		document_line(doc, LABEL_MORE, "--format json lists {count %zu|more set|more sets}",
+		document_line(doc, LABEL_MORE, "--format json lists {count %zu} [more set|more sets]",
 		              r->all.len - SETS_SHOWN);
 }
 
@@ -113,10 +113,10 @@ static void add_recovery(struct document *doc, const struct state *s, const stru
 
 	if (r->stay_down)
 		document_headline(doc, "partly recoverable", TONE_BAD, "%u of %s can run again, in "
-		                  "{count %u|step|steps}.", r->nshards,
+		                  "{count %u} [step|steps].", r->nshards,
 		                  document_count_shards(doc, r->nshards + r->stay_down), first->n);
 	else
-		document_headline(doc, "recoverable", TONE_WARNING, "%s can run again, in {count %u|step|steps}.",
+		document_headline(doc, "recoverable", TONE_WARNING, "%s can run again, in {count %u} [step|steps].",
 		                  document_count_shards(doc, r->nshards), first->n);
 	add_steps(doc, first);
 	if (first->unsafe == 1)

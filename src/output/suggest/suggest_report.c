@@ -52,7 +52,7 @@ void sb_add_suggest_notes(struct strbuf *sb, const struct suggest_report *r)
 	VEC_EACH(u, &s->unsolved)
 		proven &= u->why->proven;
 	if (s->unsolved.len)
-		sb_add_phrase(sb, NULL, "%s {count %ju|shard|shards}; see --format text\n",
+		sb_add_phrase(sb, NULL, "%s {count %ju} [shard|shards]; see --format text\n",
 		              proven ? "no set of moves fixes" : "no moves were found for",
 		              (uint64_t)s->unsolved.len);
 	if (s->missed.all.len && !s->unsolved.len)

@@ -289,14 +289,14 @@ static void headline_with_obstacles(const struct suggestions *s, uint32_t ncause
 
 	if (moves)
 		document_headline(doc, "partly fixable", TONE_WARNING,
-		                  "moving {count %ju|replica|replicas} helps, but "
-		                  "{count %u|service needs|services need} more.", moves, ncauses);
+		                  "moving {count %ju} [replica|replicas] helps, but "
+		                  "{count %u} [service needs|services need] more.", moves, ncauses);
 	else if (is_all_proven(s))
 		document_headline(doc, "no move helps", TONE_BAD,
-		                  "{count %u|service needs|services need} another change.", ncauses);
+		                  "{count %u} [service needs|services need] another change.", ncauses);
 	else
 		document_headline(doc, "no move found", TONE_BAD,
-		                  "{count %u|service still misses|services still miss} requirements.", ncauses);
+		                  "{count %u} [service still misses|services still miss] requirements.", ncauses);
 }
 
 static void headline_without_obstacles(const struct suggest_facts *f, struct document *doc)
@@ -308,22 +308,22 @@ static void headline_without_obstacles(const struct suggest_facts *f, struct doc
 
 	if (was_stopped(f))
 		document_headline(doc, "incomplete", TONE_WARNING,
-		                  "the search was stopped after it had found {count %ju|move|moves}.",
+		                  "the search was stopped after it had found {count %ju} [move|moves].",
 		                  moves);
 	else if (f->suggestions->nunknowns && moves)
 		document_headline(
 			doc, "can't tell", TONE_WARNING,
-			"moving {count %ju|replica|replicas} helps, but requirements stay in doubt.", moves);
+			"moving {count %ju} [replica|replicas] helps, but requirements stay in doubt.", moves);
 	else if (f->suggestions->nunknowns && !f->nmissed)
 		document_headline(doc, "can't tell", TONE_WARNING,
 		                  "nothing has to move, but requirements are in doubt.");
 	else if (moves && awaited)
 		document_headline(doc, "fixable", TONE_STRONG,
-		                  "moving {count %ju|replica|replicas} meets all requirements once %s is back.",
+		                  "moving {count %ju} [replica|replicas] meets all requirements once %s is back.",
 		                  moves, awaited);
 	else if (moves)
 		document_headline(doc, "fixable", TONE_STRONG,
-		                  "moving {count %ju|replica|replicas} meets all requirements.", moves);
+		                  "moving {count %ju} [replica|replicas] meets all requirements.", moves);
 	else if (awaited)
 		document_headline(doc, "nothing to move", TONE_WARNING,
 		                  "all requirements are met once %s is back.", awaited);
@@ -364,17 +364,17 @@ static void describe_leaders(const struct suggest_facts *f, struct document *doc
 	const size_t leaders = s->shards.len - orders;
 	if (leaders && orders)
 		document_headline(doc, "reorder", TONE_STRONG,
-		                  "{count %zu|shard needs|shards need} another "
+		                  "{count %zu} [shard needs|shards need] another "
 		                  "leader or order of followers.",
 		                  s->shards.len);
 	else if (leaders)
 		document_headline(doc, "reorder", TONE_STRONG,
-		                  "{count %zu|shard costs|shards cost} less with "
+		                  "{count %zu} [shard costs|shards cost] less with "
 		                  "another leader.",
 		                  leaders);
 	else if (orders)
 		document_headline(doc, "reorder", TONE_STRONG,
-		                  "{count %zu|shard needs|shards need} another "
+		                  "{count %zu} [shard needs|shards need] another "
 		                  "order of followers.",
 		                  orders);
 	else

@@ -92,7 +92,7 @@ static const char *why_spread_fails(struct document *doc,
                                     const struct shortage *s)
 {
 	if (requirement->kind == SPREAD_AT_LEAST && s->total < requirement->count)
-		return document_text(doc, "it has only {count %u|replica|replicas}", s->total);
+		return document_text(doc, "it has only {count %u} [replica|replicas]", s->total);
 	if (requirement->kind == SPREAD_AT_MOST)
 		return document_text(doc, "it has %u replicas, and can use only %s", s->total,
 		                     document_count_domains(doc, s->domains, s->level));

@@ -440,7 +440,7 @@ static void add_trend_headline(struct trend *t)
 	document_headline(
 		doc, result_words[result].word, result_words[result].tone, headlines[result],
 		since == first ? "the first check" : TEXT(&doc->arena, sb_add_timestamp, since->at));
-	document_line(doc, LABEL_OVERALL, "{count %zu|check|checks}, the latest on %s", t->checks->len,
+	document_line(doc, LABEL_OVERALL, "{count %zu} [check|checks], the latest on %s", t->checks->len,
 	              TEXT(&doc->arena, sb_add_timestamp, last->at));
 	VEC_EACH(c, t->checks)
 		if (result_of(c) == SURVIVES)

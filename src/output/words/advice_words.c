@@ -110,7 +110,7 @@ static void add_lacking(struct strbuf *sb, const struct advice *a)
 	else if (x->new_replicas)
 		sb_addf(sb, ", to add %s", name_new_member(a, x->service, x->role));
 	if (x->moves)
-		sb_add_phrase(sb, NULL, "%s move {count %u|replica|replicas}",
+		sb_add_phrase(sb, NULL, "%s move {count %u} [replica|replicas]",
 		              x->new_replicas ? " and" : ", to", x->moves);
 }
 

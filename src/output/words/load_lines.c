@@ -26,12 +26,12 @@ static void add_destinations(struct document *doc, const struct leader_moves *mo
 	vec_sort(&all, most_leaders_first);
 	VEC_EACH(to, &all) {
 		if (to - all.at < MAX_DESTINATIONS)
-			document_line(doc, LABEL_LEADERS, "{count %u|moves|move} to {place %u}", to->shards, to->to);
+			document_line(doc, LABEL_LEADERS, "{count %u} [moves|move] to {place %u}", to->shards, to->to);
 		else
 			others += to->shards;
 	}
 	if (others)
-		document_line(doc, LABEL_LEADERS, "{count %u|moves|move} elsewhere", others);
+		document_line(doc, LABEL_LEADERS, "{count %u} [moves|move] elsewhere", others);
 }
 
 void document_add_leader_moves(struct document *doc, const struct leader_moves *moves,
@@ -48,7 +48,7 @@ void document_add_leader_moves(struct document *doc, const struct leader_moves *
 		return;
 	add_destinations(doc, moves);
 	if (elected)
-		document_line(doc, LABEL_LEADERS, "{count %u|is|are} re-elected", elected);
+		document_line(doc, LABEL_LEADERS, "{count %u} [is|are] re-elected", elected);
 	if (rint(machines[most].leads) <= rint(machines[most].leads_before))
 		return;
 	sb_add_leads(&leads, doc->model, most, &machines[most]);
@@ -80,7 +80,7 @@ void document_add_load(struct document *doc, const struct machine_load *machines
 		are_certain &= machines[other].certain;
 	}
 	if (others && are_certain)
-		document_line(doc, LABEL_LOAD, "{count %u|other is|others are} over capacity", others);
+		document_line(doc, LABEL_LOAD, "{count %u} [other is|others are] over capacity", others);
 	else if (others)
-		document_line(doc, LABEL_LOAD, "{count %u|other|others} may be over capacity", others);
+		document_line(doc, LABEL_LOAD, "{count %u} [other|others] may be over capacity", others);
 }

@@ -14,7 +14,7 @@ void sb_add_broken(struct strbuf *sb, unsigned targets, uint64_t shards)
 	                             "");
 	if (data)
 		sb_add(sb, writes || reads ? " and data is at risk" : "data is at risk");
-	sb_add_phrase(sb, NULL, " for {count %ju|shard|shards}", shards);
+	sb_add_phrase(sb, NULL, " for {count %ju} [shard|shards]", shards);
 }
 
 void sb_add_all_broken(struct strbuf *sb, const uint64_t shards[TARGETS])

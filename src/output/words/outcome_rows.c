@@ -309,7 +309,7 @@ static void add_folds(struct document *doc, const outcome_line_list *lines, cons
 
 		if (shards[c]) {
 			document_row(doc);
-			document_cell(doc, TONE_FAINT, "and {count %u|more shard|more shards}: %s", shards[c], word);
+			document_cell(doc, TONE_FAINT, "and {count %u} [more shard|more shards]: %s", shards[c], word);
 		}
 		if (services[c]) {
 			document_row(doc);

@@ -1,4 +1,4 @@
-/* phrases - texts with placeholders for names, counts and durations. */
+/* phrases - texts with slots for names, counts and durations. */
 #include "output/words/phrases.h"
 
 #include <assert.h>
@@ -7,39 +7,26 @@
 #include <string.h>
 
 #include "base/amount.h"
-#include "base/prose.h"
+#include "base/template.h"
 #include "base/text.h"
 #include "model/service.h"
 #include "model/shard.h"
 #include "output/words/name_words.h"
 #include "output/words/rough_time.h"
 
-/* Adds the value of "%s", "%u" or "%.3g". Returns the text after it. */
-static const char *add_conversion(struct strbuf *sb, const char *fmt, va_list *ap)
+struct phrase_context {
+	const struct model *model;
+	duration limit;
+};
+
+/* Adds "1", "2" or "no", which then chooses the plurals. */
+static void add_count(struct template_writer *w)
 {
-	size_t len = strcspn(fmt + 1, "%cfgsu") + 2;
-	char spec[8] = "";
-
-	assert(len < sizeof(spec));
-	memcpy(spec, fmt, len);
-	switch (fmt[len - 1]) {
-	case '%': sb_addc(sb, '%'); break;
-	case 'c': sb_addc(sb, (char)va_arg(*ap, int)); break;
-	case 'f':
-	case 'g': sb_addf(sb, spec, va_arg(*ap, double)); break;
-	case 's': sb_addf(sb, spec, va_arg(*ap, const char *)); break;
-	default: sb_addf(sb, "%ju", (uintmax_t)sb_next_integer(fmt + 1, ap));
-	}
-	return fmt + len;
-}
-
-/* Adds "1 shard is", "2 shards are" or "no shards are". `one`: "shard is|shards are}" */
-static void add_count(struct strbuf *sb, uint64_t n, const char *one)
-{
-	const char *words = n == 1 ? one : strchr(one, '|') + 1;
-
-	sb_add_count(sb, n, "", "");
-	sb_addn(sb, words, strcspn(words, "|}"));
+	w->count = (uint64_t)sb_next_integer(w->conversion, w->arguments);
+	if (w->count)
+		sb_addf(w->sb, "%ju", (uintmax_t)w->count);
+	else
+		sb_add(w->sb, "no");
 }
 
 /* Adds "orders-3", or "1.0 of rbd" if the name doesn't tell the service. */
@@ -58,14 +45,16 @@ static void add_shard_with_service(struct strbuf *sb, const struct model *m, uin
 	sb_add_name(sb, m, service);
 }
 
-/* Adds the value of a placeholder such as "{place %u}". Returns the text after it. */
-static const char *add_placeholder(struct strbuf *sb, const struct model *m, duration limit,
-                                   const char *fmt, va_list *ap)
+static bool fill_slot(struct template_writer *w, const char *kind)
 {
-	const char *spec = strchr(fmt, '%') + 1, *text;
-	char kind[8] = "", buffer[32];
+	const struct phrase_context *context = w->context;
+	const struct model *m = context->model;
+	const duration limit = context->limit;
+	struct strbuf *sb = w->sb;
+	va_list *ap = w->arguments;
+	const char *text;
+	char buffer[32];
 
-	memcpy(kind, fmt + 1, (size_t)(spec - fmt) - 3);
 	if (!strcmp(kind, "domain")) {
 		sb_add_places(sb, m, &(place_id){va_arg(*ap, place_id)}, 1);
 	} else if (!strcmp(kind, "place")) {
@@ -105,28 +94,18 @@ static const char *add_placeholder(struct strbuf *sb, const struct model *m, dur
 		sb_add_clean(sb, text, strlen(text));
 	} else {
 		assert(!strcmp(kind, "count"));
-		add_count(sb, (uint64_t)sb_next_integer(spec, ap), strchr(spec, '|') + 1);
+		add_count(w);
 	}
-	return strchr(spec, '}') + 1;
+	return true;
 }
 
 void sb_vadd_phrase_with_limit(struct strbuf *sb, const struct model *m, duration limit,
                                const char *fmt, va_list *ap)
 {
-	while (*fmt) {
-		size_t plain = strcspn(fmt, "{%");
+	const struct phrase_context context = {m, limit};
+	struct template_writer w = {.sb = sb, .fill = fill_slot, .context = &context, .arguments = ap};
 
-		sb_addn(sb, fmt, plain);
-		fmt += plain;
-		if (*fmt == '%') {
-			fmt = add_conversion(sb, fmt, ap);
-		} else if (*fmt && fmt[1] == '{') {
-			sb_addc(sb, '{');
-			fmt += 2;
-		} else if (*fmt) {
-			fmt = add_placeholder(sb, m, limit, fmt, ap);
-		}
-	}
+	template_write(&w, fmt);
 }
 
 void sb_vadd_phrase(struct strbuf *sb, const struct model *m, const char *fmt, va_list *ap)

@@ -3,6 +3,8 @@
 
 #include <assert.h>
 
+#include "analysis/analysis.h"
+#include "base/template.h"
 #include "model/service.h"
 #include "output/words/phrases.h"
 #include "output/words/unit_words.h"
@@ -16,12 +18,10 @@ static const char *const reason_texts[REASON_KINDS] = {
 #undef REASON
 };
 
-struct reason_writer {
-	struct strbuf *sb;
+struct reason_context {
 	const struct shard_why *why;
 	const struct reason *reason;
 	bool by_name;
-	uint32_t count; /* chooses from [one|several] */
 };
 
 /* ---- fallback mode ---- */
@@ -80,15 +80,28 @@ static void add_relaxed_quorums(struct strbuf *sb, const struct semantics *sem)
 
 /* ---- slots: each function returns whether the slot is one of its own ---- */
 
-static void add_count(struct reason_writer *w, uint32_t count)
+static void add_count(struct template_writer *w, uint32_t count)
 {
 	sb_addf(w->sb, "%u", count);
 	w->count = count;
 }
 
-static bool fill_number(struct reason_writer *w, const char *slot)
+/* Adds ": az-1 has 1 of 3 and needs 2" if the reason has a place. */
+static void add_votes_there(struct strbuf *sb, const struct model *m, const struct reason *r)
 {
-	const struct reason *r = w->reason;
+	if (r->place == ROOT)
+		return;
+	if (r->there.of)
+		sb_add_phrase(sb, m, ": {place %u} has %u of %u and needs %u", r->place, r->there.have,
+		              r->there.of, r->there.need);
+	else
+		sb_add_phrase(sb, m, ": {place %u} has %u of %u", r->place, r->there.have, r->there.need);
+}
+
+static bool fill_number(struct template_writer *w, const char *slot)
+{
+	const struct reason_context *c = w->context;
+	const struct reason *r = c->reason;
 
 	if (!strcmp(slot, "have"))
 		add_count(w, r->have);
@@ -100,10 +113,8 @@ static bool fill_number(struct reason_writer *w, const char *slot)
 		sb_addf(w->sb, "%u", r->of);
 	else if (!strcmp(slot, "have of need"))
 		sb_addf(w->sb, "%u of the %u", r->have, r->need);
-	else if (!strcmp(slot, "votes there") && r->there.of)
-		sb_addf(w->sb, "%u of %u and needs %u", r->there.have, r->there.of, r->there.need);
 	else if (!strcmp(slot, "votes there"))
-		sb_addf(w->sb, "%u of %u", r->there.have, r->there.need);
+		add_votes_there(w->sb, c->why->model, r);
 	else if (!strcmp(slot, "all replicas") && r->have > 2)
 		sb_addf(w->sb, "all %u replicas", r->have);
 	else if (!strcmp(slot, "all replicas"))
@@ -113,8 +124,9 @@ static bool fill_number(struct reason_writer *w, const char *slot)
 	return true;
 }
 
-static bool fill_time(struct reason_writer *w, const char *slot)
+static bool fill_time(struct template_writer *w, const char *slot)
 {
+	const struct reason_context *c = w->context;
 	const char *unknown, *known;
 
 	if (!strcmp(slot, "time")) {
@@ -126,12 +138,12 @@ static bool fill_time(struct reason_writer *w, const char *slot)
 	} else if (!strcmp(slot, "lagging")) {
 		unknown = "lagging by an unknown amount";
 		known = "lagging by up to {exact %jd}";
-		if (w->why->outcome.rpo == DURATION_NONE)
+		if (c->why->outcome.rpo == DURATION_NONE)
 			known = "missing writes since an earlier step";
 	} else {
 		return false;
 	}
-	sb_add_phrase(w->sb, NULL, w->reason->time == DURATION_NONE ? unknown : known, w->reason->time);
+	sb_add_phrase(w->sb, NULL, c->reason->time == DURATION_NONE ? unknown : known, c->reason->time);
 	return true;
 }
 
@@ -141,15 +153,16 @@ static const char *const member_nouns[] = {
 	[NOUN_PRIMARY] = "primary", [NOUN_ACTIVE_INSTANCE] = "active instance",
 };
 
-static bool fill_word(struct reason_writer *w, const char *slot)
+static bool fill_word(struct template_writer *w, const char *slot)
 {
+	const struct reason_context *c = w->context;
 	static const struct { const char *purpose, *usable; } abouts[] = {
 		[ABOUT_WRITES] = {"write", "writable"}, [ABOUT_READS] = {"read", "readable"},
 		[ABOUT_BOTH] = {"read or write", "available"}, [ABOUT_ACKS] = {"acknowledge a write", "writable"},
 	};
-	const struct model *m = w->why->model;
-	const struct reason *r = w->reason;
-	const uint32_t shard = w->why->shard;
+	const struct model *m = c->why->model;
+	const struct reason *r = c->reason;
+	const uint32_t shard = c->why->shard;
 	const char *word;
 
 	if (!strcmp(slot, "member"))
@@ -175,10 +188,11 @@ static bool fill_word(struct reason_writer *w, const char *slot)
 	return true;
 }
 
-static bool fill_name(struct reason_writer *w, const char *slot)
+static bool fill_name(struct template_writer *w, const char *slot)
 {
-	const struct model *m = w->why->model;
-	const struct reason *r = w->reason;
+	const struct reason_context *c = w->context;
+	const struct model *m = c->why->model;
+	const struct reason *r = c->reason;
 
 	if (!strcmp(slot, "who") && r->have > 1)
 		sb_addf(w->sb, "%u %ss", r->have, member_nouns[r->member]);
@@ -200,8 +214,8 @@ static bool fill_name(struct reason_writer *w, const char *slot)
 		sb_add_name_of_shard(w->sb, m, r->shard);
 	else if (!strcmp(slot, "shards"))
 		sb_add_phrase(w->sb, m, "{text %s}", unit_word(&m->services[r->service], true));
-	else if (!strcmp(slot, "it") && w->by_name)
-		sb_add_name_of_service(w->sb, m, model_service_of(m, w->why->shard));
+	else if (!strcmp(slot, "it") && c->by_name)
+		sb_add_name_of_service(w->sb, m, model_service_of(m, c->why->shard));
 	else if (!strcmp(slot, "it"))
 		sb_add(w->sb, "it");
 	else
@@ -215,10 +229,11 @@ static void add_any_service(struct strbuf *sb, const struct model *m, const stru
 		sb_add_phrase(sb, m, i ? " or {service %u}" : "{service %u}", r->ids[i]);
 }
 
-static bool fill_list(struct reason_writer *w, const char *slot)
+static bool fill_list(struct template_writer *w, const char *slot)
 {
-	const struct model *m = w->why->model;
-	const struct reason *r = w->reason;
+	const struct reason_context *c = w->context;
+	const struct model *m = c->why->model;
+	const struct reason *r = c->reason;
 
 	if (!strcmp(slot, "places")) {
 		sb_add_places(w->sb, m, r->ids, r->nids);
@@ -227,7 +242,7 @@ static bool fill_list(struct reason_writer *w, const char *slot)
 		const uint32_t named = r->nids > MAX_NAMED_SIDES ? MAX_NAMED_SIDES - 1 : r->nids;
 
 		sb_add_list_of(w->sb, m, r->ids, r->nids, named, sb_add_place);
-		if (named < r->nids && w->why->more_sides)
+		if (named < r->nids && c->why->more_sides)
 			sb_add(w->sb, " (further sides are not tracked)");
 	} else if (!strcmp(slot, "services")) {
 		sb_add_list_of(w->sb, m, r->ids, r->nids, r->nids, sb_add_needed_service);
@@ -252,63 +267,46 @@ static void add_command(struct strbuf *sb, const char *before, const char *comma
 		sb_add_phrase(sb, NULL, " ({text %s})", command);
 }
 
-static void fill_slot(struct reason_writer *w, const char *slot)
+static bool fill_slot(struct template_writer *w, const char *slot)
 {
+	const struct reason_context *c = w->context;
+
+	if (!strcmp(slot, "in place")) {
+		if (c->reason->place != ROOT)
+			sb_add_phrase(w->sb, c->why->model, " in {place %u}", c->reason->place);
+		return true;
+	}
 	if (fill_number(w, slot) || fill_word(w, slot) || fill_name(w, slot))
-		return;
+		return true;
 	if (fill_list(w, slot) || fill_time(w, slot))
-		return;
+		return true;
 	if (!strcmp(slot, "relaxed")) {
-		add_relaxed_quorums(w->sb, shard_semantics(w->why->model, w->why->shard));
+		add_relaxed_quorums(w->sb, shard_semantics(c->why->model, c->why->shard));
 	} else if (!strcmp(slot, "command")) {
-		add_command(w->sb, "", w->reason->text);
+		add_command(w->sb, "", c->reason->text);
 	} else if (!strcmp(slot, "until repair")) {
-		if (w->reason->needs_operator)
-			add_command(w->sb, " until 'repair'", w->reason->text);
+		if (c->reason->needs_operator)
+			add_command(w->sb, " until 'repair'", c->reason->text);
 	} else {
 		assert(!strcmp(slot, "text"));
-		sb_add_phrase(w->sb, NULL, "{text %s}", w->reason->text);
+		sb_add_phrase(w->sb, NULL, "{text %s}", c->reason->text);
 	}
+	return true;
 }
 
 /* ---- texts ---- */
 
-static void fill_template(struct reason_writer *w, const char *at)
-{
-	for (;; at++) {
-		const size_t plain = strcspn(at, "{[<>");
-
-		sb_addn(w->sb, at, plain);
-		at += plain;
-		if (!*at)
-			return;
-		if (*at == '{') {
-			char slot[16] = "";
-			const size_t len = strcspn(++at, "}");
-
-			assert(len < sizeof(slot));
-			memcpy(slot, at, len);
-			fill_slot(w, slot);
-			at += len;
-		} else if (*at == '[') {
-			const char *words = w->count == 1 ? at + 1 : strchr(at, '|') + 1;
-
-			sb_addn(w->sb, words, strcspn(words, "|]"));
-			at = strchr(at, ']');
-		} else if (*at == '<' && w->reason->place == ROOT) {
-			at = strchr(at, '>');
-		}
-	}
-}
-
 static void add_text(struct strbuf *sb, const struct shard_why *why, const struct reason *r,
                      bool by_name)
 {
+	const struct reason_context context = {why, r, by_name};
+	struct template_writer w = {.sb = sb, .fill = fill_slot, .context = &context, .count = r->have};
+
 	if (r->is_of_some_data)
 		sb_add(sb, "for some of the data, ");
 	if (r->is_of_one_side)
 		sb_add_phrase(sb, why->model, "as seen from {place %u}, ", r->place);
-	fill_template(&(struct reason_writer){sb, why, r, by_name, r->have}, reason_texts[r->kind]);
+	template_write(&w, reason_texts[r->kind]);
 }
 
 static void add_texts(struct strbuf *sb, const struct reason_list *list, bool by_name)
@@ -328,7 +326,8 @@ void sb_add_reasons(struct strbuf *sb, const struct reason_list *list)
 void sb_add_reasons_by_name(struct strbuf *sb, const struct reason_list *list)
 {
 	const struct model *m = list->why->model;
-	const bool has_slot = list->all.len && strstr(reason_texts[list->all.at->kind], "{it}");
+	const bool has_slot =
+		list->all.len && template_has_slot(reason_texts[list->all.at->kind], "it");
 
 	if (!has_slot)
 		sb_add_phrase(sb, m, "in {service %u}, ", model_service_of(m, list->why->shard));
@@ -339,4 +338,57 @@ void document_add_reasons(struct document *doc, const struct reason_list *list)
 {
 	VEC_EACH(r, &list->all)
 		document_line(doc, LABEL_WHY, "%s", TEXT(&doc->arena, add_text, list->why, r, false));
+}
+
+/* ---- brief texts, for a cell beside the service and the failure ---- */
+
+static bool has_backup_left(const struct shard_why *why)
+{
+	ARRAY_EACH(r, why->replicas, why->nreplicas)
+		if (r->live && r->role == ROLE_BACKUP)
+			return true;
+	return false;
+}
+
+const char *document_brief_reasons(struct document *doc, const struct reason_list *list)
+{
+	const struct reason *r = list->all.at;
+
+	switch (list->all.len ? r->kind : REASON_KINDS) {
+	case REASON_RUNS_ONLY_ON:
+		return document_text(doc, "runs only on {domain %u}", r->place);
+	case REASON_ALL_THERE:
+		return has_backup_left(list->why) ? "has only a backup elsewhere" : "runs nowhere else";
+	case REASON_MANUAL_FAILOVER:
+		return "loses its primary; failover is manual";
+	case REASON_ONLY_STANDBYS:
+		return "only standbys left; failover is manual";
+	case REASON_FEW_COPIES_LEFT:
+		return document_text(doc, "%u of %u copies left, needs %u", r->have, r->of, r->need);
+	case REASON_FEW_LEFT:
+		return document_text(doc,
+		                     r->member == NOUN_VOTE ? "%u of %u votes left, needs %u" :
+		                                              "%u of %u replicas left, needs %u",
+		                     r->have, r->of, r->need);
+	case REASON_PRIMARY_THERE:
+	case REASON_ACKNOWLEDGED_THERE:
+	case REASON_ONE_ACKNOWLEDGES:
+	case REASON_SOME_ACKNOWLEDGE:
+		if (list->why->outcome.rpo <= 0)
+			return "recent writes may not be copied yet";
+		return document_text(doc, "{time %jd} of writes may not be copied yet",
+		                     list->why->outcome.rpo);
+	case REASON_ONLY_VOTER_DOWN:
+		if (list->all.len == 1 && r->member == NOUN_PRIMARY)
+			return "loses its primary; nothing takes over";
+		break;
+	case REASON_FEW_LEFT_INSIDE:
+		if (!list->why->outcome.live)
+			return document_text(doc, "no {kind %u} has enough copies left",
+			                     place_level(doc->model, r->place));
+		break;
+	default:
+		break;
+	}
+	return TEXT(&doc->arena, sb_add_reasons, list);
 }

@@ -116,7 +116,7 @@ static void add_spread(struct strbuf *sb, const struct model *m,
 	bool must = form != REQUIREMENT_HOLDS, brief = form == REQUIREMENT_SHORT;
 
 	if (requirement->kind == SPREAD_AT_MOST && !brief) {
-		sb_add_phrase(sb, m, "%s at most {count %u|replica|replicas} of a shard in one {kind %u}",
+		sb_add_phrase(sb, m, "%s at most {count %u} [replica|replicas] of a shard in one {kind %u}",
 		              must ? "must have" : "has", requirement->count, requirement->level);
 		return;
 	}

@@ -53,7 +53,7 @@ static const char *name_broken(struct document *doc, const broken_services *serv
 		return names;
 	if (services->len > most)
 		return document_text(doc, "%u shards of %zu services", nshards, services->len);
-	return document_text(doc, "{count %u|shard|shards} of %s", nshards, names);
+	return document_text(doc, "{count %u} [shard|shards] of %s", nshards, names);
 }
 
 static bool has_partial_column(const struct document *doc)
@@ -263,7 +263,7 @@ static const char *count_impact(struct document *doc, const struct affected_serv
 	const uint32_t unsafe = d->total.count[IMPACT_UNSAFE];
 
 	if (!d->stopped.len && !d->partial.len)
-		return document_text(doc, "data of {count %zu|service|services} is at risk", d->unsafe.len);
+		return document_text(doc, "data of {count %zu} [service|services] is at risk", d->unsafe.len);
 	if (!unsafe)
 		return count_outage(doc, d);
 	if (model_count_own_shards(doc->model) == 1)
@@ -421,12 +421,12 @@ void worst_describe_slow(struct document *doc, const struct slow_ranking *r)
 
 	if (r->domains.len)
 		document_headline(doc, "worst", TONE_WARNING, r->disk ?
-		                  "if the disks of {place %u} are {time %jd} late, {count %u|shard slows|shards slow} down." :
-		                  "if {place %u} is {time %jd} late, {count %u|shard slows|shards slow} down.",
+		                  "if the disks of {place %u} are {time %jd} late, {count %u} [shard slows|shards slow] down." :
+		                  "if {place %u} is {time %jd} late, {count %u} [shard slows|shards slow] down.",
 		                  r->domains.at[0].place, late, r->domains.at[0].shards);
 	else if (unknown)
 		document_headline(doc, "can't tell", TONE_WARNING, "a slow {kind %u} may slow down "
-		                  "{count %zu|service|services}.", r->level, unknown);
+		                  "{count %zu} [service|services].", r->level, unknown);
 	else
 		document_headline(doc, "no effect", TONE_STRONG,
 		                  "no single {kind %u} slows down any shard.", r->level);

@@ -145,7 +145,7 @@ static void report_not_run(struct rule_reporter *t)
 	if (first == t->m->nrules)
 		return;
 	if (others)
-		sb_add_phrase(&also, NULL, " and {count %u|other|others}", others);
+		sb_add_phrase(&also, NULL, " and {count %u} [other|others]", others);
 	d = diag_error(t->diags, CODE_STOPPED, rule->sql_pos,
 	               "custom rule '%s'%s %s not run: the rules before it used up the limit for the file",
 	               rule->name, sb_text(&also), others ? "were" : "was");

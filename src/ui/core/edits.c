@@ -244,9 +244,9 @@ void sb_add_file_label(struct strbuf *sb, const struct ui *ui)
 	size_t start = sb->len;
 
 	if (e->unsaved)
-		sb_add_phrase(sb, NULL, "{count %zu|edit|edits} not saved", e->unsaved);
+		sb_add_phrase(sb, NULL, "{count %zu} [edit|edits] not saved", e->unsaved);
 	else if (e->made.made && edits_are_planned(ui))
-		sb_add_phrase(sb, NULL, "{count %zu|edit|edits} only planned", count_edits_from(&e->made, 0));
+		sb_add_phrase(sb, NULL, "{count %zu} [edit|edits] only planned", count_edits_from(&e->made, 0));
 	if (e->problem)
 		sb_addf(sb, "%s%s", sb->len > start ? "; " : "", e->problem);
 }
@@ -268,7 +268,7 @@ void edits_ask_before_leaving(struct ui *ui)
 		return;
 	if (ui->page && ui->effect == UI_QUIT)
 		return;
-	sb_add_phrase(&question, NULL, "{count %zu|edit is|edits are} not saved. %s anyway?",
+	sb_add_phrase(&question, NULL, "{count %zu} [edit is|edits are] not saved. %s anyway?",
 	              ui->edits.unsaved, ui->effect == UI_QUIT ? "Quit" : "Leave this file");
 	edits_ask(ui, sb_text(&question), ui->effect);
 	ui->effect = UI_GO_ON;

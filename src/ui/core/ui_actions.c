@@ -430,9 +430,9 @@ static bool add_accept_cost(struct strbuf *sb, const struct ui *ui, const step_l
 	sb_addf(sb, "%u of %u shards %s writes again", forced.writing, forced.shards,
 	        forced.writing == 1 ? "accepts" : "accept");
 	if (forced.losing_writes)
-		sb_add_phrase(sb, NULL, "; {count %u|loses|lose} writes", forced.losing_writes);
+		sb_add_phrase(sb, NULL, "; {count %u} [loses|lose] writes", forced.losing_writes);
 	if (forced.losing_data)
-		sb_add_phrase(sb, NULL, "; {count %u|loses|lose} all data", forced.losing_data);
+		sb_add_phrase(sb, NULL, "; {count %u} [loses|lose] all data", forced.losing_data);
 	if (forced.losing_writes || forced.losing_data)
 		sb_add_phrase(sb, NULL, " (RPO {time %jd})", forced.rpo);
 	else

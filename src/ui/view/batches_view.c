@@ -36,7 +36,7 @@ static void write_batch(FILE *out, struct document *doc, uint8_t level, const st
 	document_cell(doc, TONE_STRONG, "batch %u", number);
 	document_cell(doc, TONE_PLAIN, "%s", batch_name(doc, level, b));
 	if (b->no_spare.n) {
-		document_cell(doc, TONE_PLAIN, "{count %zu|service has|services have} no spare",
+		document_cell(doc, TONE_PLAIN, "{count %zu} [service has|services have] no spare",
 		              (size_t)b->no_spare.n);
 		document_line(doc, LABEL_RISK, "no spare: %s",
 		              name_services(doc, b->no_spare.at, b->no_spare.n));

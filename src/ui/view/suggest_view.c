@@ -338,8 +338,8 @@ static void label_enter(const struct ui *ui, const char *command, struct strbuf 
 		return;
 	const struct change_record *selected = overlay_selected_record(ui).at;
 	sb_add_phrase(sb, NULL,
-	              selected->is_move ? "apply {count %zu|move|moves}" :
-	                                  "apply this and {count %zu|move|moves}",
+	              selected->is_move ? "apply {count %zu} [move|moves]" :
+	                                  "apply this and {count %zu} [move|moves]",
 	              count_moves(ui));
 }
 

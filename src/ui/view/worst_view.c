@@ -221,7 +221,7 @@ static void write_singles(FILE *out, const struct ui *ui, struct document *summa
 		return;
 	document_row(&doc);
 	document_cell(&doc, TONE_FAINT,
-	              all.len ? "{count %u|other|others}" : "{count %u|domain|domains}", harmless);
+	              all.len ? "{count %u} [other|others]" : "{count %u} [domain|domains]", harmless);
 	document_cell(&doc, TONE_FAINT, NO_OUTAGE);
 	overlay_write_row(out, &doc, NULL, 0);
 }

@@ -116,7 +116,7 @@ static void phrases__have_names_counts_and_durations(void **state)
 	              "a.yaml", "a\x1b");
 	assert_string_equal(sb_text(&sb), "g1 of kv or g0: b and node, 1.50 EUR, 3 s, 2 GB, a.yaml, a\\x1b");
 	sb_clear(&sb);
-	sb_add_phrase(&sb, NULL, "{count %u|shard is|shards are}, {count %zu|shard is|shards are}, {count %ju|one|many}",
+	sb_add_phrase(&sb, NULL, "{count %u} [shard is|shards are], {count %zu} [shard is|shards are], {count %ju} [one|many]",
 	              1u, (size_t)2, (uint64_t)0);
 	sb_add_phrase(&sb, NULL, "; %s %u %zu %ju %.3g %c 10%%", "a", 7u, (size_t)8, UINT64_MAX, 0.12345, 'x');
 	assert_string_equal(sb_text(&sb), "1 shard is, 2 shards are, no many; a 7 8 18446744073709551615 0.123 x 10%");
