@@ -37,7 +37,7 @@ struct revival_search {
 	VEC(struct action) accepts; /* of services that a person must start; part of each set */
 	VEC(struct down_shard) down; /* shards that are down and can run again */
 	bool in_turn;               /* repairs are separate steps, in the order of `repairs` */
-	struct sweep sweep; /* of `s`; a trial is a set of repairs */
+	struct sweep sweep;         /* tries sets of repairs on `s` */
 	uint32_t *chosen, n;        /* indexes in `repairs` */
 	bool *excluded;             /* [returns] */
 	uint32_t tries;

@@ -137,7 +137,7 @@ struct equal_changes {
 #define NO_CHANGES UINT32_MAX
 
 struct forecaster {
-	struct sweep sweep; /* of forecast.then */
+	struct sweep sweep; /* undoes the steps of the last forecast */
 	struct loads *loads;
 	struct point_in_time now, then;
 	struct state *idle; /* after a step in which nothing happens */

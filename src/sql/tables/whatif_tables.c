@@ -13,7 +13,7 @@
 
 struct whatif_trial {
 	struct state *state;
-	struct sweep sweep; /* of `state` */
+	struct sweep sweep;   /* undoes the steps of the last call */
 	uint64_t version;     /* version of the original state when it was copied */
 	struct arena arena;   /* memory of the last call */
 };
