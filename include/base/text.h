@@ -64,8 +64,6 @@ int text_cells(const char *text);
  * marks.
  */
 size_t text_fit(const char *text, int cells);
-/* The same up to the last comma or semicolon that fits. Returns 0 if there is none. */
-size_t text_fit_clauses(const char *text, int cells);
 
 /* Adds text with dangerous characters escaped: \x1b, <U+202E>. */
 void sb_add_clean(struct strbuf *sb, const char *text, size_t len);

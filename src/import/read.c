@@ -36,14 +36,21 @@ struct exporting {
 
 /* ---- messages ---- */
 
+/* Returns what prints a format: "kafka-topics --describe", or NULL. `relative` can be NULL. */
+static const char *printer_of(struct known_format f, const char *relative, struct arena *arena)
+{
+	const char *key = relative ? arena_printf(arena, "%s %s", relative, f.shape->name) : NULL;
+	const char *printer = key ? text_of_kind(f.kind->name, "shapes", key) : NULL;
+
+	return printer ? printer : text_of_kind(f.kind->name, "shapes", f.shape->name);
+}
+
 /* Returns a title such as "Kafka, kafka-topics --describe". `relative` can be NULL. */
 static char *title_of(struct known_format f, const char *relative, struct arena *arena)
 {
 	const char *system = title_of_kind(f.kind, relative);
-	const char *key = relative ? arena_printf(arena, "%s %s", relative, f.shape->name) : NULL;
-	const char *printer = key ? text_of_kind(f.kind->name, "shapes", key) : NULL;
+	const char *printer = printer_of(f, relative, arena);
 
-	printer = printer ? printer : text_of_kind(f.kind->name, "shapes", f.shape->name);
 	return arena_printf(arena, "%s%s%s", system ? system : f.kind->name, printer ? ", " : "",
 	                    printer ? printer : "");
 }
@@ -422,16 +429,17 @@ static void report_unread(struct exporting *x)
 static void add_export_title(struct exporting *x, struct known_format f)
 {
 	struct inventory *inv = x->r.inv;
-	char *title = title_of(f, x->r.relative, &inv->arena), *printer = strstr(title, ", ");
+	const char *printer = printer_of(f, x->r.relative, &inv->arena);
 	const char *system = title_of_kind(f.kind, x->r.relative);
 	bool again = x->last_system == system && printer;
+	const char *title = again ? printer : title_of(f, x->r.relative, &inv->arena);
 
 	if (!x->e->title) {
 		x->e->system = system ? system : f.kind->name;
 		x->e->shape = arena_printf(&inv->arena, "%s:%s", f.kind->name, f.shape->name);
 	}
-	if (!strstr(sb_text(&x->titles), again ? printer + 2 : title))
-		sb_addf(&x->titles, "%s%s", x->titles.len ? " and " : "", again ? printer + 2 : title);
+	if (!strstr(sb_text(&x->titles), title))
+		sb_addf(&x->titles, "%s%s", x->titles.len ? " and " : "", title);
 	x->last_system = system;
 	x->e->title = arena_strdup(&inv->arena, sb_text(&x->titles));
 }

@@ -509,10 +509,20 @@ void find_requirements(struct manifests *m, struct workload *w);
 __attribute__((format(printf, 6, 7)))
 struct diag *add_manifest_finding(struct manifests *m, const struct workload *w, const char *code,
                                   enum severity severity, struct src_pos pos, const char *fmt, ...);
+/* Advice that may contain a label selector. It reads: `text`, `selector`, `rest`. */
+struct manifest_fix {
+	const char *text;                /* NULL if there is no advice */
+	const struct selector *selector; /* or NULL */
+	const char *rest;                /* or NULL */
+};
+void sb_add_manifest_fix(struct strbuf *sb, struct manifest_fix fix);
 /*
- * Sets the hint of a finding about a workload. Findings whose hints differ only in its selector
- * have the same cause. `advice`: or NULL.
+ * Sets the hint of a finding about a workload. Findings whose hints differ only in the workload's
+ * own selector have the same cause, so a report can show them together.
  */
+void set_manifest_fix(struct manifests *m, const struct workload *w, struct diag *d,
+                      struct manifest_fix fix);
+/* Sets a hint that has no selector, and makes it the cause. Does nothing if `advice` is NULL. */
 void set_advice(struct manifests *m, const struct workload *w, struct diag *d, const char *advice);
 /* Adds a reason to a finding. */
 __attribute__((format(printf, 3, 4)))
@@ -669,19 +679,19 @@ uint32_t count_open_domains(const struct cluster *c, const struct pod_rules *rul
 /* The spread constraint that a fix changes, or NULL. */
 const struct domain_rule *find_constraint(const struct workload *w);
 /*
- * Advice to let a rule count only pods of the workload, or NULL. It is given if that lets
+ * Advice to let a rule count only pods of the workload. There only is one if that lets
  * all of them start, and survive a failure of the level, if any.
  */
-const char *exclude_other_pods(struct manifests *m, const struct workload *w,
-                               enum failure_level level);
+struct manifest_fix exclude_other_pods(struct manifests *m, const struct workload *w,
+                                       enum failure_level level);
 /* Advice to name no nodes if that lets all pods start, or NULL. */
 const char *start_without_pins(struct manifests *m, const struct workload *w);
 /* Whether a workload that names no namespace survives in one that its anti-affinity lists. */
 bool survives_in_listed_namespace(struct manifests *m, const struct workload *w);
-/* Returns advice that keeps the pods from gathering in one zone while another is gone, or NULL. */
-const char *prevent_gathering(struct manifests *m, const struct workload *w);
-/* What to change so that a workload survives what it must, or NULL. Texts belong to the arena. */
-const char *choose_fix(struct manifests *m, const struct workload *w);
+/* Returns advice that keeps the pods from gathering in one zone while another is gone, if any. */
+struct manifest_fix prevent_gathering(struct manifests *m, const struct workload *w);
+/* What to change so that a workload survives what it must, if known. Texts belong to the arena. */
+struct manifest_fix choose_fix(struct manifests *m, const struct workload *w);
 
 /* ---- annotations.c ---- */
 

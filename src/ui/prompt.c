@@ -40,17 +40,24 @@ struct prompt {
 	VEC(char *) history[PROMPTS];
 	/* index of the history entry shown; the length of the history means new text */
 	size_t recalled;
-	struct strbuf choices; /* of the last completion; empty if none are shown */
+	VEC(char *) choices; /* what the last completion has found, or a single remark */
 	char *entered;         /* entered by the current key, or NULL */
 };
 
-static const struct { const char *sign, *hint; } looks[PROMPTS] = {
-	[PROMPT_ACTION] = {":", "kill a and drain b  then heal a  help  open FILE  sql SELECT ..."},
-	[PROMPT_SEARCH] = {"/", "part of a name"},
-	[PROMPT_NAME] = {"name", "for this session, to find it again"},
+static const struct { const char *sign, *hints[9]; /* end with NULL */ } looks[PROMPTS] = {
+	[PROMPT_ACTION] = {":", {"kill a and drain b", "then heal a", "help", "open FILE", "sql SELECT ..."}},
+	[PROMPT_SEARCH] = {"/", {"part of a name"}},
+	[PROMPT_NAME] = {"name", {"for this session, to find it again"}},
 	[PROMPT_FILTER] = {"filter",
-	                   "stopped  down  lost  not ok  in:rack-1  live<3  part of a name  leader:az-1"},
+	                   {"stopped", "down", "lost", "not ok", "in:rack-1", "live<3", "part of a name", "leader:az-1"}},
 };
+
+static void clear_choices(struct prompt *p)
+{
+	VEC_EACH(choice, &p->choices)
+		free(*choice);
+	vec_free(&p->choices);
+}
 
 static void set_text(struct prompt *p, const char *text)
 {
@@ -65,14 +72,14 @@ void prompt_open(struct ui *ui, enum prompt_kind kind, const char *text)
 
 	p->kind = kind;
 	p->recalled = p->history[kind].len;
-	sb_clear(&p->choices);
+	clear_choices(p);
 	set_text(p, text);
 }
 
 static void close_prompt(struct ui *ui)
 {
 	ui->prompt->kind = PROMPT_NONE;
-	sb_clear(&ui->prompt->choices);
+	clear_choices(ui->prompt);
 }
 
 void prompt_start(struct ui *ui)
@@ -100,7 +107,7 @@ void prompt_release(struct ui *ui)
 	struct prompt *p = ui->prompt;
 
 	sb_release(&p->text);
-	sb_release(&p->choices);
+	clear_choices(p);
 	for (int k = 0; k < PROMPTS; k++) {
 		for (size_t i = 0; i < p->history[k].len; i++)
 			free(p->history[k].at[i]);
@@ -113,6 +120,14 @@ void prompt_release(struct ui *ui)
 
 /* Longer than any typed query. A longer paste is truncated, with a message. */
 #define PROMPT_MAX 8192
+
+static void say_line_was_cut(struct prompt *p)
+{
+	struct strbuf remark = {0};
+
+	sb_addf(&remark, "the end was cut: a line has at most %d bytes", PROMPT_MAX);
+	vec_push(&p->choices, remark.text);
+}
 
 static void replace_text(struct prompt *p, size_t from, size_t to, const char *by, size_t len)
 {
@@ -179,9 +194,9 @@ static void complete_with(const struct completions *o, struct prompt *p, size_t 
 	                                       !strcmp(o->all.at[0].word, o->typed));
 
 	for (size_t i = 0; o->all.len > 1 && i < o->all.len; i++)
-		sb_addf(&p->choices, "%s%s", i ? "  " : "", o->all.at[i].word);
+		vec_push(&p->choices, xstrdup(o->all.at[i].word));
 	if (!o->all.len)
-		sb_add(&p->choices, "no name matches");
+		vec_push(&p->choices, xstrdup("no name matches"));
 	if (!common || !*common)
 		return;
 	sb_add_word(&word, common);
@@ -274,7 +289,7 @@ static void insert_text(struct prompt *p, const char *text, size_t len)
 		fits--;
 	replace_text(p, p->at, p->at, text, fits);
 	if (fits < len)
-		sb_addf(&p->choices, "the end was cut: a line has at most %d bytes", PROMPT_MAX);
+		say_line_was_cut(p);
 }
 
 static const struct prompt_key *find_prompt_key(int32_t key)
@@ -292,7 +307,7 @@ enum prompt_kind prompt_key(struct ui *ui, int32_t key, char **ret_text)
 	enum prompt_kind kind = p->kind;
 	const struct prompt_key *row = find_prompt_key(key);
 
-	sb_clear(&p->choices);
+	clear_choices(p);
 	char bytes[4] = "";
 	if (row && row->run)
 		row->run(ui);
@@ -322,7 +337,7 @@ void prompt_paste(struct ui *ui, const char *text)
 		if (is_allowed(cp))
 			sb_addn(&line, bytes, utf8_put(cp, bytes));
 	}
-	sb_clear(&ui->prompt->choices);
+	clear_choices(ui->prompt);
 	insert_text(ui->prompt, sb_text(&line), line.len);
 }
 
@@ -349,25 +364,26 @@ static size_t first_shown(const struct prompt *p, int cells)
 #define MORE_CELLS 5 /* cells reserved for the number of hidden choices */
 
 /* Shows the choices that fit completely, and the number of the others. */
-static void put_choices(struct pen p, const char *choices)
+static void put_choices(struct pen p, char *const *choices, size_t n)
 {
-	int left = 1;
+	for (size_t i = 0; i < n; i++) {
+		const int room = pen_room(&p) - (i + 1 < n ? MORE_CELLS : 0);
 
-	for (const char *at = choices; (at = strstr(at, "  ")); at += 2)
-		left++;
-	for (const char *at = choices; left; left--) {
-		const char *end = strstr(at, "  ");
-		CLEANUP(free_pointer) char *choice = end ? xstrndup(at, (size_t)(end - at)) : xstrdup(at);
-		bool fits = text_cells(choice) <= pen_room(&p) - (left > 1 ? MORE_CELLS : 0);
-
-		if (fits || at == choices)
-			pen_put(&p, STYLE_FAINT, choice);
-		if (!fits && at != choices) {
-			pen_putf(&p, STYLE_FAINT, "+%d", left);
+		if (i > 0 && text_cells(choices[i]) > room) {
+			pen_putf(&p, STYLE_FAINT, "+%zu", n - i);
 			return;
 		}
+		pen_put(&p, STYLE_FAINT, choices[i]);
 		pen_skip(&p, 2);
-		at = end ? end + 2 : at;
+	}
+}
+
+/* Shows the first hints that fit completely. */
+static void put_hints(struct pen p, const char *const *hints)
+{
+	for (; *hints && text_cells(*hints) <= pen_room(&p); hints++) {
+		pen_put(&p, STYLE_FAINT, *hints);
+		pen_skip(&p, 2);
 	}
 }
 
@@ -384,7 +400,7 @@ static void put_help(const struct prompt *p, struct pen pen)
 	};
 
 	if (p->choices.len) {
-		put_choices(pen, sb_text(&p->choices));
+		put_choices(pen, p->choices.at, p->choices.len);
 		return;
 	}
 	for (size_t i = 0; i < COUNT_OF(keys); i++) {
@@ -415,7 +431,7 @@ void prompt_draw(const struct ui *ui, struct grid *g)
 	g->cursor_y = pen.y;
 	pen_put(&pen, STYLE_PLAIN, sb_text(&p->text) + p->at);
 	if (!p->text.len)
-		pen_hint(&pen, "%s", looks[p->kind].hint);
+		put_hints(pen, looks[p->kind].hints);
 	grid_select(g, x, pen.y, g->w - x);
 	grid_fill(g, 0, ui->layout.keys_y, g->w, STYLE_PLAIN, " ");
 	put_help(p, pen_at(g, 1, ui->layout.keys_y, g->w - 1));

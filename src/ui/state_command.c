@@ -7,14 +7,6 @@
 #include "output/words/load_words.h"
 #include "ui/view/view_p.h"
 
-static void add_steps(struct strbuf *sb, const struct ui *ui)
-{
-	for (size_t i = 0; i < state_position(ui->state); i++) {
-		sb_add(sb, sb->len ? " then " : "");
-		sb_add_step(sb, ui->m, state_step_at(ui->state, i));
-	}
-}
-
 /* Adds a command with the placement: "faultline whatif cluster.yaml". */
 static void add_command(struct strbuf *sb, const struct ui *ui, const char *name)
 {
@@ -29,31 +21,26 @@ static void add_command(struct strbuf *sb, const struct ui *ui, const char *name
 	sb_add_command(sb, sb_text(&command), ui->exports && !ui->session ? NULL : file, "");
 }
 
-/*
- * `suggest` and `whatif` start with everything that was down, unless the actions begin with
- * 'heal'. `steps` is a text of actions.
- */
-static bool must_start_with_heal(const struct ui *ui, const char *steps)
+/* `suggest` and `whatif` start with everything that was down, unless 'heal' comes first. */
+static bool must_start_with_heal(const struct model *m, const struct state *s)
 {
-	const struct scenario *found = scenario_named(ui->m, AS_FOUND);
-	CLEANUP(sb_release) struct strbuf down = {0};
+	const struct scenario *found = scenario_named(m, AS_FOUND);
 
-	if (!found || !found->nsteps)
-		return false;
-	sb_add_sequence(&down, ui->m, found->steps, found->nsteps);
-	return strncmp(steps, sb_text(&down), down.len) != 0 ||
-	       (steps[down.len] && strncmp(steps + down.len, " then ", 6) != 0);
+	for (size_t i = 0; found && i < found->nsteps; i++)
+		if (i == state_position(s) || !step_equals(state_step_at(s, i), &found->steps[i]))
+			return true;
+	return false;
 }
 
-static void prepend_start(struct strbuf *steps, const struct ui *ui)
+/* Adds the actions that lead to a state. `sb` must be empty. */
+static void add_steps(struct strbuf *sb, const struct model *m, const struct state *s)
 {
-	struct strbuf all = {0};
-
-	if (!must_start_with_heal(ui, sb_text(steps)))
-		return;
-	sb_addf(&all, "heal%s%s", steps->len ? " then " : "", sb_text(steps));
-	sb_release(steps);
-	*steps = all;
+	if (must_start_with_heal(m, s))
+		sb_add(sb, "heal");
+	for (size_t i = 0; i < state_position(s); i++) {
+		sb_add(sb, sb->len ? " then " : "");
+		sb_add_step(sb, m, state_step_at(s, i));
+	}
 }
 
 void sb_add_check_command(struct strbuf *sb, const struct ui *ui)
@@ -70,11 +57,7 @@ void sb_add_state_command(struct strbuf *sb, const struct ui *ui)
 	bool is_builtin = is_lesson || !strcmp(ui->name, "<example>"); /* `whatif` needs a file */
 	bool compares = ui->open == VIEW_COMPARE && !is_builtin;
 
-	if (compares)
-		compare_add_steps(&actions, ui, 0);
-	else
-		add_steps(&actions, ui);
-	prepend_start(&actions, ui);
+	add_steps(&actions, ui->m, compares ? compare_state(ui, 0) : ui->state);
 	if (is_lesson)
 		sb_addf(sb, "faultline %.*s", (int)strlen(ui->name) - 2, ui->name + 1);
 	else if (is_builtin)
@@ -86,8 +69,7 @@ void sb_add_state_command(struct strbuf *sb, const struct ui *ui)
 	else
 		sb_add_command(sb, "", NULL, sb_text(&actions));
 	if (compares) {
-		compare_add_steps(&other, ui, 1);
-		prepend_start(&other, ui);
+		add_steps(&other, ui->m, compare_state(ui, 1));
 		sb_add_command(sb, " --against", sb_text(&other), "");
 	}
 	if (ui->nodes)

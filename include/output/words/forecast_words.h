@@ -10,7 +10,7 @@
 
 /* What all views say about a failure that nobody would notice. */
 #define NO_OUTAGE "no outage"
-/* And about one that finds only shards with a problem, and adds none. */
+/* What they say about a failure that finds only shards with a problem, and adds none. */
 #define NO_CHANGE "no change"
 
 /* ---- all shards ---- */
@@ -22,7 +22,7 @@
 enum { LABEL_FORMS = 3 };
 void sb_add_failure_label(struct strbuf *sb, const struct model *m,
                           const struct forecast_total *total, int form);
-/* Adds the longest label that fits, or else the shortest one. */
+/* Adds the longest form of sb_add_failure_label() that fits, or else the shortest one. */
 void sb_add_failure_label_within(struct strbuf *sb, const struct model *m,
                                  const struct forecast_total *total, int cells);
 /* Adds "8 shards stop, 1 may lose 1 s, 3 pause 30 s", or NO_OUTAGE. */
@@ -31,13 +31,17 @@ void sb_add_hurt_shards(struct strbuf *sb, const struct model *m,
 
 /* ---- a service ---- */
 
-/* Adds the word for its worst health: "READ-ONLY", "waits for vault". */
+/* Adds the word for the worst health of a service: "READ-ONLY", "waits for vault". */
 void sb_add_service_word(struct strbuf *sb, const struct model *m,
                          const struct service_health *c, enum mood mood);
-/* Adds what follows that word: " in 2 of 6 partitions, may lose 1 s". */
+/*
+ * Adds what follows the text of sb_add_service_word(): " in 2 of 6 partitions, may lose 1 s". With
+ * `follows_badge`, that word is drawn as a badge, and gets no comma after it.
+ */
 void sb_add_service_extent(struct strbuf *sb, const struct model *m, uint32_t service,
-                           const struct service_health *c, enum mood mood, int cells);
-/* Adds both as a forecast, or NO_CHANGE, or "runs again". */
+                           const struct service_health *c, enum mood mood, int cells,
+                           bool follows_badge);
+/* Adds the health that a service would have, with its extent; or NO_CHANGE, or "runs again". */
 void sb_add_service_change(struct strbuf *sb, const struct model *m, uint32_t service,
                            const struct service_change *change, int cells);
 

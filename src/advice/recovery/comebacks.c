@@ -42,8 +42,8 @@ static bool is_unsolved(const struct comeback_search *x, uint32_t service)
 /* Returns what the trial has lost, unless the service had lost that for good before. */
 static struct recovery_loss new_loss(const struct comeback_search *x, uint32_t service)
 {
-	const struct summary now = summary_of(x->start, service), then =
-		summary_of(x->sweep.state, service);
+	const struct summary now = summary_of(x->start, service);
+	const struct summary then = summary_of(x->sweep.state, service);
 	const struct recovery_loss loss = loss_of_summary(&then);
 	const shard_flags permanent = SHARD_WRITES_LOST | SHARD_DATA_LOST;
 

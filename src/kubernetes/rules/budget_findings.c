@@ -107,14 +107,10 @@ static struct evicted evicted_members(const struct workload *w)
 	return (struct evicted){w->result.name, w->result.replicas, w->drain_needs};
 }
 
-/* "selector: {matchLabels: {app: db}}", for the pods that must not be evicted together. */
-static const char *budget_selector(struct manifests *m, const struct workload *w)
+/* Selects the pods that must not be evicted together. */
+static const struct selector *budget_selector(const struct workload *w)
 {
-	CLEANUP(sb_release) struct strbuf sb = {0};
-
-	sb_add(&sb, "selector: ");
-	sb_add_selector_yaml(&sb, w->group ? &w->group->selector : &w->selector);
-	return sb_to_arena(&sb, &m->arena);
+	return w->group ? &w->group->selector : &w->selector;
 }
 
 /* How to keep other pods out of a budget. */
@@ -122,7 +118,8 @@ static const char *exclude_from_budget(struct manifests *m, const struct workloa
 {
 	if (w->lookalikes || !w->selector.first)
 		return "give the other pods different labels";
-	return arena_printf(&m->arena, "set %s", budget_selector(m, w));
+	return arena_printf(&m->arena, "set selector: %s",
+	                    TEXT(&m->arena, sb_add_selector_yaml, budget_selector(w)));
 }
 
 static const char *advice_for_outage(struct manifests *m, const struct budget *b,
@@ -388,8 +385,11 @@ void report_missing_budgets(struct manifests *m, const uint32_t *covering)
 		add_why(m, d, "drains may evict all %u members at once; it needs %u", e.replicas, e.needs);
 		bool has_selector = w->selector.first && !w->lookalikes;
 		diag_identity(m->files.at[w->result.file].diags, d, ID_NO_BUDGET, e.name);
-		set_advice(m, w, d, arena_printf(&m->arena, "add a PodDisruptionBudget with maxUnavailable: 1 and %s",
-		                                 has_selector ? budget_selector(m, w) : "a selector for its pods alone"));
+		const char *text = arena_printf(&m->arena, "add a PodDisruptionBudget with maxUnavailable: 1 and %s",
+		                                has_selector ? "selector: " : "a selector for its pods alone");
+		const struct manifest_fix fix = {text, has_selector ? budget_selector(w) : NULL, NULL};
+
+		set_manifest_fix(m, w, d, fix);
 	}
 }
 

@@ -244,6 +244,13 @@ static const char *label_keys_text(const struct manifest_fix_search *r, unsigned
 	return differs ? arena_printf(&r->m->arena, "matchLabelKeys: [%s]", sb_text(&keys)) : NULL;
 }
 
+static const struct manifest_fix no_fix = {.text = NULL};
+
+static struct manifest_fix plain_fix(const char *text)
+{
+	return (struct manifest_fix){.text = text};
+}
+
 #define MAX_FIX_KEYS 6
 
 /* Lists the keys to set in the spread constraint, such as "maxSkew: 1". Returns their number. */
@@ -267,21 +274,20 @@ static size_t list_constraint_keys(const struct manifest_fix_search *r, unsigned
 	if (label_keys)
 		names[n++] = label_keys;
 	if (sets_selector(r, changes))
-		names[n++] = selector_text(&r->w->selector, a);
+		names[n++] = "labelSelector: "; /* last, because the selector follows the list */
 	return n;
 }
 
 static void add_replica_change(struct strbuf *sb, const struct manifest_fix_search *r)
 {
-	sb_add(sb, sb->len ? ", and set " : "set ");
 	if (r->w->autoscaler)
 		sb_addf(sb, "%s: %u in the autoscaler", r->w->autoscaler->least_key, r->replicas);
 	else
 		sb_addf(sb, "%s: %u", r->w->count_key, r->replicas);
 }
 
-/* "set whenUnsatisfiable: DoNotSchedule and minDomains: 3". Empty if nothing changes. */
-static const char *change_text(const struct manifest_fix_search *r, unsigned changes)
+/* "set whenUnsatisfiable: DoNotSchedule and minDomains: 3". No fix if nothing changes. */
+static struct manifest_fix change_text(const struct manifest_fix_search *r, unsigned changes)
 {
 	const char *names[MAX_FIX_KEYS];
 	CLEANUP(sb_release) struct strbuf sb = {0};
@@ -296,15 +302,20 @@ static const char *change_text(const struct manifest_fix_search *r, unsigned cha
 		sb_add(&sb, r->changed ? "set " : " with ");
 		sb_add_names(&sb, names, n, n);
 	}
+	struct manifest_fix fix = {.selector = sets_selector(r, changes) ? &r->w->selector : NULL};
+
 	if (r->replicas != r->w->result.replicas)
-		add_replica_change(&sb, r);
-	return sb_to_arena(&sb, &r->m->arena);
+		fix.rest = arena_printf(&r->m->arena, "%s %s", sb.len ? ", and set" : "set",
+		                        TEXT(&r->m->arena, add_replica_change, r));
+	if (sb.len || fix.rest)
+		fix.text = arena_strdup(&r->m->arena, sb_text(&sb));
+	return fix;
 }
 
 /* ---- choosing a change ---- */
 
-/* The first change that works, with those in `always`; or NULL. */
-static const char *try_changes(const struct manifest_fix_search *r, unsigned always)
+/* The first change that works, with those in `always`, if there is one. */
+static struct manifest_fix try_changes(const struct manifest_fix_search *r, unsigned always)
 {
 	ARRAY_EACH(more, fix_changes, COUNT_OF(fix_changes)) {
 		unsigned changes = *more | always;
@@ -312,22 +323,22 @@ static const char *try_changes(const struct manifest_fix_search *r, unsigned alw
 		/* after a failure, fewer domains are left, and its pods could not restart there */
 		if ((*more & ALL_DOMAINS) && (always || should_restart_elsewhere(r->w)))
 			continue;
-		const char *text = change_text(r, changes);
+		struct manifest_fix fix = change_text(r, changes);
 		struct pod_rules rules = changed_rules(r, changes);
-		if (*text && rules_work(r, &rules))
-			return text;
+		if (fix.text && rules_work(r, &rules))
+			return fix;
 	}
-	return NULL;
+	return no_fix;
 }
 
 /* Members that vote get minDomains, so that they wait while a whole zone is gone. */
-static const char *try_constraints(const struct manifest_fix_search *r)
+static struct manifest_fix try_constraints(const struct manifest_fix_search *r)
 {
 	const bool may_be_quorum = r->w->result.needs > 1 || (has_disks(r->w) && may_vote_unseen(r->w));
 	bool should_wait = may_be_quorum && r->w->required == FAILURE_OF_ZONE;
-	const char *text = should_wait ? try_changes(r, ALL_DOMAINS) : NULL;
+	struct manifest_fix fix = should_wait ? try_changes(r, ALL_DOMAINS) : no_fix;
 
-	return text ? text : try_changes(r, 0);
+	return fix.text ? fix : try_changes(r, 0);
 }
 
 /* The pods can't run in some domains at all. Returns NULL if they can run in every one. */
@@ -409,23 +420,25 @@ static bool works_without_others(struct manifests *m, const struct workload *w,
 	return !result.pending && (level == FAILURE_OF_NOTHING || !result.fails[level]);
 }
 
-const char *exclude_other_pods(struct manifests *m, const struct workload *w,
-                               enum failure_level level)
+struct manifest_fix exclude_other_pods(struct manifests *m, const struct workload *w,
+                                       enum failure_level level)
 {
 	if (!w->selector.first)
-		return NULL;
-	const char *selector = selector_text(&w->selector, &m->arena);
+		return no_fix;
 	if (works_without_others(m, w, level, NULL))
-		return arena_printf(&m->arena, "its anti-affinity also excludes nodes with pods of other "
-		                    "workloads; set %s there", selector);
+		return (struct manifest_fix){
+			"its anti-affinity also excludes nodes with pods of other workloads; set labelSelector: ",
+			&w->selector, " there"};
 	if (!w->worst.pending)
-		return NULL;
+		return no_fix;
 	for (const struct domain_rule *d = w->rules.domain_rules; d; d = d->next)
 		if (d->kind == RULE_SPREAD && !yaml_get(d->written, "matchLabelKeys") &&
 		    works_without_others(m, w, level, d))
-			return arena_printf(&m->arena, "its topologySpreadConstraint for %s also counts pods of other "
-			                    "workloads; set %s there", d->key, selector);
-	return NULL;
+			return (struct manifest_fix){
+				arena_printf(&m->arena, "its topologySpreadConstraint for %s also counts pods of other "
+				             "workloads; set labelSelector: ", d->key),
+				&w->selector, " there"};
+	return no_fix;
 }
 
 const char *start_without_pins(struct manifests *m, const struct workload *w)
@@ -444,7 +457,7 @@ const char *start_without_pins(struct manifests *m, const struct workload *w)
 }
 
 /* The arbiter may be in the same domain as a member. */
-static const char *separate_arbiter(const struct manifest_fix_search *r)
+static struct manifest_fix separate_arbiter(const struct manifest_fix_search *r)
 {
 	const struct workload *w = r->w;
 	struct arena *a = &r->m->arena;
@@ -459,12 +472,15 @@ static const char *separate_arbiter(const struct manifest_fix_search *r)
 
 	rules.domain_rules = &s;
 	if (!survives_with_arbiter(r->m, w, &rules))
-		return NULL;
-	return arena_printf(a, "add a topologySpreadConstraint for %s to '%s' and '%s' with "
-	                    "whenUnsatisfiable: DoNotSchedule, maxSkew: 1, minDomains: %u and %s%s", r->key,
-	                    w->result.name, w->arbiter->result.name, s.min_domains,
-	                    both.first ? selector_text(&both, a) : "a labelSelector for the pods of both",
-	                    *replaces ? replaces : replacement_text(w->arbiter, r->key));
+		return no_fix;
+	return (struct manifest_fix){
+		.text = arena_printf(a, "add a topologySpreadConstraint for %s to '%s' and '%s' with "
+		                     "whenUnsatisfiable: DoNotSchedule, maxSkew: 1, minDomains: %u and %s",
+		                     r->key, w->result.name, w->arbiter->result.name, s.min_domains,
+		                     both.first ? "labelSelector: " : "a labelSelector for the pods of both"),
+		.selector = both.first ? arena_copy(a, &both, sizeof(both)) : NULL,
+		.rest = *replaces ? replaces : replacement_text(w->arbiter, r->key),
+	};
 }
 
 /* The failure domain of a pool keeps its replicas apart. */
@@ -485,7 +501,7 @@ static const char *widen_failure_domain(const struct manifest_fix_search *r)
 #define MAX_COUNTS_TRIED 3u
 
 /* An autoscaler must keep more pods than one domain can have at the peak. */
-static const char *try_more_replicas(struct manifest_fix_search *r)
+static struct manifest_fix try_more_replicas(struct manifest_fix_search *r)
 {
 	const struct workload *w = r->w;
 	uint32_t first = r->replicas + 1, last = r->replicas;
@@ -502,33 +518,36 @@ static const char *try_more_replicas(struct manifest_fix_search *r)
 		last = first; /* an even number of members survives no more failures than one less */
 	}
 	for (r->replicas = first; r->replicas <= last; r->replicas++) {
-		const char *text = try_constraints(r);
+		struct manifest_fix fix = try_constraints(r);
 
-		if (text)
-			return text;
+		if (fix.text)
+			return fix;
 	}
 	r->replicas = w->result.replicas;
-	return NULL;
+	return no_fix;
 }
 
-static const char *try_constraints_and_replicas(struct manifest_fix_search *r)
+static struct manifest_fix try_constraints_and_replicas(struct manifest_fix_search *r)
 {
-	const char *text = try_constraints(r);
+	struct manifest_fix fix = try_constraints(r);
 
-	return text ? text : try_more_replicas(r);
+	return fix.text ? fix : try_more_replicas(r);
 }
 
-/* Returns a change that was made in `r`, and what else it takes; or NULL if that isn't enough. */
-static const char *continue_change(struct manifest_fix_search *r, const char *change)
+/* Returns a change that was made in `r`, and what else it takes, if that is enough. */
+static struct manifest_fix continue_change(struct manifest_fix_search *r, const char *change)
 {
 	if (rules_work(r, &r->rules))
-		return change;
-	const char *more = try_constraints_and_replicas(r);
-	return more ? arena_printf(&r->m->arena, "%s, and %s", change, more) : NULL;
+		return plain_fix(change);
+	struct manifest_fix fix = try_constraints_and_replicas(r);
+
+	if (fix.text)
+		fix.text = arena_printf(&r->m->arena, "%s, and %s", change, fix.text);
+	return fix;
 }
 
-/* Returns the change without its promise, or NULL. */
-static const char *find_change(struct manifest_fix_search *r)
+/* Returns the change without its promise, if there is one. */
+static struct manifest_fix find_change(struct manifest_fix_search *r)
 {
 	if (r->w->arbiter)
 		return separate_arbiter(r);
@@ -536,13 +555,13 @@ static const char *find_change(struct manifest_fix_search *r)
 		r->rules.node_name = NULL;
 		return continue_change(r, "remove nodeName");
 	}
-	const char *text = try_constraints_and_replicas(r);
-	const char *unpinned = text ? NULL : unpin_hosts(&r->m->arena, &r->rules);
+	struct manifest_fix fix = try_constraints_and_replicas(r);
+	const char *unpinned = fix.text ? NULL : unpin_hosts(&r->m->arena, &r->rules);
 
 	if (unpinned)
 		return continue_change(r, unpinned);
-	if (text || !r->w->volumes_first)
-		return text;
+	if (fix.text || !r->w->volumes_first)
+		return fix;
 	/* disks that exist before their pods can exclude pods from other zones and nodes */
 	r->volumes_wait = true;
 	return continue_change(r, "set volumeBindingMode: WaitForFirstConsumer in the StorageClass");
@@ -597,7 +616,7 @@ bool survives_in_listed_namespace(struct manifests *m, const struct workload *w)
 	return any && rules_work(&r, &rules);
 }
 
-const char *prevent_gathering(struct manifests *m, const struct workload *w)
+struct manifest_fix prevent_gathering(struct manifests *m, const struct workload *w)
 {
 	const struct manifest_fix_search r = begin_search(m, w);
 
@@ -628,30 +647,33 @@ static const char *remark_on_change(const struct manifest_fix_search *r)
 	return "";
 }
 
-const char *choose_fix(struct manifests *m, const struct workload *w)
+struct manifest_fix choose_fix(struct manifests *m, const struct workload *w)
 {
 	struct manifest_fix_search r = begin_search(m, w);
 
 	if (has_no_spare_copy(w))
-		return w->data.fix;
+		return plain_fix(w->data.fix);
 	if (w->has_no_rules)
-		return arena_printf(&m->arena, "%s has no scheduling rules, so nothing keeps these pods apart",
-		                    w->result.kind);
+		return plain_fix(arena_printf(
+			&m->arena, "%s has no scheduling rules, so nothing keeps these pods apart", w->result.kind));
 	if (w->has_racks && w->required == FAILURE_OF_ZONE)
-		return "add a rack to the datacenter for each zone, with nodeAffinityLabels: {" ZONE_LABEL
-		       ": ZONE}; a keyspace with a copy in each rack then survives the failure of a zone";
+		return plain_fix(
+			"add a rack to the datacenter for each zone, with nodeAffinityLabels: {" ZONE_LABEL
+			": ZONE}; a keyspace with a copy in each rack then survives the failure of a zone");
 	if (w->has_racks)
-		return NULL;
+		return no_fix;
 	if (w->is_ceph_pool)
-		return widen_failure_domain(&r);
-	const char *text = exclude_other_pods(m, w, w->required);
-	if (text)
-		return text;
-	text = find_change(&r);
+		return plain_fix(widen_failure_domain(&r));
+	struct manifest_fix fix = exclude_other_pods(m, w, w->required);
+	if (fix.text)
+		return fix;
+	fix = find_change(&r);
 	if (work_ended(m->set.work_limit)) /* what was tried last has no answer */
-		return NULL;
-	if (!text)
-		return explain_no_change(&r);
-	return arena_printf(&m->arena, "%s%s%s%s", text, promise_text(m, w, r.replicas, w->required),
-	                    warning_about_other_rule(&r), remark_on_change(&r));
+		return no_fix;
+	if (!fix.text)
+		return plain_fix(explain_no_change(&r));
+	fix.rest = arena_printf(&m->arena, "%s%s%s%s", fix.rest ? fix.rest : "",
+	                        promise_text(m, w, r.replicas, w->required),
+	                        warning_about_other_rule(&r), remark_on_change(&r));
+	return fix;
 }

@@ -48,20 +48,42 @@ void add_why(struct manifests *m, struct diag *d, const char *fmt, ...)
 	d->details = details;
 }
 
-void set_advice(struct manifests *m, const struct workload *w, struct diag *d, const char *advice)
+void sb_add_manifest_fix(struct strbuf *sb, struct manifest_fix fix)
+{
+	sb_add(sb, fix.text);
+	if (fix.selector)
+		sb_add_selector_yaml(sb, fix.selector);
+	if (fix.rest)
+		sb_add(sb, fix.rest);
+}
+
+void set_manifest_fix(struct manifests *m, const struct workload *w, struct diag *d,
+                      struct manifest_fix fix)
 {
 	struct diag_list *diags = m->files.at[w->result.file].diags;
-	CLEANUP(sb_release) struct strbuf selector = {0};
+	CLEANUP(arena_release) struct arena texts = {0};
 
+	if (!fix.text)
+		return;
+	set_advice(m, w, d, TEXT(&texts, sb_add_manifest_fix, fix));
+	if (!fix.selector || !w->selector.first)
+		return;
+	const char *own = TEXT(&texts, sb_add_selector_yaml, &w->selector);
+
+	if (strcmp(own, TEXT(&texts, sb_add_selector_yaml, fix.selector)) != 0)
+		return;
+	fix.selector = NULL;
+	const char *cause = TEXT(&texts, sb_add_manifest_fix, fix);
+
+	d->cause = TEXT(&diags->arena, sb_add_clean, cause, strlen(cause));
+	d->variant = arena_printf(&diags->arena, "the selector %s",
+	                          TEXT(&texts, sb_add_clean, own, strlen(own)));
+}
+
+void set_advice(struct manifests *m, const struct workload *w, struct diag *d, const char *advice)
+{
 	if (!advice)
 		return;
-	diag_hint(diags, d, "%s", advice);
-	sb_add_selector_yaml(&selector, &w->selector);
-	const char *at = w->selector.first ? strstr(d->hint, sb_text(&selector)) : NULL;
-	if (!at) {
-		d->cause = d->hint;
-		return;
-	}
-	d->cause = arena_printf(&diags->arena, "%.*s%s", (int)(at - d->hint), d->hint, at + selector.len);
-	d->variant = arena_printf(&diags->arena, "the selector %s", sb_text(&selector));
+	diag_hint(m->files.at[w->result.file].diags, d, "%s", advice);
+	d->cause = d->hint;
 }

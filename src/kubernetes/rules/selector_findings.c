@@ -78,7 +78,7 @@ static void report_empty_selector(struct manifests *m, struct workload *w,
 	w->result.found[FINDING_NO_MATCH] = true;
 	diag_identity(m->files.at[w->result.file].diags, d, ID_SPREAD_MATCHES_NOTHING, w->result.name);
 	if (w->selector.first)
-		set_advice(m, w, d, arena_printf(&m->arena, "set %s", selector_text(&w->selector, &m->arena)));
+		set_manifest_fix(m, w, d, (struct manifest_fix){"set labelSelector: ", &w->selector, NULL});
 }
 
 /* Reports a term of anti-affinity that matches no pod. */

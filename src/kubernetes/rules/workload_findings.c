@@ -203,7 +203,8 @@ static void report_failure(struct manifests *m, const struct workload *w)
 {
 	const struct weak_rule weak = find_weak_rule(w);
 	const bool is_guess = survives_in_listed_namespace(m, w);
-	const char *fix = is_guess ? NAMESPACE_ADVICE : choose_fix(m, w);
+	const struct manifest_fix fix =
+		is_guess ? (struct manifest_fix){.text = NAMESPACE_ADVICE} : choose_fix(m, w);
 	struct diag *d = add_manifest_finding(
 		m, w, "FL601", is_guess ? SEVERITY_WARNING : failure_severity(m, w), weak.pos,
 		MSG_WORKLOAD_MAY_FAIL, w->result.name, w->required == FAILURE_OF_ZONE ? "zone" : "node");
@@ -212,7 +213,7 @@ static void report_failure(struct manifests *m, const struct workload *w)
 	explain_failure(m, w, d);
 	if (is_guess)
 		add_why(m, d, "this assumes the namespace 'default', because the manifest names none");
-	set_advice(m, w, d, fix);
+	set_manifest_fix(m, w, d, fix);
 	if (!is_guess && w->required == FAILURE_OF_ZONE && severity_for(w) == SEVERITY_WARNING &&
 	    !w->shared_claim.name)
 		d->topic = "pods without data";
@@ -222,7 +223,7 @@ static void report_failure(struct manifests *m, const struct workload *w)
 
 /* With nodeTaintsPolicy: Honor, it is enough to cordon the zone, as an upgrade may do. */
 static void add_gathering(struct manifests *m, const struct workload *w, const char *name,
-                          const struct domain_rule *s, const char *fix)
+                          const struct domain_rule *s, struct manifest_fix fix)
 {
 	bool is_cordoned = s && s->honors_taints;
 	bool may_have_disks = w->claims || !w->labels_are_known;
@@ -234,7 +235,7 @@ static void add_gathering(struct manifests *m, const struct workload *w, const c
 	        is_cordoned ? "drained or deleted" : "deleted",
 	        may_have_disks ? ", unless their disks hold them back" : "");
 	add_why(m, d, "one more zone failure then stops it");
-	set_advice(m, w, d, fix);
+	set_manifest_fix(m, w, d, fix);
 }
 
 static bool may_gather(const struct placement_question *q)
@@ -251,9 +252,10 @@ void report_common_gathering(struct manifests *m, const struct workload *w, cons
 		s = s->next;
 	if (!s || !may_gather(q))
 		return;
-	add_gathering(m, w, name, s,
-	              arena_printf(&m->arena, "set minDomains: %u here, and for its other members",
-	                           choose_min_domains(m, q->rules, q->replicas, FAILURE_OF_ZONE)));
+	const char *text = arena_printf(&m->arena, "set minDomains: %u here, and for its other members",
+	                                choose_min_domains(m, q->rules, q->replicas, FAILURE_OF_ZONE));
+
+	add_gathering(m, w, name, s, (struct manifest_fix){.text = text});
 }
 
 static void report_gathering(struct manifests *m, const struct workload *w)
@@ -291,7 +293,8 @@ static const char *find_missing_label(const struct manifests *m, const struct wo
 /* Why pods may stay pending, with what to do. */
 static void explain_pending(struct manifests *m, const struct workload *w, struct strbuf *sb)
 {
-	const char *label = w->is_ceph_pool ? NULL : find_missing_label(m, w), *own;
+	const char *label = w->is_ceph_pool ? NULL : find_missing_label(m, w);
+	struct manifest_fix fix;
 	const char *class = NULL;
 	size_t selected = 0, open = 0, large = 0;
 
@@ -318,9 +321,9 @@ static void explain_pending(struct manifests *m, const struct workload *w, struc
 		sb_add(sb, "all nodes that it selects are cordoned, or have taints that it doesn't tolerate");
 	else if (!large)
 		sb_add(sb, "each pod requests more CPU, memory or other resources than a node has");
-	else if ((own = exclude_other_pods(m, w, FAILURE_OF_NOTHING)) ||
-	         (own = start_without_pins(m, w)))
-		sb_add(sb, own);
+	else if ((fix = exclude_other_pods(m, w, FAILURE_OF_NOTHING)).text ||
+	         (fix.text = start_without_pins(m, w)))
+		sb_add_manifest_fix(sb, fix);
 	else if (w->volumes_first)
 		sb_addf(sb, "the %s of its volumes are chosen before its pods are placed; set "
 		            "volumeBindingMode: WaitForFirstConsumer in the StorageClass",

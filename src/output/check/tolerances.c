@@ -66,7 +66,7 @@ static void add_cell(struct tolerance_table *table, const struct service *sv,
 	for (enum target target = 0; target < end; target++) {
 		texts[target] = cell_text(t, target, level, digits[target]);
 		differ |= strcmp(texts[target], texts[0]) != 0;
-		table->has_all |= !strcmp(texts[target], "all");
+		table->has_all |= t->at[target][level] == TOLERANCE_UNBREAKABLE && t->reached[level];
 		table->has_untested |= is_untested(t, target, level);
 		table->has_broken |= t->at[target][level] == TOLERANCE_NOT_EVEN_HEALTHY;
 	}

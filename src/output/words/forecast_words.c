@@ -57,10 +57,15 @@ void sb_add_failure_label_within(struct strbuf *sb, const struct model *m,
 /* ---- lists ---- */
 
 /* Items go into a list until the first one that doesn't fit. */
-struct fitted_list { struct strbuf *sb; int cells; };
+struct fitted_list {
+	struct strbuf *sb;
+	int cells;
+	bool follows_badge; /* the next item needs no comma */
+};
 
 static void add_item(struct fitted_list *list, const struct strbuf *item)
 {
+	list->follows_badge = false;
 	list->cells -= text_cells(sb_text(item));
 	if (list->cells >= 0)
 		sb_add(list->sb, sb_text(item));
@@ -99,7 +104,7 @@ static bool add_shard_counts(struct strbuf *sb, const struct model *m,
 		{n[IMPACT_SOME_REQUESTS], "fails some requests", .many = "fail some requests"},
 		{n[IMPACT_PAUSE], "pauses", "pause", .time = rough_time(m, total->pause)},
 	};
-	struct fitted_list list = {sb, cells};
+	struct fitted_list list = {.sb = sb, .cells = cells};
 
 	ARRAY_EACH(count, counts, COUNT_OF(counts)) {
 		CLEANUP(sb_release) struct strbuf item = {0};
@@ -178,15 +183,16 @@ static void add_further_word(struct fitted_list *list, const struct model *m,
 {
 	CLEANUP(sb_release) struct strbuf item = {0};
 
-	sb_add(&item, ", ");
+	sb_add(&item, list->follows_badge ? " " : ", ");
 	add_word(&item, m, of, c, mood);
 	add_item(list, &item);
 }
 
 void sb_add_service_extent(struct strbuf *sb, const struct model *m, uint32_t service,
-                           const struct service_health *c, enum mood mood, int cells)
+                           const struct service_health *c, enum mood mood, int cells,
+                           bool follows_badge)
 {
-	struct fitted_list list = {sb, cells};
+	struct fitted_list list = {sb, cells, follows_badge};
 
 	add_shards_with_worst(&list, &m->services[service], c);
 	if (c->worst >= HEALTH_DATA_OFFLINE)
@@ -215,7 +221,7 @@ void sb_add_service_change(struct strbuf *sb, const struct model *m, uint32_t se
 	}
 	sb_add_service_word(sb, m, &then, MOOD_WOULD);
 	cells -= text_cells(sb_text(sb) + start);
-	sb_add_service_extent(sb, m, service, &then, MOOD_WOULD, cells);
+	sb_add_service_extent(sb, m, service, &then, MOOD_WOULD, cells, false);
 }
 
 enum health sb_add_new_problems(struct strbuf *sb, const struct model *m,

@@ -121,9 +121,14 @@ static bool compute_comparison(struct ui *ui, uint32_t *budget)
 	return more;
 }
 
-void compare_add_steps(struct strbuf *sb, const struct ui *ui, int side)
+const struct state *compare_state(const struct ui *ui, int side)
 {
-	const struct state *s = COMPARE(ui)->cursors[side].state;
+	return COMPARE(ui)->cursors[side].state;
+}
+
+static void compare_add_steps(struct strbuf *sb, const struct ui *ui, int side)
+{
+	const struct state *s = compare_state(ui, side);
 
 	for (size_t i = 0; i < state_position(s); i++) {
 		sb_add(sb, i ? " then " : "");

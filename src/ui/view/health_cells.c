@@ -16,14 +16,7 @@ static void add_texts(struct strbuf *word, struct strbuf *extent, const struct u
 {
 	sb_add_service_word(word, ui->m, c, MOOD_IS);
 	cells -= text_cells(sb_text(word)) + 2 * health_is_outage(c->worst);
-	cells += health_is_outage(c->worst) && c->nworst == c->nshards; /* see text_after_word */
-	sb_add_service_extent(extent, ui->m, service, c, MOOD_IS, cells);
-}
-
-/* The blank of a badge replaces the comma after the word. */
-static const char *text_after_word(enum health c, const struct strbuf *extent)
-{
-	return sb_text(extent) + (health_is_outage(c) && *sb_text(extent) == ',');
+	sb_add_service_extent(extent, ui->m, service, c, MOOD_IS, cells, health_is_outage(c->worst));
 }
 
 void put_service_health(const struct ui *ui, struct pen *p, uint32_t service,
@@ -34,7 +27,7 @@ void put_service_health(const struct ui *ui, struct pen *p, uint32_t service,
 	add_texts(&word, &extent, ui, service, c, pen_room(p));
 	put_word(p, c->worst, &word);
 	pen_put(p, health_is_outage(c->worst) ? STYLE_PLAIN : health_styles[c->worst],
-	        text_after_word(c->worst, &extent));
+	        sb_text(&extent));
 }
 
 void put_service_change(const struct ui *ui, struct pen *p, uint32_t service,
@@ -71,10 +64,10 @@ void put_snapshot(const struct model *m, struct pen *p, const struct shard_snaps
 	put_word(p, worst, &word);
 	if (!health_is_problem(other) || worst >= HEALTH_DATA_OFFLINE)
 		return;
-	sb_add(&rest, ", ");
+	sb_add(&rest, health_is_outage(worst) ? " " : ", "); /* a badge needs no comma */
 	sb_add_health(&rest, m, other, &details);
-	if (text_cells(text_after_word(worst, &rest)) <= pen_room(p))
-		pen_put(p, STYLE_PLAIN, text_after_word(worst, &rest));
+	if (text_cells(sb_text(&rest)) <= pen_room(p))
+		pen_put(p, STYLE_PLAIN, sb_text(&rest));
 }
 
 static const char *const brief_words[HEALTH_LEVELS] = {

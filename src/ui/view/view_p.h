@@ -484,8 +484,8 @@ bool sql_view_take_result(struct ui *ui);
 void compare_selected(struct ui *ui);
 /* Moves both compared states to their previous (-1) or next step (1). */
 void compare_move(struct ui *ui, int by);
-/* Adds the steps that lead to the first (0) or to the second state (1). */
-void compare_add_steps(struct strbuf *sb, const struct ui *ui, int side);
+/* Returns the first (0) or the second (1) of the two compared states. */
+const struct state *compare_state(const struct ui *ui, int side);
 
 /* ---- timeline ---- */
 

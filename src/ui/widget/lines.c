@@ -262,15 +262,8 @@ void pen_hint(struct pen *p, const char *fmt, ...)
 	sb_vaddf(&text, fmt, ap);
 	va_end(ap);
 	sb_add_clean(&clean, sb_text(&text), text.len); /* measure the text as it will be drawn */
-	for (char *at = clean.text, *next; at && *at; at = next ? next + 2 : NULL) {
-		next = strstr(at, "  ");
-		if (next)
-			*next = '\0';
-		if (text_cells(at) > pen_room(p))
-			return;
-		pen_put(p, STYLE_FAINT, at);
-		pen_skip(p, next ? 2 : 0);
-	}
+	if (text_cells(sb_text(&clean)) <= pen_room(p))
+		pen_put(p, STYLE_FAINT, sb_text(&clean));
 }
 
 void pen_put_clause(struct pen *p, int left, enum text_style style, const char *text)

@@ -229,7 +229,7 @@ void lines_add_document(struct lines *ls, struct document *doc, struct document_
 
 /* Formats a number in at most 5 cells: "12", "9999", "12k", "1.2M". Returns `out`. */
 char *short_number(uint32_t n, char out[16]);
-/* Draws optional text: as many of its parts as fit completely. Two spaces separate the parts. */
+/* Draws optional, faint text, but only if all of it fits. */
 __attribute__((format(printf, 2, 3)))
 void pen_hint(struct pen *p, const char *fmt, ...);
 

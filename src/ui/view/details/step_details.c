@@ -158,21 +158,30 @@ static void write_bar(struct lines *ls, const struct ui *ui, const struct recove
 		          ui->ascii ? "=" : "━");
 }
 
-static void add_phases(struct strbuf *sb, const struct ui *ui, const struct recovery *r, bool wide)
+/* Adds as many whole phases as fit. With `wide`, the number of shards precedes the first one. */
+static void add_phases(struct strbuf *sb, const struct ui *ui, const struct recovery *r, bool wide,
+                       int cells)
 {
+	CLEANUP(sb_release) struct strbuf all = {0};
+	const char *separator = wide ? ":  " : "";
+	size_t fitting = 0;
+
 	if (wide)
-		sb_add_shards(sb, ui->m, r->n);
-	size_t start = sb->len;
+		sb_add_shards(&all, ui->m, r->n);
 	for (enum rto_part p = 0; p < RTO_PARTS; p++) {
 		duration length = phase_length(ui->m, r, p);
 
 		if (!length)
 			continue;
-		sb_add(sb, sb->len > start ? ", " : wide ? ":  " : "");
-		sb_add_rto_part(sb, ui->m, p, &r->outcome);
+		sb_add(&all, separator);
+		sb_add_rto_part(&all, ui->m, p, &r->outcome);
 		if (length != DURATION_NONE)
-			sb_add_phrase(sb, ui->m, " {rough %jd}", length);
+			sb_add_phrase(&all, ui->m, " {rough %jd}", length);
+		if (text_cells(sb_text(&all)) <= cells)
+			fitting = all.len;
+		separator = ", ";
 	}
+	sb_addn(sb, sb_text(&all), text_cells(sb_text(&all)) <= cells ? all.len : fitting);
 }
 
 /* Adds "orders-37", "59 shards" or "orders". */
@@ -218,10 +227,9 @@ static void write_recoveries(struct ui *ui, const struct recovery_timeline *c, i
 		          end_of_recovery(ui, r) ? end_of_recovery(ui, r) : sb_text(&length));
 		if (end + END_W + 16 >= width)
 			continue;
-		add_phases(&phases, ui, r, counts);
+		add_phases(&phases, ui, r, counts, width - end - END_W);
 		lines_tab(ls, end + END_W, STYLE_FAINT, "");
-		lines_addf(ls, STYLE_FAINT, "%.*s",
-		           (int)text_fit_clauses(sb_text(&phases), width - end - END_W), sb_text(&phases));
+		lines_addf(ls, STYLE_FAINT, "%s", sb_text(&phases));
 	}
 }
 

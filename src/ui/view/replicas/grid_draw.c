@@ -10,17 +10,13 @@ static void put_forecast_title(const struct ui *ui, struct grid *g)
 	const int x = l->verdicts[VERDICT_FORECAST].x, w = l->verdicts[VERDICT_FORECAST].w;
 	const int y = l->lines_y - 1;
 	CLEANUP(sb_release) struct strbuf title = {0};
+	const char *verb = add_selected_step(&title, ui, UI_MAX_W);
+	CLEANUP(free_pointer) char *subject = xstrndup(title.text, title.len - strlen(verb) - 1);
 
-	add_selected_step(&title, ui, UI_MAX_W);
-	char *verb = strrchr(title.text, ' ');
-
-	if (ui->step.heals && !ui->step.typed)
-		verb -= strlen(ui->step.actions.len > 1 ? " are" : " is");
-	if (text_cells(title.text) > w && text_cells(title.text) - text_cells(verb) <= w &&
-	    y > l->r.y && grid_is_blank(g, l->columns_end, y - 1, x + w - l->columns_end)) {
-		*verb = '\0';
-		grid_put(g, x, y - 1, w, STYLE_FOCUS, title.text);
-		grid_put(g, x, y, w, STYLE_FOCUS, verb + 1);
+	if (text_cells(title.text) > w && text_cells(subject) <= w && y > l->r.y &&
+	    grid_is_blank(g, l->columns_end, y - 1, x + w - l->columns_end)) {
+		grid_put(g, x, y - 1, w, STYLE_FOCUS, subject);
+		grid_put(g, x, y, w, STYLE_FOCUS, verb);
 		return;
 	}
 	sb_clear(&title);

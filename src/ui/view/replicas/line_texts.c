@@ -384,17 +384,20 @@ enum text_style add_verdict(struct strbuf *sb, const struct ui *ui, const struct
 
 /* ---- the selected step ---- */
 
-static void add_step_on(struct strbuf *sb, const struct ui *ui, const char *subject, bool is_plural)
+static const char *verb_of_step(const struct ui *ui, bool is_plural)
 {
-	const char *verb = is_plural ? "fail" : "fails";
-
 	if (ui->step.heals)
-		verb = is_plural ? "are back" : "is back";
-	sb_clear(sb);
-	sb_addf(sb, "If %s %s", subject, verb);
+		return is_plural ? "are back" : "is back";
+	return is_plural ? "fail" : "fails";
 }
 
-void add_selected_step(struct strbuf *sb, const struct ui *ui, int cells)
+static void add_step_on(struct strbuf *sb, const struct ui *ui, const char *subject, bool is_plural)
+{
+	sb_clear(sb);
+	sb_addf(sb, "If %s %s", subject, verb_of_step(ui, is_plural));
+}
+
+const char *add_selected_step(struct strbuf *sb, const struct ui *ui, int cells)
 {
 	const struct selected_step *o = &ui->step;
 	CLEANUP(sb_release) struct strbuf name = {0};
@@ -402,7 +405,7 @@ void add_selected_step(struct strbuf *sb, const struct ui *ui, int cells)
 	if (o->typed) {
 		sb_add(sb,
 		       cells >= text_cells("If you press Enter") ? "If you press Enter" : "After Enter");
-		return;
+		return "Enter";
 	}
 	const place_id p = o->actions.at[0].place;
 	const bool is_plural = o->actions.len > 1;
@@ -420,4 +423,5 @@ void add_selected_step(struct strbuf *sb, const struct ui *ui, int cells)
 	}
 	if (text_cells(sb_text(sb)) > cells)
 		add_step_on(sb, ui, is_plural ? "they" : "it", is_plural);
+	return verb_of_step(ui, is_plural);
 }

@@ -289,8 +289,11 @@ enum text_style add_future_of_line(struct strbuf *sb, const struct ui *ui,
 /* Returns the state of a line after a step, with the effects that the matrix is set to. */
 struct service_change future_of_line(const struct ui *ui, const struct shown_line *line,
                                      const struct cached_forecast *f);
-/* Adds "If zone-a fails", or a shorter wording that fits. */
-void add_selected_step(struct strbuf *sb, const struct ui *ui, int cells);
+/*
+ * Adds "If zone-a fails", or a shorter wording that fits into `cells` columns. Returns its last
+ * words, such as "fails" or "is back", which can go on a second line.
+ */
+const char *add_selected_step(struct strbuf *sb, const struct ui *ui, int cells);
 
 /* ---- grid_forecasts.c ---- */
 
