@@ -26,5 +26,7 @@ char sb_add_unquoted(struct strbuf *sb, const char **text);
 void sb_add_for_bash(struct strbuf *sb, const char *word, char quote);
 /* Adds words, which end with NULL, with the quotes that are easiest to read. */
 void sb_add_shell_words(struct strbuf *sb, const char *const *words);
+/* Returns whether the list has a word that equals `word`. */
+bool word_list_has(const word_list *list, const char *word);
 
 #endif

@@ -81,3 +81,11 @@ void sb_add_shell_words(struct strbuf *sb, const char *const *words)
 			sb_add_shell_word(sb, words[i], "_-./,:=+%@");
 	}
 }
+
+bool word_list_has(const word_list *list, const char *word)
+{
+	for (size_t i = 0; i < list->len; i++)
+		if (!strcmp(list->at[i], word))
+			return true;
+	return false;
+}

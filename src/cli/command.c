@@ -1,5 +1,4 @@
 /* command - the description of a command, and the options and checks that commands share */
-
 #include "cli/command_p.h"
 
 #include <string.h>
@@ -9,14 +8,6 @@
 #include "io/error_messages.h"
 #include "io/exit_status.h"
 
-const struct option_row no_options[] = {OPTIONS_END};
-const char *const format_words[] = {"text", "json", NULL};
-const char *const table_format_words[] = {"text", "json", "csv", NULL};
-const char *const text_format_words[] = {"text", NULL};
-const char *const color_words[] = {"auto", "always", "never", NULL};
-const char *const target_words[] = {"writes", "reads", "data", NULL};
-const char *const outage_words[] = {"outage", "loss", "never", NULL};
-
 const struct command *command_named(const struct command *const *all, const char *name)
 {
 	for (; *all; all++)
@@ -25,23 +16,57 @@ const struct command *command_named(const struct command *const *all, const char
 	return NULL;
 }
 
-enum option_source option_source(const struct invocation *in, const char *name)
+struct input_traits command_traits(const struct command *command)
 {
-	const struct option_row *row = option_named(in->command->options, name);
+	const struct option_row *after = option_named(command->options, "after");
+	struct input_traits traits = command->traits;
 
-	return row ? (enum option_source)in->sources[row - in->command->options] : SOURCE_NONE;
+	traits.reads_manifests = option_named(command->options, "nodes") != NULL;
+	traits.has_export_options = option_named(command->options, "from") != NULL;
+	traits.has_after = after && after->group != OPTION_IDLE;
+	return traits;
 }
 
-int require_files(struct invocation *in)
+struct option_storage *option_storage_new(const struct command *command)
 {
-	return in->nwords ?
+	struct option_storage *storage = xcalloc(1, sizeof(*storage) + command->options_size);
+
+	storage->request.traits = command_traits(command);
+	return storage;
+}
+
+void option_storage_free(struct option_storage *storage, const struct command *command)
+{
+	options_release(command->options, storage);
+	free(storage);
+}
+
+const void *option_field(const struct invocation *call, const struct option_row *row)
+{
+	const size_t own = offsetof(struct option_storage, own);
+
+	if (row->offset < own)
+		return (const char *)call->request + row->offset;
+	return (const char *)call->options + (row->offset - own);
+}
+
+enum option_source option_source(const struct invocation *call, const char *name)
+{
+	const struct option_row *row = option_named(call->command->options, name);
+
+	return row ? (enum option_source)call->sources[row - call->command->options] : SOURCE_NONE;
+}
+
+int require_files(const struct invocation *call)
+{
+	return call->request->nwords ?
 	           EXIT_OK :
 	           report_usage_error("no input file; name one, or use '-' for standard input");
 }
 
-int require_one_file(struct invocation *in)
+int require_one_file(const struct invocation *call)
 {
-	if (in->nwords > 1 && !is_export_file(in->words[0]))
+	if (call->request->nwords > 1 && !is_export_file(call->request->words[0]))
 		return report_usage_error("only one file can be given");
-	return require_files(in);
+	return require_files(call);
 }

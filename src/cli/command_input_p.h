@@ -4,7 +4,7 @@
 
 #include <stdio.h>
 
-#include "cli/command_p.h"
+#include "analysis/analysis.h"
 #include "cli/read_files_p.h"
 #include "import/placement/imported.h"
 #include "io/long_task.h"
@@ -32,12 +32,20 @@ struct command_input {
 	struct arena arena;
 };
 
+/* Loads `files` into `s` in place of command_input_open. Returns an exit status. */
+typedef int input_opener(struct command_input *s, const struct input_request *in,
+                         const void *options, const struct files *files);
+/* Writes a command's result to `s->out`. Returns an exit status. */
+typedef int input_handler(const struct input_request *in, const void *options,
+                          struct command_input *s);
+
 /*
- * Loads the files that the words name, or the built-in example, and runs the command's `answer`.
- * Returns its status, another one after a message if there was an error, or EXIT_STOPPED if the
- * work was stopped early.
+ * Loads the files that the words name, or the built-in example, prepares what `in->traits.needs`,
+ * and calls `answer`. `open` can be NULL. Both callbacks get `options`. Returns the status of
+ * `answer`, another one after an error message, or EXIT_STOPPED if the work was stopped early.
  */
-int command_input_run(const struct invocation *in);
+int command_input_run(const struct input_request *in, const void *options, input_opener *open,
+                      input_handler *answer);
 
 /* ---- for commands that handle several files, or keep one open ---- */
 
@@ -45,25 +53,25 @@ int command_input_run(const struct invocation *in);
  * Opens a placement file or exports, or the built-in example if there are no files. Returns
  * EXIT_OK, or another status after a message. Errors in the file are printed like those of `check`.
  */
-int command_input_open(struct command_input *s, const struct invocation *in,
+int command_input_open(struct command_input *s, const struct input_request *in,
                        const struct files *files);
 /* Opens a built-in file. */
-int command_input_open_embedded(struct command_input *s, const struct options *set,
+int command_input_open_embedded(struct command_input *s, const struct input_request *in,
                                 const struct embedded *file);
 /*
  * Returns whether `can --wait` has time for another attempt. Then the caller must print nothing to
  * standard output, which is for the final answer.
  */
-bool withhold_result(const struct options *set);
+bool withhold_result(const struct input_request *in);
 /* Applies --assume, with a note for each ID that no unknown has. */
 void assume_unknowns(struct model *m, const word_list *ids);
 /* The same without notes, for another version of a file, or one of many files. */
 void assume_unknowns_quietly(struct model *m, const word_list *ids);
 /* Prints the errors of a file that can't be loaded, like `check`. Returns EXIT_FINDINGS. */
-int report_invalid_file(const struct options *set, const struct source *source,
+int report_invalid_file(const struct output_options *output, const struct source *source,
                         struct diag_list *diags);
 /* Adds the steps of --scenario, --after and `words`. Returns EXIT_OK or EXIT_USAGE. */
-int command_input_plan(struct command_input *s, const struct invocation *in,
+int command_input_plan(struct command_input *s, const struct input_request *in,
                        const char *const *words, size_t nwords);
 /* Adds the steps of an option, actions or a scenario, if any. Returns EXIT_OK or EXIT_USAGE. */
 int plan_option(const struct model *m, const char *option, const char *text, struct arena *a,
@@ -72,7 +80,7 @@ int plan_option(const struct model *m, const char *option, const char *text, str
  * Creates the state in which the command starts, and its analysis if the command needs one. The
  * input must have an engine. Returns EXIT_OK or EXIT_USAGE.
  */
-int command_input_start(struct command_input *s, const struct invocation *in);
+int command_input_start(struct command_input *s, const struct input_request *in);
 void command_input_release(struct command_input *s);
 
 /* ---- what was down at the time of the export ---- */
@@ -89,7 +97,7 @@ bool prepend_as_found_scenario(step_list *steps, const struct scenario *found);
 void note_ignored_as_found(const struct source *source, const struct imported *imported,
                            const struct model *m, const char *fix);
 /* Returns the fix for a command that takes its steps from --after, or NULL if it has none. */
-const char *fix_for_as_found(const struct invocation *in);
+const char *fix_for_as_found(const struct input_request *in);
 
 /* the state in which a command starts */
 struct start_point {
@@ -102,8 +110,8 @@ struct start_point {
  * Creates the state after `found` (or NULL) and --after. The caller frees `ret->state`. Returns
  * EXIT_OK, or EXIT_USAGE after a message.
  */
-int create_start_state(const struct invocation *in, struct engine *e, const struct scenario *found,
-                       struct start_point *ret);
+int create_start_state(const struct input_request *in, struct engine *e,
+                       const struct scenario *found, struct start_point *ret);
 /* Creates the analysis of that state. It must be freed before the state. */
 struct analysis *create_start_analysis(struct engine *e, const struct start_point *start);
 

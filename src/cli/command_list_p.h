@@ -4,7 +4,7 @@
 
 #include "cli/command_p.h"
 
-/* Only main.c uses this list. Others get it in struct invocation. */
+/* Only main.c uses this list. Others get it in struct request. */
 
 extern const struct command *const commands[]; /* ends with NULL */
 

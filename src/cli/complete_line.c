@@ -13,17 +13,19 @@
 #include "check/rule_list.h"
 #include "cli/command_p.h"
 #include "cli/file_arguments_p.h"
-#include "cli/open_journal_p.h"
 #include "cli/options_p.h"
 #include "cli/read_files_p.h"
 #include "import/exports.h"
 #include "import/placement/imported.h"
+#include "io/exit_status.h"
 #include "io/input_file.h"
+#include "io/user_files.h"
 #include "loader/builtin_systems.h"
 #include "loader/load_quietly.h"
 #include "model/action_completion.h"
 #include "model/names.h"
 #include "output/words/phrases.h"
+#include "sql/journal/journal.h"
 
 #define TIMEOUT_SECONDS 5      /* seconds until completion gives up, because a user is waiting */
 #define MAX_SHOWN_IDS 50
@@ -33,13 +35,22 @@ struct typed_line {
 	const char *typed;   /* the last word, without quotes */
 	char quote;          /* the quote that is still open in bash, or '\0' */
 	bool for_bash;
-	struct options set; /* values of the options before the last word */
+	struct option_storage *set; /* values of the options before the last word */
 	word_list words;     /* words that aren't options */
 	struct strbuf head;  /* typed text before the completed part */
 	bool in_text;        /* the completed word is inside a quoted list of actions */
 	struct completions offers;
 	bool files;          /* a file name is possible */
 };
+
+/* Returns the value of a text option before the last word, or NULL. */
+static const char *typed_text(const struct typed_line *l, const char *option)
+{
+	const struct option_row *row = option_named(l->command->options, option);
+	const struct invocation call = {.request = &l->set->request, .options = l->set->own};
+
+	return row ? *(const char *const *)option_field(&call, row) : NULL;
+}
 
 /* ---- completions for the placeholders in the help ---- */
 
@@ -93,7 +104,7 @@ static void offer_ids(struct typed_line *l)
 {
 	const struct log_filter filter = {.limit = MAX_SHOWN_IDS};
 	const char *why;
-	CLEANUP(free_pointer) char *path = find_journal_path(&l->set, &why);
+	CLEANUP(free_pointer) char *path = find_journal_path(typed_text(l, "journal"), &why);
 	struct journal *j = path ? journal_open(path, JOURNAL_READ) : NULL;
 	CLEANUP(arena_release) struct arena arena = {0};
 	CLEANUP(vec_release) session_list all = {0};
@@ -126,7 +137,7 @@ static size_t count_typed_exports(const struct typed_line *l)
 /* Loads the exports on the command line, or returns NULL. */
 static struct model *load_exports(const struct typed_line *l)
 {
-	struct invocation in = {.command = l->command};
+	const struct input_request in = {.traits = command_traits(l->command)};
 	CLEANUP(diag_release) struct diag_list diags = {0};
 	CLEANUP(imported_release) struct imported imported = {0};
 	CLEANUP(source_release) struct source source = {0};
@@ -163,12 +174,12 @@ static struct model *load_named(const struct typed_line *l, bool only_places)
 
 static void offer_shard_names(struct typed_line *l)
 {
+	const char *service = typed_text(l, "service");
 	struct model *m = load_named(l, false);
 
 	if (m)
-		completions_add_shards(
-			&l->offers, m,
-			l->set.service ? service_named(m, l->set.service, strlen(l->set.service)) : NO_SERVICE);
+		completions_add_shards(&l->offers, m,
+		                       service ? service_named(m, service, strlen(service)) : NO_SERVICE);
 	model_free(m);
 }
 
@@ -374,6 +385,7 @@ static void complete(struct typed_line *l, word_list *words)
 	const char *before = words->len > 0 ? words->at[words->len - 1] : NULL;
 
 	l->command = named ? named : l->all[0];
+	l->set = option_storage_new(l->command);
 	if (before && find_option_with_argument(l, before, strlen(before)))
 		words->len--;
 	/* parses the options as far as possible */
@@ -384,7 +396,7 @@ static void complete(struct typed_line *l, word_list *words)
 	for (size_t i = (named != NULL); i < words->len; i++)
 		vec_push(&argv, words->at[i]);
 	vec_push(&argv, NULL);
-	options_parse(l->command->options, (int)argv.len - 1, (char **)argv.at, &l->set, &parsed,
+	options_parse(l->command->options, (int)argv.len - 1, (char **)argv.at, l->set, &parsed,
 	              &unheard);
 	l->words.at = parsed.words.at;
 	l->words.len = parsed.words.len;
@@ -490,8 +502,7 @@ int complete_line(const struct command *const *all, char *const *written)
 		puts(" ");
 	if (l.files)
 		puts("");
-	options_release(l.command->options, &l.set);
-	vec_free(&l.set.outputs);
+	option_storage_free(l.set, l.command);
 	vec_free(&l.words);
 	completions_release(&l.offers);
 	sb_release(&l.head);

@@ -1,14 +1,11 @@
 /* environment - what environment variables say about a run: colors, and pre-commit */
 #include "cli/environment_p.h"
 
+#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/ioctl.h>
 #include <unistd.h>
-
-#include "base/text.h"
-#include "cli/command_p.h"
 
 /* Returns 1 for a variable that is on, -1 for "0" and "false", or 0 if it isn't set. */
 static int variable_state(const char *name)
@@ -33,42 +30,6 @@ bool color_wanted(int choice, FILE *out)
 		return true;
 	return variable_state("CLICOLOR") >= 0 && variable_state("FORCE_COLOR") >= 0 &&
 	       isatty(fileno(out)) && term && strcmp(term, "dumb") != 0;
-}
-
-static bool is_locale_utf8(void)
-{
-	static const char *const names[] = {"LC_ALL", "LC_CTYPE", "LANG"};
-
-	ARRAY_EACH(name, names, COUNT_OF(names)) {
-		const char *locale = getenv(*name);
-
-		if (!locale || !*locale)
-			continue;
-		const char *dot = strchr(locale, '.');
-
-		return text_is_same_word(dot ? dot + 1 : locale, "utf8");
-	}
-	return false;
-}
-
-struct text_look look_of_output(int color)
-{
-	struct text_look look = {.color = color_wanted(color, stdout)};
-	struct winsize size;
-
-	if (ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) == 0) {
-		look.width = size.ws_col;
-		look.is_ascii = !is_locale_utf8();
-	}
-	return look;
-}
-
-struct text_look look_of_text(const struct options *set)
-{
-	struct text_look look = look_of_output(set->color);
-
-	look.is_verbose = set->verbose;
-	return look;
 }
 
 bool in_pre_commit(void)

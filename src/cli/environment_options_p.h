@@ -4,8 +4,6 @@
 
 #include "cli/options_p.h"
 
-#define CHECK_VARIABLE "FAULTLINE_OPTIONS" /* more options for `check` */
-
 /*
  * Parses the options in an environment variable, before those of the command line. Returns false
  * with a clean sentence in `why` if they are invalid. Strings belong to the arena.

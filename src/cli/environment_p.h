@@ -5,15 +5,10 @@
 #include <stdbool.h>
 #include <stdio.h>
 
-#include "output/print_document.h"
+enum when { WHEN_AUTO, WHEN_ALWAYS, WHEN_NEVER }; /* the values of --color */
 
-/* Returns whether to use colors for `out`. */
+/* Returns whether to use colors for `out`. `choice` is an enum when. */
 bool color_wanted(int choice, FILE *out);
-/* Returns what standard output can show. `color` is the choice of --color. */
-struct text_look look_of_output(int color);
-struct options;
-/* The same with --color and --verbose. */
-struct text_look look_of_text(const struct options *set);
 /* Returns whether pre-commit runs the program. */
 bool in_pre_commit(void);
 /* Returns whether git runs this for a commit. */

@@ -5,7 +5,6 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "cli/command_p.h"
 #include "import/exports.h"
 #include "import/setting_output.h"
 #include "io/input_file.h"
@@ -133,13 +132,13 @@ bool looks_like_file(const char *word)
 	return is && !strpbrk(word, " \t\n");
 }
 
-size_t count_files(const struct invocation *in)
+size_t count_files(const struct input_request *in)
 {
 	size_t n = 1;
 
-	if (in->nwords < 2 || !in->command->more_words)
+	if (in->nwords < 2 || !in->traits.more_words)
 		return in->nwords;
-	if (!is_export_file(in->words[0]) && !is_manifest_file(in->words[0], in->set.nodes))
+	if (!is_export_file(in->words[0]) && !is_manifest_file(in->words[0], in->input.nodes))
 		return 1;
 	while (n < in->nwords && !is_action_name(in->words[n]) &&
 	       (!strcmp(in->words[n], "-") || access(in->words[n], F_OK) == 0 ||

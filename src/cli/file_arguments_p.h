@@ -2,7 +2,10 @@
 #ifndef CLI_FILE_ARGUMENTS_P_H
 #define CLI_FILE_ARGUMENTS_P_H
 
-#include "cli/command_p.h"
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "cli/request_p.h"
 
 /* Returns whether a file is an export. The text of a pipe is kept for files_read. */
 bool is_export_file(const char *path);
@@ -26,7 +29,7 @@ size_t count_exports(const char *const *words, size_t nwords);
  * Returns how many words name the files of a placement. If the command takes other words after
  * them, exports end at the first word that is an action or not a file.
  */
-size_t count_files(const struct invocation *in);
+size_t count_files(const struct input_request *in);
 
 /* Returns whether a word is an action, such as "kill". */
 bool is_action_name(const char *word);

@@ -26,25 +26,25 @@ static const struct option_rule { const char *commands, *options, *with, *withou
 #define SINGLE_OPTIONS "after connect via scenario"
 
 /* Returns the first option of a list that is on the command line, or NULL. */
-static const char *find_given(const struct invocation *in, const char *list)
+static const char *find_given(const struct invocation *call, const char *list)
 {
-	for (const struct option_row *row = in->command->options; row->name; row++)
-		if (words_contain(list, row->name) && option_source(in, row->name) == SOURCE_COMMAND_LINE)
+	for (const struct option_row *row = call->command->options; row->name; row++)
+		if (words_contain(list, row->name) && option_source(call, row->name) == SOURCE_COMMAND_LINE)
 			return row->name;
 	return NULL;
 }
 
-static void note_if_idle(const struct invocation *in, const char *option)
+static void note_if_idle(const struct invocation *call, const char *option)
 {
 	ARRAY_EACH(rule, rules, COUNT_OF(rules)) {
-		if (!words_contain(rule->commands, in->command->name) ||
+		if (!words_contain(rule->commands, call->command->name) ||
 		    !words_contain(rule->options, option))
 			continue;
-		const char *other = rule->without ? find_given(in, rule->without) : NULL;
+		const char *other = rule->without ? find_given(call, rule->without) : NULL;
 
 		if (other)
 			print_note("--%s has no effect with --%s", option, other);
-		else if (rule->with && !find_given(in, rule->with))
+		else if (rule->with && !find_given(call, rule->with))
 			print_note("--%s has no effect without --%s", option, rule->with);
 		else
 			continue;
@@ -52,22 +52,22 @@ static void note_if_idle(const struct invocation *in, const char *option)
 	}
 }
 
-int report_idle_options(const struct invocation *in, const struct parsed_options *parsed)
+int report_idle_options(const struct invocation *call, const struct parsed_options *parsed)
 {
-	for (size_t i = 0; in->command->options[i].name; i++) {
-		const char *name = in->command->options[i].name;
+	for (size_t i = 0; call->command->options[i].name; i++) {
+		const char *name = call->command->options[i].name;
 
-		if (parsed->sources[i] && in->command->options[i].group == OPTION_IDLE) {
+		if (parsed->sources[i] && call->command->options[i].group == OPTION_IDLE) {
 			if (words_contain(SINGLE_OPTIONS, name)) /* the answer would be about another state */
-				return report_usage_error("--%s doesn't apply to '%s'", name, in->command->name);
-			print_note("--%s has no effect on '%s'", name, in->command->name);
+				return report_usage_error("--%s doesn't apply to '%s'", name, call->command->name);
+			print_note("--%s has no effect on '%s'", name, call->command->name);
 		}
 		if (parsed->replaced[i] && words_contain(SINGLE_OPTIONS, name))
 			return report_usage_error("--%s can be given only once", name);
 		if (parsed->replaced[i])
 			print_note("--%s is given more than once; only the last one counts", name);
 		if (parsed->sources[i] == SOURCE_COMMAND_LINE)
-			note_if_idle(in, name);
+			note_if_idle(call, name);
 	}
 	return EXIT_OK;
 }

@@ -8,6 +8,6 @@
  * Prints a note for each option of the command line that others override or make pointless. Returns
  * EXIT_USAGE after a message if the answer would then be about another cluster or state.
  */
-int report_idle_options(const struct invocation *in, const struct parsed_options *parsed);
+int report_idle_options(const struct invocation *call, const struct parsed_options *parsed);
 
 #endif

@@ -5,7 +5,7 @@
 #include <sys/types.h>
 
 #include "base/table.h"
-#include "cli/command_p.h"
+#include "cli/request_p.h"
 #include "yaml/source.h"
 
 struct input {
@@ -52,6 +52,7 @@ struct included_files {
  * Returns whether a valid placement that the command line names includes the file. The first call
  * loads them all.
  */
-bool is_included_part(struct included_files *files, const struct invocation *in, const char *path);
+bool is_included_part(struct included_files *files, const struct input_request *in,
+                      const char *path);
 
 #endif

@@ -5,7 +5,6 @@
 
 #include "base/did_you_mean.h"
 #include "base/prose.h"
-#include "cli/command_p.h"
 #include "io/error_messages.h"
 #include "io/exit_status.h"
 #include "model/level_names.h"
@@ -61,9 +60,8 @@ static int report_empty_levels(const struct model *m, const struct level_set *le
 	return EXIT_OK;
 }
 
-int level_option(const struct invocation *in, const struct model *m, uint8_t *ret)
+int level_option(const char *name, const struct model *m, uint8_t *ret)
 {
-	const char *name = in->set.level;
 	struct level_set levels = {{false}};
 	int status = name ? parse_level(m, name, strlen(name), ret) : EXIT_OK;
 
@@ -73,9 +71,8 @@ int level_option(const struct invocation *in, const struct model *m, uint8_t *re
 	return report_empty_levels(m, &levels);
 }
 
-int levels_option(const struct invocation *in, const struct model *m, struct level_set *ret)
+int levels_option(const char *names, const struct model *m, struct level_set *ret)
 {
-	const char *names = in->set.levels;
 	*ret = (struct level_set){{false}};
 	if (!names) {
 		memset(ret->has + 1, true, m->nlevels);
@@ -93,9 +90,9 @@ int levels_option(const struct invocation *in, const struct model *m, struct lev
 	return report_empty_levels(m, ret);
 }
 
-int service_option(const struct invocation *in, const struct model *m, uint32_t *ret)
+int service_option(const char *name, const struct model *m, uint32_t *ret)
 {
-	const char *name = in->set.service, *names[SERVICES_LISTED];
+	const char *names[SERVICES_LISTED];
 	CLEANUP(sb_release) struct strbuf first = {0};
 
 	*ret = name ? service_named(m, name, strlen(name)) : NO_SERVICE;
@@ -117,23 +114,4 @@ int service_option(const struct invocation *in, const struct model *m, uint32_t 
 		return report_unknown_name("the file has no service", &s);
 	sb_add_names(&first, names, MIN(n, SERVICES_LISTED), n);
 	return report_argument_error("unknown service '%s'; the file has %s", name, sb_text(&first));
-}
-
-void note_chosen_machines(const struct model *m, uint32_t service)
-{
-	const char *first = NULL;
-	uint32_t n = 0;
-
-	for (uint32_t v = 0; v < m->nservices; v++) {
-		if (!m->services[v].sem.copies.n || (service != NO_SERVICE && service != v))
-			continue;
-		first = first ? first : str_text(m->strings, m->services[v].name);
-		n++;
-	}
-	if (n == 1)
-		print_note("'%s' is left out: with 'replication_factor', its system chooses the machines of "
-		           "each shard", first);
-	else if (n)
-		print_note("%u services are left out, first '%s': with 'replication_factor', their systems "
-		           "choose the machines of each shard", n, first);
 }

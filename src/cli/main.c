@@ -26,73 +26,81 @@
 #include "io/text_output.h"
 
 /* Parses options, those of the environment first. --help works even if they are invalid. */
-static enum options_result parse_all_options(struct invocation *in, struct parsed_options *parsed,
-                                             int argc, char **argv, struct arena *a,
-                                             struct strbuf *why)
+static enum options_result parse_all_options(const struct command *c,
+                                             struct option_storage *storage,
+                                             struct parsed_options *parsed, int argc, char **argv,
+                                             struct arena *a, struct strbuf *why)
 {
-	const struct command *c = in->command;
 	CLEANUP(sb_release) struct strbuf also = {0};
 	enum options_result result;
 	bool fine = !c->variable ||
-	            options_from_environment(c->variable, c->options, &in->set, parsed, a, why);
+	            options_from_environment(c->variable, c->options, storage, parsed, a, why);
 
 	parsed->source = SOURCE_COMMAND_LINE;
 	vec_clear(&parsed->words);
-	result = options_parse(c->options, argc, argv, &in->set, parsed, fine ? why : &also);
+	result = options_parse(c->options, argc, argv, storage, parsed, fine ? why : &also);
 	if (c->variable)
-		drop_overridden_options(c->options, &in->set, parsed);
+		drop_overridden_options(c->options, storage, parsed);
 	return fine || result != OPTIONS_OK ? result : OPTIONS_WRONG;
 }
 
 /* Returns whether the output is for programs. */
-static bool prints_data(const struct invocation *in)
+static bool prints_data(const struct invocation *call)
 {
 	static const char *const data[] = {"json", "csv", "yaml", "patch", "kafka", "svg", "animation", "cast"};
-	const struct option_row *row = option_named(in->command->options, "format");
+	const struct option_row *row = option_named(call->command->options, "format");
 	const char *format = "";
 
 	if (row && row->kind == OPTION_CHOICE)
-		format = row->choices[*(const int *)((const char *)&in->set + row->offset) - row->first];
+		format = row->choices[*(const int *)option_field(call, row) - row->first];
 	for (size_t i = 0; i < COUNT_OF(data); i++)
 		if (!strcmp(format, data[i]))
 			return true;
-	return in->command->prints_data;
+	return call->command->prints_data;
 }
 
 /* Runs a command. argv[0] is skipped. Without a command's name, --help shows the overview. */
 static int run_command(const struct command *command, bool named, int argc, char **argv)
 {
-	struct invocation in = {.command = command, .all = commands};
+	struct option_storage *storage = option_storage_new(command);
 	CLEANUP(sb_release) struct strbuf why = {0};
 	struct parsed_options parsed = {0};
 	CLEANUP(arena_release) struct arena arena = {0};
-	enum options_result result = parse_all_options(&in, &parsed, argc, argv, &arena, &why);
+	enum options_result result = parse_all_options(command, storage, &parsed, argc, argv, &arena,
+	                                               &why);
+	const struct invocation call = {
+		.command = command,
+		.all = commands,
+		.request = &storage->request,
+		.options = storage->own,
+		.sources = parsed.sources,
+	};
 
-	in.words = parsed.words.at;
-	in.nwords = parsed.words.len;
-	in.nbefore = parsed.nbefore;
-	in.sources = parsed.sources;
+	call.request->words = parsed.words.at;
+	call.request->nwords = parsed.words.len;
+	call.request->nbefore = parsed.nbefore;
 
 	current_command = command->unnamed ? NULL : command->name;
-	result_output_choose(prints_data(&in));
+	result_output_choose(prints_data(&call));
 
 	int status = EXIT_OK;
 	if (result == OPTIONS_HELP) {
-		print_help(in.all, named ? command : NULL, false);
+		print_help(call.all, named ? command : NULL, false);
 	} else if (result == OPTIONS_VERSION) {
 		print_version();
 	} else if (result == OPTIONS_WRONG) {
 		status = report_usage_error("%s", sb_text(&why));
 	} else {
-		status = report_idle_options(&in, &parsed);
+		status = report_idle_options(&call, &parsed);
 		if (status == EXIT_OK && command->check)
-			status = command->check(&in);
-		if (status == EXIT_OK)
-			status = command->run ? command->run(&in) : command_input_run(&in);
+			status = command->check(&call);
+		if (status == EXIT_OK && command->run)
+			status = command->run(&call);
+		else if (status == EXIT_OK)
+			status = command_input_run(call.request, call.options, command->open, command->answer);
 	}
 	vec_free(&parsed.words);
-	vec_free(&in.set.outputs);
-	options_release(command->options, &in.set);
+	option_storage_free(storage, command);
 	return status;
 }
 

@@ -7,7 +7,6 @@
 
 #include "base/path.h"
 #include "check/run/repository_settings.h"
-#include "cli/command_p.h"
 #include "cli/environment_p.h"
 #include "cli/read_files_p.h"
 #include "import/placement/from_manifests.h"
@@ -28,7 +27,7 @@ static bool is_size(const char *text)
 }
 
 /* `nodes` is the value of `option`, and `path` the file that it may name. */
-static int read_nodes_file(struct manifest_nodes *n, const struct invocation *in,
+static int read_nodes_file(struct manifest_nodes *n, const struct input_request *in,
                            const char *option, const char *nodes, const char *path)
 {
 	bool is_file = strpbrk(nodes, "./-") || access(path, F_OK) == 0;
@@ -46,7 +45,7 @@ static int read_nodes_file(struct manifest_nodes *n, const struct invocation *in
 	if (n->cluster)
 		return EXIT_OK;
 	diag_sort(&n->diags);
-	diagnostics_text(error_output(), &n->source, &n->diags, color_wanted(in->set.color, stderr));
+	diagnostics_text(error_output(), &n->source, &n->diags, color_wanted(in->output.color, stderr));
 	return EXIT_USAGE;
 }
 
@@ -62,18 +61,18 @@ static bool is_below(const char *path)
 }
 
 /* As manifest_nodes_read, but EXIT_IO comes with `n->unread` instead of a message. */
-static int read_nodes(struct manifest_nodes *n, const struct invocation *in,
+static int read_nodes(struct manifest_nodes *n, const struct input_request *in,
                       const struct settings_file *nearest)
 {
 	const struct settings_file *f = settings_of_nodes(nearest);
-	const char *nodes = in->set.nodes ? in->set.nodes : f ? f->parsed.nodes.text : NULL;
+	const char *nodes = in->input.nodes ? in->input.nodes : f ? f->parsed.nodes.text : NULL;
 	static const char option[] = "'nodes' in " SETTINGS_NAME;
 
 	*n = (struct manifest_nodes){.assumed = !nodes};
 	n->cluster = cluster_of_size(nodes ? nodes : USUAL_NODES);
 	if (n->cluster)
 		return EXIT_OK;
-	if (in->set.nodes)
+	if (in->input.nodes)
 		return read_nodes_file(n, in, "--nodes", nodes, nodes);
 	sb_addf(&n->path, "%s/%s", f->folder, nodes);
 	if (!is_below(nodes) || path_leads_outside(sb_text(&n->path), f->folder))
@@ -81,7 +80,7 @@ static int read_nodes(struct manifest_nodes *n, const struct invocation *in,
 	return read_nodes_file(n, in, option, nodes, sb_text(&n->path));
 }
 
-int manifest_nodes_read(struct manifest_nodes *n, const struct invocation *in,
+int manifest_nodes_read(struct manifest_nodes *n, const struct input_request *in,
                         const struct settings_file *nearest)
 {
 	int status = read_nodes(n, in, nearest);
@@ -89,12 +88,12 @@ int manifest_nodes_read(struct manifest_nodes *n, const struct invocation *in,
 	return status == EXIT_IO ? report_read_error(n->unread.path, n->unread.why) : status;
 }
 
-bool have_same_nodes(const struct invocation *in, const struct settings_file *a,
+bool have_same_nodes(const struct input_request *in, const struct settings_file *a,
                      const struct settings_file *b)
 {
 	const struct settings_file *x = settings_of_nodes(a), *y = settings_of_nodes(b);
 
-	return in->set.nodes || x == y ||
+	return in->input.nodes || x == y ||
 	       (x && y && is_size(x->parsed.nodes.text) &&
 	        !strcmp(x->parsed.nodes.text, y->parsed.nodes.text));
 }
@@ -142,7 +141,7 @@ static int take_settings_errors(struct settings_file *f, struct source *ret,
 	return EXIT_FINDINGS;
 }
 
-int place_manifests(const struct invocation *in, const char *path, bool named_by_user,
+int place_manifests(const struct input_request *in, const char *path, bool named_by_user,
                     struct source *sources, size_t n, struct source *ret,
                     struct imported *ret_imported, struct read_error *ret_error)
 {
@@ -151,7 +150,7 @@ int place_manifests(const struct invocation *in, const char *path, bool named_by
 	CLEANUP(free_pointer) struct manifest_settings *files = xcalloc(n, sizeof(*files));
 	const struct manifest_options set = {
 		.files = files,
-		.survive = in->set.survive,
+		.survive = in->exports.survive,
 		.may_be_empty = path,
 		.needs_values = !path,
 	};
@@ -162,7 +161,8 @@ int place_manifests(const struct invocation *in, const char *path, bool named_by
 
 	for (size_t i = 0; i < n && status == EXIT_OK; i++) {
 		const char *name = path ? path : sources[i].name;
-		struct settings_file *nearest = in->set.no_settings ? NULL : settings_for(&settings, name);
+		struct settings_file *nearest = in->input.no_settings ? NULL :
+		                                                        settings_for(&settings, name);
 
 		files[i] = settings_of_manifest(nearest, name, named_by_user);
 		if (!first) {
@@ -183,7 +183,7 @@ int place_manifests(const struct invocation *in, const char *path, bool named_by
 			arena_strdup(&ret_imported->arena, nodes.unread.path), nodes.unread.why,
 		};
 	if (status == EXIT_OK) {
-		if (!manifests_to_placement(nodes.cluster, in->set.nodes, set, sources, n, ret,
+		if (!manifests_to_placement(nodes.cluster, in->input.nodes, set, sources, n, ret,
 		                            ret_imported))
 			status = EXIT_FINDINGS;
 		explain_patches(files, n, ret, &ret_imported->diags);

@@ -7,14 +7,9 @@
 #ifndef CLI_MANIFEST_NODES_P_H
 #define CLI_MANIFEST_NODES_P_H
 
-#include "cli/command_p.h"
-#include "cli/options_p.h"
 #include "cli/read_files_p.h"
 #include "import/placement/imported.h"
-
-#define NODES_ROW OPTION_ROW(0, "nodes", OPTION_TEXT, nodes, .argument = "NODES", \
-	.help = "for Kubernetes manifests: nodes as ZONESxNODES, or a file from 'kubectl get nodes -o " \
-	        "json' (default: 3x3)")
+#include "kubernetes/manifests.h"
 
 /* The nodes that manifests are checked with. */
 struct manifest_nodes {
@@ -32,10 +27,10 @@ struct settings_file;
  * Reads the nodes that --nodes sets, or else the settings from `nearest` on, which can be NULL, or
  * else assumes 3x3. Returns EXIT_OK, or a status after a message.
  */
-int manifest_nodes_read(struct manifest_nodes *n, const struct invocation *in,
+int manifest_nodes_read(struct manifest_nodes *n, const struct input_request *in,
                         const struct settings_file *nearest);
 /* Whether both settings lead to the same nodes. Assumed nodes differ from all that are set. */
-bool have_same_nodes(const struct invocation *in, const struct settings_file *a,
+bool have_same_nodes(const struct input_request *in, const struct settings_file *a,
                      const struct settings_file *b);
 void manifest_nodes_release(struct manifest_nodes *n);
 /* Whether --nodes names a file, and not a size such as 3x3. `nodes` can be NULL. */
@@ -47,7 +42,7 @@ bool is_file_of_nodes(const char *nodes);
  * EXIT_OK, EXIT_FINDINGS with errors of the manifests or their settings in `ret_imported`, EXIT_IO
  * with `ret_error`, which is valid as long as `ret_imported`, or EXIT_USAGE after a message.
  */
-int place_manifests(const struct invocation *in, const char *path, bool named_by_user,
+int place_manifests(const struct input_request *in, const char *path, bool named_by_user,
                     struct source *sources, size_t n, struct source *ret,
                     struct imported *ret_imported, struct read_error *ret_error);
 

@@ -3,51 +3,14 @@
 
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
-#include "cli/command_p.h"
 #include "io/error_messages.h"
+#include "io/user_files.h"
 
-char *user_file_path(const char *variable, const char *usual, const char *name)
-{
-	const char *folder = getenv(variable), *home = getenv("HOME");
-	struct strbuf path = {0};
-
-	/* the XDG base directory specification says that relative paths must be ignored */
-	if (folder && *folder == '/')
-		sb_addf(&path, "%s/faultline/%s", folder, name);
-	else if (home && *home == '/')
-		sb_addf(&path, "%s/%s/faultline/%s", home, usual, name);
-	return path.text;
-}
-
-char *find_journal_path(const struct options *set, const char **ret_why)
-{
-	const char *named = set->journal ? set->journal : getenv("FAULTLINE_JOURNAL");
-
-	*ret_why = NULL;
-	if (set->no_journal || (named && strcmp(named, "/dev/null") == 0))
-		return NULL;
-	if (named && *named)
-		return xstrdup(named);
-	char *usual = user_file_path("XDG_STATE_HOME", ".local/state", "journal.db");
-	const char *home = getenv("HOME");
-	if (usual && home && !strncmp(usual, home, strlen(home)) && access(home, F_OK) != 0) {
-		/* accounts of services can have a directory that was never created */
-		*ret_why = "sessions are not saved: the directory in HOME doesn't exist; use --journal FILE";
-		free(usual);
-		return NULL;
-	}
-	if (!usual)
-		*ret_why = "sessions are not saved: HOME and XDG_STATE_HOME are not set; use --journal FILE";
-	return usual;
-}
-
-struct journal *open_needed_journal(const struct invocation *in, enum journal_mode mode,
-                                    int *ret_status)
+struct journal *open_needed_journal(const char *option, enum journal_mode mode, int *ret_status)
 {
 	const char *why;
-	CLEANUP(free_pointer) char *path = find_journal_path(&in->set, &why);
+	CLEANUP(free_pointer) char *path = find_journal_path(option, &why);
 	struct journal *j = path ? journal_open(path, mode) : NULL;
 
 	*ret_status = EXIT_OK;

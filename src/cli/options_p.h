@@ -4,8 +4,8 @@
 
 #include <string.h>
 
-#include "base/duration.h"
 #include "base/shell_words.h"
+#include "io/option_values.h"
 
 /* The options of a command are a table, which is used for parsing, suggestions and help. */
 
@@ -19,32 +19,6 @@ enum option_kind {
 	OPTION_OUTPUT, /* adds a word to an output_list, optionally followed by "=FILE" */
 	OPTION_LIST,   /* adds a word to a word_list */
 };
-
-/* Where an option was set. Later sources override earlier ones. */
-enum option_source { SOURCE_NONE, SOURCE_ENVIRONMENT, SOURCE_COMMAND_LINE };
-
-struct time_option {
-	const char *text; /* as typed; NULL if the option isn't set */
-	duration value;
-};
-
-struct share_option {
-	const char *text; /* as typed; NULL if the option isn't set */
-	double value;     /* 0.6 for "60%" */
-};
-
-/* Returns NULL if the option isn't set. */
-static inline const double *share_given(const struct share_option *o)
-{
-	return o->text ? &o->value : NULL;
-}
-
-struct output_choice {
-	int choice;       /* index of the word */
-	const char *file; /* NULL for standard output */
-	enum option_source source;
-};
-typedef VEC(struct output_choice) output_list;
 
 enum option_group {
 	OPTION_OWN,
@@ -69,14 +43,10 @@ struct option_row {
 	size_t old_choices; /* so many at the end of `choices` are earlier spellings, and not listed */
 };
 
-static inline bool list_has(const word_list *list, const char *word)
-{
-	for (size_t i = 0; i < list->len; i++)
-		if (!strcmp(list->at[i], word))
-			return true;
-	return false;
-}
-
+#define OPTIONS_END \
+	{ \
+		.name = NULL \
+	} /* the last row of a table */
 #define MAX_OPTIONS 40
 #define HELP_WIDTH 80 /* maximum line length */
 

@@ -6,12 +6,8 @@
 #include <string.h>
 
 #include "base/shell_words.h"
-#include "cli/command_p.h"
-#include "cli/live/import_poller_p.h"
 #include "cli/live/known_members_p.h"
-#include "cli/live/live_cluster_p.h"
 #include "cli/manifest_nodes_p.h"
-#include "cli/options_p.h"
 #include "import/placement/from_exports.h"
 #include "import/placement/imported.h"
 #include "import/setting_output.h"
@@ -24,60 +20,63 @@
 #include "model/model.h"
 
 /* Returns the name of a file for messages, without the temporary directory of outputs. */
-static const char *display_name(const struct options *set, const char *path)
+static const char *display_name(const struct input_request *in, const char *path)
 {
-	size_t len = set->outputs_directory ? strlen(set->outputs_directory) : 0;
+	size_t len = in->live.outputs_directory ? strlen(in->live.outputs_directory) : 0;
 
-	return len && !strncmp(path, set->outputs_directory, len) && path[len] == '/' ? path + len + 1 :
-	                                                                                path;
+	return len && !strncmp(path, in->live.outputs_directory, len) && path[len] == '/' ?
+	           path + len + 1 :
+	           path;
 }
 
-bool read_input_file(const struct options *set, const char *path, struct source *ret,
+bool read_input_file(const struct input_request *in, const char *path, struct source *ret,
                      struct read_error *ret_error)
 {
 	ret_error->path = path;
 	if (!input_file_read(ret, path, &ret_error->why))
 		return false;
-	ret->name = display_name(set, ret->name);
+	ret->name = display_name(in, ret->name);
 	return true;
 }
 
-const char *files_to_shell_words(const struct options *set, const struct files *files,
+const char *files_to_shell_words(const struct input_request *in, const struct files *files,
                                  struct arena *a)
 {
 	CLEANUP(sb_release) struct strbuf sb = {0};
 
 	for (size_t i = 0; i < files->n; i++) {
 		sb_add(&sb, i ? " " : "");
-		sb_add_for_bash(&sb, display_name(set, files->paths[i]), '\0');
+		sb_add_for_bash(&sb, display_name(in, files->paths[i]), '\0');
 	}
-	for (size_t i = 0; i < set->topologies.len && !set->outputs_directory; i++) {
+	for (size_t i = 0; i < in->exports.topologies.len && !in->live.outputs_directory; i++) {
 		sb_add(&sb, " --topology ");
-		sb_add_for_bash(&sb, set->topologies.at[i], '\0');
+		sb_add_for_bash(&sb, in->exports.topologies.at[i], '\0');
 	}
 	return arena_strdup(a, sb_text(&sb));
 }
 
-void begin_exports(struct exports *e, const struct options *set)
+void begin_exports(struct exports *e, const struct input_request *in)
 {
 	exports_begin(e, &(struct import_options){
-		.levels = set->level_keys.at, .nlevels = set->level_keys.len,
-		.only = set->only.at, .nonly = set->only.len,
-		.except = set->except.at, .nexcept = set->except.len,
-	});
-	if (set->failed_commands) {
-		e->inv.options.failed = set->failed_commands->all.at;
-		e->inv.options.nfailed = set->failed_commands->all.len;
+						 .levels = in->exports.level_keys.at,
+						 .nlevels = in->exports.level_keys.len,
+						 .only = in->exports.only.at,
+						 .nonly = in->exports.only.len,
+						 .except = in->exports.except.at,
+						 .nexcept = in->exports.except.len,
+					 });
+	if (in->live.failed_commands) {
+		e->inv.options.failed = in->live.failed_commands->all.at;
+		e->inv.options.nfailed = in->live.failed_commands->all.len;
 	}
-	if (set->connection) {
-		e->inv.options.contacts = set->connection->contacts.at;
-		e->inv.options.ncontacts = set->connection->contacts.len;
+	if (in->live.contacts) {
+		e->inv.options.contacts = in->live.contacts->at;
+		e->inv.options.ncontacts = in->live.contacts->len;
 	}
-	if (set->live)
-		e->inv.options.live = &set->live->outputs;
-	e->formats = set->from.at;
-	e->nformats = set->from.len;
-	e->survive = set->survive;
+	e->inv.options.live = in->live.outputs;
+	e->formats = in->exports.from.at;
+	e->nformats = in->exports.from.len;
+	e->survive = in->exports.survive;
 }
 
 int import_status(bool ok, const char *wrong_level)
@@ -88,7 +87,7 @@ int import_status(bool ok, const char *wrong_level)
 }
 
 /* Adds an export. Releases `file`. */
-static int add_export(struct exports *e, const struct invocation *in, const char *path,
+static int add_export(struct exports *e, const struct input_request *in, const char *path,
                       struct source *file)
 {
 	bool ours = load_is_placement_file(file);
@@ -97,21 +96,21 @@ static int add_export(struct exports *e, const struct invocation *in, const char
 		return EXIT_OK;
 	if (ours)
 		source_release(file);
-	else if (exports_read(e, file, display_name(&in->set, path), false))
+	else if (exports_read(e, file, display_name(in, path), false))
 		return EXIT_OK;
 	return report_argument_error(ours ? "'%s' is a placement file; only exports can be combined" :
 	                             "too many files: %s", path);
 }
 
 /* Adds the exports from index `first` on, and the files of --topology. */
-static int add_exports(struct exports *e, const struct invocation *in, const struct files *files,
+static int add_exports(struct exports *e, const struct input_request *in, const struct files *files,
                        size_t first, struct read_error *ret_error)
 {
-	const word_list *topologies = &in->set.topologies;
+	const word_list *topologies = &in->exports.topologies;
 	struct source file;
 
 	for (size_t i = first; i < files->n; i++) {
-		if (!read_input_file(&in->set, files->paths[i], &file, ret_error))
+		if (!read_input_file(in, files->paths[i], &file, ret_error))
 			return EXIT_IO;
 		int status = add_export(e, in, files->paths[i], &file);
 		if (status != EXIT_OK)
@@ -126,13 +125,8 @@ static int add_exports(struct exports *e, const struct invocation *in, const str
 	return EXIT_OK;
 }
 
-static bool has_option(const struct command *command, const char *name)
-{
-	return command && option_named(command->options, name);
-}
-
 /* Reads the other manifests, and makes a placement of all. */
-static int read_manifests(const struct invocation *in, const struct files *files,
+static int read_manifests(const struct input_request *in, const struct files *files,
                           struct source *ret, struct imported *ret_imported,
                           struct read_error *ret_error)
 {
@@ -142,7 +136,7 @@ static int read_manifests(const struct invocation *in, const struct files *files
 
 	sources[0] = *ret;
 	for (; n < files->n && status == EXIT_OK; n++)
-		if (!read_input_file(&in->set, files->paths[n], &sources[n], ret_error))
+		if (!read_input_file(in, files->paths[n], &sources[n], ret_error))
 			status = EXIT_IO;
 	if (status == EXIT_OK)
 		status = place_manifests(in, NULL, true, sources, n, ret, ret_imported, ret_error);
@@ -153,18 +147,18 @@ static int read_manifests(const struct invocation *in, const struct files *files
 }
 
 /* As exports_to_placement, with the members that earlier imports had. Returns an exit status. */
-static int place_exports(const struct invocation *in, struct exports *e, struct source *ret,
+static int place_exports(const struct input_request *in, struct exports *e, struct source *ret,
                          struct imported *ret_imported)
 {
-	struct known_members *known = in->set.known;
-	const struct command *command = in->command;
+	struct known_members *known = in->live.known;
+	const struct input_traits *traits = &in->traits;
 
-	e->allows_no_shards = command && (command->allows_no_shards ||
-	                                  (command->allows_stateless_pods &&
-	                                   manifest_has_room_to_check(&e->source, true)));
-	e->inv.options.uses_all_pods =
-		command && (command->checks_room || command->allows_stateless_pods) &&
-		manifest_has_room_to_check(&e->source, is_file_of_nodes(in->set.nodes));
+	e->allows_no_shards = traits->allows_no_shards ||
+	                      (traits->allows_stateless_pods &&
+	                       manifest_has_room_to_check(&e->source, true));
+	e->inv.options.uses_all_pods = (traits->checks_room || traits->allows_stateless_pods) &&
+	                               manifest_has_room_to_check(&e->source,
+	                                                          is_file_of_nodes(in->input.nodes));
 	if (known) {
 		known_members_keep_shared(known, e);
 		known_members_offer(known, &e->inv.options);
@@ -175,15 +169,14 @@ static int place_exports(const struct invocation *in, struct exports *e, struct 
 	return import_status(ok, ret_imported->wrong_level);
 }
 
-static void begin_exports_in_memory(struct exports *e, const struct invocation *in)
+static void begin_exports_in_memory(struct exports *e, const struct input_request *in)
 {
-	begin_exports(e, &in->set);
+	begin_exports(e, in);
 	e->inv.options.in_memory = true;
-	/* `watch --once` runs `check`, but has the options of `watch` */
-	e->inv.options.without_options = !in->set.once && !has_option(in->command, "from");
+	e->inv.options.without_options = !in->traits.has_export_options;
 }
 
-int import_sources(const struct invocation *in, struct source *sources, size_t n,
+int import_sources(const struct input_request *in, struct source *sources, size_t n,
                    struct source *ret, struct imported *ret_imported)
 {
 	struct exports e;
@@ -192,44 +185,45 @@ int import_sources(const struct invocation *in, struct source *sources, size_t n
 	for (size_t i = 0; i < n; i++)
 		if (!exports_take_output(&e, &sources[i]))
 			exports_read(&e, &sources[i], sources[i].name,
-			             list_has(&in->set.topologies, sources[i].name));
+			             word_list_has(&in->exports.topologies, sources[i].name));
 	return place_exports(in, &e, ret, ret_imported);
 }
 
-int files_read(const struct invocation *in, const struct files *files, struct source *ret,
+int files_read(const struct input_request *in, const struct files *files, struct source *ret,
                struct imported *ret_imported, struct read_error *ret_error)
 {
 	struct exports e;
 
 	*ret_imported = (struct imported){0};
-	if (!read_input_file(&in->set, *files->paths, ret, ret_error))
+	if (!read_input_file(in, *files->paths, ret, ret_error))
 		return EXIT_IO;
-	if (!in->set.from.len && has_option(in->command, "nodes") &&
-	    manifest_is_recognized(ret, in->set.nodes))
+	if (!in->exports.from.len && in->traits.reads_manifests &&
+	    manifest_is_recognized(ret, in->input.nodes))
 		return read_manifests(in, files, ret, ret_imported, ret_error);
-	if (files->n == 1 && !in->set.from.len && !in->set.outputs_directory && !load_is_export(ret) &&
-	    !setting_output_is_known(ret->text, ret->len))
+	if (files->n == 1 && !in->exports.from.len && !in->live.outputs_directory &&
+	    !load_is_export(ret) && !setting_output_is_known(ret->text, ret->len))
 		return EXIT_OK;
 	begin_exports_in_memory(&e, in);
 	int status = add_export(&e, in, *files->paths, ret);
-	*ret = (struct source){.name = display_name(&in->set, *files->paths)};
+	*ret = (struct source){.name = display_name(in, *files->paths)};
 	if (status == EXIT_OK)
 		status = add_exports(&e, in, files, 1, ret_error);
 	if (status == EXIT_OK) {
 		status = place_exports(in, &e, ret, ret_imported);
-		bool is_one_word = files->n == 1 && (!in->set.topologies.len || in->set.outputs_directory);
+		bool is_one_word = files->n == 1 &&
+		                   (!in->exports.topologies.len || in->live.outputs_directory);
 		ret->name = is_one_word ? source_file(ret, 1)->name :
-		                          files_to_shell_words(&in->set, files, &ret_imported->arena);
+		                          files_to_shell_words(in, files, &ret_imported->arena);
 		return status;
 	}
 	exports_end(&e);
 	return status;
 }
 
-void note_unused_topology(const struct options *set, const struct source *source,
+void note_unused_topology(const struct input_request *in, const struct source *source,
                           const struct imported *imported)
 {
-	if (set->topologies.len && (!imported->any || imported->manifests))
+	if (in->exports.topologies.len && (!imported->any || imported->manifests))
 		print_note("%s: --topology is ignored, because it applies only to exports", source->name);
 }
 

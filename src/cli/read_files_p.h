@@ -4,7 +4,7 @@
 #ifndef CLI_READ_FILES_P_H
 #define CLI_READ_FILES_P_H
 
-#include "cli/command_p.h"
+#include "cli/request_p.h"
 #include "import/placement/from_exports.h"
 #include "import/placement/imported.h"
 #include "loader/loader.h"
@@ -19,10 +19,10 @@ struct files {
 struct read_error { const char *path, *why; };
 
 /* Reads a file, or a pipe that was read before. Returns false with the reason in `ret_error`. */
-bool read_input_file(const struct options *set, const char *path, struct source *ret,
+bool read_input_file(const struct input_request *in, const char *path, struct source *ret,
                      struct read_error *ret_error);
 /* Begins an import with the options in EXPORT_ROWS. */
-void begin_exports(struct exports *e, const struct options *set);
+void begin_exports(struct exports *e, const struct input_request *in);
 /* Returns EXIT_OK, EXIT_FINDINGS after errors, or EXIT_USAGE if `wrong_level` was reported. */
 int import_status(bool ok, const char *wrong_level);
 
@@ -31,20 +31,20 @@ int import_status(bool ok, const char *wrong_level);
  * it is loaded. The caller releases `ret` and `ret_imported` in any case. Returns EXIT_OK,
  * EXIT_FINDINGS if the import fails, EXIT_IO with `ret_error`, or EXIT_USAGE after a message.
  */
-int files_read(const struct invocation *in, const struct files *files, struct source *ret,
+int files_read(const struct input_request *in, const struct files *files, struct source *ret,
                struct imported *ret_imported, struct read_error *ret_error);
 /* As files_read, for at least one export that was read already. Takes ownership of `sources`. */
-int import_sources(const struct invocation *in, struct source *sources, size_t n,
+int import_sources(const struct input_request *in, struct source *sources, size_t n,
                    struct source *ret, struct imported *ret_imported);
 /* Says so if --topology has no effect on the files that were read. */
-void note_unused_topology(const struct options *set, const struct source *source,
+void note_unused_topology(const struct input_request *in, const struct source *source,
                           const struct imported *imported);
 /* Loads the model after it added the findings of the import, and sets positions in exports. */
 enum load_result load_files(struct source *source, const struct imported *imported,
                             struct diag_list *diags, struct model **ret_model);
 
 /* Returns the files and --topology as words of a command line, for commands in messages. */
-const char *files_to_shell_words(const struct options *set, const struct files *files,
+const char *files_to_shell_words(const struct input_request *in, const struct files *files,
                                  struct arena *a);
 
 #endif

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "cli/open_journal_p.h"
+#include "io/user_files.h"
 
 void user_preferences_read(struct user_preferences *p)
 {

@@ -3,6 +3,8 @@
 
 #include <stdio.h>
 
+#include "base/version.h"
+
 /* The Makefile sets these. Other builds may not. */
 #ifndef BUILT_FLAGS
 #define BUILT_FLAGS "unknown flags"

@@ -2,8 +2,6 @@
 #ifndef CLI_VERSION_P_H
 #define CLI_VERSION_P_H
 
-#define FAULTLINE_VERSION "0.3.0"
-
 /* Prints "faultline 0.3.0", and how the program was built, for bug reports. */
 void print_version(void);
 

@@ -118,5 +118,7 @@ struct batches {
 /* Finds batches that can be drained in the returned order, from the start state of the analysis. */
 void analysis_batches(struct analysis *a, const struct batches_question *q, struct batches *ret);
 void batches_release(struct batches *b);
+/* Returns whether draining one of the undrainable domains may lose data, or we can't tell. */
+bool batches_may_lose_data(const struct batches *b, struct engine *e);
 
 #endif

@@ -23,7 +23,8 @@ struct path_set {
 };
 
 struct affected_search {
-	const struct invocation *in;
+	const struct input_request *in;
+	const struct affected_options *set;
 	struct repository_settings *settings;
 	struct git_repository repository;
 	struct arena *arena;
@@ -153,7 +154,7 @@ static bool reads_changed_file(const struct affected_search *s, struct source *p
 
 	if (!mentions(placement, "include") && !mentions(placement, "from"))
 		return false;
-	placement->usual_load = share_given(&s->in->set.load);
+	placement->usual_load = share_given(&s->in->input.load);
 	model_free(load_quietly(placement));
 	for (size_t i = 1; i < source_nfiles(placement); i++)
 		if (is_changed_file(s, source_file(placement, i)->name))
@@ -171,7 +172,7 @@ static bool has_changed_settings(const struct affected_search *s, const char *pa
 	CLEANUP(sb_release) struct strbuf settings = {0};
 	const char *slash = path + strlen(s->repository.top);
 
-	for (; slash && !s->in->set.no_settings; slash = strchr(slash + 1, '/')) {
+	for (; slash && !s->in->input.no_settings; slash = strchr(slash + 1, '/')) {
 		sb_clear(&settings);
 		sb_addf(&settings, "%.*s/" SETTINGS_NAME, (int)(slash - path), path);
 		if (has_path(&s->changed, sb_text(&settings), settings.len))
@@ -186,10 +187,10 @@ static const char *path_of_nodes(const struct affected_search *s,
 {
 	const struct settings_file *f = settings_of_nodes(nearest);
 
-	if (s->in->set.nodes)
-		return s->in->set.nodes;
+	if (s->in->input.nodes)
+		return s->in->input.nodes;
 	if (!f)
-		return s->in->set.kubernetes || s->in->set.kustomize ? USUAL_NODES : NULL;
+		return s->set->has_manifests ? USUAL_NODES : NULL;
 	return arena_printf(s->arena, "%s/%s", f->folder, f->parsed.nodes.text);
 }
 
@@ -197,7 +198,7 @@ static bool has_changed_baseline(const struct affected_search *s,
                                  const struct settings_file *nearest)
 {
 	const struct settings_file *f = settings_of_baseline(nearest);
-	const char *baseline = s->in->set.baseline ? s->in->set.baseline : f ? f->baseline : NULL;
+	const char *baseline = s->set->baseline ? s->set->baseline : f ? f->baseline : NULL;
 
 	return baseline && is_changed_file(s, baseline);
 }
@@ -227,7 +228,7 @@ static bool is_affected(const struct affected_search *s, const char *path)
 	const struct settings_file *nearest = NULL, *who;
 	const char *why;
 
-	if (!s->in->set.no_settings)
+	if (!s->in->input.no_settings)
 		nearest = settings_for(s->settings, path);
 	if (settings_exclude(nearest, path, &who) || !input_file_read(&source, path, &why))
 		return false;
@@ -271,7 +272,7 @@ static bool is_link(const char *path)
 	return lstat(path, &st) == 0 && S_ISLNK(st.st_mode);
 }
 
-static bool names_only_files(const struct invocation *in)
+static bool names_only_files(const struct input_request *in)
 {
 	for (size_t i = 0; i < in->nwords; i++)
 		if (input_file_is_pipe(in->words[i]) || !strcmp(in->words[i], "-") || input_file_has_type(in->words[i], S_IFDIR))
@@ -281,14 +282,14 @@ static bool names_only_files(const struct invocation *in)
 
 static void add_affected(struct affected_search *s, struct affected_files *ret)
 {
-	const struct invocation *in = s->in;
+	const struct input_request *in = s->in;
 	CLEANUP(vec_release) word_list candidates = {0};
 
 	if (!list_tracked_files(s, &candidates)) {
 		s->deletions_unknown = true;
 		search_directories(s, &candidates);
 	}
-	if (in_pre_commit() || !in->nwords || (in_git_hook() && (in->set.if_ours || in->set.revision)))
+	if (in_pre_commit() || !in->nwords || (in_git_hook() && s->set->follows_commit))
 		add_changes_of_commit(s, &ret->committed);
 	VEC_EACH(path, &candidates) {
 		if (!is_other_file(s, *path))
@@ -326,10 +327,10 @@ static void add_neighbors(struct affected_search *s, const char *word, struct pa
 	closedir(entries);
 }
 
-void find_affected_files(const struct invocation *in, struct repository_settings *settings,
-                         struct affected_files *ret)
+void find_affected_files(const struct input_request *in, const struct affected_options *set,
+                         struct repository_settings *settings, struct affected_files *ret)
 {
-	struct affected_search s = {.in = in, .settings = settings, .arena = &ret->arena};
+	struct affected_search s = {.in = in, .set = set, .settings = settings, .arena = &ret->arena};
 	CLEANUP(path_set_release) struct path_set searched = {0};
 	const char *any_file = in->nwords ? in->words[0] : SETTINGS_NAME;
 	CLEANUP(sb_release) struct strbuf why = {0};
@@ -351,9 +352,10 @@ void find_affected_files(const struct invocation *in, struct repository_settings
 	path_set_release(&s.changed);
 }
 
-struct invocation with_affected_files(const struct invocation *in, const struct affected_files *a)
+struct input_request with_affected_files(const struct input_request *in,
+                                         const struct affected_files *a)
 {
-	struct invocation all = *in;
+	struct input_request all = *in;
 
 	all.words = a->words.at;
 	all.nwords = a->words.len;

@@ -3,7 +3,14 @@
 #define CLI_CHECK_AFFECTED_FILES_P_H
 
 #include "check/run/repository_settings.h"
-#include "cli/command_p.h"
+#include "cli/request_p.h"
+
+/* What else decides whether a change affects a file. */
+struct affected_options {
+	const char *baseline; /* overrides the baseline in the settings; or NULL */
+	bool has_manifests;   /* manifests count even if no nodes are set for them */
+	bool follows_commit;  /* in a plain git hook, the commit's other changes count, too */
+};
 
 /* The words of a command line, followed by the files that these affect. */
 struct affected_files {
@@ -21,14 +28,15 @@ struct affected_files {
  * Adds nothing outside of a repository, or if a word is a directory or standard input: then the
  * user has chosen the files. It loads each placement that may refer to other files.
  */
-void find_affected_files(const struct invocation *in, struct repository_settings *settings,
-                         struct affected_files *ret);
+void find_affected_files(const struct input_request *in, const struct affected_options *set,
+                         struct repository_settings *settings, struct affected_files *ret);
 
 /* Returns the revision that a hook's changes are relative to. */
 const char *revision_before_hook(void);
 
 /* Returns a command line with all of the words. */
-struct invocation with_affected_files(const struct invocation *in, const struct affected_files *a);
+struct input_request with_affected_files(const struct input_request *in,
+                                         const struct affected_files *a);
 
 static inline void affected_files_release(struct affected_files *a)
 {

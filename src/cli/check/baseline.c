@@ -96,7 +96,7 @@ static void read_baseline(struct check_run *c, struct open_baseline *b)
 	struct stat st;
 	const bool exists = stat(b->name, &st) == 0;
 
-	if (c->in->set.write_baseline && (!exists || !st.st_size)) {
+	if (c->set->write_baseline && (!exists || !st.st_size)) {
 		b->is_valid = true;
 		return;
 	}
@@ -277,7 +277,7 @@ static bool accept_finding(const struct check_run *c, struct open_baseline *b, c
 		b->file_errors++;
 		return false;
 	}
-	if (!c->in->set.write_baseline)
+	if (!c->set->write_baseline)
 		return use_entry(b, &found);
 	/* the list of what isn't checked stays in sight */
 	if (is_gap && d->severity == SEVERITY_NOTE && checked->fail_severity > SEVERITY_NOTE)
@@ -406,7 +406,7 @@ static void write_baseline(struct check_run *c, struct open_baseline *b)
 		findings_raise_status(&c->findings, report_write_error(b->name, errno));
 		return;
 	}
-	if (c->in->set.quiet)
+	if (c->in->output.quiet)
 		return;
 	print_note("wrote %zu %s to %s", b->entries.len, b->entries.len == 1 ? "finding" : "findings",
 	           b->name);
@@ -420,7 +420,6 @@ static void write_baseline(struct check_run *c, struct open_baseline *b)
 
 void finish_baselines(struct check_run *c)
 {
-	const struct options *set = &c->in->set;
 	const bool is_complete = !work_ended(&c->task.work_limit) &&
 	                         c->findings.status <= EXIT_FINDINGS;
 
@@ -428,12 +427,12 @@ void finish_baselines(struct check_run *c)
 		struct open_baseline *b = *each;
 
 		mark_checked_overlays(c, b);
-		if (set->write_baseline && b->is_valid && is_complete)
+		if (c->set->write_baseline && b->is_valid && is_complete)
 			write_baseline(c, b);
-		else if (set->write_baseline)
+		else if (c->set->write_baseline)
 			print_note("%s was not written, because %s", b->name,
 			           b->is_valid ? "the check is incomplete" : "it is not a valid baseline");
-		else if (b->is_valid && is_complete && !set->new_only && !set->after)
+		else if (b->is_valid && is_complete && !c->set->new_only && !c->in->input.after)
 			report_stale(c, b);
 	}
 }

@@ -3,23 +3,28 @@
 
 #include "base/path.h"
 #include "cli/environment_p.h"
+#include "io/error_messages.h"
 
-bool is_run_by_hook(const struct invocation *in)
+const int failing_severities[] = {
+	[FAIL_ON_ERROR] = SEVERITY_ERROR, [FAIL_ON_WARNING] = SEVERITY_WARNING,
+	[FAIL_ON_NOTE] = SEVERITY_NOTE, [FAIL_ON_NEVER] = SEVERITY_ERROR + 1,
+};
+
+bool is_run_by_hook(const struct check_run *c)
 {
-	return !in->set.once && (in->set.if_ours || in_pre_commit() || in_git_hook());
+	return !c->set->once && (c->set->if_ours || in_pre_commit() || in_git_hook());
 }
 
 bool shows_tolerance(const struct check_run *c)
 {
-	return c->in->set.tolerance && !c->in->set.quiet;
+	return c->set->tolerance && !c->in->output.quiet;
 }
 
 int fail_severity(const struct check_run *c)
 {
 	const struct settings_file *f = settings_of_fail_on(c->nearest);
 
-	return failing_severities[f && !option_source(c->in, "fail-on") ? f->fail_on :
-	                                                                  c->in->set.fail_on];
+	return failing_severities[f && !c->set->has_fail_on ? f->fail_on : c->set->fail_on];
 }
 
 bool is_excluded(const struct check_run *c, const char *path)
@@ -30,25 +35,25 @@ bool is_excluded(const struct check_run *c, const char *path)
 	return real_path && settings_exclude(c->nearest, real_path, &who);
 }
 
-bool is_named_by_user(const struct invocation *in, const struct input *input)
+bool is_named_by_user(const struct check_run *c, const struct input *input)
 {
-	return input->named_by_user && !in->set.if_ours && !in_pre_commit();
+	return input->named_by_user && !c->set->if_ours && !in_pre_commit();
 }
 
 struct settings_file *settings_of_input(struct check_run *c, const char *path)
 {
-	return c->in->set.no_settings ? NULL : settings_for(&c->settings, path);
+	return c->in->input.no_settings ? NULL : settings_for(&c->settings, path);
 }
 
 const char *name_of_baseline(const struct check_run *c)
 {
 	const struct settings_file *f = settings_of_baseline(c->nearest);
 
-	if (c->in->set.once) /* it asks about a running cluster */
+	if (c->set->once) /* it asks about a running cluster */
 		return NULL;
-	if (c->in->set.write_baseline)
-		return c->in->set.write_baseline;
-	return c->in->set.baseline ? c->in->set.baseline : f ? f->baseline : NULL;
+	if (c->set->write_baseline)
+		return c->set->write_baseline;
+	return c->set->baseline ? c->set->baseline : f ? f->baseline : NULL;
 }
 
 bool has_baseline(const struct check_run *c)
@@ -58,7 +63,14 @@ bool has_baseline(const struct check_run *c)
 
 bool wants_manifests(const struct check_run *c)
 {
-	const struct options *set = &c->in->set;
+	return c->in->input.nodes || c->set->kustomize || c->set->kubernetes ||
+	       settings_of_nodes(c->nearest);
+}
 
-	return set->nodes || set->kustomize || set->kubernetes || settings_of_nodes(c->nearest);
+void report_unreadable(struct check_run *c, const char *path, const char *why)
+{
+	findings_unchecked(&c->findings, path, why);
+	if (strncmp(path, "--", 2) == 0)
+		why = arena_printf(&c->arena, "%s; options go before '--'", why);
+	findings_raise_status(&c->findings, report_read_error(path, why));
 }

@@ -4,18 +4,18 @@
 
 #include "check/run/repository_settings.h"
 #include "cli/check/affected_files_p.h"
+#include "cli/check/check_files_p.h"
 #include "cli/check/findings_output_p.h"
 #include "cli/check/manifest_check_p.h"
-#include "cli/command_p.h"
 #include "cli/inputs_p.h"
-#include "cli/options_p.h"
 #include "import/placement/imported.h"
 #include "io/long_task.h"
 #include "sql/sql.h"
 
 /* state of a run of `check` */
 struct check_run {
-	const struct invocation *in;
+	const struct input_request *in;
+	const struct check_options *set;
 	struct findings findings; /* with the exit status */
 	struct selection selection;
 	output_list outputs;
@@ -50,9 +50,9 @@ struct file_findings {
 	const bool *skipped; /* [shard] shards that --new-only skips, or NULL */
 };
 
-bool is_run_by_hook(const struct invocation *in);
+bool is_run_by_hook(const struct check_run *c);
 /* Returns whether a person named this file: it wasn't found in a directory or passed by a hook. */
-bool is_named_by_user(const struct invocation *in, const struct input *input);
+bool is_named_by_user(const struct check_run *c, const struct input *input);
 bool shows_tolerance(const struct check_run *c);
 /* Returns the value for `nearest`, which the functions below use. */
 struct settings_file *settings_of_input(struct check_run *c, const char *path);
@@ -66,5 +66,10 @@ bool has_baseline(const struct check_run *c);
  * repository would get findings for files that have nothing to do with faultline.
  */
 bool wants_manifests(const struct check_run *c);
+
+/* [enum fail_on] lowest severity that fails the run */
+extern const int failing_severities[];
+/* Reports an unreadable file, and where options go if its name looks like one. */
+void report_unreadable(struct check_run *c, const char *path, const char *why);
 
 #endif

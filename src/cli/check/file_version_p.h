@@ -2,6 +2,7 @@
 #ifndef CLI_CHECK_FILE_VERSION_P_H
 #define CLI_CHECK_FILE_VERSION_P_H
 
+#include "analysis/analysis.h"
 #include "base/work_limit.h"
 #include "cli/read_files_p.h"
 #include "git/git.h"

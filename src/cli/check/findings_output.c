@@ -6,11 +6,8 @@
 #include <string.h>
 
 #include "base/path.h"
-#include "check/run/repository_settings.h"
-#include "cli/command_p.h"
+#include "base/version.h"
 #include "cli/environment_p.h"
-#include "cli/options_p.h"
-#include "cli/version_p.h"
 #include "io/error_messages.h"
 #include "io/output_file.h"
 #include "io/progress.h"
@@ -37,10 +34,8 @@ static struct output_choice *find_target(const output_list *outputs,
 	return NULL;
 }
 
-int choose_outputs(const struct invocation *in, output_list *ret)
+int choose_outputs(const output_list *requested, output_list *ret)
 {
-	const output_list *requested = &in->set.outputs;
-
 	VEC_EACH(o, requested) {
 		struct output_choice *before = find_target(ret, o);
 
@@ -65,14 +60,9 @@ const struct output_choice *standard_output(const output_list *outputs)
 _Static_assert((int)FINDINGS_text == FORMAT_TEXT && (int)FINDINGS_json == FORMAT_JSON,
                "the formats of all commands");
 
-const int failing_severities[] = {
-	[FAIL_ON_ERROR] = SEVERITY_ERROR, [FAIL_ON_WARNING] = SEVERITY_WARNING,
-	[FAIL_ON_NOTE] = SEVERITY_NOTE, [FAIL_ON_NEVER] = SEVERITY_ERROR + 1,
-};
-
 /* ---- reports ---- */
 
-static void begin_report(struct findings *f, const struct options *set, int format,
+static void begin_report(struct findings *f, const struct output_options *set, int format,
                          struct findings_report r, FILE *out)
 {
 	/* output files have colors only with --color always */
@@ -87,7 +77,7 @@ static void begin_report(struct findings *f, const struct options *set, int form
 	vec_push(&f->reports, r);
 }
 
-void findings_begin(struct findings *f, const struct options *set, int format)
+void findings_begin(struct findings *f, const struct output_options *set, int format)
 {
 	bool is_text = format == FINDINGS_text || format == FINDINGS_gcc;
 
@@ -100,7 +90,8 @@ void findings_set_hook(struct findings *f)
 	f->reports.at[0].report.set.is_hook = true;
 }
 
-void findings_add(struct findings *f, const struct options *set, int format, const char *path)
+void findings_add(struct findings *f, const struct output_options *set, int format,
+                  const char *path)
 {
 	struct findings_report r = {.path = path};
 

@@ -2,9 +2,9 @@
 #ifndef CLI_CHECK_FINDINGS_OUTPUT_P_H
 #define CLI_CHECK_FINDINGS_OUTPUT_P_H
 
-#include "cli/command_p.h"
-#include "cli/options_p.h"
+#include "cli/output_options_p.h"
 #include "io/exit_status.h"
+#include "io/option_values.h"
 #include "io/output_file.h"
 #include "output/check/check_report.h"
 
@@ -13,7 +13,7 @@
  * environment, and for standard output the last option counts. Returns EXIT_USAGE after a message
  * if one file gets two formats.
  */
-int choose_outputs(const struct invocation *in, output_list *ret);
+int choose_outputs(const output_list *requested, output_list *ret);
 /* Returns the report for standard output, or NULL if no option sets it. */
 const struct output_choice *standard_output(const output_list *outputs);
 
@@ -23,6 +23,8 @@ const struct output_choice *standard_output(const output_list *outputs);
  */
 
 #define TEXT_CAP 200 /* maximum number of findings for a file in text */
+
+struct journal;
 
 struct findings {
 	VEC(struct findings_report {
@@ -42,14 +44,15 @@ static inline void findings_raise_status(struct findings *f, int status)
 	f->status = worse_status(f->status, status);
 }
 /* Begins the report to standard output. `format` is an index of findings_formats. */
-void findings_begin(struct findings *f, const struct options *set, int format);
+void findings_begin(struct findings *f, const struct output_options *set, int format);
 /* Makes the report on standard output as brief as a hook wants it. */
 void findings_set_hook(struct findings *f);
 /*
  * Adds a report to a file. `path` is borrowed. If the file can't be written, reports that and
  * continues without it.
  */
-void findings_add(struct findings *f, const struct options *set, int format, const char *path);
+void findings_add(struct findings *f, const struct output_options *set, int format,
+                  const char *path);
 /* Returns whether any report has this form: a finding for each shard, or merged findings. */
 bool findings_want(const struct findings *f, bool each_shard);
 /* Returns whether all reports are text, which shows at most TEXT_CAP findings for each file. */
@@ -65,8 +68,5 @@ void findings_file(struct findings *f, const struct checked_file *file,
 void findings_unchecked(struct findings *f, const char *name, const char *why);
 /* Ends the reports and prints their summaries. Returns the exit status, by --fail-on. */
 int findings_end(struct findings *f);
-
-/* [enum fail_on] lowest severity that fails the run */
-extern const int failing_severities[];
 
 #endif

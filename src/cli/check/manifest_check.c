@@ -1,8 +1,6 @@
 /* manifest_check - checks the Kubernetes manifests of a run, and the room for exported pods */
-
 #include "cli/check/manifest_check_p.h"
 
-#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 
@@ -11,7 +9,6 @@
 #include "base/shell_words.h"
 #include "check/run/repository_settings.h"
 #include "cli/check/file_version_p.h"
-#include "cli/command_p.h"
 #include "cli/manifest_nodes_p.h"
 #include "cli/read_files_p.h"
 #include "git/git.h"
@@ -44,7 +41,7 @@ int manifest_check_add(struct manifest_check *m, const char *path,
 	struct source source;
 	struct read_error error;
 
-	if (!read_input_file(&m->in->set, path, &source, &error))
+	if (!read_input_file(m->in, path, &source, &error))
 		return report_read_error(path, error.why);
 	struct checked_manifest *f = xcalloc(1, sizeof(*f));
 	CLEANUP(free_pointer) char *real = strcmp(path, "-") ? path_real(path) : NULL;
@@ -114,7 +111,7 @@ static void list_deleted(struct manifest_check *m, word_list *ret)
 
 	for (size_t i = 0; i < m->in->nwords; i++)
 		if (stat(m->in->words[i], &st) == 0 && S_ISDIR(st.st_mode))
-			git_list_deleted(m->in->set.new_only, m->in->words[i], &m->arena, ret);
+			git_list_deleted(m->new_only, m->in->words[i], &m->arena, ret);
 }
 
 /* Reads a deleted file into old[n]. Returns false if it is among the others: it was renamed. */
@@ -123,8 +120,8 @@ static bool read_deleted(struct manifest_check *m, const char *path, struct file
 {
 	CLEANUP(sb_release) struct strbuf why = {0};
 
-	if (file_version_at(&old[n], m->in->set.new_only, &(struct source){.name = path}, &m->arena,
-	                    &why) != GIT_FOUND)
+	if (file_version_at(&old[n], m->new_only, &(struct source){.name = path}, &m->arena, &why) !=
+	    GIT_FOUND)
 		return false;
 	const size_t len = old[n].source.len;
 
@@ -177,8 +174,8 @@ static int keep_new(struct manifest_check *m, struct manifest_group *g)
 			continue;
 		}
 		CLEANUP(sb_release) struct strbuf why = {0};
-		enum git_result answer = file_version_at(&old[i], m->in->set.new_only,
-		                                         &g->files.at[i]->source, &m->arena, &why);
+		enum git_result answer = file_version_at(&old[i], m->new_only, &g->files.at[i]->source,
+		                                         &m->arena, &why);
 
 		if (answer == GIT_FAILED)
 			status = report_read_error(old[i].name, sb_text(&why));
@@ -276,7 +273,7 @@ static int check_group(struct manifest_check *m, struct manifest_group *g)
 		if (g->has_unchanged)
 			manifests_add_former(g->all, source);
 	manifests_check(g->all);
-	if (m->in->set.new_only)
+	if (m->new_only)
 		status = keep_new(m, g);
 	sb_add_cluster(&nodes, g->nodes.cluster);
 	const char *nodes_text = arena_strdup(&m->arena, sb_text(&nodes));
@@ -399,20 +396,24 @@ static const char *describe_missing_pods(struct exported_room *r, const struct m
 	return NULL;
 }
 
-const struct room_report *find_exported_room(struct exported_room *r, const struct invocation *in,
+const struct room_report *find_exported_room(struct exported_room *r,
+                                             const struct input_request *in,
                                              const struct source *source, const struct model *m,
                                              struct work_limit *work_limit)
 {
 	bool ok = true;
 
 	/* the room is only known for the state in the export */
-	if (in->set.after || !manifest_has_room_to_check(source, is_file_of_nodes(in->set.nodes)) ||
-	    (in->set.nodes && manifest_nodes_read(&r->nodes, in, NULL) != EXIT_OK))
+	if (in->input.after || !manifest_has_room_to_check(source, is_file_of_nodes(in->input.nodes)) ||
+	    (in->input.nodes && manifest_nodes_read(&r->nodes, in, NULL) != EXIT_OK))
 		return NULL;
 	r->pods = manifests_new(r->nodes.cluster, &(struct manifest_options){
-		.members_needed = members_needed, .survive = in->set.survive, .work_limit = work_limit,
-		.running = true, .missing_pods = describe_missing_pods(r, m),
-	});
+												  .members_needed = members_needed,
+												  .survive = in->exports.survive,
+												  .work_limit = work_limit,
+												  .running = true,
+												  .missing_pods = describe_missing_pods(r, m),
+											  });
 	for (size_t i = 1; i < source_nfiles(source); i++)
 		ok &= manifests_add(r->pods, source_file(source, i), &r->diags);
 	if (!ok) /* the import has reported why */
@@ -421,13 +422,15 @@ const struct room_report *find_exported_room(struct exported_room *r, const stru
 	return manifests_room(r->pods, 0);
 }
 
-const struct room_report *check_exported_room(struct exported_room *r, const struct invocation *in,
+const struct room_report *check_exported_room(struct exported_room *r,
+                                              const struct input_request *in,
                                               const struct source *source, const struct model *m,
                                               struct work_limit *work_limit,
                                               struct diag_list *diags)
 {
-	const struct room_report *report =
-		in->command->checks_room ? find_exported_room(r, in, source, m, work_limit) : NULL;
+	const struct room_report *report = in->traits.checks_room ?
+	                                       find_exported_room(r, in, source, m, work_limit) :
+	                                       NULL;
 
 	if (report)
 		diag_append(diags, &r->diags, 0);

@@ -3,7 +3,6 @@
 #define CLI_CHECK_MANIFEST_CHECK_P_H
 
 #include "check/run/repository_settings.h"
-#include "cli/command_p.h"
 #include "cli/manifest_nodes_p.h"
 #include "kubernetes/kustomize/kustomizations.h"
 #include "output/check/workloads_report.h"
@@ -33,7 +32,10 @@ struct checked_manifest {
 };
 
 struct manifest_check {
-	const struct invocation *in;
+	const struct input_request *in;
+	const char *new_only; /* a git revision whose findings are left out, or NULL */
+	bool kustomize;       /* overlays must be built */
+	bool kubernetes;      /* overlays are built if Kustomize is installed */
 	struct work_limit *work_limit;
 	struct repository_settings *settings; /* NULL if they are ignored */
 	VEC(struct checked_manifest *) files;
@@ -87,11 +89,13 @@ struct exported_room {
 	struct diag_list diags;
 };
 /* Valid until `r` is released. Returns NULL if the source wasn't made from such exports. */
-const struct room_report *find_exported_room(struct exported_room *r, const struct invocation *in,
+const struct room_report *find_exported_room(struct exported_room *r,
+                                             const struct input_request *in,
                                              const struct source *source, const struct model *m,
                                              struct work_limit *work_limit);
 /* The same for commands that check the room. Adds the findings to `diags`. */
-const struct room_report *check_exported_room(struct exported_room *r, const struct invocation *in,
+const struct room_report *check_exported_room(struct exported_room *r,
+                                              const struct input_request *in,
                                               const struct source *source, const struct model *m,
                                               struct work_limit *work_limit,
                                               struct diag_list *diags);

@@ -18,7 +18,7 @@ static bool may_be_checked_manifest(struct check_run *c, const struct input *inp
 	c->nearest = settings_of_input(c, input->path);
 	if (input->more.len || !strcmp(path_file_name(input->path), SETTINGS_NAME))
 		return false;
-	return is_named_by_user(c->in, input) || (wants_manifests(c) && !is_excluded(c, input->path));
+	return is_named_by_user(c, input) || (wants_manifests(c) && !is_excluded(c, input->path));
 }
 
 static bool is_checked_manifest(struct check_run *c, const struct input *input, bool any_kind)
@@ -34,16 +34,14 @@ bool is_kustomization(const struct input *input)
 
 static bool is_named_custom_workload(const struct check_run *c, const struct input *input)
 {
-	return is_named_by_user(c->in, input) && !input->more.len &&
-	       is_custom_workload_file(input->path);
+	return is_named_by_user(c, input) && !input->more.len && is_custom_workload_file(input->path);
 }
 
 /* A file with only other resources, such as a Service, is no error beside a workload. */
 static bool checks_any_kind(struct check_run *c, const struct inputs *inputs)
 {
-	const struct options *set = &c->in->set;
-
-	if (set->nodes || set->kustomize || set->kubernetes || set->if_ours || in_pre_commit())
+	if (c->in->input.nodes || c->set->kustomize || c->set->kubernetes || c->set->if_ours ||
+	    in_pre_commit())
 		return true;
 	VEC_EACH(input, &inputs->all)
 		if (is_checked_manifest(c, input, false) || is_named_custom_workload(c, input))
@@ -56,8 +54,7 @@ static int add_if_manifest(struct check_run *c, const struct input *input)
 	if (!is_manifest_file(input->path, true) && !is_kustomization(input))
 		return EXIT_OK;
 	c->manifests.has_baseline |= has_baseline(c);
-	return manifest_check_add(&c->manifests, input->path, c->nearest,
-	                          is_named_by_user(c->in, input));
+	return manifest_check_add(&c->manifests, input->path, c->nearest, is_named_by_user(c, input));
 }
 
 /* ---- the other files of a repository, in a hook ---- */
@@ -130,14 +127,16 @@ static int add_unchanged_manifests(struct check_run *c)
 
 int check_manifests(struct check_run *c, const struct inputs *inputs)
 {
-	const struct options *set = &c->in->set;
 	int status = EXIT_OK;
 
-	if (set->outputs_directory || set->from.len || !checks_any_kind(c, inputs))
+	if (c->in->live.outputs_directory || c->in->exports.from.len || !checks_any_kind(c, inputs))
 		return EXIT_OK;
 	c->manifests.in = c->in;
+	c->manifests.new_only = c->set->new_only;
+	c->manifests.kustomize = c->set->kustomize;
+	c->manifests.kubernetes = c->set->kubernetes;
 	c->manifests.is_in_hook = c->affected.others.len > 0;
-	c->manifests.settings = set->no_settings ? NULL : &c->settings;
+	c->manifests.settings = c->in->input.no_settings ? NULL : &c->settings;
 	c->manifests.work_limit = &c->task.work_limit;
 	VEC_EACH(input, &inputs->all) {
 		if (!may_be_checked_manifest(c, input))

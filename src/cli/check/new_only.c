@@ -43,8 +43,9 @@ static int find_new_in_file(struct check_run *c, struct file_findings *f)
 	bool *unchanged[DIFF_SIDES] = {NULL}; /* [side][shard] */
 	CLEANUP(arena_release) struct arena arena = {0};
 	CLEANUP(sb_release) struct strbuf why = {0};
-	CLEANUP(file_version_release) struct file_version old = {.no_settings = c->in->set.no_settings};
-	enum git_result answer = file_version_at(&old, c->in->set.new_only, source, &arena, &why);
+	CLEANUP(file_version_release)
+	struct file_version old = {.no_settings = c->in->input.no_settings};
+	enum git_result answer = file_version_at(&old, c->set->new_only, source, &arena, &why);
 
 	if (answer == GIT_FAILED)
 		return report_read_error(old.name, sb_text(&why));
@@ -56,7 +57,7 @@ static int find_new_in_file(struct check_run *c, struct file_findings *f)
 	f->skipped = unchanged[DIFF_NEW];
 	run_rules(c, f, NULL);
 	if (was_valid) {
-		assume_unknowns_quietly(old.model, &c->in->set.assumed);
+		assume_unknowns_quietly(old.model, &c->in->input.assumed);
 		file_version_check(&old, unchanged[DIFF_OLD], &c->task.work_limit);
 		remove_known(old.model, &old.diags, f);
 	}
@@ -74,8 +75,7 @@ static int import_old_exports(struct check_run *c, const struct source *now,
 		const struct source *export = source_file(now, i);
 		CLEANUP(sb_release) struct strbuf why = {0};
 		CLEANUP(file_version_release) struct file_version old = {0};
-		enum git_result answer =
-			file_version_at(&old, c->in->set.new_only, export, &c->arena, &why);
+		enum git_result answer = file_version_at(&old, c->set->new_only, export, &c->arena, &why);
 		struct source copy;
 
 		if (answer == GIT_FAILED) {
@@ -124,7 +124,7 @@ static int find_new_in_exports(struct check_run *c, struct file_findings *f)
 
 static int find_since_revision(struct check_run *c, struct file_findings *f)
 {
-	if (c->in->set.new_only)
+	if (c->set->new_only)
 		return f->imported->any ? find_new_in_exports(c, f) : find_new_in_file(c, f);
 	run_rules(c, f, NULL);
 	return EXIT_OK;

@@ -313,7 +313,7 @@ static enum severity severity_of_unbuilt(const struct manifest_check *m,
 {
 	if (plan->content < CONTENT_WORKLOADS)
 		return SEVERITY_NOTE;
-	return plan->refused || !m->in->set.kustomize ? SEVERITY_WARNING : SEVERITY_ERROR;
+	return plan->refused || !m->kustomize ? SEVERITY_WARNING : SEVERITY_ERROR;
 }
 
 /* Returns an error of Kustomize without the words that have a path or a name. */
@@ -423,12 +423,11 @@ static int check_overlay(struct manifest_check *m, struct kustomization *overlay
 
 int apply_kustomizations(struct manifest_check *m)
 {
-	const struct options *set = &m->in->set;
-	const bool builds_if_possible = set->kubernetes && !set->new_only;
+	const bool builds_if_possible = m->kubernetes && !m->new_only;
 	CLEANUP(vec_release) kustomization_list overlays = {0};
 	int status = EXIT_OK;
 
-	m->builds = set->kustomize || (builds_if_possible && kustomize_is_installed());
+	m->builds = m->kustomize || (builds_if_possible && kustomize_is_installed());
 	m->lacks_kustomize = builds_if_possible && !m->builds;
 	VEC_EACH(f, &m->files)
 		if ((*f)->real_path)

@@ -52,9 +52,9 @@ bool wants_merged_findings(const struct check_run *c)
 
 void run_rules(struct check_run *c, struct file_findings *f, struct file_findings *by_shard)
 {
-	enum check_detail detail = c->in->set.new_only || has_baseline(c) ? CHECK_EACH_SHARD :
-	                           wants_merged_findings(c)               ? CHECK_MERGED :
-	                                                                    CHECK_UNIDENTIFIED;
+	enum check_detail detail = c->set->new_only || has_baseline(c) ? CHECK_EACH_SHARD :
+	                           wants_merged_findings(c)            ? CHECK_MERGED :
+	                                                                 CHECK_UNIDENTIFIED;
 	struct file_findings *const forms[] = {f, by_shard};
 	CLEANUP(vec_release) ignore_comment_list ignore_comments = {0};
 	size_t cap = f->diags.cap;
@@ -96,14 +96,15 @@ void advise_file(struct file_findings *f)
 int begin_evaluation(struct check_run *c, struct file_findings *f, struct evaluation *ret)
 {
 	/* `watch --once` asks for the current state of a placement, too */
-	const struct scenario *exported_state =
-		f->imported->any || c->in->set.once ? find_as_found_scenario(f->file.model) : NULL;
+	const struct scenario *exported_state = f->imported->any || c->set->once ?
+	                                            find_as_found_scenario(f->file.model) :
+	                                            NULL;
 
 	*ret = (struct evaluation){.engine = engine_new(f->file.model)};
 	int status = create_start_state(c->in, ret->engine, exported_state, &ret->start);
 	if (status != EXIT_OK)
 		return status;
-	if (ret->start.ignores_as_found && !c->in->set.quiet)
+	if (ret->start.ignores_as_found && !c->in->output.quiet)
 		note_ignored_as_found(f->file.source, f->imported, f->file.model,
 		                      fix_for_as_found(c->in));
 	f->file.analysis = create_start_analysis(ret->engine, &ret->start);
@@ -111,7 +112,7 @@ int begin_evaluation(struct check_run *c, struct file_findings *f, struct evalua
 	work_set_progress(&c->task.work_limit, "checking files", c->nchecked, c->ninputs);
 	if (ret->start.found) {
 		export_status_compute(f->file.analysis, ret->start.found, &ret->now);
-		ret->now.after = ret->start.more ? c->in->set.after : NULL;
+		ret->now.after = ret->start.more ? c->in->input.after : NULL;
 		ret->now.scenario = f->imported->any ? NULL : AS_FOUND;
 		f->file.now = &ret->now;
 		f->healthy = ret->start.more ? NULL : analysis_new(ret->engine);

@@ -8,11 +8,8 @@
 #include "base/shell_words.h"
 #include "base/text.h"
 #include "check/run/repository_settings.h"
-#include "cli/command_p.h"
-#include "cli/environment_options_p.h"
 #include "cli/environment_p.h"
 #include "cli/inputs_p.h"
-#include "cli/options_p.h"
 #include "io/error_messages.h"
 #include "io/exit_status.h"
 #include "io/progress.h"
@@ -82,25 +79,15 @@ static void add_limit(struct strbuf *sb, const struct shown_settings *s, const c
 		sb_addc(sb, '-');
 }
 
-static void show_option(const struct shown_settings *s, const struct option_row *row)
+static void show_option(const struct shown_settings *s, const struct shown_option *option)
 {
-	const void *field = (const char *)&s->in->set + row->offset;
 	CLEANUP(sb_release) struct strbuf value = {0};
 
-	if (row->kind == OPTION_FLAG)
-		sb_add(&value, *(const bool *)field ? "yes" : "no");
-	else if (row->kind == OPTION_CHOICE)
-		sb_add(&value, row->choices[*(const int *)field - row->first]);
-	else if ((row->kind == OPTION_TEXT || row->kind == OPTION_TIME ||
-	          row->kind == OPTION_SHARE) &&
-	         *(const char *const *)field)
-		sb_add(&value, *(const char *const *)field);
-	else if (row->kind == OPTION_LIST && ((const word_list *)field)->len)
-		VEC_EACH(word, (const word_list *)field)
-			sb_addf(&value, "%s%s", value.len ? " " : "", *word);
+	if (option->value)
+		sb_add(&value, option->value);
 	else
-		add_limit(&value, s, row->name);
-	show_setting(row->name, sb_text(&value), source_names[option_source(s->in, row->name)]);
+		add_limit(&value, s, option->name);
+	show_setting(option->name, sb_text(&value), source_names[option->source]);
 }
 
 /* ---- files ---- */
@@ -110,7 +97,7 @@ static void show_manifest_settings(const struct shown_settings *s, const struct 
 {
 	const struct settings_file *nodes = settings_of_nodes(f);
 
-	if (nodes && !option_source(s->in, "nodes"))
+	if (nodes && !s->in->input.nodes)
 		show_setting_in_file("nodes", nodes->parsed.nodes.text, nodes->source.name,
 		                     nodes->parsed.nodes.pos.line);
 	for (; f; f = f->parent)
@@ -142,8 +129,9 @@ static void show_rule(const struct policy_rule *r)
 
 static void show_file(const struct shown_settings *s, const char *name)
 {
-	const struct settings_file *nearest =
-		s->in->set.no_settings ? NULL : settings_for(s->settings, name);
+	const struct settings_file *nearest = s->in->input.no_settings ?
+	                                          NULL :
+	                                          settings_for(s->settings, name);
 	const struct settings_file *who = nearest;
 	CLEANUP(free_pointer) char *path = path_in_real_directory(name);
 	const struct scalar *exclude = path ? settings_exclude(nearest, path, &who) : NULL;
@@ -152,13 +140,13 @@ static void show_file(const struct shown_settings *s, const char *name)
 	sb_add_file_name(&head, name);
 	fprintf(text_output(), "%s:\n", sb_text(&head));
 	const struct settings_file *f = settings_of_fail_on(nearest);
-	if (f && !option_source(s->in, "fail-on"))
+	if (f && !s->set->has_fail_on)
 		show_setting_in_file("fail-on", fail_words[f->fail_on], f->source.name,
 		                     f->parsed.fail_on.pos.line);
-	else if (!option_source(s->in, "fail-on"))
+	else if (!s->set->has_fail_on)
 		show_setting("fail-on", fail_words[FAIL_ON_ERROR], source_names[SOURCE_NONE]);
 	f = settings_of_baseline(nearest);
-	if (f && !option_source(s->in, "baseline"))
+	if (f && !s->set->baseline)
 		show_setting_in_file("baseline", f->baseline, f->source.name, f->parsed.baseline.pos.line);
 	show_manifest_settings(s, nearest);
 	if (nearest && path) {
@@ -186,7 +174,7 @@ static void show_file(const struct shown_settings *s, const char *name)
 int show_settings(const struct shown_settings *s, const struct inputs *inputs)
 {
 	progress_hide();
-	for (size_t i = 0; i < inputs->all.len && !s->in->set.no_settings; i++)
+	for (size_t i = 0; i < inputs->all.len && !s->in->input.no_settings; i++)
 		settings_for(s->settings, inputs->all.at[i].path);
 	int status = EXIT_OK;
 
@@ -198,16 +186,16 @@ int show_settings(const struct shown_settings *s, const struct inputs *inputs)
 		if (f->diags.errors)
 			status = worse_status(status, EXIT_FINDINGS);
 		diagnostics_text(text_output(), &f->source, &f->diags,
-		                 color_wanted(s->in->set.color, stdout));
+		                 color_wanted(s->in->output.color, stdout));
 	}
 	puts("for all files:");
 	/* settings files can set --fail-on, so it is shown for each file */
-	const char *left_out = option_source(s->in, "fail-on") ? "show-settings" : "show-settings fail-on";
-	for (const struct option_row *row = s->in->command->options; row->name; row++)
-		if (row->kind == OPTION_OUTPUT)
-			show_outputs(s, row->name);
-		else if (!words_contain(left_out, row->name))
-			show_option(s, row);
+	const char *left_out = s->set->has_fail_on ? "show-settings" : "show-settings fail-on";
+	VEC_EACH(option, s->options)
+		if (!strcmp(option->name, "format"))
+			show_outputs(s, option->name);
+		else if (!words_contain(left_out, option->name))
+			show_option(s, option);
 	for (size_t i = 0; i < inputs->all.len; i++)
 		show_file(s, inputs->all.at[i].path);
 	if (!s->in->nwords)

@@ -5,14 +5,15 @@
 #include "check/rule_list.h"
 #include "check/run/repository_settings.h"
 #include "check/suppress.h"
-#include "cli/command_p.h"
+#include "cli/check/check_files_p.h"
 #include "cli/inputs_p.h"
-#include "cli/options_p.h"
 #include "sql/sql.h"
 
 /* the parsed options */
 struct shown_settings {
-	const struct invocation *in;
+	const struct input_request *in;
+	const struct check_options *set;
+	const shown_options *options;
 	const output_list *outputs;
 	const struct selection *selection;
 	const struct sql_limits *rules;

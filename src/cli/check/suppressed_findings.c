@@ -2,10 +2,8 @@
  * suppressed_findings - removes suppressed findings for the explorer and for other versions of a
  * file
  */
-#include "check/missed_requirements.h"
 #include "check/run/repository_settings.h"
 #include "cli/check/suppressed_findings_p.h"
-#include "loader/rewrite/rewrite.h"
 #include "yaml/ignore_comments.h"
 
 /* Removes suppressed findings, also from those that the explorer shows. */
@@ -27,22 +25,9 @@ void remove_suppressed_findings(const struct source *source, size_t prefix, bool
 		settings_apply(nearest, source, prefix, &all, diags, &suppressed);
 }
 
-static void suppress(void *with, struct diag_list *diags)
+void suppressed_findings_filter(void *with, struct diag_list *diags)
 {
 	const struct source *source = with;
 
 	remove_suppressed_findings(source, 0, *source->name != '<', diags);
-}
-
-static void find(void *with, struct engine *e, struct diag_list *ret)
-{
-	check_missed_requirements(e, suppress, with, ret);
-}
-
-struct ui_checker requirements_checker(const struct source *source)
-{
-	return (struct ui_checker){.with = (void *)source,
-	                           .find = find,
-	                           .suppress = suppress,
-	                           .text = rewrite_text_of_model(source)};
 }

@@ -6,7 +6,7 @@
 #define CLI_CHECK_SUPPRESSED_FINDINGS_P_H
 
 #include "base/diag.h"
-#include "ui/ui.h"
+#include "yaml/source.h"
 
 /*
  * Removes the findings that comments in the file suppress and, with `settings`, applies the current
@@ -14,8 +14,10 @@
  */
 void remove_suppressed_findings(const struct source *source, size_t prefix, bool settings,
                                 struct diag_list *diags);
-
-/* Finds the requirements that a file misses, by the rules of `check`. `source` is borrowed. */
-struct ui_checker requirements_checker(const struct source *source);
+/*
+ * A callback that removes the suppressed findings of a file. `with` is its struct source. Settings
+ * don't apply to standard input and built-in files.
+ */
+void suppressed_findings_filter(void *with, struct diag_list *diags);
 
 #endif

@@ -33,7 +33,7 @@ void note_skipped_file(struct check_run *c, const char *path, const struct sourc
 
 	if (has_workload)
 		vec_push(&c->skipped_manifests, path);
-	if (!is_run_by_hook(c->in))
+	if (!is_run_by_hook(c))
 		return;
 	if (has_workload ||
 	    (manifest_is_recognized(source, true) && manifest_has_custom_workload(source)))
@@ -140,12 +140,12 @@ void print_unchecked(struct check_run *c)
 	if (c->skipped_load)
 		print_note("--load was not checked for services without 'survive'; to check them, list "
 		           "failures, such as 'survive: {load: [node]}'");
-	if (is_run_by_hook(c->in))
+	if (is_run_by_hook(c))
 		print_line_of_hook(c);
 	else
 		print_advice(c);
-	if (c->checked_manifests && (c->in->set.after || c->in->set.load.text))
+	if (c->checked_manifests && (c->in->input.after || c->in->input.load.text))
 		print_note("%s has no effect on Kubernetes manifests; to try failures, run: "
 		           "faultline whatif FILE kill zone-1",
-		           c->in->set.after ? "--after" : "--load");
+		           c->in->input.after ? "--after" : "--load");
 }

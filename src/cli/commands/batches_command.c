@@ -4,10 +4,9 @@
 #include "advice/adviser.h"
 #include "cli/command_input_p.h"
 #include "cli/command_p.h"
-#include "cli/environment_p.h"
 #include "cli/level_and_service_options_p.h"
 #include "cli/options_p.h"
-#include "engine/harm.h"
+#include "cli/shared_options_p.h"
 #include "io/error_messages.h"
 #include "io/exit_status.h"
 #include "output/batches/batches_report.h"
@@ -15,11 +14,21 @@
 /* The first one is the default, and the others follow enum target. */
 static const char *const keep_words[] = {"all", "writes", "reads", "data", NULL};
 
-static const struct option_row batches_options[] = {
+struct batches_options {
+	const char *level, *service;
+	int keep; /* 1 + enum target, or 0 for all */
+	uint64_t headroom;
+	struct time_option pause;
+	bool partial;
+	int fail_on; /* enum fail_on_outage */
+};
+#define OWN_OPTIONS struct batches_options
+
+static const struct option_row option_rows[] = {
 	TABLE_FORMAT_ROW,
 	OPTION_ROW('l', "level", OPTION_TEXT, level, .argument = "LEVEL",
                .help = "level to drain, or 'shared' (default: the lowest level)"),
-	OPTION_ROW('k', "keep", OPTION_CHOICE, target, .choices = keep_words,
+	OPTION_ROW('k', "keep", OPTION_CHOICE, keep, .choices = keep_words,
                .help = "protect only this, and accept any pause (default: all, as 'can' does)"),
 	OPTION_ROW(
 		'n', "headroom", OPTION_NUMBER, headroom, .argument = "N", .most = MAINTENANCE_MAX_HEADROOM,
@@ -40,55 +49,46 @@ static const struct option_row batches_options[] = {
 };
 
 /* A domain about which we can't tell counts as an outage and as a loss. */
-static bool fails(const struct invocation *in, const struct batches_facts *f)
+static bool fails(const struct batches_options *set, const struct batches_facts *f)
 {
-	const struct batches *b = f->batches;
-	const struct model *m = engine_model(f->engine);
-	bool lost = false;
-
-	ARRAY_EACH(u, b->undrainable, b->nundrainable) {
-		lost |= u->loss.when == LOST_UNCERTAIN;
-		if (u->loss.shard == NO_SHARD)
-			continue;
-		const struct outcome *then = evaluate_outcome(f->engine, u->loss.transition);
-
-		lost |= shard_harm_unaccepted(m, model_service_of(m, u->loss.shard), then) >=
-		        HARM_RECENT_WRITES;
-	}
-	return (in->set.fail_on_outage == FAIL_ON_OUTAGE && b->nundrainable) ||
-	       (in->set.fail_on_outage == FAIL_ON_LOSS && lost);
+	if (set->fail_on == FAIL_ON_LOSS)
+		return batches_may_lose_data(f->batches, f->engine);
+	return set->fail_on == FAIL_ON_OUTAGE && f->batches->nundrainable;
 }
 
-static int check(struct invocation *in)
+static int check(const struct invocation *call)
 {
-	if (in->set.pause.text && in->set.target)
+	const struct batches_options *set = call->options;
+
+	if (set->pause.text && set->keep)
 		return report_usage_error("--keep %s accepts any pause; leave out --pause or --keep",
-		                          keep_words[in->set.target]);
-	return require_one_file(in);
+		                          keep_words[set->keep]);
+	return require_one_file(call);
 }
 
-static int answer(const struct invocation *in, struct command_input *s)
+static int answer(const struct input_request *in, const void *options, struct command_input *s)
 {
+	const struct batches_options *set = options;
 	struct batches_question q = batches_default_question(model_lowest_level(s->model));
 	CLEANUP(batches_release) struct batches b = {0};
 	const struct batches_report r = {
-		s->source.name, {analysis_engine(s->analysis), &q, &b}, s->now, look_of_text(&in->set)};
-	int status = level_option(in, s->model, &q.level);
+		s->source.name, {analysis_engine(s->analysis), &q, &b}, s->now, look_of_text(&in->output)};
+	int status = level_option(set->level, s->model, &q.level);
 
 	if (status == EXIT_OK)
-		status = service_option(in, s->model, &q.protects.service);
+		status = service_option(set->service, s->model, &q.protects.service);
 	if (status != EXIT_OK)
 		return status;
-	if (in->set.target)
-		q.protects.keep = (enum target)(in->set.target - 1);
-	if (in->set.pause.text)
-		q.pause = in->set.pause.value;
-	q.protects.partial = in->set.partial;
-	q.headroom = (uint32_t)in->set.headroom;
+	if (set->keep)
+		q.protects.keep = (enum target)(set->keep - 1);
+	if (set->pause.text)
+		q.pause = set->pause.value;
+	q.protects.partial = set->partial;
+	q.headroom = (uint32_t)set->headroom;
 	analysis_batches(s->analysis, &q, &b);
 	advise_batches(s->analysis, &q, &b);
-	batches_print(s->out, (enum format)in->set.format, &r);
-	return fails(in, &r.facts) ? EXIT_FINDINGS : EXIT_OK;
+	batches_print(s->out, (enum format)in->output.format, &r);
+	return fails(set, &r.facts) ? EXIT_FINDINGS : EXIT_OK;
 }
 
 const struct command batches_command = {
@@ -104,9 +104,10 @@ const struct command batches_command = {
 		"that can't be drained even alone are listed with the reason.\n\n"
 		"FILE can be '-' for standard input, or exports of a running cluster. What was down in them,\n"
 		"or in the scenario 'as-found', is down from the start; with '--after heal' it is not.\n",
-	.options = batches_options,
-	.needs = NEEDS_ANALYSIS,
-	.starts_as_found = true,
+	.options = option_rows,
+	.options_size = sizeof(OWN_OPTIONS),
+	.traits.needs = NEEDS_ANALYSIS,
+	.traits.starts_as_found = true,
 	.check = check,
 	.answer = answer,
 };

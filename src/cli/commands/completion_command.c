@@ -4,11 +4,11 @@
  * The scripts only call the hidden command 'complete', see cli/complete_line_p.h. If faultline was
  * typed with a path, they call that program, otherwise the installed one.
  */
-
 #include <stdio.h>
 #include <string.h>
 
 #include "cli/command_p.h"
+#include "cli/shared_options_p.h"
 #include "io/error_messages.h"
 #include "io/exit_status.h"
 
@@ -75,8 +75,9 @@ static const char fish_script[] =
 	"end\n"
 	"complete -c faultline -f -a '(__faultline_offer)'\n";
 
-static int run(const struct invocation *in)
+static int run(const struct invocation *call)
 {
+	const struct input_request *in = call->request;
 	static const struct {
 		const char *shell, *script;
 	} scripts[] = {{"bash", bash_script}, {"zsh", zsh_script}, {"fish", fish_script}};

@@ -4,9 +4,9 @@
 #include "analysis/survive/survive.h"
 #include "cli/command_input_p.h"
 #include "cli/command_p.h"
-#include "cli/environment_p.h"
 #include "cli/level_and_service_options_p.h"
 #include "cli/options_p.h"
+#include "cli/shared_options_p.h"
 #include "io/error_messages.h"
 #include "io/exit_status.h"
 #include "model/names.h"
@@ -14,7 +14,15 @@
 
 #define MAX_DEFAULT 3
 
-static const struct option_row cuts_options[] = {
+struct cuts_options {
+	const char *service, *shard, *levels;
+	int target;        /* 1 + enum target, or 0 if not set */
+	uint64_t failures; /* 0 if not set */
+	bool count;
+};
+#define OWN_OPTIONS struct cuts_options
+
+static const struct option_row option_rows[] = {
 	TABLE_FORMAT_ROW,
 	OPTION_ROW('s', "service", OPTION_TEXT, service, .argument = "SERVICE",
                .help = "only this service"),
@@ -35,18 +43,19 @@ static const struct option_row cuts_options[] = {
 	OPTIONS_END,
 };
 
-static int answer(const struct invocation *in, struct command_input *s)
+static int answer(const struct input_request *in, const void *options, struct command_input *s)
 {
+	const struct cuts_options *set = options;
 	struct cuts_report r = {.file = s->source.name,
-	                        .look = look_of_text(&in->set),
-	                        .target = (enum target)(in->set.target ? in->set.target - 1 : 0),
-	                        .count_only = in->set.count,
-	                        .shard = in->set.shard,
-	                        .max = in->set.failures ? (uint32_t)in->set.failures : MAX_DEFAULT};
-	int status = levels_option(in, s->model, &r.levels);
+	                        .look = look_of_text(&in->output),
+	                        .target = (enum target)(set->target ? set->target - 1 : 0),
+	                        .count_only = set->count,
+	                        .shard = set->shard,
+	                        .max = set->failures ? (uint32_t)set->failures : MAX_DEFAULT};
+	int status = levels_option(set->levels, s->model, &r.levels);
 
 	if (status == EXIT_OK)
-		status = service_option(in, s->model, &r.service);
+		status = service_option(set->service, s->model, &r.service);
 	if (status != EXIT_OK)
 		return status;
 	bool has_shard = !r.shard;
@@ -56,8 +65,8 @@ static int answer(const struct invocation *in, struct command_input *s)
 	if (!has_shard)
 		return report_argument_error("%s has no shard '%s'",
 		                             r.service == NO_SERVICE ? "the file" : "the service", r.shard);
-	r.all_targets = r.max == 1 && !in->set.target && !r.count_only;
-	cuts_print(s->out, (enum format)in->set.format, s->analysis, &r);
+	r.all_targets = r.max == 1 && !set->target && !r.count_only;
+	cuts_print(s->out, (enum format)in->output.format, s->analysis, &r);
 	return EXIT_OK;
 }
 
@@ -75,8 +84,9 @@ const struct command cuts_command = {
 		"JSON lists every shard. FILE can be '-' for standard input.\n\n"
 		"JSON lists at most 10,000 sets per shard; 'listed' shows whether there are more, and\n"
 		"'counts' gives the total. CSV lists all of them.\n",
-	.options = cuts_options,
-	.needs = NEEDS_ANALYSIS,
+	.options = option_rows,
+	.options_size = sizeof(OWN_OPTIONS),
+	.traits.needs = NEEDS_ANALYSIS,
 	.check = require_one_file,
 	.answer = answer,
 };

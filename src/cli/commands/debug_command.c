@@ -6,15 +6,16 @@
 
 #include "cli/command_input_p.h"
 #include "cli/command_p.h"
+#include "cli/shared_options_p.h"
 #include "engine/state.h"
 #include "io/exit_status.h"
 #include "io/text_output.h"
 
-static int answer(const struct invocation *in, struct command_input *s)
+static int answer(const struct input_request *in, const void *options, struct command_input *s)
 {
 	CLEANUP(sb_release) struct strbuf text = {0};
 
-	(void)in;
+	(void)in, (void)options;
 	for (size_t i = 0; i < s->steps.len; i++)
 		state_step(s->state, &s->steps.at[i], NULL);
 	sb_add_state(&text, s->state);
@@ -35,7 +36,7 @@ const struct command debug_command = {
 		"Prints the domains, shards, states and situations that the engine has after these steps.\n",
 	.options = no_options,
 	.hidden = true,
-	.needs = NEEDS_STEPS,
-	.more_words = true,
+	.traits.needs = NEEDS_STEPS,
+	.traits.more_words = true,
 	.answer = answer,
 };

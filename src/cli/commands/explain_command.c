@@ -10,12 +10,18 @@
 #include "cli/file_arguments_p.h"
 #include "cli/options_p.h"
 #include "cli/read_files_p.h"
+#include "cli/shared_options_p.h"
 #include "io/error_messages.h"
 #include "io/exit_status.h"
 #include "io/text_output.h"
 #include "output/explain/about.h"
 #include "output/explain/assumptions.h"
 #include "output/rules/rules_report.h"
+
+struct explain_options {
+	bool commands;
+};
+#define OWN_OPTIONS struct explain_options
 
 static int unknown_code(const char *code)
 {
@@ -34,7 +40,8 @@ static bool is_code(const char *word)
 	return rule_by_code(word) != NULL;
 }
 
-static int explain_files(const struct invocation *in, const struct files *files)
+static int explain_files(const struct input_request *in, const struct explain_options *set,
+                         const struct files *files)
 {
 	CLEANUP(command_input_release) struct command_input s = {0};
 	CLEANUP(arena_release) struct arena arena = {0};
@@ -42,8 +49,8 @@ static int explain_files(const struct invocation *in, const struct files *files)
 
 	if (status != EXIT_OK)
 		return status;
-	const char *words = files_to_shell_words(&in->set, files, &arena);
-	if (in->set.commands) {
+	const char *words = files_to_shell_words(in, files, &arena);
+	if (set->commands) {
 		assumptions_script(text_output(), words, s.model);
 		return status;
 	}
@@ -52,8 +59,10 @@ static int explain_files(const struct invocation *in, const struct files *files)
 	return status;
 }
 
-static int run(const struct invocation *in)
+static int run(const struct invocation *call)
 {
+	const struct input_request *in = call->request;
+	const struct explain_options *set = call->options;
 	int worst = EXIT_OK;
 
 	if (!in->nwords)
@@ -62,7 +71,7 @@ static int run(const struct invocation *in)
 		if (!is_code(in->words[i]) && strcmp(in->words[i], "-") != 0 &&
 		    !strchr(in->words[i], '/') && access(in->words[i], F_OK) != 0)
 			return unknown_code(in->words[i]);
-		else if (in->set.commands && is_code(in->words[i]))
+		else if (set->commands && is_code(in->words[i]))
 			return report_usage_error("--commands needs a file, not the code '%s'", in->words[i]);
 	for (size_t i = 0, n = 1; i < in->nwords; i += n) {
 		int status = EXIT_OK;
@@ -75,14 +84,14 @@ static int run(const struct invocation *in)
 			rule_text(stdout, rule_by_code(in->words[i]));
 		} else {
 			n = count_exports(in->words + i, in->nwords - i);
-			status = explain_files(in, &(struct files){in->words + i, n});
+			status = explain_files(in, set, &(struct files){in->words + i, n});
 		}
 		worst = status > worst ? status : worst;
 	}
 	return worst;
 }
 
-static const struct option_row explain_options[] = {
+static const struct option_row option_rows[] = {
 	OPTION_ROW(0, "commands", OPTION_FLAG, commands,
                .help = "print only a script that reads the assumed settings from the real cluster"),
 	TEXT_FORMAT_ROW,
@@ -104,7 +113,8 @@ const struct command explain_command = {
 		"answers.\n\n"
 		"--commands prints a script that reads the assumed settings from the real cluster. Run\n"
 		"it, and pass its output to 'check', which warns about each difference.\n",
-	.allows_no_shards = true,
-	.options = explain_options,
+	.traits.allows_no_shards = true,
+	.options = option_rows,
+	.options_size = sizeof(OWN_OPTIONS),
 	.run = run,
 };

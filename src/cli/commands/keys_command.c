@@ -1,48 +1,55 @@
 /* keys_command - `faultline keys`, to list the explorer's keys */
-
 #include <stdio.h>
 
 #include "cli/command_input_p.h"
 #include "cli/command_p.h"
 #include "cli/environment_p.h"
 #include "cli/options_p.h"
+#include "cli/shared_options_p.h"
 #include "cli/user_preferences_p.h"
 #include "io/error_messages.h"
 #include "io/exit_status.h"
 #include "io/text_output.h"
 #include "output/check/diagnostics.h"
 
-static const struct option_row keys_options[] = {
+struct keys_options {
+	bool check_keys;
+};
+#define OWN_OPTIONS struct keys_options
+
+static const struct option_row option_rows[] = {
 	OPTION_ROW(0, "check", OPTION_FLAG, check_keys,
                .help = "check config.yaml for errors and key conflicts"),
 	TEXT_FORMAT_ROW,
 	OPTIONS_END,
 };
 
-static int check(const struct invocation *in, struct user_preferences *p)
+static int check(const struct input_request *in, struct user_preferences *p)
 {
 	if (p->why)
 		return report_read_error(p->path, p->why);
 	if (p->diags.errors)
-		return report_invalid_file(&in->set, &p->source, &p->diags);
+		return report_invalid_file(&in->output, &p->source, &p->diags);
 	if (p->diags.all.len)
 		diagnostics_text(text_output(), &p->source, &p->diags,
-		                 color_wanted(in->set.color, stdout));
+		                 color_wanted(in->output.color, stdout));
 	if (p->path)
 		fprintf(text_output(), p->found ? "%s: no mistakes\n" : "%s: not found; default keys are used\n",
 		       p->path);
 	return EXIT_OK;
 }
 
-static int run(const struct invocation *in)
+static int run(const struct invocation *call)
 {
+	const struct input_request *in = call->request;
+	const struct keys_options *set = call->options;
 	CLEANUP(user_preferences_release) struct user_preferences p = {0};
 	CLEANUP(sb_release) struct strbuf text = {0}, problem = {0};
 
 	if (in->nwords)
 		return report_usage_error("keys takes no arguments");
 	user_preferences_read(&p);
-	if (in->set.check_keys)
+	if (set->check_keys)
 		return check(in, &p);
 	ui_keys_text(&text, p.wants.commands);
 	fputs(sb_text(&text), text_output());
@@ -63,6 +70,7 @@ const struct command keys_command = {
 		"  theme: high-contrast          # auto, dark, light, mono\n"
 		"  colors: {at-risk: 214 bold}\n"
 		"  keys: {matrix: V, undo: [u, U], name: []}\n",
-	.options = keys_options,
+	.options = option_rows,
+	.options_size = sizeof(OWN_OPTIONS),
 	.run = run,
 };

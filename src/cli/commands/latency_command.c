@@ -6,34 +6,35 @@
 #include "analysis/latency/inner_latency.h"
 #include "cli/command_input_p.h"
 #include "cli/command_p.h"
-#include "cli/environment_p.h"
-#include "cli/level_and_service_options_p.h"
+#include "cli/left_out_services_p.h"
 #include "cli/options_p.h"
+#include "cli/shared_options_p.h"
 #include "io/exit_status.h"
 #include "output/latency/latency_report.h"
 
-static const struct option_row latency_options[] = {
+static const struct option_row option_rows[] = {
 	TABLE_FORMAT_ROW,
 	TOPOLOGY_ROW,
 	COMMON_ROWS(USES_ALL & ~(USES_LOAD | USES_BUDGET)),
 	OPTIONS_END,
 };
 
-static int answer(const struct invocation *in, struct command_input *s)
+static int answer(const struct input_request *in, const void *options, struct command_input *s)
 {
 	struct engine *e = state_engine(s->state);
 	CLEANUP(free_pointer) struct shard_latency *now = latency_compute_all(e, s->state);
-	struct shard_latency *before = in->set.after ? latency_compute_all(s->engine, NULL) : NULL;
-	struct latency_report r = {s->source.name, engine_model(e),          now,      before,
-	                           in->set.after,  look_of_text(&in->set), s->state, s->model};
+	struct shard_latency *before = in->input.after ? latency_compute_all(s->engine, NULL) : NULL;
+	struct latency_report r = {s->source.name,  engine_model(e),           now,      before,
+	                           in->input.after, look_of_text(&in->output), s->state, s->model};
 
-	if (in->set.format == FORMAT_TEXT) { /* the other formats list the parts of services */
+	(void)options;
+	if (in->output.format == FORMAT_TEXT) { /* the other formats list the parts of services */
 		latency_include_inner(r.model, now);
 		if (before)
 			latency_include_inner(s->model, before);
 	}
-	latency_print(s->out, (enum format)in->set.format, &r);
-	if (in->set.format == FORMAT_CSV) /* the other formats say it themselves */
+	latency_print(s->out, (enum format)in->output.format, &r);
+	if (in->output.format == FORMAT_CSV) /* the other formats say it themselves */
 		note_chosen_machines(s->model, NO_SERVICE);
 	free(before);
 	return EXIT_OK;
@@ -53,8 +54,8 @@ const struct command latency_command = {
 		"before and after the actions. Text shows the median and the slowest shard of each service;\n"
 		"JSON has every shard, with null where no latency is known. FILE can be '-' for standard\n"
 		"input.\n",
-	.options = latency_options,
-	.needs = NEEDS_STATE,
+	.options = option_rows,
+	.traits.needs = NEEDS_STATE,
 	.check = require_one_file,
 	.answer = answer,
 };

@@ -4,9 +4,9 @@
 #include "analysis/odds/odds.h"
 #include "cli/command_input_p.h"
 #include "cli/command_p.h"
-#include "cli/environment_p.h"
 #include "cli/level_and_service_options_p.h"
 #include "cli/options_p.h"
+#include "cli/shared_options_p.h"
 #include "io/error_messages.h"
 #include "io/exit_status.h"
 #include "output/odds/loss_report.h"
@@ -16,7 +16,14 @@
 #define MAX_TOP 100000000
 #define MAX_SEED 999999999
 
-static const struct option_row odds_options[] = {
+struct odds_options {
+	int target;                   /* enum target */
+	uint64_t top, failures, seed; /* 0 if not set */
+	const char *level;
+};
+#define OWN_OPTIONS struct odds_options
+
+static const struct option_row option_rows[] = {
 	TABLE_FORMAT_ROW,
 	OPTION_ROW('T', "target", OPTION_CHOICE, target, .choices = target_words,
                .help = "what the text and the importance ranking are about (default: writes)"),
@@ -33,32 +40,35 @@ static const struct option_row odds_options[] = {
 	OPTIONS_END,
 };
 
-static int print_odds(const struct invocation *in, struct command_input *s)
+static int print_odds(const struct input_request *in, const struct odds_options *set,
+                      struct command_input *s)
 {
-	bool wants_all = in->set.format == FORMAT_JSON || in->set.verbose;
+	bool wants_all = in->output.format == FORMAT_JSON || in->output.verbose;
 	struct odds_report r = {.file = s->source.name,
-	                        .look = look_of_text(&in->set),
-	                        .target = (enum target)in->set.target,
-	                        .top = in->set.top ? (size_t)in->set.top :
-	                               wants_all   ? MAX_TOP :
-	                                             TOP_TEXT,
-	                        .always_ranks = in->set.top || in->set.verbose,
-	                        .seed = in->set.seed ? in->set.seed : ODDS_SEED};
+	                        .look = look_of_text(&in->output),
+	                        .target = (enum target)set->target,
+	                        .top = set->top  ? (size_t)set->top :
+	                               wants_all ? MAX_TOP :
+	                                           TOP_TEXT,
+	                        .always_ranks = set->top || in->output.verbose,
+	                        .seed = set->seed ? set->seed : ODDS_SEED};
 
-	if (in->set.format != FORMAT_TEXT && !model_has_failure_rates(s->model)) /* text says it, too */
+	/* the text says it itself */
+	if (in->output.format != FORMAT_TEXT && !model_has_failure_rates(s->model))
 		print_note("no domain has a probability of failure: set 'down', or 'mtbf' and 'mttr', under "
 		           "'domains'");
-	odds_print(s->out, (enum format)in->set.format, s->analysis, &r);
+	odds_print(s->out, (enum format)in->output.format, s->analysis, &r);
 	return EXIT_OK;
 }
 
-static int print_loss(const struct invocation *in, struct command_input *s)
+static int print_loss(const struct input_request *in, const struct odds_options *set,
+                      struct command_input *s)
 {
 	struct loss_report r = {.file = s->source.name,
-	                        .look = look_of_text(&in->set),
-	                        .kill = (uint32_t)in->set.failures,
-	                        .seed = in->set.seed ? in->set.seed : LOSS_SEED};
-	int status = level_option(in, s->model, &r.level);
+	                        .look = look_of_text(&in->output),
+	                        .kill = (uint32_t)set->failures,
+	                        .seed = set->seed ? set->seed : LOSS_SEED};
+	int status = level_option(set->level, s->model, &r.level);
 
 	if (status != EXIT_OK)
 		return status;
@@ -68,29 +78,32 @@ static int print_loss(const struct invocation *in, struct command_input *s)
 	if (r.kill > there)
 		return report_argument_error("--failures %" PRIu64
 		                             ": level %s has only %u domains that can fail",
-		                             in->set.failures, in->set.level, there);
-	loss_print(s->out, (enum format)in->set.format, s->analysis, &r);
+		                             set->failures, set->level, there);
+	loss_print(s->out, (enum format)in->output.format, s->analysis, &r);
 	return EXIT_OK;
 }
 
-static int check(struct invocation *in)
+static int check(const struct invocation *call)
 {
-	int status = require_one_file(in);
+	const struct odds_options *set = call->options;
+	int status = require_one_file(call);
 
 	if (status != EXIT_OK)
 		return status;
-	if (in->set.failures && !in->set.level)
+	if (set->failures && !set->level)
 		return report_usage_error("--failures requires --level");
-	if (!in->set.failures && in->set.level)
+	if (!set->failures && set->level)
 		return report_usage_error("'--level' requires --failures N");
-	if (in->set.failures && in->set.top)
+	if (set->failures && set->top)
 		return report_usage_error("'--top' can't be combined with --failures");
 	return EXIT_OK;
 }
 
-static int answer(const struct invocation *in, struct command_input *s)
+static int answer(const struct input_request *in, const void *options, struct command_input *s)
 {
-	return (in->set.failures ? print_loss : print_odds)(in, s);
+	const struct odds_options *set = options;
+
+	return set->failures ? print_loss(in, set, s) : print_odds(in, set, s);
 }
 
 const struct command odds_command = {
@@ -113,8 +126,9 @@ const struct command odds_command = {
 		"With --after, shards that are already broken count with a probability of 1.\n\n"
 		"With --failures N and --level, computes the probability of data loss when N random\n"
 		"domains of that level fail at the same time.\n",
-	.options = odds_options,
-	.needs = NEEDS_ANALYSIS,
+	.options = option_rows,
+	.options_size = sizeof(OWN_OPTIONS),
+	.traits.needs = NEEDS_ANALYSIS,
 	.check = check,
 	.answer = answer,
 };

@@ -3,30 +3,31 @@
 #include "analysis/revive/revive.h"
 #include "cli/command_input_p.h"
 #include "cli/command_p.h"
-#include "cli/environment_p.h"
 #include "cli/options_p.h"
+#include "cli/shared_options_p.h"
 #include "io/exit_status.h"
 #include "output/revive/revive_report.h"
 
-static const struct option_row revive_options[] = {
+static const struct option_row option_rows[] = {
 	FORMAT_ROW,
 	TOPOLOGY_ROW,
 	COMMON_ROWS(USES_ALL & ~USES_LOAD),
 	OPTIONS_END,
 };
 
-static int answer(const struct invocation *in, struct command_input *s)
+static int answer(const struct input_request *in, const void *options, struct command_input *s)
 {
 	CLEANUP(revivals_release) struct revivals r;
 	CLEANUP(recovery_plan_release) struct recovery_plan plan;
 
+	(void)options;
 	VEC_EACH(step, &s->steps)
 		state_step(s->state, step, NULL);
 	recovery_plan_find(s->state, &plan);
 	revivals_find(s->state, &s->task->work_limit, &r);
 	revive_print(
-		s->out, (enum format)in->set.format,
-		&(struct revive_report){s->source.name, s->state, &r, &plan, look_of_text(&in->set)});
+		s->out, (enum format)in->output.format,
+		&(struct revive_report){s->source.name, s->state, &r, &plan, look_of_text(&in->output)});
 	return EXIT_OK;
 }
 
@@ -41,10 +42,10 @@ const struct command revive_command = {
 			 "Then plans how to continue if they don't return: what to promote, force or\n"
 			 "restore, in which order, what that loses, and how long it takes. The plan has\n"
 			 "been simulated. Its commands are only printed.\n",
-	.options = revive_options,
-	.needs = NEEDS_STEPS,
-	.more_words = true,
-	.starts_as_found = true,
+	.options = option_rows,
+	.traits.needs = NEEDS_STEPS,
+	.traits.more_words = true,
+	.traits.starts_as_found = true,
 	.check = require_files,
 	.answer = answer,
 };

@@ -3,18 +3,21 @@
 
 #include "cli/command_p.h"
 #include "cli/options_p.h"
+#include "cli/shared_options_p.h"
 #include "io/error_messages.h"
 #include "io/exit_status.h"
 #include "output/rules/rules_report.h"
 
-static const struct option_row rules_options[] = {FORMAT_ROW, OPTIONS_END};
+static const struct option_row option_rows[] = {FORMAT_ROW, OPTIONS_END};
 
-static int run(const struct invocation *in)
+static int run(const struct invocation *call)
 {
+	const struct input_request *in = call->request;
+
 	if (in->nwords)
 		return report_usage_error(
 			"rules takes no arguments; use 'faultline explain %s' for one code", in->words[0]);
-	rules_print(stdout, (enum format)in->set.format);
+	rules_print(stdout, (enum format)in->output.format);
 	return EXIT_OK;
 }
 
@@ -24,6 +27,6 @@ const struct command rules_command = {
 	.summary = "list the codes of all findings",
 	.examples = "  faultline rules\n",
 	.about = "Lists every finding code with its default severity.\n",
-	.options = rules_options,
+	.options = option_rows,
 	.run = run,
 };

@@ -2,12 +2,15 @@
 #include <stdio.h>
 
 #include "cli/command_p.h"
+#include "cli/shared_options_p.h"
 #include "io/error_messages.h"
 #include "io/exit_status.h"
 #include "output/schema/schema_report.h"
 
-static int run(const struct invocation *in)
+static int run(const struct invocation *call)
 {
+	const struct input_request *in = call->request;
+
 	if (in->nwords > 1)
 		return report_usage_error("one schema at a time: file or settings");
 	if (!schema_json(in->nwords ? in->words[0] : "file", stdout))

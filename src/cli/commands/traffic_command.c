@@ -1,9 +1,9 @@
 /* traffic_command - `faultline traffic`, to show replication traffic, link utilization and cost */
 #include "cli/command_input_p.h"
 #include "cli/command_p.h"
-#include "cli/environment_p.h"
-#include "cli/level_and_service_options_p.h"
+#include "cli/left_out_services_p.h"
 #include "cli/options_p.h"
+#include "cli/shared_options_p.h"
 #include "io/error_messages.h"
 #include "io/exit_status.h"
 #include "output/traffic/traffic_report.h"
@@ -12,7 +12,13 @@
 #define MAX_TOP 100000000
 #define AWAY_DEFAULT ((duration)3600 * 1000000)
 
-static const struct option_row traffic_options[] = {
+struct traffic_options {
+	const char *away;
+	uint64_t top; /* 0 if not set */
+};
+#define OWN_OPTIONS struct traffic_options
+
+static const struct option_row option_rows[] = {
 	TABLE_FORMAT_ROW,
 	OPTION_ROW(0, "away", OPTION_TEXT, away, .argument = "TIME",
                .help = "outage length for the catch-up time (default: 1h)"),
@@ -23,23 +29,24 @@ static const struct option_row traffic_options[] = {
 	OPTIONS_END,
 };
 
-static int answer(const struct invocation *in, struct command_input *s)
+static int answer(const struct input_request *in, const void *options, struct command_input *s)
 {
+	const struct traffic_options *set = options;
 	struct traffic_report r = {.file = s->source.name,
-	                           .after = in->set.after,
+	                           .after = in->input.after,
 	                           .away = AWAY_DEFAULT,
-	                           .look = look_of_text(&in->set),
-	                           .top = in->set.verbose ? MAX_TOP : TOP_DEFAULT};
+	                           .look = look_of_text(&in->output),
+	                           .top = in->output.verbose ? MAX_TOP : TOP_DEFAULT};
 	CLEANUP(traffic_release) struct traffic t = {0};
 	const char *why;
 
-	if (in->set.top)
-		r.top = (size_t)in->set.top;
-	if (in->set.away && !duration_parse(in->set.away, &r.away, &why))
+	if (set->top)
+		r.top = (size_t)set->top;
+	if (set->away && !duration_parse(set->away, &r.away, &why))
 		return report_argument_error("--away: %s", why);
 	analysis_traffic(s->analysis, r.away, true, &t);
-	traffic_print(s->out, (enum format)in->set.format, s->analysis, &t, &r);
-	if (in->set.format == FORMAT_CSV) /* the other formats say it themselves */
+	traffic_print(s->out, (enum format)in->output.format, s->analysis, &t, &r);
+	if (in->output.format == FORMAT_CSV) /* the other formats say it themselves */
 		note_chosen_machines(s->model, NO_SERVICE);
 	return EXIT_OK;
 }
@@ -56,8 +63,9 @@ const struct command traffic_command = {
 		"'survive'. Uses each service's 'traffic' (write rate per shard) and 'size' (data per\n"
 		"shard), and the 'bandwidth' and 'price' of domains and links. Missing bandwidths are\n"
 		"assumed by level and marked as such. FILE can be '-' for standard input.\n",
-	.options = traffic_options,
-	.needs = NEEDS_ANALYSIS,
+	.options = option_rows,
+	.options_size = sizeof(OWN_OPTIONS),
+	.traits.needs = NEEDS_ANALYSIS,
 	.check = require_one_file,
 	.answer = answer,
 };

@@ -6,7 +6,6 @@
 
 #include "base/text.h"
 #include "cli/command_input_p.h"
-#include "cli/command_p.h"
 #include "cli/explore/lessons_p.h"
 #include "cli/explore/submission_checker_p.h"
 #include "cli/read_files_p.h"
@@ -125,7 +124,6 @@ void explorer_keep_files(struct explorer_model *w, const struct files *files)
 
 void explorer_model_begin(struct explorer_session *s, struct explorer_model *w, size_t ahead)
 {
-	const struct options *set = &s->in->set;
 	const step_list *steps = &w->subject.steps;
 	struct arena *arena = &w->subject.arena;
 	const struct embedded *next = explorer_next_lesson(w->subject.source.name);
@@ -138,7 +136,7 @@ void explorer_model_begin(struct explorer_session *s, struct explorer_model *w, 
 		explorer_keep_files(owner, &(struct files){&w->subject.source.name, 1});
 		w->files = owner->files;
 	}
-	assume_unknowns_quietly(w->subject.model, &set->assumed);
+	assume_unknowns_quietly(w->subject.model, &s->in->input.assumed);
 	w->subject.engine = engine_new(w->subject.model);
 	w->subject.state = state_new(w->subject.engine);
 	for (size_t i = 0; i < taken; i++)
@@ -155,15 +153,15 @@ void explorer_model_begin(struct explorer_session *s, struct explorer_model *w, 
 		&(struct ui_options){
 			.name = w->subject.source.name,
 			.ascii = s->ascii,
-			.live = s->poller || set->known,
-			.exports = reads_exports ? files_to_shell_words(set, &w->files, arena) : NULL,
-			.nodes = reads_exports ? set->nodes : NULL,
+			.live = s->poller || s->in->live.known,
+			.exports = reads_exports ? files_to_shell_words(s->in, &w->files, arena) : NULL,
+			.nodes = reads_exports ? s->in->input.nodes : NULL,
 			.session = w->session,
 			.manifests = w->subject.imported.manifests,
 			.editor = {.with = s, .preview = s->editor.preview, .offer = s->editor.offer},
 			.replicas = !s->opens_on_map,
-			.typed = set->plain,
-			.w = set->plain ? 200 : s->w,
+			.typed = s->set.plain,
+			.w = s->set.plain ? 200 : s->w,
 			.h = s->h,
 			.commands = s->own.wants.commands,
 			.journal = w->recorder ? &w->journal : NULL,

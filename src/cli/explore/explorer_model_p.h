@@ -3,9 +3,10 @@
 #define CLI_EXPLORE_EXPLORER_MODEL_P_H
 
 #include "cli/command_input_p.h"
-#include "cli/command_p.h"
+#include "cli/explore/explorer_p.h"
 #include "cli/read_files_p.h"
 #include "cli/user_preferences_p.h"
+#include "session/session_recorder.h"
 #include "sql/journal/journal.h"
 #include "ui/ui.h"
 
@@ -34,7 +35,8 @@ static inline const struct explorer_model *without_edits(const struct explorer_m
 
 /* A run of the explorer. */
 struct explorer_session {
-	const struct invocation *in;
+	const struct input_request *in;
+	struct explorer_options set;
 	struct journal *journal; /* NULL if disabled */
 	struct explorer_model *current;
 	struct user_preferences own;

@@ -1,11 +1,9 @@
 /* lessons - finds and opens the lessons that a command line names */
-
 #include "cli/explore/lessons_p.h"
 
 #include <string.h>
 
 #include "cli/command_input_p.h"
-#include "cli/command_p.h"
 #include "cli/read_files_p.h"
 #include "io/error_messages.h"
 #include "io/exit_status.h"
@@ -45,13 +43,13 @@ const struct embedded *lesson_of_source(const char *name)
 	return NULL;
 }
 
-int open_builtin_lesson(struct command_input *s, const struct options *set,
+int open_builtin_lesson(struct command_input *s, const struct input_request *in,
                         const struct embedded *lesson)
 {
 	struct embedded named = *lesson;
 
 	named.name = arena_printf(&s->arena, "<lesson %s>", lesson->name);
-	return command_input_open_embedded(s, set, &named);
+	return command_input_open_embedded(s, in, &named);
 }
 
 static int report_no_lesson(const char *word)
@@ -59,14 +57,15 @@ static int report_no_lesson(const char *word)
 	return report_argument_error("'%s' has no 'lesson' section; see 'man 5 faultline'", word);
 }
 
-int open_lesson_or_exercise(struct command_input *s, const struct invocation *in, const char *word)
+int open_lesson_or_exercise(struct command_input *s, const struct input_request *in,
+                            const char *word, bool wants_exercise)
 {
 	const struct embedded *lesson = find_lesson(word), *exercise = find_exercise(word);
 
 	if (lesson)
-		return open_builtin_lesson(s, &in->set, lesson);
+		return open_builtin_lesson(s, in, lesson);
 	if (exercise)
-		return command_input_open_embedded(s, &in->set, exercise);
+		return command_input_open_embedded(s, in, exercise);
 	if (!strpbrk(word, "./") && strcmp(word, "-") != 0)
 		return report_argument_error("unknown lesson '%s'; run 'faultline lesson' to list them",
 		                             word);
@@ -74,15 +73,15 @@ int open_lesson_or_exercise(struct command_input *s, const struct invocation *in
 
 	if (status != EXIT_OK || s->model->nlesson || s->model->exercise)
 		return status;
-	if (in->set.start || in->set.grade)
+	if (wants_exercise)
 		return report_argument_error("'%s' has no 'exercise' section; name the exercise before "
 		                             "the answer", word);
 	return report_no_lesson(word);
 }
 
-int open_lesson(struct command_input *s, const struct invocation *in, const char *word)
+int open_lesson(struct command_input *s, const struct input_request *in, const char *word)
 {
-	int status = open_lesson_or_exercise(s, in, word);
+	int status = open_lesson_or_exercise(s, in, word, false);
 
 	return status == EXIT_OK && !s->model->nlesson ? report_no_lesson(word) : status;
 }

@@ -9,7 +9,6 @@
 #include "cli/explore/lessons_p.h"
 #include "cli/explore/open_saved_session_p.h"
 #include "cli/explore/reload_p.h"
-#include "cli/options_p.h"
 #include "cli/read_files_p.h"
 #include "session/session_recorder.h"
 #include "sql/journal/saved_file.h"
@@ -28,7 +27,7 @@ static bool open_file(struct explorer_session *s, struct explorer_model *w, cons
 		return false;
 	}
 	if (!explorer_reload_from(s, w, &(struct files){(const char *const[]){sb_text(&path)}, 1},
-	                 share_given(&s->in->set.load), why))
+	                          share_given(&s->in->input.load), why))
 		return false;
 	w->file = saved_file_from_source(&w->subject.source, &w->subject.arena);
 	prepend_as_found_scenario(&w->subject.steps, find_as_found_scenario(w->subject.model));

@@ -2,6 +2,8 @@
 #ifndef CLI_EXPLORE_OPEN_OTHER_P_H
 #define CLI_EXPLORE_OPEN_OTHER_P_H
 
+#include "ui/lesson_score.h"
+
 struct ui *explorer_open_other(void *with, struct ui *ui);
 
 #endif

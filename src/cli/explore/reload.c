@@ -133,7 +133,7 @@ static void list_current_files(const struct explorer_session *s, word_list *ret)
 	if (s->poller)
 		import_poller_add_outputs(s->poller, ret);
 	for (size_t i = 0; i < before->n; i++)
-		if (!s->poller || !list_has(ret, before->paths[i]))
+		if (!s->poller || !word_list_has(ret, before->paths[i]))
 			vec_push(ret, before->paths[i]);
 }
 
@@ -191,8 +191,8 @@ static struct ui *reload(struct explorer_session *s, struct ui *ui, bool asked)
 	CLEANUP(edit_log_release) struct edit_log edits = {0};
 	CLEANUP(vec_release) word_list paths = {0};
 
-	if (ui_take_forget(ui) && s->in->set.known)
-		known_members_forget(s->in->set.known);
+	if (ui_take_forget(ui) && s->in->live.known)
+		known_members_forget(s->in->live.known);
 	list_current_files(s, &paths);
 	if (!is_on_disk(old))
 		sb_add(&why, "not a file");

@@ -5,8 +5,9 @@
 
 #include "base/path.h"
 #include "base/text.h"
-#include "cli/check/suppressed_findings_p.h"
 #include "cli/explore/lessons_p.h"
+#include "cli/explore/requirements_checker_p.h"
+#include "cli/lesson/exercises_p.h"
 #include "exercises/grade.h"
 #include "loader/builtin_systems.h"
 #include "loader/loader.h"

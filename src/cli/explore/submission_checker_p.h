@@ -5,9 +5,6 @@
 #include "ui/ui.h"
 #include "yaml/source.h"
 
-/* A line of the comment at the top of a starting file begins with this, and names its exercise. */
-#define GRADE_LABEL "Grade it:      "
-
 /*
  * Returns the grader for a file that has an exercise, names one in that line, or has the title of a
  * built-in one. Other files get the checker of their requirements. It borrows the source.

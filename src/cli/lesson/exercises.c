@@ -5,15 +5,14 @@
 
 #include "base/path.h"
 #include "base/text.h"
-#include "cli/environment_p.h"
 #include "cli/explore/lessons_p.h"
-#include "cli/explore/submission_checker_p.h"
 #include "cli/lesson/exercises_p.h"
 #include "exercises/submission_files.h"
 #include "io/error_messages.h"
 #include "io/exit_status.h"
 #include "io/output_file.h"
 #include "io/text_output.h"
+#include "loader/builtin_systems.h"
 
 /* An exercise, and the words for it in the commands that messages recommend. */
 struct opened_exercise {
@@ -158,25 +157,28 @@ static const char *name_of_exercise(const char *word, struct arena *arena)
 	return arena_strndup(arena, name, extension ? (size_t)(extension - name) : strlen(name));
 }
 
-static int do_exercise(const struct invocation *in, const struct opened_exercise *x)
+static int do_exercise(const struct input_request *in, const struct exercise_options *set,
+                       const struct opened_exercise *x)
 {
-	enum format format = (enum format)in->set.format;
+	enum format format = (enum format)in->output.format;
 
-	if (in->set.start)
+	if (set->start)
 		return write_starting_file(x, in->nwords > 1 ? in->words[1] : x->default_file);
-	if (in->set.notes)
+	if (set->notes)
 		return print_notes(&x->assignment);
-	if (!in->set.grade)
+	if (!set->grade)
 		return print_task(x);
 	if (in->nwords > 1)
-		return grade_submissions(x, in->words + 1, in->nwords - 1, format, look_of_text(&in->set));
+		return grade_submissions(x, in->words + 1, in->nwords - 1, format,
+		                         look_of_text(&in->output));
 	if (access(x->default_file, F_OK) != 0)
 		return report_argument_error("there is no '%s' here; write it with --start, or name your "
 		                             "file after --grade", x->default_file);
-	return grade_submissions(x, &x->default_file, 1, format, look_of_text(&in->set));
+	return grade_submissions(x, &x->default_file, 1, format, look_of_text(&in->output));
 }
 
-int run_exercise(const struct invocation *in, const struct command_input *s)
+int run_exercise(const struct input_request *in, const struct exercise_options *set,
+                 const struct command_input *s)
 {
 	CLEANUP(arena_release) struct arena arena = {0};
 	CLEANUP(diag_release) struct diag_list diags = {0};
@@ -185,9 +187,35 @@ int run_exercise(const struct invocation *in, const struct command_input *s)
 		.assignment = {.name = name, .source = &s->source, .model = s->model},
 		.word = in->words[0], .default_file = arena_printf(&arena, "%s-answer.yaml", name),
 	};
-	int status = assignment_open(&x.assignment, &diags)
-	                 ? do_exercise(in, &x) : report_invalid_file(&in->set, &s->source, &diags);
+	int status = assignment_open(&x.assignment, &diags) ?
+	                 do_exercise(in, set, &x) :
+	                 report_invalid_file(&in->output, &s->source, &diags);
 
 	assignment_release(&x.assignment);
+	return status;
+}
+
+/* ---- the list of lessons and exercises ---- */
+
+static int list_builtin(const struct input_request *in, const struct embedded *all)
+{
+	for (const struct embedded *e = all; e->name; e++) {
+		CLEANUP(command_input_release) struct command_input s = {.out = stdout};
+		int status = command_input_open_embedded(&s, in, e);
+		int number = (int)strcspn(e->name, "-");
+
+		if (status != EXIT_OK)
+			return status;
+		printf("  %2.*s  %-16s %s\n", number, e->name, e->name + number + 1, s.model->title);
+	}
+	return EXIT_OK;
+}
+
+int exercises_list_course(const struct input_request *in)
+{
+	int status = list_builtin(in, builtin_lessons);
+
+	status = worse_status(status, list_builtin(in, builtin_exercises));
+	puts("Run: faultline lesson 0 (q twice quits). Solve: faultline lesson e1 --start");
 	return status;
 }

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "cli/command_input_p.h"
+#include "cli/live/can_answer_p.h"
 #include "cli/live/host_lookups_p.h"
 #include "cli/live/import_poller_p.h"
 #include "cli/live/known_members_p.h"
@@ -13,7 +13,7 @@
 #include "io/exit_status.h"
 
 /* Lists the words of the question that are servers in --connect, or their hosts. */
-static void list_asked_hosts(const struct invocation *in, struct connection *c, word_list *ret)
+static void list_asked_hosts(const struct input_request *in, struct connection *c, word_list *ret)
 {
 	struct arena *a = &c->given.arena;
 	CLEANUP(vec_release) word_list servers = {0};
@@ -34,7 +34,8 @@ static void read_replies(struct live_cluster *live, const struct import_poller *
 
 /* The imports before the one that answers the question. Each is compared with the one before. */
 struct samples {
-	const struct options *set;
+	const struct input_request *in;
+	struct live_cluster *live;
 	struct import_poller *poller;
 	const word_list *paths;
 	struct exports all[4];
@@ -52,12 +53,12 @@ static struct inventory *import_sample(struct samples *s)
 {
 	struct exports *e = &s->all[s->n++];
 
-	begin_exports(e, s->set);
+	begin_exports(e, s->in);
 	VEC_EACH(path, s->paths) {
 		struct source file;
 		struct read_error error;
 
-		if (read_input_file(s->set, *path, &file, &error))
+		if (read_input_file(s->in, *path, &file, &error))
 			exports_read(e, &file, file.name, false);
 	}
 	inventory_finish(&e->inv);
@@ -67,14 +68,14 @@ static struct inventory *import_sample(struct samples *s)
 static void ask_again(struct samples *s, double watch)
 {
 	import_poller_sample_again(s->poller, watch);
-	read_replies(s->set->live, s->poller);
-	s->set->live->outputs.earlier_sample = &s->all[s->n - 1].inv;
+	read_replies(s->live, s->poller);
+	s->live->outputs.earlier_sample = &s->all[s->n - 1].inv;
 }
 
 /* Imports the first outputs, and again if only a lookup shows whose answers they are. */
 static void take_first_sample(struct samples *s)
 {
-	struct live_cluster *live = s->set->live;
+	struct live_cluster *live = s->live;
 
 	look_up_unknown_hosts(live->connection, import_sample(s), &live->outputs);
 	if (live->outputs.nlookups)
@@ -96,22 +97,23 @@ static void watch_members(struct samples *s)
 		ask_again(s, now->idle_watch);
 }
 
-static int answer_for_outputs(struct invocation in, struct connection *c, struct import_poller *l)
+static int answer_for_outputs(struct input_request in, const struct can_options *set,
+                              struct connection *c, struct import_poller *l)
 {
 	CLEANUP(vec_release) word_list words = {0}, hosts = {0};
-	CLEANUP(samples_release)
-	struct samples samples = {.set = &in.set, .poller = l, .paths = &words};
+	CLEANUP(samples_release) struct samples samples = {.in = &in, .poller = l, .paths = &words};
 	struct live_cluster live = {
 		.outputs.kind = c->kind,
 		.connection = c,
 		.worked = import_poller_working_variant(l),
-		.has_own_command = !in.set.connect,
+		.has_own_command = !set->connection.connect,
 		.outputs.words = in.words + in.nbefore,
 		.outputs.nwords = in.nwords - in.nbefore,
 	};
 
-	in.set.live = &live;
-	import_poller_set_options(l, &in.set);
+	samples.live = &live;
+	in.live.outputs = &live.outputs;
+	import_poller_fill_input(l, &in.live);
 	import_poller_add_outputs(l, &words);
 	read_replies(&live, l);
 	list_asked_hosts(&in, c, &hosts);
@@ -125,10 +127,11 @@ static int answer_for_outputs(struct invocation in, struct connection *c, struct
 		vec_push(&words, *word);
 	in.words = words.at;
 	in.nwords = in.nbefore = words.len;
-	return command_input_run(&in);
+	return can_answer(&in, set, &live);
 }
 
-static int run_commands(const struct invocation *in, struct connection *c, bool is_repeated)
+static int run_commands(const struct input_request *in, const struct can_options *set,
+                        struct connection *c, bool is_repeated)
 {
 	struct import_poller *l;
 	int status = import_poller_begin(&l, &(struct import_poller_options){
@@ -136,50 +139,52 @@ static int run_commands(const struct invocation *in, struct connection *c, bool 
 											 .nruns = c->runs.len,
 											 .kind = c->kind,
 											 .elsewhere = c->elsewhere,
-											 .partial = in->set.connect != NULL,
+											 .partial = set->connection.connect != NULL,
 											 .timeout = c->timeout,
 											 .quiet = is_repeated,
-											 .deadline = in->set.waiting ? in->set.waiting->end : 0,
-											 .known = in->set.known,
+											 .deadline = in->waiting ? in->waiting->end : 0,
+											 .known = in->live.known,
 										 });
 
 	if (status != EXIT_OK)
 		return status;
-	status = answer_for_outputs(*in, c, l);
+	status = answer_for_outputs(*in, set, c, l);
 	import_poller_end(l);
 	return status;
 }
 
-static int ask_with_own_command(const struct invocation *in, bool is_repeated)
+static int ask_with_own_command(const struct input_request *in, const struct can_options *set,
+                                bool is_repeated)
 {
 	CLEANUP(connection_release) struct connection c = {0};
-	int status = via_read(&c.given.via, in->set.via, &c.given.arena);
+	int status = via_read(&c.given.via, set->connection.via, &c.given.arena);
 
 	for (size_t i = in->nbefore; i < in->nwords; i++)
 		vec_push(&c.given.words, in->words[i]);
 	if (status == EXIT_OK)
-		status = add_own_command(&c.runs, &c.given.words, in->set.via, &c.given.arena);
-	return status == EXIT_OK ? run_commands(in, &c, is_repeated) : status;
+		status = add_own_command(&c.runs, &c.given.words, set->connection.via, &c.given.arena);
+	return status == EXIT_OK ? run_commands(in, set, &c, is_repeated) : status;
 }
 
-int ask_cluster(const struct invocation *in, bool is_repeated)
+int ask_cluster(const struct input_request *in, const struct can_options *set, bool is_repeated)
 {
-	if (!in->set.connect)
-		return ask_with_own_command(in, is_repeated);
+	if (!set->connection.connect)
+		return ask_with_own_command(in, set, is_repeated);
 	CLEANUP(connection_release) struct connection c;
-	struct invocation connected = *in;
-	int status = connection_open(&c, in, true);
+	struct input_request connected = *in;
+	const struct connection_words line = {in->words, in->nwords, in->nbefore};
+	int status = connection_open(&c, &set->connection, &line, true);
 	const char *why;
 
 	if (status != EXIT_OK)
 		return status;
-	if (in->set.dry_run) {
+	if (set->connection.dry_run) {
 		print_connection(&c);
 		return EXIT_OK;
 	}
-	connected.set.connection = &c;
-	connected.set.known = known_members_new(&in->set, c.cluster, &why);
-	status = run_commands(&connected, &c, is_repeated);
-	known_members_free(connected.set.known);
+	connected.live.contacts = &c.contacts;
+	connected.live.known = known_members_new(&in->exports, set->connection.forget, c.cluster, &why);
+	status = run_commands(&connected, set, &c, is_repeated);
+	known_members_free(connected.live.known);
 	return status;
 }

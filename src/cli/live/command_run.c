@@ -160,7 +160,7 @@ static void skip_failing_servers(struct command_run *run, const struct poll_roun
 	for (size_t i = 0; i < run->command->nvariants; i++) {
 		const char *server = variant_of_run(run)->server;
 
-		if (!server || !list_has(&round->failing, server))
+		if (!server || !word_list_has(&round->failing, server))
 			return;
 		run->variant = (run->variant + 1) % run->command->nvariants;
 	}
@@ -364,7 +364,7 @@ static bool has_short_timeout(const struct command_run *run, const struct poll_r
 		return false;
 	if (c->messages || strchr(server, ',')) /* the tool itself waits for several servers */
 		return false;
-	return c->is_for_each || (has_other_server(run) && !list_has(&round->answering, server));
+	return c->is_for_each || (has_other_server(run) && !word_list_has(&round->answering, server));
 }
 
 /* Returns how many seconds a step may take. The first round waits for a user's own command. */

@@ -6,7 +6,6 @@
 
 #include "base/ascii.h"
 #include "base/shell_words.h"
-#include "cli/command_p.h"
 #include "import/exports.h"
 #include "io/error_messages.h"
 #include "io/exit_status.h"
@@ -395,39 +394,41 @@ static int read_system(struct connection_arguments *f)
 }
 
 /* Sets `words` and `options`. Returns an exit status. */
-static int split_command_line(struct connection_arguments *f, const struct invocation *in)
+static int split_command_line(struct connection_arguments *f, const struct connection_options *set,
+                              const struct connection_words *line)
 {
 	size_t nwords = 0;
 	const char *why;
 
-	if (in->set.connect && !shell_split_words(in->set.connect, &f->arena, &f->words, &why))
+	if (set->connect && !shell_split_words(set->connect, &f->arena, &f->words, &why))
 		return report_usage_error("--connect: %s", why); /* its text can have a password */
-	for (size_t i = 0; i < in->nbefore && !in->set.connect; i++)
-		vec_push(&f->words, in->words[i]);
+	for (size_t i = 0; i < line->nbefore && !set->connect; i++)
+		vec_push(&f->words, line->words[i]);
 	while (nwords < f->words.len && strcmp(f->words.at[nwords], "--") != 0)
 		nwords++;
 	for (size_t i = nwords + 1; i < f->words.len; i++)
 		vec_push(&f->options, f->words.at[i]);
 	f->ninner_options = f->options.len;
-	for (size_t i = in->nbefore; i < in->nwords; i++)
-		vec_push(&f->options, in->words[i]);
+	for (size_t i = line->nbefore; i < line->nwords; i++)
+		vec_push(&f->options, line->words[i]);
 	f->words.len = nwords;
 	return EXIT_OK;
 }
 
-int connection_open(struct connection *ret, const struct invocation *in, bool asks_members)
+int connection_open(struct connection *ret, const struct connection_options *set,
+                    const struct connection_words *line, bool asks_members)
 {
 	struct connection_arguments *f = &ret->given;
 
 	*ret = (struct connection){0};
-	if (in->set.timeout.text && in->set.timeout.value <= 0)
+	if (set->timeout.text && set->timeout.value <= 0)
 		return report_usage_error("--timeout must be longer than 0, such as 30s");
-	int status = split_command_line(f, in);
+	int status = split_command_line(f, set, line);
 
 	if (status == EXIT_OK)
 		status = read_system(f);
 	if (status == EXIT_OK)
-		status = via_read(&f->via, in->set.via, &f->arena);
+		status = via_read(&f->via, set->via, &f->arena);
 	if (status == EXIT_OK)
 		status = fill_in(f, asks_members, &ret->runs);
 	if (status != EXIT_OK)
@@ -437,9 +438,9 @@ int connection_open(struct connection *ret, const struct invocation *in, bool as
 	ret->kind = f->system.kind;
 	ret->cluster = arena_printf(&f->arena, "connect %s", ret->kind);
 	ret->timeout = f->system.timeout;
-	if (in->set.timeout.text)
-		ret->timeout = duration_seconds(in->set.timeout.value);
-	if (!in->set.via)
+	if (set->timeout.text)
+		ret->timeout = duration_seconds(set->timeout.value);
+	if (!set->via)
 		ret->elsewhere = "Where it is, use --via 'ssh HOST', --via 'docker exec NAME' or --via "
 						 "'kubectl exec POD --'";
 	return EXIT_OK;

@@ -5,9 +5,25 @@
 #ifndef CLI_CONNECTION_P_H
 #define CLI_CONNECTION_P_H
 
-#include "cli/command_p.h"
+#include "io/option_values.h"
 #include "live/filled_command.h"
 #include "live/polled_command.h"
+
+/* The options for reaching a cluster. */
+struct connection_options {
+	const char *connect;        /* "SYSTEM [ADDRESS]...", or NULL if the words name the system */
+	const char *via;            /* a prefix for each command, such as "ssh HOST"; or NULL */
+	struct time_option timeout; /* how long a server may take to answer */
+	bool dry_run;               /* only print the commands */
+	bool forget;                /* missing members were removed, and aren't down */
+};
+
+/* The words of the command line. Those after "--" are options for the system's tools. */
+struct connection_words {
+	const char *const *words;
+	size_t nwords;
+	size_t nbefore; /* number of words before "--" */
+};
 
 struct connection {
 	struct connection_arguments given;
@@ -25,7 +41,8 @@ struct connection {
  * status, after a message if it isn't EXIT_OK. The caller releases `ret` in any case.
  * `asks_members` adds the commands under `ask` of the kind.
  */
-int connection_open(struct connection *ret, const struct invocation *in, bool asks_members);
+int connection_open(struct connection *ret, const struct connection_options *set,
+                    const struct connection_words *line, bool asks_members);
 void connection_release(struct connection *c);
 /* Adds a command that the user wrote, whose last word can be 2>&1. Returns an exit status. */
 int add_own_command(polled_list *runs, word_list *words, const char *via, struct arena *a);

@@ -58,7 +58,7 @@ void look_up_unknown_hosts(struct connection *c, struct inventory *inv, struct l
 	VEC_EACH(server, &servers) {
 		const char *host = TEXT(a, sb_add_host, address_read(a, *server).host, false);
 
-		if (inventory_knows_server(inv, *server) || list_has(&hosts, host))
+		if (inventory_knows_server(inv, *server) || word_list_has(&hosts, host))
 			continue;
 		vec_push(&hosts, host);
 		vec_push(&runs, lookup_of(&c->given, host));

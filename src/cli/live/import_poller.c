@@ -13,10 +13,8 @@
 
 #include "base/path.h"
 #include "base/work_limit.h"
-#include "cli/command_p.h"
 #include "cli/live/command_run_p.h"
 #include "cli/live/known_members_p.h"
-#include "cli/options_p.h"
 #include "io/error_messages.h"
 #include "io/exit_status.h"
 #include "io/input_file.h"
@@ -174,7 +172,7 @@ static void clean_up_on_signals(struct import_poller *l)
 
 static void add_word(word_list *list, const char *word)
 {
-	if (word && !list_has(list, word))
+	if (word && !word_list_has(list, word))
 		vec_push(list, word);
 }
 
@@ -198,7 +196,7 @@ static void add_empty_outputs(struct import_poller *l)
 
 		if (o->worked || is_unavailable(o) || !c->variants->server)
 			continue;
-		if (!list_has(&l->answered, c->line))
+		if (!word_list_has(&l->answered, c->line))
 			continue;
 		int fd = open(o->current_path, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
 
@@ -221,7 +219,7 @@ static bool report_silent_servers(struct import_poller *l, bool ended)
 	if (ended)
 		vec_clear(&l->reported);
 	for (size_t i = 0; i < l->silent.len; i++)
-		if (list_has(&l->answered, l->silent.at[i].line) &&
+		if (word_list_has(&l->answered, l->silent.at[i].line) &&
 		    !has_empty_output(l, l->silent.at[i].server))
 			add_word(&l->reported, l->silent.at[i].server);
 	return known_members_set_silent(l->options.known, l->reported.at, l->reported.len);
@@ -236,7 +234,7 @@ static void report_failure(struct import_poller *l, const char *why)
 		return;
 	if (!l->failure.len) {
 		sb_add(&l->failure, why);
-	} else if (l->round.is_awaited && !list_has(&l->noted, why)) {
+	} else if (l->round.is_awaited && !word_list_has(&l->noted, why)) {
 		vec_push(&l->noted, arena_strdup(&l->arena, why));
 		print_note("%s", why);
 	}
@@ -467,7 +465,7 @@ static void start_run(struct import_poller *l, struct poll_output *o)
 		o->is_due = false;
 	if (!o->is_due)
 		return;
-	if (c->is_for_each && list_has(&l->late, c->variants->server))
+	if (c->is_for_each && word_list_has(&l->late, c->variants->server))
 		command_run_skip(&o->run);
 	else
 		command_run_begin(&o->run, &l->round);
@@ -722,10 +720,10 @@ const struct polled_variant *import_poller_working_variant(const struct import_p
 	return NULL;
 }
 
-void import_poller_set_options(const struct import_poller *l, struct options *set)
+void import_poller_fill_input(const struct import_poller *l, struct live_input *ret)
 {
-	set->outputs_directory = l->folder;
-	set->failed_commands = &l->failed;
+	ret->outputs_directory = l->folder;
+	ret->failed_commands = &l->failed;
 }
 
 void import_poller_end(struct import_poller *l)

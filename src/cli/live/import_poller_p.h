@@ -2,8 +2,8 @@
 #ifndef CLI_LIVE_IMPORT_POLLER_P_H
 #define CLI_LIVE_IMPORT_POLLER_P_H
 
-#include "cli/command_p.h"
-#include "import/inventory/inventory.h"
+#include "base/duration.h"
+#include "cli/live/live_input_p.h"
 #include "live/polled_command.h"
 
 /*
@@ -13,9 +13,6 @@
  */
 
 struct import_poller;
-
-/* The commands whose outputs are missing, partial or old. Each becomes an unknown of the import. */
-struct failed_commands { VEC(struct failed_command) all; };
 
 struct import_poller_options {
 	const struct polled_command *runs;
@@ -57,7 +54,7 @@ void import_poller_add_outputs(const struct import_poller *l, word_list *ret);
  * Sets the options for importing these outputs. They are valid as long as the poller, and
  * `failed_commands` always has those of the last round.
  */
-void import_poller_set_options(const struct import_poller *l, struct options *set);
+void import_poller_fill_input(const struct import_poller *l, struct live_input *ret);
 /* Continues a round without waiting. Returns whether the files have to be reloaded. */
 bool import_poller_update(struct import_poller *l, struct strbuf *problem);
 /* Returns whether a command failed in the last round, so that its output may be old. */

@@ -1,5 +1,5 @@
 /*
- * known_members - remembers the members of live clusters: see known_members_p.h.
+ * known_members - remembers the members of live clusters: see known_members.h.
  *
  * The directory "members" beside the journal has a file for each cluster. Its name begins with a
  * hash of what is read. Commands can have the same output for several clusters, such as the
@@ -23,11 +23,10 @@
 
 #include "base/path.h"
 #include "base/table.h"
-#include "cli/command_p.h"
-#include "cli/open_journal_p.h"
 #include "import/placement/from_exports.h"
 #include "import/placement/imported.h"
 #include "io/input_file.h"
+#include "io/user_files.h"
 
 #define FORGET_DAYS 30  /* files that were not written for so long are deleted */
 #define MAX_CLUSTERS 20 /* files of one hash that are read */
@@ -106,11 +105,11 @@ static void write_text(const char *path, const char *text)
 
 /* ---- known members ---- */
 
-static struct known_members *read_known_members(const struct options *set, const char *sources,
+static struct known_members *read_known_members(bool forgets, const char *sources,
                                                 const char **ret_why)
 {
 	struct known_members *k = xcalloc(1, sizeof(*k));
-	CLEANUP(free_pointer) char *journal = find_journal_path(set, ret_why);
+	CLEANUP(free_pointer) char *journal = find_journal_path(NULL, ret_why);
 	const char *slash = journal ? strrchr(journal, '/') : NULL;
 	CLEANUP(sb_release) struct strbuf folder = {0};
 
@@ -119,12 +118,12 @@ static struct known_members *read_known_members(const struct options *set, const
 		k->folder = xstrdup(sb_text(&folder));
 	}
 	snprintf(k->hash, sizeof(k->hash), "%016" PRIx64, hash_bytes(sources, strlen(sources)));
-	k->forgets = set->forget;
+	k->forgets = forgets;
 	find_files(k);
 	return k;
 }
 
-static void add_import_options(struct strbuf *sb, const struct options *set)
+static void add_import_options(struct strbuf *sb, const struct export_options *set)
 {
 	const word_list *lists[] = {&set->topologies, &set->from, &set->level_keys, &set->only,
 	                            &set->except};
@@ -135,7 +134,7 @@ static void add_import_options(struct strbuf *sb, const struct options *set)
 }
 
 /* Takes over the members of `plain`. With --level, their locations have other levels. */
-static void inherit_members(struct known_members *k, const struct options *set)
+static void inherit_members(struct known_members *k, const struct export_options *set)
 {
 	VEC_EACH(file, &k->plain->files) {
 		const char *text = file->source.text;
@@ -147,16 +146,16 @@ static void inherit_members(struct known_members *k, const struct options *set)
 	}
 }
 
-struct known_members *known_members_new(const struct options *set, const char *sources,
-                                        const char **ret_why)
+struct known_members *known_members_new(const struct export_options *set, bool forgets,
+                                        const char *sources, const char **ret_why)
 {
 	CLEANUP(sb_release) struct strbuf with_options = {0};
 
 	sb_add(&with_options, sources);
 	add_import_options(&with_options, set);
-	struct known_members *k = read_known_members(set, sb_text(&with_options), ret_why);
+	struct known_members *k = read_known_members(forgets, sb_text(&with_options), ret_why);
 	if (with_options.len > strlen(sources)) {
-		k->plain = read_known_members(set, sources, ret_why);
+		k->plain = read_known_members(forgets, sources, ret_why);
 		inherit_members(k, set);
 	}
 	return k;

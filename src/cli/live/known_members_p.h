@@ -6,7 +6,7 @@
 #ifndef CLI_KNOWN_MEMBERS_P_H
 #define CLI_KNOWN_MEMBERS_P_H
 
-#include "cli/command_p.h"
+#include "import/placement/export_options.h"
 #include "import/placement/from_exports.h"
 #include "import/placement/imported.h"
 
@@ -16,8 +16,8 @@ struct known_members;
  * `sources` identifies what is read. If members can't be saved, they are known until the program
  * ends, and `ret_why` is set.
  */
-struct known_members *known_members_new(const struct options *set, const char *sources,
-                                        const char **ret_why);
+struct known_members *known_members_new(const struct export_options *set, bool forgets,
+                                        const char *sources, const char **ret_why);
 /* The members that are missing in the next import were removed on purpose. */
 void known_members_forget(struct known_members *k);
 /*

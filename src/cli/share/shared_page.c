@@ -10,7 +10,6 @@
 #include "check/rule_list.h"
 #include "cli/check/suppressed_findings_p.h"
 #include "cli/command_input_p.h"
-#include "cli/command_p.h"
 #include "cli/explore/lessons_p.h"
 #include "cli/manifest_nodes_p.h"
 #include "io/exit_status.h"
@@ -30,7 +29,7 @@ bool has_shared_page(void)
 /* ---- what the page contains ---- */
 
 void sb_add_shared_contents(struct strbuf *sb, const struct command_input *s,
-                            const struct options *set)
+                            const struct share_options *set)
 {
 	const struct model *m = s->model;
 	bool comments = false;
@@ -122,7 +121,7 @@ static void add_ignored_files(const struct source *source, ignore_comment_list *
 /* ---- the data of the page ---- */
 
 /* Returns the text of an option on a single line and without control characters. */
-static const char *clean_option(const struct command_input *s, const struct options *set,
+static const char *clean_option(const struct command_input *s, const struct input_request *in,
                                 const struct model *renamed, const char *text, struct arena *arena)
 {
 	struct strbuf named = {0}, clean = {0};
@@ -131,7 +130,7 @@ static const char *clean_option(const struct command_input *s, const struct opti
 		return NULL;
 	if (renamed)
 		sb_add_neutral_text(&named, s->model, renamed, &s->source, &s->imported,
-		                    is_file_of_nodes(set->nodes) ? set->nodes : NULL, text);
+		                    is_file_of_nodes(in->input.nodes) ? in->input.nodes : NULL, text);
 	else
 		sb_add(&named, text);
 	for (char *at = named.text; (at = strpbrk(at, "\t\r\n"));)
@@ -142,7 +141,7 @@ static const char *clean_option(const struct command_input *s, const struct opti
 }
 
 /* The notes view of the explorer shows the message again, and what the page contains. */
-static const char *notes(const struct command_input *s, const struct options *set,
+static const char *notes(const struct command_input *s, const struct share_options *set,
                          const struct shared_file *file, struct arena *arena)
 {
 	struct strbuf sb = {0};
@@ -161,16 +160,20 @@ static const char *notes(const struct command_input *s, const struct options *se
 
 /* Returns the title that the explorer shows. */
 static const char *add_file(struct packer *p, const struct command_input *s,
-                            const struct options *set, struct arena *arena)
+                            const struct input_request *in, const struct share_options *set,
+                            struct arena *arena)
 {
 	CLEANUP(sb_release) struct strbuf text = {0};
 	struct model *renamed = set->rename ? neutral_names_copy_model(s->model) : NULL;
 	struct model m = renamed ? *renamed : *s->model;
-	const char *title = clean_option(s, set, renamed, set->title, arena);
+	const char *title = clean_option(s, in, renamed, set->title, arena);
 	struct shared_file file = {
 		.name = *s->source.name == '<' ? s->source.name : path_file_name(s->source.name),
-		.say = clean_option(s, set, renamed, set->say, arena),
-		.lesson = set->lesson, .model = &m, .steps = s->steps.at, .nsteps = (uint32_t)s->steps.len,
+		.say = clean_option(s, in, renamed, set->say, arena),
+		.lesson = set->lesson,
+		.model = &m,
+		.steps = s->steps.at,
+		.nsteps = (uint32_t)s->steps.len,
 	};
 
 	/* the folders of the author's computer don't belong in the page */
@@ -193,10 +196,11 @@ static const char *add_file(struct packer *p, const struct command_input *s,
 
 /* After a built-in lesson, adds those that follow it. */
 const char *sb_add_shared_data(struct strbuf *sb, const struct command_input *s,
-                               const struct options *set, struct arena *arena)
+                               const struct input_request *in, const struct share_options *set,
+                               struct arena *arena)
 {
 	const struct embedded *lesson = set->rename ? NULL : lesson_of_source(s->source.name);
-	struct options plain = *set;
+	struct share_options plain = *set;
 	struct packer p = {.out = sb};
 	size_t n = 1;
 
@@ -205,12 +209,12 @@ const char *sb_add_shared_data(struct strbuf *sb, const struct command_input *s,
 		n++;
 	pack_characters(&p, NULL);
 	pack_number(&p, (int64_t)n);
-	const char *title = add_file(&p, s, set, arena);
+	const char *title = add_file(&p, s, in, set, arena);
 	for (size_t i = 1; i < n; i++) {
 		CLEANUP(command_input_release) struct command_input next = {.out = s->out};
 
-		if (open_builtin_lesson(&next, set, &lesson[i]) == EXIT_OK)
-			add_file(&p, &next, &plain, arena);
+		if (open_builtin_lesson(&next, in, &lesson[i]) == EXIT_OK)
+			add_file(&p, &next, in, &plain, arena);
 	}
 	return title;
 }
@@ -242,7 +246,7 @@ static uint32_t checksum_of(const struct strbuf *data)
 
 /* Fills in the placeholders of the template: @TITLE@, @CONTENTS@, @FILE@ and @CHECKSUM@. */
 void sb_add_shared_page(struct strbuf *sb, const struct command_input *s,
-                        const struct options *set)
+                        const struct input_request *in, const struct share_options *set)
 {
 	CLEANUP(sb_release) struct strbuf title = {0}, contents = {0}, data = {0}, file = {0},
 	                                  checksum = {0};
@@ -253,7 +257,7 @@ void sb_add_shared_page(struct strbuf *sb, const struct command_input *s,
 	CLEANUP(arena_release) struct arena arena = {0};
 	const char *at = embedded_page, *next;
 
-	add_html(&title, sb_add_shared_data(&data, s, set, &arena));
+	add_html(&title, sb_add_shared_data(&data, s, in, set, &arena));
 	sb_add_shared_contents(&contents, s, set);
 	sb_add_base64(&file, sb_text(&data), data.len);
 	sb_addf(&checksum, "%08" PRIx32, checksum_of(&data));

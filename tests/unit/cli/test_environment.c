@@ -14,10 +14,9 @@
 
 #include "base/random.h"
 #include "base/shell_words.h"
-#include "cli/command_p.h"
 #include "cli/environment_options_p.h"
-#include "cli/open_journal_p.h"
 #include "cli/options_p.h"
+#include "io/user_files.h"
 
 /* Returns the words in brackets, or "!" and the error if the text can't be split. */
 static char *split(const char *text)
@@ -148,9 +147,9 @@ static void mistakes__name_the_variable(void **state)
 	assert_heard("--help", false, "-", "TEST_OPTIONS: '--help' is for the command line");
 }
 
-struct check_options { bool quiet, tolerance, record; const char *select, *ignore, *after; };
+struct overridable { bool quiet, tolerance, record; const char *select, *ignore, *after; };
 #define CHECK_ROW(name_, kind_) \
-	{ .name = #name_, .kind = (kind_), .offset = offsetof(struct check_options, name_), .argument = "" }
+	{ .name = #name_, .kind = (kind_), .offset = offsetof(struct overridable, name_), .argument = "" }
 static const struct option_row check_rows[] = {
 	CHECK_ROW(quiet, OPTION_FLAG), CHECK_ROW(tolerance, OPTION_FLAG), CHECK_ROW(record, OPTION_FLAG),
 	CHECK_ROW(select, OPTION_TEXT), CHECK_ROW(ignore, OPTION_TEXT), CHECK_ROW(after, OPTION_TEXT),
@@ -158,10 +157,10 @@ static const struct option_row check_rows[] = {
 };
 
 /* Returns the options that apply, with those of the environment and then the command line. */
-static struct check_options options_of(const char *environment, const char *option, const char *value)
+static struct overridable options_of(const char *environment, const char *option, const char *value)
 {
 	char *argv[] = { "check", (char *)option, (char *)value, NULL };
-	struct check_options set = {0};
+	struct overridable set = {0};
 	struct parsed_options parsed = {0};
 	struct arena arena = {0};
 	struct strbuf why = {0};
@@ -193,22 +192,21 @@ static void the_command_line__drops_what_contradicts_it(void **state)
 /* Accounts of services can have a home that was never created. It must stay so. */
 static void sessions__need_a_home_that_exists(void **state)
 {
-	const struct options set = {.title = NULL};
 	const char *why;
 
 	(void)state;
 	unsetenv("XDG_STATE_HOME");
 	unsetenv("FAULTLINE_JOURNAL");
 	setenv("HOME", "/nonexistent/home", 1);
-	assert_null(find_journal_path(&set, &why));
+	assert_null(find_journal_path(NULL, &why));
 	assert_non_null(strstr(why, "HOME doesn't exist"));
 	setenv("HOME", "/", 1);
-	char *path = find_journal_path(&set, &why);
+	char *path = find_journal_path(NULL, &why);
 	assert_non_null(path);
 	free(path);
 	setenv("HOME", "/nonexistent/home", 1);
 	setenv("XDG_STATE_HOME", "/tmp/new", 1);
-	path = find_journal_path(&set, &why);
+	path = find_journal_path(NULL, &why);
 	assert_string_equal(path, "/tmp/new/faultline/journal.db");
 	free(path);
 }

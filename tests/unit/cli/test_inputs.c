@@ -10,7 +10,6 @@
 
 #include <cmocka.h>
 
-#include "cli/command_p.h"
 #include "cli/file_arguments_p.h"
 #include "cli/inputs_p.h"
 #include "cli/read_files_p.h"
@@ -128,7 +127,7 @@ static void exports__are_one_input(void **state)
 /* Looking at the start of a pipe must not lose data. */
 static void a_pipe__is_read_once(void **state)
 {
-	struct invocation in = {0};
+	struct input_request in = {0};
 	struct imported imported;
 	struct source source;
 	struct read_error unread;

@@ -20,7 +20,7 @@
 
 enum { WIDTH = 120, HEIGHT = 40 };
 
-static const struct invocation plain_call;
+static const struct input_request plain_call;
 static char path[] = "/tmp/faultline-edits-XXXXXX";
 
 /* Opens the file, with the steps of `like` if that isn't NULL. */

@@ -11,7 +11,6 @@
 
 #include "base/text.h"
 #include "cli/command_input_p.h"
-#include "cli/command_p.h"
 #include "cli/share/shared_page_p.h"
 
 static const char hostile[] =
@@ -22,7 +21,7 @@ static const char hostile[] =
 static void add_page(struct strbuf *page, const char *name, const char *title, const char *say)
 {
 	struct command_input s = {.out = stdout};
-	struct options set = {.title = title, .say = say};
+	struct share_options set = {.title = title, .say = say};
 	struct diag_list diags = {0};
 	CLEANUP(sb_release) struct strbuf yaml = {0}, text = {0};
 
@@ -36,7 +35,7 @@ static void add_page(struct strbuf *page, const char *name, const char *title, c
 	        "services: {s: {replicas: [a]}}\n", sb_text(&text), sb_text(&text));
 	source_from_text(&s.source, name, yaml.text, yaml.len);
 	assert_int_equal(load_model(&s.source, &diags, &s.model), LOAD_OK);
-	sb_add_shared_page(page, &s, &set);
+	sb_add_shared_page(page, &s, &(struct input_request){0}, &set);
 	diag_release(&diags);
 	command_input_release(&s);
 }

@@ -14,7 +14,6 @@
 
 #include "base/table.h"
 #include "cli/command_input_p.h"
-#include "cli/command_p.h"
 #include "cli/share/shared_page_p.h"
 #include "engine/state.h"
 #include "import/placement/imported.h"
@@ -124,7 +123,7 @@ static void check_text(const struct strbuf *page, const char *text)
 static void check_page(struct source *source)
 {
 	struct command_input s = {.source = *source, .out = stdout};
-	struct options set = {.rename = true};
+	struct share_options set = {.rename = true};
 	struct diag_list diags = {0};
 	struct strbuf page = {0};
 	struct table allowed = {0};
@@ -133,7 +132,7 @@ static void check_page(struct source *source)
 	assert_int_equal(load_model(&s.source, &diags, &s.model), LOAD_OK);
 	diag_release(&diags);
 	add_allowed_words(&allowed, s.model);
-	sb_add_shared_data(&page, &s, &set, &arena);
+	sb_add_shared_data(&page, &s, &(struct input_request){0}, &set, &arena);
 	for (size_t i = 0; i < source_nfiles(&s.source); i++)
 		check_source(source_file(&s.source, i), &page, &allowed);
 	check_text(&page, s.model->title);
@@ -307,7 +306,7 @@ static void assert_contents(const char *services, const char *expected)
 {
 	CLEANUP(sb_release) struct strbuf text = {0}, contents = {0};
 	struct command_input s = {.out = stdout};
-	struct options set = {.title = NULL};
+	struct share_options set = {.title = NULL};
 
 	sb_addf(&text, "faultline: 1\nlevels: [n]\ntopology: [a, b, c]\n%s", services);
 	s.model = given_model(sb_text(&text));

@@ -1,0 +1,7 @@
+/* version - the program's version */
+#ifndef BASE_VERSION_H
+#define BASE_VERSION_H
+
+#define FAULTLINE_VERSION "0.3.0"
+
+#endif

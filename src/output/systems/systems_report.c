@@ -1,0 +1,140 @@
+/* systems_report - the list of built-in systems, and the file of one */
+#include "output/systems/systems_report.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "base/prose.h"
+#include "base/shell_words.h"
+#include "loader/builtin_systems.h"
+
+/* ---- the list ---- */
+
+#define NAME_CELLS 24 /* the few longer names shift their own rows */
+#define BASIS_CELLS 10
+#define NARROWEST_LIST 60
+
+/* The ways to replicate that most services fit, by the names that the manual teaches. */
+static const char *const patterns[] = {
+	"raft",      "primary-standby",  "multi-master", "single", "stretch-cluster",
+	"stateless", "regional-service", "external",
+};
+/* Other names of products that the manual uses. */
+static const char *const short_names[] = {"patroni"};
+
+static int by_name(const void *a, const void *b)
+{
+	return strcmp(*(const char *const *)a, *(const char *const *)b);
+}
+
+static bool is_pattern(const char *name)
+{
+	ARRAY_EACH(pattern, patterns, COUNT_OF(patterns))
+		if (!strcmp(*pattern, name))
+			return true;
+	return false;
+}
+
+/* `width` is that of the terminal, or 0. */
+static void print_row(FILE *out, const char *name, const struct system_comparison *compared,
+                      int width)
+{
+	const struct embedded *exact = builtin_system(name);
+	const struct embedded *s = exact ? exact : system_meant_by(name);
+	CLEANUP(sb_release) struct strbuf row = {0}, about = {0};
+
+	sb_addf(&row, "%-*s  %-*s  ", NAME_CELLS, name, BASIS_CELLS,
+	        system_compared_product(compared, s->name) ? "lab-tested" : "docs-only");
+	sb_add(&about, catalog_entry(s)->about);
+	if (!exact)
+		sb_addf(&about, " (= %s)", s->name);
+	if (width >= NARROWEST_LIST)
+		sb_add_filled(&row, sb_text(&about), about.len, (int)row.len, width);
+	else
+		sb_add(&row, sb_text(&about));
+	fprintf(out, "%s\n", sb_text(&row));
+}
+
+/* Only a terminal gets the title, so that scripts find a system in each line. */
+static void print_rows(FILE *out, const char *title, const char *const *names, size_t n, int width)
+{
+	CLEANUP(arena_release) struct arena arena = {0};
+	const struct system_comparison *compared = system_comparisons(&arena);
+
+	if (width && title)
+		fprintf(out, "%s\n", title);
+	ARRAY_EACH(name, names, n)
+		print_row(out, *name, compared, width);
+}
+
+void systems_print_all(FILE *out, int width)
+{
+	CLEANUP(vec_release) word_list names = {0};
+
+	for (const struct embedded *s = builtin_systems; s->name; s++)
+		if (!is_pattern(s->name))
+			vec_push(&names, s->name);
+	ARRAY_EACH(name, short_names, COUNT_OF(short_names))
+		vec_push(&names, *name);
+	vec_sort(&names, by_name);
+	print_rows(out, "Patterns, which fit most services:", patterns, COUNT_OF(patterns), width);
+	print_rows(out, "\nProducts and variants:", names.at, names.len, width);
+}
+
+static void list_systems(FILE *out, const char *keyword, int width)
+{
+	CLEANUP(vec_release) word_list names = {0};
+
+	for (const struct embedded *s = builtin_systems; s->name; s++)
+		if (system_has_keyword(s, keyword))
+			vec_push(&names, s->name);
+	vec_sort(&names, by_name);
+	print_rows(out, NULL, names.at, names.len, width);
+}
+
+/* ---- one system ---- */
+
+static size_t count_with_keyword(const char *word)
+{
+	size_t n = 0;
+
+	for (const struct embedded *s = builtin_systems; s->name; s++)
+		n += system_has_keyword(s, word);
+	return n;
+}
+
+bool systems_know_word(const char *word)
+{
+	CLEANUP(arena_release) struct arena arena = {0};
+
+	return system_meant_by(word) || system_choices_for(word, &arena) || count_with_keyword(word);
+}
+
+/* Prints a system, and then comments with its comparison with real clusters. */
+static void print_system(FILE *out, const struct embedded *system)
+{
+	CLEANUP(sb_release) struct strbuf comments = {0};
+
+	sb_add_comparison(&comments, &embedded_comparisons, system->name);
+	fwrite(system->text, 1, system->len, out);
+	fputs(sb_text(&comments), out);
+}
+
+void systems_print_meaning(FILE *out, const char *word, int width)
+{
+	const struct embedded *exact = builtin_system(word), *meant = system_meant_by(word);
+	CLEANUP(arena_release) struct arena arena = {0};
+	const char *const *choices = system_choices_for(word, &arena);
+
+	if (exact) {
+		print_system(out, exact);
+	} else if (meant && count_with_keyword(word) < 2) {
+		fprintf(out, "# This name means %s.\n", meant->name);
+		print_system(out, meant);
+	} else if (choices && count_with_keyword(word) < 2) {
+		for (; *choices; choices++)
+			fprintf(out, "%s\n", *choices);
+	} else {
+		list_systems(out, word, width);
+	}
+}
