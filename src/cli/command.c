@@ -3,8 +3,8 @@
 
 #include <string.h>
 
-#include "cli/file_arguments_p.h"
 #include "cli/options_p.h"
+#include "input/file_arguments.h"
 #include "io/error_messages.h"
 #include "io/exit_status.h"
 

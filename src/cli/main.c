@@ -10,7 +10,6 @@
 #include <unistd.h>
 
 #include "base/platform.h"
-#include "cli/command_input_p.h"
 #include "cli/command_list_p.h"
 #include "cli/command_p.h"
 #include "cli/commands/help_command_p.h"
@@ -20,6 +19,7 @@
 #include "cli/options_p.h"
 #include "cli/unknown_word_p.h"
 #include "cli/version_p.h"
+#include "input/command_input.h"
 #include "io/error_messages.h"
 #include "io/exit_status.h"
 #include "io/input_file.h"

@@ -6,7 +6,7 @@
 #include "base/shell_words.h"
 #include "cli/command_p.h"
 #include "cli/commands/help_command_p.h"
-#include "cli/file_arguments_p.h"
+#include "input/file_arguments.h"
 #include "io/error_messages.h"
 #include "io/input_file.h"
 

@@ -4,7 +4,7 @@
 PAGE_DIRS := base model engine analysis output/document output/words check advice ui web
 PLAY_DIRS := yaml systems loader import kubernetes
 # Their subdirectories that only the command line uses
-NATIVE_DIRS := analysis/diff check/run kubernetes/kustomize web/share
+NATIVE_DIRS := analysis/diff check/diff check/run check/settings import/run kubernetes/kustomize kubernetes/run web/share
 browser_sources = $(filter-out $(call sources_in,$(NATIVE_DIRS)),$(filter $(call sources_in,$(1)),$(SOURCES)))
 # The output of commands that the explorer also shows
 PAGE_OUTPUT := columns.c batches/batches_text.c can/harm_words.c lesson/ledger_words.c lesson/question_words.c \

@@ -2,11 +2,11 @@
  * batches_command - `faultline batches`, to plan maintenance: which domains can be drained together
  */
 #include "advice/adviser.h"
-#include "cli/command_input_p.h"
 #include "cli/command_p.h"
 #include "cli/level_and_service_options_p.h"
 #include "cli/options_p.h"
 #include "cli/shared_options_p.h"
+#include "input/command_input.h"
 #include "io/error_messages.h"
 #include "io/exit_status.h"
 #include "output/batches/batches_report.h"

@@ -4,13 +4,13 @@
 
 #include "analysis/can/maintenance.h"
 #include "cli/command_p.h"
-#include "cli/file_arguments_p.h"
-#include "cli/live/can_run_p.h"
 #include "cli/options_p.h"
 #include "cli/shared_options_p.h"
+#include "input/file_arguments.h"
 #include "io/error_messages.h"
 #include "io/exit_status.h"
 #include "io/input_file.h"
+#include "live/can/can_run.h"
 
 #define OWN_OPTIONS struct can_options
 

@@ -4,10 +4,10 @@
  */
 #include <stdio.h>
 
-#include "cli/command_input_p.h"
 #include "cli/command_p.h"
 #include "cli/shared_options_p.h"
 #include "engine/state.h"
+#include "input/command_input.h"
 #include "io/exit_status.h"
 #include "io/text_output.h"
 

@@ -9,11 +9,11 @@
 #include <unistd.h>
 
 #include "cli/command_p.h"
-#include "cli/explore/explorer_p.h"
-#include "cli/file_arguments_p.h"
 #include "cli/options_p.h"
-#include "cli/read_files_p.h"
 #include "cli/shared_options_p.h"
+#include "explorer/explorer.h"
+#include "input/file_arguments.h"
+#include "input/read_files.h"
 #include "io/error_messages.h"
 #include "io/exit_status.h"
 #include "ui/ui.h"

@@ -1,12 +1,12 @@
 /* keys_command - `faultline keys`, to list the explorer's keys */
 #include <stdio.h>
 
-#include "cli/command_input_p.h"
 #include "cli/command_p.h"
-#include "cli/environment_p.h"
 #include "cli/options_p.h"
 #include "cli/shared_options_p.h"
-#include "cli/user_preferences_p.h"
+#include "explorer/user_preferences.h"
+#include "input/command_input.h"
+#include "io/environment.h"
 #include "io/error_messages.h"
 #include "io/exit_status.h"
 #include "io/text_output.h"

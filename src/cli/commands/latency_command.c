@@ -4,13 +4,13 @@
 #include <stdlib.h>
 
 #include "analysis/latency/inner_latency.h"
-#include "cli/command_input_p.h"
 #include "cli/command_p.h"
-#include "cli/left_out_services_p.h"
 #include "cli/options_p.h"
 #include "cli/shared_options_p.h"
+#include "input/command_input.h"
 #include "io/exit_status.h"
 #include "output/latency/latency_report.h"
+#include "output/streams/left_out_services.h"
 
 static const struct option_row option_rows[] = {
 	TABLE_FORMAT_ROW,

@@ -1,13 +1,13 @@
 /* lesson_command - `faultline lesson`: lessons and exercises, built in or in files */
 #include <stdio.h>
 
-#include "cli/command_input_p.h"
 #include "cli/command_p.h"
-#include "cli/explore/explorer_p.h"
-#include "cli/explore/lessons_p.h"
-#include "cli/lesson/exercises_p.h"
 #include "cli/options_p.h"
 #include "cli/shared_options_p.h"
+#include "exercises/run/exercises.h"
+#include "explorer/explorer.h"
+#include "input/command_input.h"
+#include "input/lessons.h"
 #include "io/error_messages.h"
 #include "io/exit_status.h"
 #include "io/text_output.h"

@@ -1,10 +1,10 @@
 /* log_command - `faultline log`, to list saved sessions, or show one step by step */
 #include "cli/command_p.h"
-#include "cli/open_journal_p.h"
 #include "cli/options_p.h"
-#include "cli/session_log_p.h"
 #include "cli/shared_options_p.h"
 #include "io/error_messages.h"
+#include "session/log/session_log.h"
+#include "sql/run/open_journal.h"
 
 #define OWN_OPTIONS struct log_options
 

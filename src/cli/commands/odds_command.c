@@ -2,11 +2,11 @@
 #include <inttypes.h>
 
 #include "analysis/odds/odds.h"
-#include "cli/command_input_p.h"
 #include "cli/command_p.h"
 #include "cli/level_and_service_options_p.h"
 #include "cli/options_p.h"
 #include "cli/shared_options_p.h"
+#include "input/command_input.h"
 #include "io/error_messages.h"
 #include "io/exit_status.h"
 #include "output/odds/loss_report.h"

@@ -2,11 +2,11 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "cli/command_input_p.h"
 #include "cli/command_p.h"
-#include "cli/explore/render_p.h"
 #include "cli/options_p.h"
 #include "cli/shared_options_p.h"
+#include "explorer/render.h"
+#include "input/command_input.h"
 #include "io/error_messages.h"
 #include "io/exit_status.h"
 #include "ui/ui.h"

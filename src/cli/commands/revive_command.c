@@ -1,10 +1,10 @@
 /* revive_command - `faultline revive`, to say what to bring back first */
 #include "advice/recovery/recovery.h"
 #include "analysis/revive/revive.h"
-#include "cli/command_input_p.h"
 #include "cli/command_p.h"
 #include "cli/options_p.h"
 #include "cli/shared_options_p.h"
+#include "input/command_input.h"
 #include "io/exit_status.h"
 #include "output/revive/revive_report.h"
 

@@ -1,16 +1,16 @@
 /* sql_command - `faultline sql`, to query a placement in SQL */
 #include <string.h>
 
-#include "cli/command_input_p.h"
 #include "cli/command_p.h"
-#include "cli/file_arguments_p.h"
 #include "cli/options_p.h"
 #include "cli/shared_options_p.h"
-#include "cli/user_query_p.h"
+#include "input/command_input.h"
+#include "input/file_arguments.h"
 #include "io/error_messages.h"
 #include "io/exit_status.h"
 #include "output/format.h"
 #include "output/sql/sql_report.h"
+#include "sql/run/user_query.h"
 
 #define MAX_ROWS 1000000000u
 

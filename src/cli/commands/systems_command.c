@@ -3,8 +3,8 @@
 
 #include "base/did_you_mean.h"
 #include "cli/command_p.h"
-#include "cli/environment_p.h"
 #include "cli/shared_options_p.h"
+#include "io/environment.h"
 #include "io/error_messages.h"
 #include "io/exit_status.h"
 #include "output/systems/systems_report.h"

@@ -1,11 +1,11 @@
 /* traffic_command - `faultline traffic`, to show replication traffic, link utilization and cost */
-#include "cli/command_input_p.h"
 #include "cli/command_p.h"
-#include "cli/left_out_services_p.h"
 #include "cli/options_p.h"
 #include "cli/shared_options_p.h"
+#include "input/command_input.h"
 #include "io/error_messages.h"
 #include "io/exit_status.h"
+#include "output/streams/left_out_services.h"
 #include "output/traffic/traffic_report.h"
 
 #define TOP_DEFAULT 5

@@ -2,7 +2,7 @@
 #ifndef CLI_COMMANDS_WATCH_COMMAND_P_H
 #define CLI_COMMANDS_WATCH_COMMAND_P_H
 
-#include "cli/live/watch_cluster_p.h"
+#include "live/watch/watch_cluster.h"
 
 /* A watch_handler: runs `import` for --output, or else `check`. */
 int watch_command_once(const struct input_request *in, const struct watch_options *set);

@@ -1,9 +1,9 @@
 /* whatif_command - `faultline whatif`, to simulate failures step by step and report the effects */
 #include "analysis/whatif/step_harm.h"
-#include "cli/command_input_p.h"
 #include "cli/command_p.h"
 #include "cli/options_p.h"
 #include "cli/shared_options_p.h"
+#include "input/command_input.h"
 #include "io/error_messages.h"
 #include "io/exit_status.h"
 #include "output/format.h"

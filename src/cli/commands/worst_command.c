@@ -1,13 +1,13 @@
 /* worst_command - `faultline worst`, to rank single or simultaneous failures by impact */
 #include "analysis/latency/latency.h"
-#include "cli/command_input_p.h"
 #include "cli/command_p.h"
-#include "cli/left_out_services_p.h"
 #include "cli/level_and_service_options_p.h"
 #include "cli/options_p.h"
 #include "cli/shared_options_p.h"
+#include "input/command_input.h"
 #include "io/error_messages.h"
 #include "io/exit_status.h"
+#include "output/streams/left_out_services.h"
 #include "output/worst/worst_levels.h"
 #include "output/worst/worst_report.h"
 

@@ -11,7 +11,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "cli/explore/requirements_checker_p.h"
+#include "explorer/requirements_checker_p.h"
 #include "lib/explorer.h"
 #include "lib/given.h"
 #include "lib/randoms.h"

@@ -14,7 +14,7 @@
 
 #include "check/rule_list.h"
 #include "check/suppress.h"
-#include "cli/explore/requirements_checker_p.h"
+#include "explorer/requirements_checker_p.h"
 #include "lib/explorer.h"
 #include "lib/given.h"
 #include "loader/loader.h"

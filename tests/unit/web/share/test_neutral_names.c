@@ -13,16 +13,16 @@
 #include <glob.h>
 
 #include "base/table.h"
-#include "cli/command_input_p.h"
-#include "cli/share/shared_page_p.h"
 #include "engine/state.h"
 #include "import/placement/imported.h"
+#include "input/command_input.h"
 #include "lib/given.h"
 #include "loader/builtin_systems.h"
 #include "model/lesson.h"
 #include "model/names.h"
 #include "web/share/neutral_names.h"
 #include "web/share/neutral_text.h"
+#include "web/share/shared_page.h"
 
 /* ---- words ---- */
 

@@ -1,0 +1,61 @@
+/* file_version - a placement as it is now or at a git revision, loaded and checked */
+#ifndef CHECK_DIFF_FILE_VERSION_H
+#define CHECK_DIFF_FILE_VERSION_H
+
+#include "analysis/analysis.h"
+#include "base/work_limit.h"
+#include "git/git.h"
+#include "import/placement/imported.h"
+#include "input/read_files.h"
+#include "loader/loader.h"
+
+/*
+ * A version of a file, current or from a git revision. Both are checked in the same way, so that
+ * they can be compared.
+ *
+ *	struct file_version old = {0};
+ *	if (file_version_at(&old, "HEAD", "a.yaml", &arena, &why) == GIT_FOUND &&
+ *	    file_version_load(&old) == LOAD_OK)
+ *		file_version_check(&old, NULL, NULL);
+ *	file_version_release(&old);
+ */
+
+struct file_version {
+	const char *name;
+	size_t prefix; /* length of the prefix of file names before the path, such as "HEAD:" */
+	bool no_settings; /* set by the caller: ignore .faultline.yaml */
+	struct source source;
+	struct imported imported;
+	struct diag_list diags;
+	struct model *model;
+	struct engine *engine;
+	struct state *start; /* what to check, which the caller can set with `engine`; NULL: healthy */
+	struct analysis *analysis;
+	struct include_provider neighbours; /* private: reads included files at the same revision */
+};
+
+/*
+ * Reads a file at a revision, even if it was renamed since. Files that it includes or refers to
+ * with `from` are read at the same revision when it is loaded. `v` must not move until then, and is
+ * valid as long as `arena`. With GIT_FAILED, adds a clean sentence to `ret_why`.
+ */
+enum git_result file_version_at(struct file_version *v, const char *revision,
+                                const struct source *now, struct arena *arena,
+                                struct strbuf *ret_why);
+
+static inline enum load_result file_version_load(struct file_version *v)
+{
+	return load_files(&v->source, &v->imported, &v->diags, &v->model);
+}
+/*
+ * Adds the findings of `check`, one for each shard, without those that comments in the file or the
+ * current settings of the repository suppress. Skips the shards in `skipped_shards` ([shard]).
+ * `skipped_shards` and `work_limit` may be NULL.
+ */
+void file_version_check(struct file_version *v, const bool *skipped_shards,
+                        struct work_limit *work_limit);
+/* Gives these findings their advice. */
+void file_version_advise(struct file_version *v);
+void file_version_release(struct file_version *v);
+
+#endif

@@ -1,0 +1,23 @@
+/*
+ * suppressed_findings - removes suppressed findings for the explorer and for other versions of a
+ * file
+ */
+#ifndef CHECK_SETTINGS_SUPPRESSED_FINDINGS_H
+#define CHECK_SETTINGS_SUPPRESSED_FINDINGS_H
+
+#include "base/diag.h"
+#include "yaml/source.h"
+
+/*
+ * Removes the findings that comments in the file suppress and, with `settings`, applies the current
+ * settings of the repository. `prefix`: see settings_apply.
+ */
+void remove_suppressed_findings(const struct source *source, size_t prefix, bool settings,
+                                struct diag_list *diags);
+/*
+ * A callback that removes the suppressed findings of a file. `with` is its struct source. Settings
+ * don't apply to standard input and built-in files.
+ */
+void suppressed_findings_filter(void *with, struct diag_list *diags);
+
+#endif

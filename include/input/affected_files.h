@@ -1,0 +1,47 @@
+/* affected_files - finds the placements and manifests whose result depends on changed files */
+#ifndef INPUT_AFFECTED_FILES_H
+#define INPUT_AFFECTED_FILES_H
+
+#include "check/settings/repository_settings.h"
+#include "input/request.h"
+
+/* What else decides whether a change affects a file. */
+struct affected_options {
+	const char *baseline; /* overrides the baseline in the settings; or NULL */
+	bool has_manifests;   /* manifests count even if no nodes are set for them */
+	bool follows_commit;  /* in a plain git hook, the commit's other changes count, too */
+};
+
+/* The words of a command line, followed by the files that these affect. */
+struct affected_files {
+	struct arena arena;
+	word_list words;
+	word_list others; /* the remaining YAML files of the repository, or else of their directories */
+	word_list committed; /* absolute paths of all that the commit changes or deletes */
+};
+
+/*
+ * Takes the named files as changed, and in a hook also the other changes of the commit, because a
+ * hook gets neither deleted files nor exports. Adds the files of the repository that use a changed
+ * one: by `include`, by `from`, or as their settings, baseline or nodes. Leaves out excluded files.
+ *
+ * Adds nothing outside of a repository, or if a word is a directory or standard input: then the
+ * user has chosen the files. It loads each placement that may refer to other files.
+ */
+void find_affected_files(const struct input_request *in, const struct affected_options *set,
+                         struct repository_settings *settings, struct affected_files *ret);
+
+/* Returns the revision that a hook's changes are relative to. */
+const char *revision_before_hook(void);
+
+/* Returns a command line with all of the words. */
+struct input_request with_affected_files(const struct input_request *in,
+                                         const struct affected_files *a);
+
+static inline void affected_files_release(struct affected_files *a)
+{
+	free_all(a->words.at, a->others.at, a->committed.at);
+	arena_release(&a->arena);
+}
+
+#endif

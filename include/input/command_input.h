@@ -1,0 +1,118 @@
+/* command_input - loads the files of a command, and prepares its steps, state and analysis */
+#ifndef INPUT_COMMAND_INPUT_H
+#define INPUT_COMMAND_INPUT_H
+
+#include <stdio.h>
+
+#include "analysis/analysis.h"
+#include "import/placement/imported.h"
+#include "input/read_files.h"
+#include "io/long_task.h"
+#include "model/scenario.h"
+#include "systems/catalog.h"
+
+/* A loaded file and what a command needs of it: steps, state and analysis. */
+
+struct export_status;
+
+struct command_input {
+	struct source source;
+	struct imported imported;
+	struct model *model;
+	const char *const *words; /* words of the command line after the files */
+	size_t nwords;
+	step_list steps;          /* not taken yet */
+	size_t nas_found_steps;   /* number of steps at the beginning that kill what was down */
+	struct engine *engine;
+	struct state *state;
+	struct analysis *analysis;
+	struct export_status *now; /* what was down, if the command starts from there; else NULL */
+	struct long_task *task;
+	FILE *out; /* for the result */
+	struct arena arena;
+};
+
+/* Loads `files` into `s` in place of command_input_open. Returns an exit status. */
+typedef int input_opener(struct command_input *s, const struct input_request *in,
+                         const void *options, const struct files *files);
+/* Writes a command's result to `s->out`. Returns an exit status. */
+typedef int input_handler(const struct input_request *in, const void *options,
+                          struct command_input *s);
+
+/*
+ * Loads the files that the words name, or the built-in example, prepares what `in->traits.needs`,
+ * and calls `answer`. `open` can be NULL. Both callbacks get `options`. Returns the status of
+ * `answer`, another one after an error message, or EXIT_STOPPED if the work was stopped early.
+ */
+int command_input_run(const struct input_request *in, const void *options, input_opener *open,
+                      input_handler *answer);
+
+/* ---- for commands that handle several files, or keep one open ---- */
+
+/*
+ * Opens a placement file or exports, or the built-in example if there are no files. Returns
+ * EXIT_OK, or another status after a message. Errors in the file are printed like those of `check`.
+ */
+int command_input_open(struct command_input *s, const struct input_request *in,
+                       const struct files *files);
+/* Opens a built-in file. */
+int command_input_open_embedded(struct command_input *s, const struct input_request *in,
+                                const struct embedded *file);
+/*
+ * Returns whether `can --wait` has time for another attempt. Then the caller must print nothing to
+ * standard output, which is for the final answer.
+ */
+bool withhold_result(const struct input_request *in);
+/* Applies --assume, with a note for each ID that no unknown has. */
+void assume_unknowns(struct model *m, const word_list *ids);
+/* The same without notes, for another version of a file, or one of many files. */
+void assume_unknowns_quietly(struct model *m, const word_list *ids);
+/* Prints the errors of a file that can't be loaded, like `check`. Returns EXIT_FINDINGS. */
+int report_invalid_file(const struct output_options *output, const struct source *source,
+                        struct diag_list *diags);
+/* Adds the steps of --scenario, --after and `words`. Returns EXIT_OK or EXIT_USAGE. */
+int command_input_plan(struct command_input *s, const struct input_request *in,
+                       const char *const *words, size_t nwords);
+/* Adds the steps of an option, actions or a scenario, if any. Returns EXIT_OK or EXIT_USAGE. */
+int plan_option(const struct model *m, const char *option, const char *text, struct arena *a,
+                step_list *ret);
+/*
+ * Creates the state in which the command starts, and its analysis if the command needs one. The
+ * input must have an engine. Returns EXIT_OK or EXIT_USAGE.
+ */
+int command_input_start(struct command_input *s, const struct input_request *in);
+void command_input_release(struct command_input *s);
+
+/* ---- what was down at the time of the export ---- */
+
+/* Returns the scenario that kills what was down, or NULL. */
+const struct scenario *find_as_found_scenario(const struct model *m);
+/*
+ * Inserts its steps at the beginning, unless `steps` already begin with them, or with `heal`, which
+ * starts with everything up. Returns whether `steps` now begin with them.
+ */
+bool prepend_as_found_scenario(step_list *steps, const struct scenario *found);
+
+/* Says that a result ignores it, if there is one. `fix`: how to start from there, or NULL. */
+void note_ignored_as_found(const struct source *source, const struct imported *imported,
+                           const struct model *m, const char *fix);
+/* Returns the fix for a command that takes its steps from --after, or NULL if it has none. */
+const char *fix_for_as_found(const struct input_request *in);
+
+/* the state in which a command starts */
+struct start_point {
+	struct state *state;          /* NULL for the healthy state */
+	const struct scenario *found; /* the scenario it begins with, or NULL */
+	bool more;                    /* --after has further steps */
+	bool ignores_as_found;        /* it starts with everything up, and --after doesn't say so */
+};
+/*
+ * Creates the state after `found` (or NULL) and --after. The caller frees `ret->state`. Returns
+ * EXIT_OK, or EXIT_USAGE after a message.
+ */
+int create_start_state(const struct input_request *in, struct engine *e,
+                       const struct scenario *found, struct start_point *ret);
+/* Creates the analysis of that state. It must be freed before the state. */
+struct analysis *create_start_analysis(struct engine *e, const struct start_point *start);
+
+#endif

@@ -1,0 +1,58 @@
+/* inputs - collects the files to check from the files and directories of a command line */
+#ifndef INPUT_INPUTS_H
+#define INPUT_INPUTS_H
+
+#include <sys/types.h>
+
+#include "base/table.h"
+#include "input/request.h"
+#include "yaml/source.h"
+
+struct input {
+	const char *path; /* "-" for standard input */
+	bool named_by_user;     /* not found in a directory */
+	bool included;          /* by another input */
+	bool postponed;         /* until it is known whether another input includes it */
+	/* with `inode`, identifies the file; 0 for standard input and missing files */
+	dev_t device;
+	ino_t inode;
+	word_list more;   /* other exports of the same cluster */
+	word_list settings; /* for a placement file: output of `faultline explain FILE --commands` */
+};
+
+struct inputs {
+	struct arena arena;
+	VEC(struct input) all; /* without duplicates */
+	struct table seen;     /* index in `all`, by device and inode */
+	size_t found;          /* number of files in directories, with duplicates */
+	word_list json_files;  /* that were passed over in directories */
+};
+
+/*
+ * Adds a file, or all *.yaml and *.yml files in a directory and its subdirectories, sorted. Skips
+ * hidden files, links to directories, FIFOs, devices, and links that leave the repository, or
+ * without one the directory. Returns an exit status, after a message if there was an error.
+ */
+int inputs_add(struct inputs *in, const char *word);
+/*
+ * Combines the exports named by the user into one input, because they describe one cluster. It
+ * takes the place of the first one.
+ */
+void inputs_join_exports(struct inputs *in);
+/* Marks the inputs that a loaded file includes. */
+void inputs_mark_included(struct inputs *in, const struct source *source);
+void inputs_release(struct inputs *in);
+
+/* The files that the valid placements of a command line include. Zeroed, it isn't known yet. */
+struct included_files {
+	bool known;
+	VEC(struct file_identity { dev_t device; ino_t inode; }) all;
+};
+/*
+ * Returns whether a valid placement that the command line names includes the file. The first call
+ * loads them all.
+ */
+bool is_included_part(struct included_files *files, const struct input_request *in,
+                      const char *path);
+
+#endif

@@ -1,0 +1,49 @@
+/*
+ * manifest_nodes - the nodes for Kubernetes manifests that a command line or the settings name.
+ *
+ * `check` reads manifests with the same nodes as a set. Other commands get a placement file with
+ * the worst placement that the manifests permit.
+ */
+#ifndef INPUT_MANIFEST_NODES_H
+#define INPUT_MANIFEST_NODES_H
+
+#include "import/placement/imported.h"
+#include "input/read_files.h"
+#include "kubernetes/manifests.h"
+
+/* The nodes that manifests are checked with. */
+struct manifest_nodes {
+	struct cluster *cluster;
+	bool assumed;            /* nobody set them */
+	struct source source;    /* the file that has them, if any */
+	struct diag_list diags;
+	struct strbuf path;       /* private */
+	struct read_error unread; /* private */
+};
+
+struct settings_file;
+
+/*
+ * Reads the nodes that --nodes sets, or else the settings from `nearest` on, which can be NULL, or
+ * else assumes 3x3. Returns EXIT_OK, or a status after a message.
+ */
+int manifest_nodes_read(struct manifest_nodes *n, const struct input_request *in,
+                        const struct settings_file *nearest);
+/* Whether both settings lead to the same nodes. Assumed nodes differ from all that are set. */
+bool have_same_nodes(const struct input_request *in, const struct settings_file *a,
+                     const struct settings_file *b);
+void manifest_nodes_release(struct manifest_nodes *n);
+/* Whether --nodes names a file, and not a size such as 3x3. `nodes` can be NULL. */
+bool is_file_of_nodes(const char *nodes);
+
+/*
+ * Makes a placement of manifests with their nodes and settings: see manifests_to_placement. `path`
+ * is the file of which they are a version in git, or NULL. A version needs no workloads. Returns
+ * EXIT_OK, EXIT_FINDINGS with errors of the manifests or their settings in `ret_imported`, EXIT_IO
+ * with `ret_error`, which is valid as long as `ret_imported`, or EXIT_USAGE after a message.
+ */
+int place_manifests(const struct input_request *in, const char *path, bool named_by_user,
+                    struct source *sources, size_t n, struct source *ret,
+                    struct imported *ret_imported, struct read_error *ret_error);
+
+#endif

@@ -1,0 +1,110 @@
+/* file_version - a placement as it is now or at a git revision, loaded and checked */
+#include "check/diff/file_version.h"
+
+#include <string.h>
+
+#include "advice/adviser.h"
+#include "base/path.h"
+#include "check/rule_list.h"
+#include "check/settings/suppressed_findings.h"
+#include "git/git.h"
+#include "git/removed_files.h"
+#include "import/placement/imported.h"
+#include "loader/rewrite/rewrite.h"
+#include "sql/tables/query.h"
+
+/* ---- reading from git ---- */
+
+/* Reads included files at the same revision. Their names have the form "REV:PATH", as in git. */
+struct revision { const char *name; struct arena *arena; };
+
+static bool read_included_file(void *context, const char *parent, const char *written,
+                               struct strbuf *ret_name, struct strbuf *ret_text,
+                               const char **ret_why)
+{
+	const struct revision *r = context;
+	const char *path = parent + strlen(r->name) + 1, *slash = strrchr(path, '/');
+	CLEANUP(sb_release) struct strbuf joined = {0};
+	CLEANUP(git_file_release) struct git_file file = {0};
+
+	sb_addn(&joined, path, slash ? (size_t)(slash - path) + 1 : 0);
+	sb_add(&joined, written);
+	CLEANUP(free_pointer) char *simple = path_simplified(sb_text(&joined));
+	enum git_result answer = git_show(r->name, simple ? simple : "", r->arena, &file);
+
+	sb_addf(ret_name, "%s:%s", r->name, file.path);
+	sb_addn(ret_text, sb_text(&file.text), file.text.len);
+	*ret_why = answer == GIT_FAILED ? arena_strdup(r->arena, sb_text(&file.why)) :
+	                                  arena_printf(r->arena, "it is not there at %s", r->name);
+	return answer == GIT_FOUND;
+}
+
+enum git_result file_version_at(struct file_version *v, const char *revision,
+                                const struct source *now, struct arena *arena,
+                                struct strbuf *ret_why)
+{
+	CLEANUP(git_file_release) struct git_file file = {0};
+	enum git_result answer = git_show(revision, now->name, arena, &file);
+	struct revision *r = arena_alloc(arena, sizeof(*r));
+
+	if (answer == GIT_ABSENT && git_find_renamed(revision, now, arena, &file))
+		answer = GIT_FOUND;
+	*r = (struct revision){revision, arena};
+	v->name = arena_printf(arena, "%s:%s", revision, file.path);
+	v->prefix = strlen(revision) + 1;
+	v->neighbours = (struct include_provider){read_included_file, r};
+	if (answer == GIT_FOUND) {
+		source_from_text(&v->source, v->name, sb_text(&file.text), file.text.len);
+		v->source.provider = &v->neighbours;
+	}
+	sb_add(ret_why, sb_text(&file.why));
+	return answer;
+}
+
+/* ---- checking ---- */
+
+/* Adds the findings about the manifest of which the version is the worst placement. */
+static void add_manifest_findings(struct file_version *v)
+{
+	const struct source *kept = source_file(&v->source, 1);
+	CLEANUP(source_release) struct source manifest = {0}; /* comments in exports don't count */
+
+	source_from_text(&manifest, kept->name, kept->text, kept->len);
+	VEC_EACH(d, &v->imported.findings.all)
+		d->pos.file = 0;
+	remove_suppressed_findings(&manifest, v->prefix, !v->no_settings, &v->imported.findings);
+	diag_append(&v->diags, &v->imported.findings, 0);
+}
+
+void file_version_check(struct file_version *v, const bool *skipped_shards,
+                        struct work_limit *work_limit)
+{
+	if (!v->engine)
+		v->engine = engine_new(v->model);
+	v->analysis = v->start ? analysis_after(v->start) : analysis_new(v->engine);
+	analysis_set_work_limit(v->analysis, work_limit);
+	check_model(v->analysis, CHECK_EACH_SHARD, skipped_shards, &v->diags);
+	query_check_rules(v->analysis, &sql_limits_of_rules, &v->diags);
+	imported_set_positions(&v->imported, v->model, &v->diags);
+	remove_suppressed_findings(&v->source, v->prefix, !v->no_settings, &v->diags);
+	if (v->imported.findings.all.len)
+		add_manifest_findings(v);
+}
+
+void file_version_advise(struct file_version *v)
+{
+	const struct model_text text = rewrite_text_of_model(&v->source);
+
+	advise_findings(v->analysis, &text, &v->diags);
+}
+
+void file_version_release(struct file_version *v)
+{
+	analysis_free(v->analysis);
+	state_free(v->start);
+	engine_free(v->engine);
+	model_free(v->model);
+	diag_release(&v->diags);
+	imported_release(&v->imported);
+	source_release(&v->source);
+}

@@ -1,0 +1,20 @@
+/*
+ * baseline - suppresses the findings that a baseline lists, and keeps it up to date
+ *
+ * A run often checks only some inputs. Entries about other ones are neither stale nor removed.
+ */
+#ifndef CHECK_RUN_BASELINE_P_H
+#define CHECK_RUN_BASELINE_P_H
+
+#include "check/run/check_run_p.h"
+
+/* Returns the baseline for the current settings, or NULL. Reports its errors the first time. */
+struct open_baseline *find_baseline(struct check_run *c);
+bool is_baseline_file(const struct source *source);
+/* Moves the findings that the baseline has to the suppressed ones. They must not be merged. */
+void apply_baseline(struct check_run *c, struct file_findings *f);
+/* Reports stale entries, or with --write-baseline replaces the file. Call it after all inputs. */
+void finish_baselines(struct check_run *c);
+void release_baselines(struct check_run *c);
+
+#endif

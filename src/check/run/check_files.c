@@ -1,0 +1,256 @@
+/* check_files - runs `check` on all files of a command line */
+#include "check/run/check_files.h"
+
+#include <string.h>
+
+#include "check/run/baseline_p.h"
+#include "check/run/check_run_p.h"
+#include "check/run/manifest_inputs_p.h"
+#include "check/run/placement_inputs_p.h"
+#include "check/run/show_settings_p.h"
+#include "check/run/unchecked_files_p.h"
+#include "check/settings/repository_settings.h"
+#include "input/affected_files.h"
+#include "input/inputs.h"
+#include "io/environment.h"
+#include "io/error_messages.h"
+#include "io/long_task.h"
+#include "kubernetes/run/manifest_check.h"
+#include "output/streams/findings_output.h"
+#include "sql/run/open_journal.h"
+
+/* ---- settings ---- */
+
+/*
+ * Reports errors in a settings file, once. Unlike placements, settings files aren't recorded in the
+ * journal.
+ */
+static void report_settings_errors(struct check_run *c, struct settings_file *f, bool named)
+{
+	struct checked_file file = {.source = &f->source,
+	                            .diags = &f->diags,
+	                            .fail_severity = failing_severities[c->set->fail_on]};
+
+	if (f->reported)
+		return;
+	f->reported = true;
+	if (f->why)
+		report_unreadable(c, f->source.name, f->why);
+	else if (named || f->diags.all.len)
+		findings_file(&c->findings, &file, &file);
+}
+
+/* ---- all inputs ---- */
+
+static int collect_inputs(const struct input_request *in, const struct check_options *set,
+                          struct inputs *inputs)
+{
+	int status = EXIT_OK;
+	bool stdin_named = false;
+
+	for (size_t i = 0; i < in->nwords; i++) {
+		bool is_stdin = strcmp(in->words[i], "-") == 0;
+
+		if (!is_stdin || !stdin_named)
+			status = worse_status(status, inputs_add(inputs, in->words[i]));
+		stdin_named |= is_stdin;
+	}
+	if (!set->if_ours && !in_pre_commit())
+		inputs_join_exports(inputs);
+	return status;
+}
+
+/* Sets the limits, the selection and the outputs of the run. Returns an exit status. */
+static int apply_options(struct check_run *c)
+{
+	const struct check_options *set = c->set;
+	CLEANUP(sb_release) struct strbuf why = {0};
+
+	/* only options can raise the limits for custom rules, not files or settings */
+	if (set->rules_memory)
+		c->rules.bytes = (size_t)set->rules_memory * CHECK_MEGABYTE;
+	if (set->rules_time.text) {
+		c->rules.seconds = duration_seconds(set->rules_time.value);
+		c->rules.steps = UINT64_MAX; /* only the time counts */
+	}
+	if (!selection_parse(&c->selection, set->select, set->ignore, &why))
+		return report_usage_error("%s", sb_text(&why));
+	return choose_outputs(&set->outputs, &c->outputs);
+}
+
+/* ---- reports ---- */
+
+/*
+ * Returns the settings file that sets the format for all files, or NULL if there is none or an
+ * option sets it.
+ */
+static const struct settings_file *find_format_settings(struct check_run *c,
+                                                        const struct inputs *inputs)
+{
+	CLEANUP(vec_release) word_list names = {0};
+
+	if (standard_output(&c->outputs) || c->in->input.no_settings)
+		return NULL;
+	for (size_t i = 0; i < inputs->all.len; i++)
+		vec_push(&names, inputs->all.at[i].path);
+	if (!names.len)
+		vec_push(&names, "./");
+	return settings_of_format(settings_for_all(&c->settings, names.at, names.len));
+}
+
+static void begin_reports(struct check_run *c, const struct inputs *inputs)
+{
+	const struct output_choice *stdout_output = standard_output(&c->outputs);
+	const struct settings_file *f = find_format_settings(c, inputs);
+	int status = EXIT_OK;
+
+	findings_begin(&c->findings, &c->in->output,
+	               stdout_output ? stdout_output->choice :
+	               f             ? f->format :
+	                               FINDINGS_text);
+	if (is_run_by_hook(c) && !c->in->output.verbose)
+		findings_set_hook(&c->findings);
+	for (size_t i = 0; i < c->outputs.len; i++)
+		if (c->outputs.at[i].file)
+			findings_add(&c->findings, &c->in->output, c->outputs.at[i].choice,
+			             c->outputs.at[i].file);
+	if (c->set->record)
+		c->findings.journal = open_needed_journal(c->set->journal, JOURNAL_WRITE, &status);
+	findings_raise_status(&c->findings, status);
+	c->ninputs = inputs->all.len;
+	c->is_alone = !c->in->output.quiet && !is_run_by_hook(c) && c->ninputs == 1 &&
+	              is_named_by_user(c, &inputs->all.at[0]);
+}
+
+/* Checks files that looked like parts of a placement, but that no other input includes. */
+static void check_postponed(struct check_run *c)
+{
+	VEC_EACH(input, &c->inputs->all)
+		if (input->postponed && !input->included && !work_read_clock(&c->task.work_limit)) {
+			c->nearest = settings_of_input(c, input->path);
+			check_placement_file(c, input);
+		}
+}
+
+/* Checks an input with settings, manifests or a placement, and adds it to the reports. */
+static void check_input(struct check_run *c, struct input *input)
+{
+	struct settings_file *named = settings_named(&c->settings, input->path);
+	struct checked_manifest *manifest = manifest_check_find(&c->manifests, input->path);
+	bool has_result = manifest && !manifest->workloads.stopped;
+
+	/* results that are there are reported after the time limit, too */
+	if (c->nchecked && work_read_clock(&c->task.work_limit) && !has_result)
+		return;
+	c->has_kustomization |= is_kustomization(input) && is_named_by_user(c, input);
+	c->nearest = settings_of_input(c, c->in->live.outputs_directory ? "-" : input->path);
+	find_baseline(c);
+	if (named) {
+		report_settings_errors(c, named, true);
+		return;
+	}
+	for (struct settings_file *f = c->nearest; f; f = f->parent)
+		report_settings_errors(c, f, false);
+	if (manifest)
+		report_manifest(c, manifest);
+	else
+		check_placement_file(c, input);
+}
+
+/* Checks all that the command line names, and writes the reports. Returns the exit status. */
+static int check_all_inputs(struct check_run *c)
+{
+	int status = collect_inputs(c->in, c->set, c->inputs);
+
+	begin_reports(c, c->inputs);
+	findings_raise_status(&c->findings, status);
+	find_baseline(c);
+	status = check_manifests(c, c->inputs);
+	findings_raise_status(&c->findings, status);
+	if (status == EXIT_OK)
+		for (; c->nchecked < c->inputs->all.len; c->nchecked++)
+			check_input(c, &c->inputs->all.at[c->nchecked]);
+	if (status == EXIT_OK)
+		report_other_manifests(c);
+	check_postponed(c);
+	finish_baselines(c);
+	c->findings.was_stopped = work_ended(&c->task.work_limit);
+	status = findings_end(&c->findings);
+	if (!c->in->output.quiet)
+		print_unchecked(c);
+	return status;
+}
+
+/* Says which files are checked although they weren't named. */
+static void note_affected_files(const struct input_request *in, const word_list *all)
+{
+	size_t n = all->len - in->nwords;
+
+	if (n == 1)
+		print_note("also checked %s, which depends on a changed file", all->at[in->nwords]);
+	else if (n)
+		print_note("also checked %s and %zu more, which depend on changed files",
+		           all->at[in->nwords], n - 1);
+}
+
+/* Checks the changed files that a hook names, and those that they affect. */
+static int check_for_hook(struct check_run *c)
+{
+	const struct input_request *named = c->in;
+	const struct affected_options options = {
+		.baseline = c->set->baseline,
+		.has_manifests = c->set->kubernetes || c->set->kustomize,
+		.follows_commit = c->set->if_ours,
+	};
+
+	find_affected_files(named, &options, &c->settings, &c->affected);
+	const struct input_request all = with_affected_files(named, &c->affected);
+	c->in = &all;
+	int status = check_all_inputs(c);
+	c->in = named;
+	if (!named->output.quiet && status != EXIT_OK)
+		note_affected_files(named, &c->affected.words);
+	return status;
+}
+
+/* Answers --show-settings. Returns the exit status. */
+static int show_settings_of_inputs(struct check_run *c, const shown_options *options)
+{
+	int status = collect_inputs(c->in, c->set, c->inputs);
+	const struct shown_settings shown = {
+		.in = c->in,
+		.set = c->set,
+		.options = options,
+		.outputs = &c->outputs,
+		.selection = &c->selection,
+		.rules = &c->rules,
+		.settings = &c->settings,
+		.format = find_format_settings(c, c->inputs),
+	};
+
+	return worse_status(status, show_settings(&shown, c->inputs));
+}
+
+int check_files_run(const struct input_request *in, const struct check_options *set,
+                    const shown_options *options)
+{
+	CLEANUP(inputs_release) struct inputs inputs = {0};
+	struct check_run c = {.in = in, .set = set, .rules = sql_limits_of_rules, .inputs = &inputs};
+
+	long_task_begin(&c.task, in->budget.value, "reading files");
+	int status = apply_options(&c);
+	if (status == EXIT_OK && set->show_settings)
+		status = show_settings_of_inputs(&c, options);
+	else if (status == EXIT_OK)
+		status = is_run_by_hook(&c) ? check_for_hook(&c) : check_all_inputs(&c);
+	status = long_task_end(&c.task, status);
+	journal_close(c.findings.journal);
+	release_baselines(&c);
+	manifest_check_end(&c.manifests);
+	selection_release(&c.selection);
+	free_all(c.outputs.at, c.included.all.at, c.skipped_manifests.at, c.unchecked.at);
+	affected_files_release(&c.affected);
+	repository_settings_release(&c.settings);
+	arena_release(&c.arena);
+	return status;
+}

@@ -1,0 +1,75 @@
+/* check_run - the state of a run of `check`, and the findings of the current file */
+#ifndef CHECK_RUN_CHECK_RUN_P_H
+#define CHECK_RUN_CHECK_RUN_P_H
+
+#include "check/run/check_files.h"
+#include "check/settings/repository_settings.h"
+#include "import/placement/imported.h"
+#include "input/affected_files.h"
+#include "input/inputs.h"
+#include "io/long_task.h"
+#include "kubernetes/run/manifest_check.h"
+#include "output/streams/findings_output.h"
+#include "sql/sql.h"
+
+/* state of a run of `check` */
+struct check_run {
+	const struct input_request *in;
+	const struct check_options *set;
+	struct findings findings; /* with the exit status */
+	struct selection selection;
+	output_list outputs;
+	struct repository_settings settings;
+	struct manifest_check manifests;
+	struct settings_file *nearest; /* settings that apply to the current file, or NULL */
+	struct sql_limits rules;
+	struct long_task task;
+	struct inputs *inputs;
+	struct included_files included;
+	struct affected_files affected; /* in a hook */
+	VEC(struct open_baseline *) baselines;
+	VEC(struct unchecked_file) unchecked; /* for the line of a hook; `why` is what the file has */
+	size_t ninputs, nchecked;
+	bool is_alone; /* a person checks a single file */
+	word_list skipped_manifests; /* because no nodes are set */
+	bool skipped_templates; /* of Helm charts */
+	bool checked_manifests, has_kustomization;
+	bool skipped_load; /* with --load, of services without `survive` */
+	struct arena arena; /* text that the reports refer to */
+};
+
+/* the findings of a file and what is reported */
+struct file_findings {
+	struct diag_list diags;
+	suppressed_list suppressed;
+	struct requirement_results results;
+	struct checked_file file;
+	const struct imported *imported;
+	/* analysis of the healthy state, if something was down in the exports, or NULL */
+	struct analysis *healthy;
+	const bool *skipped; /* [shard] shards that --new-only skips, or NULL */
+};
+
+bool is_run_by_hook(const struct check_run *c);
+/* Returns whether a person named this file: it wasn't found in a directory or passed by a hook. */
+bool is_named_by_user(const struct check_run *c, const struct input *input);
+bool shows_tolerance(const struct check_run *c);
+/* Returns the value for `nearest`, which the functions below use. */
+struct settings_file *settings_of_input(struct check_run *c, const char *path);
+/* Returns the lowest severity that fails the run. Options override the settings. */
+int fail_severity(const struct check_run *c);
+bool is_excluded(const struct check_run *c, const char *path);
+const char *name_of_baseline(const struct check_run *c); /* or NULL */
+bool has_baseline(const struct check_run *c);
+/*
+ * Returns whether manifests that nobody named are checked. That takes an option or a setting, or a
+ * repository would get findings for files that have nothing to do with faultline.
+ */
+bool wants_manifests(const struct check_run *c);
+
+/* [enum fail_on] lowest severity that fails the run */
+extern const int failing_severities[];
+/* Reports an unreadable file, and where options go if its name looks like one. */
+void report_unreadable(struct check_run *c, const char *path, const char *why);
+
+#endif

@@ -1,0 +1,210 @@
+/* manifest_inputs - chooses the Kubernetes manifests of a run, and reports their findings */
+#include "check/run/manifest_inputs_p.h"
+
+#include "base/path.h"
+#include "base/text.h"
+#include "check/run/baseline_p.h"
+#include "check/run/placement_findings_p.h"
+#include "check/run/unchecked_files_p.h"
+#include "git/git.h"
+#include "input/file_arguments.h"
+#include "io/environment.h"
+#include "yaml/ignore_comments.h"
+
+/* ---- which files are manifests ---- */
+
+static bool may_be_checked_manifest(struct check_run *c, const struct input *input)
+{
+	c->nearest = settings_of_input(c, input->path);
+	if (input->more.len || !strcmp(path_file_name(input->path), SETTINGS_NAME))
+		return false;
+	return is_named_by_user(c, input) || (wants_manifests(c) && !is_excluded(c, input->path));
+}
+
+static bool is_checked_manifest(struct check_run *c, const struct input *input, bool any_kind)
+{
+	return may_be_checked_manifest(c, input) && is_manifest_file(input->path, any_kind);
+}
+
+bool is_kustomization(const struct input *input)
+{
+	return text_is_any_of(path_file_name(input->path), "kustomization.yaml", "kustomization.yml",
+	                      "Kustomization");
+}
+
+static bool is_named_custom_workload(const struct check_run *c, const struct input *input)
+{
+	return is_named_by_user(c, input) && !input->more.len && is_custom_workload_file(input->path);
+}
+
+/* A file with only other resources, such as a Service, is no error beside a workload. */
+static bool checks_any_kind(struct check_run *c, const struct inputs *inputs)
+{
+	if (c->in->input.nodes || c->set->kustomize || c->set->kubernetes || c->set->if_ours ||
+	    in_pre_commit())
+		return true;
+	VEC_EACH(input, &inputs->all)
+		if (is_checked_manifest(c, input, false) || is_named_custom_workload(c, input))
+			return true;
+	return false;
+}
+
+static int add_if_manifest(struct check_run *c, const struct input *input)
+{
+	if (!is_manifest_file(input->path, true) && !is_kustomization(input))
+		return EXIT_OK;
+	c->manifests.has_baseline |= has_baseline(c);
+	return manifest_check_add(&c->manifests, input->path, c->nearest, is_named_by_user(c, input));
+}
+
+/* ---- the other files of a repository, in a hook ---- */
+
+/* A budget that a commit deletes, or points at other pods, has changed for its former workloads. */
+static void add_former_version(struct check_run *c, const char *path)
+{
+	CLEANUP(git_file_release) struct git_file file = {0};
+	struct source source;
+
+	if (git_show(revision_before_hook(), path, &c->arena, &file) != GIT_FOUND)
+		return;
+	source_from_text(&source, path, sb_text(&file.text), file.text.len);
+	if (manifest_is_recognized(&source, true))
+		vec_push(&c->manifests.former, source);
+	else
+		source_release(&source);
+}
+
+/* A hook isn't given deleted files, nor patches that aren't named like YAML. */
+static void add_changes_of_commit(struct check_run *c)
+{
+	VEC_EACH(path, &c->affected.committed) {
+		c->nearest = settings_of_input(c, *path);
+		if (!c->nearest) /* its directory can be gone */
+			c->nearest = settings_of_input(c, SETTINGS_NAME);
+		if (!wants_manifests(c) || is_excluded(c, *path))
+			continue;
+		note_kustomized_input(&c->manifests, *path);
+		if (git_is_yaml_file(*path) && c->affected.others.len)
+			add_former_version(c, *path);
+	}
+}
+
+/* The order in which a search of directories finds files. */
+static int compare_like_directories(const void *a, const void *b)
+{
+	const struct checked_manifest *const *first = a, *const *second = b;
+	const char *x = (*first)->real_path ? (*first)->real_path : "";
+	const char *y = (*second)->real_path ? (*second)->real_path : "";
+
+	for (; *x && *x == *y; x++)
+		y++;
+	return (*x == '/' ? 0 : (unsigned char)*x) - (*y == '/' ? 0 : (unsigned char)*y);
+}
+
+static int add_unchanged_manifests(struct check_run *c)
+{
+	struct manifest_check *m = &c->manifests;
+	const size_t changed = m->files.len;
+	int status = EXIT_OK;
+
+	if (!changed && !m->former.len && !has_kustomized_input(m))
+		return EXIT_OK;
+	VEC_EACH(path, &c->affected.others) {
+		const struct input input = {.path = *path};
+
+		if (may_be_checked_manifest(c, &input))
+			status = worse_status(status, add_if_manifest(c, &input));
+	}
+	for (size_t i = changed; i < m->files.len; i++)
+		m->files.at[i]->is_unchanged = true;
+	/* some findings are in the first or the last file of a quorum */
+	if (changed < m->files.len)
+		vec_sort(&m->files, compare_like_directories);
+	return status;
+}
+
+/* ---- checking and reporting ---- */
+
+int check_manifests(struct check_run *c, const struct inputs *inputs)
+{
+	int status = EXIT_OK;
+
+	if (c->in->live.outputs_directory || c->in->exports.from.len || !checks_any_kind(c, inputs))
+		return EXIT_OK;
+	c->manifests.in = c->in;
+	c->manifests.new_only = c->set->new_only;
+	c->manifests.kustomize = c->set->kustomize;
+	c->manifests.kubernetes = c->set->kubernetes;
+	c->manifests.is_in_hook = c->affected.others.len > 0;
+	c->manifests.settings = c->in->input.no_settings ? NULL : &c->settings;
+	c->manifests.work_limit = &c->task.work_limit;
+	VEC_EACH(input, &inputs->all) {
+		if (!may_be_checked_manifest(c, input))
+			continue;
+		note_kustomized_input(&c->manifests, input->path);
+		status = worse_status(status, add_if_manifest(c, input));
+	}
+	add_changes_of_commit(c);
+	status = worse_status(status, add_unchanged_manifests(c));
+	if (c->manifests.files.len)
+		long_task_catch_interrupts(&c->task);
+	if (status == EXIT_OK)
+		status = apply_kustomizations(&c->manifests);
+	return status == EXIT_OK ? manifest_check_run(&c->manifests) : status;
+}
+
+/* Of a built overlay, only the changed files matter. A baseline doesn't hide any of them. */
+static void note_gaps(struct check_run *c, const struct checked_manifest *m,
+                      const struct diag_list *diags)
+{
+	VEC_EACH(d, &diags->all) {
+		const bool is_shown_anyway = d->severity != SEVERITY_NOTE && !has_baseline(c);
+
+		if (d->units && !is_shown_anyway && !(m->is_unchanged && d->overlay && d->resource))
+			note_unchecked_file(c, m->path, d->units);
+	}
+}
+
+void report_manifest(struct check_run *c, struct checked_manifest *m)
+{
+	CLEANUP(file_findings_release) struct file_findings f = {0};
+	CLEANUP(vec_release) ignore_comment_list ignore_comments = {0};
+
+	m->is_reported = true;
+	if (m->is_template) {
+		c->skipped_templates = true;
+		note_unchecked_file(c, m->path, "Helm templates");
+		findings_unchecked(&c->findings, m->source.name, NULL);
+		return;
+	}
+	c->checked_manifests = true;
+	c->has_kustomization |= m->is_patch && m->is_named;
+	f.diags = m->diags;
+	m->diags = (struct diag_list){0};
+	f.file = (struct checked_file){
+		.source = &m->source,
+		.diags = &f.diags,
+		.suppressed = &f.suppressed,
+		.show_tables = c->is_alone || shows_tolerance(c),
+		.fail_severity = fail_severity(c),
+		.workloads = &m->workloads,
+		.room = m->room,
+	};
+	ignore_comments_find(&m->source, &f.diags.arena, &ignore_comments);
+	record_unfiltered_findings(c, &ignore_comments, &f);
+	filter_findings(c, &c->selection, &ignore_comments, &f);
+	note_gaps(c, m, &f.diags);
+	apply_baseline(c, &f);
+	diag_sort(&f.diags);
+	findings_file(&c->findings, &f.file, &f.file);
+}
+
+void report_other_manifests(struct check_run *c)
+{
+	VEC_EACH(m, &c->manifests.files) {
+		if ((*m)->is_reported || !(*m)->is_affected)
+			continue;
+		c->nearest = (*m)->nearest;
+		report_manifest(c, *m);
+	}
+}

@@ -1,0 +1,14 @@
+/* manifest_inputs - chooses the Kubernetes manifests of a run, and reports their findings */
+#ifndef CHECK_RUN_MANIFEST_INPUTS_P_H
+#define CHECK_RUN_MANIFEST_INPUTS_P_H
+
+#include "check/run/check_run_p.h"
+
+bool is_kustomization(const struct input *input);
+/* Checks the manifests before any is reported. Returns an exit status. */
+int check_manifests(struct check_run *c, const struct inputs *inputs);
+void report_manifest(struct check_run *c, struct checked_manifest *m);
+/* Reports the files that aren't inputs, but are part of their overlays or depend on them. */
+void report_other_manifests(struct check_run *c);
+
+#endif

@@ -1,0 +1,33 @@
+/*
+ * suppressed_findings - removes suppressed findings for the explorer and for other versions of a
+ * file
+ */
+#include "check/settings/repository_settings.h"
+#include "check/settings/suppressed_findings.h"
+#include "yaml/ignore_comments.h"
+
+/* Removes suppressed findings, also from those that the explorer shows. */
+
+void remove_suppressed_findings(const struct source *source, size_t prefix, bool settings,
+                                struct diag_list *diags)
+{
+	struct selection all = {0};
+	CLEANUP(vec_release) ignore_comment_list ignore_comments = {0};
+	CLEANUP(vec_release) suppressed_list suppressed = {0};
+	CLEANUP(repository_settings_release) struct repository_settings files = {0};
+	const struct settings_file *nearest =
+		settings ? settings_for(&files, source->name + prefix) : NULL;
+
+	ignore_comments_find(source, &diags->arena, &ignore_comments);
+	if (ignore_comments.len) /* suppress_findings() sorts the findings, and there may be millions */
+		suppress_findings(diags, &ignore_comments, &all, &suppressed);
+	if (nearest)
+		settings_apply(nearest, source, prefix, &all, diags, &suppressed);
+}
+
+void suppressed_findings_filter(void *with, struct diag_list *diags)
+{
+	const struct source *source = with;
+
+	remove_suppressed_findings(source, 0, *source->name != '<', diags);
+}

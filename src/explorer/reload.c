@@ -1,0 +1,310 @@
+/* reload - loads the explored file again after a change, and keeps the user's steps */
+#include "explorer/reload_p.h"
+
+#include <string.h>
+#include <sys/stat.h>
+
+#include "base/platform.h"
+#include "explorer/apply_edits_p.h"
+#include "explorer/explorer_model_p.h"
+#include "explorer/save_edits_p.h"
+#include "input/command_input.h"
+#include "input/read_files.h"
+#include "io/exit_status.h"
+#include "live/poll/import_poller.h"
+#include "live/poll/known_members.h"
+#include "session/session_recorder.h"
+#include "sql/journal/saved_file.h"
+
+#define MAX_ERRORS 100 /* limit for errors to collect; only the first one is shown */
+
+bool explorer_model_load(struct explorer_model *w, const double *load, struct strbuf *why)
+{
+	CLEANUP(diag_release) struct diag_list diags = {.cap = MAX_ERRORS};
+	struct command_input *s = &w->subject;
+
+	s->source.usual_load = load ? arena_copy(&s->arena, load, sizeof(*load)) : NULL;
+	if (load_files(&s->source, &s->imported, &diags, &s->model) == LOAD_OK)
+		return true;
+	VEC_EACH(d, &diags.all) {
+		if (d->severity != SEVERITY_ERROR)
+			continue;
+		if (d->pos.file && source_nfiles(&s->source) > 2)
+			sb_addf(why, "%s: ", source_file(&s->source, d->pos.file)->name);
+		w->error_line = d->pos.line;
+		if (d->pos.line)
+			sb_addf(why, "line %u: ", d->pos.line);
+		sb_add(why, d->message);
+		return false;
+	}
+	sb_add(why, "not a faultline file");
+	return false;
+}
+
+bool explorer_reload_from(const struct explorer_session *s, struct explorer_model *w,
+                          const struct files *files, const double *load, struct strbuf *why)
+{
+	struct read_error unread;
+
+	explorer_keep_files(w, files);
+	int status = files_read(s->in, &w->files, &w->subject.source, &w->subject.imported, &unread);
+	if (status != EXIT_IO && status != EXIT_USAGE)
+		return explorer_model_load(w, load, why);
+	if (status == EXIT_IO)
+		sb_addf(why, "can't read it: %s", unread.why);
+	return false;
+}
+
+/*
+ * Plans the steps of the old model, including those that can be redone, by the names of domains.
+ * What is down now replaces what was down before. While watching a command, steps that can't be
+ * applied any more are skipped.
+ */
+static bool plan_old_steps(const struct explorer_session *s, struct explorer_model *w,
+                           const struct explorer_model *old, struct strbuf *why)
+{
+	CLEANUP(sb_release) struct strbuf step = {0};
+	size_t nas_found_steps = count_as_found_steps(old);
+	bool ok = true;
+
+	if (nas_found_steps || !find_as_found_scenario(old->subject.model))
+		prepend_as_found_scenario(&w->subject.steps, find_as_found_scenario(w->subject.model));
+	for (size_t i = nas_found_steps; ok && i < state_length(old->subject.state); i++) {
+		const char *problem;
+
+		sb_clear(&step);
+		sb_add_step(&step, old->subject.model, state_step_at(old->subject.state, i));
+		ok = actions_parse_step(w->subject.model, sb_text(&step), &w->subject.arena,
+		                        &w->subject.steps, &problem) || s->poller;
+		if (!ok)
+			sb_addf(why, "can't apply step %zu to it: %s", i + 1, problem);
+	}
+	return ok;
+}
+
+static void add_down(struct strbuf *sb, const struct model *m)
+{
+	const struct scenario *found = find_as_found_scenario(m);
+
+	if (found)
+		sb_add_sequence(sb, m, found->steps, found->nsteps);
+}
+
+/* Returns whether different domains are down than in the old model, by name. */
+static bool has_other_down(const struct explorer_model *w, const struct explorer_model *old)
+{
+	CLEANUP(sb_release) struct strbuf now = {0}, before = {0};
+
+	add_down(&now, w->subject.model);
+	add_down(&before, old->subject.model);
+	return strcmp(sb_text(&now), sb_text(&before)) != 0;
+}
+
+/*
+ * Returns how many planned steps remain to be redone, as before. If other domains are down now,
+ * that step is taken even if the old one was undone.
+ */
+static size_t count_ahead(const struct explorer_model *w, const struct explorer_model *old)
+{
+	const struct state *s = old->subject.state;
+	size_t found = count_as_found_steps(old), position = state_position(s);
+	size_t n = w->subject.steps.len;
+
+	if (position < found && !has_other_down(w, old))
+		return n;
+	size_t ahead = state_length(s) - (position < found ? found : position);
+	return ahead < n ? ahead : n;
+}
+
+bool explorer_begin_like(struct explorer_session *s, struct explorer_model *w,
+                         const struct explorer_model *old, struct strbuf *why)
+{
+	if (!plan_old_steps(s, w, old, why))
+		return false;
+	explorer_model_begin(s, w, count_ahead(w, old));
+	return true;
+}
+
+/* Lists the files to read again. A command that failed at first can have an output by now. */
+static void list_current_files(const struct explorer_session *s, word_list *ret)
+{
+	const struct files *before = &s->current->files;
+
+	if (s->poller)
+		import_poller_add_outputs(s->poller, ret);
+	for (size_t i = 0; i < before->n; i++)
+		if (!s->poller || !word_list_has(ret, before->paths[i]))
+			vec_push(ret, before->paths[i]);
+}
+
+/* Timestamps in exports can differ although the placement is the same. */
+static bool has_same_import(const struct explorer_model *w, const struct explorer_model *old)
+{
+	const struct source *now = &w->subject.source, *before = &without_edits(old)->subject.source;
+
+	return w->subject.imported.any && now->len == before->len &&
+	       !memcmp(now->text, before->text, now->len);
+}
+
+/* Keeps the old model, and says for as long as it is shown that it isn't the file. */
+static void report_not_reloaded(const struct explorer_model *old, const struct explorer_model *w,
+                                const char *why)
+{
+	CLEANUP(sb_release) struct strbuf said = {0}, label = {0};
+
+	sb_addf(&said, "Not reloaded: %s: %s", old->subject.source.name, why);
+	show_clean_notice(old->ui, sb_text(&said));
+	if (w->subject.model)
+		sb_add(&label, FILE_HAS_CHANGED);
+	else if (w->error_line)
+		sb_addf(&label, "file has an error, line %u", w->error_line);
+	else
+		sb_add(&label, "file can't be loaded");
+	if (is_on_disk(old))
+		ui_set_file_problem(old->ui, sb_text(&label));
+}
+
+bool explorer_continue_with(struct explorer_session *s, struct explorer_model *w,
+                            const struct edit_log *edits, struct strbuf *why)
+{
+	struct explorer_model *old = s->current;
+	const struct edit_log none = {0};
+	bool is_planned = old->subject.imported.any && !ui_count_unsaved_edits(old->ui);
+
+	if (!explorer_begin_like(s, w, old, why))
+		return false;
+	ui_set_edits(w->ui, without_edits(w)->subject.model, edits, is_planned ? edits : &none);
+	ui_restore_selection(w->ui, old->ui);
+	if (old->recorder)
+		session_recorder_end(old->recorder);
+	if (w->recorder && edits->made)
+		session_recorder_set_edits(w->recorder, w->subject.state, edits);
+	s->current = w;
+	return true;
+}
+
+/* Reloads the file, or keeps the old model if that fails. `asked`: always show the result. */
+static struct ui *reload(struct explorer_session *s, struct ui *ui, bool asked)
+{
+	struct explorer_model *old = s->current, *w = xcalloc(1, sizeof(*w));
+	CLEANUP(sb_release) struct strbuf why = {0}, said = {0}, dropped = {0};
+	CLEANUP(edit_log_release) struct edit_log edits = {0};
+	CLEANUP(vec_release) word_list paths = {0};
+
+	if (ui_take_forget(ui) && s->in->live.known)
+		known_members_forget(s->in->live.known);
+	list_current_files(s, &paths);
+	if (!is_on_disk(old))
+		sb_add(&why, "not a file");
+	bool ok = is_on_disk(old) && explorer_reload_from(s, w, &(struct files){paths.at, paths.len},
+	                                                  old->subject.source.usual_load, &why);
+
+	if (ok && !asked && has_same_import(w, old)) {
+		ui_set_file_problem(ui, NULL);
+		explorer_model_free(w);
+		return NULL;
+	}
+	if (ok) {
+		w->file = saved_file_from_source(&w->subject.source, &w->subject.arena);
+		carry_edits(old, w->subject.model, &edits, &dropped);
+	}
+	ok = ok && apply_first_edits(&w, &edits, &why) && explorer_continue_with(s, w, &edits, &why);
+	if (!ok) {
+		report_not_reloaded(old, w, sb_text(&why));
+		explorer_model_free(w);
+		return NULL;
+	}
+	sb_addf(&said, "Reloaded %s", old->subject.source.name);
+	if (dropped.len)
+		sb_addf(&said, ". Dropped: %s", sb_text(&dropped));
+	show_clean_notice(w->ui, sb_text(&said));
+	if (!dropped.len && has_other_down(w, old))
+		show_as_found_notice(w);
+	explorer_model_free(old);
+	return w->ui;
+}
+
+struct ui *explorer_reload(void *with, struct ui *ui)
+{
+	struct explorer_session *s = with;
+	struct ui *other = reload(s, ui, true);
+
+	if (other)
+		s->stamp = hash_modification_times(s->current);
+	return other;
+}
+
+uint64_t hash_modification_times(const struct explorer_model *w)
+{
+	const struct source *source = &without_edits(w)->subject.source;
+	uint64_t stamp = 0;
+
+	for (size_t i = 0; i < source_nfiles(source); i++) {
+		const char *name = source_file(source, i)->name;
+		struct stat st;
+
+		if (*name == '<' || stat(name, &st) != 0 || !S_ISREG(st.st_mode))
+			continue;
+		struct timespec modified = platform_modification_time(&st);
+		stamp = hash_mix(stamp ^ hash_mix((uint64_t)modified.tv_sec) ^ (uint64_t)modified.tv_nsec ^
+		                 (uint64_t)st.st_ino << 32);
+	}
+	return stamp;
+}
+
+/* Returns whether the files were touched since the last call, or have gone. */
+static bool have_files_changed(struct explorer_session *s)
+{
+	if (monotonic_now() - s->checked_at < duration_seconds(s->every))
+		return false;
+	uint64_t before = s->stamp;
+
+	s->checked_at = monotonic_now();
+	s->stamp = hash_modification_times(s->current);
+	return s->stamp != before;
+}
+
+/* Unsaved edits are only applied to another version of the file when the user asks for it. */
+static void report_changed_file(const struct explorer_model *w)
+{
+	bool is_same = do_files_have_edits(w, ui_saved_edits(w->ui));
+	CLEANUP(sb_release) struct strbuf said = {0};
+
+	ui_set_file_problem(w->ui, is_same ? NULL : FILE_HAS_CHANGED);
+	sb_addf(&said, "The file has changed on disk. %s %s to read it again: edits that still fit stay.",
+	        ui_press_word(w->ui, "Press"), ui_key(w->ui, "reload"));
+	if (!is_same)
+		ui_notice(w->ui, sb_text(&said));
+}
+
+/* Labels the screen while a live cluster doesn't answer. Returns whether that is over now. */
+static bool follow_poller_failures(struct explorer_session *s)
+{
+	bool is_behind = s->poller && import_poller_has_failed(s->poller);
+	bool has_recovered = s->is_behind && !is_behind;
+
+	s->is_behind = is_behind;
+	if (is_behind || has_recovered)
+		ui_set_file_problem(s->current->ui, is_behind ? "last update failed" : NULL);
+	return has_recovered;
+}
+
+/* Reloads the file if it has changed on disk or the poller has replaced it. */
+struct ui *explorer_reload_if_changed(void *with, struct ui *ui)
+{
+	struct explorer_session *s = with;
+	CLEANUP(sb_release) struct strbuf problem = {0};
+	bool is_polled = s->poller && import_poller_update(s->poller, &problem);
+	bool changed = have_files_changed(s) || is_polled;
+
+	if (changed && !is_polled && !s->stamp)
+		ui_set_file_problem(ui, "file is missing");
+	else if (changed && !s->current->subject.imported.any && ui_count_unsaved_edits(ui))
+		report_changed_file(s->current);
+	else if (changed && reload(s, ui, false))
+		s->stamp = hash_modification_times(s->current);
+	if (problem.len) /* it matters more than the notice of the reload */
+		show_clean_notice(s->current->ui, sb_text(&problem));
+	changed |= follow_poller_failures(s);
+	return changed || problem.len ? s->current->ui : NULL;
+}

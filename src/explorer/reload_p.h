@@ -1,0 +1,37 @@
+/* reload - loads the explored file again after a change, and keeps the user's steps */
+#ifndef EXPLORER_RELOAD_P_H
+#define EXPLORER_RELOAD_P_H
+
+#include "explorer/explorer_model_p.h"
+#include "input/read_files.h"
+
+#define FILE_HAS_CHANGED "file has changed" /* a label for ui_set_file_problem */
+
+/* Callbacks with the session. They return the ui to continue with, or NULL if it stays. */
+struct ui *explorer_reload(void *with, struct ui *ui);
+struct ui *explorer_reload_if_changed(void *with, struct ui *ui);
+
+/* Returns a hash of the modification times of all loaded files, or 0 if there are none. */
+uint64_t hash_modification_times(const struct explorer_model *w);
+
+/*
+ * Loads the model, or adds the first error. Notes of an import may come before it. `load` is the
+ * value of --load, or NULL.
+ */
+bool explorer_model_load(struct explorer_model *w, const double *load, struct strbuf *why);
+
+/* Reads and loads the files into `w`. Returns false with the reason in `why`. */
+bool explorer_reload_from(const struct explorer_session *s, struct explorer_model *w,
+                          const struct files *files, const double *load, struct strbuf *why);
+
+/* Creates state and ui of a loaded model with the steps of `old`, or adds why it can't. */
+bool explorer_begin_like(struct explorer_session *s, struct explorer_model *w,
+                         const struct explorer_model *old, struct strbuf *why);
+/*
+ * The same for another version of the current model, which it replaces in the session. `edits` are
+ * those that `w` has. The caller frees the old model.
+ */
+bool explorer_continue_with(struct explorer_session *s, struct explorer_model *w,
+                            const struct edit_log *edits, struct strbuf *why);
+
+#endif

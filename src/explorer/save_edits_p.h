@@ -1,0 +1,23 @@
+/* save_edits - writes the edits of the explorer into its files, into a copy, or into a plan */
+#ifndef EXPLORER_SAVE_EDITS_P_H
+#define EXPLORER_SAVE_EDITS_P_H
+
+#include "explorer/explorer_model_p.h"
+
+/* See struct ui_editor. `with` is the session. */
+void explorer_offer(void *with, const struct ui *ui, struct save_offer *ret);
+
+enum save_result {
+	SAVE_FAILED,
+	SAVED_IN_PLACE,
+	SAVED_AS_PLAN,
+	SAVED_AS_COPY, /* which is the file to explore from now on */
+};
+/* Writes what explorer_offer has offered. Adds what to tell the user, and the name of a copy. */
+enum save_result save_edits(const struct explorer_model *w, struct strbuf *said,
+                            struct strbuf *ret_copy);
+
+/* Returns whether the files on disk have the explored text with exactly these edits. */
+bool do_files_have_edits(const struct explorer_model *w, const struct edit_log *edits);
+
+#endif

@@ -1,0 +1,259 @@
+/* inputs - collects the files to check from the files and directories of a command line */
+#include "input/inputs.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <fnmatch.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+
+#include "base/path.h"
+#include "base/repository.h"
+#include "base/shell_words.h"
+#include "import/setting_output.h"
+#include "input/file_arguments.h"
+#include "io/error_messages.h"
+#include "io/exit_status.h"
+#include "io/input_file.h"
+#include "loader/loader.h"
+#include "model/model.h"
+
+static int not_hidden(const struct dirent *entry)
+{
+	return entry->d_name[0] != '.';
+}
+
+static int compare_names(const struct dirent **a, const struct dirent **b)
+{
+	return strcmp((*a)->d_name, (*b)->d_name);
+}
+
+/* Adds a file unless it is already there, perhaps under another name. */
+static void add_input(struct inputs *in, struct input input)
+{
+	struct stat st;
+
+	if (strcmp(input.path, "-") == 0 || stat(input.path, &st) != 0) {
+		vec_push(&in->all, input);
+		return;
+	}
+	input.device = st.st_dev;
+	input.inode = st.st_ino;
+	uint64_t key = hash_pair((uint32_t)st.st_ino, (uint32_t)st.st_dev);
+	TABLE_EACH(at, &in->seen, key) {
+		struct input *known = &in->all.at[table_value(&in->seen, at)];
+
+		if (known->inode == input.inode && known->device == input.device) {
+			known->named_by_user |= input.named_by_user;
+			return;
+		}
+	}
+	table_add(&in->seen, key, (uint32_t)in->all.len);
+	vec_push(&in->all, input);
+}
+
+static int add_directory(struct inputs *in, const char *dir, const char *root);
+
+static int add_entry(struct inputs *in, const char *dir, const char *name, const char *root)
+{
+	const char *slash = dir[strlen(dir) - 1] == '/' ? "" : "/";
+	char *path = arena_printf(&in->arena, "%s%s%s", dir, slash, name);
+	bool is_yaml = fnmatch("*.yaml", name, 0) == 0 || fnmatch("*.yml", name, 0) == 0;
+	struct stat st;
+	bool is_link = lstat(path, &st) == 0 && S_ISLNK(st.st_mode);
+
+	if (input_file_has_type(path, S_IFDIR))
+		return is_link ? EXIT_OK : add_directory(in, path, root);
+	if (!is_link && fnmatch("*.json", name, 0) == 0 && input_file_has_type(path, S_IFREG))
+		vec_push(&in->json_files, path);
+	if (!is_yaml || input_file_is_pipe(path)) /* reading it could block forever */
+		return EXIT_OK;
+	if (is_link && path_leads_outside(path, root))
+		print_note("skipped '%s': it is a link that leads outside the repository or directory; "
+		           "name it to check it", path);
+	else
+		add_input(in, (struct input){.path = path});
+	in->found++;
+	return EXIT_OK;
+}
+
+/* `root` is the real path of the directory that links must stay in. */
+static int add_directory(struct inputs *in, const char *dir, const char *root)
+{
+	struct dirent **entries;
+	int n = scandir(dir, &entries, not_hidden, compare_names), status = EXIT_OK;
+
+	if (n < 0)
+		check_memory();
+	if (n < 0)
+		return report_read_error(dir, strerror(errno));
+	for (int i = 0; i < n; i++) {
+		status = worse_status(status, add_entry(in, dir, entries[i]->d_name, root));
+		free(entries[i]);
+	}
+	free(entries);
+	return status;
+}
+
+/* Returns whether a directory has exports, as that of `connect --keep` does. */
+static bool has_exports(struct inputs *in, const char *dir)
+{
+	DIR *folder = opendir(dir);
+	const struct dirent *entry;
+	bool has = false;
+
+	while (folder && !has && (entry = readdir(folder)) != NULL) {
+		const char *path = arena_printf(&in->arena, "%s/%s", dir, entry->d_name);
+		struct stat st;
+
+		has = not_hidden(entry) && looks_like_file(entry->d_name) && lstat(path, &st) == 0 &&
+		      S_ISREG(st.st_mode) && is_export_file(path);
+	}
+	if (folder)
+		closedir(folder);
+	return has;
+}
+
+static void note_no_placements(struct inputs *in, const char *dir)
+{
+	CLEANUP(sb_release) struct strbuf advice = {0};
+
+	if (has_exports(in, dir)) {
+		sb_add(&advice, "; to check the exports in it, name them: faultline check ");
+		sb_add_for_bash(&advice, dir, '\0');
+		sb_add(&advice, dir[strlen(dir) - 1] == '/' ? "*" : "/*");
+	}
+	print_note("no *.yaml or *.yml files in '%s'%s", dir, sb_text(&advice));
+}
+
+int inputs_add(struct inputs *in, const char *word)
+{
+	size_t before = in->found;
+
+	if (strcmp(word, "-") == 0 || !input_file_has_type(word, S_IFDIR)) {
+		add_input(in, (struct input){.path = word, .named_by_user = true});
+		return EXIT_OK;
+	}
+	CLEANUP(free_pointer) char *real = path_real(word);
+	if (!real)
+		return report_read_error(word, strerror(errno));
+	CLEANUP(free_pointer) char *repository = repository_above(real);
+	int status = add_directory(in, word, repository ? repository : real);
+	if (status == EXIT_OK && in->found == before)
+		note_no_placements(in, word);
+	return status;
+}
+
+static bool is_setting_file(const struct input *input)
+{
+	struct source source;
+	const char *why;
+
+	if (!input->named_by_user || !input_file_read(&source, input->path, &why))
+		return false;
+	bool is = !load_is_placement_file(&source) && setting_output_is_known(source.text, source.len);
+	input_file_return(&source, input->path);
+	return is;
+}
+
+/* Removes the output of settings from the inputs, and adds it to the placement files. */
+static void attach_settings(struct inputs *in)
+{
+	CLEANUP(vec_release) word_list settings = {0};
+	bool exports = false;
+
+	for (size_t i = 0; i < in->all.len; i++)
+		if (is_setting_file(&in->all.at[i]))
+			vec_push(&settings, in->all.at[i].path);
+		else
+			exports |= is_export_file(in->all.at[i].path);
+	if (!settings.len || exports || settings.len == in->all.len)
+		return; /* with exports, it is one of them */
+	VEC_KEEP(input, &in->all, !is_setting_file(input));
+	for (size_t i = 0; i < in->all.len; i++)
+		for (size_t k = 0; k < settings.len; k++)
+			vec_push(&in->all.at[i].settings, settings.at[k]);
+}
+
+void inputs_join_exports(struct inputs *in)
+{
+	struct input *first = NULL;
+	size_t kept = 0;
+
+	if (in->all.len > 1)
+		attach_settings(in);
+	for (size_t i = 0; i < in->all.len && in->all.len > 1 && !first; i++)
+		if (in->all.at[i].named_by_user && is_export_file(in->all.at[i].path))
+			first = &in->all.at[i];
+	if (!first)
+		return;
+	VEC_EACH(input, &in->all) {
+		if (input != first && input->named_by_user && continues_exports(input->path))
+			vec_push(&first->more, input->path);
+		else
+			in->all.at[kept++] = *input;
+	}
+	in->all.len = kept;
+}
+
+void inputs_mark_included(struct inputs *in, const struct source *source)
+{
+	struct stat st;
+	size_t n;
+	const struct inclusion *all = source_inclusions(source, &n);
+
+	for (size_t i = 0; i < n; i++)
+		if (stat(source_file(source, all[i].number)->name, &st) == 0)
+			VEC_EACH(input, &in->all)
+				input->included |= input->inode == st.st_ino && input->device == st.st_dev;
+}
+
+static void add_included_files(struct included_files *files, const struct input_request *in,
+                               const char *path)
+{
+	CLEANUP(source_release) struct source source = {0};
+	CLEANUP(diag_release) struct diag_list diags = {.cap = 1};
+	struct model *model = NULL;
+	const char *why;
+	struct stat st;
+	size_t n;
+
+	if (!strcmp(path, "-") || !input_file_has_type(path, S_IFREG) ||
+	    !input_file_read(&source, path, &why))
+		return;
+	source.usual_load = share_given(&in->input.load);
+	if (load_model(&source, &diags, &model) != LOAD_OK)
+		return;
+	const struct inclusion *all = source_inclusions(&source, &n);
+	for (size_t i = 0; i < n; i++)
+		if (stat(source_file(&source, all[i].number)->name, &st) == 0)
+			vec_push(&files->all, (struct file_identity){st.st_dev, st.st_ino});
+	model_free(model);
+}
+
+bool is_included_part(struct included_files *files, const struct input_request *in,
+                      const char *path)
+{
+	struct stat st;
+
+	if (in->nwords < 2 || stat(path, &st) != 0)
+		return false;
+	for (size_t i = 0; i < in->nwords && !files->known; i++)
+		add_included_files(files, in, in->words[i]);
+	files->known = true;
+	VEC_EACH(f, &files->all)
+		if (f->device == st.st_dev && f->inode == st.st_ino)
+			return true;
+	return false;
+}
+
+void inputs_release(struct inputs *in)
+{
+	vec_free(&in->json_files);
+	for (size_t i = 0; i < in->all.len; i++)
+		free_all(in->all.at[i].more.at, in->all.at[i].settings.at);
+	vec_free(&in->all);
+	table_release(&in->seen);
+	arena_release(&in->arena);
+}

@@ -1,0 +1,14 @@
+/* live_cluster - a cluster that `can` has just asked */
+#ifndef LIVE_CAN_LIVE_CLUSTER_P_H
+#define LIVE_CAN_LIVE_CLUSTER_P_H
+
+#include "live/connection.h"
+
+struct live_cluster {
+	struct live_outputs outputs;
+	struct connection *connection;
+	const struct polled_variant *worked; /* the program and the server that answered */
+	bool has_own_command; /* the user wrote it, so `connection` has only --via at first */
+};
+
+#endif

@@ -1,0 +1,12 @@
+/* printed_commands - makes the commands in an answer reach the cluster that was asked */
+#ifndef LIVE_CAN_PRINTED_COMMANDS_P_H
+#define LIVE_CAN_PRINTED_COMMANDS_P_H
+
+#include "import/placement/imported.h"
+#include "live/can/live_cluster_p.h"
+#include "output/can/can_report.h"
+
+/* Call it once. All texts lack secrets, and live as long as the connection. */
+struct live_source describe_live_source(struct live_cluster *live, const struct imported *imported);
+
+#endif

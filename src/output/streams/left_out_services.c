@@ -1,0 +1,26 @@
+/* left_out_services - says which services a result leaves out */
+#include "output/streams/left_out_services.h"
+
+#include "base/intern.h"
+#include "io/error_messages.h"
+#include "model/model.h"
+#include "model/service.h"
+
+void note_chosen_machines(const struct model *m, uint32_t service)
+{
+	const char *first = NULL;
+	uint32_t n = 0;
+
+	for (uint32_t v = 0; v < m->nservices; v++) {
+		if (!m->services[v].sem.copies.n || (service != NO_SERVICE && service != v))
+			continue;
+		first = first ? first : str_text(m->strings, m->services[v].name);
+		n++;
+	}
+	if (n == 1)
+		print_note("'%s' is left out: with 'replication_factor', its system chooses the machines of "
+		           "each shard", first);
+	else if (n)
+		print_note("%u services are left out, first '%s': with 'replication_factor', their systems "
+		           "choose the machines of each shard", n, first);
+}

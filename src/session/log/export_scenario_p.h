@@ -1,0 +1,13 @@
+/* export_scenario - writes a saved session as a scenario */
+#ifndef SESSION_LOG_EXPORT_SCENARIO_P_H
+#define SESSION_LOG_EXPORT_SCENARIO_P_H
+
+#include "sql/journal/journal.h"
+
+/*
+ * Writes a new file with the session's steps as a scenario, and its placement if possible. With the
+ * path "-", prints only the scenario. Returns an exit status.
+ */
+int export_scenario(const char *path, const struct saved_session *e);
+
+#endif

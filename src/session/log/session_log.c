@@ -1,0 +1,119 @@
+/* session_log - runs `log`: lists, shows, exports and deletes saved sessions */
+#include "session/log/session_log.h"
+
+#include <stdio.h>
+#include <unistd.h>
+
+#include "base/path.h"
+#include "base/prose.h"
+#include "base/timestamp.h"
+#include "io/error_messages.h"
+#include "io/text_output.h"
+#include "output/log/log_report.h"
+#include "session/log/export_scenario_p.h"
+#include "sql/run/open_journal.h"
+
+static int list(const struct input_request *in, const struct log_options *set, struct journal *j)
+{
+	bool missing = journal_error(j) == JOURNAL_MISSING;
+	struct log_filter filter = {.file = set->file, .text = set->grep};
+	CLEANUP(free_pointer) char *path = set->file ? path_real(set->file) : NULL;
+	CLEANUP(arena_release) struct arena arena = {0};
+	CLEANUP(vec_release) session_list all = {0};
+	int status = EXIT_OK;
+
+	filter.path = path;
+	if (set->since && !timestamp_parse(set->since, &filter.since))
+		status = report_usage_error("--since is a day (2026-11-24) or an age (7d), not '%s'",
+		                            set->since);
+	else if (!missing && !journal_list(j, &filter, &arena, &all))
+		status = report_journal_error(j);
+	else
+		log_print_sessions(result_output(), (enum format)in->output.format, &all);
+	return status;
+}
+
+static int show_found(const struct input_request *in, const struct log_options *set,
+                      const struct saved_session *e)
+{
+	if (set->source) {
+		if (!e->text)
+			return report_argument_error("the file of session %lld was too large to save",
+			                             (long long)e->about.id);
+		if (isatty(STDOUT_FILENO))
+			text_output_print_clean(e->text, e->len);
+		else
+			fwrite(e->text, 1, e->len, stdout);
+		return EXIT_OK;
+	}
+	if (set->export)
+		return export_scenario(set->export, e);
+	log_print_session(result_output(), (enum format)in->output.format, e);
+	return EXIT_OK;
+}
+
+static int report_missing_session(int64_t id)
+{
+	return report_argument_error("no session %lld; run 'faultline log' to list them",
+	                             (long long)id);
+}
+
+static int show(const struct input_request *in, const struct log_options *set, struct journal *j,
+                int64_t id)
+{
+	CLEANUP(arena_release) struct arena arena = {0};
+	struct saved_session e;
+	enum journal_found found = journal_error(j) == JOURNAL_MISSING ?
+	                               JOURNAL_NO_SUCH : journal_read(j, id, &arena, &e);
+
+	return found == JOURNAL_FOUND   ? show_found(in, set, &e) :
+	       found == JOURNAL_NO_SUCH ? report_missing_session(id) :
+	                                  report_journal_error(j);
+}
+
+/* ---- deleting ---- */
+
+static int delete_session(const struct log_options *set, struct journal *j)
+{
+	int64_t id;
+	bool found;
+
+	if (!parse_id(set->remove, &id))
+		return report_usage_error("--delete takes the number of a session, not '%s'", set->remove);
+	if (!journal_delete(j, id, &found))
+		return report_journal_error(j);
+	if (!found)
+		return report_missing_session(id);
+	printf("session %lld deleted\n", (long long)id);
+	return EXIT_OK;
+}
+
+int session_log_run(const struct input_request *in, const struct log_options *set,
+                    struct journal *j)
+{
+	int64_t id;
+
+	if (set->remove)
+		return delete_session(set, j);
+	if (set->prune) {
+		CLEANUP(sb_release) struct strbuf text = {0};
+		struct pruned pruned;
+		const char *why;
+		duration age;
+
+		if (!duration_parse(set->prune, &age, &why))
+			return report_usage_error("--prune takes an age, like 90d: %s", why);
+		if (!journal_prune(j, timestamp_now() - age / 1000, &pruned))
+			return report_journal_error(j);
+		sb_add_count(&text, pruned.sessions, "session", "sessions");
+		sb_add(&text, " and ");
+		sb_add_count(&text, pruned.checks, "check", "checks");
+		printf("%s %s deleted\n", sb_text(&text),
+		       pruned.sessions + pruned.checks == 1 ? "is" : "are");
+		return EXIT_OK;
+	}
+	if (!in->nwords)
+		return list(in, set, j);
+	int status = find_session(j, in->words[0], &id);
+	return status == EXIT_OK ? show(in, set, j, id) : status;
+}
