@@ -35,20 +35,21 @@ struct import_poller;
  * kills what was down. `poller` updates the files once a second, or is NULL. After a reload, the
  * user's steps are kept if possible. Returns an exit status.
  */
-int explore_files(const struct input_request *in, const struct explorer_options *set,
-                  const struct files *files, struct import_poller *poller);
+int explorer_run_files(const struct input_request *in, const struct explorer_options *set,
+                       const struct files *files, struct import_poller *poller);
 /*
  * Opens the lesson in `s`, or with --after the explorer with its placement. Releases `s`, and
  * returns an exit status.
  */
-int explore_lesson(const struct input_request *in, const struct explorer_options *set,
-                   struct command_input *s);
+int explorer_run_lesson(const struct input_request *in, const struct explorer_options *set,
+                        struct command_input *s);
 /*
  * Returns EXIT_OK if the explorer can be opened. Otherwise says why not, recommends the command
  * `instead` with the words of the command line, or with `otherwise` if there are none, and returns
  * another status.
  */
-int require_terminal(const struct input_request *in, const char *instead, const char *otherwise);
+int explorer_require_terminal(const struct input_request *in, const char *instead,
+                              const char *otherwise);
 /* Opens the saved session whose number or name is the first word. Returns an exit status. */
 int explorer_replay(const struct input_request *in, const struct explorer_options *set);
 

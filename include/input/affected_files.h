@@ -28,15 +28,15 @@ struct affected_files {
  * Adds nothing outside of a repository, or if a word is a directory or standard input: then the
  * user has chosen the files. It loads each placement that may refer to other files.
  */
-void find_affected_files(const struct input_request *in, const struct affected_options *set,
+void affected_files_find(const struct input_request *in, const struct affected_options *set,
                          struct repository_settings *settings, struct affected_files *ret);
 
 /* Returns the revision that a hook's changes are relative to. */
-const char *revision_before_hook(void);
+const char *affected_files_base_revision(void);
 
 /* Returns a command line with all of the words. */
-struct input_request with_affected_files(const struct input_request *in,
-                                         const struct affected_files *a);
+struct input_request affected_files_request(const struct input_request *in,
+                                            const struct affected_files *a);
 
 static inline void affected_files_release(struct affected_files *a)
 {

@@ -62,20 +62,20 @@ int command_input_open_embedded(struct command_input *s, const struct input_requ
  * Returns whether `can --wait` has time for another attempt. Then the caller must print nothing to
  * standard output, which is for the final answer.
  */
-bool withhold_result(const struct input_request *in);
+bool command_input_withhold_result(const struct input_request *in);
 /* Applies --assume, with a note for each ID that no unknown has. */
-void assume_unknowns(struct model *m, const word_list *ids);
+void input_assume(struct model *m, const word_list *ids);
 /* The same without notes, for another version of a file, or one of many files. */
-void assume_unknowns_quietly(struct model *m, const word_list *ids);
+void input_assume_quietly(struct model *m, const word_list *ids);
 /* Prints the errors of a file that can't be loaded, like `check`. Returns EXIT_FINDINGS. */
-int report_invalid_file(const struct output_options *output, const struct source *source,
-                        struct diag_list *diags);
+int input_report_invalid(const struct output_options *output, const struct source *source,
+                         struct diag_list *diags);
 /* Adds the steps of --scenario, --after and `words`. Returns EXIT_OK or EXIT_USAGE. */
 int command_input_plan(struct command_input *s, const struct input_request *in,
                        const char *const *words, size_t nwords);
 /* Adds the steps of an option, actions or a scenario, if any. Returns EXIT_OK or EXIT_USAGE. */
-int plan_option(const struct model *m, const char *option, const char *text, struct arena *a,
-                step_list *ret);
+int input_plan_option(const struct model *m, const char *option, const char *text, struct arena *a,
+                      step_list *ret);
 /*
  * Creates the state in which the command starts, and its analysis if the command needs one. The
  * input must have an engine. Returns EXIT_OK or EXIT_USAGE.
@@ -86,18 +86,18 @@ void command_input_release(struct command_input *s);
 /* ---- what was down at the time of the export ---- */
 
 /* Returns the scenario that kills what was down, or NULL. */
-const struct scenario *find_as_found_scenario(const struct model *m);
+const struct scenario *as_found_scenario(const struct model *m);
 /*
  * Inserts its steps at the beginning, unless `steps` already begin with them, or with `heal`, which
  * starts with everything up. Returns whether `steps` now begin with them.
  */
-bool prepend_as_found_scenario(step_list *steps, const struct scenario *found);
+bool as_found_prepend(step_list *steps, const struct scenario *found);
 
 /* Says that a result ignores it, if there is one. `fix`: how to start from there, or NULL. */
-void note_ignored_as_found(const struct source *source, const struct imported *imported,
+void as_found_note_ignored(const struct source *source, const struct imported *imported,
                            const struct model *m, const char *fix);
 /* Returns the fix for a command that takes its steps from --after, or NULL if it has none. */
-const char *fix_for_as_found(const struct input_request *in);
+const char *as_found_fix(const struct input_request *in);
 
 /* the state in which a command starts */
 struct start_point {
@@ -110,9 +110,9 @@ struct start_point {
  * Creates the state after `found` (or NULL) and --after. The caller frees `ret->state`. Returns
  * EXIT_OK, or EXIT_USAGE after a message.
  */
-int create_start_state(const struct input_request *in, struct engine *e,
+int start_point_create(const struct input_request *in, struct engine *e,
                        const struct scenario *found, struct start_point *ret);
 /* Creates the analysis of that state. It must be freed before the state. */
-struct analysis *create_start_analysis(struct engine *e, const struct start_point *start);
+struct analysis *start_point_analysis(struct engine *e, const struct start_point *start);
 
 #endif

@@ -8,36 +8,36 @@
 #include "input/request.h"
 
 /* Returns whether a file is an export. The text of a pipe is kept for files_read. */
-bool is_export_file(const char *path);
+bool argument_is_export(const char *path);
 /*
  * The same for a file that is named together with an export. A list of StatefulSets is a manifest,
  * but with its name from --how, it adds to the exports.
  */
-bool continues_exports(const char *path);
+bool argument_continues_exports(const char *path);
 /*
  * Returns whether a file is a manifest, see manifest_is_recognized. The text of a pipe is kept,
  * too.
  */
-bool is_manifest_file(const char *path, bool any_kind);
+bool argument_is_manifest(const char *path, bool any_kind);
 /*
  * The same for a file with the resource of an unknown operator: see manifest_has_custom_workload.
  */
-bool is_custom_workload_file(const char *path);
+bool argument_is_custom_workload(const char *path);
 /* Returns how many words, from the first one, are exports of one cluster; 1 for other files. */
-size_t count_exports(const char *const *words, size_t nwords);
+size_t arguments_count_exports(const char *const *words, size_t nwords);
 /*
  * Returns how many words name the files of a placement. If the command takes other words after
  * them, exports end at the first word that is an action or not a file.
  */
-size_t count_files(const struct input_request *in);
+size_t arguments_count_files(const struct input_request *in);
 
 /* Returns whether a word is an action, such as "kill". */
-bool is_action_name(const char *word);
+bool argument_is_action(const char *word);
 
 /*
  * Returns whether a word was meant as a file, although there is none. Actions are verbs, or a text
  * with spaces.
  */
-bool looks_like_file(const char *word);
+bool argument_looks_like_file(const char *word);
 
 #endif

@@ -52,7 +52,7 @@ struct included_files {
  * Returns whether a valid placement that the command line names includes the file. The first call
  * loads them all.
  */
-bool is_included_part(struct included_files *files, const struct input_request *in,
-                      const char *path);
+bool included_files_have(struct included_files *files, const struct input_request *in,
+                         const char *path);
 
 #endif

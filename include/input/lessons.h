@@ -5,18 +5,18 @@
 #include "input/command_input.h"
 
 /* Finds a built-in lesson by "1", "one-rack" or "1-one-rack", or returns NULL. */
-const struct embedded *find_lesson(const char *word);
+const struct embedded *lessons_find(const char *word);
 /* Finds a built-in exercise by "e1", "three-replicas" or both, or returns NULL. */
-const struct embedded *find_exercise(const char *word);
+const struct embedded *lessons_find_exercise(const char *word);
 /* Returns the built-in lesson that was opened with this name, "<lesson 1-one-rack>", or NULL. */
 const struct embedded *lesson_of_source(const char *name);
 /* Loads a built-in lesson. The explorer knows it by its name, "<lesson 1-one-rack>". */
-int open_builtin_lesson(struct command_input *s, const struct input_request *in,
-                        const struct embedded *lesson);
+int lessons_open_builtin(struct command_input *s, const struct input_request *in,
+                         const struct embedded *lesson);
 /* Loads a built-in lesson, or a file that has one. Returns an exit status, after a message. */
-int open_lesson(struct command_input *s, const struct input_request *in, const char *word);
+int lessons_open(struct command_input *s, const struct input_request *in, const char *word);
 /* The same for a lesson or an exercise. */
-int open_lesson_or_exercise(struct command_input *s, const struct input_request *in,
-                            const char *word, bool wants_exercise);
+int lessons_open_any(struct command_input *s, const struct input_request *in,
+                     const char *word, bool wants_exercise);
 
 #endif

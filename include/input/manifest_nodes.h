@@ -30,11 +30,11 @@ struct settings_file;
 int manifest_nodes_read(struct manifest_nodes *n, const struct input_request *in,
                         const struct settings_file *nearest);
 /* Whether both settings lead to the same nodes. Assumed nodes differ from all that are set. */
-bool have_same_nodes(const struct input_request *in, const struct settings_file *a,
-                     const struct settings_file *b);
+bool manifest_nodes_are_same(const struct input_request *in, const struct settings_file *a,
+                             const struct settings_file *b);
 void manifest_nodes_release(struct manifest_nodes *n);
 /* Whether --nodes names a file, and not a size such as 3x3. `nodes` can be NULL. */
-bool is_file_of_nodes(const char *nodes);
+bool manifest_nodes_is_file(const char *nodes);
 
 /*
  * Makes a placement of manifests with their nodes and settings: see manifests_to_placement. `path`
@@ -42,8 +42,8 @@ bool is_file_of_nodes(const char *nodes);
  * EXIT_OK, EXIT_FINDINGS with errors of the manifests or their settings in `ret_imported`, EXIT_IO
  * with `ret_error`, which is valid as long as `ret_imported`, or EXIT_USAGE after a message.
  */
-int place_manifests(const struct input_request *in, const char *path, bool named_by_user,
-                    struct source *sources, size_t n, struct source *ret,
-                    struct imported *ret_imported, struct read_error *ret_error);
+int manifest_nodes_place(const struct input_request *in, const char *path, bool named_by_user,
+                         struct source *sources, size_t n, struct source *ret,
+                         struct imported *ret_imported, struct read_error *ret_error);
 
 #endif

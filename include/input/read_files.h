@@ -19,12 +19,12 @@ struct files {
 struct read_error { const char *path, *why; };
 
 /* Reads a file, or a pipe that was read before. Returns false with the reason in `ret_error`. */
-bool read_input_file(const struct input_request *in, const char *path, struct source *ret,
-                     struct read_error *ret_error);
+bool files_read_one(const struct input_request *in, const char *path, struct source *ret,
+                    struct read_error *ret_error);
 /* Begins an import with the options in EXPORT_ROWS. */
-void begin_exports(struct exports *e, const struct input_request *in);
+void files_begin_exports(struct exports *e, const struct input_request *in);
 /* Returns EXIT_OK, EXIT_FINDINGS after errors, or EXIT_USAGE if `wrong_level` was reported. */
-int import_status(bool ok, const char *wrong_level);
+int files_import_status(bool ok, const char *wrong_level);
 
 /*
  * Reads a placement file, or imports exports: see exports_to_placement. `ret` must not move until
@@ -34,13 +34,13 @@ int import_status(bool ok, const char *wrong_level);
 int files_read(const struct input_request *in, const struct files *files, struct source *ret,
                struct imported *ret_imported, struct read_error *ret_error);
 /* As files_read, for at least one export that was read already. Takes ownership of `sources`. */
-int import_sources(const struct input_request *in, struct source *sources, size_t n,
-                   struct source *ret, struct imported *ret_imported);
+int files_import_sources(const struct input_request *in, struct source *sources, size_t n,
+                         struct source *ret, struct imported *ret_imported);
 /* Says so if --topology has no effect on the files that were read. */
-void note_unused_topology(const struct input_request *in, const struct source *source,
-                          const struct imported *imported);
+void files_note_unused_topology(const struct input_request *in, const struct source *source,
+                                const struct imported *imported);
 /* Loads the model after it added the findings of the import, and sets positions in exports. */
-enum load_result load_files(struct source *source, const struct imported *imported,
+enum load_result files_load(struct source *source, const struct imported *imported,
                             struct diag_list *diags, struct model **ret_model);
 
 /* Returns the files and --topology as words of a command line, for commands in messages. */

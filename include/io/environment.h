@@ -10,13 +10,13 @@ enum when { WHEN_AUTO, WHEN_ALWAYS, WHEN_NEVER }; /* the values of --color */
 /* Returns whether to use colors for `out`. `choice` is an enum when. */
 bool color_wanted(int choice, FILE *out);
 /* Returns whether pre-commit runs the program. */
-bool in_pre_commit(void);
+bool hook_is_pre_commit(void);
 /* Returns whether git runs this for a commit. */
-bool in_git_hook(void);
+bool hook_is_git(void);
 /*
  * Returns whether pre-commit has passed a hidden file, or one in a hidden directory. These belong
  * to other tools, as .pre-commit-config.yaml does, so skipping one is not worth a note.
  */
-bool is_hidden_in_hook(const char *path);
+bool hook_hides_file(const char *path);
 
 #endif

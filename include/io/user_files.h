@@ -13,6 +13,6 @@ char *user_file_path(const char *variable, const char *usual, const char *name);
  * is disabled (--no-journal or /dev/null), or if there is no default path. In that case, `ret_why`
  * is set.
  */
-char *find_journal_path(const char *option, const char **ret_why);
+char *user_journal_path(const char *option, const char **ret_why);
 
 #endif

@@ -45,8 +45,9 @@ int connection_open(struct connection *ret, const struct connection_options *set
                     const struct connection_words *line, bool asks_members);
 void connection_release(struct connection *c);
 /* Adds a command that the user wrote, whose last word can be 2>&1. Returns an exit status. */
-int add_own_command(polled_list *runs, word_list *words, const char *via, struct arena *a);
+int connection_add_own_command(polled_list *runs, word_list *words, const char *via,
+                               struct arena *a);
 /* Prints the commands without secrets, one on each line. */
-void print_connection(const struct connection *c);
+void connection_print(const struct connection *c);
 
 #endif

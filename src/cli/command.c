@@ -66,7 +66,7 @@ int require_files(const struct invocation *call)
 
 int require_one_file(const struct invocation *call)
 {
-	if (call->request->nwords > 1 && !is_export_file(call->request->words[0]))
+	if (call->request->nwords > 1 && !argument_is_export(call->request->words[0]))
 		return report_usage_error("only one file can be given");
 	return require_files(call);
 }

@@ -104,7 +104,7 @@ static void offer_ids(struct typed_line *l)
 {
 	const struct log_filter filter = {.limit = MAX_SHOWN_IDS};
 	const char *why;
-	CLEANUP(free_pointer) char *path = find_journal_path(typed_text(l, "journal"), &why);
+	CLEANUP(free_pointer) char *path = user_journal_path(typed_text(l, "journal"), &why);
 	struct journal *j = path ? journal_open(path, JOURNAL_READ) : NULL;
 	CLEANUP(arena_release) struct arena arena = {0};
 	CLEANUP(vec_release) session_list all = {0};
@@ -129,7 +129,7 @@ static size_t count_typed_exports(const struct typed_line *l)
 	size_t n = 0;
 
 	while (n < l->words.len && input_file_has_type(l->words.at[n], S_IFREG) &&
-	       is_export_file(l->words.at[n]))
+	       argument_is_export(l->words.at[n]))
 		n++;
 	return n;
 }
@@ -148,7 +148,7 @@ static struct model *load_exports(const struct typed_line *l)
 	if (!n)
 		return NULL;
 	files_read(&in, &(struct files){l->words.at, n}, &source, &imported, &unread);
-	load_files(&source, &imported, &diags, &m);
+	files_load(&source, &imported, &diags, &m);
 	return m;
 }
 

@@ -66,7 +66,7 @@ bool explorer_preview(void *with, const struct edit_log *edits, placement_visito
 	if (ok) {
 		const struct ui_checker checker = checker_of_file(&w->subject.source, w->subject.model);
 
-		assume_unknowns_quietly(w->subject.model, &s->in->input.assumed);
+		input_assume_quietly(w->subject.model, &s->in->input.assumed);
 		visit(context, w->subject.model, &checker);
 	}
 	explorer_model_free(w);

@@ -52,15 +52,15 @@ int explorer_replay(const struct input_request *in, const struct explorer_option
 	return no_explorer();
 }
 
-int explore_files(const struct input_request *in, const struct explorer_options *set,
-                  const struct files *files, struct import_poller *poller)
+int explorer_run_files(const struct input_request *in, const struct explorer_options *set,
+                       const struct files *files, struct import_poller *poller)
 {
 	(void)in, (void)set, (void)files, (void)poller;
 	return no_explorer();
 }
 
-int explore_lesson(const struct input_request *in, const struct explorer_options *set,
-                   struct command_input *s)
+int explorer_run_lesson(const struct input_request *in, const struct explorer_options *set,
+                        struct command_input *s)
 {
 	(void)in, (void)set;
 	command_input_release(s);
@@ -229,7 +229,7 @@ static int explore(const struct input_request *in, const struct explorer_options
 		duration_parse(set->every, &s.every, &why);
 	user_preferences_read(&s.own);
 	CLEANUP(free_pointer) char *path =
-		set->no_journal ? NULL : find_journal_path(set->journal, &why);
+		set->no_journal ? NULL : user_journal_path(set->journal, &why);
 	s.journal = path ? journal_open(path, JOURNAL_WRITE) : NULL;
 	w->file = saved_file_from_source(&w->subject.source, &w->subject.arena);
 	explorer_model_begin(&s, w, walks ? w->subject.steps.len : 0);
@@ -251,8 +251,8 @@ static int explore(const struct input_request *in, const struct explorer_options
 	return run_screen(&s);
 }
 
-int explore_lesson(const struct input_request *in, const struct explorer_options *set,
-                   struct command_input *subject)
+int explorer_run_lesson(const struct input_request *in, const struct explorer_options *set,
+                        struct command_input *subject)
 {
 	struct explorer_model *w = xcalloc(1, sizeof(*w));
 	struct explorer_session s = new_session(in, set, w);
@@ -304,8 +304,8 @@ static void show_reading(const char *path)
 	progress_begin_reading(&reading, name, (uint64_t)st.st_size);
 }
 
-int explore_files(const struct input_request *in, const struct explorer_options *set,
-                  const struct files *files, struct import_poller *poller)
+int explorer_run_files(const struct input_request *in, const struct explorer_options *set,
+                       const struct files *files, struct import_poller *poller)
 {
 	struct explorer_model *w = xcalloc(1, sizeof(*w));
 	struct explorer_options unsaved = *set;
@@ -321,7 +321,7 @@ int explore_files(const struct input_request *in, const struct explorer_options 
 		status = command_input_plan(&w->subject, in, NULL, 0);
 	if (status == EXIT_OK) {
 		if (!in->input.scenario)
-			prepend_as_found_scenario(&w->subject.steps, find_as_found_scenario(w->subject.model));
+			as_found_prepend(&w->subject.steps, as_found_scenario(w->subject.model));
 		/* otherwise each change would start a new saved session */
 		unsaved.no_journal |= poller != NULL;
 		return explore(in, &unsaved, w, poller);
@@ -340,9 +340,9 @@ int explorer_replay(const struct input_request *in, const struct explorer_option
 	int64_t id;
 	int status;
 
-	s.journal = open_needed_journal(set->journal, JOURNAL_WRITE, &status);
+	s.journal = journal_open_required(set->journal, JOURNAL_WRITE, &status);
 	if (s.journal)
-		status = find_session(s.journal, in->words[0], &id);
+		status = journal_find_session(s.journal, in->words[0], &id);
 	if (status == EXIT_OK) {
 		user_preferences_read(&s.own);
 		s.current = xcalloc(1, sizeof(*s.current));
@@ -367,7 +367,7 @@ static const char *why_no_screen(const struct input_request *in)
 
 	ARRAY_EACH(word, in->words, in->nwords)
 		reads_pipe |= !strcmp(*word, "-");
-	if (in_pre_commit())
+	if (hook_is_pre_commit())
 		return "the explorer can't run in a hook;";
 	if (!HAS_EXPLORER)
 		return NO_EXPLORER "; without it,";
@@ -376,7 +376,8 @@ static const char *why_no_screen(const struct input_request *in)
 	return NULL;
 }
 
-int require_terminal(const struct input_request *in, const char *instead, const char *otherwise)
+int explorer_require_terminal(const struct input_request *in, const char *instead,
+                              const char *otherwise)
 {
 	const char *why = why_no_screen(in);
 	CLEANUP(arena_release) struct arena arena = {0};

@@ -17,7 +17,7 @@
 
 size_t count_as_found_steps(const struct explorer_model *w)
 {
-	const struct scenario *found = find_as_found_scenario(w->subject.model);
+	const struct scenario *found = as_found_scenario(w->subject.model);
 	size_t n = 0;
 
 	while (found && n < found->nsteps && n < state_length(w->subject.state) &&
@@ -42,7 +42,7 @@ void show_as_found_notice(struct explorer_model *w)
 	if (!count_as_found_steps(w) || !state_position(w->subject.state))
 		return;
 	struct analysis *a = analysis_after(w->subject.state);
-	export_status_compute(a, find_as_found_scenario(w->subject.model), &now);
+	export_status_compute(a, as_found_scenario(w->subject.model), &now);
 	if (export_status_any_down(&now)) {
 		sb_add(&said, "already down: ");
 		sb_add_down(&said, &now);
@@ -136,7 +136,7 @@ void explorer_model_begin(struct explorer_session *s, struct explorer_model *w, 
 		explorer_keep_files(owner, &(struct files){&w->subject.source.name, 1});
 		w->files = owner->files;
 	}
-	assume_unknowns_quietly(w->subject.model, &s->in->input.assumed);
+	input_assume_quietly(w->subject.model, &s->in->input.assumed);
 	w->subject.engine = engine_new(w->subject.model);
 	w->subject.state = state_new(w->subject.engine);
 	for (size_t i = 0; i < taken; i++)

@@ -30,7 +30,7 @@ static bool open_file(struct explorer_session *s, struct explorer_model *w, cons
 	                          share_given(&s->in->input.load), why))
 		return false;
 	w->file = saved_file_from_source(&w->subject.source, &w->subject.arena);
-	prepend_as_found_scenario(&w->subject.steps, find_as_found_scenario(w->subject.model));
+	as_found_prepend(&w->subject.steps, as_found_scenario(w->subject.model));
 	explorer_model_begin(s, w, 0);
 	show_as_found_notice(w);
 	return true;

@@ -24,7 +24,7 @@ bool explorer_model_load(struct explorer_model *w, const double *load, struct st
 	struct command_input *s = &w->subject;
 
 	s->source.usual_load = load ? arena_copy(&s->arena, load, sizeof(*load)) : NULL;
-	if (load_files(&s->source, &s->imported, &diags, &s->model) == LOAD_OK)
+	if (files_load(&s->source, &s->imported, &diags, &s->model) == LOAD_OK)
 		return true;
 	VEC_EACH(d, &diags.all) {
 		if (d->severity != SEVERITY_ERROR)
@@ -67,8 +67,8 @@ static bool plan_old_steps(const struct explorer_session *s, struct explorer_mod
 	size_t nas_found_steps = count_as_found_steps(old);
 	bool ok = true;
 
-	if (nas_found_steps || !find_as_found_scenario(old->subject.model))
-		prepend_as_found_scenario(&w->subject.steps, find_as_found_scenario(w->subject.model));
+	if (nas_found_steps || !as_found_scenario(old->subject.model))
+		as_found_prepend(&w->subject.steps, as_found_scenario(w->subject.model));
 	for (size_t i = nas_found_steps; ok && i < state_length(old->subject.state); i++) {
 		const char *problem;
 
@@ -84,7 +84,7 @@ static bool plan_old_steps(const struct explorer_session *s, struct explorer_mod
 
 static void add_down(struct strbuf *sb, const struct model *m)
 {
-	const struct scenario *found = find_as_found_scenario(m);
+	const struct scenario *found = as_found_scenario(m);
 
 	if (found)
 		sb_add_sequence(sb, m, found->steps, found->nsteps);

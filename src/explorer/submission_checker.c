@@ -75,7 +75,7 @@ static bool read_regular_file(struct source *ret, const char *path)
 /* Looks where --grade would, and then beside the submission. */
 static bool read_exercise(struct source *ret, const char *name, const struct source *submission)
 {
-	const struct embedded *builtin = find_exercise(name);
+	const struct embedded *builtin = lessons_find_exercise(name);
 	CLEANUP(free_pointer) char *folder = path_directory(submission->name);
 	CLEANUP(sb_release) struct strbuf beside = {0};
 

@@ -88,7 +88,7 @@ static const char *changes_of_hook(struct arena *a)
 	return from && to && *from != '-' ? arena_printf(a, "%s...%s", from, to) : "HEAD";
 }
 
-const char *revision_before_hook(void)
+const char *affected_files_base_revision(void)
 {
 	const char *from = getenv("PRE_COMMIT_FROM_REF");
 
@@ -289,7 +289,7 @@ static void add_affected(struct affected_search *s, struct affected_files *ret)
 		s->deletions_unknown = true;
 		search_directories(s, &candidates);
 	}
-	if (in_pre_commit() || !in->nwords || (in_git_hook() && s->set->follows_commit))
+	if (hook_is_pre_commit() || !in->nwords || (hook_is_git() && s->set->follows_commit))
 		add_changes_of_commit(s, &ret->committed);
 	VEC_EACH(path, &candidates) {
 		if (!is_other_file(s, *path))
@@ -327,7 +327,7 @@ static void add_neighbors(struct affected_search *s, const char *word, struct pa
 	closedir(entries);
 }
 
-void find_affected_files(const struct input_request *in, const struct affected_options *set,
+void affected_files_find(const struct input_request *in, const struct affected_options *set,
                          struct repository_settings *settings, struct affected_files *ret)
 {
 	struct affected_search s = {.in = in, .set = set, .settings = settings, .arena = &ret->arena};
@@ -352,8 +352,8 @@ void find_affected_files(const struct input_request *in, const struct affected_o
 	path_set_release(&s.changed);
 }
 
-struct input_request with_affected_files(const struct input_request *in,
-                                         const struct affected_files *a)
+struct input_request affected_files_request(const struct input_request *in,
+                                            const struct affected_files *a)
 {
 	struct input_request all = *in;
 

@@ -23,8 +23,8 @@
 
 /* ---- loading files ---- */
 
-int report_invalid_file(const struct output_options *output, const struct source *source,
-                        struct diag_list *diags)
+int input_report_invalid(const struct output_options *output, const struct source *source,
+                         struct diag_list *diags)
 {
 	struct checked_file file = {.source = source, .diags = diags, .fail_severity = SEVERITY_ERROR};
 	bool json = output->format == FORMAT_JSON || output->errors_as_json;
@@ -38,7 +38,7 @@ int report_invalid_file(const struct output_options *output, const struct source
 }
 
 /* An ID that no unknown has is no error: a script keeps its --assume after the unknown is gone. */
-void assume_unknowns(struct model *m, const word_list *ids)
+void input_assume(struct model *m, const word_list *ids)
 {
 	VEC_EACH(id, ids) {
 		struct did_you_mean similar = did_you_mean_begin(*id);
@@ -53,7 +53,7 @@ void assume_unknowns(struct model *m, const word_list *ids)
 	}
 }
 
-void assume_unknowns_quietly(struct model *m, const word_list *ids)
+void input_assume_quietly(struct model *m, const word_list *ids)
 {
 	VEC_EACH(id, ids)
 		model_assume(m, *id);
@@ -92,7 +92,7 @@ static void print_load_warnings(const struct source *source, const struct input_
 		diagnostics_text(error_output(), source, diags, color_wanted(in->output.color, stderr));
 }
 
-bool withhold_result(const struct input_request *in)
+bool command_input_withhold_result(const struct input_request *in)
 {
 	if (!in->waiting || in->waiting->end - monotonic_now() < 1)
 		return false;
@@ -105,10 +105,10 @@ static int load_input(struct command_input *s, const struct input_request *in)
 	size_t cap = in->output.format == FORMAT_JSON ? 0 : TEXT_CAP;
 	CLEANUP(diag_release) struct diag_list diags = {.cap = cap};
 	s->source.usual_load = share_given(&in->input.load);
-	enum load_result result = load_files(&s->source, &s->imported, &diags, &s->model);
+	enum load_result result = files_load(&s->source, &s->imported, &diags, &s->model);
 
 	if (result == LOAD_OK) {
-		assume_unknowns(s->model, &in->input.assumed);
+		input_assume(s->model, &in->input.assumed);
 		allow_stops(s->model, &in->input.may_stop);
 		assume_stoppable_pods(s->model);
 		print_load_warnings(&s->source, in, &diags);
@@ -117,10 +117,10 @@ static int load_input(struct command_input *s, const struct input_request *in)
 	if (result == LOAD_FOREIGN)
 		load_report_foreign_file(&s->source, &diags);
 	/* exports that can't be read have no text, and can be complete at the next attempt */
-	if (!s->source.len && withhold_result(in))
+	if (!s->source.len && command_input_withhold_result(in))
 		print_load_warnings(&s->source, in, &diags);
 	else
-		report_invalid_file(&in->output, &s->source, &diags);
+		input_report_invalid(&in->output, &s->source, &diags);
 	/* the state of the cluster is unknown, which is not a "no" */
 	return in->live.outputs_directory && s->imported.diags.errors ? EXIT_IO : EXIT_FINDINGS;
 }
@@ -146,7 +146,7 @@ int command_input_open(struct command_input *s, const struct input_request *in,
 		return report_read_error(unread.path, unread.why);
 	if (status == EXIT_USAGE)
 		return status;
-	note_unused_topology(in, &s->source, &s->imported);
+	files_note_unused_topology(in, &s->source, &s->imported);
 	return load_input(s, in);
 }
 
@@ -168,7 +168,7 @@ static int unknown_scenario(const char *name, const struct model *m)
 
 /* ---- what was down at the time of the export ---- */
 
-const struct scenario *find_as_found_scenario(const struct model *m)
+const struct scenario *as_found_scenario(const struct model *m)
 {
 	const struct scenario *found = scenario_named(m, AS_FOUND);
 
@@ -179,14 +179,14 @@ static const struct scenario *find_start_scenario(const struct command_input *s,
                                                   const struct input_request *in)
 {
 	return (s->imported.any || in->traits.starts_as_found) && !in->traits.starts_healthy ?
-	           find_as_found_scenario(s->model) :
+	           as_found_scenario(s->model) :
 	           NULL;
 }
 
-void note_ignored_as_found(const struct source *source, const struct imported *imported,
+void as_found_note_ignored(const struct source *source, const struct imported *imported,
                            const struct model *m, const char *fix)
 {
-	const struct scenario *found = find_as_found_scenario(m);
+	const struct scenario *found = as_found_scenario(m);
 	CLEANUP(sb_release) struct strbuf note = {0}, down = {0};
 
 	if (!found)
@@ -219,12 +219,12 @@ static bool begins_with_scenario(const step_list *steps, const struct scenario *
 /* Returns whether steps start from the healthy state without saying so. */
 static bool ignores_as_found(const struct model *m, const step_list *steps)
 {
-	const struct scenario *found = find_as_found_scenario(m);
+	const struct scenario *found = as_found_scenario(m);
 
 	return found && !begins_with_heal(steps) && !begins_with_scenario(steps, found);
 }
 
-bool prepend_as_found_scenario(step_list *steps, const struct scenario *found)
+bool as_found_prepend(step_list *steps, const struct scenario *found)
 {
 	size_t n = found ? found->nsteps : 0;
 
@@ -262,7 +262,7 @@ int command_input_plan(struct command_input *s, const struct input_request *in,
 		for (uint32_t i = 0; i < scenario->nsteps; i++)
 			vec_push(&s->steps, scenario->steps[i]);
 	}
-	if (plan_option(s->model, "after", in->input.after, &s->arena, &s->steps) != EXIT_OK)
+	if (input_plan_option(s->model, "after", in->input.after, &s->arena, &s->steps) != EXIT_OK)
 		return EXIT_USAGE;
 	if (!nwords || (is_text ? actions_parse_text(s->model, *words, &s->arena, &s->steps, &why) :
 	                          actions_parse_words(s->model, words, nwords, &s->arena, &s->steps,
@@ -273,15 +273,15 @@ int command_input_plan(struct command_input *s, const struct input_request *in,
 
 /* ---- start state ---- */
 
-const char *fix_for_as_found(const struct input_request *in)
+const char *as_found_fix(const struct input_request *in)
 {
 	if (in->traits.starts_healthy || !in->traits.has_after)
 		return NULL;
 	return in->input.after ? "begin --after with '" AS_FOUND " then'" : "add --after " AS_FOUND;
 }
 
-int plan_option(const struct model *m, const char *option, const char *text, struct arena *a,
-                step_list *ret)
+int input_plan_option(const struct model *m, const char *option, const char *text, struct arena *a,
+                      step_list *ret)
 {
 	const struct scenario *scenario = text ? scenario_named(m, text) : NULL;
 	const char *why;
@@ -293,18 +293,18 @@ int plan_option(const struct model *m, const char *option, const char *text, str
 	return report_argument_error("--%s: %s", option, why);
 }
 
-int create_start_state(const struct input_request *in, struct engine *e,
+int start_point_create(const struct input_request *in, struct engine *e,
                        const struct scenario *found, struct start_point *ret)
 {
 	CLEANUP(arena_release) struct arena arena = {0};
 	CLEANUP(vec_release) step_list steps = {0};
-	int status = plan_option(engine_model(e), "after", in->input.after, &arena, &steps);
+	int status = input_plan_option(engine_model(e), "after", in->input.after, &arena, &steps);
 
 	*ret = (struct start_point){0};
 	if (status != EXIT_OK)
 		return status;
 	ret->ignores_as_found = !found && ignores_as_found(engine_model(e), &steps);
-	ret->found = prepend_as_found_scenario(&steps, found) ? found : NULL;
+	ret->found = as_found_prepend(&steps, found) ? found : NULL;
 	ret->state = steps.len || (in->input.after && !found) ? state_new(e) : NULL;
 	for (size_t i = 0; i < steps.len; i++)
 		state_step(ret->state, &steps.at[i], NULL);
@@ -312,7 +312,7 @@ int create_start_state(const struct input_request *in, struct engine *e,
 	return EXIT_OK;
 }
 
-struct analysis *create_start_analysis(struct engine *e, const struct start_point *start)
+struct analysis *start_point_analysis(struct engine *e, const struct start_point *start)
 {
 	return start->state ? analysis_after(start->state) : analysis_new(e);
 }
@@ -341,10 +341,10 @@ static int plan_words(struct command_input *s, const struct input_request *in, s
 	int status = command_input_plan(s, in, in->words + nfiles, in->nwords - nfiles);
 
 	s->state = state_new(s->engine);
-	if (status == EXIT_OK && prepend_as_found_scenario(&s->steps, found))
+	if (status == EXIT_OK && as_found_prepend(&s->steps, found))
 		s->nas_found_steps = found->nsteps;
 	if (status == EXIT_OK && in->input.scenario && ignores_as_found(s->model, &s->steps))
-		note_ignored_as_found(&s->source, &s->imported, s->model,
+		as_found_note_ignored(&s->source, &s->imported, s->model,
 		                      "name your scenario as an action, without --scenario");
 	return status;
 }
@@ -368,15 +368,15 @@ static void find_export_status(struct command_input *s, const struct input_reque
 int command_input_start(struct command_input *s, const struct input_request *in)
 {
 	struct start_point start;
-	int status = create_start_state(in, s->engine, find_start_scenario(s, in), &start);
+	int status = start_point_create(in, s->engine, find_start_scenario(s, in), &start);
 
 	s->state = start.state;
 	if (status != EXIT_OK)
 		return status;
 	if (start.ignores_as_found)
-		note_ignored_as_found(&s->source, &s->imported, s->model, fix_for_as_found(in));
+		as_found_note_ignored(&s->source, &s->imported, s->model, as_found_fix(in));
 	if (in->traits.needs == NEEDS_ANALYSIS)
-		s->analysis = create_start_analysis(s->engine, &start);
+		s->analysis = start_point_analysis(s->engine, &start);
 	else if (!s->state)
 		s->state = state_new(s->engine);
 	find_export_status(s, in, &start);
@@ -387,7 +387,7 @@ static int open_and_run(const struct input_request *in, const void *options, inp
                         input_handler *answer, struct long_task *w)
 {
 	CLEANUP(command_input_release) struct command_input s = {.out = w->out, .task = w};
-	size_t nfiles = count_files(in);
+	size_t nfiles = arguments_count_files(in);
 	const struct files files = {.paths = in->words, .n = nfiles};
 	int status = open ? open(&s, in, options, &files) : command_input_open(&s, in, &files);
 

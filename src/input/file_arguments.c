@@ -12,7 +12,7 @@
 #include "loader/loader.h"
 #include "model/actions.h"
 
-bool is_action_name(const char *word)
+bool argument_is_action(const char *word)
 {
 	enum verb v = 0;
 
@@ -21,7 +21,7 @@ bool is_action_name(const char *word)
 	return v < VERBS;
 }
 
-bool is_export_file(const char *path)
+bool argument_is_export(const char *path)
 {
 	struct source source;
 	const char *why;
@@ -66,18 +66,18 @@ static bool starts_as_manifest(const char *path, bool any_kind)
 	       reads_as_manifest(path, any_kind);
 }
 
-bool is_manifest_file(const char *path, bool any_kind)
+bool argument_is_manifest(const char *path, bool any_kind)
 {
 	return input_file_is_pipe(path) ? reads_as_manifest(path, any_kind) :
 	                                  starts_as_manifest(path, any_kind);
 }
 
-bool is_custom_workload_file(const char *path)
+bool argument_is_custom_workload(const char *path)
 {
 	struct source source;
 	const char *why;
 
-	if (!is_manifest_file(path, true) || !input_file_read(&source, path, &why))
+	if (!argument_is_manifest(path, true) || !input_file_read(&source, path, &why))
 		return false;
 	bool is = manifest_has_custom_workload(&source) && !load_is_export(&source);
 	input_file_return(&source, path);
@@ -97,31 +97,31 @@ static bool is_list_for_pods(const char *path)
 	return is;
 }
 
-bool continues_exports(const char *path)
+bool argument_continues_exports(const char *path)
 {
-	return is_export_file(path) || (export_is_optional_output(path) && access(path, R_OK) == 0);
+	return argument_is_export(path) || (export_is_optional_output(path) && access(path, R_OK) == 0);
 }
 
 /* Returns whether a file belongs to the `n` exports before it, or is the first one. */
 static bool is_next_export(const char *path, size_t n)
 {
 	if (!n)
-		return is_export_file(path);
-	return continues_exports(path) || is_list_for_pods(path);
+		return argument_is_export(path);
+	return argument_continues_exports(path) || is_list_for_pods(path);
 }
 
-size_t count_exports(const char *const *words, size_t nwords)
+size_t arguments_count_exports(const char *const *words, size_t nwords)
 {
-	bool manifests = nwords > 1 && is_manifest_file(*words, false);
+	bool manifests = nwords > 1 && argument_is_manifest(*words, false);
 	size_t n = 0;
 
 	while (n < nwords && nwords > 1 &&
-	       (manifests ? is_manifest_file(words[n], false) : is_next_export(words[n], n)))
+	       (manifests ? argument_is_manifest(words[n], false) : is_next_export(words[n], n)))
 		n++;
 	return n ? n : 1;
 }
 
-bool looks_like_file(const char *word)
+bool argument_looks_like_file(const char *word)
 {
 	static const char *const ends[] = {".csv", ".json", ".log", ".tsv", ".txt", ".yaml", ".yml"};
 	size_t len = strlen(word);
@@ -132,17 +132,17 @@ bool looks_like_file(const char *word)
 	return is && !strpbrk(word, " \t\n");
 }
 
-size_t count_files(const struct input_request *in)
+size_t arguments_count_files(const struct input_request *in)
 {
 	size_t n = 1;
 
 	if (in->nwords < 2 || !in->traits.more_words)
 		return in->nwords;
-	if (!is_export_file(in->words[0]) && !is_manifest_file(in->words[0], in->input.nodes))
+	if (!argument_is_export(in->words[0]) && !argument_is_manifest(in->words[0], in->input.nodes))
 		return 1;
-	while (n < in->nwords && !is_action_name(in->words[n]) &&
+	while (n < in->nwords && !argument_is_action(in->words[n]) &&
 	       (!strcmp(in->words[n], "-") || access(in->words[n], F_OK) == 0 ||
-	        looks_like_file(in->words[n])))
+	        argument_looks_like_file(in->words[n])))
 		n++;
 	return n;
 }

@@ -107,8 +107,8 @@ static bool has_exports(struct inputs *in, const char *dir)
 		const char *path = arena_printf(&in->arena, "%s/%s", dir, entry->d_name);
 		struct stat st;
 
-		has = not_hidden(entry) && looks_like_file(entry->d_name) && lstat(path, &st) == 0 &&
-		      S_ISREG(st.st_mode) && is_export_file(path);
+		has = not_hidden(entry) && argument_looks_like_file(entry->d_name) &&
+		      lstat(path, &st) == 0 && S_ISREG(st.st_mode) && argument_is_export(path);
 	}
 	if (folder)
 		closedir(folder);
@@ -167,7 +167,7 @@ static void attach_settings(struct inputs *in)
 		if (is_setting_file(&in->all.at[i]))
 			vec_push(&settings, in->all.at[i].path);
 		else
-			exports |= is_export_file(in->all.at[i].path);
+			exports |= argument_is_export(in->all.at[i].path);
 	if (!settings.len || exports || settings.len == in->all.len)
 		return; /* with exports, it is one of them */
 	VEC_KEEP(input, &in->all, !is_setting_file(input));
@@ -184,12 +184,12 @@ void inputs_join_exports(struct inputs *in)
 	if (in->all.len > 1)
 		attach_settings(in);
 	for (size_t i = 0; i < in->all.len && in->all.len > 1 && !first; i++)
-		if (in->all.at[i].named_by_user && is_export_file(in->all.at[i].path))
+		if (in->all.at[i].named_by_user && argument_is_export(in->all.at[i].path))
 			first = &in->all.at[i];
 	if (!first)
 		return;
 	VEC_EACH(input, &in->all) {
-		if (input != first && input->named_by_user && continues_exports(input->path))
+		if (input != first && input->named_by_user && argument_continues_exports(input->path))
 			vec_push(&first->more, input->path);
 		else
 			in->all.at[kept++] = *input;
@@ -232,8 +232,8 @@ static void add_included_files(struct included_files *files, const struct input_
 	model_free(model);
 }
 
-bool is_included_part(struct included_files *files, const struct input_request *in,
-                      const char *path)
+bool included_files_have(struct included_files *files, const struct input_request *in,
+                         const char *path)
 {
 	struct stat st;
 

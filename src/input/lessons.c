@@ -21,12 +21,12 @@ static const struct embedded *find_builtin(const struct embedded *all, const cha
 	return NULL;
 }
 
-const struct embedded *find_lesson(const char *word)
+const struct embedded *lessons_find(const char *word)
 {
 	return find_builtin(builtin_lessons, word);
 }
 
-const struct embedded *find_exercise(const char *word)
+const struct embedded *lessons_find_exercise(const char *word)
 {
 	return find_builtin(builtin_exercises, word);
 }
@@ -43,8 +43,8 @@ const struct embedded *lesson_of_source(const char *name)
 	return NULL;
 }
 
-int open_builtin_lesson(struct command_input *s, const struct input_request *in,
-                        const struct embedded *lesson)
+int lessons_open_builtin(struct command_input *s, const struct input_request *in,
+                         const struct embedded *lesson)
 {
 	struct embedded named = *lesson;
 
@@ -57,13 +57,13 @@ static int report_no_lesson(const char *word)
 	return report_argument_error("'%s' has no 'lesson' section; see 'man 5 faultline'", word);
 }
 
-int open_lesson_or_exercise(struct command_input *s, const struct input_request *in,
-                            const char *word, bool wants_exercise)
+int lessons_open_any(struct command_input *s, const struct input_request *in,
+                     const char *word, bool wants_exercise)
 {
-	const struct embedded *lesson = find_lesson(word), *exercise = find_exercise(word);
+	const struct embedded *lesson = lessons_find(word), *exercise = lessons_find_exercise(word);
 
 	if (lesson)
-		return open_builtin_lesson(s, in, lesson);
+		return lessons_open_builtin(s, in, lesson);
 	if (exercise)
 		return command_input_open_embedded(s, in, exercise);
 	if (!strpbrk(word, "./") && strcmp(word, "-") != 0)
@@ -79,9 +79,9 @@ int open_lesson_or_exercise(struct command_input *s, const struct input_request 
 	return report_no_lesson(word);
 }
 
-int open_lesson(struct command_input *s, const struct input_request *in, const char *word)
+int lessons_open(struct command_input *s, const struct input_request *in, const char *word)
 {
-	int status = open_lesson_or_exercise(s, in, word, false);
+	int status = lessons_open_any(s, in, word, false);
 
 	return status == EXIT_OK && !s->model->nlesson ? report_no_lesson(word) : status;
 }

@@ -88,8 +88,8 @@ int manifest_nodes_read(struct manifest_nodes *n, const struct input_request *in
 	return status == EXIT_IO ? report_read_error(n->unread.path, n->unread.why) : status;
 }
 
-bool have_same_nodes(const struct input_request *in, const struct settings_file *a,
-                     const struct settings_file *b)
+bool manifest_nodes_are_same(const struct input_request *in, const struct settings_file *a,
+                             const struct settings_file *b)
 {
 	const struct settings_file *x = settings_of_nodes(a), *y = settings_of_nodes(b);
 
@@ -106,7 +106,7 @@ void manifest_nodes_release(struct manifest_nodes *n)
 	sb_release(&n->path);
 }
 
-bool is_file_of_nodes(const char *nodes)
+bool manifest_nodes_is_file(const char *nodes)
 {
 	return nodes && !is_size(nodes);
 }
@@ -122,7 +122,7 @@ static void explain_patches(const struct manifest_settings *files, size_t n,
 				          "'kustomize build'", source_file(source, i + 1)->name);
 }
 
-/* Moves the errors of a settings file, and its text, to the result of place_manifests. */
+/* Moves the errors of a settings file, and its text, to the result of manifest_nodes_place. */
 static int take_settings_errors(struct settings_file *f, struct source *ret,
                                 struct imported *ret_imported, struct read_error *ret_error)
 {
@@ -141,9 +141,9 @@ static int take_settings_errors(struct settings_file *f, struct source *ret,
 	return EXIT_FINDINGS;
 }
 
-int place_manifests(const struct input_request *in, const char *path, bool named_by_user,
-                    struct source *sources, size_t n, struct source *ret,
-                    struct imported *ret_imported, struct read_error *ret_error)
+int manifest_nodes_place(const struct input_request *in, const char *path, bool named_by_user,
+                         struct source *sources, size_t n, struct source *ret,
+                         struct imported *ret_imported, struct read_error *ret_error)
 {
 	CLEANUP(repository_settings_release) struct repository_settings settings = {0};
 	CLEANUP(manifest_nodes_release) struct manifest_nodes nodes = {0};
@@ -172,7 +172,7 @@ int place_manifests(const struct input_request *in, const char *path, bool named
 		invalid = settings_with_errors(nearest);
 		if (invalid)
 			status = EXIT_FINDINGS;
-		else if (settings_of_nodes(nearest) && !have_same_nodes(in, first, nearest))
+		else if (settings_of_nodes(nearest) && !manifest_nodes_are_same(in, first, nearest))
 			status = report_argument_error("'%s' and '%s' have different 'nodes' in " SETTINGS_NAME
 			                               "; to use them together, add --nodes", first_name, name);
 	}

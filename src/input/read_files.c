@@ -29,8 +29,8 @@ static const char *display_name(const struct input_request *in, const char *path
 	           path;
 }
 
-bool read_input_file(const struct input_request *in, const char *path, struct source *ret,
-                     struct read_error *ret_error)
+bool files_read_one(const struct input_request *in, const char *path, struct source *ret,
+                    struct read_error *ret_error)
 {
 	ret_error->path = path;
 	if (!input_file_read(ret, path, &ret_error->why))
@@ -55,7 +55,7 @@ const char *files_to_shell_words(const struct input_request *in, const struct fi
 	return arena_strdup(a, sb_text(&sb));
 }
 
-void begin_exports(struct exports *e, const struct input_request *in)
+void files_begin_exports(struct exports *e, const struct input_request *in)
 {
 	exports_begin(e, &(struct import_options){
 						 .levels = in->exports.level_keys.at,
@@ -79,7 +79,7 @@ void begin_exports(struct exports *e, const struct input_request *in)
 	e->survive = in->exports.survive;
 }
 
-int import_status(bool ok, const char *wrong_level)
+int files_import_status(bool ok, const char *wrong_level)
 {
 	if (wrong_level)
 		return report_usage_error("--survive: %s", wrong_level);
@@ -110,7 +110,7 @@ static int add_exports(struct exports *e, const struct input_request *in, const 
 	struct source file;
 
 	for (size_t i = first; i < files->n; i++) {
-		if (!read_input_file(in, files->paths[i], &file, ret_error))
+		if (!files_read_one(in, files->paths[i], &file, ret_error))
 			return EXIT_IO;
 		int status = add_export(e, in, files->paths[i], &file);
 		if (status != EXIT_OK)
@@ -136,10 +136,10 @@ static int read_manifests(const struct input_request *in, const struct files *fi
 
 	sources[0] = *ret;
 	for (; n < files->n && status == EXIT_OK; n++)
-		if (!read_input_file(in, files->paths[n], &sources[n], ret_error))
+		if (!files_read_one(in, files->paths[n], &sources[n], ret_error))
 			status = EXIT_IO;
 	if (status == EXIT_OK)
-		status = place_manifests(in, NULL, true, sources, n, ret, ret_imported, ret_error);
+		status = manifest_nodes_place(in, NULL, true, sources, n, ret, ret_imported, ret_error);
 	else
 		for (size_t i = 1; i + 1 < n; i++)
 			source_release(&sources[i]);
@@ -157,8 +157,8 @@ static int place_exports(const struct input_request *in, struct exports *e, stru
 	                      (traits->allows_stateless_pods &&
 	                       manifest_has_room_to_check(&e->source, true));
 	e->inv.options.uses_all_pods = (traits->checks_room || traits->allows_stateless_pods) &&
-	                               manifest_has_room_to_check(&e->source,
-	                                                          is_file_of_nodes(in->input.nodes));
+	                               manifest_has_room_to_check(
+									   &e->source, manifest_nodes_is_file(in->input.nodes));
 	if (known) {
 		known_members_keep_shared(known, e);
 		known_members_offer(known, &e->inv.options);
@@ -166,18 +166,18 @@ static int place_exports(const struct input_request *in, struct exports *e, stru
 	bool ok = exports_to_placement(e, ret, ret_imported);
 	if (known)
 		known_members_keep(known, ret_imported);
-	return import_status(ok, ret_imported->wrong_level);
+	return files_import_status(ok, ret_imported->wrong_level);
 }
 
 static void begin_exports_in_memory(struct exports *e, const struct input_request *in)
 {
-	begin_exports(e, in);
+	files_begin_exports(e, in);
 	e->inv.options.in_memory = true;
 	e->inv.options.without_options = !in->traits.has_export_options;
 }
 
-int import_sources(const struct input_request *in, struct source *sources, size_t n,
-                   struct source *ret, struct imported *ret_imported)
+int files_import_sources(const struct input_request *in, struct source *sources, size_t n,
+                         struct source *ret, struct imported *ret_imported)
 {
 	struct exports e;
 
@@ -195,7 +195,7 @@ int files_read(const struct input_request *in, const struct files *files, struct
 	struct exports e;
 
 	*ret_imported = (struct imported){0};
-	if (!read_input_file(in, *files->paths, ret, ret_error))
+	if (!files_read_one(in, *files->paths, ret, ret_error))
 		return EXIT_IO;
 	if (!in->exports.from.len && in->traits.reads_manifests &&
 	    manifest_is_recognized(ret, in->input.nodes))
@@ -220,8 +220,8 @@ int files_read(const struct input_request *in, const struct files *files, struct
 	return status;
 }
 
-void note_unused_topology(const struct input_request *in, const struct source *source,
-                          const struct imported *imported)
+void files_note_unused_topology(const struct input_request *in, const struct source *source,
+                                const struct imported *imported)
 {
 	if (in->exports.topologies.len && (!imported->any || imported->manifests))
 		print_note("%s: --topology is ignored, because it applies only to exports", source->name);
@@ -237,7 +237,7 @@ static enum load_result load_placement_file(struct source *source, struct diag_l
 	return result;
 }
 
-enum load_result load_files(struct source *source, const struct imported *imported,
+enum load_result files_load(struct source *source, const struct imported *imported,
                             struct diag_list *diags, struct model **ret_model)
 {
 	if (!imported->any)

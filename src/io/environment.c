@@ -32,19 +32,19 @@ bool color_wanted(int choice, FILE *out)
 	       isatty(fileno(out)) && term && strcmp(term, "dumb") != 0;
 }
 
-bool in_pre_commit(void)
+bool hook_is_pre_commit(void)
 {
 	return variable_state("PRE_COMMIT");
 }
 
-bool in_git_hook(void)
+bool hook_is_git(void)
 {
 	return variable_state("GIT_INDEX_FILE");
 }
 
-bool is_hidden_in_hook(const char *path)
+bool hook_hides_file(const char *path)
 {
-	if (!in_pre_commit())
+	if (!hook_is_pre_commit())
 		return false;
 	while (*path) {
 		size_t len = strcspn(path, "/");

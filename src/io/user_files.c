@@ -20,7 +20,7 @@ char *user_file_path(const char *variable, const char *usual, const char *name)
 	return path.text;
 }
 
-char *find_journal_path(const char *option, const char **ret_why)
+char *user_journal_path(const char *option, const char **ret_why)
 {
 	const char *named = option ? option : getenv("FAULTLINE_JOURNAL");
 

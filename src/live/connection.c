@@ -456,7 +456,8 @@ void connection_release(struct connection *c)
 	arena_release(&f->arena);
 }
 
-int add_own_command(polled_list *runs, word_list *words, const char *via_text, struct arena *a)
+int connection_add_own_command(polled_list *runs, word_list *words, const char *via_text,
+                               struct arena *a)
 {
 	const bool messages = words->len > 1 && !strcmp(words->at[words->len - 1], "2>&1");
 	struct polled_variant *variant = arena_alloc(a, sizeof(*variant));
@@ -472,7 +473,7 @@ int add_own_command(polled_list *runs, word_list *words, const char *via_text, s
 	return status;
 }
 
-void print_connection(const struct connection *c)
+void connection_print(const struct connection *c)
 {
 	CLEANUP(sb_release) struct strbuf lines = {0};
 

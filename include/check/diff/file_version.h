@@ -45,7 +45,7 @@ enum git_result file_version_at(struct file_version *v, const char *revision,
 
 static inline enum load_result file_version_load(struct file_version *v)
 {
-	return load_files(&v->source, &v->imported, &v->diags, &v->model);
+	return files_load(&v->source, &v->imported, &v->diags, &v->model);
 }
 /*
  * Adds the findings of `check`, one for each shard, without those that comments in the file or the

@@ -12,7 +12,7 @@
  * Removes the findings that comments in the file suppress and, with `settings`, applies the current
  * settings of the repository. `prefix`: see settings_apply.
  */
-void remove_suppressed_findings(const struct source *source, size_t prefix, bool settings,
+void suppressed_findings_remove(const struct source *source, size_t prefix, bool settings,
                                 struct diag_list *diags);
 /*
  * A callback that removes the suppressed findings of a file. `with` is its struct source. Settings

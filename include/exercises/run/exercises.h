@@ -18,8 +18,8 @@ struct exercise_options {
  * Prints the task of the exercise in `s`, writes its starting file, or grades answers. The first
  * word names the exercise. Returns an exit status.
  */
-int run_exercise(const struct input_request *in, const struct exercise_options *set,
-                 const struct command_input *s);
+int exercises_run(const struct input_request *in, const struct exercise_options *set,
+                  const struct command_input *s);
 /* Lists the built-in lessons and exercises in fewer than 24 rows. Returns an exit status. */
 int exercises_list_course(const struct input_request *in);
 

@@ -68,16 +68,16 @@ int manifest_check_alone(struct manifest_check *m, struct checked_manifest *file
 /* ---- overlay_check.c ---- */
 
 /* Finds the kustomizations of an input, which can be one itself. Call it before the check runs. */
-void note_kustomized_input(struct manifest_check *m, const char *path);
+void overlays_add_input(struct manifest_check *m, const char *path);
 /* Returns whether any input is a kustomization, or part of one. */
-bool has_kustomized_input(struct manifest_check *m);
+bool overlays_have_input(struct manifest_check *m);
 /* Builds overlays if that is wanted, and finds what kustomizations may change in other files. */
-int apply_kustomizations(struct manifest_check *m);
+int overlays_check(struct manifest_check *m);
 
 /* ---- flux_variables.c ---- */
 
 /* Adds the values from ConfigMaps and Secrets to the variables of all deployers. */
-void find_flux_variables(struct manifest_check *m);
+void flux_variables_find(struct manifest_check *m);
 
 /* ---- manifest_check.c ---- */
 
@@ -89,12 +89,12 @@ struct exported_room {
 	struct diag_list diags;
 };
 /* Valid until `r` is released. Returns NULL if the source wasn't made from such exports. */
-const struct room_report *find_exported_room(struct exported_room *r,
+const struct room_report *exported_room_find(struct exported_room *r,
                                              const struct input_request *in,
                                              const struct source *source, const struct model *m,
                                              struct work_limit *work_limit);
 /* The same for commands that check the room. Adds the findings to `diags`. */
-const struct room_report *check_exported_room(struct exported_room *r,
+const struct room_report *exported_room_check(struct exported_room *r,
                                               const struct input_request *in,
                                               const struct source *source, const struct model *m,
                                               struct work_limit *work_limit,

@@ -13,9 +13,9 @@
  * environment, and for standard output the last option counts. Returns EXIT_USAGE after a message
  * if one file gets two formats.
  */
-int choose_outputs(const output_list *requested, output_list *ret);
+int findings_choose_outputs(const output_list *requested, output_list *ret);
 /* Returns the report for standard output, or NULL if no option sets it. */
-const struct output_choice *standard_output(const output_list *outputs);
+const struct output_choice *findings_standard_output(const output_list *outputs);
 
 /*
  * Writes the reports of `check` to standard output and files, records findings in the journal, and

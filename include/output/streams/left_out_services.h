@@ -8,6 +8,6 @@
  * Prints a note about services that a command leaves out, because the system chooses the machines
  * of each shard (struct copies). `service` is the only one that the command is for, or NO_SERVICE.
  */
-void note_chosen_machines(const struct model *m, uint32_t service);
+void left_out_services_note(const struct model *m, uint32_t service);
 
 #endif

@@ -24,7 +24,7 @@ int shared_page_write(const struct input_request *in, const struct share_options
                       struct command_input *s);
 
 /* Returns whether the program was built with the page. */
-bool has_shared_page(void);
+bool shared_page_is_built(void);
 /* Adds the page with the placement in `s` and its planned steps. */
 void sb_add_shared_page(struct strbuf *sb, const struct command_input *s,
                         const struct input_request *in, const struct share_options *set);
@@ -33,7 +33,7 @@ const char *sb_add_shared_data(struct strbuf *sb, const struct command_input *s,
                                const struct input_request *in, const struct share_options *set,
                                struct arena *arena);
 /* Returns whether the placement in `s` is a built-in lesson or the example. */
-static inline bool is_builtin_placement(const struct command_input *s)
+static inline bool shared_page_has_builtin(const struct command_input *s)
 {
 	return !strcmp(s->source.name, "<example>") || lesson_of_source(s->source.name);
 }

@@ -54,7 +54,7 @@ static void versions_release(struct file_version (*versions)[DIFF_SIDES])
 /* Returns whether a file that isn't valid alone is compared as a part of another one. */
 static bool is_part(struct diff_run *c, const struct file_version *v)
 {
-	return c->set->revision && is_included_part(&c->included, c->in, v->name);
+	return c->set->revision && included_files_have(&c->included, c->in, v->name);
 }
 
 /* Prints the errors of a version that can't be loaded. Returns EXIT_FINDINGS. */
@@ -71,7 +71,7 @@ static int report_invalid_version(struct diff_run *c, struct file_version *v)
 		return EXIT_FINDINGS;
 	}
 	output.format = c->set->format == DIFF_JSON ? FORMAT_JSON : FORMAT_TEXT;
-	return report_invalid_file(&output, &v->source, &v->diags);
+	return input_report_invalid(&output, &v->source, &v->diags);
 }
 
 /* Applies --assume and --after to a loaded version. */
@@ -80,11 +80,11 @@ static int apply_options(struct diff_run *c, struct file_version *v, enum diff_s
 	struct start_point start;
 
 	if (side == DIFF_NEW && !c->by_git)
-		assume_unknowns(v->model, &c->in->input.assumed);
+		input_assume(v->model, &c->in->input.assumed);
 	else
-		assume_unknowns_quietly(v->model, &c->in->input.assumed);
+		input_assume_quietly(v->model, &c->in->input.assumed);
 	v->engine = engine_new(v->model);
-	const int status = create_start_state(c->in, v->engine, NULL, &start);
+	const int status = start_point_create(c->in, v->engine, NULL, &start);
 
 	v->start = start.state;
 	if (v->start && state_engine(v->start) != v->engine)
@@ -134,7 +134,7 @@ static const char without_key[] = "has no 'faultline' key: skipped";
 /* pre-commit passes every YAML file, and shows all that is printed. */
 static bool is_worth_a_note(const char *skipped)
 {
-	return !in_pre_commit() || (skipped != without_workloads && skipped != without_key);
+	return !hook_is_pre_commit() || (skipped != without_workloads && skipped != without_key);
 }
 
 /*
@@ -151,7 +151,7 @@ static int place_versions(struct diff_run *c, struct file_version versions[DIFF_
 	bool invalid = settings_with_errors(nearest); /* perhaps they were meant to set nodes */
 	bool has_nodes = c->in->input.nodes || settings_of_nodes(nearest) || invalid;
 	bool ours = load_is_placement_file(&old->source) || load_is_placement_file(&new->source);
-	bool has_content = ours, has_pods = ours, named = c->set->revision && !in_pre_commit();
+	bool has_content = ours, has_pods = ours, named = c->set->revision && !hook_is_pre_commit();
 
 	for (struct file_version *v = versions; v < versions + DIFF_SIDES && has_nodes; v++) {
 		struct source manifest = v->source;
@@ -159,8 +159,8 @@ static int place_versions(struct diff_run *c, struct file_version versions[DIFF_
 
 		if (!manifest_is_recognized(&manifest, !ours))
 			continue;
-		int status = place_manifests(c->in, path, named, &manifest, 1, &v->source, &v->imported,
-		                             &unread);
+		int status = manifest_nodes_place(c->in, path, named, &manifest, 1, &v->source,
+		                                  &v->imported, &unread);
 		if (status == EXIT_IO)
 			return report_read_error(unread.path, unread.why);
 		if (status == EXIT_USAGE)
@@ -254,10 +254,10 @@ static int compare_versions(struct diff_run *c, struct file_version versions[DIF
 		struct diff *d = diff_new(files);
 
 		if (!c->only_changes && !c->in->input.after)
-			note_ignored_as_found(&versions[DIFF_NEW].source, &versions[DIFF_NEW].imported,
+			as_found_note_ignored(&versions[DIFF_NEW].source, &versions[DIFF_NEW].imported,
 			                      models[DIFF_NEW], NULL);
 		if (diff_senses(d) ||
-		    !(c->only_changes || (in_pre_commit() && c->set->format == DIFF_TEXT)))
+		    !(c->only_changes || (hook_is_pre_commit() && c->set->format == DIFF_TEXT)))
 			print_diff(c, d);
 		status = diff_senses(d) & fails[c->set->fail_on] ? EXIT_FINDINGS : EXIT_OK;
 		diff_free(d);
@@ -325,7 +325,8 @@ static int compare_files(struct diff_run *c, const char *const paths[DIFF_SIDES]
 /* Files that pre-commit names can be excluded, as in `check`. */
 static bool is_excluded_in_hook(struct diff_run *c, const char *path)
 {
-	CLEANUP(free_pointer) char *real_path = in_pre_commit() ? path_in_real_directory(path) : NULL;
+	CLEANUP(free_pointer)
+	char *real_path = hook_is_pre_commit() ? path_in_real_directory(path) : NULL;
 	const struct settings_file *who;
 
 	return real_path && settings_exclude(settings_for(&c->settings, path), real_path, &who);
@@ -353,7 +354,7 @@ static int compare_with_revision(struct diff_run *c, const char *path)
 		print_note("%s has no 'faultline' key: skipped", new->name);
 		return EXIT_OK;
 	case GIT_ABSENT:
-		if (!in_pre_commit() || load_is_placement_file(&new->source) ||
+		if (!hook_is_pre_commit() || load_is_placement_file(&new->source) ||
 		    manifest_is_recognized(&new->source, false))
 			print_note("%s did not exist at %s: nothing to compare", path, revision);
 		return judge_new_file(c, versions);
@@ -403,9 +404,9 @@ static int compare_changed_files(struct diff_run *c)
 	CLEANUP(affected_files_release) struct affected_files affected = {0};
 	int status = EXIT_OK;
 
-	find_affected_files(named, &(struct affected_options){.follows_commit = true}, &c->settings,
+	affected_files_find(named, &(struct affected_options){.follows_commit = true}, &c->settings,
 	                    &affected);
-	const struct input_request all = with_affected_files(named, &affected);
+	const struct input_request all = affected_files_request(named, &affected);
 	c->in = &all;
 	for (size_t i = 0; i < all.nwords && !work_read_clock(&c->task.work_limit); i++) {
 		c->only_changes = i >= named->nwords;

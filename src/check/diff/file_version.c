@@ -72,7 +72,7 @@ static void add_manifest_findings(struct file_version *v)
 	source_from_text(&manifest, kept->name, kept->text, kept->len);
 	VEC_EACH(d, &v->imported.findings.all)
 		d->pos.file = 0;
-	remove_suppressed_findings(&manifest, v->prefix, !v->no_settings, &v->imported.findings);
+	suppressed_findings_remove(&manifest, v->prefix, !v->no_settings, &v->imported.findings);
 	diag_append(&v->diags, &v->imported.findings, 0);
 }
 
@@ -86,7 +86,7 @@ void file_version_check(struct file_version *v, const bool *skipped_shards,
 	check_model(v->analysis, CHECK_EACH_SHARD, skipped_shards, &v->diags);
 	query_check_rules(v->analysis, &sql_limits_of_rules, &v->diags);
 	imported_set_positions(&v->imported, v->model, &v->diags);
-	remove_suppressed_findings(&v->source, v->prefix, !v->no_settings, &v->diags);
+	suppressed_findings_remove(&v->source, v->prefix, !v->no_settings, &v->diags);
 	if (v->imported.findings.all.len)
 		add_manifest_findings(v);
 }

@@ -55,7 +55,7 @@ static int collect_inputs(const struct input_request *in, const struct check_opt
 			status = worse_status(status, inputs_add(inputs, in->words[i]));
 		stdin_named |= is_stdin;
 	}
-	if (!set->if_ours && !in_pre_commit())
+	if (!set->if_ours && !hook_is_pre_commit())
 		inputs_join_exports(inputs);
 	return status;
 }
@@ -75,7 +75,7 @@ static int apply_options(struct check_run *c)
 	}
 	if (!selection_parse(&c->selection, set->select, set->ignore, &why))
 		return report_usage_error("%s", sb_text(&why));
-	return choose_outputs(&set->outputs, &c->outputs);
+	return findings_choose_outputs(&set->outputs, &c->outputs);
 }
 
 /* ---- reports ---- */
@@ -89,7 +89,7 @@ static const struct settings_file *find_format_settings(struct check_run *c,
 {
 	CLEANUP(vec_release) word_list names = {0};
 
-	if (standard_output(&c->outputs) || c->in->input.no_settings)
+	if (findings_standard_output(&c->outputs) || c->in->input.no_settings)
 		return NULL;
 	for (size_t i = 0; i < inputs->all.len; i++)
 		vec_push(&names, inputs->all.at[i].path);
@@ -100,7 +100,7 @@ static const struct settings_file *find_format_settings(struct check_run *c,
 
 static void begin_reports(struct check_run *c, const struct inputs *inputs)
 {
-	const struct output_choice *stdout_output = standard_output(&c->outputs);
+	const struct output_choice *stdout_output = findings_standard_output(&c->outputs);
 	const struct settings_file *f = find_format_settings(c, inputs);
 	int status = EXIT_OK;
 
@@ -115,7 +115,7 @@ static void begin_reports(struct check_run *c, const struct inputs *inputs)
 			findings_add(&c->findings, &c->in->output, c->outputs.at[i].choice,
 			             c->outputs.at[i].file);
 	if (c->set->record)
-		c->findings.journal = open_needed_journal(c->set->journal, JOURNAL_WRITE, &status);
+		c->findings.journal = journal_open_required(c->set->journal, JOURNAL_WRITE, &status);
 	findings_raise_status(&c->findings, status);
 	c->ninputs = inputs->all.len;
 	c->is_alone = !c->in->output.quiet && !is_run_by_hook(c) && c->ninputs == 1 &&
@@ -203,8 +203,8 @@ static int check_for_hook(struct check_run *c)
 		.follows_commit = c->set->if_ours,
 	};
 
-	find_affected_files(named, &options, &c->settings, &c->affected);
-	const struct input_request all = with_affected_files(named, &c->affected);
+	affected_files_find(named, &options, &c->settings, &c->affected);
+	const struct input_request all = affected_files_request(named, &c->affected);
 	c->in = &all;
 	int status = check_all_inputs(c);
 	c->in = named;

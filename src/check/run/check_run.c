@@ -12,7 +12,7 @@ const int failing_severities[] = {
 
 bool is_run_by_hook(const struct check_run *c)
 {
-	return !c->set->once && (c->set->if_ours || in_pre_commit() || in_git_hook());
+	return !c->set->once && (c->set->if_ours || hook_is_pre_commit() || hook_is_git());
 }
 
 bool shows_tolerance(const struct check_run *c)
@@ -37,7 +37,7 @@ bool is_excluded(const struct check_run *c, const char *path)
 
 bool is_named_by_user(const struct check_run *c, const struct input *input)
 {
-	return input->named_by_user && !c->set->if_ours && !in_pre_commit();
+	return input->named_by_user && !c->set->if_ours && !hook_is_pre_commit();
 }
 
 struct settings_file *settings_of_input(struct check_run *c, const char *path)

@@ -23,7 +23,7 @@ static bool may_be_checked_manifest(struct check_run *c, const struct input *inp
 
 static bool is_checked_manifest(struct check_run *c, const struct input *input, bool any_kind)
 {
-	return may_be_checked_manifest(c, input) && is_manifest_file(input->path, any_kind);
+	return may_be_checked_manifest(c, input) && argument_is_manifest(input->path, any_kind);
 }
 
 bool is_kustomization(const struct input *input)
@@ -34,14 +34,15 @@ bool is_kustomization(const struct input *input)
 
 static bool is_named_custom_workload(const struct check_run *c, const struct input *input)
 {
-	return is_named_by_user(c, input) && !input->more.len && is_custom_workload_file(input->path);
+	return is_named_by_user(c, input) && !input->more.len &&
+	       argument_is_custom_workload(input->path);
 }
 
 /* A file with only other resources, such as a Service, is no error beside a workload. */
 static bool checks_any_kind(struct check_run *c, const struct inputs *inputs)
 {
 	if (c->in->input.nodes || c->set->kustomize || c->set->kubernetes || c->set->if_ours ||
-	    in_pre_commit())
+	    hook_is_pre_commit())
 		return true;
 	VEC_EACH(input, &inputs->all)
 		if (is_checked_manifest(c, input, false) || is_named_custom_workload(c, input))
@@ -51,7 +52,7 @@ static bool checks_any_kind(struct check_run *c, const struct inputs *inputs)
 
 static int add_if_manifest(struct check_run *c, const struct input *input)
 {
-	if (!is_manifest_file(input->path, true) && !is_kustomization(input))
+	if (!argument_is_manifest(input->path, true) && !is_kustomization(input))
 		return EXIT_OK;
 	c->manifests.has_baseline |= has_baseline(c);
 	return manifest_check_add(&c->manifests, input->path, c->nearest, is_named_by_user(c, input));
@@ -65,7 +66,7 @@ static void add_former_version(struct check_run *c, const char *path)
 	CLEANUP(git_file_release) struct git_file file = {0};
 	struct source source;
 
-	if (git_show(revision_before_hook(), path, &c->arena, &file) != GIT_FOUND)
+	if (git_show(affected_files_base_revision(), path, &c->arena, &file) != GIT_FOUND)
 		return;
 	source_from_text(&source, path, sb_text(&file.text), file.text.len);
 	if (manifest_is_recognized(&source, true))
@@ -83,7 +84,7 @@ static void add_changes_of_commit(struct check_run *c)
 			c->nearest = settings_of_input(c, SETTINGS_NAME);
 		if (!wants_manifests(c) || is_excluded(c, *path))
 			continue;
-		note_kustomized_input(&c->manifests, *path);
+		overlays_add_input(&c->manifests, *path);
 		if (git_is_yaml_file(*path) && c->affected.others.len)
 			add_former_version(c, *path);
 	}
@@ -107,7 +108,7 @@ static int add_unchanged_manifests(struct check_run *c)
 	const size_t changed = m->files.len;
 	int status = EXIT_OK;
 
-	if (!changed && !m->former.len && !has_kustomized_input(m))
+	if (!changed && !m->former.len && !overlays_have_input(m))
 		return EXIT_OK;
 	VEC_EACH(path, &c->affected.others) {
 		const struct input input = {.path = *path};
@@ -141,7 +142,7 @@ int check_manifests(struct check_run *c, const struct inputs *inputs)
 	VEC_EACH(input, &inputs->all) {
 		if (!may_be_checked_manifest(c, input))
 			continue;
-		note_kustomized_input(&c->manifests, input->path);
+		overlays_add_input(&c->manifests, input->path);
 		status = worse_status(status, add_if_manifest(c, input));
 	}
 	add_changes_of_commit(c);
@@ -149,7 +150,7 @@ int check_manifests(struct check_run *c, const struct inputs *inputs)
 	if (c->manifests.files.len)
 		long_task_catch_interrupts(&c->task);
 	if (status == EXIT_OK)
-		status = apply_kustomizations(&c->manifests);
+		status = overlays_check(&c->manifests);
 	return status == EXIT_OK ? manifest_check_run(&c->manifests) : status;
 }
 

@@ -57,7 +57,7 @@ static int find_new_in_file(struct check_run *c, struct file_findings *f)
 	f->skipped = unchanged[DIFF_NEW];
 	run_rules(c, f, NULL);
 	if (was_valid) {
-		assume_unknowns_quietly(old.model, &c->in->input.assumed);
+		input_assume_quietly(old.model, &c->in->input.assumed);
 		file_version_check(&old, unchanged[DIFF_OLD], &c->task.work_limit);
 		remove_known(old.model, &old.diags, f);
 	}
@@ -90,7 +90,7 @@ static int import_old_exports(struct check_run *c, const struct source *now,
 		vec_push(&found, copy);
 	}
 	if (found.len)
-		import_sources(c->in, found.at, found.len, &ret->source, &ret->imported);
+		files_import_sources(c->in, found.at, found.len, &ret->source, &ret->imported);
 	return EXIT_OK;
 }
 
@@ -113,7 +113,7 @@ static int find_new_in_exports(struct check_run *c, struct file_findings *f)
 	struct evaluation e;
 
 	diag_append(&known.diags, &old.diags, 0);
-	check_exported_room(&room, c->in, &old.source, old.model, &c->task.work_limit, &known.diags);
+	exported_room_check(&room, c->in, &old.source, old.model, &c->task.work_limit, &known.diags);
 	if (begin_evaluation(c, &known, &e) == EXIT_OK) {
 		run_rules(c, &known, NULL);
 		remove_known(old.model, &known.diags, f);

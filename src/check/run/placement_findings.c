@@ -97,17 +97,17 @@ int begin_evaluation(struct check_run *c, struct file_findings *f, struct evalua
 {
 	/* `watch --once` asks for the current state of a placement, too */
 	const struct scenario *exported_state = f->imported->any || c->set->once ?
-	                                            find_as_found_scenario(f->file.model) :
+	                                            as_found_scenario(f->file.model) :
 	                                            NULL;
 
 	*ret = (struct evaluation){.engine = engine_new(f->file.model)};
-	int status = create_start_state(c->in, ret->engine, exported_state, &ret->start);
+	int status = start_point_create(c->in, ret->engine, exported_state, &ret->start);
 	if (status != EXIT_OK)
 		return status;
 	if (ret->start.ignores_as_found && !c->in->output.quiet)
-		note_ignored_as_found(f->file.source, f->imported, f->file.model,
-		                      fix_for_as_found(c->in));
-	f->file.analysis = create_start_analysis(ret->engine, &ret->start);
+		as_found_note_ignored(f->file.source, f->imported, f->file.model,
+		                      as_found_fix(c->in));
+	f->file.analysis = start_point_analysis(ret->engine, &ret->start);
 	analysis_set_work_limit(f->file.analysis, &c->task.work_limit);
 	work_set_progress(&c->task.work_limit, "checking files", c->nchecked, c->ninputs);
 	if (ret->start.found) {

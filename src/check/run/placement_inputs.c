@@ -80,11 +80,11 @@ static bool read_input(struct check_run *c, const struct input *input, struct so
 	} else if (status == EXIT_USAGE) {
 		findings_raise_status(&c->findings, status);
 	} else if (named || load_is_placement_file(ret)) {
-		note_unused_topology(c->in, ret, ret_imported);
+		files_note_unused_topology(c->in, ret, ret_imported);
 		return true;
 	} else if (!is_baseline_file(ret)) {
 		note_skipped_file(c, input->path, ret);
-		if (!is_hidden_in_hook(input->path))
+		if (!hook_hides_file(input->path))
 			findings_unchecked(&c->findings, ret->name, NULL);
 	}
 	return false;
@@ -133,7 +133,7 @@ void check_placement_file(struct check_run *c, struct input *input)
 		return;
 	if (read_input(c, input, &source, &imported)) {
 		source.usual_load = share_given(&c->in->input.load);
-		enum load_result result = load_files(&source, &imported, &f.diags, &model);
+		enum load_result result = files_load(&source, &imported, &f.diags, &model);
 
 		long_task_catch_interrupts(&c->task);
 		if (imported.any) /* an import counts no work, but can use up the time */
@@ -144,7 +144,7 @@ void check_placement_file(struct check_run *c, struct input *input)
 			input->postponed = true;
 			return;
 		}
-		if (result == LOAD_FAILED && is_included_part(&c->included, c->in, input->path))
+		if (result == LOAD_FAILED && included_files_have(&c->included, c->in, input->path))
 			return;
 		f.file = (struct checked_file){
 			.source = &source,
@@ -160,12 +160,12 @@ void check_placement_file(struct check_run *c, struct input *input)
 		};
 		if (result == LOAD_OK) {
 			if (c->is_alone)
-				assume_unknowns(model, &c->in->input.assumed);
+				input_assume(model, &c->in->input.assumed);
 			else
-				assume_unknowns_quietly(model, &c->in->input.assumed);
+				input_assume_quietly(model, &c->in->input.assumed);
 			compare_outputs(c, input, &source, model, &f.diags);
 			f.file.room =
-				check_exported_room(&room, c->in, &source, model, &c->task.work_limit, &f.diags);
+				exported_room_check(&room, c->in, &source, model, &c->task.work_limit, &f.diags);
 			c->skipped_load |= c->in->input.load.text && has_unchecked_load(model);
 			check_loaded(c, &f);
 		} else if (result == LOAD_FOREIGN && !is_named_by_user(c, input)) {

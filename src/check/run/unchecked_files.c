@@ -64,7 +64,7 @@ static bool is_skipped_manifest(struct check_run *c, const char *path)
 {
 	c->nearest = settings_of_input(c, path);
 	return wants_manifests(c) && !is_excluded(c, path) &&
-	       !manifest_check_find(&c->manifests, path) && is_manifest_file(path, false);
+	       !manifest_check_find(&c->manifests, path) && argument_is_manifest(path, false);
 }
 
 /* Directories are searched only for YAML, which may surprise those who have turned manifests on. */

@@ -8,7 +8,7 @@
 
 /* Removes suppressed findings, also from those that the explorer shows. */
 
-void remove_suppressed_findings(const struct source *source, size_t prefix, bool settings,
+void suppressed_findings_remove(const struct source *source, size_t prefix, bool settings,
                                 struct diag_list *diags)
 {
 	struct selection all = {0};
@@ -29,5 +29,5 @@ void suppressed_findings_filter(void *with, struct diag_list *diags)
 {
 	const struct source *source = with;
 
-	remove_suppressed_findings(source, 0, *source->name != '<', diags);
+	suppressed_findings_remove(source, 0, *source->name != '<', diags);
 }

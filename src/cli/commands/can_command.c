@@ -70,7 +70,7 @@ static int check(const struct invocation *call)
 	if (can_uses_command_output(in) && in->nbefore == in->nwords && !set->connection.connect)
 		return report_usage_error("no cluster; use: faultline can FILE %s ..., or: faultline can "
 		                          "%s ... -- COMMAND", in->words[0], in->words[0]);
-	while (file < in->nbefore && !is_action_name(in->words[file]))
+	while (file < in->nbefore && !argument_is_action(in->words[file]))
 		file++;
 	if (file >= in->nbefore)
 		return report_no_action(in);

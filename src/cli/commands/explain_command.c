@@ -83,7 +83,7 @@ static int run(const struct invocation *call)
 		if (is_code(in->words[i])) {
 			rule_text(stdout, rule_by_code(in->words[i]));
 		} else {
-			n = count_exports(in->words + i, in->nwords - i);
+			n = arguments_count_exports(in->words + i, in->nwords - i);
 			status = explain_files(in, set, &(struct files){in->words + i, n});
 		}
 		worst = status > worst ? status : worst;

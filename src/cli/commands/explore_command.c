@@ -53,7 +53,7 @@ static int run_explore(const struct invocation *call)
 	const struct explore_options *set = call->options;
 	int status = EXIT_OK;
 
-	if (in->nwords > 1 && !is_export_file(in->words[0]))
+	if (in->nwords > 1 && !argument_is_export(in->words[0]))
 		return report_argument_error(
 			"the explorer takes one file; to check several, use: faultline check FILE...");
 	/* reports a missing file before a missing terminal */
@@ -61,10 +61,10 @@ static int run_explore(const struct invocation *call)
 		if (strcmp(in->words[i], "-") != 0 && access(in->words[i], R_OK) != 0)
 			status = report_read_error(in->words[i], strerror(errno));
 	if (status == EXIT_OK && !set->explorer.plain)
-		status = require_terminal(in, "check", "FILE");
+		status = explorer_require_terminal(in, "check", "FILE");
 	if (status != EXIT_OK)
 		return status;
-	return explore_files(in, &set->explorer, &(struct files){in->words, in->nwords}, NULL);
+	return explorer_run_files(in, &set->explorer, &(struct files){in->words, in->nwords}, NULL);
 }
 
 static int run_replay(const struct invocation *call)
@@ -74,7 +74,7 @@ static int run_replay(const struct invocation *call)
 
 	if (in->nwords != 1)
 		return report_usage_error("missing session id or name; run 'faultline log' to list them");
-	int status = require_terminal(in, "log", "FILE");
+	int status = explorer_require_terminal(in, "log", "FILE");
 	return status == EXIT_OK ? explorer_replay(in, &set->explorer) : status;
 }
 

@@ -29,7 +29,7 @@ static int check(const struct input_request *in, struct user_preferences *p)
 	if (p->why)
 		return report_read_error(p->path, p->why);
 	if (p->diags.errors)
-		return report_invalid_file(&in->output, &p->source, &p->diags);
+		return input_report_invalid(&in->output, &p->source, &p->diags);
 	if (p->diags.all.len)
 		diagnostics_text(text_output(), &p->source, &p->diags,
 		                 color_wanted(in->output.color, stdout));

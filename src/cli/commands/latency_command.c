@@ -35,7 +35,7 @@ static int answer(const struct input_request *in, const void *options, struct co
 	}
 	latency_print(s->out, (enum format)in->output.format, &r);
 	if (in->output.format == FORMAT_CSV) /* the other formats say it themselves */
-		note_chosen_machines(s->model, NO_SERVICE);
+		left_out_services_note(s->model, NO_SERVICE);
 	free(before);
 	return EXIT_OK;
 }

@@ -56,8 +56,9 @@ static int check_usage(const struct input_request *in, const struct lesson_optio
 	if (set->exercise.start && in->nwords > 2)
 		return report_usage_error("--start writes only one file");
 	if (in->nwords > 1 && !set->exercise.start && !set->exercise.grade)
-		return report_usage_error(find_exercise(in->words[0]) ? "add --grade to grade an answer"
-		                                                      : "only one lesson can be opened");
+		return report_usage_error(lessons_find_exercise(in->words[0]) ?
+		                              "add --grade to grade an answer" :
+		                              "only one lesson can be opened");
 	return EXIT_OK;
 }
 
@@ -67,7 +68,7 @@ static int run_on_exercise(const struct input_request *in, const struct lesson_o
 	if (!s->model->exercise)
 		return report_argument_error("'%s' is not an exercise; run 'faultline lesson' to list them",
 		                             in->words[0]);
-	return run_exercise(in, &set->exercise, s);
+	return exercises_run(in, &set->exercise, s);
 }
 
 static bool is_about_exercise(const struct input_request *in, const struct lesson_options *set,
@@ -81,19 +82,19 @@ static bool is_about_exercise(const struct input_request *in, const struct lesso
 static int run_on_lesson(const struct input_request *in, const struct lesson_options *set,
                          struct command_input *s)
 {
-	int status = plan_option(s->model, "after", in->input.after, &s->arena, &s->steps);
+	int status = input_plan_option(s->model, "after", in->input.after, &s->arena, &s->steps);
 
 	if (status == EXIT_OK && !set->exercise.notes)
-		status = require_terminal(in, "lesson --notes", "LESSON");
+		status = explorer_require_terminal(in, "lesson --notes", "LESSON");
 	if (status == EXIT_OK && !set->exercise.notes)
-		return explore_lesson(in, &set->explorer, s);
+		return explorer_run_lesson(in, &set->explorer, s);
 	if (status == EXIT_OK) {
 		s->engine = engine_new(s->model);
 		lesson_page(text_output(), s->engine);
 	}
 	if (status == EXIT_OK && s->model->exercise) {
 		fputc('\n', text_output());
-		status = run_exercise(in, &set->exercise, s);
+		status = exercises_run(in, &set->exercise, s);
 	}
 	command_input_release(s);
 	return status;
@@ -110,8 +111,8 @@ static int run(const struct invocation *call)
 		return status;
 	if (!in->nwords)
 		return exercises_list_course(in);
-	status = open_lesson_or_exercise(&s, in, in->words[0],
-	                                 set->exercise.start || set->exercise.grade);
+	status = lessons_open_any(&s, in, in->words[0],
+	                          set->exercise.start || set->exercise.grade);
 	if (status == EXIT_OK && set->source)
 		text_output_print_clean(s.source.text, s.source.len);
 	else if (status == EXIT_OK && is_about_exercise(in, set, s.model))

@@ -50,8 +50,8 @@ static int run(const struct invocation *call)
 
 	if (status != EXIT_OK)
 		return status;
-	j = open_needed_journal(set->journal, set->remove || set->prune ? JOURNAL_WRITE : JOURNAL_READ,
-	                        &status);
+	j = journal_open_required(set->journal,
+	                          set->remove || set->prune ? JOURNAL_WRITE : JOURNAL_READ, &status);
 	if (j)
 		status = session_log_run(in, set, j);
 	journal_close(j);

@@ -34,7 +34,7 @@ static int check(const struct invocation *call)
 {
 	struct input_request *in = call->request;
 	struct sql_options *set = call->options;
-	size_t nfiles = count_files(in);
+	size_t nfiles = arguments_count_files(in);
 
 	if (!strcmp(rows_words[set->format], "table"))
 		set->format = ROWS_TABLE;

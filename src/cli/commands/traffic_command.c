@@ -47,7 +47,7 @@ static int answer(const struct input_request *in, const void *options, struct co
 	analysis_traffic(s->analysis, r.away, true, &t);
 	traffic_print(s->out, (enum format)in->output.format, s->analysis, &t, &r);
 	if (in->output.format == FORMAT_CSV) /* the other formats say it themselves */
-		note_chosen_machines(s->model, NO_SERVICE);
+		left_out_services_note(s->model, NO_SERVICE);
 	return EXIT_OK;
 }
 

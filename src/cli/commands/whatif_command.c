@@ -44,12 +44,12 @@ static int answer_against(const struct input_request *in, const struct whatif_op
                           struct command_input *s)
 {
 	CLEANUP(vec_release) step_list steps = {0};
-	int status = plan_option(s->model, "after", in->input.after, &s->arena, &steps);
+	int status = input_plan_option(s->model, "after", in->input.after, &s->arena, &steps);
 
 	if (status == EXIT_OK)
-		status = plan_option(s->model, "against", set->against, &s->arena, &steps);
+		status = input_plan_option(s->model, "against", set->against, &s->arena, &steps);
 	if (s->nas_found_steps)
-		prepend_as_found_scenario(&steps, find_as_found_scenario(s->model));
+		as_found_prepend(&steps, as_found_scenario(s->model));
 	if (status == EXIT_OK) {
 		struct state *other = state_new(s->engine);
 		struct state_after_steps a = after_steps(s->state, &s->steps),

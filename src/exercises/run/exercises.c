@@ -147,7 +147,7 @@ static int grade_submissions(const struct opened_exercise *x, const char *const 
 /* Returns "three-replicas" for "e1", and "shop" for "week-2/shop.yaml". */
 static const char *name_of_exercise(const char *word, struct arena *arena)
 {
-	const struct embedded *builtin = find_exercise(word);
+	const struct embedded *builtin = lessons_find_exercise(word);
 
 	if (builtin)
 		return strchr(builtin->name, '-') + 1;
@@ -177,8 +177,8 @@ static int do_exercise(const struct input_request *in, const struct exercise_opt
 	return grade_submissions(x, &x->default_file, 1, format, look_of_text(&in->output));
 }
 
-int run_exercise(const struct input_request *in, const struct exercise_options *set,
-                 const struct command_input *s)
+int exercises_run(const struct input_request *in, const struct exercise_options *set,
+                  const struct command_input *s)
 {
 	CLEANUP(arena_release) struct arena arena = {0};
 	CLEANUP(diag_release) struct diag_list diags = {0};
@@ -189,7 +189,7 @@ int run_exercise(const struct input_request *in, const struct exercise_options *
 	};
 	int status = assignment_open(&x.assignment, &diags) ?
 	                 do_exercise(in, set, &x) :
-	                 report_invalid_file(&in->output, &s->source, &diags);
+	                 input_report_invalid(&in->output, &s->source, &diags);
 
 	assignment_release(&x.assignment);
 	return status;

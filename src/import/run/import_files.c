@@ -52,7 +52,7 @@ static int read_file(struct import_run *im, const char *path, bool topology)
 	struct read_error unread;
 	size_t errors = im->exports.diags.errors, machines = im->exports.inv.machines.len;
 
-	if (!read_input_file(im->in, path, &file, &unread)) {
+	if (!files_read_one(im->in, path, &file, &unread)) {
 		const char *near;
 		int status = report_read_error(path, unread.why);
 
@@ -328,9 +328,9 @@ int import_files_run(const struct input_request *in, const struct import_files_o
 	struct long_task task;
 
 	if (in->nwords && !in->exports.from.len && !set->refer &&
-	    is_manifest_file(*in->words, in->input.nodes))
+	    argument_is_manifest(*in->words, in->input.nodes))
 		return import_manifests(in, set);
-	begin_exports(&im.exports, in);
+	files_begin_exports(&im.exports, in);
 	if (in->live.known) /* `connect -o` */
 		known_members_offer(in->live.known, &im.exports.inv.options);
 	im.exports.inv.options.service = set->service;
@@ -355,7 +355,7 @@ int import_files_run(const struct input_request *in, const struct import_files_o
 			                   &(struct imported){.missing = im.exports.inv.missing,
 			                                      .members = im.exports.inv.members,
 			                                      .same_cluster = im.exports.inv.same_cluster});
-		status = import_status(ok, im.exports.wrong_level);
+		status = files_import_status(ok, im.exports.wrong_level);
 	}
 	if (status == EXIT_FINDINGS) {
 		diag_sort(&im.exports.diags);

@@ -105,7 +105,7 @@ static void apply_reference(struct arena *a, const struct value_sources *sources
 	deployer->variables.values = override(a, deployer->variables.values, values);
 }
 
-void find_flux_variables(struct manifest_check *m)
+void flux_variables_find(struct manifest_check *m)
 {
 	struct value_sources sources = {0};
 	bool is_needed = false;

@@ -41,7 +41,7 @@ int manifest_check_add(struct manifest_check *m, const char *path,
 	struct source source;
 	struct read_error error;
 
-	if (!read_input_file(m->in, path, &source, &error))
+	if (!files_read_one(m->in, path, &source, &error))
 		return report_read_error(path, error.why);
 	struct checked_manifest *f = xcalloc(1, sizeof(*f));
 	CLEANUP(free_pointer) char *real = strcmp(path, "-") ? path_real(path) : NULL;
@@ -299,7 +299,7 @@ static int check_group(struct manifest_check *m, struct manifest_group *g)
 static void offer_file(const struct manifest_check *m, struct manifest_group *g,
                        struct checked_manifest *f)
 {
-	bool same = have_same_nodes(m->in, g->nearest, f->nearest);
+	bool same = manifest_nodes_are_same(m->in, g->nearest, f->nearest);
 
 	if (f->is_built || (!same && settings_of_nodes(g->nearest) && settings_of_nodes(f->nearest)))
 		return;
@@ -396,7 +396,7 @@ static const char *describe_missing_pods(struct exported_room *r, const struct m
 	return NULL;
 }
 
-const struct room_report *find_exported_room(struct exported_room *r,
+const struct room_report *exported_room_find(struct exported_room *r,
                                              const struct input_request *in,
                                              const struct source *source, const struct model *m,
                                              struct work_limit *work_limit)
@@ -404,7 +404,8 @@ const struct room_report *find_exported_room(struct exported_room *r,
 	bool ok = true;
 
 	/* the room is only known for the state in the export */
-	if (in->input.after || !manifest_has_room_to_check(source, is_file_of_nodes(in->input.nodes)) ||
+	if (in->input.after ||
+	    !manifest_has_room_to_check(source, manifest_nodes_is_file(in->input.nodes)) ||
 	    (in->input.nodes && manifest_nodes_read(&r->nodes, in, NULL) != EXIT_OK))
 		return NULL;
 	r->pods = manifests_new(r->nodes.cluster, &(struct manifest_options){
@@ -422,14 +423,14 @@ const struct room_report *find_exported_room(struct exported_room *r,
 	return manifests_room(r->pods, 0);
 }
 
-const struct room_report *check_exported_room(struct exported_room *r,
+const struct room_report *exported_room_check(struct exported_room *r,
                                               const struct input_request *in,
                                               const struct source *source, const struct model *m,
                                               struct work_limit *work_limit,
                                               struct diag_list *diags)
 {
 	const struct room_report *report = in->traits.checks_room ?
-	                                       find_exported_room(r, in, source, m, work_limit) :
+	                                       exported_room_find(r, in, source, m, work_limit) :
 	                                       NULL;
 
 	if (report)

@@ -38,7 +38,7 @@ static struct settings_file *settings_of(const struct manifest_check *m, const c
 	return m->settings ? settings_for(m->settings, path) : NULL;
 }
 
-void note_kustomized_input(struct manifest_check *m, const char *path)
+void overlays_add_input(struct manifest_check *m, const char *path)
 {
 	CLEANUP(free_pointer) char *real = strcmp(path, "-") ? path_real(path) : NULL;
 
@@ -50,7 +50,7 @@ void note_kustomized_input(struct manifest_check *m, const char *path)
 	vec_push(&m->inputs, arena_strdup(&m->arena, real));
 }
 
-bool has_kustomized_input(struct manifest_check *m)
+bool overlays_have_input(struct manifest_check *m)
 {
 	VEC_EACH(path, &m->inputs) {
 		CLEANUP(vec_release) kustomization_list above = {0};
@@ -208,7 +208,7 @@ static bool is_ignored_at(const struct manifest_check *m, struct value_origin pl
 	d.pos = place.pos;
 	vec_push(&trial.all, d);
 	diag_count(&trial, d.severity);
-	remove_suppressed_findings(&place.file->source, 0, m->settings != NULL, &trial);
+	suppressed_findings_remove(&place.file->source, 0, m->settings != NULL, &trial);
 	VEC_EACH(left, &trial.all)
 		if (!strcmp(left->code, d.code))
 			return false;
@@ -421,7 +421,7 @@ static int check_overlay(struct manifest_check *m, struct kustomization *overlay
 	return status;
 }
 
-int apply_kustomizations(struct manifest_check *m)
+int overlays_check(struct manifest_check *m)
 {
 	const bool builds_if_possible = m->kubernetes && !m->new_only;
 	CLEANUP(vec_release) kustomization_list overlays = {0};
@@ -432,9 +432,9 @@ int apply_kustomizations(struct manifest_check *m)
 	VEC_EACH(f, &m->files)
 		if ((*f)->real_path)
 			find_deployers(m, *f);
-	find_flux_variables(m);
+	flux_variables_find(m);
 	follow_changes(m);
-	if (m->builds && (m->files.len || has_kustomized_input(m)))
+	if (m->builds && (m->files.len || overlays_have_input(m)))
 		list_overlays(m, &overlays);
 	for (size_t i = 0; i < overlays.len && status == EXIT_OK && !work_ended(m->work_limit); i++)
 		status = check_overlay(m, overlays.at[i]);

@@ -53,12 +53,12 @@ static struct inventory *import_sample(struct samples *s)
 {
 	struct exports *e = &s->all[s->n++];
 
-	begin_exports(e, s->in);
+	files_begin_exports(e, s->in);
 	VEC_EACH(path, s->paths) {
 		struct source file;
 		struct read_error error;
 
-		if (read_input_file(s->in, *path, &file, &error))
+		if (files_read_one(s->in, *path, &file, &error))
 			exports_read(e, &file, file.name, false);
 	}
 	inventory_finish(&e->inv);
@@ -162,7 +162,8 @@ static int ask_with_own_command(const struct input_request *in, const struct can
 	for (size_t i = in->nbefore; i < in->nwords; i++)
 		vec_push(&c.given.words, in->words[i]);
 	if (status == EXIT_OK)
-		status = add_own_command(&c.runs, &c.given.words, set->connection.via, &c.given.arena);
+		status = connection_add_own_command(&c.runs, &c.given.words, set->connection.via,
+		                                    &c.given.arena);
 	return status == EXIT_OK ? run_commands(in, set, &c, is_repeated) : status;
 }
 
@@ -179,7 +180,7 @@ int ask_cluster(const struct input_request *in, const struct can_options *set, b
 	if (status != EXIT_OK)
 		return status;
 	if (set->connection.dry_run) {
-		print_connection(&c);
+		connection_print(&c);
 		return EXIT_OK;
 	}
 	connected.live.contacts = &c.contacts;

@@ -118,7 +118,7 @@ static bool has_room_for_evicted(const struct maintenance_question *q)
 	if (q->step->nactions > 1 || place >= m->ndomains)
 		return false;
 	const struct room_report *report =
-		find_exported_room(&room, asked->in, &asked->input->source, m, q->work_limit);
+		exported_room_find(&room, asked->in, &asked->input->source, m, q->work_limit);
 
 	if (!report)
 		return false;
@@ -189,7 +189,7 @@ static void note_reason_to_wait(struct waiting *waiting, const struct can_report
 
 static void print_answer(const struct input_request *in, FILE *out, const struct can_report *report)
 {
-	if (!report->result->allowed && withhold_result(in))
+	if (!report->result->allowed && command_input_withhold_result(in))
 		note_reason_to_wait(in->waiting, report);
 	else
 		can_print(out, (enum format)in->output.format, report);

@@ -16,7 +16,7 @@
 
 bool can_uses_command_output(const struct input_request *in)
 {
-	return in->nbefore && is_action_name(in->words[0]);
+	return in->nbefore && argument_is_action(in->words[0]);
 }
 
 static int answer_once(const struct input_request *in, const struct can_options *set,

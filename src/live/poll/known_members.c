@@ -109,7 +109,7 @@ static struct known_members *read_known_members(bool forgets, const char *source
                                                 const char **ret_why)
 {
 	struct known_members *k = xcalloc(1, sizeof(*k));
-	CLEANUP(free_pointer) char *journal = find_journal_path(NULL, ret_why);
+	CLEANUP(free_pointer) char *journal = user_journal_path(NULL, ret_why);
 	const char *slash = journal ? strrchr(journal, '/') : NULL;
 	CLEANUP(sb_release) struct strbuf folder = {0};
 

@@ -66,7 +66,7 @@ static int add_run_option(struct watch_sources *w, const char *text)
 	if (!shell_split_words(text, &w->arena, &words, &why) || !words.len)
 		/* its arguments can have a password */
 		return report_usage_error("--run '%.*s': %s", (int)strcspn(text, " \t"), text, why);
-	return add_own_command(&w->runs, &words, w->set->connection.via, &w->arena);
+	return connection_add_own_command(&w->runs, &words, w->set->connection.via, &w->arena);
 }
 
 /* Adds the files among the words of the command line, and the other words as a command. */
@@ -82,8 +82,9 @@ static int add_watched_words(struct watch_sources *w)
 		vec_push(&w->files, in->words[i]);
 	for (size_t i = nfiles; i < in->nwords; i++)
 		vec_push(&command, in->words[i]);
-	return command.len ? add_own_command(&w->runs, &command, w->set->connection.via, &w->arena) :
-	                     EXIT_OK;
+	return command.len ?
+	           connection_add_own_command(&w->runs, &command, w->set->connection.via, &w->arena) :
+	           EXIT_OK;
 }
 
 static int find_watched(struct watch_sources *w)
@@ -118,7 +119,7 @@ static int show(const struct watch_sources *w, struct input_request in, const wo
 	}
 	/* with a poller, --every is for its commands, and files keep the default interval */
 	explorer.every = l ? NULL : w->set->every;
-	return explore_files(&in, &explorer, &(struct files){files->at, files->len}, l);
+	return explorer_run_files(&in, &explorer, &(struct files){files->at, files->len}, l);
 }
 
 /* Copies the outputs to the directory of --keep. */
@@ -220,9 +221,10 @@ static int watch(struct watch_sources *w)
 		return report_usage_error("--every is a time of a second or more, such as 10s, not '%s'",
 		                          every);
 	if (!w->set->once && !w->set->output && w->connection)
-		status = require_terminal(&(struct input_request){0}, "connect --once", "SYSTEM ...");
+		status = explorer_require_terminal(&(struct input_request){0}, "connect --once",
+		                                   "SYSTEM ...");
 	else if (!w->set->once && !w->set->output)
-		status = require_terminal(
+		status = explorer_require_terminal(
 			&in, w->runs.len && !in.nwords ? "watch --once" : "watch --once --", "--run ...");
 	if (status != EXIT_OK)
 		return status;

@@ -34,7 +34,7 @@ static struct output_choice *find_target(const output_list *outputs,
 	return NULL;
 }
 
-int choose_outputs(const output_list *requested, output_list *ret)
+int findings_choose_outputs(const output_list *requested, output_list *ret)
 {
 	VEC_EACH(o, requested) {
 		struct output_choice *before = find_target(ret, o);
@@ -52,7 +52,7 @@ int choose_outputs(const output_list *requested, output_list *ret)
 	return EXIT_OK;
 }
 
-const struct output_choice *standard_output(const output_list *outputs)
+const struct output_choice *findings_standard_output(const output_list *outputs)
 {
 	return find_target(outputs, &(struct output_choice){.file = NULL});
 }

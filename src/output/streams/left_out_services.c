@@ -6,7 +6,7 @@
 #include "model/model.h"
 #include "model/service.h"
 
-void note_chosen_machines(const struct model *m, uint32_t service)
+void left_out_services_note(const struct model *m, uint32_t service)
 {
 	const char *first = NULL;
 	uint32_t n = 0;

@@ -27,7 +27,7 @@ static int list(const struct input_request *in, const struct log_options *set, s
 		status = report_usage_error("--since is a day (2026-11-24) or an age (7d), not '%s'",
 		                            set->since);
 	else if (!missing && !journal_list(j, &filter, &arena, &all))
-		status = report_journal_error(j);
+		status = journal_report_error(j);
 	else
 		log_print_sessions(result_output(), (enum format)in->output.format, &all);
 	return status;
@@ -68,7 +68,7 @@ static int show(const struct input_request *in, const struct log_options *set, s
 
 	return found == JOURNAL_FOUND   ? show_found(in, set, &e) :
 	       found == JOURNAL_NO_SUCH ? report_missing_session(id) :
-	                                  report_journal_error(j);
+	                                  journal_report_error(j);
 }
 
 /* ---- deleting ---- */
@@ -78,10 +78,10 @@ static int delete_session(const struct log_options *set, struct journal *j)
 	int64_t id;
 	bool found;
 
-	if (!parse_id(set->remove, &id))
+	if (!journal_parse_id(set->remove, &id))
 		return report_usage_error("--delete takes the number of a session, not '%s'", set->remove);
 	if (!journal_delete(j, id, &found))
-		return report_journal_error(j);
+		return journal_report_error(j);
 	if (!found)
 		return report_missing_session(id);
 	printf("session %lld deleted\n", (long long)id);
@@ -104,7 +104,7 @@ int session_log_run(const struct input_request *in, const struct log_options *se
 		if (!duration_parse(set->prune, &age, &why))
 			return report_usage_error("--prune takes an age, like 90d: %s", why);
 		if (!journal_prune(j, timestamp_now() - age / 1000, &pruned))
-			return report_journal_error(j);
+			return journal_report_error(j);
 		sb_add_count(&text, pruned.sessions, "session", "sessions");
 		sb_add(&text, " and ");
 		sb_add_count(&text, pruned.checks, "check", "checks");
@@ -114,6 +114,6 @@ int session_log_run(const struct input_request *in, const struct log_options *se
 	}
 	if (!in->nwords)
 		return list(in, set, j);
-	int status = find_session(j, in->words[0], &id);
+	int status = journal_find_session(j, in->words[0], &id);
 	return status == EXIT_OK ? show(in, set, j, id) : status;
 }

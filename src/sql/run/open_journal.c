@@ -7,10 +7,10 @@
 #include "io/error_messages.h"
 #include "io/user_files.h"
 
-struct journal *open_needed_journal(const char *option, enum journal_mode mode, int *ret_status)
+struct journal *journal_open_required(const char *option, enum journal_mode mode, int *ret_status)
 {
 	const char *why;
-	CLEANUP(free_pointer) char *path = find_journal_path(option, &why);
+	CLEANUP(free_pointer) char *path = user_journal_path(option, &why);
 	struct journal *j = path ? journal_open(path, mode) : NULL;
 
 	*ret_status = EXIT_OK;
@@ -20,12 +20,12 @@ struct journal *open_needed_journal(const char *option, enum journal_mode mode, 
 	}
 	if (journal_error(j) == JOURNAL_FINE || journal_error(j) == JOURNAL_MISSING)
 		return j;
-	*ret_status = report_journal_error(j);
+	*ret_status = journal_report_error(j);
 	journal_close(j);
 	return NULL;
 }
 
-bool parse_id(const char *text, int64_t *ret)
+bool journal_parse_id(const char *text, int64_t *ret)
 {
 	char *end;
 	long long n;
@@ -37,17 +37,17 @@ bool parse_id(const char *text, int64_t *ret)
 	return !*end;
 }
 
-int find_session(struct journal *j, const char *word, int64_t *ret)
+int journal_find_session(struct journal *j, const char *word, int64_t *ret)
 {
 	CLEANUP(arena_release) struct arena arena = {0};
 	CLEANUP(vec_release) session_list found = {0};
 	int status = EXIT_OK;
 
-	if (parse_id(word, ret))
+	if (journal_parse_id(word, ret))
 		return EXIT_OK;
 	*ret = 0;
 	if (!journal_list(j, &(struct log_filter){.text = word}, &arena, &found))
-		status = report_journal_error(j);
+		status = journal_report_error(j);
 	for (size_t i = 0; i < found.len && !*ret; i++) /* newest first */
 		if (!strcmp(found.at[i].name, word))
 			*ret = found.at[i].id;

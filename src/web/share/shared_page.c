@@ -21,7 +21,7 @@
 /* The template, made at build time. Empty if the tools for it were missing. */
 extern const char embedded_page[];
 
-bool has_shared_page(void)
+bool shared_page_is_built(void)
 {
 	return *embedded_page;
 }
@@ -107,7 +107,7 @@ static void add_ignored_files(const struct source *source, ignore_comment_list *
 	for (uint16_t file = 0; file < source_nfiles(source); file++)
 		for (const struct rule *r = rules; r->code; r++)
 			diag_add(&findings, r->code, r->severity, (struct src_pos){.file = file}, "-");
-	remove_suppressed_findings(source, 0, *source->name != '<', &findings);
+	suppressed_findings_remove(source, 0, *source->name != '<', &findings);
 	for (size_t i = 0; i < findings.all.len; i++)
 		if (!findings.all.at[i].pos.line) /* others are about comments */
 			table_add(&kept, code_key(findings.all.at[i].pos.file, findings.all.at[i].code), 0);
@@ -130,7 +130,7 @@ static const char *clean_option(const struct command_input *s, const struct inpu
 		return NULL;
 	if (renamed)
 		sb_add_neutral_text(&named, s->model, renamed, &s->source, &s->imported,
-		                    is_file_of_nodes(in->input.nodes) ? in->input.nodes : NULL, text);
+		                    manifest_nodes_is_file(in->input.nodes) ? in->input.nodes : NULL, text);
 	else
 		sb_add(&named, text);
 	for (char *at = named.text; (at = strpbrk(at, "\t\r\n"));)
@@ -150,7 +150,7 @@ static const char *notes(const struct command_input *s, const struct share_optio
 		sb_addf(&sb, "%s\n\n", file->say);
 	if (*file->model->about)
 		sb_addf(&sb, "%s\n\n", file->model->about);
-	if (!is_builtin_placement(s)) {
+	if (!shared_page_has_builtin(s)) {
 		sb_add(&sb, "This page contains ");
 		sb_add_shared_contents(&sb, s, set);
 		sb_add(&sb, ".");
@@ -180,7 +180,7 @@ static const char *add_file(struct packer *p, const struct command_input *s,
 	m.files = arena_copy(arena, m.files, m.nfiles * sizeof(*m.files));
 	for (uint32_t i = 0; i < m.nfiles; i++)
 		m.files[i] = *m.files[i] == '<' ? m.files[i] : path_file_name(m.files[i]);
-	if (renamed && !is_builtin_placement(s))
+	if (renamed && !shared_page_has_builtin(s))
 		file.name = "placement.yaml";
 	file.title = m.title = title ? title : m.title;
 	m.about = notes(s, set, &file, arena);
@@ -213,7 +213,7 @@ const char *sb_add_shared_data(struct strbuf *sb, const struct command_input *s,
 	for (size_t i = 1; i < n; i++) {
 		CLEANUP(command_input_release) struct command_input next = {.out = s->out};
 
-		if (open_builtin_lesson(&next, in, &lesson[i]) == EXIT_OK)
+		if (lessons_open_builtin(&next, in, &lesson[i]) == EXIT_OK)
 			add_file(&p, &next, in, &plain, arena);
 	}
 	return title;

@@ -48,7 +48,7 @@ int shared_page_write(const struct input_request *in, const struct share_options
 	CLEANUP(sb_release) struct strbuf page = {0};
 	int status = EXIT_OK;
 
-	if (!has_shared_page())
+	if (!shared_page_is_built())
 		return report_argument_error(
 			"this program was built without the page; get a build with it ('make page' in the "
 			"source), or share a picture: faultline render --format svg FILE");
@@ -64,7 +64,7 @@ int shared_page_write(const struct input_request *in, const struct share_options
 
 		sb_add_file_name(&sb, set->output ? set->output : "standard output");
 		sb_addf(&sb, ": %s", size_text((double)page.len, bytes));
-		if (!is_builtin_placement(s)) {
+		if (!shared_page_has_builtin(s)) {
 			sb_add(&sb, ", with ");
 			sb_add_shared_contents(&sb, s, set);
 		}

@@ -198,15 +198,15 @@ static void sessions__need_a_home_that_exists(void **state)
 	unsetenv("XDG_STATE_HOME");
 	unsetenv("FAULTLINE_JOURNAL");
 	setenv("HOME", "/nonexistent/home", 1);
-	assert_null(find_journal_path(NULL, &why));
+	assert_null(user_journal_path(NULL, &why));
 	assert_non_null(strstr(why, "HOME doesn't exist"));
 	setenv("HOME", "/", 1);
-	char *path = find_journal_path(NULL, &why);
+	char *path = user_journal_path(NULL, &why);
 	assert_non_null(path);
 	free(path);
 	setenv("HOME", "/nonexistent/home", 1);
 	setenv("XDG_STATE_HOME", "/tmp/new", 1);
-	path = find_journal_path(NULL, &why);
+	path = user_journal_path(NULL, &why);
 	assert_string_equal(path, "/tmp/new/faultline/journal.db");
 	free(path);
 }

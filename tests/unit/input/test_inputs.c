@@ -116,8 +116,9 @@ static void exports__are_one_input(void **state)
 	assert_int_equal(in.all.at[1].more.len, 1);
 	assert_string_equal(in.all.at[1].more.at[0], paths[3]);
 	assert_string_equal(in.all.at[2].path, paths[2]);
-	assert_int_equal(count_exports((const char *const[]){paths[1], paths[3], paths[0]}, 3), 2);
-	assert_int_equal(count_exports((const char *const[]){paths[0], paths[1]}, 2), 1);
+	assert_int_equal(
+		arguments_count_exports((const char *const[]){paths[1], paths[3], paths[0]}, 3), 2);
+	assert_int_equal(arguments_count_exports((const char *const[]){paths[0], paths[1]}, 2), 1);
 	inputs_release(&in);
 	for (size_t i = 0; i < 4; i++)
 		unlink(paths[i]);
@@ -139,7 +140,7 @@ static void a_pipe__is_read_once(void **state)
 	assert_int_equal(write(ends[1], "faultline: 1\n", 13), 13);
 	close(ends[1]);
 	snprintf(path, sizeof(path), "/dev/fd/%d", ends[0]);
-	assert_false(is_export_file(path));
+	assert_false(argument_is_export(path));
 	assert_int_equal(files_read(&in, &(struct files){(const char *const[]){path}, 1}, &source,
 	                            &imported, &unread), EXIT_OK);
 	assert_string_equal(source.text, "faultline: 1\n");

@@ -59,7 +59,7 @@ static void texts_add_no_html(void **state)
 	CLEANUP(sb_release) struct strbuf plain = {0}, file = {0}, options = {0};
 
 	(void)state;
-	if (!has_shared_page())
+	if (!shared_page_is_built())
 		skip();
 	add_page(&plain, "plain", NULL, NULL);
 	add_page(&file, hostile, NULL, NULL);
