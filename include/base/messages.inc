@@ -20,7 +20,7 @@ REWORDED(MSG_RANGE_TOO_LARGE,
          "this range expands to too many names",
          "this range stands for too many names")
 
-/* ---- cli/check ---- */
+/* ---- check/run, check/settings and kubernetes/run ---- */
 
 MESSAGE(MSG_FILE_EMPTY, "the file is empty")
 MESSAGE(MSG_OVERLAY_NOT_BUILT, "'%s' is not built")

@@ -32,8 +32,8 @@ struct explorer_options {
 struct import_poller;
 /*
  * Opens the explorer with a placement file or exports, or with the built-in example. The first step
- * kills what was down. `poller` updates the files once a second, or is NULL. After a reload, the
- * user's steps are kept if possible. Returns an exit status.
+ * kills what was down. `poller` keeps the files up to date, or is NULL. After a reload, the user's
+ * steps are kept if possible. Returns an exit status.
  */
 int explorer_run_files(const struct input_request *in, const struct explorer_options *set,
                        const struct files *files, struct import_poller *poller);

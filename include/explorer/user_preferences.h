@@ -8,11 +8,11 @@
 
 struct user_preferences {
 	char *path;               /* NULL if HOME and XDG_CONFIG_HOME are not set */
-	bool found;
+	bool found; /* the file exists */
 	const char *why;          /* why it can't be read, or NULL */
 	struct source source;
 	struct diag_list diags;   /* errors in it; valid settings still apply */
-	struct preferences wants;
+	struct preferences wants; /* the theme, colors and keys to use */
 };
 
 /* Reads the file. Without one, sets the defaults. */

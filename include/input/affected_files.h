@@ -16,7 +16,8 @@ struct affected_options {
 struct affected_files {
 	struct arena arena;
 	word_list words;
-	word_list others; /* the remaining YAML files of the repository, or else of their directories */
+	/* the repository's other YAML files; without a repository, those beside the named files */
+	word_list others;
 	word_list committed; /* absolute paths of all that the commit changes or deletes */
 };
 
@@ -34,7 +35,7 @@ void affected_files_find(const struct input_request *in, const struct affected_o
 /* Returns the revision that a hook's changes are relative to. */
 const char *affected_files_base_revision(void);
 
-/* Returns a command line with all of the words. */
+/* Returns a copy of `in` whose words also name the affected files. It borrows them from `a`. */
 struct input_request affected_files_request(const struct input_request *in,
                                             const struct affected_files *a);
 

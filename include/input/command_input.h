@@ -11,24 +11,23 @@
 #include "model/scenario.h"
 #include "systems/catalog.h"
 
-/* A loaded file and what a command needs of it: steps, state and analysis. */
-
 struct export_status;
 
+/* A loaded file and what a command needs of it. It owns all but `words`, `task` and `out`. */
 struct command_input {
 	struct source source;
 	struct imported imported;
 	struct model *model;
 	const char *const *words; /* words of the command line after the files */
 	size_t nwords;
-	step_list steps;          /* not taken yet */
+	step_list steps;          /* planned, but not taken yet */
 	size_t nas_found_steps;   /* number of steps at the beginning that kill what was down */
 	struct engine *engine;
-	struct state *state;
-	struct analysis *analysis;
+	struct state *state; /* with NEEDS_ANALYSIS, NULL if everything is up */
+	struct analysis *analysis; /* only with NEEDS_ANALYSIS */
 	struct export_status *now; /* what was down, if the command starts from there; else NULL */
-	struct long_task *task;
-	FILE *out; /* for the result */
+	struct long_task *task; /* has the time limit and the progress line */
+	FILE *out; /* where the command writes its result */
 	struct arena arena;
 };
 
@@ -55,7 +54,7 @@ int command_input_run(const struct input_request *in, const void *options, input
  */
 int command_input_open(struct command_input *s, const struct input_request *in,
                        const struct files *files);
-/* Opens a built-in file. */
+/* Loads a built-in file. Returns an exit status, as command_input_open does. */
 int command_input_open_embedded(struct command_input *s, const struct input_request *in,
                                 const struct embedded *file);
 /*
@@ -65,7 +64,7 @@ int command_input_open_embedded(struct command_input *s, const struct input_requ
 bool command_input_withhold_result(const struct input_request *in);
 /* Applies --assume, with a note for each ID that no unknown has. */
 void input_assume(struct model *m, const word_list *ids);
-/* The same without notes, for another version of a file, or one of many files. */
+/* Applies --assume without notes, for another version of a file or one of many files. */
 void input_assume_quietly(struct model *m, const word_list *ids);
 /* Prints the errors of a file that can't be loaded, like `check`. Returns EXIT_FINDINGS. */
 int input_report_invalid(const struct output_options *output, const struct source *source,
@@ -73,7 +72,10 @@ int input_report_invalid(const struct output_options *output, const struct sourc
 /* Adds the steps of --scenario, --after and `words`. Returns EXIT_OK or EXIT_USAGE. */
 int command_input_plan(struct command_input *s, const struct input_request *in,
                        const char *const *words, size_t nwords);
-/* Adds the steps of an option, actions or a scenario, if any. Returns EXIT_OK or EXIT_USAGE. */
+/*
+ * Adds the steps in `text`, which has actions or a scenario's name, or is NULL. `option` is the
+ * option's name for messages, such as "after". Returns EXIT_OK, or EXIT_USAGE after a message.
+ */
 int input_plan_option(const struct model *m, const char *option, const char *text, struct arena *a,
                       step_list *ret);
 /*
@@ -85,18 +87,21 @@ void command_input_release(struct command_input *s);
 
 /* ---- what was down at the time of the export ---- */
 
-/* Returns the scenario that kills what was down, or NULL. */
+/* Returns the scenario 'as-found', which kills what was down, or NULL if it has no steps. */
 const struct scenario *as_found_scenario(const struct model *m);
 /*
- * Inserts its steps at the beginning, unless `steps` already begin with them, or with `heal`, which
- * starts with everything up. Returns whether `steps` now begin with them.
+ * Inserts the steps of `found` (or NULL) before `steps`, unless these begin with them already, or
+ * with a plain `heal`, which asks for everything up. Returns whether `steps` now begin with them.
  */
 bool as_found_prepend(step_list *steps, const struct scenario *found);
 
-/* Says that a result ignores it, if there is one. `fix`: how to start from there, or NULL. */
+/*
+ * If the model has the scenario 'as-found', prints a note that the result ignores it. `fix` says
+ * how to start from there, or is NULL.
+ */
 void as_found_note_ignored(const struct source *source, const struct imported *imported,
                            const struct model *m, const char *fix);
-/* Returns the fix for a command that takes its steps from --after, or NULL if it has none. */
+/* Returns how to start from 'as-found' with --after, or NULL if the command can't. */
 const char *as_found_fix(const struct input_request *in);
 
 /* the state in which a command starts */
@@ -112,7 +117,7 @@ struct start_point {
  */
 int start_point_create(const struct input_request *in, struct engine *e,
                        const struct scenario *found, struct start_point *ret);
-/* Creates the analysis of that state. It must be freed before the state. */
+/* Creates the analysis of a start state. It must be freed before the state. */
 struct analysis *start_point_analysis(struct engine *e, const struct start_point *start);
 
 #endif

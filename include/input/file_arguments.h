@@ -10,18 +10,16 @@
 /* Returns whether a file is an export. The text of a pipe is kept for files_read. */
 bool argument_is_export(const char *path);
 /*
- * The same for a file that is named together with an export. A list of StatefulSets is a manifest,
- * but with its name from --how, it adds to the exports.
+ * Returns whether a file that is named after an export belongs to the same import. A list of
+ * StatefulSets is a manifest, but it counts if it has the file name that `import --how` recommends.
  */
 bool argument_continues_exports(const char *path);
 /*
- * Returns whether a file is a manifest, see manifest_is_recognized. The text of a pipe is kept,
- * too.
+ * Returns whether a file is a Kubernetes manifest with a workload or, with `any_kind`, with any
+ * resource. The text of a pipe is kept for files_read.
  */
 bool argument_is_manifest(const char *path, bool any_kind);
-/*
- * The same for a file with the resource of an unknown operator: see manifest_has_custom_workload.
- */
+/* Returns whether a file is a manifest with a workload of an operator that we don't know. */
 bool argument_is_custom_workload(const char *path);
 /* Returns how many words, from the first one, are exports of one cluster; 1 for other files. */
 size_t arguments_count_exports(const char *const *words, size_t nwords);
@@ -35,8 +33,8 @@ size_t arguments_count_files(const struct input_request *in);
 bool argument_is_action(const char *word);
 
 /*
- * Returns whether a word was meant as a file, although there is none. Actions are verbs, or a text
- * with spaces.
+ * Returns whether a word looks like a path, even if there is no such file: it has a slash or a
+ * known extension, and no spaces.
  */
 bool argument_looks_like_file(const char *word);
 

@@ -11,8 +11,8 @@
 struct input {
 	const char *path; /* "-" for standard input */
 	bool named_by_user;     /* not found in a directory */
-	bool included;          /* by another input */
-	bool postponed;         /* until it is known whether another input includes it */
+	bool included;          /* another input includes this file */
+	bool postponed;         /* its errors wait until we know whether it is included */
 	/* with `inode`, identifies the file; 0 for standard input and missing files */
 	dev_t device;
 	ino_t inode;
@@ -25,7 +25,7 @@ struct inputs {
 	VEC(struct input) all; /* without duplicates */
 	struct table seen;     /* index in `all`, by device and inode */
 	size_t found;          /* number of files in directories, with duplicates */
-	word_list json_files;  /* that were passed over in directories */
+	word_list json_files;  /* found in directories, where only YAML is checked */
 };
 
 /*
@@ -43,7 +43,7 @@ void inputs_join_exports(struct inputs *in);
 void inputs_mark_included(struct inputs *in, const struct source *source);
 void inputs_release(struct inputs *in);
 
-/* The files that the valid placements of a command line include. Zeroed, it isn't known yet. */
+/* A cache of the files that the placements on a command line include. It starts zeroed. */
 struct included_files {
 	bool known;
 	VEC(struct file_identity { dev_t device; ino_t inode; }) all;

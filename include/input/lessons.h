@@ -15,7 +15,10 @@ int lessons_open_builtin(struct command_input *s, const struct input_request *in
                          const struct embedded *lesson);
 /* Loads a built-in lesson, or a file that has one. Returns an exit status, after a message. */
 int lessons_open(struct command_input *s, const struct input_request *in, const char *word);
-/* The same for a lesson or an exercise. */
+/*
+ * Loads a lesson or an exercise, built in or from a file. `wants_exercise` chooses the message for
+ * a file that has neither. Returns an exit status.
+ */
 int lessons_open_any(struct command_input *s, const struct input_request *in,
                      const char *word, bool wants_exercise);
 

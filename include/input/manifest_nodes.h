@@ -14,8 +14,8 @@
 /* The nodes that manifests are checked with. */
 struct manifest_nodes {
 	struct cluster *cluster;
-	bool assumed;            /* nobody set them */
-	struct source source;    /* the file that has them, if any */
+	bool assumed;            /* no option or setting names nodes, so they are 3x3 */
+	struct source source;    /* the file that lists the nodes, if any */
 	struct diag_list diags;
 	struct strbuf path;       /* private */
 	struct read_error unread; /* private */
@@ -37,10 +37,11 @@ void manifest_nodes_release(struct manifest_nodes *n);
 bool manifest_nodes_is_file(const char *nodes);
 
 /*
- * Makes a placement of manifests with their nodes and settings: see manifests_to_placement. `path`
- * is the file of which they are a version in git, or NULL. A version needs no workloads. Returns
- * EXIT_OK, EXIT_FINDINGS with errors of the manifests or their settings in `ret_imported`, EXIT_IO
- * with `ret_error`, which is valid as long as `ret_imported`, or EXIT_USAGE after a message.
+ * Creates the worst placement that `n` manifests permit with their nodes and settings, and takes
+ * ownership of `sources`. If they are a git version of a file, `path` is that file, and they may
+ * lack workloads; otherwise it is NULL. Returns EXIT_OK; EXIT_FINDINGS with errors in
+ * `ret_imported`; EXIT_IO with `ret_error`, which is valid as long as `ret_imported`; or EXIT_USAGE
+ * after a message.
  */
 int manifest_nodes_place(const struct input_request *in, const char *path, bool named_by_user,
                          struct source *sources, size_t n, struct source *ret,

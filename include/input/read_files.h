@@ -15,15 +15,18 @@ struct files {
 	size_t n;
 };
 
-/* an error that was not reported yet */
+/* A file that can't be read, for the caller to report. */
 struct read_error { const char *path, *why; };
 
 /* Reads a file, or a pipe that was read before. Returns false with the reason in `ret_error`. */
 bool files_read_one(const struct input_request *in, const char *path, struct source *ret,
                     struct read_error *ret_error);
-/* Begins an import with the options in EXPORT_ROWS. */
+/* Calls exports_begin with the request's export options and what it knows of a live cluster. */
 void files_begin_exports(struct exports *e, const struct input_request *in);
-/* Returns EXIT_OK, EXIT_FINDINGS after errors, or EXIT_USAGE if `wrong_level` was reported. */
+/*
+ * Returns the exit status of an import: EXIT_OK, or EXIT_FINDINGS unless `ok`. If `wrong_level` has
+ * an error about --survive, prints it and returns EXIT_USAGE.
+ */
 int files_import_status(bool ok, const char *wrong_level);
 
 /*
@@ -36,10 +39,13 @@ int files_read(const struct input_request *in, const struct files *files, struct
 /* As files_read, for at least one export that was read already. Takes ownership of `sources`. */
 int files_import_sources(const struct input_request *in, struct source *sources, size_t n,
                          struct source *ret, struct imported *ret_imported);
-/* Says so if --topology has no effect on the files that were read. */
+/* Prints a note if --topology was given although the files are not exports. */
 void files_note_unused_topology(const struct input_request *in, const struct source *source,
                                 const struct imported *imported);
-/* Loads the model after it added the findings of the import, and sets positions in exports. */
+/*
+ * Loads the model from the result of files_read. For an import, also adds its findings to `diags`,
+ * and makes positions refer to the exports instead of the generated text.
+ */
 enum load_result files_load(struct source *source, const struct imported *imported,
                             struct diag_list *diags, struct model **ret_model);
 

@@ -9,9 +9,9 @@ enum when { WHEN_AUTO, WHEN_ALWAYS, WHEN_NEVER }; /* the values of --color */
 
 /* Returns whether to use colors for `out`. `choice` is an enum when. */
 bool color_wanted(int choice, FILE *out);
-/* Returns whether pre-commit runs the program. */
+/* Returns whether the pre-commit framework runs the program. */
 bool hook_is_pre_commit(void);
-/* Returns whether git runs this for a commit. */
+/* Returns whether git runs the program as a commit hook. */
 bool hook_is_git(void);
 /*
  * Returns whether pre-commit has passed a hidden file, or one in a hidden directory. These belong

@@ -8,10 +8,10 @@
  */
 char *user_file_path(const char *variable, const char *usual, const char *name);
 /*
- * Returns the path of the journal, for the caller to free: --journal, FAULTLINE_JOURNAL,
- * $XDG_STATE_HOME/faultline/journal.db or ~/.local/state/faultline/journal.db. Returns NULL if it
- * is disabled (--no-journal or /dev/null), or if there is no default path. In that case, `ret_why`
- * is set.
+ * Returns the journal's path, for the caller to free: `option` (the value of --journal, or NULL),
+ * FAULTLINE_JOURNAL, $XDG_STATE_HOME/faultline/journal.db or ~/.local/state/faultline/journal.db.
+ * Returns NULL if the path is /dev/null, which disables the journal. If there is no default path,
+ * returns NULL and sets `ret_why`, which is NULL otherwise.
  */
 char *user_journal_path(const char *option, const char **ret_why);
 

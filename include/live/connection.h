@@ -25,21 +25,22 @@ struct connection_words {
 	size_t nbefore; /* number of words before "--" */
 };
 
+/* The commands that read one cluster. All texts belong to `given`. */
 struct connection {
-	struct connection_arguments given;
+	struct connection_arguments given; /* the user's addresses, values and options */
 	polled_list runs;
 	word_list contacts;    /* the servers that the user named */
-	const char *kind;      /* of its exports */
-	const char *cluster;   /* identifies the kind of cluster: see settings.cluster */
+	const char *kind;      /* the kind of its exports, such as "kafka" */
+	const char *cluster;   /* identifies the system for known_members_new */
 	const char *elsewhere; /* what to do if a program is missing, or NULL */
-	double timeout;        /* see import_poller_options */
+	double timeout;        /* seconds for one of several servers to begin its reply */
 };
 
 /*
- * Reads all that a command line says about reaching a cluster: the system and its addresses, which
- * are in --connect or else the words before "--", the options after "--", and --via. Returns a
- * status, after a message if it isn't EXIT_OK. The caller releases `ret` in any case.
- * `asks_members` adds the commands under `ask` of the kind.
+ * Builds the commands from the system and its addresses, which are in --connect or else the words
+ * before "--". `asks_members` adds the commands under `ask` in the kind's YAML file, which ask each
+ * member for its state. Returns EXIT_OK, or another status after a message. The caller releases
+ * `ret` in any case.
  */
 int connection_open(struct connection *ret, const struct connection_options *set,
                     const struct connection_words *line, bool asks_members);

@@ -2,9 +2,9 @@
  * filled_command - builds the command lines that read a running cluster
  *
  * faultline reaches a cluster only through the product's own tools. This directory decides what to
- * run, and cli/live runs it. A struct command_form is a template from import/readers/KIND.yaml, and
- * struct connection_arguments has the user's addresses, values and options for it. The resulting
- * argument lists go into a struct polled_command (polled_command.h).
+ * run, and live/poll runs it. A struct command_form is a template from import/readers/KIND.yaml,
+ * and struct connection_arguments has the user's addresses, values and options for it. The
+ * resulting argument lists go into a struct polled_command (polled_command.h).
  *
  * A command that is shown has its secrets masked (secrets.h). The use of each argument is tracked,
  * so that none is dropped silently.

@@ -12,7 +12,7 @@
  * If that fails, it shows a notice in the old ui, which still has its old edits.
  *
  * model/edits.h has the log of edits, and ui/core/edits.c their order among the steps.
- * loader/rewrite writes them into the file's text, and cli/explore/save_edits.c saves it.
+ * loader/rewrite writes them into the file's text, and explorer/save_edits.c saves it.
  */
 #ifndef UI_EDITING_H
 #define UI_EDITING_H

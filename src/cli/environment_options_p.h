@@ -10,7 +10,10 @@
  */
 bool options_from_environment(const char *variable, const struct option_row *rows, void *settings,
                               struct parsed_options *parsed, struct arena *a, struct strbuf *why);
-/* Resets options of the environment that contradict the command line, after both were parsed. */
+/*
+ * Resets options from the environment that contradict the command line. Call it after both were
+ * parsed.
+ */
 void drop_overridden_options(const struct option_row *rows, void *settings,
                              struct parsed_options *parsed);
 

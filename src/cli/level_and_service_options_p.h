@@ -4,11 +4,11 @@
 
 #include "analysis/analysis.h"
 
-/* These return EXIT_OK, or EXIT_USAGE after a message. */
+/* Each takes the text of its option, or NULL. It returns EXIT_OK, or EXIT_USAGE after a message. */
 
 /* Finds the level of --level, which can be "shared". Without the option, leaves `ret` unchanged. */
 int level_option(const char *name, const struct model *m, uint8_t *ret);
-/* Finds the levels of --levels. Without the option, all, with any shared domains. */
+/* Finds the levels in a list with commas. The default is all levels and the shared domains. */
 int levels_option(const char *names, const struct model *m, struct level_set *ret);
 
 /* Finds the service of --service, or NO_SERVICE without the option. */

@@ -21,7 +21,7 @@ enum option_kind {
 };
 
 enum option_group {
-	OPTION_OWN,
+	OPTION_OWN, /* listed under the command's own options */
 	OPTION_COMMON, /* means the same in all commands */
 	OPTION_OLD,    /* an earlier spelling, which only the full help lists */
 	OPTION_IDLE,   /* a common option without a meaning in this command; no help lists it */
@@ -31,16 +31,17 @@ struct option_row {
 	const char *name;
 	char letter;                /* short option, or 0 */
 	enum option_kind kind;
-	size_t offset;              /* of the field in the settings */
+	size_t offset;              /* where the option's field is in the parser's `settings` */
 	/* placeholder in the help; NULL to list the choices there */
 	const char *argument;
 	const char *const *choices; /* ends with NULL */
 	/* value of the first choice; 1 reserves 0 for "not set" */
 	int first;
 	const char *help;
-	uint64_t least, most;
+	uint64_t least, most; /* the valid range, for numbers and times */
 	enum option_group group;
-	size_t old_choices; /* so many at the end of `choices` are earlier spellings, and not listed */
+	/* the number of earlier spellings at the end of `choices`, which the help omits */
+	size_t old_choices;
 };
 
 #define OPTIONS_END \
@@ -54,7 +55,8 @@ struct option_row {
 struct parsed_options {
 	enum option_source source;                 /* the source to record; set before parsing */
 	unsigned char sources[MAX_OPTIONS]; /* [row] enum option_source of each option */
-	bool replaced[MAX_OPTIONS];      /* [row] the command line has a text for it more than once */
+	/* [row] this text option was repeated on the command line, so a value was lost */
+	bool replaced[MAX_OPTIONS];
 	word_list words;                 /* arguments that aren't options */
 	size_t nbefore;                  /* number of words before "--" */
 };
@@ -73,7 +75,7 @@ enum options_result options_parse(const struct option_row *rows, int argc, char 
 /* Frees the lists in `settings`. */
 void options_release(const struct option_row *rows, void *settings);
 
-/* Returns NULL if there is none. */
+/* Finds a row by its long name without "--". Returns NULL if there is none. */
 const struct option_row *option_named(const struct option_row *rows, const char *name);
 
 /* Adds the help for one group of options. The command's own ones end with --help. */

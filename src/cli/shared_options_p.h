@@ -23,7 +23,7 @@
 #define TEXT_FORMAT_ROW \
 	SHARED_ROW(0, "format", OPTION_CHOICE, output.format, .choices = text_format_words, \
 	           .help = "output format")
-/* The number of simultaneous failures, and the name that it had in this command. */
+/* --failures, and the command's earlier spelling of it. Both set the field `failures`. */
 #define FAILURES_ROWS(old_letter, old_name, most_, help_) \
 	OPTION_ROW(0, "failures", OPTION_NUMBER, failures, .argument = "N", .least = 1, \
 	           .most = (most_), .help = (help_)), \
@@ -36,7 +36,7 @@
 	SHARED_ROW( \
 		0, "may-stop", OPTION_LIST, input.may_stop, .argument = "SERVICE", \
 		.help = "accept that this service stops, but not that it loses data; can be repeated")
-/* `when`: the condition that counts as an outage for the command */
+/* Sets `fail_on` to an enum fail_on_outage. `when` describes an outage for the help. */
 #define FAIL_ON_OUTAGE_ROW(when) \
 	OPTION_ROW( \
 		0, "fail-on", OPTION_CHOICE, fail_on, .choices = outage_words, .first = 1, \
@@ -48,7 +48,7 @@
 		.help = "machine locations for exports (a table or another export); overrides theirs")
 #define FORGET_ROW OPTION_ROW(0, "forget", OPTION_FLAG, connection.forget, \
 	.help = "treat missing members of a running cluster as removed, not as down")
-/* Options for reaching a cluster: see connection_open(). */
+/* Options for reaching a cluster. They set `connection`, a struct connection_options. */
 #define CONNECT_ROW \
 	OPTION_ROW(0, "connect", OPTION_TEXT, connection.connect, .argument = "SYSTEM", \
 	           .help = "read a running cluster, as 'connect' does: etcd, or 'kafka b1:9092'")
@@ -96,8 +96,8 @@
 	           .help = "journal file (default: FAULTLINE_JOURNAL or the standard location)")
 
 /*
- * The common options. Every command that evaluates a placement has these rows. `used` has those
- * with a meaning in it, and idle_options.c reports the others.
+ * Flags for COMMON_ROWS, which every command that evaluates a placement has. `used` lists the
+ * options that have a meaning in the command. idle_options.c reports the others.
  */
 enum {
 	USES_AFTER = 1,
@@ -134,6 +134,7 @@ extern const char *const text_format_words[], *const color_words[];
 extern const char *const target_words[]; /* by enum target */
 extern const char *const outage_words[]; /* by enum fail_on_outage */
 
+/* A paragraph for the help of commands that take actions. */
 #define ABOUT_ACTIONS \
 	"Actions: kill D..., drain D..., heal [D...], replace D..., cut A B, isolate A, join A [B],\n" \
 	"accept SERVICE[/SHARD], restore SERVICE[/SHARD], add SERVICE[/SHARD] D [ROLE],\n" \

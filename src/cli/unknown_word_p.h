@@ -1,4 +1,4 @@
-/* unknown_word - explains a first word that is no command */
+/* unknown_word - explains a first word that is not a command */
 #ifndef CLI_UNKNOWN_WORD_P_H
 #define CLI_UNKNOWN_WORD_P_H
 

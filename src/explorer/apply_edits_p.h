@@ -6,27 +6,33 @@
 #include "loader/rewrite/rewrite.h"
 
 /*
- * Finds the changes to the text of a model without edits. Returns false with the reason. The caller
- * releases `ret` in any case.
+ * Computes how `edits` change the text of `unedited`. Returns false with the reason in `why`. The
+ * caller releases `ret` in any case.
  */
 bool rewrite_edits(const struct explorer_model *unedited, const struct edit_log *edits,
                    struct rewritten *ret, struct strbuf *why);
 /*
  * Loads the text of `unedited` with the edits into the empty model `w`. Returns false with the
- * reason. It is for the caller to set w->unedited, which takes the ownership.
+ * reason in `why`. To make `w` own `unedited`, the caller sets `w->unedited`.
  */
 bool load_with_edits(struct explorer_model *w, const struct explorer_model *unedited,
                      const struct edit_log *edits, struct strbuf *why);
-/* Replaces a model that is only loaded so far by one with these edits, if there are any. */
+/*
+ * Replaces `*w`, which has no ui yet, by a model with these edits, if there are any. Returns false
+ * with the reason in `why`.
+ */
 bool apply_first_edits(struct explorer_model **w, const struct edit_log *edits, struct strbuf *why);
 
-/* See struct ui_editor. `with` is the session. */
+/*
+ * Calls `visit` with a temporary model that has the edits. `with` is the struct explorer_session.
+ * Returns false with the reason in `why`.
+ */
 bool explorer_preview(void *with, const struct edit_log *edits, placement_visitor *visit,
                       void *context, struct strbuf *why);
 
 /*
- * Adds the edits of `old` that its file lacks to a log for `m`, another version of that file. Those
- * that no longer fit are added to `dropped`, as actions.
+ * Adds the unsaved edits of `old` to `ret`, a log for `m`, which is a newer version of the file.
+ * Describes the edits that no longer fit in `dropped`.
  */
 void carry_edits(const struct explorer_model *old, const struct model *m, struct edit_log *ret,
                  struct strbuf *dropped);

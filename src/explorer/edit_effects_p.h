@@ -4,14 +4,15 @@
 
 #include "ui/ui.h"
 
-/* For struct explorer_session. */
+/* The callbacks with which the ui previews edits and offers to save them. */
 extern const struct ui_editor explorer_editor;
 
 /*
- * Callbacks with the session, for UI_EDIT and UI_SAVE. They return the ui to continue with, or NULL
- * if it stays.
+ * Handles UI_EDIT: loads the file with the edits that `ui` wants. `with` is the struct
+ * explorer_session. Returns the new ui, or NULL after a notice if the edit fails.
  */
 struct ui *explorer_edit(void *with, struct ui *ui);
+/* Handles UI_SAVE: writes the edits, and shows the result. Returns the ui to continue with. */
 struct ui *explorer_save(void *with, struct ui *ui);
 
 #endif

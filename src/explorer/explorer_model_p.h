@@ -24,10 +24,11 @@ struct explorer_model {
 	 */
 	struct explorer_model *unedited;
 	bool is_replayed;        /* the text comes from the journal */
-	uint32_t error_line;     /* of the first error if it can't be loaded, or 0 */
-	int64_t session;   /* see ui_options */
+	uint32_t error_line;     /* line of the first error if the file can't be loaded, or 0 */
+	int64_t session;   /* number of a replayed session that has no placement file, or 0 */
 };
 
+/* Returns the model as it was loaded, before any edit. */
 static inline const struct explorer_model *without_edits(const struct explorer_model *w)
 {
 	return w->unedited ? w->unedited : w;
@@ -39,15 +40,15 @@ struct explorer_session {
 	struct explorer_options set;
 	struct journal *journal; /* NULL if disabled */
 	struct explorer_model *current;
-	struct user_preferences own;
-	enum theme theme;        /* of the terminal, as far as it is known */
+	struct user_preferences own; /* from config.yaml */
+	enum theme theme;        /* the terminal's theme, as far as it is known */
 	bool ascii;
-	bool opens_on_map;       /* and not on the grid of replicas */
-	int w, h;                /* see ui_options */
+	bool opens_on_map;       /* the first view is the map instead of the replica grid */
+	int w, h;                /* the initial screen size, or 0 if it isn't known yet */
 	struct ui_editor editor; /* see explorer_editor in edit_effects_p.h */
 	bool reloads;            /* reload files when they change on disk */
-	struct import_poller *poller; /* replaces the files, or NULL */
-	bool is_behind;          /* its last round has failed */
+	struct import_poller *poller; /* updates the files from a running cluster, or NULL */
+	bool is_behind;          /* the poller's last round has failed */
 	uint64_t stamp;          /* hash of the modification times of the loaded files */
 	duration every;          /* interval between checks of the modification times */
 	double checked_at;       /* time of the last check, from monotonic_now */
@@ -74,7 +75,7 @@ void show_as_found_notice(struct explorer_model *w);
 /* Shows a notice. The text is cleaned, because it may contain names from files. */
 void show_clean_notice(struct ui *ui, const char *text);
 
-/* Returns the built-in lesson after this one, or NULL. */
+/* Returns the built-in lesson after the one whose source has this name, or NULL. */
 const struct embedded *explorer_next_lesson(const char *source);
 
 #endif

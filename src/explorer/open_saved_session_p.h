@@ -5,8 +5,8 @@
 #include "explorer/explorer_model_p.h"
 
 /*
- * Opens a saved session at its first step, in a new model, which it can replace. Returns false with
- * the reason.
+ * Loads session `id` into the empty `*model`, at its first step. If the session has edits, `*model`
+ * is replaced. Returns false with the reason in `why`.
  */
 bool open_saved_session(struct explorer_session *s, struct explorer_model **model, int64_t id,
                         struct strbuf *why);

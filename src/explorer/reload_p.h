@@ -7,16 +7,23 @@
 
 #define FILE_HAS_CHANGED "file has changed" /* a label for ui_set_file_problem */
 
-/* Callbacks with the session. They return the ui to continue with, or NULL if it stays. */
+/*
+ * Reloads the files because the user asks for it. `with` is the struct explorer_session. Returns
+ * the new ui, or NULL after a notice if that fails.
+ */
 struct ui *explorer_reload(void *with, struct ui *ui);
+/*
+ * Advances the poller, and reloads files that have changed. Returns the ui to draw, or NULL if
+ * nothing has changed.
+ */
 struct ui *explorer_reload_if_changed(void *with, struct ui *ui);
 
 /* Returns a hash of the modification times of all loaded files, or 0 if there are none. */
 uint64_t hash_modification_times(const struct explorer_model *w);
 
 /*
- * Loads the model, or adds the first error. Notes of an import may come before it. `load` is the
- * value of --load, or NULL.
+ * Loads the source of `w`. Returns false with its first error in `why`. `load` is the value of
+ * --load, or NULL.
  */
 bool explorer_model_load(struct explorer_model *w, const double *load, struct strbuf *why);
 
@@ -28,8 +35,9 @@ bool explorer_reload_from(const struct explorer_session *s, struct explorer_mode
 bool explorer_begin_like(struct explorer_session *s, struct explorer_model *w,
                          const struct explorer_model *old, struct strbuf *why);
 /*
- * The same for another version of the current model, which it replaces in the session. `edits` are
- * those that `w` has. The caller frees the old model.
+ * Makes `w`, another version of the file, the session's current model, with the same steps and
+ * selection. `edits` are the ones that `w` has. Returns false with the reason in `why`. After
+ * success, the caller frees the old model.
  */
 bool explorer_continue_with(struct explorer_session *s, struct explorer_model *w,
                             const struct edit_log *edits, struct strbuf *why);

@@ -4,7 +4,7 @@
 
 #include "ui/ui.h"
 
-/* Finds the requirements that a file misses, by the rules of `check`. `source` is borrowed. */
+/* Returns a checker that uses the rules and suppressions of `check`. It borrows `source`. */
 struct ui_checker requirements_checker(const struct source *source);
 
 #endif

@@ -4,14 +4,14 @@
 
 #include "explorer/explorer_model_p.h"
 
-/* See struct ui_editor. `with` is the session. */
+/* Describes what saving would write, for the user to confirm. `with` is the explorer_session. */
 void explorer_offer(void *with, const struct ui *ui, struct save_offer *ret);
 
 enum save_result {
 	SAVE_FAILED,
 	SAVED_IN_PLACE,
-	SAVED_AS_PLAN,
-	SAVED_AS_COPY, /* which is the file to explore from now on */
+	SAVED_AS_PLAN, /* for exports and manifests: a Kafka reassignment or a new placement */
+	SAVED_AS_COPY, /* the copy is the file to explore from now on */
 };
 /* Writes what explorer_offer has offered. Adds what to tell the user, and the name of a copy. */
 enum save_result save_edits(const struct explorer_model *w, struct strbuf *said,

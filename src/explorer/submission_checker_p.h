@@ -6,8 +6,8 @@
 #include "yaml/source.h"
 
 /*
- * Returns the grader for a file that has an exercise, names one in that line, or has the title of a
- * built-in one. Other files get the checker of their requirements. It borrows the source.
+ * Returns a grader for a file that has an exercise, names one after GRADE_LABEL, or has the title
+ * of a built-in one. Other files get the checker of their requirements. It borrows the source.
  */
 struct ui_checker checker_of_file(const struct source *source, const struct model *m);
 

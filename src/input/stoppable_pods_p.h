@@ -7,8 +7,8 @@
 #include "model/ids.h"
 
 /*
- * Settles the unknowns about whether such workloads can lose their pods, as --assume does. The
- * settings are those of the working directory. Budgets and known quorums still count.
+ * For each workload with `survive: none` in the working directory's settings, ignores the unknown
+ * about whether it can lose its pods, as --assume does. Budgets and known quorums still count.
  */
 void assume_stoppable_pods(struct model *m);
 /* Settles the unknowns about the pods of "NAME.NAMESPACE". Returns false if there are none. */

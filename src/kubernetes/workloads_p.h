@@ -397,7 +397,7 @@ bool has_unread_pods(const struct manifests *m, const char *space);
 
 /*
  * Replaces the Flux variables in a resource's tree, and sets its `unknown_value` and `assumed`.
- * cli/check/flux_variables.c finds their values.
+ * kubernetes/run/flux_variables.c finds their values.
  */
 void substitute_variables(struct resource *r);
 /* Reports a resource's `unknown_value`, or else the variable whose default was assumed. */

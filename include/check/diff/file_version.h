@@ -14,14 +14,14 @@
  * they can be compared.
  *
  *	struct file_version old = {0};
- *	if (file_version_at(&old, "HEAD", "a.yaml", &arena, &why) == GIT_FOUND &&
+ *	if (file_version_at(&old, "HEAD", &now, &arena, &why) == GIT_FOUND &&
  *	    file_version_load(&old) == LOAD_OK)
  *		file_version_check(&old, NULL, NULL);
  *	file_version_release(&old);
  */
 
 struct file_version {
-	const char *name;
+	const char *name; /* for messages, such as "HEAD:a.yaml" */
 	size_t prefix; /* length of the prefix of file names before the path, such as "HEAD:" */
 	bool no_settings; /* set by the caller: ignore .faultline.yaml */
 	struct source source;
@@ -29,7 +29,8 @@ struct file_version {
 	struct diag_list diags;
 	struct model *model;
 	struct engine *engine;
-	struct state *start; /* what to check, which the caller can set with `engine`; NULL: healthy */
+	/* the state to check, or NULL for the healthy one; a caller that sets it also sets `engine` */
+	struct state *start;
 	struct analysis *analysis;
 	struct include_provider neighbours; /* private: reads included files at the same revision */
 };
@@ -43,6 +44,7 @@ enum git_result file_version_at(struct file_version *v, const char *revision,
                                 const struct source *now, struct arena *arena,
                                 struct strbuf *ret_why);
 
+/* Loads `v->source` into `v->model`. Errors go to `v->diags`. */
 static inline enum load_result file_version_load(struct file_version *v)
 {
 	return files_load(&v->source, &v->imported, &v->diags, &v->model);
@@ -54,7 +56,7 @@ static inline enum load_result file_version_load(struct file_version *v)
  */
 void file_version_check(struct file_version *v, const bool *skipped_shards,
                         struct work_limit *work_limit);
-/* Gives these findings their advice. */
+/* Adds fixes to the findings of file_version_check. */
 void file_version_advise(struct file_version *v);
 void file_version_release(struct file_version *v);
 

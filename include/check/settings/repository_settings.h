@@ -1,8 +1,8 @@
 /*
  * repository_settings - finds and reads .faultline.yaml files
  *
- * check/run has what a run of `check` needs besides the rules: these settings, the accepted
- * findings (baseline_file.h), and the check of a cluster with something down (degraded_cluster.h).
+ * check/settings has a repository's settings for `check`, and applies them to the findings of
+ * other commands (suppressed_findings.h).
  *
  * A struct repository_settings reads each file once and owns it, so a struct settings_file is valid
  * until repository_settings_release(). A parameter `f` is the nearest settings file, and stands for

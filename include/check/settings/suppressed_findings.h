@@ -1,7 +1,4 @@
-/*
- * suppressed_findings - removes suppressed findings for the explorer and for other versions of a
- * file
- */
+/* suppressed_findings - applies ignore comments and settings outside of a run of `check` */
 #ifndef CHECK_SETTINGS_SUPPRESSED_FINDINGS_H
 #define CHECK_SETTINGS_SUPPRESSED_FINDINGS_H
 
@@ -9,8 +6,9 @@
 #include "yaml/source.h"
 
 /*
- * Removes the findings that comments in the file suppress and, with `settings`, applies the current
- * settings of the repository. `prefix`: see settings_apply.
+ * Removes the findings that comments in the file suppress and, with `settings`, applies the
+ * repository's current settings. `prefix` is the number of bytes before the path in file names,
+ * such as 5 for "HEAD:a.yaml".
  */
 void suppressed_findings_remove(const struct source *source, size_t prefix, bool settings,
                                 struct diag_list *diags);

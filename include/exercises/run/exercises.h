@@ -1,4 +1,9 @@
-/* exercises - what `faultline lesson` does with an exercise */
+/*
+ * exercises - what `faultline lesson` does with an exercise
+ *
+ * `exercises` words tasks and grades submissions. This directory connects that to the student's
+ * files and the terminal, as struct exercise_options says. It never replaces a student's file.
+ */
 #ifndef EXERCISES_RUN_EXERCISES_H
 #define EXERCISES_RUN_EXERCISES_H
 

@@ -7,7 +7,7 @@
  *
  * The files are untrusted. Whatever could make Kustomize leave the repository, or isn't understood,
  * is an "obstacle", and an overlay that includes one is never built. kustomization_file.c finds
- * obstacles, cli/check/overlay_check.c builds the safe overlays with overlay_build.h, and
+ * obstacles, kubernetes/run/overlay_check.c builds the safe overlays with overlay_build.h, and
  * kubernetes/resources/kustomized.c leaves resources unchecked that an unbuilt overlay may change.
  */
 #ifndef KUBERNETES_KUSTOMIZE_KUSTOMIZATIONS_H

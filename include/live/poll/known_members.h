@@ -1,7 +1,8 @@
 /*
- * known_members - remembers the members of a live cluster between its imports, also those of other
- * runs, because many systems drop a failed member from their lists. Imports use it if
- * settings.known is set.
+ * known_members - remembers the members of a live cluster between imports and between runs
+ *
+ * Many systems drop a failed member from their lists, which would look like a smaller, healthy
+ * cluster. Call known_members_offer before an import, and known_members_keep after it.
  */
 #ifndef CLI_KNOWN_MEMBERS_P_H
 #define CLI_KNOWN_MEMBERS_P_H
@@ -13,19 +14,20 @@
 struct known_members;
 
 /*
- * `sources` identifies what is read. If members can't be saved, they are known until the program
- * ends, and `ret_why` is set.
+ * Reads the saved members of a cluster. `sources` is a text that identifies its commands or files.
+ * `forgets`: start as after known_members_forget. If there is no directory to save members in, they
+ * are known until the program ends, and `ret_why` can say why.
  */
 struct known_members *known_members_new(const struct export_options *set, bool forgets,
                                         const char *sources, const char **ret_why);
-/* The members that are missing in the next import were removed on purpose. */
+/* Treats the members that the next import lacks as removed, instead of down. */
 void known_members_forget(struct known_members *k);
 /*
  * Sets the addresses of servers that don't answer. Members with these addresses count as down.
- * Returns whether others did so before.
+ * Returns whether the list has changed.
  */
 bool known_members_set_silent(struct known_members *k, const char *const *servers, size_t n);
-/* Sets the options of an import. They are valid until the next call. */
+/* Passes the known members and silent servers to an import. They are valid until the next call. */
 void known_members_offer(struct known_members *k, struct import_options *options);
 /* Saves the members of an import. */
 void known_members_keep(struct known_members *k, const struct imported *imported);

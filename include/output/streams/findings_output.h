@@ -45,7 +45,7 @@ static inline void findings_raise_status(struct findings *f, int status)
 }
 /* Begins the report to standard output. `format` is an index of findings_formats. */
 void findings_begin(struct findings *f, const struct output_options *set, int format);
-/* Makes the report on standard output as brief as a hook wants it. */
+/* Shortens the report on standard output for a hook, which prints little if it passes. */
 void findings_set_hook(struct findings *f);
 /*
  * Adds a report to a file. `path` is borrowed. If the file can't be written, reports that and
@@ -53,7 +53,9 @@ void findings_set_hook(struct findings *f);
  */
 void findings_add(struct findings *f, const struct output_options *set, int format,
                   const char *path);
-/* Returns whether any report has this form: a finding for each shard, or merged findings. */
+/*
+ * Returns whether any report wants a finding for each shard or, if not `each_shard`, merged ones.
+ */
 bool findings_want(const struct findings *f, bool each_shard);
 /* Returns whether all reports are text, which shows at most TEXT_CAP findings for each file. */
 bool findings_for_people(const struct findings *f);
@@ -64,7 +66,7 @@ bool findings_for_people(const struct findings *f);
  */
 void findings_file(struct findings *f, const struct checked_file *file,
                    const struct checked_file *by_shard);
-/* Adds a file that was not checked: see report_unchecked. */
+/* Lists a file as not checked. `why` says why it can't be read, or is NULL if it was skipped. */
 void findings_unchecked(struct findings *f, const char *name, const char *why);
 /* Ends the reports and prints their summaries. Returns the exit status, by --fail-on. */
 int findings_end(struct findings *f);

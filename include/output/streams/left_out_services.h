@@ -5,8 +5,8 @@
 #include "model/ids.h"
 
 /*
- * Prints a note about services that a command leaves out, because the system chooses the machines
- * of each shard (struct copies). `service` is the only one that the command is for, or NO_SERVICE.
+ * Prints a note that services with `replication_factor` are left out, because their system chooses
+ * the machines of each shard. `service` limits this to one service, or is NO_SERVICE.
  */
 void left_out_services_note(const struct model *m, uint32_t service);
 

@@ -7,8 +7,9 @@
 #include "sql/journal/journal.h"
 
 /*
- * Opens the journal for a command that requires it. Returns NULL and sets `ret_status` after a
- * message. For reading, a missing journal counts as empty (JOURNAL_MISSING).
+ * Opens the journal for a command that requires it. `option` is the value of --journal, or NULL. On
+ * an error, prints a message, sets `ret_status` and returns NULL. For reading, a missing journal
+ * counts as empty (JOURNAL_MISSING).
  */
 struct journal *journal_open_required(const char *option, enum journal_mode mode, int *ret_status);
 
@@ -18,7 +19,7 @@ static inline int journal_report_error(const struct journal *j)
 	print_note("%s", journal_why(j));
 	return EXIT_IO;
 }
-/* Parses a number from 1. */
+/* Parses a session's number. Returns false unless the text is a positive whole number. */
 bool journal_parse_id(const char *text, int64_t *ret);
 /*
  * Finds a session by number, or the newest one with this name. Returns EXIT_OK, or another status

@@ -1,4 +1,10 @@
-/* shared_page - the web page that `faultline share` writes, with the packed placement */
+/*
+ * shared_page - the web page that `faultline share` writes
+ *
+ * The page is a template from the build, with the explorer in WebAssembly. This directory fills in
+ * a packed model (web/shared_file.h) as struct share_options says, and can anonymize it first
+ * (neutral_names.h). The page gets no YAML text, so it has none of the file's comments.
+ */
 #ifndef WEB_SHARE_SHARED_PAGE_H
 #define WEB_SHARE_SHARED_PAGE_H
 

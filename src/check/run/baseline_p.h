@@ -10,8 +10,12 @@
 
 /* Returns the baseline for the current settings, or NULL. Reports its errors the first time. */
 struct open_baseline *find_baseline(struct check_run *c);
+/* Returns whether a text has the key that marks a baseline. */
 bool is_baseline_file(const struct source *source);
-/* Moves the findings that the baseline has to the suppressed ones. They must not be merged. */
+/*
+ * Moves the findings that the baseline lists to `f->suppressed`. `f` must have a separate finding
+ * for each shard.
+ */
 void apply_baseline(struct check_run *c, struct file_findings *f);
 /* Reports stale entries, or with --write-baseline replaces the file. Call it after all inputs. */
 void finish_baselines(struct check_run *c);

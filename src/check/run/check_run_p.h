@@ -16,25 +16,26 @@
 struct check_run {
 	const struct input_request *in;
 	const struct check_options *set;
-	struct findings findings; /* with the exit status */
-	struct selection selection;
+	struct findings findings; /* the reports and the exit status */
+	struct selection selection; /* the codes of --select and --ignore */
 	output_list outputs;
 	struct repository_settings settings;
 	struct manifest_check manifests;
 	struct settings_file *nearest; /* settings that apply to the current file, or NULL */
-	struct sql_limits rules;
+	struct sql_limits rules; /* limits for custom rules */
 	struct long_task task;
 	struct inputs *inputs;
 	struct included_files included;
-	struct affected_files affected; /* in a hook */
+	struct affected_files affected; /* in a hook: the files that the commit affects */
 	VEC(struct open_baseline *) baselines;
-	VEC(struct unchecked_file) unchecked; /* for the line of a hook; `why` is what the file has */
+	/* what a hook lists as not checked; `why` is the kind of file, such as "Helm templates" */
+	VEC(struct unchecked_file) unchecked;
 	size_t ninputs, nchecked;
 	bool is_alone; /* a person checks a single file */
-	word_list skipped_manifests; /* because no nodes are set */
-	bool skipped_templates; /* of Helm charts */
+	word_list skipped_manifests; /* paths of manifests that were skipped for lack of nodes */
+	bool skipped_templates; /* Helm templates were skipped */
 	bool checked_manifests, has_kustomization;
-	bool skipped_load; /* with --load, of services without `survive` */
+	bool skipped_load; /* --load went unchecked for a service without `survive` */
 	struct arena arena; /* text that the reports refer to */
 };
 
@@ -50,16 +51,19 @@ struct file_findings {
 	const bool *skipped; /* [shard] shards that --new-only skips, or NULL */
 };
 
+/* Returns whether pre-commit or a git hook runs the check, or --if-ours says so. */
 bool is_run_by_hook(const struct check_run *c);
 /* Returns whether a person named this file: it wasn't found in a directory or passed by a hook. */
 bool is_named_by_user(const struct check_run *c, const struct input *input);
 bool shows_tolerance(const struct check_run *c);
-/* Returns the value for `nearest`, which the functions below use. */
+/* Returns a file's nearest settings, or NULL. The functions below expect them in `c->nearest`. */
 struct settings_file *settings_of_input(struct check_run *c, const char *path);
 /* Returns the lowest severity that fails the run. Options override the settings. */
 int fail_severity(const struct check_run *c);
+/* Returns whether an `exclude` pattern in the settings matches a file. */
 bool is_excluded(const struct check_run *c, const char *path);
-const char *name_of_baseline(const struct check_run *c); /* or NULL */
+/* Returns the path of the baseline to apply or write, or NULL. Options override the settings. */
+const char *name_of_baseline(const struct check_run *c);
 bool has_baseline(const struct check_run *c);
 /*
  * Returns whether manifests that nobody named are checked. That takes an option or a setting, or a

@@ -4,7 +4,10 @@
 
 #include "check/run/check_run_p.h"
 
-/* Reports the findings that the file didn't have at the revision of --new-only. */
+/*
+ * Runs the rules, and reports the findings that are neither in the baseline nor in the file's
+ * version at the revision of --new-only.
+ */
 void report_new_findings(struct check_run *c, struct file_findings *f);
 
 #endif

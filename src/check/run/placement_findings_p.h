@@ -23,7 +23,10 @@ void filter_findings(const struct check_run *c, const struct selection *selectio
 void record_unfiltered_findings(struct check_run *c, const ignore_comment_list *ignore_comments,
                                 const struct file_findings *f);
 
-/* The journal gets merged findings with any format, so that its counts can be compared. */
+/*
+ * Returns whether a report or the journal needs findings with one cause merged. The journal always
+ * does, so that its counts don't depend on the format.
+ */
 bool wants_merged_findings(const struct check_run *c);
 
 /*

@@ -4,7 +4,7 @@
 
 #include "check/run/check_run_p.h"
 
-/* Records the results of a check. Needs --record. */
+/* Saves a file's findings and failure tolerance in `run->findings.journal`, which must be open. */
 void record_check(struct check_run *run, const struct checked_file *file);
 
 #endif

@@ -1,14 +1,14 @@
-/* unchecked_files - says what a person may take as checked, although it wasn't */
+/* unchecked_files - says what was skipped, so that nobody takes it as checked */
 #ifndef CHECK_RUN_UNCHECKED_FILES_P_H
 #define CHECK_RUN_UNCHECKED_FILES_P_H
 
 #include "check/run/check_run_p.h"
 
-/* Adds a file to the line of a hook. `what` is a static text, such as "Helm releases". */
+/* Adds a file to a hook's "not checked" line. `what` is a static text, such as "Helm releases". */
 void note_unchecked_file(struct check_run *c, const char *path, const char *what);
 /* Notes a file that was skipped if it is a manifest, or looks like a placement. */
 void note_skipped_file(struct check_run *c, const char *path, const struct source *source);
-/* Prints one line in a hook, and otherwise how to check each kind. */
+/* Prints what was skipped: one line in a hook, and otherwise how to check each kind of file. */
 void print_unchecked(struct check_run *c);
 
 #endif

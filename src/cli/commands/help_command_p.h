@@ -4,7 +4,10 @@
 
 #include "cli/command_p.h"
 
-/* Prints the help of a command, or the overview if `command` is NULL. */
+/*
+ * Prints a command's help, or the overview if `command` is NULL. `is_full` adds earlier spellings
+ * of options, or the less common commands.
+ */
 void print_help(const struct command *const *all, const struct command *command, bool is_full);
 /*
  * Reports an unknown command and suggests a similar one. `what` is "command" or "command or file".

@@ -5,8 +5,8 @@
 #include "live/can/can_run.h"
 
 /*
- * Uses --connect, or else the command after "--". Then runs the invocation with the outputs as its
- * files, and returns its exit status. `is_repeated`: the user has seen the commands.
+ * Runs the commands for --connect, or else the command after "--", and returns the status of
+ * can_answer for their outputs. With `is_repeated`, the commands aren't printed again.
  */
 int ask_cluster(const struct input_request *in, const struct can_options *set, bool is_repeated);
 

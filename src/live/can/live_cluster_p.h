@@ -8,7 +8,7 @@ struct live_cluster {
 	struct live_outputs outputs;
 	struct connection *connection;
 	const struct polled_variant *worked; /* the program and the server that answered */
-	bool has_own_command; /* the user wrote it, so `connection` has only --via at first */
+	bool has_own_command; /* read with the user's command after "--", instead of --connect */
 };
 
 #endif

@@ -6,7 +6,10 @@
 #include "live/can/live_cluster_p.h"
 #include "output/can/can_report.h"
 
-/* Call it once. All texts lack secrets, and live as long as the connection. */
+/*
+ * Returns what `can` needs to print commands for this cluster. Call it only once, because it
+ * changes the connection. The texts have no secrets, and are valid as long as the connection.
+ */
 struct live_source describe_live_source(struct live_cluster *live, const struct imported *imported);
 
 #endif

@@ -11,16 +11,16 @@ struct poll_round {
 	const struct import_poller_options *options;
 	bool is_first;       /* commands are printed, and may take long */
 	bool is_awaited;     /* the user waits for it, so commands can ask for a password */
-	bool is_prompting;   /* one of them does so now, which stops their clocks */
+	bool is_prompting;   /* a command is asking for a password, so timeouts are paused */
 	word_list answering; /* servers that have answered a command */
 	word_list failing;   /* servers that have failed one */
 };
 
-/* The caller sets the first three members, and owns the paths. */
+/* One command across all rounds. The caller sets `command` and the two paths, which it owns. */
 struct command_run {
 	const struct polled_command *command;
 	char *output_path, *errors_path;
-	size_t variant;           /* index of the one that runs, or was tried last */
+	size_t variant;           /* index of the variant that runs, or was tried last */
 	double longest, shortest; /* seconds that the command took when it worked */
 
 	/* the result of the last run */
@@ -31,7 +31,7 @@ struct command_run {
 	struct strbuf why;                      /* the first failure of its variants */
 	struct strbuf warning;                  /* a failure that didn't prevent its output */
 	word_list failed_servers, late_servers; /* the latter were stopped at the timeout */
-	bool was_stopped;
+	bool was_stopped; /* a variant reached its time limit */
 	double took; /* seconds, if it has an output */
 
 	/* while it runs */
@@ -52,9 +52,9 @@ static inline bool command_run_is_active(const struct command_run *run)
 /* Returns the name of an output, which is the program's unless it has its own. */
 const char *polled_output_name(const struct polled_command *c);
 
-/* Starts it. It isn't active afterward if no variant can be started. */
+/* Starts the command. The run isn't active afterward if no variant can be started. */
 void command_run_begin(struct command_run *run, const struct poll_round *round);
-/* Ends it without a try, because its only server has just been too late for another command. */
+/* Fails the run without starting it, because its only server has just timed out. */
 void command_run_skip(struct command_run *run);
 /* Handles the end of an active run's process, or stops it at its limits. Doesn't wait. */
 void command_run_update(struct command_run *run, const struct poll_round *round);
