@@ -11,7 +11,7 @@ CHECKS := cases units $(if $(filter asan,$(MODE)),,judged) readme completion $(i
 	replay names $(if $(filter asan,$(MODE)),,layers)
 TALLY := sh tests/tools/tally
 
-.PHONY: build-and-check page-test play-test unit units cases answers knowledge readme judged room
+.PHONY: build-and-check page-test play-test unit single-writes units cases answers knowledge readme judged room
 .PHONY: completion schema packaging screens replay names layers asan cov lint format accept fuzz bench screenshots
 build-and-check:
 	+@$(call build,all test-programs)
@@ -37,6 +37,8 @@ CHOSEN = $(call units_named,$(TEST))
 unit: $(CHOSEN) $(PROGRAM) ## build and run one file of unit tests, such as TEST=test_state or TEST=ui/test_actions
 	$(if $(CHOSEN),,$(error set TEST to a file in tests/unit or tests/term, without .c: TEST=test_state))
 	$(LIVE) $(RUN_UNITS) $(CHOSEN)
+single-writes: ## check data verdicts against single writes, in all sequences of up to five steps
+	+@FAULTLINE_STEPS=5 FAULTLINE_CASES=500 $(MAKE) --no-print-directory unit TEST=test_single_writes
 units: $(UNIT_PROGRAMS) $(PROGRAM)
 	@for unit in $(LINUX_UNITS:$(B)/tests/%=%); do $(TALLY) skipped $$unit 'it needs Linux'; done
 	$(LIVE) $(RUN_UNITS) $(UNIT_RUNS)

@@ -82,7 +82,8 @@ struct outcome {
 	/* for DATA_LOST: even if everything that is down comes back, its data doesn't */
 	bool lost_for_good;
 	uint8_t step_data;     /* enum data_verdict: of the last step alone */
-	uint8_t final_data;    /* enum data_verdict: of permanent losses alone */
+	uint8_t final_data;    /* enum data_verdict: what stays missing if everything comes back */
+	bool side_discarded;   /* a side of a split brain ended in this step, and lost its writes */
 	uint8_t spare;         /* enum spare, if it runs: see outcome_has_spare() */
 	uint8_t status;        /* enum status */
 	bool promoted;         /* a standby became a voter in this step */
@@ -112,6 +113,7 @@ struct outcome {
 	 */
 	uint16_t leader;
 	duration rpo, rto;     /* DURATION_NONE if unbounded */
+	duration final_rpo;    /* the part of `rpo` that stays missing if everything comes back */
 	/*
 	 * `data` and `rpo` if the leadership may have moved before the step, so that the leader isn't
 	 * certain to be among the survivors. Requirements are checked with these two.

@@ -73,7 +73,8 @@ KEY(FENCING, "fencing", BEHAVIOR_WORD, MEMBER(fencing), .preset = "quorum", .is_
 		 "A split brain only happens if an operator forces a promotion."}))
 
 KEY(UNCLEAN, "unclean", BEHAVIOR_WORD, MEMBER(unclean), .preset = "manual", .is_reserved = true,
-	.may_recover = {[UNCLEAN_AUTO] = RECOVERY_ELECTION, [UNCLEAN_FAILURE] = RECOVERY_ELECTION},
+	.may_recover = {[UNCLEAN_AUTO] = RECOVERY_ELECTION, [UNCLEAN_FAILURE] = RECOVERY_ELECTION,
+	                [UNCLEAN_VOTERS] = RECOVERY_ELECTION},
 	.help = "Unclean leader election: whether a lagging replica takes over when no in-sync "
 	        "replica can.",
 	CHOICES(
@@ -81,7 +82,18 @@ KEY(UNCLEAN, "unclean", BEHAVIOR_WORD, MEMBER(unclean), .preset = "manual", .is_
 		 "Only after the action 'accept', or if arbiters elect it."},
 		{"auto", UNCLEAN_AUTO, "It does, and recent writes are lost."},
 		{"failure", UNCLEAN_FAILURE,
-		 "It does after a failure, but not after a clean shutdown of the leader."}))
+		 "It does after a failure, but not after a clean shutdown of the leader."},
+		{"voters", UNCLEAN_VOTERS,
+		 "Any running voter does, even if writes still have to wait. 'failover' decides about "
+		 "standbys."}))
+
+KEY(NEVER_PROMOTES, "never_promotes", BEHAVIOR_WORD, MEMBER(never_promotes), .preset = "nobody",
+	.help = "Which running members an automatic failover skips.",
+	CHOICES(
+		{"nobody", NEVER_NOBODY, "None."},
+		{"unwatched", NEVER_UNWATCHED,
+		 "Standbys that lacked their leader while all members of a 'freeze' dependency were down."},
+		{"old-timeline", NEVER_OLD_TIMELINE, "Those that were away during an earlier failover."}))
 
 KEY(ELECTORATE, "electorate", BEHAVIOR_WORD, MEMBER(electorate), .preset = "configured",
 	.is_reserved = true,
@@ -426,6 +438,13 @@ KEY(DETECT_MEMBER, "detect_member", BEHAVIOR_DURATION, MEMBER(detect_member), .s
 KEY(DETECT_SLOW, "detect_slow", BEHAVIOR_DURATION, MEMBER(detect_slow), .same_as = "detect_member",
 	.help = "How long writes wait for a member that is cut off from the leader, but reaches the "
 	        "coordinator.")
+
+KEY(STEP_DOWN, "step_down", BEHAVIOR_DURATION, MEMBER(step_down), .same_as = "detect",
+	.help = "With 'ack: leader', how long a leader that is cut off still accepts writes. These "
+	        "are lost in addition to 'lag'.",
+	CHOICES(
+		{"lease", DURATION_NONE,
+		 "It stops well before its lease expires, so the longer of 'lag' and 'detect' is lost."}))
 
 KEY(ELECT, "elect", BEHAVIOR_DURATION, MEMBER(elect), .preset = "0s", .is_reserved = true,
 	.help = "The time to elect a leader.")

@@ -44,6 +44,13 @@ enum stale {
 enum unclean {
 	UNCLEAN_MANUAL, UNCLEAN_AUTO,
 	UNCLEAN_FAILURE, /* as UNCLEAN_AUTO, but not after a clean shutdown of the leader */
+	UNCLEAN_VOTERS,  /* any running voter is promoted at once; `failover` decides about standbys */
+};
+/* Which running members an automatic failover skips. */
+enum never_promotes {
+	NEVER_NOBODY,
+	NEVER_UNWATCHED,    /* those that lacked their leader while the whole coordinator was down */
+	NEVER_OLD_TIMELINE, /* those that were away during an earlier failover */
 };
 /* Whether the listed replicas are copies of the data, or instances above it, as in Aurora. */
 enum replicas_are { REPLICAS_ARE_UNSTATED, REPLICAS_ARE_COPIES, REPLICAS_ARE_INSTANCES };
@@ -234,6 +241,8 @@ struct semantics {
 	enum failover failover;
 	enum fencing fencing;
 	enum unclean unclean;
+	enum never_promotes never_promotes;
+	duration step_down;     /* how long a leader that is cut off still acknowledges writes alone */
 	enum electorate electorate;
 	uint32_t floor;         /* minimum size of an electorate of current members, at least 1 */
 	enum empty empty;

@@ -1,5 +1,6 @@
 /* affected_shards - finds the services and shards that a step affects */
 #include "base/bisect.h"
+#include "engine/dependencies/limits_p.h"
 #include "engine/propagate_p.h"
 #include "engine/state_p.h"
 #include "model/service.h"
@@ -307,12 +308,23 @@ void pass_on_new_availability(struct state *s, uint32_t service)
 		local_needs_recount(s, service);
 }
 
+/* The failure of a coordinator's last member changes no limits, but its dependents must note it. */
+static void visit_unwatched_dependents(struct state *s, uint32_t service)
+{
+	const struct needs *n = &s->engine->needs;
+
+	for (uint32_t i = n->first_dependent[service]; i < n->first_dependent[service + 1]; i++)
+		if (is_followed(s, n->dependents[i]) && service_is_unwatched(s, n->dependents[i]))
+			visit_all_shards(s, n->dependents[i]);
+}
+
 void schedule_dependents(struct state *s, uint32_t service)
 {
 	if (!s->availability_counts || !has_dependents(&s->engine->needs, service))
 		return;
 	if (service_availability_refresh(s, service))
 		pass_on_new_availability(s, service);
+	visit_unwatched_dependents(s, service);
 	if (s->segments.n > 1)
 		local_needs_recount(s, service);
 	visit_local_changes(s);

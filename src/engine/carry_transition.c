@@ -173,7 +173,7 @@ static struct shard_state convert_shard_state(struct conversion *c, const struct
 		pending[i] = c->from->pending[i];
 		pending[i].leader = convert_leader(c, pending[i].leader);
 		pending[i].members = convert_holders(c, c->from->pending[i].members, o);
-		pending[i].replaced = convert_bytes(c, c->from->pending[i].replaced, false);
+		pending[i].fates = convert_bytes(c, c->from->pending[i].fates, FATE_HELD);
 	}
 	is.pending = pending;
 	for (uint16_t i = 0; i < c->class->n; i++)
@@ -258,7 +258,7 @@ static uint32_t with_losses(struct engine *e, uint32_t healthy, const struct out
 	for (uint32_t i = 0; states && i < placements.n; i++)
 		states[i] = with_losses(e, states[i], o);
 	c.final_data = o->data;
-	c.final_rpo = o->data == DATA_SAFE ? 0 : o->rpo;
+	c.earlier_rpo = c.final_rpo = o->data == DATA_SAFE ? 0 : o->rpo;
 	c.final_data_if_moved = o->data_if_moved;
 	c.final_rpo_if_moved = o->data_if_moved == DATA_SAFE ? 0 : o->rpo_if_moved;
 	return shard_state_number(e, &c);
@@ -293,11 +293,20 @@ static uint32_t convert_machines(struct conversion *c, struct engine *to, uint32
 	return shard_state_number(to, &is);
 }
 
+/* Returns how old the newest backup can be. */
+static duration backup_age(const struct shard_state *c)
+{
+	for (uint16_t i = 0; i < c->class->n; i++)
+		if (is_intact_backup(c, i) && !(c->notes && (c->notes[i] & NOTE_BACKUP_MISSED)))
+			return c->class->sem->backup_interval;
+	return DURATION_NONE;
+}
+
 /* Returns the state of new members that have the data of the backup, or none without one. */
 static uint32_t restored_state(struct engine *to, uint32_t healthy, const struct shard_state *was)
 {
 	struct outcome loss = {.data = (uint8_t)MAX(was->final_data, (uint8_t)DATA_BACKUP),
-	                       .rpo = duration_max(was->final_rpo, was->class->sem->backup_interval)};
+	                       .rpo = duration_max(was->final_rpo, backup_age(was))};
 
 	if (!has_intact_backup(was))
 		loss = (struct outcome){.data = DATA_LOST, .rpo = DURATION_NONE};
@@ -333,8 +342,10 @@ static struct transition carry_changed(struct engine *from, struct engine *to, u
 	is.code = faults_code(state.faults, c.class->n);
 	is.before = is.after = shard_state_number(to, &state);
 	is.outcome.leader = convert_leader(&c, is.outcome.leader);
-	if (state.final_data == is.outcome.data)
+	if (state.final_data == is.outcome.data) {
 		is.outcome.final_data = state.final_data;
+		is.outcome.final_rpo = duration_max(is.outcome.final_rpo, state.final_rpo);
+	}
 	arena_release(&c.arena);
 	return is;
 }

@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "base/bisect.h"
+#include "engine/dependencies/limits_p.h"
 #include "engine/propagate_p.h"
 #include "engine/state_p.h"
 #include "model/replica_index.h"
@@ -100,6 +101,17 @@ static void add_completions(const struct state *s, uint32_t shard, struct step_i
 		events[i] |= REPLICA_COMPLETED;
 }
 
+static void add_unwatched(const struct state *s, uint32_t shard, struct step_input *input)
+{
+	uint8_t *events = s->shard_scratch->events;
+	const uint32_t n = shard_size(s->model, shard);
+
+	if (!input->events)
+		input->events = memset(events, 0, n);
+	for (uint32_t i = 0; i < n; i++)
+		events[i] |= REPLICA_UNWATCHED;
+}
+
 void add_shard_commands(const struct state *s, uint32_t shard, struct step_input *input)
 {
 	unsigned commands = commands_for_shard(s, shard);
@@ -124,7 +136,7 @@ enum input_kind input_kind_of(const struct state *s, uint32_t service)
 	if (p->starting)
 		return INPUT_START;
 	if (p->members_changed || p->r->commands || s->eventful.len ||
-	    s->model->services[service].outside)
+	    s->model->services[service].outside || service_is_unwatched(s, service))
 		return INPUT_ANY;
 	if (s->segments.n == 1)
 		return has_local_needs(&s->engine->needs, service) ? INPUT_ANY : INPUT_FAILURES;
@@ -194,6 +206,8 @@ transition_id next_transition(struct state *s, uint32_t service, enum input_kind
 
 		if (s->propagation->r->commands)
 			add_shard_commands(s, shard, &input);
+		if (service_is_unwatched(s, service))
+			add_unwatched(s, shard, &input);
 		if (kind == INPUT_FAILURES && stays(s, from, &input))
 			next->to = from;
 		else if (may_use_stand_ins(s, service))

@@ -115,8 +115,7 @@ shard_flags shard_flags_between(const struct outcome *was, const struct outcome 
 		found |= flags_of_reserves(is);
 	if (!was->split)
 		found |= flags_of_split(is);
-	/* the writes of one side of a split are lost permanently, which they were not while both ran */
-	if (was->split && is->final_data > idle->final_data)
+	if (was->split && is->side_discarded)
 		found |= SHARD_WRITES_LOST;
 	if (keeps_writing && is_harmful_pause(is->rto, idle->rto, accepted))
 		found |= SHARD_PAUSE;

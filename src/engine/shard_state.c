@@ -8,7 +8,7 @@
 
 /* Start of the serialized form. Arrays follow. */
 struct fixed_part {
-	duration final_rpo, final_rpo_if_moved;
+	duration final_rpo, final_rpo_if_moved, earlier_rpo;
 	uint32_t class, npending;
 	uint16_t nother_sides, nparts;
 	uint32_t nplacements;
@@ -30,9 +30,10 @@ static void sb_add_configs(struct strbuf *sb, const struct config *configs, uint
 		sb_add_raw(sb, &configs[i].viewpoint, sizeof(configs[i].viewpoint));
 		sb_addc(sb, (char)configs[i].election_order);
 		sb_addc(sb, (char)(configs[i].fallback | configs[i].wrote << 1));
+		sb_addc(sb, (char)configs[i].period);
 		sb_add_raw(sb, configs[i].members, n);
-		if (configs[i].replaced)
-			sb_add_raw(sb, configs[i].replaced, n);
+		if (configs[i].fates)
+			sb_add_raw(sb, configs[i].fates, n);
 	}
 }
 
@@ -44,6 +45,7 @@ static void sb_add_shard_state(struct strbuf *sb, const struct engine *e,
 	memset(&fixed, 0, sizeof(fixed)); /* clears the padding too, as the bytes are compared */
 	fixed.final_rpo = c->final_rpo;
 	fixed.final_rpo_if_moved = c->final_rpo_if_moved;
+	fixed.earlier_rpo = c->earlier_rpo;
 	fixed.class = (uint32_t)(c->class - e->shard_classes.all.at);
 	fixed.npending = c->npending;
 	fixed.final_data = c->final_data;
@@ -109,7 +111,7 @@ static const struct config *copy_configs(struct engine *e, const struct config *
 	for (uint32_t i = 0; i < nconfigs; i++) {
 		kept[i] = configs[i];
 		kept[i].members = copy_to_engine(e, configs[i].members, n);
-		kept[i].replaced = copy_to_engine(e, configs[i].replaced, n);
+		kept[i].fates = copy_to_engine(e, configs[i].fates, n);
 	}
 	return kept;
 }

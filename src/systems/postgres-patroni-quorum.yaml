@@ -56,6 +56,7 @@ fallback: {after: $loop_wait, write: $fewest, ack: insync} # 38 s after the fail
 fallback_by: leader
 restart: $after_outage
 failover: manual
+unclean: manual
 elect: $loop_wait
 operator: 30m           # time until an operator decides: set your own
 recovery:

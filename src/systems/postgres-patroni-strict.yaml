@@ -60,6 +60,7 @@ fallback: {after: $loop_wait, write: 2, ack: insync} # a primary makes do with t
 fallback_by: leader
 restart: last
 failover: manual
+unclean: manual
 elect: $loop_wait
 operator: 30m           # time until an operator decides: set your own
 confirm: chosen         # synchronous_standby_names has one of the standbys

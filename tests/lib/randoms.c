@@ -323,7 +323,7 @@ static void add_failover(struct strbuf *sb, const struct plan *p, struct rng *r)
 	if (plays(p, PLAY_HANDOVER) && rng_percent(r, 60))
 		sb_addf(sb, "    handover: %s\n", PICK(r, handovers));
 	if (plays(p, PLAY_UNCLEAN) && rng_percent(r, 30))
-		sb_add(sb, rng_percent(r, 75) ? "    unclean: auto\n" : "    unclean: failure\n");
+		sb_addf(sb, "    unclean: %s\n", (const char *[]){"auto", "auto", "voters", "failure"}[rng_below(r, 100) / 25]);
 	if (plays(p, PLAY_UNCLEAN) && rng_percent(r, 15))
 		sb_add(sb, "    catch_up: new\n");
 	if (plays(p, PLAY_FLUSH) && rng_percent(r, 30))

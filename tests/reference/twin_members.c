@@ -327,7 +327,7 @@ static struct basis carried_memory(const struct basis *b, const struct member_li
 		.electorate_then = carried(r, b->electorate_then), .write_set = carried(r, b->write_set),
 		.followers = carried(r, b->followers), .live = carried(r, b->live), .old = carried(r, b->old),
 		.gone = carried(r, b->gone), .leader = carried_member(r, b->leader), .chosen = b->chosen,
-		.fallback = b->fallback, .wrote = b->wrote,
+		.passed = carried(r, b->passed), .period = b->period, .fallback = b->fallback, .wrote = b->wrote,
 	};
 
 	for (uint32_t i = 0; i < r->n; i++)
@@ -345,6 +345,7 @@ static void carry_memories(const struct shard_facts *was, const struct shard_con
 	bool some_left = size_of(carried(r, ~(set)0)) < was->n;
 
 	next->final = g->final;
+	next->earlier = g->earlier;
 	next->final_if_moved = g->final_if_moved;
 	if (some_left && g->nremembered) {
 		next->final = twin_worst_of(g->final, (struct verdict){g->outcome.data, g->outcome.rpo});
@@ -401,6 +402,8 @@ static struct shard_condition carried_situation(const struct shard_facts *was, c
 		.forgetful = carried(r, g->forgetful), .older = carried(r, g->older), .ordered = carried(r, g->ordered),
 		.joining = (carried(r, g->joining) & voting(r)) | joining_members(was, g, r),
 		.behind = carried(r, g->behind), .blaming = carried(r, g->blaming), .blamed = carried(r, g->blamed),
+		.missed = carried(r, g->missed), .last_copies = carried(r, g->last_copies),
+		.gap_writers = carried(r, g->gap_writers),
 		.unsynced = carried(r, g->unsynced), .deposed = carried(r, g->deposed),
 	};
 

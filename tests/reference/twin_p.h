@@ -84,6 +84,11 @@ struct basis {
 	set filled;               /* of these, replicas that were empty before the last step */
 	set old;                  /* came back without writes that weren't flushed, so they can't prove a write */
 	set gone;                 /* in a remembered loss: replaced since, so they have none of the data */
+	set passed;               /* in a remembered loss: a later basis has copied what these had */
+	bool is_safe, is_new;     /* in a remembered loss: nothing is missing; it was in force until this step */
+	uint32_t period;          /* in a remembered loss: the step in which later writes began, or 0 */
+	bool has_gap;             /* in a remembered loss: some member lacks its writes until a repair */
+	set senders;              /* the side has copied the writes of these in the last step */
 	uint32_t leader, chosen;  /* `chosen` is the step in which the leader was chosen */
 	bool fallback;            /* in fallback mode */
 	bool wrote;               /* accepted writes in the last step */
@@ -116,6 +121,9 @@ struct shard_condition {
 	set blaming, blamed;
 	bool lowered;         /* an operator lowered the quorum in the last step */
 	set unsynced;         /* stale: synced; have had no leader since they started */
+	set missed;           /* backups that were away while writes went on */
+	set last_copies;      /* backups of data that the shard has started again without */
+	set gap_writers;      /* acknowledged the last writes, although some of them are out of sync */
 	set deposed;          /* led until a partition cut them off, and were replaced */
 	/* returns_without: writes; the replicas that have the writes of each remembered basis */
 	set holders[MAX_REMEMBERED];
@@ -143,6 +151,7 @@ struct shard_condition {
 	struct basis remembered[MAX_REMEMBERED];
 	uint32_t nremembered;
 	struct verdict final; /* permanent losses */
+	duration earlier;     /* of these, the ones from before its last writes; new losses add to them */
 	struct verdict if_moved, final_if_moved; /* the losses if the leadership had moved, and permanent ones */
 	struct outcome outcome; /* of the last step */
 	duration own_rto;       /* without its dependencies */
@@ -204,6 +213,8 @@ struct scene {
 	set joining;  /* only wait until the others acknowledge that they vote */
 	set standing; /* up, and not waiting to start; visible to others */
 	set paused;   /* stopped because they see too few members, or by `stop` */
+	bool elected_stale; /* with their votes */
+	set leaving;  /* served before the step, and are drained in it */
 	set blank;    /* vote without data, and count as live */
 	set unserved; /* up, but without a dependency in their domain */
 	struct sight from[TWIN_MAX_REPLICAS];

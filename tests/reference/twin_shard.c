@@ -657,43 +657,41 @@ static bool each_subset_keeps_enough(const struct shard_facts *s, const struct b
 	return true;
 }
 
-/* Evaluates the data. Replicas in `b->gone` and `old` no longer have the recent writes. */
-static enum data_verdict data_of(const struct shard_facts *s, const struct basis *b, set present, set old)
+static set current_members(const struct basis *b)
 {
-	uint32_t rebuild = s->sem->min_fragments;
-	uint32_t copies = size_of(present & members_with(&b->config, IS_COPY));
-	set replicated = b->handed_over && rebuild == 1 ? only(b->leader) : 0;
+	return b->write_set | b->followers;
+}
 
-	if (copies >= rebuild && each_subset_keeps_enough(s, b, (~b->gone & ~old) | replicated))
-		return DATA_SAFE;
-	if (size_of(present & b->write_set & members_with(&b->config, HOLDS_DATA)) >= rebuild)
-		return DATA_RECENT_LOST;
-	if (copies >= rebuild)
-		return DATA_STALE;
-	return present & in_role(&b->config, ROLE_BACKUP) ? DATA_BACKUP : DATA_LOST;
+static bool have_older_writes(const struct shard_facts *s, const struct basis *b, set members)
+{
+	return size_of(members & current_members(b) & members_with(&b->config, IS_COPY)) >= s->sem->min_fragments;
+}
+
+/* Returns whether the `intact` replicas have all writes. Those in `old` lack the recent ones. */
+static bool have_all_writes(const struct shard_facts *s, const struct basis *b, set intact, set old)
+{
+	set replicated = b->handed_over && s->sem->min_fragments == 1 ? only(b->leader) : 0;
+
+	return have_older_writes(s, b, intact) && each_subset_keeps_enough(s, b, (intact & ~old) | replicated);
 }
 
 /*
  * A surviving replica that was in sync or a follower lost at most `lag`, or what it had not flushed
  * when it was killed. Others can lack any number of writes.
  */
-static duration rpo_of(const struct shard_facts *s, const struct basis *b, set copies, enum data_verdict data)
+static duration lag_of(const struct shard_facts *s, const struct basis *b, set sources)
 {
-	set current = copies & (b->write_set | b->followers);
+	if (have_older_writes(s, b, sources & ~b->old))
+		return s->sem->lag;
+	return have_older_writes(s, b, sources) ? duration_max(s->sem->lag, s->sem->flush) : DURATION_NONE;
+}
 
-	switch (data) {
-	case DATA_SAFE:
-		return 0;
-	case DATA_RECENT_LOST:
-	case DATA_STALE:
-		if (!current)
-			return DURATION_NONE;
-		return current & ~b->old ? s->sem->lag : duration_max(s->sem->lag, s->sem->flush);
-	case DATA_BACKUP:
-		return s->sem->backup_interval;
-	default:
-		return DURATION_NONE;
-	}
+static struct verdict verdict_of_backups(const struct shard_facts *s, const struct shard_condition *g, set present)
+{
+	set backups = present & in_role(&g->now.config, ROLE_BACKUP);
+
+	return (struct verdict){backups ? DATA_BACKUP : DATA_LOST,
+	                        backups & ~g->missed ? s->sem->backup_interval : DURATION_NONE};
 }
 
 /* What is left after a step. */
@@ -701,6 +699,8 @@ struct remains {
 	set present, live;
 	set forsaken;    /* their writes are lost because the shard continues without them */
 	uint32_t leader; /* after the step */
+	set passed_over; /* the same, but they still count as copies */
+	struct verdict backups;
 };
 
 /* Returns whether those that lost unflushed writes can't elect a leader without one that didn't. */
@@ -718,19 +718,24 @@ static bool needs_survivor(const struct shard_facts *s, const struct basis *b, s
 static struct verdict evaluate_data(const struct shard_facts *s, const struct basis *b, struct remains r)
 {
 	set left = r.present & ~(r.forsaken & b->write_set);
-	set sources = s->sem->has_leader ? left & (~r.forsaken | only(r.leader)) : left;
+	set intact = (left & ~b->gone & ~r.passed_over) | b->passed;
+	set sources = s->sem->has_leader ? intact & (~r.forsaken | only(r.leader)) : intact;
+	duration rpo = lag_of(s, b, sources);
 	struct basis then = *b;
-	enum data_verdict data;
-	duration rpo;
 
-	then.gone |= ~left;
-	data = data_of(s, &then, left, b->old);
-	rpo = rpo_of(s, b, sources & members_with(&b->config, IS_COPY), data);
+	then.gone = ~intact;
+	if (have_all_writes(s, b, intact, b->old))
+		return (struct verdict){DATA_SAFE, 0};
+	if (size_of(left & b->write_set & members_with(&b->config, HOLDS_DATA)) < s->sem->min_fragments) {
+		if (size_of(left & members_with(&b->config, IS_COPY)) >= s->sem->min_fragments)
+			return (struct verdict){DATA_STALE, rpo};
+		return left & in_role(&b->config, ROLE_BACKUP) ? r.backups : (struct verdict){DATA_LOST, DURATION_NONE};
+	}
 	/* only writes that weren't flushed to disk are lost, and without a leader only those that no other copy has */
-	if (data == DATA_RECENT_LOST && data_of(s, &then, left, 0) == DATA_SAFE
+	if (have_all_writes(s, b, intact, 0)
 	    && ((s->sem->has_leader && !needs_survivor(s, &then, r.live)) || duration_max(rpo, s->sem->flush) == rpo))
-		return (struct verdict){data, s->sem->flush};
-	return (struct verdict){data, rpo};
+		rpo = s->sem->flush;
+	return (struct verdict){DATA_RECENT_LOST, rpo};
 }
 
 static struct verdict evaluate_if_moved(const struct shard_facts *s, const struct basis *b, struct remains r)
@@ -746,6 +751,18 @@ struct verdict twin_worst_of(struct verdict a, struct verdict b)
 	return (struct verdict){a.data > b.data ? a.data : b.data, duration_max(a.rpo, b.rpo)};
 }
 
+/* Losses of different periods add up. `ended` is the sum for the remembered bases that have ended. */
+static struct verdict total_loss(const struct shard_condition *g, struct verdict step, struct verdict remembered,
+                                 duration ended)
+{
+	struct verdict open = twin_worst_of(step, remembered);
+
+	if (open.data < DATA_BACKUP && g->final.data < DATA_BACKUP)
+		open.rpo = duration_add(open.rpo, duration_add(ended, g->earlier));
+	open.rpo = duration_max(open.rpo, ended);
+	return twin_worst_of(g->final, open);
+}
+
 static bool same_config(const struct config *a, const struct config *b)
 {
 	return !memcmp(a->roles, b->roles, a->n);
@@ -754,23 +771,24 @@ static bool same_config(const struct config *a, const struct config *b)
 static bool same_basis(const struct basis *a, const struct basis *b)
 {
 	return a->write_set == b->write_set && a->followers == b->followers && a->leader == b->leader && a->old == b->old
-	       && a->gone == b->gone
+	       && a->gone == b->gone && a->passed == b->passed && (a->period == b->period || (a->is_safe && b->is_safe && a->has_gap))
 	       && a->fallback == b->fallback && a->electorate_then == b->electorate_then
 	       && same_config(&a->config, &b->config);
 }
 
-/* Remembers a loss that isn't final. Replicas that are empty now can't recover it. */
-static void remember_loss(struct shard_condition *g, const struct basis *b)
+/* Remembers the writes of a basis until they are passed on, or their loss is final. */
+static void remember(struct shard_condition *g, struct basis b)
 {
-	struct basis verdict = *b;
-
-	verdict.gone = g->empty;
-	verdict.handed_over = false;
-	for (uint32_t i = 0; i < g->nremembered; i++)
-		if (same_basis(&g->remembered[i], &verdict))
+	b.handed_over = false;
+	ARRAY_EACH(known, g->remembered, g->nremembered)
+		if (same_basis(known, &b)) {
+			known->period = b.is_new ? b.period : known->period;
+			known->is_new &= b.is_new;
+			known->is_safe &= b.is_safe;
 			return;
+		}
 	assert(g->nremembered < MAX_REMEMBERED);
-	g->remembered[g->nremembered++] = verdict;
+	g->remembered[g->nremembered++] = b;
 }
 
 /* With returns_without: writes, returns the replicas that lack the writes of a basis. */
@@ -778,56 +796,19 @@ static set gap_of(const struct shard_facts *s, const struct basis *b, set empty)
 {
 	if (s->sem->returns_without != WITHOUT_WRITES || !s->sem->min_fragments)
 		return 0;
-	return members_with(&b->config, ACKNOWLEDGES) & (~b->write_set | b->gone | empty);
+	return (members_with(&b->config, ACKNOWLEDGES) | members_with(&b->config, IS_COPY))
+	       & (~current_members(b) | b->gone | empty);
 }
 
-/*
- * Evaluates data loss over all sides.
- *
- * A loss is remembered, and evaluated in each step again, because replicas may come back with the
- * data. It becomes final when the shard has a leader and accepts writes, or after an accept. `then`
- * has the sides before the step, with the reported one first. A basis with a gap is remembered, too.
- * A loss in this step is at least the writes of the time `unnoticed`.
- */
-static struct verdict evaluate_all_data(const struct shard_facts *s, struct shard_condition *g,
-                                        const struct basis *then, struct remains step,
-                                        duration unnoticed, bool minority, bool becomes_final)
+/* Returns the members that send their writes to a current copy before they shut down. */
+static set leaving_senders(const struct shard_facts *s, const struct basis *b, const struct scene *sc, set live)
 {
-	struct remains all = {step.present, step.live, 0, step.leader};
-	struct verdict worst = g->final;
-	uint32_t kept = 0;
+	set senders = 0;
 
-	for (uint32_t i = 0; i < g->nremembered; i++) {
-		struct verdict moved = evaluate_if_moved(s, &g->remembered[i], all);
-
-		worst = twin_worst_of(worst, evaluate_data(s, &g->remembered[i], all));
-		g->if_moved = twin_worst_of(g->if_moved, moved);
-		if (moved.data != DATA_SAFE || gap_of(s, &g->remembered[i], 0))
-			g->remembered[kept++] = g->remembered[i];
-	}
-	g->nremembered = kept;
-	/* each side of a split brain is evaluated with its own in-sync replicas */
-	for (uint32_t i = 0; i <= g->nrivals; i++) {
-		struct verdict moved = evaluate_if_moved(s, &then[i], i ? all : step);
-		struct verdict own = evaluate_data(s, &then[i], i ? all : step);
-
-		if (!i && own.data != DATA_SAFE)
-			own.rpo = duration_max(own.rpo, unnoticed);
-		if (minority && (own.data != DATA_SAFE || s->sem->restart == RESTART_COMPONENT))
-			own = twin_worst_of(own, (struct verdict){DATA_RECENT_LOST, DURATION_NONE});
-		worst = twin_worst_of(worst, own);
-		g->if_moved = twin_worst_of(g->if_moved, moved);
-		if (moved.data != DATA_SAFE || gap_of(s, &then[i], g->empty))
-			remember_loss(g, &then[i]);
-	}
-	if (minority && g->if_moved.data != DATA_SAFE)
-		g->if_moved.rpo = DURATION_NONE;
-	if (becomes_final) {
-		g->final = worst;
-		g->final_if_moved = g->if_moved;
-		g->nremembered = 0;
-	}
-	return worst;
+	for (uint32_t i = 0; i < s->n && s->sem->handover != HANDOVER_LOSSY; i++)
+		if (live & sc->from[i].reach & current_members(b) & members_with(&b->config, IS_COPY))
+			senders |= only(i) & sc->leaving & b->write_set;
+	return senders;
 }
 
 /* ---- leadership, and the state after a step ---- */
@@ -895,7 +876,7 @@ static bool find_lagging_leader(const struct shard_facts *s, const struct scene 
 		return false;
 	if (twin_can_write_promoted(s, r, ret) != AVAILABLE_NO)
 		return true;
-	if (!s->sem->unclean || !standbys || !has(voting, b->leader))
+	if (!s->sem->unclean || s->sem->unclean == UNCLEAN_VOTERS || !standbys || !has(voting, b->leader))
 		return leads_without_writes(s, ret, r);
 	take_seat(ret, first_of(standbys & b->followers ? standbys & b->followers : standbys), b->leader);
 	if (twin_can_write_promoted(s, r, ret) != AVAILABLE_NO)
@@ -981,6 +962,26 @@ static void overwrite_others(const struct shard_facts *s, const struct scene *sc
 	keep_live_members(s, b, sc->from[leader].live);
 }
 
+/* Empty members vote for a stale one if they reach nobody who is in sync. */
+static bool elect_stale(const struct shard_facts *s, struct basis *b, struct scene *sc, struct view *v, uint32_t step)
+{
+	if (!twin_elects(s) || semantics_wait_for_data(s->sem) || s->sem->min_fragments != 1
+	    || s->sem->failover == FAILOVER_OPERATOR)
+		return false;
+	for (uint32_t i = 0; i < s->n; i++) {
+		struct rules r = rules_of(s, b, twin_quorums_of(s, b->fallback), &sc->from[i], false);
+
+		if (!has(sc->live & ~sc->blank & in_role(&b->config, ROLE_VOTER), i) || r.sight.live & b->write_set
+		    || is_frozen(s, &r.sight) || twin_can_write_promoted(s, &r, &b->config) == AVAILABLE_NO)
+			continue;
+		overwrite_others(s, sc, b, i, step);
+		*v = (struct view){i, r};
+		sc->elected_stale = true;
+		return true;
+	}
+	return false;
+}
+
 bool twin_fills_others(const struct shard_facts *s, const struct basis *b, set live)
 {
 	return s->sem->min_fragments && !twin_elects(s) && s->sem->restart != RESTART_COMPONENT
@@ -1052,7 +1053,8 @@ static bool vote_without_data(const struct shard_facts *s, struct shard_conditio
 			return true;
 		}
 	seen = view_of(s, &then, &next.now, g->stuck);
-	if (twin_can_write(s, &seen.r, &next.now.config, next.now.write_set) == AVAILABLE_NO)
+	if (twin_can_write(s, &seen.r, &next.now.config, next.now.write_set) == AVAILABLE_NO
+	    && !elect_stale(s, &next.now, &then, &seen, step))
 		return false;
 	*g = next;
 	*sc = then;
@@ -1158,6 +1160,7 @@ bool twin_settle(const struct shard_facts *s, struct basis *b, const struct scen
 	b->live = live;
 	if (!twin_has_enough_voters(s, &b->config, live & (promoted || writes_by_itself(s) ? ~(set)0 : b->write_set)))
 		return false;
+	b->senders = live | leaving_senders(s, b, sc, live);
 	/* voters are replaced in each such step, unless the shard is frozen */
 	if (semantics_refill_seats(s->sem) && !is_frozen(s, sight))
 		replace_failed_voters(s, b, live);
@@ -1232,6 +1235,9 @@ struct judging {
 	bool outrun;          /* the old leader failed and is back, but another one leads */
 	struct basis found;   /* before the step */
 	struct verdict data;
+	/* bases besides the remembered ones whose writes some members never get */
+	struct basis uncopied[TWIN_MAX_REPLICAS + 2];
+	uint32_t nuncopied;
 };
 
 static struct sight *sight_of(struct judging *h)
@@ -1523,7 +1529,7 @@ static set close_gaps(const struct judging *h, struct shard_condition *g)
 		struct basis *b = &g->remembered[i];
 		set gap = gap_of(h->s, b, 0), closed = gap & given;
 
-		if (!gap || evaluate_if_moved(h->s, b, (struct remains){g->present, live, 0, 0}).data != DATA_SAFE)
+		if (!gap || !b->is_safe)
 			continue;
 		if (size_of(voters(&b->config) & ~gap & live & ~h->sc.blank) < h->s->sem->min_fragments)
 			closed = 0;
@@ -1705,9 +1711,6 @@ static void lose_unflushed_writes(const struct shard_facts *s, struct shard_cond
 	g->now.old |= without_unflushed_writes(s, &g->now, killed, restarted);
 	for (uint32_t i = 0; i < g->nrivals; i++)
 		g->rivals[i].old |= without_unflushed_writes(s, &g->rivals[i], killed, restarted);
-	/* remembered losses can't be recovered from these replicas */
-	for (uint32_t i = 0; i < g->nremembered; i++)
-		g->remembered[i].old |= without_unflushed_writes(s, &g->remembered[i], killed, restarted);
 }
 
 /*
@@ -1736,7 +1739,7 @@ static void begin_step(const struct shard_facts *s, struct shard_condition *g, s
 			b->followers &= up;
 
 		b->electorate_then = b->config.electorate;
-		b->filled = 0;
+		b->filled = b->senders = 0;
 		leave_electorate(s, b, drained & ~g->down & g->serving);
 	}
 }
@@ -1805,7 +1808,8 @@ static bool restore_backup(const struct shard_step_input *t, struct shard_condit
 	/* the restored state replaces all remembered losses */
 	g->nremembered = 0;
 	g->stuck = false; /* a restore overrides a freezing dependency, like an accept */
-	g->final = twin_worst_of(g->final, (struct verdict){DATA_BACKUP, t->s->sem->backup_interval});
+	g->final = total_loss(g, verdict_of_backups(t->s, g, sc->present), (struct verdict){DATA_SAFE, 0}, 0);
+	g->last_copies = 0;
 	return true;
 }
 
@@ -1933,7 +1937,8 @@ static void force_recovery(struct judging *h, struct shard_condition *g, const s
 static bool elects_early(const struct judging *h, const struct basis *b)
 {
 	set live = h->v.r.sight.live;
-	bool decided = h->s->sem->coordinator == COORDINATOR_DECIDES && h->s->sem->has_leader;
+	bool promotes_any = h->s->sem->unclean == UNCLEAN_VOTERS && !h->v.r.sight.left.no_writes;
+	bool decided = (h->s->sem->coordinator == COORDINATOR_DECIDES || promotes_any) && h->s->sem->has_leader;
 
 	return h->answers.writes == AVAILABLE_NO && (twin_elects(h->s) || decided) && h->s->sem->failover != FAILOVER_OPERATOR
 	       && !has(live, b->leader) && !is_frozen(h->s, &h->v.r.sight) && (decided || has_votes(h->s, &h->v.r, &b->config))
@@ -1977,6 +1982,7 @@ static void evaluate_and_elect(struct judging *h, struct shard_condition *g)
 		h->answers = unclean;
 		h->accepted = false; /* another side of a partition goes on */
 	}
+	h->unclean |= h->sc.elected_stale;
 	b->fallback = h->answers.fallback;
 	h->elected_early = elects_early(h, b);
 	if (h->answers.writes == AVAILABLE_NO && !h->elected_early)
@@ -2016,24 +2022,122 @@ static set find_lost_members(struct judging *h)
 	return twin_elects(h->s) ? gone | ~h->v.r.sight.live : ~(set)0;
 }
 
-static struct remains remains_of(const struct judging *h, const struct shard_condition *g)
+/* Returns whether members that come back later drop the writes that the shard lacks now. */
+static bool overwrites(const struct judging *h)
 {
-	return (struct remains){g->present, h->v.r.sight.live, 0, h->verdict.leader};
+	bool merges = semantics_write_alone(h->s->sem) && h->before.write_set & h->v.r.sight.live & ~h->sc.blank;
+
+	return h->accepted || h->unclean || h->elected_early
+	       || (h->s->sem->discards_side && h->answers.writes != AVAILABLE_NO && !merges);
 }
 
-/* All data was overwritten, so only a backup is left. This is final. */
-static struct verdict evaluate_overwritten(const struct judging *h, struct shard_condition *g)
+static struct remains remains_of(const struct judging *h, const struct shard_condition *g)
 {
-	bool backup = h->sc.present & in_role(&h->before.config, ROLE_BACKUP);
+	const struct basis *b = &h->before;
+	struct remains r = {g->present, h->v.r.sight.live, 0, h->verdict.leader, 0, verdict_of_backups(h->s, g, g->present)};
 
-	for (uint32_t i = 0; i < g->nremembered; i++) {
-		g->final = twin_worst_of(g->final, evaluate_data(h->s, &g->remembered[i], remains_of(h, g)));
-		g->if_moved = twin_worst_of(g->if_moved, evaluate_if_moved(h->s, &g->remembered[i], remains_of(h, g)));
-	}
+	if (!overwrites(h) || g->nrivals)
+		return r;
+	if (!h->s->sem->has_leader)
+		r.passed_over = ~r.live & ~leaving_senders(h->s, b, &h->sc, r.live & ~h->sc.blank);
+	else if (r.leader != b->leader || g->nremembered || has(b->old & current_members(b), r.leader))
+		r.passed_over = ~r.live;
+	return r;
+}
+
+/* Evaluates the writes of a basis, and remembers them. */
+static struct verdict judge_basis(const struct judging *h, struct shard_condition *g, struct basis b,
+                                  struct remains r, bool is_new)
+{
+	const struct semantics *sem = h->s->sem;
+	set holding = current_members(&b) & ~b.passed;
+
+	b.old &= current_members(&b);
+	/* a leader that is back after a crash leads on from its own disk */
+	if (sem->has_leader && sem->min_fragments == 1 && !twin_elects(h->s) && r.leader == b.leader
+	    && has(h->sc.live & b.old, b.leader) && (!sem->crashes_count || overwrites(h)))
+		b.old |= holding;
+	b.gone = (b.gone | g->empty) & holding;
+	struct verdict moved = evaluate_if_moved(h->s, &b, r);
+
+	g->if_moved = twin_worst_of(g->if_moved, moved);
+	b.is_new = is_new;
+	b.has_gap = gap_of(h->s, &b, 0);
+	b.is_safe = moved.data == DATA_SAFE;
+	remember(g, b);
+	return evaluate_data(h->s, &b, r);
+}
+
+/* Evaluates remembered writes again, because replicas may have come back with them, or failed. */
+static struct verdict judge_earlier(const struct judging *h, struct shard_condition *g, struct remains r,
+                                    duration *ret_ended)
+{
+	const uint32_t n = g->nremembered;
+	uint32_t periods[MAX_REMEMBERED];
+	duration longest[MAX_REMEMBERED] = {0};
+	struct verdict worst = {DATA_SAFE, 0};
+
 	g->nremembered = 0;
-	g->final = twin_worst_of(g->final, backup ? (struct verdict){DATA_BACKUP, h->s->sem->backup_interval}
-	                                          : (struct verdict){DATA_LOST, DURATION_NONE});
-	return g->final;
+	for (uint32_t i = 0; i < n; i++) {
+		const struct basis b = g->remembered[i];
+		const struct verdict loss = judge_basis(h, g, b, r, false);
+		uint32_t first = 0;
+
+		periods[i] = loss.data < DATA_BACKUP ? b.period : 0;
+		while (periods[first] != periods[i])
+			first++;
+		longest[first] = duration_max(longest[first], loss.rpo);
+		worst = twin_worst_of(worst, (struct verdict){loss.data, periods[i] ? 0 : loss.rpo});
+	}
+	for (uint32_t i = 0; i < n; i++)
+		*ret_ended = duration_add(*ret_ended, periods[i] ? longest[i] : 0);
+	for (uint32_t i = 0; i < h->nuncopied; i++)
+		worst = twin_worst_of(worst, judge_basis(h, g, h->uncopied[i], r, false));
+	return worst;
+}
+
+static void make_loss_final(const struct judging *h, struct shard_condition *g)
+{
+	const bool only_elected = h->elected_early && !h->accepted && !h->unclean;
+	uint32_t kept = 0;
+
+	g->final = h->data;
+	g->final_if_moved = g->if_moved;
+	ARRAY_EACH(b, g->remembered, g->nremembered)
+		if (b->is_safe && ((only_elected && !b->is_new) || gap_of(h->s, b, 0)))
+			g->remembered[kept++] = *b;
+	g->nremembered = kept;
+}
+
+/* Nothing limits what a minority of the voters lacks. */
+static struct verdict with_loss_of_minority(const struct judging *h, struct shard_condition *g, struct verdict step)
+{
+	const struct semantics *sem = h->s->sem;
+	const struct config *c = &g->now.config;
+	set candidates = in_role(c, ROLE_VOTER) | (sem->force_keeps_data ? in_role(c, ROLE_FOLLOWER) : 0);
+	bool is_left = h->answers.writes == AVAILABLE_NO && semantics_need_majority(sem) && sem->min_fragments
+	               && h->v.r.sight.live & candidates && !has_votes(h->s, &h->v.r, c);
+	bool with_empty = h->answers.writes != AVAILABLE_NO && h->sc.blank && twin_elects(h->s) && !h->overwritten
+	                  && !h->started_empty;
+
+	if (!h->minority && !is_left && !with_empty)
+		return step;
+	if (g->if_moved.data != DATA_SAFE)
+		g->if_moved.rpo = DURATION_NONE;
+	if (step.data == DATA_SAFE && !(h->minority && sem->restart == RESTART_COMPONENT))
+		return step;
+	return twin_worst_of(step, (struct verdict){DATA_RECENT_LOST, DURATION_NONE});
+}
+
+/* After a start without data, the older data is only on the backups of that time. */
+static void judge_last_copies(struct judging *h, struct shard_condition *g)
+{
+	const struct verdict unbounded = {DATA_BACKUP, DURATION_NONE};
+
+	if (g->last_copies && !(g->last_copies & ~g->empty))
+		g->final = twin_worst_of(g->final, unbounded);
+	if (g->last_copies && !(g->last_copies & g->present))
+		h->data = twin_worst_of(h->data, unbounded);
 }
 
 /* `then` has the sides before the step. */
@@ -2046,7 +2150,7 @@ static void evaluate_loss(struct judging *h, struct shard_condition *g, struct b
 	uint32_t old = h->before.leader;
 	bool wrote_alone = twin_quorums_of(h->s, h->before.fallback)->ack_rule == ACK_LEADER && h->verdict.leader != old;
 	set outrun = h->outrun || (wrote_alone && !has(h->sc.live & ~h->sc.blank, old)) ? only(old) : 0;
-	duration unnoticed = wrote_alone && has(h->sc.live & ~sight_of(h)->reach, old) ? h->s->sem->detect : 0;
+	duration unnoticed = wrote_alone && has(h->sc.live & ~sight_of(h)->reach, old) ? h->s->sem->step_down : 0;
 
 	h->handed_over = g->caught_up & h->sc.present & ~h->before.old & (forsakes ? only(h->verdict.leader) : ~(set)0);
 	then[0].handed_over = h->handed_over;
@@ -2057,16 +2161,124 @@ static void evaluate_loss(struct judging *h, struct shard_condition *g, struct b
 		h->data = g->final;
 		return;
 	}
+	struct remains all = remains_of(h, g), own = all;
+	duration ended = 0;
+	const struct verdict remembered = judge_earlier(h, g, all, &ended);
+
 	if (h->overwritten || h->started_empty) {
-		h->data = evaluate_overwritten(h, g);
-		g->final_if_moved = g->if_moved;
+		h->data = total_loss(g, with_loss_of_minority(h, g, all.backups), remembered, ended);
+		g->last_copies |= in_role(&g->now.config, ROLE_BACKUP);
+		g->nremembered = 0;
+		make_loss_final(h, g);
 		return;
 	}
-	struct remains step = remains_of(h, g);
 	if (forsakes)
-		step.forsaken = find_lost_members(h) | outrun;
-	h->data = evaluate_all_data(h->s, g, then, step, unnoticed, h->minority,
-	                            by_hand || (leads && writes));
+		own.forsaken = find_lost_members(h) | outrun;
+	struct verdict step = judge_basis(h, g, then[0], own, true);
+
+	if (step.data != DATA_SAFE)
+		step.rpo = unnoticed == DURATION_NONE ? duration_max(step.rpo, h->s->sem->detect)
+		                                      : duration_add(step.rpo, unnoticed);
+	for (uint32_t i = 1; i <= g->nrivals; i++)
+		step = twin_worst_of(step, judge_basis(h, g, then[i], all, true));
+	h->data = total_loss(g, with_loss_of_minority(h, g, step), remembered, ended);
+	if (overwrites(h))
+		make_loss_final(h, g);
+}
+
+/* Returns the members that have changed since a remembered basis. */
+static set changed_since(const struct shard_facts *s, const struct shard_condition *g, const struct basis *b)
+{
+	const struct basis *now = &g->now;
+	struct config then = b->config;
+	set changed = (b->write_set ^ now->write_set) | (b->followers ^ now->followers)
+	              | (b->old ^ (now->old & current_members(now))) | (b->gone & ~(g->empty & ~now->filled));
+
+	then.electorate = b->electorate_then;
+	changed |= twin_electorate(s, &then) ^ twin_electorate(s, &now->config);
+	for (uint32_t i = 0; i < s->n; i++)
+		if (then.roles[i] != now->config.roles[i])
+			changed |= only(i);
+	return b->fallback == now->fallback ? changed : ~(set)0;
+}
+
+/* Returns whether the current sides stand for the writes of a remembered basis, too. */
+static bool is_covered(const struct judging *h, const struct shard_condition *g, struct basis b, set senders)
+{
+	const bool idle = (b.is_new || h->s->sem->has_leader) && h->answers.writes == AVAILABLE_NO;
+	set holders = b.passed, changed = changed_since(h->s, g, &b);
+
+	if (!b.is_safe || gap_of(h->s, &b, 0))
+		return false;
+	if (b.is_new || h->v.r.q->ack_rule == ACK_INSYNC || h->s->sem->returns_without != WITHOUT_WRITES || h->t->completes)
+		holders |= senders;
+	if (idle && !(changed & ~h->v.r.sight.live & ~g->now.filled) && twin_fills_others(h->s, &g->now, h->v.r.sight.live))
+		holders |= h->v.r.sight.live;
+	b.moved = true;
+	return (idle && !changed) || have_all_writes(h->s, &b, holders & ~b.gone, b.old);
+}
+
+static bool lasts(const struct judging *h, const struct shard_condition *g, const struct basis *b)
+{
+	ARRAY_EACH(rival, g->rivals, g->nrivals)
+		if (!rival->wrote && rival->write_set == b->write_set && rival->followers == b->followers
+		    && (rival->old & current_members(rival)) == b->old)
+			return true;
+	return !g->now.senders && !changed_since(h->s, g, b) && b->old == (h->found.old & current_members(b));
+}
+
+static bool is_repeated(const struct judging *h, const struct shard_condition *g, struct basis b)
+{
+	if (!lasts(h, g, &b))
+		return false;
+	ARRAY_EACH(other, g->remembered, g->nremembered)
+		if (other->period && other->period <= h->t->step && other->write_set == b.write_set
+		    && other->followers == b.followers && other->old == b.old && other->passed == b.passed
+		    && other->gone == b.gone)
+			return true;
+	return false;
+}
+
+/* Returns whether fewer members acknowledge a write than it takes to read it. */
+static bool always_loses(const struct shard_facts *s, struct basis b)
+{
+	b.electorate_then = b.config.electorate;
+	return s->sem->min_fragments > 1 && twin_quorums_of(s, b.fallback)->ack_rule != ACK_INSYNC
+	       && !each_subset_keeps_enough(s, &b, ~(set)0);
+}
+
+/* Notes who has passed remembered writes on, and who lacks the new ones. */
+static void settle_writes(const struct judging *h, struct shard_condition *g)
+{
+	const struct semantics *sem = h->s->sem;
+	set senders = g->now.senders, settled = h->v.r.sight.live | g->now.filled;
+	const uint32_t nremembered = g->nremembered;
+	const bool begins_period = h->answers.writes != AVAILABLE_NO && !always_loses(h->s, g->now);
+
+	for (uint32_t i = 0; i < g->nrivals; i++)
+		senders |= g->rivals[i].senders;
+	ARRAY_EACH(b, g->remembered, nremembered)
+		if (begins_period && !b->period && !is_repeated(h, g, *b))
+			b->period = h->t->step + 1;
+	g->nremembered = 0;
+	ARRAY_EACH(b, g->remembered, nremembered) {
+		if (sem->min_fragments == 1 && sem->returns_without != WITHOUT_WRITES)
+			b->passed |= senders & current_members(b) & ~b->gone;
+		if (!is_covered(h, g, *b, senders))
+			remember(g, *b);
+	}
+	if (g->now.senders && begins_period)
+		g->earlier = g->final.rpo;
+	g->gap_writers = 0;
+	if (h->answers.writes == AVAILABLE_NO)
+		return;
+	set writers = (settled | (senders & h->sc.live)) & members_with(&g->now.config, ACKNOWLEDGES)
+	              & twin_electorate(h->s, &g->now.config);
+
+	if (!sem->has_leader && (sem->keeps_gaps || sem->min_fragments > 1) && writers & ~g->now.write_set
+	    && size_of(writers) >= sem->min_fragments)
+		g->gap_writers = writers;
+	g->missed = in_role(&g->now.config, ROLE_BACKUP) & (g->outcome.split ? ~(set)0 : ~settled);
 }
 
 /*
@@ -2112,7 +2324,6 @@ static void settle_step(struct judging *h, struct shard_condition *g)
 	judged.settled = g->now;
 	if (h->answers.writes != AVAILABLE_NO)
 		g->unsynced &= ~(h->v.r.sight.live | g->now.filled);
-	g->outcome.incomplete = (uint16_t)size_of(h->s->sem->returns_without == WITHOUT_VOTE ? g->waiting | g->behind : close_gaps(h, g));
 	if (g->outcome.reads == AVAILABLE_NO && answers_while_waiting(h, g))
 		g->outcome.reads = AVAILABLE_STALE;
 	g->outcome.rto = rto_of(h, &g->now);
@@ -2126,6 +2337,8 @@ static void settle_step(struct judging *h, struct shard_condition *g)
 	if (h->answers.writes != AVAILABLE_NO)
 		find_split(&f, g, &before, judged, h->elsewhere);
 	leave_fallback(h->s, &g->now, &h->v.r);
+	settle_writes(h, g);
+	g->outcome.incomplete = (uint16_t)size_of(h->s->sem->returns_without == WITHOUT_VOTE ? g->waiting | g->behind : close_gaps(h, g));
 }
 
 /*
@@ -2262,9 +2475,31 @@ static void note_handover(const struct shard_facts *s, struct shard_condition *g
 	uint32_t leader = g->now.leader;
 	set current = (g->now.write_set | g->now.followers) & members_with(&g->now.config, IS_COPY);
 
-	if (s->sem->has_leader && s->sem->handover != HANDOVER_LOSSY && !g->nrivals && has(g->running & sc->drained, leader))
+	if (s->sem->has_leader && s->sem->handover != HANDOVER_LOSSY && !g->nrivals
+	    && has(g->running & sc->drained & ~(g->now.old & current_members(&g->now)), leader))
 		g->caught_up |= current & g->running & sc->present & sc->from[leader].reach & ~only(leader);
 	g->caught_up &= ~g->empty;
+}
+
+static void add_uncopied(struct judging *h, struct basis b)
+{
+	b.electorate_then = b.config.electorate;
+	h->uncopied[h->nuncopied++] = b;
+}
+
+/* Lists the last writes of members with a gap, and of the sides in case they meet. */
+static void list_uncopied(struct judging *h, const struct shard_condition *g, set crashed)
+{
+	struct basis with_gap = g->now;
+
+	with_gap.write_set = g->gap_writers;
+	with_gap.old = h->s->sem->flush ? crashed : 0;
+	if (g->gap_writers)
+		add_uncopied(h, with_gap);
+	if (h->s->sem->returns_without != WITHOUT_WRITES || h->s->sem->discards_side)
+		return;
+	for (uint32_t i = 0; i <= g->nrivals; i++)
+		add_uncopied(h, i ? g->rivals[i - 1] : g->now);
 }
 
 void shard_step(const struct shard_step_input *t, struct shard_condition *g)
@@ -2287,13 +2522,18 @@ void shard_step(const struct shard_step_input *t, struct shard_condition *g)
 	h.united = !g->nrivals;
 	h.cold = !(h.sc.up & ~g->down);
 	h.stayed = (g->running | g->drained) & ~(s->sem->crashes_count ? t->rebooted : 0);
+	list_uncopied(&h, g, (g->running & h.killed) | t->restarted);
 	lose_unflushed_writes(s, g, (g->running & h.killed) | t->restarted,
 	                      another_leads(&h, g) ? 0 : t->restarted & h.sc.live);
 	g->present = h.sc.present;
 	begin_step(s, g, h.sc.drained, h.sc.up & ~h.sc.unserved);
 	twin_pause(s, g, &h.sc);
+	const uint32_t nrivals = g->nrivals;
+
 	if (g->nrivals)
 		end_split(t, g, &h.sc);
+	if (g->nrivals == nrivals)
+		h.nuncopied = g->gap_writers != 0;
 	h.leads_empty = s->sem->empty == EMPTY_LEADS && leader_returned_empty(s, g, &h.sc);
 	if (h.leads_empty) {
 		count_as_live(s, &h.sc, only(g->now.leader));
@@ -2326,6 +2566,7 @@ void shard_step(const struct shard_step_input *t, struct shard_condition *g)
 	g->stuck = h.v.r.stuck && !h.restored; /* a restore overrides the freeze */
 	evaluate_and_elect(&h, g);
 	h.verdict = g->now;
+	h.sc.leaving = h.sc.drained & h.served;
 	if (!h.restored && !h.accepted)
 		list_holders(s, g);
 	else
@@ -2333,6 +2574,7 @@ void shard_step(const struct shard_step_input *t, struct shard_condition *g)
 	h.answers.reads = limited_by_returns(s, g, &g->now.config, h.v.r.sight.live, h.answers);
 	note_deposed(&h, g);
 	evaluate_loss(&h, g, then);
+	judge_last_copies(&h, g);
 	g->outcome = (struct outcome){
 		.writes = (uint8_t)h.answers.writes,
 		.reads = (uint8_t)h.answers.reads,

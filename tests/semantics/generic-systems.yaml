@@ -362,3 +362,51 @@
   run: whatif FILE kill m1 then kill n1 --format json
   exit: 0
   groups: [{service: db, name: db, writes: 'no', reads: 'yes'}]
+
+- name: multi-master-writes-that-were-never-copied
+  why: The last writes of n1 never reached n2.
+  yaml: |
+    faultline: 1
+    levels: [node]
+    topology: [n1, n2, n3, n4, n5, n6]
+    services:
+      db: {system: multi-master, replicas: [n1, n2]}
+  run: whatif FILE kill n1 then isolate n2 then heal n1 then kill n1 --format json
+  exit: 0
+  groups: [{service: db, name: db, data: tail}]
+
+- name: an-interrupted-backup-has-no-bound
+  why: Writes went on while the backup was down.
+  yaml: |
+    faultline: 1
+    levels: [node]
+    topology: [n1, n2, n3, n4, n5, n6]
+    services:
+      db: {system: single, replicas: [n1, {at: n2, role: backup}]}
+  run: whatif FILE kill n2 then kill n1 then heal n2 --format json
+  exit: 0
+  groups: [{service: db, name: db, data: backup, rpo_s: null}]
+
+- name: a-minority-can-lack-any-amount
+  why: A majority does not wait for the other voters.
+  yaml: |
+    faultline: 1
+    levels: [node]
+    topology: [n1, n2, n3, n4, n5, n6]
+    services:
+      db: {system: zookeeper, replicas: [n1, n2, n3]}
+  run: whatif FILE kill n1 n2 --format json
+  exit: 0
+  groups: [{service: db, name: db, data: tail, rpo_s: null}]
+
+- name: losses-of-two-failures-add-up
+  why: Each node takes its own last second with it.
+  yaml: |
+    faultline: 1
+    levels: [node]
+    topology: [n1, n2, n3]
+    services:
+      db: {system: multi-master, replicas: [n1, n2, n3]}
+  run: whatif FILE kill n1 then kill n2 --format json
+  exit: 0
+  groups: [{service: db, name: db, rpo_s: 2}]

@@ -330,3 +330,15 @@
   run: can FILE drain n1
   exit: 0
   text: ['pauses: +11 s', stepDown]
+
+- name: an-empty-member-elects-a-stale-one
+  why: It lost 32.7 s of majority writes in the lab.
+  yaml: |
+    faultline: 1
+    levels: [node]
+    topology: [n1, n2, n3]
+    services:
+      db: {system: mongodb, replicas: [n1, n2, n3]}
+  run: whatif FILE kill n3 then kill n1 then kill n2 and replace n2 then heal n3 then heal --format json
+  exit: 0
+  groups: [{service: db, name: db, data: stale, rpo_s: null}]

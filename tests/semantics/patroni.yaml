@@ -544,3 +544,55 @@
   run: whatif FILE drain n1 --format json
   exit: 0
   groups: [{service: db, name: db, data: safe, rto_s: 8}]
+
+- name: patroni-promotes-a-stale-member
+  why: check_timeline is off by default, so the former primary leads again (patroni 2175).
+  yaml: |
+    faultline: 1
+    levels: [node]
+    topology: [n1, n2, n3, n4, n5, n6]
+    services:
+      etcd: {system: etcd, replicas: [n4, n5, n6]}
+      db: {system: patroni, replicas: [n1, n2], needs: [etcd]}
+  run: whatif FILE kill n1 then kill n2 then heal n1 then heal n2 --format json
+  exit: 0
+  groups: [{service: db, name: db, writes: "yes", rpo_s: null}]
+
+- name: patroni-checks-the-timeline
+  why: With check_timeline, a member that missed a failover is skipped (patroni/ha.py).
+  yaml: |
+    faultline: 1
+    levels: [node]
+    topology: [n1, n2, n3, n4, n5, n6]
+    services:
+      etcd: {system: etcd, replicas: [n4, n5, n6]}
+      db: {system: patroni, check_timeline: true, replicas: [n1, n2], needs: [etcd]}
+  run: whatif FILE kill n1 then kill n2 then heal n1 --format json
+  exit: 0
+  groups: [{service: db, name: db, writes: "no"}]
+
+- name: patroni-promotes-a-stale-member-on-the-same-timeline
+  why: check_timeline says nothing about a standby that only missed writes.
+  yaml: |
+    faultline: 1
+    levels: [node]
+    topology: [n1, n2, n3, n4, n5, n6]
+    services:
+      etcd: {system: etcd, replicas: [n4, n5, n6]}
+      db: {system: patroni, check_timeline: true, replicas: [n1, n2], needs: [etcd]}
+  run: whatif FILE kill n2 then kill n1 then heal n2 --format json
+  exit: 0
+  groups: [{service: db, name: db, writes: "yes", rpo_s: null}]
+
+- name: patroni-sync-promotes-no-stale-member
+  why: In synchronous mode, only the last primary and its standby may lead (patroni/ha.py).
+  yaml: |
+    faultline: 1
+    levels: [node]
+    topology: [n1, n2, n3, n4, n5, n6]
+    services:
+      etcd: {system: etcd, replicas: [n4, n5, n6]}
+      db: {system: patroni, synchronous_mode: true, replicas: [n1, n2], needs: [etcd]}
+  run: whatif FILE kill n1 then kill n2 then heal n1 --format json
+  exit: 0
+  groups: [{service: db, name: db, writes: "no"}]

@@ -507,3 +507,39 @@
   run: whatif FILE drain n1 and kill n2 then heal n2 and replace n1 --format json
   exit: 0
   groups: [{service: db, name: db, data: stale}]
+
+- name: cloudnative-pg-promotes-a-stale-instance
+  why: An instance that was shut down first and starts first is promoted.
+  yaml: |
+    faultline: 1
+    levels: [node]
+    topology: [n1, n2, n3, n4, n5, n6]
+    services:
+      db: {system: cloudnative-pg, replicas: [n1, n2, n3]}
+  run: whatif FILE drain n3 then drain n1 n2 then heal n3 then heal --format json
+  exit: 0
+  groups: [{service: db, name: db, data: stale, rpo_s: null}]
+
+- name: cloudnative-pg-without-failover-quorum
+  why: failoverQuorum is off by default, so the last instance is promoted without the newest commits.
+  yaml: |
+    faultline: 1
+    levels: [node]
+    topology: [n1, n2, n3, n4, n5, n6]
+    services:
+      db: {system: cloudnative-pg, number: 1, replicas: [n1, n2, n3]}
+  run: whatif FILE kill n1 n2 then heal --format json
+  exit: 0
+  groups: [{service: db, name: db, data: tail}]
+
+- name: cloudnative-pg-with-failover-quorum
+  why: The failover waits for an instance with every commit.
+  yaml: |
+    faultline: 1
+    levels: [node]
+    topology: [n1, n2, n3, n4, n5, n6]
+    services:
+      db: {system: cloudnative-pg, number: 1, failoverQuorum: true, replicas: [n1, n2, n3]}
+  run: whatif FILE kill n1 n2 then heal n2 --format json
+  exit: 0
+  groups: [{service: db, name: db, data: safe}]

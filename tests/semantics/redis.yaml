@@ -802,3 +802,68 @@
   run: whatif FILE kill n1 n2 n3 then heal --format json
   exit: 0
   groups: [{service: db, name: db, data: tail, rpo_s: 1}]
+
+- name: restarted-sentinels-skip-the-replicas
+  why: These have been disconnected for more than ten times down-after-milliseconds (redis 5677).
+  yaml: |
+    faultline: 1
+    levels: [node]
+    topology: [n1, n2, n3, n4, n5, n6]
+    services:
+      sentinels: {system: redis-sentinels, replicas: [n4, n5, n6]}
+      db: {system: redis-sentinel, replicas: [n1, n2, n3], needs: [sentinels]}
+  run: whatif FILE kill n4 n5 n6 then kill n1 then heal n4 n5 n6 --format json
+  exit: 0
+  groups: [{service: db, name: db, writes: "no"}]
+
+- name: sentinels-that-restart-in-turn-skip-the-replicas
+  why: The last one that saw the primary fail forgets that, too.
+  yaml: |
+    faultline: 1
+    levels: [node]
+    topology: [n1, n2, n3, n4, n5, n6]
+    services:
+      sentinels: {system: redis-sentinels, replicas: [n4, n5, n6]}
+      db: {system: redis-sentinel, replicas: [n1, n2, n3], needs: [sentinels]}
+  run: whatif FILE kill n4 n5 then kill n1 then kill n6 then heal n4 then heal n5 --format json
+  exit: 0
+  groups: [{service: db, name: db, writes: "no"}]
+
+- name: a-sentinel-that-stayed-up-fails-over
+  why: It adds the time since the primary failed to the limit (sentinelSelectSlave).
+  yaml: |
+    faultline: 1
+    levels: [node]
+    topology: [n1, n2, n3, n4, n5, n6]
+    services:
+      sentinels: {system: redis-sentinels, replicas: [n4, n5, n6]}
+      db: {system: redis-sentinel, replicas: [n1, n2, n3], needs: [sentinels]}
+  run: whatif FILE kill n4 n5 then kill n1 then heal n4 n5 --format json
+  exit: 0
+  groups: [{service: db, name: db, writes: "yes"}]
+
+- name: an-operator-promotes-a-skipped-replica
+  why: REPLICAOF NO ONE needs no Sentinel.
+  yaml: |
+    faultline: 1
+    levels: [node]
+    topology: [n1, n2, n3, n4, n5, n6]
+    services:
+      sentinels: {system: redis-sentinels, replicas: [n4, n5, n6]}
+      db: {system: redis-sentinel, replicas: [n1, n2, n3], needs: [sentinels]}
+  run: whatif FILE kill n4 n5 n6 n1 then heal n4 n5 n6 then accept db --format json
+  exit: 0
+  groups: [{service: db, name: db, writes: "yes"}]
+
+- name: an-isolated-redis-primary-writes-until-max-lag
+  why: It lost 10.5 s in the lab, although the Sentinels noticed after 5 s.
+  yaml: |
+    faultline: 1
+    levels: [node]
+    topology: [n1, n2, n3, n4, n5, n6]
+    services:
+      sentinels: {system: redis-sentinels, replicas: [n4, n5, n6]}
+      db: {system: redis-sentinel, min-replicas-to-write: 1, down-after-milliseconds: 5000, replicas: [n1, n2, n3], needs: [sentinels]}
+  run: whatif FILE isolate n1 --format json
+  exit: 0
+  groups: [{service: db, name: db, rpo_s: 13}]

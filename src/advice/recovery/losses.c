@@ -28,7 +28,8 @@ struct recovery_loss loss_of_recovery_action(enum recovery_action recovery_actio
 {
 	const bool has_own_data = sem->min_fragments && sem->data_in != DATA_IN_NEEDS;
 	const bool is_old = after->data == before->final_data && after->rpo == before->rpo &&
-	                    after->step_data == DATA_SAFE && !after->restored;
+	                    after->step_data == DATA_SAFE && before->step_data != DATA_LOST &&
+	                    !after->restored;
 
 	if (!is_old && after->data != DATA_SAFE)
 		return loss_of_data(after->data,

@@ -374,6 +374,8 @@ static const char *implied_words(const struct semantics *s, const struct behavio
 		return "not set";
 	if (member == &s->detect_member && s->detect_member == s->detect)
 		return "not set";
+	if (member == &s->step_down && s->step_down == s->detect)
+		return "not set";
 	return member == &s->discards_side && s->has_leader ? key->preset : NULL;
 }
 

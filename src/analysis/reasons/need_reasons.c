@@ -74,6 +74,13 @@ void list_more_needs(struct reason_list *list)
 
 /* ---- requests ---- */
 
+static enum reason_kind reason_for_no_failover(const struct semantics *sem)
+{
+	if (sem->failover == FAILOVER_OPERATOR || sem->never_promotes == NEVER_NOBODY)
+		return REASON_MANUAL_LEADER;
+	return sem->never_promotes == NEVER_UNWATCHED ? REASON_UNWATCHED : REASON_OLD_TIMELINE;
+}
+
 void list_blocking_needs(struct reason_list *list, bool with_writes)
 {
 	const struct shard_why *why = list->why;
@@ -138,7 +145,7 @@ void list_blocked_decision(struct reason_list *list, bool lacks_votes)
 	struct reason reason = {0};
 
 	if (why->frozen_stop && !why->need_freezes) {
-		add_reason(list, REASON_MANUAL_LEADER);
+		add_reason(list, reason_for_no_failover(sem));
 		return;
 	}
 	if (!why->frozen_stop)

@@ -182,7 +182,7 @@ static bool is_like(const struct shard_state *c, uint16_t i, uint16_t j)
 {
 	for (uint32_t p = 0; p < c->npending; p++)
 		if (c->pending[p].members[i] != c->pending[p].members[j] ||
-		    c->pending[p].replaced[i] != c->pending[p].replaced[j])
+		    c->pending[p].fates[i] != c->pending[p].fates[j])
 			return false;
 	return c->faults[i] == c->faults[j] && c->config.members[i] == c->config.members[j] &&
 	       (!c->unready || c->unready[i] == c->unready[j]) &&
@@ -372,7 +372,7 @@ static bool same_state(const struct shard_state *states, const struct sorted_pla
 		return true;
 	if (is_ordered(a) || is_ordered(b) || a->npending != b->npending ||
 	    a->final_data != b->final_data || a->final_rpo != b->final_rpo ||
-	    a->final_data_if_moved != b->final_data_if_moved ||
+	    a->earlier_rpo != b->earlier_rpo || a->final_data_if_moved != b->final_data_if_moved ||
 	    a->final_rpo_if_moved != b->final_rpo_if_moved ||
 	    a->blocked_by_freeze != b->blocked_by_freeze || a->election != b->election ||
 	    a->config.fallback != b->config.fallback || a->config.wrote != b->config.wrote ||
@@ -387,7 +387,8 @@ static bool same_state(const struct shard_state *states, const struct sorted_pla
 			return false;
 		for (uint32_t p = 0; p < a->npending; p++)
 			if (a->pending[p].members[k] != b->pending[p].members[l] ||
-			    a->pending[p].replaced[k] != b->pending[p].replaced[l] ||
+			    a->pending[p].fates[k] != b->pending[p].fates[l] ||
+			    a->pending[p].period != b->pending[p].period ||
 			    a->pending[p].fallback != b->pending[p].fallback)
 				return false;
 	}
@@ -616,6 +617,8 @@ void add_placement_outcome(struct outcome *all, const struct outcome *one)
 	all->fallback |= one->fallback;
 	all->split |= one->split;
 	all->overwritten |= one->overwritten;
+	all->side_discarded |= one->side_discarded;
+	all->final_rpo = duration_max(all->final_rpo, one->final_rpo);
 	all->rpo = duration_max(all->rpo, one->rpo);
 	all->rpo_if_moved = duration_max(all->rpo_if_moved, one->rpo_if_moved);
 	if (duration_max(all->rto, one->rto) != all->rto) {

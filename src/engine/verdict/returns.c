@@ -19,8 +19,8 @@ static bool lacks_writes(const struct config *pending, uint16_t i)
 {
 	const uint8_t member = pending->members[i];
 
-	return member_info(member)->acknowledges &&
-	       (!(member & MEMBER_IN_SYNC) || pending->replaced[i]);
+	return (member_info(member)->acknowledges || member_info(member)->holds_live_copy) &&
+	       (!member_is_current(member) || pending->fates[i] == FATE_REPLACED);
 }
 
 static bool keeps_writes_apart(const struct shard_class *k)
@@ -85,7 +85,7 @@ static void close_gap(struct eval *ev, uint32_t p)
 		    !(was_refilled(ev, i) || is_completed_by_operator(ev, i)))
 			continue;
 		ev->pending_members[p][i] |= MEMBER_IN_SYNC;
-		ev->pending_replaced[p][i] = false;
+		ev->pending_fates[p][i] = FATE_HELD;
 		ev->completed |= !was_refilled(ev, i);
 	}
 }
@@ -138,8 +138,8 @@ static void open_gap_below_rebuild(struct eval *ev)
 void settle_returns(struct eval *ev)
 {
 	open_gap_below_rebuild(ev);
-	for (uint32_t p = 0; p < ev->npending; p++)
-		if (ev->pending_is_safe[p])
+	for (uint32_t p = 0; keeps_writes_apart(ev->class) && p < ev->npending; p++)
+		if (ev->pending_status[p].is_safe)
 			close_gap(ev, p);
 	if (ev->class->sem->stale != STALE_SYNCED || ev->writes == AVAILABLE_NO)
 		return;
@@ -152,8 +152,8 @@ bool is_incomplete(const struct eval *ev, uint16_t i)
 {
 	if (ev->class->sem->returns_without == WITHOUT_VOTE)
 		return ev->unready[i] & UNREADY_WAITING;
-	for (uint32_t p = 0; p < ev->npending; p++)
-		if (ev->pending_is_safe[p] && is_live(ev->faults_settled, i) &&
+	for (uint32_t p = 0; keeps_writes_apart(ev->class) && p < ev->npending; p++)
+		if (ev->pending_status[p].is_safe && is_live(ev->faults_settled, i) &&
 		    lacks_writes(&ev->pending[p], i))
 			return true;
 	return false;

@@ -150,6 +150,11 @@ static inline bool member_in_electorate(uint8_t member)
 {
 	return member_info(member)->votes && !(member & (MEMBER_NONVOTING | MEMBER_LEAVING));
 }
+/* Returns whether it keeps up with the writes: it is in sync, or follows asynchronously. */
+static inline bool member_is_current(uint8_t member)
+{
+	return member & (MEMBER_IN_SYNC | MEMBER_ASYNC);
+}
 static inline bool member_acknowledges(uint8_t member)
 {
 	return member_info(member)->acknowledges && member_in_electorate(member);

@@ -142,13 +142,6 @@ void mark_unflushed_members(const struct eval *ev, uint16_t leader, uint8_t *mem
 	}
 }
 
-void mark_replaced_members(const struct eval *ev, const uint8_t *members, uint8_t *replaced)
-{
-	for (uint16_t i = 0; i < ev->class->n; i++)
-		if ((members[i] & MEMBER_IN_SYNC) && (ev->unready[i] & UNREADY_EMPTY))
-			replaced[i] = true;
-}
-
 /* ---- members that leave the electorate ---- */
 
 /* Returns whether the replica was up before the step, from the view of the side. */

@@ -36,6 +36,13 @@
 
 #define NO_VIEWPOINT UINT16_MAX
 
+/* What has become of the writes that a member got under an earlier configuration. */
+enum fate {
+	FATE_HELD,      /* they are on its disk */
+	FATE_REPLACED,  /* that disk was wiped */
+	FATE_PASSED_ON, /* a later configuration has copied them, so the member no longer matters */
+};
+
 /* The configuration of a shard, or of one side of a split brain. */
 struct config {
 	uint16_t leader;        /* index in listed order; also set while it is down */
@@ -45,12 +52,10 @@ struct config {
 	bool wrote;             /* it accepted writes; only set if remembers_writes() */
 	/* with `wrote` in a partition, the replica whose view was used; otherwise NO_VIEWPOINT */
 	uint16_t viewpoint;
+	/* pending writes of one period share a number; it is 0 until later writes are accepted */
+	uint8_t period;
 	const uint8_t *members; /* [n] */
-	/*
-	 * [n] in a pending loss, else NULL: whether each replica was replaced, and so has only later
-	 * writes
-	 */
-	const uint8_t *replaced;
+	const uint8_t *fates;   /* [n] enum fate if its writes are pending; otherwise NULL */
 };
 
 /* Returns whether the next step depends on config.wrote. If not, it stays false to save states. */
@@ -109,8 +114,13 @@ typedef uint16_t note_set;
 #define NOTE_UNSYNCED 64u /* with `stale: synced`: has had no leader since it started */
 #define NOTE_DEPOSED 128u /* led until a partition cut it off, and the others replaced it */
 #define NOTE_ABORTED 256u /* with `restart: clean`: was drained while its coordinator was missing */
+#define NOTE_BACKUP_MISSED 512u /* a backup that was down or cut off while writes went on */
+#define NOTE_INELIGIBLE 1024u /* a failover skips it: see `never_promotes` */
+#define NOTE_LAST_COPY 2048u /* a backup of data that the shard has started again without */
+/* it acknowledges new writes, and so does a member that is out of sync, because it has a gap */
+#define NOTE_WRITES_WITH_GAP 4096u
 /* Notes that don't keep a replica from starting, so that an operator doesn't clear them. */
-#define LASTING_NOTES (NOTE_CAUGHT_UP | NOTE_UNSYNCED | NOTE_DEPOSED)
+#define LASTING_NOTES (NOTE_CAUGHT_UP | NOTE_UNSYNCED | NOTE_DEPOSED | NOTE_BACKUP_MISSED)
 
 /* The outcome in the healthy state, which the status is compared with. */
 struct baseline {
@@ -140,6 +150,7 @@ struct shard_state {
 	bool uncommitted;                  /* with `stale: committed`: its last writes were hidden */
 	uint8_t election;                  /* enum election: what the next leader waits for */
 	duration final_rpo, final_rpo_if_moved;
+	duration earlier_rpo; /* the part of final_rpo from before its last writes; new losses add to it */
 	const uint8_t *faults;             /* [n] GONE_* bits because of marks and dependencies */
 	const uint8_t *unready;            /* [n] UNREADY_* bits, or NULL */
 	const note_set *notes;             /* [n] NOTE_* bits, or NULL */
@@ -165,6 +176,7 @@ struct shard_state {
 #define REPLICA_STOPPED 4u   /* its copy of the shard is stopped */
 #define REPLICA_HEALED 8u    /* healed, so a stopped copy starts again */
 #define REPLICA_COMPLETED 16u /* an operator gives it what it lacks: see `returns_without` */
+#define REPLICA_UNWATCHED 32u /* all members of its coordinator are down: see `never_promotes` */
 
 /* The input of a step for one shard. */
 struct step_input {
@@ -262,6 +274,11 @@ struct eval {
 	bool leader_lagged;                     /* the new leader was stale */
 	/* members whose writes are discarded; they count as killed */
 	bool writes_discarded[MAX_REPLICAS];
+	bool overwrites_others; /* the shard goes on, and members drop other writes when they return */
+	bool is_passed_over[MAX_REPLICAS];      /* the leader goes on without its recent writes */
+	bool resynced;          /* the reported side accepts writes, and its members have caught up */
+	bool begins_period;     /* later losses are of other writes than the present ones */
+	bool passes_on[MAX_REPLICAS];           /* a side that accepts writes copies what it has */
 
 	/* split brain */
 	bool split;                             /* another side accepts writes, too */
@@ -281,8 +298,11 @@ struct eval {
 	enum data_verdict final_data, final_data_if_moved;
 	duration final_rpo, final_rpo_if_moved;
 	struct config pending[MAX_PENDING];     /* after the step */
-	uint8_t *pending_members[MAX_PENDING], *pending_replaced[MAX_PENDING]; /* memory for them */
-	bool pending_is_safe[MAX_PENDING]; /* nothing is lost; it is only kept because of has_gap() */
+	uint8_t *pending_members[MAX_PENDING], *pending_fates[MAX_PENDING]; /* memory for them */
+	struct pending_status {
+		bool is_safe;                       /* none of its writes is missing now */
+		bool is_new;                        /* it was in force until this step */
+	} pending_status[MAX_PENDING];
 	uint32_t npending;
 	struct outcome outcome;
 
@@ -393,8 +413,6 @@ bool stayed_up(const struct eval *ev, uint16_t i);
  * `leader` leads these members.
  */
 void mark_unflushed_members(const struct eval *ev, uint16_t leader, uint8_t *members);
-/* Sets replaced[i] for the members that were in sync, and are empty now. */
-void mark_replaced_members(const struct eval *ev, const uint8_t *members, uint8_t *replaced);
 /* Removes drained members from the electorate. `members` belong to the side. */
 void mark_leaving_members(const struct eval *ev, const struct config *side, uint8_t *members);
 
@@ -514,6 +532,8 @@ struct criteria criteria_of_side(const struct eval *ev, const struct evaluated_s
 
 /* Counts the replicas with data that are up, without backups. */
 uint32_t live_copies(const struct eval *ev);
+/* Returns whether voters with data are up, but not the majority that writes need. */
+bool only_minority_is_left(const struct eval *ev);
 /* Carries out `restore` if the shard has stopped and a backup helps. Then sets ev->restored. */
 void restore(struct eval *ev);
 /* Carries out `accept`: an operator continues with the surviving replicas, if that is needed. */
@@ -555,12 +575,31 @@ void evaluate_durability(struct eval *ev);
 /* Adds the writes that a split brain will discard. Call it after sides_find_split(). */
 void add_split_losses(struct eval *ev);
 
+/* ---- pending_writes.c ---- */
+
+/* Forgets the pending writes that have been passed on. Call it after the shard has settled. */
+void settle_pending_writes(struct eval *ev);
+
+/* ---- permanence.c ---- */
+
+/* Sets `final_data`, `final_rpo` and `lost_for_good` of the outcome. Overwrites `trial`. */
+void find_permanent_loss(const struct eval *ev, struct eval *trial, struct outcome *o);
+
+/* ---- protocols/ineligible_members.c ---- */
+
+/* Returns whether the leader is down, and a failover skips every member that is up. */
+bool lacks_eligible_member(const struct eval *ev);
+/* Updates NOTE_INELIGIBLE. Call it after the shard has settled. */
+void note_ineligible_members(struct eval *ev);
+
 /* ---- settle.c: what a shard does by itself after the step ---- */
 
 /* Chooses the next leader if the shard accepts writes, or if it has the votes for it. */
 void transfer_leadership(struct eval *ev);
 /* Re-replicates replicas that are up, and leaves the fallback mode if possible. */
 void settle_shard(struct eval *ev);
+/* Returns whether member i shuts down cleanly, and first sends its writes to one that stays. */
+bool sends_before_shutdown(const struct eval *ev, const uint8_t *members, uint16_t i);
 /* Re-replicates all replicas that the viewpoint reaches. `ret_settled` gets their faults. */
 void resync_replicas(struct eval *ev, uint8_t *members, uint8_t *ret_settled);
 /* Removes members from the electorate that left it in this step. */

@@ -40,15 +40,14 @@ static struct state *later_than(const struct state *now)
 /*
  * Returns whether the step ends one side of a split brain, so that its writes are lost permanently.
  */
-static bool ends_a_side(const struct state *now, const struct state *after, const struct state *later, uint32_t shard)
+static bool ends_a_side(const struct state *now, const struct state *after, uint32_t shard)
 {
-	struct shard_why then = {0}, otherwise = {0};
+	struct shard_why then = {0};
 
 	if (!state_outcome(now, shard)->split)
 		return false;
 	state_why(after, shard, &then);
-	state_why(later, shard, &otherwise);
-	return then.final_data > otherwise.final_data;
+	return then.sides_met || then.side_stopped_writing;
 }
 
 static bool loses_data(const struct state *now, const struct state *after,
@@ -56,7 +55,7 @@ static bool loses_data(const struct state *now, const struct state *after,
 {
 	return state_outcome(after, shard)->data > state_outcome(now, shard)->data ||
 	       state_outcome(after, shard)->step_data > state_outcome(later, shard)->step_data ||
-	       ends_a_side(now, after, later, shard);
+	       ends_a_side(now, after, shard);
 }
 
 /* Shorter pauses aren't reported. The limit is the service's RTO, or 10 s without one. */

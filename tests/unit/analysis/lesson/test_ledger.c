@@ -51,7 +51,8 @@ static const char *find_hidden_loss(const struct ledger *l, const struct shard_l
 {
 	const struct outcome *o = state_outcome(l->state, sl->shard);
 
-	if ((o->final_data != DATA_SAFE) != (count_fate(sl, WRITE_LOST, 0) > 0))
+	/* the ledger only marks the writes of a split brain once the losing side is known */
+	if (!o->split && (o->final_data != DATA_SAFE) != (count_fate(sl, WRITE_LOST, 0) > 0))
 		return "they differ about a permanent loss";
 	if (o->data != o->final_data && !o->split && !count_fate(sl, WRITE_OFFLINE, 0))
 		return "writes are at risk, but none is offline";

@@ -1,0 +1,313 @@
+/* pending_writes - remembers writes until they are passed on or lost: see durability_p.h */
+#include <string.h>
+
+#include "engine/verdict/durability_p.h"
+
+/* ---- before the shard settles ---- */
+
+static bool is_same_config(const struct config *a, const struct config *b, uint16_t n)
+{
+	return a->leader == b->leader && a->fallback == b->fallback &&
+	       !memcmp(a->members, b->members, n) && !memcmp(a->fates, b->fates, n);
+}
+
+/* A gap that lasts for several periods is kept once. */
+static void keep_pending(struct eval *ev, struct config config, struct pending_status status)
+{
+	for (uint32_t p = 0; p < ev->npending; p++)
+		if (is_same_config(&ev->pending[p], &config, ev->class->n) &&
+		    (ev->pending[p].period == config.period ||
+		     (status.is_safe && ev->pending_status[p].is_safe && has_gap(ev->class, &config)))) {
+			ev->pending_status[p].is_new &= status.is_new;
+			ev->pending_status[p].is_safe &= status.is_safe;
+			return;
+		}
+	if (ev->npending == MAX_PENDING)
+		return;
+	config.members = memmove(ev->pending_members[ev->npending], config.members, ev->class->n);
+	config.fates = memmove(ev->pending_fates[ev->npending], config.fates, ev->class->n);
+	ev->pending_status[ev->npending] = status;
+	ev->pending[ev->npending++] = config;
+}
+
+/* Returns whether the leader is back after a crash, and leads on without asking the others. */
+static bool resumes_from_own_disk(const struct eval *ev, const struct config *config)
+{
+	const struct semantics *sem = ev->class->sem;
+
+	return sem->has_leader && sem->min_fragments == 1 && !semantics_elect_leader(sem) &&
+	       ev->leader == config->leader && is_live(ev->faults_real, ev->leader) &&
+	       (config->members[ev->leader] & MEMBER_LOST_UNFLUSHED) &&
+	       (!sem->crashes_count || ev->overwrites_others);
+}
+
+/* Marks the members that lose the writes of a configuration in this step. */
+static void mark_losses(const struct eval *ev, const struct config *config, uint8_t *members,
+                        uint8_t *fates)
+{
+	const bool all_lose_unflushed = resumes_from_own_disk(ev, config);
+
+	for (uint16_t i = 0; i < ev->class->n; i++) {
+		members[i] = config->members[i];
+		fates[i] = config->fates ? config->fates[i] : FATE_HELD;
+		if (!member_is_current(members[i]) || fates[i] != FATE_HELD)
+			continue;
+		if (ev->unready[i] & UNREADY_EMPTY)
+			fates[i] = FATE_REPLACED;
+		if (all_lose_unflushed)
+			members[i] |= MEMBER_LOST_UNFLUSHED;
+	}
+}
+
+static struct data_loss evaluate_and_keep(struct eval *ev, struct config config,
+                                          const bool *writes_discarded, bool is_new)
+{
+	uint8_t members[ev->class->n], fates[ev->class->n];
+
+	mark_losses(ev, &config, members, fates);
+	config = (struct config){
+		.leader = config.leader, .fallback = config.fallback, .viewpoint = NO_VIEWPOINT,
+		.period = config.period, .members = members, .fates = fates,
+	};
+	const struct data_loss if_moved = config_loss(ev, &config, writes_discarded, true);
+
+	keep_pending(ev, config, (struct pending_status){if_moved.verdict == DATA_SAFE, is_new});
+	if (if_moved.verdict == DATA_SAFE)
+		return if_moved;
+	include_loss(&ev->data_if_moved, &ev->rpo_if_moved, if_moved);
+	return config_loss(ev, &config, writes_discarded, false);
+}
+
+/* The writes were acknowledged by the electorate from before the step. */
+struct data_loss pending_add_side(struct eval *ev, const struct config *side,
+                                  const bool *writes_discarded)
+{
+	uint8_t members[ev->class->n];
+	struct config config = *side;
+
+	for (uint16_t i = 0; i < ev->class->n; i++)
+		members[i] =
+			(side->members[i] | (ev->empty_voter[i] & MEMBER_IN_SYNC)) & (uint8_t)~MEMBER_LEAVING;
+	config.members = members;
+	return evaluate_and_keep(ev, config, writes_discarded, true);
+}
+
+static void add_earlier(struct eval *ev, const struct config *config, struct data_loss *worst)
+{
+	include_loss(&worst->verdict, &worst->rpo, evaluate_and_keep(ev, *config, NULL, false));
+}
+
+/* Without a leader, a member that lacks older writes still acknowledges new ones. */
+static void add_writes_with_gap(struct eval *ev, struct data_loss *worst)
+{
+	uint8_t members[ev->class->n];
+	struct config config = ev->before->config;
+	bool some = false;
+
+	for (uint16_t i = 0; ev->before->notes && i < ev->class->n; i++) {
+		const bool wrote = ev->before->notes[i] & NOTE_WRITES_WITH_GAP;
+
+		members[i] = config.members[i] & (uint8_t)~(MEMBER_IN_SYNC | MEMBER_LOST_UNFLUSHED);
+		members[i] |= wrote ? MEMBER_IN_SYNC : 0;
+		some |= wrote;
+	}
+	if (!some)
+		return;
+	mark_unflushed_members(ev, config.leader, members);
+	config.members = members;
+	add_earlier(ev, &config, worst);
+}
+
+/* In a system with gaps, the sides of a split brain don't copy each other when they meet. */
+static void add_merged_sides(struct eval *ev, struct data_loss *worst)
+{
+	const struct shard_state *before = ev->before;
+
+	if (ev->nother_sides == before->nother_sides || ev->class->sem->discards_side ||
+	    ev->class->sem->returns_without != WITHOUT_WRITES)
+		return;
+	add_earlier(ev, &before->config, worst);
+	ARRAY_EACH(side, before->other_sides, before->nother_sides)
+		add_earlier(ev, side, worst);
+}
+
+/* Members have flushed these writes long ago, so a crash takes no more of them. */
+struct pending_loss pending_add_earlier(struct eval *ev)
+{
+	struct pending_loss all = {{DATA_SAFE, 0}, 0};
+	duration by_period[MAX_PENDING + 1] = {0};
+
+	ARRAY_EACH(earlier, ev->before->pending, ev->before->npending) {
+		const struct data_loss loss = evaluate_and_keep(ev, *earlier, NULL, false);
+		const uint8_t period = loss.verdict < DATA_BACKUP ? earlier->period : 0;
+
+		include_loss(&all.open.verdict, &by_period[period], loss);
+	}
+	for (uint32_t period = 1; ev->before->npending && period <= MAX_PENDING; period++)
+		all.ended_rpo = duration_add(all.ended_rpo, by_period[period]);
+	all.open.rpo = by_period[0];
+	add_writes_with_gap(ev, &all.open);
+	add_merged_sides(ev, &all.open);
+	if (ev->npending == MAX_PENDING) /* some may have been forgotten */
+		all.ended_rpo = DURATION_NONE;
+	return all;
+}
+
+void pending_forget_overwritten(struct eval *ev)
+{
+	const uint32_t npending = ev->npending;
+	const bool only_elected = ev->elected_early && !ev->recovery_forced;
+
+	ev->npending = 0;
+	for (uint32_t p = 0; p < npending; p++) {
+		const struct pending_status status = ev->pending_status[p];
+
+		if (status.is_safe &&
+		    ((only_elected && !status.is_new) || has_gap(ev->class, &ev->pending[p])))
+			keep_pending(ev, ev->pending[p], status);
+	}
+}
+
+/* ---- after it has settled ---- */
+
+/* Fragments can only be passed on together, and a system with gaps copies nothing by itself. */
+static void mark_passed_on(struct eval *ev, uint32_t p)
+{
+	const struct semantics *sem = ev->class->sem;
+
+	if (sem->min_fragments != 1 || sem->returns_without == WITHOUT_WRITES)
+		return;
+	for (uint16_t i = 0; i < ev->class->n; i++)
+		if (ev->passes_on[i] && member_is_current(ev->pending_members[p][i]) &&
+		    ev->pending_fates[p][i] == FATE_HELD)
+			ev->pending_fates[p][i] = FATE_PASSED_ON;
+}
+
+/* Returns whether the shard still has this configuration, at least for the members that are down. */
+static bool is_in_force(const struct eval *ev, const struct config *config, bool only_down)
+{
+	for (uint16_t i = 0; i < ev->class->n; i++) {
+		const bool refilled = config->fates[i] == FATE_REPLACED && !(ev->unready[i] & UNREADY_EMPTY);
+
+		if (only_down && is_live(ev->faults_settled, i))
+			continue;
+		if (config->members[i] != ev->members[i] || refilled)
+			return false;
+	}
+	return config->fallback == ev->fallback;
+}
+
+/*
+ * Returns whether the current configurations cover these writes. In a shard that has accepted none
+ * since, it is enough that the running members have them, because only these fill others.
+ */
+static bool is_covered(const struct eval *ev, const struct config *config,
+                       struct pending_status status)
+{
+	const bool is_latest = status.is_new || ev->class->sem->has_leader;
+	const bool is_idle = is_latest && ev->writes == AVAILABLE_NO;
+	const bool fills = is_idle && fills_without_quorum(ev->class, ev->members, ev->faults) &&
+	                   is_in_force(ev, config, true);
+	const bool is_delivered = status.is_new || ev->quorums->ack_rule == ACK_INSYNC ||
+	                          ev->class->sem->returns_without != WITHOUT_WRITES;
+	bool holders[ev->class->n];
+
+	if (!status.is_safe || has_gap(ev->class, config))
+		return false;
+	if (is_idle && is_in_force(ev, config, false))
+		return true;
+	for (uint16_t i = 0; i < ev->class->n; i++)
+		holders[i] = config->fates[i] == FATE_PASSED_ON ||
+		             (ev->passes_on[i] && (is_delivered || is_completed_by_operator(ev, i))) ||
+		             (fills && is_live(ev->faults, i));
+	return config_is_held_by(ev, config, holders);
+}
+
+static bool acknowledges_now(const struct eval *ev, uint16_t i)
+{
+	return ev->writes != AVAILABLE_NO && member_acknowledges(ev->members[i]) &&
+	       (is_live(ev->faults_settled, i) || (ev->passes_on[i] && is_live(ev->faults_real, i)));
+}
+
+static void note_writes_with_gap(struct eval *ev)
+{
+	const struct semantics *sem = ev->class->sem;
+	uint32_t acknowledging = 0, with_gap = 0;
+
+	if (sem->has_leader || (!sem->keeps_gaps && sem->min_fragments < 2))
+		return;
+	for (uint16_t i = 0; i < ev->class->n; i++) {
+		acknowledging += acknowledges_now(ev, i);
+		with_gap += acknowledges_now(ev, i) && !(ev->members[i] & MEMBER_IN_SYNC);
+	}
+	for (uint16_t i = 0; i < ev->class->n; i++) {
+		ev->notes[i] &= (note_set)~NOTE_WRITES_WITH_GAP;
+		if (with_gap && acknowledging >= sem->min_fragments && acknowledges_now(ev, i))
+			ev->notes[i] |= NOTE_WRITES_WITH_GAP;
+	}
+}
+
+/* Returns whether writes are acknowledged on too few fragments to be read, even without a failure. */
+static bool always_loses_writes(const struct eval *ev)
+{
+	const struct vote_scope scope = {ev->class, ev->quorum_levels, ev->members};
+	const struct quorums *q = ev->quorums_after;
+	uint8_t all[ev->class->n];
+
+	if (ev->class->sem->min_fragments < 2 || q->ack_rule == ACK_INSYNC)
+		return false;
+	memset(all, true, ev->class->n);
+	return q->ack_rule == ACK_LEADER ||
+	       quorum_may_keep_fewer(&scope, &q->ack, all, ev->class->sem->min_fragments);
+}
+
+/* Returns whether a side still has this configuration, so that the next step evaluates it again. */
+static bool lasts(const struct eval *ev, const struct config *config)
+{
+	ARRAY_EACH(side, ev->other_sides, ev->nother_sides)
+		if (!side->accepts_writes && !memcmp(side->members, config->members, ev->class->n))
+			return true;
+	return !ev->resynced && is_in_force(ev, config, false) &&
+	       !memcmp(ev->before->config.members, config->members, ev->class->n);
+}
+
+/* Returns whether these writes already count for a period that has ended. */
+static bool is_repeated(const struct eval *ev, const struct config *config)
+{
+	ARRAY_EACH(earlier, ev->before->pending, ev->before->npending)
+		if (earlier->period && is_same_config(earlier, config, ev->class->n))
+			return lasts(ev, config);
+	return false;
+}
+
+static uint8_t unused_period(const struct eval *ev)
+{
+	bool used[MAX_PENDING + 1] = {false};
+	uint8_t period = 1;
+
+	ARRAY_EACH(config, ev->pending, ev->npending)
+		used[config->period] = true;
+	while (period < MAX_PENDING && used[period])
+		period++;
+	return period;
+}
+
+void settle_pending_writes(struct eval *ev)
+{
+	const uint32_t npending = ev->npending;
+	const uint8_t period = unused_period(ev);
+
+	note_writes_with_gap(ev);
+	ev->begins_period = ev->writes != AVAILABLE_NO && !always_loses_writes(ev);
+	ev->npending = 0;
+	for (uint32_t p = 0; p < npending; p++) {
+		struct config config = ev->pending[p];
+
+		mark_passed_on(ev, p);
+		if (is_covered(ev, &config, ev->pending_status[p]))
+			continue;
+		if (ev->begins_period && !config.period && !is_repeated(ev, &config))
+			config.period = period;
+		keep_pending(ev, config, ev->pending_status[p]);
+	}
+}

@@ -1,0 +1,179 @@
+/* surviving_data - what is left of the writes of one configuration: see durability_p.h */
+#include "engine/verdict/before_step_p.h"
+#include "engine/verdict/durability_p.h"
+
+/* The remaining data of each replica. */
+struct surviving_data {
+	uint8_t present[MAX_REPLICAS];
+	uint8_t intact[MAX_REPLICAS];  /* present, and neither replaced nor passed over */
+	uint8_t same[MAX_REPLICAS];    /* intact, or a leader that has handed its writes over */
+	uint8_t flushed[MAX_REPLICAS]; /* the same, and without a loss of unflushed data */
+	uint8_t source[MAX_REPLICAS];  /* intact, and the shard can go on from its data */
+	const uint8_t *faults;
+	bool leader_has_all;           /* it is known, and has every write that was acknowledged */
+};
+
+static bool recent_writes_kept(const struct vote_scope *scope, const struct quorums *q,
+                               uint16_t leader, const struct surviving_data *data,
+                               const uint8_t *left)
+{
+	const struct shard_class *k = scope->class;
+	uint32_t enough = k->sem->min_fragments, kept = 0;
+
+	if (data->leader_has_all && left[leader])
+		return true;
+	if (q->ack_rule == ACK_EXPR)
+		return !quorum_may_keep_fewer(scope, &q->ack, left, enough);
+	if (q->ack_rule == ACK_LEADER)
+		return left[leader] >= enough;
+	for (uint16_t i = 0; i < k->n; i++)
+		kept += (scope->members[i] & MEMBER_IN_SYNC) && left[i];
+	return kept >= enough;
+}
+
+static bool had_older_writes(uint8_t member)
+{
+	return member_info(member)->holds_live_copy && member_is_current(member);
+}
+
+static bool older_writes_kept(const struct vote_scope *scope, const uint8_t *left)
+{
+	uint32_t kept = 0;
+
+	for (uint16_t i = 0; i < scope->class->n; i++)
+		kept += left[i] && had_older_writes(scope->members[i]);
+	return kept >= scope->class->sem->min_fragments;
+}
+
+/* Returns how far the best of these copies can be behind. */
+static duration lag_of_sources(const struct vote_scope *scope, const uint8_t *sources)
+{
+	const struct semantics *sem = scope->class->sem;
+	uint32_t flushed = 0;
+
+	if (!older_writes_kept(scope, sources))
+		return DURATION_NONE;
+	for (uint16_t i = 0; i < scope->class->n; i++)
+		flushed += sources[i] && had_older_writes(scope->members[i]) &&
+		           !(scope->members[i] & MEMBER_LOST_UNFLUSHED);
+	return flushed >= sem->min_fragments ? sem->lag : duration_max(sem->lag, sem->flush);
+}
+
+/*
+ * Returns whether the next leader gets the writes of a member that stayed up, because those that
+ * lost their unflushed data can't elect one alone.
+ */
+static bool needs_vote_of_survivor(const struct vote_scope *scope, const struct quorums *q,
+                                   const struct surviving_data *left)
+{
+	const struct shard_class *k = scope->class;
+	uint8_t faults[k->n];
+	const struct criteria others = {q, faults, 0, false};
+	bool some = false;
+
+	if (!semantics_elect_leader(k->sem))
+		return false;
+	for (uint16_t i = 0; i < k->n; i++) {
+		bool survives = is_live(left->faults, i) && left->flushed[i] &&
+		                (scope->members[i] & MEMBER_IN_SYNC) &&
+		                member_info(scope->members[i])->holds_live_copy;
+
+		faults[i] = survives ? GONE_DOWN : left->faults[i];
+		some |= survives;
+	}
+	return some && !has_votes(scope, &others);
+}
+
+static struct data_loss evaluate_surviving(const struct vote_scope *scope, const struct quorums *q,
+                                           uint16_t leader, const struct surviving_data *left)
+{
+	const struct shard_class *k = scope->class;
+	uint32_t min_fragments = k->sem->min_fragments, copies = 0, holders = 0, backups = 0;
+	struct data_loss loss;
+
+	for (uint16_t i = 0; i < k->n; i++) {
+		copies += left->present[i] && member_info(scope->members[i])->holds_live_copy;
+		backups += left->present[i] && member_role(scope->members[i]) == ROLE_BACKUP;
+		holders += left->present[i] && (scope->members[i] & MEMBER_IN_SYNC) &&
+		           member_info(scope->members[i])->holds_data;
+	}
+	const bool complete = older_writes_kept(scope, left->intact);
+
+	if (complete && recent_writes_kept(scope, q, leader, left, left->flushed))
+		return (struct data_loss){DATA_SAFE, 0};
+	if (holders < min_fragments && copies < min_fragments)
+		return (struct data_loss){backups ? DATA_BACKUP : DATA_LOST, DURATION_NONE};
+	loss.verdict = holders >= min_fragments ? DATA_RECENT_LOST : DATA_STALE;
+	loss.rpo = lag_of_sources(scope, left->source);
+	/* without a leader, nothing replaces what a copy that stayed up still has */
+	bool others_have = duration_max(loss.rpo, k->sem->flush) != loss.rpo &&
+	                   (!k->sem->has_leader || needs_vote_of_survivor(scope, q, left));
+	if (loss.verdict == DATA_RECENT_LOST && complete && !others_have &&
+	    recent_writes_kept(scope, q, leader, left, left->same))
+		loss.rpo = k->sem->flush;
+	return loss;
+}
+
+struct data_loss loss_since_backup(const struct eval *ev)
+{
+	struct data_loss loss = {DATA_LOST, DURATION_NONE};
+
+	for (uint16_t i = 0; i < ev->class->n; i++) {
+		if (ev->class->roles[i] != ROLE_BACKUP || !is_present(ev->faults_real, i) ||
+		    ev->empty_voter[i])
+			continue;
+		loss.verdict = DATA_BACKUP;
+		if (!(notes_before(ev->before, i) & NOTE_BACKUP_MISSED))
+			loss.rpo = ev->class->sem->backup_interval;
+	}
+	return loss;
+}
+
+static void find_surviving_data(const struct eval *ev, const struct config *config, uint16_t i,
+                                bool is_discarded, struct surviving_data *left)
+{
+	const bool is_gone = is_discarded && (config->members[i] & MEMBER_IN_SYNC);
+	const bool is_overwritten = is_discarded && ev->class->sem->has_leader && i != ev->leader;
+
+	left->present[i] = is_present(ev->faults, i) && !is_gone && !ev->empty_voter[i];
+	left->intact[i] = config->fates[i] == FATE_PASSED_ON ||
+	                  (left->present[i] && config->fates[i] == FATE_HELD && !ev->is_passed_over[i]);
+	left->source[i] = left->intact[i] && !is_overwritten;
+	left->same[i] = left->intact[i];
+	left->flushed[i] = left->same[i] && !(config->members[i] & MEMBER_LOST_UNFLUSHED);
+}
+
+struct data_loss config_loss(const struct eval *ev, const struct config *config,
+                             const bool *writes_discarded, bool moved)
+{
+	const struct semantics *sem = ev->class->sem;
+	const struct vote_scope scope = {ev->class, ev->quorum_levels, config->members};
+	struct surviving_data left;
+
+	left.leader_has_all = !moved && sem->has_leader && sem->min_fragments == 1 &&
+	                      (config->members[config->leader] & MEMBER_IN_SYNC);
+	left.faults = ev->faults;
+	for (uint16_t i = 0; i < ev->class->n; i++)
+		find_surviving_data(ev, config, i, writes_discarded && writes_discarded[i], &left);
+	if (writes_discarded && ev->handed_over && sem->min_fragments == 1)
+		left.same[config->leader] = left.flushed[config->leader] = true;
+	const struct data_loss loss =
+		evaluate_surviving(&scope, quorums_of(ev->class, config->fallback), config->leader, &left);
+
+	return loss.verdict == DATA_BACKUP ? loss_since_backup(ev) : loss;
+}
+
+bool config_is_held_by(const struct eval *ev, const struct config *config, const bool *holders)
+{
+	const struct vote_scope scope = {ev->class, ev->quorum_levels, config->members};
+	struct surviving_data left;
+
+	left.leader_has_all = false;
+	for (uint16_t i = 0; i < ev->class->n; i++) {
+		left.intact[i] = holders[i] && config->fates[i] != FATE_REPLACED;
+		left.flushed[i] = left.intact[i] && !(config->members[i] & MEMBER_LOST_UNFLUSHED);
+	}
+	return older_writes_kept(&scope, left.intact) &&
+	       recent_writes_kept(&scope, quorums_of(ev->class, config->fallback), config->leader,
+	                          &left, left.flushed);
+}

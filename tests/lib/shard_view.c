@@ -1,0 +1,191 @@
+/* shard_view - asks the engine who serves and who copies from whom: see shard_view.h */
+#include "lib/shard_view.h"
+
+#include "engine/engine_p.h"
+#include "model/service.h"
+
+/* What the engine has decided for one side in a step. */
+struct decision {
+	const uint8_t *before, *members; /* MEMBER_* bytes before the step, and after it has settled */
+	uint16_t old_leader, leader, viewpoint;
+	bool fallback, accepts_writes;
+	bool is_forced;                  /* it goes on, even if writes still wait */
+};
+
+static holder_set with_bits(const struct eval *ev, const uint8_t *bytes, uint8_t bits)
+{
+	holder_set set = 0;
+
+	for (uint16_t i = 0; bytes && i < ev->class->n; i++)
+		if (bytes[i] & bits)
+			set |= 1u << i;
+	return set;
+}
+
+static holder_set with_role(const struct eval *ev, enum role role)
+{
+	holder_set set = 0;
+
+	for (uint16_t i = 0; i < ev->class->n; i++)
+		if (ev->class->roles[i] == role)
+			set |= 1u << i;
+	return set;
+}
+
+static holder_set reached_by(const struct eval *ev, uint16_t viewpoint)
+{
+	holder_set set = 0;
+
+	for (uint16_t i = 0; i < ev->class->n; i++)
+		if (viewpoint == NO_VIEWPOINT || reaches(ev, viewpoint, i))
+			set |= 1u << i;
+	return set;
+}
+
+static holder_set running_replicas(const struct eval *ev)
+{
+	const uint8_t unready = (uint8_t)~(UNREADY_FAILED_EARLIER | UNREADY_FORGOT);
+
+	return ~with_bits(ev, ev->faults_marked, UINT8_MAX) & ~with_bits(ev, ev->unready, unready);
+}
+
+static bool satisfies(const struct eval *ev, const struct decision *d, const struct expr *e, holder_set set)
+{
+	const struct vote_scope scope = {ev->class, ev->quorum_levels, d->members};
+	uint8_t have[WRITES_MAX_REPLICAS];
+
+	for (uint32_t i = 0; i < WRITES_MAX_REPLICAS; i++)
+		have[i] = set >> i & 1;
+	return quorum_availability(&scope, e, have) != AVAILABLE_NO;
+}
+
+static void find_acknowledgers(const struct eval *ev, const struct decision *d, holder_set up, struct side_view *side)
+{
+	const struct quorums *q = quorums_of(ev->class, d->fallback);
+	holder_set able = 0;
+
+	for (uint16_t i = 0; i < ev->class->n; i++)
+		if (member_acknowledges(d->members[i]))
+			able |= up & 1u << i;
+	if (q->ack_rule == ACK_LEADER)
+		side->may_acknowledge[1u << d->leader] = true;
+	if (q->ack_rule == ACK_INSYNC)
+		side->may_acknowledge[side->leader ? able & with_bits(ev, d->members, MEMBER_IN_SYNC) : able] = true;
+	for (holder_set set = able; set && q->ack_rule == ACK_EXPR; set = (set - 1) & able)
+		side->may_acknowledge[set] = (set & side->leader) == side->leader && satisfies(ev, d, &q->ack, set);
+}
+
+/*
+ * An election compares the logs of all members, and so does a failover among those that acknowledge
+ * writes. Any other leader continues from its own data, and from a predecessor that is still there.
+ */
+static holder_set find_sources(const struct eval *ev, const struct decision *d, holder_set up)
+{
+	const struct semantics *sem = ev->class->sem;
+	const holder_set in_sync = up & with_bits(ev, d->before, MEMBER_IN_SYNC), leader = up & 1u << d->leader;
+
+	if (ev->overwritten)
+		return 0;
+	if (!sem->has_leader)
+		return sem->discards_side && in_sync ? in_sync : up;
+	if (!leader)
+		return fills_without_quorum(ev->class, d->members, ev->faults) ? in_sync : 0;
+	if (sem->min_fragments > 1 || semantics_elect_leader(sem))
+		return up;
+	if (d->leader == d->old_leader || !(leader & in_sync))
+		return leader;
+	return sem->quorums.ack_rule == ACK_LEADER ? leader | (in_sync & 1u << d->old_leader) : in_sync;
+}
+
+static void add_side(const struct eval *ev, const struct decision *d, struct shard_view *view)
+{
+	const struct semantics *sem = view->sem;
+	const holder_set reached = running_replicas(ev) & reached_by(ev, d->viewpoint);
+	const holder_set up = reached & ~view->backups & ~with_role(ev, ROLE_ARBITER);
+	const holder_set copies = up & ~with_role(ev, ROLE_WITNESS);
+	const holder_set following = copies & with_bits(ev, d->members, MEMBER_IN_SYNC | MEMBER_ASYNC);
+	const holder_set empty = view->wiped | with_bits(ev, ev->before->unready, UNREADY_EMPTY);
+	struct side_view *side = &view->sides[view->nsides++];
+
+	side->leader = sem->has_leader ? up & 1u << d->leader : 0;
+	side->accepts_writes = d->accepts_writes;
+	side->sources = find_sources(ev, d, up & ~empty);
+	side->receivers = copies;
+	side->catch_up = following;
+	side->backups = reached & view->backups & (d->accepts_writes ? ~0u : empty);
+	side->overwrites = (sem->has_leader || sem->discards_side) && (d->accepts_writes || d->is_forced);
+	if (sem->returns_without == WITHOUT_WRITES)
+		side->catch_up &= empty | with_bits(ev, ev->events, REPLICA_COMPLETED);
+	if (d->accepts_writes)
+		find_acknowledgers(ev, d, up, side);
+}
+
+static void add_sides(const struct eval *ev, struct shard_view *view)
+{
+	const struct decision reported = {
+		ev->members_before, ev->members, ev->config.leader, ev->leader, ev->viewpoint, ev->fallback,
+		ev->writes != AVAILABLE_NO, ev->recovery_forced || ev->elected_early,
+	};
+
+	add_side(ev, &reported, view);
+	ARRAY_EACH(r, ev->other_sides, ev->nother_sides) {
+		const struct decision other = {
+			r->members_before, r->members, r->config.leader, r->settled.leader, r->viewpoint, r->settled.fallback,
+			true, false,
+		};
+
+		if (view->nsides == WRITES_MAX_REPLICAS)
+			abort();
+		if (r->accepts_writes)
+			add_side(ev, &other, view);
+		else
+			view->nsides++; /* it keeps its writes, and copies nothing */
+	}
+	if (ev->recovery_forced && view->sem->returns_without != WITHOUT_WRITES)
+		view->sides->catch_up |= with_bits(ev, ev->members, MEMBER_IN_SYNC) & ~with_role(ev, ROLE_WITNESS);
+	if (!ev->restored)
+		return;
+	view->sides->sources = view->backups & ~view->killed;
+	view->sides->catch_up |= with_bits(ev, ev->members_before, MEMBER_IN_SYNC);
+	view->sides->overwrites = true;
+}
+
+/* The engine keeps a transition, with its events, through later steps that change nothing. */
+static holder_set killed_in_last_step(const struct state *s)
+{
+	const struct model *m = engine_model(state_engine(s));
+	holder_set set = 0;
+
+	if (!state_position(s))
+		return 0;
+	const struct step *step = state_step_at(s, state_position(s) - 1);
+
+	ARRAY_EACH(a, step->actions, step->nactions)
+		for (uint32_t i = 0; i < shard_size(m, 0); i++)
+			if (a->verb == VERB_KILL && a->place == shard_places(m, 0)[i])
+				set |= 1u << i;
+	return set;
+}
+
+void shard_view_read(const struct state *s, struct shard_view *ret)
+{
+	const struct eval *ev = transition_eval(state_engine(s), state_transition(s, 0));
+
+	*ret = (struct shard_view){.sem = ev->class->sem, .n = ev->class->n};
+	ret->backups = with_role(ev, ROLE_BACKUP);
+	ret->running = running_replicas(ev);
+	ret->killed = with_bits(ev, ev->faults_marked, GONE_LOST);
+	ret->drained = with_bits(ev, ev->faults_marked, GONE_DOWN) & ~ret->killed;
+	ret->restarted = with_bits(ev, ev->events, REPLICA_RESTARTED) & killed_in_last_step(s);
+	ret->wiped = with_bits(ev, ev->events, REPLICA_REPLACED) & killed_in_last_step(s);
+	if (ret->sem->empty == EMPTY_WIPES) /* these have copied an empty leader */
+		ret->wiped |= with_bits(ev, ev->unready, UNREADY_EMPTY) & ~ret->drained;
+	for (uint16_t i = 0; i < ev->class->n; i++)
+		ret->reach[i] = reached_by(ev, i);
+	add_sides(ev, ret);
+}
+
+uint32_t shard_view_state_number(const struct state *s)
+{
+	return state_engine(s)->transitions.at[state_transition(s, 0)].after;
+}
