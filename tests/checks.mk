@@ -58,6 +58,8 @@ readme: $(PROGRAM)
 judged: $(PROGRAM)
 	@$(call needs,/usr/bin/python3 -c 'import yaml',judged,/usr/bin/python3 or its module yaml is missing) \
 		$(TALLY) run lab-player tests/lab/test_play.py -q && $(TALLY) run judged tests/lab/rejudge.py $(PROGRAM) \
+		&& $(TALLY) run sequence-judge tests/lab/test_sequences.py -q \
+		&& $(TALLY) run judged-sequences tests/lab/sequence_records.py check $(PROGRAM) \
 		&& $(TALLY) run judged-kubernetes tests/lab/kubernetes/rejudge.py $(PROGRAM) \
 		&& $(TALLY) run procedures tests/lab/check_procedures.py $(PROGRAM)
 completion: $(PROGRAM)

@@ -215,6 +215,16 @@ class Cluster:
         """Writes log entries of 'size' bytes through a member, which leads if any does."""
         raise NotImplementedError
 
+    # ---- for failures in a row ----
+
+    def keys_on(self, member: str, shard: str) -> set[str]:
+        """The keys in a running member's own copy, whether or not it leads."""
+        raise NotImplementedError
+
+    def newest_leader(self, shard: str) -> str | None:
+        """The leader whose history the others will adopt."""
+        return self.leader_of(shard)
+
     # ---- for subclasses ----
 
     def on(self) -> list[str]:

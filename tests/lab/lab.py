@@ -5,6 +5,7 @@
     lab.py [--yes] [--current] play FILE [SCENARIO | ACTIONS...]
     lab.py [--random COUNT] [--seed SEED] forecast FILE...
     lab.py [--yes] unseen [SYSTEM...]
+    lab.py [--yes] sequences [SYSTEM...]
     lab.py [--yes] [--current] [--save] connect [SYSTEM...]
     lab.py [--yes] [--current] idle [SYSTEM...]
     lab.py [--yes] [--current] [--rounds COUNT] [--seed SEED] [--hosts addresses] restart [SYSTEM...]
@@ -38,6 +39,7 @@ import judge
 import packages
 import random_actions
 import recordings
+import sequence_records
 import systems
 import unseen
 import unseen_queue
@@ -359,6 +361,36 @@ def play_unseen(options: argparse.Namespace) -> None:
     print(f'Scenarios left to play: {len(list(unseen.waiting()))}')
 
 
+def play_sequences(options: argparse.Namespace) -> None:
+    """Plays each sequence of failures that has a forecast but no result."""
+    def placement_of(record: sequence_records.Record) -> Placement:
+        return recordings.placement_of(PROGRAM, json.dumps(record['placement']))
+
+    def begin(record: sequence_records.Record) -> None:
+        time.sleep(5)       # clusters need the most processor time while they start
+        record['starts'] += 1
+        sequence_records.save(record)
+
+    def play(record: sequence_records.Record) -> None:
+        cluster, logs = systems.cluster_for(placement_of(record)), f'{LOGS}/sequences/{record["name"]}'
+        [said, *_] = run_apart('sequence_play.py', logs, placement_of(record).path, ' then '.join(record['steps']))
+        if 'failed' in said:
+            print(f'{record["name"]}: {said["failed"]}; see {os.path.relpath(logs)}/play.log', flush=True)
+        else:
+            record.update(said, product=f'{cluster.product} {packages.version(cluster.package)}')
+
+    clusters = list(find(options.system[1:]).values())
+    waiting = [(record, cluster) for record in sequence_records.load() if not record['observed']
+               if (cluster := systems.cluster_for(placement_of(record))) in clusters]
+    packages.install({cluster for _, cluster in waiting}, options.yes)
+    end_at_once()
+    shares = [(record, Fraction(1, options.parallel or at_once(cluster))) for record, cluster in waiting]
+    for record in unseen_queue.side_by_side(shares, begin, play):
+        sequence_records.save(record)
+        print(sequence_records.describe(record, record['forecasts']['first']), flush=True)
+    sys.exit(not all(record['observed'] for record, _ in waiting))
+
+
 def compare(options: argparse.Namespace) -> None:
     clusters = find(options.system)
     packages.install(clusters.values(), options.yes)
@@ -455,7 +487,7 @@ def play_one(path: str, name: str, yes: bool) -> None:
 
 def main() -> None:
     parser = argparse.ArgumentParser(description='Plays failures on real clusters, and compares each step with the program.')
-    parser.add_argument('system', nargs='*', help='such as etcd or redis (default: all); or "play FILE [SCENARIO | ACTIONS]", or "connect [SYSTEM...]", or "idle [SYSTEM...]", or "restart [SYSTEM...]", or "recover [SYSTEM...]", or "forecast FILE...", or "unseen [SYSTEM...]"')
+    parser.add_argument('system', nargs='*', help='such as etcd or redis (default: all); or "play FILE [SCENARIO | ACTIONS]", or "connect [SYSTEM...]", or "idle [SYSTEM...]", or "restart [SYSTEM...]", or "recover [SYSTEM...]", or "forecast FILE...", or "unseen [SYSTEM...]", or "sequences [SYSTEM...]"')
     parser.add_argument('--yes', action='store_true', help='install missing packages without asking')
     parser.add_argument('--save', action='store_true', help='save the result for `faultline systems`')
     parser.add_argument('--random', type=int, default=2, metavar='COUNT', help='random scenarios for each file (default: 2)')
@@ -480,6 +512,8 @@ def main() -> None:
         forecast_unseen(options)
     elif options.system[:1] == ['unseen']:
         play_unseen(options)
+    elif options.system[:1] == ['sequences']:
+        play_sequences(options)
     elif options.system[:1] == ['connect']:
         read_all(options)
     elif options.system[:1] == ['idle']:

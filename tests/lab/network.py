@@ -160,6 +160,16 @@ class Machine:
                       *(f'filter add dev eth0 parent 1: protocol ip u32 match ip dst {address}/32 flowid 1:2' for address in self.throttled)):
             run('tc', '-n', self.name, *words.split())
 
+    def hold_back(self, others: list['Machine'], on: bool = True) -> None:
+        """Drops what the others send for a moment, independently of cuts. TCP sends it again if they are still up."""
+        for other in others:
+            run('ip', '-n', self.name, 'rule', 'add' if on else 'del', 'pref', '6', 'from', other.address, 'iif', 'eth0',
+                'blackhole')
+
+    def forget_unsent_data(self) -> None:
+        """From now on, the kernel soon gives up what killed programs haven't delivered, instead of sending it after `heal`."""
+        run('ip', 'netns', 'exec', self.name, 'sh', '-c', 'echo 1 >/proc/sys/net/ipv4/tcp_orphan_retries')
+
     def cut(self, other: 'Machine', on: bool = True) -> None:
         """Drops what the other machine sends to this one."""
         self.cuts ^= {other.name}

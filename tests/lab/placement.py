@@ -6,6 +6,8 @@ The lab has some keys of its own, at the top of a file:
     x-throttle: 1     `cut` leaves a link that is too slow for the writes, so a member falls behind
                       but stays up. The file gets no random scenarios
     x-power-loss: 1   a killed machine loses what isn't on its disk yet, except with `slow`
+    x-behind: {n2: 2, n3: 2.4}
+                      in sequences/: the seconds that these replicas lag when a failure strikes, unless they lead
     x-placement-groups: 16, x-megabytes: 24
                       the placement groups of each Ceph pool (default: 8), and the data in each
     x-hint-window, x-traces, x-conditional: see systems/cassandra.py

@@ -198,8 +198,8 @@ class Player:
             self.cluster.start(member)
 
     def replace(self, domains: list[str]) -> None:
-        if on := [member for member in self.members(domains) if member in self.cluster.on()]:
-            raise ValueError(f'only failed machines can be replaced: kill {" ".join(on)} first')
+        if set(self.members(domains)) & set(self.cluster.on()):
+            self.kill(domains)
         self.speed_up(domains)
         try:
             self.cluster.replace(self.turn_on(domains))

@@ -364,6 +364,14 @@ class Kafka(Cluster):
         if error := answer.get(timeout=5):
             raise kafka.KafkaException(error)
 
+    def keys_on(self, member: str, shard: str) -> set[str]:
+        """Reads the log files, because consumers get nothing above the high watermark."""
+        keys: set[str] = set()
+        for path in glob.glob(f'{self.machines[member].disk}/data/{self.placement.service_of[shard]}-{self.partition[shard]}/*.log'):
+            with open(path, 'rb') as log:
+                keys.update(key.decode() for key in re.findall(rb'client-\d+', log.read()))
+        return keys
+
     def read(self, connection: tuple[str, int, Any]) -> set[str]:
         topic, partition, _ = connection
         consumer = kafka.Consumer({**CLIENT, 'bootstrap.servers': self.servers(), 'group.id': 'lab', 'enable.auto.commit': False,

@@ -114,6 +114,12 @@ class MongoDB(Cluster):
     def read(self, connection: Connection) -> set[str]:
         return {row['_id'] for row in connection.ask('find', 'keys', batchSize=10**6)['cursor']['firstBatch']}
 
+    def keys_on(self, member: str, shard: str) -> set[str]:
+        if 'setName' not in self.ask(member, 'hello'):      # it is new, and no replica set has claimed it
+            return set()
+        options: dict[str, Any] = {'batchSize': 10**6, '$readPreference': {'mode': 'nearest'}}
+        return {row['_id'] for row in self.ask(member, 'find', 'keys', **options)['cursor']['firstBatch']}
+
     def ask(self, member: str, command: str, value: object = 1, timeout: float = 5.0, **more: object) -> dict[str, Any]:
         """Sends one command."""
         connection = Connection(self.address(member), timeout)

@@ -1,4 +1,5 @@
 """PostgreSQL without a manager: the lab is the operator who promotes a standby and rebuilds the old primary."""
+import contextlib
 import glob
 import select
 import signal
@@ -78,6 +79,10 @@ class Database(Cluster):
 
     def read(self, connection: Any) -> set[str]:
         return {row[0] for row in self.execute(connection, 'SELECT key FROM writes')}
+
+    def keys_on(self, member: str, shard: str) -> set[str]:
+        with contextlib.closing(self.connect(member, shard)) as connection:
+            return self.read(connection)
 
     def prepare(self) -> None:
         connection = self.connect(self.leader() or '', '')

@@ -236,6 +236,13 @@ class Redis(Members):
             raise OSError(f'the primary {connection.primary} can\'t be reached')
         connection.redis.ask('SADD', 'keys', key)
 
+    def keys_on(self, member: str, shard: str) -> set[str]:
+        return set(self.ask(member, 'SMEMBERS', 'keys'))
+
+    def newest_leader(self, shard: str) -> str | None:
+        leader = self.leader()
+        return leader if leader and self.leads(leader) else None
+
     def read(self, connection: Client) -> set[str]:
         """Reads from the primary, or else from a replica, as `replica-serve-stale-data yes` allows."""
         if connection.redis:

@@ -5,7 +5,7 @@ from typing import Any
 
 from cluster import must, retry
 from placement import Placement
-from systems.redis import PORT, Members, configuration, detect
+from systems.redis import PORT, Connection, Members, configuration, detect
 
 SLOTS = 16384
 
@@ -143,6 +143,16 @@ class RedisCluster(Members):
     def write(self, connection: tuple[str, str], key: str) -> None:
         member, of_shard = connection
         self.request(member, 'SADD', of_shard, key)
+
+    def keys_on(self, member: str, shard: str) -> set[str]:
+        with contextlib.closing(Connection(self.address(member), PORT, self.timeout)) as connection:
+            connection.ask('READONLY')
+            return set(connection.ask('SMEMBERS', self.key[shard]))
+
+    def newest_leader(self, shard: str) -> str | None:
+        epochs = {member: int(row[6]) for member in self.shards[shard] if member in self.on()
+                  for row in self.nodes(member) if 'myself,master' in row[2]}
+        return max(epochs, key=lambda member: epochs[member]) if epochs else None
 
     def read(self, connection: tuple[str, str]) -> set[str]:
         member, of_shard = connection

@@ -1,0 +1,127 @@
+#!/usr/bin/python3
+"""Keeps the forecasts and results of failures in a row, and judges programs by them. It needs no cluster."""
+import argparse
+import collections
+import json
+import os
+import sys
+from pathlib import Path
+from typing import Any
+
+import yaml
+
+import recordings
+import sequence_judge
+from sequence_judge import RESULTS, RIGHT, Forecast, Observation
+
+SCENARIOS = Path(__file__).resolve().parent / 'sequences'
+RECORDED = SCENARIOS / 'recorded'
+DIFFERENCES = SCENARIOS / 'differences.txt'     # of today's program
+
+Record = dict[str, Any]
+
+
+def load() -> list[Record]:
+    return [json.loads(path.read_text()) for path in sorted(RECORDED.glob('*.json'))]
+
+
+def save(record: Record) -> None:
+    new = RECORDED / f'{record["name"]}.new'
+    new.write_text('{' + ',\n '.join(f'"{key}": {json.dumps(value)}' for key, value in record.items()) + '}\n')
+    new.replace(new.with_suffix('.json'))
+
+
+def forecast(program: str, record: Record) -> list[Forecast]:
+    placement = recordings.placement_of(os.path.abspath(program), json.dumps(record['placement']))
+    shard = sequence_judge.followed_shard(placement)
+    verdicts = [step.shards[shard] for step in placement.forecast(' then '.join(record['steps']))[1:]]
+    remains = verdicts[-1]['data'] != 'safe'        # how version 0.3.0 tells that a loss is permanent
+    return [{**{key: said.get(key) for key in ('writes', 'leader', 'data', 'rpo_s', 'why')},
+             'permanent': said.get('permanent', remains and said['data'] != 'safe')} for said in verdicts]
+
+
+def save_forecasts(program: str, label: str) -> None:
+    """Adds a program's forecasts to the scenarios that were never started."""
+    saved = {record['name']: record for record in load()}
+    for path in sorted(SCENARIOS.glob('*.yaml')):
+        content = yaml.safe_load(path.read_text())
+        for title, steps in content.pop('scenarios').items():
+            name = '-'.join([path.stem, *title.split()])
+            record = saved.get(name, {'name': name, 'placement': content, 'steps': steps, 'forecasts': {}, 'starts': 0, 'observed': []})
+            if (record['placement'], record['steps']) != (content, steps):
+                sys.exit(f'{path}: "{title}" has changed since its forecasts were saved; give it a new name')
+            if not record['starts']:
+                record['forecasts'][label] = forecast(program, record)
+                save(record)
+
+
+def describe_step(real: Observation, said: Forecast) -> str:
+    bound = 'unbounded' if said['rpo_s'] is None else f'{said["rpo_s"]:g} s'
+    told = 'safe' if said['data'] == 'safe' else f'{said["data"]}, {bound}' + ', permanent' * said['permanent']
+    if real['missing'] is None:
+        return f'forecast {told}; not readable'
+    return f'forecast {told}; {real["missing"]} writes missing ({sequence_judge.seconds_missing(real):g} s)'
+
+
+def describe(record: Record, forecasts: list[Forecast]) -> str:
+    judgments = list(sequence_judge.judge(record['observed'], forecasts))
+    lines = [f'{record["name"]}: {sequence_judge.worst(judgments) if judgments else "no result"}']
+    for number, (step, real, said) in enumerate(zip(record['steps'], record['observed'], forecasts), 1):
+        wrong = [f'{one.result} {one.question}' for one in judgments if one.step == number and one.result != RIGHT]
+        lines.append(f'  {step:<18} ' + '; '.join([describe_step(real, said), *wrong]))
+    return '\n'.join(lines)
+
+
+def show(played: list[tuple[Record, list[Forecast]]]) -> None:
+    counts: dict[str, collections.Counter[str]] = collections.defaultdict(collections.Counter)
+    for record, forecasts in played:
+        print(describe(record, forecasts))
+        judgments = list(sequence_judge.judge(record['observed'], forecasts))
+        counts['scenarios'][sequence_judge.worst(judgments)] += 1
+        for step, question, result in judgments:
+            counts[question][result] += 1
+            if question == 'amount' and (result != RIGHT or record['observed'][step - 1]['missing']):
+                counts['amount, with missing writes or a false alarm'][result] += 1
+    for title, count in counts.items():
+        print(f'{title}: ' + ', '.join(f'{count[result]} {result}' for result in RESULTS))
+
+
+def check(played: list[tuple[Record, list[Forecast]]], accept: bool) -> None:
+    """Fails unless the program differs from the clusters in exactly the listed ways."""
+    found = [f'{record["name"]}, step {step} ({record["steps"][step - 1]}): {result} {question}' for record, forecasts in played
+             for step, question, result in sequence_judge.judge(record['observed'], forecasts) if result != RIGHT]
+    if accept:
+        DIFFERENCES.write_text(''.join(f'{line}\n' for line in found))
+    listed = DIFFERENCES.read_text().splitlines()
+    changes = [f'new: {line}' for line in found if line not in listed] + [f'gone: {line}' for line in listed if line not in found]
+    if changes:
+        sys.exit('\n'.join([*changes, f'If that is intended, run {sys.argv[0]} check PROGRAM --save']))
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__)
+    commands = parser.add_subparsers(dest='command', required=True)
+    forecasting = commands.add_parser('forecast', help='save the forecasts of new scenarios')
+    showing = commands.add_parser('show', help='compare the saved forecasts with the recordings')
+    checking = commands.add_parser('check', help='compare a program with the recordings')
+    for command in forecasting, checking:
+        command.add_argument('program')
+    for command in forecasting, showing:
+        command.add_argument('--label', default='first', help='name of the forecasts, such as an older version (default: first)')
+    checking.add_argument('--show', action='store_true', help='print every step')
+    checking.add_argument('--save', action='store_true', help='accept the differences')
+    options = parser.parse_args()
+    records = [record for record in load() if record['observed']]
+    if options.command == 'forecast':
+        save_forecasts(options.program, options.label)
+    elif options.command == 'show':
+        show([(record, record['forecasts'][options.label]) for record in records if options.label in record['forecasts']])
+    else:
+        played = [(record, forecast(options.program, record)) for record in records]
+        if options.show:
+            show(played)
+        check(played, options.save)
+
+
+if __name__ == '__main__':
+    main()

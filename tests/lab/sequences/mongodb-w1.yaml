@@ -1,0 +1,8 @@
+faultline: 1
+levels: [az, node]
+topology: {a: [n1], b: [n2], c: [n3]}
+x-behind: {n1: 2.4, n2: 2, n3: 2.4}
+services:
+  db: {system: mongodb, w: 1, lag: 3s, replicas: [n1, n2, n3]}
+scenarios:
+  isolated primary outlives the others: [isolate n1, kill n2 n3, join n1, heal n3, heal]

@@ -1,0 +1,11 @@
+faultline: 1
+levels: [az, node]
+topology: {a: [n1], b: [n2], c: [n3], x: [e1]}
+x-behind: {n1: 2.4, n2: 2, n3: 2.4}
+services:
+  etcd: {system: etcd, replicas: [e1]}
+  db: {system: postgres-patroni, lag: 3s, needs: {etcd: read-only}, replicas: [n1, n2, n3]}
+scenarios:
+  old primary returns alone: [kill n1, kill n2 n3, heal n1, heal]
+  two primaries are drained: [drain n1, drain n2, heal]
+  isolated standby is the last one: [isolate n3, kill n1 n2, join n3, heal]

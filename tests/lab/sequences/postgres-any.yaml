@@ -1,0 +1,8 @@
+faultline: 1
+levels: [az, node]
+topology: {a: [n1], b: [n2], c: [n3]}
+x-behind: {n3: 2.4}
+services:
+  db: {system: postgres-sync, method: any, detect: 10s, lag: 3s, replicas: [n1, n2, n3]}
+scenarios:
+  slower standby is promoted: [kill n1, kill n2, accept db, heal]

@@ -1,0 +1,25 @@
+faultline: 1
+levels: [az, node]
+topology: {a: [n1, n4], b: [n2, n5], c: [n3, n6]}
+x-behind: {n1: 2, n5: 2}
+services:
+  masters:
+    system: redis-cluster-masters
+    detect: 5s
+    replicas: [n1, n2, n3, {at: n4, role: standby}, {at: n5, role: standby}, {at: n6, role: standby}]
+  cache:
+    system: redis-cluster
+    cluster-require-full-coverage: "no"
+    needs: {masters: down}
+    detect: 5s
+    lag: 3s
+    appendonly: "yes"
+    appendfsync: always
+    shards:
+      c1: [n1, {at: n5, role: standby}]
+      c2: [n2, {at: n6, role: standby}]
+      c3: [n3, {at: n4, role: standby}]
+scenarios:
+  failover and back: [kill n1, heal n1, kill n5, heal]
+  isolated master outlives its successor: [isolate n1, kill n5, join n1, heal]
+  drained replica returns alone: [drain n5, kill n1, heal n5, heal]

@@ -1,0 +1,18 @@
+faultline: 1
+levels: [az, node]
+topology: {a: [n1], b: [n2], c: [n3], x: [s1, s2, s3]}
+x-behind: {n1: 2.4, n2: 2, n3: 2.4}
+services:
+  sentinels: {system: redis-sentinels, replicas: [s1, s2, s3]}
+  db:
+    system: redis-sentinel
+    needs: {sentinels: freeze}
+    detect: 5s
+    lag: 3s
+    appendonly: "yes"
+    appendfsync: always
+    replicas: [n1, {at: n2, role: standby}, {at: n3, role: standby}]
+scenarios:
+  two failovers: [kill n1, kill n2, heal]
+  stale replica returns alone: [kill n3, kill n1, kill n2, heal n3, heal]
+  running primary is wiped: [drain n3, replace n1, heal]
