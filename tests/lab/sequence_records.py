@@ -35,7 +35,7 @@ def forecast(program: str, record: Record) -> list[Forecast]:
     placement = recordings.placement_of(os.path.abspath(program), json.dumps(record['placement']))
     shard = sequence_judge.followed_shard(placement)
     verdicts = [step.shards[shard] for step in placement.forecast(' then '.join(record['steps']))[1:]]
-    remains = verdicts[-1]['data'] != 'safe'        # how version 0.3.0 tells that a loss is permanent
+    remains = verdicts[-1]['data'] != 'safe'        # how programs without the key tell that a loss is permanent
     return [{**{key: said.get(key) for key in ('writes', 'leader', 'data', 'rpo_s', 'why')},
              'permanent': said.get('permanent', remains and said['data'] != 'safe')} for said in verdicts]
 

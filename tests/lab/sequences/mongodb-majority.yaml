@@ -5,5 +5,5 @@ x-behind: {n3: 2.4}
 services:
   db: {system: mongodb, w: majority, lag: 3s, replicas: [n1, n2, n3]}
 scenarios:
-  stale member meets an empty one: [kill n3, kill n1, replace n2, heal n3, heal]
+  stale member meets an empty one: [kill n3, kill n1, kill n2 and replace n2, heal n3, heal]
   successor is isolated and killed: [kill n1, heal n1, isolate n2, kill n2, join n2 and heal]

@@ -6,5 +6,5 @@ services:
   etcd: {system: etcd, replicas: [e1]}
   db: {system: postgres-patroni-sync, lag: 3s, needs: {etcd: read-only}, replicas: [n1, n2, {at: n3, role: standby}]}
 scenarios:
-  failover and wipe: [kill n1, replace n2, heal]
+  failover and wipe: [kill n1, kill n2 and replace n2, heal]
   stale standbys return first: [drain n3, kill n2, kill n1, heal n2 n3, heal]

@@ -15,4 +15,4 @@ services:
 scenarios:
   two failovers: [kill n1, kill n2, heal]
   stale replica returns alone: [kill n3, kill n1, kill n2, heal n3, heal]
-  running primary is wiped: [drain n3, replace n1, heal]
+  running primary is wiped: [drain n3, kill n1 and replace n1, heal]
