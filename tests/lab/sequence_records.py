@@ -68,7 +68,7 @@ def describe(record: Record, forecasts: list[Forecast]) -> str:
     lines = [f'{record["name"]}: {sequence_judge.worst(judgments) if judgments else "no result"}']
     for number, (step, real, said) in enumerate(zip(record['steps'], record['observed'], forecasts), 1):
         wrong = [f'{one.result} {one.question}' for one in judgments if one.step == number and one.result != RIGHT]
-        lines.append(f'  {step:<18} ' + '; '.join([describe_step(real, said), *wrong]))
+        lines.append(f'  {step:<23} ' + '; '.join([describe_step(real, said), *wrong]))
     return '\n'.join(lines)
 
 
