@@ -443,8 +443,10 @@ KEY(STEP_DOWN, "step_down", BEHAVIOR_DURATION, MEMBER(step_down), .same_as = "de
 	.help = "With 'ack: leader', how long a leader that is cut off still accepts writes. These "
 	        "are lost in addition to 'lag'.",
 	CHOICES(
-		{"lease", DURATION_NONE,
-		 "It stops well before its lease expires, so the longer of 'lag' and 'detect' is lost."}))
+		{"lease", STEP_DOWN_BY_LEASE,
+		 "It stops well before its lease expires, so the longer of 'lag' and 'detect' is lost."},
+		{"ping", STEP_DOWN_BY_PING,
+		 "It waits for 'detect' after a ping, which it sends within half of that time."}))
 
 KEY(ELECT, "elect", BEHAVIOR_DURATION, MEMBER(elect), .preset = "0s", .is_reserved = true,
 	.help = "The time to elect a leader.")

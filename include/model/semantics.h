@@ -46,6 +46,9 @@ enum unclean {
 	UNCLEAN_FAILURE, /* as UNCLEAN_AUTO, but not after a clean shutdown of the leader */
 	UNCLEAN_VOTERS,  /* any running voter is promoted at once; `failover` decides about standbys */
 };
+/* Values of `step_down` that follow from `detect`. */
+#define STEP_DOWN_BY_LEASE DURATION_NONE      /* the leader stops well before its lease expires */
+#define STEP_DOWN_BY_PING (DURATION_NONE - 1) /* it takes up to one and a half times `detect` */
 /* Which running members an automatic failover skips. */
 enum never_promotes {
 	NEVER_NOBODY,

@@ -2040,7 +2040,8 @@ static struct remains remains_of(const struct judging *h, const struct shard_con
 		return r;
 	if (!h->s->sem->has_leader)
 		r.passed_over = ~r.live & ~leaving_senders(h->s, b, &h->sc, r.live & ~h->sc.blank);
-	else if (r.leader != b->leader || g->nremembered || has(b->old & current_members(b), r.leader))
+	else if (r.leader != b->leader || g->nremembered || has(b->old & current_members(b), r.leader)
+	         || ((h->accepted || h->unclean) && h->s->sem->min_fragments > 1))
 		r.passed_over = ~r.live;
 	return r;
 }
@@ -2176,9 +2177,11 @@ static void evaluate_loss(struct judging *h, struct shard_condition *g, struct b
 		own.forsaken = find_lost_members(h) | outrun;
 	struct verdict step = judge_basis(h, g, then[0], own, true);
 
+	if (unnoticed == STEP_DOWN_BY_PING)
+		unnoticed = h->s->sem->detect * 3 / 2;
 	if (step.data != DATA_SAFE)
-		step.rpo = unnoticed == DURATION_NONE ? duration_max(step.rpo, h->s->sem->detect)
-		                                      : duration_add(step.rpo, unnoticed);
+		step.rpo = unnoticed == STEP_DOWN_BY_LEASE ? duration_max(step.rpo, h->s->sem->detect)
+		                                           : duration_add(step.rpo, unnoticed);
 	for (uint32_t i = 1; i <= g->nrivals; i++)
 		step = twin_worst_of(step, judge_basis(h, g, then[i], all, true));
 	h->data = total_loss(g, with_loss_of_minority(h, g, step), remembered, ended);
@@ -2278,7 +2281,9 @@ static void settle_writes(const struct judging *h, struct shard_condition *g)
 	if (!sem->has_leader && (sem->keeps_gaps || sem->min_fragments > 1) && writers & ~g->now.write_set
 	    && size_of(writers) >= sem->min_fragments)
 		g->gap_writers = writers;
-	g->missed = in_role(&g->now.config, ROLE_BACKUP) & (g->outcome.split ? ~(set)0 : ~settled);
+	set behind = h->data.rpo == DURATION_NONE ? g->missed | ~h->v.r.sight.live : ~settled;
+
+	g->missed = in_role(&g->now.config, ROLE_BACKUP) & (g->outcome.split ? ~(set)0 : behind);
 }
 
 /*
