@@ -7,7 +7,7 @@ The program must agree with each step whose difference has no known reason. If t
 than forecast, the answer must warn of that, or known.yaml must say why the difference remains.
 
 Unseen scenarios are judged by the forecasts that were saved before they were played. If this program
-would be judged otherwise, a rule has changed, and --save makes regression tests of them. The counts
+gets one of these wrong, a rule has changed, and --save makes regression tests of them. The counts
 of both kinds must be those in src/systems/compared.yaml.
 
 A program that always gives the same answer,
@@ -105,7 +105,7 @@ def judge_fitted(program: str, only: list[str], report: Report) -> list[str]:
 
 def judge_unseen(program: str, only: list[str], save: bool, report: Report) -> list[str]:
     """Counts the unseen scenarios, and returns the files whose rules have changed as faults."""
-    changed = sorted({name for name, played in unseen.played(only or ['']) if unseen.has_changed(program, played)})
+    changed = sorted({name for name, played in unseen.played(only or ['']) if unseen.differs_anew(program, played)})
     while save and changed:
         unseen.move_to_fitted(changed.pop())
     for name, played in unseen.played(only or ['']):

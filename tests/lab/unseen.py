@@ -74,12 +74,13 @@ def played(prefixes: list[str]) -> Iterator[tuple[str, Recording]]:
             yield name, recordings.judged(one, one['forecasts'])
 
 
-def has_changed(program: str, recording: Recording) -> bool:
-    """Whether a step of a scenario from 'played' would be judged otherwise with the rules of this program."""
+def differs_anew(program: str, recording: Recording) -> bool:
+    """Whether this program gets something wrong in a scenario from 'played' that its saved forecast got right."""
     def differences(one: Recording) -> list[list[str]]:
         return [result['differs'] for step in one['steps'] for result in step]
 
-    return differences(recording) != differences(recordings.judged(recording, recordings.forecast(program, recording)))
+    today = recordings.judged(recording, recordings.forecast(program, recording))
+    return any(set(now) - set(then) for then, now in zip(differences(recording), differences(today)))
 
 
 def move_to_fitted(name: str) -> None:
