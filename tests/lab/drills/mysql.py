@@ -3,6 +3,7 @@ import contextlib
 import os
 import re
 import shlex
+import socket
 
 import packages
 from cluster import must
@@ -89,6 +90,19 @@ class MysqlOperator(Operator):
     def sql(self, member: str, text: Instructions, phrase: str, **words: object) -> str:
         return self.shell(member, f'mysql -N -e {shlex.quote(text.command(phrase, HOST=self.chosen, **words))}')
 
+    def wait_for_replication(self, member: str, text: Instructions, phrase: str) -> None:
+        command = f'mysql --vertical -e {shlex.quote(text.command(phrase))}'
+        expected = {'Replica_IO_Running: Yes', 'Replica_SQL_Running: Yes', 'Seconds_Behind_Source: 0'}
+        wait_until(lambda: expected <= set(map(str.strip, self.shell(member, command).splitlines())), f'{member} replicates')
+
+    def wait_for_semisync(self, text: Instructions, replicas: int) -> None:
+        expected = {'Rpl_semi_sync_source_status\tON', f'Rpl_semi_sync_source_clients\t{replicas}'}
+        wait_until(lambda: expected <= set(self.sql(self.chosen, text, 'its status is ON').splitlines()), 'the replicas acknowledge')
+
+    def accepts_clients(self, member: str) -> bool:
+        with socket.socket() as client:
+            return client.connect_ex((self.cluster.address(member), 3306)) == 0
+
     def hold_back(self, member: str) -> None:
         self.cluster.ask(member, 'STOP REPLICA SQL_THREAD', 60)
 
@@ -111,14 +125,18 @@ class MysqlOperator(Operator):
         self.sql(self.chosen, text, 'forget the old source')
         for member in self.other_survivors():
             self.sql(member, text, 'point each other survivor')
+            if text.says('acknowledge'):
+                self.sql(member, text, 'acknowledge commits')
+            self.wait_for_replication(member, text, 'Replica_IO_Running')
         if text.says('acknowledge') and self.other_survivors():
-            self.follow_enlist(text)
             self.sql(self.chosen, text, 'wait for them')
+            self.wait_for_semisync(text, len(self.other_survivors()))
         self.sql(self.chosen, text, 'accept writes')
 
     def follow_enlist(self, text: Instructions) -> None:
         for member in self.other_survivors():
             self.sql(member, text, 'acknowledge commits')
+        self.wait_for_semisync(text, len(self.other_survivors()))
 
     def follow_lower(self, text: Instructions) -> None:
         if count := len(self.other_survivors()):
@@ -128,10 +146,18 @@ class MysqlOperator(Operator):
 
     def follow_rejoin(self, text: Instructions) -> None:
         for member in self.old:
-            text.follow('aside')
             self.move_aside(member, 'data')
-            self.start(member)
+            self.cluster.start(member, text.command('aside'))
             self.run(member, text, 'load the source', HOST=self.chosen)
             if text.says('acknowledge'):
                 self.sql(member, text, 'acknowledge')
             self.sql(member, text, 'make it a replica', USER='replicator', PASSWORD='lab')
+            self.wait_for_replication(member, text, 'Replica_IO_Running')
+            must(not self.accepts_clients(member))
+            self.stop(member)
+            self.start(member)
+            self.wait_for_replication(member, text, 'restart it without')
+            must(self.accepts_clients(member))
+        if text.says('acknowledge'):
+            self.sql(self.chosen, text, 'wait for a replica')
+            self.wait_for_semisync(text, len(self.other_survivors() + self.old))

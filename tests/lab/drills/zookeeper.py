@@ -46,10 +46,11 @@ class ZooKeeperOperator(Operator):
         for member in self.survivors:
             self.edit(member, self.file_of_servers(member), lambda lines: [line for line in lines if not line.startswith(names)])
 
-    def restart(self, members: list[str]) -> None:
-        for member in members:
+    def restart_leader_last(self, members: list[str], status: str) -> None:
+        for member in sorted(members, key=lambda member: 'Mode: leader' in self.shell(member, status)):
             self.stop(member)
             self.start(member)
+            self.wait_for_role(member, status)
 
     def wait_for_role(self, member: str, command: str) -> None:
         wait_until(lambda: re.search('Mode: (leader|follower)', self.shell(member, command)), f'{member} serves')
@@ -108,8 +109,9 @@ class ZooKeeperOperator(Operator):
             for member in *running, old:
                 self.edit(member, self.file_of_servers(member),
                           lambda lines: [line for line in lines if not line.startswith('server.')] + listed)
-            status = text.command('start it, restart the others')
+            text.follow("doesn't need standaloneEnabled")
             self.start(old)
-            self.restart(running)
-            self.wait_for_role(old, status)
+            self.restart_leader_last(running, text.command('the leader last'))
             running.append(old)
+            for member in running:
+                self.wait_for_role(member, text.command('before you add the next'))
