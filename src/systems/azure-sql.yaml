@@ -15,7 +15,7 @@ detect: 22s             # assumed part of the 30 s
 detect_member: 0s       # the primary doesn't wait for a replica that has failed; assumed
 elect: 8s
 recovery:
-  source: "Microsoft Learn, Business continuity in Azure SQL Database"
+  source: "Microsoft Learn, Overview of business continuity with Azure SQL Database"
 offers:
   source: "Microsoft Learn, Azure SQL Database high availability and disaster recovery checklist"
   add: turn on zone redundancy; in another region, add a geo-replica

@@ -51,7 +51,7 @@ repair:
   full: a bookie at 95% accepts no writes
 offers:
   source: "Apache BookKeeper documentation, the protocol, and Decommission Bookies"
-  move: start a bookie there, decommission the old one, and wait until no ledger is underreplicated
+  move: start a bookie there, stop and decommission the old one, and wait until that has no ledgers
   add: start another bookie there
   changes:
     - set: {ensemble: 3, write_quorum: 3, ack_quorum: 3}

@@ -95,7 +95,7 @@ offers:
   add: add OSDs there; the pool's size sets the copies
   variants:
     - for: [rook, rook-ceph]
-      move: change the CephCluster's storage or the CephBlockPool's failureDomain, and wait until all placement groups are active+clean
+      move: change the CephCluster's storage, or the CephBlockPool's failureDomain with enableCrushUpdates, and wait until all placement groups are active+clean
       add: add the node to the CephCluster's storage; replicated.size sets the copies
       how:
         size: change replicated.size of the CephBlockPool, CephFilesystem or CephObjectStore

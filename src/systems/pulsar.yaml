@@ -42,7 +42,7 @@ assumes:
     source: "apache/bookkeeper conf/bk_server.conf (journalSyncData=true)"
 offers:
   source: "apache/pulsar, the options of set-persistence; Apache BookKeeper documentation, Decommission Bookies"
-  move: start a bookie there, decommission the old one, and wait until no ledger is underreplicated
+  move: start a bookie there, stop and decommission the old one, and wait until that has no ledgers
   add: start another bookie there
   changes:
     - set: {ensemble: 3, write_quorum: 3, ack_quorum: 3}

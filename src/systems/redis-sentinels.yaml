@@ -54,5 +54,5 @@ recovery:
     force: manual
 offers:
   source: "Redis documentation, High availability with Redis Sentinel"
-  move: start a sentinel there, wait until the others list it, stop the old one, then SENTINEL RESET
+  move: start a sentinel there, wait until the others list it, stop the old one, then SENTINEL RESET on each, 30 s apart
   add: start a sentinel there that monitors the same primary

@@ -55,7 +55,7 @@ repair:
   fill: 80%                       # partition_autobalancing_max_disk_usage_percent
 offers:
   source: "Redpanda documentation, Manage Topics; the help of rpk cluster partitions move"
-  move: rpk cluster partitions move, then wait until the move has finished
+  move: rpk cluster partitions move, then wait until move-status shows that it has finished
   add: raise the topic's replication.factor, to an odd number
   changes:
     - set: {acks: all}

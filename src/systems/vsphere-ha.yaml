@@ -13,5 +13,5 @@ read: 1
 detect: 15s
 offers:
   source: "a pattern, not a product: as vm-cluster, without a tiebreaker"
-  move: add a host there, wait until it has joined and the guests have moved, then remove the old one
+  move: add a host there, wait until it has joined, move the guests, then remove the old one
   add: add a host there that reaches the shared storage
