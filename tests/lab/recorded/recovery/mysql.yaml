@@ -4,8 +4,8 @@ drills:
     followed:
       mysql-async freshest: ''
       mysql-async prepare: ''
-      mysql-async promote: 1 2 3 5
-      mysql-async rejoin: 1 2 3
+      mysql-async promote: 1 2 3 6
+      mysql-async rejoin: 1 2 3 4 5
     missing: 0
     version: MySQL 9.6.0
     writes: 40
@@ -13,8 +13,8 @@ drills:
     followed:
       mysql-async freshest: ''
       mysql-async prepare: '1'
-      mysql-async promote: 1 2 3 5
-      mysql-async rejoin: 1 2 3
+      mysql-async promote: 1 2 3 6
+      mysql-async rejoin: 1 2 3 4 5
     missing: 0
     version: MySQL 9.6.0
     writes: 40
@@ -22,8 +22,8 @@ drills:
     followed:
       mysql-async freshest: ''
       mysql-async prepare: ''
-      mysql-async promote: 1 2 3 5
-      mysql-async rejoin: 1 2 3
+      mysql-async promote: 1 2 3 6
+      mysql-async rejoin: 1 2 3 4 5
     missing: 0
     version: MySQL 9.6.0
     writes: 40
@@ -31,8 +31,8 @@ drills:
     followed:
       mysql-async freshest: '1'
       mysql-async prepare: ''
-      mysql-async promote: 1 2 3 4 5
-      mysql-async rejoin: 1 2 3
+      mysql-async promote: 1 2 3 4 5 6
+      mysql-async rejoin: 1 2 3 4 5
     missing: 0
     version: MySQL 9.6.0
     writes: 40
@@ -40,8 +40,8 @@ drills:
     followed:
       mysql-async freshest: '1'
       mysql-async prepare: '1'
-      mysql-async promote: 1 2 3 4 5
-      mysql-async rejoin: 1 2 3
+      mysql-async promote: 1 2 3 4 5 6
+      mysql-async rejoin: 1 2 3 4 5
     missing: 0
     version: MySQL 9.6.0
     writes: 40
@@ -49,8 +49,8 @@ drills:
     followed:
       mysql-async freshest: '1'
       mysql-async prepare: ''
-      mysql-async promote: 1 2 3 4 5
-      mysql-async rejoin: 1 2 3
+      mysql-async promote: 1 2 3 4 5 6
+      mysql-async rejoin: 1 2 3 4 5
     missing: 0
     version: MySQL 9.6.0
     writes: 40
@@ -58,8 +58,8 @@ drills:
     followed:
       mysql-async freshest: '1'
       mysql-async prepare: '1'
-      mysql-async promote: 1 2 3 4 5
-      mysql-async rejoin: 1 2 3
+      mysql-async promote: 1 2 3 4 5 6
+      mysql-async rejoin: 1 2 3 4 5
     missing: 0
     version: MySQL 9.6.0
     writes: 40
@@ -67,7 +67,7 @@ drills:
     followed:
       mysql-async freshest: '1'
       mysql-async prepare: ''
-      mysql-async promote: 1 2 3 4 5
+      mysql-async promote: 1 2 3 4 5 6
       mysql-async rejoin: ''
     missing: 20
     version: MySQL 9.6.0
@@ -89,8 +89,8 @@ drills:
       mysql-semisync freshest: ''
       mysql-semisync lower: '2'
       mysql-semisync prepare: ''
-      mysql-semisync promote: 1 2 3 7
-      mysql-semisync rejoin: 1 2 3 4
+      mysql-semisync promote: 1 2 3 9
+      mysql-semisync rejoin: 1 2 3 4 5 6 7 8
     missing: 0
     version: MySQL 9.6.0
     writes: 40
@@ -99,8 +99,8 @@ drills:
       mysql-semisync freshest: ''
       mysql-semisync lower: '2'
       mysql-semisync prepare: '1'
-      mysql-semisync promote: 1 2 3 7
-      mysql-semisync rejoin: 1 2 3 4
+      mysql-semisync promote: 1 2 3 9
+      mysql-semisync rejoin: 1 2 3 4 5 6 7 8
     missing: 0
     version: MySQL 9.6.0
     writes: 40
@@ -109,8 +109,8 @@ drills:
       mysql-semisync freshest: ''
       mysql-semisync lower: '2'
       mysql-semisync prepare: ''
-      mysql-semisync promote: 1 2 3 7
-      mysql-semisync rejoin: 1 2 3 4
+      mysql-semisync promote: 1 2 3 9
+      mysql-semisync rejoin: 1 2 3 4 5 6 7 8
     missing: 0
     version: MySQL 9.6.0
     writes: 40
@@ -124,8 +124,8 @@ drills:
     followed:
       mysql-semisync freshest: '1'
       mysql-semisync prepare: ''
-      mysql-semisync promote: 1 2 3 4 5 6 7
-      mysql-semisync rejoin: 1 2 3 4
+      mysql-semisync promote: 1 2 3 4 5 6 7 8 9
+      mysql-semisync rejoin: 1 2 3 4 5 6 7 8
     missing: 0
     version: MySQL 9.6.0
     writes: 40
@@ -133,8 +133,8 @@ drills:
     followed:
       mysql-semisync freshest: '1'
       mysql-semisync prepare: '1'
-      mysql-semisync promote: 1 2 3 4 5 6 7
-      mysql-semisync rejoin: 1 2 3 4
+      mysql-semisync promote: 1 2 3 4 5 6 7 8 9
+      mysql-semisync rejoin: 1 2 3 4 5 6 7 8
     missing: 0
     version: MySQL 9.6.0
     writes: 40
@@ -142,8 +142,8 @@ drills:
     followed:
       mysql-semisync freshest: '1'
       mysql-semisync prepare: ''
-      mysql-semisync promote: 1 2 3 4 5 6 7
-      mysql-semisync rejoin: 1 2 3 4
+      mysql-semisync promote: 1 2 3 4 5 6 7 8 9
+      mysql-semisync rejoin: 1 2 3 4 5 6 7 8
     missing: 0
     version: MySQL 9.6.0
     writes: 40
@@ -151,8 +151,8 @@ drills:
     followed:
       mysql-semisync freshest: '1'
       mysql-semisync prepare: '1'
-      mysql-semisync promote: 1 2 3 4 5 6 7
-      mysql-semisync rejoin: 1 2 3 4
+      mysql-semisync promote: 1 2 3 4 5 6 7 8 9
+      mysql-semisync rejoin: 1 2 3 4 5 6 7 8
     missing: 0
     version: MySQL 9.6.0
     writes: 40
@@ -166,11 +166,14 @@ texts:
   - 'on the freshest survivor, apply the relay log, and wait for the result 0: `STOP REPLICA IO_THREAD; START REPLICA SQL_THREAD; SELECT WAIT_FOR_EXECUTED_GTID_SET(received_transaction_set) FROM performance_schema.replication_connection_status;`'
   - 'let it forget the old source: `STOP REPLICA; RESET REPLICA ALL;`'
   - 'point each other survivor to it: `STOP REPLICA; CHANGE REPLICATION SOURCE TO SOURCE_HOST=''HOST'', SOURCE_AUTO_POSITION=1; START REPLICA;`'
+  - 'on each of those, wait until Replica_IO_Running and Replica_SQL_Running are Yes, and Seconds_Behind_Source is 0: `SHOW REPLICA STATUS;`'
   - 'let the new source accept writes, and send clients to it: `SET PERSIST super_read_only=OFF, read_only=OFF;`'
   mysql-async rejoin:
-  - on each old member, move the data directory aside, and start a new, empty server that clients can't reach
+  - 'on each old member, move the data directory aside, and start a new, empty server with this option, which keeps remote clients out: `--skip-networking`'
   - 'load the source''s data into it: `mysqldump -h HOST --all-databases --single-transaction --routines --events --flush-privileges | mysql`'
   - 'make it a replica: `SET PERSIST super_read_only=ON; CHANGE REPLICATION SOURCE TO SOURCE_HOST=''HOST'', SOURCE_USER=''USER'', SOURCE_PASSWORD=''PASSWORD'', SOURCE_AUTO_POSITION=1, GET_SOURCE_PUBLIC_KEY=1; START REPLICA;`'
+  - 'wait until Replica_IO_Running and Replica_SQL_Running are Yes, and Seconds_Behind_Source is 0: `SHOW REPLICA STATUS;`'
+  - 'restart it without --skip-networking, and wait for the same values: `SHOW REPLICA STATUS;`'
   mysql-semisync enlist:
   - 'on that replica, acknowledge commits: `SET PERSIST rpl_semi_sync_source_enabled=OFF, rpl_semi_sync_replica_enabled=ON; STOP REPLICA IO_THREAD; START REPLICA IO_THREAD;`'
   mysql-semisync freshest:
@@ -186,10 +189,16 @@ texts:
   - 'let it forget the old source: `STOP REPLICA; RESET REPLICA ALL;`'
   - 'point each other survivor to it: `STOP REPLICA; CHANGE REPLICATION SOURCE TO SOURCE_HOST=''HOST'', SOURCE_AUTO_POSITION=1; START REPLICA;`'
   - 'let each of those acknowledge commits: `SET PERSIST rpl_semi_sync_source_enabled=OFF, rpl_semi_sync_replica_enabled=ON; STOP REPLICA IO_THREAD; START REPLICA IO_THREAD;`'
+  - 'on each of those, wait until Replica_IO_Running and Replica_SQL_Running are Yes, and Seconds_Behind_Source is 0: `SHOW REPLICA STATUS;`'
   - 'if there are any, let the new source wait for them: `SET PERSIST rpl_semi_sync_source_enabled=ON;`'
+  - 'in that case, wait until its status is ON, with each of them as a client: `SHOW GLOBAL STATUS LIKE ''Rpl_semi_sync_source_%'';`'
   - 'let the new source accept writes, and send clients to it: `SET PERSIST super_read_only=OFF, read_only=OFF;`'
   mysql-semisync rejoin:
-  - on each old member, move the data directory aside, and start a new, empty server that clients can't reach
+  - 'on each old member, move the data directory aside, and start a new, empty server with this option, which keeps remote clients out: `--skip-networking`'
   - 'load the source''s data into it: `mysqldump -h HOST --all-databases --single-transaction --routines --events --flush-privileges | mysql`'
   - 'let it acknowledge commits: `SET PERSIST rpl_semi_sync_source_enabled=OFF, rpl_semi_sync_replica_enabled=ON;`'
   - 'make it a replica: `SET PERSIST super_read_only=ON; CHANGE REPLICATION SOURCE TO SOURCE_HOST=''HOST'', SOURCE_USER=''USER'', SOURCE_PASSWORD=''PASSWORD'', SOURCE_AUTO_POSITION=1, GET_SOURCE_PUBLIC_KEY=1; START REPLICA;`'
+  - 'wait until Replica_IO_Running and Replica_SQL_Running are Yes, and Seconds_Behind_Source is 0: `SHOW REPLICA STATUS;`'
+  - 'restart it without --skip-networking, and wait for the same values: `SHOW REPLICA STATUS;`'
+  - 'on the source, let commits wait for a replica, if they don''t yet: `SET PERSIST rpl_semi_sync_source_enabled=ON;`'
+  - 'wait until its status is ON, with each semi-synchronous replica as a client: `SHOW GLOBAL STATUS LIKE ''Rpl_semi_sync_source_%'';`'

@@ -12,7 +12,7 @@ drills:
     followed:
       zookeeper force: 1 2 3 4 5 6
       zookeeper freshest: 1 2
-      zookeeper rejoin: 1 2 3 4
+      zookeeper rejoin: 1 2 3 4 5 6
     missing: 0
     version: ZooKeeper 3.8.0
     writes: 40
@@ -20,7 +20,7 @@ drills:
     followed:
       zookeeper force: 1 3 5 6
       zookeeper freshest: ''
-      zookeeper rejoin: 1 2 3 4
+      zookeeper rejoin: 1 2 3 4 5 6
     missing: 0
     version: ZooKeeper 3.8.0
     writes: 40
@@ -28,7 +28,7 @@ drills:
     followed:
       zookeeper force: 1 3 5 6
       zookeeper freshest: ''
-      zookeeper rejoin: 1 2 3 4
+      zookeeper rejoin: 1 2 3 4 5 6
     missing: 0
     version: ZooKeeper 3.8.0
     writes: 40
@@ -36,7 +36,7 @@ drills:
     followed:
       zookeeper force: 1 3 5 6
       zookeeper freshest: ''
-      zookeeper rejoin: 1 2 3 4
+      zookeeper rejoin: 1 2 3 4 5 6
     missing: 0
     version: ZooKeeper 3.8.0
     writes: 40
@@ -44,7 +44,7 @@ drills:
     followed:
       zookeeper force: 1 2 3 5 6
       zookeeper freshest: 1 2
-      zookeeper rejoin: 1 2 3 4
+      zookeeper rejoin: 1 2 3 4 5 6
     missing: 0
     version: ZooKeeper 3.8.0
     writes: 40
@@ -52,7 +52,7 @@ drills:
     followed:
       zookeeper force: 1 2 3 5 6
       zookeeper freshest: 1 2
-      zookeeper rejoin: 1 2 3 4
+      zookeeper rejoin: 1 2 3 4 5 6
     missing: 0
     version: ZooKeeper 3.8.0
     writes: 40
@@ -60,7 +60,7 @@ drills:
     followed:
       zookeeper force: 1 2 3 5 6
       zookeeper freshest: 1 2
-      zookeeper rejoin: 1 2 3 4
+      zookeeper rejoin: 1 2 3 4 5 6
     missing: 0
     version: ZooKeeper 3.8.0
     writes: 40
@@ -68,7 +68,7 @@ drills:
     followed:
       zookeeper force: 1 2 3 5 6
       zookeeper freshest: 1 2
-      zookeeper rejoin: 1 2 3 4
+      zookeeper rejoin: 1 2 3 4 5 6
     missing: 0
     version: ZooKeeper 3.8.0
     writes: 40
@@ -76,7 +76,7 @@ drills:
     followed:
       zookeeper force: 1 2 3 5 6
       zookeeper freshest: 1 2
-      zookeeper rejoin: 1 2 3 4
+      zookeeper rejoin: 1 2 3 4 5 6
     missing: 0
     version: ZooKeeper 3.8.0
     writes: 40
@@ -95,4 +95,6 @@ texts:
   - add one old member at a time, because two can outvote the survivors
   - move version-2 out of its dataDir and dataLogDir, and keep myid
   - 'give it and each running member the same server.N lines: the running members, and itself'
-  - 'start it, restart the others, and wait until it is a follower or the leader: `zkServer.sh status`'
+  - start it; with several server.N lines, it doesn't need standaloneEnabled=false
+  - 'restart the others one at a time, the leader last, and wait until each is a follower or the leader again: `zkServer.sh status`'
+  - 'before you add the next, wait until all members are followers or the leader: `zkServer.sh status`'
