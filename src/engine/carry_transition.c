@@ -173,7 +173,7 @@ static struct shard_state convert_shard_state(struct conversion *c, const struct
 		pending[i] = c->from->pending[i];
 		pending[i].leader = convert_leader(c, pending[i].leader);
 		pending[i].members = convert_holders(c, c->from->pending[i].members, o);
-		pending[i].fates = convert_bytes(c, c->from->pending[i].fates, FATE_HELD);
+		pending[i].fates = convert_bytes(c, c->from->pending[i].fates, COPY_HELD);
 	}
 	is.pending = pending;
 	for (uint16_t i = 0; i < c->class->n; i++)

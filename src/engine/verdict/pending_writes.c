@@ -49,11 +49,11 @@ static void mark_losses(const struct eval *ev, const struct config *config, uint
 
 	for (uint16_t i = 0; i < ev->class->n; i++) {
 		members[i] = config->members[i];
-		fates[i] = config->fates ? config->fates[i] : FATE_HELD;
-		if (!member_is_current(members[i]) || fates[i] != FATE_HELD)
+		fates[i] = config->fates ? config->fates[i] : COPY_HELD;
+		if (!member_is_current(members[i]) || fates[i] != COPY_HELD)
 			continue;
 		if (ev->unready[i] & UNREADY_EMPTY)
-			fates[i] = FATE_REPLACED;
+			fates[i] = COPY_REPLACED;
 		if (all_lose_unflushed)
 			members[i] |= MEMBER_LOST_UNFLUSHED;
 	}
@@ -179,15 +179,15 @@ static void mark_passed_on(struct eval *ev, uint32_t p)
 		return;
 	for (uint16_t i = 0; i < ev->class->n; i++)
 		if (ev->passes_on[i] && member_is_current(ev->pending_members[p][i]) &&
-		    ev->pending_fates[p][i] == FATE_HELD)
-			ev->pending_fates[p][i] = FATE_PASSED_ON;
+		    ev->pending_fates[p][i] == COPY_HELD)
+			ev->pending_fates[p][i] = COPY_PASSED_ON;
 }
 
 /* Returns whether the shard still has this configuration, at least for the members that are down. */
 static bool is_in_force(const struct eval *ev, const struct config *config, bool only_down)
 {
 	for (uint16_t i = 0; i < ev->class->n; i++) {
-		const bool refilled = config->fates[i] == FATE_REPLACED && !(ev->unready[i] & UNREADY_EMPTY);
+		const bool refilled = config->fates[i] == COPY_REPLACED && !(ev->unready[i] & UNREADY_EMPTY);
 
 		if (only_down && is_live(ev->faults_settled, i))
 			continue;
@@ -217,7 +217,7 @@ static bool is_covered(const struct eval *ev, const struct config *config,
 	if (is_idle && is_in_force(ev, config, false))
 		return true;
 	for (uint16_t i = 0; i < ev->class->n; i++)
-		holders[i] = config->fates[i] == FATE_PASSED_ON ||
+		holders[i] = config->fates[i] == COPY_PASSED_ON ||
 		             (ev->passes_on[i] && (is_delivered || is_completed_by_operator(ev, i))) ||
 		             (fills && is_live(ev->faults, i));
 	return config_is_held_by(ev, config, holders);

@@ -20,7 +20,7 @@ static bool lacks_writes(const struct config *pending, uint16_t i)
 	const uint8_t member = pending->members[i];
 
 	return (member_info(member)->acknowledges || member_info(member)->holds_live_copy) &&
-	       (!member_is_current(member) || pending->fates[i] == FATE_REPLACED);
+	       (!member_is_current(member) || pending->fates[i] == COPY_REPLACED);
 }
 
 static bool keeps_writes_apart(const struct shard_class *k)
@@ -85,7 +85,7 @@ static void close_gap(struct eval *ev, uint32_t p)
 		    !(was_refilled(ev, i) || is_completed_by_operator(ev, i)))
 			continue;
 		ev->pending_members[p][i] |= MEMBER_IN_SYNC;
-		ev->pending_fates[p][i] = FATE_HELD;
+		ev->pending_fates[p][i] = COPY_HELD;
 		ev->completed |= !was_refilled(ev, i);
 	}
 }

@@ -37,10 +37,10 @@
 #define NO_VIEWPOINT UINT16_MAX
 
 /* What has become of the writes that a member got under an earlier configuration. */
-enum fate {
-	FATE_HELD,      /* they are on its disk */
-	FATE_REPLACED,  /* that disk was wiped */
-	FATE_PASSED_ON, /* a later configuration has copied them, so the member no longer matters */
+enum copy_fate {
+	COPY_HELD,      /* they are on its disk */
+	COPY_REPLACED,  /* that disk was wiped */
+	COPY_PASSED_ON, /* a later configuration has copied them, so the member no longer matters */
 };
 
 /* The configuration of a shard, or of one side of a split brain. */
@@ -55,7 +55,7 @@ struct config {
 	/* pending writes of one period share a number; it is 0 until later writes are accepted */
 	uint8_t period;
 	const uint8_t *members; /* [n] */
-	const uint8_t *fates;   /* [n] enum fate if its writes are pending; otherwise NULL */
+	const uint8_t *fates;   /* [n] enum copy_fate if its writes are pending; otherwise NULL */
 };
 
 /* Returns whether the next step depends on config.wrote. If not, it stays false to save states. */

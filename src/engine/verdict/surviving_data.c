@@ -136,8 +136,8 @@ static void find_surviving_data(const struct eval *ev, const struct config *conf
 	const bool is_overwritten = is_discarded && ev->class->sem->has_leader && i != ev->leader;
 
 	left->present[i] = is_present(ev->faults, i) && !is_gone && !ev->empty_voter[i];
-	left->intact[i] = config->fates[i] == FATE_PASSED_ON ||
-	                  (left->present[i] && config->fates[i] == FATE_HELD && !ev->is_passed_over[i]);
+	left->intact[i] = config->fates[i] == COPY_PASSED_ON ||
+	                  (left->present[i] && config->fates[i] == COPY_HELD && !ev->is_passed_over[i]);
 	left->source[i] = left->intact[i] && !is_overwritten;
 	left->same[i] = left->intact[i];
 	left->flushed[i] = left->same[i] && !(config->members[i] & MEMBER_LOST_UNFLUSHED);
@@ -170,7 +170,7 @@ bool config_is_held_by(const struct eval *ev, const struct config *config, const
 
 	left.leader_has_all = false;
 	for (uint16_t i = 0; i < ev->class->n; i++) {
-		left.intact[i] = holders[i] && config->fates[i] != FATE_REPLACED;
+		left.intact[i] = holders[i] && config->fates[i] != COPY_REPLACED;
 		left.flushed[i] = left.intact[i] && !(config->members[i] & MEMBER_LOST_UNFLUSHED);
 	}
 	return older_writes_kept(&scope, left.intact) &&
