@@ -245,3 +245,13 @@
   run: check FILE
   exit: 1
   text: [':5:\d+: .*a mapping']
+
+- name: procedures-for-an-export-warn-of-operators
+  why: An export doesn't show whether Strimzi manages the cluster, and would undo the commands.
+  files:
+    topics.txt: |
+      Topic: orders	PartitionCount: 1	ReplicationFactor: 3	Configs: min.insync.replicas=2
+      	Topic: orders	Partition: 0	Leader: 1	Replicas: 1,2,3	Isr: 1,2,3
+  run: revive topics.txt kill 1 2
+  exit: 0
+  text: [if an operator or a provider manages it]

@@ -244,3 +244,17 @@
     - run: check --quiet --select FL313 empty.yaml --budget 1h
       exit: 0
       stdout: ''
+
+- name: room-only-at-the-levels-of-its-own-service
+  why: vms lacks room after a host fails, but only web has to survive that.
+  yaml: |
+    faultline: 1
+    levels: [host]
+    topology: [h1, h2, h3, h4]
+    domains: {host: {capacity: 10TB}}
+    services:
+      vms: {system: ceph, size: 1TB, shards: {generate: {count: 11, replicas: 3, spread: [host], method: round-robin}}}
+      web: {system: stateless, survive: [host], replicas: [h1, h2]}
+  run: check FILE --format json
+  exit: 0
+  not_text: [FL313]

@@ -1688,3 +1688,17 @@
   codes: [FL096]
   text: [is 30]
   not_text: ['(?i)9d']
+
+- name: a-pause-of-five-minutes-is-not-long
+  why: FL435 is for longer pauses. Delays that this failure doesn't cause don't count.
+  yaml: |
+    faultline: 1
+    levels: [host]
+    topology: [h1, h2, h3]
+    services:
+      exact: {system: raft, detect: 4m, elect: 1m, promote: 1m, survive: [host], replicas: [h1, h2, h3]}
+      longer: {system: raft, detect: 4m, elect: 2m, survive: [host], replicas: [h1, h2, h3]}
+  run: check FILE --format json
+  exit: 0
+  text: ["'longer' pauses"]
+  not_text: ["'exact' pauses"]

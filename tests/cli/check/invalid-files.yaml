@@ -984,3 +984,17 @@
   run: check FILE
   exit: 1
   text: ['\b(merge|conflict)']
+
+- name: link-from-a-domain-to-its-parent
+  why: A link can't join nested domains, whichever comes first.
+  yaml: |
+    faultline: 1
+    levels: [zone, host]
+    topology: {a: [a1], b: [b1]}
+    links:
+      - {between: [a1, a], rtt: 1ms}
+    services:
+      web: {system: stateless, replicas: [a1, b1]}
+  run: check FILE
+  exit: 1
+  text: [':5:\d+: error']
