@@ -425,3 +425,20 @@
   run: connect --dry-run kafka -- --bootstrap-server prod:9093
   exit: 0
   text: ['prod:9093 --describe']
+
+- name: own-kafka-future-log
+  why: A log that is being copied to another disk is no position of its replica.
+  tools:
+    - *kafka-broker-api-versions
+    - *kafka-topics-of-own-kafka-whole
+    - {tool: kafka-get-offsets.sh, out: "audit:0:0\n"}
+    - tool: kafka-log-dirs.sh
+      out: |
+        Querying brokers for log directories information
+        {"brokers": [{"broker": 1, "logDirs": [{"partitions": [{"partition": "audit-0", "size": 83886080, "offsetLag": 0, "isFuture": false}]}]}, {"broker": 2, "logDirs": [{"partitions": [{"partition": "audit-0", "size": 1024, "offsetLag": 9000, "isFuture": true}]}, {"partitions": [{"partition": "audit-0", "size": 83886080, "offsetLag": 0, "isFuture": false}]}]}, {"broker": 3, "logDirs": [{"partitions": [{"partition": "audit-0", "size": 1024, "offsetLag": 9000, "isFuture": true}]}, {"partitions": [{"partition": "audit-0", "size": 73400320, "offsetLag": 0, "isFuture": false}]}]}]}
+      later: |
+        Querying brokers for log directories information
+        {"brokers": [{"broker": 1, "logDirs": [{"partitions": [{"partition": "audit-0", "size": 103809024, "offsetLag": 0, "isFuture": false}]}]}, {"broker": 2, "logDirs": [{"partitions": [{"partition": "audit-0", "size": 1024, "offsetLag": 9000, "isFuture": true}]}, {"partitions": [{"partition": "audit-0", "size": 83886180, "offsetLag": 0, "isFuture": false}]}]}, {"broker": 3, "logDirs": [{"partitions": [{"partition": "audit-0", "size": 1024, "offsetLag": 9000, "isFuture": true}]}, {"partitions": [{"partition": "audit-0", "size": 83886180, "offsetLag": 0, "isFuture": false}]}]}]}
+  run: can drain b2 --connect 'kafka b1' --settled
+  exit: 0
+  text: ['\A(?!(.|\n)*30 s)']

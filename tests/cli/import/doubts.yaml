@@ -465,3 +465,21 @@
       00000002	localhost	Connected
   run: can v.txt p.txt drain n1
   exit: 0
+
+- name: glusterfs-fixed-quorum-of-half
+  why: With a quorum of exactly half the bricks, both sides of a partition write.
+  files:
+    volume.txt: |
+      Volume Name: gv0
+      Type: Replicate
+      Status: Started
+      Number of Bricks: 1 x 2 = 2
+      Bricks:
+      Brick1: s1:/data/gv0
+      Brick2: s2:/data/gv0
+      Options Reconfigured:
+      cluster.quorum-type: fixed
+      cluster.quorum-count: 1
+  run: import volume.txt
+  exit: 0
+  text: ['sides: none']
