@@ -886,3 +886,24 @@
   run: render FILE
   exit: 0
   text: ['\bgoals?\b|requirement|FL[12][0-9][0-9]']
+
+- name: backward-search-reaches-the-first-name
+  why: N goes from the last service, past one that doesn't match, to the first.
+  yaml: &three-services |
+    faultline: 1
+    levels: [node]
+    topology: [a, b, c]
+    services:
+      api-x: {system: stateless, replicas: [a, b, c]}
+      db: {system: raft, replicas: [a, b, c]}
+      web-x: {system: stateless, replicas: [a, b, c]}
+  run: render --panel replicas FILE --keys '/-x<Enter>nN'
+  exit: 0
+  text: ['>api-x', match 1 of 2]
+
+- name: history-ends-with-an-empty-prompt
+  why: Down after the newest command clears the prompt, so the next one can be typed.
+  yaml: *three-services
+  run: render --panel replicas FILE --keys ':kill b<Enter>:<Up><Down>kill c<Enter>'
+  exit: 0
+  text: [db stops]
