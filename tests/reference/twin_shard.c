@@ -2254,12 +2254,14 @@ static bool always_loses(const struct shard_facts *s, struct basis b)
 static void settle_writes(const struct judging *h, struct shard_condition *g)
 {
 	const struct semantics *sem = h->s->sem;
-	set senders = g->now.senders, settled = h->v.r.sight.live | g->now.filled;
+	set senders = g->now.senders, settled = h->v.r.sight.live | g->now.filled, anywhere = h->sc.live;
 	const uint32_t nremembered = g->nremembered;
 	const bool begins_period = h->answers.writes != AVAILABLE_NO && !always_loses(h->s, g->now);
 
-	for (uint32_t i = 0; i < g->nrivals; i++)
+	for (uint32_t i = 0; i < g->nrivals; i++) {
 		senders |= g->rivals[i].senders;
+		anywhere |= g->rivals[i].filled;
+	}
 	ARRAY_EACH(b, g->remembered, nremembered)
 		if (begins_period && !b->period && !is_repeated(h, g, *b))
 			b->period = h->t->step + 1;
@@ -2275,7 +2277,7 @@ static void settle_writes(const struct judging *h, struct shard_condition *g)
 	g->gap_writers = 0;
 	if (h->answers.writes == AVAILABLE_NO)
 		return;
-	set writers = (settled | (senders & h->sc.live)) & members_with(&g->now.config, ACKNOWLEDGES)
+	set writers = (settled | (g->outcome.split ? anywhere : 0)) & members_with(&g->now.config, ACKNOWLEDGES)
 	              & twin_electorate(h->s, &g->now.config);
 
 	if (!sem->has_leader && (sem->keeps_gaps || sem->min_fragments > 1) && writers & ~g->now.write_set

@@ -226,7 +226,8 @@ static bool is_covered(const struct eval *ev, const struct config *config,
 static bool acknowledges_now(const struct eval *ev, uint16_t i)
 {
 	return ev->writes != AVAILABLE_NO && member_acknowledges(ev->members[i]) &&
-	       (is_live(ev->faults_settled, i) || (ev->passes_on[i] && is_live(ev->faults_real, i)));
+	       (is_live(ev->faults_settled, i) ||
+	        (ev->split && !ev->faults_marked[i] && !ev->unready[i]));
 }
 
 static void note_writes_with_gap(struct eval *ev)
