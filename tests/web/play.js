@@ -97,15 +97,12 @@ function report(what, got, want) {
   console.log(`${what}\n  page:    ${got}\n  program: ${want}`);
 }
 
-/* Words that only make sense in a terminal, which the page leaves out: see findings.c. */
-const COMMAND = /faultline [a-z]|--(after|as-of-now|budget|forget|from|leaders|level|load|nodes|rules-\w+|service|survive|topology)\b/;
-
 /*
  * Returns whether a finding of the page is the same, except for parts with commands, and
  * why a file can't be read.
  */
 function isSameFinding(got, want) {
-  if (got === undefined || want === undefined || COMMAND.test(got))
+  if (got === undefined || want === undefined)
     return false;
   return got === want || /can't be (included|read)|faultline [a-z]|--[a-z]/.test(want) &&
     got.split(':')[0] === want.split(':')[0];
@@ -233,10 +230,7 @@ function checkImport(folder, files) {
   if (found.length < files.length || /already a placement file/.test(stderr))
     return;
   const { opened, text, findings } = drop(files.map((file) => [file, fs.readFileSync(path.join(folder, file))]));
-  const command = findings.map(describe).find((finding) => COMMAND.test(finding));
-  if (command)
-    report(what, command, 'no command');
-  else if (opened !== (status === 0))
+  if (opened !== (status === 0))
     report(what, opened ? 'opened' : findings.map(describe).join('\n'), status ? stderr : 'imported');
   else if (!opened && !findings.some(({ severity }) => severity === 'error'))
     report(what, 'no error', stderr);
