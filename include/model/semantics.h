@@ -340,7 +340,7 @@ static inline bool semantics_serve_stale(const struct semantics *sem)
 	return sem->stale == STALE_SERVE || sem->stale == STALE_SYNCED;
 }
 /* Returns whether a drained leader gives up its role before it stops. */
-static inline bool semantics_move_over_first(const struct semantics *sem)
+static inline bool semantics_hand_over_first(const struct semantics *sem)
 {
 	return sem->handover == HANDOVER_BEFORE || sem->handover == HANDOVER_LOSSY;
 }

@@ -1345,7 +1345,7 @@ static duration rto_with_leader(const struct judging *h, const struct basis *set
 	set waited = waited_for(h, settled);
 	bool announced = sem->handover == HANDOVER_ANNOUNCED;
 	duration moving = announced                      ? sem->reroute :
-	                  semantics_move_over_first(sem) ? sem->switchover :
+	                  semantics_hand_over_first(sem) ? sem->switchover :
 	                                                   0;
 	return sum(waited ? time_to_detect(h, waited, sem->detect_member) : 0,
 	           announced || (waited && sem->confirm == CONFIRM_CHOSEN) ? sem->elect : 0, moving);
@@ -1378,7 +1378,7 @@ static duration rto_promoted(const struct judging *h)
 	bool left = sem->has_leader && h->verdict.leader != h->decided.leader && leader_left_in_order(h);
 	set waited = (unseated & noticed) | (left && sem->handover == HANDOVER_NONE ? only(h->decided.leader) : 0);
 
-	if (left && !waited && semantics_move_over_first(sem))
+	if (left && !waited && semantics_hand_over_first(sem))
 		return sem->switchover;
 	return sum(waited ? time_to_detect(h, waited, sem->detect) : 0, sem->promote, sem->reroute);
 }

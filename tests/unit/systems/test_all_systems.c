@@ -124,7 +124,7 @@ static void sb_add_semantics(struct strbuf *sb, const struct semantics *s)
 	sb_addf(sb, "empty %d, restart %d, partial %d, ", s->empty, s->restart, s->pauses);
 	sb_addf(sb, "catch_up %d, arbiter_votes %d, start_empty %d, ", s->keeps_gaps, s->arbiters_break_ties, s->starts_empty);
 	sb_addf(sb, "handover %d, unflushed %d, standbys %u, confirm %d, frozen %d, ",
-	        semantics_move_over_first(s) ? HANDOVER_BEFORE : s->handover, s->unflushed,
+	        semantics_hand_over_first(s) ? HANDOVER_BEFORE : s->handover, s->unflushed,
 	        s->min_standbys, s->confirm, s->frozen);
 	sb_addf(sb, "coordinator %d, changes %d, blame %d, rejoin %d, crashes %d, fallback ends %d, disk %d, ", s->coordinator, s->member_changes,
 	        s->blames, s->rejoin, s->crashes_count, s->fallback_ends, s->disk);
