@@ -39,7 +39,10 @@ static inline bool completions_match(const struct completions *o, const char *wo
 {
 	return !strncmp(word, o->typed, o->len);
 }
-/* Adds a word that doesn't start with the typed text, such as "dc-b/rack-1" for "rack". */
+/*
+ * Like completions_add(), but the word need not start with the typed text, as with "dc-b/rack-1"
+ * for "rack". Both copy their texts.
+ */
 void completions_add_without_prefix(struct completions *o, const char *word, const char *about);
 /* Adds a word if it starts with the typed text and is not a candidate yet. `about` may be NULL. */
 static inline void completions_add(struct completions *o, const char *word, const char *about)

@@ -142,11 +142,14 @@ static inline void diag_count(struct diag_list *dl, enum severity severity)
 /* Removes the messages for which the condition, which can use `d`, holds. */
 #define DIAG_REMOVE(d, dl, condition) \
 	VEC_KEEP(d, &(dl)->all, !(condition) || (diag_discount(dl, d->severity), false))
-/* Appends the messages of another list from index `first` on. Their texts stay in that list. */
+/*
+ * Appends the messages of another list from index `first` on. Their texts stay in that list. The
+ * cap doesn't apply.
+ */
 void diag_append(struct diag_list *dl, const struct diag_list *from, size_t first);
 /* Sorts by file, line, column and code. The sort is stable. */
 void diag_sort(struct diag_list *dl);
-/* Sets the cap, and drops messages beyond it, the least severe ones first. */
+/* Sets the cap, and drops messages beyond it, the least severe ones first. 0 means no cap. */
 void diag_limit(struct diag_list *dl, size_t cap);
 void diag_release(struct diag_list *dl);
 

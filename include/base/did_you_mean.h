@@ -33,7 +33,7 @@ static inline struct did_you_mean did_you_mean_begin(const char *wanted)
 	return (struct did_you_mean){.wanted = wanted, .distance = UINT32_MAX,
 	                             .released_distance = UINT32_MAX};
 }
-/* Considers one valid name. Borrows it. */
+/* Considers one valid name. Borrows it. A name that equals `wanted` is never suggested. */
 void did_you_mean_offer(struct did_you_mean *s, const char *candidate);
 /* Adds "'kill' or 'kilo'". */
 void sb_add_close(struct strbuf *sb, const struct did_you_mean *s);

@@ -42,8 +42,12 @@ static inline duration duration_max(duration a, duration b)
  * "unbounded". Returns `out`.
  */
 char *duration_text(duration d, char out[32]);
+/* Converts to seconds. The caller has to handle DURATION_NONE. */
 double duration_seconds(duration d);
-/* Adds a duration as files have it, in the largest unit without a fraction: "90s". */
+/*
+ * Adds a duration as files have it, in the largest unit up to hours without a fraction: "90s". Not
+ * for DURATION_NONE.
+ */
 void sb_add_duration(struct strbuf *sb, duration d);
 
 #endif

@@ -18,6 +18,9 @@ struct strings *strings_new(void);
 void strings_free(struct strings *s);
 /* Returns the number of a string, and stores a copy if it is new. */
 str_id str_intern(struct strings *s, const char *text, size_t len);
+/*
+ * Stores a copy under a new number (0 if it is empty). str_find() and str_intern() won't find it.
+ */
 str_id str_add(struct strings *s, const char *text, size_t len);
 /* Returns the number of an interned string, or 0 if it is unknown or empty. */
 str_id str_find(const struct strings *s, const char *text, size_t len);

@@ -11,7 +11,7 @@
 
 /* Returns whether a line is seven times `sign`, such as '<', maybe with a name after it. */
 bool merge_conflict_is_marker(const char *line, size_t len, char sign);
-/* Returns the first line that begins or ends a conflict, or NULL. */
+/* Returns the first line that begins a conflict, or else the first that ends one, or NULL. */
 const char *merge_conflict_find(const char *text, size_t len);
 
 #endif

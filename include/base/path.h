@@ -5,7 +5,7 @@
 #include <stdbool.h>
 #include <string.h>
 
-/* Returns the part after the last slash. */
+/* Returns the part after the last slash, or the whole path if it has none. */
 const char *path_file_name(const char *path);
 /* Returns the path without symbolic links, or NULL with errno. The caller frees it. */
 char *path_real(const char *path);
@@ -26,12 +26,13 @@ bool path_make_directories(const char *path);
 char *path_in_real_directory(const char *path);
 /*
  * Returns the part of a path inside a directory: "b/c" for "/a/b/c" in "/a". Returns NULL if the
- * path is not inside. Both must be real paths.
+ * path is not inside, or is the directory itself. The result points into `path`. Both must be real
+ * paths.
  */
 const char *path_relative_to(const char *path, const char *folder);
 /*
- * Returns whether a file exists, and a symbolic link leads from it out of `root`, which must be a
- * real path. Messages must not quote such a file, because it may be somebody else's.
+ * Returns whether a file exists, and is outside `root` once symbolic links are resolved. `root`
+ * must be a real path. Messages must not quote such a file, because it may be somebody else's.
  */
 bool path_leads_outside(const char *path, const char *root);
 /*

@@ -38,10 +38,14 @@ bool process_begin(struct process *p, const struct program *what);
  * Waits for the end of the program, also if a signal arrives. Returns its status as in waitpid().
  */
 int process_wait(struct process *p);
-/* Returns whether the program ends within `ms` milliseconds. */
+/*
+ * Returns whether the program ends within `ms` milliseconds. If so, sets *ret_status as
+ * process_wait() returns it, and `pid` to 0.
+ */
 bool process_has_ended(struct process *p, int ms, int *ret_status);
 /*
  * Sends SIGTERM, and SIGKILL after a second. With `apart`, also ends the children of the program.
+ * Waits for its end, and does nothing if it isn't running.
  */
 void process_stop(struct process *p);
 /* Returns whether a status from process_wait() means that the program exited with 0. */

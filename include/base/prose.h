@@ -29,7 +29,8 @@ void sb_add_list(struct strbuf *sb, const char *const *words, size_t nwords, con
 
 /*
  * Adds text with line breaks between words, so that lines have at most `width` bytes if possible.
- * Each line is indented by `indent` bytes. The caller has already indented the first line.
+ * Each line is indented by `indent` bytes. The caller has already indented the first line. Line
+ * breaks in the text count as spaces.
  */
 void sb_add_filled(struct strbuf *sb, const char *text, size_t len, size_t indent, size_t width);
 

@@ -49,7 +49,8 @@ struct sandboxed_child *sandbox_start(const struct sandbox_limits *limits, sandb
                                       void *context, const char **ret_why);
 /*
  * Appends new output. Waits at most `ms` milliseconds for it, or without a limit if `ms` is
- * negative. Returns false at the end of the output.
+ * negative. Returns false at the end of the output or at its limit, but true if only the wait has
+ * timed out.
  */
 bool sandbox_read(struct sandboxed_child *c, int ms, struct strbuf *ret);
 /* Kills the child if it is still running, and returns how it ended. Frees `c`. */

@@ -26,7 +26,10 @@ struct table {
 	size_t len, mask; /* there are mask + 1 slots, a power of two, or none if the table is empty */
 };
 
-/* Adds an entry, even if the key already has one. */
+/*
+ * Adds an entry, even if the key already has one. `value` must be below UINT32_MAX. Positions from
+ * table_first() and table_next() become invalid.
+ */
 void table_add(struct table *t, uint64_t key, uint32_t value);
 /* These return the position of a key's first entry, and of the one after `at`, or TABLE_END. */
 uint32_t table_first(const struct table *t, uint64_t key);

@@ -18,7 +18,9 @@
  * code point. For an invalid sequence, *ret_cp is -1 and the length is 1.
  */
 size_t utf8_next(const char *text, size_t len, int32_t *ret_cp);
-/* Writes `cp` as UTF-8. Returns its length, at most 4. */
+/*
+ * Writes `cp` as UTF-8. Returns its length, at most 4, or 0 if it is outside Unicode. Adds no NUL.
+ */
 size_t utf8_put(int32_t cp, char out[4]);
 /* Returns the number of code points. */
 size_t utf8_count(const char *text, size_t len);

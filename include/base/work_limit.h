@@ -44,8 +44,8 @@ struct work_limit {
 /* Returns the monotonic clock in seconds. */
 double monotonic_now(void);
 /*
- * Returns a limit of `allowance` units for a part of the work. It also ends with `outer`, which may
- * be NULL.
+ * Returns a limit of `allowance` units for a part of the work. It has the deadline, `interrupted`
+ * and `ended` of `outer`, which may be NULL, but its units don't count for `outer`.
  */
 struct work_limit work_limit_within(const struct work_limit *outer, uint64_t allowance);
 /* Reads the clock now. Returns whether the work has to stop. */

@@ -73,9 +73,10 @@ struct service_availability { uint8_t writes, all_writes, reads, all_reads; };
 uint8_t evaluate_dependency_limits(const struct need *need,
                                    const struct service_availability *needed);
 /*
- * Returns how long service `sv` pauses if a dependency pauses writes for `pause`. With the mode
- * `read-only`, it notices only pauses that are longer than its own detection time. If the
- * dependency is its `detector`, that time is also subtracted.
+ * Returns how long service `sv` pauses if a dependency pauses writes for `pause`. NEED_PASS passes
+ * all of it on. NEED_READ_ONLY passes on only a pause that is longer than the service's detection
+ * time, and subtracts that time if the dependency is its `detector`. Returns 0 for other modes, and
+ * for a dependency with `in`.
  */
 duration evaluate_passed_pause(const struct service *sv, const struct need *need, duration pause);
 /* Returns whether failures of a service are detected only while a dependency has a leader. */
@@ -83,7 +84,7 @@ bool evaluate_has_detector(const struct service *sv);
 /*
  * Returns the outcome of a shard whose service gets pauses from its dependencies. They count only
  * if the shard accepts writes. `passed.shared` counts only if it is longer than the shard's own
- * pause.
+ * pause. `passed.detector` is added to the shard's own pause if that includes detecting a failure.
  */
 struct outcome evaluate_with_pauses(const struct outcome *o, struct passed_pauses passed);
 /* Returns the outcome of a transition, valid until the engine evaluates another step. */

@@ -67,7 +67,10 @@ static inline bool health_is_outage(enum health c)
 	return c >= HEALTH_WAITS;
 }
 
-/* Returns the worst health of any shard, given the number of shards with each health. */
+/*
+ * Returns the worst health of any shard, given the number of shards with each health. Without
+ * shards, it is HEALTH_RUNNING.
+ */
 enum health health_worst(const uint32_t shards[HEALTH_LEVELS]);
 
 /* Totals over the shards of a service, or of all services. */

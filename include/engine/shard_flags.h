@@ -47,6 +47,7 @@ typedef uint32_t shard_flags;
 /* Nobody notices these until something else fails. */
 #define RESERVE_FLAGS ((shard_flags)(SHARD_REPLICA_SHORT | SHARD_NO_SPARE))
 
+/* Returns the flags that an outcome shows by itself: none from SHARD_PAUSE on. */
 shard_flags shard_flags_of(const struct outcome *o);
 /*
  * Returns SHARD_PAUSE if the shard accepts writes after a pause that is longer than `accepted`.
@@ -83,7 +84,10 @@ static inline bool outcome_has_spare(const struct outcome *o)
 
 /* ---- clients ---- */
 
-/* Returns whether writes or current reads work for at least some clients, or the data is safe. */
+/*
+ * Returns whether writes or current reads work for at least some clients, or the data is safe. Data
+ * is judged by data_if_moved.
+ */
 bool target_holds(enum target t, const struct outcome *o);
 /*
  * Returns the clients of a shard that don't get the target, as bits: none if it holds for all

@@ -17,7 +17,8 @@
 void state_use_stand_ins(struct state *s, bool use);
 /*
  * Returns whether each shard has the same outcome, and remembers the same, in two states with the
- * same marks. If stand-ins leave no trace, the real replicas wouldn't either.
+ * same marks. If stand-ins leave no trace, the real replicas wouldn't either. Returns false if
+ * their engines differ, or either has had a repair.
  */
 bool state_is_like(const struct state *s, const struct state *other);
 /* Returns whether some shard is large enough for stand-ins to make a difference. */

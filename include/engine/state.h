@@ -116,7 +116,9 @@ const char *effect_why(enum effect e);
  * step shows the result.
  */
 enum effect state_predict_effect(const struct state *s, const struct action *a);
-/* Returns whether only the step shows the result of an action: accept, restore, add, remove. */
+/*
+ * Returns whether only the step shows the result of an action: accept, restore, add, remove, stop.
+ */
 bool verb_is_command(enum verb verb);
 
 /*
@@ -162,7 +164,10 @@ const struct passed_pauses *state_passed_pauses(const struct state *s);
  * another shard, or miss data with their storage.
  */
 const uint32_t *state_affected(const struct state *s, size_t *ret_n);
-/* Returns whether the leader is on the same domain in both states. Members can differ. */
+/*
+ * Returns whether the leader is on the same domain in both states. Members can differ. If either
+ * leader is NO_PEER, returns whether both are.
+ */
 bool state_same_leader(const struct state *a, const struct state *b, uint32_t shard);
 /* Changes with every step, undo and redo. For caches. */
 uint64_t state_version(const struct state *s);
@@ -195,6 +200,7 @@ uint8_t state_gone(const struct state *s, domain_id d);
  * state_gone() also counts a domain as gone if all of its children are.
  */
 uint8_t state_gone_by_marks(const struct state *s, domain_id d);
+/* Returns how many places have this mark themselves, including shared domains. */
 uint32_t state_count_marks(const struct state *s, enum mark mark);
 /* Appends the places that were killed or drained themselves. */
 void state_marked_places(const struct state *s, place_list *ret);
@@ -239,11 +245,13 @@ struct client_availability state_client_availability(const struct state *s, uint
                                                      domain_id where);
 /*
  * Returns whether clients in `d`, a domain at semantics_local_quorum_level(), are sure to have a
- * quorum.
+ * quorum for `target`, which is writes or reads. In fallback mode, that is only sure if all domains
+ * have one.
  */
 bool state_has_local_quorum(const struct state *s, uint32_t shard, enum target target, domain_id d);
 /* Returns the duration of one part of an RTO, or DURATION_NONE if unknown. Not for RTO_NEEDS. */
 duration rto_part_length(const struct semantics *sem, enum rto_part part);
+/* These set `ret` to the totals over the shards of one service, and of all services. */
 void state_service_summary(const struct state *s, uint32_t service, struct summary *ret);
 void state_summary(const struct state *s, struct summary *ret);
 
@@ -262,9 +270,12 @@ struct term_result {
 	/* scoped: the first domain without enough votes, or NO_DOMAIN, and its votes */
 	domain_id short_domain;
 	uint32_t short_have, short_need;
-	/* scoped: the domain with the least headroom, and its votes */
+	/*
+	 * The first domain with the lowest (available - needed) votes, among those with configured
+	 * votes, whether it has enough or not. NO_DOMAIN if the term isn't scoped.
+	 */
 	domain_id scarce_domain;
-	uint32_t scarce_have, scarce_need, scarce_of;
+	uint32_t scarce_have, scarce_need, scarce_of; /* its votes: available, needed, configured */
 };
 #define MAX_TALLIES 8
 /* The votes for each term of a quorum expression. */
@@ -392,7 +403,10 @@ struct shard_why {
 	uint32_t nreplicas;
 	struct replica_why *replicas; /* array of the caller with shard_size() entries, or NULL */
 };
-/* Explains the outcome of a shard. The caller sets ret->replicas first. */
+/*
+ * Explains the outcome of a shard. The caller sets ret->replicas first: to an array of shard_size()
+ * entries, or to NULL to skip them.
+ */
 void state_why(const struct state *s, uint32_t shard, struct shard_why *ret);
 /* The same, but allocates `replicas`. Release the result with shard_why_release(). */
 struct shard_why state_explain_shard(const struct state *s, uint32_t shard);
@@ -428,6 +442,7 @@ struct step_delta {
 	/* the longest time without writes of the shards whose writes stop or pause */
 	struct pause pause;
 };
+/* Sets `ret` to the changes of all services together. */
 void state_last_delta(const struct state *s, struct step_delta *ret);
 /* The same for each service: [nservices]. */
 void state_last_service_deltas(const struct state *s, struct step_delta *ret);

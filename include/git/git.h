@@ -40,13 +40,16 @@ bool git_run(const struct git_repository *r, const char *const *arguments,
 /* Returns whether a path ends in .yaml or .yml. */
 bool git_is_yaml_file(const char *path);
 
-/* Finds the repository of a file. Returns false with a clean sentence if there is none. */
+/*
+ * Finds the repository of a file. Returns false with a clean sentence if there is none. The paths
+ * in `ret` belong to the arena.
+ */
 bool git_repository_of(const char *path, struct arena *a, struct git_repository *ret,
                        struct strbuf *ret_why);
 
 /*
  * Returns a file's path for messages: relative to the working directory if it is inside, else
- * absolute.
+ * absolute. `path` is relative to r->top, and the result is in the arena.
  */
 const char *git_name_of(const struct git_repository *r, const char *path, struct arena *a);
 

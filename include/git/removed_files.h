@@ -8,14 +8,16 @@
 
 /*
  * Adds the YAML files that a directory had at a revision, and doesn't have now. Their paths begin
- * with `directory`, and belong to the arena. Hidden files are left out.
+ * with `directory`, and belong to the arena. Hidden files are left out. If git fails, it adds and
+ * reports nothing.
  */
 void git_list_deleted(const char *revision, const char *directory, struct arena *arena,
                       word_list *ret);
 
 /*
  * Finds the file that `now` was renamed from: a file of `revision` that has since been deleted, and
- * has much of the same text. Returns false if there is none.
+ * has much of the same text. Returns false if there is none, or if git fails. `ret` gets the file
+ * as in git_show().
  */
 bool git_find_renamed(const char *revision, const struct source *now, struct arena *a,
                       struct git_file *ret);

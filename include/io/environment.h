@@ -7,7 +7,11 @@
 
 enum when { WHEN_AUTO, WHEN_ALWAYS, WHEN_NEVER }; /* the values of --color */
 
-/* Returns whether to use colors for `out`. `choice` is an enum when. */
+/*
+ * Returns whether to use colors for `out`. `choice` is an enum when. With WHEN_AUTO, the first that
+ * applies decides: NO_COLOR (no), FORCE_COLOR or CLICOLOR_FORCE (yes), CLICOLOR=0 or FORCE_COLOR=0
+ * (no), and whether `out` is a terminal with a TERM other than "dumb".
+ */
 bool color_wanted(int choice, FILE *out);
 /* Returns whether the pre-commit framework runs the program. */
 bool hook_is_pre_commit(void);

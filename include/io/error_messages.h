@@ -37,19 +37,25 @@ int report_usage_error(const char *fmt, ...);
 __attribute__((format(printf, 1, 2)))
 int report_argument_error(const char *fmt, ...);
 /*
- * The same for an unknown name. With "code" as `what`: "there is no code 'FL9'; did you mean
- * 'FL009'?"
+ * The same for an unknown name. With "there is no code" as `what`: "there is no code 'FL9'; did you
+ * mean 'FL009'?"
  */
 int report_unknown_name(const char *what, const struct did_you_mean *s);
 /* Prints "faultline: cannot read 'FILE': WHY". Returns EXIT_IO. */
 int report_read_error(const char *path, const char *why);
-/* Prints "faultline: cannot write 'FILE': WHY". `error` is an errno, or 0. Returns EXIT_IO. */
+/*
+ * Prints "faultline: cannot write 'FILE': WHY". `error` is an errno, ERROR_IS_INPUT
+ * (io/output_file.h), or 0 if unknown. Returns EXIT_IO.
+ */
 int report_write_error(const char *path, int error);
 /* Prints "faultline: NOTE", for messages that aren't usage errors. */
 __attribute__((format(printf, 1, 2)))
 void print_note(const char *fmt, ...);
 
-/* Closes standard output. Returns `status`, or EXIT_IO after a message if a write failed. */
+/*
+ * Closes standard output. Returns `status`, or the worse of it and EXIT_IO after a message if a
+ * write failed.
+ */
 int output_finish(int status);
 
 #endif

@@ -15,11 +15,20 @@
 /* Returns whether a path leads to a file of this type, such as S_IFREG. */
 bool input_file_has_type(const char *path, mode_t type);
 
-/* Returns whether a file can be read only once. */
+/*
+ * Returns whether a file can be read only once: it is "-", or exists and is neither a regular file
+ * nor a directory.
+ */
 bool input_file_is_pipe(const char *path);
-/* Like source_read, but uses the kept text of a pipe that was read before. */
+/*
+ * Like source_read, but uses the kept text of a pipe that was read before. That text moves to
+ * `ret`, so another read needs input_file_return() first.
+ */
 bool input_file_read(struct source *ret, const char *path, const char **ret_why);
-/* Releases a file that will be read again, and keeps the text of a pipe for that. */
+/*
+ * Releases a file that will be read again, and keeps the text of a pipe for that. Zeroes `file`,
+ * and borrows `path` until then.
+ */
 void input_file_return(struct source *file, const char *path);
 /* Like input_file_read, for a file that applies to several placements and is read for each. */
 bool input_file_read_shared(struct source *ret, const char *path, const char **ret_why);

@@ -30,12 +30,18 @@ struct output_file {
 #define ERROR_IS_INPUT (-1)
 /* Records a file that was read, so that no output replaces it under any of its names. */
 void output_file_protect_input(const char *path);
-/* Lets the output replace one input file, because it is the new version of that file. */
+/*
+ * Lets the output replace one input file, because it is the new version of that file. Only the last
+ * call counts.
+ */
 void output_file_allow_update(const char *path);
 
 /* Returns false with errno if the file can't be written. Don't call output_file_end then. */
 bool output_file_begin(struct output_file *w, const char *path);
-/* Replaces the file. Returns false with errno, or with errno 0 if the reason is unknown. */
+/*
+ * Replaces the file, and closes `out` in any case. Returns false with errno, or with errno 0 if the
+ * reason is unknown.
+ */
 bool output_file_end(struct output_file *w);
 /* Creates a file. Returns false with errno if that fails, or if it exists, even as a link. */
 bool output_file_write_new(const char *path, const struct strbuf *text);

@@ -12,7 +12,7 @@ bool progress_begin(struct work_limit *w, double begun);
 /*
  * Shows the progress of reading a large file of `size` bytes: "reading big.yaml, 40 %". It appears
  * almost immediately. Esc exits the program, and other input is discarded. `name` must be clean and
- * stay valid.
+ * stay valid. Does nothing without a terminal. progress_end() restores the terminal.
  */
 void progress_begin_reading(struct work_limit *w, const char *name, uint64_t size);
 /* Removes the line before other output. The next work_set_progress shows it again. */

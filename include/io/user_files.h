@@ -4,7 +4,7 @@
 
 /*
  * Returns the path of a file of the user, for the caller to free: $VARIABLE/faultline/NAME or
- * ~/USUAL/faultline/NAME. Returns NULL if neither the variable nor HOME is set.
+ * ~/USUAL/faultline/NAME. Returns NULL if neither the variable nor HOME is an absolute path.
  */
 char *user_file_path(const char *variable, const char *usual, const char *name);
 /*

@@ -12,7 +12,10 @@
  */
 struct model *load_names(const char *path, bool only_places);
 
-/* These load a source or a text, and report nothing. They return NULL if it is invalid. */
+/*
+ * These load a source or a text, and report nothing. They return NULL if it is invalid. The caller
+ * frees the model.
+ */
 struct model *load_quietly(struct source *source);
 struct model *load_text_quietly(const char *text, size_t len);
 

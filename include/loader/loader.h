@@ -37,7 +37,7 @@ enum load_result {
 
 /*
  * Loads a source and the files that it includes. The caller owns *ret_model. The caller also
- * decides whether LOAD_FOREIGN is an error.
+ * decides whether LOAD_FOREIGN is an error. Included files are added to `source`.
  */
 enum load_result load_model(struct source *source, struct diag_list *diags,
                             struct model **ret_model);

@@ -22,7 +22,10 @@ struct raw_preferences {
 	VEC(struct raw_preference) keys; /* one element for each key of a command, in order */
 };
 
-/* Adds errors to `diags`, and returns the parts of the file that are valid. */
+/*
+ * Adds errors to `diags`, and returns the parts of the file that are valid. The caller releases
+ * `ret`.
+ */
 void load_preferences(const struct source *source, struct diag_list *diags,
                       struct raw_preferences *ret);
 void raw_preferences_release(struct raw_preferences *p);

@@ -12,6 +12,7 @@ struct key_list {
 	bool open; /* allows other keys too: parameters in a service, x-... in a file */
 };
 extern const size_t nkey_lists;
+/* Returns list `i`, which is below nkey_lists. */
 struct key_list key_list_at(size_t i);
 /* Returns a key of list `i`. */
 const char *key_list_key(size_t i, size_t key);

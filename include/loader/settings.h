@@ -60,7 +60,7 @@ struct parsed_settings {
 bool settings_read_file(struct source *ret, const char *path, const char *name, size_t most,
                         const char **ret_why);
 
-/* Adds errors to `diags`, and returns the settings that are valid. */
+/* Adds errors to `diags`, and returns the settings that are valid. The caller releases `ret`. */
 void load_settings(const struct source *source, struct diag_list *diags,
                    struct parsed_settings *ret);
 void parsed_settings_release(struct parsed_settings *s);

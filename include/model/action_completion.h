@@ -24,6 +24,7 @@ size_t completions_add_in_action_text(struct completions *o, const struct model 
 /* Offers the names of levels, and "shared" if there are shared domains. */
 void completions_add_levels(struct completions *o, const struct model *m);
 void completions_add_scenarios(struct completions *o, const struct model *m);
+/* Offers the names of services, without hidden parts (service_is_part()). */
 void completions_add_services(struct completions *o, const struct model *m);
 /* Offers the names of shards of one service, or of all with NO_SERVICE. */
 void completions_add_shards(struct completions *o, const struct model *m, uint32_t service);

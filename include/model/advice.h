@@ -70,7 +70,10 @@ static inline domain_id advice_parent_of_new_machine(const struct advice *a, siz
 	return a->model->domains[domain_machine(a->model, a->change.edits[edit].to)].parent;
 }
 
-/* Returns the first service that advice edits, or the one that lacks domains. */
+/*
+ * Returns the service of the first changed setting, or else of the first edit of a replica, or else
+ * `lacking.service`.
+ */
 uint32_t advice_service(const struct advice *advice);
 /* Returns whether a problem remains after following the advice: it has a NOTE_REMAINS. */
 bool advice_is_partial(const struct advice *a);

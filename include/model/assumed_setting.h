@@ -35,7 +35,7 @@ struct assumed_setting {
 
 /*
  * Parses a setting's value as a duration: "30s", "30000" with the unit "ms", "PT30S" or "00:00:30".
- * Returns false if it isn't one.
+ * Returns false if it isn't one. Without a `unit` (NULL), 0 is the only valid plain number.
  */
 bool setting_read_duration(const char *text, const char *unit, duration *ret);
 /*

@@ -44,7 +44,11 @@ bool change_model(const struct model *m, const struct model_text *text,
                   const struct model_change *change, struct changed_model *ret);
 void changed_model_release(struct changed_model *c);
 
-/* Returns whether change_model() has to load the text, which takes longest. */
+/*
+ * Returns whether change_model() has to load the text, which takes longest. Settings always need
+ * that. Edits of replicas do, except without a text, for shards that the text doesn't list, and for
+ * simple moves in a large file.
+ */
 bool change_needs_loading(const struct model *m, const struct model_text *text,
                           const struct model_change *change);
 

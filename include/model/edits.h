@@ -50,6 +50,7 @@ static inline bool edit_is_move(const struct replica_edit *edit)
 	return edit->from != NO_DOMAIN && edit->to != NO_DOMAIN && edit->from != edit->to;
 }
 
+/* Returns whether both have the same settings and edits in the same order. Ignores `replica`. */
 bool model_change_equals(const struct model_change *a, const struct model_change *b);
 /* Fills `ret`. Returns false if a text is too long for it. `replaces` can be NULL. */
 bool setting_edit_of(uint32_t service, const char *key, const char *value, const char *replaces,
@@ -80,6 +81,7 @@ void edit_log_add_change(struct edit_log *log, const struct model_change *change
 /* Returns the groups from `first` to `end` - 1 as one change, which borrows from the log. */
 struct model_change edit_log_change(const struct edit_log *log, size_t first, size_t end);
 void edit_log_forget_undone(struct edit_log *log);
+/* Returns a deep copy, with the undone groups. The caller releases it. */
 struct edit_log edit_log_copy(const struct edit_log *log);
 void edit_log_release(struct edit_log *log);
 
@@ -110,10 +112,16 @@ bool members_after_change(const struct model *m, const struct model_change *chan
                           changed_shards *ret, struct strbuf *why);
 /* Gives each member with the role ROLES the role that the file implies for it. */
 void edits_imply_roles(const struct model *m, changed_shards *changed);
-/* Finds the members after moves. Each replica can move only once. */
+/*
+ * Fills `ret`, which must be empty, with the members of the moved shards. Each replica can move
+ * only once, and `from` isn't checked. The caller releases `ret`.
+ */
 void members_after_moves(const struct model *m, const struct replica_move *moves, size_t n,
                          changed_shards *ret);
-/* Returns whether the edits of both logs lead to the same placement. */
+/*
+ * Returns whether the groups in force of both logs have the same settings, and lead to the same
+ * members. Returns false if an edit doesn't fit `m`.
+ */
 bool edits_have_same_result(const struct model *m, const struct edit_log *a,
                             const struct edit_log *b);
 
@@ -124,7 +132,10 @@ void sb_add_edit_group(struct strbuf *sb, const struct model *m, const struct ed
                        size_t group);
 /* Adds all groups in force, with "then" between them. */
 void sb_add_edit_actions(struct strbuf *sb, const struct model *m, const struct edit_log *log);
-/* Adds the groups of such a text to a log. Returns false with the reason if it doesn't fit `m`. */
+/*
+ * Adds the groups of a text from sb_add_edit_actions() to a log, each with `steps` as in struct
+ * edit_group. If one doesn't fit `m`, returns false and adds the reason. Earlier groups stay.
+ */
 bool edit_log_parse(struct edit_log *log, const struct model *m, const char *text, size_t steps,
                     struct strbuf *why);
 

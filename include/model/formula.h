@@ -20,7 +20,10 @@
 /* Number of replicas of a shard by role. */
 struct role_counts { uint32_t of[ROLES]; };
 struct role_counts formula_count_roles(const uint8_t *roles, uint32_t n);
-/* Counts roles in a shard that may have fewer copies than listed replicas (struct copies). */
+/*
+ * Like formula_count_roles(), but with a replication factor (copies->n), ignores `roles` and
+ * returns copies->all voters.
+ */
 struct role_counts formula_count_copies(const struct copies *copies, const uint8_t *roles,
                                         uint32_t n);
 

@@ -10,7 +10,10 @@
 #define USUAL_LEVELS 5
 extern const char *const usual_levels[USUAL_LEVELS];
 
-/* Finds the path to the first domain at the deepest level, and returns its depth. */
+/*
+ * Returns the deepest level that has domains. Sets ret[1] to ret[that level] to the path from the
+ * top to the first domain there.
+ */
 uint32_t levels_deepest_path(const struct model *m, domain_id ret[MAX_LEVELS + 1]);
 /*
  * Finds levels whose domains were read at the wrong level, because the topology has fewer levels
@@ -29,7 +32,8 @@ uint32_t levels_that_fit(const struct model *m, bool with_empty, uint8_t wanted,
                          uint8_t ret[MAX_LEVELS]);
 /*
  * Returns better names for the default levels if the names of domains contradict the defaults, or
- * NULL. The levels of the topology come first, and then those without domains.
+ * NULL. The levels of the topology come first, and then those without domains. The m->nlevels names
+ * are in the arena.
  */
 const char **levels_guess(const struct model *m, struct arena *arena);
 

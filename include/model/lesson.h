@@ -52,7 +52,7 @@ struct lesson_step {
 bool lesson_has_writes(const struct model *m);
 /*
  * Returns whether questions cover a service. They are about what clients use, so they skip a
- * service that only coordinates another.
+ * PURPOSE_CONTROL service that another one needs, hidden parts, and services without shards.
  */
 bool lesson_asks_about(const struct model *m, uint32_t service);
 

@@ -34,7 +34,10 @@ unsigned level_of_system(const struct model *m, const char *name);
 /* Returns whether the name of a level doesn't tell how large its domains are, as with "cell". */
 bool level_has_unknown_kind(const struct model *m, unsigned level);
 
-/* Returns the machine of a disk or a process. Returns other domains as they are. */
+/*
+ * Returns the ancestor of `d` at the level that means "node", as for a disk. Returns `d` itself if
+ * it isn't below that level, or there is no such level.
+ */
 domain_id domain_machine(const struct model *m, domain_id d);
 /*
  * Returns whether a domain is a machine or inside one. If no level's name means machines, the
@@ -44,7 +47,7 @@ bool domain_is_machine_or_part(const struct model *m, domain_id d);
 /* Returns whether a domain is in a machine, or its level has a name for disks. */
 bool domain_is_disk(const struct model *m, domain_id d);
 
-/* Returns 0 if the file has no regions. */
+/* Returns the level that means "region", or 0 if there is none. */
 static inline unsigned level_of_regions(const struct model *m)
 {
 	return level_meant(m, "region", sizeof("region") - 1);

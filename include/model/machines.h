@@ -59,12 +59,12 @@ void machines_end(struct machines *k);
 void machines_count_disks(struct machines *k);
 /* Adds a replica of a service, for later calls of machine_uses(). */
 void machines_add(struct machines *k, uint32_t service, domain_id domain);
-/* Returns how the service can use each domain. The caller frees the array. */
+/* Returns how the service can use each domain, [ndomains]. The caller frees the array. */
 enum machine_use *machine_uses(const struct machines *k, uint32_t service);
 
 /*
  * Sets ret[domain] for the domains whose only replicas are witnesses or arbiters, and for all
- * domains inside them.
+ * domains inside them. `ret` has ndomains entries, and ret[ROOT] must be false.
  */
 void machines_find_witness_sites(const struct model *m, bool *ret);
 

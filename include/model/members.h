@@ -76,6 +76,7 @@ struct model *model_with_members(const struct model *m, const struct new_members
  * the services, and replace the other arrays.
  */
 struct model *model_with_own_services(const struct model *m);
+/* Frees such a copy, but not what it shares with the original. `m` can be NULL. */
 void model_free_members(struct model *m);
 
 #endif

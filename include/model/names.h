@@ -45,9 +45,9 @@ const char *place_name(const struct model *m, place_id p);
 /* Returns "az", "rack", ... or "shared" or "root". */
 const char *place_level_name(const struct model *m, place_id p);
 /*
- * Returns whether a domain's name is "unknown". Such a domain collects machines whose location is
- * not known, so it doesn't count as another zone. Inside another domain, its name includes the
- * level: "unknown-rack".
+ * Returns whether `name` is "unknown", or "unknown-" followed by `level`. Such a domain collects
+ * machines whose location is not known, so it doesn't count as another zone. Inside another domain,
+ * its name includes the level: "unknown-rack".
  */
 bool name_is_unknown(const char *name, const char *level);
 static inline bool domain_is_unknown(const struct model *m, domain_id d)

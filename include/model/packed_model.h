@@ -13,7 +13,10 @@
 #include "base/packer.h"
 #include "model/actions.h"
 
-/* Writes `m` and returns it, or creates the model that is read. */
+/*
+ * Writes `m` and returns it, or creates the model that is read. The caller frees a new model.
+ * Custom rules and the exercise aren't packed.
+ */
 struct model *pack_model(struct packer *p, const struct model *m);
 /* Writes a list of steps, or reads one into the packer's arena. */
 void pack_steps(struct packer *p, struct step **steps, uint32_t *nsteps);

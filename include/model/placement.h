@@ -58,14 +58,13 @@ struct placement_rule {
 
 struct placement;
 
-/* The domains of the model must be sealed. */
+/* The domains of the model must be sealed. Borrows `m`, and copies the rule. */
 struct placement *placement_new(const struct model *m, const struct placement_rule *rule);
 /* Returns how many replicas of one shard fit, at most `replicas`. */
 uint32_t placement_room(const struct placement *p);
 /*
  * Prepares the first shard. The replicas must fit, see placement_room(). Returns false if that
- * takes too much work: more than MAX_COPYSET_PLACES, or too many candidates of a ring are excluded
- * by limits.
+ * takes too much work: copysets would need more than MAX_COPYSET_PLACES.
  */
 bool placement_begin(struct placement *p);
 /*

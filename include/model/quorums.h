@@ -22,7 +22,10 @@ uint32_t quorums_resolve(const struct model *m, const struct quorum_texts *texts
                          const struct role_counts *counts, struct arena *arena,
                          struct semantics *sem, struct quorum_error ret[QUORUM_FIELDS]);
 
-/* Returns the semantics of a shard of the service with these roles. */
+/*
+ * Returns the semantics of a shard of the service with these `n` roles. New expressions are in the
+ * arena. Returns sv->sem if the service has no formulas, or one is invalid for these roles.
+ */
 struct semantics semantics_with(const struct model *m, const struct service *sv,
                                 const uint8_t *roles, uint32_t n, struct arena *arena);
 

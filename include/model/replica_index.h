@@ -23,7 +23,8 @@ static inline bool replica_index_is_cheaper(const struct model *m, uint32_t shar
 
 /*
  * Returns the replicas of a shard on the domains from `first` to `end` - 1, in the order of the
- * domains. The first call for a shard sorts its replicas, so they must not move afterward.
+ * domains. The first call for a shard sorts its replicas, so they must not move afterward. The
+ * result belongs to the model.
  */
 struct replica_range replicas_between(const struct model *m, uint32_t shard, domain_id first,
                                       domain_id end);

@@ -388,7 +388,9 @@ struct quorum_texts {
  * the members that it reaches. Without an election a promoted replica continues from its own data.
  */
 bool semantics_elect_leader(const struct semantics *sem);
-/* Returns whether writes need a majority, with or without a leader. */
+/*
+ * Returns whether any term of the `write` expression counts a majority, with or without a leader.
+ */
 bool semantics_need_majority(const struct semantics *sem);
 /* Returns the deepest level in which a target has a local quorum, as in "any in local dc", or 0. */
 uint8_t semantics_local_quorum_level(const struct semantics *sem, enum target t);

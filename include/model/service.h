@@ -148,7 +148,10 @@ static inline bool service_is_part(const struct service *sv)
  * decide where its copies are.
  */
 void service_levels(const struct service *sv, bool ret_used[MAX_LEVELS + 1]);
-/* Returns the semantics of a shard with these roles, an index into m->rolesets. */
+/*
+ * Returns the semantics of a shard with these roles, an index into m->rolesets. Returns &sv->sem if
+ * `by_roles` has no entry for them.
+ */
 const struct semantics *semantics_of_roles(const struct service *sv, uint32_t roles);
 static inline const struct semantics *shard_semantics(const struct model *m, uint32_t shard)
 {

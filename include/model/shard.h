@@ -69,7 +69,7 @@ static inline const uint8_t *shard_roles(const struct model *m, uint32_t shard)
 bool shard_has_one_server(const struct model *m, uint32_t shard);
 /*
  * Returns the index of shards by domain. It is created at the first call, because most commands
- * don't need it. The model must be sealed.
+ * don't need it. The model must be sealed. The index belongs to the model.
  */
 const struct shards_on *model_shards_on(const struct model *m);
 

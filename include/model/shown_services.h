@@ -18,7 +18,8 @@ uint32_t model_count_shown_services(const struct model *m);
 uint32_t model_count_shown_shards(const struct model *m);
 /*
  * Returns the numbers of the shown services: each service of the file, followed by the quorums that
- * the loader added for it. The caller frees the array.
+ * the loader added for it. The caller frees the array, which has model_count_shown_services()
+ * entries.
  */
 uint32_t *model_list_shown_services(const struct model *m);
 

@@ -25,7 +25,8 @@ struct single_shard_model {
 };
 
 /*
- * Borrows the domains and the service from `m`. The caller may change `places` later. Then
+ * Creates a model whose shard has `n` replicas. Copies `roles` and `places`, and borrows the
+ * domains and the service from `m`. The caller may change `places` of the result later. Then
  * model_shards_on() and engines created before are no longer valid for this model.
  */
 struct single_shard_model *single_shard_model_new(const struct model *m,

@@ -111,7 +111,10 @@ static inline bool place_is_external(const struct model *m, place_id p)
 {
 	return p >= m->ndomains && m->shared[p - m->ndomains].is_external;
 }
-/* Returns the members of a shared domain, or `p` itself for a domain of the topology. */
+/*
+ * Returns the *ret_n members of a shared domain. For a topology domain, returns the pointer `p`
+ * itself as a list of one.
+ */
 const domain_id *place_domains(const struct model *m, const place_id *p, uint32_t *ret_n);
 /* Returns whether p is d, an ancestor of d, or a shared domain with such a member. */
 bool place_covers(const struct model *m, place_id p, domain_id d);

@@ -27,7 +27,7 @@ void session_recorder_keep_edits(struct session_recorder *k, const struct model 
                                  const struct edit_log *edits);
 /*
  * Replaces the session's edits, and records the outcomes that its steps have with them. `s` is the
- * new state. Returns a message for the user, or NULL.
+ * new state. Returns a message for the user, or NULL. Begins recording if it hasn't begun.
  */
 const char *session_recorder_set_edits(struct session_recorder *k, const struct state *s,
                                        const struct edit_log *edits);
@@ -35,7 +35,7 @@ const char *session_recorder_set_edits(struct session_recorder *k, const struct 
 struct ui_journal session_recorder_interface(struct session_recorder *k);
 /* Returns the number of the session in the journal, or 0 if nothing was saved. */
 int64_t session_recorder_id(const struct session_recorder *k);
-/* Ends recording. Returns the number of steps that could not be written. */
+/* Tries once more to write what is pending. Returns the number of steps that remain unwritten. */
 size_t session_recorder_end(struct session_recorder *k);
 void session_recorder_free(struct session_recorder *k);
 

@@ -73,6 +73,7 @@ struct sql_wanted {
 };
 
 typedef VEC(uint64_t) sql_rows;
+/* `type` selects the member: `number`, `real`, or `text` with `len` bytes. */
 struct sql_value { enum sql_type type; int64_t number; double real; const char *text; size_t len; };
 
 /* A read-only table, or a table-valued function. */
@@ -153,7 +154,10 @@ struct sql_problem {
 };
 void sql_problem_release(struct sql_problem *p);
 
-/* Compiles a single SELECT, EXPLAIN or VALUES statement, or returns NULL. The text is copied. */
+/*
+ * Compiles a single SELECT, EXPLAIN or VALUES statement, for the caller to free. On failure,
+ * returns NULL with the reason in `ret`. The text is copied.
+ */
 struct sql_query *sql_prepare(struct sql *db, const char *text, struct sql_problem *ret);
 void sql_query_free(struct sql_query *q);
 /* Returns the number of columns in the result. */
@@ -168,7 +172,11 @@ struct sql_result {
 };
 /* Called with each row. The values are valid during the call. Returning false stops the query. */
 typedef bool sql_row(void *context, const struct sql_value *values, uint32_t n);
-/* Runs a query, which can be repeated. The rows before an error are still correct. */
+/*
+ * Runs a query, which can be repeated, and calls `row` with `context` for each row. Always sets
+ * `ret`. Unless the result is SQL_ANSWERED, `ret_problem` has the reason. The rows before an error
+ * are still correct.
+ */
 enum sql_end sql_run(struct sql_query *q, const struct sql_limits *limits, sql_row *row,
                      void *context, struct sql_result *ret, struct sql_problem *ret_problem);
 

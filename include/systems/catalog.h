@@ -55,7 +55,10 @@ struct pod_products builtin_pod_products(void);
  */
 const struct pod_signs *builtin_pod_signs(const char *name);
 
-/* Returns whether the system sets default roles. Otherwise, replicas are voters by default. */
+/*
+ * Returns whether the system, or one that it is like, sets default roles. Otherwise, replicas are
+ * voters by default.
+ */
 bool system_has_roles(const struct embedded *system);
 /* Returns whether a word is one of the system's `keywords` or a part of its name. */
 bool system_has_keyword(const struct embedded *system, const char *word);
@@ -71,7 +74,10 @@ struct did_you_mean;
  * as "nginx" or "Amazon MSK". Returns NULL if the name is unknown or can mean several systems.
  */
 const struct embedded *system_meant_by(const char *name);
-/* Returns the name as its system lists it: "rook" for "Rook-cluster". */
+/*
+ * Returns the name as its system lists it: "rook" for "Rook-cluster". If system_meant_by() has no
+ * system for it, returns `name` without a leading vendor such as "Apache".
+ */
 const char *listed_name_of(const char *name);
 /* Returns whether a name begins with a cloud provider, as "AWS Kafka" does. */
 bool names_cloud_provider(const char *name);

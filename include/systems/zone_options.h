@@ -18,8 +18,9 @@ struct zone_option {
 };
 
 /*
- * Returns the option of a product, by the name that a file has for it and by its built-in system,
- * or NULL. It lasts as long as the program.
+ * Returns the first option that has `written`, the file's name for a product, in `names` (also
+ * without its vendor), or has the built-in `system` in `systems`. Returns NULL if neither matches.
+ * The option lasts as long as the program.
  */
 const struct zone_option *zone_option_of(const char *written, const char *system);
 

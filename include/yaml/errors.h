@@ -41,22 +41,25 @@ void load_error_suggest(struct load_errors *f, struct diag *d, const struct did_
 #define load_error_hint(f, d, ...) diag_hint((f)->diags, (d), __VA_ARGS__)
 #define load_error_identity(f, d, ...) diag_identity((f)->diags, (d), __VA_ARGS__)
 
-/* Returns the error at this position, or NULL. */
+/* Returns the first stored message at this position, of any severity, or NULL. */
 struct diag *load_error_at(const struct load_errors *f, struct src_pos pos);
 /* Removes an error that is a consequence of another one. */
 void load_error_remove(struct load_errors *f, const struct diag *d);
 /* Makes an error the only one of its file: removes earlier ones, and ignores later ones. */
 void load_error_only(struct load_errors *f, const struct diag *only);
 
-/* Returns a name for use in a message: without control characters, and not too long. */
+/*
+ * Returns a name for use in a message: without control characters, and not too long. It is in
+ * f->arena, and is "" once no more errors are stored.
+ */
 const char *load_shown_name(struct load_errors *f, const char *text, size_t len);
 static inline const char *load_shown_text(struct load_errors *f, const char *text)
 {
 	return load_shown_name(f, text, strlen(text));
 }
 /*
- * Limits the search for similar names, which could take very long for a malicious file. Returns
- * false when the limit is reached.
+ * Limits the search for similar names, which could take very long for a malicious file. Counts
+ * `candidates` comparisons. Returns false beyond the limit, and once no more errors are stored.
  */
 bool load_may_suggest(struct load_errors *f, size_t candidates);
 

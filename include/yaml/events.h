@@ -84,7 +84,10 @@ struct events {
 	VEC(uint32_t) latest;        /* by str_id: index of the latest anchor with this name */
 };
 
-/* Starts reading a source. Afterwards, the current event is the first one of the root node. */
+/*
+ * Starts reading a source. Afterwards, the current event is the first one of the root node. Borrows
+ * its arguments, and adds the size of the text to the budget.
+ */
 void events_init(struct events *es, struct load_errors *errors, const struct source *source,
                  struct load_budget *budget);
 /* Frees the reader of a file that was read to its end. The tape stays usable. */
@@ -94,7 +97,10 @@ void events_release(struct events *es);
 void events_next(struct events *es);
 /* Skips the node that starts at the current event. */
 void events_skip(struct events *es);
-/* Skips the node but stores it on the tape. */
+/*
+ * Skips the node but stores it on the tape, for events_replay(). The range is empty if the events
+ * stop inside the node.
+ */
 struct tape_range events_store(struct events *es);
 /* Inserts a stored node before the current event. */
 void events_replay(struct events *es, struct tape_range range);

@@ -72,7 +72,7 @@ extern volatile size_t load_progress;
 
 /*
  * Reads a file, or standard input for "-". On failure, returns false and sets *ret_why to a message
- * that is static or comes from strerror.
+ * that is static or comes from strerror. Borrows `path` as the name.
  */
 bool source_read(struct source *s, const char *path, const char **ret_why);
 /* Copies the text, but borrows `name`. */
@@ -93,14 +93,15 @@ static inline bool source_has_mark(const struct source *s)
 	return s->len >= 3 && !memcmp(s->text, "\xef\xbb\xbf", 3);
 }
 
-/* Reads an open file. Borrows `name`. */
+/* Like source_read(), for an open file, which it doesn't close. Borrows `name`. */
 bool source_read_from(struct source *s, int fd, const char *name, const char **ret_why);
 
 /* ---- source_files.c ---- */
 
 /*
  * The files that were loaded together, by the file number in positions. File 0 is the main file and
- * owns the others. Each included file is listed once.
+ * owns the others. Each included file is listed once. For an unknown number, source_file() returns
+ * the main file.
  */
 size_t source_nfiles(const struct source *s);
 const struct source *source_file(const struct source *s, size_t file);
@@ -126,7 +127,10 @@ bool source_add_included(struct source *s, const struct inclusion *i, const char
 const struct source *source_add_export(struct source *s, struct source *file);
 /* Returns the absolute paths of files that `include` or `from` name, but that don't exist. */
 const char *const *source_missing_files(const struct source *s, size_t *ret_n);
-/* Replaces the text of a source but keeps its other files. */
+/*
+ * Replaces the text of a source by a copy of `text`. Keeps its name and its other files, but resets
+ * the rest as source_from_text() does, including `provider`, `usual_load` and `is_imported`.
+ */
 void source_set_text(struct source *s, const char *text, size_t len);
 
 #define MAX_FILES 4096u /* files that can be loaded together, including the main file */

@@ -32,7 +32,8 @@ struct yaml_tree {
 
 /*
  * Reads all documents. Returns false after an error, which is added to `diags`; documents before it
- * are kept. Aliases share the nodes of their anchor, so that a file can't grow by them.
+ * are kept. Aliases share the nodes of their anchor, so that a file can't grow by them. The caller
+ * releases the tree in any case.
  */
 bool yaml_tree_read(struct yaml_tree *t, const struct source *source, struct diag_list *diags);
 void yaml_tree_release(struct yaml_tree *t);
@@ -51,7 +52,10 @@ static inline const struct yaml_node *yaml_first(const struct yaml_node *node)
 }
 #define YAML_EACH(item, list) \
 	for (const struct yaml_node *item = yaml_first(list); item; item = item->next)
-/* The text of a scalar, or NULL for other nodes, null and "~". */
+/*
+ * Returns the text of a scalar. Returns NULL for NULL, for other nodes, and for an unquoted null, ~
+ * or empty value.
+ */
 const char *yaml_text(const struct yaml_node *node);
 static inline bool yaml_is(const struct yaml_node *node, const char *text)
 {

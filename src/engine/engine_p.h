@@ -339,8 +339,12 @@ static inline uint8_t contact_reads(uint8_t contact)
 
 /* ---- pauses.c ---- */
 
+/* Returns the longer one, or `a` if they are equal. DURATION_NONE is the longest. */
 struct pause longer_pause(struct pause a, struct pause b);
-/* Returns the RTO of a shard of the service, and its cause. */
+/*
+ * Returns the whole RTO of a shard of `service`. Its cause is o->wait.cause if any part of it is
+ * spent waiting for a dependency, and otherwise `service` itself.
+ */
 static inline struct pause pause_of(uint32_t service, const struct outcome *o)
 {
 	return (struct pause){o->rto, o->wait.length ? o->wait.cause : service};
@@ -358,7 +362,11 @@ bool transition_stalls_pools(const struct engine *e, transition_id t);
 
 /* ---- steady_state.c ---- */
 
-/* Returns whether two outcomes are equal, except for the effects of dependencies. */
+/*
+ * Returns whether two outcomes are equal. Ignores the effects of other shards (`held`, `wait`,
+ * `stopped_by_shard`), and also `lost_for_good`, `final_data`, `spare`, `incomplete`, `completed`
+ * and the unserved clients.
+ */
 bool same_outcomes(const struct outcome *a, const struct outcome *b);
 
 /* Computes whether an empty step would leave the outcome as it is, and caches the result. */

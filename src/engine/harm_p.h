@@ -22,18 +22,28 @@ struct unvisited {
 
 /* ---- harm.c ---- */
 
-/* Counts the new problems of these shards in `ret`, and returns their flags. */
+/*
+ * Counts the new problems of these shards in `ret`, and returns their flags. RESERVE_FLAGS aren't
+ * problems, and hidden parts (service_is_part()) have none. `passed` has the pauses from their
+ * dependencies.
+ */
 shard_flags count_harm(struct engine *e, const struct shard_change *c,
                        const struct passed_pause *passed, struct forecast_total *ret);
 
 /* ---- last_step.c ---- */
 
-/* Counts the unvisited shards of a service in `ret` if they pause too long. Returns that pause. */
+/*
+ * Counts the unvisited shards of a service in `ret` if they pause too long. Returns that pause, or
+ * one of length 0 if no shard was counted.
+ */
 struct pause count_unvisited(struct unvisited *u, uint32_t service, struct forecast_total *ret);
 
 /* ---- inline, for hot loops ---- */
 
-/* Returns whether the pause `now` does harm. Without the change, it would be `idle`. */
+/*
+ * Returns whether the pause `now` is unbounded or longer than `accepted`, and differs from `idle`,
+ * the pause without the change.
+ */
 static inline bool is_harmful_pause(duration now, duration idle, duration accepted)
 {
 	return now && now != idle && (now == DURATION_NONE || now > accepted);

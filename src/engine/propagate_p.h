@@ -23,7 +23,7 @@ enum input_kind {
 
 /* Marks a service as pending, unless state_follow() excludes it. */
 void schedule_service(struct state *s, uint32_t service);
-/* Marks all shards of a service as affected. */
+/* Marks all shards of a service as affected and schedules it, unless state_follow() excludes it. */
 void visit_all_shards(struct state *s, uint32_t service);
 /* Clears the marks of the shards from `first` to `end` - 1, after they have been visited. */
 void forget_visits(struct state *s, uint32_t first, uint32_t end);
@@ -40,6 +40,7 @@ void pass_on_new_availability(struct state *s, uint32_t service);
 unsigned commands_for_shard(const struct state *s, uint32_t shard);
 /* Adds the accepts, restores and stops of the step to the input of a shard. */
 void add_shard_commands(const struct state *s, uint32_t shard, struct step_input *input);
+/* Returns the simplest kind that covers the inputs of a service's shards in the current step. */
 enum input_kind input_kind_of(const struct state *s, uint32_t service);
 /* Returns the transition of a shard in the current step, after the transition `from`. */
 transition_id next_transition(struct state *s, uint32_t service, enum input_kind kind,

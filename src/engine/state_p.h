@@ -48,6 +48,7 @@ void segments_count_reached(struct segments *sg, const struct model *m, const do
 /* Computes the segments and `reaches` from scratch. The cuts must fit into MAX_SEGMENTS. */
 void segments_rebuild(struct segments *sg, const struct model *m, const struct cut *cuts,
                       size_t ncuts);
+/* Releases `to`, which must be valid or zeroed, and makes it a deep copy. */
 void segments_copy(struct segments *to, const struct segments *from, const struct model *m);
 void segments_release(struct segments *sg);
 
@@ -208,11 +209,14 @@ static inline bool is_followed(const struct state *s, uint32_t service)
 struct state *compute_healthy_state(struct engine *e);
 /* Discards the undo data of a step. The step is then undone by replaying the previous ones. */
 void discard_undo_data(struct state *s, struct step_record *r);
+/* Returns a copy. The caller frees its `actions`. */
 struct step step_copy(const struct step *step);
 void step_record_release(struct state *s, struct step_record *r);
 /* Drops the state's caches. It must be called after each change of the shards. */
 void state_changed(struct state *s);
-/* Returns to the healthy state before the first step. Keeps the history. */
+/*
+ * Returns to the healthy state before the first step. Keeps the history, but ends state_follow().
+ */
 void reset_to_healthy(struct state *s);
 /*
  * Take the next step of the history in parts. state_apply_actions() changes marks and partitions,
@@ -247,6 +251,7 @@ static inline void population_add(struct population *p, transition_id at)
 	if (!p->shards.at[at]++)
 		p->unchecked.at[at / 64] |= (uint64_t)1 << at % 64;
 }
+/* Makes `to` a deep copy, without releasing what it had. */
 void population_copy(struct population *to, const struct population *from);
 void population_release(struct population *p);
 
@@ -261,6 +266,7 @@ static inline bool place_is_apart(const struct model *m, place_id p)
 /* Clears all marks, so that every domain is up. */
 void marks_start(struct state *s);
 void marks_copy(struct state *to, const struct state *from);
+/* Replaces the mark of a place. It has no effect on `gone` until marks_update_gone(). */
 void marks_set(struct state *s, place_id p, enum mark mark);
 /*
  * Updates `gone_by_marks` and `gone` below and above a place after a change of its mark, and adds
@@ -305,10 +311,13 @@ static inline uint8_t assumed_gone(const struct assumed_mark *assumed, const str
 
 /*
  * Applies the actions of a step except `accept`, `restore`, `add` and `remove`. Adds the undo data
- * to the record.
+ * to the record. `effects` gets an entry for each action, and can be NULL.
  */
 void apply_actions(struct state *s, struct step_record *r, enum effect *effects);
-/* Finds the larger sides after a change of the segments. Call it once `gone` is up to date. */
+/*
+ * Finds the larger sides after a change of the segments. Call it once `gone` is up to date. Saves
+ * the previous `down_at_cut` in `r`, for undo.
+ */
 void weigh_sides(struct state *s, struct step_record *r);
 /* These undo what a step did to the partitions, and to the slow domains. */
 void restore_cuts(struct state *s, const struct step_record *r);
@@ -340,13 +349,19 @@ struct stopping_shard state_stopping_shard(const struct state *s, uint32_t servi
 /* Allocates the arrays after a change of the segments. Their contents must be computed again. */
 void limits_make_room(struct state *s);
 void limits_copy(struct state *to, const struct state *from); /* needs equal segments */
-/* Adds `by` shards with this transition to the availability counts of their service. */
+/*
+ * Adds `by` shards with this transition to the availability counts of their service. (uint32_t)-1
+ * removes one. Does nothing if the model has no dependencies.
+ */
 void count_availability(struct state *s, uint32_t service, transition_id at, uint32_t by);
-/* Updates the availabilities of a service. Returns whether they changed. */
+/*
+ * Updates the availabilities of a service. Returns whether its dependents may be affected: the
+ * availabilities changed, or may_lack_local_quorum(). Without dependents, only returns false.
+ */
 bool service_availability_refresh(struct state *s, uint32_t service);
 /* Updates the limits that dependencies impose on a service. Returns whether they changed. */
 bool limits_refresh(struct state *s, uint32_t service);
-/* Returns the LIMIT_* bits that one dependency imposes in a segment. */
+/* Returns the LIMIT_* bits that one dependency imposes in a segment. A local need imposes none. */
 uint8_t limits_of_need(const struct state *s, const struct need *need, uint16_t segment);
 /* Returns the LIMIT_* bits that all dependencies of a service impose in a segment. */
 static inline uint8_t state_limits(const struct state *s, uint32_t service, uint16_t segment)
@@ -371,7 +386,10 @@ void local_needs_recount(struct state *s, uint32_t service);
  * Returns the index in needs.local_needs of a service's dependency number `need`, or NO_LOCAL_NEED.
  */
 uint32_t local_need_of(const struct state *s, uint32_t service, uint32_t need);
-/* Returns whether a local need of a service is satisfied for a replica on domain d. */
+/*
+ * Returns whether a local need of a service is satisfied for a replica on domain d. `need` is an
+ * index into the service's `needs`. It is always satisfied above its level.
+ */
 bool local_need_met(const struct state *s, uint32_t service, uint32_t need, domain_id d);
 
 /* ---- assumed_needs.c ---- */
@@ -402,7 +420,10 @@ struct shard_scratch {
 	uint16_t segment[MAX_REPLICAS];                   /* the segment of each part */
 	uint8_t limits[MAX_REPLICAS], rank[MAX_REPLICAS]; /* as in struct partition */
 };
-/* Returns the input of a shard for the current state. Its arrays are in s->shard_scratch. */
+/*
+ * Returns the input of a shard for the current state. Its arrays are in s->shard_scratch, so the
+ * next call overwrites them.
+ */
 struct step_input state_input(const struct state *s, uint32_t service, uint32_t shard,
                               struct input_assumptions assumptions);
 
@@ -492,7 +513,7 @@ duration state_service_rto(const struct state *s, uint32_t service);
 void rto_cache_free(struct rto_cache *c);
 /*
  * Returns an outcome whose fields about data have the worst loss of the service's storage. Returns
- * NULL if it has no storage.
+ * NULL unless it has dependencies and DATA_IN_NEEDS. The outcome is valid until the state changes.
  */
 const struct outcome *state_storage_loss(const struct state *s, uint32_t service);
 
@@ -568,7 +589,8 @@ void state_change_engine(struct state *s, struct engine *to, const transition_id
 
 /*
  * Carries out the `add` and `remove` actions of a step after all others. Shards that don't accept
- * writes then refuse them.
+ * writes then refuse them. Then gives replicas back after a `heal`, and carries out a `repair`.
+ * Each of these can move the state to another engine. `effects` is as in state_step().
  */
 void change_members(struct state *s, struct step_record *r, enum effect *effects);
 
@@ -576,21 +598,28 @@ void change_members(struct state *s, struct step_record *r, enum effect *effects
 
 /*
  * Returns the replica whose side of a partition is reported. Without a partition, returns the one
- * that new members get the data from.
+ * that new members get the data from. Returns 0 for a shard with fewer copies than machines.
  */
 uint16_t reported_replica(const struct state *s, uint32_t shard);
 
 /* ---- repair/repair.c ---- */
 
 typedef VEC(struct new_members) new_member_list;
-/* Replaces lost replicas. Adds shards with new members to `ret`, in ascending order. */
+/*
+ * Replaces lost replicas. Adds shards with new members to `ret`, in ascending order. Stores the
+ * result in s->repairs, but leaves it to the caller to apply the new members.
+ */
 void repair_members(struct state *s, new_member_list *ret);
 struct repairs *repairs_share(struct repairs *r); /* adds a reference, for a copied state */
+/* Drops a reference, and frees `r` with the last one. `r` can be NULL. */
 void repairs_release(struct repairs *r);
 
 /* ---- repair/return_members.c ---- */
 
-/* After a `heal`: gives replicas back to machines that are up again, where the system does so. */
+/*
+ * After a `heal`: gives replicas back to machines that are up again, where the system does so. Adds
+ * the changed shards to `ret`, like repair_members().
+ */
 void return_members(struct state *s, new_member_list *ret);
 
 /* ---- affected_shards.c: finds the services and shards that a step affects ---- */
@@ -610,7 +639,10 @@ struct shard_range { uint32_t first, end; };
 struct shard_range shards_of_command(const struct model *m, const struct action *a);
 /* Returns whether a shard is in shards_of_command(). */
 bool is_for_shard(const struct model *m, const struct action *a, uint32_t shard);
-/* Returns whether a `stop` or a `heal` concerns replicas in the domain. */
+/*
+ * Returns whether a `stop` or a `heal` concerns replicas in the domain. One without a place
+ * concerns all, and the `heal` of a network none.
+ */
 bool is_for_domain(const struct model *m, const struct action *a, domain_id d);
 
 #endif

@@ -162,11 +162,11 @@ RECORDS(X)
 #undef X
 
 /*
- * Reads a record into `target`. `seen` gets the position of each field's key, with line 0 if the
- * key is missing. It can be NULL.
+ * Reads a record into `target`, and reports unknown and duplicate keys. `seen` is NULL, or a zeroed
+ * entry for each field. It gets the position of each key, and keeps line 0 for a missing one.
  */
 void record_read(struct loader *l, const struct record *record, void *target, struct src_pos *seen);
-/* The same from the first key on, after the start of the mapping. */
+/* The same from the first key on, after the start of the mapping. `seen` can't be NULL. */
 void record_read_pairs(struct loader *l, const struct record *record, void *target,
                        struct src_pos *seen);
 /* Returns whether a key is an extension for people and other tools, which the loader ignores. */
@@ -476,9 +476,15 @@ static inline bool is_whole_number(const char *text)
 const char *names_with_commas(struct loader *l, const char *text);
 /* Returns whether `name` is one of several names in a text without commas. */
 bool is_listed_name(const char *names, const char *name);
-/* Reports that the current value isn't `expected`, such as "a list of names", and skips it. */
+/*
+ * Reports that the current value isn't `expected`, such as "a list of names", and skips it.
+ * `shapes` has the bits of enum value_shape that would be valid, for the hint.
+ */
 void report_wrong_type(struct loader *l, const char *expected, unsigned shapes);
-/* Returns the length of the key at the start of a text, up to a space or something like a colon. */
+/*
+ * Returns the length of the key at the start of a text: up to a blank, a line break, '=', ':' or a
+ * full-width colon.
+ */
 size_t key_length(const char *text);
 /* Adds the hint that the key at the start of `text` needs a colon and a space. */
 void hint_missing_colon(struct loader *l, struct diag *d, const char *text);
@@ -488,8 +494,8 @@ void hint_missing_colon(struct loader *l, struct diag *d, const char *text);
 /* ---- values.c: reads single values ---- */
 
 /*
- * Starts a list, or reports an error and skips the value. While list_more() returns true, the
- * caller must consume an item.
+ * Starts a list. For another value, calls report_wrong_type() and returns false. While list_more()
+ * returns true, the caller must consume an item.
  */
 bool list_begin(struct loader *l, const char *expected, unsigned shapes);
 bool list_more(struct loader *l);
@@ -516,12 +522,17 @@ bool check_name(struct loader *l, const char *what, const char *name, size_t len
 bool parse_range_name(struct loader *l, struct range *range, const char *text, size_t len,
                       struct src_pos pos);
 
-/* These return false if the value is invalid, and report it at the position of `s`. */
+/*
+ * These return false if the value is invalid, and report it at the position of `s`. *ret is then
+ * unchanged. parse_duration() also returns false for a NULL text, without a report. parse_number()
+ * needs a text, and accepts whole numbers from `least` to `most`.
+ */
 bool parse_duration(struct loader *l, struct scalar s, duration *ret);
 bool parse_number(struct loader *l, struct scalar s, uint32_t least, uint32_t most, uint32_t *ret);
 /*
- * Returns the index of a word in a NULL-terminated list. If it isn't in the list, reports an error
- * and returns -1.
+ * Returns the index of a word in a NULL-terminated list: an exact match, or else one by
+ * text_is_same_word(). Without one, returns -1 and reports an error with `code` that calls the word
+ * `what`, such as "role".
  */
 int parse_word(struct loader *l, enum load_code code, const char *what, struct scalar s,
                const char *const *words);
@@ -546,16 +557,21 @@ void read_size(struct loader *l, void *target, const struct field *field);
 /* ---- references.c: resolves names of domains and levels ---- */
 
 /*
- * Reports that a name matches no domain or several. `m` is the builder's model or the sealed one.
+ * Reports at `pos` that the name `text` matches no domain (`code` UNKNOWN_DOMAIN) or several
+ * (AMBIGUOUS_DOMAIN), with suggestions. `m` is the builder's model or the sealed one. Returns the
+ * error as load_error() does, so that the caller can add to it.
  */
 struct diag *report_place(struct loader *l, const struct model *m, enum load_code code,
                           const char *text, size_t len, struct src_pos pos);
 /*
- * Returns the domain or shared domain with this name or path. If there is none, reports an error
- * and returns NO_PLACE.
+ * Returns the domain or shared domain with this name or path. If there is none, or several, reports
+ * an error and returns NO_PLACE.
  */
 place_id find_place(struct loader *l, const char *text, size_t len, struct src_pos pos);
-/* Consumes a scalar and appends the domains that it refers to. It can be a range. */
+/*
+ * Consumes a scalar and appends the domains that it refers to. It can be a range. Names that don't
+ * mean one topology domain are reported and left out.
+ */
 void take_domains(struct loader *l, domain_list *domains);
 /*
  * Returns a level, or LEVEL_SHARED for "shared". If it is unknown, reports an error and returns 0.
@@ -567,10 +583,16 @@ uint8_t find_level(struct loader *l, const char *text, size_t len, struct src_po
 void read_levels(struct loader *l, void *target, const struct field *field);
 /* Sets the levels of the imported topology, or the default levels. */
 void default_levels(struct loader *l);
-/* Checks that the file and its imported topology have the same levels. */
+/*
+ * Reports an error if the file and its imported topology have different levels, or if `levels` is
+ * only found inside `topology`.
+ */
 void check_imported_levels(struct loader *l);
 void read_topology(struct loader *l, void *target, const struct field *field);
-/* Seals domains and levels. Afterwards, references can be resolved. */
+/*
+ * Seals domains and levels. Afterwards, references can be resolved. Also reads the members of
+ * shared domains.
+ */
 void seal_domains(struct loader *l);
 
 /* ---- shared_domains.c ---- */
@@ -594,7 +616,10 @@ void read_systems(struct loader *l);
 /* ---- services.c ---- */
 
 void read_services(struct loader *l);
-/* Resolves dependencies and checks unused systems, after all services have been read. */
+/*
+ * After the last service: adds the implied services, resolves dependencies, adds the unknowns about
+ * premises, checks unused systems, and copies all services to the model.
+ */
 void finish_services(struct loader *l);
 
 /* ---- shards.c and generate.c ---- */
@@ -613,8 +638,9 @@ void read_replicas(struct loader *l, const char *shard, struct src_pos pos);
 bool read_generate(struct loader *l, const char *service, struct src_pos pos);
 #define MAX_GENERATED 100000000u /* shards; the limit for expanded nodes is usually reached first */
 /*
- * Counts the shards of a `generate` rule or a range before they are made. Reports an error and
- * returns false if they exceed a limit, alone or together with those that follow. In expansions.c.
+ * Counts the shards of a `generate` rule or a range before they are made; `each` is the size of
+ * one. Reports an error and returns false if they exceed a limit, alone or together with those that
+ * follow. In expansions.c.
  */
 bool count_expansion(struct loader *l, uint64_t shards, struct expanded_size each,
                      struct src_pos pos);
@@ -650,6 +676,7 @@ enum role_order role_order(const char *word);
 void order_by_role(const struct loader *l, uint8_t *roles, domain_id *places, size_t n);
 /*
  * Returns whether there is a voter. Without `lead`, a follower is enough: it votes but can't lead.
+ * Placeholders (see ROLE_UNSET) count as voters.
  */
 bool has_voter(const uint8_t *roles, size_t n, bool lead);
 
@@ -712,12 +739,16 @@ struct imported_export;
 /*
  * Reads the exports of a `from` key, starting at its mapping. `pos` is the position of the key, and
  * `topology` is false if it belongs to a service. If that fails, reports an error and returns NULL.
+ * The caller frees the result with import_release().
  */
 struct imported_export *import_exports(struct loader *l, bool topology, struct src_pos pos);
 void import_release(struct imported_export *t); /* `t` can be NULL */
 /* Frees the cached exports. Call it after the last `from`. */
 void release_cached_exports(struct loader *l);
-/* Notes services of exports that no service imports, although others are selected by name. */
+/*
+ * Notes services of exports that no service imports, although others are selected by name. Adds an
+ * unknown for each such note.
+ */
 void report_services_left_out(struct loader *l);
 const struct inventory *import_inventory(const struct imported_export *t);
 /* Returns the selected shard after `last`, or the first if `last` is NULL. NULL at the end. */
@@ -725,7 +756,10 @@ const struct found_shard *import_next_shard(struct imported_export *t,
                                             const struct found_shard *last);
 /* Returns whether all selected shards are from one service, so their names are unique. */
 bool import_is_one_service(const struct imported_export *t);
-/* Finds the domains of a shard's replicas. If one is missing, reports it and returns false. */
+/*
+ * Sets `ret` to the domains of a shard's replicas, with NO_DOMAIN where import_leaves_out(). If
+ * another one is missing, reports it, empties `ret` and returns false.
+ */
 bool import_domains_of(struct loader *l, struct imported_export *t, const struct found_shard *shard,
                        domain_list *ret);
 /* Returns whether a machine stands for an unseen member, and the topology has no domain for it. */
@@ -742,13 +776,19 @@ void import_service_unknowns(struct loader *l, const struct imported_export *t);
 void read_machine_load(struct loader *l, void *target, const struct field *field);
 /* Reads the load capacity of a machine: an amount, or a plain number. */
 void read_max_load(struct loader *l, void *target, const struct field *field);
-/* Remembers where the loads in the last attributes were set: for a level, or for a domain. */
+/*
+ * Remembers where the loads in the last attributes were set: for domain `d`, or for `level` if `d`
+ * is NO_DOMAIN. Does nothing if they have no load.
+ */
 void add_load_entry(struct loader *l, unsigned level, domain_id d);
 /* Sets the load of a service's shards, unless the setting has no text. */
 void set_service_load(struct loader *l, struct scalar s, struct service *sv);
 /* Reads `load` in `survive`. */
 void read_load_requirements(struct loader *l, struct service *sv);
-/* Checks the loads of the sealed model, and completes the requirements. */
+/*
+ * Checks the loads of the sealed model, and completes the requirements. Also sets its `usual_load`
+ * if the source has one.
+ */
 void check_loads(struct loader *l);
 
 /* ---- implied_quorums.c ---- */
@@ -766,7 +806,10 @@ void add_implied_quorums(struct loader *l);
  * adds the unknowns about what the file lacks.
  */
 void find_premises(struct loader *l);
-/* Returns whether a provider runs the service, on machines that the file doesn't list. */
+/*
+ * Returns whether a provider runs the service, on machines that the file doesn't list. That is so
+ * if its built-in system has the keyword "managed".
+ */
 bool is_managed(const struct loader *l, const struct service *s);
 
 /* ---- wide_replicas.c ---- */
@@ -781,7 +824,7 @@ void settle_wide_replicas(struct loader *l);
 
 /* Returns the name with its ranges in our syntax, "web(1..4)", or NULL if it has no such range. */
 const char *with_own_ranges(struct loader *l, const char *text, size_t len);
-/* Warns if the name of a single domain has such a range. */
+/* Warns if the name of a single domain has such a range. Imported sources get no warning. */
 void check_other_range(struct loader *l, const char *text, size_t len, struct src_pos pos);
 
 /* ---- file_detection.c ---- */

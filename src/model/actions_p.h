@@ -39,9 +39,16 @@ bool sb_add_word_of(struct strbuf *sb, const char **text);
  */
 bool find_service_or_shard(const struct model *m, const char *word, uint32_t from,
                            uint32_t *ret_service, uint32_t *ret_shard);
-/* Returns the role of `add` if the action names none. */
+/*
+ * Returns the role of an `add` that names none: USUAL_ROLE if the service has default roles, or
+ * else ROLE_VOTER.
+ */
 uint8_t role_without_name(const struct model *m, uint32_t service);
-/* Returns the highest level of domains that members of the service can be on. 0 is the root. */
+/*
+ * Returns the highest level that a member with this role can be on; 0 is the root. That is the
+ * deepest level in an `in` of the service's dependencies and, if the role votes, in
+ * service_levels().
+ */
 unsigned highest_member_level(const struct model *m, uint32_t service, uint8_t role);
 
 /* ---- action_text.c ---- */

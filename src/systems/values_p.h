@@ -6,7 +6,10 @@
 
 /* Returns a copy of a text. After an error, returns NULL. */
 const char *product_text(struct product_reader *r, const struct yaml_node *node);
-/* Reads a list of texts, or a single one. A NULL follows the last one. */
+/*
+ * Reads a list of texts, or a single one. A NULL follows the last one. Items that aren't text are
+ * reported and left out.
+ */
 struct text_array product_texts(struct product_reader *r, const struct yaml_node *node);
 /* Returns the index of the value of `key` in `words`, which end with NULL. After an error, 0. */
 unsigned product_word(struct product_reader *r, const char *key, const struct yaml_node *node,
@@ -31,7 +34,10 @@ const struct pod_signs *read_pod_signs(struct product_reader *r, const struct ya
 /* In product_names.c: returns "Kafka" for "Apache Kafka", or else the whole name. */
 const char *without_vendor(const char *name);
 
-/* Reads an embedded YAML text, which must be valid. The caller releases the tree. */
+/*
+ * Reads an embedded YAML text, which must be valid. The caller releases the tree. Returns the root
+ * of its first document, or NULL if it is empty.
+ */
 const struct yaml_node *read_embedded_yaml(struct yaml_tree *tree, const char *name,
                                            const char *text, size_t len);
 

@@ -34,7 +34,7 @@ struct lost_replica {
 	uint32_t shard;
 	uint16_t replica; /* its index in the shard */
 	enum repair_wait wait;
-	domain_id from, to;  /* `to` is NO_DOMAIN if it waits */
+	domain_id from, to;  /* `to` is NO_DOMAIN if it waits, or is divided among machines */
 	domain_id awaited;   /* for WAITS_LEVEL: the failed domain that the system waits for */
 	double bytes;        /* its size; 0 if unknown */
 };
@@ -48,7 +48,10 @@ struct repair_result {
 	struct fullness fullest;             /* `machine` is NO_DOMAIN if no capacity is known */
 };
 
-/* Returns what the last step repaired, or NULL if it has no `repair`. */
+/*
+ * Returns what the last step repaired, or NULL if it has no `repair`. It is valid until the next
+ * step, undo or redo.
+ */
 const struct repair_result *state_repair_result(const struct state *s);
 /*
  * Returns how long the repair of a service takes at least, or DURATION_NONE if its speed or the
@@ -69,7 +72,10 @@ struct missing_room { domain_id domain; uint32_t shards; double bytes; };
  */
 struct missing_room *repair_find_missing_room(struct state *s, const bool levels[], uint32_t most,
                                               uint32_t ret_untried[]);
-/* Returns how full a machine is now. `capacity` is AMOUNT_NONE if it is unknown. */
+/*
+ * Returns how full a machine is now, and was before the last repair (the same without one).
+ * `capacity` is AMOUNT_NONE if it is unknown.
+ */
 struct fullness state_fullness(const struct state *s, domain_id machine);
 
 #endif

@@ -65,13 +65,13 @@ bool rewrite_change(const struct source *source, const struct model *m,
 struct model_text rewrite_text_of_model(const struct source *source);
 /*
  * Like rewrite_edited() for moves, which are skipped if they can't be written. Each replica moves
- * only once.
+ * only once. ret->skipped lists the skipped shards.
  */
 void rewrite_moves(const struct source *source, const struct model *m,
                    const struct replica_move *moves, size_t nmoves, struct rewritten *ret);
 /*
  * Creates a source with the changed texts and all included files, without reading from disk.
- * Borrows `name`.
+ * Borrows `name`. The caller releases `ret`.
  */
 void rewritten_source(const struct rewritten *r, const struct source *source, const char *name,
                       struct source *ret);
@@ -85,7 +85,7 @@ void rewritten_release(struct rewritten *r);
 
 /*
  * Finds the changes that lead from one rewritten text of `source` to another one. They apply to
- * rewritten_source() of `before`.
+ * rewritten_source() of `before`. The caller releases `ret`.
  */
 void rewritten_difference(const struct source *source, const struct rewritten *before,
                           const struct rewritten *after, struct rewritten *ret);

@@ -22,7 +22,10 @@ struct log_options {
 	const char *journal; /* path of the journal */
 };
 
-/* The first word, if any, is a session's number or name. Returns the exit status. */
+/*
+ * Does the first that applies: `remove`, `prune`, showing or exporting the session whose number or
+ * name is the first word of `in`, or listing sessions. Returns the exit status.
+ */
 int session_log_run(const struct input_request *in, const struct log_options *set,
                     struct journal *j);
 

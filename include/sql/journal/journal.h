@@ -123,7 +123,7 @@ bool recording_redo(struct recording *r);
 bool recording_edits(struct recording *r, const char *actions, const struct saved_outcome *outcomes,
                      size_t n);
 bool recording_name(struct recording *r, const char *name);
-/* Writes everything that couldn't be written before. Returns true if there is nothing to write. */
+/* Writes everything that couldn't be written before. Returns true if nothing is left. */
 bool recording_flush(struct recording *r);
 size_t recording_unwritten(const struct recording *r); /* number of steps */
 int64_t recording_id(const struct recording *r);       /* 0 if it isn't in the journal yet */
@@ -133,7 +133,7 @@ void recording_free(struct recording *r);              /* NULL is allowed; doesn
 
 struct saved_step {
 	const char *actions;
-	int64_t at;
+	int64_t at; /* when it was taken, in ms since 1970 */
 	bool undone;
 	struct saved_outcome outcome;
 };
@@ -141,21 +141,27 @@ struct saved_step {
 struct session_info {
 	int64_t id, began, last; /* last: time of the last step, or `began` if there are none */
 	const char *name;        /* may be "" */
-	const char *file, *path, *hash;
+	const char *file, *path, *hash; /* `name`, `path` and `hash` of its struct saved_file */
 	uint32_t nsteps, nundone; /* number of steps, and of undone steps */
 };
 typedef VEC(struct session_info) session_list;
 
-/* Selects the sessions that journal_list() returns. */
+/*
+ * Selects the sessions that journal_list() returns. A session must meet all conditions, but one of
+ * `path` and `file` is enough. If both are NULL, any file matches.
+ */
 struct log_filter {
-	const char *path; /* absolute path of the file, or NULL for any */
-	const char *file; /* name of the file; matches in addition to `path` */
+	const char *path; /* absolute path of the file, or NULL */
+	const char *file; /* name of the file as the user gave it, or NULL */
 	int64_t since;    /* only sessions whose last step is at this time or later */
 	/* text in the name of the session or file, or in an action, ignoring ASCII case; or NULL */
 	const char *text;
 	uint32_t limit;    /* 0: no limit */
 };
-/* Lists sessions, newest first. Returns false on error, see journal_why. */
+/*
+ * Appends the sessions that match, the latest `last` first. Returns false on error, see
+ * journal_why.
+ */
 bool journal_list(struct journal *j, const struct log_filter *filter, struct arena *a,
                   session_list *ret);
 
@@ -188,7 +194,8 @@ bool journal_actions(struct journal *j, int64_t id, uint32_t most, struct arena 
 
 /*
  * These delete one session, or all sessions and checks that ended before a time. They also delete
- * file contents that are no longer used. Both return false on error.
+ * file contents that are no longer used. Both return false on error. An unknown `id` isn't one, and
+ * only sets *ret_found to false. journal_prune() counts what it deleted in `ret`.
  */
 bool journal_delete(struct journal *j, int64_t id, bool *ret_found);
 struct pruned { uint32_t sessions, checks; };
@@ -218,9 +225,10 @@ struct saved_tolerance {
 };
 
 struct saved_check {
+	/* its number, which the journal assigns when it is written; when it ran, in ms since 1970 */
 	int64_t id, at;
 	const char *commit; /* "" if not known */
-	struct saved_file file;
+	struct saved_file file; /* only its name, path and hash are stored */
 	uint64_t errors, warnings, notes;
 	VEC(struct saved_finding) findings;
 	VEC(struct saved_setting) settings;     /* by service; none in checks of older versions */
@@ -231,8 +239,9 @@ typedef VEC(struct saved_check) check_list;
 /* Writes a check in one transaction. Returns false on error, see journal_why. */
 bool journal_check(struct journal *j, const struct saved_check *c);
 /*
- * Reads the checks of a file, oldest first, by its absolute path, or by name if `path` is NULL.
- * Returns false on error.
+ * Appends the checks of a file at the time `since` or later, oldest first. Finds them by its
+ * absolute path, or by name if `path` is NULL. Texts are in the arena. Returns false on error. Call
+ * check_list_release() in any case.
  */
 bool journal_checks(struct journal *j, const char *path, const char *name, int64_t since,
                     struct arena *a, check_list *ret);

@@ -23,7 +23,7 @@ static inline int journal_report_error(const struct journal *j)
 bool journal_parse_id(const char *text, int64_t *ret);
 /*
  * Finds a session by number, or the newest one with this name. Returns EXIT_OK, or another status
- * after a message.
+ * after a message. A number is returned without checking that the session exists.
  */
 int journal_find_session(struct journal *j, const char *word, int64_t *ret);
 

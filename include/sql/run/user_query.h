@@ -18,7 +18,10 @@ struct sql_options {
 	bool tables;             /* list the tables instead of running a query */
 };
 
-/* Runs the query in `s->words` on the state of `s`, and prints its rows. Returns an exit status. */
+/*
+ * Runs the query in `s->words` on the state of `s`, and prints its rows. Returns an exit status.
+ * With `tables`, it lists the tables instead.
+ */
 int user_query_run(const struct sql_options *set, struct command_input *s);
 
 #endif

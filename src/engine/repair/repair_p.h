@@ -91,10 +91,18 @@ bool copies_fit_limits(const struct model *m, const struct copies *copies,
  * are up are no longer given up.
  */
 struct repairs *remember_repairs(const struct state *s);
+/* Prepares `w`, and borrows `s`. The caller owns w->is, which comes from remember_repairs(). */
 void begin_repair_work(struct repair_work *w, const struct state *s);
-/* Makes a service the current one. Call it before the service's first lost replica. */
+/*
+ * Makes a service the current one. Call it before the service's first lost replica. If its system
+ * repairs itself, it gives up machines now: see give_up_machines().
+ */
 void begin_repair_of(struct repair_work *w, uint32_t service);
-/* Replaces the lost replicas of a shard. Returns whether any was replaced. */
+/*
+ * Replaces the lost replicas of a shard of the current service in `members`, except backups. Lists
+ * each in w->is->replicas, also if it waits. A shard with fewer copies than machines loses members
+ * instead. Returns whether `members` changed.
+ */
 bool repair_group(struct repair_work *w, uint32_t shard, member_list *members);
 void end_repair_work(struct repair_work *w); /* frees everything but w->is */
 
@@ -114,17 +122,26 @@ bool reaches_all_serving(const struct state *s, const struct serving *serving, d
 void begin_spread(struct repair_work *w);
 /* Updates w->emptiest[d] from the children of `d`. */
 void find_emptiest_inside(struct repair_work *w, domain_id d);
-/* Finds the machines of a level that the current service can use. */
+/*
+ * Finds the machines of a level that the current service can use. Sets the fields of `w` from
+ * `level` to `size`, unless they describe this level already.
+ */
 void list_repair_machines(struct repair_work *w, unsigned level);
 /* Finds the machine for a new replica of `size` bytes. Returns WAITS_NOT, or why there is none. */
 enum repair_wait find_repair_destination(struct repair_work *w, double size, domain_id *ret);
 
 /* ---- used_bytes.c ---- */
 
-/* Returns the size of replica i of a shard in bytes. `unknown` is from find_unknown_sizes(). */
+/*
+ * Returns the size of replica i of a shard in bytes. `unknown` is from find_unknown_sizes().
+ * Returns 0 if it stores no data, or nothing tells its size.
+ */
 double replica_size(const struct model *m, const double *unknown, uint32_t service, uint32_t shard,
                     uint32_t i);
-/* Returns the size of each copy of a shard that is divided among its machines. */
+/*
+ * Returns the bytes in each copy of a shard that is divided among its machines. `first` and
+ * `unknown` are the argument and the result of find_unknown_sizes().
+ */
 double copy_size(const struct model *first, const double *unknown, uint32_t service,
                  uint32_t shard);
 /*
@@ -135,7 +152,8 @@ double copy_size(const struct model *first, const double *unknown, uint32_t serv
 double *find_unknown_sizes(const struct model *first);
 /*
  * Returns the bytes on each machine in `m`, [ndomains]: what it used in `first`, adjusted for the
- * replicas that have come or left since. The caller frees the array.
+ * replicas that have come or left since. The caller frees the array. All are 0 if `unknown`, the
+ * result of find_unknown_sizes(), is NULL.
  */
 double *find_used_bytes(const struct model *m, const struct model *first, const double *unknown);
 

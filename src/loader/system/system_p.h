@@ -229,7 +229,7 @@ struct system *find_system(struct loader *l, const char *name, struct src_pos po
 bool is_system_name(struct loader *l, const char *name);
 /* Sets the purpose of a service, and what it calls a shard. */
 void describe_product(struct loader *l, struct service *s, const struct system *system);
-/* Overrides fields of `under` with those that `over` sets. */
+/* Overrides fields of `under` with those that `over` sets. `fallback` is replaced as a whole. */
 void override_layer(struct layer *under, const struct layer *over);
 /* Reports errors in systems that no service uses. */
 void check_unused_systems(struct loader *l);
@@ -247,7 +247,7 @@ static inline bool is_late_field(enum system_field field)
 {
 	return field >= SYSTEM_REPAIR || !behavior_keys[field].is_reserved;
 }
-/* Returns the mode in which the `service` of a premise is needed. */
+/* Returns the mode in which the `service` of a premise is needed. An unknown mode is NEED_PASS. */
 enum need_mode premise_mode(const struct system_premise *p);
 /* Returns whether `else` is the usual setup, for which a service has no setting to look up. */
 static inline bool has_usual_values(const struct system_premise *p)
@@ -309,8 +309,9 @@ static inline size_t parameter_name_length(const char *text)
 /* Returns NULL if there is none. */
 struct parameter *find_parameter(const parameter_list *params, const char *name);
 /*
- * Returns the text for a parameter's value. If the value isn't one of the choices, reports an error
- * and returns NULL.
+ * Returns the text of the choice that a parameter's value selects, or the value itself if it has no
+ * choices. If no choice fits, returns NULL and reports an error: at the value if the service sets
+ * it, or else at `pos`.
  */
 const char *chosen_text(struct loader *l, const struct parameter *p, struct src_pos pos);
 /*
@@ -381,16 +382,26 @@ void apply_system(struct loader *l, struct service_draft *draft);
  */
 struct system *choose_system(struct loader *l, const struct service_draft *draft,
                              struct system *system);
-/* Returns the name of the system that the replicas have if they are instances. */
+/*
+ * Returns the name of the system that the replicas have if they are instances. That is
+ * `global_instances_system` if it is set and they are in several regions, or else
+ * `instances_system`, which can be NULL.
+ */
 const char *name_of_instances_system(const struct builder *b, const struct service *s,
                                      const struct system *system);
 /*
  * Returns whether the replicas only show where the instances are, so their volume has to be added.
- * `chosen` is the result of choose_system() for the system that the service has `named`.
+ * That is so if `chosen`, the result of choose_system(), is the `instances_system` of the system
+ * that the service has `named`. Returns false for global instances, which have the data themselves,
+ * if the service sets `data_in`, and if the topology has no level for regions.
  */
 bool lacks_volume(struct loader *l, const struct service_draft *draft, const struct system *named,
                   const struct system *chosen);
-/* Returns whether replicas that count as copies of a volume can be meant as instances, too. */
+/*
+ * Returns whether replicas that count as copies of a volume can be meant as instances, too. That
+ * takes a system with an `instances_system`, nothing in the service that says they are copies, and
+ * a single shard whose replicas are neither whole regions nor a multiple of six.
+ */
 bool may_be_instances(struct loader *l, const struct service_draft *draft,
                       const struct system *system);
 /* Adds an unknown about `replicas_are` if only the service's name makes its replicas copies. */
@@ -401,8 +412,9 @@ void note_copies_by_name(struct loader *l, const struct service_draft *draft,
 
 /*
  * Replaces the one list of `replicas` of the current service by shards, if its masters vote and it
- * has enough nodes. Returns whether it did. Call it after set_default_roles(). `has_roles`: the
- * file sets roles in the list.
+ * has nodes for FEWEST_MASTERS shards. Imported sources aren't split, and neither are lists whose
+ * roles contradict `replication_factor`. Adds an unknown about what it guessed. Returns whether it
+ * did. Call it after set_default_roles(). `has_roles`: the file sets roles in the list.
  */
 bool split_cluster(const struct system_use *u, bool has_roles);
 
@@ -430,7 +442,10 @@ void suspect_zone_redundancy(const struct system_use *u, domain_id region);
 
 /* ---- external.c ---- */
 
-/* If the system is `external`, marks the service, and gives it one replica on the root. */
+/*
+ * If the system is `external`, marks the service, and gives it one replica on the root. Reports an
+ * error instead if it lists replicas.
+ */
 void place_outside(struct loader *l, struct service_draft *draft, const struct system *system);
 /*
  * Adds a shared domain without members for each external service, so that actions can name it. Call
@@ -462,7 +477,10 @@ struct unknown unknown_about_setup(struct loader *l, const struct service_draft 
 
 /* Marks the parameters in `late_params`. */
 void mark_late_parameters(struct system *s);
-/* Returns whether the system itself uses the parameter. Otherwise, it only sets a new default. */
+/*
+ * Returns whether the system itself refers to the parameter, in a field or in any parameter's
+ * default, bounds or choices. Otherwise, it only sets a new default.
+ */
 bool uses_parameter(const struct system *s, const char *name);
 /*
  * Returns the base of a system without late parameters that the system replaces by its own. Returns
@@ -476,7 +494,10 @@ const struct system *without_replaced_parameters(struct loader *l, const struct 
 extern const char setting_value[]; /* "$value": the value of a setting, in `else` */
 /* Returns whether `else` uses the value itself, as in {detect: $value}, so any value is valid. */
 bool takes_any_value(const struct system_premise *p);
-/* Returns the first parameter that a name sets in a system, or NULL. */
+/*
+ * Returns the parameter in `params` with this name, ignoring case, or else the first one that it
+ * sets as an alias in `s`, or NULL.
+ */
 struct parameter *parameter_set_by(const struct system *s, const parameter_list *params,
                                    const char *name);
 /*
@@ -490,7 +511,7 @@ void declare_setting(struct loader *l, struct system *s,
 
 /*
  * Returns the system's parameters with the values of the service. Its shards must have been read.
- * The caller frees the list.
+ * The caller frees the list. It always includes REPLICATION_FACTOR.
  */
 parameter_list set_parameters(struct loader *l, const parameter_list *own,
                               const struct system *system, struct service *s);
@@ -501,12 +522,14 @@ const char *parameter_text(const struct system_use *u, const struct parameter *p
 
 /*
  * Returns the next alias with this name after `last`, or NULL. One name can set several parameters.
+ * Pass NULL for the first one. Case is ignored, and if no alias matches then, so are separators.
  */
 const struct parameter_alias *next_alias(const struct system *system, const char *name,
                                          const struct parameter_alias *last);
 /*
- * Returns in how many domains of a level the replicas are, but at most `most`. Replicas on the
- * level itself count only with `on_it`.
+ * Returns in how many domains of a level the replicas are, but at most `most`, which can be up to
+ * 3. `s` must be the last service in the builder. Replicas on the level itself count only with
+ * `on_it`.
  */
 uint32_t count_domains_above(const struct builder *b, const struct service *s,
                              unsigned level, uint32_t most, bool on_it);
@@ -518,7 +541,10 @@ unsigned possible_level_above(const struct loader *l, const struct parameter *p,
                               const struct service *s);
 /* Returns whether the service sets a parameter that has a minimum or a maximum. */
 bool has_bounds(const parameter_list *params);
-/* Reports parameters outside their minimum and maximum, for shards with these replicas. */
+/*
+ * Reports parameters that the service sets outside their minimum and maximum, for shards with these
+ * replicas.
+ */
 void check_bounds(struct loader *l, const parameter_list *params, const struct role_counts *counts);
 
 /* ---- resolve_semantics.c ---- */
@@ -530,7 +556,11 @@ void resolve_semantics(const struct system_use *u);
 const struct behavior_choice *parse_choice(struct loader *l, const struct behavior_key *key,
                                            struct scalar s);
 
-/* Returns the level of the topology that a field names, or 0 if there is none. */
+/*
+ * Returns the level of the topology that a field names. Returns 0 if the field is unset or "none",
+ * or there is no such level. An unknown level is an error only if the file sets the field, and not
+ * to a usual name such as "zone", to "root" or to a number.
+ */
 uint8_t read_level(const struct system_use *u, enum system_field field);
 
 /* ---- quorum_fields.c ---- */
@@ -548,7 +578,10 @@ void resolve_quorum_fields(const struct system_use *u, struct service *s);
  */
 struct system_use combine_system(struct loader *l, const struct service_draft *draft,
                                  struct system *system, struct src_pos pos, struct service *s);
-/* Returns what a service does if some of its keys have other values, or NULL if one is invalid. */
+/*
+ * Returns what a service does if some of its keys have other values, or NULL if one is invalid. It
+ * reports no errors.
+ */
 const struct changed_semantics *resolve_otherwise(struct loader *l,
                                                   const struct service_draft *draft,
                                                   struct system *system,
@@ -559,7 +592,10 @@ const struct changed_semantics *resolve_with_usual_copies(const struct system_us
 
 /* ---- unknown_values.c ---- */
 
-/* Returns whether the file sets one of the keys in `unless` of a premise. */
+/*
+ * Returns whether the file sets one of the keys in `unless` of a premise. "shards" counts as set if
+ * there are several, and "role" with `names_members`.
+ */
 bool answers_premise(const struct system_use *u, const struct system_premise *premise);
 /*
  * Adds the unknowns about the system, settings and parameters of the current service, and warns of
@@ -571,7 +607,9 @@ void add_value_unknowns(const struct system_use *u, struct service_draft *draft,
 /* ---- replica_system.c ---- */
 
 /*
- * If the system has a `replica_system`, adds a dependency on it. Call it after reading the shards.
+ * If the system has a `replica_system`, and the replicas are all on one level (its `replica_level`,
+ * if set), some on domains with children, adds a dependency on that system and makes the service
+ * `regional`. Also sets `ignores_replica_system`. Call it after reading the shards.
  */
 void add_replica_system_need(const struct system_use *u);
 /* Adds a dependency on a volume in the zones of the region that has the replicas. */
@@ -586,7 +624,10 @@ void end_implied_service(struct loader *l, struct service *s, const char *system
 
 /* Returns whether the shards are from an export. */
 bool has_imported_shards(const struct loader *l, const struct service *s);
-/* Finds the built-in system of each service so far. Call it before find_lacking_quorum(). */
+/*
+ * Finds the built-in system of each service so far. Call it before find_lacking_quorum(). Fills
+ * l->builtins, and sets `regional` of services whose system has that keyword.
+ */
 void find_builtin_systems(struct loader *l);
 /*
  * Returns the premise about a quorum that runs inside a service (`runs_in`), if the file has no
@@ -596,7 +637,10 @@ const struct system_premise *find_lacking_quorum(struct loader *l, const struct 
 
 /* ---- service_offers.c ---- */
 
-/* Sets service.offers. `written` is the service's `system` as in the file, or NULL. */
+/*
+ * Sets service.offers and service.procedures. `written` is the service's `system` as in the file,
+ * or NULL.
+ */
 void find_offers(const struct system_use *u, const char *written);
 /*
  * Copies the system's recovery procedures for a product name into the model. NULL if it has none.

@@ -6,7 +6,8 @@
 
 /*
  * Writes a new file with the session's steps as a scenario, and its placement if possible. With the
- * path "-", prints only the scenario. Returns an exit status.
+ * path "-", prints only the scenario. Returns an exit status. A session without steps in force is
+ * an error.
  */
 int export_scenario(const char *path, const struct saved_session *e);
 

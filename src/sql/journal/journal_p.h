@@ -42,11 +42,11 @@ bool journal_set_sqlite_error(struct journal *j);
 /* Pruning gets this multiple of the time limit, because it makes a slow journal small again. */
 #define JOURNAL_PRUNING_FACTOR 12
 
-/* Sets the CPU time limit of the next operation. */
+/* Begins an operation: gives it `seconds` of CPU time from now, and resets its count of rows. */
 void journal_set_time_limit(struct journal *j, double seconds);
 /*
- * Returns whether the limits allow `rows` more rows and the current size of the arena. Sets the
- * error otherwise.
+ * Counts `rows` more rows for the current operation. Returns whether they and the size of the arena
+ * are within the limits. Sets JOURNAL_ENDLESS otherwise.
  */
 bool journal_has_room(struct journal *j, size_t rows, const struct arena *a);
 /* Steps to the next row. Returns false at the end, on error, or if journal_has_room() fails. */
@@ -72,13 +72,13 @@ struct journal *journal_open_with(const char *path, enum journal_mode mode,
 
 /*
  * Returns whether the journal is open. If it isn't, tries to open it again unless that can't help.
+ * Restarts the time limit.
  */
 bool journal_ready(struct journal *j);
 
 /*
- * Begins a write transaction, which fails with JOURNAL_READ. journal_end() commits it. If `ok` is
- * false, it rolls it back instead, and sets SQLite's error if there is no other one. Both return
- * false on failure.
+ * Begins a write transaction. journal_end() commits it. If `ok` is false, it rolls it back instead,
+ * and sets SQLite's error if there is no other one. Both return false on failure.
  */
 bool journal_transaction(struct journal *j);
 bool journal_end(struct journal *j, bool ok);

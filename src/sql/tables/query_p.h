@@ -49,7 +49,10 @@ struct query {
 
 /* Returns the analysis, and creates it on first use. */
 struct analysis *query_analysis(struct query *q);
-/* Returns the replication traffic in the current state. */
+/*
+ * Returns the replication traffic in the current state. It belongs to `q`, and is valid until the
+ * state changes.
+ */
 const struct traffic *query_traffic(struct query *q);
 /* Passes the path of a place to `out` as the column's value, as all give_ functions do. */
 void give_path(struct query *q, place_id p, struct sql_out *out);
@@ -115,7 +118,10 @@ static inline void give_file(struct sql_out *out, const struct model *m, struct 
 #define PATH_FOUND(column_, distinct_) \
 	{.column = (column_), .order = SQL_BY_FINDING, .distinct = (distinct_)}
 
-/* Limits a range of ids to 0 ... n. *ret_end is exclusive. */
+/*
+ * Returns the wanted integers that are ids from 0 to n - 1. *ret_end is exclusive, and equals
+ * *ret_first if there are none.
+ */
 void clamp_range(const struct sql_wanted *w, uint64_t n, uint64_t *ret_first, uint64_t *ret_end);
 /* Returns the first shard of a service, or the number of shards if there is no such service. */
 uint64_t first_shard(const struct model *m, uint64_t service);
