@@ -23,11 +23,18 @@
  */
 void advise_findings(struct analysis *a, const struct model_text *text, struct diag_list *findings);
 
-/* For a step that `can` refuses, sets result->edits and result->options to what would allow it. */
+/*
+ * If the step harms shards, sets result->edits and result->options to what would allow it. Other
+ * refusals get no advice. Proposes no edits while a member must first return, catch up or be
+ * repaired. `text` is the source of the model.
+ */
 void advise_maintenance(const struct maintenance_question *q, const struct model_text *text,
                         struct maintenance_result *result);
 
-/* If some domains can't be drained, sets b->options to command-line options that allow more. */
+/*
+ * If some domains can't be drained, sets b->options to command-line options that allow more. If the
+ * model is too large or the time is up, only sets b->advice_ran_out.
+ */
 void advise_batches(const struct analysis *a, const struct batches_question *q, struct batches *b);
 
 /* apply(with, findings) removes the findings that the user ignores. `apply` can be NULL. */
@@ -36,7 +43,11 @@ struct finding_filter {
 	void *with;
 };
 
-/* Like analysis_suggest(), but drops moves that break a requirement, and sets `missed`. */
+/*
+ * Like analysis_suggest(), but drops moves that break a requirement. If the start state has killed
+ * domains, all moves stay, because leaving these matters more. Sets ret->missed to the findings
+ * that remain after the moves and `filter`, with advice. `text` is the source of the model.
+ */
 void advise_moves(struct analysis *a, const struct model_text *text,
                   const struct suggest_question *q, struct finding_filter filter,
                   struct suggestions *ret);

@@ -6,9 +6,10 @@
 #include "base/shell_words.h"
 
 /*
- * Replicas can stay on domains that are shut down, because these come back. If `found` has nothing
- * else to say, adds the headlines of what `check` reports until then to `ret`. `service` is the
- * name of the only service to report, or NULL. The texts belong to `diags`.
+ * Replicas can stay on drained domains, because these come back. Appends the headlines of FL201 to
+ * FL203 that `check` reports until then to `ret`. Does nothing unless a domain is drained and
+ * `found` has no moves, unsolved shards or findings. `service` is the name of the only service to
+ * report, or NULL. filter.apply can't be NULL. `diags` gets all findings, and owns the texts.
  */
 void advise_missed_while_drained(struct analysis *a, const char *service,
                                  struct finding_filter filter, const struct suggestions *found,

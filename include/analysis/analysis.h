@@ -165,7 +165,10 @@ static inline bool placement_class_holds(const struct placement_class *f, enum t
 	return !(f->broken >> t & 1);
 }
 
-/* Returns whether the target holds in full: not only for a part, and not in fallback mode. */
+/*
+ * Returns whether the target holds in full: not only for a part, and not in fallback mode. For
+ * TARGET_DATA, that means that `data_if_moved` is safe.
+ */
 bool target_holds_fully(enum target t, const struct outcome *o);
 
 /* Returns the `nshared` shared domains that cover replicas of the shard, for the caller to free. */

@@ -28,6 +28,7 @@ struct domain_load {
 	uint32_t distinct; /* domains with replicas */
 	uint16_t at;       /* the domain with the most replicas, as in domain_member_ref.at */
 };
+/* Counts the replicas in each domain of a level or LEVEL_SHARED. All is 0 if no domain has any. */
 struct domain_load spread_fullest_domain(const struct placement_class *f, uint8_t level);
 /* Returns how many replicas exceed the limit of `most` in each domain of the level. */
 uint32_t spread_excess(const struct placement_class *f, uint8_t level, uint32_t most);

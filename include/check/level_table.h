@@ -79,6 +79,7 @@ void sb_add_level_cell(struct strbuf *sb, const struct level_table *t, const str
                        unsigned column, enum level_form form);
 /* Returns the symbol for a mark, one screen cell wide. It is blank for LEVEL_UNMARKED. */
 const char *level_mark_text(enum level_mark mark, bool is_ascii);
+/* Returns the tone of the cell's mark. An unmarked cell is faint unless requests or data suffer. */
 enum tone level_cell_tone(const struct level_cell *cell);
 /* Adds the table to a document, in the longest form that fits into `width` cells. */
 void level_table_describe(struct document *doc, const struct level_table *t, int width,

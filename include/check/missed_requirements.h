@@ -9,7 +9,7 @@
 bool finding_is_missed_requirement(const struct diag *d);
 /*
  * Checks the healthy state, and lists the missed requirements in `ret`, sorted. Calls
- * suppress(with, ret) to remove the findings that the user ignores.
+ * suppress(with, ret) to remove the findings that the user ignores. `suppress` can't be NULL.
  */
 void check_missed_requirements(struct engine *e, void (*suppress)(void *with, struct diag_list *dl),
                                void *with, struct diag_list *ret);

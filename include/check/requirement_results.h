@@ -35,7 +35,7 @@ struct requirement_results {
 	struct arena arena;
 };
 
-/* Lists the requirements of a model, all as met. */
+/* Lists the requirements of a model, all as met. Implied services get no results. */
 void requirement_results_begin(struct requirement_results *ret, const struct model *m);
 void requirement_results_release(struct requirement_results *r);
 static inline struct requirement_result *requirement_result_of(const struct requirement_results *r,

@@ -23,7 +23,7 @@ struct selection {
  */
 bool selection_parse(struct selection *s, const char *select, const char *ignore,
                      struct strbuf *why);
-/* Returns whether a code is selected and not ignored. */
+/* Returns whether a code is selected and not ignored. Always true for file errors. */
 bool selection_has(const struct selection *s, const char *code);
 static inline bool selection_has_all(const struct selection *s)
 {
@@ -36,7 +36,9 @@ static inline void selection_release(struct selection *s)
 	arena_release(&s->arena);
 }
 
-/* Returns whether a word is a code, or the start of one. */
+/*
+ * Returns whether the `len` bytes are a code, or at least 3 characters of its start. Ignores case.
+ */
 bool code_is_known(const char *word, size_t len);
 /* Adds an unknown code with a correction: "'FL4O1'; did you mean 'FL401'?". */
 void sb_add_unknown_code(struct strbuf *sb, const char *word, size_t len);

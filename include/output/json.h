@@ -45,7 +45,10 @@ void json_open_object(struct json *j, const char *key);
 void json_open_array(struct json *j, const char *key);
 /* Closes the innermost open object or array. */
 void json_close(struct json *j);
-/* Closes what is open, ends the document with a newline, and frees memory. */
+/*
+ * Closes what is open, ends the document with a newline, and frees memory. If `out` is NULL, the
+ * document stays in `text`, which the caller releases.
+ */
 void json_end(struct json *j);
 /*
  * Returns a writer for an object that json_raw adds to the current array of `j` later. Its text

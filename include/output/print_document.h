@@ -24,6 +24,9 @@ static inline struct document document_for(const struct model *m, struct text_lo
 	return (struct document){.model = m, .is_verbose = look.is_verbose};
 }
 
+/*
+ * Prints the document with document_lay_out(), which sorts its lines. The caller still releases it.
+ */
 void document_print(FILE *out, struct document *doc, struct text_look look);
 /*
  * Prints the headline and the table with an empty line after them, and removes them, so that a

@@ -98,13 +98,24 @@ struct adviser {
 
 /* ---- trial.c ---- */
 
-/* Returns false if the allowance isn't enough for any trial. Call adviser_end() in any case. */
+/*
+ * Applies `made`, and sets `m`, `analysis` and `unchanged`. Returns false if the allowance isn't
+ * enough for three trials, which sets `ran_out`, or if the model can't be changed or checked. Call
+ * adviser_end() in any case.
+ */
 bool adviser_begin(struct adviser *adviser);
 void adviser_end(struct adviser *adviser);
-/* Takes work from the allowance. Returns false, and sets `ran_out`, if too little is left. */
+/*
+ * Takes work from the allowance. If too little is left or the command's time is up, takes nothing,
+ * sets `ran_out` and returns false.
+ */
 bool afford(struct adviser *adviser, uint64_t work);
-/* Returns the limit for one search. End it with end_search(), which says whether it finished. */
+/* Returns the limit for one search, which may use half of the remaining allowance. */
 struct work_limit begin_search(const struct adviser *adviser);
+/*
+ * Takes the search's work from the allowance. If it was cut short, sets `ran_out` and returns
+ * false.
+ */
 bool end_search(struct adviser *adviser, const struct work_limit *search);
 
 void draft_append(struct advice_draft *draft, const struct advice_draft *more);
@@ -142,7 +153,10 @@ struct layout_plan {
 	uint8_t role;         /* role of new replicas, or ROLES for the usual one */
 };
 
-/* Appends the edits for a plan. Returns false if there are none, or new replicas have no room. */
+/*
+ * Appends the edits for a plan. Returns false if there are none, new replicas have no room, or the
+ * allowance runs out. `ret` may then have some of the edits.
+ */
 bool plan_layout(struct adviser *adviser, const struct layout_plan *plan, edit_list *ret);
 /*
  * Like plan_layout(), but moves first replicas, so that the level's domains lead equally many
@@ -171,7 +185,11 @@ struct fix_question {
  * It never just accepts the problem.
  */
 const struct trial *find_fix(struct adviser *adviser, const struct fix_question *q);
-/* Like find_fix(), but moves to another region even if no region has to be survived. */
+/*
+ * Like find_fix(), but only tries moves, and allows another region although no region has to be
+ * survived. Returns NULL if find_fix() allows that already, for a note, and for a problem that
+ * dependencies cause.
+ */
 const struct trial *find_distant_fix(struct adviser *adviser, const struct fix_question *q);
 /* Like find_fix(), with a setting that trades safety for availability. */
 const struct trial *find_weaker_setting(struct adviser *adviser, const struct fix_question *q);
@@ -180,7 +198,10 @@ struct lacking_domains find_lacking_domains(struct adviser *adviser, const struc
 
 /* ---- acceptance.c ---- */
 
-/* Returns the edit with which the file accepts a problem of the unchanged model, or NULL. */
+/*
+ * Returns the edit with which the file accepts a problem of the unchanged model, or NULL. Always
+ * NULL for an imported model, which has no file to edit. The problem must have a fault.
+ */
 const struct trial *find_acceptance(struct adviser *adviser, const struct open_problem *problem);
 /* Returns `base` with a service that may lose all its data, or NULL if the problem stays. */
 const struct trial *accept_any_loss(struct adviser *adviser, const struct trial *base,

@@ -39,7 +39,8 @@ enum headroom { HEADROOM_KEPT, HEADROOM_UNKNOWN, HEADROOM_LOST };
 /*
  * Compares the failures that a shard survives by its own replicas, without and with a maintenance.
  * It must survive each single failure that it survived before, and as many at once as before. The
- * classes differ only in their state.
+ * classes differ only in their state. Returns HEADROOM_UNKNOWN if a search reached its limit and
+ * none found a loss.
  */
 enum headroom compare_headroom(struct analysis *a, const struct further_failures *further,
                                const struct placement_class *was, const struct placement_class *is);

@@ -95,7 +95,8 @@ struct finding_text {
 
 /*
  * Appends to the text that identifies the finding in fingerprints. Nobody reads it, and it must
- * never change: for released findings, it is their first released message.
+ * never change: for released findings, it is their first released message. `fmt` is a template for
+ * sb_add_phrase(). Does nothing with CHECK_UNIDENTIFIED.
  */
 __attribute__((format(printf, 3, 4)))
 void identify(const struct check *c, struct finding_text *w, const char *fmt, ...);
@@ -105,7 +106,8 @@ void identify_places(const struct check *c, struct finding_text *w, const place_
 
 /*
  * Marks the finding as one that the adviser should try to fix. Returns w->fault, which the first
- * call creates, so that the rule can add facts. `requirement` is the missed one, or NULL.
+ * call creates, so that the rule can add facts. `requirement` is the missed one, or NULL. Later
+ * calls ignore `ailment` and `requirement`. The fault is in the arena of c->diags.
  */
 struct fault *set_fault(const struct check *c, struct finding_text *w, enum ailment ailment,
                         const struct survive_requirement *requirement);
@@ -129,7 +131,8 @@ void report_finding(const struct check *c, const struct finding *f);
 /*
  * Adds a finding for the current service, or for the file if c->sv is NULL, and returns it. `shard`
  * is NULL, or points to the number of the shard concerned, in the arena of c->diags. The caller
- * still releases `w`.
+ * still releases `w`. If the finding involves an unknown domain, it gets no fault, and so no
+ * advice.
  */
 struct diag *report_text(const struct check *c, const char *code, struct src_pos pos,
                          const uint32_t *shard, struct finding_text *w);
@@ -157,11 +160,14 @@ static inline uint32_t time_item(const struct check *c, bool rpo)
 }
 uint32_t load_item(const struct check *c, const struct load_requirement *requirement);
 
-/* Sets the result of a requirement of the current service, unless it is as bad already. */
+/*
+ * Sets the result of a requirement of the current service, unless it is as bad already. `reason` is
+ * a template for sb_add_phrase(). Does nothing for an implied service, or without c->results.
+ */
 __attribute__((format(printf, 4, 5)))
 void set_result(const struct check *c, uint32_t item, enum requirement_status status,
                 const char *reason, ...);
-/* Marks `survive`, `rpo` and `rto` of the current service as uncertain. */
+/* Marks `survive`, `rpo` and `rto` of the current service as uncertain where they are still met. */
 void suspect_survival(const struct check *c, const char *reason);
 
 /* ---- class_queries.c, and accessors ---- */
@@ -217,7 +223,8 @@ const struct quorums *quorums_with(const struct check *c, const struct placement
 
 /*
  * Reports data that survives the failures of a requirement only while all replicas are in sync
- * (FL408). `of` has the requirement's result for each placement class of the service.
+ * (FL408). `of` has the requirement's result for each placement class of the service. Skips a
+ * service that has no setting against lag.
  */
 void evaluate_lagging(const struct check *c, const struct survive_requirement *requirement,
                       const struct survival *of);
@@ -227,17 +234,25 @@ void lagging_model_release(struct lagging_model *lagging);
 
 /*
  * Sets the fix to the 'levels' with which the service has replicas at level `wanted`, and gives the
- * level of each depth as a reason. Returns false if 'levels' isn't the problem.
+ * level of each depth as a reason. Returns false if 'levels' isn't the problem. Otherwise it writes
+ * w->hint and w->further_why. If no list of levels fits, the fix is a general one.
  */
 bool hint_levels(const struct check *c, uint8_t wanted, struct finding_text *w);
 /* Returns the narrowest level with a replica of the service. */
 uint8_t deepest_replica_level(const struct check *c);
-/* Returns whether a spread requirement applies to no replica, so it can't fail. */
+/*
+ * Returns whether a spread requirement applies to no replica, so it can't fail. Always false for
+ * `at least`, which is missed in that case.
+ */
 bool spread_is_untested(const struct check *c, const struct spread_requirement *requirement);
 
 /* ---- headings.c ---- */
 
-/* Reports domains that were meant as headings, and returns whether there are any. */
+/*
+ * Reports domains that were meant as headings, and returns whether there are any. Also reports
+ * domains that are listed twice, and levels that are unused or out of order. These don't affect the
+ * result.
+ */
 bool evaluate_headings(const struct check *c);
 
 /* ---- the functions of the rules, which check.c calls ---- */
@@ -313,20 +328,27 @@ struct root_cause {
 };
 typedef VEC(struct root_cause) root_cause_list;
 /*
- * Simulates the failures, and follows all dependencies that make the service miss the target.
- * Without any, the service itself is the only cause.
+ * Simulates the failures in `w`, and follows all dependencies that make the service miss the
+ * target. Lists the causes in `ret`, which must be empty. Without any, the service itself is the
+ * only one.
  */
 void find_root_causes(const struct check *c, const struct finding_text *w, enum target target,
                       root_cause_list *ret);
-/* Writes the causes into `w`: as `why` lines, and into its fault for the adviser. */
+/*
+ * Writes the result of find_root_causes() into `w` as `why` lines. Causes that are dependencies
+ * also go into w->fault for the adviser, so call set_fault() first.
+ */
 void explain_root_causes(const struct check *c, const struct survive_requirement *requirement,
                          const root_cause_list *causes, struct finding_text *w);
 
 /* ---- needs.c ---- */
 
-/* Returns whether a dependency is a plain one, with mode 'pass'. */
+/* Returns whether a dependency has mode 'pass', and neither `all` nor a level. False for NULL. */
 bool is_plain_need(const struct need *need);
-/* Reports the first target that isn't met because a dependency fails. */
+/*
+ * Reports the first target of a requirement that is missed because a dependency fails, or for any
+ * cause if analysis_needs_simulation() is true. Also reports searches that reached their limit.
+ */
 void evaluate_needs(const struct check *c, const struct survive_requirement *requirement);
 
 /* ---- times.c ---- */
@@ -348,7 +370,8 @@ struct time_finding {
 
 /*
  * Raises the times in `t` to the worst after the failures of one requirement. `of` has that
- * requirement's results, [class - c->first].
+ * requirement's results, [class - c->first]. Does nothing if the service sets neither `rpo` nor
+ * `rto`.
  */
 void times_add(const struct check *c, struct times *t,
                const struct survive_requirement *requirement, const struct survival *of);

@@ -80,8 +80,8 @@ void add_cut_members(struct strbuf *sb, const struct model *m, const struct cut_
 /* Returns a new copy of the state that the analysis starts from. */
 struct state *design_start_state(const struct analysis *analysis);
 /*
- * Returns why a set breaks the first of the report's shards in a service, in a few words:
- * "depends on db". `start` is unchanged afterward.
+ * Returns why a set breaks the first of the report's shards in a service, in a few words: "depends
+ * on db". `start` is unchanged afterward. Returns "-" if it newly breaks none of them.
  */
 const char *explain_cut(struct document *doc, struct state *start, const struct cuts_report *r,
                         uint32_t service, const struct cut_set *set);

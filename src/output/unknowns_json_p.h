@@ -10,7 +10,10 @@ void json_assumes(struct json *j, const struct model *m, const struct named_unkn
 /* Writes the member `doubts`: the `deciding` unknowns, one for each ID, and then the others. */
 void json_unknowns(struct json *j, const struct model *m, const unknown_list *deciding);
 
-/* Writes the unknowns and assumptions that the result of a state's steps depends on. */
+/*
+ * Writes `assumes` for the result of a state's steps, if it assumes anything, and `doubts` if an
+ * unknown decides it.
+ */
 void json_unknowns_of_steps(struct json *j, const struct state *s);
 
 #endif

@@ -12,7 +12,10 @@
 
 #include "analysis/revive/recovery_plan.h"
 
-/* Plans how to continue without what has failed. The plan borrows the model of the state. */
+/*
+ * Plans how to continue without what has failed. The plan borrows the model of the state. Release
+ * it with recovery_plan_release().
+ */
 void recovery_plan_find(const struct state *s, struct recovery_plan *ret);
 void recovery_plan_release(struct recovery_plan *plan);
 

@@ -176,8 +176,8 @@ void maintenance_check(const struct maintenance_question *q, struct maintenance_
 void maintenance_release(struct maintenance_result *a);
 
 /*
- * Returns [nshards], for the caller to free: whether a shard has a replica on the domains of the
- * step, or is changed by it.
+ * Returns [nshards], for the caller to free: whether a shard or one of its parts has a replica on
+ * the domains of the step, or is changed or harmed by it. False for the shards in a->restarted.
  */
 bool *maintenance_find_concerned_shards(const struct maintenance_question *q,
                                         const struct maintenance_result *a);

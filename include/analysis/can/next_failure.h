@@ -12,7 +12,11 @@ struct next_failure {
 	struct next_broken { place_id domain; uint64_t shards; } of[TARGETS];
 };
 
-/* Tries the failure of each domain of a level, from the start state of the analysis. */
+/*
+ * Finds the domain of a level that breaks the most shards for each target, and makes the worst of
+ * these ret->worst. The analysis must have a start state. Skips the unknown domain, and finds
+ * nothing if the work limit has ended.
+ */
 void next_failure_find(struct analysis *a, uint8_t level, struct next_failure *ret);
 
 #endif

@@ -24,7 +24,7 @@ enum diff_side { DIFF_OLD, DIFF_NEW, DIFF_SIDES };
 /*
  * Finds shards that have the same findings in both files, so that both checks can skip them. Sets
  * `ret` to [side][shard], for the caller to free. All are false if the files differ in more than
- * shards.
+ * shards. They are also all false if a file includes others, or a service has dependencies.
  */
 void diff_unchanged_shards(const struct source *const sources[DIFF_SIDES],
                            const struct model *const models[DIFF_SIDES], bool *ret[DIFF_SIDES]);

@@ -89,7 +89,10 @@ struct latency_summary {
 	duration median, worst;
 	uint32_t worst_shard; /* first shard with the worst time, or NO_SHARD */
 };
-/* Summarizes one service. `all` is the result of latency_compute_all(). */
+/*
+ * Summarizes one service. `all` is the result of latency_compute_all(). If no shard has a time,
+ * `median` and `worst` are DURATION_NONE.
+ */
 void latency_summarize(const struct service *sv, const struct shard_latency *all,
                        enum request_kind kind, struct latency_summary *ret);
 

@@ -40,7 +40,10 @@ struct machine_load {
 	bool up;      /* some replica on it is up, and reached by clients */
 };
 
-/* Returns whether a machine carries more than `most`, and more than with everything up. */
+/*
+ * Returns whether a machine is up, and carries more than `most` and more than with everything up.
+ * `most` is a share of its capacity: 1 is full.
+ */
 static inline bool load_is_too_high(const struct machine_load *m, double most)
 {
 	return m->up && m->now > most && m->now > m->before;
@@ -62,7 +65,10 @@ domain_id load_most_overloaded(const struct model *m, const struct machine_load 
  * to 0 before the first call.
  */
 uint32_t load_next_service_on(const struct model *m, domain_id machine, uint32_t *at);
-/* Sets ret[service] if a machine with a replica of it carries too much. */
+/*
+ * Sets ret[service] if load_is_too_high() holds for a machine with one of its replicas, at full
+ * capacity. Leaves the other elements as they are.
+ */
 void load_find_overloaded_services(const struct model *m, const struct machine_load *machines,
                                    bool *ret);
 /* Among machines that lead more shards than before, returns the one with most, or NO_DOMAIN. */
@@ -119,7 +125,8 @@ struct follower_orders {
  * Lets followers change places where the list decides who leads next, until no single required
  * failure overloads a machine. Leaders stay, and so do the members of each shard. Leaves out shards
  * with erasure coding, those in `fixed`, which can be NULL, and the other services if one is given.
- * The orders are in the arena.
+ * The orders are in the arena. `fixed` is [nshards], and NO_SERVICE selects all services. The
+ * caller frees ret->shards.
  */
 void load_order_followers(struct engine *e, uint32_t service, const bool *fixed,
                           struct work_limit *work_limit, struct arena *arena,

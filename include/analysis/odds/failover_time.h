@@ -28,6 +28,7 @@ struct failover_times {
 	bool undecided;           /* search limit reached: some places are missing */
 };
 
+/* Computes the times of all shards. Release `ret` with failover_times_release(). */
 void failover_times_find(struct analysis *a, struct failover_times *ret);
 void failover_times_release(struct failover_times *t);
 

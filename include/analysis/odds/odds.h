@@ -43,6 +43,7 @@ struct shard_odds {
 	double at_least[TARGETS]; /* lower bound; equal to `broken` if exact */
 	bool exact;
 };
+/* Computes the probability that a shard loses each target. Sampling may narrow inexact bounds. */
 void odds_shard(struct odds *o, uint32_t shard, struct shard_odds *ret);
 
 /* How much a place contributes to the probability that something is broken. */
@@ -92,12 +93,13 @@ struct fleet_odds {
 	size_t nimportance;
 };
 
-/*
- * Analyzes all shards. `target` selects the target for importance and worst shards. `visit` is
- * called for each shard, or is NULL.
- */
+/* Gets the odds of one shard, which are only valid during the call. */
 typedef void shard_odds_fn(void *context, uint32_t service, uint32_t shard,
                            const struct shard_odds *odds);
+/*
+ * Analyzes all shards. `target` selects the target for importance and worst shards. `visit` is
+ * called with `context` for each shard, or is NULL. Release `ret` with fleet_odds_release().
+ */
 void odds_fleet(struct odds *o, enum target target, shard_odds_fn *visit, void *context,
                 struct fleet_odds *ret);
 void fleet_odds_release(struct fleet_odds *f);

@@ -60,7 +60,10 @@ void reasons_release(struct reason_list *list);
 /* Returns whether the system chooses the machines with a copy. Then each has some of the data. */
 bool shard_has_chosen_machines(const struct model *m, uint32_t shard);
 
-/* Returns whether a shard lacks the votes for writes or reads, whatever its dependencies do. */
+/*
+ * Returns whether a shard has too few votes of its own for writes or reads. False for TARGET_DATA,
+ * and if a dependency holds the shard or keeps some of its replicas from serving.
+ */
 bool shard_lacks_own_quorum(const struct shard_why *why, enum target target);
 
 /* All of the following append to the list. */

@@ -101,16 +101,20 @@ struct service_fate {
 	uint32_t nshards;          /* number of shards with that fate */
 	uint32_t waits_for;        /* for FATE_WAITS: the dependency */
 	struct recovery_loss loss; /* the total, including what automatic failovers lose */
+	/* time from the failure until it runs; DURATION_NONE if that is unknown, or it stays down */
 	duration done_after;
-	bool misses_rpo, misses_rto;
+	bool misses_rpo, misses_rto; /* loss.bound exceeds its `rpo`, or `done_after` its `rto` */
 };
 
+/* Borrows its model. recovery_plan_release() frees the rest. Durations are in microseconds. */
 struct recovery_plan {
 	struct advice advice;            /* the whole plan: a step for each stage */
 	VEC(struct recovery_step) steps; /* by stage */
 	struct service_fate *services;   /* [nservices] */
 	uint32_t nstopped, nrecovered;   /* numbers of services, without implied ones */
+	/* time from the failure until all steps are done; 0 without steps, DURATION_NONE if unknown */
 	duration done_after;
+	/* owns `services`, and the actions and notes of all advice, also in ways_out.comebacks */
 	struct arena arena;
 };
 

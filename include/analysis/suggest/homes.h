@@ -27,10 +27,16 @@ void homes_free(struct homes *h); /* NULL is allowed */
  * on a higher level, the only home is the domain around it.
  */
 void homes_list(const struct homes *h, domain_id within, place_list *ret);
-/* Returns the best home in a result of homes_list(), which must not be empty. */
+/*
+ * Returns the best home in a result of homes_list(), which must not be empty. Only the first ones
+ * by rank are checked. If none of these is good, returns the first.
+ */
 domain_id homes_find_best(struct homes *h, const place_list *homes);
 
-/* Returns whether the shard itself would meet its requirements with this home. */
+/*
+ * Returns whether the shard itself would meet its requirements with this home. Returns true without
+ * a check if the service has a replication factor, or the shard is very large.
+ */
 bool home_is_good(struct homes *h, domain_id home);
 
 #endif

@@ -28,7 +28,8 @@ struct need_failure {
 
 /*
  * Finds failures that stop writes or reads of a shard through the dependencies of its service. Each
- * step has exactly as many failures as the requirement.
+ * step has exactly as many failures as the requirement. With TARGET_DATA, finds those that lose the
+ * data in its storage. `arena` owns the arrays in `ret`.
  */
 void analysis_find_need_failure(struct analysis *a, uint32_t service, enum target target,
                                 const struct survive_requirement *requirement, struct arena *arena,

@@ -83,7 +83,8 @@ static inline bool placement_class_is_exempt(const struct placement_class *f,
 
 /*
  * Evaluates one requirement for one placement class. The result is exact unless `undecided` is set.
- * `f` can be a copy of a class with another `start` and `gone`.
+ * `f` can be a copy of a class with another `start` and `gone`. If the class is exempt from the
+ * requirement, all targets hold.
  */
 void placement_class_survive(struct analysis *a, const struct placement_class *f,
                              const struct survive_requirement *requirement, struct survival *ret);
@@ -184,11 +185,17 @@ struct cut_sets {
 
 struct cut_finder;
 
-/* Finds sets of up to `max` domains, from 1 to CUTS_MAX_SIZE. */
+/*
+ * Finds sets of up to `max` domains, from 1 to CUTS_MAX_SIZE. Borrows the analysis, and copies
+ * `levels`. Free it with cut_finder_free().
+ */
 struct cut_finder *cut_finder_new(struct analysis *a, enum target target,
                                   const struct level_set *levels, uint32_t max);
 void cut_finder_free(struct cut_finder *f);
-/* Finds the minimal cut sets of a shard. The arrays in `ret` are valid until the next call. */
+/*
+ * Finds the minimal cut sets of a shard. The arrays in `ret` are valid until the next call. After
+ * the work limit has ended, there are no sets, and `complete` is 0.
+ */
 void cut_finder_shard(struct cut_finder *f, uint32_t shard, struct cut_sets *ret);
 /* Like cut_finder_shard() without `sets`, which is faster if the placement class decides them. */
 void cut_finder_count(struct cut_finder *f, uint32_t shard, struct cut_sets *ret);

@@ -122,9 +122,9 @@ static inline bool traffic_has_cheaper_leader(const struct cheapest_leader *l)
 	return l->cost_after < l->cost_before * 0.9;
 }
 /*
- * Finds the cheapest leader of a shard. Returns false if the shard sends nothing, has no leader or
- * has more than 256 replicas. A leader with which data no longer survives a shared domain isn't
- * considered.
+ * Finds the cheapest leader of a shard, which can be the current one. Returns false if the shard's
+ * writes cost nothing, or if it has no leader or more than 256 replicas. A leader with which data
+ * no longer survives a shared domain isn't considered.
  */
 bool leader_prices_of(struct leader_prices *p, uint32_t shard, struct cheapest_leader *ret);
 

@@ -63,7 +63,8 @@ void interpreter_end(struct interpreter *r);
 
 /*
  * Returns a state that has taken the first `nsteps` steps of `stated`. Machines of unknown state
- * are down from the start, except those that `next` takes: these are up. `next` can be NULL.
+ * are down from the start, except those that `next` takes: these are up. `next` can be NULL. The
+ * caller frees the state.
  */
 struct state *interpreter_replay(const struct interpreter *r, const struct state *stated,
                                  size_t nsteps, const struct step *next);
@@ -92,7 +93,10 @@ bool step_takes_uncertain(const struct state *before, const struct step *step,
 uint32_t step_count_taken_pods(const struct state *before, const struct step *step,
                                const struct unknown *u);
 
-/* Returns how many of a state's first steps come from the scenario 'as-found'. */
+/*
+ * Returns the number of steps in the scenario 'as-found' if the state begins with all of them, or
+ * 0.
+ */
 size_t state_as_found_steps(const struct state *s);
 
 #endif

@@ -44,7 +44,10 @@ typedef VEC(struct deciding_unknown) deciding_list;
 
 struct unknown_check;
 
-/* Returns NULL if the model has no open unknown. Borrows `start`, which must not change. */
+/*
+ * Returns NULL if no open unknown can matter to rules->service. The functions below accept that.
+ * Copies `rules`, and borrows `start`, which must not change.
+ */
 struct unknown_check *unknown_check_new(const struct state *start,
                                         const struct unknown_rules *rules);
 void unknown_check_free(struct unknown_check *c);

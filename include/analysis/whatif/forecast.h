@@ -66,13 +66,20 @@ const struct service_change *service_change_of_shard(const struct forecast *f, u
 /* Adds `part` to `sum`, which starts as all zeros. */
 void service_change_merge(struct service_change *sum, const struct service_change *part);
 
-/* Returns the health after the steps, without the writes that were missing before them. */
+/*
+ * Returns the health after the steps, without the writes that were missing before them. Returns all
+ * of change->then if the steps harm data, data is offline or lost, or the trend isn't TREND_OTHER.
+ */
 struct service_health service_change_news(const struct service_change *change);
 /* Returns the health that a forecast warns of, or HEALTH_RUNNING. */
 enum health health_of_change(const struct service_change *change);
 
 /* The impact counted in services of the file: all, and those with more than one replica. */
 struct impacted_services { struct forecast_total all, replicated; };
+/*
+ * Counts the services with each impact in the last forecast. The impacts on an implied service
+ * count for its owner, except for a stop.
+ */
 struct impacted_services forecast_count_services(const struct forecast *f);
 
 #endif

@@ -24,6 +24,7 @@ struct replica_columns {
 	VEC(domain_id) all;
 	struct column_range *of; /* [ndomains]; a domain above the level has several columns */
 };
+/* Makes a column for each domain of `level` inside `within`. The caller releases `c`. */
 void replica_columns_init(struct replica_columns *c, const struct model *m, domain_id within,
                           uint8_t level);
 void replica_columns_release(struct replica_columns *c);
@@ -84,6 +85,7 @@ void replica_table_begin(struct replica_table *t, const struct replica_source *s
 bool replica_table_fill(struct replica_table *t, uint32_t *budget);
 void replica_table_release(struct replica_table *t);
 
+/* Returns the snapshot that the row's shards share. Valid until the table grows or is released. */
 const struct shard_snapshot *replica_row_snapshot(const struct replica_table *t,
                                                   const struct replica_row *row);
 /* Returns the enum replica_state of each replica of a shard that has its row. */

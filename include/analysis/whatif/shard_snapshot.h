@@ -40,6 +40,7 @@ struct shard_snapshot {
 
 /* `why` is the result of state_explain_shard for a shard of the state. */
 struct shard_snapshot snapshot_of(const struct state *s, const struct shard_why *why);
+/* Like snapshot_of(), but explains the shard itself. */
 struct shard_snapshot snapshot_of_shard(const struct state *s, uint32_t shard);
 /* Returns a key that shards of the service `sv` only share if their snapshots are equal. */
 uint64_t snapshot_key(const struct state *s, const struct service *sv, uint32_t shard);

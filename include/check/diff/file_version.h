@@ -52,12 +52,14 @@ static inline enum load_result file_version_load(struct file_version *v)
 /*
  * Adds the findings of `check`, one for each shard, without those that comments in the file or the
  * current settings of the repository suppress. Skips the shards in `skipped_shards` ([shard]).
- * `skipped_shards` and `work_limit` may be NULL.
+ * `skipped_shards` and `work_limit` may be NULL. Needs a loaded model. Sets `v->analysis`, and
+ * `v->engine` if that is NULL.
  */
 void file_version_check(struct file_version *v, const bool *skipped_shards,
                         struct work_limit *work_limit);
 /* Adds fixes to the findings of file_version_check. */
 void file_version_advise(struct file_version *v);
+/* Frees all members, also a `start` and an `engine` that the caller has set. */
 void file_version_release(struct file_version *v);
 
 #endif

@@ -21,8 +21,8 @@ struct baseline_entry {
 typedef VEC(struct baseline_entry) baseline_entries;
 
 /*
- * Parses a baseline into `ret`. Returns false after adding an error to `diags`. The texts of the
- * entries belong to `tree`.
+ * Parses `source` into `tree`, and appends the entries to `ret`. Their texts belong to `tree`.
+ * Returns false, with `ret` empty, after adding an error to `diags`.
  */
 bool baseline_read(const struct source *source, struct yaml_tree *tree, struct diag_list *diags,
                    baseline_entries *ret);

@@ -68,7 +68,10 @@ const struct settings_file *settings_of_fail_on(const struct settings_file *f);
 const struct settings_file *settings_of_nodes(const struct settings_file *f);
 /* Returns the nearest settings that have errors or can't be read, or NULL. */
 struct settings_file *settings_with_errors(struct settings_file *f);
-/* Returns the settings for the Kubernetes manifest `name`. `f` can be NULL. */
+/*
+ * Returns the settings for the Kubernetes manifest `name`. `f` can be NULL. The result borrows its
+ * workload settings. `named_by_user` is copied to `is_named`.
+ */
 struct manifest_settings settings_of_manifest(const struct settings_file *f, const char *name,
                                               bool named_by_user);
 /* Returns the pattern that excludes this real path, with its file in `ret_who`, or NULL. */
@@ -77,7 +80,8 @@ const struct scalar *settings_exclude(const struct settings_file *f, const char 
 
 /*
  * Applies severities and ignored codes to the findings in a file and the files it includes.
- * `prefix` is the length of the prefix of their names before the path, such as "HEAD:".
+ * `prefix` is the length of the prefix of their names before the path, such as "HEAD:". `f` can't
+ * be NULL. `selection` and the two lists are as in policy_apply().
  */
 void settings_apply(const struct settings_file *f, const struct source *source, size_t prefix,
                     const struct selection *selection, struct diag_list *diags,

@@ -17,7 +17,10 @@ void sb_add_why_harmed(struct strbuf *sb, const struct state *after, const struc
 void sb_add_possible_harm(struct strbuf *sb, const struct maintenance_question *q,
                           const struct unknown *u, const struct possible_harm *h);
 
-/* Adds the line `first` for leaders that can hand over, with the command. */
+/*
+ * Adds the line `first` for leaders that can hand over, with the command. The system must have one:
+ * see maintenance_handover_command().
+ */
 void document_add_handover(struct document *doc, const struct leader_handover *h);
 
 #endif

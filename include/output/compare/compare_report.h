@@ -23,6 +23,7 @@ struct file_profiles {
 	bool priced; /* the file sets prices of traffic */
 };
 
+/* Prints `n` files. Text has separate tables for each, and CSV has one table for all. */
 void compare_print(FILE *out, enum format format, const struct file_profiles *files, size_t n,
                    struct text_look look);
 

@@ -26,6 +26,7 @@ struct cuts_report {
 	struct text_look look;
 };
 
+/* Searches for cut sets from the start state of the analysis, and prints them. */
 void cuts_print(FILE *out, enum format format, struct analysis *a, const struct cuts_report *r);
 
 #endif

@@ -118,6 +118,10 @@ struct document {
 	VEC(struct document_line) lines;
 	struct arena arena;
 };
+/*
+ * Frees all texts. The document is then empty and can be used again, with the same `model` and
+ * `is_verbose`.
+ */
 void document_release(struct document *doc);
 
 /* ---- document.c: filling it in ---- */
@@ -140,7 +144,10 @@ void document_cell(struct document *doc, enum tone tone, const char *fmt, ...);
 /* Adds a line. Lines with the same label keep their order. */
 __attribute__((format(printf, 3, 4)))
 void document_line(struct document *doc, enum document_label label, const char *fmt, ...);
-/* Adds a line that belongs to the last one, such as a further step of a fix. */
+/*
+ * Adds a line that belongs to the last one, such as a further step of a fix. It gets that line's
+ * label and subject, so there must be one.
+ */
 __attribute__((format(printf, 2, 3)))
 void document_detail(struct document *doc, const char *fmt, ...);
 /* These give the last line a subject, or a command. */
@@ -164,7 +171,10 @@ size_t document_limit(const struct document *doc, size_t n, size_t most);
 /* Returns a sanitized text for a slot of another template. It belongs to the document. */
 __attribute__((format(printf, 2, 3)))
 const char *document_text(struct document *doc, const char *fmt, ...);
-/* Like document_text(), for a list of places, services or shards: "a, b and 3 more". */
+/*
+ * Like document_text(), for a list of places, services or shards: "a, b and 3 more". Shows as many
+ * of the `n` as document_limit() allows for `most`. `add` writes each name.
+ */
 const char *document_list(struct document *doc, const uint32_t *ids, size_t n, size_t most,
                           add_item_fn *add);
 /* Like document_list(), for alternatives: "a, b or c". Leaves out those after the first `most`. */
@@ -189,7 +199,7 @@ struct document_output {
 
 /*
  * Sends a document to `out`. Long texts wrap below their own start. Columns that don't fit continue
- * on the next line.
+ * on the next line. Changes the document, because it calls document_order_lines().
  */
 void document_lay_out(struct document *doc, const struct document_output *out);
 

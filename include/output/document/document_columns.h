@@ -6,7 +6,9 @@
 
 enum column_content { COLUMN_OF_WORDS, COLUMN_OF_AMOUNTS }; /* words wrap, amounts align right */
 
-/* Adds a column to the table. `title` is sanitized. */
+/*
+ * Adds a column, up to MAX_DOCUMENT_COLUMNS. Copies `title`, which the caller must have sanitized.
+ */
 void document_column(struct document *doc, enum column_content content, const char *title);
 /*
  * Ends a shortened table with "and 3 more links", and says that --verbose has them. `one` and

@@ -14,6 +14,10 @@
 /* maximum width of a line */
 #define PROSE_CELLS 88
 
+/*
+ * Prints the description under the name `file`, and the defaults that the loader has chosen: values
+ * from the topology, roles and copies.
+ */
 void about_print(FILE *out, const char *file, const struct model *m);
 
 #endif

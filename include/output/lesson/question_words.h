@@ -23,6 +23,7 @@ void sb_add_slide_question_heading(struct strbuf *sb, const struct model *m,
 
 struct choice_words { const char *word, *meaning; };
 unsigned question_count_choices(enum question_topic topic);
+/* Returns static texts. `choice` must be less than question_count_choices(). */
 const struct choice_words *question_choice_words(enum question_topic topic, unsigned choice);
 
 /* Adds the right answer: "maybe", "partly: reads only", or a time such as "24 h". */

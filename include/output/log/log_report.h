@@ -17,7 +17,7 @@ void log_print_session(FILE *out, enum format format, const struct saved_session
 
 /*
  * Adds a command line such as "faultline whatif a.yaml kill eu-1", quoted for a shell and clean.
- * `file` may be NULL.
+ * `file` may be NULL. `actions` can be empty, but not NULL. `command` isn't quoted.
  */
 void sb_add_command(struct strbuf *sb, const char *command, const char *file, const char *actions);
 

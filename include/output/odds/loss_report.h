@@ -17,6 +17,7 @@ struct loss_report {
 	struct text_look look;
 };
 
+/* Runs analysis_fleet_loss() and prints the results. r->kill can't exceed odds_loss_domains(). */
 void loss_print(FILE *out, enum format format, struct analysis *a, const struct loss_report *r);
 
 #endif

@@ -5,9 +5,12 @@
 #include "analysis/revive/recovery_plan.h"
 #include "output/json.h"
 
-/* Writes the key `plan`. */
+/* Writes the key `plan`, and leaves j->model set to the plan's model. */
 void json_recovery_plan(struct json *j, const struct recovery_plan *plan);
-/* Writes the key `advice`, if there is any: the comebacks, and then the steps of the plan. */
+/*
+ * Writes the key `advice`, if there is any: the comebacks, and then the steps of the plan. If they
+ * have too many actions, leaves out the rest and writes `advice_ran_out`. Can change j->model.
+ */
 void json_ways_out(struct json *j, const struct ways_out *ways);
 
 #endif

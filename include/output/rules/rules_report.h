@@ -11,6 +11,7 @@
 #include "check/rule_list.h"
 #include "output/format.h"
 
+/* Prints the code, severity and title of each rule. FORMAT_JSON also has the explanations. */
 void rules_print(FILE *out, enum format format);
 /* Prints the meaning, an example and the fix. */
 void rule_text(FILE *out, const struct rule *r);

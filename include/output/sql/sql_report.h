@@ -13,7 +13,10 @@
 
 enum rows_format { ROWS_TABLE, ROWS_CSV, ROWS_JSON };
 
-/* Runs a query and prints its rows, also those before an error. See sql_run. */
+/*
+ * Runs a query and prints its rows, also those before an error. `file` is the name that JSON
+ * reports. The result, `limits`, `ret` and `ret_problem` are as in sql_run().
+ */
 enum sql_end sql_print_rows(FILE *out, enum rows_format format, const char *file,
                             const struct sql_limits *limits, struct sql_query *query,
                             struct sql_result *ret, struct sql_problem *ret_problem);
@@ -23,7 +26,8 @@ void sb_add_sql_value(struct strbuf *sb, const struct sql_value *v);
 
 /*
  * Adds an error such as "no such column: nam", the line of the query, and a caret below the
- * position. The text is clean.
+ * position. The text is clean. `text` is the query. If p->at is beyond its end, adds only the
+ * message.
  */
 void sb_add_sql_problem(struct strbuf *sb, const char *text, const struct sql_problem *p);
 

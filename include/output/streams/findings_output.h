@@ -49,7 +49,7 @@ void findings_begin(struct findings *f, const struct output_options *set, int fo
 void findings_set_hook(struct findings *f);
 /*
  * Adds a report to a file. `path` is borrowed. If the file can't be written, reports that and
- * continues without it.
+ * continues without it. The exit status is then EXIT_IO.
  */
 void findings_add(struct findings *f, const struct output_options *set, int format,
                   const char *path);

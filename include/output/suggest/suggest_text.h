@@ -15,7 +15,8 @@ struct suggest_facts {
 
 /*
  * Fills `moves` with the headline, the moves and their side effects. `obstacles` gets a row for
- * each service that moves can't fix, and the changes that help.
+ * each service that moves can't fix, and the changes that help. For a result of suggest_leaders(),
+ * `obstacles` stays empty.
  */
 void suggest_describe(const struct suggest_facts *f, struct document *moves,
                       struct document *obstacles);

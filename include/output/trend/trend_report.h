@@ -15,8 +15,8 @@
 
 /*
  * Prints since when the file meets its survival requirements, plots of findings and changed
- * tolerances, and a history. Returns false without output if there are
- * too many values.
+ * tolerances, and a history. JSON has the recorded checks, and CSV their tolerances. Returns false
+ * without output if there are too many values for text.
  */
 bool trend_print(FILE *out, enum format format, const char *file, const check_list *checks,
                  struct text_look look);

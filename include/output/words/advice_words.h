@@ -7,9 +7,15 @@
 
 typedef VEC(struct diag_line) advice_lines;
 
-/* Lists what to do, without labels: "move db from a1 to b1". The last line may count the rest. */
+/*
+ * Appends what to do, without labels: "move db from a1 to b1". Edits of replicas get up to `most`
+ * lines, at least 1, and the last one counts any that are left. The texts are in `arena`.
+ */
 void advice_list_steps(struct arena *arena, const struct advice *a, size_t most, advice_lines *ret);
-/* Lists labeled lines that say how the advice is carried out, what it costs and what remains. */
+/*
+ * Lists labeled lines that say how the advice is carried out, what it costs and what remains. The
+ * texts belong to `a` or to `arena`.
+ */
 void advice_list_notes(struct arena *arena, const struct advice *a, advice_lines *ret);
 /* Adds the steps and the notes on one line, for formats that have a single text. */
 void sb_add_advice(struct strbuf *sb, const struct advice *a);
@@ -21,7 +27,8 @@ void sb_add_advice_options(struct strbuf *sb, const struct advice *a);
 
 /*
  * Returns a copy of the advice that can be applied to the file as it is. Instead of asking for new
- * machines, it uses existing ones, with a note that other services run there.
+ * machines, it uses existing ones, with a note that other services run there. The copy shares
+ * memory with `a`, and new notes are in `arena`.
  */
 struct advice advice_on_listed_machines(struct arena *arena, const struct advice *a);
 

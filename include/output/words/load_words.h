@@ -8,7 +8,10 @@
 /* Rounds a share of capacity to a whole percentage. A share above 1 gives at least 101. */
 unsigned load_percent(double share);
 
-/* Adds "b05 leads 10 shards instead of 5", or "about 10" if elections decide. */
+/*
+ * Adds "b05 leads 10 shards instead of 5", or "about 10" if elections decide. `load` is this
+ * machine's element, and not the whole array.
+ */
 void sb_add_leads(struct strbuf *sb, const struct model *m, domain_id machine,
                   const struct machine_load *load);
 

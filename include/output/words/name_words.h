@@ -25,7 +25,10 @@ void sb_add_level_word(struct strbuf *sb, const struct model *m, uint8_t level, 
 void sb_add_place_level(struct strbuf *sb, const struct model *m, place_id p, bool many);
 /* Adds the shortest end of the path that is unique: "dc-b/rack-1". */
 void sb_add_place(struct strbuf *sb, const struct model *m, place_id p);
-/* Appends the name of a domain. One that could be read as a word or a number gets its level. */
+/*
+ * Like sb_add_place(), but adds the level to a name of one character or only digits, and to an
+ * unknown domain.
+ */
 void sb_add_plain_place(struct strbuf *sb, const struct model *m, place_id p);
 /* Adds the name of the place, service or shard `id`. sb_add_place() is such a function. */
 typedef void add_item_fn(struct strbuf *sb, const struct model *m, uint32_t id);

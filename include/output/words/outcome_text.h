@@ -18,7 +18,11 @@ enum row_tense {
 	TENSE_NOW,  /* the columns Service, Quorum, Now and Data */
 	TENSE_THEN, /* Then instead of Now, with long pauses. Data only if some isn't safe */
 };
-/* Adds the services that are affected, the worst first. Each stands below the one it waits for. */
+/*
+ * Adds the services that are affected, the worst first. Each stands below the one it waits for.
+ * With TENSE_THEN or DETAIL_ALL, unaffected ones get rows as well. DETAIL_DECISIVE keeps only the
+ * worst rows, and counts the others.
+ */
 void document_add_outcome_rows(struct document *doc, const struct outcome_table *t,
                                enum row_tense tense, enum detail detail);
 /*
@@ -36,7 +40,8 @@ typedef void explain_line_fn(struct document *about, const struct outcome_table 
                              const struct outcome_line *line, const void *context);
 /*
  * Explains each line of the table, the worst first, with its name as the subject. Lines with the
- * same explanation share it.
+ * same explanation share it. DETAIL_DECISIVE shows only the first explanations, and points to
+ * --verbose for the rest.
  */
 void document_explain_lines(struct document *doc, const struct outcome_table *t,
                             explain_line_fn *explain, const void *context, enum detail detail);
@@ -47,7 +52,10 @@ void document_remove_subjects(struct document *doc);
 
 /* Adds `why` for the problems that their rows don't explain. */
 void document_add_causes(struct document *doc, const struct outcome_table *t, enum detail detail);
-/* Adds `pauses` for the services that have paused in the last step. */
+/*
+ * Adds `pauses` for the services that have paused in the last step. DETAIL_ALL also has implied
+ * services, and the parts of each pause.
+ */
 void document_add_pauses(struct document *doc, const struct outcome_table *t, enum detail detail);
 
 /* ---- way_out_lines.c ---- */

@@ -9,7 +9,10 @@
 #include "analysis/whatif/outcome_table.h"
 #include "output/document/document.h"
 
-/* Adds "orders has 3 copies." or "payments has 24 partitions, with 3 copies each." */
+/*
+ * Adds "orders has 3 copies." or "payments has 24 partitions, with 3 copies each." For several
+ * services, it only counts them: "4 services on 9 machines."
+ */
 void sb_add_introduction(struct strbuf *sb, const struct model *m);
 
 /*

@@ -24,7 +24,10 @@ typedef VEC(struct repair_group) repair_group_list;
 void repair_list_groups(const struct state *s, const struct repair_result *r,
                         repair_group_list *ret);
 
-/* Adds the facts about the first group of the last step, and how many more there are. */
+/*
+ * Adds the facts about the first group of the last step, and how many more there are. Adds nothing
+ * if there is no group.
+ */
 void sb_add_first_repair(struct strbuf *sb, const struct state *s);
 /* Rounds the time of a repair up to whole seconds. */
 static inline duration repair_whole_seconds(duration d)

@@ -27,6 +27,7 @@ static inline uint32_t checked_requirements_of(const struct model *m, uint32_t s
 
 	return sv->nsurvive ? requirements_of(m, service) : sv->nspread;
 }
+/* Returns where the file sets a requirement. */
 struct src_pos requirement_pos(const struct model *m, struct service_requirement r);
 /* Finds the requirement at a position in the file. Returns false if there is none. */
 bool requirement_at(const struct model *m, uint32_t service, struct src_pos pos,

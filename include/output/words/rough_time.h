@@ -34,7 +34,10 @@ static inline duration rough_time(const struct model *m, duration time)
 	return rough_estimate(m, time, ROUND_NEAREST, 0);
 }
 
-/* Adds "about 30 min", or "9 s" if there is nothing to round. */
+/*
+ * Adds "about 30 min", or "9 s" if there is nothing to round. `m` and `limit` are as in
+ * rough_estimate().
+ */
 void sb_add_about_time(struct strbuf *sb, const struct model *m, duration time, duration limit);
 /* Adds a time like duration_text(), and also what two units can't show: "1 h 10 s". */
 void sb_add_exact_time(struct strbuf *sb, duration time);

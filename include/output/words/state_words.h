@@ -6,9 +6,9 @@
 #include "engine/state.h"
 
 /*
- * Returns what has to happen until a shard with so many replicas accepts writes: "until promoted",
- * "until restored", "until started", "while it waits" or "until back". Returns NULL if it accepts
- * them, or will by itself.
+ * Returns a static text for how long a shard accepts no writes: "while it waits" for a dependency,
+ * "until promoted", "until started", "until restored", or else "until back". `replicas` is its
+ * total number of replicas. Returns NULL if it accepts any writes.
  */
 const char *state_end_of_outage(const struct outcome *o, uint32_t replicas);
 

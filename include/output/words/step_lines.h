@@ -6,10 +6,16 @@
 #include "analysis/load/load.h"
 #include "output/document/document.h"
 
-/* Returns "if zone-a fails", "if n1 and n2 are drained" or "after 'heal n1 and kill n2'". */
+/*
+ * Returns "if zone-a fails", "if n1 and n2 are drained" or "after 'heal n1 and kill n2'". The text
+ * belongs to the document.
+ */
 const char *document_name_of_step(struct document *doc, const struct step *step);
 
-/* Says why actions had no effect. `effects` is from state_step(). */
+/*
+ * Says why actions had no effect. `effects` is from state_step(). `s` is the state after the step.
+ * Also explains a `heal` or `replace` whose domain stays down.
+ */
 void document_add_idle_actions(struct document *doc, const struct state *s, const struct step *step,
                                const enum effect *effects);
 /* Says who got the replicas that a `repair` replaced, and why others wait. */

@@ -12,19 +12,28 @@ void document_add_unknown(struct document *doc, const struct unknown *u);
  * shows which of them are about the same unknown.
  */
 void document_number_lines(struct document *doc, size_t first_line, size_t number);
-/* Adds what a result assumes, or else what is unknown and decides it, if there is either. */
+/*
+ * If named->decides, adds what is unknown and how to find out. Otherwise adds what the result
+ * assumes, or nothing if named->about is empty. DETAIL_ALL lists all unknowns instead of the first
+ * few, and adds how to settle more kinds of assumptions in the file.
+ */
 void document_add_named_unknown(struct document *doc, const struct named_unknown *named,
                                 enum detail detail);
-/* Adds each unknown that --assume has settled. */
+/*
+ * Adds `assumes` lines for services without a `system`, and for each ID that --assume has settled.
+ */
 void document_add_assumed_unknowns(struct document *doc);
 
 /*
- * Lists the unknowns without an interpretation that a step is about, or all of them if `step` is
- * NULL.
+ * Replaces `ret` with one unknown for each ID among those that have a text but no interpretation,
+ * and that --assume hasn't settled. Unless `step` is NULL, one that names machines is only listed
+ * if step_takes_uncertain() is true.
  */
 void unknowns_list_unchecked(const struct state *before, const struct step *step,
                              unknown_list *ret);
-/* Lists one unknown for each ID among those that are plausible, or that the user has assumed. */
+/*
+ * Replaces `ret` with one unknown for each ID that has `is_plausible`, `is_listed` or `is_assumed`.
+ */
 void unknowns_list_reported(const struct model *m, unknown_list *ret);
 /*
  * Adds `assumes` lines for services without a `system`, and for guessed zones. It is for answers

@@ -20,8 +20,8 @@ void sb_add_unknown(struct strbuf *sb, const struct model *m, const struct unkno
 void sb_add_interpretation(struct strbuf *sb, const struct model *m, const struct unknown *u,
                            const struct step *step);
 /*
- * Writes the command that settles an unknown to `buffer`. Returns its text, or NULL if there is
- * none.
+ * Appends the command that settles an unknown to `buffer`, without a trailing comment. Returns the
+ * whole text of the buffer, or NULL if there is no command.
  */
 const char *unknown_settling_command(struct strbuf *buffer, const struct unknown *u);
 /* Adds what to write in the file to settle an unknown. Returns false if there is nothing. */
@@ -29,7 +29,10 @@ bool sb_add_unknown_fix(struct strbuf *sb, const struct model *m, const struct u
 
 /* Adds an expected value: "on", "not empty", or an example for a pattern: "ANY 1 (...". */
 void sb_add_expected_setting(struct strbuf *sb, const char *pattern);
-/* Adds what the command of a setting must print: "this must print 'on'". */
+/*
+ * Adds what to look for in the output of a setting's command: "check that fsync is 'on'". Uses only
+ * its first name and its first expected value.
+ */
 void sb_add_expected_output(struct strbuf *sb, const struct assumed_setting *a);
 
 #endif

@@ -32,6 +32,7 @@ void worst_facts_add(struct worst_facts *f, uint8_t level, const struct worst *w
 void worst_facts_finish(struct worst_facts *f);
 void worst_facts_release(struct worst_facts *f);
 
+/* Fills in the answer of `faultline worst`. Call worst_facts_finish() first. */
 void worst_describe(struct document *doc, const struct worst_facts *f);
 
 /* The domains of a level that slow down the most shards: `worst --slow`. */
@@ -43,6 +44,7 @@ struct slow_ranking {
 	bool disk;        /* only disks are slow */
 	slow_domain_list domains;
 };
+/* Fills in the headline, and a row for each of the first r->top domains. */
 void worst_describe_slow(struct document *doc, const struct slow_ranking *r);
 
 #endif

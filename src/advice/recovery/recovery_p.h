@@ -33,6 +33,7 @@ struct recovery_loss loss_of_recovery_action(enum recovery_action recovery_actio
                                              const struct semantics *sem,
                                              const struct outcome *before,
                                              const struct outcome *after);
+/* Returns the greater extent and the longer bound, which can come from different arguments. */
 struct recovery_loss greater_loss(struct recovery_loss a, struct recovery_loss b);
 
 /* ---- new_homes.c ---- */
@@ -44,7 +45,10 @@ struct new_homes {
 	uint32_t *nreplicas;               /* [ndomains] replicas in each, including planned ones */
 };
 struct prescription;
-/* Chooses domains for the new members of a shard, or fewer if there is no room. */
+/*
+ * Appends domains for the new members of a shard until `ret` has p->nnew, or there is no room.
+ * Counts them in homes->nreplicas, so that later shards go elsewhere.
+ */
 void choose_new_homes(struct new_homes *homes, uint32_t shard, const struct prescription *p,
                       place_list *ret);
 void new_homes_release(struct new_homes *homes);
@@ -62,9 +66,16 @@ struct prescription {
 	uint32_t nnew;           /* members that it needs on other domains */
 	domain_id near;          /* where the new members should be */
 };
-/* Chooses the recovery action that loses the least, among those that aren't excluded. */
+/*
+ * Chooses the recovery action that loses the least, among those that aren't excluded. If none is
+ * possible, the result has RECOVERY_NONE, and the reason in `obstacle`.
+ */
 struct prescription prescribe(const struct state *s, uint32_t shard, recovery_action_set excluded);
-/* Lists the members with which a shard continues after a forced recovery. */
+/*
+ * Appends the domains of the members with which a shard continues after `p`. For a promotion, that
+ * is the new leader, or else the survivors without a vote. Appends nothing if the system chooses
+ * the machines with a copy.
+ */
 void list_survivors(const struct state *s, uint32_t shard, const struct prescription *p,
                     place_list *ret);
 /* Sets `takes` and `is_time_assumed`. */
@@ -123,7 +134,7 @@ void make_plan(const struct state *s, bool may_sample, struct recovery_plan *ret
  * Adds a step of the current stage for each recovery action that the groups of a service take next.
  */
 void add_recovery_action_steps(struct planner *x, uint32_t service);
-/* Returns the index of a new step without actions. */
+/* Appends a step without actions or shards to the current stage, and returns its index. */
 size_t add_plan_step(struct planner *x, uint32_t service, enum recovery_action recovery_action);
 /* Adds the shards of a group to the plan's step with this index. */
 void join_plan_step(struct planner *x, struct stopped_group *group, size_t step);

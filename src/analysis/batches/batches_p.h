@@ -203,7 +203,10 @@ enum shard_harm forecast_alone(struct batch_planner *p, uint32_t shard, uint32_t
 uint32_t first_share(const struct batch_planner *p, uint32_t shard);
 /* The same as shard_survives_drain() for the batch of a share, and one more place. */
 bool share_survives_drain(struct batch_planner *p, uint32_t shard, uint32_t share, uint32_t place);
-/* Moves a place to a batch or to NO_BATCH, and updates the shares. */
+/*
+ * Moves a place to a batch or to NO_BATCH, and updates the shares. If `to` is in->n, that adds a
+ * batch.
+ */
 void move_place(struct batch_planner *p, struct batch_partition *in, uint32_t place, uint32_t to);
 /* Rebuilds the shares for another partition. */
 void count_shares(struct batch_planner *p, const struct batch_partition *of);
@@ -245,7 +248,8 @@ struct drain_loss simulate_single_drain(struct batch_planner *p, uint32_t place,
                                         struct harmed_shard forecast);
 /*
  * Drains the places of the last simulate_batch(), which lost nothing, describes them in `ret`, and
- * brings them back.
+ * brings them back. The steps stay in p->state. `number` is the batch's number in the partition.
+ * The arrays in `ret` are in p->ret->arena.
  */
 void take_batch(struct batch_planner *p, uint32_t number, const uint32_t *places, uint32_t n,
                 struct batch *ret);

@@ -49,31 +49,54 @@ void keep_worse_failure(const struct state *s, domain_id d, struct next_failure 
 void maintenance_begin(struct maintenance *x, const struct maintenance_question *q,
                        const struct state *start);
 void maintenance_end(struct maintenance *x);
-/* Returns the longest pause of a service's writes that is no harm. */
+/*
+ * Returns the longest pause of a service's writes that is no harm: ANY_ELECTION if its leader is
+ * unknown, else the question's `pause` if that is set, else the service's own limit.
+ */
 duration longest_accepted(const struct maintenance *x, uint32_t service);
 /* Sets `loads`, `before_step` and `has_load_limits`, and allocates `after_step`, once. */
 void prepare_loads(struct maintenance *x);
-/* Returns a machine that the last step of `after` brings above its limit, or NO_DOMAIN. */
+/*
+ * Returns a machine that the last step of `after` brings above its limit, or NO_DOMAIN. If the file
+ * has loads, overwrites x->after_step.
+ */
 domain_id first_overloaded_machine(struct maintenance *x, const struct step *step,
                                    const struct state *after);
-/* Returns the level of the further failures during the maintenance of a place. */
+/*
+ * Returns the level of the further failures during the maintenance of a place: its own level, or
+ * the lowest one for the root and for a shared domain.
+ */
 uint8_t further_failure_level(const struct model *m, place_id p);
 /* Adds further_failure_level() to `ret`, and for a shared domain also LEVEL_SHARED. */
 void add_further_failure_levels(const struct model *m, place_id p, struct level_set *ret);
 /*
  * Lists the shards that the last step of `after` harmed, with the worst harm first. If `shard`
- * isn't NO_SHARD, checks only that shard. `first_only` lists at most one.
+ * isn't NO_SHARD, checks only that shard. `first_only` lists at most one. `ret` must be empty.
+ * Headroom is only checked if there is no other harm. Leaves out shards for which only_restarts()
+ * is true.
  */
 void list_harmed_shards(struct maintenance *x, const struct step *step, const struct state *after,
                         uint32_t shard, bool first_only, harmed_list *ret);
-/* Returns the lowest limit of the services on a machine, for all levels that a step names. */
+/*
+ * Returns the lowest limit of the services on a machine, for all levels that a step names. It is a
+ * share of the machine's capacity, and 1 if no service sets a limit.
+ */
 double limit_of_machine(const struct maintenance *x, domain_id d, const struct step *step);
-/* Returns whether a step brings a machine above its limit. `after` has the loads, [domain]. */
+/*
+ * Returns whether a step brings a machine above its limit. `after` has the loads, [domain]. False
+ * if the step adds no load to it. Call prepare_loads() first.
+ */
 bool is_machine_overloaded(const struct maintenance *x, const struct step *step,
                            const struct machine_load *after, domain_id d);
-/* Returns whether a machine would carry too much without a domain, whether killed or drained. */
+/*
+ * Returns whether a machine would carry too much without a domain, whether killed or drained. False
+ * if the file has no loads. Call prepare_loads() first. The first call tries all domains.
+ */
 bool overloads_machine(struct maintenance *x, domain_id d);
-/* Returns whether the step certainly harms no shard. The state doesn't change. */
+/*
+ * Returns whether the step certainly harms no shard. The state doesn't change. Overwrites
+ * x->is_undecided, and returns false if that is set. Ignores loads and budgets.
+ */
 bool harms_nothing(struct maintenance *x, struct state *s, const struct step *step);
 /* Returns whether a step drains the only pod of a shard, and an unknown decides whether it may. */
 bool only_restarts(const struct maintenance *x, const struct step *step, uint32_t shard);
@@ -84,7 +107,8 @@ bool only_restarts(const struct maintenance *x, const struct step *step, uint32_
 bool lacks_quorum(const struct state *s, uint32_t shard);
 /*
  * Finds the shards that the step doesn't harm if another replica leads already. These include
- * shards that only pause with a dependency. Sets `solved` and `nsolved`.
+ * shards that only pause with a dependency. Sets `solved` and `nsolved`. Also sets
+ * `needs_only_handover` in ret->harmed, and adds to ret->handovers.
  */
 void find_handovers(struct maintenance *x, struct maintenance_result *ret);
 /* Takes steps in `s` after which the domains of the step are up, and lead none of these shards. */
@@ -118,11 +142,15 @@ void list_deciding_leaders(const struct maintenance *x, const struct step *step,
 
 /* Returns whether find_budgets() would find anything for a step. */
 bool is_held_up(const struct maintenance *x, const struct step *step);
-/* Sets ret->blocking, ret->may_block and ret->slowing from the pod disruption budgets. */
+/*
+ * Sets ret->blocking, ret->may_block and ret->slowing from the pod disruption budgets. Also adds
+ * workloads that would stop to `blocking`, and unknown leaders that could do harm to `may_block`.
+ */
 void find_budgets(const struct maintenance *x, struct maintenance_result *ret);
 
 /* ---- absent_members.c ---- */
 
+/* Lists what is killed, drained, behind or in an unknown state in x->settled. */
 void find_absent_members(const struct maintenance *x, struct absent_members *ret);
 
 #endif

@@ -71,7 +71,10 @@ void slow_shard_of(struct slow_shard *x, const struct rtts *rtts, const struct s
  * if there are no writes.
  */
 duration compare_write_times(struct slow_shard *x);
-/* Returns whether a slow domain can delay the shard. Ignores replicas that are down in `gone`. */
+/*
+ * Returns whether a slow domain can delay the shard. Ignores replicas that are down in `gone`. That
+ * array has the GONE_* bits of each replica, or is NULL.
+ */
 bool has_slow_replica(const struct slow_shard *x, const uint8_t *gone);
 /* Adds the longest delay of the services that a service needs with mode `pass`. */
 void add_longest_need(const struct model *m, struct service_delay *all, uint32_t service);

@@ -34,7 +34,10 @@ struct copysets {
 /* Finds the copysets at a level. `service` can also be NO_SERVICE or SHOWN_SERVICES. */
 void copysets_init(struct copysets *c, struct analysis *a, uint32_t service, uint8_t level);
 void copysets_release(struct copysets *c);
-/* Computes the scatter width: how many domains share a set with each one. */
+/*
+ * Computes the scatter width: how many domains share a set with each one. Sets `sets`,
+ * `with_shards`, `scatter_most` and `scatter_mean`, which must start as 0.
+ */
 void copysets_scatter(const struct copysets *c, struct fleet_loss *ret);
 
 /* ---- inline, for hot loops ---- */

@@ -204,7 +204,8 @@ void count_broken_shards(struct fleet_failure *f, uint8_t targets, uint32_t most
 
 /*
  * Finds the locations of a shard and its dependencies. `ignore_needs`: assumes that all
- * dependencies work. Returns NULL if there are too many.
+ * dependencies work. Returns NULL if there are too many. The result is o->shard, which the next
+ * search overwrites.
  */
 const struct exact_shard *exact_shard_find(struct odds *o, uint32_t service, uint32_t shard,
                                            bool ignore_needs);
@@ -214,12 +215,16 @@ bool exact_shard_result(struct odds *o, const struct exact_shard *s, uint32_t sh
 /* Updates the probabilities of the sets of failed locations for one more cause. */
 void apply_cause(const struct failure_cause *c, uint32_t nlocations, double *sets);
 /*
- * Computes the probability that any shard is broken. Returns false if all shards together have too
- * many locations.
+ * Computes the exact probability that any shard is broken. Returns false if all shards together
+ * have too many locations or take too much work, and with partitions, networks, simulated services,
+ * or replicas in domains that have children.
  */
 bool exact_fleet(struct odds *o, struct any_shard_odds ret[TARGETS]);
 
-/* Lists the places that may fail and matter to a shard. Returns false above `most`. */
+/*
+ * Replaces `ret` with the places that may fail and matter to a shard. Returns false if there are
+ * more than `most`, or if its dependencies have too many replicas to visit.
+ */
 bool list_failing_places(struct odds *o, uint32_t service, uint32_t shard, size_t most,
                          place_list *ret);
 /*
@@ -231,14 +236,15 @@ const struct exact_shard *exact_shard_by_places(struct odds *o, uint32_t service
 /* ---- counted_odds.c ---- */
 
 /*
- * Evaluates all sets of domains of the level, and stores the table in the arena. Returns false if
- * there are too many sets.
+ * Initializes `t` in the arena, and evaluates all sets of domains of the level. Returns false if
+ * there are too many sets, or the budget runs out.
  */
 bool find_impacts(struct impact_table *t, struct analysis *a, uint32_t class, uint8_t level,
                   struct arena *arena, struct work_budget *budget);
 /*
  * Computes an exact answer for any number of locations if many replicas are equivalent. Returns
- * false otherwise.
+ * false otherwise, and if replicas are on different levels, dependencies limit the service at the
+ * start, or the budget runs out. The arguments are as in odds_result_of().
  */
 bool counted_result(struct odds *o, uint32_t shard, bool pivotal, enum target target,
                     struct odds_result *ret);
@@ -324,8 +330,8 @@ void simulate_fleet(struct odds *o, const struct fleet_sums *sums,
 /* Adds one shard's `pivotal` values to `sums`, [place]. */
 void importance_add(double *sums, const struct odds_result *result);
 /*
- * Returns the places that contribute. `of_all` is the expected number of broken shards. Orders
- * places of equal importance by path.
+ * Returns the *ret_n places that contribute, in the order of odds_causes(), for the caller to free.
+ * `sums` is from importance_add(), and `of_all` is the expected number of broken shards.
  */
 struct importance *importance_of(const struct odds *o, const double *sums, double of_all,
                                  size_t *ret_n);

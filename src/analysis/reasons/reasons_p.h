@@ -73,7 +73,11 @@ void list_inactive_replicas(struct reason_list *list);
 
 /* ---- member_reasons.c: replicas that don't count although their machines are up ---- */
 
+/*
+ * Returns whether replicas wait to start. Empty ones only count if the system has `starts_empty`.
+ */
 bool has_waiting_replicas(const struct shard_why *why);
+/* What they wait for. Always adds a reason, so check has_waiting_replicas() first. */
 void list_waiting_replicas(struct reason_list *list);
 /* Replicas that have lost their votes, if writes fail for lack of votes. */
 void list_former_members(struct reason_list *list);

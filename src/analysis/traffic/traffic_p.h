@@ -178,7 +178,10 @@ struct losses {
 
 /* Returns the replica that sends the writes, or NO_PEER if none is up. */
 uint16_t find_sending_replica(struct engine *e, transition_id s);
-/* Returns what one replica receives, and misses while it is `away`. All 0 without stored data. */
+/*
+ * Returns what one replica receives, and misses while it is `away`. All 0 if the service stores no
+ * data, or has a replication factor.
+ */
 struct replica_traffic replica_traffic_of(const struct service *sv, duration away);
 /*
  * Lists the hop of each replica for the shards of a placement class after a transition, if `source`
@@ -195,6 +198,7 @@ void link_props_release(struct carriers *c);
 domain_id domain_above(struct carriers *c, uint8_t level, domain_id d);
 /* Returns the index in `all` for two places that part at a level (see struct hop). */
 uint32_t carrier_between(struct carriers *c, uint8_t parted_level, domain_id a, domain_id b);
+/* Returns whether any level, domain or link has a price above 0. */
 bool model_sets_price(const struct model *m);
 
 /* ---- link_loads.c ---- */
@@ -212,7 +216,7 @@ void list_class_hops(const struct traffic_work *w, uint32_t class, transition_id
 const struct hop *hops_now(struct traffic_work *w, uint32_t class);
 /*
  * Returns the seconds to send `bytes` over the free bandwidth of a lane. `more`: additional traffic
- * in bytes per second.
+ * in bytes per second. Returns 0 for no bytes, and otherwise INFINITY if no bandwidth is left.
  */
 double catch_up_time(const struct link_load *lane, double bytes, double more);
 
@@ -221,6 +225,7 @@ double catch_up_time(const struct link_load *lane, double bytes, double more);
 /* Returns what changes for the shards of a placement class between two transitions. */
 struct changes hop_changes_between(struct traffic_work *w, uint32_t class, transition_id from,
                                    transition_id then);
+/* Returns the losses of a placement class. They are computed once, and belong to `w`. */
 const struct losses *find_class_losses(struct traffic_work *w, uint32_t class);
 
 /* ---- failure_traffic.c ---- */

@@ -76,7 +76,7 @@ uint8_t rankings_of_outcome(const struct analysis *a, const struct placement_cla
  * Returns false if the work limit has ended before there were any results.
  */
 bool set_impact_extend(struct set_impact *s, const uint32_t *set, uint32_t size, uint32_t from);
-/* `most` is the maximum size of a set. */
+/* Borrows `a` and `numbers`, and computes `single`. `most` is the maximum size of a set. */
 void set_impact_init(struct set_impact *s, struct analysis *a, const struct domain_numbers *numbers,
                      uint32_t most);
 /* Adds the longest pause of each service among the sets so far. */

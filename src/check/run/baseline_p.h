@@ -8,7 +8,10 @@
 
 #include "check/run/check_run_p.h"
 
-/* Returns the baseline for the current settings, or NULL. Reports its errors the first time. */
+/*
+ * Returns the baseline for the current settings, which belongs to the run, or NULL if there is none
+ * or it is invalid. The first call reads it and reports its errors.
+ */
 struct open_baseline *find_baseline(struct check_run *c);
 /* Returns whether a text has the key that marks a baseline. */
 bool is_baseline_file(const struct source *source);
@@ -17,7 +20,10 @@ bool is_baseline_file(const struct source *source);
  * for each shard.
  */
 void apply_baseline(struct check_run *c, struct file_findings *f);
-/* Reports stale entries, or with --write-baseline replaces the file. Call it after all inputs. */
+/*
+ * Reports stale entries, or with --write-baseline replaces the file. Call it after all inputs. Does
+ * neither if the run is incomplete. With --new-only or --after, no entry is reported as stale.
+ */
 void finish_baselines(struct check_run *c);
 void release_baselines(struct check_run *c);
 

@@ -51,10 +51,17 @@ struct file_findings {
 	const bool *skipped; /* [shard] shards that --new-only skips, or NULL */
 };
 
-/* Returns whether pre-commit or a git hook runs the check, or --if-ours says so. */
+/*
+ * Returns whether pre-commit or a git hook runs the check, or --if-ours says so. Always false for
+ * `watch --once`.
+ */
 bool is_run_by_hook(const struct check_run *c);
-/* Returns whether a person named this file: it wasn't found in a directory or passed by a hook. */
+/*
+ * Returns whether a person named this file. False if it was found in a directory, under pre-commit,
+ * and with --if-ours.
+ */
 bool is_named_by_user(const struct check_run *c, const struct input *input);
+/* Returns whether --tolerance is set, and --quiet isn't. */
 bool shows_tolerance(const struct check_run *c);
 /* Returns a file's nearest settings, or NULL. The functions below expect them in `c->nearest`. */
 struct settings_file *settings_of_input(struct check_run *c, const char *path);
@@ -73,7 +80,10 @@ bool wants_manifests(const struct check_run *c);
 
 /* [enum fail_on] lowest severity that fails the run */
 extern const int failing_severities[];
-/* Reports an unreadable file, and where options go if its name looks like one. */
+/*
+ * Reports an unreadable file, and where options go if its name looks like one. Raises the exit
+ * status. The reports borrow both texts until they end.
+ */
 void report_unreadable(struct check_run *c, const char *path, const char *why);
 
 #endif

@@ -19,7 +19,10 @@ void file_findings_release(struct file_findings *f);
 void filter_findings(const struct check_run *c, const struct selection *selection,
                      const ignore_comment_list *ignore_comments, struct file_findings *f);
 
-/* Records the findings for `trend`, also those that --select and --ignore hide. */
+/*
+ * Records the findings for `trend`, also those that --select and --ignore hide. Ignore comments and
+ * settings still apply. Does nothing without a journal.
+ */
 void record_unfiltered_findings(struct check_run *c, const ignore_comment_list *ignore_comments,
                                 const struct file_findings *f);
 
@@ -32,7 +35,8 @@ bool wants_merged_findings(const struct check_run *c);
 /*
  * Runs the rules and removes suppressed findings. If something was down when a cluster was
  * exported, the healthy state is checked, too. `by_shard`: gets the same findings separately for
- * each shard; NULL if the reports don't need both forms.
+ * each shard; NULL if the reports don't need both forms. Also sets f->results, and records the
+ * findings if there is a journal.
  */
 void run_rules(struct check_run *c, struct file_findings *f, struct file_findings *by_shard);
 /* Tries fixes for the findings that are left. */

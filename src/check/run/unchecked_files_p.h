@@ -4,7 +4,10 @@
 
 #include "check/run/check_run_p.h"
 
-/* Adds a file to a hook's "not checked" line. `what` is a static text, such as "Helm releases". */
+/*
+ * Adds a file to a hook's "not checked" line. `what` is a static text, such as "Helm releases".
+ * Borrows `path` until the run ends.
+ */
 void note_unchecked_file(struct check_run *c, const char *path, const char *what);
 /* Notes a file that was skipped if it is a manifest, or looks like a placement. */
 void note_skipped_file(struct check_run *c, const char *path, const struct source *source);

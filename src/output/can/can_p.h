@@ -33,11 +33,15 @@ bool takes_unsure_member(const struct can_parts *c);
 void add_catching_up(struct can_parts *c, const place_id *machines, size_t n);
 /* Returns what exports show about a machine. If they show nothing, only `machine` is set. */
 struct seen_member seen_member_at(const struct can_parts *c, domain_id machine);
+/* Appends the machines that have seen_member.is_unasked, and sorts the list. */
 void list_unasked_members(const struct can_parts *c, place_list *ret);
 
 /* ---- can_commands.c ---- */
 
-/* Returns a command with the address and the options of the cluster that was asked, if any was. */
+/*
+ * Returns a command with the address and the options of the live cluster. Returns `command` itself
+ * if there is no such cluster, or if it isn't for the system's tools.
+ */
 const char *aimed_command(const struct can_parts *c, const char *command);
 /* Returns the complete handover command for the cluster that was asked, or NULL. */
 const char *aimed_handover(const struct can_parts *c, const struct leader_handover *h);
@@ -63,7 +67,10 @@ void add_can_precautions(struct can_parts *c, const struct outcome_table *t);
 
 /* Sets `drained`. */
 void find_drained_pods(struct can_parts *c);
-/* Returns the command that drains the Kubernetes nodes of the step, or NULL if it has none. */
+/*
+ * Returns the command that drains the Kubernetes nodes of the step, or NULL if it has none. Call
+ * find_drained_pods() first. The text belongs to c->form.
+ */
 const char *drain_command(struct can_parts *c);
 /* Adds the drain command, and what it does to pods: restarts, lost emptyDirs and switchovers. */
 void add_can_pods(struct can_parts *c);

@@ -141,9 +141,13 @@ void print_entry_note(FILE *out, uint32_t line, const char *label, const char *t
 
 /* ---- shared_causes.c ---- */
 
-/* Takes the findings out of `printed` that may share an entry with findings in other files. */
+/*
+ * Takes the findings out of `printed` that may share an entry with findings in other files. Keeps
+ * them for print_shared_causes(). Does nothing for a loaded placement, or with --verbose.
+ */
 void hold_shared_causes(struct report *r, const struct checked_file *file,
                         struct diag_list *printed);
+/* Prints and frees the held findings, errors first. Then calls print_folded_findings(). */
 void print_shared_causes(struct report *r);
 
 /* ---- folded_findings.c ---- */
@@ -156,15 +160,22 @@ const char *lay_out_headline(struct report *r, const struct checked_file *file,
 /* Records `n` findings for print_folded_findings(). `headline` is from the first one. */
 void fold_findings(struct report *r, const char *code, enum severity severity, const char *headline,
                    size_t n);
-/* Takes all findings out of `printed` if there is no room for them. */
+/*
+ * Moves all findings from `printed` to fold_findings() if there is no room for the most severe one.
+ * Otherwise counts them as printed entries.
+ */
 void fold_file(struct report *r, const struct checked_file *file, struct diag_list *printed);
+/* Prints the first headlines of each folded code, counts the rest, and empties the list. */
 void print_folded_findings(struct report *r);
 
 /* ---- check_shared.c ---- */
 
-/* Adds a code to `codes` of the report, if it isn't there yet. */
+/* Adds a code to `codes` of the report, if a rule has it and it isn't there yet. */
 void add_code(struct report *r, const char *code);
-/* Fills in a position, so that line, column and width are at least 1. */
+/*
+ * Fills in a position, so that line, column and width are at least 1. The result loses the number
+ * of the file, which becomes 0.
+ */
 struct src_pos complete_position(struct src_pos pos);
 /*
  * Return the file of a position and its path in the report, not escaped. File 0 of an imported
@@ -255,7 +266,7 @@ void print_last_line(const struct report *r);
 
 /* Prints a line for each service. Of many services, those with the same values share one. */
 void tolerances_text(FILE *out, const char *file, const struct model *m, struct analysis *a);
-/* Writes the array `services` of the JSON of `check`. It is empty if `a` is NULL. */
+/* Writes an array under `key`, with the tolerances of each service. It is empty if `a` is NULL. */
 void tolerances_json(struct json *j, const char *key, const struct model *m, struct analysis *a);
 
 /* ---- workloads_report.c ---- */

@@ -25,8 +25,12 @@ struct cut_tally {
 
 struct tallied_set { struct cut_set set; uint32_t shards; };
 
-/* Counts one more shard for each of the sets. */
+/*
+ * Counts one more shard for each of the sets. Leaves out new sets beyond MAX_TALLIED, and sets
+ * `too_many`.
+ */
 void cut_tally_add(struct cut_tally *t, const struct cut_set *sets, size_t n);
+/* Returns a set and its number of shards. `number` must be less than `nsets`. */
 struct tallied_set cut_tally_at(const struct cut_tally *t, uint32_t number);
 /*
  * Writes up to `most` sets, and returns their number. The smallest come first, then those with the

@@ -20,6 +20,7 @@ struct load_report {
 
 /* ---- step_load.c ---- */
 
+/* Copies the state. `machines` and `moves` stay zeroed until load_report_step(). */
 void load_report_begin(struct load_report *r, const struct state *s);
 void load_report_end(struct load_report *r);
 /* Updates `machines` and `moves`. Call it after each step that `s` takes. */
