@@ -50,6 +50,7 @@ struct criterion {
 };
 typedef VEC(struct criterion) criterion_list;
 
+/* Appends the criteria of an exercise: the machine limit, if any, and then each service's. */
 void assignment_list_criteria(const struct model *m, criterion_list *ret);
 /* Returns what the exercise says about a service, or NULL if students don't change it. */
 const struct exercise_service *assignment_service(const struct model *m, uint32_t service);
@@ -62,7 +63,10 @@ void sb_add_criterion(struct strbuf *sb, const struct model *m, const struct cri
 void sb_add_task(struct strbuf *sb, const struct assignment *a);
 /* Adds the file that a student begins with. `how_to` are lines for the comment at its top. */
 void sb_add_starting_file(struct strbuf *sb, const struct assignment *a, const char *how_to);
-/* Adds a text of a file as sanitized lines, filled to the width of a terminal. */
+/*
+ * Adds a text of a file as sanitized lines, filled to the width of a terminal. The first line
+ * begins with `prefix`, and the others are indented by its length.
+ */
 void sb_add_paragraphs(struct strbuf *sb, const char *prefix, const char *text);
 
 #endif

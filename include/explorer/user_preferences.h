@@ -15,7 +15,10 @@ struct user_preferences {
 	struct preferences wants; /* the theme, colors and keys to use */
 };
 
-/* Reads the file. Without one, sets the defaults. */
+/*
+ * Fills `p` from the file, or with the defaults if there is none. Prints nothing: p->why says why
+ * the file can't be read, and p->diags has its errors.
+ */
 void user_preferences_read(struct user_preferences *p);
 /* Adds a sentence about errors in the file, or nothing. */
 void sb_add_preferences_errors(struct strbuf *sb, const struct user_preferences *p);

@@ -40,7 +40,10 @@ struct export {
 	size_t shards, machines; /* how many this export added to the inventory */
 };
 
-/* Reads one export. Returns false if this adds an error to the diagnostics. */
+/*
+ * Reads one export into the inventory, and records in `e` what it was and how much it added.
+ * Returns false if this adds an error to the diagnostics.
+ */
 bool inventory_read(struct inventory *inv, struct export *e);
 
 /*

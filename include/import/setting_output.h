@@ -39,7 +39,8 @@ uint32_t setting_output_next_unknown_service(const char *text, size_t len, const
                                              uint32_t after);
 /*
  * Looks up a setting that `service` assumes, and compares the values. If it occurs several times,
- * the result is SETTING_EXPECTED only if all values are as expected.
+ * the result is SETTING_EXPECTED only if all values are as expected. `ret` gets the place in `text`
+ * that shows the setting; its `line` is 0 if there is none.
  */
 enum setting_lookup setting_output_find(const char *text, size_t len, const struct model *m,
                                         uint32_t service, const struct assumed_setting *a,

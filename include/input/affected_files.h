@@ -26,8 +26,9 @@ struct affected_files {
  * hook gets neither deleted files nor exports. Adds the files of the repository that use a changed
  * one: by `include`, by `from`, or as their settings, baseline or nodes. Leaves out excluded files.
  *
- * Adds nothing outside of a repository, or if a word is a directory or standard input: then the
- * user has chosen the files. It loads each placement that may refer to other files.
+ * Outside of a repository, it only lists the YAML files beside the named ones, in ret->others. Adds
+ * nothing if a word is a directory or standard input: then the user has chosen the files. It loads
+ * each placement that may refer to other files.
  */
 void affected_files_find(const struct input_request *in, const struct affected_options *set,
                          struct repository_settings *settings, struct affected_files *ret);

@@ -69,7 +69,11 @@ void input_assume_quietly(struct model *m, const word_list *ids);
 /* Prints the errors of a file that can't be loaded, like `check`. Returns EXIT_FINDINGS. */
 int input_report_invalid(const struct output_options *output, const struct source *source,
                          struct diag_list *diags);
-/* Adds the steps of --scenario, --after and `words`. Returns EXIT_OK or EXIT_USAGE. */
+/*
+ * Appends the steps of --scenario, --after and `words` to s->steps, in this order, without taking
+ * them. A single word with spaces is read as a whole text of actions. Returns EXIT_OK, or
+ * EXIT_USAGE after a message.
+ */
 int command_input_plan(struct command_input *s, const struct input_request *in,
                        const char *const *words, size_t nwords);
 /*
@@ -109,7 +113,11 @@ struct start_point {
 	struct state *state;          /* NULL for the healthy state */
 	const struct scenario *found; /* the scenario it begins with, or NULL */
 	bool more;                    /* --after has further steps */
-	bool ignores_as_found;        /* it starts with everything up, and --after doesn't say so */
+	/*
+	 * The model has the scenario 'as-found', but the command doesn't start from it, and --after
+	 * begins neither with its steps nor by healing everything. See as_found_note_ignored().
+	 */
+	bool ignores_as_found;
 };
 /*
  * Creates the state after `found` (or NULL) and --after. The caller frees `ret->state`. Returns

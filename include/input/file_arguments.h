@@ -7,7 +7,10 @@
 
 #include "input/request.h"
 
-/* Returns whether a file is an export. The text of a pipe is kept for files_read. */
+/*
+ * Returns whether a file is an export or the output of commands that show settings. Manifests and
+ * unreadable files are not. The text of a pipe is kept for files_read.
+ */
 bool argument_is_export(const char *path);
 /*
  * Returns whether a file that is named after an export belongs to the same import. A list of

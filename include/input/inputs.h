@@ -50,7 +50,7 @@ struct included_files {
 };
 /*
  * Returns whether a valid placement that the command line names includes the file. The first call
- * loads them all.
+ * loads them all. Always false if the command line has fewer than two words.
  */
 bool included_files_have(struct included_files *files, const struct input_request *in,
                          const char *path);

@@ -10,7 +10,10 @@ const struct embedded *lessons_find(const char *word);
 const struct embedded *lessons_find_exercise(const char *word);
 /* Returns the built-in lesson that was opened with this name, "<lesson 1-one-rack>", or NULL. */
 const struct embedded *lesson_of_source(const char *name);
-/* Loads a built-in lesson. The explorer knows it by its name, "<lesson 1-one-rack>". */
+/*
+ * Loads a built-in lesson. The explorer knows it by its name, "<lesson 1-one-rack>". Returns an
+ * exit status.
+ */
 int lessons_open_builtin(struct command_input *s, const struct input_request *in,
                          const struct embedded *lesson);
 /* Loads a built-in lesson, or a file that has one. Returns an exit status, after a message. */

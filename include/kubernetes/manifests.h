@@ -59,6 +59,7 @@ struct workload_setting {
 	const char *survive; /* "zone", "node" or "none"; or NULL */
 };
 typedef VEC(struct workload_setting) workload_setting_list;
+/* Returns whether the glob of `s` matches `name`, or "space/name" if the glob has a slash. */
 bool workload_setting_applies(const struct workload_setting *s, const char *space,
                               const char *name);
 
@@ -196,7 +197,10 @@ void manifests_free(struct manifests *m);
 bool manifests_add(struct manifests *m, const struct source *source, struct diag_list *diags);
 /* Reads what a file had before a commit, only to find the workloads that it applied to. */
 void manifests_add_former(struct manifests *m, const struct source *source);
-/* Checks all files, and adds findings to their lists. Call it after the last manifests_add(). */
+/*
+ * Checks all files, and adds findings to their lists. Call it after the last manifests_add(). If
+ * the work limit is reached, the remaining workloads and the room for pods stay unchecked.
+ */
 void manifests_check(struct manifests *m);
 /*
  * Returns whether a file has changed, or its findings can depend on one that has. A hook reads all
@@ -209,7 +213,8 @@ bool manifests_are_checked(const struct manifests *m, size_t file);
 const struct workload_result *manifests_results(const struct manifests *m, size_t *ret_n);
 /*
  * Writes a placement file with the worst permitted placement of each workload. Returns false if
- * there are no workloads, unless the placement may be empty.
+ * there are no workloads, unless the placement may be empty. Nothing is written on failure. The
+ * first line quotes `command`.
  */
 bool manifests_placement(const struct manifests *m, const char *command, FILE *out);
 /*

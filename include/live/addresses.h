@@ -11,7 +11,9 @@
  */
 struct address { const char *scheme, *user, *host, *port, *path; };
 
-/* Splits "https://ana@es1:9200/prod", "b1", "[::1]:9092" or "::1". */
+/*
+ * Splits "https://ana@es1:9200/prod", "b1", "[::1]:9092" or "::1". The parts belong to the arena.
+ */
 struct address address_read(struct arena *a, const char *text);
 /* Adds the host. An IPv6 address gets brackets if a port can follow, and none otherwise. */
 void sb_add_host(struct strbuf *sb, const char *host, bool brackets);

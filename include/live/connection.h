@@ -45,7 +45,10 @@ struct connection {
 int connection_open(struct connection *ret, const struct connection_options *set,
                     const struct connection_words *line, bool asks_members);
 void connection_release(struct connection *c);
-/* Adds a command that the user wrote, whose last word can be 2>&1. Returns an exit status. */
+/*
+ * Adds a command that the user wrote, whose last word can be 2>&1. Returns an exit status. `via` is
+ * the text of --via, or NULL. Changes `words`: removes 2>&1, and appends NULL.
+ */
 int connection_add_own_command(polled_list *runs, word_list *words, const char *via,
                                struct arena *a);
 /* Prints the commands without secrets, one on each line. */

@@ -10,7 +10,11 @@ struct via {
 	bool quotes;            /* it passes its arguments to a shell, so they must be quoted */
 };
 
-/* Reads the text of --via, which can be NULL. Returns an exit status. */
+/*
+ * Splits the text of --via, which can be NULL, into words in the arena. Drops the option for a
+ * terminal (-t) after container tools such as docker and kubectl. Returns EXIT_OK, or EXIT_USAGE
+ * after a message.
+ */
 int via_read(struct via *ret, const char *text, struct arena *a);
 /*
  * Returns `command` with the prefix before it. Both `command` and the result end with NULL. With

@@ -60,7 +60,11 @@ size_t ui_count_unsaved_edits(const struct ui *ui);
 /* Returns whether the screen has edits that no command line could reproduce. */
 bool ui_differs_from_files(const struct ui *ui);
 
-/* Says which edits lead from `unedited` to the model of the ui. The logs are copied. */
+/*
+ * Sets the edit logs, which are copied. `made` leads from `unedited` to the model of the ui, and
+ * `saved` from `unedited` to what was last saved. The edits in which they differ count as unsaved,
+ * unless both logs have the same result or the editor saves at once.
+ */
 void ui_set_edits(struct ui *ui, const struct model *unedited, const struct edit_log *made,
                   const struct edit_log *saved);
 /*

@@ -146,7 +146,10 @@ void ui_free(struct ui *ui);
 enum ui_effect ui_update(struct ui *ui, const struct event *ev);
 /* Shows a message until the next key. */
 void ui_notice(struct ui *ui, const char *text);
-/* Shows the steps that can be redone as slides. They must be the steps of the scenario `name`. */
+/*
+ * Shows the steps that can be redone as slides. They must be the steps of the scenario `name`. In
+ * plain text mode, or with a very large model, only says which keys step through them.
+ */
 void ui_play_scenario(struct ui *ui, const char *name);
 /* Makes the grid of replicas open at the level where the steps of the timeline happen. */
 void ui_show_level_of_steps(struct ui *ui);
@@ -164,7 +167,11 @@ int64_t ui_chosen_session(const struct ui *ui);
  * UI_RELOAD.
  */
 bool ui_take_forget(struct ui *ui);
-/* Adds the command that reproduces the current state: "faultline whatif cluster.yaml kill eu-1". */
+/*
+ * Adds the command that reproduces the current state: "faultline whatif cluster.yaml kill eu-1".
+ * Built-in files get the command that opens the explorer, with --after. For other files, an open
+ * comparison adds --against.
+ */
 void sb_add_state_command(struct strbuf *sb, const struct ui *ui);
 /* Adds the command that checks the files: "faultline check cluster.yaml". */
 void sb_add_check_command(struct strbuf *sb, const struct ui *ui);
@@ -191,7 +198,10 @@ bool ui_can_go_back(const struct ui *ui);
  * and the row of commands.
  */
 int ui_commands_y(const struct ui *ui);
-/* Adds the current message, the badge, and the sentences at the top, for screen readers. */
+/*
+ * Adds the current message, the badge, and the sentences at the top, for screen readers. Also
+ * describes a pending move.
+ */
 void sb_add_ui_headline(struct strbuf *sb, const struct ui *ui);
 /* Works until about `budget` shards have been visited. Returns whether there is more to do. */
 bool ui_work(struct ui *ui, uint32_t budget);
@@ -214,7 +224,8 @@ void ui_render(struct ui *ui, int w, int h, struct grid *g);
 bool ui_type(struct ui *ui, const char *keys);
 /*
  * Presses the first key of the text and finishes all work. Returns the rest of the text, "" after a
- * key that quits, or NULL for an unknown key name.
+ * key that quits, or NULL for an unknown key name. Sets *ret_effect to the result of ui_update(),
+ * or to UI_GO_ON for an unknown name.
  */
 const char *ui_press(struct ui *ui, const char *keys, enum ui_effect *ret_effect);
 /* Takes a step, whatever view is open, and shows its result. */
@@ -228,9 +239,15 @@ void ui_add_branch(struct ui *ui, const struct step *steps, size_t n);
 enum ui_effect ui_run_text(struct ui *ui, const char *text);
 /* The screen as text. said: the message. totals: the sentences at the top. view: the open view. */
 struct plain_screen { struct strbuf said, totals, view; unsigned view_id; };
-/* Describes the screen for plain text mode, with up to `rows` rows of the open view. */
+/*
+ * Describes the screen for plain text mode, with up to `rows` rows of the open view. Finishes all
+ * pending work first. The caller releases the three texts in `ret`.
+ */
 void ui_read_out(struct ui *ui, int rows, struct plain_screen *ret);
-/* Adds the help for plain text mode, one line for each command. */
+/*
+ * Adds the help for plain text mode: all actions in one line, and then a line for each of the main
+ * commands, not for every one in ui_commands.
+ */
 void ui_typed_help(struct strbuf *sb);
 
 /*

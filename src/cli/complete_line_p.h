@@ -17,7 +17,10 @@
  * seconds.
  */
 
-/* `words` ends with NULL. Always returns EXIT_OK. */
+/*
+ * Prints the completions of the last of `words`, which ends with NULL. Always returns EXIT_OK. Sets
+ * an alarm that ends the process if this takes too long.
+ */
 int complete_line(const struct command *const *all, char *const *words);
 
 #endif

@@ -70,7 +70,10 @@ bool is_on_disk(const struct explorer_model *w);
 
 /* Returns how many of the first steps taken are those that kill what was down. */
 size_t count_as_found_steps(const struct explorer_model *w);
-/* Shows what was down. That is the first step, which can be undone. */
+/*
+ * Shows a notice about what was down in the exports. Does nothing unless the steps begin with the
+ * scenario 'as-found' and at least one is taken.
+ */
 void show_as_found_notice(struct explorer_model *w);
 /* Shows a notice. The text is cleaned, because it may contain names from files. */
 void show_clean_notice(struct ui *ui, const char *text);

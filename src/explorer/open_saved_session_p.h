@@ -11,7 +11,10 @@
 bool open_saved_session(struct explorer_session *s, struct explorer_model **model, int64_t id,
                         struct strbuf *why);
 
-/* Shows a notice if the last session of the current file has edits that the file lacks. */
+/*
+ * Shows a notice if the last session of the current file has edits that the file lacks. Also
+ * preselects that session in the list of sessions.
+ */
 void offer_unsaved_edits(const struct explorer_session *s);
 
 #endif

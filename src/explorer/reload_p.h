@@ -14,7 +14,8 @@
 struct ui *explorer_reload(void *with, struct ui *ui);
 /*
  * Advances the poller, and reloads files that have changed. Returns the ui to draw, or NULL if
- * nothing has changed.
+ * nothing has changed. A placement file with unsaved edits isn't reloaded; the user is told that it
+ * has changed. `with` is the explorer_session.
  */
 struct ui *explorer_reload_if_changed(void *with, struct ui *ui);
 
@@ -31,7 +32,10 @@ bool explorer_model_load(struct explorer_model *w, const double *load, struct st
 bool explorer_reload_from(const struct explorer_session *s, struct explorer_model *w,
                           const struct files *files, const double *load, struct strbuf *why);
 
-/* Creates state and ui of a loaded model with the steps of `old`, or adds why it can't. */
+/*
+ * Creates the state and the ui of the loaded model `w`, with the steps of `old`. Returns false with
+ * the reason in `why` if the steps don't apply to `w`.
+ */
 bool explorer_begin_like(struct explorer_session *s, struct explorer_model *w,
                          const struct explorer_model *old, struct strbuf *why);
 /*

@@ -4,7 +4,10 @@
 
 #include "explorer/explorer_model_p.h"
 
-/* Describes what saving would write, for the user to confirm. `with` is the explorer_session. */
+/*
+ * Describes what saving would write, for the user to confirm. `with` is the explorer_session. If
+ * saving isn't possible, ret->note says why, and there is no ret->question.
+ */
 void explorer_offer(void *with, const struct ui *ui, struct save_offer *ret);
 
 enum save_result {
@@ -13,7 +16,10 @@ enum save_result {
 	SAVED_AS_PLAN, /* for exports and manifests: a Kafka reassignment or a new placement */
 	SAVED_AS_COPY, /* the copy is the file to explore from now on */
 };
-/* Writes what explorer_offer has offered. Adds what to tell the user, and the name of a copy. */
+/*
+ * Writes what explorer_offer() has offered. Adds the message for the user to `said`, also after a
+ * failure. For SAVED_AS_COPY, adds the new file's name to `ret_copy`.
+ */
 enum save_result save_edits(const struct explorer_model *w, struct strbuf *said,
                             struct strbuf *ret_copy);
 

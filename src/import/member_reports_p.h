@@ -53,7 +53,10 @@ struct member_report {
 	const char *server;      /* the address that was asked, or NULL */
 };
 
-/* Records a report. inventory_finish() evaluates all of them together. */
+/*
+ * Records a report. inventory_finish() evaluates all of them together. Ignores it in an export that
+ * is only read for its topology.
+ */
 void inv_report_member(struct reader *r, struct member_report report);
 /* For a system that removes failed voters: marks the last added replica as still a voter. */
 void inv_mark_current_voter(struct reader *r);

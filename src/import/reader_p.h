@@ -186,7 +186,10 @@ void inv_add_detail(struct reader *r, struct found_unknown *u, struct slice deta
 /* Removes the unknowns with this form, because another export has what was missing. */
 void inv_settle(struct reader *r, const struct unknown_form *form);
 
-/* Compares a count in the export with the length of its list. `what` is a plural: "bricks". */
+/*
+ * Adds an unknown, that the export may be filtered, if it has `listed` fewer items than it has
+ * `declared`. More are accepted. `what` is a plural: "bricks".
+ */
 void inv_check_count(struct reader *r, struct slice where, const char *what, uint64_t declared,
                      uint64_t listed);
 /* What one output has of a list that can have several pages. */
@@ -195,7 +198,10 @@ struct list_page {
 	bool continues;       /* it has the marker of a next page */
 	bool is_first;        /* it is known that no page is before it */
 };
-/* Adds a page. If rows or the last page are missing after all files, the unknown is raised. */
+/*
+ * Counts a page of the list that `form` identifies; the same text counts only once. If rows or the
+ * last page are missing after all files, adds the unknown `form`.
+ */
 void inv_add_page(struct reader *r, const struct unknown_form *form, struct list_page page);
 /*
  * Reports a row without a field that the tool always prints. For whole outputs, see `fields` of the
@@ -247,7 +253,10 @@ struct slice inv_numbered_name(struct reader *r, uint64_t number);
 /* Returns a formatted text that lives as long as the inventory. */
 __attribute__((format(printf, 2, 3)))
 struct slice inv_printf(struct reader *r, const char *fmt, ...);
-/* Adds another name that exports can use for the machine, or an address with or without a port. */
+/*
+ * Adds another name that exports can use for the machine, or an address with or without a port. The
+ * name is copied; an empty one is ignored.
+ */
 void inv_add_alias(struct reader *r, uint32_t machine, struct slice name);
 /*
  * Adds an ID that people can use for the machine. Unlike an alias, it doesn't join exports, because
@@ -347,8 +356,9 @@ double read_disk_number(struct reader *r, struct slice text, unsigned unit);
  */
 double disk_use(struct reader *r, double capacity, double available, struct slice where);
 /*
- * Returns false, and reports it, if the sizes in a row of text contradict each other. One of them
- * is then missing, and others are in its place.
+ * Returns false, with a note, if `used` and `available` miss `capacity` by more than an eighth of
+ * it. A size is then missing from the row, and others are in its place. Returns true if a size is
+ * unknown (negative), or if `used` exceeds `capacity`.
  */
 bool disk_adds_up(struct reader *r, double capacity, double used, double available,
                   struct slice where);
@@ -368,17 +378,22 @@ void inv_add_disk(struct reader *r, struct listed_disk disk);
  * comes from --service, or is the kind's default.
  */
 uint32_t inv_service(struct reader *r, struct slice name, struct slice where);
-/* Sets a parameter by faultline's name for it. Replaces an earlier value. */
+/*
+ * Sets a parameter by faultline's name for it. Replaces an earlier value. Copies `value`; `key`
+ * must live as long as the inventory.
+ */
 void inv_set_parameter(struct reader *r, uint32_t service, const char *key, struct slice value);
 /*
  * Sets a parameter that contains levels, such as "{dc: 2, host: 1}", or "dc" if its `most` is 0.
- * Levels without machines are omitted.
+ * Levels without machines are omitted. Copies `levels`; `key` and `comment` must live as long as
+ * the inventory.
  */
 void inv_set_level_parameter(struct reader *r, uint32_t service, const char *key,
                              const struct level_limits *levels, const char *comment);
 /*
  * Makes all other services of this kind depend on `service`, if it exists. `mode` is as for `needs`
- * in a placement file: with "freeze", they keep running, but can't elect a leader.
+ * in a placement file: with "freeze", they keep running, but can't elect a leader. Neither text is
+ * copied, and only the kind's first call for a service counts.
  */
 void inv_add_dependency(struct reader *r, const char *service, const char *mode);
 /* Sets the system of a shard's service to the kind's text under `key`, such as "masters". */
@@ -408,7 +423,8 @@ static inline void inv_mark_inexact(struct reader *r, uint32_t shard)
 }
 /*
  * Adds a replica. Replicas are sorted by rank, and then by name. The first voter is the initial
- * leader. If the order of the export means nothing, all have the same rank.
+ * leader. If the order of the export means nothing, all have the same rank. Does nothing in an
+ * export that is only read for its topology.
  */
 void inv_add_replica(struct reader *r, uint32_t shard, uint32_t machine, enum role role,
                      unsigned rank);
@@ -442,7 +458,7 @@ void inv_mark_unavailable(struct reader *r, uint32_t shard, unsigned enough);
 void *inv_kind_memory(struct reader *r, size_t size);
 /*
  * Registers a function of this kind that is called once after all files are read. Use it for
- * results that depend on several files.
+ * results that depend on several files. It gets a copy of the reader that registered it first.
  */
 void inv_call_at_end(struct reader *r, void (*finish)(struct reader *r));
 /*

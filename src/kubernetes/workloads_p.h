@@ -305,23 +305,37 @@ unsigned closeness(const struct manifests *m, size_t a, size_t b);
  */
 struct workload *add_workload(const struct resource *r, const char *name,
                               const struct yaml_node *replicas, uint32_t otherwise);
+/* Adds a budget, after setting its name, namespace and origin from the resource. */
 void add_budget(const struct resource *r, struct budget b);
 /* Adds pods that belong to no workload. `pod`: a pod, a template of pods, or NULL. */
 void add_other_pods(const struct resource *r, const struct yaml_node *pod);
 /* Adds an error at a value of a resource. */
 #define add_resource_error(r, code, node, ...) \
 	diag_error((r)->m->files.at[(r)->file].diags, (code), (node)->pos, __VA_ARGS__)
-/* A number of replicas, or `otherwise` if it is missing. Anything else is an error. */
+/*
+ * Returns the number of replicas in `node`, capped at MAX_WORKLOAD_REPLICAS. Returns `otherwise` if
+ * it is missing or an unknown variable, and after an error if it isn't a number.
+ */
 uint32_t replica_number(const struct resource *r, const struct yaml_node *node, uint32_t otherwise);
 /* Returns what a pod spec requests. An invalid amount is a warning, and prevents the room check. */
 const struct quantity *requests_of(struct manifests *m, size_t file, const struct yaml_node *spec);
-/* Sets w->requests from a pod spec, or from a mapping whose `resources` apply to each pod. */
+/*
+ * Sets w->requests from a pod spec, or from a mapping whose `resources` apply to each pod. Does
+ * nothing if the sizes of the nodes are unknown.
+ */
 void set_requests(const struct resource *r, struct workload *w, const struct yaml_node *spec);
 /* Returns the input of find_worst_placement() for a workload. */
 struct placement_question question_of(struct manifests *m, const struct workload *w);
-/* Changes `q` to be about the same workload with another number of pods. */
+/*
+ * Changes `q` to be about the same workload with another number of pods. Also recomputes the surge
+ * and the unavailable pods of its rolling update.
+ */
 void resize_question(struct placement_question *q, const struct workload *w, uint32_t replicas);
-/* As find_worst_placement(), including what the workload's autoscaler can leave. */
+/*
+ * As find_worst_placement(), plus the placements that can be left when the autoscaler scales down
+ * from w->peak pods. Those don't count if the pods start in order and their volumes tie them to
+ * where they were first scheduled. The caller frees ret->pods.
+ */
 void place_workload(const struct placement_question *q, const struct workload *w,
                     enum failure_level level, struct worst_placement_result *ret);
 /*
@@ -408,7 +422,10 @@ void set_unknown_aside(struct manifests *m);
 /* ---- autoscalers.c ---- */
 
 bool is_target_of(const struct autoscaler *a, const struct workload *w);
-/* Finds a workload's autoscaler, and takes its minimum and maximum number of pods from it. */
+/*
+ * Finds a workload's autoscaler, if any, and sets w->peak to its maximum. A minimum above 1
+ * replaces the number of replicas; a lower one only sets w->may_have_one_pod.
+ */
 void apply_autoscaler(const struct manifests *m, struct workload *w);
 
 /* ---- affected.c ---- */
@@ -445,7 +462,10 @@ const char *unpin_hosts(struct arena *a, struct pod_rules *rules);
 
 /* Reports what the API server refuses in a rule. Returns false if the rule has no topologyKey. */
 bool check_rule_values(struct manifests *m, const struct workload *w, const struct domain_rule *d);
-/* The same for a budget. Returns whether the API server accepts it. */
+/*
+ * The same for a budget. Returns whether the API server accepts it. A budget with `is_unknown`
+ * returns false without a finding.
+ */
 bool check_budget_values(struct manifests *m, const struct budget *b);
 
 /* ---- limit_ranges.c ---- */
@@ -464,7 +484,11 @@ void report_all_pods(struct manifests *m);
 
 /* Gives the zones of assumed nodes the names that the manifests use. */
 void name_zones(struct manifests *m);
-/* Removes a workload's rules about labels that assumed nodes lack, and adds a note. */
+/*
+ * If the nodes are assumed, relaxes a workload's rules about labels that they lack, so that these
+ * rules permit every node, and adds a note. Nodes that the workload names are taken to be spread
+ * over the zones. Does nothing with real nodes.
+ */
 void assume_labels(struct manifests *m, struct workload *w);
 
 /* ---- pool_groups.c ---- */
@@ -483,7 +507,10 @@ void check_pool_groups(struct manifests *m);
  */
 enum failure_level find_required_level(const struct manifests *m, const char *survive,
                                        uint32_t replicas);
-/* Sets the system and the failure that `.faultline.yaml` has for a workload. */
+/*
+ * Sets the system and the failure that `.faultline.yaml` has for a workload. They override
+ * annotations, and later entries of the list override earlier ones.
+ */
 void apply_workload_settings(const struct manifests *m, struct workload *w);
 /*
  * How many pods must be outside of a failed domain if the workload had `replicas`. For
@@ -540,19 +567,33 @@ enum severity failure_severity(const struct manifests *m, const struct workload 
  */
 void report_common_gathering(struct manifests *m, const struct workload *w, const char *name,
                              const struct placement_question *q);
-/* Adds the findings that follow from a workload's result. */
+/*
+ * Adds the findings that follow from a workload's result. If a failure stops the workload, the
+ * notes about it are left out.
+ */
 void report_workload(struct manifests *m, struct workload *w);
 
 /* ---- room_findings.c ---- */
 
-/* Reports spread constraints that count a failed domain, if the nodes of the pods are unknown. */
+/*
+ * Reports spread constraints that count a failed domain, if the nodes of the pods are unknown. Only
+ * for workloads whose pods should restart elsewhere at once, and neither with `survive: none` nor
+ * if pods can be pending without a failure.
+ */
 void report_failed_domains(struct manifests *m, const struct workload *w);
 /* How many pods a rule keeps pending, and its index among the workload's required rules. */
 struct held_rule { uint32_t pods, rule; };
-/* Reports a spread constraint that keeps pods pending after a failure of the level. */
+/*
+ * Reports a spread constraint that keeps pods pending after a failure of the level. Does nothing
+ * with `survive: none`.
+ */
 void report_held_pods(struct manifests *m, const struct workload *w, enum failure_level level,
                       struct held_rule held);
-/* Reports the worst failure of each level after which pods have no room. */
+/*
+ * Reports pods without room: with everything up, and after the worst zone and node failures if
+ * these leave more pods pending. Omits pods that only a spread constraint holds back, and a node
+ * failure that has the same result as the failure of its zone.
+ */
 void report_room(struct manifests *m, const struct room_report *r);
 
 /* ---- placement_file.c ---- */
@@ -637,11 +678,18 @@ struct pod_index;
  */
 void check_budget(struct manifests *m, struct pod_index *index, const struct budget *b,
                   const uint32_t *covering);
-/* Reports quorums of several workloads whose budgets together permit an outage. */
+/*
+ * Reports quorums of several workloads whose budgets together permit an outage. `covering` is as
+ * for check_budget().
+ */
 void report_split_budgets(struct manifests *m, const uint32_t *covering);
-/* Adds a note for each quorum that no budget protects. */
+/* Adds a note for each quorum that no budget protects. `covering` is as for check_budget(). */
 void report_missing_budgets(struct manifests *m, const uint32_t *covering);
-/* Reports a budget without pods. */
+/*
+ * Reports a budget that matches no workload: as a warning, or as unchecked if its namespace has
+ * none. Reports no mismatch if it selects other pods, or if an unread resource may create some.
+ * `covering` has, for each workload, the number of budgets that match it.
+ */
 void check_unused_budget(struct manifests *m, struct pod_index *index,
                          const struct budget *b, const uint32_t *covering);
 
@@ -701,7 +749,10 @@ void read_annotations(const struct resource *r, const struct yaml_node *metadata
 
 /* ---- arbiters.c ---- */
 
-/* Returns the rules in `own` that also count the pods of `other`. */
+/*
+ * Returns a copy of `own` with only the domain rules that also select the pods of `other`. Those
+ * pods no longer count among the rules' `others`.
+ */
 struct pod_rules common_rules(struct arena *a, const struct pod_rules *own,
                               const struct workload *other);
 /* Finds the arbiters of all workloads. */
@@ -726,7 +777,10 @@ void read_exported(struct manifests *m, size_t file, const struct yaml_node *doc
 
 /* ---- room_check.c ---- */
 
-/* Finds out whether all pods have room after a failure, for each cluster of the run. */
+/*
+ * Finds out whether all pods have room after a failure, for each cluster of the run. Skips a
+ * cluster if the sizes of its nodes are unknown, or one of its files has an invalid amount.
+ */
 void check_room(struct manifests *m);
 
 #endif

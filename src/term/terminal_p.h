@@ -32,7 +32,7 @@ void terminal_forget(void);
  * terminal_find and before curses starts.
  */
 void restore_prepare(void);
-/* Writes to the terminal directly, not through curses. */
+/* Writes to the terminal directly, not through curses. Errors are ignored. */
 void terminal_write(const char *text, size_t len);
 /*
  * Install and remove the handlers that restore the terminal after a crash or an unexpected exit.

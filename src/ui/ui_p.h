@@ -35,6 +35,7 @@ enum prompt_kind { PROMPT_NONE, PROMPT_ACTION, PROMPT_SEARCH, PROMPT_FILTER, PRO
 extern const struct prompt_key prompt_keys[];
 void prompt_start(struct ui *ui);
 void prompt_release(struct ui *ui);
+/* Opens a prompt with `text` already typed. */
 void prompt_open(struct ui *ui, enum prompt_kind kind, const char *text);
 bool prompt_is_open(const struct ui *ui);
 /*
@@ -42,6 +43,7 @@ bool prompt_is_open(const struct ui *ui);
  * which the caller runs and frees. Otherwise it is NULL.
  */
 enum prompt_kind prompt_key(struct ui *ui, int32_t key, char **ret_text);
+/* Inserts text at the prompt. Line breaks and tabs become spaces, so that a paste runs nothing. */
 void prompt_paste(struct ui *ui, const char *text);
 /* Returns the current text, or NULL if no prompt of this kind is open. */
 const char *prompt_text(const struct ui *ui, enum prompt_kind kind);
@@ -90,6 +92,7 @@ bool sb_add_current_message(struct strbuf *sb, const struct ui *ui);
 
 /* Finds the next match (1) or the previous one (-1) of the last word. */
 void search_again(struct ui *ui, int by);
+/* Remembers a copy of the word, and finds its next match. Does nothing for "". */
 void search_for(struct ui *ui, const char *word);
 /* Continues a search in many names. Returns whether there is more to do. */
 bool search_work(struct ui *ui, uint32_t *budget);
@@ -121,7 +124,10 @@ void put_bottom(const struct ui *ui, struct grid *g);
 
 /* ---- scroll.c ---- */
 
-/* Scrolls to the selected box if another one was selected. */
+/*
+ * On a narrow screen, scrolls to the selected box if another one was selected, and keeps
+ * ui->scrolled in range. Resets it to 0 if a view is open or the focus isn't on the domains.
+ */
 void scroll_prepare(struct ui *ui);
 
 #endif

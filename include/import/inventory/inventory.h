@@ -313,6 +313,7 @@ struct inventory {
 	struct inventory_work *work;         /* private to src/import */
 };
 
+/* Begins an empty inventory. Makes a shallow copy of `options`, and borrows `diags`. */
 void inventory_init(struct inventory *inv, const struct import_options *options,
                     struct diag_list *diags);
 void inventory_release(struct inventory *inv);

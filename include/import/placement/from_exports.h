@@ -44,7 +44,7 @@ void exports_begin(struct exports *e, const struct import_options *options);
 /*
  * Reads an export and takes ownership of `file`. `topology`: use only the locations of machines.
  * Returns NULL if there are too many files. If the format is unknown, the `title` of the result is
- * NULL.
+ * NULL. The result is valid until the next export is read.
  */
 const struct export *exports_read(struct exports *e, struct source *file, const char *path,
                                   bool topology);

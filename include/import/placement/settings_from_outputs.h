@@ -14,7 +14,8 @@ void settings_compare_with_outputs(const struct model *m, const struct source *o
 
 /*
  * Copies the settings that e->settings show into the services of e->inv. Relies on the services
- * having the same order in the inventory and in its placement.
+ * having the same order in the inventory and in its placement. A setting that an export already has
+ * is compared with it instead. Warns about outputs that name no service.
  */
 void settings_take_from_outputs(struct exports *e);
 

@@ -24,7 +24,11 @@ void inventory_yaml(FILE *out, const struct inventory *inv, const char *command,
 
 /* What an import read and wrote, for its JSON report. */
 struct import_account {
-	const char *command, *output;  /* output: the file that was written, or NULL */
+	/*
+	 * command: "faultline import" with the file names and the options that affect the result.
+	 * output: the file that was written, or NULL.
+	 */
+	const char *command, *output;
 	/* the placement's text if no file was written; NULL after errors */
 	const char *placement;
 	const struct export *exports;  /* after inventory_read */

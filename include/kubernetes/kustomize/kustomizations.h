@@ -72,7 +72,10 @@ struct kustomizations {
  * or the directory that stands in for one.
  */
 void kustomizations_find(struct kustomizations *k, const char *path, const char *top);
-/* Adds the resources of Flux and Argo CD in a file that change what they deploy. */
+/*
+ * Adds the resources of Flux and Argo CD in a file that change what they deploy. Borrows `path` and
+ * `top`. Errors in the YAML aren't reported.
+ */
 void kustomizations_add_deployers(struct kustomizations *k, const struct source *source,
                                   const char *path, const char *top);
 /* Lists the kustomizations that are the file `path`, or include it directly or indirectly. */
@@ -90,7 +93,10 @@ void kustomization_list_changes(struct kustomizations *k, const char *path, bool
                                 kustomize_change_list *ret);
 /* Returns a list with the variables of each Flux Kustomization that deploys a file, or NULL. */
 const struct variable_set *kustomization_list_variables(struct kustomizations *k, const char *path);
-/* Returns a path for messages: relative to the working directory, if it is inside. */
+/*
+ * Returns a path for messages: relative to the working directory, if it is inside. It lives as long
+ * as the arena.
+ */
 const char *kustomization_name_of_path(struct arena *a, const char *path);
 void kustomizations_release(struct kustomizations *k);
 

@@ -43,11 +43,13 @@ struct selector {
 extern const char *const match_operator_names[MATCH_UNKNOWN];
 /* Returns MATCH_UNKNOWN for other names, and for NULL. */
 enum match_operator match_operator_named(const char *name);
-/* Returns the expression for an entry of matchLabels, before `rest`. */
+/* Returns the expression for an entry of matchLabels, before `rest`. Borrows `key` and `value`. */
 struct match_expression *match_expression_equality(struct arena *a, const char *key,
                                                    const char *value,
                                                    struct match_expression *rest);
+/* Without the expression's label, only MATCH_NOT_IN and MATCH_DOES_NOT_EXIST hold. */
 bool match_expression_holds(const struct match_expression *e, const struct label *labels);
+/* Returns whether all expressions hold. An empty selector always matches, a missing one never. */
 bool selector_matches(const struct selector *s, const struct label *labels);
 
 #endif

@@ -40,7 +40,7 @@ uint32_t pods_for_copies(const struct data_copies *data, uint32_t replicas, uint
 
 /*
  * Returns the copies of a MinIO pool with `drives` drives in each server. `class` is the value of
- * PARITY_VARIABLE, or NULL.
+ * PARITY_VARIABLE, or NULL. The result is all zero if there are no servers or no drives.
  */
 struct data_copies erasure_set_of(struct arena *a, uint32_t servers, uint32_t drives,
                                   const char *class);

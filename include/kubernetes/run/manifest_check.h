@@ -60,7 +60,10 @@ struct manifest_check {
 	struct arena arena;
 };
 
-/* Reads a file. Returns EXIT_IO after a message if that fails. */
+/*
+ * Reads a file, and adds it to the check. Borrows `path` and `nearest`, the closest settings file.
+ * Returns EXIT_OK, or EXIT_IO after a message.
+ */
 int manifest_check_add(struct manifest_check *m, const char *path,
                        struct settings_file *nearest, bool named_by_user);
 /*

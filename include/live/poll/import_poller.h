@@ -53,12 +53,19 @@ bool import_poller_has_watched(const struct import_poller *l, double watch);
  * the last sample. Waits for the commands.
  */
 void import_poller_sample_again(struct import_poller *l, double watch);
-/* Returns what each member replied to the commands with IS_QUESTION. It belongs to the arena. */
+/*
+ * Returns what each member replied to the commands with IS_QUESTION. It belongs to the arena. Sets
+ * *ret_n to the number of replies. Without output, a reply's text is "" if the command was refused,
+ * or else NULL.
+ */
 const struct live_reply *import_poller_replies(const struct import_poller *l, struct arena *a,
                                                size_t *ret_n);
 /* Returns the program and the server of the first command that has an output, or NULL. */
 const struct polled_variant *import_poller_working_variant(const struct import_poller *l);
-/* Adds the paths of the exports of all commands that have worked. */
+/*
+ * Adds the paths of the exports of all commands that have worked. Leaves out the commands with
+ * IS_QUESTION. The paths belong to the poller.
+ */
 void import_poller_add_outputs(const struct import_poller *l, word_list *ret);
 /*
  * Sets `outputs_directory` and `failed_commands`. Both are valid as long as the poller, and always

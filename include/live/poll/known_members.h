@@ -29,7 +29,10 @@ void known_members_forget(struct known_members *k);
 bool known_members_set_silent(struct known_members *k, const char *const *servers, size_t n);
 /* Passes the known members and silent servers to an import. They are valid until the next call. */
 void known_members_offer(struct known_members *k, struct import_options *options);
-/* Saves the members of an import. */
+/*
+ * Keeps a copy of the members of an import for the next one, and writes them to the cluster's file
+ * if `k` has a directory for them. Does nothing if imported->members is NULL.
+ */
 void known_members_keep(struct known_members *k, const struct imported *imported);
 /* Returns whether the first import lacked members that earlier runs had seen. */
 bool known_members_were_missing(const struct known_members *k);

@@ -59,6 +59,7 @@ struct grid {
 	struct strbuf scratch;
 };
 
+/* Begins a grid without cells; grid_reset() gives it a size. */
 void grid_init(struct grid *g, bool ascii);
 void grid_release(struct grid *g);
 /* Clears the grid and sets its size. */
@@ -76,13 +77,15 @@ static inline struct cell *grid_at(const struct grid *g, int x, int y)
 
 /*
  * Draws text at (x, y) in at most `cells` cells, and ends it with an ellipsis if it is truncated.
- * Returns the cells used.
+ * Returns the cells used. The text is sanitized and clipped at the right edge; nothing is drawn if
+ * (x, y) is outside the grid.
  */
 int grid_put(struct grid *g, int x, int y, int cells, enum text_style style, const char *text);
 /* Repeats a character that is one cell wide. */
 void grid_fill(struct grid *g, int x, int y, int cells, enum text_style style, const char *glyph);
 /* Highlights `cells` cells from (x, y) as selected. */
 void grid_select(struct grid *g, int x, int y, int cells);
+/* Returns whether `cells` cells from (x, y) are spaces. They must be inside the grid. */
 bool grid_is_blank(const struct grid *g, int x, int y, int cells);
 /* Sets the link of cells that have none yet. Drawing over a cell removes its link. */
 void grid_link(struct grid *g, int x, int y, int cells, uint16_t link);
@@ -104,6 +107,7 @@ struct pen {
 };
 /* Returns a pen at (x, y) that can draw `cells` cells. */
 struct pen pen_at(struct grid *g, int x, int y, int cells);
+/* Draws text as grid_put() does, in the room that is left, and advances the pen. */
 void pen_put(struct pen *p, enum text_style style, const char *text);
 __attribute__((format(printf, 3, 4)))
 void pen_putf(struct pen *p, enum text_style style, const char *fmt, ...);

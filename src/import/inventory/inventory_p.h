@@ -147,7 +147,7 @@ static inline struct found_label *find_machine_label(struct inventory *inv, uint
 }
 /* Adds a label that the machine doesn't have yet. */
 void add_machine_label(struct inventory *inv, uint32_t machine, struct found_label label);
-/* Returns the index of a level. Adds it if it is new. */
+/* Returns the index of a level. Adds it if it is new, without copying `name`. */
 uint32_t level_number(struct inventory *inv, const char *name);
 /*
  * Counts an occurrence of an unknown, and returns its entry, which is valid until the next call.
@@ -186,6 +186,7 @@ static inline struct src_pos position_of_shard(struct inventory *inv,
 }
 /* Returns the name with characters replaced that names in a file can't have. */
 const char *make_valid_name(struct inventory *inv, const char *name, struct src_pos pos);
+/* Returns whether a placement file can have this name, and wouldn't read a range in it. */
 bool is_valid_name(const char *name);
 
 /* Makes the replicas of each shard adjacent, starting at found_shard.first. */
@@ -207,8 +208,8 @@ static inline bool is_address(const char *name)
 	return strchr(name, ':') || !name[strspn(name, "0123456789.")];
 }
 /*
- * Compares host names. '.' sorts before all other characters, so that "db1" is followed by the
- * names that continue it with a domain.
+ * Compares host names, with a result like that of strcmp(). '.' sorts before all other characters,
+ * so that "db1" is followed by the names that continue it with a domain.
  */
 int compare_host_names(const char *a, const char *b);
 /* Returns whether `longer` is `text` followed by a domain, such as "db1.example.net" for "db1". */
@@ -246,6 +247,7 @@ void report_repeated(struct inventory *inv, struct src_pos first, struct src_pos
 /*
  * Reports a member whose own view of the cluster is in a file twice, and is not the same: the
  * cluster has changed meanwhile. `self` identifies the member, and `state` is a hash of its view.
+ * Call it for each view: it remembers them. `name` and `difference` are as for report_repeated().
  */
 void report_other_view(struct reader *r, struct slice self, uint64_t state, struct slice where,
                        const char *name, const char *difference);
@@ -256,13 +258,16 @@ typedef VEC(uint32_t) machine_list;
 
 /* Returns whether the server with this name was asked and didn't reply, so it counts as down. */
 bool has_no_reply(const struct inventory *inv, const char *name);
-/* Finds the machines at a server's address. If one also has the same port, finds only that one. */
+/*
+ * Appends the machines at a server's address. If one also has the same port, appends only that one.
+ * If none has the address as written, tries the results in live_outputs.lookups.
+ */
 void find_machines_at(struct inventory *inv, const char *server, machine_list *ret);
 /* Adds an unknown for a machine that didn't reply to us: its peers may still reach it. */
 void suspect_silent_machine(struct inventory *inv, uint32_t machine);
 /*
  * Marks the state of a machine that didn't reply as unknown. For kinds with the key `local`, whose
- * healthy members need not be reachable.
+ * healthy members need not be reachable. Does nothing if the machine already starts as down.
  */
 void suspect_unreachable_machine(struct reader *r, uint32_t machine);
 /* Adds a server that serves nothing as a member, if its system drops those from its lists. */
@@ -279,7 +284,12 @@ bool report_repeated_states(struct inventory *inv);
  * Returns whether outputs of one kind are from different clusters, after reporting it as an error.
  */
 bool report_other_clusters(struct inventory *inv);
-/* adds members that only earlier exports have: see import_options.earlier */
+/*
+ * Finds the first text of import_options.earlier that is about this cluster, and sets
+ * inv->same_cluster to its index, or to SIZE_MAX. Unless import_options.forgets is set, adds the
+ * machines and replicas that only this text has. Counts the missing members in inv->missing, and
+ * reports them in a note.
+ */
 void add_missing_members(struct inventory *inv);
 /* Sets the states of the servers that the user named, by whether they replied. */
 void mark_named_servers(struct inventory *inv);

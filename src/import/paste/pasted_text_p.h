@@ -33,6 +33,7 @@ struct outputs {
 	struct line_filter filter;
 	struct json_filter json_filter;
 };
+/* Begins an iteration over the outputs in `clean`. Borrows `clean` and `arena`. */
 void outputs_init(struct outputs *all, const struct cleaned *clean, struct arena *arena);
 /* Finds the next output. Returns false at the end of the text. */
 bool outputs_next(struct outputs *all, struct output *ret);

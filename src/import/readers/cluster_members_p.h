@@ -65,7 +65,10 @@ static inline struct slice without_scheme(struct slice url)
 
 /* Begins to add an export. `lists_all`: it has all members of the cluster. */
 struct cluster_export cluster_begin(struct reader *r, struct cluster_rows *c, bool lists_all);
-/* Adds a copy of a row. */
+/*
+ * Adds a shallow copy of a row, and makes its addresses IDs of its machine. If the export lists all
+ * members, also adds the member's replica. Too many rows are an error.
+ */
 void cluster_add(const struct cluster_export *e, const struct cluster_member *m);
 
 /*

@@ -34,7 +34,7 @@ struct kube_budget;
 struct kube_budgets {
 	VEC(struct kube_pod) pods;
 	VEC(struct kube_budget *) all;
-	struct table pod_index, index; /* by namespace and name */
+	struct table pod_index, index; /* of `pods` and of `all`, by namespace and name */
 };
 
 /* What a budget permits now. */
@@ -44,14 +44,20 @@ struct kube_allowance {
 	uint32_t pods;      /* how many pods the budget selects */
 };
 
-/* Reads `labels` of a struct kube_pod. */
+/* Parses the JSON in `labels` of a struct kube_pod into the arena. Returns NULL if it has none. */
 const struct label *kube_read_labels(struct slice json, struct arena *arena);
 /* Adds a pod, and returns its number. Several exports can have the same pod. */
 uint32_t kube_add_pod(struct kube_budgets *b, struct kube_pod pod);
-/* Reads the PodDisruptionBudget at `where`. `r` must live as long as the inventory. */
+/*
+ * Reads the PodDisruptionBudget at `where`. `r` must live as long as the inventory. If a budget is
+ * exported twice, the copy that allows fewer disruptions counts.
+ */
 void kube_read_budget(struct kube_budgets *b, struct reader *r, struct jr *json,
                       struct slice where);
-/* Finds the pods of each budget. Call it once, after all exports are read. */
+/*
+ * Finds the pods of each budget. Call it once, after all exports are read. If there are too many to
+ * compare, adds an unknown instead.
+ */
 void kube_match_budgets(struct kube_budgets *b);
 /*
  * Takes a pod out of the budget that its owner created, and counts it in the budget of the pod

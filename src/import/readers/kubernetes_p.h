@@ -72,6 +72,7 @@ typedef VEC(struct kube_node) kube_node_list;
  */
 struct slice kube_workload_name(struct reader *r, struct slice workload, struct slice space,
                                 const struct kube_system *system, struct slice labels);
+/* Records a node, unless the export is only read for its topology. */
 void kube_note_node(struct reader *r, struct kube_node node);
 /* `ready` is the status of the condition Ready, or the word in the table of nodes. */
 void kube_set_node_state(struct reader *r, uint32_t node, struct slice ready, struct slice where);

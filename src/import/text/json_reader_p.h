@@ -67,7 +67,7 @@ static inline unsigned jr_enter(const struct jr *j, enum jr_event kind)
 }
 /*
  * Reads the next value of a container, and skips the unread rest of the previous one. Returns false
- * at the end of the container.
+ * at the end of the container. `in` is the result of jr_enter().
  */
 bool jr_more(struct jr *j, unsigned in);
 static inline bool jr_key_is(const struct jr *j, const char *key)

@@ -59,7 +59,10 @@ static inline size_t slice_count(struct slice s, char c)
 bool slice_is_like(struct slice s, const char *word);
 /* Returns whether `s` is one of the words in a list such as "active|failed". */
 bool slice_is_any(struct slice s, const char *words);
-/* The same without regard to the case of ASCII letters. The words are in lower case. */
+/*
+ * The same without regard to the case of ASCII letters. The words are in lower case. A slice of
+ * more than 32 bytes never matches.
+ */
 bool slice_is_like_any(struct slice s, const char *words);
 static inline bool slice_equal(struct slice a, struct slice b)
 {

@@ -18,6 +18,7 @@ struct text_locator {
 	const char *at;
 	uint32_t line, col;
 };
+/* Returns a locator that borrows `text`. `file` becomes the src_pos.file of its results. */
 struct text_locator new_text_locator(struct slice text, uint16_t file);
 /* Removes up to `indent` spaces and tabs from the beginning of a line. */
 struct slice skip_indent(struct slice line, uint32_t indent);

@@ -56,8 +56,9 @@ bool has_annotation(const struct resource *r, const char *key, const char *value
 /* Adds a note for a resource without a key that only patches for Kustomize omit. */
 void report_missing_key(const struct resource *r, const char *key);
 /*
- * Pods are divided evenly among domains that the resource names, if any. This is as strict as a
- * spread constraint over these domains.
+ * Restricts the pods to nodes whose label `key` is one of `names`, and adds a required spread
+ * constraint with a skew of 1, at the position of `named_in`. Appends NULL to `names`. Does nothing
+ * if `names` is empty.
  */
 void divide_evenly(const struct resource *r, struct workload *w, const char *key,
                    name_list *names, const struct yaml_node *named_in);
@@ -70,7 +71,11 @@ bool is_closer(const struct resource *r, const struct resource *best,
 
 /* ---- kafka_topics.c ---- */
 
-/* The closest Kafka resource of a node pool or a topic, or NULL. */
+/*
+ * Returns the Kafka resource that the label strimzi.io/cluster of a node pool or a topic names, in
+ * the same namespace, or NULL. Of several, prefers one in the same file, then one in the same
+ * directory, and then the first.
+ */
 const struct resource *find_kafka(const struct resource *part);
 /*
  * Returns the copies of the topics that can lose the fewest brokers. `kafka` is their cluster's
@@ -85,6 +90,7 @@ void read_ceph_pool(const struct resource *r);
 void read_ceph_filesystem(const struct resource *r);
 /* Reads a CephObjectStore or a CephObjectZone. */
 void read_ceph_store(const struct resource *r);
+/* Reads a Kafka resource of Strimzi. */
 void read_kafka(const struct resource *r);
 void read_kafka_pool(const struct resource *r);
 void read_minio_tenant(const struct resource *r);
@@ -94,6 +100,7 @@ void read_postgres(const struct resource *r);
 /* These read an EtcdCluster of etcd.aenix.io and of operator.etcd.io. */
 void read_aenix_etcd(const struct resource *r);
 void read_etcd(const struct resource *r);
+/* Reads an Elasticsearch resource. */
 void read_elastic(const struct resource *r);
 void read_cassandra(const struct resource *r);
 void read_rabbitmq(const struct resource *r);

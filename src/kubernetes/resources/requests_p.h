@@ -30,7 +30,10 @@ struct amount_reader {
 	bool failed;                     /* set once a quantity was invalid */
 	const struct quantity *defaults; /* for containers without a request or a limit; or NULL */
 };
-/* Reads a mapping of quantities. */
+/*
+ * Reads a mapping of quantities into r->arena. Returns NULL if it has none. An invalid amount is
+ * reported and left out, and sets r->failed.
+ */
 const struct quantity *read_amounts(struct amount_reader *r, const struct yaml_node *mapping);
 /* Returns `all`, plus the amounts in `more` for the resources that `all` lacks. */
 const struct quantity *add_missing_amounts(struct arena *a, const struct quantity *all,

@@ -46,7 +46,7 @@ struct domain_rule {
 };
 
 struct toleration {
-	const char *key, *value, *effect; /* NULL: any */
+	const char *key, *value, *effect; /* key, effect: NULL for any; value: unused with `exists` */
 	bool exists;                      /* operator: Exists */
 	bool expires;                     /* it has tolerationSeconds */
 	struct src_pos pos;
@@ -117,7 +117,7 @@ const char *class_without_disks(const struct pod_rules *r, const struct cluster_
  * count.
  */
 const struct toleration *toleration_of_failure(const struct pod_rules *r, enum taint_effect effect);
-/* Whether the node could have room for a pod if it were empty. */
+/* Whether the node could have room for a pod if it were empty. True if its size is unknown. */
 bool node_is_large_enough(const struct pod_rules *r, const struct cluster_node *node);
 /* Whether the pods tolerate the taints that keep pods from the node. */
 bool taints_are_tolerated(const struct pod_rules *r, const struct cluster_node *node);

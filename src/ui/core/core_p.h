@@ -214,7 +214,8 @@ const struct status_look *domain_status_look(const struct domain_status *status)
 
 /*
  * Returns the label after the name of a place that is up: "120%" for a machine over capacity, or
- * else "SLOW", or else "". A place that is down shows domain_status_look() instead.
+ * else "SLOW", or else "". A place that is down shows domain_status_look() instead. A place that is
+ * cut off gets "".
  */
 const char *mark_after_name(const struct ui *ui, place_id p);
 /*
@@ -238,14 +239,18 @@ unsigned ui_mode(const struct ui *ui);
 /* Returns the cursor and scroll position of a view. */
 struct list *ui_list(struct ui *ui, enum view_id view);
 struct list *ui_front_list(struct ui *ui);
+/* Moves the focus to a panel. Unless that is the details, they follow its selection. */
 void ui_focus(struct ui *ui, enum view_id panel);
 /* Closes open views, and gives the details the whole screen. */
 void ui_open_details(struct ui *ui, enum details_topic topic);
-/* Closes open views and selects the domain. */
+/* Closes the open view, focuses the domains, and selects the place. Does nothing for NO_PLACE. */
 void ui_go(struct ui *ui, place_id p);
 /* Frees the state of a view. */
 void ui_release_view(struct ui *ui, enum view_id view);
-/* Opens a view over the panels, or closes it if it is open. */
+/*
+ * Opens a view over the panels, or closes it if it is open. `view` is an enum view_id. The view's
+ * `open` callback can refuse to open it.
+ */
 void ui_toggle(struct ui *ui, int view);
 /* Closes the view over the panels. Returns false if none was open. */
 bool ui_close(struct ui *ui);

@@ -34,7 +34,10 @@ struct current_state {
 };
 void current_init(struct ui *ui);
 void current_release(struct ui *ui);
-/* Discards everything if the state has changed. */
+/*
+ * If the state has changed, recomputes ui->current, and discards forecasts and other cached
+ * results. Also updates ui->m, because a step that changes members leads to another model.
+ */
 void current_update(struct ui *ui);
 
 /* Returns the health of each service now: [nservices]. */
@@ -70,8 +73,8 @@ struct split_brain {
 /* Brings ui->sides up to date with the state. */
 void sides_update(struct ui *ui);
 /*
- * Returns the side of a domain (from 1), or 0 if there is no split brain or the domain is on
- * several sides.
+ * Returns the side of a domain, from 1. Returns 0 if there is no split brain, if it has more than
+ * MAX_SIDES_SHOWN sides, or if the domain isn't on exactly one. Call sides_update() first.
  */
 unsigned side_of_domain(const struct ui *ui, domain_id d);
 

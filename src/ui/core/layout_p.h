@@ -50,7 +50,10 @@ static inline bool layout_has(const struct layout *l, enum view_id panel)
 {
 	return l->panel[panel].h > 0;
 }
-/* Scrolls the content of a narrow screen. Returns false if all of it is on the screen. */
+/*
+ * Scrolls the content of a narrow screen down by `rows`, or up if that is negative. Returns false,
+ * without scrolling, if all of it is on the screen or a view is open.
+ */
 bool scroll_by(struct ui *ui, int rows);
 /* Returns the rectangle of a panel without its title row. */
 struct rect panel_inside(const struct ui *ui, enum view_id panel);

@@ -40,7 +40,10 @@ bool fixes_work(struct ui *ui, bool are_shown, int ms);
 void requirements_release(struct ui *ui);
 /* Returns whether the finding is about this shard. */
 bool missed_by_shard(const struct missed *m, uint32_t shard);
-/* Returns whether the place overlaps a place whose failure violates the requirement. */
+/*
+ * Returns whether the place overlaps a place whose failure violates the requirement. A finding
+ * without places is near every place.
+ */
 bool missed_near(const struct ui *ui, const struct missed *m, place_id p);
 /* Returns whether the shard is known to miss any requirement. */
 bool requirements_missed_by_shard(const struct ui *ui, uint32_t shard);

@@ -22,7 +22,10 @@ struct state_report {
  * complete it in a child process.
  */
 void state_report_update(struct ui *ui);
-/* Continues an incomplete report. Returns whether there is more to do. */
+/*
+ * Continues an incomplete report. Returns whether there is more to do. Also returns false if
+ * must_wait() postpones the work, so check `is_complete` for the result.
+ */
 bool state_report_work(struct ui *ui, uint32_t budget);
 void state_report_release(struct ui *ui);
 /* Returns the word for the state of everything: "OUTAGE". */

@@ -44,6 +44,7 @@ void step_history_release(struct ui *ui);
 struct history_step *step_history_step(const struct ui *ui, uint32_t at);
 /* Returns the step that led to the current state. */
 uint32_t step_history_here(const struct ui *ui);
+/* Returns whether step `at` is the start, or on the branch that undo and redo follow. */
 bool step_history_is_on_line(const struct ui *ui, uint32_t at);
 /* Returns whether the step's result is still hidden in quiz mode. */
 bool step_history_is_hidden(const struct ui *ui, uint32_t at);

@@ -5,7 +5,10 @@
 #include "model/scenario.h"
 #include "ui/core/core_p.h"
 
-/* Takes a step and shows its result, or why its last refused action changed nothing. */
+/*
+ * Takes a step and shows its result, or why its last refused action changed nothing. A step that
+ * changes nothing isn't recorded, and one that the history already has here is redone.
+ */
 void actions_take(struct ui *ui, const struct step *step);
 /*
  * Kills or drains the selected places in one step. `verb` is an enum verb. Heals them if they are
@@ -18,8 +21,8 @@ void actions_toggle(struct ui *ui, int verb);
  */
 enum effect actions_would_toggle(const struct ui *ui, enum verb verb);
 /*
- * Heals the selected places. In the list of shards, heals all places that keep replicas of the
- * selected shard down.
+ * Heals the selected places. In the list of shards, or in a shard's details with no domain
+ * selected, heals up to 16 places that keep replicas of that shard down.
  */
 void actions_heal(struct ui *ui);
 void actions_repair(struct ui *ui); /* lets time pass */
@@ -30,13 +33,17 @@ void actions_repair(struct ui *ui); /* lets time pass */
 void actions_cut(struct ui *ui);
 /* Makes the selected places slow by 200 ms, or as fast as before if they are all slow. */
 void actions_slow(struct ui *ui);
-/* Forces the recovery of the selected shard. Asks first if data would be lost. */
+/*
+ * Forces the recovery of the selected shard, or in the grid of its whole service. Asks first if
+ * data would be lost. Says why if there is nothing to force.
+ */
 void actions_accept(struct ui *ui);
 /* Handles the user's answer to ui->question. */
 void actions_answer(struct ui *ui, bool yes);
 void actions_clear_question(struct ui *ui);
 /* Runs typed actions, see docs/concepts.md. */
 void actions_run_text(struct ui *ui, const char *text);
+/* Undoes the last edit or step, or says that there is none. */
 void actions_undo(struct ui *ui);
 void actions_redo(struct ui *ui);
 /* Goes to a step of the history on any branch. */

@@ -27,7 +27,10 @@ extern const struct view help_view, worst_view, sql_view, sessions_view, service
 void replicas_update(struct ui *ui);
 /* Writes the pane below the grid, once the selected step is known. */
 void replicas_write_pane(struct ui *ui);
-/* Returns the grid's pane with all problems and weak spots, for the details. */
+/*
+ * Returns the grid's pane with all problems and weak spots, for the details. It belongs to the
+ * grid, and is valid until the pane is written again.
+ */
 const struct pane *write_whole_grid_pane(struct ui *ui, int width);
 /* Adds the problems of the pane, for other views. */
 void write_problems(struct pane *p, const struct ui *ui);
@@ -182,7 +185,10 @@ void map_show_selected_shard(struct ui *ui);
 void map_show_service(struct ui *ui, uint32_t service);
 /* Counts the replicas of a service. Returns whether there is more to do. */
 bool replica_counts_work(struct ui *ui, uint32_t service, uint32_t *budget);
-/* Adds the number of replicas in a domain by role: "L2 V5 x". */
+/*
+ * Adds the number of replicas in a domain by role: "L2 V5 x". Adds an ellipsis until
+ * replica_counts_work() has finished.
+ */
 void sb_add_replica_counts(struct strbuf *sb, const struct ui *ui, domain_id d);
 /* Explains the letters for replicas that the shard or the service on the map has. */
 void put_replica_letters(const struct ui *ui, struct pen *p);
@@ -235,7 +241,7 @@ bool lesson_ask_next(struct ui *ui);
 void lesson_hint(struct ui *ui);
 /* Chooses the answer that was clicked, or asks about its service again (LINK_ANSWER). */
 void lesson_follow_link(struct ui *ui, unsigned link);
-/* Adds a digit to the number of votes for the selected answer. */
+/* Adds a digit to the number of votes for the selected answer. The number is capped at 999. */
 void lesson_type_votes(struct ui *ui, int digit);
 
 /* ---- presentation mode (lesson/presentation.c) ---- */
@@ -283,7 +289,8 @@ bool shards_are_skipped(const struct ui *ui);
 struct filter_term {
 	bool (*passes)(const struct ui *ui, const struct filter_term *t, uint32_t shard);
 	bool negated;
-	unsigned statuses, verdicts; /* a bit for each status and each data verdict that passes */
+	/* a shard matches if `statuses` has bit outcome.status, or `verdicts` has bit outcome.data */
+	unsigned statuses, verdicts;
 	VEC(place_id) places;
 	uint32_t number;
 	/* comparison with `number`; `equal` also means an exact match of `text` */
@@ -298,6 +305,7 @@ struct filter {
 };
 /* Replaces the filter with the terms in `text`. An unknown name sets f->error. */
 void filter_set(struct filter *f, const struct model *m, const char *text);
+/* Returns whether a shard matches all terms, and f->only if that is set. False with f->error. */
 bool filter_passes(const struct ui *ui, const struct filter *f, uint32_t shard);
 void filter_release(struct filter *f);
 /*
@@ -308,6 +316,7 @@ size_t filter_offer(struct completions *o, const struct model *m, const char *te
 /* Adds a term such as "in:dc-b/rack-1", with quotes if the name has a space. */
 void sb_add_term(struct strbuf *sb, const char *what, const char *name);
 enum shard_order { ORDER_WORST, ORDER_RPO, ORDER_RTO, ORDER_FILE, ORDERS_OF_SHARDS };
+/* Focuses the list of shards and sorts it, or says that there are too many to sort. */
 void shards_order_by(struct ui *ui, enum shard_order by);
 void shards_order_next(struct ui *ui);
 /* Return whether the order is up to date, and the shard at an index of it, worst first. */
@@ -336,7 +345,10 @@ struct extra_columns {
 struct extra_columns *shards_columns(struct ui *ui);
 /* Shows the next combination of columns. */
 void extra_columns_cycle(struct ui *ui);
-/* Shows the named columns; "none" or "" hides all. Reports unknown names. */
+/*
+ * Shows only the named columns, separated by spaces or commas; "none" or "" hides all. An unknown
+ * name is reported, and nothing changes.
+ */
 void extra_columns_show(struct ui *ui, const char *text);
 
 /* ---- the details panel: its state is in ui/view/details/details_p.h ---- */
@@ -440,8 +452,8 @@ const char *effects_next(unsigned shown);
 /* Draws the setting, unless it is ALL_EFFECTS. */
 void put_effects_setting(struct pen *p, unsigned shown);
 /*
- * Returns the next level that has places. After the last level follow shared domains, and with
- * `all` LEVEL_ALL.
+ * Returns the next (`by` 1) or previous (-1) level that has places, and wraps around. After the
+ * last level follow LEVEL_SHARED, and with `all` LEVEL_ALL.
  */
 unsigned next_level(const struct ui *ui, unsigned level, int by, bool all);
 
@@ -465,7 +477,10 @@ uint8_t ui_widest_level(const struct ui *ui);
 
 /* ---- sql: the result of :sql SELECT ... ---- */
 
-/* Starts a query for the current state. */
+/*
+ * Starts an SQL query about the current state in a child process, and stops a running one. `text`
+ * is copied. sql_view_update() collects the result.
+ */
 void sql_view_start(struct ui *ui, const char *text);
 bool sql_view_is_running(const struct ui *ui);
 /* Stops the running query. Returns false if there is none. */
@@ -482,7 +497,10 @@ bool sql_view_take_result(struct ui *ui);
  * before it.
  */
 void compare_selected(struct ui *ui);
-/* Moves both compared states to their previous (-1) or next step (1). */
+/*
+ * Moves both compared states to their previous (-1) or next step (1). A state that has no such step
+ * stays where it is.
+ */
 void compare_move(struct ui *ui, int by);
 /* Returns the first (0) or the second (1) of the two compared states. */
 const struct state *compare_state(const struct ui *ui, int side);
@@ -503,6 +521,7 @@ void timeline_drop(struct ui *ui);
 
 /* ---- saved sessions and scenarios ---- */
 
+/* Names the session in the journal, and shows the result. "" removes the name. */
 void session_set_name(struct ui *ui, const char *name);
 /* Starts the scenario with that name. "" opens the list. */
 void session_start_scenario(struct ui *ui, const char *name);

@@ -106,7 +106,7 @@ void list_put_rest(const struct list *l, struct grid *g, struct rect r);
 struct row_name { char *text; int cells; };
 /*
  * Shortens names that are too long, but keeps different names distinguishable. Removes a common
- * prefix first, then the middle.
+ * prefix first, then the middle. Frees and replaces each `text`, which must be on the heap.
  */
 void names_fit(struct row_name *names, size_t n, bool ascii);
 /* Draws a name, shortened if it is too long. */
@@ -159,7 +159,10 @@ void lines_append(struct lines *ls, const struct lines *more);
 /* Adds lines of at most `width` cells, wrapped at spaces. All but the first are indented. */
 void lines_wrap(struct lines *ls, place_id place, enum text_style style, int indent, int width,
                 const char *text);
-/* Continues the current line at column `from` and wraps into new lines. */
+/*
+ * Continues the current line at column `from` and wraps into new lines. Those begin at column
+ * `indent`. There must be a current line.
+ */
 void lines_wrap_on(struct lines *ls, enum text_style style, int from, int indent, int width,
                    const char *text);
 
@@ -227,7 +230,10 @@ void lines_add_document(struct lines *ls, struct document *doc, struct document_
 
 /* ---- small elements ---- */
 
-/* Formats a number in at most 5 cells: "12", "9999", "12k", "1.2M". Returns `out`. */
+/*
+ * Formats a number, rounded down: "12", "9999", "12k", "1.2M". That takes at most 5 cells below 100
+ * million. Returns `out`.
+ */
 char *short_number(uint32_t n, char out[16]);
 /* Draws optional, faint text, but only if all of it fits. */
 __attribute__((format(printf, 2, 3)))
@@ -238,6 +244,7 @@ void pen_put_clause(struct pen *p, int left, enum text_style style, const char *
 
 /* ---- names of keys ---- */
 
+/* Adds the name of a key as the screen shows it, such as "x" or "^R". */
 void sb_add_key(struct strbuf *sb, int32_t key);
 /* Adds the names of all keys that are not 0, separated by spaces. */
 void sb_add_keys(struct strbuf *sb, const int32_t *keys, size_t n);

@@ -16,7 +16,10 @@
 
 /* ---- play.c ---- */
 
-/* Returns the text with these moves, or "" if they can't be written. Valid until the next call. */
+/*
+ * Returns the text with these moves, or "" if they can't be written. Valid until the next call.
+ * Moves that would change an included file can't be written.
+ */
 const char *text_after_moves(const struct replica_move *moves, size_t n);
 
 /* Returns the last valid text, so that advice can try changes to it. */

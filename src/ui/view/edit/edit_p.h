@@ -33,17 +33,25 @@ void move_pick_up(struct ui *ui, int task);
 bool move_takes_command(struct ui *ui, const struct ui_command *c);
 /* Holds the first of the choices. A new replica starts in `column`, others in their own. */
 void move_hold_first(struct ui *ui, enum move_task task, uint32_t column);
-/* Chooses the column of a domain, and an option inside it. Returns false if it has none. */
+/*
+ * Chooses the column of a domain, and an option inside the domain. Returns false if there is no
+ * such option; the column is chosen anyway.
+ */
 bool move_aim_at(struct ui *ui, domain_id d);
 /* Shows which keys make and cancel the edit. */
 void move_say_how_to_end(struct ui *ui);
-/* A click while a replica is held chooses a column, and a second one drops it there. */
+/*
+ * Handles a click at screen column `x` while a replica is held. A click in the chosen grid column
+ * drops the replica, however that column was chosen. A click in another one chooses it, and a click
+ * outside the columns does nothing.
+ */
 void move_click(struct ui *ui, int x);
 /* Call it after any other click, which may begin a drag. */
 void move_press(struct ui *ui, int x, int y);
 /*
  * Follows a drag to screen column `x`. A release in another grid column drops the replica there;
- * any other release puts it back.
+ * any other release puts it back. Does nothing unless move_press() was on a replica, which is
+ * picked up once the pointer has moved far enough.
  */
 void move_drag(struct ui *ui, int x, bool is_released);
 /* Collects previews, and asks for missing ones. Returns whether there is more to do. */
@@ -77,7 +85,10 @@ void list_named_replicas(const struct ui *ui, enum move_task task, const struct 
                          edit_list *ret);
 /* Returns whether move_pick_up would find a replica to move. It is quick. */
 bool move_can_pick_up(const struct ui *ui);
-/* Lists the edits of the held replica that end in a column. Returns the index of the best one. */
+/*
+ * Replaces `ret` with the edits of the held replica that end in a column. Returns the index of the
+ * best one, or 0 if there are none. In an exercise, destinations aren't ranked.
+ */
 size_t list_edits_in_column(struct ui *ui, uint32_t column, edit_list *ret);
 
 /* Returns the best other machine for the held replica in any column, or NO_DOMAIN. */
@@ -91,6 +102,7 @@ const struct edit_preview *preview_of_edit(const struct ui *ui, const struct rep
 void previews_request(struct ui *ui, const edit_list *edits);
 /* Waits up to `wait_ms` for previews. Returns whether the query is still running. */
 bool previews_collect(struct ui *ui, int wait_ms);
+/* Ends the query, and frees all previews. */
 void previews_forget(struct ui *ui);
 
 /* ---- move_effects.c ---- */
@@ -115,12 +127,18 @@ void sb_add_write_latency(struct strbuf *sb, duration latency);
 
 /* ---- move_words.c: what to draw. All texts are sanitized ---- */
 
-/* Returns "MOVING", and adds "A replica of sessions, from a4 to c2." */
+/*
+ * Adds a sentence such as "A replica of sessions, from a4 to c2." Returns "MOVING", "ADDING" or
+ * "REMOVING".
+ */
 const char *sb_add_move_headline(struct strbuf *sb, const struct ui *ui);
 
 /* Returns the label of the row below the held replica: "drop here?". */
 const char *move_question(const struct ui *ui);
-/* Returns that row's verdict for a column: a word, or a sign if the word exceeds `cells`. */
+/*
+ * Returns that row's verdict for a column: a word, or a sign if the word exceeds `cells`. It is an
+ * ellipsis until the verdict is known, and "-" if the column has no edit.
+ */
 struct status_look move_verdict_text(const struct ui *ui, uint32_t column, int cells);
 /* Returns "There is no machine for it", which "here" or "in zone-a" follows. */
 const char *why_no_edit(const struct ui *ui);
@@ -143,6 +161,7 @@ const struct replica_columns *grid_columns(const struct ui *ui);
 struct column_range grid_shown_columns(const struct ui *ui);
 uint32_t grid_selected_column(const struct ui *ui);
 bool grid_is_row_selected(const struct ui *ui);
+/* Appends the shards of the selected row. Requires grid_is_row_selected(). */
 void grid_list_selected_shards(const struct ui *ui, selected_shards *ret);
 /* Puts the cursor into the row of a shard and the column of a domain, and scrolls there. */
 void grid_select_replica(struct ui *ui, uint32_t shard, domain_id d);

@@ -139,9 +139,12 @@ bool lesson_open(struct ui *ui);
  * the explorer.
  */
 void lesson_close(struct ui *ui);
-/* Changes the current guess to the next choice (1) or the previous one (-1). */
+/*
+ * Changes the current guess to the next choice (1) or the previous one (-1). Wraps around. Without
+ * a guess so far, takes the first choice.
+ */
 void lesson_change_answer(struct ui *ui, int by);
-/* Opens a quiz question about these steps, before they are taken. */
+/* Opens a quiz question about these steps, before they are taken. They are copied. */
 void lesson_predict_steps(struct ui *ui, const struct step *steps, size_t n);
 
 /* ---- quiz_lines.c ---- */
@@ -160,7 +163,10 @@ void write_reasons(struct ui *ui, struct lines *ls, int width, enum reasons_form
 
 /* ---- slide_text.c: without a slide, these are about the timeline ---- */
 
-/* Writes the text of the slide, and what comes after the last one. */
+/*
+ * Replaces `ls` with the text of the slide, and what comes after the last one. If `slide` is NULL,
+ * uses the current step's scenario text, or else its actions, or at the start an opening.
+ */
 void write_speech(const struct ui *ui, const struct lesson_step *slide, struct lines *ls,
                   int width);
 void put_slide_title(const struct ui *ui, const struct lesson_step *slide, struct pen *p);

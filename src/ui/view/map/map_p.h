@@ -24,6 +24,7 @@ int map_longest_name(const struct ui *ui, domain_id d);
 void sb_add_map_fullness(struct strbuf *sb, const struct ui *ui, place_id p);
 /* Returns whether the box of `d` contains further boxes, and not only nodes. */
 bool map_has_boxes(const struct ui *ui, domain_id d);
+/* Appends an item. The result is valid until the next one is added. */
 struct map_item *map_add_item(struct map *map, domain_id d, enum map_look look, struct rect r);
 /* Lays out the children as rows. If they don't all fit, "+N" counts the hidden ones. */
 void map_place_rows(struct ui *ui, struct rect r);
@@ -98,7 +99,8 @@ void put_only_children(const struct ui *ui, struct pen *p, place_id place);
 const char *mark_sign(const struct ui *ui, place_id p);
 /*
  * Adds "CUT OFF", or "CUT FROM west" if the partition is between two domains and there is room. It
- * can also be a partition of an only child, which shares the box.
+ * can also be a partition of an only child, which shares the box. `sb` must be empty. Adds nothing
+ * for a place that is only cut off with its parent.
  */
 void sb_add_partition(struct strbuf *sb, const struct map_item *item, const struct tile *s,
                       const struct ui *ui);
@@ -120,6 +122,7 @@ bool shows_replicas(const struct ui *ui);
 bool uses_replica_letters(const struct ui *ui);
 /*
  * Adds the roles of the shown shard's replicas in the domain, such as "leader, replica" or "L, R".
+ * If the map shows a whole service, adds its counts by role.
  */
 void sb_add_replicas(const struct ui *ui, struct strbuf *sb, domain_id d);
 /* Adds the replicas of the shard on the map that are on the box itself, not on a machine inside. */

@@ -282,7 +282,10 @@ void put_line_label(const struct ui *ui, struct grid *g, const struct shown_line
  */
 enum text_style add_verdict(struct strbuf *sb, const struct ui *ui, const struct shown_line *line,
                             enum verdict_column column, int cells);
-/* Like add_verdict(), for what the forecast `f` would do to the line. */
+/*
+ * Like add_verdict(), for what the forecast `f` would do to the line. Adds an ellipsis if `f` is
+ * NULL.
+ */
 enum text_style add_future_of_line(struct strbuf *sb, const struct ui *ui,
                                    const struct shown_line *line, const struct cached_forecast *f,
                                    int cells);
@@ -300,7 +303,10 @@ const char *add_selected_step(struct strbuf *sb, const struct ui *ui, int cells)
 /* Return the requests for the failure of a place, and for the selected step with its answer. */
 struct forecast_request request_for_place(const struct ui *ui, place_id p);
 struct forecast_request request_for_selection(const struct ui *ui);
-/* Return the forecast, or NULL if it isn't known yet or there is nothing that could fail. */
+/*
+ * Return the forecast, or NULL if it isn't known yet, if there is nothing that could fail, or in
+ * quiz mode.
+ */
 const struct cached_forecast *forecast_of_place(const struct ui *ui, place_id p);
 const struct cached_forecast *forecast_of_selection(const struct ui *ui);
 
@@ -361,6 +367,7 @@ extern const char *const replica_state_words[REPLICA_STATES], *const strain_sign
 
 /* Returns the domain that a band has above a column, or NO_DOMAIN. */
 domain_id header_above(const struct ui *ui, int band, uint32_t column);
+/* Adds the name in a header. NO_DOMAIN is "elsewhere", or "rest" in shorter forms. */
 void add_header_name(struct strbuf *sb, const struct ui *ui, domain_id d, enum header_form form);
 int header_width(const struct ui *ui, domain_id d, enum header_form form);
 void put_headers(const struct ui *ui, struct grid *g);
@@ -387,7 +394,10 @@ static inline bool shows_matrix(const struct ui *ui)
 
 /* ---- shared_row.c ---- */
 
-/* A picture names shared domains only when one is selected or has failed, to give nothing away. */
+/*
+ * Returns whether the grid has a row of shared domains. A picture has it only when one is selected
+ * or has failed, to give nothing away; any other grid, whenever the model has some.
+ */
 bool shows_shared_row(const struct ui *ui);
 void put_shared_row(const struct ui *ui, struct grid *g);
 /* Lists the shared domains that are on the screen. */
@@ -419,7 +429,10 @@ void lay_out_grid(struct ui *ui, struct rect r);
 
 /* ---- grid_pane.c ---- */
 
-/* Writes the facts about the selection. `is_whole`: also all problems and weak spots. */
+/*
+ * Writes the facts about the selection. `is_whole`: also all problems and weak spots. Replaces the
+ * text of the grid's pane. While a replica is held, it is about the move instead.
+ */
 void write_grid_pane(struct ui *ui, int width, bool is_whole);
 
 /* ---- grid_cursor.c ---- */
@@ -429,7 +442,9 @@ void settle_cursor(struct ui *ui, bool lines_are_new);
 void select_header(struct ui *ui, domain_id d);
 /* Selects the line of a shard, even if it is folded away. */
 void select_line_of_shard(struct ui *ui, uint32_t shard);
+/* Moves the cursor down by `by` rows, or up if that is negative. */
 void move_grid_cursor(struct ui *ui, long by);
+/* Moves the cursor right (1) or left (-1). */
 void move_grid_cursor_aside(struct ui *ui, int by);
 /* Selects what is at this cell of the screen. Returns false if there is nothing. */
 bool click_grid(struct ui *ui, int x, int y);
@@ -440,11 +455,19 @@ bool click_grid(struct ui *ui, int x, int y);
 void fit_level(struct ui *ui);
 /* Returns the level of the columns after a zoom into the selected header, or 0 if there is none. */
 uint8_t level_inside(const struct ui *ui);
+/* Shows `zoom` with the cursor on `selected`, and remembers the current zoom for zoom_out(). */
 void zoom_in(struct ui *ui, struct zoom zoom, place_id selected);
 /* Goes back to the previous zoom. Returns false if the grid isn't zoomed. */
 bool zoom_out(struct ui *ui);
+/*
+ * Shows the next smaller (`deeper`) or larger domains as columns. If the zoom has no larger ones,
+ * zooms out. Says so if nothing can change.
+ */
 void change_level(struct ui *ui, bool deeper);
-/* Zooms into the domains around a place that has no header, as far as is needed to give it one. */
+/*
+ * Selects a place, and pins the cursor there. Zooms out and in as far as is needed to give it a
+ * header.
+ */
 void go_to_place(struct ui *ui, place_id p);
 
 /* ---- held_replica.c ---- */
