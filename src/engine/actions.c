@@ -28,8 +28,7 @@ static bool has_stopped_replicas(const struct state *s)
 	return false;
 }
 
-/* Returns whether a `heal` of the place starts a stopped replica. */
-static bool starts_replicas(const struct state *s, place_id p)
+bool state_has_stopped_in(const struct state *s, place_id p)
 {
 	if (place_is_apart(s->model, p) || !has_stopped_replicas(s))
 		return false;
@@ -49,8 +48,9 @@ static enum effect predict_mark(const struct state *s, const struct action *a)
 {
 	enum mark mark = s->mark[a->place];
 
-	if (a->verb == VERB_HEAL || a->verb == VERB_REPLACE)
-		return mark == MARK_NONE && !starts_replicas(s, a->place) ? EFFECT_NO_MARK : EFFECT_DONE;
+	if (a->verb == VERB_HEAL)
+		return mark != MARK_NONE || state_has_stopped_in(s, a->place) ? EFFECT_DONE
+		                                                              : EFFECT_NO_MARK;
 	if (a->verb == VERB_KILL)
 		return mark == MARK_KILLED ? EFFECT_ALREADY : EFFECT_DONE;
 	if (place_is_apart(s->model, a->place))
@@ -185,6 +185,14 @@ static enum effect predict_heal(const struct state *s, const struct action *a)
 	return slow || heals_more(s, a->place) ? EFFECT_DONE : EFFECT_NO_MARK;
 }
 
+/* A network has no disks, so replacing it only brings it back. */
+static enum effect predict_replace(const struct state *s, const struct action *a)
+{
+	if (place_is_apart(s->model, a->place) && s->mark[a->place] == MARK_NONE)
+		return EFFECT_NO_MARK;
+	return EFFECT_DONE;
+}
+
 static enum effect predict_cut(const struct state *s, const struct action *a)
 {
 	bool is_cut = find_cut(s, a->place, a->other) < s->cuts.len, joins = a->verb == VERB_JOIN;
@@ -258,8 +266,6 @@ static enum effect do_heal(struct state *s, struct step_record *r, const struct 
 	place_id from = a->place == NO_PLACE ? 0 : a->place;
 	place_id to = a->place == NO_PLACE ? nplaces : a->place + 1;
 
-	if (a->verb == VERB_REPLACE)
-		marks_add_event(s, a->place, REPLICA_REPLACED);
 	end_slow_marks(s, r, a->place);
 	if (!heals_more(s, a->place))
 		return EFFECT_DONE;
@@ -278,6 +284,15 @@ static enum effect do_heal(struct state *s, struct step_record *r, const struct 
 		change_mark(s, r, p, MARK_NONE);
 	}
 	return EFFECT_DONE;
+}
+
+/* What still runs in the place is killed first, without a chance to hand over its writes. */
+static enum effect do_replace(struct state *s, struct step_record *r, const struct action *a)
+{
+	if (s->mark[a->place] == MARK_NONE)
+		change_mark(s, r, a->place, MARK_KILLED);
+	marks_add_event(s, a->place, REPLICA_REPLACED);
+	return do_heal(s, r, a);
 }
 
 static enum effect do_slow(struct state *s, struct step_record *r, const struct action *a)
@@ -345,7 +360,7 @@ static const struct verb_row {
 	enum effect (*act)(struct state *s, struct step_record *r, const struct action *a);
 } verb_rows[VERBS] = {
 	[VERB_KILL] = {predict_mark, do_mark},          [VERB_DRAIN] = {predict_mark, do_mark},
-	[VERB_HEAL] = {predict_heal, do_heal},          [VERB_REPLACE] = {predict_mark, do_heal},
+	[VERB_HEAL] = {predict_heal, do_heal},          [VERB_REPLACE] = {predict_replace, do_replace},
 	[VERB_RESTORE] = {predict_command, do_command}, [VERB_CUT] = {predict_cut, do_cut},
 	[VERB_ISOLATE] = {predict_cut, do_cut},         [VERB_JOIN] = {predict_cut, do_join},
 	[VERB_ACCEPT] = {predict_command, do_command},  [VERB_ADD] = {predict_command, do_change},

@@ -11,6 +11,7 @@
 #include "explorer/save_edits_p.h"
 #include "output/log/file_changes.h"
 #include "output/words/phrases.h"
+#include "session/old_replace.h"
 #include "session/session_recorder.h"
 #include "session/undone_branches.h"
 #include "sql/journal/saved_file.h"
@@ -22,8 +23,8 @@ static bool plan_saved_steps(struct explorer_model *w, const struct saved_sessio
 
 	for (size_t i = 0; i < e->nsteps; i++)
 		if (!e->steps[i].undone &&
-		    !actions_parse_step(w->subject.model, e->steps[i].actions, &w->subject.arena,
-		                        &w->subject.steps, &problem)) {
+		    !actions_parse_step(w->subject.model, saved_step_to_replay(&e->steps[i]),
+		                        &w->subject.arena, &w->subject.steps, &problem)) {
 			sb_addf(why, "can't apply step %zu: %s", i + 1, problem);
 			return false;
 		}
@@ -119,6 +120,7 @@ bool open_saved_session(struct explorer_session *s, struct explorer_model **mode
 	if (!apply_first_edits(model, &edits, why))
 		return false;
 	w = *model;
+	old_replace_translate_session(&e, w->subject.model, &arena);
 	if (!plan_saved_steps(w, &e, why))
 		return false;
 	explorer_model_begin(s, w, w->subject.steps.len ? w->subject.steps.len - 1 : 0);

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "model/model.h"
+#include "session/old_replace.h"
 #include "session/session_recorder.h"
 
 /*
@@ -27,6 +28,8 @@ struct tree_builder {
 	size_t taken;
 	size_t work;             /* remaining work, in simulated steps */
 	struct ui *ui;
+	bool translates;         /* see session/old_replace.h */
+	struct arena *arena;     /* of the steps */
 };
 
 static void spend(struct tree_builder *b, size_t work)
@@ -55,13 +58,23 @@ static void go_to(struct tree_builder *b, size_t depth)
 		state_step(b->state, &b->steps.at[b->path.at[b->taken]], NULL);
 }
 
+/* Returns what a saved step means after `depth` steps of the path. */
+static struct step step_at_depth(struct tree_builder *b, uint32_t step, size_t depth)
+{
+	if (!b->translates)
+		return b->steps.at[step];
+	go_to(b, depth);
+	return old_replace_translate(b->state, &b->steps.at[step], b->arena);
+}
+
 /* Returns whether the step has its recorded outcome when it is taken after `depth` steps. */
 static bool fits(struct tree_builder *b, uint32_t step, size_t depth)
 {
 	const struct saved_outcome *recorded = &b->e->steps[step].outcome;
+	const struct step meant = step_at_depth(b, step, depth);
 
 	go_to(b, depth);
-	state_step(b->state, &b->steps.at[step], NULL);
+	state_step(b->state, &meant, NULL);
 	spend(b, 1);
 	struct saved_outcome o = session_outcome_to_keep(b->state);
 	undo(b);
@@ -96,8 +109,9 @@ static void add_branch(struct tree_builder *b)
 void undone_branches_add(struct ui *ui, struct engine *engine, const struct saved_session *e)
 {
 	const struct model *m = engine_model(engine);
-	struct tree_builder b = {.e = e, .ui = ui, .work = MAX_WORK / (m->nshards + 1)};
 	CLEANUP(arena_release) struct arena arena = {0};
+	struct tree_builder b = {.e = e, .ui = ui, .work = MAX_WORK / (m->nshards + 1),
+	                         .translates = old_replace_occurs_in(e), .arena = &arena};
 	bool ok = e->about.nundone && e->nsteps <= MAX_STEPS;
 	const char *why;
 
@@ -114,6 +128,7 @@ void undone_branches_add(struct ui *ui, struct engine *engine, const struct save
 				go_to(&b, b.taken < depth ? b.taken : depth);
 				b.path.len = depth;
 			}
+			b.steps.at[i] = step_at_depth(&b, i, depth);
 			vec_push(&b.path, i);
 		}
 		add_branch(&b);

@@ -144,6 +144,12 @@ static bool brings_back(const struct model *m, const struct snapshot *w, const s
 	return marked || ((a->place == NO_PLACE || !is_network(m, a->place)) && contains_stopped(m, w, a->place));
 }
 
+/* A place that is neither killed nor drained is killed before it is replaced. A network has nothing to wipe. */
+static bool replaces_running(const struct model *m, const struct snapshot *w, const struct action *a)
+{
+	return a->verb == VERB_REPLACE && w->marks[a->place] == UNMARKED && !is_network(m, a->place);
+}
+
 /*
  * Applies an action to the marks. A kill replaces a drain, but not the reverse. `heal D` removes
  * only the mark of D, and `heal` removes all marks.
@@ -160,9 +166,7 @@ static void mark(const struct model *m, struct snapshot *w, const struct action 
 			w->marks[a->place] = DRAINED;
 		break;
 	case VERB_REPLACE:
-		/* replacing a place changes nothing if it has no mark and no stopped replica */
-		if (w->marks[a->place] != UNMARKED || contains_stopped(m, w, a->place))
-			empty_disks(m, w, a->place);
+		empty_disks(m, w, a->place);
 		w->marks[a->place] = UNMARKED;
 		break;
 	case VERB_HEAL:
@@ -331,6 +335,10 @@ static struct work work_begin(const struct model *m, const struct step *step, ui
 	for (uint32_t i = 0; step && i < step->nactions; i++) {
 		uint32_t partitions = count_partitions(m, w), cuts = w->ncuts;
 
+		if (replaces_running(m, w, &step->actions[i])) {
+			w->marks[step->actions[i].place] = KILLED;
+			killed[step->actions[i].place] = true;
+		}
 		w->healed |= brings_back(m, w, &step->actions[i]);
 		mark(m, w, &step->actions[i]);
 		change_cuts(w, &step->actions[i]);

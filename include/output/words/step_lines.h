@@ -13,8 +13,8 @@
 const char *document_name_of_step(struct document *doc, const struct step *step);
 
 /*
- * Says why actions had no effect. `effects` is from state_step(). `s` is the state after the step.
- * Also explains a `heal` or `replace` whose domain stays down.
+ * Says why actions had no effect, and which healed or replaced domains stay down. `s` is the state
+ * after the step, and `effects` is from state_step().
  */
 void document_add_idle_actions(struct document *doc, const struct state *s, const struct step *step,
                                const enum effect *effects);

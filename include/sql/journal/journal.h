@@ -136,7 +136,14 @@ struct saved_step {
 	int64_t at; /* when it was taken, in ms since 1970 */
 	bool undone;
 	struct saved_outcome outcome;
+	const char *translated; /* NULL, or what `actions` meant: see session/old_replace.h */
 };
+
+/* Returns the actions that repeat a saved step. */
+static inline const char *saved_step_to_replay(const struct saved_step *step)
+{
+	return step->translated ? step->translated : step->actions;
+}
 
 struct session_info {
 	int64_t id, began, last; /* last: time of the last step, or `began` if there are none */
@@ -178,6 +185,7 @@ struct saved_session {
 	const char *tried;        /* the edits of the placement, see recording_edits; or NULL */
 	struct saved_step *steps;
 	size_t nsteps;
+	bool has_old_replace; /* saved before version 8, when `replace` spared running machines */
 };
 enum journal_found { JOURNAL_FOUND, JOURNAL_NO_SUCH, JOURNAL_UNREAD };
 /* Reads a whole session. JOURNAL_UNREAD means an error: see journal_why. */

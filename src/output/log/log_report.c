@@ -88,7 +88,7 @@ static void add_actions(struct strbuf *sb, const struct saved_session *e)
 	sb_add(sb, e->tried ? e->tried : "");
 	for (size_t i = 0; i < e->nsteps; i++)
 		if (!e->steps[i].undone)
-			sb_addf(sb, "%s%s", n++ ? " then " : "", e->steps[i].actions);
+			sb_addf(sb, "%s%s", n++ ? " then " : "", saved_step_to_replay(&e->steps[i]));
 }
 
 static bool mentions_as_found(const struct saved_session *e)
@@ -252,7 +252,7 @@ void sb_add_scenario(struct strbuf *sb, const struct saved_session *e)
 		if (e->steps[i].undone)
 			continue;
 		sb_add(sb, "    - ");
-		sb_add_yaml(sb, e->steps[i].actions);
+		sb_add_yaml(sb, saved_step_to_replay(&e->steps[i]));
 		sb_addc(sb, '\n');
 	}
 }

@@ -14,6 +14,9 @@ struct played_steps {
 	struct document form; /* about the current step, with what earlier ones have left */
 	enum health worst;    /* after any earlier step */
 	size_t ntaken;
+	/* the user's actions in the steps that `form` is about, and those without an effect */
+	uint32_t nactions, nidle;
+	const struct action *last_idle;
 };
 
 static void played_steps_release(struct played_steps *p)
@@ -23,6 +26,18 @@ static void played_steps_release(struct played_steps *p)
 }
 
 /* ---- a step ---- */
+
+static void count_idle_actions(struct played_steps *p, const struct step *step,
+                               const enum effect *effects)
+{
+	p->nactions += step->nactions;
+	for (uint32_t i = 0; i < step->nactions; i++) {
+		if (effects[i] == EFFECT_DONE)
+			continue;
+		p->nidle++;
+		p->last_idle = &step->actions[i];
+	}
+}
 
 /* Takes the next step. Earlier steps only report actions that did nothing, and repairs. */
 static void take_step(struct played_steps *p)
@@ -35,6 +50,8 @@ static void take_step(struct played_steps *p)
 	state_step(p->state, step, effects);
 	doc->model = engine_model(state_engine(p->state));
 	document_add_idle_actions(doc, p->state, step, effects);
+	if (p->ntaken > p->q->nfound)
+		count_idle_actions(p, step, effects);
 	document_add_repairs(doc, p->state);
 	if (is_shown)
 		document_add_delays(doc, p->state);
@@ -77,19 +94,35 @@ static const char *name_question(struct played_steps *p)
 	return document_name_of_step(&p->form, &p->q->steps[p->ntaken - 1]);
 }
 
+/* Returns "'heal a'" or "2 actions". */
+static const char *name_idle_actions(struct played_steps *p)
+{
+	struct document *doc = &p->form;
+
+	if (p->nidle > 1)
+		return document_text(doc, "%u actions", p->nidle);
+	return document_text(doc, "'%s'", TEXT(&doc->arena, sb_add_action, doc->model, p->last_idle));
+}
+
 /* An unknown that decides the result comes first, unless the result is bad even as stated. */
 static void set_headline(struct played_steps *p, const struct outcome_table *t, bool is_uncertain)
 {
 	struct document *doc = &p->form;
 	const struct health_term *term = &health_terms[t->worst];
 	const bool has_recovered = t->worst < HEALTH_PAUSE && p->worst >= HEALTH_PAUSE;
+	const enum tone tone = term->tone == TONE_PLAIN ? TONE_STRONG : term->tone;
+	const char *idle =
+		p->nidle ? document_text(doc, " %s had no effect.", name_idle_actions(p)) : "";
 
 	if (is_uncertain && t->worst < HEALTH_LOST_WRITES)
-		document_headline(doc, "unknown", TONE_WARNING, "can't tell what happens %s.", name_question(p));
+		document_headline(doc, "unknown", TONE_WARNING, "can't tell what happens %s.%s",
+		                  name_question(p), idle);
+	else if (p->nidle && p->nidle == p->nactions && !health_is_problem(t->worst))
+		document_headline(doc, "no effect", TONE_WARNING, "%s changed nothing, and %s.",
+		                  name_idle_actions(p), count_of(doc, t));
 	else
-		document_headline(doc, has_recovered ? "recovered" : term->verdict,
-		                  term->tone == TONE_PLAIN ? TONE_STRONG : term->tone, "%s, %s.",
-		                  name_question(p), count_of(doc, t));
+		document_headline(doc, has_recovered ? "recovered" : term->verdict, tone, "%s, %s.%s",
+		                  name_question(p), count_of(doc, t), idle);
 }
 
 /* ---- steps before the last ---- */
@@ -116,6 +149,7 @@ static void report_earlier_step(FILE *out, struct played_steps *p)
 		document_print(out, &p->form, p->q->look);
 		fputc('\n', out);
 		document_release(&p->form);
+		p->nactions = p->nidle = 0;
 	} else {
 		add_earlier_step(p, &t);
 	}

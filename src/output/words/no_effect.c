@@ -151,20 +151,14 @@ bool sb_add_still_down(struct strbuf *sb, const struct state *s, const struct ac
 	return around != NO_PLACE;
 }
 
-static void add_why_not_replaced(struct strbuf *sb, const struct state *s, const struct action *a)
-{
-	if (!sb_add_still_down(sb, s, a))
-		sb_add(sb, "it was not killed or drained itself");
-}
-
 void sb_add_effect_why(struct strbuf *sb, const struct state *s, const struct action *a,
                        enum effect effect)
 {
 	struct action actions[MAX_REPLACED + 1];
 	struct step step = {actions, 0};
 
-	if (effect == EFFECT_NO_MARK && a->verb == VERB_REPLACE && a->place != NO_PLACE)
-		add_why_not_replaced(sb, s, a);
+	if (effect == EFFECT_NO_MARK && a->verb == VERB_REPLACE)
+		sb_add(sb, effect_why(EFFECT_NO_DRAIN));
 	else if (effect == EFFECT_NO_MARK)
 		add_why_not_healed(sb, s, a->place);
 	else

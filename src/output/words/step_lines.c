@@ -23,6 +23,7 @@ const char *document_name_of_step(struct document *doc, const struct step *step)
 		[VERB_KILL] = {"if %s fails", "if %s fail"},
 		[VERB_DRAIN] = {"if %s is drained", "if %s are drained"},
 		[VERB_HEAL] = {"if %s comes back", "if %s come back"},
+		[VERB_REPLACE] = {"if %s is wiped", "if %s are wiped"},
 		[VERB_ISOLATE] = {"if %s is isolated", "if %s are isolated"},
 		[VERB_SLOW] = {"if %s is slow", "if %s are slow"},
 	};
@@ -50,12 +51,14 @@ void document_add_idle_actions(struct document *doc, const struct state *s, cons
 {
 	for (uint32_t i = 0; i < step->nactions; i++) {
 		CLEANUP(sb_release) struct strbuf action = {0}, why = {0};
+		const bool is_done = effects[i] == EFFECT_DONE;
 
-		if (effects[i] != EFFECT_DONE)
+		if (!is_done)
 			sb_add_effect_why(&why, s, &step->actions[i], effects[i]);
 		else if (!sb_add_still_down(&why, s, &step->actions[i]))
 			continue;
 		sb_add_action(&action, engine_model(state_engine(s)), &step->actions[i]);
-		document_line(doc, LABEL_NO_EFFECT, "'%s': %s", sb_text(&action), sb_text(&why));
+		document_line(doc, is_done ? LABEL_STAYS_DOWN : LABEL_NO_EFFECT, "'%s': %s",
+		              sb_text(&action), sb_text(&why));
 	}
 }

@@ -168,7 +168,7 @@ static enum journal_found read_session(struct journal *j, int64_t id, struct are
                                        struct saved_session *ret)
 {
 	DB_STATEMENT st = db_query(
-		j->db, "SELECT " ABOUT ", c.text "
+		j->db, "SELECT " ABOUT ", c.text, e.replace_wipes "
 		       "FROM explorations e JOIN contents c ON c.id = e.content WHERE e.id = ?1", "%jd", id);
 
 	*ret = (struct saved_session){0};
@@ -176,6 +176,7 @@ static enum journal_found read_session(struct journal *j, int64_t id, struct are
 		return journal_rows_end(j, st, a) ? JOURNAL_NO_SUCH : JOURNAL_UNREAD;
 	ret->about = read_about(st, a);
 	ret->text = read_content(st, ABOUT_COLUMNS, a, &ret->len);
+	ret->has_old_replace = !sqlite3_column_int64(st, ABOUT_COLUMNS + 1);
 	bool ok = read_inclusions(j, a, ret) && read_load(j, a, ret) && read_moves(j, a, ret) &&
 	          read_steps(j, a, ret);
 	return ok ? JOURNAL_FOUND : JOURNAL_UNREAD;

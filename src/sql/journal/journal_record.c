@@ -152,8 +152,8 @@ static bool write_edits(struct recording *r, int64_t id)
 static int64_t insert_session(struct recording *r)
 {
 	DB_STATEMENT st = db_prepare(
-		r->j->db, "INSERT INTO explorations(file, path, content, began, last, token) "
-		          "VALUES(?1, ?2, ?3, ?4, ?4, ?5)");
+		r->j->db, "INSERT INTO explorations(file, path, content, began, last, token, replace_wipes) "
+		          "VALUES(?1, ?2, ?3, ?4, ?4, ?5, 1)");
 	int64_t content = journal_add_content(r->j, r->file.hash, r->file.text, r->file.len);
 
 	if (!content ||

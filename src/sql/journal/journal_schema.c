@@ -101,7 +101,11 @@ static const char causes[] = "ALTER TABLE findings ADD COLUMN requirement TEXT;"
 							 "  service TEXT NOT NULL, text TEXT NOT NULL);"
 							 "CREATE INDEX settings_by_check ON settings(checked);";
 
+/* In sessions from older versions, `replace` left running machines alone. */
+static const char wiping_replace[] =
+	"ALTER TABLE explorations ADD COLUMN replace_wipes INTEGER NOT NULL DEFAULT 0;";
+
 const char *const journal_schema[] = {
-	sessions, checks, tokens, inclusions, member_actions, loads_and_moves, causes,
+	sessions, checks, tokens, inclusions, member_actions, loads_and_moves, causes, wiping_replace,
 };
 const int journal_version = COUNT_OF(journal_schema);
