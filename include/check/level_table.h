@@ -3,7 +3,7 @@
  *
  *	If one fails  rack          az
  *	etcd          pauses 2 s    ✕ DOWN
- *	└ pg          loses 30 s    ✕ WAITS
+ *	└ pg          LOST 30 s     ✕ WAITS
  *	kafka         pauses 9 s    ✓ pauses 9 s
  *
  *	CLEANUP(level_table_release) struct level_table t;
@@ -69,19 +69,38 @@ bool level_is_marked_in_row(const struct level_table *t, const struct level_row 
 
 /* ---- level_words.c ---- */
 
-#define LEVEL_TABLE_TITLE "If one fails"
+/* What a cell says, without its mark: "DOWN" and "may lose 24 h". It has at least one phrase. */
+struct level_phrases {
+	struct level_phrase {
+		const char *text;
+		place_id place; /* the failure that it is about, or NO_PLACE */
+	} at[HARM_PARTS + 1];
+	size_t len;
+};
 
-/* From longest to shortest: "loses 30 s, pauses 40 s", "loses 30 s", and times without "pauses". */
-enum level_form { LEVEL_FORM_FULL, LEVEL_FORM_WORST, LEVEL_FORM_SHORT, LEVEL_FORMS };
+/* The short form has "WAITS" and "SOME FAIL". Losses and pauses are the same in both. */
+enum level_form { LEVEL_FORM_FULL, LEVEL_FORM_SHORT };
 
-/* Adds the words of a cell, without its mark. */
-void sb_add_level_cell(struct strbuf *sb, const struct level_table *t, const struct level_row *row,
-                       unsigned column, enum level_form form);
-/* Returns the symbol for a mark, one screen cell wide. It is blank for LEVEL_UNMARKED. */
+/* Returns the phrases of a cell. Their texts belong to the document. */
+struct level_phrases level_cell_phrases(struct document *doc, const struct level_row *row,
+                                        unsigned column, enum level_form form);
+/* Returns the same as one text, with commas. */
+const char *level_cell_text(struct document *doc, const struct level_row *row, unsigned column,
+                            enum level_form form);
+/* Returns the sign for a mark. It is one character wide, and blank for LEVEL_UNMARKED. */
 const char *level_mark_text(enum level_mark mark, bool is_ascii);
 /* Returns the tone of the cell's mark. An unmarked cell is faint unless requests or data suffer. */
 enum tone level_cell_tone(const struct level_cell *cell);
-/* Adds the table to a document, in the longest form that fits into `width` cells. */
+/* Returns the flags of the losses that the cells of a row name. */
+shard_flags level_row_losses(const struct level_table *t, const struct level_row *row);
+
+/* ---- level_layout.c ---- */
+
+/*
+ * Adds the table to a document that has `width` columns of text for it. Every phrase is shown at
+ * any width: a cell continues on further lines, and if the levels still don't fit side by side,
+ * each service gets a row for each distinct result.
+ */
 void level_table_describe(struct document *doc, const struct level_table *t, int width,
                           bool is_ascii);
 

@@ -5,7 +5,7 @@
 #ifndef ENGINE_HEALTH_H
 #define ENGINE_HEALTH_H
 
-#include "engine/shard_flags.h"
+#include "engine/missing_data.h"
 
 /* From best to worst. "Results" in docs/concepts.md defines each level. */
 enum health {
@@ -81,6 +81,7 @@ struct summary {
 	uint32_t lost_for_good; /* how many of data[DATA_LOST] are lost permanently */
 	uint8_t worst;       /* enum status */
 	duration rpo, rto;   /* the largest of any shard; DURATION_NONE if unbounded */
+	struct missing_data missing; /* the worst of any shard */
 	/*
 	 * The number of shards with each health, as people see it. The total of all services leaves out
 	 * hidden parts (service_is_part), whose lost redundancy counts for their owner.

@@ -43,6 +43,9 @@ typedef uint32_t shard_flags;
 #define LOSS_FLAGS \
 	((shard_flags)(SHARD_WRITES_AT_RISK | SHARD_WRITES_LOST | SHARD_DATA_OFFLINE | \
 	               SHARD_DATA_LOST))
+/* The losses that stay if everything comes back, and those that this undoes. */
+#define PERMANENT_LOSS_FLAGS ((shard_flags)(SHARD_WRITES_LOST | SHARD_DATA_LOST))
+#define PENDING_LOSS_FLAGS (LOSS_FLAGS & ~PERMANENT_LOSS_FLAGS)
 #define DATA_FLAGS (LOSS_FLAGS | SHARD_CONFLICTS)
 /* Nobody notices these until something else fails. */
 #define RESERVE_FLAGS ((shard_flags)(SHARD_REPLICA_SHORT | SHARD_NO_SPARE))

@@ -309,8 +309,11 @@ void identify_failures(const struct check *c, struct finding_text *w);
  */
 void add_failure_reason(struct strbuf *sb, const struct check *c, const struct finding_text *w,
                         const struct shard_why *why, enum target target);
-/* Returns what a shard does with this verdict, as a predicate: "loses recent writes". */
-const char *loss_words(enum data_verdict data);
+/*
+ * Returns a loss as a predicate, in the arena of the findings: "may lose 1 s of writes". If nothing
+ * is missing, the finding is about a leader that may have moved, and the shard "can lose writes".
+ */
+const char *loss_words(const struct check *c, struct missing_data missing);
 
 /* ---- root_cause.c ---- */
 

@@ -148,7 +148,7 @@ static bool is_clearly_worse(const struct level_harm *read, const struct level_h
 {
 	if (health_is_outage(stated->requests))
 		return false;
-	return read->requests > stated->requests || (read->data && !stated->data);
+	return read->requests > stated->requests || (read->missing.flags && !stated->missing.flags);
 }
 
 static void mark_unknown(const struct interpreted_analysis *under, void *context)

@@ -1,12 +1,13 @@
 /* reasons - says in one line why the failures of a finding stop a shard or lose its data */
 #include "check/check_p.h"
 #include "output/words/reason_words.h"
+#include "output/words/vocabulary.h"
 
-const char *loss_words(enum data_verdict data)
+const char *loss_words(const struct check *c, struct missing_data missing)
 {
-	if (data == DATA_LOST)
-		return "loses its data";
-	return data == DATA_BACKUP ? "loses all but its backup" : "loses recent writes";
+	if (!(missing.flags & LOSS_FLAGS))
+		return "can lose writes";
+	return TEXT(&c->diags->arena, sb_add_loss_predicate, missing);
 }
 
 void add_failure_reason(struct strbuf *sb, const struct check *c, const struct finding_text *w,

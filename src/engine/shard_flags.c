@@ -60,19 +60,28 @@ static shard_flags flags_of_split(const struct outcome *o)
 	return o->data == DATA_SAFE ? SHARD_SPLIT | SHARD_CONFLICTS : SHARD_SPLIT;
 }
 
+/* Returns the one flag for all that is missing. */
 static shard_flags flags_of_loss(const struct outcome *o)
 {
 	if (o->data == DATA_SAFE)
 		return 0;
 	if (o->data == DATA_LOST)
 		return o->lost_for_good ? SHARD_DATA_LOST : SHARD_DATA_OFFLINE;
-	return o->final_data == o->data ? SHARD_WRITES_LOST : SHARD_WRITES_AT_RISK;
+	if (o->final_data == o->data && duration_max(o->final_rpo, o->rpo) == o->final_rpo)
+		return SHARD_WRITES_LOST;
+	return SHARD_WRITES_AT_RISK;
+}
+
+/* Some writes can be lost already while more is at risk or offline. */
+static shard_flags flags_of_lost_part(const struct outcome *o)
+{
+	return o->final_data != DATA_SAFE && !o->lost_for_good ? SHARD_WRITES_LOST : 0;
 }
 
 shard_flags shard_flags_of(const struct outcome *o)
 {
 	return flags_of_reserves(o) | flags_of_writes(o) | flags_of_reads(o) |
-	       flags_of_split(o) | flags_of_loss(o);
+	       flags_of_split(o) | flags_of_loss(o) | flags_of_lost_part(o);
 }
 
 shard_flags shard_flags_of_pause(const struct outcome *o, duration accepted)

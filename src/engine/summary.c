@@ -17,6 +17,7 @@ static void summary_add(struct summary *sum, const struct outcome *o, uint32_t s
 	sum->by_health[health_of_shard(o)] += shards;
 	sum->stopped += outcome_is_running(o) ? 0 : shards;
 	sum->flags |= shard_flags_of(o);
+	missing_data_merge(&sum->missing, missing_data_of(o));
 	sum->rpo = duration_max(sum->rpo, o->rpo);
 	sum->rto = duration_max(sum->rto, o->rto);
 }

@@ -32,6 +32,8 @@ struct revival {
 	uint32_t n;
 	uint32_t unsafe; /* shards that run again, but have lost writes or data */
 	uint32_t first_unsafe; /* the first such shard, if there is one */
+	/* what that shard still misses; nothing if it only does if its leader had moved */
+	struct missing_data first_missing;
 };
 
 struct revivals {

@@ -4,15 +4,19 @@
 
 #include "analysis/analysis.h"
 
-/* Each member is the worst of all these failures, so they can come from different ones. */
+/* The kinds of harm, in the order in which they are shown. */
+enum harm_part { PART_REQUESTS, PART_PERMANENT_LOSS, PART_PENDING_LOSS, PART_PAUSE, HARM_PARTS };
+
+/* Each part is the worst of all single failures at a level, so they can be from different ones. */
 struct level_harm {
 	enum health requests; /* HEALTH_RUNNING unless requests fail */
-	enum health data;
-	uint32_t waits_for; /* for HEALTH_WAITS: the dependency */
-	duration pause;     /* the longest pause among shards that accept writes afterward */
-	duration rpo;
-	place_id place;     /* the first of the worst failures; NO_PLACE if none does harm */
-	bool is_incomplete; /* some failures weren't tried, so it may be worse */
+	uint32_t waits_for;   /* for HEALTH_WAITS: the dependency */
+	struct missing_data missing;
+	duration pause;       /* of shards that accept writes afterward */
+	duration rpo;         /* the largest, whether or not the loss is permanent */
+	/* the first failure that causes each part; NO_PLACE if it is absent, or needs no failure */
+	place_id places[HARM_PARTS];
+	bool is_incomplete;   /* some failures weren't tried, so it may be worse */
 };
 
 /* What the calls for one analysis share. All but `a` starts as zeros. */

@@ -20,7 +20,8 @@ struct service_health {
 	shard_flags flags;          /* the flags of all shards together */
 	uint32_t waits_for;         /* for HEALTH_WAITS: the dependency */
 	duration pause;             /* the pause in the last step, however short */
-	duration rpo, slower;       /* the span of writes at risk, and the time added to a write */
+	duration slower;            /* the time added to a write */
+	struct missing_data missing;
 };
 
 /* Returns the health of shards with the same flags, without its times. */

@@ -15,6 +15,7 @@
 
 #include "analysis/analysis.h"
 #include "analysis/load/load.h"
+#include "analysis/whatif/loss_groups.h"
 
 #define WORST_MAX_SIZE 8 /* domains in a set */
 
@@ -78,6 +79,8 @@ struct affected_services {
 	broken_services stopped;     /* lose writes or reads */
 	broken_services unsafe;      /* have data at risk */
 	broken_services partial;     /* stop serving some clients */
+	/* the shards of `unsafe`. A group without flags only misses data if its leaders had moved. */
+	loss_groups losses;
 	struct forecast_total total; /* counted in shards; only what BY_BROKEN_SHARDS compares */
 };
 typedef VEC(struct affected_services) affected_services_list;

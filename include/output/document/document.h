@@ -44,6 +44,7 @@ enum document_label {
 	LABEL_BEHIND,       /* members that are up, but haven't caught up */
 	LABEL_NO_EFFECT,    /* an action that changed nothing */
 	LABEL_SIDES,        /* the sides of a partition */
+	LABEL_DATA,         /* missing data that no row shows */
 	LABEL_GONE,         /* data that has no copy left */
 	LABEL_STAYS_DOWN,
 	LABEL_MISSED, /* requirements */

@@ -32,9 +32,10 @@ static inline const char *health_word(enum health c)
 
 /* The values in words such as "pauses 9 s". A duration of 0 or DURATION_NONE is left out. */
 struct health_details {
-	duration pause, rpo, slower;
+	duration pause, slower;
 	duration pause_limit; /* as in struct document */
 	uint32_t waits_for;   /* for HEALTH_WAITS: the dependency */
+	struct missing_data missing; /* the amounts for lost writes, and for those at risk */
 };
 
 /* Adds "no spare", "pauses 9 s", "WAITS FOR vault" or "DATA OFFLINE". */
@@ -43,10 +44,27 @@ void sb_add_health(struct strbuf *sb, const struct model *m, enum health c,
 /* Like sb_add_health(), for what would happen: "stale reads", "waits for vault". */
 void sb_add_future_health(struct strbuf *sb, const struct model *m, enum health c,
                           const struct health_details *details);
+
+/* Whether a text is about the present, or a forecast in the explorer. */
+enum mood { MOOD_IS, MOOD_WOULD };
+
 /*
- * Adds a result of health_of_data() below the heading Data: "safe", "may lose 1 s", "OFFLINE".
+ * The words for missing data: the worst that is permanent, then the worst that can be undone. Safe
+ * data has none.
  */
-void sb_add_data_health(struct strbuf *sb, enum health c, duration rpo);
+struct data_words { enum health at[2]; size_t len; };
+struct data_words data_words_of(struct missing_data missing);
+/* Adds these words with their amounts: "DATA OFFLINE", "LOST 1 s, may lose 24 h". */
+void sb_add_missing_data(struct strbuf *sb, struct missing_data missing, enum mood mood);
+/* The same below the heading Data: "safe", "may lose 1 s", "OFFLINE". */
+void sb_add_data_health(struct strbuf *sb, struct missing_data missing);
+/* The same after the name of a service: "loses 1 s of writes", "has its data offline". */
+void sb_add_loss_predicate(struct strbuf *sb, struct missing_data missing);
+
+static inline enum tone tone_of_missing_data(struct missing_data missing)
+{
+	return health_terms[health_of(missing.flags)].tone;
+}
 
 /* Adds "vault", or "its masters" for a service that the loader has added for another one. */
 void sb_add_needed_service(struct strbuf *sb, const struct model *m, uint32_t service);
@@ -59,7 +77,6 @@ struct service_count {
 	uint32_t of; /* all services, if the headline says so; otherwise 0 */
 };
 
-enum mood { MOOD_IS, MOOD_WOULD }; /* "stops", or "would stop" */
 /*
  * Adds "2 of 5 services stop", "billing would stop" or "all 3 services have no spare". With any
  * outage but a split brain and lost data, a service "stops".

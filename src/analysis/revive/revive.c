@@ -188,6 +188,8 @@ static uint32_t follow(struct revival_search *x, const uint32_t *order, bool rev
 		before = running > before ? running : before;
 	}
 	r->first_unsafe = find_first_unsafe(x);
+	if (r->first_unsafe != NO_SHARD)
+		r->first_missing = missing_data_of(state_outcome(x->s, r->first_unsafe));
 	sweep_undo(&x->sweep);
 	return before;
 }

@@ -15,7 +15,8 @@
 /* In the unit of cost_of_simulation(): for all services together, and for any further one. */
 enum { SIMULATION_ALLOWANCE = 200000, CHEAP_SIMULATION = 2000 };
 
-static const struct level_harm no_harm = {.waits_for = NO_SERVICE, .place = NO_PLACE};
+static const struct level_harm no_harm = {
+	.waits_for = NO_SERVICE, .places = {NO_PLACE, NO_PLACE, NO_PLACE, NO_PLACE}};
 
 static void add_requests(struct level_harm *harm, enum health c, uint32_t waits_for)
 {
@@ -32,22 +33,35 @@ static void add_outcome(struct level_harm *harm, const struct outcome *o, uint32
 	if (waits_for != NO_SERVICE)
 		flags |= SHARD_WAITS;
 	add_requests(harm, health_of_requests(flags), waits_for);
-	harm->data = health_worse(harm->data, health_of_data(flags));
+	missing_data_merge(&harm->missing, missing_data_of(o));
 	harm->rpo = duration_max(harm->rpo, o->rpo);
 	if (availability_serves(o->writes))
 		harm->pause = duration_max(harm->pause, o->rto);
 }
 
-/* Returns whether the last failure has added to the worst kind of harm so far. */
-static bool has_grown(const struct level_harm *before, const struct level_harm *now)
+/* Returns whether the worst loss among the flags `kind`, or its amount, has changed. */
+static bool has_loss_grown(struct missing_data before, struct missing_data now, shard_flags kind)
 {
-	if (now->data == HEALTH_DATA_LOST)
-		return before->data != now->data;
-	if (now->requests)
-		return before->requests != now->requests;
-	if (now->data)
-		return before->data != now->data || before->rpo != now->rpo;
-	return before->pause != now->pause;
+	const enum health worst = health_of(now.flags & kind);
+
+	if (worst != health_of(before.flags & kind))
+		return true;
+	if (worst == HEALTH_LOST_WRITES)
+		return now.lost != before.lost;
+	return worst == HEALTH_MAY_LOSE_WRITES && now.at_risk != before.at_risk;
+}
+
+/* Records a failure as the cause of the parts that it has made worse. */
+static void blame_place(const struct level_harm *before, struct level_harm *now, place_id p)
+{
+	if (before->requests != now->requests)
+		now->places[PART_REQUESTS] = p;
+	if (has_loss_grown(before->missing, now->missing, PERMANENT_LOSS_FLAGS))
+		now->places[PART_PERMANENT_LOSS] = p;
+	if (has_loss_grown(before->missing, now->missing, ~PERMANENT_LOSS_FLAGS))
+		now->places[PART_PENDING_LOSS] = p;
+	if (before->pause != now->pause)
+		now->places[PART_PAUSE] = p;
 }
 
 /* ---- by placement class ---- */
@@ -79,8 +93,7 @@ static void try_on_class(struct analysis *a, const struct placement_class *f, ui
 		add_unit_faults(&units.all[i], GONE_DOWN | GONE_LOST, &failed);
 		o = outcome_after_changes(a->engine, f->start, &failed, LIMITS_AS_BEFORE);
 		add_outcome(ret, &o, NO_SERVICE);
-		if (has_grown(&before, ret))
-			ret->place = place_of_unit(a, f->first_shard, level, &units.all[i]);
+		blame_place(&before, ret, place_of_unit(a, f->first_shard, level, &units.all[i]));
 	}
 }
 
@@ -115,16 +128,16 @@ static void add_harm_of_needs(struct analysis *a, uint32_t service, uint8_t leve
 	if (stop.found) {
 		add_requests(ret, stop.needed == NO_SERVICE ? HEALTH_DOWN : HEALTH_WAITS,
 		             stop.needed);
-		if (has_grown(&before, ret) && stop.nfailed)
-			ret->place = *stop.failed;
+		if (stop.nfailed)
+			blame_place(&before, ret, *stop.failed);
 		return;
 	}
 	const bool knows_pause = find_passed_pause(a, service, requirement, &arena, &pause,
 	                                           &is_undecided);
 
 	ret->pause = duration_max(ret->pause, pause.time);
-	if (has_grown(&before, ret) && pause.by.nfailed)
-		ret->place = *pause.by.failed;
+	if (pause.by.nfailed)
+		blame_place(&before, ret, *pause.by.failed);
 	ret->is_incomplete = stop.undecided || is_undecided || !knows_pause;
 }
 
@@ -182,8 +195,7 @@ static size_t try_failure(struct sweep *sweep, const struct service *sv, place_i
 	ARRAY_EACH(shard, affected, n)
 		if (*shard >= sv->first_shard && *shard < sv->first_shard + sv->nshards)
 			add_shard(ret, s, sv, *shard, &seen);
-	if (has_grown(&before, ret))
-		ret->place = p;
+	blame_place(&before, ret, p);
 	return n;
 }
 

@@ -118,7 +118,7 @@ static struct service_health describe_shard(const struct point_in_time *at, uint
 	struct service_health c = service_health_of_equal_shards(flags, 1);
 
 	c.waits_for = waits_for;
-	c.rpo = o.rpo;
+	c.missing = missing_data_of(&o);
 	if (flags & SHARD_SLOW)
 		c.slower = at->slower[service].longer;
 	return c;

@@ -43,7 +43,7 @@ void service_health_merge(struct service_health *sum, const struct service_healt
 	sum->stopped += part->stopped;
 	sum->flags |= part->flags;
 	sum->pause = duration_max(sum->pause, part->pause);
-	sum->rpo = duration_max(sum->rpo, part->rpo);
+	missing_data_merge(&sum->missing, part->missing);
 	sum->slower = MAX(sum->slower, part->slower);
 }
 
@@ -54,6 +54,7 @@ struct service_health service_health_of_requests(const struct service_health *c)
 	requests.worst = c->requests;
 	requests.nworst = c->nrequests;
 	requests.data = HEALTH_RUNNING;
+	requests.missing = (struct missing_data){0};
 	return requests;
 }
 
@@ -167,7 +168,7 @@ static struct service_health find_health(const struct state *s, uint32_t service
 	ret.nshards = sum.shards;
 	ret.stopped = sum.stopped;
 	ret.data = health_of_data(sum.flags);
-	ret.rpo = sum.rpo;
+	ret.missing = sum.missing;
 	ret.requests = ret.worst == ret.data ? health_of_requests(sum.flags) : ret.worst;
 	if (health_is_outage(ret.worst))
 		return ret;

@@ -205,7 +205,7 @@ uint64_t snapshot_hash(const struct shard_snapshot *now)
 		o->writes == AVAILABLE_NO ? o->rto_parts >> RTO_OPERATOR & 1 : 0,
 		q->unit, q->margin, q->up, q->needed, q->of, q->standbys, q->level, q->for_reads,
 		now->waits_for, now->limited_by, now->flags,
-		now->side_is_guessed, o->incomplete, o->stopped_by_shard,
+		now->side_is_guessed, o->incomplete, o->stopped_by_shard, (uint64_t)o->final_rpo,
 	};
 
 	return hash_bytes(parts, sizeof(parts));

@@ -48,6 +48,8 @@ static void find_impact(struct analysis *a, struct sweep *sweep, uint32_t size,
 		if (rankings & 1u << TARGET_DATA) {
 			is_unsafe[class->service] = true;
 			ret->total.count[IMPACT_UNSAFE]++;
+			loss_groups_add(&ret->losses, missing_data_of(state_outcome(s, *shard)), class->service,
+			                1);
 		}
 		if (rankings & 1u << RANKED_BY_CLIENTS) {
 			is_partial[class->service] = true;
@@ -55,6 +57,7 @@ static void find_impact(struct analysis *a, struct sweep *sweep, uint32_t size,
 		}
 	}
 	sweep_spend(sweep, n + m->nservices + STEP_WORK);
+	loss_groups_sort(&ret->losses);
 	list_root_causes_first(m, is_stopped, &ret->stopped);
 	list_root_causes_first(m, is_unsafe, &ret->unsafe);
 	list_root_causes_first(m, is_partial, &ret->partial);
@@ -100,7 +103,9 @@ void worst_list_affected_services(struct analysis *a, uint8_t level, const struc
 
 void affected_services_release(affected_services_list *all)
 {
-	VEC_EACH(d, all)
+	VEC_EACH(d, all) {
 		free_all(d->stopped.at, d->unsafe.at, d->partial.at);
+		loss_groups_release(&d->losses);
+	}
 	vec_free(all);
 }

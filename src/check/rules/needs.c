@@ -76,10 +76,10 @@ static void report_need(const struct check *c, const struct survive_requirement 
 	set_need_failures(c, f, &w);
 	identify_need(c, requirement, target, f, &w);
 	find_root_causes(c, &w, target, &causes);
-	uint8_t data = DATA_SAFE;
+	struct missing_data missing = {0};
 	VEC_EACH(cause, &causes)
-		data = MAX(data, cause->why.outcome.data);
-	const char *harm = target == TARGET_DATA ? loss_words(data) : "stops";
+		missing_data_merge(&missing, missing_data_of(&cause->why.outcome));
+	const char *harm = target == TARGET_DATA ? loss_words(c, missing) : "stops";
 	sb_add_phrase(&w.message, c->m, "'{name %u}' %s if %s", c->sv->name, harm, sb_text(&w.when));
 	set_result(c, survive_item(c, requirement), REQUIREMENT_MISSED, "%s with %s", harm,
 	           sb_text(&w.names));

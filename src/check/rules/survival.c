@@ -101,11 +101,13 @@ static void describe_loss(const struct check *c, uint32_t shard, struct finding_
 	struct shard_why why = {0};
 
 	evaluate_why(c->engine, shard, counterexample_transition(c->a, shard, w), &why);
+	const char *harm = loss_words(c, missing_data_of(&why.outcome));
+
 	if (why.outcome.data != why.outcome.data_if_moved) {
 		why.outcome.data = why.step_data = why.outcome.data_if_moved;
 		sb_add(&ret->further_why, "the leader may have moved there");
 	}
-	describe_failure(c, shard, w, loss_words(why.outcome.data), ret);
+	describe_failure(c, shard, w, harm, ret);
 	add_failure_reason(&ret->why, c, ret, &why, TARGET_DATA);
 	struct fault *fault = set_fault(c, ret, AILMENT_LOSS, requirement_of(c));
 	fault->limit = LIMIT_MAY_LOSE;
@@ -232,7 +234,7 @@ static const char *explain_broken(const struct check *c, uint32_t shard, struct 
 	}
 	why_data(&ret->why, &why);
 	identify_loss(c, ret, why.outcome.data);
-	return loss_words(why.outcome.data);
+	return loss_words(c, missing_data_of(&why.outcome));
 }
 
 static void describe_healthy(const struct check *c, uint32_t shard, struct finding_text *ret)

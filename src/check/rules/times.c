@@ -2,6 +2,7 @@
 #include "base/messages.h"
 #include "check/check_p.h"
 #include "output/words/phrases.h"
+#include "output/words/vocabulary.h"
 #include "output/words/why_words.h"
 
 /* ---- RPO and RTO ---- */
@@ -87,12 +88,16 @@ static void identify_time(const struct check *c, const struct time_finding *t, u
 }
 
 /* Appends what a shard does, as a predicate: "pauses 30 s". */
-static void add_time_harm(struct strbuf *sb, const struct model *m, bool rpo, duration seen)
+static void add_time_harm(struct strbuf *sb, const struct model *m, bool rpo, duration seen,
+                          const struct outcome *o)
 {
-	if (seen == DURATION_NONE)
+	/* another amount than that of the outcome is for a leader that may have moved */
+	if (rpo && seen == o->rpo)
+		sb_add_loss_predicate(sb, missing_data_of(o));
+	else if (seen == DURATION_NONE)
 		sb_add(sb, rpo ? "can lose any amount of writes" : "stays down");
 	else
-		sb_add_phrase(sb, m, rpo ? "may lose {exact %jd} of writes" : "pauses {about %jd}", seen);
+		sb_add_phrase(sb, m, rpo ? "can lose {exact %jd} of writes" : "pauses {about %jd}", seen);
 }
 
 static const struct survive_requirement *widest_requirement(const struct service *sv)
@@ -135,6 +140,8 @@ static void explain_time(const struct check *c, const struct time_finding *t, ui
 	if (seen == DURATION_NONE && missing)
 		sb_add(&ret->hint, missing);
 	set_time_fault(c, t, seen, o, ret);
+	if (seen == DURATION_NONE && t->rpo)
+		sb_add(&ret->further_why, "the loss has no bound");
 	if (seen == DURATION_NONE)
 		return;
 	if (!t->rpo)
@@ -150,7 +157,7 @@ static void describe_too_long(const struct check *c, const struct time_finding *
 	CLEANUP(sb_release) struct strbuf harm = {0};
 
 	ret->requirement = t->rpo ? "rpo" : "rto";
-	add_time_harm(&harm, c->m, t->rpo, seen);
+	add_time_harm(&harm, c->m, t->rpo, seen, o);
 	sb_add_phrase(&ret->message, c->m, "'{shard %u}' %s if %s", shard, sb_text(&harm),
 	              sb_text(&ret->when));
 	set_result(c, time_item(c, t->rpo), REQUIREMENT_MISSED, "%s with %s", sb_text(&harm),

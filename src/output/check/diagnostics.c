@@ -396,7 +396,7 @@ static void add_services_taken_along(struct printer *p, const struct finding_ent
 	} lines[] = {
 		{AILMENT_OUTAGE, "also stops"},
 		{AILMENT_PAUSE, "also pauses"},
-		{AILMENT_LOSS, "also loses data"},
+		{AILMENT_LOSS, "also misses data"},
 	};
 	const uint32_t own = (*entry->findings.at)->fault->service;
 

@@ -12,6 +12,7 @@ const char *const document_labels[DOCUMENT_LABELS] = {
 	[LABEL_BEHIND] = "behind",
 	[LABEL_NO_EFFECT] = "no effect",
 	[LABEL_SIDES] = "sides",
+	[LABEL_DATA] = "data",
 	[LABEL_GONE] = "gone",
 	[LABEL_STAYS_DOWN] = "stays down",
 	[LABEL_MISSED] = "missed",

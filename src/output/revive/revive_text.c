@@ -1,9 +1,11 @@
 /* revive_text - what to bring back, and in which order */
 #include "output/revive/revive_text.h"
 
+#include "output/words/loss_lines.h"
 #include "output/words/phrases.h"
 #include "output/words/shard_counts.h"
 #include "output/words/unknown_lines.h"
+#include "output/words/vocabulary.h"
 
 #define SETS_SHOWN 5u
 #define NAMES_SHOWN 6u
@@ -51,6 +53,19 @@ static void add_returning(struct strbuf *sb, const struct model *m, const struct
 		sb_add_phrase(sb, m, "the link from {place %u} to {place %u}", step->place, step->other);
 }
 
+/* Returns what is still missing after a set is back: "db loses 1 s of writes". */
+static const char *name_remaining_loss(struct document *doc, const struct revival *r)
+{
+	const char *loss = "can lose writes";
+
+	if (r->first_missing.flags)
+		loss = TEXT(&doc->arena, sb_add_loss_predicate, r->first_missing);
+	if (r->unsafe == 1)
+		return document_text(doc, "{shard %u} %s", r->first_unsafe, loss);
+	return document_text(doc, "{shard %u} %s, and {count %u|more misses|more miss} data",
+	                     r->first_unsafe, loss, r->unsafe - 1);
+}
+
 /* The starts by hand are the same for all sets, so the line leaves them out. */
 static void add_other_set(struct document *doc, const struct revival *r,
                           const struct revival *first)
@@ -66,9 +81,8 @@ static void add_other_set(struct document *doc, const struct revival *r,
 		add_returning(&names, doc->model, &r->parts[i].action);
 	}
 	if (r->unsafe > first->unsafe)
-		document_line(doc, LABEL_INSTEAD, "bring back %s, but %s may lose writes", sb_text(&names),
-		              r->unsafe == 1 ? document_text(doc, "{whose %u}", r->first_unsafe)
-		                             : document_count_shards(doc, r->unsafe));
+		document_line(doc, LABEL_INSTEAD, "bring back %s, but %s", sb_text(&names),
+		              name_remaining_loss(doc, r));
 	else
 		document_line(doc, LABEL_INSTEAD, "bring back %s", sb_text(&names));
 }
@@ -119,12 +133,8 @@ static void add_recovery(struct document *doc, const struct state *s, const stru
 		document_headline(doc, "recoverable", TONE_WARNING, "%s can run again, in {count %u} [step|steps].",
 		                  document_count_shards(doc, r->nshards), first->n);
 	add_steps(doc, first);
-	if (first->unsafe == 1)
-		document_line(doc, LABEL_RISK, "{shard %u} may have lost recent writes",
-		              first->first_unsafe);
-	else if (first->unsafe)
-		document_line(doc, LABEL_RISK, "{shard %u} and %u more may have lost recent writes",
-		              first->first_unsafe, first->unsafe - 1);
+	if (first->unsafe)
+		document_line(doc, LABEL_RISK, "even then, %s", name_remaining_loss(doc, first));
 	add_other_sets(doc, r);
 	add_waiting(doc, s, r);
 	if (!r->smallest)
@@ -142,6 +152,11 @@ static bool loses_writes(const struct recovery_plan *plan)
 void revive_describe(struct document *doc, const struct state *s, const struct revivals *r,
                      const struct recovery_plan *plan)
 {
+	CLEANUP(loss_groups_release) loss_groups losses = {0};
+
+	loss_groups_of_state(s, &losses);
+	const shard_flags missing = loss_groups_flags(&losses);
+
 	if (r->all.len)
 		add_recovery(doc, s, r);
 	else if (r->stay_down && plan->steps.len)
@@ -152,9 +167,15 @@ void revive_describe(struct document *doc, const struct state *s, const struct r
 		document_headline(doc, "not recoverable", TONE_BAD,
 		                  "%s won't run even if everything is back.",
 		                  document_count_shards(doc, r->stay_down));
+	else if (missing & PENDING_LOSS_FLAGS)
+		document_headline(doc, health_terms[HEALTH_MAY_LOSE_WRITES].verdict, TONE_WARNING,
+		                  "every service runs, but writes are missing.");
 	else
 		document_headline(doc, "nothing to bring back", TONE_STRONG, "every service runs.");
 	if (revive_brings_anything_back(r) && !r->stay_down && !r->all.at->unsafe && loses_writes(plan))
-		document_line(doc, LABEL_FIRST, "wait for this if you can, because it loses nothing");
+		document_line(doc, LABEL_FIRST, "wait for this if you can, because it loses %s",
+		              missing & PERMANENT_LOSS_FLAGS ? "nothing more" : "nothing");
+	document_add_loss_groups(doc, &losses);
+	document_add_loss_condition(doc, missing, s);
 	document_add_guesses(doc);
 }

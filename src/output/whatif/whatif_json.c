@@ -109,6 +109,7 @@ void json_outcome(struct json *j, const struct state *s, uint32_t shard)
 	if (o->split)
 		json_sides(j, s, shard);
 	add_explanation(&why, s, shard);
+	json_add(j, "permanent_loss: !%d", missing_data_is_permanent(missing_data_of(o)));
 	json_add(j, "rpo_s: seconds %jd, rto_s: seconds %jd, why: %s", o->rpo, o->rto, sb_text(&why));
 }
 
@@ -174,7 +175,8 @@ void json_state_summary(struct json *j, const struct state *s)
 		json_open_object(j, "data");
 		for (int d = 0; d < DATA_VERDICTS; d++)
 			json_int(j, data_names[d], sum.data[d]);
-		json_add(j, "}, rpo_s: seconds %jd, rto_s: seconds %jd", sum.rpo, sum.rto);
+		json_add(j, "}, permanent_loss: !%d, rpo_s: seconds %jd, rto_s: seconds %jd",
+		         missing_data_is_permanent(sum.missing), sum.rpo, sum.rto);
 		if (slower)
 			json_slower(j, m, i, &slower[i]);
 		json_close(j);

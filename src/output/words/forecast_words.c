@@ -94,13 +94,15 @@ static bool add_shard_counts(struct strbuf *sb, const struct model *m,
                              const struct forecast_total *total, bool has_times, int cells)
 {
 	const uint32_t *n = total->count;
+	/* several shards can have different amounts */
+	const duration at_risk = n[IMPACT_UNSAFE] == 1 ? total->rpo : 0;
 	const struct shard_count counts[] = {
 		{n[IMPACT_DATA_LOST], "loses its data", .many = "lose their data"},
 		{n[IMPACT_NO_DATA] - n[IMPACT_DATA_LOST], "has data offline", .many = "have data offline"},
 		{n[IMPACT_SPLIT], "has a split brain", .many = "have a split brain"},
 		{n[IMPACT_STOP_WITH_DATA], "stops", .many = "stop"},
 		{n[IMPACT_WRITES_LOST], "loses writes", .many = "lose writes"},
-		{n[IMPACT_WRITES_AT_RISK], "may lose", "may lose", total->rpo, " writes"},
+		{n[IMPACT_WRITES_AT_RISK], "may lose", "may lose", at_risk, " writes"},
 		{n[IMPACT_SOME_REQUESTS], "fails some requests", .many = "fail some requests"},
 		{n[IMPACT_PAUSE], "pauses", "pause", .time = rough_time(m, total->pause)},
 	};
@@ -144,7 +146,8 @@ static void add_word(struct strbuf *sb, const struct model *m, const struct serv
                      enum health c, enum mood mood)
 {
 	const struct health_details details = {
-		.pause = of->pause, .rpo = of->rpo, .slower = of->slower, .waits_for = of->waits_for};
+		.pause = of->pause, .missing = of->missing, .slower = of->slower,
+		.waits_for = of->waits_for};
 
 	if (mood == MOOD_IS)
 		sb_add_health(sb, m, c, &details);
@@ -192,15 +195,17 @@ void sb_add_service_extent(struct strbuf *sb, const struct model *m, uint32_t se
                            const struct service_health *c, enum mood mood, int cells,
                            bool follows_badge)
 {
+	const struct data_words data = data_words_of(c->missing);
 	struct fitted_list list = {sb, cells, follows_badge};
 
 	add_shards_with_worst(&list, &m->services[service], c);
+	VEC_EACH(word, &data)
+		if (health_is_problem(c->data) && *word != c->worst)
+			add_further_word(&list, m, c, *word, mood);
 	if (c->worst >= HEALTH_DATA_OFFLINE)
 		return;
 	if (health_is_problem(c->requests) && c->requests != c->worst)
 		add_further_word(&list, m, c, c->requests, mood);
-	if (health_is_problem(c->data) && c->data != c->worst)
-		add_further_word(&list, m, c, c->data, mood);
 	if (c->pause && c->requests != HEALTH_PAUSE && !health_is_outage(c->worst))
 		add_further_word(&list, m, c, HEALTH_PAUSE, mood);
 }

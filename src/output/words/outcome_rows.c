@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "output/words/loss_lines.h"
 #include "output/words/phrases.h"
 #include "output/words/quorum_words.h"
 #include "output/words/unit_words.h"
@@ -318,6 +319,20 @@ static void add_folds(struct document *doc, const outcome_line_list *lines, cons
 	}
 }
 
+/* A fold has only one word, so the data that its lines miss is named below the table. */
+static void add_folded_losses(struct document *doc, const bool *is_shown,
+                              const struct outcome_table *t)
+{
+	CLEANUP(loss_groups_release) loss_groups groups = {0};
+
+	VEC_EACH(line, &t->lines)
+		if (!is_shown[line - t->lines.at] && line->flags & LOSS_FLAGS)
+			loss_groups_add(&groups, missing_data_of(&line->now->outcome), line->service,
+			                line->nshards);
+	loss_groups_sort(&groups);
+	document_add_loss_groups(doc, &groups);
+}
+
 /* ---- the table ---- */
 
 /* An owner stands above its quorum, even if only that is affected. */
@@ -387,4 +402,6 @@ void document_add_outcome_rows(struct document *doc, const struct outcome_table 
 		is_shown[row->line - t->lines.at] = true;
 	}
 	add_folds(doc, &all, is_shown, t);
+	add_folded_losses(doc, is_shown, t);
+	document_add_loss_condition_of(doc, t);
 }

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "output/words/loss_lines.h"
 #include "output/words/outcome_text.h"
 #include "output/words/quorum_words.h"
 #include "output/words/vocabulary.h"
@@ -259,6 +260,7 @@ void document_add_problems(struct document *doc, const struct outcome_table *t,
 	CLEANUP(free_pointer) bool *is_linked = add_chains(doc, t, arrow);
 
 	add_problem_rows(doc, t, ways, is_linked);
+	document_add_loss_condition_of(doc, t);
 	document_add_sides(doc, t);
 	document_add_causes(doc, t, DETAIL_DECISIVE);
 	document_add_pauses(doc, t, DETAIL_DECISIVE);
@@ -273,13 +275,13 @@ static void add_future_cell(struct document *doc, const struct outcome_line *lin
 	CLEANUP(sb_release) struct strbuf text = {0};
 
 	sb_add_future_health(&text, doc->model, c, &(struct health_details){
-		.pause = line->pause, .rpo = line->now->outcome.rpo, .slower = line->slower,
-		.waits_for = line->now->waits_for});
+		.pause = line->pause, .slower = line->slower, .waits_for = line->now->waits_for});
 	document_cell(doc, health_terms[c].tone, "%s", sb_text(&text));
 }
 
 static void add_future_row(struct document *doc, const struct outcome_line *line)
 {
+	const struct missing_data missing = missing_data_of(&line->now->outcome);
 	CLEANUP(sb_release) struct strbuf quorum = {0};
 
 	sb_add_quorum(&quorum, doc->model, line->now, line->sides, WORDING_FULL);
@@ -288,7 +290,8 @@ static void add_future_row(struct document *doc, const struct outcome_line *line
 	document_cell(doc, TONE_PLAIN, "%s", sb_text(&quorum));
 	add_future_cell(doc, line, health_of_requests(line->flags));
 	if (line->flags & DATA_FLAGS)
-		add_future_cell(doc, line, health_of_data(line->flags));
+		document_cell(doc, tone_of_missing_data(missing), "%s",
+		              TEXT(&doc->arena, sb_add_missing_data, missing, MOOD_WOULD));
 }
 
 void document_add_future_problems(struct document *doc, const struct outcome_table *t,
@@ -312,6 +315,7 @@ void document_add_future_problems(struct document *doc, const struct outcome_tab
 		if ((nwaiting <= FEW_WAITING || !only_waits(*line, is_linked)) &&
 		    doc->rows.len < MAX_PROBLEMS)
 			add_future_row(doc, *line);
+	document_add_loss_condition_of(doc, &part);
 	document_add_causes(doc, &part, DETAIL_DECISIVE);
 	drop_hint_at_option(doc);
 }

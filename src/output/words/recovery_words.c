@@ -28,7 +28,7 @@ void sb_add_recovery_loss(struct strbuf *sb, struct recovery_loss loss)
 void sb_add_cost(struct strbuf *sb, struct recovery_loss loss)
 {
 	if (loss.extent == LOSES_MAYBE) {
-		sb_add(sb, "may lose recent writes");
+		sb_add(sb, "can lose recent writes");
 		return;
 	}
 	sb_add(sb, "loses ");

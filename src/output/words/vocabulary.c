@@ -39,7 +39,7 @@ const struct health_term health_terms[HEALTH_LEVELS] = {
 		"conflicts", "the sides of a partition keep writing, and must merge their writes later",
 		"split brain", "SPLIT BRAIN", TONE_WARNING},
 	[HEALTH_MAY_LOSE_WRITES] = {
-		"may lose writes", "acknowledged writes are missing, but can still come back",
+		"may lose writes", "acknowledged writes are lost if the failed domains never return",
 		"data at risk", "DATA AT RISK", TONE_WARNING},
 	[HEALTH_LOST_WRITES] = {
 		"LOST WRITES", "acknowledged writes are permanently lost",
@@ -94,10 +94,10 @@ static const char *word_with_time(const struct model *m, enum health c,
 		*ret = rough_estimate(m, details->pause, ROUND_NEAREST, details->pause_limit);
 		return "pauses {exact %jd}";
 	case HEALTH_MAY_LOSE_WRITES:
-		*ret = details->rpo;
+		*ret = details->missing.at_risk;
 		return "may lose {exact %jd}";
 	case HEALTH_LOST_WRITES:
-		*ret = details->rpo;
+		*ret = details->missing.lost;
 		return "LOST {exact %jd}";
 	default:
 		return NULL;
@@ -143,12 +143,73 @@ void sb_add_future_health(struct strbuf *sb, const struct model *m, enum health 
 	add_awaited(sb, m, c, details);
 }
 
-void sb_add_data_health(struct strbuf *sb, enum health c, duration rpo)
+/* ---- missing data ---- */
+
+struct data_words data_words_of(struct missing_data missing)
 {
-	if (c == HEALTH_RUNNING)
+	const shard_flags permanent = missing.flags & PERMANENT_LOSS_FLAGS;
+	const shard_flags pending = missing.flags & ~PERMANENT_LOSS_FLAGS;
+	struct data_words words = {.len = 0};
+
+	if (permanent)
+		words.at[words.len++] = health_of(permanent);
+	if (pending && !(permanent & SHARD_DATA_LOST))
+		words.at[words.len++] = health_of(pending);
+	return words;
+}
+
+void sb_add_missing_data(struct strbuf *sb, struct missing_data missing, enum mood mood)
+{
+	const struct data_words words = data_words_of(missing);
+	const struct health_details details = {.missing = missing};
+
+	VEC_EACH(word, &words) {
+		sb_add(sb, word == words.at ? "" : ", ");
+		if (mood == MOOD_IS)
+			sb_add_health(sb, NULL, *word, &details);
+		else
+			sb_add_future_health(sb, NULL, *word, &details);
+	}
+}
+
+void sb_add_data_health(struct strbuf *sb, struct missing_data missing)
+{
+	const struct data_words words = data_words_of(missing);
+
+	if (!words.len)
 		sb_add(sb, "safe");
-	else if (c >= HEALTH_DATA_OFFLINE)
-		sb_add(sb, health_word(c) + strlen("DATA "));
+	VEC_EACH(word, &words) {
+		sb_add(sb, word == words.at ? "" : ", ");
+		if (*word >= HEALTH_DATA_OFFLINE)
+			sb_add(sb, health_word(*word) + strlen("DATA "));
+		else
+			add_word(sb, NULL, *word, &(struct health_details){.missing = missing});
+	}
+}
+
+static void add_span_of_writes(struct strbuf *sb, const char *verb, duration span)
+{
+	if (span && span != DURATION_NONE)
+		sb_add_phrase(sb, NULL, "%s {exact %jd} of writes", verb, span);
 	else
-		add_word(sb, NULL, c, &(struct health_details){.rpo = rpo});
+		sb_addf(sb, "%s writes", verb);
+}
+
+void sb_add_loss_predicate(struct strbuf *sb, struct missing_data missing)
+{
+	const struct data_words words = data_words_of(missing);
+
+	VEC_EACH(word, &words) {
+		sb_add(sb, word == words.at ? "" : " and ");
+		if (*word == HEALTH_DATA_LOST)
+			sb_add(sb, "loses its data");
+		else if (*word == HEALTH_DATA_OFFLINE)
+			sb_add(sb, "has its data offline");
+		else if (*word == HEALTH_LOST_WRITES)
+			add_span_of_writes(sb, "loses", missing.lost);
+		else if (*word == HEALTH_MAY_LOSE_WRITES)
+			add_span_of_writes(sb, "may lose", missing.at_risk);
+		else
+			sb_add(sb, "has conflicts");
+	}
 }

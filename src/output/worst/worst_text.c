@@ -4,13 +4,16 @@
 #include "base/text.h"
 #include "model/implied.h"
 #include "output/words/load_words.h"
+#include "output/words/loss_lines.h"
 #include "output/words/shard_counts.h"
 #include "output/words/unknown_lines.h"
 #include "output/words/vocabulary.h"
 
 #define NAMES_SHOWN 3u
 #define USUAL_COLUMNS 4
-#define NAMES_W 56 /* cells of all lists of services, so that the table fits into 80 columns */
+/* Cells of a list of services, and of a loss with its list, so that a row fits into 80 columns. */
+#define NAMES_W 24
+#define LOSS_W 32
 
 void worst_facts_add(struct worst_facts *f, uint8_t level, const struct worst *w)
 {
@@ -64,7 +67,7 @@ static bool has_partial_column(const struct document *doc)
 static void add_broken_cell(struct document *doc, enum tone tone, const broken_services *services,
                             uint32_t nshards)
 {
-	const int widest = NAMES_W / (has_partial_column(doc) ? 3 : 2);
+	const int widest = has_partial_column(doc) ? NAMES_W * 2 / 3 : NAMES_W;
 	size_t most = NAMES_SHOWN;
 
 	if (!nshards) {
@@ -80,22 +83,71 @@ static void add_broken_cell(struct document *doc, enum tone tone, const broken_s
 	document_cell(doc, tone, "%s", names);
 }
 
+/* Adds "may lose 1 s: orders and carts". */
+static void add_loss_cell(struct document *doc, const struct loss_group *group)
+{
+	const broken_services services = {.at = group->services.at, .len = group->services.len};
+	const char *loss = "if the leader moved";
+	size_t most = NAMES_SHOWN;
+
+	if (group->missing.flags)
+		loss = TEXT(&doc->arena, sb_add_data_health, group->missing);
+	const int room = LOSS_W - text_cells(loss) - text_cells(": ");
+
+	while (most > 1 && text_cells(name_broken(doc, &services, group->nshards, most)) > room)
+		most--;
+	document_cell(doc, tone_of_missing_data(group->missing), "%s: %s", loss,
+	              name_broken(doc, &services, group->nshards, most));
+}
+
+static void begin_row_at_last_column(struct document *doc)
+{
+	document_row(doc);
+	for (uint8_t i = 1; i < doc->headings.ncells; i++)
+		document_cell(doc, TONE_PLAIN, "%s", "");
+}
+
+/* Each further loss has a row of its own. */
 static void add_impact_cells(struct document *doc, const struct affected_services *d)
 {
 	add_broken_cell(doc, TONE_BAD, &d->stopped, d->total.count[IMPACT_STOP]);
-	add_broken_cell(doc, TONE_LOSS, &d->unsafe, d->total.count[IMPACT_UNSAFE]);
 	if (has_partial_column(doc))
 		add_broken_cell(doc, TONE_BAD, &d->partial, d->total.count[IMPACT_SOME_REQUESTS]);
+	if (!d->losses.len)
+		document_cell(doc, TONE_FAINT, "-");
+	VEC_EACH(group, &d->losses) {
+		if (group > d->losses.at)
+			begin_row_at_last_column(doc);
+		add_loss_cell(doc, group);
+	}
 }
 
 static void add_headings(struct document *doc, const struct worst_facts *f)
 {
-	const char *partial = NULL;
+	bool has_partial = false;
 
 	VEC_EACH(d, &f->impact)
-		if (d->partial.len)
-			partial = "Some requests fail";
-	document_headings(doc, "Level", "Failure", "Stops", "Data at risk", partial);
+		has_partial |= d->partial.len > 0;
+	if (has_partial)
+		document_headings(doc, "Level", "Failure", "Stops", "Some requests fail", "Data");
+	else
+		document_headings(doc, "Level", "Failure", "Stops", "Data");
+}
+
+static void add_loss_terms(struct document *doc, const struct worst_facts *f)
+{
+	shard_flags shown = 0;
+	bool depends_on_leader = false;
+
+	VEC_EACH(d, &f->impact)
+		VEC_EACH(group, &d->losses) {
+			shown |= group->missing.flags;
+			depends_on_leader |= !group->missing.flags;
+		}
+	document_add_loss_condition(doc, shown, NULL);
+	if (depends_on_leader)
+		document_line(doc, LABEL_TERMS,
+		              "'if the leader moved': writes are missing if it was in what failed");
 }
 
 static void add_level_rows(struct document *doc, const struct worst_facts *f,
@@ -257,13 +309,34 @@ static const char *count_outage(struct document *doc, const struct affected_serv
 	                     stopped == 1 ? "stops" : "stop");
 }
 
-/* Returns the same, followed by the data that is at risk. */
+/* Returns "db loses writes" or "3 shards lose data", or NULL if no loss is permanent. */
+static const char *count_permanent_losses(struct document *doc, const struct affected_services *d)
+{
+	const char *what = loss_groups_flags(&d->losses) & SHARD_DATA_LOST ? "data" : "writes";
+	uint32_t nshards = 0, service = NO_SERVICE;
+
+	VEC_EACH(group, &d->losses) {
+		if (!missing_data_is_permanent(group->missing))
+			continue;
+		nshards += group->nshards;
+		service = group->services.at[0];
+	}
+	if (nshards > 1)
+		return document_text(doc, "%s lose %s", document_count_shards(doc, nshards), what);
+	return nshards ? document_text(doc, "{service %u} loses %s", service, what) : NULL;
+}
+
+/* Returns the outage, followed by the data that is lost, or else at risk. */
 static const char *count_impact(struct document *doc, const struct affected_services *d)
 {
 	const uint32_t unsafe = d->total.count[IMPACT_UNSAFE];
+	const bool fails_requests = d->stopped.len || d->partial.len;
+	const char *lost = count_permanent_losses(doc, d);
 
-	if (!d->stopped.len && !d->partial.len)
-		return document_text(doc, "data of {count %zu} [service|services] is at risk", d->unsafe.len);
+	if (lost)
+		return fails_requests ? document_text(doc, "%s, %s", count_outage(doc, d), lost) : lost;
+	if (!fails_requests)
+		return document_text(doc, "data of {count %zu|service|services} is at risk", d->unsafe.len);
 	if (!unsafe)
 		return count_outage(doc, d);
 	if (model_count_own_shards(doc->model) == 1)
@@ -385,6 +458,7 @@ void worst_describe(struct document *doc, const struct worst_facts *f)
 		add_level_rows(doc, f, l);
 		add_search_limit(doc, f, l);
 	}
+	add_loss_terms(doc, f);
 	add_pauses(doc, f);
 	add_outages(doc, f);
 	VEC_EACH(b, &f->busiest)

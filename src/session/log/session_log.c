@@ -9,8 +9,12 @@
 #include "base/timestamp.h"
 #include "io/error_messages.h"
 #include "io/text_output.h"
+#include "loader/load_quietly.h"
+#include "model/model.h"
 #include "output/log/log_report.h"
 #include "session/log/export_scenario_p.h"
+#include "session/old_replace.h"
+#include "sql/journal/saved_file.h"
 #include "sql/run/open_journal.h"
 
 static int list(const struct input_request *in, const struct log_options *set, struct journal *j)
@@ -19,7 +23,6 @@ static int list(const struct input_request *in, const struct log_options *set, s
 	struct log_filter filter = {.file = set->file, .text = set->grep};
 	CLEANUP(free_pointer) char *path = set->file ? path_real(set->file) : NULL;
 	CLEANUP(arena_release) struct arena arena = {0};
-#include "session/old_replace.h"
 	CLEANUP(vec_release) session_list all = {0};
 	int status = EXIT_OK;
 
@@ -59,6 +62,26 @@ static int report_missing_session(int64_t id)
 	                             (long long)id);
 }
 
+/* The command and the scenario that repeat an old session must have its results. */
+static void translate_old_steps(struct saved_session *e, struct arena *arena)
+{
+	CLEANUP(source_release) struct source source = {0};
+	struct model *m = NULL;
+	const char *problem;
+
+	if (!old_replace_occurs_in(e))
+		return;
+	if (e->text)
+		source_from_text(&source, e->about.file, e->text, e->len);
+	if (e->text && saved_file_add_inclusions(&source, e, &problem))
+		m = load_quietly(&source);
+	if (m)
+		old_replace_translate_session(e, m, arena);
+	else
+		print_note("when this session was saved, 'replace' didn't wipe running machines");
+	model_free(m);
+}
+
 static int show(const struct input_request *in, const struct log_options *set, struct journal *j,
                 int64_t id)
 {
@@ -67,6 +90,8 @@ static int show(const struct input_request *in, const struct log_options *set, s
 	enum journal_found found = journal_error(j) == JOURNAL_MISSING ?
 	                               JOURNAL_NO_SUCH : journal_read(j, id, &arena, &e);
 
+	if (found == JOURNAL_FOUND)
+		translate_old_steps(&e, &arena);
 	return found == JOURNAL_FOUND   ? show_found(in, set, &e) :
 	       found == JOURNAL_NO_SUCH ? report_missing_session(id) :
 	                                  journal_report_error(j);
@@ -118,23 +143,3 @@ int session_log_run(const struct input_request *in, const struct log_options *se
 	int status = journal_find_session(j, in->words[0], &id);
 	return status == EXIT_OK ? show(in, set, j, id) : status;
 }
-/* The command and the scenario that repeat an old session must have its results. */
-static void translate_old_steps(struct saved_session *e, struct arena *arena)
-{
-	CLEANUP(source_release) struct source source = {0};
-	struct model *m = NULL;
-	const char *problem;
-
-	if (!old_replace_occurs_in(e))
-		return;
-	if (e->text)
-		source_from_text(&source, e->about.file, e->text, e->len);
-	if (e->text && saved_file_add_inclusions(&source, e, &problem))
-		m = load_quietly(&source);
-	if (m)
-		old_replace_translate_session(e, m, arena);
-	else
-		print_note("when this session was saved, 'replace' didn't wipe running machines");
-	model_free(m);
-}
-

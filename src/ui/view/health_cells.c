@@ -52,22 +52,31 @@ void put_listed_service(const struct ui *ui, struct pen *p, uint32_t service)
 		pen_put(p, STYLE_STRONG, name);
 }
 
+static void add_after_comma(struct strbuf *sb, const struct model *m, enum health c,
+                            const struct health_details *details)
+{
+	sb_add(sb, ", ");
+	sb_add_health(sb, m, c, details);
+}
+
 void put_snapshot(const struct model *m, struct pen *p, const struct shard_snapshot *now)
 {
-	const struct health_details details = {.rpo = now->outcome.rpo, .waits_for = now->waits_for};
+	const struct health_details details = {.missing = missing_data_of(&now->outcome),
+	                                       .waits_for = now->waits_for};
+	const struct data_words data = data_words_of(details.missing);
 	const enum health worst = health_of_snapshot(now);
 	const enum health requests = health_of_requests(now->flags);
-	const enum health other = worst == requests ? health_of_data(now->flags) : requests;
 	CLEANUP(sb_release) struct strbuf word = {0}, rest = {0};
 
 	sb_add_health(&word, m, worst, &details);
 	put_word(p, worst, &word);
-	if (!health_is_problem(other) || worst >= HEALTH_DATA_OFFLINE)
-		return;
-	sb_add(&rest, health_is_outage(worst) ? " " : ", "); /* a badge needs no comma */
-	sb_add_health(&rest, m, other, &details);
-	if (text_cells(sb_text(&rest)) <= pen_room(p))
-		pen_put(p, STYLE_PLAIN, sb_text(&rest));
+	VEC_EACH(other, &data)
+		if (*other != worst)
+			add_after_comma(&rest, m, *other, &details);
+	if (health_is_problem(requests) && requests != worst && worst < HEALTH_DATA_OFFLINE)
+		add_after_comma(&rest, m, requests, &details);
+	if (text_cells(text_after_word(worst, &rest)) <= pen_room(p))
+		pen_put(p, STYLE_PLAIN, text_after_word(worst, &rest));
 }
 
 static const char *const brief_words[HEALTH_LEVELS] = {

@@ -3,7 +3,9 @@
 
 #include <string.h>
 
+#include "base/text.h"
 #include "check/level_table.h"
+#include "output/words/loss_lines.h"
 #include "output/words/name_words.h"
 #include "output/words/unknown_lines.h"
 #include "ui/view/health_cells_p.h"
@@ -19,8 +21,19 @@ struct services {
 
 #define SERVICES(of) VIEW_STATE(of, struct services, VIEW_SERVICES)
 
+/* What a narrow column shows of a cell: its first phrase, and "*" if only the pane has a loss. */
+struct brief_cell {
+	char text[48];
+	enum tone tone;
+	int whole_w;
+};
+
 /* The record of a row. Its cells are those of the levels. */
-struct service_record { uint32_t service; uint8_t nlevels, levels[MAX_LEVEL_COLUMNS]; };
+struct service_record {
+	uint32_t service;
+	uint8_t nlevels, levels[MAX_LEVEL_COLUMNS];
+	struct brief_cell brief[MAX_LEVEL_COLUMNS];
+};
 
 /* ---- in the child process ---- */
 
@@ -45,18 +58,43 @@ static void add_requirements(struct document *doc, const struct requirement_resu
 		document_headline(doc, NULL, TONE_PLAIN, "It has no requirements.");
 }
 
-static void add_level(struct document *doc, const struct ui *ui, const struct level_table *t,
-                      const struct level_row *row, unsigned column)
+/* Adds a line for each failure behind a cell: "if zone-a fails: DOWN, may lose 24 h". */
+static void add_worst_failures(struct document *doc, const struct level_row *row, unsigned column)
+{
+	const struct level_phrases phrases = level_cell_phrases(doc, row, column, LEVEL_FORM_FULL);
+
+	for (size_t i = 0; i < phrases.len;) {
+		const place_id place = phrases.at[i].place;
+		CLEANUP(sb_release) struct strbuf text = {0};
+
+		for (; i < phrases.len && phrases.at[i].place == place; i++)
+			sb_addf(&text, "%s%s", text.len ? ", " : "", phrases.at[i].text);
+		if (place != NO_PLACE)
+			document_line(doc, LABEL_RISK, "if {place %u} fails: %s", place, sb_text(&text));
+	}
+}
+
+static bool has_loss_after_first_phrase(const struct level_harm *harm)
+{
+	return data_words_of(harm->missing).len > (harm->requests ? 0u : 1u);
+}
+
+static void add_level(struct document *doc, const struct ui *ui, const struct level_row *row,
+                      unsigned column, struct brief_cell *ret)
 {
 	const struct level_cell *cell = &row->cells[column];
-	const bool has_mark = cell->mark != LEVEL_UNMARKED;
+	const struct level_phrases phrases = level_cell_phrases(doc, row, column, LEVEL_FORM_SHORT);
+	const char *whole = level_cell_text(doc, row, column, LEVEL_FORM_SHORT);
+	const char *mark = "";
 
-	document_cell(doc, level_cell_tone(cell), "%s%s%s",
-	              has_mark ? level_mark_text(cell->mark, ui->ascii) : "", has_mark ? " " : "",
-	              TEXT(&doc->arena, sb_add_level_cell, t, row, column, LEVEL_FORM_WORST));
-	if (cell->harm.place != NO_PLACE)
-		document_line(doc, LABEL_RISK, "if {place %u} fails: %s", cell->harm.place,
-		              TEXT(&doc->arena, sb_add_level_cell, t, row, column, LEVEL_FORM_FULL));
+	if (cell->mark != LEVEL_UNMARKED)
+		mark = document_text(doc, "%s ", level_mark_text(cell->mark, ui->ascii));
+	ret->tone = level_cell_tone(cell);
+	ret->whole_w = text_cells(mark) + text_cells(whole);
+	snprintf(ret->text, sizeof(ret->text), "%s%s%s", mark, phrases.at[0].text,
+	         has_loss_after_first_phrase(&cell->harm) ? "*" : "");
+	document_cell(doc, ret->tone, "%s%s", mark, whole);
+	add_worst_failures(doc, row, column);
 	if (cell->unknown)
 		document_add_unknown(doc, cell->unknown);
 }
@@ -76,7 +114,8 @@ static void write_service(FILE *out, const struct ui *ui, const struct level_tab
 		add_requirements(&doc, results, row->service);
 	document_row(&doc);
 	for (unsigned column = 0; column < t->nlevels; column++)
-		add_level(&doc, ui, t, row, column);
+		add_level(&doc, ui, row, column, &record.brief[column]);
+	document_add_loss_condition(&doc, level_row_losses(t, row), NULL);
 	overlay_write_row(out, &doc, &record, sizeof(record));
 }
 
@@ -117,6 +156,30 @@ static int write_services(void *context, FILE *out)
 
 /* ---- the table ---- */
 
+static void draw_level_cell(const struct ui *ui, size_t row, int level, struct pen *p)
+{
+	const struct service_record *record = overlay_record(ui, row).at;
+	const struct brief_cell *brief = &record->brief[level];
+
+	if (brief->whole_w <= pen_room(p))
+		overlay_draw_cell(ui, row, level, p);
+	else
+		pen_put(p, style_of_tone(brief->tone), brief->text);
+}
+
+static int width_of_brief_cells(const struct ui *ui, int level)
+{
+	int widest = 0;
+
+	for (size_t row = 0; row < overlay_count_rows(ui); row++) {
+		const struct service_record *record = overlay_record(ui, row).at;
+
+		if (record)
+			widest = larger(widest, text_cells(record->brief[level].text));
+	}
+	return widest;
+}
+
 static void draw_service_cell(const struct ui *ui, size_t row, int column, struct pen *p)
 {
 	const struct service_record *record = overlay_record(ui, row).at;
@@ -130,7 +193,7 @@ static void draw_service_cell(const struct ui *ui, size_t row, int column, struc
 	else if (ui->forecasts_hidden)
 		pen_put(p, STYLE_FAINT, "you say first");
 	else
-		overlay_draw_cell(ui, row, column - COL_FIRST_LEVEL, p);
+		draw_level_cell(ui, row, column - COL_FIRST_LEVEL, p);
 }
 
 static void explain_service(const struct ui *ui, size_t row, struct document *ret)
@@ -165,7 +228,8 @@ static void arrange_services(struct ui *ui)
 		const char *title = TEXT(&s->titles, sb_add_level_word, ui->m, first->levels[i], false);
 
 		s->columns[COL_FIRST_LEVEL + i] = (struct ui_table_column){
-			title, .rank = nlevels - 1 - i, .before = arena_printf(&s->titles, "%s:", title)};
+			title, .max_cells = larger(text_cells(title), width_of_brief_cells(ui, i)),
+			.rank = nlevels - 1 - i, .before = arena_printf(&s->titles, "%s:", title)};
 	}
 	s->table = (struct ui_table){.name = "Services",
 	                             .columns = s->columns,

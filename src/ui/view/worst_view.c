@@ -6,9 +6,11 @@
 #include "analysis/survive/survive.h"
 #include "analysis/whatif/lookahead.h"
 #include "output/words/forecast_words.h"
+#include "output/words/loss_lines.h"
 #include "output/words/name_words.h"
 #include "output/words/state_words.h"
 #include "output/words/unit_words.h"
+#include "output/words/vocabulary.h"
 #include "ui/view/health_cells_p.h"
 
 enum { PAIR = 2, MAX_PAIRS = 100, MAX_SINGLES = 200, MAX_NAMED = 8 };
@@ -295,7 +297,33 @@ static enum health health_for_target(const struct service_change *f, unsigned ta
 	return target == TARGET_DATA ? then.data : then.requests;
 }
 
-/* Adds a row for each health level that the selected failure leads to, the worst first. */
+/* Adds a row for each loss that the selected failure leads to, with its amount. */
+static void add_missing_data(struct document *doc, const struct ui *ui)
+{
+	const struct service_change *changes = known_changes(ui, IF_STEP_IS_TAKEN);
+	CLEANUP(loss_groups_release) loss_groups groups = {0};
+
+	for (uint32_t s = 0; changes && s < ui->m->nservices; s++)
+		if (changes[s].added & LOSS_FLAGS)
+			loss_groups_add(&groups, changes[s].then.missing, s, changes[s].then.ndata);
+	loss_groups_sort(&groups);
+	VEC_EACH(group, &groups) {
+		document_row(doc);
+		document_cell(doc, tone_of_missing_data(group->missing), "%s",
+		              TEXT(&doc->arena, sb_add_missing_data, group->missing, MOOD_WOULD));
+		document_cell(doc, TONE_PLAIN, "%s",
+		              document_list(doc, group->services.at, group->services.len, MAX_NAMED,
+		                            sb_add_name_of_service));
+	}
+	document_add_loss_condition(doc, loss_groups_flags(&groups), NULL);
+}
+
+static bool health_is_loss(enum health c)
+{
+	return c == HEALTH_MAY_LOSE_WRITES || c == HEALTH_LOST_WRITES || c >= HEALTH_DATA_OFFLINE;
+}
+
+/* Adds a row for each other health level that the selected failure leads to, the worst first. */
 static void add_harmed_services(struct document *doc, const struct ui *ui)
 {
 	const struct service_change *changes = known_changes(ui, IF_STEP_IS_TAKEN);
@@ -306,7 +334,7 @@ static void add_harmed_services(struct document *doc, const struct ui *ui)
 		for (uint32_t s = 0; s < ui->m->nservices; s++)
 			if (health_for_target(&changes[s], RANKING(ui)->effects) == c)
 				vec_push(&services, s);
-		if (!services.len)
+		if (!services.len || health_is_loss(c))
 			continue;
 		document_row(doc);
 		document_cell(doc, health_terms[c].tone, "%s", TEXT(&doc->arena, sb_add_brief_health, c, MOOD_WOULD));
@@ -334,7 +362,9 @@ static void explain_failure(const struct ui *ui, size_t row, struct document *re
 
 	overlay_explain(ui, row, ret);
 	if (one && selects_failure(ui))
-		add_harmed_services(ret, ui);
+		if (RANKING(ui)->effects == ALL_EFFECTS || RANKING(ui)->effects == TARGET_DATA)
+		add_missing_data(ret, ui);
+	add_harmed_services(ret, ui);
 	if (missed)
 		document_line(ret, LABEL_MISSED, "%s", TEXT(&ret->arena, sb_add_missed_by_service, ui, missed));
 }

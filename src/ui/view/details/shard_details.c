@@ -117,7 +117,7 @@ static void add_harm(struct strbuf *sb, const struct ui *ui, uint32_t shard,
 	struct service_change forecast = {
 		.then = service_health_of_equal_shards(d->flags, 1), .added = d->flags};
 
-	forecast.then.rpo = d->outcome.rpo;
+	forecast.then.missing = missing_data_of(&d->outcome);
 	forecast.then.pause = d->outcome.rto;
 	sb_add_service_change(sb, ui->m, model_service_of(ui->m, shard), &forecast, UI_MAX_W);
 }

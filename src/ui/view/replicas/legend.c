@@ -105,6 +105,16 @@ static void put_example(struct legend_writer *w, enum text_style style, const ch
 	put_entry(w, style, sb_text(&sign), sb_text(&word));
 }
 
+static bool has_loss_marks(const struct ui *ui)
+{
+	const struct replicas *v = REPLICAS(ui);
+
+	for (size_t i = v->list.top; i < list_end(&v->list) && i < v->lines.len; i++)
+		if (v->lines.at[i].kind != LINE_HEADING && line_has_loss_mark(ui, &v->lines.at[i]))
+			return true;
+	return false;
+}
+
 static void put_signs_of_lines(struct legend_writer *w, const struct ui *ui,
                                const struct legend *legend)
 {
@@ -126,7 +136,7 @@ static void put_signs_of_lines(struct legend_writer *w, const struct ui *ui,
 		put_entry(w, STYLE_AT_RISK, "!", "weak spot");
 	if (legend->has_unknowns)
 		put_entry(w, STYLE_AT_RISK, "?", "in doubt");
-	if (has_other_harm(ui) && !move_is_pending(ui))
+	if ((has_other_harm(ui) && !move_is_pending(ui)) || has_loss_marks(ui))
 		put_entry(w, STYLE_AT_RISK, "*", "data or requests at risk");
 }
 

@@ -127,8 +127,10 @@ void put_line_label(const struct ui *ui, struct grid *g, const struct shown_line
 /* Requests that fail matter more than a risk. */
 static struct service_health in_one_word(struct service_health c)
 {
-	if (c.worst == HEALTH_MAY_LOSE_WRITES && c.requests == HEALTH_SOME_REQUESTS_FAIL)
-		return service_health_of_requests(&c);
+	if (c.worst == HEALTH_MAY_LOSE_WRITES && c.requests == HEALTH_SOME_REQUESTS_FAIL) {
+		c.worst = c.requests;
+		c.nworst = c.nrequests;
+	}
 	return c;
 }
 
@@ -153,9 +155,8 @@ static void add_fitting_word(struct strbuf *sb, const struct ui *ui,
 }
 
 /* Adds "DOWN", or "DOWN in 2 of 6" if that is true of only some of the line's shards. */
-static void add_line_health(struct strbuf *sb, const struct ui *ui,
-                            const struct shown_line *line, const struct service_health *c,
-                            enum mood mood, int cells)
+static void add_worst_word(struct strbuf *sb, const struct ui *ui, const struct shown_line *line,
+                           const struct service_health *c, enum mood mood, int cells)
 {
 	CLEANUP(sb_release) struct strbuf word = {0}, part = {0};
 
@@ -172,6 +173,39 @@ static void add_line_health(struct strbuf *sb, const struct ui *ui,
 	}
 	if (text_cells(sb_text(&part)) <= room)
 		sb_add(sb, sb_text(&part));
+}
+
+/* Returns the missing data that the worst word of a line doesn't tell. */
+static struct missing_data untold_loss(const struct service_health *c)
+{
+	struct missing_data untold = c->missing;
+
+	untold.flags &= c->worst == HEALTH_DATA_LOST ? 0 : LOSS_FLAGS;
+	if (c->worst == HEALTH_LOST_WRITES)
+		untold.flags &= ~PERMANENT_LOSS_FLAGS;
+	else if (c->worst == HEALTH_MAY_LOSE_WRITES || c->worst == HEALTH_DATA_OFFLINE)
+		untold.flags &= ~PENDING_LOSS_FLAGS;
+	return untold;
+}
+
+/* Adds "DOWN, may lose 24 h". Without room for the loss, it adds "DOWN*", and the pane has it. */
+static void add_line_health(struct strbuf *sb, const struct ui *ui,
+                            const struct shown_line *line, const struct service_health *c,
+                            enum mood mood, int cells)
+{
+	const struct missing_data untold = untold_loss(c);
+	CLEANUP(sb_release) struct strbuf word = {0}, loss = {0};
+
+	if (!untold.flags) {
+		add_worst_word(sb, ui, line, c, mood, cells);
+		return;
+	}
+	add_worst_word(&word, ui, line, c, mood, cells - 1);
+	sb_add(&loss, ", ");
+	sb_add_missing_data(&loss, untold, mood);
+	const bool fits = text_cells(sb_text(&word)) + text_cells(sb_text(&loss)) <= cells;
+
+	sb_addf(sb, "%s%s", sb_text(&word), fits ? sb_text(&loss) : "*");
 }
 
 /* ---- now ---- */
@@ -210,7 +244,8 @@ static struct service_health present_of_line(const struct ui *ui, const struct s
 			flags |= SHARD_CUT_OFF;
 		struct service_health part = service_health_of_equal_shards(flags & seen, row->nshards);
 
-		part.rpo = now->outcome.rpo;
+		if (seen & DATA_FLAGS)
+			part.missing = missing_data_of(&now->outcome);
 		part.slower = slower;
 		part.waits_for = now->waits_for;
 		service_health_merge(&sum, &part);
@@ -268,14 +303,16 @@ static enum text_style add_now(struct strbuf *sb, const struct ui *ui,
 }
 
 static enum text_style add_data(struct strbuf *sb, const struct ui *ui,
-                                const struct shown_line *line)
+                                const struct shown_line *line, int cells)
 {
 	const struct service_health now = present_of_line(ui, line, DATA_FLAGS);
 
 	if (now.worst == HEALTH_RUNNING && line->kind != LINE_SINGLES)
 		sb_add_data(sb, snapshot_of_line(REPLICAS(ui), line));
+	else if (untold_loss(&now).flags)
+		add_line_health(sb, ui, line, &now, MOOD_IS, cells);
 	else
-		sb_add_data_health(sb, now.worst, now.rpo);
+		sb_add_data_health(sb, now.missing);
 	return health_styles[now.worst];
 }
 
@@ -376,10 +413,24 @@ enum text_style add_verdict(struct strbuf *sb, const struct ui *ui, const struct
 	case VERDICT_NOW:
 		return add_now(sb, ui, line, cells);
 	case VERDICT_DATA:
-		return add_data(sb, ui, line);
+		return add_data(sb, ui, line, cells);
 	default:
 		return add_future_of_line(sb, ui, line, forecast_of_selection(ui), cells);
 	}
+}
+
+bool line_has_loss_mark(const struct ui *ui, const struct shown_line *line)
+{
+	for (enum verdict_column column = VERDICT_NOW; column < VERDICT_COLUMNS; column++) {
+		const int cells = REPLICAS(ui)->layout.verdicts[column].w;
+		CLEANUP(sb_release) struct strbuf text = {0};
+
+		if (cells)
+			add_verdict(&text, ui, line, column, cells);
+		if (text.len && text.text[text.len - 1] == '*')
+			return true;
+	}
+	return false;
 }
 
 /* ---- the selected step ---- */

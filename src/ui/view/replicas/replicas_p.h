@@ -282,10 +282,9 @@ void put_line_label(const struct ui *ui, struct grid *g, const struct shown_line
  */
 enum text_style add_verdict(struct strbuf *sb, const struct ui *ui, const struct shown_line *line,
                             enum verdict_column column, int cells);
-/*
- * Like add_verdict(), for what the forecast `f` would do to the line. Adds an ellipsis if `f` is
- * NULL.
- */
+/* Returns whether one of these texts ends in "*", for a loss that it has no room for. */
+bool line_has_loss_mark(const struct ui *ui, const struct shown_line *line);
+/* Like add_verdict(), for what the forecast `f` would do to the line. */
 enum text_style add_future_of_line(struct strbuf *sb, const struct ui *ui,
                                    const struct shown_line *line, const struct cached_forecast *f,
                                    int cells);

@@ -1,0 +1,236 @@
+/* level_layout - fits the table of services against levels into a width, and drops nothing */
+#include <string.h>
+
+#include "base/text.h"
+#include "check/level_table.h"
+#include "output/words/loss_lines.h"
+
+#define TITLE "If one fails"
+
+enum { GAP = 2, MARK_W = 2, DEEPEST_BRANCH = 4 };
+
+struct level_column {
+	enum level_form form;
+	bool has_marks;
+	int w; /* of its texts, without marks */
+};
+
+struct level_layout {
+	struct document *doc;
+	const struct level_table *table;
+	bool is_ascii;
+	struct level_column columns[MAX_LEVEL_COLUMNS];
+};
+
+static int branch_depth(const struct level_row *row)
+{
+	return MIN((int)row->depth, (int)DEEPEST_BRANCH);
+}
+
+/* Only the first line of a service has its name. */
+static void begin_line(struct document *doc, const struct level_row *row, bool is_first)
+{
+	document_row(doc)->depth = is_first ? (uint8_t)branch_depth(row) : 0;
+	if (is_first)
+		document_cell(doc, TONE_PLAIN, "{service %u}", row->service);
+	else
+		document_cell(doc, TONE_PLAIN, "%s", "");
+}
+
+static const char *name_level(const struct level_layout *l, unsigned column)
+{
+	return document_text(l->doc, "{level %u}", l->table->levels[column]);
+}
+
+/* ---- the widths of columns ---- */
+
+static int width_of_names(const struct level_layout *l)
+{
+	int widest = text_cells(TITLE);
+
+	VEC_EACH(row, &l->table->rows) {
+		const int name = text_cells(document_text(l->doc, "{service %u}", row->service));
+
+		widest = MAX(widest, GAP * branch_depth(row) + name);
+	}
+	return widest;
+}
+
+/* Returns the width that a column needs with one phrase on each line. */
+static int width_of_phrases(const struct level_layout *l, unsigned column, enum level_form form)
+{
+	int widest = text_cells(name_level(l, column));
+
+	VEC_EACH(row, &l->table->rows) {
+		const struct level_phrases phrases = level_cell_phrases(l->doc, row, column, form);
+
+		VEC_EACH(phrase, &phrases)
+			widest = MAX(widest, text_cells(phrase->text));
+	}
+	return widest;
+}
+
+/* Returns the width that it needs with each cell on one line. */
+static int width_of_cells(const struct level_layout *l, unsigned column)
+{
+	const enum level_form form = l->columns[column].form;
+	int widest = 0;
+
+	VEC_EACH(row, &l->table->rows)
+		widest = MAX(widest, text_cells(level_cell_text(l->doc, row, column, form)));
+	return widest;
+}
+
+static bool has_marks(const struct level_table *t, unsigned column)
+{
+	VEC_EACH(row, &t->rows)
+		if (row->cells[column].mark != LEVEL_UNMARKED)
+			return true;
+	return false;
+}
+
+/* Makes each column as narrow as the form allows. Returns the room left, which can be negative. */
+static int narrow_columns(struct level_layout *l, enum level_form form, int width)
+{
+	int left = width - width_of_names(l);
+
+	for (unsigned i = 0; i < l->table->nlevels; i++) {
+		struct level_column *column = &l->columns[i];
+
+		*column = (struct level_column){form, has_marks(l->table, i), width_of_phrases(l, i, form)};
+		left -= GAP + (column->has_marks ? MARK_W : 0) + column->w;
+	}
+	return left;
+}
+
+/* Returns false if the levels don't fit side by side. */
+static bool fit_columns(struct level_layout *l, int width)
+{
+	int left = narrow_columns(l, LEVEL_FORM_FULL, width);
+
+	if (left < 0)
+		left = narrow_columns(l, LEVEL_FORM_SHORT, width);
+	for (unsigned i = l->table->nlevels; i-- > 0;) {
+		const int more = width_of_cells(l, i) - l->columns[i].w;
+
+		if (more <= 0 || more > left)
+			continue;
+		l->columns[i].w += more;
+		left -= more;
+	}
+	return left >= 0;
+}
+
+/* ---- a column for each level ---- */
+
+/* Returns the lines of a cell: all of it if that fits, or else one for each phrase. */
+static struct level_phrases lines_of_cell(const struct level_layout *l, const struct level_row *row,
+                                          unsigned column)
+{
+	const enum level_form form = l->columns[column].form;
+	const char *whole = level_cell_text(l->doc, row, column, form);
+
+	if (text_cells(whole) <= l->columns[column].w)
+		return (struct level_phrases){.at = {{whole, NO_PLACE}}, .len = 1};
+	return level_cell_phrases(l->doc, row, column, form);
+}
+
+static void add_line_of_cell(const struct level_layout *l, const struct level_cell *cell,
+                             unsigned column, const struct level_phrases *lines, size_t line)
+{
+	const char *mark = level_mark_text(line ? LEVEL_UNMARKED : cell->mark, l->is_ascii);
+
+	if (line >= lines->len)
+		document_cell(l->doc, TONE_PLAIN, "%s", "");
+	else if (l->columns[column].has_marks)
+		document_cell(l->doc, level_cell_tone(cell), "%s %s", mark, lines->at[line].text);
+	else
+		document_cell(l->doc, level_cell_tone(cell), "%s", lines->at[line].text);
+}
+
+static void add_row_in_columns(const struct level_layout *l, const struct level_row *row)
+{
+	const unsigned nlevels = l->table->nlevels;
+	struct level_phrases cells[MAX_LEVEL_COLUMNS];
+	size_t nlines = 1;
+
+	for (unsigned i = 0; i < nlevels; i++) {
+		cells[i] = lines_of_cell(l, row, i);
+		nlines = MAX(nlines, cells[i].len);
+	}
+	for (size_t line = 0; line < nlines; line++) {
+		begin_line(l->doc, row, line == 0);
+		for (unsigned i = 0; i < nlevels; i++)
+			add_line_of_cell(l, &row->cells[i], i, &cells[i], line);
+	}
+}
+
+static void add_columns(const struct level_layout *l)
+{
+	const char *titles[MAX_DOCUMENT_COLUMNS + 1] = {TITLE};
+
+	for (unsigned i = 0; i < l->table->nlevels; i++)
+		titles[i + 1] =
+			document_text(l->doc, "%s%s", l->columns[i].has_marks ? "  " : "", name_level(l, i));
+	document_headings_of(l->doc, titles);
+	VEC_EACH(row, &l->table->rows)
+		add_row_in_columns(l, row);
+}
+
+/* ---- a row for each distinct result ---- */
+
+static void add_marked_level(struct strbuf *sb, const struct level_layout *l,
+                             const struct level_row *row, unsigned column)
+{
+	const enum level_mark mark = row->cells[column].mark;
+
+	sb_add(sb, sb->len ? ", " : "");
+	if (mark != LEVEL_UNMARKED)
+		sb_addf(sb, "%s ", level_mark_text(mark, l->is_ascii));
+	sb_add(sb, name_level(l, column));
+}
+
+/* Adds a row for the level `first` and the next ones with its result. Returns the one after them. */
+static unsigned add_equal_levels(const struct level_layout *l, const struct level_row *row,
+                                 unsigned first)
+{
+	const char *result = level_cell_text(l->doc, row, first, LEVEL_FORM_FULL);
+	const struct level_cell *worst = &row->cells[first];
+	CLEANUP(sb_release) struct strbuf levels = {0};
+	unsigned i = first;
+
+	for (; i < l->table->nlevels; i++) {
+		if (strcmp(level_cell_text(l->doc, row, i, LEVEL_FORM_FULL), result) != 0)
+			break;
+		add_marked_level(&levels, l, row, i);
+		if (row->cells[i].mark > worst->mark)
+			worst = &row->cells[i];
+	}
+	begin_line(l->doc, row, first == 0);
+	document_cell(l->doc, level_cell_tone(worst), "%s", sb_text(&levels));
+	document_cell(l->doc, level_cell_tone(worst), "%s", result);
+	return i;
+}
+
+static void add_folded_levels(const struct level_layout *l)
+{
+	document_headings(l->doc, "Service", TITLE, "Then");
+	VEC_EACH(row, &l->table->rows)
+		for (unsigned next = 0; next < l->table->nlevels;)
+			next = add_equal_levels(l, row, next);
+}
+
+void level_table_describe(struct document *doc, const struct level_table *t, int width,
+                          bool is_ascii)
+{
+	struct level_layout layout = {.doc = doc, .table = t, .is_ascii = is_ascii};
+	shard_flags losses = 0;
+
+	if (fit_columns(&layout, width))
+		add_columns(&layout);
+	else
+		add_folded_levels(&layout);
+	VEC_EACH(row, &t->rows)
+		losses |= level_row_losses(t, row);
+	document_add_loss_condition(doc, losses, NULL);
+}

@@ -1,0 +1,63 @@
+/* loss_lines - says who misses data, and when that becomes a loss */
+#include "output/words/loss_lines.h"
+
+#include "output/words/vocabulary.h"
+
+enum { MAX_NAMED = 3 };
+
+static const char *name_group(struct document *doc, const struct loss_group *group)
+{
+	const size_t n = group->services.len;
+	const char *names = document_list(doc, group->services.at, n, document_limit(doc, n, MAX_NAMED),
+	                                  sb_add_name_of_service);
+
+	VEC_EACH(service, &group->services)
+		if (doc->model->services[*service].nshards > 1)
+			return document_text(doc, "{count %u|shard|shards} of %s", group->nshards, names);
+	return names;
+}
+
+void document_add_loss_groups(struct document *doc, const loss_groups *groups)
+{
+	VEC_EACH(group, groups) {
+		document_line(doc, LABEL_DATA, "%s",
+		              TEXT(&doc->arena, sb_add_missing_data, group->missing, MOOD_IS));
+		document_subject(doc, "%s", name_group(doc, group));
+	}
+}
+
+static const char *name_condition(struct document *doc, const struct state *s)
+{
+	CLEANUP(vec_release) place_list down = {0};
+
+	if (s)
+		state_marked_places(s, &down);
+	if (s && state_partitioned(s))
+		return down.len ? "the failures never end" : "the partition never ends";
+	if (down.len == 1)
+		return document_text(doc, "{place %u} never returns", down.at[0]);
+	return "what failed never returns";
+}
+
+void document_add_loss_condition(struct document *doc, shard_flags shown, const struct state *s)
+{
+	const shard_flags pending = shown & PENDING_LOSS_FLAGS;
+	const char *words = "'may lose' and 'offline' mean";
+
+	if (!pending)
+		return;
+	if (pending == SHARD_WRITES_AT_RISK)
+		words = "'may lose' means";
+	else if (pending == SHARD_DATA_OFFLINE)
+		words = "'offline' means";
+	document_line(doc, LABEL_TERMS, "%s lost if %s", words, name_condition(doc, s));
+}
+
+void document_add_loss_condition_of(struct document *doc, const struct outcome_table *t)
+{
+	shard_flags shown = 0;
+
+	VEC_EACH(line, &t->lines)
+		shown |= line->flags;
+	document_add_loss_condition(doc, shown, t->state);
+}
