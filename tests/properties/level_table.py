@@ -38,13 +38,40 @@ def random_placement(rng: random.Random) -> str:
                        "shared": {"feed": {"members": rng.sample(NODES, 2)}}, "services": services})
 
 
+def read_folded_levels(rows: list[list[str]]) -> dict[tuple[str, str], str]:
+    cells: dict[tuple[str, str], str] = {}
+    service = levels = ""
+    for name, named_levels, result in rows:
+        service, levels = name or service, named_levels or levels
+        for marked in levels.split(", "):
+            mark, _, level = marked.rpartition(" ")
+            cells[service, level] = f"{mark if named_levels else cells[service, level]} {result}".strip()
+    return cells
+
+
+def read_level_columns(levels: list[str], rows: list[list[str]]) -> dict[tuple[str, str], str]:
+    cells: dict[tuple[str, str], str] = {}
+    service = ""
+    for name, *texts in rows:
+        service = name or service
+        for level, text in zip(levels, texts):
+            if text:
+                cells[service, level] = text if name else f"{cells[service, level]}, {text}"
+    return cells
+
+
 def read_table(text: str) -> dict[tuple[str, str], str]:
-    """Returns the cells by service and level."""
-    table = re.search(r"^  If one fails(.*)\n((?:.+\n)+)", text, re.MULTILINE)
+    """Returns the cells by service and level, each with its mark and on one line."""
+    table = re.search(r"^(.*  If one fails.*)\n((?:.+\n)+)", text, re.MULTILINE)
     if not table:
         raise Miss("there is no table")
-    rows = [re.split("  +", line.lstrip(" └├│")) for line in table[2].splitlines()]
-    return {(row[0], level): cell for row in rows for level, cell in zip(table[1].split(), row[1:])}
+    titles = list(re.finditer(r"\S+( \S+)*", table[1]))
+    starts = [title.start() - len("✓ ") for title in titles]
+    rows = [[line[start:end].strip(" └") for start, end in zip(starts, [*starts[1:], len(line)])]
+            for line in table[2].splitlines()]
+    if titles[0][0] == "Service":
+        return read_folded_levels(rows)
+    return read_level_columns([title[0] for title in titles[1:]], rows)
 
 
 def seconds_after(prefix: str, cell: str) -> float:
@@ -58,24 +85,33 @@ def words_for_outage(shard: Shard) -> str:
     return {"no": "DOWN", "stale": "STALE READS"}.get(shard["reads"], "READ-ONLY")
 
 
+def has_worst_loss(cell: str, shards: list[Shard]) -> bool:
+    if ("LOST" in cell) != any(shard["permanent_loss"] for shard in shards):
+        return False
+    if any(shard["data"] == "lost" for shard in shards):
+        return "DATA " in cell
+    amounts = [shard["rpo_s"] for shard in shards if shard["data"] != "safe"]
+    if None in amounts:
+        return "may lose writes" in cell or "LOST WRITES" in cell
+    largest = max(seconds_after("may lose ", cell), seconds_after("LOST ", cell))
+    return largest == max(amounts, default=0) and not re.search("DATA|writes|WRITES", cell)
+
+
 def is_worst(cell: str, shards: list[Shard], has_needs: bool) -> bool:
     outages = {words_for_outage(shard) for shard in shards if shard["writes"] not in WORKS or shard["reads"] not in WORKS}
-    cell, offline, _ = cell.partition(", data offline")
-    if offline and all(shard["data"] != "lost" for shard in shards):
+    requests = cell.split(", ")[0]
+    if not has_worst_loss(cell, shards):
         return False
     if outages and has_needs:
-        return cell in outages or cell.startswith("WAITS")
+        return requests in outages or cell.startswith("WAITS")
     if outages:
-        return cell == min(outages, key=["DOWN", "NO READS", "STALE READS", "READ-ONLY"].index)
+        return requests == min(outages, key=["DOWN", "NO READS", "STALE READS", "READ-ONLY"].index)
     if any("partial" in (shard["writes"], shard["reads"]) for shard in shards):
         return cell.startswith("SOME")
     pause = max(shard["rto_s"] for shard in shards)
-    losses = [shard["rpo_s"] for shard in shards if shard["data"] != "safe"]
-    if not losses:
-        return seconds_after("^(?:pauses )?", cell) == pause if pause else cell == "ok"
-    if "pauses" in cell and seconds_after("pauses ", cell) != pause:
-        return False
-    return cell.startswith("loses writes") if None in losses else seconds_after("loses ", cell) == max(losses)
+    if not pause and all(shard["data"] == "safe" for shard in shards):
+        return cell == "ok"
+    return seconds_after("pauses ", cell) == pause
 
 
 class Cells:
@@ -100,7 +136,7 @@ class Cells:
                     raise Miss(f"whatif disagrees with '{cell}' for {name} at {level}")
                 if cell[0] != "?" and (cell[0] in "✓✕") != (level in service.get("survive", [])):
                     raise Miss(f"{name} has the wrong mark at {level}")
-                if cell[0] == "✓" and re.search("loses|DOWN|READ|WAITS", cell):
+                if cell[0] == "✓" and re.search("lose|LOST|DOWN|READ|WAITS", cell):
                     raise Miss(f"{name} meets '{level}' with '{cell}'")
 
 
@@ -114,10 +150,11 @@ class Company:
     def check(self, program: Program) -> None:
         program.write(FILE, self.path.read_text(encoding="utf-8"))
         text = program.run("check", FILE)[1]
-        end = text[text.index("  If one fails"):]
-        if max(map(len, end.split("\n\n")[0].splitlines())) > 80:
+        end = text[text.rfind("\n", 0, text.index("  If one fails")) + 1:]
+        table, *_, verdict = end.split("\n\n")
+        if max(map(len, table.splitlines())) > 80:
             raise Miss("the table is too wide")
-        if sum(1 + len(line) // 81 for line in end.splitlines()) > 24:
+        if len(f"{table}\n\n{verdict}".splitlines()) > 24:
             raise Miss("the table leaves the screen")
 
 

@@ -208,7 +208,7 @@ static void put_row(struct typesetter *t, const struct document *doc,
 		const struct document_cell *cell = &row->cells[i];
 		const bool is_number = doc->right_aligned >> i & 1 && row->ncells > 1;
 
-		if (columns[i].begins_line)
+		if (columns[i].begins_line && t->written)
 			end_line(t);
 		move_to(t, columns[i].x);
 		if (is_number)

@@ -18,6 +18,7 @@ enum {
 	ROOMY_COLUMN_W = 17,   /* "may lose writes", and a gap */
 	MIN_STATE_W = 12,      /* "data offline" */
 	ROOMY_STATE_W = 22,    /* "no spare, pauses 30 s" */
+	STATE_AND_LOSS_W = 27, /* "stale reads, may lose 30 s" */
 	ROOMY_QUORUM_W = 21,   /* "2 up, needs 2 per AZ" */
 	LONGEST_QUORUM_W = 36, /* "needs 2 in each region, one has 1" */
 	LONGEST_AWAITED = 14,  /* cells of a name after "WAITS: " that always fit */
@@ -333,6 +334,7 @@ static void spend_free_cells(struct grid_plan *p, const struct needed_widths *n,
 		widen(&p->names_w, n->long_names + 2, &left);
 	widen_columns(p, ROOMY_COLUMN_W, &left);
 	widen(&p->names_w, SIDES_NAMES_W, &left);
+	widen(forecast, STATE_AND_LOSS_W, &left);
 	if (forecast != now) /* the matrix has the same texts */
 		widen_columns(p, ROOMY_STATE_W + 1, &left);
 	if (*quorum >= QUORUM_W)

@@ -1,0 +1,121 @@
+"""Every command and the explorer have the same word and amount for a loss, and no width hides one in `check`."""
+import json
+import random
+import re
+from typing import Any
+
+from level_table import SYSTEMS, TIME, read_table, seconds_after
+from runner.program import Miss, Program, number_of_cases
+from runner.terminal import run_on_terminal
+
+FILE = "losses.yaml"
+LEVELS = ["region", "zone", "rack", "node"]
+TOPOLOGY = {r: {r + z: {r + z + k: [r + z + k + n for n in "12"] for k in "xy"} for z in "ab"} for r in "ew"}
+NODES = [r + z + k + n for r in "ew" for z in "ab" for k in "xy" for n in "12"]
+LOSS = rf"(?:may lose|lost) (?:{TIME}|writes)|offline|lost"
+CONDITION = r"means?\s+lost\s+if"
+
+
+def random_placement(rng: random.Random, nservices: int) -> dict[str, Any]:
+    """`feed` is the only shared domain, so its column in `check` is about exactly one failure."""
+    nodes = rng.sample(NODES, 5)
+    services = {}
+    for i in range(nservices):
+        system = rng.choice(SYSTEMS + ["patroni", "redis-sentinel", "single"])
+        replicas: list[Any] = rng.sample(nodes, 1 if system == "single" else rng.choice([2, 3]))
+        if system in ("single", "patroni") and rng.random() < 0.6:
+            replicas.append({"at": rng.choice([node for node in NODES if node not in nodes]), "role": "backup"})
+        services[f"s{i}"] = {"system": system, "replicas": replicas}
+    return {"faultline": 1, "levels": LEVELS, "topology": TOPOLOGY, "services": services,
+            "shared": {"feed": {"members": rng.sample(nodes, rng.choice([1, 2, 3]))}}}
+
+
+def losses_in(text: str) -> list[str]:
+    return [loss.strip() for loss in re.findall(LOSS, text.lower())]
+
+
+def first_match(expression: str, text: str) -> str:
+    found = re.search(expression, text, re.MULTILINE)
+    return found[1] if found else ""
+
+
+def row_of(service: str, text: str) -> str:
+    return first_match(rf"^[ >]+{service} (.*)", text)
+
+
+def compare_with_json(words: list[str], shard: Any) -> None:
+    if bool(words) != (shard["data"] != "safe") or any(word.startswith("lost") for word in words) != shard["permanent_loss"]:
+        raise Miss(f"JSON disagrees with {words} for {shard['name']}")
+    if words and seconds_after(" ", words[-1]) != (shard["rpo_s"] or 0):
+        raise Miss(f"JSON has another amount than {words} for {shard['name']}")
+
+
+class SameWords:
+    why = "One failure has one word and one amount for each service, and each answer says once when a risk comes true."
+
+    def __init__(self, seed: int) -> None:
+        self.seed = seed
+        self.name = f"loss-words-{seed}"
+
+    def check(self, program: Program) -> None:
+        placement = random_placement(random.Random(self.seed), 2)
+        program.write(FILE, json.dumps(placement))
+        whatif = program.run("whatif", FILE, "kill feed")[1]
+        check = program.run("check", FILE)[1]
+        worst = program.run("worst", FILE, "--level", "shared")[1]
+        revive = program.run("revive", FILE, "--after", "kill feed")[1]
+        now, forecast, services = (program.run("render", FILE, "--size", "240x60", *more)[1] for more in
+                                   (["kill feed"], ["-p", "replicas", "--keys", ":kill feed"], ["-p", "services"]))
+        shards = {shard["name"]: shard for shard in json.loads(program.run("whatif", FILE, "kill feed", "-f", "json")[1])["groups"]}
+        for name in placement["services"]:
+            words = losses_in(row_of(name, whatif.split("\n\n")[1]))
+            compare_with_json(words, shards[name])
+            views = {
+                "check": read_table(check)[name, "shared"],
+                "worst": first_match(rf"  ((?:may lose|LOST|OFFLINE)[^:\n]*): .*\b{name}\b", worst),
+                "revive": first_match(rf"\b{name}\b(.*)", first_match(r"^  data:(.*(?:\n   .*)*)", revive)),
+                "the grid": self.column(now, name, "Data"),
+                "the forecast": self.column(forecast, name, "If you press Enter"),
+                "the table of services": re.split("  +", row_of(name, services).strip())[-1],
+            }
+            for view, text in views.items():
+                if losses_in(text) != words:
+                    raise Miss(f"for {name}, {view} has '{text}', and whatif {words}")
+        for text in whatif, check[check.index("If one fails"):], worst, revive:
+            if len(re.findall(CONDITION, text)) != bool(re.search("may lose |OFFLINE", text)):
+                raise Miss(f"the condition is missing, needless or repeated in:\n{text}")
+
+    @staticmethod
+    def column(screen: str, service: str, title: str) -> str:
+        start = len(first_match(rf"^(.*\bQuorum\b.* ){title}", screen))
+        if not start:
+            raise Miss(f"the grid has no column '{title}'")
+        rows = re.findall(rf"^ {service} .*", screen, re.MULTILINE)
+        cell = re.split("  +", rows[0][start:])[0]
+        return str(rows[-1] if cell.endswith("*") else cell)  # a star refers to the pane
+
+
+class AnyWidth:
+    why = "At each width, the table of `check` fits, and has all the losses and pauses of the widest one."
+
+    def __init__(self, seed: int) -> None:
+        self.seed = seed
+        self.name = f"loss-at-any-width-{seed}"
+
+    def check(self, program: Program) -> None:
+        program.write(FILE, json.dumps(random_placement(random.Random(self.seed), 6)))
+        widest = read_table(run_on_terminal(program, 400, "check", FILE))
+        for width in range(30 + self.seed % 10, 190, 10):
+            program.transcript = text = run_on_terminal(program, width, "check", FILE)
+            table = next(part for part in text.split("\n\n") if "If one fails" in part)
+            if width >= 40 and max(map(len, table.splitlines())) > width:
+                raise Miss(f"the table is wider than {width}")
+            if width >= 80 and read_table(text) != widest:
+                raise Miss(f"the cells differ at {width}")
+            for (service, _), cell in widest.items():
+                lines = " ".join(first_match(rf"^  {service}\b(.*(?:\n   .*)*)", table).split())
+                if any(phrase not in lines for phrase in cell.lstrip("✓✕? ").split(", ")):
+                    raise Miss(f"{service} lacks a part of '{cell}' at {width}")
+
+
+CASES = [*map(SameWords, range(number_of_cases(60))), *map(AnyWidth, range(number_of_cases(10)))]
