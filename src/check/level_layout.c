@@ -18,6 +18,7 @@ struct level_column {
 struct level_layout {
 	struct document *doc;
 	const struct level_table *table;
+	int width;
 	bool is_ascii;
 	struct level_column columns[MAX_LEVEL_COLUMNS];
 };
@@ -90,9 +91,9 @@ static bool has_marks(const struct level_table *t, unsigned column)
 }
 
 /* Makes each column as narrow as the form allows. Returns the room left, which can be negative. */
-static int narrow_columns(struct level_layout *l, enum level_form form, int width)
+static int narrow_columns(struct level_layout *l, enum level_form form)
 {
-	int left = width - width_of_names(l);
+	int left = l->width - width_of_names(l);
 
 	for (unsigned i = 0; i < l->table->nlevels; i++) {
 		struct level_column *column = &l->columns[i];
@@ -104,12 +105,12 @@ static int narrow_columns(struct level_layout *l, enum level_form form, int widt
 }
 
 /* Returns false if the levels don't fit side by side. */
-static bool fit_columns(struct level_layout *l, int width)
+static bool fit_columns(struct level_layout *l)
 {
-	int left = narrow_columns(l, LEVEL_FORM_FULL, width);
+	int left = narrow_columns(l, LEVEL_FORM_FULL);
 
 	if (left < 0)
-		left = narrow_columns(l, LEVEL_FORM_SHORT, width);
+		left = narrow_columns(l, LEVEL_FORM_SHORT);
 	for (unsigned i = l->table->nlevels; i-- > 0;) {
 		const int more = width_of_cells(l, i) - l->columns[i].w;
 
@@ -190,7 +191,16 @@ static void add_marked_level(struct strbuf *sb, const struct level_layout *l,
 	sb_add(sb, name_level(l, column));
 }
 
-/* Adds a row for the level `first` and the next ones with its result. Returns the one after them. */
+/* A list of levels doesn't wrap, so it must at least fit on an indented line of its own. */
+static bool has_room_for_level(const struct level_layout *l, const struct strbuf *levels,
+                               unsigned column)
+{
+	const int more = text_cells(", ") + MARK_W + text_cells(name_level(l, column));
+
+	return GAP + text_cells(sb_text(levels)) + more <= l->width;
+}
+
+/* Adds a row for the level `first` and further ones with its result. Returns the next level. */
 static unsigned add_equal_levels(const struct level_layout *l, const struct level_row *row,
                                  unsigned first)
 {
@@ -201,6 +211,8 @@ static unsigned add_equal_levels(const struct level_layout *l, const struct leve
 
 	for (; i < l->table->nlevels; i++) {
 		if (strcmp(level_cell_text(l->doc, row, i, LEVEL_FORM_FULL), result) != 0)
+			break;
+		if (i > first && !has_room_for_level(l, &levels, i))
 			break;
 		add_marked_level(&levels, l, row, i);
 		if (row->cells[i].mark > worst->mark)
@@ -223,10 +235,10 @@ static void add_folded_levels(const struct level_layout *l)
 void level_table_describe(struct document *doc, const struct level_table *t, int width,
                           bool is_ascii)
 {
-	struct level_layout layout = {.doc = doc, .table = t, .is_ascii = is_ascii};
+	struct level_layout layout = {.doc = doc, .table = t, .width = width, .is_ascii = is_ascii};
 	shard_flags losses = 0;
 
-	if (fit_columns(&layout, width))
+	if (fit_columns(&layout))
 		add_columns(&layout);
 	else
 		add_folded_levels(&layout);

@@ -106,12 +106,12 @@ def compare_searches(worst: Any, cuts: dict[str, Any], place: str, new: Facts) -
 
 
 def compare_worst_text(text: str, place: str, new: Facts, then: Facts) -> None:
-    row = re.search(rf"^  (?:dc|node|shared) +{place}  +(.*)", text, re.MULTILINE)
-    stops, *between, unsafe = re.split("  +", row[1]) if row else ["-", "-"]
-    partial = between[0] if between else "-"
-    require((stops != "-") == bool(new.stopped()), place, "the text of worst has other stops")
+    row = re.search(rf"^  (?:dc|node|shared) +{place}  +(.*)(?:\n   .*)*", text, re.MULTILINE)
+    stops, unsafe = re.split("  +", row[1]) if row else ["-", "-"]
+    is_partial = bool(row and "some requests: " in row[0])
+    require(stops.startswith(("-", "some requests")) != bool(new.stopped()), place, "the text of worst has other stops")
     require(unsafe != "-" or not new.broken["data"], place, "the text of worst has no data at risk")
-    require(bool(new.partial) <= (partial != "-") <= bool(then.partial), place, "worst has other lost clients")
+    require(bool(new.partial) <= is_partial <= bool(then.partial), place, "worst has other lost clients")
     require(not new.pauses or "pauses:" in text and not text.startswith("no "), place, "worst names no pause")
 
 

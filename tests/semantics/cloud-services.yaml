@@ -176,7 +176,7 @@
   text: ['(?m)^passed:']
   not_text:
     - FL\d
-    - "assumes:(?! +clients reconnect after a failover\n\n)"
+    - "assumes:(?! +clients reconnect after a failover\n(\n|  terms:))"
 
 - name: memorystore-on-region
   why: The primary may be in any zone, and its failover takes more than 10 s.
@@ -203,7 +203,7 @@
   text: ['(?m)^passed:']
   not_text:
     - FL\d
-    - "assumes:(?! +clients reconnect after a failover\n\n)"
+    - "assumes:(?! +clients reconnect after a failover\n(\n|  terms:))"
 
 - name: azure-cache-for-redis-on-region
   why: The primary may be in any zone, and its failover takes more than 10 s.
@@ -230,7 +230,7 @@
   text: ['(?m)^passed:']
   not_text:
     - FL\d
-    - "assumes:(?! +clients reconnect after a failover\n\n)"
+    - "assumes:(?! +clients reconnect after a failover\n(\n|  terms:))"
 
 - name: cloud-sql-on-region
   why: The primary may be in any zone, and its failover takes more than 10 s.
@@ -257,7 +257,7 @@
   text: ['(?m)^passed:']
   not_text:
     - FL\d
-    - "assumes:(?! +clients reconnect after a failover\n\n)"
+    - "assumes:(?! +clients reconnect after a failover\n(\n|  terms:))"
 
 - name: azure-sql-on-region
   why: The primary may be in any zone, and its failover takes more than 10 s.
@@ -284,7 +284,7 @@
   text: ['(?m)^passed:']
   not_text:
     - FL\d
-    - "assumes:(?! +clients reconnect after a failover\n\n)"
+    - "assumes:(?! +clients reconnect after a failover\n(\n|  terms:))"
 
 - name: rds-multi-az-cluster-on-region
   why: The primary may be in any zone, and its failover takes more than 10 s.
@@ -311,7 +311,7 @@
   text: ['(?m)^passed:']
   not_text:
     - FL\d
-    - "assumes:(?! +clients reconnect after a failover\n\n)"
+    - "assumes:(?! +clients reconnect after a failover\n(\n|  terms:))"
 
 - name: aurora-on-region
   why: The primary may be in any zone, and its failover takes more than 10 s.
@@ -338,7 +338,7 @@
   text: ['(?m)^passed:']
   not_text:
     - FL\d
-    - "assumes:(?! +clients reconnect after a failover\n\n)"
+    - "assumes:(?! +clients reconnect after a failover\n(\n|  terms:))"
 
 - name: geo-replica-has-no-vote
   why: A geo-replica is asynchronous, so the primary does not need it.

@@ -11,7 +11,7 @@
       kv: {system: etcd, replicas: [n1, n2, n3], survive: [rack]}
   run: check FILE
   exit: 1
-  text: ['\A.*''kv'' stops', 'also stops: web and api', "(?s)also stops.*'cache' loses"]
+  text: ['\A.*''kv'' stops', 'also stops: web and api', "(?s)also stops.*'cache' may lose"]
   not_text: [FL204, FL302]
 
 - name: root-cause-verbose

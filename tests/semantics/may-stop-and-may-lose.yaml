@@ -93,7 +93,7 @@
       db: {system: elasticache, replicas: [a, b], lag: 5s, survive: [zone], rto: 5m, may_lose: 5s}
   run: check FILE
   exit: 0
-  text: [✓ loses 5 s]
+  text: [✓ LOST 5 s]
 
 - name: may-lose-5s-can
   why: may_lose decides the exit status, and the loss is reported either way.
@@ -129,7 +129,7 @@
       db: {system: elasticache, replicas: [a, b], lag: 5s, survive: [zone], rto: 5m, may_lose: 4s}
   run: check FILE
   exit: 1
-  text: [✕ loses 5 s]
+  text: [✕ LOST 5 s]
 
 - name: may-lose-4s-can
   why: may_lose decides the exit status, and the loss is reported either way.
@@ -165,7 +165,7 @@
       db: {system: elasticache, replicas: [a, b], lag: 5s, survive: [zone], rto: 5m, may_lose: all}
   run: check FILE
   exit: 0
-  text: [✓ loses 5 s]
+  text: [✓ LOST 5 s]
 
 - name: may-lose-all-can
   why: may_lose decides the exit status, and the loss is reported either way.

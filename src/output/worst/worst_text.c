@@ -10,9 +10,8 @@
 #include "output/words/vocabulary.h"
 
 #define NAMES_SHOWN 3u
-#define USUAL_COLUMNS 4
-/* Cells of a list of services, and of a loss with its list, so that a row fits into 80 columns. */
-#define NAMES_W 24
+/* The widths of the columns Stops and Data, so that a row fits into 80 columns. */
+#define STOPS_W 26
 #define LOSS_W 32
 
 void worst_facts_add(struct worst_facts *f, uint8_t level, const struct worst *w)
@@ -59,79 +58,72 @@ static const char *name_broken(struct document *doc, const broken_services *serv
 	return document_text(doc, "{count %u} [shard|shards] of %s", nshards, names);
 }
 
-static bool has_partial_column(const struct document *doc)
+/* Returns a prefix, followed by as many names as fit into `cells`, but at least one. */
+static const char *fit_broken(struct document *doc, const char *prefix,
+                              const broken_services *services, uint32_t nshards, int cells)
 {
-	return doc->headings.ncells > USUAL_COLUMNS;
-}
-
-static void add_broken_cell(struct document *doc, enum tone tone, const broken_services *services,
-                            uint32_t nshards)
-{
-	const int widest = has_partial_column(doc) ? NAMES_W * 2 / 3 : NAMES_W;
+	const int room = cells - text_cells(prefix);
 	size_t most = NAMES_SHOWN;
 
-	if (!nshards) {
-		document_cell(doc, TONE_FAINT, "-");
-		return;
-	}
-	while (most > 1 && text_cells(name_broken(doc, services, nshards, most)) > widest)
+	while (most > 1 && text_cells(name_broken(doc, services, nshards, most)) > room)
 		most--;
-	const char *names = name_broken(doc, services, nshards, most);
+	return document_text(doc, "%s%s", prefix, name_broken(doc, services, nshards, most));
+}
 
-	if (has_partial_column(doc) && services->len > 1 && text_cells(names) > widest)
-		names = document_count_shards(doc, nshards);
-	document_cell(doc, tone, "%s", names);
+/* The lines of the column Stops: "db and api", then "some requests: ring". */
+struct stop_lines { const char *at[2]; size_t len; };
+
+static struct stop_lines name_stops(struct document *doc, const struct affected_services *d)
+{
+	const uint32_t *nshards = d->total.count;
+	struct stop_lines lines = {.len = 0};
+
+	if (d->stopped.len)
+		lines.at[lines.len++] = fit_broken(doc, "", &d->stopped, nshards[IMPACT_STOP], STOPS_W);
+	if (d->partial.len)
+		lines.at[lines.len++] = fit_broken(doc, "some requests: ", &d->partial,
+		                                   nshards[IMPACT_SOME_REQUESTS], STOPS_W);
+	return lines;
 }
 
 /* Adds "may lose 1 s: orders and carts". */
 static void add_loss_cell(struct document *doc, const struct loss_group *group)
 {
 	const broken_services services = {.at = group->services.at, .len = group->services.len};
-	const char *loss = "if the leader moved";
-	size_t most = NAMES_SHOWN;
+	const char *prefix = "if the leader moved: ";
 
 	if (group->missing.flags)
-		loss = TEXT(&doc->arena, sb_add_data_health, group->missing);
-	const int room = LOSS_W - text_cells(loss) - text_cells(": ");
-
-	while (most > 1 && text_cells(name_broken(doc, &services, group->nshards, most)) > room)
-		most--;
-	document_cell(doc, tone_of_missing_data(group->missing), "%s: %s", loss,
-	              name_broken(doc, &services, group->nshards, most));
+		prefix = document_text(doc, "%s: ", TEXT(&doc->arena, sb_add_data_health, group->missing));
+	document_cell(doc, tone_of_missing_data(group->missing), "%s",
+	              fit_broken(doc, prefix, &services, group->nshards, LOSS_W));
 }
 
-static void begin_row_at_last_column(struct document *doc)
+/* Begins a further row about the same level and failure. */
+static void continue_row(struct document *doc)
 {
 	document_row(doc);
-	for (uint8_t i = 1; i < doc->headings.ncells; i++)
-		document_cell(doc, TONE_PLAIN, "%s", "");
+	document_cell(doc, TONE_PLAIN, "%s", "");
+	document_cell(doc, TONE_PLAIN, "%s", "");
 }
 
-/* Each further loss has a row of its own. */
 static void add_impact_cells(struct document *doc, const struct affected_services *d)
 {
-	add_broken_cell(doc, TONE_BAD, &d->stopped, d->total.count[IMPACT_STOP]);
-	if (has_partial_column(doc))
-		add_broken_cell(doc, TONE_BAD, &d->partial, d->total.count[IMPACT_SOME_REQUESTS]);
-	if (!d->losses.len)
-		document_cell(doc, TONE_FAINT, "-");
-	VEC_EACH(group, &d->losses) {
-		if (group > d->losses.at)
-			begin_row_at_last_column(doc);
-		add_loss_cell(doc, group);
+	const struct stop_lines stops = name_stops(doc, d);
+
+	for (size_t i = 0; i == 0 || i < MAX(stops.len, d->losses.len); i++) {
+		const char *nothing = i ? "" : "-";
+
+		if (i)
+			continue_row(doc);
+		if (i < stops.len)
+			document_cell(doc, TONE_BAD, "%s", stops.at[i]);
+		else
+			document_cell(doc, TONE_FAINT, "%s", nothing);
+		if (i < d->losses.len)
+			add_loss_cell(doc, &d->losses.at[i]);
+		else
+			document_cell(doc, TONE_FAINT, "%s", nothing);
 	}
-}
-
-static void add_headings(struct document *doc, const struct worst_facts *f)
-{
-	bool has_partial = false;
-
-	VEC_EACH(d, &f->impact)
-		has_partial |= d->partial.len > 0;
-	if (has_partial)
-		document_headings(doc, "Level", "Failure", "Stops", "Some requests fail", "Data");
-	else
-		document_headings(doc, "Level", "Failure", "Stops", "Data");
 }
 
 static void add_loss_terms(struct document *doc, const struct worst_facts *f)
@@ -453,7 +445,7 @@ static void add_busiest(struct document *doc, const struct busiest_failure *b)
 void worst_describe(struct document *doc, const struct worst_facts *f)
 {
 	add_headline(doc, f);
-	add_headings(doc, f);
+	document_headings(doc, "Level", "Failure", "Stops", "Data");
 	VEC_EACH(l, &f->levels) {
 		add_level_rows(doc, f, l);
 		add_search_limit(doc, f, l);

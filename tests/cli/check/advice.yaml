@@ -189,7 +189,7 @@
       db: {system: redis-sentinel, survive: {data: az}, replicas: [a1]}
   run: check FILE
   exit: 1
-  text: ['fix: add a replica', "remains: 'db' loses recent writes"]
+  text: ['fix: add a replica', "remains: 'db' loses 1 s of writes"]
   not_text: [set 'lag']
 
 - name: advice-for-rpo-of-a-quorum

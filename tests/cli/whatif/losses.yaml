@@ -11,7 +11,7 @@
   steps:
     - run: whatif input.yaml replace n1 n2 n3 --fail-on loss
       exit: 1
-      text: ['^data loss: if n1, n2 and n3 are wiped', 'DOWN +LOST']
+      text: ['^data loss: if n1, n2 and n3 are wiped', 'db .* LOST']
       not_text: [no effect, never returns]
     - run: whatif input.yaml rebuild --fail-on loss
       exit: 1
@@ -53,7 +53,7 @@
       levels: [node]
       topology: [n1, n2, n3]
       services:
-        db: {system: primary-standby, backup_interval: 24h, replicas: [n1, n2, {at: n3, role: backup}]}
+        db: {system: primary-standby, every: 24h, replicas: [n1, n2, {at: n3, role: backup}]}
   steps:
     - run: whatif input.yaml kill n1
       exit: 0

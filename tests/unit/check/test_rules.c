@@ -643,7 +643,7 @@ static const struct saying {
      "'s' loses recent writes if a1 fails",
      "its primary is there, and the other copies can lag by an unknown time", NULL, "/a/a1"},
 	{"FL202", "survive: {data: az}, replicas: [a1]", "az}, replicas",
-     "'s' loses its data if az a fails", "it runs only on a1", NULL, "/a"},
+     "'s' has its data offline if az a fails", "it runs only on a1", NULL, "/a"},
 	{"FL203", "rebuild: 3, ack: 2, replicas: [a1, b1, c1]", "s: {rebuild",
      "'s' can lose writes, even with everything up",
      "a write can be acknowledged by fewer than the 3 replicas needed to reconstruct it",
@@ -1006,7 +1006,7 @@ static void names__are_cleaned_in_what_is_said(void **state)
 	                "services: {s: {survive: {data: az}, groups: {\"%s\\\\%n\": [n1]}}}\n");
 	check_yaml(&c, CHECK_MERGED);
 	must_equal(&c, "message", only_finding(&c, "FL202")->message,
-	           "'%s\\%n' loses its data if a%d\\ fails");
+	           "'%s\\%n' has its data offline if a%d\\ fails");
 	release(&c);
 }
 

@@ -199,7 +199,7 @@ static void services_must_be(const struct forecast *f, const struct state *after
 		assert_int_equal(told->worst, is->worst);
 		assert_int_equal(told->data, is->data);
 		assert_int_equal(told->stopped, is->stopped);
-		assert_int_equal(told->rpo, is->rpo);
+		assert_int_equal(missing_data_compare(told->missing, is->missing), 0);
 		if (is->worst != HEALTH_PAUSE)
 			assert_int_equal(told->nworst, is->nworst);
 		if (!health_is_outage(is->worst))

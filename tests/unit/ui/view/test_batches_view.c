@@ -82,7 +82,7 @@ static void assert_told_is_so(struct fixture *f)
 		assert_int_equal(told[s].worst, health_of_summary(&is));
 		assert_int_equal(told[s].nworst, is.by_health[told[s].worst]);
 		assert_int_equal(told[s].stopped, is.stopped);
-		assert_int_equal(told[s].rpo, is.rpo);
+		assert_int_equal(missing_data_compare(told[s].missing, is.missing), 0);
 	}
 	free(told);
 }
