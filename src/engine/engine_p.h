@@ -364,7 +364,7 @@ bool transition_stalls_pools(const struct engine *e, transition_id t);
 
 /*
  * Returns whether two outcomes are equal. Ignores the effects of other shards (`held`, `wait`,
- * `stopped_by_shard`), and also `lost_for_good`, `final_data`, `spare`, `incomplete`, `completed`
+ * `stopped_by_shard`), and also `spare`, `incomplete`, `completed`
  * and the unserved clients.
  */
 bool same_outcomes(const struct outcome *a, const struct outcome *b);

@@ -62,7 +62,7 @@ static const char *name_remaining_loss(struct document *doc, const struct reviva
 		loss = TEXT(&doc->arena, sb_add_loss_predicate, r->first_missing);
 	if (r->unsafe == 1)
 		return document_text(doc, "{shard %u} %s", r->first_unsafe, loss);
-	return document_text(doc, "{shard %u} %s, and {count %u|more misses|more miss} data",
+	return document_text(doc, "{shard %u} %s, and {count %u} [more misses|more miss] data",
 	                     r->first_unsafe, loss, r->unsafe - 1);
 }
 

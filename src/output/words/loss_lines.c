@@ -13,7 +13,7 @@ static const char *name_group(struct document *doc, const struct loss_group *gro
 
 	VEC_EACH(service, &group->services)
 		if (doc->model->services[*service].nshards > 1)
-			return document_text(doc, "{count %u|shard|shards} of %s", group->nshards, names);
+			return document_text(doc, "{count %u} [shard|shards] of %s", group->nshards, names);
 	return names;
 }
 

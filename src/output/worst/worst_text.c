@@ -328,7 +328,7 @@ static const char *count_impact(struct document *doc, const struct affected_serv
 	if (lost)
 		return fails_requests ? document_text(doc, "%s, %s", count_outage(doc, d), lost) : lost;
 	if (!fails_requests)
-		return document_text(doc, "data of {count %zu|service|services} is at risk", d->unsafe.len);
+		return document_text(doc, "data of {count %zu} [service|services] is at risk", d->unsafe.len);
 	if (!unsafe)
 		return count_outage(doc, d);
 	if (model_count_own_shards(doc->model) == 1)

@@ -52,10 +52,10 @@ void put_listed_service(const struct ui *ui, struct pen *p, uint32_t service)
 		pen_put(p, STYLE_STRONG, name);
 }
 
-static void add_after_comma(struct strbuf *sb, const struct model *m, enum health c,
-                            const struct health_details *details)
+static void add_further_word(struct strbuf *sb, const struct model *m, enum health first,
+                             enum health c, const struct health_details *details)
 {
-	sb_add(sb, ", ");
+	sb_add(sb, !sb->len && health_is_outage(first) ? " " : ", "); /* a badge needs no comma */
 	sb_add_health(sb, m, c, details);
 }
 
@@ -72,11 +72,11 @@ void put_snapshot(const struct model *m, struct pen *p, const struct shard_snaps
 	put_word(p, worst, &word);
 	VEC_EACH(other, &data)
 		if (*other != worst)
-			add_after_comma(&rest, m, *other, &details);
+			add_further_word(&rest, m, worst, *other, &details);
 	if (health_is_problem(requests) && requests != worst && worst < HEALTH_DATA_OFFLINE)
-		add_after_comma(&rest, m, requests, &details);
-	if (text_cells(text_after_word(worst, &rest)) <= pen_room(p))
-		pen_put(p, STYLE_PLAIN, text_after_word(worst, &rest));
+		add_further_word(&rest, m, worst, requests, &details);
+	if (text_cells(sb_text(&rest)) <= pen_room(p))
+		pen_put(p, STYLE_PLAIN, sb_text(&rest));
 }
 
 static const char *const brief_words[HEALTH_LEVELS] = {
