@@ -121,7 +121,7 @@
         | New | Finding |
         |---|---|
         | error FL201, 2 times | 'g' stops if \<b>@<!-- -->team #<!-- -->1 \[x\](example.org) fails |
-        | error FL202, 2 times | 'g' loses recent writes if \<b>@<!-- -->team #<!-- -->1 \[x\](example.org) fails |
+        | error FL202, 2 times | 'g' can lose writes if \<b>@<!-- -->team #<!-- -->1 \[x\](example.org) fails |
         | note FL405 | 'g' has two replicas on node n3 |
 
         | Changed | What | Before | Now |
@@ -144,8 +144,8 @@
           {"service": "_s_", "group": "h", "role": "voter", "to": "/a/n1"}], "findings": {"new": [
            {"code": "FL201", "severity": "error", "service": "_s_", "group": "g", "domains": ["/<b>@team #1 [x](example.org)"], "message": "'g' stops if <b>@team #1 [x](example.org) fails"},
            {"code": "FL201", "severity": "error", "service": "_s_", "group": "h", "domains": ["/a"], "message": "'h' stops if az a fails"},
-           {"code": "FL202", "severity": "error", "service": "_s_", "group": "g", "domains": ["/<b>@team #1 [x](example.org)"], "message": "'g' loses recent writes if <b>@team #1 [x](example.org) fails"},
-           {"code": "FL202", "severity": "error", "service": "_s_", "group": "h", "domains": ["/a"], "message": "'h' loses recent writes if az a fails"},
+           {"code": "FL202", "severity": "error", "service": "_s_", "group": "g", "domains": ["/<b>@team #1 [x](example.org)"], "message": "'g' can lose writes if <b>@team #1 [x](example.org) fails"},
+           {"code": "FL202", "severity": "error", "service": "_s_", "group": "h", "domains": ["/a"], "message": "'h' may lose writes if az a fails"},
            {"code": "FL405", "severity": "note", "service": "_s_", "group": "g", "domains": ["/<b>@team #1 [x](example.org)/n3"], "message": "'g' has two replicas on node n3"}], "gone": []}, "goals_loosened": [], "goals_tightened": [], "parameters": [], "domains": {"renamed": [], "gone": [], "new": []}}
 
 - name: diff-renamed-levels
@@ -556,7 +556,7 @@
 
           New          Finding
           error FL201  'carts-0' stops if eu-1 fails
-          error FL202  'carts-0' loses its data if eu-1 fails
+          error FL202  'carts-0' has its data offline if eu-1 fails
           note FL407   'carts-0' spans only two racks
 
           Better         What                      Before  Now

@@ -69,7 +69,7 @@
     no shard passes the filter: back ends it
     filtered: 0 of 5 (stopped)
     Worst failures. Which single failure does the most damage?
-    Selected: eu (region). What happens: 4 shards have data offline, 1 stops, 1 may lose 30 s.
+    Selected: eu (region). What happens: 4 shards have data offline, 1 stops, 1 may lose writes.
     feed-7 (power). What happens: 1 shard has data offline, 3 stop, 3 may lose writes.
     dc-a (datacenter). What happens: 1 shard has data offline.
     dc-a/rack-1 (rack). What happens: 1 shard stops, 1 may lose writes.

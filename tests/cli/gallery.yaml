@@ -13,25 +13,26 @@
                   nat runs only on us-east-1a
            = fix: add an instance of nat in us-east-1c
 
-        aws-startup.yaml:28:15: error[FL202] 'cache' loses recent writes if us-east-1a fails
+        aws-startup.yaml:28:15: error[FL202] 'cache' loses 1 s of writes if us-east-1a fails
            |
         28 |     survive: [az]
            |               ^~
            = why: its primary is there, and the other copies can lag by 1 s
            = fix: to accept the risk, set 'may_lose: 1s' for cache
 
-          If one fails    az                      region
-          alb           ✓ pauses 2 min            DOWN
-          api           ✓ pauses 2 min            DOWN
-          db            ✓ pauses 2 min            DOWN, data offline
-          cache         ✕ loses 1 s, pauses 32 s  DOWN, data offline
-          events        ✓ pauses 9 s              DOWN, data offline
-          uploads         ok                      DOWN, data offline
-          nat             DOWN                    DOWN
-          └ worker      ✕ WAITS FOR nat           DOWN
+          If one fails    az                     region
+          alb           ✓ pauses 2 min           DOWN
+          api           ✓ pauses 2 min           DOWN
+          db            ✓ pauses 2 min           DOWN, DATA OFFLINE
+          cache         ✕ LOST 1 s, pauses 32 s  DOWN, LOST 1 h, DATA OFFLINE
+          events        ✓ pauses 9 s             DOWN, LOST 30 s, DATA OFFLINE
+          uploads         ok                     DOWN, DATA OFFLINE
+          nat             DOWN                   DOWN
+          └ worker      ✕ WAITS FOR nat          DOWN
 
           assumes:  cache always has a majority of sentinels
                     for db, clients reconnect after a failover
+          terms:    'offline' means lost if what failed never returns
           more:     faultline suggest aws-startup.yaml
                     --verbose shows how to verify the assumptions
 
@@ -100,42 +101,46 @@
     - run: whatif aws-startup.yaml kill us-east-1a us-east-1b
       exit: 0
       stdout: |
-        outage: if us-east-1a and us-east-1b fail, all 8 services stop.
+        outage: if us-east-1a and us-east-1b fail, all 8 services stop, cache loses writes.
 
           Service  Quorum              Now            Data
           db       0 in sync, needs 1  DOWN           OFFLINE
           └ api    1 of 3 up           WAITS FOR db   -
             └ alb  1 of 3 up           WAITS FOR api  -
-          cache    primary down        DOWN           OFFLINE
+          cache    primary down        DOWN           LOST 1 h, OFFLINE
           worker   0 of 2 up           DOWN           -
           uploads  1 AZ, needs 2       DOWN           safe
           nat      0 of 1 up           DOWN           -
           events   1 in sync, needs 2  READ-ONLY      safe
 
-          why:      api  it also waits for cache, events and uploads
-          way out:  db and uploads  bring back us-east-1a or us-east-1b
-                    cache           bring back us-east-1a or us-east-1b (loses up to 1 h)
-                    worker          bring back us-east-1a
-                    nat             bring back us-east-1a
-                                    or redeploy it on us-east-1c
-                    events          bring back us-east-1a or us-east-1b
-                                    or lower its quorum (new writes have fewer copies)
+          why:      cache  no copy of the data is up, and there is no backup
+                    api    it also waits for cache, events and uploads
+          way out:  db, cache and uploads  bring back us-east-1a or us-east-1b
+                    worker                 bring back us-east-1a
+                    nat                    bring back us-east-1a
+                                           or redeploy it on us-east-1c
+                    events                 bring back us-east-1a or us-east-1b
+                                           or lower its quorum (new writes have fewer copies)
           assumes:  for events, producers wait for all in-sync replicas, with acks=all
                     check that acks is '-1': grep -h 'acks = ' LOG
+          terms:    'offline' means lost if what failed never returns
     - run: worst aws-startup.yaml
       exit: 0
       stdout: |
-        worst: if us-east-1 fails, all 8 services stop, 4 have data at risk.
+        worst: if us-east-1 fails, all 8 services stop, 2 services lose writes.
 
-          Level   Failure     Stops                         Data at risk
-          region  us-east-1   db, cache, events and 5 more  db, cache and 2 more
-          az      us-east-1a  nat and worker                cache
+          Level   Failure     Stops                 Data
+          region  us-east-1   db, cache and 6 more  LOST 1 h, OFFLINE: cache
+                                                    LOST 30 s, OFFLINE: events
+                                                    OFFLINE: db and uploads
+          az      us-east-1a  nat and worker        LOST 1 s: cache
 
           why:     worker  waits for nat if us-east-1a fails
           pauses:  db           2 min if us-east-1a fails
                    cache        32 s if us-east-1a fails
                    worker       30 s if us-east-1b fails
                    alb and api  2 min if us-east-1a fails, waiting for db
+          terms:   'offline' means lost if what failed never returns
           more:    'faultline whatif' shows the causes of each, and how to recover
     - run: suggest aws-startup.yaml
       exit: 0
@@ -145,7 +150,7 @@
           Service  Misses       Why
           nat      survive: az  it has only 1 instance
           worker   survive: az  it needs nat
-          cache    survive: az  'cache' loses recent writes if us-east-1a fails
+          cache    survive: az  'cache' loses 1 s of writes if us-east-1a fails
 
           fix:  add an instance of nat in us-east-1c
                 to accept the risk, set 'may_lose: 1s' for cache
@@ -172,16 +177,17 @@
            = remains: 'front-door' stops if westeurope fails
            = lacks: a third region for sql
 
-          If one fails      zone                      region
-          sql             ✓ pauses 35 s               DOWN
-          └ web           ✓ pauses 35 s               WAITS FOR sql
-            └ front-door    pauses 35 s             ✕ WAITS FOR web
-          redis             loses 1 s, pauses 32 s    DOWN, data offline
-          blobs             ok                        DOWN, data offline
-          keyvault          ok                        DOWN, data offline
+          If one fails      zone                     region
+          sql             ✓ pauses 35 s              DOWN, may lose 1 s
+          └ web           ✓ pauses 35 s              WAITS FOR sql
+            └ front-door    pauses 35 s            ✕ WAITS FOR web
+          redis             LOST 1 s, pauses 32 s    DOWN, LOST 1 h, DATA OFFLINE
+          blobs             ok                       DOWN, DATA OFFLINE
+          keyvault          ok                       DOWN, DATA OFFLINE
 
           assumes:  redis always has a majority of sentinels
                     for sql, clients reconnect after a failover
+          terms:    'may lose' and 'offline' mean lost if what failed never returns
           more:     faultline suggest azure-shop.yaml
                     --verbose shows how to verify the assumptions
 
@@ -232,35 +238,39 @@
     - run: whatif azure-shop.yaml kill westeurope
       exit: 0
       stdout: |
-        outage: if westeurope fails, all 6 services stop.
+        outage: if westeurope fails, all 6 services stop, redis loses writes.
 
           Service         Quorum            Now            Data
-          redis           primary down      DOWN           OFFLINE
+          redis           primary down      DOWN           LOST 1 h, OFFLINE
           blobs           0 up, needs 2     DOWN           OFFLINE
           keyvault        0 zones, needs 2  DOWN           OFFLINE
           sql             0 up, needs 2     DOWN           may lose 1 s
           └ web           1 of 3 up         WAITS FOR sql  -
             └ front-door  1 of 2 up         WAITS FOR web  -
 
-          why:      web  it also waits for redis, blobs and keyvault
-          way out:  redis               bring back westeurope (loses up to 1 h)
-                    blobs and keyvault  bring back westeurope
-                    sql                 bring back westeurope
-                                        or promote northeurope/1 (loses up to 1 s, about 35 min)
+          why:      redis  no copy of the data is up, and there is no backup
+                    web    it also waits for redis, blobs and keyvault
+          way out:  redis, blobs and keyvault  bring back westeurope
+                    sql                        bring back westeurope
+                                               or promote northeurope/1 (loses up to 1 s, about 35 min)
+          terms:    'may lose' and 'offline' mean lost if westeurope never returns
           more:     'faultline revive' has the recovery plan and its precautions
     - run: worst azure-shop.yaml
       exit: 0
       stdout: |
-        worst: if westeurope fails, all 6 services stop, 4 have data at risk.
+        worst: if westeurope fails, all 6 services stop, redis loses writes.
 
-          Level   Failure       Stops                         Data at risk
-          region  westeurope    sql, redis, blobs and 3 more  sql, redis and 2 more
-          zone    westeurope/1  -                             redis
+          Level   Failure       Stops                  Data
+          region  westeurope    sql, redis and 4 more  LOST 1 h, OFFLINE: redis
+                                                       OFFLINE: blobs and keyvault
+                                                       may lose 1 s: sql
+          zone    westeurope/1  -                      LOST 1 s: redis
 
           why:     front-door and web  wait for redis if westeurope fails
           pauses:  front-door   40 s if northeurope fails
                    web and sql  35 s if westeurope/1 fails
                    redis        32 s if westeurope/1 fails
+          terms:   'may lose' and 'offline' mean lost if what failed never returns
           more:    'faultline whatif' shows the causes of each, and how to recover
 
 - name: gallery-bank
@@ -278,25 +288,27 @@
            = or: to accept the risk, set 'survive: {data: [datacenter]}' for core-db
 
         bank.yaml:29:15: error[FL201] 'payments-queue' stops if fra fails
-        bank.yaml:29:15: error[FL202] 'payments-queue' loses recent writes if fra fails
+        bank.yaml:29:15: error[FL202] 'payments-queue' may lose writes if fra fails
            = why: it has 1 of 3 replicas left, and needs 2 to write
            = also stops: online-banking
            = lacks: one more datacenter for payments-queue, to move 1 replica
 
-        bank.yaml:25:15: error[FL202] 'active-directory' loses recent writes if fra fails
+        bank.yaml:25:15: error[FL202] 'active-directory' may lose 1 s of writes if fra fails
            = why: the replica there can acknowledge a write before the others have it
            = fix: to accept the risk, set 'may_lose: 1s' for active-directory
 
-          If one fails      host         rack           datacenter
-          core-db           pauses 25 s  pauses 25 s  ✕ DOWN
-          └ online-banking  pauses 45 s  pauses 45 s  ✕ WAITS FOR core-db
-          san               pauses 45 s  pauses 45 s  ✓ pauses 45 s
-          active-directory  loses 1 s    loses 1 s    ✕ loses 1 s, pauses 10 s
-          payments-queue    pauses 6 s   pauses 6 s   ✕ DOWN
-          f5                pauses 6 s   pauses 6 s     pauses 6 s
+          If one fails      host          rack            datacenter
+          core-db           pauses 25 s   pauses 25 s   ✕ DOWN
+          └ online-banking  pauses 45 s   pauses 45 s   ✕ WAITS FOR core-db
+          san               pauses 45 s   pauses 45 s   ✓ pauses 45 s
+          active-directory  may lose 1 s  may lose 1 s  ✕ may lose 1 s, pauses 10 s
+                            pauses 10 s   pauses 10 s
+          payments-queue    pauses 6 s    pauses 6 s    ✕ DOWN, may lose writes
+          f5                pauses 6 s    pauses 6 s      pauses 6 s
 
-          more:  faultline suggest bank.yaml
-                 --verbose shows each finding in its file
+          terms:  'may lose' means lost if what failed never returns
+          more:   faultline suggest bank.yaml
+                  --verbose shows each finding in its file
 
         failed: 5 of 7 requirements are missed
     - run: can bank.yaml drain muc
@@ -349,7 +361,7 @@
           why:      online-banking    it also waits for payments-queue
                     active-directory  recent writes may be only on the replicas that are down
           way out:  core-db                              bring back fra
-                                                         or force a quorum on sql03 (may lose recent writes, about 30 min)
+                                                         or force a quorum on sql03 (can lose recent writes, about 30 min)
                     payments-queue and active-directory  bring back fra
           pauses:   active-directory  10 s
                     san               45 s
@@ -357,6 +369,7 @@
           assumes:  for core-db, replicas commit synchronously
                     check that availability_mode is 'SYNCHRONOUS_COMMIT':
                       sqlcmd -y 0 -Q "SELECT 'availability_mode ' + availability_mode_desc FROM sys.availability_replicas"
+          terms:    'may lose' means lost if fra never returns
           more:     'faultline revive' has the recovery plan and its precautions
     - run: whatif bank.yaml cut fra muc
       exit: 0
@@ -421,19 +434,21 @@
            = why: it counts as up until all machines there fail
            = fix: list the machine that has it, such as gke-b-1
 
-          If one fails    node           zone                    region
-          frontend        pauses 60 s  ✓ pauses 2 min            DOWN
-          checkout        pauses 6 s   ✓ pauses 2 min            DOWN
-          catalog         pauses 60 s  ✓ pauses 60 s             DOWN
-          orders-db       ok           ✓ pauses 2 min            DOWN, data offline
-          sessions      ? ok             loses 1 s, pauses 32 s  DOWN, data offline
-          search          pauses 60 s  ✓ pauses 60 s             DOWN, data offline
-          pubsub          ok             ok                      DOWN, data offline
+          If one fails    node           zone          region
+          frontend        pauses 60 s  ✓ pauses 2 min  DOWN
+          checkout        pauses 6 s   ✓ pauses 2 min  DOWN
+          catalog         pauses 60 s  ✓ pauses 60 s   DOWN
+          orders-db       ok           ✓ pauses 2 min  DOWN, DATA OFFLINE
+          sessions      ? ok             LOST 1 s      DOWN, LOST 1 h, DATA OFFLINE
+                                         pauses 32 s
+          search          pauses 60 s  ✓ pauses 60 s   DOWN, DATA OFFLINE
+          pubsub          ok             ok            DOWN, DATA OFFLINE
 
           unknown:  the file doesn't say where sessions runs in its zone
           assumes:  search has a copy on each of the 3 machines; Elasticsearch usually keeps 2 (replication_factor)
                     search has all replicas in sync before a failure
                     for orders-db, clients reconnect after a failover
+          terms:    'offline' means lost if what failed never returns
           more:     faultline explain FL427
                     --verbose shows how to verify the assumptions
 
@@ -522,7 +537,7 @@
                           or, if you know better, add: --assume elasticsearch-copies
           way out:   checkout           bring back gke-b-2 or gke-c-2
                                         or redeploy it on gke-b-1
-                     masters of search  force a quorum on gke-d-1 (may lose recent writes)
+                     masters of search  force a quorum on gke-d-1 (can lose recent writes)
                      search             bring back gke-b-2 or gke-c-2
           more:      'faultline revive' has the recovery plan and its precautions
     - run: batches gke-shop.yaml
@@ -557,7 +572,7 @@
            = fix: add a replica of redis on app2
            = how: start a server there with replicaof
 
-        hetzner.yaml:16:15: error[FL202] 'postgres' loses recent writes if fsn1 fails
+        hetzner.yaml:16:15: error[FL202] 'postgres' loses 30 s of writes if fsn1 fails
            |
         16 |     survive: [location]
            |               ^~~~~~~~
@@ -567,16 +582,17 @@
            = cost: commits wait for a standby
            = or: to accept the risk, set 'may_lose: 30s' for postgres
 
-          If one fails  server                     location
-          etcd          pauses 2 s               ✓ pauses 2 s
-          postgres      loses 30 s, pauses 40 s  ✕ loses 30 s, pauses 40 s
-          pgbackrest    DOWN, data offline         DOWN, data offline
-          haproxy       pauses 6 s               ✓ pauses 6 s
-          redis         DOWN, data offline         DOWN, data offline
-          └ rails       WAITS FOR redis          ✕ WAITS FOR redis
-          grafana       DOWN                       DOWN
+          If one fails  server                          location
+          etcd          pauses 2 s                    ✓ pauses 2 s
+          postgres      LOST 30 s, pauses 40 s        ✕ LOST 30 s, pauses 40 s
+          pgbackrest    DOWN, DATA OFFLINE              DOWN, DATA OFFLINE
+          haproxy       pauses 6 s                    ✓ pauses 6 s
+          redis         DOWN, LOST 1 h, DATA OFFLINE    DOWN, LOST 1 h, DATA OFFLINE
+          └ rails       WAITS FOR redis               ✕ WAITS FOR redis
+          grafana       DOWN                            DOWN
 
           assumes:  redis always has a majority of sentinels
+          terms:    'offline' means lost if what failed never returns
           more:     faultline suggest hetzner.yaml
                     --verbose shows how to verify the assumptions
 
@@ -626,10 +642,10 @@
     - run: whatif hetzner.yaml kill fsn1
       exit: 0
       stdout: |
-        outage: if fsn1 fails, 2 of 7 services stop, postgres loses writes.
+        outage: if fsn1 fails, 2 of 7 services stop, 2 lose writes.
 
           Service     Quorum         Now              Data
-          redis       0 up, needs 1  DOWN             OFFLINE
+          redis       0 up, needs 1  DOWN             LOST 1 h, OFFLINE
           └ rails     1 of 2 up      WAITS FOR redis  -
           postgres    1 up, needs 1  no spare         LOST 30 s
           etcd        2 up, needs 2  no spare         safe
@@ -637,16 +653,18 @@
           pgbackrest  1 up, needs 1  running          safe
           grafana     1 of 1 up      running          -
 
-          why:      postgres  it went on without the replicas that had its latest writes
-          way out:  redis  bring back fsn1 (loses up to 1 h)
+          why:      redis     no copy of the data is up, and there is no backup
+                    postgres  it went on without the replicas that had its latest writes
+          way out:  redis  bring back fsn1
           pauses:   postgres    40 s
                     pgbackrest  40 s, because of postgres
                     etcd        2 s
                     haproxy     6 s
+          terms:    'offline' means lost if fsn1 never returns
     - run: whatif hetzner.yaml isolate fsn1 then heal
       exit: 0
       stdout: |
-        outage: after 2 steps, rails stops, postgres loses writes.
+        outage: after 2 steps, rails stops, postgres loses writes. 'heal' had no effect.
 
           Service   Quorum                 Now                 Data
           rails     side 1: 1 of 2 up      WAITS FOR postgres  -
@@ -685,7 +703,7 @@
 
           Service   Misses             Why
           redis     survive: location  it has only 1 replica
-          postgres  survive: location  'postgres' loses recent writes if fsn1 fails
+          postgres  survive: location  'postgres' loses 30 s of writes if fsn1 fails
           rails     survive: location  it needs redis
 
           fix:  set 'synchronous_mode: true' for postgres
@@ -716,10 +734,11 @@
           k3s             ✓ pauses 2 s
           home-assistant  ✓ pauses 2 min
           pihole          ✓ pauses 4 s
-          media             DOWN, data offline
+          media             DOWN, DATA OFFLINE
           └ jellyfin        WAITS FOR media
 
-          more:  faultline explain FL418
+          terms:  'offline' means lost if what failed never returns
+          more:   faultline explain FL418
 
         passed: 4 of 4 requirements are met (1 note)
     - run: can homelab.yaml drain pve1
@@ -764,7 +783,7 @@
           media           1 up, needs 1       running        safe
 
           way out:  ceph-mon and k3s  bring back pve1 or pve2
-                                      or force a quorum on pve3 (may lose recent writes)
+                                      or force a quorum on pve3 (can lose recent writes)
                     ceph-pool         bring back pve1 or pve2
                                       or after ceph-mon, lower its quorum (new writes have fewer copies)
                     home-assistant    bring back pve1 or pve2
@@ -782,8 +801,11 @@
           1     bring back pve1  5 services
           2     bring back nas   2 services
 
+          data:     media             DATA OFFLINE
+                    ceph-mon and k3s  may lose writes
           first:    wait for this if you can, because it loses nothing
           instead:  bring back pve2 and nas
+          terms:    'may lose' and 'offline' mean lost if what failed never returns
 
         Without pve1, pve2 and nas, 5 of 7 services can run again, in about 1 h 35 min.
 
@@ -866,31 +888,32 @@
                   stripe runs only on internet
            = lacks: a new zone in internet for stripe
 
-        saas.yaml:26:15: error[FL202] 'sessions' loses recent writes if us-east-1 fails
+        saas.yaml:26:15: error[FL202] 'sessions' may lose 1 s of writes if us-east-1 fails
            = why: the replica there can acknowledge a write before the others have it
            = fix: set 'system: dynamodb-mrsc' for sessions
            = how: copy the data to a new global table with strong consistency
            = cost: exactly three regions; no transactions or TTL; slower writes
            = or: to accept the risk, set 'may_lose: 1s' for sessions
 
-        saas.yaml:34:15: error[FL202] 'billing-db' loses recent writes if us-east-1 fails
+        saas.yaml:34:15: error[FL202] 'billing-db' may lose 1 s of writes if us-east-1 fails
            = why: its primary is there, and the other copies can lag by 1 s
            = fix: to accept the risk, set 'may_lose: 1s' for billing-db
 
           If one fails    zone                region
           main-db         pauses 9 s        ✓ pauses 9 s
-          sessions        ok                ✕ SOME REQUESTS FAIL, loses 1 s
-          vault         ✓ pauses 15 s         DOWN, data offline
+          sessions        ok                ✕ SOME REQUESTS FAIL, may lose 1 s
+          vault         ✓ pauses 15 s         DOWN, DATA OFFLINE
           └ api           pauses 15 s       ✕ WAITS FOR vault
             └ dns         pauses 15 s       ✕ WAITS FOR api
-          billing-db      pauses 60 s       ✕ DOWN
+          billing-db      pauses 60 s       ✕ DOWN, may lose 1 s
           stripe          DOWN                DOWN
           └ billing     ✕ WAITS FOR stripe    WAITS FOR billing-db
-          events        ✓ pauses 9 s          DOWN, data offline
+          events        ✓ pauses 9 s          DOWN, LOST 30 s, DATA OFFLINE
 
           assumes:  main-db has a copy on each of the 5 machines; CockroachDB keeps 3 replicas by default (replication_factor)
                     events always has a majority of controllers
                     for billing-db, clients reconnect after a failover
+          terms:    'may lose' and 'offline' mean lost if what failed never returns
           more:     faultline suggest saas.yaml
                     --verbose shows each finding and assumption
 
@@ -952,30 +975,31 @@
     - run: whatif saas.yaml kill us-east-1
       exit: 0
       stdout: |
-        outage: if us-east-1 fails, 6 of 9 services stop.
+        outage: if us-east-1 fails, 6 of 9 services stop, events loses writes.
 
           Service     Quorum              Now                   Data
           vault       0 up, needs 2       DOWN                  OFFLINE
           └ api       4 of 6 up           WAITS FOR vault       -
             └ dns     2 of 3 up           WAITS FOR api         -
-          events      0 in sync, needs 2  DOWN                  OFFLINE
+          events      0 in sync, needs 2  DOWN                  LOST 30 s, OFFLINE
           billing-db  0 in sync, needs 1  DOWN                  may lose 1 s
           └ billing   1 of 2 up           WAITS FOR billing-db  -
           sessions    2 of 3 regions      SOME REQUESTS FAIL    may lose 1 s
           main-db     3 up, needs 3       no spare              safe
           stripe      1 of 1 up           running               -
 
-          why:      sessions  clients in us-east-1 have no local quorum
+          why:      events    no copy of the data is up, and there is no backup
+                    sessions  clients in us-east-1 have no local quorum
                               recent writes may be only on the replicas that are down
-          way out:  vault       bring back us-east-1
-                                let the restarted members of vault vote again:
-                                  vault operator unseal
-                    events      bring back us-east-1 (loses up to 30 s)
-                    billing-db  bring back us-east-1
-                                or promote usw2a (loses up to 1 s, about 35 min)
-                    sessions    bring back us-east-1
+          way out:  vault                bring back us-east-1
+                                         let the restarted members of vault vote again:
+                                           vault operator unseal
+                    events and sessions  bring back us-east-1
+                    billing-db           bring back us-east-1
+                                         or promote usw2a (loses up to 1 s, about 35 min)
           pauses:   main-db  9 s
           assumes:  each machine of main-db has a copy, not only the usual 3
+          terms:    'may lose' and 'offline' mean lost if us-east-1 never returns
           more:     'faultline revive' has the recovery plan and its precautions
     - run: whatif saas.yaml slow us-west-2 200ms
       exit: 0
@@ -996,20 +1020,23 @@
     - run: worst saas.yaml
       exit: 0
       stdout: |
-        worst: if us-east-1 fails, 6 of 9 services stop, 4 have data at risk.
+        worst: if us-east-1 fails, 6 of 9 services stop, events loses writes.
 
-          Level   Failure     Stops               Data at risk  Some requests fail
-          region  us-east-1   vault and 5 more    4 services    sessions
-          region  internet    stripe and billing  -             -
-          region  eu-west-1   -                   sessions      sessions
-          region  us-west-2   -                   sessions      sessions
-          zone    stripe-api  stripe and billing  -             -
+          Level   Failure     Stops                    Data
+          region  us-east-1   vault and 5 more         LOST 30 s, OFFLINE: events
+                              some requests: sessions  OFFLINE: vault
+                                                       may lose 1 s: sessions and 1 more
+          region  internet    stripe and billing       -
+          region  eu-west-1   some requests: sessions  may lose 1 s: sessions
+          region  us-west-2   some requests: sessions  may lose 1 s: sessions
+          zone    stripe-api  stripe and billing       -
 
           why:     dns and api  wait for vault if us-east-1 fails
                    billing      waits for stripe if stripe-api fails
           pauses:  dns                     2 min 30 s if eu-west-1 fails
                    billing-db and billing  60 s if use1a fails
                    api and vault           15 s if use1a fails
+          terms:   'may lose' and 'offline' mean lost if what failed never returns
           more:    'faultline whatif' shows the causes of each, and how to recover
 
 - name: gallery-university
@@ -1020,7 +1047,7 @@
       exit: 1
       stdout: |
         university.yaml:14:15: error[FL201] 'slurmctld' stops if rack1 fails
-        university.yaml:14:15: error[FL202] 'slurmctld' loses recent writes if rack1 fails
+        university.yaml:14:15: error[FL202] 'slurmctld' may lose 1 s of writes if rack1 fails
            = why: it loses its primary, and failover is manual
            = fix: set 'ack: insync', 'failover: auto' and 'elect: 60s' for slurmctld
            = and: set 'role: voter' for slurmctld on head2
@@ -1032,24 +1059,30 @@
            = why: it has 4 of 6 replicas left, and needs 5 to write
            = not tried: fixes take too long here; 'faultline suggest' tries more
 
-        university.yaml:21:15: error[FL202] 'ldap' loses recent writes if basement fails
+        university.yaml:21:15: error[FL202] 'ldap' may lose 1 s of writes if basement fails
            = why: the replica there can acknowledge a write before the others have it
            = fix: to accept the risk, set 'may_lose: 1s' for ldap
 
         university.yaml:28:8: note[FL407] 'scratch' spans only two rooms
 
-          If one fails    node           rack           room
-          slurmctld       DOWN         ✕ DOWN           DOWN
-          └ compute       WAITS          WAITS          DOWN
-          slurmdb         DOWN           DOWN           DOWN
-          ldap            loses 1 s      loses 1 s    ✕ loses 1 s
-          home          ✓ pauses 16 s    pauses 16 s    DOWN
-          └ login       ✓ pauses 16 s    pauses 16 s    WAITS
-          scratch         pauses 32 s  ✕ DOWN           DOWN
+          If one fails    node                   rack                   room
+          slurmctld       DOWN, may lose 1 s   ✕ DOWN, may lose 1 s     DOWN
+                                                                        DATA OFFLINE
+          └ compute       WAITS FOR slurmctld    WAITS FOR slurmctld    DOWN
+          slurmdb         DOWN, DATA OFFLINE     DOWN, DATA OFFLINE     DOWN
+                                                                        DATA OFFLINE
+          ldap            may lose 1 s           may lose 1 s         ✕ may lose 1 s
+                          pauses 10 s            pauses 10 s            pauses 10 s
+          home          ✓ pauses 16 s            pauses 16 s            DOWN
+                                                                        DATA OFFLINE
+          └ login       ✓ pauses 16 s            pauses 16 s            WAITS FOR home
+          scratch         pauses 32 s          ✕ DOWN                   DOWN
+                                                                        DATA OFFLINE
 
           assumes:  slurmctld has a person who promotes the passive side
                     home has all replicas in sync before a failure
                     scratch always has a majority of monitors
+          terms:    'may lose' and 'offline' mean lost if what failed never returns
           more:     faultline suggest university.yaml
                     --verbose shows each finding and assumption
 
@@ -1068,7 +1101,7 @@
           first:  move scratch from osd6 to a new machine in rack1
                     how: change the CRUSH map or rule, and wait until all placement groups are active+clean
                   and more, because this remains:
-                    'scratch' loses its data if rack1 fails
+                    'scratch' has its data offline if rack1 fails
     - run: can university.yaml drain osd3
       exit: 0
       stdout: |
@@ -1123,6 +1156,7 @@
           pauses:   ldap  10 s
           assumes:  for slurmctld, a person who promotes the passive side
                     if a program does it, write 'failover: auto'; for a shared address, use 'system: keepalived', and for shared storage 'system: pacemaker'
+          terms:    'may lose' and 'offline' mean lost if basement never returns
     - run: whatif university.yaml kill rack2
       exit: 0
       stdout: |

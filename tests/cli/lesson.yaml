@@ -248,8 +248,9 @@
                   strict-shop  2 up, needs 3  READ-ONLY  safe
                   quick-shop   2 up, needs 1  degraded   may lose 1 s
                   quorum-shop  2 up, needs 2  no spare   safe
-                  why:  quick-shop  recent writes may be only on the replicas that are
-                                    down
+                  why:    quick-shop  recent writes may be only on the replicas that are
+                                      down
+                  terms:  'may lose' means lost if s1 never returns
               quick-shop has your sale only on s1. strict-shop can't sell without s1.
               quorum-shop wrote to s1 and s2, and now asks s2 and s3. Any two majorities
               overlap, so one of them knows #13. Such a group is called a quorum.
@@ -268,7 +269,7 @@
                   quorum-shop: s1 #13, s2 #13, s3 #13 (#13 confirmed)
               Why?
                   Service      Quorum                 Now          Data
-                  quick-shop   sides 1 and 2          SPLIT BRAIN  may lose writes
+                  quick-shop   sides 1 and 2          SPLIT BRAIN  LOST WRITES
                   strict-shop  2 reachable, needs 3   READ-ONLY    safe
                   quorum-shop  side 1: 2 up, needs 2  no spare     safe
               quick-shop needs only 1 server, so both sides keep selling. This is called
@@ -352,6 +353,7 @@
                   Service    Quorum         Now       Data
                   packed-db  0 up, needs 2  DOWN      OFFLINE
                   spread-db  2 up, needs 2  no spare  safe
+                  terms:  'offline' means lost if rack-1 never returns
               Three replicas did not help packed-db, because one fire reached all of
               them. Its data is offline, and survives only if a disk does. spread-db
               lost a single replica.
@@ -404,6 +406,7 @@
                   large-db    2 up, needs 3  DOWN      may lose writes
                   even-db     3 up, needs 4  DOWN      safe
                   witness-db  3 up, needs 3  no spare  safe
+                  terms:  'may lose' means lost if zone-a never returns
               However you divide the votes between two zones, one zone has at least half
               of them, and that zone must not fail. With an even split, neither may.
 
@@ -443,6 +446,7 @@
                   east-heavy-db  2 up, needs 3  DOWN      may lose writes
                   small-db       2 up, needs 2  no spare  safe
                   balanced-db    3 up, needs 3  no spare  safe
+                  terms:  'may lose' means lost if east never returns
               east-heavy-db had more than half of its votes in one region, and stopped
               with it. The number of votes was right, but the places were not.
 
@@ -458,6 +462,7 @@
                   small-db       1 up, needs 2  DOWN      may lose writes
                   balanced-db    3 up, needs 3  no spare  safe
                   east-heavy-db  3 up, needs 3  no spare  safe
+                  terms:  'may lose' means lost if what failed never returns
               Here three votes are too few: only one is up. Five votes can lose any two
               machines, wherever they are. That is what two more replicas buy.
 
@@ -506,6 +511,7 @@
                   Service  Quorum         Now       Data
                   mail     1 up, needs 2  DOWN      may lose writes
                   chat     2 up, needs 2  no spare  safe
+                  terms:  'may lose' means lost if feed-7 never returns
               Feed 7 runs through a wall, to rack a1 in one room and rack b1 in the
               next. mail had two replicas in two rooms, but on one fuse. chat was lucky:
               whoever chose b2 did not know about the feed either.
@@ -602,7 +608,7 @@
                   quorum-db: e3 #12, w3 #12, c1 #12 (#12 confirmed)
               Why?
                   Service     Quorum                Now          Data
-                  standby-db  on both sides         SPLIT BRAIN  may lose writes
+                  standby-db  on both sides         SPLIT BRAIN  LOST WRITES
                   mirror-db   1 reachable, needs 2  DOWN         safe
                   quorum-db   2 reachable, needs 2  no spare     safe
                   why:  standby-db  e1 and w1 both lead
@@ -655,7 +661,8 @@
                   standby-db  primary + 1    running   LOST WRITES
                   quorum-db   2 up, needs 2  no spare  safe
                   mirror-db   2 up, needs 2  running   safe
-                  why:  standby-db  only one side of the split brain kept its writes
+                  why:  standby-db  it resumed without its latest writes in an earlier
+                                    step
               East and west are still two of three. Two places can't tell a failure from
               a cut cable. A third vote is cheap, and as a witness, it needs no full
               copy of the data.
@@ -693,8 +700,9 @@
                   backup-db   primary down   DOWN      may lose 24 h
                   standby-db  primary only   no spare  LOST 1 s
                   quorum-db   2 up, needs 2  no spare  safe
-                  why:  backup-db   only a backup remains, up to 24 h old
-                        standby-db  the replica on s2 was behind when it took over
+                  why:    backup-db   only a backup remains, up to 24 h old
+                          standby-db  the replica on s2 was behind when it took over
+                  terms:  'may lose' means lost if main never returns
               The standby took over without #13. The backup lacks the whole day. How
               much you may lose is your recovery point objective, RPO: a target that you
               choose. An RPO of one minute rules out the nightly backup.
@@ -862,9 +870,10 @@
                   standby       primary down   STALE READS  may lose 1 s
                   multi-master  2 up, needs 1  degraded     may lose 1 s
                   consensus     2 up, needs 2  no spare     safe
-                  why:  backup        only a backup remains, up to 24 h old
-                        multi-master  recent writes may be only on the replicas that are
-                                      down
+                  why:    backup        only a backup remains, up to 24 h old
+                          multi-master  recent writes may be only on the replicas that
+                                        are down
+                  terms:  'may lose' means lost if east never returns
               The backup needs a restore, and the standby an operator. 2PC waits for the
               east, which had its coordinator and a vote. Multi-master's clients switch
               to another site, and consensus elects a new leader.
@@ -939,9 +948,10 @@
                   active-passive  primary only   no spare  LOST 1 s
                   active-active   1 up, needs 1  no spare  may lose 1 s
                   stretched       2 up, needs 2  no spare  safe
-                  why:  active-passive  the replica on l2 was behind when it took over
-                        active-active   recent writes may be only on the replicas that
-                                        are down
+                  why:    active-passive  the replica on l2 was behind when it took over
+                          active-active   recent writes may be only on the replicas that
+                                          are down
+                  terms:  'may lose' means lost if paris never returns
               Only the stretch cluster has #13 in Lyon, because it waited. So you either
               wait on every write, or risk data in a disaster. With an RPO of zero,
               distance makes each write slower.
@@ -996,6 +1006,7 @@
                   lease        0 up, needs 1  DOWN             OFFLINE
                   └ fenced-db  primary + 1    WAITS FOR lease  safe
                   unfenced-db  primary + 1    running          safe
+                  terms:  'offline' means lost if cloud never returns
               That is the price of a lease: nobody can renew it, so a healthy fenced-db
               stops writing within 30 s. This is why leases usually come from a
               consensus group, such as etcd.
@@ -1015,8 +1026,8 @@
                   fenced-db: e2 #12, w2 #11 (#12 LOST)
               Why?
                   Service      Quorum                Now          Data
-                  unfenced-db  sides 1 and 2         SPLIT BRAIN  may lose writes
-                  fenced-db    side 2: primary only  no spare     LOST 30 s
+                  unfenced-db  sides 1 and 2         SPLIT BRAIN  LOST WRITES
+                  fenced-db    side 2: primary only  no spare     LOST 31 s
                   lease        1 up, needs 1         running      safe
                   why:  unfenced-db  e1 and w1 both lead
                         fenced-db    the replica on w2 was behind when it took over
@@ -1029,7 +1040,7 @@
               in the west, and what it will lose is still growing.
               How much data can be lost?
                   unfenced-db: all since the cut
-                  fenced-db: 30 s
+                  fenced-db: 31 s
               Last writes:
                   unfenced-db: e1 #13a, w1 #13b (#13a, #13b confirmed)
                   fenced-db: e2 #12, w2 #13 (#12 LOST)

@@ -72,7 +72,7 @@
       mentions: |
         2 1 | 1 2 | archive | b6 b8 | b6 b8 1 2 30min | archive | archive 5s | orders | 9092 | 1 orders 1 3 30min | orders
       says: |
-        archive may have lost recent writes
+        even then, archive loses writes
         bring back b6 and b8, which can wait
         Without a, b6 and b8, 1 of 2 services can run again, in about 30 min.
         rto of 5 s: it stays down

@@ -40,7 +40,7 @@
       exit: 1
       stdout: |
         ../shop/input.yaml:32:15: error[FL201] 'carts-0' stops if eu-1 fails
-        ../shop/input.yaml:32:15: error[FL202] 'carts-0' loses its data if eu-1 fails
+        ../shop/input.yaml:32:15: error[FL202] 'carts-0' has its data offline if eu-1 fails
            |
         32 |     survive: [az]
            |               ^~
@@ -675,7 +675,7 @@
       exit: 1
       stdout: |
         ../shop/input.yaml:32:15: error[FL201] 'carts-0' stops if eu-1 fails
-        ../shop/input.yaml:32:15: error[FL202] 'carts-0' loses its data if eu-1 fails
+        ../shop/input.yaml:32:15: error[FL202] 'carts-0' has its data offline if eu-1 fails
            |
         32 |     survive: [az]
            |               ^~
@@ -686,7 +686,7 @@
       exit: 1
       stdout: |
         ../shop/input.yaml:32:15: error[FL201] 'carts-0' stops if eu-1 fails
-        ../shop/input.yaml:32:15: error[FL202] 'carts-0' loses its data if eu-1 fails
+        ../shop/input.yaml:32:15: error[FL202] 'carts-0' has its data offline if eu-1 fails
            |
         32 |     survive: [az]
            |               ^~
@@ -698,19 +698,19 @@
       stdout: |
         {"faultline": 1, "file": "../one-group/input.yaml", "steps": [
           {"actions": "kill a", "unchanged": [], "changed": {"stopped": 0, "back": 0, "lost": 0, "found": 0, "newest": 0, "leaders": 1}, "killed": ["/a"], "drained": [], "cuts": [], "services": [
-            {"name": "s", "status": "at-risk", "groups": 1, "writes": {"yes": 1, "partial": 0, "no": 0}, "reads": {"yes": 1, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 1, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "rpo_s": 0, "rto_s": 11}], "leaders": {"to": [], "votes": 1, "machines": [
+            {"name": "s", "status": "at-risk", "groups": 1, "writes": {"yes": 1, "partial": 0, "no": 0}, "reads": {"yes": 1, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 1, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "permanent_loss": false, "rpo_s": 0, "rto_s": 11}], "leaders": {"to": [], "votes": 1, "machines": [
              {"domain": "/b/n2", "before": 0, "now": 0.5},
              {"domain": "/c/n3", "before": 0, "now": 0.5}]}, "groups": [
-            {"service": "s", "name": "g", "replicas": 3, "live": 2, "leader": "/b/n2", "status": "at-risk", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 11, "why": "2 of 3 replicas are up; losing one more can cause an outage"}]}], "killed": ["/a"], "drained": [], "cuts": [], "services": [
-          {"name": "s", "status": "at-risk", "groups": 1, "writes": {"yes": 1, "partial": 0, "no": 0}, "reads": {"yes": 1, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 1, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "rpo_s": 0, "rto_s": 11}], "leaders": {"to": [], "votes": 1, "machines": [
+            {"service": "s", "name": "g", "replicas": 3, "live": 2, "leader": "/b/n2", "status": "at-risk", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "permanent_loss": false, "rpo_s": 0, "rto_s": 11, "why": "2 of 3 replicas are up; losing one more can cause an outage"}]}], "killed": ["/a"], "drained": [], "cuts": [], "services": [
+          {"name": "s", "status": "at-risk", "groups": 1, "writes": {"yes": 1, "partial": 0, "no": 0}, "reads": {"yes": 1, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 1, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "permanent_loss": false, "rpo_s": 0, "rto_s": 11}], "leaders": {"to": [], "votes": 1, "machines": [
            {"domain": "/b/n2", "before": 0, "now": 0.5},
            {"domain": "/c/n3", "before": 0, "now": 0.5}]}, "groups": [
-          {"service": "s", "name": "g", "replicas": 3, "live": 2, "leader": "/b/n2", "status": "at-risk", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 11, "why": "2 of 3 replicas are up; losing one more can cause an outage"}]}
+          {"service": "s", "name": "g", "replicas": 3, "live": 2, "leader": "/b/n2", "status": "at-risk", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "permanent_loss": false, "rpo_s": 0, "rto_s": 11, "why": "2 of 3 replicas are up; losing one more can cause an outage"}]}
     - run: check --quiet -- ../shop/input.yaml
       exit: 1
       stdout: |
         ../shop/input.yaml:32:15: error[FL201] 'carts-0' stops if eu-1 fails
-        ../shop/input.yaml:32:15: error[FL202] 'carts-0' loses its data if eu-1 fails
+        ../shop/input.yaml:32:15: error[FL202] 'carts-0' has its data offline if eu-1 fails
            |
         32 |     survive: [az]
            |               ^~
@@ -728,7 +728,7 @@
   exit: 1
   stdout: |
     ../shop/input.yaml:32:15: error[FL201] 'carts-0' stops if eu-1 fails
-    ../shop/input.yaml:32:15: error[FL202] 'carts-0' loses its data if eu-1 fails
+    ../shop/input.yaml:32:15: error[FL202] 'carts-0' has its data offline if eu-1 fails
        |
     32 |     survive: [az]
        |               ^~

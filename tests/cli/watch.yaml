@@ -284,9 +284,10 @@
           |                                                           ^
 
           If one fails    broker     az
-          kafka-min2    ✕ READ-ONLY  DOWN, data offline
+          kafka-min2    ✕ READ-ONLY  DOWN, LOST 30 s, DATA OFFLINE
 
-          more:  faultline explain FL098
+          terms:  'offline' means lost if what failed never returns
+          more:   faultline explain FL098
 
         failed: 1 of 2 requirements is missed (1 warning, 2 notes)
     - run: watch --once -- sh -c "echo half; echo 'no broker answers' >&2; exit 3"
@@ -351,9 +352,10 @@
           |                                                           ^
 
           If one fails    broker     az
-          kafka-min2    ✕ READ-ONLY  DOWN, data offline
+          kafka-min2    ✕ READ-ONLY  DOWN, LOST 30 s, DATA OFFLINE
 
-          more:  faultline explain FL098
+          terms:  'offline' means lost if what failed never returns
+          more:   faultline explain FL098
 
         passed anyway: 1 of 2 requirements is missed (1 warning, 2 notes)
     - run: watch --once topics.txt missing.txt
@@ -385,7 +387,7 @@
       exit: 1
       stdout: |
         cluster.yaml:4:61: error[FL201] 's' stops if node a and node b fail
-        cluster.yaml:4:61: error[FL202] 's' loses recent writes if node a and node b fail
+        cluster.yaml:4:61: error[FL202] 's' may lose writes if node a and node b fail
           |
         4 | services: {s: {system: etcd, replicas: [a, b, c], survive: [2 node]}}
           |                                                             ^~~~~~
@@ -403,7 +405,7 @@
       exit: 0
       stdout: |
         cluster.yaml:4:61: error[FL201] 's' stops if node a and node b fail
-        cluster.yaml:4:61: error[FL202] 's' loses recent writes if node a and node b fail
+        cluster.yaml:4:61: error[FL202] 's' may lose writes if node a and node b fail
           |
         4 | services: {s: {system: etcd, replicas: [a, b, c], survive: [2 node]}}
           |                                                             ^~~~~~
@@ -436,7 +438,9 @@
           = fix: add 'survive: [node]' to each service that must outlive the failure of one node
 
           If one fails  node
-          s             DOWN, data offline
+          s             DOWN, DATA OFFLINE
+
+          terms:  'offline' means lost if what failed never returns
 
         failed: 1 error
     - run: watch topics.txt
@@ -544,10 +548,11 @@
 
         cat: note[FL098] broker-12, broker-13 are in 'unknown': not all of the location is known; --topology FILE adds it
 
-          If one fails    broker              rack
-          kafka-min2    ✕ DOWN, data offline  DOWN, data offline
+          If one fails    broker                         rack
+          kafka-min2    ✕ DOWN, LOST 30 s, DATA OFFLINE  DOWN, LOST 30 s, DATA OFFLINE
 
-          more:  faultline explain FL098
+          terms:  'offline' means lost if what failed never returns
+          more:   faultline explain FL098
 
         failed: 2 of 2 requirements are missed (1 other error, 1 note)
     - run: watch --once --run "cat 'topics.txt'" brokers.txt --fail-on never
@@ -566,10 +571,11 @@
 
         cat: note[FL098] broker-12, broker-13 are in 'unknown': not all of the location is known; --topology FILE adds it
 
-          If one fails    broker              rack
-          kafka-min2    ✕ DOWN, data offline  DOWN, data offline
+          If one fails    broker                         rack
+          kafka-min2    ✕ DOWN, LOST 30 s, DATA OFFLINE  DOWN, LOST 30 s, DATA OFFLINE
 
-          more:  faultline explain FL098
+          terms:  'offline' means lost if what failed never returns
+          more:   faultline explain FL098
 
         passed anyway: 2 of 2 requirements are missed (1 other error, 1 note)
     - run: watch --once --run "cat topics.txt" -- cat brokers.txt
@@ -588,10 +594,11 @@
 
         cat: note[FL098] broker-12, broker-13 are in 'unknown': not all of the location is known; --topology FILE adds it
 
-          If one fails    broker              rack
-          kafka-min2    ✕ DOWN, data offline  DOWN, data offline
+          If one fails    broker                         rack
+          kafka-min2    ✕ DOWN, LOST 30 s, DATA OFFLINE  DOWN, LOST 30 s, DATA OFFLINE
 
-          more:  faultline explain FL098
+          terms:  'offline' means lost if what failed never returns
+          more:   faultline explain FL098
 
         failed: 2 of 2 requirements are missed (1 other error, 1 note)
     - run: watch --once brokers.txt --fail-on never -- cat topics.txt
@@ -610,10 +617,11 @@
 
         cat: note[FL098] broker-12, broker-13 are in 'unknown': not all of the location is known; --topology FILE adds it
 
-          If one fails    broker              rack
-          kafka-min2    ✕ DOWN, data offline  DOWN, data offline
+          If one fails    broker                         rack
+          kafka-min2    ✕ DOWN, LOST 30 s, DATA OFFLINE  DOWN, LOST 30 s, DATA OFFLINE
 
-          more:  faultline explain FL098
+          terms:  'offline' means lost if what failed never returns
+          more:   faultline explain FL098
 
         passed anyway: 2 of 2 requirements are missed (1 other error, 1 note)
     # one of them fails

@@ -121,43 +121,43 @@
         {"faultline": 1, "file": "../slow-text/input.yaml", "steps": [
           {"actions": "slow n1 200ms", "unchanged": [], "changed": {"stopped": 0, "back": 0, "lost": 0, "found": 0, "newest": 0, "leaders": 0}, "killed": [], "drained": [], "slow": [
             {"domain": "/a/n1", "ms": 200, "disk": false}], "cuts": [], "services": [
-            {"name": "db", "status": "ok", "groups": 1, "writes": {"yes": 1, "partial": 0, "no": 0}, "reads": {"yes": 1, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 1, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "rpo_s": 0, "rto_s": 0, "slower": {"longer_ms": 400, "groups": 1, "group": "db", "why": "leads", "of": "/a/n1", "replaced": "no", "limit_s": 1, "help": "move", "command": "etcdctl move-leader MEMBER-ID"}},
-            {"name": "app", "status": "ok", "groups": 1, "writes": {"yes": 1, "partial": 0, "no": 0}, "reads": {"yes": 1, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 1, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "rpo_s": 0, "rto_s": 0, "slower": {"longer_ms": 400, "groups": 1, "group": "app", "why": "needs", "of": "db"}},
-            {"name": "log", "status": "ok", "groups": 3, "writes": {"yes": 3, "partial": 0, "no": 0}, "reads": {"yes": 3, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 3, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "rpo_s": 0, "rto_s": 0, "slower": {"longer_ms": 400, "groups": 1, "group": "p0", "why": "leads", "of": "/a/n1", "replaced": "no", "limit_s": 9, "help": "drain"}},
-            {"name": "pg", "status": "ok", "groups": 1, "writes": {"yes": 1, "partial": 0, "no": 0}, "reads": {"yes": 1, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 1, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "rpo_s": 0, "rto_s": 0, "slower": {"longer_ms": 200, "groups": 1, "group": "pg", "why": "waits", "of": "/a/n1", "replaced": "no", "limit_s": 30, "help": "drain"}}], "leaders": {"to": [], "votes": 0, "machines": []}, "groups": [
-            {"service": "db", "name": "db", "replicas": 3, "live": 3, "leader": "/a/n1", "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 0, "why": "all 3 replicas are up"},
-            {"service": "app", "name": "app", "replicas": 2, "live": 2, "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 0, "why": "both instances are up"},
-            {"service": "log", "name": "p0", "replicas": 3, "live": 3, "leader": "/a/n1", "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 0, "why": "all 3 replicas are up"},
-            {"service": "log", "name": "p1", "replicas": 3, "live": 3, "leader": "/b/n3", "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 0, "why": "all 3 replicas are up"},
-            {"service": "log", "name": "p2", "replicas": 3, "live": 3, "leader": "/c/n6", "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 0, "why": "all 3 replicas are up"},
-            {"service": "pg", "name": "pg", "replicas": 3, "live": 3, "leader": "/b/n3", "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 0, "why": "all 3 replicas are up"}]},
+            {"name": "db", "status": "ok", "groups": 1, "writes": {"yes": 1, "partial": 0, "no": 0}, "reads": {"yes": 1, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 1, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "permanent_loss": false, "rpo_s": 0, "rto_s": 0, "slower": {"longer_ms": 400, "groups": 1, "group": "db", "why": "leads", "of": "/a/n1", "replaced": "no", "limit_s": 1, "help": "move", "command": "etcdctl move-leader MEMBER-ID"}},
+            {"name": "app", "status": "ok", "groups": 1, "writes": {"yes": 1, "partial": 0, "no": 0}, "reads": {"yes": 1, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 1, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "permanent_loss": false, "rpo_s": 0, "rto_s": 0, "slower": {"longer_ms": 400, "groups": 1, "group": "app", "why": "needs", "of": "db"}},
+            {"name": "log", "status": "ok", "groups": 3, "writes": {"yes": 3, "partial": 0, "no": 0}, "reads": {"yes": 3, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 3, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "permanent_loss": false, "rpo_s": 0, "rto_s": 0, "slower": {"longer_ms": 400, "groups": 1, "group": "p0", "why": "leads", "of": "/a/n1", "replaced": "no", "limit_s": 9, "help": "drain"}},
+            {"name": "pg", "status": "ok", "groups": 1, "writes": {"yes": 1, "partial": 0, "no": 0}, "reads": {"yes": 1, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 1, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "permanent_loss": false, "rpo_s": 0, "rto_s": 0, "slower": {"longer_ms": 200, "groups": 1, "group": "pg", "why": "waits", "of": "/a/n1", "replaced": "no", "limit_s": 30, "help": "drain"}}], "leaders": {"to": [], "votes": 0, "machines": []}, "groups": [
+            {"service": "db", "name": "db", "replicas": 3, "live": 3, "leader": "/a/n1", "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "permanent_loss": false, "rpo_s": 0, "rto_s": 0, "why": "all 3 replicas are up"},
+            {"service": "app", "name": "app", "replicas": 2, "live": 2, "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "permanent_loss": false, "rpo_s": 0, "rto_s": 0, "why": "both instances are up"},
+            {"service": "log", "name": "p0", "replicas": 3, "live": 3, "leader": "/a/n1", "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "permanent_loss": false, "rpo_s": 0, "rto_s": 0, "why": "all 3 replicas are up"},
+            {"service": "log", "name": "p1", "replicas": 3, "live": 3, "leader": "/b/n3", "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "permanent_loss": false, "rpo_s": 0, "rto_s": 0, "why": "all 3 replicas are up"},
+            {"service": "log", "name": "p2", "replicas": 3, "live": 3, "leader": "/c/n6", "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "permanent_loss": false, "rpo_s": 0, "rto_s": 0, "why": "all 3 replicas are up"},
+            {"service": "pg", "name": "pg", "replicas": 3, "live": 3, "leader": "/b/n3", "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "permanent_loss": false, "rpo_s": 0, "rto_s": 0, "why": "all 3 replicas are up"}]},
           {"actions": "slow n3 n5 2s disk", "unchanged": [], "changed": {"stopped": 0, "back": 0, "lost": 0, "found": 0, "newest": 0, "leaders": 0}, "killed": [], "drained": [], "slow": [
             {"domain": "/a/n1", "ms": 200, "disk": false},
             {"domain": "/b/n3", "ms": 2000, "disk": true},
             {"domain": "/c/n5", "ms": 2000, "disk": true}], "cuts": [], "services": [
-            {"name": "db", "status": "ok", "groups": 1, "writes": {"yes": 1, "partial": 0, "no": 0}, "reads": {"yes": 1, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 1, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "rpo_s": 0, "rto_s": 0, "slower": {"longer_ms": 2400, "groups": 1, "group": "db", "why": "waits", "of": "/b/n3", "replaced": "never", "limit_s": 1}},
-            {"name": "app", "status": "ok", "groups": 1, "writes": {"yes": 1, "partial": 0, "no": 0}, "reads": {"yes": 1, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 1, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "rpo_s": 0, "rto_s": 0, "slower": {"longer_ms": 2400, "groups": 1, "group": "app", "why": "needs", "of": "db"}},
-            {"name": "log", "status": "ok", "groups": 3, "writes": {"yes": 3, "partial": 0, "no": 0}, "reads": {"yes": 3, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 3, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "rpo_s": 0, "rto_s": 0, "slower": {"longer_ms": 400, "groups": 1, "group": "p0", "why": "leads", "of": "/a/n1", "replaced": "no", "limit_s": 9, "help": "move"}},
-            {"name": "pg", "status": "ok", "groups": 1, "writes": {"yes": 1, "partial": 0, "no": 0}, "reads": {"yes": 1, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 1, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "rpo_s": 0, "rto_s": 0, "slower": {"longer_ms": 2200, "groups": 1, "group": "pg", "why": "leads", "of": "/b/n3", "replaced": "no", "limit_s": 30}}], "leaders": {"to": [], "votes": 0, "machines": []}, "groups": [
-            {"service": "db", "name": "db", "replicas": 3, "live": 3, "leader": "/a/n1", "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 0, "why": "all 3 replicas are up"},
-            {"service": "app", "name": "app", "replicas": 2, "live": 2, "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 0, "why": "both instances are up"},
-            {"service": "log", "name": "p0", "replicas": 3, "live": 3, "leader": "/a/n1", "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 0, "why": "all 3 replicas are up"},
-            {"service": "log", "name": "p1", "replicas": 3, "live": 3, "leader": "/b/n3", "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 0, "why": "all 3 replicas are up"},
-            {"service": "log", "name": "p2", "replicas": 3, "live": 3, "leader": "/c/n6", "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 0, "why": "all 3 replicas are up"},
-            {"service": "pg", "name": "pg", "replicas": 3, "live": 3, "leader": "/b/n3", "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 0, "why": "all 3 replicas are up"}]}], "killed": [], "drained": [], "slow": [
+            {"name": "db", "status": "ok", "groups": 1, "writes": {"yes": 1, "partial": 0, "no": 0}, "reads": {"yes": 1, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 1, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "permanent_loss": false, "rpo_s": 0, "rto_s": 0, "slower": {"longer_ms": 2400, "groups": 1, "group": "db", "why": "waits", "of": "/b/n3", "replaced": "never", "limit_s": 1}},
+            {"name": "app", "status": "ok", "groups": 1, "writes": {"yes": 1, "partial": 0, "no": 0}, "reads": {"yes": 1, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 1, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "permanent_loss": false, "rpo_s": 0, "rto_s": 0, "slower": {"longer_ms": 2400, "groups": 1, "group": "app", "why": "needs", "of": "db"}},
+            {"name": "log", "status": "ok", "groups": 3, "writes": {"yes": 3, "partial": 0, "no": 0}, "reads": {"yes": 3, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 3, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "permanent_loss": false, "rpo_s": 0, "rto_s": 0, "slower": {"longer_ms": 400, "groups": 1, "group": "p0", "why": "leads", "of": "/a/n1", "replaced": "no", "limit_s": 9, "help": "move"}},
+            {"name": "pg", "status": "ok", "groups": 1, "writes": {"yes": 1, "partial": 0, "no": 0}, "reads": {"yes": 1, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 1, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "permanent_loss": false, "rpo_s": 0, "rto_s": 0, "slower": {"longer_ms": 2200, "groups": 1, "group": "pg", "why": "leads", "of": "/b/n3", "replaced": "no", "limit_s": 30}}], "leaders": {"to": [], "votes": 0, "machines": []}, "groups": [
+            {"service": "db", "name": "db", "replicas": 3, "live": 3, "leader": "/a/n1", "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "permanent_loss": false, "rpo_s": 0, "rto_s": 0, "why": "all 3 replicas are up"},
+            {"service": "app", "name": "app", "replicas": 2, "live": 2, "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "permanent_loss": false, "rpo_s": 0, "rto_s": 0, "why": "both instances are up"},
+            {"service": "log", "name": "p0", "replicas": 3, "live": 3, "leader": "/a/n1", "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "permanent_loss": false, "rpo_s": 0, "rto_s": 0, "why": "all 3 replicas are up"},
+            {"service": "log", "name": "p1", "replicas": 3, "live": 3, "leader": "/b/n3", "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "permanent_loss": false, "rpo_s": 0, "rto_s": 0, "why": "all 3 replicas are up"},
+            {"service": "log", "name": "p2", "replicas": 3, "live": 3, "leader": "/c/n6", "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "permanent_loss": false, "rpo_s": 0, "rto_s": 0, "why": "all 3 replicas are up"},
+            {"service": "pg", "name": "pg", "replicas": 3, "live": 3, "leader": "/b/n3", "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "permanent_loss": false, "rpo_s": 0, "rto_s": 0, "why": "all 3 replicas are up"}]}], "killed": [], "drained": [], "slow": [
           {"domain": "/a/n1", "ms": 200, "disk": false},
           {"domain": "/b/n3", "ms": 2000, "disk": true},
           {"domain": "/c/n5", "ms": 2000, "disk": true}], "cuts": [], "services": [
-          {"name": "db", "status": "ok", "groups": 1, "writes": {"yes": 1, "partial": 0, "no": 0}, "reads": {"yes": 1, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 1, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "rpo_s": 0, "rto_s": 0, "slower": {"longer_ms": 2400, "groups": 1, "group": "db", "why": "waits", "of": "/b/n3", "replaced": "never", "limit_s": 1}},
-          {"name": "app", "status": "ok", "groups": 1, "writes": {"yes": 1, "partial": 0, "no": 0}, "reads": {"yes": 1, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 1, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "rpo_s": 0, "rto_s": 0, "slower": {"longer_ms": 2400, "groups": 1, "group": "app", "why": "needs", "of": "db"}},
-          {"name": "log", "status": "ok", "groups": 3, "writes": {"yes": 3, "partial": 0, "no": 0}, "reads": {"yes": 3, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 3, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "rpo_s": 0, "rto_s": 0, "slower": {"longer_ms": 400, "groups": 1, "group": "p0", "why": "leads", "of": "/a/n1", "replaced": "no", "limit_s": 9, "help": "move"}},
-          {"name": "pg", "status": "ok", "groups": 1, "writes": {"yes": 1, "partial": 0, "no": 0}, "reads": {"yes": 1, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 1, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "rpo_s": 0, "rto_s": 0, "slower": {"longer_ms": 2200, "groups": 1, "group": "pg", "why": "leads", "of": "/b/n3", "replaced": "no", "limit_s": 30}}], "leaders": {"to": [], "votes": 0, "machines": []}, "groups": [
-          {"service": "db", "name": "db", "replicas": 3, "live": 3, "leader": "/a/n1", "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 0, "why": "all 3 replicas are up"},
-          {"service": "app", "name": "app", "replicas": 2, "live": 2, "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 0, "why": "both instances are up"},
-          {"service": "log", "name": "p0", "replicas": 3, "live": 3, "leader": "/a/n1", "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 0, "why": "all 3 replicas are up"},
-          {"service": "log", "name": "p1", "replicas": 3, "live": 3, "leader": "/b/n3", "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 0, "why": "all 3 replicas are up"},
-          {"service": "log", "name": "p2", "replicas": 3, "live": 3, "leader": "/c/n6", "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 0, "why": "all 3 replicas are up"},
-          {"service": "pg", "name": "pg", "replicas": 3, "live": 3, "leader": "/b/n3", "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 0, "why": "all 3 replicas are up"}]}
+          {"name": "db", "status": "ok", "groups": 1, "writes": {"yes": 1, "partial": 0, "no": 0}, "reads": {"yes": 1, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 1, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "permanent_loss": false, "rpo_s": 0, "rto_s": 0, "slower": {"longer_ms": 2400, "groups": 1, "group": "db", "why": "waits", "of": "/b/n3", "replaced": "never", "limit_s": 1}},
+          {"name": "app", "status": "ok", "groups": 1, "writes": {"yes": 1, "partial": 0, "no": 0}, "reads": {"yes": 1, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 1, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "permanent_loss": false, "rpo_s": 0, "rto_s": 0, "slower": {"longer_ms": 2400, "groups": 1, "group": "app", "why": "needs", "of": "db"}},
+          {"name": "log", "status": "ok", "groups": 3, "writes": {"yes": 3, "partial": 0, "no": 0}, "reads": {"yes": 3, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 3, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "permanent_loss": false, "rpo_s": 0, "rto_s": 0, "slower": {"longer_ms": 400, "groups": 1, "group": "p0", "why": "leads", "of": "/a/n1", "replaced": "no", "limit_s": 9, "help": "move"}},
+          {"name": "pg", "status": "ok", "groups": 1, "writes": {"yes": 1, "partial": 0, "no": 0}, "reads": {"yes": 1, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 1, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "permanent_loss": false, "rpo_s": 0, "rto_s": 0, "slower": {"longer_ms": 2200, "groups": 1, "group": "pg", "why": "leads", "of": "/b/n3", "replaced": "no", "limit_s": 30}}], "leaders": {"to": [], "votes": 0, "machines": []}, "groups": [
+          {"service": "db", "name": "db", "replicas": 3, "live": 3, "leader": "/a/n1", "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "permanent_loss": false, "rpo_s": 0, "rto_s": 0, "why": "all 3 replicas are up"},
+          {"service": "app", "name": "app", "replicas": 2, "live": 2, "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "permanent_loss": false, "rpo_s": 0, "rto_s": 0, "why": "both instances are up"},
+          {"service": "log", "name": "p0", "replicas": 3, "live": 3, "leader": "/a/n1", "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "permanent_loss": false, "rpo_s": 0, "rto_s": 0, "why": "all 3 replicas are up"},
+          {"service": "log", "name": "p1", "replicas": 3, "live": 3, "leader": "/b/n3", "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "permanent_loss": false, "rpo_s": 0, "rto_s": 0, "why": "all 3 replicas are up"},
+          {"service": "log", "name": "p2", "replicas": 3, "live": 3, "leader": "/c/n6", "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "permanent_loss": false, "rpo_s": 0, "rto_s": 0, "why": "all 3 replicas are up"},
+          {"service": "pg", "name": "pg", "replicas": 3, "live": 3, "leader": "/b/n3", "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "permanent_loss": false, "rpo_s": 0, "rto_s": 0, "why": "all 3 replicas are up"}]}
     - run: latency ../slow-text/input.yaml --after 'slow n1 200ms' --format csv
       exit: 0
       stdout: |
@@ -385,40 +385,51 @@
       stdout: |
         worst: if eu fails, all 5 shards stop and have data at risk.
 
-          Level   Failure      Stops                         Data at risk
-          region  eu           5 shards of 3 services        5 shards of 3 services
-          az      eu-1         carts                         carts
-          az      eu-3         archive                       archive
-          dc      dc-a         carts                         carts
-          dc      dc-c         archive                       archive
-          rack    dc-a/rack-1  carts                         carts
-          rack    dc-c/rack-1  archive                       archive
-          node    n6           archive                       archive
-          shared  feed-7       4 shards of orders and carts  4 shards of orders and carts
+          Level   Failure      Stops                   Data
+          region  eu           5 shards of 3 services  OFFLINE: 4 shards of 2 services
+                                                       may lose 30 s: archive
+          az      eu-1         carts                   OFFLINE: carts
+          az      eu-3         archive                 may lose 30 s: archive
+          dc      dc-a         carts                   OFFLINE: carts
+          dc      dc-c         archive                 may lose 30 s: archive
+          rack    dc-a/rack-1  carts                   may lose writes: carts
+          rack    dc-c/rack-1  archive                 may lose 30 s: archive
+          node    n6           archive                 may lose 30 s: archive
+          shared  feed-7       4 shards of 2 services  OFFLINE: carts
+                                                       may lose writes: 3 shards of orders
 
           leaders:  if eu-1 fails, n6 leads about 2 shards instead of 1
                     if dc-a/rack-1 fails, n6 leads about 2 shards instead of 1
+          terms:    'may lose' and 'offline' mean lost if what failed never returns
           more:     'faultline whatif' shows the causes of each, and how to recover
     - run: worst --level az --size 2 --top 3 ../shop/input.yaml
       exit: 0
       stdout: |
         worst: if eu-1 and eu-3 fail, all 5 shards stop and have data at risk.
 
-          Level  Failure        Stops                         Data at risk
-          az     eu-1 and eu-3  5 shards of 3 services        5 shards of 3 services
-          az     eu-1 and eu-2  4 shards of orders and carts  4 shards of orders and carts
-          az     eu-2 and eu-3  4 shards of 2 services        4 shards of 2 services
+          Level  Failure        Stops                   Data
+          az     eu-1 and eu-3  5 shards of 3 services  OFFLINE: carts
+                                                        may lose writes: 3 shards of orders
+                                                        may lose 30 s: archive
+          az     eu-1 and eu-2  4 shards of 2 services  OFFLINE: carts
+                                                        may lose writes: 3 shards of orders
+          az     eu-2 and eu-3  4 shards of 2 services  may lose 30 s: archive
+                                                        if the leader moved: 3 shards of orders
 
-          more:  'faultline whatif' shows the causes of each, and how to recover
+          terms:  'may lose' and 'offline' mean lost if what failed never returns
+                  'if the leader moved': writes are missing if it was in what failed
+          more:   'faultline whatif' shows the causes of each, and how to recover
     - run: worst --level shared --size 1 ../shop/input.yaml
       exit: 0
       stdout: |
         worst: if feed-7 fails, 4 of 5 shards stop, 4 have data at risk.
 
-          Level   Failure  Stops                         Data at risk
-          shared  feed-7   4 shards of orders and carts  4 shards of orders and carts
+          Level   Failure  Stops                   Data
+          shared  feed-7   4 shards of 2 services  OFFLINE: carts
+                                                   may lose writes: 3 shards of orders
 
-          more:  'faultline whatif' shows the causes of each, and how to recover
+          terms:  'may lose' and 'offline' mean lost if what failed never returns
+          more:   'faultline whatif' shows the causes of each, and how to recover
     - run: worst --level region --size 8 ../shop/input.yaml
       exit: 0
       stdout: |
@@ -429,11 +440,12 @@
       stdout: |
         worst: if eu-3 fails, 4 of 5 shards stop, 1 has data at risk.
 
-          Level  Failure  Stops                   Data at risk
-          az     eu-3     4 shards of 2 services  archive
+          Level  Failure  Stops                   Data
+          az     eu-3     4 shards of 2 services  may lose 30 s: archive
           az     eu-2     3 shards of orders      -
 
-          more:  'faultline whatif' shows the causes of each, and how to recover
+          terms:  'may lose' means lost if what failed never returns
+          more:   'faultline whatif' shows the causes of each, and how to recover
 
 - name: worst-json-for-all-levels
   why: As in the text, all levels are the default.

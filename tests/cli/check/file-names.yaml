@@ -245,8 +245,8 @@
       exit: 0
       stdout: |
         {"faultline": 1, "file": "input.yaml", "killed": [], "drained": [], "cuts": [], "services": [
-          {"name": "s", "status": "ok", "groups": 1, "writes": {"yes": 1, "partial": 0, "no": 0}, "reads": {"yes": 1, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 1, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "rpo_s": 0, "rto_s": 0}], "leaders": {"to": [], "votes": 0, "machines": []}, "groups": [
-          {"service": "s", "name": "s", "replicas": 3, "live": 3, "leader": "/a", "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "rpo_s": 0, "rto_s": 0, "why": "all 3 replicas are up"}]}
+          {"name": "s", "status": "ok", "groups": 1, "writes": {"yes": 1, "partial": 0, "no": 0}, "reads": {"yes": 1, "partial": 0, "stale": 0, "no": 0}, "data": {"safe": 1, "tail": 0, "stale": 0, "backup": 0, "lost": 0}, "permanent_loss": false, "rpo_s": 0, "rto_s": 0}], "leaders": {"to": [], "votes": 0, "machines": []}, "groups": [
+          {"service": "s", "name": "s", "replicas": 3, "live": 3, "leader": "/a", "status": "ok", "writes": "yes", "reads": "yes", "data": "safe", "fallback": false, "unclean": false, "split_brain": false, "permanent_loss": false, "rpo_s": 0, "rto_s": 0, "why": "all 3 replicas are up"}]}
     - run: render input.yaml --size 120x14 --ascii
       exit: 0
       stdout: |2
@@ -293,7 +293,7 @@
       exit: 1
       stdout: |
         input.yaml:10:15: error[FL201] '::add-mask::s' stops if ::error::a and ::error::b fail
-        input.yaml:10:15: error[FL202] '::add-mask::s' loses recent writes if ::error::a and ::error::b fail
+        input.yaml:10:15: error[FL202] '::add-mask::s' may lose writes if ::error::a and ::error::b fail
            |
         10 |     survive: [2 ::debug::level]
            |               ^~~~~~~~~~~~~~~~
@@ -321,7 +321,7 @@
           {"file": "input.yaml", "diagnostics": [
             {"code": "FL201", "severity": "error", "line": 10, "column": 15, "service": "::add-mask::s", "group": "::add-mask::s", "domains": ["/::error::a", "/::error::b"], "message": "'::add-mask::s' stops if ::error::a and ::error::b fail", "details": ["it has 1 of 3 replicas left, and needs 2 to write"], "hint": "get 2 more ::debug::levels for ::add-mask::s, to add 2 replicas", "advice": [
               {"kind": "lacks", "lacks": {"service": "::add-mask::s", "level": "::debug::level", "count": 2, "replicas": 2, "moves": 0}}]},
-            {"code": "FL202", "severity": "error", "line": 10, "column": 15, "service": "::add-mask::s", "group": "::add-mask::s", "domains": ["/::error::a", "/::error::b"], "message": "'::add-mask::s' loses recent writes if ::error::a and ::error::b fail", "details": ["the 2 replicas there can acknowledge a write before the others have it"], "hint": "get 2 more ::debug::levels for ::add-mask::s, to add 2 replicas", "advice": [
+            {"code": "FL202", "severity": "error", "line": 10, "column": 15, "service": "::add-mask::s", "group": "::add-mask::s", "domains": ["/::error::a", "/::error::b"], "message": "'::add-mask::s' may lose writes if ::error::a and ::error::b fail", "details": ["the 2 replicas there can acknowledge a write before the others have it"], "hint": "get 2 more ::debug::levels for ::add-mask::s, to add 2 replicas", "advice": [
               {"kind": "lacks", "lacks": {"service": "::add-mask::s", "level": "::debug::level", "count": 2, "replicas": 2, "moves": 0}}]}], "services": [
             {"name": "::add-mask::s", "groups": 1, "tolerance": {"writes": {"::debug::level": 1}, "reads": {"::debug::level": 1}, "data": {"::debug::level": 1}}}]}], "summary": {"errors": 2, "warnings": 0, "notes": 0}}
     - run: check --format junit input.yaml
@@ -337,7 +337,7 @@
         lacks: 2 more ::debug::levels for ::add-mask::s, to add 2 replicas</failure>
             </testcase>
             <testcase classname="check-names-like-commands/input" name="FL202 ::add-mask::s: survive 2 ::debug::level" file="check-names-like-commands/input.yaml" line="10">
-              <failure message="&apos;::add-mask::s&apos; loses recent writes if ::error::a and ::error::b fail" type="FL202">check-names-like-commands/input.yaml:10:15: error: &apos;::add-mask::s&apos; loses recent writes if ::error::a and ::error::b fail
+              <failure message="&apos;::add-mask::s&apos; may lose writes if ::error::a and ::error::b fail" type="FL202">check-names-like-commands/input.yaml:10:15: error: &apos;::add-mask::s&apos; may lose writes if ::error::a and ::error::b fail
         the 2 replicas there can acknowledge a write before the others have it
         lacks: 2 more ::debug::levels for ::add-mask::s, to add 2 replicas</failure>
             </testcase>
@@ -471,7 +471,7 @@
       exit: 1
       stdout: |
         my file.yaml:5:36: error[FL201] 'orders' stops if az a fails
-        my file.yaml:5:36: error[FL202] 'orders' loses recent writes if az a fails
+        my file.yaml:5:36: error[FL202] 'orders' may lose writes if az a fails
           |
         5 |   orders: {system: raft, survive: [az], replicas: [n1, n2, n3]}
           |                                    ^~
@@ -479,15 +479,19 @@
                  the 2 replicas there can acknowledge a write before the others have it
           = lacks: a third AZ for orders, to move 1 replica
 
-          If one fails  node        rack  dc      az    region
-          orders        pauses 2 s  DOWN  DOWN  ✕ DOWN  DOWN, data offline
+          Service  If one fails    Then
+          orders   node            pauses 2 s
+                   rack, dc, ✕ az  DOWN, may lose writes
+                   region          DOWN, DATA OFFLINE
+
+          terms:  'may lose' and 'offline' mean lost if what failed never returns
 
         failed: 1 requirement is missed
     - run: check "it's.yaml"
       exit: 1
       stdout: |
         it's.yaml:5:36: error[FL201] 'orders' stops if az a fails
-        it's.yaml:5:36: error[FL202] 'orders' loses recent writes if az a fails
+        it's.yaml:5:36: error[FL202] 'orders' may lose writes if az a fails
           |
         5 |   orders: {system: raft, survive: [az], replicas: [n1, n2, n3]}
           |                                    ^~
@@ -495,15 +499,19 @@
                  the 2 replicas there can acknowledge a write before the others have it
           = lacks: a third AZ for orders, to move 1 replica
 
-          If one fails  node        rack  dc      az    region
-          orders        pauses 2 s  DOWN  DOWN  ✕ DOWN  DOWN, data offline
+          Service  If one fails    Then
+          orders   node            pauses 2 s
+                   rack, dc, ✕ az  DOWN, may lose writes
+                   region          DOWN, DATA OFFLINE
+
+          terms:  'may lose' and 'offline' mean lost if what failed never returns
 
         failed: 1 requirement is missed
     - run: check '$HOME.yaml'
       exit: 1
       stdout: |
         ./$HOME.yaml:5:36: error[FL201] 'orders' stops if az a fails
-        ./$HOME.yaml:5:36: error[FL202] 'orders' loses recent writes if az a fails
+        ./$HOME.yaml:5:36: error[FL202] 'orders' may lose writes if az a fails
           |
         5 |   orders: {system: raft, survive: [az], replicas: [n1, n2, n3]}
           |                                    ^~
@@ -511,8 +519,12 @@
                  the 2 replicas there can acknowledge a write before the others have it
           = lacks: a third AZ for orders, to move 1 replica
 
-          If one fails  node        rack  dc      az    region
-          orders        pauses 2 s  DOWN  DOWN  ✕ DOWN  DOWN, data offline
+          Service  If one fails    Then
+          orders   node            pauses 2 s
+                   rack, dc, ✕ az  DOWN, may lose writes
+                   region          DOWN, DATA OFFLINE
+
+          terms:  'may lose' and 'offline' mean lost if what failed never returns
 
         failed: 1 requirement is missed
 
@@ -536,7 +548,7 @@
       exit: 1
       stdout: |
         input.yaml:6:15: error[FL201] '群' stops if 東京 fails
-        input.yaml:6:15: error[FL202] '群' loses recent writes if 東京 fails
+        input.yaml:6:15: error[FL202] '群' may lose writes if 東京 fails
           |
         6 |     survive: [地域]
           |               ^~~~
@@ -545,9 +557,10 @@
           = lacks: a third 地域 for 注文, to move 1 replica
 
           If one fails  機械          地域
-          注文          pauses 2 s  ✕ DOWN
+          注文          pauses 2 s  ✕ DOWN, may lose writes
 
           assumes:  for 注文, the system is raft, which needs a majority, since 'system' is not set
+          terms:    'may lose' means lost if what failed never returns
 
         failed: 1 requirement is missed
     - run: check unknown.yaml
@@ -569,7 +582,7 @@
           {"file": "input.yaml", "diagnostics": [
             {"code": "FL201", "severity": "error", "line": 6, "column": 15, "service": "注文", "group": "群", "domains": ["/東京"], "message": "'群' stops if 東京 fails", "details": ["it has 1 of 3 replicas left, and needs 2 to write"], "hint": "get a third 地域 for 注文, to move 1 replica", "advice": [
               {"kind": "lacks", "lacks": {"service": "注文", "level": "地域", "count": 1, "replicas": 0, "moves": 1}}]},
-            {"code": "FL202", "severity": "error", "line": 6, "column": 15, "service": "注文", "group": "群", "domains": ["/東京"], "message": "'群' loses recent writes if 東京 fails", "details": ["the 2 replicas there can acknowledge a write before the others have it"], "hint": "get a third 地域 for 注文, to move 1 replica", "advice": [
+            {"code": "FL202", "severity": "error", "line": 6, "column": 15, "service": "注文", "group": "群", "domains": ["/東京"], "message": "'群' may lose writes if 東京 fails", "details": ["the 2 replicas there can acknowledge a write before the others have it"], "hint": "get a third 地域 for 注文, to move 1 replica", "advice": [
               {"kind": "lacks", "lacks": {"service": "注文", "level": "地域", "count": 1, "replicas": 0, "moves": 1}}]}], "services": [
             {"name": "注文", "groups": 1, "tolerance": {"writes": {"地域": 0, "機械": 1}, "reads": {"地域": 0, "機械": 1}, "data": {"地域": 0, "機械": 1}}}]}], "summary": {"errors": 2, "warnings": 0, "notes": 0}}
     - run: whatif --verbose input.yaml kill 東京
@@ -586,6 +599,7 @@
                     or force a quorum on 三, if possible (loses recent writes)
           assumes:  Raft for 注文, since no 'system' is set
                     set 'system' to what it runs, or to stateless for an app
+          terms:    'may lose' means lost if 東京 never returns
           more:     'faultline revive' has the recovery plan and its precautions
 
 - name: long-name

@@ -179,8 +179,8 @@
       mentions: |
         b-1 | controllers 3s 3s | payments | audit 9s 9s | clicks 30s 30s 9s | payments 2 b-2 b-3 | 0 b-2 b-3 | 3 13
       says: |
-        survive 2 broker (data): loses its data with b-2 and b-3
-        rpo 0: can lose any amount of writes with b-2 and b-3
+        survive 2 broker (data): loses 30 s of writes and has its data offline with b-2 and b-3
+        rpo 0: loses 30 s of writes and has its data offline with b-2 and b-3
 
 - name: check-after-scenario
   why: '--after takes the name of a scenario: all of its steps'
@@ -331,7 +331,7 @@
   exit: 1
   stdout: |
     input.yaml:13:14: error[FL201] 'synchronous' stops if eu-a fails
-    input.yaml:13:14: error[FL202] 'synchronous' loses recent writes if eu-a fails
+    input.yaml:13:14: error[FL202] 'synchronous' may lose 30 s of writes if eu-a fails
        = why: the primary is unavailable
        = fix: set 'role: voter' for synchronous on b1
 
@@ -350,7 +350,7 @@
        = fix: add a replica of files on c3
        = how: start a datanode there; dfs.replication sets the copies
 
-    input.yaml:9:14: error[FL202] 'asynchronous' loses recent writes if eu-a fails
+    input.yaml:9:14: error[FL202] 'asynchronous' loses 30 s of writes if eu-a fails
       = why: its primary is there, and the other copies can lag by 30 s
       = fix: set 'synchronous_mode: true' for asynchronous
       = how: patronictl edit-config --set synchronous_mode=true
@@ -393,7 +393,7 @@
   mentions: |
     k | 1s | 60s k | k n2 | 1s k | k | l | 1s | 60s l | l n2 | 1s l | l
   says: |
-    'k' loses recent writes if rack a fails
+    'k' may lose 1 s of writes if rack a fails
 
 - name: check-many-notes
   files:
@@ -916,7 +916,7 @@
       services: name=archive groups=1
           tolerance={writes={region=0 az=0 dc=0 rack=0 node=0} reads={region=0 az=0 dc=0 rack=0 node=0} data={region=0 az=0 dc=0 rack=0 node=0}}
   mentions: |
-    carts-0 eu-1 | carts-0 eu-1 | carts-0 n2 n5 | carts-0 n3 n6 | orders 7s 7s 7s 7s | carts 6s | archive
+    carts-0 eu-1 | carts-0 offline eu-1 | carts-0 n2 n5 | carts-0 n3 n6 | orders 7s | carts 6s | archive 30s | offline
 
 - name: unknown-locations
   why: 'unknown is no third zone: not for advice, not for moves'
@@ -984,13 +984,13 @@
       exit: 0
       not_text: [DOWN, LOST]
       mentions: |
-        4 | a1 a3 b1 3 2 | a1 u1 u2 3 2 | a1 u1 u2 3 2 | a1 u1 u2 3 2 | 1 1 2 | 16 3
+        4 | a1 a3 b1 3 2 | a1 u1 u2 3 2 | a1 u1 u2 3 2 | a1 u1 u2 3 2 | 1 1 2 | 17 3
       says: |
         in-two-zones !
         partly-known !
         spread !
         no-advice !
-        ─ If lake fails ───────────────────────────────────── 16 more lines: press 3 ─
+        ─ If lake fails ───────────────────────────────────── 17 more lines: press 3 ─
         in-two-zones would stop.
 
 - name: range-in-a-list-braces

@@ -119,7 +119,7 @@
           {"kind": "change", "edits": [
             {"do": "move", "service": "carts", "shard": "carts-0", "from": "/eu/eu-1/dc-a/rack-1/n2", "to": "/eu/eu-2/dc-b/rack-1/n5", "role": "voter"},
             {"do": "move", "service": "carts", "shard": "carts-0", "from": "/eu/eu-1/dc-a/rack-2/n3", "to": "/eu/eu-3/dc-c/rack-1/n6", "role": "voter"}]}]},
-        {"code": "FL202", "severity": "error", "line": 32, "column": 15, "service": "carts", "group": "carts-0", "domains": ["/eu/eu-1"], "message": "'carts-0' loses its data if eu-1 fails", "details": ["it has all its replicas there"], "hint": "move carts-0 from n2 to n5; move carts-0 from n3 to n6", "advice": [
+        {"code": "FL202", "severity": "error", "line": 32, "column": 15, "service": "carts", "group": "carts-0", "domains": ["/eu/eu-1"], "message": "'carts-0' has its data offline if eu-1 fails", "details": ["it has all its replicas there"], "hint": "move carts-0 from n2 to n5; move carts-0 from n3 to n6", "advice": [
           {"kind": "change", "edits": [
             {"do": "move", "service": "carts", "shard": "carts-0", "from": "/eu/eu-1/dc-a/rack-1/n2", "to": "/eu/eu-2/dc-b/rack-1/n5", "role": "voter"},
             {"do": "move", "service": "carts", "shard": "carts-0", "from": "/eu/eu-1/dc-a/rack-2/n3", "to": "/eu/eu-3/dc-c/rack-1/n6", "role": "voter"}]}]}], "services": [
@@ -133,7 +133,7 @@
   exit: 1
   stdout: |
     ‹1b›[1m../shop/input.yaml:32:15: ‹1b›[1;31merror[FL201]‹1b›[0m ‹1b›[1m'carts-0' stops if eu-1 fails‹1b›[0m
-    ‹1b›[1m../shop/input.yaml:32:15: ‹1b›[1;31merror[FL202]‹1b›[0m ‹1b›[1m'carts-0' loses its data if eu-1 fails‹1b›[0m
+    ‹1b›[1m../shop/input.yaml:32:15: ‹1b›[1;31merror[FL202]‹1b›[0m ‹1b›[1m'carts-0' has its data offline if eu-1 fails‹1b›[0m
     ‹1b›[2m   |
     ‹1b›[0m‹1b›[2m32 |‹1b›[0m     survive: [az]
     ‹1b›[2m   |‹1b›[0m               ‹1b›[1;31m^~‹1b›[0m
@@ -149,11 +149,11 @@
       exit: 3
       stdout: |
         ./input.yaml:7:21: error: 'o-1' stops if z1 fails (3 shards: o-1, o-2 and o-3) [FL201]
-        ./input.yaml:7:21: error: 'o-1' loses recent writes if z1 fails (3 shards: o-1, o-2 and o-3) [FL202]
+        ./input.yaml:7:21: error: 'o-1' may lose writes if z1 fails (3 shards: o-1, o-2 and o-3) [FL202]
         ./input.yaml:8:10: error: 'o-1' stays down if z1 fails (3 shards: o-1, o-2 and o-3) [FL302]
         ./input.yaml:11:3: note: 'carts' has an even number of voters [FL401]
         ./input.yaml:16:15: error: '50%, <b>&"it's": []]>::' stops if z1 fails [FL201]
-        ./input.yaml:16:15: error: '50%, <b>&"it's": []]>::' loses recent writes if z1 fails [FL202]
+        ./input.yaml:16:15: error: '50%, <b>&"it's": []]>::' may lose writes if z1 fails [FL202]
         broken.yaml:2:11: error: '[' is not closed [FL001]
         nosuch.yaml:1:1: error: cannot read 'nosuch.yaml': No such file or directory [FL016]
       stderr: |
@@ -162,10 +162,10 @@
       exit: 3
       stdout: |
         ::error file=check-formats/input.yaml,line=7,endLine=7,col=21,endColumn=23,title=FL201 a service does not survive a required failure::check-formats/input.yaml:7:21: FL201 'o-1' stops if z1 fails%0A3 shards: o-1, o-2 and o-3%0Ait has 1 of 3 replicas left, and needs 2 to write%0Alacks: a third AZ for orders
-        ::error file=check-formats/input.yaml,line=7,endLine=7,col=21,endColumn=23,title=FL202 acknowledged writes can be lost in a required failure::check-formats/input.yaml:7:21: FL202 'o-1' loses recent writes if z1 fails%0A3 shards: o-1, o-2 and o-3%0Athe 2 replicas there can acknowledge a write before the others have it%0Alacks: a third AZ for orders
+        ::error file=check-formats/input.yaml,line=7,endLine=7,col=21,endColumn=23,title=FL202 acknowledged writes can be lost in a required failure::check-formats/input.yaml:7:21: FL202 'o-1' may lose writes if z1 fails%0A3 shards: o-1, o-2 and o-3%0Athe 2 replicas there can acknowledge a write before the others have it%0Alacks: a third AZ for orders
         ::error file=check-formats/input.yaml,line=8,endLine=8,col=10,endColumn=13,title=FL302 recovery takes longer than the RTO target::check-formats/input.yaml:8:10: FL302 'o-1' stays down if z1 fails%0A3 shards: o-1, o-2 and o-3%0A'rto' allows 30 s%0Alacks: a third AZ for orders
         ::error file=check-formats/input.yaml,line=16,endLine=16,col=15,endColumn=17,title=FL201 a service does not survive a required failure::check-formats/input.yaml:16:15: FL201 '50%25, <b>&"it's": []]>::' stops if z1 fails%0Ait has 1 of 3 replicas left, and needs 2 to write%0Alacks: a third AZ for 50%25, <b>&"it's": []]>::, to move 1 replica
-        ::error file=check-formats/input.yaml,line=16,endLine=16,col=15,endColumn=17,title=FL202 acknowledged writes can be lost in a required failure::check-formats/input.yaml:16:15: FL202 '50%25, <b>&"it's": []]>::' loses recent writes if z1 fails%0Athe 2 replicas there can acknowledge a write before the others have it%0Alacks: a third AZ for 50%25, <b>&"it's": []]>::, to move 1 replica
+        ::error file=check-formats/input.yaml,line=16,endLine=16,col=15,endColumn=17,title=FL202 acknowledged writes can be lost in a required failure::check-formats/input.yaml:16:15: FL202 '50%25, <b>&"it's": []]>::' may lose writes if z1 fails%0Athe 2 replicas there can acknowledge a write before the others have it%0Alacks: a third AZ for 50%25, <b>&"it's": []]>::, to move 1 replica
         ::error file=check-formats/broken.yaml,line=2,endLine=2,col=11,endColumn=12,title=FL001 invalid YAML::check-formats/broken.yaml:2:11: FL001 '[' is not closed%0Afix: add the closing ']'
         ::error file=check-formats/nosuch.yaml,line=1,endLine=1,col=1,endColumn=2,title=FL016 unreadable file::check-formats/nosuch.yaml:1:1: FL016 cannot read 'nosuch.yaml': No such file or directory
         ::notice file=check-formats/input.yaml,line=11,endLine=11,col=3,endColumn=8,title=FL401 an even number of voters::check-formats/input.yaml:11:3: FL401 'carts' has an even number of voters%0A2 voters tolerate no more failures than 1%0Ait has no 'system', so it counts as a Raft group%0Afix: set 'system: stateless' for an app, or 'system: keepalived' for a shared address
@@ -177,11 +177,11 @@
       stdout: |
         [
          {"description": "FL201: 'o-1' stops if z1 fails", "check_name": "FL201", "fingerprint": "f64022b100a7cb815b19bbdac96b66af20e67e9d88f7891172d57ba9e4da7422", "severity": "major", "location": {"path": "check-formats/input.yaml", "lines": {"begin": 7}}},
-         {"description": "FL202: 'o-1' loses recent writes if z1 fails", "check_name": "FL202", "fingerprint": "3ed2994b621611467a7e8b979c50468454bae3b5ab8481f5882ac0ed0513afda", "severity": "major", "location": {"path": "check-formats/input.yaml", "lines": {"begin": 7}}},
+         {"description": "FL202: 'o-1' may lose writes if z1 fails", "check_name": "FL202", "fingerprint": "3ed2994b621611467a7e8b979c50468454bae3b5ab8481f5882ac0ed0513afda", "severity": "major", "location": {"path": "check-formats/input.yaml", "lines": {"begin": 7}}},
          {"description": "FL302: 'o-1' stays down if z1 fails", "check_name": "FL302", "fingerprint": "a1cf7d4fa66332370860d93ed8dfcefd2bdeea28a3f5a8902b38bfbe09d684bd", "severity": "major", "location": {"path": "check-formats/input.yaml", "lines": {"begin": 8}}},
          {"description": "FL401: 'carts' has an even number of voters", "check_name": "FL401", "fingerprint": "1d637bda46f5926611022670b2bfd10f7d52f7f0f6ff60f9d61a83239c73f453", "severity": "info", "location": {"path": "check-formats/input.yaml", "lines": {"begin": 11}}},
          {"description": "FL201: '50%, <b>&\"it's\": []]>::' stops if z1 fails", "check_name": "FL201", "fingerprint": "3bc43ac672d0ede5c1a9883d4ef5e9026e3ddfd5485ea8f0c639a15039227526", "severity": "major", "location": {"path": "check-formats/input.yaml", "lines": {"begin": 16}}},
-         {"description": "FL202: '50%, <b>&\"it's\": []]>::' loses recent writes if z1 fails", "check_name": "FL202", "fingerprint": "69ea65e689c5f17130bca7738c3ece297bca79da6dbfcc0ba0712f7b6f7b1c3d", "severity": "major", "location": {"path": "check-formats/input.yaml", "lines": {"begin": 16}}},
+         {"description": "FL202: '50%, <b>&\"it's\": []]>::' may lose writes if z1 fails", "check_name": "FL202", "fingerprint": "69ea65e689c5f17130bca7738c3ece297bca79da6dbfcc0ba0712f7b6f7b1c3d", "severity": "major", "location": {"path": "check-formats/input.yaml", "lines": {"begin": 16}}},
          {"description": "FL001: '[' is not closed", "check_name": "FL001", "fingerprint": "197747e90d6159dce3bb67c56a774206cfcc8315b377f32e7ed1572fd64d37af", "severity": "major", "location": {"path": "check-formats/broken.yaml", "lines": {"begin": 2}}},
          {"description": "FL016: cannot read 'nosuch.yaml': No such file or directory", "check_name": "FL016", "fingerprint": "aa718409d30ca2a248b4f8206d0aa84a7c26262abef835cb62cac08cb96a8d84", "severity": "major", "location": {"path": "check-formats/nosuch.yaml", "lines": {"begin": 1}}}]
       stderr: |
@@ -193,7 +193,7 @@
           {"columnKind": "unicodeCodePoints", "results": [
             {"ruleId": "FL201", "ruleIndex": 0, "level": "error", "message": {"text": "'o-1' stops if z1 fails\n3 shards: o-1, o-2 and o-3\nit has 1 of 3 replicas left, and needs 2 to write\nlacks: a third AZ for orders"}, "locations": [
               {"physicalLocation": {"artifactLocation": {"uri": "check-formats/input.yaml"}, "region": {"startLine": 7, "startColumn": 21, "endLine": 7, "endColumn": 23}}}], "partialFingerprints": {"faultlineFinding/v1": "f64022b100a7cb815b19bbdac96b66af20e67e9d88f7891172d57ba9e4da7422"}, "properties": {"service": "orders", "group": "o-1", "domains": ["/r/z1"]}},
-            {"ruleId": "FL202", "ruleIndex": 1, "level": "error", "message": {"text": "'o-1' loses recent writes if z1 fails\n3 shards: o-1, o-2 and o-3\nthe 2 replicas there can acknowledge a write before the others have it\nlacks: a third AZ for orders"}, "locations": [
+            {"ruleId": "FL202", "ruleIndex": 1, "level": "error", "message": {"text": "'o-1' may lose writes if z1 fails\n3 shards: o-1, o-2 and o-3\nthe 2 replicas there can acknowledge a write before the others have it\nlacks: a third AZ for orders"}, "locations": [
               {"physicalLocation": {"artifactLocation": {"uri": "check-formats/input.yaml"}, "region": {"startLine": 7, "startColumn": 21, "endLine": 7, "endColumn": 23}}}], "partialFingerprints": {"faultlineFinding/v1": "3ed2994b621611467a7e8b979c50468454bae3b5ab8481f5882ac0ed0513afda"}, "properties": {"service": "orders", "group": "o-1", "domains": ["/r/z1"]}},
             {"ruleId": "FL302", "ruleIndex": 2, "level": "error", "message": {"text": "'o-1' stays down if z1 fails\n3 shards: o-1, o-2 and o-3\n'rto' allows 30 s\nlacks: a third AZ for orders"}, "locations": [
               {"physicalLocation": {"artifactLocation": {"uri": "check-formats/input.yaml"}, "region": {"startLine": 8, "startColumn": 10, "endLine": 8, "endColumn": 13}}}], "partialFingerprints": {"faultlineFinding/v1": "a1cf7d4fa66332370860d93ed8dfcefd2bdeea28a3f5a8902b38bfbe09d684bd"}, "properties": {"service": "orders", "group": "o-1", "domains": ["/r/z1"]}},
@@ -201,7 +201,7 @@
               {"physicalLocation": {"artifactLocation": {"uri": "check-formats/input.yaml"}, "region": {"startLine": 11, "startColumn": 3, "endLine": 11, "endColumn": 8}}}], "partialFingerprints": {"faultlineFinding/v1": "1d637bda46f5926611022670b2bfd10f7d52f7f0f6ff60f9d61a83239c73f453"}, "properties": {"service": "carts", "group": "carts"}},
             {"ruleId": "FL201", "ruleIndex": 0, "level": "error", "message": {"text": "'50%, <b>&\"it's\": []]>::' stops if z1 fails\nit has 1 of 3 replicas left, and needs 2 to write\nlacks: a third AZ for 50%, <b>&\"it's\": []]>::, to move 1 replica"}, "locations": [
               {"physicalLocation": {"artifactLocation": {"uri": "check-formats/input.yaml"}, "region": {"startLine": 16, "startColumn": 15, "endLine": 16, "endColumn": 17}}}], "partialFingerprints": {"faultlineFinding/v1": "3bc43ac672d0ede5c1a9883d4ef5e9026e3ddfd5485ea8f0c639a15039227526"}, "properties": {"service": "50%, <b>&\"it's\": []]>::", "group": "50%, <b>&\"it's\": []]>::", "domains": ["/r/z1"]}},
-            {"ruleId": "FL202", "ruleIndex": 1, "level": "error", "message": {"text": "'50%, <b>&\"it's\": []]>::' loses recent writes if z1 fails\nthe 2 replicas there can acknowledge a write before the others have it\nlacks: a third AZ for 50%, <b>&\"it's\": []]>::, to move 1 replica"}, "locations": [
+            {"ruleId": "FL202", "ruleIndex": 1, "level": "error", "message": {"text": "'50%, <b>&\"it's\": []]>::' may lose writes if z1 fails\nthe 2 replicas there can acknowledge a write before the others have it\nlacks: a third AZ for 50%, <b>&\"it's\": []]>::, to move 1 replica"}, "locations": [
               {"physicalLocation": {"artifactLocation": {"uri": "check-formats/input.yaml"}, "region": {"startLine": 16, "startColumn": 15, "endLine": 16, "endColumn": 17}}}], "partialFingerprints": {"faultlineFinding/v1": "69ea65e689c5f17130bca7738c3ece297bca79da6dbfcc0ba0712f7b6f7b1c3d"}, "properties": {"service": "50%, <b>&\"it's\": []]>::", "group": "50%, <b>&\"it's\": []]>::", "domains": ["/r/z1"]}},
             {"ruleId": "FL001", "ruleIndex": 4, "level": "error", "message": {"text": "'[' is not closed\nfix: add the closing ']'"}, "locations": [
               {"physicalLocation": {"artifactLocation": {"uri": "check-formats/broken.yaml"}, "region": {"startLine": 2, "startColumn": 11, "endLine": 2, "endColumn": 12}}}], "partialFingerprints": {"faultlineFinding/v1": "197747e90d6159dce3bb67c56a774206cfcc8315b377f32e7ed1572fd64d37af"}},
@@ -237,7 +237,7 @@
         lacks: a third AZ for orders</failure>
             </testcase>
             <testcase classname="check-formats/input" name="FL202 orders: survive az" file="check-formats/input.yaml" line="7">
-              <failure message="&apos;o-1&apos; loses recent writes if z1 fails" type="FL202">check-formats/input.yaml:7:21: error: &apos;o-1&apos; loses recent writes if z1 fails
+              <failure message="&apos;o-1&apos; may lose writes if z1 fails" type="FL202">check-formats/input.yaml:7:21: error: &apos;o-1&apos; may lose writes if z1 fails
         3 shards: o-1, o-2 and o-3
         the 2 replicas there can acknowledge a write before the others have it
         lacks: a third AZ for orders</failure>
@@ -260,7 +260,7 @@
         lacks: a third AZ for 50%, &lt;b&gt;&amp;&quot;it&apos;s&quot;: []]&gt;::, to move 1 replica</failure>
             </testcase>
             <testcase classname="check-formats/input" name="FL202 50%, &lt;b&gt;&amp;&quot;it&apos;s&quot;: []]&gt;::: survive az" file="check-formats/input.yaml" line="16">
-              <failure message="&apos;50%, &lt;b&gt;&amp;&quot;it&apos;s&quot;: []]&gt;::&apos; loses recent writes if z1 fails" type="FL202">check-formats/input.yaml:16:15: error: &apos;50%, &lt;b&gt;&amp;&quot;it&apos;s&quot;: []]&gt;::&apos; loses recent writes if z1 fails
+              <failure message="&apos;50%, &lt;b&gt;&amp;&quot;it&apos;s&quot;: []]&gt;::&apos; may lose writes if z1 fails" type="FL202">check-formats/input.yaml:16:15: error: &apos;50%, &lt;b&gt;&amp;&quot;it&apos;s&quot;: []]&gt;::&apos; may lose writes if z1 fails
         the 2 replicas there can acknowledge a write before the others have it
         lacks: a third AZ for 50%, &lt;b&gt;&amp;&quot;it&apos;s&quot;: []]&gt;::, to move 1 replica</failure>
             </testcase>
@@ -304,7 +304,7 @@
         lacks: a third AZ for orders</failure>
             </testcase>
             <testcase classname="check-formats/input" name="FL202 orders: survive az" file="check-formats/input.yaml" line="7">
-              <failure message="&apos;o-1&apos; loses recent writes if z1 fails" type="FL202">check-formats/input.yaml:7:21: error: &apos;o-1&apos; loses recent writes if z1 fails
+              <failure message="&apos;o-1&apos; may lose writes if z1 fails" type="FL202">check-formats/input.yaml:7:21: error: &apos;o-1&apos; may lose writes if z1 fails
         3 shards: o-1, o-2 and o-3
         the 2 replicas there can acknowledge a write before the others have it
         lacks: a third AZ for orders</failure>
@@ -327,7 +327,7 @@
         lacks: a third AZ for 50%, &lt;b&gt;&amp;&quot;it&apos;s&quot;: []]&gt;::, to move 1 replica</failure>
             </testcase>
             <testcase classname="check-formats/input" name="FL202 50%, &lt;b&gt;&amp;&quot;it&apos;s&quot;: []]&gt;::: survive az" file="check-formats/input.yaml" line="16">
-              <failure message="&apos;50%, &lt;b&gt;&amp;&quot;it&apos;s&quot;: []]&gt;::&apos; loses recent writes if z1 fails" type="FL202">check-formats/input.yaml:16:15: error: &apos;50%, &lt;b&gt;&amp;&quot;it&apos;s&quot;: []]&gt;::&apos; loses recent writes if z1 fails
+              <failure message="&apos;50%, &lt;b&gt;&amp;&quot;it&apos;s&quot;: []]&gt;::&apos; may lose writes if z1 fails" type="FL202">check-formats/input.yaml:16:15: error: &apos;50%, &lt;b&gt;&amp;&quot;it&apos;s&quot;: []]&gt;::&apos; may lose writes if z1 fails
         the 2 replicas there can acknowledge a write before the others have it
         lacks: a third AZ for 50%, &lt;b&gt;&amp;&quot;it&apos;s&quot;: []]&gt;::, to move 1 replica</failure>
             </testcase>
@@ -603,7 +603,7 @@
             {"code": "FL098", "severity": "note", "file": "topics.txt", "message": "broker-13 is in 'unknown': not all of the location is known; add an export or a table that has it"},
             {"code": "FL201", "severity": "error", "file": "topics.txt", "line": 2, "column": 9, "service": "kafka-min2", "group": "orders-0", "domains": ["/hall-2"], "message": "'orders-0' stops if hall-2 fails", "details": ["it has 0 of 3 replicas left, and needs 2 to write"], "hint": "bring back broker-11 and broker-13", "advice": [
               {"kind": "change", "actions": "heal broker-11 broker-13"}]},
-            {"code": "FL202", "severity": "error", "file": "topics.txt", "line": 2, "column": 9, "service": "kafka-min2", "group": "orders-0", "domains": ["/hall-2"], "message": "'orders-0' loses its data if hall-2 fails", "details": ["no copy of the data is up, and there is no backup"], "hint": "bring back broker-11 and broker-13", "advice": [
+            {"code": "FL202", "severity": "error", "file": "topics.txt", "line": 2, "column": 9, "service": "kafka-min2", "group": "orders-0", "domains": ["/hall-2"], "message": "'orders-0' loses 30 s of writes and has its data offline if hall-2 fails", "details": ["no copy of the data is up, and there is no backup"], "hint": "bring back broker-11 and broker-13", "advice": [
               {"kind": "change", "actions": "heal broker-11 broker-13"}]},
             {"code": "FL203", "severity": "error", "file": "topics.txt", "line": 2, "column": 9, "service": "kafka-min2", "group": "orders-0", "message": "'orders-0' accepts no writes already", "details": ["it has 1 of 3 replicas left, and needs 2 to write"], "hint": "bring back broker-11 and broker-13", "advice": [
               {"kind": "change", "actions": "heal broker-11 broker-13"}]},
@@ -623,7 +623,7 @@
               {"physicalLocation": {"artifactLocation": {"uri": "exports-formats/topics.txt"}, "region": {"startLine": 1, "startColumn": 1, "endLine": 1, "endColumn": 2}}}], "partialFingerprints": {"faultlineFinding/v1": "e71c694a21b0c3723337183c789edf553d2b9eb2d9cb7007da9b0146b3927ba7"}},
             {"ruleId": "FL201", "ruleIndex": 1, "level": "error", "message": {"text": "'orders-0' stops if hall-2 fails\n3 partitions: orders-0, orders-1 and orders-2\nit has 0 of 3 replicas left, and needs 2 to write\nfix: bring back broker-11 and broker-13"}, "locations": [
               {"physicalLocation": {"artifactLocation": {"uri": "exports-formats/topics.txt"}, "region": {"startLine": 2, "startColumn": 9, "endLine": 2, "endColumn": 15}}}], "partialFingerprints": {"faultlineFinding/v1": "3cd12d9536f5508a83a99e865fed5184686d09b7a971d1539b59325a5da43019"}, "properties": {"service": "kafka-min2", "group": "orders-0", "domains": ["/hall-2"]}},
-            {"ruleId": "FL202", "ruleIndex": 2, "level": "error", "message": {"text": "'orders-0' loses its data if hall-2 fails\nno copy of the data is up, and there is no backup\nfix: bring back broker-11 and broker-13"}, "locations": [
+            {"ruleId": "FL202", "ruleIndex": 2, "level": "error", "message": {"text": "'orders-0' loses 30 s of writes and has its data offline if hall-2 fails\nno copy of the data is up, and there is no backup\nfix: bring back broker-11 and broker-13"}, "locations": [
               {"physicalLocation": {"artifactLocation": {"uri": "exports-formats/topics.txt"}, "region": {"startLine": 2, "startColumn": 9, "endLine": 2, "endColumn": 15}}}], "partialFingerprints": {"faultlineFinding/v1": "9798fddbbebde188a1e72ad8c9d5fec682779541666b778611d84ca323ceed01"}, "properties": {"service": "kafka-min2", "group": "orders-0", "domains": ["/hall-2"]}},
             {"ruleId": "FL203", "ruleIndex": 3, "level": "error", "message": {"text": "'orders-0' accepts no writes already\nit has 1 of 3 replicas left, and needs 2 to write\nfix: bring back broker-11 and broker-13"}, "locations": [
               {"physicalLocation": {"artifactLocation": {"uri": "exports-formats/topics.txt"}, "region": {"startLine": 2, "startColumn": 9, "endLine": 2, "endColumn": 15}}}], "partialFingerprints": {"faultlineFinding/v1": "35568e1386cccfb28472497423564645801ce36a6a25da3d8ea7d149d6217a67"}, "properties": {"service": "kafka-min2", "group": "orders-0"}},
@@ -654,7 +654,7 @@
         fix: bring back broker-11 and broker-13</failure>
             </testcase>
             <testcase classname="exports-formats/topics" name="FL202 kafka-min2: survive rack (data)" file="exports-formats/topics.txt" line="2">
-              <failure message="&apos;orders-0&apos; loses its data if hall-2 fails" type="FL202">exports-formats/topics.txt:2:9: error: &apos;orders-0&apos; loses its data if hall-2 fails
+              <failure message="&apos;orders-0&apos; loses 30 s of writes and has its data offline if hall-2 fails" type="FL202">exports-formats/topics.txt:2:9: error: &apos;orders-0&apos; loses 30 s of writes and has its data offline if hall-2 fails
         no copy of the data is up, and there is no backup
         fix: bring back broker-11 and broker-13</failure>
             </testcase>
@@ -704,7 +704,7 @@
       exit: 1
       stdout: |
         ::error file=exports-formats/topics.txt,line=2,endLine=2,col=9,endColumn=15,title=FL201 a service does not survive a required failure::exports-formats/topics.txt:2:9: FL201 'orders-0' stops if hall-2 fails%0A3 partitions: orders-0, orders-1 and orders-2%0Ait has 0 of 3 replicas left, and needs 2 to write%0Afix: bring back broker-11 and broker-13
-        ::error file=exports-formats/topics.txt,line=2,endLine=2,col=9,endColumn=15,title=FL202 acknowledged writes can be lost in a required failure::exports-formats/topics.txt:2:9: FL202 'orders-0' loses its data if hall-2 fails%0Ano copy of the data is up, and there is no backup%0Afix: bring back broker-11 and broker-13
+        ::error file=exports-formats/topics.txt,line=2,endLine=2,col=9,endColumn=15,title=FL202 acknowledged writes can be lost in a required failure::exports-formats/topics.txt:2:9: FL202 'orders-0' loses 30 s of writes and has its data offline if hall-2 fails%0Ano copy of the data is up, and there is no backup%0Afix: bring back broker-11 and broker-13
         ::error file=exports-formats/topics.txt,line=2,endLine=2,col=9,endColumn=15,title=FL203 a shard is already unavailable or unsafe::exports-formats/topics.txt:2:9: FL203 'orders-0' accepts no writes already%0Ait has 1 of 3 replicas left, and needs 2 to write%0Afix: bring back broker-11 and broker-13
         ::notice file=exports-formats/topics.txt,line=1,endLine=1,col=1,endColumn=2,title=FL098 missing information was guessed::exports-formats/topics.txt:1:1: FL098 broker-13 is in 'unknown': not all of the location is known; add an export or a table that has it
         ::notice file=exports-formats/topics.txt,line=3,endLine=3,col=9,endColumn=15,title=FL422 a requirement that depends on an unknown location::exports-formats/topics.txt:3:9: FL422 can't tell whether 'orders-1' survives 'rack'%0Athe rack of broker-13 is unknown%0Afix: add their locations to the topology, or import them with --topology
@@ -716,7 +716,7 @@
         [
          {"description": "FL098: broker-13 is in 'unknown': not all of the location is known; add an export or a table that has it", "check_name": "FL098", "fingerprint": "e71c694a21b0c3723337183c789edf553d2b9eb2d9cb7007da9b0146b3927ba7", "severity": "info", "location": {"path": "exports-formats/topics.txt", "lines": {"begin": 1}}},
          {"description": "FL201: 'orders-0' stops if hall-2 fails", "check_name": "FL201", "fingerprint": "3cd12d9536f5508a83a99e865fed5184686d09b7a971d1539b59325a5da43019", "severity": "major", "location": {"path": "exports-formats/topics.txt", "lines": {"begin": 2}}},
-         {"description": "FL202: 'orders-0' loses its data if hall-2 fails", "check_name": "FL202", "fingerprint": "9798fddbbebde188a1e72ad8c9d5fec682779541666b778611d84ca323ceed01", "severity": "major", "location": {"path": "exports-formats/topics.txt", "lines": {"begin": 2}}},
+         {"description": "FL202: 'orders-0' loses 30 s of writes and has its data offline if hall-2 fails", "check_name": "FL202", "fingerprint": "9798fddbbebde188a1e72ad8c9d5fec682779541666b778611d84ca323ceed01", "severity": "major", "location": {"path": "exports-formats/topics.txt", "lines": {"begin": 2}}},
          {"description": "FL203: 'orders-0' accepts no writes already", "check_name": "FL203", "fingerprint": "35568e1386cccfb28472497423564645801ce36a6a25da3d8ea7d149d6217a67", "severity": "major", "location": {"path": "exports-formats/topics.txt", "lines": {"begin": 2}}},
          {"description": "FL422: can't tell whether 'orders-1' survives 'rack'", "check_name": "FL422", "fingerprint": "fec5ba192e0b3dee1bdcc05abd85515efc2980feb7b7eb65299c66431299456a", "severity": "info", "location": {"path": "exports-formats/topics.txt", "lines": {"begin": 3}}},
          {"description": "FL422: can't tell whether 'orders-1' survives 'rack'", "check_name": "FL422", "fingerprint": "3b33580657b3f0b3fc5e7bd9b8360af5a58d92f79d17428207fe9bd4920d7aaa", "severity": "info", "location": {"path": "exports-formats/topics.txt", "lines": {"begin": 3}}}]
@@ -725,7 +725,7 @@
       stdout: |
         topics.txt:1:1: note: broker-13 is in 'unknown': not all of the location is known; add an export or a table that has it [FL098]
         topics.txt:2:9: error: 'orders-0' stops if hall-2 fails (3 partitions: orders-0, orders-1 and orders-2) [FL201]
-        topics.txt:2:9: error: 'orders-0' loses its data if hall-2 fails [FL202]
+        topics.txt:2:9: error: 'orders-0' loses 30 s of writes and has its data offline if hall-2 fails [FL202]
         topics.txt:2:9: error: 'orders-0' accepts no writes already [FL203]
         topics.txt:3:9: note: can't tell whether 'orders-1' survives 'rack' [FL422]
         topics.txt:3:9: note: can't tell whether 'orders-1' survives 'rack' [FL422]
@@ -737,7 +737,7 @@
           <file name="topics.txt">
             <error line="1" column="1" severity="info" message="broker-13 is in &apos;unknown&apos;: not all of the location is known; add an export or a table that has it" source="faultline.FL098"/>
             <error line="2" column="9" severity="error" message="&apos;orders-0&apos; stops if hall-2 fails" source="faultline.FL201"/>
-            <error line="2" column="9" severity="error" message="&apos;orders-0&apos; loses its data if hall-2 fails" source="faultline.FL202"/>
+            <error line="2" column="9" severity="error" message="&apos;orders-0&apos; loses 30 s of writes and has its data offline if hall-2 fails" source="faultline.FL202"/>
             <error line="2" column="9" severity="error" message="&apos;orders-0&apos; accepts no writes already" source="faultline.FL203"/>
             <error line="3" column="9" severity="info" message="can&apos;t tell whether &apos;orders-1&apos; survives &apos;rack&apos;" source="faultline.FL422"/>
             <error line="3" column="9" severity="info" message="can&apos;t tell whether &apos;orders-1&apos; survives &apos;rack&apos;" source="faultline.FL422"/>
@@ -749,7 +749,7 @@
         {"source": {"name": "faultline"}, "diagnostics": [
           {"message": "broker-13 is in 'unknown': not all of the location is known; add an export or a table that has it", "location": {"path": "topics.txt", "range": {"start": {"line": 1, "column": 1}, "end": {"line": 1, "column": 2}}}, "severity": "INFO", "code": {"value": "FL098"}},
           {"message": "'orders-0' stops if hall-2 fails\n3 partitions: orders-0, orders-1 and orders-2\nit has 0 of 3 replicas left, and needs 2 to write\nfix: bring back broker-11 and broker-13", "location": {"path": "topics.txt", "range": {"start": {"line": 2, "column": 9}, "end": {"line": 2, "column": 15}}}, "severity": "ERROR", "code": {"value": "FL201"}},
-          {"message": "'orders-0' loses its data if hall-2 fails\nno copy of the data is up, and there is no backup\nfix: bring back broker-11 and broker-13", "location": {"path": "topics.txt", "range": {"start": {"line": 2, "column": 9}, "end": {"line": 2, "column": 15}}}, "severity": "ERROR", "code": {"value": "FL202"}},
+          {"message": "'orders-0' loses 30 s of writes and has its data offline if hall-2 fails\nno copy of the data is up, and there is no backup\nfix: bring back broker-11 and broker-13", "location": {"path": "topics.txt", "range": {"start": {"line": 2, "column": 9}, "end": {"line": 2, "column": 15}}}, "severity": "ERROR", "code": {"value": "FL202"}},
           {"message": "'orders-0' accepts no writes already\nit has 1 of 3 replicas left, and needs 2 to write\nfix: bring back broker-11 and broker-13", "location": {"path": "topics.txt", "range": {"start": {"line": 2, "column": 9}, "end": {"line": 2, "column": 15}}}, "severity": "ERROR", "code": {"value": "FL203"}},
           {"message": "can't tell whether 'orders-1' survives 'rack'\nthe rack of broker-13 is unknown\nfix: add their locations to the topology, or import them with --topology", "location": {"path": "topics.txt", "range": {"start": {"line": 3, "column": 9}, "end": {"line": 3, "column": 15}}}, "severity": "INFO", "code": {"value": "FL422"}},
           {"message": "can't tell whether 'orders-1' survives 'rack'\nthe rack of broker-13 is unknown\nfix: add their locations to the topology, or import them with --topology", "location": {"path": "topics.txt", "range": {"start": {"line": 3, "column": 9}, "end": {"line": 3, "column": 15}}}, "severity": "INFO", "code": {"value": "FL422"}}]}

@@ -521,7 +521,7 @@
           {"columnKind": "unicodeCodePoints", "results": [
             {"ruleId": "FL201", "ruleIndex": 0, "level": "error", "message": {"text": "'no-reason' stops if z1 fails\nit has 1 of 3 replicas left, and needs 2 to write\nlacks: a third AZ for no-reason, to move 1 replica"}, "locations": [
               {"physicalLocation": {"artifactLocation": {"uri": "check-ignores/input.yaml"}, "region": {"startLine": 17, "startColumn": 15, "endLine": 17, "endColumn": 17}}}], "partialFingerprints": {"faultlineFinding/v1": "b30a76a349997ffad6bc3b275abc55114182014612356bfcca6c88bf4601704e"}, "properties": {"service": "no-reason", "group": "no-reason", "domains": ["/r/z1"]}},
-            {"ruleId": "FL202", "ruleIndex": 1, "level": "error", "message": {"text": "'no-reason' loses recent writes if z1 fails\nthe 2 replicas there can acknowledge a write before the others have it\nlacks: a third AZ for no-reason, to move 1 replica"}, "locations": [
+            {"ruleId": "FL202", "ruleIndex": 1, "level": "error", "message": {"text": "'no-reason' may lose writes if z1 fails\nthe 2 replicas there can acknowledge a write before the others have it\nlacks: a third AZ for no-reason, to move 1 replica"}, "locations": [
               {"physicalLocation": {"artifactLocation": {"uri": "check-ignores/input.yaml"}, "region": {"startLine": 17, "startColumn": 15, "endLine": 17, "endColumn": 17}}}], "partialFingerprints": {"faultlineFinding/v1": "061dfad1a5993dfead21a280370b13e7c4ee09c3c522c7d6bc4230337c3446f3"}, "properties": {"service": "no-reason", "group": "no-reason", "domains": ["/r/z1"]}},
             {"ruleId": "FL413", "ruleIndex": 2, "level": "note", "message": {"text": "ignore comment has no effect: no reason given\nfix: add a reason: '-- reason'"}, "locations": [
               {"physicalLocation": {"artifactLocation": {"uri": "check-ignores/input.yaml"}, "region": {"startLine": 17, "startColumn": 24, "endLine": 17, "endColumn": 48}}}], "partialFingerprints": {"faultlineFinding/v1": "ee336c3cdfbe2fad4aacb5735a46225e6913f859e7dc56bc21ee554c0fbdbf17"}},
@@ -555,7 +555,7 @@
           {"columnKind": "unicodeCodePoints", "results": [
             {"ruleId": "FL201", "ruleIndex": 0, "level": "error", "message": {"text": "'no-reason' stops if z1 fails\nit has 1 of 3 replicas left, and needs 2 to write\nlacks: a third AZ for no-reason, to move 1 replica"}, "locations": [
               {"physicalLocation": {"artifactLocation": {"uri": "check-ignores/input.yaml"}, "region": {"startLine": 17, "startColumn": 15, "endLine": 17, "endColumn": 17}}}], "partialFingerprints": {"faultlineFinding/v1": "b30a76a349997ffad6bc3b275abc55114182014612356bfcca6c88bf4601704e"}, "properties": {"service": "no-reason", "group": "no-reason", "domains": ["/r/z1"]}},
-            {"ruleId": "FL202", "ruleIndex": 1, "level": "error", "message": {"text": "'no-reason' loses recent writes if z1 fails\nthe 2 replicas there can acknowledge a write before the others have it\nlacks: a third AZ for no-reason, to move 1 replica"}, "locations": [
+            {"ruleId": "FL202", "ruleIndex": 1, "level": "error", "message": {"text": "'no-reason' may lose writes if z1 fails\nthe 2 replicas there can acknowledge a write before the others have it\nlacks: a third AZ for no-reason, to move 1 replica"}, "locations": [
               {"physicalLocation": {"artifactLocation": {"uri": "check-ignores/input.yaml"}, "region": {"startLine": 17, "startColumn": 15, "endLine": 17, "endColumn": 17}}}], "partialFingerprints": {"faultlineFinding/v1": "061dfad1a5993dfead21a280370b13e7c4ee09c3c522c7d6bc4230337c3446f3"}, "properties": {"service": "no-reason", "group": "no-reason", "domains": ["/r/z1"]}},
             {"ruleId": "FL413", "ruleIndex": 2, "level": "note", "message": {"text": "ignore comment has no effect: no reason given\nfix: add a reason: '-- reason'"}, "locations": [
               {"physicalLocation": {"artifactLocation": {"uri": "check-ignores/input.yaml"}, "region": {"startLine": 17, "startColumn": 24, "endLine": 17, "endColumn": 48}}}], "partialFingerprints": {"faultlineFinding/v1": "ee336c3cdfbe2fad4aacb5735a46225e6913f859e7dc56bc21ee554c0fbdbf17"}},
@@ -581,13 +581,13 @@
             {"ruleId": "FL201", "ruleIndex": 0, "level": "error", "message": {"text": "'one' stops if z1 fails\nit has 1 of 3 replicas left, and needs 2 to write"}, "locations": [
               {"physicalLocation": {"artifactLocation": {"uri": "check-ignores/input.yaml"}, "region": {"startLine": 8, "startColumn": 15, "endLine": 8, "endColumn": 17}}}], "partialFingerprints": {"faultlineFinding/v1": "e4a9fc82f564f70408fff1bdb81924025c5c14997ee99f94b996fb7a09f54d48"}, "suppressions": [
               {"kind": "inSource", "justification": "until z3 is built ::error::"}], "properties": {"service": "one", "group": "one", "domains": ["/r/z1"]}},
-            {"ruleId": "FL202", "ruleIndex": 1, "level": "error", "message": {"text": "'one' loses recent writes if z1 fails\nthe 2 replicas there can acknowledge a write before the others have it"}, "locations": [
+            {"ruleId": "FL202", "ruleIndex": 1, "level": "error", "message": {"text": "'one' may lose writes if z1 fails\nthe 2 replicas there can acknowledge a write before the others have it"}, "locations": [
               {"physicalLocation": {"artifactLocation": {"uri": "check-ignores/input.yaml"}, "region": {"startLine": 8, "startColumn": 15, "endLine": 8, "endColumn": 17}}}], "partialFingerprints": {"faultlineFinding/v1": "f5bb232d25b8a88275d791d4a6a5e356aa3a5d5547b16b2a43a3d2ec4d13b5fa"}, "suppressions": [
               {"kind": "inSource", "justification": "until z3 is built ::error::"}], "properties": {"service": "one", "group": "one", "domains": ["/r/z1"]}},
             {"ruleId": "FL201", "ruleIndex": 0, "level": "error", "message": {"text": "'two' stops if z1 fails\nit has 1 of 3 replicas left, and needs 2 to write"}, "locations": [
               {"physicalLocation": {"artifactLocation": {"uri": "check-ignores/input.yaml"}, "region": {"startLine": 14, "startColumn": 15, "endLine": 14, "endColumn": 17}}}], "partialFingerprints": {"faultlineFinding/v1": "e2400e9517bef403c5f10cd8831557ab2b66f7e36cc3ffc996f1a2869398960d"}, "suppressions": [
               {"kind": "inSource", "justification": "a comment in between does not part them"}], "properties": {"service": "two", "group": "two", "domains": ["/r/z1"]}},
-            {"ruleId": "FL202", "ruleIndex": 1, "level": "error", "message": {"text": "'two' loses recent writes if z1 fails\nthe 2 replicas there can acknowledge a write before the others have it"}, "locations": [
+            {"ruleId": "FL202", "ruleIndex": 1, "level": "error", "message": {"text": "'two' may lose writes if z1 fails\nthe 2 replicas there can acknowledge a write before the others have it"}, "locations": [
               {"physicalLocation": {"artifactLocation": {"uri": "check-ignores/input.yaml"}, "region": {"startLine": 14, "startColumn": 15, "endLine": 14, "endColumn": 17}}}], "partialFingerprints": {"faultlineFinding/v1": "22d6a96cf59a0dbb8cb318ff37ac21f6483b0770d35634f3d69967ec8ae10d4b"}, "suppressions": [
               {"kind": "inSource", "justification": "both are about the next line"}], "properties": {"service": "two", "group": "two", "domains": ["/r/z1"]}},
             {"ruleId": "FL401", "ruleIndex": 5, "level": "note", "message": {"text": "'four' has an even number of voters\n4 voters tolerate no more failures than 3\nit has no 'system', so it counts as a Raft group\nfix: set 'system: stateless' for an app, or 'system: keepalived' for a shared address"}, "locations": [
@@ -618,7 +618,7 @@
         lacks: a third AZ for no-reason, to move 1 replica</failure>
             </testcase>
             <testcase classname="check-ignores/input" name="FL202 no-reason: survive az" file="check-ignores/input.yaml" line="17">
-              <failure message="&apos;no-reason&apos; loses recent writes if z1 fails" type="FL202">check-ignores/input.yaml:17:15: error: &apos;no-reason&apos; loses recent writes if z1 fails
+              <failure message="&apos;no-reason&apos; may lose writes if z1 fails" type="FL202">check-ignores/input.yaml:17:15: error: &apos;no-reason&apos; may lose writes if z1 fails
         the 2 replicas there can acknowledge a write before the others have it
         lacks: a third AZ for no-reason, to move 1 replica</failure>
             </testcase>
@@ -1429,7 +1429,7 @@
             - the operator, which has one pod by default, is up to promote a standby
             - the etcd servers of the Kubernetes API (add them with the system etcd, and needs: {kubernetes: freeze})
             - replication is asynchronous: number is 0 or missing
-            - only an instance with every commit is promoted: failoverQuorum is true
+            - any instance can be promoted: failoverQuorum is false or missing
             - commits wait for a standby: synchronous_commit is on, remote_apply or remote_write
             - without a standby, writes stop: dataDurability is required or missing
             - ttl in the file has no effect

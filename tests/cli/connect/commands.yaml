@@ -613,7 +613,7 @@
         patroni.json members.json status.json: no requirements are set. No single failure stops a service.
 
           If one fails  node
-          db            loses 30 s, pauses 40 s
+          db            LOST 30 s, pauses 40 s
           etcd          pauses 2 s
 
           more:  faultline explain FL093 FL098
@@ -636,7 +636,7 @@
         patroni.json members.json status.json: no requirements are set. No single failure stops a service.
 
           If one fails  node
-          db            loses 30 s, pauses 40 s
+          db            LOST 30 s, pauses 40 s
           etcd          pauses 2 s
 
           more:  faultline explain FL093 FL098
@@ -659,7 +659,7 @@
         patroni.json members.json status.json: no requirements are set. No single failure stops a service.
 
           If one fails  node
-          db            loses 30 s, pauses 40 s
+          db            LOST 30 s, pauses 40 s
           etcd          pauses 2 s
 
           more:  faultline explain FL093 FL098
@@ -689,7 +689,7 @@
         patroni.json members.json status.json: no requirements are set. No single failure stops a service.
 
           If one fails  node
-          db            loses 30 s, pauses 40 s
+          db            LOST 30 s, pauses 40 s
           etcd          pauses 2 s
 
           more:  faultline explain FL093 FL098
@@ -1013,9 +1013,10 @@
 
           If one fails  node
           masters       DOWN
-          shards        DOWN, data offline
+          shards        DOWN, LOST 1 h, DATA OFFLINE
 
           assumes:  shards has shards that continue without the others
+          terms:    'offline' means lost if what failed never returns
           more:     faultline explain FL093 FL098
                     --verbose shows how to verify the assumptions
 
@@ -1092,11 +1093,12 @@
         nodes.txt: no requirements are set. Single points of failure:
           member 10.0.0.1:7002 stops masters and shards
 
-          If one fails  member              host
-          masters       DOWN                DOWN
-          shards        DOWN, data offline  DOWN, data offline
+          If one fails  member                        host
+          masters       DOWN                          DOWN
+          shards        DOWN, LOST 1 h, DATA OFFLINE  DOWN, LOST 1 h, DATA OFFLINE
 
           assumes:  shards has shards that continue without the others
+          terms:    'offline' means lost if what failed never returns
           more:     faultline explain FL093 FL098
                     --verbose shows how to verify the assumptions
 

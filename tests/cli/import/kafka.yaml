@@ -463,13 +463,14 @@
           | ^~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~
           = fix: add the output of: kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication
 
-          If one fails  broker                rack
-          controllers   DOWN                ✕ DOWN
-          kafka-min1    DOWN, data offline  ✕ DOWN, data offline
-          kafka-min2    DOWN, data offline  ✕ DOWN, data offline
+          If one fails  broker                           rack
+          controllers   DOWN                           ✕ DOWN
+          kafka-min1    DOWN, LOST 30 s, DATA OFFLINE  ✕ DOWN, LOST 30 s, DATA OFFLINE
+          kafka-min2    DOWN, LOST 30 s, DATA OFFLINE  ✕ DOWN, LOST 30 s, DATA OFFLINE
 
-          more:  faultline explain FL097 FL098
-                 --verbose shows each finding in its file
+          terms:  'offline' means lost if what failed never returns
+          more:   faultline explain FL097 FL098
+                  --verbose shows each finding in its file
 
         failed: 4 of 5 requirements are missed (1 other error, 5 warnings, 2 notes)
     # ... an eligible leader that is down

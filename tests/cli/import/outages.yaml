@@ -651,9 +651,10 @@
           |                                                           ^
 
           If one fails    broker
-          kafka-min2    ✕ DOWN
+          kafka-min2    ✕ DOWN, LOST 30 s, may lose writes
 
-          more:  faultline explain FL093 FL098 FL203
+          terms:  'may lose' means lost if what failed never returns
+          more:   faultline explain FL093 FL098 FL203
 
         failed: 2 of 2 requirements are missed (1 other error, 1 warning, 3 notes)
     # ... and the last replica in sync

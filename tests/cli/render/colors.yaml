@@ -259,7 +259,7 @@
 
          Service  Now                               If eu-west fails too
          ledger    DOWN                             data offline
-         events    READ-ONLY  in 1 of 2 partitions  data offline
+         events    READ-ONLY  in 1 of 2 partitions  data offline, lost 30 s
          archive   DOWN  may lose writes            no change
          If eu-west is shut down instead: events would stop
          feed-9 killed: 5 shards stop, 1 may lose writes
@@ -281,6 +281,7 @@
          - archive ------------------------------------------------------------------------------------------------------------
           Service  Quorum        Now   Data             RPO        RTO
           archive  primary down  DOWN  may lose writes  unbounded  unbounded
+          terms:  'may lose' means lost if what failed never returns
           a2  DEAD   replica, in rack-1, which lost feed-9 (power)
           d1  up     learner, in rack-5
           why:      the primary is unavailable
@@ -294,7 +295,6 @@
           Next failures that would hurt, worst first
             node d1: data offline
             shared domain kernel-6.1: data offline
-
 
 
 
@@ -403,8 +403,8 @@
           1-21 strong, 46-60 faint, 61-68 chosen, 69-78 faint
         |
 
-        |  DATA OFFLINE   All 3 services stop.  eu-west failed.
-          1-14 lost, 15-36 strong
+        |  DATA OFFLINE   All 3 services stop, events loses writes.  eu-west failed.
+          1-14 lost, 15-57 strong
         |
 
         | Shard             Now                       Stopped (RTO)     Leader
@@ -415,18 +415,20 @@
           1-8 strong, 19-32 lost
         | ledger-2           DATA OFFLINE             until back        none (was a1)
           1-8 strong, 19-32 lost
-        | events-0           DATA OFFLINE             until back        none (was a3)
+        | events-0           DATA OFFLINE  LOST 30 s  until back        none (was a3)
           1-8 strong, 19-32 lost
-        | events-1           DATA OFFLINE             until back        none (was b1)
+        | events-1           DATA OFFLINE  LOST 30 s  until back        none (was b1)
           1-8 strong, 19-32 lost
         | archive            DOWN  may lose writes    until back        none (was a2)
           1-7 strong, 19-24 stopped
-        | ─ ledger-0 ───────────────────────────────────────────────────────────────────
-          1-1 frame, 2-11 focus, 12-78 frame
+        | ─ ledger-0 ──────────────────────────────── lines 1 to 10 of 11: press Enter ─
+          1-1 frame, 2-11 focus, 12-43 frame, 44-77 faint, 78-78 frame
         |  Service   Quorum         Now   Data     RPO        RTO
           2-8 faint, 12-17 faint, 27-29 faint, 33-36 faint, 42-44 faint, 53-55 faint
         |  ledger-0  0 up, needs 2  DOWN  OFFLINE  unbounded  unbounded
           27-30 stops, 33-39 loses
+        |  terms:  'offline' means lost if eu-west never returns
+          2-7 strong
         |  a1  DEAD   replica, in eu-west, which failed
           2-3 strong, 5-10 killed, 13-45 faint
         |  b1  DEAD   replica, in eu-west, which failed
@@ -440,8 +442,6 @@
         |  way out:  bring back eu-west
           2-9 strong
         |  Press R to bring back eu-west.
-
-        |
 
         | ─ start › kill eu-west ───────────────────────────────────────────────────────
           1-1 frame, 8-10 faint, 11-22 strong, 24-78 frame

@@ -72,9 +72,9 @@
          * data or requests at risk
          ─ If eu-1 fails ──────────────────────────────────────────────────────────────
          carts would stop.
-         carts  0 up, needs 2  down  data offline
+         carts   0 up, needs 2  down  data offline
+         terms:  'offline' means lost if eu-1 never returns
          ! carts must survive any one AZ, but all 3 replicas are in eu-1.
-
 
 
 
@@ -91,7 +91,7 @@
                      eu-1 X         eu-2          >eu-3<          us-1           Quorum         Now             If eu-3 fails
          orders (3)  X n1-3         R n4-5         R n6           .              2 up, needs 2  no spare        down
          carts !     X n1 X n2 X n3 .              .              .              0 up, needs 2  DATA OFFLINE    data offline
-         archive     .              .              L n6           S n7 B n8      primary only   running         down
+         archive     .              .              L n6           S n7 B n8      primary only   running         down*
          would stop                 1              2*             0              services if that AZ fails
          shared      feed-7 (power) would stop 1
 
@@ -100,13 +100,13 @@
          - If this AZ fails too -----------------------------------------------------------------------------------------------
          orders (3)                 down           down           no spare
          carts !                    data offline   data offline   data offline
-         archive                    running        down           degraded
+         archive                    running        down*          degraded
 
          - Now ----------------------------------------------------------------------------------------------------------------
          carts    0 up, needs 2  OFFLINE  way out: bring back eu-1
          pauses:  orders: 7 s
+         terms:   'offline' means lost if eu-1 never returns
          ! carts must survive any one AZ, but all 3 replicas are in eu-1.
-
 
 
 
@@ -387,8 +387,8 @@
          If feed-7 fails, 2 services would stop.
          carts-0   1 up, needs 2       down  may lose writes
          orders-2  1 in sync, needs 2  read-only
+         terms:    'may lose' means lost if feed-7 never returns
          ! orders-2 must survive feed-7 (power), but 2 of its 3 replicas are on feed-7.
-
          ─ Nothing real is touched. The file has 3 scenarios: press o. ────────────────
          ←↑↓→ choose   K kill feed-7   t writes only   Esc back   ? help   q quit
     - run: render --panel matrix --size 120x24 --keys c ../../../topologies/example.yaml
@@ -413,8 +413,8 @@
          If feed-7 fails, 2 services would stop.
          carts-0   1 up, needs 2       down  may lose writes
          orders-2  1 in sync, needs 2  read-only
+         terms:    'may lose' means lost if feed-7 never returns
          ! orders-2 must survive feed-7 (power), but 2 of its 3 replicas are on feed-7.
-
 
          ─ Nothing real is touched. The file has 3 scenarios: press o. ────────────────────────────────────────────────────────
          ←↑↓→ choose   K kill feed-7   t writes only   Esc back   S fix   M move   Enter its shards   Tab view   ? help   q quit
@@ -559,7 +559,7 @@
 
          Service  Now                                       If eu-west fails too
          ledger    DOWN  in 1 of 3 shards, may lose writes  data offline
-         events   no spare                                  data offline
+         events   no spare                                  data offline, lost 30 s
          archive   DOWN  may lose writes                    no change
          If eu-west is shut down instead: 2 services would stop
          eu-west-a killed: 2 shards stop, 2 may lose writes
@@ -588,7 +588,7 @@
 
          Service  Now                                       If eu-west fails too
          ledger    DOWN  in 1 of 3 shards, may lose writes  data offline
-         events   no spare                                  data offline
+         events   no spare                                  data offline, lost 30 s
          archive   DOWN  may lose writes                    no change
          If eu-west is shut down instead: 2 services would stop
 
@@ -601,7 +601,7 @@
                    events: 9 s
          assumes:  Raft for archive, since no 'system' is set
                    set 'system' to what it runs, or to stateless for an app
-
+         terms:    'may lose' means lost if eu-west-a never returns
 
 
 
@@ -629,10 +629,10 @@
          !        weak spot: its failure alone already does damage
          Shared   feed-9 (power)  rack-1, rack-3  data offline?           kernel-6.1 (release)  c1, d1  data offline?
 
-         Service  Now                                       If eu-west fails too  If eu-west is shut down
-         ledger    DOWN  in 1 of 3 shards, may lose writes  data offline          down
-         events   no spare                                  data offline          down
-         archive   DOWN  may lose writes                    no change             no change
+         Service  Now                                       If eu-west fails too     If eu-west is shut down
+         ledger    DOWN  in 1 of 3 shards, may lose writes  data offline             down
+         events   no spare                                  data offline, lost 30 s  down
+         archive   DOWN  may lose writes                    no change                no change
 
          ─ Problems ───────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────
          ledger-2  1 up, needs 2  may lose writes  way out: bring back eu-west-a
@@ -643,7 +643,7 @@
                    events: 9 s
          assumes:  Raft for archive, since no 'system' is set
                    set 'system' to what it runs, or to stateless for an app
-
+         terms:    'may lose' means lost if eu-west-a never returns
 
 
 
@@ -832,17 +832,17 @@
          3   kill feed-7              DOWN                 DATA OFFLINE
          1b  dra…eu-1  after step 0  no spare              DOWN
          2b  kill eu-2  here          DOWN                 DOWN
-         ─ Details ────────────────────────────────────────────────────────────────────
+         ─ Details ───────────────────────────────────── lines 1 to 10 of 11: press 3 ─
           Step 1, kill eu-1: carts stops.
           Service           Quorum         Now       Data
           carts             0 up, needs 2  DOWN      OFFLINE
           orders, 3 shards  2 up, needs 2  no spare  safe
           archive           primary only   running   safe
           way out:  carts  bring back eu-1
+          terms:    'offline' means lost if eu-1 never returns
 
           Recovery     after 7 s, 4 of 5 shards accepted writes
           orders       ━━━━      7 s            detect 5 s, elect 2 s
-          carts-0      ━━━━━━━━  until back
          ─ branch B: start › drain eu-1 › kill eu-2 ───────────────────────────────────
          ↑↓ choose   Enter go there   u undo   = compare with here   ? help   q quit
     - run: render --panel timeline --size 40x12 ../shop/input.yaml kill eu-1 then kill eu-2
@@ -879,11 +879,11 @@
           orders, 3 shards  2 up, needs 2  no spare  safe
           archive           primary only   running   safe
           way out:  carts  bring back eu-1
+          terms:    'offline' means lost if eu-1 never returns
 
           Recovery     right after the step, 1 of 5 shards accepted writes                                                                        , earlier   . later
           orders       ━━━━━━━━━━━━━━━━━━━━━                 7 s            3 shards:  detect 5 s, elect 2 s
           carts-0      ━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━  until back     1 shard
-
 
 
 

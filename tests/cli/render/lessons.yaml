@@ -38,11 +38,11 @@
 
 
                      zone-a ✕        zone-b          zone-c  Quorum         Now
-         small-db    ✕ a1 ✕ a2       ● b1            ·       1 up, needs 2  DOWN
-         large-db    ✕ a1 ✕ a2 ✕ a3  ● b1 ● b2       ·       2 up, needs 3  DOWN
+         small-db    ✕ a1 ✕ a2       ● b1            ·       1 up, needs 2  DOWN*
+         large-db    ✕ a1 ✕ a2 ✕ a3  ● b1 ● b2       ·       2 up, needs 3  DOWN*
          even-db     ✕ a1 ✕ a2 ✕ a3  ● b1 ● b2 ● b3  ·       3 up, needs 4  DOWN
          witness-db  ✕ a1 ✕ a2       ★ b1 ● b2       ▲ c1    3 up, needs 3  no spare
-         ★ leader  ● replica  ▲ witness  ✕ dead
+         ★ leader  ● replica  ▲ witness  ✕ dead  * data or requests at risk
 
                      Runs
          small-db    no (right)
@@ -218,9 +218,9 @@
 
          balanced-db    X e1 X e2        L w1 R w2   R n1    3 up, needs 3  no spare
 
-         east-heavy-db  X e1 X e2 X e3   R w1        R n1    2 up, needs 3  DOWN
+         east-heavy-db  X e1 X e2 X e3   R w1        R n1    2 up, needs 3  DOWN*
 
-         L leader  R replica  X dead
+         L leader  R replica  X dead  * data or requests at risk
 
                         Runs
          small-db       yes
@@ -363,13 +363,13 @@
 
          orders (6)     ◒           ◒           ●           ·           READ-ONLY 1/6
 
-         carts (3)      ◒           ◒           ●           ·           DOWN in 1 of 3
+         carts (3)      ◒           ◒           ●           ·           DOWN in 1 of 3*
 
          billing        ★           ·           ◇           ○           running
 
          shared         feed-7 (power)  DEAD
          ★ leader  ● replica  ○ standby  ◇ backup  ◒ some are down  (4) = 4 shards
-
+         * data or requests at risk
 
 
 
@@ -382,11 +382,11 @@
          region     ╭─── us-east-1 ────╮ eu…t-1
          az         1a     1b     1c     1a
          ca…gue (4) ◒      ◒      ◒      ·
-          1 up, needs 2 DOWN in 2 of 4
+          1 up, needs 2 DOWN in 2 of 4*
          ↓ 3 more, 2 hurt
          shared     feed-7 (power)  DEAD
          ◒ some are down  (4) = 4 shards
-
+         * data or requests at risk
 
          Space next   PgUp back   ? help
     # writes, bars, and an incident
@@ -402,7 +402,7 @@
                      east ⊘          west ⊘          cloud           Quorum                 Now                Data
 
                      ╭───────────╮   ╭───────────╮
-         standby-db  │ ★ e1 #13a │   │ ★ w1 #13b │   ·               on both sides          SPLIT BRAIN        may lose writes
+         standby-db  │ ★ e1 #13a │   │ ★ w1 #13b │   ·               on both sides          SPLIT BRAIN        LOST WRITES
                      ╰───────────╯   ╰───────────╯                   #13a, #13b confirmed
 
                      ╭───────────╮   ╭───────────╮
@@ -496,13 +496,13 @@
 
          intranet    ✕    ✕    ·    ·    ·       ·          primary down   DATA OFFLINE
 
-         forum       ·    ✕    ·    ·    ◇       ·          primary down   DOWN
+         forum       ·    ✕    ·    ·    ◇       ·          primary down   DOWN*
 
          shop        ·    ✕    ·    ·    ·       ★          primary only   LOST 1 s
 
          webs        ●    ·    ●    ●    ·       ·          3 of 3 up      running
 
-         ★ leader  ● replica  ◇ backup  ✕ dead
+         ★ leader  ● replica  ◇ backup  ✕ dead  * data or requests at risk
 
          why:  forum  only a backup remains, up to 24 h old
                shop   the replica on shop-standby was behind when it took over

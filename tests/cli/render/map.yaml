@@ -15,7 +15,7 @@
       stdout: |2
          GitHub, October 2018 (simulation)             Replicas  Map  Shards  Timeline
 
-          SPLIT BRAIN   mysql accepts writes on several sides.  east is cut off.
+          SPLIT BRAIN   mysql accepts writes on several sides and loses writes.
 
          ┏━ east ━━━━━━━ CUT OFF ━┓ ╭─ west › west-dc ──────╮ ╭─ cloud ───────────────╮
          ┃ mysql-e1!              ┃ │ mysql-w1!             │ │ orch-c1!              │
@@ -24,9 +24,9 @@
          ┗━━━━━ will lose writes ━┛ ╰── would stop 1 shard ─╯ ╰── would stop 1 shard ─╯
          !        weak spot: its failure alone already does damage
 
-         Service       Now                            If east fails too
-         orchestrator  no spare                       no spare
-         mysql          SPLIT BRAIN  may lose writes  lost writes
+         Service       Now                        If east fails too
+         orchestrator  no spare                   no spare
+         mysql          SPLIT BRAIN  LOST WRITES  lost writes
          If east is shut down instead: mysql would lose writes
 
 
@@ -42,7 +42,7 @@
       stdout: |2
          GitHub, October 2018 (simulation)             Replicas  Map  Shards  Timeline
 
-          SPLIT BRAIN   mysql accepts writes on several sides.  east is cut off.
+          SPLIT BRAIN   mysql accepts writes on several sides and loses writes.
 
          Shard             Now                       Stopped (RTO)     Leader
         >mysql/cluster-1    SPLIT BRAIN              no                2 sides
@@ -51,10 +51,10 @@
          mysql/cluster-4    SPLIT BRAIN              no                2 sides
          orchestrator      no spare                  for 10 s          1 unreachable
          ─ mysql/cluster-1 ───────────────────────── lines 1 to 11 of 22: press Enter ─
-          Service                 Quorum         Now          Data
-            RPO        RTO
-          mysql, shard cluster-1  sides 1 and 2  SPLIT BRAIN  may lose writes
-            unbounded  0
+          Service                 Quorum         Now          Data         RPO
+            RTO
+          mysql, shard cluster-1  sides 1 and 2  SPLIT BRAIN  LOST WRITES  unbounded
+            0
           mysql-e1  up   leader, in east-dc, accepts writes on side 1
           mysql-e2  up   standby, in east-dc
           mysql-w1  up   leader, in west-dc, accepts writes on side 2
@@ -69,19 +69,19 @@
       stdout: |2
          GitHub, October 2018 (simulation)             Replicas  Map  Shards  Timeline
 
-          SPLIT BRAIN   mysql accepts writes on several sides.  east is cut off.
+          SPLIT BRAIN   mysql accepts writes on several sides and loses writes.
 
          ─ Problems ───────────────────────────────────────────── lines 1 to 17 of 28 ─
-        > mysql, 4 shards  may lose writes  way out: end the partition
+        > mysql, 4 shards  LOST WRITES  way out: end the partition
                            when the partition ends, only one side keeps its writes
           sides:           1: east: clients can write only to mysql
                            2: west and cloud: clients can write
           pauses:          orchestrator: 10 s
 
-          Service                 Quorum         Now          Data
-            RPO        RTO
-          mysql, shard cluster-1  sides 1 and 2  SPLIT BRAIN  may lose writes
-            unbounded  0
+          Service                 Quorum         Now          Data         RPO
+            RTO
+          mysql, shard cluster-1  sides 1 and 2  SPLIT BRAIN  LOST WRITES  unbounded
+            0
           mysql-e1  up   leader, in east-dc, accepts writes on side 1
           mysql-e2  up   standby, in east-dc
           mysql-w1  up   leader, in west-dc, accepts writes on side 2
@@ -97,7 +97,7 @@
          GitHub, October 2018 (simulation) Map
           SPLIT BRAIN   mysql accepts writes o…
          ─ Problems ───────────────────────────
-        >mysql, 4 shards  may lose writes
+        >mysql, 4 shards  LOST WRITES
                   way out: end the partition
                   when the partition ends, only
                   one side keeps its writes
@@ -140,10 +140,11 @@
 
           OUTAGE   All 5 services stop.  etcd-a and etcd-b failed.
 
-         ─ Problems ───────────────────────────────────────────── lines 1 to 17 of 21 ─
-        > etcd  1 up, needs 2  may lose writes  way out: bring back etcd-a or etcd-b
-                or force a quorum on etcd-c (loses recent writes)
-          why:  etcd lost quorum → database → application → gateway → dns
+         ─ Problems ───────────────────────────────────────────── lines 1 to 17 of 22 ─
+        > etcd    1 up, needs 2  may lose writes  way out: bring back etcd-a or etcd-b
+                  or force a quorum on etcd-c (loses recent writes)
+          why:    etcd lost quorum → database → application → gateway → dns
+          terms:  'may lose' means lost if what failed never returns
 
           Service      Quorum     Now                 Data  RPO  RTO
           application  4 of 4 up  WAITS FOR database  -     0    unbounded
@@ -157,7 +158,6 @@
                     available; recent writes may be lost: 2 of the 3 replicas that
                     acknowledged writes are down
           way out:  bring back etcd-a or etcd-b
-
          ─ start › kill etcd-a etcd-b ─────────────────────────────────────────────────
          ↑↓ choose   Esc back   u undo   w worst failures   ? help   q quit
     - run: render --panel domains ../../../topologies/tidb-dr-auto-sync.yaml --keys ':cut primary dr<Enter>2'
@@ -199,9 +199,10 @@
          etcd              running                   no                etcd-1
          wiki              running                   no                wiki-a
          bank              running                   no                bank-a
-         ─ shop ──────────────────────────────────── lines 1 to 12 of 17: press Enter ─
+         ─ shop ──────────────────────────────────── lines 1 to 12 of 18: press Enter ─
           Service  Quorum              Now          Data             RPO        RTO
           shop     0 in sync, needs 1  STALE READS  may lose writes  unbounded  30 min
+          terms:  'may lose' means lost if what failed never returns
           shop-a  DEAD     replica, in eu-central-1a
           shop-b  behind   replica, in eu-central-1b
           shop-c  DEAD     standby, in eu-central-1c
@@ -210,7 +211,6 @@
                     the only remaining copy was missing writes since an earlier step
                     waiting for an operator
           way out:  bring back shop-a
-                    or promote shop-b (loses recent writes, about 30 min)
          accept shop/shop? writes resume; writes missing from the remaining copies are
          permanently lost (RPO unbounded). y/N
          ↑↓ choose   R heal what it lacks   A continue without them   ? help   q quit
@@ -220,7 +220,7 @@
       stdout: |2
          GitHub, October 2018 (simulation)                                 Replicas  Map  Shards  Timeline
 
-          SPLIT BRAIN   mysql accepts writes on several sides.  east is cut off.
+          SPLIT BRAIN   mysql accepts writes on several sides and loses writes.  east is cut off.
 
          ┏━ east › east-dc ━━━ CUT OFF ━┓ ╭─ west › west-dc ─────────────╮ ╭─ cloud › public-cloud ───────╮
          ┃ mysql-e1!                    ┃ │ mysql-w1!                    │ │ orch-c1!                     │
@@ -230,13 +230,13 @@
 
          !        weak spot: its failure alone already does damage
 
-         Service       Now                            If east fails too
-         orchestrator  no spare                       no spare
-         mysql          SPLIT BRAIN  may lose writes  lost writes
+         Service       Now                        If east fails too
+         orchestrator  no spare                   no spare
+         mysql          SPLIT BRAIN  LOST WRITES  lost writes
          If east is shut down instead: mysql would lose writes
 
          ─ Problems ───────────────────────────────────────────────────────────────────────────────────────
-         mysql, 4 shards  may lose writes  way out: end the partition
+         mysql, 4 shards  LOST WRITES  way out: end the partition
                           when the partition ends, only one side keeps its writes
          sides:           1: east: clients can write only to mysql
                           2: west and cloud: clients can write
@@ -253,7 +253,7 @@
       stdout: |2
          GitHub, October 2018 (simulation)                                 Replicas  Map  Shards  Timeline
 
-          SPLIT BRAIN   mysql accepts writes on several sides.  east is cut from west.
+          SPLIT BRAIN   mysql accepts writes on several sides and loses writes.  east is cut from west.
 
          ┏━ east ━━━━━━━ CUT FROM west ━┓ ╭╌ west ╌╌╌╌╌╌╌ CUT FROM east ╌╮ ╭╌ cloud ╌╌╌╌╌╌ CUT FROM east ╌╮
          ┃ mysql-e1!                    ┃ ╎ mysql-w1!                    ╎ ╎ orch-c1!                     ╎
@@ -264,13 +264,13 @@
          !        weak spot: its failure alone already does damage
          Cut      east from west, east from cloud
 
-         Service       Now                            If east fails too
-         orchestrator  no spare                       no spare
-         mysql          SPLIT BRAIN  may lose writes  lost writes
+         Service       Now                        If east fails too
+         orchestrator  no spare                   no spare
+         mysql          SPLIT BRAIN  LOST WRITES  lost writes
          If east is shut down instead: mysql would lose writes
 
          ─ Problems ───────────────────────────────────────────────────────────────────────────────────────
-         mysql, 4 shards  may lose writes  way out: end the partition
+         mysql, 4 shards  LOST WRITES  way out: end the partition
                           when the partition ends, only one side keeps its writes
          sides:           1: east: clients can write only to mysql
                           2: west and cloud: clients can write
@@ -302,7 +302,7 @@
       exit: 0
       stdout: |2
          network.yaml (simulation)                                         Replicas  Map  Shards  Timeline
-          SPLIT BRAIN   cache accepts writes on several sides.  sw (switch) failed.
+          SPLIT BRAIN   cache accepts writes on several sides and loses writes.  sw (switch) failed.
          ┏━ az-1 ━━━━━━━━━━━━━━━━━━━━━━━┓ ╭─ az-2 ───────────────────────╮ ╭─ az-3 ───────────────────────╮
          ┃ n1!                          ┃ │ n3!                          │ │ n5                           │
          ┃ n2                           ┃ │ n4                    side 2 │ │ n6                    side 2 │

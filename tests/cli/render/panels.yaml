@@ -16,6 +16,7 @@
          - carts-0 --------------------------------------------------------------------
           Service  Quorum         Now   Data     RPO        RTO
           carts    0 up, needs 2  DOWN  OFFLINE  unbounded  unbounded
+          terms:  'offline' means lost if eu-1 never returns
           n1  DEAD   replica, in eu-1, which failed
           n2  DEAD   replica, in eu-1, which failed
           n3  DEAD   replica, in eu-1, which failed
@@ -23,7 +24,6 @@
                     no copy of the data is up, and there is no backup
           way out:  bring back eu-1
           Press R to bring back eu-1.
-
 
          - start > kill eu-1 ----------------------------------------------------------
          arrows choose   R heal eu-1   f filter   u undo   > sort   ? help   q quit
@@ -35,15 +35,15 @@
          - Problems -----------------------------------------------
         >carts    0 up, needs 2  OFFLINE  way out: bring back eu-1
          pauses:  orders: 7 s
+         terms:   'offline' means lost if eu-1 never returns
 
          eu (region)
          If it fails: 3 shards have data offline, 1 stops, 1 may
-           lose 30 s
+           lose writes
            Service           Quorum         Then  Data
            orders, 3 shards  0 up, needs 2  DOWN  OFFLINE
            archive           primary down   DOWN  may lose 30 s
-         If it is shut down: 4 shards stop
-
+         3 more below
          - start > kill eu-1 --------------------------------------
          Esc back   u undo   S fix   w worst failures   ? help
     - run: render ../shop/input.yaml kill eu-1 --panel timeline --ascii --size 60x16
@@ -74,14 +74,14 @@
          What is the worst if one more fails?
         >orders no spare
            node: DOWN, rack: DOWN, datacenter: DOWN, AZ: DOWN,
-           region: DOWN, shared domain: DOWN
-         2 more below
+           region: DOWN, DATA OFFLINE, shared domain: DOWN
 
-         - orders --------------------- 3 more lines: press Space -
+
+         - orders --------------------- 4 more lines: press Space -
          Met while everything is up: survive az, survive rack.
-         risk:  if n4 fails: DOWN
-                if dc-b/rack-1 fails: DOWN
-                if dc-b fails: DOWN
+         risk:   if n4 fails: DOWN
+                 if dc-b/rack-1 fails: DOWN
+                 if dc-b fails: DOWN
          - start > kill eu-1 --------------------------------------
          Enter details   S fix   u undo   ? help   Esc back
     - run: render ../shop/input.yaml --panel group
@@ -309,7 +309,7 @@
 
 
          Service  Now      If us-east-1 fails
-         orders   running  data offline
+         orders   running  data offline, lost 30 s
          If us-east-1 is shut down instead: orders would stop
 
          ─ Nothing real is touched. The file has 2 scenarios: press o. ────────────────
@@ -351,7 +351,7 @@
          ↓ problems
 
          If us-east-1 fails too
-         orders  data offline
+         orders  data offline, lost 30 s
          If us-east-1 is shut down instead:
          orders would stop
 
@@ -366,7 +366,7 @@
 
           Services   What is the worst if one fails?
          Service  broker      rack       AZ           region
-        >orders   pauses 9 s  READ-ONLY  ✕ READ-ONLY  DOWN
+        >orders   pauses 9 s  READ-ONLY  ✕ READ-ONLY  DOWN, LOST 30 s, DATA OFFLINE
 
          ─ orders ─────────────────────────────────────────────────────────────────────
          Met while everything is up: survive az (data), survive 2 broker (data).
@@ -377,8 +377,8 @@
          risk:    if b01 fails: pauses 9 s
                   if b-rack-1 fails: READ-ONLY
                   if us-east-1b fails: READ-ONLY
-                  if us-east-1 fails: DOWN, data offline
-
+                  if us-east-1 fails: DOWN, LOST 30 s, DATA OFFLINE
+         terms:   'offline' means lost if what failed never returns
 
 
 
@@ -393,7 +393,7 @@
 
           Services   What is the worst if one more fails?
          Service  Now         broker     rack       AZ         region
-        >orders   OVERLOADED  READ-ONLY  READ-ONLY  READ-ONLY  DOWN
+        >orders   OVERLOADED  READ-ONLY  READ-ONLY  READ-ONLY  DOWN*
 
          ─ orders ─────────────────────────────────────────────────────────────────────
          Met while everything is up: survive az (data), survive 2 broker (data).
@@ -404,8 +404,8 @@
          risk:    if b10 fails: READ-ONLY
                   if c-rack-1 fails: READ-ONLY
                   if us-east-1c fails: READ-ONLY
-                  if us-east-1 fails: DOWN, data offline
-
+                  if us-east-1 fails: DOWN, LOST 30 s, DATA OFFLINE
+         terms:   'offline' means lost if what failed never returns
 
 
 
@@ -703,7 +703,7 @@
     - run: render --panel domains --keys '?<PgDn>' input.yaml
       exit: 0
       stdout: |2
-         Help   lines 22 to 43 of 182                                         Esc back
+         Help   lines 22 to 43 of 183                                         Esc back
 
          Everything that works here
          K               kill the selected domain; again: heal it
@@ -797,11 +797,11 @@
          16 others         no outage
 
          ─ eu-west (region) ───────────────────────────────────────────────────────────────────────────────────────────────────
-         offline  ledger and events
-         down     archive
-
-
-
+         lost 30 s, data offline  events
+         data offline             ledger
+         may lose writes          archive
+         down                     archive
+         terms:           'may lose' and 'offline' mean lost if what failed never returns
 
 
 
@@ -882,9 +882,9 @@
 
          ─ b1 and c2 ──────────────────────────────────────────────────────────────────
          1 shard is hurt only if both fail.
-         offline  events
-         down     ledger
-
+         lost 30 s, data offline  events
+         down                     ledger
+         terms:  'offline' means lost if what failed never returns
 
          ─ start › kill a1 ────────────────────────────────────────────────────────────
          ←↑↓→ choose   K kill both   p one at a time   t writes only   ? help   Esc back
@@ -1198,14 +1198,14 @@
          input.yaml (simulation)                       Replicas  Map  Shards  Timeline
           ALL SERVICES UP   1 requirement is missed.
           Services   What is the worst if one fails?
-         Service  node        AZ
-        >db       loses 30 s  loses 30 s
-         kv       pauses 2 s  x DOWN
+         Service  node                    AZ
+        >db       LOST 30 s, pauses 40 s  LOST 30 s, pauses 40 s
+         kv       pauses 2 s              x DOWN, may lose writes
 
          - db -------------------------------------------------------------------------
          It has no requirements.
-         risk:  if k1 fails: loses 30 s, pauses 40 s
-                if z1 fails: loses 30 s, pauses 40 s
+         risk:  if k1 fails: LOST 30 s, pauses 40 s
+                if z1 fails: LOST 30 s, pauses 40 s
 
          - Nothing real is touched. ---------------------------------------------------
          arrows choose   Enter details   S fix   ? help   Esc back

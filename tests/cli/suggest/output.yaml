@@ -545,11 +545,11 @@
           Service     Misses              Why
           unlike, g0  survive: dc + node  no placement meets it
           unlike, g1  survive: dc + node  no placement meets it
-          alike       survive: dc + node  'g0' loses recent writes if dc a fails
+          alike       survive: dc + node  'g0' loses 1 s of writes if dc a fails
 
           fix:  add a replica of g0 of unlike on d1
                   how: add a node; for another copy, ALTER KEYSPACE and repair
-                  remains: 'g0' loses recent writes if a1 fails
+                  remains: 'g0' loses 1 s of writes if a1 fails
                 set 'write_consistency: QUORUM' and 'read_consistency: QUORUM' for unlike
                   and add a replica of g0 of unlike on d1
                   and add a replica of g0 of unlike on e1

@@ -129,6 +129,7 @@
           ‹1b›[1mpauses‹1b›[0m‹1b›[1m:‹1b›[0m   config and carts  2 s
                     orders            9 s
           ‹1b›[1massumes‹1b›[0m‹1b›[1m:‹1b›[0m  orders keeps a majority of controllers
+          ‹1b›[1mterms‹1b›[0m‹1b›[1m:‹1b›[0m    'may lose' means lost if zone-a never returns
           ‹1b›[1mmore‹1b›[0m‹1b›[1m:‹1b›[0m     'faultline revive' has the recovery plan and its precautions
     - run: whatif ../../../topologies/shop.yaml kill d1
       exit: 0
@@ -246,7 +247,7 @@
       mentions: |
         east mysql | mysql 4 1 2 | orchestrator 2 2 2 | 1 east mysql | 2 west cloud | mysql | mysql | orchestrator 10s
       says: |
-        split brain: if east is isolated, mysql accepts writes on several sides.
+        split brain: if east is isolated, mysql accepts writes on several sides and loses writes.
     - run: whatif ../../../topologies/kafka-like.yaml --load 60% kill us-east-1a
       exit: 0
       facts: |
@@ -649,6 +650,7 @@
                         detect 5 s + elect 2 s
       ‹1b›[1mleaders‹1b›[0m‹1b›[1m:‹1b›[0m  3 are re-elected
                 n6 leads about 2 shards instead of 1
+      ‹1b›[1mterms‹1b›[0m‹1b›[1m:‹1b›[0m    'offline' means lost if eu-1 never returns
 
 - name: whatif-many-groups
   files:
@@ -765,6 +767,7 @@
                     r-4/n-2 leads about 6 shards instead of 5
           assumes:  Raft for log, since no 'system' is set
                     set 'system' to what it runs, or to stateless for an app
+          terms:    'may lose' means lost if what failed never returns
           more:     'faultline revive' has the recovery plan and its precautions
 
 - name: whatif-many-services
@@ -904,7 +907,7 @@
 
           why:      s15, s30, s45 and s60  only 1 of the 2 replicas needed to read or write is available
           way out:  s15, s30, s45 and s60  bring back a
-                                           or force a quorum on b, if possible (may lose recent writes)
+                                           or force a quorum on b, if possible (can lose recent writes)
           assumes:  Raft for s1, s2, s3 and 57 more, since no 'system' is set
                     set 'system' to what it runs, or to stateless for an app
           more:     'faultline revive' has the recovery plan and its precautions
@@ -979,7 +982,7 @@
                     s1, s2, s3, s4 and 52 more  2 of 3 replicas are up
                                                 losing one more can cause an outage
           way out:  s15, s30, s45 and s60  bring back b
-                                           or force a quorum on a, if possible (may lose recent writes)
+                                           or force a quorum on a, if possible (can lose recent writes)
           pauses:   s1, s2, s3, s4 and 52 more  2 s
                                                 detect 1 s + elect 1 s
           leaders:  56 are re-elected
@@ -1009,6 +1012,7 @@
                             detect 5 s + elect 2 s
           leaders:  3 are re-elected
                     n6 leads about 2 shards instead of 1
+          terms:    'offline' means lost if eu-1 never returns
     - run: whatif --verbose ../shop/input.yaml kill eu-1 then kill eu-2 then heal
       exit: 0
       stdout: |
@@ -1028,6 +1032,7 @@
                             detect 5 s + elect 2 s
           leaders:  3 are re-elected
                     n6 leads about 2 shards instead of 1
+          terms:    'offline' means lost if eu-1 never returns
 
         outage: if eu-2 fails, 2 of 3 services stop.
 
@@ -1041,7 +1046,8 @@
                     orders  only 1 of the 2 replicas needed to read or write is available
           way out:  carts   bring back eu-1
                     orders  bring back eu-1 or eu-2
-                            or force a quorum, if possible (may lose recent writes)
+                            or force a quorum, if possible (can lose recent writes)
+          terms:    'offline' means lost if what failed never returns
 
         recovered: after 'heal', all 3 services keep running.
 
@@ -1071,6 +1077,7 @@
           way out:  carts   bring back eu-1
                     orders  bring back eu-1 or eu-2
                             or force a quorum, if possible (loses recent writes)
+          terms:    'may lose' and 'offline' mean lost if what failed never returns
           more:     'faultline revive' has the recovery plan and its precautions
     - run: whatif --verbose ../shop/input.yaml kill feed-7
       exit: 0
@@ -1089,6 +1096,7 @@
           way out:  carts   bring back feed-7
                     orders  bring back feed-7
                             or force a quorum, if possible (loses recent writes)
+          terms:    'may lose' and 'offline' mean lost if feed-7 never returns
           more:     'faultline revive' has the recovery plan and its precautions
     - run: whatif --verbose ../shop/input.yaml drain eu-1 then kill eu-2
       exit: 0
@@ -1135,6 +1143,7 @@
           way out:  orders and carts  bring back eu
                     archive           bring back eu
                                       or force a quorum on n7, if possible (loses recent writes)
+          terms:    'may lose' and 'offline' mean lost if eu never returns
 
         outage: after 'accept archive', 2 of 3 services stop, archive loses writes.
 
@@ -1150,6 +1159,7 @@
                                       the service has resumed, so the missing writes are permanently lost
                                       an operator forced recovery from the remaining replicas
           way out:  orders and carts  bring back eu
+          terms:    'offline' means lost if eu never returns
     - run: whatif --verbose ../shop/input.yaml kill eu us
       exit: 0
       stdout: |
@@ -1165,3 +1175,4 @@
                     archive           the primary is unavailable
                                       no copy of the data is up, and there is no backup
           way out:  orders, carts and archive  bring back eu
+          terms:    'offline' means lost if what failed never returns

@@ -17,7 +17,7 @@
       mentions: |
         n3 db | db 2 2 0 9s | 2 3 | 9s | 9s | db n4 db | db 2 2 0 0 | db n4 db n3 db n4 | 2 3
       says: |
-        at risk: after 'add db n4', db has no spare.
+        at risk: if n3 fails, db has no spare.
         'add db n4': the system refuses a list of members in which one is down; replace it in one step: 'remove db n3 and add db n4'
     - run: whatif --verbose input.yaml kill n3 then add db n4 and remove db n3
       exit: 0
@@ -35,7 +35,7 @@
         services: name=db status=at-risk
         groups: service=db name=db replicas=3 live=2 leader=/a/n1 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=0
       mentions: |
-        n3 n4 db | db 2 2 0 9s | 2 3 | 9s | 9s | db n4 db n3 db | db 2 2 0 0 | db n4 | db n3 | 2 3
+        n3 n4 db | db 2 2 0 9s | 2 3 | 9s | 9s | 2 db | db 2 2 0 0 | db n4 | db n3 | 2 3
       says: |
         at risk: if n3 and n4 fail, db has no spare.
     - run: whatif --verbose input.yaml kill n3 then remove db n1
@@ -268,7 +268,7 @@
       says: |
         pause: if a is drained, consul pauses.
         a is up but has no vote: it is no longer a member, and rejoins when writes resume (heal a member, or use 'accept')
-        or force a quorum on a and c (may lose recent writes)
+        or force a quorum on a and c (can lose recent writes)
     - run: whatif --verbose input.yaml drain a then kill b then heal a then heal b
       exit: 0
       facts: |

@@ -110,12 +110,12 @@
         verdict: outage
         leaders={votes=0}
         services: name=db status=ok
-        groups: service=db name=db replicas=3 live=3 leader=/n2 status=ok writes=yes reads=yes data=tail rpo_s=10 rto_s=10
+        groups: service=db name=db replicas=3 live=3 leader=/n2 status=ok writes=yes reads=yes data=tail rpo_s=null rto_s=10
       mentions: |
-        db 1 2 10s 10s | 1 2 | 2 3 | n1 10s | n3 | n2 | n1 n3 db | db 3 2 10s 10s 10s | 3 | 2 | 10s | 10s
+        db 1 2 | 1 2 | 2 3 | n1 10s | n3 | n2 | n1 n3 db | db 3 2 10s | 3 | 2 | 10s | 10s
       says: |
         or force a quorum on n2 (loses recent writes)
-        data loss: after 'replace n1 n3', db loses writes.
+        data loss: if n1 and n3 are wiped, db loses writes.
         recent writes may be lost: replicas that acknowledged them were replaced
         2 replaced members voted without data
     - run: whatif --verbose ceph.yaml kill c1 c2 then kill n3 then replace n3
@@ -140,7 +140,7 @@
       says: |
         a dependency is blocking reads
         it lost its leader or an in-sync replica and can't replace it while its dependency mon is not accepting writes
-        outage: after 'replace n3', both services stop.
+        outage: if n3 fails, both services stop.
         1 replica is new and empty while its dependency mon is not accepting writes
         1 replica can't start until its dependency mon is accepting writes
     - run: whatif --verbose cosmos.yaml kill n1
@@ -438,9 +438,9 @@
       mentions: |
         users 0 2 | 2 | 10s | users | users 0 2 | 2 | 3
       says: |
-        outage: if a, c and e fail, users stops.
+        outage: if a, c and e fail, users stops and loses writes.
         for some of the data, none of the 2 replicas needed to read or write is available
-        bring back a, c and e (loses up to 10 s)
+        bring back a, c and e
         some of the data has no copy left, and there is no backup
         start it empty (loses all data)
     - run: can input.yaml kill a c e
@@ -861,7 +861,7 @@
         2 datacenters
         a has only 1 of the 2 replicas required in each dc to write
         a has no replica, and each dc needs one to write
-        or force a quorum on a3, b1, b2 and 4 more, if possible (may lose recent writes)
+        or force a quorum on a3, b1, b2 and 4 more, if possible (can lose recent writes)
     - run: whatif --verbose input.yaml kill a
       exit: 0
       facts: |

@@ -20,7 +20,7 @@
     n1 n2 s | s 1 0 0 | 2 3 1 | s s | s 0 | n1 n2 | s | n1 2 3 1
   says: |
     degraded: if n1 is cut from n2, s keeps running.
-    split brain: after 'accept s', s accepts writes on several sides.
+    split brain: after 'accept s', s accepts writes on several sides and loses writes.
     an operator promoted a replica, although another side accepts writes
 
 - name: kafka-cut
@@ -216,7 +216,7 @@
         split 2 3 | split 1 2 0 | apart 1 2 0 0 | fenced 2 2 2 0 7s | 1 split apart | 2 b c | split split n1 n3 | n1 1 2 1 | apart n2 n3
         n2 1 3 2 | fenced 2 3 1 | split | split | apart | fenced 7s | 5s 2s
       says: |
-        split brain: if a is isolated, 2 of 3 services accept writes on several sides.
+        split brain: if a is isolated, 2 of 3 services accept writes on several sides, split loses writes.
         diverged: the sides of n2 and n3 each accept writes, and merge them when the partition heals
     - run: whatif --verbose input.yaml cut a b then join a b
       exit: 0
@@ -254,7 +254,7 @@
         1 split apart | 2 b c split apart | split split n1 n3 | n1 1 2 1 | apart n2 n3 | n2 1 3 1 | fenced 1 2 | 1 | split apart
         split apart | fenced c | apart 1s | 1s
       says: |
-        split brain: if c fails, 2 of 3 services accept writes on several sides, fenced stops.
+        split brain: if c fails, 2 of 3 services accept writes on several sides, fenced stops, split loses writes.
         recent writes may be lost: they were accepted on the other side of a partition, which has since failed
     - run: whatif --verbose input.yaml join a b
       exit: 0
@@ -419,7 +419,7 @@
         db-prn 1 6 5 | mirrored db-prn db-frc db-lla | db-prn 1 3 2 | majority any majority any | database 1 2 | 2 | mirrored
         likes database | mirrored | mirrored 60s | 60s
       says: |
-        split brain: if prineville, forest-city, lulea and 3 more are isolated, 2 of 3 services accept writes on several sides, database stops.
+        split brain: if prineville, forest-city, lulea and 3 more are isolated, 2 of 3 services accept writes on several sides, database stops, mirrored loses writes.
         on 6 sides
         it is running in fallback mode: write 'majority' relaxed to 'any', read 'majority' relaxed to 'any'
     - run: whatif --verbose input.yaml --scenario october-4 join prineville

@@ -307,8 +307,8 @@
         advice: service=orders kind=change actions="heal b3"
         advice: service=orders kind=change actions="accept orders"
       mentions: |
-        controllers 0 1 | orders 0 2 | controllers | orders 2 | controllers c1 | orders b1 b2 b3 c1 30s | controllers 0 1
-        orders 0 2 30s 30s | controllers | orders 2 b3 accept | 1 3 | controllers c1 | orders b3 c1 30s | orders 0 2 30s 30s
-        controllers 1 1 0 1s | orders 2 b3 accept | 1 3 | orders b3 30s | 30s | controllers 1s | 1s
+        controllers 0 1 | orders 0 2 30s | controllers | orders 2 | controllers c1 | orders b1 b2 b3 c1 | offline | controllers 0 1
+        orders 0 2 30s 30s | controllers | orders 2 b3 accept | 1 3 | controllers c1 | orders b3 c1 | offline | orders 0 2 30s 30s
+        controllers 1 1 0 1s | orders 2 b3 accept | 1 3 | orders b3 | 30s | controllers 1s | 1s
       says: |
         or start it by hand (loses up to 30 s)

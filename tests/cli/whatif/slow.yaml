@@ -162,20 +162,19 @@
         groups: service=db name=db replicas=3 live=2 leader=/b/n3 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=0
         groups: service=app name=app replicas=2 live=2 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
         groups: service=log name=p0 replicas=3 live=2 leader=/b/n3 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=0
-        groups: service=log name=p1 replicas=3 live=3 leader=/b/n3 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
-        groups: service=log name=p2 replicas=3 live=3 leader=/c/n6 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=log name=p1 replicas=3 live=2 empty=1 leader=/b/n3 status=degraded writes=yes reads=yes data=safe rpo_s=0 rto_s=9
+        groups: service=log name=p2 replicas=3 live=2 empty=1 leader=/c/n6 status=degraded writes=yes reads=yes data=safe rpo_s=0 rto_s=9
         groups: service=pg name=pg replicas=3 live=2 leader=/b/n3 status=degraded writes=yes reads=yes data=safe rpo_s=0 rto_s=0
         assumes: service=log
       mentions: |
         n1 pg | db 2 2 0 2s | log p0 2 2 0 9s | log 2 3 3 2 0 0 | pg 2 1 0 40s | app 2 2 0 2s | pg 2 3 | db log 2 3 | pg 40s | 30s 10s
-        db 2s | 1s 1s | log p0 9s | 9s | app 2s db | db 2s | 1 n3 | 1 | n3 4 2 | n1 2 4 | db 2 2 0 0 | log p0 2 2 0 0 | log 2 3 3 2 0 0
-        pg 2 1 0 0 | app 2 2 0 0 | n1 200ms | db log 2 3 | pg 2 3 | n2 0 2 4 | db 2 2 0 0 | log p0 2 2 0 0 | log 2 3 3 2 0 0 | pg 2 1 0 0
-        app 2 2 0 0 | n2 0 | db log 2 3 | pg 2 3 | n2 2 4 | db 2 2 0 0 | log p0 2 2 0 0 | log 2 3 3 2 0 0 | pg 2 1 0 0 | app 2 2 0 0 | n2
-        db log 2 3 | pg 2 3
+        db 2s | 1s 1s | log p0 9s | 9s | app 2s db | db 2s | 1 n3 | 1 | n3 4 2 | n1 200ms 2 4 | db 2 2 0 0 | log p0 2 2 0 0
+        log 2 3 3 2 0 0 | pg 2 1 0 0 | app 2 2 0 0 | n1 200ms | db log 2 3 | pg 2 3 | n2 0 2 4 | db 2 2 0 0 | log p0 2 2 0 0
+        log 2 3 3 2 0 0 | pg 2 1 0 0 | app 2 2 0 0 | n2 0 | db log 2 3 | pg 2 3 | n2 2 4 | db 2 2 0 0 | log p0 2 2 0 0 | log 2 3 2 2 0 9s
+        pg 2 1 0 0 | app 2 2 0 0 | db log 2 3 | log 2 3 p1 p2 | 2 3 | 1 | pg 2 3 | log 2 3 9s | 9s
       says: |
-        recovered: if n1 is slow, 2 of 4 services have no spare.
+        recovered: if n2 is wiped, 2 of 4 services have no spare.
         'slow n2 0': it is not slow itself
-        'replace n2': it was not killed or drained itself
     - run: whatif --verbose input.yaml --scenario slow
       exit: 0
       facts: |
