@@ -2227,7 +2227,8 @@ static bool lasts(const struct judging *h, const struct shard_condition *g, cons
 		if (!rival->wrote && rival->write_set == b->write_set && rival->followers == b->followers
 		    && (rival->old & current_members(rival)) == b->old)
 			return true;
-	return !g->now.senders && !changed_since(h->s, g, b) && b->old == (h->found.old & current_members(b));
+	return !g->now.senders && !changed_since(h->s, g, b) && b->old == (h->found.old & current_members(b))
+	       && g->down == ~h->sc.up && g->drained == h->sc.drained;
 }
 
 static bool is_repeated(const struct judging *h, const struct shard_condition *g, struct basis b)

@@ -269,6 +269,7 @@ static bool lasts(const struct eval *ev, const struct config *config)
 		if (!side->accepts_writes && !memcmp(side->members, config->members, ev->class->n))
 			return true;
 	return !ev->resynced && is_in_force(ev, config, false) &&
+	       !memcmp(ev->before->faults, ev->faults_marked, ev->class->n) &&
 	       !memcmp(ev->before->config.members, config->members, ev->class->n);
 }
 
