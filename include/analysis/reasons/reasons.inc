@@ -236,6 +236,8 @@ REASON(BACKUP_WAS_LEFT, "only a backup was left")
 REASON(TOOK_OVER_BEHIND, "the replica on {place} was behind when it took over")
 REASON(RESUMED_EARLIER, "it resumed without its latest writes in an earlier step")
 REASON(WENT_ON_WITHOUT, "it went on without the replicas that had its latest writes")
+REASON(HOLDERS_WIPED, "the replicas that had its latest writes were wiped")
+REASON(DESTROYED_EARLIER, "the only copies of some writes were lost in a crash, or wiped")
 REASON(HOLDERS_DOWN, "recent writes may be only on the replicas that are down")
 REASON(VOTERS_REMOVED, "it needs fewer votes now, because it has removed the missing voters")
 

@@ -132,6 +132,9 @@ static void list_loss(struct reason_list *list)
 		list_loss_of_step(list);
 		if (is_permanent)
 			add_reason(list, has_resumed ? REASON_LOST_BY_RESUMING : REASON_MISSING_LOST);
+		else if (data != DATA_LOST && why->outcome.final_data == data &&
+		         why->outcome.final_rpo == why->outcome.rpo)
+			add_reason(list, REASON_MISSING_LOST);
 	} else if (!is_permanent) {
 		add_reason(list, by_verdict[data].earlier);
 	} else if (data == DATA_RECENT_LOST && !has_resumed) {

@@ -84,6 +84,21 @@ static void list_failing_requests(struct reason_list *list)
 
 /* ---- data ---- */
 
+/* Explains a permanent loss that no failover or forced recovery has caused. */
+static void list_destroyed_writes(struct reason_list *list)
+{
+	const struct shard_why *why = list->why;
+
+	if (loses_writes_of_sides(why))
+		add_reason(list, REASON_SIDES_WILL_LOSE);
+	else if (why->step_data != why->outcome.data)
+		add_reason(list, REASON_DESTROYED_EARLIER);
+	else if (why->outcome.empty)
+		add_reason(list, REASON_HOLDERS_WIPED);
+	else
+		list_loss_of_step(list);
+}
+
 static void list_lost_writes(struct reason_list *list)
 {
 	const struct shard_why *why = list->why;
@@ -93,6 +108,8 @@ static void list_lost_writes(struct reason_list *list)
 		add_reason(list, REASON_ONE_SIDE_WON);
 	else if (o->data == DATA_BACKUP)
 		add_reason(list, REASON_BACKUP_WAS_LEFT);
+	else if (why->final_data != o->data)
+		list_destroyed_writes(list);
 	else if (why->leader_lagged && o->leader < why->nreplicas)
 		add_reason(list, REASON_TOOK_OVER_BEHIND, .place = place_of(why, o->leader));
 	else if (why->step_data != o->data)

@@ -1010,3 +1010,16 @@
   exit: 0
   text: ['(?m)^outage: if dc1 fails, all 5 services stop\.', 'files .*OFFLINE', └ api, └ web, 'cron .*DOWN']
   not_text: ['There (is|are) \d+ more']
+
+- name: wiped-holders-are-the-reason-for-a-loss
+  why: A service that is down hasn't gone on without anyone.
+  yaml: |
+    faultline: 1
+    levels: [node]
+    topology: [n1, n2, n3]
+    services:
+      db: {system: etcd, replicas: [n1, n2, n3]}
+  run: whatif FILE replace n1 n2
+  exit: 0
+  text: [LOST WRITES, had its latest writes were wiped]
+  not_text: [went on]
