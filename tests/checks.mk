@@ -38,7 +38,7 @@ unit: $(CHOSEN) $(PROGRAM) ## build and run one file of unit tests, such as TEST
 	$(if $(CHOSEN),,$(error set TEST to a file in tests/unit or tests/term, without .c: TEST=test_state))
 	$(LIVE) $(RUN_UNITS) $(CHOSEN)
 single-writes: ## check data verdicts against single writes, in all sequences of up to five steps
-	+@FAULTLINE_STEPS=5 FAULTLINE_CASES=500 $(MAKE) --no-print-directory unit TEST=test_single_writes
+	+@TEST_TIMEOUT=14400 FAULTLINE_STEPS=5 FAULTLINE_CASES=500 $(MAKE) --no-print-directory unit TEST=test_single_writes
 units: $(UNIT_PROGRAMS) $(PROGRAM)
 	@for unit in $(LINUX_UNITS:$(B)/tests/%=%); do $(TALLY) skipped $$unit 'it needs Linux'; done
 	$(LIVE) $(RUN_UNITS) $(UNIT_RUNS)

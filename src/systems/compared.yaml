@@ -163,11 +163,11 @@ nats-jetstream:
   product: "NATS JetStream 2.9.10 and 2.15.3"
   scenarios: 52
   steps: 158
-  agree: 145
+  agree: 144
   optimistic: 6
-  pessimistic: 7
+  pessimistic: 8
   unseen: {"scenarios": 8, "steps": 35, "agree": 31, "optimistic": 2, "pessimistic": 2}
-  differences: ["Optimistic: Servers that restart or reconnect can refuse messages until the meta group has a leader, which needs a majority of all servers. The meta group is only modeled as a dependency for new members.", "Optimistic: During a partition or a quick rolling restart, an election occasionally takes more than 25 s instead of 9 s. Elections are random, and their usual time is reported.", "Optimistic: Before 2.12, a stream can stay without a leader after most of its servers return with empty disks. The outcome varies between runs, and faultline already reports the data as lost.", "Optimistic: On a busy machine, writes can stall after a clean shutdown (16 s in NATS). Machine speed isn't modeled.", "Once most servers of a stream are back, they can elect a leader sooner than forecast.", "After a short partition, members reconnect sooner than forecast."]
+  differences: ["Optimistic: Servers that restart or reconnect can refuse messages until the meta group has a leader, which needs a majority of all servers. The meta group is only modeled as a dependency for new members.", "Optimistic: During a partition or a quick rolling restart, an election occasionally takes more than 25 s instead of 9 s. Elections are random, and their usual time is reported.", "Optimistic: Before 2.12, a stream can stay without a leader after most of its servers return with empty disks. The outcome varies between runs, and faultline already reports the data as lost.", "Optimistic: On a busy machine, writes can stall after a clean shutdown (16 s in NATS). Machine speed isn't modeled.", "Once most servers of a stream are back, they can elect a leader sooner than forecast.", "After a short partition, members reconnect sooner than forecast.", "The forecast assumes that the first voter takes over. If another one does, the failure of the first causes no pause."]
 nomad:
   product: "Nomad 1.11.3"
   scenarios: 18

@@ -466,6 +466,10 @@
     - cut n2 n3 then kill n1 then join n2 n3
   differs: pause
   reason: *reconnect
+- system: nats-jetstream
+  actions: [replace n1 then kill n2]
+  differs: pause
+  reason: The forecast assumes that the first voter takes over. If another one does, the failure of the first causes no pause.
 - system: opensearch
   actions: [kill c1 then kill n1 then heal c1]
   differs: pause

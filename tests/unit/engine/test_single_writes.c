@@ -6,6 +6,7 @@
  * 3. A loss is permanent exactly if bringing everything back doesn't undo it.
  *
  * FAULTLINE_STEPS sets the length up to which all sequences are explored. `make single-writes` uses 5.
+ * FAULTLINE_SYSTEM selects the behaviors whose YAML contains a text.
  */
 #include <setjmp.h>
 #include <stdarg.h>
@@ -286,12 +287,13 @@ static void check_behaviors(uint32_t nreplicas, uint32_t nsteps)
 {
 	behavior_list behaviors = behaviors_with_replicas(nreplicas);
 	const size_t nbehaviors = behaviors.len;
+	const char *only = getenv("FAULTLINE_SYSTEM");
 	size_t nfailed = 0, nstates = 0;
 
 	for (size_t i = 0; i < nbehaviors; i++) {
 		struct explorer x;
 
-		if (!is_sampled(i))
+		if (!is_sampled(i) || (only && !strstr(behaviors.at[i].service, only)))
 			continue;
 		explorer_begin(&x, &behaviors.at[i]);
 		explore_all(&x, MIN(nsteps, MAX_STEPS));
