@@ -11,7 +11,6 @@
 #include "base/text.h"
 #include "explorer/explorer_model_p.h"
 #include "io/output_file.h"
-#include "term/plain_mode.h"
 #include "ui/widget/screen_recording.h"
 
 enum { MAX_TITLE = 60, /* bytes of the title in a file name */ TRIES = 1000 };
