@@ -118,7 +118,7 @@ const char *effect_why(enum effect e);
 enum effect state_predict_effect(const struct state *s, const struct action *a);
 /* Returns whether the place has a replica that `stop` has shut down, and `heal` would start. */
 bool state_has_stopped_in(const struct state *s, place_id p);
-/* Returns whether only the step shows the result of the verb: accept, restore, add, remove, stop. */
+/* Returns whether only the step shows a verb's result: accept, restore, add, remove, stop. */
 bool verb_is_command(enum verb verb);
 
 /*

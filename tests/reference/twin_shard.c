@@ -771,7 +771,7 @@ static bool same_config(const struct config *a, const struct config *b)
 static bool same_basis(const struct basis *a, const struct basis *b)
 {
 	return a->write_set == b->write_set && a->followers == b->followers && a->leader == b->leader && a->old == b->old
-	       && a->gone == b->gone && a->passed == b->passed && (a->period == b->period || (a->is_safe && b->is_safe && a->has_gap))
+	       && a->gone == b->gone && a->passed == b->passed && (a->period == b->period || (a->is_safe && b->is_safe && b->continues_gap))
 	       && a->fallback == b->fallback && a->electorate_then == b->electorate_then
 	       && same_config(&a->config, &b->config);
 }
@@ -782,7 +782,6 @@ static void remember(struct shard_condition *g, struct basis b)
 	b.handed_over = false;
 	ARRAY_EACH(known, g->remembered, g->nremembered)
 		if (same_basis(known, &b)) {
-			known->period = b.is_new ? b.period : known->period;
 			known->is_new &= b.is_new;
 			known->is_safe &= b.is_safe;
 			return;
@@ -1543,6 +1542,8 @@ static set close_gaps(const struct judging *h, struct shard_condition *g)
 
 /* ---- status ---- */
 
+static bool start_empty(struct judging *h, struct shard_condition *g);
+
 static struct outcome served_in(const struct shard_step_input *t, const struct shard_condition *settled,
                                 struct scene *sc, set failed)
 {
@@ -1567,6 +1568,13 @@ static struct outcome served_in(const struct shard_step_input *t, const struct s
 	if (replaced_would_wait(t->s, &g, sc))
 		sc->fillable = 0;
 	(void)vote_without_data(t->s, &g, sc, &v, 0);
+	if (t->s->sem->starts_empty == EMPTY_START_AUTO) {
+		struct judging h = {.t = t, .s = t->s, .sc = *sc, .v = v};
+
+		h.sc.present &= ~failed;
+		if (start_empty(&h, &g))
+			v = h.v;
+	}
 	a = evaluate_answers(t->s, &g.now, &v.r);
 	if (a.writes == AVAILABLE_NO &&
 	    elect_unclean_leader(t->s, sc, &g.now, &v, g.stuck, 0, &unclean))
@@ -2046,6 +2054,19 @@ static struct remains remains_of(const struct judging *h, const struct shard_con
 	return r;
 }
 
+static set unreached_by(const struct judging *h, uint32_t i)
+{
+	return (only(h->s->n) - 1) & ~h->sc.from[i].reach;
+}
+
+static bool is_quiet(const struct judging *h, const struct shard_condition *g)
+{
+	for (uint32_t i = 0; i < h->s->n; i++)
+		if (g->unreached[i] != unreached_by(h, i) || has(g->down, i) == has(h->sc.up, i))
+			return false;
+	return g->drained == h->sc.drained;
+}
+
 /* Evaluates the writes of a basis, and remembers them. */
 static struct verdict judge_basis(const struct judging *h, struct shard_condition *g, struct basis b,
                                   struct remains r, bool is_new)
@@ -2063,7 +2084,8 @@ static struct verdict judge_basis(const struct judging *h, struct shard_conditio
 
 	g->if_moved = twin_worst_of(g->if_moved, moved);
 	b.is_new = is_new;
-	b.has_gap = gap_of(h->s, &b, 0);
+	b.continues_gap = gap_of(h->s, &b, 0)
+	                  && (h->v.r.q->ack_rule == ACK_INSYNC || (!b.period && is_quiet(h, g)));
 	b.is_safe = moved.data == DATA_SAFE;
 	remember(g, b);
 	return evaluate_data(h->s, &b, r);
@@ -2228,7 +2250,7 @@ static bool lasts(const struct judging *h, const struct shard_condition *g, cons
 		    && (rival->old & current_members(rival)) == b->old)
 			return true;
 	return !g->now.senders && !changed_since(h->s, g, b) && b->old == (h->found.old & current_members(b))
-	       && g->down == ~h->sc.up && g->drained == h->sc.drained;
+	       && (h->found.wrote || h->s->sem->min_fragments < 2);
 }
 
 static bool is_repeated(const struct judging *h, const struct shard_condition *g, struct basis b)
@@ -2247,6 +2269,8 @@ static bool is_repeated(const struct judging *h, const struct shard_condition *g
 static bool always_loses(const struct shard_facts *s, struct basis b)
 {
 	b.electorate_then = b.config.electorate;
+	if (s->sem->min_fragments > 1 && size_of(b.write_set & voters(&b.config)) < s->sem->min_fragments)
+		return true;
 	return s->sem->min_fragments > 1 && twin_quorums_of(s, b.fallback)->ack_rule != ACK_INSYNC
 	       && !each_subset_keeps_enough(s, &b, ~(set)0);
 }
@@ -2417,6 +2441,8 @@ static void store_results(struct judging *h, struct shard_condition *g)
 		g->uncommitted = h->s->sem->stale == STALE_COMMITTED && h->s->sem->has_leader && h->s->sem->min_fragments
 		                 && h->answers.reads == AVAILABLE_STALE;
 	g->drained = h->sc.drained;
+	for (uint32_t i = 0; i < h->s->n; i++)
+		g->unreached[i] = unreached_by(h, i);
 	g->viewer = h->v.viewer;
 	/* if all members see the same, new ones are reached from the first one that has the data */
 	set sources = twin_candidates(h->s, &g->now, h->sc.live);

@@ -5,23 +5,55 @@
 
 /* ---- before the shard settles ---- */
 
-static bool is_same_config(const struct config *a, const struct config *b, uint16_t n)
+static bool has_same_holders(const struct config *a, const struct config *b, uint16_t n)
 {
-	return a->leader == b->leader && a->fallback == b->fallback &&
-	       !memcmp(a->members, b->members, n) && !memcmp(a->fates, b->fates, n);
+	return !memcmp(a->members, b->members, n) && !memcmp(a->fates, b->fates, n);
 }
 
-/* A gap that lasts for several periods is kept once. */
+static bool is_same_config(const struct config *a, const struct config *b, uint16_t n)
+{
+	return a->leader == b->leader && a->fallback == b->fallback && has_same_holders(a, b, n);
+}
+
+/* Returns whether the same replicas are up as before, and reach the same others. */
+static bool is_quiet_step(const struct eval *ev)
+{
+	const struct partition *was = ev->before->partition, *is = ev->partition;
+
+	if (memcmp(ev->before->faults, ev->faults_marked, ev->class->n) != 0)
+		return false;
+	if (!was || !is)
+		return was == is;
+	return was->nparts == is->nparts &&
+	       !memcmp(was->part_of, is->part_of, ev->class->n * sizeof(*is->part_of)) &&
+	       !memcmp(was->unreachable, is->unreachable, (size_t)is->nparts * is->nparts);
+}
+
+/*
+ * Returns whether a gap only goes on, so that it is kept once. If few members acknowledge a write,
+ * each failure can leave other writes undelivered, and these periods stay apart.
+ */
+static bool continues_gap(const struct eval *ev, const struct config *later)
+{
+	if (!has_gap(ev->class, later))
+		return false;
+	return ev->quorums->ack_rule == ACK_INSYNC || (!later->period && is_quiet_step(ev));
+}
+
 static void keep_pending(struct eval *ev, struct config config, struct pending_status status)
 {
-	for (uint32_t p = 0; p < ev->npending; p++)
-		if (is_same_config(&ev->pending[p], &config, ev->class->n) &&
-		    (ev->pending[p].period == config.period ||
-		     (status.is_safe && ev->pending_status[p].is_safe && has_gap(ev->class, &config)))) {
+	for (uint32_t p = 0; p < ev->npending; p++) {
+		struct config *known = &ev->pending[p];
+		const bool are_safe = status.is_safe && ev->pending_status[p].is_safe;
+
+		if (is_same_config(known, &config, ev->class->n) &&
+		    (known->period == config.period || (are_safe && continues_gap(ev, known)))) {
+			known->period = config.period;
 			ev->pending_status[p].is_new &= status.is_new;
 			ev->pending_status[p].is_safe &= status.is_safe;
 			return;
 		}
+	}
 	if (ev->npending == MAX_PENDING)
 		return;
 	config.members = memmove(ev->pending_members[ev->npending], config.members, ev->class->n);
@@ -183,11 +215,12 @@ static void mark_passed_on(struct eval *ev, uint32_t p)
 			ev->pending_fates[p][i] = COPY_PASSED_ON;
 }
 
-/* Returns whether the shard still has this configuration, at least for the members that are down. */
+/* Returns whether the shard still has this configuration. `only_down` skips running members. */
 static bool is_in_force(const struct eval *ev, const struct config *config, bool only_down)
 {
 	for (uint16_t i = 0; i < ev->class->n; i++) {
-		const bool refilled = config->fates[i] == COPY_REPLACED && !(ev->unready[i] & UNREADY_EMPTY);
+		const bool refilled =
+			config->fates[i] == COPY_REPLACED && !(ev->unready[i] & UNREADY_EMPTY);
 
 		if (only_down && is_live(ev->faults_settled, i))
 			continue;
@@ -248,14 +281,21 @@ static void note_writes_with_gap(struct eval *ev)
 	}
 }
 
-/* Returns whether writes are acknowledged on too few fragments to be read, even without a failure. */
+/* Returns whether writes are acknowledged on too few fragments to be read at all. */
 static bool always_loses_writes(const struct eval *ev)
 {
 	const struct vote_scope scope = {ev->class, ev->quorum_levels, ev->members};
 	const struct quorums *q = ev->quorums_after;
 	uint8_t all[ev->class->n];
+	uint32_t in_sync = 0;
 
-	if (ev->class->sem->min_fragments < 2 || q->ack_rule == ACK_INSYNC)
+	if (ev->class->sem->min_fragments < 2)
+		return false;
+	for (uint16_t i = 0; i < ev->class->n; i++)
+		in_sync += (ev->members[i] & MEMBER_IN_SYNC) && member_votes_with_data(ev->members[i]);
+	if (in_sync < ev->class->sem->min_fragments)
+		return true;
+	if (q->ack_rule == ACK_INSYNC)
 		return false;
 	memset(all, true, ev->class->n);
 	return q->ack_rule == ACK_LEADER ||
@@ -269,7 +309,7 @@ static bool lasts(const struct eval *ev, const struct config *config)
 		if (!side->accepts_writes && !memcmp(side->members, config->members, ev->class->n))
 			return true;
 	return !ev->resynced && is_in_force(ev, config, false) &&
-	       !memcmp(ev->before->faults, ev->faults_marked, ev->class->n) &&
+	       (ev->before->config.wrote || !remembers_writes(ev->class->sem)) &&
 	       !memcmp(ev->before->config.members, config->members, ev->class->n);
 }
 
@@ -277,7 +317,7 @@ static bool lasts(const struct eval *ev, const struct config *config)
 static bool is_repeated(const struct eval *ev, const struct config *config)
 {
 	ARRAY_EACH(earlier, ev->before->pending, ev->before->npending)
-		if (earlier->period && is_same_config(earlier, config, ev->class->n))
+		if (earlier->period && has_same_holders(earlier, config, ev->class->n))
 			return lasts(ev, config);
 	return false;
 }

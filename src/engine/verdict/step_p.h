@@ -61,7 +61,8 @@ struct config {
 /* Returns whether the next step depends on config.wrote. If not, it stays false to save states. */
 static inline bool remembers_writes(const struct semantics *sem)
 {
-	return semantics_count_current_members(sem) || sem->resume;
+	return semantics_count_current_members(sem) || sem->resume ||
+	       (sem->min_fragments > 1 && !sem->has_leader);
 }
 
 /* Whether two parts of a partition reach each other, or at least a third place that both reach. */
@@ -150,7 +151,8 @@ struct shard_state {
 	bool uncommitted;                  /* with `stale: committed`: its last writes were hidden */
 	uint8_t election;                  /* enum election: what the next leader waits for */
 	duration final_rpo, final_rpo_if_moved;
-	duration earlier_rpo; /* the part of final_rpo from before its last writes; new losses add to it */
+	/* the part of final_rpo from before the last writes; new losses add to it */
+	duration earlier_rpo;
 	const uint8_t *faults;             /* [n] GONE_* bits because of marks and dependencies */
 	const uint8_t *unready;            /* [n] UNREADY_* bits, or NULL */
 	const note_set *notes;             /* [n] NOTE_* bits, or NULL */
@@ -579,11 +581,6 @@ void add_split_losses(struct eval *ev);
 
 /* Forgets the pending writes that have been passed on. Call it after the shard has settled. */
 void settle_pending_writes(struct eval *ev);
-
-/* ---- permanence.c ---- */
-
-/* Sets `final_data`, `final_rpo` and `lost_for_good` of the outcome. Overwrites `trial`. */
-void find_permanent_loss(const struct eval *ev, struct eval *trial, struct outcome *o);
 
 /* ---- protocols/ineligible_members.c ---- */
 

@@ -12,7 +12,8 @@
 
 static bool is_ineligible(const struct eval *ev, uint16_t i)
 {
-	const bool forgets = ev->class->sem->never_promotes == NEVER_UNWATCHED && started_in_step(ev, i);
+	const bool forgets =
+		ev->class->sem->never_promotes == NEVER_UNWATCHED && started_in_step(ev, i);
 
 	return (ev->notes[i] & NOTE_INELIGIBLE) && !forgets;
 }
