@@ -60,11 +60,13 @@ static bool went_silent(const struct engine *e, transition_id t)
 	const struct outcome *o = transition_outcome(e, t);
 	const struct shard_state *before = &e->shard_states.at[e->transitions.at[t].before];
 	const struct shard_state *after = state_after(e, t);
+	const uint8_t *events = e->transitions.at[t].events;
 
 	if (o->writes != AVAILABLE_NO)
 		return o->rto_parts >> RTO_DETECT & 1;
 	for (uint16_t i = 0; i < before->class->n; i++)
 		if ((is_present(before->faults, i) && !is_present(after->faults, i)) ||
+		    (events && (events[i] & REPLICA_RESTARTED) && !is_marked(after->faults[i])) ||
 		    (partition_connects(before->partition, 0, i) &&
 		     !partition_connects(after->partition, 0, i)))
 			return true;

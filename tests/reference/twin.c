@@ -1155,7 +1155,7 @@ static bool pools_stall(const struct twin *t, const struct service *sv)
 		return false;
 	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
 		domain_id first = shard_places(w->m, shard)[0];
-		bool silent = false;
+		bool silent = w->shards[shard].rebooted;
 
 		ARRAY_EACH(at, shard_places(w->m, shard), shard_size(w->m, shard))
 			silent |= (is_down(w->m, w->marks, *at, KILLED) && !is_down(w->m, w[-1].marks, *at, KILLED))

@@ -17,6 +17,7 @@
 #define STRUCK ROLES /* role of a removed witness or arbiter */
 #define NOBODY UINT32_MAX
 #define MAX_REMEMBERED 64u
+#define ONLY_GAP UINT32_MAX /* period of a basis that is only remembered for its gap */
 #define MAX_CUTS 32u
 
 /* ---- sets of replicas in a shard ---- */
@@ -87,7 +88,6 @@ struct basis {
 	set passed;               /* in a remembered loss: a later basis has copied what these had */
 	bool is_safe, is_new;     /* in a remembered loss: nothing is missing; it was in force until this step */
 	uint32_t period;          /* in a remembered loss: the step in which later writes began, or 0 */
-	bool continues_gap;       /* in a remembered loss: it adds nothing to an equal one of another period */
 	set senders;              /* the side has copied the writes of these in the last step */
 	uint32_t leader, chosen;  /* `chosen` is the step in which the leader was chosen */
 	bool fallback;            /* in fallback mode */
@@ -121,7 +121,7 @@ struct shard_condition {
 	set blaming, blamed;
 	bool lowered;         /* an operator lowered the quorum in the last step */
 	set unsynced;         /* stale: synced; have had no leader since they started */
-	set unreached[TWIN_MAX_REPLICAS]; /* what a partition hides from each replica */
+	set rebooted;         /* failed and came back in the last step */
 	set missed;           /* backups that were away while writes went on */
 	set last_copies;      /* backups of data that the shard has started again without */
 	set gap_writers;      /* acknowledged the last writes, although some of them are out of sync */

@@ -771,7 +771,7 @@ static bool same_config(const struct config *a, const struct config *b)
 static bool same_basis(const struct basis *a, const struct basis *b)
 {
 	return a->write_set == b->write_set && a->followers == b->followers && a->leader == b->leader && a->old == b->old
-	       && a->gone == b->gone && a->passed == b->passed && (a->period == b->period || (a->is_safe && b->is_safe && b->continues_gap))
+	       && a->gone == b->gone && a->passed == b->passed && a->period == b->period
 	       && a->fallback == b->fallback && a->electorate_then == b->electorate_then
 	       && same_config(&a->config, &b->config);
 }
@@ -1387,7 +1387,7 @@ static duration rto_stopped(const struct judging *h)
 {
 	const struct semantics *sem = h->s->sem;
 
-	if (!sem->min_fragments && !h->sc.present)
+	if (!sem->min_fragments && !(h->sc.up | h->sc.drained))
 		return sem->recreate;
 	return h->data.data == DATA_BACKUP ? sum(sem->detect, sem->restore, sem->reroute) : DURATION_NONE;
 }
@@ -2054,19 +2054,6 @@ static struct remains remains_of(const struct judging *h, const struct shard_con
 	return r;
 }
 
-static set unreached_by(const struct judging *h, uint32_t i)
-{
-	return (only(h->s->n) - 1) & ~h->sc.from[i].reach;
-}
-
-static bool is_quiet(const struct judging *h, const struct shard_condition *g)
-{
-	for (uint32_t i = 0; i < h->s->n; i++)
-		if (g->unreached[i] != unreached_by(h, i) || has(g->down, i) == has(h->sc.up, i))
-			return false;
-	return g->drained == h->sc.drained;
-}
-
 /* Evaluates the writes of a basis, and remembers them. */
 static struct verdict judge_basis(const struct judging *h, struct shard_condition *g, struct basis b,
                                   struct remains r, bool is_new)
@@ -2084,8 +2071,6 @@ static struct verdict judge_basis(const struct judging *h, struct shard_conditio
 
 	g->if_moved = twin_worst_of(g->if_moved, moved);
 	b.is_new = is_new;
-	b.continues_gap = gap_of(h->s, &b, 0)
-	                  && (h->v.r.q->ack_rule == ACK_INSYNC || (!b.period && is_quiet(h, g)));
 	b.is_safe = moved.data == DATA_SAFE;
 	remember(g, b);
 	return evaluate_data(h->s, &b, r);
@@ -2106,7 +2091,7 @@ static struct verdict judge_earlier(const struct judging *h, struct shard_condit
 		const struct verdict loss = judge_basis(h, g, b, r, false);
 		uint32_t first = 0;
 
-		periods[i] = loss.data < DATA_BACKUP ? b.period : 0;
+		periods[i] = loss.data < DATA_BACKUP && b.period != ONLY_GAP ? b.period : 0;
 		while (periods[first] != periods[i])
 			first++;
 		longest[first] = duration_max(longest[first], loss.rpo);
@@ -2233,7 +2218,7 @@ static bool is_covered(const struct judging *h, const struct shard_condition *g,
 	const bool idle = (b.is_new || h->s->sem->has_leader) && h->answers.writes == AVAILABLE_NO;
 	set holders = b.passed, changed = changed_since(h->s, g, &b);
 
-	if (!b.is_safe || gap_of(h->s, &b, 0))
+	if (!b.is_safe)
 		return false;
 	if (b.is_new || h->v.r.q->ack_rule == ACK_INSYNC || h->s->sem->returns_without != WITHOUT_WRITES || h->t->completes)
 		holders |= senders;
@@ -2294,7 +2279,11 @@ static void settle_writes(const struct judging *h, struct shard_condition *g)
 	ARRAY_EACH(b, g->remembered, nremembered) {
 		if (sem->min_fragments == 1 && sem->returns_without != WITHOUT_WRITES)
 			b->passed |= senders & current_members(b) & ~b->gone;
-		if (!is_covered(h, g, *b, senders))
+		const bool covered = is_covered(h, g, *b, senders);
+
+		if (covered)
+			b->period = ONLY_GAP;
+		if (!covered || gap_of(h->s, b, 0))
 			remember(g, *b);
 	}
 	if (g->now.senders && begins_period)
@@ -2340,7 +2329,8 @@ static void settle_step(struct judging *h, struct shard_condition *g)
 	struct search f = {h->s, &h->sc, &before, h->v.r.q, g->stuck, h->t->step};
 	struct party judged = {h->v.viewer, h->answers.promoted, h->v.r.q, g->now, g->now};
 
-	before.write_set &= ~h->sc.blank;
+	if (!h->started_empty) /* each side of a partition can start empty */
+		before.write_set &= ~h->sc.blank;
 	g->now.live = h->v.r.sight.live;
 	g->now.wrote = h->answers.writes != AVAILABLE_NO;
 	if (h->answers.writes != AVAILABLE_NO) {
@@ -2441,8 +2431,7 @@ static void store_results(struct judging *h, struct shard_condition *g)
 		g->uncommitted = h->s->sem->stale == STALE_COMMITTED && h->s->sem->has_leader && h->s->sem->min_fragments
 		                 && h->answers.reads == AVAILABLE_STALE;
 	g->drained = h->sc.drained;
-	for (uint32_t i = 0; i < h->s->n; i++)
-		g->unreached[i] = unreached_by(h, i);
+	g->rebooted = h->t->rebooted;
 	g->viewer = h->v.viewer;
 	/* if all members see the same, new ones are reached from the first one that has the data */
 	set sources = twin_candidates(h->s, &g->now, h->sc.live);

@@ -3,6 +3,9 @@
 
 #include "engine/verdict/durability_p.h"
 
+/* The period of writes that all their members have, and that are only pending for their gap. */
+#define ONLY_GAP UINT8_MAX
+
 /* ---- before the shard settles ---- */
 
 static bool has_same_holders(const struct config *a, const struct config *b, uint16_t n)
@@ -12,48 +15,18 @@ static bool has_same_holders(const struct config *a, const struct config *b, uin
 
 static bool is_same_config(const struct config *a, const struct config *b, uint16_t n)
 {
-	return a->leader == b->leader && a->fallback == b->fallback && has_same_holders(a, b, n);
-}
-
-/* Returns whether the same replicas are up as before, and reach the same others. */
-static bool is_quiet_step(const struct eval *ev)
-{
-	const struct partition *was = ev->before->partition, *is = ev->partition;
-
-	if (memcmp(ev->before->faults, ev->faults_marked, ev->class->n) != 0)
-		return false;
-	if (!was || !is)
-		return was == is;
-	return was->nparts == is->nparts &&
-	       !memcmp(was->part_of, is->part_of, ev->class->n * sizeof(*is->part_of)) &&
-	       !memcmp(was->unreachable, is->unreachable, (size_t)is->nparts * is->nparts);
-}
-
-/*
- * Returns whether a gap only goes on, so that it is kept once. If few members acknowledge a write,
- * each failure can leave other writes undelivered, and these periods stay apart.
- */
-static bool continues_gap(const struct eval *ev, const struct config *later)
-{
-	if (!has_gap(ev->class, later))
-		return false;
-	return ev->quorums->ack_rule == ACK_INSYNC || (!later->period && is_quiet_step(ev));
+	return a->leader == b->leader && a->fallback == b->fallback && a->period == b->period &&
+	       has_same_holders(a, b, n);
 }
 
 static void keep_pending(struct eval *ev, struct config config, struct pending_status status)
 {
-	for (uint32_t p = 0; p < ev->npending; p++) {
-		struct config *known = &ev->pending[p];
-		const bool are_safe = status.is_safe && ev->pending_status[p].is_safe;
-
-		if (is_same_config(known, &config, ev->class->n) &&
-		    (known->period == config.period || (are_safe && continues_gap(ev, known)))) {
-			known->period = config.period;
+	for (uint32_t p = 0; p < ev->npending; p++)
+		if (is_same_config(&ev->pending[p], &config, ev->class->n)) {
 			ev->pending_status[p].is_new &= status.is_new;
 			ev->pending_status[p].is_safe &= status.is_safe;
 			return;
 		}
-	}
 	if (ev->npending == MAX_PENDING)
 		return;
 	config.members = memmove(ev->pending_members[ev->npending], config.members, ev->class->n);
@@ -171,7 +144,8 @@ struct pending_loss pending_add_earlier(struct eval *ev)
 
 	ARRAY_EACH(earlier, ev->before->pending, ev->before->npending) {
 		const struct data_loss loss = evaluate_and_keep(ev, *earlier, NULL, false);
-		const uint8_t period = loss.verdict < DATA_BACKUP ? earlier->period : 0;
+		const bool adds_up = loss.verdict < DATA_BACKUP && earlier->period != ONLY_GAP;
+		const uint8_t period = adds_up ? earlier->period : 0;
 
 		include_loss(&all.open.verdict, &by_period[period], loss);
 	}
@@ -245,7 +219,7 @@ static bool is_covered(const struct eval *ev, const struct config *config,
 	                          ev->class->sem->returns_without != WITHOUT_WRITES;
 	bool holders[ev->class->n];
 
-	if (!status.is_safe || has_gap(ev->class, config))
+	if (!status.is_safe)
 		return false;
 	if (is_idle && is_in_force(ev, config, false))
 		return true;
@@ -317,14 +291,15 @@ static bool lasts(const struct eval *ev, const struct config *config)
 static bool is_repeated(const struct eval *ev, const struct config *config)
 {
 	ARRAY_EACH(earlier, ev->before->pending, ev->before->npending)
-		if (earlier->period && has_same_holders(earlier, config, ev->class->n))
+		if (earlier->period && earlier->period != ONLY_GAP &&
+		    has_same_holders(earlier, config, ev->class->n))
 			return lasts(ev, config);
 	return false;
 }
 
 static uint8_t unused_period(const struct eval *ev)
 {
-	bool used[MAX_PENDING + 1] = {false};
+	bool used[ONLY_GAP + 1] = {false};
 	uint8_t period = 1;
 
 	ARRAY_EACH(config, ev->pending, ev->npending)
@@ -346,9 +321,13 @@ void settle_pending_writes(struct eval *ev)
 		struct config config = ev->pending[p];
 
 		mark_passed_on(ev, p);
-		if (is_covered(ev, &config, ev->pending_status[p]))
+		const bool covered = is_covered(ev, &config, ev->pending_status[p]);
+
+		if (covered && !has_gap(ev->class, &config))
 			continue;
-		if (ev->begins_period && !config.period && !is_repeated(ev, &config))
+		if (covered)
+			config.period = ONLY_GAP;
+		else if (ev->begins_period && !config.period && !is_repeated(ev, &config))
 			config.period = period;
 		keep_pending(ev, config, ev->pending_status[p]);
 	}
