@@ -1237,6 +1237,7 @@ struct judging {
 	/* bases besides the remembered ones whose writes some members never get */
 	struct basis uncopied[TWIN_MAX_REPLICAS + 2];
 	uint32_t nuncopied;
+	uint32_t nrivals;     /* before the step */
 };
 
 static struct sight *sight_of(struct judging *h)
@@ -2220,7 +2221,8 @@ static bool is_covered(const struct judging *h, const struct shard_condition *g,
 
 	if (!b.is_safe)
 		return false;
-	if (b.is_new || h->v.r.q->ack_rule == ACK_INSYNC || h->s->sem->returns_without != WITHOUT_WRITES || h->t->completes)
+	if ((b.is_new && g->nrivals <= h->nrivals) || (h->v.r.q->ack_rule == ACK_INSYNC && !b.followers)
+	    || h->s->sem->returns_without != WITHOUT_WRITES || h->t->completes)
 		holders |= senders;
 	if (idle && !(changed & ~h->v.r.sight.live & ~g->now.filled) && twin_fills_others(h->s, &g->now, h->v.r.sight.live))
 		holders |= h->v.r.sight.live;
@@ -2551,11 +2553,10 @@ void shard_step(const struct shard_step_input *t, struct shard_condition *g)
 	g->present = h.sc.present;
 	begin_step(s, g, h.sc.drained, h.sc.up & ~h.sc.unserved);
 	twin_pause(s, g, &h.sc);
-	const uint32_t nrivals = g->nrivals;
-
+	h.nrivals = g->nrivals;
 	if (g->nrivals)
 		end_split(t, g, &h.sc);
-	if (g->nrivals == nrivals)
+	if (g->nrivals == h.nrivals)
 		h.nuncopied = g->gap_writers != 0;
 	h.leads_empty = s->sem->empty == EMPTY_LEADS && leader_returned_empty(s, g, &h.sc);
 	if (h.leads_empty) {

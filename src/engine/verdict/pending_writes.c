@@ -204,6 +204,19 @@ static bool is_in_force(const struct eval *ev, const struct config *config, bool
 	return config->fallback == ev->fallback;
 }
 
+/* In a system with gaps, nobody sends a write again that a failure or a split has interrupted. */
+static bool reaches_its_members(const struct eval *ev, const struct config *config,
+                                struct pending_status status)
+{
+	if (ev->class->sem->returns_without != WITHOUT_WRITES ||
+	    (status.is_new && ev->nother_sides <= ev->before->nother_sides))
+		return true;
+	for (uint16_t i = 0; i < ev->class->n; i++)
+		if (config->members[i] & MEMBER_ASYNC)
+			return false;
+	return ev->quorums->ack_rule == ACK_INSYNC;
+}
+
 /*
  * Returns whether the current configurations cover these writes. In a shard that has accepted none
  * since, it is enough that the running members have them, because only these fill others.
@@ -215,8 +228,7 @@ static bool is_covered(const struct eval *ev, const struct config *config,
 	const bool is_idle = is_latest && ev->writes == AVAILABLE_NO;
 	const bool fills = is_idle && fills_without_quorum(ev->class, ev->members, ev->faults) &&
 	                   is_in_force(ev, config, true);
-	const bool is_delivered = status.is_new || ev->quorums->ack_rule == ACK_INSYNC ||
-	                          ev->class->sem->returns_without != WITHOUT_WRITES;
+	const bool is_delivered = reaches_its_members(ev, config, status);
 	bool holders[ev->class->n];
 
 	if (!status.is_safe)
