@@ -31,6 +31,13 @@ struct fault {
 	bool has_example_shard;           /* the shard of the finding stands for the whole service */
 	const struct fault_cause *causes; /* none if the service fails by itself */
 	uint32_t ncauses;
+	struct apart_requirement apart; /* the `apart_from` rule that is broken; level 0 if none */
 };
+
+/* `fault` can be NULL. */
+static inline bool fault_is_apart(const struct fault *fault)
+{
+	return fault && fault->apart.level;
+}
 
 #endif

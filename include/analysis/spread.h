@@ -39,5 +39,14 @@ uint32_t spread_allowed(const struct placement_class *f, const struct service *s
 /* Returns whether the shards of a class meet a `spread` requirement of their service `sv`. */
 bool spread_holds(const struct placement_class *f, const struct service *sv,
                   const struct spread_requirement *requirement);
+/* Like spread_allowed(), for the copies of a class that has fewer of them than machines. */
+uint32_t spread_allowed_copies(const struct placement_class *f,
+                               const struct spread_requirement *requirement);
+/*
+ * For a class that misses a requirement: sets ret[replica] for the replicas in domains with too
+ * many. For `at least`, these are all domains with several.
+ */
+void spread_mark_crowded(const struct placement_class *f, const struct service *sv,
+                         const struct spread_requirement *requirement, bool *ret);
 
 #endif

@@ -26,6 +26,8 @@ struct rule {
 /* ordered by code, including file errors (FL0xx); ends with a NULL code */
 extern const struct rule rules[];
 const struct rule *rule_by_code(const char *code); /* ignores case; can return NULL */
+/* Also finds a topic such as "anti-affinity", which has no code. */
+const struct rule *rule_by_code_or_topic(const char *word);
 #define CODE_AS_FOUND "FL416" /* the scenario 'as-found' breaks shards */
 
 /*

@@ -21,6 +21,13 @@ struct spread_requirement {
 };
 
 /* What a `survive` requirement protects. */
+/* `apart_from`: no domain of the level holds replicas of both this service and the other one. */
+struct apart_requirement {
+	uint32_t other;
+	uint8_t level; /* or LEVEL_SHARED */
+	struct src_pos pos;
+};
+
 enum target { TARGET_WRITES, TARGET_READS, TARGET_DATA, TARGETS };
 extern const char *const target_names[TARGETS];
 

@@ -50,6 +50,8 @@ struct service {
 	uint32_t nby_roles;
 	struct spread_requirement *spread;
 	uint32_t nspread;
+	struct apart_requirement *apart;
+	uint32_t napart;
 	struct survive_requirement *survive;
 	uint32_t nsurvive;
 	struct time_requirement rpo, rto;
@@ -106,6 +108,12 @@ struct service {
 	const struct offers *offers; /* what its product lets users change (model/offers.h), or NULL */
 	const struct procedures *procedures; /* after a disaster (model/procedures.h), or NULL */
 };
+
+/* Counts the requirements in `spread` and `apart_from`. */
+static inline uint32_t service_count_anti_affinity(const struct service *sv)
+{
+	return sv->nspread + sv->napart;
+}
 
 /* Counts the dependencies of a service with the optional ones, for lists of them. */
 static inline uint32_t service_count_listed_needs(const struct service *sv)

@@ -12,6 +12,7 @@
 #ifndef ADVICE_ADVISER_P_H
 #define ADVICE_ADVISER_P_H
 
+#include "analysis/apart.h"
 #include "analysis/can/maintenance.h"
 #include "analysis/fault.h"
 #include "analysis/latency/latency.h"
@@ -92,6 +93,7 @@ struct adviser {
 	struct arena arena;
 	struct subject_of_trial *subject; /* the changed model that `m` belongs to */
 	struct analysis *analysis;        /* analyzes `m` after the steps of `start` */
+	struct apart_index *apart;        /* of `m` */
 	VEC(struct trial *) trials;
 	struct machine_room room;
 };
@@ -147,6 +149,8 @@ struct layout_plan {
 	uint32_t nshards;           /* 0: all shards of the service */
 	uint8_t level;              /* spread the replicas over the domains of this level */
 	const struct step *vacated; /* if not NULL, move replicas off this step's domains instead */
+	/* if its level isn't 0, move the replicas that break this rule instead */
+	struct apart_requirement apart;
 	bool may_leave_region;
 	bool gathers;         /* replicas go to where most of them are */
 	uint32_t adds, moves; /* for each shard; fewer move if that is enough */

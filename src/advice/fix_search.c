@@ -166,13 +166,27 @@ static bool misses_requirement(const struct fix_question *q, uint32_t requiremen
 	return false;
 }
 
+/* Returns the broken `apart_from` rule as the service to change would state it, or level 0. */
+static struct apart_requirement apart_rule_at_stake(const struct fix_question *q)
+{
+	const struct fault *fault = q->problem->fault;
+
+	return q->service == fault->service ? fault->apart :
+	                                      apart_reversed(&fault->apart, fault->service);
+}
+
 /* Returns the service with what is demanded of it. With `is_modest`, its other misses can stay. */
 static struct service with_requirements_at_stake(struct adviser *adviser,
                                                  const struct fix_question *q, bool is_modest)
 {
 	const struct service *own = &adviser->m->services[q->service];
+	const struct apart_requirement apart = apart_rule_at_stake(q);
 	struct service sv = *own;
 
+	if (is_modest || (apart.level && q->service != q->problem->service)) {
+		sv.apart = arena_copy(&adviser->arena, &apart, sizeof(apart));
+		sv.napart = apart.level != 0;
+	}
 	sv.survive = arena_alloc(&adviser->arena, (own->nsurvive + 1ul) * sizeof(*sv.survive));
 	for (uint32_t i = 0; i < own->nsurvive; i++) {
 		bool *targets = sv.survive[i].targets;
@@ -486,6 +500,7 @@ static struct fix_search begin_fix(struct adviser *adviser, const struct fix_que
 	};
 
 	s.offers = offers_of(s.sv);
+	s.layout.apart = apart_rule_at_stake(q);
 	s.layout.gathers = problem->fault->is_about_distance;
 	s.layout.may_leave_region = s.layout.gathers || may_leave_region(adviser->m, q);
 	if (problem->service == q->service) {
@@ -512,6 +527,8 @@ static void consider_all(struct fix_search *s)
 		consider_moves(s, &(struct advice_draft){0});
 		consider_spreading_leaders(s);
 	}
+	if (s->layout.apart.level) /* only a move ends that */
+		return;
 	consider_another_voter(s);
 	consider_settings(s, false);
 	if (is_about_places)

@@ -79,6 +79,13 @@ static bool may_fix_itself(const struct model *m, const struct fault *fault)
 	return !fault->ncauses || fault->level == LEVEL_SHARED || fault->limit == LIMIT_RTO;
 }
 
+/* Either of two services can make way for the other. */
+static const struct trial *move_other_service(struct adviser *adviser, struct fix_question q)
+{
+	q.service = q.problem->fault->apart.other;
+	return find_fix(adviser, &q);
+}
+
 static void add_real_advice(struct adviser *adviser, const struct open_problem *problem,
                             advice_list *ret)
 {
@@ -91,6 +98,8 @@ static void add_real_advice(struct adviser *adviser, const struct open_problem *
 			.base = c.so_far, .service = left->service, .problem = left};
 		const struct trial *t = find_fix(adviser, &q);
 
+		if (!t && fault_is_apart(left->fault))
+			t = move_other_service(adviser, q);
 		if (t)
 			c = (struct cause_fixes){.so_far = t};
 		else if (!left->fault->ncauses && !adviser->ran_out)

@@ -99,6 +99,7 @@ struct shard_layout {
 	const struct model *m;
 	const struct machine_room *room;
 	const struct layout_plan *plan;
+	struct apart_index *apart;
 	unsigned region;    /* the level that no replica leaves, or 0 */
 	uint32_t *arrivals; /* [domain] replicas that the plan has put there */
 	uint32_t shard;
@@ -152,6 +153,13 @@ static bool takes_voter_abroad(const struct shard_layout *l, const struct replic
 	       leaves_region(l->m, edit);
 }
 
+static bool is_backup(const struct shard_layout *l, const struct replica_edit *edit)
+{
+	if (edit->role == ROLES)
+		return service_only_adds_backups(&l->m->services[l->plan->service]);
+	return edit->role == ROLE_BACKUP;
+}
+
 static bool can_take(const struct shard_layout *l, const struct replica_edit *edit)
 {
 	const bool has_data = edit->role == ROLES || role_info[edit->role].holds_data;
@@ -161,6 +169,8 @@ static bool can_take(const struct shard_layout *l, const struct replica_edit *ed
 	if (!domain_contains(l->m, l->within, edit->to) || takes_voter_abroad(l, edit))
 		return false;
 	if (is_vacated(l, edit->to) || is_in_other_region(l->m, edit, l->region))
+		return false;
+	if (!is_backup(l, edit) && apart_of_destination(l->apart, l->plan->service, edit->to) != APART)
 		return false;
 	VEC_EACH(member, &l->members)
 		if (member->place == edit->to)
@@ -254,6 +264,8 @@ static uint32_t urge_to_move(const struct shard_layout *l, uint32_t i)
 		return 0;
 	if (l->plan->vacated)
 		return is_vacated(l, member->place);
+	if (l->plan->apart.level)
+		return apart_of_replica(l->apart, &l->plan->apart, l->shard, i).closeness == TOGETHER;
 	if (l->plan->gathers)
 		return !domain_contains(l->m, l->within, member->place);
 	return count_neighbors(l, member->place, l->plan->level, i);
@@ -278,7 +290,8 @@ static bool move_one(struct shard_layout *l, edit_list *ret)
 	edit.to = choose_place(l, edit, edit.from);
 	if (edit.to == NO_DOMAIN)
 		return false;
-	if (!l->plan->vacated && count_neighbors(l, edit.to, l->plan->level, edit.replica) >= most)
+	const bool must_leave = l->plan->vacated || l->plan->apart.level;
+	if (!must_leave && count_neighbors(l, edit.to, l->plan->level, edit.replica) >= most)
 		return false;
 	member->place = edit.to;
 	l->arrivals[edit.to]++;
@@ -338,6 +351,7 @@ static struct shard_layout begin_layout(struct adviser *adviser, const struct la
 		.m = adviser->m,
 		.room = room_for(adviser, plan->service),
 		.plan = plan,
+		.apart = adviser->apart,
 		.region = level_to_stay_in(adviser->m, plan),
 		.arrivals = xcalloc(adviser->m->ndomains, sizeof(uint32_t)),
 		.within = ROOT,

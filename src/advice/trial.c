@@ -127,7 +127,7 @@ static void close_subject(struct subject_of_trial *s)
 	changed_model_release(&s->changed);
 }
 
-/* Returns [nservices], to be freed: the edited services, and all that need them. */
+/* Returns [nservices], to be freed: the edited services, and all that need or avoid them. */
 static bool *find_concerned_services(const struct model *m, const struct advice_draft *draft)
 {
 	bool *concerned = xcalloc(m->nservices + 1ul, sizeof(*concerned));
@@ -144,6 +144,9 @@ static bool *find_concerned_services(const struct model *m, const struct advice_
 				if (concerned[need->service] && !concerned[v])
 					has_grown = concerned[v] = true;
 	}
+	for (uint32_t v = 0; v < m->nservices; v++)
+		ARRAY_EACH(rule, m->services[v].apart, m->services[v].napart)
+			concerned[v] |= concerned[rule->other];
 	return concerned;
 }
 
@@ -321,6 +324,31 @@ static bool has_fewer_copies(const struct model *before, const struct model *aft
 	return false;
 }
 
+/* Returns whether `d` has a replica of the shard that isn't a backup. */
+static bool has_live_replica_on(const struct model *m, uint32_t shard, domain_id d)
+{
+	for (uint32_t i = 0; i < shard_size(m, shard); i++)
+		if (shard_places(m, shard)[i] == d && shard_roles(m, shard)[i] != ROLE_BACKUP)
+			return true;
+	return false;
+}
+
+/* The findings don't show this if the same shard breaks `apart_from` somewhere else already. */
+static bool joins_avoided_service(const struct model *after, const struct advice_draft *draft)
+{
+	struct apart_index *apart = apart_index_new(after);
+	bool joins = false;
+
+	VEC_EACH(edit, &draft->edits) {
+		const uint32_t service = model_service_of(after, edit->shard);
+
+		joins |= edit->to != edit->from && has_live_replica_on(after, edit->shard, edit->to) &&
+		         apart_of_destination(apart, service, edit->to) == TOGETHER;
+	}
+	apart_index_free(apart);
+	return joins;
+}
+
 static struct trial *run_trial(struct adviser *adviser, const struct advice_draft *draft,
                                const struct demand *demand)
 {
@@ -334,7 +362,8 @@ static struct trial *run_trial(struct adviser *adviser, const struct advice_draf
 		t->demand = *demand;
 	if (!open_subject(adviser, draft, &s))
 		return t;
-	if (has_fewer_copies(adviser->m, s.changed.model, draft))
+	if (has_fewer_copies(adviser->m, s.changed.model, draft) ||
+	    joins_avoided_service(s.changed.model, draft))
 		return t;
 	if (!s.changed.is_shared)
 		concerned = find_concerned_services(s.changed.model, draft);
@@ -371,6 +400,7 @@ bool adviser_begin(struct adviser *adviser)
 		return false;
 	adviser->m = adviser->subject->changed.model;
 	adviser->analysis = adviser->subject->analysis;
+	adviser->apart = apart_index_new(adviser->m);
 	list_problems(adviser, adviser->subject, NULL, t);
 	return t->is_valid;
 }
@@ -385,6 +415,7 @@ void adviser_end(struct adviser *adviser)
 	machines_end(&adviser->room.machines);
 	free(adviser->room.uses);
 	rtts_free(adviser->room.rtts);
+	apart_index_free(adviser->apart);
 	close_subject(adviser->subject);
 	arena_release(&adviser->arena);
 }

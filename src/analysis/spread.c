@@ -67,3 +67,27 @@ bool spread_holds(const struct placement_class *f, const struct service *sv,
 	return requirement->kind == SPREAD_AT_LEAST ? c.distinct >= requirement->count
 	                                            : c.most <= spread_allowed(f, sv, requirement);
 }
+
+uint32_t spread_allowed_copies(const struct placement_class *f,
+                               const struct spread_requirement *requirement)
+{
+	const uint32_t domains = spread_fullest_domain(f, requirement->level).distinct;
+
+	if (requirement->kind != SPREAD_EVEN)
+		return requirement->count;
+	return domains ? (f->copies + domains - 1) / domains : f->copies;
+}
+
+void spread_mark_crowded(const struct placement_class *f, const struct service *sv,
+                         const struct spread_requirement *requirement, bool *ret)
+{
+	const uint8_t level = requirement->level;
+	const uint32_t most = requirement->kind == SPREAD_AT_LEAST ? 1 :
+	                                                             spread_allowed(f, sv, requirement);
+	uint16_t replicas[domain_refs(f, level) + 1];
+
+	count_replicas(f, level, replicas);
+	for (uint16_t u = 0; u < domain_refs(f, level); u++)
+		for (uint16_t i = 0; replicas[u] > most && i < f->n; i++)
+			ret[i] |= spread_counts_replica(f, i) && spread_is_in_domain(f, level, u, i);
+}

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "analysis/analysis.h"
+#include "analysis/apart.h"
 #include "analysis/traffic/traffic.h"
 #include "check/check_p.h"
 #include "check/missed_requirements.h"
@@ -21,7 +22,8 @@ static rule_fn *const file_functions[] = {
 	evaluate_long_pauses,            /* FL435 */
 };
 static rule_fn *const service_functions[] = {
-	evaluate_spread,          /* FL1xx, FL409 */
+	evaluate_spread,          /* FL101 to FL103, FL105, FL106, FL409 */
+	evaluate_apart,           /* FL104, FL105, FL422 */
 	evaluate_survival,        /* FL201 to FL204, FL206, FL301, FL302, FL408, FL410, FL411 */
 	evaluate_pitfalls,        /* FL401 to FL405, FL407 */
 	evaluate_latency,         /* FL412 */
@@ -45,7 +47,7 @@ static bool is_in_scope(rule_fn *rule, enum rule_scope scope)
 {
 	return scope == ALL_RULES || rule == evaluate_untested || rule == evaluate_traffic ||
 	       rule == evaluate_room || rule == evaluate_load || rule == evaluate_spread ||
-	       rule == evaluate_survival;
+	       rule == evaluate_apart || rule == evaluate_survival;
 }
 
 /* `only` is as for check_services(). */
@@ -68,6 +70,7 @@ static void run_checks(struct analysis *a, enum rule_scope scope, enum check_det
 		.diags = diags,
 		.lagging = &lagging,
 		.texts = &texts,
+		.apart = apart_index_new(engine_model(e)),
 		.results = results,
 		.trial = &trial,
 		.rtts = rtts,
@@ -88,6 +91,7 @@ static void run_checks(struct analysis *a, enum rule_scope scope, enum check_det
 				service_functions[i](&c);
 	}
 	state_free(trial);
+	apart_index_free(c.apart);
 	rtts_free(rtts);
 	leader_prices_free(c.prices);
 	free(texts.paths);

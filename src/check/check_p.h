@@ -46,6 +46,7 @@ struct check {
 	struct diag_list *diags;       /* receives the findings; its arena owns their texts */
 	struct lagging_model *lagging; /* created on demand */
 	struct shared_texts *texts;
+	struct apart_index *apart;
 	const struct rtts *rtts;      /* round-trip times between domains */
 	struct leader_prices *prices; /* NULL if the file sets no prices or no traffic */
 	/* [level] the level at which its domains really are, or 0: see levels_find_right() */
@@ -149,14 +150,19 @@ static inline uint32_t spread_item(const struct check *c,
 {
 	return (uint32_t)(requirement - c->sv->spread);
 }
+static inline uint32_t apart_item(const struct check *c,
+                                  const struct apart_requirement *requirement)
+{
+	return c->sv->nspread + (uint32_t)(requirement - c->sv->apart);
+}
 static inline uint32_t survive_item(const struct check *c,
                                     const struct survive_requirement *requirement)
 {
-	return c->sv->nspread + (uint32_t)(requirement - c->sv->survive);
+	return service_count_anti_affinity(c->sv) + (uint32_t)(requirement - c->sv->survive);
 }
 static inline uint32_t time_item(const struct check *c, bool rpo)
 {
-	return c->sv->nspread + c->sv->nsurvive + (!rpo && c->sv->rpo.set);
+	return service_count_anti_affinity(c->sv) + c->sv->nsurvive + (!rpo && c->sv->rpo.set);
 }
 uint32_t load_item(const struct check *c, const struct load_requirement *requirement);
 
@@ -238,6 +244,8 @@ void lagging_model_release(struct lagging_model *lagging);
  * w->hint and w->further_why. If no list of levels fits, the fix is a general one.
  */
 bool hint_levels(const struct check *c, uint8_t wanted, struct finding_text *w);
+/* Returns whether the file has no domain at the level, which can be LEVEL_SHARED. */
+bool level_is_empty(const struct model *m, uint8_t level);
 /* Returns the narrowest level with a replica of the service. */
 uint8_t deepest_replica_level(const struct check *c);
 /*
@@ -245,6 +253,20 @@ uint8_t deepest_replica_level(const struct check *c);
  * `at least`, which is missed in that case.
  */
 bool spread_is_untested(const struct check *c, const struct spread_requirement *requirement);
+
+/* ---- anti-affinity: spread.c, apart.c, spread_notes.c and assumptions.c ---- */
+
+/* These write the texts of a finding about the requirement in c->context. */
+void describe_broken_spread(const struct check *c, uint32_t shard, struct finding_text *ret);
+void describe_broken_apart(const struct check *c, uint32_t shard, struct finding_text *ret);
+void describe_uncertain_apart(const struct check *c, uint32_t shard, struct finding_text *ret);
+/* For a rule that all shards meet: reports if it can't fail (FL105), or is trusted (FL106). */
+void report_unproven_spread(const struct check *c, const struct spread_requirement *rule);
+/* Reports FL105. `w` has the requirement, the reason and the fix. */
+void report_idle_rule(const struct check *c, uint8_t level, struct src_pos pos,
+                      struct finding_text *w);
+/* Returns whether a limit is as high as `replication_factor`, which is reported as FL428. */
+bool spread_allows_all_copies(const struct check *c, const struct spread_requirement *requirement);
 
 /* ---- headings.c ---- */
 
@@ -271,7 +293,7 @@ typedef void rule_fn(const struct check *c);
 rule_fn evaluate_spread, evaluate_survival, evaluate_pitfalls, evaluate_latency, evaluate_leaders;
 rule_fn evaluate_generated, evaluate_need_modes, evaluate_missing_needs,
         evaluate_assumptions, evaluate_assumed_spread, evaluate_unused_settings, evaluate_nesting;
-rule_fn evaluate_product_limits, evaluate_locations, evaluate_unmodeled_data;
+rule_fn evaluate_apart, evaluate_product_limits, evaluate_locations, evaluate_unmodeled_data;
 /* Rules for the whole file. */
 rule_fn evaluate_uncertain_requirements, evaluate_long_pauses;
 rule_fn evaluate_levels, evaluate_traffic, evaluate_untested, evaluate_room;

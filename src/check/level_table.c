@@ -84,12 +84,13 @@ static bool exceeds(duration seen, const struct time_requirement *requirement)
 static bool belongs_to_cell(const struct service *sv, const struct requirement_result *r,
                             uint8_t level, const struct level_harm *harm)
 {
-	const uint32_t first_time = sv->nspread + sv->nsurvive;
+	const uint32_t first_failure = service_count_anti_affinity(sv);
+	const uint32_t first_time = first_failure + sv->nsurvive;
 
-	if (r->item < sv->nspread || r->item >= first_time + sv->rpo.set + sv->rto.set)
+	if (r->item < first_failure || r->item >= first_time + sv->rpo.set + sv->rto.set)
 		return false;
 	if (r->item < first_time)
-		return is_single_failure(&sv->survive[r->item - sv->nspread], level);
+		return is_single_failure(&sv->survive[r->item - first_failure], level);
 	if (!requires_level(sv, level))
 		return false;
 	if (r->status != REQUIREMENT_MISSED)

@@ -77,6 +77,7 @@ void set_result(const struct check *c, uint32_t item, enum requirement_status st
 
 void suspect_survival(const struct check *c, const char *reason)
 {
-	for (uint32_t item = c->sv->nspread; item < requirements_of(c->m, c->service); item++)
+	for (uint32_t item = service_count_anti_affinity(c->sv);
+	     item < requirements_of(c->m, c->service); item++)
 		set_result(c, item, REQUIREMENT_UNCERTAIN, "%s", reason);
 }

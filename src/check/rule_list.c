@@ -2,12 +2,13 @@
 #include <string.h>
 
 #include "base/ascii.h"
+#include "base/text.h"
 #include "check/rule_list.h"
 
 const struct rule rules[] = {
 #include "check/file_rules.inc"
 	{"FL101", SEVERITY_ERROR, "too many replicas of a shard in one domain",
-     "A shard has more replicas in one domain than the service's 'spread' allows, and they all "
+     "A shard has more replicas in one domain than 'anti_affinity' or 'spread' allows. They all "
      "fail together with that domain. Every role except backup counts. With the level 'shared', "
      "the domains are shared ones, such as power feeds.",
      "spread: {az: 1}\n"
@@ -16,14 +17,35 @@ const struct rule rules[] = {
      "Move one of the replicas to a domain that has none of the shard (the finding names one), "
      "or allow more per domain."},
 	{"FL102", SEVERITY_ERROR, "replicas of a shard are spread unevenly",
-     "'spread: even' allows at most ceil(replicas / domains) replicas of a shard in one domain. "
-     "Only domains inside the smallest domain that contains the whole shard are counted.",
+     "'even' allows at most ceil(replicas / domains) replicas of a shard in one domain. "
+     "Only domains inside the smallest domain that contains the whole shard are counted. If "
+     "the whole shard is in one domain of the level, the domains beside that one count, too.",
      "spread: {rack: even}", "Move replicas from the fullest domain to the emptiest."},
 	{"FL103", SEVERITY_ERROR, "a shard spans too few domains",
-     "The service's 'spread' requires each shard to span a minimum number of domains at this "
+     "'at least N' requires each shard to span a minimum number of domains at this "
      "level.",
      "spread: {az: at least 3}",
      "Move a replica to a domain that has none of the shard, or lower the requirement."},
+	{"FL104", SEVERITY_ERROR, "anti-affinity: two services share a domain",
+     "'apart_from' requires that no domain of a level holds replicas of both services. Every role "
+     "except backup counts, and so does every listed machine of a service with "
+     "'replication_factor'. With the level 'shared', the domains are shared ones, such as power "
+     "feeds.",
+     "orders: {replicas: [r1/n1, r2/n1, r3/n1]}\n"
+     "batch: {replicas: [r1/n2], apart_from: {orders: rack}}   # both are in r1",
+     "Move the replicas of either service out of that domain, or name a narrower level."},
+	{"FL105", SEVERITY_NOTE, "an anti-affinity rule that tests nothing",
+     "The rule is met, but it keeps nothing apart. The service may have only one replica, because "
+     "backups don't count, or the rule may allow all replicas in one domain.",
+     "spread: rack\n"
+     "replicas: [r1/n1, {at: r1/n2, role: backup}]",
+     "Tighten the rule, or remove it. To check where a backup is, write 'survive: {data: [rack]}'."},
+	{"FL106", SEVERITY_NOTE, "an anti-affinity rule that is taken on trust",
+     "With 'replication_factor', the file lists machines, and the system places the copies on "
+     "them. There are enough domains for the rule, but nothing shows that the system follows it.",
+     "log: {system: kafka, replication_factor: 3, spread: rack, replicas: ['b(1..9)']}",
+     "Make sure that the system knows its racks or zones. To check each copy, list or import the "
+     "shards."},
 	{"FL201", SEVERITY_ERROR, "a service does not survive a required failure",
      "The service must survive the failure listed in 'survive', but at least one such failure "
      "makes a shard unavailable for writes or reads. The finding names the domains and the "
@@ -66,7 +88,7 @@ const struct rule rules[] = {
      "only for reads, 'read-only' only for writes, and 'freeze', for services that only "
      "coordinate this one, only to elect leaders."},
 	{"FL205", SEVERITY_ERROR, "a requirement that tests nothing",
-     "'survive' or 'spread' names a level that no replica of the service is at, or shared domains "
+     "A requirement names a level that no replica of the service is at, or shared domains "
      "that contain none of its replicas. No failure can break such a requirement, so it would "
      "always pass. In a sum or a sequence, such as 'az + node', every part has to be able to "
      "affect the service or one of its dependencies. The usual cause is a topology without "
@@ -319,7 +341,8 @@ const struct rule rules[] = {
 	{"FL422", SEVERITY_NOTE, "a requirement that depends on an unknown location",
      "Domains under 'unknown' are treated as a separate location. They may really share a "
      "location with other replicas of the shard, and losing that location would then break the "
-     "requirement.",
+     "requirement. For 'apart_from', a replica on a wider domain than the rule's level has an "
+     "unknown location, too.",
      "topology: {eu-a: [b1], eu-b: [b2], unknown: [b3]}   # b3 may be in eu-a\n"
      "services:\n"
      "  db: {survive: [az], replicas: [b1, b2, b3]}",
@@ -532,6 +555,34 @@ const struct rule rules[] = {
      "Fix the overlay. If you trust what it uses, run 'kustomize build DIR | faultline check -'."},
 	{0},
 };
+
+static const struct rule anti_affinity = {
+	.title = "anti-affinity: rules that keep replicas apart",
+	.meaning =
+		"Replicas in one domain fail together. A service's 'anti_affinity', also called 'spread', "
+		"keeps the replicas of each of its shards apart. 'apart_from' keeps it away from other "
+		"services. Both take any of the file's levels, or 'shared' for shared domains such as power "
+		"feeds. Backups don't count. There are no soft rules or selectors. These rules only count "
+		"replicas: to check that a quorum is left after a failure, add 'survive'.",
+	.example = "anti_affinity: rack               # at most 1 in each rack (FL101)\n"
+			   "anti_affinity: {az: 2, rack: 1}   # and at most 2 in each zone (FL101)\n"
+			   "anti_affinity: {az: even}         # no zone has more than its share (FL102)\n"
+			   "anti_affinity: {az: at least 2}   # in 2 or more zones (FL103)\n"
+			   "apart_from: {orders: rack}        # no rack holds both services (FL104)",
+	.fix =
+		"Add a rule to a service, and run 'faultline check'. 'faultline suggest' finds the moves "
+		"that meet it.",
+};
+
+const struct rule *rule_by_code_or_topic(const char *word)
+{
+	static const char *const names[] = {"anti-affinity", "podAntiAffinity", "spread", "apart_from"};
+
+	ARRAY_EACH(name, names, COUNT_OF(names))
+		if (text_is_same_word(*name, word))
+			return &anti_affinity;
+	return rule_by_code(word);
+}
 
 /* Returns 201 for "FL201" in any case, or -1 if it isn't a code. */
 static int number_of(const char *code)

@@ -38,10 +38,11 @@ static void add_requirement_of_service(struct strbuf *sb, const struct model *m,
 {
 	const struct service *sv = &m->services[c->service];
 	struct service_requirement r = {.service = c->service, .item = c->item};
-	uint32_t first_time = sv->nspread + sv->nsurvive;
+	const uint32_t first_failure = service_count_anti_affinity(sv);
+	uint32_t first_time = first_failure + sv->nsurvive;
 
-	if (c->item >= sv->nspread && c->item < first_time) {
-		const bool *targets = sv->survive[c->item - sv->nspread].targets;
+	if (c->item >= first_failure && c->item < first_time) {
+		const bool *targets = sv->survive[c->item - first_failure].targets;
 
 		sb_add_requirement(sb, m, r, REQUIREMENT_IF, NO_PLACE);
 		sb_add_phrase(sb, m, "{service %u} ", c->service);

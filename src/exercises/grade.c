@@ -46,9 +46,9 @@ static bool find_requirement(const struct model *m, const struct diag *d,
 /* A finding doesn't say in which step of a sequence each domain fails. */
 static bool fails_at_once(const struct service *sv, uint32_t item)
 {
-	if (item < sv->nspread)
+	if (item < service_count_anti_affinity(sv))
 		return false;
-	item -= sv->nspread;
+	item -= service_count_anti_affinity(sv);
 	for (uint32_t i = 0; i < sv->nsurvive; i++)
 		if (sv->survive[i].nsteps > 1 && (i == item || item >= sv->nsurvive))
 			return false;

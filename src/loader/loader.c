@@ -492,6 +492,8 @@ static void read_other_sections(struct loader *l)
 	read_domains(l);
 	read_links(l);
 	read_custom_rules(l);
+	note_listed_rules(l);
+	hint_rule_attempts(l);
 }
 
 static void release_loader(struct loader *l)
@@ -500,6 +502,7 @@ static void release_loader(struct loader *l)
 		file_free(l->opened.at[i]);
 	include_root_free(l->include_root);
 	release_systems(l);
+	free_all(l->apart_rules.at, l->rule_attempts.at);
 	release_cached_exports(l);
 	arena_release(&l->arena);
 	table_release(&l->siblings);

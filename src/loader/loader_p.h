@@ -224,6 +224,32 @@ struct raw_need {
 	bool is_plain; /* the file sets no mode */
 };
 
+/* A level in `apart_from`, until the other service is known. */
+struct raw_apart {
+	uint32_t service;
+	struct scalar other;
+	uint8_t level;
+	struct src_pos pos;
+};
+
+/* A key or a value in an attempt. A list or a mapping has the text "". */
+struct rule_word {
+	const char *text;
+	const char *key; /* the key that it is below */
+	struct src_pos pos;
+	uint32_t term; /* equal for the words of one rule in a list */
+	bool is_key;
+};
+
+/* What seems to be meant as an anti-affinity rule. */
+struct rule_attempt {
+	struct scalar key; /* its line is 0 if the key is right, and the value is wrong */
+	uint32_t service;  /* NO_SERVICE if it isn't a key of one */
+	bool is_doubtful;  /* the key doesn't prove that, so the words have to */
+	struct rule_word *words;
+	uint32_t nwords;
+};
+
 /* The service that the replicas of another service consist of; see system/replica_system.c. */
 struct replica_service {
 	uint32_t service;
@@ -387,6 +413,8 @@ struct loader {
 	VEC(struct service) services;
 	struct table service_index;      /* by hash of the name */
 	VEC(struct raw_need) needs;
+	VEC(struct raw_apart) apart_rules;
+	VEC(struct rule_attempt) rule_attempts;
 	VEC(struct replica_service) replica_services;
 
 	/* buffers for the current key and one of its names */
@@ -685,6 +713,23 @@ bool has_voter(const uint8_t *roles, size_t n, bool lead);
 void read_spread(struct loader *l, void *service, const struct field *field);
 void read_survive(struct loader *l, void *service, const struct field *field);
 
+/* ---- rule_attempts.c and rule_hints.c: anti-affinity in the words of other tools ---- */
+
+/* Notes an unknown key if it sounds like a rule. Call it at the value, which it doesn't consume. */
+void note_unknown_rule(struct loader *l, struct scalar key, uint32_t service);
+/* Notes a value of the current service's `spread` or `apart_from` that has errors. */
+void note_invalid_rule(struct loader *l, const char *key, struct tape_range value);
+/* Notes a list in the section `rules`, which is for a mapping of SQL queries. */
+void note_listed_rules(struct loader *l);
+/* Gives the errors about these the line to write. Call it after the last section. */
+void hint_rule_attempts(struct loader *l);
+/*
+ * Returns whether the letters and digits of a word, in lower case, contain one of the parts. A part
+ * that begins with '^' must be at the start. The list ends with NULL.
+ */
+bool word_has_part(const char *word, const char *const *parts);
+#define HAS_PART(word, ...) word_has_part((word), (const char *const[]){__VA_ARGS__, NULL})
+
 /* ---- scenarios.c ---- */
 
 /* These need the sealed model. */
@@ -836,6 +881,7 @@ uint32_t find_version_line(const struct source *source);
 
 /* Returns the service with this name among those read so far, or NO_SERVICE. */
 uint32_t find_loaded_service(const struct loader *l, const char *name);
+void report_unknown_service(struct loader *l, struct scalar name);
 void read_needs(struct loader *l, void *target, const struct field *field);
 /* Reports replicas above the level in `in`. Call it after reading the service's replicas. */
 void check_needs(struct loader *l, uint32_t service);

@@ -142,7 +142,13 @@ static void read_unknown(struct loader *l, const struct record *record, void *ta
 	} else if (!s.best) {
 		hint_replica(l, record, d);
 	}
+	const struct scalar key = {arena_strndup(&l->arena, ev->text, ev->len), pos};
+
 	events_next(l->events);
+	if (HAS_PART(key.text, "affinity") && find_field(record, "spread", strlen("spread")))
+		add_hint(l, d, "did you mean 'spread'?");
+	else if (l->opened.len && !meant && !half)
+		note_unknown_rule(l, key, NO_SERVICE);
 	if (is_empty_value(l)) {
 		l->key_without_value = pos;
 		l->errors.incomplete = true;

@@ -26,7 +26,7 @@ static void mark_counted_levels(const struct model *m, const struct service *sv,
 		used[level] |= counted[level];
 }
 
-/* Marks the levels in `survive`, `spread` and `needs` of a service. */
+/* Marks the levels in `survive`, `spread`, `apart_from` and `needs` of a service. */
 static void mark_required_levels(const struct service *sv, bool used[MAX_LEVELS + 1])
 {
 	ARRAY_EACH(requirement, sv->survive, sv->nsurvive)
@@ -35,6 +35,9 @@ static void mark_required_levels(const struct service *sv, bool used[MAX_LEVELS 
 				if (term->level != LEVEL_SHARED)
 					used[term->level] = true;
 	ARRAY_EACH(requirement, sv->spread, sv->nspread)
+		if (requirement->level != LEVEL_SHARED)
+			used[requirement->level] = true;
+	ARRAY_EACH(requirement, sv->apart, sv->napart)
 		if (requirement->level != LEVEL_SHARED)
 			used[requirement->level] = true;
 	ARRAY_EACH(need, sv->needs, sv->nneeds)

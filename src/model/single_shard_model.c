@@ -18,7 +18,7 @@ struct single_shard_model *single_shard_model_new(const struct model *m,
 	s->service = *service;
 	s->service.first_shard = 0;
 	s->service.nshards = 1;
-	s->service.nneeds = s->service.noptional_needs = 0;
+	s->service.nneeds = s->service.noptional_needs = s->service.napart = 0;
 	s->service.sem = semantics_with(m, service, roles, n, &s->arena);
 	s->service.by_roles = NULL;
 	s->service.nby_roles = 0;

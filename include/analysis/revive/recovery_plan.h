@@ -89,6 +89,7 @@ enum fate {
 	FATE_WAITS,       /* for a dependency that stays down */
 	FATE_EXTERNAL,    /* it is an external service */
 	FATE_NO_ROOM,     /* no domain is up that could take it */
+	FATE_KEPT_APART,  /* `apart_from` rules out those that could */
 	FATE_SHUT_DOWN,   /* members were only drained, so it is better to start them */
 	FATE_PARTITIONED, /* voters still run on another side */
 	FATE_UNSUPPORTED, /* the product can't continue with a minority */

@@ -1,7 +1,10 @@
 /*
  * suggest - finds the fewest replicas to move so that services meet their requirements
  *
- * Requirements are `spread` and `survive`. If a service misses one because of a dependency, the
+ * Requirements are `spread`, `apart_from` and `survive`. No replica moves next to a service that it
+ * must stay apart from, whichever of them has the rule.
+ *
+ * If a service misses one because of a dependency, the
  * dependency gets the requirement, too. If the start state has failures, replicas leave the failed
  * domains, and none moves there or across a partition. Then the moves meet as many requirements as
  * possible. Data never moves to a machine or a site that only has witnesses or arbiters.
@@ -47,8 +50,14 @@ struct shard_moves {
 struct requirement_list {
 	const struct spread_requirement **spread;
 	const struct survive_requirement **survive;
-	uint32_t nspread, nsurvive;
+	const struct apart_requirement *apart;
+	uint32_t nspread, nsurvive, napart;
 };
+
+static inline uint32_t requirement_list_count(const struct requirement_list *list)
+{
+	return list->nspread + list->nsurvive + list->napart;
+}
 
 /*
  * Proves by counting that no placement meets a single requirement. For `survive`, it counts votes
@@ -79,6 +88,7 @@ struct infeasibility {
 	bool crowded_out;  /* moves exist, but only to machines that other services move to */
 	bool needs_foreign_machines; /* moves exist, but only to machines of other systems */
 	bool needs_witness_site;     /* moves exist, but they put data where only witnesses are */
+	bool is_kept_apart;          /* moves exist, but `apart_from` rules out their destinations */
 	bool nowhere;      /* no domain is left that replicas can move to */
 	struct requirement_list requirements;
 	struct shortage shortage;

@@ -1,6 +1,6 @@
 /*
- * requirement_words - the requirements of a service in words: each item of `spread` and `survive`,
- * and `rpo` and `rto`.
+ * requirement_words - the requirements of a service in words: each item of `spread`, `apart_from`
+ * and `survive`, and `rpo` and `rto`.
  */
 #ifndef OUTPUT_WORDS_REQUIREMENT_WORDS_H
 #define OUTPUT_WORDS_REQUIREMENT_WORDS_H
@@ -10,7 +10,7 @@
 #include "model/ids.h"
 #include "model/service.h"
 
-/* One requirement. Items are numbered from 0: `spread`, `survive`, then `rpo` and `rto` if set. */
+/* One requirement. Items are numbered from 0: `spread`, `apart_from`, `survive`, `rpo`, `rto`. */
 struct service_requirement { uint32_t service, item; };
 
 /* Returns the number of requirements of a service. */
@@ -18,14 +18,14 @@ static inline uint32_t requirements_of(const struct model *m, uint32_t service)
 {
 	const struct service *sv = &m->services[service];
 
-	return sv->nspread + sv->nsurvive + sv->rpo.set + sv->rto.set;
+	return service_count_anti_affinity(sv) + sv->nsurvive + sv->rpo.set + sv->rto.set;
 }
 /* Returns how many requirements are checked: `rpo` and `rto` need the failures in `survive`. */
 static inline uint32_t checked_requirements_of(const struct model *m, uint32_t service)
 {
 	const struct service *sv = &m->services[service];
 
-	return sv->nsurvive ? requirements_of(m, service) : sv->nspread;
+	return sv->nsurvive ? requirements_of(m, service) : service_count_anti_affinity(sv);
 }
 /* Returns where the file sets a requirement. */
 struct src_pos requirement_pos(const struct model *m, struct service_requirement r);
@@ -44,5 +44,8 @@ enum requirement_form {
 /* Adds a requirement. If `shown` isn't NO_PLACE, names this place instead of "any one AZ". */
 void sb_add_requirement(struct strbuf *sb, const struct model *m, struct service_requirement r,
                         enum requirement_form form, place_id shown);
+/* Adds "apart_from: {orders: rack}". Baselines depend on this wording. */
+void sb_add_apart_rule(struct strbuf *sb, const struct model *m,
+                       const struct apart_requirement *rule);
 
 #endif

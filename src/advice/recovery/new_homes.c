@@ -1,6 +1,7 @@
 /* new_homes - chooses the domains on which to restore a backup, or to start new instances */
 #include "advice/recovery/recovery_p.h"
 
+#include "analysis/apart.h"
 #include "base/bisect.h"
 #include "model/machines.h"
 #include "model/names.h"
@@ -23,6 +24,7 @@ static void list_usable(struct new_homes *homes)
 	const struct model *m = model_of_state(homes->s);
 	CLEANUP(free_pointer) bool *is_for_witnesses = xcalloc(m->ndomains, sizeof(bool));
 
+	homes->apart = apart_index_new(m);
 	homes->nreplicas = xcalloc(m->ndomains, sizeof(*homes->nreplicas));
 	ARRAY_EACH(d, m->replicas, m->nreplicas)
 		homes->nreplicas[*d]++;
@@ -94,10 +96,20 @@ void choose_new_homes(struct new_homes *homes, uint32_t shard, const struct pres
 	const struct model *m = model_of_state(homes->s);
 	const domain_id old = first_voter(m, shard);
 	const place_list *usable = &homes->usable[m->domains[old].level];
+	const uint32_t service = model_service_of(m, shard);
+	CLEANUP(vec_release) place_list allowed = {0};
 	size_t least = p->nnew;
 
 	if (!homes->nreplicas)
 		list_usable(homes);
+	homes->has_ruled_out = false;
+	if (apart_restricts(homes->apart, service)) {
+		VEC_EACH(d, usable)
+			if (apart_of_destination(homes->apart, service, *d) == APART)
+				vec_push(&allowed, *d);
+		homes->has_ruled_out = allowed.len < usable->len;
+		usable = &allowed;
+	}
 	if (!usable->len)
 		return;
 	for (uint32_t i = 0; i < shard_size(m, shard); i++)
@@ -110,6 +122,7 @@ void choose_new_homes(struct new_homes *homes, uint32_t shard, const struct pres
 
 		if (d == NO_DOMAIN)
 			return;
+		apart_index_add(homes->apart, service, d);
 		homes->nreplicas[d]++;
 		vec_push(ret, d);
 	}
@@ -120,4 +133,5 @@ void new_homes_release(struct new_homes *homes)
 	ARRAY_EACH(usable, homes->usable, COUNT_OF(homes->usable))
 		vec_free(usable);
 	free(homes->nreplicas);
+	apart_index_free(homes->apart);
 }

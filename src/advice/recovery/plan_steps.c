@@ -135,7 +135,7 @@ static void add_recovery_action_step(struct planner *x, const struct stopped_gro
 	if (p->nnew)
 		choose_new_homes(&x->homes, first->sample, p, &homes);
 	if (p->nnew && !homes.len) {
-		give_up_on_like(x, first, FATE_NO_ROOM);
+		give_up_on_like(x, first, x->homes.has_ruled_out ? FATE_KEPT_APART : FATE_NO_ROOM);
 		return;
 	}
 	const size_t index = add_plan_step(x, first->service, p->recovery_action);

@@ -43,6 +43,8 @@ struct new_homes {
 	const struct state *s;
 	place_list usable[MAX_LEVELS + 1]; /* by level, in ascending order */
 	uint32_t *nreplicas;               /* [ndomains] replicas in each, including planned ones */
+	struct apart_index *apart;         /* with the planned replicas */
+	bool has_ruled_out;                /* `apart_from` has narrowed the last choice */
 };
 struct prescription;
 /*

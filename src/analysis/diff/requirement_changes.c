@@ -196,6 +196,49 @@ static void compare_spread(struct diff *d, const uint32_t services[DIFF_SIDES], 
 	}
 }
 
+/* ---- apart_from ---- */
+
+/* Returns whether a service of one side stays apart from `other` at a level, or at a wider one. */
+static bool requires_apart(const struct diff *d, enum diff_side side, uint32_t service,
+                           uint32_t other, struct file_level level)
+{
+	const struct service *sv = &diff_model(d, side)->services[service];
+
+	ARRAY_EACH(rule, sv->apart, sv->napart)
+		if (rule->other == other && level_covers(d, (struct file_level){side, rule->level}, level))
+			return true;
+	return false;
+}
+
+/* Adds rules of one side that neither of the two services has on the other side. */
+static void compare_apart(struct diff *d, const uint32_t services[DIFF_SIDES], enum diff_side side)
+{
+	const enum diff_side there = side == DIFF_OLD ? DIFF_NEW : DIFF_OLD;
+	const struct model *m = diff_model(d, side);
+	const struct service *here = service_of(d, services, side);
+
+	ARRAY_EACH(rule, here->apart, here->napart) {
+		const struct file_level level = {side, rule->level};
+		const uint32_t other = d->services[side][rule->other];
+		struct setting_change c = {
+			.service = service_name(d, services[DIFF_NEW]),
+			.what = "apart from",
+			.is_one_of_several = true,
+			.sense = side == DIFF_OLD ? DIFF_WORSE : DIFF_BETTER,
+		};
+
+		if (other == NO_MATCH && side == DIFF_OLD) /* the rule went with that service */
+			continue;
+		if (other != NO_MATCH && (requires_apart(d, there, services[there], other, level) ||
+		                          requires_apart(d, there, other, services[there], level)))
+			continue;
+		c.at[side] = arena_printf(&d->arena, "%s (%s)",
+		                          diff_name_in(m, m->services[rule->other].name),
+		                          level_label(m, rule->level));
+		vec_push(&d->requirements, c);
+	}
+}
+
 /* ---- load ---- */
 
 /* Adds limits of one side that the other side lacks, unless both are those of `survive`. */
@@ -536,6 +579,7 @@ void diff_find_setting_changes(struct diff *d)
 		for (enum diff_side side = 0; side < DIFF_SIDES; side++) {
 			compare_survive(d, services, side);
 			compare_spread(d, services, side);
+			compare_apart(d, services, side);
 			compare_load(d, services, side);
 		}
 		compare_times(d, s, "rpo", &old->rpo, &new->rpo);

@@ -130,9 +130,9 @@ void diff_unchanged_shards(const struct source *const sources[DIFF_SIDES],
 		sides[side].of_shard = xcalloc((size_t)m->nshards + 1, sizeof(struct entry_line));
 		ret[side] = xcalloc((size_t)m->nshards + 1, sizeof(bool));
 		comparable &= source_nfiles(sources[side]) == 1;
-		/* dependencies let shards affect those of other services, even if their lines are equal */
+		/* these keys let shards affect those of other services, even if their lines are equal */
 		for (uint32_t s = 0; s < m->nservices; s++)
-			comparable &= !m->services[s].nneeds;
+			comparable &= !m->services[s].nneeds && !m->services[s].napart;
 	}
 	comparable = comparable && are_other_lines_equal(sides);
 	for (uint32_t s = 0; comparable && s < models[DIFF_NEW]->nservices; s++)

@@ -9,7 +9,8 @@ bool solve_problem(const struct shard_problem *p, struct move_result *ret)
 {
 	struct checker_set checkers = {
 		.full = placement_checker_new(p->topology, p->service, p->roles, p->n, p->places)};
-	struct move_question q = {&checkers, p->destinations, p->places, p->levels, NULL, SIMPLE_WORK};
+	struct move_question q = {&checkers, p->destinations, p->places,   p->levels,
+	                          NULL,      SIMPLE_WORK,     p->too_close};
 
 	checker_set_add_pruning(&checkers, p->topology, p->places, p->level);
 	find_moves(&q, ret);

@@ -11,14 +11,16 @@
 /*
  * Assigns destinations to classes. Those in different shared domains differ if requirements name
  * these. A destination with domains inside is in a class of its own, because all of these may fail.
- * Those that only take witnesses differ from the others, too.
+ * Those that only take witnesses or backups differ from the others, too.
  */
-static void classify_destinations(struct bare_topology *t, struct destination_classes *ret)
+static void classify_destinations(const struct destinations *h, struct arena *arena,
+                                  struct destination_classes *ret)
 {
-	struct model *m = &t->model;
+	const struct bare_topology *t = h->topology;
+	const struct model *m = &t->model;
 	CLEANUP(free_pointer) uint64_t *traits = xcalloc(m->ndomains, sizeof(*traits));
 	CLEANUP(table_release) struct table known = {0};
-	uint32_t *class = arena_alloc(&m->arena, m->ndomains * sizeof(*class));
+	uint32_t *class = arena_alloc(arena, m->ndomains * sizeof(*class));
 
 	if (ret->by_shared_domains)
 		for (uint32_t s = 0; s < m->nshared; s++)
@@ -32,6 +34,8 @@ static void classify_destinations(struct bare_topology *t, struct destination_cl
 			traits[d] += hash_mix((uint64_t)d << 32);
 		if (t->witness_only[d] && !t->witness_only[dom->parent])
 			traits[d] += hash_mix(UINT64_MAX);
+		if (is_kept_out(h, d) != is_kept_out(h, dom->parent))
+			traits[d] += hash_mix(UINT64_MAX - 1);
 		class[d] = class[dom->parent];
 		if (!traits[d]) {
 			traits[d] = traits[dom->parent];
@@ -44,9 +48,10 @@ static void classify_destinations(struct bare_topology *t, struct destination_cl
 	ret->of = class;
 }
 
-static const bool *find_uniform_domains(struct model *m, const uint32_t *class)
+static const bool *find_uniform_domains(const struct model *m, struct arena *arena,
+                                        const uint32_t *class)
 {
-	bool *uniform = arena_alloc(&m->arena, m->ndomains * sizeof(*uniform));
+	bool *uniform = arena_alloc(arena, m->ndomains * sizeof(*uniform));
 
 	memset(uniform, true, m->ndomains);
 	for (domain_id d = m->ndomains - 1; d > ROOT; d--)
@@ -55,19 +60,22 @@ static const bool *find_uniform_domains(struct model *m, const uint32_t *class)
 	return uniform;
 }
 
+/* Services share their classes, unless `apart_from` restricts them. */
 static struct destination_classes classes_for(struct bare_topology *t, const struct service *sv,
-                                              const bool *at_level)
+                                              struct destinations *h)
 {
+	struct arena *arena = h->closeness ? &h->arena : &t->model.arena;
 	struct destination_classes new = {.by_shared_domains = requires_shared_domains(sv)};
 
 	VEC_EACH(known, &t->classes)
-		if (known->by_shared_domains == new.by_shared_domains &&
-		    !memcmp(known->at_level, at_level, sizeof(known->at_level)))
+		if (!h->closeness && known->by_shared_domains == new.by_shared_domains &&
+		    !memcmp(known->at_level, h->at_level, sizeof(known->at_level)))
 			return *known;
-	memcpy(new.at_level, at_level, sizeof(new.at_level));
-	classify_destinations(t, &new);
-	new.uniform = find_uniform_domains(&t->model, new.of);
-	vec_push(&t->classes, new);
+	memcpy(new.at_level, h->at_level, sizeof(new.at_level));
+	classify_destinations(h, arena, &new);
+	new.uniform = find_uniform_domains(&t->model, arena, new.of);
+	if (!h->closeness)
+		vec_push(&t->classes, new);
 	return new;
 }
 
@@ -160,6 +168,17 @@ static void exclude_unused_domains(struct destinations *h, const struct service 
 	}
 }
 
+static void find_closeness(struct destinations *h, const struct service_machines *machines)
+{
+	const uint32_t n = h->topology->model.ndomains;
+
+	if (!machines->apart || !apart_restricts(machines->apart, machines->service))
+		return;
+	h->closeness = arena_alloc(&h->arena, n);
+	for (domain_id d = 1; d < n; d++)
+		h->closeness[d] = (uint8_t)apart_of_destination(machines->apart, machines->service, d);
+}
+
 struct destinations *destinations_new(struct bare_topology *t, const struct service *sv,
                                       const bool *at_level, const struct service_machines *machines)
 {
@@ -176,7 +195,9 @@ struct destinations *destinations_new(struct bare_topology *t, const struct serv
 	/* a replica in an unknown domain would have no known location */
 	for (domain_id d = 0; d < n; d++)
 		h->excluded[d] = t->gone[d] || t->unknown[d];
-	if (machines) {
+	if (machines)
+		find_closeness(h, machines);
+	if (machines && machines->machines) {
 		/* machines that the service can't use are excluded */
 		enum machine_use *uses = machine_uses(machines->machines, machines->service);
 
@@ -190,7 +211,7 @@ struct destinations *destinations_new(struct bare_topology *t, const struct serv
 		if (machines->keeps_regions)
 			exclude_unused_domains(h, sv, level_of_regions(&t->model));
 	}
-	const struct destination_classes classes = classes_for(t, sv, at_level);
+	const struct destination_classes classes = classes_for(t, sv, h);
 	h->class = classes.of;
 	h->uniform = classes.uniform;
 	h->best_option = arena_alloc(&h->arena, classes.n * sizeof(*h->best_option));

@@ -64,7 +64,8 @@ static bool can_host(const struct vote_balance *b, domain_id d, uint16_t replica
 {
 	const struct destinations *h = b->q->destinations;
 
-	return is_destination(h, d, b->q->levels[replica]) && !h->topology->witness_only[d];
+	return is_destination(h, d, b->q->levels[replica]) && !h->topology->witness_only[d] &&
+	       !is_kept_out(h, d);
 }
 
 /* A voter takes a free domain, or swaps with a standby. */

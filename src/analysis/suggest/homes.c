@@ -19,6 +19,8 @@ struct homes {
 	VEC(uint8_t) roles;
 	enum machine_use *uses; /* [domain] */
 	uint32_t *load;         /* [domain] number of replicas there */
+	uint32_t service;
+	struct apart_index *apart;
 	struct bare_topology topology;
 	struct checker_set checkers; /* `full` is NULL if requirements don't decide */
 };
@@ -58,6 +60,8 @@ struct homes *homes_new(const struct state *s, const struct replica_edit *edit)
 
 	*h = (struct homes){.m = m, .state = s, .from = edit->from, .replica = ANY_REPLICA};
 	copy_members(h, edit);
+	h->service = service;
+	h->apart = apart_index_new(m);
 	h->is_regional = sv->regional;
 	h->level = m->domains[h->places.at[h->replica]].level;
 	machines_begin(&machines, m);
@@ -78,6 +82,7 @@ void homes_free(struct homes *h)
 {
 	if (!h)
 		return;
+	apart_index_free(h->apart);
 	checker_set_end(&h->checkers);
 	bare_topology_end(&h->topology);
 	free_all(h->places.at, h->roles.at, h->uses, h->load, h);
@@ -133,6 +138,9 @@ static int by_preference(const void *a, const void *b, void *homes)
 
 bool home_is_good(struct homes *h, domain_id home)
 {
+	if (h->roles.at[h->replica] != ROLE_BACKUP &&
+	    apart_of_destination(h->apart, h->service, home) != APART)
+		return false;
 	if (!h->checkers.full)
 		return true;
 	h->places.at[h->replica] = home;

@@ -23,10 +23,11 @@ static void exclude_as_before(const struct shard_problem *p, struct grown_topolo
 {
 	for (domain_id d = 1; d < p->topology->model.ndomains; d++) {
 		bool *excluded = &grown->destinations->excluded[grown_domain(grown, d)];
+		const bool was_closed = p->destinations->excluded[d] || is_kept_out(p->destinations, d);
 
-		if (*excluded == p->destinations->excluded[d])
+		if (*excluded == was_closed)
 			continue;
-		*excluded = p->destinations->excluded[d];
+		*excluded = was_closed;
 		destinations_load_changed(grown->destinations, grown_domain(grown, d));
 	}
 }
@@ -104,6 +105,8 @@ static bool try_domains(struct lacking_search *o, domain_id inside, uint8_t leve
 
 	if (level <= home_level(&p->topology->model, p->service))
 		return false;
+	if (p->destinations->closeness && p->destinations->closeness[inside] == TOGETHER)
+		return false;
 	if (try_tiebreaker(o, x))
 		return true;
 	if (usual->n)
@@ -126,6 +129,8 @@ static uint8_t widest_level_of_requirements(const struct requirement_list *g)
 
 	for (uint32_t i = 0; i < g->nspread; i++)
 		widest = g->spread[i]->level < widest ? g->spread[i]->level : widest;
+	ARRAY_EACH(rule, g->apart, g->napart)
+		widest = MIN(widest, rule->level);
 	for (uint32_t i = 0; i < g->nsurvive; i++)
 		SURVIVE_TERMS_EACH(term, g->survive[i])
 			widest = term->level < widest ? term->level : widest;

@@ -186,6 +186,8 @@ static void try_destination(struct destination_search *p, domain_id destination,
 
 	if (is_search_over(s) || puts_data_on_witness(p, destination))
 		return;
+	if (is_kept_out(h, destination) && s->q->checkers->full->roles[p->replica] != ROLE_BACKUP)
+		return;
 	c->avoided += avoided;
 	c->leader += leader;
 	c->load += h->load[destination];
@@ -450,6 +452,19 @@ static void fall_back_on_even_votes(struct move_search *s)
 	s->ret->proven = false;
 }
 
+static bool must_leave(const struct move_question *q, uint16_t replica)
+{
+	const domain_id d = q->places[replica];
+
+	if (d == NO_DOMAIN)
+		return true;
+	if (q->stays && q->stays[replica])
+		return false;
+	if (q->too_close && q->too_close[replica] && q->checkers->full->service->napart)
+		return true;
+	return q->destinations->topology->gone[d] & GONE_LOST;
+}
+
 void find_moves(const struct move_question *q, struct move_result *ret)
 {
 	struct move_search s = {.q = q,
@@ -471,10 +486,7 @@ void find_moves(const struct move_question *q, struct move_result *ret)
 	for (uint16_t i = 0; i < s.n; i++)
 		add_to_ancestors(&s, q->places[i], 1);
 	for (uint16_t i = 0; i < s.n; i++) {
-		domain_id d = q->places[i];
-
-		if (d != NO_DOMAIN && (!(q->destinations->topology->gone[d] & GONE_LOST) ||
-		                       (q->stays && q->stays[i])))
+		if (!must_leave(q, i))
 			continue;
 		mark_leaving(&s, i);
 		nmust_leave++;

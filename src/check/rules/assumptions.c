@@ -131,6 +131,16 @@ static void hint_spread(const struct check *c, uint8_t level, uint32_t most, str
 	              c->m->domains[*shard_places(c->m, c->sv->first_shard)].level);
 }
 
+bool spread_allows_all_copies(const struct check *c, const struct spread_requirement *requirement)
+{
+	const struct copies *copies = &c->sv->sem.copies;
+
+	if (requirement->kind != SPREAD_AT_MOST || requirement->level == LEVEL_SHARED ||
+	    copies->n < 2 || requirement->level <= copies->within || requirement->count < copies->n)
+		return false;
+	return spread_fullest_domain(class_of(c, c->sv->first_shard), requirement->level).distinct > 1;
+}
+
 /* Reports a `spread` that allows all copies in one domain. Its number may mean that of domains. */
 static void report_useless_spread(const struct check *c)
 {
@@ -139,13 +149,10 @@ static void report_useless_spread(const struct check *c)
 	ARRAY_EACH(requirement, c->sv->spread, c->sv->nspread) {
 		CLEANUP(finding_text_release) struct finding_text w = {.ndomains = 0};
 
-		if (requirement->kind != SPREAD_AT_MOST || requirement->level == LEVEL_SHARED ||
-		    copies->n < 2 || requirement->level <= copies->within || requirement->count < copies->n)
+		if (!spread_allows_all_copies(c, requirement))
 			continue;
 		uint32_t domains =
 			spread_fullest_domain(class_of(c, c->sv->first_shard), requirement->level).distinct;
-		if (domains < 2)
-			continue;
 		sb_add_phrase(&w.message, c->m,
 		              "'spread: {{{level %u}: %u}' allows all %u copies of "
 		              "'{name %u}' in one {level %u}",

@@ -6,16 +6,6 @@
 #include "output/words/name_words.h"
 #include "output/words/phrases.h"
 
-/* Returns how many copies a domain may have. */
-static uint32_t most_copies(const struct placement_class *f,
-                            const struct spread_requirement *requirement)
-{
-	uint32_t domains = spread_fullest_domain(f, requirement->level).distinct;
-
-	return requirement->kind == SPREAD_EVEN ? (f->copies + domains - 1) / domains :
-	                                          requirement->count;
-}
-
 /*
  * For a shard with fewer copies than machines: returns whether the system can spread them over the
  * machines as required. Shared domains are not considered when it places copies.
@@ -23,7 +13,7 @@ static uint32_t most_copies(const struct placement_class *f,
 static bool can_spread_copies(const struct placement_class *f,
                               const struct spread_requirement *requirement)
 {
-	uint32_t most = most_copies(f, requirement);
+	uint32_t most = spread_allowed_copies(f, requirement);
 
 	if (requirement->kind == SPREAD_AT_LEAST)
 		return f->copies >= requirement->count &&
@@ -37,13 +27,23 @@ static bool is_about_copies(const struct placement_class *f,
 	return f->copies && requirement->level != LEVEL_SHARED;
 }
 
+/* Machines that are all in one of several domains can't have their copies spread evenly. */
+static bool has_one_of_several_domains(const struct check *c, const struct placement_class *f,
+                                       const struct spread_requirement *requirement)
+{
+	return requirement->kind == SPREAD_EVEN && f->copies > 1 &&
+	       spread_fullest_domain(f, requirement->level).distinct == 1 &&
+	       !spread_holds(f, c->sv, requirement);
+}
+
 static bool violates(const struct check *c, uint32_t class)
 {
 	const struct placement_class *fp = analysis_placement_class(c->a, class);
 	const struct spread_requirement *requirement = c->context;
 
-	return is_about_copies(fp, requirement) ? !can_spread_copies(fp, requirement)
-	                                        : !spread_holds(fp, c->sv, requirement);
+	if (!is_about_copies(fp, requirement))
+		return !spread_holds(fp, c->sv, requirement);
+	return !can_spread_copies(fp, requirement) || has_one_of_several_domains(c, fp, requirement);
 }
 
 static void describe_copies(const struct check *c, uint32_t shard, struct finding_text *ret)
@@ -52,17 +52,20 @@ static void describe_copies(const struct check *c, uint32_t shard, struct findin
 	const struct spread_requirement *requirement = c->context;
 	uint32_t domains = spread_fullest_domain(fp, requirement->level).distinct;
 
-	sb_add_phrase(&ret->message, c->m, "'{shard %u}' has too few {kinds %u} for its %u copies", shard,
+	sb_add_phrase(&ret->message, c->m,
+	              "'{shard %u}' breaks anti-affinity: too few {kinds %u} for %u copies", shard,
 	              requirement->level, fp->copies);
 	identify(c, ret, ID_SPREAD_COPIES, shard, fp->copies);
 	if (requirement->kind == SPREAD_AT_LEAST) {
-		sb_addf(&ret->why, "its machines are in %u, and 'spread' requires copies in %u", domains,
+		sb_addf(&ret->why, "its machines are in %u, and the rule requires copies in %u", domains,
 		        requirement->count);
 		identify(c, ret, ID_SPREAD_TOO_FEW_COPIES, requirement->count);
+	} else if (has_one_of_several_domains(c, fp, requirement)) {
+		sb_add(&ret->why, "its machines are in 1, and an even spread also uses those beside it");
 	} else {
-		sb_addf(&ret->why, "its machines are in %u, and 'spread' allows %u in each", domains,
-		        most_copies(fp, requirement));
-		identify(c, ret, ID_SPREAD_TOO_MANY_COPIES, most_copies(fp, requirement));
+		sb_addf(&ret->why, "its machines are in %u, and the rule allows %u in each", domains,
+		        spread_allowed_copies(fp, requirement));
+		identify(c, ret, ID_SPREAD_TOO_MANY_COPIES, spread_allowed_copies(fp, requirement));
 	}
 	identify(c, ret, ID_SPREAD_MACHINES, requirement->level, domains);
 	set_result(c, spread_item(c, requirement), REQUIREMENT_MISSED, "too few {kinds %u}",
@@ -107,12 +110,6 @@ static void describe_too_many(const struct check *c, uint32_t shard, struct find
 {
 	const struct placement_class *fp = class_of(c, shard);
 	const struct spread_requirement *requirement = c->context;
-
-	set_spread_fault(c, requirement, ret);
-	if (is_about_copies(fp, requirement)) {
-		describe_copies(c, shard, ret);
-		return;
-	}
 	struct domain_load t = spread_fullest_domain(fp, requirement->level);
 	uint32_t most = spread_allowed(fp, c->sv, requirement);
 	place_id *p = arena_alloc(&c->diags->arena, sizeof(*p));
@@ -123,10 +120,10 @@ static void describe_too_many(const struct check *c, uint32_t shard, struct find
 	ret->domains = p;
 	ret->ndomains = 1;
 	sb_add_plain_place(&ret->names, c->m, *p);
-	sb_add_phrase(&ret->message, c->m, "'{shard %u}' has %u %s in %s", shard, t.most, members_of(c),
-	              sb_text(&ret->names));
+	sb_add_phrase(&ret->message, c->m, "'{shard %u}' breaks anti-affinity: %u %s in %s", shard,
+	              t.most, members_of(c), sb_text(&ret->names));
 	sb_add_phrase(&ret->why, c->m, "%s allows %u per {kind %u}",
-	              requirement->kind == SPREAD_EVEN ? "an even spread" : "'spread'", most,
+	              requirement->kind == SPREAD_EVEN ? "an even spread" : "the rule", most,
 	              requirement->level);
 	add_replicas_there(c, fp, shard, requirement->level, t.at, &ret->further_why);
 	set_result(c, spread_item(c, requirement), REQUIREMENT_MISSED, "%u in %s", t.most, sb_text(&ret->names));
@@ -142,15 +139,11 @@ static void describe_too_few(const struct check *c, uint32_t shard, struct findi
 	const struct placement_class *fp = class_of(c, shard);
 	struct domain_load t = spread_fullest_domain(fp, requirement->level);
 
-	set_spread_fault(c, requirement, ret);
-	if (is_about_copies(fp, requirement)) {
-		describe_copies(c, shard, ret);
-		return;
-	}
 	sb_add_phrase(&ret->names, c->m, t.distinct == 1 ? "%u {kind %u}" : "%u {kinds %u}", t.distinct,
 	              requirement->level);
-	sb_add_phrase(&ret->message, c->m, "'{shard %u}' spans %s", shard, sb_text(&ret->names));
-	sb_addf(&ret->why, "'spread' requires at least %u", requirement->count);
+	sb_add_phrase(&ret->message, c->m, "'{shard %u}' breaks anti-affinity: spans %s", shard,
+	              sb_text(&ret->names));
+	sb_addf(&ret->why, "the rule requires at least %u", requirement->count);
 	set_result(c, spread_item(c, requirement), REQUIREMENT_MISSED, "spans %s",
 	           sb_text(&ret->names));
 	identify(c, ret, "'{shard %u}' is in %u %s%s", shard, t.distinct,
@@ -183,14 +176,38 @@ static void describe_above(const struct check *c, uint32_t shard, struct finding
 	       !spread_counts_replica(fp, i))
 		i++;
 	place_id p = shard_places(c->m, shard)[i];
-	sb_add_phrase(&ret->message, c->m, "'spread' ignores the replica of '{shard %u}' on {domain %u}",
-	              shard, p);
+	sb_add_phrase(&ret->message, c->m,
+	              "anti-affinity ignores the replica of '{shard %u}' on {domain %u}", shard, p);
 	sb_add_phrase(&ret->why, c->m, "the file doesn't say on which {kind %u} it is",
 	              requirement->level);
 	sb_add_phrase(&ret->hint, c->m, "place it on a specific {kind %u}", requirement->level);
 	identify(c, ret, ID_REPLICA_ON, shard);
 	identify_places(c, ret, &p, 1);
 	identify(c, ret, ID_SPREAD_ABOVE_LEVEL, requirement->level);
+}
+
+void describe_broken_spread(const struct check *c, uint32_t shard, struct finding_text *ret)
+{
+	const struct spread_requirement *requirement = c->context;
+
+	set_spread_fault(c, requirement, ret);
+	if (is_about_copies(class_of(c, shard), requirement))
+		describe_copies(c, shard, ret);
+	else if (requirement->kind == SPREAD_AT_LEAST)
+		describe_too_few(c, shard, ret);
+	else
+		describe_too_many(c, shard, ret);
+}
+
+static bool is_met_by_all(const struct check *c, const struct spread_requirement *requirement)
+{
+	struct check of = *c;
+
+	of.context = requirement;
+	for (uint32_t i = c->first; i < c->end; i++)
+		if (violates(&of, i) || has_replica_above(&of, i))
+			return false;
+	return true;
 }
 
 void evaluate_spread(const struct check *c)
@@ -200,13 +217,14 @@ void evaluate_spread(const struct check *c)
 	};
 
 	ARRAY_EACH(requirement, c->sv->spread, c->sv->nspread) {
-		report_finding(c, &(struct finding){
-			codes[requirement->kind], requirement->pos, violates,
-			.describe = requirement->kind == SPREAD_AT_LEAST ? describe_too_few : describe_too_many,
-			.context = requirement});
-		if (!spread_is_untested(c, requirement)) /* reported as FL205 */
-			report_finding(c,
-			               &(struct finding){"FL409", requirement->pos, has_replica_above,
-			                                 .describe = describe_above, .context = requirement});
+		report_finding(
+			c, &(struct finding){codes[requirement->kind], requirement->pos, violates,
+		                         .describe = describe_broken_spread, .context = requirement});
+		if (spread_is_untested(c, requirement)) /* reported as FL205 */
+			continue;
+		report_finding(c, &(struct finding){"FL409", requirement->pos, has_replica_above,
+		                                    .describe = describe_above, .context = requirement});
+		if (is_met_by_all(c, requirement))
+			report_unproven_spread(c, requirement);
 	}
 }

@@ -68,7 +68,7 @@ bool hint_levels(const struct check *c, uint8_t wanted, struct finding_text *w)
 
 struct untested {
 	uint8_t level;       /* a level or LEVEL_SHARED; 0 if there is no such requirement */
-	const char *survive; /* text of the failure; NULL for 'spread' */
+	const char *survive; /* text of the failure; NULL for anti-affinity */
 	struct src_pos pos;
 };
 
@@ -145,8 +145,7 @@ static bool is_included_in_spread(const struct check *c,
 	return false;
 }
 
-/* Returns whether the file has no domain at the level. */
-static bool is_empty(const struct model *m, uint8_t level)
+bool level_is_empty(const struct model *m, uint8_t level)
 {
 	return level == LEVEL_SHARED ? !m->nshared : !m->level_count[level];
 }
@@ -158,13 +157,18 @@ static uint8_t untested_survive_level(const struct check *c,
 	const uint8_t unreached = unreached_level(c, requirement);
 	const uint8_t level = unreached ? unreached : misread_level(c, requirement);
 
-	return level && (is_empty(c->m, level) || !is_included(c, requirement)) ? level : 0;
+	return level && (level_is_empty(c->m, level) || !is_included(c, requirement)) ? level : 0;
 }
 
 static bool is_untested_spread(const struct check *c, const struct spread_requirement *requirement)
 {
 	return (spread_is_untested(c, requirement) || right_level(c, requirement->level)) &&
-	       (is_empty(c->m, requirement->level) || !is_included_in_spread(c, requirement));
+	       (level_is_empty(c->m, requirement->level) || !is_included_in_spread(c, requirement));
+}
+
+static bool is_untested_apart(const struct check *c, const struct apart_requirement *requirement)
+{
+	return level_is_empty(c->m, requirement->level) || right_level(c, requirement->level);
 }
 
 /* Finds the first requirement at a level not yet covered that tests nothing, or other domains. */
@@ -177,10 +181,14 @@ static struct untested find_untested(const struct check *c, const struct level_s
 			return (struct untested){level, requirement->text, requirement->pos};
 	}
 	ARRAY_EACH(requirement, c->sv->load_requirements, c->sv->nload_requirements)
-		if (!covered->has[level_index(requirement->level)] && is_empty(c->m, requirement->level))
+		if (!covered->has[level_index(requirement->level)] &&
+		    level_is_empty(c->m, requirement->level))
 			return (struct untested){requirement->level, "load", requirement->pos};
 	ARRAY_EACH(requirement, c->sv->spread, c->sv->nspread)
 		if (!covered->has[level_index(requirement->level)] && is_untested_spread(c, requirement))
+			return (struct untested){requirement->level, NULL, requirement->pos};
+	ARRAY_EACH(requirement, c->sv->apart, c->sv->napart)
+		if (!covered->has[level_index(requirement->level)] && is_untested_apart(c, requirement))
 			return (struct untested){requirement->level, NULL, requirement->pos};
 	return (struct untested){0};
 }
@@ -189,7 +197,7 @@ static struct untested find_untested(const struct check *c, const struct level_s
 
 static void explain_untested(const struct check *c, uint8_t level, struct strbuf *why)
 {
-	const bool empty = is_empty(c->m, level);
+	const bool empty = level_is_empty(c->m, level);
 
 	if (right_level(c, level)) {
 		CLEANUP(sb_release) struct strbuf meant = {0}, found = {0};
@@ -216,7 +224,7 @@ static void hint_untested(const struct check *c, uint8_t level, struct finding_t
 		sb_add(&w->alternative, "remove the requirement");
 		return;
 	}
-	if (level != LEVEL_SHARED && (right_level(c, level) || is_empty(c->m, level)) &&
+	if (level != LEVEL_SHARED && (right_level(c, level) || level_is_empty(c->m, level)) &&
 	    hint_levels(c, level, w))
 		return;
 	if (c->sv->outside) {
@@ -237,7 +245,8 @@ static void report_untested(const struct check *c, const struct untested *u)
 		sb_add_phrase(&w.message, c->m, "'{name %u}' is not tested against '{text %s}'", c->sv->name,
 		              u->survive);
 	else
-		sb_add_phrase(&w.message, c->m, "'{name %u}' is not tested for 'spread' at level {level %u}",
+		sb_add_phrase(&w.message, c->m,
+		              "'{name %u}' is not tested for anti-affinity at level {level %u}",
 		              c->sv->name, u->level);
 	explain_untested(c, u->level, &w.why);
 	hint_untested(c, u->level, &w);
@@ -261,12 +270,15 @@ static void suspect_untested(const struct check *c)
 		suspect_survival(c, reason);
 	ARRAY_EACH(requirement, c->sv->load_requirements,
 	           c->sv->load_requirements_pos.line ? c->sv->nload_requirements : 0)
-		if (is_empty(c->m, requirement->level) || !c->m->knows_load)
+		if (level_is_empty(c->m, requirement->level) || !c->m->knows_load)
 			set_result(c, load_item(c, requirement), REQUIREMENT_UNCERTAIN, "%s",
 			           c->m->knows_load ? reason : "no machine has a 'load'");
 	ARRAY_EACH(requirement, c->sv->spread, c->sv->nspread)
 		if (is_untested_spread(c, requirement))
 			set_result(c, spread_item(c, requirement), REQUIREMENT_UNCERTAIN, reason);
+	ARRAY_EACH(requirement, c->sv->apart, c->sv->napart)
+		if (is_untested_apart(c, requirement))
+			set_result(c, apart_item(c, requirement), REQUIREMENT_UNCERTAIN, reason);
 }
 
 /*
@@ -277,7 +289,8 @@ static void mark_covered(const struct model *m, uint8_t level, struct level_set 
 {
 	ret->has[level_index(level)] = true;
 	for (uint8_t other = 1; other <= m->nlevels; other++)
-		if (m->default_levels && level != LEVEL_SHARED && is_empty(m, level) && is_empty(m, other))
+		if (m->default_levels && level != LEVEL_SHARED && level_is_empty(m, level) &&
+		    level_is_empty(m, other))
 			ret->has[other] = true;
 }
 
@@ -301,7 +314,7 @@ void evaluate_untested(const struct check *c)
 			suspect_untested(&of);
 		while ((u = find_untested(&of, &covered)).level) {
 			mark_covered(c->m, u.level, &covered);
-			if (is_empty(c->m, u.level) || right_level(c, u.level))
+			if (level_is_empty(c->m, u.level) || right_level(c, u.level))
 				mark_covered(c->m, u.level, &covered_by_file);
 			report_untested(&of, &u);
 		}

@@ -35,9 +35,10 @@ static int unknown_code(const char *code)
 						code);
 }
 
+/* A file wins over a topic with its name. */
 static bool is_code(const char *word)
 {
-	return rule_by_code(word) != NULL;
+	return rule_by_code(word) || (rule_by_code_or_topic(word) && access(word, F_OK) != 0);
 }
 
 static int explain_files(const struct input_request *in, const struct explain_options *set,
@@ -81,7 +82,7 @@ static int run(const struct invocation *call)
 		if (i)
 			putchar('\n');
 		if (is_code(in->words[i])) {
-			rule_text(stdout, rule_by_code(in->words[i]));
+			rule_text(stdout, rule_by_code_or_topic(in->words[i]));
 		} else {
 			n = arguments_count_exports(in->words + i, in->nwords - i);
 			status = explain_files(in, set, &(struct files){in->words + i, n});
@@ -105,6 +106,7 @@ const struct command explain_command = {
 	.arguments = "CODE|FILE...",
 	.summary = "explain a finding code or describe a file",
 	.examples = "  faultline explain FL202\n"
+				"  faultline explain anti-affinity\n"
 				"  faultline explain cluster.yaml --commands > ask.sh\n"
 				"  sh ask.sh > settings.txt && faultline check cluster.yaml settings.txt\n",
 	.about =

@@ -129,7 +129,7 @@ uint32_t find_loaded_service(const struct loader *l, const char *name)
 	return NO_SERVICE;
 }
 
-static void report_unknown_need(struct loader *l, struct scalar name)
+void report_unknown_service(struct loader *l, struct scalar name)
 {
 	struct did_you_mean s = did_you_mean_begin(name.text);
 
@@ -164,7 +164,7 @@ static void resolve_service_needs(struct loader *l, const struct raw_need *raw, 
 		uint32_t needed = find_loaded_service(l, raw[i].name.text);
 		uint32_t first = needed == NO_SERVICE ? TABLE_END : table_first(&seen, needed);
 		if (needed == NO_SERVICE) {
-			report_unknown_need(l, raw[i].name);
+			report_unknown_service(l, raw[i].name);
 		} else if (first != TABLE_END) {
 			report_duplicate(l, DUPLICATE_NAME, raw[i].name.text, strlen(raw[i].name.text),
 			                 raw[i].name.pos, raw[table_value(&seen, first)].name.pos);

@@ -102,7 +102,12 @@ static const struct field service_fields[] = {
 	{"shards", read_draft_shards, 0},
 	{"replicas", read_draft_replicas, 0},
 	{"system", read_setting, offsetof(struct service_draft, system)},
-	{"spread", read_spread, offsetof(struct service_draft, service)},
+	{"spread", store_anti_affinity, 0},
+	{"anti_affinity", store_anti_affinity, 0},
+	{"anti-affinity", store_anti_affinity, 0},
+	{"antiAffinity", store_anti_affinity, 0},
+	{"antiaffinity", store_anti_affinity, 0},
+	{"apart_from", store_anti_affinity, 0},
 	{"survive", read_survive, offsetof(struct service_draft, service)},
 	{"needs", read_needs, 0},
 	{"rpo", read_time_requirement, offsetof(struct service_draft, service.rpo)},
@@ -135,6 +140,8 @@ static bool read_parameter(struct loader *l, void *target, bool merging)
 	const struct parameter *first = find_parameter(&draft->params, p.name);
 
 	events_next(l->events);
+	if (!first)
+		note_unknown_rule(l, (struct scalar){p.name, p.key}, (uint32_t)l->services.len);
 	p.value.pos = current_event(l)->pos;
 	if (!first && is_empty_value(l) && !is_extension_key(p.name))
 		l->key_without_value = p.key;
@@ -306,6 +313,7 @@ void read_services(struct loader *l)
 		check_shards(l, &draft, errors_before);
 		l->key_without_value = (struct src_pos){0};
 		vec_free(&draft.params);
+		vec_free(&draft.rules);
 		table_add(&l->service_index, hash_bytes(e.now.name, e.now.len), (uint32_t)l->services.len);
 		vec_push(&l->services, draft.service);
 	}
@@ -319,6 +327,7 @@ void finish_services(struct loader *l)
 	VEC_EACH(set, &l->builder.rolesets)
 		ARRAY_EACH(role, set->roles, set->len)
 			*role = *role < ROLES ? *role : ROLE_VOTER;
+	resolve_apart_rules(l);
 	add_external_places(l);
 	add_replica_services(l);
 	resolve_needs(l);

@@ -286,6 +286,7 @@ void apply_system(struct loader *l, struct service_draft *draft)
 	struct system *named = find_named_system(l, draft, pos);
 
 	s->quorum_pos = draft->entry.pos;
+	read_anti_affinity(l, draft, named);
 	if (!named)
 		return;
 	place_outside(l, draft, named);

@@ -270,6 +270,11 @@ static void set_parameter(struct loader *l, struct parameter *p, const struct pa
 	p->is_set = true;
 }
 
+bool system_has_parameter(const struct system *system, const char *name)
+{
+	return find_in_any_case(&system->params, name) || next_alias(system, name, NULL);
+}
+
 static void set_service_parameter(struct loader *l, parameter_list *params,
                                   const struct parameter *own, const struct system *system)
 {

@@ -308,6 +308,8 @@ static inline size_t parameter_name_length(const char *text)
 }
 /* Returns NULL if there is none. */
 struct parameter *find_parameter(const parameter_list *params, const char *name);
+/* Returns whether a service of the system can set this name: in any case, or as an alias. */
+bool system_has_parameter(const struct system *system, const char *name);
 /*
  * Returns the text of the choice that a parameter's value selects, or the value itself if it has no
  * choices. If no choice fits, returns NULL and reports an error: at the value if the service sets
@@ -345,6 +347,15 @@ void set_roles_of_voters(struct loader *l);
 
 /* ---- apply_system.c ---- */
 
+/* A key such as `spread`, whose value hasn't been read yet. */
+struct stored_rule {
+	const char *name;
+	struct src_pos key;
+	struct tape_range value;
+	bool is_text;
+	bool yields; /* it is merged or mistyped, so another name for the same key overrides it */
+};
+
 /* A service as the file has it, until its system is applied. */
 struct service_draft {
 	struct entry entry;
@@ -359,6 +370,7 @@ struct service_draft {
 	struct scalar size, traffic, load, may_lose;
 	struct scalar factor; /* `replication_factor` */
 	parameter_list params; /* other keys; they should be parameters of the system */
+	VEC(struct stored_rule) rules;
 	bool guesses_system;   /* `system` names a product, and its most likely setup is used */
 };
 
@@ -367,6 +379,15 @@ enum { SERVICE_GROUPS, SERVICE_SHARDS, SERVICE_REPLICAS };
 
 /* Sets the roles, semantics and premises of a service whose keys and shards have been read. */
 void apply_system(struct loader *l, struct service_draft *draft);
+
+/* ---- sections/anti_affinity.c ---- */
+
+/* The reader for the keys of a service_draft. */
+void store_anti_affinity(struct loader *l, void *target, const struct field *field);
+/* Reads the stored values. `system` is NULL if it is unknown. */
+void read_anti_affinity(struct loader *l, struct service_draft *draft, const struct system *system);
+/* Sets `apart` of all services, and reports unknown names. Call it after the last service. */
+void resolve_apart_rules(struct loader *l);
 
 /* ---- instances.c ---- */
 

@@ -100,7 +100,8 @@ static bool lacks_requirements(const struct checked_file *file)
 	if (!file->analysis || !m->nservices || m->nrules)
 		return false;
 	ARRAY_EACH(sv, m->services, m->nservices)
-		if (sv->nsurvive || sv->nspread || sv->nload_requirements || sv->rpo.set || sv->rto.set)
+		if (sv->nsurvive || service_count_anti_affinity(sv) || sv->nload_requirements ||
+		    sv->rpo.set || sv->rto.set)
 			return false;
 	return true;
 }

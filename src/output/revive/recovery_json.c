@@ -53,6 +53,7 @@ static void json_fate(struct json *j, uint32_t service, const struct service_fat
 		[FATE_WAITS] = "waits",
 		[FATE_EXTERNAL] = "external",
 		[FATE_NO_ROOM] = "no-room",
+		[FATE_KEPT_APART] = "no-room",
 		[FATE_SHUT_DOWN] = "shut-down",
 		[FATE_PARTITIONED] = "partitioned",
 		[FATE_UNSUPPORTED] = "unsupported",

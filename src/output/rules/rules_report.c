@@ -26,7 +26,9 @@ static void print_part(FILE *out, const char *heading, const char *text)
 
 void rule_text(FILE *out, const struct rule *r)
 {
-	fprintf(out, "%s, %s: %s\n", r->code, severity_name(r->severity), r->title);
+	if (r->code)
+		fprintf(out, "%s, %s: ", r->code, severity_name(r->severity));
+	fprintf(out, "%s\n", r->title);
 	print_part(out, "", r->meaning);
 	if (r->example) {
 		fputs("\nFor example:\n\n", out);

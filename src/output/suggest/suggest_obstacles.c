@@ -95,10 +95,12 @@ static void add_fix(struct document *doc, const struct advice *advice)
 	document_add_advice_notes(doc, advice);
 }
 
-static bool is_advised(const suggested_advice *all, uint32_t service)
+static bool is_advised(const suggested_advice *all, const struct diag *d)
 {
+	if (fault_is_apart(d->fault) && d->advice->n) /* it may move the other service */
+		return true;
 	VEC_EACH(a, all)
-		if (advice_service(a) == service)
+		if (advice_service(a) == d->fault->service)
 			return true;
 	return false;
 }
@@ -122,7 +124,7 @@ static void add_fixes(const struct suggest_facts *f, struct document *doc)
 		if (d->advice && d->advice->ran_out)
 			document_line(doc, LABEL_NOT_CHECKED,
 			              "further fixes; --service tries more for one service");
-		else if (d->advice && !has_causes(d) && !is_advised(&all, d->fault->service))
+		else if (d->advice && !has_causes(d) && !is_advised(&all, d))
 			document_line(doc, LABEL_FIX, "none was found for {text %s}", d->service);
 		else if (!d->advice && d->hint)
 			document_line(doc, LABEL_FIX, "%s", d->hint);

@@ -123,9 +123,8 @@ static const struct report_column shard_columns[] = {
 static void add_shard_rows(struct rows_out rows, const struct model *m, const struct suggestions *s)
 {
 	VEC_EACH(shard, &s->shards) {
-		uint32_t missed = shard->why_incomplete ? shard->why_incomplete->missed.nspread +
-		                                              shard->why_incomplete->missed.nsurvive :
-		                                          0;
+		uint32_t missed =
+			shard->why_incomplete ? requirement_list_count(&shard->why_incomplete->missed) : 0;
 		struct value *row = rows_next(&rows);
 
 		value_shard(&row[COL_SERVICE], &row[COL_SHARD], m, shard->shard);

@@ -78,7 +78,7 @@ static struct move_columns choose_columns(const struct model *m, const struct su
 
 		has.shard |= m->services[model_service_of(m, shard->shard)].nshards > 1;
 		has.across |= !s->of_leaders && moves_across_domains(m, shard);
-		has.missed |= left && left->missed.nspread + left->missed.nsurvive;
+		has.missed |= left && requirement_list_count(&left->missed);
 		has.cost |= shard->cost_before > 0;
 	}
 	return has;

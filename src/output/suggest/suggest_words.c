@@ -6,6 +6,7 @@
 
 #include "analysis/latency/latency.h"
 #include "output/words/phrases.h"
+#include "output/words/requirement_words.h"
 #include "output/words/shard_counts.h"
 
 static const struct service *service_of(const struct model *m, const struct infeasibility *d)
@@ -38,7 +39,11 @@ void sb_add_suggest_requirement(struct strbuf *sb, const struct model *m,
 		add_spread(sb, m, g->spread[i]);
 		return;
 	}
-	sb_add_phrase(sb, NULL, "survive: {text %s}", g->survive[i - g->nspread]->text);
+	i -= g->nspread;
+	if (i < g->napart)
+		sb_add_apart_rule(sb, m, &g->apart[i]);
+	else
+		sb_add_phrase(sb, NULL, "survive: {text %s}", g->survive[i - g->napart]->text);
 }
 
 typedef VEC(const char *) requirement_texts;
@@ -47,7 +52,7 @@ typedef VEC(const char *) requirement_texts;
 static void list_requirement_texts(struct document *doc, const struct requirement_list *g,
                                    requirement_texts *ret)
 {
-	for (uint32_t i = 0; i < g->nspread + g->nsurvive; i++) {
+	for (uint32_t i = 0; i < requirement_list_count(g); i++) {
 		CLEANUP(sb_release) struct strbuf requirement = {0};
 		bool is_known = false;
 
@@ -152,13 +157,15 @@ const char *suggest_why_moves_fail(struct document *doc, const struct infeasibil
 		return "other services have the machines it needs";
 	if (d->needs_witness_site)
 		return "the only place that would help is for witnesses";
+	if (d->is_kept_apart)
+		return "'apart_from' rules out the machines it needs";
 	if (d->nowhere)
 		return "there is nowhere to move its replicas";
 	if (d->shortage.found && d->requirements.nspread)
 		return why_spread_fails(doc, d->requirements.spread[0], &d->shortage);
 	if (d->shortage.found)
 		return why_survive_fails(doc, d);
-	if (d->requirements.nspread + d->requirements.nsurvive > 1)
+	if (requirement_list_count(&d->requirements) > 1)
 		return "no placement meets them together";
 	return "no placement meets it";
 }
@@ -168,7 +175,7 @@ void sb_add_dead_end(struct strbuf *sb, const struct model *m, const struct infe
 	CLEANUP(document_release) struct document doc = {.model = m};
 
 	sb_add_requirements(sb, m, &d->requirements);
-	if (d->requirements.nspread + d->requirements.nsurvive)
+	if (requirement_list_count(&d->requirements))
 		sb_add(sb, ": ");
 	sb_add(sb, suggest_why_moves_fail(&doc, d));
 }

@@ -98,6 +98,7 @@ void sb_add_fate(struct strbuf *sb, const struct model *m, const struct service_
 		[FATE_WAITS] = "it needs ",
 		[FATE_EXTERNAL] = "only its provider can bring it back",
 		[FATE_NO_ROOM] = "no domain is left to run it on",
+		[FATE_KEPT_APART] = "'apart_from' rules out the domains that are left",
 		[FATE_SHUT_DOWN] = "start the members that were shut down, instead of forcing it",
 		[FATE_PARTITIONED] = "both sides have running members: end the partition, or kill one side",
 		[FATE_UNSUPPORTED] = "the product has no supported way to continue with a minority",

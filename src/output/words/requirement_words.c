@@ -7,7 +7,7 @@
 
 /* ---- numbering of requirements ---- */
 
-enum sort_of_requirement { SPREAD, SURVIVE, RPO, RTO };
+enum sort_of_requirement { SPREAD, APART_FROM, SURVIVE, RPO, RTO };
 
 static enum sort_of_requirement kind_of(const struct service *sv, uint32_t item, uint32_t *ret_at)
 {
@@ -15,6 +15,9 @@ static enum sort_of_requirement kind_of(const struct service *sv, uint32_t item,
 	if (item < sv->nspread)
 		return SPREAD;
 	*ret_at = item - sv->nspread;
+	if (*ret_at < sv->napart)
+		return APART_FROM;
+	*ret_at -= sv->napart;
 	if (*ret_at < sv->nsurvive)
 		return SURVIVE;
 	return *ret_at == sv->nsurvive && sv->rpo.set ? RPO : RTO;
@@ -27,6 +30,8 @@ struct src_pos requirement_pos(const struct model *m, struct service_requirement
 
 	switch (kind_of(sv, r.item, &at)) {
 	case SPREAD: return sv->spread[at].pos;
+	case APART_FROM:
+		return sv->apart[at].pos;
 	case SURVIVE: return sv->survive[at].pos;
 	case RPO: return sv->rpo.pos;
 	default: return sv->rto.pos;
@@ -128,6 +133,19 @@ static void add_spread(struct strbuf *sb, const struct model *m,
 	                  requirement->kind != SPREAD_AT_LEAST || requirement->count != 1);
 }
 
+void sb_add_apart_rule(struct strbuf *sb, const struct model *m,
+                       const struct apart_requirement *rule)
+{
+	sb_add_phrase(sb, m, "apart_from: {{{service %u}: {level %u}}", rule->other, rule->level);
+}
+
+static void add_apart(struct strbuf *sb, const struct model *m,
+                      const struct apart_requirement *rule, enum requirement_form form)
+{
+	sb_add_phrase(sb, m, "%s no {kind %u} with {service %u}",
+	              form == REQUIREMENT_HOLDS ? "shares" : "must share", rule->level, rule->other);
+}
+
 static void add_time(struct strbuf *sb, const struct time_requirement *requirement, bool rpo,
                      bool must)
 {
@@ -186,6 +204,9 @@ static void add_as_set(struct strbuf *sb, const struct model *m, struct service_
 		else
 			sb_addf(sb, " at %s %u", requirement->kind == SPREAD_AT_LEAST ? "least" : "most",
 			        requirement->count);
+	} else if (kind == APART_FROM) {
+		sb_add_phrase(sb, m, "apart from {service %u} ({level %u})", sv->apart[at].other,
+		              sv->apart[at].level);
 	} else if (kind == SURVIVE) {
 		const struct survive_requirement *requirement = &sv->survive[at];
 		bool all = requirement->targets[TARGET_WRITES] && requirement->targets[TARGET_READS] &&
@@ -215,6 +236,8 @@ void sb_add_requirement(struct strbuf *sb, const struct model *m, struct service
 		return;
 	else if (kind == SPREAD)
 		add_spread(sb, m, &sv->spread[at], form);
+	else if (kind == APART_FROM)
+		add_apart(sb, m, &sv->apart[at], form);
 	else
 		add_time(sb, kind == RPO ? &sv->rpo : &sv->rto, kind == RPO, form != REQUIREMENT_HOLDS);
 }

@@ -194,6 +194,8 @@ static void shorten_positions(struct renaming *r, struct service *sv)
 		shorten_position(&sv->optional_needs[i].pos, 0);
 	for (uint32_t i = 0; i < sv->nspread; i++)
 		shorten_position(&sv->spread[i].pos, ++r->ncols);
+	for (uint32_t i = 0; i < sv->napart; i++)
+		shorten_position(&sv->apart[i].pos, ++r->ncols);
 	for (uint32_t i = 0; i < sv->nsurvive; i++)
 		shorten_position(&sv->survive[i].pos, ++r->ncols);
 	shorten_position(&sv->rpo.pos, ++r->ncols);

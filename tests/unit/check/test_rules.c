@@ -224,6 +224,9 @@ static const struct placement {
 	{ "FL101", "spread: {az: 1}, replicas: [a1, a2, b1, b2, c1]", "spread: {az: 2}, replicas: [a1, a2, b1, b2, c1]" },
 	{ "FL102", "spread: {az: even}, replicas: [a1, a2, a3, b1, c1]", "spread: {az: even}, replicas: [a1, a2, b1, b2, c1]" },
 	{ "FL103", "spread: {az: at least 3}, replicas: [a1, a2, a3]", "spread: {az: at least 3}, replicas: [a1, b1, c1]" },
+	{ "FL104", "apart_from: {t: az}, replicas: [a1]}, t: {replicas: [a2]", "apart_from: {t: az}, replicas: [a1]}, t: {replicas: [b1]" },
+	{ "FL105", "spread: {az: 3}, replicas: [a1, b1, c1]", "spread: {az: 2}, replicas: [a1, b1, c1]" },
+	{ "FL106", "spread: az, replication_factor: 3, replicas: [a1, a2, b1, c1]", "spread: az, replicas: [a1, b1, c1]" },
 	{ "FL201", "survive: {writes: az}, replicas: [a1, a2, a3, b1, c1]", "survive: {writes: az}, replicas: [a1, a2, b1, b2, c1]" },
 	{ "FL202", "survive: {data: az}, replicas: [a1, a2, a3, b1, c1]", "survive: {data: az}, replicas: [a1, a2, b1, b2, c1]" },
 	{ "FL203", "rebuild: 3, replicas: [a1, b1, c1]", "rebuild: 2, replicas: [a1, b1, c1]" },
@@ -428,7 +431,7 @@ static const struct untested { const char *file; const char *message; } untested
 	{UNNAMED "services: {s: {survive: {data: [node then az]}, replicas: [m1]}}",
 	 "'s' is not tested against 'node then az': the topology has no domain at level node"},
 	{UNNAMED "services: {s: {spread: {node: 1}, replicas: [m1, m1]}}",
-	 "'s' is not tested for 'spread' at level node: the topology has no domain at level node"},
+	 "'s' is not tested for anti-affinity at level node: the topology has no domain at level node"},
 	{UNNAMED "services: {s: {replicas: [m1]}, t: {survive: node, replicas: [m1]}, u: {spread: [node], "
 	 "replicas: [m1]}}", "'t' is not tested against 'node': the topology has no domain at level node"},
 	{"topology: [a, b, c]\nservices: {s: {survive: [dc, rack, node], replicas: [a]}}",
@@ -440,7 +443,7 @@ static const struct untested { const char *file; const char *message; } untested
 	{NAMED "services: {s: {survive: shared, replicas: [d]}}",
 	 "'s' is not tested against 'shared': no shared domain contains any of its replicas"},
 	{"services: {s: {spread: {shared: 1}, replicas: [n1]}}",
-	 "'s' is not tested for 'spread' at level shared: the file has no shared domains"},
+	 "'s' is not tested for anti-affinity at level shared: the file has no shared domains"},
 
 	/* the failure of one of two nodes doesn't affect a replica on their rack */
 	{NAMED "services: {s: {survive: node, replicas: [r1]}}",
@@ -540,7 +543,7 @@ static void a_level_with_one_domain__is_said_once(void **state)
 {
 	(void)state;
 	assert_finds("FL406", "{a: [a1, a2, a3]}", "spread: {az: 3}, groups: {g-(1..9): [a1, a2, a3]}");
-	assert_finds(NULL, "{a: [a1, a2, a3], b: {}}", "spread: {az: 3}, groups: {g-(1..9): [a1, a2, a3]}");
+	assert_finds("FL105", "{a: [a1, a2, a3], b: {}}", "spread: {az: 3}, groups: {g-(1..9): [a1, a2, a3]}");
 }
 
 static void a_level_with_one_domain__concerns_who_asks_for_it_or_one_above_it(void **state)
@@ -550,7 +553,7 @@ static void a_level_with_one_domain__concerns_who_asks_for_it_or_one_above_it(vo
 	assert_finds(NULL, "{a: [a1, a2, a3]}", "survive: [node], spread: {node: 1}, replicas: [a1, a2, a3]");
 	assert_finds("FL406", "{a: [a1, a2, a3]}", "rebuild: 0, survive: {data: node + az}, replicas: [a1, a2, a3]");
 	/* a1 is the only node, and az is above it */
-	assert_finds("FL406", "{a: [a1], b: {}}", "spread: {az: 1}, replicas: [a1]");
+	assert_finds("FL406", "{a: [a1], b: {}}", "rebuild: 0, survive: {data: az}, replicas: [a1]");
 }
 
 static void too_many_sets__are_not_passed_off_as_tried(void **state)
@@ -604,26 +607,26 @@ static const struct saying {
 	const char *message, *detail, *hint, *domains;
 } sayings[] = {
 	{"FL101", "spread: {az: 1}, replicas: [a1, a2, b1, b2, c1]", "1}, replicas",
-     "'s' has 2 replicas in az a", "'spread' allows 1 per AZ | they are on node a1 and node a2",
+     "'s' breaks anti-affinity: 2 replicas in az a", "the rule allows 1 per AZ | they are on node a1 and node a2",
      NULL, "/a"},
 	{"FL101", "spread: [az], replicas: [b1, {at: b2, role: learner}]", "az], replicas",
-     "'s' has 2 replicas in az b", "'spread' allows 1 per AZ | they are on node b1 and node b2",
+     "'s' breaks anti-affinity: 2 replicas in az b", "the rule allows 1 per AZ | they are on node b1 and node b2",
      NULL, "/b"},
 	{"FL101", "spread: {az: 1}, replicas: [b1, {at: b1, role: learner}]", "1}, replicas",
-     "'s' has 2 replicas in az b", "'spread' allows 1 per AZ | both are on node b1", NULL, "/b"},
+     "'s' breaks anti-affinity: 2 replicas in az b", "the rule allows 1 per AZ | both are on node b1", NULL, "/b"},
 	{"FL101", "spread: {az: 1}, replicas: [b1, {at: b2, role: learner}, {at: b1, role: learner}]",
-     "1}, replicas", "'s' has 3 replicas in az b",
-     "'spread' allows 1 per AZ | they are on node b1 and node b2", NULL, "/b"},
+     "1}, replicas", "'s' breaks anti-affinity: 3 replicas in az b",
+     "the rule allows 1 per AZ | they are on node b1 and node b2", NULL, "/b"},
 	{"FL101", "spread: {shared: 1}, replicas: [a1, b1, c1]", "1}, replicas",
-     "'s' has 2 replicas in feed",
-     "'spread' allows 1 per shared domain | they are on node a1 and node b1", NULL, "feed"},
+     "'s' breaks anti-affinity: 2 replicas in feed",
+     "the rule allows 1 per shared domain | they are on node a1 and node b1", NULL, "feed"},
 	{"FL102", "spread: {az: even}, replicas: [a1, a2, a3, b1, c1]", "even",
-     "'s' has 3 replicas in az a",
+     "'s' breaks anti-affinity: 3 replicas in az a",
      "an even spread allows 2 per AZ | they are on node a1, node a2 and node a3", NULL, "/a"},
-	{"FL103", "spread: {az: at least 3}, replicas: [a1, a2, a3]", "at least 3", "'s' spans 1 AZ",
-     "'spread' requires at least 3", NULL, NULL},
+	{"FL103", "spread: {az: at least 3}, replicas: [a1, a2, a3]", "at least 3", "'s' breaks anti-affinity: spans 1 AZ",
+     "the rule requires at least 3", NULL, NULL},
 	{"FL103", "spread: {shared: at least 1}, replicas: [a2, b2, c1]", "at least 1",
-     "'s' spans 0 shared domains", "'spread' requires at least 1", NULL, NULL},
+     "'s' breaks anti-affinity: spans 0 shared domains", "the rule requires at least 1", NULL, NULL},
 	{"FL201", "survive: {writes: [az]}, replicas: [a1, a2, a3, b1, c1]", "az]}, replicas",
      "'s' stops if az a fails", "it has 2 of 5 replicas left, and needs 3 to write", NULL, "/a"},
 	{"FL201", "survive: {reads: node then az}, replicas: [a2, b2, c1]", "node then az",
@@ -687,7 +690,7 @@ static const struct saying {
      "2 az", "'s' can lose writes if az a and az b fail while replicas lag",
      "it keeps accepting writes when too few replicas are in sync", NULL, "/a /b"},
 	{"FL409", "spread: {node: 1}, replicas: [a1, b1, c]", "1}, replicas",
-     "'spread' ignores the replica of 's' on az c", "the file doesn't say on which node it is",
+     "anti-affinity ignores the replica of 's' on az c", "the file doesn't say on which node it is",
      "place it on a specific node", NULL},
 	{"FL410", "rto: 30s, replicas: [a1, b1, c1]", "30s",
      "'s' has an 'rto', but no 'survive' to check it with",
