@@ -9,6 +9,7 @@
 #define ANALYSIS_WHATIF_REPLICA_TABLE_H
 
 #include "analysis/whatif/shard_snapshot.h"
+#include "model/model.h"
 
 /* ---- columns: replica_columns.c ---- */
 
@@ -44,6 +45,7 @@ struct replica_source {
 	const struct state *state;
 	const struct replica_columns *columns;
 	const bool *flagged;    /* [nshards] shards that share no row with the others */
+	const bool *is_close;   /* [nreplicas] replicas that break an anti-affinity rule */
 	const uint32_t *groups; /* [nshards] only shards with the same number share a row */
 	const uint8_t *strains; /* [ndomains] enum strain */
 	const uint16_t *sides;  /* [ndomains] see engine/network/partition_sides.h */
@@ -91,6 +93,11 @@ const struct shard_snapshot *replica_row_snapshot(const struct replica_table *t,
 /* Returns the enum replica_state of each replica of a shard that has its row. */
 const uint8_t *replica_table_states(const struct replica_table *t, uint32_t shard);
 
+static inline bool replica_table_is_close(const struct replica_table *t, uint32_t shard, uint32_t i)
+{
+	return t->source.is_close && t->source.is_close[t->model->first_replica[shard] + i];
+}
+
 /* ---- cells: replica_marks.c ---- */
 
 /* Replicas that a cell shows as one mark. */
@@ -101,10 +108,14 @@ struct replica_mark {
 	uint32_t count;
 	domain_id place; /* its domain in the first shard; NO_DOMAIN from replica_marks_count() */
 	bool is_partial; /* in some of the shards, it serves nothing */
+	bool is_close;   /* see struct replica_source */
 };
 typedef VEC(struct replica_mark) replica_marks;
 
-/* Returns a hash of the columns and roles of a shard's replicas. No step but `add` changes it. */
+/*
+ * Returns a hash of the columns and roles of a shard's replicas, and of which are too close. Only
+ * steps that change members change it.
+ */
 uint64_t replica_table_hash_placement(const struct replica_table *t, uint32_t shard);
 /* Lists a mark for each replica of the first of `n` rows with the same placement, by column. */
 void replica_marks_list(const struct replica_table *t, const uint32_t *rows, size_t n,

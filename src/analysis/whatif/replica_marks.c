@@ -21,9 +21,12 @@ static struct replica_mark mark_of_replica(const struct replica_table *t, uint32
 {
 	domain_id d = shard_places(t->model, shard)[i];
 
-	return (struct replica_mark){
-		.columns = t->source.columns->of[d], .state = replica_table_states(t, shard)[i],
-		.strain = t->source.strains ? t->source.strains[d] : STRAIN_NONE, .count = 1, .place = d};
+	return (struct replica_mark){.columns = t->source.columns->of[d],
+	                             .state = replica_table_states(t, shard)[i],
+	                             .strain = t->source.strains ? t->source.strains[d] : STRAIN_NONE,
+	                             .count = 1,
+	                             .place = d,
+	                             .is_close = replica_table_is_close(t, shard, i)};
 }
 
 uint64_t replica_table_hash_placement(const struct replica_table *t, uint32_t shard)
@@ -32,8 +35,10 @@ uint64_t replica_table_hash_placement(const struct replica_table *t, uint32_t sh
 
 	for (uint32_t i = 0; i < shard_size(t->model, shard); i++) {
 		const struct column_range c = t->source.columns->of[shard_places(t->model, shard)[i]];
+		const uint64_t where = hash_pair(c.first, c.last) << 1 |
+		                       replica_table_is_close(t, shard, i);
 
-		hash += hash_mix((hash_pair(c.first, c.last) << 8) + shard_roles(t->model, shard)[i] + 1);
+		hash += hash_mix((where << 8) + shard_roles(t->model, shard)[i] + 1);
 	}
 	return hash;
 }
@@ -41,9 +46,10 @@ uint64_t replica_table_hash_placement(const struct replica_table *t, uint32_t sh
 static int compare_states_of_marks(const void *a, const void *b)
 {
 	const struct replica_mark *x = a, *y = b;
+	const int by_kind = order_by(ORDER(x->is_close, y->is_close), ORDER(x->state, y->state));
 
 	return order_by(ORDER(x->columns.first, y->columns.first),
-	                order_by(ORDER(x->columns.last, y->columns.last), ORDER(x->state, y->state)));
+	                order_by(ORDER(x->columns.last, y->columns.last), by_kind));
 }
 
 static void list_marks_by_state(const struct replica_table *t, const struct replica_row *row,
@@ -92,7 +98,7 @@ static void count_replicas(const struct replica_table *t, uint32_t shard, uint32
 		if (mark.state == REPLICA_LEADS)
 			mark.state = REPLICA_UP;
 		uint64_t key = hash_pair(mark.columns.first, mark.columns.last) << 8 |
-		               (uint64_t)mark.strain << 4 | mark.state;
+		               (uint64_t)mark.is_close << 7 | (uint64_t)mark.strain << 4 | mark.state;
 		uint32_t at = table_find_or_add(index, key, (uint32_t)ret->len);
 
 		mark.count = 0;

@@ -134,6 +134,7 @@ static struct shard_pattern find_pattern(struct replica_table *t, uint32_t shard
 		uint64_t where = hash_pair(c.first, c.last) << 8 | (strains ? strains[places[i]] << 4 : 0);
 		bool leads = states[i] == REPLICA_LEADS;
 
+		where |= (uint64_t)replica_table_is_close(t, shard, i) << 7;
 		p.cells += hash_mix(where + (leads ? REPLICA_UP : states[i]));
 		p.leaders += leads ? hash_mix(where + 1) : 0;
 		p.is_crowded |= t->filler->last_shard_in[c.first] == shard + 1;

@@ -15,7 +15,7 @@ enum edit_verdict {
 	EDIT_MEETS,
 	EDIT_MISSES,
 	EDIT_IMPOSSIBLE, /* the edit can't be written into the file */
-	EDIT_UNKNOWN,    /* the preview has failed */
+	EDIT_UNKNOWN,    /* the preview has failed, or a location isn't known */
 };
 
 /* One row of the comparison: "if zone-a fails", "stops", "pauses 2 s". `style` is for `after`. */

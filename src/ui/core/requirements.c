@@ -11,6 +11,7 @@
 #include "advice/adviser.h"
 #include "base/bisect.h"
 #include "base/prose.h"
+#include "check/close_replicas.h"
 #include "check/level_table.h"
 #include "model/names.h"
 #include "output/words/name_words.h"
@@ -20,9 +21,13 @@
 
 /*
  * The record of a row is a struct missed without its pointers, followed by the shards and by the
- * places. The last row has a bool for each service: whether it is uncertain.
+ * places. A finding about anti-affinity also has a message and a reason for its first shards.
+ *
+ * Two rows follow. One has requirements.is_close, or nothing. The last has a bool for each service,
+ * whether it is uncertain, and requirements.doubts as its texts.
  */
 enum { MESSAGE, REASON, HELP, TEXTS };
+enum { ROWS_AFTER_FINDINGS = 2, MAX_DESCRIBED_SHARDS = 2000 };
 
 /* Findings are in the order of the file, so the search begins at the service of the last one. */
 static uint32_t find_service(const struct ui *ui, const char *name, uint32_t *last)
@@ -35,18 +40,31 @@ static uint32_t find_service(const struct ui *ui, const char *name, uint32_t *la
 	return NO_SERVICE;
 }
 
-static void write_finding(FILE *out, const struct model *m, const struct diag *d, uint32_t service)
+static void write_finding(FILE *out, struct close_replicas *close, const struct diag *d,
+                          uint32_t service)
 {
+	const struct model *m = engine_model(close->engine);
 	struct missed f = {
 		.service = service,
 		.pos = d->pos,
+		.is_anti_affinity = finding_is_anti_affinity(d),
+		.other = NO_SERVICE,
 		.nshards = !d->shards   ? 0 :
 	               d->count > 1 ? d->count :
 	                              1,
 	};
-	struct strbuf texts[TEXTS] = {{0}};
+	const uint32_t described = f.is_anti_affinity ? MIN(f.nshards, MAX_DESCRIBED_SHARDS) : 0;
+	const uint32_t ntexts = TEXTS + 2 * described;
+	CLEANUP(free_pointer) struct strbuf *texts = xcalloc(ntexts, sizeof(*texts));
 	CLEANUP(sb_release) struct strbuf places = {0}, record = {0};
 
+	if (f.is_anti_affinity)
+		f.other = close_replicas_add(close, service, d);
+	for (uint32_t i = 0; i < described; i++) {
+		struct strbuf *own = &texts[TEXTS + 2 * i];
+
+		close_replicas_describe(close, d, d->shards[i], &own[MESSAGE], &own[REASON]);
+	}
 	for (size_t i = 0; d->domains && d->domains[i]; i++) {
 		place_id p;
 
@@ -60,7 +78,7 @@ static void write_finding(FILE *out, const struct model *m, const struct diag *d
 	sb_add(&texts[MESSAGE], d->message);
 	sb_add(&texts[REASON], d->details && d->details[0] ? d->details[0] : "");
 	sb_add(&texts[HELP], d->hint ? d->hint : "");
-	query_write_row(out, record.text, record.len, texts, TEXTS);
+	query_write_row(out, record.text, record.len, texts, ntexts);
 }
 
 static void find_uncertain_services(struct engine *e, bool *ret)
@@ -79,13 +97,19 @@ static void find_uncertain_services(struct engine *e, bool *ret)
 	analysis_free(a);
 }
 
-static void write_unknowns(FILE *out, const struct ui *ui)
+static void write_unknowns(FILE *out, const struct ui *ui, struct close_replicas *close)
 {
 	CLEANUP(free_pointer) bool *uncertain = xcalloc(ui->m->nservices + 1ul, sizeof(bool));
+	CLEANUP(free_pointer) struct strbuf *doubts = xcalloc(ui->m->nservices + 1ul, sizeof(*doubts));
+	bool has_doubts = false;
 
+	for (uint32_t v = 0; v < ui->m->nservices; v++) {
+		uncertain[v] = close_replicas_describe_doubt(close, v, &doubts[v]);
+		has_doubts |= uncertain[v];
+	}
 	if (ui->m->nunknowns && !is_too_large_for_frame(ui))
 		find_uncertain_services(state_engine(ui->state), uncertain);
-	query_write_row(out, uncertain, ui->m->nservices, NULL, 0);
+	query_write_row(out, uncertain, ui->m->nservices, doubts, has_doubts ? ui->m->nservices : 0);
 }
 
 static int run_check(void *context, FILE *out)
@@ -94,12 +118,14 @@ static int run_check(void *context, FILE *out)
 	const struct ui_checker *checker = &ui->requirements.checker;
 	struct engine *e = state_engine(ui->state); /* with the members that steps have changed */
 	struct diag_list found = {0};
+	CLEANUP(close_replicas_release) struct close_replicas close = {.engine = e};
 	uint32_t last = 0;
 
 	checker->find(checker->with, e, &found);
 	VEC_EACH(d, &found.all)
-		write_finding(out, ui->m, d, find_service(ui, d->service, &last));
-	write_unknowns(out, ui);
+		write_finding(out, &close, d, find_service(ui, d->service, &last));
+	query_write_row(out, close.is_close, close.is_close ? engine_model(e)->nreplicas : 0, NULL, 0);
+	write_unknowns(out, ui, &close);
 	return 0;
 }
 
@@ -138,6 +164,33 @@ static struct missed read_finding(const struct background_query *q, size_t row)
 	f.shards = (const uint32_t *)(record + 1);
 	f.places = f.shards + f.nshards;
 	return f;
+}
+
+static void read_close_replicas(struct requirements *rs, const struct model *m, size_t row)
+{
+	CLEANUP(table_release) struct table seen = {0};
+
+	if (rs->query.rows.at[row].record_bytes != m->nreplicas)
+		return;
+	rs->is_close = query_record(&rs->query, row);
+	for (uint32_t v = 0; v < m->nservices; v++) {
+		const uint32_t *first = &m->first_replica[m->services[v].first_shard];
+
+		for (uint32_t i = *first; i < first[m->services[v].nshards]; i++)
+			if (rs->is_close[i] && table_find_or_add(&seen, hash_pair(m->replicas[i], v), i) == i)
+				vec_push(&rs->close_spots, (struct close_spot){m->replicas[i], v});
+	}
+	vec_sort(&rs->close_spots, bisect_compare);
+}
+
+static void read_doubts(struct requirements *rs, size_t row)
+{
+	const uint32_t n = rs->query.rows.at[row].ntexts;
+	const char *text = query_text(&rs->query, row, 0);
+
+	rs->doubts = n ? xcalloc(n, sizeof(*rs->doubts)) : NULL;
+	for (uint32_t v = 0; v < n; v++, text += strlen(text) + 1)
+		rs->doubts[v] = text;
 }
 
 /* ---- running the check ---- */
@@ -201,8 +254,10 @@ bool requirements_wait(struct ui *ui, int ms)
 		return true;
 	rs->progress = rs->query.why ? CHECK_FAILED : CHECK_DONE;
 	if (rs->progress == CHECK_DONE) {
-		size_t n = rs->query.rows.len - 1;
+		size_t n = rs->query.rows.len - ROWS_AFTER_FINDINGS;
 
+		read_close_replicas(rs, ui->m, n);
+		read_doubts(rs, n + 1);
 		rs->shards = xcalloc(ui->m->nshards + 1ul, sizeof(*rs->shards));
 		for (size_t i = 0; i < n; i++)
 			vec_push(&rs->all, read_finding(&rs->query, i));
@@ -243,7 +298,7 @@ void requirements_release(struct ui *ui)
 	background_query_end(&rs->query);
 	background_query_end(&rs->fixes);
 	vec_free(&rs->all);
-	free(rs->shards);
+	free_all(rs->shards, rs->close_spots.at, rs->doubts);
 }
 
 /* ---- queries about the result ---- */
@@ -281,6 +336,30 @@ bool missed_near(const struct ui *ui, const struct missed *m, place_id p)
 bool requirements_missed_by_shard(const struct ui *ui, uint32_t shard)
 {
 	return ui->requirements.shards && ui->requirements.shards[shard];
+}
+
+const bool *shown_close_replicas(const struct ui *ui)
+{
+	const struct requirements *rs = &ui->requirements;
+
+	if (ui->forecasts_hidden || !rs->is_close)
+		return NULL;
+	/* between a step and requirements_follow_members(), they can be for other members */
+	return rs->query.rows.at[rs->all.len].record_bytes == ui->m->nreplicas ? rs->is_close : NULL;
+}
+
+struct missed missed_for_shard(const struct ui *ui, const struct missed *m, uint32_t shard)
+{
+	const struct requirements *rs = &ui->requirements;
+	const size_t row = (size_t)(m - rs->all.at);
+	const uint32_t at = (uint32_t)bisect_first_from(m->shards, m->nshards, sizeof(shard), shard);
+	struct missed own = *m;
+
+	if (m->is_anti_affinity && at < MAX_DESCRIBED_SHARDS && missed_by_shard(m, shard)) {
+		own.message = query_text(&rs->query, row, TEXTS + 2 * at + MESSAGE);
+		own.reason = query_text(&rs->query, row, TEXTS + 2 * at + REASON);
+	}
+	return own;
 }
 
 bool is_service_uncertain(const struct ui *ui, uint32_t service)

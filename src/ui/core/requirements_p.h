@@ -12,10 +12,14 @@ struct missed {
 	uint32_t service;          /* or NO_SERVICE */
 	struct src_pos pos;
 	bool counts;               /* first finding about its requirement, so it is counted */
+	bool is_anti_affinity;
+	uint32_t other;            /* the other service of an `apart_from` rule, or NO_SERVICE */
 	uint32_t nshards, nplaces;
 	const uint32_t *shards;    /* shards that miss it, ascending */
-	const place_id *places;    /* places whose failure violates it */
+	const place_id *places;    /* places whose failure violates it, or that are crowded */
 };
+/* A domain with a replica of the service that is too close to another. */
+struct close_spot { domain_id at; uint32_t service; };
 enum check_progress { CHECK_NONE, CHECK_WANTED, CHECK_RUNS, CHECK_DONE, CHECK_FAILED };
 struct requirements {
 	struct ui_checker checker;
@@ -25,6 +29,9 @@ struct requirements {
 	uint32_t missed;        /* number of missed requirements */
 	VEC(struct missed) all; /* in the order of the file */
 	bool *shards; /* [nshards] whether the shard misses a requirement; NULL if not known yet */
+	const bool *is_close;               /* see shown_close_replicas() */
+	VEC(struct close_spot) close_spots; /* sorted by domain */
+	const char **doubts; /* [nservices] why it may miss `apart_from`, or ""; NULL if none may */
 };
 /* Forgets the result if a step, or undoing it, has changed the members of shards. */
 void requirements_follow_members(struct ui *ui);
@@ -47,6 +54,13 @@ bool missed_by_shard(const struct missed *m, uint32_t shard);
 bool missed_near(const struct ui *ui, const struct missed *m, place_id p);
 /* Returns whether the shard is known to miss any requirement. */
 bool requirements_missed_by_shard(const struct ui *ui, uint32_t shard);
+/*
+ * Returns which replicas break an anti-affinity rule, by index of model.replicas. Returns NULL if
+ * none is known to, and in quiz mode.
+ */
+const bool *shown_close_replicas(const struct ui *ui);
+/* Returns a finding. One about anti-affinity gets the texts for this shard, if they are known. */
+struct missed missed_for_shard(const struct ui *ui, const struct missed *m, uint32_t shard);
 /* Returns whether the table of `check` marks a single failure as uncertain for the service. */
 bool is_service_uncertain(const struct ui *ui, uint32_t service);
 /*

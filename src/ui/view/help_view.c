@@ -264,7 +264,8 @@ static void write_signs(struct ui *ui)
 
 /* ---- the other pages ---- */
 
-static const struct { enum text_style style; const char *word, *meaning; } glossary[] = {
+static const struct { enum text_style style; const char *word, *meaning;
+} glossary[] = {
 	{STYLE_KILLED, "DEAD", "a domain that failed: it stopped without warning"},
 	{STYLE_DRAINED, "SHUT DOWN", "shut down cleanly: writes are saved, and no replica moves"},
 	{STYLE_CUT, "CUT OFF", "up, but without a network connection to the rest"},
@@ -275,8 +276,9 @@ static const struct { enum text_style style; const char *word, *meaning; } gloss
 	{STYLE_STRONG, "shard", "a part of the data, and its replicas"},
 	{STYLE_STRONG, "quorum", "the replicas that must be up and reach each other to accept writes"},
 	{STYLE_STRONG, "shared",
-	 "domains that fail together: a power feed, a switch, a software update"},
-	{STYLE_STRONG, "requirement", "'spread', 'survive', 'rpo' or 'rto' of a service in the file"},
+     "domains that fail together: a power feed, a switch, a software update"},
+	{STYLE_STRONG, "requirement", "an anti-affinity rule, 'survive', 'rpo' or 'rto' of a service"},
+	{STYLE_STRONG, "too close", "replicas that share a domain, against an anti-affinity rule"},
 	{STYLE_STRONG, "RPO", "how much of the recent writes is lost, as a time"},
 	{STYLE_STRONG, "RTO", "how long no writes are accepted"},
 	{STYLE_STRONG, "leader", "the replica that accepts writes and sends them to the others"},

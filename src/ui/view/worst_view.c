@@ -350,7 +350,8 @@ static const struct missed *requirement_violated_by(const struct ui *ui, const s
 	const struct requirements *rs = &ui->requirements;
 
 	for (size_t i = 0; one->places[1] == NO_PLACE && all_is_up(ui) && i < rs->all.len; i++)
-		if (rs->all.at[i].nplaces == 1 && rs->all.at[i].places[0] == one->places[0])
+		if (rs->all.at[i].nplaces == 1 && rs->all.at[i].places[0] == one->places[0] &&
+		    !rs->all.at[i].is_anti_affinity)
 			return &rs->all.at[i];
 	return NULL;
 }

@@ -14,6 +14,7 @@ static const struct { const char *ascii, *utf8; } glyphs[GLYPHS] = {
 	[GLYPH_NOTHING]  = {"-", "-"},
 	[GLYPH_HERE]     = {"<here>", "◂ here"},
 	[GLYPH_PENDING]  = {"..", "…"},
+	[GLYPH_CLOSE]    = {"&", "≈"},
 };
 
 const char *glyph(bool ascii, enum glyph g)

@@ -16,7 +16,7 @@ static void write_missed(struct ui *ui, const struct missed *m, int width)
 {
 	CLEANUP(sb_release) struct strbuf text = {0};
 
-	if (m->service != NO_SERVICE) {
+	if (m->service != NO_SERVICE && !m->is_anti_affinity) {
 		sb_add_phrase(&text, ui->m, "{service %u} misses a requirement: ", m->service);
 		sb_add_missed_by(&text, ui, m, "it");
 	} else {
@@ -44,8 +44,11 @@ static bool shows_missed(const struct ui *ui)
 void details_write_missed_of_shard(struct ui *ui, uint32_t shard, int width)
 {
 	VEC_EACH(m, &ui->requirements.all)
-		if (shows_missed(ui) && missed_by_shard(m, shard))
-			write_missed(ui, m, width);
+		if (shows_missed(ui) && missed_by_shard(m, shard)) {
+			const struct missed own = missed_for_shard(ui, m, shard);
+
+			write_missed(ui, &own, width);
+		}
 }
 
 void details_write_missed_of_place(struct ui *ui, place_id p, int width)

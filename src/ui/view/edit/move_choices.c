@@ -21,12 +21,17 @@ static int by_misplacement(const void *a, const void *b)
 	return ORDER(((const struct ranked_edit *)b)->rank, ((const struct ranked_edit *)a)->rank);
 }
 
-static enum misplacement rank_replica(const struct ui *ui, uint32_t shard, domain_id d)
+static enum misplacement rank_replica(const struct ui *ui, uint32_t shard, uint32_t i)
 {
+	const bool *is_close = shown_close_replicas(ui);
+	const domain_id d = shard_places(ui->m, shard)[i];
+
+	if (is_close && is_close[ui->m->first_replica[shard] + i])
+		return MISPLACED;
 	if (ui->forecasts_hidden || !requirements_missed_by_shard(ui, shard))
 		return WELL_PLACED;
 	VEC_EACH(m, &ui->requirements.all)
-		if (missed_by_shard(m, shard) && missed_near(ui, m, d))
+		if (!m->is_anti_affinity && missed_by_shard(m, shard) && missed_near(ui, m, d))
 			return MISPLACED;
 	return OF_MISSING_SHARD;
 }
@@ -46,8 +51,8 @@ static void rank_replicas_in(const struct ui *ui, uint32_t shard, place_id p, ra
 	for (uint32_t i = shard_size(ui->m, shard); i--;)
 		if (is_replica_in(ui->m, places[i], p))
 			vec_push(ret, (struct ranked_edit){
-				rank_replica(ui, shard, places[i]),
-				{shard, i, places[i], places[i], shard_roles(ui->m, shard)[i]}});
+							  rank_replica(ui, shard, i),
+							  {shard, i, places[i], places[i], shard_roles(ui->m, shard)[i]}});
 	for (size_t i = first; i < ret->len && ret->len - first > 1; i++)
 		if (ret->at[i].rank == WELL_PLACED)
 			ret->at[i].rank = CROWDED;

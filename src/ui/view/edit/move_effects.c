@@ -10,6 +10,7 @@
 #include "analysis/whatif/lookahead.h"
 #include "base/bisect.h"
 #include "base/text.h"
+#include "check/close_replicas.h"
 #include "engine/harm.h"
 #include "model/changed_model.h"
 #include "model/names.h"
@@ -88,7 +89,7 @@ static bool is_about_shard(const struct model *m, const struct diag *d, uint32_t
 
 static bool has_requirements(const struct service *sv)
 {
-	return sv->nspread || sv->nsurvive || sv->rpo.set || sv->rto.set;
+	return service_count_anti_affinity(sv) || sv->nsurvive || sv->rpo.set || sv->rto.set;
 }
 
 /* Returns which services need this one, also through others, for the caller to free. */
@@ -103,6 +104,49 @@ static bool *find_dependents(struct engine *e, uint32_t service)
 	return depends;
 }
 
+/* Returns whether another service's finding is also about a replica of this shard. */
+static bool is_too_close_for(struct close_replicas *close, const struct diag *d, uint32_t shard)
+{
+	const struct model *m = engine_model(close->engine);
+
+	if (!finding_is_anti_affinity(d))
+		return false;
+	close_replicas_add(close, service_of_finding(m, d), d);
+	return memchr(close->is_close + m->first_replica[shard], true, shard_size(m, shard)) != NULL;
+}
+
+/* A finding about several shards names the first, whose crowded domain can be another one. */
+static void add_finding(struct strbuf *sb, struct close_replicas *close, const struct diag *d,
+                        uint32_t shard)
+{
+	CLEANUP(sb_release) struct strbuf reason = {0};
+
+	if (finding_is_anti_affinity(d) && is_about_shard(engine_model(close->engine), d, shard))
+		close_replicas_describe(close, d, shard, sb, &reason);
+	else
+		sb_add(sb, d->message);
+}
+
+static bool must_avoid(const struct service *sv, uint32_t other)
+{
+	ARRAY_EACH(rule, sv->apart, sv->napart)
+		if (rule->other == other)
+			return true;
+	return false;
+}
+
+/* An edit that misses nothing gets no yes while an `apart_from` rule about its service is open. */
+static void judge_doubts(struct edit_comparison *c, struct close_replicas *close, uint32_t own,
+                         struct strbuf *reason)
+{
+	const struct model *m = engine_model(close->engine);
+
+	for (uint32_t v = 0; v < m->nservices && c->record.verdict != EDIT_UNKNOWN; v++)
+		if ((v == own || must_avoid(&m->services[v], own)) &&
+		    close_replicas_describe_doubt(close, v, reason))
+			c->record.verdict = EDIT_UNKNOWN;
+}
+
 /*
  * An edit misses the requirements if its shard does, or if it makes anything else miss one. A
  * service without requirements stands for those of the services that need it.
@@ -114,13 +158,15 @@ static void judge_requirements(struct edit_comparison *c, const struct compared_
 	uint32_t own = model_service_of(m, c->edit->shard);
 	CLEANUP(free_pointer) bool *stands_for = find_dependents(c->before.engine, own);
 	CLEANUP(diag_release) struct diag_list found = {0};
+	CLEANUP(close_replicas_release) struct close_replicas close = {.engine = after->engine};
 	bool is_required = has_requirements(&m->services[own]);
 
 	after->checker->find(after->checker->with, after->engine, &found);
 	if (is_required)
 		memset(stands_for, 0, m->nservices);
 	for (uint32_t s = 0; s < m->nservices; s++)
-		is_required |= stands_for[s] && has_requirements(&m->services[s]);
+		is_required |= (stands_for[s] && has_requirements(&m->services[s])) ||
+		               must_avoid(&m->services[s], own);
 	c->record.verdict = is_required ? EDIT_MEETS : EDIT_UNREQUIRED;
 	CLEANUP(free_pointer) uint32_t *missed = count_findings(m, &found);
 
@@ -128,12 +174,15 @@ static void judge_requirements(struct edit_comparison *c, const struct compared_
 		uint32_t s = service_of_finding(m, d);
 
 		if (is_about_shard(m, d, c->edit->shard) || stands_for[s] ||
-		    missed[s] > count_findings_before(c)[s]) {
+		    missed[s] > count_findings_before(c)[s] ||
+		    (s < m->nservices && must_avoid(&m->services[s], own) &&
+		     is_too_close_for(&close, d, c->edit->shard))) {
 			c->record.verdict = EDIT_MISSES;
-			sb_add(reason, d->message);
+			add_finding(reason, &close, d, c->edit->shard);
 			return;
 		}
 	}
+	judge_doubts(c, &close, own, reason);
 }
 
 /* ---- facts ---- */

@@ -108,6 +108,9 @@ static struct row_name domains_name(const struct ui *ui, place_id place, int cel
 static void add_box_title(struct strbuf *sb, const struct ui *ui, const struct map_item *item,
                           int cells)
 {
+	const char *close = map_close_sign(ui, item);
+
+	cells -= text_cells(close);
 	sb_add(sb, mark_sign(ui, item->place));
 	if (item->place == MAP(ui)->shown_domain && item->place != ROOT) {
 		sb_add_path_to(sb, ui, item->place, INT32_MAX);
@@ -119,6 +122,7 @@ static void add_box_title(struct strbuf *sb, const struct ui *ui, const struct m
 		sb_add(sb, name.text);
 		free(name.text);
 	}
+	sb_add(sb, close);
 }
 
 static void put_box_title(const struct drawing *d, const struct map_item *item,
@@ -250,9 +254,11 @@ static void put_node(const struct drawing *d, const struct map_item *item, const
 	CLEANUP(sb_release) struct strbuf name = {0}, replicas = {0}, full = {0};
 	bool own = is_filled(s) && (!s->in_filled || s->status.origin == ORIGIN_OWN);
 	const char *mark = is_filled(s) ? "" : mark_after_name(d->ui, item->place);
-	const char *sign = is_weak_spot(d, s) ? "!" : "";
+	char sign[8];
 	const char *cut = map_word_of_cut(&s->status);
 
+	snprintf(sign, sizeof(sign), "%s%s", own ? "" : map_close_sign(d->ui, item),
+	         is_weak_spot(d, s) ? "!" : "");
 	if (shows_replicas(d->ui))
 		sb_add_replicas(d->ui, &replicas, item->place);
 	const char *short_name = map_short_name(d->ui->m, item->place);

@@ -170,7 +170,8 @@ static bool has_weak_spot(const struct drawing *d)
 /* The legend is only there if it explains something on the map. */
 static bool has_narrow_legend(const struct drawing *d)
 {
-	return d->ui->h >= SHORT_H && (MAP(d->ui)->service != NO_SERVICE || has_weak_spot(d));
+	return d->ui->h >= SHORT_H &&
+	       (MAP(d->ui)->service != NO_SERVICE || has_weak_spot(d) || map_has_close_sign(d->ui));
 }
 
 int map_count_changing_rows(const struct ui *ui)
@@ -180,6 +181,18 @@ int map_count_changing_rows(const struct ui *ui)
 
 	free(d.tiles);
 	return rows;
+}
+
+/* Shortens the rest of the legend to make room for the sign of replicas that are too close. */
+static void put_legend_with_close(const struct drawing *d, struct pen *p)
+{
+	if (has_weak_spot(d)) {
+		pen_put(p, STYLE_STRONG, "!");
+		pen_put(p, STYLE_FAINT, " weak spot  ");
+	} else if (MAP(d->ui)->service != NO_SERVICE || uses_replica_letters(d->ui)) {
+		put_replica_letters(d->ui, p);
+	}
+	put_close_legend(d->ui, p);
 }
 
 static void put_narrow_foot(const struct drawing *d, struct rect r)
@@ -197,6 +210,10 @@ static void put_narrow_foot(const struct drawing *d, struct rect r)
 	if (!has_narrow_legend(d) || y >= end)
 		return;
 	struct pen p = pen_at(d->g, r.x, y, r.w);
+	if (map_has_close_sign(d->ui)) {
+		put_legend_with_close(d, &p);
+		return;
+	}
 	if (map->service != NO_SERVICE) {
 		put_replica_letters(d->ui, &p);
 		return;
@@ -214,13 +231,17 @@ void put_map_foot(const struct drawing *d, struct rect r)
 		put_narrow_foot(d, r);
 		return;
 	}
-	if (map->legend_rows && has_weak_spot(d)) {
+	if (map->legend_rows && map->service == NO_SERVICE && map_has_close_sign(d->ui)) {
+		put_legend_with_close(d, &p);
+	} else if (map->legend_rows && has_weak_spot(d)) {
 		pen_left(&p, SHARED_X, STYLE_STRONG, "!");
 		pen_put(&p, STYLE_FAINT, "weak spot: its failure alone already does damage");
 	} else if (map->legend_rows && map->service != NO_SERVICE) {
 		pen_put(&p, STYLE_STRONG, service_name(d->ui, map->service));
 		pen_put(&p, STYLE_FAINT, "  replicas: ");
 		put_replica_letters(d->ui, &p);
+		if (map_has_close_sign(d->ui))
+			put_close_legend(d->ui, &p);
 	} else if (map->legend_rows && uses_replica_letters(d->ui)) {
 		put_replica_letters(d->ui, &p);
 	}

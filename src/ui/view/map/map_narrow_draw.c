@@ -138,6 +138,7 @@ static void put_framed(const struct drawing *d, const struct map_item *item, con
 		sb_add_path_to(&title, d->ui, item->place,
 		               room - text_cells(place_name(d->ui->m, item->place)) - LONGEST_LABEL);
 	add_title(d->ui, item->place, room - text_cells(sb_text(&title)), &title);
+	sb_add(&title, map_close_sign(d->ui, item));
 	put_box_name(d->ui, &top, STYLE_STRONG, sb_text(&title), is_selected);
 	const char *mark = item->place < d->ui->m->ndomains ? mark_after_box(d->ui, item->place) : "";
 	if (*mark && text_cells(mark) < pen_room(&top))
@@ -219,7 +220,8 @@ static void put_name_row(const struct drawing *d, const struct map_item *item,
 	bool is_cut = text_cells(whole) > cells && text_cells(own) <= cells;
 	CLEANUP(free_pointer) char *name = name_fit(is_cut ? own : whole, cells, d->ui->ascii);
 
-	sb_addf(&title, "%s%s%s", mark_sign(d->ui, item->place), name, has_sign ? "!" : "");
+	sb_addf(&title, "%s%s%s%s", mark_sign(d->ui, item->place), name, map_close_sign(d->ui, item),
+	        has_sign ? "!" : "");
 	put_box_name(d->ui, &p, has_sign && is_harmful ? label_style(s->danger) : STYLE_STRONG,
 	             sb_text(&title), is_selected);
 	if (has_label)
@@ -249,6 +251,8 @@ static void put_node(const struct drawing *d, const struct map_item *item, const
 	if (shows_replicas(d->ui))
 		sb_add_replicas(d->ui, &replicas, item->place);
 	style = is_own ? domain_status_look(&s->status)->style : node_style(d, s, replicas.len > 0);
+	if (!is_own && *map_close_sign(d->ui, item))
+		sign = map_close_sign(d->ui, item);
 	/* signs are in the gaps beside it */
 	if (is_selected && d->ui->ascii)
 		pen_putf(&p, STYLE_CHOSEN, ">%s<%s", name, sign);

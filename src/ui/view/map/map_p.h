@@ -145,6 +145,16 @@ void sb_add_path_to(struct strbuf *sb, const struct ui *ui, domain_id d, int cel
 void put_narrow_item(const struct drawing *d, const struct map_item *item, const struct tile *s,
                      bool is_selected);
 
+/* ---- map_close.c ---- */
+
+/*
+ * Returns the sign for an item with a replica that is too close to another, or "". A box has it for
+ * the domains inside only if these aren't drawn.
+ */
+const char *map_close_sign(const struct ui *ui, const struct map_item *item);
+bool map_has_close_sign(const struct ui *ui);
+void put_close_legend(const struct ui *ui, struct pen *p);
+
 /* ---- map_foot.c ---- */
 
 /* Returns the width of a forecast's label, in a `form` of sb_add_failure_label(). */

@@ -73,7 +73,8 @@ static enum text_style style_of_mark(const struct cell_writer *w, const struct r
 	if ((v->cursor.part == ON_SHARED || v->cursor.part == ON_MARKS) &&
 	    has_mark(w, v->cursor.place, mark))
 		return STYLE_CHOSEN;
-	if (mark->is_partial || mark->strain)
+	if (mark->is_partial || mark->strain ||
+	    (mark->is_close && !replica_serves_nothing(mark->state)))
 		return STYLE_AT_RISK;
 	if (w->line->is_weak && all_is_up(w->ui) && crowd != NO_DOMAIN && has_mark(w, crowd, mark))
 		return STYLE_AT_RISK;
@@ -101,15 +102,33 @@ static bool is_selected(const struct cell_writer *w, const struct replica_mark *
 
 /* ---- a mark for each replica ---- */
 
-/* The sign of a strain takes the blank before the name. */
+static const char *close_sign(const struct cell_writer *w, const struct replica_mark *mark)
+{
+	return mark->is_close ? glyph(w->ui->ascii, GLYPH_CLOSE) : "";
+}
+
+/* A dense cell has room for one sign. Being too close replaces a role, but not a failure. */
+static const char *sign_of_mark(const struct cell_writer *w, const struct replica_mark *mark,
+                                enum cell_form form)
+{
+	if (mark->is_partial)
+		return sign_of_partial(w->ui);
+	if (form == CELL_DENSE && mark->is_close && mark->state < REPLICA_BEHIND)
+		return close_sign(w, mark);
+	return sign_of_replica(w->ui, mark->state);
+}
+
+/* The sign of a strain, or else of being too close, takes the blank before the name. */
 static void emit_mark(struct cell_writer *w, const struct replica_mark *mark, enum cell_form form)
 {
 	const bool selected = is_selected(w, mark);
 	const bool is_named = form < CELL_MARKS_ONLY && has_name(w, mark);
-	const char *strain = w->is_measured || form == CELL_DENSE ? "" : strain_signs[mark->strain];
+	const char *flaw = mark->strain ? strain_signs[mark->strain] : close_sign(w, mark);
 	CLEANUP(sb_release) struct strbuf name = {0};
 	enum text_style style = w->g ? style_of_mark(w, mark) : STYLE_PLAIN;
 
+	if (w->is_measured || form == CELL_DENSE)
+		flaw = "";
 	if (w->x <= w->wanted_x || w->found == NO_PLACE)
 		w->found = mark->place;
 	if (selected) {
@@ -117,8 +136,8 @@ static void emit_mark(struct cell_writer *w, const struct replica_mark *mark, en
 			emit_pointer(w, w->x);
 		style = STYLE_CHOSEN;
 	}
-	emit(w, style, mark->is_partial ? sign_of_partial(w->ui) : sign_of_replica(w->ui, mark->state));
-	emit(w, style, is_named && !*strain ? " " : strain);
+	emit(w, style, sign_of_mark(w, mark, form));
+	emit(w, style, is_named && !*flaw ? " " : flaw);
 	if (is_named)
 		add_machine_name(&name, w->ui, mark->place, form);
 	emit(w, style == STYLE_OK ? STYLE_FAINT : style, sb_text(&name));
@@ -212,6 +231,8 @@ static void emit_count(struct cell_writer *w, const struct replica_mark *sum)
 
 	emit(w, style, short_number(sum->count, number));
 	emit(w, style, sum->is_partial ? sign_of_partial(w->ui) : sign_of_replica(w->ui, sum->state));
+	if (!w->is_measured)
+		emit(w, style, close_sign(w, sum));
 }
 
 /* Writes "16●", or "16◒" if some of them serve nothing. */
@@ -221,6 +242,7 @@ static void emit_total(struct cell_writer *w)
 
 	ARRAY_EACH(mark, w->marks + 1, w->nmarks - 1) {
 		sum.count += mark->count;
+		sum.is_close |= mark->is_close;
 		sum.is_partial |= mark->is_partial ||
 			replica_serves_nothing(mark->state) != replica_serves_nothing(sum.state);
 		if (mark->state != sum.state && !replica_serves_nothing(sum.state))
@@ -229,20 +251,22 @@ static void emit_total(struct cell_writer *w)
 	emit_count(w, &sum);
 }
 
-/* Writes "12● 4✕". */
+/* Writes "12● 4✕". Replicas that are too close have their own number. */
 static void emit_counts(struct cell_writer *w)
 {
-	struct replica_mark sums[REPLICA_STATES] = {0};
+	struct replica_mark sums[2 * REPLICA_STATES] = {0};
 	const int start = w->x;
 
 	ARRAY_EACH(mark, w->marks, w->nmarks) {
-		struct replica_mark *sum = &sums[mark->state];
+		struct replica_mark *sum = &sums[2 * mark->state + mark->is_close];
 
-		*sum = (struct replica_mark){
-			.state = mark->state, .count = sum->count + mark->count,
-			.strain = mark->strain ? mark->strain : sum->strain, .place = NO_DOMAIN};
+		*sum = (struct replica_mark){.state = mark->state,
+		                             .count = sum->count + mark->count,
+		                             .is_close = mark->is_close,
+		                             .strain = mark->strain ? mark->strain : sum->strain,
+		                             .place = NO_DOMAIN};
 	}
-	ARRAY_EACH(sum, sums, REPLICA_STATES) {
+	ARRAY_EACH(sum, sums, COUNT_OF(sums)) {
 		if (!sum->count)
 			continue;
 		w->x += w->x > start;

@@ -141,6 +141,7 @@ static void write_line(struct pane *p, const struct ui *ui, const struct shown_l
 		write_reasons(p, ui, row_of_line(v, line)->first);
 	if (line->is_weak)
 		write_weak_spot(p, ui, line);
+	write_apart_facts(p, ui, line);
 	if (!ui->forecasts_hidden && line->kind != LINE_SINGLES)
 		write_fix_and_unknowns(p, ui, line);
 }

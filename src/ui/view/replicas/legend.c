@@ -10,7 +10,7 @@ static const char *const strain_words[STRAINS] = {"", "slow", "overloaded"};
 struct legend {
 	bool states[REPLICA_STATES], strains[STRAINS], roles[ROLES];
 	uint32_t further_shards; /* after a name, as an example; or 0 */
-	bool has_partial, has_weak_rows, has_unknowns, has_spans, has_writes;
+	bool has_partial, has_close, has_weak_rows, has_unknowns, has_spans, has_writes;
 	uint32_t shards, replicas, machines; /* the first number of each kind, as an example; or 0 */
 };
 
@@ -27,6 +27,7 @@ static void add_cell_to_legend(struct legend *legend, const struct ui *ui,
 		legend->strains[mark->strain] = true;
 		legend->has_spans |= mark->columns.first != mark->columns.last;
 		legend->has_partial |= mark->is_partial;
+		legend->has_close |= mark->is_close;
 		if (is_counted && v->layout.plan.cell_form == CELL_DENSE)
 			legend->has_partial |= replica_serves_nothing(mark->state) !=
 			                       replica_serves_nothing(line->marks.at[first].state);
@@ -134,6 +135,8 @@ static void put_signs_of_lines(struct legend_writer *w, const struct ui *ui,
 	put_example(w, STYLE_PLAIN, "+", legend->further_shards, "", "more shard");
 	if (legend->has_weak_rows)
 		put_entry(w, STYLE_AT_RISK, "!", "weak spot");
+	if (legend->has_close)
+		put_entry(w, STYLE_AT_RISK, glyph(ui->ascii, GLYPH_CLOSE), "too close");
 	if (legend->has_unknowns)
 		put_entry(w, STYLE_AT_RISK, "?", "in doubt");
 	if ((has_other_harm(ui) && !move_is_pending(ui)) || has_loss_marks(ui))

@@ -221,6 +221,8 @@ bool fill_grid_table(struct ui *ui, uint32_t *budget);
 void find_crowds(struct ui *ui);
 /* Returns a requirement that a row misses, or NULL. */
 const struct missed *finding_of_row(const struct ui *ui, const struct replica_row *row);
+/* The same, without findings about anti-affinity. */
+const struct missed *failure_finding_of_row(const struct ui *ui, const struct replica_row *row);
 /* Returns whether a service has several replicas, and can't accept writes with only one. */
 bool needs_several_replicas(const struct ui *ui, uint32_t service);
 /* Returns whether a row misses a requirement, or has too many voters in one domain. */
@@ -243,6 +245,8 @@ bool is_line_uncertain(const struct ui *ui, const struct shown_line *line);
 
 /* Add to the pane why one line is marked with `!`, or why each such line is. */
 void write_weak_spot(struct pane *p, const struct ui *ui, const struct shown_line *line);
+/* Writes the `apart_from` rules of other services that a line is too close for, and its doubts. */
+void write_apart_facts(struct pane *p, const struct ui *ui, const struct shown_line *line);
 void write_weak_spots(struct pane *p, const struct ui *ui);
 
 /* ---- shown_lines.c ---- */

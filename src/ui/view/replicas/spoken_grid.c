@@ -18,6 +18,7 @@ static void add_spoken_mark(struct strbuf *sb, const struct ui *ui, const struct
 	sb_addf(sb, "%s%s",
 	        mark->is_partial ? "down for some shards" : replica_state_words[mark->state],
 	        strains[mark->strain]);
+	sb_add(sb, mark->is_close ? " and too close" : "");
 }
 
 /* Adds "In zone-a: a2 dead, a4 dead. In zone-b: b2 replica." */

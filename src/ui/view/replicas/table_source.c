@@ -113,6 +113,7 @@ static void begin_table(struct ui *ui)
 	replica_table_begin(&v->table, &(struct replica_source){.state = ui->state,
 	                                                        .columns = &v->columns,
 	                                                        .flagged = ui->requirements.shards,
+	                                                        .is_close = shown_close_replicas(ui),
 	                                                        .strains = v->strains,
 	                                                        .sides = v->sides,
 	                                                        .groups = v->kept.of_shard,
@@ -122,8 +123,9 @@ static void begin_table(struct ui *ui)
 bool fill_grid_table(struct ui *ui, uint32_t *budget)
 {
 	struct replicas *v = REPLICAS(ui);
-	bool has_new_findings =
-		(ui->requirements.progress == CHECK_DONE) != (v->progress == CHECK_DONE);
+	bool has_new_findings = (ui->requirements.progress == CHECK_DONE) !=
+	                            (v->progress == CHECK_DONE) ||
+	                        v->table.source.is_close != shown_close_replicas(ui);
 
 	if (v->version != state_version(ui->state) + 1 || has_new_findings)
 		begin_table(ui);

@@ -1,6 +1,7 @@
 /* weak_spot_texts - says why a line has a `!`. */
 #include "ui/view/replicas/replicas_p.h"
 
+#include "base/text.h"
 #include "model/names.h"
 #include "output/words/name_words.h"
 #include "output/words/phrases.h"
@@ -50,7 +51,7 @@ static void add_weakness(struct strbuf *sb, const struct ui *ui, const struct sh
 	const struct replicas *v = REPLICAS(ui);
 	const struct replica_row *row = row_of_line(v, line);
 	const struct crowded_domain *crowd = &v->crowds[row - v->table.rows.at];
-	const struct missed *m = finding_of_row(ui, row);
+	const struct missed *m = failure_finding_of_row(ui, row);
 
 	if (line->kind == LINE_SINGLES) {
 		sb_add(sb, "have no second replica");
@@ -101,11 +102,61 @@ static bool write_missed_criteria(struct pane *p, const struct ui *ui)
 	return ui->requirements.all.len > 0;
 }
 
+static void write_broken_rule(struct pane *p, const struct ui *ui, const struct missed *m,
+                              uint32_t shard)
+{
+	const struct missed own = missed_for_shard(ui, m, shard);
+	CLEANUP(sb_release) struct strbuf message = {0}, reason = {0};
+
+	sb_addf(&message, "%s. ", own.message);
+	sb_addf(&reason, "%s.", own.reason);
+	capitalize_sentence(&reason, ui);
+	const bool fits = 2 + text_cells(sb_text(&message)) + text_cells(sb_text(&reason)) <= p->width;
+
+	sb_add(&message, fits ? sb_text(&reason) : "");
+	write_flagged(p, sb_text(&message));
+	if (fits)
+		return;
+	lines_start(&p->lines, STYLE_PLAIN, "  ");
+	lines_wrap_on(&p->lines, STYLE_PLAIN, 2, 2, p->width, sb_text(&reason));
+}
+
+/* Returns whether the row breaks any anti-affinity rule. */
+static bool write_broken_rules(struct pane *p, const struct ui *ui, const struct replica_row *row)
+{
+	bool breaks_any = false;
+
+	VEC_EACH(m, &ui->requirements.all)
+		if (m->is_anti_affinity && missed_by_shard(m, row->first)) {
+			write_broken_rule(p, ui, m, row->first);
+			breaks_any = true;
+		}
+	return breaks_any;
+}
+
+void write_apart_facts(struct pane *p, const struct ui *ui, const struct shown_line *line)
+{
+	const struct requirements *rs = &ui->requirements;
+	const uint32_t service = row_of_line(REPLICAS(ui), line)->service;
+	bool is_close = false;
+
+	VEC_EACH(mark, &line->marks)
+		is_close |= mark->is_close;
+	VEC_EACH(m, &rs->all)
+		if (is_close && m->other == service)
+			write_broken_rule(p, ui, m, NO_SHARD);
+	if (rs->doubts && *rs->doubts[service] && !ui->forecasts_hidden)
+		pane_fact(p, STYLE_PLAIN, "? %s.", rs->doubts[service]);
+}
+
 void write_weak_spot(struct pane *p, const struct ui *ui, const struct shown_line *line)
 {
+	const struct replica_row *row = row_of_line(REPLICAS(ui), line);
 	CLEANUP(sb_release) struct strbuf text = {0};
 
 	if (write_missed_criteria(p, ui))
+		return;
+	if (write_broken_rules(p, ui, row) && !failure_finding_of_row(ui, row))
 		return;
 	add_subject(&text, ui, line);
 	sb_addc(&text, ' ');

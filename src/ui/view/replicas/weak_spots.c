@@ -16,18 +16,27 @@ const struct missed *finding_of_row(const struct ui *ui, const struct replica_ro
 	return REPLICAS(ui)->findings[row->service];
 }
 
-/* A service that meets its requirements is placed as its owner wants it. */
+const struct missed *failure_finding_of_row(const struct ui *ui, const struct replica_row *row)
+{
+	if (row->flagged)
+		VEC_EACH(m, &ui->requirements.all)
+			if (!m->is_anti_affinity && missed_by_shard(m, row->first))
+				return m;
+	return REPLICAS(ui)->findings[row->service];
+}
+
+/* Such a service is placed as its owner wants it, or has an anti-affinity finding. */
 static bool meets_own_requirements(const struct ui *ui, const struct replica_row *row)
 {
 	const struct service *sv = &ui->m->services[row->service];
 
 	return (sv->nsurvive || sv->nspread) && ui->requirements.progress == CHECK_DONE &&
-	       !finding_of_row(ui, row);
+	       !failure_finding_of_row(ui, row);
 }
 
 static struct crowded_domain find_crowd(const struct ui *ui, const struct replica_row *row)
 {
-	const struct missed *m = finding_of_row(ui, row);
+	const struct missed *m = failure_finding_of_row(ui, row);
 
 	for (uint32_t i = 0; m && i < m->nplaces; i++) {
 		struct crowded_domain crowd = replica_table_count_crowd(ui->state, row->first,
