@@ -2,7 +2,7 @@ faultline: 1
 title: An online shop
 
 about: |
-  An online shop over three availability zones and a second region. 'make demo' opens this file.
+  An online shop over three availability zones and a second region.
   Two of the three replicas of sessions are in zone-a, so it loses its quorum with that zone. Run 'faultline check' to
   see the missed requirement, and 'faultline suggest' for the move that fixes it.
 

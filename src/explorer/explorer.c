@@ -79,7 +79,8 @@ static void print_next_step(const struct explorer_session *s)
 	const char *name = s->current->subject.source.name;
 
 	if (isatty(STDOUT_FILENO) &&
-	    (!strcmp(name, embedded_example.name) || !strcmp(name, embedded_shop.name)))
+	    (!strcmp(name, embedded_example.name) || !strcmp(name, embedded_demo.name) ||
+	     !strcmp(name, embedded_shop.name)))
 		puts("This was an example. Your own cluster: faultline connect kafka HOST:PORT\n"
 		     "'faultline connect --help' lists the other systems.");
 }
@@ -268,7 +269,7 @@ int explorer_run_lesson(const struct input_request *in, const struct explorer_op
 }
 
 /* Actions, scenarios and scripts without a file are written for the other example. */
-static bool opens_shop(const struct input_request *in, const struct files *files)
+static bool opens_demo(const struct input_request *in, const struct files *files)
 {
 	return !files->n && !in->input.after && !in->input.scenario && isatty(STDIN_FILENO);
 }
@@ -312,8 +313,8 @@ int explorer_run_files(const struct input_request *in, const struct explorer_opt
 
 	explorer_keep_files(w, files);
 	show_reading(files->n ? *files->paths : NULL);
-	int status = opens_shop(in, files) ?
-	                 command_input_open_embedded(&w->subject, in, &embedded_shop) :
+	int status = opens_demo(in, files) ?
+	                 command_input_open_embedded(&w->subject, in, &embedded_demo) :
 	                 command_input_open(&w->subject, in, &w->files);
 	if (status == EXIT_OK && !set->plain && !isatty(STDIN_FILENO))
 		status = take_keys_from_terminal();

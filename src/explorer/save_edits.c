@@ -85,6 +85,8 @@ static void add_name_of_copy(struct strbuf *name, const struct command_input *s)
 		sb_addf(&stem, "%.*s" ANSWER, (int)(extension - file), file);
 	else if (lesson)
 		sb_add(&stem, strchr(lesson->name, '-') + 1);
+	else if (!strcmp(file, "<demo>"))
+		sb_add(&stem, "demo");
 	else if (!strcmp(file, "<shop>"))
 		sb_add(&stem, "shop");
 	else

@@ -139,7 +139,9 @@ int command_input_open(struct command_input *s, const struct input_request *in,
 
 	if (!files->n)
 		return command_input_open_embedded(s, in, &embedded_example);
-	if (files->n == 1 && !strcmp(*files->paths, embedded_shop.name)) /* as the explorer copies it */
+	if (files->n == 1 && !strcmp(*files->paths, embedded_demo.name)) /* as the explorer copies it */
+		return command_input_open_embedded(s, in, &embedded_demo);
+	if (files->n == 1 && !strcmp(*files->paths, embedded_shop.name))
 		return command_input_open_embedded(s, in, &embedded_shop);
 	int status = files_read(in, files, &s->source, &s->imported, &unread);
 	if (status == EXIT_IO)

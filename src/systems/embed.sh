@@ -65,6 +65,8 @@ numbered() {
 	printf 'const struct embedded embedded_ambiguous_names = %s;\n\n' "$(entry ambiguous.yaml ambiguous)"
 	array zone_options "$zone_options"
 	printf 'const struct embedded embedded_zone_options = %s;\n\n' "$(entry zone_options.yaml zone_options)"
+	array demo "$here/../../topologies/demo.yaml"
+	printf 'const struct embedded embedded_demo = %s;\n\n' "$(entry '<demo>' demo)"
 	array shop "$here/../../topologies/shop.yaml"
 	printf 'const struct embedded embedded_shop = %s;\n\n' "$(entry '<shop>' shop)"
 	array example "$example"

@@ -474,13 +474,14 @@ static void the_example__is_saved_under_a_new_name(void **state)
 	struct harness *h = start((const char *[]){program, NULL});
 
 	(void)state;
+	write_text("demo.yaml", shop);
 	expect(h, "K kill zone-a   S fix");
 	press(h, "S", "Enter apply");
-	press(h, "\rE", "Write shop-2.yaml? y/N");
-	press(h, "y", "Wrote shop-2.yaml");
+	press(h, "\rE", "Write demo-2.yaml? y/N");
+	press(h, "y", "Wrote demo-2.yaml");
 	quit(h, "q");
-	assert_file("shop.yaml", shop);
-	assert_int_equal(run(START("check", "shop-2.yaml")), 0);
+	assert_file("demo.yaml", shop);
+	assert_int_equal(run(START("check", "demo-2.yaml")), 0);
 }
 
 static const char topics[] =
