@@ -370,8 +370,8 @@
           services: name=orders groups=60
               tolerance={writes={region=0 az=0 rack=0 broker=1} reads={region=0 az=1 rack=1 broker=2} data={region=0 az=1 rack=1 broker=2}}
       mentions: |
-        orders-37 us-east-1b | 1 3 2 | orders-37 b06 b03 | orders-37 2 us-east-1b | spread 1 | b05 b06 | orders-37 b06 b03 | orders 9s
-        orders spread 1 2 us-east-1b
+        orders-37 us-east-1b | 1 3 2 | orders-37 b06 b03 | orders-37 2 us-east-1b | 1 | b05 b06 | orders-37 b06 b03 | orders 9s | 30s
+        orders 1 2 us-east-1b | offline
       says: |
         kafka-reassign-partitions.sh --execute
         they are on broker b05 and broker b06

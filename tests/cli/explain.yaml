@@ -43,8 +43,8 @@
 
         FL101, error: too many replicas of a shard in one domain
 
-        A shard has more replicas in one domain than the service's 'spread' allows, and they all
-        fail together with that domain. Every role except backup counts. With the level
+        A shard has more replicas in one domain than 'anti_affinity' or 'spread' allows. They
+        all fail together with that domain. Every role except backup counts. With the level
         'shared', the domains are shared ones, such as power feeds.
 
         For example:

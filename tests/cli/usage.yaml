@@ -468,6 +468,7 @@
       stdout: |
         examples:
           faultline explain FL202
+          faultline explain anti-affinity
           faultline explain cluster.yaml --commands > ask.sh
           sh ask.sh > settings.txt && faultline check cluster.yaml settings.txt
 

@@ -813,7 +813,7 @@
           services: name=etcd groups=1 tolerance={writes={zone=1 node=1} reads={zone=1 node=1} data={zone=1 node=1}}
           services: name=pg groups=1 tolerance={writes={zone=0 node=1} reads={zone=1 node=2} data={zone=0 node=1}}
       mentions: |
-        pg 2 | spread 1 | pg-1 pg-4 | pg pg-4 c
+        pg 2 | 1 | pg-1 pg-4 | pg pg-4 c
       says: |
         the rule allows 1 per zone
     - run: suggest input.yaml
@@ -849,7 +849,7 @@
           services: name=etcd groups=1 tolerance={writes={zone=1 node=1} reads={zone=1 node=1} data={zone=1 node=1}}
           services: name=pg groups=1 tolerance={writes={zone=0 node=1} reads={zone=1 node=2} data={zone=0 node=1}}
       mentions: |
-        pg 2 | spread 1 | pg-1 pg-4 | pg pg-4 spare
+        pg 2 | 1 | pg-1 pg-4 | pg pg-4 spare
     - run: suggest with-spare.yaml
       exit: 0
       facts: |
@@ -958,7 +958,7 @@
               tolerance={writes={az=0 rack=0 node=1} reads={az=0 rack=0 node=1} data={az=0 rack=0 node=1}}
       mentions: |
         in-two-zones lake | in-two-zones lake | 1 3 2 | in-two-zones 1 | partly-known unknown | 1 3 2 | unknown | partly-known unknown | 2
-        unknown | spread 2 unknown | spread 1 | unknown | racks unknown-rack | 1 3 2 | unknown-rack | racks unknown-rack | 2 | unknown-rack
+        unknown | spread 2 unknown | 1 | unknown | racks unknown-rack | 1 3 2 | unknown-rack | racks unknown-rack | 2 | unknown-rack
         advice | in-two-zones 2s 2s | partly-known 2s | spread 2s | no-advice 2s | advice 2s | racks 2s | spread spread 1 2 unknown
       says: |
         move these machines to their az in the topology

@@ -194,7 +194,7 @@
       exit: 1
       stdout: |
         input.yaml:5:3: note: 'one' spans only two AZs (2 shards: one and two) [FL407]
-        input.yaml:5:35: error: 'one' has 2 replicas in az a (2 shards: one and two) [FL101]
+        input.yaml:5:35: error: 'one' breaks anti-affinity: 2 replicas in az a (2 shards: one and two) [FL101]
     - run: check --record --format json input.yaml
       exit: 1
       stdout: |
@@ -206,10 +206,10 @@
             {"code": "FL407", "severity": "note", "line": 5, "column": 3, "service": "kv", "group": "two", "message": "'two' spans only two AZs", "details": ["losing one of them stops writes"], "hint": "move two of kv from a2 to b1; how: etcdctl member add --learner, start it, wait until member promote succeeds, then member remove", "advice": [
               {"kind": "change", "edits": [
                 {"do": "move", "service": "kv", "shard": "two", "from": "/a/a2", "to": "/b/b1", "role": "voter"}], "how": ["etcdctl member add --learner, start it, wait until member promote succeeds, then member remove"]}]},
-            {"code": "FL101", "severity": "error", "line": 5, "column": 35, "service": "kv", "group": "one", "domains": ["/a"], "message": "'one' has 2 replicas in az a", "details": ["'spread' allows 1 per AZ", "they are on node a1 and node a2"], "hint": "move one of kv from a2 to c1; how: etcdctl member add --learner, start it, wait until member promote succeeds, then member remove", "advice": [
+            {"code": "FL101", "severity": "error", "line": 5, "column": 35, "service": "kv", "group": "one", "domains": ["/a"], "message": "'one' breaks anti-affinity: 2 replicas in az a", "details": ["the rule allows 1 per AZ", "they are on node a1 and node a2"], "hint": "move one of kv from a2 to c1; how: etcdctl member add --learner, start it, wait until member promote succeeds, then member remove", "advice": [
               {"kind": "change", "edits": [
                 {"do": "move", "service": "kv", "shard": "one", "from": "/a/a2", "to": "/c/c1", "role": "voter"}], "how": ["etcdctl member add --learner, start it, wait until member promote succeeds, then member remove"]}]},
-            {"code": "FL101", "severity": "error", "line": 5, "column": 35, "service": "kv", "group": "two", "domains": ["/a"], "message": "'two' has 2 replicas in az a", "details": ["'spread' allows 1 per AZ", "they are on node a1 and node a2"], "hint": "move two of kv from a2 to b1; how: etcdctl member add --learner, start it, wait until member promote succeeds, then member remove", "advice": [
+            {"code": "FL101", "severity": "error", "line": 5, "column": 35, "service": "kv", "group": "two", "domains": ["/a"], "message": "'two' breaks anti-affinity: 2 replicas in az a", "details": ["the rule allows 1 per AZ", "they are on node a1 and node a2"], "hint": "move two of kv from a2 to b1; how: etcdctl member add --learner, start it, wait until member promote succeeds, then member remove", "advice": [
               {"kind": "change", "edits": [
                 {"do": "move", "service": "kv", "shard": "two", "from": "/a/a2", "to": "/b/b1", "role": "voter"}], "how": ["etcdctl member add --learner, start it, wait until member promote succeeds, then member remove"]}]}], "services": [
             {"name": "kv", "groups": 2, "tolerance": {"writes": {"az": 0, "node": 1}, "reads": {"az": 0, "node": 1}, "data": {"az": 0, "node": 1}}}]}], "summary": {"errors": 2, "warnings": 0, "notes": 2}}
@@ -225,6 +225,7 @@
           Checked           Result  Changes
           2026-01-01 00:00  met     first check
                                     new: note[FL407] 'one' spans only two AZs
-                                    new: error[FL101] 'one' has 2 replicas in az a
+                                    new: error[FL101] 'one' breaks anti-affinity: 2
+                                    replicas in az a
 
           overall:  2 checks, the latest on 2026-01-01 00:00

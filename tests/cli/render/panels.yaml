@@ -297,8 +297,8 @@
          ┏━ us-east-1 ━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┓
          ┃ ╭─ us-east-1a ─────────╮ ╭─ us-east-1b ─────────╮ ╭─ us-east-1c ─────────╮ ┃
          ┃ │ ╭─ a-rack-1 ───────╮ │ │ ╭─ b-rack-1 ───────╮ │ │ ╭─ c-rack-1 ───────╮ │ ┃
-         ┃ │ │ b01              │ │ │ │ b05              │ │ │ │ b09              │ │ ┃
-         ┃ │ │ b02              │ │ │ │ b06              │ │ │ │ b10              │ │ ┃
+         ┃ │ │ b01              │ │ │ │ b05≈             │ │ │ │ b09              │ │ ┃
+         ┃ │ │ b02              │ │ │ │ b06≈             │ │ │ │ b10              │ │ ┃
          ┃ │ ╰─────── overload ─╯ │ │ ╰─── would stop 1 ─╯ │ │ ╰─────── overload ─╯ │ ┃
          ┃ │ ╭─ a-rack-2 ───────╮ │ │ ╭─ b-rack-2 ───────╮ │ │ ╭─ c-rack-2 ───────╮ │ ┃
          ┃ │ │ b03              │ │ │ │ b07              │ │ │ │ b11              │ │ ┃
@@ -306,7 +306,7 @@
          ┃ │ ╰─────── overload ─╯ │ │ ╰─────── overload ─╯ │ │ ╰─────── overload ─╯ │ ┃
          ┃ ╰ overloads 4 brokers ─╯ ╰─────── would stop 1 ─╯ ╰ overloads 4 brokers ─╯ ┃
          ┗━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━ would take data offline ━┛
-
+         ≈ too close: breaks anti-affinity
 
          Service  Now      If us-east-1 fails
          orders   running  data offline, lost 30 s
@@ -332,7 +332,7 @@
          ┃                                        ┃
          ┃╭─ us-east-1b ── would stop 60 shards ─╮┃
          ┃│╭─ b-rack-1 120% ─╮╭─ b-rack-2 120% ─╮│┃
-         ┃││ b05! b06!       ││ b07! b08!       ││┃
+         ┃││ b05≈ b06≈       ││ b07! b08!       ││┃
          ┃│╰─ would stop 30 ─╯╰─ would stop 30 ─╯│┃
          ┃╰──────────────────────────────────────╯┃
          ┃╭─ us-east-1c ── would stop 59 shards ─╮┃
@@ -341,7 +341,7 @@
          ┃│╰─ would stop 29 ─╯╰─ would stop 30 ─╯│┃
          ┃╰──────────────────────────────────────╯┃
          ┗━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┛
-         !  weak spot: it alone does damage
+         ! weak spot  ≈ too close
 
          ─ Problems ───────────────────────────────
          pauses:   orders, 59 of 60 partitions: 9 s
@@ -703,7 +703,7 @@
     - run: render --panel domains --keys '?<PgDn>' input.yaml
       exit: 0
       stdout: |2
-         Help   lines 22 to 43 of 183                                         Esc back
+         Help   lines 22 to 43 of 184                                         Esc back
 
          Everything that works here
          K               kill the selected domain; again: heal it
