@@ -122,9 +122,12 @@ static void describe_too_many(const struct check *c, uint32_t shard, struct find
 	sb_add_plain_place(&ret->names, c->m, *p);
 	sb_add_phrase(&ret->message, c->m, "'{shard %u}' breaks anti-affinity: %u %s in %s", shard,
 	              t.most, members_of(c), sb_text(&ret->names));
-	sb_add_phrase(&ret->why, c->m, "%s allows %u per {kind %u}",
-	              requirement->kind == SPREAD_EVEN ? "an even spread" : "the rule", most,
-	              requirement->level);
+	if (requirement->kind == SPREAD_AT_MOST && most == 1)
+		sb_add_phrase(&ret->why, c->m, "the rule is 1 per {kind %u}", requirement->level);
+	else
+		sb_add_phrase(&ret->why, c->m, "%s allows %u per {kind %u}",
+		              requirement->kind == SPREAD_EVEN ? "an even spread" : "the rule", most,
+		              requirement->level);
 	add_replicas_there(c, fp, shard, requirement->level, t.at, &ret->further_why);
 	set_result(c, spread_item(c, requirement), REQUIREMENT_MISSED, "%u in %s", t.most, sb_text(&ret->names));
 	identify(c, ret, ID_REPLICAS_IN, shard, t.most);

@@ -815,7 +815,7 @@
       mentions: |
         pg 2 | 1 | pg-1 pg-4 | pg pg-4 c
       says: |
-        the rule allows 1 per zone
+        the rule is 1 per zone
     - run: suggest input.yaml
       exit: 0
       facts: |
@@ -962,7 +962,7 @@
         advice | in-two-zones 2s 2s | partly-known 2s | spread 2s | no-advice 2s | advice 2s | racks 2s | spread spread 1 2 unknown
       says: |
         move these machines to their az in the topology
-        the rule allows 1 per AZ
+        the rule is 1 per AZ
     - run: suggest input.yaml
       exit: 0
       facts: |

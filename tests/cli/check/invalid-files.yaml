@@ -298,7 +298,7 @@
       says: |
         a third rack for db, to move 1 replica
         'fine' stops if eu-a fails and then Rack-a1 fails
-        the rule allows 1 per rack
+        the rule is 1 per rack
         add another AZ to the topology
         survive az then rack: stops with eu-a, then Rack-a1
     - run: check zones.yaml
