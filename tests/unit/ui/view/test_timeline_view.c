@@ -133,7 +133,8 @@ static void assert_came(const struct step_result *came, const json_t *before, co
 	json_array_foreach(json_object_get(after, "services"), i, service) {
 		const struct service_health *c = &came->by_health[i];
 
-		assert_seconds(c->rpo, seconds(service, "rpo_s"));
+		assert_seconds(c->data >= HEALTH_DATA_OFFLINE ? DURATION_NONE : duration_max(c->missing.lost, c->missing.at_risk),
+		               seconds(service, "rpo_s"));
 		if (!health_is_outage(c->worst))
 			assert_seconds(c->pause, seconds(service, "rto_s"));
 	}
