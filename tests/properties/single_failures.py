@@ -139,7 +139,7 @@ def compare_grid(screen: str, place: str, then: Facts) -> None:
     without_storage = services_with("offline|data lost") & {"front"}  # it can still run
     require(stopped == services_of(then.stopped()) | without_storage, place, "the grid has other stops")
     worse = stopped | services_with("lost")
-    require(services_with(FAILS_SOME + "|some fail") == services_of(then.partial) - worse, place,
+    require(services_with(FAILS_SOME + "|some fail") - worse == services_of(then.partial) - worse, place,
             "the grid has other lost clients")
     worse |= services_with("lose|fail")
     require(worse >= services_of(then.broken["data"]), place, "the grid misses a loss")

@@ -1477,7 +1477,7 @@
       b: {system: gcs, replicas: [us, eu], ack: 1, lag: 15m, may_lose: 1h, survive: [region]}
   run: check FILE
   exit: 0
-  text: [✓ LOST 15 min, '(?m)^passed:']
+  text: [✓ may lose 15 min, '(?m)^passed:']
   not_text: [warning]
 
 - name: offline-data
@@ -1491,7 +1491,7 @@
       b: {system: single, replicas: [n1, {at: n2, role: backup}]}
   run: check FILE
   exit: 0
-  text: ['a +DOWN, DATA OFFLINE', "b +DOWN\n"]
+  text: ['a +DOWN, DATA OFFLINE', "b +DOWN, may lose 24 h\n"]
 
 - name: own-pods-without-needs
   why: A default would let a quorum pass with one pod.

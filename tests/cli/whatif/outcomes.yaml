@@ -991,7 +991,7 @@
       web: {system: stateless, needs: [consul, redis], replicas: [a1, b1]}
   run: whatif FILE kill dc1
   exit: 0
-  text: ['(?m)^outage: if dc1 fails, 3 of 5 services stop\.', '\n    its masters .*DOWN', '└ web .*WAITS FOR redis']
+  text: ['(?m)^outage: if dc1 fails, 3 of 5 services stop[.,]', '\n    its masters .*DOWN', '└ web .*WAITS FOR redis']
   not_text: ['(?m)^outage: .*\(masters\).*web waits', '\(masters\)  .*stateless']
 
 - name: verdict-names-each-service-that-stops

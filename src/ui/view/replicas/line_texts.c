@@ -188,24 +188,37 @@ static struct missing_data untold_loss(const struct service_health *c)
 	return untold;
 }
 
-/* Adds "DOWN, may lose 24 h". Without room for the loss, it adds "DOWN*", and the pane has it. */
+/* Adds what a line's worst word leaves out: a loss, or the requests that fail beside one. */
+static void add_untold_words(struct strbuf *sb, const struct service_health *c, enum mood mood)
+{
+	const struct missing_data untold = untold_loss(c);
+
+	if (untold.flags) {
+		sb_add(sb, ", ");
+		sb_add_missing_data(sb, untold, mood);
+	}
+	if (c->worst == HEALTH_LOST_WRITES && c->requests == HEALTH_SOME_REQUESTS_FAIL) {
+		sb_add(sb, ", ");
+		sb_add_brief_health(sb, c->requests, mood);
+	}
+}
+
+/* Adds "DOWN, may lose 24 h". Without room for all of it, it adds "DOWN*". */
 static void add_line_health(struct strbuf *sb, const struct ui *ui,
                             const struct shown_line *line, const struct service_health *c,
                             enum mood mood, int cells)
 {
-	const struct missing_data untold = untold_loss(c);
-	CLEANUP(sb_release) struct strbuf word = {0}, loss = {0};
+	CLEANUP(sb_release) struct strbuf word = {0}, rest = {0};
 
-	if (!untold.flags) {
+	add_untold_words(&rest, c, mood);
+	if (!rest.len) {
 		add_worst_word(sb, ui, line, c, mood, cells);
 		return;
 	}
 	add_worst_word(&word, ui, line, c, mood, cells - 1);
-	sb_add(&loss, ", ");
-	sb_add_missing_data(&loss, untold, mood);
-	const bool fits = text_cells(sb_text(&word)) + text_cells(sb_text(&loss)) <= cells;
+	const bool fits = text_cells(sb_text(&word)) + text_cells(sb_text(&rest)) <= cells;
 
-	sb_addf(sb, "%s%s", sb_text(&word), fits ? sb_text(&loss) : "*");
+	sb_addf(sb, "%s%s", sb_text(&word), fits ? sb_text(&rest) : "*");
 }
 
 /* ---- now ---- */
