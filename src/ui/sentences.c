@@ -34,9 +34,17 @@ static enum text_style style_of_badge(const struct ui *ui)
 /* Adds "2 of 5 services stop." */
 static void add_count(struct strbuf *sb, const struct ui *ui)
 {
+	CLEANUP(free_pointer) shard_flags *flags = xcalloc(ui->m->nservices + 1ul, sizeof(*flags));
+
+	/* the headline is one line: the row of a split brain says whether it loses writes */
+	for (uint32_t v = 0; v < ui->m->nservices; v++) {
+		flags[v] = ui->report.flags[v];
+		if (flags[v] & SHARD_SPLIT)
+			flags[v] &= ~(shard_flags)SHARD_WRITES_LOST;
+	}
 	if (ui->report.is_uncertain)
 		sb_add(sb, "As far as is known, ");
-	sb_add_overall(sb, ui->m, ui->report.flags, MOOD_IS);
+	sb_add_overall(sb, ui->m, flags, MOOD_IS);
 	sb_addc(sb, '.');
 	capitalize_sentence(sb, ui);
 }

@@ -152,6 +152,8 @@ def compare_rows(view: str, text: str, services: list[str], facts: Facts) -> Ite
             continue  # that is the news, and one cell has no room for more
         if bool(re.search(STOPS, rows)) != has(facts.stopped, service):
             yield view, f"it disagrees about whether {service} has stopped"
+        elif has(facts.partial, service) and re.search(r"LOST [\w .]+\*", rows):
+            continue  # the star stands for the requests
         elif not has(facts.stopped, service) and bool(re.search(FAILS_SOME, rows)) != has(facts.partial, service):
             yield view, f"it disagrees about whether {service} fails some requests"
 

@@ -640,10 +640,10 @@ static const struct saying {
 	{"FL201", "survive: {writes: node}, replicas: [a1]", "node}, replicas", "'s' stops if a1 fails",
      "it runs only on a1", NULL, "/a/a1"},
 	{"FL202", "survive: {data: az}, replicas: [a1, a2, a3, b1, c1]", "az}, replicas",
-     "'s' loses recent writes if az a fails",
+     "'s' may lose writes if az a fails",
      "the 3 replicas there can acknowledge a write before the others have it", NULL, "/a"},
 	{"FL202", "ack: leader, survive: {data: node}, replicas: [a1, b1, c1]", "node}, replicas",
-     "'s' loses recent writes if a1 fails",
+     "'s' loses writes if a1 fails",
      "its primary is there, and the other copies can lag by an unknown time", NULL, "/a/a1"},
 	{"FL202", "survive: {data: az}, replicas: [a1]", "az}, replicas",
      "'s' has its data offline if az a fails", "it runs only on a1", NULL, "/a"},
@@ -657,9 +657,9 @@ static const struct saying {
      "compare 'write', 'read', 'ack' and 'rebuild' with the number of voting replicas", NULL},
 	{"FL301",
      "write: 1, lag: 1s, rpo: 0, survive: {writes: node}, replicas: [a1, {at: b1, role: standby}]",
-     "0, survive", "'s' may lose 1 s of writes if a1 fails", "'rpo' allows 0", NULL, "/a/a1"},
+     "0, survive", "'s' loses 1 s of writes if a1 fails", "'rpo' allows 0", NULL, "/a/a1"},
 	{"FL301", "write: 1, rpo: 5m, survive: {writes: node}, replicas: [a1, {at: b1, role: standby}]",
-     "5m, survive", "'s' can lose any amount of writes if a1 fails", "'rpo' allows 5 min",
+     "5m, survive", "'s' loses writes if a1 fails", "'rpo' allows 5 min",
      "set 'lag' to the maximum replication lag", "/a/a1"},
 	{"FL302", "detect: 10s, elect: 5s, reroute: 60s, rto: 14s, survive: az, replicas: [a1, b1, c1]",
      "14s", "'s' pauses 75 s if az a fails",
@@ -850,7 +850,7 @@ static void rpo_and_rto__are_the_worst_over_all_failures(void **state)
 	for (size_t i = 0; i < c.diags.all.len; i++)
 		if (!strcmp(c.diags.all.at[i].code, "FL301"))
 			must_equal(&c, "message", c.diags.all.at[i].message,
-			           "'s' can lose any amount of writes if a1 and b1 fail and then c1 fails");
+			           "'s' loses 1 s of writes and has its data offline if a1 and b1 fail and then c1 fails");
 	assert_int_equal(c.diags.all.len, 2);
 	release(&c);
 }
@@ -877,7 +877,7 @@ static void times_under_the_death_of_a_network__are_played(void **state)
 	                "replicas: [a1, b1, b2]}}\n");
 	check_yaml(&c, CHECK_MERGED);
 	must_equal(&c, "message", finding_of(&c, "FL301")->message,
-	           "'s' may lose 10 s of writes if wan fails");
+	           "'s' loses 11 s of writes if wan fails");
 	must_equal(&c, "message", finding_of(&c, "FL302")->message,
 	           "'s' pauses 12 s if wan fails");
 	must_have_reasons(&c, finding_of(&c, "FL302"), "'rto' allows 1 s | the pause is detect 10 s + elect 2 s");

@@ -197,7 +197,7 @@ static const struct sentence rows[] = {
 	{"failover: quorum: after the title has passed",
 	 TIMES BY_ASKING "replicas: [a, " STANDBY("b") ", x, p]", "kill a", "leader x, rto 72s"},
 	{"failover: quorum: before E is set",
-	 TIMES BY_ASKING "replicas: [a, x, p, " STANDBY("b") "]", "kill a then kill x p", "writes no, data tail, rpo 1s"},
+	 TIMES BY_ASKING "replicas: [a, x, p, " STANDBY("b") "]", "kill a then kill x p", "writes no, data tail, rpo unbounded"},
 	{"failover: quorum: no promotion for RTO: writes never stopped",
 	 TIMES BY_ASKING "replicas: [a, x, p, " STANDBY("y") "]", "kill x", "promoted no, rto 0"},
 	{"failover: quorum: while a need freezes it no standby takes a seat",
@@ -294,9 +294,9 @@ static const struct sentence rows[] = {
 
 	/* ---- partitions ---- */
 	{"the members of E that it can't reach count as killed in the data verdict of that step",
-	 TIMES "ack: leader, replicas: [a, x, y]", "isolate d1", "writes yes, leader x, data tail, rpo 10s, rto 72s"},
+	 TIMES "ack: leader, replicas: [a, x, y]", "isolate d1", "writes yes, leader x, data tail, rpo 11s, rto 72s"},
 	{"which is final, as after a death",
-	 TIMES "ack: leader, replicas: [a, x, y]", "isolate d1 then join d1", "live 3, leader x, data tail, rpo 10s, rto 0"},
+	 TIMES "ack: leader, replicas: [a, x, y]", "isolate d1 then join d1", "live 3, leader x, data tail, rpo 11s, rto 0"},
 	{"a leader that dies accepts no more writes, so only the lag is lost",
 	 TIMES "ack: leader, replicas: [a, x, y]", "kill d1 then heal d1", "live 3, leader x, data tail, rpo 1s, rto 0"},
 	{"nothing, where every acknowledged write is on a member that it reaches",

@@ -56,10 +56,10 @@ static const struct sentence rows[] = {
 	 TIMES "replicas: [a, x, p]", "kill wan then drain wan", "live 1"},
 
 	/* ---- replace and restore ---- */
-	{"replace D: no change where D has no mark",
-	 TIMES THREE, "replace a", "live 3, status ok"},
-	{"replace D: no change where D has no mark: the mark is above",
-	 TIMES THREE, "kill d1 then replace a then heal d1", "live 3, writes yes, data safe"},
+	{"replace D: wipes a running machine",
+	 TIMES THREE, "replace a", "live 2, status degraded"},
+	{"replace D: wipes a machine in a failed domain",
+	 TIMES THREE, "kill d1 then replace a then heal d1", "live 2, writes yes, data safe"},
 	{"every replica at or in D is empty from then on",
 	 TIMES THREE, "kill d1 then replace d1", "live 1, writes no, data tail"},
 	{"every replica at or in D: of a shared domain, too",

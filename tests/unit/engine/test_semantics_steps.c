@@ -94,14 +94,14 @@ static const struct sentence rows[] = {
 
 	/* ---- steps and the in-sync replicas ---- */
 	{"two domains killed at once can lose what the same two killed one after the other do not: at once",
-     TIMES THREE, "kill a b", "data tail, rpo 1s, writes no, reads no, status down, rto unbounded"},
+     TIMES THREE, "kill a b", "data tail, rpo unbounded, writes no, reads no, status down, rto unbounded"},
 	{"two domains killed at once can lose what the same two killed one after the other do not: one after the other",
      TIMES THREE, "kill a then kill b",
      "data safe, rpo 0, writes no, reads no, status down, rto unbounded"},
 	{"write set: live at the last settled state in which it took writes: it shrinks with a death",
      TIMES THREE, "kill x then kill a b", "data lost, rpo unbounded"},
 	{"write set: live at the last settled state in which it took writes: it grows with a heal",
-     TIMES THREE, "kill x then heal x then kill a b", "data tail, rpo 1s"},
+     TIMES THREE, "kill x then heal x then kill a b", "data tail, rpo unbounded"},
 	{"write set: live at the last settled state in which it took writes: it stays when writes stop",
      TIMES THREE, "kill a then kill b then heal a", "writes yes, data safe, leader x, rto 62s"},
 	{"followers: the learners and standbys live in that state: one of them",

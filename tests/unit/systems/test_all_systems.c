@@ -256,6 +256,8 @@ static void parameters__have_an_effect_each(void **state)
 				continue; /* sets the default roles, see tests/semantics */
 			if (!strcmp(b->name, "postgres-patroni-sync") && !strncmp(line + 2, "copies:", 7))
 				continue; /* matters with the voters of strict mode, see tests/semantics */
+			if (!strncmp(line + 2, "failoverQuorum:", 15))
+				continue; /* matters with `number` */
 			if (!strncmp(line + 2, "two_node:", 9))
 				continue; /* matters for two nodes, see tests/semantics */
 			snprintf(name, sizeof name, "%.*s", (int)strcspn(line + 2, ":"), line + 2);

@@ -53,7 +53,7 @@ static const struct step_history stories[] = {
      .chapters = {{"cut a1 b1", "yes yes safe, 0, 0"}}},
 	{.name = "redis-cluster: an isolated master is replaced" CLUSTER_SPEC,
      .yaml = SERVICE("system: redis-cluster, replicas: [a1, b1]"),
-     .chapters = {{"isolate a1", "yes yes stale, 15 s, 17 s"}}},
+     .chapters = {{"isolate a1", "yes yes stale, 23.5 s, 17 s"}}},
 	{.name = "glusterfs: two bricks that both accepted writes keep only those of one",
      .yaml = SERVICE("system: glusterfs, replicas: [a1, b1]"),
      .chapters = {{"cut a1 b1 then join a1 b1", "yes yes tail, unbounded, 0"}}},
@@ -88,11 +88,11 @@ static const struct step_history stories[] = {
                   {"heal a2", "yes yes safe, 0, 5 s"}}},
 	{.name = "consul: five, three at once, do not" AUTOPILOT,
      .yaml = FIVE("consul"),
-     .chapters = {{"kill a1 b2 b1", "no stale tail, 1 s, unbounded"}}},
+     .chapters = {{"kill a1 b2 b1", "no stale tail, unbounded, unbounded"}}},
 	{.name = "consul: shrunk to three, the two that die take the newest" AUTOPILOT,
      .yaml = FIVE("consul"),
      .chapters = {{"kill c1 then kill b2", "yes yes safe, 0, 0"},
-                  {"kill a1 b1", "no stale tail, 1 s, unbounded"}}},
+                  {"kill a1 b1", "no stale tail, unbounded, unbounded"}}},
 	{.name = "consul: min_quorum 3 keeps a third one that may come back" AUTOPILOT,
      .yaml = FIVE("consul, min_quorum: 3"),
      .chapters = {{"kill c1 then kill b2 then kill b1", "yes yes safe, 0, 0"},
@@ -298,8 +298,8 @@ static const struct step_history stories[] = {
                   {"", "partial partial safe, 0, 0", "partial"}}},
 	{.name = "redis-cluster: a master that is cut off stops, and loses what it took" CLUSTER_SPEC,
      .yaml = SHARDS,
-     .chapters = {{"isolate a1", "yes yes stale, 15 s, 17 s"},
-                  {"join a1", "yes yes stale, 15 s, 0"}}},
+     .chapters = {{"isolate a1", "yes yes stale, 23.5 s, 17 s"},
+                  {"join a1", "yes yes stale, 23.5 s, 0"}}},
 };
 
 int main(void)

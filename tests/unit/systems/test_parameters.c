@@ -105,7 +105,7 @@ static const struct step_history stories[] = {
 	{.name = "mongodb: a delayed member votes (MongoDB, delayed replica set members)",
      .yaml = ON_NODES("system: mongodb, elect: 2s, replicas: [n1, n2, {at: n3, role: delayed}]"),
      .chapters = {{"kill n1", "yes yes safe, 0, 12 s"},
-                  {"heal then kill n1 n2", "no no tail, 10 s, unbounded"}}},
+                  {"heal then kill n1 n2", "no no tail, unbounded, unbounded"}}},
 	{.name = "mongodb: an explicit w wins",
      .yaml = ON_NODES("system: mongodb, w: majority, replicas: [n1, n2, "
                       "{at: n3, role: arbiter}]"),

@@ -11,6 +11,7 @@
 #include "engine/harm.h"
 #include "model/names.h"
 #include "output/words/forecast_words.h"
+#include "output/words/loss_lines.h"
 #include "output/words/name_words.h"
 #include "output/words/state_words.h"
 #include "output/words/step_lines.h"
@@ -373,6 +374,7 @@ static void write_labeled_lines(struct ui *ui, const struct outcome_table *t, ui
 	document_add_ways_out(&doc, t, current_ways_out(ui), DETAIL_ALL);
 	document_add_pauses(&doc, t, DETAIL_ALL);
 	add_delay(&doc, ui, shard);
+	document_add_loss_condition_of(&doc, t);
 	document_remove_subjects(&doc);
 	if (!ui->forecasts_hidden && are_failures_known(ui, shard))
 		document_add_named_unknown(&doc, &WHY(ui)->unknown, DETAIL_DECISIVE);
@@ -391,6 +393,7 @@ void details_write_shard(struct ui *ui, uint32_t shard, int width)
 		shard);
 	details_begin_section(ui, DETAILS_SENTENCE);
 	document_add_outcome_rows(&row, &t, TENSE_NOW, ui_is_narrow(ui) ? DETAIL_DECISIVE : DETAIL_ALL);
+	vec_clear(&row.lines); /* all labeled lines follow the replicas */
 	details_write_document(ui, &row, 0, width);
 	details_begin_section(ui, DETAILS_REPLICAS);
 	write_replicas(ui, shard, width);

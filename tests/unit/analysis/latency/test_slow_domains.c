@@ -220,7 +220,7 @@ static void a_domain_has_its_last_mark(void **state)
 		{"slow n1 1h then kill n1", "n1 1h"},
 		{"slow n1 1h then kill n1 then heal n1", ""},
 		{"slow n1 1h then kill n1 then replace n1", ""},
-		{"slow n1 1h then replace n1", "n1 1h"},
+		{"slow n1 1h then replace n1", ""},
 		{"kill n1 then slow n1 200ms", ""},
 		{"kill a then slow n1 200ms", "n1 200ms"},
 		{"slow net feed 5ms disk", "net 5ms disk, feed 5ms disk"},
@@ -259,7 +259,7 @@ static void steps_without_effect_say_why(void **state)
 		{"slow a 1s then slow n1 0", EFFECT_NOT_SLOW},
 		{"slow a 1s then slow a 1s", EFFECT_ALREADY},
 		{"slow a 1s then slow a 1s disk", EFFECT_DONE},
-		{"slow a 1s then replace a", EFFECT_NO_MARK},
+		{"slow a 1s then replace a", EFFECT_DONE},
 		{"slow a 1s then heal n1", EFFECT_NO_MARK},
 		{"slow a 1s then heal a", EFFECT_DONE},
 	};

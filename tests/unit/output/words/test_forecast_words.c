@@ -65,7 +65,7 @@ static void a_service__has_the_words_of_whatif_in_lower_case(void **state)
 		{chain, "drain a", "drain a3 c1", 80, "no change"},
 		{chain, "drain a", "heal a", 80, "runs again"},
 		{chain, "", "drain a then heal a", 7, "running"},
-		{topic, "", "kill a", 80, "data offline in 1 of 3 partitions, 1 more stops"},
+		{topic, "", "kill a", 80, "data offline in 1 of 3 partitions, 1 more stops, lost 30 s"},
 		{topic, "", "kill a", 40, "data offline in 1 of 3, 1 more stops"},
 		{topic, "", "kill a", 12, "data offline"},
 		{topic, "", "drain c1", 80, "no spare in 1 of 3 partitions"},

@@ -331,12 +331,21 @@ static void compare_data(const struct claim *c, struct compared *n)
 		MUST(c, !strcmp(cell, "safe") || !strcmp(cell, "-") || !strcmp(cell, "conflicts"));
 		return;
 	}
+	const struct outcome *o = state_outcome(c->w->s, c->shard);
+	const bool is_permanent = json_is_true(json_object_get(c->answer, "permanent_loss"));
+
 	n->losses++;
-	if (is(c, "data", "lost")) {
-		MUST(c, !strcmp(cell, state_outcome(c->w->s, c->shard)->lost_for_good ? "LOST" : "OFFLINE"));
+	if (is_permanent && !o->lost_for_good && (o->final_data != o->data || o->final_rpo != o->rpo)) {
+		/* a part is lost, and more is missing */
+		MUST(c, has(cell, is(c, "data", "lost") ? "OFFLINE" : "LOST "));
+		MUST(c, has(cell, "*") || has(cell, ", "));
 		return;
 	}
-	MUST(c, has(cell, has(text_of(c, "why"), "permanently lost") ? "LOST " : "may lose "));
+	if (is(c, "data", "lost")) {
+		MUST(c, !strcmp(cell, is_permanent ? "LOST" : "OFFLINE"));
+		return;
+	}
+	MUST(c, has(cell, is_permanent ? "LOST " : "may lose "));
 	duration_text((duration)(json_number_value(rpo) * 1e6 + 0.5), time);
 	MUST(c, has(cell, json_number_value(rpo) > 0 ? time : is(c, "status", "split") ? "" : cell[0] == 'L' ? "WRITES" : "writes"));
 }
