@@ -659,7 +659,7 @@ static const struct saying {
      "write: 1, lag: 1s, rpo: 0, survive: {writes: node}, replicas: [a1, {at: b1, role: standby}]",
      "0, survive", "'s' loses 1 s of writes if a1 fails", "'rpo' allows 0", NULL, "/a/a1"},
 	{"FL301", "write: 1, rpo: 5m, survive: {writes: node}, replicas: [a1, {at: b1, role: standby}]",
-     "5m, survive", "'s' loses writes if a1 fails", "'rpo' allows 5 min",
+     "5m, survive", "'s' loses writes if a1 fails", "'rpo' allows 5 min | the loss has no bound",
      "set 'lag' to the maximum replication lag", "/a/a1"},
 	{"FL302", "detect: 10s, elect: 5s, reroute: 60s, rto: 14s, survive: az, replicas: [a1, b1, c1]",
      "14s", "'s' pauses 75 s if az a fails",

@@ -140,6 +140,8 @@ static void sb_add_semantics(struct strbuf *sb, const struct semantics *s)
 		sb_addf(sb, "lossy %d, committed %d, ", s->handover == HANDOVER_LOSSY, s->stale == STALE_COMMITTED);
 	if (s->shard_outage)
 		sb_addf(sb, "shard_outage %d, ", s->shard_outage);
+	if (s->never_promotes)
+		sb_addf(sb, "never_promotes %d, ", s->never_promotes);
 	if (s->reads_one)
 		sb_add(sb, "read_from one, ");
 	const duration times[] = { s->lag, s->backup_interval, s->restore, s->detect, s->elect, s->promote, s->operator,
