@@ -281,7 +281,6 @@
          - archive ------------------------------------------------------------------------------------------------------------
           Service  Quorum        Now   Data             RPO        RTO
           archive  primary down  DOWN  may lose writes  unbounded  unbounded
-          terms:  'may lose' means lost if what failed never returns
           a2  DEAD   replica, in rack-1, which lost feed-9 (power)
           d1  up     learner, in rack-5
           why:      the primary is unavailable
@@ -290,6 +289,7 @@
                     or force a quorum on d1, if possible (loses recent writes)
           assumes:  Raft for archive, since no 'system' is set
                     set 'system' to what it runs, or to stateless for an app
+          terms:    'may lose' means lost if what failed never returns
           Press R to bring back feed-9. Or press A to continue with what is up: the missing writes are then permanently lost.
 
           Next failures that would hurt, worst first
@@ -427,8 +427,6 @@
           2-8 faint, 12-17 faint, 27-29 faint, 33-36 faint, 42-44 faint, 53-55 faint
         |  ledger-0  0 up, needs 2  DOWN  OFFLINE  unbounded  unbounded
           27-30 stops, 33-39 loses
-        |  terms:  'offline' means lost if eu-west never returns
-          2-7 strong
         |  a1  DEAD   replica, in eu-west, which failed
           2-3 strong, 5-10 killed, 13-45 faint
         |  b1  DEAD   replica, in eu-west, which failed
@@ -441,6 +439,8 @@
 
         |  way out:  bring back eu-west
           2-9 strong
+        |  terms:    'offline' means lost if eu-west never returns
+          2-7 strong
         |  Press R to bring back eu-west.
 
         | ─ start › kill eu-west ───────────────────────────────────────────────────────

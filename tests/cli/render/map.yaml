@@ -15,7 +15,7 @@
       stdout: |2
          GitHub, October 2018 (simulation)             Replicas  Map  Shards  Timeline
 
-          SPLIT BRAIN   mysql accepts writes on several sides and loses writes.
+          SPLIT BRAIN   mysql accepts writes on several sides.  east is cut off.
 
          ┏━ east ━━━━━━━ CUT OFF ━┓ ╭─ west › west-dc ──────╮ ╭─ cloud ───────────────╮
          ┃ mysql-e1!              ┃ │ mysql-w1!             │ │ orch-c1!              │
@@ -42,7 +42,7 @@
       stdout: |2
          GitHub, October 2018 (simulation)             Replicas  Map  Shards  Timeline
 
-          SPLIT BRAIN   mysql accepts writes on several sides and loses writes.
+          SPLIT BRAIN   mysql accepts writes on several sides.  east is cut off.
 
          Shard             Now                       Stopped (RTO)     Leader
         >mysql/cluster-1    SPLIT BRAIN              no                2 sides
@@ -69,7 +69,7 @@
       stdout: |2
          GitHub, October 2018 (simulation)             Replicas  Map  Shards  Timeline
 
-          SPLIT BRAIN   mysql accepts writes on several sides and loses writes.
+          SPLIT BRAIN   mysql accepts writes on several sides.  east is cut off.
 
          ─ Problems ───────────────────────────────────────────── lines 1 to 17 of 28 ─
         > mysql, 4 shards  LOST WRITES  way out: end the partition
@@ -202,7 +202,6 @@
          ─ shop ──────────────────────────────────── lines 1 to 12 of 18: press Enter ─
           Service  Quorum              Now          Data             RPO        RTO
           shop     0 in sync, needs 1  STALE READS  may lose writes  unbounded  30 min
-          terms:  'may lose' means lost if what failed never returns
           shop-a  DEAD     replica, in eu-central-1a
           shop-b  behind   replica, in eu-central-1b
           shop-c  DEAD     standby, in eu-central-1c
@@ -211,6 +210,7 @@
                     the only remaining copy was missing writes since an earlier step
                     waiting for an operator
           way out:  bring back shop-a
+                    or promote shop-b (loses recent writes, about 30 min)
          accept shop/shop? writes resume; writes missing from the remaining copies are
          permanently lost (RPO unbounded). y/N
          ↑↓ choose   R heal what it lacks   A continue without them   ? help   q quit
@@ -220,7 +220,7 @@
       stdout: |2
          GitHub, October 2018 (simulation)                                 Replicas  Map  Shards  Timeline
 
-          SPLIT BRAIN   mysql accepts writes on several sides and loses writes.  east is cut off.
+          SPLIT BRAIN   mysql accepts writes on several sides.  east is cut off.
 
          ┏━ east › east-dc ━━━ CUT OFF ━┓ ╭─ west › west-dc ─────────────╮ ╭─ cloud › public-cloud ───────╮
          ┃ mysql-e1!                    ┃ │ mysql-w1!                    │ │ orch-c1!                     │
@@ -253,7 +253,7 @@
       stdout: |2
          GitHub, October 2018 (simulation)                                 Replicas  Map  Shards  Timeline
 
-          SPLIT BRAIN   mysql accepts writes on several sides and loses writes.  east is cut from west.
+          SPLIT BRAIN   mysql accepts writes on several sides.  east is cut from west.
 
          ┏━ east ━━━━━━━ CUT FROM west ━┓ ╭╌ west ╌╌╌╌╌╌╌ CUT FROM east ╌╮ ╭╌ cloud ╌╌╌╌╌╌ CUT FROM east ╌╮
          ┃ mysql-e1!                    ┃ ╎ mysql-w1!                    ╎ ╎ orch-c1!                     ╎
@@ -302,7 +302,7 @@
       exit: 0
       stdout: |2
          network.yaml (simulation)                                         Replicas  Map  Shards  Timeline
-          SPLIT BRAIN   cache accepts writes on several sides and loses writes.  sw (switch) failed.
+          SPLIT BRAIN   cache accepts writes on several sides.  sw (switch) failed.
          ┏━ az-1 ━━━━━━━━━━━━━━━━━━━━━━━┓ ╭─ az-2 ───────────────────────╮ ╭─ az-3 ───────────────────────╮
          ┃ n1!                          ┃ │ n3!                          │ │ n5                           │
          ┃ n2                           ┃ │ n4                    side 2 │ │ n6                    side 2 │

@@ -16,13 +16,13 @@
          - carts-0 --------------------------------------------------------------------
           Service  Quorum         Now   Data     RPO        RTO
           carts    0 up, needs 2  DOWN  OFFLINE  unbounded  unbounded
-          terms:  'offline' means lost if eu-1 never returns
           n1  DEAD   replica, in eu-1, which failed
           n2  DEAD   replica, in eu-1, which failed
           n3  DEAD   replica, in eu-1, which failed
           why:      none of the 2 replicas needed to read or write is available
                     no copy of the data is up, and there is no backup
           way out:  bring back eu-1
+          terms:    'offline' means lost if eu-1 never returns
           Press R to bring back eu-1.
 
          - start > kill eu-1 ----------------------------------------------------------
