@@ -260,6 +260,8 @@ static void parameters__have_an_effect_each(void **state)
 				continue; /* matters with the voters of strict mode, see tests/semantics */
 			if (!strncmp(line + 2, "failoverQuorum:", 15))
 				continue; /* matters with `number` */
+			if (!strncmp(line + 2, "min-replicas-max-lag:", 21))
+				continue; /* matters with min-replicas-to-write */
 			if (!strncmp(line + 2, "two_node:", 9))
 				continue; /* matters for two nodes, see tests/semantics */
 			snprintf(name, sizeof name, "%.*s", (int)strcspn(line + 2, ":"), line + 2);
