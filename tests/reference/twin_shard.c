@@ -2052,6 +2052,8 @@ static struct remains remains_of(const struct judging *h, const struct shard_con
 	else if (r.leader != b->leader || g->nremembered || has(b->old & current_members(b), r.leader)
 	         || ((h->accepted || h->unclean) && h->s->sem->min_fragments > 1))
 		r.passed_over = ~r.live;
+	if (h->s->sem->min_fragments > 1 && !h->accepted && !h->unclean)
+		r.passed_over &= ~leaving_senders(h->s, b, &h->sc, r.live & ~h->sc.blank);
 	return r;
 }
 

@@ -53,9 +53,9 @@ static const struct sentence rows[] = {
 	/* ---- data ---- */
 	{"unflushed: leader: without a leader, each member has its own",
 	 TIMES "unflushed: leader, leader: none, flush: 2m, " THREE, "kill a b x then heal", "data tail, rpo 120s"},
-	{"flush: a copy that was replaced since has no older writes to offer",
+	{"flush: a copy has passed its writes on before it is replaced, so each failure only loses the lag",
 	 TIMES "ack: 1, leader: none, flush: 2m, replicas: [a, x]",
-	 "kill a and heal then drain x and replace x then kill p", "data tail, rpo 120s"},
+	 "kill a and heal then drain x and replace x then kill p", "data tail, rpo 2s"},
 	{"restore: nobody waits for an operator any longer",
 	 TIMES "restart: manual, ack: any, replicas: [a, x, " ARBITER("b") ", " BACKUP("p") "]",
 	 "kill d1 d2 d3 then heal and restore s", "restored yes, live 4, starting 0"},
