@@ -15,6 +15,7 @@ struct explorer_model {
 	struct command_input subject;
 	struct saved_file file;   /* the strings belong to `subject` and its arena */
 	struct session_recorder *recorder;   /* NULL if the session isn't saved */
+	/* the ui's callbacks to save and name this session, and list saved ones; needs `recorder` */
 	struct ui_journal journal;
 	struct ui *ui;
 	struct files files;      /* the files to reload; none for lessons and saved sessions */

@@ -83,7 +83,10 @@ typedef VEC(struct text_word) word_list;
 enum split { SPLIT_NONE, SPLIT_AMBIGUOUS, SPLIT_DONE };
 
 bool column_has_heading(const struct table_column *column, struct slice heading);
-/* Returns the column of the form that has this heading, or NULL. */
+/*
+ * Returns the first column of the form that has this heading, or NULL. Case doesn't matter, and
+ * after the first character, ' ', '_', '-' and '.' match each other.
+ */
 const struct table_column *column_for_heading(const struct table_form *form, struct slice heading);
 /* Replaces the contents of `ret` with the headings in a line. */
 void find_headings(const struct table_form *form, struct slice line, heading_list *ret);

@@ -348,7 +348,8 @@ static void explain_hint(const struct translation *t, struct diag *d)
 		vec_push(&lines, arena_printf(arena, "a rule names a level: %s", shown(t->l, levels)));
 	}
 	if (t->is_soft)
-		vec_push(&lines, "there are no soft rules; '# faultline:ignore' accepts a violation");
+		vec_push(&lines, "there are no soft rules; to accept a violation, add its code in a "
+		                 "comment such as '# faultline:ignore FL101 -- preferred'");
 	if (t->is_inexact)
 		vec_push(&lines,
 		         "a level takes 'even', the most replicas in one domain, or 'at least N' domains");

@@ -47,7 +47,11 @@ const char *follow_up_of(const struct recovery_step *step);
 
 /* These add lines in the order of the work. What they say isn't simulated. */
 
-/* Adds what comes before `n` steps: fencing, and a copy of the survivors' data. */
+/*
+ * Adds what comes before `n` steps, as far as they need it: fencing of the places that are killed
+ * or drained in `s`, a caution about managed clusters, each preparation_for(), and a copy of the
+ * survivors' data.
+ */
 void document_add_precautions(struct document *doc, const struct state *s,
                               const struct recovery_step *steps, size_t n);
 /* Adds the risk of a step, how to choose a survivor, and the commands or the vendor's manual. */

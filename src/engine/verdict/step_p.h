@@ -46,7 +46,10 @@ enum copy_fate {
 /* The configuration of a shard, or of one side of a split brain. */
 struct config {
 	uint16_t leader;        /* index in listed order; also set while it is down */
-	/* order in which the sides of a split brain chose their leaders; 0 for the oldest */
+	/*
+	 * order in which the sides of a split brain chose their leaders: 0 for the oldest, and equal if
+	 * they did so in the same step. Always 0 without a split brain, or without `discards_side`
+	 */
 	uint8_t election_order;
 	bool fallback;          /* in fallback mode */
 	bool wrote;             /* it accepted writes; only set if remembers_writes() */

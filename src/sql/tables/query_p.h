@@ -61,7 +61,7 @@ uint32_t query_shard_named(struct query *q, uint32_t service, const char *name, 
 
 /* Each function sets its elements of q->tables. */
 void add_topology_tables(struct query *q);
-void add_service_tables(struct query *q);
+void add_service_tables(struct query *q); /* `services`, `needs` and `scenarios` */
 void add_shard_table(struct query *q);
 void add_replica_table(struct query *q);
 void add_traffic_table(struct query *q);

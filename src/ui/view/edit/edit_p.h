@@ -122,7 +122,10 @@ struct preview_record {
 };
 /* In the child process, writes a row for each edit in pending_move.asked of a struct ui. */
 int write_previews(void *ui, FILE *out);
-/* Adds "1.5 ms", "local" if a write waits for no other replica, or "-" if it isn't known. */
+/*
+ * Adds a time in a suitable unit, such as "1.5 ms". Adds "local" for 0 (a write waits for no other
+ * replica), and "-" for DURATION_NONE (not known).
+ */
 void sb_add_write_latency(struct strbuf *sb, duration latency);
 
 /* ---- move_words.c: what to draw. All texts are sanitized ---- */

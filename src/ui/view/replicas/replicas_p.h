@@ -381,7 +381,10 @@ void put_sides(const struct ui *ui, struct grid *g);
 
 /* Draws how many services the failure of each column would stop. */
 void put_forecast_row(const struct ui *ui, struct grid *g);
-/* Returns whether the forecast row has a `*`, for harm to data or requests. */
+/*
+ * Returns whether the forecast row has a `*`: the failure of a column on the screen is known to
+ * lose or risk data, fail some requests, or cause a split brain or an overload.
+ */
 bool has_other_harm(const struct ui *ui);
 /* Draws what the failure of each column would do to a line. */
 void put_matrix_cells(const struct ui *ui, struct grid *g, const struct shown_line *line, int y);
