@@ -2301,7 +2301,7 @@ static void settle_writes(const struct judging *h, struct shard_condition *g)
 	if (!sem->has_leader && (sem->keeps_gaps || sem->min_fragments > 1) && writers & ~g->now.write_set
 	    && size_of(writers) >= sem->min_fragments)
 		g->gap_writers = writers;
-	set behind = h->data.rpo == DURATION_NONE ? g->missed | ~h->v.r.sight.live : ~settled;
+	set behind = h->data.rpo == DURATION_NONE || g->nremembered ? g->missed | ~h->v.r.sight.live : ~settled;
 
 	g->missed = in_role(&g->now.config, ROLE_BACKUP) & (g->outcome.split ? ~(set)0 : behind);
 }
@@ -2523,7 +2523,7 @@ static void list_uncopied(struct judging *h, const struct shard_condition *g, se
 	with_gap.old = h->s->sem->flush ? crashed : 0;
 	if (g->gap_writers)
 		add_uncopied(h, with_gap);
-	if (h->s->sem->returns_without != WITHOUT_WRITES || h->s->sem->discards_side)
+	if (h->s->sem->discards_side)
 		return;
 	for (uint32_t i = 0; i <= g->nrivals; i++)
 		add_uncopied(h, i ? g->rivals[i - 1] : g->now);

@@ -123,13 +123,12 @@ static void add_writes_with_gap(struct eval *ev, struct data_loss *worst)
 	add_earlier(ev, &config, worst);
 }
 
-/* In a system with gaps, the sides of a split brain don't copy each other when they meet. */
+/* When the sides of a split brain meet, each still has to pass its own writes on. */
 static void add_merged_sides(struct eval *ev, struct data_loss *worst)
 {
 	const struct shard_state *before = ev->before;
 
-	if (ev->nother_sides == before->nother_sides || ev->class->sem->discards_side ||
-	    ev->class->sem->returns_without != WITHOUT_WRITES)
+	if (ev->nother_sides == before->nother_sides || ev->class->sem->discards_side)
 		return;
 	add_earlier(ev, &before->config, worst);
 	ARRAY_EACH(side, before->other_sides, before->nother_sides)
@@ -321,6 +320,24 @@ static uint8_t unused_period(const struct eval *ev)
 	return period;
 }
 
+/*
+ * A backup that is down or cut off while writes go on falls behind without a limit. It can't catch
+ * up while the shard itself lacks older writes.
+ */
+static void note_missed_backups(struct eval *ev)
+{
+	for (uint16_t i = 0; ev->writes != AVAILABLE_NO && i < ev->class->n; i++) {
+		if (ev->class->roles[i] != ROLE_BACKUP)
+			continue;
+		const bool is_away = ev->split || !is_live(ev->faults_settled, i);
+
+		if (!is_away && ev->rpo != DURATION_NONE && !ev->npending)
+			ev->notes[i] &= (note_set)~NOTE_BACKUP_MISSED;
+		else if (is_away || !is_live(ev->faults, i))
+			ev->notes[i] |= NOTE_BACKUP_MISSED;
+	}
+}
+
 void settle_pending_writes(struct eval *ev)
 {
 	const uint32_t npending = ev->npending;
@@ -343,4 +360,5 @@ void settle_pending_writes(struct eval *ev)
 			config.period = period;
 		keep_pending(ev, config, ev->pending_status[p]);
 	}
+	note_missed_backups(ev);
 }
