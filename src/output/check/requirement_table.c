@@ -1,9 +1,13 @@
 /* requirement_table - the table of services against levels, and the results without a cell */
 #include "check/level_table.h"
 #include "output/check/check_report_p.h"
+#include "output/words/loss_lines.h"
+#include "output/words/outcome_text.h"
 #include "output/words/unknown_words.h"
+#include "output/words/vocabulary.h"
 
 enum { MAX_ROWS = 15, MAX_LINES = 4, MAX_UNKNOWNS = 2, USUAL_WIDTH = 80, INDENT = 2 };
+enum { MAX_SEARCHED = 100 }; /* services without a row, so that a huge file is still checked fast */
 
 /* Returns how many of `n` items are shown. A count never stands for a single one. */
 static size_t count_shown(const struct report *r, size_t n, size_t most)
@@ -75,6 +79,77 @@ static void add_folded(struct document *doc, const size_t folded[ROW_RANKS])
 
 /* ---- lines ---- */
 
+static bool has_row(const struct level_table *t, uint32_t service)
+{
+	VEC_EACH(row, &t->rows)
+		if (row->service == service)
+			return true;
+	return false;
+}
+
+/*
+ * Adds each loss of a service at the narrowest level that causes it. Returns false if the search
+ * was incomplete.
+ */
+static bool find_losses(struct level_table *t, uint32_t service, loss_groups *by_level)
+{
+	struct level_harm harms[MAX_LEVEL_COLUMNS];
+	bool is_complete = true;
+
+	level_harms_find(&t->search, service, t->levels, t->nlevels, harms);
+	for (unsigned i = 0; i < t->nlevels; i++) {
+		const struct missing_data missing = harms[i].missing;
+
+		is_complete &= !harms[i].is_incomplete;
+		if (missing.flags && (!i || missing_data_compare(missing, harms[i - 1].missing)))
+			loss_groups_add(&by_level[i], missing, service, 1);
+	}
+	return is_complete;
+}
+
+static void add_losses_of_level(struct document *doc, uint8_t level, loss_groups *groups)
+{
+	enum { MAX_NAMED = 3 };
+
+	loss_groups_sort(groups);
+	VEC_EACH(group, groups) {
+		document_line(doc, LABEL_DATA, "%s if one {level %u} fails",
+		              TEXT(&doc->arena, sb_add_missing_data, group->missing, MOOD_IS), level);
+		document_subject(doc, "%s", document_list(doc, group->services.at, group->services.len,
+		                                          MAX_NAMED, sb_add_row_name));
+	}
+}
+
+/* Names the losses of the services that have no row. Returns their flags. */
+static shard_flags add_folded_losses(struct document *doc, struct level_table *t)
+{
+	const uint32_t n = model_count_own_services(t->model);
+	loss_groups by_level[MAX_LEVEL_COLUMNS] = {{0}};
+	size_t searched = 0, unknown = 0;
+	shard_flags named = 0;
+
+	for (uint32_t service = 0; t->rows.len < n && service < n; service++)
+		if (!has_row(t, service))
+			unknown += searched++ >= MAX_SEARCHED || !find_losses(t, service, by_level);
+	for (unsigned i = 0; i < t->nlevels; i++) {
+		add_losses_of_level(doc, t->levels[i], &by_level[i]);
+		named |= loss_groups_flags(&by_level[i]);
+		loss_groups_release(&by_level[i]);
+	}
+	if (unknown)
+		document_line(doc, LABEL_NOT_CHECKED,
+		              "what {count %zu} more [service|services] can lose; add --verbose", unknown);
+	return named;
+}
+
+/* The table has explained its own words for a loss that can be undone. */
+static void add_missing_terms(struct document *doc, const struct level_table *t, shard_flags named)
+{
+	VEC_EACH(row, &t->rows)
+		named &= ~level_row_losses(t, row);
+	document_add_loss_condition(doc, named, NULL);
+}
+
 static void add_unmarked_results(struct report *r, const struct level_table *t,
                                  enum requirement_status status, enum document_label label)
 {
@@ -139,6 +214,7 @@ void add_requirement_table(struct report *r, const struct checked_file *file,
 	level_table_nest(&t);
 	level_table_describe(&r->state->closing, &t, width - INDENT, r->set.look.is_ascii);
 	add_folded(&r->state->closing, folded);
+	add_missing_terms(&r->state->closing, &t, add_folded_losses(&r->state->closing, &t));
 	add_unmarked_results(r, &t, REQUIREMENT_MISSED, LABEL_MISSED);
 	add_unmarked_results(r, &t, REQUIREMENT_UNCERTAIN, LABEL_UNCERTAIN);
 	add_unknowns_of_cells(r, &t, ret);

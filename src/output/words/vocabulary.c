@@ -119,7 +119,7 @@ static void add_word(struct strbuf *sb, const struct model *m, enum health c,
 static void add_awaited(struct strbuf *sb, const struct model *m, enum health c,
                         const struct health_details *details)
 {
-	if (c != HEALTH_WAITS)
+	if (!m || c != HEALTH_WAITS) /* the words for data need no model */
 		return;
 	sb_addc(sb, ' ');
 	sb_add_needed_service(sb, m, details->waits_for);

@@ -227,3 +227,32 @@
   run: check FILE
   exit: 1
   text: ['lacks: a third']
+
+- name: folded-rows-keep-their-losses
+  why: The table has no room for logs, but its loss is still named.
+  yaml: |
+    faultline: 1
+    levels: [node]
+    topology: [n1, n2]
+    services:
+      web0: {system: stateless, replicas: [n1, n2]}
+      web1: {system: stateless, replicas: [n1, n2]}
+      web2: {system: stateless, replicas: [n1, n2]}
+      web3: {system: stateless, replicas: [n1, n2]}
+      web4: {system: stateless, replicas: [n1, n2]}
+      web5: {system: stateless, replicas: [n1, n2]}
+      web6: {system: stateless, replicas: [n1, n2]}
+      web7: {system: stateless, replicas: [n1, n2]}
+      web8: {system: stateless, replicas: [n1, n2]}
+      web9: {system: stateless, replicas: [n1, n2]}
+      web10: {system: stateless, replicas: [n1, n2]}
+      web11: {system: stateless, replicas: [n1, n2]}
+      web12: {system: stateless, replicas: [n1, n2]}
+      web13: {system: stateless, replicas: [n1, n2]}
+      web14: {system: stateless, replicas: [n1, n2]}
+      web15: {system: stateless, replicas: [n1, n2]}
+      web16: {system: stateless, replicas: [n1, n2]}
+      logs: {system: single, replicas: [n1, {at: n2, role: backup}]}
+  run: check FILE
+  exit: 0
+  text: [and 3 more, logs +may lose 24 h if one node fails, "'may lose' means"]
