@@ -136,7 +136,6 @@ class MysqlOperator(Operator):
     def follow_enlist(self, text: Instructions) -> None:
         for member in self.other_survivors():
             self.sql(member, text, 'acknowledge commits')
-        self.wait_for_semisync(text, len(self.other_survivors()))
 
     def follow_lower(self, text: Instructions) -> None:
         if count := len(self.other_survivors()):

@@ -18,14 +18,16 @@ def drill_of(name: str, system: str, members: int, lost: str) -> Drill:
 
 ONE = drill_of('one', 'postgres-patroni-sync', 3, 'n1 n2')
 TWO = drill_of('two', 'postgres-patroni-sync', 4, 'n1 n2').but('two', lagging='n3')
+ASYNC = drill_of('async', 'postgres-patroni', 3, 'n1')
 
 
 class PatroniOperator(DatabaseOperator):
     cluster_type = Patroni
     drills = [*standard_drills(ONE, TWO, 'n4'), TWO.but('two-with-etcd', lost='n1 n2 e1 e2'),
               TWO.but('strict', service={**TWO.service, 'system': 'postgres-patroni-strict'}),
-              drill_of('async', 'postgres-patroni', 3, 'n1').but(
-                  'async', lagging='n2', setup='far', after='isolate n2 and isolate n3 then kill n1 then join n2 and join n3')]
+              # the standbys are beyond maximum_lag_on_failover, so Patroni promotes none
+              ASYNC.but('async', service={**ASYNC.service, 'unclean': 'manual'}, lagging='n2', setup='far',
+                        after='isolate n2 and isolate n3 then kill n1 then join n2 and join n3')]
 
     def set_up(self) -> None:
         self.etcd = EtcdOperator(self.cluster.etcd, self.drill, 'etcd')
