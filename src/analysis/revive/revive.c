@@ -146,7 +146,7 @@ static void order_repairs(struct revival_search *x, uint32_t *order, uint32_t n)
 		uint32_t best = i, most = 0, least_unsafe = UINT32_MAX, first = order[i];
 
 		for (uint32_t k = i; k < n; k++) {
-			CLEANUP(sweep_end) struct sweep sweep = sweep_begin(x->s);
+			CLEANUP(sweep_end) __attribute__((unused)) struct sweep sweep = sweep_begin(x->s);
 			uint32_t unsafe;
 
 			take(x, &x->repairs.at[order[k]], 1, NULL);
