@@ -87,21 +87,9 @@ unsigned commands_for_shard(const struct state *s, uint32_t shard)
 	return commands;
 }
 
-/* Adds the work of an operator on members that are back. */
-static void add_completions(const struct state *s, uint32_t shard, struct step_input *input)
-{
-	uint8_t *events = s->shard_scratch->events;
-	const uint32_t n = shard_size(s->model, shard);
-
-	if (!s->propagation->r->completes || !shard_semantics(s->model, shard)->returns_without)
-		return;
-	if (!input->events)
-		input->events = memset(events, 0, n);
-	for (uint32_t i = 0; i < n; i++)
-		events[i] |= REPLICA_COMPLETED;
-}
-
-static void add_unwatched(const struct state *s, uint32_t shard, struct step_input *input)
+/* Gives every replica of the shard a REPLICA_* event. */
+static void add_event_to_all(const struct state *s, uint32_t shard, uint8_t event,
+                             struct step_input *input)
 {
 	uint8_t *events = s->shard_scratch->events;
 	const uint32_t n = shard_size(s->model, shard);
@@ -109,7 +97,7 @@ static void add_unwatched(const struct state *s, uint32_t shard, struct step_inp
 	if (!input->events)
 		input->events = memset(events, 0, n);
 	for (uint32_t i = 0; i < n; i++)
-		events[i] |= REPLICA_UNWATCHED;
+		events[i] |= event;
 }
 
 void add_shard_commands(const struct state *s, uint32_t shard, struct step_input *input)
@@ -121,7 +109,8 @@ void add_shard_commands(const struct state *s, uint32_t shard, struct step_input
 	input->restore |= commands >> VERB_RESTORE & 1;
 	input->accept |= n && !s->propagation->without_accepts;
 	add_stops(s, shard, input);
-	add_completions(s, shard, input);
+	if (s->propagation->r->completes && shard_semantics(s->model, shard)->returns_without)
+		add_event_to_all(s, shard, REPLICA_COMPLETED, input);
 	/* an accept starts all stopped replicas, also those that the same step stops */
 	if (n && !input->events)
 		input->events = memset(events, 0, n);
@@ -207,7 +196,7 @@ transition_id next_transition(struct state *s, uint32_t service, enum input_kind
 		if (s->propagation->r->commands)
 			add_shard_commands(s, shard, &input);
 		if (service_is_unwatched(s, service))
-			add_unwatched(s, shard, &input);
+			add_event_to_all(s, shard, REPLICA_UNWATCHED, &input);
 		if (kind == INPUT_FAILURES && stays(s, from, &input))
 			next->to = from;
 		else if (may_use_stand_ins(s, service))
