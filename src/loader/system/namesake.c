@@ -122,8 +122,9 @@ static bool is_replicated(const struct builder *b, const struct service *s)
 const char *find_namesake(struct loader *l, const struct service_draft *draft,
                           const struct system *system)
 {
-	if (draft->system.text || system->pos.line || describes_own_rules(l, draft) ||
-	    !is_replicated(&l->builder, &draft->service) || l->errors.count || l->source->is_imported)
+	if (l->errors.count || l->source->is_imported || !is_replicated(&l->builder, &draft->service))
+		return NULL;
+	if (draft->system.text || system->pos.line || describes_own_rules(l, draft))
 		return NULL;
 	const char *product = last_product_in(draft->entry.name);
 
