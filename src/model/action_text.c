@@ -70,7 +70,7 @@ static void add_operands(struct strbuf *sb, const struct model *m, const struct 
 		sb_addc(sb, ' ');
 		sb_add_word(sb, sb_text(&word));
 	}
-	if (a->verb == VERB_ADD && a->role != role_without_name(m, a->service))
+	if (a->verb == VERB_ADD && a->role != USUAL_ROLE && a->role != role_without_name(m, a->service))
 		sb_addf(sb, " %s", role_info[a->role].name);
 }
 

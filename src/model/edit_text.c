@@ -2,12 +2,20 @@
  * edit_text - writes edits as the actions `add` and `remove`, and reads them back
  *
  * The settings of a group come first, each as "set SERVICE KEY VALUE", or with the key that it
- * replaces as "rename SERVICE KEY VALUE OLD".
+ * replaces as "rename SERVICE KEY VALUE OLD". An `add` and the `remove` after it are a move.
+ * Where actions would be ambiguous, remarks follow them:
+ *
+ *	(default)  the role is the one that the file implies; 0.5.0 wrote "(null)"
+ *	(new)      this `add` isn't the first half of a move
+ *	(0)        the index of the replica, if its domain has several
  */
 #include "model/edits.h"
 
+#include <stdlib.h>
+
 #include "model/actions_p.h"
 #include "model/names.h"
+#include "model/shard.h"
 
 static void add_member_action(struct strbuf *sb, const struct model *m, enum verb verb,
                               const struct replica_edit *edit)
@@ -34,6 +42,37 @@ static void add_setting_words(struct strbuf *sb, const struct model *m,
 	}
 }
 
+/* Returns whether the domain that an edit leaves may have another replica of the shard. */
+static bool may_have_twin(const struct model *m, const struct edit_log *log,
+                          const struct replica_edit *edit)
+{
+	ARRAY_EACH(place, shard_places(m, edit->shard), shard_size(m, edit->shard))
+		if (*place == edit->from)
+			return true;
+	VEC_EACH(other, &log->all)
+		if (other != edit && other->shard == edit->shard && other->from == edit->from)
+			return true;
+	return false;
+}
+
+/* `next` is the following edit of the group, or NULL. */
+static void add_edit_actions(struct strbuf *sb, const struct model *m, const struct edit_log *log,
+                             const struct replica_edit *edit, const struct replica_edit *next)
+{
+	if (edit->to != NO_DOMAIN) {
+		add_member_action(sb, m, VERB_ADD, edit);
+		sb_add(sb, edit->role == ROLES ? " (default)" : "");
+	}
+	if (edit->from == NO_DOMAIN) {
+		sb_add(sb, next && next->to == NO_DOMAIN ? " (new)" : "");
+		return;
+	}
+	sb_add(sb, edit->to != NO_DOMAIN ? " and " : "");
+	add_member_action(sb, m, VERB_REMOVE, edit);
+	if (edit->replica != ANY_REPLICA && may_have_twin(m, log, edit))
+		sb_addf(sb, " (%u)", edit->replica);
+}
+
 void sb_add_edit_group(struct strbuf *sb, const struct model *m, const struct edit_log *log,
                        size_t group)
 {
@@ -48,12 +87,8 @@ void sb_add_edit_group(struct strbuf *sb, const struct model *m, const struct ed
 	ARRAY_EACH(edit, change.edits, change.nedits) {
 		if (sb->len > start)
 			sb_add(sb, " and ");
-		if (edit->to != NO_DOMAIN)
-			add_member_action(sb, m, VERB_ADD, edit);
-		if (edit->to != NO_DOMAIN && edit->from != NO_DOMAIN)
-			sb_add(sb, " and ");
-		if (edit->from != NO_DOMAIN)
-			add_member_action(sb, m, VERB_REMOVE, edit);
+		add_edit_actions(sb, m, log, edit,
+		                 edit + 1 < change.edits + change.nedits ? edit + 1 : NULL);
 	}
 }
 
@@ -76,31 +111,13 @@ static uint32_t edited_shard(const struct model *m, const struct action *a)
 	return sv->nshards == 1 ? sv->first_shard : a->shard;
 }
 
-/* An `add` and the `remove` after it are a move. Returns false if the step is not a group. */
-static bool read_group(const struct model *m, const struct step *step, edit_list *ret)
-{
-	ARRAY_EACH(a, step->actions, step->nactions) {
-		struct replica_edit *last = ret->len ? &ret->at[ret->len - 1] : NULL;
-		uint32_t shard = edited_shard(m, a);
-
-		if (shard == NO_SHARD)
-			return false;
-		if (a->verb == VERB_ADD)
-			vec_push(ret, (struct replica_edit){shard, ANY_REPLICA, NO_DOMAIN, a->place, a->role});
-		else if (last && last->shard == shard && last->from == NO_DOMAIN)
-			last->from = a->place;
-		else
-			vec_push(ret, (struct replica_edit){shard, ANY_REPLICA, a->place, NO_DOMAIN, ROLES});
-	}
-	return ret->len > 0;
-}
-
 struct edit_reader {
 	const struct model *m;
 	word_vec words;
 	size_t at;
 	struct arena arena;
 	const char *problem;
+	bool begins_move; /* the last action is an `add` that a `remove` would complete */
 };
 
 static bool is_word_at(const struct edit_reader *r, size_t at, const char *word)
@@ -140,21 +157,74 @@ static bool is_end_of_group(const struct edit_reader *r, size_t at)
 	       is_word_at(r, at + 1, "remove");
 }
 
-static bool read_member_edits(struct edit_reader *r, edit_list *ret)
+struct edit_remarks {
+	bool has_default_role, is_new;
+	uint32_t replica;
+};
+
+/* Reads the remarks at the end of `n` words, and returns how many words come before them. */
+static size_t read_remarks(const char *const *words, size_t n, struct edit_remarks *ret)
+{
+	enum { WORDS_OF_ACTION = 3 };
+
+	*ret = (struct edit_remarks){.replica = ANY_REPLICA};
+	for (; n > WORDS_OF_ACTION && *words[n - 1] == '('; n--) {
+		const char *word = words[n - 1];
+
+		if (!strcmp(word, "(default)") || !strcmp(word, "(null)"))
+			ret->has_default_role = true;
+		else if (!strcmp(word, "(new)"))
+			ret->is_new = true;
+		else
+			ret->replica = (uint32_t)strtoul(word + 1, NULL, 10);
+	}
+	return n;
+}
+
+/* Adds an edit, or completes the last one. Returns false if the action isn't about one member. */
+static bool add_edit_of_action(struct edit_reader *r, const struct action *a,
+                               const struct edit_remarks *remarks, edit_list *ret)
+{
+	const uint32_t shard = edited_shard(r->m, a);
+	struct replica_edit *last = ret->len ? &ret->at[ret->len - 1] : NULL;
+
+	if (shard == NO_SHARD)
+		return false;
+	if (a->verb == VERB_ADD) {
+		vec_push(ret, (struct replica_edit){shard, ANY_REPLICA, NO_DOMAIN, a->place,
+		                                    remarks->has_default_role ? ROLES : a->role});
+	} else if (last && r->begins_move && last->shard == shard) {
+		last->from = a->place;
+		last->replica = remarks->replica;
+	} else {
+		vec_push(ret, (struct replica_edit){shard, remarks->replica, a->place, NO_DOMAIN, ROLES});
+	}
+	r->begins_move = a->verb == VERB_ADD && !remarks->is_new;
+	return true;
+}
+
+/* Reads an action with its remarks, and the "and" after it. */
+static bool read_member_action(struct edit_reader *r, edit_list *ret)
 {
 	CLEANUP(vec_release) step_list steps = {0};
 	const size_t first = r->at;
+	struct edit_remarks remarks;
 	size_t wrong;
 
-	while (!is_end_of_group(r, r->at))
+	while (!is_end_of_group(r, r->at) && !is_word_at(r, r->at, "and"))
 		r->at++;
-	if (r->at == first)
-		return true;
-	if (!actions_parse_words(r->m, &r->words.at[first], r->at - first, &r->arena, &steps,
-	                         &r->problem, &wrong))
+	const size_t n = read_remarks(&r->words.at[first], r->at - first, &remarks);
+
+	r->at += is_word_at(r, r->at, "and");
+	if (!actions_parse_words(r->m, &r->words.at[first], n, &r->arena, &steps, &r->problem, &wrong))
 		return false;
 	r->problem = "an edit must name one shard and one domain";
-	return steps.len == 1 && read_group(r->m, steps.at, ret);
+	if (steps.len != 1)
+		return false;
+	ARRAY_EACH(a, steps.at->actions, steps.at->nactions)
+		if (!add_edit_of_action(r, a, &remarks, ret))
+			return false;
+	return true;
 }
 
 static bool read_next_group(struct edit_reader *r, struct edit_log *log, size_t steps)
@@ -165,8 +235,9 @@ static bool read_next_group(struct edit_reader *r, struct edit_log *log, size_t 
 	while (is_setting_at(r, r->at))
 		if (!read_setting(r, &settings))
 			return false;
-	if (!read_member_edits(r, &edits))
-		return false;
+	while (!is_end_of_group(r, r->at))
+		if (!read_member_action(r, &edits))
+			return false;
 	r->at++;
 	edit_log_add_change(log, &(struct model_change){edits.at, edits.len, settings.at, settings.len},
 	                    steps);
