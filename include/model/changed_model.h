@@ -14,6 +14,9 @@
 
 #include "model/edits.h"
 
+/* Services that get a key from another one: by an alias, a merge key, or a range in their name. */
+typedef VEC(uint32_t) heir_list;
+
 /*
  * The text that a model was loaded from, as rewrite_text_of_model() returns it. If it is zeroed, as
  * in a shared page, replicas are changed in memory and settings can't be changed.
@@ -27,6 +30,9 @@ struct model_text {
 	 */
 	struct model *(*load)(const struct source *source, const struct model *m,
 	                      const struct model_change *change, bool *ret_is_shared);
+	/* Lists the services that would get a setting of the change, although it doesn't name them. */
+	void (*find_heirs)(const struct source *source, const struct model *m,
+	                   const struct model_change *change, heir_list *ret);
 };
 
 struct changed_model {

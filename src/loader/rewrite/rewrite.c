@@ -26,35 +26,26 @@ struct key_writer {
 	struct rewritten *ret;
 };
 
-/* Ignores merged keys, because a new one overrides them. */
-static const struct text_node *find_key(const struct text_node *mapping, const char *name)
-{
-	for (const struct text_node *key = mapping->first; key; key = key->next->next)
-		if (key->kind == EVENT_SCALAR && !ascii_casecmp(key->text, name))
-			return key;
-	return NULL;
-}
-
 /* Settings read best between the system and the replicas. */
 static const struct text_node *key_after_settings(const struct text_node *mapping)
 {
 	static const char *const names[] = {"replicas", "shards", "groups"};
 
 	ARRAY_EACH(name, names, COUNT_OF(names))
-		if (find_key(mapping, *name))
-			return find_key(mapping, *name);
+		if (find_own_key(mapping, *name))
+			return find_own_key(mapping, *name);
 	return mapping->first;
 }
 
 static void write_key(struct key_writer *w, const struct setting_edit *setting)
 {
-	const struct text_node *old = find_key(w->fields, setting->key);
+	const struct text_node *old = find_own_key(w->fields, setting->key);
 	struct strbuf text = {0};
 	struct text_change change;
 
 	if (!old && *setting->replaces)
-		old = find_key(w->fields, setting->replaces);
-	sb_addf(&text, "%s: %s", setting->key, setting->value);
+		old = find_own_key(w->fields, setting->replaces);
+	sb_addf(&text, "%s: %s", key_to_write(w->fields, setting), setting->value);
 	if (old) {
 		change.start = old->start;
 		change.end = old->next->end;
@@ -84,16 +75,6 @@ static bool shares_entry(const struct model *m, uint32_t service)
 		if (sv != own && !sv->implied && !memcmp(&sv->pos, &own->pos, sizeof(sv->pos)))
 			return true;
 	return false;
-}
-
-typedef VEC(struct text_entry) text_entries;
-
-static int by_key_position(const void *a, const void *b)
-{
-	const struct src_pos x = ((const struct text_entry *)a)->key_pos;
-	const struct src_pos y = ((const struct text_entry *)b)->key_pos;
-
-	return order_by(ORDER(x.line, y.line), ORDER(x.col, y.col));
 }
 
 /* Lists the services of a file that get settings, as nodes_read() expects them. */
@@ -478,7 +459,10 @@ static struct model *load_changed(const struct source *source, const struct mode
 
 struct model_text rewrite_text_of_model(const struct source *source)
 {
-	struct model_text text = {.source = source, .bytes = source->len, .load = load_changed};
+	struct model_text text = {.source = source,
+	                          .bytes = source->len,
+	                          .load = load_changed,
+	                          .find_heirs = find_heirs_of_change};
 	size_t n;
 	const struct inclusion *all = source_inclusions(source, &n);
 

@@ -376,6 +376,7 @@ struct rewriting {
 	struct text_entry *entries;       /* sorted by position; listings[i] belongs to entries[i] */
 	struct listing *listings;
 	struct text_nodes nodes;
+	struct service_texts services;
 	text_changes changes;
 	VEC(struct lost_anchor) lost;
 };
@@ -753,8 +754,7 @@ static int compare_pos(struct src_pos a, struct src_pos b)
 }
 
 /* Finds the list of replicas in the text. Returns NULL or the reason why it can't be changed. */
-static const char *find_listing(const struct rewriting *w, struct listing *l,
-                                const struct text_entry *e)
+static const char *find_listing(struct rewriting *w, struct listing *l, const struct text_entry *e)
 {
 	const struct model *m = w->model;
 	const struct service *service = &m->services[model_service_of(m, l->shards.at[0])];
@@ -766,7 +766,11 @@ static const char *find_listing(const struct rewriting *w, struct listing *l,
 
 		l->site = mapping_value(fields, "replicas", &merged);
 		l->is_inherited = merged || fields != e->value;
-		if (e->value->aliases || (l->is_inherited && !l->alike))
+		const bool has_heirs = e->value->aliases &&
+		                       is_key_inherited(&w->services, w->source, m,
+		                                        (uint32_t)(service - m->services), "replicas");
+
+		if (has_heirs || (l->is_inherited && !l->alike))
 			return "shared by services through an alias or a merge key; write 'replicas' in each service";
 	}
 	l->list = node_meant(l->site);
@@ -820,6 +824,7 @@ static void plan_changes(struct rewriting *w, size_t n)
 		l->alike = all_shards_move_alike(w, l);
 		l->why = find_listing(w, l, &w->entries[i]);
 	}
+	service_texts_release(&w->services);
 	for (size_t i = 0; i < n; i++) {
 		struct listing *l = &w->listings[i];
 

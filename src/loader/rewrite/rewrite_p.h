@@ -32,6 +32,30 @@ bool rewrite_lists(const struct source *source, const struct model *m,
 bool add_text_changes(struct rewritten *r, const struct source *source,
                       const text_changes *changes);
 
+/* ---- inheritance.c ---- */
+
+typedef VEC(struct text_entry) text_entries;
+/* Orders text entries as nodes_read() expects them. */
+int by_key_position(const void *a, const void *b);
+/* Returns a key that a mapping has itself, and not through a merge key; or NULL. */
+const struct text_node *find_own_key(const struct text_node *mapping, const char *name);
+/* Returns the name for a setting. An anchor keeps its spelling, which its heirs may override. */
+const char *key_to_write(const struct text_node *service, const struct setting_edit *setting);
+
+/* The text of all services in a file, which is parsed on first use. Starts as zeros. */
+struct service_texts {
+	const struct source *file;
+	text_entries entries;
+	struct text_nodes nodes;
+};
+void service_texts_release(struct service_texts *t);
+/* Returns whether a service in another entry of `file` gets this key from `service`. */
+bool is_key_inherited(struct service_texts *t, const struct source *file, const struct model *m,
+                      uint32_t service, const char *key);
+/* See model_text.find_heirs. */
+void find_heirs_of_change(const struct source *source, const struct model *m,
+                          const struct model_change *change, heir_list *ret);
+
 /* ---- list_layout.c ---- */
 
 /*
