@@ -30,6 +30,10 @@ char *path_in_real_directory(const char *path);
  * paths.
  */
 const char *path_relative_to(const char *path, const char *folder);
+/* Like path_relative_to(), for any file: "../cluster.yaml". The caller frees the result. */
+char *path_from(const char *path, const char *folder);
+/* Returns whether a name refers to the file with this real path. */
+bool path_leads_to(const char *name, const char *real);
 /*
  * Returns whether a file exists, and is outside `root` once symbolic links are resolved. `root`
  * must be a real path. Messages must not quote such a file, because it may be somebody else's.

@@ -35,8 +35,16 @@ const char *session_recorder_set_edits(struct session_recorder *k, const struct 
 struct ui_journal session_recorder_interface(struct session_recorder *k);
 /* Returns the number of the session in the journal, or 0 if nothing was saved. */
 int64_t session_recorder_id(const struct session_recorder *k);
-/* Tries once more to write what is pending. Returns the number of steps that remain unwritten. */
-size_t session_recorder_end(struct session_recorder *k);
+/* Tries once more to write what is pending. Returns whether the journal has everything. */
+bool session_recorder_flush(struct session_recorder *k);
+/* Returns the number of steps that the journal lacks. */
+size_t session_recorder_count_unwritten(const struct session_recorder *k);
+/*
+ * Continues the session of `before` after a reload. A session has one text, so this records a new
+ * one, with the same name, and with the edits and branches of `ui`.
+ */
+void session_recorder_continue(struct session_recorder *k, struct session_recorder *before,
+                               const struct state *s, const struct ui *ui);
 void session_recorder_free(struct session_recorder *k);
 
 /* Returns the outcome of a state in the form that the journal stores. */

@@ -35,22 +35,15 @@ struct term_options {
 	const struct own_paints *own; /* custom colors, or NULL for the theme's own */
 	bool ask_theme; /* query the terminal's background color; `theme` is used until it answers */
 	/*
-	 * Opens the file or session that the user has chosen (see UI_OPEN). Returns the ui to continue
-	 * with, or NULL after showing a notice in this one. The pointer may be NULL.
+	 * Carries out the effect of an event, and sets the ui to continue with. Returns what is left to
+	 * do: UI_QUIT, UI_SUSPEND, UI_REPAINT, UI_COPY, or else UI_GO_ON.
 	 */
-	struct ui *(*open)(void *with, struct ui *ui);
-	/* Like `open`, for reading the current file again. */
-	struct ui *(*reload)(void *with, struct ui *ui);
-	/* Like `open`, for UI_EDIT and UI_SAVE. */
-	struct ui *(*edit)(void *with, struct ui *ui);
-	struct ui *(*save)(void *with, struct ui *ui);
-	/* Writes the screen to files and shows a notice about it. May be NULL. */
-	void (*write_picture)(void *with, struct ui *ui);
+	enum ui_effect (*run_effect)(void *with, enum ui_effect effect, struct ui **ret_ui);
 	/*
-	 * Called about once a second to check for changes. Returns the ui to continue with, which may
-	 * be the same one, or NULL if there is nothing new to show. The pointer may be NULL.
+	 * Called about once a second to check for changes. Sets the ui to continue with, and returns
+	 * whether there is anything new to show. The pointer may be NULL.
 	 */
-	struct ui *(*follow)(void *with, struct ui *ui);
+	bool (*follow)(void *with, struct ui **ret_ui);
 	void *with; /* the first argument of each callback */
 };
 
@@ -64,5 +57,11 @@ enum theme term_guess_theme(void);
  * exit status: 0, or 2 after an error message if the terminal can't show a screen.
  */
 int term_run(struct ui *ui, const struct term_options *options);
+
+/*
+ * If a signal has ended term_run(), ends the program with it. Save everything first. A program that
+ * is too busy to return from term_run() is ended after half a second.
+ */
+void term_end_if_signaled(void);
 
 #endif

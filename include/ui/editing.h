@@ -11,6 +11,9 @@
  *
  * If that fails, it shows a notice in the old ui, which still has its old edits.
  *
+ * The slides of a lesson speak of the placement in its file. So opening them asks for that one in
+ * the same way. The unsaved edits stay in force, but are "set aside" until the slides close.
+ *
  * model/edits.h has the log of edits, and ui/core/edits.c their order among the steps.
  * loader/rewrite writes them into the file's text, and explorer/save_edits.c saves it.
  */
@@ -50,14 +53,14 @@ struct ui_editor {
 	bool saves_at_once; /* each edit goes into a text that the user has, so nothing is offered */
 };
 
-/* The edits that the screen shows, those that were saved last, and those that UI_EDIT asks for. */
+/* The edits in force, those that were saved last, and those that UI_EDIT asks for. */
 const struct edit_log *ui_edits(const struct ui *ui);
 const struct edit_log *ui_saved_edits(const struct ui *ui);
 const struct edit_log *ui_wanted_edits(const struct ui *ui);
 /* Counts the edits that are in force but not saved, and those that are saved but undone. */
 size_t ui_count_unsaved_edits(const struct ui *ui);
 
-/* Returns whether the screen has edits that no command line could reproduce. */
+/* Returns whether the placement was edited or its files have changed, so that no command shows it. */
 bool ui_differs_from_files(const struct ui *ui);
 
 /*
@@ -71,15 +74,8 @@ void ui_set_edits(struct ui *ui, const struct model *unedited, const struct edit
  * After UI_EDIT, copies the wanted edits, the selection and the branches from `before` to the new
  * ui, and shows what has changed. `unedited` is the model without any edits.
  */
-void ui_continue_after_edit(struct ui *ui, const struct ui *before, const struct model *unedited);
+void ui_continue_after_edit(struct ui *ui, struct ui *before, const struct model *unedited);
 void ui_mark_edits_saved(struct ui *ui);
-
-/*
- * Describes a group of edits, which are made and undone together: "sessions: moved from a4 to c2",
- * or "3 replicas moved".
- */
-void sb_add_group_words(struct strbuf *sb, const struct model *m, const struct edit_log *log,
-                        size_t group);
 
 /* Adds a line for each edit in force: "sessions: moved from a4 to c2". */
 void sb_add_edit_lines(struct strbuf *sb, const struct ui *ui);

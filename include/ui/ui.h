@@ -112,6 +112,7 @@ struct ui_options {
 	const char *exports;
 	bool manifests;    /* `exports` are Kubernetes manifests */
 	const char *nodes; /* --nodes for `exports`, or NULL. Copied. */
+	const char *assumptions; /* " --assume ID" for each one, quoted for a shell; or NULL. Copied. */
 	int64_t session;   /* the saved session that has the placement if no file does, else 0 */
 	bool ascii;        /* draws only ASCII characters */
 	/* starts with the grid of replicas instead of the map, unless the screen is narrow */
@@ -173,6 +174,10 @@ bool ui_take_forget(struct ui *ui);
  * comparison adds --against.
  */
 void sb_add_state_command(struct strbuf *sb, const struct ui *ui);
+/* Returns whether that command gives the answer on the screen. If not, shows why. */
+bool ui_check_state_command(struct ui *ui);
+/* Adds the command that moves all replicas off what is down: "faultline suggest ... --after". */
+void sb_add_evacuation_command(struct strbuf *sb, const struct ui *ui);
 /* Adds the command that checks the files: "faultline check cluster.yaml". */
 void sb_add_check_command(struct strbuf *sb, const struct ui *ui);
 /* Starts presentation mode in a new explorer, whichever key its command has. */
@@ -183,10 +188,18 @@ void ui_begin_presentation(struct ui *ui);
  */
 void ui_open_lesson(struct ui *ui, const struct ui *before);
 /*
- * Restores the selection and steps of another ui of the same file. Names that no longer exist are
- * skipped.
+ * Continues where `before` is, a ui of another version of the same file: with its lesson, modes,
+ * selection and branches. Returns how many steps were dropped, because their names no longer exist.
+ * Free `before` afterward.
  */
-void ui_restore_selection(struct ui *ui, const struct ui *other);
+uint32_t ui_hand_over(struct ui *ui, struct ui *before);
+/* Gives a ui the screen size of another one. */
+void ui_take_size(struct ui *ui, const struct ui *before);
+/* Returns UI_EDIT if the open view needs the edits set aside or brought back, or else UI_GO_ON. */
+enum ui_effect ui_request_placement(struct ui *ui);
+/* Calls `visit` with all steps from the start for each branch that the user has taken and left. */
+typedef void branch_visitor(void *context, const struct step *steps, size_t n);
+void ui_visit_left_branches(const struct ui *ui, branch_visitor *visit, void *context);
 /* Returns the text at the prompt, or NULL if none is open. */
 const char *ui_prompt_text(const struct ui *ui);
 /* Returns whether the next key answers a question: 'y', or anything else for no. */

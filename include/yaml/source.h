@@ -49,6 +49,7 @@ struct source {
 	char *text;             /* owned, in UTF-8; NULL if it can't be read */
 	size_t len;
 	const char *encoding; /* original encoding, "UTF-16" or "UTF-32"; NULL for UTF-8 */
+	uint64_t stamp;       /* source_stamp() from before the text was read, or 0 */
 	bool has_returns;     /* private: the text has carriage returns, which also end lines */
 	size_t *marks;        /* private: start of every 256th line */
 	size_t nmarks;
@@ -75,6 +76,9 @@ extern volatile size_t load_progress;
  * that is static or comes from strerror. Borrows `path` as the name.
  */
 bool source_read(struct source *s, const char *path, const char **ret_why);
+struct stat;
+/* Returns a number that changes when a file is written or replaced, or 0 if it isn't regular. */
+uint64_t source_stamp(const struct stat *st);
 /* Copies the text, but borrows `name`. */
 void source_from_text(struct source *s, const char *name, const char *text, size_t len);
 void source_release(struct source *s);

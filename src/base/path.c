@@ -121,3 +121,25 @@ size_t path_common_end(const char *a, const char *b)
 		n++;
 	return n;
 }
+
+char *path_from(const char *path, const char *folder)
+{
+	CLEANUP(sb_release) struct strbuf from = {0};
+	struct strbuf relative = {0};
+	size_t same = 0;
+
+	sb_addf(&from, "%s%s", folder, strcmp(folder, "/") ? "/" : "");
+	for (size_t i = 0; path[i] && path[i] == sb_text(&from)[i]; i++)
+		same = path[i] == '/' ? i + 1 : same;
+	for (const char *at = sb_text(&from) + same; (at = strchr(at, '/')); at++)
+		sb_add(&relative, "../");
+	sb_add(&relative, path + same);
+	return relative.text ? relative.text : xstrdup(".");
+}
+
+bool path_leads_to(const char *name, const char *real)
+{
+	CLEANUP(free_pointer) char *path = path_real(name);
+
+	return path && !strcmp(path, real);
+}

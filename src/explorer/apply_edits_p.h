@@ -30,12 +30,4 @@ bool apply_first_edits(struct explorer_model **w, const struct edit_log *edits, 
 bool explorer_preview(void *with, const struct edit_log *edits, placement_visitor *visit,
                       void *context, struct strbuf *why);
 
-/*
- * Adds the unsaved edits of `old` to `ret`, a log for `m`, which is a newer version of the file.
- * Describes the edits that no longer fit in `dropped`. If `old` was imported from exports, its
- * saved edits are carried too, because saving changes no export.
- */
-void carry_edits(const struct explorer_model *old, const struct model *m, struct edit_log *ret,
-                 struct strbuf *dropped);
-
 #endif

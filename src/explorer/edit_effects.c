@@ -2,6 +2,7 @@
 #include "explorer/edit_effects_p.h"
 
 #include "explorer/apply_edits_p.h"
+#include "explorer/file_watch_p.h"
 #include "explorer/reload_p.h"
 #include "explorer/save_edits_p.h"
 #include "session/session_recorder.h"
@@ -21,10 +22,10 @@ static void hand_over(struct explorer_model *old, struct explorer_model *w)
 		explorer_model_free(old);
 }
 
-struct ui *explorer_edit(void *with, struct ui *ui)
+void explorer_edit(struct explorer_session *s)
 {
-	struct explorer_session *s = with;
 	struct explorer_model *old = s->current, *w = xcalloc(1, sizeof(*w));
+	struct ui *ui = old->ui;
 	CLEANUP(sb_release) struct strbuf why = {0};
 
 	sb_add(&why, "Not changed: ");
@@ -34,7 +35,7 @@ struct ui *explorer_edit(void *with, struct ui *ui)
 		show_clean_notice(ui, sb_text(&why));
 		w->recorder = NULL;
 		explorer_model_free(w);
-		return NULL;
+		return;
 	}
 	ui_continue_after_edit(w->ui, ui, without_edits(old)->subject.model);
 	hand_over(old, w);
@@ -45,7 +46,6 @@ struct ui *explorer_edit(void *with, struct ui *ui)
 
 	if (problem)
 		ui_notice(w->ui, problem);
-	return w->ui;
 }
 
 /* Continues with the copy that has just been written, if it can be read. */
@@ -58,24 +58,31 @@ static void open_copy(struct explorer_session *s, const char *name)
 
 	if (ok)
 		w->file = saved_file_from_source(&w->subject.source, &w->subject.arena);
-	ok = ok && explorer_continue_with(s, w, &(struct edit_log){0}, &why);
+	ok = ok && explorer_continue_with(s, w, &(struct edit_log){0}, &why, &why);
 	explorer_model_free(ok ? old : w);
 }
 
-struct ui *explorer_save(void *with, struct ui *ui)
+/* Watches the files from now on. Somebody else may have written them since they were saved. */
+static void watch_saved_files(struct explorer_session *s)
 {
-	struct explorer_session *s = with;
+	const struct explorer_model *w = s->current;
+
+	s->stamp = stamp_on_disk(w);
+	const bool is_same = do_files_have_edits(w, ui_saved_edits(w->ui));
+
+	ui_set_file_problem(w->ui, is_same ? NULL : FILE_HAS_CHANGED);
+}
+
+void explorer_save(struct explorer_session *s)
+{
 	CLEANUP(sb_release) struct strbuf said = {0}, copy = {0};
 	enum save_result result = save_edits(s->current, &said, &copy);
 
 	if (result != SAVE_FAILED)
-		ui_mark_edits_saved(ui);
+		ui_mark_edits_saved(s->current->ui);
 	if (result == SAVED_AS_COPY)
 		open_copy(s, sb_text(&copy));
-	if (result == SAVED_AS_COPY || result == SAVED_IN_PLACE) {
-		s->stamp = hash_modification_times(s->current);
-		ui_set_file_problem(s->current->ui, NULL);
-	}
+	else if (result == SAVED_IN_PLACE)
+		watch_saved_files(s);
 	show_clean_notice(s->current->ui, sb_text(&said));
-	return s->current->ui;
 }

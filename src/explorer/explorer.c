@@ -14,10 +14,10 @@
 #include "base/text.h"
 #include "explorer/edit_effects_p.h"
 #include "explorer/explorer_model_p.h"
-#include "explorer/open_other_p.h"
+#include "explorer/effects_p.h"
+#include "explorer/file_watch_p.h"
 #include "explorer/open_saved_session_p.h"
 #include "explorer/reload_p.h"
-#include "explorer/save_picture_p.h"
 #include "explorer/user_preferences.h"
 #include "input/command_input.h"
 #include "input/read_files.h"
@@ -88,9 +88,9 @@ static void print_next_step(const struct explorer_session *s)
 }
 
 /* Prints how to return to this state, after the explorer has closed. */
-static void print_return_command(const struct explorer_session *s)
+static void print_return_command(const struct explorer_session *s, bool is_saved)
 {
-	int64_t id = s->current->recorder ? session_recorder_id(s->current->recorder) : 0;
+	int64_t id = is_saved && s->current->recorder ? session_recorder_id(s->current->recorder) : 0;
 	CLEANUP(sb_release) struct strbuf line = {0};
 
 	/* nothing to return to, or the temporary files are deleted */
@@ -101,6 +101,7 @@ static void print_return_command(const struct explorer_session *s)
 		return;
 	if (id)
 		sb_addf(&line, "saved as session %lld (faultline replay %lld)", (long long)id, (long long)id);
+	label_changed_files(s);
 	if (!ui_differs_from_files(s->current->ui)) {
 		sb_add(&line, id ? ": " : "");
 		sb_add_state_command(&line, s->current->ui);
@@ -147,6 +148,41 @@ static bool open_projector(const struct explorer_session *s, struct projector **
 	return *ret;
 }
 
+/* Writes what the journal still lacks. Returns false after a note if that fails. */
+static bool finish_journal(const struct explorer_session *s)
+{
+	struct session_recorder *recorder = s->current->recorder;
+
+	if (!recorder || session_recorder_flush(recorder))
+		return true;
+	const size_t nsteps = session_recorder_count_unwritten(recorder);
+
+	if (nsteps && !ui_edits(s->current->ui)->groups.len)
+		print_note("%zu %s not saved: %s", nsteps, nsteps == 1 ? "step was" : "steps were",
+		           journal_why(s->journal));
+	else
+		print_note("the last changes to this session were not saved: %s", journal_why(s->journal));
+	return false;
+}
+
+static enum ui_effect run_effect_for_terminal(void *with, enum ui_effect effect, struct ui **ret_ui)
+{
+	struct explorer_session *s = with;
+
+	effect = explorer_run_effect(s, effect);
+	*ret_ui = s->current->ui;
+	return effect;
+}
+
+static bool follow_files_for_terminal(void *with, struct ui **ret_ui)
+{
+	struct explorer_session *s = with;
+	const bool has_changed = explorer_reload_if_changed(s);
+
+	*ret_ui = s->current->ui;
+	return has_changed;
+}
+
 static int run_screen(struct explorer_session *s)
 {
 	static const enum color_choice colors[] = {
@@ -163,7 +199,6 @@ static int run_screen(struct explorer_session *s)
 	if (problem.len)
 		show_clean_notice(s->current->ui, sb_text(&problem));
 
-	s->stamp = hash_modification_times(s->current);
 	s->theme = terminal_theme(theme);
 	struct term_options options = {
 		.mouse = !s->set.no_mouse,
@@ -172,12 +207,8 @@ static int run_screen(struct explorer_session *s)
 		.own = &s->own.wants.paints,
 		.color = theme == CHOICE_MONO ? COLOR_NEVER : colors[color_choice_of(s->in)],
 		.ask_theme = theme == CHOICE_AUTO || theme == CHOICE_CONTRAST,
-		.open = explorer_open_other,
-		.reload = explorer_reload,
-		.write_picture = explorer_save_picture,
-		.edit = explorer_edit,
-		.save = explorer_save,
-		.follow = s->reloads ? explorer_reload_if_changed : NULL,
+		.run_effect = run_effect_for_terminal,
+		.follow = s->reloads ? follow_files_for_terminal : NULL,
 		.with = s,
 	};
 	progress_end();
@@ -188,15 +219,14 @@ static int run_screen(struct explorer_session *s)
 		status = term_run(s->current->ui, &options);
 	projector_close(options.projector);
 
-	size_t unsaved = s->current->recorder ? session_recorder_end(s->current->recorder) : 0;
-	if (unsaved)
-		print_note("%zu %s not saved: %s", unsaved, unsaved == 1 ? "step was" : "steps were",
-		           journal_why(s->journal));
+	const bool is_saved = finish_journal(s);
+
+	term_end_if_signaled();
 	if (status == EXIT_OK) {
 		sb_add_lesson_score(&s->scores, s->current->ui);
 		fputs(sb_text(&s->scores), text_output());
 		print_next_step(s);
-		print_return_command(s);
+		print_return_command(s, is_saved);
 	}
 	sb_release(&s->scores);
 	explorer_model_free(s->current);
@@ -212,6 +242,7 @@ static struct explorer_session new_session(const struct input_request *in,
 	return (struct explorer_session){.in = in,
 	                                 .set = *set,
 	                                 .current = w,
+	                                 .stamp = w ? stamp_when_read(w) : 0,
 	                                 .editor = explorer_editor,
 	                                 .ascii = set->ascii || !term_is_utf8()};
 }
@@ -258,9 +289,10 @@ int explorer_run_lesson(const struct input_request *in, const struct explorer_op
                         struct command_input *subject)
 {
 	struct explorer_model *w = xcalloc(1, sizeof(*w));
-	struct explorer_session s = new_session(in, set, w);
 
 	w->subject = *subject;
+	struct explorer_session s = new_session(in, set, w);
+
 	user_preferences_read(&s.own);
 	explorer_model_begin(&s, w, 0);
 	if (!in->input.after)
@@ -349,7 +381,8 @@ int explorer_replay(const struct input_request *in, const struct explorer_option
 	if (status == EXIT_OK) {
 		user_preferences_read(&s.own);
 		s.current = xcalloc(1, sizeof(*s.current));
-		if (open_saved_session(&s, &s.current, id, &why))
+		s.reloads = true;
+		if (open_saved_session(&s, &s.current, id, AT_FIRST_STEP, &why))
 			return run_screen(&s);
 		status = report_argument_error("%s", sb_text(&why));
 		explorer_model_free(s.current);

@@ -11,6 +11,7 @@
 #include "input/read_files.h"
 #include "io/input_file.h"
 #include "output/export_status.h"
+#include "output/log/log_report.h"
 #include "session/session_recorder.h"
 
 /* ---- what was down at the time of the export ---- */
@@ -122,6 +123,12 @@ void explorer_keep_files(struct explorer_model *w, const struct files *files)
 	w->files = (struct files){paths, files->n};
 }
 
+static void add_assume_options(struct strbuf *sb, const word_list *ids)
+{
+	VEC_EACH(id, ids)
+		sb_add_command(sb, " --assume", *id, "");
+}
+
 void explorer_model_begin(struct explorer_session *s, struct explorer_model *w, size_t ahead)
 {
 	const step_list *steps = &w->subject.steps;
@@ -156,6 +163,7 @@ void explorer_model_begin(struct explorer_session *s, struct explorer_model *w, 
 			.live = s->poller || s->in->live.known,
 			.exports = reads_exports ? files_to_shell_words(s->in, &w->files, arena) : NULL,
 			.nodes = reads_exports ? s->in->input.nodes : NULL,
+			.assumptions = TEXT(arena, add_assume_options, &s->in->input.assumed),
 			.session = w->session,
 			.manifests = w->subject.imported.manifests,
 			.editor = {.with = s, .preview = s->editor.preview, .offer = s->editor.offer},

@@ -24,7 +24,6 @@ struct explorer_model {
 	 * owned, and has the memory of `file`, `files` and the name of the source.
 	 */
 	struct explorer_model *unedited;
-	bool is_replayed;        /* the text comes from the journal */
 	uint32_t error_line;     /* line of the first error if the file can't be loaded, or 0 */
 	int64_t session;   /* number of a replayed session that has no placement file, or 0 */
 };
@@ -47,10 +46,11 @@ struct explorer_session {
 	bool opens_on_map;       /* the first view is the map instead of the replica grid */
 	int w, h;                /* the initial screen size, or 0 if it isn't known yet */
 	struct ui_editor editor; /* see explorer_editor in edit_effects_p.h */
+	bool never_writes;       /* saving and pictures are refused, as in `render` */
 	bool reloads;            /* reload files when they change on disk */
 	struct import_poller *poller; /* updates the files from a running cluster, or NULL */
 	bool is_behind;          /* the poller's last round has failed */
-	uint64_t stamp;          /* hash of the modification times of the loaded files */
+	uint64_t stamp;          /* of all loaded files: see file_watch_p.h */
 	duration every;          /* interval between checks of the modification times */
 	double checked_at;       /* time of the last check, from monotonic_now */
 	struct strbuf scores;    /* a line for each lesson that was left with answers */

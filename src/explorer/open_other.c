@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "explorer/explorer_model_p.h"
+#include "explorer/file_watch_p.h"
 #include "explorer/open_saved_session_p.h"
 #include "explorer/reload_p.h"
 #include "input/command_input.h"
@@ -49,9 +50,9 @@ static bool open_next_lesson(struct explorer_session *s, struct explorer_model *
 	return true;
 }
 
-struct ui *explorer_open_other(void *with, struct ui *ui)
+void explorer_open_other(struct explorer_session *s)
 {
-	struct explorer_session *s = with;
+	struct ui *ui = s->current->ui;
 	const char *file = ui_wanted_file(ui);
 	const struct embedded *next = explorer_next_lesson(s->current->subject.source.name);
 	struct explorer_model *other = xcalloc(1, sizeof(*other));
@@ -59,19 +60,20 @@ struct ui *explorer_open_other(void *with, struct ui *ui)
 
 	if (file)
 		sb_addf(&why, "can't open %s: ", file);
-	bool ok = !file ? open_saved_session(s, &other, ui_chosen_session(ui), &why) :
+	bool ok = !file ? open_saved_session(s, &other, ui_chosen_session(ui), AT_LAST_STEP, &why) :
 	          next && lesson_of_source(file) == next ? open_next_lesson(s, other, next, ui, &why) :
 	                                                   open_file(s, other, file, &why);
 	if (!ok) {
 		show_clean_notice(ui, sb_text(&why));
 		explorer_model_free(other);
-		return NULL;
+		return;
 	}
 	if (s->current->recorder)
-		session_recorder_end(s->current->recorder);
+		session_recorder_flush(s->current->recorder);
 	sb_add_lesson_score(&s->scores, ui);
+	ui_take_size(other->ui, ui);
 	explorer_model_free(s->current);
 	s->current = other;
-	s->stamp = hash_modification_times(other);
-	return other->ui;
+	if (file)
+		s->stamp = stamp_when_read(other);
 }

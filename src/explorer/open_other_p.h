@@ -2,12 +2,10 @@
 #ifndef EXPLORER_OPEN_OTHER_P_H
 #define EXPLORER_OPEN_OTHER_P_H
 
+#include "explorer/explorer_model_p.h"
 #include "ui/lesson_score.h"
 
-/*
- * Replaces the current model with what the user chose in `ui`. `with` is the struct
- * explorer_session. Returns the new ui, or NULL after a notice if that can't be opened.
- */
-struct ui *explorer_open_other(void *with, struct ui *ui);
+/* Replaces the current model with what the user chose, or shows why that can't be opened. */
+void explorer_open_other(struct explorer_session *s);
 
 #endif

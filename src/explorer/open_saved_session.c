@@ -7,7 +7,7 @@
 #include "base/timestamp.h"
 #include "explorer/apply_edits_p.h"
 #include "explorer/explorer_model_p.h"
-#include "explorer/reload_p.h"
+#include "explorer/file_watch_p.h"
 #include "explorer/save_edits_p.h"
 #include "output/log/file_changes.h"
 #include "output/words/phrases.h"
@@ -90,7 +90,7 @@ static void compare_with_file(const struct explorer_model *w, const struct edit_
 }
 
 bool open_saved_session(struct explorer_session *s, struct explorer_model **model, int64_t id,
-                        struct strbuf *why)
+                        enum session_position position, struct strbuf *why)
 {
 	CLEANUP(arena_release) struct arena arena = {0};
 	struct explorer_model *w = *model;
@@ -107,6 +107,7 @@ bool open_saved_session(struct explorer_session *s, struct explorer_model **mode
 		return false;
 	case JOURNAL_FOUND:
 		sb_addf(why, "session %lld: ", (long long)id);
+		saved_session_resolve_names(&e, &arena);
 		if (!load_saved_text(w, &e, why))
 			return false;
 	}
@@ -114,7 +115,6 @@ bool open_saved_session(struct explorer_session *s, struct explorer_model **mode
 	w->file.name = arena_strdup(&w->subject.arena, e.about.file);
 	w->file.path = arena_strdup(&w->subject.arena, e.about.path);
 	w->session = saved_file_is_placement(&e) ? 0 : id;
-	w->is_replayed = true;
 	if (e.tried && !edit_log_parse(&edits, w->subject.model, e.tried, 0, why))
 		return false;
 	if (!apply_first_edits(model, &edits, why))
@@ -123,7 +123,10 @@ bool open_saved_session(struct explorer_session *s, struct explorer_model **mode
 	old_replace_translate_session(&e, w->subject.model, &arena);
 	if (!plan_saved_steps(w, &e, why))
 		return false;
-	explorer_model_begin(s, w, w->subject.steps.len ? w->subject.steps.len - 1 : 0);
+	const size_t nsteps = w->subject.steps.len;
+
+	explorer_model_begin(s, w, position == AT_FIRST_STEP && nsteps ? nsteps - 1 : 0);
+	s->stamp = stamp_when_read(w);
 	compare_with_file(w, &edits);
 	if (w->recorder)
 		session_recorder_keep_edits(w->recorder, w->subject.model, &edits);
@@ -151,8 +154,6 @@ static size_t count_unsaved_edits(const struct saved_session *e)
 	CLEANUP(edit_log_release) struct edit_log edits = {0};
 	CLEANUP(sb_release) struct strbuf why = {0};
 
-	w->file.path = e->about.path;
-	w->is_replayed = true;
 	const bool is_known = load_saved_text(w, e, &why) &&
 	                      edit_log_parse(&edits, w->subject.model, e->tried, 0, &why) &&
 	                      find_saved_edits(w, &edits);
@@ -176,6 +177,7 @@ void offer_unsaved_edits(const struct explorer_session *s)
 	if (!journal_count_edits(s->journal, found.at[0].id) ||
 	    journal_read(s->journal, found.at[0].id, &arena, &e) != JOURNAL_FOUND || !e.tried)
 		return;
+	saved_session_resolve_names(&e, &arena);
 	const size_t n = count_unsaved_edits(&e);
 
 	if (!n)

@@ -4,12 +4,15 @@
 
 #include "explorer/explorer_model_p.h"
 
+/* `replay` begins a session again, and the explorer resumes it where it was left. */
+enum session_position { AT_FIRST_STEP, AT_LAST_STEP };
+
 /*
- * Loads session `id` into the empty `*model`, at its first step. If the session has edits, `*model`
- * is replaced. Returns false with the reason in `why`.
+ * Loads session `id` into the empty `*model`, and watches its files. If the session has edits,
+ * `*model` is replaced. Returns false with the reason in `why`.
  */
 bool open_saved_session(struct explorer_session *s, struct explorer_model **model, int64_t id,
-                        struct strbuf *why);
+                        enum session_position position, struct strbuf *why);
 
 /*
  * Shows a notice if the last session of the current file has edits that the file lacks. Also

@@ -6,13 +6,16 @@
 
 #include "base/platform.h"
 #include "explorer/apply_edits_p.h"
+#include "explorer/carry_edits_p.h"
 #include "explorer/explorer_model_p.h"
+#include "explorer/file_watch_p.h"
 #include "explorer/save_edits_p.h"
 #include "input/command_input.h"
 #include "input/read_files.h"
 #include "io/exit_status.h"
 #include "live/poll/import_poller.h"
 #include "live/poll/known_members.h"
+#include "output/words/phrases.h"
 #include "session/session_recorder.h"
 #include "sql/journal/saved_file.h"
 
@@ -55,31 +58,50 @@ bool explorer_reload_from(const struct explorer_session *s, struct explorer_mode
 	return false;
 }
 
-/*
- * Plans the steps of the old model, including those that can be redone, by the names of domains.
- * What is down now replaces what was down before. While watching a command, steps that can't be
- * applied any more are skipped.
- */
-static bool plan_old_steps(const struct explorer_session *s, struct explorer_model *w,
-                           const struct explorer_model *old, struct strbuf *why)
+/* Plans step `i` of the old model by the names of its domains. Returns NULL, or why it can't. */
+static const char *plan_old_step(struct explorer_model *w, const struct explorer_model *old,
+                                 size_t i)
 {
 	CLEANUP(sb_release) struct strbuf step = {0};
-	size_t nas_found_steps = count_as_found_steps(old);
-	bool ok = true;
+	struct command_input *subject = &w->subject;
+	const char *problem;
+
+	sb_add_step(&step, old->subject.model, state_step_at(old->subject.state, i));
+	if (actions_parse_step(subject->model, sb_text(&step), &subject->arena, &subject->steps,
+	                       &problem))
+		return NULL;
+	return problem;
+}
+
+/*
+ * Plans the steps that are in force in the old model. What is down now replaces what was down
+ * before. While watching a command, steps that can't be applied any more are skipped.
+ */
+static bool plan_taken_steps(const struct explorer_session *s, struct explorer_model *w,
+                             const struct explorer_model *old, struct strbuf *why)
+{
+	const size_t nas_found_steps = count_as_found_steps(old);
 
 	if (nas_found_steps || !as_found_scenario(old->subject.model))
 		as_found_prepend(&w->subject.steps, as_found_scenario(w->subject.model));
-	for (size_t i = nas_found_steps; ok && i < state_length(old->subject.state); i++) {
-		const char *problem;
+	for (size_t i = nas_found_steps; i < state_position(old->subject.state); i++) {
+		const char *problem = plan_old_step(w, old, i);
 
-		sb_clear(&step);
-		sb_add_step(&step, old->subject.model, state_step_at(old->subject.state, i));
-		ok = actions_parse_step(w->subject.model, sb_text(&step), &w->subject.arena,
-		                        &w->subject.steps, &problem) || s->poller;
-		if (!ok)
-			sb_addf(why, "can't apply step %zu to it: %s", i + 1, problem);
+		if (problem && !s->poller) {
+			sb_addf(why, "can't apply step %zu to it, so undo that first: %s", i + 1, problem);
+			return false;
+		}
 	}
-	return ok;
+	return true;
+}
+
+/* Plans the steps that the old model can redo, up to the first one that no longer fits. */
+static void plan_undone_steps(struct explorer_model *w, const struct explorer_model *old)
+{
+	size_t i = MAX(count_as_found_steps(old), state_position(old->subject.state));
+
+	while (i < state_length(old->subject.state) && !plan_old_step(w, old, i))
+		i++;
 }
 
 static void add_down(struct strbuf *sb, const struct model *m)
@@ -100,28 +122,23 @@ static bool has_other_down(const struct explorer_model *w, const struct explorer
 	return strcmp(sb_text(&now), sb_text(&before)) != 0;
 }
 
-/*
- * Returns how many planned steps remain to be redone, as before. If other domains are down now,
- * that step is taken even if the old one was undone.
- */
-static size_t count_ahead(const struct explorer_model *w, const struct explorer_model *old)
+/* Returns whether the user has undone what was down, and the same is still down. */
+static bool is_as_found_undone(const struct explorer_model *w, const struct explorer_model *old)
 {
-	const struct state *s = old->subject.state;
-	size_t found = count_as_found_steps(old), position = state_position(s);
-	size_t n = w->subject.steps.len;
-
-	if (position < found && !has_other_down(w, old))
-		return n;
-	size_t ahead = state_length(s) - (position < found ? found : position);
-	return ahead < n ? ahead : n;
+	return state_position(old->subject.state) < count_as_found_steps(old) &&
+	       !has_other_down(w, old);
 }
 
 bool explorer_begin_like(struct explorer_session *s, struct explorer_model *w,
                          const struct explorer_model *old, struct strbuf *why)
 {
-	if (!plan_old_steps(s, w, old, why))
+	if (!plan_taken_steps(s, w, old, why))
 		return false;
-	explorer_model_begin(s, w, count_ahead(w, old));
+	const size_t ntaken = is_as_found_undone(w, old) ? state_position(old->subject.state) :
+	                                                   w->subject.steps.len;
+
+	plan_undone_steps(w, old);
+	explorer_model_begin(s, w, w->subject.steps.len - MIN(ntaken, w->subject.steps.len));
 	return true;
 }
 
@@ -165,7 +182,8 @@ static void report_not_reloaded(const struct explorer_model *old, const struct e
 }
 
 bool explorer_continue_with(struct explorer_session *s, struct explorer_model *w,
-                            const struct edit_log *edits, struct strbuf *why)
+                            const struct edit_log *edits, struct strbuf *dropped,
+                            struct strbuf *why)
 {
 	struct explorer_model *old = s->current;
 	const struct edit_log none = {0};
@@ -174,19 +192,24 @@ bool explorer_continue_with(struct explorer_session *s, struct explorer_model *w
 	if (!explorer_begin_like(s, w, old, why))
 		return false;
 	ui_set_edits(w->ui, without_edits(w)->subject.model, edits, is_planned ? edits : &none);
-	ui_restore_selection(w->ui, old->ui);
-	if (old->recorder)
-		session_recorder_end(old->recorder);
-	if (w->recorder && edits->made)
-		session_recorder_set_edits(w->recorder, w->subject.state, edits);
+	const uint32_t nsteps = ui_hand_over(w->ui, old->ui);
+
+	if (nsteps && !w->subject.imported.any)
+		sb_add_phrase(dropped, NULL,
+		              "%s{count %u} undone [step that no longer fits|steps that no longer fit]",
+		              dropped->len ? "; " : "", nsteps);
+	if (w->recorder)
+		session_recorder_continue(w->recorder, old->recorder, w->subject.state, w->ui);
 	s->current = w;
+	s->stamp = stamp_when_read(w);
 	return true;
 }
 
 /* Reloads the file, or keeps the old model if that fails. `asked`: always show the result. */
-static struct ui *reload(struct explorer_session *s, struct ui *ui, bool asked)
+static void reload(struct explorer_session *s, bool asked)
 {
 	struct explorer_model *old = s->current, *w = xcalloc(1, sizeof(*w));
+	struct ui *ui = old->ui;
 	CLEANUP(sb_release) struct strbuf why = {0}, said = {0}, dropped = {0};
 	CLEANUP(edit_log_release) struct edit_log edits = {0};
 	CLEANUP(vec_release) word_list paths = {0};
@@ -202,17 +225,18 @@ static struct ui *reload(struct explorer_session *s, struct ui *ui, bool asked)
 	if (ok && !asked && has_same_import(w, old)) {
 		ui_set_file_problem(ui, NULL);
 		explorer_model_free(w);
-		return NULL;
+		return;
 	}
 	if (ok) {
 		w->file = saved_file_from_source(&w->subject.source, &w->subject.arena);
 		carry_edits(old, w->subject.model, &edits, &dropped);
 	}
-	ok = ok && apply_first_edits(&w, &edits, &why) && explorer_continue_with(s, w, &edits, &why);
+	ok = ok && apply_first_edits(&w, &edits, &why) &&
+	     explorer_continue_with(s, w, &edits, &dropped, &why);
 	if (!ok) {
 		report_not_reloaded(old, w, sb_text(&why));
 		explorer_model_free(w);
-		return NULL;
+		return;
 	}
 	sb_addf(&said, "Reloaded %s", old->subject.source.name);
 	if (dropped.len)
@@ -221,46 +245,22 @@ static struct ui *reload(struct explorer_session *s, struct ui *ui, bool asked)
 	if (!dropped.len && has_other_down(w, old))
 		show_as_found_notice(w);
 	explorer_model_free(old);
-	return w->ui;
 }
 
-struct ui *explorer_reload(void *with, struct ui *ui)
+void explorer_reload(struct explorer_session *s)
 {
-	struct explorer_session *s = with;
-	struct ui *other = reload(s, ui, true);
-
-	if (other)
-		s->stamp = hash_modification_times(s->current);
-	return other;
-}
-
-uint64_t hash_modification_times(const struct explorer_model *w)
-{
-	const struct source *source = &without_edits(w)->subject.source;
-	uint64_t stamp = 0;
-
-	for (size_t i = 0; i < source_nfiles(source); i++) {
-		const char *name = source_file(source, i)->name;
-		struct stat st;
-
-		if (*name == '<' || stat(name, &st) != 0 || !S_ISREG(st.st_mode))
-			continue;
-		struct timespec modified = platform_modification_time(&st);
-		stamp = hash_mix(stamp ^ hash_mix((uint64_t)modified.tv_sec) ^ (uint64_t)modified.tv_nsec ^
-		                 (uint64_t)st.st_ino << 32);
-	}
-	return stamp;
+	reload(s, true);
 }
 
 /* Returns whether the files were touched since the last call, or have gone. */
 static bool have_files_changed(struct explorer_session *s)
 {
-	if (monotonic_now() - s->checked_at < duration_seconds(s->every))
+	if (s->current->session || monotonic_now() - s->checked_at < duration_seconds(s->every))
 		return false;
 	uint64_t before = s->stamp;
 
 	s->checked_at = monotonic_now();
-	s->stamp = hash_modification_times(s->current);
+	s->stamp = stamp_on_disk(s->current);
 	return s->stamp != before;
 }
 
@@ -289,10 +289,9 @@ static bool follow_poller_failures(struct explorer_session *s)
 	return has_recovered;
 }
 
-/* Reloads the file if it has changed on disk or the poller has replaced it. */
-struct ui *explorer_reload_if_changed(void *with, struct ui *ui)
+bool explorer_reload_if_changed(struct explorer_session *s)
 {
-	struct explorer_session *s = with;
+	struct ui *ui = s->current->ui;
 	CLEANUP(sb_release) struct strbuf problem = {0};
 	bool is_polled = s->poller && import_poller_update(s->poller, &problem);
 	bool changed = have_files_changed(s) || is_polled;
@@ -301,10 +300,10 @@ struct ui *explorer_reload_if_changed(void *with, struct ui *ui)
 		ui_set_file_problem(ui, "file is missing");
 	else if (changed && !s->current->subject.imported.any && ui_count_unsaved_edits(ui))
 		report_changed_file(s->current);
-	else if (changed && reload(s, ui, false))
-		s->stamp = hash_modification_times(s->current);
+	else if (changed)
+		reload(s, false);
 	if (problem.len) /* it matters more than the notice of the reload */
 		show_clean_notice(s->current->ui, sb_text(&problem));
 	changed |= follow_poller_failures(s);
-	return changed || problem.len ? s->current->ui : NULL;
+	return changed || problem.len;
 }

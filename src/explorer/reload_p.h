@@ -5,22 +5,13 @@
 #include "explorer/explorer_model_p.h"
 #include "input/read_files.h"
 
-#define FILE_HAS_CHANGED "file has changed" /* a label for ui_set_file_problem */
-
+/* Reloads the files because the user asks for it, or shows why that fails. */
+void explorer_reload(struct explorer_session *s);
 /*
- * Reloads the files because the user asks for it. `with` is the struct explorer_session. Returns
- * the new ui, or NULL after a notice if that fails.
+ * Advances the poller, and reloads files that have changed. Returns whether there is anything new
+ * to draw. A placement file with unsaved edits isn't reloaded; the user is told that it has changed.
  */
-struct ui *explorer_reload(void *with, struct ui *ui);
-/*
- * Advances the poller, and reloads files that have changed. Returns the ui to draw, or NULL if
- * nothing has changed. A placement file with unsaved edits isn't reloaded; the user is told that it
- * has changed. `with` is the explorer_session.
- */
-struct ui *explorer_reload_if_changed(void *with, struct ui *ui);
-
-/* Returns a hash of the modification times of all loaded files, or 0 if there are none. */
-uint64_t hash_modification_times(const struct explorer_model *w);
+bool explorer_reload_if_changed(struct explorer_session *s);
 
 /*
  * Loads the source of `w`. Returns false with its first error in `why`. `load` is the value of
@@ -34,16 +25,17 @@ bool explorer_reload_from(const struct explorer_session *s, struct explorer_mode
 
 /*
  * Creates the state and the ui of the loaded model `w`, with the steps of `old`. Returns false with
- * the reason in `why` if the steps don't apply to `w`.
+ * the reason in `why` if a step in force doesn't apply to `w`.
  */
 bool explorer_begin_like(struct explorer_session *s, struct explorer_model *w,
                          const struct explorer_model *old, struct strbuf *why);
 /*
  * Makes `w`, another version of the file, the session's current model, with the same steps and
  * selection. `edits` are the ones that `w` has. Returns false with the reason in `why`. After
- * success, the caller frees the old model.
+ * success, `dropped` also has the steps that no longer fit, and the caller frees the old model.
  */
 bool explorer_continue_with(struct explorer_session *s, struct explorer_model *w,
-                            const struct edit_log *edits, struct strbuf *why);
+                            const struct edit_log *edits, struct strbuf *dropped,
+                            struct strbuf *why);
 
 #endif

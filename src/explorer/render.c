@@ -5,7 +5,9 @@
 #include <string.h>
 
 #include "explorer/edit_effects_p.h"
+#include "explorer/effects_p.h"
 #include "explorer/explorer_model_p.h"
+#include "explorer/file_watch_p.h"
 #include "input/command_input.h"
 #include "input/read_files.h"
 #include "io/environment.h"
@@ -27,24 +29,11 @@ static int no_such_key(const char *keys)
 
 /* ---- keys ---- */
 
-/* Presses the first key as ui_press does. Edits are made, but nothing is read or written. */
-static const char *press_key(struct explorer_session *s, const char *keys)
-{
-	enum ui_effect effect;
-
-	keys = ui_press(s->current->ui, keys, &effect);
-	if (effect == UI_EDIT && explorer_edit(s, s->current->ui))
-		ui_finish_work(s->current->ui);
-	else if (effect == UI_SAVE)
-		ui_notice(s->current->ui, "Not saved: 'faultline render' never writes a file.");
-	return keys;
-}
-
 /* Returns false for an unknown key name. */
 static bool press_keys(struct explorer_session *s, const char *keys)
 {
 	while (keys && *keys)
-		keys = press_key(s, keys);
+		keys = explorer_press(s, keys);
 	return keys;
 }
 
@@ -81,7 +70,7 @@ static bool record_keys(struct screen_recorder *f, const char *keys)
 		const struct ui *was = f->session->current->ui;
 		size_t before = state_position(f->session->current->subject.state);
 
-		keys = press_key(f->session, keys);
+		keys = explorer_press(f->session, keys);
 		if (!keys)
 			break;
 		const struct explorer_model *w = f->session->current;
@@ -176,6 +165,7 @@ int render_explorer(const struct input_request *in, const struct render_options 
 	                                   .current = w,
 	                                   .editor = explorer_editor,
 	                                   .ascii = set->ascii,
+	                                   .never_writes = true,
 	                                   .opens_on_map = !opens_on_grid(set)};
 	CLEANUP(vec_release) step_list later_steps = {0};
 
@@ -191,6 +181,7 @@ int render_explorer(const struct input_request *in, const struct render_options 
 		w->subject.steps = (step_list){0};
 	}
 	explorer_model_begin(&session, w, 0);
+	session.stamp = stamp_when_read(w);
 	int status = show(&session, set, &later_steps, s->out);
 
 	explorer_model_free(session.current);

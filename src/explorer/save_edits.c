@@ -129,22 +129,15 @@ static void add_kafka_plan(struct strbuf *plan, const struct model *m, const str
 		sb_clear(plan);
 }
 
-/* A saved session can be opened in another directory than the one that its file is named from. */
-static const char *path_of_file(const struct explorer_model *unedited, size_t file)
+static const char *name_of_file(const struct explorer_model *unedited, size_t file)
 {
-	const char *name = source_file(&unedited->subject.source, file)->name;
-
-	if (file || !unedited->file.path || !*unedited->file.path || !unedited->is_replayed)
-		return name;
-	CLEANUP(free_pointer) char *real = path_real(name);
-
-	return real && !strcmp(real, unedited->file.path) ? name : unedited->file.path;
+	return source_file(&unedited->subject.source, file)->name;
 }
 
 /* The copy is beside the file, so that it finds the same includes. */
 static void copy_if_irreplaceable(struct pending_save *p)
 {
-	const char *path = path_of_file(p->unedited, 0), *dot = strrchr(path_file_name(path), '.');
+	const char *path = name_of_file(p->unedited, 0), *dot = strrchr(path_file_name(path), '.');
 	CLEANUP(sb_release) struct strbuf stem = {0};
 
 	VEC_EACH(changed, &p->changes.files)
@@ -206,7 +199,7 @@ bool do_files_have_edits(const struct explorer_model *w, const struct edit_log *
 		return false;
 	rewritten_source(&r, &unedited->subject.source, "", &text);
 	for (size_t i = 0; i < source_nfiles(&text); i++)
-		if (!has_text(path_of_file(unedited, i), source_file(&text, i)))
+		if (!has_text(name_of_file(unedited, i), source_file(&text, i)))
 			return false;
 	return true;
 }
@@ -218,16 +211,26 @@ static bool is_replaced(const struct pending_save *p, size_t file)
 }
 
 /*
- * Returns false with the reason if the files can't be replaced safely. One that has its new text is
- * fine: an earlier attempt may have failed at a later file.
+ * Returns whether a file is the one that was opened, with the text that was read or saved last. The
+ * new text is fine, too: an earlier attempt may have failed at a later file.
  */
+static bool is_as_expected(const struct pending_save *p, size_t file)
+{
+	const char *name = name_of_file(p->unedited, file), *opened = p->unedited->file.path;
+
+	if (!file && opened && *opened && !path_leads_to(name, opened)) /* a link was changed */
+		return false;
+	return has_text(name, source_file(&p->before, file)) ||
+	       has_text(name, source_file(&p->after, file));
+}
+
+/* Returns false with the reason if the files can't be replaced safely. */
 static bool check_files(const struct pending_save *p, const struct ui *ui, struct strbuf *why)
 {
 	for (size_t i = 0; i < source_nfiles(&p->before); i++) {
-		const char *path = path_of_file(p->unedited, i);
+		const char *path = name_of_file(p->unedited, i);
 
-		if (!is_replaced(p, i) || has_text(path, source_file(&p->before, i)) ||
-		    has_text(path, source_file(&p->after, i)))
+		if (!is_replaced(p, i) || is_as_expected(p, i))
 			continue;
 		sb_addf(why, "%s has changed on disk. %s %s to read it again: edits that still fit stay.", path,
 		        ui_press_word(ui, "Press"), ui_key(ui, "reload"));
@@ -235,7 +238,7 @@ static bool check_files(const struct pending_save *p, const struct ui *ui, struc
 	}
 	VEC_EACH(changed, &p->changes.files) {
 		const struct source *file = source_file(&p->unedited->subject.source, changed->file);
-		const char *unkept = replacement_would_lose(path_of_file(p->unedited, changed->file));
+		const char *unkept = replacement_would_lose(name_of_file(p->unedited, changed->file));
 
 		if (is_replaced(p, changed->file) && unkept) {
 			sb_addf(why, "replacing %s would lose %s. Make this change in an editor.", file->name, unkept);
@@ -259,7 +262,7 @@ static void add_written_names(struct strbuf *sb, const struct pending_save *p)
 		vec_push(&names, sb_text(&p->new_name));
 	VEC_EACH(changed, &p->changes.files)
 		if (is_replaced(p, changed->file))
-			vec_push(&names, path_of_file(p->unedited, changed->file));
+			vec_push(&names, name_of_file(p->unedited, changed->file));
 	sb_add_names(sb, names.at, 3, names.len);
 }
 
@@ -271,7 +274,7 @@ static void add_patch(struct strbuf *sb, const struct pending_save *p)
 
 	text_stream_open(&stream);
 	VEC_EACH(changed, &p->changes.files) {
-		const char *path = path_of_file(p->unedited, changed->file);
+		const char *path = name_of_file(p->unedited, changed->file);
 
 		if (p->changes.files.len > 1)
 			fprintf(stream.out, "--- %s\n", path);
@@ -289,7 +292,7 @@ static void add_note(struct strbuf *sb, const struct pending_save *p,
 		sb_add(sb, "The cluster is not changed. This is a plan for kafka-reassign-partitions.sh.");
 	} else if (p->unkept) {
 		sb_addf(sb, "Replacing %s would lose %s, so this writes a new file beside it.",
-		        path_of_file(p->unedited, 0), p->unkept);
+		        name_of_file(p->unedited, 0), p->unkept);
 	} else if (s->imported.manifests) {
 		sb_add(sb, "The manifests are not changed. To see which of their lines to change, run: ");
 		sb_add_check_command(sb, w->ui);
@@ -389,7 +392,7 @@ static bool prepare_files(const struct pending_save *p, replaced_files *ret, str
 	VEC_EACH(changed, &p->changes.files) {
 		if (!is_replaced(p, changed->file))
 			continue;
-		struct replaced_file file = {.path = path_of_file(p->unedited, changed->file)};
+		struct replaced_file file = {.path = name_of_file(p->unedited, changed->file)};
 		bool ok = replacement_prepare(&file.replacement, file.path, sb_text(&changed->text),
 		                              changed->text.len) || report_unwritten(file.path, why);
 

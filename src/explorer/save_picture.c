@@ -66,9 +66,9 @@ static void write_both(const char *title, const struct strbuf *picture, const st
 	sb_addf(message, "No picture written to the current directory: %s", strerror(errno));
 }
 
-void explorer_save_picture(void *with, struct ui *ui)
+void explorer_save_picture(const struct explorer_session *s)
 {
-	struct explorer_session *s = with;
+	struct ui *ui = s->current->ui;
 	const struct model *m = s->current->subject.model;
 	CLEANUP(sb_release) struct strbuf said = {0}, text = {0}, picture = {0};
 	struct screen_recording film = {

@@ -2,12 +2,13 @@
 #ifndef EXPLORER_SAVE_PICTURE_P_H
 #define EXPLORER_SAVE_PICTURE_P_H
 
+#include "explorer/explorer_model_p.h"
 #include "ui/lesson_score.h"
 
 /*
  * Writes an SVG and a text file to the working directory, with a command line that reproduces the
- * state, and shows their names. `with` is the struct explorer_session.
+ * state, and shows their names.
  */
-void explorer_save_picture(void *with, struct ui *ui);
+void explorer_save_picture(const struct explorer_session *s);
 
 #endif

@@ -2,6 +2,7 @@
 #include "io/file_replacement.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -96,11 +97,24 @@ bool replacement_prepare(struct replacement *r, const char *path, const char *te
 	return false;
 }
 
+/* Makes a file's new name outlast a power failure. Some file systems can't, which is no error. */
+static void sync_directory_of(const char *path)
+{
+	CLEANUP(free_pointer) char *directory = path_directory(path);
+	const int fd = directory ? open(directory, O_RDONLY | O_DIRECTORY | O_CLOEXEC) : -1;
+
+	if (fd < 0)
+		return;
+	fsync(fd);
+	close(fd);
+}
+
 bool replacement_commit(struct replacement *r)
 {
 	if (rename(r->temporary.text, r->path) != 0)
 		return false;
 	sb_clear(&r->temporary);
+	sync_directory_of(r->path);
 	return true;
 }
 

@@ -22,6 +22,8 @@ struct session_recorder {
 	enum journal_error last_error;
 	struct strbuf message;
 	struct strbuf edits; /* as actions */
+	struct strbuf name;
+	bool is_mere_copy; /* it continues another session, and the user has done nothing since */
 };
 
 struct session_recorder *session_recorder_new(struct journal *j, const struct saved_file *file)
@@ -39,7 +41,7 @@ void session_recorder_free(struct session_recorder *k)
 	if (!k)
 		return;
 	recording_free(k->r);
-	free_all(k->message.text, k->edits.text, k);
+	free_all(k->message.text, k->edits.text, k->name.text, k);
 }
 
 int64_t session_recorder_id(const struct session_recorder *k)
@@ -47,11 +49,14 @@ int64_t session_recorder_id(const struct session_recorder *k)
 	return k->r ? recording_id(k->r) : 0;
 }
 
-size_t session_recorder_end(struct session_recorder *k)
+bool session_recorder_flush(struct session_recorder *k)
 {
-	if (!k->r || recording_flush(k->r))
-		return 0;
-	return recording_unwritten(k->r);
+	return !k->r || recording_flush(k->r);
+}
+
+size_t session_recorder_count_unwritten(const struct session_recorder *k)
+{
+	return k->r ? recording_unwritten(k->r) : 0;
 }
 
 struct saved_outcome session_outcome_to_keep(const struct state *s)
@@ -104,22 +109,73 @@ static bool record_step(struct session_recorder *k, const struct state *s, size_
 	return recording_step(k->r, sb_text(&actions), timestamp_now(), &outcome);
 }
 
+/* Creates the recording, with its edits. Hashing a large file takes time, so that waits until now. */
+static bool create_recording(struct session_recorder *k)
+{
+	saved_file_set_hash(&k->file);
+	k->r = recording_new(k->j, &k->file, timestamp_now());
+	return !k->edits.len || recording_edits(k->r, sb_text(&k->edits), NULL, 0);
+}
+
 static bool begin_recording(struct session_recorder *k, const struct state *s)
 {
 	struct state *again = state_clone(s);
-	bool ok = true;
+	bool ok = k->r || create_recording(k);
 
-	/* not before there is something to save, because hashing a large file takes time */
-	saved_file_set_hash(&k->file);
-	k->r = recording_new(k->j, &k->file, timestamp_now());
-	if (k->edits.len)
-		ok = recording_edits(k->r, sb_text(&k->edits), NULL, 0);
 	while (state_undo(again))
 		continue;
 	while (state_position(again) < state_position(s) && state_redo(again))
 		ok = record_step(k, again, state_position(again) - 1);
 	state_free(again);
 	return ok;
+}
+
+struct branch_recorder {
+	struct session_recorder *k;
+	struct state *state; /* at the start */
+};
+
+/* Records the steps of a branch, and undoes them. */
+static void record_branch(void *context, const struct step *steps, size_t n)
+{
+	const struct branch_recorder *b = context;
+
+	for (size_t i = 0; i < n; i++) {
+		state_step(b->state, &steps[i], NULL);
+		record_step(b->k, b->state, i);
+	}
+	while (state_undo(b->state))
+		recording_undo(b->k->r);
+}
+
+/* Begins recording with the branches that the user has left, and then the steps in force. */
+static void record_history(struct session_recorder *k, const struct state *s, const struct ui *ui)
+{
+	struct branch_recorder branches = {k, state_new(state_first_engine(s))};
+
+	create_recording(k);
+	ui_visit_left_branches(ui, record_branch, &branches);
+	state_free(branches.state);
+	begin_recording(k, s);
+}
+
+void session_recorder_continue(struct session_recorder *k, struct session_recorder *before,
+                               const struct state *s, const struct ui *ui)
+{
+	bool found;
+
+	session_recorder_flush(before);
+	session_recorder_keep_edits(k, engine_model(state_first_engine(s)), ui_edits(ui));
+	if (!before->r && !k->edits.len)
+		return;
+	if (!k->r) /* a slide with other steps has begun it already */
+		record_history(k, s, ui);
+	sb_add(&k->name, sb_text(&before->name));
+	const bool ok = recording_name(k->r, sb_text(&k->name));
+
+	k->is_mere_copy = true;
+	if (ok && before->is_mere_copy) /* or each save in an editor would leave a session */
+		journal_delete(k->j, session_recorder_id(before), &found);
 }
 
 void session_recorder_begin(struct session_recorder *k, const struct state *s)
@@ -140,6 +196,7 @@ const char *session_recorder_set_edits(struct session_recorder *k, const struct 
 {
 	CLEANUP(vec_release) VEC(struct saved_outcome) outcomes = {0};
 
+	k->is_mere_copy = false;
 	session_recorder_keep_edits(k, engine_model(state_first_engine(s)), edits);
 	if (!k->r)
 		return report_journal_change(k, begin_recording(k, s));
@@ -159,6 +216,7 @@ static const char *on_move(void *with, const struct state *s, enum ui_moved how)
 {
 	struct session_recorder *k = with;
 
+	k->is_mere_copy = false;
 	if (!k->r && how != UI_STEPPED)
 		return NULL;
 	if (!k->r)
@@ -178,7 +236,9 @@ static const char *on_name(void *with, const struct state *s, const char *text)
 	struct session_recorder *k = with;
 
 	if (!k->r)
-		begin_recording(k, s); /* with the steps before a reload */
+		begin_recording(k, s);
+	sb_clear(&k->name);
+	sb_add(&k->name, text);
 	if (recording_name(k->r, text))
 		return NULL;
 	k->last_error = JOURNAL_FINE;
@@ -221,8 +281,10 @@ static const char *on_list(void *with, struct ui *ui)
 	CLEANUP(vec_release) session_list all = {0};
 	bool ok = journal_list(k->j, &(struct log_filter){.limit = LISTED}, &arena, &all);
 
-	for (size_t i = 0; i < all.len; i++)
-		add_session_row(ui, &all.at[i], journal_count_edits(k->j, all.at[i].id));
+	VEC_EACH(e, &all) {
+		e->file = saved_file_name_from_here(e->file, e->path, &arena);
+		add_session_row(ui, e, journal_count_edits(k->j, e->id));
+	}
 	if (ok)
 		return NULL;
 	sb_clear(&k->message);

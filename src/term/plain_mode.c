@@ -87,24 +87,6 @@ static void reset_output(struct plain_output *r)
 	*r = (struct plain_output){.totals = NULL};
 }
 
-/* Returns the ui to continue with. */
-static struct ui *handle_effect(const struct term_options *o, struct ui *ui, enum ui_effect effect)
-{
-	struct ui *other = NULL;
-
-	if (effect == UI_OPEN)
-		other = o->open(o->with, ui);
-	else if (effect == UI_RELOAD)
-		other = o->reload(o->with, ui);
-	else if (effect == UI_EDIT)
-		other = o->edit(o->with, ui);
-	else if (effect == UI_SAVE)
-		other = o->save(o->with, ui);
-	else if (effect == UI_PICTURE)
-		o->write_picture(o->with, ui);
-	return other ? other : ui;
-}
-
 /* No views are open here that 'q' could close, so these words always quit. */
 static const char *command_of_line(const char *line)
 {
@@ -141,9 +123,8 @@ int plain_run(struct ui *ui, const struct term_options *options)
 			reset_output(&reader);
 		else if (*line)
 			effect = ui_run_text(ui, command_of_line(line));
-		if (effect == UI_QUIT)
+		if (options->run_effect(options->with, effect, &ui) == UI_QUIT)
 			break;
-		ui = handle_effect(options, ui, effect);
 		print_changes(&reader, ui);
 	}
 	if (feof(stdin) && ui_count_unsaved_edits(ui))

@@ -71,11 +71,12 @@ void terminal_write(const char *text, size_t len)
 	}
 }
 
-static void restore_terminal(void)
+/* The settings come first, because the write waits if nobody reads the terminal. */
+void restore_terminal(void)
 {
-	terminal_write(restore_sequence, restore_sequence_len);
 	if (has_saved_termios)
 		tcsetattr(STDIN_FILENO, TCSANOW, &saved_termios);
+	terminal_write(restore_sequence, restore_sequence_len);
 }
 
 static void on_no_memory(size_t bytes)

@@ -79,7 +79,7 @@ enum theme term_guess_theme(void)
 
 /* ---- signals ---- */
 
-static volatile sig_atomic_t ended_by, suspend_requested, continued, resized;
+static volatile sig_atomic_t suspend_requested, continued, resized;
 
 static void on_signal(int sig)
 {
@@ -87,18 +87,13 @@ static void on_signal(int sig)
 		suspend_requested = 1;
 	else if (sig == SIGCONT)
 		continued = 1;
-	else if (sig == SIGWINCH)
-		resized = 1;
 	else
-		ended_by = sig;
+		resized = 1;
 }
 
-static const int caught[] = {SIGTERM, SIGHUP, SIGINT, SIGQUIT, SIGTSTP, SIGWINCH, SIGCONT};
-#define ENDS 4 /* the first ones end the program */
-/* what they do without the explorer: the program can have files to remove */
-static struct sigaction old_ends[ENDS];
+static const int caught[] = {SIGTSTP, SIGWINCH, SIGCONT};
 /*
- * Signals are only delivered while waiting for input. Otherwise one could arrive between the check
+ * These signals are only delivered while waiting for input. Otherwise one could arrive between the check
  * of its flag and the wait.
  */
 static void catch_signals(sigset_t *ret_waiting)
@@ -175,18 +170,6 @@ struct terminal_session {
 	bool is_closed; /* the terminal is gone */
 };
 
-/* A different ui gets the terminal's size before it is drawn. */
-static void switch_ui(struct terminal_session *s, struct ui *(*open)(void *with, struct ui *ui))
-{
-	struct ui *other = open ? open(s->options->with, s->ui) : NULL;
-
-	s->changed |= other != NULL;
-	if (!other || other == s->ui)
-		return;
-	s->ui = other;
-	ui_update(other, &(struct event){.kind = EVENT_RESIZE, .x = s->w, .y = s->h});
-}
-
 /* The Linux console would print string sequences that it doesn't support. */
 static bool supports_strings(void)
 {
@@ -216,24 +199,15 @@ static void copy_state_command(struct ui *ui)
 
 static void run_effect(struct terminal_session *s, enum ui_effect effect)
 {
+	effect = s->options->run_effect(s->options->with, effect, &s->ui);
 	if (effect == UI_QUIT)
 		s->quits = true;
 	else if (effect == UI_SUSPEND)
 		suspend();
 	else if (effect == UI_REPAINT)
 		screen_repaint();
-	else if (effect == UI_OPEN)
-		switch_ui(s, s->options->open);
-	else if (effect == UI_RELOAD)
-		switch_ui(s, s->options->reload);
-	else if (effect == UI_EDIT)
-		switch_ui(s, s->options->edit);
-	else if (effect == UI_SAVE)
-		switch_ui(s, s->options->save);
 	else if (effect == UI_COPY)
 		copy_state_command(s->ui);
-	else if (effect == UI_PICTURE && s->options->write_picture)
-		s->options->write_picture(s->options->with, s->ui);
 }
 
 #define DOUBLE_CLICK_MS 400 /* maximum time between the clicks of a double click */
@@ -408,14 +382,14 @@ static bool work_before_frame(struct terminal_session *s)
 /* Waits up to `ms` (-1: without a limit) for input, a signal, or the end of the terminal. */
 static void wait_for_input(struct terminal_session *s, int64_t ms)
 {
-	if (descriptor_wait_readable(STDIN_FILENO, ms, &s->waiting) < 0) {
+	sigset_t while_busy;
+
+	end_signals_block(&while_busy);
+	if (!end_signal_has_arrived() && descriptor_wait_readable(STDIN_FILENO, ms, &s->waiting) < 0)
 		s->is_closed |= errno != EINTR;
-		return;
-	}
 	/* if input was available already, pending signals haven't been delivered */
-	sigset_t blocked;
-	sigprocmask(SIG_SETMASK, &s->waiting, &blocked);
-	sigprocmask(SIG_SETMASK, &blocked, NULL);
+	sigprocmask(SIG_SETMASK, &s->waiting, NULL);
+	sigprocmask(SIG_SETMASK, &while_busy, NULL);
 }
 
 /* minimum time between frames that no key caused, for progress and while the window is resized */
@@ -440,7 +414,7 @@ static void await_background(struct terminal_session *s)
 {
 	int64_t until = now_ms() + MAX_QUERY_WAIT_MS;
 
-	while (s->awaits_background && !ended_by && now_ms() < until &&
+	while (s->awaits_background && !end_signal_has_arrived() && now_ms() < until &&
 	       now_ms() < s->start_time + QUERY_TIMEOUT_MS) {
 		wait_for_input(s, until - now_ms());
 		if (!read_input(s, true))
@@ -469,7 +443,7 @@ static void run(struct terminal_session *s)
 	read_input(s, true); /* only keys pressed after the frame is visible count */
 	show_frame(s);
 	needs_frame = s->changed;
-	while (!s->quits && !ended_by) {
+	while (!s->quits && !end_signal_has_arrived()) {
 		int64_t ms = earlier_timeout(time_until(needs_frame, s->frame_time + FRAME_MS),
 		                             time_until(s->options->follow, s->follow_time + FOLLOW_MS));
 
@@ -480,7 +454,7 @@ static void run(struct terminal_session *s)
 			handle_event(s, expired);
 		follow_job_control(s);
 		if (s->options->follow && now_ms() >= s->follow_time + FOLLOW_MS) {
-			switch_ui(s, s->options->follow);
+			s->changed |= s->options->follow(s->options->with, &s->ui);
 			s->follow_time = now_ms();
 		}
 		needs_frame |= s->changed || resized || more;
@@ -497,19 +471,13 @@ static void finish(struct terminal_session *s, SCREEN *screen)
 {
 	await_background(s);
 	leave_screen();
+	end_signals_release();
 	restore_unguard();
 	delscreen(screen);
 	grid_release(&s->grid);
 	input_release(&s->input);
 	screen_release();
 	sigprocmask(SIG_SETMASK, &s->waiting, NULL);
-	if (!ended_by)
-		return;
-	signal(ended_by, SIG_DFL);
-	for (size_t i = 0; i < ENDS; i++)
-		if (caught[i] == ended_by && old_ends[i].sa_handler != SIG_IGN)
-			sigaction(ended_by, &old_ends[i], NULL);
-	raise(ended_by);
 }
 
 /*
@@ -538,8 +506,7 @@ int term_run(struct ui *ui, const struct term_options *options)
 	CLEANUP(free_pointer) char *was = xstrdup(getenv("TERM") ? getenv("TERM") : "");
 	bool instead = false;
 
-	for (size_t i = 0; i < ENDS; i++) /* before curses sets its own handlers */
-		sigaction(caught[i], NULL, &old_ends[i]);
+	end_signals_catch();
 	restore_guard();
 	const char *why = terminal_find(&instead);
 	if (!why) {

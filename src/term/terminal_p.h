@@ -5,6 +5,7 @@
 #ifndef TERM_TERMINAL_P_H
 #define TERM_TERMINAL_P_H
 
+#include <signal.h>
 #include <stdbool.h>
 #include <stddef.h>
 
@@ -32,6 +33,8 @@ void terminal_forget(void);
  * terminal_find and before curses starts.
  */
 void restore_prepare(void);
+/* Restores the terminal without curses. Signal handlers can call it. */
+void restore_terminal(void);
 /* Writes to the terminal directly, not through curses. Errors are ignored. */
 void terminal_write(const char *text, size_t len);
 /*
@@ -43,5 +46,15 @@ void restore_unguard(void);
 /* Enable and disable features that curses doesn't support: bracketed paste and mouse reports. */
 void restore_enable_modes(bool mouse);
 void restore_disable_modes(void);
+
+/* ---- end_signals.c: SIGTERM, SIGHUP, SIGINT and SIGQUIT ---- */
+
+/* Catches the signals. Call it before curses starts, which would set its own handlers. */
+void end_signals_catch(void);
+bool end_signal_has_arrived(void);
+/* Blocks the signals, and stores the mask from before. */
+void end_signals_block(sigset_t *ret_before);
+/* Notes that the main loop has restored the terminal in time, so that the program can save. */
+void end_signals_release(void);
 
 #endif

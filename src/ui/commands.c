@@ -151,7 +151,7 @@ static void run_domain_view(struct ui *ui, int as)
 	                  (shards->chosen || is_at_shard);
 
 	show_domains(ui, (enum view_id)as);
-	ui->grid_mode = GRID_REPLICAS;
+	ui->lasting.grid_mode = GRID_REPLICAS;
 	if (from_shard)
 		map_show_selected_shard(ui);
 	else if (as == VIEW_MAP)
@@ -167,12 +167,12 @@ static void run_domains(struct ui *ui)
 /* The second time, the key shows the replicas again. */
 static void run_matrix(struct ui *ui)
 {
-	const bool is_shown = ui_shows_grid(ui) && ui->grid_mode == GRID_MATRIX;
+	const bool is_shown = ui_shows_grid(ui) && ui->lasting.grid_mode == GRID_MATRIX;
 
 	if (is_hidden_by_quiz(ui, "the matrix"))
 		return;
 	show_domains(ui, VIEW_REPLICAS);
-	ui->grid_mode = is_shown ? GRID_REPLICAS : GRID_MATRIX;
+	ui->lasting.grid_mode = is_shown ? GRID_REPLICAS : GRID_MATRIX;
 }
 
 static void leave_details(struct ui *ui)
@@ -249,6 +249,15 @@ static void run_next_effects(struct ui *ui)
 		       ui_key(ui, "hurts"), ui_key(ui, "together"), ui_key(ui, "matrix"));
 }
 
+/* Opens the lesson in the mode that the class has left. */
+static void run_lesson(struct ui *ui)
+{
+	ui_toggle(ui, VIEW_LESSON);
+	if (ui->open == VIEW_LESSON && ui->lasting.lesson.was_presented)
+		ui_toggle(ui, VIEW_STAGE);
+	ui->lasting.lesson.was_presented = false;
+}
+
 /* Goes back one level: stops a query, leaves the open view, or removes marks. */
 static void run_back(struct ui *ui)
 {
@@ -263,7 +272,7 @@ static void run_back(struct ui *ui)
 	else if (ui->focus != ui->subject)
 		ui_focus(ui, ui->subject);
 	else if (lesson_is_start(ui))
-		ui_toggle(ui, VIEW_LESSON);
+		run_lesson(ui);
 	else if (ui->touch)
 		show_domains(ui, home_view(ui));
 }
@@ -280,7 +289,7 @@ bool ui_can_leave(const struct ui *ui)
 	return ui_is_asking(ui) || prompt_is_open(ui) || ui->open != VIEW_NONE || ui->marked.len ||
 	       move_is_pending(ui) || ui->focus != ui->subject ||
 	       (ui->focus == VIEW_SHARDS && shards_are_filtered(ui)) ||
-	       (ui_shows_grid(ui) && (grid_is_zoomed(ui) || ui->grid_mode != GRID_REPLICAS)) ||
+	       (ui_shows_grid(ui) && (grid_is_zoomed(ui) || ui->lasting.grid_mode != GRID_REPLICAS)) ||
 	       (is_on_map(ui) && (map_has_subject(ui) || MAP(ui)->shown_domain != ROOT));
 }
 
@@ -319,23 +328,12 @@ bool ui_take_forget(struct ui *ui)
 	return forgets;
 }
 
-static void say_how_to_copy_edits(struct ui *ui)
-{
-	if (ui->m->is_imported || ui->page)
-		ui_say(ui, "No command shows your edits, because its input lacks them. Undo them first.");
-	else
-		ui_say(ui, "Save first: the file doesn't have your edits yet. %s %s.",
-		       ui_press_word(ui, "Press"), ui_key(ui, "save"));
-}
-
 static void run_copy(struct ui *ui)
 {
 	CLEANUP(sb_release) struct strbuf line = {0};
 
-	if (ui_differs_from_files(ui)) {
-		say_how_to_copy_edits(ui);
+	if (!ui_check_state_command(ui))
 		return;
-	}
 	sb_add_state_command(&line, ui);
 	if (ui->live && !ui->exports)
 		ui_say(ui, "Copied. Its files are temporary, so put in your own exports: %s",
@@ -364,7 +362,7 @@ static void run_undo(struct ui *ui)
 {
 	if (ui_mode(ui) & MODE_SLIDES)
 		run_turn_slide(ui, -1);
-	else
+	else if (!edits_undo(ui))
 		actions_undo(ui);
 }
 
@@ -393,9 +391,11 @@ static void run_recovery_clock(struct ui *ui, int by)
 		       ui_key(ui, "timeline"));
 }
 
-/* From the presentation, leaves its lesson, too. */
+/* Leaves the presentation and its lesson. */
 static void run_try(struct ui *ui)
 {
+	if (lesson_is_shown(ui))
+		ui->lasting.lesson.was_presented = ui->open == VIEW_STAGE;
 	if (ui->open == VIEW_STAGE)
 		ui_close(ui);
 	if (ui->open == VIEW_LESSON)
@@ -639,7 +639,7 @@ const struct ui_command ui_commands[] = {
      {'t'},
      "try it in the explorer; again: back to the lesson",
      .run = run_try},
-	{"lesson", MODE_PANELS, {'t'}, "the lesson of this file", .run_with = ui_toggle, VIEW_LESSON},
+	{"lesson", MODE_PANELS, {'t'}, "the lesson of this file", .run = run_lesson},
 	{"predict",
      MODE_PANELS | MODE_SERVICES,
      {'p'},

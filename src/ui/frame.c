@@ -95,7 +95,7 @@ void ui_view(struct ui *ui, struct grid *g)
 		         ui->edits.confirmed == UI_QUIT ? "not saved: y quits" : "q quits");
 		return;
 	}
-	if (ui->open == VIEW_STAGE && presentation_is_black(ui))
+	if (ui->open == VIEW_STAGE && presentation_is_black(ui) && !ui_is_asking(ui))
 		return;
 	if (whole) {
 		put_views(ui, g);

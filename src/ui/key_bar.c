@@ -87,7 +87,7 @@ static bool is_zoomed(const struct ui *ui)
 {
 	if (ui->domains == VIEW_MAP)
 		return MAP(ui)->shown_domain != ROOT;
-	return grid_is_zoomed(ui) || ui->grid_mode != GRID_REPLICAS;
+	return grid_is_zoomed(ui) || ui->lasting.grid_mode != GRID_REPLICAS;
 }
 
 /* Returns whether the command would do something now. */
@@ -118,9 +118,9 @@ static bool can_do_something(const struct ui *ui, const char *command)
 	if (!strcmp(command, "back")) /* a touch screen has a button for it in all views */
 		return !ui->touch && (ui->focus == VIEW_DETAILS || is_zoomed(ui));
 	if (!strcmp(command, "present"))
-		return ui->has_scenario && !ui->touch;
+		return ui->lasting.has_scenario && !ui->touch;
 	if (!strcmp(command, "revive"))
-		return !ui->forecasts_hidden &&
+		return !ui->lasting.forecasts_hidden &&
 		       (health_is_failing(ui->report.worst) || ui->report.losses.len);
 	if (!strcmp(command, "rank-by"))
 		return ui_command_named(ui, command)->modes & ui_mode(ui);
@@ -145,11 +145,11 @@ static bool can_do_something(const struct ui *ui, const char *command)
 	if (!strcmp(command, "show-replicas"))
 		return map_has_subject(ui);
 	if (!strcmp(command, "hurts"))
-		return !ui->forecasts_hidden && !(ui->focus == VIEW_DOMAINS && map_has_subject(ui));
+		return !ui->lasting.forecasts_hidden && !(ui->focus == VIEW_DOMAINS && map_has_subject(ui));
 	if (!strcmp(command, "map")) /* otherwise, it is only a tab */
 		return ((const struct list *)ui->own[VIEW_SHARDS])->chosen;
 	if (!strcmp(command, "suggest"))
-		return ui->requirements.missed && !ui->forecasts_hidden;
+		return ui->requirements.missed && !ui->lasting.forecasts_hidden;
 	if (!strcmp(command, "answer") || !strcmp(command, "hands") || !strcmp(command, "hint"))
 		return lesson_is_asking(ui);
 	return true;

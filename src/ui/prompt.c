@@ -68,7 +68,7 @@ static void set_text(struct prompt *p, const char *text)
 
 void prompt_open(struct ui *ui, enum prompt_kind kind, const char *text)
 {
-	struct prompt *p = ui->prompt;
+	struct prompt *p = ui->lasting.prompt;
 
 	p->kind = kind;
 	p->recalled = p->history[kind].len;
@@ -78,33 +78,33 @@ void prompt_open(struct ui *ui, enum prompt_kind kind, const char *text)
 
 static void close_prompt(struct ui *ui)
 {
-	ui->prompt->kind = PROMPT_NONE;
-	clear_choices(ui->prompt);
+	ui->lasting.prompt->kind = PROMPT_NONE;
+	clear_choices(ui->lasting.prompt);
 }
 
 void prompt_start(struct ui *ui)
 {
-	ui->prompt = xcalloc(1, sizeof(*ui->prompt));
+	ui->lasting.prompt = xcalloc(1, sizeof(*ui->lasting.prompt));
 }
 
 bool prompt_is_open(const struct ui *ui)
 {
-	return ui->prompt->kind != PROMPT_NONE;
+	return ui->lasting.prompt->kind != PROMPT_NONE;
 }
 
 const char *prompt_text(const struct ui *ui, enum prompt_kind kind)
 {
-	return ui->prompt->kind == kind ? sb_text(&ui->prompt->text) : NULL;
+	return ui->lasting.prompt->kind == kind ? sb_text(&ui->lasting.prompt->text) : NULL;
 }
 
 const char *ui_prompt_text(const struct ui *ui)
 {
-	return prompt_is_open(ui) ? sb_text(&ui->prompt->text) : NULL;
+	return prompt_is_open(ui) ? sb_text(&ui->lasting.prompt->text) : NULL;
 }
 
 void prompt_release(struct ui *ui)
 {
-	struct prompt *p = ui->prompt;
+	struct prompt *p = ui->lasting.prompt;
 
 	sb_release(&p->text);
 	clear_choices(p);
@@ -173,7 +173,7 @@ static void delete_up_to(struct prompt *p, size_t to)
 
 static void key_backspace(struct ui *ui)
 {
-	struct prompt *p = ui->prompt;
+	struct prompt *p = ui->lasting.prompt;
 
 	if (!p->text.len)
 		close_prompt(ui);
@@ -209,7 +209,7 @@ static void complete_with(const struct completions *o, struct prompt *p, size_t 
 
 static void key_complete(struct ui *ui)
 {
-	struct prompt *p = ui->prompt;
+	struct prompt *p = ui->lasting.prompt;
 	const char *text = sb_text(&p->text);
 	CLEANUP(completions_release) struct completions o = {0};
 
@@ -231,18 +231,18 @@ static void show_history_entry(struct prompt *p, size_t to)
 
 static void key_older(struct ui *ui)
 {
-	if (ui->prompt->recalled)
-		show_history_entry(ui->prompt, ui->prompt->recalled - 1);
+	if (ui->lasting.prompt->recalled)
+		show_history_entry(ui->lasting.prompt, ui->lasting.prompt->recalled - 1);
 }
 
 static void key_newer(struct ui *ui)
 {
-	show_history_entry(ui->prompt, ui->prompt->recalled + 1);
+	show_history_entry(ui->lasting.prompt, ui->lasting.prompt->recalled + 1);
 }
 
 static void key_enter(struct ui *ui)
 {
-	struct prompt *p = ui->prompt;
+	struct prompt *p = ui->lasting.prompt;
 	const char *text = sb_text(&p->text);
 
 	p->entered = xstrdup(text + strspn(text, " "));
@@ -303,7 +303,7 @@ static const struct prompt_key *find_prompt_key(int32_t key)
 
 enum prompt_kind prompt_key(struct ui *ui, int32_t key, char **ret_text)
 {
-	struct prompt *p = ui->prompt;
+	struct prompt *p = ui->lasting.prompt;
 	enum prompt_kind kind = p->kind;
 	const struct prompt_key *row = find_prompt_key(key);
 
@@ -337,8 +337,8 @@ void prompt_paste(struct ui *ui, const char *text)
 		if (is_allowed(cp))
 			sb_addn(&line, bytes, utf8_put(cp, bytes));
 	}
-	clear_choices(ui->prompt);
-	insert_text(ui->prompt, sb_text(&line), line.len);
+	clear_choices(ui->lasting.prompt);
+	insert_text(ui->lasting.prompt, sb_text(&line), line.len);
 }
 
 /* ---- drawing ---- */
@@ -417,7 +417,7 @@ static void put_help(const struct prompt *p, struct pen pen)
 
 void prompt_draw(const struct ui *ui, struct grid *g)
 {
-	const struct prompt *p = ui->prompt;
+	const struct prompt *p = ui->lasting.prompt;
 	struct pen pen = pen_at(g, 0, ui->layout.steps_y, g->w);
 
 	grid_fill(g, 0, pen.y, g->w, STYLE_PLAIN, " ");

@@ -51,7 +51,7 @@ static void compare_next_name(struct ui *ui, struct name_search *s)
 		s->at = at + 1 < s->end ? at + 1 : 0;
 	else
 		s->at = at ? at - 1 : s->end - 1;
-	if (!s->names->has(ui, at, ui->searched))
+	if (!s->names->has(ui, at, ui->lasting.searched))
 		return;
 	if (!s->nmatches)
 		s->match = at;
@@ -75,19 +75,19 @@ static void end_search(struct ui *ui)
 
 	ui->search.names = NULL;
 	if (s.nmatches > 1)
-		ui_say(ui, "'%s': match %llu of %llu; %s %s for the next", ui->searched,
+		ui_say(ui, "'%s': match %llu of %llu; %s %s for the next", ui->lasting.searched,
 		       (unsigned long long)s.position, (unsigned long long)s.nmatches,
 		       ui_press_word(ui, "press"), ui_key(ui, "search-next"));
 	else if (s.nmatches && s.match == s.from)
-		ui_say(ui, "No other %s matches '%s'", s.names->of, ui->searched);
+		ui_say(ui, "No other %s matches '%s'", s.names->of, ui->lasting.searched);
 	else if (s.nmatches)
 		return;
 	else if (s.is_other_panel)
-		ui_say(ui, "No domain or shard matches '%s'", ui->searched);
+		ui_say(ui, "No domain or shard matches '%s'", ui->lasting.searched);
 	else if (s.names == &domain_names || s.names == ui->views[VIEW_SHARDS]->names)
 		search_other_panel(ui, s.names);
 	else
-		ui_say(ui, "No match for '%s'", ui->searched);
+		ui_say(ui, "No match for '%s'", ui->lasting.searched);
 }
 
 /* Compares up to `most` names of the current list. Returns their number. */
@@ -142,7 +142,7 @@ void search_again(struct ui *ui, int by)
 	struct list *rows = ui_front_list(ui);
 	uint32_t budget = FIRST_SLICE;
 
-	if (!ui->searched) {
+	if (!ui->lasting.searched) {
 		ui_say(ui, "No search yet. %s %s to search.", ui_press_word(ui, "Press"),
 		       ui_key(ui, "search"));
 		return;
@@ -155,7 +155,7 @@ void search_for(struct ui *ui, const char *word)
 {
 	if (!*word)
 		return;
-	free(ui->searched);
-	ui->searched = xstrdup(word);
+	free(ui->lasting.searched);
+	ui->lasting.searched = xstrdup(word);
 	search_again(ui, 1);
 }

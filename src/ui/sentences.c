@@ -87,7 +87,7 @@ static enum text_style add_requirements(struct strbuf *sb, const struct ui *ui)
 {
 	const struct requirements *rs = &ui->requirements;
 
-	if (ui->forecasts_hidden || rs->progress == CHECK_NONE)
+	if (ui->lasting.forecasts_hidden || rs->progress == CHECK_NONE)
 		return STYLE_PLAIN;
 	if (rs->checker.is_grader && rs->progress == CHECK_DONE) {
 		sb_add(sb, rs->missed ? "This answer doesn't pass yet." : "This answer passes.");

@@ -41,7 +41,7 @@ static void add_place(struct strbuf *sb, struct ui *ui, place_id p, const char *
 	const char *mark = status.origin == ORIGIN_NONE ? mark_after_name(ui, p) : "";
 	sb_addf(sb, ": %s%s%s", status.origin == ORIGIN_NONE ? "up" : domain_status_look(&status)->word,
 	        *mark ? ", " : "", mark);
-	if (!ui->forecasts_hidden && status.mark == MARK_NONE)
+	if (!ui->lasting.forecasts_hidden && status.mark == MARK_NONE)
 		add_forecast(sb, ui, p);
 	sb_add(sb, ".\n");
 }

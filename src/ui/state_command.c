@@ -50,6 +50,49 @@ void sb_add_check_command(struct strbuf *sb, const struct ui *ui)
 		sb_add_command(sb, " --nodes", ui->nodes, "");
 }
 
+/* Adds the options that the placement was opened with. */
+static void add_options(struct strbuf *sb, const struct ui *ui)
+{
+	if (ui->nodes)
+		sb_add_command(sb, " --nodes", ui->nodes, "");
+	sb_add(sb, ui->assumptions);
+	sb_add_load_option(sb, ui->m);
+}
+
+/* Returns whether the placement is a part of the program, so that no command has a file for it. */
+static bool is_built_in(const struct ui *ui)
+{
+	return *ui->name == '<' && strcmp(ui->name, "<stdin>") != 0 && !ui->exports && !ui->session;
+}
+
+void sb_add_evacuation_command(struct strbuf *sb, const struct ui *ui)
+{
+	CLEANUP(sb_release) struct strbuf actions = {0};
+
+	add_steps(&actions, ui->m, ui->state);
+	if (is_built_in(ui) || (ui->live && !ui->exports))
+		sb_add(sb, "faultline suggest FILE");
+	else
+		add_command(sb, ui, "suggest");
+	sb_add_command(sb, " --after", sb_text(&actions), "");
+	add_options(sb, ui);
+}
+
+bool ui_check_state_command(struct ui *ui)
+{
+	if (!ui_differs_from_files(ui))
+		return true;
+	if (ui->edits.problem && !ui->live)
+		ui_say(ui, "No command shows this screen: %s. %s %s to read it again.", ui->edits.problem,
+		       ui_press_word(ui, "Press"), ui_key(ui, "reload"));
+	else if (ui->m->is_imported || ui->page)
+		ui_say(ui, "No command shows your edits, because its input lacks them. Undo them first.");
+	else
+		ui_say(ui, "Save first: the file doesn't have your edits yet. %s %s.",
+		       ui_press_word(ui, "Press"), ui_key(ui, "save"));
+	return false;
+}
+
 void sb_add_state_command(struct strbuf *sb, const struct ui *ui)
 {
 	CLEANUP(sb_release) struct strbuf actions = {0}, other = {0};
@@ -72,7 +115,5 @@ void sb_add_state_command(struct strbuf *sb, const struct ui *ui)
 		add_steps(&other, ui->m, compare_state(ui, 1));
 		sb_add_command(sb, " --against", sb_text(&other), "");
 	}
-	if (ui->nodes)
-		sb_add_command(sb, " --nodes", ui->nodes, "");
-	sb_add_load_option(sb, ui->m);
+	add_options(sb, ui);
 }

@@ -45,7 +45,7 @@ void put_title(const struct ui *ui, struct pen *p)
 	CLEANUP(sb_release) struct strbuf note = {0};
 
 	sb_add_file_label(&note, ui);
-	if (ui->forecasts_hidden)
+	if (ui->lasting.forecasts_hidden)
 		sb_addf(&note, "%s%s (%s: off)", note.len ? "; " : "",
 		        pen_room(p) < 22 ? "quiz" : "quiz mode", ui_key(ui, "predict"));
 	const int room = pen_room(p) - (note.len ? 3 + text_cells(sb_text(&note)) : 0);
@@ -54,7 +54,7 @@ void put_title(const struct ui *ui, struct pen *p)
 		pen_skip(p, grid_put(p->g, p->x, p->y, room, STYLE_STRONG, title));
 		pen_skip(p, note.len ? 3 : 0);
 	}
-	pen_put(p, ui->forecasts_hidden ? STYLE_FOCUS : STYLE_AT_RISK, sb_text(&note));
+	pen_put(p, ui->lasting.forecasts_hidden ? STYLE_FOCUS : STYLE_AT_RISK, sb_text(&note));
 	if (!note.len && pen_room(p) >= 13)
 		pen_put(p, STYLE_STRONG, " (simulation)");
 }
@@ -99,7 +99,7 @@ void put_narrow_top(const struct ui *ui, struct grid *g)
 		put_tabs(ui, g, brief);
 	sb_add_clean(&title, text, strlen(text));
 	sb_add_file_label(&label, ui);
-	if (ui->forecasts_hidden || label.len || text_cells(sb_text(&title)) <= room) {
+	if (ui->lasting.forecasts_hidden || label.len || text_cells(sb_text(&title)) <= room) {
 		put_title(ui, &p);
 	} else {
 		size_t end = text_fit(sb_text(&title), room - 1), word = end;

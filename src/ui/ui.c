@@ -36,6 +36,7 @@ struct ui *ui_new(struct state *s, const struct ui_options *options)
 	ui->exports = options->exports ? xstrdup(options->exports) : NULL;
 	ui->manifests = options->manifests;
 	ui->nodes = options->nodes ? xstrdup(options->nodes) : NULL;
+	ui->assumptions = xstrdup(options->assumptions ? options->assumptions : "");
 	ui->session = options->session;
 	ui->edits.editor = options->editor;
 	ui->ascii = options->ascii;
@@ -92,8 +93,8 @@ void ui_free(struct ui *ui)
 	sb_release(&ui->message);
 	sb_release(&ui->notice);
 	state_report_release(ui);
-	free_all(ui->marked.at, ui->searched, ui->wanted_file,
-	         ui->next_lesson, ui->next_title, ui->name, ui->exports, ui->nodes, ui);
+	free_all(ui->marked.at, ui->lasting.searched, ui->wanted_file, ui->next_lesson, ui->next_title,
+	         ui->name, ui->exports, ui->nodes, ui->assumptions, ui);
 }
 
 const char *ui_wanted_file(const struct ui *ui)
@@ -118,71 +119,6 @@ void ui_open_lesson(struct ui *ui, const struct ui *before)
 void ui_begin_presentation(struct ui *ui)
 {
 	ui_toggle(ui, VIEW_STAGE);
-	ui_prepare_frame(ui);
-}
-
-static void restore_map(struct ui *ui, const struct ui *other)
-{
-	place_id within = same_place(ui, other, MAP(other)->shown_domain);
-
-	if (within >= ui->m->ndomains || !domain_has_children(ui->m, within))
-		within = ROOT;
-	map_open(ui, within, same_place(ui, other, map_place(other)));
-}
-
-void ui_restore_selection(struct ui *ui, const struct ui *other)
-{
-	ui->w = other->w;
-	ui->h = other->h;
-	ui->forecasts_hidden = other->forecasts_hidden;
-	ui->has_scenario = other->has_scenario;
-	ui->grid_mode = other->grid_mode;
-	domain_view_fit(ui);
-	if (ui->domains != other->domains)
-		domain_view_choose(ui, other->domains);
-	if (ui->domains == VIEW_REPLICAS)
-		replicas_select_as(ui, other);
-	else
-		restore_map(ui, other);
-	step_history_import(ui, other);
-	ui_focus(ui, other->details_from);
-	if (other->focus == VIEW_DETAILS)
-		ui_open_details(ui, other->topic);
-	shards_select_as(ui, other);
-	ui_prepare_frame(ui);
-}
-
-/* Says what has changed from one log to the next, and selects the replica. */
-static void show_edit(struct ui *ui, const struct ui *before)
-{
-	const struct edit_log *log = ui_edits(ui);
-	bool is_undone = log->made < ui_edits(before)->made;
-	size_t group = is_undone ? log->made : log->made - 1;
-	const struct model_change change = edit_log_change(log, group, group + 1);
-	CLEANUP(sb_release) struct strbuf words = {0};
-
-	sb_add_group_words(&words, ui->m, log, group);
-	ui_say(ui, "%s%s.", is_undone ? "Undone. " : "", sb_text(&words));
-	if (before->message.len)
-		sb_addf(&ui->message, " %s", sb_text(&before->message));
-	if (ui->edits.unsaved && !is_undone && !ui->touch)
-		sb_addf(&ui->message, " %s %s to save.", ui_press_word(ui, "Press"), ui_key(ui, "save"));
-	if (!change.nedits || !ui_shows_grid(ui) || !grid_is_row_selected(before))
-		return;
-	const struct replica_edit *edit = &change.edits[0];
-	domain_id here = is_undone ? edit->from : edit->to, there = is_undone ? edit->to : edit->from;
-
-	grid_select_replica(ui, edit->shard, here != NO_DOMAIN ? here : there);
-}
-
-void ui_continue_after_edit(struct ui *ui, const struct ui *before, const struct model *unedited)
-{
-	ui_set_edits(ui, unedited, ui_wanted_edits(before), ui_saved_edits(before));
-	ui_set_file_problem(ui, before->edits.problem);
-	ui_restore_selection(ui, before);
-	if (before->open != VIEW_NONE && before->open != VIEW_SUGGEST)
-		ui_toggle(ui, (int)before->open);
-	show_edit(ui, before);
 	ui_prepare_frame(ui);
 }
 
@@ -497,7 +433,7 @@ enum ui_effect ui_update(struct ui *ui, const struct event *ev)
 		edits_ask_before_leaving(ui);
 	open_sql_result(ui);
 	ui_prepare_frame(ui);
-	return ui->effect;
+	return ui->effect == UI_GO_ON ? ui_request_placement(ui) : ui->effect;
 }
 
 /* ---- background work ---- */
@@ -535,7 +471,7 @@ static bool work_on_search(struct ui *ui, uint32_t *budget)
 
 static bool shows_fixes(const struct ui *ui)
 {
-	if (ui->forecasts_hidden || ui->open != VIEW_NONE || move_is_pending(ui))
+	if (ui->lasting.forecasts_hidden || ui->open != VIEW_NONE || move_is_pending(ui))
 		return false;
 	if (ui_shows_grid(ui) || ui_explains_grid(ui))
 		return grid_is_row_selected(ui);

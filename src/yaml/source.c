@@ -9,6 +9,8 @@
 #include <unistd.h>
 
 #include "base/mem.h"
+#include "base/platform.h"
+#include "base/table.h"
 #include "base/text_encoding.h"
 
 #define LINES_PER_MARK 256
@@ -108,6 +110,15 @@ static void convert_to_utf8(struct source *s)
 	s->encoding = text_encoding_name(encoding);
 }
 
+uint64_t source_stamp(const struct stat *st)
+{
+	const struct timespec modified = platform_modification_time(st);
+	const uint64_t parts[] = {(uint64_t)modified.tv_sec, (uint64_t)modified.tv_nsec, st->st_ino,
+	                          (uint64_t)st->st_size};
+
+	return S_ISREG(st->st_mode) ? hash_bytes((const char *)parts, sizeof(parts)) : 0;
+}
+
 /* Returns NULL, or why it failed. */
 static const char *read_descriptor(int fd, struct source *s)
 {
@@ -116,6 +127,7 @@ static const char *read_descriptor(int fd, struct source *s)
 		return strerror(errno);
 	if (S_ISDIR(st.st_mode))
 		return strerror(EISDIR);
+	s->stamp = source_stamp(&st);
 	bool sized = S_ISREG(st.st_mode) && st.st_size > 0;
 	if (sized && (uintmax_t)st.st_size > MAX_FILE_BYTES)
 		return too_large;

@@ -680,7 +680,7 @@
 
           NO SPARE   kafka-min2 has no spare.  broker-13 failed.
 
-          Moves   What should change?
+          Moves   What should change to evacuate broker-13, which has failed?
          Shard     Change
         >orders-0  move from broker-13 to broker-14
          orders-1  move from broker-13 to broker-11

@@ -46,8 +46,7 @@
     orders-2 3 2 n3 | archive-0 n6 | 3 2 1 | feed-7 2 1 1 | eu-1 1 1 | 1 1 | rack-1 1 1 | eu-3 1 1 30s | 1 1 30s | rack-1 1 1 30s
     n6 1 1 30s | 15 | and | 30s | carts-0 3 2 n1 | 3 3 2 eu-1 1 eu-2 1 eu-3 1 | 3 2 eu-1 n1 n2 n3 | us-1 | eu-1 1 1 | eu-2
     eu-3 1 1 30s | us-1 | feed-7 2 1 1 | kil kill | us-1 | carts-0 3 2 n1 | archive-0 n6 | archive-0 | archive-0 | us-1 | 3 us-1
-    archive-0 n7 n5 | archive-0 n8 n1 | archive-0 then | then and | us-1 us-1 | archive-0 n7 n5 | n6 1 1 | n6 1 1 | n6 1 1 | kill
-    and then | and | and | and | and and | and | then | and | and | kill us-1
+    kill us-1 | us-1 us-1 | n6 1 1 | n6 1 1 | n6 1 1 | kill | and then | and | and | and | and and | and | then | and | and | kill us-1
   says: |
     ALL SERVICES UP: 1 requirement is missed.
     . Now: running. Data: safe. In eu-1: 1 leader. In eu-2: 1 replica. In eu-3: 1 replica.
@@ -81,7 +80,7 @@
     archive would lose its last backup.
     Moves. What should change for archive-0?
     ALL SERVICES UP: All 3 services keep running. us-1 failed.
-    Selected: archive-0. Change: move from n7 to n5.
+    Selected: us-1 (AZ): up. If it fails: no outage.
     us-1 is already killed: 'heal us-1' brings it back.
     Selected: n6 (node): up. If it fails: 1 service stops, 1 may lose all or part.
     No shard selected. Type groups to select one.

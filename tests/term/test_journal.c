@@ -173,22 +173,24 @@ static void a_session_with_moves__has_the_file_and_the_moves(void **state)
 	assert_non_null(strstr(harness_bytes(h, &len), "saved as session 1"));
 	harness_free(h);
 	PRINTS(f, "kept.yaml is unchanged", "log", "1");
-	PRINTS(f, "kept.yaml " MOVED " then kill b-1\r\n", "log", "1");
+	PRINTS(f, "edits:  g: moved from a-2 to c-1", "log", "1");
+	PRINTS(f, MOVED " then kill b-1", "log", "1", "--format", "json");
 	snprintf(path, sizeof(path), "%s/drill.yaml", f->folder);
 	PRINTS(f, "press 'o' in: faultline", "log", "1", "--export", path);
-	PRINTS(f, MOVED, "whatif", "--verbose", path, "--scenario", "exploration-1");
+	PRINTS(f, "passed", "check", path);
 
 	/* more moves in the replay begin a session with both */
 	h = START(f, "replay", "1");
 	assert_true(harness_wait(h, "b-1 failed", PATIENCE));
-	try_moves(h, "2 edits not saved");
+	harness_send(h, ":move kv b-1 b-2\r\r");
+	assert_true(harness_wait(h, "2 edits not saved", PATIENCE));
 	harness_send(h, "4:kill a\r");
 	assert_true(harness_wait(h, "a and b-1 failed", PATIENCE));
 	harness_send(h, "Ey");
 	assert_true(harness_wait(h, "Wrote ", PATIENCE));
 	quit(h);
-	PRINTS(f, MOVED " then add kv/g b-2 and remove kv/g b-1 then kill b-1 then kill a\r\n",
-	       "log", "2");
+	PRINTS(f, "g: moved from b-1 to b-2", "log", "2");
+	PRINTS(f, "kept.yaml kill b-1 then kill a\r\n", "log", "2");
 	h = START(f, "replay", "2");
 	assert_true(harness_wait(h, "b-1 failed", PATIENCE));
 	harness_send(h, "S");

@@ -57,4 +57,7 @@ struct forced_recoveries {
 struct forced_recoveries lookahead_forced_recoveries(const struct state *s,
                                                      const struct step *steps, size_t n);
 
+/* Returns a new state with only the first `n` steps of `s`. The caller frees it. */
+struct state *state_after_first_steps(const struct state *s, size_t n);
+
 #endif

@@ -8,12 +8,24 @@
 
 #include <stdio.h>
 
+#include "base/shell_words.h"
 #include "output/format.h"
 #include "sql/journal/journal.h"
 
+/* The placement that a session had on the screen. */
+struct session_placement {
+	word_list edits;  /* in words, sanitized */
+	bool is_on_disk;  /* the session's files have exactly this placement now */
+	const char *text; /* with the edits; NULL if it isn't known, or includes other files */
+};
+
+/* Returns why the files on disk don't give the answers of the session, or NULL if they do. */
+const char *why_files_differ(const struct session_placement *p);
+
 void log_print_sessions(FILE *out, enum format format, const session_list *all);
 /* Prints the steps, a command that repeats them, and how the file has changed since. */
-void log_print_session(FILE *out, enum format format, const struct saved_session *e);
+void log_print_session(FILE *out, enum format format, const struct saved_session *e,
+                       const struct session_placement *p);
 
 /*
  * Adds a command line such as "faultline whatif a.yaml kill eu-1", quoted for a shell and clean.

@@ -31,5 +31,15 @@ bool saved_file_add_inclusions(struct source *source, const struct saved_session
                                const char **ret_why);
 /* Returns whether a loaded file has the same inclusions as the saved session. */
 bool saved_file_has_inclusions(const struct source *source, const struct saved_session *e);
+/* Returns whether it also has the same text. */
+bool saved_file_is_unchanged(const struct source *source, const struct saved_session *e);
+
+/*
+ * Returns a name that leads from the working directory to the file with this real path: `name`,
+ * under which it was saved, if that still does. Also returns `name` if the path is "".
+ */
+const char *saved_file_name_from_here(const char *name, const char *path, struct arena *a);
+/* Gives all files of a session such names. It may have been saved in another directory. */
+void saved_session_resolve_names(struct saved_session *e, struct arena *a);
 
 #endif

@@ -135,3 +135,12 @@ struct forced_recoveries lookahead_forced_recoveries(const struct state *s,
 	state_free(then);
 	return all;
 }
+
+struct state *state_after_first_steps(const struct state *s, size_t n)
+{
+	struct state *then = state_new(state_first_engine(s));
+
+	for (size_t i = 0; i < n; i++)
+		state_step(then, state_step_at(s, i), NULL);
+	return then;
+}

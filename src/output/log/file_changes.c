@@ -190,14 +190,6 @@ static void add_differences(struct strbuf *sb, struct source *saved, struct sour
 	model_free(then);
 }
 
-static bool is_unchanged(const struct source *current, const struct saved_session *e)
-{
-	char hash[SHA256_HEX];
-
-	return strcmp(sha256_hex(current->text, current->len, hash), e->about.hash) == 0 &&
-	       saved_file_has_inclusions(current, e);
-}
-
 /*
  * Compares a file with its saved version. It has to be loaded first, because that reads its
  * included files.
@@ -208,7 +200,7 @@ static void add_compared(struct strbuf *sb, struct source *current, const struct
 	CLEANUP(source_release) struct source saved = {0};
 	const char *why;
 
-	if (is_unchanged(current, e)) {
+	if (saved_file_is_unchanged(current, e)) {
 		sb_add(sb, " is unchanged");
 	} else {
 		sb_add(sb, " has changed since");

@@ -81,14 +81,12 @@ static void sessions_text(FILE *out, const session_list *all)
 
 #define PLAIN_CHARACTERS "_/.:@%+,-"
 
+/* Adds the steps in force. What `sb` has already is the step before them. */
 static void add_actions(struct strbuf *sb, const struct saved_session *e)
 {
-	size_t n = e->tried != NULL;
-
-	sb_add(sb, e->tried ? e->tried : "");
-	for (size_t i = 0; i < e->nsteps; i++)
-		if (!e->steps[i].undone)
-			sb_addf(sb, "%s%s", n++ ? " then " : "", saved_step_to_replay(&e->steps[i]));
+	ARRAY_EACH(step, e->steps, e->nsteps)
+		if (!step->undone)
+			sb_addf(sb, "%s%s", sb->len ? " then " : "", saved_step_to_replay(step));
 }
 
 static bool mentions_as_found(const struct saved_session *e)
@@ -98,26 +96,6 @@ static bool mentions_as_found(const struct saved_session *e)
 	for (size_t i = 0; i < e->ninclusions && !found; i++)
 		found = e->inclusions[i].text && strstr(e->inclusions[i].text, AS_FOUND);
 	return found;
-}
-
-/* A session begins with everything up, and has the steps of 'as-found' unless they were undone. */
-static void add_actions_for_whatif(struct strbuf *sb, const struct saved_session *e)
-{
-	CLEANUP(sb_release) struct strbuf actions = {0};
-
-	add_actions(&actions, e);
-	if (mentions_as_found(e))
-		sb_add(sb, actions.len ? "heal then " : "heal");
-	sb_add(sb, sb_text(&actions));
-}
-
-/* Returns the file name as it was given if it still refers to the same file, else the full path. */
-static const char *find_usable_name(const struct session_info *e)
-{
-	CLEANUP(free_pointer) char *path = path_real(e->file);
-	bool same = path && strcmp(path, e->path) == 0;
-
-	return same || !*e->path ? e->file : e->path;
 }
 
 void sb_add_command(struct strbuf *sb, const char *command, const char *file, const char *actions)
@@ -134,6 +112,51 @@ void sb_add_command(struct strbuf *sb, const char *command, const char *file, co
 		sb_add_shell_word(&line, actions, " " PLAIN_CHARACTERS); /* several words */
 	}
 	sb_add_clean(sb, sb_text(&line), line.len);
+}
+
+const char *why_files_differ(const struct session_placement *p)
+{
+	if (p->is_on_disk)
+		return NULL;
+	return p->edits.len ? "no file has exactly the edited placement" :
+	                      "no file has the placement of the session";
+}
+
+/* Adds the command that gives the last answer of a session. Adds nothing if there is none. */
+static void add_repeating_command(struct strbuf *sb, const struct saved_session *e,
+                                  const struct session_placement *p)
+{
+	const struct session_info *about = &e->about;
+	CLEANUP(sb_release) struct strbuf actions = {0};
+
+	if (!p->is_on_disk && (p->edits.len || !p->text))
+		return;
+	/* a session begins with everything up, and has the steps of 'as-found' unless they were undone */
+	if (mentions_as_found(e))
+		sb_add(&actions, "heal");
+	add_actions(&actions, e);
+	const char *file = path_leads_to(about->file, about->path) ? about->file : about->path;
+
+	if (!p->is_on_disk)
+		sb_addf(sb, "faultline log %lld --source | ", (long long)about->id);
+	sb_add_command(sb, "faultline whatif", p->is_on_disk ? file : "-", sb_text(&actions));
+	if (e->usual_load)
+		sb_addf(sb, " --load %g%%", *e->usual_load * 100);
+}
+
+/* Adds the edits, and how to get the answer again. */
+static void add_way_to_repeat(struct strbuf *sb, const struct saved_session *e,
+                              const struct session_placement *p)
+{
+	VEC_EACH(edit, &p->edits)
+		sb_addf(sb, "%-8s%s\n", edit == p->edits.at ? "edits:" : "", *edit);
+	sb_add(sb, p->edits.len ? "\n" : "");
+	const size_t before = sb->len;
+
+	add_repeating_command(sb, e, p);
+	if (sb->len == before)
+		sb_addf(sb, "No command gives this answer: %s.\nTo open the session: faultline replay %lld",
+		        why_files_differ(p), (long long)e->about.id);
 }
 
 static void add_nonzero_count(struct strbuf *sb, uint32_t n, const char *what)
@@ -169,7 +192,8 @@ static void add_outcome(struct strbuf *sb, const struct saved_outcome *o)
 	sb_add_phrase(sb, NULL, "; RPO {time %jd}, RTO {time %jd}", o->rpo, o->rto);
 }
 
-static void session_text(FILE *out, const struct saved_session *e)
+static void session_text(FILE *out, const struct saved_session *e,
+                         const struct session_placement *p)
 {
 	const struct session_info *about = &e->about;
 	CLEANUP(sb_release) struct strbuf text = {0};
@@ -186,15 +210,7 @@ static void session_text(FILE *out, const struct saved_session *e)
 	sb_addc(&text, '\n');
 	sb_add_file_changes(&text, e);
 	sb_add(&text, "\n\n");
-	CLEANUP(sb_release) struct strbuf actions = {0}, line = {0};
-	add_actions_for_whatif(&actions, e);
-	sb_addf(&line, "faultline log %lld --source | faultline whatif -", (long long)e->about.id);
-	if (saved_file_is_placement(e))
-		sb_add_command(&text, "faultline whatif", find_usable_name(&e->about), sb_text(&actions));
-	else
-		sb_add_command(&text, sb_text(&line), NULL, sb_text(&actions));
-	if (e->usual_load)
-		sb_addf(&text, " --load %g%%", *e->usual_load * 100);
+	add_way_to_repeat(&text, e, p);
 	sb_add(&text, "\n\n");
 	for (size_t i = 0; i < e->nsteps; i++) {
 		sb_addf(&text, "%3zu  ", i + 1);
@@ -207,14 +223,21 @@ static void session_text(FILE *out, const struct saved_session *e)
 	fputs(sb_text(&text), out);
 }
 
-static void session_json(FILE *out, const struct saved_session *e)
+static void session_json(FILE *out, const struct saved_session *e,
+                         const struct session_placement *p)
 {
 	struct json j = json_report(out, NULL);
-	CLEANUP(sb_release) struct strbuf actions = {0};
+	CLEANUP(sb_release) struct strbuf actions = {0}, command = {0};
 
+	sb_add(&actions, e->tried ? e->tried : "");
 	add_actions(&actions, e);
+	add_repeating_command(&command, e, p);
 	json_about(&j, &e->about);
-	json_add(&j, "actions: %s, steps: [", sb_text(&actions));
+	json_add(&j, "actions: %s, command: ?%s, edits: [", sb_text(&actions),
+	         command.len ? sb_text(&command) : NULL);
+	VEC_EACH(edit, &p->edits)
+		json_text(&j, NULL, *edit);
+	json_add(&j, "], steps: [");
 	for (const struct saved_step *s = e->steps; s < e->steps + e->nsteps; s++) {
 		json_add(&j, "{actions: %s", s->actions);
 		json_time(&j, "at", s->at);
@@ -243,11 +266,6 @@ void sb_add_scenario(struct strbuf *sb, const struct saved_session *e)
 	sb_add(sb, "scenarios:\n  ");
 	sb_add_yaml(sb, sb_text(&name));
 	sb_add(sb, ":\n");
-	if (e->tried) {
-		sb_add(sb, "    - ");
-		sb_add_yaml(sb, e->tried);
-		sb_addc(sb, '\n');
-	}
 	for (size_t i = 0; i < e->nsteps; i++) {
 		if (e->steps[i].undone)
 			continue;
@@ -262,7 +280,8 @@ void log_print_sessions(FILE *out, enum format format, const session_list *all)
 	(format == FORMAT_JSON ? sessions_json : sessions_text)(out, all);
 }
 
-void log_print_session(FILE *out, enum format format, const struct saved_session *e)
+void log_print_session(FILE *out, enum format format, const struct saved_session *e,
+                       const struct session_placement *p)
 {
-	(format == FORMAT_JSON ? session_json : session_text)(out, e);
+	(format == FORMAT_JSON ? session_json : session_text)(out, e, p);
 }

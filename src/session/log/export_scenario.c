@@ -23,20 +23,6 @@ static int write_new(const char *path, const struct strbuf *text)
 	return output_file_write_new(path, text) ? EXIT_OK : report_write_error(path, errno);
 }
 
-/* Adds the path of a file relative to a directory, such as "../cluster.yaml". Both are real. */
-static void add_relative_path(struct strbuf *sb, const char *path, const char *folder)
-{
-	CLEANUP(sb_release) struct strbuf from = {0};
-	size_t same = 0;
-
-	sb_addf(&from, "%s%s", folder, strcmp(folder, "/") ? "/" : "");
-	for (size_t i = 0; path[i] && path[i] == sb_text(&from)[i]; i++)
-		same = path[i] == '/' ? i + 1 : same;
-	for (const char *at = sb_text(&from) + same; (at = strchr(at, '/')); at++)
-		sb_add(sb, "../");
-	sb_add(sb, path + same);
-}
-
 /* Returns whether a placement file is valid. Otherwise, adds the first reason. */
 static bool is_valid(const char *path, struct strbuf *ret_why)
 {
@@ -58,39 +44,49 @@ static bool is_valid(const char *path, struct strbuf *ret_why)
 	return false;
 }
 
-/* Adds the saved placement, with the scenario before those that it has. */
-static void add_saved_placement(struct strbuf *sb, const struct saved_session *e,
-                                const struct strbuf *scenario)
+/* Adds a placement, with the scenario before those that it has. Adds nothing if that can't be. */
+static void add_placement_with_scenario(struct strbuf *sb, const char *text,
+                                        const struct strbuf *scenario)
 {
-	const char *key = strstr(e->text, "\nscenarios:"), *rest = key ? strchr(key + 1, '\n') : NULL;
+	const char *key = strstr(text, "\nscenarios:"), *rest = key ? strchr(key + 1, '\n') : NULL;
 	const char *value = key ? key + strlen("\nscenarios:") : "";
 
 	/* scenarios in the line of the key, or with another indentation, can't be continued */
 	if (key && (!rest || !strchr("#\r\n", value[strspn(value, " ")]) || strspn(rest + 1, " ") > 2))
 		return;
-	sb_addn(sb, e->text, rest ? (size_t)(key - e->text) : e->len);
+	sb_addn(sb, text, rest ? (size_t)(key - text) : strlen(text));
 	sb_addf(sb, "\n%s%s", sb_text(scenario), rest ? rest + 1 : "");
 }
 
+/* Says that a scenario alone gives other answers than the session, if that is so. */
+static void note_other_placement(const struct saved_session *e, const struct session_placement *p)
+{
+	if (p->is_on_disk || (!p->edits.len && !saved_file_is_placement(e)))
+		return;
+	print_note(
+		"the scenario may give other answers, because %s; to open the session: faultline replay %lld",
+		why_files_differ(p), (long long)e->about.id);
+}
+
 /*
- * Writes a file that includes the placement file, or without one has the saved placement. Writes
- * only the scenario if that isn't valid.
+ * Writes a file that includes the placement file if that is what the session showed, and otherwise
+ * has that placement itself. Writes only the scenario if the result isn't valid.
  */
 static int export_to_file(const char *path, const struct saved_session *e,
-                          const struct strbuf *scenario)
+                          const struct session_placement *p, const struct strbuf *scenario)
 {
 	CLEANUP(free_pointer) char *folder = path_directory(path);
-	CLEANUP(free_pointer)
-	char *placement = saved_file_is_placement(e) ? path_real(e->about.path) : NULL;
-	CLEANUP(sb_release) struct strbuf text = {0}, include = {0}, why = {0}, command = {0};
+	CLEANUP(free_pointer) char *placement = p->is_on_disk ? path_real(e->about.path) : NULL;
+	CLEANUP(sb_release) struct strbuf text = {0}, why = {0}, command = {0};
 
 	if (folder && placement) {
-		add_relative_path(&include, placement, folder);
+		CLEANUP(free_pointer) char *include = path_from(placement, folder);
+
 		sb_add(&text, "faultline: 1\ninclude: ");
-		sb_add_yaml(&text, sb_text(&include));
+		sb_add_yaml(&text, include);
 		sb_addf(&text, "\n\n%s", sb_text(scenario));
-	} else if (e->text && !e->ninclusions) {
-		add_saved_placement(&text, e, scenario);
+	} else if (p->text) {
+		add_placement_with_scenario(&text, p->text, scenario);
 	}
 	if (text.len) {
 		int status = write_new(path, &text);
@@ -98,19 +94,22 @@ static int export_to_file(const char *path, const struct saved_session *e,
 			return status;
 		if (is_valid(path, &why)) {
 			sb_add_command(&command, "faultline", path, "");
+			if (e->usual_load)
+				sb_addf(&command, " --load %g%%", *e->usual_load * 100);
 			print_note("to run the scenario, press 'o' in: %s", sb_text(&command));
 			return EXIT_OK;
 		}
 		unlink(path);
 	} else {
-		sb_add(&why, e->text && !e->ninclusions ? "the saved placement has scenarios already" :
-		                                          "the placement file doesn't exist");
+		sb_add(&why, p->text ? "the saved placement has scenarios already" :
+		                       "the saved placement isn't a single file");
 	}
 	int status = write_new(path, scenario);
-	if (status == EXIT_OK)
-		print_note("the file has only the scenario, to append to a placement file: %s",
-		           sb_text(&why));
-	return status;
+	if (status != EXIT_OK)
+		return status;
+	print_note("the file has only the scenario, to append to a placement file: %s", sb_text(&why));
+	note_other_placement(e, p);
+	return EXIT_OK;
 }
 
 static bool is_valid_text(const struct strbuf *text)
@@ -139,17 +138,17 @@ static void print_scenario(const struct saved_session *e, const struct strbuf *s
 		           "has 'scenarios' already; merge them by hand, or use --export FILE.yaml");
 }
 
-int export_scenario(const char *path, const struct saved_session *e)
+int export_scenario(const char *path, const struct saved_session *e,
+                    const struct session_placement *p)
 {
 	CLEANUP(sb_release) struct strbuf text = {0};
-	int status = EXIT_OK;
 
 	if (e->about.nsteps == e->about.nundone)
 		return report_argument_error("session %lld has no steps to export", (long long)e->about.id);
 	sb_add_scenario(&text, e);
-	if (strcmp(path, "-") == 0)
-		print_scenario(e, &text);
-	else
-		status = export_to_file(path, e, &text);
-	return status;
+	if (strcmp(path, "-") != 0)
+		return export_to_file(path, e, p, &text);
+	print_scenario(e, &text);
+	note_other_placement(e, p);
+	return EXIT_OK;
 }

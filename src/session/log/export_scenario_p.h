@@ -2,6 +2,7 @@
 #ifndef SESSION_LOG_EXPORT_SCENARIO_P_H
 #define SESSION_LOG_EXPORT_SCENARIO_P_H
 
+#include "output/log/log_report.h"
 #include "sql/journal/journal.h"
 
 /*
@@ -9,6 +10,7 @@
  * path "-", prints only the scenario. Returns an exit status. A session without steps in force is
  * an error.
  */
-int export_scenario(const char *path, const struct saved_session *e);
+int export_scenario(const char *path, const struct saved_session *e,
+                    const struct session_placement *p);
 
 #endif

@@ -13,6 +13,7 @@
 #include "model/model.h"
 #include "output/log/log_report.h"
 #include "session/log/export_scenario_p.h"
+#include "session/log/session_placement_p.h"
 #include "session/old_replace.h"
 #include "sql/journal/saved_file.h"
 #include "sql/run/open_journal.h"
@@ -37,23 +38,36 @@ static int list(const struct input_request *in, const struct log_options *set, s
 	return status;
 }
 
+static int print_source(const struct saved_session *e)
+{
+	if (!e->text)
+		return report_argument_error("the file of session %lld was too large to save",
+		                             (long long)e->about.id);
+	if (isatty(STDOUT_FILENO))
+		text_output_print_clean(e->text, e->len);
+	else
+		fwrite(e->text, 1, e->len, stdout);
+	if (e->tried)
+		print_note("this is the file before the session's edits; --export FILE.yaml has them");
+	return EXIT_OK;
+}
+
 static int show_found(const struct input_request *in, const struct log_options *set,
                       const struct saved_session *e)
 {
-	if (set->source) {
-		if (!e->text)
-			return report_argument_error("the file of session %lld was too large to save",
-			                             (long long)e->about.id);
-		if (isatty(STDOUT_FILENO))
-			text_output_print_clean(e->text, e->len);
-		else
-			fwrite(e->text, 1, e->len, stdout);
-		return EXIT_OK;
-	}
+	CLEANUP(arena_release) struct arena arena = {0};
+	int status = EXIT_OK;
+
+	if (set->source)
+		return print_source(e);
+	struct session_placement placement = find_session_placement(e, &arena);
+
 	if (set->export)
-		return export_scenario(set->export, e);
-	log_print_session(result_output(), (enum format)in->output.format, e);
-	return EXIT_OK;
+		status = export_scenario(set->export, e, &placement);
+	else
+		log_print_session(result_output(), (enum format)in->output.format, e, &placement);
+	vec_free(&placement.edits);
+	return status;
 }
 
 static int report_missing_session(int64_t id)

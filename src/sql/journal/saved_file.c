@@ -104,3 +104,53 @@ bool saved_file_has_inclusions(const struct source *source, const struct saved_s
 	}
 	return same;
 }
+
+bool saved_file_is_unchanged(const struct source *source, const struct saved_session *e)
+{
+	char hash[SHA256_HEX];
+
+	return !strcmp(sha256_hex(source->text, source->len, hash), e->about.hash) &&
+	       saved_file_has_inclusions(source, e);
+}
+
+/* ---- names ---- */
+
+const char *saved_file_name_from_here(const char *name, const char *path, struct arena *a)
+{
+	if (*path != '/' || path_leads_to(name, path))
+		return name;
+	CLEANUP(free_pointer) char *here = path_real(".");
+	CLEANUP(free_pointer) char *relative = here ? path_from(path, here) : NULL;
+	const bool is_shorter = relative && strlen(relative) < strlen(path);
+
+	/* "-" and "<example>" aren't files */
+	return is_shorter && !strchr("-<", *relative) ? arena_strdup(a, relative) : path;
+}
+
+/* Returns the path of the file that `parent` includes as `written`, even if it has gone. */
+static const char *path_of_inclusion(const char *parent, const char *written, struct arena *a)
+{
+	const int directory_len = (int)(path_file_name(parent) - parent);
+	const char *joined = arena_printf(a, "%.*s%s", directory_len, parent, written);
+	CLEANUP(free_pointer) char *real = path_real(joined);
+
+	return real ? arena_strdup(a, real) : joined;
+}
+
+void saved_session_resolve_names(struct saved_session *e, struct arena *a)
+{
+	CLEANUP(vec_release) VEC(const char *) paths = {0}; /* by the number of the file */
+
+	if (*e->about.path != '/')
+		return;
+	e->about.file = saved_file_name_from_here(e->about.file, e->about.path, a);
+	vec_push(&paths, e->about.path);
+	ARRAY_EACH(k, e->inclusions, e->ninclusions) {
+		if (k->parent >= paths.len || k->number != paths.len)
+			continue;
+		const char *path = path_of_inclusion(paths.at[k->parent], k->written, a);
+
+		k->name = saved_file_name_from_here(k->name, path, a);
+		vec_push(&paths, path);
+	}
+}

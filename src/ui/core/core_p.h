@@ -19,6 +19,7 @@
 #include "ui/core/current_state_p.h"
 #include "ui/core/edits_p.h"
 #include "ui/core/forecasts_p.h"
+#include "ui/core/lasting_p.h"
 #include "ui/core/layout_p.h"
 #include "ui/core/pending_move_p.h"
 #include "ui/core/requirements_p.h"
@@ -49,9 +50,6 @@ struct name_search {
 	bool is_other_panel;      /* the search has continued in the other panel */
 };
 
-/* The cells of the grid can have forecasts instead of replicas. */
-enum grid_mode { GRID_REPLICAS, GRID_MATRIX };
-
 /* What the details panel explains. */
 enum details_topic {
 	ABOUT_SELECTION, /* the selection in the panel ui->subject */
@@ -65,15 +63,14 @@ struct ui {
 	const struct model *m;
 	char *name;
 	char *exports, *nodes; /* see ui_options; may be NULL */
+	char *assumptions;     /* see ui_options */
 	bool manifests;        /* see ui_options */
 	int64_t session;     /* see ui_options */
 	bool live;           /* see ui_options */
 	bool typed;          /* the user types commands, so messages show their names instead of keys */
-	bool has_scenario;   /* its steps can be presented */
 	bool ascii;
 	bool page, touch; /* see ui_options */
-	/* quiz mode: forecasts are hidden until the user has made a prediction */
-	bool forecasts_hidden;
+	struct lasting lasting;
 	int w, h;
 	const struct view *const *views;      /* [VIEWS] */
 	void *own[VIEWS];                     /* the state of each view */
@@ -90,7 +87,6 @@ struct ui {
 	bool domain_view_chosen;    /* `domains` was chosen by the user, not by the screen size */
 	/* until the user chooses, `domains` is the grid, unless the screen is narrow */
 	bool prefers_replicas;
-	enum grid_mode grid_mode;
 	uint32_t mapped;            /* shard whose replicas are shown on the map, or NO_SHARD */
 	enum view_id open;          /* view over the panels, or VIEW_NONE */
 	enum view_id previous_view; /* view to return to when help is closed */
@@ -117,8 +113,6 @@ struct ui {
 	/* Both are shown until the next key. notice: a problem with the journal. */
 	struct strbuf message, notice;
 	struct question question;
-	struct prompt *prompt;
-	char *searched;                  /* the last word of a search, or NULL */
 	struct step_history history;
 	struct edits edits;
 	struct pending_move pending_move;
@@ -133,6 +127,12 @@ struct ui {
 static inline bool ui_is_narrow(const struct ui *ui)
 {
 	return ui->w < FULL_W;
+}
+
+/* Returns the open view, or the one that closing the help returns to. */
+static inline enum view_id ui_view_behind_help(const struct ui *ui)
+{
+	return ui->open == VIEW_HELP ? ui->previous_view : ui->open;
 }
 
 /* Returns whether the screen has the grid or the map, and nothing over it. */

@@ -3,6 +3,7 @@
 
 #include "base/text.h"
 #include "output/words/advice_words.h"
+#include "output/words/edit_words.h"
 #include "output/words/phrases.h"
 
 const struct edit_log *ui_edits(const struct ui *ui)
@@ -84,15 +85,6 @@ static bool has_implied_need(const struct model *m, uint32_t shard)
 	return false;
 }
 
-static bool have_steps_changed_members(const struct ui *ui, uint32_t shard)
-{
-	const struct model *now = engine_model(state_engine(ui->state));
-	uint32_t n = shard_size(ui->m, shard);
-
-	return n != shard_size(now, shard) ||
-	       memcmp(shard_places(ui->m, shard), shard_places(now, shard), n * sizeof(domain_id)) != 0;
-}
-
 bool edits_check_shard(struct ui *ui, uint32_t shard)
 {
 	CLEANUP(sb_release) struct strbuf name = {0};
@@ -101,11 +93,11 @@ bool edits_check_shard(struct ui *ui, uint32_t shard)
 	sb_add_phrase(&name, ui->m, "{name %u}", ui->m->shards[shard].name);
 	if (why)
 		ui_say(ui, "Can't edit %s: it is %s.", sb_text(&name), why);
+	else if (ui->edits.are_aside)
+		ui_say(ui, "The slides don't have your edits. %s %s first.", ui_press_word(ui, "Press"),
+		       ui_key(ui, "try"));
 	else if (!ui->edits.editor.preview && has_implied_need(ui->m, shard))
 		ui_say(ui, "Can't edit %s without its file, because its quorum depends on where it runs.",
-		       sb_text(&name));
-	else if (have_steps_changed_members(ui, shard))
-		ui_say(ui, "Can't edit %s: a step has changed its members. Undo that step first.",
 		       sb_text(&name));
 	else
 		return true;
@@ -116,8 +108,17 @@ bool edits_check_shard(struct ui *ui, uint32_t shard)
 static struct edit_log *request_edits(struct ui *ui)
 {
 	replace_log(&ui->edits.wanted, &ui->edits.made);
+	ui->edits.wants_switch = false;
 	ui->effect = UI_EDIT;
 	return &ui->edits.wanted;
+}
+
+void edits_request_switch(struct ui *ui)
+{
+	struct edits *e = &ui->edits;
+
+	replace_log(&e->wanted, e->are_aside ? &e->made : &e->saved);
+	e->wants_switch = true;
 }
 
 /* After a jump back in the timeline, the edits in force are before the steps that follow. */
@@ -180,62 +181,19 @@ static bool edits_are_planned(const struct ui *ui)
 
 bool ui_differs_from_files(const struct ui *ui)
 {
-	return ui->edits.unsaved || (ui->edits.made.made && edits_are_planned(ui));
-}
+	const bool has_changed = ui->edits.problem && !ui->live; /* a failed update changes no file */
 
-static void add_edit_words(struct strbuf *sb, const struct model *m, const struct replica_edit *e)
-{
-	sb_add_phrase(sb, m, "{name %u}: ", m->shards[e->shard].name);
-	if (e->from == NO_DOMAIN)
-		sb_add_phrase(
-			sb, m, "added a %s on {place %u}",
-			e->role == ROLE_VOTER || e->role == ROLES ? "replica" : role_info[e->role].name, e->to);
-	else if (e->to == e->from)
-		sb_add_phrase(sb, m, "made the replica on {place %u} a %s", e->to, role_info[e->role].name);
-	else if (e->to == NO_DOMAIN)
-		sb_add_phrase(sb, m, "removed the replica on {place %u}", e->from);
-	else
-		sb_add_phrase(sb, m, "moved from {place %u} to {place %u}", e->from, e->to);
-}
-
-static bool is_swap(const struct replica_edit e[2])
-{
-	return e[0].shard == e[1].shard && e[0].from == e[1].to && e[0].to == e[1].from &&
-	       e[0].from != NO_DOMAIN && e[0].to != NO_DOMAIN;
-}
-
-void sb_add_group_words(struct strbuf *sb, const struct model *m, const struct edit_log *log,
-                        size_t group)
-{
-	const struct model_change change = edit_log_change(log, group, group + 1);
-	bool only_moves = !change.nsettings;
-
-	ARRAY_EACH(edit, change.edits, change.nedits)
-		only_moves &= edit_is_move(edit);
-	if (only_moves && change.nedits == 2 && is_swap(change.edits))
-		sb_add_phrase(sb, m, "{name %u}: {place %u} and {place %u} swapped roles",
-		              m->shards[change.edits->shard].name, change.edits->to, change.edits->from);
-	else if (change.nedits + change.nsettings > 1)
-		sb_addf(sb, only_moves ? "%zu replicas moved" : "%zu edits made",
-		        change.nedits + change.nsettings);
-	else if (change.nedits)
-		add_edit_words(sb, m, change.edits);
-	else if (change.nsettings)
-		sb_add_setting_edit(sb, m, change.settings);
+	return ui->edits.unsaved || has_changed || (ui->edits.made.made && edits_are_planned(ui));
 }
 
 void sb_add_edit_lines(struct strbuf *sb, const struct ui *ui)
 {
-	const struct model_change all = edit_log_change(&ui->edits.made, 0, ui->edits.made.made);
+	CLEANUP(arena_release) struct arena arena = {0};
+	CLEANUP(vec_release) word_list lines = {0};
 
-	ARRAY_EACH(setting, all.settings, all.nsettings) {
-		sb_add_setting_edit(sb, ui->m, setting);
-		sb_addc(sb, '\n');
-	}
-	ARRAY_EACH(edit, all.edits, all.nedits) {
-		add_edit_words(sb, ui->m, edit);
-		sb_addc(sb, '\n');
-	}
+	list_edits_in_words(ui->m, &ui->edits.made, &arena, &lines);
+	VEC_EACH(line, &lines)
+		sb_addf(sb, "%s\n", *line);
 }
 
 void sb_add_file_label(struct strbuf *sb, const struct ui *ui)
@@ -280,6 +238,9 @@ void edits_answer(struct ui *ui, bool yes)
 		ui_close(ui);
 	if (yes)
 		ui->effect = ui->edits.confirmed;
+	else if (ui->edits.are_aside)
+		ui_say(ui, "Your edits are kept. %s %s to see them.", ui_press_word(ui, "Press"),
+		       ui_key(ui, "try"));
 	else
 		ui_say(ui, "Your edits are kept. %s %s to save them.", ui_press_word(ui, "Press"),
 		       ui_key(ui, "save"));

@@ -7,6 +7,8 @@
 struct edits {
 	struct ui_editor editor;
 	struct edit_log made, saved, wanted; /* in force, last saved, and requested by UI_EDIT */
+	bool are_aside;                      /* the model has only the saved edits */
+	bool wants_switch;                   /* UI_EDIT asks only for the opposite of `are_aside` */
 	size_t unsaved;                      /* see ui_count_unsaved_edits */
 	char *problem;                       /* see ui_set_file_problem */
 	/* what a yes leads to if the open question is about edits, and otherwise UI_GO_ON */
@@ -26,6 +28,8 @@ void edits_make_change(struct ui *ui, const struct model_change *change);
  */
 bool edits_undo(struct ui *ui);
 bool edits_redo(struct ui *ui);
+/* Asks the program to set the unsaved edits aside, or to bring them back. */
+void edits_request_switch(struct ui *ui);
 /* A new step was taken: all edits in force are before it, and undone ones are forgotten. */
 void edits_follow_step(struct ui *ui);
 

@@ -22,7 +22,9 @@ const struct view *ui_front(const struct ui *ui)
 
 unsigned ui_mode(const struct ui *ui)
 {
-	const unsigned matrix = ui_shows_grid(ui) && ui->grid_mode == GRID_MATRIX ? MODE_MATRIX : 0;
+	const unsigned matrix = ui_shows_grid(ui) && ui->lasting.grid_mode == GRID_MATRIX ?
+	                            MODE_MATRIX :
+	                            0;
 
 	return matrix | 1u << ui_front_id(ui) | (ui->open == VIEW_NONE ? 1u << ui->focus : 0);
 }

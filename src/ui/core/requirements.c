@@ -365,7 +365,7 @@ const bool *shown_close_replicas(const struct ui *ui)
 {
 	const struct requirements *rs = &ui->requirements;
 
-	if (ui->forecasts_hidden || !rs->is_close)
+	if (ui->lasting.forecasts_hidden || !rs->is_close)
 		return NULL;
 	/* between a step and requirements_follow_members(), they can be for other members */
 	return rs->query.rows.at[rs->all.len].record_bytes == ui->m->nreplicas ? rs->is_close : NULL;
@@ -434,7 +434,7 @@ void sb_add_missed(struct strbuf *sb, const struct ui *ui, bool whole)
 {
 	const struct requirements *rs = &ui->requirements;
 
-	if (ui->forecasts_hidden || rs->progress == CHECK_NONE ||
+	if (ui->lasting.forecasts_hidden || rs->progress == CHECK_NONE ||
 	    (rs->progress == CHECK_DONE && !rs->missed))
 		return;
 	if (rs->progress == CHECK_FAILED) {

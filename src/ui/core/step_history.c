@@ -13,8 +13,9 @@ struct history_step *step_history_step(const struct ui *ui, uint32_t at)
 
 bool step_history_is_hidden(const struct ui *ui, uint32_t at)
 {
-	return ui->forecasts_hidden && (!step_history_is_on_line(ui, at) ||
-	                               step_history_step(ui, at)->number > state_position(ui->state));
+	return ui->lasting.forecasts_hidden &&
+	       (!step_history_is_on_line(ui, at) ||
+	        step_history_step(ui, at)->number > state_position(ui->state));
 }
 
 void sb_add_branch(struct strbuf *sb, uint32_t branch, char first)
@@ -316,17 +317,46 @@ static uint32_t import_step(struct ui *ui, uint32_t before, const struct ui *oth
 	return found;
 }
 
-void step_history_import(struct ui *ui, const struct ui *other)
+uint32_t step_history_import(struct ui *ui, const struct ui *other)
 {
 	CLEANUP(free_pointer) uint32_t *now = xcalloc(other->history.all.len, sizeof(*now));
+	uint32_t nskipped = 0;
 
 	for (uint32_t i = 1; i < other->history.all.len; i++) {
-		uint32_t before = step_history_step(other, i)->before;
+		const struct history_step *step = step_history_step(other, i);
 
-		if (!step_history_step(other, i)->dropped && (before == START || now[before] != START))
-			now[i] = import_step(ui, now[before], other, i);
+		if (step->dropped)
+			continue;
+		if (step->before == START || now[step->before] != START)
+			now[i] = import_step(ui, now[step->before], other, i);
 		if (now[i] != START)
-			ui->history.all.at[now[i]].taken |= step_history_step(other, i)->taken;
+			ui->history.all.at[now[i]].taken |= step->taken;
+		else
+			nskipped++;
+	}
+	return nskipped;
+}
+
+/* Returns whether the user has taken a step, and none after it. */
+static bool ends_taken_branch(const struct ui *ui, uint32_t at)
+{
+	for (uint32_t next = next_after(ui, at, at); next != START; next = next_after(ui, at, next))
+		if (step_history_step(ui, next)->taken)
+			return false;
+	return step_history_step(ui, at)->taken && !step_history_step(ui, at)->dropped;
+}
+
+void ui_visit_left_branches(const struct ui *ui, branch_visitor *visit, void *context)
+{
+	for (uint32_t end = 1; end < ui->history.all.len; end++) {
+		if (!ends_taken_branch(ui, end) || is_ancestor(ui, end, step_history_here(ui)))
+			continue;
+		const uint32_t n = step_history_step(ui, end)->number;
+		CLEANUP(free_pointer) struct step *steps = xcalloc(n, sizeof(*steps));
+
+		for (uint32_t at = end; at != START; at = step_history_step(ui, at)->before)
+			steps[step_history_step(ui, at)->number - 1] = step_history_step(ui, at)->step;
+		visit(context, steps, n);
 	}
 }
 

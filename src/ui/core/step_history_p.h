@@ -85,9 +85,9 @@ void step_history_drop(struct ui *ui, uint32_t from);
 
 /*
  * Copies branches from another ui of the same file. Steps are matched by name, and skipped if they
- * are no longer valid.
+ * are no longer valid. Returns how many are skipped.
  */
-void step_history_import(struct ui *ui, const struct ui *other);
+uint32_t step_history_import(struct ui *ui, const struct ui *other);
 
 /* Computes the missing results of steps within *budget. Returns whether there is more to do. */
 bool step_history_work(struct ui *ui, uint32_t *budget);

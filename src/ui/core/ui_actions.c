@@ -219,7 +219,7 @@ static uint32_t predict_effects(const struct ui *ui, const struct step *step, en
  * A step that changes nothing isn't taken. If the same step was taken from here before, goes to
  * that one instead of starting a branch.
  */
-void actions_take(struct ui *ui, const struct step *step)
+bool actions_play(struct ui *ui, const struct step *step)
 {
 	CLEANUP(free_pointer) enum effect *effects = xcalloc(step->nactions + 1, sizeof(*effects));
 	uint32_t done = predict_effects(ui, step, effects), refused = step->nactions;
@@ -234,14 +234,19 @@ void actions_take(struct ui *ui, const struct step *step)
 		ui->history.journaled = state_position(ui->state);
 		notify_step(ui, UI_STEPPED);
 	}
-	if (done) {
-		edits_follow_step(ui);
+	if (done)
 		show_step_result(ui);
-	}
 	while (refused > 0 && effects[refused - 1] == EFFECT_DONE)
 		refused--;
 	if (refused)
 		show_refused_action(ui, &step->actions[refused - 1], effects[refused - 1]);
+	return done;
+}
+
+void actions_take(struct ui *ui, const struct step *step)
+{
+	if (actions_play(ui, step))
+		edits_follow_step(ui);
 }
 
 /* Returns whether the steps have an action with this verb, or with another one if `is` is false. */
@@ -260,7 +265,7 @@ static bool has_verb(const struct step *steps, size_t n, enum verb verb, bool is
  */
 static void take_steps(struct ui *ui, const struct step *steps, size_t n)
 {
-	if (ui->forecasts_hidden && has_verb(steps, n, VERB_SLOW, false))
+	if (ui->lasting.forecasts_hidden && has_verb(steps, n, VERB_SLOW, false))
 		ui->views[VIEW_LESSON]->predict_steps(ui, steps, n);
 	else
 		for (size_t i = 0; i < n; i++)
@@ -449,7 +454,7 @@ static void take_or_confirm(struct ui *ui, const char *about)
 {
 	struct question *q = &ui->question;
 
-	if (ui->forecasts_hidden || !add_accept_cost(&q->cost, ui, &q->steps)) {
+	if (ui->lasting.forecasts_hidden || !add_accept_cost(&q->cost, ui, &q->steps)) {
 		take_steps(ui, ui->question.steps.at, ui->question.steps.len);
 		actions_clear_question(ui);
 		return;
@@ -591,7 +596,7 @@ static bool redo_step(struct ui *ui)
 
 void actions_undo(struct ui *ui)
 {
-	if (!edits_undo(ui) && !undo_step(ui))
+	if (!undo_step(ui))
 		ui_say(ui, "Nothing to undo");
 }
 

@@ -11,6 +11,11 @@
  */
 void actions_take(struct ui *ui, const struct step *step);
 /*
+ * The same for a step of a lesson, which leaves the user's edits as they are to undo and redo.
+ * Returns whether the step was taken.
+ */
+bool actions_play(struct ui *ui, const struct step *step);
+/*
  * Kills or drains the selected places in one step. `verb` is an enum verb. Heals them if they are
  * already killed or drained.
  */
@@ -43,7 +48,7 @@ void actions_answer(struct ui *ui, bool yes);
 void actions_clear_question(struct ui *ui);
 /* Runs typed actions, see docs/concepts.md. */
 void actions_run_text(struct ui *ui, const char *text);
-/* Undoes the last edit or step, or says that there is none. */
+/* Undoes the last step, or says that there is none. It never undoes an edit. */
 void actions_undo(struct ui *ui);
 void actions_redo(struct ui *ui);
 /* Goes to a step of the history on any branch. */

@@ -111,6 +111,11 @@ void overlay_read_summary(const struct ui *ui, struct document *ret)
 void overlay_explain(const struct ui *ui, size_t row, struct document *ret)
 {
 	overlay_read_summary(ui, ret);
+	overlay_explain_row(ui, row, ret);
+}
+
+void overlay_explain_row(const struct ui *ui, size_t row, struct document *ret)
+{
 	if (row < overlay_count_rows(ui))
 		unpack_entry(ui, row, ret);
 	vec_clear(&ret->rows);

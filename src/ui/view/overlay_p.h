@@ -41,6 +41,8 @@ struct overlay_record overlay_selected_record(const struct ui *ui);
 
 void overlay_draw_cell(const struct ui *ui, size_t row, int column, struct pen *p);
 void overlay_explain(const struct ui *ui, size_t row, struct document *ret);
+/* The same without the summary. */
+void overlay_explain_row(const struct ui *ui, size_t row, struct document *ret);
 /* Adds the summary, once it is known. */
 void overlay_read_summary(const struct ui *ui, struct document *ret);
 

@@ -207,7 +207,7 @@ static void draw_service_cell(const struct ui *ui, size_t row, int column, struc
 		pen_put(p, STYLE_STRONG, service_name(ui, record->service));
 	else if (column == COL_NOW)
 		put_service_health(ui, p, record->service, &current_service_health(ui)[record->service]);
-	else if (ui->forecasts_hidden)
+	else if (ui->lasting.forecasts_hidden)
 		pen_put(p, STYLE_FAINT, "you say first");
 	else
 		draw_level_cell(ui, row, column - COL_FIRST_LEVEL, p);
@@ -215,7 +215,7 @@ static void draw_service_cell(const struct ui *ui, size_t row, int column, struc
 
 static void explain_service(const struct ui *ui, size_t row, struct document *ret)
 {
-	if (!ui->forecasts_hidden)
+	if (!ui->lasting.forecasts_hidden)
 		overlay_explain(ui, row, ret);
 }
 

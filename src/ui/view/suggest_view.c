@@ -1,7 +1,7 @@
 /*
  * suggest_view - the answer of `suggest` for the selected shard, or for the whole file if a domain
  * is selected: the moves, and then other changes for what they leave. A background process tries
- * them.
+ * them. It fixes the design, so simulated failures don't change the answer.
  */
 #include "ui/view/overlay_p.h"
 
@@ -9,10 +9,12 @@
 
 #include "advice/adviser.h"
 #include "analysis/fault.h"
+#include "analysis/whatif/lookahead.h"
 #include "output/suggest/suggest_text.h"
 #include "output/suggest/suggest_words.h"
 #include "output/words/advice_words.h"
 #include "output/words/phrases.h"
+#include "ui/view/suggest_scope_p.h"
 
 #define MAX_SECONDS 20.0 /* time limit for the whole file */
 
@@ -60,10 +62,11 @@ static const struct diag *first_miss_of(const struct suggestions *s, uint32_t se
 	return NULL;
 }
 
-static void explain_moves(struct document *doc, const struct ui *ui, const struct suggestions *s,
-                          const struct shard_moves *moves)
+static void explain_moves(struct document *doc, const struct state *real,
+                          const struct suggestions *s, const struct shard_moves *moves)
 {
-	const struct diag *left = first_miss_of(s, model_service_of(ui->m, moves->shard));
+	const struct model *m = doc->model;
+	const struct diag *left = first_miss_of(s, model_service_of(m, moves->shard));
 
 	if (left)
 		document_headline(doc, NULL, TONE_PLAIN, "This remains: %s.", left->message);
@@ -71,30 +74,31 @@ static void explain_moves(struct document *doc, const struct ui *ui, const struc
 		document_headline(doc, NULL, TONE_PLAIN, "{shard %u} then meets its requirements.",
 		                  moves->shard);
 	VEC_EACH(change, &s->latencies)
-		if (change->service == model_service_of(ui->m, moves->shard))
+		if (change->service == model_service_of(m, moves->shard))
 			document_line(doc, LABEL_THEN, "%s",
-			              TEXT(&doc->arena, sb_add_latency_change, ui->m, change));
+			              TEXT(&doc->arena, sb_add_latency_change, m, change));
 	ARRAY_EACH(cost, s->costs, s->ncosts)
 		document_line(doc, LABEL_COST, "%s", cost->text);
-	if (suggest_has_nothing_to_copy(ui->state, moves->shard))
+	if (suggest_has_nothing_to_copy(real, moves->shard))
 		document_line(doc, LABEL_RISK, "the moves don't bring back its data");
 	if (!moves->fewest)
 		document_line(doc, LABEL_NOT_CHECKED, "fewer moves: the search limit was reached");
 }
 
-static void write_moves(FILE *out, const struct ui *ui, const struct suggestions *s,
+static void write_moves(FILE *out, const struct state *real, const struct suggestions *s,
                         const struct shard_moves *moves)
 {
-	struct document doc = {.model = ui->m};
+	const struct model *m = engine_model(state_engine(real));
+	struct document doc = {.model = m};
 
 	ARRAY_EACH(move, moves->moves, moves->nmoves) {
 		const struct replica_edit edit = {move->shard, move->replica, move->from, move->to,
-		                                  shard_roles(ui->m, move->shard)[move->replica]};
+		                                  shard_roles(m, move->shard)[move->replica]};
 
 		document_row(&doc);
-		document_cell(&doc, TONE_STRONG, "{name %u}", ui->m->shards[moves->shard].name);
+		document_cell(&doc, TONE_STRONG, "{name %u}", m->shards[moves->shard].name);
 		document_cell(&doc, TONE_PLAIN, "move from {place %u} to {place %u}", move->from, move->to);
-		explain_moves(&doc, ui, s, moves);
+		explain_moves(&doc, real, s, moves);
 		write_change_row(out, &doc, &(struct model_change){.edits = &edit, .nedits = 1},
 		                 CHANGE_MOVE);
 	}
@@ -111,17 +115,37 @@ static void add_reason(struct document *doc, const struct suggestions *s,
 			}
 }
 
-static void write_advice(FILE *out, const struct suggestions *s, const struct advice *tried)
+/* Names the other services that a change reaches through the file's anchors, or returns NULL. */
+static const char *name_heirs(struct document *doc, const struct ui *ui,
+                              const struct model_change *change)
+{
+	enum { HEIRS_NAMED = 8 };
+	const struct model_text *text = &ui->requirements.checker.text;
+	CLEANUP(vec_release) heir_list heirs = {0};
+
+	if (text->find_heirs)
+		text->find_heirs(text->source, ui->m, change, &heirs);
+	return heirs.len ?
+	           document_list(doc, heirs.at, heirs.len, HEIRS_NAMED, sb_add_name_of_service) :
+	           NULL;
+}
+
+static void write_advice(FILE *out, const struct ui *ui, const struct suggestions *s,
+                         const struct advice *tried)
 {
 	enum { STEPS_SHOWN = 6 };
 	CLEANUP(arena_release) struct arena arena = {0};
 	CLEANUP(vec_release) advice_lines steps = {0};
 	const struct advice advice = advice_on_listed_machines(&arena, tried);
 	struct document doc = {.model = advice.model};
+	const char *heirs = name_heirs(&doc, ui, &advice.change);
 
 	advice_list_steps(&arena, &advice, STEPS_SHOWN, &steps);
 	document_row(&doc);
-	document_cell(&doc, TONE_STRONG, "{service %u}", advice_service(&advice));
+	if (heirs)
+		document_cell(&doc, TONE_STRONG, "{service %u}, %s", advice_service(&advice), heirs);
+	else
+		document_cell(&doc, TONE_STRONG, "{service %u}", advice_service(&advice));
 	if (advice.kind == ADVICE_LACKS) {
 		document_cell(&doc, TONE_WARNING, advice.is_alternative ? "or, get %s" : "lacks %s",
 		              steps.at->text);
@@ -132,6 +156,9 @@ static void write_advice(FILE *out, const struct suggestions *s, const struct ad
 	document_cell(&doc, advice.kind == ADVICE_ACCEPTS ? TONE_WARNING : TONE_PLAIN,
 	              steps.len > 1 ? "%s%s, and more" : "%s%s", advice.is_alternative ? "or, " : "",
 	              steps.at->text);
+	if (heirs)
+		document_headline(&doc, NULL, TONE_WARNING,
+		                  "This also changes %s: the file shares the setting.", heirs);
 	add_reason(&doc, s, tried);
 	VEC_EACH(step, &steps)
 		document_line(&doc, LABEL_FIX, "%s", step->text);
@@ -142,7 +169,8 @@ static void write_advice(FILE *out, const struct suggestions *s, const struct ad
 }
 
 /* Each piece is followed by its alternatives, which can be of any kind. */
-static void write_advice_of_kind(FILE *out, const struct suggestions *s, enum advice_kind kind)
+static void write_advice_of_kind(FILE *out, const struct ui *ui, const struct suggestions *s,
+                                 enum advice_kind kind)
 {
 	CLEANUP(vec_release) suggested_advice all = {0};
 	bool is_of_kind = false;
@@ -152,7 +180,7 @@ static void write_advice_of_kind(FILE *out, const struct suggestions *s, enum ad
 		if (!advice->is_alternative)
 			is_of_kind = advice->kind == kind;
 		if (is_of_kind)
-			write_advice(out, s, advice);
+			write_advice(out, ui, s, advice);
 	}
 }
 
@@ -200,23 +228,28 @@ static void write_dead_ends(FILE *out, const struct model *m, const struct sugge
 			               TEXT(&arena, sb_add_dead_end, m, u->why), NULL);
 }
 
-static void write_summary(FILE *out, const struct ui *ui, const struct suggestions *s, bool is_late)
+static void write_summary(FILE *out, const struct ui *ui, struct state *real,
+                          const struct suggestions *s, bool is_late)
 {
 	struct document doc = {.model = ui->m};
+	const bool is_uncovered = describe_simulated_steps(&doc, ui, real);
 
 	if (is_late)
 		document_headline(&doc, NULL, TONE_PLAIN, "Nothing was found in time.");
 	else if (s->nunknowns)
 		document_headline(&doc, NULL, TONE_PLAIN,
 		                  "Nothing has to move, but requirements are in doubt.");
+	else if (is_uncovered)
+		document_headline(&doc, NULL, TONE_PLAIN,
+		                  "Nothing has to change for the current requirements.");
 	else if (PROPOSAL(ui)->shard != NO_SHARD)
 		document_headline(&doc, NULL, TONE_PLAIN, "Nothing has to change for {shard %u}%s.",
 		                  PROPOSAL(ui)->shard,
-		                  TEXT(&doc.arena, sb_add_wait_for_drained, ui->state, NULL));
+		                  TEXT(&doc.arena, sb_add_wait_for_drained, real, NULL));
 	else
 		document_headline(&doc, NULL, TONE_PLAIN,
 		                  "Nothing has to change: all requirements are met%s.",
-		                  TEXT(&doc.arena, sb_add_wait_for_drained, ui->state, NULL));
+		                  TEXT(&doc.arena, sb_add_wait_for_drained, real, NULL));
 	ARRAY_EACH(unknown, s->unknowns, s->nunknowns)
 		document_line(&doc, LABEL_UNKNOWN, "%s", *unknown);
 	if (is_late)
@@ -231,7 +264,8 @@ static int write_suggestions(void *context, FILE *out)
 	const struct ui_checker *checker = &ui->requirements.checker;
 	const uint32_t shard = PROPOSAL(ui)->shard;
 	struct suggest_question q = {.service = NO_SERVICE};
-	struct analysis *a = analysis_after(ui->state);
+	struct state *real = state_after_first_steps(ui->state, count_real_steps(ui));
+	struct analysis *a = analysis_after(real);
 	CLEANUP(suggestions_release) struct suggestions s = {0};
 
 	if (shard != NO_SHARD)
@@ -241,12 +275,13 @@ static int write_suggestions(void *context, FILE *out)
 	             &s);
 	analysis_free(a);
 	VEC_EACH(found, &s.shards)
-		write_moves(out, ui, &s, found);
-	write_advice_of_kind(out, &s, ADVICE_CHANGES);
-	write_advice_of_kind(out, &s, ADVICE_LACKS);
+		write_moves(out, real, &s, found);
+	write_advice_of_kind(out, ui, &s, ADVICE_CHANGES);
+	write_advice_of_kind(out, ui, &s, ADVICE_LACKS);
 	write_dead_ends(out, ui->m, &s);
-	write_advice_of_kind(out, &s, ADVICE_ACCEPTS);
-	write_summary(out, ui, &s, work_ended(&work_limit));
+	write_advice_of_kind(out, ui, &s, ADVICE_ACCEPTS);
+	write_summary(out, ui, real, &s, work_ended(&work_limit));
+	state_free(real);
 	return 0;
 }
 
@@ -264,10 +299,37 @@ static const struct ui_table_column move_columns[COLUMNS] = {
 
 static void add_moves_question(const struct ui *ui, struct strbuf *sb)
 {
-	if (PROPOSAL(ui)->shard == NO_SHARD)
-		sb_add(sb, "What should change?");
-	else
-		sb_add_phrase(sb, ui->m, "What should change for {shard %u}?", PROPOSAL(ui)->shard);
+	CLEANUP(vec_release) place_list failed = {0};
+
+	list_real_failures(ui, &failed);
+	sb_add(sb, "What should change");
+	if (PROPOSAL(ui)->shard != NO_SHARD)
+		sb_add_phrase(sb, ui->m, " for {shard %u}", PROPOSAL(ui)->shard);
+	if (failed.len == 1)
+		sb_add_phrase(sb, ui->m, " to evacuate {place %u}, which has failed", failed.at[0]);
+	else if (failed.len)
+		sb_addf(sb, " to evacuate the %zu domains that have failed", failed.len);
+	sb_addc(sb, '?');
+}
+
+static bool is_about_uncovered_harm(const struct document_line *line)
+{
+	return line->label == LABEL_RISK || line->label == LABEL_FIX;
+}
+
+/* Puts what the changes won't fix above them, where nobody applies them without seeing it. */
+static void describe_uncovered_harm(const struct ui *ui, struct document *ret)
+{
+	overlay_read_summary(ui, ret);
+	ret->headline = NULL;
+	VEC_KEEP(line, &ret->lines, is_about_uncovered_harm(line));
+}
+
+static void explain_change(const struct ui *ui, size_t row, struct document *ret)
+{
+	overlay_read_summary(ui, ret);
+	VEC_KEEP(line, &ret->lines, !is_about_uncovered_harm(line));
+	overlay_explain_row(ui, row, ret);
 }
 
 static const struct ui_table moves_table = {
@@ -275,7 +337,10 @@ static const struct ui_table moves_table = {
 	.columns = move_columns,
 	.ncolumns = COLUMNS,
 	.add_question = add_moves_question,
-	OVERLAY_TABLE,
+	.preface = describe_uncovered_harm,
+	.rows = overlay_count_rows,
+	.cell = overlay_draw_cell,
+	.explain = explain_change,
 };
 
 /* ---- keys ---- */
@@ -344,7 +409,17 @@ static bool add_edits(struct ui *ui, edit_list *edits, const struct change_recor
 	return true;
 }
 
-/* Makes one group of edits, because they were tried so. Impossible moves are left out. */
+static void make_change(struct ui *ui, const struct model_change *change)
+{
+	CLEANUP(document_release) struct document doc = {.model = ui->m};
+	const char *heirs = name_heirs(&doc, ui, change);
+
+	if (heirs)
+		ui_say(ui, "That also changes %s.", heirs);
+	edits_make_change(ui, change);
+}
+
+/* Applies the chosen rows as one edit, since they were tried together. Skips impossible moves. */
 static void apply_selected(struct ui *ui)
 {
 	CLEANUP(vec_release) edit_list edits = {0};
@@ -366,8 +441,7 @@ static void apply_selected(struct ui *ui)
 			vec_push(&settings, *setting);
 	}
 	if (edits.len || settings.len)
-		edits_make_change(ui,
-		                  &(struct model_change){edits.at, edits.len, settings.at, settings.len});
+		make_change(ui, &(struct model_change){edits.at, edits.len, settings.at, settings.len});
 }
 
 static void label_enter(const struct ui *ui, const char *command, struct strbuf *sb)

@@ -470,10 +470,10 @@ void ui_table_view_draw(const struct ui *ui, struct grid *g, struct rect r, bool
 
 bool is_hidden_by_quiz(struct ui *ui, const char *what)
 {
-	if (ui->forecasts_hidden)
+	if (ui->lasting.forecasts_hidden)
 		ui_say(ui, ui_is_narrow(ui) ? "Quiz mode hides %s." : "Quiz mode hides %s: %s %s to end it",
 		       what, ui_press_word(ui, "press"), ui_key(ui, "predict"));
-	return ui->forecasts_hidden;
+	return ui->lasting.forecasts_hidden;
 }
 
 static bool ui_table_row_has(const struct ui *ui, uint64_t row, const char *word)

@@ -230,6 +230,12 @@ void lesson_turn(struct ui *ui, int by);
  */
 bool lesson_is_start(const struct ui *ui);
 void lesson_set_start(struct ui *ui);
+/* Returns whether the slides of the file's lesson are open, and not those of a quiz or scenario. */
+bool lesson_is_shown(const struct ui *ui);
+/* Completes ui->lasting before it is handed over. A quiz question is canceled. */
+void lesson_store_progress(struct ui *ui);
+/* Fits the progress in ui->lasting to the lesson of this model, which may have other slides. */
+void lesson_adopt_progress(struct ui *ui);
 /* Returns whether the lesson is open, at its beginning. */
 bool lesson_is_on_first_slide(const struct ui *ui);
 /* Returns whether a question is open, and its answer isn't revealed yet. */

@@ -4,6 +4,7 @@
  */
 #include <errno.h>
 #include <stdio.h>
+#include <sys/stat.h>
 
 #include "base/platform.h"
 #include "base/sandbox.h"
@@ -20,6 +21,11 @@ void platform_prefer_huge_pages(void *at, size_t size)
 {
 	(void)at;
 	(void)size;
+}
+
+struct timespec platform_modification_time(const struct stat *st)
+{
+	return st->st_mtim;
 }
 
 void tzset(void)

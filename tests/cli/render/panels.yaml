@@ -520,16 +520,16 @@
           OUTAGE   Both services stop.  a failed.
           Moves
          Shard     Change
-        >orders-1  move from a1 to b4
-         orders-1  move from a3 to c3
-         orders-1  no fix was found
+        >orders-1  move from a3 to b4
 
          ─ orders-1 ───────────────────────────────────────────────
+         orders-1 then meets its requirements.
          then:  writes take 1.5 ms instead of 1 ms (estimated)
-         cost:  orders then stops if az c fails
+         more:  to evacuate what you killed, run:
+                  faultline suggest cluster.yaml --after 'kill a'
 
          ─ start › kill a ─────────────────────────────────────────
-         Enter apply 2 moves   ? help   Esc back
+         Enter apply 1 move   ? help   Esc back
     - run: render --keys 2S --size 40x12 cluster.yaml kill a and kill b
       exit: 0
       stdout: |2
@@ -537,14 +537,14 @@
           OUTAGE   Both services stop, kv has …
           Moves
          Shard  Change
-        >kv-0   move from a1 to c2
-         kv-0   move from a2 to c3
-         kv-0   move from a3 to c1
-         kv-0   move from b1 to c4
-         kv-0   no fix was found
+        >kv-0   move from a2 to c2
+
+
+
+
 
          ─ start › kill a b ───────────────────
-         Enter apply 4 moves   ? help   Esc back
+         Enter apply 1 move   ? help   Esc back
     # without a selected shard, for the whole file
     - run: render --keys S --size 60x14 cluster.yaml
       exit: 0

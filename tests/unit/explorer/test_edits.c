@@ -14,6 +14,7 @@
 #include <cmocka.h>
 
 #include "explorer/edit_effects_p.h"
+#include "explorer/effects_p.h"
 #include "explorer/reload_p.h"
 #include "lib/randoms.h"
 #include "ui/view/edit/edit_p.h"
@@ -34,7 +35,7 @@ static void open_session(struct explorer_session *s, const struct explorer_model
 	    (like && !explorer_begin_like(s, s->current, like, &why)))
 		fail_msg("%s", sb_text(&why));
 	if (like)
-		ui_restore_selection(s->current->ui, like->ui);
+		ui_hand_over(s->current->ui, like->ui);
 	else
 		explorer_model_begin(s, s->current, 0);
 	ui_finish_work(s->current->ui);
@@ -43,15 +44,8 @@ static void open_session(struct explorer_session *s, const struct explorer_model
 static void press_keys(struct explorer_session *s, const char *keys)
 {
 	while (*keys) {
-		enum ui_effect effect;
-
-		keys = ui_press(s->current->ui, keys, &effect);
+		keys = explorer_press(s, keys);
 		assert_non_null(keys);
-		if (effect == UI_EDIT)
-			explorer_edit(s, s->current->ui);
-		else if (effect == UI_SAVE)
-			explorer_save(s, s->current->ui);
-		ui_finish_work(s->current->ui);
 	}
 }
 

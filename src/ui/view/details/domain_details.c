@@ -212,7 +212,7 @@ static void write_forecast(struct ui *ui, place_id p, enum verb verb)
 	const char *harm = f ? TEXT(&doc.arena, sb_add_next_harm, ui, &f->impacted.all, UI_MAX_W) :
 	                       glyph(ui->ascii, GLYPH_PENDING);
 
-	if (ui->forecasts_hidden || !can_take(ui, p, verb))
+	if (ui->lasting.forecasts_hidden || !can_take(ui, p, verb))
 		return;
 	if (f && f->total.count[IMPACT_STOP] && !health_is_problem(health_of_total(&f->impacted.all)))
 		harm = "damage, but no further service stops";
@@ -278,7 +278,7 @@ static void write_facts(struct ui *ui, place_id p)
 	details_add_traffic_of_place(&doc, ui, p);
 	if (is_known)
 		add_sides(&doc, ui);
-	if (is_known && !ui->forecasts_hidden)
+	if (is_known && !ui->lasting.forecasts_hidden)
 		details_add_delays_of_place(&doc, ui);
 	if (p < ui->m->ndomains)
 		add_shared_domains(&doc, ui, p);
@@ -286,7 +286,7 @@ static void write_facts(struct ui *ui, place_id p)
 		add_members(&doc, &ui->m->shared[p - ui->m->ndomains]);
 	if (ui->marked.len && !changes_marked(ui, VERB_KILL))
 		details_add_command(&doc, ui, "restore", "bring back the marked domains");
-	if (ui->forecasts_hidden)
+	if (ui->lasting.forecasts_hidden)
 		details_add_command(&doc, ui, "predict", "end quiz mode, which hides what would happen");
 	details_write(ui, DETAILS_FACTS, &doc);
 }

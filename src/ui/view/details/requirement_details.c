@@ -30,7 +30,7 @@ static void add_missed(struct document *doc, const struct ui *ui, const struct m
 /* The check is about the file with everything up, so it would mislead after a failure. */
 static bool shows_missed(const struct ui *ui)
 {
-	return !ui->forecasts_hidden && !state_position(ui->state);
+	return !ui->lasting.forecasts_hidden && !state_position(ui->state);
 }
 
 void details_add_missed_of_shard(struct document *doc, const struct ui *ui, uint32_t shard)

@@ -145,9 +145,9 @@ static void describe_next_failures(struct document *doc, const struct ui *ui, ui
 	static const char title[] = "Next failures that would hurt";
 	const shard_failures *harmful = &WHY(ui)->harmful;
 
-	if (ui->forecasts_hidden || !are_failures_known(ui, shard)) {
+	if (ui->lasting.forecasts_hidden || !are_failures_known(ui, shard)) {
 		document_headline(doc, title, TONE_FAINT, "%s",
-		                  ui->forecasts_hidden ? "?" : glyph(ui->ascii, GLYPH_PENDING));
+		                  ui->lasting.forecasts_hidden ? "?" : glyph(ui->ascii, GLYPH_PENDING));
 		return;
 	}
 	if (harmful->len || outcome_is_running(state_outcome(ui->state, shard)))
@@ -323,7 +323,7 @@ static void write_labeled_lines(struct ui *ui, const struct outcome_table *t, ui
 	add_delay(&doc, ui, shard);
 	document_add_loss_condition_of(&doc, t);
 	document_remove_subjects(&doc);
-	if (!ui->forecasts_hidden && are_failures_known(ui, shard))
+	if (!ui->lasting.forecasts_hidden && are_failures_known(ui, shard))
 		document_add_named_unknown(&doc, &WHY(ui)->unknown, DETAIL_DECISIVE);
 	add_recovery_commands(&doc, ui, shard);
 	details_add_missed_of_shard(&doc, ui, shard);
@@ -379,7 +379,7 @@ void details_write_shard(struct ui *ui, uint32_t shard)
 	details_write_gap(ui);
 	describe_next_failures(&next, ui, shard);
 	details_write(ui, DETAILS_FAILURES, &next);
-	if (are_failures_known(ui, shard) && !ui->forecasts_hidden)
+	if (are_failures_known(ui, shard) && !ui->lasting.forecasts_hidden)
 		details_add_delays_of_shard(&facts, ui);
 	details_add_traffic_of_shard(&facts, ui, shard);
 	add_dependencies(&facts, ui, shard);

@@ -28,7 +28,7 @@ static enum misplacement rank_replica(const struct ui *ui, uint32_t shard, uint3
 
 	if (is_close && is_close[ui->m->first_replica[shard] + i])
 		return MISPLACED;
-	if (ui->forecasts_hidden || !requirements_missed_by_shard(ui, shard))
+	if (ui->lasting.forecasts_hidden || !requirements_missed_by_shard(ui, shard))
 		return WELL_PLACED;
 	VEC_EACH(m, &ui->requirements.all)
 		if (!m->is_anti_affinity && missed_by_shard(m, shard) && missed_near(ui, m, d))
@@ -91,7 +91,7 @@ static void list_shards_of_selection(const struct ui *ui, selected_shards *ret)
 		grid_list_selected_shards(ui, ret);
 		return;
 	}
-	for (uint32_t shard = 0; shard < ui->m->nshards && !ui->forecasts_hidden; shard++)
+	for (uint32_t shard = 0; shard < ui->m->nshards && !ui->lasting.forecasts_hidden; shard++)
 		if (requirements_missed_by_shard(ui, shard))
 			vec_push(ret, shard);
 }
@@ -129,7 +129,7 @@ void list_selected_replicas(const struct ui *ui, enum move_task task, edit_list 
 
 bool move_can_pick_up(const struct ui *ui)
 {
-	return grid_is_row_selected(ui) || (ui->requirements.missed && !ui->forecasts_hidden);
+	return grid_is_row_selected(ui) || (ui->requirements.missed && !ui->lasting.forecasts_hidden);
 }
 
 /* ---- where to ---- */

@@ -49,7 +49,7 @@ const char *sb_add_move_headline(struct strbuf *sb, const struct ui *ui)
 
 bool move_has_answers(const struct ui *ui)
 {
-	return !ui->forecasts_hidden && !ui->requirements.checker.is_grader;
+	return !ui->lasting.forecasts_hidden && !ui->requirements.checker.is_grader;
 }
 
 const char *move_question(const struct ui *ui)

@@ -137,7 +137,7 @@ static void hold_choice(struct ui *ui, size_t choice, uint32_t column)
 void move_hold_first(struct ui *ui, enum move_task task, uint32_t column)
 {
 	ui->pending_move.task = task;
-	ui->grid_mode = GRID_REPLICAS;
+	ui->lasting.grid_mode = GRID_REPLICAS;
 	hold_choice(ui, 0, column);
 }
 
@@ -177,7 +177,7 @@ static void aim_at_best(struct ui *ui)
 	if (target == NO_DOMAIN) {
 		put_back(ui, 0);
 		ui_say(ui, "Every machine here that could take it has a replica already.");
-	} else if (!ui->forecasts_hidden && !ui->requirements.checker.is_grader) {
+	} else if (!ui->lasting.forecasts_hidden && !ui->requirements.checker.is_grader) {
 		move_aim_at(ui, target);
 	}
 }
@@ -336,7 +336,7 @@ bool move_work(struct ui *ui, int wait_ms)
 	if (!move_is_pending(ui))
 		return false;
 	follow_columns(ui);
-	if (ui->forecasts_hidden)
+	if (ui->lasting.forecasts_hidden)
 		return false;
 	list_shown_edits(ui, &edits);
 	previews_request(ui, &edits);

@@ -42,21 +42,9 @@ void slide_layout_draw(const struct slide_layout *layout, int top, struct grid *
 
 struct presentation {
 	struct list list;
-	bool shows_lesson;         /* shows a lesson instead of the timeline */
-	enum view_id return_to;
-	bool has_audience_screen; /* the audience has a screen of its own */
-	bool has_explorer_keys;   /* see presentation_has_explorer_keys */
-	bool black, notes;        /* the screen is blacked out; the speaker's notes are shown */
 	struct slide_layout layout;
 };
 #define PRESENTATION(of) VIEW_STATE(of, struct presentation, VIEW_STAGE)
-
-/* The guess for one question. */
-struct quiz_answer {
-	uint8_t choice;              /* index of the chosen answer, or NO_CHOICE */
-	bool typing;                 /* the next digit continues the number */
-	uint16_t votes[MAX_CHOICES]; /* votes of the audience */
-};
 
 /* A service that is asked about, with the guesses about it and what has happened to it. */
 struct quiz_row {
@@ -65,14 +53,6 @@ struct quiz_row {
 	struct expected_answer answers[MAX_QUESTIONS]; /* see lesson_update_answers */
 };
 
-/* The guesses about a row on a slide that isn't shown now. */
-struct kept_guesses {
-	uint32_t slide;
-	size_t row;
-	struct quiz_answer guesses[MAX_QUESTIONS];
-};
-
-struct score { uint32_t right, answered; };
 /* Which lines explain the answers. REASONS_OUTDATED: they have to be computed again. */
 enum reasons_form { REASONS_OUTDATED, REASONS_CAUSES, REASONS_FOR_OPERATORS, REASONS_PLAN };
 struct lesson {
@@ -83,9 +63,7 @@ struct lesson {
 	bool asked_moved;          /* the table has to scroll to that row, or to the answers */
 	bool is_stacked;           /* the choices are below each other, for one row at a time */
 	int asked_y, asked_h;      /* the lines to scroll to */
-	uint32_t slide;            /* index of the slide in the file's lesson */
-	uint32_t question;         /* index of the open question of that slide */
-	bool revealed;             /* the answers to the slide's questions are shown */
+	struct lesson_progress *progress; /* in ui->lasting */
 	/* what the answers in `rows` are for: questions, and the version of the state plus 1 */
 	struct questions answered;
 	uint64_t version;
@@ -93,15 +71,10 @@ struct lesson {
 	enum reasons_form reasons_form;
 	/* what happened to the lesson's writes up to this slide; has no state if there are none */
 	struct ledger ledger;
-	VEC(struct kept_guesses) kept;
 	/* A quiz question about a step of the user takes precedence over the slide. */
 	struct lesson_step quiz; /* nsteps 0: there is none */
 	struct arena arena;      /* memory of `quiz` */
-	bool was_revealed;       /* `revealed` before the quiz question interrupted the slide */
 	enum view_id return_to;
-	bool quiz_mode;            /* ask before every step */
-	bool is_start;             /* the ui was opened with the lesson */
-	VEC(struct score) scores;  /* one for each slide, then one for each quiz question */
 };
 #define LESSON(of) VIEW_STATE(of, struct lesson, VIEW_LESSON)
 

@@ -104,14 +104,13 @@ static void init_lesson(struct ui *ui)
 {
 	struct lesson *l = LESSON(ui);
 
+	l->progress = &ui->lasting.lesson;
 	slide_layout_init(&l->layout);
 	for (uint32_t s = 0; s < ui->m->nservices; s++)
 		if (lesson_asks_about(ui->m, s))
 			vec_push(&l->rows, (struct quiz_row){.service = s});
-	for (uint32_t i = 0; i < ui->m->nlesson; i++)
-		vec_push(&l->scores, (struct score){0});
 	l->return_to = VIEW_NONE;
-	lesson_forget_guesses(ui);
+	lesson_adopt_progress(ui);
 }
 
 static void release_lesson(struct ui *ui)
@@ -122,7 +121,7 @@ static void release_lesson(struct ui *ui)
 	document_release(&l->reasons);
 	arena_release(&l->arena);
 	ledger_release(&l->ledger);
-	free_all(l->kept.at, l->rows.at, l->scores.at);
+	free_all(l->progress->kept.at, l->rows.at, l->progress->scores.at);
 }
 
 const struct view lesson_view = {

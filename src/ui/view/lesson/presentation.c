@@ -10,7 +10,7 @@
 
 static const struct lesson_step *shown_slide(const struct ui *ui)
 {
-	return PRESENTATION(ui)->shows_lesson ? lesson_slide(ui) : NULL;
+	return ui->lasting.stage.shows_lesson ? lesson_slide(ui) : NULL;
 }
 
 static void update_presentation(struct ui *ui, struct rect r)
@@ -32,19 +32,19 @@ static void draw_presentation(const struct ui *ui, struct grid *g, struct rect r
 
 bool presentation_is_black(const struct ui *ui)
 {
-	return PRESENTATION(ui)->black;
+	return ui->lasting.stage.black;
 }
 
 void presentation_follow(struct ui *ui)
 {
-	PRESENTATION(ui)->has_audience_screen = true;
+	ui->lasting.stage.has_audience_screen = true;
 	if (ui->open != VIEW_STAGE)
-		PRESENTATION(ui)->shows_lesson = ui->open == VIEW_LESSON;
+		ui->lasting.stage.shows_lesson = ui->open == VIEW_LESSON;
 }
 
 void presentation_toggle_black(struct ui *ui)
 {
-	struct presentation *st = PRESENTATION(ui);
+	struct stage_mode *st = &ui->lasting.stage;
 
 	if (ui->open != VIEW_STAGE && !st->has_audience_screen) {
 		ui_say(ui, "The audience has no screen of its own. Option --projector opens one.");
@@ -57,14 +57,14 @@ void presentation_toggle_black(struct ui *ui)
 
 void presentation_toggle_notes(struct ui *ui)
 {
-	PRESENTATION(ui)->notes = !PRESENTATION(ui)->notes;
+	ui->lasting.stage.notes = !ui->lasting.stage.notes;
 }
 
 static void turn_step(struct ui *ui, int by)
 {
 	const size_t before = state_position(ui->state);
 
-	PRESENTATION(ui)->notes = false;
+	ui->lasting.stage.notes = false;
 	if (by < 0)
 		actions_undo(ui);
 	else if (before == state_length(ui->state))
@@ -77,7 +77,7 @@ static void turn_step(struct ui *ui, int by)
 
 void presentation_turn(struct ui *ui, int by)
 {
-	struct presentation *st = PRESENTATION(ui);
+	struct stage_mode *st = &ui->lasting.stage;
 
 	if (st->black)
 		st->black = false;
@@ -89,7 +89,7 @@ void presentation_turn(struct ui *ui, int by)
 
 bool presentation_has_explorer_keys(const struct ui *ui)
 {
-	return ui->open == VIEW_STAGE && PRESENTATION(ui)->has_explorer_keys;
+	return ui->open == VIEW_STAGE && ui->lasting.stage.has_explorer_keys;
 }
 
 static void say_scenario_keys(struct ui *ui, const char *name)
@@ -118,21 +118,21 @@ void ui_play_scenario(struct ui *ui, const char *name)
 	ui_close(ui);
 	ui_toggle(ui, VIEW_STAGE);
 	sb_clear(&ui->message);
-	PRESENTATION(ui)->has_explorer_keys = !ui->touch;
+	ui->lasting.stage.has_explorer_keys = !ui->touch;
 }
 
 static bool open_presentation(struct ui *ui)
 {
-	PRESENTATION(ui)->shows_lesson = ui->open == VIEW_LESSON;
-	PRESENTATION(ui)->return_to = ui->open;
-	PRESENTATION(ui)->black = false;
-	PRESENTATION(ui)->has_explorer_keys = false;
+	ui->lasting.stage.shows_lesson = ui->open == VIEW_LESSON;
+	ui->lasting.stage.return_to = ui->open;
+	ui->lasting.stage.black = false;
+	ui->lasting.stage.has_explorer_keys = false;
 	return true;
 }
 
 static void close_presentation(struct ui *ui)
 {
-	ui->open = PRESENTATION(ui)->return_to;
+	ui->open = ui->lasting.stage.return_to;
 }
 
 /* On a touch screen, Back is the button that ends the presentation. */
@@ -141,7 +141,7 @@ static void add_label(const struct ui *ui, const char *command, struct strbuf *s
 	if (ui->touch && !strcmp(command, "slide-before"))
 		sb_add(sb, "previous");
 	else if (!ui->touch && !strcmp(command, "back"))
-		sb_add(sb, PRESENTATION(ui)->shows_lesson ? "leave" : "explore");
+		sb_add(sb, ui->lasting.stage.shows_lesson ? "leave" : "explore");
 	else if (!strcmp(command, "undo"))
 		sb_add(sb, "back");
 }
@@ -150,7 +150,7 @@ static void init_presentation(struct ui *ui)
 {
 	slide_layout_init(&PRESENTATION(ui)->layout);
 	PRESENTATION(ui)->layout.is_for_audience = true;
-	PRESENTATION(ui)->return_to = VIEW_NONE;
+	ui->lasting.stage.return_to = VIEW_NONE;
 }
 
 static void release_presentation(struct ui *ui)

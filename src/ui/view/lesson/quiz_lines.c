@@ -16,7 +16,7 @@ static void begin_line(struct lines *ls, uint16_t link)
 
 static const struct quiz_answer *guess_of_row(const struct ui *ui, size_t row)
 {
-	return &LESSON(ui)->rows.at[row].guesses[LESSON(ui)->question];
+	return &LESSON(ui)->rows.at[row].guesses[ui->lasting.lesson.question];
 }
 
 static const char *name_of_row(const struct ui *ui, size_t row)
@@ -42,7 +42,7 @@ static void write_question(const struct ui *ui, struct lines *ls, int width)
 	sb_addc(&text, ' ');
 	sb_add_slide_question(&text, ui->m, lesson_question(ui), name_of_subject(ui));
 	if (n > 1)
-		sb_addf(&text, " (%u of %u)", LESSON(ui)->question + 1, n);
+		sb_addf(&text, " (%u of %u)", ui->lasting.lesson.question + 1, n);
 	lines_wrap(ls, NO_PLACE, STYLE_FOCUS, 0, width, sb_text(&text));
 }
 

@@ -211,7 +211,7 @@ void slide_layout_write(struct ui *ui, struct slide_layout *layout, const struct
 	write_speech(ui, slide, &layout->speech, least(r.w, MAX_SPEECH_W));
 	if (!slide || !lesson_is_asking(ui))
 		update_answers(ui, slide);
-	if (!PRESENTATION(ui)->notes || layout->is_for_audience != (ui->open == VIEW_STAGE)) {
+	if (!ui->lasting.stage.notes || layout->is_for_audience != (ui->open == VIEW_STAGE)) {
 		write_fitting_form(ui, layout, slide, r);
 		return;
 	}

@@ -103,7 +103,7 @@ void write_speech(const struct ui *ui, const struct lesson_step *slide, struct l
 static void add_counter(struct strbuf *sb, const struct ui *ui, const struct lesson_step *slide)
 {
 	if (slide && !LESSON(ui)->quiz.nsteps)
-		sb_addf(sb, "%u of %u", LESSON(ui)->slide + 1, ui->m->nlesson);
+		sb_addf(sb, "%u of %u", ui->lasting.lesson.slide + 1, ui->m->nlesson);
 	else if (!slide && state_length(ui->state))
 		sb_addf(sb, "step %zu of %zu", state_position(ui->state), state_length(ui->state));
 }
@@ -120,7 +120,9 @@ void put_slide_title(const struct ui *ui, const struct lesson_step *slide, struc
 	p->end -= (int)counter.len + 2;
 	grid_put(p->g, p->end + 1, p->y, (int)counter.len, STYLE_FAINT, sb_text(&counter));
 	pen_put(p, STYLE_STRONG, is_quiz ? "What do you expect?" : title);
-	if (!is_quiz && pen_room(p) >= 32)
+	if (ui->edits.are_aside && pen_room(p) >= 36)
+		pen_put(p, STYLE_AT_RISK, " (without your edits)");
+	else if (!is_quiz && pen_room(p) >= 32)
 		pen_put(p, STYLE_STRONG, " (simulation)");
 	if (total.answered)
 		sb_addf(&score, "%u of %u right  ", total.right, total.answered);

@@ -18,14 +18,16 @@ const struct lesson_step *lesson_slide(const struct ui *ui)
 {
 	const struct lesson *l = LESSON(ui);
 
-	return l->quiz.nsteps ? &l->quiz : l->slide < ui->m->nlesson ? &ui->m->lesson[l->slide] : NULL;
+	return l->quiz.nsteps                      ? &l->quiz :
+	       l->progress->slide < ui->m->nlesson ? &ui->m->lesson[l->progress->slide] :
+	                                             NULL;
 }
 
 bool lesson_is_asking(const struct ui *ui)
 {
 	const struct lesson_step *slide = lesson_slide(ui);
 
-	return slide && slide->act == LESSON_ASK && !LESSON(ui)->revealed;
+	return slide && slide->act == LESSON_ASK && !ui->lasting.lesson.revealed;
 }
 
 static bool has_only_text(const struct lesson_step *slide)
@@ -44,20 +46,20 @@ struct questions lesson_questions(const struct ui *ui)
 
 struct slide_question lesson_question(const struct ui *ui)
 {
-	return lesson_questions(ui).at[LESSON(ui)->question];
+	return lesson_questions(ui).at[ui->lasting.lesson.question];
 }
 
 static void update_covered(struct ui *ui)
 {
-	ui->forecasts_hidden = LESSON(ui)->quiz_mode || lesson_is_asking(ui);
+	ui->lasting.forecasts_hidden = ui->lasting.lesson.quiz_mode || lesson_is_asking(ui);
 }
 
 /* ---- the simulated state of a slide ---- */
 
 static void undo_to(struct ui *ui, size_t position)
 {
-	while (state_position(ui->state) > position)
-		actions_undo(ui);
+	if (state_position(ui->state) > position)
+		actions_go(ui, position ? ui->history.line.at[position - 1] : START);
 }
 
 /* Brings the state to where the slides before this one leave it. Undoes anything else. */
@@ -73,7 +75,7 @@ static void prepare_state(struct ui *ui, uint32_t slide)
 			    step_equals(state_step_at(ui->state, kept), step))
 				continue;
 			undo_to(ui, kept);
-			actions_take(ui, step);
+			actions_play(ui, step);
 		}
 	undo_to(ui, kept);
 }
@@ -98,7 +100,7 @@ static void prepare_ledger(struct ui *ui, uint32_t slide)
 
 static void begin_question(struct lesson *l, uint32_t question)
 {
-	l->question = question;
+	l->progress->question = question;
 	l->list = (struct list){0};
 	l->asked = 0;
 	l->asked_moved = question > 0; /* the text of the slide has been read by then */
@@ -120,27 +122,44 @@ static bool has_guess(const struct quiz_row *row)
 	return false;
 }
 
-/* Answers and votes outlast a visit to the explorer, or to another slide. */
-static void keep_guesses(struct lesson *l)
+/* Identifies what the current slide asks about a row, also in another version of the file. */
+static uint64_t subject_of_guesses(const struct ui *ui, const struct quiz_row *row)
 {
-	VEC_KEEP(kept, &l->kept, kept->slide != l->slide);
-	VEC_EACH(row, &l->rows) {
-		struct kept_guesses kept = {.slide = l->slide, .row = (size_t)(row - l->rows.at)};
+	const struct questions questions = lesson_questions(ui);
+	const char *name = service_name(ui, row->service);
+	uint64_t hash = hash_bytes(name, strlen(name));
+
+	ARRAY_EACH(question, questions.at, questions.n)
+		hash = hash_mix(hash + question->topic);
+	return hash;
+}
+
+/* Stores the answers and votes, so that they outlast a visit to the explorer or another slide. */
+static void keep_guesses(struct ui *ui)
+{
+	struct lesson_progress *progress = &ui->lasting.lesson;
+
+	VEC_KEEP(kept, &progress->kept, kept->slide != progress->slide);
+	VEC_EACH(row, &LESSON(ui)->rows) {
+		if (!has_guess(row))
+			continue;
+		struct kept_guesses kept = {.slide = progress->slide,
+		                            .subject = subject_of_guesses(ui, row)};
 
 		memcpy(kept.guesses, row->guesses, sizeof(kept.guesses));
-		if (has_guess(row))
-			vec_push(&l->kept, kept);
+		vec_push(&progress->kept, kept);
 	}
 }
 
 static void restore_guesses(struct ui *ui)
 {
-	struct lesson *l = LESSON(ui);
+	const struct lesson_progress *progress = &ui->lasting.lesson;
 
 	lesson_forget_guesses(ui);
-	VEC_EACH(kept, &l->kept)
-		if (kept->slide == l->slide)
-			memcpy(l->rows.at[kept->row].guesses, kept->guesses, sizeof(kept->guesses));
+	VEC_EACH(kept, &progress->kept)
+		VEC_EACH(row, &LESSON(ui)->rows)
+			if (kept->slide == progress->slide && kept->subject == subject_of_guesses(ui, row))
+				memcpy(row->guesses, kept->guesses, sizeof(kept->guesses));
 }
 
 static bool are_same_questions(const struct questions *a, const struct questions *b)
@@ -185,19 +204,18 @@ unsigned chosen_answer(const struct quiz_answer *g)
 	return most;
 }
 
-static struct score *current_score(struct lesson *l)
+static void add_score(struct score *total, struct score more)
 {
-	return &l->scores.at[l->quiz.nsteps ? l->scores.len - 1 : l->slide];
+	total->right += more.right;
+	total->answered += more.answered;
 }
 
 struct score lesson_score(const struct lesson *l)
 {
-	struct score total = {0};
+	struct score total = l->progress->quiz_score;
 
-	for (size_t i = 0; i < l->scores.len; i++) {
-		total.right += l->scores.at[i].right;
-		total.answered += l->scores.at[i].answered;
-	}
+	VEC_EACH(score, &l->progress->scores)
+		add_score(&total, *score);
 	return total;
 }
 
@@ -215,8 +233,12 @@ static void take_asked_steps(struct ui *ui, const struct lesson_step *slide)
 {
 	struct lesson *l = LESSON(ui);
 
-	for (uint32_t i = slide->nopening; i < slide->nsteps; i++)
-		actions_take(ui, &slide->steps[i]);
+	for (uint32_t i = slide->nopening; i < slide->nsteps; i++) {
+		if (slide == &l->quiz)
+			actions_take(ui, &slide->steps[i]);
+		else
+			actions_play(ui, &slide->steps[i]);
+	}
 	if (l->ledger.state && slide != &l->quiz)
 		ledger_finish_slide(&l->ledger, slide);
 	l->list = (struct list){0};
@@ -229,15 +251,15 @@ static void show_slide(struct ui *ui, uint32_t at, bool revealed)
 	const struct lesson_step *slide = &ui->m->lesson[at];
 	struct lesson *l = LESSON(ui);
 
-	keep_guesses(l);
-	l->slide = at;
+	keep_guesses(ui);
+	l->progress->slide = at;
 	restore_guesses(ui);
 	prepare_state(ui, at);
 	ARRAY_EACH(step, slide->steps, slide->nopening)
-		actions_take(ui, step);
+		actions_play(ui, step);
 	prepare_ledger(ui, at);
-	l->revealed = slide->act == LESSON_ASK && revealed;
-	if (l->revealed)
+	l->progress->revealed = slide->act == LESSON_ASK && revealed;
+	if (l->progress->revealed)
 		take_asked_steps(ui, slide);
 	sb_clear(&ui->message); /* the slide itself shows the result */
 	update_covered(ui);
@@ -248,15 +270,16 @@ static void forget_quiz(struct ui *ui)
 	struct lesson *l = LESSON(ui);
 
 	l->quiz = (struct lesson_step){.nsteps = 0};
-	l->revealed = l->was_revealed;
+	l->progress->revealed = l->progress->was_revealed;
 	restore_guesses(ui);
+	l->progress->question = l->progress->was_question;
 	arena_release(&l->arena);
 	update_covered(ui);
 }
 
 static void end_quiz(struct ui *ui)
 {
-	bool taken = LESSON(ui)->revealed;
+	bool taken = ui->lasting.lesson.revealed;
 
 	forget_quiz(ui);
 	ui->open = LESSON(ui)->return_to;
@@ -287,10 +310,13 @@ static void reveal_answers(struct ui *ui)
 	struct questions questions = lesson_questions(ui);
 
 	take_asked_steps(ui, lesson_slide(ui));
-	l->revealed = true;
+	l->progress->revealed = true;
 	l->asked_moved = true;
 	lesson_update_answers(ui, &questions);
-	*current_score(l) = score_guesses(l);
+	if (l->quiz.nsteps)
+		add_score(&l->progress->quiz_score, score_guesses(l));
+	else
+		l->progress->scores.at[l->progress->slide] = score_guesses(l);
 	update_covered(ui);
 	/* keep the message that says why nothing happened */
 	if (state_position(ui->state) != before)
@@ -302,24 +328,24 @@ void lesson_turn(struct ui *ui, int by)
 	struct lesson *l = LESSON(ui);
 	bool is_asking = lesson_is_asking(ui);
 
-	PRESENTATION(ui)->notes = false;
-	if (is_asking && by > 0 && l->question + 1 < lesson_questions(ui).n) {
-		begin_question(l, l->question + 1);
+	ui->lasting.stage.notes = false;
+	if (is_asking && by > 0 && l->progress->question + 1 < lesson_questions(ui).n) {
+		begin_question(l, l->progress->question + 1);
 	} else if (is_asking && by > 0) {
 		reveal_answers(ui);
-	} else if (is_asking && l->question) {
-		begin_question(l, l->question - 1);
+	} else if (is_asking && l->progress->question) {
+		begin_question(l, l->progress->question - 1);
 	} else if (l->quiz.nsteps) {
 		end_quiz(ui);
-	} else if (by < 0 && l->revealed) {
-		*current_score(l) = (struct score){0};
-		show_slide(ui, l->slide, false);
-	} else if (by < 0 && l->slide) {
-		show_slide(ui, l->slide - 1, true);
+	} else if (by < 0 && l->progress->revealed) {
+		l->progress->scores.at[l->progress->slide] = (struct score){0};
+		show_slide(ui, l->progress->slide, false);
+	} else if (by < 0 && l->progress->slide) {
+		show_slide(ui, l->progress->slide - 1, true);
 	} else if (by < 0) {
 		ui_say(ui, "This is the first slide.");
-	} else if (l->slide + 1 < ui->m->nlesson) {
-		show_slide(ui, l->slide + 1, false);
+	} else if (l->progress->slide + 1 < ui->m->nlesson) {
+		show_slide(ui, l->progress->slide + 1, false);
 	} else if (ui->next_lesson) {
 		free(ui->wanted_file);
 		ui->wanted_file = xstrdup(ui->next_lesson);
@@ -336,7 +362,7 @@ bool lesson_is_at_end(const struct ui *ui)
 {
 	const struct lesson *l = LESSON(ui);
 
-	return !l->quiz.nsteps && l->slide + 1 == ui->m->nlesson && !lesson_is_asking(ui);
+	return !l->quiz.nsteps && l->progress->slide + 1 == ui->m->nlesson && !lesson_is_asking(ui);
 }
 
 bool lesson_open(struct ui *ui)
@@ -349,11 +375,44 @@ bool lesson_open(struct ui *ui)
 	}
 	if (l->quiz.nsteps)
 		forget_quiz(ui);
-	const uint32_t question = l->question;
+	const uint32_t question = l->progress->question;
 
-	show_slide(ui, l->slide, l->revealed);
-	l->question = question;
+	show_slide(ui, l->progress->slide, l->progress->revealed);
+	l->progress->question = question;
 	return true;
+}
+
+bool lesson_is_shown(const struct ui *ui)
+{
+	const enum view_id view = ui_view_behind_help(ui);
+
+	if (LESSON(ui)->quiz.nsteps)
+		return false;
+	return view == VIEW_LESSON || (view == VIEW_STAGE && ui->lasting.stage.shows_lesson);
+}
+
+/* ---- on to the next version of the placement ---- */
+
+void lesson_store_progress(struct ui *ui)
+{
+	if (LESSON(ui)->quiz.nsteps)
+		end_quiz(ui);
+	keep_guesses(ui);
+}
+
+void lesson_adopt_progress(struct ui *ui)
+{
+	struct lesson_progress *progress = &ui->lasting.lesson;
+	const uint32_t nslides = ui->m->nlesson, question = progress->question;
+
+	while (progress->scores.len < nslides)
+		vec_push(&progress->scores, (struct score){0});
+	VEC_KEEP(kept, &progress->kept, kept->slide < nslides);
+	if (progress->slide >= nslides)
+		progress->slide = nslides ? nslides - 1 : 0;
+	restore_guesses(ui);
+	if (nslides && question < lesson_questions(ui).n)
+		progress->question = question;
 }
 
 /* ---- quiz questions about steps of the user ---- */
@@ -362,11 +421,11 @@ void lesson_toggle_quiz(struct ui *ui)
 {
 	struct lesson *l = LESSON(ui);
 
-	l->quiz_mode = !ui->forecasts_hidden;
-	ui->forecasts_hidden = l->quiz_mode;
-	if (l->quiz_mode && ui->touch)
+	l->progress->quiz_mode = !ui->lasting.forecasts_hidden;
+	ui->lasting.forecasts_hidden = l->progress->quiz_mode;
+	if (l->progress->quiz_mode && ui->touch)
 		ui_say(ui, "Quiz mode: forecasts are hidden, and you say first what will happen.");
-	else if (l->quiz_mode)
+	else if (l->progress->quiz_mode)
 		ui_say(ui, "Quiz mode: forecasts are hidden, and you say first what will happen. %s ends it.",
 		       ui_key(ui, "predict"));
 	else
@@ -380,8 +439,9 @@ void lesson_predict_steps(struct ui *ui, const struct step *steps, size_t n)
 	if (!n)
 		return;
 	if (!l->quiz.nsteps) {
-		keep_guesses(l);
-		l->was_revealed = l->revealed;
+		keep_guesses(ui);
+		l->progress->was_revealed = l->progress->revealed;
+		l->progress->was_question = l->progress->question;
 	}
 	l->quiz = (struct lesson_step){.nsteps = 0};
 	arena_release(&l->arena);
@@ -394,9 +454,8 @@ void lesson_predict_steps(struct ui *ui, const struct step *steps, size_t n)
 	}
 	l->quiz = (struct lesson_step){
 		.act = LESSON_ASK, .show = NO_PLACE, .steps = copy, .nsteps = (uint32_t)n};
-	l->revealed = false;
+	l->progress->revealed = false;
 	l->return_to = ui->open;
-	vec_push(&l->scores, (struct score){0});
 	lesson_forget_guesses(ui);
 	ui->open = VIEW_LESSON;
 }
@@ -404,7 +463,7 @@ void lesson_predict_steps(struct ui *ui, const struct step *steps, size_t n)
 bool lesson_ask_next(struct ui *ui)
 {
 	size_t at = state_position(ui->state);
-	bool asks = ui->forecasts_hidden && at < state_length(ui->state);
+	bool asks = ui->lasting.forecasts_hidden && at < state_length(ui->state);
 
 	if (asks)
 		lesson_predict_steps(ui, state_step_at(ui->state, at), 1);
@@ -423,7 +482,9 @@ struct quiz_answer *lesson_current_guess(const struct ui *ui)
 {
 	const struct lesson *l = LESSON(ui);
 
-	return lesson_is_asking(ui) && l->rows.len ? &l->rows.at[l->asked].guesses[l->question] : NULL;
+	return lesson_is_asking(ui) && l->rows.len ?
+	           &l->rows.at[l->asked].guesses[l->progress->question] :
+	           NULL;
 }
 
 /* Without an answer, either direction chooses the first one. */
@@ -463,7 +524,8 @@ void lesson_follow_link(struct ui *ui, unsigned link)
 		return;
 	lesson_current_guess(ui)->choice = (uint8_t)choice;
 	lesson_current_guess(ui)->typing = false;
-	while (next < l->rows.len && chosen_answer(&l->rows.at[next].guesses[l->question]) != NO_CHOICE)
+	while (next < l->rows.len &&
+	       chosen_answer(&l->rows.at[next].guesses[l->progress->question]) != NO_CHOICE)
 		next++;
 	if (l->is_stacked && next < l->rows.len)
 		lesson_ask_about(ui, next);
@@ -484,20 +546,20 @@ void lesson_type_votes(struct ui *ui, int digit)
 
 bool lesson_is_start(const struct ui *ui)
 {
-	return ui->touch && LESSON(ui)->is_start;
+	return ui->touch && ui->lasting.lesson.is_start;
 }
 
 bool lesson_is_on_first_slide(const struct ui *ui)
 {
 	const struct lesson *l = LESSON(ui);
 
-	return ui->open == VIEW_LESSON && !l->slide && !l->question && !l->revealed &&
-	       !l->quiz.nsteps;
+	return ui->open == VIEW_LESSON && !l->progress->slide && !l->progress->question &&
+	       !l->progress->revealed && !l->quiz.nsteps;
 }
 
 void lesson_set_start(struct ui *ui)
 {
-	LESSON(ui)->is_start = true;
+	ui->lasting.lesson.is_start = true;
 }
 
 void lesson_close(struct ui *ui)

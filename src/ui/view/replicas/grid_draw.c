@@ -146,7 +146,7 @@ void draw_grid(const struct ui *ui, struct grid *g, struct rect r, bool focused)
 {
 	const struct replicas *v = REPLICAS(ui);
 	const struct grid_layout *l = &v->layout;
-	const bool has_forecasts = !ui->forecasts_hidden && !move_is_pending(ui);
+	const bool has_forecasts = !ui->lasting.forecasts_hidden && !move_is_pending(ui);
 	CLEANUP(lines_release) struct lines legend = {0};
 
 	(void)r, (void)focused;
@@ -166,7 +166,7 @@ void draw_grid(const struct ui *ui, struct grid *g, struct rect r, bool focused)
 		put_forecast_rows(ui, g);
 	if (l->shared_y >= 0)
 		put_shared_row(ui, g);
-	if (l->matrix_y >= 0 && !ui->forecasts_hidden)
+	if (l->matrix_y >= 0 && !ui->lasting.forecasts_hidden)
 		put_lower_matrix(ui, g);
 	if (!shows_matrix(ui))
 		write_grid_legend(&legend, ui, l->r.w, l->legend.h);

@@ -83,14 +83,14 @@ struct forecast_request request_for_selection(const struct ui *ui)
 
 const struct cached_forecast *forecast_of_place(const struct ui *ui, place_id p)
 {
-	if (p == NO_PLACE || ui->forecasts_hidden)
+	if (p == NO_PLACE || ui->lasting.forecasts_hidden)
 		return NULL;
 	return known_forecast(ui, request_for_place(ui, p));
 }
 
 const struct cached_forecast *forecast_of_selection(const struct ui *ui)
 {
-	if (!has_selected_step(ui) || ui->forecasts_hidden)
+	if (!has_selected_step(ui) || ui->lasting.forecasts_hidden)
 		return NULL;
 	const struct cached_forecast *f = known_forecast(ui, request_for_selection(ui));
 

@@ -36,7 +36,8 @@ static void write_present(struct pane *p, const struct ui *ui, int rows)
 
 bool has_step_to_forecast(const struct ui *ui)
 {
-	return has_selected_step(ui) && !ui->forecasts_hidden && (ui->step.typed || !ui->step.heals);
+	return has_selected_step(ui) && !ui->lasting.forecasts_hidden &&
+	       (ui->step.typed || !ui->step.heals);
 }
 
 static bool has_forecast(const struct ui *ui)
@@ -156,7 +157,7 @@ static void write_line(struct pane *p, const struct ui *ui, const struct shown_l
 	if (line->is_weak)
 		write_weak_spot(p, ui, line);
 	write_apart_facts(p, ui, line);
-	if (!ui->forecasts_hidden && line->kind != LINE_SINGLES)
+	if (!ui->lasting.forecasts_hidden && line->kind != LINE_SINGLES)
 		write_fix_and_unknowns(p, ui, line);
 }
 

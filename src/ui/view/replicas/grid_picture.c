@@ -87,7 +87,7 @@ static void set_story_level(struct replicas *v, uint8_t level)
 
 void ui_show_level_of_steps(struct ui *ui)
 {
-	ui->has_scenario = true;
+	ui->lasting.has_scenario = true;
 	set_story_level(REPLICAS(ui), find_level_of_timeline(ui));
 }
 
@@ -181,20 +181,20 @@ void grid_picture_draw(struct ui *ui, struct replicas *picture, struct grid *tab
                        const struct picture_request *request)
 {
 	struct replicas *explorers = REPLICAS(ui);
-	bool were_hidden = ui->forecasts_hidden;
+	bool were_hidden = ui->lasting.forecasts_hidden;
 	int screen_w = ui->w;
 
 	if (picture->picture.is_lesson != request->is_lesson)
 		picture->version = 0;
 	picture->picture = *request;
 	ui->own[VIEW_REPLICAS] = picture;
-	ui->forecasts_hidden = true;
+	ui->lasting.forecasts_hidden = true;
 	ui->w = request->w + 2;
 	grid_reset(table, ui->w, 0);
 	draw_picture(ui, table);
 	picture->picture.answers = NULL; /* they are only borrowed */
 	ui->w = screen_w;
-	ui->forecasts_hidden = were_hidden;
+	ui->lasting.forecasts_hidden = were_hidden;
 	ui->own[VIEW_REPLICAS] = explorers;
 }
 

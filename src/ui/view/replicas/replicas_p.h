@@ -527,7 +527,7 @@ void add_matrix_title(struct strbuf *sb, const struct ui *ui);
 
 static inline bool shows_matrix(const struct ui *ui)
 {
-	return ui->grid_mode == GRID_MATRIX && !ui->forecasts_hidden;
+	return ui->lasting.grid_mode == GRID_MATRIX && !ui->lasting.forecasts_hidden;
 }
 
 /* ---- shared_row.c ---- */

@@ -60,7 +60,7 @@ static uint64_t selected_grid_name(const struct ui *ui)
 		return first_place_index(ui) + cursor->place;
 	const uint32_t service = model_service_of(ui->m, cursor->shard);
 
-	if (ui->searched && shard_has(ui, cursor->shard, ui->searched))
+	if (ui->lasting.searched && shard_has(ui, cursor->shard, ui->lasting.searched))
 		return first_shard_index(ui) + cursor->shard;
 	return service;
 }
@@ -159,7 +159,7 @@ static void add_grid_key_word(const struct ui *ui, const char *command, struct s
 	const unsigned effects = REPLICAS(ui)->effects;
 
 	if (!strcmp(command, "back"))
-		sb_add(sb, ui->grid_mode == GRID_REPLICAS ? "zoom out" : "back");
+		sb_add(sb, ui->lasting.grid_mode == GRID_REPLICAS ? "zoom out" : "back");
 	else if (!strcmp(command, "enter"))
 		sb_add(sb, word_of_enter(ui));
 	else if (!strcmp(command, "accept-group"))
@@ -175,9 +175,9 @@ static void show_next_effects(struct ui *ui)
 
 static bool go_back(struct ui *ui)
 {
-	if (ui->grid_mode == GRID_REPLICAS)
+	if (ui->lasting.grid_mode == GRID_REPLICAS)
 		return zoom_out(ui);
-	ui->grid_mode = GRID_REPLICAS;
+	ui->lasting.grid_mode = GRID_REPLICAS;
 	return true;
 }
 
@@ -231,7 +231,7 @@ static bool renew_lines(struct ui *ui, struct rect r)
 {
 	struct replicas *v = REPLICAS(ui);
 	const int room = room_for_lines(ui, r);
-	const int premises[] = {r.w, r.h, ui->forecasts_hidden, shows_matrix(ui),
+	const int premises[] = {r.w, r.h, ui->lasting.forecasts_hidden, shows_matrix(ui),
 	                        is_all_healthy(ui) || ui->report.is_complete};
 	const uint64_t lines_for = hash_bytes(premises, sizeof(premises));
 
@@ -299,7 +299,7 @@ static bool compute_grid_forecasts(struct ui *ui, uint32_t *budget)
 	CLEANUP(vec_release) place_list places = {0};
 	const size_t nknown = ui->forecasts.known.len;
 
-	if (ui->forecasts_hidden)
+	if (ui->lasting.forecasts_hidden)
 		return false;
 	if (ui->domains == VIEW_REPLICAS) {
 		list_grid_columns(ui, &places);

@@ -78,7 +78,8 @@ void sb_add_spoken_grid(struct strbuf *sb, struct ui *ui)
 	write_grid_pane(ui, UI_MAX_W, WHOLE_PANE);
 	sb_addf(sb, "%s:\n", sb_text(&v->pane.title));
 	sb_add_lines(sb, &v->pane.lines);
-	if (ui->typed && ui->requirements.missed && !ui->forecasts_hidden && ui_offers(ui, "suggest"))
+	if (ui->typed && ui->requirements.missed && !ui->lasting.forecasts_hidden &&
+	    ui_offers(ui, "suggest"))
 		sb_add(sb, "Type suggest for a fix, or move to move a replica yourself.\n");
 }
 

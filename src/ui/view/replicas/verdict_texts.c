@@ -173,7 +173,8 @@ static shard_flags shown_effects(const struct ui *ui)
 	};
 	const unsigned effects = REPLICAS(ui)->effects;
 
-	return effects && ui->grid_mode == GRID_MATRIX ? of_target[effects - 1] : ALL_SHARD_FLAGS;
+	return effects && ui->lasting.grid_mode == GRID_MATRIX ? of_target[effects - 1] :
+	                                                         ALL_SHARD_FLAGS;
 }
 
 struct service_change future_of_line(const struct ui *ui, const struct shown_line *line,

@@ -145,7 +145,7 @@ void write_apart_facts(struct pane *p, const struct ui *ui, const struct shown_l
 	VEC_EACH(m, &rs->all)
 		if (is_close && m->other == service)
 			write_broken_rule(p, ui, m, NO_SHARD);
-	if (rs->doubts && *rs->doubts[service] && !ui->forecasts_hidden)
+	if (rs->doubts && *rs->doubts[service] && !ui->lasting.forecasts_hidden)
 		pane_fact(p, STYLE_PLAIN, "? %s.", rs->doubts[service]);
 }
 
@@ -170,7 +170,7 @@ void write_weak_spots(struct pane *p, const struct ui *ui)
 {
 	size_t n = 0;
 
-	if (ui->forecasts_hidden || write_missed_criteria(p, ui))
+	if (ui->lasting.forecasts_hidden || write_missed_criteria(p, ui))
 		return;
 	VEC_EACH(line, &REPLICAS(ui)->lines)
 		if (line->is_weak && line != line_in_pane(ui) && n++ < MAX_WRITTEN)

@@ -100,14 +100,15 @@ bool is_misplaced_row(const struct ui *ui, uint32_t row)
 	const struct replicas *v = REPLICAS(ui);
 	const struct replica_row *r = &v->table.rows.at[row];
 
-	return !ui->forecasts_hidden &&
+	return !ui->lasting.forecasts_hidden &&
 	       (r->flagged || v->findings[r->service] || v->crowds[row].domain != NO_DOMAIN);
 }
 
 bool is_weak_row(const struct ui *ui, uint32_t row)
 {
 	return is_misplaced_row(ui, row) ||
-	       (!ui->forecasts_hidden && has_one_copy(ui->m, REPLICAS(ui)->table.rows.at[row].first));
+	       (!ui->lasting.forecasts_hidden &&
+	        has_one_copy(ui->m, REPLICAS(ui)->table.rows.at[row].first));
 }
 
 place_id first_breaking_place(const struct ui *ui)
@@ -115,7 +116,7 @@ place_id first_breaking_place(const struct ui *ui)
 	place_id found = NO_PLACE;
 
 	VEC_EACH(m, &ui->requirements.all) {
-		if (m->nplaces != 1 || ui->forecasts_hidden)
+		if (m->nplaces != 1 || ui->lasting.forecasts_hidden)
 			continue;
 		if (m - ui->requirements.all.at >= MAX_CROWDS_TRIED && found != NO_PLACE)
 			break;
@@ -131,7 +132,7 @@ bool is_line_uncertain(const struct ui *ui, const struct shown_line *line)
 {
 	const uint32_t service = row_of_line(REPLICAS(ui), line)->service;
 
-	if (ui->forecasts_hidden || !is_of_one_service(line))
+	if (ui->lasting.forecasts_hidden || !is_of_one_service(line))
 		return false;
 	return ui->report.uncertain[service] || is_service_uncertain(ui, service);
 }

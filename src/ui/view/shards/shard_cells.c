@@ -83,8 +83,8 @@ static void add_shard_note(struct strbuf *note, const struct ui *ui, const struc
 		sb_addf(note, "%u unreachable", cut_off);
 	else if (o->accepted || o->promoted)
 		sb_add(note, o->accepted ? "forced" : "took over");
-	else if (!ui->forecasts_hidden && !state_position(ui->state) && room >= MIN_W_FOR_MISSED &&
-	         requirements_missed_by_shard(ui, row->shard))
+	else if (!ui->lasting.forecasts_hidden && !state_position(ui->state) &&
+	         room >= MIN_W_FOR_MISSED && requirements_missed_by_shard(ui, row->shard))
 		sb_add(note, "requirement missed");
 }
 

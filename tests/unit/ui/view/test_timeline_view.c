@@ -438,7 +438,7 @@ static void branches__outlive_another_reading(void **state)
 	(void)state;
 	press(&f, ":kill a then kill b<Enter>u:drain d<Enter>uu:kill c<Enter>");
 	press(&again, ":kill c<Enter>");
-	ui_restore_selection(again.ui, f.ui);
+	ui_hand_over(again.ui, f.ui);
 	assert_int_equal(state_length(again.s), 1);
 	press(&again, "4");
 	assert_shows(row(&again, "kill c"), "1 kill c here");

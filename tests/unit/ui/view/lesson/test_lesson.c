@@ -249,9 +249,9 @@ static void a_lesson__goes_back_as_it_came(void **state)
 		struct fixture f = open_lesson(e, 80, 24);
 		VEC(char *) screens = {0};
 
-		for (uint32_t at = 0; at + 1 < f.m->nlesson; at = LESSON(f.ui)->slide) {
+		for (uint32_t at = 0; at + 1 < f.m->nlesson; at = f.ui->lasting.lesson.slide) {
 			/* going back from the answers leads to the first question */
-			if (!lesson_is_asking(f.ui) || !LESSON(f.ui)->question)
+			if (!lesson_is_asking(f.ui) || !f.ui->lasting.lesson.question)
 				vec_push(&screens, xstrdup(screen(&f)));
 			press(&f, "<Space>");
 		}
@@ -704,7 +704,8 @@ static void lessons__work_on_a_phone(void **state)
 		for (uint32_t turns = 0; !lesson_is_at_end(f.ui) && turns < 50; turns++) {
 			for (size_t i = 0; i < l->rows.len && lesson_is_asking(f.ui); i++) {
 				if (l->list.n > l->list.rows)
-					fail_msg("%s: slide %u needs %zu rows:\n%s", e->name, l->slide + 1, l->list.n, screen(&f));
+					fail_msg("%s: slide %u needs %zu rows:\n%s", e->name, l->progress->slide + 1,
+					         l->list.n, screen(&f));
 				click(&f, "( ) ");
 			}
 			for (size_t k = 0; k < COUNT_OF(keys); k++)

@@ -286,7 +286,7 @@ static void reload__keeps_the_zoom_and_the_cursor(void **state)
 
 	(void)state;
 	assert_selects(&before, "<Enter>jjl", "b4");
-	ui_restore_selection(after.ui, before.ui);
+	ui_hand_over(after.ui, before.ui);
 	assert_string_equal(screen(&after), screen(&before));
 	assert_selects(&after, "<Esc>", "zone-b");
 	release(&before);

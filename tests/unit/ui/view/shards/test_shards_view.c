@@ -276,7 +276,7 @@ static void selected_shard__stays_selected_in_another_reading(void **state)
 	for (size_t i = 0; i < COUNT_OF(also); i++) {
 		struct fixture again = open_text(also[i], 120, 40, true);
 
-		ui_restore_selection(again.ui, f.ui);
+		ui_hand_over(again.ui, f.ui);
 		press(&again, "2");
 		assert_string_equal(
 			str_text(again.m->strings, again.m->shards[ui_shard_in(again.ui, VIEW_SHARDS)].name),

@@ -1,0 +1,23 @@
+/* uncovered - the harm in a simulated state that no `survive` forbids, and the one that would */
+#ifndef ANALYSIS_SURVIVE_UNCOVERED_H
+#define ANALYSIS_SURVIVE_UNCOVERED_H
+
+#include "engine/state.h"
+
+struct uncovered_harm {
+	uint32_t service;
+	enum target target; /* the first one that it misses */
+	/* the requirement to add: "az", "2 rack". NULL if failing the same domains does no such harm */
+	const char *survive;
+};
+typedef VEC(struct uncovered_harm) uncovered_harms;
+
+/*
+ * Lists the services that stop or miss data in `now` but not in `before`, an earlier state of it,
+ * although no requirement has those failures. Domains that are shut down or cut off count as
+ * failed. Failures are tried on `before`. The texts belong to the arena.
+ */
+void find_uncovered_harms(struct state *before, const struct state *now, struct arena *arena,
+                          uncovered_harms *ret);
+
+#endif

@@ -1,0 +1,136 @@
+/* hand_over - continues in a new ui after an edit or a reload. */
+#include "output/words/edit_words.h"
+#include "ui/ui_p.h"
+#include "ui/view/edit/edit_p.h"
+#include "ui/view/view_p.h"
+
+static void restore_map(struct ui *ui, const struct ui *other)
+{
+	place_id within = same_place(ui, other, MAP(other)->shown_domain);
+
+	if (within >= ui->m->ndomains || !domain_has_children(ui->m, within))
+		within = ROOT;
+	map_open(ui, within, same_place(ui, other, map_place(other)));
+}
+
+/* Selects and marks what has the same names as before. */
+static void restore_selection(struct ui *ui, const struct ui *before)
+{
+	if (ui->domains != before->domains)
+		domain_view_choose(ui, before->domains);
+	if (ui->domains == VIEW_REPLICAS)
+		replicas_select_as(ui, before);
+	else
+		restore_map(ui, before);
+	VEC_EACH(marked, &before->marked)
+		if (same_place(ui, before, *marked) != NO_PLACE)
+			vec_push(&ui->marked, same_place(ui, before, *marked));
+	ui_focus(ui, before->details_from);
+	if (before->focus == VIEW_DETAILS)
+		ui_open_details(ui, before->topic);
+	shards_select_as(ui, before);
+}
+
+/* Opens a view again. Those with an offer or a result for the old placement stay closed. */
+static void reopen_view(struct ui *ui, enum view_id view)
+{
+	const unsigned current = MODE_LESSON | MODE_SERVICES | MODE_WORST | MODE_TOGETHER |
+	                         MODE_REVIVE | MODE_SESSIONS;
+
+	if (view == VIEW_STAGE && ui->lasting.stage.shows_lesson)
+		ui->open = ui->views[VIEW_LESSON]->open(ui) ? VIEW_STAGE : VIEW_NONE;
+	else if (view == VIEW_STAGE)
+		ui->open = VIEW_STAGE;
+	else if (current >> view & 1)
+		ui_toggle(ui, (int)view);
+}
+
+void ui_take_size(struct ui *ui, const struct ui *before)
+{
+	ui->w = before->w;
+	ui->h = before->h;
+	domain_view_fit(ui);
+	ui_prepare_frame(ui);
+}
+
+uint32_t ui_hand_over(struct ui *ui, struct ui *before)
+{
+	const struct lasting unused = ui->lasting;
+
+	lesson_store_progress(before);
+	ui->lasting = before->lasting;
+	before->lasting = unused;
+	lesson_adopt_progress(ui);
+	ui_take_size(ui, before);
+	const uint32_t nskipped = step_history_import(ui, before);
+
+	restore_selection(ui, before);
+	reopen_view(ui, ui_view_behind_help(before));
+	if (before->open == VIEW_HELP)
+		ui_toggle(ui, VIEW_HELP);
+	ui_prepare_frame(ui);
+	return nskipped;
+}
+
+/* ---- edits ---- */
+
+enum ui_effect ui_request_placement(struct ui *ui)
+{
+	const bool is_exercise = ui->requirements.checker.is_grader;
+	const bool belong_aside = ui->edits.unsaved && lesson_is_shown(ui) && !is_exercise;
+
+	if (belong_aside == ui->edits.are_aside)
+		return UI_GO_ON;
+	edits_request_switch(ui);
+	return UI_EDIT;
+}
+
+/* Says what has changed from one log to the next, and selects the replica. */
+static void show_edit(struct ui *ui, const struct ui *before)
+{
+	const struct edit_log *log = ui_edits(ui);
+	bool is_undone = log->made < ui_edits(before)->made;
+	size_t group = is_undone ? log->made : log->made - 1;
+	const struct model_change change = edit_log_change(log, group, group + 1);
+	CLEANUP(sb_release) struct strbuf words = {0};
+
+	sb_add_group_words(&words, ui->m, log, group);
+	ui_say(ui, "%s%s.", is_undone ? "Undone. " : "", sb_text(&words));
+	if (before->message.len)
+		sb_addf(&ui->message, " %s", sb_text(&before->message));
+	if (ui->edits.unsaved && !is_undone && !ui->touch)
+		sb_addf(&ui->message, " %s %s to save.", ui_press_word(ui, "Press"), ui_key(ui, "save"));
+	if (!change.nedits || !ui_shows_grid(ui) || !grid_is_row_selected(before))
+		return;
+	const struct replica_edit *edit = &change.edits[0];
+	domain_id here = is_undone ? edit->from : edit->to, there = is_undone ? edit->to : edit->from;
+
+	grid_select_replica(ui, edit->shard, here != NO_DOMAIN ? here : there);
+}
+
+/* Shows the response to the key that has opened or closed the slides. */
+static void show_switch(struct ui *ui, const struct ui *before)
+{
+	if (before->open == VIEW_SAVE || before->open == VIEW_SUGGEST)
+		ui_toggle(ui, (int)before->open);
+	if (ui->edits.are_aside && ui->typed)
+		ui_say(ui, "The slides don't have your edits. Type try to bring them back.");
+	else
+		ui_say(ui, "%s", sb_text(&before->message));
+}
+
+void ui_continue_after_edit(struct ui *ui, struct ui *before, const struct model *unedited)
+{
+	const struct edits *old = &before->edits;
+
+	ui_set_edits(ui, unedited, old->wants_switch ? &old->made : &old->wanted, &old->saved);
+	ui->edits.are_aside = old->wants_switch && !old->are_aside;
+	ui_set_file_problem(ui, old->problem);
+	ui->history.journaled = MIN(ui->history.journaled, before->history.journaled);
+	ui_hand_over(ui, before);
+	if (old->wants_switch)
+		show_switch(ui, before);
+	else
+		show_edit(ui, before);
+	ui_prepare_frame(ui);
+}

@@ -1,0 +1,90 @@
+/* suggest_scope - which failures `S` takes as real, and what it says about the simulated ones. */
+#include "ui/view/suggest_scope_p.h"
+
+#include "analysis/survive/uncovered.h"
+#include "model/scenario.h"
+
+enum { SERVICES_NAMED = 4 };
+
+size_t count_real_steps(const struct ui *ui)
+{
+	const struct scenario *found = scenario_named(ui->m, AS_FOUND);
+	size_t n = 0;
+
+	while (found && n < found->nsteps && n < state_position(ui->state) &&
+	       step_equals(state_step_at(ui->state, n), &found->steps[n]))
+		n++;
+	return n;
+}
+
+void list_real_failures(const struct ui *ui, place_list *ret)
+{
+	for (size_t i = 0, n = count_real_steps(ui); i < n; i++)
+		ARRAY_EACH(a, state_step_at(ui->state, i)->actions, state_step_at(ui->state, i)->nactions)
+			if (a->verb == VERB_KILL)
+				vec_push(ret, a->place);
+}
+
+static bool has_same_cure(const struct uncovered_harm *a, const struct uncovered_harm *b)
+{
+	if (!a->survive || !b->survive)
+		return a->survive == b->survive;
+	return !strcmp(a->survive, b->survive) &&
+	       (a->target == TARGET_DATA) == (b->target == TARGET_DATA);
+}
+
+/* Names the services that have the same cure as `like`, or all of them for NULL. */
+static const char *name_services(struct document *doc, const uncovered_harms *harms,
+                                 const struct uncovered_harm *like)
+{
+	CLEANUP(vec_release) VEC(uint32_t) services = {0};
+
+	VEC_EACH(harm, harms)
+		if (!like || has_same_cure(harm, like))
+			vec_push(&services, harm->service);
+	return document_list(doc, services.at, services.len, SERVICES_NAMED, sb_add_name_of_service);
+}
+
+/* Adds a line for each requirement to add, and empties `harms`. */
+static void add_missing_requirements(struct document *doc, uncovered_harms *harms)
+{
+	while (harms->len) {
+		const struct uncovered_harm first = harms->at[0];
+		const char *names = name_services(doc, harms, &first);
+
+		if (!first.survive)
+			document_line(doc, LABEL_RISK, "'survive' can't describe what happened to %s", names);
+		else if (first.target == TARGET_DATA)
+			document_line(doc, LABEL_FIX, "add 'survive: %s' to %s",
+			              arena_printf(&doc->arena, "{data: [%s]}", first.survive), names);
+		else
+			document_line(doc, LABEL_FIX, "add 'survive: %s' to %s",
+			              arena_printf(&doc->arena, "[%s]", first.survive), names);
+		VEC_KEEP(harm, harms, !has_same_cure(harm, &first));
+	}
+}
+
+static void add_way_to_evacuate(struct document *doc, const struct ui *ui)
+{
+	document_line(doc, LABEL_MORE,
+	              ui->edits.unsaved ? "to evacuate what you killed, save and run" :
+	                                  "to evacuate what you killed, run");
+	document_command(doc, "%s", TEXT(&doc->arena, sb_add_evacuation_command, ui));
+}
+
+bool describe_simulated_steps(struct document *doc, const struct ui *ui, struct state *real)
+{
+	CLEANUP(vec_release) uncovered_harms harms = {0};
+
+	if (state_position(real) == state_position(ui->state))
+		return false;
+	if (state_count_marks(ui->state, MARK_KILLED) > state_count_marks(real, MARK_KILLED))
+		add_way_to_evacuate(doc, ui);
+	find_uncovered_harms(real, ui->state, &doc->arena, &harms);
+	if (!harms.len)
+		return false;
+	document_line(doc, LABEL_RISK, "no requirement covers this failure for %s",
+	              name_services(doc, &harms, NULL));
+	add_missing_requirements(doc, &harms);
+	return true;
+}

@@ -1,0 +1,320 @@
+/* Tests chosen sequences of failures, fixes, slides, saves, reloads and sessions. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include <cmocka.h>
+
+#include "explorer/file_watch_p.h"
+#include "lib/explorer.h"
+#include "lib/journey.h"
+#include "lib/randoms.h"
+
+#define HEAD \
+	"faultline: 1\nlevels: [az, node]\ntopology: {a: [a1, a2], b: [b1, b2], c: [c1, c2]}\nservices:\n"
+#define CROWDED \
+	HEAD "  db: {system: etcd, survive: [az], replicas: [a1, a2, b1]}\n" \
+		 "  kv: {system: etcd, replicas: [a1, b1, c1]}\n"
+#define LESSON CROWDED "lesson:\n  - {say: First., ask: kill b}\n  - say: Second.\n"
+
+static const char *after(struct journey *j, const char *keys)
+{
+	journey_type(j, keys);
+	return journey_screen(j);
+}
+
+static const char *edits_of(struct journey *j)
+{
+	return TEXT(&j->arena, sb_add_edit_lines, journey_ui(j));
+}
+
+static const char *after_change(struct journey *j, const char *text)
+{
+	journey_write(j, text);
+	journey_look_at_files(j);
+	return journey_screen(j);
+}
+
+/* ---- fixes ---- */
+
+static void a_fix__is_the_same_after_any_simulated_step(void **state)
+{
+	static const char *const steps[] = {"",
+	                                    "kill a",
+	                                    "kill c",
+	                                    "drain a",
+	                                    "isolate a",
+	                                    "cut a b",
+	                                    "kill a1 then kill b",
+	                                    "add db c1",
+	                                    "scenario fire<Enter>]"};
+
+	(void)state;
+	ARRAY_EACH(step, steps, COUNT_OF(steps)) {
+		CLEANUP(journey_end) struct journey j;
+
+		journey_begin(&j, CROWDED "scenarios: {fire: [kill a]}\n", false);
+		journey_type(&j, arena_printf(&j.arena, ":%s<Enter>S<Enter>", *step));
+		assert_string_equal(edits_of(&j), "db: moved from a2 to c2\n");
+	}
+}
+
+static void a_fix__evacuates_only_what_has_really_failed(void **state)
+{
+	CLEANUP(journey_end) struct journey j;
+
+	(void)state;
+	journey_begin(&j, HEAD "  kv: {replicas: [a1, b1, c1]}\nscenarios: {as-found: [kill c1]}\n",
+	              false);
+	assert_shows(after(&j, ":kill a<Enter>S"), "to evacuate c1, which has failed?");
+	assert_shows(journey_screen(&j), "faultline suggest p.yaml --after 'kill c1 then kill a'");
+	journey_type(&j, "<Enter>");
+	assert_string_equal(edits_of(&j), "kv: moved from c1 to c2\n");
+}
+
+/* `check` is the reference: it passes the file, and fails it with the requirement that is named. */
+static void an_uncovered_outage__names_the_requirement_that_forbids_it(void **state)
+{
+	static const char *const places[] = {"a1", "a2", "b1", "b2", "c1", "c2", "a", "b", "c"};
+	static const char *const required[] = {"", "node", "az", "2 node", "az + node"};
+	uint32_t named = 0, covered = 0;
+	struct rng r = rng_seeded(1);
+
+	(void)state;
+	for (int round = 0; round < 60; round++) {
+		CLEANUP(sb_release) struct strbuf start = {0}, text = {0};
+		CLEANUP(journey_end) struct journey j;
+		const uint32_t first = rng_below(&r, 6);
+
+		sb_add(&start, HEAD "  db: {system: etcd, replicas: [");
+		for (uint32_t i = 0, n = 3 + rng_below(&r, 3); i < n; i++)
+			sb_addf(&start, "%s, ", places[(first + i) % 6]);
+		sb_addf(&text, "%s], survive: [%s]}\n", start.text, required[rng_below(&r, 5)]);
+		journey_begin(&j, text.text, false);
+		for (int i = 0; i < 3; i++)
+			journey_type(&j, arena_printf(&j.arena, ":kill %s<Enter>", places[rng_below(&r, 9)]));
+		const char *shown = after(&j, "S"), *add = strstr(shown, "add 'survive: ");
+
+		if (!strstr(shown, "stop"))
+			continue;
+		if (add) {
+			add += strlen("add '");
+			after_change(&j, arena_printf(&j.arena, "%s], %.*s}\n", start.text,
+			                              (int)strcspn(add, "'"), add));
+			assert_hides(after(&j, "S"), "no requirement covers");
+		}
+		assert_shows(journey_run(&j, "faultline check -q p.yaml; echo status $?"), "status 1");
+		named += add != NULL;
+		covered += !add;
+	}
+	assert_true(named > 10 && covered > 10);
+}
+
+static void a_shared_setting__names_the_services_that_inherit_it(void **state)
+{
+	CLEANUP(journey_end) struct journey j;
+
+	(void)state;
+	journey_begin(
+		&j,
+		HEAD "  logs: &k {system: kafka, min_insync: 3, survive: [az], replicas: [a1, b1, c1]}\n"
+			 "  child: &c {<<: *k, survive: none}\n"
+			 "  grandchild: *c\n"
+			 "  own: {<<: *k, survive: none, min_insync: 3}\n"
+			 "  other: {<<: [{min_insync: 2}, *k], survive: none}\n",
+		false);
+	assert_shows(after(&j, "S"), "also changes child and grandchild:");
+	assert_shows(after(&j, "<Enter>"), "also changes child and grandchild.");
+}
+
+static void an_anchor__lets_replicas_move_that_nobody_inherits(void **state)
+{
+	CLEANUP(journey_end) struct journey j;
+
+	(void)state;
+	journey_begin(
+		&j, HEAD "  db: &d {replicas: [a1, a2, b1]}\n  kv: {<<: *d, replicas: [a1, a2, b1]}\n",
+		false);
+	journey_type(&j, ":move db a2 c1<Enter><Enter>Ey");
+	assert_shows(journey_read(&j, j.placement),
+	             "[a1, c1, b1]}\n  kv: {<<: *d, replicas: [a1, a2, b1]}");
+}
+
+/* ---- slides ---- */
+
+static void paging__keeps_a_fix(void **state)
+{
+	CLEANUP(journey_end) struct journey j;
+
+	(void)state;
+	journey_begin(&j, CROWDED, false);
+	assert_hides(after(&j, ":kill a<Enter>S<Enter>P<PgUp><PgUp>u<Space>"), "DOWN");
+	assert_string_equal(edits_of(&j), "db: moved from a2 to c2\n");
+}
+
+static void slides__set_edits_aside_and_ask_before_quitting(void **state)
+{
+	CLEANUP(journey_end) struct journey j;
+
+	(void)state;
+	journey_begin(&j, LESSON, false);
+	assert_shows(after(&j, "tPtS<Enter>t"), "without your edits");
+	assert_hides(journey_screen(&j), "c2");
+	assert_shows(after(&j, "b<C-c>"), "1 edit is not saved. Quit anyway?");
+	assert_shows(after(&j, "nbt"), "c2");
+}
+
+static void a_changed_lesson__stays_on_its_slide(void **state)
+{
+	CLEANUP(journey_end) struct journey j;
+
+	(void)state;
+	journey_begin(&j, LESSON, false);
+	assert_shows(after(&j, "t<Right><Space><Space><Space>"), "Second.");
+	assert_shows(after_change(&j, LESSON "  - say: Third.\n"), "2 of 3");
+	assert_shows(journey_screen(&j), "1 of 1 right");
+	assert_shows(after_change(&j, CROWDED "lesson: [{say: Only.}]\n"), "Only.");
+	assert_shows(after_change(&j, CROWDED), "Replicas");
+}
+
+/* ---- reloads ---- */
+
+static void a_reload__drops_undone_steps_that_no_longer_fit(void **state)
+{
+	static const char renamed[] = "faultline: 1\ntopology: [x]\nservices: {db: {replicas: [x]}}\n";
+	CLEANUP(journey_end) struct journey j;
+
+	(void)state;
+	journey_begin(&j, CROWDED, false);
+	journey_type(&j, ":kill a<Enter>");
+	assert_shows(after_change(&j, renamed), "so undo that first");
+	assert_shows(after(&j, "ur"), "Reloaded p.yaml. Dropped: 1 undone step");
+}
+
+static void a_reload__keeps_a_saved_edit_undone(void **state)
+{
+	CLEANUP(journey_end) struct journey j;
+
+	(void)state;
+	journey_begin(&j, CROWDED, false);
+	journey_type(&j, "S<Enter>Eyu");
+	after_change(&j, arena_printf(&j.arena, "%s# more\n", journey_read(&j, j.placement)));
+	journey_type(&j, "rEy");
+	assert_string_equal(journey_read(&j, j.placement), CROWDED "# more\n");
+}
+
+static void a_reload__keeps_the_name_the_branches_and_the_prompt(void **state)
+{
+	CLEANUP(journey_end) struct journey j;
+
+	(void)state;
+	journey_begin(&j, CROWDED, false);
+	journey_type(&j, ":kill c<Enter>u:kill a1<Enter>sdrill<Enter>:kill b");
+	after_change(&j, CROWDED "# one\n");
+	after_change(&j, CROWDED "# two\n");
+	journey_type(&j, "2<Enter>");
+	const char *log = journey_run(&j, "faultline log drill");
+
+	assert_shows(log, "faultline whatif p.yaml kill a1 then kill b2");
+	assert_shows(log, "kill c  (undone)");
+	assert_string_equal(journey_run(&j, "faultline log | grep -c drill"), "2\n");
+}
+
+static void a_write_during_loading__is_noticed(void **state)
+{
+	CLEANUP(journey_end) struct journey j;
+
+	(void)state;
+	journey_begin(&j, CROWDED, true);
+	assert_true(stamp_when_read(j.session.current) == stamp_on_disk(j.session.current));
+	journey_write(&j, CROWDED "# more\n");
+	assert_true(stamp_when_read(j.session.current) != stamp_on_disk(j.session.current));
+	assert_shows(after(&j, "y"), "No command shows this screen: file has changed");
+}
+
+static void a_link_that_leads_elsewhere_now__is_not_written(void **state)
+{
+	CLEANUP(journey_end) struct journey j;
+
+	(void)state;
+	journey_begin(&j, CROWDED, false);
+	journey_run(&j, "ln -sf ../staging/p.yaml p.yaml");
+	assert_shows(after(&j, "S<Enter>E"), "p.yaml has changed on disk");
+}
+
+/* ---- sessions ---- */
+
+static void log__gives_the_answer_of_the_screen_or_says_why_not(void **state)
+{
+	CLEANUP(journey_end) struct journey j;
+
+	(void)state;
+	journey_begin(&j, CROWDED, false);
+	assert_hides(after(&j, ":kill a<Enter>S<Enter>"), "DOWN");
+	assert_shows(journey_run(&j, "faultline log 1"),
+	             "edits:  db: moved from a2 to c2\n\nNo command");
+	assert_shows(journey_run(&j, "faultline log 1 --export -"), "may give other answers");
+	assert_shows(
+		journey_run(
+			&j,
+			"faultline log 1 --export e.yaml; faultline whatif e.yaml --scenario exploration-1"),
+		"both services have no spare");
+	journey_type(&j, "Ey");
+	assert_shows(journey_run(&j, "faultline log 1"), "faultline whatif p.yaml kill a");
+}
+
+static void log__uses_the_saved_text_if_the_file_has_changed(void **state)
+{
+	CLEANUP(journey_end) struct journey j;
+
+	(void)state;
+	journey_begin(&j, CROWDED, false);
+	journey_type(&j, ":kill a<Enter>");
+	journey_write(&j, HEAD "  db: {replicas: [c1]}\n");
+	assert_shows(journey_run(&j, "eval \"$(faultline log 1 | grep whatif)\""), "DOWN");
+}
+
+static void stored_edits__are_read_as_they_were_made(void **state)
+{
+	static const char *const texts[][2] = {
+		{"add db/db c1 (null)", "add db/db c1 (default)"},
+		{"add db/db c1 (new) and remove db/db a1", "add db/db c1 (new) and remove db/db a1"},
+		{"add db/db c1 and remove db/db a1 (0)", "add db/db c1 and remove db/db a1 (0)"},
+	};
+	CLEANUP(release) struct fixture f = open_text(CROWDED, 80, 24, true);
+
+	(void)state;
+	for (size_t i = 0; i < COUNT_OF(texts); i++) {
+		CLEANUP(edit_log_release) struct edit_log log = {0};
+		CLEANUP(sb_release) struct strbuf text = {0};
+
+		assert_true(edit_log_parse(&log, f.m, texts[i][0], 0, &text));
+		sb_add_edit_actions(&text, f.m, &log);
+		assert_string_equal(sb_text(&text), texts[i][1]);
+	}
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_fix__is_the_same_after_any_simulated_step),
+		cmocka_unit_test(a_fix__evacuates_only_what_has_really_failed),
+		cmocka_unit_test(an_uncovered_outage__names_the_requirement_that_forbids_it),
+		cmocka_unit_test(a_shared_setting__names_the_services_that_inherit_it),
+		cmocka_unit_test(an_anchor__lets_replicas_move_that_nobody_inherits),
+		cmocka_unit_test(paging__keeps_a_fix),
+		cmocka_unit_test(slides__set_edits_aside_and_ask_before_quitting),
+		cmocka_unit_test(a_changed_lesson__stays_on_its_slide),
+		cmocka_unit_test(a_reload__drops_undone_steps_that_no_longer_fit),
+		cmocka_unit_test(a_reload__keeps_a_saved_edit_undone),
+		cmocka_unit_test(a_reload__keeps_the_name_the_branches_and_the_prompt),
+		cmocka_unit_test(a_write_during_loading__is_noticed),
+		cmocka_unit_test(a_link_that_leads_elsewhere_now__is_not_written),
+		cmocka_unit_test(log__gives_the_answer_of_the_screen_or_says_why_not),
+		cmocka_unit_test(log__uses_the_saved_text_if_the_file_has_changed),
+		cmocka_unit_test(stored_edits__are_read_as_they_were_made),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
