@@ -11,6 +11,7 @@
 #include "base/text.h"
 #include "model/actions_p.h"
 #include "model/machine_names.h"
+#include "model/name_parts.h"
 #include "model/names.h"
 #include "model/scenario.h"
 #include "model/topology.h"
@@ -91,6 +92,18 @@ static enum verb verb_meant_by(const char *word)
 /* Number of actions when the first wording was released. */
 #define RELEASED_VERBS VERB_ADD
 
+/* Returns whether the two words after the current one name places. */
+static bool has_two_places_after(const struct parser *p)
+{
+	place_id unused;
+
+	for (size_t i = p->at + 1; i <= p->at + 2; i++)
+		if (i >= p->nwords || place_resolve(p->m, p->words[i], strlen(p->words[i]), &unused, NULL,
+		                                    0, NULL) != RESOLVE_OK)
+			return false;
+	return true;
+}
+
 static bool complain_of_verb(struct parser *p, const char *word)
 {
 	struct did_you_mean s = did_you_mean_begin(word);
@@ -103,6 +116,9 @@ static bool complain_of_verb(struct parser *p, const char *word)
 		did_you_mean_offer(&s, p->m->scenarios[i].name);
 	bool close = p->released ? s.released : s.best;
 	enum verb meant = p->released ? VERBS : verb_meant_by(word);
+
+	if (meant == VERB_ISOLATE && has_two_places_after(p))
+		meant = VERB_CUT;
 	sb_add(&sb, p->released ? " is not an action" : " is not a valid action");
 	if (meant < VERBS) {
 		sb_addf(&sb, "; did you mean '%s'?", verb_names[meant]);
@@ -162,6 +178,13 @@ static bool parse_place(struct parser *p, const char *word, place_id *ret)
 	const struct name_error error = place_resolve_why(p->m, word, len, p->arena);
 
 	p->why = p->released ? error.identity : error.message;
+	if (found == RESOLVE_UNKNOWN && !p->released) {
+		const char *whole = TEXT(p->arena, sb_add_places_with_part, p->m, word);
+
+		if (*whole)
+			p->why = arena_printf(p->arena, "no domain is named %s; did you mean %s?",
+			                      TEXT(p->arena, sb_add_quoted, word, len), whole);
+	}
 	if (found == RESOLVE_UNKNOWN && verb_named(word) < p->nverbs)
 		p->why = arena_printf(p->arena,
 		                      p->released ? "no domain is named '%s'; did you forget 'and' before it?" :

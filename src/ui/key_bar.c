@@ -16,7 +16,7 @@ static const char *const bars[VIEWS][20] = {
 	[VIEW_REPLICAS] = {"toggle-kill", "save", "present", "revive", "rank-by", "back", "redo",
                        "undo", "accept-group", "suggest", "move", "add-replica", "enter",
                        "make-leader", "next-panel", "toggle-drain", "hurts", "toggle-slow"},
-	[VIEW_MAP] = {"save", "toggle-kill", "present", "revive", "back", "undo", "enter", "suggest",
+	[VIEW_MAP] = {"save", "toggle-kill", "present", "revive", "back", "undo", "suggest", "enter",
                   "toggle-drain", "show-replicas", "hurts", "toggle-slow"},
 	[VIEW_SHARDS] = {"restore", "accept-group", "map", "filter", "undo", "order", "revive"},
 	[VIEW_DETAILS] = {"back", "enter", "revive", "undo", "suggest", "hurts"},

@@ -9,6 +9,8 @@
 
 #include <stdlib.h>
 
+#include "model/machine_names.h"
+#include "model/names.h"
 #include "ui/view/view_p.h"
 
 #define FIRST_SLICE 20000u /* names that are compared before the next frame */
@@ -18,6 +20,16 @@ static uint64_t count_names(const struct ui *ui, const struct name_search *s)
 	return s->names->count ? s->names->count(ui) : s->rows->n;
 }
 
+static place_id find_exact_place(const struct model *m, const char *word)
+{
+	place_id p;
+
+	return place_resolve(m, word, strlen(word), &p, NULL, 0, NULL) == RESOLVE_OK ||
+	               model_find_other_name(m, word, &p) ?
+	           p :
+	           ROOT;
+}
+
 /* Begins after name `from`, or before it if `by` is -1. `rows`: of the view. */
 static void begin_search(struct ui *ui, const struct view_names *names, struct list *rows,
                          uint64_t from, int by)
@@ -25,6 +37,7 @@ static void begin_search(struct ui *ui, const struct view_names *names, struct l
 	struct name_search *s = &ui->search;
 
 	*s = (struct name_search){.names = names, .rows = rows, .from = from, .by = by};
+	s->exact = names->of_place ? find_exact_place(ui->m, ui->lasting.searched) : ROOT;
 	s->end = s->left = count_names(ui, s);
 	if (by > 0)
 		s->at = from < s->end && from + 1 < s->end ? from + 1 : 0;
@@ -135,7 +148,8 @@ void search_stop(struct ui *ui)
 	ui->search.names = NULL;
 }
 
-void search_again(struct ui *ui, int by)
+/* A new word that is a whole name selects that place, even if a longer name comes first. */
+static void search_from_selection(struct ui *ui, int by, bool is_new)
 {
 	const struct view_names *domains = &domain_names,
 	                        *names = ui_front(ui)->names ? ui_front(ui)->names : domains;
@@ -148,7 +162,14 @@ void search_again(struct ui *ui, int by)
 		return;
 	}
 	begin_search(ui, names, rows, names->selected ? names->selected(ui) : rows->cur, by);
+	if (is_new && ui->search.exact != ROOT)
+		ui->search.at = names->of_place(ui, ui->search.exact);
 	search_work(ui, &budget);
+}
+
+void search_again(struct ui *ui, int by)
+{
+	search_from_selection(ui, by, false);
 }
 
 void search_for(struct ui *ui, const char *word)
@@ -157,5 +178,5 @@ void search_for(struct ui *ui, const char *word)
 		return;
 	free(ui->lasting.searched);
 	ui->lasting.searched = xstrdup(word);
-	search_again(ui, 1);
+	search_from_selection(ui, 1, true);
 }

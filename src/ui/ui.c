@@ -50,6 +50,7 @@ struct ui *ui_new(struct state *s, const struct ui_options *options)
 	ui->h = options->h ? options->h : 24;
 	ui->open = ui->previous_view = VIEW_NONE;
 	ui->mapped = NO_SHARD;
+	ui->acted_on = NO_PLACE;
 	ui->views = views;
 	ui->commands = options->commands ? options->commands : ui_commands;
 	ui->prompt_keys = prompt_keys;

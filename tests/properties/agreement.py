@@ -26,7 +26,6 @@ SPLITS = r"SPLIT BRAIN|TWO LEADERS|2 LEADERS|BOTH WRITE"
 FAILS_SOME = r"SOME REQUESTS FAIL|SOME FAIL|some requests fail|partly up"
 CALM_BADGES = r"ALL SERVICES UP|NO SPARE|(?<!DATA )AT RISK|PAUSE"
 CALM_VERDICTS = r"(ok|degraded|at risk|pause|recovered):"
-CALM_LABELS = r"no outage|no harm|can fail safely|would pause.*"
 
 Finding = tuple[str, str]  # the view, and what is wrong with it
 
@@ -136,26 +135,20 @@ def rows_of(text: str, service: str) -> str:
 
 
 def rows_of_pane(screen: str) -> str:
-    """Returns the rows of the pane, which begin with a state, as rows that begin with a service.
-
-    A service that only waits for another one has no row, and follows an arrow: "db lost quorum → app".
-    """
+    """Returns the table below the map, without the branches before the services that wait."""
     pane = screen.split("─ Now ")[1].split("─ start")[0]
-    rows = re.findall(r"^ ([A-Z]{2}.*?)  +(\S.*?)(?:  |$)", pane, flags=re.M)
-    states = [(name, state) for state, names in rows for name in re.findall(r"\w+", names)]
-    states += [(name, "WAITS") for names in re.findall(r" → (.*)", pane) for name in re.findall(r"\w+", names)
-               if name not in dict(states)]
-    return "\n".join(f"{name}  {state}" for name, state in states)
+    return re.split(r"^ [a-z ]+:  ", re.sub("[└├│]", " ", pane), flags=re.M)[0]
 
 
 def label_of_box(screen: str, name: str) -> str:
-    """Returns the forecast in the lower border of the selected box on the map."""
+    """Returns the forecast in a border of the selected box on the map, or else in its first row."""
     lines = screen.splitlines()
     for top, line in enumerate(lines):
-        if title := re.search(rf"┏ {name} ", line):
-            bottom = next(below for below in lines[top:] if below[title.start():][:1] in ("╰", "┗"))
-            text = re.split("[╯┛]", bottom[title.start() + 1:])[0].strip("─━╌ ")
-            return text if re.search(r"would|may|lose|fail", text) else "no outage"  # it lists services then
+        if title := re.search(rf"┏ {name}\b[^┓]*", line):
+            box = [row[title.start():title.end()] for row in lines[top:]]
+            bottom = next(row for row in box if row.startswith("┗"))
+            label = re.search(r"(stops \d+|impairs)(, risks data|!)?", box[0] + bottom + box[1])
+            return label[0] if label else ""
     raise Miss(f"the map has no box for {name}")
 
 
@@ -191,8 +184,8 @@ def compare_badge(screen: str, whatif: str, facts: Facts) -> Iterator[Finding]:
 
 
 def compare_label(label: str, before: Facts, after: Facts) -> Iterator[Finding]:
-    is_calm = bool(re.fullmatch(CALM_LABELS, label))
-    count = re.match(r"would (?:stop|turn) (\d+)", label)
+    is_calm = label in ("stops 0", "")
+    count = re.match(r"stops (\d+)", label)
     newly_stopped = len({service for service, _ in after.stopped - before.stopped})
     if is_calm and after.adds_problem_to(before):
         yield "map", f"the label '{label}' hides a problem"

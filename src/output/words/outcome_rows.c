@@ -11,6 +11,7 @@
 
 enum {
 	MAX_ROWS = 16,
+	MAX_SCREEN_ROWS = 200,
 	MAX_ROWS_OF_SERVICE = 4, /* in a table that is too long */
 };
 
@@ -404,4 +405,26 @@ void document_add_outcome_rows(struct document *doc, const struct outcome_table 
 	add_folds(doc, &all, is_shown, t);
 	add_folded_losses(doc, is_shown, t);
 	document_add_loss_condition_of(doc, t);
+}
+
+void document_add_all_outcome_rows(struct document *doc, const struct outcome_table *t)
+{
+	struct row_form form = {.tense = TENSE_NOW, .has_data = true};
+	CLEANUP(free_pointer) bool *is_shown = xcalloc(t->lines.len + 1, sizeof(*is_shown));
+	CLEANUP(vec_release) outcome_line_list all = {0};
+	CLEANUP(vec_release) listed_lines listed = {0};
+
+	outcome_table_worst_lines(t, &all);
+	vec_sort_with(&all, worst_shown_first, &form.tense);
+	list_by_cause(t, &all, form.tense, &listed);
+	add_headings(doc, &form);
+	ARRAY_EACH(at, listed.at, MIN(listed.len, (size_t)MAX_SCREEN_ROWS)) {
+		add_row(doc, *at, &form);
+		struct document_row *row = &doc->rows.at[doc->rows.len - 1];
+
+		row->service = at->line->service + 1;
+		row->cells[0].tone = shown_flags(at->line, form.tense) ? TONE_PLAIN : TONE_FAINT;
+		is_shown[at->line - t->lines.at] = true;
+	}
+	add_folds(doc, &all, is_shown, t);
 }

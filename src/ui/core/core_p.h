@@ -43,6 +43,7 @@ struct name_search {
 	const struct view_names *names; /* NULL if there is none */
 	struct list *rows;
 	uint64_t from;                  /* the name that was selected before */
+	place_id exact;                 /* the place that an action would take the word for, or ROOT */
 	int by;                         /* direction: 1 or -1 */
 	uint64_t at, left, end;         /* the next name, how many remain, and the number of all */
 	uint64_t nmatches;
@@ -105,6 +106,7 @@ struct ui {
 	struct lines sentences;          /* the headline; it wraps only on narrow screens */
 	struct requirements requirements;
 	VEC(place_id) marked; /* targets of the next action, in the order in which they were marked */
+	place_id acted_on;    /* by a typed or planned step: the grid or map has yet to select it */
 	char *wanted_file;    /* file to open next, or NULL */
 	char *next_lesson, *next_title; /* or NULL */
 	enum ui_effect effect;          /* what ui_update() returns for the current event */

@@ -59,6 +59,10 @@ struct cached_forecast {
 	/* the explanation */
 	struct document answer;
 	service_losses losses; /* those that the steps add */
+	bool is_uncertain;     /* something unknown decides the result */
+	/* only for the map: the whole state after the steps */
+	struct document table;
+	service_losses all_losses;
 };
 
 struct forecast_cache {

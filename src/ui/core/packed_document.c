@@ -42,7 +42,7 @@ void pack_document(struct strbuf *sb, const struct document *doc)
 	sb_addn(sb, bytes.text, bytes.len);
 }
 
-void unpack_document(const char *bytes, struct document *ret)
+const char *unpack_document(const char *bytes, struct document *ret)
 {
 	struct document parts = {0};
 	size_t size;
@@ -59,4 +59,5 @@ void unpack_document(const char *bytes, struct document *ret)
 	VEC_EACH(line, &parts.lines)
 		vec_push(&ret->lines, *line);
 	document_order_lines(ret);
+	return (const char *)start + size;
 }

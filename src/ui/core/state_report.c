@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "output/words/outcome_text.h"
 #include "output/words/problem_table.h"
 #include "output/words/step_lines.h"
 #include "output/words/unknown_lines.h"
@@ -76,6 +77,9 @@ static void pack_report(struct strbuf *sb, const struct ui *ui)
 	sb_addn(sb, (const char *)uncertain, ui->m->nservices);
 	pack_losses(sb, &losses);
 	pack_document(sb, &doc);
+	document_release(&doc);
+	document_add_all_outcome_rows(&doc, &t);
+	pack_document(sb, &doc);
 }
 
 static void unpack_report(struct ui *ui, const char *bytes)
@@ -87,7 +91,8 @@ static void unpack_report(struct ui *ui, const char *bytes)
 	take_bytes(&bytes, r->flags, ui->m->nservices * sizeof(*r->flags));
 	take_bytes(&bytes, r->uncertain, ui->m->nservices);
 	r->losses = take_losses(&bytes, verdict.nlosses);
-	unpack_document(bytes, &r->answer);
+	bytes = unpack_document(bytes, &r->answer);
+	unpack_document(bytes, &r->table);
 	r->worst = verdict.worst;
 	r->is_uncertain = verdict.is_uncertain;
 	r->is_complete = true;
@@ -121,6 +126,7 @@ void state_report_release(struct ui *ui)
 {
 	background_query_end(&ui->report.query);
 	document_release(&ui->report.answer);
+	document_release(&ui->report.table);
 	free_all(ui->report.flags, ui->report.uncertain, ui->report.losses.at);
 }
 

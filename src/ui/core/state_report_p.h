@@ -16,6 +16,7 @@ struct state_report {
 	bool *uncertain;        /* [nservices] something unknown decides its result */
 	service_losses losses;  /* the worst first, and then in the order of the file */
 	struct document answer; /* see output/words/problem_table.h */
+	struct document table;  /* see document_add_all_outcome_rows() */
 	struct background_query query;
 };
 
@@ -51,7 +52,7 @@ const char *arrow_of_chains(const struct ui *ui);
 /* ---- packed_document.c: a document as bytes, to send it from a child process ---- */
 
 void pack_document(struct strbuf *sb, const struct document *doc);
-/* Replaces the headline and the headings of `ret`, and adds the rest. It copies the texts. */
-void unpack_document(const char *bytes, struct document *ret);
+/* Replaces the headline and the headings of `ret`, and adds the rest. Returns the end of it. */
+const char *unpack_document(const char *bytes, struct document *ret);
 
 #endif

@@ -182,6 +182,7 @@ static void show_refused_action(struct ui *ui, const struct action *a, enum effe
 /* Notifies the views and the journal. Shows a problem of the journal as a notice. */
 static void notify_step(struct ui *ui, enum ui_moved how)
 {
+	ui->acted_on = NO_PLACE;
 	current_update(ui);
 	requirements_follow_members(ui);
 	for (int i = 0; i < VIEWS; i++)
@@ -192,6 +193,15 @@ static void notify_step(struct ui *ui, enum ui_moved how)
 		return;
 	sb_clear(&ui->notice);
 	sb_add(&ui->notice, why);
+}
+
+/* Asks the grid or the map to bring the domain of the last step into view. */
+static void reveal_last_step(struct ui *ui)
+{
+	const struct step *step = state_step_at(ui->state, state_position(ui->state) - 1);
+
+	if (step->nactions && step->actions->place != ROOT && !ui->typed)
+		ui->acted_on = step->actions->place;
 }
 
 /*
@@ -563,7 +573,11 @@ void actions_run_text(struct ui *ui, const char *text)
 	const char *why = NULL;
 
 	if (actions_parse_text(ui->m, text, &ui->question.arena, &ui->question.steps, &why)) {
+		const size_t before = state_position(ui->state);
+
 		take_or_confirm(ui, text);
+		if (state_position(ui->state) > before)
+			reveal_last_step(ui);
 	} else {
 		ui_say(ui, "%s", why);
 		actions_clear_question(ui);
@@ -606,6 +620,8 @@ void actions_redo(struct ui *ui)
 	bool done = redo_step(ui);
 	const char *scenario_text = step_history_text(ui, step_history_here(ui));
 
+	if (done)
+		reveal_last_step(ui);
 	if (!done)
 		ui_say(ui, "Nothing to redo");
 	else if (scenario_text)

@@ -46,6 +46,7 @@ struct view_names {
 	uint64_t (*count)(const struct ui *ui);
 	uint64_t (*selected)(const struct ui *ui);
 	void (*go)(struct ui *ui, uint64_t at);
+	uint64_t (*of_place)(const struct ui *ui, place_id p); /* NULL if places aren't among them */
 };
 
 /*

@@ -82,6 +82,7 @@ static bool tells_damage(const struct ui *ui, const struct document_line *line)
 	case LABEL_RISK:
 	case LABEL_FIND_OUT:
 	case LABEL_ASSUMES:
+	case LABEL_TERMS:
 		return false;
 	default:
 		return !line->command;
@@ -123,7 +124,8 @@ void write_damage(struct pane *p, const struct ui *ui, const struct told_of_serv
 	VEC_EACH(line, &all->lines)
 		if (rows == WHOLE_PANE || tells_damage(ui, line))
 			vec_push(&causes.lines, *line);
-	p->withheld += all->lines.len - causes.lines.len;
+		else
+			p->withheld += line->label != LABEL_TERMS;
 	add_doubts(&causes, ui);
 	write_aligned_losses(p, ui, told, rows,
 	                     larger(end_of_first_column(&causes), end_of_labels(&causes)));
@@ -131,28 +133,26 @@ void write_damage(struct pane *p, const struct ui *ui, const struct told_of_serv
 	p->tab = 0;
 }
 
-/* ---- a forecast ---- */
+void write_causes(struct pane *p, const struct ui *ui, const struct cached_forecast *f, int rows)
+{
+	const struct document *all = f ? &f->answer : &ui->report.answer;
+	CLEANUP(document_release) struct document causes = {.model = ui->m}; /* borrows the texts */
 
-enum { FUTURE_QUORUM = 1, FUTURE_VERDICT }; /* the cells after the name in a row of a forecast */
+	if (!f && !ui->report.is_complete)
+		pane_fact(p, STYLE_FAINT, "%s", glyph(ui->ascii, GLYPH_PENDING));
+	VEC_EACH(line, &all->lines)
+		if (line->label != LABEL_TERMS || rows == WHOLE_PANE)
+			vec_push(&causes.lines, *line);
+	if (!f)
+		add_doubts(&causes, ui);
+	pane_add_document(p, &causes);
+}
+
+/* ---- a forecast ---- */
 
 static bool is_row_told(const struct document_row *row, const struct told_of_service *told)
 {
 	return told && told[row->service - 1].state && told[row->service - 1].loss;
-}
-
-/* The rows that are told come last, and only for their quorums, which the screen doesn't have. */
-static void list_future_rows(struct document *ret, const struct document *all,
-                             const struct told_of_service *told)
-{
-	VEC_EACH(row, &all->rows)
-		if (!is_row_told(row, told))
-			vec_push(&ret->rows, *row);
-	VEC_EACH(row, &all->rows) {
-		if (!is_row_told(row, told) || row->cells[FUTURE_QUORUM].tone != TONE_BAD)
-			continue;
-		vec_push(&ret->rows, *row);
-		ret->rows.at[ret->rows.len - 1].ncells = FUTURE_VERDICT;
-	}
 }
 
 /* Returns whether the first `rows` lines of a table have all rows of the services with losses. */
@@ -178,10 +178,13 @@ void write_future_damage(struct pane *p, const struct ui *ui, const struct cache
 	CLEANUP(vec_release) service_losses losses = list_untold_losses(&f->losses, told);
 	CLEANUP(document_release) struct document doc = {.model = ui->m}; /* borrows the texts */
 
-	list_future_rows(&doc, &f->answer, told);
+	VEC_EACH(row, &f->answer.rows)
+		if (!is_row_told(row, told))
+			vec_push(&doc.rows, *row);
 	if (rows > 0 && !rows_name_all_losses(&doc, &losses, p->width, rows))
 		write_loss_rows(p, &(struct shown_losses){ui->m, &losses, MOOD_WOULD}, rows);
 	VEC_EACH(line, &f->answer.lines)
-		vec_push(&doc.lines, *line);
+		if (line->label != LABEL_TERMS || rows == WHOLE_PANE)
+			vec_push(&doc.lines, *line);
 	pane_add_document(p, &doc);
 }

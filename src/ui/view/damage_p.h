@@ -18,8 +18,11 @@ int count_loss_rows(const struct ui *ui, const struct told_of_service *told, int
 /* Writes the losses for a pane with `rows` rows, then the services that fail, and why. */
 void write_damage(struct pane *p, const struct ui *ui, const struct told_of_service *told,
                   int rows);
-/* The same for a forecast. Of a service whose verdict is told, it only writes a lost quorum. */
+/* The same for a forecast. */
 void write_future_damage(struct pane *p, const struct ui *ui, const struct cached_forecast *f,
                          const struct told_of_service *told, int rows);
+
+/* Writes only the labeled lines about the forecast `f`, or about the present if that is NULL. */
+void write_causes(struct pane *p, const struct ui *ui, const struct cached_forecast *f, int rows);
 
 #endif

@@ -1,5 +1,5 @@
 /* domain_names - the names of all domains, which a search goes through in any view */
-#include "base/ascii.h"
+#include "model/name_parts.h"
 #include "model/names.h"
 #include "ui/view/view_p.h"
 
@@ -17,7 +17,8 @@ static uint64_t selected_domain_index(const struct ui *ui)
 
 static bool domain_name_has(const struct ui *ui, uint64_t at, const char *word)
 {
-	return at != ROOT && ascii_casestr(place_name(ui->m, (place_id)at), word);
+	return at != ROOT &&
+	       (at == ui->search.exact || place_has_part(ui->m, (place_id)at, word, true));
 }
 
 static void go_to_domain_at(struct ui *ui, uint64_t at)
@@ -25,5 +26,12 @@ static void go_to_domain_at(struct ui *ui, uint64_t at)
 	ui_go(ui, (place_id)at);
 }
 
-const struct view_names domain_names = {"domain", domain_name_has, count_domain_names,
-                                        selected_domain_index, go_to_domain_at};
+static uint64_t index_of_domain(const struct ui *ui, place_id p)
+{
+	(void)ui;
+	return p;
+}
+
+const struct view_names domain_names = {"domain",           domain_name_has,
+                                        count_domain_names, selected_domain_index,
+                                        go_to_domain_at,    index_of_domain};

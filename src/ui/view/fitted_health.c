@@ -2,7 +2,9 @@
 #include "ui/view/fitted_health_p.h"
 
 #include "base/text.h"
+#include "model/advice.h"
 #include "output/words/forecast_words.h"
+#include "output/words/phrases.h"
 #include "ui/view/health_cells_p.h"
 
 enum state_form {
@@ -20,7 +22,7 @@ enum data_form {
 	LOSS_WHOLE,          /* "may lose all, LOST up to 30 s" */
 	LOSS_NARROW,         /* "may lose all, LOST ≤30 s" */
 	LOSS_LARGEST,        /* "may lose all" */
-	LOSS_VERB,           /* "may lose" */
+	LOSS_AS_RPO,         /* "RPO 30 s", or "RPO > 0" for writes without a known limit */
 	LOSS_OMITTED,        /* only beside an outage, which is the worse news */
 };
 enum part_form { PART_IN_WORDS, PART_AS_FRACTION, PART_OMITTED }; /* " in 2 of 6", " 2/6" */
@@ -48,12 +50,12 @@ static const struct wording_form {
 	{STATE_OMITTED, PART_OMITTED, LOSS_LARGEST},
 	{STATE_BRIEF, PART_OMITTED, LOSS_LARGEST},
 	{STATE_IMPLIED, PART_OMITTED, LOSS_LARGEST},
-	{STATE_OMITTED, PART_OMITTED, LOSS_VERB},
-	{STATE_BRIEF, PART_OMITTED, LOSS_VERB},
-	{STATE_AS_STOP, PART_OMITTED, LOSS_VERB},
+	{STATE_OMITTED, PART_OMITTED, LOSS_AS_RPO},
+	{STATE_BRIEF, PART_OMITTED, LOSS_AS_RPO},
+	{STATE_AS_STOP, PART_OMITTED, LOSS_AS_RPO},
 	{STATE_BRIEF, PART_OMITTED, LOSS_OMITTED},
 	{STATE_SACRIFICED, PART_OMITTED, LOSS_LARGEST},
-	{STATE_SACRIFICED, PART_OMITTED, LOSS_VERB},
+	{STATE_SACRIFICED, PART_OMITTED, LOSS_AS_RPO},
 };
 
 void fitted_health_release(struct fitted_health *fitted)
@@ -62,11 +64,6 @@ void fitted_health_release(struct fitted_health *fitted)
 }
 
 /* ---- the state ---- */
-
-static bool is_stop(enum health c)
-{
-	return health_is_outage(c) && c != HEALTH_SPLIT_BRAIN;
-}
 
 static bool can_word_state(const struct service_health *c, enum state_form form,
                            struct health_room room)
@@ -80,7 +77,7 @@ static bool can_word_state(const struct service_health *c, enum state_form form,
 	case STATE_IMPLIED:
 		return c->missing.flags & NO_COPY_FLAGS;
 	case STATE_AS_STOP:
-		return is_stop(c->requests);
+		return health_is_outage(c->requests) && c->requests != HEALTH_SPLIT_BRAIN;
 	case STATE_SACRIFICED:
 		return c->missing.flags;
 	default:
@@ -97,7 +94,10 @@ static void add_state(struct strbuf *sb, const struct ui *ui, const struct servi
 		return;
 	if (form == STATE_WHOLE)
 		sb_add_service_word(sb, ui->m, &requests, mood);
-	else if (form == STATE_NAMING || form == STATE_BRIEF)
+	else if (form <= STATE_BRIEF && c->requests == HEALTH_PAUSE && c->pause > 0)
+		sb_add_phrase(sb, NULL, "pauses {time %jd}",
+		              form == STATE_BRIEF ? advice_round_time_up(c->pause) : c->pause);
+	else if (form <= STATE_BRIEF)
 		sb_add_brief_health(sb, c->requests, mood);
 	else if (form == STATE_AS_STOP)
 		sb_add(sb, mood == MOOD_IS ? "STOPS" : "stops");
@@ -124,11 +124,21 @@ static bool can_word_loss(const struct service_health *c, enum data_form form, e
 
 	if (form == LOSS_OMITTED)
 		return health_is_outage(c->requests);
+	if (form == LOSS_AS_RPO)
+		return c->missing.flags & LOSS_FLAGS && !(c->missing.flags & NO_COPY_FLAGS);
 	if (form > LOSS_SHORT_SENTENCE || !words.len)
 		return true;
 	if (mood == MOOD_IS || words.len > 1)
 		return false;
 	return form == LOSS_SENTENCE || missing_data_amount(c->missing, LOSS_FLAGS).limit;
+}
+
+static void add_rpo(struct strbuf *sb, duration limit)
+{
+	if (limit > 0)
+		sb_add_phrase(sb, NULL, "RPO {time %jd}", limit);
+	else
+		sb_add(sb, "RPO > 0");
 }
 
 static void add_loss(struct strbuf *sb, const struct ui *ui, struct missing_data missing,
@@ -140,8 +150,8 @@ static void add_loss(struct strbuf *sb, const struct ui *ui, struct missing_data
 		sb_add_loss_predicate(sb, missing);
 	else if (form == LOSS_WHOLE)
 		sb_add_missing_data(sb, missing, mood);
-	else if (form == LOSS_VERB)
-		sb_add_brief_health(sb, health_of(missing.flags), mood);
+	else if (form == LOSS_AS_RPO)
+		add_rpo(sb, missing_data_amount(missing, LOSS_FLAGS).limit);
 	else
 		sb_add_narrow_missing_data(sb, missing, mood, ui->ascii);
 	if (form == LOSS_SHORT_SENTENCE)

@@ -6,7 +6,7 @@
 #include "ui/core/core_p.h"
 
 enum {
-	NARROWEST_HEALTH_W = 15, /* "STOPS, may lose", "may lose writes" */
+	NARROWEST_HEALTH_W = 15, /* "DOWN, RPO 30 s", "may lose writes" */
 	USUAL_HEALTH_W = 21,     /* "DOWN, may lose writes", "loses ≤30 s of writes" */
 };
 

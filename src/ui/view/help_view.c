@@ -77,9 +77,10 @@ static bool is_offered(const struct ui *ui, const struct ui_command *c)
 
 	if (!strcmp(c->name, "why") || !strcmp(c->name, "services")) /* they have no tab */
 		return true;
+	if (key >= '1' && key <= '9') /* the tabs are in another order than their digits */
+		return false;
 	return ui_offers(ui, c->name) &&
-	       (!ui->touch || (is_character(key) && (key < '0' || key > '9') && has_use(ui, c) &&
-	                       strcmp(c->name, "help") != 0));
+	       (!ui->touch || (is_character(key) && has_use(ui, c) && strcmp(c->name, "help") != 0));
 }
 
 /* Returns the description of a command. In a web page, there are no saved sessions. */
@@ -402,8 +403,8 @@ static void go_to_help_line(struct ui *ui, uint64_t at)
 	list_scroll(&h->list, (long)at - (long)h->list.top - (long)h->list.rows / 3);
 }
 
-static const struct view_names line_names = {"line of help", help_line_has, count_help_lines,
-                                             last_found_line, go_to_help_line};
+static const struct view_names line_names = {"line of help",  help_line_has,   count_help_lines,
+                                             last_found_line, go_to_help_line, NULL};
 
 /* ---- the view ---- */
 

@@ -37,6 +37,8 @@ void put_grid_pane(const struct ui *ui, struct grid *g, struct rect r);
 const struct pane *write_whole_grid_pane(struct ui *ui, int width);
 /* Adds why each line with a `!` has it. */
 void write_weak_spots(struct pane *p, const struct ui *ui);
+/* Returns what the failure of a place would do, or NULL if that isn't known yet, and in quiz mode. */
+const struct cached_forecast *forecast_of_place(const struct ui *ui, place_id p);
 /* Returns what the selected step would do, or NULL if that isn't known yet, and in quiz mode. */
 const struct cached_forecast *forecast_of_selection(const struct ui *ui);
 
@@ -73,6 +75,7 @@ extern const struct view_names domain_names;
 enum map_look {
 	MAP_BOX,    /* a frame with its content */
 	MAP_NAME,   /* a name with its content below it */
+	MAP_LEAD,   /* a name with its content to the right, outside of its rectangle */
 	MAP_TILE,   /* a leaf with a frame */
 	MAP_ROW,    /* a leaf without one */
 	MAP_HIDDEN, /* "+N": stands for `nhidden` domains from `place` on, which don't fit */
@@ -83,25 +86,24 @@ struct map_item {
 	enum map_look look;
 	uint32_t nhidden;
 	struct rect r;
+	int name_w;        /* of an item without a frame: cells before its tag, to align those */
+	bool has_forecast; /* it is among those whose failure is tried */
 };
 
-/* How the leaves are drawn, from the roomiest form to the densest. */
-enum map_form {
-	FORM_TILES,    /* each in a frame */
-	FORM_SERVICES, /* below each other, in boxes that are wide enough for several services */
-	FORM_NODES,    /* below each other */
-	FORM_INLINE,   /* side by side */
-	FORM_BARE,     /* side by side, and the innermost boxes have no frames */
-	FORM_ROWS,     /* in columns, without any boxes */
+/* What the map says about a domain, from the most to the least. */
+enum map_detail {
+	MAP_SERVICES, /* like the next one, and the names of its services */
+	MAP_WORDS,    /* "stops 2, risks data" */
+	MAP_COUNTS,   /* "stops 2!" */
+	MAP_MARKS,    /* "↓2!" */
 };
-enum map_spacing { SPACING_PADDED, SPACING_PLAIN, SPACING_TIGHT, SPACINGS };
 
-/* The choices of a layout. */
+/* The choices of a layout. The numbers are levels. */
 struct map_shape {
-	unsigned depth; /* the domains of this level are leaves: their children aren't drawn */
-	enum map_form form;
-	enum map_spacing spacing;
-	int text_rows; /* the most rows for the services of a leaf */
+	unsigned depth;  /* these domains are leaves: their children aren't drawn */
+	unsigned framed; /* these and the wider ones have frames */
+	unsigned leads;  /* these and the narrower ones have their children to the right */
+	enum map_detail detail;
 };
 
 /* The services with a replica in a domain, in the order of the file. */
@@ -113,6 +115,7 @@ struct hosted_services {
 struct hosted_cache {
 	const struct model *model;         /* that the lists are for */
 	struct hosted_services *of_domain; /* [ndomains] */
+	struct hosted_services *own;       /* [ndomains] without those of the domains inside */
 	struct arena arena;
 };
 
@@ -134,6 +137,7 @@ struct map {
 	VEC(struct map_item) items;  /* parents before children */
 	domain_id shown_domain;      /* parent of the outermost boxes */
 	struct map_shape shape;
+	unsigned rack_level;         /* or else that of the machines, or 0 */
 	bool folded;                 /* by the user: only the outermost domains, as rows */
 	/* first child to show if they don't all fit; ROOT: no preference */
 	domain_id first_shown;
@@ -166,6 +170,11 @@ static inline bool map_is_shared(const struct ui *ui, place_id p)
 {
 	return p >= ui->m->ndomains;
 }
+/* Lists the places on the map whose forecast it shows, the widest first. */
+void list_map_forecasts(const struct ui *ui, place_list *ret);
+/* Adds the table of `whatif` for the forecast `f`, or for the present if that is NULL. */
+void write_map_table(struct pane *p, const struct ui *ui, const struct cached_forecast *f,
+                     int rows);
 /* Returns whether Enter shows domains that the map has no room for now. */
 bool map_hides_inside_of_selection(const struct ui *ui);
 /* Shows all domains inside `within`, and selects a place, even one that is too small to draw. */

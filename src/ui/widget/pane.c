@@ -81,7 +81,7 @@ static size_t end_of_whole_facts(const struct pane *p, size_t top, int rows)
 
 	if (limit >= p->lines.all.len)
 		return p->lines.all.len;
-	while (end > top && lines[end].section == lines[end - 1].section)
+	while (!p->cuts_facts && end > top && lines[end].section == lines[end - 1].section)
 		end--;
 	return end > top ? end : limit;
 }

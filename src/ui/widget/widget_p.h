@@ -192,6 +192,7 @@ struct pane {
 	struct lines lines;
 	int width;
 	int tab;         /* aligns its documents: see struct document_output */
+	bool cuts_facts; /* it uses its last rows even for the start of a longer fact */
 	size_t withheld; /* further lines that only the details have */
 	unsigned page; /* the page of facts to draw; it wraps around after the last */
 };

@@ -33,39 +33,45 @@
         <rect x="27" y="36" width="36" height="18" fill="#005faf"/>
         <rect x="63" y="36" width="9" height="18" fill="#ffd7d7"/>
         <rect x="72" y="36" width="36" height="18" fill="#d70000"/>
-        <rect x="108" y="36" width="243" height="18" fill="#ffd7d7"/>
+        <rect x="108" y="36" width="63" height="18" fill="#ffd7d7"/>
         <path d="M13.5 45V54M13 45.5h5" fill="none" stroke="#870000" stroke-width="2.5"/>
         <text x="27" y="49" fill="#ffffff" font-weight="bold">東</text>
         <text x="45" y="49" fill="#ffffff" font-weight="bold">京</text>
         <text x="72" y="49" textLength="36" fill="#ffffff" font-weight="bold">DEAD</text>
-        <path d="M346.5 45V54M117 45.5h230" fill="none" stroke="#870000" stroke-width="2.5"/>
-        <rect x="9" y="54" width="342" height="18" fill="#ffd7d7"/>
-        <path d="M13.5 54V72M346.5 54V72" fill="none" stroke="#870000" stroke-width="2.5"/>
+        <path d="M166.5 45V54M117 45.5h50" fill="none" stroke="#870000" stroke-width="2.5"/>
+        <path d="M184.5 54Q184.5 45.5 189 45.5" fill="none" stroke="#8a8a8a"/>
+        <text x="198" y="49" font-weight="bold">大</text>
+        <text x="216" y="49" font-weight="bold">阪</text>
+        <text x="243" y="49" textLength="72" fill="#875f00">stops 0!</text>
+        <path d="M346.5 54Q346.5 45.5 342 45.5M324 45.5h18" fill="none" stroke="#8a8a8a"/>
+        <rect x="9" y="54" width="162" height="18" fill="#ffd7d7"/>
+        <path d="M13.5 54V72M166.5 54V72" fill="none" stroke="#870000" stroke-width="2.5"/>
         <text x="27" y="67" fill="#870000">一</text>
-        <text x="63" y="67" fill="#870000">二</text>
-        <rect x="9" y="72" width="342" height="18" fill="#ffd7d7"/>
-        <path d="M13.5 72V81M346.5 72V81M13 81.5h275M342 81.5h5" fill="none" stroke="#870000" stroke-width="2.5"/>
-        <text x="297" y="85" fill="#870000">注</text>
-        <text x="315" y="85" fill="#870000">文</text>
-        <path d="M13.5 108Q13.5 99.5 18 99.5" fill="none" stroke="#8a8a8a"/>
-        <text x="27" y="103" font-weight="bold">大</text>
-        <text x="45" y="103" font-weight="bold">阪</text>
-        <path d="M346.5 108Q346.5 99.5 342 99.5M72 99.5h270" fill="none" stroke="#8a8a8a"/>
-        <path d="M13.5 108V126" fill="none" stroke="#8a8a8a"/>
-        <text x="27" y="121">三</text>
-        <path d="M346.5 108V126" fill="none" stroke="#8a8a8a"/>
-        <path d="M13.5 126Q13.5 135.5 18 135.5M18 135.5h270" fill="none" stroke="#8a8a8a"/>
-        <text x="297" y="139" fill="#af0000">注</text>
-        <text x="315" y="139" fill="#af0000">文</text>
-        <path d="M346.5 126Q346.5 135.5 342 135.5" fill="none" stroke="#8a8a8a"/>
-        <path d="M9 153.5h9" fill="none" stroke="#8a8a8a"/>
-        <text x="27" y="157" textLength="27" fill="#005faf" font-weight="bold">Now</text>
-        <path d="M63 153.5h72" fill="none" stroke="#8a8a8a"/>
-        <text x="144" y="157" textLength="189" fill="#626262">8 more lines: press 3</text>
-        <path d="M342 153.5h9" fill="none" stroke="#8a8a8a"/>
-        <text x="9" y="175" textLength="135" fill="#875f00">may lose writes</text>
-        <text x="162" y="175" font-weight="bold">注</text>
-        <text x="180" y="175" font-weight="bold">文</text>
+        <path d="M184.5 54V72" fill="none" stroke="#8a8a8a"/>
+        <text x="198" y="67">三</text>
+        <text x="225" y="67" textLength="72" fill="#875f00">stops 0!</text>
+        <path d="M346.5 54V72" fill="none" stroke="#8a8a8a"/>
+        <rect x="9" y="72" width="162" height="18" fill="#ffd7d7"/>
+        <path d="M13.5 72V90M166.5 72V90" fill="none" stroke="#870000" stroke-width="2.5"/>
+        <text x="27" y="85" fill="#870000">二</text>
+        <path d="M184.5 72V90" fill="none" stroke="#8a8a8a"/>
+        <path d="M346.5 72V90" fill="none" stroke="#8a8a8a"/>
+        <rect x="9" y="90" width="162" height="18" fill="#ffd7d7"/>
+        <path d="M13.5 90V99M166.5 90V99M13 99.5h154" fill="none" stroke="#870000" stroke-width="2.5"/>
+        <path d="M184.5 90Q184.5 99.5 189 99.5M346.5 90Q346.5 99.5 342 99.5M189 99.5h153" fill="none" stroke="#8a8a8a"/>
+        <path d="M9 117.5h9" fill="none" stroke="#8a8a8a"/>
+        <text x="27" y="121" textLength="27" fill="#005faf" font-weight="bold">Now</text>
+        <path d="M63 117.5h72" fill="none" stroke="#8a8a8a"/>
+        <text x="144" y="121" textLength="189" fill="#626262">7 more lines: press 3</text>
+        <path d="M342 117.5h9" fill="none" stroke="#8a8a8a"/>
+        <text x="9" y="139" textLength="135" fill="#875f00">may lose writes</text>
+        <text x="162" y="139" font-weight="bold">注</text>
+        <text x="180" y="139" font-weight="bold">文</text>
+        <text x="9" y="157" textLength="36" font-weight="bold">why:</text>
+        <text x="99" y="157" textLength="153">may lose whatever</text>
+        <text x="261" y="157">三</text>
+        <text x="288" y="157" textLength="54">hadn't</text>
+        <text x="99" y="175" textLength="234">received: little if it was</text>
         <path d="M9 189.5h9" fill="none" stroke="#8a8a8a"/>
         <text x="27" y="193" textLength="45">start</text>
         <text x="81" y="193" fill="#626262">›</text>
@@ -87,10 +93,10 @@
       exit: 0
       stdout: |
         {"version": 2, "width": 40, "height": 12, "duration": 10.2, "title": "a\\x1b[31m <b>&<U+202E>", "theme": {"fg": "#d8dce4", "bg": "#16181d", "palette": "#000000:#cd0000:#00cd00:#cdcd00:#1e90ff:#cd00cd:#00cdcd:#e5e5e5"}}
-        [0, "o", "\u001b[?25l\u001b[2J\u001b[1;1H\u001b[0m \u001b[0;1ma\\x1b[31m <b>&<U+202E>\u001b[0m           \u001b[0;1;38;5;16;48;5;117m Map \u001b[0m\u001b[K\u001b[2;1H\u001b[0m \u001b[0;38;5;16;48;5;79m ALL SERVICES UP \u001b[0;38;5;221m  1 requirement is m…\u001b[0m\u001b[K\u001b[3;1H\u001b[0m \u001b[0;1;38;5;117m┏\u001b[0m \u001b[0;1;38;5;16;48;5;117m東京\u001b[0m \u001b[0;1;38;5;117m━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┓\u001b[0m\u001b[K\u001b[4;1H\u001b[0m \u001b[0;1;38;5;117m┃\u001b[0m 一  二                             \u001b[0;1;38;5;117m┃\u001b[0m\u001b[K\u001b[5;1H\u001b[0m \u001b[0;1;38;5;117m┗━━━━━━━━━━━━━━\u001b[0m \u001b[0;1;38;5;117mwould stop 1 service\u001b[0m \u001b[0;1;38;5;117m┛\u001b[0m\u001b[K\u001b[6;1H\u001b[0m \u001b[0;38;5;242m╭\u001b[0m \u001b[0;1m大阪\u001b[0m \u001b[0;38;5;242m──────────────────────────────╮\u001b[0m\u001b[K\u001b[7;1H\u001b[0m \u001b[0;38;5;242m│\u001b[0m 三                                 \u001b[0;38;5;242m│\u001b[0m\u001b[K\u001b[8;1H\u001b[0m \u001b[0;38;5;242m╰──────────────────────────────\u001b[0m \u001b[0;38;5;246m注文\u001b[0m \u001b[0;38;5;242m╯\u001b[0m\u001b[K\u001b[9;1H\u001b[0m \u001b[0;38;5;242m─\u001b[0;1;38;5;117m If 東京 fails \u001b[0;38;5;242m─────────────\u001b[0;38;5;246m 6 more \u001b[0;38;5;242m─\u001b[0m\u001b[K\u001b[10;1H\u001b[0m \u001b[0;1m注文 would stop.\u001b[0m\u001b[K\u001b[11;1H\u001b[0m \u001b[0;38;5;242m─\u001b[0m \u001b[0;38;5;246mNothing real is touched.\u001b[0m \u001b[0;38;5;242m───────────\u001b[0m\u001b[K\u001b[12;1H\u001b[0m \u001b[0;1;38;5;117mK\u001b[0;38;5;246m kill 東京\u001b[0m   \u001b[0;1;38;5;117mS\u001b[0;38;5;246m fix\u001b[0m   \u001b[0;1;38;5;117mw\u001b[0;38;5;246m worst\u001b[0m   \u001b[0;1;38;5;117m?\u001b[0;38;5;246m help\u001b[0m\u001b[K"]
-        [3.5, "o", "\u001b[3;1H\u001b[0m \u001b[0;38;5;242m╭\u001b[0m \u001b[0;1m東京\u001b[0m \u001b[0;38;5;242m──────────────────────────────╮\u001b[0m\u001b[K\u001b[4;1H\u001b[0m \u001b[0;38;5;242m│\u001b[0m \u001b[0;1;38;5;16;48;5;117m一\u001b[0m  二                             \u001b[0;38;5;242m│\u001b[0m\u001b[K\u001b[5;1H\u001b[0m \u001b[0;38;5;242m╰──────────────────────────────\u001b[0m \u001b[0;38;5;246m注文\u001b[0m \u001b[0;38;5;242m╯\u001b[0m\u001b[K\u001b[9;1H\u001b[0m \u001b[0;38;5;242m─\u001b[0;1;38;5;117m If 一 fails \u001b[0;38;5;242m───────────────\u001b[0;38;5;246m 2 more \u001b[0;38;5;242m─\u001b[0m\u001b[K\u001b[10;1H\u001b[0m \u001b[0;1m注文 would have no spare.\u001b[0m\u001b[K\u001b[12;1H\u001b[0m \u001b[0;1;38;5;117mK\u001b[0;38;5;246m kill 一\u001b[0m   \u001b[0;1;38;5;117mS\u001b[0;38;5;246m fix\u001b[0m   \u001b[0;1;38;5;117mw\u001b[0;38;5;246m worst\u001b[0m   \u001b[0;1;38;5;117m?\u001b[0;38;5;246m help\u001b[0m\u001b[K"]
+        [0, "o", "\u001b[?25l\u001b[2J\u001b[1;1H\u001b[0m \u001b[0;1ma\\x1b[31m <b>&<U+202E>\u001b[0m           \u001b[0;1;38;5;16;48;5;117m Map \u001b[0m\u001b[K\u001b[2;1H\u001b[0m \u001b[0;38;5;16;48;5;79m ALL SERVICES UP \u001b[0;38;5;221m  1 requirement is m…\u001b[0m\u001b[K\u001b[3;1H\u001b[0m \u001b[0;1;38;5;117m┏\u001b[0m \u001b[0;1;38;5;16;48;5;117m東京\u001b[0m \u001b[0;38;5;210mstops 1!\u001b[0m \u001b[0;1;38;5;117m━┓\u001b[0m \u001b[0;38;5;242m╭\u001b[0m \u001b[0;1m大阪\u001b[0m \u001b[0;38;5;246mstops 0\u001b[0m \u001b[0;38;5;242m───╮\u001b[0m\u001b[K\u001b[4;1H\u001b[0m \u001b[0;1;38;5;117m┃\u001b[0m 一 \u001b[0;38;5;246mstops 0\u001b[0m     \u001b[0;1;38;5;117m┃\u001b[0m \u001b[0;38;5;242m│\u001b[0m 三 \u001b[0;38;5;246mstops 0\u001b[0m      \u001b[0;38;5;242m│\u001b[0m\u001b[K\u001b[5;1H\u001b[0m \u001b[0;1;38;5;117m┃\u001b[0m 二 \u001b[0;38;5;246mstops 0\u001b[0m     \u001b[0;1;38;5;117m┃\u001b[0m \u001b[0;38;5;242m│\u001b[0m                 \u001b[0;38;5;242m│\u001b[0m\u001b[K\u001b[6;1H\u001b[0m \u001b[0;1;38;5;117m┗━━━━━━━━━━━━━━━━┛\u001b[0m \u001b[0;38;5;242m╰─────────────────╯\u001b[0m\u001b[K\u001b[7;1H\u001b[0m \u001b[0;38;5;242m─\u001b[0;1;38;5;117m If 東京 fails \u001b[0;38;5;242m─────────────\u001b[0;38;5;246m 1 more \u001b[0;38;5;242m─\u001b[0m\u001b[K\u001b[8;1H\u001b[0m \u001b[0;38;5;221mmay lose writes\u001b[0m  \u001b[0;1m注文\u001b[0m\u001b[K\u001b[9;1H\u001b[0m \u001b[0;38;5;221m! \u001b[0m注文 must survive any one 地域, but\u001b[0m\u001b[K\u001b[10;1H\u001b[0m   2 of its 3 replicas are in 東京.\u001b[0m\u001b[K\u001b[11;1H\u001b[0m \u001b[0;38;5;242m─\u001b[0m \u001b[0;38;5;246mNothing real is touched.\u001b[0m \u001b[0;38;5;242m───────────\u001b[0m\u001b[K\u001b[12;1H\u001b[0m \u001b[0;1;38;5;117mK\u001b[0;38;5;246m kill 東京\u001b[0m   \u001b[0;1;38;5;117mS\u001b[0;38;5;246m fix\u001b[0m   \u001b[0;1;38;5;117mw\u001b[0;38;5;246m worst\u001b[0m   \u001b[0;1;38;5;117m?\u001b[0;38;5;246m help\u001b[0m\u001b[K"]
+        [3.5, "o", "\u001b[3;1H\u001b[0m \u001b[0;38;5;242m╭\u001b[0m \u001b[0;1m東京\u001b[0m \u001b[0;38;5;210mstops 1!\u001b[0m \u001b[0;38;5;242m─╮\u001b[0m \u001b[0;38;5;242m╭\u001b[0m \u001b[0;1m大阪\u001b[0m \u001b[0;38;5;246mstops 0\u001b[0m \u001b[0;38;5;242m───╮\u001b[0m\u001b[K\u001b[4;1H\u001b[0m \u001b[0;38;5;242m│\u001b[0m \u001b[0;1;38;5;16;48;5;117m一\u001b[0m \u001b[0;38;5;246mstops 0\u001b[0m     \u001b[0;38;5;242m│\u001b[0m \u001b[0;38;5;242m│\u001b[0m 三 \u001b[0;38;5;246mstops 0\u001b[0m      \u001b[0;38;5;242m│\u001b[0m\u001b[K\u001b[5;1H\u001b[0m \u001b[0;38;5;242m│\u001b[0m 二 \u001b[0;38;5;246mstops 0\u001b[0m     \u001b[0;38;5;242m│\u001b[0m \u001b[0;38;5;242m│\u001b[0m                 \u001b[0;38;5;242m│\u001b[0m\u001b[K\u001b[6;1H\u001b[0m \u001b[0;38;5;242m╰────────────────╯\u001b[0m \u001b[0;38;5;242m╰─────────────────╯\u001b[0m\u001b[K\u001b[7;1H\u001b[0m \u001b[0;38;5;242m─\u001b[0;1;38;5;117m If 一 fails \u001b[0;38;5;242m─\u001b[0;38;5;246m 1 more line: press 3 \u001b[0;38;5;242m─\u001b[0m\u001b[K\u001b[8;1H\u001b[0m \u001b[0;38;5;246mService\u001b[0m  \u001b[0;38;5;246mQuorum\u001b[0m         \u001b[0;38;5;246mNow\u001b[0m       \u001b[0;38;5;246mData\u001b[0m\u001b[K\u001b[9;1H\u001b[0m 注文     2 up, needs 2  \u001b[0;38;5;221mno spare\u001b[0m  safe\u001b[0m\u001b[K\u001b[10;1H\u001b[0m \u001b[0;38;5;221m! \u001b[0m注文 must survive any one 地域, but\u001b[0m\u001b[K\u001b[12;1H\u001b[0m \u001b[0;1;38;5;117mK\u001b[0;38;5;246m kill 一\u001b[0m   \u001b[0;1;38;5;117mS\u001b[0;38;5;246m fix\u001b[0m   \u001b[0;1;38;5;117mw\u001b[0;38;5;246m worst\u001b[0m   \u001b[0;1;38;5;117m?\u001b[0;38;5;246m help\u001b[0m\u001b[K"]
         [4.2, "m", "kill 一"]
-        [4.2, "o", "\u001b[2;1H\u001b[0m \u001b[0;38;5;16;48;5;221m NO SPARE \u001b[0;1m  注文 has no spare.\u001b[0m\u001b[K\u001b[4;1H\u001b[0m \u001b[0;38;5;242m│\u001b[0m \u001b[0;1;38;5;16;48;5;117m一\u001b[0;38;5;224;48;5;52m \u001b[0;1;38;5;231;48;5;160mDEAD\u001b[0m 二                         \u001b[0;38;5;242m│\u001b[0m\u001b[K\u001b[9;1H\u001b[0m \u001b[0;38;5;242m─\u001b[0;1;38;5;117m Now \u001b[0;38;5;242m─────────\u001b[0;38;5;246m 1 more line: press 3 \u001b[0;38;5;242m─\u001b[0m\u001b[K\u001b[10;1H\u001b[0m All services are running.\u001b[0m\u001b[K\u001b[11;1H\u001b[0m \u001b[0;1m一 killed: no outage\u001b[0m\u001b[K\u001b[12;1H\u001b[0m \u001b[0;1;38;5;117mK\u001b[0;38;5;246m heal 一\u001b[0m   \u001b[0;1;38;5;117mu\u001b[0;38;5;246m undo\u001b[0m   \u001b[0;1;38;5;117mS\u001b[0;38;5;246m fix\u001b[0m   \u001b[0;1;38;5;117m?\u001b[0;38;5;246m help\u001b[0m\u001b[K"]
+        [4.2, "o", "\u001b[2;1H\u001b[0m \u001b[0;38;5;16;48;5;221m NO SPARE \u001b[0;1m  注文 has no spare.\u001b[0m\u001b[K\u001b[3;1H\u001b[0m \u001b[0;38;5;242m╭\u001b[0m \u001b[0;1m東京\u001b[0m \u001b[0;38;5;210mstops 1\u001b[0m \u001b[0;38;5;242m──╮\u001b[0m \u001b[0;38;5;242m╭\u001b[0m \u001b[0;1m大阪\u001b[0m \u001b[0;38;5;210mstops 1\u001b[0m \u001b[0;38;5;242m───╮\u001b[0m\u001b[K\u001b[4;1H\u001b[0m \u001b[0;38;5;242m│\u001b[0m \u001b[0;1;38;5;16;48;5;117m一\u001b[0;38;5;224;48;5;52m \u001b[0;1;38;5;231;48;5;160mDEAD\u001b[0;38;5;224;48;5;52m       \u001b[0m \u001b[0;38;5;242m│\u001b[0m \u001b[0;38;5;242m│\u001b[0m 三 \u001b[0;38;5;210mstops 1\u001b[0m      \u001b[0;38;5;242m│\u001b[0m\u001b[K\u001b[5;1H\u001b[0m \u001b[0;38;5;242m│\u001b[0m 二 \u001b[0;38;5;210mstops 1\u001b[0m     \u001b[0;38;5;242m│\u001b[0m \u001b[0;38;5;242m│\u001b[0m                 \u001b[0;38;5;242m│\u001b[0m\u001b[K\u001b[7;1H\u001b[0m \u001b[0;38;5;242m─\u001b[0;1;38;5;117m Now \u001b[0;38;5;242m────────────────────────────────\u001b[0m\u001b[K\u001b[10;1H\u001b[0m \u001b[0;1mpauses:\u001b[0m  2 s\u001b[0m\u001b[K\u001b[11;1H\u001b[0m \u001b[0;1m一 killed: no outage\u001b[0m\u001b[K\u001b[12;1H\u001b[0m \u001b[0;1;38;5;117mK\u001b[0;38;5;246m heal 一\u001b[0m   \u001b[0;1;38;5;117mu\u001b[0;38;5;246m undo\u001b[0m   \u001b[0;1;38;5;117mS\u001b[0;38;5;246m fix\u001b[0m   \u001b[0;1;38;5;117m?\u001b[0;38;5;246m help\u001b[0m\u001b[K"]
         [10.2, "o", "\u001b[0m"]
     - run: render input.yaml 'kill 一 then heal' --size 40x12 --format animation --color never --ascii
       exit: 0
@@ -110,22 +116,28 @@
         <rect x="18" y="36" width="54" height="18" fill="#d8dce4"/>
         <text x="9" y="49" font-weight="bold">+</text>
         <text x="18" y="49" textLength="54" fill="#16181d">&gt;????&lt;</text>
-        <text x="72" y="49" textLength="279" font-weight="bold">------------------------------+</text>
+        <text x="72" y="49" textLength="72" font-weight="bold">stops 1!</text>
+        <text x="153" y="49" textLength="18" font-weight="bold">-+</text>
+        <text x="180" y="49">+</text>
+        <text x="198" y="49" textLength="36" font-weight="bold">????</text>
+        <text x="243" y="49" textLength="108">stops 0 ---+</text>
         <text x="9" y="67" font-weight="bold">|</text>
-        <text x="27" y="67" textLength="54">??  ??</text>
-        <text x="342" y="67" font-weight="bold">|</text>
-        <text x="9" y="85" textLength="135" font-weight="bold">+--------------</text>
-        <text x="153" y="85" textLength="180" font-weight="bold">would stop 1 service</text>
-        <text x="342" y="85" font-weight="bold">+</text>
-        <text x="9" y="103">+</text>
-        <text x="27" y="103" textLength="36" font-weight="bold">????</text>
-        <text x="72" y="103" textLength="279">------------------------------+</text>
-        <text x="9" y="121" textLength="342">| ??                                 |</text>
-        <text x="9" y="139" textLength="342">+------------------------------ ???? +</text>
-        <text x="9" y="157">-</text>
-        <text x="27" y="157" textLength="117" font-weight="bold">If ???? fails</text>
-        <text x="153" y="157" textLength="198">------------- 6 more -</text>
-        <text x="9" y="175" textLength="144" font-weight="bold">???? would stop.</text>
+        <text x="27" y="67" textLength="90">?? stops 0</text>
+        <text x="162" y="67" font-weight="bold">|</text>
+        <text x="180" y="67" textLength="171">| ?? stops 0      |</text>
+        <text x="9" y="85" font-weight="bold">|</text>
+        <text x="27" y="85" textLength="90">?? stops 0</text>
+        <text x="162" y="85" font-weight="bold">|</text>
+        <text x="180" y="85" textLength="171">|                 |</text>
+        <text x="9" y="103" textLength="162" font-weight="bold">+----------------+</text>
+        <text x="180" y="103" textLength="171">+-----------------+</text>
+        <text x="9" y="121">-</text>
+        <text x="27" y="121" textLength="117" font-weight="bold">If ???? fails</text>
+        <text x="153" y="121" textLength="198">------------- 1 more -</text>
+        <text x="9" y="139" textLength="135">may lose writes</text>
+        <text x="162" y="139" textLength="36" font-weight="bold">????</text>
+        <text x="9" y="157" textLength="333">! ???? must survive any one ????, but</text>
+        <text x="27" y="175" textLength="288">2 of its 3 replicas are in ????.</text>
         <text x="9" y="193" textLength="342">- Nothing real is touched. -----------</text>
         <text x="9" y="211" font-weight="bold">K</text>
         <text x="27" y="211" textLength="81">kill ????</text>
@@ -145,25 +157,34 @@
         <rect x="18" y="36" width="54" height="18" fill="#d8dce4"/>
         <text x="9" y="49" font-weight="bold">+</text>
         <text x="18" y="49" textLength="54" fill="#16181d">&gt;????&lt;</text>
-        <text x="72" y="49" textLength="279" font-weight="bold">------------------------------+</text>
-        <rect x="27" y="54" width="63" height="18" fill="#d8dce4"/>
+        <text x="72" y="49" textLength="63" font-weight="bold">stops 1</text>
+        <text x="144" y="49" textLength="27" font-weight="bold">--+</text>
+        <text x="180" y="49">+</text>
+        <text x="198" y="49" textLength="36" font-weight="bold">????</text>
+        <text x="243" y="49" textLength="63" font-weight="bold">stops 1</text>
+        <text x="315" y="49" textLength="36">---+</text>
+        <rect x="27" y="54" width="126" height="18" fill="#d8dce4"/>
         <text x="9" y="67" font-weight="bold">|</text>
         <text x="27" y="67" textLength="18" fill="#16181d">??</text>
         <text x="54" y="67" textLength="36" fill="#16181d" font-weight="bold">DEAD</text>
-        <text x="99" y="67" textLength="18">??</text>
-        <text x="342" y="67" font-weight="bold">|</text>
-        <text x="9" y="85" textLength="135" font-weight="bold">+--------------</text>
-        <text x="153" y="85" textLength="180" font-weight="bold">would stop 1 service</text>
-        <text x="342" y="85" font-weight="bold">+</text>
-        <text x="9" y="103">+</text>
-        <text x="27" y="103" textLength="36" font-weight="bold">????</text>
-        <text x="72" y="103" textLength="279">------------------------------+</text>
-        <text x="9" y="121" textLength="342">| ??                                 |</text>
-        <text x="9" y="139" textLength="342">+------------------------------ ???? +</text>
-        <text x="9" y="157">-</text>
-        <text x="27" y="157" textLength="27" font-weight="bold">Now</text>
-        <text x="63" y="157" textLength="288">--------- 1 more line: press 3 -</text>
-        <text x="9" y="175" textLength="225">All services are running.</text>
+        <text x="162" y="67" font-weight="bold">|</text>
+        <text x="180" y="67" textLength="36">| ??</text>
+        <text x="225" y="67" textLength="63" font-weight="bold">stops 1</text>
+        <text x="342" y="67">|</text>
+        <text x="9" y="85" font-weight="bold">|</text>
+        <text x="27" y="85" textLength="18">??</text>
+        <text x="54" y="85" textLength="63" font-weight="bold">stops 1</text>
+        <text x="162" y="85" font-weight="bold">|</text>
+        <text x="180" y="85" textLength="171">|                 |</text>
+        <text x="9" y="103" textLength="162" font-weight="bold">+----------------+</text>
+        <text x="180" y="103" textLength="171">+-----------------+</text>
+        <text x="9" y="121">-</text>
+        <text x="27" y="121" textLength="27" font-weight="bold">Now</text>
+        <text x="63" y="121" textLength="288">--------------------------------</text>
+        <text x="9" y="139" textLength="342">Service  Quorum         Now       Data</text>
+        <text x="9" y="157" textLength="342">????     2 up, needs 2  no spare  safe</text>
+        <text x="9" y="175" textLength="63" font-weight="bold">pauses:</text>
+        <text x="90" y="175" textLength="27">2 s</text>
         <text x="9" y="193" textLength="180" font-weight="bold">?? killed: no outage</text>
         <text x="9" y="211" font-weight="bold">K</text>
         <text x="27" y="211" textLength="81">kill ????</text>
@@ -184,22 +205,28 @@
         <rect x="18" y="36" width="54" height="18" fill="#d8dce4"/>
         <text x="9" y="49" font-weight="bold">+</text>
         <text x="18" y="49" textLength="54" fill="#16181d">&gt;????&lt;</text>
-        <text x="72" y="49" textLength="279" font-weight="bold">------------------------------+</text>
+        <text x="72" y="49" textLength="72" font-weight="bold">stops 1!</text>
+        <text x="153" y="49" textLength="18" font-weight="bold">-+</text>
+        <text x="180" y="49">+</text>
+        <text x="198" y="49" textLength="36" font-weight="bold">????</text>
+        <text x="243" y="49" textLength="108">stops 0 ---+</text>
         <text x="9" y="67" font-weight="bold">|</text>
-        <text x="27" y="67" textLength="54">??  ??</text>
-        <text x="342" y="67" font-weight="bold">|</text>
-        <text x="9" y="85" textLength="135" font-weight="bold">+--------------</text>
-        <text x="153" y="85" textLength="180" font-weight="bold">would stop 1 service</text>
-        <text x="342" y="85" font-weight="bold">+</text>
-        <text x="9" y="103">+</text>
-        <text x="27" y="103" textLength="36" font-weight="bold">????</text>
-        <text x="72" y="103" textLength="279">------------------------------+</text>
-        <text x="9" y="121" textLength="342">| ??                                 |</text>
-        <text x="9" y="139" textLength="342">+------------------------------ ???? +</text>
-        <text x="9" y="157">-</text>
-        <text x="27" y="157" textLength="117" font-weight="bold">If ???? fails</text>
-        <text x="153" y="157" textLength="198">------------- 6 more -</text>
-        <text x="9" y="175" textLength="144" font-weight="bold">???? would stop.</text>
+        <text x="27" y="67" textLength="90">?? stops 0</text>
+        <text x="162" y="67" font-weight="bold">|</text>
+        <text x="180" y="67" textLength="171">| ?? stops 0      |</text>
+        <text x="9" y="85" font-weight="bold">|</text>
+        <text x="27" y="85" textLength="90">?? stops 0</text>
+        <text x="162" y="85" font-weight="bold">|</text>
+        <text x="180" y="85" textLength="171">|                 |</text>
+        <text x="9" y="103" textLength="162" font-weight="bold">+----------------+</text>
+        <text x="180" y="103" textLength="171">+-----------------+</text>
+        <text x="9" y="121">-</text>
+        <text x="27" y="121" textLength="117" font-weight="bold">If ???? fails</text>
+        <text x="153" y="121" textLength="198">------------- 1 more -</text>
+        <text x="9" y="139" textLength="135">may lose writes</text>
+        <text x="162" y="139" textLength="36" font-weight="bold">????</text>
+        <text x="9" y="157" textLength="333">! ???? must survive any one ????, but</text>
+        <text x="27" y="175" textLength="288">2 of its 3 replicas are in ????.</text>
         <text x="9" y="193" textLength="171" font-weight="bold">Everything restored</text>
         <text x="9" y="211" font-weight="bold">K</text>
         <text x="27" y="211" textLength="81">kill ????</text>
@@ -265,26 +292,26 @@
 
           OUTAGE   All 3 services stop.  feed-9 (power) failed, rack-3 is shut down.
 
-         +>eu-west<-------------------------------+ + us-east > us-east-a > rack-5 ---+
-         | + eu-west-a -----+ eu-west-b DEAD      | | d1                              |
-         | | rack-1 DEAD    |   b1  b2            | |                                 |
-         | |   a1  a2       |                     | |                                 |
-         | | rack-2  2 svcs |                     | |                                 |
-         | |   a3           |                     | |                                 |
-         | +----------------+                     | |                                 |
-         | eu-west-c > rack-4                     | |                                 |
-         |   c1  c2                               | |                                 |
-         +--------------------- would stop 1 more + +------------------------ archive +
-         Shared  feed-9 (power) DEAD  rack-1, rack-3  kernel-6.1 (release)  c1, d1
-         eu-west has ledger, events, archive
+         + eu-west stops 1, risks data ---------+ + us-east stops 0, risks data ------+
+         | eu-west-a  stops 1, risks data       | | us-east-a  stops 0, risks data    |
+         |   rack-1  DEAD         rack-2  -1!   | |   rack-5  !                       |
+         |     a1       a2          a3  -1!     | |     d1  !                         |
+         | eu-west-b  DEAD                      | |                                   |
+         |   rack-3  DEAD                       | |                                   |
+         |     b1              b2               | |                                   |
+         | eu-west-c  stops 1, risks data       | |                                   |
+         |   rack-4  -1!                        | |                                   |
+         |     c1  -1!         c2  !            | |                                   |
+         +--------------------------------------+ +-----------------------------------+
+         Shared >feed-9 (power)<DEAD  rack-1, rack-3  kernel-6.1 (release) -1!  c1, d1
+         feed-9 has rack-1, rack-3           if it fails: -N stops N more  ! risks data
          - Now ------------------------------------------------ 5 more lines: press 3 -
-         may lose writes  archive
-         DOWN             archive           primary down
-         DOWN             ledger, 3 shards  1 up, needs 2
-         READ-ONLY        events-1          1 in sync, needs 2
-
+         Service           Quorum              Now        Data
+         archive           primary down        DOWN       may lose writes
+         ledger, 3 shards  1 up, needs 2       DOWN       safe
+         events-1          1 in sync, needs 2  READ-ONLY  safe
          feed-9 killed: 3 services stop, 1 may lose writes
-         K kill eu-west   W recover   u undo   D shut it down   ? help   q quit
+         K heal feed-9   W recover   u undo   w worst failures   ? help   q quit
     - run: render --panel domains --ascii --size 120x40 --keys ':drain rack-3 then kill feed-9<Enter>2' input.yaml
       exit: 0
       stdout: |2
@@ -377,46 +404,46 @@
           1-8 stopped, 9-31 strong
         |
 
-        | ╭ eu-west ───────────────────────────────╮ ╭ us-east › us-east-a SHUT DOWN ──╮
-          1-1 frame, 3-9 strong, 11-42 frame, 44-65 drained-body, 66-74 drained, 75-78 drained-body
-        | │ ┏ eu-west-a DEAD ┓ eu-west-b › rack-3  │ │ d1 OFF                          │
-          1-1 frame, 3-4 killed-body, 5-13 chosen, 14-14 killed-body, 15-18 killed, 19-20 killed-body, 22-39 strong, 42-42 frame, 44-48 drained-body, 49-51 drained, 52-78 drained-body
-        | │ ┃ rack-1  3 svcs ┃   b1  b2            │ │                                 │
-          1-1 frame, 3-20 killed-body, 42-42 frame, 44-78 drained-body
-        | │ ┃   a1  a2       ┃                     │ │                                 │
-          1-1 frame, 3-20 killed-body, 42-42 frame, 44-78 drained-body
-        | │ ┃ rack-2  2 svcs ┃                     │ │                                 │
-          1-1 frame, 3-20 killed-body, 42-42 frame, 44-78 drained-body
-        | │ ┃   a3           ┃                     │ │                                 │
-          1-1 frame, 3-20 killed-body, 42-42 frame, 44-78 drained-body
-        | │ ┗━━━━━━━━━━━━━━━━┛                     │ │                                 │
-          1-1 frame, 3-20 killed-body, 42-42 frame, 44-78 drained-body
-        | │ eu-west-c › rack-4                     │ │                                 │
-          1-1 frame, 3-20 strong, 42-42 frame, 44-78 drained-body
-        | │   c1  c2                               │ │                                 │
-          1-1 frame, 42-42 frame, 44-78 drained-body
-        | ╰────────────────────────────────────────╯ ╰──────────────────────── archive ╯
-          1-42 frame, 44-78 drained-body
-        | Shared  feed-9 (power)  rack-1, rack-3   kernel-6.1 (release)  c1, d1
-          1-6 faint, 9-22 strong, 25-38 faint, 42-61 strong, 64-69 faint
-        | eu-west-a has ledger, events, archive
-          1-10 strong, 11-14 faint, 15-21 stops, 23-29 faint, 31-37 stops
-        | ─ Now ──────────────────────────────────────────────── 6 more lines: press 3 ─
+        | ╭ eu-west stops 2, risks data ─────────╮ ╭ us-east SHUT DOWN ────────────────╮
+          1-1 frame, 3-9 strong, 11-29 loses, 31-40 frame, 42-51 drained-body, 52-60 drained, 61-78 drained-body
+        | │ eu-west-a  DEAD                      │ │ us-east-a                         │
+          1-1 frame, 3-13 killed-body, 14-17 killed, 18-38 killed-body, 40-40 frame, 42-78 drained-body
+        | │   rack-1               rack-2        │ │   rack-5                          │
+          1-1 frame, 3-4 killed-body, 5-10 chosen, 11-38 killed-body, 40-40 frame, 42-78 drained-body
+        | │     a1       a2          a3          │ │     d1  SHUT DOWN                 │
+          1-1 frame, 3-38 killed-body, 40-40 frame, 42-51 drained-body, 52-60 drained, 61-78 drained-body
+        | │ eu-west-b  stops 2, risks data       │ │                                   │
+          1-1 frame, 3-11 strong, 14-32 loses, 40-40 frame, 42-78 drained-body
+        | │   rack-3  ↓2!                        │ │                                   │
+          1-1 frame, 5-10 strong, 13-15 loses, 40-40 frame, 42-78 drained-body
+        | │     b1  ↓2!         b2  ↓2           │ │                                   │
+          1-1 frame, 11-13 loses, 27-28 stops, 40-40 frame, 42-78 drained-body
+        | │ eu-west-c  stops 2                   │ │                                   │
+          1-1 frame, 3-11 strong, 14-20 stops, 40-40 frame, 42-78 drained-body
+        | │   rack-4  ↓2                         │ │                                   │
+          1-1 frame, 5-10 strong, 13-14 stops, 40-40 frame, 42-78 drained-body
+        | │     c1  ↓2          c2  ↓2           │ │                                   │
+          1-1 frame, 11-12 stops, 27-28 stops, 40-40 frame, 42-78 drained-body
+        | ╰──────────────────────────────────────╯ ╰───────────────────────────────────╯
+          1-40 frame, 42-78 drained-body
+        | Shared  feed-9 (power) ↓2!  rack-1, rack-3   kernel-6.1 (release) ↓2!  c1, d1
+          1-6 faint, 9-22 strong, 24-26 loses, 29-42 faint, 46-65 strong, 67-69 loses, 72-77 faint
+        | rack-1 has ledger, events, archive  if it fails: ↓N stops N more  ! risks data
+          1-6 strong, 7-10 faint, 12-18 stops, 20-26 faint, 28-34 stops, 37-78 faint
+        | ─ Now ──────────────────────────────────────────────── 8 more lines: press 3 ─
           1-1 frame, 2-6 focus, 7-54 frame, 55-77 faint, 78-78 frame
-        | may lose writes  ledger (1 of 3 shards), archive
-          1-15 at-risk, 18-48 strong
-        | DOWN             ledger-2  1 up, needs 2
-          1-4 stops, 18-25 strong, 28-40 stops
-        | DOWN             archive   primary down
-          1-4 stops, 18-24 strong, 28-39 stops
-        | why:             ledger-2  may lose whatever b1 hadn't received: little if it
-          1-4 strong
-        |                            was keeping up
-
+        | Service                Quorum         Now       Data
+          1-7 faint, 24-29 faint, 39-41 faint, 49-52 faint
+        | ledger-2               1 up, needs 2  DOWN      may lose writes
+          39-42 stops, 49-63 at-risk
+        | ledger, 2 of 3 shards  2 up, needs 2  no spare  safe
+          39-46 at-risk
+        | archive                primary down   DOWN      may lose writes
+          39-42 stops, 49-63 at-risk
         | ─ start › kill eu-west-a and drain d1 ────────────────────────────────────────
           1-1 frame, 8-10 faint, 11-37 strong, 39-78 frame
-        | K heal eu-west-a   W recover   u undo   w worst failures   ? help   q quit
-          1-1 key, 2-16 faint, 20-20 key, 21-28 faint, 32-32 key, 33-37 faint, 41-41 key, 42-56 faint, 60-60 key, 61-65 faint, 69-69 key, 70-74 faint
+        | W recover   u undo   w worst failures   ? help   q quit
+          1-1 key, 2-9 faint, 13-13 key, 14-18 faint, 22-22 key, 23-37 faint, 41-41 key, 42-46 faint, 50-50 key, 51-55 faint
     - run: render --panel domains --format cells --size 80x24 --keys ':kill eu-west<Enter>2' input.yaml
       exit: 0
       stdout: |
@@ -495,11 +522,11 @@
           1-6 strong, 7-10 faint, 12-12 ok selected, 13-17 faint selected, 18-20 plain selected, 22-22 ok, 23-27 faint, 29-29 ok, 30-34 faint, 36-36 frame
         | carts      ● a3      ● b4   ● c3   ·       3 up, needs 2  no spare, pauses 2 s
           1-5 strong, 12-13 ok selected, 14-15 faint selected, 16-20 plain selected, 22-23 ok, 24-25 faint, 29-30 ok, 31-32 faint, 36-36 frame
-        | billing    ★ a3      ·      ◇ c4   ○ d1    primary + 1    no writes, may lose
-          1-7 strong, 12-13 ok selected, 14-15 faint selected, 16-20 plain selected, 22-22 frame, 29-30 ok, 31-32 faint, 36-37 ok, 38-39 faint, 59-67 stops, 68-77 at-risk
+        | billing    ★ a3      ·      ◇ c4   ○ d1    primary + 1    no writes, RPO 1 s
+          1-7 strong, 12-13 ok selected, 14-15 faint selected, 16-20 plain selected, 22-22 frame, 29-30 ok, 31-32 faint, 36-37 ok, 38-39 faint, 59-67 stops, 68-76 at-risk
         | would stop 2         0      0      0       services if that AZ fails
           1-10 faint, 12-12 stops, 22-22 faint, 29-29 faint, 36-36 faint, 44-68 faint
-        | risk data  2         0      0      0
+        | data risk  2         0      0      0
           1-9 faint, 12-12 loses, 22-22 faint, 29-29 faint, 36-36 faint
         | ★ leader  ● replica  ○ standby  ◇ backup  (6) = 6 shards  ! weak spot
           1-1 ok, 2-8 faint, 11-11 ok, 12-19 faint, 22-22 ok, 23-30 faint, 33-33 ok, 34-40 faint, 46-56 faint, 59-59 at-risk, 60-69 faint
@@ -509,16 +536,16 @@
           1-1 frame, 2-18 focus, 19-78 frame
         | 2 services would stop.
           1-22 strong
-        | billing   primary down   no writes, may lose up to 1 s
-          1-7 strong, 11-22 stops, 26-54 stops
-        | sessions  1 up, needs 2
-          1-8 strong, 11-23 stops
-        | terms:  'may lose' means lost if zone-a never returns
-          1-6 strong
+        | billing  primary down  no writes, may lose up to 1 s
+          1-7 strong, 10-21 stops, 24-52 stops
         | ! 'sessions' breaks anti-affinity: 2 replicas in zone-a. The rule is 1 per AZ.
           1-2 at-risk
         | ! sessions must survive any one AZ, but 2 of its 3 replicas are in zone-a.
           1-2 at-risk
+        |
+
+        |
+
         | ─ Nothing real is touched. The file has 2 scenarios: press o. ────────────────
           1-1 frame, 3-61 faint, 63-78 frame
         | ←↑↓→ choose   K kill zone-a   S fix   M move   Enter zoom in   ? help   q quit
@@ -546,18 +573,18 @@
           1-6 strong, 7-10 faint, 12-20 killed-body selected, 22-22 ok, 23-27 faint, 29-29 ok, 30-34 faint, 36-36 frame, 59-66 at-risk
         | carts      ✕ a3      ● b4   ● c3   ·       2 up, needs 2  no spare
           1-5 strong, 12-20 killed-body selected, 22-23 ok, 24-25 faint, 29-30 ok, 31-32 faint, 36-36 frame, 59-66 at-risk
-        | billing    ✕ a3      ·      ◇ c4   ○ d1    primary down   NO WRITES, may lose
-          1-7 strong, 12-20 killed-body selected, 22-22 frame, 29-30 ok, 31-32 faint, 36-37 ok, 38-39 faint, 44-55 stops, 59-67 stopped, 68-77 at-risk
+        | billing    ✕ a3      ·      ◇ c4   ○ d1    primary down   NO WRITES, RPO 1 s
+          1-7 strong, 12-20 killed-body selected, 22-22 frame, 29-30 ok, 31-32 faint, 36-37 ok, 38-39 faint, 44-55 stops, 59-67 stopped, 68-76 at-risk
         | also stop            3      3      0       services if that AZ fails too
           1-9 faint, 22-22 stops, 29-29 stops, 36-36 faint, 44-72 faint
-        | risk data            1      0      1
+        | data risk            1      0      1
           1-9 faint, 22-22 loses, 29-29 faint, 36-36 loses
         | ● replica  ○ standby  ◇ backup  ✕ dead  (6) = 6 shards  ! weak spot
           1-1 ok, 2-9 faint, 12-12 ok, 13-20 faint, 23-23 ok, 24-30 faint, 33-33 stops, 34-38 faint, 44-54 faint, 57-57 at-risk, 58-67 faint
         | ≈ too close
           1-1 at-risk, 2-11 faint
-        | ─ Now ──────────────────────────────────────────────── 2 more lines: press 3 ─
-          1-1 frame, 2-6 focus, 7-54 frame, 55-77 faint, 78-78 frame
+        | ─ Now ───────────────────────────────────────────────── 1 more line: press 3 ─
+          1-1 frame, 2-6 focus, 7-55 frame, 56-77 faint, 78-78 frame
         | may lose up to 1 s  billing
           1-18 at-risk, 21-27 strong
         | why:                sessions  may lose whatever b2 hadn't received: little if
@@ -585,42 +612,42 @@
           1-17 badge-ok, 18-45 at-risk
         |
 
-        | ┏ virginia ━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┓ ╭ ireland ───────╮
-          1-1 focus, 3-10 chosen, 12-59 focus, 61-61 frame, 63-69 strong, 71-78 frame
-        | ┃╭ zone-a ─────────╮ ╭ zone-b › dc-b1 ╮ ╭ zone-c › dc-c1 ╮┃ │ d1  billing    │
-          1-1 focus, 2-2 frame, 4-9 strong, 11-20 frame, 22-22 frame, 24-37 strong, 39-39 frame, 41-41 frame, 43-56 strong, 58-58 frame, 59-59 focus, 61-61 frame, 67-73 faint, 78-78 frame
-        | ┃│╭ dc-a1 ────────╮│ │╭ rack-b1 ─────╮│ │╭ rack-c1 ─────╮│┃ │ d2             │
-          1-1 focus, 2-3 frame, 5-9 strong, 11-20 frame, 22-23 frame, 25-31 strong, 33-39 frame, 41-42 frame, 44-50 strong, 52-58 frame, 59-59 focus, 61-61 frame, 78-78 frame
-        | ┃││ a1  2 svcs    ││ ││ b1  2 svcs   ││ ││ c1  2 svcs   ││┃ │                │
-          1-1 focus, 2-3 frame, 9-14 faint, 19-20 frame, 22-23 frame, 29-34 faint, 38-39 frame, 41-42 frame, 48-53 faint, 57-58 frame, 59-59 focus, 61-61 frame, 78-78 frame
-        | ┃││ a2≈ 2 svcs    ││ ││ b2  2 svcs   ││ ││ c2  orders   ││┃ │                │
-          1-1 focus, 2-3 frame, 9-14 faint, 19-20 frame, 22-23 frame, 29-34 faint, 38-39 frame, 41-42 frame, 48-53 faint, 57-58 frame, 59-59 focus, 61-61 frame, 78-78 frame
-        | ┃│╰─── 3 services ╯│ │╰── 3 services ╯│ │╰── 2 services ╯│┃ │                │
-          1-1 focus, 2-6 frame, 8-17 faint, 19-20 frame, 22-25 frame, 27-36 faint, 38-39 frame, 41-44 frame, 46-55 faint, 57-58 frame, 59-59 focus, 61-61 frame, 78-78 frame
-        | ┃│╭ dc-a2 ────────╮│ │╭ rack-b2 ─────╮│ │╭ rack-c2 ─────╮│┃ │                │
-          1-1 focus, 2-3 frame, 5-9 strong, 11-20 frame, 22-23 frame, 25-31 strong, 33-39 frame, 41-42 frame, 44-50 strong, 52-58 frame, 59-59 focus, 61-61 frame, 78-78 frame
-        | ┃││ a3  3 svcs    ││ ││ b3  orders   ││ ││ c3  2 svcs   ││┃ │                │
-          1-1 focus, 2-3 frame, 9-14 faint, 19-20 frame, 22-23 frame, 29-34 faint, 38-39 frame, 41-42 frame, 48-53 faint, 57-58 frame, 59-59 focus, 61-61 frame, 78-78 frame
-        | ┃││ a4≈ 2 svcs    ││ ││ b4  2 svcs   ││ ││ c4  2 svcs   ││┃ │                │
-          1-1 focus, 2-3 frame, 9-14 faint, 19-20 frame, 22-23 frame, 29-34 faint, 38-39 frame, 41-42 frame, 48-53 faint, 57-58 frame, 59-59 focus, 61-61 frame, 78-78 frame
-        | ┃│╰─── 4 services ╯│ │╰── 2 services ╯│ │╰── 3 services ╯│┃ │                │
-          1-1 focus, 2-6 frame, 8-17 faint, 19-20 frame, 22-25 frame, 27-36 faint, 38-39 frame, 41-44 frame, 46-55 faint, 57-58 frame, 59-59 focus, 61-61 frame, 78-78 frame
-        | ┃╰─────────────────╯ ╰────────────────╯ ╰────────────────╯┃ │                │
-          1-1 focus, 2-20 frame, 22-39 frame, 41-58 frame, 59-59 focus, 61-61 frame, 78-78 frame
-        | ┗━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━ would stop 5 services ┛ ╰────────────────╯
-          1-35 focus, 37-57 focus, 59-59 focus, 61-78 frame
-        | virginia has config, sessions, orders, carts, billing              ≈ too close
-          1-9 strong, 10-20 faint, 22-30 faint, 32-38 faint, 40-45 faint, 47-53 faint, 68-68 at-risk, 69-78 faint
-        | ─ If virginia fails ────────────────────────────────── 8 more lines: press 3 ─
+        | ┏ virginia stops 5! ━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┓ ╭ ireland stops 0 ───╮
+          1-1 focus, 3-10 chosen, 12-19 loses, 21-55 focus, 57-57 frame, 59-65 strong, 67-73 faint, 75-78 frame
+        | ┃ zone-a stops 2!  zone-b stops 0   zone-c stops 0    ┃ │ zone-d stops 0     │
+          1-1 focus, 3-8 strong, 10-17 stops, 20-25 strong, 27-33 faint, 37-42 strong, 44-50 faint, 55-55 focus, 57-57 frame, 59-64 strong, 66-72 faint, 78-78 frame
+        | ┃   dc-a1 stops 0    dc-b1 stops 0    dc-c1 stops 0   ┃ │   dc-d1 stops 0    │
+          1-1 focus, 5-9 strong, 11-17 faint, 22-26 strong, 28-34 faint, 39-43 strong, 45-51 faint, 55-55 focus, 57-57 frame, 61-65 strong, 67-73 faint, 78-78 frame
+        | ┃     rack-a1 ·        rack-b1 ·        rack-c1 ·     ┃ │     rack-d1 ·      │
+          1-1 focus, 7-13 strong, 15-15 faint, 24-30 strong, 32-32 faint, 41-47 strong, 49-49 faint, 55-55 focus, 57-57 frame, 63-69 strong, 71-71 faint, 78-78 frame
+        | ┃       a1 ·             b1 ·             c1 ·        ┃ │       d1 ·         │
+          1-1 focus, 12-12 faint, 29-29 faint, 46-46 faint, 55-55 focus, 57-57 frame, 68-68 faint, 78-78 frame
+        | ┃       a2≈·             b2 ·             c2 ·        ┃ │       d2 ·         │
+          1-1 focus, 12-12 faint, 29-29 faint, 46-46 faint, 55-55 focus, 57-57 frame, 68-68 faint, 78-78 frame
+        | ┃   dc-a2 stops 1!     rack-b2 ·        rack-c2 ·     ┃ │                    │
+          1-1 focus, 5-9 strong, 11-18 stops, 24-30 strong, 32-32 faint, 41-47 strong, 49-49 faint, 55-55 focus, 57-57 frame, 78-78 frame
+        | ┃     rack-a2 ↓1!        b3 ·             c3 ·        ┃ │                    │
+          1-1 focus, 7-13 strong, 15-17 stops, 29-29 faint, 46-46 faint, 55-55 focus, 57-57 frame, 78-78 frame
+        | ┃       a3 ↓1!           b4 ·             c4 ·        ┃ │                    │
+          1-1 focus, 12-14 stops, 29-29 faint, 46-46 faint, 55-55 focus, 57-57 frame, 78-78 frame
+        | ┃       a4≈·                                          ┃ │                    │
+          1-1 focus, 12-12 faint, 55-55 focus, 57-57 frame, 78-78 frame
+        | ┗━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┛ ╰────────────────────╯
+          1-55 focus, 57-78 frame
+        |                    if it fails: ↓N stops N services  ! risks data  ≈ too close
+          20-65 faint, 68-68 at-risk, 69-78 faint
+        | ─ If virginia fails ────────────────────────────────── 5 more lines: press 3 ─
           1-1 frame, 2-20 focus, 21-54 frame, 55-77 faint, 78-78 frame
-        | 5 services would stop, 4 would have no copy left.
-          1-49 strong
-        | may lose all, loses up to 30 s  orders
-          1-30 loses, 33-38 strong
-        | may lose all, loses up to 10 s  carts
-          1-30 loses, 33-37 strong
-        | and 3 more losses
-          1-17 loses
+        | Service               Quorum              Now   Data
+          1-7 faint, 23-28 faint, 43-45 faint, 49-52 faint
+        | orders, 6 partitions  0 in sync, needs 2  DOWN  may lose all, LOST up to 30 s
+          43-46 stops, 49-77 loses
+        | carts                 0 up, needs 2       DOWN  may lose all, LOST up to 10 s
+          43-46 stops, 49-77 loses
+        | may lose all        config, sessions
+          1-12 loses, 21-36 strong
+        | may lose up to 1 s  billing
+          1-18 at-risk, 21-27 strong
         | ─ Nothing real is touched. The file has 2 scenarios: press o. ────────────────
           1-1 frame, 3-61 faint, 63-78 frame
         | ←↑↓→ choose   K kill virginia   S fix   D shut it down   ? help   q quit

@@ -113,26 +113,26 @@
       stdout: |2
          input.yaml (simulation)                       Replicas  Map  Shards  Timeline
           ALL SERVICES UP   1 requirement is missed.
-         ┏ zone-a ━━━━━━━━━━━━━━━━┓ ╭ zone-b ───────────────╮ ╭ zone-c ───────────────╮
-         ┃ a1  postgres, cache    ┃ │ b1  postgres, cache   │ │ c1  postgres, cache   │
-         ┃ a2  shop, slow         ┃ │ b2  app, shop, slow,  │ │ c2  app, shop,        │
-         ┃                        ┃ │     reader, frozen    │ │     reader, frozen    │
-         ┗━━━━━━ would pause 40 s ┛ ╰───────────────────────╯ ╰───────────────────────╯
+         ┏ zone-a stops 0 ━━━━━━┓ ╭ zone-b stops 0 ─────────╮ ╭ zone-c stops 0 ───────╮
+         ┃ a1  ·    postgres,   ┃ │ b1  ·    postgres,      │ │ c1  ·    postgres,    │
+         ┃          cache       ┃ │          cache          │ │          cache        │
+         ┃ a2  ·    shop, slow  ┃ │ b2  ·    app, shop,     │ │ c2  ·    app, shop,   │
+         ┃                      ┃ │          slow, reader,  │ │          reader,      │
+         ┃                      ┃ │          frozen         │ │          frozen       │
+         ┗━━━━━━━━━━━━━━━━━━━━━━┛ ╰─────────────────────────╯ ╰───────────────────────╯
          zone-a has postgres, cache, shop, slow
          ─ If zone-a fails ────────────────────────────────────────────────────────────
          4 services would pause.
-         postgres  2 up, needs 2  pauses 40 s
-         shop-1    1 of 2 up      pauses 40 s
-         slow      1 of 2 up      pauses 40 s
-         app       2 of 2 up      pauses 40 s
-         shop-2    2 of 2 up      pauses 40 s
+         Service   Quorum         Now       Data
+         postgres  2 up, needs 2  no spare  safe
+         shop-1    1 of 2 up      no spare  -
+         shop-2    2 of 2 up      running   -
+         slow      1 of 2 up      no spare  -
+         cache     2 up, needs 2  no spare  safe
+         app       2 of 2 up      running   -
+         reader    2 of 2 up      running   -
+         frozen    2 of 2 up      running   -
          ! shop-1 must be back within 15 s, but if zone-a fails, shop would pause.
-
-
-
-
-
-
          ─ Nothing real is touched. ───────────────────────────────────────────────────
          ←↑↓→ choose   K kill zone-a   S fix   D shut it down   ? help   q quit
     - run: render input.yaml --keys 6jjj
@@ -199,7 +199,7 @@
                      r1 ✕    r2 ✕    r3      Quorum         Now
          cache ?     ✕       ✕       ★       primary only   no spare, LOST up to 1 s
          would stop                  1       services if that host fails too
-         risk data                   1
+         data risk                   1
          ★ leader  ✕ dead  ? in doubt
 
          ─ Now ──────────────────────────────────────────────── 5 more lines: press 3 ─
@@ -227,7 +227,7 @@
                      r1 ✕    r2      r3      Quorum         Now
          cache ?     ✕       ★       ○       primary + 1    degraded, LOST up to 1 s
          would stop          0       0       services if that host fails too
-         risk data           1       0
+         data risk           1       0
          ★ leader  ○ standby  ✕ dead  ? in doubt
 
          ─ Now ───────────────────────────────────────────────── 1 more line: press 3 ─

@@ -10,22 +10,22 @@
       1-7 badge-risk, 8-18 strong
     |
 
-    | ┏ a DEAD ━━━━━━━━━━━━━━━━┓ ╭ b ────────────────────╮ ╭ c ────────────────────╮
-      1-2 killed-body, 3-3 chosen, 4-4 killed-body, 5-8 killed, 9-26 killed-body, 28-28 frame, 30-30 strong, 32-52 frame, 54-54 frame, 56-56 strong, 58-78 frame
-    | ┃ n1  s                  ┃ │ n2  s                 │ │ n3  s                 │
-      1-26 killed-body, 28-28 frame, 34-34 faint, 52-52 frame, 54-54 frame, 60-60 faint, 78-78 frame
-    | ┗━━━━━━━━━━━━━━━━━━━━━━━━┛ ╰───────────────────────╯ ╰───────────────────────╯
-      1-26 killed-body, 28-52 frame, 54-78 frame
-    | a has s
-      1-2 strong, 3-7 faint
+    | ┏ a DEAD ━━━━━━━━━━━━━━━┓ ╭ b stops 1 ────────────╮ ╭ c stops 1 ─────────────╮
+      1-2 killed-body, 3-3 chosen, 4-4 killed-body, 5-8 killed, 9-25 killed-body, 27-27 frame, 29-29 strong, 31-37 stops, 39-51 frame, 53-53 frame, 55-55 strong, 57-63 stops, 65-78 frame
+    | ┃ n1       s            ┃ │ n2  ↓1   s            │ │ n3  ↓1   s             │
+      1-25 killed-body, 27-27 frame, 33-34 stops, 38-38 faint, 51-51 frame, 53-53 frame, 59-60 stops, 64-64 faint, 78-78 frame
+    | ┗━━━━━━━━━━━━━━━━━━━━━━━┛ ╰───────────────────────╯ ╰────────────────────────╯
+      1-25 killed-body, 27-51 frame, 53-78 frame
+    | a has s                                       if it fails: ↓N stops N services
+      1-1 strong, 2-5 faint, 7-7 faint, 47-78 faint
     | ─ Now ────────────────────────────────────────────────────────────────────────
       1-1 frame, 2-6 focus, 7-78 frame
+    | Service  Quorum         Now       Data
+      1-7 faint, 10-15 faint, 25-27 faint, 35-38 faint
+    | s        2 up, needs 2  no spare  safe
+      25-32 at-risk
     | pauses:  11 s
       1-7 strong
-    |
-
-    |
-
     |
 
     |
@@ -66,15 +66,15 @@
          carts !     ★ ● ●  ·      ·      ·      3 up, needs 2  down, may lose all data
          archive     ·      ·      ★ n6   ○ ◇    primary only   running
          would stop  1      0      1      0      services if that AZ fails
-         risk data   1      0      1      0
+         data risk   1      0      1      0
          shared      feed-7 (power) would stop 2
          ★ leader  ● replica  ○ learner  ◇ backup  (3) = 3 shards  ! weak spot
 
          ─ If eu-1 fails ──────────────────────────────────────────────────────────────
          carts would stop and have no copy left.
-         carts  0 up, needs 2
-         terms:  'may lose' means lost if eu-1 never returns
          ! carts must survive any one AZ, but all 3 replicas are in eu-1.
+
+
 
 
 
@@ -93,14 +93,14 @@
          carts !     X n1 X n2 X n3 .              .              .              0 up, needs 2  DOWN            may lose all
          archive     .              .              L n6           S n7 B n8      primary only   running         safe
          also stop                  1              2              0              services if that AZ fails too
-         risk data                  0              1              0
+         data risk                  0              1              0
          shared      feed-7 (power) would stop 1 more
          L leader  R replica  S learner  B backup  X dead  (3) = 3 shards  ! weak spot
 
          - Now ----------------------------------------------------------------------------------------------------------------
          why:     carts  no copy of the data is up, and there is no backup
          pauses:  orders  7 s
-         terms:   'may lose' means lost if eu-1 never returns
+
 
 
 
@@ -118,18 +118,18 @@
       stdout: |2
          Shop (simulation)         Replicas  Map  Shards  Timeline
           OUTAGE   carts stops and has no copy left.  eu-1 failed.
-         ╭ eu ──────────────────────────────────────╮ ╭ us › us-1 ╮
-         │╭ eu-1 DEAD ─╮ ╭ eu-2 ─────╮ ╭ eu-3 ─────╮│ │ rack-1    │
-         ││ rack-1     │ │ rack-1    │ │ rack-1    ││ │           │
-         ││ rack-2     │ │           │ │           ││ │           │
-         │╰ 2 services ╯ ╰─── orders ╯ ╰─── 2 svcs ╯│ │           │
-         ╰──────────────────────────────────────────╯ ╰── archive ╯
-         Shared  feed-7 (power)  dc-a, dc-b
-         ─ Now ──────────────────────────── 4 more lines: press 3 ─
-         may lose all  carts
-         DOWN          carts  0 up, needs 2
+         eu ↓2! eu-1 ✕   dc-a     rack-1           rack-2
+                eu-2 ↓1  dc-b ↓1  rack-1 ↓1
+                eu-3 ↓2! dc-c ↓2! rack-1 ↓2!
+         us ·   us-1 ·   dc-d ·   rack-1 ·
+         Shared  feed-7 (power) ↓1  dc-a, dc-b
+         ─ If feed-7 fails too ────────────────────────────────────
+         Service           Quorum         Now      Data
+         carts             0 up, needs 2  DOWN     may lose all
+         orders, 3 shards  1 up, needs 2  DOWN     safe
+         archive           primary only   running  safe
          ─ start › kill eu-1 ──────────────────────────────────────
-         W recover   u undo   Enter go into rack-1   S fix   ? help
+         K kill feed-7   W recover   u undo   S fix   ? help
     - run: render ../shop/input.yaml --size 30x8
       exit: 0
       stdout: "\
@@ -246,38 +246,38 @@
 
           NO SPARE   2 of 6 services have no spare.  n11 failed.
 
-         ┏ az-1 ━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┓ ╭ az-2 ───────────────────────────────╮ ╭ az-3 ──────────────────────────────╮
-         ┃ ╭ rack-1 ─────────────────────────╮ ┃ │ ╭ rack-4 ─────────────────────────╮ │ │ ╭ rack-7 ────────────────────────╮ │
-         ┃ │ n11 DEAD one-rack, three-zones, │ ┃ │ │ n21  three-zones,               │ │ │ │ n31  alone, three-zones,       │ │
-         ┃ │          five-two-two-one,      │ ┃ │ │      five-two-two-one,          │ │ │ │      five-two-two-one          │ │
-         ┃ │          five-on-a-feed         │ ┃ │ │      five-on-a-feed             │ │ │ ╰────────────────────────────────╯ │
-         ┃ │ n12  one-rack, website          │ ┃ │ ╰─────────────────────────────────╯ │ │ ╭ rack-8 ────────────────────────╮ │
-         ┃ │ n13  one-rack                   │ ┃ │ ╭ rack-5 ─────────────────────────╮ │ │ │ n32  five-on-a-feed            │ │
-         ┃ ╰─────────────────────────────────╯ ┃ │ │ n22  five-two-two-one, website  │ │ │ ╰────────────────────────────────╯ │
-         ┃ ╭ rack-2 ─────────────────────────╮ ┃ │ ╰─────────────────────────────────╯ │ │                                    │
-         ┃ │ n14  five-two-two-one           │ ┃ │ ╭ rack-6 ─────────────────────────╮ │ │                                    │
-         ┃ ╰─────────────────────────────────╯ ┃ │ │ n23  five-on-a-feed             │ │ │                                    │
-         ┃ ╭ rack-3 ─────────────────────────╮ ┃ │ ╰─────────────────────────────────╯ │ │                                    │
-         ┃ │ n15  five-on-a-feed             │ ┃ │                                     │ │                                    │
-         ┃ ╰─────────────────────────────────╯ ┃ │                                     │ │                                    │
-         ┗━━━━━━━━━━━━━━━ would stop 1 service ┛ ╰─────────────────────────────────────╯ ╰────────────────────────────────────╯
-         Shared  feed (power)  rack-3, rack-6, rack-8
-         az-1 has one-rack, three-zones, five-two-two-one, five-on-a-feed, website
+         ╭ az-1 stops 1, risks data ─────────────────────╮ ╭ az-2 stops 4 ──────────────────╮ ╭ az-3 stops 3, risks data ─────╮
+         │╭ rack-1 ↓1! ─────────────────────────────────╮│ │╭ rack-4 ↓2 ───────────────────╮│ │╭ rack-7 ↓3! ─────────────────╮│
+         ││ n11  DEAD one-rack, three-zones,            ││ ││ n21  ↓2   three-zones,       ││ ││ n31  ↓3!  alone,            ││
+         ││           five-two-two-one, five-on-a-feed  ││ ││           five-two-two-one,  ││ ││           three-zones,      ││
+         ││ n12  ↓1   one-rack, website                 ││ ││           five-on-a-feed     ││ ││           five-two-two-one  ││
+         ││ n13  ↓1   one-rack                          ││ │╰──────────────────────────────╯│ │╰─────────────────────────────╯│
+         │╰─────────────────────────────────────────────╯│ │╭ rack-5 · ────────────────────╮│ │╭ rack-8 · ───────────────────╮│
+         │╭ rack-2 · ───────────────────────────────────╮│ ││ n22  ·    five-two-two-one,  ││ ││ n32  ·    five-on-a-feed    ││
+         ││ n14  ·    five-two-two-one                  ││ ││           website            ││ │╰─────────────────────────────╯│
+         │╰─────────────────────────────────────────────╯│ │╰──────────────────────────────╯│ │                               │
+         │╭ rack-3 · ───────────────────────────────────╮│ │╭ rack-6 · ────────────────────╮│ │                               │
+         ││ n15  ·    five-on-a-feed                    ││ ││ n23  ·    five-on-a-feed     ││ │                               │
+         │╰─────────────────────────────────────────────╯│ │╰──────────────────────────────╯│ │                               │
+         ╰───────────────────────────────────────────────╯ ╰────────────────────────────────╯ ╰───────────────────────────────╯
+         Shared  feed (power) ↓1!  rack-3, rack-6, rack-8
+         n11 has one-rack, three-zones, five-two-two-one, five-on-a-feed         if it fails: ↓N stops N services  ! risks data
          ─ Now ────────────────────────────────────────────────────────────────────────────────────────────────────────────────
-         All services are running.
+         Service           Quorum         Now       Data
+         one-rack          2 up, needs 2  no spare  safe
+         three-zones       2 up, needs 2  no spare  safe
+         five-two-two-one  4 up, needs 3  degraded  safe
+         five-on-a-feed    4 up, needs 3  degraded  safe
+         alone             1 up, needs 1  running   safe
+         website           2 of 2 up      running   -
          pauses:  one-rack, three-zones and 2 more  2 s
                   website                           2 s, because of three-zones
 
 
 
 
-
-
-
-
-
          n11 killed: no outage
-         ←↑↓→ choose   K kill az-1   u undo   D shut it down   w worst failures   ? help   q quit
+         ←↑↓→ choose   K heal n11   u undo   w worst failures   ? help   q quit
     - run: render --panel domains --keys '2v' --ascii input.yaml
       exit: 0
       stdout: |2
@@ -312,24 +312,24 @@
 
           ALL SERVICES UP   All requirements are met.
 
-         ┏ az-1 ━━━━━━━━━━━━━━━━━━┓ ╭ az-2 ─────────────────╮ ╭ az-3 ─────────────────╮
-         ┃ ╭ rack-1 ────────────╮ ┃ │ ╭ rack-4 ───────────╮ │ │ ╭ rack-7 ───────────╮ │
-         ┃ │ n11  n12  n13      │ ┃ │ │ n21               │ │ │ │ n31               │ │
-         ┃ ╰──────── 5 services ╯ ┃ │ ╰─────── 3 services ╯ │ │ ╰─────── 3 services ╯ │
-         ┃ ╭ rack-2 ────────────╮ ┃ │ ╭ rack-5 ───────────╮ │ │ ╭ rack-8 ───────────╮ │
-         ┃ │ n14                │ ┃ │ │ n22               │ │ │ │ n32               │ │
-         ┃ ╰── five-two-two-one ╯ ┃ │ ╰─────── 2 services ╯ │ │ ╰─── five-on-a-feed ╯ │
-         ┃ ╭ rack-3 ────────────╮ ┃ │ ╭ rack-6 ───────────╮ │ │                       │
-         ┃ │ n15                │ ┃ │ │ n23               │ │ │                       │
-         ┃ ╰──── five-on-a-feed ╯ ┃ │ ╰─── five-on-a-feed ╯ │ │                       │
-         ┗━━ would stop 1 service ┛ ╰───────────────────────╯ ╰───────────────────────╯
-         Shared  feed (power)  rack-3, rack-6, rack-8
-         az-1 has one-rack, three-zones, five-two-two-one, five-on-a-feed, website
+         ┏ az-1 stops 1, risks data ━┓ ╭ az-2 stops 0 ───────╮ ╭ az-3 ────────────────╮
+         ┃ rack-1  ↓1!  rack-2  ·    ┃ │ rack-4  ·           │ │ rack-7  ↓1!          │
+         ┃   n11  ·       n14  ·     ┃ │   n21  ·            │ │   n31  ↓1!           │
+         ┃   n12  ·                  ┃ │ rack-5  ·           │ │ rack-8  ·            │
+         ┃   n13  ·                  ┃ │   n22  ·            │ │   n32  ·             │
+         ┃ rack-3  ·                 ┃ │ rack-6  ·           │ │                      │
+         ┃   n15  ·                  ┃ │   n23  ·            │ │                      │
+         ┗━━━━━━━━━━━━━━━━━━━━━━━━━━━┛ ╰─────────────────────╯ ╰─ stops 1, risks data ╯
+         Shared  feed (power) ↓1  rack-3, rack-6, rack-8
+         az-1 has one-rack, 4 more       if it fails: ↓N stops N services  ! risks data
          ─ If az-1 fails ─────────────────────────────────────── 1 more line: press 3 ─
-         one-rack would stop and have no copy left.
-         The file requires nothing of one-rack.
-         one-rack  0 up, needs 2  down, may lose all
-         terms:  'may lose' means lost if az-1 never returns
+         Service           Quorum         Now       Data
+         one-rack          0 up, needs 2  DOWN      may lose all
+         three-zones       2 up, needs 2  no spare  safe
+         five-two-two-one  3 up, needs 3  no spare  safe
+         five-on-a-feed    3 up, needs 3  no spare  safe
+         website           1 of 2 up      no spare  -
+         alone             1 up, needs 1  running   safe
          no column 'cost': latency, odds, traffic, or none
          ←↑↓→ choose   K kill az-1   D shut it down   w worst failures   ? help   q quit
     # the system chooses the machines of each shard, so the traffic between them is unknown
@@ -379,7 +379,7 @@
          carts (3)      no spare        no spare        no spare        running
          billing        loses ≤1 s      running         degraded        no spare
          would stop     0               0               0               0
-         risk data      1               0               0               0
+         data risk      1               0               0               0
          shared         feed-7 (power) would stop 2
 
 
@@ -387,8 +387,8 @@
          If feed-7 fails, 2 services would stop.
          carts-0   1 up, needs 2       down, may lose writes
          orders-2  1 in sync, needs 2  read-only
-         terms:  'may lose' means lost if feed-7 never returns
          ! orders-2 must survive feed-7 (power), but 2 of its 3 replicas are on feed-7.
+
          ─ Nothing real is touched. The file has 3 scenarios: press o. ────────────────
          ←↑↓→ choose   K kill feed-7   t writes only   Esc back   ? help   q quit
     - run: render --panel matrix --size 120x24 --keys c ../../../topologies/example.yaml
@@ -413,8 +413,8 @@
          If feed-7 fails, 2 services would stop.
          carts-0   1 up, needs 2       down, may lose writes
          orders-2  1 in sync, needs 2  read-only
-         terms:  'may lose' means lost if feed-7 never returns
          ! orders-2 must survive feed-7 (power), but 2 of its 3 replicas are on feed-7.
+
 
          ─ Nothing real is touched. The file has 3 scenarios: press o. ────────────────────────────────────────────────────────
          ←↑↓→ choose   K kill feed-7   t writes only   Esc back   S fix   M move   Enter its shards   Tab view   ? help   q quit
@@ -431,9 +431,9 @@
          orders-2 !     read-only       read-only       down            read-only
          orders (5)     read-only 1/5   read-only 2/5   read-only 3/5   running
          carts (3)      down in 1 of 3  down in 1 of 3  down in 1 of 3  down in 1 of 3
-         billing        pauses          running         running         running
+         billing        pauses 3 min    running         running         running
          also stop      2               2               2               0
-         risk data      1               0               2               0
+         data risk      1               0               2               0
          shared         feed-7 (power)  DEAD
 
 
@@ -455,7 +455,7 @@
                     >us-east-1<       eu-west-1        vault
          shop-db     loses <=1 s      degraded         degraded
          would stop  0                0                0                services
-         risk data   1                0                0
+         data risk   1                0                0
 
 
          - If this region fails -------------------------------------------------------
@@ -544,26 +544,26 @@
 
           OUTAGE   2 of 3 services stop.  eu-west-a failed.
 
-         ┏ eu-west ━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┓ ╭ us-east › us-east-a › rack-5 ───╮
-         ┃ ╭ eu-west-a DEAD ╮ eu-west-b › rack-3  ┃ │ d1                              │
-         ┃ │ rack-1  3 svcs │   b1  b2            ┃ │                                 │
-         ┃ │   a1  a2       │                     ┃ │                                 │
-         ┃ │ rack-2  2 svcs │                     ┃ │                                 │
-         ┃ │   a3           │                     ┃ │                                 │
-         ┃ ╰────────────────╯                     ┃ │                                 │
-         ┃ eu-west-c › rack-4                     ┃ │                                 │
-         ┃   c1  c2                               ┃ │                                 │
-         ┗━━━━━━━━━━━━━━━━━━━━━ would stop 2 more ┛ ╰──────────────────────── archive ╯
-         Shared  feed-9 (power)  rack-1, rack-3   kernel-6.1 (release)  c1, d1
-         eu-west has ledger, events, archive
-         ─ Now ──────────────────────────────────────────────── 7 more lines: press 3 ─
-         may lose writes  ledger (1 of 3 shards), archive
-         DOWN             ledger-2  1 up, needs 2
-         DOWN             archive   primary down
-         why:             ledger-2  may lose whatever b1 hadn't received: little if it
-                                    was keeping up
+         ╭ eu-west stops 2, risks data ─────────╮ ╭ us-east stops 0, risks data ──────╮
+         │ eu-west-a  DEAD                      │ │ us-east-a  stops 0, risks data    │
+         │   rack-1               rack-2        │ │   rack-5  !                       │
+         │     a1       a2          a3          │ │     d1  !                         │
+         │ eu-west-b  stops 2, risks data       │ │                                   │
+         │   rack-3  ↓2!                        │ │                                   │
+         │     b1  ↓2!         b2  ↓2           │ │                                   │
+         │ eu-west-c  stops 2                   │ │                                   │
+         │   rack-4  ↓2                         │ │                                   │
+         │     c1  ↓2          c2  ↓2           │ │                                   │
+         ╰──────────────────────────────────────╯ ╰───────────────────────────────────╯
+         Shared  feed-9 (power) ↓2!  rack-1, rack-3   kernel-6.1 (release) ↓2!  c1, d1
+         eu-west-a has ledger, 2 more        if it fails: ↓N stops N more  ! risks data
+         ─ Now ──────────────────────────────────────────────── 9 more lines: press 3 ─
+         Service                Quorum         Now       Data
+         ledger-2               1 up, needs 2  DOWN      may lose writes
+         ledger, 2 of 3 shards  2 up, needs 2  no spare  safe
+         archive                primary down   DOWN      may lose writes
          eu-west-a killed: 2 services stop, 2 may lose writes
-         K kill eu-west   W recover   u undo   D shut it down   ? help   q quit
+         K heal eu-west-a   W recover   u undo   w worst failures   ? help   q quit
     - run: render --panel domains --size 120x40 --keys ':kill eu-west-a<Enter>' input.yaml
       exit: 0
       stdout: |2
@@ -571,31 +571,31 @@
 
           OUTAGE   2 of 3 services stop.  eu-west-a failed.
 
-         ┏ eu-west ━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┓ ╭ us-east › us-east-a › rack-5 ────────────────╮
-         ┃ ╭ eu-west-a DEAD ──────╮ ╭ eu-west-b ───────╮ ╭ eu-west-c ──────╮ ┃ │ d1  archive                                  │
-         ┃ │ ╭ rack-1 ──────────╮ │ │ b1  ledger,      │ │ c1  ledger,     │ ┃ │                                              │
-         ┃ │ │ a1  ledger,      │ │ │     events       │ │     events      │ ┃ │                                              │
-         ┃ │ │     events       │ │ │ b2  ledger,      │ │ c2  ledger,     │ ┃ │                                              │
-         ┃ │ │ a2  ledger,      │ │ │     events       │ │     events      │ ┃ │                                              │
-         ┃ │ │     archive      │ │ │                  │ │                 │ ┃ │                                              │
-         ┃ │ ╰──────────────────╯ │ │                  │ │                 │ ┃ │                                              │
-         ┃ │ ╭ rack-2 ──────────╮ │ │                  │ │                 │ ┃ │                                              │
-         ┃ │ │ a3  ledger,      │ │ │                  │ │                 │ ┃ │                                              │
-         ┃ │ │     events       │ │ │                  │ │                 │ ┃ │                                              │
-         ┃ │ ╰──────────────────╯ │ │                  │ │                 │ ┃ │                                              │
-         ┃ ╰──────────────────────╯ ╰──────────────────╯ ╰─────────────────╯ ┃ │                                              │
-         ┗━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━ would stop 2 more ┛ ╰──────────────────────────────────────────────╯
-         Shared  feed-9 (power)  rack-1, rack-3   kernel-6.1 (release)  c1, d1
-         eu-west has ledger, events, archive
-         ─ Now ──────────────────────────────────────────────────────────────────────────────────────── 2 more lines: press 3 ─
-         may lose writes  ledger (1 of 3 shards), archive
-         DOWN             ledger-2  1 up, needs 2
-         DOWN             archive   primary down
-         why:             ledger-2  may lose whatever b1 hadn't received: little if it was keeping up
-                          archive   may lose whatever d1 hadn't received: little if it was keeping up
-         pauses:          events                 9 s
-                          ledger, 2 of 3 shards  2 s
-         terms:           'may lose' means lost if eu-west-a never returns
+         ╭ eu-west stops 2, risks data ───────────────────────────────────────────────────────╮ ╭ us-east stops 0, risks data ╮
+         │┏ eu-west-a DEAD ━━━━━━━━━━━━━━┓ ╭ eu-west-b ────────────╮ ╭ eu-west-c stops 2 ────╮│ │╭ us-east-a ────────────────╮│
+         │┃ rack-1                       ┃ │ rack-3  ↓2!           │ │ rack-4  ↓2            ││ ││ rack-5  !                 ││
+         │┃   a1       ledger, events    ┃ │   b1  ↓2!  ledger,    │ │   c1  ↓2   ledger,    ││ ││   d1  !    archive        ││
+         │┃   a2       ledger, archive   ┃ │            events     │ │            events     ││ │╰────── stops 0, risks data ╯│
+         │┃ rack-2                       ┃ │   b2  ↓2   ledger,    │ │   c2  ↓2   ledger,    ││ │                             │
+         │┃   a3       ledger, events    ┃ │            events     │ │            events     ││ │                             │
+         │┗━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┛ ╰── stops 2, risks data ╯ ╰───────────────────────╯│ │                             │
+         ╰────────────────────────────────────────────────────────────────────────────────────╯ ╰─────────────────────────────╯
+         Shared  feed-9 (power) ↓2!  rack-1, rack-3   kernel-6.1 (release) ↓2!  c1, d1
+         eu-west-a has ledger, events, archive                                       if it fails: ↓N stops N more  ! risks data
+         ─ Now ────────────────────────────────────────────────────────────────────────────────────────────────────────────────
+         Service                Quorum              Now       Data
+         ledger-2               1 up, needs 2       DOWN      may lose writes
+         ledger, 2 of 3 shards  2 up, needs 2       no spare  safe
+         archive                primary down        DOWN      may lose writes
+         events, 2 partitions   2 in sync, needs 2  no spare  safe
+         why:      ledger-2  may lose whatever b1 hadn't received: little if it was keeping up
+                   archive   may lose whatever d1 hadn't received: little if it was keeping up
+         pauses:   events                 9 s
+                   ledger, 2 of 3 shards  2 s
+         assumes:  Raft for archive, since no 'system' is set
+                   set 'system' to what it runs, or to stateless for an app
+
+
 
 
 
@@ -606,7 +606,7 @@
 
 
          eu-west-a killed: 2 services stop, 2 may lose writes
-         ←↑↓→ choose   K kill eu-west   W recover   u undo   D shut it down   w worst failures   ? help   q quit
+         ←↑↓→ choose   K heal eu-west-a   W recover   u undo   w worst failures   ? help   q quit
     - run: render --panel domains --size 200x60 --keys ':kill eu-west-a<Enter>' input.yaml
       exit: 0
       stdout: |2
@@ -614,28 +614,28 @@
 
           OUTAGE   2 of 3 services stop.  eu-west-a failed.
 
-         ┏ eu-west ━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┓ ╭ us-east › us-east-a › rack-5 ────────────────────────────────╮
-         ┃ ╭ eu-west-a DEAD ────────────────────────────╮ ╭ eu-west-b › rack-3 ───────────────────╮ ╭ eu-west-c › rack-4 ──────────────────╮ ┃ │ d1  archive                                                  │
-         ┃ │ ╭ rack-1 ────────────────────────────────╮ │ │ b1  ledger, events                    │ │ c1  ledger, events                   │ ┃ │                                                              │
-         ┃ │ │ a1  ledger, events                     │ │ │ b2  ledger, events                    │ │ c2  ledger, events                   │ ┃ │                                                              │
-         ┃ │ │ a2  ledger, archive                    │ │ │                                       │ │                                      │ ┃ │                                                              │
-         ┃ │ ╰────────────────────────────────────────╯ │ │                                       │ │                                      │ ┃ │                                                              │
-         ┃ │ ╭ rack-2 ────────────────────────────────╮ │ │                                       │ │                                      │ ┃ │                                                              │
-         ┃ │ │ a3  ledger, events                     │ │ │                                       │ │                                      │ ┃ │                                                              │
-         ┃ │ ╰────────────────────────────────────────╯ │ │                                       │ │                                      │ ┃ │                                                              │
-         ┃ ╰────────────────────────────────────────────╯ ╰───────────────────────────────────────╯ ╰──────────────────────────────────────╯ ┃ │                                                              │
-         ┗━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━ would stop 2 more ┛ ╰──────────────────────────────────────────────────────────────╯
-         Shared  feed-9 (power)  rack-1, rack-3   kernel-6.1 (release)  c1, d1
-         eu-west has ledger, events, archive
-         ─ Now ──────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────── 2 more lines: press 3 ─
-         may lose writes  ledger (1 of 3 shards), archive
-         DOWN             ledger-2  1 up, needs 2
-         DOWN             archive   primary down
-         why:             ledger-2  may lose whatever b1 hadn't received: little if it was keeping up
-                          archive   may lose whatever d1 hadn't received: little if it was keeping up
-         pauses:          events                 9 s
-                          ledger, 2 of 3 shards  2 s
-         terms:           'may lose' means lost if eu-west-a never returns
+         ╭ eu-west stops 2, risks data ──────────────────────────────────────────────────────────────────────────────────────────────────────────────╮ ╭ us-east stops 0, risks data ─────────────────────────╮
+         │┏ eu-west-a DEAD ━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┓ ╭ eu-west-b stops 2, risks data ──────╮ ╭ eu-west-c stops 2 ──────────────────╮│ │╭ us-east-a stops 0, risks data ─────────────────────╮│
+         │┃ rack-1                          rack-2                  ┃ │ rack-3  ↓2!                         │ │ rack-4  ↓2                          ││ ││ rack-5  !                                          ││
+         │┃   a1       ledger, events         a3       ledger,      ┃ │   b1  ↓2!  ledger, events           │ │   c1  ↓2   ledger, events           ││ ││   d1  !    archive                                 ││
+         │┃   a2       ledger, archive                 events       ┃ │   b2  ↓2   ledger, events           │ │   c2  ↓2   ledger, events           ││ │╰────────────────────────────────────────────────────╯│
+         │┗━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┛ ╰─────────────────────────────────────╯ ╰─────────────────────────────────────╯│ │                                                      │
+         ╰───────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────╯ ╰──────────────────────────────────────────────────────╯
+         Shared  feed-9 (power) ↓2!  rack-1, rack-3   kernel-6.1 (release) ↓2!  c1, d1
+         eu-west-a has ledger, events, archive                                                                                                                       if it fails: ↓N stops N more  ! risks data
+         ─ Now ────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────
+         Service                Quorum              Now       Data
+         ledger-2               1 up, needs 2       DOWN      may lose writes
+         ledger, 2 of 3 shards  2 up, needs 2       no spare  safe
+         archive                primary down        DOWN      may lose writes
+         events, 2 partitions   2 in sync, needs 2  no spare  safe
+         why:      ledger-2  may lose whatever b1 hadn't received: little if it was keeping up
+                   archive   may lose whatever d1 hadn't received: little if it was keeping up
+         pauses:   events                 9 s
+                   ledger, 2 of 3 shards  2 s
+         assumes:  Raft for archive, since no 'system' is set
+                   set 'system' to what it runs, or to stateless for an app
+
 
 
 
@@ -669,22 +669,22 @@
 
 
          eu-west-a killed: 2 services stop, 2 may lose writes
-         ←↑↓→ choose   K kill eu-west   W recover   u undo   D shut it down   w worst failures   ? help   q quit
+         ←↑↓→ choose   K heal eu-west-a   W recover   u undo   w worst failures   ? help   q quit
     - run: render --panel domains --size 40x12 --keys ':kill eu-west-a<Enter>' input.yaml
       exit: 0
       stdout: |2
          Payments (simulation)             Map
           OUTAGE   2 of 3 services stop.
-         ┏ eu-west ━━━━━━━━┓ ╭ us-east ───────╮
-         ┃ a DEAD b  c     ┃ │ a              │
-         ┗━━━━━ 3 services ┛ ╰─────── archive ╯
-         Shared  feed-9 (power)  rack-1, rack-3
-                 kernel-6.1 (release)  c1, d1
-         ─ Now ─────── 16 more lines: press 3 ─
+         eu-west  1 DEAD stops 2, risks data
+         us-east  stops 0, risks data
+         Shared  feed-9 (power) ↓2!
+                 kernel-6.1 (release) ↓2!
+         ─ Now ─────── 18 more lines: press 3 ─
          may lose writes
            ledger (1 of 3 shards), archive
+         why:      ledger-2
          eu-west-a killed: 2 services stop
-         K kill eu-west   W recover   ? help
+         K heal eu-west-a   W recover   ? help
     - run: render --panel domains --size 39x12 input.yaml
       exit: 0
       stdout: "\
@@ -720,20 +720,20 @@
 
           OUTAGE   secrets stops.
 
-         ┏ a ━━━━━━━━━━━━━━━━━━━━━┓ ╭ b ────────────────────╮ ╭ c ────────────────────╮
-         ┃ n1  secrets, shop      ┃ │ n2  secrets, shop     │ │ n3  secrets, shop     │
-         ┗━━━━━━━━━━━━━━━━━━━━━━━━┛ ╰───────────────────────╯ ╰───────────────────────╯
+         ┏ a stops 0 ━━━━━━━━━━━━┓ ╭ b stops 0 ────────────╮ ╭ c stops 0 ─────────────╮
+         ┃ n1  ·    secrets,     ┃ │ n2  ·    secrets,     │ │ n3  ·    secrets, shop │
+         ┃          shop         ┃ │          shop         │ │                        │
+         ┗━━━━━━━━━━━━━━━━━━━━━━━┛ ╰───────────────────────╯ ╰────────────────────────╯
          a has secrets, shop
-         ─ Now ──────────────────────────────────────────────── 2 more lines: press 3 ─
-         DOWN  secrets  0 up, needs 2
-         why:  secrets  3 replicas are back, but have no vote
-
-
-
-
-
-
-
+         ─ Now ────────────────────────────────────────────────────────────────────────
+         Service  Quorum         Now      Data
+         secrets  0 up, needs 2  DOWN     safe
+         shop     3 up, needs 2  running  safe
+         why:      secrets  3 replicas are back, but have no vote
+         assumes:  for shop, each commit is on disk
+                   check that innodb_flush_log_at_trx_commit is '1':
+                     mariadb -e "SHOW GLOBAL VARIABLES LIKE
+         'innodb_flush_log_at_trx_commit'"
 
 
 

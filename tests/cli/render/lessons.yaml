@@ -37,15 +37,15 @@
          them, and that zone must not fail. With an even split, neither may.
 
 
-                    zone-a ✕       zone-b         zone-c Quorum         Runs?  Now
-         small-db   ✕ a1 ✕ a2      ● b1           ·      1 up, needs 2  no     DOWN
-         large-db   ✕ a1 ✕ a2 ✕ a3 ● b1 ● b2      ·      2 up, needs 3  no     DOWN
-         even-db    ✕ a1 ✕ a2 ✕ a3 ● b1 ● b2 ● b3 ·      3 up, needs 4  no     DOWN
-         witness-db ✕ a1 ✕ a2      ★ b1 ● b2      ▲ c1   3 up, needs 3  yes    no spare
+                    zone-a✕zone-b zone-c Quorum         Runs?  Now
+         small-db   ✕ ✕    ●      ·      1 up, needs 2  no     DOWN, may lose writes
+         large-db   ✕ ✕ ✕  ● ●    ·      2 up, needs 3  no     DOWN, may lose writes
+         even-db    ✕ ✕ ✕  ● ● ●  ·      3 up, needs 4  no     DOWN
+         witness-db ✕ ✕    ★ ●    ▲      3 up, needs 3  yes    no spare
          ★ leader  ● replica  ▲ witness  ✕ dead
 
-         may lose writes  small-db, large-db
          Runs?  small-db: no (right)  large-db: no (0 of 15 said so)
+
 
 
 
@@ -128,23 +128,23 @@
 
           ALL SERVICES UP
 
-         +>eu<------------------------------------+ + us > us-1 > dc-d > rack-1 ------+
-         | + eu-1 > dc-a ---+ eu-2 > dc-b orders  | | n7  n8                          |
-         | | rack-1  2 svcs |   n4  n5            | |                                 |
-         | |   n1  n2       |                     | |                                 |
-         | | rack-2  2 svcs |                     | |                                 |
-         | |   n3           |                     | |                                 |
-         | +----------------+                     | |                                 |
-         | eu-3 > dc-c 2 svcs                     | |                                 |
-         |   n6                                   | |                                 |
-         +----------------------------------------+ +------------------------ archive +
+         +>eu<--------------------------------------------------+ + us ---------------+
+         |+ eu-1 ---------+ + eu-2 ---------+ + eu-3 ----------+| |+ us-1 -----------+|
+         || dc-a          | | dc-b          | | dc-c           || || dc-d            ||
+         ||   rack-1      | |   rack-1      | |   rack-1       || ||   rack-1        ||
+         ||     n1        | |     n4        | |     n6         || ||     n7          ||
+         ||     n2        | |     n5        | |                || ||     n8          ||
+         ||   rack-2      | |               | |                || |+-----------------+|
+         ||     n3        | |               | |                || |                   |
+         |+---------------+ +---------------+ +----------------+| |                   |
+         +------------------------------------------------------+ +-------------------+
          Shared  feed-7 (power)  dc-a, dc-b
          eu has orders, carts, archive
          - Now ------------------------------------------------------------------------
-         All services are running.
-
-
-
+         Service           Quorum         Now      Data
+         orders, 3 shards  3 up, needs 2  running  safe
+         carts             3 up, needs 2  running  safe
+         archive           primary only   running  safe
          Quiz mode: forecasts are hidden, and you say first what will happen. p ends
          it.
          arrows choose   K kill eu   D shut it down   ? help   q quit
@@ -212,13 +212,13 @@
          it. The number of votes was right, but the places were not.
 
 
-                       east X         west      north Quorum        Runs? Now
+                       east X         west      north Quorum         Runs? Now
 
-         small-db      X e1           L w1      R n1  2 up, needs 2 yes   no spare
+         small-db      X e1           L w1      R n1  2 up, needs 2  yes   no spare
 
-         balanced-db   X e1 X e2      L w1 R w2 R n1  3 up, needs 3 yes   no spare
+         balanced-db   X e1 X e2      L w1 R w2 R n1  3 up, needs 3  yes   no spare
 
-         east-heavy-db X e1 X e2 X e3 R w1      R n1  2 up, needs 3 no    DOWN, may lose
+         east-heavy-db X e1 X e2 X e3 R w1      R n1  2 up, needs 3  no    DOWN, RPO > 0
 
          L leader  R replica  X dead
 
@@ -358,7 +358,7 @@
          az            1a     1b     1c     1a        Quorum        Now
          catalogue (4) ◒ a1-4 ◒ b1-4 ● c1-4 ·         2 up, needs 2 no spare
          orders (6)    ◒ a1-4 ◒ b1-4 ● c1-4 ·         1 up, needs 2 READ-ONLY in 1 of 6
-         carts (3)     ◒ a2-4 ◒ b2-4 ● c2-4 ·         1 up, needs 2 DOWN, may lose
+         carts (3)     ◒ a2-4 ◒ b2-4 ● c2-4 ·         1 up, needs 2 DOWN, RPO > 0
          billing       ★ a3   ·      ◇ c4   ○ d1      primary + 1   running
          shared        feed-7 (power)  DEAD
          ★ leader  ● replica  ○ standby  ◇ backup  ◒ some are down  (4) = 4 shards
@@ -492,7 +492,7 @@
          site       ╭── strasbourg ───╮ roubaix gravelines
          building   SBG1 SBG2✕SBG3 SBG4 RBX1    GRA1       Quorum         Now
          intranet   ✕    ✕    ·    ·    ·       ·          primary down   may lose all
-         forum      ·    ✕    ·    ·    ◇       ·          primary down   DOWN, may lose
+         forum      ·    ✕    ·    ·    ◇       ·          primary down   DOWN, RPO 24 h
          shop       ·    ✕    ·    ·    ·       ★          primary only   LOST ≤1 s
          webs       ●    ·    ●    ●    ·       ·          3 of 3 up      running
          ★ leader  ● replica  ◇ backup  ✕ dead

@@ -17,24 +17,24 @@
 
           SPLIT BRAIN   mysql accepts writes on several sides.  east is cut off.
 
-         ┏ east › east-dc CUT OFF ┓┊╭ west › west-dc ───────╮ ╭ cloud › public-cloud ─╮
-         ┃ mysql-e1  mysql        ┃┊│ mysql-w1  mysql       │ │ orch-c1  orchestrator │
-         ┃ mysql-e2  mysql        ┃┊│ mysql-w2  mysql       │ │                       │
-         ┃ orch-e1  orchestrator  ┃┊│ orch-w1  orchestrator │ │                       │
-         ┗━━━━━ would lose writes ┛┊╰───────────────────────╯ ╰───────────────────────╯
-         east has orchestrator, mysql
-         ─ Now ────────────────────────────────────────────────────────────────────────
-         LOST writes  mysql
-         SPLIT BRAIN  mysql, 4 shards  on both sides
-         sides:       1: east            clients can write only to mysql
-                      2: west and cloud  clients can write
-         why:         mysql  lost all writes since step 1 on the losing side
-         pauses:      orchestrator  10 s
-
-
-
-
-
+         ┏ east CUT OFF stops 0, risks data ━━┓┊╭ west stops 1, risks data ───────────╮
+         ┃╭ east-dc stops 0, risks data ─────╮┃┊│╭ west-dc stops 1, risks data ──────╮│
+         ┃│ mysql-e1  !    mysql             │┃┊││ mysql-w1  !    mysql              ││
+         ┃│ mysql-e2  ·    mysql             │┃┊││ mysql-w2  ·    mysql              ││
+         ┃│ orch-e1   ·    orchestrator      │┃┊││ orch-w1   ↓1   orchestrator       ││
+         ┃╰──────────────────────────────────╯┃┊│╰───────────────────────────────────╯│
+         ┗━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┛┊╰─────────────────────────────────────╯
+         ╭ cloud stops 1 ─────────────────────────────────────────────────────────────╮
+         │╭ public-cloud stops 1 ────────────────────────────────────────────────────╮│
+         ││ orch-c1  ↓1   orchestrator                                               ││
+         │╰──────────────────────────────────────────────────────────────────────────╯│
+         ╰────────────────────────────────────────────────────────────────────────────╯
+         east has orchestrator, mysql    if it fails: ↓N stops N services  ! risks data
+         ─ Now ──────────────────────────────────────────────── 3 more lines: press 3 ─
+         Service          Quorum                 Now          Data
+         mysql, 4 shards  sides 1 and 2          SPLIT BRAIN  LOST writes
+         orchestrator     side 2: 2 up, needs 2  no spare     -
+         sides:   1: east            clients can write only to mysql
          east cut off: 1 service has a split brain, 1 pauses 10 s
          X reconnect   K kill east   W recover   u undo   D shut down   ? help   q quit
     - run: render --panel domains ../../../topologies/github-2018.yaml --keys X2
@@ -222,27 +222,27 @@
 
           SPLIT BRAIN   mysql accepts writes on several sides.  east is cut off.
 
-         ┏ east › east-dc CUT OFF ━━━━━━┓┊╭ west › west-dc ──────────────╮ ╭ cloud › public-cloud ────────╮
-         ┃ mysql-e1  mysql              ┃┊│ mysql-w1  mysql              │ │ orch-c1  orchestrator        │
-         ┃ mysql-e2  mysql              ┃┊│ mysql-w2  mysql              │ │                              │
-         ┃ orch-e1  orchestrator        ┃┊│ orch-w1  orchestrator        │ │                              │
-         ┗━━━━━━━━━━━ would lose writes ┛┊╰──────────────────────────────╯ ╰──────────────────────────────╯
-         east has orchestrator, mysql
+         ┏ east CUT OFF stops 0, risks data ━━━━━━━━━━━━┓┊╭ west stops 1, risks data ─────────────────────╮
+         ┃╭ east-dc stops 0, risks data ───────────────╮┃┊│╭ west-dc stops 1, risks data ────────────────╮│
+         ┃│ mysql-e1  !    mysql                       │┃┊││ mysql-w1  !    mysql                        ││
+         ┃│ mysql-e2  ·    mysql                       │┃┊││ mysql-w2  ·    mysql                        ││
+         ┃│ orch-e1   ·    orchestrator                │┃┊││ orch-w1   ↓1   orchestrator                 ││
+         ┃╰────────────────────────────────────────────╯┃┊│╰─────────────────────────────────────────────╯│
+         ┗━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┛┊╰───────────────────────────────────────────────╯
+         ╭ cloud stops 1 ─────────────────────────────────────────────────────────────────────────────────╮
+         │╭ public-cloud stops 1 ────────────────────────────────────────────────────────────────────────╮│
+         ││ orch-c1  ↓1   orchestrator                                                                   ││
+         │╰──────────────────────────────────────────────────────────────────────────────────────────────╯│
+         ╰────────────────────────────────────────────────────────────────────────────────────────────────╯
+         east has orchestrator, mysql                        if it fails: ↓N stops N services  ! risks data
          ─ Now ────────────────────────────────────────────────────────────────────────────────────────────
-         LOST writes  mysql
-         SPLIT BRAIN  mysql, 4 shards  on both sides
-         sides:       1: east            clients can write only to mysql
-                      2: west and cloud  clients can write
-         why:         mysql  lost all writes since step 1 on the losing side
-         pauses:      orchestrator  10 s
-
-
-
-
-
-
-
-
+         Service          Quorum                 Now          Data
+         mysql, 4 shards  sides 1 and 2          SPLIT BRAIN  LOST writes
+         orchestrator     side 2: 2 up, needs 2  no spare     -
+         sides:   1: east            clients can write only to mysql
+                  2: west and cloud  clients can write
+         why:     mysql  lost all writes since step 1 on the losing side
+         pauses:  orchestrator  10 s
 
 
 
@@ -255,27 +255,27 @@
 
           SPLIT BRAIN   mysql accepts writes on several sides.  east is cut from west.
 
-         ┏ east › east-dc CUT FROM west ┓┊╭ west › west-dc CUT FROM east ╮ ╭ cloud CUT FROM east ─────────╮
-         ┃ mysql-e1  mysql              ┃┊│ mysql-w1  mysql              │ │ orch-c1  orchestrator        │
-         ┃ mysql-e2  mysql              ┃┊│ mysql-w2  mysql              │ │                              │
-         ┃ orch-e1  orchestrator        ┃┊│ orch-w1  orchestrator        │ │                              │
-         ┗━━━━━━━━━━━ would lose writes ┛┊╰──────────────────────────────╯ ╰──────────────────────────────╯
-         east has orchestrator, mysql
+         ┏ east CUT FROM west stops 0, risks data ━━━━━━┓┊╭ west CUT FROM east stops 1, risks data ───────╮
+         ┃╭ east-dc stops 0, risks data ───────────────╮┃┊│╭ west-dc stops 1, risks data ────────────────╮│
+         ┃│ mysql-e1  !    mysql                       │┃┊││ mysql-w1  !    mysql                        ││
+         ┃│ mysql-e2  ·    mysql                       │┃┊││ mysql-w2  ·    mysql                        ││
+         ┃│ orch-e1   ·    orchestrator                │┃┊││ orch-w1   ↓1   orchestrator                 ││
+         ┃╰────────────────────────────────────────────╯┃┊│╰─────────────────────────────────────────────╯│
+         ┗━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┛┊╰───────────────────────────────────────────────╯
+         ╭ cloud CUT FROM east stops 1 ───────────────────────────────────────────────────────────────────╮
+         │╭ public-cloud stops 1 ────────────────────────────────────────────────────────────────────────╮│
+         ││ orch-c1  ↓1   orchestrator                                                                   ││
+         │╰──────────────────────────────────────────────────────────────────────────────────────────────╯│
+         ╰────────────────────────────────────────────────────────────────────────────────────────────────╯
+         east has orchestrator, mysql                        if it fails: ↓N stops N services  ! risks data
          ─ Now ────────────────────────────────────────────────────────────────────────────────────────────
-         LOST writes  mysql
-         SPLIT BRAIN  mysql, 4 shards  on both sides
-         sides:       1: east            clients can write only to mysql
-                      2: west and cloud  clients can write
-         why:         mysql  lost all writes since step 1 on the losing side
-         pauses:      orchestrator  10 s
-
-
-
-
-
-
-
-
+         Service          Quorum                 Now          Data
+         mysql, 4 shards  sides 1 and 2          SPLIT BRAIN  LOST writes
+         orchestrator     side 2: 2 up, needs 2  no spare     -
+         sides:   1: east            clients can write only to mysql
+                  2: west and cloud  clients can write
+         why:     mysql  lost all writes since step 1 on the losing side
+         pauses:  orchestrator  10 s
 
 
 
@@ -287,14 +287,14 @@
       stdout: |2
          Cassandra, 3 + 3 and 3 + 2 (simulation)                           Replicas  Map  Shards  Timeline
           SPLIT BRAIN   sessions accepts writes on several sides, 2 services stop.  eu-west is cut off.
-         ┏ eu-west CUT OFF ━━━━━━━━━━━━━━━━━━━━━━━━━━━┓┊╭ eu-central ─────────────────────────────────────╮
-         ┃ west-rack-1  4 svcs  west-rack-2  4 svcs   ┃┊│ central-rack-1  4 svcs  central-rack-2  4 svcs  │
-         ┃   cw1  cw2             cw1  cw2            ┃┊│   cc1  cc2                cc1  cc2              │
-         ┃ west-rack-3  4 svcs                        ┃┊│ central-rack-3  3 svcs                          │
-         ┃   cw1  cw2                                 ┃┊│   cc1  cc2                                      │
-         ┗━━━━━━━━━━━━━━━━━━━━━━━━━ would stop 1 more ┛┊╰─────────────────────────────────────────────────╯
-         ─ Now ──────────────────────────────────────────────────────────────────── 7 more lines: press 3 ─
-         conflicts    sessions
+         eu-west    CUT OFF ↓1!                          ┊eu-central ~!
+          west-rack-1    ↓1  cw1 ↓1        cw2 ·         ┊ central-rack-1 ·   cc1 ·          cc2 ·
+          west-rack-2    ↓1  cw1 ↓1        cw2 ·         ┊ central-rack-2 ·   cc1 ·          cc2 ·
+          west-rack-3    ↓1  cw1 ↓1        cw2 ·         ┊ central-rack-3 ·   cc1 ·          cc2 ·
+         ─ Now ──────────────────────────────────────────────────────────────────── 5 more lines: press 3 ─
+         Service             Quorum                Now          Data
+         sessions, 2 ranges  sides 1 and 2         SPLIT BRAIN  conflicts
+         accounts            3 reachable, needs 4  DOWN         safe
          ─ start › isolate eu-west ────────────────────────────────────────────────────────────────────────
          ←↑↓→ choose   X reconnect   K kill eu-west   W recover   u undo   D shut it down   ? help   q quit
     # a failed network separates the nodes of a zone, so the zone is on no side
@@ -303,14 +303,14 @@
       stdout: |2
          network.yaml (simulation)                                         Replicas  Map  Shards  Timeline
           SPLIT BRAIN   cache accepts writes on several sides.  sw (switch) failed.
-         ┏ az-1 ━━━━━━━━━━━━━━━━━━━━━━━━┓ ╭ az-2 ────────────────────────╮ ╭ az-3 ────────────────────────╮
-         ┃ n1  cache                    ┃ │ n3  cache                    │ │ n5  cache                    │
-         ┃ n2                           ┃ │ n4                           │ │ n6                           │
-         ┗━━━━━━━━━━━ would lose writes ┛ ╰──────────────────────────────╯ ╰──────────────────────────────╯
+         ┏ az-1 stops 0, risks data ━━━━┓ ╭ az-2 stops 0, risks data ────╮ ╭ az-3 stops 0 ────────────────╮
+         ┃ n1  !        ┊n2  ·          ┃ │ n3  !         n4  ·          │ │ n5  ·         n6  ·          │
+         ┗━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┛ ╰──────────────────────────────╯ ╰──────────────────────────────╯
          Shared  sw (switch) DEAD  n1, n2
          ─ Now ──────────────────────────────────────────────────────────────────── 7 more lines: press 3 ─
-         LOST writes  cache
-         SPLIT BRAIN  cache  on both sides
+         Service  Quorum         Now          Data
+         cache    sides 1 and 3  SPLIT BRAIN  LOST writes
+         sides:    1: n1             clients can write
          ─ start › kill sw ────────────────────────────────────────────────────────────────────────────────
          ←↑↓→ choose   K kill az-1   W recover   u undo   D shut it down   w worst   ? help   q quit
 
@@ -336,24 +336,24 @@
 
           ALL SERVICES UP   1 requirement is missed.
 
-         ┏ us-east-1 ━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┓ ╭ eu-west-1 ─────╮
-         ┃╭ us-east-1a ─────╮ ╭ us-east-1b ────╮ ╭ us-east-1c ────╮┃ │ d1  d2         │
-         ┃│╭ a-rack-1 ─────╮│ │╭ b-rack-1 ────╮│ │╭ c-rack-1 ────╮│┃ │                │
-         ┃││ a1  a2        ││ ││ b1  b2       ││ ││ c1  c2       ││┃ │                │
-         ┃│╰─── 3 services ╯│ │╰── 3 services ╯│ │╰── 3 services ╯│┃ │                │
-         ┃│╭ a-rack-2 ─────╮│ │╭ b-rack-2 ────╮│ │╭ c-rack-2 ────╮│┃ │                │
-         ┃││ a3  a4        ││ ││ b3  b4       ││ ││ c3  c4       ││┃ │                │
-         ┃│╰─── 4 services ╯│ │╰── 3 services ╯│ │╰── 4 services ╯│┃ │                │
-         ┃╰─────────────────╯ ╰────────────────╯ ╰────────────────╯┃ │                │
-         ┗━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━ would stop 3 services ┛ ╰─────── billing ╯
-         Shared  feed-7 (power)  a-rack-1, b-rack-1
-         us-east-1 has catalogue, orders, carts, billing
-         ─ If us-east-1 fails ───────────────────────────────── 2 more lines: press 3 ─
-         3 services would stop, 3 would have no copy left, billing would lose writes.
-         catalogue, 4 shards  0 up, needs 2       down, may lose all
-         orders, 6 shards     0 in sync, needs 2  down, may lose all
-         carts, 3 shards      0 up, needs 2       down, may lose all
-         billing              primary only        pauses 2 min 30 s, loses up to 1 s
+         ┏ us-east-1 stops 3! ━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┓
+         ┃ us-east-1a stops 0! dc-a stops 0! a-rack-1 ·    a1 ·         a2 ·          ┃
+         ┃                                   a-rack-2 !    a3 !         a4 ·          ┃
+         ┃ us-east-1b stops 0  dc-b stops 0  b-rack-1 ·    b1 ·         b2 ·          ┃
+         ┃                                   b-rack-2 ·    b3 ·         b4 ·          ┃
+         ┃ us-east-1c stops 0  dc-c stops 0  c-rack-1 ·    c1 ·         c2 ·          ┃
+         ┃                                   c-rack-2 ·    c3 ·         c4 ·          ┃
+         ┗━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┛
+         ╭ eu-west-1 stops 0 ─────────────────────────────────────────────────────────╮
+         │ eu-west-1a stops 0  dc-d stops 0  d-rack-1 ·    d1 ·         d2 ·          │
+         ╰────────────────────────────────────────────────────────────────────────────╯
+         Shared  feed-7 (power) ↓2!  a-rack-1, b-rack-1
+                                         if it fails: ↓N stops N services  ! risks data
+         ─ If us-east-1 fails ───────────────────────────────── 4 more lines: press 3 ─
+         Service              Quorum         Now   Data
+         catalogue, 4 shards  0 up, needs 2  DOWN  may lose all
+         may lose all    orders, carts
+         LOST up to 1 s  billing
          ─ Nothing real is touched. The file has 3 scenarios: press o. ────────────────
          ←↑↓→ choose   K kill us-east-1   S fix   D shut it down   ? help   q quit
     - run: render --panel map ../../../topologies/example.yaml kill feed-7 and drain us-east-1c
@@ -363,24 +363,24 @@
 
           OUTAGE   3 of 4 services stop.
 
-         ┏ us-east-1 ━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┓ ╭ eu-west-1 ─────╮
-         ┃╭ us-east-1a ─────╮ ╭ us-east-1b ────╮ ╭ us-east-1c OFF ╮┃ │ d1  d2         │
-         ┃│╭ a-rack-1 DEAD ╮│ │╭ b-rack-1 ────╮│ │╭ c-rack-1 ────╮│┃ │                │
-         ┃││ a1  a2        ││ ││ b1  b2       ││ ││ c1  c2       ││┃ │                │
-         ┃│╰─── 3 services ╯│ │╰──────── DEAD ╯│ │╰── 3 services ╯│┃ │                │
-         ┃│╭ a-rack-2 ─────╮│ │╭ b-rack-2 ────╮│ │╭ c-rack-2 ────╮│┃ │                │
-         ┃││ a3  a4        ││ ││ b3  b4       ││ ││ c3  c4       ││┃ │                │
-         ┃│╰─── 4 services ╯│ │╰── 3 services ╯│ │╰── 4 services ╯│┃ │                │
-         ┃╰─────────────────╯ ╰────────────────╯ ╰────────────────╯┃ │                │
-         ┗━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━ would stop 2 more ┛ ╰─────── billing ╯
+         ┏ us-east-1 stops 2! ━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┓
+         ┃ us-east-1a stops 2! dc-a stops 2! a-rack-1 DEAD a1           a2            ┃
+         ┃                                   a-rack-2 ↓2!  a3 ↓1!       a4 ↓2!        ┃
+         ┃ us-east-1b stops 2! dc-b stops 2! b-rack-1 DEAD b1           b2            ┃
+         ┃                                   b-rack-2 ↓2!  b3 ↓2!       b4 ↓2         ┃
+         ┃ us-east-1c OFF      dc-c          c-rack-1      c1           c2            ┃
+         ┃                                   c-rack-2      c3           c4            ┃
+         ┗━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┛
+         ╭ eu-west-1 stops 0 ─────────────────────────────────────────────────────────╮
+         │ eu-west-1a stops 0  dc-d stops 0  d-rack-1 ·    d1 ·         d2 ·          │
+         ╰────────────────────────────────────────────────────────────────────────────╯
          Shared  feed-7 (power) DEAD  a-rack-1, b-rack-1
-         us-east-1 has catalogue, orders, carts, billing
-         ─ Now ──────────────────────────────────────────────── 3 more lines: press 3 ─
-         may lose writes  carts (1 of 3 shards)
-         DOWN             carts-0                0 up, needs 2
-         DOWN             catalogue, 4 shards    1 up, needs 2
-         DOWN             orders-2               0 in sync, needs 2
-         READ-ONLY        orders, 3 of 6 shards  1 in sync, needs 2
+         us-east-1 has catalogue, 3 more     if it fails: ↓N stops N more  ! risks data
+         ─ Now ──────────────────────────────────────────────── 6 more lines: press 3 ─
+         Service               Quorum         Now       Data
+         carts-0               0 up, needs 2  DOWN      may lose writes
+         carts, 2 of 3 shards  2 up, needs 2  no spare  safe
+         catalogue, 4 shards   1 up, needs 2  DOWN      safe
          ─ start › kill feed-7 and drain us-east-1c ───────────────────────────────────
          K kill us-east-1   W recover   u undo   S fix   D shut down   ? help   q quit
     - run: render --panel map --ascii ../../../topologies/example.yaml kill feed-7 and isolate us-east-1c
@@ -390,24 +390,24 @@
 
           OUTAGE   3 of 4 services stop.  feed-7 (power) failed, us-east-1c is cut off.
 
-         +>us-east-1<----------------------------------------------+ + eu-west-1 -----+
-         |+ us-east-1a -----+ + us-east-1b ----+:+ us-east-1c CUT +| | d1  d2         |
-         ||+ a-rack-1 DEAD +| |+ b-rack-1 ----+|:|+ c-rack-1 ----+|| |                |
-         ||| a1  a2        || || b1  b2       ||:|| c1  c2       ||| |                |
-         ||+--- 3 services +| |+-------- DEAD +|:|+-- 3 services +|| |                |
-         ||+ a-rack-2 -----+| |+ b-rack-2 ----+|:|+ c-rack-2 ----+|| |                |
-         ||| a3  a4        || || b3  b4       ||:|| c3  c4       ||| |                |
-         ||+--- 4 services +| |+-- 3 services +|:|+-- 4 services +|| |                |
-         |+-----------------+ +----------------+:+----------------+| |                |
-         +-------------------------------------- would stop 2 more + +------- billing +
+         +>us-east-1<stops 2! --------------------------------------------------------+
+         | us-east-1a stops 2! dc-a stops 2! a-rack-1 DEAD a1           a2            |
+         |                                   a-rack-2 -2!  a3 -1!       a4 -2!        |
+         | us-east-1b stops 2! dc-b stops 2! b-rack-1 DEAD b1           b2            |
+         |                                   b-rack-2 -2!  b3 -2!       b4 -2         |
+         | us-east-1c CUT OFF  dc-c stops 0! c-rack-1 !    c1 !         c2 !          |
+         |                                   c-rack-2 !    c3 !         c4 .          |
+         +----------------------------------------------------------------------------+
+         + eu-west-1 stops 0 ---------------------------------------------------------+
+         | eu-west-1a stops 0  dc-d stops 0  d-rack-1 .    d1 .         d2 .          |
+         +----------------------------------------------------------------------------+
          Shared  feed-7 (power) DEAD  a-rack-1, b-rack-1
-         us-east-1 has catalogue, orders, carts, billing
-         - Now ------------------------------------------------ 9 more lines: press 3 -
-         may lose writes  carts (1 of 3 shards)
-         DOWN             carts-0                1 reachable, needs 2
-         DOWN             catalogue, 4 shards    1 reachable, needs 2
-         READ-ONLY        orders, 4 of 6 shards  1 in sync, needs 2
-
+         us-east-1 has catalogue, 3 more     if it fails: -N stops N more  ! risks data
+         - Now ----------------------------------------------- 10 more lines: press 3 -
+         Service               Quorum                 Now       Data
+         carts-0               1 reachable, needs 2   DOWN      may lose writes
+         carts, 2 of 3 shards  side 1: 2 up, needs 2  no spare  safe
+         catalogue, 4 shards   1 reachable, needs 2   DOWN      safe
          - start > kill feed-7 and isolate us-east-1c ---------------------------------
          K kill us-east-1   W recover   u undo   S fix   D shut down   ? help   q quit
     - run: render --panel map --size 160x48 ../../../topologies/cockroachdb-three-regions.yaml
@@ -417,26 +417,26 @@
 
           ALL SERVICES UP   All requirements are met.
 
-         ┏ us-east1 ━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┓ ╭ us-central1 ─────────────────────────────────────╮ ╭ us-west1 ────────────────────────────────────────╮
-         ┃ ╭ us-east1-b ──────────────────────────────────╮ ┃ │ ╭ us-central1-a ───────────────────────────────╮ │ │ ╭ us-west1-a ──────────────────────────────────╮ │
-         ┃ │ e1  system, ledger, catalog                  │ ┃ │ │ c1  system, ledger                           │ │ │ │ w1  system, ledger                           │ │
-         ┃ │ e2  ledger, catalog                          │ ┃ │ │ c2  ledger, catalog                          │ │ │ │ w2  catalog                                  │ │
-         ┃ ╰──────────────────────────────────────────────╯ ┃ │ ╰──────────────────────────────────────────────╯ │ │ ╰──────────────────────────────────────────────╯ │
-         ┃ ╭ us-east1-c ──────────────────────────────────╮ ┃ │ ╭ us-central1-b ───────────────────────────────╮ │ │ ╭ us-west1-b ──────────────────────────────────╮ │
-         ┃ │ e3  system, ledger, catalog                  │ ┃ │ │ c3  system                                   │ │ │ │ w3  ledger                                   │ │
-         ┃ │ e4  ledger, catalog                          │ ┃ │ │ c4  ledger, catalog                          │ │ │ │ w4                                           │ │
-         ┃ ╰──────────────────────────────────────────────╯ ┃ │ ╰──────────────────────────────────────────────╯ │ │ ╰──────────────────────────────────────────────╯ │
-         ┃ ╭ us-east1-d ──────────────────────────────────╮ ┃ │ ╭ us-central1-c ───────────────────────────────╮ │ │ ╭ us-west1-c ──────────────────────────────────╮ │
-         ┃ │ e5  ledger, catalog                          │ ┃ │ │ c5  ledger                                   │ │ │ │ w5  ledger                                   │ │
-         ┃ │ e6  ledger, catalog                          │ ┃ │ │ c6  ledger                                   │ │ │ │ w6  catalog                                  │ │
-         ┃ ╰──────────────────────────────────────────────╯ ┃ │ ╰──────────────────────────────────────────────╯ │ │ ╰──────────────────────────────────────────────╯ │
-         ┗━━━━━━━━━━━━━━━━━━━━━━━━━━━━ would stop 1 service ┛ ╰──────────────────────────────────────────────────╯ ╰──────────────────────────────────────────────────╯
+         ┏ us-east1 stops 1, risks data ━━━━━━━━━━━━━━━━━━━━┓ ╭ us-central1 stops 0 ─────────────────────────────╮ ╭ us-west1 stops 0 ────────────────────────────────╮
+         ┃╭ us-east1-b stops 0 ──╮ ╭ us-east1-c stops 0 ───╮┃ │╭ us-central1-a ───────╮ ╭ us-central1-b stops 0 ╮│ │╭ us-west1-a stops 0 ──╮ ╭ us-west1-b stops 0 ───╮│
+         ┃│ e1  ·    system,     │ │ e3  ·    system,      │┃ ││ c1  ·    system,     │ │ c3  ·    system       ││ ││ w1  ·    system,     │ │ w3  ·    ledger       ││
+         ┃│          ledger,     │ │          ledger,      │┃ ││          ledger      │ │ c4  ·    ledger,      ││ ││          ledger      │ │ w4  ·                 ││
+         ┃│          catalog     │ │          catalog      │┃ ││ c2  ·    ledger,     │ │          catalog      ││ ││ w2  ·    catalog     │ │                       ││
+         ┃│ e2  ·    ledger,     │ │ e4  ·    ledger,      │┃ ││          catalog     │ │                       ││ │╰──────────────────────╯ ╰───────────────────────╯│
+         ┃│          catalog     │ │          catalog      │┃ │╰───────────── stops 0 ╯ ╰───────────────────────╯│ │╭ us-west1-c stops 0 ────────────────────────────╮│
+         ┃╰──────────────────────╯ ╰───────────────────────╯┃ │╭ us-central1-c stops 0 ─────────────────────────╮│ ││ w5  ·    ledger                                ││
+         ┃╭ us-east1-d stops 0 ────────────────────────────╮┃ ││ c5  ·    ledger                                ││ ││ w6  ·    catalog                               ││
+         ┃│ e5  ·    ledger, catalog                       │┃ ││ c6  ·    ledger                                ││ │╰────────────────────────────────────────────────╯│
+         ┃│ e6  ·    ledger, catalog                       │┃ │╰────────────────────────────────────────────────╯│ │                                                  │
+         ┃╰────────────────────────────────────────────────╯┃ │                                                  │ │                                                  │
+         ┗━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┛ ╰──────────────────────────────────────────────────╯ ╰──────────────────────────────────────────────────╯
          us-east1 has system, ledger, catalog
          ─ If us-east1 fails ──────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────
          catalog would stop.
-         catalog, 2 ranges  0 up, needs 2  down, may lose writes
-         terms:  'may lose' means lost if us-east1 never returns
-
+         Service            Quorum         Now       Data
+         catalog, 2 ranges  0 up, needs 2  DOWN      may lose writes
+         system             3 up, needs 3  no spare  safe
+         ledger, 3 ranges   3 up, needs 3  no spare  safe
 
 
 
@@ -466,14 +466,14 @@
       stdout: |2
          An online shop (simulation)       Map
           ALL SERVICES UP   1 requirement is m…
-         ┏ us-east-1 ━━━━━━┓ ╭ eu-west-1 ─────╮
-         ┃ us-east-1a      ┃ │ eu-west-1a     │
-         ┃ us-east-1b      ┃ │                │
-         ┃ us-east-1c      ┃ │                │
-         ┗━━━ would stop 3 ┛ ╰─────── billing ╯
-         Shared  feed-7 (power)
-         ─ If us-east-1 fails ─────── 20 more ─
-         3 services would stop, 3 would have no
+         us-east-1  stops 3, risks data
+         eu-west-1  stops 0
+         Shared  feed-7 (power) ↓2!
+         ─ If us-east-1 fails ──────── 7 more ─
+         Service              Quorum
+           Now   Data
+         catalogue, 4 shards  0 up, needs 2
+           DOWN  may lose all
          ─ Nothing real is touched. ───────────
          K kill us-east-1   S fix   ? help
     # the replicas of the group that was looked at
@@ -484,16 +484,16 @@
 
           OUTAGE   2 of 4 services stop.  feed-7 (power) failed.
 
-         ╭ us-east-1 ──────────────────────────────────────────────╮ ╭ eu-west-1 ─────╮
-         │╭ us-east-1a ─────╮ ╭ us-east-1b ────╮ ╭ us-east-1c ────╮│ │ d1  d2         │
-         ││╭ a-rack-1 DEAD ╮│ │╭ b-rack-1 ────╮│ │╭ c-rack-1 ────╮││ │                │
-         │││ a1 x  a2      ││ ││ b1 x  b2     ││ ││ c1  c2       │││ │                │
-         ││╰───────────────╯│ │╰──────── DEAD ╯│ │╰──────────────╯││ │                │
-         ││╭ a-rack-2 ─────╮│ │╭ b-rack-2 ────╮│ │╭ c-rack-2 ────╮││ │                │
-         │││ a3  a4        ││ ││ b3  b4       ││ ││ c3 L  c4     │││ │                │
-         ││╰───────────────╯│ │╰──────────────╯│ │╰──────────────╯││ │                │
-         │╰─────────────────╯ ╰────────────────╯ ╰────────────────╯│ │                │
-         ╰─────────────────────────────────────────────────────────╯ ╰────────────────╯
+         ╭ us-east-1 ────────────────────────────────────────────╮ ╭ eu-west-1 ───────╮
+         │╭ us-east-1a ───╮ ╭ us-east-1b ────╮ ╭ us-east-1c ────╮│ │╭ eu-west-1a ────╮│
+         ││dc-a           │ │dc-b            │ │dc-c            ││ ││dc-d            ││
+         ││ a-rack-1 DEAD │ │ b-rack-1 DEAD  │ │ c-rack-1       ││ ││ d-rack-1       ││
+         ││  a1 x         │ │  b1 x          │ │  c1     c2     ││ ││  d1     d2     ││
+         ││  a2           │ │  b2            │ │ c-rack-2       ││ │╰────────────────╯│
+         ││ a-rack-2      │ │ b-rack-2       │ │  c3 L          ││ │                  │
+         ││  a3     a4    │ │  b3     b4     │ │  c4            ││ │                  │
+         │╰───────────────╯ ╰────────────────╯ ╰────────────────╯│ │                  │
+         ╰───────────────────────────────────────────────────────╯ ╰──────────────────╯
          Shared  feed-7 (power) DEAD  a-rack-1, b-rack-1
          L leader  x down
          ─ orders-2 ───────────────────────────────────── lines 1 to 5 of 13: press 3 ─
@@ -512,16 +512,16 @@
 
           NO SPARE   kv has no spare.  rack-39 failed.
 
-         ┏ a ━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┓ ╭ b ─────────────────────────────────╮
-         ┃ row-1                               ┃ │ c  kv                              │
-         ┃ row-2                               ┃ │                                    │
-         ┃ row-3                               ┃ │                                    │
-         ┃ hall rack-39 DEAD kv                ┃ │                                    │
-         ┗━━━━━━━━━━━━━━━ would stop 1 service ┛ ╰────────────────────────────────────╯
+         ┏ a stops 1 ━━━━━━━━━━━━━━━━━━━━━━━━━━━┓ ╭ b stops 1 ────────────────────────╮
+         ┃ row-1  stops 0                       ┃ │ c  stops 1             kv         │
+         ┃ row-2  stops 0                       ┃ │                                   │
+         ┃ row-3  stops 0                       ┃ │                                   │
+         ┃ hall   rack-39 DEAD stops 1 kv       ┃ │                                   │
+         ┗━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┛ ╰───────────────────────────────────╯
          a has kv
          ─ Now ────────────────────────────────────────────────────────────────────────
-         All services are running.
-
+         Service  Quorum         Now       Data
+         kv       2 up, needs 2  no spare  safe
 
 
 
@@ -539,17 +539,17 @@
 
           NO SPARE   kv has no spare.  rack-39 failed.
 
-         ╭ b › c ─────────────────────────────────────────────────────────────────────╮
+         ╭ b › c stops 1 ─────────────────────────────────────────────────────────────╮
          │ ┏ other ━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┓ │
+         │ ┃ stops 1                                                                ┃ │
          │ ┃ kv                                                                     ┃ │
-         │ ┗━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━ would stop 1 service ┛ │
+         │ ┗━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┛ │
          ╰────────────────────────────────────────────────────────────────────────────╯
          other has kv
          ─ If other fails too ─────────────────────────────────────────────────────────
          kv would stop.
-         kv  1 up, needs 2  down
-
-
+         Service  Quorum         Now   Data
+         kv       1 up, needs 2  DOWN  safe
 
 
 
@@ -565,12 +565,12 @@
       stdout: |2
          zones.yaml (simulation)                       Replicas  Map  Shards  Timeline
           ALL SERVICES UP
-         ┏ az-1 ━━━━━━━━━━━━━━━━━━┓ ╭ az-2 ─────────────────╮ ╭ az-3 ─────────────────╮
-         ┃ a1                     ┃ │ b1                    │ │ c1                    │
-         ┃ a2                     ┃ │ b2                    │ │ c2                    │
-         ┗━━━━━━━━━━━━━━━━ leader ┛ ╰────────────── replica ╯ ╰────────────── replica ╯
+         ┏ az-1 leader ━━━━━━━━━━┓ ╭ az-2 replica ─────────╮ ╭ az-3 replica ──────────╮
+         ┃ a1         a2         ┃ │ b1         b2         │ │ c1         c2          │
+         ┗━━━━━━━━━━━━━━━━━━━━━━━┛ ╰───────────────────────╯ ╰────────────────────────╯
          ─ If az-1 fails ──────────────────────────────────────────────────────────────
-         db would have no spare.
+         Service  Quorum         Now       Data
+         db       2 up, needs 2  no spare  safe
 
 
          ─ Nothing real is touched. ───────────────────────────────────────────────────
@@ -586,24 +586,24 @@
 
           ALL SERVICES UP   All requirements are met.
 
-         ┏ prineville › prn ━━━━━┓ ╭ forest-city › frc ────╮ ╭ lulea › lla ──────────╮ ╭ edge ──────────────────────╮
-         ┃ db-prn  database      ┃ │ db-frc  database      │ │ db-lla  database      │ │ ╭ pop-ams ───────────────╮ │
-         ┃ web-prn  web, tools   ┃ │ web-frc  web, tools   │ │ web-lla  web, tools   │ │ │ ns-a  name-servers     │ │
-         ┃                       ┃ │                       │ │                       │ │ ╰────────────────────────╯ │
-         ┃                       ┃ │                       │ │                       │ │ ╭ pop-iad ───────────────╮ │
-         ┃                       ┃ │                       │ │                       │ │ │ ns-b  name-servers     │ │
-         ┃                       ┃ │                       │ │                       │ │ ╰────────────────────────╯ │
-         ┃                       ┃ │                       │ │                       │ │ ╭ pop-sin ───────────────╮ │
-         ┃                       ┃ │                       │ │                       │ │ │ ns-c  name-servers     │ │
-         ┃                       ┃ │                       │ │                       │ │ ╰────────────────────────╯ │
-         ┗━━━━━ would pause 10 s ┛ ╰───────────────────────╯ ╰───────────────────────╯ ╰────────────────────────────╯
-         Shared  backbone (network)  prineville, forest-city, lulea, pop-ams, 2 more
-         prineville has database, web, tools
-         ─ If prineville fails ─────────────────────────────────────────────────────────────── 1 more line: press 3 ─
-         4 services would pause.
-         database      2 up, needs 2  pauses 10 s
-         web           2 of 3 up      pauses 10 s
-         tools         2 of 3 up      pauses 10 s
+         ┏ prineville stops 0 ━━━━━━━━━━━━━┓ ╭ forest-city stops 0 ────────────╮ ╭ lulea stops 0 ───────────────────╮
+         ┃ prn  stops 0                    ┃ │ frc  stops 0                    │ │ lla  stops 0                     │
+         ┃   db-prn   ·    database        ┃ │   db-frc   ·    database        │ │   db-lla   ·    database         │
+         ┃   web-prn  ·    web, tools      ┃ │   web-frc  ·    web, tools      │ │   web-lla  ·    web, tools       │
+         ┗━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┛ ╰─────────────────────────────────╯ ╰──────────────────────────────────╯
+         ╭ edge stops 2 ────────────────────────────────────────────────────────────────────────────────────────────╮
+         │ pop-ams  stops 0                   pop-iad  stops 0                   pop-sin  stops 0                   │
+         │   ns-a  ·    name-servers            ns-b  ·    name-servers            ns-c  ·    name-servers          │
+         ╰──────────────────────────────────────────────────────────────────────────────────────────────────────────╯
+         Shared  backbone (network) ↓4  prineville, forest-city, lulea, pop-ams, 2 more
+         prineville has database, web, tools                                         if it fails: ↓N stops N services
+         ─ If prineville fails ──────────────────────────────────────────────────────────────────────────────────────
+         Service       Quorum         Now       Data
+         database      2 up, needs 2  no spare  safe
+         web           2 of 3 up      degraded  -
+         tools         2 of 3 up      degraded  -
+         name-servers  3 of 3 up      running   -
+
          ─ Nothing real is touched. The file has 1 scenario: press o. ───────────────────────────────────────────────
          ←↑↓→ choose   K kill prineville   D shut it down   w worst failures   ? help   q quit
     - run: render --panel domains ../../../topologies/facebook-2021.yaml --size 110x24 --keys G
@@ -613,24 +613,24 @@
 
           ALL SERVICES UP   All requirements are met.
 
-         ╭ prineville › prn ─────╮ ╭ forest-city › frc ────╮ ╭ lulea › lla ──────────╮ ╭ edge ──────────────────────╮
-         │ db-prn  database      │ │ db-frc  database      │ │ db-lla  database      │ │ ╭ pop-ams ───────────────╮ │
-         │ web-prn  web, tools   │ │ web-frc  web, tools   │ │ web-lla  web, tools   │ │ │ ns-a  name-servers     │ │
-         │                       │ │                       │ │                       │ │ ╰────────────────────────╯ │
-         │                       │ │                       │ │                       │ │ ╭ pop-iad ───────────────╮ │
-         │                       │ │                       │ │                       │ │ │ ns-b  name-servers     │ │
-         │                       │ │                       │ │                       │ │ ╰────────────────────────╯ │
-         │                       │ │                       │ │                       │ │ ╭ pop-sin ───────────────╮ │
-         │                       │ │                       │ │                       │ │ │ ns-c  name-servers     │ │
-         │                       │ │                       │ │                       │ │ ╰────────────────────────╯ │
-         ╰───────────────────────╯ ╰───────────────────────╯ ╰───────────────────────╯ ╰────────────────────────────╯
-         Shared  backbone (network)  prineville, forest-city, lulea, pop-ams, 2 more
-         backbone would stop 4 services, and has prineville, forest-city, lulea, pop-ams, 2 more
+         ╭ prineville stops 0 ─────────────╮ ╭ forest-city stops 0 ────────────╮ ╭ lulea stops 0 ───────────────────╮
+         │ prn  stops 0                    │ │ frc  stops 0                    │ │ lla  stops 0                     │
+         │   db-prn   ·    database        │ │   db-frc   ·    database        │ │   db-lla   ·    database         │
+         │   web-prn  ·    web, tools      │ │   web-frc  ·    web, tools      │ │   web-lla  ·    web, tools       │
+         ╰─────────────────────────────────╯ ╰─────────────────────────────────╯ ╰──────────────────────────────────╯
+         ╭ edge stops 2 ────────────────────────────────────────────────────────────────────────────────────────────╮
+         │ pop-ams  stops 0                   pop-iad  stops 0                   pop-sin  stops 0                   │
+         │   ns-a  ·    name-servers            ns-b  ·    name-servers            ns-c  ·    name-servers          │
+         ╰──────────────────────────────────────────────────────────────────────────────────────────────────────────╯
+         Shared  backbone (network) ↓4  prineville, forest-city, lulea, pop-ams, 2 more
+         backbone has prineville, forest-city, lulea, pop-ams, 2 more                if it fails: ↓N stops N services
          ─ If backbone fails ────────────────────────────────────────────────────────────────────────────────────────
-         4 services would stop.
-         database  1 reachable, needs 2  down
+         Service           Quorum                Now                     Data
+         database          1 reachable, needs 2  DOWN                    safe
+         └ web             side 1: 1 of 3 up     WAITS FOR database      -
+           └ name-servers  side 4: 1 of 3 up     WAITS FOR web           -
+             └ tools       side 1: 1 of 3 up     WAITS FOR name-servers  -
          why:  database lost quorum → web → name-servers → tools
-
          ─ Nothing real is touched. The file has 1 scenario: press o. ───────────────────────────────────────────────
          ←↑↓→ choose   K kill backbone   w worst failures   ? help   q quit
     - run: render --panel domains ../../../topologies/facebook-2021.yaml --size 110x24 --keys GK
@@ -640,23 +640,23 @@
 
           OUTAGE   All 4 services stop.  backbone (network) failed.
 
-         ╭ prineville › prn ─────╮┊╭ forest-city › frc ────╮┊╭ lulea › lla ──────────╮┊╭ edge ──────────────────────╮
-         │ db-prn  database      │┊│ db-frc  database      │┊│ db-lla  database      │┊│ ╭ pop-ams ───────────────╮ │
-         │ web-prn  web, tools   │┊│ web-frc  web, tools   │┊│ web-lla  web, tools   │┊│ │ ns-a  name-servers     │ │
-         │                       │┊│                       │┊│                       │┊│ ╰────────────────────────╯ │
-         │                       │┊│                       │┊│                       │┊│ ┈ pop-iad ┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈ │
-         │                       │┊│                       │┊│                       │┊│ │ ns-b  name-servers     │ │
-         │                       │┊│                       │┊│                       │┊│ ╰────────────────────────╯ │
-         │                       │┊│                       │┊│                       │┊│ ┈ pop-sin ┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈ │
-         │                       │┊│                       │┊│                       │┊│ │ ns-c  name-servers     │ │
-         │                       │┊│                       │┊│                       │┊│ ╰────────────────────────╯ │
-         ╰───────────────────────╯┊╰───────────────────────╯┊╰───────────────────────╯┊╰────────────────────────────╯
+         ╭ prineville stops 0 ─────────────╮┊╭ forest-city stops 0 ────────────╮┊╭ lulea stops 0 ───────────────────╮
+         │ prn  stops 0                    │┊│ frc  stops 0                    │┊│ lla  stops 0                     │
+         │   db-prn   ·    database        │┊│   db-frc   ·    database        │┊│   db-lla   ·    database         │
+         │   web-prn  ·    web, tools      │┊│   web-frc  ·    web, tools      │┊│   web-lla  ·    web, tools       │
+         ╰─────────────────────────────────╯┊╰─────────────────────────────────╯┊╰──────────────────────────────────╯
+         ┈ edge stops 0 ┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈
+         │ pop-ams  stops 0                  ┊pop-iad  stops 0                  ┊pop-sin  stops 0                   │
+         │   ns-a  ·    name-servers         ┊  ns-b  ·    name-servers         ┊  ns-c  ·    name-servers          │
+         ╰──────────────────────────────────────────────────────────────────────────────────────────────────────────╯
          Shared  backbone (network) DEAD  prineville, forest-city, lulea, pop-ams, 2 more
          backbone has prineville, forest-city, lulea, pop-ams, 2 more
-         ─ Now ──────────────────────────────────────────────────────────────────────────────────────────────────────
-         DOWN    database  1 reachable, needs 2
+         ─ Now ─────────────────────────────────────────────────────────────────────────────── 1 more line: press 3 ─
+         Service           Quorum                Now                     Data
+         database          1 reachable, needs 2  DOWN                    safe
+         └ web             side 1: 1 of 3 up     WAITS FOR database      -
+           └ name-servers  side 4: 1 of 3 up     WAITS FOR web           -
+             └ tools       side 1: 1 of 3 up     WAITS FOR name-servers  -
          sides:  clients can't write on any of the 6
-         why:    database lost quorum → web → name-servers → tools
-
          backbone killed: 4 services stop
          ←↑↓→ choose   K heal backbone   W recover   u undo   w worst failures   ? help   q quit

@@ -83,14 +83,14 @@
       stdout: |2
          cluster.yaml (simulation)                                                                                 Replicas  Map  Shards  Timeline
           OVERLOAD   kv is overloaded.  az-1 failed.
-         ┏ az-1 DEAD ━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┓ ╭ az-2 ─────────────────────────────────────╮ ╭ az-3 ─────────────────────────────────────╮
-         ┃ n1  kv                                     ┃ │ n3 160% kv                                │ │ n4 160% kv                                │
-         ┃ n2                                         ┃ │                                           │ │                                           │
-         ┗━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┛ ╰───────────────────────────────────────────╯ ╰───────────────────────────────────────────╯
+         ┏ az-1 DEAD ━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┓ ╭ az-2 stops 1 ─────────────────────────────╮ ╭ az-3 stops 1 ──────────────────────────────╮
+         ┃ n1                   n2                   ┃ │ n3  160% ↓1                               │ │ n4  160% ↓1                                │
+         ┗━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┛ ╰───────────────────────────────────────────╯ ╰────────────────────────────────────────────╯
          ─ Now ───────────────────────────────────────────────────────────────────────────────────────────────────────────── 1 more line: press 3 ─
-         OVERLOADED  kv  2 up, needs 2
-         pauses:     2 s
-         load:       n3 is the busiest: 80% before, perhaps 160% afterward
+         Service  Quorum         Now         Data
+         kv       2 up, needs 2  OVERLOADED  safe
+         pauses:  2 s
+         load:    n3 is the busiest: 80% before, perhaps 160% afterward
          faultline whatif cluster.yaml kill az-1 --load 80%   (sent to the terminal's clipboard)
          ←↑↓→ choose   K heal az-1   u undo   w worst failures   ? help   q quit
     - run: render etcd.yaml --nodes 2x2 --keys Ky --size 140x12
@@ -98,14 +98,14 @@
       stdout: |2
          Worst permitted placements (simulation)                                                                   Replicas  Map  Shards  Timeline
           OUTAGE   etcd stops.  zone-1 failed.
-         ┏ zone-1 DEAD ━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┓ ╭ zone-2 ──────────────────────────────────────────────────────────╮
-         ┃ node-1-1  etcd                                                    ┃ │ node-2-1  etcd                                                   │
-         ┃ node-1-2                                                          ┃ │ node-2-2                                                         │
-         ┗━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┛ ╰──────────────────────────────────────────────────────────────────╯
-         ─ Now ───────────────────────────────────────────────────────────────────────────────────────────────────────────── 1 more line: press 3 ─
-         may lose writes  etcd
-         DOWN             etcd  1 up, needs 2
-         why:             may lose whatever node-2-1 hadn't received: little if it was keeping up
+         ┏ zone-1 DEAD ━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┓ ╭ zone-2 stops 0, risks data ───────────────────────────────────────╮
+         ┃ node-1-1                        node-1-2                         ┃ │ node-2-1  !                     node-2-2  ·                       │
+         ┗━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┛ ╰───────────────────────────────────────────────────────────────────╯
+         ─ Now ────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────
+         Service  Quorum         Now   Data
+         etcd     1 up, needs 2  DOWN  may lose writes
+         why:  may lose whatever node-2-1 hadn't received: little if it was keeping up
+
          faultline whatif etcd.yaml kill zone-1 --nodes 2x2   (sent to the terminal's clipboard)
          ←↑↓→ choose   K heal zone-1   W recover   u undo   S fix   w worst failures   ? help   q quit
     - run: render --load 80% --keys Ky --size 140x12
@@ -113,16 +113,16 @@
       stdout: |2
          An online shop (simulation)                                                                               Replicas  Map  Shards  Timeline
           OUTAGE   3 of 4 services stop, 3 have no copy left, billing loses writes.  us-east-1 failed.
-         ┏ us-east-1 DEAD ━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┓ ╭ eu-west-1 › eu-west-1a › dc-d ──────────────────────────╮
-         ┃ us-east-1a › dc-a 4 svcs us-east-1b › dc-b 3 svcs us-east-1c › dc-c 4 svcs ┃ │ d-rack-1 d1 120%                                        │
-         ┃   a-rack-1  a-rack-2       b-rack-1  b-rack-2       c-rack-1  c-rack-2     ┃ │                                                         │
-         ┗━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┛ ╰──────────────────────────────────────────────── billing ╯
-         Shared  feed-7 (power)  a-rack-1, b-rack-1
-         ─ Now ──────────────────────────────────────────────────────────────────────────────────────────────────────────── 9 more lines: press 3 ─
+         us-east-1 DEAD                                                                                                  eu-west-1 ↓1!
+          us-east-1a                           us-east-1b                           us-east-1c                            eu-west-1a ↓1!
+           dc-a     a-rack-1     a-rack-2       dc-b     b-rack-1     b-rack-2       dc-c     c-rack-1     c-rack-2        dc-d ↓1! d-rack-1 120%
+         Shared  feed-7 (power) ·  a-rack-1, b-rack-1
+         ─ Now ──────────────────────────────────────────────────────────────────────────────────────────────────────────── 7 more lines: press 3 ─
          may lose all    catalogue, orders, carts
          LOST up to 1 s  billing
+         why:     catalogue, orders and carts  no copy of the data is up, and there is no backup
          faultline --after 'kill us-east-1' --load 80%   (sent to the terminal's clipboard)
-         ←↑↓→ choose   K heal us-east-1   W recover   u undo   Enter go into us-east-1   S fix   w worst failures   ? help   q quit
+         ←↑↓→ choose   K heal us-east-1   W recover   u undo   S fix   Enter go into us-east-1   w worst failures   ? help   q quit
 
 - name: render-scenario
   run: render --panel domains ../shop/input.yaml --scenario double --size 80x24 --ascii
@@ -132,23 +132,23 @@
 
       OUTAGE   2 of 3 services stop, carts has no copy left.  eu-1 and eu-2 failed.
 
-     +>eu<------------------------------------+ + us > us-1 > dc-d > rack-1 ------+
-     | + eu-1 DEAD -----+ eu-2 > dc-b DEAD    | | n7  n8                          |
-     | | rack-1  2 svcs |   n4  n5            | |                                 |
-     | |   n1  n2       |                     | |                                 |
-     | | rack-2  2 svcs |                     | |                                 |
-     | |   n3           |                     | |                                 |
-     | +----------------+                     | |                                 |
-     | eu-3 > dc-c 2 svcs                     | |                                 |
-     |   n6                                   | |                                 |
-     +--------------------- would stop 1 more + +------------------------ archive +
-     Shared  feed-7 (power)  dc-a, dc-b
-     eu has orders, carts, archive
-     - Now ------------------------------------------------ 3 more lines: press 3 -
-     may lose all     carts
-     may lose writes  orders
-     DOWN             carts             0 up, needs 2
-     DOWN             orders, 3 shards  1 up, needs 2
-     why:             carts   no copy of the data is up, and there is no backup
+     +>eu<stops 1! -----------------------------------------+ + us stops 0 -------+
+     |+ eu-1 DEAD ----+ + eu-2 DEAD ----+ + eu-3 stops 1! -+| |+ us-1 stops 0 ---+|
+     || dc-a          | | dc-b          | | dc-c stops 1!  || || dc-d stops 0    ||
+     ||   rack-1      | |   rack-1      | |   rack-1 -1!   || ||   rack-1 .      ||
+     ||     n1        | |     n4        | |     n6 -1!     || ||     n7 .        ||
+     ||     n2        | |     n5        | |                || ||     n8 .        ||
+     ||   rack-2      | |               | |                || |+-----------------+|
+     ||     n3        | |               | |                || |                   |
+     |+---------------+ +---------------+ +----------------+| |                   |
+     +------------------------------------------------------+ +-------------------+
+     Shared  feed-7 (power) .  dc-a, dc-b
+     eu has orders, carts, archive       if it fails: -N stops N more  ! risks data
+     - Now ------------------------------------------------ 2 more lines: press 3 -
+     Service           Quorum         Now      Data
+     carts             0 up, needs 2  DOWN     may lose all
+     orders, 3 shards  1 up, needs 2  DOWN     may lose writes
+     archive           primary only   running  safe
+     why:  carts   no copy of the data is up, and there is no backup
      - start > kill eu-1 eu-2 -----------------------------------------------------
      K kill eu   P present   W recover   u undo   S fix   w worst   ? help   q quit

@@ -150,23 +150,23 @@
 
           ALL SERVICES UP   All requirements are met.
 
-         ┏ us-east-1 ━━━━━━━━━━━━━┓ ╭ us-east-2 ────────────╮ ╭ us-west-2 ────────────╮
-         ┃ ╭ use1-a › dc-use1-a ╮ ┃ │ ╭ use2-a ───────────╮ │ │ ╭ usw2-a ───────────╮ │
-         ┃ │ e1  accounts       │ ┃ │ │ o1  accounts      │ │ │ │ w1  accounts      │ │
-         ┃ │ e2  accounts       │ ┃ │ │ o2  accounts      │ │ │ │ w2  accounts      │ │
-         ┃ ╰────────────────────╯ ┃ │ ╰───────────────────╯ │ │ ╰───────────────────╯ │
-         ┃ ╭ use1-b › dc-use1-b ╮ ┃ │ ╭ use2-b ───────────╮ │ │ ╭ usw2-b ───────────╮ │
-         ┃ │ e3  accounts       │ ┃ │ │ o3  accounts      │ │ │ │ w3  accounts      │ │
-         ┃ │ e4  accounts       │ ┃ │ │ o4  accounts      │ │ │ ╰───────────────────╯ │
-         ┃ ╰────────────────────╯ ┃ │ ╰───────────────────╯ │ │                       │
-         ┗━━━━━━━━━━━━━━━━━━━━━━━━┛ ╰───────────────────────╯ ╰───────────────────────╯
+         ┏ us-east-1 stops 0 ━━━━━━━━━━━━━━━━━┓ ╭ us-east-2 stops 0 ──────────────────╮
+         ┃ use1-a  stops 0                    ┃ │ use2-a  stops 0                     │
+         ┃   dc-use1-a  stops 0               ┃ │   dc-use2-a  stops 0                │
+         ┃     rack-1  ·    e1  ·    e2  ·    ┃ │     rack-1  ·    o1  ·    o2  ·     │
+         ┃ use1-b  stops 0                    ┃ │ use2-b  stops 0                     │
+         ┃   dc-use1-b  stops 0               ┃ │   dc-use2-b  stops 0                │
+         ┃     rack-1  ·    e3  ·    e4  ·    ┃ │     rack-1  ·    o3  ·    o4  ·     │
+         ┗━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┛ ╰─────────────────────────────────────╯
+         ╭ us-west-2 stops 0 ─────────────────────────────────────────────────────────╮
+         │ usw2-a  stops 0                       usw2-b  stops 0                      │
+         │   dc-usw2-a  stops 0                    dc-usw2-b  stops 0                 │
+         │     rack-1  ·    w1  ·     w2  ·          rack-1  ·    w3  ·               │
+         ╰────────────────────────────────────────────────────────────────────────────╯
          us-east-1 has accounts
          ─ If us-east-1 fails ─────────────────────────────────────────────────────────
-         accounts would have no spare.
-
-
-
-
+         Service             Quorum         Now       Data
+         accounts, 4 shards  3 up, needs 3  no spare  safe
 
          ─ Nothing real is touched. The file has 1 scenario: press o. ─────────────────
          ←↑↓→ choose   K kill us-east-1   D shut it down   w worst   ? help   q quit
@@ -255,19 +255,19 @@
 
           OVERLOAD   o is overloaded.  b1 failed.
 
-         ┏ a DEAD ━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┓ ╭ b ──────────────────────────────────╮ ╭ c ─────────────────────────────────╮
-         ┃ b1 DEAD o                           ┃ │ b2 120% o                           │ │ b3  o                              │
-         ┗━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┛ ╰─────────────────────────────────────╯ ╰────────────────────────────────────╯
+         ┏ a DEAD ━━━━━━━━━━━━━━━━━━━━━━━━━━━━┓ ╭ b stops 0 ──────────────────────────╮ ╭ c stops 0 ──────────────────────────╮
+         ┃ b1  DEAD o                         ┃ │ b2  120% · o                        │ │ b3  ·    o                          │
+         ┗━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┛ ╰─────────────────────────────────────╯ ╰─────────────────────────────────────╯
          a has o
-         ─ Now ──────────────────────────────────────────────────────────────────────────────────────── 3 more lines: press 3 ─
-         OVERLOADED  o, 3 partitions  2 in sync, needs 1
-         why:        writes wait for b2
-                     no failover starts while b2 answers within 9 s
-         load:       b2 is the busiest: 60% before, at least 120% afterward
-
-
-
-
+         ─ Now ────────────────────────────────────────────────────────────────────────────────────────────────────────────────
+         Service          Quorum              Now         Data
+         o, 3 partitions  2 in sync, needs 1  OVERLOADED  safe
+         why:      writes wait for b2
+                   no failover starts while b2 answers within 9 s
+         way out:  shut down b2, if 'can' says yes
+         load:     b2 is the busiest: 60% before, at least 120% afterward
+         assumes:  the whole machine is slow: for a slow disk, write 'disk' after the time
+                   o keeps a majority of controllers
 
 
 
@@ -294,24 +294,24 @@
 
           ALL SERVICES UP   2 requirements are missed.
 
-         ┏ us-east-1 ━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┓
-         ┃╭ us-east-1a ───────────╮ ╭ us-east-1b ───────────╮ ╭ us-east-1c ──────────╮┃
-         ┃│╭ a-rack-1 ───────────╮│ │╭ b-rack-1 ───────────╮│ │╭ c-rack-1 ──────────╮│┃
-         ┃││ b01  orders         ││ ││ b05≈ orders         ││ ││ b09  orders        ││┃
-         ┃││ b02  orders         ││ ││ b06≈ orders         ││ ││ b10  orders        ││┃
-         ┃│╰─────────────────────╯│ │╰─────────────────────╯│ │╰────────────────────╯│┃
-         ┃│╭ a-rack-2 ───────────╮│ │╭ b-rack-2 ───────────╮│ │╭ c-rack-2 ──────────╮│┃
-         ┃││ b03  orders         ││ ││ b07  orders         ││ ││ b11  orders        ││┃
-         ┃││ b04  orders         ││ ││ b08  orders         ││ ││ b12  orders        ││┃
-         ┃│╰─────────────────────╯│ │╰─────────────────────╯│ │╰────────────────────╯│┃
-         ┃╰───────────────────────╯ ╰───────────────────────╯ ╰──────────────────────╯┃
-         ┗━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━ would stop 1 service ┛
-         us-east-1 has orders                                               ≈ too close
-         ─ If us-east-1 fails ───────────────────────────────── 4 more lines: press 3 ─
-         orders would stop and have no copy left.
-         orders, 60 partitions  0 in sync, needs 2  down, may lose all, loses up to 30
-                                                    s
-         terms:  'may lose' means lost if us-east-1 never returns; LOST is final
+         ┏ us-east-1 stops 1, risks data ━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┓
+         ┃╭ us-east-1a impairs ──╮ ╭ us-east-1b stops 1 ───╮ ╭ us-east-1c impairs ───╮┃
+         ┃│ a-rack-1  ~          │ │ b-rack-1  ↓1          │ │ c-rack-1  ~           │┃
+         ┃│   b01  ~    orders   │ │   b05≈ ~    orders    │ │   b09  ~    orders    │┃
+         ┃│   b02  ~    orders   │ │   b06≈ ~    orders    │ │   b10  ~    orders    │┃
+         ┃│ a-rack-2  ~          │ │ b-rack-2  ~           │ │ c-rack-2  ~           │┃
+         ┃│   b03  ~    orders   │ │   b07  ~    orders    │ │   b11  ~    orders    │┃
+         ┃│   b04  ~    orders   │ │   b08  ~    orders    │ │   b12  ~    orders    │┃
+         ┃╰──────────────────────╯ ╰───────────────────────╯ ╰───────────────────────╯┃
+         ┗━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┛
+                          if it fails: ↓N stops N services  ~ impairs some  ≈ too close
+         ─ If us-east-1 fails ─────────────────────────────────────────────────────────
+         Service                Quorum              Now   Data
+         orders, 60 partitions  0 in sync, needs 2  DOWN  may lose all, LOST up to 30 s
+         ! 'orders-37' breaks anti-affinity: 2 replicas in us-east-1b.
+           The rule is 1 per AZ.
+         ! orders-37 must survive any one AZ, but 2 of its 3 replicas are in
+           us-east-1b.
          ─ Nothing real is touched. The file has 2 scenarios: press o. ────────────────
          ←↑↓→ choose   K kill us-east-1   S fix   D shut it down   ? help   q quit
     - run: render --keys '' ../../../topologies/kafka-like.yaml --load 60% kill us-east-1a --size 44x40
@@ -323,37 +323,37 @@
           OVERLOAD   orders is overloaded.
           us-east-1a failed.
 
-         ┏ us-east-1 ━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┓
-         ┃╭ us-east-1a DEAD ╮ ╭ us-east-1b ──────╮┃
-         ┃│a-rack-1  orders │ │b-rack-1  orders  │┃
-         ┃│  b01  b02       │ │  b05 120%        │┃
-         ┃│a-rack-2  orders │ │  b06 120%        │┃
-         ┃│  b03  b04       │ │b-rack-2  orders  │┃
-         ┃│                 │ │  b07 120%        │┃
-         ┃│                 │ │  b08 120%        │┃
-         ┃╰─────────────────╯ ╰──────────────────╯┃
-         ┃╭ us-east-1c ─────╮                     ┃
-         ┃│c-rack-1  orders │                     ┃
-         ┃│  b09  b10       │                     ┃
-         ┃│c-rack-2  orders │                     ┃
-         ┃│  b11  b12       │                     ┃
-         ┃╰─────────────────╯                     ┃
-         ┗━━━━━━━━━━━━━━━━━━ would stop 1 service ┛
+         ┏ us-east-1 stops 1, risks data ━━━━━━━━━┓
+         ┃╭ us-east-1a DEAD ─────────────────────╮┃
+         ┃│ a-rack-1                             │┃
+         ┃│   b01       orders                   │┃
+         ┃│   b02       orders                   │┃
+         ┃│ a-rack-2                             │┃
+         ┃│   b03       orders                   │┃
+         ┃│   b04       orders                   │┃
+         ┃╰──────────────────────────────────────╯┃
+         ┃╭ us-east-1b stops 1 ──────────────────╮┃
+         ┃│ b-rack-1  ↓1                         │┃
+         ┃│   b05≈ 120% ↓1 orders                │┃
+         ┃│   b06≈ 120% ↓1 orders                │┃
+         ┃│ b-rack-2  ↓1                         │┃
+         ┃│   b07  120% ↓1 orders                │┃
+         ┃│   b08  120% ↓1 orders                │┃
+         ┃╰──────────────────────────────────────╯┃
+         ┃╭ us-east-1c stops 1 ──────────────────╮┃
+         ┃│ c-rack-1  ↓1                         │┃
+         ┃│   b09  ↓1   orders                   │┃
+         ┃│   b10  ↓1   orders                   │┃
+         ┃│ c-rack-2  ↓1                         │┃
+         ┃│   b11  ↓1   orders                   │┃
+         ┃│   b12  ↓1   orders                   │┃
+         ┃╰──────────────────────────────────────╯┃
+         ┗━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┛
          us-east-1 has orders           ≈ too close
-         ─ Now ───────────── 1 more line: press 3 ─
-         OVERLOADED  orders, 59 of 60 partitions
-           2 in sync, needs 2
-         OVERLOADED  orders-37
-           3 in sync, needs 2
-         pauses:     orders, 59 of 60 partitions
-                       9 s
-         load:       b05 is the busiest: 60%
-                     before, at least 120%
-                     afterward
-                     3 others are over capacity
-
-
-
+         ─ Now ──────────── 5 more lines: press 3 ─
+         pauses:   orders, 59 of 60 partitions  9 s
+         load:     b05 is the busiest: 60% before,
+                   at least 120% afterward
 
          ─ start › kill us-east-1a ────────────────
          K kill us-east-1   u undo   S fix   ? help
@@ -588,18 +588,18 @@
 
           ALL SERVICES UP   All requirements are met.
 
-         ┏ r ━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┓
-         ┃ ╭ a ───────────────────╮ ╭ b ───────────────────╮ ╭ c ───────────────────╮ ┃
-         ┃ │ n1  db               │ │ n2  db               │ │ n3  db               │ ┃
-         ┃ ╰──────────────────────╯ ╰──────────────────────╯ ╰──────────────────────╯ ┃
-         ┗━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━ would stop 1 service ┛
+         ┏ r stops 1, risks data ━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┓
+         ┃╭ a stops 0 ────────────────────────╮ ╭ b stops 0 ─────────────────────────╮┃
+         ┃│ n1  stops 0             db        │ │ n2  stops 0             db         │┃
+         ┃╰───────────────────────────────────╯ ╰────────────────────────────────────╯┃
+         ┃╭ c stops 0 ───────────────────────────────────────────────────────────────╮┃
+         ┃│ n3  stops 0             db                                               │┃
+         ┃╰──────────────────────────────────────────────────────────────────────────╯┃
+         ┗━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┛
          r has db
          ─ If r fails ─────────────────────────────────────────────────────────────────
-         db would stop and have no copy left.
-         db  0 in sync, needs 1  down, may lose all
-         terms:  'may lose' means lost if r never returns
-
-
+         Service  Quorum              Now   Data
+         db       0 in sync, needs 1  DOWN  may lose all
 
 
 
@@ -703,7 +703,7 @@
     - run: render --panel domains --keys '?<PgDn>' input.yaml
       exit: 0
       stdout: |2
-         Help   lines 22 to 43 of 185                                         Esc back
+         Help   lines 22 to 43 of 180                                         Esc back
 
          Everything that works here
          K               kill the selected domain; again: heal it
@@ -761,24 +761,24 @@
 
           ALL SERVICES UP
 
-         ┏ eu-west ━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┓ ╭ us-east › us-east-a › rack-5 ───╮
-         ┃ ╭ eu-west-a ─────╮ eu-west-b › rack-3  ┃ │ d1                              │
-         ┃ │ rack-1  3 svcs │   b1  b2            ┃ │                                 │
-         ┃ │   a1  a2       │                     ┃ │                                 │
-         ┃ │ rack-2  2 svcs │                     ┃ │                                 │
-         ┃ │   a3           │                     ┃ │                                 │
-         ┃ ╰────────────────╯                     ┃ │                                 │
-         ┃ eu-west-c › rack-4                     ┃ │                                 │
-         ┃   c1  c2                               ┃ │                                 │
-         ┗━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┛ ╰──────────────────────── archive ╯
-         Shared  feed-9 (power)  rack-1, rack-3   kernel-6.1 (release)  c1, d1
-         eu-west has ledger, events, archive
+         ┏ eu-west stops 3, risks data ━━━━━━━━━┓ ╭ us-east stops 0 ──────────────────╮
+         ┃ eu-west-a  stops 2, risks data       ┃ │ us-east-a  stops 0                │
+         ┃   rack-1  ↓1!          rack-2  ·     ┃ │   rack-5  ·                       │
+         ┃     a1  ·    a2  ↓1!     a3  ·       ┃ │     d1  ·                         │
+         ┃ eu-west-b  stops 0                   ┃ │                                   │
+         ┃   rack-3  ·                          ┃ │                                   │
+         ┃     b1  ·           b2  ·            ┃ │                                   │
+         ┃ eu-west-c  stops 0                   ┃ │                                   │
+         ┃   rack-4  ·                          ┃ │                                   │
+         ┃     c1  ·           c2  ·            ┃ │                                   │
+         ┗━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┛ ╰───────────────────────────────────╯
+         Shared  feed-9 (power) ↓3!  rack-1, rack-3   kernel-6.1 (release) ·  c1, d1
+         eu-west has ledger, 2 more      if it fails: ↓N stops N services  ! risks data
          ─ Now ────────────────────────────────────────────────────────────────────────
-         All services are running.
+         Service           Quorum         Now      Data
+         ledger, 3 shards  3 up, needs 2  running  safe
+         and 2 more: running
          ! ledger-2 can lose its quorum at once: 2 of its 3 replicas are in eu-west-a.
-
-
-
          :  kill rack-
          rack-1  rack-2  rack-3  rack-4  rack-5
     - run: render --panel domains --size 120x40 --keys 'w' input.yaml
@@ -934,24 +934,24 @@
 
           ALL SERVICES UP
 
-         ╭ eu-west ───────────────────────────────╮ ╭ us-east › us-east-a › rack-5 ───╮
-         │ ╭ eu-west-a ─────╮ eu-west-b › rack-3  │ │ d1                              │
-         │ │ rack-1  3 svcs │   *b1 b2            │ │                                 │
-         │ │   *a1 a2       │                     │ │                                 │
-         │ │ rack-2  2 svcs │                     │ │                                 │
-         │ │   a3           │                     │ │                                 │
-         │ ╰────────────────╯                     │ │                                 │
-         │ eu-west-c › rack-4                     │ │                                 │
-         │   c1  c2                               │ │                                 │
-         ╰────────────────────────────────────────╯ ╰──────────────────────── archive ╯
-         Shared  feed-9 (power)  rack-1, rack-3   kernel-6.1 (release)  c1, d1
-         a1 has ledger, events
-         ─ If a1 and b1 fail ────────────────────────────────── 8 more lines: press 3 ─
-         2 services would stop.
-         The file requires nothing of ledger.
-         ledger, 2 of 3 shards  1 up, needs 2       down, may lose writes
-         events-1               1 in sync, needs 2  read-only
-         unknown:   events needs a majority of controllers, which the file lacks
+         ╭ eu-west stops 3, risks data ─────────╮ ╭ us-east stops 0 ──────────────────╮
+         │ eu-west-a  stops 2, risks data       │ │ us-east-a  stops 0                │
+         │   rack-1  ↓1!          rack-2  ·     │ │   rack-5  ·                       │
+         │     *a1 ·    a2  ↓1!     a3  ·       │ │     d1  ·                         │
+         │ eu-west-b  stops 0                   │ │                                   │
+         │   rack-3  ·                          │ │                                   │
+         │     *b1 ·           b2  ·            │ │                                   │
+         │ eu-west-c  stops 0                   │ │                                   │
+         │   rack-4  ·                          │ │                                   │
+         │     c1  ·           c2  ·            │ │                                   │
+         ╰──────────────────────────────────────╯ ╰───────────────────────────────────╯
+         Shared  feed-9 (power) ↓3!  rack-1, rack-3   kernel-6.1 (release) ·  c1, d1
+         a1 has ledger, events           if it fails: ↓N stops N services  ! risks data
+         ─ If a1 and b1 fail ────────────────────────────────── 9 more lines: press 3 ─
+         Service                Quorum              Now        Data
+         ledger, 2 of 3 shards  1 up, needs 2       DOWN       may lose writes
+         ledger-1               3 up, needs 2       running    safe
+         events-1               1 in sync, needs 2  READ-ONLY  safe
          ─ Nothing real is touched. ───────────────────────────────────────────────────
          ←↑↓→ choose   K kill the 2 marked   D shut it down   w worst   ? help   q quit
 
@@ -1106,24 +1106,24 @@
 
           ALL SERVICES UP
 
-         ╭ eu-west ───────────────────────────────╮ ╭ us-east › us-east-a › rack-5 ───╮
-         │ ╭ eu-west-a ─────╮ *eu-west-b › rack-3 │ │ d1                              │
-         │ │ rack-1  3 svcs │   b1  b2            │ │                                 │
-         │ │   a1  a2       │                     │ │                                 │
-         │ │ rack-2  2 svcs │                     │ │                                 │
-         │ │   a3           │                     │ │                                 │
-         │ ╰────────────────╯                     │ │                                 │
-         │ *eu-west-c 2 svcs                      │ │                                 │
-         │   c1  c2                               │ │                                 │
-         ╰────────────────────────────────────────╯ ╰──────────────────────── archive ╯
-         Shared  feed-9 (power)  rack-1, rack-3   kernel-6.1 (release)  c1, d1
-         eu-west-c has ledger, events
-         ─ If eu-west-b and eu-west-c fail ──────────────────── 9 more lines: press 3 ─
-         2 services would stop.
-         The file requires nothing of ledger.
-         ledger, 2 of 3 shards  1 up, needs 2       down
-         events, 2 partitions   1 in sync, needs 2  read-only
-         unknown:   events needs a majority of controllers, which the file lacks
+         ╭ eu-west stops 3, risks data ─────────╮ ╭ us-east stops 0 ──────────────────╮
+         │ eu-west-a  stops 2, risks data       │ │ us-east-a  stops 0                │
+         │   rack-1  ↓1!          rack-2  ·     │ │   rack-5  ·                       │
+         │     a1  ·    a2  ↓1!     a3  ·       │ │     d1  ·                         │
+         │ *eu-west-b stops 0                   │ │                                   │
+         │   rack-3  ·                          │ │                                   │
+         │     b1  ·           b2  ·            │ │                                   │
+         │ *eu-west-c stops 0                   │ │                                   │
+         │   rack-4  ·                          │ │                                   │
+         │     c1  ·           c2  ·            │ │                                   │
+         ╰──────────────────────────────────────╯ ╰───────────────────────────────────╯
+         Shared  feed-9 (power) ↓3!  rack-1, rack-3   kernel-6.1 (release) ·  c1, d1
+         eu-west-c has ledger, events    if it fails: ↓N stops N services  ! risks data
+         ─ If eu-west-b and eu-west-c fail ─────────────────── 11 more lines: press 3 ─
+         Service                Quorum              Now        Data
+         ledger, 2 of 3 shards  1 up, needs 2       DOWN       safe
+         ledger-2               2 up, needs 2       no spare   safe
+         events, 2 partitions   1 in sync, needs 2  READ-ONLY  safe
          ─ Nothing real is touched. ───────────────────────────────────────────────────
          ←↑↓→ choose   K kill the 2 marked   D shut it down   w worst   ? help   q quit
 
@@ -1136,16 +1136,16 @@
       stdout: |2
          input.yaml (simulation)                       Replicas  Map  Shards  Timeline
           ALL SERVICES UP   1 requirement is missed.
-         +>z1<--------------------+ + z2 -------------------+ + z3 -------------------+
-         | k1  db, kv             | | k2  db, kv            | | k3  db                |
-         | k4  kv                 | |                       | |                       |
-         +-- would stop 1 service + +-----------------------+ +-----------------------+
-         z1 has db, kv
+         +>z1<-------------------+ + z2 stops 0 -----------+ + z3 stops 0 ------------+
+         | k1  !    db, kv       | | k2  .    db, kv       | | k3  .    db            |
+         | k4  .    kv           | |                       | |                        |
+         +-- stops 1, risks data + +-----------------------+ +------------------------+
+         z1 has db, kv                                        if it fails: ! risks data
          - If z1 fails ----------------------------------------------------------------
          kv would stop, db would lose writes.
-         kv  1 up, needs 2  down, may lose writes
-         db  primary + 1    pauses 40 s, loses up to 30 s
-         terms:  'may lose' means lost if z1 never returns; LOST is final
+         Service  Quorum         Now       Data
+         kv       1 up, needs 2  DOWN      may lose writes
+         db       primary + 1    degraded  LOST up to 30 s
          ! kv must survive any one AZ, but 2 of its 3 replicas are in z1.
 
 
@@ -1182,14 +1182,14 @@
       stdout: |2
          input.yaml (simulation)                       Replicas  Map  Shards  Timeline
           OUTAGE   kv stops, db loses writes.  z1 failed.
-         +>z1<DEAD ---------------+ + z2 -------------------+ + z3 -------------------+
-         | k1  db, kv             | | k2  db, kv            | | k3  db                |
-         | k4  kv                 | |                       | |                       |
-         +------------------------+ +-----------------------+ +-----------------------+
-         - Now ------------------------------------------------ 7 more lines: press 3 -
-         may lose writes  kv
-         LOST up to 30 s  db
-         DOWN             kv  1 up, needs 2
+         +>z1<DEAD --------------+ + z2 -------------------+ + z3 stops 0 ------------+
+         | k1         k4         | | k2  !                 | | k3  .                  |
+         +-----------------------+ +-- stops 0, risks data + +------------------------+
+         - Now ------------------------------------------------ 5 more lines: press 3 -
+         Service  Quorum         Now       Data
+         kv       1 up, needs 2  DOWN      may lose writes
+         db       primary + 1    degraded  LOST up to 30 s
+         why:      kv  may lose whatever k2 hadn't received: little if it was keeping
          z1 killed: 1 service stops, 1 loses writes, 1 may lose writes, 1 pauses 40 s
          K heal z1   W recover   u undo   S fix   w worst failures   ? help   q quit
     - run: render --ascii --size 80x14 --panel services input.yaml
@@ -1215,14 +1215,14 @@
       stdout: |2
          accepted/by-comment.yaml (simulation)         Replicas  Map  Shards  Timeline
           ALL SERVICES UP   All requirements are met.
-         +>z1<--------------------+ + z2 -------------------+ + z3 -------------------+
-         | k1  db, kv             | | k2  db, kv            | | k3  db                |
-         | k4  kv                 | |                       | |                       |
-         +-- would stop 1 service + +-----------------------+ +-----------------------+
-         - If z1 fails ----------------------------------------- 1 more line: press 3 -
-         kv would stop, db would lose writes.
-         kv  1 up, needs 2  down, may lose writes
-         db  primary + 1    pauses 40 s, loses up to 30 s
+         +>z1<-------------------+ + z2 stops 0 -----------+ + z3 stops 0 ------------+
+         | k1  !      k4  .      | | k2  .                 | | k3  .                  |
+         +-- stops 1, risks data + +-----------------------+ +------------------------+
+         - If z1 fails ----------------------------------------------------------------
+         Service  Quorum         Now       Data
+         kv       1 up, needs 2  DOWN      may lose writes
+         db       primary + 1    degraded  LOST up to 30 s
+
          - Nothing real is touched. ---------------------------------------------------
          arrows choose   K kill z1   D shut it down   w worst failures   ? help   q quit
     - run: render --keys '' --ascii --size 80x12 accepted/by-settings.yaml
@@ -1230,14 +1230,14 @@
       stdout: |2
          accepted/by-settings.yaml (simulation)        Replicas  Map  Shards  Timeline
           ALL SERVICES UP   All requirements are met.
-         +>z1<--------------------+ + z2 -------------------+ + z3 -------------------+
-         | k1  db, kv             | | k2  db, kv            | | k3  db                |
-         | k4  kv                 | |                       | |                       |
-         +-- would stop 1 service + +-----------------------+ +-----------------------+
-         - If z1 fails ----------------------------------------- 1 more line: press 3 -
-         kv would stop, db would lose writes.
-         kv  1 up, needs 2  down, may lose writes
-         db  primary + 1    pauses 40 s, loses up to 30 s
+         +>z1<-------------------+ + z2 stops 0 -----------+ + z3 stops 0 ------------+
+         | k1  !      k4  .      | | k2  .                 | | k3  .                  |
+         +-- stops 1, risks data + +-----------------------+ +------------------------+
+         - If z1 fails ----------------------------------------------------------------
+         Service  Quorum         Now       Data
+         kv       1 up, needs 2  DOWN      may lose writes
+         db       primary + 1    degraded  LOST up to 30 s
+
          - Nothing real is touched. ---------------------------------------------------
          arrows choose   K kill z1   D shut it down   w worst failures   ? help   q quit
 
@@ -1379,23 +1379,23 @@
 
           ALL SERVICES UP   All requirements are met.
 
-         ┏ AZ-1 › DATACENTER-1 ━━━━━━━━━━━━━━━━┓ ╭ AZ-2 › DATACENTER-2 ───────────────╮
-         ┃ ╭ RACK1 ──────────────────────────╮ ┃ │ ╭ RACK1 ─────────────────────────╮ │
-         ┃ │ a1  orders                      │ ┃ │ │ b1  catalogue                  │ │
-         ┃ │ a2  catalogue                   │ ┃ │ │ b2  orders                     │ │
-         ┃ ╰─────────────────────────────────╯ ┃ │ ╰────────────────────────────────╯ │
-         ┃ ╭ RACK2 ──────────────────────────╮ ┃ │ ╭ RACK2 ─────────────────────────╮ │
-         ┃ │ a3  orders                      │ ┃ │ │ b3  catalogue                  │ │
-         ┃ │ a4  catalogue, sessions         │ ┃ │ │ b4  sessions                   │ │
-         ┃ ╰─────────────────────────────────╯ ┃ │ ╰────────────────────────────────╯ │
-         ┗━━━━━━━━━━━━━━ would stop 2 services ┛ ╰────────────────────────────────────╯
-         AZ-1 has orders, catalogue, sessions
+         ┏ AZ-1 stops 2, risks data ━━━━━━━━━━━━━━━┓ ╭ AZ-2 stops 1 ──────────────────╮
+         ┃╭ DATACENTER-1 stops 2, risks data ─────╮┃ │╭ DATACENTER-2 stops 1 ────────╮│
+         ┃│ RACK1  ·                              │┃ ││ RACK1  ·                     ││
+         ┃│   a1  ·    orders                     │┃ ││   b1  ·    catalogue         ││
+         ┃│   a2  ·    catalogue                  │┃ ││   b2  ·    orders            ││
+         ┃│ RACK2  !                              │┃ ││ RACK2  ·                     ││
+         ┃│   a3  ·    orders                     │┃ ││   b3  ·    catalogue         ││
+         ┃│   a4  !    catalogue, sessions        │┃ ││   b4  ·    sessions          ││
+         ┃╰───────────────────────────────────────╯┃ │╰──────────────────────────────╯│
+         ┗━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┛ ╰────────────────────────────────╯
+         AZ-1 has orders, catalogue, sessions                 if it fails: ! risks data
          ─ If AZ-1 fails ──────────────────────────────────────────────────────────────
-         2 services would stop, sessions would lose writes.
-         orders, 4 shards  1 up, needs 2  down, may lose writes
-         catalogue         2 up, needs 3  down
-         sessions          primary only   pauses 30 s, loses up to 1 s
-         terms:  'may lose' means lost if AZ-1 never returns; LOST is final
+         Service           Quorum         Now       Data
+         orders, 4 shards  1 up, needs 2  DOWN      may lose writes
+         catalogue         2 up, needs 3  DOWN      safe
+         sessions          primary only   no spare  LOST up to 1 s
+
 
          sql: no such column: nam
          ←↑↓→ choose   K kill AZ-1   D shut it down   w worst failures   ? help   q quit
@@ -1406,23 +1406,23 @@
 
           ALL SERVICES UP   All requirements are met.
 
-         ┏ AZ-1 › DATACENTER-1 ━━━━━━━━━━━━━━━━┓ ╭ AZ-2 › DATACENTER-2 ───────────────╮
-         ┃ ╭ RACK1 ──────────────────────────╮ ┃ │ ╭ RACK1 ─────────────────────────╮ │
-         ┃ │ a1  orders                      │ ┃ │ │ b1  catalogue                  │ │
-         ┃ │ a2  catalogue                   │ ┃ │ │ b2  orders                     │ │
-         ┃ ╰─────────────────────────────────╯ ┃ │ ╰────────────────────────────────╯ │
-         ┃ ╭ RACK2 ──────────────────────────╮ ┃ │ ╭ RACK2 ─────────────────────────╮ │
-         ┃ │ a3  orders                      │ ┃ │ │ b3  catalogue                  │ │
-         ┃ │ a4  catalogue, sessions         │ ┃ │ │ b4  sessions                   │ │
-         ┃ ╰─────────────────────────────────╯ ┃ │ ╰────────────────────────────────╯ │
-         ┗━━━━━━━━━━━━━━ would stop 2 services ┛ ╰────────────────────────────────────╯
-         AZ-1 has orders, catalogue, sessions
+         ┏ AZ-1 stops 2, risks data ━━━━━━━━━━━━━━━┓ ╭ AZ-2 stops 1 ──────────────────╮
+         ┃╭ DATACENTER-1 stops 2, risks data ─────╮┃ │╭ DATACENTER-2 stops 1 ────────╮│
+         ┃│ RACK1  ·                              │┃ ││ RACK1  ·                     ││
+         ┃│   a1  ·    orders                     │┃ ││   b1  ·    catalogue         ││
+         ┃│   a2  ·    catalogue                  │┃ ││   b2  ·    orders            ││
+         ┃│ RACK2  !                              │┃ ││ RACK2  ·                     ││
+         ┃│   a3  ·    orders                     │┃ ││   b3  ·    catalogue         ││
+         ┃│   a4  !    catalogue, sessions        │┃ ││   b4  ·    sessions          ││
+         ┃╰───────────────────────────────────────╯┃ │╰──────────────────────────────╯│
+         ┗━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┛ ╰────────────────────────────────╯
+         AZ-1 has orders, catalogue, sessions                 if it fails: ! risks data
          ─ If AZ-1 fails ──────────────────────────────────────────────────────────────
-         2 services would stop, sessions would lose writes.
-         orders, 4 shards  1 up, needs 2  down, may lose writes
-         catalogue         2 up, needs 3  down
-         sessions          primary only   pauses 30 s, loses up to 1 s
-         terms:  'may lose' means lost if AZ-1 never returns; LOST is final
+         Service           Quorum         Now       Data
+         orders, 4 shards  1 up, needs 2  DOWN      may lose writes
+         catalogue         2 up, needs 3  DOWN      safe
+         sessions          primary only   no spare  LOST up to 1 s
+
 
          sql: table grps may not be modified
          ←↑↓→ choose   K kill AZ-1   D shut it down   w worst failures   ? help   q quit
@@ -1460,23 +1460,23 @@
 
           ALL SERVICES UP   All requirements are met.
 
-         ┏ AZ-1 › DATACENTER-1 ━━━━━━━━━━━━━━━━┓ ╭ AZ-2 › DATACENTER-2 ───────────────╮
-         ┃ ╭ RACK1 ──────────────────────────╮ ┃ │ ╭ RACK1 ─────────────────────────╮ │
-         ┃ │ a1  orders                      │ ┃ │ │ b1  catalogue                  │ │
-         ┃ │ a2  catalogue                   │ ┃ │ │ b2  orders                     │ │
-         ┃ ╰─────────────────────────────────╯ ┃ │ ╰────────────────────────────────╯ │
-         ┃ ╭ RACK2 ──────────────────────────╮ ┃ │ ╭ RACK2 ─────────────────────────╮ │
-         ┃ │ a3  orders                      │ ┃ │ │ b3  catalogue                  │ │
-         ┃ │ a4  catalogue, sessions         │ ┃ │ │ b4  sessions                   │ │
-         ┃ ╰─────────────────────────────────╯ ┃ │ ╰────────────────────────────────╯ │
-         ┗━━━━━━━━━━━━━━ would stop 2 services ┛ ╰────────────────────────────────────╯
-         AZ-1 has orders, catalogue, sessions
+         ┏ AZ-1 stops 2, risks data ━━━━━━━━━━━━━━━┓ ╭ AZ-2 stops 1 ──────────────────╮
+         ┃╭ DATACENTER-1 stops 2, risks data ─────╮┃ │╭ DATACENTER-2 stops 1 ────────╮│
+         ┃│ RACK1  ·                              │┃ ││ RACK1  ·                     ││
+         ┃│   a1  ·    orders                     │┃ ││   b1  ·    catalogue         ││
+         ┃│   a2  ·    catalogue                  │┃ ││   b2  ·    orders            ││
+         ┃│ RACK2  !                              │┃ ││ RACK2  ·                     ││
+         ┃│   a3  ·    orders                     │┃ ││   b3  ·    catalogue         ││
+         ┃│   a4  !    catalogue, sessions        │┃ ││   b4  ·    sessions          ││
+         ┃╰───────────────────────────────────────╯┃ │╰──────────────────────────────╯│
+         ┗━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┛ ╰────────────────────────────────╯
+         AZ-1 has orders, catalogue, sessions                 if it fails: ! risks data
          ─ If AZ-1 fails ──────────────────────────────────────────────────────────────
-         2 services would stop, sessions would lose writes.
-         orders, 4 shards  1 up, needs 2  down, may lose writes
-         catalogue         2 up, needs 3  down
-         sessions          primary only   pauses 30 s, loses up to 1 s
-         terms:  'may lose' means lost if AZ-1 never returns; LOST is final
+         Service           Quorum         Now       Data
+         orders, 4 shards  1 up, needs 2  DOWN      may lose writes
+         catalogue         2 up, needs 3  DOWN      safe
+         sessions          primary only   no spare  LOST up to 1 s
+
 
          sql: a value in it becomes too long
          ←↑↓→ choose   K kill AZ-1   D shut it down   w worst failures   ? help   q quit
@@ -1487,23 +1487,23 @@
 
           ALL SERVICES UP   All requirements are met.
 
-         ┏ AZ-1 › DATACENTER-1 ━━━━━━━━━━━━━━━━┓ ╭ AZ-2 › DATACENTER-2 ───────────────╮
-         ┃ ╭ RACK1 ──────────────────────────╮ ┃ │ ╭ RACK1 ─────────────────────────╮ │
-         ┃ │ a1  orders                      │ ┃ │ │ b1  catalogue                  │ │
-         ┃ │ a2  catalogue                   │ ┃ │ │ b2  orders                     │ │
-         ┃ ╰─────────────────────────────────╯ ┃ │ ╰────────────────────────────────╯ │
-         ┃ ╭ RACK2 ──────────────────────────╮ ┃ │ ╭ RACK2 ─────────────────────────╮ │
-         ┃ │ a3  orders                      │ ┃ │ │ b3  catalogue                  │ │
-         ┃ │ a4  catalogue, sessions         │ ┃ │ │ b4  sessions                   │ │
-         ┃ ╰─────────────────────────────────╯ ┃ │ ╰────────────────────────────────╯ │
-         ┗━━━━━━━━━━━━━━ would stop 2 services ┛ ╰────────────────────────────────────╯
-         AZ-1 has orders, catalogue, sessions
+         ┏ AZ-1 stops 2, risks data ━━━━━━━━━━━━━━━┓ ╭ AZ-2 stops 1 ──────────────────╮
+         ┃╭ DATACENTER-1 stops 2, risks data ─────╮┃ │╭ DATACENTER-2 stops 1 ────────╮│
+         ┃│ RACK1  ·                              │┃ ││ RACK1  ·                     ││
+         ┃│   a1  ·    orders                     │┃ ││   b1  ·    catalogue         ││
+         ┃│   a2  ·    catalogue                  │┃ ││   b2  ·    orders            ││
+         ┃│ RACK2  !                              │┃ ││ RACK2  ·                     ││
+         ┃│   a3  ·    orders                     │┃ ││   b3  ·    catalogue         ││
+         ┃│   a4  !    catalogue, sessions        │┃ ││   b4  ·    sessions          ││
+         ┃╰───────────────────────────────────────╯┃ │╰──────────────────────────────╯│
+         ┗━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┛ ╰────────────────────────────────╯
+         AZ-1 has orders, catalogue, sessions                 if it fails: ! risks data
          ─ If AZ-1 fails ──────────────────────────────────────────────────────────────
-         2 services would stop, sessions would lose writes.
-         orders, 4 shards  1 up, needs 2  down, may lose writes
-         catalogue         2 up, needs 3  down
-         sessions          primary only   pauses 30 s, loses up to 1 s
-         terms:  'may lose' means lost if AZ-1 never returns; LOST is final
+         Service           Quorum         Now       Data
+         orders, 4 shards  1 up, needs 2  DOWN      may lose writes
+         catalogue         2 up, needs 3  DOWN      safe
+         sessions          primary only   no spare  LOST up to 1 s
+
 
          sql: there is no query
          ←↑↓→ choose   K kill AZ-1   D shut it down   w worst failures   ? help   q quit
@@ -1517,25 +1517,25 @@
 
           SLOW   3 of 4 services are slower.
 
-         ┏ a ━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┓ ╭ b ──────────────────────────────╮ ╭ c ──────────────────────────────╮
-         ┃ n1 SLOW db, log, pg              ┃ │ n3  db, log, pg                 │ │ n5  db, log, pg                 │
-         ┃ n2  app, log                     ┃ │ n4  app, log                    │ │ n6  log                         │
-         ┗━━━━━━━━━━━━━━━━ would pause 40 s ┛ ╰─────────────────────────────────╯ ╰─────────────────────────────────╯
-         Shared  switch  n2, n4   net  a
-         a has db, app, log, pg
-         ─ Now ────────────────────────────────────────────────────────────────────────────── 2 more lines: press 3 ─
-         200 ms slower  db   3 up, needs 2
-         200 ms slower  app  2 of 2 up
-         200 ms slower  pg   2 in sync, needs 1
-         why:           db   n1 is slow, and leads
-                             no failover starts while n1 answers within 1 s
-                        app  db is slower
-                        pg   writes wait for n1
-                             no failover starts while n1 answers within 30 s
-
-
-
-
+         ┏ a stops 0 ━━━━━━━━━━━━━━━━━━━━━━┓ ╭ b stops 0 ──────────────────────╮ ╭ c stops 0 ───────────────────────╮
+         ┃ n1  SLOW · db, log, pg          ┃ │ n3  ·    db, log, pg            │ │ n5  ·    db, log, pg             │
+         ┃ n2  ·    app, log               ┃ │ n4  ·    app, log               │ │ n6  ·    log                     │
+         ┗━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┛ ╰─────────────────────────────────╯ ╰──────────────────────────────────╯
+         Shared  switch ↓2  n2, n4    net ·  a
+         a has db, app, log, pg                                                      if it fails: ↓N stops N services
+         ─ Now ──────────────────────────────────────────────────────────────────────────────────────────────────────
+         Service            Quorum              Now            Data
+         db                 3 up, needs 2       200 ms slower  safe
+         app                2 of 2 up           200 ms slower  -
+         pg                 2 in sync, needs 1  200 ms slower  safe
+         log, 3 partitions  3 in sync, needs 2  running        safe
+         why:      db   n1 is slow, and leads
+                        no failover starts while n1 answers within 1 s
+                   app  db is slower
+                   pg   writes wait for n1
+                        no failover starts while n1 answers within 30 s
+         way out:  db  move the leadership away: etcdctl move-leader MEMBER-ID
+                   pg  shut down n1, if 'can' says yes
 
 
 
@@ -1591,24 +1591,24 @@
 
           SLOW   All 4 services are slower.
 
-         ┏ a ━━━━━━━━━━━━━━━━━━━━━┓ ╭ b ────────────────────╮ ╭ c ────────────────────╮
-         ┃ n1 SLOW db, log, pg    ┃ │ n3 SLOW db, log, pg   │ │ n5  db, log, pg       │
-         ┃ n2  app, log           ┃ │ n4  app, log          │ │ n6  log               │
-         ┗━━━━━━ would pause 40 s ┛ ╰───────────────────────╯ ╰───────────────────────╯
-         Shared  switch  n2, n4   net  a
-         a has db, app, log, pg
-         ─ Now ──────────────────────────────────────────────── 3 more lines: press 3 ─
-         4 s slower  db                 3 up, needs 2
-         4 s slower  app                2 of 2 up
-         6 s slower  log, 3 partitions  3 in sync, needs 2
-         6 s slower  pg                 2 in sync, needs 1
-         why:        db   n1 is slow, and leads
-                     app  db is slower
-                     log  n1 is slow, and leads
-                          no failover starts while n1 answers within 9 s
-                     pg   n3 is slow, and leads
-                          no failover starts while n3 answers within 30 s
-         then:       db  the others replace n1 after about 1 s
+         ┏ a stops 0 ━━━━━━━━━━━━┓ ╭ b stops 0 ────────────╮ ╭ c stops 0 ─────────────╮
+         ┃ n1  SLOW db, log, pg  ┃ │ n3  SLOW db, log, pg  │ │ n5  ·    db, log, pg   │
+         ┃ n2  ·    app, log     ┃ │ n4  ·    app, log     │ │ n6  ·    log           │
+         ┗━━━━━━━━━━━━━━━━━━━━━━━┛ ╰───────────────────────╯ ╰────────────────────────╯
+         Shared  switch ↓2  n2, n4    net ·  a
+         a has db, app, log, pg                        if it fails: ↓N stops N services
+         ─ Now ──────────────────────────────────────────────── 5 more lines: press 3 ─
+         Service            Quorum              Now         Data
+         db                 3 up, needs 2       4 s slower  safe
+         app                2 of 2 up           4 s slower  -
+         log, 3 partitions  3 in sync, needs 2  6 s slower  safe
+         pg                 2 in sync, needs 1  6 s slower  safe
+         why:      db   n1 is slow, and leads
+                   app  db is slower
+                   log  n1 is slow, and leads
+                        no failover starts while n1 answers within 9 s
+                   pg   n3 is slow, and leads
+                        no failover starts while n3 answers within 30 s
          ─ start › slow n1 n3 2s ──────────────────────────────────────────────────────
          K kill a   u undo   D shut it down   w worst failures   ? help   q quit
     - run: render --keys '' ../slow-text/input.yaml heal then slow n1 200ms --size 44x36
@@ -1620,33 +1620,33 @@
           SLOW   All 4 services are slower.
 
 
-         ┏ a ━━━━━━━━━━━━━━━┓ ╭ b ────────────────╮
-         ┃ n1 SLOW db, log, ┃ │ n3  db, log, pg   │
-         ┃         pg       ┃ │ n4  app, log      │
-         ┃ n2  app, log     ┃ │                   │
-         ┗ would pause 40 s ┛ ╰───────────────────╯
-         ╭ c ───────────────╮
-         │ n5  db, log, pg  │
-         │ n6  log          │
-         ╰──────────────────╯
-         Shared  switch  n2, n4   net  a
-         a has db, app, log, pg
-         ─ Now ─────────── 11 more lines: press 3 ─
-         400 ms slower  db
-           3 up, needs 2
-         400 ms slower  app
-           2 of 2 up
-         400 ms slower  log, 3 partitions
-           3 in sync, needs 2
-         200 ms slower  pg
-           2 in sync, needs 1
-         why:          db   n1 is slow, and leads
-                            no failover starts
-                            while n1 answers within
-                            1 s
-                       app  db is slower
-                       log  n1 is slow, and leads
-
+         ┏ a stops 0 ━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┓
+         ┃ n1  SLOW · db, log, pg                 ┃
+         ┃ n2  ·    app, log                      ┃
+         ┗━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┛
+         ╭ b stops 0 ─────────────────────────────╮
+         │ n3  ·    db, log, pg                   │
+         │ n4  ·    app, log                      │
+         ╰────────────────────────────────────────╯
+         ╭ c stops 0 ─────────────────────────────╮
+         │ n5  ·    db, log, pg                   │
+         │ n6  ·    log                           │
+         ╰────────────────────────────────────────╯
+         Shared  switch ↓2  n2, n4    net ·  a
+                   if it fails: ↓N stops N services
+         ─ Now ─────────── 18 more lines: press 3 ─
+         Service            Quorum
+           Now            Data
+         db                 3 up, needs 2
+           400 ms slower  safe
+         app                2 of 2 up
+           400 ms slower  -
+         log, 3 partitions  3 in sync, needs 2
+           400 ms slower  safe
+         pg                 2 in sync, needs 1
+           200 ms slower  safe
+         why:      db   n1 is slow, and leads
+                        no failover starts while n1
 
          ─ start › slow n1 200ms ──────────────────
          K kill a   u undo   D shut it down   ? help
@@ -1657,29 +1657,29 @@
 
           SLOW   All 4 services are slower.
 
-         ┏ a SLOW ━━━━━━━━━━━━━━━━━━━━━━━━━━┓ ╭ b ──────────────────────────────╮ ╭ c ──────────────────────────────╮
-         ┃ n1  db, log, pg                  ┃ │ n3  db, log, pg                 │ │ n5  db, log, pg                 │
-         ┃ n2  app, log                     ┃ │ n4  app, log                    │ │ n6  log                         │
-         ┗━━━━━━━━━━━━━━━━ would pause 40 s ┛ ╰─────────────────────────────────╯ ╰─────────────────────────────────╯
-         Shared  switch  n2, n4   net  a
-         a has db, app, log, pg
-         ─ Now ────────────────────────────────────────────────────────────────────────────── 4 more lines: press 3 ─
-         400 ms slower  db                 3 up, needs 2
-         400 ms slower  app                2 of 2 up
-         400 ms slower  log, 3 partitions  3 in sync, needs 2
-         200 ms slower  pg                 2 in sync, needs 1
-         why:           db   n1 is slow, and leads
-                             no failover starts while n1 answers within 1 s
-                        app  db is slower
-                        log  writes wait for n1
-                             no failover starts while n1 answers within 9 s
-                        pg   writes wait for n1
-                             no failover starts while n1 answers within 30 s
-
-
-
-
-
+         ┏ a SLOW stops 0 ━━━━━━━━━━━━━━━━━┓ ╭ b stops 0 ──────────────────────╮ ╭ c stops 0 ───────────────────────╮
+         ┃ n1  ·    db, log, pg            ┃ │ n3  ·    db, log, pg            │ │ n5  ·    db, log, pg             │
+         ┃ n2  ·    app, log               ┃ │ n4  ·    app, log               │ │ n6  ·    log                     │
+         ┗━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┛ ╰─────────────────────────────────╯ ╰──────────────────────────────────╯
+         Shared  switch ↓2  n2, n4    net ·  a
+         a has db, app, log, pg                                                      if it fails: ↓N stops N services
+         ─ Now ──────────────────────────────────────────────────────────────────────────────────────────────────────
+         Service            Quorum              Now            Data
+         db                 3 up, needs 2       400 ms slower  safe
+         app                2 of 2 up           400 ms slower  -
+         log, 3 partitions  3 in sync, needs 2  400 ms slower  safe
+         pg                 2 in sync, needs 1  200 ms slower  safe
+         why:      db   n1 is slow, and leads
+                        no failover starts while n1 answers within 1 s
+                   app  db is slower
+                   log  writes wait for n1
+                        no failover starts while n1 answers within 9 s
+                   pg   writes wait for n1
+                        no failover starts while n1 answers within 30 s
+         way out:  db   move the leadership away: etcdctl move-leader MEMBER-ID
+                   log  shut down a, if 'can' says yes
+                   pg   shut down a, if 'can' says yes
+         assumes:  the whole machine is slow: for a slow disk, write 'disk' after the time
 
 
 
@@ -1694,24 +1694,24 @@
 
           PAUSE   pg pauses.  n1 failed.
 
-         ┏ a ━━━━━━━━━━━━━━━━━━━━━┓ ╭ b ────────────────────╮ ╭ c ────────────────────╮
-         ┃ n1 DEAD db, log, pg    ┃ │ n3  db, log, pg       │ │ n5  db, log, pg       │
-         ┃ n2  app, log           ┃ │ n4  app, log          │ │ n6  log               │
-         ┗━━━━━━━━━━━━━━━━━━━━━━━━┛ ╰───────────────────────╯ ╰───────────────────────╯
-         Shared  switch  n2, n4   net  a
-         a has db, app, log, pg
-         ─ Now ───────────────────────────────────────────────── 1 more line: press 3 ─
-         pauses:  pg                 40 s
-                  log, partition p0  9 s
-                  db                 2 s
-                  app                2 s, because of db
-
-
-
-
-
-
-
+         ┏ a stops 0 ━━━━━━━━━━━━┓ ╭ b stops 3 ────────────╮ ╭ c stops 3 ─────────────╮
+         ┃ n1  DEAD db, log, pg  ┃ │ n3  ↓3   db, log, pg  │ │ n5  ↓3   db, log, pg   │
+         ┃ n2  ·    app, log     ┃ │ n4  ·    app, log     │ │ n6  ·    log           │
+         ┗━━━━━━━━━━━━━━━━━━━━━━━┛ ╰───────────────────────╯ ╰────────────────────────╯
+         Shared  switch ↓2  n2, n4    net ·  a
+         a has db, app, log, pg                        if it fails: ↓N stops N services
+         ─ Now ────────────────────────────────────────────────────────────────────────
+         Service                 Quorum              Now       Data
+         db                      2 up, needs 2       no spare  safe
+         log, partition p0       2 in sync, needs 2  no spare  safe
+         log, 2 of 3 partitions  3 in sync, needs 2  running   safe
+         pg                      2 in sync, needs 1  degraded  safe
+         app                     2 of 2 up           running   -
+         pauses:   pg                 40 s
+                   log, partition p0  9 s
+                   db                 2 s
+                   app                2 s, because of db
+         assumes:  log keeps a majority of controllers
          ─ start › slow n1 200ms › kill n1 ────────────────────────────────────────────
          K kill a   u undo   D shut it down   w worst failures   ? help   q quit
     - run: render ../slow-text/input.yaml heal then slow n1 200ms then kill n1 --size 110x34 --keys 4

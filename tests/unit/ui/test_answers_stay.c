@@ -286,12 +286,49 @@ static bool repeats_loss(const struct outcome_table *t, const struct outcome_lin
 	return false;
 }
 
+/* Returns the part of the map's pane below its table, and adds the table's rows. */
+static struct rect add_map_table(struct strbuf *sb, const struct fixture *f)
+{
+	struct rect rest = MAP(f->ui)->pane;
+
+	for (bool is_row = true; is_row && rest.h > 1;) {
+		CLEANUP(sb_release) struct strbuf row = {0};
+
+		sb_add_row(&row, &f->grid, rest.y + 1);
+		is_row = row.len && strncmp(row.text, " may ", 5) != 0 &&
+		         strncmp(row.text, " LOST", 5) != 0;
+		for (uint32_t v = 0; is_row && v < f->m->nservices; v++) {
+			const char *name = service_name(f->ui, v), *at = strchr(row.text, *name);
+
+			if (at && !strncmp(at, name, strlen(name)))
+				sb_addf(sb, "|%u ", v);
+		}
+		if (is_row) /* a row that is too wide continues in the next line */
+			sb_addf(sb, " %s", row.text + strspn(row.text, " "));
+		rest.y += is_row;
+		rest.h -= is_row;
+	}
+	sb_addc(sb, '|');
+	return rest;
+}
+
+static bool row_has_label(const struct fixture *f, int y)
+{
+	CLEANUP(sb_release) struct strbuf row = {0};
+
+	sb_add_row(&row, &f->grid, y);
+	return strchr(sb_text(&row), ':');
+}
+
 static bool shows_all_losses(const struct fixture *f, const struct outcome_table *t,
                              const char *rows, struct rect pane, struct tally *tally)
 {
 	CLEANUP(sb_release) struct strbuf cells = {0};
 	unsigned unnamed = 0, nin_rows = 0;
 
+	/* below the map, one row can be left over because the next name would need two */
+	if (f->ui->domains == VIEW_MAP && pane.h > 2 && row_has_label(f, pane.y + pane.h - 1))
+		pane.h--;
 	add_pane_cells(&cells, f, pane);
 	VEC_EACH(line, &t->lines) {
 		const struct missing_data missing = line->now->missing;
@@ -334,7 +371,10 @@ static const char *find_fault(struct fixture *f, domain_id killed, struct tally 
 	if (!shows_all_losses(f, &t, rows.text, REPLICAS(f->ui)->layout.pane, tally))
 		return "a loss in the grid";
 	press(f, "1");
-	if (!shows_all_losses(f, &t, "", MAP(f->ui)->pane, &(struct tally){0}))
+	sb_clear(&rows);
+	const struct rect below_table = add_map_table(&rows, f);
+
+	if (!shows_all_losses(f, &t, rows.text, below_table, &(struct tally){0}))
 		return "a loss on the map";
 	press(f, "7");
 	return NULL;

@@ -39,14 +39,15 @@ static void blank_rows__go_on_short_screens(void **state)
 
 /* ---- the innermost boxes ---- */
 
-static void innermost_boxes__take_the_first_form_that_fits(void **state)
+static void the_map__gives_up_services_and_then_words(void **state)
 {
-	static const struct { int w, h; enum map_form form;
+	static const struct {
+		int w, h;
+		enum map_detail detail;
 	} all[] = {
-		{160, 48, FORM_SERVICES},
-		{120, 36, FORM_NODES},
-		{60, 24, FORM_BARE},
-		{80, 24, FORM_INLINE},
+		{200, 50, MAP_SERVICES},
+		{100, 18, MAP_COUNTS},
+		{60, 21, MAP_MARKS},
 	};
 
 	(void)state;
@@ -54,7 +55,8 @@ static void innermost_boxes__take_the_first_form_that_fits(void **state)
 		struct fixture f = open_text(shop, all[i].w, all[i].h, false);
 
 		press(&f, "5");
-		assert_int_equal(MAP(f.ui)->shape.form, all[i].form);
+		assert_int_equal(MAP(f.ui)->shape.detail, all[i].detail);
+		assert_int_equal(MAP(f.ui)->shape.depth, f.m->nlevels);
 		release(&f);
 	}
 }
@@ -70,7 +72,7 @@ static void very_many_nodes__leave_their_racks(void **state)
 	press(&f, "5");
 	assert_int_equal(MAP(f.ui)->shape.depth, 2);
 	assert_shows(screen(&f), "rack-20");
-	assert_shows(press(&f, ":kill az-2/rack-7/n-1<Enter>"), "rack-7 1 DEAD");
+	assert_shows(press(&f, ":kill az-2/rack-7/n-1<Enter>"), ">rack-7<  n-1 DEAD");
 	release(&f);
 }
 
@@ -78,8 +80,8 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(blank_rows__go_on_short_screens),
-		cmocka_unit_test(innermost_boxes__take_the_first_form_that_fits),
 		cmocka_unit_test(very_many_nodes__leave_their_racks),
+		cmocka_unit_test(the_map__gives_up_services_and_then_words),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -136,6 +136,8 @@ static bool is_pane_in_place(const struct editor *e)
 
 static void press_and_compare(struct editor *e, const char *keys)
 {
+	const bool was_zoomed = grid_is_zoomed(e->f.ui);
+
 	for (const char *rest = keys; *rest;) {
 		CLEANUP(sb_release) struct strbuf now = {0};
 		enum ui_effect effect;
@@ -147,6 +149,12 @@ static void press_and_compare(struct editor *e, const char *keys)
 			continue;
 		ui_view(e->f.ui, &e->f.grid);
 		add_positions(&now, e->f.ui);
+		if (strchr(":]", *keys) && grid_is_zoomed(e->f.ui) &&
+		    !was_zoomed) { /* to show the domain of the step */
+			ui_press(e->f.ui, "<Esc>", &effect);
+			remember_positions(e);
+			continue;
+		}
 		if (state_partitioned(e->f.s) != e->is_partitioned)
 			remember_positions(e);
 		if (strcmp(sb_text(&now), sb_text(&e->positions)) == 0 && is_pane_in_place(e))

@@ -23,7 +23,8 @@ static void first_screen__answers_before_it_is_asked(void **state)
 	const char *s = screen(&f);
 
 	assert_shows(s, " ALL SERVICES UP\n");
-	assert_string_equal(row(&f, SAYS_QUORUM(0, 1)), "solo " SAYS_QUORUM(0, 1) " down, " SAYS_DATA_OFFLINE);
+	assert_string_equal(row(&f, SAYS_QUORUM(0, 1)),
+	                    "solo " SAYS_QUORUM(0, 1) " DOWN " SAYS_DATA_OFFLINE);
 	assert_shows(s, "feed (power)");
 	assert_shows(s, "If eu fails -");
 	assert_shows(s, "Nothing real is touched.");
@@ -279,7 +280,8 @@ static void help__and_documents_come_from_the_table_of_keys(void **state)
 	for (const char *line = sb_text(&keys); *line; line = strchr(line, '\n') + 1) {
 		char *help = strndup(line + 32, strcspn(line + 32, "\n"));
 
-		assert_shows(s, help);
+		if (!strchr("12457", *line)) /* the tabs have their names on the screen */
+			assert_shows(s, help);
 		free(help);
 	}
 	sb_release(&keys);
@@ -344,7 +346,7 @@ static void cut__is_told_of(void **state)
 	release(&f);
 	f = open_text("faultline: 1\nlevels: [az, node]\ntopology: {a: [a1, a2, a3], b: [b1, b2, b3]}\n"
 	              "services: {kv: {shards: {x: [a1, a2, a3], y: [b1, b2, b3]}}}\n", 120, 36, true);
-	assert_shows(press(&f, ":isolate a<Enter>"), "CUT OFF in 1 of 2");
+	assert_shows(press(&f, ":isolate a<Enter>"), "needs 2  CUT OFF");
 	release(&f);
 	f = open_text("faultline: 1\nlevels: [az, node]\ntopology: {a: [a1, a2, a3], b: [b1, b2, b3]}\n"
 	              "services: {x: {replicas: [a1, a2, a3]}, y: {replicas: [b1, b2, b3]}}\n", 120, 36, true);

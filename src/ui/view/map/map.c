@@ -4,12 +4,17 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "model/level_names.h"
 #include "model/names.h"
 #include "ui/view/damage_p.h"
 
 /* ---- layout ---- */
 
-enum { MIN_H_FOR_FOOT = 12 /* rows of the view */ };
+enum {
+	MIN_H_FOR_FOOT = 12, /* rows of the view */
+	ROWS_AROUND = 10,    /* the frame of the screen, the foot, and what is above the table's rows */
+	USUAL_TABLE_ROWS = 12, /* the names of services leave these to the table */
+};
 
 /* Forces a new layout that keeps the selected place. */
 static void invalidate_layout(struct ui *ui)
@@ -46,37 +51,49 @@ static void lay_out_boxes(struct ui *ui, struct rect r, bool keeps_shape)
 {
 	struct map *map = MAP(ui);
 
+	const int modest_h = ui->h - ROWS_AROUND -
+	                     (int)MIN(ui->m->nservices, (uint32_t)USUAL_TABLE_ROWS);
+
 	vec_clear(&map->items);
 	if (map->shown_domain == ROOT || r.h < 3) {
-		map_lay_out(ui, r, keeps_shape);
+		map_lay_out(ui, r, modest_h, keeps_shape);
 		return;
 	}
 	map_add_item(map, map->shown_domain, MAP_BOX, (struct rect){r.x, r.y, r.w, 1});
-	map_lay_out(ui, (struct rect){r.x + 2, r.y + 1, r.w - 4, r.h - 2}, keeps_shape);
+	map_lay_out(ui, (struct rect){r.x + 2, r.y + 1, r.w - 4, r.h - 2}, modest_h - 2, keeps_shape);
 	map->items.at[0].r.h = end_of_items(ui, r) + 1 - r.y;
 }
 
-/* Losses matter more than small domains, so they can take half of the view. */
-static int count_pane_rows(const struct ui *ui, struct rect r)
+/*
+ * Returns the most rows for the boxes. They follow the height of the window, because the view loses
+ * rows to blank ones as the window grows.
+ */
+static int count_box_rows(const struct ui *ui, struct rect r)
 {
-	if (layout_has(&ui->layout, VIEW_DETAILS))
-		return 0;
-	return larger(pane_height(r.h), 1 + count_loss_rows(ui, NULL, r.w, r.h / 2 - 1));
+	const int beside_table = ui->h - ROWS_AROUND - (int)MIN(ui->m->nservices, (uint32_t)UI_MAX_H);
+	const int rows = layout_has(&ui->layout, VIEW_DETAILS) ?
+	                     r.h :
+	                     larger(ui->h * 2 / 3 - 4, beside_table);
+
+	return larger(least(rows, r.h - (ui->touch ? pane_height(r.h) : 0) - 1) - (ui->m->nshared > 0),
+	              1);
 }
 
 static void lay_out_map(struct ui *ui, struct rect r, bool keeps_shape)
 {
 	struct map *map = MAP(ui);
-	const int pane_h = count_pane_rows(ui, r), foot_h = r.h >= MIN_H_FOR_FOOT || !pane_h;
-	const int end = r.y + r.h - pane_h - foot_h;
+	const bool has_pane = !layout_has(&ui->layout, VIEW_DETAILS);
+	const int box_h = count_box_rows(ui, r), foot_h = r.h >= MIN_H_FOR_FOOT || !has_pane;
+	const int end = r.y + least(box_h + (ui->m->nshared > 0), r.h);
 
-	lay_out_boxes(ui, (struct rect){r.x, r.y, r.w, end - r.y - (ui->m->nshared > 0)}, keeps_shape);
+	lay_out_boxes(ui, (struct rect){r.x, r.y, r.w, box_h}, keeps_shape);
 	map->shared_y = end_of_items(ui, r);
 	if (map->shared_y < end)
 		map_lay_out_shared(ui, (struct rect){r.x, map->shared_y, r.w, end - map->shared_y});
 	map->foot_y = end_of_items(ui, r);
 	map->pane = (struct rect){r.x, map->foot_y + foot_h, r.w, 0};
-	if (pane_h)
+	map_choose_forecasts(ui);
+	if (has_pane)
 		map->pane.h = r.y + r.h - map->pane.y;
 	map->layout_rect = r;
 	map->version = state_version(ui->state) + 1;
@@ -111,31 +128,27 @@ static void select_kept_place(struct ui *ui)
 		map->kept = NO_PLACE;
 }
 
-/* Finds the services of the selection and of all items. Returns whether there is more to do. */
-static bool find_services(struct ui *ui, uint32_t *budget)
+/* Selects a place without zooming in, because a leaf names what has failed inside it. */
+static void select_place_of_step(struct ui *ui, place_id p, struct rect r)
 {
-	hosted_services_find(ui, map_place(ui));
-	VEC_EACH(item, &MAP(ui)->items) {
-		if (!*budget)
-			return true;
-		const uint32_t work = hosted_services_find(ui, item->place);
-
-		*budget -= MIN(work, *budget);
-	}
-	return false;
+	MAP(ui)->kept = p;
+	if (map_is_shared(ui, p) || domain_contains(ui->m, MAP(ui)->shown_domain, p))
+		return;
+	MAP(ui)->shown_domain = ROOT;
+	lay_out_map(ui, r, false);
 }
 
 static void update_map(struct ui *ui, struct rect r)
 {
 	struct map *map = MAP(ui);
 	const bool has_same_rect = memcmp(&map->layout_rect, &r, sizeof(r)) == 0;
-	uint32_t budget = UINT32_MAX;
 
-	if (!has_same_rect || map->version != state_version(ui->state) + 1 ||
-	    map->pane.h < count_pane_rows(ui, r)) {
+	if (!has_same_rect || map->version != state_version(ui->state) + 1 || shows_replicas(ui)) {
 		map->kept = map_place(ui);
-		lay_out_map(ui, r, has_same_rect && !all_is_up(ui));
+		lay_out_map(ui, r, has_same_rect);
 	}
+	if (ui->acted_on != NO_PLACE)
+		select_place_of_step(ui, ui->acted_on, r);
 	if (map->kept != NO_PLACE) {
 		bring_onto_map(ui, r);
 		select_kept_place(ui);
@@ -146,8 +159,9 @@ static void update_map(struct ui *ui, struct rect r)
 	if (map->list.cur >= map->list.n)
 		map->list.cur = 0;
 	if (!is_too_large_for_frame(ui))
-		find_services(ui, &budget);
+		hosted_services_find(ui, map_place(ui));
 	layout_end_map_at(&ui->layout, map->pane.y);
+	ui->acted_on = NO_PLACE;
 	replicas_prepare_unseen(ui);
 }
 
@@ -388,6 +402,9 @@ void map_show_next(struct ui *ui)
 
 static void init_map(struct ui *ui)
 {
+	const unsigned racks = level_meant(ui->m, "rack", strlen("rack"));
+
+	MAP(ui)->rack_level = racks ? racks : level_meant(ui->m, "node", strlen("node"));
 	MAP(ui)->kept = MAP(ui)->first_shared = NO_PLACE;
 	MAP(ui)->service = NO_SERVICE;
 }
@@ -412,7 +429,8 @@ static bool compute_map(struct ui *ui, uint32_t *budget)
 		return true;
 	if (must_wait(ui, ui->m->nshards, *budget))
 		return false;
-	return find_services(ui, budget) || ui->views[VIEW_REPLICAS]->work(ui, budget);
+	hosted_services_find(ui, map_place(ui));
+	return ui->views[VIEW_REPLICAS]->work(ui, budget);
 }
 
 const struct view map_view = {

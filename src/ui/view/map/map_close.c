@@ -33,7 +33,7 @@ const char *map_close_sign(const struct ui *ui, const struct map_item *item)
 
 	if (item->look >= MAP_HIDDEN || d >= ui->m->ndomains)
 		return "";
-	const domain_id end = is_leaf_item(item) ? ui->m->domains[d].end : map_box_content(ui, d) + 1;
+	const domain_id end = is_leaf_item(item) ? ui->m->domains[d].end : d + 1;
 
 	return has_close_replica(ui, d, end) ? glyph(ui->ascii, GLYPH_CLOSE) : "";
 }

@@ -49,24 +49,6 @@ static void put_frame(const struct painter *p)
 		grid_put(p->g, i % 2 ? right : r.x, i / 2 ? bottom : r.y, 1, style, f->corners[i]);
 }
 
-/* Makes a gap for a text at the right end of the lower border. Returns the place for the text. */
-static struct rect open_lower_border(const struct painter *p, int cells)
-{
-	const struct rect r = p->item->r;
-	const struct rect text = {r.x + r.w - 2 - cells, r.y + r.h - 1, cells, 1};
-
-	if (cells)
-		grid_fill(p->g, text.x - 1, text.y, cells + 2, p->fill, " ");
-	return text;
-}
-
-static void put_in_lower_border(const struct painter *p, enum text_style style, const char *text)
-{
-	const struct rect r = open_lower_border(p, least(text_cells(text), p->item->r.w - 4));
-
-	grid_put(p->g, r.x, r.y, r.w, style, text);
-}
-
 /* ---- titles ---- */
 
 /* Adds the names of the domains around this one, as many as fit: "us-east-1 › ". */
@@ -83,17 +65,7 @@ static void add_path_to(struct strbuf *sb, const struct ui *ui, domain_id d, int
 	sb_addf(sb, "%s %s ", place_name(ui->m, above), glyph(ui->ascii, GLYPH_THEN));
 }
 
-/* Adds the names of only children, which share the box of their parent, as long as they fit. */
-static void add_only_children(struct strbuf *sb, const struct ui *ui, domain_id box, int cells)
-{
-	for (domain_id d = box + 1; d <= map_box_content(ui, box); d++) {
-		cells -= text_cells(place_name(ui->m, d)) + 3;
-		if (cells >= 0)
-			sb_addf(sb, " %s %s", glyph(ui->ascii, GLYPH_THEN), place_name(ui->m, d));
-	}
-}
-
-/* A row, and a name that is too long, leave out the name of the parent. */
+/* A name without a frame, and one that is too long, leave out the name of the parent. */
 static void add_title(struct strbuf *sb, const struct painter *p, int cells)
 {
 	const struct ui *ui = p->ui;
@@ -101,7 +73,7 @@ static void add_title(struct strbuf *sb, const struct painter *p, int cells)
 	const char *close = p->fill ? "" : map_close_sign(ui, p->item), *name = place_name(ui->m, d);
 
 	cells -= text_cells(mark_sign(ui, d));
-	if (p->item->look == MAP_ROW || text_cells(name) + text_cells(close) > cells)
+	if (!is_framed(p->item) || text_cells(name) + text_cells(close) > cells)
 		name = map_short_name(ui->m, d);
 	CLEANUP(free_pointer) char *fitted = name_fit(name, larger(cells, 1), ui->ascii);
 
@@ -110,78 +82,91 @@ static void add_title(struct strbuf *sb, const struct painter *p, int cells)
 	if (d == MAP(ui)->shown_domain)
 		add_path_to(sb, ui, d, cells);
 	sb_addf(sb, "%s%s", fitted, cells >= 0 ? close : "");
-	add_only_children(sb, ui, d, cells);
 }
 
-/*
- * Draws the name and the state, and advances the pen. Returns false if it leaves the state to the
- * lower border. Without a frame, the name gives way instead.
- */
-static bool put_title(const struct painter *p, struct pen *pen)
+/* Draws the name in at most `cells`, and advances the pen. */
+static void put_name(const struct painter *p, struct pen *pen, int cells)
 {
-	const bool has_frame = is_framed(p->item);
-	const int room = pen_room(pen) - text_cells(map_short_name(p->ui->m, p->item->place)) - 1;
 	const enum text_style plain = p->item->look == MAP_ROW ? STYLE_PLAIN : STYLE_STRONG;
-	CLEANUP(sb_release) struct strbuf title = {0}, status = {0};
-	const enum text_style style = add_map_status(&status, p->ui, p->item->place, room);
-	const bool has_status = !status.len || !has_frame || text_cells(sb_text(&status)) <= room;
-	const int status_w = status.len && has_status ? 1 + text_cells(sb_text(&status)) : 0;
+	CLEANUP(sb_release) struct strbuf title = {0};
 
-	add_title(&title, p, pen_room(pen) - status_w);
-	if (has_frame)
-		grid_fill(p->g, pen->x - 1, pen->y, text_cells(sb_text(&title)) + status_w + 2, p->fill,
-		          " ");
+	add_title(&title, p, cells);
+	if (is_framed(p->item))
+		grid_fill(p->g, pen->x - 1, pen->y, text_cells(sb_text(&title)) + 2, p->fill, " ");
 	put_map_name(p->ui, pen, p->is_selected ? STYLE_CHOSEN : on_fill(p, plain), sb_text(&title));
-	if (status_w) {
-		pen_skip(pen, 1);
-		pen_put(pen, style, sb_text(&status));
+}
+
+/* ---- what follows a name ---- */
+
+enum label_part { PART_STATE, PART_FORECAST, PART_CONTENTS, LABEL_PARTS };
+
+struct map_label {
+	struct strbuf texts[LABEL_PARTS];
+	enum text_style styles[LABEL_PARTS];
+};
+
+static void label_release(struct map_label *label)
+{
+	ARRAY_EACH(text, label->texts, LABEL_PARTS)
+		sb_release(text);
+}
+
+/* Returns the cells of all parts, with a blank before each. */
+static int width_of_label(const struct map_label *label)
+{
+	int width = 0;
+
+	ARRAY_EACH(text, label->texts, LABEL_PARTS)
+		width += text->len ? 1 + text_cells(sb_text(text)) : 0;
+	return width;
+}
+
+/* Returns the label for so many cells. If room is short, the state replaces the forecast. */
+static struct map_label make_label(const struct painter *p, int cells)
+{
+	struct map_label label = {.styles[PART_CONTENTS] = on_fill(p, STYLE_STRONG)};
+	struct strbuf *state = &label.texts[PART_STATE], *forecast = &label.texts[PART_FORECAST];
+	const domain_id d = p->item->place;
+
+	add_map_contents(&label.texts[PART_CONTENTS], p->ui, d);
+	label.styles[PART_FORECAST] = add_map_forecast(forecast, p->ui, p->item);
+	label.styles[PART_STATE] = add_map_status(
+		state, p->ui, d, larger(cells - width_of_label(&label), text_cells("12 DEAD")));
+	if (!state->len || width_of_label(&label) <= cells + 1)
+		return label;
+	sb_clear(forecast);
+	sb_clear(state);
+	add_map_status(state, p->ui, d, cells - width_of_label(&label));
+	return label;
+}
+
+static void put_label(struct pen *pen, const struct map_label *label)
+{
+	for (enum label_part part = 0; part < LABEL_PARTS; part++) {
+		pen_put(pen, label->styles[part], sb_text(&label->texts[part]));
+		pen_skip(pen, label->texts[part].len > 0);
 	}
-	return has_status;
 }
 
-/* ---- contents ---- */
-
-/* Draws the services of the domain, or the replicas that the map is about. */
-static void put_contents(const struct painter *p, struct rect r)
+/* Makes a gap in a border, and returns a pen for it. */
+static struct pen open_border(const struct painter *p, int x, int y, int cells)
 {
-	CLEANUP(sb_release) struct strbuf replicas = {0};
-
-	if (r.w < 1)
-		return;
-	if (!shows_replicas(p->ui)) {
-		put_hosted_services(p->ui, p->g, r, p->item->place, p->fill);
-		return;
-	}
-	if (is_leaf_item(p->item))
-		sb_add_replicas(p->ui, &replicas, p->item->place);
-	else
-		sb_add_own_replicas(p->ui, &replicas, p->item->place);
-	grid_put(p->g, r.x, r.y, r.w, on_fill(p, STYLE_STRONG), sb_text(&replicas));
+	if (cells > 0)
+		grid_fill(p->g, x - 1, y, cells + 2, p->fill, " ");
+	return pen_at(p->g, x, y, larger(cells, 0));
 }
 
-/* Returns the room after the name of an item without a frame. */
-static struct rect room_after_name(const struct ui *ui, const struct map_item *item)
+static struct pen open_lower_border(const struct painter *p, int cells)
 {
-	const struct rect r = item->r;
-	const int name = text_cells(map_short_name(ui->m, item->place)) + 2;
+	const struct rect r = p->item->r;
 
-	return (struct rect){r.x + name, r.y, r.w - name, item->look == MAP_ROW ? r.h : 1};
+	cells = least(cells, r.w - 4);
+	return open_border(p, r.x + r.w - 2 - cells, r.y + r.h - 1, cells);
 }
 
-/* Returns whether a box has to name its services: a leaf has no room, or it has replicas itself. */
-static bool speaks_for_leaves(const struct painter *p)
+static bool shows_services(const struct painter *p)
 {
-	const struct ui *ui = p->ui;
-	const struct map_item *end = MAP(ui)->items.at + MAP(ui)->items.len;
-	const domain_id d = p->item->place, in = map_box_content(ui, d);
-
-	for (const struct map_item *leaf = p->item + 1; leaf < end && leaf->look == MAP_ROW; leaf++)
-		if (ui->m->domains[leaf->place].parent == in &&
-		    !has_room_for_a_service(ui, leaf->place, room_after_name(ui, leaf)))
-			return true;
-	const struct shards_on *on = model_shards_on(ui->m);
-
-	return on->first[in + 1] > on->first[d];
+	return MAP(p->ui)->shape.detail == MAP_SERVICES && is_leaf_item(p->item);
 }
 
 /* Adds "12 racks" for the domains that a tile hides. */
@@ -195,49 +180,46 @@ static void add_child_count(struct strbuf *sb, const struct model *m, domain_id 
 	sb_add_place_level(sb, m, d + 1, n != 1);
 }
 
-static void put_footer(const struct painter *p)
-{
-	const struct ui *ui = p->ui;
-	const domain_id d = p->item->place;
-	const struct rect room = {.w = p->item->r.w - 4, .h = 1};
-	CLEANUP(sb_release) struct strbuf text = {0};
-
-	if (p->item->look == MAP_TILE) {
-		add_child_count(&text, ui->m, d);
-		if (text_cells(sb_text(&text)) <= room.w)
-			put_in_lower_border(p, on_fill(p, STYLE_FRAME), sb_text(&text));
-	} else if (shows_replicas(ui)) {
-		sb_add_own_replicas(ui, &text, d);
-		put_in_lower_border(p, on_fill(p, STYLE_STRONG), sb_text(&text));
-	} else if (speaks_for_leaves(p)) {
-		put_contents(p, open_lower_border(p, put_hosted_services(ui, NULL, room, d, p->fill)));
-	}
-}
-
 /* ---- items ---- */
 
-/* Returns whether it has drawn the forecast for the selection. */
-static bool put_box(const struct painter *p)
+/* Draws the label and the services of a tile, and counts the domains that it hides. */
+static void put_inside_of_tile(const struct painter *p, const struct map_label *label)
 {
 	const struct rect r = p->item->r;
-	struct pen title = pen_at(p->g, r.x + 2, r.y, r.w - 4);
-	CLEANUP(sb_release) struct strbuf label = {0};
-	enum text_style style = STYLE_FOCUS;
+	struct pen pen = pen_at(p->g, r.x + 2, r.y + 1, r.w - 4);
+	CLEANUP(sb_release) struct strbuf count = {0};
+
+	put_label(&pen, label);
+	if (shows_services(p))
+		put_hosted_services(p->ui, p->g, (struct rect){r.x + 2, r.y + 2, r.w - 4, r.h - 3},
+		                    p->item->place, p->fill);
+	add_child_count(&count, p->ui->m, p->item->place);
+	if (text_cells(sb_text(&count)) > r.w - 4)
+		return;
+	pen = open_lower_border(p, text_cells(sb_text(&count)));
+	pen_put(&pen, on_fill(p, STYLE_FRAME), sb_text(&count));
+}
+
+/* The label of a box follows its name, or else is in the lower border. */
+static void put_box(const struct painter *p)
+{
+	const struct rect r = p->item->r;
+	struct pen pen = pen_at(p->g, r.x + 2, r.y, r.w - 4);
+	CLEANUP(label_release) struct map_label label = make_label(p, r.w - 4);
+	const int cells = width_of_label(&label) - 1;
 
 	put_frame(p);
-	if (p->item->look == MAP_TILE)
-		put_contents(p, (struct rect){r.x + 2, r.y + 1, r.w - 4, r.h - 2});
-	const bool has_status = put_title(p, &title);
+	struct pen name = pen;
 
-	if (!has_status)
-		style = add_map_status(&label, p->ui, p->item->place, r.w - 4);
-	else if (p->item->place == map_place(p->ui))
-		add_map_forecast(&label, p->ui, r.w - 4);
-	if (label.len)
-		put_in_lower_border(p, style, sb_text(&label));
-	else
-		put_footer(p);
-	return has_status && label.len;
+	put_name(p, &pen, pen_room(&pen));
+	if (p->item->look == MAP_TILE) {
+		put_inside_of_tile(p, &label);
+		return;
+	}
+	pen = cells < pen_room(&pen) ? open_border(p, pen.x + 1, r.y, cells) :
+	                               open_lower_border(p, cells);
+	put_label(&pen, &label);
+	put_name(p, &name, pen_room(&name)); /* its cursor is in the gap before the label */
 }
 
 /* A finger aims at the name, so the name is in the middle of the cells that select it. */
@@ -255,15 +237,23 @@ static struct pen pen_for_name(const struct painter *p)
 
 static void put_unframed(const struct painter *p)
 {
+	const struct rect r = p->item->r;
+	const domain_id d = p->item->place;
+	const int tag_w = map_tag_width(p->ui, d);
+	const int tag_x = r.x + larger(least(p->item->name_w, r.w - tag_w), 2);
 	struct pen pen = pen_for_name(p);
-	struct rect rest = room_after_name(p->ui, p->item);
+	const int rows = r.y + r.h - pen.y;
+	const int services_w = shows_services(p) ? 1 + width_of_services(p->ui, d, rows) : 0;
 
-	put_title(p, &pen);
-	rest.x = uses_replica_letters(p->ui) ? pen.x + 1 : larger(rest.x, pen.x + 1);
-	rest.w = pen.end - rest.x;
-	rest.h -= pen.y - rest.y;
-	rest.y = pen.y;
-	put_contents(p, rest);
+	put_name(p, &pen, tag_x - pen.x);
+	pen.x = tag_x;
+	CLEANUP(label_release) struct map_label label = make_label(p, pen_room(&pen) - services_w);
+
+	put_label(&pen, &label);
+	const int x = larger(pen.x, tag_x + tag_w + 1);
+
+	if (shows_services(p))
+		put_hosted_services(p->ui, p->g, (struct rect){x, pen.y, pen.end - x, rows}, d, p->fill);
 }
 
 /* Draws "+37 racks" for domains that don't fit. */
@@ -282,8 +272,7 @@ static void put_hidden_count(const struct painter *p)
 	         sb_text(&text));
 }
 
-/* Returns whether it has drawn the forecast for the selection. */
-static bool put_item(const struct ui *ui, struct grid *g, const struct map_item *item)
+static void put_item(const struct ui *ui, struct grid *g, const struct map_item *item)
 {
 	static const enum text_style fills[] = {
 		[MARK_DRAINED] = STYLE_DRAINED_BODY, [MARK_KILLED] = STYLE_KILLED_BODY};
@@ -293,14 +282,13 @@ static bool put_item(const struct ui *ui, struct grid *g, const struct map_item 
 	for (int y = 0; p.fill && item->look < MAP_HIDDEN && y < item->r.h; y++)
 		grid_fill(g, item->r.x, item->r.y + y, item->r.w, p.fill, " ");
 	if (is_framed(item))
-		return put_box(&p);
-	if (item->look == MAP_HIDDEN)
+		put_box(&p);
+	else if (item->look == MAP_HIDDEN)
 		put_hidden_count(&p);
 	else if (item->look == MAP_SHARED)
 		put_shared(ui, g, item);
 	else
 		put_unframed(&p);
-	return false;
 }
 
 /* ---- partitions ---- */
@@ -341,12 +329,11 @@ static size_t put_lines_between(const struct ui *ui, struct grid *g, size_t at, 
 void map_draw(const struct ui *ui, struct grid *g, struct rect r, bool focused)
 {
 	const struct map *map = MAP(ui);
-	bool has_forecast = false;
 
 	VEC_EACH(item, &map->items)
-		has_forecast |= put_item(ui, g, item);
+		put_item(ui, g, item);
 	put_lines_between(ui, g, 0, ROOT);
-	put_map_foot(ui, g, r, !has_forecast);
+	put_map_foot(ui, g, r);
 	put_grid_pane(ui, g, map->pane);
 	if (!map->items.len)
 		grid_put(g, r.x, r.y, r.w, STYLE_FAINT, "The file has no domains.");

@@ -30,6 +30,8 @@ static int width_of_shared(const struct ui *ui, place_id p, bool has_members)
 	CLEANUP(sb_release) struct strbuf text = {0};
 
 	add_map_status(&text, ui, p, UI_MAX_W);
+	if (!text.len)
+		sb_repeat(&text, " ", (size_t)map_tag_width(ui, p));
 	sb_addc(&text, ' ');
 	sb_add_place_and_kind(&text, ui->m, p);
 	if (has_members) {
@@ -98,7 +100,10 @@ static void put_members(const struct ui *ui, struct pen *pen, place_id p)
 void put_shared(const struct ui *ui, struct grid *g, const struct map_item *item)
 {
 	CLEANUP(sb_release) struct strbuf name = {0}, status = {0};
-	const enum text_style style = add_map_status(&status, ui, item->place, item->r.w / 2);
+	enum text_style style = add_map_status(&status, ui, item->place, larger(item->r.w / 2, 4));
+
+	if (!status.len)
+		style = add_map_forecast(&status, ui, item);
 	const int status_w = status.len ? 1 + text_cells(sb_text(&status)) : 0;
 	struct pen pen = pen_at(g, item->r.x, item->r.y, item->r.w - status_w);
 
@@ -114,26 +119,34 @@ void put_shared(const struct ui *ui, struct grid *g, const struct map_item *item
 
 /* ---- the last row ---- */
 
-/* Draws "rack-1 would stop 2 services, and has orders, carts, billing". */
-static void put_selection(const struct ui *ui, struct pen *pen, place_id p, bool has_forecast)
+/* Draws "rack-1 has orders, carts, billing", if there is room for a name. */
+static void put_selection(const struct ui *ui, struct pen *pen, place_id p)
 {
-	CLEANUP(sb_release) struct strbuf forecast = {0};
+	CLEANUP(sb_release) struct strbuf name = {0};
 
-	pen_putf(pen, STYLE_STRONG, "%s ", place_name(ui->m, p));
-	if (has_forecast)
-		add_map_forecast(&forecast, ui, pen_room(pen));
-	pen_put(pen, STYLE_FOCUS, sb_text(&forecast));
-	const char *lead = forecast.len ? ", and has " : "has ";
-	const struct rect r = {pen->x + text_cells(lead), pen->y, pen_room(pen) - text_cells(lead), 1};
+	sb_add_place(&name, ui->m, p);
+	const int lead_w = text_cells(sb_text(&name)) + text_cells(" has ");
+	const struct rect r = {pen->x + lead_w, pen->y, pen_room(pen) - lead_w, 1};
+	struct pen members = pen_at(pen->g, r.x, r.y, larger(r.w, 0));
 
-	if (r.w < text_cells("12 services"))
+	if (map_is_shared(ui, p))
+		put_members(ui, &members, p);
+	if (members.x == r.x && !put_hosted_services(ui, pen->g, r, p, STYLE_PLAIN))
 		return;
-	if (map_is_shared(ui, p)) {
-		pen_put(pen, STYLE_FAINT, lead);
-		put_members(ui, pen, p);
-	} else if (put_hosted_services(ui, pen->g, r, p, STYLE_PLAIN)) {
-		pen_put(pen, STYLE_FAINT, lead);
-	}
+	pen_put(pen, STYLE_STRONG, sb_text(&name));
+	pen_put(pen, STYLE_FAINT, " has");
+}
+
+/* Draws it at the right end, and takes that from the pen. */
+static void put_forecast_legend(const struct ui *ui, struct pen *pen)
+{
+	CLEANUP(sb_release) struct strbuf legend = {0};
+
+	add_forecast_legend(&legend, ui, pen_room(pen));
+	const int cells = text_cells(sb_text(&legend));
+
+	grid_put(pen->g, pen->end - cells, pen->y, cells, STYLE_FAINT, sb_text(&legend));
+	pen->end -= cells ? cells + GAP : 0;
 }
 
 /* Draws it at the right end, and takes that from the pen. */
@@ -147,7 +160,7 @@ static void put_close_legend(const struct ui *ui, struct pen *pen)
 	pen->end -= cells + GAP;
 }
 
-void put_map_foot(const struct ui *ui, struct grid *g, struct rect r, bool has_forecast)
+void put_map_foot(const struct ui *ui, struct grid *g, struct rect r)
 {
 	const struct map *map = MAP(ui);
 	struct pen pen = pen_at(g, r.x, map->foot_y, r.w);
@@ -158,6 +171,7 @@ void put_map_foot(const struct ui *ui, struct grid *g, struct rect r, bool has_f
 		return;
 	if (map_has_close_sign(ui))
 		put_close_legend(ui, &pen);
+	put_forecast_legend(ui, &pen);
 	if (map->service != NO_SERVICE) {
 		pen_put(&pen, STYLE_STRONG, service_name(ui, map->service));
 		pen_put(&pen, STYLE_FAINT, "  replicas: ");
@@ -165,5 +179,5 @@ void put_map_foot(const struct ui *ui, struct grid *g, struct rect r, bool has_f
 	if (map->service != NO_SERVICE || uses_replica_letters(ui))
 		put_replica_letters(ui, &pen);
 	else if (!shows_replicas(ui) && map_place(ui) != NO_PLACE)
-		put_selection(ui, &pen, map_place(ui), has_forecast);
+		put_selection(ui, &pen, map_place(ui));
 }

@@ -1,4 +1,4 @@
-/* map_labels - the words on the map: names, states, and the forecast for the selection */
+/* map_labels - the words on the map: names, states, and contents */
 #include "ui/view/map/map_p.h"
 
 #include "base/text.h"
@@ -46,8 +46,10 @@ static enum text_style add_failure(struct strbuf *sb, const struct ui *ui, place
 	if (sb->len && text_cells(sb_text(sb)) <= cells)
 		return look->style;
 	sb_clear(sb);
-	if (text_cells(look->word) <= cells || status->mark == MARK_KILLED)
+	if (text_cells(look->word) <= cells)
 		sb_add(sb, look->word);
+	else if (status->mark == MARK_KILLED)
+		sb_add(sb, ui->ascii ? "X" : "✕");
 	else
 		sb_add(sb, cut ? "CUT" : "OFF");
 	return look->style;
@@ -106,11 +108,13 @@ static enum text_style add_inner_status(struct strbuf *sb, const struct ui *ui, 
 		return worst;
 	const char *name = map_short_name(ui->m, first);
 
-	add_own_status(&word, ui, first, 0);
-	if (worst == STYLE_AT_RISK || (n == 1 && text_cells(name) + 1 + (int)word.len <= cells))
+	add_own_status(&word, ui, first, least(cells - (n < 10 ? 2 : 3), text_cells("DEAD")));
+	if ((worst == STYLE_AT_RISK || n == 1) && text_cells(name) + 1 + (int)word.len <= cells)
 		sb_addf(sb, "%s %s", name, sb_text(&word));
+	else if (worst == STYLE_AT_RISK)
+		sb_add(sb, sb_text(&word));
 	else
-		sb_addf(sb, "%u %s", n, sb_text(&word));
+		sb_addf(sb, "%u%s%s", n, text_cells(sb_text(&word)) > 1 ? " " : "", sb_text(&word));
 	return worst;
 }
 
@@ -121,9 +125,7 @@ enum text_style add_map_status(struct strbuf *sb, const struct ui *ui, place_id 
 
 	if (sb->len || map_is_shared(ui, p) || state_gone(ui->state, p))
 		return style;
-	for (domain_id only = p + 1; !sb->len && only <= map_box_content(ui, p); only++)
-		style = add_own_status(sb, ui, only, cells);
-	if (!sb->len && !is_calm && map_is_leaf(ui, p))
+	if (!is_calm && map_is_leaf(ui, p))
 		style = add_inner_status(sb, ui, p, cells);
 	if (sb->len)
 		return style;
@@ -131,23 +133,14 @@ enum text_style add_map_status(struct strbuf *sb, const struct ui *ui, place_id 
 	return STYLE_PLAIN;
 }
 
-/* ---- the forecast ---- */
+/* ---- contents ---- */
 
-void add_map_forecast(struct strbuf *sb, const struct ui *ui, int cells)
+void add_map_contents(struct strbuf *sb, const struct ui *ui, domain_id d)
 {
-	const struct cached_forecast *f = forecast_of_selection(ui);
-	const place_id p = map_place(ui);
-
-	if (!f || p == NO_PLACE || !selects_failure(ui) || ui->marked.len || shows_replicas(ui) ||
-	    !can_fail(ui, p))
-		return;
-	const enum health worst = health_of_total(&f->impacted.all);
-
-	/* "no outage" would contradict an outage that there is already, or a doubt in the pane */
-	if (f->impacted.all.count[IMPACT_STOP] && has_stopped_service(ui))
-		sb_addf(sb, "would stop %u more", f->impacted.all.count[IMPACT_STOP]);
-	else if (health_is_problem(worst))
-		sb_add_failure_label(sb, ui->m, &f->impacted.all, cells);
-	if (text_cells(sb_text(sb)) > cells)
-		sb_clear(sb);
+	if (shows_replicas(ui) && map_is_leaf(ui, d))
+		sb_add_replicas(ui, sb, d);
+	else if (shows_replicas(ui))
+		sb_add_own_replicas(ui, sb, d);
+	else if (MAP(ui)->shape.detail == MAP_SERVICES && !map_is_leaf(ui, d))
+		add_own_services(sb, ui, d);
 }

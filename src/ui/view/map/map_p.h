@@ -2,11 +2,11 @@
  * map - the view "Map": the topology as nested boxes, with the services in each domain.
  *
  * It shows all domains down to the deepest level that fits. Those whose children aren't drawn are
- * its "leaves". Colors show the present state, and only the selected domain has a forecast. The
- * pane below it is the grid's.
+ * its "leaves". Colors show the present state, and each name has a "tag": its state, or what its
+ * failure would do. Below the boxes is the table of `whatif`.
  *
- * map_layout.c makes a list of struct map_item (view_p.h), with parents before children, and
- * map_draw.c draws it. Both serve screens of every size.
+ * map_sizes.c measures a shape, map_layout.c makes a list of struct map_item (view_p.h), with
+ * parents before children, and map_draw.c draws it. They serve screens of every size.
  */
 #ifndef UI_VIEW_MAP_MAP_P_H
 #define UI_VIEW_MAP_MAP_P_H
@@ -26,32 +26,77 @@ static inline bool is_leaf_item(const struct map_item *item)
 
 /* Returns the number of children of `d`, or `most` + 1 if there are more than `most`. */
 uint32_t map_count_children(const struct model *m, domain_id d, uint32_t most);
+void map_list_children(const struct model *m, domain_id d, place_list *ret);
 bool map_is_leaf(const struct ui *ui, domain_id d);
-/* Returns whether the box of `d` contains further boxes, and not only leaves. */
-bool map_has_boxes(const struct ui *ui, domain_id d);
-/* Returns the domain whose children are in the box of `d`. Only children share their parent's. */
-domain_id map_box_content(const struct ui *ui, domain_id d);
-/* Returns the name without a prefix that repeats its parent's name: "r05" for use1-r05 in use1. */
+/* Returns how the present shape draws a domain. */
+enum map_look map_look_of(const struct ui *ui, domain_id d);
+/* Returns the name. The narrowest domains don't repeat their parent's: "r05" for use1-r05. */
 const char *map_short_name(const struct model *m, domain_id d);
 /* Appends an item. The result is valid until the next one is added. */
 struct map_item *map_add_item(struct map *map, domain_id d, enum map_look look, struct rect r);
 
-/* ---- map_layout.c ---- */
+/* ---- map_sizes.c ---- */
+
+enum { MAP_GAP = 1 /* columns between neighbors */ };
+
+/* For each drawn domain, the least width that it needs for each height. */
+struct map_sizes {
+	struct ui *ui;
+	int w, h;                   /* the room for the whole map */
+	const int **widths;         /* [ndomains][h + 1]; more than `w` if nothing fits */
+	int name_w[MAX_LEVELS + 1]; /* of the longest name of each level */
+	struct arena arena;
+};
+/* The room that a domain takes around its children. */
+struct map_margins {
+	int left, right, top, bottom;
+};
 
 /* Returns the least rows of a domain without a box: more than one for fingers. */
 int map_leaf_height(const struct ui *ui);
-/* Adds the items inside map->shown_domain. `keeps_shape`: it tries the present shape first. */
-void map_lay_out(struct ui *ui, struct rect r, bool keeps_shape);
+/* Measures the present shape. Returns whether it fits. Release `ret` in any case. */
+bool map_sizes_measure(struct map_sizes *ret, struct ui *ui, struct rect room);
+void map_sizes_release(struct map_sizes *s);
+struct map_margins map_margins_of(const struct map_sizes *s, domain_id d);
+/* Returns the cells of the longest name among the children, with a cell for the sign after it. */
+int map_longest_child(const struct ui *ui, domain_id parent);
+/* Returns the width of each child if all are names in one row, which form columns; or else 0. */
+int map_column_width(const struct ui *ui, domain_id parent);
+/* Return the width of `n` domains side by side in `h` rows, and their least height in `w` cells. */
+int map_width_of_row(const struct map_sizes *s, const domain_id *row, size_t n, int h);
+int map_height_of_row(const struct map_sizes *s, const domain_id *row, size_t n, int w);
+/* Returns whether the first `n` children can stand side by side. Lists of services never do. */
+bool map_can_be_row(const struct map_sizes *s, const place_list *children, size_t n, int w);
+
+/* ---- map_layout.c ---- */
+
+/*
+ * Adds the items inside map->shown_domain. It prefers shapes with at most `modest_h` rows.
+ * `keeps_shape`: it tries the present shape first.
+ */
+void map_lay_out(struct ui *ui, struct rect r, int modest_h, bool keeps_shape);
+
+/* ---- map_forecasts.c ---- */
+
+/* Sets `has_forecast` for as many levels of items as can be tried in a few seconds. */
+void map_choose_forecasts(struct ui *ui);
+/* Returns the cells that the tag of a place gets, whatever the state is. */
+int map_tag_width(const struct ui *ui, place_id p);
+/* Adds what the failure of an item would do, or nothing if it can't fail. Returns the style. */
+enum text_style add_map_forecast(struct strbuf *sb, const struct ui *ui,
+                                 const struct map_item *item);
+/* Adds what the signs of the forecasts on the screen mean, as far as `cells` allow. */
+void add_forecast_legend(struct strbuf *sb, const struct ui *ui, int cells);
 
 /* ---- map_labels.c ---- */
 
 /*
  * Adds the state of a domain, unless the box around it tells it: "DEAD", "CUT FROM west", "120%",
- * or for a leaf "2 DEAD". It uses a shorter word if that fits `cells` better. Returns the style.
+ * or for a leaf "2 DEAD". It uses a shorter word or a sign to fit `cells`. Returns the style.
  */
 enum text_style add_map_status(struct strbuf *sb, const struct ui *ui, place_id p, int cells);
-/* Adds "would stop 4 services" for the selection, if a wording fits. */
-void add_map_forecast(struct strbuf *sb, const struct ui *ui, int cells);
+/* Adds the replicas that the map is about, or else the services that are on a box itself. */
+void add_map_contents(struct strbuf *sb, const struct ui *ui, domain_id d);
 /* Draws a name. Without colors, a selected one is ">rack-1<", in the cells beside it. */
 void put_map_name(const struct ui *ui, struct pen *p, enum text_style style, const char *name);
 /* Returns "*" if the place is marked, else "". */
@@ -59,19 +104,19 @@ const char *mark_sign(const struct ui *ui, place_id p);
 
 /* ---- map_services.c ---- */
 
-/* Finds the services of a domain, unless they are known. Returns the work that this took. */
-uint32_t hosted_services_find(struct ui *ui, domain_id d);
+/* Finds the services of a domain, unless they are known. */
+void hosted_services_find(struct ui *ui, domain_id d);
 void hosted_services_release(struct hosted_cache *cache);
-/* Returns the rows that the services of a domain fill, if they can have `most`. */
-int count_service_rows(const struct ui *ui, domain_id d, int width, int most);
-/* Returns false if the domain has services, and they could only be counted. */
-bool has_room_for_a_service(const struct ui *ui, domain_id d, struct rect r);
+/* Returns the least width in which all services of a domain fit into `rows` rows. */
+int width_of_services(const struct ui *ui, domain_id d, int rows);
+/* Adds the services that have a replica on the domain itself: "orders, carts". */
+void add_own_services(struct strbuf *sb, const struct ui *ui, domain_id d);
 /*
- * Draws "orders, carts +2", in the colors of their states, or else in `fill`. With `g` NULL, it
- * draws nothing. Returns the width of the last row.
+ * Draws "orders, carts, 2 more", in the colors of their states, or else in `fill`. Returns false if
+ * there is none, or no room for a name.
  */
-int put_hosted_services(const struct ui *ui, struct grid *g, struct rect r, domain_id d,
-                        enum text_style fill);
+bool put_hosted_services(const struct ui *ui, struct grid *g, struct rect r, domain_id d,
+                         enum text_style fill);
 
 /* ---- map_replicas.c ---- */
 
@@ -103,8 +148,8 @@ bool map_has_close_sign(const struct ui *ui);
 /* Adds the shared domains from map->first_shared on that fit, and counts the others. */
 void map_lay_out_shared(struct ui *ui, struct rect r);
 void put_shared(const struct ui *ui, struct grid *g, const struct map_item *item);
-/* Draws the row about the selection. `has_forecast`: its frame had no room for that. */
-void put_map_foot(const struct ui *ui, struct grid *g, struct rect r, bool has_forecast);
+/* Draws the row about the selection, with the legend. */
+void put_map_foot(const struct ui *ui, struct grid *g, struct rect r);
 
 /* ---- map_draw.c ---- */
 

@@ -160,8 +160,7 @@ bool uses_replica_letters(const struct ui *ui)
 {
 	const struct map_shape *shape = &MAP(ui)->shape;
 
-	return shard_on_map(ui) != NO_SHARD &&
-	       (shape->form >= FORM_INLINE || shape->spacing == SPACING_TIGHT);
+	return shard_on_map(ui) != NO_SHARD && shape->detail == MAP_MARKS;
 }
 
 static void add_replica(const struct ui *ui, struct strbuf *sb, uint32_t shard, uint32_t i)
@@ -180,8 +179,7 @@ void sb_add_own_replicas(const struct ui *ui, struct strbuf *sb, domain_id d)
 	if (MAP(ui)->service != NO_SERVICE)
 		sb_add_replica_counts(sb, ui, d);
 	for (uint32_t i = 0; shard != NO_SHARD && i < shard_size(ui->m, shard); i++)
-		if (shard_places(ui->m, shard)[i] >= d &&
-		    shard_places(ui->m, shard)[i] <= map_box_content(ui, d))
+		if (shard_places(ui->m, shard)[i] == d)
 			add_replica(ui, sb, shard, i);
 }
 

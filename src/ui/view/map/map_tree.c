@@ -19,31 +19,29 @@ bool map_is_leaf(const struct ui *ui, domain_id d)
 	return !domain_has_children(ui->m, d) || ui->m->domains[d].level >= MAP(ui)->shape.depth;
 }
 
-bool map_has_boxes(const struct ui *ui, domain_id d)
+void map_list_children(const struct model *m, domain_id d, place_list *ret)
 {
-	const struct domain *all = ui->m->domains;
-
-	if (map_is_leaf(ui, d))
-		return false;
-	for (domain_id c = d + 1; c < all[d].end; c = all[c].end)
-		if (MAP(ui)->shape.form == FORM_TILES || !map_is_leaf(ui, c))
-			return true;
-	return false;
+	for (domain_id c = d + 1; c < m->domains[d].end; c = m->domains[c].end)
+		vec_push(ret, c);
 }
 
-domain_id map_box_content(const struct ui *ui, domain_id d)
+enum map_look map_look_of(const struct ui *ui, domain_id d)
 {
-	while (d != MAP(ui)->shown_domain && map_count_children(ui->m, d, 1) == 1 &&
-	       !map_is_leaf(ui, d + 1))
-		d++;
-	return d;
+	const struct map_shape *shape = &MAP(ui)->shape;
+	const unsigned level = ui->m->domains[d].level;
+
+	if (map_is_leaf(ui, d))
+		return level <= shape->framed ? MAP_TILE : MAP_ROW;
+	if (level <= shape->framed)
+		return MAP_BOX;
+	return level >= shape->leads ? MAP_LEAD : MAP_NAME;
 }
 
 const char *map_short_name(const struct model *m, domain_id d)
 {
 	const char *name = place_name(m, d);
 
-	if (d == ROOT || m->domains[d].parent == ROOT)
+	if (d == ROOT || m->domains[d].parent == ROOT || domain_has_children(m, d))
 		return name;
 	const char *above = place_name(m, m->domains[d].parent);
 	size_t same = strlen(above);

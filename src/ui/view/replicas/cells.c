@@ -235,7 +235,7 @@ static void emit_count(struct cell_writer *w, const struct replica_mark *sum)
 		emit(w, style, close_sign(w, sum));
 }
 
-/* Writes "16●", or "16◒" if some of them serve nothing. */
+/* Writes "16●". Replicas that serve nothing must be all of them or none. */
 static void emit_total(struct cell_writer *w)
 {
 	struct replica_mark sum = *w->marks;
@@ -243,12 +243,50 @@ static void emit_total(struct cell_writer *w)
 	ARRAY_EACH(mark, w->marks + 1, w->nmarks - 1) {
 		sum.count += mark->count;
 		sum.is_close |= mark->is_close;
-		sum.is_partial |= mark->is_partial ||
-			replica_serves_nothing(mark->state) != replica_serves_nothing(sum.state);
+		sum.is_partial |= mark->is_partial;
 		if (mark->state != sum.state && !replica_serves_nothing(sum.state))
 			sum.state = REPLICA_UP;
 	}
 	emit_count(w, &sum);
+}
+
+/* Adds up the replicas of the cell that serve nothing, or the others. */
+static struct replica_mark sum_of_marks(const struct cell_writer *w, bool serve_nothing)
+{
+	struct replica_mark sum = {.state = REPLICA_UP, .place = NO_DOMAIN};
+
+	ARRAY_EACH(mark, w->marks, w->nmarks) {
+		if (replica_serves_nothing(mark->state) != serve_nothing)
+			continue;
+		if (!sum.count || mark->state == REPLICA_FAILED || mark->state == REPLICA_UP)
+			sum.state = mark->state;
+		sum.count += mark->count;
+	}
+	return sum;
+}
+
+static void emit_signs(struct cell_writer *w, const struct replica_mark *sum, uint32_t n)
+{
+	while (n--)
+		emit(w, w->has_cursor ? STYLE_CHOSEN : style_of_replica(sum->state),
+		     sign_of_replica(w->ui, sum->state));
+}
+
+/* Writes the total, or if only some replicas are down, "✕✕●" or their number: "4✕●". */
+static void emit_dense_count(struct cell_writer *w)
+{
+	enum { MOST_SIGNS = 3 };
+	const struct replica_mark down = sum_of_marks(w, true), up = sum_of_marks(w, false);
+
+	if (w->is_measured || !down.count || !up.count) {
+		emit_total(w);
+	} else if (down.count + up.count <= MOST_SIGNS) {
+		emit_signs(w, &down, down.count);
+		emit_signs(w, &up, up.count);
+	} else {
+		emit_count(w, &down);
+		emit_signs(w, &up, 1);
+	}
 }
 
 /* Writes "12● 4✕". Replicas that are too close have their own number. */
@@ -290,7 +328,7 @@ static void emit_cell(struct cell_writer *w, enum cell_form form)
 		if (w->has_cursor)
 			emit_pointer(w, w->x);
 		if (form == CELL_DENSE || w->is_measured)
-			emit_total(w);
+			emit_dense_count(w);
 		else
 			emit_counts(w);
 	}

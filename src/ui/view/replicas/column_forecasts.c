@@ -16,7 +16,7 @@ static const struct counted_harm further_stops = {IMPACT_STOP, STYLE_STOPS, "wou
                                                   "also stop"};
 /* What can happen besides, the worst first. */
 static const struct counted_harm other_harms[] = {
-	{IMPACT_UNSAFE, STYLE_LOSES, "could lose data", "risk data"},
+	{IMPACT_UNSAFE, STYLE_LOSES, "could lose data", "data risk"},
 	{IMPACT_SPLIT, STYLE_STOPS, "would split", "split"},
 	{IMPACT_SOME_REQUESTS, STYLE_STOPS, "would partly fail", "part fail"},
 	{IMPACT_OVERLOAD, STYLE_AT_RISK, "would overload", "overload"},

@@ -4,6 +4,19 @@
 #include "base/text.h"
 #include "output/words/name_words.h"
 
+/* Adds "fr5", or "fr5/rack-02" if the name of the domain alone is ambiguous. */
+static void add_brief_place(struct strbuf *sb, const struct model *m, domain_id d,
+                            bool is_ambiguous)
+{
+	if (!is_ambiguous || m->domains[d].parent == ROOT) {
+		add_telling_part(sb, m, d);
+		return;
+	}
+	add_telling_part(sb, m, m->domains[d].parent);
+	sb_addc(sb, '/');
+	sb_add_name(sb, m, m->domains[d].name);
+}
+
 /* Adds "zone-a", "zone-a and zone-b" or "these 3". */
 static void add_subject_of_step(struct strbuf *sb, const struct ui *ui, int cells)
 {
@@ -18,6 +31,12 @@ static void add_subject_of_step(struct strbuf *sb, const struct ui *ui, int cell
 	if (n > 2 || (n == 2 && text_cells(sb_text(&names)) > cells)) {
 		sb_addf(sb, "these %zu", n);
 		return;
+	}
+	if (text_cells(sb_text(&names)) > cells && ui->step.actions.at->place < ui->m->ndomains) {
+		const bool is_ambiguous = strchr(sb_text(&names), '/');
+
+		sb_clear(&names);
+		add_brief_place(&names, ui->m, ui->step.actions.at->place, is_ambiguous);
 	}
 	CLEANUP(free_pointer) char *fitted = name_fit(sb_text(&names), larger(cells, 4), ui->ascii);
 

@@ -1,7 +1,7 @@
 /*
  * grid_columns - the widths of the grid. Names and verdicts always stay. If room is short, it gives
- * up the forecast beside Now, padding, equal widths of columns, the names of machines, the amounts
- * of losses or the ends of headers, and columns.
+ * up the forecast beside Now, padding, equal widths of columns, the names of machines, all but the
+ * telling parts of headers, the longer wordings of Now, and columns.
  */
 #include "ui/view/replicas/replicas_p.h"
 
@@ -13,6 +13,8 @@ enum {
 	MIN_NAMES_W = 11, /* "would stop", and a gap */
 	MIN_COLUMN_W = 3,
 	WIDEST_SCROLLED_W = 16, /* a longer header of columns that scroll is shortened */
+	USUAL_COLUMNS = 5,      /* Now gets narrower if fewer would be on the screen */
+	WIDEST_UPPER_PART = 4,  /* what a header above may add to a column that is short of room */
 	SHORTEST_CUT_W = 7,     /* "eu-ce…", and a gap */
 	ANSWER_W = 8,           /* "unknown" below a held replica, and a gap */
 	ROOMY_COLUMN_W = 17,    /* "may lose writes", and a gap */
@@ -29,37 +31,39 @@ enum {
 enum column_cut {
 	CUT_NOTHING,
 	CUT_BLANKS,        /* a column is only as wide as its own cells need */
-	CUT_VERDICTS,      /* like CUT_BLANKS, and Now has no room for the amount of a loss */
+	CUT_VERDICTS,      /* like CUT_BLANKS, and Now has only its shortest wordings */
 	CUT_CROWDED_CELLS, /* a cell with several replicas loses their names */
 };
 
 struct column_form {
 	enum cell_form cells;
 	enum column_cut cut;
+	enum header_form headers;
 };
-
 static const struct column_form forms[] = {
-	{CELL_NAMES, CUT_NOTHING},
-	{CELL_NAMES, CUT_BLANKS},
-	{CELL_SHORT_NAMES, CUT_NOTHING},
-	{CELL_SHORT_NAMES, CUT_BLANKS},
-	{CELL_SHORT_NAMES, CUT_CROWDED_CELLS},
-	{CELL_MARKS_ONLY, CUT_NOTHING},
-	{CELL_MARKS_ONLY, CUT_BLANKS},
-	{CELL_DENSE, CUT_BLANKS},
-	{CELL_DENSE, CUT_VERDICTS},
+	{CELL_NAMES, CUT_NOTHING, HEADER_SHORT},
+	{CELL_NAMES, CUT_BLANKS, HEADER_SHORT},
+	{CELL_SHORT_NAMES, CUT_NOTHING, HEADER_SHORT},
+	{CELL_SHORT_NAMES, CUT_BLANKS, HEADER_SHORT},
+	{CELL_SHORT_NAMES, CUT_CROWDED_CELLS, HEADER_SHORT},
+	{CELL_MARKS_ONLY, CUT_NOTHING, HEADER_SHORT},
+	{CELL_MARKS_ONLY, CUT_BLANKS, HEADER_SHORT},
+	{CELL_DENSE, CUT_BLANKS, HEADER_SHORT},
+	{CELL_MARKS_ONLY, CUT_BLANKS, HEADER_PART},
+	{CELL_DENSE, CUT_BLANKS, HEADER_PART},
+	{CELL_DENSE, CUT_VERDICTS, HEADER_PART},
 };
-static const struct column_form scrolling_form = {CELL_DENSE, CUT_NOTHING};
+static const struct column_form scrolling_form = {CELL_DENSE, CUT_NOTHING, HEADER_PART};
 
 /* ---- what the content needs, without gaps ---- */
 
 struct needed_widths {
 	int names, long_names, awaited;
 	int quorum; /* the widest one that counts domains, which has no short wording */
-	int headers[HEADER_SHORT + 1], upper_headers[HEADER_SHORT + 1];
+	int headers[HEADER_FORMS], upper_headers[HEADER_FORMS];
 	int cells[CELL_DENSE + 1], lone_cells[CELL_DENSE + 1]; /* lone: with one replica */
 	int columns[CELL_DENSE + 1][MEASURED_COLUMNS];         /* the widest cell of each */
-	int own_headers[HEADER_SHORT + 1][MEASURED_COLUMNS];   /* with a share of those above */
+	int own_headers[HEADER_FORMS][MEASURED_COLUMNS];       /* with a share of those above */
 	int whole_uppers[MEASURED_COLUMNS];                    /* only that share, of full names */
 };
 
@@ -136,12 +140,12 @@ static int share_of_upper_headers(const struct ui *ui, uint32_t column, enum hea
 
 		share = larger(share, header_width(ui, d, form) / ncolumns);
 	}
-	return share;
+	return form == HEADER_PART ? least(share, WIDEST_UPPER_PART) : share;
 }
 
 static void measure_headers(const struct ui *ui, uint32_t column, struct needed_widths *n)
 {
-	for (enum header_form form = 0; form <= HEADER_SHORT; form++) {
+	for (enum header_form form = 0; form < HEADER_FORMS; form++) {
 		const int own = header_width(ui, REPLICAS(ui)->columns.all.at[column], form);
 		const int upper = share_of_upper_headers(ui, column, form);
 
@@ -178,7 +182,7 @@ static bool has_own_widths(const struct column_form *form)
 
 static int column_width(const struct needed_widths *n, const struct column_form *form)
 {
-	const int header = larger(n->headers[HEADER_SHORT], n->upper_headers[HEADER_SHORT]);
+	const int header = larger(n->headers[form->headers], n->upper_headers[form->headers]);
 	int cells = n->cells[form->cells];
 
 	if (has_own_widths(form))
@@ -221,11 +225,11 @@ static struct grid_plan plan_in_form(const struct ui *ui, const struct needed_wi
 		.long_names_w = n->long_names,
 		.column_w = column_width(n, form),
 		.cell_form = form->cells,
-		.header_form = HEADER_SHORT,
+		.header_form = form->headers,
 	};
 
 	for (int i = 0; has_own_widths(form) && i < least(p.ncolumns, MEASURED_COLUMNS); i++)
-		p.own_w[i] = larger(n->columns[form->cells][i], n->own_headers[HEADER_SHORT][i]) + 1;
+		p.own_w[i] = larger(n->columns[form->cells][i], n->own_headers[form->headers][i]) + 1;
 	if (!shows_matrix(ui))
 		plan_verdicts(&p, ui, form);
 	return p;
@@ -393,7 +397,7 @@ static void spend_free_cells(struct grid_plan *p, const struct ui *ui,
 	int *quorum = &p->verdict_w[VERDICT_QUORUM], *now = &p->verdict_w[VERDICT_NOW];
 	const bool has_data = p->verdict_w[VERDICT_DATA] > 0;
 
-	if (p->header_form == HEADER_SHORT)
+	if (p->header_form != HEADER_FULL)
 		try_column_width(p, n->headers[HEADER_FULL] + 1, &left);
 	widen_verdicts(p, n, &left);
 	add_forecast_column(p, ui, &left);
@@ -424,7 +428,7 @@ static bool do_cut_headers_differ(const struct ui *ui, int column_w, bool keep_s
 	VEC_EACH(d, &REPLICAS(ui)->columns.all) {
 		CLEANUP(sb_release) struct strbuf name = {0};
 
-		add_header_name(&name, ui, *d, HEADER_SHORT);
+		add_header_name(&name, ui, *d, HEADER_PART);
 		CLEANUP(free_pointer) char *cut = cut_header(ui, sb_text(&name), column_w - 1, keep_start);
 
 		if (table_first(&seen, hash_text(0, cut)) != TABLE_END)
@@ -448,14 +452,27 @@ static bool cut_headers(struct grid_plan *p, const struct ui *ui, int width)
 	return true;
 }
 
+/* Takes cells from Now, if that makes room for the usual number of columns. Returns how many. */
+static int narrow_state_for_columns(struct grid_plan *p, int room)
+{
+	const int lacking = least(p->ncolumns, USUAL_COLUMNS) * p->column_w - room;
+	const int spare = p->verdict_w[VERDICT_NOW] - (NARROWEST_HEALTH_W + 1);
+
+	if (p->is_stacked || lacking <= 0 || spare <= 0)
+		return 0;
+	p->verdict_w[VERDICT_NOW] -= least(lacking, spare);
+	return least(lacking, spare);
+}
+
 /* Columns that scroll have one width. The matrix needs a word in each. */
 static void drop_columns(struct grid_plan *p, const struct ui *ui, int width)
 {
-	const int room = count_free_cells(p, width) + width_of_columns(p, 0);
+	int room = count_free_cells(p, width) + width_of_columns(p, 0);
 
 	p->column_w = least(p->column_w, WIDEST_SCROLLED_W);
 	if (shows_matrix(ui))
 		p->column_w = larger(p->column_w, WORD_COLUMN_W);
+	room += narrow_state_for_columns(p, room);
 	p->column_w = larger(least(p->column_w, room), MIN_COLUMN_W);
 	p->ncolumns = larger(least(p->ncolumns, room / p->column_w), 1);
 }
@@ -473,8 +490,8 @@ static struct grid_plan make_plan(struct ui *ui, int width)
 	if (form && form->cells < CELL_MARKS_ONLY)
 		make_room_for_names(&p, &n, form, count_free_cells(&p, width));
 	spend_free_cells(&p, ui, &n, count_free_cells(&p, width));
-	if (n.headers[HEADER_FULL] < p.column_w)
-		p.header_form = HEADER_FULL;
+	while (p.header_form > HEADER_FULL && n.headers[p.header_form - 1] < p.column_w)
+		p.header_form--;
 	return p;
 }
 

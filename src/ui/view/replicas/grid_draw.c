@@ -124,7 +124,10 @@ static void put_hidden_columns(struct pen *p, size_t n, const char *where)
 {
 	if (!n)
 		return;
-	pen_putf(p, STYLE_FAINT, "%zu more %s %s", n, n == 1 ? "column" : "columns", where);
+	if (pen_room(p) < text_cells("12 more columns right"))
+		pen_putf(p, STYLE_FAINT, "%zu %s", n, where);
+	else
+		pen_putf(p, STYLE_FAINT, "%zu more %s %s", n, n == 1 ? "column" : "columns", where);
 	pen_skip(p, 3);
 }
 

@@ -2,6 +2,7 @@
 #include "ui/view/replicas/replicas_p.h"
 
 #include "output/words/forecast_words.h"
+#include "output/words/outcome_text.h"
 #include "output/words/phrases.h"
 #include "output/words/problem_table.h"
 
@@ -62,9 +63,22 @@ static void explain_step(struct cached_forecast *ret, const struct ui *ui, const
 		document_headline(doc, NULL, TONE_PLAIN, "%s", sb_text(&count));
 	document_add_future_problems(doc, &then, added, arrow_of_chains(ui));
 	list_losses(&then, added, &ret->losses);
-	if (add_unknown_lines(doc, &then, NULL))
+	ret->is_uncertain = add_unknown_lines(doc, &then, NULL);
+	if (ret->is_uncertain)
 		document_headline(doc, NULL, TONE_PLAIN, "the result is unknown");
 	VEC_KEEP(line, &doc->lines, line->label != LABEL_ASSUMES); /* the step itself will say so */
+}
+
+static void explain_step_with_table(struct cached_forecast *ret, const struct ui *ui,
+                                    const struct forecast *f)
+{
+	CLEANUP(outcome_table_release) struct outcome_table then;
+
+	explain_step(ret, ui, f);
+	make_outcome_table(&then, ui, f->then, NULL);
+	ret->table.model = then.model;
+	document_add_all_outcome_rows(&ret->table, &then);
+	list_losses(&then, NULL, &ret->all_losses);
 }
 
 /* ---- requests and results ---- */
@@ -78,7 +92,9 @@ struct forecast_request request_for_place(const struct ui *ui, place_id p)
 struct forecast_request request_for_selection(const struct ui *ui)
 {
 	return (struct forecast_request){
-		.subject = IF_STEP_IS_TAKEN, .rows = &REPLICAS(ui)->table, .explain = explain_step};
+		.subject = IF_STEP_IS_TAKEN,
+		.rows = &REPLICAS(ui)->table,
+		.explain = ui->domains == VIEW_MAP ? explain_step_with_table : explain_step};
 }
 
 const struct cached_forecast *forecast_of_place(const struct ui *ui, place_id p)

@@ -27,12 +27,18 @@ static void write_present(struct pane *p, const struct ui *ui, int rows)
 	CLEANUP(free_pointer) struct told_of_service *told = find_told(ui, NULL, rows);
 
 	sb_add(&p->title, "Now");
+	if (ui->domains == VIEW_MAP) {
+		write_map_table(p, ui, NULL, rows);
+		return;
+	}
 	if (!health_is_problem(ui->report.worst) && !ui->report.is_uncertain && ui->report.is_complete)
 		pane_fact(p, STYLE_PLAIN, "All services are running.");
 	write_damage(p, ui, told, rows);
 }
 
 /* ---- the forecast ---- */
+
+enum { ROWS_FOR_HEADLINE = 9 }; /* in fewer, the table below the map needs them all */
 
 bool has_step_to_forecast(const struct ui *ui)
 {
@@ -83,10 +89,11 @@ static void write_unrequired(struct pane *p, const struct ui *ui, const struct c
 static void write_future_problems(struct pane *p, const struct ui *ui,
                                   const struct cached_forecast *f, int rows)
 {
-	const int free_rows = rows == WHOLE_PANE ? rows : rows - (int)p->lines.all.len;
 	CLEANUP(free_pointer) struct told_of_service *told = find_told(ui, f, rows);
 
-	write_future_damage(p, ui, f, told, free_rows);
+	write_unrequired(p, ui, f);
+	write_future_damage(p, ui, f, told, rows == WHOLE_PANE ? rows : rows - (int)p->lines.all.len);
+	write_last_reserve(p, ui);
 }
 
 /* The step is named in the title, unless the pane has one already. */
@@ -100,10 +107,12 @@ static void write_forecast(struct pane *p, const struct ui *ui, int rows)
 	if (f && f->answer.headline) {
 		sb_add(&step, f->answer.headline);
 		capitalize_sentence(&step, ui);
-		pane_fact(p, STYLE_STRONG, "%s.", sb_text(&step));
-		write_unrequired(p, ui, f);
-		write_future_problems(p, ui, f, rows);
-		write_last_reserve(p, ui);
+		if (ui->domains != VIEW_MAP || rows >= ROWS_FOR_HEADLINE || f->is_uncertain)
+			pane_fact(p, STYLE_STRONG, "%s.", sb_text(&step));
+		if (ui->domains == VIEW_MAP)
+			write_map_table(p, ui, f, rows);
+		else
+			write_future_problems(p, ui, f, rows);
 	} else if (ui->forecasts.why_not) {
 		pane_fact(p, STYLE_FAINT, "There is no forecast: %s.", ui->forecasts.why_not);
 	} else {
@@ -190,7 +199,7 @@ static void write_untold_losses(struct pane *p, const struct ui *ui, int rows)
 
 static void write_selection(struct pane *p, const struct ui *ui, int rows)
 {
-	if (ui->report.losses.len && !ui->step.typed)
+	if (ui->report.losses.len && !ui->step.typed && ui->domains == VIEW_REPLICAS)
 		write_untold_losses(p, ui, rows);
 	if (line_in_pane(ui) && !ui->step.typed)
 		write_line(p, ui, line_in_pane(ui));
@@ -209,7 +218,7 @@ static void write_brief_pane(struct pane *p, const struct ui *ui, int rows)
 	} else {
 		write_selection(p, ui, rows);
 	}
-	if (is_all_healthy(ui) && !line_in_pane(ui))
+	if (is_all_healthy(ui) && !line_in_pane(ui) && ui->domains == VIEW_REPLICAS)
 		write_weak_spots(p, ui);
 }
 
@@ -242,6 +251,7 @@ void write_grid_pane(struct ui *ui, int width, int rows)
 	struct pane *p = &REPLICAS(ui)->pane;
 
 	pane_begin(p, width);
+	p->cuts_facts = ui->domains == VIEW_MAP;
 	if (move_is_pending(ui))
 		write_move_pane(p, ui);
 	else if (rows == WHOLE_PANE)

@@ -68,7 +68,10 @@ void add_header_name(struct strbuf *sb, const struct ui *ui, domain_id d, enum h
 
 	if (form == HEADER_SHORT)
 		name += shared_prefix_length(ui->m, d);
-	sb_add_clean(sb, name, strlen(name));
+	if (form == HEADER_PART)
+		add_telling_part(sb, ui->m, d);
+	else
+		sb_add_clean(sb, name, strlen(name));
 }
 
 int header_width(const struct ui *ui, domain_id d, enum header_form form)
@@ -149,19 +152,28 @@ static void put_cursor_around(struct grid *g, int x, int y, int cells, const str
 		grid_put(g, x + cells, y, 1, STYLE_FOCUS, "<");
 }
 
+static enum header_form fullest_fitting_form(const struct ui *ui, const struct header_span *h)
+{
+	enum header_form form = HEADER_FULL;
+
+	while (form < HEADER_PART && header_width(ui, h->d, form) >= h->w)
+		form++;
+	return form;
+}
+
 static void put_header(const struct ui *ui, struct grid *g, const struct header_span *h, int band)
 {
 	const struct replicas *v = REPLICAS(ui);
 	const struct header_look look = look_of_header(ui, h->d, band);
 	const bool is_column = band == v->nbands - 1;
-	const enum header_form form = is_column ? v->layout.plan.header_form : HEADER_SHORT;
-	const bool is_whole = !is_column && header_width(ui, h->d, HEADER_FULL) < h->w;
+	const enum header_form form = is_column ? v->layout.plan.header_form :
+	                                          fullest_fitting_form(ui, h);
 	const bool is_selected = v->cursor.part == ON_HEADER && v->cursor.band == band &&
 	                         v->cursor.column - h->first < h->ncolumns;
 	CLEANUP(sb_release) struct strbuf text = {0};
 	int x = h->x, y = v->layout.r.y + band;
 
-	add_header_text(&text, ui, h, is_whole ? HEADER_FULL : form, look.sign);
+	add_header_text(&text, ui, h, form, look.sign);
 	const int cells = text_cells(sb_text(&text));
 
 	if (!is_column && cells + 3 <= h->w) {
@@ -196,6 +208,9 @@ static void put_dropped_prefix(const struct ui *ui, struct grid *g)
 		return;
 	const char *name = place_name(ui->m, first);
 	size_t len = shared_prefix_length(ui->m, first);
+
+	if (header_width(ui, first, l->plan.header_form) != header_width(ui, first, HEADER_SHORT))
+		return;
 
 	for (uint32_t i = 1; i < l->columns.len; i++) {
 		domain_id d = v->columns.all.at[l->first_column + i];

@@ -27,9 +27,6 @@ static void add_cell_to_legend(struct legend *legend, const struct ui *ui,
 		legend->has_spans |= mark->columns.first != mark->columns.last;
 		legend->has_partial |= mark->is_partial;
 		legend->has_close |= mark->is_close;
-		if (is_counted && v->layout.plan.cell_form == CELL_DENSE)
-			legend->has_partial |= replica_serves_nothing(mark->state) !=
-			                       replica_serves_nothing(line->marks.at[first].state);
 	}
 	uint32_t *example = shard_has_chosen_machines(ui->m, row_of_line(v, line)->first) ?
 	                        &legend->machines :

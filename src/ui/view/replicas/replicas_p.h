@@ -99,7 +99,8 @@ struct grid_cursor {
 
 /* From the most detailed form to the densest. */
 enum cell_form { CELL_NAMES, CELL_SHORT_NAMES, CELL_MARKS_ONLY, CELL_DENSE };
-enum header_form { HEADER_FULL, HEADER_SHORT };
+/* "iad-equinix-dc2", without the start that its siblings share, or only what tells it from others */
+enum header_form { HEADER_FULL, HEADER_SHORT, HEADER_PART, HEADER_FORMS };
 /* The columns to the right of the replicas. */
 enum verdict_column {
 	VERDICT_QUORUM,
@@ -165,7 +166,9 @@ struct earlier_view {
 	struct list list;
 	struct grid_cursor cursor;
 	bool is_fold_open;
-	bool was_changed, has_zoomed_out; /* to show the step */
+	size_t nzooms;
+	bool level_chosen;
+	bool was_changed, has_zoomed;     /* to show the step */
 	place_id selected_after;          /* once it was shown */
 };
 
@@ -437,11 +440,6 @@ struct told_of_service *find_told_facts(const struct ui *ui, size_t first, size_
 /* Return the requests for the failure of a place, and for the selected step with its answer. */
 struct forecast_request request_for_place(const struct ui *ui, place_id p);
 struct forecast_request request_for_selection(const struct ui *ui);
-/*
- * Returns the forecast, or NULL if it isn't known yet, if there is nothing that could fail, or in
- * quiz mode.
- */
-const struct cached_forecast *forecast_of_place(const struct ui *ui, place_id p);
 
 /* ---- cells.c ---- */
 
@@ -483,6 +481,8 @@ void put_write_news(const struct ui *ui, struct grid *g);
  * 0 if that is too short to be worth omitting.
  */
 size_t shared_prefix_length(const struct model *m, domain_id d);
+/* Adds the part of a name that tells a domain from its neighbors: "fr5" for fra-equinix-fr5. */
+void add_telling_part(struct strbuf *sb, const struct model *m, domain_id d);
 /* Counts how often each end of a name occurs, which add_machine_name() needs. */
 void count_name_ends(struct table *ret, const struct model *m);
 /*

@@ -75,8 +75,14 @@ static void go_to_grid_name(struct ui *ui, uint64_t at)
 		select_line_of_shard(ui, ui->m->services[at].first_shard);
 }
 
-static const struct view_names grid_names = {
-	"name", grid_name_has, count_grid_names, selected_grid_name, go_to_grid_name};
+static uint64_t index_of_grid_place(const struct ui *ui, place_id p)
+{
+	return first_place_index(ui) + p;
+}
+
+static const struct view_names grid_names = {"name",           grid_name_has,
+                                             count_grid_names, selected_grid_name,
+                                             go_to_grid_name,  index_of_grid_place};
 
 /* ---- keys ---- */
 
@@ -304,6 +310,8 @@ static bool compute_grid_forecasts(struct ui *ui, uint32_t *budget)
 	if (ui->domains == VIEW_REPLICAS) {
 		list_grid_columns(ui, &places);
 		list_shown_shared(ui, &places);
+	} else if (ui_shows_domains(ui)) {
+		list_map_forecasts(ui, &places);
 	}
 	vec_push(&places, first_breaking_place(ui));
 	if (has_selected_step(ui))

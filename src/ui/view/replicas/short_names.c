@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/shell_words.h"
 #include "base/text.h"
 #include "model/names.h"
 #include "output/words/name_words.h"
@@ -47,6 +48,76 @@ size_t shared_prefix_length(const struct model *m, domain_id d)
 	while (shared && !is_separator(name[shared - 1]))
 		shared--;
 	return shared >= SHORTEST_PREFIX ? shared : 0;
+}
+
+/* ---- the part that tells a domain from its neighbors ---- */
+
+enum { MAX_COMPARED = 48, MAX_WORDS = 12 };
+
+/* Lists the other names of a domain's level in the nearest ancestor that has any. */
+static void list_neighbors(const struct model *m, domain_id d, word_list *ret)
+{
+	const struct domain *all = m->domains;
+	size_t visited = 0;
+
+	for (domain_id above = d; above != ROOT && !ret->len;) {
+		above = all[above].parent;
+		for (domain_id other = above + 1; other < all[above].end && visited++ < MAX_NEIGHBORS;) {
+			if (all[other].level == all[d].level && all[other].name != all[d].name)
+				vec_push(ret, place_name(m, other));
+			other = all[other].level < all[d].level ? other + 1 : all[other].end;
+		}
+	}
+	if (visited > MAX_NEIGHBORS || ret->len > MAX_COMPARED)
+		vec_clear(ret);
+}
+
+/* Returns whether a name has these `len` bytes as whole words. */
+static bool has_words(const char *name, const char *words, size_t len)
+{
+	for (const char *at = name; *at; at++)
+		if ((at == name || is_separator(at[-1])) && !strncmp(at, words, len) &&
+		    (!at[len] || is_separator(at[len])))
+			return true;
+	return false;
+}
+
+/* A bare number only tells domains apart that have the same name before it. */
+static bool is_telling(const char *name, size_t start, size_t len, const word_list *neighbors)
+{
+	const bool is_number = strspn(name + start, "0123456789") >= len;
+
+	VEC_EACH(other, neighbors)
+		if (has_words(*other, name + start, len) ||
+		    (is_number && strncmp(*other, name, start) != 0))
+			return false;
+	return len > 0;
+}
+
+/* It tries ever longer runs of words: the one at the end, and then the others from the start. */
+void add_telling_part(struct strbuf *sb, const struct model *m, domain_id d)
+{
+	const char *name = place_name(m, d);
+	CLEANUP(vec_release) word_list neighbors = {0};
+	size_t starts[MAX_WORDS + 1] = {0}, nwords = 1;
+
+	for (size_t i = 0; name[i] && nwords < MAX_WORDS; i++)
+		if (is_separator(name[i]))
+			starts[nwords++] = i + 1;
+	starts[nwords] = strlen(name) + 1;
+	list_neighbors(m, d, &neighbors);
+	for (size_t n = 1; n < nwords && neighbors.len; n++)
+		for (size_t i = 0; i <= nwords - n; i++) {
+			const size_t first = i ? i - 1 : nwords - n,
+						 len = starts[first + n] - 1 - starts[first];
+
+			if (is_telling(name, starts[first], len, &neighbors)) {
+				sb_add_clean(sb, name + starts[first], len);
+				return;
+			}
+		}
+	name += shared_prefix_length(m, d);
+	sb_add_clean(sb, name, strlen(name));
 }
 
 /* ---- machines ---- */

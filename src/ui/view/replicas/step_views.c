@@ -13,6 +13,8 @@ static struct earlier_view view_now(const struct replicas *v)
 		.list = v->list,
 		.cursor = v->cursor,
 		.is_fold_open = v->fold.is_open,
+		.nzooms = v->zooms.len,
+		.level_chosen = v->level_chosen,
 		.selected_after = v->cursor.place,
 	};
 }
@@ -22,14 +24,25 @@ static bool has_zoom(const struct replicas *v, struct zoom zoom)
 	return v->columns.within == zoom.within && v->columns.level == zoom.level;
 }
 
+static void restore_zoom(struct ui *ui, const struct earlier_view *view)
+{
+	struct replicas *v = REPLICAS(ui);
+
+	while (!has_zoom(v, view->zoom) && v->zooms.len >= view->nzooms && zoom_out(ui))
+		continue;
+	if (!has_zoom(v, view->zoom))
+		zoom_in(ui, view->zoom, NO_PLACE);
+	v->level_chosen = view->level_chosen || v->zooms.len;
+}
+
 /* What the user has selected since the step stays selected. */
 static void restore_view(struct ui *ui, const struct earlier_view *view)
 {
 	struct replicas *v = REPLICAS(ui);
 	const bool has_same_selection = v->cursor.place == view->selected_after;
 
-	if (has_same_selection && view->has_zoomed_out && !has_zoom(v, view->zoom))
-		zoom_in(ui, view->zoom, NO_PLACE);
+	if (has_same_selection && view->has_zoomed)
+		restore_zoom(ui, view);
 	v->list = view->list;
 	v->fold.is_open = view->is_fold_open;
 	if (!has_same_selection || !has_zoom(v, view->zoom))
@@ -179,6 +192,37 @@ void scroll_picture_to_failure(struct ui *ui)
 	v->cursor.column = v->layout.first_column;
 }
 
+/* ---- the domain of a typed or planned step ---- */
+
+/* Returns whether the cells have the name of a machine, so that it needs no column. */
+static bool is_named_in_cells(const struct ui *ui, place_id p)
+{
+	return !grid_has_header(ui, p) && !domain_has_children(ui->m, p) && is_inside_zoom(ui, p) &&
+	       REPLICAS(ui)->layout.plan.cell_form < CELL_MARKS_ONLY;
+}
+
+/* Selects the place. If its level is small, all of it gets columns, to keep other failures in view. */
+static void select_place_of_step(struct ui *ui, place_id p)
+{
+	enum { SMALL_LEVEL = 16 };
+	struct replicas *v = REPLICAS(ui);
+
+	if (is_named_in_cells(ui, p)) {
+		v->cursor = (struct grid_cursor){
+			.part = ON_MARKS, .place = p, .column = v->columns.of[p].first, .pinned = true};
+		return;
+	}
+	if (!grid_has_header(ui, p) && v->columns.within == ROOT) {
+		const uint8_t level = ui->m->domains[p].level;
+
+		if (ui->m->level_count[level] <= SMALL_LEVEL &&
+		    next_dividing_level(ui->m, ROOT, (uint8_t)(level - 1), 1) == level)
+			zoom_in(ui, (struct zoom){ROOT, level}, p);
+	}
+	go_to_place(ui, p);
+	v->cursor.moved_at = 0; /* the pane stays about what the step has done */
+}
+
 /* ---- the harmed lines ---- */
 
 /* The worst lines matter more than the selected one. Its machine stays selected without it. */
@@ -204,14 +248,14 @@ static struct earlier_view *view_before_news(struct replicas *v)
 	return NULL;
 }
 
-static void note_change(struct replicas *v, bool has_zoomed_out)
+static void note_change(struct replicas *v, bool has_zoomed)
 {
 	struct earlier_view *view = view_before_news(v);
 
 	if (!view)
 		return;
 	view->was_changed = true;
-	view->has_zoomed_out |= has_zoomed_out;
+	view->has_zoomed |= has_zoomed;
 	view->selected_after = v->cursor.place;
 }
 
@@ -222,6 +266,15 @@ bool show_news_of_steps(struct ui *ui)
 
 	if (!v->steps.is_news || !v->is_filled)
 		return false;
+	const place_id acted_on = ui->acted_on;
+
+	ui->acted_on = NO_PLACE;
+	if (acted_on != NO_PLACE && acted_on != v->cursor.place) {
+		select_place_of_step(ui, acted_on);
+		note_change(v, true);
+		return true;
+	}
+	v->cursor.pinned |= acted_on != NO_PLACE;
 	list_failed_domains(ui, v->steps.first_new, &failed);
 	if (failed.len && !has_any_inside_zoom(ui, &failed) && zoom_out(ui)) {
 		note_change(v, true);

@@ -157,7 +157,7 @@ static void whether_a_service_runs__is_a_column_of_the_picture(void **state)
 
 static void a_loss_that_the_picture_shortens__is_below_it(void **state)
 {
-	struct fixture f = open_file("topologies/lessons/2-two-zones.yaml", 80, 24, true);
+	struct fixture f = open_file("topologies/lessons/2-two-zones.yaml", 70, 24, true);
 
 	(void)state;
 	press(&f, "t<Space><Space><Space><Space>");

@@ -42,10 +42,7 @@ static bool counts_in(const struct model *m, const struct map_item *rest, domain
 	return false;
 }
 
-/*
- * Returns whether the domain has a box, a row, a place in the title of another box, or is counted
- * in a summary.
- */
+/* Returns whether the domain has an item, or is inside a leaf, or is counted in a summary. */
 static bool is_on_map(const struct ui *ui, domain_id d)
 {
 	const struct model *m = ui->m;
@@ -58,7 +55,7 @@ static bool is_on_map(const struct ui *ui, domain_id d)
 			return true;
 		if (item->place >= m->ndomains || !domain_contains(m, item->place, d))
 			continue;
-		if (is_leaf_item(item) || domain_contains(m, d, map_box_content(ui, item->place)))
+		if (is_leaf_item(item))
 			return true;
 	}
 	return false;
@@ -146,12 +143,15 @@ static void arrows__lead_to_all_that_is_on_the_map(void **state)
 
 static void arrows__lead_to_the_box_beside(void **state)
 {
-	static const struct { const char *from, *keys, *to; } ways[] = {
-		{"us", "l", "eu"}, {"us", "ll", "eu"}, {"us", "h", "us"}, {"us", "k", "us"}, {"us", "j", "us-a"},
-		{"eu", "h", "us"}, {"eu", "j", "n5"}, {"eu", "jjj", "spare"},
-		{"us-a", "l", "us-b"}, {"us-b", "l", "eu"}, {"us-b", "h", "us-a"}, {"us-b", "k", "us"},
-		{"n1", "l", "n3"}, {"n3", "l", "n6"}, {"n6", "h", "n3"}, {"n1", "j", "n2"}, {"n2", "j", "feed"},
-		{"feed", "l", "spare"}, {"spare", "l", "spare"}, {"spare", "h", "feed"}, {"feed", "k", "n2"},
+	static const struct { const char *from, *keys, *to;
+	} ways[] = {
+		{"us", "l", "eu"},       {"us", "ll", "eu"},     {"us", "h", "us"},
+		{"us", "k", "us"},       {"us", "j", "us-a"},    {"eu", "h", "us"},
+		{"eu", "j", "eu-a"},     {"eu", "jj", "n5"},     {"us-a", "l", "us-b"},
+		{"us-b", "l", "eu-a"},   {"us-b", "h", "us-a"},  {"us-b", "k", "us"},
+		{"n1", "l", "n3"},       {"n3", "l", "n5"},      {"n6", "h", "n4"},
+		{"n1", "j", "n2"},       {"n2", "j", "feed"},    {"feed", "l", "spare"},
+		{"spare", "l", "spare"}, {"spare", "h", "feed"}, {"feed", "k", "n2"},
 	};
 	struct fixture f = open_text(
 		"faultline: 1\nlevels: [region, az, node]\n"
@@ -241,8 +241,8 @@ static void service__has_its_replicas_on_the_map(void **state)
 	struct fixture f = open_example();
 
 	assert_shows(press(&f, "25v"), "kv  replicas: L leader  R replica");
-	assert_shows(screen(&f), "- L3 R3 +");
-	assert_shows(screen(&f), ">a< L2");
+	assert_shows(screen(&f), "eu L3 R3 -");
+	assert_shows(screen(&f), ">a<L2");
 	assert_shows(press(&f, ":kill a<Enter>"), "x2 ");
 	assert_hides(press(&f, "v"), "L leader");
 	assert_shows(press(&f, "v"),
@@ -262,33 +262,11 @@ static void node_that_is_cut_off__says_so(void **state)
 	                             80, 24, true);
 
 	press(&f, "5:isolate n1<Enter>");
-	assert_shows(screen(&f), "n1 CUT");
+	assert_shows(screen(&f), "n1< CUT");
 	press(&f, ":join n1<Enter>");
-	assert_hides(screen(&f), "n1 CUT");
+	assert_hides(screen(&f), "CUT");
 	press(&f, ":isolate a<Enter>");
-	assert_hides(screen(&f), "n1 CUT");
-	release(&f);
-}
-
-/* An only child shares the box of its parent. */
-static void partitions_of_only_children__are_on_the_box(void **state)
-{
-	(void)state;
-	static const char text[] =
-		"faultline: 1\nlevels: [region, az, dc, node]\n"
-		"topology: {r: {zone-aa: {d1: [n1, n4]}, zone-bb: {d2: [n2, n6]}, zone-cc: {d3: [n3, n5]}}}\n"
-		"services: {kv: {system: raft, replicas: [n1, n2, n3]}}\n";
-	struct fixture f = open_text(text, 80, 24, true);
-
-	press(&f, "5:isolate d1<Enter>");
-	assert_non_null(strstr(row(&f, " zone-aa "), "CUT"));
-	release(&f);
-	f = open_text(text, 44, 40, true);
-	press(&f, "5:isolate d1<Enter>");
-	assert_non_null(strstr(row(&f, " zone-aa "), "CUT"));
-	press(&f, ":join d1 and isolate n1<Enter>");
-	assert_null(strstr(row(&f, " zone-aa "), "CUT"));
-	assert_shows(screen(&f), "n1 CUT");
+	assert_hides(row(&f, " n1 "), "n1 CUT");
 	release(&f);
 }
 
@@ -300,9 +278,9 @@ static void nodes_side_by_side__have_room_for_a_word(void **state)
 	                             "services: {kv: {replicas: [az-1/rack-1/n1]}}\n", 80, 24, true);
 
 	press(&f, "5:slow az-1/rack-1/n1 1s<Enter>");
-	assert_shows(screen(&f), " n1 SLOW n2");
+	assert_shows(screen(&f), ">n1< SLOW");
 	press(&f, ":kill az-1/rack-1/n2<Enter>");
-	assert_shows(screen(&f), " n1 SLOW n2 DEAD");
+	assert_shows(screen(&f), ">n2< DEAD");
 	release(&f);
 }
 
@@ -314,10 +292,10 @@ static void shared_domain__has_a_label_but_beside_replicas(void **state)
 	                             "shared: {feed: {members: [n1, n2]}}\n"
 	                             "services: {kv: {replicas: [n1, n2, n3]}}\n", 80, 24, true);
 
-	assert_shows(press(&f, "5G"), "feed " SAYS_WOULD_STOP " 1 service");
+	assert_shows(press(&f, "5G"), "feed<-1");
 	assert_shows(press(&f, "2<Home>5"), "| leader");
 	assert_shows(screen(&f), "feed  n1, n2");
-	assert_hides(screen(&f), SAYS_WOULD_STOP); /* no label is shown anywhere next to replicas */
+	assert_hides(screen(&f), "stops"); /* no label is shown anywhere next to replicas */
 	release(&f);
 }
 
@@ -330,7 +308,7 @@ static void foot__counts_all_shards_that_stop(void **state)
 	                             "  votes: {system: raft, replicas: [n1, n2, n3]}\n"
 	                             "  all: {write: all, read: 1, replicas: [n1, n3]}\n", 80, 24, true);
 
-	assert_shows(press(&f, "5"), SAYS_WOULD_STOP " 2 services");
+	assert_shows(press(&f, "5"), "stops 2");
 	assert_shows(press(&f, ":kill n1 n2<Enter>"), "n1 and n2 killed: 2 services stop");
 	release(&f);
 }
@@ -364,7 +342,6 @@ int main(void)
 		cmocka_unit_test(selected_shard__has_its_replicas_on_the_map),
 		cmocka_unit_test(service__has_its_replicas_on_the_map),
 		cmocka_unit_test(node_that_is_cut_off__says_so),
-		cmocka_unit_test(partitions_of_only_children__are_on_the_box),
 		cmocka_unit_test(nodes_side_by_side__have_room_for_a_word),
 		cmocka_unit_test(foot__counts_all_shards_that_stop),
 		cmocka_unit_test(shared_domain__has_a_label_but_beside_replicas),

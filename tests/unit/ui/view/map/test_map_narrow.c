@@ -138,7 +138,8 @@ static void boxes__touch_and_never_overlap(void **state)
 			map_view.draw(f.ui, &f.grid, table, true);
 			assert_null(grid_check(&f.grid));
 			for (int y = 0; y < f.grid.h; y++)
-				assert_true(grid_at(&f.grid, 0, y)->cp == ' ' && grid_at(&f.grid, w - 1, y)->cp == ' ');
+				assert_true(strchr(" >", grid_at(&f.grid, 0, y)->cp) &&
+				            grid_at(&f.grid, w - 1, y)->cp == ' ');
 			map->list.cur = rng_below(&r, (uint32_t)map->items.len);
 			map_view.enter(f.ui);
 		}
@@ -202,39 +203,22 @@ static const char shop[] =
 	"  catalogue: {replicas: [a1, b3, c1]}\n  orders: {replicas: [c3, a1, b1]}\n"
 	"  carts: {replicas: [a2, b2, c2]}\n  billing: {replicas: [a3, b4, d1]}\n";
 
-static void only_the_selected_box__has_a_forecast(void **state)
-{
-	static const struct {
-		int w, h;
-	} sizes[] = {{44, 24}, {44, 40}, {60, 30}, {79, 50}, {120, 35}};
-
-	(void)state;
-	ARRAY_EACH(size, sizes, COUNT_OF(sizes)) {
-		struct fixture f = open_text(shop, size->w, size->h, false);
-		const char *text = press(&f, "5"), *label = strstr(text, "would stop 4");
-
-		assert_non_null(label);
-		assert_ptr_equal(strstr(text, "would"), label);
-		assert_true(strstr(label + 1, "would") > strstr(text, "If us-east-1 fails"));
-		release(&f);
-	}
-}
-
 static void failed_rack__is_filled_and_says_so(void **state)
 {
 	struct fixture f = open_text(shop, 44, 40, false);
 
 	(void)state;
 	press(&f, "5:kill a-rack-1<Enter>");
-	assert_shows(screen(&f), "a-rack-1 DEAD ");
-	assert_shows(press(&f, ":heal a-rack-1<Enter>:cut us-east-1a us-east-1b<Enter>"), "us-east-1a CUT ");
+	assert_shows(row(&f, "DEAD"), "a-rack-1 DEAD");
+	assert_shows(press(&f, ":heal a-rack-1<Enter>:cut us-east-1a us-east-1b<Enter>"),
+	             "us-east-1a  LINK CUT ");
 	release(&f);
 }
 
 /* Nodes are too small for the role of their replica, so it is a letter. */
 static void replicas__have_letters_for_their_roles(void **state)
 {
-	struct fixture f = open_text(shop, 44, 40, true);
+	struct fixture f = open_text(shop, 40, 32, true);
 
 	(void)state;
 	press(&f, "2/orders<Enter>5");
@@ -279,7 +263,6 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(boxes__touch_and_never_overlap),
 		cmocka_unit_test(arrows__reach_every_box),
-		cmocka_unit_test(only_the_selected_box__has_a_forecast),
 		cmocka_unit_test(failed_rack__is_filled_and_says_so),
 		cmocka_unit_test(replicas__have_letters_for_their_roles),
 		cmocka_unit_test(tap__selects_nodes_as_high_as_a_finger),

@@ -126,7 +126,7 @@ static void a_search__opens_the_fold_and_the_next_step_closes_it(void **state)
 	assert_hides(press(&f, ":kill s6<Enter>"), "web-5");
 	assert_shows(screen(&f), " web-6 ");
 	assert_shows(screen(&f), " web-7 ");
-	assert_string_equal(selected_name(&f), "n5-1");
+	assert_string_equal(selected_name(&f), "s6");
 	release(&f);
 }
 
@@ -151,7 +151,9 @@ static void the_dead_column__is_scrolled_to(void **state)
 	assert_shows(row(&f, " etcd-29 "), "3X");
 	assert_string_equal(selected_name(&f), "s29");
 	press(&f, ":kill n2-1<Enter>");
-	assert_shows(row(&f, " etcd-2 "), "3%");
+	assert_shows(row(&f, " etcd-2 "), "X R R");
+	press(&f, "<Esc>");
+	assert_shows(row(&f, " etcd-2 "), "XRR");
 	release(&f);
 }
 
@@ -289,7 +291,7 @@ static void counts_below_the_columns__say_what_they_count(void **state)
 
 	(void)state;
 	assert_shows(row(&f, SAYS_WOULD_STOP), "0 0 0");
-	assert_shows(row(&f, "risk data"), "1 0 0");
+	assert_shows(row(&f, "data risk"), "1 0 0");
 	assert_hides(screen(&f), "*");
 	release(&f);
 	f = open_sites(3, 80, 24);

@@ -162,7 +162,7 @@ static void matrix__is_the_grid_mode(void **state)
 	(void)state;
 	assert_shows(press(&f, "5m"), "If this AZ fails");
 	assert_true(ui_shows_grid(f.ui));
-	assert_shows(row(&f, "sessions !"), SAYS_NO_SPARE " down, may lose running running");
+	assert_shows(row(&f, "sessions !"), SAYS_NO_SPARE " down, RPO > 0 running running");
 	assert_shows(press(&f, "ttt"), "If this AZ fails: data");
 	assert_hides(row(&f, "sessions !"), "down");
 	assert_shows(press(&f, "<Esc>"), SAYS_WOULD_STOP);
@@ -192,7 +192,7 @@ static void twelve_racks__fit_80_columns(void **state)
 	(void)state;
 	assert_shows(row(&f, "rack-…"), "10 11 12 13 14 15 16 17 18 19 20 21 Quorum");
 	assert_shows(row(&f, SAYS_WOULD_STOP), "0 1 0 0 0 0 0 0 0 0 0 1");
-	assert_shows(row(&f, "risk data"), "0 1 0 0 0 0 0 0 0 0 0 0");
+	assert_shows(row(&f, "data risk"), "0 1 0 0 0 0 0 0 0 0 0 0");
 	assert_shows(screen(&f), "one has only one copy of its data.");
 	release(&f);
 }
