@@ -60,7 +60,9 @@ const struct edit_log *ui_wanted_edits(const struct ui *ui);
 /* Counts the edits that are in force but not saved, and those that are saved but undone. */
 size_t ui_count_unsaved_edits(const struct ui *ui);
 
-/* Returns whether the placement was edited or its files have changed, so that no command shows it. */
+/*
+ * Returns whether the placement was edited or its files have changed, so that no command shows it.
+ */
 bool ui_differs_from_files(const struct ui *ui);
 
 /*

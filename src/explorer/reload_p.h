@@ -9,7 +9,8 @@
 void explorer_reload(struct explorer_session *s);
 /*
  * Advances the poller, and reloads files that have changed. Returns whether there is anything new
- * to draw. A placement file with unsaved edits isn't reloaded; the user is told that it has changed.
+ * to draw. A placement file with unsaved edits isn't reloaded; the user is told that it has
+ * changed.
  */
 bool explorer_reload_if_changed(struct explorer_session *s);
 

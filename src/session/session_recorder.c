@@ -109,7 +109,9 @@ static bool record_step(struct session_recorder *k, const struct state *s, size_
 	return recording_step(k->r, sb_text(&actions), timestamp_now(), &outcome);
 }
 
-/* Creates the recording, with its edits. Hashing a large file takes time, so that waits until now. */
+/*
+ * Creates the recording, with its edits. Hashing a large file takes time, so that waits until now.
+ */
 static bool create_recording(struct session_recorder *k)
 {
 	saved_file_set_hash(&k->file);

@@ -93,8 +93,8 @@ static void on_signal(int sig)
 
 static const int caught[] = {SIGTSTP, SIGWINCH, SIGCONT};
 /*
- * These signals are only delivered while waiting for input. Otherwise one could arrive between the check
- * of its flag and the wait.
+ * These signals are only delivered while waiting for input. Otherwise one could arrive between the
+ * check of its flag and the wait.
  */
 static void catch_signals(sigset_t *ret_waiting)
 {

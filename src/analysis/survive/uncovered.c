@@ -7,7 +7,7 @@
 #include "model/service.h"
 #include "model/topology.h"
 
-struct cause_search {
+struct harm_cause {
 	const struct model *m;
 	struct sweep sweep;
 	uint32_t service;
@@ -63,7 +63,7 @@ static void list_failures(const struct state *before, const struct state *now, p
 		}
 }
 
-static bool causes_harm(struct cause_search *c, const place_list *places)
+static bool causes_harm(struct harm_cause *c, const place_list *places)
 {
 	sweep_undo(&c->sweep);
 	if (!places->len)
@@ -77,7 +77,7 @@ static bool causes_harm(struct cause_search *c, const place_list *places)
 }
 
 /* Leaves out each place that isn't needed for the harm. */
-static void drop_needless_places(struct cause_search *c)
+static void drop_needless_places(struct harm_cause *c)
 {
 	CLEANUP(vec_release) place_list others = {0};
 
@@ -94,7 +94,7 @@ static void drop_needless_places(struct cause_search *c)
 }
 
 /* Reduces c->places to a cause of the harm. Returns false if their failure isn't one. */
-static bool find_cause(struct cause_search *c)
+static bool find_cause(struct harm_cause *c)
 {
 	c->is_in_turn = !causes_harm(c, &c->places);
 	if (c->is_in_turn && !causes_harm(c, &c->places))
@@ -122,7 +122,9 @@ static place_id enclosing_place(const struct model *m, place_id p, unsigned leve
 
 typedef VEC(struct survive_term) survive_terms;
 
-/* Returns whether failures as in `terms` can include all places. It tries each for the first one. */
+/*
+ * Returns whether failures as in `terms` can include all places. It tries each for the first one.
+ */
 static bool can_include(const struct model *m, survive_terms *terms, const place_list *places)
 {
 	bool can = !places->len;
@@ -144,7 +146,7 @@ static bool can_include(const struct model *m, survive_terms *terms, const place
 	return can;
 }
 
-static bool has_failures(const struct cause_search *c, const struct survive_requirement *r)
+static bool has_failures(const struct harm_cause *c, const struct survive_requirement *r)
 {
 	CLEANUP(vec_release) survive_terms terms = {0};
 
@@ -161,7 +163,7 @@ static bool has_failures(const struct cause_search *c, const struct survive_requ
 	return false;
 }
 
-static bool is_covered(const struct cause_search *c)
+static bool is_covered(const struct harm_cause *c)
 {
 	const struct service *sv = &c->m->services[c->service];
 
@@ -178,13 +180,13 @@ static const char *name_of_level(const struct model *m, place_id p)
 	return p < m->ndomains ? place_level_name(m, p) : "shared";
 }
 
-static void add_failures_in_turn(struct strbuf *sb, const struct cause_search *c)
+static void add_failures_in_turn(struct strbuf *sb, const struct harm_cause *c)
 {
 	VEC_EACH(p, &c->places)
 		sb_addf(sb, "%s%s", sb->len ? " then " : "", name_of_level(c->m, *p));
 }
 
-static void add_failures_at_once(struct strbuf *sb, const struct cause_search *c)
+static void add_failures_at_once(struct strbuf *sb, const struct harm_cause *c)
 {
 	for (unsigned level = 1; level <= LEVEL_SHARED; level++) {
 		const char *name = NULL;
@@ -204,7 +206,7 @@ static void add_failures_at_once(struct strbuf *sb, const struct cause_search *c
 	}
 }
 
-static void add_if_uncovered(struct cause_search *c, struct arena *arena, uncovered_harms *ret)
+static void add_if_uncovered(struct harm_cause *c, struct arena *arena, uncovered_harms *ret)
 {
 	struct uncovered_harm harm = {.service = c->service, .target = c->target};
 
@@ -223,7 +225,7 @@ void find_uncovered_harms(struct state *before, const struct state *now, struct 
 	const struct model *m = engine_model(state_engine(before));
 
 	for (uint32_t service = 0; service < model_count_own_services(m); service++) {
-		struct cause_search c = {
+		struct harm_cause c = {
 			.m = m, .service = service, .target = find_lost_target(before, now, service)};
 
 		if (c.target == TARGETS)

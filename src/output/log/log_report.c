@@ -131,7 +131,9 @@ static void add_repeating_command(struct strbuf *sb, const struct saved_session 
 
 	if (!p->is_on_disk && (p->edits.len || !p->text))
 		return;
-	/* a session begins with everything up, and has the steps of 'as-found' unless they were undone */
+	/*
+	 * a session begins with everything up, and has the steps of 'as-found' unless they were undone
+	 */
 	if (mentions_as_found(e))
 		sb_add(&actions, "heal");
 	add_actions(&actions, e);

@@ -33,7 +33,9 @@ static bool have_same_texts(const struct source *a, const struct source *b)
 	return same;
 }
 
-/* Writes the edits into the saved text, and lists them in words. Returns false if they don't fit. */
+/*
+ * Writes the edits into the saved text, and lists them in words. Returns false if they don't fit.
+ */
 static bool apply_saved_edits(const struct saved_session *e, struct arena *arena,
                               struct source *ret_edited, word_list *ret_edits)
 {

@@ -37,7 +37,9 @@ void put_grid_pane(const struct ui *ui, struct grid *g, struct rect r);
 const struct pane *write_whole_grid_pane(struct ui *ui, int width);
 /* Adds why each line with a `!` has it. */
 void write_weak_spots(struct pane *p, const struct ui *ui);
-/* Returns what the failure of a place would do, or NULL if that isn't known yet, and in quiz mode. */
+/*
+ * Returns what the failure of a place would do, or NULL if that isn't known yet, and in quiz mode.
+ */
 const struct cached_forecast *forecast_of_place(const struct ui *ui, place_id p);
 /* Returns what the selected step would do, or NULL if that isn't known yet, and in quiz mode. */
 const struct cached_forecast *forecast_of_selection(const struct ui *ui);

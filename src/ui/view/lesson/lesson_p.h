@@ -103,7 +103,6 @@ unsigned chosen_answer(const struct quiz_answer *g);
 /* Returns whether this is the last slide and nothing is left to reveal. */
 bool lesson_is_at_end(const struct ui *ui);
 struct score lesson_score(const struct lesson *l);
-void lesson_forget_guesses(struct ui *ui);
 
 /* Shows the current slide. Returns false after a message if the file has no lesson. */
 bool lesson_open(struct ui *ui);

@@ -106,7 +106,7 @@ static void begin_question(struct lesson *l, uint32_t question)
 	l->asked_moved = question > 0; /* the text of the slide has been read by then */
 }
 
-void lesson_forget_guesses(struct ui *ui)
+static void forget_guesses(struct ui *ui)
 {
 	VEC_EACH(row, &LESSON(ui)->rows)
 		ARRAY_EACH(guess, row->guesses, MAX_QUESTIONS)
@@ -155,7 +155,7 @@ static void restore_guesses(struct ui *ui)
 {
 	const struct lesson_progress *progress = &ui->lasting.lesson;
 
-	lesson_forget_guesses(ui);
+	forget_guesses(ui);
 	VEC_EACH(kept, &progress->kept)
 		VEC_EACH(row, &LESSON(ui)->rows)
 			if (kept->slide == progress->slide && kept->subject == subject_of_guesses(ui, row))
@@ -456,7 +456,7 @@ void lesson_predict_steps(struct ui *ui, const struct step *steps, size_t n)
 		.act = LESSON_ASK, .show = NO_PLACE, .steps = copy, .nsteps = (uint32_t)n};
 	l->progress->revealed = false;
 	l->return_to = ui->open;
-	lesson_forget_guesses(ui);
+	forget_guesses(ui);
 	ui->open = VIEW_LESSON;
 }
 

@@ -1,6 +1,7 @@
 /*
  * map_table - the table of `whatif` below the map, and the causes. If room is short, the services
- * that nothing happens to are only counted, and the losses of rows that don't fit are named together.
+ * that nothing happens to are only counted, and the losses of rows that don't fit are named
+ * together.
  */
 #include "ui/view/damage_p.h"
 #include "ui/view/loss_rows_p.h"

@@ -1,4 +1,5 @@
 /* grid_draw - draws the grid: headers, lines, the rows below them, and the pane. */
+#include "base/text.h"
 #include "ui/view/edit/edit_p.h"
 #include "ui/view/replicas/replicas_p.h"
 

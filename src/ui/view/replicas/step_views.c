@@ -201,7 +201,9 @@ static bool is_named_in_cells(const struct ui *ui, place_id p)
 	       REPLICAS(ui)->layout.plan.cell_form < CELL_MARKS_ONLY;
 }
 
-/* Selects the place. If its level is small, all of it gets columns, to keep other failures in view. */
+/*
+ * Selects the place. If its level is small, all of it gets columns, to keep other failures in view.
+ */
 static void select_place_of_step(struct ui *ui, place_id p)
 {
 	enum { SMALL_LEVEL = 16 };
