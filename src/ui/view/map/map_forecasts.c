@@ -92,7 +92,7 @@ static enum text_style add_harm(struct strbuf *sb, const struct ui *ui, const ui
 	if (risks_data)
 		sb_add(sb, detail <= MAP_WORDS ? ", risks data" : "!");
 	if (stops)
-		return count[IMPACT_NO_DATA] ? STYLE_LOSES : STYLE_STOPS;
+		return STYLE_STOPS;
 	return risks_data || impairs ? STYLE_AT_RISK : STYLE_FAINT;
 }
 
