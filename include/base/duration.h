@@ -37,6 +37,12 @@ static inline duration duration_max(duration a, duration b)
 		return DURATION_NONE;
 	return a > b ? a : b;
 }
+
+/* Returns whether `a` is longer than `b`. DURATION_NONE is longer than any time. */
+static inline bool duration_exceeds(duration a, duration b)
+{
+	return duration_max(a, b) != b;
+}
 /*
  * Writes a duration for people: "0", "72.5 ms", "71 s", "11 min 29 s", "24 h", "1 d 2 h", "6 mo",
  * "unbounded". Returns `out`.

@@ -20,4 +20,13 @@ struct hook_range {
  */
 struct hook_range hook_range_of(const char *revision, struct arena *a);
 
+/* What the team has accepted already. */
+struct hook_upstream {
+	const char *remote;   /* NULL unless a hook runs for a merge or a push, and there is a remote */
+	const char *revision; /* of its default branch; NULL if that is unknown */
+};
+
+/* Like hook_range_of(), it only applies to "HEAD". Texts belong to the arena. */
+struct hook_upstream hook_upstream_of(const char *revision, struct arena *a);
+
 #endif

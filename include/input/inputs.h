@@ -11,8 +11,8 @@
 struct input {
 	const char *path; /* "-" for standard input */
 	bool named_by_user;     /* not found in a directory */
-	bool included;          /* another input includes this file */
-	bool postponed;         /* its errors wait until we know whether it is included */
+	bool is_included;       /* by another input, so it needn't be valid alone */
+	bool is_covered;        /* that input has the same settings, so its check says everything */
 	/* with `inode`, identifies the file; 0 for standard input and missing files */
 	dev_t device;
 	ino_t inode;
@@ -39,20 +39,8 @@ int inputs_add(struct inputs *in, const char *word);
  * takes the place of the first one.
  */
 void inputs_join_exports(struct inputs *in);
-/* Marks the inputs that a loaded file includes. */
-void inputs_mark_included(struct inputs *in, const struct source *source);
+/* Returns the input that is the same file as `path`, or NULL. */
+struct input *inputs_find(const struct inputs *in, const char *path);
 void inputs_release(struct inputs *in);
-
-/* A cache of the files that the placements on a command line include. It starts zeroed. */
-struct included_files {
-	bool known;
-	VEC(struct file_identity { dev_t device; ino_t inode; }) all;
-};
-/*
- * Returns whether a valid placement that the command line names includes the file. The first call
- * loads them all. Always false if the command line has fewer than two words.
- */
-bool included_files_have(struct included_files *files, const struct input_request *in,
-                         const char *path);
 
 #endif

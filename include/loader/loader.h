@@ -50,6 +50,8 @@ enum load_result load_model(struct source *source, struct diag_list *diags,
  * YAML and for templates that aren't valid YAML. If uncertain, it returns true.
  */
 bool load_is_placement_file(const struct source *source);
+/* Returns false if a file can't be a placement with `include`, which saves loading it. */
+bool load_may_include(const struct source *source);
 
 /* ---- foreign.c ---- */
 

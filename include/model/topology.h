@@ -119,4 +119,10 @@ const domain_id *place_domains(const struct model *m, const place_id *p, uint32_
 /* Returns whether p is d, an ancestor of d, or a shared domain with such a member. */
 bool place_covers(const struct model *m, place_id p, domain_id d);
 
+/* Returns a position in the file that has the topology. */
+static inline struct src_pos model_topology_pos(const struct model *m)
+{
+	return m->domains[m->ndomains - 1].pos;
+}
+
 #endif

@@ -117,6 +117,8 @@ struct inclusion {
 };
 /* Returns all inclusions in the order in which they were found. */
 const struct inclusion *source_inclusions(const struct source *s, size_t *ret_n);
+/* Returns for each file whether it is `file`, or includes it by any route. The caller frees it. */
+bool *source_find_includers(const struct source *s, uint16_t file);
 /*
  * Adds an inclusion, and its text, to a source that isn't a file on disk. Call it in the order of
  * source_inclusions(). If the file number already exists, `name` and `text` are ignored. Returns

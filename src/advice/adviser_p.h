@@ -12,13 +12,13 @@
 #ifndef ADVICE_ADVISER_P_H
 #define ADVICE_ADVISER_P_H
 
+#include "advice/regressions_p.h"
 #include "analysis/apart.h"
 #include "analysis/can/maintenance.h"
 #include "analysis/destination_rank.h"
 #include "analysis/fault.h"
 #include "analysis/latency/latency.h"
 #include "analysis/suggest/suggest.h"
-#include "analysis/survive/regressions.h"
 #include "model/advice.h"
 #include "model/changed_model.h"
 
@@ -79,7 +79,7 @@ struct demand {
 
 struct trial_costs {
 	regression_list all;
-	const char *lesser; /* from find_lesser_cost(), unless one of `all` is a level's worst */
+	const char *lesser; /* from name_lesser_cost(), unless one of `all` is a level's worst */
 	bool is_known, is_complete;
 };
 
@@ -374,11 +374,10 @@ const char *describe_lack(struct adviser *adviser, uint32_t service, const struc
 #define UNKNOWN_COST "not computed for a file this large; 'faultline diff' compares both versions"
 
 /*
- * Returns the first shard that tolerates less with a trial, or else the first finding that has
- * grown, as a text in adviser->results. NULL if there is none. `after` is the trial's engine.
+ * Returns the first change for the worse that isn't about one failure, as a text in
+ * adviser->results. NULL if there is none.
  */
-const char *find_lesser_cost(struct adviser *adviser, const struct trial *t, struct engine *after,
-                             const bool *concerned, struct work_limit *limit);
+const char *name_lesser_cost(struct adviser *adviser, const struct diff *d);
 /* Computes them once. That is cheapest right after the trial. */
 const struct trial_costs *costs_of(struct adviser *adviser, const struct trial *t);
 /*

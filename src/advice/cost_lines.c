@@ -1,6 +1,8 @@
 /* cost_lines - puts regressions into words, with one line for those that only differ in places */
 #include "advice/adviser_p.h"
 
+#include "base/extent.h"
+#include "model/implied.h"
 #include "output/words/name_words.h"
 #include "output/words/phrases.h"
 
@@ -177,4 +179,68 @@ void note_regressions(struct adviser *adviser, const struct advice_draft *draft,
 	VEC_EACH(line, &lines)
 		if (!line->is_noted)
 			add_advice_note(ret, like.kind, describe_line(adviser, &lines, line, like.text));
+}
+
+/* ---- what `diff` holds against a fix, although no single failure harms a service more ---- */
+
+static void add_lower_tolerance(struct strbuf *sb, const struct model *m, const char *subject,
+                                uint32_t number, const struct tolerance_change *c)
+{
+	for (enum target t = 0; t < TARGETS && !sb->len; t++) {
+		if (diff_sense_of_tolerance(c, t) != DIFF_WORSE)
+			continue;
+		sb_add_phrase(sb, m, subject, number);
+		sb_add_phrase(sb, m, " then survives fewer {kind %u} failures (%s)", c->level,
+		              target_names[t]);
+	}
+}
+
+static void add_weaker_shard(struct strbuf *sb, const struct diff *d, uint32_t shard)
+{
+	const struct model *m = diff_model(d, DIFF_NEW);
+
+	if (d->shard_senses[shard] & DIFF_WORSE)
+		add_lower_tolerance(sb, m, "{shard %u}", shard,
+		                    &d->shard_examples[model_service_of(m, shard)][true]);
+	else if (d->copies[shard].sense == DIFF_WORSE)
+		sb_add_phrase(sb, m, "{shard %u} then has all its copies in one {kind %u}", shard,
+		              d->copies[shard].level);
+	else if (d->shared_senses[shard] & DIFF_WORSE)
+		sb_add_phrase(sb, m, "one shared domain then breaks {shard %u}", shard);
+}
+
+static void add_grown_finding(struct strbuf *sb, const struct extent_change *change)
+{
+	CLEANUP(arena_release) struct arena texts = {0};
+	const struct diag *f = change->finding;
+	const struct measure_change *c = extent_list_changes(&texts, change->worse, change->better);
+
+	if (f->severity > SEVERITY_NOTE && f->service)
+		sb_add_phrase(sb, NULL, "{text %s}, %s: %s instead of %s", f->shard ? f->shard : f->service,
+		              c->what, c->worse, c->better);
+}
+
+static void add_grown_breakage(struct strbuf *sb, const struct model *m,
+                               const struct breakage_change *c)
+{
+	if (c->sense == DIFF_WORSE && !c->is_sum)
+		sb_add_phrase(
+			sb, m, "one {kind %u} failure then breaks %ju shards of {service %u}, instead of %ju",
+			c->level, c->shards[DIFF_NEW], c->service, c->shards[DIFF_OLD]);
+}
+
+const char *name_lesser_cost(struct adviser *adviser, const struct diff *d)
+{
+	const struct model *m = diff_model(d, DIFF_NEW);
+	CLEANUP(sb_release) struct strbuf text = {0};
+
+	for (uint32_t shard = 0, n = model_count_own_shards(m); shard < n && !text.len; shard++)
+		add_weaker_shard(&text, d, shard);
+	VEC_EACH(c, &d->tolerances)
+		add_lower_tolerance(&text, m, "{service %u}", service_owner(m, c->service), c);
+	for (size_t i = 0; i < d->extents[DIFF_NEW].len && !text.len; i++)
+		add_grown_finding(&text, &d->extents[DIFF_NEW].at[i]);
+	for (size_t i = 0; i < d->breakages.len && !text.len; i++)
+		add_grown_breakage(&text, m, &d->breakages.at[i]);
+	return text.len ? arena_strdup(adviser->results, sb_text(&text)) : NULL;
 }

@@ -5,6 +5,7 @@
  * that isn't minor.
  */
 #include "advice/adviser_p.h"
+#include "check/missed_requirements.h"
 
 /* ---- the costs of a trial ---- */
 
@@ -47,10 +48,10 @@ static void drop_implied(const struct model *m, regression_list *all)
 	*all = kept;
 }
 
-/* Returns whether `diff` refuses a change with this regression, as far as single failures go. */
+/* Returns whether no event of its level did as much harm before. */
 static bool worsens_level(const struct regression *r)
 {
-	return r->novelty == NOVELTY_WORST && !r->is_partition && r->kind != REGRESSION_SLOWER;
+	return r->novelty == NOVELTY_WORST && !r->is_trade && r->kind != REGRESSION_SLOWER;
 }
 
 static bool worsens_any_level(const regression_list *all)
@@ -61,6 +62,34 @@ static bool worsens_any_level(const regression_list *all)
 	return false;
 }
 
+static bool leaves_findings(const struct trial *t, const bool *concerned)
+{
+	VEC_EACH(p, &t->problems)
+		if (p->severity > SEVERITY_NOTE && p->service != NO_SERVICE && concerned[p->service])
+			return true;
+	return false;
+}
+
+/* Adds the findings to a comparison, to see whether one that remains has grown. */
+static const char *name_cost_with_findings(struct adviser *adviser, struct diff *d,
+                                           const bool *concerned)
+{
+	CLEANUP(diag_release) struct diag_list old = {0}, new = {0};
+
+	check_measure_services(d->files[DIFF_OLD].analysis, concerned, &old);
+	check_measure_services(d->files[DIFF_NEW].analysis, concerned, &new);
+	diff_add_findings(d, &old, &new);
+	return name_lesser_cost(adviser, d);
+}
+
+static struct diff_file begin_compared_file(struct adviser *adviser, struct engine *e)
+{
+	struct analysis *a = analysis_new(e);
+
+	analysis_set_work_limit(a, &adviser->stage);
+	return (struct diff_file){.model = engine_model(e), .analysis = a};
+}
+
 static void compute_costs(struct adviser *adviser, const struct trial *t, struct trial_costs *ret)
 {
 	const struct model_change change = change_of_draft(&t->draft);
@@ -69,12 +98,21 @@ static void compute_costs(struct adviser *adviser, const struct trial *t, struct
 	if (!after || adviser_must_stop(adviser))
 		return;
 	CLEANUP(free_pointer) bool *concerned = find_concerned_services(engine_model(after), &t->draft);
-	regressions_find(adviser_engine(adviser), after, &change, concerned, &adviser->stage,
-	                 &ret->all);
-	if (!worsens_any_level(&ret->all) && t->is_valid && !adviser_ran_out(adviser))
-		ret->lesser = find_lesser_cost(adviser, t, after, concerned, &adviser->stage);
+	const struct diff_file files[] = {begin_compared_file(adviser, adviser_engine(adviser)),
+	                                  begin_compared_file(adviser, after)};
+	struct diff *d = diff_of_services(files, concerned);
+
+	regressions_list(d, &change, &ret->all);
+	if (!worsens_any_level(&ret->all) && t->is_valid && !adviser_ran_out(adviser)) {
+		ret->lesser = name_lesser_cost(adviser, d);
+		if (!ret->lesser && leaves_findings(t, concerned))
+			ret->lesser = name_cost_with_findings(adviser, d, concerned);
+	}
 	ret->is_complete = !adviser_ran_out(adviser);
 	drop_implied(adviser->m, &ret->all);
+	diff_free(d);
+	ARRAY_EACH(file, files, DIFF_SIDES)
+		analysis_free(file->analysis);
 }
 
 const struct trial_costs *costs_of(struct adviser *adviser, const struct trial *t)

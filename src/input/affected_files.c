@@ -32,6 +32,7 @@ struct affected_search {
 	struct arena *arena;
 	struct path_set named, changed;
 	bool deletions_unknown;      /* git can't be run, so any missing file may be deleted */
+	struct strbuf removed_lines; /* those of the commit that may have named a YAML file */
 };
 
 /* ---- paths ---- */
@@ -104,6 +105,28 @@ static void add_changes_of_commit(struct affected_search *s, word_list *paths)
 		add_listed_paths(&listing, here, s->arena, paths);
 	VEC_EACH(path, paths)
 		add_changed(s, *path);
+}
+
+/* Sets `removed_lines`. */
+static void find_removed_lines(struct affected_search *s)
+{
+	CLEANUP(sb_release) struct strbuf patch = {0}, why = {0};
+	const char *const arguments[] = {
+		"diff", "--no-ext-diff", "--no-textconv",    "--no-color", "--no-renames",
+		"-U0",  "-G\\.ya?ml",    changes_of_hook(s), "--",         NULL,
+	};
+	bool is_yaml = false;
+
+	git_run(&s->repository, arguments, &patch, &why);
+	for (const char *at = sb_text(&patch); *at; at += *at == '\n') {
+		CLEANUP(free_pointer) char *line = xstrndup(at, strcspn(at, "\n"));
+
+		if (!strncmp(line, "--- ", 4))
+			is_yaml = strstr(line, ".yaml") || strstr(line, ".yml");
+		else if (*line == '-' && is_yaml)
+			sb_addf(&s->removed_lines, "%s\n", line);
+		at += strlen(line);
+	}
 }
 
 /* Returns whether a file has changed, or a link or a submodule among its directories. */
@@ -225,7 +248,20 @@ static bool is_merged_in(const struct affected_search *s, const char *path)
 	return is_changed(s, path) && git_run(&s->repository, merge_head, &hash, &why);
 }
 
-static bool is_affected(const struct affected_search *s, const char *path)
+/* Returns whether the commit may have taken the file out of an `include`. */
+static bool may_be_left_alone(const struct affected_search *s, const char *path)
+{
+	const char *name = path_file_name(path);
+
+	/* each line begins with a dash, so something comes before a name */
+	for (const char *at = sb_text(&s->removed_lines); *at && (at = strstr(at + 1, name));)
+		if (strchr(" [,/\"'", at[-1]))
+			return true;
+	return false;
+}
+
+/* A placement that is due counts as changed from then on, so that those that include it follow. */
+static bool is_affected(struct affected_search *s, const char *path)
 {
 	CLEANUP(source_release) struct source source = {0};
 	const struct settings_file *nearest = NULL, *who;
@@ -238,11 +274,16 @@ static bool is_affected(const struct affected_search *s, const char *path)
 	const bool is_due = has_changed_settings(s, path) || has_changed_baseline(s, nearest) ||
 	                    is_merged_in(s, path);
 
-	if (load_is_placement_file(&source))
-		return is_due || reads_changed_file(s, &source);
-	const char *nodes = path_of_nodes(s, nearest);
-	return nodes && (is_due || is_changed_file(s, nodes)) && is_in_sight(s, path) &&
-	       manifest_is_recognized(&source, true);
+	if (!load_is_placement_file(&source)) {
+		const char *nodes = path_of_nodes(s, nearest);
+
+		return nodes && (is_due || is_changed_file(s, nodes)) && is_in_sight(s, path) &&
+		       manifest_is_recognized(&source, true);
+	}
+	if (!is_due && !may_be_left_alone(s, path))
+		return reads_changed_file(s, &source);
+	add_changed(s, path);
+	return true;
 }
 
 /* ---- the files of the repository ---- */
@@ -284,10 +325,29 @@ static bool names_only_files(const struct input_request *in)
 	return true;
 }
 
+static const char *name_in_messages(const struct affected_search *s, const char *path)
+{
+	return git_name_of(&s->repository, path_relative_to(path, s->repository.top), s->arena);
+}
+
+/* Moves the affected files from `paths` to `ret`. */
+static void take_affected(struct affected_search *s, word_list *paths, word_list *ret)
+{
+	size_t kept = 0;
+
+	VEC_EACH(path, paths) {
+		if (is_affected(s, *path))
+			vec_push(ret, name_in_messages(s, *path));
+		else
+			paths->at[kept++] = *path;
+	}
+	paths->len = kept;
+}
+
 static void add_affected(struct affected_search *s, struct affected_files *ret)
 {
 	const struct input_request *in = s->in;
-	CLEANUP(vec_release) word_list candidates = {0};
+	CLEANUP(vec_release) word_list candidates = {0}, others = {0};
 
 	if (!list_tracked_files(s, &candidates)) {
 		s->deletions_unknown = true;
@@ -295,19 +355,22 @@ static void add_affected(struct affected_search *s, struct affected_files *ret)
 	}
 	if (hook_is_pre_commit() || !in->nwords || (hook_is_git() && s->set->follows_commit))
 		add_changes_of_commit(s, &ret->committed);
+	if (ret->committed.len)
+		find_removed_lines(s);
 	VEC_EACH(path, &candidates) {
-		if (!is_other_file(s, *path))
-			continue;
-		const char *name = git_name_of(&s->repository, path_relative_to(*path, s->repository.top),
-		                               s->arena);
-
+		if (is_other_file(s, *path))
+			vec_push(&others, *path);
 		/* git lists a file with a conflict several times */
 		add_path(&s->named, s->arena, xstrdup(*path));
-		if (is_affected(s, *path))
-			vec_push(&ret->words, name);
-		else if (is_in_sight(s, *path) && !is_link(*path))
-			vec_push(&ret->others, name);
 	}
+	const size_t nchanged = s->changed.all.len;
+
+	take_affected(s, &others, &ret->words);
+	if (s->changed.all.len > nchanged)
+		take_affected(s, &others, &ret->words);
+	VEC_EACH(path, &others)
+		if (is_in_sight(s, *path) && !is_link(*path))
+			vec_push(&ret->others, name_in_messages(s, *path));
 }
 
 /* Adds the YAML files beside a named one. `searched` has the directories that are done. */
@@ -356,6 +419,7 @@ void affected_files_find(const struct input_request *in, const struct affected_o
 			add_neighbors(&s, *word, &searched, &ret->others);
 	path_set_release(&s.named);
 	path_set_release(&s.changed);
+	sb_release(&s.removed_lines);
 }
 
 struct input_request affected_files_request(const struct input_request *in,

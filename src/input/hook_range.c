@@ -48,3 +48,57 @@ struct hook_range hook_range_of(const char *revision, struct arena *a)
 		.tip = is_checked_out ? NULL : abbreviate_revision(to, a),
 	};
 }
+
+/* ---- the remote's default branch ---- */
+
+static bool has_revision(const char *name, struct arena *a)
+{
+	return ask_git((const char *[]){"rev-parse", "--quiet", "--verify", name, NULL}, a);
+}
+
+/* Returns the remote of the current branch, or else origin, or else the first one. */
+static const char *find_usual_remote(struct arena *a)
+{
+	const char *branch = ask_git(
+		(const char *[]){"symbolic-ref", "--quiet", "--short", "HEAD", NULL}, a);
+	const char *key = arena_printf(a, "branch.%s.remote", branch ? branch : "");
+	const char *own = ask_git((const char *[]){"config", key, NULL}, a);
+
+	if (own && strcmp(own, ".") != 0)
+		return own;
+	if (ask_git((const char *[]){"config", "remote.origin.url", NULL}, a))
+		return "origin";
+	return ask_git((const char *[]){"remote", NULL}, a);
+}
+
+static const char *find_remote_of_hook(struct arena *a)
+{
+	if (hook_is_pre_commit() && getenv("PRE_COMMIT_FROM_REF")) /* a push, or --from-ref */
+		return getenv("PRE_COMMIT_REMOTE_NAME");
+	if (hook_is_git() && (hook_is_of_merge() || has_revision("MERGE_HEAD", a)))
+		return find_usual_remote(a);
+	return NULL;
+}
+
+/* Only a clone knows the remote's HEAD. Without it, a lone main or master is taken. */
+static const char *find_default_branch(const char *remote, struct arena *a)
+{
+	const char *head = arena_printf(a, "refs/remotes/%s/HEAD", remote);
+	const char *usual[] = {arena_printf(a, "refs/remotes/%s/main", remote),
+	                       arena_printf(a, "refs/remotes/%s/master", remote)};
+
+	if (has_revision(head, a))
+		return head;
+	const bool has_master = has_revision(usual[1], a);
+
+	return has_revision(usual[0], a) != has_master ? usual[has_master] : NULL;
+}
+
+struct hook_upstream hook_upstream_of(const char *revision, struct arena *a)
+{
+	const char *remote = strcmp(revision, "HEAD") ? NULL : find_remote_of_hook(a);
+
+	if (!is_revision_name(remote))
+		return (struct hook_upstream){.remote = NULL};
+	return (struct hook_upstream){remote, find_default_branch(remote, a)};
+}

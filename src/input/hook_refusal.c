@@ -67,18 +67,37 @@ static const char *find_hook_id(struct document *doc, const struct hook_refusal 
 
 /* ---- the choices ---- */
 
-static void add_baseline_choice(struct document *doc, const struct hook_refusal *r, const char *id)
+/* Adds the command that checks all files with an option, even if only the hook is installed. */
+static void add_check_command(struct document *doc, const struct hook_refusal *r, const char *id,
+                              const char *option)
 {
-	const char *file = r->baseline ? r->baseline : USUAL_BASELINE;
-	const char *option = document_text(doc, "--write-baseline=%s", as_shell_word(doc, file));
-
-	document_line(doc, LABEL_INSTEAD, "accept today's findings in a baseline, and commit it:");
 	if (hook_is_pre_commit())
 		document_detail(doc, "FAULTLINE_OPTIONS=%s pre-commit run %s --all-files",
 		                as_shell_word(doc, option), id);
 	else
 		document_detail(doc, "faultline check %s%s .", r->has_manifests ? "--kubernetes " : "",
 		                option);
+}
+
+static void add_tightening(struct document *doc, const struct hook_refusal *r, const char *id)
+{
+	const char *file = as_shell_word(doc, r->baseline ? r->baseline : USUAL_BASELINE);
+	const char *option = hook_is_pre_commit() ?
+	                         "--tighten-baseline" :
+	                         document_text(doc, "--tighten-baseline --baseline=%s", file);
+
+	document_line(doc, LABEL_FIX, "take the fixed findings out of the baseline, and try again:");
+	add_check_command(doc, r, id, option);
+	document_detail(doc, "git add %s", file);
+}
+
+static void add_baseline_choice(struct document *doc, const struct hook_refusal *r, const char *id)
+{
+	const char *file = r->baseline ? r->baseline : USUAL_BASELINE;
+	const char *option = document_text(doc, "--write-baseline=%s", as_shell_word(doc, file));
+
+	document_line(doc, LABEL_INSTEAD, "accept today's findings in a baseline, and commit it:");
+	add_check_command(doc, r, id, option);
 	if (r->baseline) {
 		document_detail(doc, "git add %s", as_shell_word(doc, file));
 		return;
@@ -117,8 +136,21 @@ void hook_refusal_print(const struct input_request *in, const struct hook_refusa
 		return;
 	const char *id = find_hook_id(&doc, r);
 
-	document_line(&doc, LABEL_FIX, "correct what is listed above, and try again");
-	if (r->baseline_helps)
+	if (!r->is_only_stale)
+		document_line(&doc, LABEL_FIX, "correct what is listed above, and try again");
+	if (r->has_stale_baseline)
+		add_tightening(&doc, r, id);
+	if (r->warning) {
+		document_line(&doc, LABEL_INSTEAD, "accept a warning with a comment on its line:");
+		document_detail(&doc, "# faultline:ignore %s -- REASON", r->warning);
+	}
+	if (r->remote_without_head) {
+		document_line(&doc, LABEL_INSTEAD,
+		              "if the remote's default branch has this already, tell git which that is:");
+		document_detail(&doc, "git remote set-head %s --auto",
+		                as_shell_word(&doc, r->remote_without_head));
+	}
+	if (r->baseline_helps && !r->is_only_stale)
 		add_baseline_choice(&doc, r, id);
 	add_skip_choice(&doc, id);
 	fflush(stdout);

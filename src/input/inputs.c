@@ -197,55 +197,16 @@ void inputs_join_exports(struct inputs *in)
 	in->all.len = kept;
 }
 
-void inputs_mark_included(struct inputs *in, const struct source *source)
-{
-	struct stat st;
-	size_t n;
-	const struct inclusion *all = source_inclusions(source, &n);
-
-	for (size_t i = 0; i < n; i++)
-		if (stat(source_file(source, all[i].number)->name, &st) == 0)
-			VEC_EACH(input, &in->all)
-				input->included |= input->inode == st.st_ino && input->device == st.st_dev;
-}
-
-static void add_included_files(struct included_files *files, const struct input_request *in,
-                               const char *path)
-{
-	CLEANUP(source_release) struct source source = {0};
-	CLEANUP(diag_release) struct diag_list diags = {.cap = 1};
-	struct model *model = NULL;
-	const char *why;
-	struct stat st;
-	size_t n;
-
-	if (!strcmp(path, "-") || !input_file_has_type(path, S_IFREG) ||
-	    !input_file_read(&source, path, &why))
-		return;
-	source.usual_load = share_given(&in->input.load);
-	if (load_model(&source, &diags, &model) != LOAD_OK)
-		return;
-	const struct inclusion *all = source_inclusions(&source, &n);
-	for (size_t i = 0; i < n; i++)
-		if (stat(source_file(&source, all[i].number)->name, &st) == 0)
-			vec_push(&files->all, (struct file_identity){st.st_dev, st.st_ino});
-	model_free(model);
-}
-
-bool included_files_have(struct included_files *files, const struct input_request *in,
-                         const char *path)
+struct input *inputs_find(const struct inputs *in, const char *path)
 {
 	struct stat st;
 
-	if (in->nwords < 2 || stat(path, &st) != 0)
-		return false;
-	for (size_t i = 0; i < in->nwords && !files->known; i++)
-		add_included_files(files, in, in->words[i]);
-	files->known = true;
-	VEC_EACH(f, &files->all)
-		if (f->device == st.st_dev && f->inode == st.st_ino)
-			return true;
-	return false;
+	if (stat(path, &st) != 0)
+		return NULL;
+	VEC_EACH(input, &in->all)
+		if (input->inode == st.st_ino && input->device == st.st_dev)
+			return input;
+	return NULL;
 }
 
 void inputs_release(struct inputs *in)

@@ -42,6 +42,18 @@ bool hook_is_git(void)
 	return variable_state("GIT_INDEX_FILE");
 }
 
+extern char **environ;
+
+bool hook_is_of_merge(void)
+{
+	static const char merged_head[] = "GITHEAD_"; /* followed by its hash */
+
+	for (char **variable = environ; variable && *variable; variable++)
+		if (!strncmp(*variable, merged_head, strlen(merged_head)))
+			return true;
+	return false;
+}
+
 bool hook_hides_file(const char *path)
 {
 	if (!hook_is_pre_commit())

@@ -204,3 +204,8 @@ bool load_is_placement_file(const struct source *source)
 {
 	return has_key(source) || find_version_line(source);
 }
+
+bool load_may_include(const struct source *source)
+{
+	return source->text && strstr(source->text, "include") && load_is_placement_file(source);
+}

@@ -4,7 +4,7 @@
 PAGE_DIRS := base model engine analysis output/document output/words check advice ui web
 PLAY_DIRS := yaml systems loader import kubernetes
 # Their subdirectories that only the command line uses
-NATIVE_DIRS := analysis/diff check/diff check/run check/settings import/run kubernetes/kustomize kubernetes/run web/share
+NATIVE_DIRS := check/diff check/run check/settings import/run kubernetes/kustomize kubernetes/run web/share
 browser_sources = $(filter-out $(call sources_in,$(NATIVE_DIRS)),$(filter $(call sources_in,$(1)),$(SOURCES)))
 # The output of commands that the explorer also shows
 PAGE_OUTPUT := columns.c batches/batches_text.c can/harm_words.c lesson/ledger_words.c lesson/question_words.c \
@@ -24,7 +24,7 @@ play: ## install missing packages, and build the playground: build/play.html
 # `make page` builds the page of `faultline share`, once for all modes, and so does `make install`
 # if its tools are there. Other targets link it while its sources stay the same. PAGE is the
 # checksum of these, or empty: then `share` says to run `make page`.
-PAGE_SOURCES := $(filter-out %/platform.c %/descriptor.c %/sha256.c %/characters.c %/sandbox.c %/process.c %/ui_preferences.c %/no_page.c, \
+PAGE_SOURCES := $(filter-out %/platform.c %/descriptor.c %/sha256.c %/characters.c %/sandbox.c %/process.c %/ui_preferences.c %/no_page.c %/diff/unchanged.c, \
 	$(call browser_sources,$(PAGE_DIRS)) \
 	$(addprefix src/output/,$(PAGE_OUTPUT)) $(wildcard src/web/page/*.c))
 PAGE_COMPILE = clang --target=wasm32-wasi -std=c11 $(WARN) -Oz -DNDEBUG -D_GNU_SOURCE -D_WASI_EMULATED_MMAN \

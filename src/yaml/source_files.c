@@ -53,6 +53,22 @@ const struct inclusion *source_inclusions(const struct source *s, size_t *ret_n)
 	return s->files ? s->files->inclusions.at : NULL;
 }
 
+bool *source_find_includers(const struct source *s, uint16_t file)
+{
+	bool *includes = xcalloc(MAX(source_nfiles(s), file + 1ul), sizeof(*includes));
+	size_t n;
+	const struct inclusion *all = source_inclusions(s, &n);
+
+	includes[file] = true;
+	for (bool has_grown = true; has_grown;) {
+		has_grown = false;
+		ARRAY_EACH(one, all, n)
+			if (includes[one->number] && !includes[one->parent])
+				has_grown = includes[one->parent] = true;
+	}
+	return includes;
+}
+
 void source_add_inclusion(struct source *s, uint16_t parent, const char *written,
                           uint16_t number)
 {

@@ -15,12 +15,15 @@
     says '24 h .* part'
     run 1 diff 3.yaml 4.yaml
     says 'AZ fails .* part .* all'
-    for n in 1 2 3; do
+    run 1 diff 3.yaml 2.yaml # it loses less, but zone a then stops both shards
+    says 'most shards that one AZ breaks .* 1  *2'
+    says 'part .* 24 h'
+    for n in 1 3; do
       run 0 diff $((n + 1)).yaml $n.yaml
       says ' is better than '
     done
 
-- name: diff-counts-only-break-a-tie
+- name: diff-counts-across-services-are-only-rows
   why: Separating two replicas is better, although zone b then harms two services. A new service isn't worse.
   shell: |
     with() { topology '[a1, a2], b: [b1, b2], c: [c1]'; echo "services: {y: {system: single, replicas: [b1]}, $1}"; }
@@ -34,7 +37,7 @@
     run 0 diff together.yaml more.yaml
     says 'neither worse nor better'
     lacks Worse
-    run 1 diff together.yaml beside.yaml
+    run 0 diff together.yaml beside.yaml
     says 'if b fails .* 1  *2'
 
 - name: diff-refuses-only-fixes-with-a-cost
@@ -56,3 +59,52 @@
     done
     run 1 diff 99.yaml 100.yaml --format json
     says '"node failures that stop writes", "old": "99", "new": "100"'
+
+- name: diff-compares-partitions
+  why: A new split brain fails. Where a partition cut the service off before, it is only a row.
+  shell: |
+    edit() { # STATUS BEFORE AFTER
+      { topology '[a1, a2], b: [b1, b2], c: [c1]'; echo "services: {s: {$2}}"; } >old.yaml
+      { topology '[a1, a2], b: [b1, b2], c: [c1]'; echo "services: {s: {$3}}"; } >new.yaml
+      run "$1" diff old.yaml new.yaml
+    }
+    many="shards: {$(for i in $(seq 40); do printf 'p%s: [a1, b1, c1], ' "$i"; done)}"
+    for replicas in 'replicas: [a1, b1, c1]' 'replicas: [a1, a2, c1]' 'replicas: [a1, b1]' "$many"; do
+      edit 1 "system: drbd, quorum: majority, $replicas" "system: drbd, quorum: off, $replicas"
+      says 's  *if [abc12]* is cut off .* SPLIT BRAIN'
+    done
+    edit 0 'system: primary-standby, replicas: [a1, b1]' 'system: primary-standby, failover: auto, replicas: [a1, b1]'
+    says 'if a is cut off  *CUT OFF  *SPLIT BRAIN'
+    edit 0 'system: multi-master, replicas: [a1, a2]' 'system: multi-master, replicas: [a1, b1]'
+    edit 0 'system: multi-master, replicas: [a1]' 'system: multi-master, replicas: [a1, b1]'
+
+- name: diff-counts-the-existing-shards-of-a-service
+  why: A failure may break new shards, but no more of those that were there.
+  shell: |
+    with() { topology '[a1, a2], b: [b1], c: [c1]'; echo "services: {s: {system: single, shards: {$1}}}"; }
+    with 'p: [a1], q: [b1], r: [c1]' >old.yaml
+    with 'p: [a1], q: [b1], r: [c1], new: [a1]' >grown.yaml
+    with 'p: [a1], q: [a2], r: [c1], new: [b1]' >crowded.yaml
+    with 'p: [b1], q: [a2], r: [c1]' >swapped.yaml
+    run 0 diff old.yaml grown.yaml
+    run 0 diff old.yaml swapped.yaml
+    run 1 diff old.yaml crowded.yaml
+    says 's  *most shards that one AZ breaks .* 1  *2'
+
+- name: diff-lets-a-stateless-service-shrink
+  why: It may lose spare instances while it meets its `survive`, and no single failure gets worse.
+  shell: |
+    shrink() { # STATUS KEYS REPLICAS
+      for version in 'old a1, a2, b1, b2, c1, c2' "new $3"; do
+        topology '[a1, a2], b: [b1, b2], c: [c1, c2]'
+        echo "services: {web: {$2, replicas: [${version#* }]}, edge: {system: stateless, replicas: [a1, b1, c1], needs: [web]}}"
+      done | split -l 4 - version-
+      run "$1" diff version-aa version-ab
+    }
+    shrink 0 'system: stateless, quorum: 2, survive: [az]' 'a1, a2, b1, b2, c1'
+    says 'web  *AZ failures survived.* 2  *1'
+    lacks Worse
+    shrink 1 'system: stateless, quorum: 2' 'a1, a2, b1, b2, c1'
+    shrink 1 'system: stateless, quorum: 2, survive: [2 az]' 'a1, a2, b1, b2, c1'
+    shrink 1 'system: stateless, quorum: 2, survive: [node]' 'a1, a2, b1'
+    shrink 1 'system: multi-master, survive: {writes: [az]}' 'a1, a2, b1, b2'

@@ -112,12 +112,6 @@
         | \_s\_ | if one AZ fails | safe | may lose writes |
         | \_s\_ | AZ failures survived | 1 | 0 |
         | \_s\_ | node failures survived | 1 | 0 |
-        | if a fails | shards that stop | 0 | 1 |
-        | if a fails | shards with data at risk | 0 | 1 |
-        | if \<b>@<!-- -->team #<!-- -->1 \[x\](example.org) fails | shards that stop | 0 | 1 |
-        | if \<b>@<!-- -->team #<!-- -->1 \[x\](example.org) fails | shards with data at risk | 0 | 1 |
-        | if n3 fails | shards that stop | 0 | 1 |
-        | if n3 fails | shards with data at risk | 0 | 1 |
 
         | New | Finding |
         |---|---|
@@ -130,6 +124,12 @@
         | \_s\_/g | replica | n4 | n3 |
         | \_s\_/h | role on n4 | voter | learner |
         | \_s\_/h | replica | - | n1 |
+        | if a fails | shards that stop | 0 | 1 |
+        | if a fails | shards with data at risk | 0 | 1 |
+        | if \<b>@<!-- -->team #<!-- -->1 \[x\](example.org) fails | shards that stop | 0 | 1 |
+        | if \<b>@<!-- -->team #<!-- -->1 \[x\](example.org) fails | shards with data at risk | 0 | 1 |
+        | if n3 fails | shards that stop | 0 | 1 |
+        | if n3 fails | shards with data at risk | 0 | 1 |
 
         **assumes:** Raft for \_s\_, since no 'system' is set
     - run: diff --format json old.yaml new.yaml
@@ -429,12 +429,11 @@
       stdout: |
         worse.yaml is worse than old.yaml, but better in some respects
 
-          Worse       What                                   Before     Now
-          orders      AZ failures survived (writes)          1          0
-          orders      AZ failures survived (reads and data)  2          1
-          if a fails  shards without writes                  0          1
-          orders      spread over az                         at most 1  at most 2
-          orders      rpo                                    0          -
+          Worse   What                                   Before     Now
+          orders  AZ failures survived (writes)          1          0
+          orders  AZ failures survived (reads and data)  2          1
+          orders  spread over az                         at most 1  at most 2
+          orders  rpo                                    0          -
 
           New          Finding
           error FL201  'orders-0' stops if az a fails
@@ -443,10 +442,11 @@
           Better           What                         Before     Now
           orders           if one shared domain fails   READ-ONLY  pauses 9 s
           orders/orders-0  one shared domain breaks it  yes        no
-          if feed fails    shards without writes        2          1
 
-          Changed          What     Before  Now
-          orders/orders-0  replica  n4      n3
+          Changed          What                   Before  Now
+          orders/orders-0  replica                n4      n3
+          if a fails       shards without writes  0       1
+          if feed fails    shards without writes  2       1
     - run: diff worse.yaml old.yaml
       exit: 1
       stdout: |
@@ -455,21 +455,21 @@
           Worse            What                         Before      Now
           orders           if one shared domain fails   pauses 9 s  READ-ONLY
           orders/orders-0  one shared domain breaks it  no          yes
-          if feed fails    shards without writes        1           2
 
-          Better      What                                   Before     Now
-          orders      AZ failures survived (writes)          0          1
-          orders      AZ failures survived (reads and data)  1          2
-          if a fails  shards without writes                  1          0
-          orders      spread over az                         at most 2  at most 1
-          orders      rpo                                    -          0
+          Better  What                                   Before     Now
+          orders  AZ failures survived (writes)          0          1
+          orders  AZ failures survived (reads and data)  1          2
+          orders  spread over az                         at most 2  at most 1
+          orders  rpo                                    -          0
 
           Resolved     Finding
           error FL201  'orders-0' stops if az a fails
           note FL408   'orders-0' can lose writes if az a fails while replicas lag
 
-          Changed          What     Before  Now
-          orders/orders-0  replica  n3      n4
+          Changed          What                   Before  Now
+          orders/orders-0  replica                n3      n4
+          if feed fails    shards without writes  1       2
+          if a fails       shards without writes  1       0
     - run: diff old.yaml renamed.yaml
       exit: 0
       stdout: |
@@ -480,14 +480,14 @@
           orders           if one shared domain fails   READ-ONLY        pauses 9 s
           kv               if one shared domain fails   DOWN             pauses 2 s
           orders/orders-0  one shared domain breaks it  yes              no
-          if feed fails    shards without writes        2                0
-          if feed fails    shards without reads         1                0
-          if feed fails    shards with data at risk     1                0
 
-          Changed  What       Before     Now
-          zone-c   name       c          zone-c
-          node-6   name       n6         node-6
-          n4       listed in  rack b/r1  rack b/r2
+          Changed        What                      Before     Now
+          if feed fails  shards without writes     2          0
+          if feed fails  shards without reads      1          0
+          if feed fails  shards with data at risk  1          0
+          zone-c         name                      c          zone-c
+          node-6         name                      n6         node-6
+          n4             listed in                 rack b/r1  rack b/r2
     - run: diff old.yaml said.yaml
       exit: 1
       stdout: |
@@ -520,25 +520,24 @@
           orders           if one shared domain fails   READ-ONLY        pauses 9 s
           kv               if one shared domain fails   DOWN             pauses 2 s
           orders/orders-0  one shared domain breaks it  yes              no
-          if feed fails    shards without writes        2                0
-          if feed fails    shards without reads         1                0
-          if feed fails    shards with data at risk     1                0
 
-          Changed  What       Before     Now
-          zone-c   name       c          zone-c
-          node-6   name       n6         node-6
-          n4       listed in  rack b/r1  rack b/r2
+          Changed        What                      Before     Now
+          if feed fails  shards without writes     2          0
+          if feed fails  shards without reads      1          0
+          if feed fails  shards with data at risk  1          0
+          zone-c         name                      c          zone-c
+          node-6         name                      n6         node-6
+          n4             listed in                 rack b/r1  rack b/r2
     - run: diff --fail-on never old.yaml worse.yaml
       exit: 0
       stdout: |
         worse.yaml is worse than old.yaml, but better in some respects
 
-          Worse       What                                   Before     Now
-          orders      AZ failures survived (writes)          1          0
-          orders      AZ failures survived (reads and data)  2          1
-          if a fails  shards without writes                  0          1
-          orders      spread over az                         at most 1  at most 2
-          orders      rpo                                    0          -
+          Worse   What                                   Before     Now
+          orders  AZ failures survived (writes)          1          0
+          orders  AZ failures survived (reads and data)  2          1
+          orders  spread over az                         at most 1  at most 2
+          orders  rpo                                    0          -
 
           New          Finding
           error FL201  'orders-0' stops if az a fails
@@ -547,32 +546,25 @@
           Better           What                         Before     Now
           orders           if one shared domain fails   READ-ONLY  pauses 9 s
           orders/orders-0  one shared domain breaks it  yes        no
-          if feed fails    shards without writes        2          1
 
-          Changed          What     Before  Now
-          orders/orders-0  replica  n4      n3
+          Changed          What                   Before  Now
+          orders/orders-0  replica                n4      n3
+          if a fails       shards without writes  0       1
+          if feed fails    shards without writes  2       1
     - run: diff old.yaml ../worst-text/../shop/input.yaml
       exit: 1
       stdout: |
         ../worst-text/../shop/input.yaml is worse than old.yaml
 
-          Worse            What                                     Before     Now
-          orders           if one shared domain fails               safe       may lose writes
-          orders           if one shared domain fails               READ-ONLY  DOWN
-          orders           AZ failures survived (reads and data)    2          1
-          orders           rack failures survived (reads and data)  2          1
-          orders           node failures survived (reads and data)  2          1
-          if eu fails      shards that stop                         0          5
-          if eu fails      shards with data at risk                 0          5
-          if feed-7 fails  shards that stop                         0          4
-          if feed-7 fails  shards with data at risk                 0          4
-          if eu-1 fails    shards that stop                         0          1
-          if eu-1 fails    shards with data at risk                 0          1
-          if dc-a fails    shards that stop                         0          1
-          if dc-a fails    shards with data at risk                 0          1
-          and 10 more
-          orders           spread over az                           at most 1  -
-          orders           rpo                                      0          -
+          Worse   What                                     Before     Now
+          orders  if one shared domain fails               safe       may lose writes
+          orders  if one shared domain fails               READ-ONLY  DOWN
+          orders  AZ failures survived (reads and data)    2          1
+          orders  rack failures survived (reads and data)  2          1
+          orders  node failures survived (reads and data)  2          1
+          orders  most shards that one shared domain breaks (writes)  1  2
+          orders  spread over az                           at most 1  -
+          orders  rpo                                      0          -
 
           New          Finding
           error FL201  'carts-0' stops if eu-1 fails
@@ -588,9 +580,15 @@
           orders           system                    kafka                    raft
           the file         shared domain feed-7      -                        dc-a and dc-b
           the file         shared domain feed        rack a/r1 and rack b/r1  -
-          if feed fails    shards without writes     2                        0
-          if feed fails    shards without reads      1                        0
-          if feed fails    shards with data at risk  1                        0
+          if eu fails      shards that stop          0                        5
+          if eu fails      shards with data at risk  0                        5
+          if feed-7 fails  shards that stop          0                        4
+          if feed-7 fails  shards with data at risk  0                        4
+          if eu-1 fails    shards that stop          0                        1
+          if eu-1 fails    shards with data at risk  0                        1
+          if dc-a fails    shards that stop          0                        1
+          if dc-a fails    shards with data at risk  0                        1
+          and 13 more
           orders           new shards                -                        1 shard
           carts            new service               -                        1 shard
           archive          new service               -                        1 shard
@@ -609,29 +607,29 @@
       stdout: |
         elsewhere.yaml is worse than old.yaml, but better in some respects
 
-          Worse           What                                     Before     Now
-          orders          site failures survived (writes)          1          0
-          orders          site failures survived (reads and data)  2          1
-          if north fails  shards without writes                    0          1
-          orders          survive                                  az         -
-          orders          spread over az                           at most 1  -
-          orders          rpo                                      0          -
+          Worse   What                                     Before     Now
+          orders  site failures survived (writes)          1          0
+          orders  site failures survived (reads and data)  2          1
+          orders  survive                                  az         -
+          orders  spread over az                           at most 1  -
+          orders  rpo                                      0          -
 
           New         Finding
           note FL407  'orders-0' spans only two sites
 
-          Better         What                        Before     Now
-          orders         if one shared domain fails  READ-ONLY  running
-          if feed fails  shards without writes       2          0
-          if feed fails  shards without reads        1          0
-          if feed fails  shards with data at risk    1          0
+          Better  What                        Before     Now
+          orders  if one shared domain fails  READ-ONLY  running
 
-          Changed   What                Before                   Now
+          Changed         What                      Before                   Now
           every replica has moved: the files have no domain in common
-          the file  name of a level     az                       site
-          the file  name of a level     node                     host
-          the file  shared domain feed  rack a/r1 and rack b/r1  -
-          orders    removed shards      1 shard                  -
-          kv        removed service     1 shard                  -
-          topology  removed domains     a, b and c               -
-          topology  new domains         -                        north and south
+          the file        name of a level           az                       site
+          the file        name of a level           node                     host
+          the file        shared domain feed        rack a/r1 and rack b/r1  -
+          if north fails  shards without writes     0                        1
+          if feed fails   shards without writes     2                        0
+          if feed fails   shards without reads      1                        0
+          if feed fails   shards with data at risk  1                        0
+          orders          removed shards            1 shard                  -
+          kv              removed service           1 shard                  -
+          topology        removed domains           a, b and c               -
+          topology        new domains               -                        north and south

@@ -145,3 +145,41 @@ change() {
 	sed "$2" "$1" >"$1.new"
 	mv "$1.new" "$1"
 }
+
+# Has a topology, and the files of two teams in prod/ and staging/. web in shop.yaml needs db in
+# data.yaml. $1 says how they are joined: "root" by all.yaml, "both" by all.yaml although they
+# include the topology themselves, and "chain" by shop.yaml and blog.yaml, which include data.yaml.
+repository_of_teams() {
+	git init -q -b main "$folder/$1"
+	cd "$folder/$1"
+	topology '[a1, a2], b: [b1, b2], c: [c1, c2]' >topology.yaml
+	local environment data=../topology.yaml shop=../topology.yaml
+	[ "$1" != root ] || data='' shop=''
+	[ "$1" != chain ] || shop=data.yaml
+	for environment in prod staging; do
+		mkdir $environment
+		team_file "$data" 'db: {system: etcd, replicas: [a1, b1, c1], survive: [az]}' \
+			'files: {system: single, replicas: [a2, {at: b2, role: backup}], every: 1h}' >$environment/data.yaml
+		team_file "$shop" 'web: {system: stateless, replicas: [a2, b2], needs: [db], survive: [az]}' >$environment/shop.yaml
+		if [ "$1" = chain ]; then
+			team_file data.yaml 'blog: {system: stateless, replicas: [c2]}' >$environment/blog.yaml
+		else
+			team_file '../topology.yaml, data.yaml, shop.yaml' >$environment/all.yaml
+		fi
+	done
+	commit
+}
+
+team_file() { # INCLUDES SERVICE...
+	echo 'faultline: 1'
+	[ -z "$1" ] || echo "include: [$1]"
+	[ $# = 1 ] || { echo services: && printf '  %s\n' "${@:2}"; }
+}
+
+hook() { # STATUS ARGUMENT...: stages everything, and runs a command as pre-commit would
+	git add -A
+	# shellcheck disable=SC2046 # these names have no spaces
+	PRE_COMMIT=1 run "$@" -- $(git diff --cached --name-only --diff-filter=d)
+}
+
+says_once() { [ "$(grep -c -- "$1" "$out")" = 1 ] || fail "not one line matches '$1'"; }

@@ -44,15 +44,19 @@ struct diff;
 
 /* The data in `files` must stay valid until diff_free. */
 struct diff *diff_new(const struct diff_file files[DIFF_SIDES]);
+/*
+ * The same for the services of the new file that `only` marks, which must include all that the edit
+ * can affect. It takes no time for the others, and leaves `failures` empty. The files can be
+ * without findings.
+ */
+struct diff *diff_of_services(const struct diff_file files[DIFF_SIDES], const bool *only);
+/* Compares findings afterward, if the files had none. It borrows them. */
+void diff_add_findings(struct diff *d, const struct diag_list *old, const struct diag_list *now);
 void diff_free(struct diff *d);
 
 /*
- * The result is worse if a service's worst single failure at some level is worse in kind or loses
- * more data, if the failure tolerance of a service or a matched shard is lower at any level, if a
- * single domain has all copies of a shard now, if there are new or worse errors or warnings, if a
- * requirement was relaxed, or if writes need fewer in-sync replicas. If both files have the same
- * shards and nothing else has improved, it is also worse if single failures of a level break more
- * of them, in total or in the worst case.
+ * An edit is worse if it weakens a service or a requirement. "What counts as worse" in docs/ci.md
+ * lists the ways.
  */
 enum diff_sense {
 	DIFF_WORSE = 1,
@@ -61,6 +65,20 @@ enum diff_sense {
 };
 /* Returns the enum diff_sense bits of all changes. A diff can be both worse and better. */
 unsigned diff_senses(const struct diff *d);
+
+/*
+ * Drops each change for the worse that `accepted` doesn't have, by service and measure. That
+ * compares another old version with the same new file and findings.
+ */
+void diff_excuse(struct diff *d, const struct diff *accepted);
+
+/* What another comparison reports, or has reported. */
+struct diff_omissions {
+	const bool *services[DIFF_SIDES]; /* [service]; for the old file, only removed ones count */
+	bool has_topology;                /* the changes of domains */
+	bool has_rest;                    /* all else that is about no service */
+};
+void diff_leave_out(struct diff *d, const struct diff_omissions *omitted);
 
 /*
  * Removes the findings about `now` that the old file has, too, unless they are more severe or have

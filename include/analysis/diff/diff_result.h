@@ -3,7 +3,7 @@
 #define ANALYSIS_DIFF_DIFF_RESULT_H
 
 #include "analysis/diff/diff.h"
-#include "analysis/survive/worst_results.h"
+#include "analysis/diff/worst_results.h"
 #include "base/table.h"
 
 #define NO_MATCH UINT32_MAX
@@ -14,12 +14,33 @@ typedef uint32_t *match_map[DIFF_SIDES];
 /* the number of a renamed domain, service or shard in each file */
 struct rename_pair { uint32_t at[DIFF_SIDES]; };
 
-/* a level at which the worst single failure has another result for a service */
+/* what the failure or the partition of one domain does to a service in each file */
+struct compared_event {
+	uint32_t service;           /* service and level of the new file */
+	uint8_t level;              /* or LEVEL_SHARED */
+	place_id place[DIFF_SIDES]; /* NO_MATCH if it isn't in that file */
+	struct worst_result at[DIFF_SIDES];
+};
+typedef VEC(struct compared_event) compared_events;
+
+/* a level at which the worst single failure, or partition, has another result for a service */
 struct result_change {
 	uint32_t service; /* service and level of the new file */
 	uint8_t level;    /* or LEVEL_SHARED */
 	struct worst_result at[DIFF_SIDES];  /* with HEALTH_PAUSE for a pause that isn't accepted */
-	unsigned requests_sense, loss_sense; /* DIFF_WORSE, DIFF_BETTER or 0 */
+	unsigned requests_sense, loss_sense; /* one enum diff_sense, or 0 */
+	place_id place[DIFF_SIDES];          /* for partitions: one that has the result, or NO_MATCH */
+};
+typedef VEC(struct result_change) result_changes;
+
+/* a level whose single failures break another number of the shards that both files have */
+struct breakage_change {
+	uint32_t service; /* service and level of the new file */
+	uint8_t level;    /* or LEVEL_SHARED */
+	enum target target;
+	bool is_sum; /* over all domains of the level; otherwise the most for one domain */
+	uint64_t shards[DIFF_SIDES];
+	unsigned sense;
 };
 
 /* a level at which the failure tolerance of a service changed */
@@ -27,6 +48,7 @@ struct tolerance_change {
 	uint32_t service;  /* service and level of the new file */
 	uint8_t level;
 	int32_t at[DIFF_SIDES][TARGETS]; /* the tolerances, as in struct tolerance */
+	bool is_spare;                   /* nothing asks for the failures that it no longer survives */
 };
 
 /* a shard with all copies in one domain of a level, only now (worse) or only before (better) */
@@ -84,6 +106,9 @@ struct diff {
 	/* [level of the new file] the same level in the old file, or 0 */
 	uint8_t old_level[MAX_LEVELS + 1];
 	uint8_t new_level[MAX_LEVELS + 1]; /* the reverse */
+	bool *is_compared;       /* [service of the new file] it has a match, and isn't left out */
+	bool *is_edited;         /* [service of the new file] its replicas or their behavior differ */
+	uint8_t *service_senses; /* [service of the new file] enum diff_sense bits of its changes */
 	/* number of shards that exist only in one file, by service, and whether there are none */
 	uint64_t *shards_only[DIFF_SIDES];
 	bool same_shards;
@@ -96,7 +121,10 @@ struct diff {
 	/* [domain] hashes of the contents, without its own name, when they are first needed */
 	uint64_t *contents[DIFF_SIDES][CONTENT_MATCHES];
 
-	VEC(struct result_change) results;       /* in the order of services and levels */
+	const struct service_results *worst[DIFF_SIDES]; /* of single failures, by own service */
+	compared_events tried_partitions;                /* in the order of services and levels */
+	result_changes results, partitions;              /* in the same order */
+	VEC(struct breakage_change) breakages;           /* in the order of services */
 	VEC(struct tolerance_change) tolerances; /* in the order of services */
 	size_t *first_tolerance;                 /* for diff_tolerances_of() */
 	uint8_t *shard_senses;                   /* [shard of the new file] enum diff_sense */
@@ -111,8 +139,8 @@ struct diff {
 	VEC(const struct diag *) findings[DIFF_SIDES];  /* only on this side */
 	/* only on this side, without regard to the domains of their examples */
 	VEC(struct finding_type) finding_types[DIFF_SIDES];
-	/* new findings in the new file, without regard to the domains of their examples */
-	VEC(const struct diag *) new_findings;
+	/* the findings that `finding_types` counts */
+	VEC(const struct diag *) own_findings[DIFF_SIDES];
 	VEC(struct extent_change) extents[DIFF_SIDES]; /* worse on this side */
 };
 
@@ -126,8 +154,8 @@ static inline const char *diff_name_in(const struct model *m, str_id name)
 	return str_text(m->strings, name);
 }
 
-/* Returns the enum diff_sense bits of the entry in d->results, or 0 if there is none. */
-unsigned diff_senses_of_result(const struct diff *d, uint32_t service, uint8_t level);
+/* Returns the enum diff_sense bits of a service at a level, or 0 if there is none. */
+unsigned diff_senses_at(const result_changes *all, uint32_t service, uint8_t level);
 /* Returns the part of d->tolerances that is about a service of the new file. */
 struct tolerance_changes { const struct tolerance_change *at; size_t len; };
 struct tolerance_changes diff_tolerances_of(const struct diff *d, uint32_t service);
@@ -145,5 +173,19 @@ static inline unsigned diff_sense_of_more(int64_t before, int64_t now, enum diff
 	       (now > before) == (more == DIFF_WORSE) ? DIFF_WORSE :
 	                                                        DIFF_BETTER;
 }
+
+/* Returns one enum diff_sense, or 0 if the tolerance for this target is the same. */
+static inline unsigned diff_sense_of_tolerance(const struct tolerance_change *c, enum target t)
+{
+	const unsigned sense = diff_sense_of_more(c->at[DIFF_OLD][t], c->at[DIFF_NEW][t], DIFF_BETTER);
+
+	return sense == DIFF_WORSE && c->is_spare ? DIFF_CHANGED : sense;
+}
+
+/*
+ * Lists the failures of the domains around the edited services, in the order of services and
+ * levels. `results` only has the worst of each level; these tell which domains do the harm.
+ */
+void diff_list_failures(struct diff *d, compared_events *ret);
 
 #endif

@@ -24,8 +24,17 @@ void diff_markdown_without_old(FILE *out, const char *name, const char *is,
                                const struct diag_list *diags);
 void diff_json(FILE *out, const struct diff *d);
 
-/* These list all services and requirements of a deleted file. `m` is NULL if they are unknown. */
-void diff_text_deleted(FILE *out, const char *name, const struct model *m, struct text_look look);
-void diff_markdown_deleted(FILE *out, const char *name, const struct model *m);
+/* Writes only the removed services and the warnings of a change that isn't worse: often nothing. */
+void diff_text_for_passing_hook(FILE *out, const struct diff *d, struct text_look look);
+
+struct deleted_file {
+	const char *name;
+	const struct model *model; /* NULL if its contents are unknown */
+	const bool *is_removed;    /* [service] it isn't in another file now */
+};
+
+/* These list the services and requirements that went with a file. */
+void diff_text_deleted(FILE *out, const struct deleted_file *file, struct text_look look);
+void diff_markdown_deleted(FILE *out, const struct deleted_file *file);
 
 #endif

@@ -59,6 +59,8 @@ void findings_add(struct findings *f, const struct output_options *set, int form
 bool findings_want(const struct findings *f, bool each_shard);
 /* Returns whether all reports are text, which shows at most TEXT_CAP findings for each file. */
 bool findings_for_people(const struct findings *f);
+/* Returns whether a finding so far fails the run. */
+bool findings_have_failed(const struct findings *f);
 
 /*
  * Adds a file to all reports. `by_shard` has a finding for each shard, and `file` has merged ones.

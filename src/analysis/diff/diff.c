@@ -33,21 +33,59 @@ static struct diff *diff_begin(const struct diff_file files[DIFF_SIDES])
 	return d;
 }
 
-struct diff *diff_new(const struct diff_file files[DIFF_SIDES])
+/* An implied service goes with its owner. `only` can be NULL. */
+static void choose_compared_services(struct diff *d, const bool *only)
+{
+	const struct model *m = diff_model(d, DIFF_NEW);
+
+	d->is_compared = arena_alloc(&d->arena, m->nservices + 1ul);
+	d->service_senses = arena_alloc(&d->arena, m->nservices + 1ul);
+	for (uint32_t v = 0; v < m->nservices; v++)
+		d->is_compared[v] = d->services[DIFF_NEW][v] != NO_MATCH &&
+		                    (!only || only[service_owner(m, v)]);
+}
+
+void diff_add_findings(struct diff *d, const struct diag_list *old, const struct diag_list *now)
+{
+	d->files[DIFF_OLD].findings = old;
+	d->files[DIFF_NEW].findings = now;
+	diff_find_findings(d);
+	diff_find_extents(d);
+	diff_judge(d);
+}
+
+struct diff *diff_of_services(const struct diff_file files[DIFF_SIDES], const bool *only)
 {
 	struct diff *d = diff_begin(files);
 
+	choose_compared_services(d, only);
 	diff_find_moves(d);
+	diff_find_setting_changes(d);
+	diff_find_edited_services(d);
+
 	diff_find_results(d);
+	diff_try_partitions(d);
+	diff_find_partitions(d);
 	diff_find_tolerances(d);
 	diff_find_copies(d);
 	diff_find_shared_failures(d);
-	diff_find_findings(d);
-	diff_find_extents(d);
+	diff_find_spare_tolerance(d);
+	if (files[DIFF_NEW].findings)
+		diff_add_findings(d, files[DIFF_OLD].findings, files[DIFF_NEW].findings);
+	else
+		diff_judge(d);
+
+	diff_find_breakages(d);
+	diff_judge(d);
+	return d;
+}
+
+struct diff *diff_new(const struct diff_file files[DIFF_SIDES])
+{
+	struct diff *d = diff_of_services(files, NULL);
+
 	diff_find_failures(d);
-	diff_find_setting_changes(d);
-	if (d->senses)
-		d->senses |= DIFF_CHANGED;
+	diff_judge(d);
 	return d;
 }
 
@@ -73,7 +111,7 @@ void diff_keep_new_findings(const struct diff_file *old, const struct model *now
 
 	diff_find_findings(d);
 	diff_find_extents(d);
-	VEC_EACH(f, &d->new_findings)
+	VEC_EACH(f, &d->own_findings[DIFF_NEW])
 		stays[*f - all] = true;
 	VEC_EACH(change, &d->extents[DIFF_NEW]) {
 		stays[change->finding - all] = true;
@@ -89,8 +127,9 @@ void diff_free(struct diff *d)
 		return;
 	for (enum diff_side side = 0; side < DIFF_SIDES; side++)
 		free_all(d->domains_only[side].at, d->findings[side].at, d->finding_types[side].at,
-		         d->extents[side].at);
-	free_all(d->new_findings.at, d->results.at, d->service_renames.at, d->shard_renames.at);
+		         d->own_findings[side].at, d->extents[side].at);
+	free_all(d->results.at, d->partitions.at, d->tried_partitions.at, d->breakages.at);
+	free_all(d->service_renames.at, d->shard_renames.at);
 	table_release(&d->renamed);
 	free_all(d->renames.at, d->tolerances.at, d->failures.at, d->moves.at, d->requirements.at,
 	         d->parameters.at);

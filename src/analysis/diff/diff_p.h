@@ -36,8 +36,42 @@ void diff_pair_places(struct diff *d);
 
 /* ---- result_changes.c ---- */
 
-/* Sets `results` for matched services. */
+/* Sets `worst` and `results`. */
 void diff_find_results(struct diff *d);
+/* Sets `partitions`, from `tried_partitions` and `worst`. */
+void diff_find_partitions(struct diff *d);
+/* Returns the entry for a service and a level, or NULL. */
+const struct result_change *diff_result_at(const result_changes *all, uint32_t service,
+                                           uint8_t level);
+
+/* ---- edited_services.c ---- */
+
+/* Sets `is_edited`. It needs `parameters`. */
+void diff_find_edited_services(struct diff *d);
+
+/* ---- single_events.c ---- */
+
+/* Sets `tried_partitions`, for the edited services and those that need one. */
+void diff_try_partitions(struct diff *d);
+
+/* ---- broken_shards.c ---- */
+
+/* Sets `failures`, which are about all services, and so neither worse nor better. */
+void diff_find_failures(struct diff *d);
+/* Sets `breakages`. It needs the `service_senses` of all other changes. */
+void diff_find_breakages(struct diff *d);
+
+/* ---- spare_instances.c ---- */
+
+/* Sets `is_spare` in `tolerances`, and corrects `shard_senses`. */
+void diff_find_spare_tolerance(struct diff *d);
+
+/* ---- verdict.c ---- */
+
+/* Sets `service_senses` and `senses` from the changes. */
+void diff_judge(struct diff *d);
+/* Returns a service of the new file, or NO_SERVICE. `name` can be NULL. */
+uint32_t diff_service_named(const struct diff *d, const char *name);
 
 /* ---- tolerance_changes.c ---- */
 
@@ -47,23 +81,26 @@ void diff_find_tolerances(struct diff *d);
 void diff_find_copies(struct diff *d);
 /* Sets `shared_senses`. */
 void diff_find_shared_failures(struct diff *d);
-/*
- * Sets `failures`. They only count as worse or better if both files have the same shards, and the
- * earlier stages have found no result or finding to be either.
- */
-void diff_find_failures(struct diff *d);
+struct tolerance;
+/* Fills in the tolerances at ret->level. Returns the senses of the changes. */
+unsigned diff_compare_at_level(const struct diff *d, const struct tolerance *old,
+                               const struct tolerance *new, struct tolerance_change *ret);
+/* Sets `first_tolerance`, after a change of `tolerances`. */
+void diff_index_tolerances(struct diff *d);
 
 /* ---- finding_changes.c ---- */
 
-/* Sets `findings`, `finding_types` and `new_findings`. Notes never count as worse or better. */
+/* Sets `findings` and `own_findings`. */
 void diff_find_findings(struct diff *d);
+/* Sets `finding_types` from `own_findings`. */
+void diff_count_finding_types(struct diff *d);
 /* Sets `ret` to the service and the shard of a finding, with their names in the new file. */
 void diff_names_of_finding(const struct diff *d, enum diff_side side, const struct diag *f,
                            const char *ret[2]);
 
 /* ---- extent_changes.c ---- */
 
-/* Sets `extents`. Notes never count as worse or better. */
+/* Sets `extents`. */
 void diff_find_extents(struct diff *d);
 
 #endif

@@ -101,8 +101,6 @@ static void find_worse_on_side(struct diff *d, enum diff_side side, compared_fin
 			continue;
 		vec_push(&d->extents[side],
 		         (struct extent_change){f, one->extent, known.all.at[one->partner].extent});
-		if (f->severity >= SEVERITY_WARNING)
-			d->senses |= side == DIFF_NEW ? DIFF_WORSE : DIFF_BETTER;
 	}
 }
 

@@ -172,16 +172,26 @@ static void remove_matched(struct diff *d, keyed_list *only, enum key_detail det
 }
 
 /* Counts a finding with the previous one of its side if that has the same code and service. */
-static void count_finding_type(struct diff *d, const struct keyed_finding *f)
+static void count_finding_type(struct diff *d, enum diff_side side, const struct diag *f)
 {
-	size_t n = d->finding_types[f->side].len;
-	struct finding_type *last = n ? &d->finding_types[f->side].at[n - 1] : NULL;
+	size_t n = d->finding_types[side].len;
+	struct finding_type *last = n ? &d->finding_types[side].at[n - 1] : NULL;
 
-	if (last && same_text(last->first->code, f->diag->code) &&
-	    same_text(last->first->service, f->diag->service))
+	if (last && same_text(last->first->code, f->code) &&
+	    same_text(last->first->service, f->service))
 		last->count++;
 	else
-		vec_push(&d->finding_types[f->side], (struct finding_type){f->diag, 1});
+		vec_push(&d->finding_types[side], (struct finding_type){f, 1});
+}
+
+void diff_count_finding_types(struct diff *d)
+{
+	for (enum diff_side side = 0; side < DIFF_SIDES; side++) {
+		vec_clear(&d->finding_types[side]);
+		VEC_EACH(f, &d->own_findings[side])
+			count_finding_type(d, side, *f);
+		vec_sort(&d->finding_types[side], compare_types);
+	}
 }
 
 void diff_find_findings(struct diff *d)
@@ -195,19 +205,10 @@ void diff_find_findings(struct diff *d)
 	remove_matched(d, &only, KEY_WITH_DOMAINS, &keys);
 	VEC_EACH(f, &only)
 		vec_push(&d->findings[f->side], f->diag);
-	if (only.len)
-		d->senses |= DIFF_CHANGED;
 
 	/* findings that differ only in the domains of their example are neither better nor worse */
 	for (enum key_detail detail = KEY_WITH_REQUIREMENT; detail <= KEY_OF_ANY_SEVERITY; detail++)
 		remove_matched(d, &only, detail, &keys);
-	VEC_EACH(f, &only) {
-		if (f->diag->severity >= SEVERITY_WARNING)
-			d->senses |= f->side == DIFF_NEW ? DIFF_WORSE : DIFF_BETTER;
-		count_finding_type(d, f);
-		if (f->side == DIFF_NEW)
-			vec_push(&d->new_findings, f->diag);
-	}
-	for (enum diff_side side = 0; side < DIFF_SIDES; side++)
-		vec_sort(&d->finding_types[side], compare_types);
+	VEC_EACH(f, &only)
+		vec_push(&d->own_findings[f->side], f->diag);
 }

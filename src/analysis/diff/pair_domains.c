@@ -212,6 +212,4 @@ void diff_pair_places(struct diff *d)
 			if (!is_paired(d, side, i) && is_paired(d, side, m->domains[i].parent))
 				vec_push(&d->domains_only[side], i);
 	}
-	if (d->renames.len || d->domains_only[DIFF_OLD].len || d->domains_only[DIFF_NEW].len)
-		d->senses |= DIFF_CHANGED;
 }

@@ -299,7 +299,6 @@ static void count_unpaired(struct diff *d, enum diff_side side)
 			if (d->shards[side][m->services[s].first_shard + i] == NO_MATCH) {
 				d->shards_only[side][s]++;
 				d->same_shards = false;
-				d->senses |= DIFF_CHANGED;
 			}
 }
 
@@ -329,8 +328,6 @@ void diff_pair_shards(struct diff *d)
 		for (uint32_t shard_id = s->first_shard; shard_id < s->first_shard + s->nshards; shard_id++)
 			index_renamed(d, shard_id);
 	}
-	if (d->service_renames.len || d->shard_renames.len)
-		d->senses |= DIFF_CHANGED;
 	d->same_shards = true;
 	count_unpaired(d, DIFF_OLD);
 	count_unpaired(d, DIFF_NEW);
@@ -417,6 +414,4 @@ void diff_find_moves(struct diff *d)
 	for (uint32_t shard = 0; shard < diff_model(d, DIFF_NEW)->nshards; shard++)
 		if (d->shards[DIFF_NEW][shard] != NO_MATCH)
 			compare_replicas(d, (uint32_t[]){d->shards[DIFF_NEW][shard], shard});
-	if (d->moves.len)
-		d->senses |= DIFF_CHANGED;
 }

@@ -571,7 +571,7 @@ void diff_find_setting_changes(struct diff *d)
 	for (uint32_t s = 0; s < diff_model(d, DIFF_NEW)->nservices; s++) {
 		uint32_t services[DIFF_SIDES] = {d->services[DIFF_NEW][s], s};
 
-		if (services[DIFF_OLD] == NO_MATCH)
+		if (!d->is_compared[s])
 			continue;
 		const struct service *old = &diff_model(d, DIFF_OLD)->services[services[DIFF_OLD]],
 		                     *new = &diff_model(d, DIFF_NEW)->services[s];
@@ -591,8 +591,4 @@ void diff_find_setting_changes(struct diff *d)
 	compare_levels(d);
 	compare_shared(d);
 	compare_rules(d);
-	for (size_t i = 0; i < d->requirements.len; i++)
-		d->senses |= d->requirements.at[i].sense;
-	if (d->parameters.len)
-		d->senses |= DIFF_CHANGED;
 }

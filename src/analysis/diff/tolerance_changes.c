@@ -1,16 +1,12 @@
-/* tolerance_changes - compares failure tolerances, and what single failures break */
-#include <string.h>
-
+/* tolerance_changes - compares failure tolerances, and how far copies are spread */
 #include "analysis/diff/diff_p.h"
 #include "analysis/survive/survive.h"
-#include "analysis/worst/worst.h"
 #include "base/mem.h"
 
 /* ---- services ---- */
 
-/* Compares tolerances at a level. Returns the senses of the changes. */
-static unsigned compare_at_level(struct diff *d, const struct tolerance *old,
-                                 const struct tolerance *new, struct tolerance_change *ret)
+unsigned diff_compare_at_level(const struct diff *d, const struct tolerance *old,
+                               const struct tolerance *new, struct tolerance_change *ret)
 {
 	unsigned senses = 0;
 
@@ -31,12 +27,22 @@ static void compare_services(struct diff *d, uint32_t old, uint32_t new)
 	d->undecided |= before.undecided || now.undecided;
 	for (uint8_t level = 1; level <= diff_model(d, DIFF_NEW)->nlevels; level++) {
 		struct tolerance_change c = {.service = new, .level = level};
-		unsigned senses = compare_at_level(d, &before, &now, &c);
+		unsigned senses = diff_compare_at_level(d, &before, &now, &c);
 
 		if (senses)
 			vec_push(&d->tolerances, c);
-		d->senses |= senses;
 	}
+}
+
+void diff_index_tolerances(struct diff *d)
+{
+	const uint32_t n = diff_model(d, DIFF_NEW)->nservices;
+
+	d->first_tolerance = arena_alloc(&d->arena, (n + 1ul) * sizeof(*d->first_tolerance));
+	VEC_EACH(c, &d->tolerances)
+		d->first_tolerance[c->service + 1]++;
+	for (uint32_t s = 0; s < n; s++)
+		d->first_tolerance[s + 1] += d->first_tolerance[s];
 }
 
 struct tolerance_changes diff_tolerances_of(const struct diff *d, uint32_t service)
@@ -47,6 +53,20 @@ struct tolerance_changes diff_tolerances_of(const struct diff *d, uint32_t servi
 }
 
 /* ---- shards: some may get weaker while the weakest one of the service stays the same ---- */
+
+static bool is_compared_class(const struct diff *d, enum diff_side side, uint32_t class)
+{
+	const uint32_t own = analysis_placement_class(d->files[side].analysis, class)->service;
+	const uint32_t service = side == DIFF_NEW ? own : d->services[DIFF_OLD][own];
+
+	return service != NO_MATCH && d->is_compared[service];
+}
+
+static bool is_compared_shard(const struct diff *d, uint32_t shard)
+{
+	return d->shards[DIFF_NEW][shard] != NO_MATCH &&
+	       is_compared_class(d, DIFF_NEW, analysis_class_of(d->files[DIFF_NEW].analysis, shard));
+}
 
 /* `cache`: [class] tolerances that are known already */
 static const struct tolerance *get_tolerance(struct diff *d, struct tolerance **cache,
@@ -80,17 +100,15 @@ void diff_find_tolerances(struct diff *d)
 	struct tolerance **cache[DIFF_SIDES];
 
 	d->shard_examples = arena_alloc(&d->arena, (m->nservices + 1ul) * sizeof(*d->shard_examples));
-	d->first_tolerance = arena_alloc(&d->arena, (m->nservices + 1ul) * sizeof(*d->first_tolerance));
-	for (uint32_t s = 0; s < m->nservices; s++) {
-		if (d->services[DIFF_NEW][s] != NO_MATCH)
+	for (uint32_t s = 0; s < m->nservices; s++)
+		if (d->is_compared[s])
 			compare_services(d, d->services[DIFF_NEW][s], s);
-		d->first_tolerance[s + 1] = d->tolerances.len;
-	}
+	diff_index_tolerances(d);
 	for (enum diff_side side = 0; side < DIFF_SIDES; side++)
 		cache[side] = arena_alloc(&d->arena, analysis_class_count(d->files[side].analysis) *
 		                                         sizeof(**cache));
 	for (uint32_t shard = 0; shard < m->nshards; shard++) {
-		if (d->shards[DIFF_NEW][shard] == NO_MATCH)
+		if (!is_compared_shard(d, shard))
 			continue;
 		const struct tolerance *before =
 			get_tolerance(d, cache[DIFF_OLD], DIFF_OLD, d->shards[DIFF_NEW][shard]);
@@ -98,13 +116,12 @@ void diff_find_tolerances(struct diff *d)
 
 		for (uint8_t level = 1; level <= m->nlevels; level++) {
 			struct tolerance_change c = {.level = level};
-			const unsigned senses = compare_at_level(d, before, now, &c);
+			const unsigned senses = diff_compare_at_level(d, before, now, &c);
 
 			if (senses)
 				keep_example(d, shard, senses, &c);
 			d->shard_senses[shard] |= (uint8_t)senses;
 		}
-		d->senses |= d->shard_senses[shard];
 	}
 }
 
@@ -143,7 +160,6 @@ void diff_find_copies(struct diff *d)
 			if (d->old_level[level] && (before >= d->old_level[level]) != (now >= level))
 				d->copies[shard] = (struct copies_change){
 					.level = level, .sense = now >= level ? DIFF_WORSE : DIFF_BETTER};
-		d->senses |= d->copies[shard].sense;
 	}
 }
 
@@ -158,6 +174,8 @@ static const struct survival *survive_shared(struct diff *d, enum diff_side side
 	struct level_requirement requirement;
 
 	for (uint32_t class = 0; class < n; class++) {
+		if (!is_compared_class(d, side, class))
+			continue;
 		analysis_survive(a, class, survive_any(&requirement, 1, LEVEL_SHARED), &all[class]);
 		d->undecided |= all[class].undecided;
 	}
@@ -173,125 +191,13 @@ void diff_find_shared_failures(struct diff *d)
 	const struct survival *before = survive_shared(d, DIFF_OLD), *now = survive_shared(d, DIFF_NEW);
 
 	for (uint32_t shard = 0; shard < new->nshards; shard++) {
-		if (d->shards[DIFF_NEW][shard] == NO_MATCH)
+		if (!is_compared_shard(d, shard))
 			continue;
 		uint32_t was = analysis_class_of(d->files[DIFF_OLD].analysis, d->shards[DIFF_NEW][shard]);
 		uint32_t is = analysis_class_of(d->files[DIFF_NEW].analysis, shard);
 
 		for (enum target t = 0; t < TARGETS; t++)
-			d->shared_senses[shard] |=
-				(uint8_t)diff_sense_of_more(before[was].holds[t], now[is].holds[t], DIFF_BETTER);
-		d->senses |= d->shared_senses[shard];
+			d->shared_senses[shard] |= (uint8_t)diff_sense_of_more(before[was].holds[t],
+			                                                       now[is].holds[t], DIFF_BETTER);
 	}
-}
-
-/* ---- single failures ---- */
-
-typedef uint64_t target_counts[TARGETS];
-
-/* number of shards broken by the failures of a level: the sum, and the maximum for one domain */
-struct level_failures { target_counts sum, most; };
-
-struct single_failures {
-	target_counts *of;                         /* [place] */
-	struct level_failures level[MAX_LEVELS + 1]; /* [0] for shared domains */
-};
-
-static void count_level(struct diff *d, enum diff_side side, uint8_t level,
-                        struct single_failures *ret)
-{
-	struct level_failures *all = &ret->level[level_index(level)];
-	CLEANUP(worst_release) struct worst w;
-
-	analysis_worst(d->files[side].analysis, level, 1, SIZE_MAX, &w);
-	d->undecided |= w.undecided;
-	for (enum target t = 0; t < TARGETS; t++)
-		for (size_t i = 0; i < w.of[t].nsets; i++) {
-			uint64_t shards = w.of[t].sets[i].shards;
-
-			ret->of[w.of[t].sets[i].domains[0]][t] = shards;
-			all->sum[t] += shards;
-			if (shards > all->most[t])
-				all->most[t] = shards;
-		}
-}
-
-static void add_failure(struct diff *d, const struct single_failures counts[DIFF_SIDES],
-                        place_id old, place_id new)
-{
-	struct failure_change c = {.place = {old, new}};
-
-	for (enum diff_side side = 0; side < DIFF_SIDES; side++)
-		if (c.place[side] != NO_MATCH)
-			memcpy(c.shards[side], counts[side].of[c.place[side]], sizeof(c.shards[side]));
-	if (memcmp(c.shards[DIFF_OLD], c.shards[DIFF_NEW], sizeof(c.shards[DIFF_OLD])) != 0)
-		vec_push(&d->failures, c);
-}
-
-static int64_t largest_increase(const struct failure_change *c)
-{
-	int64_t most = INT64_MIN;
-
-	for (enum target t = 0; t < TARGETS; t++) {
-		int64_t more = (int64_t)c->shards[DIFF_NEW][t] - (int64_t)c->shards[DIFF_OLD][t];
-
-		if (more > most)
-			most = more;
-	}
-	return most;
-}
-
-static int compare_increases(const void *a, const void *b)
-{
-	const struct failure_change *x = a, *y = b;
-
-	return order_by(ORDER(largest_increase(y), largest_increase(x)),
-	                order_by(ORDER(x->place[DIFF_NEW], y->place[DIFF_NEW]),
-	                         ORDER(x->place[DIFF_OLD], y->place[DIFF_OLD])));
-}
-
-static unsigned compare_counts(const struct diff *d,
-                               const struct single_failures counts[DIFF_SIDES])
-{
-	unsigned senses = 0;
-
-	for (uint32_t level = 0; level <= diff_model(d, DIFF_NEW)->nlevels; level++) {
-		const struct level_failures *was = &counts[DIFF_OLD].level[d->old_level[level]],
-		                            *now = &counts[DIFF_NEW].level[level];
-
-		for (enum target t = 0; t < TARGETS && (!level || d->old_level[level]); t++)
-			senses |= diff_sense_of_more((int64_t)was->sum[t], (int64_t)now->sum[t], DIFF_WORSE) |
-			          diff_sense_of_more((int64_t)was->most[t], (int64_t)now->most[t], DIFF_WORSE);
-	}
-	return senses;
-}
-
-void diff_find_failures(struct diff *d)
-{
-	const struct model *old = diff_model(d, DIFF_OLD), *new = diff_model(d, DIFF_NEW);
-	struct single_failures counts[DIFF_SIDES] = {0};
-
-	for (enum diff_side side = 0; side < DIFF_SIDES; side++) {
-		struct single_failures *ret = &counts[side];
-		const struct model *m = diff_model(d, side);
-
-		ret->of = arena_alloc(&d->arena, (m->ndomains + m->nshared) * sizeof(*ret->of));
-		for (uint8_t level = 1; level <= m->nlevels; level++)
-			if (m->level_count[level])
-				count_level(d, side, level, ret);
-		if (m->nshared)
-			count_level(d, side, LEVEL_SHARED, ret);
-	}
-	for (place_id p = 0; p < new->ndomains + new->nshared; p++)
-		add_failure(d, counts, d->places[DIFF_NEW][p], p);
-	for (place_id p = 0; p < old->ndomains + old->nshared; p++)
-		if (d->places[DIFF_OLD][p] == NO_MATCH)
-			add_failure(d, counts, p, NO_MATCH);
-	if (d->failures.len) {
-		vec_sort(&d->failures, compare_increases);
-		d->senses |= DIFF_CHANGED;
-	}
-	/* a count can't tell the loss of a second from that of everything, so it only breaks a tie */
-	if (d->same_shards && !(d->senses & (DIFF_WORSE | DIFF_BETTER)))
-		d->senses |= compare_counts(d, counts);
 }

@@ -107,10 +107,15 @@ int diff_files_run(const struct input_request *in, const struct diff_options *se
 	int status = long_task_end(&c.task, compare_all(&c));
 
 	if (status == EXIT_FINDINGS && set->revision)
-		hook_refusal_print(in, &(struct hook_refusal){"diff", .usual_id = "faultline-no-worse"});
+		hook_refusal_print(
+			in, &(struct hook_refusal){
+					"diff", .usual_id = "faultline-no-worse",
+					.remote_without_head = c.upstream.revision ? NULL : c.upstream.remote});
 	deleted_placements_release(&c.deleted);
 	repository_settings_release(&c.settings);
-	vec_free(&c.included.all);
+	estates_release(&c.estates);
+	git_cache_release(&c.cache);
+	table_release(&c.printed);
 	arena_release(&c.arena);
 	return status;
 }

@@ -12,6 +12,7 @@
 #include "io/error_messages.h"
 #include "io/exit_status.h"
 #include "io/input_file.h"
+#include "model/implied.h"
 #include "output/diff/diff_report.h"
 
 /* ---- one file ---- */
@@ -71,11 +72,12 @@ static enum git_result read_new_version(struct diff_run *c, const char *path,
 
 static int compare_with_revision(struct diff_run *c, const char *path)
 {
-	CLEANUP(diff_versions_release) struct file_version versions[DIFF_SIDES] = {0};
+	CLEANUP(diff_versions_release)
+	struct file_version versions[DIFF_SIDES] = {{.cache = &c->cache}, {.cache = &c->cache}};
 	struct file_version *old = &versions[DIFF_OLD], *new = &versions[DIFF_NEW];
 	CLEANUP(sb_release) struct strbuf why = {0};
 
-	if (is_excluded_in_hook(c, path))
+	if (is_excluded_in_hook(c, path) || estates_is_part(&c->estates, DIFF_NEW, path))
 		return EXIT_OK;
 	const enum git_result answer = read_new_version(c, path, new, &why);
 
@@ -93,9 +95,8 @@ static int compare_with_revision(struct diff_run *c, const char *path)
 		print_note("%s has no 'faultline' key: skipped", new->name);
 		return EXIT_OK;
 	case GIT_ABSENT:
-		if (!hook_is_pre_commit() || load_is_placement_file(&new->source) ||
-		    manifest_is_recognized(&new->source, false))
-			print_note("%s did not exist at %s: nothing to compare", path, c->range.base);
+		if (!hook_is_pre_commit() && !c->is_quiet_hook)
+			print_note("%s did not exist at %s", path, c->range.base);
 		return diff_new_file(c, versions);
 	default:
 		return report_read_error(old->name, sb_text(&why));
@@ -104,23 +105,56 @@ static int compare_with_revision(struct diff_run *c, const char *path)
 
 /* ---- all files ---- */
 
+/* Lists the services that went with a file. Returns false if all of them are elsewhere now. */
+static bool report_deleted_file(struct diff_run *c, const struct deleted_placement *file)
+{
+	FILE *out = c->set->format == DIFF_JSON ? error_output() : c->task.out;
+	const uint32_t n = file->model ? model_count_own_services(file->model) : 0;
+	CLEANUP(free_pointer) bool *is_removed = xcalloc(n + 1ul, sizeof(*is_removed));
+	const struct deleted_file deleted = {file->path, file->model, is_removed};
+	bool has_any = !n || file->model->nrules;
+
+	for (uint32_t i = 0; i < n; i++) {
+		is_removed[i] = !estates_have_kept(
+			&c->estates, identity_of_service(file->model, strlen(c->range.base) + 1, i));
+		has_any |= is_removed[i];
+	}
+	if (has_any && c->set->format == DIFF_MARKDOWN)
+		diff_markdown_deleted(out, &deleted);
+	else if (has_any)
+		diff_text_deleted(out, &deleted, look_of_text(&c->in->output));
+	return has_any;
+}
+
 /* A hook isn't given deleted files. Like a removed service, one is a change, but isn't worse. */
 static int report_deleted_files(struct diff_run *c)
 {
-	FILE *out = c->set->format == DIFF_JSON ? error_output() : c->task.out;
 	bool has_any = false;
 
 	deleted_placements_load(&c->deleted);
-	VEC_EACH(file, &c->deleted.all) {
-		if (file->has_successor || is_excluded_in_hook(c, file->path))
-			continue;
-		has_any = true;
-		if (c->set->format == DIFF_MARKDOWN)
-			diff_markdown_deleted(out, file->path, file->model);
-		else
-			diff_text_deleted(out, file->path, file->model, look_of_text(&c->in->output));
-	}
+	VEC_EACH(file, &c->deleted.all)
+		if (!file->has_successor && !is_excluded_in_hook(c, file->path) &&
+		    !estates_is_part(&c->estates, DIFF_OLD, file->path))
+			has_any |= report_deleted_file(c, file);
 	return has_any && c->set->fail_on == FAIL_ON_ANY ? EXIT_FINDINGS : EXIT_OK;
+}
+
+static void find_estates(struct diff_run *c, const word_list *paths)
+{
+	c->estates = (struct estates){.deleted = &c->deleted, .cache = &c->cache};
+	VEC_EACH(path, paths)
+		if (!is_excluded_in_hook(c, *path))
+			estates_add_file(&c->estates, *path);
+	estates_find_parts(&c->estates);
+}
+
+static bool includes_named_file(struct diff_run *c, const struct input_request *named,
+                                const char *path)
+{
+	ARRAY_EACH(word, named->words, named->nwords)
+		if (estates_includes(&c->estates, path, *word))
+			return true;
+	return false;
 }
 
 /* pre-commit only names files that the working tree has, even if another branch is pushed. */
@@ -139,11 +173,14 @@ int diff_changed_files(struct diff_run *c)
 {
 	const struct input_request *named = c->in;
 	CLEANUP(affected_files_release) struct affected_files affected = {0};
+	const bool is_hook = hook_is_pre_commit() || hook_is_git();
 	int status = EXIT_OK;
 
 	affected_files_find(named, &(struct affected_options){.follows_commit = true}, &c->settings,
 	                    &affected);
 	c->range = hook_range_of(c->set->revision, &c->arena);
+	c->upstream = hook_upstream_of(c->set->revision, &c->arena);
+	c->is_quiet_hook = is_hook && c->set->format == DIFF_TEXT && !named->output.verbose;
 	c->deleted = (struct deleted_placements){
 		.range = c->range,
 		.any_file = named->nwords ? named->words[0] : SETTINGS_NAME,
@@ -153,12 +190,13 @@ int diff_changed_files(struct diff_run *c)
 		add_files_only_in_tip(c, &affected.words);
 	const struct input_request all = affected_files_request(named, &affected);
 	c->in = &all;
+	find_estates(c, &affected.words);
 	for (size_t i = 0; i < all.nwords && !work_read_clock(&c->task.work_limit); i++) {
-		c->only_changes = i >= named->nwords;
+		c->only_changes = i >= named->nwords && !includes_named_file(c, named, all.words[i]);
 		status = worse_status(status, compare_with_revision(c, all.words[i]));
 	}
 	c->in = named;
-	if ((hook_is_pre_commit() || hook_is_git()) && !work_ended(&c->task.work_limit))
+	if (is_hook && !work_ended(&c->task.work_limit))
 		status = worse_status(status, report_deleted_files(c));
 	return status;
 }

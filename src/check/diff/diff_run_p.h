@@ -5,6 +5,7 @@
 #include "analysis/diff/diff.h"
 #include "check/diff/deleted_placements.h"
 #include "check/diff/diff_files.h"
+#include "check/diff/estates_p.h"
 #include "check/diff/file_version.h"
 #include "check/settings/repository_settings.h"
 #include "input/inputs.h"
@@ -18,7 +19,11 @@ struct diff_run {
 	bool by_git; /* git selected the files, so those that can't be compared are skipped */
 	bool only_changes; /* nobody named the current file, so it is printed only if it differs */
 	struct repository_settings settings;
-	struct included_files included;
+	bool is_quiet_hook; /* a change that passes is only printed if it removes something */
+	struct git_cache cache;
+	struct estates estates; /* empty without --git */
+	struct table printed;   /* the services and topologies whose changes were printed */
+	struct hook_upstream upstream;
 	struct hook_range range; /* what --git stands for */
 	struct deleted_placements deleted;
 	struct arena arena;
@@ -31,6 +36,17 @@ int diff_versions(struct diff_run *c, struct file_version versions[DIFF_SIDES]);
 /* A file without an old version fails only if it is invalid. */
 int diff_new_file(struct diff_run *c, struct file_version versions[DIFF_SIDES]);
 void diff_versions_release(struct file_version (*versions)[DIFF_SIDES]);
+
+/* ---- diff_estate.c ---- */
+
+/* Applies --assume and --after to a loaded version. */
+int diff_apply_options(struct diff_run *c, struct file_version *v, enum diff_side side);
+
+/*
+ * Compares a loaded placement with its old version, which can be NULL, and with the files that its
+ * services come from. Prints the changes.
+ */
+int diff_estate(struct diff_run *c, struct file_version *old, struct file_version *new);
 
 /* ---- diff_revision.c ---- */
 

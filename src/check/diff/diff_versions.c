@@ -19,32 +19,6 @@ void diff_versions_release(struct file_version (*versions)[DIFF_SIDES])
 	file_version_release(&(*versions)[DIFF_NEW]);
 }
 
-/* Returns whether the file at `path` reads `part` at the end of the range. */
-static bool includes_at_tip(struct diff_run *c, const char *path, const struct file_version *part)
-{
-	CLEANUP(file_version_release) struct file_version whole = {0};
-	CLEANUP(sb_release) struct strbuf why = {0};
-
-	if (file_version_read(&whole, c->range.tip, path, &c->arena, &why) != GIT_FOUND)
-		return false;
-	file_version_load(&whole);
-	for (size_t i = 1; i < source_nfiles(&whole.source); i++)
-		if (!strcmp(source_file(&whole.source, i)->name, part->name))
-			return true;
-	return false;
-}
-
-/* Returns whether a file that isn't valid alone is compared as a part of another one. */
-static bool is_part(struct diff_run *c, const struct file_version *v)
-{
-	if (!c->range.tip)
-		return c->set->revision && included_files_have(&c->included, c->in, v->name);
-	ARRAY_EACH(path, c->in->words, c->in->nwords)
-		if (includes_at_tip(c, *path, v))
-			return true;
-	return false;
-}
-
 /* Prints the errors of a version that can't be loaded. Returns EXIT_FINDINGS. */
 static int report_invalid_version(struct diff_run *c, struct file_version *v)
 {
@@ -62,24 +36,6 @@ static int report_invalid_version(struct diff_run *c, struct file_version *v)
 	return input_report_invalid(&output, &v->source, &v->diags);
 }
 
-/* Applies --assume and --after to a loaded version. */
-static int apply_options(struct diff_run *c, struct file_version *v, enum diff_side side)
-{
-	struct start_point start;
-
-	if (side == DIFF_NEW && !c->by_git)
-		input_assume(v->model, &c->in->input.assumed);
-	else
-		input_assume_quietly(v->model, &c->in->input.assumed);
-	v->engine = engine_new(v->model);
-	const int status = start_point_create(c->in, v->engine, NULL, &start);
-
-	v->start = start.state;
-	if (v->start && state_engine(v->start) != v->engine)
-		return report_argument_error("--after can't add or remove members here; change the file");
-	return status;
-}
-
 /* Loads a version. If it can't be compared, sets `ret_usable` to false and reports the reason. */
 static int load_version(struct diff_run *c, struct file_version versions[DIFF_SIDES],
                         enum diff_side side, bool *ret_usable)
@@ -91,12 +47,13 @@ static int load_version(struct diff_run *c, struct file_version versions[DIFF_SI
 
 	*ret_usable = false;
 	if (result == LOAD_OK) {
-		const int status = apply_options(c, v, side);
+		const int status = diff_apply_options(c, v, side);
 
 		*ret_usable = status == EXIT_OK;
 		return status;
 	}
-	if (result == LOAD_FAILED && side == DIFF_NEW && is_part(c, v))
+	if (result == LOAD_FAILED && side == DIFF_OLD && c->set->revision && !v->imported.any &&
+	    estates_is_part(&c->estates, side, v->source.name + v->prefix))
 		return EXIT_OK;
 	/* git selected a file that isn't a placement, and wasn't one before */
 	if (c->by_git && (side == DIFF_OLD || (result == LOAD_FOREIGN &&
@@ -197,64 +154,38 @@ static void note_settings_errors(struct diff_run *c, const char *path)
 		           "faultline check %s", f->source.name, f->source.name);
 }
 
-static void print_diff(const struct diff_run *c, const struct diff *d)
+/* Says what the comparison of two loaded versions leaves out. */
+static void note_limits(struct diff_run *c, const struct file_version *old,
+                        const struct file_version *new)
 {
-	if (c->set->format == DIFF_JSON)
-		diff_json(c->task.out, d);
-	else if (c->set->format == DIFF_MARKDOWN)
-		diff_markdown(c->task.out, d);
-	else
-		diff_text(c->task.out, d, look_of_text(&c->in->output));
+	if (c->is_driver && !old->imported.any && source_nfiles(&old->source) > 1)
+		print_note("%s: included files are taken from the working tree", old->name);
+	note_settings_errors(c, old->source.name + old->prefix);
+	note_settings_errors(c, new->source.name + new->prefix);
+	if (!c->only_changes && !c->is_quiet_hook && !c->in->input.after)
+		as_found_note_ignored(&new->source, &new->imported, new->model, NULL);
 }
 
 int diff_versions(struct diff_run *c, struct file_version versions[DIFF_SIDES])
 {
-	static const unsigned fails[] = {
-		[FAIL_BY_DEFAULT] = DIFF_WORSE,
-		[FAIL_ON_WORSE] = DIFF_WORSE,
-		[FAIL_ON_ANY] = DIFF_CHANGED,
-		[FAIL_ON_NO_CHANGE] = 0,
-	};
-	struct diff_file files[DIFF_SIDES];
+	struct file_version *old = &versions[DIFF_OLD], *new = &versions[DIFF_NEW];
 	const char *skipped = NULL;
 	int status = c->by_git ? place_versions(c, versions, &skipped) : EXIT_OK;
-	bool usable = status == EXIT_OK && !skipped;
+	bool is_usable = false;
 
 	if (skipped && !c->only_changes && is_worth_a_note(skipped))
-		print_note("%s %s", versions[DIFF_NEW].name, skipped);
+		print_note("%s %s", new->name, skipped);
 	/* the new version first, because its errors matter more */
-	for (int side = DIFF_NEW; side >= DIFF_OLD && usable; side--)
-		status = load_version(c, versions, (enum diff_side)side, &usable);
-	if (usable && c->is_driver && !versions[DIFF_OLD].imported.any &&
-	    source_nfiles(&versions[DIFF_OLD].source) > 1)
-		print_note("%s: included files are taken from the working tree", versions[DIFF_OLD].name);
-	if (usable) {
-		const struct source *sources[] = {&versions[DIFF_OLD].source, &versions[DIFF_NEW].source};
-		const struct model *models[] = {versions[DIFF_OLD].model, versions[DIFF_NEW].model};
-		bool *unchanged[DIFF_SIDES];
-
-		long_task_catch_interrupts(&c->task);
-		diff_unchanged_shards(sources, models, unchanged);
-		for (enum diff_side side = 0; side < DIFF_SIDES; side++) {
-			struct file_version *v = &versions[side];
-
-			note_settings_errors(c, v->source.name + v->prefix);
-			file_version_check(v, v->start ? NULL : unchanged[side], &c->task.work_limit);
-			files[side] = (struct diff_file){v->name, v->model, v->analysis, &v->diags};
-			free(unchanged[side]);
-		}
-		struct diff *d = diff_new(files);
-
-		if (!c->only_changes && !c->in->input.after)
-			as_found_note_ignored(&versions[DIFF_NEW].source, &versions[DIFF_NEW].imported,
-			                      models[DIFF_NEW], NULL);
-		if (diff_senses(d) ||
-		    !(c->only_changes || (hook_is_pre_commit() && c->set->format == DIFF_TEXT)))
-			print_diff(c, d);
-		status = diff_senses(d) & fails[c->set->fail_on] ? EXIT_FINDINGS : EXIT_OK;
-		diff_free(d);
-	}
-	return status;
+	if (status == EXIT_OK && !skipped)
+		status = load_version(c, versions, DIFF_NEW, &is_usable);
+	if (!is_usable)
+		return status;
+	status = load_version(c, versions, DIFF_OLD, &is_usable);
+	if (status != EXIT_OK)
+		return status;
+	if (is_usable)
+		note_limits(c, old, new);
+	return diff_estate(c, is_usable ? old : NULL, new);
 }
 
 /* Describes a valid new file, so that a comment on a pull request isn't empty. */
@@ -279,12 +210,19 @@ int diff_new_file(struct diff_run *c, struct file_version versions[DIFF_SIDES])
 	int status = place_versions(c, versions, &skipped);
 	if (status != EXIT_OK || skipped)
 		return status;
+	new->source.usual_load = share_given(&c->in->input.load);
 	enum load_result result = file_version_load(new);
-	if (result == LOAD_FAILED && !is_part(c, new))
+	if (result == LOAD_FAILED)
 		return report_invalid_version(c, new);
-	if (markdown && result == LOAD_OK)
+	if (result != LOAD_OK) {
+		if (markdown)
+			diff_markdown_without_old(c->task.out, new->name, "is new", NULL);
+		return EXIT_OK;
+	}
+	status = diff_apply_options(c, new, DIFF_NEW);
+	if (status != EXIT_OK)
+		return status;
+	if (markdown)
 		print_new_file(c, new);
-	else if (markdown)
-		diff_markdown_without_old(c->task.out, new->name, "is new", NULL);
-	return EXIT_OK;
+	return diff_estate(c, NULL, new);
 }

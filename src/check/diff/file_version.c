@@ -14,7 +14,11 @@
 /* ---- reading from git ---- */
 
 /* Reads included files at the same revision. Their names have the form "REV:PATH", as in git. */
-struct revision { const char *name; struct arena *arena; };
+struct revision {
+	const char *name;
+	struct arena *arena;
+	struct git_cache *cache;
+};
 
 static bool read_included_file(void *context, const char *parent, const char *written,
                                struct strbuf *ret_name, struct strbuf *ret_text,
@@ -28,7 +32,8 @@ static bool read_included_file(void *context, const char *parent, const char *wr
 	sb_addn(&joined, path, slash ? (size_t)(slash - path) + 1 : 0);
 	sb_add(&joined, written);
 	CLEANUP(free_pointer) char *simple = path_simplified(sb_text(&joined));
-	enum git_result answer = git_show(r->name, simple ? simple : "", r->arena, &file);
+	enum git_result answer = git_show_cached(r->cache, r->name, simple ? simple : "", r->arena,
+	                                         &file);
 
 	sb_addf(ret_name, "%s:%s", r->name, file.path);
 	sb_addn(ret_text, sb_text(&file.text), file.text.len);
@@ -41,10 +46,10 @@ enum git_result file_version_read(struct file_version *v, const char *revision, 
                                   struct arena *arena, struct strbuf *ret_why)
 {
 	CLEANUP(git_file_release) struct git_file file = {0};
-	enum git_result answer = git_show(revision, path, arena, &file);
+	enum git_result answer = git_show_cached(v->cache, revision, path, arena, &file);
 	struct revision *r = arena_alloc(arena, sizeof(*r));
 
-	*r = (struct revision){revision, arena};
+	*r = (struct revision){revision, arena, v->cache};
 	v->name = arena_printf(arena, "%s:%s", revision, file.path);
 	v->prefix = strlen(revision) + 1;
 	v->neighbours = (struct include_provider){read_included_file, r};

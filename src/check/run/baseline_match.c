@@ -4,6 +4,7 @@
 #include "base/sha256.h"
 #include "base/text.h"
 #include "check/run/open_baseline_p.h"
+#include "loader/loader.h"
 
 /* ---- a finding as an entry ---- */
 
@@ -87,6 +88,7 @@ struct file_match {
 	struct diag_list *diags;
 	baseline_entries entries;
 	compared_findings compared;
+	word_list paths; /* [file number] as in entries, if it can be checked alone; otherwise NULL */
 };
 
 static bool is_successor(struct open_baseline *b, struct gone_input *gone,
@@ -151,6 +153,116 @@ static void match_findings(struct file_match *m, const char *path)
 	}
 }
 
+/* ---- included files ---- */
+
+/*
+ * Sets `paths`. A file that has the topology, or includes it, means the same wherever it is
+ * included. So its findings are recorded under its own name, whichever file is checked.
+ */
+static void list_whole_files(struct file_match *m, const char *checked)
+{
+	const struct source *source = m->file->source;
+
+	vec_push(&m->paths, checked);
+	if (m->file->imported || !m->file->model)
+		return;
+	CLEANUP(free_pointer)
+	bool *is_whole = source_find_includers(source, model_topology_pos(m->file->model).file);
+
+	for (size_t i = 1; i < source_nfiles(source); i++) {
+		const struct source *part = source_file(source, i);
+
+		vec_push(&m->paths, is_whole[i] && load_is_placement_file(part) ?
+		                        baseline_path_to(m->b, part->name) :
+		                        NULL);
+	}
+}
+
+static const char *path_of_finding(const struct file_match *m, const struct diag *d)
+{
+	const char *own = d->pos.file < m->paths.len ? m->paths.at[d->pos.file] : NULL;
+
+	return own ? own : m->paths.at[0];
+}
+
+/* Lets an entry accept its finding again, in another file that includes the same one. */
+static void share_entry(struct open_baseline *b, const struct compared_finding *found)
+{
+	if (found->match == FINDING_UNMATCHED)
+		return;
+	b->known.all.at[found->partner].match = FINDING_UNMATCHED;
+	b->is_used[found->partner] = true;
+}
+
+/*
+ * Matches the entries of one file with the findings in those that it includes, as older baselines
+ * have them.
+ */
+static void match_under_includer(struct file_match *m, const char *path)
+{
+	struct file_match other = {.b = m->b, .file = m->file, .diags = m->diags};
+
+	for (size_t i = 0; i < m->entries.len; i++) {
+		vec_push(&other.entries, m->entries.at[i]);
+		vec_push(&other.compared, compared_finding_of(&m->diags->all.at[i], 0));
+		other.entries.at[i].file = path;
+		if (m->entries.at[i].file == path) /* that was tried first */
+			other.compared.at[i].match = FINDING_ACCEPTED;
+	}
+	match_findings(&other, path);
+	for (size_t i = 0; i < m->entries.len; i++) {
+		const struct compared_finding *found = &other.compared.at[i];
+
+		if (m->entries.at[i].file == path || found->match == FINDING_UNMATCHED)
+			continue;
+		if (m->compared.at[i].match == FINDING_UNMATCHED) {
+			m->compared.at[i] = *found;
+			continue;
+		}
+		share_entry(m->b, found);
+		m->b->is_replaced[found->partner] = true; /* one entry is enough */
+	}
+	free_all(other.entries.at, other.compared.at);
+}
+
+static void match_in_all_files(struct file_match *m)
+{
+	match_findings(m, m->paths.at[0]);
+	if (m->paths.len == 1)
+		return;
+	VEC_EACH(path, &m->paths)
+		if (*path)
+			match_under_includer(m, *path);
+}
+
+/* Returns false if another input has recorded this finding of a file that both have read. */
+static bool is_first_record(struct open_baseline *b, const struct baseline_entry *e)
+{
+	const uint64_t key = hash_text(baseline_key(e), e->message);
+
+	return table_find_or_add(&b->shared_entries, key, b->nmatched_files) == b->nmatched_files;
+}
+
+static void finish_included_files(struct file_match *m)
+{
+	for (size_t i = 0; i < m->compared.len; i++) {
+		const struct compared_finding *found = &m->compared.at[i];
+		const bool has_same_name = found->match &&
+		                           baseline_input(&m->b->entries.at[found->partner]) ==
+		                               baseline_input(&m->entries.at[i]);
+
+		if (m->file->model && (has_same_name || m->entries.at[i].file != m->paths.at[0]))
+			share_entry(m->b, found);
+	}
+	for (size_t i = 1; i < m->paths.len; i++)
+		if (m->paths.at[i])
+			table_find_or_add(&m->b->included,
+			                  baseline_input(&(struct baseline_entry){.file = m->paths.at[i]}), 0);
+	m->b->nmatched_files++;
+}
+
+/* ---- with and without Kustomize ---- */
+
 /* Returns whether two findings differ only in what an overlay adds to their names. */
 static bool is_built_from(const struct baseline_entry *built, const struct baseline_entry *written)
 {
@@ -183,7 +295,7 @@ static bool accept_other_form(struct file_match *m, size_t i)
 
 		if (!(found->overlay ? is_built_from(found, e) : is_built_from(e, found)))
 			continue;
-		b->serves_other_form[number] = true;
+		b->is_used[number] = true;
 		if (e->severity >= found->severity && !extent_is_worse(found->extent, e->extent))
 			return true;
 		exceeded = e->extent;
@@ -203,7 +315,8 @@ static void replace_entry(struct file_match *m, size_t i)
 {
 	if (m->compared.at[i].match != FINDING_UNMATCHED)
 		m->b->is_replaced[m->compared.at[i].partner] = true;
-	record_entry(m->b, m->entries.at[i]);
+	if (!m->file->model || is_first_record(m->b, &m->entries.at[i]))
+		record_entry(m->b, m->entries.at[i]);
 }
 
 static bool accept_if_no_worse(const struct check_run *c, struct file_match *m, size_t i)
@@ -275,11 +388,12 @@ void apply_baseline(struct check_run *c, const struct checked_file *checked, str
 	const size_t errors_before = b->file_errors;
 	struct file_match m = {.b = b, .file = checked, .diags = &f->diags};
 
+	list_whole_files(&m, file);
 	VEC_EACH(d, &f->diags.all) {
-		vec_push(&m.entries, entry_of(b, file, d));
+		vec_push(&m.entries, entry_of(b, path_of_finding(&m, d), d));
 		vec_push(&m.compared, compared_finding_of(d, 0));
 	}
-	match_findings(&m, file);
+	match_in_all_files(&m);
 	VEC_EACH(d, &f->diags.all) {
 		if (accept_finding(c, &m, (size_t)(d - f->diags.all.at))) {
 			vec_push(&f->suppressed, (struct suppressed){*d, reason});
@@ -289,7 +403,8 @@ void apply_baseline(struct check_run *c, const struct checked_file *checked, str
 		}
 	}
 	f->diags.all.len = kept;
-	free_all(m.entries.at, m.compared.at);
+	finish_included_files(&m);
+	free_all(m.entries.at, m.compared.at, m.paths.at);
 	if (b->file_errors == errors_before)
 		mark_checked(b, file, source);
 }

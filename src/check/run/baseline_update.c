@@ -46,13 +46,25 @@ static void mark_if_deleted(const struct check_run *c, struct open_baseline *b,
 		                  baseline_input(&(struct baseline_entry){.overlay = gone->path}), 0);
 }
 
+/* A file can have other warnings and notes alone than as a part, so these don't count as fixed. */
+static bool was_checked(const struct check_run *c, const struct open_baseline *b,
+                        const struct baseline_entry *e)
+{
+	const bool is_written = c->set->write_baseline || c->set->tighten_baseline;
+
+	if (has_hash(&b->checked, baseline_input(e)))
+		return true;
+	return has_hash(&b->included, baseline_input(e)) &&
+	       (is_written || e->severity == SEVERITY_ERROR);
+}
+
 static bool is_stale(const struct check_run *c, const struct open_baseline *b, size_t i)
 {
 	const struct baseline_entry *e = &b->entries.at[i];
 
-	if (b->known.all.at[i].match != FINDING_UNMATCHED || b->serves_other_form[i])
+	if (b->known.all.at[i].match != FINDING_UNMATCHED || b->is_used[i])
 		return false;
-	return selection_has(&c->selection, e->code) && has_hash(&b->checked, baseline_input(e)) &&
+	return selection_has(&c->selection, e->code) && was_checked(c, b, e) &&
 	       !has_hash(&b->skipped, hash_text(baseline_input(e), e->resource));
 }
 
@@ -97,6 +109,8 @@ static void report_stale(struct check_run *c, struct open_baseline *b)
 	suppress_findings(&diags, &(ignore_comment_list){0}, &c->selection, &suppressed);
 	if (c->nearest)
 		settings_apply(c->nearest, &b->source, 0, &c->selection, &diags, &suppressed);
+	VEC_EACH(d, &diags.all)
+		c->fails_by_stale_entry |= (int)d->severity >= file.fail_severity;
 	if (diags.all.len)
 		findings_file(&c->findings, &file, &file);
 }

@@ -108,16 +108,6 @@ static void begin_reports(struct check_run *c, const struct inputs *inputs)
 	              is_named_by_user(c, &inputs->all.at[0]);
 }
 
-/* Checks files that looked like parts of a placement, but that no other input includes. */
-static void check_postponed(struct check_run *c)
-{
-	VEC_EACH(input, &c->inputs->all)
-		if (input->postponed && !input->included && !work_read_clock(&c->task.work_limit)) {
-			c->nearest = settings_of_input(c, input->path);
-			check_placement_file(c, input);
-		}
-}
-
 /* Reports the files that aren't inputs, but are part of their overlays or depend on them. */
 static void report_other_manifests(struct check_run *c)
 {
@@ -169,7 +159,7 @@ static int check_all_inputs(struct check_run *c)
 			check_input(c, &c->inputs->all.at[c->nchecked]);
 	if (status == EXIT_OK)
 		report_other_manifests(c);
-	check_postponed(c);
+	c->fails_in_files = findings_have_failed(&c->findings);
 	finish_baselines(c);
 	c->findings.was_stopped = work_ended(&c->task.work_limit);
 	status = findings_end(&c->findings);
@@ -220,6 +210,9 @@ static void print_refusal(const struct check_run *c)
 		.has_manifests = c->set->kubernetes,
 		.baseline_helps = !c->has_invalid_file && !c->set->new_only && !c->set->write_baseline,
 		.baseline = name_of_baseline(c),
+		.warning = c->failing_warning,
+		.has_stale_baseline = c->fails_by_stale_entry,
+		.is_only_stale = c->fails_by_stale_entry && !c->fails_in_files,
 	};
 
 	hook_refusal_print(c->in, &refusal);
@@ -264,7 +257,7 @@ int check_files_run(const struct input_request *in, const struct check_options *
 	release_baselines(&c);
 	manifest_check_end(&c.manifests);
 	selection_release(&c.selection);
-	free_all(c.outputs.at, c.included.all.at, c.skipped_manifests.at, c.unchecked.at);
+	free_all(c.outputs.at, c.skipped_manifests.at, c.unchecked.at);
 	affected_files_release(&c.affected);
 	repository_settings_release(&c.settings);
 	arena_release(&c.arena);

@@ -25,7 +25,6 @@ struct check_run {
 	struct sql_limits rules; /* limits for custom rules */
 	struct long_task task;
 	struct inputs *inputs;
-	struct included_files included;
 	struct affected_files affected; /* in a hook: the files that the commit affects */
 	VEC(struct open_baseline *) baselines;
 	/* what a hook lists as not checked; `why` is the kind of file, such as "Helm templates" */
@@ -37,6 +36,8 @@ struct check_run {
 	bool checked_manifests, has_kustomization;
 	bool skipped_load; /* --load went unchecked for a service without `survive` */
 	bool has_invalid_file; /* no baseline can make the run pass */
+	bool fails_in_files, fails_by_stale_entry; /* a finding of an input fails the run; FL450 does */
+	const char *failing_warning;               /* the code of a warning that fails it, or NULL */
 	struct arena arena; /* text that the reports refer to */
 };
 

@@ -58,25 +58,6 @@ static void compare_outputs(struct check_run *c, const struct input *input, stru
 	}
 }
 
-/* Returns whether names are unknown, as in a part of a placement whose topology is elsewhere. */
-static bool may_be_part(const struct diag_list *diags)
-{
-	VEC_EACH(d, &diags->all)
-		if (!strcmp(d->code, "FL030"))
-			return true;
-	return false;
-}
-
-/* Returns whether an invalid file is checked with one that includes it, or may be later. */
-static bool leave_to_includer(struct check_run *c, struct input *input,
-                              const struct diag_list *diags)
-{
-	if (input->postponed || is_named_by_user(c, input) || !may_be_part(diags))
-		return included_files_have(&c->included, c->in, input->path);
-	input->postponed = true;
-	return true;
-}
-
 /* Returns whether a service lists no failure after which its machines must carry the load. */
 static bool has_unchecked_load(const struct model *m)
 {
@@ -99,7 +80,7 @@ static void apply_arguments(struct check_run *c, const struct input *input,
 
 bool load_input(struct check_run *c, struct input *input, struct loaded_file *ret)
 {
-	if (!is_named_by_user(c, input) && is_excluded(c, input->path))
+	if (input->is_covered || (!is_named_by_user(c, input) && is_excluded(c, input->path)))
 		return false;
 	if (!read_input(c, input, &ret->source, &ret->imported))
 		return false;
@@ -110,11 +91,10 @@ bool load_input(struct check_run *c, struct input *input, struct loaded_file *re
 	long_task_catch_interrupts(&c->task);
 	if (ret->imported.any) /* an import counts no work, but can use up the time */
 		work_read_clock(&c->task.work_limit);
-	inputs_mark_included(c->inputs, &ret->source);
 	if (c->set->once && ret->imported.diags.errors) /* the state of the cluster is unknown */
 		findings_raise_status(&c->findings, EXIT_IO);
 	if (result == LOAD_FAILED)
-		return !leave_to_includer(c, input, &ret->diags);
+		return !input->is_included;
 	if (result == LOAD_FOREIGN && !is_named_by_user(c, input)) {
 		findings_unchecked(&c->findings, ret->source.name, NULL);
 		return false;

@@ -111,7 +111,7 @@ static void index_entries(struct open_baseline *b)
 {
 	drop_repeated_entries(&b->entries);
 	b->is_replaced = arena_alloc(&b->arena, b->entries.len + 1);
-	b->serves_other_form = arena_alloc(&b->arena, b->entries.len + 1);
+	b->is_used = arena_alloc(&b->arena, b->entries.len + 1);
 	for (uint32_t i = 0; i < b->entries.len; i++) {
 		const struct baseline_entry *e = &b->entries.at[i];
 		const struct compared_finding known = {baseline_key(e), e->requirement,    e->severity,
@@ -183,7 +183,7 @@ void release_baselines(struct check_run *c)
 		VEC_EACH(gone, &b->gone)
 			vec_free(&gone->successors);
 		free_all(b->entries.at, b->recorded.at, b->gone.at, b->inputs.slots, b->by_code.slots,
-		         b->checked.slots, b->skipped.slots);
+		         b->checked.slots, b->included.slots, b->shared_entries.slots, b->skipped.slots);
 		arena_release(&b->arena);
 	}
 	vec_free(&c->baselines);

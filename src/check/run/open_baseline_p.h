@@ -22,12 +22,16 @@ struct open_baseline {
 	baseline_entries entries;
 	struct known_findings known; /* [entry] */
 	bool *is_replaced;           /* [entry] `recorded` has its finding */
-	bool *serves_other_form;     /* [entry] it accepts a finding from with or without Kustomize */
+	bool *is_used; /* [entry] it has a finding, although `known` has it as unmatched */
 	baseline_entries recorded;   /* new entries, if the file will be written */
 	struct table by_code;        /* entries about resources: see baseline_loose_key() */
 	struct table inputs;         /* those with entries: see baseline_input() */
 	VEC(struct gone_input) gone;
 	struct table checked; /* inputs of this run */
+	struct table included; /* files that were checked as parts of these */
+	struct table
+		shared_entries; /* findings in those files, with the first input that recorded them */
+	uint32_t nmatched_files;
 	struct table skipped; /* resources of these inputs that weren't checked */
 	size_t file_errors;   /* which no baseline can accept */
 	bool has_slack;       /* some finding is milder than its entry, or has moved */

@@ -53,5 +53,9 @@ void render_file(struct check_run *c, const struct checked_file *file,
 	const struct checked_file by_cause = with_findings(*file, merged, each);
 	const struct checked_file by_shard = with_findings(*file, each, merged);
 
+	VEC_EACH(d, &by_cause.diags->all)
+		if (d->severity == SEVERITY_WARNING && file->fail_severity <= SEVERITY_WARNING &&
+		    !file->imported)
+			c->failing_warning = arena_strdup(&c->arena, d->code);
 	findings_file(&c->findings, &by_cause, &by_shard);
 }

@@ -35,8 +35,7 @@ struct loaded_file {
 
 /*
  * Reads and loads an input into a zeroed `ret`. Returns false if there is nothing more to report:
- * it is unreadable, skipped, or a part of another placement. A file that may be such a part is
- * marked as `postponed`.
+ * it is unreadable, skipped, or a part of another placement.
  */
 bool load_input(struct check_run *c, struct input *input, struct loaded_file *ret);
 void loaded_file_release(struct loaded_file *file);

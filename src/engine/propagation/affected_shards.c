@@ -44,6 +44,17 @@ void schedule_service(struct state *s, uint32_t service)
 		p->next = at;
 }
 
+static void visit_shard(struct state *s, uint32_t shard)
+{
+	uint32_t service = state_service_of(s, shard);
+
+	if (!is_followed_shard(s, service, shard))
+		return;
+	s->propagation->affected[shard / 64] |= (uint64_t)1 << shard % 64;
+	s->propagation->nvisits++;
+	schedule_service(s, service);
+}
+
 void visit_all_shards(struct state *s, uint32_t service)
 {
 	const struct service *sv = &s->model->services[service];
@@ -51,6 +62,10 @@ void visit_all_shards(struct state *s, uint32_t service)
 
 	if (!is_followed(s, service))
 		return;
+	if (has_followed_shard(s, service)) {
+		visit_shard(s, s->followed_shard);
+		return;
+	}
 	for (uint32_t shard = sv->first_shard, end = shard + sv->nshards; shard < end;
 	     shard = (shard / 64 + 1) * 64)
 		affected[shard / 64] |= bits_of_range(shard, end);
@@ -73,17 +88,6 @@ void forget_visits(struct state *s, uint32_t first, uint32_t end)
 {
 	for (uint32_t shard = first; shard < end; shard = (shard / 64 + 1) * 64)
 		s->propagation->affected[shard / 64] &= ~bits_of_range(shard, end);
-}
-
-static void visit_shard(struct state *s, uint32_t shard)
-{
-	uint32_t service = state_service_of(s, shard);
-
-	if (!is_followed(s, service))
-		return;
-	s->propagation->affected[shard / 64] |= (uint64_t)1 << shard % 64;
-	s->propagation->nvisits++;
-	schedule_service(s, service);
 }
 
 /* ---- shards that a step must visit ---- */
@@ -187,7 +191,7 @@ void find_affected_shards(struct state *s, struct step_record *r)
 	p->moving = p->starting = p->members_changed = false;
 	p->transition_cache = (struct transition_cache){0};
 	list_stops(s, &r->step);
-	if (r->segments_changed ||
+	if (r->segments_changed || (s->follows_shard && s->followed.len == 1) ||
 	    is_pass_cheaper(s, entries_on(s, s->changed.at, s->changed.len) +
 	                           entries_on(s, s->eventful.at, s->eventful.len))) {
 		visit_all_services(s);

@@ -91,7 +91,7 @@ static const char *check_shards(const struct state *s)
 		if (transition_class(e, s->at[shard]) !=
 		    &e->shard_classes.all.at[e->shard_classes.of_shard[shard]])
 			return "a group is in a transition of another class";
-		if (is_followed(s, state_service_of(s, shard)) && !is_up_to_date(s, shard))
+		if (is_followed_shard(s, state_service_of(s, shard), shard) && !is_up_to_date(s, shard))
 			return "a group was not told what is gone";
 	}
 	return NULL;

@@ -185,6 +185,7 @@ void state_follow(struct state *s, const uint32_t *services, size_t n)
 	VEC_EACH(service, &s->followed)
 		s->is_followed[*service] = false;
 	vec_clear(&s->followed);
+	s->follows_shard = false;
 	if (n && !s->is_followed)
 		s->is_followed = xcalloc(s->model->nservices, sizeof(*s->is_followed));
 	ARRAY_EACH(service, services, n)
@@ -196,6 +197,15 @@ void state_follow(struct state *s, const uint32_t *services, size_t n)
 			follow_service(s, need->service);
 	}
 	state_changed(s);
+}
+
+void state_follow_shard(struct state *s, uint32_t shard)
+{
+	const uint32_t service = state_service_of(s, shard);
+
+	state_follow(s, &service, 1);
+	s->follows_shard = s->engine->needs.cycle_of[service] == NO_CYCLE;
+	s->followed_shard = shard;
 }
 
 const uint32_t *state_followed(const struct state *s, size_t *ret_n)

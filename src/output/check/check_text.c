@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "analysis/cuts/single_points.h"
+#include "base/path.h"
 #include "base/prose.h"
 #include "model/advice.h"
 #include "output/check/check_report_p.h"
@@ -352,6 +353,27 @@ static void remember_code(struct report_state *state, const char *code)
 		vec_push(&state->printed_codes, rule->code);
 }
 
+static uint64_t hash_file_at(uint64_t hash, const struct checked_file *file, struct src_pos pos)
+{
+	CLEANUP(free_pointer) char *path = path_simplified(file_at_position(file, pos)->name);
+
+	return hash_text(hash, path);
+}
+
+/* Returns false if an earlier file had the requirement, because both include its service. */
+static bool is_first_result(struct report *r, const struct checked_file *file,
+                            const struct requirement_result *result)
+{
+	const struct model *m = file->model;
+	const struct service *sv = &m->services[result->service];
+	uint64_t key = hash_text(hash_pair(result->item, result->status),
+	                         str_text(m->strings, sv->name));
+
+	key = hash_file_at(key, file, sv->pos);
+	key = hash_file_at(key, file, model_topology_pos(m));
+	return table_find_or_add(&r->state->reported, key, (uint32_t)r->files) == r->files;
+}
+
 static void count_file(struct report *r, const struct checked_file *file,
                        const struct diag_list *printed)
 {
@@ -371,7 +393,8 @@ static void count_file(struct report *r, const struct checked_file *file,
 		return;
 	state->lacks_shards |= file->results->unseen.len > 0;
 	VEC_EACH(result, &file->results->all)
-		state->requirements[result->status] += requirement_counts(result);
+		state->requirements[result->status] += requirement_counts(result) &&
+		                                       is_first_result(r, file, result);
 }
 
 static void print_start(struct report *r, const struct checked_file *file, bool is_brief)

@@ -67,7 +67,7 @@ static void json_services(struct json *j, const struct diff *d)
 
 		json_open_array(j, keys[side]);
 		for (uint32_t s = 0; s < m->nservices; s++)
-			if (d->services[side][s] == NO_MATCH)
+			if (d->services[side][s] == NO_MATCH && d->shards_only[side][s])
 				json_text(j, NULL, diff_name_in(m, m->services[s].name));
 		json_close(j);
 	}
@@ -95,10 +95,21 @@ static void json_worst_result(struct json *j, const char *key, const struct wors
 	json_close(j);
 }
 
-static void json_result_changes(struct json *j, const struct diff *d)
+static void json_breakages(struct json *j, const struct diff *d)
 {
-	json_open_array(j, "worst_results");
-	VEC_EACH(c, &d->results) {
+	json_open_array(j, "broken_groups");
+	VEC_EACH(c, &d->breakages)
+		json_add(j, "{service: name %u, level: %s, target: %s, count: %s, old: %jd, new: %jd}",
+		         j->model->services[c->service].name, level_label(j->model, c->level),
+		         target_names[c->target], c->is_sum ? "sum" : "most", c->shards[DIFF_OLD],
+		         c->shards[DIFF_NEW]);
+	json_close(j);
+}
+
+static void json_result_changes(struct json *j, const char *key, const result_changes *all)
+{
+	json_open_array(j, key);
+	VEC_EACH(c, all) {
 		const unsigned senses = c->requests_sense | c->loss_sense;
 
 		json_add(j, "{service: name %u, level: %s, worse: !%d, better: !%d",
@@ -233,7 +244,11 @@ void diff_json(FILE *out, const struct diff *d)
 	         !d->undecided);
 	json_stopped_early(&j, d->files[DIFF_NEW].analysis);
 	json_services(&j, d);
-	json_result_changes(&j, d);
+	json_result_changes(&j, "worst_results", &d->results);
+	if (d->partitions.len)
+		json_result_changes(&j, "worst_partitions", &d->partitions);
+	if (d->breakages.len)
+		json_breakages(&j, d);
 	json_renames(&j, d);
 	json_open_array(&j, "deaths");
 	VEC_EACH(c, &d->failures) {

@@ -2,6 +2,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "analysis/diff/diff_result.h"
 #include "output/diff/diff_report.h"
 #include "output/diff/diff_text_p.h"
 
@@ -19,11 +20,20 @@ void diff_text(FILE *out, const struct diff *d, struct text_look look)
 	}
 }
 
-void diff_text_deleted(FILE *out, const char *name, const struct model *m, struct text_look look)
+void diff_text_for_passing_hook(FILE *out, const struct diff *d, struct text_look look)
 {
-	CLEANUP(document_release) struct document doc = document_for(m, look);
+	CLEANUP(document_release) struct document doc = document_for(diff_model(d, DIFF_OLD), look);
 
-	diff_describe_deleted(&doc, name);
+	diff_describe_for_passing_hook(&doc, d);
+	if (doc.headline)
+		document_print(out, &doc, look);
+}
+
+void diff_text_deleted(FILE *out, const struct deleted_file *file, struct text_look look)
+{
+	CLEANUP(document_release) struct document doc = document_for(file->model, look);
+
+	diff_describe_deleted(&doc, file);
 	document_print(out, &doc, look);
 }
 
@@ -83,11 +93,11 @@ void diff_markdown(FILE *out, const struct diff *d)
 		print_markdown(out, part);
 }
 
-void diff_markdown_deleted(FILE *out, const char *name, const struct model *m)
+void diff_markdown_deleted(FILE *out, const struct deleted_file *file)
 {
-	CLEANUP(document_release) struct document doc = {.model = m};
+	CLEANUP(document_release) struct document doc = {.model = file->model};
 
-	diff_describe_deleted(&doc, name);
+	diff_describe_deleted(&doc, file);
 	print_markdown(out, &doc);
 }
 

@@ -22,7 +22,7 @@
 struct diff_rows {
 	const struct diff *d;
 	struct document *a; /* its model is that of the new file */
-	unsigned sense;     /* of all rows; 0 for changes that are neither worse nor better */
+	unsigned sense;     /* of all rows; DIFF_CHANGED for those that are neither worse nor better */
 	uint64_t n;         /* with those that aren't shown */
 };
 
@@ -165,6 +165,50 @@ static void add_result_rows(struct diff_rows *r)
 	end_topic(r);
 }
 
+/* ---- partitions ---- */
+
+static const char *name_partition_result(struct document *doc, const struct worst_result *result,
+                                         enum result_part part)
+{
+	const struct missing_data lost = {.flags = result->lost ? SHARD_WRITES_LOST : 0,
+	                                  .lost = result->lost};
+	struct worst_result shown = *result;
+
+	if (part == RESULT_LOSS)
+		return TEXT(&doc->arena, sb_add_data_health, lost);
+	if (result->is_cut_off)
+		shown.requests = health_worse(result->requests, HEALTH_CUT_OFF);
+	return name_requests(doc, &shown);
+}
+
+static unsigned sense_in_part(const struct result_change *c, enum result_part part)
+{
+	return part == RESULT_LOSS ? c->loss_sense : c->requests_sense;
+}
+
+/* Adds the widest level of each service, with a domain that does the greater harm. */
+static void add_partition_rows(struct diff_rows *r, enum result_part part)
+{
+	uint32_t told = NO_SERVICE;
+
+	VEC_EACH(c, &r->d->partitions) {
+		const enum diff_side side = result_exceeds(&c->at[DIFF_NEW], &c->at[DIFF_OLD], part) ?
+		                                DIFF_NEW :
+		                                DIFF_OLD;
+
+		if (sense_in_part(c, part) != r->sense || c->service == told)
+			continue;
+		told = c->service;
+		if (begin_row(r))
+			fill_row(r, name_of(r, DIFF_NEW, sb_add_name_of_service, c->service),
+			         document_text(r->a, "if %s is cut off",
+			                       name_of(r, side, sb_add_place, c->place[side])),
+			         name_partition_result(r->a, &c->at[DIFF_OLD], part),
+			         name_partition_result(r->a, &c->at[DIFF_NEW], part));
+	}
+	end_topic(r);
+}
+
 /* ---- failure tolerance ---- */
 
 static const char *name_tolerance(struct document *doc, int32_t n)
@@ -196,7 +240,7 @@ static void add_tolerance_rows(struct diff_rows *r, const char *subject,
 		const char *targets[TARGETS];
 		size_t n = 0;
 
-		if (is_added[first] || diff_sense_of_more(old, new, DIFF_BETTER) != r->sense)
+		if (is_added[first] || diff_sense_of_tolerance(c, first) != r->sense)
 			continue;
 		for (enum target t = first; t < TARGETS; t++)
 			if (c->at[DIFF_OLD][t] == old && c->at[DIFF_NEW][t] == new) {
@@ -215,7 +259,7 @@ static bool has_tolerance_row(const struct diff_rows *r, uint32_t service)
 
 	VEC_EACH(c, &changes)
 		for (enum target t = 0; t < TARGETS; t++)
-			if (diff_sense_of_more(c->at[DIFF_OLD][t], c->at[DIFF_NEW][t], DIFF_BETTER) == r->sense)
+			if (diff_sense_of_tolerance(c, t) == r->sense)
 				return true;
 	return false;
 }
@@ -282,7 +326,7 @@ static void add_shard_rows(struct diff_rows *r, uint32_t service)
 	if (copies.n)
 		add_weakness_row(r, copies, document_text(r->a, "all copies in one {kind %u}",
 		                                          d->copies[copies.first].level));
-	const bool has_result_row = diff_senses_of_result(d, service, LEVEL_SHARED) & r->sense;
+	const bool has_result_row = diff_senses_at(&d->results, service, LEVEL_SHARED) & r->sense;
 
 	if (shared.n && (shared.n < sv->nshards || !has_result_row))
 		add_weakness_row(r, shared, "one shared domain breaks it");
@@ -290,20 +334,44 @@ static void add_shard_rows(struct diff_rows *r, uint32_t service)
 
 /* ---- single failures ---- */
 
-/* A count that goes against the verdict is a mere change. */
-static bool has_sense(const struct diff_rows *r, const struct failure_change *c, enum target t)
+static const char *name_breakage(struct document *doc, const struct breakage_change *c)
 {
-	const unsigned sense = diff_sense_of_more((int64_t)c->shards[DIFF_OLD][t],
-	                                          (int64_t)c->shards[DIFF_NEW][t], DIFF_WORSE);
+	const char *target = target_names[c->target];
 
-	return sense && (sense & r->d->senses) == r->sense;
+	if (!c->is_sum)
+		return document_text(doc, "most shards that one {kind %u} breaks (%s)", c->level, target);
+	if (doc->model->services[c->service].nshards == 1)
+		return document_text(doc, "{kind %u} failures that break it (%s)", c->level, target);
+	return document_text(doc, "shards broken, summed over {kinds %u} (%s)", c->level, target);
+}
+
+/* Adds the first change of each service, which is at the widest level. */
+static void add_breakage_rows(struct diff_rows *r)
+{
+	uint32_t told = NO_SERVICE;
+
+	VEC_EACH(c, &r->d->breakages) {
+		if (c->sense != r->sense || c->service == told)
+			continue;
+		told = c->service;
+		if (begin_row(r))
+			fill_row(r, name_of(r, DIFF_NEW, sb_add_name_of_service, c->service),
+			         name_breakage(r->a, c), document_text(r->a, "%ju", c->shards[DIFF_OLD]),
+			         document_text(r->a, "%ju", c->shards[DIFF_NEW]));
+	}
+	end_topic(r);
+}
+
+static bool has_other_count(const struct failure_change *c, enum target t)
+{
+	return c->shards[DIFF_OLD][t] != c->shards[DIFF_NEW][t];
 }
 
 /* If shards were added, a domain that broke all of them breaks more now, which isn't worse. */
 static bool failure_matters(const struct diff_rows *r, const struct failure_change *c)
 {
 	for (enum target t = 0; t < TARGETS; t++)
-		if (has_sense(r, c, t) &&
+		if (has_other_count(c, t) &&
 		    (r->d->same_shards || !c->shards[DIFF_OLD][t] || !c->shards[DIFF_NEW][t]))
 			return true;
 	return false;
@@ -314,7 +382,7 @@ static void add_failure_row(struct diff_rows *r, const struct failure_change *c,
 {
 	const enum diff_side side = c->place[DIFF_NEW] == NO_MATCH ? DIFF_OLD : DIFF_NEW;
 
-	if (has_sense(r, c, t) && begin_row(r))
+	if (has_other_count(c, t) && begin_row(r))
 		fill_row(r, document_text(r->a, "if %s fails", name_of(r, side, sb_add_place, c->place[side])),
 		         what, document_text(r->a, "%ju", c->shards[DIFF_OLD][t]),
 		         document_text(r->a, "%ju", c->shards[DIFF_NEW][t]));
@@ -335,16 +403,12 @@ static void add_failure_rows(struct diff_rows *r, const struct failure_change *c
 	add_failure_row(r, c, TARGET_DATA, "shards with data at risk");
 }
 
-/* Returns whether there are any. */
-static bool add_failure_topic(struct diff_rows *r)
+static void add_failure_topic(struct diff_rows *r)
 {
 	VEC_EACH(c, &r->d->failures)
 		if (failure_matters(r, c))
 			add_failure_rows(r, c);
-	const bool has_rows = r->n;
-
 	end_topic(r);
-	return has_rows;
 }
 
 /* ---- requirements and parameters ---- */
@@ -357,16 +421,14 @@ static const char *clean_or(struct document *doc, const char *text, const char *
 static void add_setting_rows(struct diff_rows *r, const struct setting_change *all, size_t n)
 {
 	ARRAY_EACH(c, all, n)
-		if (c->sense == r->sense && begin_row(r))
+		if ((c->sense ? c->sense : DIFF_CHANGED) == r->sense && begin_row(r))
 			fill_row(r, clean_or(r->a, c->service, "the file"), clean_or(r->a, c->what, NOTHING),
 			         clean_or(r->a, c->at[DIFF_OLD], NOTHING),
 			         clean_or(r->a, c->at[DIFF_NEW], NOTHING));
 	end_topic(r);
 }
 
-/* Rows about single failures say the same as the measures that count them. */
-static void add_extent_rows(struct diff_rows *r, const struct extent_change *change,
-                            bool has_failure_rows)
+static void add_extent_rows(struct diff_rows *r, const struct extent_change *change)
 {
 	CLEANUP(arena_release) struct arena texts = {0};
 	const struct diag *f = change->finding;
@@ -375,7 +437,7 @@ static void add_extent_rows(struct diff_rows *r, const struct extent_change *cha
 	const bool is_worse = r->sense == DIFF_WORSE;
 
 	for (; c->what; c++)
-		if ((!has_failure_rows || c->measure->kind > MEASURE_LOSES_ALL) && begin_row(r))
+		if (begin_row(r))
 			fill_row(r, document_text(r->a, "{text %s}", subject ? subject : f->code), c->what,
 			         is_worse ? c->better : c->worse, is_worse ? c->worse : c->better);
 }
@@ -385,16 +447,18 @@ static void fill_worse_or_better(const struct diff *d, unsigned sense, struct do
 	struct diff_rows r = {d, doc, sense, .n = 0};
 
 	document_headings(doc, sense == DIFF_WORSE ? "Worse" : "Better", "What", "Before", "Now");
+	add_partition_rows(&r, RESULT_REQUESTS);
 	add_result_rows(&r);
+	add_partition_rows(&r, RESULT_LOSS);
 	add_service_tolerances(&r);
 	for (uint32_t s = 0; s < doc->model->nservices; s++)
 		add_shard_rows(&r, s);
 	end_topic(&r);
-	const bool has_failure_rows = add_failure_topic(&r);
+	add_breakage_rows(&r);
 
 	VEC_EACH(c, &d->extents[sense == DIFF_WORSE ? DIFF_NEW : DIFF_OLD])
 		if (c->finding->severity > SEVERITY_NOTE)
-			add_extent_rows(&r, c, has_failure_rows);
+			add_extent_rows(&r, c);
 	end_topic(&r);
 	add_setting_rows(&r, d->requirements.at, d->requirements.len);
 }
@@ -602,7 +666,7 @@ static const char *choose_headline(const struct diff *d)
 void diff_document_fill(const struct diff *d, bool is_verbose, struct diff_document *ret)
 {
 	struct document *parts = ret->parts;
-	struct diff_rows changes = {.d = d, .a = &parts[DIFF_PART_CHANGED]};
+	struct diff_rows changes = {.d = d, .a = &parts[DIFF_PART_CHANGED], .sense = DIFF_CHANGED};
 
 	ARRAY_EACH(part, parts, DIFF_PARTS)
 		*part = (struct document){.model = diff_model(d, DIFF_NEW), .is_verbose = is_verbose};
@@ -617,6 +681,10 @@ void diff_document_fill(const struct diff *d, bool is_verbose, struct diff_docum
 		fill_findings(d, DIFF_NEW, &parts[DIFF_PART_NEW_FINDINGS]);
 		fill_worse_or_better(d, DIFF_BETTER, &parts[DIFF_PART_BETTER]);
 		fill_findings(d, DIFF_OLD, &parts[DIFF_PART_RESOLVED]);
+		add_partition_rows(&changes, RESULT_REQUESTS);
+		add_partition_rows(&changes, RESULT_LOSS);
+		add_service_tolerances(&changes);
+		end_topic(&changes);
 		add_move_rows(&changes);
 		add_setting_rows(&changes, d->parameters.at, d->parameters.len);
 		add_failure_topic(&changes);

@@ -3,6 +3,7 @@
 #define OUTPUT_DIFF_DIFF_TEXT_P_H
 
 #include "analysis/diff/diff.h"
+#include "output/diff/diff_report.h"
 #include "output/document/document.h"
 
 enum diff_part {
@@ -18,6 +19,8 @@ void diff_document_release(struct diff_document *a);
 void diff_describe_without_old(struct document *doc, const char *name, const char *is,
                                const struct diag_list *diags);
 /* See diff_text_deleted(). The document has the model of the file, if there is one. */
-void diff_describe_deleted(struct document *doc, const char *name);
+void diff_describe_deleted(struct document *doc, const struct deleted_file *file);
+/* See diff_text_for_passing_hook(). The document has the old model, and may get no headline. */
+void diff_describe_for_passing_hook(struct document *doc, const struct diff *d);
 
 #endif

@@ -117,6 +117,11 @@ bool findings_for_people(const struct findings *f)
 	return true;
 }
 
+bool findings_have_failed(const struct findings *f)
+{
+	return f->reports.at[0].report.failed;
+}
+
 /* ---- files ---- */
 
 /* Adds a file to a report. Reports for people have a limited number of findings. */

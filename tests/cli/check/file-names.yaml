@@ -285,7 +285,7 @@
                     >a<      b       c       Quorum               If a fails
          s           L       R       R       3 up, needs 2        no spare, pauses 2 s
          would stop  0       0       0       services if that node fails
-         risk data   0       0       0
+         data risk   0       0       0
          shared      f (po\x1b[31mwer\x0a::error::x)
          L leader  R replica
 

@@ -1,5 +1,5 @@
 - name: check-directory
-  why: in byte order, but possible parts of other files last; one of a link to a directory above, hidden ones passed over
+  why: in byte order; one of a link to a directory above, hidden ones passed over
   fixture: check-directory
   steps:
     - shell: ln -s .. files/a/loop
@@ -8,14 +8,14 @@
       facts: |
         verdict: failed
         printed: error[FL030]
+        files: file=files/a/broken.yaml
+          diagnostics: code=FL030 severity=error line=3 column=29
         files: file=files/a/deep/z.yaml
           services: name=s groups=1 tolerance={writes={dc=1 node=1} reads={dc=1 node=1} data={dc=1 node=1}}
         files: file=files/b.yml
           services: name=s groups=1 tolerance={writes={dc=1 node=1} reads={dc=1 node=1} data={dc=1 node=1}}
         files: file=files/kubernetes.yaml
         files: file=files/template.yaml
-        files: file=files/a/broken.yaml
-          diagnostics: code=FL030 severity=error line=3 column=29
       mentions: |
         b | faultline
       says: |
@@ -25,54 +25,54 @@
       facts: |
         verdict: failed
         printed: error[FL030]
+        files: file=files/a/broken.yaml
+          diagnostics: code=FL030 severity=error line=3 column=29
         files: file=files/a/deep/z.yaml
           services: name=s groups=1 tolerance={writes={dc=1 node=1} reads={dc=1 node=1} data={dc=1 node=1}}
         files: file=files/b.yml
           services: name=s groups=1 tolerance={writes={dc=1 node=1} reads={dc=1 node=1} data={dc=1 node=1}}
         files: file=files/kubernetes.yaml
         files: file=files/template.yaml
-        files: file=files/a/broken.yaml
-          diagnostics: code=FL030 severity=error line=3 column=29
       mentions: |
         b | faultline
     - run: check --format json files
       exit: 1
       facts: |
+        files: file=files/a/broken.yaml
+          diagnostics: code=FL030 severity=error line=3 column=29
         files: file=files/a/deep/z.yaml
           services: name=s groups=1 tolerance={writes={dc=1 node=1} reads={dc=1 node=1} data={dc=1 node=1}}
         files: file=files/b.yml
           services: name=s groups=1 tolerance={writes={dc=1 node=1} reads={dc=1 node=1} data={dc=1 node=1}}
         files: file=files/kubernetes.yaml
         files: file=files/template.yaml
-        files: file=files/a/broken.yaml
-          diagnostics: code=FL030 severity=error line=3 column=29
     - run: check files files/b.yml
       exit: 1
       facts: |
         verdict: failed
         printed: error[FL030]
+        files: file=files/a/broken.yaml
+          diagnostics: code=FL030 severity=error line=3 column=29
         files: file=files/a/deep/z.yaml
           services: name=s groups=1 tolerance={writes={dc=1 node=1} reads={dc=1 node=1} data={dc=1 node=1}}
         files: file=files/b.yml
           services: name=s groups=1 tolerance={writes={dc=1 node=1} reads={dc=1 node=1} data={dc=1 node=1}}
         files: file=files/kubernetes.yaml
         files: file=files/template.yaml
-        files: file=files/a/broken.yaml
-          diagnostics: code=FL030 severity=error line=3 column=29
       mentions: |
         b | faultline
     - run: check files --quiet
       exit: 1
       facts: |
         printed: error[FL030]
+        files: file=files/a/broken.yaml
+          diagnostics: code=FL030 severity=error line=3 column=29
         files: file=files/a/deep/z.yaml
           services: name=s groups=1 tolerance={writes={dc=1 node=1} reads={dc=1 node=1} data={dc=1 node=1}}
         files: file=files/b.yml
           services: name=s groups=1 tolerance={writes={dc=1 node=1} reads={dc=1 node=1} data={dc=1 node=1}}
         files: file=files/kubernetes.yaml
         files: file=files/template.yaml
-        files: file=files/a/broken.yaml
-          diagnostics: code=FL030 severity=error line=3 column=29
       mentions: |
         b
     - run: check files --tolerance
@@ -80,14 +80,14 @@
       facts: |
         verdict: failed
         printed: error[FL030]
+        files: file=files/a/broken.yaml
+          diagnostics: code=FL030 severity=error line=3 column=29
         files: file=files/a/deep/z.yaml
           services: name=s groups=1 tolerance={writes={dc=1 node=1} reads={dc=1 node=1} data={dc=1 node=1}}
         files: file=files/b.yml
           services: name=s groups=1 tolerance={writes={dc=1 node=1} reads={dc=1 node=1} data={dc=1 node=1}}
         files: file=files/kubernetes.yaml
         files: file=files/template.yaml
-        files: file=files/a/broken.yaml
-          diagnostics: code=FL030 severity=error line=3 column=29
       mentions: |
         s 1 1 | s 1 1 | b | faultline
       says: |
@@ -317,7 +317,6 @@
               reason="two zones are all there are"
           services: name=orders,db groups=1
               tolerance={writes={region=0 az=0 node=1} reads={region=0 az=0 node=1} data={region=0 az=0 node=1}}
-        files: file=topology.yaml
       mentions: |
         us-east-1 | 0 | orders us-east-1a | orders us-east-1a | orders us-east-1a | 1 | db 2s n1
       says: |
@@ -345,7 +344,6 @@
               reason="two zones are all there are"
           services: name=orders,db groups=1
               tolerance={writes={region=0 az=0 node=1} reads={region=0 az=0 node=1} data={region=0 az=0 node=1}}
-        files: file=topology.yaml
     - run: check --format github --quiet all.yaml
       exit: 1
       stdout: |
@@ -578,15 +576,9 @@
         printed: error note
         files: file=./parts/cluster.yaml
           services: name=x groups=1 tolerance={writes={az=1 node=1} reads={az=1 node=1} data={az=1 node=1}}
-        files: file=./parts/topology.yaml
         files: file=./shop.yaml
           diagnostics: code=FL401 severity=note file=topology.yaml line=5 column=3 service=db group=db
           diagnostics: code=FL201 severity=error file=topology.yaml line=5 column=18 service=db group=db domains=/a
-            advice: kind=lacks lacks={service=db level=az count=1 replicas=1 moves=0}
-          services: name=db groups=1 tolerance={writes={az=0} reads={az=0} data={az=1}}
-        files: file=./topology.yaml
-          diagnostics: code=FL401 severity=note line=5 column=3 service=db group=db
-          diagnostics: code=FL201 severity=error line=5 column=18 service=db group=db domains=/a
             advice: kind=lacks lacks={service=db level=az count=1 replicas=1 moves=0}
           services: name=db groups=1 tolerance={writes={az=0} reads={az=0} data={az=1}}
       mentions: |
@@ -598,9 +590,8 @@
         verdict: passed
         files: file=parts/cluster.yaml
           services: name=x groups=1 tolerance={writes={az=1 node=1} reads={az=1 node=1} data={az=1 node=1}}
-        files: file=parts/topology.yaml
       says: |
-        passed: 1 requirement is met (2 files checked)
+        passed: 1 requirement is met
     - run: check --quiet parts/services
       exit: 1
       facts: |

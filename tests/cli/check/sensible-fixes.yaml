@@ -151,7 +151,7 @@
       text: ['web then stops if']
 
 - name: lower-tolerance-is-named-once
-  why: The zones and nodes only repeat what the regions say.
+  why: Two zones or nodes could break a local quorum before, so only the regions are a cost.
   yaml: |
     faultline: 1
     levels: [region, zone, node]
@@ -168,7 +168,7 @@
       not_text: ['of its (zones|nodes) failing']
     - run: check FILE --format json
       exit: 1
-      text: ['4 of its zones failing', '4 of its nodes failing']
+      text: ['1 of its regions failing']
 
 - name: no-move-that-a-new-instance-makes-needless
   why: The third instance, which app needs anyway, also gets lb through the loss of zone a.

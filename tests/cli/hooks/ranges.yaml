@@ -45,7 +45,7 @@
     says ':q.yaml is worse than .*:p.yaml'
     bad p.yaml
     PRE_COMMIT_TO_REF=parts run 0 diff --git HEAD p.yaml
-    says 'whole.yaml did not exist'
+    lacks .
 
 - name: hook-lists-a-deleted-placement
   why: Deleting a file passes, as removing a service does, but not silently.

@@ -118,7 +118,7 @@
     part 'n1, n2, n3'
     echo 'include: a.yaml' >>in/p.yaml
     run 0 diff --git HEAD --format markdown in/*.yaml
-    says 'a.yaml is new'
+    says 't | new service'
     lacks FL030
     commit
     same in/*.yaml

@@ -405,7 +405,7 @@
         |
 
         | ╭ eu-west stops 2, risks data ─────────╮ ╭ us-east SHUT DOWN ────────────────╮
-          1-1 frame, 3-9 strong, 11-29 loses, 31-40 frame, 42-51 drained-body, 52-60 drained, 61-78 drained-body
+          1-1 frame, 3-9 strong, 11-29 stops, 31-40 frame, 42-51 drained-body, 52-60 drained, 61-78 drained-body
         | │ eu-west-a  DEAD                      │ │ us-east-a                         │
           1-1 frame, 3-13 killed-body, 14-17 killed, 18-38 killed-body, 40-40 frame, 42-78 drained-body
         | │   rack-1               rack-2        │ │   rack-5                          │
@@ -413,11 +413,11 @@
         | │     a1       a2          a3          │ │     d1  SHUT DOWN                 │
           1-1 frame, 3-38 killed-body, 40-40 frame, 42-51 drained-body, 52-60 drained, 61-78 drained-body
         | │ eu-west-b  stops 2, risks data       │ │                                   │
-          1-1 frame, 3-11 strong, 14-32 loses, 40-40 frame, 42-78 drained-body
+          1-1 frame, 3-11 strong, 14-32 stops, 40-40 frame, 42-78 drained-body
         | │   rack-3  ↓2!                        │ │                                   │
-          1-1 frame, 5-10 strong, 13-15 loses, 40-40 frame, 42-78 drained-body
+          1-1 frame, 5-10 strong, 13-15 stops, 40-40 frame, 42-78 drained-body
         | │     b1  ↓2!         b2  ↓2           │ │                                   │
-          1-1 frame, 11-13 loses, 27-28 stops, 40-40 frame, 42-78 drained-body
+          1-1 frame, 11-13 stops, 27-28 stops, 40-40 frame, 42-78 drained-body
         | │ eu-west-c  stops 2                   │ │                                   │
           1-1 frame, 3-11 strong, 14-20 stops, 40-40 frame, 42-78 drained-body
         | │   rack-4  ↓2                         │ │                                   │
@@ -427,7 +427,7 @@
         | ╰──────────────────────────────────────╯ ╰───────────────────────────────────╯
           1-40 frame, 42-78 drained-body
         | Shared  feed-9 (power) ↓2!  rack-1, rack-3   kernel-6.1 (release) ↓2!  c1, d1
-          1-6 faint, 9-22 strong, 24-26 loses, 29-42 faint, 46-65 strong, 67-69 loses, 72-77 faint
+          1-6 faint, 9-22 strong, 24-26 stops, 29-42 faint, 46-65 strong, 67-69 stops, 72-77 faint
         | rack-1 has ledger, events, archive  if it fails: ↓N stops N more  ! risks data
           1-6 strong, 7-10 faint, 12-18 stops, 20-26 faint, 28-34 stops, 37-78 faint
         | ─ Now ──────────────────────────────────────────────── 8 more lines: press 3 ─
@@ -613,7 +613,7 @@
         |
 
         | ┏ virginia stops 5! ━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┓ ╭ ireland stops 0 ───╮
-          1-1 focus, 3-10 chosen, 12-19 loses, 21-55 focus, 57-57 frame, 59-65 strong, 67-73 faint, 75-78 frame
+          1-1 focus, 3-10 chosen, 12-19 stops, 21-55 focus, 57-57 frame, 59-65 strong, 67-73 faint, 75-78 frame
         | ┃ zone-a stops 2!  zone-b stops 0   zone-c stops 0    ┃ │ zone-d stops 0     │
           1-1 focus, 3-8 strong, 10-17 stops, 20-25 strong, 27-33 faint, 37-42 strong, 44-50 faint, 55-55 focus, 57-57 frame, 59-64 strong, 66-72 faint, 78-78 frame
         | ┃   dc-a1 stops 0    dc-b1 stops 0    dc-c1 stops 0   ┃ │   dc-d1 stops 0    │

@@ -1,15 +1,16 @@
 /*
  * regressions - what a change of the placement makes worse, whether or not anything requires it
  *
- * Each domain around the changed services fails, and is cut off, before and after the change. An
+ * The comparison of `diff` tries the failures and partitions, and judges them. A regression names
+ * one domain, so that advice can say when a cost arises. An
  * outage counts for each domain that didn't cause it before. So do lost writes and pauses, but
  * if they only move, and the worst case of a level stays, only the widest such domains are listed.
  * A partition is only listed if it does more harm than the failure of the same domain.
  */
-#ifndef ANALYSIS_SURVIVE_REGRESSIONS_H
-#define ANALYSIS_SURVIVE_REGRESSIONS_H
+#ifndef ADVICE_REGRESSIONS_P_H
+#define ADVICE_REGRESSIONS_P_H
 
-#include "analysis/analysis.h"
+#include "analysis/diff/diff_result.h"
 #include "model/edits.h"
 
 enum regression_kind {
@@ -44,17 +45,19 @@ struct regression {
 	uint8_t level;
 	int64_t before, after; /* durations, or numbers of domains */
 	bool is_indirect;      /* the service itself doesn't change */
+	bool is_trade;         /* a partition whose harm `diff` accepts */
 	enum regression_novelty novelty;
 };
 typedef VEC(struct regression) regression_list;
 
 /*
- * Compares the healthy states of two engines, whose models differ by `change`. `concerned` has the
- * services to compare. The result is sorted by service, partition, kind, amount and place, and is
- * incomplete if the work limit has ended.
+ * Lists the regressions in a comparison of two models that differ by `change`. They are sorted by
+ * service, partition, kind, amount and place, and are incomplete if the work limit has ended.
  */
-void regressions_find(struct engine *before, struct engine *after,
-                      const struct model_change *change, const bool *concerned,
-                      struct work_limit *limit, regression_list *ret);
+void regressions_list(struct diff *d, const struct model_change *change, regression_list *ret);
+
+/* slower_writes.c: adds those of REGRESSION_SLOWER. `failures` is from diff_list_failures(). */
+void find_slower_writes(const struct diff *d, uint32_t service, const compared_events *failures,
+                        regression_list *ret);
 
 #endif

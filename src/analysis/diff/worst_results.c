@@ -4,10 +4,61 @@
  * Placement classes answer for most services without dependencies. All others share one sweep, in
  * which each domain fails once.
  */
-#include "analysis/survive/worst_results.h"
+#include "analysis/diff/worst_results.h"
 
 #include "analysis/analysis_p.h"
 #include "analysis/survive/level_harm.h"
+
+/* ---- the scale ---- */
+
+bool result_exceeds(const struct worst_result *a, const struct worst_result *b,
+                    enum result_part part)
+{
+	switch (part) {
+	case RESULT_REQUESTS:
+		return a->requests > b->requests;
+	case RESULT_LOSS:
+		return data_amount_compare(a->loss, b->loss) < 0;
+	case RESULT_LOST:
+		return duration_exceeds(a->lost, b->lost);
+	default:
+		return !health_is_outage(b->requests) && duration_exceeds(a->pause, b->pause);
+	}
+}
+
+void result_merge(struct worst_result *worst, const struct worst_result *other)
+{
+	worst->requests = health_worse(worst->requests, other->requests);
+	worst->pause = duration_max(worst->pause, other->pause);
+	worst->lost = duration_max(worst->lost, other->lost);
+	if (result_exceeds(other, worst, RESULT_LOSS))
+		worst->loss = other->loss;
+	worst->is_cut_off |= other->is_cut_off;
+	worst->has_conflicts |= other->has_conflicts;
+}
+
+static struct worst_result make_result(enum health requests, duration pause,
+                                       struct missing_data missing)
+{
+	return (struct worst_result){
+		.requests = requests,
+		.pause = pause,
+		.loss = missing_data_amount(missing, LOSS_FLAGS),
+		.lost = missing.flags & SHARD_WRITES_LOST ? missing.lost : 0,
+		.has_conflicts = missing.flags & SHARD_CONFLICTS,
+	};
+}
+
+void result_add_shard(struct worst_result *worst, const struct state *s, uint32_t shard)
+{
+	const struct missing_data missing = state_missing_data(s, shard);
+	const struct outcome *o = state_outcome(s, shard);
+	const shard_flags flags = shard_flags_of(o) & ~RESERVE_FLAGS;
+	const duration pause = flags & SHARD_NO_WRITES ? 0 : o->rto;
+	const struct worst_result own = make_result(health_of_requests(flags), pause, missing);
+
+	result_merge(worst, &own);
+}
 
 /* ---- by placement class ---- */
 
@@ -26,11 +77,9 @@ static bool find_by_classes(struct harm_search *search, uint32_t service,
 		levels[level] = level;
 	level_harms_find(search, service, levels, m->nlevels + 1u, harms);
 	for (uint32_t i = 0; i <= m->nlevels; i++) {
-		const struct data_amount loss = missing_data_amount(harms[i].missing, LOSS_FLAGS);
-
 		if (harms[i].is_incomplete)
 			return false;
-		ret->at[i] = (struct worst_result){harms[i].requests, harms[i].pause, loss};
+		ret->at[i] = make_result(harms[i].requests, harms[i].pause, harms[i].missing);
 	}
 	return true;
 }
@@ -46,19 +95,6 @@ struct result_sweep {
 	struct service_results *ret;
 };
 
-static void add_shard_result(const struct state *s, uint32_t shard, struct worst_result *worst)
-{
-	const struct data_amount loss = missing_data_amount(state_missing_data(s, shard), LOSS_FLAGS);
-	const struct outcome *o = state_outcome(s, shard);
-	const enum health requests = health_of_requests(shard_flags_of(o) & ~RESERVE_FLAGS);
-
-	worst->requests = health_worse(worst->requests, requests);
-	if (availability_serves(o->writes))
-		worst->pause = duration_max(worst->pause, o->rto);
-	if (data_amount_compare(loss, worst->loss) < 0)
-		worst->loss = loss;
-}
-
 /* What is wrong at the start stays wrong with any failure. */
 static void try_no_failure(struct result_sweep *r)
 {
@@ -68,7 +104,7 @@ static void try_no_failure(struct result_sweep *r)
 		struct worst_result idle = {0};
 
 		for (uint32_t i = 0; i < sv->nshards; i++)
-			add_shard_result(r->sweep.state, sv->first_shard + i, &idle);
+			result_add_shard(&idle, r->sweep.state, sv->first_shard + i);
 		ARRAY_EACH(worst, r->ret[*service].at, r->a->model->nlevels + 1u)
 			*worst = idle;
 	}
@@ -85,7 +121,7 @@ static void try_failure_of(struct result_sweep *r, place_id p)
 		const uint32_t service = placement_class_of(r->a, *shard)->service;
 
 		if (r->is_simulated[service])
-			add_shard_result(s, *shard, &r->ret[service].at[level]);
+			result_add_shard(&r->ret[service].at[level], s, *shard);
 	}
 	sweep_spend(&r->sweep, cost_of_step(sweep_evaluated(&r->sweep), n));
 }
@@ -117,7 +153,8 @@ static void simulate_results(struct result_sweep *r)
 	state_free(s);
 }
 
-struct service_results *worst_results_find(struct analysis *a, struct arena *arena)
+struct service_results *worst_results_find(struct analysis *a, const bool *only,
+                                           struct arena *arena)
 {
 	const uint32_t nown = model_count_own_services(a->model);
 	struct harm_search search = {.a = a};
@@ -129,7 +166,7 @@ struct service_results *worst_results_find(struct analysis *a, struct arena *are
 
 	for (uint32_t v = 0; v < nown; v++) {
 		r.ret[v].at = arena_alloc(arena, (a->model->nlevels + 1ul) * sizeof(*r.ret[v].at));
-		if (work_ended(a->work_limit) || find_by_classes(&search, v, &r.ret[v]))
+		if (!only[v] || work_ended(a->work_limit) || find_by_classes(&search, v, &r.ret[v]))
 			continue;
 		vec_push(&r.services, v);
 		r.is_simulated[v] = true;

@@ -1,0 +1,360 @@
+/*
+ * single_events - takes the same failures and partitions in both files
+ *
+ * A partition visits every shard that is followed. To stay linear, each service is tried alone, and
+ * only with the domains around it. In a service with many shards, one shard of each placement class
+ * stands for the others.
+ */
+#include "analysis/analysis_p.h"
+#include "analysis/diff/diff_p.h"
+#include "analysis/whatif/outcome_table.h"
+#include "engine/sweep.h"
+#include "model/implied.h"
+
+enum { FEW_SHARDS = 16 };
+
+struct event_trials {
+	struct diff *d;
+	struct sweep sweep[DIFF_SIDES];
+	place_list places[DIFF_SIDES]; /* that are tried next */
+};
+
+/* A shard in each file, or NO_MATCH. */
+struct shard_pair {
+	uint32_t at[DIFF_SIDES];
+};
+typedef VEC(struct shard_pair) shard_pairs;
+
+static struct event_trials begin_event_trials(struct diff *d)
+{
+	struct event_trials t = {.d = d};
+
+	for (enum diff_side side = 0; side < DIFF_SIDES; side++) {
+		struct analysis *a = d->files[side].analysis;
+
+		t.sweep[side] = sweep_begin(state_at_start(a));
+		sweep_limit(&t.sweep[side], a->work_limit, SWEEP_UNLIMITED);
+		sweep_use_stand_ins(&t.sweep[side], true);
+	}
+	return t;
+}
+
+static void end_event_trials(struct event_trials *t)
+{
+	for (enum diff_side side = 0; side < DIFF_SIDES; side++) {
+		state_free(t->sweep[side].state);
+		vec_free(&t->places[side]);
+	}
+}
+
+/* ---- what is tried ---- */
+
+/* Returns the number that a service of the new file has on a side. */
+static uint32_t service_on_side(const struct diff *d, enum diff_side side, uint32_t service)
+{
+	return side == DIFF_NEW ? service : d->services[DIFF_NEW][service];
+}
+
+static const struct service *find_on_side(const struct diff *d, enum diff_side side,
+                                          uint32_t service)
+{
+	return &diff_model(d, side)->services[service_on_side(d, side, service)];
+}
+
+static bool has_few_shards(const struct diff *d, uint32_t service)
+{
+	return find_on_side(d, DIFF_OLD, service)->nshards <= FEW_SHARDS &&
+	       find_on_side(d, DIFF_NEW, service)->nshards <= FEW_SHARDS;
+}
+
+static void add_shard_pair(const struct diff *d, enum diff_side side, uint32_t shard,
+                           struct table *listed, shard_pairs *ret)
+{
+	const uint32_t next = (uint32_t)ret->len;
+	struct shard_pair pair;
+
+	pair.at[side] = shard;
+	pair.at[!side] = d->shards[side][shard];
+	if (table_find_or_add(listed, hash_pair(pair.at[DIFF_OLD], pair.at[DIFF_NEW]), next) == next)
+		vec_push(ret, pair);
+}
+
+/* Lists the shards that stand for a service. */
+static void list_example_shards(const struct diff *d, uint32_t service, shard_pairs *ret)
+{
+	CLEANUP(table_release) struct table listed = {0};
+
+	for (enum diff_side side = 0; side < DIFF_SIDES; side++) {
+		const struct analysis *a = d->files[side].analysis;
+		const struct service *sv = find_on_side(d, side, service);
+
+		CLASSES_EACH(i, a, service_on_side(d, side, service))
+			add_shard_pair(d, side, a->classes.at[i].first_shard, &listed, ret);
+		for (uint32_t i = 0; i < sv->nshards && has_few_shards(d, service); i++)
+			add_shard_pair(d, side, sv->first_shard + i, &listed, ret);
+	}
+}
+
+static void add_places_of_shard(struct event_trials *t, struct shard_pair shard)
+{
+	for (enum diff_side side = 0; side < DIFF_SIDES; side++) {
+		const struct analysis *a = t->d->files[side].analysis;
+
+		if (shard.at[side] == NO_MATCH)
+			continue;
+		ARRAY_EACH(at, shard_places(a->model, shard.at[side]), shard_size(a->model, shard.at[side]))
+			places_around(a, NULL, *at, &t->places[side]);
+	}
+}
+
+static void add_places_of_service(struct event_trials *t, uint32_t service)
+{
+	CLEANUP(vec_release) shard_pairs shards = {0};
+
+	list_example_shards(t->d, service, &shards);
+	VEC_EACH(shard, &shards)
+		add_places_of_shard(t, *shard);
+}
+
+/* Adds an event for a place, if both files have its level. */
+static void add_event_at(const struct diff *d, enum diff_side side, place_id p,
+                         compared_events *ret)
+{
+	struct compared_event event = {.level = place_level(diff_model(d, side), p)};
+
+	event.place[side] = p;
+	event.place[!side] = d->places[side][p];
+	if (event.level != LEVEL_SHARED && side == DIFF_OLD)
+		event.level = d->new_level[event.level];
+	if (event.level == LEVEL_SHARED || (event.level && d->old_level[event.level]))
+		vec_push(ret, event);
+}
+
+/* Turns the places that were added into events without a result, one for each pair of places. */
+static void take_listed_events(struct event_trials *t, compared_events *ret)
+{
+	const uint32_t *new_place = t->d->places[DIFF_OLD];
+
+	VEC_EACH(p, &t->places[DIFF_OLD])
+		if (new_place[*p] != NO_MATCH)
+			vec_push(&t->places[DIFF_NEW], new_place[*p]);
+	VEC_KEEP(p, &t->places[DIFF_OLD], new_place[*p] == NO_MATCH);
+	for (enum diff_side side = 0; side < DIFF_SIDES; side++) {
+		place_list_unique(&t->places[side]);
+		VEC_EACH(p, &t->places[side])
+			add_event_at(t->d, side, *p, ret);
+		vec_clear(&t->places[side]);
+	}
+}
+
+static int by_event(const void *a, const void *b)
+{
+	const struct compared_event *x = a, *y = b;
+	const int by_subject = order_by(ORDER(x->service, y->service), ORDER(x->level, y->level));
+
+	return order_by(by_subject, ORDER(x->place[DIFF_NEW], y->place[DIFF_NEW]));
+}
+
+/* Takes a step, which is empty for NO_MATCH. Returns a hash of what it does to the shards. */
+static uint64_t take_event(struct sweep *sweep, enum verb verb, place_id p)
+{
+	struct action action = action_on(verb, p, NO_PLACE);
+	const struct state *s = sweep_try(sweep, &(struct step){&action, p != NO_MATCH});
+	uint64_t hash = 0;
+	size_t n;
+	const uint32_t *touched = state_touched(s, &n);
+
+	ARRAY_EACH(shard, touched, n)
+		hash += hash_mix(hash_pair(*shard, state_transition(s, *shard)));
+	sweep_spend(sweep, 16 + n / 2);
+	return hash;
+}
+
+/* ---- partitions ---- */
+
+/* The shards that are followed in one file. */
+struct followed_shards {
+	uint32_t first, n;
+};
+
+/*
+ * Returns what a partition does, without what any partition does: some clients are on the wrong
+ * side, and a failover pauses and risks as much as after a failure.
+ */
+static struct worst_result try_partition(struct sweep *sweep, place_id p,
+                                         struct followed_shards shards)
+{
+	struct worst_result r = {0};
+
+	take_event(sweep, VERB_ISOLATE, p);
+	for (uint32_t shard = shards.first; shard < shards.first + shards.n; shard++) {
+		result_add_shard(&r, sweep->state, shard);
+		r.is_cut_off |= shard_is_cut_off(sweep->state, shard);
+	}
+	const struct missing_data lost = {.flags = r.lost ? SHARD_WRITES_LOST : 0, .lost = r.lost};
+
+	r.requests = health_is_outage(r.requests) ? r.requests : HEALTH_RUNNING;
+	r.loss = missing_data_amount(lost, LOSS_FLAGS);
+	r.pause = 0;
+	return r;
+}
+
+/* Sets one side of the results. Places whose failures take equivalent replicas share a trial. */
+static void try_partitions_on_side(struct event_trials *t, enum diff_side side,
+                                   struct followed_shards shards, compared_events *events)
+{
+	CLEANUP(table_release) struct table alike = {0};
+	struct sweep *sweep = &t->sweep[side];
+
+	for (uint32_t i = 0; i < events->len && !sweep_must_stop(sweep); i++) {
+		struct compared_event *e = &events->at[i];
+		const uint64_t failure = take_event(sweep, VERB_KILL, e->place[side]);
+		const uint32_t first = table_find_or_add(&alike, failure, i);
+
+		e->at[side] = first < i ? events->at[first].at[side] :
+		                          try_partition(sweep, e->place[side], shards);
+	}
+	sweep_undo(sweep);
+}
+
+/* Follows one shard, or the whole service for NULL. */
+static struct followed_shards follow_on_side(struct event_trials *t, enum diff_side side,
+                                             uint32_t service, const struct shard_pair *shard)
+{
+	const struct service *sv = find_on_side(t->d, side, service);
+
+	if (!shard) {
+		sweep_follow(&t->sweep[side], service_on_side(t->d, side, service));
+		return (struct followed_shards){sv->first_shard, sv->nshards};
+	}
+	state_follow_shard(t->sweep[side].state, shard->at[side]);
+	return (struct followed_shards){shard->at[side], 1};
+}
+
+/* Cuts off each place that was added. `shard` is NULL for the whole service. */
+static void try_listed_partitions(struct event_trials *t, uint32_t service,
+                                  const struct shard_pair *shard)
+{
+	CLEANUP(vec_release) compared_events events = {0};
+
+	take_listed_events(t, &events);
+	VEC_KEEP(e, &events, e->level != LEVEL_SHARED);
+	for (enum diff_side side = 0; side < DIFF_SIDES; side++)
+		if (!shard || shard->at[side] != NO_MATCH)
+			try_partitions_on_side(t, side, follow_on_side(t, side, service, shard), &events);
+	VEC_EACH(e, &events) {
+		e->service = service;
+		vec_push(&t->d->tried_partitions, *e);
+	}
+}
+
+static void try_partitions_of_service(struct event_trials *t, uint32_t service)
+{
+	const struct service *sv = find_on_side(t->d, DIFF_NEW, service);
+	CLEANUP(vec_release) shard_pairs shards = {0};
+
+	if (has_few_shards(t->d, service)) {
+		add_places_of_service(t, service);
+		ARRAY_EACH(need, sv->needs, sv->nneeds)
+			if (t->d->is_edited[need->service])
+				add_places_of_service(t, need->service);
+		try_listed_partitions(t, service, NULL);
+		return;
+	}
+	list_example_shards(t->d, service, &shards);
+	VEC_EACH(shard, &shards) {
+		add_places_of_shard(t, *shard);
+		try_listed_partitions(t, service, shard);
+	}
+}
+
+/* Without data, a service can't split, and only stops with a dependency that is tried itself. */
+static bool may_partition_differently(const struct diff *d, uint32_t service)
+{
+	const struct service *sv = find_on_side(d, DIFF_NEW, service);
+
+	ARRAY_EACH(need, sv->needs, sv->nneeds)
+		if (d->is_edited[need->service] && sv->sem.min_fragments)
+			return true;
+	return d->is_edited[service];
+}
+
+void diff_try_partitions(struct diff *d)
+{
+	CLEANUP(vec_release) service_list services = {0};
+
+	for (uint32_t v = 0, n = model_count_own_services(diff_model(d, DIFF_NEW)); v < n; v++)
+		if (d->is_compared[v] && !find_on_side(d, DIFF_OLD, v)->implied &&
+		    may_partition_differently(d, v))
+			vec_push(&services, v);
+	if (!services.len)
+		return;
+	CLEANUP(end_event_trials) struct event_trials t = begin_event_trials(d);
+
+	for (size_t i = 0; i < services.len && !sweep_must_stop(t.sweep); i++)
+		try_partitions_of_service(&t, services.at[i]);
+	if (sweep_must_stop(t.sweep)) {
+		d->undecided = true;
+		vec_clear(&d->tried_partitions);
+	}
+	sort_stable(d->tried_partitions.at, d->tried_partitions.len, sizeof(struct compared_event),
+	            by_event);
+}
+
+/* ---- failures ---- */
+
+static struct worst_result result_of_service(const struct state *s, const struct service *sv)
+{
+	struct worst_result r = {0};
+	size_t n;
+
+	if (sv->nshards <= FEW_SHARDS) {
+		for (uint32_t i = 0; i < sv->nshards; i++)
+			result_add_shard(&r, s, sv->first_shard + i);
+		return r;
+	}
+	const uint32_t *affected = state_affected(s, &n);
+
+	ARRAY_EACH(shard, affected, n)
+		if (*shard >= sv->first_shard && *shard < sv->first_shard + sv->nshards)
+			result_add_shard(&r, s, *shard);
+	return r;
+}
+
+static void try_failure_on(struct event_trials *t, const service_list *services,
+                           struct compared_event event, compared_events *ret)
+{
+	for (enum diff_side side = 0; side < DIFF_SIDES; side++) {
+		take_event(&t->sweep[side], VERB_KILL, event.place[side]);
+		sweep_spend(&t->sweep[side], services->len);
+	}
+	VEC_EACH(service, services) {
+		event.service = *service;
+		for (enum diff_side side = 0; side < DIFF_SIDES; side++)
+			event.at[side] = result_of_service(t->sweep[side].state,
+			                                   find_on_side(t->d, side, *service));
+		vec_push(ret, event);
+	}
+}
+
+void diff_list_failures(struct diff *d, compared_events *ret)
+{
+	CLEANUP(end_event_trials) struct event_trials t = begin_event_trials(d);
+	CLEANUP(vec_release) service_list old = {0}, new = {0};
+	CLEANUP(vec_release) compared_events events = {0};
+
+	for (uint32_t v = 0, n = model_count_own_services(diff_model(d, DIFF_NEW)); v < n; v++) {
+		if (!d->is_compared[v])
+			continue;
+		vec_push(&old, d->services[DIFF_NEW][v]);
+		vec_push(&new, v);
+		if (d->is_edited[v])
+			add_places_of_service(&t, v);
+	}
+	state_follow(t.sweep[DIFF_OLD].state, old.at, old.len);
+	state_follow(t.sweep[DIFF_NEW].state, new.at, new.len);
+	take_listed_events(&t, &events);
+	for (size_t i = 0; i < events.len && !sweep_must_stop(t.sweep); i++)
+		try_failure_on(&t, &new, events.at[i], ret);
+	sort_stable(ret->at, ret->len, sizeof(*ret->at), by_event);
+}

@@ -1,0 +1,86 @@
+/* verdict - sums up the changes: is each service, and the whole file, worse or better? */
+#include <string.h>
+
+#include "analysis/diff/diff_p.h"
+#include "model/names.h"
+
+uint32_t diff_service_named(const struct diff *d, const char *name)
+{
+	return name ? service_named(diff_model(d, DIFF_NEW), name, strlen(name)) : NO_SERVICE;
+}
+
+static uint32_t service_of_finding(const struct diff *d, enum diff_side side, const struct diag *f)
+{
+	const char *names[2];
+
+	diff_names_of_finding(d, side, f, names);
+	return diff_service_named(d, names[0]);
+}
+
+static void count_senses(struct diff *d, uint32_t service, unsigned senses)
+{
+	if (!senses)
+		return;
+	d->senses |= senses | DIFF_CHANGED;
+	if (service != NO_SERVICE)
+		d->service_senses[service_owner(diff_model(d, DIFF_NEW), service)] |= (uint8_t)senses;
+}
+
+static void judge_results(struct diff *d)
+{
+	const struct model *m = diff_model(d, DIFF_NEW);
+
+	VEC_EACH(c, &d->results)
+		count_senses(d, c->service, c->requests_sense | c->loss_sense);
+	VEC_EACH(c, &d->partitions)
+		count_senses(d, c->service, c->requests_sense | c->loss_sense);
+	VEC_EACH(c, &d->breakages)
+		count_senses(d, c->service, c->sense);
+	VEC_EACH(c, &d->tolerances)
+		for (enum target t = 0; t < TARGETS; t++)
+			count_senses(d, c->service, diff_sense_of_tolerance(c, t));
+	for (uint32_t v = 0; v < m->nservices; v++)
+		for (uint32_t i = 0; i < m->services[v].nshards; i++)
+			count_senses(d, v, diff_senses_of_shard(d, m->services[v].first_shard + i));
+}
+
+/* Counts a finding that only this side has, or in which it is worse. Notes don't count. */
+static void judge_finding(struct diff *d, enum diff_side side, const struct diag *f)
+{
+	if (f->severity > SEVERITY_NOTE)
+		count_senses(d, service_of_finding(d, side, f),
+		             side == DIFF_NEW ? DIFF_WORSE : DIFF_BETTER);
+}
+
+static bool has_own_items(const struct diff *d, enum diff_side side)
+{
+	ARRAY_EACH(n, d->shards_only[side], diff_model(d, side)->nservices)
+		if (*n)
+			return true;
+	return d->domains_only[side].len || d->findings[side].len;
+}
+
+/* Returns whether anything differs that is neither worse nor better in itself. */
+static bool has_plain_changes(const struct diff *d)
+{
+	const bool has_renames = d->renames.len || d->service_renames.len || d->shard_renames.len;
+
+	return has_renames || d->moves.len || d->parameters.len || d->failures.len ||
+	       has_own_items(d, DIFF_OLD) || has_own_items(d, DIFF_NEW);
+}
+
+void diff_judge(struct diff *d)
+{
+	memset(d->service_senses, 0, diff_model(d, DIFF_NEW)->nservices);
+	d->senses = has_plain_changes(d) ? DIFF_CHANGED : 0;
+	judge_results(d);
+	diff_count_finding_types(d);
+	for (enum diff_side side = 0; side < DIFF_SIDES; side++) {
+		VEC_EACH(f, &d->own_findings[side])
+			judge_finding(d, side, *f);
+		VEC_EACH(c, &d->extents[side])
+			judge_finding(d, side, c->finding);
+	}
+	VEC_EACH(c, &d->requirements)
+		count_senses(d, diff_service_named(d, c->service), c->sense);
+}

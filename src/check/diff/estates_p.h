@@ -1,0 +1,53 @@
+/*
+ * estates - which files belong together before and after a change, and where each service went
+ *
+ * An estate is a placement that no other one includes, with all that it includes. Estates that
+ * share a file stay apart, as staging and production do. Files are loaded when a question needs
+ * them.
+ */
+#ifndef CHECK_DIFF_ESTATES_P_H
+#define CHECK_DIFF_ESTATES_P_H
+
+#include "analysis/diff/diff.h"
+#include "check/diff/deleted_placements.h"
+
+/* What tells a service from one with the same name in another estate. */
+struct service_identity {
+	const char *name;
+	uint64_t file, topology; /* hashes of the files that have it, and its topology */
+};
+
+/* The caller sets the first two members, and zeroes the others. */
+struct estates {
+	struct deleted_placements *deleted; /* also has the range */
+	struct git_cache *cache;
+	struct surveyed_files {
+		VEC(struct surveyed_file *) all;
+		struct table index;
+	} files[DIFF_SIDES];
+	bool is_surveyed;
+	struct arena arena;
+};
+
+/* Adds a file that the change may affect. Add all of them before the first question. */
+void estates_add_file(struct estates *e, const char *path);
+/* Finds the files that others include after the change. */
+void estates_find_parts(struct estates *e);
+void estates_release(struct estates *e);
+
+/* Returns whether another file includes this one. */
+bool estates_is_part(struct estates *e, enum diff_side side, const char *path);
+/* Returns whether `whole` includes `part` after the change. */
+bool estates_includes(struct estates *e, const char *whole, const char *part);
+
+/* Returns the estate that had a service which is new in the one at `path`, or NULL. */
+const char *estates_find_origin(struct estates *e, const char *path,
+                                struct service_identity service);
+/* Returns whether a service that its old estate has lost is in another one now. */
+bool estates_have_kept(struct estates *e, struct service_identity service);
+
+/* The names of the model's files begin with `prefix` bytes, such as "HEAD:". */
+struct service_identity identity_of_service(const struct model *m, size_t prefix, uint32_t service);
+uint64_t identity_of_topology(const struct model *m, size_t prefix);
+
+#endif
