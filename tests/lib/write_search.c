@@ -159,7 +159,10 @@ static void take_step(struct explorer *x, const struct step *step, bool is_last,
 
 	shard_view_step(x->state, adds_too_many(x->state, step) ? &(struct step){0} : step, is_last, w, &view);
 	const struct outcome *o = shard_view_outcome(x->state);
-	const duration missing = missing_writes(w, &view, o->loss.verdict);
+	const bool counts_on_backup = o->loss.verdict != DATA_SAFE && o->loss.verdict < DATA_BACKUP &&
+	                              covers(o->loss.rpo, view.sem->backup_interval);
+	const duration missing = missing_writes(w, &view,
+	                                        counts_on_backup ? DATA_BACKUP : o->loss.verdict);
 
 	expect(x, o->loss.verdict != DATA_SAFE || !missing, "safe, but writes are missing");
 	expect(x, covers(o->loss.rpo, missing), "older writes are missing");

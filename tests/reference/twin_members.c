@@ -367,7 +367,8 @@ static void carry_memories(const struct shard_facts *was, const struct shard_fac
 
 	last.electorate_then = last.config.electorate;
 	next->last_copies &= in_role(&listed, ROLE_BACKUP);
-	next->missed |= without_copy & in_role(&listed, ROLE_BACKUP);
+	next->missed |= (without_copy | (g->nremembered ? new_members(r) : 0)) &
+	                in_role(&listed, ROLE_BACKUP);
 	next->final = g->final;
 	if (g->last_copies && !next->last_copies)
 		next->final.rpo = DURATION_NONE;

@@ -1272,6 +1272,7 @@ struct judging {
 	struct basis uncopied[TWIN_MAX_REPLICAS + 2];
 	uint32_t nuncopied;
 	uint32_t nrivals;     /* before the step */
+	duration backup_age;  /* of the newest backup that is left */
 };
 
 static struct sight *sight_of(struct judging *h)
@@ -2216,6 +2217,17 @@ static void judge_last_copies(struct judging *h, struct shard_condition *g)
 		h->data = twin_worst_of(h->data, unbounded);
 }
 
+/* A restore would lose the writes since the backup, and those that are lost for good. */
+static duration rpo_with_backup(const struct judging *h, struct verdict loss, struct verdict final)
+{
+	const duration restored = duration_add(h->backup_age, final.rpo);
+
+	return loss.data != DATA_LOST && final.data < DATA_BACKUP &&
+	               duration_max(loss.rpo, restored) == loss.rpo ?
+	           restored :
+	           loss.rpo;
+}
+
 /* `then` has the sides before the step. */
 static void evaluate_loss(struct judging *h, struct shard_condition *g, struct basis *then)
 {
@@ -2233,6 +2245,7 @@ static void evaluate_loss(struct judging *h, struct shard_condition *g, struct b
 	if (g->uncommitted && h->answers.writes != AVAILABLE_NO && (h->verdict.leader != old || has(h->started, old)))
 		g->final = twin_worst_of(g->final, (struct verdict){DATA_RECENT_LOST, DURATION_NONE});
 	g->if_moved = g->final_if_moved;
+	h->backup_age = remains_of(h, g).backups.rpo;
 	if (h->restored) {
 		h->data = g->final;
 		return;
@@ -2518,6 +2531,10 @@ static void store_results(struct judging *h, struct shard_condition *g)
 	g->final_if_moved = twin_worst_of(g->final_if_moved, g->final);
 	g->outcome.loss.verdict_if_moved = (uint8_t)g->if_moved.data;
 	g->outcome.loss.rpo_if_moved = g->if_moved.rpo;
+	if (!h->s->sem->discards_side || !g->nrivals) {
+		g->outcome.loss.rpo = rpo_with_backup(h, h->data, g->final);
+		g->outcome.loss.rpo_if_moved = rpo_with_backup(h, g->if_moved, g->final_if_moved);
+	}
 	g->outcome.fallback = g->now.fallback;
 	g->outcome.status = (uint8_t)status_of(h, g, &settled);
 	g->rested = ((g->drained & ~g->aborted) | g->rested) & g->starting;

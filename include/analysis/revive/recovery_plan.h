@@ -85,6 +85,7 @@ struct recovery_step {
 	bool keeps_leader; /* it promotes a standby to a synchronous replica, and not to the leader */
 	bool has_choice;   /* several survivors have data */
 	bool ends_outage;  /* false: a further step is needed */
+	bool can_restore_instead; /* the survivors may lack more than the last backup does */
 	struct recovery_loss loss;
 	struct service_cost side_effect; /* the worst of the services that resume with it */
 	/* its length, and its end since the failure; DURATION_NONE if unknown */

@@ -171,6 +171,7 @@ static void add_recovery_action_step(struct planner *x, const struct stopped_gro
 		join_plan_step(x, group, index);
 		group->taken |= 1u << p->recovery_action;
 		step->has_choice |= group->next.has_choice;
+		step->can_restore_instead |= group->next.can_restore_instead;
 	}
 	set_instructions(x, step, p);
 	set_actions(x, step, names_service);

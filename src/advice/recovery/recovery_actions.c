@@ -361,11 +361,21 @@ static condition_set conditions_of(const struct remnant *left, const struct pres
 	return met;
 }
 
+/* Returns whether only a backup limits what the shard may lose, so that an `accept` can lose more. */
+static bool is_limited_by_backup(const struct remnant *left, const struct prescription *p)
+{
+	const duration at_risk = left->why->outcome.loss.rpo;
+
+	return left->backup != NO_DOMAIN && at_risk == left->sem->backup_interval &&
+	       duration_max(at_risk, p->accepted.loss.rpo) != at_risk;
+}
+
 static void add_details(const struct remnant *left, struct prescription *p)
 {
 	p->keeps_leader = p->recovery_action == RECOVERY_PROMOTE && left->sem->has_leader &&
 	                  has_live_leader(left->why) && p->accepted.leader == left->why->outcome.leader;
 	p->how = procedure_for(left, p);
+	p->can_restore_instead = p->recovery_action < RECOVERY_RESTORE && is_limited_by_backup(left, p);
 	p->conditions = conditions_of(left, p);
 	p->manual = manual_for(left, p->recovery_action);
 	p->has_choice = left->copies > 1 && left->sem->min_fragments;

@@ -86,7 +86,7 @@ struct prescription {
 	const char *how, *manual; /* as in struct recovery_step */
 	condition_set conditions; /* those that the shard meets */
 	bool reacts_to_accept;    /* `accept` affects the shard, even if another action is chosen */
-	bool has_choice, keeps_leader; /* as in struct recovery_step */
+	bool has_choice, keeps_leader, can_restore_instead; /* as in struct recovery_step */
 	struct outcome accepted;       /* the outcome after `accept`, the forced recovery */
 	uint32_t nnew;           /* members that it needs on other domains */
 	domain_id near;          /* where the new members should be */

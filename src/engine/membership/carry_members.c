@@ -110,7 +110,7 @@ static const note_set *convert_notes(struct conversion *c)
 			is[i] &= (note_set)~NOTE_JOINING;
 		if (m->role != ROLE_BACKUP)
 			is[i] &= (note_set)~NOTE_LAST_COPY;
-		else if (!member_is_new(m) && gives_up_copy(c, m))
+		else if (member_is_new(m) ? from->npending > 0 : gives_up_copy(c, m))
 			is[i] |= NOTE_BACKUP_MISSED;
 		if (needs_first_copy(c, m))
 			is[i] |= NOTE_ADDED;

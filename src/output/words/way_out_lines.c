@@ -187,6 +187,9 @@ static void add_plan_steps(struct document *doc, const struct outcome_table *t,
 		              name_costs(doc, &step->advice, step->is_time_assumed ? 0 : step->takes));
 		if (step->recovery_action == RECOVERY_START && step->how && !strchr(step->how, '`'))
 			document_command(doc, "{text %s}", step->how);
+		if (step->can_restore_instead)
+			document_line(doc, LABEL_WAY_OUT, "or restore its backup (loses up to {exact %jd})",
+			              doc->model->services[step->service].sem.backup_interval);
 		is_first = false;
 	}
 }

@@ -188,6 +188,22 @@ static void add_loss_of_last_backups(const struct data_flow *flow, struct data_r
 		include_loss(&data->all, unbounded);
 }
 
+/*
+ * Limits a loss that can still be undone to the age of the last backup, however little the surviving
+ * replicas have. What the shard has discarded for good is gone from later backups, too.
+ */
+static void limit_by_backup(const struct data_flow *flow, struct data_loss permanent,
+                            struct data_loss *loss)
+{
+	if (loss->verdict == DATA_SAFE || loss->verdict == DATA_LOST ||
+	    permanent.verdict >= DATA_BACKUP || flow->failover.has_rival_leaders)
+		return;
+	const duration most = duration_add(loss_since_backup(flow).rpo, permanent.rpo);
+
+	if (duration_max(loss->rpo, most) != most)
+		loss->rpo = most;
+}
+
 /* ---- permanent losses ---- */
 
 /*
@@ -249,4 +265,6 @@ void data_find_losses(const struct data_flow *flow, struct data_result *ret)
 	include_loss(&ret->all, ret->permanent);
 	include_loss(&ret->all_if_moved, ret->all);
 	include_loss(&ret->permanent_if_moved, ret->permanent);
+	limit_by_backup(flow, ret->permanent, &ret->all);
+	limit_by_backup(flow, ret->permanent_if_moved, &ret->all_if_moved);
 }
