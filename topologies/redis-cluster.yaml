@@ -31,6 +31,7 @@ services:
 
   cache:
     system: redis-cluster
+    appendonly: "yes"
     cluster-require-full-coverage: "no"   # by default, one shard without a master stops all
     needs: {masters: down}
     anti_affinity: {zone: 1}

@@ -27,6 +27,7 @@ services:
 
   cache:
     system: redis-sentinel
+    appendonly: "yes"
     needs: {sentinels: freeze}
     anti_affinity: {az: 1}
     survive: {writes: [az], reads: [az]}

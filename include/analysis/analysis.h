@@ -89,6 +89,8 @@ struct analysis *analysis_begin(const struct state *s);
 bool analysis_continue(struct analysis *a, uint32_t shards);
 /* Returns the start state, or NULL if the analysis starts from the healthy state. */
 const struct state *analysis_start(const struct analysis *a);
+/* Returns whether no step comes before the analyzed failures. */
+bool analysis_starts_healthy(const struct analysis *a);
 /*
  * Creates an analysis for an engine whose model differs only in the semantics of its services. It
  * borrows from `a`, so free it first. From the healthy state, both have the same placement classes.

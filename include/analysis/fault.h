@@ -16,6 +16,7 @@ enum time_limit { LIMIT_NONE, LIMIT_MAY_LOSE, LIMIT_RPO, LIMIT_RTO };
 
 #define NO_REQUIREMENT UINT32_MAX
 #define CODE_BEYOND_PRODUCT "FL437" /* a placement that the product can't have; never advised */
+#define CODE_DISJOINT_QUORUMS "FL442" /* never advised either */
 
 /* The problem behind a finding. It uses indexes, so it also applies to an edited model. */
 struct fault {

@@ -29,6 +29,7 @@ struct requirement_result {
 	enum requirement_status status;
 	const char *reason; /* a few words, such as "stops with rack-1"; NULL if it is met */
 	/* `may_lose`, or a load requirement that the file doesn't list: only counts if it isn't met */
+	bool is_with_other_roles; /* the listed roles do better: see analysis/survive/role_choices.h */
 	bool is_implicit;
 };
 

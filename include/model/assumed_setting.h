@@ -25,6 +25,7 @@ struct assumed_setting {
 	const char *set_by;
 	struct src_pos pos; /* where the file sets the value; line 0: not set */
 	bool is_noted;      /* the loader has already reported that it is ignored */
+	bool limits_reads;  /* another value only changes how many replicas reads need */
 	bool fixed;         /* results assume the expected values, whatever the file sets */
 	/*
 	 * If `fixed`, the unexpected value that the file sets, or NULL. If there are no expected

@@ -35,6 +35,7 @@ struct need {
 	struct src_pos pos;
 	enum need_mode advised; /* what the system really needs: the same mode, or a weaker one */
 	bool is_plain;          /* the file names only the service, without a mode */
+	bool accepts_stale;     /* for NEED_DOWN: old data is good enough, as for name servers */
 };
 
 #endif

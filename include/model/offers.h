@@ -15,6 +15,7 @@ enum ailment {
 	AILMENT_PAUSE,
 	AILMENT_LAG,     /* it accepts writes with too few replicas in sync */
 	AILMENT_OVERLAP, /* its quorums may not overlap */
+	AILMENT_RESTART, /* a leader that restarts quickly lacks writes, and the others follow it */
 	AILMENT_LAYOUT,  /* only other places or more replicas help */
 };
 typedef unsigned ailment_set; /* 1 << enum ailment */

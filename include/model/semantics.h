@@ -380,6 +380,11 @@ static inline bool semantics_have_nearest_standbys(const struct semantics *sem)
 {
 	return sem->failover == FAILOVER_QUORUM || sem->failover == FAILOVER_SHARD;
 }
+/* Returns whether the product decides which of its voters and standbys have the seats. */
+static inline bool semantics_choose_roles(const struct semantics *sem)
+{
+	return sem->failover == FAILOVER_REFILL;
+}
 /* Returns whether members that accept writes give the seats of failed ones to standbys. */
 static inline bool semantics_refill_seats(const struct semantics *sem)
 {

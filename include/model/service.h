@@ -72,6 +72,9 @@ struct service {
 	struct repair repair;
 	bool without_system;  /* the file says nothing about its system, so it is the built-in raft */
 	bool by_settings;     /* its settings choose another system than the one in the file */
+	/* its system elects a leader by majority, but the service has its own `quorum` or `write` */
+	bool overrides_majority;
+	bool states_share_as_quorum; /* its `quorum` is a majority, all or a percentage of the voters */
 	bool regional;        /* a replica can be a whole zone or region, and not one machine in it */
 	bool may_stop;        /* `survive: none` or --may-stop: maintenance only protects its data */
 	/*
@@ -151,6 +154,10 @@ static inline bool need_is_storage(const struct service *sv, const struct need *
 
 /* Returns the first dependency that is the storage of a service and has data, or NULL. */
 const struct need *service_first_storage(const struct model *m, const struct service *sv);
+/* Adds all services that need a marked one, directly or not, to `marked`, [nservices]. */
+void services_mark_dependents(const struct model *m, bool *marked);
+/* The same for all services that a marked one needs. */
+void services_mark_dependencies(const struct model *m, bool *marked);
 /* Returns the number of services that the file has: all but the implied ones, which come last. */
 uint32_t model_count_own_services(const struct model *m);
 /* Returns the service in the file that an implied one belongs to, or else the service itself. */

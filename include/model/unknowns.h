@@ -35,15 +35,18 @@ enum interpretation {
 	INTERPRET_EVICTION,
 	INTERPRET_LEADER, /* any member of the service leads, not necessarily the first */
 	/* interpretations that come from systems */
-	INTERPRET_SERVICE, /* the service needs another one, whose members are on its own machines */
-	INTERPRET_MANUAL,  /* nothing replaces the leaders of the service */
-	INTERPRET_COPIES,  /* not each listed machine has a copy, but only service.usual_copies */
-	INTERPRET_SPREAD,  /* all copies can be in one domain */
-	INTERPRET_STATED,  /* the model already has the worse case: mentioned if the service stops */
-	INTERPRET_PLACE,   /* its replicas are wherever a failure hurts most: see `level` */
-	INTERPRET_CLIENTS, /* clients stay on the old leader: only mentioned, after a failover */
-	INTERPRET_LOCAL,   /* each replica needs `need.service` in its own domain of `level` */
+	INTERPRET_SERVICE,  /* the service needs another one, whose members are on its own machines */
+	INTERPRET_MANUAL,   /* nothing replaces the leaders of the service */
+	INTERPRET_COPIES,   /* not each listed machine has a copy, but only service.usual_copies */
+	INTERPRET_SPREAD,   /* all copies can be in one domain */
+	INTERPRET_STATED,   /* the model already has the worse case: mentioned if the service stops */
+	INTERPRET_PLACE,    /* its replicas are wherever a failure hurts most: see `level` */
+	INTERPRET_CLIENTS,  /* clients stay on the old leader: only mentioned, after a failover */
+	INTERPRET_LOCAL,    /* each replica needs `need.service` in its own domain of `level` */
 	INTERPRET_METADATA, /* it depends on the data of `need.service`: counts once that is lost */
+	INTERPRET_VITAL,    /* it stops without `need.service`, which its clients talk to as well */
+	INTERPRET_RESTART,  /* only mentioned, while restarted members wait to start */
+	INTERPRET_UNDONE,   /* `need.service` undoes a promotion: counts after one that it has missed */
 	INTERPRETATIONS
 };
 #define STATED_INTERPRETATIONS (INTERPRET_LEADER + 1)
@@ -141,6 +144,12 @@ const struct unknown *unknowns_first_from(const struct model *m, uint32_t servic
 bool model_assume(struct model *m, const char *pattern);
 /* Returns whether nothing shows which member of a service leads. */
 bool service_has_unknown_leader(const struct model *m, uint32_t service);
+/*
+ * Returns the setting because of which reads need more than the leader that serves them, or NULL.
+ * Their quorum then stands for other data with fewer copies, such as Kafka's consumer offsets.
+ */
+const struct assumed_setting *service_setting_that_limits_reads(const struct model *m,
+                                                                uint32_t service);
 /* Makes a service behave as it does under another value. */
 void service_use_semantics(struct service *sv, const struct changed_semantics *otherwise);
 

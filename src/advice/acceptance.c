@@ -42,6 +42,7 @@ static duration longest_time_in(const struct trial *t, const struct fault *like)
 
 	VEC_EACH(p, &t->problems)
 		if (p->fault && p->fault->service == like->service && p->fault->limit == like->limit &&
+		    (p->fault->ailment != AILMENT_RESTART || like->ailment == AILMENT_RESTART) &&
 		    p->severity > SEVERITY_NOTE && p->fault->time != DURATION_NONE)
 			longest = MAX(longest, p->fault->time);
 	return longest;
@@ -80,6 +81,38 @@ static bool is_covered(struct covered_problems covered, const struct open_proble
 	return covered.before || (left && !problem_is_longer(left, p));
 }
 
+static bool has_new_restart_loss(const struct trial *t, uint32_t service)
+{
+	VEC_EACH(p, &t->problems)
+		if (p->service == service && p->fault && p->fault->ailment == AILMENT_RESTART &&
+		    !find_problem(t->base, p->key))
+			return true;
+	return false;
+}
+
+/* Adds the setting without which a quick restart would lose more than the new limit. */
+static const struct trial *make_durable(struct adviser *adviser, const struct trial *t,
+                                        uint32_t service)
+{
+	const struct offers *offers = offers_of(&adviser->m->services[service]);
+
+	if (!has_new_restart_loss(t, service))
+		return t;
+	ARRAY_EACH(change, offers->changes, offers->nchanges) {
+		CLEANUP(advice_draft_release) struct advice_draft draft = {0};
+
+		draft_append(&draft, &t->draft);
+		if (!(change->against & 1u << AILMENT_RESTART) ||
+		    !draft_offered_change(adviser->m, service, change, &draft))
+			continue;
+		const struct trial *durable = try_draft(adviser, &draft, NULL);
+
+		if (durable && !has_new_restart_loss(durable, service))
+			return durable;
+	}
+	return t;
+}
+
 /* The same lost writes can miss both `survive` and `rpo`. */
 static const struct trial *accept_loss(struct adviser *adviser, const struct trial *base,
                                        struct covered_problems covered,
@@ -94,7 +127,7 @@ static const struct trial *accept_loss(struct adviser *adviser, const struct tri
 		    p->fault->ailment == AILMENT_LOSS && p->fault->limit != problem->fault->limit &&
 		    is_covered(covered, p))
 			both = accept_time(adviser, t, covered, p);
-	return both ? both : t;
+	return make_durable(adviser, both ? both : t, problem->service);
 }
 
 /* ---- an outage ---- */

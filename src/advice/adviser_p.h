@@ -167,6 +167,9 @@ bool draft_changes_service(const struct model *m, const struct advice_draft *dra
 bool draft_changes_system(const struct advice_draft *draft, uint32_t service);
 /* Returns whether a new replica of the service is a backup by default, after the draft. */
 bool draft_adds_backups(const struct model *m, const struct advice_draft *draft, uint32_t service);
+/* Appends a change that the service's product offers. Returns false if it doesn't apply. */
+bool draft_offered_change(const struct model *m, uint32_t service,
+                          const struct offered_change *change, struct advice_draft *ret);
 void advice_draft_release(struct advice_draft *draft);
 
 /* ---- trial.c ---- */

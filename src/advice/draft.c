@@ -195,3 +195,42 @@ void draft_merge(struct advice_draft *draft, const struct advice_draft *later)
 	VEC_EACH(note, &later->notes)
 		add_advice_note(&draft->notes, note->kind, note->text);
 }
+
+/* ---- what a product offers ---- */
+
+static void draft_voters(const struct model *m, uint32_t shard, enum new_voters voters,
+                         edit_list *ret)
+{
+	for (uint32_t i = 0; i < shard_size(m, shard); i++) {
+		const uint8_t role = shard_roles(m, shard)[i];
+		const domain_id place = shard_places(m, shard)[i];
+
+		if (voters == VOTERS_ARBITERS ? role != ROLE_ARBITER :
+		                                role != ROLE_STANDBY && role != ROLE_LEARNER)
+			continue;
+		vec_push(ret, (struct replica_edit){shard, i, place, place, ROLE_VOTER});
+		if (voters == VOTERS_ONE_MORE)
+			return;
+	}
+}
+
+bool draft_offered_change(const struct model *m, uint32_t service,
+                          const struct offered_change *change, struct advice_draft *ret)
+{
+	const struct service *sv = &m->services[service];
+
+	ARRAY_EACH(setting, change->settings, change->nsettings) {
+		struct setting_edit edit;
+
+		if (!setting_edit_of(service, setting->key, setting->value, setting->replaces, &edit))
+			return false;
+		vec_push(&ret->settings, edit);
+	}
+	for (uint32_t i = 0; change->voters && i < sv->nshards; i++)
+		draft_voters(m, sv->first_shard + i, change->voters, &ret->edits);
+	if (change->voters == VOTERS_ARBITERS && !ret->edits.len)
+		return false;
+	add_advice_note(&ret->notes, NOTE_HOW, change->how);
+	add_advice_note(&ret->notes, NOTE_COST, change->cost);
+	return ret->settings.len || ret->edits.len;
+}

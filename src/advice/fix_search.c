@@ -30,7 +30,7 @@ struct fix_search {
 
 static bool can_places_help(const struct fix_search *s)
 {
-	ailment_set others = s->ailments & ~(1u << AILMENT_OVERLAP);
+	ailment_set others = s->ailments & ~(1u << AILMENT_OVERLAP | 1u << AILMENT_RESTART);
 
 	if (is_loss_by_lag(s->sv, s->q->problem->fault))
 		others &= ~(1u << AILMENT_LOSS);
@@ -426,43 +426,12 @@ static void consider_spreading_further(struct fix_search *s)
 
 /* ---- what the product offers ---- */
 
-static void draft_voters(const struct model *m, uint32_t shard, enum new_voters voters,
-                         edit_list *ret)
-{
-	for (uint32_t i = 0; i < shard_size(m, shard); i++) {
-		const uint8_t role = shard_roles(m, shard)[i];
-		const domain_id place = shard_places(m, shard)[i];
-
-		if (voters == VOTERS_ARBITERS ? role != ROLE_ARBITER :
-		                                role != ROLE_STANDBY && role != ROLE_LEARNER)
-			continue;
-		vec_push(ret, (struct replica_edit){shard, i, place, place, ROLE_VOTER});
-		if (voters == VOTERS_ONE_MORE)
-			return;
-	}
-}
-
 /* Returns false if the change doesn't apply. */
 static bool draft_offer(const struct fix_search *s, const struct offered_change *change,
                         struct advice_draft *ret)
 {
-	if (is_done(s) || !(change->against & s->ailments))
-		return false;
-	ARRAY_EACH(setting, change->settings, change->nsettings) {
-		struct setting_edit edit;
-
-		if (!setting_edit_of(s->q->service, setting->key, setting->value, setting->replaces,
-		                     &edit))
-			return false;
-		vec_push(&ret->settings, edit);
-	}
-	for (uint32_t i = 0; change->voters && i < s->sv->nshards; i++)
-		draft_voters(s->adviser->m, s->sv->first_shard + i, change->voters, &ret->edits);
-	if (change->voters == VOTERS_ARBITERS && !ret->edits.len)
-		return false;
-	add_advice_note(&ret->notes, NOTE_HOW, change->how);
-	add_advice_note(&ret->notes, NOTE_COST, change->cost);
-	return ret->settings.len || ret->edits.len;
+	return !is_done(s) && change->against & s->ailments &&
+	       draft_offered_change(s->adviser->m, s->q->service, change, ret);
 }
 
 static bool has_room_for_voter(const struct model *m, const struct service *sv)

@@ -70,20 +70,11 @@ static bool *find_services_at_stake(const struct planning *p)
 {
 	const struct model *m = p->adviser->m;
 	bool *at_stake = xcalloc(m->nservices + 1ul, sizeof(*at_stake));
-	CLEANUP(vec_release) VEC(uint32_t) open = {0};
 
 	VEC_EACH(goal, &p->goals)
 		if ((*goal)->is_wanted && (*goal)->problem->severity > SEVERITY_NOTE)
-			vec_push(&open, (*goal)->problem->fault->service);
-	while (open.len) {
-		const uint32_t v = open.at[--open.len];
-
-		if (at_stake[v])
-			continue;
-		at_stake[v] = true;
-		ARRAY_EACH(need, m->services[v].needs, m->services[v].nneeds)
-			vec_push(&open, need->service);
-	}
+			at_stake[(*goal)->problem->fault->service] = true;
+	services_mark_dependencies(m, at_stake);
 	return at_stake;
 }
 

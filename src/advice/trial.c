@@ -90,19 +90,12 @@ struct engine *engine_of_trial(struct adviser *adviser, const struct trial *t)
 bool *find_concerned_services(const struct model *m, const struct advice_draft *draft)
 {
 	bool *concerned = xcalloc(m->nservices + 1ul, sizeof(*concerned));
-	bool has_grown = true;
 
 	VEC_EACH(edit, &draft->edits)
 		concerned[model_service_of(m, edit->shard)] = true;
 	VEC_EACH(setting, &draft->settings)
 		concerned[setting->service] = true;
-	while (has_grown) {
-		has_grown = false;
-		for (uint32_t v = 0; v < m->nservices; v++)
-			ARRAY_EACH(need, m->services[v].needs, m->services[v].nneeds)
-				if (concerned[need->service] && !concerned[v])
-					has_grown = concerned[v] = true;
-	}
+	services_mark_dependents(m, concerned);
 	for (uint32_t v = 0; v < m->nservices; v++)
 		ARRAY_EACH(rule, m->services[v].apart, m->services[v].napart)
 			concerned[v] |= concerned[rule->other];
@@ -138,7 +131,8 @@ static struct open_problem problem_of_finding(struct arena *arena, const struct 
 		.nshards = d->shards ? MAX(d->count, 1) : 0,
 	};
 
-	if (!strcmp(d->code, CODE_BEYOND_PRODUCT) || !strcmp(d->code, "FL314"))
+	if (!strcmp(d->code, CODE_BEYOND_PRODUCT) || !strcmp(d->code, CODE_DISJOINT_QUORUMS) ||
+	    !strcmp(d->code, "FL314"))
 		p.severity = SEVERITY_ERROR;
 	p.shards = arena_copy(arena, d->shards, p.nshards * sizeof(*d->shards));
 	if (d->fault) {
@@ -265,12 +259,13 @@ static bool was_as_bad(const struct trial *before, const struct open_problem *p)
 	return false;
 }
 
-/* A warning without a fault, such as an unknown, is only something that remains. */
+/* A doubt, such as an unknown or a loss in a restart, is only something that remains. */
 static bool breaks_requirement(const struct adviser *adviser, const struct trial *t,
                                const bool *concerned)
 {
 	VEC_EACH(p, &t->problems) {
-		const enum severity least = p->fault ? SEVERITY_WARNING : SEVERITY_ERROR;
+		const bool is_doubt = !p->fault || p->fault->ailment == AILMENT_RESTART;
+		const enum severity least = is_doubt ? SEVERITY_ERROR : SEVERITY_WARNING;
 
 		if (p->severity >= least && is_concerned(concerned, p) &&
 		    !was_as_bad(adviser->unchanged, p))

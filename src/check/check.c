@@ -42,17 +42,46 @@ static rule_fn *const service_functions[] = {
 	evaluate_assumptions,     /* FL426, FL429 */
 	evaluate_assumed_spread,  /* FL428 */
 	evaluate_unmodeled_data,  /* FL430 */
+	evaluate_quick_restart,   /* FL430 */
 	evaluate_namesake,        /* FL439 */
+	evaluate_stated_quorum,   /* FL442, FL443 */
+};
+/* Rules for the whole file that add to the findings about its services. */
+static rule_fn *const last_functions[] = {
+	evaluate_other_roles, /* as evaluate_survival */
+	evaluate_role_drift,  /* FL441 */
 };
 
-enum rule_scope { ALL_RULES, REQUIREMENT_RULES };
+enum rule_scope {
+	ALL_RULES,
+	ADVICE_RULES,      /* without a costly note that no advice depends on */
+	REQUIREMENT_RULES, /* those that report errors about requirements */
+};
 
-/* The others report no errors about requirements. */
 static bool is_in_scope(rule_fn *rule, enum rule_scope scope)
 {
+	if (scope == ADVICE_RULES)
+		return rule != evaluate_role_drift;
 	return scope == ALL_RULES || rule == evaluate_untested || rule == evaluate_traffic ||
 	       rule == evaluate_room || rule == evaluate_load || rule == evaluate_spread ||
-	       rule == evaluate_apart || rule == evaluate_survival;
+	       rule == evaluate_apart || rule == evaluate_survival || rule == evaluate_other_roles;
+}
+
+/* Returns check.must_survive, to be freed. */
+static bool *find_services_that_must_survive(const struct model *m, const bool *only)
+{
+	bool *found = xcalloc(m->nservices + 1ul, sizeof(*found));
+
+	for (uint32_t v = 0; v < m->nservices; v++)
+		found[v] = m->services[v].nsurvive && !m->services[v].implied && (!only || only[v]);
+	return found;
+}
+
+static void run_rules(const struct check *c, enum rule_scope scope, rule_fn *const *all, size_t n)
+{
+	ARRAY_EACH(rule, all, n)
+		if (is_in_scope(*rule, scope))
+			(*rule)(c);
 }
 
 /* `only` is as for check_services(). */
@@ -66,12 +95,15 @@ static void run_checks(struct analysis *a, enum rule_scope scope, enum check_det
 	CLEANUP(lagging_model_release) struct lagging_model lagging = {0};
 	struct shared_texts texts = {.paths = NULL};
 	struct state *trial = NULL;
+	CLEANUP(free_pointer)
+	bool *must_survive = find_services_that_must_survive(engine_model(e), only);
 	struct check c = {
 		.a = a,
 		.engine = e,
 		.m = engine_model(e),
 		.detail = detail,
 		.left_out = left_out,
+		.must_survive = must_survive,
 		.diags = diags,
 		.lagging = &lagging,
 		.texts = &texts,
@@ -84,18 +116,17 @@ static void run_checks(struct analysis *a, enum rule_scope scope, enum check_det
 
 	texts.paths = xcalloc((size_t)c.m->ndomains + c.m->nshared, sizeof(*texts.paths));
 	levels_find_right(c.m, c.right_levels);
-	for (size_t i = 0; i < COUNT_OF(file_functions); i++)
-		if (is_in_scope(file_functions[i], scope))
-			file_functions[i](&c);
+	run_rules(&c, scope, file_functions, COUNT_OF(file_functions));
 	for (uint32_t s = 0; s < c.m->nservices; s++) {
 		if (only && !only[s])
 			continue;
 		work_count(WORK_CHECKED_SERVICE, 1);
 		select_service(&c, s);
-		for (size_t i = 0; i < COUNT_OF(service_functions) && !c.sv->implied; i++)
-			if (is_in_scope(service_functions[i], scope))
-				service_functions[i](&c);
+		if (!c.sv->implied)
+			run_rules(&c, scope, service_functions, COUNT_OF(service_functions));
 	}
+	c.sv = NULL;
+	run_rules(&c, scope, last_functions, COUNT_OF(last_functions));
 	state_free(trial);
 	apart_index_free(c.apart);
 	rtts_free(rtts);
@@ -117,7 +148,7 @@ void check_model(struct analysis *a, enum check_detail detail, const bool *left_
 
 void check_services(struct analysis *a, const bool *only, struct diag_list *diags)
 {
-	run_checks(a, ALL_RULES, CHECK_MERGED, NULL, only, diags, NULL);
+	run_checks(a, ADVICE_RULES, CHECK_MERGED, NULL, only, diags, NULL);
 }
 
 void check_measure_services(struct analysis *a, const bool *only, struct diag_list *diags)

@@ -44,6 +44,8 @@ struct check {
 	const struct model *m;
 	enum check_detail detail;
 	const bool *left_out; /* indexed by shard; NULL to check all */
+	const bool *must_survive; /* [nservices] whether the service is checked, and has `survive` */
+	bool has_other_roles;     /* `m` has another choice of roles than the file: see other_roles.c */
 	struct diag_list *diags;       /* receives the findings; its arena owns their texts */
 	struct lagging_model *lagging; /* created on demand */
 	struct shared_texts *texts;
@@ -237,6 +239,18 @@ static inline bool is_ack(int expression)
 const struct quorums *quorums_with(const struct check *c, const struct placement_class *f,
                                    int expression);
 
+/* ---- pitfalls.c and stated_quorum.c ---- */
+
+/* Returns whether two separate sets of voters can satisfy the two expressions. */
+bool quorums_can_be_disjoint(const struct check *c, const struct placement_class *f,
+                             enum evaluated_expr one, enum evaluated_expr other);
+/* Returns whether the file sets a quorum with the key `quorum`, and not with `write` or `read`. */
+bool is_set_by_quorum_key(const struct service *sv, enum quorum_field field);
+/* Returns whether the shards have one voter, and standbys that a reader would count as well. */
+bool has_only_primary_as_voter(const struct placement_class *f);
+/* Writes the reason and the fixes for a `quorum` of such shards. */
+void explain_quorum_of_primary(struct finding_text *ret);
+
 /* ---- lagging.c ---- */
 
 /*
@@ -309,11 +323,12 @@ rule_fn evaluate_spread, evaluate_survival, evaluate_pitfalls, evaluate_latency,
 rule_fn evaluate_generated, evaluate_need_modes, evaluate_missing_needs,
         evaluate_assumptions, evaluate_assumed_spread, evaluate_unused_settings, evaluate_nesting;
 rule_fn evaluate_apart, evaluate_product_limits, evaluate_locations, evaluate_unmodeled_data;
-rule_fn evaluate_loss_limit, evaluate_exemption, evaluate_namesake;
+rule_fn evaluate_loss_limit, evaluate_exemption, evaluate_namesake, evaluate_quick_restart;
+rule_fn evaluate_stated_quorum;
 /* Rules for the whole file. */
 rule_fn evaluate_uncertain_requirements, evaluate_long_pauses;
 rule_fn evaluate_levels, evaluate_traffic, evaluate_untested, evaluate_room;
-rule_fn evaluate_load, evaluate_shared_rtt;
+rule_fn evaluate_load, evaluate_shared_rtt, evaluate_other_roles, evaluate_role_drift;
 
 /* ---- scenarios.c ---- */
 

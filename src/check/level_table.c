@@ -1,6 +1,7 @@
 /* level_table - joins the harm at each level with the results of requirements */
 #include "check/level_table.h"
 
+#include "analysis/survive/role_choices.h"
 #include "analysis/survive/survive.h"
 #include "analysis/unknowns/uncertain_requirements.h"
 
@@ -126,12 +127,59 @@ bool level_is_marked_in_row(const struct level_table *t, const struct level_row 
 	return false;
 }
 
+/* ---- rows ---- */
+
+static bool is_clearly_worse(const struct level_harm *read, const struct level_harm *stated)
+{
+	if (health_is_outage(stated->requests))
+		return false;
+	return read->requests > stated->requests || (read->missing.flags && !stated->missing.flags);
+}
+
+struct harms_of_row {
+	const struct level_table *table;
+	uint32_t service;
+	struct level_harm *harms; /* [table->nlevels] */
+};
+
+static void keep_worse_harms(const struct role_choice *choice, void *context)
+{
+	const struct harms_of_row *row = context;
+	const struct level_table *t = row->table;
+	struct harm_search search = {.a = choice->analysis};
+	struct level_harm harms[MAX_LEVEL_COLUMNS];
+
+	level_harms_find(&search, row->service, t->levels, t->nlevels, harms);
+	for (unsigned i = 0; i < t->nlevels; i++)
+		if (is_clearly_worse(&harms[i], &row->harms[i]))
+			row->harms[i] = harms[i];
+}
+
+/* If a service only misses a requirement with other roles, its row must show what happens then. */
+static void include_other_roles(struct harms_of_row *row)
+{
+	const struct requirement_results *results = row->table->results;
+	bool is_missed = false;
+
+	if (!results)
+		return;
+	for (uint32_t i = results->first[row->service]; i < results->first[row->service + 1]; i++)
+		is_missed |= results->all.at[i].is_with_other_roles;
+	if (!is_missed)
+		return;
+	CLEANUP(free_pointer) bool *wanted = xcalloc(row->table->model->nservices, sizeof(*wanted));
+
+	wanted[row->service] = true;
+	role_choices_analyze(row->table->search.a, wanted, keep_worse_harms, row, NULL);
+}
+
 const struct level_row *level_table_add_row(struct level_table *t, uint32_t service)
 {
 	struct level_row row = {.service = service};
 	struct level_harm harms[MAX_LEVEL_COLUMNS];
 
 	level_harms_find(&t->search, service, t->levels, t->nlevels, harms);
+	include_other_roles(&(struct harms_of_row){t, service, harms});
 	for (unsigned i = 0; i < t->nlevels; i++)
 		row.cells[i] = (struct level_cell){harms[i],
 		                                   .mark = find_mark(t, service, t->levels[i], &harms[i])};
@@ -140,13 +188,6 @@ const struct level_row *level_table_add_row(struct level_table *t, uint32_t serv
 }
 
 /* ---- unknowns ---- */
-
-static bool is_clearly_worse(const struct level_harm *read, const struct level_harm *stated)
-{
-	if (health_is_outage(stated->requests))
-		return false;
-	return read->requests > stated->requests || (read->missing.flags && !stated->missing.flags);
-}
 
 /* A cell can meet its requirement either way, and still show a result that is too good. */
 static bool is_understated(const struct service *sv, const struct level_harm *read,

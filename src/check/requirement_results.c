@@ -96,6 +96,7 @@ void set_result(const struct check *c, uint32_t item, enum requirement_status st
 	sb_vadd_phrase(&text, c->m, reason, &ap);
 	va_end(ap);
 	r->status = status;
+	r->is_with_other_roles = c->has_other_roles;
 	r->reason = sb_to_arena(&text, &c->results->arena);
 }
 

@@ -445,6 +445,28 @@ const struct rule rules[] = {
      "Topic: t  Partition: 0  Replicas: 1,2,3   # 1 and 2 are in r1, 3 in r2, and 4 in r3",
      "Move a copy to the free domain. To make this an error, import the placement and set "
      "'anti_affinity'."},
+	{"FL441", SEVERITY_NOTE, "a requirement that only holds until the next failover",
+     "The service survives with its roles as they are listed. A restart moves one of them, and the "
+     "product doesn't move it back. In a Redis Cluster, one zone can then have most of the masters.",
+     "topology: {a: [a1, a2], b: [b1, b2], c: [c1, c2]}\n"
+     "services:\n"
+     "  cache:\n"
+     "    system: redis-cluster\n"
+     "    shards: {s1: [a1, b2], s2: [b1, c2], s3: [c1, a2]}\n"
+     "    survive: {writes: [zone]}",
+     "Move the roles back after each failover. Once your runbook or operator does that, add an "
+     "ignore comment."},
+	{"FL442", SEVERITY_WARNING, "a consensus group whose quorums needn't overlap",
+     "The quorum isn't a majority, so two separate groups of voters can each reach it. In a "
+     "partition, both can elect a leader and accept writes. Results assume that only one does.",
+     "kv: {system: raft, replicas: [n1, n2, n3, n4], quorum: 2}",
+     "Write 'quorum: majority'. To survive the loss of half of the voters, add one in a third "
+     "domain."},
+	{"FL443", SEVERITY_WARNING, "a quorum that counts only the primary",
+     "'quorum' counts the replicas that vote, and standbys don't. With a single voter, a majority "
+     "is that one replica, however many standbys are down.",
+     "db: {system: primary-standby, quorum: majority, replicas: [n1, n2, n3]}",
+     "Write 'role: voter' for each replica that counts, or remove 'quorum'."},
 	{"FL450", SEVERITY_WARNING, "a baseline entry that matches no finding",
      "The finding was fixed or has changed, or its file is gone. While the entry stays in the "
      "baseline, the finding could come back unnoticed.",

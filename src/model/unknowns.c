@@ -4,18 +4,21 @@
 #include <string.h>
 
 #include "base/glob.h"
+#include "model/assumed_setting.h"
 #include "model/model.h"
 #include "model/service.h"
 
 const char *const interpretation_names[INTERPRETATIONS] = {
-	[INTERPRET_NONE] = "none",       [INTERPRET_STATE] = "state",
-	[INTERPRET_MORE] = "more",       [INTERPRET_LOCATION] = "location",
-	[INTERPRET_VALUE] = "value",     [INTERPRET_SERVICE] = "service",
-	[INTERPRET_MANUAL] = "manual",   [INTERPRET_COPIES] = "copies",
-	[INTERPRET_SPREAD] = "spread",   [INTERPRET_STATED] = "stated",
-	[INTERPRET_BUDGET] = "budget",   [INTERPRET_EVICTION] = "eviction",
-	[INTERPRET_LEADER] = "leader",   [INTERPRET_PLACE] = "place",
-	[INTERPRET_CLIENTS] = "clients", [INTERPRET_LOCAL] = "local", [INTERPRET_METADATA] = "metadata",
+	[INTERPRET_NONE] = "none",         [INTERPRET_STATE] = "state",
+	[INTERPRET_MORE] = "more",         [INTERPRET_LOCATION] = "location",
+	[INTERPRET_VALUE] = "value",       [INTERPRET_SERVICE] = "service",
+	[INTERPRET_MANUAL] = "manual",     [INTERPRET_COPIES] = "copies",
+	[INTERPRET_SPREAD] = "spread",     [INTERPRET_STATED] = "stated",
+	[INTERPRET_BUDGET] = "budget",     [INTERPRET_EVICTION] = "eviction",
+	[INTERPRET_LEADER] = "leader",     [INTERPRET_PLACE] = "place",
+	[INTERPRET_CLIENTS] = "clients",   [INTERPRET_LOCAL] = "local",
+	[INTERPRET_METADATA] = "metadata", [INTERPRET_VITAL] = "vital",
+	[INTERPRET_RESTART] = "restart",   [INTERPRET_UNDONE] = "undone",
 };
 
 const struct unknown *unknowns_first_from(const struct model *m, uint32_t service)
@@ -60,4 +63,17 @@ void service_use_semantics(struct service *sv, const struct changed_semantics *o
 	sv->by_roles = otherwise->by_roles;
 	sv->nby_roles = otherwise->nby_roles;
 	sv->repair = otherwise->repair;
+}
+
+const struct assumed_setting *service_setting_that_limits_reads(const struct model *m,
+                                                                uint32_t service)
+{
+	const struct semantics *sem = &m->services[service].sem;
+
+	if (sem->frozen != FROZEN_LEADER || sem->quorums.read.terms->count != COUNT_NUMBER)
+		return NULL;
+	UNKNOWNS_EACH(u, m, service)
+	if (u->setting && u->setting->limits_reads && u->setting->pos.line && u->setting->effect)
+		return u->setting;
+	return NULL;
 }

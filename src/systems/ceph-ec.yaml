@@ -34,6 +34,9 @@ assumes:
     system: raft
     also: [ceph-mon, ceph-mons, ceph-monitor, ceph-monitors]
     mode: freeze
+    of: clients
+    effect: one of them has to get the cluster map
+    source: "Ceph documentation, Architecture, High Availability Monitors"
     members: 3
     run: "ceph mon dump --format json"
   - gap: link

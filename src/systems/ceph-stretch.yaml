@@ -33,6 +33,9 @@ assumes:
     system: raft
     also: [ceph-mon, ceph-mons, ceph-monitor, ceph-monitors]
     mode: freeze
+    of: clients
+    effect: one of them has to get the cluster map
+    source: "Ceph documentation, Architecture, High Availability Monitors"
     members: 3
     run: "ceph mon dump --format json"
   - text: stretch mode is on

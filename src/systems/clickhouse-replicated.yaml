@@ -47,6 +47,7 @@ detect: 1s                        # a distributed query or client tries the next
 restart: any                      # each replica accepts inserts, whichever was up last
 coordinator: members              # a new replica is registered in Keeper, and finds its parts there
 start_empty: accept               # create the table again; lost parts are only counted
+copies_apart: configured          # no zone awareness: remote_servers lists the replicas of each shard
 repair: none
 offers:
   source: "ClickHouse documentation, data replication and insert_quorum; the MergeTree settings in its source"

@@ -13,6 +13,7 @@ role_names: {server: voter, manager: voter, control-plane: voter, controlplane: 
   agent: none, worker: none}
 assumes:
   - {text: "a vote on each of the $(replicas) machines; a control plane usually has 3 (replication_factor)", copies: 3}
+copies_apart: configured          # no zone awareness: whoever installs it picks the machines
 recovery:
   - for: [kubernetes-control-plane, k8s-control-plane]
     source: "Kubernetes documentation, Operating etcd clusters for Kubernetes; etcd documentation, Disaster recovery, with its revision bump"

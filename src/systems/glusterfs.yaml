@@ -54,6 +54,7 @@ start_empty: accept               # gluster volume reset-brick, for each brick
 detect: 84s                       # twice network.ping-timeout
 empty: quorum                     # measured: an emptied brick stays empty while another one is down
 blame: stale                      # each brick keeps marks (trusted.afr) for those that missed writes
+copies_apart: configured          # no zone awareness: the order of the bricks decides
 repair: none
 offers:
   source: "Gluster documentation, Arbiter volumes and quorum options; the usage and tests of add-brick and replace-brick"

@@ -8,12 +8,12 @@ keywords: [dns, bind, named, nsd, knot, nameserver, name-server, unbound]
 notes:
   - Name servers in one building or behind one route can fail together. RFC 2182 has recommended separate locations since 1997.
   - "PowerDNS secondaries never expire a zone and serve increasingly stale data. BIND, NSD and Knot stop serving it after the SOA's expire time (7 days by PowerDNS's default). For these, a failed primary causes an outage a week later. To model this, set `expire: passed` in the service of the zones and need it with `down`."
-  - "With a database backend (native mode), each server depends on its own copy of the database, primary or standby. List the copies with the system powerdns-database, and need them with {mode: down, in: LEVEL}, where LEVEL is that of a server and its copy."
+  - "With a database backend (native mode), servers answer while any copy of a database in `needs` can be read, primary or standby. If each can only use its own copy, list the copies with the system powerdns-database, and need them with {mode: down, in: LEVEL}, where LEVEL is that of a server and its copy."
   - A new secondary answers REFUSED until it has transferred the zones from the primary. A restarted one still has them.
   - Health-checked Lua records (ifportup, ifurlup) check every 5 s with a timeout of 2 s. If all targets are down, they return all addresses.
   - Caches keep old answers for the TTL. Include this time in the `reroute` of the services that these records point to.
 assumes:
-  - {text: "", service: zones, system: powerdns-zones, mode: freeze}
+  - {text: "", service: zones, system: powerdns-zones, mode: freeze, of: readers}
 write: 1
 read: 1
 rebuild: 0

@@ -37,7 +37,8 @@
 #              The oldest comes first
 #   defaults   the same for any version
 #   members    settings of one replica, with the roles that their values mean
-#   unlisted   patterns for the keys that no row has, with their doubts. Keys without changes, and those near a known one, are errors
+#   unlisted   patterns for the keys that no row has, with their doubts. Keys without changes, and those near a known one, are errors.
+#              `qualified` is for keys with a dot or in a section, which are clearly the product's. With `note`, they only get the note
 
 # ---- products whose names stand for a pattern ----
 - names: [redis, keydb, redis-replication]
@@ -626,8 +627,7 @@
   sections: [environment]
   variables: {ETCD_: "-"}
   before: {"3.5": {pre-vote: false}}
-  parsed: {initial-cluster: *voters}
-  tuning: [heartbeat-interval, initial-election-tick-advance, snapshot-count, max-wals, max-snapshots, max-learners,
+  tuning: [initial-cluster, heartbeat-interval, initial-election-tick-advance, snapshot-count, max-wals, max-snapshots, max-learners,
     quota-backend-bytes, initial-cluster-state, initial-cluster-token, auto-compaction-mode, auto-compaction-retention,
     grpc-keepalive-interval, grpc-keepalive-timeout, grpc-keepalive-min-time,
     initial-advertise-peer-urls, listen-peer-urls, discovery, discovery-fallback, discovery-proxy, discovery-srv, wal-dir,
@@ -1222,8 +1222,27 @@
 - unlisted:
     keys:
       "min*in*sync* *replication?factor *replicationfactor *replicas *partitions *affinity* *spread*": {}
-      "*failover?mode *auto*failover": {if: only an operator fails it over, write: all}
+      "*failover?mode *auto*failover": &by-operator {if: only an operator fails it over, write: all}
       "*timeout* *interval* *period* *delay* *ttl* *tick* *heartbeat* *keepalive* *lease* *retr[iy]* *backoff* *attempts *wait* *[._-]ms *millis* *secs *seconds *[._-]time *threshold":
-        {if: it delays a failover, detect: 1h}
-      "*repl[i._-]* *quorum* *elect* *failover* *leader* *primary* *master* *standby* *slave* *raft* *sync* *flush* *durab* *consisten* *fenc* *stonith* *recover* *promot* *cluster* *partition?* *polic[yi]* *journal* *wal[._-]* *.*.*":
-        {if: it makes writes need more members, write: all}
+        &delays-failover {if: it delays a failover, detect: 1h}
+      "*repl[i._-]* *quorum* *elect* *failover* *leader* *primary* *master* *standby* *slave* *raft* *sync* *flush* *durab* *consisten* *fenc* *stonith* *recover* *promot* *cluster* *partition?* *polic[yi]* *journal* *wal[._-]*":
+        &more-members {if: it makes writes need more members, write: all}
+    qualified:
+      "*min*in*sync* *replication?factor *replicationfactor *replicas *partitions *affinity* *spread*": {}
+      "*failover?mode *auto*failover": *by-operator
+      # the detection of failures
+      "*failover*time* *elect*time* *elect*[._-]ms *heartbeat* lease* *[._-]lease* *session?timeout* *detect* *ping?timeout* *ping?interval* *suspect*":
+        *delays-failover
+      # acknowledgment, and in-sync replicas
+      "ack acks ack[._-]* *[._-]ack *[._-]acks *[._-]ack[._-]* *acknowledg* *write?concern* *writeconcern* *wait?for* sync sync[._-]* *[._-]sync *[._-]sync[._-]* *synchronous* *semisync* *fsync* *insync* *[._-]isr *[._-]isr[._-]* *durab* *consisten* *replica?lag* *replication *replication?m[io]* *replication?type":
+        *more-members
+      # allocation and placement
+      "*allocation* *placement* *awareness* *[._-]aware* rack* *[._-]rack* zone* *[.-]zone* *crush* *constraint* *location?label* *shards?per*":
+        *more-members
+      # voting
+      "*quorum* *vote* *voting* elect* *[._-]elect* *failover* *promot* *fenc* *stonith* *master?nodes* *arbit* *witness* *partition?handling*":
+        *more-members
+      # node roles, and blocks
+      "role roles *[._-]role *[._-]roles node.data* node.master *[._-]blocks.* blocks.* *[._-]block *read?only* *readonly*":
+        *more-members
+      "*": note

@@ -33,6 +33,9 @@ assumes:
     service: pd
     system: pd
     mode: freeze
+    of: clients
+    effect: they run transactions, whose timestamps come from PD
+    source: "TiDB documentation, TimeStamp Oracle"
     members: 3
     run: "pd-ctl member"
   - {text: "a copy on each of the $(replicas) machines; TiKV usually keeps 3 (replication_factor)", copies: 3}

@@ -18,7 +18,9 @@
         28 |     survive: [az]
            |               ^~
            = why: its primary is there, and the other copies can lag by 1 s
-           = fix: to accept the risk, set 'may_lose: 1s' for cache
+           = fix: to accept the risk, set 'may_lose: 1s', 'appendonly: yes' and 'appendfsync: everysec' for cache
+           = how: CONFIG SET appendonly yes and appendfsync everysec; CONFIG REWRITE
+           = cost: more disk writes
 
           If one fails    az              region
           alb           ✓ pauses 2 min    DOWN
@@ -155,7 +157,9 @@
           cache    survive: az  'cache' loses up to 1 s of writes if us-east-1a fails
 
           why:  worker needs nat for 'survive: az'
-          fix:  to accept the risk, set 'may_lose: 1s' for cache
+          fix:  to accept the risk, set 'may_lose: 1s', 'appendonly: yes' and 'appendfsync: everysec' for cache
+                  how: CONFIG SET appendonly yes and appendfsync everysec; CONFIG REWRITE
+                  cost: more disk writes
                 add an instance of nat in us-east-1c
 
 - name: gallery-azure-shop
@@ -922,6 +926,7 @@
           events        ✓ pauses 9 s          DOWN, may lose all, LOST up to 30 s
 
           assumes:  main-db has a copy on each of the 5 machines; CockroachDB keeps 3 replicas by default (replication_factor)
+                    main-db keeps at most 1 copy in each region
                     events always has a majority of controllers
                     for billing-db, clients reconnect after a failover
                     for events, producers wait for all in-sync replicas, with acks=all
@@ -930,7 +935,7 @@
           more:     faultline suggest saas.yaml
                     --verbose shows each finding and assumption
 
-        failed: 5 of 8 requirements are missed
+        failed: 5 of 8 requirements are missed (1 taken on trust)
     - run: can saas.yaml drain use1a
       exit: 1
       stdout: |

@@ -44,7 +44,7 @@
     - {run: can FILE drain b --format json, json: {answer: 'yes'}}
     - {run: can FILE drain pg, text: ["can't tell whether", names only some]}
     - {run: can FILE drain zk, text: ["can't tell whether", fewer voters]}
-    - {run: can FILE drain kv, text: ["can't tell whether", fewer voters]}
+    - {run: can FILE drain kv --format json, json: {answer: 'yes'}}    # etcd only reads its list at the first start
     - {run: can FILE drain ctl, text: ["can't tell whether", more voters]}
     - {run: can FILE drain log, text: ["can't tell whether", fewer than three controllers]}
 

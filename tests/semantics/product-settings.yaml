@@ -525,16 +525,16 @@
           services:
             s: {system: redis-sentinels, loglevl: verbose, replicas: [a, b, c]}
             e: {system: etcd, loglevel_max: 1, shared_buffers: 1GB, replicas: [a, b, c]}
-            m: {system: mongodb, net: {prot: 1}, replicas: [a, b, c]}
-            q: {system: rabbitmq-quorum, log.file.levl: info, replicas: [a, b, c]}
+            m: {system: mongodb, net: {survive: [node]}, replicas: [a, b, c]}
+            q: {system: rabbitmq-quorum, may.lose: 1s, replicas: [a, b, c]}
         at.yaml: |
           faultline: 1
           topology: [a]
           services: {e: {system: etcd, replicas: [{name: a}]}}
       run: check typo.yaml at.yaml
       exit: 1
-      text: ["did you mean 'loglevel'", "unknown key 'loglevel_max'", "unknown key 'shared_buffers'", "unknown key 'prot'",
-        "did you mean 'log.file.level'", "did you mean 'at'"]
+      text: ["did you mean 'loglevel'", "unknown key 'loglevel_max'", "unknown key 'shared_buffers'", "unknown key 'survive'",
+        "did you mean 'may_lose'", "did you mean 'at'"]
 
 - name: versions-on-replicas
   why: A version that all replicas have counts. One that only some have is a doubt where it changes a default.

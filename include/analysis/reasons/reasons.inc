@@ -16,6 +16,7 @@ REASON(ONLY_VOTER_DOWN, "the {member} is unavailable")
 REASON(NEEDED_REPLICA_UP, "the only replica needed{in place} to {purpose} is up")
 REASON(ENOUGH_VOTES,
        "{have} of {of} {member}s{in place} [is|are] available, {need} [is|are] needed to {purpose}")
+REASON(READS_BY_SETTING, "{text}")
 REASON(NO_VOTE, "no {member}{in place} is available to {purpose}")
 REASON(NO_VOTES, "none of the {need} {member}s needed{in place} to {purpose} is available")
 REASON(FEW_VOTES, "only {have of need} {member}s needed{in place} to {purpose} [is|are] available")

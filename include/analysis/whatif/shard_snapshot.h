@@ -24,6 +24,9 @@ static inline bool replica_serves_nothing(enum replica_state state)
 	return state >= REPLICA_CUT_OFF;
 }
 
+/* What a running shard can't do because its coordinator is down. */
+enum handicap { HANDICAP_NONE, HANDICAP_NO_NEW_MEMBERS, HANDICAP_NO_FAILOVER };
+
 struct shard_snapshot {
 	struct outcome outcome;
 	/* the outcome's flags, SHARD_WAITS, SHARD_PART_REMAINS, and spares that hidden parts lack */
@@ -32,6 +35,7 @@ struct shard_snapshot {
 	struct quorum_count quorum;
 	uint32_t waits_for; /* the dependency that keeps it from working, or NO_SERVICE */
 	uint32_t limited_by; /* the dependency because of which some requests fail, or NO_SERVICE */
+	enum handicap handicap;
 	bool is_stateless;
 	bool leader_is_guessed; /* an election has chosen it, and another replica could have won */
 	bool side_is_guessed; /* as in struct shard_why */

@@ -1,6 +1,9 @@
 /* row_reasons - what the row of a shard in a table leaves open */
 #include "analysis/reasons/reasons_p.h"
 
+#include "model/assumed_setting.h"
+#include "model/unknowns.h"
+
 /* ---- requests ---- */
 
 /* The row names `awaited`. */
@@ -69,12 +72,16 @@ static void list_failing_requests(struct reason_list *list)
 {
 	const struct outcome *o = &list->why->outcome;
 	const struct term_result *term = find_partial_term(list->why);
+	const struct assumed_setting *setting = service_setting_that_limits_reads(
+		list->why->model, model_service_of(list->why->model, list->why->shard));
 
 	if (term && outcome_is_running(o)) {
 		const uint32_t others = term->of - term->have - 1;
 
 		add_reason(list, others ? REASON_NO_LOCAL_QUORUMS : REASON_NO_LOCAL_QUORUM,
 		           .place = term->short_domain, .others = others);
+	} else if (o->writes == AVAILABLE_YES && setting) {
+		add_reason(list, REASON_READS_BY_SETTING, .text = setting->effect);
 	} else if (o->writes == AVAILABLE_YES) {
 		reasons_for_reads(list);
 	} else {

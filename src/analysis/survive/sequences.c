@@ -213,6 +213,18 @@ static uint64_t find_limit(const struct analysis *a)
 	       (left > USUAL_SECONDS ? (uint64_t)(left / USUAL_SECONDS) : 1);
 }
 
+/* Returns whether a visit has returned true. */
+static bool try_combinations(struct failure_sequence *q)
+{
+	if (!q->prepare) { /* earlier steps can tell equivalent domains apart */
+		begin_symmetry(q);
+		return choose_term(q, 0, 0);
+	}
+	CLEANUP(sweep_end) struct sweep sweep = sweep_begin(q->state);
+
+	return q->prepare(q) && choose_term(q, 0, 0);
+}
+
 bool simulate_sequence(struct failure_sequence *q)
 {
 	assert(q->requirement->nsteps > 0);
@@ -227,8 +239,7 @@ bool simulate_sequence(struct failure_sequence *q)
 	memcpy(q->irrelevant, q->a->nfailable, sizeof(q->irrelevant));
 	for (size_t i = 0; i < q->candidates.len; i++)
 		q->irrelevant[level_index(place_level(q->a->model, q->candidates.at[i]))]--;
-	begin_symmetry(q);
-	bool ended = choose_term(q, 0, 0);
+	const bool ended = try_combinations(q);
 	symmetry_release(&q->symmetry);
 	table_release(&q->chosen);
 	q->a->work += q->evaluated * TRIAL_COST;

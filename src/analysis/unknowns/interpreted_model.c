@@ -237,12 +237,18 @@ static void change_semantics(struct semantics *sem, const struct service *sv,
 	}
 }
 
-static void make_need_local(struct model *m, struct service *sv, const struct unknown *u)
+/* Makes the dependency of an unknown local, or one that the service stops without. */
+static void tighten_need(struct model *m, struct service *sv, const struct unknown *u)
 {
 	sv->needs = arena_copy(&m->arena, sv->needs, sv->nneeds * sizeof(*sv->needs));
-	ARRAY_EACH(need, sv->needs, sv->nneeds)
-		if (need->service == u->need.service)
+	ARRAY_EACH(need, sv->needs, sv->nneeds) {
+		if (need->service != u->need.service)
+			continue;
+		if (u->interpretation == INTERPRET_LOCAL)
 			need->level = u->level;
+		else
+			need->mode = need->advised = NEED_DOWN;
+	}
 }
 
 static void change_service(struct model *m, const struct unknown *u,
@@ -250,8 +256,8 @@ static void change_service(struct model *m, const struct unknown *u,
 {
 	struct service *sv = &m->services[u->service];
 
-	if (u->interpretation == INTERPRET_LOCAL)
-		make_need_local(m, sv, u);
+	if (u->interpretation == INTERPRET_LOCAL || u->interpretation == INTERPRET_VITAL)
+		tighten_need(m, sv, u);
 	/* an edit can have changed the number of members */
 	if (u->has_other_roles && m->rolesets[u->roles].len == shard_size(m, sv->first_shard))
 		m->shards[sv->first_shard].roles = u->roles;
@@ -266,7 +272,7 @@ bool unknown_changes_service(const struct unknown *u)
 	return u->otherwise || u->interpretation == INTERPRET_SERVICE ||
 	       u->interpretation == INTERPRET_MANUAL || u->interpretation == INTERPRET_COPIES ||
 	       u->interpretation == INTERPRET_SPREAD || u->interpretation == INTERPRET_PLACE ||
-	       u->interpretation == INTERPRET_LOCAL;
+	       u->interpretation == INTERPRET_LOCAL || u->interpretation == INTERPRET_VITAL;
 }
 
 struct model *interpreted_model(const struct model *m, const unknown_list *unknowns,

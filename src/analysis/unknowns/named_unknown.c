@@ -251,7 +251,7 @@ static void find_open_unknowns(struct unknown_search *c, struct named_unknown *r
 	vec_free(&c->worse_shards);
 }
 
-/* ---- coordinators that have lost their data ---- */
+/* ---- coordinators that have lost their data, or missed a promotion ---- */
 
 static bool has_lost_data(const struct state *s, uint32_t service)
 {
@@ -261,12 +261,62 @@ static bool has_lost_data(const struct state *s, uint32_t service)
 	return now.flags & SHARD_DATA_LOST;
 }
 
-static void find_lost_metadata(const struct unknown_search *c, struct named_unknown *ret)
+/* Returns whether an operator has promoted a lagging replica of the service in the last step. */
+static bool was_promoted_by_hand(const struct state *s, const struct service *sv)
+{
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
+		const struct outcome *o = state_outcome(s, shard);
+
+		if (o->accepted && o->loss.step_verdict != DATA_SAFE)
+			return true;
+	}
+	return false;
+}
+
+static bool has_forced_recovery(const struct state *s)
+{
+	for (size_t i = 0; i < state_position(s); i++)
+		ARRAY_EACH(action, state_step_at(s, i)->actions, state_step_at(s, i)->nactions)
+			if (action->verb == VERB_ACCEPT)
+				return true;
+	return false;
+}
+
+/* Returns whether the coordinator was down during a promotion, and nobody has forced it since. */
+static bool has_missed_promotion(const struct unknown_search *c, const struct unknown *u)
+{
+	const struct service *coordinator = &c->m->services[u->need.service];
+	bool has_missed = false;
+
+	if (!coordinator->nshards || !has_forced_recovery(c->s))
+		return false;
+	struct state *s = state_new(state_first_engine(c->s));
+
+	for (size_t i = 0; i < state_position(c->s); i++) {
+		state_step(s, state_step_at(c->s, i), NULL);
+		const struct outcome o = *state_outcome(s, coordinator->first_shard);
+
+		if (o.accepted)
+			has_missed = false;
+		else if (!outcome_is_running(&o))
+			has_missed |= was_promoted_by_hand(s, &c->m->services[u->service]);
+	}
+	state_free(s);
+	return has_missed;
+}
+
+static bool is_raised_by_steps(const struct unknown_search *c, const struct unknown *u)
+{
+	if (u->interpretation == INTERPRET_METADATA)
+		return has_lost_data(c->s, u->need.service);
+	return u->interpretation == INTERPRET_UNDONE && has_missed_promotion(c, u);
+}
+
+static void find_coordinator_doubts(const struct unknown_search *c, struct named_unknown *ret)
 {
 	ARRAY_EACH(u, c->m->unknowns, c->m->nunknowns) {
-		if (u->interpretation != INTERPRET_METADATA || u->is_assumed ||
-		    (c->service != NO_SERVICE && u->service != c->service) ||
-		    !has_lost_data(c->s, u->need.service))
+		if (u->is_assumed || (c->service != NO_SERVICE && u->service != c->service) ||
+		    !is_raised_by_steps(c, u))
 			continue;
 		const struct service *sv = &c->m->services[u->service];
 
@@ -281,6 +331,13 @@ static void find_lost_metadata(const struct unknown_search *c, struct named_unkn
 
 /* ---- unknowns that explain why a service stopped ---- */
 
+/* Returns whether the unknown is about a tool that fails over, without which there is one leader. */
+static bool assumes_failover(const struct unknown *u)
+{
+	return u->assumes && u->is_plausible && u->otherwise &&
+	       u->otherwise->sem.failover == FAILOVER_OPERATOR;
+}
+
 static bool explains_outcome(const struct model *m, const struct unknown *u, uint32_t shard,
                              const struct outcome *o)
 {
@@ -288,6 +345,10 @@ static bool explains_outcome(const struct model *m, const struct unknown *u, uin
 
 	if (u->interpretation == INTERPRET_NONE)
 		return u->assumes && lacks_member;
+	if (u->interpretation == INTERPRET_RESTART)
+		return o->starting;
+	if (assumes_failover(u))
+		return o->split;
 	if (u->interpretation != INTERPRET_STATED || availability_serves(o->writes))
 		return false;
 	/* without any member, every system would stop */
@@ -302,7 +363,8 @@ static bool explains_service(const struct state *s, const struct unknown *u)
 	const struct service *sv = &m->services[u->service];
 
 	if (u->is_assumed ||
-	    (u->interpretation != INTERPRET_STATED && u->interpretation != INTERPRET_NONE))
+	    (u->interpretation != INTERPRET_STATED && u->interpretation != INTERPRET_NONE &&
+	     u->interpretation != INTERPRET_RESTART && !assumes_failover(u)))
 		return false;
 	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++)
 		if (explains_outcome(m, u, shard, state_outcome(s, shard)))
@@ -397,7 +459,7 @@ void named_unknown_find(const struct state *s, duration pause, uint32_t service,
 	struct unknown_search c = search_in(s, pause, service);
 
 	*ret = (struct named_unknown){0};
-	find_lost_metadata(&c, ret);
+	find_coordinator_doubts(&c, ret);
 	find_open_unknowns(&c, ret);
 	if (!ret->decides)
 		find_other_unknown(&c, ret);

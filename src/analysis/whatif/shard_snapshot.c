@@ -78,6 +78,15 @@ static uint32_t find_limiting_service(const struct shard_why *w)
 	return w->model->services[w->unmet.service].implied ? NO_SERVICE : w->unmet.service;
 }
 
+static enum handicap find_handicap(const struct shard_why *w)
+{
+	if (!outcome_is_running(&w->outcome))
+		return HANDICAP_NONE;
+	if (w->need_freezes)
+		return HANDICAP_NO_FAILOVER;
+	return w->need_stops_members ? HANDICAP_NO_NEW_MEMBERS : HANDICAP_NONE;
+}
+
 /* The file names the first leader. If its successor was elected, nobody can foresee the winner. */
 static bool is_leader_guessed(const struct state *s, const struct shard_why *w)
 {
@@ -100,6 +109,7 @@ struct shard_snapshot snapshot_of(const struct state *s, const struct shard_why 
 		.flags = shard_flags_of(o),
 		.missing = state_missing_data(s, why->shard),
 		.quorum = quorum_count_of(s, why),
+		.handicap = find_handicap(why),
 		.is_stateless = !why->min_fragments && o->loss.verdict == DATA_SAFE,
 		.leader_is_guessed = is_leader_guessed(s, why),
 		.side_is_guessed = why->side_is_guessed,
@@ -221,6 +231,7 @@ uint64_t snapshot_hash(const struct shard_snapshot *now)
 		q->for_reads,
 		now->waits_for,
 		now->limited_by,
+		now->handicap,
 		now->flags,
 		now->side_is_guessed,
 		o->incomplete,

@@ -159,10 +159,28 @@ static void report_useless_spread(const struct check *c)
 	}
 }
 
+/* Returns the copies that a pass must hold for: the stated ones, or else the usual ones. */
+static const struct copies *copies_at_stake(const struct check *c)
+{
+	UNKNOWNS_EACH(u, c->m, c->service)
+	if (u->interpretation == INTERPRET_COPIES && unknown_is_open(u))
+		return &c->sv->usual_copies;
+	return &c->sv->sem.copies;
+}
+
+/* Returns whether requirements are also checked without any spread, and so don't rely on one. */
+static bool is_checked_without_spread(const struct check *c)
+{
+	UNKNOWNS_EACH(u, c->m, c->service)
+	if (u->interpretation == INTERPRET_SPREAD && unknown_is_open(u))
+		return !offers_of(c->sv)->spreads_if; /* or else the note names the setting */
+	return false;
+}
+
 /* Systems only spread copies over levels that their configuration names. */
 void evaluate_assumed_spread(const struct check *c)
 {
-	const struct copies *copies = &c->sv->sem.copies;
+	const struct copies *copies = copies_at_stake(c);
 	CLEANUP(finding_text_release) struct finding_text w = {.ndomains = 0};
 	const struct copy_limit *limit = NULL;
 
@@ -171,7 +189,8 @@ void evaluate_assumed_spread(const struct check *c)
 		ARRAY_EACH(requirement, c->sv->survive, c->sv->nsurvive)
 			if (widest_level(requirement) <= copies->limits[i].level)
 				limit = &copies->limits[i];
-	if (!limit || c->sv->nspread || (copies->ensured && limit->level >= copies->ensured))
+	if (!limit || c->sv->nspread || (copies->ensured && limit->level >= copies->ensured) ||
+	    is_checked_without_spread(c))
 		return;
 	sb_add_phrase(&w.message, c->m, "the file doesn't say how '{name %u}' spreads its copies",
 	              c->sv->name);
@@ -179,6 +198,10 @@ void evaluate_assumed_spread(const struct check *c)
 	              "{count %u} [copy|copies]", limit->level, limit->most);
 	explain_spread_condition(c, limit->level, &w);
 	hint_spread(c, limit->level, limit->most, &w);
+	if (copies == &c->sv->usual_copies) {
+		sb_addf(&w.hint, " and 'replication_factor: %u'", copies->n);
+		sb_addf(&w.alternative, " and 'replication_factor: %u'", copies->n);
+	}
 	ARRAY_EACH(requirement, c->sv->survive, c->sv->nsurvive)
 		if (widest_level(requirement) <= limit->level)
 			set_result(c, survive_item(c, requirement), REQUIREMENT_TRUSTED, "taken on trust");

@@ -117,6 +117,8 @@ static void evaluate_unused_levels(const struct check *c)
 
 	while (used && !m->level_count[used])
 		used--;
+	if (m->default_levels && used == m->nlevels - 1) /* region, az, dc and rack */
+		return;
 	if (used < 2 || used == m->nlevels ||
 	    strcmp(level_usual_name(m->levels[m->nlevels - 1]), "node") != 0)
 		return;

@@ -59,11 +59,17 @@ static void describe_impossible(const struct check *c, uint32_t shard, struct fi
 	bool fallback = e >= EXPR_FALLBACK_WRITE;
 	CLEANUP(sb_release) struct strbuf setting = {0};
 	const uint32_t voters = count_voters(fp);
+	const bool is_by_quorum_key = !fallback && is_set_by_quorum_key(c->sv, is->field);
 
 	identify(c, ret, ID_IMPOSSIBLE_QUORUM, shard, fallback ? "its fallback's " : "", is->name,
 	         is->expr->text, voters, voters == 1 ? "" : "s");
 	sb_add_phrase(&ret->message, c->m, "'{shard %u}' can never satisfy %s'%s: {text %s}'", shard,
-	              fallback ? "its fallback's " : "", is->name, is->expr->text);
+	              fallback ? "its fallback's " : "", is_by_quorum_key ? "quorum" : is->name,
+	              is->expr->text);
+	if (is_by_quorum_key && has_only_primary_as_voter(fp)) {
+		explain_quorum_of_primary(ret);
+		return;
+	}
 	sb_add_phrase(&ret->why, NULL, "it has {count %u} [voting replica|voting replicas]", voters);
 	sb_add_setting_name(&setting, c->sv, fallback ? is->fallback : is->field);
 	sb_add_phrase(&ret->hint, NULL,
@@ -182,6 +188,18 @@ static const struct expr *expr_of(const struct check *c, const struct placement_
 	                                                  &q->write;
 }
 
+bool quorums_can_be_disjoint(const struct check *c, const struct placement_class *f,
+                             enum evaluated_expr one, enum evaluated_expr other)
+{
+	const uint32_t n = count_voters(f);
+	const uint32_t a = single_count_votes(expr_of(c, f, one), n);
+	const uint32_t b = single_count_votes(expr_of(c, f, other), n);
+
+	if (a && b)
+		return a + b <= n;
+	return n <= MAX_VOTERS_FOR_SETS && disjoint_sets(c, f, one, other);
+}
+
 /*
  * Returns whether the quorums are those of the system, such as a multi-master, which reads from the
  * replicas that it writes to. What that means is in its description, and no advice about the file.
@@ -206,15 +224,11 @@ static bool may_not_overlap(const struct check *c, uint32_t class, enum evaluate
 {
 	const struct placement_class *f = analysis_placement_class(c->a, class);
 	const struct semantics *sem = placement_class_semantics(c->m, f);
-	uint32_t n = count_voters(f), a = single_count_votes(expr_of(c, f, one), n),
-			 b = single_count_votes(expr_of(c, f, other), n);
 
 	if (sem->has_leader || sem->quorums.ack_rule != ACK_EXPR || sem->min_fragments != 1 ||
 	    has_impossible_expression(c, class) || has_quorums_of_system(c, f))
 		return false;
-	if (a && b)
-		return a + b <= n;
-	return n <= MAX_VOTERS_FOR_SETS && disjoint_sets(c, f, one, other);
+	return quorums_can_be_disjoint(c, f, one, other);
 }
 
 static bool reads_may_miss_writes(const struct check *c, uint32_t class)

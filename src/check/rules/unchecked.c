@@ -1,4 +1,6 @@
 /* unchecked - reports requirements that nothing has checked, FL410, FL430 and FL439 */
+#include <string.h>
+
 #include "base/messages.h"
 #include "check/check_p.h"
 #include "output/words/phrases.h"
@@ -68,6 +70,11 @@ struct loss_limit {
 	uint32_t item;
 };
 
+static bool is_only_for_data(const struct survive_requirement *requirement)
+{
+	return !requirement->targets[TARGET_WRITES] && !requirement->targets[TARGET_READS];
+}
+
 /* Returns false if there is none. A plain list in `survive` doesn't imply any data. */
 static bool find_loss_limit(const struct check *c, struct loss_limit *ret)
 {
@@ -82,11 +89,14 @@ static bool find_loss_limit(const struct check *c, struct loss_limit *ret)
 		                           may_lose_item(c)};
 		return true;
 	}
-	ARRAY_EACH(requirement, sv->survive, sv->nsurvive)
-		if (requirement->targets[TARGET_WRITES] || requirement->targets[TARGET_READS])
-			return false;
-	*ret = (struct loss_limit){"survive", {true, 0, sv->survive->pos}, survive_item(c, sv->survive)};
-	return !sv->may_lose;
+	ARRAY_EACH(requirement, sv->survive, sv->nsurvive) {
+		if (!is_only_for_data(requirement))
+			continue;
+		*ret = (struct loss_limit){
+			"survive", {true, 0, requirement->pos}, survive_item(c, requirement)};
+		return !sv->may_lose;
+	}
+	return false;
 }
 
 static bool has_unmodeled_data(const struct service *sv)
@@ -105,32 +115,42 @@ static void explain_unmodeled_data(const struct check *c, struct finding_text *w
 	       "if its replicas copy the data to each other, set 'rebuild: 1' and 'lag'");
 }
 
-static bool can_lose_more(const struct check *c, uint32_t service, const struct loss_limit *limit)
+static bool is_cache(const struct service *sv)
 {
-	ARRAY_EACH(requirement, c->sv->survive, c->sv->nsurvive) {
-		duration lost;
+	return sv->may_lose_pos.line && sv->may_lose == DURATION_NONE;
+}
 
-		if (!analysis_longest_time(c->a, service, requirement, true, &lost) ||
-		    time_exceeds(lost, &limit->most))
+/* Returns whether a dependency is checked for the same failures, with a limit at least as strict. */
+static bool checks_own_loss(const struct service *sv, const struct survive_requirement *failures,
+                            const struct loss_limit *limit)
+{
+	const bool has_rpo = sv->rpo.set && !time_exceeds(sv->rpo.limit, &limit->most);
+	const bool has_may_lose = sv->may_lose_pos.line && !time_exceeds(sv->may_lose, &limit->most);
+
+	ARRAY_EACH(own, sv->survive, sv->nsurvive)
+		if (!strcmp(own->text, failures->text) && own->min_replicas <= 1 &&
+		    (has_rpo || (has_may_lose && own->targets[TARGET_DATA])))
 			return true;
-	}
 	return false;
 }
 
-/* Returns whether a dependency is a cache, or is checked against a limit at least as strict. */
-static bool settles_own_loss(const struct service *sv, const struct loss_limit *limit)
+static bool can_lose_more(const struct check *c, uint32_t service,
+                          const struct survive_requirement *failures,
+                          const struct loss_limit *limit)
 {
-	if (sv->rpo.set && !time_exceeds(sv->rpo.limit, &limit->most))
-		return true;
-	return sv->may_lose_pos.line &&
-	       (sv->may_lose == DURATION_NONE || !time_exceeds(sv->may_lose, &limit->most));
+	duration lost;
+
+	return !analysis_longest_time(c->a, service, failures, true, &lost) ||
+	       time_exceeds(lost, &limit->most);
 }
 
 /*
  * Returns a dependency without such a limit that can lose more, or NO_SERVICE. Looks through
  * those without data, such as proxies.
  */
-static uint32_t find_lossy_dependency(const struct check *c, const struct loss_limit *limit)
+static uint32_t find_lossy_dependency(const struct check *c,
+                                      const struct survive_requirement *failures,
+                                      const struct loss_limit *limit)
 {
 	CLEANUP(free_pointer) bool *is_seen = xcalloc(c->m->nservices, sizeof(*is_seen));
 	CLEANUP(vec_release) VEC(const struct service *) queue = {0};
@@ -140,13 +160,14 @@ static uint32_t find_lossy_dependency(const struct check *c, const struct loss_l
 		ARRAY_EACH(need, queue.at[i]->needs, queue.at[i]->nneeds) {
 			const struct service *other = &c->m->services[need->service];
 
-			if (is_seen[need->service] || settles_own_loss(other, limit))
+			if (is_seen[need->service] || is_cache(other) ||
+			    checks_own_loss(other, failures, limit))
 				continue;
 			is_seen[need->service] = true;
 			if (!other->sem.min_fragments)
 				vec_push(&queue, other);
 			else if (!other->implied && other->purpose == PURPOSE_DATA &&
-			         can_lose_more(c, need->service, limit))
+			         can_lose_more(c, need->service, failures, limit))
 				return need->service;
 		}
 	return NO_SERVICE;
@@ -156,8 +177,12 @@ static uint32_t find_lossy_dependency(const struct check *c, const struct loss_l
 static bool explain_lossy_dependency(const struct check *c, const struct loss_limit *limit,
                                      struct finding_text *w)
 {
-	const uint32_t other = find_lossy_dependency(c, limit);
+	const bool is_for_all_failures = c->sv->rpo.set || limits_loss(c->sv);
+	uint32_t other = NO_SERVICE;
 
+	ARRAY_EACH(failures, c->sv->survive, c->sv->nsurvive)
+		if (other == NO_SERVICE && (is_for_all_failures || is_only_for_data(failures)))
+			other = find_lossy_dependency(c, failures, limit);
 	if (other == NO_SERVICE)
 		return false;
 	sb_add(&w->why, "it has no data of its own");

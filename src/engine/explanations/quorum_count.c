@@ -5,6 +5,7 @@
 #include "engine/evaluate.h"
 #include "model/service.h"
 #include "model/topology.h"
+#include "model/unknowns.h"
 
 static int64_t spare_of(const struct quorum_count *c)
 {
@@ -139,7 +140,8 @@ static void count_reads(const struct shard_why *w, struct quorum_count *tightest
 {
 	struct quorum_count reads = {.up = UINT32_MAX};
 
-	count_terms(w, &w->read, &reads);
+	if (!service_setting_that_limits_reads(w->model, model_service_of(w->model, w->shard)))
+		count_terms(w, &w->read, &reads);
 	if (w->min_fragments > 1 || !availability_serves(w->outcome.reads))
 		keep_tighter(&reads, count_holders(w));
 	reads.for_reads = true;

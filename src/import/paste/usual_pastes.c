@@ -133,7 +133,6 @@ static void read_nodetool_line(struct pasted_members *m, struct slice line)
 		vec_push(&m->all, (struct pasted_member){
 							  .name = nth_word(line, 1),
 							  .in = {m->heading, slice_after_last(line, ' ')},
-							  .service = m->heading,
 							  .is_down = *line.at != 'U',
 						  });
 }

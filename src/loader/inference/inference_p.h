@@ -54,4 +54,24 @@ void learn_from_needs(struct loader *l, uint32_t service);
  */
 void settle_wide_replicas(struct loader *l);
 
+/* ---- premise_fit.c ---- */
+
+/* How well a service fits a premise. */
+enum fit {
+	FITS_NOT,
+	FITS_PERHAPS, /* its system can be anything, such as raft, load-balancer or one of the file */
+	FITS_BY_NAME, /* the same, but its name says what it is */
+	FITS
+};
+
+/* Returns whether a system stands for many products. */
+bool system_is_generic(const struct embedded *system);
+/* Returns how well a service fits a premise, which must name a `service`. */
+enum fit premise_fit(struct loader *l, uint32_t service, const struct system_premise *p);
+
+/* ---- coordinator_doubts.c ---- */
+
+/* Adds the unknowns that count once a coordinator of the service is down, or has lost its data. */
+void suspect_coordinators(struct loader *l, uint32_t service, const struct system *system);
+
 #endif

@@ -6,90 +6,17 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/ascii.h"
 #include "base/messages.h"
 #include "loader/inference/inference_p.h"
 #include "loader/sections/from_p.h"
 #include "loader/system/service_facts_p.h"
 #include "loader/system/system_p.h"
 #include "loader/values_p.h"
-#include "model/procedures.h"
+#include "model/offers.h"
 
 static const struct embedded *builtin_of(const struct loader *l, const struct service *s)
 {
 	return l->builtins[s - l->services.at];
-}
-
-/* ---- services that can be a dependency ---- */
-
-/* How well a service fits a premise. */
-enum fit {
-	FITS_NOT,
-	FITS_PERHAPS, /* its system can be anything, such as raft, load-balancer or one of the file */
-	FITS_BY_NAME, /* the same, but its name says what it is */
-	FITS
-};
-
-static bool is_stateless(const struct embedded *system)
-{
-	return product_of(system)->general == GENERAL_INSTANCES;
-}
-
-static bool is_generic(const struct embedded *system)
-{
-	return product_of(system)->general != GENERAL_NOT;
-}
-
-/* Returns whether the system is the one of the premise, or can be used instead. */
-static bool is_such_a_system(const struct embedded *system, const struct system_premise *p)
-{
-	static const char store[] = "consensus-store";
-	const struct embedded *wanted = builtin_system(p->system.text);
-	bool is_store = wanted && system_has_keyword(wanted, store);
-
-	if (wanted && is_generic(wanted)) /* the masters of another system are not the wanted ones */
-		return false;
-	for (; system && !is_generic(system); system = system_base(system))
-		if (system == wanted || system_has_keyword(system, p->service.text) ||
-		    (is_store && system_has_keyword(system, store)))
-			return true;
-	return false;
-}
-
-/*
- * Returns whether the name of a service contains the word, or its singular. An abbreviation such as
- * "pd" must not be part of a longer word.
- */
-static bool is_named_after(const struct loader *l, const struct service *s, const char *word)
-{
-	const char *name = str_text(l->builder.model->strings, s->name);
-	size_t len = strlen(word);
-
-	len -= len > 3 && word[len - 1] == 's';
-	for (const char *at = name; strlen(at) >= len; at++) {
-		const bool in_word = (at > name && ascii_is_letter(at[-1])) || ascii_is_letter(at[len]);
-
-		if (!ascii_ncasecmp(at, word, len) && (len > 2 || !in_word))
-			return true;
-	}
-	return false;
-}
-
-static enum fit fit_of(struct loader *l, uint32_t service, const struct system_premise *p)
-{
-	const struct service *s = &l->services.at[service];
-	const struct embedded *system = builtin_of(l, s);
-
-	if (p->system.text && s->sem.system && !builtin_system(p->system.text) &&
-	    !strcmp(s->sem.system, p->system.text))
-		return FITS;
-	if (system && !is_generic(system))
-		return is_such_a_system(system, p) ? FITS : FITS_NOT;
-	if (is_named_after(l, s, p->service.text))
-		return FITS_BY_NAME;
-	/* instances without votes are no quorum */
-	bool is_quorum = p->members.text || p->runs_in;
-	return is_quorum && system && is_stateless(system) ? FITS_NOT : FITS_PERHAPS;
 }
 
 /* ---- modes of dependencies ---- */
@@ -104,7 +31,7 @@ static enum need_mode assumed_mode(struct loader *l, const struct system *system
 	enum need_mode mode = NEED_PASS;
 
 	ARRAY_EACH(p, system->assumes, system->nassumes) {
-		enum fit fit = p->service.text && p->runs_in != RUNS_IN_HOSTS ? fit_of(l, needed, p) :
+		enum fit fit = p->service.text && p->runs_in != RUNS_IN_HOSTS ? premise_fit(l, needed, p) :
 		                                                                FITS_NOT;
 
 		/* without a text, the system doesn't always have such a dependency */
@@ -124,7 +51,8 @@ static bool has_system_of(const struct loader *l, const struct service *s,
 
 	if (!wanted)
 		return s->sem.system && !strcmp(s->sem.system, p->system.text);
-	for (const struct embedded *b = builtin_of(l, s); b && !is_generic(b); b = system_base(b))
+	for (const struct embedded *b = builtin_of(l, s); b && !system_is_generic(b);
+	     b = system_base(b))
 		if (b == wanted)
 			return true;
 	return false;
@@ -188,6 +116,20 @@ static enum need_mode mode_of_coordinator(const struct service *s, enum need_mod
 	return usual == NEED_READ_ONLY && s->sem.frozen == FROZEN_FAILSAFE ? NEED_FREEZE : usual;
 }
 
+/* Lets a system that only reads make do with any copy of the databases that it needs. */
+static void need_only_reads(const struct loader *l, struct service *s)
+{
+	ARRAY_EACH(need, s->needs, s->nneeds) {
+		const struct service *needed = &l->services.at[need->service];
+
+		if (!need->is_plain || need->mode != NEED_PASS || !needed->sem.min_fragments ||
+		    need_is_storage(s, need))
+			continue;
+		need->mode = need->advised = NEED_DOWN;
+		need->accepts_stale = true;
+	}
+}
+
 /* Gives plain dependencies the mode that the system describes, and finds advice for the others. */
 static void set_modes(struct loader *l, struct service *s, const struct system *system)
 {
@@ -196,6 +138,8 @@ static void set_modes(struct loader *l, struct service *s, const struct system *
 
 		if (need && need->is_plain && is_whole_dependency(need) && premise_mode(p) != NEED_DOWN)
 			need->mode = need->advised = premise_mode(p);
+		if (p->is_of_readers)
+			need_only_reads(l, s);
 	}
 	ARRAY_EACH(need, s->needs, s->nneeds)
 		if (is_whole_dependency(need) && builtin_of(l, &l->services.at[need->service]))
@@ -212,7 +156,7 @@ static bool has_dependency(struct loader *l, const struct service *s,
                            const struct system_premise *p, bool direct)
 {
 	for (uint32_t i = 0; i < s->nneeds; i++)
-		if (fit_of(l, s->needs[i].service, p) ||
+		if (premise_fit(l, s->needs[i].service, p) ||
 		    (direct && has_dependency(l, &l->services.at[s->needs[i].service], p, false)))
 			return true;
 	return false;
@@ -237,7 +181,7 @@ static uint32_t find_unneeded(struct loader *l, const struct service *s, struct 
 
 		for (enum fit fit = FITS; fit > FITS_PERHAPS; fit--)
 			for (uint32_t i = 0; i < l->services.len; i++)
-				if (fit_of(l, i, p) == fit)
+				if (premise_fit(l, i, p) == fit)
 					vec_push(&found, i);
 		p->candidates = ARENA_MOVE(&l->arena, &found, &p->ncandidates);
 		p->searched = true;
@@ -252,7 +196,7 @@ static uint32_t find_unneeded(struct loader *l, const struct service *s, struct 
 static bool is_below(struct loader *l, const struct service *s, struct system_premise *p)
 {
 	return find_unneeded(l, s, p) == NO_SERVICE && /* which finds the candidates */
-	       p->ncandidates > (fit_of(l, (uint32_t)(s - l->services.at), p) > FITS_PERHAPS);
+	       p->ncandidates > (premise_fit(l, (uint32_t)(s - l->services.at), p) > FITS_PERHAPS);
 }
 
 static uint32_t number_of(const struct loader *l, const struct service *s)
@@ -268,7 +212,7 @@ static struct unknown describe_service(struct loader *l, const struct service *s
 	struct unknown d = system_unknown(l, system, number_of(l, s), p->service.text);
 
 	d.interpretation = INTERPRET_SERVICE;
-	d.need.mode = mode_of_coordinator(s, premise_mode(p));
+	d.need.mode = p->is_of_clients ? NEED_DOWN : mode_of_coordinator(s, premise_mode(p));
 	d.need.service = find_unneeded(l, s, p);
 	d.need.members = p->members.text ? (uint32_t)strtoul(p->members.text, NULL, 10) : 0;
 	d.is_plausible = d.need.members || d.need.service != NO_SERVICE;
@@ -301,6 +245,10 @@ static struct unknown describe(struct loader *l, const struct service *s,
 	} else if (p->is_of_clients) {
 		d = system_unknown(l, system, number_of(l, s), "clients");
 		d.interpretation = INTERPRET_CLIENTS;
+	} else if (p->is_about_restarts) {
+		d = system_unknown(l, system, number_of(l, s), "restart");
+		d.interpretation = INTERPRET_RESTART;
+		d.run = p->run.text ? arena_strdup(&l->builder.model->arena, p->run.text) : NULL;
 	} else {
 		d = system_unknown(l, system, number_of(l, s), "failover");
 		d.interpretation = INTERPRET_MANUAL;
@@ -326,11 +274,17 @@ static struct unknown describe_spread(struct loader *l, const struct service *s,
 	if (c->needs_setting) {
 		const struct copy_limit widest = c->limits[c->nlimits - 1];
 		const char *level = m->levels[widest.level - 1];
+		const bool has_setting = offers_of(s)->spreads_if;
 
 		d.is_plausible = true;
-		d.worse = arena_printf(&m->arena, "it isn't %s-aware, as by default", level);
-		d.fix = arena_printf(&m->arena, "if it is %s-aware, write '%s: {%s: %u}'", level,
-		                     service_spread_key(s), level, (unsigned)widest.most);
+		d.worse = arena_printf(&m->arena,
+		                       has_setting ? "it isn't %s-aware, as by default" :
+		                                     "nobody has picked its machines by %s",
+		                       level);
+		d.fix = arena_printf(&m->arena,
+		                     has_setting ? "if it is %s-aware, write '%s: {%s: %u}'" :
+		                                   "if you pick the machines by %s, write '%s: {%s: %u}'",
+		                     level, service_spread_key(s), level, (unsigned)widest.most);
 		d.pos = s->pos;
 	} else {
 		sb_addf(&text, " (otherwise, add %s: {%s: 1})", service_spread_key(s),
@@ -367,7 +321,7 @@ static bool is_open(struct loader *l, const struct service *s, const struct syst
 	bool needed = !p->service.text;
 
 	for (uint32_t k = 0; k < s->nneeds && !needed; k++)
-		needed = fit_of(l, s->needs[k].service, p) > FITS_PERHAPS;
+		needed = premise_fit(l, s->needs[k].service, p) > FITS_PERHAPS;
 	return needed && !(i < 32 && answered >> i & 1);
 }
 
@@ -509,49 +463,12 @@ static void follow_dependency(struct loader *l, struct service *s, const struct 
 	vec_push(&l->unknowns, d);
 }
 
-/* Returns whether a dependency keeps data for the system itself, such as its members or leaders. */
-static bool keeps_metadata(struct loader *l, const struct service *s, const struct system *system,
-                           const struct need *need)
-{
-	const struct semantics *needed = &l->services.at[need->service].sem;
-
-	if (need_is_storage(s, need) || !needed->min_fragments || needed->data_in == DATA_IN_NONE)
-		return false;
-	if (procedures_of(s)->rebuilds_coordinator)
-		return false;
-	if (need->mode == NEED_FREEZE)
-		return true;
-	ARRAY_EACH(p, system->assumes, system->nassumes)
-		if (p->service.text && fit_of(l, need->service, p) != FITS_NOT)
-			return true;
-	return false;
-}
-
-static struct unknown describe_metadata(struct loader *l, const struct service *s,
-                                        const struct system *system, const struct need *need)
-{
-	struct model *m = l->builder.model;
-	struct unknown d = system_unknown(l, system, number_of(l, s), "metadata");
-
-	d.interpretation = INTERPRET_METADATA;
-	d.need.service = need->service;
-	d.text = arena_printf(&m->arena, "%s has lost all its data, including what %s keeps there",
-	                      str_text(m->strings, l->services.at[need->service].name),
-	                      str_text(m->strings, s->name));
-	d.worse = "it can't recreate that metadata";
-	d.fix = "look up whether the product can start with an empty coordinator";
-	d.pos = s->pos;
-	return d;
-}
-
 static void find_missing(struct loader *l, const struct service *s, const struct system *system)
 {
 	const bool imported = has_imported_shards(l, s);
 
 	add_system_premises(l, s, system, imported);
-	ARRAY_EACH(need, s->needs, s->nneeds)
-		if (keeps_metadata(l, s, system, need))
-			vec_push(&l->unknowns, describe_metadata(l, s, system, need));
+	suspect_coordinators(l, number_of(l, s), system);
 	if (imported)
 		return;
 	ARRAY_EACH(need, s->needs, s->nneeds)

@@ -177,6 +177,67 @@ static void settle_voters(struct loader *l, uint32_t service, const struct servi
 	             u->pos.col != voters->key.col);
 }
 
+/* ---- the quorum of sentinels, which Redis sets for each primary ---- */
+
+static uint32_t count_needed_votes(const struct builder *b, const struct service *s)
+{
+	const struct expr *write = &s->sem.quorums.write;
+	uint32_t needed = 0;
+
+	ARRAY_EACH(term, write->terms, write->nterms)
+		needed = MAX(needed, term_votes(term, count_first_shard(b, s).of[ROLE_VOTER]));
+	return needed;
+}
+
+static bool is_quorum_of_all_primaries(const struct loader *l, uint32_t sentinels, uint32_t quorum)
+{
+	for (size_t v = 0; v < l->services.len; v++)
+		ARRAY_EACH(need, l->services.at[v].needs, l->services.at[v].nneeds)
+			if (need->service == sentinels && l->services.at[v].sem.restart == RESTART_AS_BEFORE &&
+			    facts_of(l, v)->coordinator_quorum != quorum)
+				return false;
+	return true;
+}
+
+static bool is_about_quorum(const struct unknown *u)
+{
+	const char *topic = strrchr(u->id, '-');
+
+	return topic && !strcmp(topic, "-quorum");
+}
+
+static void require_votes(struct arena *arena, struct service *s, uint32_t votes)
+{
+	const struct term terms[] = {{.count = COUNT_MAJORITY},
+	                             {.count = COUNT_NUMBER, .number = votes}};
+	const struct expr both = {arena_copy(arena, terms, sizeof(terms)), COUNT_OF(terms),
+	                          arena_printf(arena, "majority and %u", votes)};
+
+	s->sem.quorums = (struct quorums){both, both, both, ACK_EXPR};
+	s->formulas = NULL;
+	s->nby_roles = 0;
+}
+
+/*
+ * Applies the `quorum` of a service to its sentinels, and drops the doubt about it. The doubt stays
+ * if a higher quorum would also apply to primaries that don't have it.
+ */
+static void pass_on_quorum(struct loader *l, uint32_t service, uint32_t needed)
+{
+	const uint32_t quorum = facts_of(l, service)->coordinator_quorum;
+	struct service *sentinels = &l->services.at[needed];
+
+	if (!quorum || l->services.at[service].sem.restart != RESTART_AS_BEFORE ||
+	    sentinels->nshards != 1)
+		return;
+	if (quorum > count_needed_votes(&l->builder, sentinels)) {
+		if (!is_quorum_of_all_primaries(l, needed, quorum))
+			return;
+		require_votes(&l->builder.model->arena, sentinels, quorum);
+	}
+	VEC_KEEP(u, &l->unknowns, u->service != service || !is_about_quorum(u));
+}
+
 void learn_from_needs(struct loader *l, uint32_t service)
 {
 	const struct service *s = &l->services.at[service];
@@ -186,8 +247,10 @@ void learn_from_needs(struct loader *l, uint32_t service)
 
 		if (needed->serves_own_zone && need->is_plain && !need->level)
 			suspect_routes(l, service, need);
-		if (need->mode == NEED_FREEZE)
+		if (need->mode == NEED_FREEZE) {
 			settle_voters(l, service, &l->services.at[need->service]);
+			pass_on_quorum(l, service, need->service);
+		}
 		if (needed->detects.key)
 			adopt_timer(l, service, needed->detects);
 		adopt_default_timer(l, service, &l->services.at[need->service]);

@@ -215,7 +215,11 @@ static void place_replicas(struct system_use *u, bool is_list)
 static void keep_facts(const struct system_use *u, const struct service_draft *draft)
 {
 	struct service_facts facts = draft->facts;
+	const struct parameter *quorum = find_parameter(&u->params, QUORUM_KEY);
 
+	if (quorum && quorum->is_set && quorum->value.text)
+		facts.coordinator_quorum = (uint32_t)MIN(strtoul(quorum->value.text, NULL, 10),
+		                                         MAX_REPLICAS);
 	for (uint32_t i = 0; i < u->system->nassumes && i < 32; i++)
 		facts.answered |= (uint32_t)answers_premise(u, &u->system->assumes[i]) << i;
 	facts.product = draft->system.text;

@@ -446,6 +446,7 @@ static const struct assumed_setting *describe_setting(const struct settings_sear
 		.unit = copy_if_set(x->arena, unit),
 		.effect = copy_if_set(x->arena, p->effect.text),
 		.other = p->other.n ? expanded(x->l, x->params, &x->counts, p->other.at[0]) : NULL,
+		.limits_reads = p->notherwise == 1 && !strcmp(p->otherwise->name, "read"),
 		.fixed = fixed,
 	};
 	if (ignored)

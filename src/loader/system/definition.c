@@ -312,7 +312,7 @@ static void read_runs_in(struct loader *l, void *target, const struct field *fie
 
 static void read_subject(struct loader *l, void *target, const struct field *field)
 {
-	static const char *const words[] = {"clients", "disks", NULL};
+	static const char *const words[] = {"clients", "disks", "restarts", "readers", NULL};
 	struct system_premise *p = target;
 	struct scalar s = take_text(l, "clients");
 	const int word = s.text ? parse_word(l, UNKNOWN_WORD, "value for 'of'", s, words) : -1;
@@ -320,6 +320,8 @@ static void read_subject(struct loader *l, void *target, const struct field *fie
 	(void)field;
 	p->is_of_clients = word == 0;
 	p->is_about_disks = word == 1;
+	p->is_about_restarts = word == 2;
+	p->is_of_readers = word == 3;
 }
 
 static void read_during(struct loader *l, void *target, const struct field *field)

@@ -72,7 +72,7 @@ void member_list_parse(struct loader *l, const char *at, struct member_list *lis
 		struct named_member member = take_entry(&l->arena, &at);
 
 		member.domain = domain_of_host(l->builder.model, member.host);
-		if (!has_id(list, member.id)) /* etcd repeats a member for each of its addresses */
+		if (!has_id(list, member.id))
 			list->at[list->n++] = member;
 	}
 }

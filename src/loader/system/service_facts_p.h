@@ -28,6 +28,7 @@ struct service_facts {
 	bool serves_own_zone;                   /* clients don't fail over between its zones */
 	struct timer_setting detects, waits;    /* see these keys in settings.yaml */
 	const struct yaml_node *by_coordinator; /* `coordinators` in settings.yaml, or NULL */
+	uint32_t coordinator_quorum; /* its parameter `quorum`: coordinators that must agree; or 0 */
 	struct stated_voters voters;
 	struct layer *quorum; /* what the service's settings change in its implied quorum, or NULL */
 	/* its semantics under `else` of the entry of `assumes` that names a `service`, or NULL */

@@ -140,6 +140,7 @@ static void add_key(struct key_reader *r, struct parameter p)
 	} else if (p.value.text && product_settings_find(r->settings, "lists", inner)) {
 		add_listed_keys(r, &p);
 	} else {
+		p.is_in_section = inner != p.name && *inner;
 		p.written = *inner ? inner : p.name;
 		p.name = known ? known : *plain ? plain : p.written;
 		if (p.value.text && product_settings_find(r->settings, "last_word", inner))

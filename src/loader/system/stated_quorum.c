@@ -335,6 +335,20 @@ static void check_claim(const struct claim *c)
 	hint_difference(c, &diff, d);
 }
 
+/* Records what the rules FL442 and FL443 need to know about the way the file states a quorum. */
+static void describe_own_quorum(const struct system_use *u, const struct service_draft *draft,
+                                const struct stated_quorum *q)
+{
+	const char *rule = u->system->layer.fields[SYSTEM_WRITE].text;
+	const char *stated = q->is_of_product ? NULL : q->written[QUORUM_WRITE].text;
+	const struct semantics *sem = &u->s->sem;
+
+	u->s->overrides_majority = draft->layer.fields[SYSTEM_WRITE].text && sem->has_leader &&
+	                           sem->min_fragments && (!rule || !strcmp(rule, "majority")) &&
+	                           sem->quorums.ack_rule == ACK_EXPR && (draft->system.text || stated);
+	u->s->states_share_as_quorum = stated && !is_whole_number(stated) && strcmp(stated, "any") != 0;
+}
+
 void settle_quorum(const struct system_use *u, const struct service_draft *draft,
                    struct system *system, const struct stated_quorum *q)
 {
@@ -345,6 +359,7 @@ void settle_quorum(const struct system_use *u, const struct service_draft *draft
 	const bool is_comparable = u->s->nshards && !u->l->lacks_replicas && rules->write.nterms &&
 	                           rules->read.nterms && count_named_levels(m) == m->nlevels;
 
+	describe_own_quorum(u, draft, q);
 	ARRAY_EACH(op, operations, COUNT_OF(operations)) {
 		const struct claim claim = {u, draft, system, op, q->written[op->quorum]};
 

@@ -107,14 +107,6 @@ void hoist_common_settings(struct loader *l, struct service_draft *draft,
 
 /* ---- settings that only some have ---- */
 
-static void list_once(struct service_draft *draft, const struct parameter *p)
-{
-	VEC_EACH(known, &draft->unmodeled)
-		if (!strcmp(known->text, name_as_written(p)))
-			return;
-	vec_push(&draft->unmodeled, (struct scalar){name_as_written(p), p->key});
-}
-
 static void report_unknown_key(struct loader *l, const struct service_draft *draft,
                                const struct system *system, const struct parameter *p)
 {
@@ -140,7 +132,8 @@ static void take_stray_key(struct loader *l, struct service_draft *draft,
                            const struct system *system, const struct parameter *p)
 {
 	if (!is_known(draft, system, p->name)) {
-		report_unknown_key(l, draft, system, p);
+		if (!is_qualified_setting(p) || !take_unlisted_setting(l, draft, system, p))
+			report_unknown_key(l, draft, system, p);
 		return;
 	}
 	if (is_version_key(p->name))
@@ -149,7 +142,7 @@ static void take_stray_key(struct loader *l, struct service_draft *draft,
 		suspect_parsed_replica_setting(l, draft, system, p);
 	else
 		suspect_replica_setting(l, draft, system, p);
-	list_once(draft, p);
+	list_unmodeled_once(draft, p);
 }
 
 void take_stray_settings(struct loader *l, struct service_draft *draft, const struct system *system)

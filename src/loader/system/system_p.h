@@ -89,6 +89,7 @@ struct parameter {
 	const char *found;    /* "a list" or "a mapping" that the service sets instead of text, or NULL */
 	const struct yaml_node *tree; /* that list or mapping, if it can have settings of a product */
 	bool is_set;          /* the service sets it */
+	bool is_in_section;   /* it does so inside a section of the product's configuration */
 	bool is_translated;   /* other parameters say what its value means */
 	bool is_of_replica;   /* only some of its replicas do */
 	bool is_implied;      /* the service sets it only through its `version` or other settings */
@@ -158,7 +159,10 @@ struct system_premise {
 	struct text_array also;              /* other systems and products that can be the dependency */
 	struct scalar members; /* the dependency's size, if it usually runs on the same machines */
 	enum runs_in runs_in;
-	bool is_of_clients;   /* it says what clients must do after a failover */
+	/* it says what clients must do after a failover, or with `service`, that they need it, too */
+	bool is_of_clients;
+	bool is_about_restarts; /* it says how members behave while they wait to start */
+	bool is_of_readers;     /* the system only reads from databases, and accepts old data */
 	struct scalar copies; /* it only applies if `replicas` lists more members than this */
 	/* names of a setting in the output of `run`; the first one is a parameter or an alias */
 	struct text_array settings;
@@ -612,6 +616,10 @@ void drop_overridden_defaults(struct loader *l, struct service_draft *draft,
 
 /* Returns whether a key is like "a_b", "a.b" or "aB". */
 bool has_several_words(const char *key);
+/* Returns whether a key has a dot or is in a section, as only the settings of products are. */
+bool is_qualified_setting(const struct parameter *p);
+/* Adds a key to those that the note FL423 lists, unless it is there already. */
+void list_unmodeled_once(struct service_draft *draft, const struct parameter *p);
 struct parameter parameter_with_value(struct scalar name, const struct yaml_node *value);
 /* Returns the plain keys that one key stands for, by their usual names. The caller frees them. */
 parameter_list plain_keys_of(struct loader *l, const struct service_draft *draft,

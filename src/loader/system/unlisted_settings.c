@@ -1,4 +1,4 @@
-/* unlisted_settings - tells settings that no list has from typos, and turns them into doubts */
+/* unlisted_settings - tells settings that no list has from typos, and notes or doubts them */
 #include <string.h>
 
 #include "base/ascii.h"
@@ -74,22 +74,108 @@ static bool is_near_parameter_of_any_system(struct loader *l, const struct param
 	return false;
 }
 
+/* ---- keys with a dot, or in a section ---- */
+
+/* Like is_near(), but short words, such as ssl and ttl, must be closer. */
+static bool is_typo_of(const char *key, const char *known)
+{
+	const unsigned most = (unsigned)MIN(strlen(known) / 4, 2u);
+
+	return text_is_same_word(key, known) || edit_distance(key, known, most) <= most;
+}
+
+/* Returns whether a part of a key is a word of the file format that no product has as a setting. */
+static bool has_part_of_format(const char *key, struct arena *arena)
+{
+	static const char *const words[] = {"survive", "anti_affinity", "apart_from", "may_lose",
+	                                    "rpo",     "rto",           "data_in"};
+
+	for (const char *at = key; *at; at += *at == '.') {
+		const char *part = arena_strndup(arena, at, strcspn(at, "."));
+
+		ARRAY_EACH(word, words, COUNT_OF(words))
+			if (is_typo_of(part, *word) || text_is_same_word(part, "needs"))
+				return true;
+		at += strlen(part);
+	}
+	return false;
+}
+
+/* Returns whether a key may be one that changes results: misspelled, dotted or indented too far. */
+static bool resembles_modeled_key(struct loader *l, const struct service_draft *draft,
+                                  const struct system *system, const char *key)
+{
+	CLEANUP(arena_release) struct arena arena = {0};
+	const char *first = arena_strndup(&arena, key, strcspn(key, "."));
+	bool near = service_field_meant(l, key) || has_part_of_format(key, &arena);
+
+	ARRAY_EACH(field, l->service->fields, l->service->nfields)
+		near |= is_typo_of(key, field->name) || !strcmp(first, field->name);
+	VEC_EACH(p, &system->params)
+		near |= is_typo_of(key, p->name);
+	VEC_EACH(alias, &system->aliases)
+		near |= is_typo_of(key, alias->name);
+	for (const char *const *name = product_settings_names(&draft->settings, &arena); *name; name++)
+		near |= is_typo_of(key, *name) && !product_setting_is_harmless(&draft->settings, *name);
+	return near;
+}
+
+/* ---- all keys ---- */
+
+/* Returns what a table of `unlisted` says about a key, or NULL if it is an error. */
+static const struct yaml_node *look_up(const char *table, const char *key)
+{
+	const struct product_settings all = product_settings_of_all();
+	const struct yaml_node *meaning = product_setting_meaning(
+		product_settings_find(&all, "unlisted", table), key);
+
+	return yaml_first(meaning) || yaml_is(meaning, "note") ? meaning : NULL;
+}
+
+/* Returns the doubt or the note for a key, or NULL if it is more likely a mistake. */
+static const struct yaml_node *find_meaning(struct loader *l, const struct service_draft *draft,
+                                            const struct system *system, const struct parameter *p)
+{
+	const bool is_mapping = p->tree && p->tree->kind == YAML_MAPPING;
+
+	if (is_mapping || (!p->value.text && !p->tree) || is_of_other_product(draft, p->name))
+		return NULL;
+	if (is_qualified_setting(p))
+		return resembles_modeled_key(l, draft, system, p->name) ? NULL :
+		                                                          look_up("qualified", p->name);
+	const struct yaml_node *meaning = look_up("keys", p->name);
+
+	if (!meaning || !p->value.text || !has_several_words(p->name) ||
+	    is_near_known_key(l, draft, system, p->name))
+		return NULL;
+	return has_list(draft) && is_near_parameter_of_any_system(l, p) ? NULL : meaning;
+}
+
+bool is_qualified_setting(const struct parameter *p)
+{
+	return p->is_in_section || strchr(p->name, '.');
+}
+
+void list_unmodeled_once(struct service_draft *draft, const struct parameter *p)
+{
+	VEC_EACH(known, &draft->unmodeled)
+		if (!strcmp(known->text, name_as_written(p)))
+			return;
+	vec_push(&draft->unmodeled, (struct scalar){name_as_written(p), p->key});
+}
+
 bool take_unlisted_setting(struct loader *l, struct service_draft *draft,
                            const struct system *system, const struct parameter *p)
 {
-	if (!p->value.text || system_has_parameter(system, p->name) || is_extension_key(p->name) ||
-	    !names_product(draft, system) || !has_several_words(p->name))
+	if (system_has_parameter(system, p->name) || is_extension_key(p->name) ||
+	    !names_product(draft, system))
 		return false;
-	const struct product_settings all = product_settings_of_all();
-	const struct yaml_node *changes = product_setting_meaning(
-		product_settings_find(&all, "unlisted", "keys"), p->name);
+	const struct yaml_node *meaning = find_meaning(l, draft, system, p);
 
-	if (!yaml_first(changes) || is_of_other_product(draft, p->name) ||
-	    is_near_known_key(l, draft, system, p->name))
+	if (!meaning)
 		return false;
-	if (has_list(draft) && is_near_parameter_of_any_system(l, p))
-		return false;
-	suspect_setting(draft, p, changes);
-	vec_push(&draft->unmodeled, (struct scalar){name_as_written(p), p->key});
+	if (is_setting_doubt(meaning))
+		suspect_setting(draft, p, meaning);
+	list_unmodeled_once(draft, p);
 	return true;
 }

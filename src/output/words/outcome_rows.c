@@ -29,7 +29,7 @@ typedef VEC(struct listed_line) listed_lines;
 
 static bool is_affected(const struct outcome_line *line)
 {
-	return line->flags || line->pause || line->unknowns;
+	return line->flags || line->pause || line->unknowns || line->now->handicap;
 }
 
 /* A pause is over by now. */
@@ -202,6 +202,12 @@ static void add_health_cell(struct document *doc, const struct outcome_line *lin
 {
 	CLEANUP(sb_release) struct strbuf text = {0};
 
+	if (line->now->handicap && !health_is_problem(c)) {
+		document_cell(doc, TONE_WARNING, "%s",
+		              line->now->handicap == HANDICAP_NO_FAILOVER ? "can't fail over" :
+		                                                            "can't replace members");
+		return;
+	}
 	sb_add_health(&text, doc->model, c,
 	              &(struct health_details){.pause = line->pause,
 	                                       .slower = line->slower,

@@ -600,9 +600,8 @@
       exit: 1
       facts: |
         verdict: failed
-        printed: error[FL201]*2 error[FL202]*2 error[FL205] note[FL407] warning[FL425]
+        printed: error[FL201]*2 error[FL202]*2 error[FL205] note[FL407]
         files: file=input.yaml
-          diagnostics: code=FL425 severity=warning line=4 column=18
           diagnostics: code=FL205 severity=error line=8 column=15 service=cache
           diagnostics: code=FL407 severity=note line=11 column=3 service=sessions group=sessions
             advice: kind=lacks lacks={service=sessions level=az count=1 replicas=0 moves=0}
@@ -620,20 +619,19 @@
               tolerance={writes={region=0 az=0 dc=1 rack=1 node=null} reads={region=0 az=0 dc=1 rack=1 node=null} data={region=0 az=0 dc=1 rack=1 node=null}}
       mentions: |
         sessions eu-a | sessions eu-a | sessions eu-a | sessions eu-a | 1 3 2 | sessions 1 | sessions | cache | levels eu eu-a ra1 m1
-        levels | m1 | levels | 4 levels levels | cache | sessions 2s | cache 0 | sessions 1
+        levels | cache | sessions 2s | cache 0 | sessions 1
       says: |
         the topology has no domain at level node
         'levels' is not set, so eu is at level region, eu-a at az, ra1 at dc and m1 at rack
         add 'levels: [region, az, rack, node]'
-        'm1' is at level rack
+        'may lose' means lost if what failed never returns
         rpo 0: nothing to test
         anti-affinity (1 per node): nothing to test
-        failed: 2 of 5 requirements are missed (3 in doubt, 1 warning, 1 note)
+        failed: 2 of 5 requirements are missed (3 in doubt, 1 note)
     - run: check input.yaml --format json
       exit: 1
       facts: |
         files: file=input.yaml
-          diagnostics: code=FL425 severity=warning line=4 column=18
           diagnostics: code=FL205 severity=error line=8 column=15 service=cache
           diagnostics: code=FL407 severity=note line=11 column=3 service=sessions group=sessions
             advice: kind=lacks lacks={service=sessions level=az count=1 replicas=0 moves=0}

@@ -273,7 +273,7 @@
     levels: [zone, node]
     topology: {a: [a1, a2], b: [b1], c: [c1]}
     services:
-      s: {system: etcd, replicas: [a1, b1, c1], survive: [zone], initial-cluster: 'a1=http://a1:2380,a2=http://a2:2380,b1=http://b1:2380'}
+      s: {system: kraft, replicas: [a1, b1, c1], survive: [zone], controller.quorum.voters: '1@a1:9093,2@a2:9093,3@b1:9093'}
   run: check FILE --format json
   exit: 0
   codes: [FL430]

@@ -715,7 +715,7 @@
     topology: {z1: [a1, a2], z2: [b1, b2], z3: [c1, c2]}
     services:
       kv: {system: tikv, replicas: [a1, b1, b2, c1]}
-  run: whatif FILE kill z3 then repair then kill a1
+  run: whatif FILE kill z3 then repair then kill a1 --assume tikv-pd
   exit: 0
   says: |
     pause: after 3 steps, kv pauses.

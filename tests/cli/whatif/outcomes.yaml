@@ -129,6 +129,8 @@
         groups: service=mon name=mon replicas=3 live=1 leader=/c1 status=down writes=no reads=no data=tail rpo_s=null rto_s=null
         groups: service=db name=db replicas=3 live=2 empty=1 starting=1 leader=/n1 status=down writes=no reads=no data=safe rpo_s=0
             rto_s=null
+        doubts: id=ceph-clients service=db reading=vital decides=true
+        doubts: id=ceph-link service=db reading=more
         advice: service=mon kind=change actions="heal c1"
         advice: service=mon kind=change actions="heal c2"
         advice: service=db kind=change actions="heal c1"
@@ -489,7 +491,7 @@
         groups: service=coded name=coded replicas=4 live=2 status=read-only writes=no reads=yes data=tail rpo_s=null rto_s=null
         groups: service=manual name=manual replicas=2 live=1 leader=/a/a1 status=down writes=no reads=no data=stale rpo_s=2 rto_s=1861
         groups: service=auto name=auto replicas=2 live=1 leader=/b/b1 status=at-risk writes=yes reads=yes data=stale rpo_s=2 rto_s=70
-        groups: service=kept name=kept replicas=4 live=2 leader=/a/a1 status=down writes=no reads=no data=tail rpo_s=null rto_s=null
+        groups: service=kept name=kept replicas=4 live=2 leader=/a/a1 status=down writes=no reads=no data=tail rpo_s=86400 rto_s=null
         groups: service=alone name=alone replicas=1 live=0 leader=/a/a1 status=down writes=no reads=no data=lost rpo_s=null rto_s=null
         groups: service=stateless name=stateless replicas=2 live=0 status=down writes=no reads=no data=safe rpo_s=0 rto_s=null
         groups: service=serves name=serves replicas=3 live=1 leader=/a/a1 status=stale writes=no reads=stale data=stale rpo_s=60

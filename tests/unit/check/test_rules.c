@@ -398,9 +398,8 @@ static bool is_tried_elsewhere(const char *code)
 	       !strcmp(code, "FL429") || !strcmp(code, "FL430") || !strcmp(code, "FL435") ||
 	       !strcmp(code, "FL437") || !strcmp(code, "FL450") || !strcmp(code, "FL204") ||
 	       !strcmp(code, "FL205") || !strcmp(code, "FL406") || !strcmp(code, "FL411") ||
-	       !strcmp(code, "FL438") || !strcmp(code, "FL439") ||
-	       !strcmp(code, "FL413") || !strcmp(code, "FL414") || !strcmp(code, "FL440") ||
-	       !strncmp(code, "FL5", 3) ||
+	       !strcmp(code, "FL438") || !strcmp(code, "FL439") || !strcmp(code, "FL413") ||
+	       !strcmp(code, "FL414") || !strncmp(code, "FL44", 4) || !strncmp(code, "FL5", 3) ||
 	       !strncmp(code, "FL6", 3);
 }
 

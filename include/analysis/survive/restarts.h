@@ -1,0 +1,35 @@
+/* restarts - what an ordinary reboot does to a service that meets its requirements */
+#ifndef ANALYSIS_SURVIVE_RESTARTS_H
+#define ANALYSIS_SURVIVE_RESTARTS_H
+
+#include "analysis/survive/needs.h"
+
+/* A restart that moves roles for good, and failures that the service then no longer survives. */
+struct role_drift {
+	place_id restarted;
+	struct need_failure then;
+	enum target target; /* what these failures break */
+};
+
+/* Returns whether a failover can leave the service with roles that survive less. */
+bool analysis_roles_can_drift(const struct analysis *a, uint32_t service);
+/*
+ * Restarts the machines of voters, and their domains of `level`, one at a time. Returns whether one
+ * of these makes the service miss a requirement that it meets with the listed roles. In a large
+ * cluster, it only tries some. `arena` owns the arrays in `ret`.
+ */
+bool analysis_find_role_drift(struct analysis *a, uint32_t service,
+                              const struct survive_requirement *requirement, uint8_t level,
+                              struct arena *arena, struct role_drift *ret);
+
+/* The writes that are lost if a leader crashes, and is back before anybody replaces it. */
+struct restart_loss {
+	duration time; /* 0 if nothing is lost; DURATION_NONE if nothing limits it */
+	place_id restarted;
+	uint32_t leader_of; /* the service itself, or one that stores its data */
+};
+
+/* Returns the largest such loss of a service. */
+struct restart_loss analysis_find_restart_loss(struct analysis *a, uint32_t service);
+
+#endif

@@ -1,0 +1,76 @@
+/* stated_quorum - reports quorums that don't mean what people expect, FL442 and FL443 */
+#include <string.h>
+
+#include "base/messages.h"
+#include "check/check_p.h"
+#include "output/words/phrases.h"
+
+bool is_set_by_quorum_key(const struct service *sv, enum quorum_field field)
+{
+	return sv->set_by[field].n == 1 && !strcmp(sv->set_by[field].at[0], "quorum");
+}
+
+/* ---- quorums that needn't overlap ---- */
+
+/* As in Flexible Paxos, it is enough if each election meets each set that has confirmed a write. */
+static bool has_disjoint_quorums(const struct check *c, uint32_t class)
+{
+	const struct placement_class *f = analysis_placement_class(c->a, class);
+
+	return c->sv->overrides_majority && !has_impossible_expression(c, class) &&
+	       quorums_can_be_disjoint(c, f, EXPR_WRITE, EXPR_ACK);
+}
+
+static void describe_disjoint_quorums(const struct check *c, uint32_t shard,
+                                      struct finding_text *ret)
+{
+	const struct placement_class *f = class_of(c, shard);
+
+	sb_add_phrase(&ret->message, c->m, "two quorums of '{shard %u}' needn't overlap", shard);
+	sb_add_phrase(&ret->why, NULL, "'{text %s}' isn't a majority of its %u voters",
+	              placement_class_semantics(c->m, f)->quorums.write.text, count_voters(f));
+	sb_add(&ret->further_why, "in a partition, both sides can elect a leader: a split brain");
+	sb_addf(&ret->hint, "write '%s: majority'",
+	        is_set_by_quorum_key(c->sv, QUORUM_WRITE) ? "quorum" : "write");
+	identify(c, ret, ID_DISJOINT_QUORUMS, shard);
+}
+
+/* ---- a quorum of one primary ---- */
+
+bool has_only_primary_as_voter(const struct placement_class *f)
+{
+	return count_voters(f) == 1 && memchr(f->roles, ROLE_STANDBY, f->n);
+}
+
+void explain_quorum_of_primary(struct finding_text *ret)
+{
+	sb_add(&ret->why, "the other replicas are standbys, which don't vote");
+	sb_add(&ret->hint, "write 'role: voter' for each replica that counts");
+	sb_add(&ret->alternative, "remove 'quorum' if the primary writes alone");
+}
+
+/* `quorum: 1` means just that, and FL404 reports a higher number. */
+static bool counts_only_primary(const struct check *c, uint32_t class)
+{
+	return c->sv->states_share_as_quorum &&
+	       has_only_primary_as_voter(analysis_placement_class(c->a, class));
+}
+
+static void describe_quorum_of_primary(const struct check *c, uint32_t shard,
+                                       struct finding_text *ret)
+{
+	sb_add_phrase(&ret->message, c->m, "the 'quorum' of '{shard %u}' counts only its primary",
+	              shard);
+	explain_quorum_of_primary(ret);
+	suspect_survival(c, "only the primary votes");
+	identify(c, ret, ID_QUORUM_OF_PRIMARY, shard);
+}
+
+void evaluate_stated_quorum(const struct check *c)
+{
+	report_finding(c,
+	               &(struct finding){CODE_DISJOINT_QUORUMS, c->sv->quorum_pos, has_disjoint_quorums,
+	                                 .describe = describe_disjoint_quorums});
+	report_finding(c, &(struct finding){"FL443", c->sv->quorum_pos, counts_only_primary,
+	                                    .describe = describe_quorum_of_primary});
+}
