@@ -13,6 +13,7 @@ from typing import Any
 
 import drill_records
 import drills
+import fix_records
 from drill import service
 from drill_records import Record, builtin_systems, entries_with_steps, steps_of, texts_of
 
@@ -158,7 +159,7 @@ def main(program: str) -> None:
     records = {product: drill_records.load(product) for product in drills.OPERATORS}
     wrong = [*check_drills(records), *(text for entry in entries_with_steps() for text in check_entry(records, entry)),
              *check_printed_drills(program, records), *check_inheritance(program), *check_moves(),
-             *check_reference(records), *check_the_check(records)]
+             *check_reference(records), *check_the_check(records), *fix_records.check_drills(program)]
     if wrong:
         sys.exit('\n'.join([*wrong, 'After you change a procedure, follow it again: sudo tests/lab/lab.py --save recover PRODUCT']))
 

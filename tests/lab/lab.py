@@ -10,6 +10,7 @@
     lab.py [--yes] [--current] idle [SYSTEM...]
     lab.py [--yes] [--current] [--rounds COUNT] [--seed SEED] [--hosts addresses] restart [SYSTEM...]
     lab.py [--yes] [--save] recover [PRODUCT[/DRILL]...]
+    lab.py [--yes] [--save] fix [PRODUCT[/DRILL]...]
     lab.py [--yes] [--save] play kubernetes [CASE...]
 
 docs/dev/lab.md describes it. With --current, the `version` in scenario files is ignored.
@@ -34,6 +35,9 @@ import yaml
 import connect
 import drill_records
 import drills
+import fix_drill
+import fix_records
+import fixes
 import idle
 import judge
 import packages
@@ -262,13 +266,13 @@ def restart_all(options: argparse.Namespace) -> None:
     sys.exit(not all(passed))
 
 
-def find_drills(names: list[str]) -> list[tuple[str, Drill]]:
-    known = [(product, drill) for product, operator in drills.OPERATORS.items() for drill in operator.drills]
+def find_drills(products: dict[str, Any], names: list[str]) -> list[tuple[str, Any]]:
+    known = [(product, drill) for product, kind in products.items() for drill in kind.drills]
     chosen = []
     for name in names:
         found = [(product, drill) for product, drill in known if name in (product, f'{product}/{drill.name}')]
         if not found:
-            sys.exit(f'The lab has no drill "{name}". tests/lab/drills has those of: {", ".join(drills.OPERATORS)}.')
+            sys.exit(f'The lab has no drill "{name}". It has drills for: {", ".join(products)}.')
         chosen += found
     return chosen or known
 
@@ -284,7 +288,7 @@ def recover(product: str, drill: Drill) -> dict[str, Any]:
 
 
 def recover_all(options: argparse.Namespace) -> None:
-    chosen = find_drills(options.system[1:])
+    chosen = find_drills(drills.OPERATORS, options.system[1:])
     clusters = {product: drills.OPERATORS[product].cluster_type for product, _ in chosen}
     packages.install(clusters.values(), options.yes)
     end_at_once()
@@ -297,6 +301,30 @@ def recover_all(options: argparse.Namespace) -> None:
             if options.save:
                 cluster = clusters[product]
                 drill_records.save(product, drill.name, f'{cluster.product} {packages.version(cluster.package)}', done.result())
+    sys.exit(not all(passed))
+
+
+def follow_fix(product: str, drill: fix_drill.FixDrill) -> dict[str, Any]:
+    logs = f'{LOGS}/fix/{product}/{drill.name}'
+    [said, *_] = run_apart('fixing.py', logs, product, drill.name)
+    result = ', '.join(f'{key}: {value}' for key, value in said.items() if key not in ('how', 'edits'))
+    if not fix_drill.has_passed(said, drill.is_control):
+        result = f'FAILED: {result}; see {os.path.relpath(logs)}/play.log'
+    print(f'{product}/{drill.name}: {result}', flush=True)
+    return dict(said)
+
+
+def follow_all_fixes(options: argparse.Namespace) -> None:
+    chosen = find_drills(fixes.FIXERS, options.system[1:])
+    packages.install({fixes.FIXERS[product].cluster_type for product, _ in chosen}, options.yes)
+    end_at_once()
+    passed = []
+    with ThreadPoolExecutor(options.parallel or 3) as pool:
+        for (product, drill), run in zip(chosen, pool.map(lambda one: follow_fix(*one), chosen)):
+            cluster = fixes.FIXERS[product].cluster_type
+            passed.append(fix_drill.has_passed(run, drill.is_control))
+            if options.save:
+                fix_records.save(product, drill.name, {**run, 'version': f'{cluster.product} {packages.version(cluster.package)}'})
     sys.exit(not all(passed))
 
 
@@ -487,7 +515,7 @@ def play_one(path: str, name: str, yes: bool) -> None:
 
 def main() -> None:
     parser = argparse.ArgumentParser(description='Plays failures on real clusters, and compares each step with the program.')
-    parser.add_argument('system', nargs='*', help='such as etcd or redis (default: all); or "play FILE [SCENARIO | ACTIONS]", or "connect [SYSTEM...]", or "idle [SYSTEM...]", or "restart [SYSTEM...]", or "recover [SYSTEM...]", or "forecast FILE...", or "unseen [SYSTEM...]", or "sequences [SYSTEM...]"')
+    parser.add_argument('system', nargs='*', help='such as etcd or redis (default: all); or "play FILE [SCENARIO | ACTIONS]", or "connect [SYSTEM...]", or "idle [SYSTEM...]", or "restart [SYSTEM...]", or "recover [SYSTEM...]", or "fix [SYSTEM...]", or "forecast FILE...", or "unseen [SYSTEM...]", or "sequences [SYSTEM...]"')
     parser.add_argument('--yes', action='store_true', help='install missing packages without asking')
     parser.add_argument('--save', action='store_true', help='save the result for `faultline systems`')
     parser.add_argument('--random', type=int, default=2, metavar='COUNT', help='random scenarios for each file (default: 2)')
@@ -522,6 +550,8 @@ def main() -> None:
         restart_all(options)
     elif options.system[:1] == ['recover']:
         recover_all(options)
+    elif options.system[:1] == ['fix']:
+        follow_all_fixes(options)
     else:
         compare(options)
 

@@ -6,11 +6,12 @@ import os
 import sys
 import time
 import traceback
+from collections.abc import Iterable
 from typing import Any
 
 import drills
 import network
-from cluster import retry
+from cluster import Cluster, retry
 from drill import PATIENCE, TOOLS, Drill, Operator, wait_until
 from drill_records import author_of, printed_lines, texts_of
 from instructions import Instructions
@@ -19,21 +20,31 @@ from placement import Placement, ask
 WRITES = 20     # before survivors fall behind, and again after that
 
 
-def start_cluster(program: str, kind: type[Operator], drill: Drill, logs: str) -> Operator:
+def create_cluster(program: str, kind: type[Cluster], content: dict[str, Any], logs: str, spares: Iterable[str] = ()) -> Cluster:
+    """Sets up the network, and a machine for each member and spare host. Nothing runs on them yet."""
     with open(f'{logs}/placement.yaml', 'w') as file:
-        json.dump(drill.placement(), file)
+        json.dump(content, file)
     placement = Placement(program, file.name)
+    hosts = list(dict.fromkeys([*placement.members, *spares]))
     network.enter()
     network.prefer()
-    network.write_hosts(placement.members)
+    network.write_hosts(hosts)
     os.mkdir(TOOLS)
     os.environ['PATH'] = f'{TOOLS}:{os.environ["PATH"]}'
-    cluster = kind.cluster_type(placement)
+    cluster = kind(placement)
     cluster.boot, cluster.timeout = PATIENCE, 5.0
-    cluster.machines = {name: network.Machine(name, number, logs) for number, name in enumerate(placement.members, 1)}
-    operator = kind(cluster, drill)
+    cluster.machines = {name: network.Machine(name, number, logs) for number, name in enumerate(hosts, 1)}
+    return cluster
+
+
+def boot_cluster(cluster: Cluster) -> None:
     cluster.start_all()
     retry(cluster.prepare, PATIENCE, 'the new cluster is not ready')
+
+
+def start_cluster(program: str, kind: type[Operator], drill: Drill, logs: str) -> Operator:
+    operator = kind(create_cluster(program, kind.cluster_type, drill.placement(), logs), drill)
+    boot_cluster(operator.cluster)
     operator.set_up()
     return operator
 

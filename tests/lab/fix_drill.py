@@ -1,0 +1,164 @@
+"""A fix drill follows the advice of `faultline check` on a real cluster while clients write, and then fails a domain.
+
+Each file in fixes/ has a subclass of Fixer, with the drills of one product.
+"""
+import copy
+import json
+import subprocess
+import sys
+import tempfile
+from collections.abc import Callable
+from dataclasses import dataclass, field, replace
+from typing import Any
+
+import yaml
+
+from cluster import Cluster
+from drill import PATIENCE
+
+Json = dict[str, Any]
+LONGEST_PAUSE = 20.0    # seconds without a write while a fix is applied; enough for a handover on a busy machine
+
+
+def answer_of(program: str, placement: Json, command: str, *words: str) -> Json:
+    with tempfile.NamedTemporaryFile('w', suffix='.yaml') as file:
+        yaml.safe_dump(placement, file, sort_keys=False, default_flow_style=None)
+        file.flush()
+        return dict(json.loads(subprocess.run([program, command, file.name, *words, '--format', 'json'], capture_output=True).stdout))
+
+
+@dataclass
+class Fix:
+    """What `check` advises. In the edits, `from` and `to` are names of hosts."""
+    how: list[str]
+    edits: list[Json]
+
+    def hosts(self, do: str, end: str = 'to') -> list[str]:
+        return [edit[end] for edit in self.edits if edit['do'] == do]
+
+    def moves(self) -> list[tuple[str, str]]:
+        return list(zip(self.hosts('move', 'from'), self.hosts('move')))
+
+    def value(self, key: str) -> str:
+        return next(str(edit['value']) for edit in self.edits if edit.get('key') == key)
+
+
+@dataclass
+class FixDrill:
+    name: str
+    sites: str          # the hosts of the sites a, b and so on: 'n1 n2 | n3'
+    service: Json       # as in a placement file; clients write to it
+    then: str           # the steps after the fix, with commas between them: restart, crash or kill, and places
+    before: str = ''    # the steps before it
+    code: str = ''      # the finding whose advice is followed (default: the first that has a `how`)
+    others: Json = field(default_factory=dict)      # further services
+    is_control: bool = False    # nobody follows the advice, so writes must stop or go missing
+
+    def but(self, name: str, **changes: Any) -> 'FixDrill':
+        return replace(self, name=name, **changes)
+
+    def topology(self) -> dict[str, list[str]]:
+        return {site: hosts.split() for site, hosts in zip('abcdef', self.sites.split('|'))}
+
+    def hosts(self) -> list[str]:
+        return self.sites.replace('|', ' ').split()
+
+    def placement(self) -> Json:
+        services = json.loads(json.dumps({**self.others, 'db': self.service}))      # without shared lists, which YAML would alias
+        return {'faultline': 1, 'levels': ['site', 'host'], 'topology': self.topology(), 'services': services}
+
+    def find_fix(self, program: str) -> Fix:
+        for finding in answer_of(program, self.placement(), 'check')['files'][0]['diagnostics']:
+            if finding.get('service') != 'db' or self.code not in ('', finding['code']):
+                continue
+            if self.code and 'advice' not in finding:
+                return Fix([finding['hint']], [])
+            for piece in finding.get('advice', []):
+                if piece.get('how') and piece.get('edits'):
+                    return Fix(piece['how'], [with_host_names(edit) for edit in piece['edits']])
+        return Fix([], [])
+
+    def fixed_placement(self, fix: Fix) -> Json:
+        placement = copy.deepcopy(self.placement())
+        for edit in fix.edits:
+            apply_edit(placement['services']['db'], edit)
+        return placement
+
+
+def with_host_names(edit: Json) -> Json:
+    return {key: value.rpartition('/')[2] if key in ('from', 'to') else value for key, value in edit.items()
+            if key not in ('service', 'shard')}
+
+
+def apply_edit(service: Json, edit: Json) -> None:
+    if edit['do'] == 'set':
+        service.pop(edit.get('replaces', ''), None)
+        service[edit['key']] = yaml.safe_load(edit['value'])
+        return
+    members = service['replicas'] = [one if isinstance(one, dict) else {'at': one} for one in service['replicas']]
+    if edit['do'] == 'add':
+        members.append({'at': None})
+    member = next(one for one in members if one['at'] == edit.get('from'))
+    if edit['do'] == 'remove':
+        members.remove(member)
+    else:
+        member.update({'at': edit['to']}, **({'role': edit['role']} if 'role' in edit else {}))
+
+
+def has_passed(run: Json, is_control: bool) -> bool:
+    if not run.get('writes'):
+        return False
+    if is_control:
+        return bool(run['missing'] or not run['runs'])
+    return bool(not run['missing'] and run['runs'] == run['should_run'] and run['pause'] <= LONGEST_PAUSE)
+
+
+class Fixer:
+    """Follows the lines `how`, and does nothing that they don't say."""
+    cluster_type: type[Cluster]
+    drills: list[FixDrill] = []
+    user = 'root'       # who runs the commands
+    lag = 0.0           # seconds of writes before a failure that its drills allow to be lost
+
+    def __init__(self, cluster: Any, drill: FixDrill, fix: Fix) -> None:
+        self.cluster, self.drill, self.fix = cluster, drill, fix
+        self.shards: list[str] = [shard for shard, service in cluster.placement.service_of.items() if service == 'db']
+        self.members: list[str] = [member for shard in self.shards for member in cluster.placement.roles[shard]]
+
+    @classmethod
+    def placement_of_cluster(cls, drill: FixDrill) -> Json:
+        """What the lab starts. That can be more than the file has, such as Kafka's controller."""
+        return drill.placement()
+
+    def set_up(self) -> None:
+        """Called when the new cluster runs."""
+
+    def ways(self) -> dict[str, Callable[[str], None]]:
+        """The method for each `how`, by the words that it begins with. It gets the whole line."""
+        raise NotImplementedError
+
+    def follow(self) -> None:
+        for how in self.fix.how:
+            print(f'# {how}', file=sys.stderr, flush=True)
+            [way] = [method for start, method in self.ways().items() if how.startswith(start)]
+            way(how)
+
+    def read(self, member: str, shard: str) -> set[str]:
+        """What a new client reads that connects to this member."""
+        connection = self.cluster.connect(member, shard)
+        try:
+            return set(self.cluster.read(connection))
+        finally:
+            self.cluster.close(connection)
+
+    def keys_left_on(self, member: str, shard: str) -> set[str]:
+        """What a member of a stopped cluster has."""
+        return self.read(member, shard)
+
+    def shell(self, member: str, command: str, **variables: str) -> str:
+        print(f'{member}$ {command}', file=sys.stderr, flush=True)
+        machine = self.cluster.machines[member]
+        output: str = machine.run('bash', '-o', 'pipefail', '-c', command, user=self.user, timeout=PATIENCE,
+                                  env={'HOME': machine.disk, 'LANG': 'C.UTF-8', **variables})
+        print(output, file=sys.stderr, flush=True)
+        return output.strip()

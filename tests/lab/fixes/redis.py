@@ -1,0 +1,48 @@
+"""Redis. A primary that is back before its failover erases writes, and a failover in a cluster moves a vote."""
+import re
+from collections.abc import Callable
+
+from drill import wait_until
+from fix_drill import FixDrill, Fixer
+from systems.redis import Redis
+from systems.redis_cluster import RedisCluster
+
+THREE = ['n1', 'n2', 'n3']
+CRASH = FixDrill('crash', 'n1 | n2 | n3',
+                 {'system': 'redis-sentinel', 'replicas': THREE, 'needs': ['sentinels'], 'survive': ['host'], 'may_lose': '1s'},
+                 'crash n1', code='FL430', others={'sentinels': {'system': 'redis-sentinels', 'replicas': THREE}})
+RESTART = FixDrill('restart', 'n1 n4 | n2 n5 | n3 n6',
+                   {'system': 'redis-cluster', 'shards': {'s1': ['n1', 'n5'], 's2': ['n2', 'n6'], 's3': ['n3', 'n4']},
+                    'needs': {'masters': 'down'}, 'survive': {'writes': ['site']}},
+                   'kill b', before='restart n1', code='FL441',
+                   others={'masters': {'system': 'redis-cluster-masters', 'replicas': [*THREE, 'n4', 'n5', 'n6']}})
+
+
+class SentinelFixer(Fixer):
+    cluster_type = Redis
+    drills = [CRASH, CRASH.but('crash-control', is_control=True)]
+    lag = 1.0
+
+    def ways(self) -> dict[str, Callable[[str], None]]:
+        return {'CONFIG SET': self.set_everywhere}
+
+    def set_everywhere(self, how: str) -> None:
+        for member in self.members:
+            for name, value in re.findall(r'(append\w+) (\w+)', how):
+                self.cluster.ask(member, 'CONFIG', 'SET', name, value)
+            self.cluster.ask(member, 'CONFIG', 'REWRITE')
+
+
+class RedisClusterFixer(Fixer):
+    cluster_type = RedisCluster
+    drills = [RESTART, RESTART.but('restart-control', is_control=True)]
+    lag = 1.0
+
+    def ways(self) -> dict[str, Callable[[str], None]]:
+        return {'move the masters back': self.move_back}
+
+    def move_back(self, how: str) -> None:
+        for master, *_ in self.cluster.shards.values():
+            if not self.cluster.leads(master):
+                self.shell(master, how.partition(': ')[2].replace('REPLICA', master))
+                wait_until(lambda: self.cluster.leads(master) and self.cluster.settled(), f'{master} leads again')

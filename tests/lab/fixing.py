@@ -1,0 +1,150 @@
+"""Plays one fix drill: follows the advice of `faultline check` under writes, fails a domain, and counts what is left."""
+import contextlib
+import itertools
+import json
+import os
+import sys
+import threading
+import time
+import traceback
+
+import fixes
+from cluster import must, retry
+from drill import PATIENCE, wait_until
+from fix_drill import FixDrill, Fixer, Json, answer_of
+from recovery import boot_cluster, create_cluster
+
+OUTAGE = 100.0      # seconds without a write that count as one: more than any failover takes
+REBOOT = 60.0       # long enough for a failover
+QUICK_REBOOT = 15.0
+
+
+class Writer(threading.Thread):
+    """A client of one shard. It writes through any member that works."""
+
+    def __init__(self, fixer: Fixer, shard: str) -> None:
+        super().__init__(daemon=True)
+        self.fixer, self.shard = fixer, shard
+        self.acknowledged: list[tuple[float, str]] = []     # when each write began, and its key
+
+    def run(self) -> None:
+        cluster, turn = self.fixer.cluster, 0
+        for number in itertools.count():
+            members = [member for member in self.fixer.members if member in cluster.on()] or self.fixer.members
+            began, key = time.monotonic(), f'client-{number:06}'
+            try:
+                connection = cluster.connect(members[turn % len(members)], self.shard)
+                try:
+                    cluster.write(connection, key)
+                    self.acknowledged.append((began, key))
+                finally:
+                    cluster.close(connection)
+            except Exception:
+                turn += 1
+            time.sleep(0.1)
+
+    def times_since(self, start: float) -> list[float]:
+        return [when for when, _ in list(self.acknowledged) if when > start]
+
+    def longest_pause(self, start: float) -> float:
+        return max(b - a for a, b in itertools.pairwise([start, *self.times_since(start)]))
+
+
+class Run:
+    def __init__(self, fixer: Fixer) -> None:
+        self.fixer, self.cluster = fixer, fixer.cluster
+        self.writers = [Writer(fixer, shard) for shard in fixer.shards]
+        self.failures: list[float] = []
+        for writer in self.writers:
+            writer.start()
+
+    def accepts_writes(self, seconds: float) -> bool:
+        now = time.monotonic()
+        with contextlib.suppress(TimeoutError):
+            retry(lambda: must(all(len(writer.times_since(now)) >= 30 for writer in self.writers)), seconds, 'writes')
+            return True
+        return False
+
+    def take_step(self, verb: str, *places: str) -> None:
+        print(f'# {verb} {" ".join(places)}', file=sys.stderr, flush=True)
+        hosts = [host for place in places for host in self.fixer.drill.topology().get(place, [place])]
+        self.failures.append(time.monotonic())
+        for host in hosts:
+            if verb == 'restart':
+                self.cluster.stop(host)
+            self.cluster.machines[host].turn_off()
+        if verb == 'kill':
+            time.sleep(self.cluster.quiet)      # until members without a quorum have stopped
+            return
+        time.sleep(REBOOT if verb == 'restart' else QUICK_REBOOT)
+        for host in hosts:
+            self.cluster.machines[host].turn_on()
+            self.cluster.start(host)
+        time.sleep(30)
+        wait_until(self.cluster.settled, 'the restarted members catch up')
+
+    def take_steps(self, steps: str) -> None:
+        for step in filter(None, steps.split(',')):
+            self.take_step(*step.split())
+
+    def required_keys(self, writer: Writer) -> set[str]:
+        return {key for when, key in list(writer.acknowledged) if all(abs(when - at) >= self.fixer.lag for at in self.failures)}
+
+    def count_missing(self, writer: Writer, runs: bool) -> int:
+        """Returns how many acknowledged writes no surviving member has."""
+        required, read = self.required_keys(writer), self.fixer.read if runs else self.fixer.keys_left_on
+        time.sleep(2)
+        survivors = [member for member in self.fixer.members if member in self.cluster.on()]
+        return len(required.difference(*(retry(lambda: read(member, writer.shard), OUTAGE, 'a read') for member in survivors)))
+
+
+def should_run(program: str, fixer: Fixer) -> bool:
+    """Whether faultline says that the fixed placement accepts writes after the last step."""
+    verb, *places = fixer.drill.then.split(',')[-1].split()
+    step = ['kill', *places, *(['and', 'heal', *places] if verb == 'crash' else [])]
+    shards = answer_of(program, fixer.drill.fixed_placement(fixer.fix), 'whatif', *step)['groups']
+    return all(shard['writes'] == 'yes' for shard in shards if shard['service'] == 'db')
+
+
+def play(program: str, fixer: Fixer) -> Json:
+    drill, run = fixer.drill, Run(fixer)
+    must(run.accepts_writes(PATIENCE))
+    run.take_steps(drill.before)
+    start = time.monotonic()
+    if not drill.is_control:
+        fixer.follow()
+    must(run.accepts_writes(PATIENCE))
+    pause = max(writer.longest_pause(start) for writer in run.writers)
+    writes = sum(len(writer.acknowledged) for writer in run.writers)
+    run.take_steps(drill.then)
+    runs = run.accepts_writes(OUTAGE)
+    missing = sum(run.count_missing(writer, runs) for writer in run.writers) if runs or not drill.is_control else None
+    result = {'how': fixer.fix.how, 'edits': fixer.fix.edits, 'writes': writes, 'runs': runs, 'missing': missing}
+    return result if drill.is_control else {**result, 'pause': round(pause, 1), 'should_run': should_run(program, fixer)}
+
+
+def start_fixer(program: str, kind: type[Fixer], drill: FixDrill, logs: str) -> Fixer:
+    fix = drill.find_fix(program)
+    if not fix.how:
+        raise RuntimeError('check has no advice with instructions')
+    cluster = create_cluster(program, kind.cluster_type, kind.placement_of_cluster(drill), logs, drill.hosts())
+    fixer = kind(cluster, drill, fix)
+    boot_cluster(cluster)
+    fixer.set_up()
+    return fixer
+
+
+def main(program: str, product: str, name: str, logs: str) -> None:
+    kind = fixes.FIXERS[product]
+    [drill] = [one for one in kind.drills if one.name == name]
+    try:
+        result = play(program, start_fixer(program, kind, drill, logs))
+    except Exception as error:
+        traceback.print_exc()
+        result = {'failed': repr(error)}
+    print(json.dumps(result), flush=True)
+    os._exit(0)     # some client libraries wait for their servers
+
+
+if __name__ == '__main__':
+    main(*sys.argv[1:])
