@@ -361,7 +361,9 @@ static condition_set conditions_of(const struct remnant *left, const struct pres
 	return met;
 }
 
-/* Returns whether only a backup limits what the shard may lose, so that an `accept` can lose more. */
+/*
+ * Returns whether only a backup limits what the shard may lose, so that an `accept` can lose more.
+ */
 static bool is_limited_by_backup(const struct remnant *left, const struct prescription *p)
 {
 	const duration at_risk = left->why->outcome.loss.rpo;

@@ -98,8 +98,8 @@ static bool record_missed_target(struct failure_sequence *q)
 }
 
 /*
- * Restarts a place. Returns false if the service isn't whole afterward, because a later outage would
- * then have another cause than its roles.
+ * Restarts a place. Returns false if the service isn't whole afterward, because a later outage
+ * would then have another cause than its roles.
  */
 static bool restart_place(struct failure_sequence *q)
 {

@@ -156,7 +156,9 @@ static bool has_choice_of_roles(const struct model *m, const struct placement_cl
 
 /* ---- the placement with a choice for each class ---- */
 
-/* Returns the model with choice number `round` for each class that has one. Marks their services. */
+/*
+ * Returns the model with choice number `round` for each class that has one. Marks their services.
+ */
 static struct model *model_with_choices(const struct analysis *a, const struct class_choices *of,
                                         size_t round, bool *ret_is_changed)
 {

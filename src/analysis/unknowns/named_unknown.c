@@ -331,7 +331,9 @@ static void find_coordinator_doubts(const struct unknown_search *c, struct named
 
 /* ---- unknowns that explain why a service stopped ---- */
 
-/* Returns whether the unknown is about a tool that fails over, without which there is one leader. */
+/*
+ * Returns whether the unknown is about a tool that fails over, without which there is one leader.
+ */
 static bool assumes_failover(const struct unknown *u)
 {
 	return u->assumes && u->is_plausible && u->otherwise &&

@@ -120,7 +120,9 @@ static bool is_cache(const struct service *sv)
 	return sv->may_lose_pos.line && sv->may_lose == DURATION_NONE;
 }
 
-/* Returns whether a dependency is checked for the same failures, with a limit at least as strict. */
+/*
+ * Returns whether a dependency is checked for the same failures, with a limit at least as strict.
+ */
 static bool checks_own_loss(const struct service *sv, const struct survive_requirement *failures,
                             const struct loss_limit *limit)
 {

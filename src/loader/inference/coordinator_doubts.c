@@ -54,7 +54,9 @@ static void suspect_metadata(const struct coordination *c)
 	u->fix = "look up whether the product can start with an empty coordinator";
 }
 
-/* Raises a doubt if clients talk to the coordinator, too, but the service counts as up without it. */
+/*
+ * Raises a doubt if clients talk to the coordinator, too, but the service counts as up without it.
+ */
 static void suspect_clients(const struct coordination *c, const struct system_premise *p)
 {
 	if (!p->is_of_clients || c->need->mode < NEED_FREEZE || !p->service.text ||
@@ -71,7 +73,9 @@ static void suspect_clients(const struct coordination *c, const struct system_pr
 	                      c->coordinator, u->id);
 }
 
-/* Sentinels impose the configuration that they know: Redis issue 2988, and a run on Redis 7.0.15. */
+/*
+ * Sentinels impose the configuration that they know: Redis issue 2988, and a run on Redis 7.0.15.
+ */
 static void suspect_promotion(const struct coordination *c)
 {
 	struct unknown *u = add_unknown(c, "promotion", INTERPRET_UNDONE);

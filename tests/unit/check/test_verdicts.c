@@ -251,7 +251,9 @@ static void compare_service(const struct checked_estate *c, uint32_t service, st
 		if (x.of[item] == ANSWER_MISSED && status != REQUIREMENT_MISSED &&
 		    !(status == REQUIREMENT_UNCERTAIN && has_finding(c, service, BROKEN_CODES)))
 			fail_item(c, service, item, "it is missed");
-		if (x.of[item] == ANSWER_MET && status == REQUIREMENT_MISSED)
+		/* tests/properties/reboots.py tries the other roles */
+		if (x.of[item] == ANSWER_MET && status == REQUIREMENT_MISSED &&
+		    !requirement_result_of(&c->results, service, item)->is_with_other_roles)
 			fail_item(c, service, item, "nothing misses it");
 		if (status == REQUIREMENT_UNCERTAIN && !explains_doubt(c, service))
 			fail_item(c, service, item, "no finding says why it is in doubt");

@@ -189,8 +189,8 @@ static void add_loss_of_last_backups(const struct data_flow *flow, struct data_r
 }
 
 /*
- * Limits a loss that can still be undone to the age of the last backup, however little the surviving
- * replicas have. What the shard has discarded for good is gone from later backups, too.
+ * Limits a loss that can still be undone to the age of the last backup, however little the
+ * surviving replicas have. What the shard has discarded for good is gone from later backups, too.
  */
 static void limit_by_backup(const struct data_flow *flow, struct data_loss permanent,
                             struct data_loss *loss)
