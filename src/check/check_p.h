@@ -239,11 +239,14 @@ static inline bool is_ack(int expression)
 const struct quorums *quorums_with(const struct check *c, const struct placement_class *f,
                                    int expression);
 
-/* ---- pitfalls.c and stated_quorum.c ---- */
+/* ---- pitfalls.c ---- */
 
 /* Returns whether two separate sets of voters can satisfy the two expressions. */
 bool quorums_can_be_disjoint(const struct check *c, const struct placement_class *f,
                              enum evaluated_expr one, enum evaluated_expr other);
+
+/* ---- quorum_key.c ---- */
+
 /* Returns whether the file sets a quorum with the key `quorum`, and not with `write` or `read`. */
 bool is_set_by_quorum_key(const struct service *sv, enum quorum_field field);
 /* Returns whether the shards have one voter, and standbys that a reader would count as well. */

@@ -5,11 +5,6 @@
 #include "check/check_p.h"
 #include "output/words/phrases.h"
 
-bool is_set_by_quorum_key(const struct service *sv, enum quorum_field field)
-{
-	return sv->set_by[field].n == 1 && !strcmp(sv->set_by[field].at[0], "quorum");
-}
-
 /* ---- quorums that needn't overlap ---- */
 
 /* As in Flexible Paxos, it is enough if each election meets each set that has confirmed a write. */
@@ -36,18 +31,6 @@ static void describe_disjoint_quorums(const struct check *c, uint32_t shard,
 }
 
 /* ---- a quorum of one primary ---- */
-
-bool has_only_primary_as_voter(const struct placement_class *f)
-{
-	return count_voters(f) == 1 && memchr(f->roles, ROLE_STANDBY, f->n);
-}
-
-void explain_quorum_of_primary(struct finding_text *ret)
-{
-	sb_add(&ret->why, "the other replicas are standbys, which don't vote");
-	sb_add(&ret->hint, "write 'role: voter' for each replica that counts");
-	sb_add(&ret->alternative, "remove 'quorum' if the primary writes alone");
-}
 
 /* `quorum: 1` means just that, and FL404 reports a higher number. */
 static bool counts_only_primary(const struct check *c, uint32_t class)
