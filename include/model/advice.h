@@ -17,7 +17,7 @@
 enum advice_kind {
 	ADVICE_CHANGES, /* the real system has to change */
 	ADVICE_ACCEPTS, /* only the file or the question changes, and the risk stays */
-	ADVICE_LACKS,   /* nothing helps without new domains */
+	ADVICE_LACKS,   /* nothing helps without new domains, or something else that the file lacks */
 };
 
 /* A fact about following a piece of advice. */
@@ -42,6 +42,7 @@ struct lacking_domains {
 	uint32_t new_replicas, moves; /* how many replicas the service must then add, and move */
 	uint8_t role;                 /* the enum role of the new replicas */
 	bool could_share;             /* the machines of other services would do as well */
+	const char *other;            /* if no domains help: what the service needs instead, or NULL */
 };
 
 /* One proposal: edits, steps to take, options to pass, or domains to add. Each can be empty. */

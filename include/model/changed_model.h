@@ -14,6 +14,14 @@
 
 #include "model/edits.h"
 
+/* How to load a text for a trial that no edit can express. */
+struct text_variation {
+	/* empty domains that come after the file's own, which keep their numbers */
+	uint8_t level;
+	uint32_t new_domains;
+};
+struct varied_text;
+
 /* Services that get a key from another one: by an alias, a merge key, or a range in their name. */
 typedef VEC(uint32_t) heir_list;
 
@@ -33,7 +41,25 @@ struct model_text {
 	/* Lists the services that would get a setting of the change, although it doesn't name them. */
 	void (*find_heirs)(const struct source *source, const struct model *m,
 	                   const struct model_change *change, heir_list *ret);
+	/* Loads a copy of the text with a variation, which it borrows. Returns false if that fails. */
+	bool (*vary)(const struct source *source, const struct text_variation *variation,
+	             struct varied_text *ret);
+	void (*release_varied)(struct varied_text *varied);
 };
+
+/* A model with a variation, and a text that loads with the same one. */
+struct varied_text {
+	struct model *model;
+	struct model_text text;
+	struct source *own_source; /* private */
+};
+
+/* Does nothing if it is zeroed. */
+static inline void varied_text_release(struct varied_text *varied)
+{
+	if (varied->own_source)
+		varied->text.release_varied(varied);
+}
 
 struct changed_model {
 	struct model *model; /* NULL if the change was refused */

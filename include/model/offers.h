@@ -35,6 +35,9 @@ struct offered_change {
 	enum new_voters voters;
 	ailment_set against;      /* what it may help against */
 	bool weakens;             /* it trades safety for availability */
+	bool is_in_clients;       /* only requests change, so it also works during an outage */
+	const struct changed_semantics
+		*then;                /* in a service, if `is_in_clients`: the result, or NULL */
 	bool spans_zones;         /* it is the vendor's option for several zones */
 	/* the instruction for the real system, and what gets worse; each can be NULL */
 	const char *how, *cost;
@@ -71,7 +74,9 @@ struct offers {
 	struct offered_change *changes;
 	uint32_t nchanges;
 	bool never_moves, never_adds; /* advice must not move replicas, or add any */
-	const char *how_to_move, *how_to_add, *how_to_add_tiebreaker; /* can be NULL */
+	/* for an ordinary member, and for one that only votes; each can be NULL */
+	const char *how_to_move, *how_to_add, *how_to_remove;
+	const char *how_to_move_tiebreaker, *how_to_add_tiebreaker;
 	/* the configuration with which it spreads copies, with LEVEL for the kind of domain; or NULL */
 	const char *spreads_if;
 	bool has_tiebreaker;

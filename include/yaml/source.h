@@ -62,6 +62,8 @@ struct source {
 	/* the default load of machines (0.6 for 60%), or NULL; set it before loading */
 	const double *usual_load;
 	bool is_imported;     /* the text was made from exports or manifests; set it before loading */
+	/* how the model should differ from the text (model/changed_model.h), or NULL */
+	const struct text_variation *variation;
 	struct source_files *files; /* private: the other files that are loaded together, or NULL */
 };
 

@@ -10,10 +10,9 @@ static int by_setting(const void *a, const void *b)
 	return order_by(ORDER(x->service, y->service), strcmp(y->key, x->key));
 }
 
-/* `problem` is one of `base`. `condition` is what has to be true for the key, or NULL. */
-static const struct trial *try_key(struct adviser *adviser, const struct trial *base,
-                                   const struct open_problem *problem, const char *key,
-                                   const char *value, const char *condition)
+const struct trial *try_key(struct adviser *adviser, const struct trial *base,
+                            const struct open_problem *problem, const char *key, const char *value,
+                            const char *condition)
 {
 	CLEANUP(advice_draft_release) struct advice_draft draft = {0};
 	struct setting_edit edit;
@@ -163,14 +162,30 @@ static void add_lesser_survive(struct strbuf *sb, const struct adviser *adviser,
 		sb_addc(sb, '}');
 }
 
-/* Whoever accepts a manual failover also accepts the last writes, but no larger loss. */
-static const struct trial *accept_its_loss(struct adviser *adviser, const struct trial *t,
-                                           const struct open_problem *outage)
+/*
+ * Returns an error that is printed together with `accepted`, and that a limit could end; or NULL.
+ */
+static const struct open_problem *find_related_limit(const struct trial *t,
+                                                     const struct open_problem *accepted)
 {
-	VEC_EACH(p, &t->problems) {
-		if (p->requirement != outage->requirement || !p->fault || p->fault->ailment != AILMENT_LOSS)
-			continue;
-		return p->fault->limit ? accept_loss(adviser, t, (struct covered_problems){t, t}, p) : NULL;
+	VEC_EACH(p, &t->problems)
+		if (p->service == accepted->service && p->severity == SEVERITY_ERROR && p->fault &&
+		    p->fault->limit && p->fault->level == accepted->fault->level)
+			return p;
+	return NULL;
+}
+
+const struct trial *accept_the_rest(struct adviser *adviser, const struct trial *t,
+                                    const struct open_problem *accepted)
+{
+	if (adviser->origin->is_imported || accepted->fault->ailment == AILMENT_RESTART)
+		return t;
+	for (enum time_limit round = LIMIT_MAY_LOSE; t && round <= LIMIT_RTO; round++) {
+		const struct open_problem *p = find_related_limit(t, accepted);
+		const struct covered_problems covered = {t, t};
+
+		if (p)
+			t = (p->fault->limit == LIMIT_RTO ? accept_time : accept_loss)(adviser, t, covered, p);
 	}
 	return t;
 }
@@ -194,7 +209,7 @@ static const struct trial *accept_outage(struct adviser *adviser,
 		if (*survive)
 			t = try_key(adviser, adviser->unchanged, problem, "survive", survive, NULL);
 	}
-	return t ? accept_its_loss(adviser, t, problem) : NULL;
+	return t ? accept_the_rest(adviser, t, problem) : NULL;
 }
 
 /* ---- a dependency that is only read ---- */

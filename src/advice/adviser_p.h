@@ -2,9 +2,10 @@
  * adviser - declarations that the files of this layer share
  *
  * trial.c applies a draft, and lists the problems that are left. fix_search.c drafts real changes
- * of one service until a problem is gone, with places from placing.c. acceptance.c drafts what only
- * accepts it, and trial_notes.c turns a trial into advice. plan_p.h makes one plan of
- * several fixes. The files for_*.c use these for one command each.
+ * of one service until a problem is gone, with places from placing.c, and within the limits of
+ * restraint.c. If none works, lacking.c tries new domains. acceptance.c drafts what only accepts a
+ * problem, and trial_notes.c turns a trial into advice. plan_p.h makes one plan of several fixes.
+ * The files for_*.c use these for one command each.
  *
  * A draft is a set of edits, and a trial is a draft with the problems that remain after it. Trials
  * belong to the adviser, and are valid until adviser_end().
@@ -21,6 +22,8 @@
 #include "analysis/suggest/suggest.h"
 #include "model/advice.h"
 #include "model/changed_model.h"
+
+enum { DOMAINS_FOR_MAJORITY = 3 }; /* to survive the failure of one */
 
 /* For adviser.allowance. */
 #define QUICK_ALLOWANCE (WORK_SECOND * 4 / 10)
@@ -83,6 +86,14 @@ struct trial_costs {
 	bool is_known, is_complete;
 };
 
+/* An automatic failover that a service only has after a draft. */
+struct new_failover {
+	bool exists;
+	bool has_coordinator; /* another service decides, and can be in the third domain */
+	bool takes_arbiter;
+	uint8_t domains[MAX_LEVELS + 1]; /* [level] those with members of its first shard, up to 3 */
+};
+
 /* A draft that was applied to a copy of the model, and the result. */
 struct trial {
 	struct advice_draft draft;
@@ -92,6 +103,7 @@ struct trial {
 	struct table index;     /* from a key to the first of `problems` */
 	struct demand demand;   /* `requirement` is NULL if none was checked */
 	bool meets_demand;
+	struct new_failover failover;
 	const struct trial *base;  /* adviser.unchanged at the time */
 	struct trial_costs *costs; /* costs.c fills them on demand */
 };
@@ -122,6 +134,7 @@ struct adviser {
 	/* Appends the problems that `question` has with the model of `e`. Can be NULL. */
 	void (*ask)(struct adviser *adviser, struct engine *e, open_problems *ret);
 	const void *question;
+	bool has_new_domains;          /* see lacking.c; replicas may go there from any region */
 	uint64_t allowance;            /* the work that each stage may take */
 	struct work_limit *work_limit; /* the command's time limit, or NULL */
 	struct arena *results;         /* owns the advice that is returned */
@@ -152,6 +165,8 @@ bool draft_is_empty(const struct advice_draft *draft);
 bool drafts_have_same_settings(const struct advice_draft *a, const struct advice_draft *b);
 /* Returns whether the real system stays as it is. */
 bool draft_only_sets_requirements(const struct advice_draft *draft);
+/* Returns whether a change only places members, or is about a backup that it places. */
+bool change_keeps_replication(const struct model_change *change);
 bool draft_has_several_services(const struct model *m, const struct advice_draft *draft);
 /* Returns whether `later` changes a replica or a key again, or takes a place that one has left. */
 bool draft_is_revised_by(const struct advice_draft *draft, const struct advice_draft *later);
@@ -187,6 +202,11 @@ void adviser_end(struct adviser *adviser);
 void adviser_begin_stage(struct adviser *adviser);
 /* Returns whether the stage has used its allowance, or the command's time is up. */
 bool adviser_must_stop(struct adviser *adviser);
+/* Returns what the stage has left of its allowance. */
+static inline uint64_t adviser_work_left(const struct adviser *adviser)
+{
+	return adviser->stage.most_work - MIN(adviser->stage.most_work, work_done.total);
+}
 /* Returns whether the stage has skipped work, or cut it short. */
 static inline bool adviser_ran_out(const struct adviser *adviser)
 {
@@ -238,8 +258,10 @@ struct layout_plan {
 	/* if its level isn't 0, move the replicas that break this rule instead */
 	struct apart_requirement apart;
 	bool may_leave_region;
-	bool gathers;         /* replicas go to where most of them are */
 	bool swaps;           /* a follower may change places with the leader */
+	bool moves_backups;   /* and no other members */
+	bool adds_arbiter;    /* after all other edits */
+	bool removes;         /* the member that would move is removed instead */
 	uint32_t adds, moves; /* for each shard; fewer move if that is enough */
 	uint8_t role;         /* role of new replicas, or ROLES for the usual one */
 	bool adds_backups;    /* the usual one is that of a backup */
@@ -267,10 +289,6 @@ bool has_one_node_per_machine(const struct model *m, const struct service *sv);
 bool leaves_region(const struct model *m, const struct replica_edit *edit);
 /* The same, if the shard has no replica in that region yet. */
 bool enters_new_region(const struct model *m, const struct replica_edit *edit);
-/*
- * Like leaves_region(), but not for an edit that leads to the region of the shard's first replica.
- */
-bool leaves_home_region(const struct model *m, const struct replica_edit *edit);
 /* Returns whether an edit's destination is as far away as another region, by round-trip time. */
 bool is_long_way(struct adviser *adviser, const struct replica_edit *edit);
 
@@ -307,6 +325,9 @@ bool draft_as_generate_rule(struct adviser *adviser, const struct layout_plan *p
  */
 bool draft_spread_rule(struct adviser *adviser, uint32_t service, uint8_t level, uint32_t domains,
                        struct advice_draft *ret);
+/* Returns the value of `anti_affinity` with another limit for one level, in adviser->arena. */
+const char *spread_rules_with_limit(struct adviser *adviser, uint32_t service, uint8_t level,
+                                    uint32_t most);
 /* Counts the domains of a level in which the service has machines. */
 uint32_t count_used_domains(struct adviser *adviser, uint32_t service, uint8_t level);
 
@@ -320,8 +341,11 @@ bool *find_movable_services(const struct model *m, const bool *among);
 /* Runs analysis_suggest() within the allowance. If that isn't enough, `ret` stays empty. */
 void search_moves(struct adviser *adviser, const struct suggest_question *q,
                   struct suggestions *ret);
-/* Drops the moves of services that break a requirement. Returns whether there were any. */
-bool drop_harmful_moves(struct adviser *adviser, struct suggestions *s);
+/*
+ * Drops the moves of services that break a requirement, or that find_fix() wouldn't make, and
+ * improves those that would need a second move. Returns whether anything has changed.
+ */
+bool vet_moves(struct adviser *adviser, struct suggestions *s);
 /* `is_dropped` is [nservices]. */
 void drop_moves_of(const struct model *m, const bool *is_dropped, struct suggestions *s);
 
@@ -334,9 +358,6 @@ struct fix_question {
 	const struct step *vacated;         /* see struct layout_plan */
 };
 
-/* Asks for a change of a cause. If that misses the requirement by itself, sets `*ret_demand`. */
-struct fix_question question_for_cause(struct adviser *adviser, const struct open_problem *problem,
-                                       const struct fault_cause *cause, struct demand *ret_demand);
 /*
  * Returns a change that fixes the problem, and as many others of its service as possible, or NULL.
  * It never just accepts the problem.
@@ -350,23 +371,76 @@ const struct trial *find_fix(struct adviser *adviser, const struct fix_question 
 const struct trial *find_distant_fix(struct adviser *adviser, const struct fix_question *q);
 /* Like find_fix(), with a setting that trades safety for availability. */
 const struct trial *find_weaker_setting(struct adviser *adviser, const struct fix_question *q);
-/* Returns the domains to add so that moves can fix the problem. Their count is 0 if none help. */
+
+/* ---- fix_questions.c ---- */
+
+/* Asks for a change of a cause. If that misses the requirement by itself, sets `*ret_demand`. */
+struct fix_question question_for_cause(struct adviser *adviser, const struct open_problem *problem,
+                                       const struct fault_cause *cause, struct demand *ret_demand);
+/* Returns whether a problem is an error that the service of the question has by itself. */
+bool is_own_error(const struct open_problem *p, const struct fix_question *q);
+/* Returns whether the service of a problem has an error with this ailment at the same level. */
+bool has_error_at_level(const struct adviser *adviser, const struct open_problem *like,
+                        enum ailment ailment);
+/* Returns the broken `apart_from` rule as the service to change would state it, or level 0. */
+struct apart_requirement apart_rule_at_stake(const struct fix_question *q);
+/* Returns the service with what is demanded of it. With `is_modest`, its other misses can stay. */
+struct service with_requirements_at_stake(struct adviser *adviser, const struct fix_question *q,
+                                          bool is_modest);
+/* Returns whether `is_modest` can lower the requirements, so that a second search can differ. */
+bool has_other_misses(const struct adviser *adviser, const struct fix_question *q);
+/* Returns whether the members of a service also form a quorum, as a Redis Cluster's masters do. */
+bool has_own_quorum(const struct model *m, const struct service *sv);
+
+/* ---- restraint.c ---- */
+
+/* Returns whether replicas may go to another region: only for an error about a region's failure. */
+bool may_leave_region(const struct adviser *adviser, const struct fix_question *q);
+/* Returns whether other places for its voters could only keep the data by splitting them evenly. */
+bool would_split_votes(const struct model *m, uint32_t service, const struct fault *fault);
+/*
+ * Returns whether a member moves to where another one leaves, and the product assigns their roles.
+ */
+bool trades_assigned_roles(const struct model *m, const edit_list *edits);
+/*
+ * Returns whether a move leaves a stateless instance alone in its region, where a new one would do.
+ */
+bool takes_last_spare(const struct model *m, const edit_list *edits, const struct fault *fault);
+/*
+ * Returns whether a trial is harmless enough to be the fix of a note: members stay in their
+ * regions, and it brings no finding, and no outage or loss for any single failure.
+ */
+bool is_fit_for_note(struct adviser *adviser, const struct trial *t);
+/* Returns whether a trial automates a failover without a third domain of the level to decide. */
+bool lacks_third_domain(const struct model *m, const struct trial *t, uint8_t level);
+
+/* ---- new_failover.c ---- */
+
+/* Returns whether only a person replaces the primary of a service, or nothing does. */
+bool is_promoted_by_hand(const struct model *m, const struct service *sv);
+/* Describes the failover that the first service of a draft gets with it. */
+struct new_failover describe_new_failover(const struct model *before, const struct model *after,
+                                          const struct advice_draft *draft);
+
+/* ---- backups.c ---- */
+
+/* Returns whether a backup is the way to fix a problem of a service, if anything is. */
+bool is_case_for_backup(const struct adviser *adviser, const struct fix_question *q);
+/*
+ * Returns the least that makes a backup fix a loss, or NULL: a shorter interval, another place, or
+ * a new backup. If the service has no `may_lose`, it gets one.
+ */
+const struct trial *find_backup_fix(struct adviser *adviser, const struct fix_question *q);
+
+/* ---- lacking.c ---- */
+
+/* Returns the domains with which a problem has a fix. Their count is 0 if none help. */
 struct lacking_domains find_lacking_domains(struct adviser *adviser, const struct fix_question *q);
-
-/* Returns whether a fix leaves a region, although the problem is about a smaller domain. */
-bool is_distant_fix(const struct model *m, const struct fix_question *q, const struct trial *t);
-
-/* ---- distant_moves.c ---- */
-
-/* See leaves_home_region(). `service` can be NO_SERVICE, for all. */
-bool has_distant_move(const struct model *m, const struct suggestions *s, uint32_t service);
-/* Returns whether the service, or one that needs it, has a problem with the loss of a region. */
-bool must_span_regions(const struct adviser *adviser, uint32_t service);
-/* Drops all moves of a service that has a fix nearby. Returns whether there were any. */
-bool drop_needless_distant_moves(struct adviser *adviser, struct suggestions *s);
 
 /* ---- lack_words.c ---- */
 
+/* Returns whether a failure of the level takes the one region in which the product can vote. */
+bool is_bound_to_region(const struct model *m, const struct service *sv, uint8_t level);
 /* Returns what `service` would need against a fault that no edit fixes, in adviser->results. */
 const char *describe_lack(struct adviser *adviser, uint32_t service, const struct fault *fault);
 
@@ -413,9 +487,33 @@ void note_regressions(struct adviser *adviser, const struct advice_draft *draft,
  */
 const struct trial *find_acceptance(struct adviser *adviser, const struct open_problem *problem,
                                     const struct trial *after, bool replaces_fixes);
+/*
+ * Returns `base` with another value for a key of the problem's service, or NULL if the problem
+ * stays. `condition` is what has to be true for that value, or NULL.
+ */
+const struct trial *try_key(struct adviser *adviser, const struct trial *base,
+                            const struct open_problem *problem, const char *key, const char *value,
+                            const char *condition);
+/*
+ * Raises the limits that the failures of an accepted problem still exceed after a trial. Returns
+ * NULL if a loss or a pause has no bound.
+ */
+const struct trial *accept_the_rest(struct adviser *adviser, const struct trial *t,
+                                    const struct open_problem *accepted);
 /* Returns `base` with a service that may lose all its data, or NULL if the problem stays. */
 const struct trial *accept_any_loss(struct adviser *adviser, const struct trial *base,
                                     const struct open_problem *problem);
+
+/* ---- lower_requirements.c ---- */
+
+/*
+ * Returns an anti-affinity rule that allows what the service has, if that is an even spread over
+ * three or more domains. Otherwise returns NULL.
+ */
+const struct trial *accept_even_spread(struct adviser *adviser, const struct open_problem *problem);
+/* Returns the most that a service can require in place of what it misses, or NULL. */
+const struct trial *find_lower_requirement(struct adviser *adviser,
+                                           const struct open_problem *problem);
 
 /* ---- options.c ---- */
 

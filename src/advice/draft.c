@@ -108,6 +108,18 @@ bool draft_only_sets_requirements(const struct advice_draft *draft)
 	return !draft->edits.len && n == draft->settings.len;
 }
 
+bool change_keeps_replication(const struct model_change *change)
+{
+	bool places_backup = false;
+
+	ARRAY_EACH(edit, change->edits, change->nedits) {
+		if (edit->from == edit->to)
+			return false;
+		places_backup |= edit->role == ROLE_BACKUP;
+	}
+	return places_backup || !change->nsettings;
+}
+
 bool draft_has_several_services(const struct model *m, const struct advice_draft *draft)
 {
 	const uint32_t first = advice_service(&(struct advice){m, .change = change_of_draft(draft)});

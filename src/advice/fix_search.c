@@ -1,9 +1,9 @@
 /*
  * fix_search - tries real changes of one service until a problem is gone
  *
- * The order is that of an engineer: moves or a rule that spreads the copies, the product's
- * settings, more replicas, another system, and combinations. Replicas only go to another region to
- * survive the failure of one.
+ * The lightest change comes first: a backup, moves or a rule that spreads the copies, the product's
+ * settings, more or fewer replicas, another system, and combinations. restraint.c has what is no
+ * fix, even if it passes.
  */
 #include "advice/adviser_p.h"
 
@@ -24,7 +24,6 @@ struct fix_search {
 	struct layout_plan layout;
 	trial_list tried;
 	const struct trial *best;
-	bool is_fixed; /* or else `best` only eases the problem */
 	size_t left; /* problems of the service in `best` */
 };
 
@@ -32,53 +31,44 @@ static bool can_places_help(const struct fix_search *s)
 {
 	ailment_set others = s->ailments & ~(1u << AILMENT_OVERLAP | 1u << AILMENT_RESTART);
 
-	if (is_loss_by_lag(s->sv, s->q->problem->fault))
+	if (is_loss_by_lag(s->sv, s->q->problem->fault) ||
+	    would_split_votes(s->adviser->m, s->q->service, s->q->problem->fault))
 		others &= ~(1u << AILMENT_LOSS);
 	return others != 0;
 }
 
-static bool has_own_quorum(const struct model *m, const struct service *sv)
+/* Returns whether the failure takes all members, so that no setting alone keeps the service up. */
+static bool needs_other_places(const struct fix_search *s)
 {
-	ARRAY_EACH(need, sv->needs, sv->nneeds)
-		if (m->services[need->service].quorum_name && need->mode != NEED_START &&
-		    !need_is_storage(sv, need))
-			return true;
-	return false;
+	const struct model *m = s->adviser->m;
+	const struct fault *fault = s->q->problem->fault;
+	const uint32_t shard = s->sv->first_shard;
+
+	if (fault->ailment != AILMENT_OUTAGE || fault->requirement == NO_REQUIREMENT ||
+	    fault->ncauses || fault->level == LEVEL_SHARED || s->sv->regional || s->sv->nshards != 1)
+		return false;
+	const domain_id home = domain_at_level(m, *shard_places(m, shard), fault->level);
+
+	ARRAY_EACH(place, shard_places(m, shard), shard_size(m, shard))
+		if (home == NO_DOMAIN || !domain_contains(m, home, *place))
+			return false;
+	return true;
 }
 
 /* ---- judging a draft ---- */
 
-static bool is_own_error(const struct open_problem *p, const struct fix_question *q)
+static bool is_fixed_in(const struct fix_search *s, const struct trial *t)
 {
-	return p->service == q->service && p->is_objection == q->problem->is_objection &&
-	       p->severity == SEVERITY_ERROR && p->fault && !p->fault->ncauses;
-}
-
-static bool is_fixed_in(const struct fix_question *q, const struct trial *t)
-{
-	if (q->demand)
+	if (s->q->demand)
 		return t->meets_demand;
-	if (q->problem->severity == SEVERITY_NOTE && has_new_fault(t))
+	if (find_problem(t, s->q->problem->key))
 		return false;
-	return !find_problem(t, q->problem->key);
-}
-
-/* A loss or a pause that gets a bound, or less than half as long, is worth a change, too. */
-static bool is_eased_in(const struct fix_question *q, const struct trial *t)
-{
-	const struct open_problem *left = find_problem(t, q->problem->key);
-	const struct fault *before = q->problem->fault;
-
-	if (q->demand || !left || left->severity != SEVERITY_ERROR)
-		return false;
-	if (!left->fault->limit || left->fault->time == DURATION_NONE)
-		return false;
-	return !before->limit || before->time == DURATION_NONE || left->fault->time < before->time / 2;
+	return s->q->problem->severity > SEVERITY_NOTE || is_fit_for_note(s->adviser, t);
 }
 
 static bool is_done(const struct fix_search *s)
 {
-	return s->is_fixed && (!s->left || s->q->problem->severity == SEVERITY_NOTE);
+	return s->best && (!s->left || s->q->problem->severity == SEVERITY_NOTE);
 }
 
 static bool goes_too_far(const struct fix_search *s, const struct advice_draft *draft)
@@ -88,6 +78,9 @@ static bool goes_too_far(const struct fix_search *s, const struct advice_draft *
 	                            (draft->edits.len > 1 || model_sets_rtt(s->adviser->m));
 
 	if (draft->settings.len && draft->edits.len > MAX_COMBINED_EDITS)
+		return true;
+	if (!(s->ailments & 1u << AILMENT_LAYOUT) &&
+	    takes_last_spare(s->adviser->m, &draft->edits, s->q->problem->fault))
 		return true;
 	VEC_EACH(edit, &draft->edits) {
 		if (!s->layout.may_leave_region && leaves_region(s->adviser->m, edit))
@@ -127,7 +120,7 @@ static bool rules_out_layouts(const struct fix_search *s, const struct trial *t)
 			return true;
 		lasting += p->is_by_lag && is_own_error(p, s->q);
 	}
-	return s->is_fixed && s->left <= lasting;
+	return s->best && s->left <= lasting;
 }
 
 static bool is_ruled_out(const struct fix_search *s, const struct advice_draft *with)
@@ -156,100 +149,44 @@ static bool restate_for_file(struct fix_search *s, struct advice_draft *draft)
 	return draft_as_node_list(s->adviser, s->q->service, s->layout.level, draft);
 }
 
-static void consider(struct fix_search *s, const struct advice_draft *draft)
+static void keep_if_better(struct fix_search *s, const struct trial *t)
 {
-	CLEANUP(advice_draft_release) struct advice_draft all = {0};
 	size_t left = 0;
 
-	if (is_done(s) || goes_too_far(s, draft))
-		return;
-	draft_append(&all, draft);
-	if (!restate_for_file(s, &all))
-		return;
-	const struct trial *t = try_draft(s->adviser, &all, s->q->demand);
-	if (!t || is_futile(s, &all, t))
-		return;
-	vec_push(&s->tried, t);
-	const bool is_fixed = is_fixed_in(s->q, t);
-	if (!is_fixed && !is_eased_in(s->q, t))
-		return;
 	VEC_EACH(p, &t->problems)
 		left += is_own_error(p, s->q);
-	const bool is_better = is_fixed == s->is_fixed ? left < s->left : is_fixed;
-	if (s->best && !is_better)
+	if (s->best && left >= s->left)
 		return;
-	s->is_fixed = is_fixed;
 	s->best = t;
 	s->left = left;
 }
 
-/* ---- the fewest moves, from the search of `suggest` ---- */
-
-static bool misses_requirement(const struct adviser *adviser, const struct fix_question *q,
-                               uint32_t requirement, enum ailment ailment)
+/*
+ * Tries a draft, and keeps it if it is the best fix so far. Returns whether it only lacks an
+ * arbiter.
+ */
+static bool consider(struct fix_search *s, const struct advice_draft *draft)
 {
-	VEC_EACH(p, &adviser->unchanged->problems)
-		if (is_own_error(p, q) && p->fault->requirement == requirement &&
-		    p->fault->ailment == ailment)
-			return q->demand || q->problem->fault->requirement != requirement ||
-			       q->problem->fault->ailment != ailment;
+	CLEANUP(advice_draft_release) struct advice_draft all = {0};
+
+	if (is_done(s) || goes_too_far(s, draft) || trades_assigned_roles(s->adviser->m, &draft->edits))
+		return false;
+	draft_append(&all, draft);
+	if (!restate_for_file(s, &all))
+		return false;
+	const struct trial *t = try_draft(s->adviser, &all, s->q->demand);
+
+	if (!t || is_futile(s, &all, t))
+		return false;
+	vec_push(&s->tried, t);
+	if (lacks_third_domain(s->adviser->m, t, s->layout.level))
+		return t->failover.takes_arbiter;
+	if (is_fixed_in(s, t))
+		keep_if_better(s, t);
 	return false;
 }
 
-/* Returns the broken `apart_from` rule as the service to change would state it, or level 0. */
-static struct apart_requirement apart_rule_at_stake(const struct fix_question *q)
-{
-	const struct fault *fault = q->problem->fault;
-
-	return q->service == fault->service ? fault->apart :
-	                                      apart_reversed(&fault->apart, fault->service);
-}
-
-/* Returns the service with what is demanded of it. With `is_modest`, its other misses can stay. */
-static struct service with_requirements_at_stake(struct adviser *adviser,
-                                                 const struct fix_question *q, bool is_modest)
-{
-	const struct service *own = &adviser->m->services[q->service];
-	const struct apart_requirement apart = apart_rule_at_stake(q);
-	struct service sv = *own;
-
-	if (is_modest || (apart.level && q->service != q->problem->service)) {
-		sv.apart = arena_copy(&adviser->arena, &apart, sizeof(apart));
-		sv.napart = apart.level != 0;
-	}
-	sv.survive = arena_alloc(&adviser->arena, (own->nsurvive + 1ul) * sizeof(*sv.survive));
-	for (uint32_t i = 0; i < own->nsurvive; i++) {
-		bool *targets = sv.survive[i].targets;
-
-		sv.survive[i] = own->survive[i];
-		if (is_modest && misses_requirement(adviser, q, i, AILMENT_OUTAGE))
-			targets[TARGET_WRITES] = targets[TARGET_READS] = false;
-		if (is_modest && misses_requirement(adviser, q, i, AILMENT_LOSS))
-			targets[TARGET_DATA] = false;
-	}
-	if (q->demand) {
-		struct survive_requirement *requirement = &sv.survive[sv.nsurvive++];
-
-		*requirement = *q->demand->requirement;
-		requirement->min_replicas = 0;
-		for (enum target t = 0; t < TARGETS; t++)
-			requirement->targets[t] = t == q->demand->target;
-		requirement->targets[TARGET_READS] |= q->demand->includes_reads;
-	}
-	return sv;
-}
-
-/* Returns whether `is_modest` can lower the requirements, so that a second search can differ. */
-static bool has_other_misses(const struct adviser *adviser, const struct fix_question *q)
-{
-	const struct service *own = &adviser->m->services[q->service];
-
-	for (uint32_t i = 0; i < own->nsurvive; i++)
-		if (misses_requirement(adviser, q, i, AILMENT_OUTAGE) ||
-		    misses_requirement(adviser, q, i, AILMENT_LOSS))
-			return true;
-	return own->napart > 0;
-}
+/* ---- the fewest moves, from the search of `suggest` ---- */
 
 static void consider_fewest_moves(struct fix_search *s, bool is_modest)
 {
@@ -262,7 +199,7 @@ static void consider_fewest_moves(struct fix_search *s, bool is_modest)
 	CLEANUP(suggestions_release) struct suggestions found = {0};
 	CLEANUP(advice_draft_release) struct advice_draft draft = {0};
 
-	if (s->is_fixed || s->layout.gathers)
+	if (s->best)
 		return;
 	search_moves(s->adviser, &q, &found);
 	suggest_list_edits(s->adviser->m, &found, NO_SERVICE, &draft.edits);
@@ -283,10 +220,25 @@ static bool sets_system(const struct offered_change *change)
 	return false;
 }
 
+/* Tries a draft with the edits of a plan, and again with an arbiter if it lacks one. */
+static void consider_plan(struct fix_search *s, const struct advice_draft *with,
+                          struct layout_plan plan)
+{
+	CLEANUP(advice_draft_release) struct advice_draft draft = {0};
+	const bool has_edits = plan.adds || plan.moves || plan.removes || plan.adds_arbiter;
+
+	draft_append(&draft, with);
+	if (has_edits ? !plan_layout(s->adviser, &plan, &draft.edits) : needs_other_places(s))
+		return;
+	if (!consider(s, &draft) || plan.adds_arbiter)
+		return;
+	plan.adds_arbiter = true;
+	consider_plan(s, with, plan);
+}
+
 static void consider_layout(struct fix_search *s, const struct advice_draft *with, uint32_t adds,
                             uint32_t moves, uint8_t role)
 {
-	CLEANUP(advice_draft_release) struct advice_draft draft = {0};
 	struct layout_plan plan = s->layout;
 
 	if (is_done(s) || (moves && s->offers->never_moves) || is_ruled_out(s, with))
@@ -295,9 +247,7 @@ static void consider_layout(struct fix_search *s, const struct advice_draft *wit
 	plan.moves = moves;
 	plan.role = role;
 	plan.adds_backups = draft_adds_backups(s->adviser->m, with, plan.service);
-	draft_append(&draft, with);
-	if (plan_layout(s->adviser, &plan, &draft.edits))
-		consider(s, &draft);
+	consider_plan(s, with, plan);
 }
 
 static void consider_moves(struct fix_search *s, const struct advice_draft *with)
@@ -357,19 +307,36 @@ static void consider_second_region(struct fix_search *s, const struct advice_dra
 		consider(s, &draft);
 }
 
-/* A further entry of a lone server is a backup, which only limits a loss. */
+/* A further entry of a lone server is a backup: see backups.c. */
 static bool can_add_replicas(const struct fix_search *s)
 {
-	if (s->offers->never_adds)
-		return false;
-	return !service_only_adds_backups(s->sv) || s->q->problem->fault->limit == LIMIT_RPO;
+	return !s->offers->never_adds && !service_only_adds_backups(s->sv);
+}
+
+/* Tries an odd number of voters, which tolerates as many failures as the next even one. */
+static void consider_removing(struct fix_search *s)
+{
+	const struct model *m = s->adviser->m;
+	struct layout_plan plan = s->layout;
+	uint32_t voters = 0;
+
+	if (is_done(s) || s->q->vacated || s->sv->nshards > 1 || has_unwritten_shards(s) ||
+	    s->sv->regional || s->sv->sem.copies.n || s->sv->usual_copies.n ||
+	    !semantics_need_majority(&s->sv->sem) || s->sv->sem.min_fragments > 1 ||
+	    s->sv->sem.data_in == DATA_IN_NEEDS)
+		return;
+	ARRAY_EACH(role, shard_roles(m, s->sv->first_shard), shard_size(m, s->sv->first_shard))
+		voters += role_info[*role].votes;
+	plan.removes = true;
+	if (voters > 3 && voters % 2 == 0)
+		consider_plan(s, &(struct advice_draft){0}, plan);
 }
 
 static void consider_tiebreaker(struct fix_search *s)
 {
 	const uint32_t members = shard_size(s->adviser->m, s->sv->first_shard);
 
-	if (s->offers->has_tiebreaker && members % 2 == 0)
+	if (s->offers->has_tiebreaker && members % 2 == 0 && !is_promoted_by_hand(s->adviser->m, s->sv))
 		consider_layout(s, &(struct advice_draft){0}, 1, 0, (uint8_t)s->offers->tiebreaker);
 }
 
@@ -381,9 +348,11 @@ static void consider_more_replicas(struct fix_search *s)
 		return;
 	consider_tiebreaker(s);
 	consider_adding(s, &alone, 1);
-	if (s->ailments & (1u << AILMENT_OUTAGE | 1u << AILMENT_LAYOUT) ||
-	    s->sv->sem.quorums.ack_rule == ACK_EXPR)
-		consider_adding(s, &alone, MAX_ADDED);
+	consider_removing(s);
+	if (s->ailments & (1u << AILMENT_OUTAGE | 1u << AILMENT_LAYOUT))
+		consider_adding(s, &alone, is_promoted_by_hand(s->adviser->m, s->sv) ? 2 : MAX_ADDED);
+	else if (shard_has_one_server(s->adviser->m, s->sv->first_shard))
+		consider_adding(s, &alone, 2);
 	consider_second_region(s, &alone);
 }
 
@@ -394,7 +363,7 @@ static bool can_rule_help(const struct fix_search *s)
 	const uint8_t level = s->layout.level;
 
 	return s->sv->sem.copies.n && !s->sv->regional && !s->adviser->origin->is_imported && level &&
-	       level != LEVEL_SHARED && !s->layout.gathers;
+	       level != LEVEL_SHARED;
 }
 
 static void consider_spreading_copies(struct fix_search *s)
@@ -430,6 +399,10 @@ static void consider_spreading_further(struct fix_search *s)
 static bool draft_offer(const struct fix_search *s, const struct offered_change *change,
                         struct advice_draft *ret)
 {
+	/* what a member keeps on its own disk does nothing for the replicas that lag behind it */
+	if (s->q->problem->is_by_lag && change->against & 1u << AILMENT_RESTART &&
+	    change->against & 1u << AILMENT_LOSS)
+		return false;
 	return !is_done(s) && change->against & s->ailments &&
 	       draft_offered_change(s->adviser->m, s->q->service, change, ret);
 }
@@ -447,12 +420,16 @@ static bool has_room_for_voter(const struct model *m, const struct service *sv)
 /* A product whose members usually vote can also let one vote that the file keeps from it. */
 static void consider_another_voter(struct fix_search *s)
 {
-	const struct offered_change change = {.voters = VOTERS_ONE_MORE,
-	                                      .against = 1u << AILMENT_OUTAGE | 1u << AILMENT_LOSS};
+	struct offered_change change = {.voters = VOTERS_ONE_MORE,
+	                                .against = 1u << AILMENT_OUTAGE | 1u << AILMENT_LOSS};
 	CLEANUP(advice_draft_release) struct advice_draft draft = {0};
 
 	if (s->sv->regional || !has_room_for_voter(s->adviser->m, s->sv))
 		return;
+	ARRAY_EACH(own, s->offers->changes, s->offers->nchanges)
+		if (own->voters && own->voters != VOTERS_ARBITERS && !own->nsettings)
+			change = (struct offered_change){
+				.voters = own->voters, .against = change.against, .how = own->how};
 	if (draft_offer(s, &change, &draft))
 		consider(s, &draft);
 }
@@ -472,7 +449,7 @@ static void consider_settings(struct fix_search *s, bool weakens)
 		if (change->weakens != weakens || sets_system(change) || !can_help_alone(s, change))
 			continue;
 		if (draft_offer(s, change, &draft))
-			consider(s, &draft);
+			consider_plan(s, &draft, s->layout);
 	}
 }
 
@@ -517,9 +494,15 @@ static void consider_pairs_of_settings(struct fix_search *s)
 
 			if (!is_plain_setting(first) || !is_plain_setting(second) || share_a_key(first, second))
 				continue;
-			if (!s->is_fixed && draft_offer(s, first, &draft) && draft_offer(s, second, &draft))
+			if (!s->best && draft_offer(s, first, &draft) && draft_offer(s, second, &draft))
 				consider(s, &draft);
 		}
+}
+
+static bool can_places_help_settings(const struct fix_search *s)
+{
+	return s->ailments & ~(1u << AILMENT_PAUSE | 1u << AILMENT_RESTART) &&
+	       !would_split_votes(s->adviser->m, s->q->service, s->q->problem->fault);
 }
 
 static void consider_combinations(struct fix_search *s)
@@ -534,8 +517,8 @@ static void consider_combinations(struct fix_search *s)
 		if (change->weakens || !draft_offer(s, change, &draft))
 			continue;
 		if (!is_lone_server && can_help_alone(s, change))
-			consider(s, &draft);
-		if (s->ailments == 1u << AILMENT_PAUSE && !sets_system(change))
+			consider_plan(s, &draft, s->layout);
+		if (!sets_system(change) && !can_places_help_settings(s))
 			continue;
 		consider_moves(s, &draft);
 		if (sets_system(change) || can_add_replicas(s)) {
@@ -546,44 +529,6 @@ static void consider_combinations(struct fix_search *s)
 }
 
 /* ---- the search ---- */
-
-/* A finding only names the writes of a cause, although the service may need its reads as well. */
-static bool passes_reads_to(const struct model *m, const struct fault *fault,
-                            const struct fault_cause *cause)
-{
-	const struct service *sv = &m->services[fault->service];
-
-	if (cause->target != TARGET_WRITES || !sv->survive[fault->requirement].targets[TARGET_READS])
-		return false;
-	ARRAY_EACH(need, sv->needs, sv->nneeds)
-		if (need->service == cause->service && need->mode == NEED_PASS)
-			return true;
-	return false;
-}
-
-struct fix_question question_for_cause(struct adviser *adviser, const struct open_problem *problem,
-                                       const struct fault_cause *cause, struct demand *ret_demand)
-{
-	const struct fault *fault = problem->fault;
-	struct fix_question q = {.service = service_owner(adviser->m, cause->service),
-	                         .problem = problem};
-
-	if (fault->requirement == NO_REQUIREMENT)
-		return q;
-	*ret_demand = (struct demand){q.service,
-	                              &adviser->m->services[fault->service].survive[fault->requirement],
-	                              cause->target, passes_reads_to(adviser->m, fault, cause)};
-	if (!ret_demand->requirement->repairs && !meets_demand(adviser->analysis, ret_demand))
-		q.demand = ret_demand;
-	return q;
-}
-
-static bool may_leave_region(const struct model *m, const struct fix_question *q)
-{
-	const unsigned region = level_of_regions(m);
-
-	return !region || (!q->vacated && q->problem->fault->level <= region);
-}
 
 static struct fix_search begin_fix(struct adviser *adviser, const struct fix_question *q)
 {
@@ -598,8 +543,7 @@ static struct fix_search begin_fix(struct adviser *adviser, const struct fix_que
 
 	s.offers = offers_of(s.sv);
 	s.layout.apart = apart_rule_at_stake(q);
-	s.layout.gathers = problem->fault->is_about_distance;
-	s.layout.may_leave_region = s.layout.gathers || may_leave_region(adviser->m, q);
+	s.layout.may_leave_region = may_leave_region(adviser, q);
 	if (problem->service == q->service) {
 		s.layout.shards = problem->shards;
 		s.layout.nshards = problem->nshards;
@@ -651,7 +595,8 @@ static void consider_all(struct fix_search *s)
 		consider_more_replicas(s);
 	if (!s->q->vacated)
 		consider_combinations(s);
-	consider_pairs_of_settings(s);
+	if (!needs_other_places(s))
+		consider_pairs_of_settings(s);
 }
 
 const struct trial *find_fix(struct adviser *adviser, const struct fix_question *q)
@@ -660,7 +605,10 @@ const struct trial *find_fix(struct adviser *adviser, const struct fix_question 
 
 	if (s.sv->outside)
 		return NULL;
-	consider_all(&s);
+	if (is_case_for_backup(adviser, q))
+		s.best = find_backup_fix(adviser, q);
+	if (!s.best)
+		consider_all(&s);
 	return end_fix(&s);
 }
 
@@ -672,18 +620,9 @@ const struct trial *find_distant_fix(struct adviser *adviser, const struct fix_q
 	    q->problem->fault->ncauses || !can_places_help(&s))
 		return NULL;
 	s.layout.may_leave_region = true;
+	consider_fewest_moves(&s, false);
 	consider_fewest_moves(&s, true);
 	return end_fix(&s);
-}
-
-bool is_distant_fix(const struct model *m, const struct fix_question *q, const struct trial *t)
-{
-	if (may_leave_region(m, q) || q->problem->fault->is_about_distance)
-		return false;
-	VEC_EACH(edit, &t->draft.edits)
-		if (leaves_region(m, edit))
-			return true;
-	return false;
 }
 
 const struct trial *find_weaker_setting(struct adviser *adviser, const struct fix_question *q)
@@ -692,73 +631,4 @@ const struct trial *find_weaker_setting(struct adviser *adviser, const struct fi
 
 	consider_settings(&s, true);
 	return end_fix(&s);
-}
-
-/* ---- what is lacking ---- */
-
-static struct lacking_domains search_lacking(struct adviser *adviser,
-                                             const struct fix_question *fix,
-                                             const struct service *requirements)
-{
-	const struct suggest_question q = {.service = fix->service,
-	                                   .requirements = requirements,
-	                                   .keeps_regions = !may_leave_region(adviser->m, fix)};
-	CLEANUP(suggestions_release) struct suggestions found = {0};
-
-	search_moves(adviser, &q, &found);
-	VEC_EACH(u, &found.unsolved)
-		if (u->why->lacking.count)
-			return u->why->lacking;
-	return (struct lacking_domains){0};
-}
-
-/* Nothing survives the only domain of a level, and no majority survives either of two. */
-static uint32_t count_necessary_domains(const struct model *m, const struct service *sv)
-{
-	const struct expr *write = &sv->sem.quorums.write;
-	const bool is_majority = write->nterms == 1 && write->terms->scope == SCOPE_WHOLE &&
-	                         write->terms->count == COUNT_MAJORITY;
-
-	return is_majority || has_own_quorum(m, sv) ? 3 : 2;
-}
-
-/* New domains only help a service to get through a failure, and don't make that quicker. */
-static bool can_domains_help(const struct fault *fault, enum severity severity)
-{
-	if (fault->ailment == AILMENT_PAUSE)
-		return false;
-	return fault->requirement != NO_REQUIREMENT || fault->ailment == AILMENT_LAYOUT ||
-	       severity != SEVERITY_ERROR;
-}
-
-struct lacking_domains find_lacking_domains(struct adviser *adviser, const struct fix_question *q)
-{
-	const struct model *m = adviser->m;
-	const struct fault *fault = q->problem->fault;
-	const struct service requirements = with_requirements_at_stake(adviser, q, true);
-	struct lacking_domains lacking = {0};
-
-	if (!can_domains_help(fault, q->problem->severity))
-		return lacking;
-	if (q->problem->severity == SEVERITY_ERROR &&
-	    (fault->ailment != AILMENT_LOSS || !is_loss_by_lag(&m->services[q->service], fault))) {
-		const struct service all = with_requirements_at_stake(adviser, q, false);
-
-		lacking = search_lacking(adviser, q, &all);
-		if (!lacking.count && has_other_misses(adviser, q))
-			lacking = search_lacking(adviser, q, &requirements);
-	}
-	if (fault_is_apart(fault) && fault->apart.level != LEVEL_SHARED &&
-	    lacking.level < fault->apart.level) /* new machines in several zones would do as well */
-		lacking = (struct lacking_domains){0};
-	lacking.service = q->service;
-	if (lacking.count || fault->level == LEVEL_SHARED || !fault->level)
-		return lacking;
-	const uint32_t has = m->level_count[fault->level];
-	const uint32_t needs = fault->ailment == AILMENT_OUTAGE ?
-	                           count_necessary_domains(m, &requirements) :
-	                           2;
-	lacking.level = fault->level;
-	lacking.count = has && has < needs ? needs - has : 0;
-	return lacking;
 }

@@ -73,20 +73,6 @@ static bool fits_plan(struct check_advice *c, const struct trial *t)
 	return try_draft(c->adviser, &all, NULL) != NULL;
 }
 
-/* The fewest moves can lead to another region. Most people would rather get more room nearby. */
-static void add_nearby_fix(struct adviser *adviser, const struct fix_question *q, advice_list *ret)
-{
-	const struct trial *nearby = find_fix(adviser, q);
-
-	if (nearby) {
-		add_piece(ret, advice_of_trial(adviser, nearby, ADVICE_CHANGES, q->problem));
-		return;
-	}
-	const struct lacking_domains lacking = find_lacking_domains(adviser, q);
-	if (lacking.count)
-		add_piece(ret, advice_of_lack(adviser, &lacking));
-}
-
 /* `t` can be NULL. The first piece for a problem becomes a part of the plan. */
 static void add_last_resort(struct check_advice *c, const struct goal *goal, const struct trial *t,
                             enum advice_kind kind, advice_list *ret)
@@ -104,29 +90,68 @@ static void add_last_resort(struct check_advice *c, const struct goal *goal, con
 	add_piece(ret, advice_of_trial(c->adviser, t, kind, goal->problem));
 }
 
+/* Adds what a problem without a fix lacks, unless a limit for lagging replicas is all it needs. */
+static void add_lack(struct check_advice *c, const struct goal *goal, advice_list *ret)
+{
+	const struct fault *fault = goal->problem->fault;
+	const struct lacking_domains other = {.service = goal->lacking.service, .other = goal->lacks};
+	const bool is_bounded_loss = fault->ailment == AILMENT_LOSS && fault->time != DURATION_NONE;
+
+	if (goal->lacking.count)
+		vec_push(ret, advice_of_lack(c->adviser, &goal->lacking));
+	else if (goal->lacks && !goal->fix && !is_bounded_loss)
+		vec_push(ret, advice_of_lack(c->adviser, &other));
+}
+
+/*
+ * Returns whether the plan changes a cause of a problem. What can be required then isn't known yet.
+ */
+static bool changes_a_cause(const struct check_advice *c, const struct fault *fault)
+{
+	ARRAY_EACH(cause, fault->causes, fault->ncauses)
+		if (c->fixes.together &&
+		    draft_changes_service(c->adviser->m, &c->fixes.together->draft, cause->service))
+			return true;
+	return false;
+}
+
+/* Returns the mildest way to live with a problem, or NULL. */
+static const struct trial *find_way_to_accept(struct check_advice *c, const struct goal *goal,
+                                              const struct fix_question *q, bool has_lack)
+{
+	const struct open_problem *problem = goal->problem;
+	const struct trial *t = find_acceptance(c->adviser, problem, c->planning.after,
+	                                        goal->fix != NULL);
+
+	if (t || goal->fix || goal->ran_out || problem->severity == SEVERITY_NOTE)
+		return t;
+	if (!problem->fault->ncauses)
+		t = find_weaker_setting(c->adviser, q);
+	if (t)
+		return accept_the_rest(c->adviser, t, problem);
+	if (!has_lack || changes_a_cause(c, problem->fault))
+		return NULL;
+	return find_lower_requirement(c->adviser, problem);
+}
+
 static void list_advice(struct check_advice *c, const struct goal *goal, advice_list *ret)
 {
 	struct adviser *adviser = c->adviser;
 	const struct open_problem *problem = goal->problem;
 	const struct fix_question q = {problem->service, .problem = problem};
-	const bool is_own_miss = !problem->fault->ncauses && problem->severity > SEVERITY_NOTE;
 
 	if (goal->fix)
 		vec_push(ret, advice_of_share(adviser, goal->fix, problem, &c->fixes));
-	if (goal->lacking.count)
-		vec_push(ret, advice_of_lack(adviser, &goal->lacking));
+	else
+		add_last_resort(c, goal, accept_even_spread(adviser, problem), ADVICE_ACCEPTS, ret);
+	if (!goal->fix && ret->len)
+		return;
+	add_lack(c, goal, ret);
 	if (goal->fix && problem->fault->ncauses && !problem->fault->limit)
 		return; /* nobody gives up a dependency that can be repaired */
 	if (!goal->fix)
 		add_last_resort(c, goal, find_distant_fix(adviser, &q), ADVICE_CHANGES, ret);
-	else if (is_own_miss && !must_span_regions(adviser, q.service) &&
-	         is_distant_fix(adviser->m, &q, goal->fix))
-		add_nearby_fix(adviser, &q, ret);
-	const struct trial *accepting = find_acceptance(adviser, problem, c->planning.after,
-	                                                goal->fix != NULL);
-	if (!accepting && !goal->fix && is_own_miss)
-		accepting = find_weaker_setting(adviser, &q);
-	add_last_resort(c, goal, accepting, ADVICE_ACCEPTS, ret);
+	add_last_resort(c, goal, find_way_to_accept(c, goal, &q, ret->len > 0), ADVICE_ACCEPTS, ret);
 }
 
 /* Shards are independent if nothing but their own replicas change. */
@@ -209,11 +234,8 @@ static const struct advised_problem *advice_for(struct check_advice *c, const st
 static bool is_better_than_hint(const struct advice_set *set, const struct diag *d)
 {
 	if (!set->n || !d->fault->limit)
-		return set->n > 0;
-	ARRAY_EACH(edit, set->at->change.edits, set->at->change.nedits)
-		if (edit->from == edit->to)
-			return false;
-	return !set->at->change.nsettings;
+		return set->n && !set->at->lacking.other;
+	return !set->at->lacking.other && change_keeps_replication(&set->at->change);
 }
 
 static void attach_advice(struct arena *arena, const struct advised_problem *p, struct diag *d)

@@ -105,16 +105,13 @@ static void leave_to_absent_domains(const struct model *m, struct suggestions *s
 
 /* ---- the moves as a part of the plan ---- */
 
-static bool try_and_drop_moves(struct adviser adviser, struct suggestions *s)
+/* Returns whether the moves have changed. */
+static bool vet_suggestions(struct adviser adviser, struct suggestions *s)
 {
-	bool has_dropped = false;
+	const bool has_changed = adviser_begin(&adviser) && vet_moves(&adviser, s);
 
-	if (adviser_begin(&adviser)) {
-		has_dropped = drop_needless_distant_moves(&adviser, s);
-		has_dropped |= drop_harmful_moves(&adviser, s);
-	}
 	adviser_end(&adviser);
-	return has_dropped;
+	return has_changed;
 }
 
 static int by_kind(const void *a, const void *b)
@@ -237,8 +234,7 @@ static void complete_moves(struct move_advice *a, struct suggestions *s)
 	const bool is_evacuation = has_failures(a->adviser.down);
 
 	check_after_moves(&a->adviser, s, &a->moves);
-	const bool may_harm = s->missed.all.len || has_distant_move(a->adviser.origin, s, NO_SERVICE);
-	if (a->moves.len && may_harm && !is_evacuation && try_and_drop_moves(a->adviser, s))
+	if (a->moves.len && !is_evacuation && vet_suggestions(a->adviser, s))
 		check_after_moves(&a->adviser, s, &a->moves);
 	advise_rest(a, s);
 	if (!is_evacuation && a->moves.len && a->plan.steps.len)

@@ -26,7 +26,7 @@ static const char *find_small_quorum(const struct model *m, const struct service
 	return NULL;
 }
 
-static bool is_bound_to_region(const struct model *m, const struct service *sv, uint8_t level)
+bool is_bound_to_region(const struct model *m, const struct service *sv, uint8_t level)
 {
 	if (!level || level > level_of_regions(m))
 		return false;
@@ -56,7 +56,10 @@ static void add_lack_of_system(struct strbuf *sb, const struct model *m, uint32_
 	                              sv->sem.failover == FAILOVER_OPERATOR;
 	const bool is_bound = is_bound_to_region(m, sv, fault->level);
 
-	if (service_only_adds_backups(sv) && !sv->regional)
+	if (fault->ailment == AILMENT_RESTART)
+		sb_add_phrase(sb, m, "a setting with which {service %u} writes to its disk sooner",
+		              service);
+	else if (service_only_adds_backups(sv) && !sv->regional)
 		sb_add_phrase(sb, m, "a replicated system for {service %u}, which is a single server",
 		              service);
 	else if (fault->ailment == AILMENT_LOSS && is_bound)

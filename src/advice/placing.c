@@ -119,7 +119,7 @@ static bool is_in_other_region(const struct model *m, const struct replica_edit 
 
 bool leaves_region(const struct model *m, const struct replica_edit *edit)
 {
-	return is_in_other_region(m, edit, level_of_regions(m));
+	return edit->to != NO_DOMAIN && is_in_other_region(m, edit, level_of_regions(m));
 }
 
 bool enters_new_region(const struct model *m, const struct replica_edit *edit)
@@ -128,13 +128,6 @@ bool enters_new_region(const struct model *m, const struct replica_edit *edit)
 
 	added.from = NO_DOMAIN;
 	return leaves_region(m, edit) && leaves_region(m, &added);
-}
-
-bool leaves_home_region(const struct model *m, const struct replica_edit *edit)
-{
-	const domain_id first = *shard_places(m, edit->shard);
-
-	return leaves_region(m, edit) && !share_domain(m, first, edit->to, level_of_regions(m));
 }
 
 bool is_long_way(struct adviser *adviser, const struct replica_edit *edit)
@@ -245,7 +238,8 @@ static bool takes_voter_abroad(const struct shard_layout *l, const struct replic
 {
 	const struct service *sv = &l->m->services[l->plan->service];
 
-	return edit_is_move(edit) && (sv->default_roles.outside || offers_of(sv)->is_in_one_region) &&
+	return edit_is_move(edit) && edit->role != ROLE_BACKUP &&
+	       (sv->default_roles.outside || offers_of(sv)->is_in_one_region) &&
 	       leaves_region(l->m, edit);
 }
 
@@ -266,6 +260,15 @@ static bool is_node_of_cluster(const struct shard_layout *l, domain_id d)
 	return l->arrivals[d] > 0;
 }
 
+/* Returns whether a new instance can join others in a zone or rack, which has many machines. */
+static bool can_have_several(const struct shard_layout *l, const struct replica_edit *edit)
+{
+	const struct semantics *sem = &l->m->services[l->plan->service].sem;
+
+	return edit->from == NO_DOMAIN && !sem->min_fragments && !semantics_need_majority(sem) &&
+	       !domain_is_machine_or_part(l->m, edit->to);
+}
+
 static bool can_take(const struct shard_layout *l, const struct replica_edit *edit)
 {
 	const bool has_data = edit->role == ROLES || role_info[edit->role].holds_data;
@@ -279,7 +282,7 @@ static bool can_take(const struct shard_layout *l, const struct replica_edit *ed
 	if (role_of(l, edit) != ROLE_BACKUP &&
 	    apart_of_destination(l->apart, l->plan->service, edit->to) != APART)
 		return false;
-	if (l->counts[edit->to].on)
+	if (l->counts[edit->to].on && !can_have_several(l, edit))
 		return false;
 	return !l->avoids_cluster || !is_node_of_cluster(l, edit->to);
 }
@@ -305,6 +308,7 @@ static struct destination_rank rank_place(const struct shard_layout *l,
 	ARRAY_EACH(requirement, sv->survive, sv->nsurvive)
 		SURVIVE_TERMS_EACH(term, requirement)
 			rank.of[RANK_REQUIRED] += count_neighbors(l, edit->to, term->level, edit->replica);
+	rank.of[RANK_REQUIRED] += l->counts[edit->to].on;
 	rank.of[RANK_REMOTE] = !share_domain(l->m, near, edit->to, l->level_of_regions);
 	for (uint8_t level = 1; level < l->m->domains[near].level; level++)
 		if (is_spread_over(l, level))
@@ -334,9 +338,9 @@ static domain_id choose_place(const struct shard_layout *l, struct replica_edit 
 	return best;
 }
 
-static bool add_one(struct shard_layout *l, edit_list *ret)
+static bool add_one(struct shard_layout *l, uint8_t role, edit_list *ret)
 {
-	struct replica_edit edit = {l->shard, ANY_REPLICA, NO_DOMAIN, NO_DOMAIN, l->plan->role};
+	struct replica_edit edit = {l->shard, ANY_REPLICA, NO_DOMAIN, NO_DOMAIN, role};
 
 	edit.to = choose_place(l, edit, l->members.at->place);
 	if (edit.to == NO_DOMAIN)
@@ -353,31 +357,53 @@ static uint32_t urge_to_move(const struct shard_layout *l, uint32_t i)
 {
 	const struct listed_member *member = &l->members.at[i];
 
-	if (member->place != shard_places(l->m, l->shard)[i] || member->role == ROLE_BACKUP)
+	if (member->place != shard_places(l->m, l->shard)[i] ||
+	    (member->role == ROLE_BACKUP) != l->plan->moves_backups)
 		return 0;
 	if (l->plan->vacated)
 		return is_vacated(l, member->place);
 	if (l->plan->apart.level)
 		return apart_of_replica(l->apart, &l->plan->apart, l->shard, i).closeness == TOGETHER;
-	if (l->plan->gathers)
-		return !domain_contains(l->m, l->within, member->place);
 	return count_neighbors(l, member->place, l->plan->level, i);
 }
 
-/* Of equal members, the last one moves, because the first may lead. */
-static bool move_one(struct shard_layout *l, edit_list *ret)
+/*
+ * Finds the member that is most in the wrong place, and returns its urge_to_move(). Of equal
+ * members, that is one without data, or else the last one, because the first may lead.
+ */
+static uint32_t find_misplaced_member(const struct shard_layout *l, uint32_t *ret)
 {
-	struct replica_edit edit = {.shard = l->shard};
 	uint32_t most = 0;
+	bool is_witness = false;
 
 	for (uint32_t i = 0; i < shard_size(l->m, l->shard) && !work_spend(l->limit, 1); i++) {
 		const uint32_t urge = urge_to_move(l, i);
 
-		if (urge >= most) {
-			most = urge;
-			edit.replica = i;
-		}
+		if (urge < most || (urge == most && is_witness))
+			continue;
+		most = urge;
+		is_witness = !role_info[l->members.at[i].role].holds_data;
+		*ret = i;
 	}
+	return most;
+}
+
+static bool remove_one(const struct shard_layout *l, edit_list *ret)
+{
+	uint32_t i = 0;
+
+	if (!find_misplaced_member(l, &i))
+		return false;
+	vec_push(ret, (struct replica_edit){l->shard, i, l->members.at[i].place, NO_DOMAIN,
+	                                    l->members.at[i].role});
+	return true;
+}
+
+static bool move_one(struct shard_layout *l, edit_list *ret)
+{
+	struct replica_edit edit = {.shard = l->shard};
+	const uint32_t most = find_misplaced_member(l, &edit.replica);
+
 	if (!most)
 		return false;
 	struct listed_member *member = &l->members.at[edit.replica];
@@ -397,31 +423,20 @@ static bool move_one(struct shard_layout *l, edit_list *ret)
 	return true;
 }
 
-/* Returns the widest domain that has the most members. */
-static domain_id home_of_most(const struct shard_layout *l)
-{
-	domain_id best = l->members.at->place;
-
-	VEC_EACH(member, &l->members)
-		if (count_neighbors(l, member->place, 1, SIZE_MAX) > count_neighbors(l, best, 1, SIZE_MAX))
-			best = member->place;
-	return best == ROOT ? ROOT : domain_at_level(l->m, best, 1);
-}
-
 static bool lay_out_shard(struct shard_layout *l, edit_list *ret)
 {
 	if (shard_has_derived_members(l->m, l->shard))
 		return false;
 	load_members(l);
-	if (l->plan->gathers)
-		l->within = home_of_most(l);
+	if (l->plan->removes)
+		return remove_one(l, ret);
 	for (uint32_t i = 0; i < l->plan->adds; i++)
-		if (!add_one(l, ret))
+		if (!add_one(l, l->plan->role, ret))
 			return false;
 	for (uint32_t i = 0; i < l->plan->moves; i++)
 		if (!move_one(l, ret))
 			break;
-	return true;
+	return !l->plan->adds_arbiter || add_one(l, ROLE_ARBITER, ret);
 }
 
 /* A replica in a further datacenter would be a local quorum of its own. */

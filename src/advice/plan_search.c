@@ -90,8 +90,7 @@ static void find_first_moves(struct planning *p, edit_list *ret)
 	if (!memchr(movable, true, adviser->m->nservices))
 		return;
 	search_moves(adviser, &q, &found);
-	drop_needless_distant_moves(adviser, &found);
-	drop_harmful_moves(adviser, &found);
+	vet_moves(adviser, &found);
 	suggest_list_edits(adviser->m, &found, NO_SERVICE, ret);
 }
 
@@ -121,20 +120,16 @@ struct plan_search {
 	VEC(struct lacking_domains) lacking;
 };
 
-static bool only_changes_places(const struct advice_draft *draft)
-{
-	VEC_EACH(edit, &draft->edits)
-		if (edit->from == edit->to)
-			return false;
-	return !draft->settings.len;
-}
-
 /* Returns whether the plan has got a step. */
 static bool change_service(struct plan_search *s, struct goal *goal, const struct fix_question *q)
 {
 	const struct trial *t = find_fix(s->adviser, q);
 
-	if (!t || (goal->only_places && !only_changes_places(&t->draft)))
+	if (!t)
+		return false;
+	const struct model_change change = change_of_draft(&t->draft);
+
+	if (goal->only_places && !change_keeps_replication(&change))
 		return false;
 	/* `suggest` has no notes, and must have the same fixes for all else */
 	if (q->problem->severity == SEVERITY_NOTE && plan_is_revised_by(s->p->plan, &t->draft))
@@ -214,7 +209,6 @@ static int by_urgency(const struct open_problem *a, const struct open_problem *b
 	int order = ORDER(a->fault->ncauses > 0, b->fault->ncauses > 0);
 
 	order = order_by(order, ORDER(a->service, b->service));
-	order = order_by(order, ORDER(b->fault->is_about_distance, a->fault->is_about_distance));
 	order = order_by(
 		order, ORDER(a->fault->ailment != AILMENT_OUTAGE, b->fault->ailment != AILMENT_OUTAGE));
 	order = order_by(order, ORDER(a->fault->limit, b->fault->limit));
@@ -293,8 +287,10 @@ static void find_lack(struct plan_search *s, struct goal *goal, const struct ope
 		if (q.demand && !goal->lacking.count)
 			goal->lacking = lacking_for_demand(s, &q);
 	}
-	if (!goal->lacking.count && problem->severity > SEVERITY_NOTE && !adviser_ran_out(s->adviser))
-		goal->lacks = describe_lack(s->adviser, q.service, problem->fault);
+	if (goal->lacking.count || problem->severity == SEVERITY_NOTE || adviser_ran_out(s->adviser))
+		return;
+	goal->lacking.service = q.service;
+	goal->lacks = describe_lack(s->adviser, q.service, problem->fault);
 }
 
 static void find_lacks(struct plan_search *s, bool for_notes)

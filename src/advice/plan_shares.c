@@ -87,7 +87,7 @@ static bool offer_share(struct planning *p, struct goal *goal, const bool *share
 
 	if (!t || (goal->is_cured && find_problem(t, goal->key)))
 		return false;
-	if (is_for_note(goal) && has_new_fault(t))
+	if (is_for_note(goal) && !is_fit_for_note(p->adviser, t))
 		return false;
 	goal->share = arena_copy(&p->adviser->arena, share, p->plan->steps.len);
 	goal->fix = t;
@@ -142,9 +142,6 @@ static void find_share(struct planning *p, struct goal *goal)
 {
 	const size_t n = count_usable_steps(p, goal);
 
-	/* another fix can end a slowdown after a failure by making writes slow all the time */
-	if (goal->problem->fault->is_about_distance && !goal->changed.len)
-		return;
 	if (!n || !is_helped(p, goal) || adviser_must_stop(p->adviser) || offer_last_step(p, goal))
 		return;
 	bool *share = new_share(p);

@@ -94,3 +94,16 @@ bool draft_spread_rule(struct adviser *adviser, uint32_t service, uint8_t level,
 	note_product_setting(adviser, service, level, &ret->notes);
 	return true;
 }
+
+const char *spread_rules_with_limit(struct adviser *adviser, uint32_t service, uint8_t level,
+                                    uint32_t most)
+{
+	const struct service *sv = &adviser->m->services[service];
+	CLEANUP(vec_release) spread_rules rules = {0};
+
+	vec_push(&rules, (struct spread_requirement){level, SPREAD_AT_MOST, .count = most});
+	ARRAY_EACH(old, sv->spread, sv->nspread)
+		if (old->level != level)
+			vec_push(&rules, *old);
+	return TEXT(&adviser->arena, add_rules, adviser->m, &rules);
+}

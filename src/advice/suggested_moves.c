@@ -45,13 +45,195 @@ static void keep_harmless_services(struct adviser *adviser, struct suggestions *
 	drop_moves_of(m, is_harmful, s);
 }
 
-bool drop_harmful_moves(struct adviser *adviser, struct suggestions *s)
+/* ---- moves that find_fix() wouldn't make ---- */
+
+/* Returns whether a missed requirement is the service's own, or one that it causes. */
+static bool is_due_to(const struct open_problem *p, uint32_t service)
+{
+	if (!p->fault || p->severity == SEVERITY_NOTE)
+		return false;
+	ARRAY_EACH(cause, p->fault->causes, p->fault->ncauses)
+		if (cause->service == service)
+			return true;
+	return p->service == service;
+}
+
+static bool are_moves_unwise(const struct adviser *adviser, uint32_t service,
+                             const edit_list *moves)
+{
+	const struct model *m = adviser->m;
+	bool moves_replica = false, goes_far = false, may_go_far = false;
+
+	VEC_EACH(move, moves) {
+		const bool is_replica = move->role != ROLE_BACKUP;
+
+		moves_replica |= is_replica;
+		goes_far |= is_replica && leaves_region(m, move);
+	}
+	VEC_EACH(p, &adviser->unchanged->problems) {
+		const struct fix_question q = {service, .problem = p};
+
+		if (!moves_replica || !is_due_to(p, service))
+			continue;
+		if (is_case_for_backup(adviser, &q) || would_split_votes(m, service, p->fault) ||
+		    takes_last_spare(m, moves, p->fault))
+			return true;
+		may_go_far |= may_leave_region(adviser, &q);
+	}
+	return (goes_far && !may_go_far) || trades_assigned_roles(m, moves);
+}
+
+/* The search only knows the listed roles, so its moves may do nothing for another choice. */
+static bool misses_with_other_roles(const struct model *m, const struct trial *t, uint32_t service)
+{
+	VEC_EACH(p, &t->problems)
+		if (semantics_choose_roles(&m->services[service].sem) && is_due_to(p, service) &&
+		    p->fault->ailment == AILMENT_OUTAGE && (p->service != service || !p->fault->ncauses))
+			return true;
+	return false;
+}
+
+/* `t` is the trial of all moves, or NULL. */
+static void drop_unwise_moves(const struct adviser *adviser, const struct trial *t,
+                              struct suggestions *s)
+{
+	const struct model *m = adviser->m;
+	CLEANUP(free_pointer) bool *is_unwise = xcalloc(m->nservices + 1ul, sizeof(*is_unwise));
+
+	for (uint32_t v = 0; v < m->nservices; v++) {
+		CLEANUP(vec_release) edit_list moves = {0};
+
+		suggest_list_edits(m, s, v, &moves);
+		is_unwise[v] = moves.len && (are_moves_unwise(adviser, v, &moves) ||
+		                             (t && misses_with_other_roles(m, t, v)));
+	}
+	drop_moves_of(m, is_unwise, s);
+}
+
+/* ---- moves that would need a second one ---- */
+
+static const struct trial *try_moves(struct adviser *adviser, const struct suggestions *s)
 {
 	CLEANUP(advice_draft_release) struct advice_draft all = {0};
-	const size_t before = s->shards.len;
 
 	suggest_list_edits(adviser->origin, s, NO_SERVICE, &all.edits);
-	if (before && !try_draft(adviser, &all, NULL))
+	return all.edits.len ? try_draft(adviser, &all, NULL) : NULL;
+}
+
+static bool has_only_problems_of(const struct trial *t, const struct trial *other)
+{
+	VEC_EACH(p, &t->problems)
+		if (!find_problem(other, p->key))
+			return false;
+	return true;
+}
+
+/* Replaces the moves of a shard by those of a draft. */
+static void take_moves(struct arena *arena, const edit_list *edits, struct shard_moves *own)
+{
+	struct replica_move *moves = arena_alloc(arena, edits->len * sizeof(*moves));
+
+	for (size_t i = 0; i < edits->len; i++)
+		moves[i] = (struct replica_move){own->shard, edits->at[i].replica, edits->at[i].from,
+		                                 edits->at[i].to};
+	own->fewest &= edits->len == own->nmoves;
+	own->moves = moves;
+	own->nmoves = (uint32_t)edits->len;
+}
+
+static int by_replica(const void *first, const void *second)
+{
+	const struct replica_edit *a = first, *b = second;
+
+	return ORDER(a->replica, b->replica);
+}
+
+/*
+ * Spreads a shard by a plan instead of its moves, if that also ends a problem that they leave. `t`
+ * is the trial of all moves. Returns whether it does.
+ */
+static bool spread_instead(struct adviser *adviser, const struct trial *t,
+                           const struct open_problem *left, const struct layout_plan *plan,
+                           struct shard_moves *own, struct suggestions *s)
+{
+	const struct shard_moves nearest = *own;
+	CLEANUP(advice_draft_release) struct advice_draft draft = {0};
+
+	if (!plan_layout(adviser, plan, &draft.edits))
+		return false;
+	VEC_EACH(edit, &draft.edits)
+		if (needs_new_machine(adviser, &draft, edit))
+			return false;
+	vec_sort(&draft.edits, by_replica);
+	take_moves(&s->arena, &draft.edits, own);
+	const struct trial *better = try_moves(adviser, s);
+
+	if (better && !find_problem(better, left->key) && has_only_problems_of(better, t))
+		return true;
+	*own = nearest;
+	return false;
+}
+
+/*
+ * Returns how to spread a shard against a problem that its moves leave, or a plan without moves. A
+ * note that it spans too few domains only gets another destination for its one move. A doubt about
+ * the requirement that the moves are for is worth more of them.
+ */
+static struct layout_plan plan_against(const struct adviser *adviser,
+                                       const struct open_problem *left,
+                                       const struct shard_moves *own)
+{
+	const struct model *m = adviser->m;
+	struct layout_plan plan = {left->service, &own->shard, .nshards = 1};
+
+	if (left->severity == SEVERITY_NOTE && left->fault && left->fault->ailment == AILMENT_OUTAGE &&
+	    left->nshards == 1 && *left->shards == own->shard && own->nmoves == 1) {
+		plan.level = left->fault->level;
+		plan.moves = 1;
+	}
+	if (left->severity != SEVERITY_WARNING || left->fault ||
+	    m->services[left->service].nshards != 1)
+		return plan;
+	VEC_EACH(p, &adviser->unchanged->problems)
+		if (p->fault && p->requirement == left->requirement && !p->fault->ncauses) {
+			plan.level = p->fault->level;
+			plan.moves = shard_size(m, own->shard);
+		}
+	return plan;
+}
+
+static bool avoid_second_moves(struct adviser *adviser, const struct trial *t,
+                               struct suggestions *s)
+{
+	bool has_changed = false;
+
+	VEC_EACH(p, &t->problems) {
+		if (adviser_must_stop(adviser))
+			break;
+		work_count(WORK_ITEM, s->shards.len);
+		VEC_EACH(own, &s->shards) {
+			if (model_service_of(adviser->m, own->shard) != p->service)
+				continue;
+			const struct layout_plan plan = plan_against(adviser, p, own);
+
+			if (!plan.moves || !spread_instead(adviser, t, p, &plan, own, s))
+				continue;
+			VEC_KEEP(change, &s->latencies,
+			         change->service != p->service); /* of the nearer place */
+			has_changed = true;
+		}
+	}
+	return has_changed;
+}
+
+bool vet_moves(struct adviser *adviser, struct suggestions *s)
+{
+	const size_t before = s->shards.len;
+
+	drop_unwise_moves(adviser, try_moves(adviser, s), s);
+	if (s->shards.len && !try_moves(adviser, s))
 		keep_harmless_services(adviser, s);
-	return s->shards.len < before;
+	const struct trial *t = try_moves(adviser, s);
+
+	return (t && avoid_second_moves(adviser, t, s)) || s->shards.len < before;
 }

@@ -364,6 +364,7 @@ static struct trial *run_trial(struct adviser *adviser, const struct advice_draf
 	if (!changed->is_shared)
 		concerned = find_concerned_services(changed->model, draft);
 	list_problems(adviser, adviser->latest, concerned, t);
+	t->failover = describe_new_failover(adviser->m, changed->model, draft);
 	t->is_valid &= !breaks_requirement(adviser, t, concerned);
 	return t;
 }

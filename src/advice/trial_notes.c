@@ -15,14 +15,38 @@ const char *note_about(struct adviser *adviser, uint32_t service, const char *te
 	return TEXT(&adviser->arena, sb_add_phrase, adviser->m, "for {service %u}, %s", service, text);
 }
 
-/* Returns NULL if the product doesn't say. */
-static const char *how_to_edit(const struct offers *offers, const struct replica_edit *edit)
+/* Returns whether a role is one that the product's ordinary members have. */
+static bool is_usual_role(const struct service *sv, uint8_t role)
 {
-	if (edit_is_move(edit))
-		return offers->how_to_move;
-	if (edit->from != NO_DOMAIN)
+	const struct default_roles *usual = &sv->default_roles;
+
+	if (role == ROLES)
+		return !service_only_adds_backups(sv);
+	if (role == ROLE_BACKUP || !usual->n)
+		return role == ROLE_VOTER || (role == ROLE_STANDBY && sv->sem.failover == FAILOVER_AUTO &&
+		                              !semantics_need_majority(&sv->sem));
+	return memchr(usual->in_order, role, usual->n) != NULL;
+}
+
+/* Returns the product's steps for an edit, or NULL if it has none for a member with that role. */
+static const char *how_to_edit(const struct model *m, const struct replica_edit *edit)
+{
+	const struct service *sv = &m->services[model_service_of(m, edit->shard)];
+	const struct offers *offers = offers_of(sv);
+
+	if (edit->role == ROLE_WITNESS || edit->role == ROLE_ARBITER) {
+		if (edit->from == NO_DOMAIN)
+			return offers->how_to_add_tiebreaker;
+		return edit_is_move(edit) ? offers->how_to_move_tiebreaker : NULL;
+	}
+	if (edit->from == edit->to || !is_usual_role(sv, edit->role))
 		return NULL;
-	return edit->role == ROLES ? offers->how_to_add : offers->how_to_add_tiebreaker;
+	if (edit->from == NO_DOMAIN)
+		return offers->how_to_add;
+	if (edit->to == NO_DOMAIN)
+		return offers->how_to_remove;
+	/* nothing would take over from a primary that is retired like a standby */
+	return !edit->replica && is_promoted_by_hand(m, sv) ? NULL : offers->how_to_move;
 }
 
 static void note_edits(struct adviser *adviser, const struct advice_draft *draft, advice_notes *ret)
@@ -36,12 +60,13 @@ static void note_edits(struct adviser *adviser, const struct advice_draft *draft
 		const bool is_swap = edits_begin_with_swap(edit, draft->edits.len - i);
 		const uint32_t service = model_service_of(m, edit->shard);
 		const struct service *sv = &m->services[service];
-		const char *how = is_swap ? HOW_TO_SWAP : how_to_edit(offers_of(sv), edit);
+		const char *how = is_swap ? HOW_TO_SWAP : how_to_edit(m, edit);
 
 		i += is_swap;
 		if (!draft_changes_system(draft, service))
 			add_advice_note(ret, NOTE_HOW, has_several ? note_about(adviser, service, how) : how);
-		if (service == distant || !sv->sem.min_fragments || !enters_new_region(m, edit))
+		if (service == distant || !sv->sem.min_fragments || edit->role == ROLE_BACKUP ||
+		    !enters_new_region(m, edit))
 			continue;
 		distant = service;
 		add_advice_note(ret, NOTE_COST,

@@ -266,7 +266,7 @@ const struct rule rules[] = {
      "survive: [az]\n"
      "shards:\n"
      "  orders-0: [us-1a/n1, us-1b/n1, eu-1a/n1]   # without us-1b, every write crosses the ocean",
-     "Place one more voting replica close to the others, or run 'faultline latency FILE --after "
+     "Place two more voting replicas close to the others, or run 'faultline latency FILE --after "
      "\"kill …\"' to see whether the latency is acceptable."},
 	{"FL413", SEVERITY_NOTE, "an ignore comment that has no effect",
      "An ignore comment is invalid: it has no reason, no code, an unknown code, or the code of a "

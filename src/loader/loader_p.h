@@ -242,4 +242,9 @@ static inline void *arena_move(struct arena *a, void *data, uint64_t size)
 	return copy;
 }
 
+/* ---- variation.c ---- */
+
+/* Adds the domains that source.variation asks for. Call it just before the domains are sealed. */
+void add_varied_domains(struct loader *l);
+
 #endif

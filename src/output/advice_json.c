@@ -107,6 +107,7 @@ void json_advice_members(struct json *j, const struct advice *a)
 	json_actions(j, a);
 	json_options(j, a);
 	json_lacking(j, &a->lacking);
+	json_add(j, "needs: ?%s", a->lacking.other);
 	json_notes(j, a, "how", NOTE_HOW);
 	json_notes(j, a, "if", NOTE_IF);
 	json_notes(j, a, "costs", NOTE_COST);
@@ -118,6 +119,8 @@ void json_advice_set(struct json *j, const struct advice_set *set)
 {
 	if (!set)
 		return;
+	const char *lacks = set->lacks || !set->n ? set->lacks : set->at->lacking.other;
+
 	json_open_array(j, "advice");
 	ARRAY_EACH(a, set->at, set->n) {
 		json_open_object(j, NULL);
@@ -125,5 +128,5 @@ void json_advice_set(struct json *j, const struct advice_set *set)
 		json_close(j);
 	}
 	json_close(j);
-	json_add(j, "advice_ran_out: ?!%d, advice_lacks: ?%s", set->ran_out, set->lacks);
+	json_add(j, "advice_ran_out: ?!%d, advice_lacks: ?%s", set->ran_out, lacks);
 }

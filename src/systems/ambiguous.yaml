@@ -15,7 +15,7 @@
   plain: primary-standby
   choices:
     primary-backup: a single server
-    primary-standby: asynchronous standbys, which a person promotes
+    postgres-streaming: asynchronous standbys, which a person promotes
     postgres-sync: synchronous standbys, which a person promotes
     postgres-patroni: automatic failover with Patroni
     cloudnative-pg: the CloudNativePG operator
@@ -25,7 +25,7 @@
   plain: primary-standby
   choices:
     primary-backup: a single server
-    primary-standby: asynchronous replicas, which a person promotes
+    mysql-async: asynchronous replicas, which a person promotes
     mysql-semisync: semi-synchronous replication
     mysql-group-replication: Group Replication, or InnoDB Cluster
     galera: Galera, or Percona XtraDB Cluster

@@ -13,7 +13,7 @@ static struct {
 const struct embedded *builtin_system(const char *name)
 {
 	for (const struct embedded *b = builtin_systems; b->name; b++)
-		if (!strcmp(b->name, name))
+		if (*b->name == *name && !strcmp(b->name, name))
 			return b;
 	return NULL;
 }

@@ -40,7 +40,11 @@ detect: 50s             # not published; assumed from 56 s in all, which AWS sup
 elect: 10s              # assumed: the promotion takes "a few seconds", and then DNS changes
 handover: before        # "planned node replacements complete while the cluster serves incoming write requests"
 offers:
-  source: "Amazon ElastiCache User Guide, Changing the Number of Replicas, Deleting a Read Replica, and Global Datastore"
+  source: "Amazon ElastiCache User Guide, Changing the Number of Replicas, Deleting a Read Replica, Modifying a replication group, and Global Datastore"
   move: add a replica there, wait until it has caught up, fail over if needed, then remove the old node
   add: add a replica, with Multi-AZ; across regions, a Global Datastore
   within: region
+  changes:
+    - set: {automatic_failover_enabled: true}
+      against: [outage, pause]
+      how: turn on automatic failover and Multi-AZ for the replication group

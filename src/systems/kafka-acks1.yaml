@@ -50,8 +50,8 @@ fencing: none
 lag: $replica_lag_time
 offers:
   source: "Apache Kafka documentation, basic operations and topic configs; apache/kafka TopicConfig.java"
-  move: kafka-reassign-partitions.sh --execute, then wait until --verify reports it as completed
-  add: add the broker to the replicas with kafka-reassign-partitions.sh
+  move: kafka-reassign-partitions.sh --execute, including __consumer_offsets, then wait until --verify reports it as completed
+  add: add the broker to the replicas with kafka-reassign-partitions.sh, including __consumer_offsets
   changes:
     - set: {acks: all, min.insync.replicas: 2}
       against: [loss, lag]

@@ -38,11 +38,11 @@ static ailment_set read_ailments(struct product_reader *r, const struct yaml_nod
 static void read_change_key(struct product_reader *r, const struct yaml_node *key,
                             struct offered_change *ret)
 {
-	enum { SET, AGAINST, HOW, COST, VOTERS, FOR, WEAKENS };
+	enum { SET, AGAINST, HOW, COST, VOTERS, FOR, WEAKENS, IN_CLIENTS };
 	const struct yaml_node *value = key->value;
 
-	switch (
-		index_of_key(r, key, WORDS("set", "against", "how", "cost", "voters", "for", "weakens"))) {
+	switch (index_of_key(
+		r, key, WORDS("set", "against", "how", "cost", "voters", "for", "weakens", "in_clients"))) {
 	case SET:
 		ret->nsettings = read_settings(r, value, &ret->settings);
 		break;
@@ -61,6 +61,9 @@ static void read_change_key(struct product_reader *r, const struct yaml_node *ke
 		break;
 	case FOR:
 		ret->names = product_texts(r, value).at;
+		break;
+	case IN_CLIENTS:
+		ret->is_in_clients = product_flag(r, "in_clients", value);
 		break;
 	case WEAKENS:
 		ret->weakens = product_flag(r, "weakens", value);
@@ -154,10 +157,21 @@ static uint32_t read_most_voters(struct product_reader *r, const struct yaml_nod
 static void read_offers_key(struct product_reader *r, const struct yaml_node *key,
                             struct offers *ret)
 {
-	enum { CHANGES, MOVE, ADD, ADD_TIEBREAKER, TIEBREAKER, MAX_VOTERS, WITHIN, VARIANTS };
-	static const char *const keys[] = {"changes",    "move",        "add",    "add_tiebreaker",
-	                                   "tiebreaker", "most_voters", "within", "variants",
-	                                   "source",     NULL};
+	enum {
+		CHANGES,
+		MOVE,
+		ADD,
+		ADD_TIEBREAKER,
+		TIEBREAKER,
+		MAX_VOTERS,
+		WITHIN,
+		VARIANTS,
+		REMOVE,
+		MOVE_TIEBREAKER
+	};
+	static const char *const keys[] = {
+		"changes", "move",     "add",    "add_tiebreaker",  "tiebreaker", "most_voters",
+		"within",  "variants", "remove", "move_tiebreaker", "source",     NULL};
 	const struct yaml_node *value = key->value;
 
 	switch (index_of_key(r, key, keys)) {
@@ -174,6 +188,12 @@ static void read_offers_key(struct product_reader *r, const struct yaml_node *ke
 		break;
 	case ADD_TIEBREAKER:
 		ret->how_to_add_tiebreaker = product_text(r, value);
+		break;
+	case MOVE_TIEBREAKER:
+		ret->how_to_move_tiebreaker = product_text(r, value);
+		break;
+	case REMOVE:
+		ret->how_to_remove = product_text(r, value);
 		break;
 	case TIEBREAKER:
 		ret->has_tiebreaker = true;

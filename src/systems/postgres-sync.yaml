@@ -13,7 +13,7 @@ notes:
   - Nothing replaces a failed primary. An operator promotes a standby (`accept`). Queries continue on the standbys.
   - If too few synchronous standbys are left, commits still wait after that. To continue without them, remove them from synchronous_standby_names (a second `accept`).
   - With FIRST, commits wait for the first standbys, so list them in the order of synchronous_standby_names. If one of those is silent, commits wait until wal_sender_timeout, 60 s. With ANY, the others confirm.
-  - Without synchronous_standby_names, use primary-standby. With Patroni, use the systems postgres-patroni.
+  - Without synchronous_standby_names, use postgres-streaming. With Patroni, use the systems postgres-patroni.
 assumes:
   - text: commits wait for a standby
     run: psql -xAc 'SHOW synchronous_commit' -c '\drds'
@@ -97,8 +97,8 @@ recovery:
   - source: "PostgreSQL documentation, Log-Shipping Standby Servers, and Failover"
 offers:
   source: "PostgreSQL documentation, synchronous_standby_names; pg_basebackup --help; patroni/patroni docs/dynamic_configuration.rst"
-  move: set up a standby there, wait until it has caught up, list it in synchronous_standby_names, then retire the old server
-  add: pg_basebackup -R, then list it in synchronous_standby_names
+  move: set up a standby there, wait until it has caught up, list it in synchronous_standby_names in the old one's place, then retire that
+  add: pg_basebackup -R with its own application_name, start it, then list it in synchronous_standby_names
   changes:
     - set: {system: postgres-patroni-strict}
       against: [outage, pause]

@@ -56,3 +56,10 @@ offers:
   source: "Redis documentation, High availability with Redis Sentinel"
   move: start a sentinel there, wait until the others list it, stop the old one, then SENTINEL RESET on each, 30 s apart
   add: start a sentinel there that monitors the same primary
+  changes:
+    - set: {quorum: 3}
+      against: [outage]
+      how: SENTINEL SET NAME quorum 3, on each sentinel
+    - set: {quorum: 2}
+      against: [outage]
+      how: SENTINEL SET NAME quorum 2, on each sentinel

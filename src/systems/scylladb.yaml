@@ -74,3 +74,10 @@ offers:
       how: read and write with LOCAL_QUORUM
       cost: the last writes may be in only one datacenter
       weakens: true
+      in_clients: true
+    - set: {write_consistency: ONE, read_consistency: ONE}
+      against: []                 # only a way out of an outage
+      how: read and write with consistency level ONE
+      cost: reads can miss writes, and new writes may have a single copy
+      weakens: true
+      in_clients: true

@@ -46,7 +46,7 @@
     faultline: 1
     levels: [az, node]
     topology: {a: [a1, a2], b: [b1, b2], c: [c1, c2]}
-    services: {x: {system: raft, spread: az, replicas: [a1, b1, b2, c1]}}
+    services: {x: {system: raft, spread: az, survive: [2 node], replicas: [a1, b1, b2, c1]}}
   run: check FILE --format json
   exit: 1
   text: ['"costs": \["x, replicas over the limit per az: 2 instead of 1"']

@@ -474,8 +474,12 @@
         files: file=../../../topologies/one-building.yaml
           diagnostics: code=FL201 severity=error line=30 column=21 service=tickets group=tickets-0,tickets-1 domains=water-loop
             advice: kind=lacks lacks={service=tickets level=zone count=2 inside=/europe-west9 replicas=0 moves=2}
+            advice: kind=accept
+              edits: do=set service=tickets key=survive value=[zone]
           diagnostics: code=FL202 severity=error line=30 column=21 service=tickets group=tickets-0,tickets-1 domains=water-loop
             advice: kind=lacks lacks={service=tickets level=zone count=2 inside=/europe-west9 replicas=0 moves=2}
+            advice: kind=accept
+              edits: do=set service=tickets key=survive value=[zone]
           services: name=tickets groups=2
               tolerance={writes={region=0 zone=1 node=1} reads={region=0 zone=1 node=1} data={region=0 zone=1 node=1}}
           services: name=archive groups=1
@@ -579,12 +583,20 @@
     files: file=../../../topologies/raft-two-azs.yaml
       diagnostics: code=FL201 severity=error line=21 column=15 service=three group=three domains=/us-east-1/us-east-1a
         advice: kind=lacks lacks={service=three level=az count=1 inside=/us-east-1 replicas=0 moves=1}
+        advice: kind=accept
+          edits: do=set service=three key=survive value=[node]
       diagnostics: code=FL202 severity=error line=21 column=15 service=three group=three domains=/us-east-1/us-east-1a
         advice: kind=lacks lacks={service=three level=az count=1 inside=/us-east-1 replicas=0 moves=1}
+        advice: kind=accept
+          edits: do=set service=three key=survive value=[node]
       diagnostics: code=FL201 severity=error line=25 column=15 service=five group=five domains=/us-east-1/us-east-1a
         advice: kind=lacks lacks={service=five level=az count=1 inside=/us-east-1 replicas=0 moves=1}
+        advice: kind=accept
+          edits: do=set service=five key=survive value=[node]
       diagnostics: code=FL202 severity=error line=25 column=15 service=five group=five domains=/us-east-1/us-east-1a
         advice: kind=lacks lacks={service=five level=az count=1 inside=/us-east-1 replicas=0 moves=1}
+        advice: kind=accept
+          edits: do=set service=five key=survive value=[node]
       services: name=three groups=1 tolerance={writes={region=0 az=0 node=1} reads={region=0 az=0 node=1} data={region=0 az=0 node=1}}
       services: name=five groups=1 tolerance={writes={region=0 az=0 node=2} reads={region=0 az=0 node=2} data={region=0 az=0 node=2}}
       services: name=with-a-witness groups=1

@@ -183,7 +183,7 @@
            = cost: redis replicates to another region
            = cost: redis then has a split brain, which can lose writes, if westeurope is cut off
            = remains: 'front-door' stops if westeurope fails
-           = lacks: a third region for sql
+           = lacks: a system for keyvault that fails over between regions automatically
 
           If one fails      zone              region
           sql             ✓ pauses 35 s       DOWN, may lose up to 1 s
@@ -302,6 +302,7 @@
            = why: it has 1 of 3 replicas left, and needs 2 to write
            = also stops: online-banking
            = lacks: one more datacenter for payments-queue, to move 1 replica
+           = or: to accept the risk, set 'survive: [rack]' for payments-queue
 
         bank.yaml:25:15: error[FL202] 'active-directory' may lose up to 1 s of writes if fra fails
            = why: the replica there can acknowledge a write before the others have it
@@ -430,6 +431,7 @@
                 or to accept the risk, set 'survive: {data: [datacenter]}' for core-db
                 to accept the risk, set 'may_lose: 1s' for active-directory
                 get one more datacenter for payments-queue, to move 1 replica
+                or to accept the risk, set 'survive: [rack]' for payments-queue
 
 - name: gallery-gke-shop
   why: A whole company's setup. Read expected.out as its author would, after any change of wording.
@@ -894,7 +896,8 @@
 
         saas.yaml:34:15: error[FL201] 'billing-db' stops if us-east-1 fails
            = why: it has only standbys left, and failover is manual
-           = fix: to accept the risk, set 'survive: {data: [region]}' and 'may_lose: 1s' for billing-db
+           = lacks: a system for billing-db that fails over between regions automatically
+           = or: to accept the risk, set 'survive: {data: [region]}' and 'may_lose: 1s' for billing-db
 
         saas.yaml:34:15: error[FL202] 'billing-db' may lose up to 1 s of writes if us-east-1 fails
            = why: its primary is there, and the other copies can lag by 1 s
@@ -904,6 +907,7 @@
            = why: it needs stripe
                   stripe runs only on internet
            = lacks: a new zone in internet for stripe
+           = or: to accept the risk, set 'survive: []' for billing
 
         saas.yaml:26:15: error[FL202] 'sessions' may lose up to 1 s of writes if us-east-1 fails
            = why: the replica there can acknowledge a write before the others have it
@@ -1069,16 +1073,17 @@
         university.yaml:14:15: error[FL201] 'slurmctld' stops if rack1 fails
         university.yaml:14:15: error[FL202] 'slurmctld' may lose up to 1 s of writes if rack1 fails
            = why: it loses its primary, and failover is manual
-           = fix: set 'ack: insync', 'failover: auto' and 'elect: 60s' for slurmctld
+           = fix: set 'ack: insync', 'failover: auto', 'fencing: quorum' and 'elect: 60s' for slurmctld
            = and: set 'role: voter' for slurmctld on head2
-           = how: use a synchronous standby, if possible, and a failover manager
-           = cost: commits wait for a standby; the old primary needs fencing
-           = cost: slurmctld then has a split brain, which can lose writes, if head1 is cut off
+           = and: add an arbiter of slurmctld on ldap2
+           = how: use a synchronous standby that is dropped when it fails, and a failover manager with a quorum
+           = cost: commits wait for a standby
            = or: to accept the risk, set 'survive: {data: [rack]}' and 'may_lose: 1s' for slurmctld
 
         university.yaml:31:15: error[FL201] 'scratch' stops if rack1 fails
            = why: it has 4 of 6 replicas left, and needs 5 to write
            = lacks: 3 more racks for scratch, to move 3 replicas
+           = or: to accept the risk, set 'survive: {writes: [node], reads: [node], data: [rack]}' for scratch
         university.yaml:28:8: note[FL407] 'scratch' spans only two rooms
 
         university.yaml:21:15: error[FL202] 'ldap' may lose up to 1 s of writes if basement fails
@@ -1149,7 +1154,6 @@
           first:    hand over slurmctld:
                       stop writes, promote a standby, and let the old primary follow it
                     move slurmdb from head1 to head2
-                      how: set up a standby there, wait until it has caught up, then retire the old server
                     and more, because this remains:
                       home would pause
           instead:  login1, osd1, osd2 or cn01 can be drained

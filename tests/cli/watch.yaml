@@ -131,6 +131,7 @@
 
         members:1:1: note[FL401] 'galera' has an even number of voters
           = why: 2 voters tolerate no more failures than 1
+          = lacks: a third node for galera
 
         members: no requirements are set. Single points of failure:
           node db1 stops galera
@@ -159,6 +160,7 @@
 
         members:1:1: note[FL401] 'galera' has an even number of voters
           = why: 2 voters tolerate no more failures than 1
+          = lacks: a third node for galera
 
         members: no requirements are set. Single points of failure:
           node db1 stops galera
@@ -222,6 +224,7 @@
 
         members:1:1: note[FL401] 'galera' has an even number of voters
           = why: 2 voters tolerate no more failures than 1
+          = lacks: a third node for galera
 
         members: no requirements are set. Single points of failure:
           node db7 stops galera
@@ -283,6 +286,7 @@
         cat:2:9: note[FL407] 'orders-0' spans only two AZs
           = for: 2 partitions: orders-0 and orders-1
           = why: losing one of them stops writes
+          = lacks: a third AZ for kafka-min2
 
         cat:2:49: note[FL098] 1 broker is in sync nowhere and leads nothing, so it counts as down: 'kafka-broker-api-versions.sh' shows whether it answers
           |
@@ -354,6 +358,7 @@
         topics.txt:2:9: note[FL407] 'orders-0' spans only two AZs
           = for: 2 partitions: orders-0 and orders-1
           = why: losing one of them stops writes
+          = lacks: a third AZ for kafka-min2
 
         topics.txt:2:49: note[FL098] 1 broker is in sync nowhere and leads nothing, so it counts as down: 'kafka-broker-api-versions.sh' shows whether it answers
           |
@@ -409,6 +414,7 @@
           = why: it has 1 of 3 replicas left, and needs 2 to write
                  the 2 replicas there can acknowledge a write before the others have it
           = lacks: 2 more nodes for s, to add 2 replicas
+          = or: to accept the risk, set 'survive: [node]' for s
 
           If one fails  node
           s             pauses 2 s
@@ -425,6 +431,7 @@
           = why: it has 1 of 3 replicas left, and needs 2 to write
                  the 2 replicas there can acknowledge a write before the others have it
           = lacks: 2 more nodes for s, to add 2 replicas
+          = or: to accept the risk, set 'survive: [node]' for s
 
           If one fails  node
           s             pauses 2 s

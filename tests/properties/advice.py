@@ -8,6 +8,7 @@ import functools
 import json
 import os
 import random
+from collections import Counter
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
@@ -67,6 +68,9 @@ class Placement:
             return
         require(edit["shard"] in self.shards[edit["service"]], "the file has no such shard", edit)
         members = self.shards[edit["service"]][edit["shard"]]
+        if edit["do"] == "remove":
+            members.remove(next(member for member in members if member["at"] == edit["from"]))
+            return
         to = edit.get("to") or self.add_domain(edit["new_machine_in"])
         if edit["do"] == "add":
             require(all(member["at"] != to for member in members), "that replica is there already", edit)
@@ -158,17 +162,26 @@ def require_cure(finding: Json, before: list[Json], after: list[Json], advice: J
 
 # ---- the advice of each command ----
 
+def has_cure(program: Program, placement: Placement, finding: Json) -> bool:
+    return all(any(piece["kind"] == "change" for piece in one.get("advice", []))
+               for one in findings_of(program, placement.text()) if subject(one) == subject(finding))
+
+
 def follow_lacks(program: Program, placement: Placement, finding: Json, advice: Json) -> None:
-    """With the domains, there must be a cure. Without a number of replicas, they are only said to be necessary."""
-    lacks = advice["lacks"]
-    if not lacks["replicas"] and not lacks["moves"]:
+    """With the domains, an error must have a cure. A note may have none, since it sends nothing to another region."""
+    if "lacks" not in advice or finding["severity"] == "note":
         return
-    grown, depth = copy.deepcopy(placement), LEVELS.index(lacks["level"])
-    for _ in range(lacks["count"]):
-        grown.add_branch(lacks.get("inside") or (grown.domains(LEVELS[depth - 1])[0] if depth else ""))
-    for one in findings_of(program, grown.text()):
-        if subject(one) == subject(finding):
-            require(any(piece["kind"] == "change" for piece in one["advice"]), "the new domains don't help", advice)
+    lacks = advice["lacks"]
+    depth = LEVELS.index(lacks["level"])
+
+    def grown_in(parent: str) -> Placement:
+        grown = copy.deepcopy(placement)
+        for _ in range(lacks["count"]):
+            grown.add_branch(parent)
+        return grown
+
+    parents = [lacks["inside"]] if "inside" in lacks else placement.domains(LEVELS[depth - 1]) if depth else [""]
+    require(any(has_cure(program, grown_in(parent), finding) for parent in parents), "the new domains don't help", advice)
 
 
 def apply_fix(text: str, fix: Json) -> str:
@@ -215,7 +228,7 @@ def follow_suggest(program: Program, placement: Placement, findings: list[Json])
         if "edits" in piece:
             after = findings_of(program, moved.after(piece["edits"]).text())
             require_no_harm(left, after, piece)
-            require(set(map(subject, left)) - set(map(subject, after)) or piece.get("remains"), "it cures nothing", piece)
+            require(Counter(map(subject, left)) - Counter(map(subject, after)) or piece.get("remains"), "it cures nothing", piece)
 
 
 def follow_can(program: Program, placement: Placement, findings: list[Json], step: list[str]) -> None:

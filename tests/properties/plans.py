@@ -68,6 +68,8 @@ def require_same_plan(program: Program, placement: Placement, findings: list[Jso
     answer = ask(program, placement.text(), "suggest")
     suggested = changes([{"kind": "change", "edits": answer["moves"]}] + plan_of([answer]))
     checked = changes(plan_of([finding for finding in findings if finding["severity"] != "note"]))
+    # `suggest` doesn't repeat a change that comes with an accepted risk
+    suggested |= checked & changes([piece | {"kind": "change"} for piece in plan_of([answer])])
     require(suggested == checked, "only in suggest, and only in check", [list(suggested - checked), list(checked - suggested)])
 
 

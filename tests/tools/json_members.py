@@ -47,6 +47,7 @@ WRITERS = {
 FILES = ["tests/fixtures/exports-as-files/topics.txt", "tests/fixtures/exports-as-files/brokers.txt"]
 KAFKA, HOSTS, EDGE = "topologies/kafka-like.yaml", "topologies/when-hosts-fail.yaml", "topologies/anycast-edge.yaml"
 RUNS = (["revive", "tests/fixtures/revive-plan/sites.yaml", "--after=kill main", "--format=json"],
+        ["revive", "tests/fixtures/revive-plan/cassandra.yaml", "kill", "a", "--format=json"],
         *([command, "tests/fixtures/revive-plan/redis.yaml", "kill", "a", "--format=json"] for command in ("revive", "whatif")),
         ["import", *FILES, "--format=json", "-o", "/dev/null", "--force"],
         ["import", *FILES, "--format=json"],

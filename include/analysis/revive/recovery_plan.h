@@ -124,6 +124,8 @@ struct service_fate {
 	enum fate fate;
 	uint32_t nshards;          /* number of shards with that fate */
 	uint32_t waits_for;        /* for FATE_WAITS: the dependency */
+	/* what its clients can do instead of the plan (model/offers.h), or NULL */
+	const struct offered_change *workaround;
 	bool starts_empty;         /* it recovers, but without the data that it should have kept */
 	bool could_rebuild;        /* it could fill an empty one, which other services can't use */
 	struct recovery_loss loss; /* the total, including what automatic failovers lose */

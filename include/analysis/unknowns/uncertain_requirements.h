@@ -39,7 +39,8 @@ struct uncertain_requirement {
 };
 typedef VEC(struct uncertain_requirement) uncertain_requirements;
 
-/* Lists each requirement once for each unknown that leaves it open. */
-void uncertain_requirements_find(struct analysis *a, uncertain_requirements *ret);
+/* Lists each requirement once for each unknown that leaves it open. `wanted` is [nservices]. */
+void uncertain_requirements_find(struct analysis *a, const bool *wanted,
+                                 uncertain_requirements *ret);
 
 #endif

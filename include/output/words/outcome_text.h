@@ -86,6 +86,8 @@ bool service_needs_operator(const struct model *m, uint32_t service, const place
 /* Calls document_add_completion() for each service for which service_needs_operator() is true. */
 void document_add_completions(struct document *doc, enum document_label label,
                               const place_id *places, uint32_t n);
+/* Adds the line `way out` for a change in the clients. */
+void document_add_workaround(struct document *doc, const struct offered_change *change);
 
 /* ---- side_lines.c ---- */
 

@@ -99,6 +99,8 @@ static void conclude_plan(struct planner *x)
 		find_fate(x, v, own);
 		own->starts_empty = own->fate == FATE_RECOVERS && own->loss.extent >= LOSES_PART &&
 		                    !service_is_disposable(x->m, v) && coordinator_can_start_empty(x->m, v);
+		if (own->fate >= FATE_RECOVERS)
+			own->workaround = find_workaround(x->start, v);
 		own->misses_rpo = misses(&sv->rpo, own->loss.bound);
 		own->misses_rto = misses(&sv->rto, own->done_after);
 		plan->nstopped += !sv->implied && own->fate >= FATE_RECOVERS;

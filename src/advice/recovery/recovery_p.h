@@ -164,4 +164,9 @@ size_t add_plan_step(struct planner *x, uint32_t service, enum recovery_action r
 /* Adds the shards of a group to the plan's step with this index. */
 void join_plan_step(struct planner *x, struct stopped_group *group, size_t step);
 
+/* ---- workarounds.c ---- */
+
+/* Returns the first change in its clients with which a stopped service runs, or NULL. */
+const struct offered_change *find_workaround(const struct state *s, uint32_t service);
+
 #endif

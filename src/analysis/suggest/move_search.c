@@ -44,6 +44,7 @@ struct move_cost {
 	uint32_t avoided;
 	/* [level] moves whose old and new domains have their closest common domain at this level */
 	uint32_t *crossing;
+	uint32_t copies; /* moves of members that have data, and aren't witnesses or backups */
 	uint32_t leader; /* 1 if the leader moves */
 	uint64_t load;   /* number of replicas at the destinations */
 };
@@ -105,6 +106,8 @@ static bool is_cheaper(const struct move_search *s)
 	for (uint32_t level = 0; level <= s->m->nlevels; level++)
 		if (a->crossing[level] != b->crossing[level])
 			return a->crossing[level] < b->crossing[level];
+	if (a->copies != b->copies)
+		return a->copies < b->copies;
 	return a->leader != b->leader ? a->leader < b->leader : a->load < b->load;
 }
 
@@ -183,6 +186,7 @@ static void try_destination(struct destination_search *p, domain_id destination,
 	struct move_cost *c = &s->now;
 	uint32_t avoided = 0u + (shares || shares_machine(p, destination)) + h->fit[destination];
 	uint32_t leader = p->replica == s->q->checkers->full->leader;
+	const bool is_copy = role_info[s->q->checkers->full->roles[p->replica]].holds_live_copy;
 	domain_id before = s->at[p->replica];
 
 	if (is_search_over(s) || puts_data_on_witness(p, destination))
@@ -191,6 +195,7 @@ static void try_destination(struct destination_search *p, domain_id destination,
 		return;
 	work_count(WORK_DESTINATION, 1);
 	c->avoided += avoided;
+	c->copies += is_copy;
 	c->leader += leader;
 	c->load += h->load[destination];
 	if (++s->nmoved % MOVES_PER_PLACEMENT == 0) {
@@ -205,6 +210,7 @@ static void try_destination(struct destination_search *p, domain_id destination,
 		s->at[p->replica] = before;
 	}
 	c->avoided -= avoided;
+	c->copies -= is_copy;
 	c->leader -= leader;
 	c->load -= h->load[destination];
 }

@@ -108,8 +108,8 @@ static void compare_times(const struct interpreted_analysis *under, struct uncer
 }
 
 /*
- * Sets the unknown behind each service, [nservices]: its own, or that of a dependency, or NULL.
- * Returns whether one of these services is wanted.
+ * Sets the unknown behind each wanted service, [nservices]: its own, or that of a dependency, or
+ * NULL. Returns whether there is any.
  */
 static bool find_unknown_of_services(struct engine *e, const unknown_list *unknowns,
                                      const bool *wanted, const struct unknown **ret)
@@ -125,7 +125,11 @@ static bool find_unknown_of_services(struct engine *e, const unknown_list *unkno
 		ARRAY_EACH(need, sv->needs, sv->nneeds)
 			if (!ret[*service])
 				ret[*service] = ret[need->service];
-		any |= ret[*service] && wanted[*service];
+	}
+	for (uint32_t service = 0; service < m->nservices; service++) {
+		if (!wanted[service])
+			ret[service] = NULL;
+		any |= ret[service] != NULL;
 	}
 	return any;
 }
@@ -225,15 +229,13 @@ static void list_gaps(struct analysis *a, uint32_t service, uncertain_requiremen
 					                                             .kind = UNCERTAIN_GAP});
 }
 
-void uncertain_requirements_find(struct analysis *a, uncertain_requirements *ret)
+void uncertain_requirements_find(struct analysis *a, const bool *wanted,
+                                 uncertain_requirements *ret)
 {
 	const struct model *m = engine_model(analysis_engine(a));
-	CLEANUP(free_pointer) bool *wanted = xcalloc(m->nservices + 1ul, sizeof(*wanted));
 
-	for (uint32_t service = 0; service < m->nservices; service++)
-		wanted[service] = m->services[service].nsurvive > 0;
 	list_missed_with_unlocated(a, ret);
-	VEC_KEEP(r, ret, is_met_as_stated(a, r));
+	VEC_KEEP(r, ret, wanted[r->service] && is_met_as_stated(a, r));
 	unknowns_analyze(a, wanted, compare_requirements, ret);
 	if (!has_gap_in_failures(m))
 		return;

@@ -56,7 +56,7 @@ static void describe_slowdown(const struct check *c, uint32_t shard, struct find
 	}
 	add_wait(&ret->why, c, shard, "now", &s.before);
 	add_wait(&ret->further_why, c, shard, "then", &s.after);
-	set_fault(c, ret, AILMENT_LAYOUT, NULL)->is_about_distance = true;
+	sb_add(&ret->hint, "check with 'faultline latency' whether that is acceptable");
 	identify(c, ret, ID_FAR_QUORUM, shard);
 	identify_failures(c, ret);
 	identify(c, ret, ID_SLOWER_WRITE, s.after.time, s.before.time);

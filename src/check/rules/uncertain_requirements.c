@@ -241,7 +241,7 @@ void evaluate_uncertain_requirements(const struct check *c)
 	CLEANUP(table_release) struct table reported = {0};
 	struct check of = *c;
 
-	uncertain_requirements_find(c->a, &found);
+	uncertain_requirements_find(c->a, c->must_survive, &found);
 	for (enum uncertainty kind = 0; kind < UNCERTAINTIES; kind++)
 		VEC_EACH(r, &found) {
 			if (r->kind != kind)

@@ -5,10 +5,11 @@ filters: "*replication_group_members where|limit [0-9]*"
 about: the members of a group, also of InnoDB Cluster
 system: mysql-group-replication
 states: SELECT * FROM performance_schema.replication_group_members
-replica_set: primary-standby
+replica_set: mysql-async
+pattern: primary-standby
 rules_out:
   mysql-group-replication: mysql-semisync primary-standby master-slave galera
-  primary-standby: mysql-group-replication galera
+  mysql-async: mysql-group-replication galera
 up: online|recovering
 down: offline|error|unreachable|(missing)|connecting|inconsistent|invalidated
 shapes:

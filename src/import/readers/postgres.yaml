@@ -3,11 +3,12 @@ title: PostgreSQL
 tools: "psql"
 filters: "pg_stat_replication where|pg_stat_replication limit"
 about: a primary and its standbys, from pg_stat_replication; for Patroni, use 'patroni'
-system: primary-standby
+system: postgres-streaming
+pattern: primary-standby
 asked: "yes"
 synchronous: postgres-sync
 rules_out:
-  primary-standby: postgres-sync postgres-patroni-sync postgres-patroni-strict postgres-patroni-quorum
+  postgres-streaming: postgres-sync postgres-patroni-sync postgres-patroni-strict postgres-patroni-quorum
   postgres-sync: primary-standby master-slave postgres-patroni
 service: postgres
 machine: server

@@ -515,9 +515,10 @@ static void warn_of_other_systems(struct loader *l)
 		if (!own ||
 		    (strcmp(e->rules_out, own->name) != 0 && !is_listed_name(e->rules_out, own->name)))
 			continue;
+		const struct embedded *exported = system_meant_by(e->name);
 		struct diag *d = diag_add(l->errors.diags, load_codes[DIFFERS_FROM_EXPORT].code,
 		                          SEVERITY_WARNING, s->pos, MSG_SYSTEM_DIFFERS,
-		                          shown(l, s->sem.system), e->name);
+		                          shown(l, s->sem.system), exported ? exported->name : e->name);
 		load_error_also(d, e->pos, "shown here");
 	}
 }

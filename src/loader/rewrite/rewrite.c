@@ -168,6 +168,7 @@ void rewritten_source(const struct rewritten *r, const struct source *source, co
 	source_from_text(ret, name, text, len);
 	ret->usual_load = source->usual_load;
 	ret->is_imported = source->is_imported;
+	ret->variation = source->variation;
 	for (size_t i = 0; i < n; i++) {
 		current_text(source, r, all[i].number, &text, &len);
 		source_add_included(ret, &all[i], source_file(source, all[i].number)->name, text, len);
@@ -366,6 +367,16 @@ static const char *write_members(struct member_rewrite *w)
 	return w->ret->files.len ? check_result(w) : NULL;
 }
 
+/* Returns whether a member is an arbiter, and no position in its list would make it one. */
+static bool is_unusual_arbiter(const struct model *m, uint32_t shard,
+                               const struct listed_member *member)
+{
+	const struct default_roles *usual = &m->services[model_service_of(m, shard)].default_roles;
+
+	return member->role == ROLE_ARBITER &&
+	       (!usual->n || !memchr(usual->in_order, ROLE_ARBITER, usual->n));
+}
+
 /* Notes the members that only get another role, which nothing else would write. */
 static void state_new_roles(struct member_rewrite *w)
 {
@@ -374,11 +385,15 @@ static void state_new_roles(struct member_rewrite *w)
 			const struct listed_member *member = &shard->members.at[i];
 			const uint32_t shard_id = shard->shard;
 
+			if (member_is_new(member) && is_unusual_arbiter(w->model, shard_id, member))
+				table_add(&w->stated_roles, hash_pair(shard_id, i), 0);
 			if (member_is_new(member) ||
 			    member->role == shard_roles(w->model, shard_id)[member->was])
 				continue;
 			ARRAY_EACH(edit, w->change->edits, w->change->nedits)
-				if (edit->shard == shard_id && edit->from == edit->to && edit->to == member->place)
+				if (edit->shard == shard_id && edit->from == edit->to &&
+				    (edit->to == member->place ||
+				     edit->to == shard_places(w->model, shard_id)[member->was]))
 					table_add(&w->stated_roles, hash_pair(shard_id, i), 0);
 		}
 }
@@ -457,11 +472,32 @@ static struct model *load_changed(const struct source *source, const struct mode
 	return rewritten_take_model(&r, source, &changed);
 }
 
+static bool load_varied(const struct source *source, const struct text_variation *variation,
+                        struct varied_text *ret)
+{
+	ret->own_source = xcalloc(1, sizeof(*ret->own_source));
+	rewritten_source(&(struct rewritten){0}, source, source->name, ret->own_source);
+	ret->own_source->variation = variation;
+	ret->model = load_quietly(ret->own_source);
+	ret->text = rewrite_text_of_model(ret->own_source);
+	return ret->model;
+}
+
+static void release_varied(struct varied_text *varied)
+{
+	model_free(varied->model);
+	source_release(varied->own_source);
+	free(varied->own_source);
+	*varied = (struct varied_text){0};
+}
+
 struct model_text rewrite_text_of_model(const struct source *source)
 {
 	struct model_text text = {.source = source,
 	                          .bytes = source->len,
 	                          .load = load_changed,
+	                          .vary = load_varied,
+	                          .release_varied = release_varied,
 	                          .find_heirs = find_heirs_of_change};
 	size_t n;
 	const struct inclusion *all = source_inclusions(source, &n);

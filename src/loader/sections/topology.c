@@ -501,6 +501,7 @@ void seal_domains(struct loader *l)
 	struct model *m = l->builder.model;
 
 	check_depth(l);
+	add_varied_domains(l);
 	m->nshared = (uint32_t)l->shared.len;
 	m->shared = arena_alloc(&m->arena, m->nshared * sizeof(*m->shared));
 	for (uint32_t i = 0; i < m->nshared; i++)

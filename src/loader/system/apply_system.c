@@ -368,7 +368,7 @@ void apply_system(struct loader *l, struct service_draft *draft)
 	set_vital_shards(&u);
 	check_counted_levels(l, &u.params, s);
 	s->with_usual_copies = resolve_with_usual_copies(&u);
-	find_offers(&u, draft);
+	find_offers(&u, draft, written);
 	add_replica_system_need(&u);
 	if (adds_volume)
 		add_volume_need(&u);

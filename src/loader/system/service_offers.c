@@ -26,7 +26,6 @@ static const struct own_change {
 	{SYSTEM_ACK, "ack", "insync", VOTERS_ONE_MORE, LOSS},
 	{SYSTEM_WRITE, "write", "majority", VOTERS_SAME, LOSS | OUTAGE | LAG | OVERLAP},
 	{SYSTEM_READ, "read", "majority", VOTERS_SAME, OUTAGE | OVERLAP},
-	{SYSTEM_WRITE, "write", "all", VOTERS_SAME, LAG},
 };
 
 /* A field that follows from a product's setting has the position of that setting. */
@@ -49,7 +48,17 @@ static bool is_set_by_quorum(const struct service *s, enum system_field field)
 	return (field == SYSTEM_WRITE || field == SYSTEM_READ) && by->n && !strcmp(*by->at, QUORUM_KEY);
 }
 
-static void add_own_changes(const struct system_use *u, offered_changes *ret)
+/* Returns whether the system has this value itself, at least as one result of a formula. */
+static bool is_default_of_system(const struct system_use *u, const struct own_change *own)
+{
+	const struct scalar usual = u->system->layer.fields[own->field];
+
+	if (usual.pos.line) /* a system of the file describes it */
+		return true;
+	return usual.text ? strstr(usual.text, own->value) != NULL : own->field == SYSTEM_FAILOVER;
+}
+
+static void add_own_changes(const struct system_use *u, bool is_product, offered_changes *ret)
 {
 	ARRAY_EACH(own, own_changes, COUNT_OF(own_changes)) {
 		const bool by_quorum = is_set_by_quorum(u->s, own->field);
@@ -59,6 +68,11 @@ static void add_own_changes(const struct system_use *u, offered_changes *ret)
 		const bool is_requirement = by_quorum && !u->s->sem.min_fragments;
 
 		if (is_requirement || !is_described_in_file(u, own->field))
+			continue;
+		/*
+		 * a product can get its majorities back, but can't learn to fail over or to drop standbys
+		 */
+		if (is_product && strcmp(own->value, "majority") != 0 && !is_default_of_system(u, own))
 			continue;
 		vec_push(ret, (struct offered_change){.settings = arena_copy(&u->l->builder.model->arena,
 		                                                             &setting, sizeof(setting)),
@@ -106,18 +120,72 @@ static bool is_written_already(const struct system_use *u, const struct offered_
 	return p && p->is_set && p->value.text && !strcmp(p->value.text, setting->value);
 }
 
+typedef VEC(struct offered_setting) offered_settings;
+
+static struct offered_setting *find_setting(const offered_settings *settings, const char *key)
+{
+	VEC_EACH(setting, settings)
+		if (!strcmp(setting->key, key))
+			return setting;
+	return NULL;
+}
+
+/*
+ * Handles an alias that sets several parameters, such as Cassandra's `consistency`. It gets the new
+ * value if they all do. Otherwise they take its place, each with its new or its old value.
+ */
+static void spell_out_alias(const struct system_use *u, offered_settings *settings, size_t first)
+{
+	const struct offered_setting changed = settings->at[first];
+	const struct parameter_alias *alias = NULL;
+	bool is_same_for_all = true;
+	size_t n = 0;
+
+	while ((alias = next_alias(u->system, changed.replaces, alias))) {
+		const struct parameter *old = find_parameter(&u->params, alias->parameter);
+
+		if (!find_setting(settings, alias->parameter) && old && old->value.text)
+			vec_push(settings,
+			         (struct offered_setting){kept(u, old->name), kept(u, old->value.text), NULL});
+		struct offered_setting *own = find_setting(settings, alias->parameter);
+
+		is_same_for_all &= own && !strcmp(own->value, changed.value);
+		if (own && own != &settings->at[first])
+			own->replaces = NULL;
+		n++;
+	}
+	if (is_same_for_all && n == settings->len) {
+		settings->at[0] = (struct offered_setting){changed.replaces, changed.value, NULL};
+		settings->len = 1;
+	}
+}
+
+static bool replaces_wider_alias(const struct system_use *u, const struct offered_setting *setting)
+{
+	if (!setting->replaces || !find_parameter(&u->params, setting->key))
+		return false;
+	const struct parameter_alias *alias = next_alias(u->system, setting->replaces, NULL);
+
+	return alias && next_alias(u->system, setting->replaces, alias);
+}
+
 static struct offered_change keep_change(const struct system_use *u, struct offered_change change)
 {
+	CLEANUP(vec_release) offered_settings settings = {0};
+
 	change.how = kept(u, change.how);
 	change.cost = kept(u, change.cost);
 	change.names = NULL;
 	if (change.nsettings == 1 && is_written_already(u, change.settings))
 		change.nsettings = 0;
-	change.settings = arena_copy(&u->l->builder.model->arena, change.settings,
-	                             change.nsettings * sizeof(*change.settings));
 	ARRAY_EACH(s, change.settings, change.nsettings)
-		*s = (struct offered_setting){kept(u, s->key), kept(u, s->value),
-		                              kept(u, written_name(u, s->key))};
+		vec_push(&settings, (struct offered_setting){kept(u, s->key), kept(u, s->value),
+		                                             kept(u, written_name(u, s->key))});
+	for (size_t i = 0; i < settings.len; i++)
+		if (replaces_wider_alias(u, &settings.at[i]))
+			spell_out_alias(u, &settings, i);
+	change.settings = ARENA_COPY(&u->l->builder.model->arena, &settings);
+	change.nsettings = (uint32_t)settings.len;
 	return change;
 }
 
@@ -246,10 +314,53 @@ const struct procedures *keep_procedures(const struct system_use *u, const struc
 	return arena_copy(arena, &own, sizeof(own));
 }
 
-void find_offers(const struct system_use *u, const struct service_draft *draft)
+/* Offers the default of each timeout that the service has raised. */
+static void add_usual_timeouts(const struct system_use *u, offered_changes *ret)
+{
+	VEC_EACH(own, &u->params) {
+		struct offered_setting setting;
+
+		if (!find_usual_timeout(u, own, &setting))
+			continue;
+		const struct offered_change change = {.settings = &setting,
+		                                      .nsettings = 1,
+		                                      .against = 1u << AILMENT_PAUSE,
+		                                      .cost = "a shorter stall can cause a failover"};
+
+		vec_push(ret, keep_change(u, change));
+	}
+}
+
+static bool has_written_standby(const struct system_use *u, const struct service_draft *draft)
+{
+	if (!u->s->nshards)
+		return false;
+	const struct roleset *written = &u->l->builder.rolesets.at[draft->written_roles];
+
+	ARRAY_EACH(role, written->roles, written->len)
+		if (*role != ROLE_UNSET && *role != ROLE_VOTER && *role != ROLE_BACKUP)
+			return true;
+	return false;
+}
+
+/* Returns how the service behaves with a change, or NULL if its file doesn't allow that. */
+static const struct changed_semantics *resolve_change(const struct system_use *u,
+                                                      const struct service_draft *draft,
+                                                      struct system *written,
+                                                      const struct offered_change *change)
+{
+	CLEANUP(vec_release) VEC(struct other_value) values = {0};
+
+	ARRAY_EACH(setting, change->settings, change->nsettings)
+		vec_push(&values, (struct other_value){setting->key, setting->value});
+	return resolve_otherwise(u->l, draft, written, values.at, (uint32_t)values.len);
+}
+
+void find_offers(const struct system_use *u, const struct service_draft *draft,
+                 struct system *written)
 {
 	const char *name = draft->system.text ? draft->system.text : u->system->name;
-	const char *listed = listed_name_of(name);
+	const char *listed = listed_name_of(u->system->offers_name ? u->system->offers_name : name);
 	const struct product_variant *variant = find_variant(u->system, name);
 	struct arena *arena = &u->l->builder.model->arena;
 	struct offers *offers = arena_alloc(arena, sizeof(*offers));
@@ -258,11 +369,18 @@ void find_offers(const struct system_use *u, const struct service_draft *draft)
 	if (u->system->product.offers)
 		*offers = *u->system->product.offers;
 	add_zone_change(u, &changes);
+	add_usual_timeouts(u, &changes);
 	ARRAY_EACH(change, offers->changes, offers->nchanges)
 		if (is_for_either_name(change->names, name, listed))
 			vec_push(&changes, keep_change_for(u, variant, *change));
 	if (!u->l->source->is_imported)
-		add_own_changes(u, &changes);
+		add_own_changes(u, has_rule_of_product(u->l, written, draft->system.text), &changes);
+	VEC_EACH(change, &changes) {
+		if (change->is_in_clients)
+			change->then = resolve_change(u, draft, written, change);
+		if (changes_key(change, "system") && !has_written_standby(u, draft))
+			change->voters = VOTERS_SAME; /* the new system gives out its own roles */
+	}
 	offers->generate = draft->generate;
 	offers->variants = NULL;
 	offers->changes = ARENA_COPY(arena, &changes);
@@ -271,6 +389,10 @@ void find_offers(const struct system_use *u, const struct service_draft *draft)
 	                           variant->how_to_move ? variant->how_to_move : offers->how_to_move);
 	offers->how_to_add = kept(u, variant->how_to_add ? variant->how_to_add : offers->how_to_add);
 	offers->how_to_add_tiebreaker = kept(u, offers->how_to_add_tiebreaker);
+	/* an operator or a provider that has its own way to move members also removes them itself */
+	offers->how_to_remove = variant->how_to_move ? NULL : kept(u, offers->how_to_remove);
+	offers->how_to_move_tiebreaker = variant->how_to_move ? NULL :
+	                                                        kept(u, offers->how_to_move_tiebreaker);
 	if (u->s->sem.copies.n || u->s->usual_copies.n)
 		offers->spreads_if = yaml_text(yaml_get(awareness_of_system(u->system), "spreads_if"));
 	u->s->offers = offers;

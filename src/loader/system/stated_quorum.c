@@ -98,7 +98,7 @@ static bool is_stateless(const struct system *system)
 }
 
 /* A system of the file is a product only if it inherits its write quorum from one. */
-static bool has_rule_of_product(struct loader *l, const struct system *system, const char *name)
+bool has_rule_of_product(struct loader *l, const struct system *system, const char *name)
 {
 	if (is_stateless(system) || system->layer.fields[SYSTEM_WRITE].pos.line)
 		return false;

@@ -42,5 +42,7 @@ bool is_valid_quorum(struct loader *l, const char *text);
 const char *quorum_text(struct loader *l, const char *text);
 /* Parses an expression without formulas. Reports nothing. */
 bool parse_quorum(struct loader *l, const char *text, struct expr *ret);
+/* Returns whether a system, which the file calls `name`, is a product and not just a pattern. */
+bool has_rule_of_product(struct loader *l, const struct system *system, const char *name);
 
 #endif

@@ -1031,10 +1031,22 @@ struct service begin_implied_service(struct loader *l, const char *name, struct 
 void end_implied_service(struct loader *l, struct service *s, const char *system_name,
                          const struct layer *fields);
 
+/* ---- usual_timeouts.c ---- */
+
+struct offered_setting;
+
+/*
+ * Returns whether the service has raised this timeout, and then the setting that restores its
+ * default.
+ */
+bool find_usual_timeout(const struct system_use *u, const struct parameter *own,
+                        struct offered_setting *ret);
+
 /* ---- service_offers.c ---- */
 
 /* Sets service.offers and service.procedures. */
-void find_offers(const struct system_use *u, const struct service_draft *draft);
+void find_offers(const struct system_use *u, const struct service_draft *draft,
+                 struct system *written);
 /*
  * Copies the system's recovery procedures for a product name into the model. NULL if it has none.
  */

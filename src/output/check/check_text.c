@@ -137,14 +137,16 @@ static void add_points(struct strbuf *sb, const struct model *m, const struct si
 		sb_add(sb, "  and perhaps more: not all shards were tried\n");
 }
 
-/* Returns the widest level with several domains, or else the lowest level. */
+/*
+ * Returns the widest level with three domains, which a majority needs, or else two, or the lowest.
+ */
 static uint8_t level_to_require(const struct model *m)
 {
-	uint8_t level = 1;
-
-	while (level < m->nlevels && m->level_count[level] < 2)
-		level++;
-	return level;
+	for (uint32_t least = 3; least >= 2; least--)
+		for (uint8_t level = 1; level <= m->nlevels; level++)
+			if (m->level_count[level] >= least)
+				return level;
+	return (uint8_t)m->nlevels;
 }
 
 /* Prints that, with the single points of failure, and optionally how to add a requirement. */

@@ -224,11 +224,23 @@ static void add_empty_starts(struct document *doc, const struct recovery_plan *p
 	}
 }
 
+static void add_workarounds(struct document *doc, const struct recovery_plan *plan)
+{
+	for (uint32_t v = 0; v < doc->model->nservices; v++) {
+		if (!plan->services[v].workaround)
+			continue;
+		document_add_workaround(doc, plan->services[v].workaround);
+		document_subject(doc, "{service %u}", v);
+		document_detail(doc, "its steps below are only needed if clients can't do that");
+	}
+}
+
 static void add_fates(struct document *doc, const struct recovery_plan *plan)
 {
 	const size_t most = document_limit(doc, doc->model->nservices, MAX_LINES);
 	size_t n = 0;
 
+	add_workarounds(doc, plan);
 	add_empty_starts(doc, plan);
 	for (enum fate fate = FATE_GONE; fate > FATE_RECOVERS; fate--)
 		add_fate_lines(doc, plan, fate);

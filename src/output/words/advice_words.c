@@ -55,7 +55,7 @@ static const char *name_new_member(const struct advice *a, uint32_t service, uin
 		return "a witness";
 	if (role == ROLE_ARBITER)
 		return "an arbiter";
-	if (service_only_adds_backups(sv) && !has_new_system(a, service))
+	if (role == ROLE_BACKUP || (service_only_adds_backups(sv) && !has_new_system(a, service)))
 		return "a backup";
 	return sv->sem.min_fragments ? "a replica" : "an instance";
 }
@@ -79,6 +79,12 @@ static void add_edit(struct strbuf *sb, const struct advice *a, size_t i)
 	const struct model *m = a->model;
 	const struct replica_edit *edit = &a->change.edits[i];
 
+	if (edit->to == NO_DOMAIN) {
+		sb_add_phrase(sb, m, "remove the %s of {whose %u} %s ", role_info[edit->role].name,
+		              edit->shard, domain_is_machine_or_part(m, edit->from) ? "on" : "in");
+		sb_add_plain_place(sb, m, edit->from);
+		return;
+	}
 	if (edit->from == edit->to) {
 		sb_add_phrase(sb, m, "set 'role: %s' for {whose %u} on ", role_info[edit->role].name,
 		              edit->shard);
@@ -155,7 +161,10 @@ static void add_lacking_domains(struct strbuf *sb, const struct advice *a)
 
 static void add_lacking(struct strbuf *sb, const struct advice *a)
 {
-	add_lacking_domains(sb, a);
+	if (a->lacking.other)
+		sb_add(sb, a->lacking.other);
+	else
+		add_lacking_domains(sb, a);
 	if (a->lacking.could_share)
 		sb_add(sb, ", unless it may share machines with other services");
 }

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "analysis/revive/losses.h"
+#include "model/offers.h"
 #include "output/words/recovery_words.h"
 
 enum { MAX_PLACES = 4, MAX_COSTS = 12 };
@@ -138,7 +139,8 @@ static void add_comebacks(struct document *doc, const comeback_list *ways,
 		const struct comeback *way = &ways->at[first];
 		const bool has_risk_line = line->flags & SHARD_SPLIT && !way->side_effect.loss.extent &&
 		                           way->loss.which == WRITES_OF_ONE_SIDE;
-		const bool is_alternative = first || (after_plan && nlines);
+		const bool is_alternative = first ||
+		                            (nlines && (after_plan || !line->now->outcome.incomplete));
 
 		while (end < ways->len && share_line(way, &ways->at[end]))
 			end++;
@@ -157,6 +159,12 @@ static void add_comebacks(struct document *doc, const comeback_list *ways,
 }
 
 /* ---- what an operator can do without them ---- */
+
+void document_add_workaround(struct document *doc, const struct offered_change *change)
+{
+	document_line(doc, LABEL_WAY_OUT, change->cost ? "{text %s} ({text %s})" : "{text %s}",
+	              change->how, change->cost);
+}
 
 static const char *name_connective(struct document *doc, const struct recovery_step *step,
                                    bool is_first)
@@ -217,6 +225,8 @@ static void explain_way_out(struct document *doc, const struct outcome_table *t,
 		document_add_completion(doc, LABEL_WAY_OUT, line->service);
 	if (!health_is_problem(health_of_snapshot(line->now)))
 		return;
+	if (ways && line->flags & STOP_FLAGS && ways->plan.services[line->service].workaround)
+		document_add_workaround(doc, ways->plan.services[line->service].workaround);
 	if (ways && !recovers_with_another(t, line))
 		add_comebacks(doc, &ways->comebacks[line->service], line, false);
 	if (!doc->lines.len && line->flags & SHARD_CUT_OFF)

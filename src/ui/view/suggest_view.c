@@ -149,7 +149,7 @@ static void write_advice(FILE *out, const struct ui *ui, const struct suggestion
 	if (advice.kind == ADVICE_LACKS) {
 		document_cell(&doc, TONE_WARNING, advice.is_alternative ? "or, get %s" : "lacks %s",
 		              steps.at->text);
-		document_headline(&doc, NULL, TONE_PLAIN, "No edit helps until the topology has that.");
+		document_headline(&doc, NULL, TONE_PLAIN, "No edit helps without that.");
 		overlay_write_row(out, &doc, NULL, 0);
 		return;
 	}

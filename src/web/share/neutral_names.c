@@ -8,6 +8,7 @@
 #include "model/assumed_setting.h"
 #include "model/names.h"
 #include "model/packed_model.h"
+#include "model/offers.h"
 #include "model/procedures.h"
 #include "model/scenario.h"
 #include "model/topology.h"
@@ -103,6 +104,15 @@ static void rename_semantics(struct renaming *r, struct semantics *s)
 	leave_out_own(r, &s->start_command);
 	leave_out_own(r, &s->move_command);
 	leave_out_own(r, &s->return_command);
+}
+
+/* Drops the workarounds, each of which has the words of a whole service. */
+static void leave_out_workarounds(struct renaming *r, struct service *sv)
+{
+	struct offers kept = *offers_of(sv);
+
+	kept.nchanges = 0;
+	sv->offers = arena_copy(&r->to->arena, &kept, sizeof(kept));
 }
 
 static void leave_out_own_procedures(struct renaming *r, struct service *sv)
@@ -263,6 +273,7 @@ struct model *neutral_names_copy_model(const struct model *m)
 		leave_out_own(&r, &sv->repair.full);
 		rename_semantics(&r, &sv->sem);
 		leave_out_own_procedures(&r, sv);
+		leave_out_workarounds(&r, sv);
 		leave_out_own_word(&r, &sv->shard_name);
 		for (uint32_t k = 0; k < sv->nby_roles; k++)
 			rename_semantics(&r, &sv->by_roles[k].sem);

@@ -194,7 +194,7 @@
   not_text: [set 'lag']
 
 - name: advice-that-eases
-  why: A replica turns the loss of all data into that of a second.
+  why: A replica turns the loss of all data into that of a second, which the file has to allow.
   yaml: |
     faultline: 1
     levels: [region, az, node]
@@ -204,8 +204,8 @@
       db: {system: redis-sentinel, survive: {data: az}, replicas: [a1]}
   run: check FILE
   exit: 1
-  text: ['fix: add a replica', "remains: 'db' loses up to 1 s of writes"]
-  not_text: [set 'lag']
+  text: ['lacks: synchronous replication', "or: to accept the risk, set 'may_lose: 1s'", 'and: add a replica']
+  not_text: [set 'lag', remains]
 
 - name: advice-for-rpo-of-a-quorum
   why: A majority in one zone needs a move, and no lag.

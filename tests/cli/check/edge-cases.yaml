@@ -42,7 +42,7 @@
   says: |
     failed: 2 of 2 requirements are missed (2 notes)
     can't tell whether 'db' survives 'node'
-    automatic failover for app
+    more zones for app, or a system that can lose more of its replicas
 
 - name: local-quorum-remains-after-a-fix
   why: A fix is checked against the local quorum, too, although the repair needs a simulation.
@@ -416,7 +416,7 @@
   not_text: ['reads of ''app'' can']
 
 - name: fix-for-local-quorums-that-dont-overlap
-  why: Two datacenters can each accept writes that the other doesn't read.
+  why: Two datacenters can each accept writes that the other doesn't read. EACH_QUORUM would stop them when either fails.
   yaml: |
     faultline: 1
     levels: [dc, node]
@@ -425,9 +425,8 @@
       ks: {system: cassandra, write_consistency: LOCAL_QUORUM, replicas: [a1, b1]}
   run: check FILE
   exit: 0
-  says: |
-    passed: no requirements are set (2 notes)
-    set 'write_consistency: EACH_QUORUM' for ks
+  text: [FL402, FL403]
+  not_text: [EACH_QUORUM]
 
 - name: observers-that-wait-for-all-voters
   why: A system that needs all voters anyway isn't told that it spans only two zones.
@@ -466,10 +465,10 @@
     topology: {a: [a1, a2], b: [b1]}
     services:
       log: {system: kafka, replicas: [b1, a1, a2], survive: {data: [node]}}
-  run: check FILE
+  run: check FILE --verbose
   exit: 0
   says: |
-    passed: 1 requirement is met (1 note)
+    passed: 1 requirement is met (2 notes)
     'log' can lose writes if b1 fails while replicas lag
 
 - name: own-outage-outranks-a-passed-pause
@@ -523,12 +522,12 @@
     levels: [zone, node]
     topology: {a: [a1, a2], b: [b1, b2], c: [c1, c2]}
     services:
-      db: {system: s3, replicas: [a2, c2], survive: [node then zone], read: all}
+      db: {system: cassandra, replicas: [a2, c2], survive: {data: [zone]}, write_consistency: ONE, read_consistency: ALL}
   run: check FILE
   exit: 1
   says: |
     failed: 1 requirement is missed
-    db then stops if a2 fails
+    db then stops if a2 or c2 fails
 
 - name: idle-rule-for-a-single-replica
   why: One replica can't break a rule that allows two.

@@ -379,14 +379,17 @@
         advice: kind=change
           edits: do=set service=k key=ack value=insync
           edits: do=set service=k key=failover value=auto
+          edits: do=set service=k key=fencing value=quorum
           edits: do=set service=k key=elect value=60s
           edits: do=role service=k shard=k from=/b/n2 to=/b/n2 role=voter
+          edits: do=add service=k shard=k to=/c/n3 role=arbiter
         advice: kind=accept
           edits: do=set service=k key=may_lose value=1s
       diagnostics: code=FL202 severity=error line=6 column=60 service=l group=l domains=/a
         advice: kind=change
           edits: do=set service=l key=ack value=insync
           edits: do=set service=l key=failover value=auto
+          edits: do=set service=l key=fencing value=quorum
           edits: do=set service=l key=elect value=60s
           edits: do=role service=l shard=l from=/b/n2 to=/b/n2 role=voter
         advice: kind=accept
@@ -457,14 +460,19 @@
     files: file=input.yaml
       diagnostics: code=FL204 severity=error line=14 column=19 service=web domains=/a/a1,/b
         advice: kind=lacks lacks={service=pd level=az count=2 replicas=2 moves=0}
+        advice: kind=accept
+          edits: do=set service=web key=survive value="[az, node then node then node]"
       diagnostics: code=FL204 severity=error line=14 column=33 service=web domains=/a/a1,/b/b1
+        advice: kind=lacks needs="more nodes for pd, or a system that can lose more of its replicas"
+        advice: kind=accept
+          edits: do=set service=web key=survive value="[az, node then az, node]"
       services: name=pd groups=1 tolerance={writes={az=1 node=1} reads={az=1 node=1} data={az=1 node=1}}
       services: name=web groups=1 tolerance={writes={az=1 node=1} reads={az=1 node=1} data={az=null node=null}}
   mentions: |
     web a1 b | pd | pd 1 3 2 | 2 pd 2 | web a1 b1 | pd | pd 1 3 2 | pd | pd 2s | web 1s
   says: |
     'web' stops if a1 fails and then az b fails
-    = no fix: none of the moves, replicas and settings that were tried helps
+    pd has 1 of 3 replicas left, and needs 2 to write
     'web' stops if a1 fails and then b1 fails
 
 - name: check-other-sites
@@ -607,12 +615,20 @@
             advice: kind=lacks lacks={service=sessions level=az count=1 replicas=0 moves=0}
           diagnostics: code=FL201 severity=error line=12 column=15 service=sessions group=sessions domains=/eu/eu-a
             advice: kind=lacks lacks={service=sessions level=az count=1 inside=/eu replicas=0 moves=1}
+            advice: kind=accept
+              edits: do=set service=sessions key=survive value="[dc, node then az]"
           diagnostics: code=FL202 severity=error line=12 column=15 service=sessions group=sessions domains=/eu/eu-a
             advice: kind=lacks lacks={service=sessions level=az count=1 inside=/eu replicas=0 moves=1}
+            advice: kind=accept
+              edits: do=set service=sessions key=survive value="[dc, node then az]"
           diagnostics: code=FL201 severity=error line=12 column=26 service=sessions group=sessions domains=/eu/eu-a
             advice: kind=lacks lacks={service=sessions level=az count=1 inside=/eu replicas=0 moves=1}
+            advice: kind=accept
+              edits: do=set service=sessions key=survive value="[az + node, dc]"
           diagnostics: code=FL202 severity=error line=12 column=26 service=sessions group=sessions domains=/eu/eu-a
             advice: kind=lacks lacks={service=sessions level=az count=1 inside=/eu replicas=0 moves=1}
+            advice: kind=accept
+              edits: do=set service=sessions key=survive value="[az + node, dc]"
           services: name=cache groups=1
               tolerance={writes={region=0 az=0 dc=0 rack=0 node=null} reads={region=0 az=0 dc=0 rack=0 node=null} data={region=0 az=0 dc=0 rack=0 node=null}}
           services: name=sessions groups=1
@@ -637,12 +653,20 @@
             advice: kind=lacks lacks={service=sessions level=az count=1 replicas=0 moves=0}
           diagnostics: code=FL201 severity=error line=12 column=15 service=sessions group=sessions domains=/eu/eu-a
             advice: kind=lacks lacks={service=sessions level=az count=1 inside=/eu replicas=0 moves=1}
+            advice: kind=accept
+              edits: do=set service=sessions key=survive value="[dc, node then az]"
           diagnostics: code=FL202 severity=error line=12 column=15 service=sessions group=sessions domains=/eu/eu-a
             advice: kind=lacks lacks={service=sessions level=az count=1 inside=/eu replicas=0 moves=1}
+            advice: kind=accept
+              edits: do=set service=sessions key=survive value="[dc, node then az]"
           diagnostics: code=FL201 severity=error line=12 column=26 service=sessions group=sessions domains=/eu/eu-a
             advice: kind=lacks lacks={service=sessions level=az count=1 inside=/eu replicas=0 moves=1}
+            advice: kind=accept
+              edits: do=set service=sessions key=survive value="[az + node, dc]"
           diagnostics: code=FL202 severity=error line=12 column=26 service=sessions group=sessions domains=/eu/eu-a
             advice: kind=lacks lacks={service=sessions level=az count=1 inside=/eu replicas=0 moves=1}
+            advice: kind=accept
+              edits: do=set service=sessions key=survive value="[az + node, dc]"
           services: name=cache groups=1
               tolerance={writes={region=0 az=0 dc=0 rack=0 node=null} reads={region=0 az=0 dc=0 rack=0 node=null} data={region=0 az=0 dc=0 rack=0 node=null}}
           services: name=sessions groups=1
@@ -943,8 +967,12 @@
         files: file=input.yaml
           diagnostics: code=FL201 severity=error line=8 column=42 service=in-two-zones group=in-two-zones domains=/lake
             advice: kind=lacks lacks={service=in-two-zones level=az count=1 replicas=0 moves=1}
+            advice: kind=accept
+              edits: do=set service=in-two-zones key=survive value=[rack]
           diagnostics: code=FL202 severity=error line=8 column=42 service=in-two-zones group=in-two-zones domains=/lake
             advice: kind=lacks lacks={service=in-two-zones level=az count=1 replicas=0 moves=1}
+            advice: kind=accept
+              edits: do=set service=in-two-zones key=survive value=[rack]
           diagnostics: code=FL201 severity=error line=9 column=42 service=partly-known group=partly-known domains=/unknown
           diagnostics: code=FL202 severity=error line=9 column=42 service=partly-known group=partly-known domains=/unknown
           diagnostics: code=FL101 severity=error line=10 column=39 service=spread group=spread domains=/unknown
@@ -972,6 +1000,8 @@
         groups: service=racks name=racks moves=1 fewest=true
         impossible: service=in-two-zones name=in-two-zones proven=true
         advice: kind=lacks lacks={service=in-two-zones level=az count=1 replicas=0 moves=1}
+        advice: kind=accept
+          edits: do=set service=in-two-zones key=survive value=[rack]
         write_latency: service=racks median_ms={old=0.1 new=1.5} worst_ms={old=0.1 new=1.5}
       mentions: |
         partly-known u1 b2 unknown hill | spread u1 b2 unknown hill | racks u2 a2 unknown lake | unknown u1 unknown | u1 unknown

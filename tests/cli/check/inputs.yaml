@@ -229,8 +229,12 @@
           diagnostics: code=FL413 severity=note line=2 column=1
           diagnostics: code=FL201 severity=error line=8 column=15 service=kv group=kv-0,kv-1 domains=/us
             advice: kind=lacks lacks={service=kv level=region count=2 replicas=1 moves=2}
+            advice: kind=accept
+              edits: do=set service=kv key=survive value=[node]
           diagnostics: code=FL202 severity=error line=8 column=15 service=kv group=kv-0,kv-1 domains=/us
             advice: kind=lacks lacks={service=kv level=region count=2 replicas=1 moves=2}
+            advice: kind=accept
+              edits: do=set service=kv key=survive value=[node]
           diagnostics: code=FL414 severity=note line=11 column=36
           diagnostics: code=FL414 severity=note line=12 column=1
           suppressed: code=FL406 severity=note line=5 column=12 reason="four is what the contract says; one region is all there is"
@@ -250,8 +254,12 @@
           diagnostics: code=FL413 severity=note line=2 column=1
           diagnostics: code=FL201 severity=error line=8 column=15 service=kv group=kv-0,kv-1 domains=/us
             advice: kind=lacks lacks={service=kv level=region count=2 replicas=1 moves=2}
+            advice: kind=accept
+              edits: do=set service=kv key=survive value=[node]
           diagnostics: code=FL202 severity=error line=8 column=15 service=kv group=kv-0,kv-1 domains=/us
             advice: kind=lacks lacks={service=kv level=region count=2 replicas=1 moves=2}
+            advice: kind=accept
+              edits: do=set service=kv key=survive value=[node]
           diagnostics: code=FL414 severity=note line=11 column=36
           diagnostics: code=FL414 severity=note line=12 column=1
           suppressed: code=FL406 severity=note line=5 column=12 reason="four is what the contract says; one region is all there is"
@@ -273,13 +281,20 @@
           diagnostics: code=FL201 severity=error file=services/orders.yaml line=4 column=15 service=orders group=orders
               domains=/us-east-1/us-east-1a
             advice: kind=lacks lacks={service=orders level=az count=1 inside=/us-east-1 replicas=0 moves=1}
+            advice: kind=accept
+              edits: do=set service=orders key=survive value=[node]
           diagnostics: code=FL202 severity=error file=services/orders.yaml line=4 column=15 service=orders group=orders
               domains=/us-east-1/us-east-1a
             advice: kind=lacks lacks={service=orders level=az count=1 inside=/us-east-1 replicas=0 moves=1}
+            advice: kind=accept
+              edits: do=set service=orders key=survive value=[node]
           diagnostics: code=FL204 severity=error file=services/orders.yaml line=4 column=15 service=orders domains=/us-east-1/us-east-1a
             advice: kind=lacks lacks={service=db level=az count=1 inside=/us-east-1 replicas=0 moves=1}
+            advice: kind=accept
+              edits: do=set service=orders key=survive value=[node]
           diagnostics: code=FL501 severity=note file=services/db.yaml line=4 column=3 rule=far service=db group=db
           diagnostics: code=FL302 severity=error file=services/db.yaml line=7 column=10 service=db group=db domains=/us-east-1/us-east-1a/n1
+            advice: kind=lacks needs="a faster failover for db"
             advice: kind=accept
               edits: do=set service=db key=rto value=2s
           diagnostics: code=FL413 severity=note file=services/db.yaml line=7 column=35
@@ -303,13 +318,20 @@
           diagnostics: code=FL201 severity=error file=services/orders.yaml line=4 column=15 service=orders group=orders
               domains=/us-east-1/us-east-1a
             advice: kind=lacks lacks={service=orders level=az count=1 inside=/us-east-1 replicas=0 moves=1}
+            advice: kind=accept
+              edits: do=set service=orders key=survive value=[node]
           diagnostics: code=FL202 severity=error file=services/orders.yaml line=4 column=15 service=orders group=orders
               domains=/us-east-1/us-east-1a
             advice: kind=lacks lacks={service=orders level=az count=1 inside=/us-east-1 replicas=0 moves=1}
+            advice: kind=accept
+              edits: do=set service=orders key=survive value=[node]
           diagnostics: code=FL204 severity=error file=services/orders.yaml line=4 column=15 service=orders domains=/us-east-1/us-east-1a
             advice: kind=lacks lacks={service=db level=az count=1 inside=/us-east-1 replicas=0 moves=1}
+            advice: kind=accept
+              edits: do=set service=orders key=survive value=[node]
           diagnostics: code=FL501 severity=note file=services/db.yaml line=4 column=3 rule=far service=db group=db
           diagnostics: code=FL302 severity=error file=services/db.yaml line=7 column=10 service=db group=db domains=/us-east-1/us-east-1a/n1
+            advice: kind=lacks needs="a faster failover for db"
             advice: kind=accept
               edits: do=set service=db key=rto value=2s
           diagnostics: code=FL413 severity=note file=services/db.yaml line=7 column=35
@@ -330,13 +352,20 @@
           diagnostics: code=FL201 severity=error file=services/orders.yaml line=4 column=15 service=orders group=orders
               domains=/us-east-1/us-east-1a
             advice: kind=lacks lacks={service=orders level=az count=1 inside=/us-east-1 replicas=0 moves=1}
+            advice: kind=accept
+              edits: do=set service=orders key=survive value=[node]
           diagnostics: code=FL202 severity=error file=services/orders.yaml line=4 column=15 service=orders group=orders
               domains=/us-east-1/us-east-1a
             advice: kind=lacks lacks={service=orders level=az count=1 inside=/us-east-1 replicas=0 moves=1}
+            advice: kind=accept
+              edits: do=set service=orders key=survive value=[node]
           diagnostics: code=FL204 severity=error file=services/orders.yaml line=4 column=15 service=orders domains=/us-east-1/us-east-1a
             advice: kind=lacks lacks={service=db level=az count=1 inside=/us-east-1 replicas=0 moves=1}
+            advice: kind=accept
+              edits: do=set service=orders key=survive value=[node]
           diagnostics: code=FL501 severity=note file=services/db.yaml line=4 column=3 rule=far service=db group=db
           diagnostics: code=FL302 severity=error file=services/db.yaml line=7 column=10 service=db group=db domains=/us-east-1/us-east-1a/n1
+            advice: kind=lacks needs="a faster failover for db"
             advice: kind=accept
               edits: do=set service=db key=rto value=2s
           diagnostics: code=FL413 severity=note file=services/db.yaml line=7 column=35
@@ -347,10 +376,10 @@
     - run: check --format github --quiet all.yaml
       exit: 1
       stdout: |
-        ::error file=check-include/services/orders.yaml,line=4,endLine=4,col=15,endColumn=17,title=FL201 a service does not survive a required failure::check-include/services/orders.yaml:4:15: FL201 'orders' stops if us-east-1a fails%0Ait has 1 of 3 replicas left, and needs 2 to write%0Alacks: a third AZ for orders, to move 1 replica
-        ::error file=check-include/services/orders.yaml,line=4,endLine=4,col=15,endColumn=17,title=FL202 acknowledged writes can be lost in a required failure::check-include/services/orders.yaml:4:15: FL202 'orders' may lose writes if us-east-1a fails%0Athe 2 replicas there can acknowledge a write before the others have it%0Alacks: a third AZ for orders, to move 1 replica
-        ::error file=check-include/services/orders.yaml,line=4,endLine=4,col=15,endColumn=17,title=FL204 a dependency does not survive a required failure::check-include/services/orders.yaml:4:15: FL204 'orders' stops if us-east-1a fails%0Ait needs db%0Adb has 1 of 3 replicas left, and needs 2 to write%0Alacks: a third AZ for db, to move 1 replica
-        ::error file=check-include/services/db.yaml,line=7,endLine=7,col=10,endColumn=12,title=FL302 recovery takes longer than the RTO target::check-include/services/db.yaml:7:10: FL302 'db' pauses 2 s if n1 fails%0A'rto' allows 1 s%0Athe pause is detect 1 s + elect 1 s%0Afix: to accept the risk, set 'rto: 2s' for db
+        ::error file=check-include/services/orders.yaml,line=4,endLine=4,col=15,endColumn=17,title=FL201 a service does not survive a required failure::check-include/services/orders.yaml:4:15: FL201 'orders' stops if us-east-1a fails%0Ait has 1 of 3 replicas left, and needs 2 to write%0Alacks: a third AZ for orders, to move 1 replica%0Aor: to accept the risk, set 'survive: [node]' for orders
+        ::error file=check-include/services/orders.yaml,line=4,endLine=4,col=15,endColumn=17,title=FL202 acknowledged writes can be lost in a required failure::check-include/services/orders.yaml:4:15: FL202 'orders' may lose writes if us-east-1a fails%0Athe 2 replicas there can acknowledge a write before the others have it%0Alacks: a third AZ for orders, to move 1 replica%0Aor: to accept the risk, set 'survive: [node]' for orders
+        ::error file=check-include/services/orders.yaml,line=4,endLine=4,col=15,endColumn=17,title=FL204 a dependency does not survive a required failure::check-include/services/orders.yaml:4:15: FL204 'orders' stops if us-east-1a fails%0Ait needs db%0Adb has 1 of 3 replicas left, and needs 2 to write%0Alacks: a third AZ for db, to move 1 replica%0Aor: to accept the risk, set 'survive: [node]' for orders
+        ::error file=check-include/services/db.yaml,line=7,endLine=7,col=10,endColumn=12,title=FL302 recovery takes longer than the RTO target::check-include/services/db.yaml:7:10: FL302 'db' pauses 2 s if n1 fails%0A'rto' allows 1 s%0Athe pause is detect 1 s + elect 1 s%0Alacks: a faster failover for db%0Aor: to accept the risk, set 'rto: 2s' for db
         ::notice file=check-include/topology.yaml,line=4,endLine=4,col=3,endColumn=12,title=FL406 a level with a single domain::check-include/topology.yaml:4:3: FL406 us-east-1 is the only region%0Anothing in it can survive its failure%0Afix: add another region to the topology%0Aor: require only narrower levels
         ::notice file=check-include/services/orders.yaml,line=3,endLine=3,col=3,endColumn=4,title=FL501 a custom rule matched::check-include/services/orders.yaml:3:3: FL501 far: 0 has a far one
         ::notice file=check-include/services/db.yaml,line=4,endLine=4,col=3,endColumn=4,title=FL501 a custom rule matched::check-include/services/db.yaml:4:3: FL501 far: 1 has a far one
@@ -376,15 +405,15 @@
               {"physicalLocation": {"artifactLocation": {"uri": "check-include/topology.yaml"}, "region": {"startLine": 4, "startColumn": 3, "endLine": 4, "endColumn": 12}}}], "partialFingerprints": {"faultlineFinding/v1": "cacf072dab4027c7ade9dc408f824a8a5f5fd27aa9f5b741bb655c0ceb4a36e7"}},
             {"ruleId": "FL501", "ruleIndex": 1, "level": "note", "message": {"text": "far: 0 has a far one"}, "locations": [
               {"physicalLocation": {"artifactLocation": {"uri": "check-include/services/orders.yaml"}, "region": {"startLine": 3, "startColumn": 3, "endLine": 3, "endColumn": 4}}}], "partialFingerprints": {"faultlineFinding/v1": "7d63b26f13f3ae62934d0cfabfcd844eb88e6ce96b6191592435409818bb359e"}, "properties": {"service": "orders", "group": "orders"}},
-            {"ruleId": "FL201", "ruleIndex": 2, "level": "error", "message": {"text": "'orders' stops if us-east-1a fails\nit has 1 of 3 replicas left, and needs 2 to write\nlacks: a third AZ for orders, to move 1 replica"}, "locations": [
+            {"ruleId": "FL201", "ruleIndex": 2, "level": "error", "message": {"text": "'orders' stops if us-east-1a fails\nit has 1 of 3 replicas left, and needs 2 to write\nlacks: a third AZ for orders, to move 1 replica\nor: to accept the risk, set 'survive: [node]' for orders"}, "locations": [
               {"physicalLocation": {"artifactLocation": {"uri": "check-include/services/orders.yaml"}, "region": {"startLine": 4, "startColumn": 15, "endLine": 4, "endColumn": 17}}}], "partialFingerprints": {"faultlineFinding/v1": "da565315713755bfdf0c15ca536c6683a811a2bea988e79a6146e6c470c9c75a"}, "properties": {"service": "orders", "group": "orders", "domains": ["/us-east-1/us-east-1a"]}},
-            {"ruleId": "FL202", "ruleIndex": 3, "level": "error", "message": {"text": "'orders' may lose writes if us-east-1a fails\nthe 2 replicas there can acknowledge a write before the others have it\nlacks: a third AZ for orders, to move 1 replica"}, "locations": [
+            {"ruleId": "FL202", "ruleIndex": 3, "level": "error", "message": {"text": "'orders' may lose writes if us-east-1a fails\nthe 2 replicas there can acknowledge a write before the others have it\nlacks: a third AZ for orders, to move 1 replica\nor: to accept the risk, set 'survive: [node]' for orders"}, "locations": [
               {"physicalLocation": {"artifactLocation": {"uri": "check-include/services/orders.yaml"}, "region": {"startLine": 4, "startColumn": 15, "endLine": 4, "endColumn": 17}}}], "partialFingerprints": {"faultlineFinding/v1": "e2dbe81add047de9b76d6ace80850c1b10e52bb6a342a75dc1063dd2401e873a"}, "properties": {"service": "orders", "group": "orders", "domains": ["/us-east-1/us-east-1a"]}},
-            {"ruleId": "FL204", "ruleIndex": 4, "level": "error", "message": {"text": "'orders' stops if us-east-1a fails\nit needs db\ndb has 1 of 3 replicas left, and needs 2 to write\nlacks: a third AZ for db, to move 1 replica"}, "locations": [
+            {"ruleId": "FL204", "ruleIndex": 4, "level": "error", "message": {"text": "'orders' stops if us-east-1a fails\nit needs db\ndb has 1 of 3 replicas left, and needs 2 to write\nlacks: a third AZ for db, to move 1 replica\nor: to accept the risk, set 'survive: [node]' for orders"}, "locations": [
               {"physicalLocation": {"artifactLocation": {"uri": "check-include/services/orders.yaml"}, "region": {"startLine": 4, "startColumn": 15, "endLine": 4, "endColumn": 17}}}], "partialFingerprints": {"faultlineFinding/v1": "03af3ff4715ba13cec35766f659c90545ca5d8048724db358145723494211111"}, "properties": {"service": "orders", "domains": ["/us-east-1/us-east-1a"]}},
             {"ruleId": "FL501", "ruleIndex": 1, "level": "note", "message": {"text": "far: 1 has a far one"}, "locations": [
               {"physicalLocation": {"artifactLocation": {"uri": "check-include/services/db.yaml"}, "region": {"startLine": 4, "startColumn": 3, "endLine": 4, "endColumn": 4}}}], "partialFingerprints": {"faultlineFinding/v1": "33f08f80932ac8597d7d65b8f3b94873e05e9b618e7ff3203518b1b7170f7728"}, "properties": {"service": "db", "group": "db"}},
-            {"ruleId": "FL302", "ruleIndex": 5, "level": "error", "message": {"text": "'db' pauses 2 s if n1 fails\n'rto' allows 1 s\nthe pause is detect 1 s + elect 1 s\nfix: to accept the risk, set 'rto: 2s' for db"}, "locations": [
+            {"ruleId": "FL302", "ruleIndex": 5, "level": "error", "message": {"text": "'db' pauses 2 s if n1 fails\n'rto' allows 1 s\nthe pause is detect 1 s + elect 1 s\nlacks: a faster failover for db\nor: to accept the risk, set 'rto: 2s' for db"}, "locations": [
               {"physicalLocation": {"artifactLocation": {"uri": "check-include/services/db.yaml"}, "region": {"startLine": 7, "startColumn": 10, "endLine": 7, "endColumn": 12}}}], "partialFingerprints": {"faultlineFinding/v1": "0de00306e29431da10eb5e78c2d2942c4330f297b38e9aa5a0c891067aefd1df"}, "properties": {"service": "db", "group": "db", "domains": ["/us-east-1/us-east-1a/n1"]}},
             {"ruleId": "FL413", "ruleIndex": 6, "level": "note", "message": {"text": "ignore comment has no effect: no reason given\nfix: add a reason: '-- reason'"}, "locations": [
               {"physicalLocation": {"artifactLocation": {"uri": "check-include/services/db.yaml"}, "region": {"startLine": 7, "startColumn": 35, "endLine": 7, "endColumn": 59}}}], "partialFingerprints": {"faultlineFinding/v1": "afbbac8cac35a3b5bbef33caf52d154b5acfcdc805544c3679baa0400e8b08a5"}}], "tool": {"driver": {"name": "faultline", "version": "0.5.0", "semanticVersion": "0.5.0", "rules": [
@@ -417,18 +446,21 @@
             <testcase classname="check-include/all" name="FL201 orders: survive az" file="check-include/services/orders.yaml" line="4">
               <failure message="&apos;orders&apos; stops if us-east-1a fails" type="FL201">check-include/services/orders.yaml:4:15: error: &apos;orders&apos; stops if us-east-1a fails
         it has 1 of 3 replicas left, and needs 2 to write
-        lacks: a third AZ for orders, to move 1 replica</failure>
+        lacks: a third AZ for orders, to move 1 replica
+        or: to accept the risk, set &apos;survive: [node]&apos; for orders</failure>
             </testcase>
             <testcase classname="check-include/all" name="FL202 orders: survive az" file="check-include/services/orders.yaml" line="4">
               <failure message="&apos;orders&apos; may lose writes if us-east-1a fails" type="FL202">check-include/services/orders.yaml:4:15: error: &apos;orders&apos; may lose writes if us-east-1a fails
         the 2 replicas there can acknowledge a write before the others have it
-        lacks: a third AZ for orders, to move 1 replica</failure>
+        lacks: a third AZ for orders, to move 1 replica
+        or: to accept the risk, set &apos;survive: [node]&apos; for orders</failure>
             </testcase>
             <testcase classname="check-include/all" name="FL204 orders: survive az" file="check-include/services/orders.yaml" line="4">
               <failure message="&apos;orders&apos; stops if us-east-1a fails" type="FL204">check-include/services/orders.yaml:4:15: error: &apos;orders&apos; stops if us-east-1a fails
         it needs db
         db has 1 of 3 replicas left, and needs 2 to write
-        lacks: a third AZ for db, to move 1 replica</failure>
+        lacks: a third AZ for db, to move 1 replica
+        or: to accept the risk, set &apos;survive: [node]&apos; for orders</failure>
             </testcase>
             <testcase classname="check-include/all" name="FL501 db" file="check-include/services/db.yaml" line="4">
               <system-out>check-include/services/db.yaml:4:3: note: far: 1 has a far one</system-out>
@@ -437,7 +469,8 @@
               <failure message="&apos;db&apos; pauses 2 s if n1 fails" type="FL302">check-include/services/db.yaml:7:10: error: &apos;db&apos; pauses 2 s if n1 fails
         &apos;rto&apos; allows 1 s
         the pause is detect 1 s + elect 1 s
-        fix: to accept the risk, set &apos;rto: 2s&apos; for db</failure>
+        lacks: a faster failover for db
+        or: to accept the risk, set &apos;rto: 2s&apos; for db</failure>
             </testcase>
             <testcase classname="check-include/all" name="FL413" file="check-include/services/db.yaml" line="7">
               <system-out>check-include/services/db.yaml:7:35: note: ignore comment has no effect: no reason given
@@ -476,11 +509,11 @@
         {"source": {"name": "faultline"}, "diagnostics": [
           {"message": "us-east-1 is the only region\nnothing in it can survive its failure\nfix: add another region to the topology\nor: require only narrower levels", "location": {"path": "topology.yaml", "range": {"start": {"line": 4, "column": 3}, "end": {"line": 4, "column": 12}}}, "severity": "INFO", "code": {"value": "FL406"}},
           {"message": "far: 0 has a far one", "location": {"path": "services/orders.yaml", "range": {"start": {"line": 3, "column": 3}, "end": {"line": 3, "column": 4}}}, "severity": "INFO", "code": {"value": "FL501"}},
-          {"message": "'orders' stops if us-east-1a fails\nit has 1 of 3 replicas left, and needs 2 to write\nlacks: a third AZ for orders, to move 1 replica", "location": {"path": "services/orders.yaml", "range": {"start": {"line": 4, "column": 15}, "end": {"line": 4, "column": 17}}}, "severity": "ERROR", "code": {"value": "FL201"}},
-          {"message": "'orders' may lose writes if us-east-1a fails\nthe 2 replicas there can acknowledge a write before the others have it\nlacks: a third AZ for orders, to move 1 replica", "location": {"path": "services/orders.yaml", "range": {"start": {"line": 4, "column": 15}, "end": {"line": 4, "column": 17}}}, "severity": "ERROR", "code": {"value": "FL202"}},
-          {"message": "'orders' stops if us-east-1a fails\nit needs db\ndb has 1 of 3 replicas left, and needs 2 to write\nlacks: a third AZ for db, to move 1 replica", "location": {"path": "services/orders.yaml", "range": {"start": {"line": 4, "column": 15}, "end": {"line": 4, "column": 17}}}, "severity": "ERROR", "code": {"value": "FL204"}},
+          {"message": "'orders' stops if us-east-1a fails\nit has 1 of 3 replicas left, and needs 2 to write\nlacks: a third AZ for orders, to move 1 replica\nor: to accept the risk, set 'survive: [node]' for orders", "location": {"path": "services/orders.yaml", "range": {"start": {"line": 4, "column": 15}, "end": {"line": 4, "column": 17}}}, "severity": "ERROR", "code": {"value": "FL201"}},
+          {"message": "'orders' may lose writes if us-east-1a fails\nthe 2 replicas there can acknowledge a write before the others have it\nlacks: a third AZ for orders, to move 1 replica\nor: to accept the risk, set 'survive: [node]' for orders", "location": {"path": "services/orders.yaml", "range": {"start": {"line": 4, "column": 15}, "end": {"line": 4, "column": 17}}}, "severity": "ERROR", "code": {"value": "FL202"}},
+          {"message": "'orders' stops if us-east-1a fails\nit needs db\ndb has 1 of 3 replicas left, and needs 2 to write\nlacks: a third AZ for db, to move 1 replica\nor: to accept the risk, set 'survive: [node]' for orders", "location": {"path": "services/orders.yaml", "range": {"start": {"line": 4, "column": 15}, "end": {"line": 4, "column": 17}}}, "severity": "ERROR", "code": {"value": "FL204"}},
           {"message": "far: 1 has a far one", "location": {"path": "services/db.yaml", "range": {"start": {"line": 4, "column": 3}, "end": {"line": 4, "column": 4}}}, "severity": "INFO", "code": {"value": "FL501"}},
-          {"message": "'db' pauses 2 s if n1 fails\n'rto' allows 1 s\nthe pause is detect 1 s + elect 1 s\nfix: to accept the risk, set 'rto: 2s' for db", "location": {"path": "services/db.yaml", "range": {"start": {"line": 7, "column": 10}, "end": {"line": 7, "column": 12}}}, "severity": "ERROR", "code": {"value": "FL302"}},
+          {"message": "'db' pauses 2 s if n1 fails\n'rto' allows 1 s\nthe pause is detect 1 s + elect 1 s\nlacks: a faster failover for db\nor: to accept the risk, set 'rto: 2s' for db", "location": {"path": "services/db.yaml", "range": {"start": {"line": 7, "column": 10}, "end": {"line": 7, "column": 12}}}, "severity": "ERROR", "code": {"value": "FL302"}},
           {"message": "ignore comment has no effect: no reason given\nfix: add a reason: '-- reason'", "location": {"path": "services/db.yaml", "range": {"start": {"line": 7, "column": 35}, "end": {"line": 7, "column": 59}}}, "severity": "INFO", "code": {"value": "FL413"}}]}
     # errors stand in their own file, and show where the other one is
     - run: check twice.yaml
@@ -580,6 +613,8 @@
           diagnostics: code=FL401 severity=note file=topology.yaml line=5 column=3 service=db group=db
           diagnostics: code=FL201 severity=error file=topology.yaml line=5 column=18 service=db group=db domains=/a
             advice: kind=lacks lacks={service=db level=az count=1 replicas=1 moves=0}
+            advice: kind=accept
+              edits: do=set service=db key=survive value="{data: [az]}"
           services: name=db groups=1 tolerance={writes={az=0} reads={az=0} data={az=1}}
       mentions: |
         db | db

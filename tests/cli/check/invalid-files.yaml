@@ -9,6 +9,7 @@
         files: file=typed.yaml
           diagnostics: code=FL420 severity=note line=8 column=3 service=orders
           diagnostics: code=FL407 severity=note line=10 column=17 service=orders group=orders-0
+            advice: kind=lacks lacks={service=orders level=az count=1 replicas=0 moves=0}
           services: name=orders groups=1 tolerance={writes={az=0 node=1} reads={az=1 node=2} data={az=1 node=2}}
       mentions: |
         orders-0
@@ -25,6 +26,7 @@
         files: file=utf16.yaml
           diagnostics: code=FL420 severity=note line=9 column=3 service=orders
           diagnostics: code=FL407 severity=note line=11 column=17 service=orders group=orders-0
+            advice: kind=lacks lacks={service=orders level=az count=1 replicas=0 moves=0}
           services: name=orders groups=1 tolerance={writes={az=0 node=1} reads={az=1 node=2} data={az=1 node=2}}
       mentions: |
         orders-0
@@ -275,20 +277,34 @@
           diagnostics: code=FL406 severity=note line=4 column=5
           diagnostics: code=FL201 severity=error line=8 column=32 service=db group=db domains=/eu-west/eu-a/Rack-a1
             advice: kind=lacks lacks={service=db level=rack count=1 inside=/eu-west/eu-a replicas=0 moves=1}
+            advice: kind=accept
+              edits: do=set service=db key=survive value=[node]
           diagnostics: code=FL202 severity=error line=8 column=32 service=db group=db domains=/eu-west/eu-a/Rack-a1
             advice: kind=lacks lacks={service=db level=rack count=1 inside=/eu-west/eu-a replicas=0 moves=1}
+            advice: kind=accept
+              edits: do=set service=db key=survive value=[node]
           diagnostics: code=FL101 severity=error line=8 column=47 service=db group=db domains=/eu-west/eu-a/Rack-a1
             advice: kind=lacks lacks={service=db level=rack count=1 inside=/eu-west/eu-a replicas=0 moves=1}
+            advice: kind=accept
+              edits: do=set service=db key=spread value="{rack: 2}"
           diagnostics: code=FL201 severity=error line=9 column=37 service=tracker group=tracker domains=/eu-west/eu-a/Rack-a2
             advice: kind=lacks lacks={service=tracker level=rack count=1 inside=/eu-west/eu-a replicas=0 moves=1}
+            advice: kind=accept
+              edits: do=set service=tracker key=survive value=[node]
           diagnostics: code=FL202 severity=error line=9 column=37 service=tracker group=tracker domains=/eu-west/eu-a/Rack-a2
             advice: kind=lacks lacks={service=tracker level=rack count=1 inside=/eu-west/eu-a replicas=0 moves=1}
+            advice: kind=accept
+              edits: do=set service=tracker key=survive value=[node]
           diagnostics: code=FL407 severity=note line=10 column=3 service=fine group=fine
             advice: kind=lacks lacks={service=fine level=rack count=1 replicas=0 moves=0}
           diagnostics: code=FL201 severity=error line=10 column=34 service=fine group=fine domains=/eu-west/eu-a,/eu-west/eu-a/Rack-a1
-            advice: kind=lacks lacks={service=fine level=az count=2 replicas=0 moves=0}
+            advice: kind=lacks needs="more AZs for fine, or a system that can lose more of its replicas"
+            advice: kind=accept
+              edits: do=set service=fine key=survive value=[node]
           diagnostics: code=FL202 severity=error line=10 column=34 service=fine group=fine domains=/eu-west/eu-a,/eu-west/eu-a/Rack-a1
             advice: kind=lacks lacks={service=fine level=az count=2 inside=/eu-west replicas=0 moves=2}
+            advice: kind=accept
+              edits: do=set service=fine key=survive value=[node]
           services: name=db,tracker,fine groups=1
               tolerance={writes={region=0 az=0 rack=0 node=1 dc=null} reads={region=0 az=0 rack=0 node=1 dc=null} data={region=0 az=0 rack=0 node=1 dc=null}}
       mentions: |
@@ -355,6 +371,8 @@
       diagnostics: code=FL401 severity=note line=4 column=12 service=kv group=kv
       diagnostics: code=FL201 severity=error line=4 column=26 service=kv group=kv domains=/a
         advice: kind=lacks lacks={service=kv level=node count=1 replicas=1 moves=0}
+        advice: kind=accept
+          edits: do=set service=kv key=survive value="{data: [node]}"
       services: name=kv groups=1 tolerance={writes={node=0} reads={node=0} data={node=1}}
   mentions: |
     fautline faultline | faultline 1 | My | FAULTLINE faultline | faultline 1 | kv | 1 2 2 | kv | kv | 2 1 | system | system system

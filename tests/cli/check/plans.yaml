@@ -211,7 +211,7 @@
   exit: 1
   text:
     - 'cost: kv then takes 80 ms for a write if'
-    - 'or: get a new zone in us'
+    - 'lacks: a new zone in us'
 
 - name: lone-server-lacks
   why: A dead end says what is lacking, also for a dependent.
@@ -247,7 +247,7 @@
   yaml: |
     faultline: 1
     levels: [zone, node]
-    topology: {a: [a1, a2], b: [b1, b2]}
+    topology: {a: [a1, a2], b: [b1, b2], c: [c1]}
     services:
       homes: {system: nfs, replicas: [a1]}
       app: {system: stateless, replicas: [a2, b2], needs: [homes], survive: [zone]}
@@ -509,8 +509,8 @@
   text: ['a new machine in az eu-a']
   not_text: ['to u1']
 
-- name: moving-back-is-no-new-region
-  why: The move ends the replication to another region.
+- name: note-keeps-the-remote-copy
+  why: Faster writes are no reason to give up the only copy in another region.
   yaml: |
     faultline: 1
     levels: [region, az, node]
@@ -521,8 +521,8 @@
       mq: {system: rabbitmq-quorum, replicas: [b1, u1, c1], survive: [az]}
   run: check FILE --verbose
   exit: 0
-  text: ['move mq from u1 to a1']
-  not_text: ['replicates to another region']
+  text: [FL412, 'lacks: a third region']
+  not_text: ['move mq']
 
 - name: a-new-machine-makes-no-neighbors
   why: A broker only stands for the controller's new machine, so controllers stay dedicated.

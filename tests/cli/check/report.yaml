@@ -187,7 +187,7 @@
   exit: 0
   text:
     - "no requirements are set. Single points of failure:\n  host san1 stops san and app\n"
-    - 'survive: \[rack\]'
+    - 'survive: \[host\]'
   not_text: [no findings]
 
 - name: check-many-services

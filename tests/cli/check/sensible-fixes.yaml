@@ -111,12 +111,12 @@
   yaml: |
     faultline: 1
     levels: [zone, node]
-    topology: {a: [a1], b: [b1]}
+    topology: {a: [a1], b: [b1], c: [c1]}
     services:
       db: {system: primary-standby, replicas: [a1, b1], survive: {writes: zone}, rto: 20s}
   run: check FILE
   exit: 1
-  text: ["fix: set 'failover: auto' for db", "remains: 'db' pauses 90 s"]
+  text: ["fix: set 'failover: auto' and 'fencing: quorum' for db", "remains: 'db' pauses 90 s"]
   not_text: ['fix: to accept']
 
 - name: no-fix-that-leaves-the-finding-as-it-is

@@ -449,8 +449,12 @@
         files: file=input.yaml
           diagnostics: code=FL201 severity=error line=17 column=15 service=no-reason group=no-reason domains=/r/z1
             advice: kind=lacks lacks={service=no-reason level=az count=1 inside=/r replicas=0 moves=1}
+            advice: kind=accept
+              edits: do=set service=no-reason key=survive value=[node]
           diagnostics: code=FL202 severity=error line=17 column=15 service=no-reason group=no-reason domains=/r/z1
             advice: kind=lacks lacks={service=no-reason level=az count=1 inside=/r replicas=0 moves=1}
+            advice: kind=accept
+              edits: do=set service=no-reason key=survive value=[node]
           diagnostics: code=FL413 severity=note line=17 column=24
           diagnostics: code=FL413 severity=note line=19 column=3
           diagnostics: code=FL407 severity=note line=20 column=3 service=four group=four
@@ -489,8 +493,12 @@
         files: file=input.yaml
           diagnostics: code=FL201 severity=error line=17 column=15 service=no-reason group=no-reason domains=/r/z1
             advice: kind=lacks lacks={service=no-reason level=az count=1 inside=/r replicas=0 moves=1}
+            advice: kind=accept
+              edits: do=set service=no-reason key=survive value=[node]
           diagnostics: code=FL202 severity=error line=17 column=15 service=no-reason group=no-reason domains=/r/z1
             advice: kind=lacks lacks={service=no-reason level=az count=1 inside=/r replicas=0 moves=1}
+            advice: kind=accept
+              edits: do=set service=no-reason key=survive value=[node]
           diagnostics: code=FL413 severity=note line=17 column=24
           diagnostics: code=FL413 severity=note line=19 column=3
           diagnostics: code=FL407 severity=note line=20 column=3 service=four group=four
@@ -522,9 +530,9 @@
       stdout: |
         {"$schema": "https://json.schemastore.org/sarif-2.1.0.json", "version": "2.1.0", "runs": [
           {"columnKind": "unicodeCodePoints", "results": [
-            {"ruleId": "FL201", "ruleIndex": 0, "level": "error", "message": {"text": "'no-reason' stops if z1 fails\nit has 1 of 3 replicas left, and needs 2 to write\nlacks: a third AZ for no-reason, to move 1 replica"}, "locations": [
+            {"ruleId": "FL201", "ruleIndex": 0, "level": "error", "message": {"text": "'no-reason' stops if z1 fails\nit has 1 of 3 replicas left, and needs 2 to write\nlacks: a third AZ for no-reason, to move 1 replica\nor: to accept the risk, set 'survive: [node]' for no-reason"}, "locations": [
               {"physicalLocation": {"artifactLocation": {"uri": "check-ignores/input.yaml"}, "region": {"startLine": 17, "startColumn": 15, "endLine": 17, "endColumn": 17}}}], "partialFingerprints": {"faultlineFinding/v1": "b30a76a349997ffad6bc3b275abc55114182014612356bfcca6c88bf4601704e"}, "properties": {"service": "no-reason", "group": "no-reason", "domains": ["/r/z1"]}},
-            {"ruleId": "FL202", "ruleIndex": 1, "level": "error", "message": {"text": "'no-reason' may lose writes if z1 fails\nthe 2 replicas there can acknowledge a write before the others have it\nlacks: a third AZ for no-reason, to move 1 replica"}, "locations": [
+            {"ruleId": "FL202", "ruleIndex": 1, "level": "error", "message": {"text": "'no-reason' may lose writes if z1 fails\nthe 2 replicas there can acknowledge a write before the others have it\nlacks: a third AZ for no-reason, to move 1 replica\nor: to accept the risk, set 'survive: [node]' for no-reason"}, "locations": [
               {"physicalLocation": {"artifactLocation": {"uri": "check-ignores/input.yaml"}, "region": {"startLine": 17, "startColumn": 15, "endLine": 17, "endColumn": 17}}}], "partialFingerprints": {"faultlineFinding/v1": "061dfad1a5993dfead21a280370b13e7c4ee09c3c522c7d6bc4230337c3446f3"}, "properties": {"service": "no-reason", "group": "no-reason", "domains": ["/r/z1"]}},
             {"ruleId": "FL413", "ruleIndex": 2, "level": "note", "message": {"text": "ignore comment has no effect: no reason given\nfix: add a reason: '-- reason'"}, "locations": [
               {"physicalLocation": {"artifactLocation": {"uri": "check-ignores/input.yaml"}, "region": {"startLine": 17, "startColumn": 24, "endLine": 17, "endColumn": 48}}}], "partialFingerprints": {"faultlineFinding/v1": "ee336c3cdfbe2fad4aacb5735a46225e6913f859e7dc56bc21ee554c0fbdbf17"}},
@@ -556,9 +564,9 @@
       stdout: |
         {"$schema": "https://json.schemastore.org/sarif-2.1.0.json", "version": "2.1.0", "runs": [
           {"columnKind": "unicodeCodePoints", "results": [
-            {"ruleId": "FL201", "ruleIndex": 0, "level": "error", "message": {"text": "'no-reason' stops if z1 fails\nit has 1 of 3 replicas left, and needs 2 to write\nlacks: a third AZ for no-reason, to move 1 replica"}, "locations": [
+            {"ruleId": "FL201", "ruleIndex": 0, "level": "error", "message": {"text": "'no-reason' stops if z1 fails\nit has 1 of 3 replicas left, and needs 2 to write\nlacks: a third AZ for no-reason, to move 1 replica\nor: to accept the risk, set 'survive: [node]' for no-reason"}, "locations": [
               {"physicalLocation": {"artifactLocation": {"uri": "check-ignores/input.yaml"}, "region": {"startLine": 17, "startColumn": 15, "endLine": 17, "endColumn": 17}}}], "partialFingerprints": {"faultlineFinding/v1": "b30a76a349997ffad6bc3b275abc55114182014612356bfcca6c88bf4601704e"}, "properties": {"service": "no-reason", "group": "no-reason", "domains": ["/r/z1"]}},
-            {"ruleId": "FL202", "ruleIndex": 1, "level": "error", "message": {"text": "'no-reason' may lose writes if z1 fails\nthe 2 replicas there can acknowledge a write before the others have it\nlacks: a third AZ for no-reason, to move 1 replica"}, "locations": [
+            {"ruleId": "FL202", "ruleIndex": 1, "level": "error", "message": {"text": "'no-reason' may lose writes if z1 fails\nthe 2 replicas there can acknowledge a write before the others have it\nlacks: a third AZ for no-reason, to move 1 replica\nor: to accept the risk, set 'survive: [node]' for no-reason"}, "locations": [
               {"physicalLocation": {"artifactLocation": {"uri": "check-ignores/input.yaml"}, "region": {"startLine": 17, "startColumn": 15, "endLine": 17, "endColumn": 17}}}], "partialFingerprints": {"faultlineFinding/v1": "061dfad1a5993dfead21a280370b13e7c4ee09c3c522c7d6bc4230337c3446f3"}, "properties": {"service": "no-reason", "group": "no-reason", "domains": ["/r/z1"]}},
             {"ruleId": "FL413", "ruleIndex": 2, "level": "note", "message": {"text": "ignore comment has no effect: no reason given\nfix: add a reason: '-- reason'"}, "locations": [
               {"physicalLocation": {"artifactLocation": {"uri": "check-ignores/input.yaml"}, "region": {"startLine": 17, "startColumn": 24, "endLine": 17, "endColumn": 48}}}], "partialFingerprints": {"faultlineFinding/v1": "ee336c3cdfbe2fad4aacb5735a46225e6913f859e7dc56bc21ee554c0fbdbf17"}},
@@ -618,12 +626,14 @@
             <testcase classname="check-ignores/input" name="FL201 no-reason: survive az" file="check-ignores/input.yaml" line="17">
               <failure message="&apos;no-reason&apos; stops if z1 fails" type="FL201">check-ignores/input.yaml:17:15: error: &apos;no-reason&apos; stops if z1 fails
         it has 1 of 3 replicas left, and needs 2 to write
-        lacks: a third AZ for no-reason, to move 1 replica</failure>
+        lacks: a third AZ for no-reason, to move 1 replica
+        or: to accept the risk, set &apos;survive: [node]&apos; for no-reason</failure>
             </testcase>
             <testcase classname="check-ignores/input" name="FL202 no-reason: survive az" file="check-ignores/input.yaml" line="17">
               <failure message="&apos;no-reason&apos; may lose writes if z1 fails" type="FL202">check-ignores/input.yaml:17:15: error: &apos;no-reason&apos; may lose writes if z1 fails
         the 2 replicas there can acknowledge a write before the others have it
-        lacks: a third AZ for no-reason, to move 1 replica</failure>
+        lacks: a third AZ for no-reason, to move 1 replica
+        or: to accept the risk, set &apos;survive: [node]&apos; for no-reason</failure>
             </testcase>
             <testcase classname="check-ignores/input" name="FL413" file="check-ignores/input.yaml" line="17">
               <system-out>check-ignores/input.yaml:17:24: note: ignore comment has no effect: no reason given
@@ -706,8 +716,12 @@
         files: file=input.yaml
           diagnostics: code=FL201 severity=error line=17 column=15 service=no-reason group=no-reason domains=/r/z1
             advice: kind=lacks lacks={service=no-reason level=az count=1 inside=/r replicas=0 moves=1}
+            advice: kind=accept
+              edits: do=set service=no-reason key=survive value=[node]
           diagnostics: code=FL202 severity=error line=17 column=15 service=no-reason group=no-reason domains=/r/z1
             advice: kind=lacks lacks={service=no-reason level=az count=1 inside=/r replicas=0 moves=1}
+            advice: kind=accept
+              edits: do=set service=no-reason key=survive value=[node]
           suppressed: code=FL201 severity=error line=8 column=15 service=one group=one domains=/r/z1 reason="until z3 is built ::error::"
           suppressed: code=FL202 severity=error line=8 column=15 service=one group=one domains=/r/z1 reason="until z3 is built ::error::"
           suppressed: code=FL201 severity=error line=14 column=15 service=two group=two domains=/r/z1
@@ -794,7 +808,9 @@
         printed: error
         files: file=bad.yaml
           diagnostics: code=FL201 severity=error line=7 column=15 service=s group=s domains=/r/a
-            advice: kind=lacks lacks={service=s level=az count=1 replicas=0 moves=0}
+            advice: kind=lacks needs="more AZs for s, or a system that can lose more of its replicas"
+            advice: kind=accept
+              edits: do=set service=s key=survive value="{data: [az]}"
           services: name=s groups=1 tolerance={writes={region=0 az=0 node=0} reads={region=0 az=0 node=0} data={region=0 az=1 node=1}}
       mentions: |
         s
@@ -876,9 +892,13 @@
         files: file=../check-formats/input.yaml
           diagnostics: code=FL202 severity=error line=7 column=21 service=orders group=o-1,o-2,o-3 domains=/r/z1
             advice: kind=lacks lacks={service=orders level=az count=1 inside=/r replicas=0 moves=1}
+            advice: kind=accept
+              edits: do=set service=orders key=survive value=[node]
           diagnostics: code=FL202 severity=error line=16 column=15 service="50%, <b>&\"it's\": []]>::" group="50%, <b>&\"it's\": []]>::"
               domains=/r/z1
             advice: kind=lacks lacks={service="50%, <b>&\"it's\": []]>::" level=az count=1 inside=/r replicas=0 moves=1}
+            advice: kind=accept
+              edits: do=set service="50%, <b>&\"it's\": []]>::" key=survive value=[node]
           services: name=orders groups=3 tolerance={writes={region=0 az=0 node=1} reads={region=0 az=0 node=1} data={region=0 az=0 node=1}}
           services: name=carts groups=1 tolerance={writes={region=0 az=0 node=0} reads={region=0 az=0 node=0} data={region=0 az=1 node=1}}
           services: name="50%, <b>&\"it's\": []]>::" groups=1
@@ -959,17 +979,23 @@
         files: file=./bad.yaml
           diagnostics: code=FL401 severity=warning line=5 column=3 service=s group=s
           diagnostics: code=FL201 severity=error line=7 column=15 service=s group=s domains=/r/a
-            advice: kind=lacks lacks={service=s level=az count=1 replicas=0 moves=0}
+            advice: kind=lacks needs="more AZs for s, or a system that can lose more of its replicas"
+            advice: kind=accept
+              edits: do=set service=s key=survive value="{data: [az]}"
           services: name=s groups=1 tolerance={writes={region=0 az=0 node=0} reads={region=0 az=0 node=0} data={region=0 az=1 node=1}}
         files: file=./labs/bad.yaml
           diagnostics: code=FL401 severity=warning line=5 column=3 service=s group=s
           diagnostics: code=FL201 severity=note line=7 column=15 service=s group=s domains=/r/a
-            advice: kind=lacks lacks={service=s level=az count=1 replicas=0 moves=0}
+            advice: kind=lacks needs="more AZs for s, or a system that can lose more of its replicas"
+            advice: kind=accept
+              edits: do=set service=s key=survive value="{data: [az]}"
           services: name=s groups=1 tolerance={writes={region=0 az=0 node=0} reads={region=0 az=0 node=0} data={region=0 az=1 node=1}}
         files: file=./sites/bad.yaml
           diagnostics: code=FL401 severity=warning line=5 column=3 service=s group=s
           diagnostics: code=FL201 severity=warning line=7 column=15 service=s group=s domains=/r/a
-            advice: kind=lacks lacks={service=s level=az count=1 replicas=0 moves=0}
+            advice: kind=lacks needs="more AZs for s, or a system that can lose more of its replicas"
+            advice: kind=accept
+              edits: do=set service=s key=survive value="{data: [az]}"
           services: name=s groups=1 tolerance={writes={region=0 az=0 node=0} reads={region=0 az=0 node=0} data={region=0 az=1 node=1}}
       mentions: |
         s | s | s | s | s | s
@@ -983,7 +1009,9 @@
         files: file=sites/bad.yaml
           diagnostics: code=FL401 severity=warning line=5 column=3 service=s group=s
           diagnostics: code=FL201 severity=warning line=7 column=15 service=s group=s domains=/r/a
-            advice: kind=lacks lacks={service=s level=az count=1 replicas=0 moves=0}
+            advice: kind=lacks needs="more AZs for s, or a system that can lose more of its replicas"
+            advice: kind=accept
+              edits: do=set service=s key=survive value="{data: [az]}"
           services: name=s groups=1 tolerance={writes={region=0 az=0 node=0} reads={region=0 az=0 node=0} data={region=0 az=1 node=1}}
       mentions: |
         s | s
@@ -994,7 +1022,9 @@
         files: file=labs/bad.yaml
           diagnostics: code=FL401 severity=warning line=5 column=3 service=s group=s
           diagnostics: code=FL201 severity=note line=7 column=15 service=s group=s domains=/r/a
-            advice: kind=lacks lacks={service=s level=az count=1 replicas=0 moves=0}
+            advice: kind=lacks needs="more AZs for s, or a system that can lose more of its replicas"
+            advice: kind=accept
+              edits: do=set service=s key=survive value="{data: [az]}"
           services: name=s groups=1 tolerance={writes={region=0 az=0 node=0} reads={region=0 az=0 node=0} data={region=0 az=1 node=1}}
       mentions: |
         s | s
@@ -1006,7 +1036,9 @@
         files: file=sites/old/bad.yaml
           diagnostics: code=FL401 severity=warning line=5 column=3 service=s group=s
           diagnostics: code=FL201 severity=warning line=7 column=15 service=s group=s domains=/r/a
-            advice: kind=lacks lacks={service=s level=az count=1 replicas=0 moves=0}
+            advice: kind=lacks needs="more AZs for s, or a system that can lose more of its replicas"
+            advice: kind=accept
+              edits: do=set service=s key=survive value="{data: [az]}"
           services: name=s groups=1 tolerance={writes={region=0 az=0 node=0} reads={region=0 az=0 node=0} data={region=0 az=1 node=1}}
       mentions: |
         s | s
@@ -1021,7 +1053,9 @@
         files: file=labs/bad.yaml
           diagnostics: code=FL401 severity=warning line=5 column=3 service=s group=s
           diagnostics: code=FL201 severity=note line=7 column=15 service=s group=s domains=/r/a
-            advice: kind=lacks lacks={service=s level=az count=1 replicas=0 moves=0}
+            advice: kind=lacks needs="more AZs for s, or a system that can lose more of its replicas"
+            advice: kind=accept
+              edits: do=set service=s key=survive value="{data: [az]}"
           services: name=s groups=1 tolerance={writes={region=0 az=0 node=0} reads={region=0 az=0 node=0} data={region=0 az=1 node=1}}
       mentions: |
         s | s
@@ -1053,7 +1087,8 @@
             <testcase classname="check-settings/labs/bad" name="FL201 s: survive az" file="check-settings/labs/bad.yaml" line="7">
               <failure message="&apos;s&apos; stops if az a fails" type="FL201">check-settings/labs/bad.yaml:7:15: error: &apos;s&apos; stops if az a fails
         it has 1 of 2 replicas left, and needs 2 to write
-        lacks: a third AZ for s</failure>
+        lacks: more AZs for s, or a system that can lose more of its replicas
+        or: to accept the risk, set &apos;survive: {data: [az]}&apos; for s</failure>
             </testcase>
           </testsuite>
         </testsuites>
@@ -1211,7 +1246,9 @@
           diagnostics: code=FL406 severity=note line=2 column=12
           diagnostics: code=FL401 severity=note line=5 column=3 service=s group=s
           diagnostics: code=FL201 severity=error line=7 column=15 service=s group=s domains=/r/a
-            advice: kind=lacks lacks={service=s level=az count=1 replicas=0 moves=0}
+            advice: kind=lacks needs="more AZs for s, or a system that can lose more of its replicas"
+            advice: kind=accept
+              edits: do=set service=s key=survive value="{data: [az]}"
           services: name=s groups=1 tolerance={writes={region=0 az=0 node=0} reads={region=0 az=0 node=0} data={region=0 az=1 node=1}}
       mentions: |
         warning note warnings | warning | FL4O1 FL401 | FL0 | exclude | FL9 | note warning none | note | exlude | exclude | s | 1 2 2 | s
@@ -1234,7 +1271,9 @@
           diagnostics: code=FL406 severity=note line=2 column=12
           diagnostics: code=FL401 severity=note line=5 column=3 service=s group=s
           diagnostics: code=FL201 severity=error line=7 column=15 service=s group=s domains=/r/a
-            advice: kind=lacks lacks={service=s level=az count=1 replicas=0 moves=0}
+            advice: kind=lacks needs="more AZs for s, or a system that can lose more of its replicas"
+            advice: kind=accept
+              edits: do=set service=s key=survive value="{data: [az]}"
           services: name=s groups=1 tolerance={writes={region=0 az=0 node=0} reads={region=0 az=0 node=0} data={region=0 az=1 node=1}}
       mentions: |
         warnings | FL4O1 FL401 | FL0 | FL9 | none | exlude | r | s | s
@@ -1337,7 +1376,9 @@
           diagnostics: code=FL406 severity=note line=2 column=12
           diagnostics: code=FL401 severity=note line=5 column=3 service=s group=s
           diagnostics: code=FL201 severity=error line=7 column=15 service=s group=s domains=/r/a
-            advice: kind=lacks lacks={service=s level=az count=1 replicas=0 moves=0}
+            advice: kind=lacks needs="more AZs for s, or a system that can lose more of its replicas"
+            advice: kind=accept
+              edits: do=set service=s key=survive value="{data: [az]}"
           services: name=s groups=1 tolerance={writes={region=0 az=0 node=0} reads={region=0 az=0 node=0} data={region=0 az=1 node=1}}
       mentions: |
         r | s | s

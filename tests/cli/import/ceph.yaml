@@ -612,7 +612,9 @@
             advice: kind=change actions="heal osd.2 osd.3"
           diagnostics: code=FL408 severity=note file=pgs.json line=9 column=1 service=ec21 group=4.1 domains=/h4
           diagnostics: code=FL201 severity=warning file=pgs.json line=10 column=1 service=ec21 group=4.2 domains=/h4
+            advice: kind=lacks needs="more hosts for ec21, or a system that can lose more of its replicas"
           diagnostics: code=FL202 severity=warning file=pgs.json line=10 column=1 service=ec21 group=4.2 domains=/h4
+            advice: kind=lacks needs="more hosts for ec21, or a system that can lose more of its replicas"
           diagnostics: code=FL408 severity=note file=pgs.json line=10 column=1 service=ec21 group=4.2 domains=/h4
           diagnostics: code=FL201 severity=warning file=pgs.json line=11 column=1 service=ec22 group=5.0 domains=/h1
             advice: kind=change actions="heal osd.2 osd.3"

@@ -499,6 +499,7 @@
           diagnostics: code=FL203 severity=error file=members.txt line=1 column=1 service=galera group=galera
             advice: kind=change actions="heal g2"
           diagnostics: code=FL401 severity=note file=members.txt line=1 column=1 service=galera group=galera
+            advice: kind=lacks lacks={service=galera level=member count=1 replicas=0 moves=0}
           services: name=galera groups=1 tolerance={writes={host=-1 member=-1} reads={host=-1 member=-1} data={host=0 member=0}}
       mentions: |
         galera | 1 2 2 | g2 | galera

@@ -91,7 +91,7 @@
         topology: [bill-1, bill-2]
         services:
           bills:
-            system: primary-standby
+            system: mysql-async
             replicas:
               - bill-1
               - {at: bill-2, role: standby}

@@ -349,7 +349,7 @@
         topology: [n1, n2, n3]
         services:
           postgres:
-            system: primary-standby
+            system: postgres-streaming
             survive: {writes: [server], reads: [server]}
             replicas:
               - n1
@@ -505,14 +505,14 @@
           diagnostics: code=FL093 severity=note file=postgres-n1.txt
           diagnostics: code=FL201 severity=error file=postgres-n1.txt line=1 column=1 service=postgres group=postgres domains=/n1
             advice: kind=change
-              edits: do=set service=postgres key=failover value=auto
+              edits: do=set service=postgres key=system value=postgres-patroni
           diagnostics: code=FL098 severity=note file=postgres-n3.txt
           services: name=postgres groups=1 tolerance={writes={server=0} reads={server=0} data={server=0}}
       mentions: |
         n3 | 1 n1 | postgres n1 | postgres | postgres-n1.txt | postgres-n3.txt n3 | postgres
       says: |
-        let a failover manager promote the standby
-        set 'failover: auto' for postgres
+        needs a store such as etcd; a failover loses the last writes
+        set 'system: postgres-patroni' for postgres
     # a server without streams
     - run: import jsz-n1.json idle.json
       exit: 0

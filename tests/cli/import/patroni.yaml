@@ -393,7 +393,7 @@
           primary:
         services:
           postgres:
-            system: primary-standby
+            system: postgres-streaming
             replicas:
               - primary
               - {at: p2, role: standby}

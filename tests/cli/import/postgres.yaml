@@ -99,7 +99,7 @@
         topology: [elm-1, elm-2, elm-4]
         services:
           postgres:
-            system: primary-standby
+            system: postgres-streaming
             survive: {writes: [server], reads: [server]}
             replicas:
               - elm-1

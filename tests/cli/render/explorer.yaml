@@ -53,6 +53,7 @@
           diagnostics: code=FL439 severity=warning line=5 column=3 service=postgres
           diagnostics: code=FL410 severity=note line=6 column=40 service=cache
           diagnostics: code=FL302 severity=error line=8 column=38 service=shop group=shop-1 domains=/zone-a
+            advice: kind=lacks needs="a faster failover for postgres"
             advice: kind=accept
               edits: do=set service=shop key=rto value=40s
           services: name=postgres,cache groups=1 tolerance={writes={zone=1 node=1} reads={zone=1 node=1} data={zone=1 node=1}}
@@ -166,7 +167,7 @@
       exit: 0
       not_text: [DOWN, LOST]
       mentions: |
-        1 | shop-1 15s | 4 40s | 2 2 40s | shop-1 1 2 40s | shop-2 2 2 40s | 2 2 40s | 1 2 40s | 2 2 | 15s | rto 15s | rto 40s
+        1 | shop-1 15s | 4 40s | 2 2 40s | shop-1 1 2 40s | shop-2 2 2 40s | 2 2 40s | 1 2 40s | 2 2 | 15s | rto 15s
       says: |
         zone-a (zone)
         If it fails: 4 services pause up to 40 s

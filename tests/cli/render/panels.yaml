@@ -618,11 +618,11 @@
 
           Moves   What should change?
          Service  Change
-        >db       no fix was found
-         db       to accept the risk, set 'rto: 40s' for db
+        >db       lacks a faster failover for db
+         db       or, to accept the risk, set 'rto: 40s' for db
 
          ─ db ─────────────────────────────────────────────────────────────────────────
-         why:  'db' pauses 40 s if az a fails
+         No edit helps without that.
 
 
 

@@ -429,6 +429,8 @@
         impossible: service=db name=db proven=true
         impossible: service=web name=web
         advice: kind=lacks lacks={service=db level=az count=1 replicas=0 moves=1}
+        advice: kind=accept
+          edits: do=set service=web key=survive value=[rack]
         write_latency: service=db median_ms={old=0.1 new=1} worst_ms={old=0.1 new=1}
       mentions: |
         1 1 | db n2 n3 a1 a2 | web db | db 1ms 100us | db 2 1 3 2 | web db | db 1
@@ -579,6 +581,7 @@
         moves: service=db group=db from=/a/n2 to=/b/n3
         groups: service=db name=db moves=1 fewest=true
         impossible: service=db name=db
+        advice: kind=lacks
         advice: kind=accept
           edits: do=set service=db key=rto value=2s
         write_latency: service=db median_ms={old=1 new=1.5} worst_ms={old=1 new=1.5}

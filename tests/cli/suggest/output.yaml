@@ -513,24 +513,33 @@
           e         spread: {az: at least 3}  it can use only 2 AZs
 
           fix:  get a third AZ for kv
+                or to accept the risk, set 'survive: []' for kv
                 get a third AZ for s, to move 1 replica
+                or to accept the risk, set 'spread: {az: 2}' for s
                 set 'write: majority' for t
                   cost: t then may lose writes if az a fails
                 get a third AZ for e, to move 1 replica
+                or to accept the risk, set 'spread: {az: 2}' for e
     - run: suggest no-way.yaml --format json
       exit: 0
       stdout: |
         {"faultline": 1, "file": "no-way.yaml", "moves": [], "groups": [], "impossible": [
-          {"service": "kv", "name": "kv-0", "why": "'survive: az': in 2 AZs, a failure can leave 2 of 5, and it needs 3", "instead": ["get a third AZ for kv"], "proven": true},
-          {"service": "kv", "name": "kv-1", "why": "'survive: az': it needs all of its replicas", "instead": ["get a third AZ for kv"], "proven": true},
-          {"service": "s", "name": "s0", "why": "'spread: {az: 1}': it has 3 replicas, and can use only 2 AZs", "instead": ["get a third AZ for s, to move 1 replica"], "proven": true},
+          {"service": "kv", "name": "kv-0", "why": "'survive: az': in 2 AZs, a failure can leave 2 of 5, and it needs 3", "instead": ["get a third AZ for kv", "to accept the risk, set 'survive: []' for kv"], "proven": true},
+          {"service": "kv", "name": "kv-1", "why": "'survive: az': it needs all of its replicas", "instead": ["get a third AZ for kv", "to accept the risk, set 'survive: []' for kv"], "proven": true},
+          {"service": "s", "name": "s0", "why": "'spread: {az: 1}': it has 3 replicas, and can use only 2 AZs", "instead": ["get a third AZ for s, to move 1 replica", "to accept the risk, set 'spread: {az: 2}' for s"], "proven": true},
           {"service": "t", "name": "s0", "why": "'survive: node': it needs all of its replicas", "instead": ["set 'write: majority' for t; cost: t then may lose writes if az a fails"], "proven": true},
-          {"service": "e", "name": "s0", "why": "'spread: {az: at least 3}': it can use only 2 AZs", "instead": ["get a third AZ for e, to move 1 replica"], "proven": true}], "advice": [
+          {"service": "e", "name": "s0", "why": "'spread: {az: at least 3}': it can use only 2 AZs", "instead": ["get a third AZ for e, to move 1 replica", "to accept the risk, set 'spread: {az: 2}' for e"], "proven": true}], "advice": [
           {"kind": "lacks", "lacks": {"service": "kv", "level": "az", "count": 1, "replicas": 0, "moves": 1}},
+          {"kind": "accept", "is_alternative": true, "edits": [
+            {"do": "set", "service": "kv", "key": "survive", "value": "[]"}]},
           {"kind": "lacks", "lacks": {"service": "s", "level": "az", "count": 1, "replicas": 0, "moves": 1}},
+          {"kind": "accept", "is_alternative": true, "edits": [
+            {"do": "set", "service": "s", "key": "spread", "value": "{az: 2}"}]},
           {"kind": "change", "edits": [
             {"do": "set", "service": "t", "key": "write", "value": "majority"}], "costs": ["t then may lose writes if az a fails"]},
-          {"kind": "lacks", "lacks": {"service": "e", "level": "az", "count": 1, "replicas": 0, "moves": 1}}]}
+          {"kind": "lacks", "lacks": {"service": "e", "level": "az", "count": 1, "replicas": 0, "moves": 1}},
+          {"kind": "accept", "is_alternative": true, "edits": [
+            {"do": "set", "service": "e", "key": "spread", "value": "{az: 2}"}]}]}
     - run: suggest one-roof.yaml
       exit: 0
       stdout: |
@@ -542,6 +551,7 @@
           s        survive: shared  3 of its 3 replicas can't leave all
 
           fix:  get one more AZ for s, to move 2 replicas
+                or to accept the risk, set 'survive: []' for s
     # the moves that what would help needs: of all groups of a line
     - run: suggest moves-then.yaml
       exit: 0
@@ -684,7 +694,8 @@
           Service  Misses  Why
           e        rto     'e' pauses 2 s if az a fails
 
-          fix:  to accept the risk, set 'rto: 2s' for e
+          fix:  get a faster failover for e
+                or to accept the risk, set 'rto: 2s' for e
     - run: suggest quotes.yaml --after "kill 'srv 1'" --format patch
       exit: 0
       stdout: |
@@ -707,7 +718,7 @@
           config   survive: az  it needs all of its replicas
 
           fix:  add a replica of config on c1
-                  how: etcdctl member add
+                  how: one at a time: etcdctl member add --learner, start it, and wait until member promote succeeds
 
 - name: suggest-words
   files:
@@ -793,6 +804,8 @@
         impossible: service=cache name=cache proven=true
         impossible: service=web name=web
         advice: kind=lacks lacks={service=db level=site count=1 replicas=0 moves=1}
+        advice: kind=accept
+          edits: do=set service=db key=survive value=[node]
         advice: kind=change
           edits: do=add service=cache shard=cache new_machine_in=/b
       mentions: |

@@ -69,10 +69,10 @@
   yaml: |
     faultline: 1
     levels: [host]
-    topology: [h1, h2]
+    topology: [h1, h2, h3]
     services:
       db: {system: primary-standby, replicas: [h1, h2]}
-      mq: {system: single, replicas: [h1]}
+      mq: {system: nfs, replicas: [h1]}
       web:
         system: stateless
         replicas: [h1, h2]
@@ -80,7 +80,7 @@
         survive: [host]
   run: check FILE -q
   exit: 1
-  text: [it needs db and mq, db loses its primary, mq runs only on h1, "fix: set 'failover: auto' for db", add a replica of mq]
+  text: [it needs db and mq, db loses its primary, mq runs only on h1, "fix: set 'failover: auto' and 'fencing: quorum' for db", add a replica of mq]
 
 - name: reasons-every-cause-of-a-row
   why: The row has room for one.

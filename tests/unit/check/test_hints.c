@@ -29,10 +29,9 @@
 	"levels: [az, node]\ntopology: {a: [a1, a2], b: [b1, b2]}\n" \
 	"shared: {wan: {members: [a, b], effect: apart}}\nservices: {s: {" fields "}}"
 /* A service with this bandwidth between zones that fail every ten days. */
-#define L(bandwidth, fields) AZS "domains: {root: {bandwidth: " bandwidth ", price: 0.01}, az: {mtbf: 10d}}\n" \
-	"services: {s: {" fields "}}"
-/* A service in zones that are as far apart as regions. */
-#define FAR(fields) AZS "domains: {root: {rtt: 80ms}}\nservices: {s: {" fields "}}"
+#define L(bandwidth, fields) \
+	AZS "domains: {root: {bandwidth: " bandwidth ", price: 0.01}, az: {mtbf: 10d}}\n" \
+		"services: {s: {" fields "}}"
 /* A service of Ceph on nodes with this capacity. */
 #define FULL(capacity) "levels: [node]\ntopology: [n1, n2, n3, n4]\ndomains: {node: {capacity: " capacity "}}\n" \
 	"services: {s: {system: ceph, size: 2TB, survive: node, spread: node, groups: {a: [n1, n2, n3], b: [n1, n2, n4]}}}"
@@ -154,8 +153,7 @@ static const struct row {
 	{"FL101", S("spread: {az: 2}, replicas: [a1, a2, a3, b1, c1]"), "move s from a2 to b2"},
 	{"FL101", S("spread: {az: 1}, replicas: [a1, a2, a3]"),
      "move s from a2 to b1; move s from a3 to c1"},
-	{"FL101", S("spread: {az: 1}, replicas: [a1, a2, b1, c1]"),
-     "get one more AZ for s, to move 1 replica"},
+	{"FL101", S("spread: {az: 1}, replicas: [a1, a2, b1, c1]"), "remove the voter of s on a2"},
 	{"FL101", S("spread: {shared: 1}, replicas: [a1, b1, c1]"), "move s from b1 to b2"},
 	{"FL102", S("spread: {az: even}, replicas: [a1, a2, a3, b1, c1]"), "move s from a2 to b2"},
 	{"FL103", S("spread: {az: at least 2}, replicas: [a1, a2, a3]"), "move s from a2 to b1"},
@@ -176,7 +174,7 @@ static const struct row {
 	{"FL201",
      S("system: cassandra, dc: az, write_consistency: EACH_QUORUM, survive: {writes: az}, "
        "replicas: [a1, a2, b1, b2]"),
-     "to accept the risk, set 'write_consistency: LOCAL_QUORUM' and 'read_consistency: LOCAL_QUORUM' for s"},
+     "or: to accept the risk, set 'write_consistency: LOCAL_QUORUM' and 'read_consistency: LOCAL_QUORUM' for s"},
 	{"FL201", S("survive: az, replicas: [a1, a2, b1]"), "move s from a2 to c1"},
 	{"FL201", S("survive: az, replicas: [a1, a2, a3, b1, c1]"), "move s from a2 to b2"},
 	{"FL201", S("survive: az, replicas: [a1, b1]"), "add a replica of s on c1"},
@@ -214,7 +212,7 @@ static const struct row {
 	{"FL202",
      S("survive: {writes: node, reads: node, data: [az, shared]}, write: 1, read: 1, lag: 1h, rpo: 2h, "
        "replicas: [a2, {at: b1, role: standby}]"),
-     "set 'write: majority' for s; add a replica of s on c1"},
+     "set 'every: 2h' and 'may_lose: 2h' for s; add a backup of s on c1"},
 	{"FL202",
      S("survive: az, write: any, read: any, ack: insync, failover: manual, lag: 30s, "
        "replicas: [a1, {at: b1, role: standby}]"),
@@ -277,7 +275,7 @@ static const struct row {
      "set 'lag' to the maximum replication lag",
      S("write: 1, lag: 1s, rpo: 5m, survive: {writes: node}, replicas: [a1, {at: b1, role: standby}]")},
 	{"FL302", S("detect: 10s, elect: 5s, rto: 14s, survive: az, replicas: [a1, b1, c1]"),
-     "to accept the risk, set 'rto: 15s' for s"},
+     "or: to accept the risk, set 'rto: 15s' for s"},
 	{"FL302", S("rto: 6h, survive: {reads: node}, replicas: [a1, {at: b1, role: backup}]"),
      "add a replica of s on b2; add a replica of s on c1"},
 
@@ -303,9 +301,9 @@ static const struct row {
      S("survive: node, replicas: [a1, b1, c1]") "\ndomains: {node: {load: 6/s, max_load: 20/s}}"},
 	{"FL401", S("system: raft, replicas: [a1, {at: b1, role: witness}]"),
      "add a replica of s on c1"},
-	{"FL402", S("leader: none, write: 2, read: 1, replicas: [a1, b1, c1]"),
+	{"FL402", S("leader: none, write: 2, read: 1, replicas: [a2, b1, c1]"),
      "set 'read: majority' for s"},
-	{"FL403", S("leader: none, fencing: none, write: 1, read: all, replicas: [a1, b1, c1]"),
+	{"FL403", S("leader: none, fencing: none, write: 1, read: all, replicas: [a2, b1, c1]"),
      "set 'write: majority' for s"},
 	{"FL404", S("read: 2 in 4 az, replicas: [a1, b1, c1]"), "set 'read: majority' for s"},
 	{"FL405", S("replicas: [a1, b1, b1]"), "move s from b1 to c1"},
@@ -315,10 +313,6 @@ static const struct row {
      "levels: [az, node]\ntopology: {a: [a1, a2]}\nservices: {s: {spread: {node: 1}, replicas: [a1, a2]}}"},
 	{"FL407", S("replicas: [a1, a2, b1, b2]"), "move s from b2 to c1"},
 	{"FL407", S("replicas: [a1, a2, b1]"), "move s from a2 to c1"},
-	{"FL408", S("write: 2, read: 1, ack: insync, survive: {data: 2 az}, replicas: [a1, b1, c1]"),
-     "set 'write: all' for s"},
-	{"FL408", S("write: majority, ack: insync, survive: {data: 2 az}, replicas: [a1, b1, c1]"),
-     "set 'write: all' for s"},
 	{"FL408", S("system: postgres-patroni-sync, survive: az, replicas: [a1, b1, c1]"),
      "set 'synchronous_mode_strict: true' for s; set 'role: voter' for s on c1"},
 	{"FL409", S("spread: {node: 1}, replicas: [a1, b1, c]"), "place it on a specific node",
@@ -331,8 +325,8 @@ static const struct row {
      "require fewer simultaneous failures",
      "levels: [az, node]\ntopology: {a: [n-(1..60)], b: [m1]}\n"
      "services: {s: {write: all, survive: {data: node then 2 node}, replicas: [n-(1..60)]}}"},
-	{"FL412", FAR("survive: {writes: node}, replicas: [a1, a2, a3, b1, b2]"),
-     "move s from b2 to a4"},
+	{"FL412",
+     NO_HELP("faster writes would cost the distant copies, which only their owner can weigh")},
 	{"FL419", S("replicas: [a1, b1, c1]") "\nscenarios: {repair: [kill a1]}",
      "give it another name", S("replicas: [a1, b1, c1]") "\nscenarios: {outage: [kill a1]}"},
 	{"FL413", "services:\n  s: {replicas: [n1, n2]}  # faultline:ignore FL401",

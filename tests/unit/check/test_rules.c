@@ -703,7 +703,8 @@ static const struct saying {
      "list the failures, as in 'survive: [node]'", NULL},
 	{"FL412", "survive: {writes: node}, replicas: [a1, a2, a3, b1, c1]", "node},",
      "writes to 's' take 80 ms instead of 1 ms if a1 fails",
-     "now, a write from a1 waits for a3 | then, a write from a2 waits for b1", NULL, "/a/a1"},
+     "now, a write from a1 waits for a3 | then, a write from a2 waits for b1",
+     "check with 'faultline latency' whether that is acceptable", "/a/a1"},
 };
 
 static void each_finding__says_where_what_why_and_what_to_do(void **state)

@@ -230,7 +230,7 @@ static const struct embedded *own_system_of(const struct yaml_node *row)
 	const struct yaml_node *product = yaml_first(yaml_get(row, "names"));
 
 	YAML_EACH(choice, yaml_get(row, "choices"))
-		if (!strncmp(choice->text, product->text, product->len))
+		if (!strncmp(choice->text, product->text, product->len) && builtin_system(choice->text))
 			return builtin_system(choice->text);
 	return NULL;
 }

@@ -344,8 +344,10 @@ static void assert_uncertain(const char *yaml, const char *expected)
 	struct model *m = given_model(yaml);
 	struct engine *e = engine_new(m);
 	struct analysis *a = analysis_new(e);
+	CLEANUP(free_pointer) bool *all = xcalloc(m->nservices, sizeof(*all));
 
-	uncertain_requirements_find(a, &found);
+	memset(all, true, m->nservices);
+	uncertain_requirements_find(a, all, &found);
 	assert_string_equal(found.len ? found.at[0].unknown->id : "", expected);
 	analysis_free(a);
 	engine_free(e);

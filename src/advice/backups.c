@@ -1,0 +1,132 @@
+/* backups - fixes a loss with a backup, which changes no quorum and slows no write */
+#include "advice/adviser_p.h"
+
+#include "output/words/phrases.h"
+
+#define SHORTEST_INTERVAL ((duration)3600 * 1000000) /* nobody takes whole backups more often */
+#define USUAL_INTERVAL (24 * SHORTEST_INTERVAL)
+
+static bool has_backup(const struct model *m, const struct service *sv)
+{
+	return memchr(shard_roles(m, sv->first_shard), ROLE_BACKUP, shard_size(m, sv->first_shard));
+}
+
+/* Returns the stricter of `may_lose` and `rpo`, or DURATION_NONE if the service sets neither. */
+static duration stated_limit(const struct service *sv)
+{
+	const duration may_lose = sv->may_lose_pos.line ? sv->may_lose : DURATION_NONE;
+
+	return time_exceeds(may_lose, &sv->rpo) ? sv->rpo.limit : may_lose;
+}
+
+/* Returns the interval that backups need, or DURATION_NONE if none is short enough. */
+static duration needed_interval(const struct service *sv, duration limit)
+{
+	const duration now = sv->sem.backup_interval;
+
+	if (now != DURATION_NONE && duration_max(now, limit) == limit)
+		return now;
+	if (limit == DURATION_NONE)
+		return USUAL_INTERVAL;
+	return limit >= SHORTEST_INTERVAL ? limit : DURATION_NONE;
+}
+
+/* Returns whether one domain of the level has all members, including the backups. */
+static bool is_in_one_domain(const struct model *m, const struct service *sv, uint8_t level)
+{
+	const domain_id *places = shard_places(m, sv->first_shard);
+
+	for (uint32_t i = 0; level != LEVEL_SHARED && i < shard_size(m, sv->first_shard); i++)
+		if (domain_at_level(m, places[i], level) != domain_at_level(m, places[0], level))
+			return false;
+	return true;
+}
+
+bool is_case_for_backup(const struct adviser *adviser, const struct fix_question *q)
+{
+	const struct model *m = adviser->m;
+	const struct service *sv = &m->services[q->service];
+	const struct fault *fault = q->problem->fault;
+	const duration limit = stated_limit(&m->services[fault->service]);
+
+	if (fault->ailment != AILMENT_LOSS || q->problem->is_objection || q->problem->is_by_lag ||
+	    !sv->nshards || adviser->origin->is_imported ||
+	    has_error_at_level(adviser, q->problem, AILMENT_OUTAGE))
+		return false;
+	if (limit == DURATION_NONE)
+		return has_backup(m, sv) && is_in_one_domain(m, sv, fault->level);
+	return needed_interval(sv, limit) != DURATION_NONE;
+}
+
+static void draft_time(struct adviser *adviser, uint32_t service, const char *key, duration time,
+                       struct advice_draft *ret)
+{
+	struct setting_edit edit;
+
+	if (setting_edit_of(service, key, TEXT(&adviser->arena, sb_add_duration, time), NULL, &edit))
+		vec_push(&ret->settings, edit);
+}
+
+static bool requires_data(const struct service *sv)
+{
+	ARRAY_EACH(requirement, sv->survive, sv->nsurvive)
+		if (requirement->targets[TARGET_DATA])
+			return true;
+	return false;
+}
+
+/* Adds `every` and `may_lose` where they are needed. Returns false if no interval will do. */
+static bool draft_times(struct adviser *adviser, const struct fix_question *q,
+                        struct advice_draft *ret)
+{
+	const struct service *sv = &adviser->m->services[q->service];
+	const struct service *asking = &adviser->m->services[q->problem->service];
+	const duration interval = needed_interval(sv, stated_limit(asking));
+
+	if (interval == DURATION_NONE)
+		return false;
+	if (interval != sv->sem.backup_interval)
+		draft_time(adviser, q->service, "every", interval, ret);
+	if (asking->may_lose_pos.line || !requires_data(asking))
+		return true;
+	draft_time(adviser, q->problem->service, "may_lose", interval, ret);
+	add_advice_note(&ret->notes, NOTE_IF,
+	                TEXT(&adviser->arena, sb_add_phrase, adviser->m,
+	                     "{service %u} can afford to lose the writes since its last backup",
+	                     q->problem->service));
+	return true;
+}
+
+/* Returns the trial of the times with so many backups moved and added, if it fixes the problem. */
+static const struct trial *try_backups(struct adviser *adviser, const struct fix_question *q,
+                                       uint32_t moves, uint32_t adds)
+{
+	const struct layout_plan plan = {.service = q->service,
+	                                 .level = q->problem->fault->level,
+	                                 .may_leave_region = true,
+	                                 .moves_backups = true,
+	                                 .moves = moves,
+	                                 .adds = adds,
+	                                 .role = ROLE_BACKUP};
+	CLEANUP(advice_draft_release) struct advice_draft draft = {0};
+
+	if (!draft_times(adviser, q, &draft) ||
+	    ((moves || adds) && !plan_layout(adviser, &plan, &draft.edits)))
+		return NULL;
+	const struct trial *t = draft_is_empty(&draft) ? NULL : try_draft(adviser, &draft, NULL);
+
+	return t && !find_problem(t, q->problem->key) ? t : NULL;
+}
+
+const struct trial *find_backup_fix(struct adviser *adviser, const struct fix_question *q)
+{
+	const struct service *sv = &adviser->m->services[q->service];
+	const struct trial *t = NULL;
+
+	if (!sv->nshards || !sv->sem.min_fragments ||
+	    service_has_unwritten_shards(adviser->m, q->service))
+		return NULL;
+	for (uint32_t moves = 0; !t && moves <= 1 && has_backup(adviser->m, sv); moves++)
+		t = try_backups(adviser, q, moves, 0);
+	return t ? t : try_backups(adviser, q, 0, 1);
+}

@@ -1,0 +1,171 @@
+/* lower_requirements - finds what a service can still require if nothing sensible meets its own */
+#include "advice/adviser_p.h"
+
+/* ---- anti-affinity ---- */
+
+static bool is_broken_spread(const struct adviser *adviser, const struct open_problem *problem)
+{
+	const struct fault *fault = problem->fault;
+
+	return problem->severity == SEVERITY_ERROR && fault->ailment == AILMENT_LAYOUT &&
+	       !fault_is_apart(fault) && fault->level && fault->level != LEVEL_SHARED &&
+	       !adviser->origin->is_imported;
+}
+
+/* Tries the limit of an even spread, if the service has members in at least so many domains. */
+static const struct trial *try_even_limit(struct adviser *adviser,
+                                          const struct open_problem *problem,
+                                          uint32_t least_domains)
+{
+	const struct model *m = adviser->m;
+	const struct service *sv = &m->services[problem->service];
+	const uint8_t level = problem->fault->level;
+	const uint32_t domains = count_used_domains(adviser, problem->service, level);
+	uint32_t copies = shard_copies(m, sv->first_shard);
+
+	if (domains < least_domains)
+		return NULL;
+	ARRAY_EACH(role, shard_roles(m, sv->first_shard), shard_size(m, sv->first_shard))
+		copies -= *role == ROLE_BACKUP;
+	const char *rules = spread_rules_with_limit(adviser, problem->service, level,
+	                                            (copies + domains - 1) / domains);
+
+	return try_key(adviser, adviser->unchanged, problem, service_spread_key(sv), rules, NULL);
+}
+
+const struct trial *accept_even_spread(struct adviser *adviser, const struct open_problem *problem)
+{
+	return is_broken_spread(adviser, problem) ? try_even_limit(adviser, problem, 3) : NULL;
+}
+
+/* ---- survive ---- */
+
+/* A `survive` in which one failure takes the place of another. */
+struct lower_survive {
+	const struct service *sv;
+	const char *missed, *instead; /* `instead` is NULL to drop it */
+	bool keeps_data;              /* the data must still survive the missed failure */
+};
+
+/* Adds the failures that a target must survive, with commas between them. */
+static void add_failures(struct strbuf *sb, const struct lower_survive *lower, enum target target)
+{
+	CLEANUP(table_release) struct table listed = {0};
+
+	ARRAY_EACH(own, lower->sv->survive, lower->sv->nsurvive) {
+		const bool stays = strcmp(own->text, lower->missed) != 0 ||
+		                   (target == TARGET_DATA && lower->keeps_data);
+		const char *text = stays ? own->text : lower->instead;
+		const uint32_t n = (uint32_t)listed.len;
+
+		if (own->targets[target] && text && table_find_or_add(&listed, hash_text(0, text), n) == n)
+			sb_addf(sb, n ? ", %s" : "%s", text);
+	}
+}
+
+static void add_survive(struct strbuf *sb, struct arena *arena, const struct lower_survive *lower)
+{
+	const char *of[TARGETS];
+
+	for (enum target t = 0; t < TARGETS; t++)
+		of[t] = TEXT(arena, add_failures, lower, t);
+	if (!strcmp(of[TARGET_WRITES], of[TARGET_READS]) &&
+	    !strcmp(of[TARGET_WRITES], of[TARGET_DATA])) {
+		sb_addf(sb, "[%s]", of[TARGET_WRITES]);
+		return;
+	}
+	for (enum target t = 0; t < TARGETS; t++)
+		if (*of[t])
+			sb_addf(sb, "%s%s: [%s]", sb->len ? ", " : "{", target_names[t], of[t]);
+	sb_addc(sb, '}');
+}
+
+/* Returns whether a service has an error about the level, or an error or a warning that is new. */
+static bool leaves_findings(const struct trial *t, const struct open_problem *problem)
+{
+	VEC_EACH(p, &t->problems) {
+		if (p->service != problem->service || p->severity == SEVERITY_NOTE)
+			continue;
+		if (!find_problem(t->base, p->key) || p->requirement == problem->requirement)
+			return true;
+	}
+	return false;
+}
+
+static const struct trial *try_survive(struct adviser *adviser, const struct open_problem *problem,
+                                       const struct lower_survive *lower)
+{
+	const char *survive = TEXT(&adviser->arena, add_survive, &adviser->arena, lower);
+	const struct trial *t = try_key(adviser, adviser->unchanged, problem, "survive", survive, NULL);
+
+	return t && !leaves_findings(t, problem) ? t : NULL;
+}
+
+/*
+ * Tries the single failures that are smaller than the missed one, the widest first, and then none.
+ */
+static const struct trial *find_smaller_failure(struct adviser *adviser,
+                                                const struct open_problem *problem)
+{
+	const struct model *m = adviser->m;
+	const struct service *sv = &m->services[problem->service];
+	struct lower_survive lower = {
+		sv, sv->survive[problem->fault->requirement].text,
+		.keeps_data = sv->sem.min_fragments && !has_error_at_level(adviser, problem, AILMENT_LOSS)};
+	const bool has_spare = sv->nshards && !shard_has_one_server(m, sv->first_shard);
+
+	for (unsigned level = problem->fault->level; has_spare && level && level <= m->nlevels;
+	     level++) {
+		lower.instead = m->levels[level - 1];
+		const struct trial *t = strcmp(lower.instead, lower.missed) != 0 ?
+		                            try_survive(adviser, problem, &lower) :
+		                            NULL;
+
+		if (t)
+			return t;
+	}
+	lower.instead = NULL;
+	return try_survive(adviser, problem, &lower);
+}
+
+/*
+ * Returns a replica or else a backup in another domain, with a limit for what it can miss, or NULL.
+ */
+static const struct trial *find_lagging_copy(struct adviser *adviser,
+                                             const struct open_problem *problem)
+{
+	const struct fix_question q = {problem->service, .problem = problem};
+	const struct service *sv = &adviser->m->services[q.service];
+	const struct layout_plan plan = {.service = q.service,
+	                                 .level = problem->fault->level,
+	                                 .may_leave_region = may_leave_region(adviser, &q),
+	                                 .adds = 1,
+	                                 .role = ROLES};
+	CLEANUP(advice_draft_release) struct advice_draft draft = {0};
+	const struct trial *t = NULL;
+
+	if (sv->sem.quorums.ack_rule == ACK_LEADER && sv->nshards == 1 && !offers_of(sv)->never_adds &&
+	    !service_only_adds_backups(sv) &&
+	    !would_split_votes(adviser->m, q.service, problem->fault) &&
+	    plan_layout(adviser, &plan, &draft.edits))
+		t = accept_the_rest(adviser, try_draft(adviser, &draft, NULL), problem);
+	return t && !leaves_findings(t, problem) ? t : find_backup_fix(adviser, &q);
+}
+
+const struct trial *find_lower_requirement(struct adviser *adviser,
+                                           const struct open_problem *problem)
+{
+	const struct service *sv = &adviser->m->services[problem->service];
+	const struct trial *t = NULL;
+
+	if (is_broken_spread(adviser, problem))
+		return try_even_limit(adviser, problem, 2);
+	/* a new `survive` would lack `load` and `min_replicas` */
+	if (adviser->origin->is_imported || problem->fault->requirement == NO_REQUIREMENT ||
+	    sv->load_requirements_pos.line || sv->survive->min_replicas)
+		return NULL;
+	if (problem->fault->ailment == AILMENT_LOSS &&
+	    !has_error_at_level(adviser, problem, AILMENT_OUTAGE))
+		t = find_lagging_copy(adviser, problem);
+	return t ? t : find_smaller_failure(adviser, problem);
+}

@@ -1,0 +1,88 @@
+/* new_failover - finds out whether a draft automates a failover, and who could decide on it */
+#include "advice/adviser_p.h"
+
+#include "model/unknowns.h"
+
+bool is_promoted_by_hand(const struct model *m, const struct service *sv)
+{
+	uint32_t voters = 0;
+
+	if (!sv->sem.has_leader || !sv->nshards)
+		return false;
+	ARRAY_EACH(role, shard_roles(m, sv->first_shard), shard_size(m, sv->first_shard))
+		voters += *role == ROLE_VOTER;
+	return service_only_adds_backups(sv) || sv->sem.failover == FAILOVER_OPERATOR ||
+	       (sv->sem.failover == FAILOVER_MANUAL && voters == 1);
+}
+
+static bool has_coordinator(const struct model *m, uint32_t service)
+{
+	UNKNOWNS_EACH(u, m, service)
+	if (u->interpretation == INTERPRET_SERVICE)
+		return true;
+	ARRAY_EACH(need, m->services[service].needs, m->services[service].nneeds)
+		if (need->mode == NEED_FREEZE || need->mode == NEED_READ_ONLY)
+			return true;
+	return false;
+}
+
+/* Counts the domains of a level that have members other than backups, up to three. */
+static uint8_t count_domains_of_shard(const struct model *m, uint32_t shard, uint8_t level)
+{
+	domain_id seen[DOMAINS_FOR_MAJORITY] = {NO_DOMAIN, NO_DOMAIN, NO_DOMAIN};
+	uint8_t n = 0;
+
+	for (uint32_t i = 0; i < shard_size(m, shard) && n < DOMAINS_FOR_MAJORITY; i++) {
+		const domain_id place = shard_places(m, shard)[i];
+		const domain_id d = m->domains[place].level > level ? domain_at_level(m, place, level) :
+		                                                      place;
+
+		if (shard_roles(m, shard)[i] != ROLE_BACKUP && d != seen[0] && d != seen[1])
+			seen[n++] = d;
+	}
+	return n;
+}
+
+static bool takes_arbiter(const struct service *sv)
+{
+	return offers_of(sv)->has_tiebreaker && offers_of(sv)->tiebreaker == ROLE_ARBITER;
+}
+
+/*
+ * Returns whether new settings, or a second server beside a lone one, bring an automatic failover.
+ */
+static bool gets_failover(const struct model *before, const struct model *after, uint32_t service,
+                          const struct advice_draft *draft)
+{
+	const struct service *old = &before->services[service], *sv = &after->services[service];
+
+	/* a provider has a witness of its own */
+	if (!sv->sem.has_leader || !sv->nshards || sv->regional || is_promoted_by_hand(after, sv))
+		return false;
+	if (draft->settings.len && is_promoted_by_hand(before, old))
+		return true;
+	return takes_arbiter(sv) && shard_has_one_server(before, old->first_shard) &&
+	       !shard_has_one_server(after, sv->first_shard);
+}
+
+struct new_failover describe_new_failover(const struct model *before, const struct model *after,
+                                          const struct advice_draft *draft)
+{
+	if (draft_is_empty(draft))
+		return (struct new_failover){0};
+	const uint32_t service = draft->settings.len ? draft->settings.at->service :
+	                                               model_service_of(before, draft->edits.at->shard);
+	const struct service *sv = &after->services[service];
+
+	if (!gets_failover(before, after, service, draft))
+		return (struct new_failover){0};
+	struct new_failover failover = {
+		.exists = true,
+		.has_coordinator = has_coordinator(after, service) && !takes_arbiter(sv),
+		.takes_arbiter = takes_arbiter(sv),
+	};
+
+	for (uint8_t level = 1; level <= after->nlevels; level++)
+		failover.domains[level] = count_domains_of_shard(after, sv->first_shard, level);
+	return failover;
+}

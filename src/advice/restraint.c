@@ -1,0 +1,95 @@
+/* restraint - what a careful operator wouldn't do, even if the file then passes */
+#include "advice/adviser_p.h"
+
+#include "model/level_names.h"
+
+bool may_leave_region(const struct adviser *adviser, const struct fix_question *q)
+{
+	const unsigned region = level_of_regions(adviser->m);
+
+	if (!region || adviser->has_new_domains)
+		return true;
+	return !q->vacated && q->problem->severity > SEVERITY_NOTE &&
+	       q->problem->fault->level <= region;
+}
+
+static bool has_third_domain(const struct model *m, uint8_t level)
+{
+	return !level || level == LEVEL_SHARED || m->level_count[level] >= DOMAINS_FOR_MAJORITY;
+}
+
+bool would_split_votes(const struct model *m, uint32_t service, const struct fault *fault)
+{
+	return fault->ailment == AILMENT_LOSS && semantics_elect_leader(&m->services[service].sem) &&
+	       !has_third_domain(m, fault->level);
+}
+
+bool trades_assigned_roles(const struct model *m, const edit_list *edits)
+{
+	VEC_EACH(edit, edits) {
+		if (!edit_is_move(edit) || !semantics_choose_roles(shard_semantics(m, edit->shard)))
+			continue;
+		for (const struct replica_edit *other = edit + 1;
+		     other < edits->at + edits->len && other->shard == edit->shard; other++)
+			if (edit_is_move(other) && (other->from == edit->to || other->to == edit->from))
+				return true;
+	}
+	return false;
+}
+
+/* Counts the members of a move's shard that stay in the region that it leaves. */
+static uint32_t count_left_behind(const struct model *m, const edit_list *edits,
+                                  const struct replica_edit *move)
+{
+	const domain_id home = domain_at_level(m, move->from, level_of_regions(m));
+	uint32_t left = 0;
+
+	ARRAY_EACH(place, shard_places(m, move->shard), shard_size(m, move->shard))
+		left += domain_contains(m, home, *place);
+	VEC_EACH(edit, edits)
+		left -= edit->shard == move->shard && edit_is_move(edit) &&
+		        domain_contains(m, home, edit->from) && leaves_region(m, edit);
+	return left;
+}
+
+bool takes_last_spare(const struct model *m, const edit_list *edits, const struct fault *fault)
+{
+	VEC_EACH(edit, edits) {
+		const struct service *sv = &m->services[model_service_of(m, edit->shard)];
+
+		if (fault->ailment != AILMENT_OUTAGE || sv->sem.min_fragments || sv->nshards > 1 ||
+		    semantics_need_majority(&sv->sem) || offers_of(sv)->never_adds)
+			continue;
+		if (edit_is_move(edit) && leaves_region(m, edit) && count_left_behind(m, edits, edit) == 1)
+			return true;
+	}
+	return false;
+}
+
+static bool adds_outage_or_loss(struct adviser *adviser, const struct trial *t)
+{
+	const struct trial_costs *costs = costs_of(adviser, t);
+
+	VEC_EACH(r, &costs->all)
+		if (!r->is_partition && r->kind <= REGRESSION_RISKS_WRITES)
+			return true;
+	return !costs->is_complete;
+}
+
+bool is_fit_for_note(struct adviser *adviser, const struct trial *t)
+{
+	VEC_EACH(edit, &t->draft.edits)
+		if (!adviser->has_new_domains && leaves_region(adviser->m, edit))
+			return false;
+	return !has_new_fault(t) && !adds_outage_or_loss(adviser, t);
+}
+
+bool lacks_third_domain(const struct model *m, const struct trial *t, uint8_t level)
+{
+	if (!t->failover.exists)
+		return false;
+	if (t->failover.has_coordinator)
+		return !has_third_domain(m, level);
+	return t->failover.domains[level && level != LEVEL_SHARED ? level : m->nlevels] <
+	       DOMAINS_FOR_MAJORITY;
+}
