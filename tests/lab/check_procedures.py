@@ -159,7 +159,8 @@ def main(program: str) -> None:
     records = {product: drill_records.load(product) for product in drills.OPERATORS}
     wrong = [*check_drills(records), *(text for entry in entries_with_steps() for text in check_entry(records, entry)),
              *check_printed_drills(program, records), *check_inheritance(program), *check_moves(),
-             *check_reference(records), *check_the_check(records), *fix_records.check_drills(program)]
+             *check_reference(records), *check_the_check(records), *fix_records.check_drills(program),
+             *fix_records.check_coverage()]
     if wrong:
         sys.exit('\n'.join([*wrong, 'After you change a procedure, follow it again: sudo tests/lab/lab.py --save recover PRODUCT']))
 

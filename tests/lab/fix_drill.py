@@ -51,7 +51,9 @@ class FixDrill:
     then: str           # the steps after the fix, with commas between them: restart, crash or kill, and places
     before: str = ''    # the steps before it
     code: str = ''      # the finding whose advice is followed (default: the first that has a `how`)
+    asks: str = ''      # a step that `can` refuses, to follow that advice instead
     others: Json = field(default_factory=dict)      # further services
+    sections: Json = field(default_factory=dict)    # further keys of the file
     is_control: bool = False    # nobody follows the advice, so writes must stop or go missing
 
     def but(self, name: str, **changes: Any) -> 'FixDrill':
@@ -65,10 +67,15 @@ class FixDrill:
 
     def placement(self) -> Json:
         services = json.loads(json.dumps({**self.others, 'db': self.service}))      # without shared lists, which YAML would alias
-        return {'faultline': 1, 'levels': ['site', 'host'], 'topology': self.topology(), 'services': services}
+        return {'faultline': 1, 'levels': ['site', 'host'], 'topology': self.topology(), **self.sections, 'services': services}
+
+    def find_problems(self, program: str) -> list[Json]:
+        if self.asks:
+            return [{**answer_of(program, self.placement(), 'can', *self.asks.split()), 'service': 'db', 'code': ''}]
+        return list(answer_of(program, self.placement(), 'check')['files'][0]['diagnostics'])
 
     def find_fix(self, program: str) -> Fix:
-        for finding in answer_of(program, self.placement(), 'check')['files'][0]['diagnostics']:
+        for finding in self.find_problems(program):
             if finding.get('service') != 'db' or self.code not in ('', finding['code']):
                 continue
             if self.code and 'advice' not in finding:
@@ -87,7 +94,7 @@ class FixDrill:
 
 def with_host_names(edit: Json) -> Json:
     return {key: value.rpartition('/')[2] if key in ('from', 'to') else value for key, value in edit.items()
-            if key not in ('service', 'shard')}
+            if value is not None and key not in ('service', 'shard')}
 
 
 def apply_edit(service: Json, edit: Json) -> None:
@@ -150,10 +157,6 @@ class Fixer:
             return set(self.cluster.read(connection))
         finally:
             self.cluster.close(connection)
-
-    def keys_left_on(self, member: str, shard: str) -> set[str]:
-        """What a member of a stopped cluster has."""
-        return self.read(member, shard)
 
     def shell(self, member: str, command: str, **variables: str) -> str:
         print(f'{member}$ {command}', file=sys.stderr, flush=True)

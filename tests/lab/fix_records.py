@@ -5,10 +5,15 @@ from collections.abc import Iterator
 import yaml
 
 import fixes
-from drill_records import HERE, read_yaml
+from drill_records import HERE, builtin_systems, read_yaml
 from fix_drill import Json, has_passed
 
 RECORDS = f'{HERE}/recorded/fixes'
+# Each `how` of these needs a drill. The values are the systems that have the texts.
+DRILLED = {'etcd': 'etcd', 'mongodb': 'mongodb', 'kafka': 'kafka', 'kafka-acks1': 'kafka-acks1', 'postgres-sync': 'postgres-sync',
+           'postgres-streaming': 'primary-standby'}
+# These change neither members nor acknowledgment, or install another product.
+EXEMPT = 'unclean.leader.election.enable', 'under Patroni'
 
 
 def load(product: str) -> dict[str, Json]:
@@ -31,3 +36,17 @@ def check_drills(program: str) -> Iterator[str]:
             run, fix = runs.get(drill.name, {}), drill.find_fix(program)
             if not has_passed(run, drill.is_control) or (run['how'], run['edits']) != (fix.how, fix.edits):
                 yield f'no drill has passed with {fix}: sudo tests/lab/lab.py --save fix {product}/{drill.name}'
+
+
+def instructions_for(name: str) -> set[str]:
+    offers = builtin_systems()[DRILLED[name]]['offers']
+    texts = {offers.get(key) for key in ('move', 'add', 'remove', 'move_tiebreaker', 'add_tiebreaker')}
+    texts |= {change['how'] for change in offers['changes'] if name in change.get('for', [name])}
+    return {text for text in texts if text and not any(words in text for words in EXEMPT)}
+
+
+def check_coverage() -> Iterator[str]:
+    followed = {how for product in fixes.FIXERS for run in load(product).values() if 'should_run' in run for how in run['how']}
+    for name in DRILLED:
+        for how in sorted(instructions_for(name) - followed):
+            yield f'{name}: no fix drill has followed "{how}"'

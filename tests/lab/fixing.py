@@ -90,9 +90,9 @@ class Run:
     def required_keys(self, writer: Writer) -> set[str]:
         return {key for when, key in list(writer.acknowledged) if all(abs(when - at) >= self.fixer.lag for at in self.failures)}
 
-    def count_missing(self, writer: Writer, runs: bool) -> int:
+    def count_missing(self, writer: Writer) -> int:
         """Returns how many acknowledged writes no surviving member has."""
-        required, read = self.required_keys(writer), self.fixer.read if runs else self.fixer.keys_left_on
+        required, read = self.required_keys(writer), self.fixer.read
         time.sleep(2)
         survivors = [member for member in self.fixer.members if member in self.cluster.on()]
         return len(required.difference(*(retry(lambda: read(member, writer.shard), OUTAGE, 'a read') for member in survivors)))
@@ -118,7 +118,7 @@ def play(program: str, fixer: Fixer) -> Json:
     writes = sum(len(writer.acknowledged) for writer in run.writers)
     run.take_steps(drill.then)
     runs = run.accepts_writes(OUTAGE)
-    missing = sum(run.count_missing(writer, runs) for writer in run.writers) if runs or not drill.is_control else None
+    missing = sum(run.count_missing(writer) for writer in run.writers) if runs or not drill.is_control else None
     result = {'how': fixer.fix.how, 'edits': fixer.fix.edits, 'writes': writes, 'runs': runs, 'missing': missing}
     return result if drill.is_control else {**result, 'pause': round(pause, 1), 'should_run': should_run(program, fixer)}
 

@@ -13,6 +13,26 @@ from instructions import Instructions
 from systems.kafka import Kafka, kafka
 
 
+def read_as_group(servers: str) -> set[str]:
+    """Reads the topic with a new consumer group, up to its end or to what was written after the call."""
+    began = time.time() * 1000
+    consumer = kafka.Consumer({'bootstrap.servers': servers, 'group.id': uuid.uuid4().hex, 'log_level': 0,
+                               'auto.offset.reset': 'earliest', 'enable.partition.eof': True})
+    consumer.subscribe(['db'])
+    keys, end = set(), time.monotonic() + 60
+    while time.monotonic() < end:
+        for message in consumer.consume(1000, 0.5):
+            if not message.error():
+                keys.add(message.value().decode())
+                is_last = message.timestamp()[1] > began
+            else:
+                is_last = message.error().code() == kafka.KafkaError._PARTITION_EOF
+            if is_last:
+                consumer.close()
+                return keys
+    raise TimeoutError('the consumer group reads nothing')
+
+
 class Brokers(Kafka):
     def configure(self, member: str) -> None:
         super().configure(member)
@@ -56,18 +76,7 @@ class KafkaOperator(Operator):
         wait_until(lambda: set(client.list_topics(timeout=5).brokers) == up, 'the controller knows who is up')
 
     def read(self, member: str) -> set[str]:
-        consumer = kafka.Consumer({'bootstrap.servers': self.cluster.servers(member), 'group.id': uuid.uuid4().hex, 'log_level': 0,
-                                   'auto.offset.reset': 'earliest', 'enable.partition.eof': True})
-        consumer.subscribe(['db'])
-        keys, end = set(), time.monotonic() + 60
-        while time.monotonic() < end:
-            for message in consumer.consume(1000, 0.5):
-                if not message.error():
-                    keys.add(message.value().decode())
-                elif message.error().code() == kafka.KafkaError._PARTITION_EOF:
-                    consumer.close()
-                    return keys
-        raise TimeoutError('the consumer group reads nothing')
+        return read_as_group(self.cluster.servers(member))
 
     def segment(self, member: str, partition: str) -> str:
         [path] = glob.glob(f'{self.disk(member)}/data/{partition}/*.log')

@@ -129,7 +129,7 @@ class Database(Cluster):
 class Postgres(Database):
     product = 'PostgreSQL'
     package = 'postgresql'
-    systems = ['postgres-sync', 'primary-standby']
+    systems = ['postgres-sync', 'primary-standby', 'postgres-streaming']
     parallel = 12
     export = 'postgres'
     example = 'postgres-async-3.yaml'

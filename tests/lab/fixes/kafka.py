@@ -1,0 +1,87 @@
+"""Kafka. Its controller has a site of its own, and the drills end with a new consumer group, which needs __consumer_offsets."""
+import json
+from collections.abc import Callable
+
+from drill import TOOLS, service, wait_until
+from drills.kafka import read_as_group
+from fix_drill import FixDrill, Fixer, Json
+from systems.kafka import Kafka
+
+SITE = ['site']
+THREE, FIVE = 'n1 | n2 | n3', 'n1 | n2 | n3 | n4 | n5'
+OFFSETS = '__consumer_offsets'
+
+
+class KafkaFixer(Fixer):
+    cluster_type = Kafka
+    drills = [FixDrill('move', 'n1 n2 | n3 | n4', service('kafka', 3, min_insync=2, survive=SITE), 'kill a'),
+              FixDrill('add', THREE, service('kafka', 2, min_insync=2, survive=SITE), 'kill a'),
+              FixDrill('offsets', THREE, {**service('kafka', 3, survive=SITE), 'offsets.topic.replication.factor': 1}, 'kill a', code='FL201'),
+              FixDrill('acks', THREE, service('kafka', 3, acks=1, min_insync=2, survive=SITE), 'kill a'),
+              FixDrill('acks-alone', 'n1 | n2', service('kafka-acks1', 2, survive=SITE), 'kill a'),
+              FixDrill('raise-in-sync', THREE, service('kafka', 3, survive=SITE), 'kill a'),
+              FixDrill('lower-in-sync', THREE, service('kafka', 3, min_insync=3, survive=SITE), 'kill a'),
+              FixDrill('one-in-sync', 'n1 | n2', service('kafka', 2, min_insync=2, survive=SITE), 'kill a'),
+              FixDrill('three-in-sync', FIVE, service('kafka', 5, replication_factor=5, min_insync=2, survive=['2 site']), 'kill a b'),
+              FixDrill('three-copies', THREE, service('kafka', 3, replication_factor=1, survive=SITE), 'kill a'),
+              FixDrill('copies-and-in-sync', THREE, service('kafka', 3, replication_factor=2, survive=SITE), 'kill a'),
+              FixDrill('five-copies', FIVE, service('kafka', 5, replication_factor=3, min_insync=2, survive=['2 site']), 'kill a b',
+                       code='FL201')]
+
+    @classmethod
+    def placement_of_cluster(cls, drill: FixDrill) -> Json:
+        placement = drill.placement()
+        topic = placement['services']['db']
+        topic['replicas'] = topic['replicas'][:topic.pop('replication_factor', None)]
+        placement['topology']['z'] = ['c1']
+        placement['services'].update(controller={'system': 'kraft', 'replicas': ['c1']},
+                                     spare={'system': 'kafka', 'replicas': drill.hosts()})
+        return placement
+
+    def ways(self) -> dict[str, Callable[[str], None]]:
+        return {'kafka-reassign-partitions.sh': self.change_replicas, 'add the broker': self.change_replicas,
+                'assign ': self.change_replicas, 'reassign to': self.change_replicas, 'reassign the partitions': self.spread_offsets,
+                'set acks=all': self.change_producers, 'kafka-configs.sh': self.run_command}
+
+    def set_up(self) -> None:
+        """Gives the offsets the replicas and the quorum of the topic, as a broker-wide setting does."""
+        self.cluster.install_tools(TOOLS)
+        settings = self.drill.service
+        has_own_factor = 'replication_factor' in settings
+        brokers = self.drill.hosts() if has_own_factor else self.members[:settings.get('offsets.topic.replication.factor')]
+        quorum = min(settings.get('min_insync', 1), len(self.drill.hosts()) - 1)
+        self.shell('n1', f'kafka-topics.sh --bootstrap-server n1:9092 --create --topic {OFFSETS} --config cleanup.policy=compact '
+                         f'--config min.insync.replicas={quorum} --replica-assignment {":".join(map(str, self.ids(brokers)))}')
+
+    def ids(self, hosts: list[str]) -> list[int]:
+        return [self.cluster.ids[host] for host in hosts]
+
+    def read(self, member: str, shard: str) -> set[str]:
+        return read_as_group(self.cluster.servers(member))
+
+    def reassign(self, topics: list[str], hosts: list[str]) -> None:
+        with open(f'{self.cluster.machines["n1"].disk}/plan.json', 'w') as file:
+            json.dump({'version': 1, 'partitions': [{'topic': topic, 'partition': 0, 'replicas': self.ids(hosts)} for topic in topics]}, file)
+        tool = f'kafka-reassign-partitions.sh --bootstrap-server n1:9092 --reassignment-json-file {file.name}'
+        self.shell('n1', f'{tool} --execute')
+        wait_until(lambda: self.shell('n1', f'{tool} --verify').count('is completed') == len(topics), 'the reassignment')
+
+    def change_replicas(self, how: str) -> None:
+        fixed = self.drill.fixed_placement(self.fix)['services']['db']
+        self.members = [one['at'] if isinstance(one, dict) else one for one in fixed['replicas']][:fixed.get('replication_factor')]
+        self.reassign(['db', OFFSETS] if OFFSETS in how else ['db'], self.members)
+        self.change_quorum(how)
+
+    def spread_offsets(self, _how: str) -> None:
+        self.reassign([OFFSETS], self.members)
+
+    def change_producers(self, how: str) -> None:
+        self.cluster.placement.services['db']['acks'] = 'all'
+        self.change_quorum(how)
+
+    def change_quorum(self, how: str) -> None:
+        if count := how.partition('min.insync.replicas to ')[2]:
+            self.run_command(f'kafka-configs.sh --bootstrap-server HOST:9092 --alter --topic TOPIC --add-config min.insync.replicas={count}')
+
+    def run_command(self, how: str) -> None:
+        self.shell('n1', how.replace('HOST', 'n1').replace('TOPIC', 'db'))

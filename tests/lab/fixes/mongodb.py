@@ -1,0 +1,91 @@
+"""MongoDB. With an arbiter, it refuses any change of members that would change the implicit write concern."""
+import json
+import shlex
+import shutil
+from collections.abc import Callable
+
+from cluster import retry
+from drill import PATIENCE, TOOLS, service, wait_until
+from fix_drill import FixDrill, Fixer
+from systems.mongodb import PORT, MongoDB
+
+SITE, WRITES = ['site'], {'writes': ['site']}
+
+
+class MongoFixer(Fixer):
+    cluster_type = MongoDB
+    drills = [FixDrill('move', 'n1 n2 | n3 | n4', service('mongodb', 3, survive=SITE), 'kill a'),
+              FixDrill('move-beside-arbiter', 'n1 n2 | n3 | n4', service('mongodb', 2, 'arbiter', survive=WRITES), 'kill a'),
+              FixDrill('move-arbiter', 'n1 n3 | n2 | n4', service('mongodb', 2, 'arbiter', survive=WRITES), 'kill a'),
+              FixDrill('grow', 'n1 | n2 | n3', service('mongodb', 1, survive=SITE), 'kill a'),
+              FixDrill('remove', 'n1 n2 | n3 | n4', service('mongodb', 4, survive=SITE), 'kill a'),
+              FixDrill('vote', 'n1 | n2 | n3', service('mongodb', 2, 'non-voting', survive=SITE), 'kill a'),
+              FixDrill('majority', 'n1 | n2 | n3', service('mongodb', 3, w=1, survive=SITE), 'kill a'),
+              FixDrill('replace-arbiter', 'n1 | n2 | n3', service('mongodb', 2, 'arbiter', survive=SITE), 'kill a'),
+              FixDrill('one', 'n1 | n2 | n3', service('mongodb', 3, w=3, survive=WRITES), 'kill b')]
+
+    def ways(self) -> dict[str, Callable[[str], None]]:
+        return {'rs.add(), wait': self.change_members, 'rs.add(), one': self.change_members, 'rs.remove()': self.change_members,
+                'setDefaultRWConcern, rs.remove()': self.move_arbiter, 'setDefaultRWConcern, then replace': self.replace_arbiter,
+                'give the member a vote': self.give_vote, 'write with w=': self.change_concern}
+
+    def set_up(self) -> None:
+        self.cluster.install_tools(TOOLS)
+        self.arbiters = [member for member, role in self.cluster.roles.items() if role == 'arbiter']
+        self.members = [member for member in self.members if member not in self.arbiters]
+        if self.arbiters:
+            self.lag = 1.0
+
+    def on_primary(self, command: str) -> None:
+        primary = retry(self.cluster.primary, PATIENCE, 'a primary')
+        self.shell(primary, f'mongosh --quiet --eval {shlex.quote(command)}', MEMBER=primary)
+
+    def state_concern(self, w: object) -> None:
+        self.on_primary(f'db.adminCommand({{setDefaultRWConcern: 1, defaultWriteConcern: {{w: {json.dumps(w)}}}}})')
+
+    def add(self, host: str) -> None:
+        self.on_primary(f'rs.add("{host}:{PORT}")')
+        wait_until(lambda: self.cluster.ask(host, 'hello')['secondary'] and self.cluster.settled(), f'{host} is a secondary')
+        self.members.append(host)
+
+    def remove(self, host: str) -> None:
+        if self.cluster.leader() == host:
+            self.on_primary('rs.stepDown()')
+        self.on_primary(f'rs.remove("{host}:{PORT}")')
+        self.members = [member for member in self.members if member != host]
+
+    def change_members(self, _how: str) -> None:
+        if self.arbiters:
+            self.state_concern(1)
+        for edit in self.fix.edits:
+            if edit.get('to'):
+                self.add(edit['to'])
+            if edit.get('from'):
+                self.remove(edit['from'])
+
+    def move_arbiter(self, _how: str) -> None:
+        [(old, new)] = self.fix.moves()
+        self.state_concern(1)
+        self.remove(old)
+        self.on_primary(f'rs.addArb("{new}:{PORT}")')
+
+    def replace_arbiter(self, _how: str) -> None:
+        [host], self.lag = self.arbiters, 0.0
+        self.state_concern('majority')
+        self.remove(host)
+        self.cluster.stop(host)
+        shutil.rmtree(f'{self.cluster.machines[host].disk}/data')
+        self.cluster.start(host)
+        wait_until(lambda: self.cluster.ask(host, 'hello'), f'{host} starts')
+        self.add(host)
+
+    def give_vote(self, _how: str) -> None:
+        for host in self.fix.hosts('role'):
+            self.on_primary(f'cfg = rs.conf(); Object.assign(cfg.members.find(m => m.host == "{host}:{PORT}"), '
+                            '{votes: 1, priority: 1}); rs.reconfig(cfg)')
+
+    def change_concern(self, how: str) -> None:
+        w = self.fix.value('w')
+        self.cluster.service['w'] = int(w) if w.isdigit() else w
+        if 'setDefaultRWConcern' in how:
+            self.state_concern(w)

@@ -1,0 +1,68 @@
+# Written by `lab.py --save fix`. `pause` is the longest during the fix, and `runs` is about the failure after it.
+grow:
+  edits:
+  - do: add
+    to: n2
+  - do: add
+    to: n3
+  how:
+  - 'one at a time: etcdctl member add --learner, start it, and wait until member promote succeeds'
+  missing: 0
+  pause: 0.1
+  runs: true
+  should_run: true
+  version: etcd 3.4.23
+  writes: 116
+move:
+  edits:
+  - do: move
+    from: n2
+    role: voter
+    to: n4
+  how:
+  - etcdctl member add --learner, start it, wait until member promote succeeds, then member remove
+  missing: 0
+  pause: 0.1
+  runs: true
+  should_run: true
+  version: etcd 3.4.23
+  writes: 83
+move-control:
+  edits:
+  - do: move
+    from: n2
+    role: voter
+    to: n4
+  how:
+  - etcdctl member add --learner, start it, wait until member promote succeeds, then member remove
+  missing: null
+  runs: false
+  version: etcd 3.4.23
+  writes: 60
+promote:
+  edits:
+  - do: role
+    from: n3
+    role: voter
+    to: n3
+  how:
+  - etcdctl member promote MEMBER-ID
+  missing: 0
+  pause: 0.1
+  runs: true
+  should_run: true
+  version: etcd 3.4.23
+  writes: 63
+remove:
+  edits:
+  - do: remove
+    from: n2
+    role: voter
+  how:
+  - etcdctl member remove, then stop it
+  missing: 0
+  pause: 0.1
+  runs: true
+  should_run: true
+  version: etcd 3.4.23
+  writes: 75
