@@ -30,6 +30,7 @@ enum level_mark { LEVEL_UNMARKED, LEVEL_MET, LEVEL_UNCERTAIN, LEVEL_MISSED, LEVE
 struct level_cell {
 	struct level_harm harm;
 	enum level_mark mark;
+	uint8_t required;              /* the targets that `survive` asks for at this level, as bits */
 	const struct unknown *unknown; /* an unknown that could make the harm worse, or NULL */
 };
 
@@ -74,7 +75,8 @@ struct level_phrases {
 	struct level_phrase {
 		const char *text;
 		place_id place; /* the failure that it is about, or NO_PLACE */
-	} at[HARM_PARTS + 1];
+	} at[HARM_PARTS + 2];
+	bool names_what_passed; /* the first phrase says what the check mark stands for */
 	size_t len;
 };
 

@@ -96,6 +96,8 @@ static void list_slowing_failures(const struct diff_file *now, const compared_ev
 void find_slower_writes(const struct diff *d, uint32_t service, const compared_events *failures,
                         regression_list *ret)
 {
+	if (!diff_model(d, DIFF_NEW)->services[service].sem.min_fragments) /* it writes nothing */
+		return;
 	const struct write_times was = find_write_times(&d->files[DIFF_OLD], service);
 	const struct write_times is = find_write_times(&d->files[DIFF_NEW], service);
 	const duration worst = duration_max(was.usual, was.after_failure);

@@ -68,12 +68,16 @@ static bool is_single_failure(const struct survive_requirement *requirement, uin
 	       term->level == level;
 }
 
-static bool requires_level(const struct service *sv, uint8_t level)
+/* Returns the targets that must survive one failure of a level, as bits. */
+static uint8_t targets_at_level(const struct service *sv, uint8_t level)
 {
+	uint8_t targets = 0;
+
 	ARRAY_EACH(requirement, sv->survive, sv->nsurvive)
-		if (is_single_failure(requirement, level))
-			return true;
-	return false;
+		for (enum target t = 0; t < TARGETS; t++)
+			if (is_single_failure(requirement, level) && requirement->targets[t])
+				targets |= (uint8_t)(1u << t);
+	return targets;
 }
 
 /* `rpo` and `rto` belong to each required cell, but if they are missed, only to those at fault. */
@@ -87,7 +91,7 @@ static bool belongs_to_cell(const struct service *sv, const struct requirement_r
 		return false;
 	if (r->item < first_time)
 		return is_single_failure(&sv->survive[r->item - first_failure], level);
-	if (!requires_level(sv, level))
+	if (!targets_at_level(sv, level))
 		return false;
 	if (r->status != REQUIREMENT_MISSED)
 		return true;
@@ -181,8 +185,9 @@ const struct level_row *level_table_add_row(struct level_table *t, uint32_t serv
 	level_harms_find(&t->search, service, t->levels, t->nlevels, harms);
 	include_other_roles(&(struct harms_of_row){t, service, harms});
 	for (unsigned i = 0; i < t->nlevels; i++)
-		row.cells[i] = (struct level_cell){harms[i],
-		                                   .mark = find_mark(t, service, t->levels[i], &harms[i])};
+		row.cells[i] = (struct level_cell){
+			harms[i], .mark = find_mark(t, service, t->levels[i], &harms[i]),
+			.required = targets_at_level(&t->model->services[service], t->levels[i])};
 	vec_push(&t->rows, row);
 	return &t->rows.at[t->rows.len - 1];
 }

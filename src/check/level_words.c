@@ -31,13 +31,39 @@ static enum harm_part part_of_loss(enum health c)
 	return PART_PENDING_LOSS;
 }
 
+/*
+ * Returns what a check mark stands for, if the result beside it looks like a miss. Otherwise NULL.
+ */
+static const char *name_what_passed(struct document *doc, const struct level_row *row,
+                                    const struct level_cell *cell)
+{
+	const struct service *sv = &doc->model->services[row->service];
+	const bool asks_for_requests = cell->required & ~(1u << TARGET_DATA);
+	CLEANUP(sb_release) struct strbuf targets = {0};
+
+	if (cell->mark != LEVEL_MET || !cell->harm.requests)
+		return NULL;
+	if (!health_is_outage(cell->harm.requests) && asks_for_requests)
+		return "runs elsewhere";
+	if (cell->required == (1u << TARGETS) - 1)
+		return sv->nshards > 1 ? "larger shards" : NULL;
+	for (enum target t = 0; t < TARGETS; t++)
+		if (cell->required >> t & 1)
+			sb_addf(&targets, targets.len ? " and %s" : "%s", target_names[t]);
+	return document_text(doc, "%s", sb_text(&targets));
+}
+
 struct level_phrases level_cell_phrases(struct document *doc, const struct level_row *row,
                                         unsigned column, enum level_form form)
 {
 	const struct level_harm *harm = &row->cells[column].harm;
 	const struct data_words losses = data_words_of(harm->missing);
 	const place_id *places = harm->places;
-	struct level_phrases phrases = {.len = 0};
+	const char *passed = name_what_passed(doc, row, &row->cells[column]);
+	struct level_phrases phrases = {.names_what_passed = passed};
+
+	if (passed)
+		add_phrase(&phrases, passed, NO_PLACE);
 
 	if (harm->requests)
 		add_phrase(&phrases, name_health(doc, harm, harm->requests, form), places[PART_REQUESTS]);

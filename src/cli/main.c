@@ -19,6 +19,7 @@
 #include "cli/options_p.h"
 #include "cli/unknown_word_p.h"
 #include "cli/version_p.h"
+#include "engine/invariants.h"
 #include "input/command_input.h"
 #include "io/error_messages.h"
 #include "io/exit_status.h"
@@ -112,6 +113,8 @@ int main(int argc, char **argv)
 
 	platform_keep_freed_memory();
 	setlocale(LC_CTYPE, "");
+	if (getenv("FAULTLINE_INVARIANTS"))
+		engine_assert_invariants();
 	/* `faultline check | head` must end quietly, even if SIGPIPE was ignored */
 	signal(SIGPIPE, SIG_DFL);
 	if (command)

@@ -75,7 +75,7 @@
     n6 (node). What happens: 1 service stops, 1 may lose up to 30 s.
     15 others. What happens: no outage.
     orders and carts
-    down archive
+    down orders, carts and archive
     If us-1 fails, all services would keep running.
     archive would lose its last backup.
     Moves. What should change for archive-0?

@@ -877,7 +877,7 @@
               Why?
                   Service       Quorum         Now        Data
                   backup        primary down   DOWN       may lose up to 24 h
-                  standby       primary down   NO WRITES  may lose up to 1 s
+                  standby       primary down   STALE READ-ONLY  may lose up to 1 s
                   two-phase     2 up, needs 3  DOWN       safe
                   coordinator   0 of 1 up      DOWN       -
                   multi-master  2 up, needs 1  degraded   may lose up to 1 s

@@ -793,3 +793,12 @@
   run: revive FILE kill a
   exit: 0
   text: ['wait for web and api +nothing']
+
+- name: revive-says-how-missing-writes-return
+  yaml: |
+    faultline: 1
+    topology: [a, b]
+    services: {k: {system: multi-master, replicas: [a, b]}}
+  run: revive FILE kill a
+  exit: 0
+  text: ['writes are missing', 'way out: +bring back a']

@@ -15,6 +15,7 @@ from runner.program import Miss, Program, plays_all_cases
 
 FILE = "random.yaml"
 LEVELS = ["az", "rack", "node"]
+ROLES = ["voter", "voter", "voter", "follower", "witness", "arbiter", "learner", "standby"]
 PLACEMENTS = 12  # for each seed
 
 Path = tuple[str, ...]
@@ -74,7 +75,7 @@ def add_rules(p: Placement, rng: random.Random, service: str, others: list[str])
     elif form != "none":
         p.lines.append(f"    {key}:")
         for level in levels:
-            amount = "1" if form == "list" else rng.choice(["1", "2", "even", "even", "at least 2", "at least 3"])
+            amount = "1" if form == "list" else rng.choice(["1", "2", "3", "even", "even", "at least 1", "at least 2", "at least 3"])
             add_rule(p, Rule(service, level, amount), f"      - {level}" if form == "list" else f"      {level}: {amount}")
     p.lines.append("    apart_from:")
     for other in rng.sample(others, rng.choice([0, 1, 1, 2])):
@@ -87,8 +88,8 @@ def add_rules(p: Placement, rng: random.Random, service: str, others: list[str])
 def add_shard(p: Placement, rng: random.Random, service: str, name: str) -> None:
     around = rng.choice(p.nodes)[:rng.choice([0, 0, 1, 2])]
     nodes = [node for node in p.nodes if is_in(node, around)]
-    replicas = [node[:rng.choice([3] * 16 + [2, 1])] for node in rng.sample(nodes, min(len(nodes), rng.randint(1, 4)))]
-    roles = ["voter"] + [rng.choice(["voter", "voter", "learner"]) for _ in replicas[1:]]
+    replicas = [node[:rng.choice([3] * 16 + [2, 1])] for node in rng.sample(nodes, min(len(nodes), rng.randint(1, 5)))]
+    roles = ["voter"] + [rng.choice(ROLES) for _ in replicas[1:]]
     listed = [f"{{at: {replica[-1]}, role: {role}}}" for replica, role in zip(replicas, roles)]
     if rng.random() < 0.3:
         listed.append(f"{{at: {rng.choice([n for n in p.nodes if n not in replicas])[-1]}, role: backup}}")
@@ -211,10 +212,13 @@ def compare_check(program: Program, p: Placement) -> None:
             found.add(finding)
         for advice in d.get("advice", []):
             after = after_edits(p, advice.get("edits", []))
-            if advice["kind"] == "change" and d["code"] == "FL104" and finding in count(after)[0]:
+            if advice["kind"] == "change" and d["code"] == "FL104" and d["message"] not in advice.get("remains", []) and finding in count(after)[0]:
                 raise Miss(f"{advice} doesn't fix {finding}")
     if found != count(p)[0]:
         raise Miss(f"only check has {found - count(p)[0]}, and only counting {count(p)[0] - found}")
+    is_broken = any(code != "FL422" for code, _, _ in found)
+    if program.run("check", FILE, "--select", "FL1")[0] != is_broken:
+        raise Miss(f"the exit status doesn't follow from {found}")
 
 
 class Trial:

@@ -88,8 +88,8 @@ def seconds_after(prefix: str, cell: str) -> float:
 
 def words_for_outage(shard: Shard) -> str:
     if shard["writes"] in WORKS:
-        return "NO READS" if shard["reads"] == "no" else "NO WRITES"
-    return {"no": "DOWN", "stale": "NO WRITES"}.get(shard["reads"], "READ-ONLY")
+        return "NO READS" if shard["reads"] == "no" else "STALE READ-ONLY"
+    return {"no": "DOWN", "stale": "STALE READ-ONLY"}.get(shard["reads"], "READ-ONLY")
 
 
 def has_worst_loss(cell: str, shards: list[Shard]) -> bool:
@@ -112,9 +112,9 @@ def is_worst(cell: str, shards: list[Shard], has_needs: bool) -> bool:
     if outages and has_needs:
         return requests in outages or cell.startswith("WAITS")
     if outages:
-        return requests == min(outages, key=["DOWN", "NO READS", "NO WRITES", "READ-ONLY"].index)
+        return requests == min(outages, key=["DOWN", "NO READS", "STALE READ-ONLY", "READ-ONLY"].index)
     if any("partial" in (shard["writes"], shard["reads"]) for shard in shards):
-        return cell.startswith("SOME")
+        return cell.removeprefix("runs elsewhere, ").startswith("SOME")
     pause = max(shard["rto_s"] for shard in shards)
     if not pause and all(shard["data"] == "safe" for shard in shards):
         return cell == "ok"

@@ -100,7 +100,8 @@ class Worst(Seeded):
             expect(sum(name in row.failures for row in rows) == 1, f"{name} isn't in exactly one row")
         expect(len(rows) == len({(row.stops, row.data) for row in rows}), "two rows have the same result")
         stopping = listed["node"]["writes"] + listed["node"]["reads"]
-        expect(not stopping or set(re.findall(r"\w+", text.splitlines()[0])) & set(stopping), "the headline names no node")
+        first = " ".join(re.findall(r"^ *(?:worst|smallest):.*", text, re.M))
+        expect(not stopping or set(re.findall(r"\w+", first)) & set(stopping), "no node is named as a cause of an outage")
 
 
 class Revive(Seeded):

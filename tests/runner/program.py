@@ -61,7 +61,7 @@ class Program:
         self.calls: list[tuple[str, Result]] = []  # for `make compare`
         self.may_stop_early = False
         self.environment = {**INHERITED, "HOME": folder, "TMPDIR": folder, "FAULTLINE_JOURNAL": "/dev/null", "NO_COLOR": "1",
-                            "TERM": "dumb", "LC_ALL": "C.UTF-8", "TZ": "UTC"}
+                            "TERM": "dumb", "LC_ALL": "C.UTF-8", "TZ": "UTC", "FAULTLINE_INVARIANTS": "1"}
 
     def write(self, name: str, text: str, encoding: str = "utf-8") -> str:
         """Writes a file in the directory of the test, and returns its path."""

@@ -7,7 +7,7 @@
  *	diff_free(d);
  *
  * Services and shards are matched by name, and domains by path. If they were renamed or moved, they
- * are matched by their replicas. Swapping the files swaps worse and better.
+ * are matched by their replicas. What is worse is better with the files swapped.
  *
  * diff_new() does all the work, and borrows both files (struct diff_file). diff_result.h has the
  * members of struct diff, and output/diff prints them.

@@ -261,6 +261,7 @@ REASON(WRITES_OF_LONG_AGO, "{lost} writes of a much earlier step")
 
 REASON(RUNS_ONLY_ON, "{it} runs only on {plain place}")
 REASON(ALL_THERE, "{it} has all its {member}s there")
+REASON(ONLY_BACKUP_ELSEWHERE, "{it} has only a backup elsewhere, {age}")
 REASON(MANUAL_FAILOVER, "{it} loses its primary, and failover is manual")
 REASON(ONLY_STANDBYS, "{it} has only standbys left, and failover is manual")
 REASON(FEW_COPIES_LEFT,

@@ -47,6 +47,7 @@ struct worst {
 	uint32_t domains; /* domains of the level that can fail */
 	bool after;       /* something had failed before: shards that it broke don't count */
 	bool undecided;   /* stopped before anything was evaluated */
+	uint64_t nharmful; /* evaluated sets that break a shard or lose clients; 0 for sizes above 2 */
 	struct worst_target of[TARGETS];
 	struct worst_target partial; /* by the shards that keep running, but lose clients */
 	/* each service's longest pause among the evaluated sets, if its dependencies keep running */
@@ -63,11 +64,23 @@ void worst_release(struct worst *w);
 
 /*
  * Simulates the pauses with all dependencies, and reduces the list to the longest pause of up to
- * `top` services. Accepted pauses come last, and are dropped without `keeps_accepted`. Returns true
- * if it left some untried.
+ * `top` services. Accepted pauses come last, and are dropped if they are shorter than `least`.
+ * Returns the number of further services that may pause for that long, or longer than their `rto`.
  */
-bool worst_confirm_pauses(struct analysis *a, worst_pauses *pauses, size_t top,
-                          bool keeps_accepted);
+uint32_t worst_confirm_pauses(struct analysis *a, worst_pauses *pauses, size_t top, duration least);
+
+/* A failure with what decides its rank. */
+struct failure_rank {
+	const struct forecast_total *total; /* counted in shards */
+	const place_id *places;
+	uint32_t nplaces;
+};
+
+/*
+ * The order of failures in the text of `worst` and in the explorer. Returns less than 0 if `a`
+ * comes first. Equal ones are in the order of the topology.
+ */
+int worst_failure_first(struct failure_rank a, struct failure_rank b);
 
 /* Services that a failure breaks in one way. Those that don't need another of them come first. */
 typedef VEC(uint32_t) broken_services;
@@ -81,14 +94,19 @@ struct affected_services {
 	broken_services partial;     /* stop serving some clients */
 	/* the shards of `unsafe`. A group without flags only misses data if its leaders had moved. */
 	loss_groups losses;
-	struct forecast_total total; /* counted in shards; only what BY_BROKEN_SHARDS compares */
+	uint32_t nstopped, nunsafe, npartial; /* the shards of these three lists */
+	struct forecast_total total;          /* which decides its rank */
+	bool is_among_top;                    /* at its level: in that rank, or for one target */
 };
 typedef VEC(struct affected_services) affected_services_list;
 
-/* Appends an entry for each distinct set in `w`, those that stop the most shards first. */
+/*
+ * Appends the first `top` sets of each target in `w`, and further ones as far as a work limit
+ * allows, the worst first. Single shared domains are joined by the external services.
+ */
 void worst_list_affected_services(struct analysis *a, uint8_t level, const struct worst *w,
-                                  affected_services_list *ret);
-/* Compares two `struct affected_services` for sorting, in the order BY_BROKEN_SHARDS. */
+                                  size_t top, affected_services_list *ret);
+/* Compares two `struct affected_services` with worst_failure_first(). */
 int worst_impact_first(const void *a, const void *b);
 /* Returns whether two sets break as many shards of the same services, and lose as much. */
 bool affected_services_are_equal(const struct affected_services *a,

@@ -48,7 +48,8 @@ enum document_label {
 	LABEL_DATA,         /* missing data that no row shows */
 	LABEL_GONE,         /* data that has no copy left */
 	LABEL_STAYS_DOWN,
-	LABEL_MISSED, /* requirements */
+	LABEL_SMALLEST, /* the least that causes an outage */
+	LABEL_MISSED,   /* requirements */
 	LABEL_UNCERTAIN,
 	LABEL_WHY,
 	LABEL_UNKNOWN,  /* what could change the answer */

@@ -24,11 +24,12 @@ struct worst_facts {
 	VEC(struct searched_level) levels;
 	affected_services_list impact;
 	worst_pauses pauses;
-	bool has_more_pauses;
+	uint32_t nmore_pauses;
+	uint64_t nundescribed; /* harmful sets that `impact` lacks */
 };
 /* Adds the result of analysis_worst() for one level. */
 void worst_facts_add(struct worst_facts *f, uint8_t level, const struct worst *w);
-/* Confirms the pauses, and keeps the longest. Call it after the last worst_facts_add(). */
+/* Ranks the failures, and keeps the longest pauses. Call it after the last worst_facts_add(). */
 void worst_facts_finish(struct worst_facts *f);
 void worst_facts_release(struct worst_facts *f);
 

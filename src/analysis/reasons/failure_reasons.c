@@ -34,6 +34,8 @@ static void add_nothing_left(struct reason_list *list)
 
 	if (shard_size(why->model, why->shard) == 1)
 		add_reason(list, REASON_RUNS_ONLY_ON, .place = place_of(why, 0));
+	else if (why->outcome.loss.verdict == DATA_BACKUP)
+		add_reason(list, REASON_ONLY_BACKUP_ELSEWHERE, .time = semantics_of(why)->backup_interval);
 	else
 		add_reason(list, REASON_ALL_THERE, .member = member_of(why));
 }

@@ -210,6 +210,10 @@ static void complete_table(struct outcome_table *t, const struct outcome_source 
 		t->flags[line->service] |= line->flags;
 		t->worst = health_worse(t->worst, health_of(line->flags));
 	}
+	/* if a pause is the news, its count includes the accepted ones, as the list of pauses does */
+	VEC_EACH(line, &t->lines)
+		if (t->worst == HEALTH_PAUSE && line->pause && !m->services[line->service].implied)
+			t->flags[line->service] |= SHARD_PAUSE;
 }
 
 void outcome_table_init(struct outcome_table *t, const struct outcome_source *source)

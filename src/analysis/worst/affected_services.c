@@ -10,6 +10,8 @@
 
 /* Sets of each target that are described even after the time limit. */
 #define ALWAYS_DESCRIBED 10u
+/* For the sets of one level that nobody has asked for, but that may rank higher. */
+#define MAX_WORK_BEYOND_TOP 400000u
 
 /* `is_broken` is [nservices]. */
 static void list_root_causes_first(const struct model *m, const bool *is_broken,
@@ -43,19 +45,23 @@ static void find_impact(struct analysis *a, struct sweep *sweep, uint32_t size,
 
 		if (rankings & (1u << TARGET_WRITES | 1u << TARGET_READS)) {
 			is_stopped[class->service] = true;
-			ret->total.count[IMPACT_STOP]++;
+			ret->nstopped++;
 		}
 		if (rankings & 1u << TARGET_DATA) {
 			is_unsafe[class->service] = true;
-			ret->total.count[IMPACT_UNSAFE]++;
+			ret->nunsafe++;
 			loss_groups_add(&ret->losses, state_missing_data(s, *shard), class->service,
 			                1);
 		}
 		if (rankings & 1u << RANKED_BY_CLIENTS) {
 			is_partial[class->service] = true;
-			ret->total.count[IMPACT_SOME_REQUESTS]++;
+			ret->npartial++;
 		}
 	}
+	struct step_delta delta;
+
+	state_last_delta(s, &delta);
+	ret->total = delta.harm;
 	sweep_spend(sweep, n + m->nservices + STEP_WORK);
 	loss_groups_sort(&ret->losses);
 	list_root_causes_first(m, is_stopped, &ret->stopped);
@@ -63,11 +69,21 @@ static void find_impact(struct analysis *a, struct sweep *sweep, uint32_t size,
 	list_root_causes_first(m, is_partial, &ret->partial);
 }
 
+int worst_failure_first(struct failure_rank a, struct failure_rank b)
+{
+	int order = forecast_compare(b.total, a.total, BY_PROBLEMS);
+
+	for (uint32_t i = 0; i < a.nplaces && !order; i++)
+		order = ORDER(a.places[i], b.places[i]);
+	return order;
+}
+
 int worst_impact_first(const void *a, const void *b)
 {
 	const struct affected_services *x = a, *y = b;
 
-	return forecast_compare(&y->total, &x->total, BY_BROKEN_SHARDS);
+	return worst_failure_first((struct failure_rank){&x->total, x->domains, WORST_MAX_SIZE},
+	                           (struct failure_rank){&y->total, y->domains, WORST_MAX_SIZE});
 }
 
 #define ARE_EQUAL_LISTS(a, b) \
@@ -88,41 +104,83 @@ static bool are_equal_losses(const loss_groups *a, const loss_groups *b)
 bool affected_services_are_equal(const struct affected_services *a,
                                  const struct affected_services *b)
 {
-	return a->total.count[IMPACT_STOP] == b->total.count[IMPACT_STOP] &&
-	       a->total.count[IMPACT_SOME_REQUESTS] == b->total.count[IMPACT_SOME_REQUESTS] &&
+	return a->nstopped == b->nstopped && a->npartial == b->npartial &&
 	       ARE_EQUAL_LISTS(a->stopped, b->stopped) && ARE_EQUAL_LISTS(a->partial, b->partial) &&
 	       are_equal_losses(&a->losses, &b->losses);
 }
 
-void worst_list_affected_services(struct analysis *a, uint8_t level, const struct worst *w,
-                                  affected_services_list *ret)
+struct set_describer {
+	struct analysis *a;
+	uint8_t level;
+	uint32_t size;
+	struct sweep sweep; /* without a state until it is needed */
+	struct table seen;
+	affected_services_list *ret;
+};
+
+static void describe_set(struct set_describer *s, const place_id *domains, bool is_among_top)
 {
-	CLEANUP(table_release) struct table seen = {0};
-	const size_t first = ret->len, bytes = w->size * sizeof(place_id);
-	const struct worst_target rankings[] = {
-		w->of[TARGET_WRITES], w->of[TARGET_READS], w->of[TARGET_DATA], w->partial};
-	struct sweep sweep = {.state = NULL};
+	struct affected_services d = {.level = s->level, .is_among_top = is_among_top};
+	const uint32_t number = (uint32_t)s->ret->len;
+
+	memcpy(d.domains, domains, s->size * sizeof(*domains));
+	if (table_find_or_add(&s->seen, hash_bytes(d.domains, sizeof(d.domains)), number) != number)
+		return;
+	if (!s->sweep.state) {
+		s->sweep = sweep_begin(state_at_start(s->a));
+		sweep_limit(&s->sweep, s->a->work_limit, MAX_WORK_BEYOND_TOP);
+	}
+	find_impact(s->a, &s->sweep, s->size, &d);
+	vec_push(s->ret, d);
+}
+
+/* Describes the sets at one position of each target's list. Returns false if there are none. */
+static bool describe_position(struct set_describer *s, const struct worst *w, size_t i, size_t top)
+{
+	const struct worst_target rankings[] = {w->of[TARGET_WRITES], w->of[TARGET_READS],
+	                                        w->of[TARGET_DATA], w->partial};
+	bool has_any = false;
 
 	ARRAY_EACH(target, rankings, COUNT_OF(rankings))
-		for (size_t i = 0; i < target->nsets; i++) {
-			struct affected_services d = {.level = level};
-			const uint32_t number = (uint32_t)ret->len;
-
-			if (i >= ALWAYS_DESCRIBED && work_ended(a->work_limit))
-				break;
-			memcpy(d.domains, target->sets[i].domains, bytes);
-			if (table_find_or_add(&seen, hash_bytes(d.domains, bytes), number) != number)
-				continue;
-			if (!sweep.state) {
-				sweep = sweep_begin(state_at_start(a));
-				sweep_limit(&sweep, a->work_limit, SWEEP_UNLIMITED);
-			}
-			find_impact(a, &sweep, w->size, &d);
-			vec_push(ret, d);
+		if (i < target->nsets) {
+			describe_set(s, target->sets[i].domains, i < top);
+			has_any = true;
 		}
-	state_free(sweep.state);
+	return has_any;
+}
+
+/* The search only knows our own domains. */
+static void describe_external_services(struct set_describer *s)
+{
+	const struct model *m = s->a->model;
+
+	ARRAY_EACH(sv, m->services, m->nservices)
+		if (sv->outside &&
+		    !(placement_class_of(s->a, sv->first_shard)->broken >> TARGET_WRITES & 1) &&
+		    !work_ended(s->a->work_limit))
+			describe_set(s, &sv->outside, false);
+}
+
+void worst_list_affected_services(struct analysis *a, uint8_t level, const struct worst *w,
+                                  size_t top, affected_services_list *ret)
+{
+	struct set_describer s = {.a = a, .level = level, .size = w->size, .ret = ret};
+	const size_t first = ret->len;
+
+	for (size_t i = 0; describe_position(&s, w, i, top); i++) {
+		const bool is_out_of_time = i + 1 >= ALWAYS_DESCRIBED && work_ended(a->work_limit);
+
+		if (is_out_of_time || (i + 1 >= top && sweep_must_stop(&s.sweep)))
+			break;
+	}
+	if (level == LEVEL_SHARED && w->size == 1)
+		describe_external_services(&s);
+	state_free(s.sweep.state);
+	table_release(&s.seen);
 	if (ret->len > first)
 		sort_stable(ret->at + first, ret->len - first, sizeof(*ret->at), worst_impact_first);
+	for (size_t i = 0; i < MIN(top, ret->len - first); i++)
+		ret->at[first + i].is_among_top = true;
 }
 
 void affected_services_release(affected_services_list *all)

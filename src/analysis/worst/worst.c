@@ -83,7 +83,23 @@ static void top_sets_offer(struct top_sets *b, int64_t total, const uint32_t *se
 struct worst_search {
 	struct set_impact impact;
 	struct top_sets best[RANKINGS]; /* of the current size */
+	uint64_t nharmful;
 };
+
+/* Counts the harmful sets among those that set_impact_extend() has just evaluated. */
+static uint64_t count_harmful_sets(const struct set_impact *s, uint32_t from)
+{
+	uint64_t n = 0;
+
+	for (uint32_t domain = from; domain < s->numbers->n; domain++) {
+		int32_t shards = 0;
+
+		for (int r = 0; r < RANKED_BY_SHARED; r++)
+			shards |= s->with[r][domain];
+		n += shards > 0;
+	}
+	return n;
+}
 
 /* Offers the set together with each domain from `from` on. */
 static void extend_set(struct worst_search *w, const uint32_t *set, uint32_t size, uint32_t from,
@@ -94,6 +110,8 @@ static void extend_set(struct worst_search *w, const uint32_t *set, uint32_t siz
 
 	if (!set_impact_extend(&w->impact, set, size, from))
 		return;
+	if (size < EXACT_SIZE) /* larger sets are met several times */
+		w->nharmful += count_harmful_sets(s, from);
 	for (int r = 0; r < RANKINGS; r++) {
 		int64_t least = top_sets_threshold(&best[r]);
 
@@ -154,6 +172,7 @@ static void rank_size(struct worst_search *w, uint32_t size, size_t top)
 {
 	struct top_sets best[RANKINGS];
 
+	w->nharmful = 0;
 	w->impact.most_simulated =
 		w->impact.simulated_work + (size > EXACT_SIZE ? MAX_SIMULATED_LARGER : MAX_SIMULATED);
 	for (int r = 0; r < RANKINGS; r++)
@@ -210,6 +229,7 @@ void analysis_worst(struct analysis *a, uint8_t level, uint32_t size, size_t top
 		for (int r = 0; r < RANKED_BY_SHARED; r++)
 			copy_sets(&w, r, top, ret);
 		list_longest_pauses(&w.impact, &ret->pauses);
+		ret->nharmful = w.nharmful;
 	}
 	for (int r = 0; r < RANKINGS; r++)
 		free_all(w.best[r].kept.at, w.best[r].unsorted.at);

@@ -54,24 +54,27 @@ static duration forecast_pause(struct analysis *a, const struct worst_pause *pau
 	return length;
 }
 
-bool worst_confirm_pauses(struct analysis *a, worst_pauses *pauses, size_t top, bool keeps_accepted)
+uint32_t worst_confirm_pauses(struct analysis *a, worst_pauses *pauses, size_t top, duration least)
 {
 	const struct model *m = a->model;
 	CLEANUP(free_pointer) bool *is_kept = xcalloc(m->nservices + 1ul, sizeof(*is_kept));
 	size_t nkept = 0, nrefuted = 0;
-	bool has_more = false;
+	uint32_t nuntried = 0;
 
 	VEC_EACH(pause, pauses)
 		set_length(m, pause, pause->length);
 	vec_sort_with(pauses, worst_pause_first, (void *)m);
 	VEC_EACH(pause, pauses) {
 		const struct service *sv = &m->services[pause->service];
+		const bool is_short = duration_exceeds(least, pause->length);
 
-		if (is_kept[pause->service] || (pause->is_accepted && !keeps_accepted))
+		if (is_kept[pause->service] || (pause->is_accepted && is_short))
 			continue;
-		has_more = nkept == top || nrefuted == top + MAX_REFUTED || work_ended(a->work_limit);
-		if (has_more)
-			break;
+		if (nkept == top || nrefuted == top + MAX_REFUTED || work_ended(a->work_limit)) {
+			is_kept[pause->service] = true;
+			nuntried += !is_short || sv->rto.set;
+			continue;
+		}
 		if (sv->nneeds || must_simulate(a, pause->service) || a->has_inner)
 			set_length(m, pause, forecast_pause(a, pause));
 		if (!pause->length) {
@@ -84,5 +87,5 @@ bool worst_confirm_pauses(struct analysis *a, worst_pauses *pauses, size_t top, 
 	}
 	pauses->len = nkept;
 	vec_sort_with(pauses, worst_pause_first, (void *)m);
-	return has_more;
+	return nuntried;
 }

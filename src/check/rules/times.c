@@ -97,6 +97,8 @@ static void add_time_harm(struct strbuf *sb, const struct model *m, bool rpo, du
 		sb_add_loss_predicate(sb, missing_data_of(o));
 	else if (seen == DURATION_NONE)
 		sb_add(sb, rpo ? "can lose any amount of writes" : "stays down");
+	else if (!rpo && shard_flags_of(o) & SHARD_NO_WRITES)
+		sb_add_phrase(sb, m, "stops for {about %jd}", seen);
 	else
 		sb_add_phrase(sb, m, rpo ? "can lose up to {exact %jd} of writes" : "pauses {about %jd}", seen);
 }

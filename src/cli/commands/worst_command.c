@@ -110,7 +110,8 @@ const struct command worst_command = {
 	.examples = "  faultline worst cluster.yaml\n"
 				"  faultline worst cluster.yaml --failures 2 --level rack\n",
 	.about =
-		"Ranks failures by how many shards stop accepting writes, stop serving reads, or lose\n"
+		"Ranks failures by the shards that have no copy left, then by those that stop, and then\n"
+		"by those that lose writes. JSON and CSV have a list for each of writes, reads and\n"
 		"data. With --failures N, it ranks combinations of N domains of one level that fail at\n"
 		"the same time. For three or more, it doesn't try every combination: it adds domains to\n"
 		"the worst smaller ones, and says so if it may have missed a worse one. FILE can be '-'\n"

@@ -4,6 +4,8 @@
  * Each function returns the first statement that is violated, or NULL. They only read results, and
  * share no logic with the phases that they check.
  */
+#include "base/work_meter.h"
+#include "engine/invariants.h"
 #include "engine/verdict/step_p.h"
 
 /* ---- replicas ---- */
@@ -168,4 +170,29 @@ const char *step_check(const struct eval *ev)
 	for (size_t i = 0; !wrong && i < COUNT_OF(checks); i++)
 		wrong = checks[i](ev);
 	return wrong;
+}
+
+#ifdef FAULTLINE_CHECKED
+static bool asserts_invariants = true;
+#else
+static bool asserts_invariants;
+#endif
+
+void engine_assert_invariants(void)
+{
+	asserts_invariants = true;
+}
+
+void step_assert_invariants(const struct eval *ev)
+{
+	if (!asserts_invariants)
+		return;
+	const struct work_meter before = work_done; /* searches must get as far as without the check */
+	const char *violated = step_check(ev);
+
+	work_done = before;
+	if (violated) {
+		fprintf(stderr, "faultline: an invariant of the engine is violated: %s\n", violated);
+		abort();
+	}
 }

@@ -54,7 +54,7 @@
  *   stale -> in sync or following     4      resync_side(), fill_below_quorum()
  *   in sync or following -> stale     4      resync_side(), if it isn't up
  *
- * INVARIANTS. invariants.c states them, and checks them after each step in test builds.
+ * INVARIANTS. invariants.c states them, and checks them after each step in all tests.
  */
 #ifndef ENGINE_STEP_P_H
 #define ENGINE_STEP_P_H
@@ -137,7 +137,9 @@ enum spare step_spare(struct serving *trial, const struct shard_state *c,
 
 /* ---- invariants.c ---- */
 
-/* Returns an invariant that the evaluation of a step violates, or NULL. For CHECKED() and tests. */
+/* Returns an invariant that the evaluation of a step violates, or NULL. */
 const char *step_check(const struct eval *ev);
+/* Aborts if step_check() fails. Does nothing in a release, until engine_assert_invariants(). */
+void step_assert_invariants(const struct eval *ev);
 
 #endif

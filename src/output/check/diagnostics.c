@@ -7,6 +7,7 @@
 
 #include "analysis/fault.h"
 #include "base/prose.h"
+#include "base/shell_words.h"
 #include "base/text.h"
 #include "output/advice_json.h"
 #include "output/check/check_report_p.h"
@@ -27,6 +28,8 @@ static const enum report_style severity_style[] = {
 	[SEVERITY_ERROR] = STYLE_ERROR,
 };
 
+typedef VEC(const struct diag *) finding_refs;
+
 struct printer {
 	struct strbuf text;
 	const struct source *source;
@@ -36,7 +39,7 @@ struct printer {
 	bool is_crowded; /* there are many entries, so those that name a service have no excerpt */
 	bool hides_findings;
 	bool repeats_fixes;
-	VEC(const struct diag *) fixed; /* the findings whose fixes have been printed */
+	finding_refs fixed; /* the findings whose fixes have been printed */
 };
 
 /* ---- excerpts ---- */
@@ -478,6 +481,99 @@ static bool is_other_finding(const struct diag_list *all, const struct finding_e
 	return is_other;
 }
 
+/* ---- a fix that builds on earlier ones ---- */
+
+/*
+ * Lists the findings above whose whole fix is a part of this one's, because its service needs
+ * theirs.
+ */
+static void list_earlier_parts(const struct printer *p, const struct diag *d, finding_refs *ret)
+{
+	if (!has_tried_advice(d) || !d->fault || !d->fault->ncauses || find_same_fix(p, d))
+		return;
+	VEC_EACH(earlier, &p->fixed) {
+		const struct advice *fix = (*earlier)->advice->at;
+
+		if (fix->kind == ADVICE_CHANGES && !fix->nsteps && (*earlier)->service &&
+		    model_change_is_among(&fix->change, &d->advice->at->change, 1))
+			vec_push(ret, *earlier);
+	}
+}
+
+/* In a fix for several services, a line can begin with "for db, ". */
+static bool is_line_of_parts(const finding_refs *parts, const struct diag_line *line)
+{
+	VEC_EACH(part, parts)
+		for (const struct diag_line *known = (*part)->advice_lines; known->label; known++) {
+			CLEANUP(sb_release) struct strbuf named = {0};
+
+			sb_add_phrase(&named, NULL, "for {text %s}, %s", (*part)->service, known->text);
+			if (text_is_any_of(line->text, known->text, sb_text(&named)))
+				return true;
+		}
+	return false;
+}
+
+static void add_fix_after_parts(struct printer *p, const struct diag *d, const finding_refs *parts)
+{
+	CLEANUP(vec_release) word_list services = {0};
+	CLEANUP(sb_release) struct strbuf reference = {0};
+
+	VEC_EACH(part, parts)
+		word_list_add_once(&services, (*part)->service);
+	sb_add(&reference, "as above for ");
+	sb_add_names(&reference, services.at, services.len, services.len);
+	add_note_line(p, "fix", false, sb_text(&reference));
+	for (const struct diag_line *line = d->advice_lines; line->label; line++)
+		if (!is_line_of_parts(parts, line))
+			add_note_line(p, line == d->advice_lines ? "and" : line->label, false, line->text);
+	vec_push(&p->fixed, d);
+}
+
+/* Returns whether a reason is about a service that has its own entry above. */
+static bool is_reason_of_parts(const finding_refs *parts, const char *reason)
+{
+	VEC_EACH(part, parts) {
+		const size_t len = strlen((*part)->service);
+
+		if (!strncmp(reason, (*part)->service, len) && reason[len] == ' ')
+			return true;
+	}
+	return false;
+}
+
+/* Adds a dependency that the fix changes, if neither the finding nor one above says why. */
+static void collect_further_cause(struct entry_notes *details, struct arena *texts,
+                                  const struct diag *d, const finding_refs *parts, uint32_t service)
+{
+	const struct model *m = d->advice->at->model;
+	const char *name = str_text(m->strings, m->services[service].name);
+
+	ARRAY_EACH(cause, d->fault->causes, d->fault->ncauses)
+		if (cause->service == service)
+			return;
+	VEC_EACH(part, parts)
+		if (!strcmp((*part)->service, name))
+			return;
+	if (service != d->fault->service)
+		collect_note(details, d,
+		             TEXT(texts, sb_add_phrase, m,
+		                  "with that fixed, {service %u} would be the next cause", service));
+}
+
+static void collect_further_causes(struct entry_notes *details, struct arena *texts,
+                                   const struct diag *d, const finding_refs *parts)
+{
+	const struct advice *fix = d->advice->at;
+
+	ARRAY_EACH(edit, fix->change.edits, fix->change.nedits)
+		collect_further_cause(details, texts, d, parts, model_service_of(fix->model, edit->shard));
+	ARRAY_EACH(setting, fix->change.settings, fix->change.nsettings)
+		collect_further_cause(details, texts, d, parts, setting->service);
+}
+
+/* ---- root causes ---- */
+
 static void add_advice(struct printer *p, const struct diag_list *all,
                        const struct finding_entry *entry, const struct diag *d)
 {
@@ -487,6 +583,13 @@ static void add_advice(struct printer *p, const struct diag_list *all,
 		add_note_line(p, "or", false, d->alternative);
 	if (!d->advice_lines)
 		return;
+	CLEANUP(vec_release) finding_refs parts = {0};
+
+	list_earlier_parts(p, d, &parts);
+	if (parts.len) {
+		add_fix_after_parts(p, d, &parts);
+		return;
+	}
 	for (const struct diag_line *line = skip_printed_fix(p, d); line->label; line++)
 		if (!p->is_crowded || !is_other_finding(all, entry, line->text))
 			add_note_line(p, line->label, false, line->text);
@@ -516,7 +619,10 @@ static void add_root_cause(struct printer *p, const struct diag_list *all,
 {
 	CLEANUP(notes_release) struct entry_notes shards = {0}, details = {0};
 	const struct diag *first = *entry->findings.at;
+	CLEANUP(vec_release) finding_refs parts = {0};
+	CLEANUP(arena_release) struct arena texts = {0};
 
+	list_earlier_parts(p, first, &parts);
 	p->gutter = snprintf(NULL, 0, "%u", MAX(first->pos.line, first->also.line));
 	VEC_EACH(d, &entry->findings) {
 		if (!has_own_head(*d, first)) {
@@ -526,9 +632,12 @@ static void add_root_cause(struct printer *p, const struct diag_list *all,
 		add_head(p, *d);
 		collect_shards(&shards, *d);
 		for (const char **detail = (*d)->details; detail && *detail; detail++)
-			if (*d == first || !p->is_crowded || !is_about_failure(*d))
+			if ((*d == first || !p->is_crowded || !is_about_failure(*d)) &&
+			    !is_reason_of_parts(&parts, *detail))
 				collect_note(&details, *d, *detail);
 	}
+	if (parts.len)
+		collect_further_causes(&details, &texts, first, &parts);
 	add_excerpts(p, first);
 	add_notes(p, "for", &shards, 1);
 	add_notes(p, "why", &details, 1);

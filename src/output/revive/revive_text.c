@@ -2,6 +2,7 @@
 #include "output/revive/revive_text.h"
 
 #include "output/words/loss_lines.h"
+#include "output/words/outcome_text.h"
 #include "output/words/phrases.h"
 #include "output/words/recovery_words.h"
 #include "output/words/shard_counts.h"
@@ -224,6 +225,17 @@ static void add_permanent_losses(struct document *doc, const loss_groups *losses
 	document_add_loss_groups(doc, &shown);
 }
 
+static void add_missing_writes(struct document *doc, const struct state *s,
+                               const struct ways_out *ways)
+{
+	CLEANUP(outcome_table_release) struct outcome_table t;
+
+	document_headline(doc, health_terms[HEALTH_MAY_LOSE_WRITES].verdict, TONE_WARNING,
+	                  "every service runs, but writes are missing.");
+	outcome_table_init(&t, &(struct outcome_source){.state = s});
+	document_add_ways_out(doc, &t, ways, DETAIL_DECISIVE);
+}
+
 static void add_all_losses(struct document *doc, const struct state *s, const struct revivals *r,
                            const struct recovery_plan *plan, const loss_groups *losses)
 {
@@ -258,8 +270,7 @@ void revive_describe(struct document *doc, const struct state *s, const struct r
 		                  "%s won't run even if everything is back.",
 		                  document_count_shards(doc, r->stay_down));
 	else if (missing & PENDING_LOSS_FLAGS)
-		document_headline(doc, health_terms[HEALTH_MAY_LOSE_WRITES].verdict, TONE_WARNING,
-		                  "every service runs, but writes are missing.");
+		add_missing_writes(doc, s, ways);
 	else
 		document_headline(doc, "nothing to bring back", TONE_STRONG, "every service runs.");
 	if (revive_fits_headline(r, ways))

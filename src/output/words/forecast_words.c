@@ -258,6 +258,10 @@ enum health sb_add_new_problems(struct strbuf *sb, const struct model *m,
 		added[service] |= missing_data_part_flag(all[service].then.missing);
 		worst = health_worse(worst, health_of(added[service]));
 	}
+	for (uint32_t service = 0; service < m->nservices && worst == HEALTH_PAUSE; service++)
+		if (all[service].then.pause &&
+		    !m->services[service].implied) /* rows show accepted ones, too */
+			added[service] |= SHARD_PAUSE;
 	if (health_is_problem(worst))
 		sb_add_overall(sb, m, added, MOOD_WOULD);
 	return worst;

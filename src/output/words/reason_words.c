@@ -168,7 +168,9 @@ static bool fill_word(struct template_writer *w, const char *slot)
 	if (!strcmp(slot, "member"))
 		word = member_nouns[r->member];
 	else if (!strcmp(slot, "purpose"))
-		word = abouts[r->about].purpose;
+		word = c->why->min_fragments || r->kind == REASON_SOME_NEED_BLOCKS ?
+		           abouts[r->about].purpose :
+		           "run";
 	else if (!strcmp(slot, "usable"))
 		word = abouts[r->about].usable;
 	else if (!strcmp(slot, "the shard"))
@@ -365,14 +367,6 @@ void document_add_reasons(struct document *doc, const struct reason_list *list)
 
 /* ---- brief texts, for a cell beside the service and the failure ---- */
 
-static bool has_backup_left(const struct shard_why *why)
-{
-	ARRAY_EACH(r, why->replicas, why->nreplicas)
-		if (r->live && r->role == ROLE_BACKUP)
-			return true;
-	return false;
-}
-
 const char *document_brief_reasons(struct document *doc, const struct reason_list *list)
 {
 	const struct reason *r = list->all.at;
@@ -381,7 +375,9 @@ const char *document_brief_reasons(struct document *doc, const struct reason_lis
 	case REASON_RUNS_ONLY_ON:
 		return document_text(doc, "runs only on {domain %u}", r->place);
 	case REASON_ALL_THERE:
-		return has_backup_left(list->why) ? "has only a backup elsewhere" : "runs nowhere else";
+		return "runs nowhere else";
+	case REASON_ONLY_BACKUP_ELSEWHERE:
+		return "has only a backup elsewhere";
 	case REASON_MANUAL_FAILOVER:
 		return "loses its primary; failover is manual";
 	case REASON_ONLY_STANDBYS:

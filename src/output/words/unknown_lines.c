@@ -367,8 +367,13 @@ static void add_assumption_with_key(struct document *doc, const unknown_list *ab
 	const struct unknown *u = about->at[0];
 
 	if (u->setting) {
-		document_line(doc, LABEL_ASSUMES, "%s ({text %s})", document_assumption(doc, about),
-		              u->setting->names[0]);
+		const char *text = document_assumption(doc, about);
+
+		/* "writes wait, with LOCAL_QUORUM" names what to look for itself */
+		if (strstr(text, ", with "))
+			document_line(doc, LABEL_ASSUMES, "%s", text);
+		else
+			document_line(doc, LABEL_ASSUMES, "%s ({text %s})", text, u->setting->names[0]);
 		return;
 	}
 	add_named_assumption(doc, about);

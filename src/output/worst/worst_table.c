@@ -46,14 +46,13 @@ struct stop_lines {
 
 static struct stop_lines name_stops(struct document *doc, const struct affected_services *d)
 {
-	const uint32_t *nshards = d->total.count;
 	struct stop_lines lines = {.len = 0};
 
 	if (d->stopped.len)
-		lines.at[lines.len++] = fit_broken(doc, "", &d->stopped, nshards[IMPACT_STOP], STOPS_W);
+		lines.at[lines.len++] = fit_broken(doc, "", &d->stopped, d->nstopped, STOPS_W);
 	if (d->partial.len)
-		lines.at[lines.len++] = fit_broken(doc, "some requests: ", &d->partial,
-		                                   nshards[IMPACT_SOME_REQUESTS], STOPS_W);
+		lines.at[lines.len++] = fit_broken(doc, "some requests: ", &d->partial, d->npartial,
+		                                   STOPS_W);
 	return lines;
 }
 
@@ -80,6 +79,8 @@ static const char *name_failure(struct document *doc, const struct affected_serv
 {
 	const char *names = document_list(doc, d->domains, size, size, sb_add_place);
 
+	if (place_is_external(doc->model, d->domains[0]))
+		return document_text(doc, "%s (external)", names);
 	if (before && before->level == d->level)
 		return names;
 	if (size > 1)
@@ -132,32 +133,55 @@ static void add_row(struct document *doc, const cell_lines *failures,
 	}
 }
 
-/* Adds one row for each distinct result, in the order of its first failure. */
+/*
+ * Adds the row of a failure, with all that have its result. Marks them, and returns their number.
+ */
+static size_t add_result(struct document *doc, const struct worst_facts *f,
+                         const struct affected_services *first, bool *has_row)
+{
+	CLEANUP(vec_release) failure_list named = {0};
+	CLEANUP(vec_release) cell_lines names = {0};
+	size_t n = 0;
+
+	VEC_EACH(d, &f->impact) {
+		if (!affected_services_are_equal(first, d))
+			continue;
+		has_row[d - f->impact.at] = true;
+		n++;
+		if (d->is_among_top && named.len < f->top)
+			vec_push(&named, d);
+	}
+	name_failures(doc, &named, f->size, &names);
+	if (n > named.len) {
+		const char *more = document_text(doc, "%zu more", n - named.len);
+
+		add_alternative(doc, &names, more, more);
+	}
+	add_row(doc, &names, first);
+	return n;
+}
+
+/* Adds one row for each distinct result, in the order of its first failure, and counts the rest. */
 static void add_results(struct document *doc, const struct worst_facts *f)
 {
 	CLEANUP(free_pointer) bool *has_row = xcalloc(f->impact.len + 1, sizeof(*has_row));
+	uint64_t left = f->impact.len + f->nundescribed;
 
-	for (size_t first = 0; first < f->impact.len; first++) {
-		CLEANUP(vec_release) failure_list same = {0};
-		CLEANUP(vec_release) cell_lines names = {0};
-
-		if (has_row[first])
-			continue;
-		for (size_t i = first; i < f->impact.len; i++) {
-			if (!affected_services_are_equal(&f->impact.at[first], &f->impact.at[i]))
-				continue;
-			has_row[i] = true;
-			vec_push(&same, &f->impact.at[i]);
-		}
-		name_failures(doc, &same, f->size, &names);
-		add_row(doc, &names, same.at[0]);
-	}
+	for (size_t i = 0; i < f->impact.len; i++)
+		if (!has_row[i] && f->impact.at[i].is_among_top)
+			left -= add_result(doc, f, &f->impact.at[i], has_row);
+	if (left)
+		document_line(
+			doc, LABEL_MORE,
+			"%s{count %ju} more [failure does|failures do] harm; a larger --top lists more",
+			f->size > 2 ? "at least " : "", left);
 }
 
 static bool is_harmless(const struct worst_facts *f, const struct searched_level *l)
 {
 	VEC_EACH(d, &f->impact)
-		if (d->level == l->level)
+		if (d->level == l->level &&
+		    !place_is_external(engine_model(analysis_engine(f->analysis)), d->domains[0]))
 			return false;
 	return l->proven && l->domains >= f->size;
 }

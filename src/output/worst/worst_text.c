@@ -17,7 +17,14 @@ void worst_facts_add(struct worst_facts *f, uint8_t level, const struct worst *w
 	ARRAY_EACH(target, w->of, TARGETS)
 		searched.proven &= target->proven;
 	vec_push(&f->levels, searched);
-	worst_list_affected_services(f->analysis, level, w, &f->impact);
+	const size_t first = f->impact.len;
+	uint64_t left = w->nharmful;
+
+	worst_list_affected_services(f->analysis, level, w, f->top, &f->impact);
+	for (size_t i = first; i < f->impact.len && left; i++)
+		left -= !place_is_external(engine_model(analysis_engine(f->analysis)),
+		                           f->impact.at[i].domains[0]);
+	f->nundescribed += left;
 	VEC_EACH(pause, &w->pauses)
 		vec_push(&f->pauses, *pause);
 }
@@ -25,7 +32,9 @@ void worst_facts_add(struct worst_facts *f, uint8_t level, const struct worst *w
 /* Short pauses are only worth a line if nothing worse happens. */
 void worst_facts_finish(struct worst_facts *f)
 {
-	f->has_more_pauses = worst_confirm_pauses(f->analysis, &f->pauses, f->top, !f->impact.len);
+	sort_stable(f->impact.at, f->impact.len, sizeof(*f->impact.at), worst_impact_first);
+	f->nmore_pauses = worst_confirm_pauses(f->analysis, &f->pauses, f->top,
+	                                       f->impact.len ? LONG_PAUSE : 0);
 }
 
 void worst_facts_release(struct worst_facts *f)
@@ -110,13 +119,6 @@ static bool is_minor(const struct model *m, const struct worst_facts *f, uint32_
 	       duration_max(pause, LONG_PAUSE) != pause;
 }
 
-static bool ends_with_minor_pause(const struct model *m, const struct worst_facts *f)
-{
-	const struct worst_pause *last = f->pauses.len ? &f->pauses.at[f->pauses.len - 1] : NULL;
-
-	return last && is_minor(m, f, last->service, last->length);
-}
-
 /* Neighbors with the same pause share a line. */
 static void add_pauses(struct document *doc, const struct worst_facts *f)
 {
@@ -136,8 +138,9 @@ static void add_pauses(struct document *doc, const struct worst_facts *f)
 		                                          sb_add_name_of_service));
 		vec_clear(&services);
 	}
-	if (f->has_more_pauses && !ends_with_minor_pause(doc->model, f))
-		document_line(doc, LABEL_MORE, "a larger --top names more services that pause");
+	if (f->nmore_pauses)
+		document_line(doc, LABEL_MORE, "a larger --top names up to %u more that pause",
+		              f->nmore_pauses);
 }
 
 /* ---- the headline ---- */
@@ -171,7 +174,7 @@ static void headline_without_impact(struct document *doc, const struct worst_fac
 /* Returns "db stops", "2 of 5 services stop" or "db fails some requests". */
 static const char *count_outage(struct document *doc, const struct affected_services *d)
 {
-	const uint32_t stopped = d->total.count[IMPACT_STOP], all = model_count_own_shards(doc->model);
+	const uint32_t stopped = d->nstopped, all = model_count_own_shards(doc->model);
 
 	if (!stopped) {
 		const struct service_count partial = {.n = (uint32_t)d->partial.len,
@@ -244,7 +247,7 @@ static const char *count_without_copy(struct document *doc, const struct affecte
 /* Returns the outage, followed by the largest loss. */
 static const char *count_impact(struct document *doc, const struct affected_services *d)
 {
-	const uint32_t unsafe = d->total.count[IMPACT_UNSAFE];
+	const uint32_t unsafe = d->nunsafe;
 	const bool fails_requests = d->stopped.len || d->partial.len;
 	const char *without_copy = count_without_copy(doc, d);
 	const char *lost = without_copy ? without_copy : count_permanent_losses(doc, d);
@@ -260,7 +263,7 @@ static const char *count_impact(struct document *doc, const struct affected_serv
 		return count_outage(doc, d);
 	if (model_count_own_shards(doc->model) == 1)
 		return document_text(doc, "%s and has data at risk", count_outage(doc, d));
-	if (unsafe == model_count_own_shards(doc->model) && unsafe == d->total.count[IMPACT_STOP])
+	if (unsafe == model_count_own_shards(doc->model) && unsafe == d->nstopped)
 		return document_text(doc, "%s and have data at risk", count_outage(doc, d));
 	return document_text(
 		doc, "%s, %s %s data at risk", count_outage(doc, d),
@@ -279,19 +282,20 @@ static const struct affected_services *find_smallest_outage(const struct worst_f
 	return smallest;
 }
 
-/* Returns a sentence to follow the one about the `worst` failure, or an empty text. */
-static const char *name_smallest_outage(struct document *doc, const struct worst_facts *f,
-                                        const struct affected_services *worst)
+/* Names the narrowest level with an outage, if the headline is about a wider one. */
+static void add_smallest_outage(struct document *doc, const struct worst_facts *f)
 {
-	const struct affected_services *smallest = find_smallest_outage(f);
+	const struct affected_services *worst = f->impact.at, *smallest = find_smallest_outage(f);
 
 	if (!smallest || (smallest->level == worst->level && worst->stopped.len))
-		return "";
+		return;
 	if (f->size > 1)
-		return document_text(doc, " The smallest domains that cause an outage are %s.",
-		                     document_list(doc, smallest->domains, f->size, f->size, sb_add_place));
-	return document_text(doc, " The smallest domain that causes an outage is {domain %u}.",
-	                     smallest->domains[0]);
+		document_line(doc, LABEL_SMALLEST, "{kinds %u} %s are enough for an outage",
+		              smallest->level,
+		              document_list(doc, smallest->domains, f->size, f->size, sb_add_place));
+	else
+		document_line(doc, LABEL_SMALLEST, "{domain %u} is enough for an outage",
+		              smallest->domains[0]);
 }
 
 static void add_headline(struct document *doc, const struct worst_facts *f)
@@ -302,14 +306,11 @@ static void add_headline(struct document *doc, const struct worst_facts *f)
 		headline_without_impact(doc, f);
 		return;
 	}
-	VEC_EACH(d, &f->impact)
-		if (worst_impact_first(d, worst) < 0)
-			worst = d;
 	const bool fails_requests = worst->stopped.len || worst->partial.len;
 
-	document_headline(doc, "worst", fails_requests ? TONE_BAD : TONE_LOSS, "%s, %s.%s",
-	                  name_failure(doc, worst->domains, f->size), count_impact(doc, worst),
-	                  name_smallest_outage(doc, f, worst));
+	document_headline(doc, "worst", fails_requests ? TONE_BAD : TONE_LOSS, "%s, %s.",
+	                  name_failure(doc, worst->domains, f->size), count_impact(doc, worst));
+	add_smallest_outage(doc, f);
 }
 
 /* ---- services that can't write because of a dependency ---- */
@@ -343,7 +344,7 @@ static size_t add_outage(struct document *doc, const struct outage_row *rows, si
 
 	for (size_t i = 0; i < n && is_same_outage(rows->outage, rows[i].outage); i++)
 		vec_push(&services, rows[i].service);
-	if (d->pause.length != DURATION_NONE)
+	if (d->pause.length != DURATION_NONE && !d->harm.count[IMPACT_NO_WRITES])
 		document_line(doc, LABEL_PAUSES,
 		              "{about %jd} if {place %u} fails, waiting for {service %u}", d->pause.length,
 		              failed, cause);
@@ -362,11 +363,10 @@ static size_t add_outage(struct document *doc, const struct outage_row *rows, si
 /* Returns whether the table has a row for the failure, which then counts the service as stopped. */
 static bool table_shows_stop(const struct worst_facts *f, const struct write_outage *o)
 {
-	if (f->size > 1 || o->delta.pause.length != DURATION_NONE ||
-	    !o->delta.harm.count[IMPACT_NO_WRITES])
+	if (f->size > 1 || !o->delta.harm.count[IMPACT_NO_WRITES])
 		return false;
 	VEC_EACH(d, &f->impact)
-		if (d->domains[0] == o->place)
+		if (d->domains[0] == o->place && d->is_among_top)
 			return true;
 	return false;
 }
@@ -477,4 +477,7 @@ void worst_describe_slow(struct document *doc, const struct slow_ranking *r)
 		document_cell(doc, TONE_PLAIN, "%u", r->domains.at[i].shards);
 		document_cell(doc, TONE_PLAIN, "{time %jd}", r->domains.at[i].longer);
 	}
+	if (r->domains.len > r->top)
+		document_line(doc, LABEL_MORE, "--top %zu names %ju more", r->domains.len,
+		              r->domains.len - r->top);
 }

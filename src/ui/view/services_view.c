@@ -107,9 +107,13 @@ static void add_level(struct document *doc, const struct ui *ui, const struct le
 		mark = document_text(doc, "%s ", level_mark_text(cell->mark, ui->ascii));
 	ret->tone = level_cell_tone(cell);
 	ret->whole_w = text_cells(mark) + text_cells(whole);
-	snprintf(ret->text, sizeof(ret->text), "%s%s", mark,
+	const char *passed = phrases.names_what_passed ?
+	                         document_text(doc, "%s, ", phrases.at[0].text) :
+	                         "";
+
+	snprintf(ret->text, sizeof(ret->text), "%s%s%s", mark, passed,
 	         has_loss_after_first_phrase(&cell->harm) ? shorten_harm(doc, ui, &cell->harm) :
-	                                                    phrases.at[0].text);
+	                                                    phrases.at[phrases.names_what_passed].text);
 	document_cell(doc, ret->tone, "%s%s", mark, whole);
 	add_worst_failures(doc, row, column);
 	if (cell->unknown)

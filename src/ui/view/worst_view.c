@@ -6,6 +6,7 @@
 #include "analysis/survive/survive.h"
 #include "analysis/whatif/lookahead.h"
 #include "analysis/whatif/service_counts.h"
+#include "analysis/worst/worst.h"
 #include "output/words/forecast_words.h"
 #include "output/words/loss_lines.h"
 #include "output/words/name_words.h"
@@ -35,20 +36,26 @@ static bool is_chosen(const struct ui *ui, const struct ranked *one)
 
 /* ---- single failures, in the child process ---- */
 
-/* Moves a failure up to its rank among those before it. Equal ones keep their order. */
+static struct failure_rank rank_of_row(const struct ranked *one)
+{
+	return (struct failure_rank){&one->total, one->places, PAIR};
+}
+
+/* Moves a failure up to its rank among those before it. */
 static void rank_failure(ranked_list *all, size_t at)
 {
 	struct ranked moved = all->at[at];
 
-	for (; at > 0 && forecast_is_worse(&moved.total, &all->at[at - 1].total); at--)
+	for (; at > 0 && worst_failure_first(rank_of_row(&moved), rank_of_row(&all->at[at - 1])) < 0;
+	     at--)
 		all->at[at] = all->at[at - 1];
 	all->at[at] = moved;
 }
 
 static bool is_candidate(const struct ui *ui, place_id p)
 {
-	bool has_level = RANKING(ui)->level == LEVEL_ALL ? !contains_everything(ui->m, p)
-	                                                 : RANKING(ui)->level == place_level(ui->m, p);
+	const bool has_level = RANKING(ui)->level == LEVEL_ALL ||
+	                       RANKING(ui)->level == place_level(ui->m, p);
 
 	return has_level && domain_status_of(ui, p).mark != MARK_KILLED;
 }
@@ -267,8 +274,11 @@ static void write_pairs(FILE *out, const struct ui *ui, struct document *summary
 		                  "No two of them break anything that neither breaks alone.");
 	else
 		document_line(summary, LABEL_NOT_CHECKED, "some pairs, because there are too many");
+	const size_t nfound = all.len;
+
 	rank_pairs(ui, &all);
 	write_failures(out, ui, &all);
+	write_rest(out, (uint32_t)(nfound - all.len), true, "break fewer shards together");
 }
 
 static int write_ranking(void *context, FILE *out)
@@ -318,14 +328,13 @@ static void draw_ranking_cell(const struct ui *ui, size_t row, int column, struc
 	pen_put(p, style_of_forecast(health_of_total(&one->total)), sb_text(&impact));
 }
 
+/* Losses have rows of their own, so a service with one is also listed under its outage. */
 static enum health health_for_target(const struct service_change *f, unsigned target)
 {
 	if (f->trend == TREND_SAME)
 		return HEALTH_RUNNING;
 	const struct service_health then = service_change_news(f);
 
-	if (target == ALL_EFFECTS)
-		return then.worst;
 	return target == TARGET_DATA ? then.data : then.requests;
 }
 

@@ -601,3 +601,39 @@
   run: check FILE
   exit: 1
   text: ['lacks: .* for billing.*, unless it may share machines with other services']
+
+- name: dependent-names-only-its-new-cause
+  why: The fixes of x and y are printed once. What app needs beyond them has a reason.
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2], b: [b1, b2], c: [c1, c2]}
+    services:
+      x: {system: etcd, replicas: [a1, a2, b1], survive: [zone]}
+      y: {system: zookeeper, replicas: [a1, a2, b1], survive: [zone]}
+      z: {system: stateless, replicas: [c1]}
+      app: {system: stateless, replicas: [a1, b1], needs: [x, y, z], survive: [zone]}
+  run: check FILE
+  exit: 1
+  text: ['z would be the next cause', 'fix: as above for x and y\n.*and: add an instance of z']
+  not_text: ['(?s)move x from.*move x from', 'for x, ']
+
+- name: one-word-for-each-result
+  why: A check mark beside an outage says what passed, an outage is no pause, and a backup is a copy elsewhere.
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1], b: [b1]}
+    services:
+      kept: {system: single, replicas: [a1, {at: b1, role: backup}], every: 1h, may_lose: 1h, survive: {data: [zone]}}
+      old: {system: single, replicas: [a1, {at: b1, role: backup}], every: 24h, may_lose: 1h, survive: {data: [zone]}}
+      db: {system: primary-standby, operator: 30m, replicas: [a1, b1], survive: {writes: [zone]}, rto: 5m}
+      web: {system: stateless, replicas: [a1, b1], needs: [db]}
+  steps:
+    - run: check FILE
+      exit: 1
+      text: ['kept +✓ data, DOWN', 'only a backup elsewhere, up to 24 h old', "'db' stops for about 30 min"]
+      not_text: ['pauses about 30 min', 'all its replicas there']
+    - run: worst FILE
+      exit: 0
+      not_text: ['pauses']

@@ -72,7 +72,7 @@ static void down__also_finds_stale_reads(void **state)
 	                             "services: {db: {system: primary-standby, replicas: [n1, n2]}}\n",
 	                             100, 30, true);
 
-	assert_shows(press(&f, ":kill n1<Enter>"), "NO WRITES");
+	assert_shows(press(&f, ":kill n1<Enter>"), "STALE R");
 	assert_shows(press(&f, "fdown<Enter>"), "filtered: 1 of 1");
 	assert_shows(screen(&f), "until promoted"); /* the row of the filter hides no shard */
 	assert_shows(press(&f, ":filter status:down<Enter>"), "\n filtered: 0 of 1");

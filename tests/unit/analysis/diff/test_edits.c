@@ -132,7 +132,7 @@ static unsigned compare_worst_results(const struct edited_estate *c, uint32_t se
 	                        (was.kind == is.kind ? sense_of(was.limit, is.limit, DIFF_WORSE) :
 	                                               sense_of(was.kind, is.kind, DIFF_WORSE));
 
-	if (senses != diff_senses_of_result(c->files.diff, service, level))
+	if (senses != diff_senses_at(&c->files.diff->results, service, level))
 		fail_edit(c, service, "the worst single failure changes in another way");
 	return senses;
 }
@@ -175,6 +175,8 @@ static unsigned compare_tolerances(const struct edited_estate *c, uint32_t servi
 		if (change->level == level && memcmp(change->at, expected, sizeof(expected)) != 0)
 			fail_edit(c, service, "it lists other tolerances");
 		is_listed |= change->level == level;
+		if (change->level == level && change->is_spare && expected[DIFF_NEW][TARGET_WRITES] > 0)
+			senses &= ~(unsigned)DIFF_WORSE;
 	}
 	if (senses && !is_listed)
 		fail_edit(c, service, "it doesn't list a change of the tolerance");
@@ -232,7 +234,11 @@ static unsigned senses_of_rows(const struct diff *d)
 		senses |= change->requests_sense | change->loss_sense;
 	VEC_EACH(change, &d->tolerances)
 		for (enum target t = 0; t < TARGETS; t++)
-			senses |= sense_of(change->at[DIFF_OLD][t], change->at[DIFF_NEW][t], DIFF_BETTER);
+			senses |= diff_sense_of_tolerance(change, t);
+	VEC_EACH(change, &d->partitions)
+		senses |= change->requests_sense | change->loss_sense;
+	VEC_EACH(change, &d->breakages)
+		senses |= change->sense;
 	for (uint32_t shard = 0; shard < diff_model(d, DIFF_NEW)->nshards; shard++)
 		senses |= diff_senses_of_shard(d, shard);
 	VEC_EACH(change, &d->requirements)
@@ -275,13 +281,13 @@ static void an_edit__is_worse_if_some_failure_shows_it(void **state)
 
 		begin_case(&c, first_seed(SEED) + i);
 		const struct diff *d = c.files.diff;
-		const unsigned found = diff_senses(d) & WORSE_OR_BETTER, rows = senses_of_rows(d);
+		const unsigned found = diff_senses(d) & WORSE_OR_BETTER,
+					   rows = senses_of_rows(d) & WORSE_OR_BETTER;
 
 		for (uint32_t service = 0; service < c.estates[DIFF_NEW].nservices; service++)
 			if (compare_service(&c, service) & ~found)
 				fail_edit(&c, service, "the verdict leaves out a change");
-		/* the numbers of broken shards only break a tie */
-		if (found != rows && (rows || !d->failures.len || !d->same_shards))
+		if (found != rows)
 			fail_edit(&c, 0, "the verdict doesn't follow from the rows");
 		worse += found & DIFF_WORSE;
 		end_case(&c);
@@ -319,6 +325,17 @@ static void add_renamed(struct strbuf *sb, const char *text, const char *const *
 	}
 }
 
+/* More instances are better, but fewer needn't be worse. */
+static bool edits_instances(const struct diff *d)
+{
+	const struct model *m = diff_model(d, DIFF_NEW);
+
+	for (uint32_t v = 0; v < m->nservices; v++)
+		if (d->is_edited[v] && !m->services[v].sem.min_fragments && m->services[v].nsurvive)
+			return true;
+	return false;
+}
+
 static void names_and_shortcuts__dont_change_the_verdict(void **state)
 {
 	static const char *const renames[][9] = {
@@ -338,7 +355,8 @@ static void names_and_shortcuts__dont_change_the_verdict(void **state)
 		const unsigned senses = diff_senses(c.files.diff) & WORSE_OR_BETTER;
 		const unsigned swapped = (senses & DIFF_WORSE ? DIFF_BETTER : 0) | (senses & DIFF_BETTER ? DIFF_WORSE : 0);
 
-		if (senses_between(new, old, SKIP_UNCHANGED_SHARDS) != swapped)
+		if (!edits_instances(c.files.diff) &&
+		    senses_between(new, old, SKIP_UNCHANGED_SHARDS) != swapped)
 			fail_edit(&c, 0, "undoing it, with unchanged shards skipped, isn't the opposite");
 		add_renamed(&renamed, new, renames[rng_below(&c.rng, COUNT_OF(renames))]);
 		if (senses_between(old, sb_text(&renamed), CHECK_ALL_SHARDS) != senses)

@@ -306,14 +306,14 @@ static void compare_now(const struct claim *c, struct compared *n)
 {
 	static const struct { const char *status, *word;
 	} outages[] = {
-		{"down", "DOWN"},           {"read-only", "READ-ONLY"}, {"stale", "NO WRITES"},
+		{"down", "DOWN"},           {"read-only", "READ-ONLY"}, {"stale", "STALE READ-ONLY"},
 		{"write-only", "NO READS"}, {"split", "SPLIT BRAIN"},
 	};
 	const char *cell = c->verdicts[VERDICT_NOW];
 
 	n->waits += has(cell, SAYS_WAITS_FOR);
 	if (is(c, "status", "down") && is(c, "reads", "stale")) { /* replicas that wait to start */
-		MUST(c, has(cell, SAYS_WAITS_FOR) || !strcmp(cell, "NO WRITES"));
+		MUST(c, has(cell, SAYS_WAITS_FOR) || !strcmp(cell, "STALE READ-ONLY"));
 		return;
 	}
 	ARRAY_EACH(o, outages, COUNT_OF(outages))
