@@ -421,12 +421,12 @@
           data: domains=/az-1/rack-1/n-1,/az-2/rack-1/n-4,/az-3/rack-5/n-3 groups=26
           data: domains=/az-1/rack-1/n-4,/az-2/rack-5/n-2,/az-3/rack-2/n-1 groups=26
       mentions: |
-        az-1 rack-1 n-1 az-2 rack-1 n-4 az-3 rack-5 n-3 26 3000 2 | az-1 rack-1 n-1 az-2 rack-1 n-4 az-3 rack-5 n-3 26 2 30s 26 2
-        az-1 rack-1 n-4 az-2 rack-5 n-2 az-3 rack-2 n-1 | 75s az-2 rack-1 n-4
+        az-1 rack-4 n-3 az-2 rack-1 n-2 az-3 rack-5 n-2 26 3000 2 | az-1 rack-4 n-3 az-2 rack-1 n-2 az-3 rack-5 n-2 26 2 30s 26 2
+        az-1 rack-2 n-3 az-2 rack-4 n-1 az-3 rack-4 n-2 | 6 | 75s az-2 rack-1 n-4
       says: |
         scattered and copysets
         some sets of nodes, so there may be a worse one
-        a larger --top names more services that pause
+        a larger --top names up to 1 more that pause
     - run: check ../../../topologies/copysets.yaml
       exit: 0
       text: ["(?m)^can't tell:", FL430]

@@ -130,12 +130,12 @@
                                     or redeploy it on us-east-1c
                     events          bring back us-east-1a or us-east-1b
                                     or lower its quorum (new writes have fewer copies)
-          assumes:  for events, producers wait for all in-sync replicas, with acks=all (acks)
+          assumes:  for events, producers wait for all in-sync replicas, with acks=all
           terms:    'may lose' means lost if what failed never returns; LOST is final
     - run: worst aws-startup.yaml
       exit: 0
       stdout: |
-        worst: if us-east-1 fails, all 8 services stop, 4 services have no copy left. The smallest domain that causes an outage is az us-east-1a.
+        worst: if us-east-1 fails, all 8 services stop, 4 services have no copy left.
 
           Failure           Stops                 Data
           region us-east-1  db, cache and 6 more  may lose all, LOST up to 1 h: cache
@@ -143,9 +143,10 @@
                                                   may lose all: db and uploads
           az us-east-1a     nat and worker        LOST up to 1 s: cache
 
-          pauses:  db           2 min if us-east-1a fails
-                   alb and api  2 min if us-east-1a fails, waiting for db
-          terms:   'may lose' means lost if what failed never returns; LOST is final
+          smallest:  az us-east-1a is enough for an outage
+          pauses:    db           2 min if us-east-1a fails
+                     alb and api  2 min if us-east-1a fails, waiting for db
+          terms:     'may lose' means lost if what failed never returns; LOST is final
     - run: suggest aws-startup.yaml
       exit: 0
       stdout: |
@@ -804,7 +805,7 @@
                     ceph-pool         or after ceph-mon, lower its quorum (new writes have fewer copies)
                     home-assistant    or after ceph-pool, force a quorum on pve3
                     pihole            or recreate it on pve3
-          earlier:  1. kill pve1  pause: 2 of 7 services pause
+          earlier:  1. kill pve1  pause: 6 of 7 services pause
           more:     'faultline revive' has the recovery plan and its precautions
     - run: revive homelab.yaml --after 'kill pve1 pve2 nas'
       exit: 0
@@ -1048,7 +1049,7 @@
     - run: worst saas.yaml
       exit: 0
       stdout: |
-        worst: if us-east-1 fails, 6 of 9 services stop, 2 services have no copy left. The smallest domain that causes an outage is zone stripe-api.
+        worst: if us-east-1 fails, 6 of 9 services stop, 2 services have no copy left.
 
           Failure              Stops                    Data
           region us-east-1     vault and 5 more         may lose all, LOST up to 30 s: events
@@ -1056,12 +1057,13 @@
                                                         may lose up to 1 s: sessions and 1 more
           region internet      stripe and billing       -
           or zone stripe-api
-          region eu-west-1     some requests: sessions  may lose up to 1 s: sessions
-          or region us-west-2
+          region us-west-2     some requests: sessions  may lose up to 1 s: sessions
+          or region eu-west-1
 
-          pauses:  dns                     2 min 30 s if eu-west-1 fails
-                   billing-db and billing  60 s if use1a fails
-          terms:   'may lose' means lost if what failed never returns; LOST is final
+          smallest:  zone stripe-api is enough for an outage
+          pauses:    dns                     2 min 30 s if eu-west-1 fails
+                     billing-db and billing  60 s if use1a fails
+          terms:     'may lose' means lost if what failed never returns; LOST is final
 
 - name: gallery-university
   why: A whole company's setup. Read expected.out as its author would, after any change of wording.

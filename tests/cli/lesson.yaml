@@ -875,13 +875,13 @@
                   two-phase: until repaired
                   consensus: 2 s
               Why?
-                  Service       Quorum         Now        Data
-                  backup        primary down   DOWN       may lose up to 24 h
+                  Service       Quorum         Now              Data
+                  backup        primary down   DOWN             may lose up to 24 h
                   standby       primary down   STALE READ-ONLY  may lose up to 1 s
-                  two-phase     2 up, needs 3  DOWN       safe
-                  coordinator   0 of 1 up      DOWN       -
-                  multi-master  2 up, needs 1  degraded   may lose up to 1 s
-                  consensus     2 up, needs 2  no spare   safe
+                  two-phase     2 up, needs 3  DOWN             safe
+                  coordinator   0 of 1 up      DOWN             -
+                  multi-master  2 up, needs 1  degraded         may lose up to 1 s
+                  consensus     2 up, needs 2  no spare         safe
                   why:    backup        may lose all writes since the last backup
                           standby       may lose whatever west hadn't received yet
                           multi-master  may lose whatever west and north hadn't received

@@ -107,7 +107,7 @@
         groups: service=t name=t replicas=4 live=4 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=20
         assumes: service=t
       mentions: |
-        r1 t | t 2 2 2 0 20s | s 2 2 2 0 2s | 1 r1 t | 2 r2 r3 | t 4 2 | s 2 3 1 | t 20s | 10s 10s | s 2s | 1s 1s
+        r1 | t 2 2 2 0 20s | s 2 2 2 0 2s | 1 r1 t | 2 r2 r3 | t 4 2 | s 2 3 1 | t 20s | 10s 10s | s 2s | 1s 1s
 
 - name: traffic-json
   files:

@@ -328,11 +328,12 @@
 
         usage: faultline worst [OPTIONS] FILE...
 
-        Ranks failures by how many shards stop accepting writes, stop serving reads, or
-        lose data. With --failures N, it ranks combinations of N domains of one level
-        that fail at the same time. For three or more, it doesn't try every combination:
-        it adds domains to the worst smaller ones, and says so if it may have missed a
-        worse one. FILE can be '-' for standard input.
+        Ranks failures by the shards that have no copy left, then by those that stop,
+        and then by those that lose writes. JSON and CSV have a list for each of writes,
+        reads and data. With --failures N, it ranks combinations of N domains of one
+        level that fail at the same time. For three or more, it doesn't try every
+        combination: it adds domains to the worst smaller ones, and says so if it may
+        have missed a worse one. FILE can be '-' for standard input.
 
         Text output also lists failures that affect only some clients, and the longest
         pauses. For single failures, it also names the services that can't write because

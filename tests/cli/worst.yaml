@@ -383,21 +383,22 @@
     - run: worst ../shop/input.yaml
       exit: 0
       stdout: |
-        worst: if eu fails, all 5 shards stop, 2 services have no copy left. The smallest domain that causes an outage is node n6.
+        worst: if eu fails, all 5 shards stop, 2 services have no copy left.
 
           Failure               Stops                   Data
           region eu             5 shards of 3 services  may lose all: 4 shards of 2 services
                                                         may lose up to 30 s: archive
+          shared domain feed-7  4 shards of 2 services  may lose all: carts
+                                                        may lose writes: 3 shards of orders
           az eu-1 or dc-a       carts                   may lose all: carts
+          dc-a/rack-1           carts                   may lose writes: carts
           az eu-3 or dc-c       archive                 may lose up to 30 s: archive
           or dc-c/rack-1
           or node n6
-          dc-a/rack-1           carts                   may lose writes: carts
-          shared domain feed-7  4 shards of 2 services  may lose all: carts
-                                                        may lose writes: 3 shards of orders
 
-          leaders:  if eu-1 or dc-a/rack-1 fails, n6 leads about 2 shards instead of 1
-          terms:    'may lose' means lost if what failed never returns
+          smallest:  node n6 is enough for an outage
+          leaders:   if eu-1 or dc-a/rack-1 fails, n6 leads about 2 shards instead of 1
+          terms:     'may lose' means lost if what failed never returns
     - run: worst --level az --size 2 --top 3 ../shop/input.yaml
       exit: 0
       stdout: |
@@ -409,11 +410,13 @@
                                                      may lose up to 30 s: archive
           AZs eu-1 and eu-2  4 shards of 2 services  may lose all: carts
                                                      may lose writes: 3 shards of orders
+          AZs eu-1 and us-1  carts                   may lose all: carts
           AZs eu-2 and eu-3  4 shards of 2 services  may lose up to 30 s: archive
                                                      if the leader moved: 3 shards of orders
 
           terms:  'may lose' means lost if what failed never returns
                   'if the leader moved': writes are missing if it was in what failed
+          more:   1 more failure does harm; a larger --top lists more
     - run: worst --level shared --size 1 ../shop/input.yaml
       exit: 0
       stdout: |

@@ -213,9 +213,9 @@
         assumes: service=shop run="psql -xAc 'SHOW synchronous_commit' -c '\\drds'" setting=synchronous_commit
             allowed=on,remote_apply,remote_write
       mentions: |
-        db1 shop | shop 2 2 0 40s | etcd 2 2 0 2s | shop etcd 2 3 | shop 40s | 30s 10s | etcd 2s | 1s 1s | 2 | db2 1 0
+        db1 | shop 2 2 0 40s | etcd 2 2 0 2s | shop etcd 2 3 | shop 40s | 30s 10s | etcd 2s | 1s 1s | 2 | db2 1 0
       says: |
-        pause: if db1 fails, shop pauses.
+        pause: if db1 fails, both services pause.
         db2 leads about 1 shard instead of 0
     - run: check local.yaml
       exit: 1
@@ -262,7 +262,7 @@
       mentions: |
         db1 | 2 2 2s | 2 2 40s db2 | db1 | db2 | db3 | 2 3 | 40s | 30s 10s | db2 | db3 | db1 | db1 5
       says: |
-        shop pauses.
+        pauses:
         for shop, commits wait for a standby
         check that synchronous_commit is 'on': psql -xAc 'SHOW synchronous_commit' -c '\drds'
         read-only

@@ -636,4 +636,5 @@
       not_text: ['pauses about 30 min', 'all its replicas there']
     - run: worst FILE
       exit: 0
+      text: ['db', 'Stops']
       not_text: ['pauses']

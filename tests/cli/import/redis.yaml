@@ -349,7 +349,7 @@
       says: |
         now: writes and reads stop for 3 shards; data is at risk for 1 shard
         another shard of the service is down
-        it has 1 of 3 instances left, and needs 2 to write
+        it has 1 of 3 instances left, and needs 2 to run
     - run: import wrapped.txt
       exit: 1
       facts: |

@@ -522,7 +522,7 @@
           1-6 strong, 7-10 faint, 12-12 ok selected, 13-17 faint selected, 18-20 plain selected, 22-22 ok, 23-27 faint, 29-29 ok, 30-34 faint, 36-36 frame
         | carts      ● a3      ● b4   ● c3   ·       3 up, needs 2  no spare, pauses 2 s
           1-5 strong, 12-13 ok selected, 14-15 faint selected, 16-20 plain selected, 22-23 ok, 24-25 faint, 29-30 ok, 31-32 faint, 36-36 frame
-        | billing    ★ a3      ·      ◇ c4   ○ d1    primary + 1    no writes, RPO 1 s
+        | billing    ★ a3      ·      ◇ c4   ○ d1    primary + 1    stale r/o, RPO 1 s
           1-7 strong, 12-13 ok selected, 14-15 faint selected, 16-20 plain selected, 22-22 frame, 29-30 ok, 31-32 faint, 36-37 ok, 38-39 faint, 59-67 stops, 68-76 at-risk
         | would stop 2         0      0      0       services if that AZ fails
           1-10 faint, 12-12 stops, 22-22 faint, 29-29 faint, 36-36 faint, 44-68 faint
@@ -536,8 +536,8 @@
           1-1 frame, 2-18 focus, 19-78 frame
         | 2 services would stop.
           1-22 strong
-        | billing  primary down  no writes, may lose up to 1 s
-          1-7 strong, 10-21 stops, 24-52 stops
+        | billing  primary down  stale read-only, may lose up to 1 s
+          1-7 strong, 10-21 stops, 24-58 stops
         | ! 'sessions' breaks anti-affinity: 2 replicas in zone-a. The rule is 1 per AZ.
           1-2 at-risk
         | ! sessions must survive any one AZ, but 2 of its 3 replicas are in zone-a.
@@ -573,7 +573,7 @@
           1-6 strong, 7-10 faint, 12-20 killed-body selected, 22-22 ok, 23-27 faint, 29-29 ok, 30-34 faint, 36-36 frame, 59-66 at-risk
         | carts      ✕ a3      ● b4   ● c3   ·       2 up, needs 2  no spare
           1-5 strong, 12-20 killed-body selected, 22-23 ok, 24-25 faint, 29-30 ok, 31-32 faint, 36-36 frame, 59-66 at-risk
-        | billing    ✕ a3      ·      ◇ c4   ○ d1    primary down   NO WRITES, RPO 1 s
+        | billing    ✕ a3      ·      ◇ c4   ○ d1    primary down   STALE R/O, RPO 1 s
           1-7 strong, 12-20 killed-body selected, 22-22 frame, 29-30 ok, 31-32 faint, 36-37 ok, 38-39 faint, 44-55 stops, 59-67 stopped, 68-76 at-risk
         | also stop            3      3      0       services if that AZ fails too
           1-9 faint, 22-22 stops, 29-29 stops, 36-36 faint, 44-72 faint
@@ -667,8 +667,8 @@
           1-5 faint, 11-14 faint, 31-33 faint, 58-63 faint
         |>sessions  may lose writes      DOWN                      1 up, needs 2
           0-0 strong selected, 1-8 chosen selected, 9-10 plain selected, 11-25 at-risk selected, 26-30 plain selected, 31-36 stopped selected, 37-57 plain selected, 58-70 stops selected, 71-78 plain selected
-        | billing   may lose up to 1 s   NO WRITES                 primary down
-          1-7 strong, 11-28 at-risk, 31-41 stopped, 58-69 stops
+        | billing   may lose up to 1 s   STALE READ-ONLY           primary down
+          1-7 strong, 11-28 at-risk, 31-47 stopped, 58-69 stops
         | config    safe                no spare                   2 up, needs 2
           1-6 strong, 11-14 faint, 31-38 at-risk
         | orders-0  safe                no spare                   2 in sync, needs 2

@@ -29,7 +29,7 @@
         groups: service=reader name=reader replicas=2 live=2 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
         groups: service=frozen name=frozen replicas=2 live=2 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
       mentions: |
-        a1 3 7 | postgres 2 2 0 40s | cache 2 2 0 20s | app 2 2 0 40s | shop 2 2 2 0 40s | slow 2 2 0 0 | reader 2 2 0 0 | frozen 2 2 0 0
+        a1 4 7 | postgres 2 2 0 40s | cache 2 2 0 20s | app 2 2 0 40s | shop 2 2 2 0 40s | slow 2 2 0 0 | reader 2 2 0 0 | frozen 2 2 0 0
         postgres cache 2 3 | postgres 40s | 30s 10s | app shop 40s postgres | postgres 40s | cache 20s | 20s | 2 | b1 1 0
     - run: whatif input.yaml kill a1 --fail-on outage --format json
       exit: 1
@@ -123,7 +123,7 @@
          ┗━━━━━━━━━━━━━━━━━━━━━━┛ ╰─────────────────────────╯ ╰───────────────────────╯
          zone-a has postgres, cache, shop, slow
          ─ If zone-a fails ────────────────────────────────────────────────────────────
-         4 services would pause.
+         5 services would pause.
          Service   Quorum         Now       Data
          postgres  2 up, needs 2  no spare  safe
          shop-1    1 of 2 up      no spare  -
@@ -177,7 +177,7 @@
       exit: 0
       not_text: [DOWN, LOST]
       mentions: |
-        3 7 a1 | 5 | 0 | 1 a1 40s | 1 a1 3 7 | 2 2 | 2 2 | 2 2 | 2 2 2 | 3 | 3 7 | 40s 30s 10s | 40s 40s | 40s 40s | 20s 20s | a1
+        4 7 a1 | 5 | 0 | 1 a1 40s | 1 a1 4 7 | 2 2 | 2 2 | 2 2 | 2 2 2 | 3 | 3 7 | 40s 30s 10s | 40s 40s | 40s 40s | 20s 20s | a1
 
 - name: render-doubt
   files:

@@ -195,7 +195,7 @@
           OUTAGE   shop stops.  shop-a and shop-c failed.
 
          Shard     Data             Now                           Quorum
-        >shop      may lose writes   STALE READ-ONLY                    0 in sync, needs 1
+        >shop      may lose writes   STALE READ-ONLY              0 in sync, needs 1
          etcd      safe             running                       3 up, needs 2
          wiki      safe             running                       primary + 1
          bank      safe             running                       3 up, needs 2

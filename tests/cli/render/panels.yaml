@@ -218,7 +218,7 @@
           why:  4 of 5 replicas are up
 
           Next failures that would hurt:
-          region us-east-1  no writes
+          region us-east-1  stale read-only
           latency:  writes take 65 ms instead of 12 ms if e1 fails
                     writes take 65 ms instead of 12 ms if e3 fails
                     writes take 65 ms instead of 12 ms if o3 fails
@@ -801,7 +801,7 @@
          may lose all, loses up to 30 s  events
          may lose all                    ledger
          may lose writes                 archive
-         down                            archive
+         down                            ledger, events and archive
          terms:  'may lose' means lost if what failed never returns; LOST is final
 
 
@@ -883,7 +883,7 @@
          ─ b1 and c2 ──────────────────────────────────────────────────────────────────
          1 service is hurt only if both fail.
          may lose part, loses up to 30 s  events
-         down                             ledger
+         down                             ledger and events
          terms:  'may lose' means lost if what failed never returns; LOST is final
 
          ─ start › kill a1 ────────────────────────────────────────────────────────────
@@ -1692,7 +1692,7 @@
       stdout: |2
          A slow machine (simulation)                   Replicas  Map  Shards  Timeline
 
-          PAUSE   pg pauses.  n1 failed.
+          PAUSE   All 4 services pause.  n1 failed.
 
          ┏ a stops 0 ━━━━━━━━━━━━┓ ╭ b stops 3 ────────────╮ ╭ c stops 3 ─────────────╮
          ┃ n1  DEAD db, log, pg  ┃ │ n3  ↓3   db, log, pg  │ │ n5  ↓3   db, log, pg   │
@@ -1719,14 +1719,14 @@
       stdout: |2
          A slow machine (simulation)                                                 Replicas  Map  Shards  Timeline
 
-          PAUSE   pg pauses.  n1 failed.
+          PAUSE   All 4 services pause.  n1 failed.
 
          Step                                db                   app                  log                  1 more
          0   start                           running              running              running
          1   slow n1 200ms                   400 ms slower        400 ms slower        400 ms slower
         >2   kill n1  here                   no spare             running, pauses 2 s  no spare in 1 of 3
          ─ Details ──────────────────────────────────────────────────────────────────────────────────────────────────
-          Step 2, kill n1: pg pauses.
+          Step 2, kill n1: all 4 services pause.
           Service                 Quorum              Now       Data
           db                      2 up, needs 2       no spare  safe
           log, partition p0       2 in sync, needs 2  no spare  safe

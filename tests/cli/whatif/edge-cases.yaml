@@ -665,7 +665,7 @@
   exit: 0
   says: |
     outage: after 'drain n1 and kill n3', both services stop.
-    for s, producers wait for all in-sync replicas, with acks=all (acks)
+    for s, producers wait for all in-sync replicas, with acks=all
 
 - name: whatif-primary-that-needs-two-votes
   why: A write quorum of two isn't shown as a primary.

@@ -115,12 +115,12 @@
       stdout: |
         ‹1b›[1;31moutage‹1b›[0m‹1b›[1;31m:‹1b›[0m if zone-a fails, 2 of 5 services stop.
 
-          ‹1b›[2mService‹1b›[0m               ‹1b›[2mQuorum‹1b›[0m              ‹1b›[2mNow‹1b›[0m        ‹1b›[2mData‹1b›[0m
-          sessions              1 up, needs 2       ‹1b›[1;31mDOWN‹1b›[0m       ‹1b›[1;33mmay lose writes‹1b›[0m
+          ‹1b›[2mService‹1b›[0m               ‹1b›[2mQuorum‹1b›[0m              ‹1b›[2mNow‹1b›[0m              ‹1b›[2mData‹1b›[0m
+          sessions              1 up, needs 2       ‹1b›[1;31mDOWN‹1b›[0m             ‹1b›[1;33mmay lose writes‹1b›[0m
           billing               primary down        ‹1b›[1;31mSTALE READ-ONLY‹1b›[0m  ‹1b›[1;33mmay lose up to 1 s‹1b›[0m
-          config                2 up, needs 2       ‹1b›[1;33mno spare‹1b›[0m   safe
-          orders, 6 partitions  2 in sync, needs 2  ‹1b›[1;33mno spare‹1b›[0m   safe
-          carts                 2 up, needs 2       ‹1b›[1;33mno spare‹1b›[0m   safe
+          config                2 up, needs 2       ‹1b›[1;33mno spare‹1b›[0m         safe
+          orders, 6 partitions  2 in sync, needs 2  ‹1b›[1;33mno spare‹1b›[0m         safe
+          carts                 2 up, needs 2       ‹1b›[1;33mno spare‹1b›[0m         safe
 
           ‹1b›[1mwhy‹1b›[0m‹1b›[1m:‹1b›[0m      sessions  may lose whatever b2 hadn't received: little if it was keeping up
                     billing   may lose whatever d1 hadn't received yet

@@ -192,7 +192,7 @@
         entries 1 2 0 0 | brokers 1 1 entries 0 | entries 1 2 | brokers entries | entries n1
       says: |
         outage: if n1 is drained, both services stop.
-        only 1 of the 2 instances needed to read is available
+        only 1 of the 2 instances needed to run is available
         writes continue
     - run: whatif --verbose postgres.yaml kill n1 n2 then accept db
       exit: 0
@@ -519,7 +519,7 @@
         b1 2s 30min | kept a1 a2 | a3 | stateless a1 a2 | a5 | serves a1 a2 | b1 | insync a1 a2 | a3 | a4 | coded a1 a2 | 2s | 1s 1s
         auto 70s | 10s 60s | 1 a3 | 1 b1 | a3 1 0
       says: |
-        no instance is available to read or write
+        no instance is available to run
         recent writes may be lost: the leader has failed, and only it was guaranteed to have them
     - run: whatif --verbose input.yaml kill a1 a2 a3
       exit: 0

@@ -100,10 +100,10 @@
         assumes: service=pair run="kafka-configs.sh --bootstrap-server HOST:9092 --describe --all --entity-type topics"
             setting=min.insync.replicas allowed=1
       mentions: |
-        n2 observed | observed 1 2 2 0 10s | 1 2 2 0 9s | pair 1 1 1 0 9s | 1 2 1 0 9s | fast 1 2 1 0 9s | alone 1 2 1 0 9s | ctl 3 2 0 0
-        1 x | 2 b | observed 2 3 1 | 2 3 1 | pair 1 2 1 | fast 2 3 1 | alone 2 3 1 | observed 10s | 9s 1s | pair fast alone 9s | 9s
+        n2 6 7 | observed 1 2 2 0 10s | 1 2 2 0 9s | pair 1 1 1 0 9s | 1 2 1 0 9s | fast 1 2 1 0 9s | alone 1 2 1 0 9s | ctl 3 2 0 0 | 1 x
+        2 b | observed 2 3 1 | 2 3 1 | pair 1 2 1 | fast 2 3 1 | alone 2 3 1 | observed 10s | 9s 1s | pair fast alone 9s | 9s
       says: |
-        pause: if n2 is isolated, observed pauses.
+        pause: if n2 is isolated, 6 of 7 services pause.
         side 1: 2 in sync
         a standby replaced a voter
         this assumes that the larger side of the partition keeps the service
@@ -128,8 +128,8 @@
             rto_s=10
         assumes: service=one run="grep -h 'acks = ' LOG" setting=acks allowed=-1,all
       mentions: |
-        n1 observed | observed 2 2 2 0 10s | 2 2 2 0 9s | pair 2 1 1 0 9s | 2 2 1 0 9s | fast 2 2 1 0 9s | alone 2 2 1 0 9s | ctl 3 2 0 0
-        1 | 2 b x | observed 2 3 1 | 2 3 1 | pair 1 2 1 | fast 2 3 1 | alone 2 3 1 | observed 10s | 9s 1s | pair fast alone 9s | 9s | 6 n2
+        n1 6 7 | observed 2 2 2 0 10s | 2 2 2 0 9s | pair 2 1 1 0 9s | 2 2 1 0 9s | fast 2 2 1 0 9s | alone 2 2 1 0 9s | ctl 3 2 0 0 | 1
+        2 b x | observed 2 3 1 | 2 3 1 | pair 1 2 1 | fast 2 3 1 | alone 2 3 1 | observed 10s | 9s 1s | pair fast alone 9s | 9s | 6 n2
         n2 6 0
     - run: whatif --verbose input.yaml cut n1 n2 and cut n2 x
       exit: 0
@@ -151,10 +151,10 @@
         assumes: service=pair run="kafka-configs.sh --bootstrap-server HOST:9092 --describe --all --entity-type topics"
             setting=min.insync.replicas allowed=1
       mentions: |
-        n1 n2 n2 x 3 7 | pair 1 1 0 45s | observed 2 2 0 10s | 2 2 0 9s | alone 2 1 0 45s | 2 1 0 9s | fast 2 1 0 9s | ctl 3 2 0 0
+        n1 n2 n2 x 6 7 | pair 1 1 0 45s | observed 2 2 0 10s | 2 2 0 9s | alone 2 1 0 45s | 2 1 0 9s | fast 2 1 0 9s | ctl 3 2 0 0
         pair 1 2 1 | observed 2 3 1 | alone fast 2 3 1 | 2 3 1 | pair alone 45s | 45s | observed 10s | 9s 1s | fast 9s | 9s
       says: |
-        pause: after 'cut n1 n2 and cut n2 x', 3 of 7 services pause.
+        pause: after 'cut n1 n2 and cut n2 x', 6 of 7 services pause.
         kafka-configs.sh --bootstrap-server HOST:9092 --describe --all --entity-type topics
 
 - name: semisync-link

@@ -287,10 +287,10 @@
       mentions: |
         orders 0 2 0 | controllers 1 1 0 0 | orders 2 | orders b1 b2 b3 | controllers 0 1 0 | orders 0 2 0 | controllers | orders 2
         controllers c1 | orders b1 b2 b3 c1 | controllers 0 1 0 | orders 0 2 controllers 0 | controllers | orders 2 | 2 controllers
-        controllers orders c1 | c1 orders | orders 2 2 0 10s | controllers 1 1 0 1s | orders 2 3 | orders 10s controllers
-        controllers 1s 9s | controllers 1s | 1s
+        controllers orders c1 | c1 | orders 2 2 0 10s | controllers 1 1 0 1s | orders 2 3 | orders 10s controllers | controllers 1s 9s
+        controllers 1s | 1s
       says: |
-        pause: if c1 comes back, orders pauses.
+        pause: if c1 comes back, both services pause.
     # they have crashed, and b3 may have more
     - run: whatif --verbose input.yaml kill b1 b2 b3 c1 then heal b1 b2 then heal c1
       exit: 0

@@ -98,8 +98,8 @@
         assumes: service=log
       mentions: |
         n1 4 | db 3 2 400ms 0 0 | app 2 2 400ms 0 0 | log 3 3 2 400ms 0 0 | pg 2 1 200ms 0 0 | db n1 | n1 1s | app db | log n1 | n1 9s
-        pg n1 | n1 30s | db | log n1 can | pg n1 can | n1 pg | db 2 2 0 2s | log p0 2 2 0 9s | log 2 3 3 2 0 0 | pg 2 1 0 40s | app 2 2 0 2s
-        pg 2 3 | db log 2 3 | can | pg 40s | 30s 10s | db 2s | 1s 1s | log p0 9s | 9s | app 2s db | db 2s | 1 n3 | 1 | n3 4 2 | heal 4
+        pg n1 | n1 30s | db | log n1 can | pg n1 can | n1 4 | db 2 2 0 2s | log p0 2 2 0 9s | log 2 3 3 2 0 0 | pg 2 1 0 40s | app 2 2 0 2s
+        pg 2 3 | db log 2 3 | can | pg 40s | 30s 10s | log p0 9s | 9s | db 2s | 1s 1s | app 2s db | db 2s | 1 n3 | 1 | n3 4 2 | heal 4
         db 3 2 0 0 | app 2 2 0 0 | log 3 3 2 0 0 | pg 2 1 0 0
       says: |
         slow: if n1 is slow, all 4 services are slower.
@@ -167,8 +167,8 @@
         groups: service=pg name=pg replicas=3 live=2 leader=/b/n3 status=degraded writes=yes reads=yes data=safe rpo_s=0 rto_s=0
         assumes: service=log
       mentions: |
-        n1 pg | db 2 2 0 2s | log p0 2 2 0 9s | log 2 3 3 2 0 0 | pg 2 1 0 40s | app 2 2 0 2s | pg 2 3 | db log 2 3 | pg 40s | 30s 10s
-        db 2s | 1s 1s | log p0 9s | 9s | app 2s db | db 2s | 1 n3 | 1 | n3 4 2 | n1 200ms 2 4 | db 2 2 0 0 | log p0 2 2 0 0
+        n1 4 | db 2 2 0 2s | log p0 2 2 0 9s | log 2 3 3 2 0 0 | pg 2 1 0 40s | app 2 2 0 2s | pg 2 3 | db log 2 3 | pg 40s | 30s 10s
+        log p0 9s | 9s | db 2s | 1s 1s | app 2s db | db 2s | 1 n3 | 1 | n3 4 2 | n1 200ms 2 4 | db 2 2 0 0 | log p0 2 2 0 0
         log 2 3 3 2 0 0 | pg 2 1 0 0 | app 2 2 0 0 | n1 200ms | db log 2 3 | pg 2 3 | n2 0 2 4 | db 2 2 0 0 | log p0 2 2 0 0
         log 2 3 3 2 0 0 | pg 2 1 0 0 | app 2 2 0 0 | n2 0 | db log 2 3 | pg 2 3 | n2 2 4 | db 2 2 0 0 | log p0 2 2 0 0 | log 2 3 2 2 0 9s
         pg 2 1 0 0 | app 2 2 0 0 | db log 2 3 | log 2 3 p1 p2 | 2 3 | 1 | pg 2 3 | log 2 3 9s | 9s
