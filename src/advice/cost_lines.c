@@ -11,7 +11,8 @@ enum { PLACES_NAMED = 4, SERVICES_NAMED = 4 };
 
 /* ---- words ---- */
 
-static void add_harm(struct strbuf *sb, const struct model *m, const struct regression *r)
+static void add_harm_of_regression(struct strbuf *sb, const struct model *m,
+                                   const struct regression *r)
 {
 	static const char *const predicates[REGRESSION_KINDS] = {
 		[REGRESSION_SPLIT_BRAIN] = "has a split brain, which can lose writes,",
@@ -65,7 +66,7 @@ static void add_cost(struct strbuf *sb, const struct model *m, const struct regr
 		              (unsigned)all->after, all->level, (unsigned)all->before);
 		return;
 	}
-	add_harm(sb, m, all);
+	add_harm_of_regression(sb, m, all);
 	if (all->place == NO_PLACE)
 		return;
 	sb_add(sb, " if ");

@@ -62,7 +62,7 @@ static bool worsens_any_level(const regression_list *all)
 	return false;
 }
 
-static bool leaves_findings(const struct trial *t, const bool *concerned)
+static bool leaves_concerned_findings(const struct trial *t, const bool *concerned)
 {
 	VEC_EACH(p, &t->problems)
 		if (p->severity > SEVERITY_NOTE && p->service != NO_SERVICE && concerned[p->service])
@@ -105,7 +105,7 @@ static void compute_costs(struct adviser *adviser, const struct trial *t, struct
 	regressions_list(d, &change, &ret->all);
 	if (!worsens_any_level(&ret->all) && t->is_valid && !adviser_ran_out(adviser)) {
 		ret->lesser = name_lesser_cost(adviser, d);
-		if (!ret->lesser && leaves_findings(t, concerned))
+		if (!ret->lesser && leaves_concerned_findings(t, concerned))
 			ret->lesser = name_cost_with_findings(adviser, d, concerned);
 	}
 	ret->is_complete = !adviser_ran_out(adviser);
@@ -234,7 +234,8 @@ static bool covers(const struct model *m, const struct fix_cost *cost, const str
 	return r->place != lesser->place && includes(m, lesser->place, r->place);
 }
 
-static bool is_covered(const struct model *m, const fix_costs *all, const struct fix_cost *cost)
+static bool is_told_by_other_cost(const struct model *m, const fix_costs *all,
+                                  const struct fix_cost *cost)
 {
 	work_count(WORK_ITEM, all->len);
 	VEC_EACH(other, all) {
@@ -302,7 +303,7 @@ void note_costs(struct adviser *adviser, const struct trial *t, const struct joi
 	if (own->lesser && !has_major_cost(&costs))
 		promote_first_harm(&costs);
 	VEC_EACH(cost, &costs)
-		cost->is_minor = cost->is_minor || is_covered(adviser->m, &costs, cost);
+		cost->is_minor = cost->is_minor || is_told_by_other_cost(adviser->m, &costs, cost);
 	for (enum cost_condition condition = 0; condition < COST_CONDITIONS; condition++) {
 		const struct trial *cause = all && condition == COST_TOGETHER ? all->together : t;
 

@@ -91,7 +91,7 @@ static void add_last_resort(struct check_advice *c, const struct goal *goal, con
 }
 
 /* Adds what a problem without a fix lacks, unless a limit for lagging replicas is all it needs. */
-static void add_lack(struct check_advice *c, const struct goal *goal, advice_list *ret)
+static void add_lack_of_goal(struct check_advice *c, const struct goal *goal, advice_list *ret)
 {
 	const struct fault *fault = goal->problem->fault;
 	const struct lacking_domains other = {.service = goal->lacking.service, .other = goal->lacks};
@@ -146,7 +146,7 @@ static void list_advice(struct check_advice *c, const struct goal *goal, advice_
 		add_last_resort(c, goal, accept_even_spread(adviser, problem), ADVICE_ACCEPTS, ret);
 	if (!goal->fix && ret->len)
 		return;
-	add_lack(c, goal, ret);
+	add_lack_of_goal(c, goal, ret);
 	if (goal->fix && problem->fault->ncauses && !problem->fault->limit)
 		return; /* nobody gives up a dependency that can be repaired */
 	if (!goal->fix)

@@ -45,7 +45,8 @@ static bool add_replicas(struct new_rule *r, const edit_list *edits)
 
 /* ---- the machines ---- */
 
-static bool is_ruled_out(const struct adviser *adviser, const struct layout_plan *plan, domain_id d)
+static bool is_ruled_out_for_generating(const struct adviser *adviser,
+                                        const struct layout_plan *plan, domain_id d)
 {
 	if (adviser->down && state_gone(adviser->down, d) & GONE_LOST)
 		return true;
@@ -56,7 +57,7 @@ static void choose_candidates(struct new_rule *r, const struct adviser *adviser,
                               const struct layout_plan *plan, const edit_list *edits)
 {
 	ARRAY_EACH(d, r->old->placement.candidates, r->old->placement.ncandidates)
-		r->is_candidate[*d] = !is_ruled_out(adviser, plan, *d);
+		r->is_candidate[*d] = !is_ruled_out_for_generating(adviser, plan, *d);
 	VEC_EACH(edit, edits)
 		r->is_candidate[edit->to] = true;
 	for (domain_id d = 1; d < r->m->ndomains; d++)

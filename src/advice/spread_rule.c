@@ -44,14 +44,14 @@ static bool join_rules(const struct service *sv, struct spread_requirement new, 
 	return true;
 }
 
-static void add_rules(struct strbuf *sb, const struct model *m, const spread_rules *rules)
+static void add_rules(struct strbuf *sb, const struct model *m, const spread_rules *limits)
 {
-	if (rules->len == 1 && rules->at->count == 1) {
-		sb_add_phrase(sb, m, "{level %u}", rules->at->level);
+	if (limits->len == 1 && limits->at->count == 1) {
+		sb_add_phrase(sb, m, "{level %u}", limits->at->level);
 		return;
 	}
-	VEC_EACH(rule, rules) {
-		sb_add(sb, rule == rules->at ? "{" : ", ");
+	VEC_EACH(rule, limits) {
+		sb_add(sb, rule == limits->at ? "{" : ", ");
 		sb_add_spread_entry(sb, m, rule);
 	}
 	sb_addc(sb, '}');
@@ -78,16 +78,16 @@ bool draft_spread_rule(struct adviser *adviser, uint32_t service, uint8_t level,
 {
 	const struct service *sv = &adviser->m->services[service];
 	const struct copies *copies = &sv->sem.copies;
-	CLEANUP(vec_release) spread_rules rules = {0};
+	CLEANUP(vec_release) spread_rules limits = {0};
 	struct setting_edit setting;
 
 	if (domains < 2)
 		return false;
 	const uint32_t most = (copies->all + domains - 1) / domains;
 	const struct spread_requirement rule = {level, SPREAD_AT_MOST, .count = most};
-	if (most >= copies->n || !join_rules(sv, rule, &rules))
+	if (most >= copies->n || !join_rules(sv, rule, &limits))
 		return false;
-	const char *value = TEXT(&adviser->arena, add_rules, adviser->m, &rules);
+	const char *value = TEXT(&adviser->arena, add_rules, adviser->m, &limits);
 	if (!setting_edit_of(service, service_spread_key(sv), value, NULL, &setting))
 		return false;
 	vec_push(&ret->settings, setting);
@@ -99,11 +99,11 @@ const char *spread_rules_with_limit(struct adviser *adviser, uint32_t service, u
                                     uint32_t most)
 {
 	const struct service *sv = &adviser->m->services[service];
-	CLEANUP(vec_release) spread_rules rules = {0};
+	CLEANUP(vec_release) spread_rules limits = {0};
 
-	vec_push(&rules, (struct spread_requirement){level, SPREAD_AT_MOST, .count = most});
+	vec_push(&limits, (struct spread_requirement){level, SPREAD_AT_MOST, .count = most});
 	ARRAY_EACH(old, sv->spread, sv->nspread)
 		if (old->level != level)
-			vec_push(&rules, *old);
-	return TEXT(&adviser->arena, add_rules, adviser->m, &rules);
+			vec_push(&limits, *old);
+	return TEXT(&adviser->arena, add_rules, adviser->m, &limits);
 }

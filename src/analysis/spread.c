@@ -11,7 +11,7 @@ bool spread_is_in_domain(const struct placement_class *f, uint8_t level, uint16_
 }
 
 /* Writes the number of replicas in each domain, [domain_refs()]. */
-static void count_replicas(const struct placement_class *f, uint8_t level, uint16_t *ret)
+static void count_replicas_by_domain(const struct placement_class *f, uint8_t level, uint16_t *ret)
 {
 	memset(ret, 0, domain_refs(f, level) * sizeof(*ret));
 	for (uint16_t i = 0; i < f->n; i++) {
@@ -30,7 +30,7 @@ struct domain_load spread_fullest_domain(const struct placement_class *f, uint8_
 	struct domain_load c = {0};
 	uint16_t replicas[domain_refs(f, level) + 1];
 
-	count_replicas(f, level, replicas);
+	count_replicas_by_domain(f, level, replicas);
 	for (uint16_t u = 0; u < domain_refs(f, level); u++) {
 		c.distinct += replicas[u] > 0;
 		if (replicas[u] <= c.most)
@@ -46,7 +46,7 @@ uint32_t spread_excess(const struct placement_class *f, uint8_t level, uint32_t 
 	uint32_t surplus = 0;
 	uint16_t replicas[domain_refs(f, level) + 1];
 
-	count_replicas(f, level, replicas);
+	count_replicas_by_domain(f, level, replicas);
 	ARRAY_EACH(n, replicas, domain_refs(f, level))
 		surplus += *n > most ? *n - most : 0;
 	return surplus;
@@ -86,7 +86,7 @@ void spread_mark_crowded(const struct placement_class *f, const struct service *
 	                                                             spread_allowed(f, sv, requirement);
 	uint16_t replicas[domain_refs(f, level) + 1];
 
-	count_replicas(f, level, replicas);
+	count_replicas_by_domain(f, level, replicas);
 	for (uint16_t u = 0; u < domain_refs(f, level); u++)
 		for (uint16_t i = 0; replicas[u] > most && i < f->n; i++)
 			ret[i] |= spread_counts_replica(f, i) && spread_is_in_domain(f, level, u, i);

@@ -124,7 +124,7 @@ void diag_identity(struct diag_list *dl, struct diag *d, const char *fmt, ...)
 }
 
 /* Compares pointers into an array, so that equal messages keep their order. */
-static int compare(const void *a, const void *b)
+static int compare_diags(const void *a, const void *b)
 {
 	const struct diag *x = *(const struct diag *const *)a, *y = *(const struct diag *const *)b;
 	uint64_t x_line = (uint64_t)x->pos.file << 32 | x->pos.line;
@@ -145,7 +145,7 @@ void diag_sort(struct diag_list *dl)
 
 	for (size_t i = 0; i < dl->all.len; i++)
 		order[i] = &all[i];
-	sort_stable(order, dl->all.len, sizeof(*order), compare);
+	sort_stable(order, dl->all.len, sizeof(*order), compare_diags);
 	/* messages are large, so each moves to its place, along the cycles of the permutation */
 	for (size_t i = 0; i < dl->all.len; i++) {
 		struct diag first = all[i];

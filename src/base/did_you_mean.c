@@ -15,7 +15,7 @@ static unsigned fewer(unsigned a, unsigned b)
 }
 
 /* Decodes into `out`. Returns the number of characters, or COMPARED + 1 if there are too many. */
-static unsigned decode(const char *text, int32_t out[COMPARED])
+static unsigned decode_code_points(const char *text, int32_t out[COMPARED])
 {
 	size_t len = strlen(text), at = 0;
 	unsigned n = 0;
@@ -73,7 +73,7 @@ static unsigned align(const int32_t *a, unsigned na, const int32_t *b, unsigned 
 static unsigned fold(const char *text, int32_t out[COMPARED])
 {
 	size_t len = strlen(text);
-	unsigned n = decode(text, out), marks = 0;
+	unsigned n = decode_code_points(text, out), marks = 0;
 	int32_t folded[COMPARED];
 
 	for (unsigned i = 0; i < n && i < COMPARED; i++) {
@@ -83,7 +83,7 @@ static unsigned fold(const char *text, int32_t out[COMPARED])
 	if (!marks || n > COMPARED)
 		return n;
 	CLEANUP(free_pointer) char *text_folded = characters_normalize(text, &len, true);
-	unsigned nfolded = text_folded ? decode(text_folded, folded) : COMPARED + 1;
+	unsigned nfolded = text_folded ? decode_code_points(text_folded, folded) : COMPARED + 1;
 
 	if (nfolded > COMPARED)
 		return n;
@@ -97,8 +97,8 @@ static unsigned count_edits(const char *a, const char *b, unsigned limit, bool f
 {
 	int32_t as[COMPARED], bs[COMPARED];
 	size_t same = common_start(a, b);
-	unsigned na = folds ? fold(a + same, as) : decode(a + same, as),
-	         nb = folds ? fold(b + same, bs) : decode(b + same, bs);
+	unsigned na = folds ? fold(a + same, as) : decode_code_points(a + same, as),
+			 nb = folds ? fold(b + same, bs) : decode_code_points(b + same, bs);
 
 	*ret_length_difference = na > nb ? na - nb : nb - na;
 	if (na > COMPARED || nb > COMPARED || *ret_length_difference > limit)

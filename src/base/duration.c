@@ -18,9 +18,9 @@
 static const struct duration_unit {
 	const char *name;
 	duration length;
-} units[] = {
-	{"us", 1},      {"ms", 1000},      {"s", SECOND},       {"m", MINUTE},   {"h", HOUR},
-	{"d", DAY},     {"w", 7 * DAY},    {"mo", MONTH},   {"y", YEAR},
+} time_units[] = {
+	{"us", 1},  {"ms", 1000},   {"s", SECOND}, {"m", MINUTE}, {"h", HOUR},
+	{"d", DAY}, {"w", 7 * DAY}, {"mo", MONTH}, {"y", YEAR},
 };
 
 static size_t digits(const char *text)
@@ -28,11 +28,11 @@ static size_t digits(const char *text)
 	return strspn(text, "0123456789");
 }
 
-static const struct duration_unit *unit_named(const char *name)
+static const struct duration_unit *time_unit_named(const char *name)
 {
-	for (size_t i = 0; i < COUNT_OF(units); i++)
-		if (strcmp(units[i].name, name) == 0)
-			return &units[i];
+	for (size_t i = 0; i < COUNT_OF(time_units); i++)
+		if (strcmp(time_units[i].name, name) == 0)
+			return &time_units[i];
 	return NULL;
 }
 
@@ -76,13 +76,13 @@ static const char *unit_fault(const char *unit)
 	return "the units are us, ms, s, m, h, d, w, mo and y";
 }
 
-static const char *parse(const char *text, duration *ret)
+static const char *parse_time_text(const char *text, duration *ret)
 {
 	size_t before = digits(text), point = text[before] == '.';
 	size_t after = point ? digits(text + before + 1) : 0;
 	const char *rest = text + before + point + after;
 	bool zero = !*rest && !text[strspn(text, "0.")]; /* which needs no unit */
-	const struct duration_unit *unit = zero ? &units[0] : unit_named(rest);
+	const struct duration_unit *unit = zero ? &time_units[0] : time_unit_named(rest);
 
 	if (!before)
 		return "a duration is a decimal without sign and one unit, such as 1.5s";
@@ -99,7 +99,7 @@ static const char *parse(const char *text, duration *ret)
 bool duration_parse(const char *text, duration *ret, const char **ret_why)
 {
 	duration d = 0;
-	const char *fault = parse(text, &d);
+	const char *fault = parse_time_text(text, &d);
 
 	if (fault)
 		*ret_why = fault;
@@ -120,15 +120,15 @@ static const struct { const char *word, *unit; } unit_words[] = {
 /* Finds a unit by a similar word: "seconds" for "second", "S" for "s". */
 static const struct duration_unit *find_similar_unit(const char *word, size_t len)
 {
-	for (size_t i = 0; i < COUNT_OF(units); i++)
-		if (strlen(units[i].name) == len && !ascii_ncasecmp(units[i].name, word, len))
-			return &units[i];
+	for (size_t i = 0; i < COUNT_OF(time_units); i++)
+		if (strlen(time_units[i].name) == len && !ascii_ncasecmp(time_units[i].name, word, len))
+			return &time_units[i];
 	for (size_t i = 0; i < COUNT_OF(unit_words); i++) {
 		size_t one = strlen(unit_words[i].word);
 		bool many = len == one + 1 && (word[one] == 's' || word[one] == 'S');
 
 		if ((len == one || many) && !ascii_ncasecmp(unit_words[i].word, word, one))
-			return unit_named(unit_words[i].unit);
+			return time_unit_named(unit_words[i].unit);
 	}
 	return NULL;
 }
@@ -152,8 +152,8 @@ static const struct duration_unit *guess_part(const char **text, char number[DUR
 	*text += len;
 	*text += strspn(*text, " ");
 	len = strcspn(*text, " ,0123456789");
-	const struct duration_unit *unit = len ? find_similar_unit(*text, len) : unit_named("s");
-	if (!unit || parse(strcat(number, unit->name), ret))
+	const struct duration_unit *unit = len ? find_similar_unit(*text, len) : time_unit_named("s");
+	if (!unit || parse_time_text(strcat(number, unit->name), ret))
 		return NULL;
 	*text += len;
 	*text += strspn(*text, " ,");
@@ -179,7 +179,7 @@ bool duration_guess(const char *text, char out[DURATION_GUESS])
 	} while (*text);
 	if (parts == 1)
 		return true;
-	while (sum % smallest->length && smallest > units)
+	while (sum % smallest->length && smallest > time_units)
 		smallest--; /* the sum is a fraction of the unit */
 	snprintf(out, DURATION_GUESS, "%lld%s", (long long)(sum / smallest->length), smallest->name);
 	return true;
@@ -280,7 +280,7 @@ double duration_seconds(duration d)
 
 void sb_add_duration(struct strbuf *sb, duration d)
 {
-	const struct duration_unit *unit = unit_named("h");
+	const struct duration_unit *unit = time_unit_named("h");
 
 	while (d % unit->length)
 		unit--;

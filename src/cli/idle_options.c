@@ -9,7 +9,7 @@
  * The options apply only with, or only without, one of the others. Lists are separated by spaces.
  */
 static const struct option_rule { const char *commands, *options, *with, *without;
-} rules[] = {
+} idle_option_rules[] = {
 	{"connect watch", "fail-on budget verbose", .with = "once"},
 	{"can watch", "timeout", .with = "connect"},
 	{"connect import", "force", .with = "output"},
@@ -36,7 +36,7 @@ static const char *find_given(const struct invocation *call, const char *list)
 
 static void note_if_idle(const struct invocation *call, const char *option)
 {
-	ARRAY_EACH(rule, rules, COUNT_OF(rules)) {
+	ARRAY_EACH(rule, idle_option_rules, COUNT_OF(idle_option_rules)) {
 		if (!words_contain(rule->commands, call->command->name) ||
 		    !words_contain(rule->options, option))
 			continue;

@@ -34,8 +34,8 @@ static void add_item(struct strbuf *sb, struct strbuf *item)
 	sb_clear(item);
 }
 
-static void add_choices(struct strbuf *sb, const struct model *m,
-                        const struct exercise_service *assigned)
+static void add_choices_to_task(struct strbuf *sb, const struct model *m,
+                                const struct exercise_service *assigned)
 {
 	CLEANUP(sb_release) struct strbuf item = {0};
 
@@ -69,7 +69,7 @@ void sb_add_task(struct strbuf *sb, const struct assignment *a)
 	}
 	sb_add(sb, "\nChange only these keys under 'services'. Each replica needs its own machine.\n");
 	ARRAY_EACH(assigned, m->exercise->services, m->exercise->nservices)
-		add_choices(sb, m, assigned);
+		add_choices_to_task(sb, m, assigned);
 }
 
 struct line_range { uint32_t first, end; };

@@ -78,7 +78,7 @@ struct text_word {
 	size_t from, to;   /* columns of the line, in characters */
 	bool near;         /* only one space before it */
 };
-typedef VEC(struct text_word) word_list;
+typedef VEC(struct text_word) text_words;
 
 enum split { SPLIT_NONE, SPLIT_AMBIGUOUS, SPLIT_DONE };
 

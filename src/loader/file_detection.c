@@ -66,7 +66,7 @@ static bool is_key(const char *after, const char *end)
 	return after < end && *after == ':';
 }
 
-static const char *next_key(const char *at, const char *end)
+static const char *next_top_level_key(const char *at, const char *end)
 {
 	while ((at = memmem(at, (size_t)(end - at), version_key, strlen(version_key))) &&
 	       !is_key(at + strlen(version_key), end))
@@ -126,13 +126,13 @@ static bool has_key(const struct source *source)
 {
 	const char *text = source->text + (source_has_mark(source) ? 3 : 0),
 	           *end = source->text + source->len;
-	const char *at = next_key(text, end);
+	const char *at = next_top_level_key(text, end);
 	struct key_line first;
 
 	if (!at || !first_line(source, &first))
 		return false;
 	while (at && !is_in_braces(&first) && !begins_line(text, at, first.indent))
-		at = next_key(at + 1, end);
+		at = next_top_level_key(at + 1, end);
 	if (!at)
 		return false;
 	if (!has_foreign_value(at))

@@ -44,7 +44,7 @@ static void read_keys(struct loader *l, void *target, const struct field *field)
 	}
 }
 
-static const struct field fields[] = {
+static const struct field preference_fields[] = {
 	{"theme", read_theme, offsetof(struct raw_preferences, theme)},
 	{"colors", read_colors, 0},
 	{"colours", read_colors, 0},
@@ -52,7 +52,10 @@ static const struct field fields[] = {
 };
 
 static const struct record preferences_record = {
-	"a mapping of preferences", fields, COUNT_OF(fields), NULL,
+	"a mapping of preferences",
+	preference_fields,
+	COUNT_OF(preference_fields),
+	NULL,
 };
 
 void load_preferences(const struct source *source, struct diag_list *diags,

@@ -21,7 +21,8 @@ static void read_exclude(struct loader *l, void *target, const struct field *fie
 }
 
 /* Adds a rule for each text of a list: for each code or, if `code` is set, for each pattern. */
-static void read_ignored(struct loader *l, struct parsed_settings *s, const struct scalar *code)
+static void read_ignored_codes(struct loader *l, struct parsed_settings *s,
+                               const struct scalar *code)
 {
 	CLEANUP(vec_release) setting_list texts = {0};
 
@@ -36,11 +37,11 @@ static void read_ignore(struct loader *l, void *target, const struct field *fiel
 {
 	(void)field;
 	if (!is_at(l, EVENT_MAPPING)) {
-		read_ignored(l, target, NULL);
+		read_ignored_codes(l, target, NULL);
 		return;
 	}
 	ENTRIES_EACH(e, l, "a list of codes, or a mapping from codes to patterns")
-		read_ignored(l, target, &(struct scalar){e.now.name, e.now.pos});
+		read_ignored_codes(l, target, &(struct scalar){e.now.name, e.now.pos});
 }
 
 /* Reads "severity: {CODE: SEVERITY}" or "severity: {CODE: {GLOB: SEVERITY}}". */

@@ -47,14 +47,14 @@ static void next_word(struct expr_reader *r)
 }
 
 /* Stores an error message. Returns false, so that the reader can return the call. */
-static bool complain(struct expr_reader *r, struct strbuf *sb)
+static bool reject_expression(struct expr_reader *r, struct strbuf *sb)
 {
 	r->why = sb_to_arena(sb, r->arena);
 	return false;
 }
 
-static bool complain_of(struct expr_reader *r, const char *word, const char *what,
-                        const char *suggested)
+static bool reject_part_of_expression(struct expr_reader *r, const char *word, const char *what,
+                                      const char *suggested)
 {
 	struct strbuf sb = {0};
 
@@ -62,7 +62,7 @@ static bool complain_of(struct expr_reader *r, const char *word, const char *wha
 	sb_addf(&sb, " %s", what);
 	if (suggested)
 		sb_addf(&sb, "; did you mean '%s'?", suggested);
-	return complain(r, &sb);
+	return reject_expression(r, &sb);
 }
 
 static bool complain_plainly(struct expr_reader *r, const char *text)
@@ -96,10 +96,10 @@ static bool read_whole_number(struct expr_reader *r, uint32_t *ret)
 	for (const char *c = r->word; *c; c++) {
 		n = n * 10 + (uint32_t)(*c - '0');
 		if (n > MAX_NUMBER)
-			return complain_of(r, r->word, "is too large: at most 1000000", NULL);
+			return reject_part_of_expression(r, r->word, "is too large: at most 1000000", NULL);
 	}
 	if (n == 0)
-		return complain_of(r, r->word, "asks for nothing: the least is 1", NULL);
+		return reject_part_of_expression(r, r->word, "asks for nothing: the least is 1", NULL);
 	*ret = n;
 	return true;
 }
@@ -119,7 +119,7 @@ static bool read_number_word(struct expr_reader *r, const struct number_word *wo
 			*ret_number = w->number;
 			return true;
 		}
-	return complain_of(r, r->word, form, closest_word(r->word, words));
+	return reject_part_of_expression(r, r->word, form, closest_word(r->word, words));
 }
 
 /* Returns the number of the level with the current word as its name, or 0. */
@@ -140,12 +140,12 @@ static bool read_scope_level(struct expr_reader *r, uint8_t *ret)
 		return true;
 	const char *suggested = r->word ? closest_of(r->word, r->levels, r->nlevels) : NULL;
 	if (suggested)
-		return complain_of(r, r->word, "is not a level", suggested);
+		return reject_part_of_expression(r, r->word, "is not a level", suggested);
 	if (r->word)
 		sb_add_quoted(&sb, r->word, strlen(r->word));
 	sb_add(&sb, r->word ? " is not a level; the levels are " : "a level is missing at the end: ");
 	sb_add_list(&sb, r->levels, r->nlevels, r->word ? "and" : "or");
-	return complain(r, &sb);
+	return reject_expression(r, &sb);
 }
 
 static bool read_scope(struct expr_reader *r, struct term *t)
@@ -158,8 +158,9 @@ static bool read_scope(struct expr_reader *r, struct term *t)
 			r, "a scope is missing after 'in': each, most, any, local or a whole number");
 	if (!read_number_word(r, scope_words, SCOPE_NUMBER,
 	                      "is not a scope: each, most, any, local or a whole number", &kind, &t->scope_number))
-		return current_level(r) && complain_of(r, r->word, "is a level: a scope goes before it",
-		                                       arena_printf(r->arena, "each %s", r->word));
+		return current_level(r) &&
+		       reject_part_of_expression(r, r->word, "is a level: a scope goes before it",
+		                                 arena_printf(r->arena, "each %s", r->word));
 	t->scope = (enum scope_kind)kind;
 	next_word(r);
 	if (!read_scope_level(r, &t->level))
@@ -196,8 +197,9 @@ static bool read_terms(struct expr_reader *r, struct term terms[MAX_TERMS], uint
 		if (!r->word)
 			return true;
 		if (strcmp(r->word, "and") != 0)
-			return complain_of(r, r->word, "is out of place: terms are joined by 'and'",
-			                   closest_of(r->word, connectives, 2));
+			return reject_part_of_expression(r, r->word,
+			                                 "is out of place: terms are joined by 'and'",
+			                                 closest_of(r->word, connectives, 2));
 	}
 	return complain_plainly(r, "more than 8 terms");
 }

@@ -7,7 +7,7 @@
 
 #define ELLIPSIS "…"
 
-enum { MAX_LISTED = 4 };
+enum { MAX_CANDIDATES_LISTED = 4 };
 
 bool name_has_part(const char *name, const char *typed, bool anywhere)
 {
@@ -59,7 +59,7 @@ void sb_add_places_with_part(struct strbuf *sb, const struct model *m, const cha
 		for (place_id p = ROOT + 1; p < m->ndomains + m->nshared; p++)
 			if (place_has_part(m, p, typed, anywhere))
 				vec_push(&found, p);
-	for (size_t i = 0; i < found.len && i < MAX_LISTED; i++) {
+	for (size_t i = 0; i < found.len && i < MAX_CANDIDATES_LISTED; i++) {
 		CLEANUP(sb_release) struct strbuf name = {0};
 
 		if (i)
@@ -67,6 +67,6 @@ void sb_add_places_with_part(struct strbuf *sb, const struct model *m, const cha
 		sb_add_short(&name, m, found.at[i]);
 		sb_add_quoted(sb, sb_text(&name), name.len);
 	}
-	if (found.len > MAX_LISTED)
-		sb_addf(sb, " or %zu more", found.len - MAX_LISTED);
+	if (found.len > MAX_CANDIDATES_LISTED)
+		sb_addf(sb, " or %zu more", found.len - MAX_CANDIDATES_LISTED);
 }

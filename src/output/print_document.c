@@ -62,7 +62,7 @@ void document_print_guesses(FILE *out, const struct model *m, struct text_look l
 
 /* ---- JSON ---- */
 
-static void json_row(struct json *j, const char *key, const struct document_row *row)
+static void json_document_row(struct json *j, const char *key, const struct document_row *row)
 {
 	json_open_array(j, key);
 	ARRAY_EACH(cell, row->cells, row->ncells)
@@ -74,10 +74,10 @@ void document_json(struct json *j, struct document *doc)
 {
 	document_order_lines(doc);
 	json_optional(j, "headline", doc->headline);
-	json_row(j, "columns", &doc->headings);
+	json_document_row(j, "columns", &doc->headings);
 	json_open_array(j, "rows");
 	VEC_EACH(row, &doc->rows)
-		json_row(j, NULL, row);
+		json_document_row(j, NULL, row);
 	json_close(j);
 	json_open_array(j, "lines");
 	VEC_EACH(line, &doc->lines)

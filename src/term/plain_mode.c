@@ -22,13 +22,15 @@ struct plain_output {
 	char *totals;
 };
 
-static const char selected[] = "Selected: "; /* prefix of the selected row */
+static const char selection_prefix[] = "Selected: "; /* prefix of the selected row */
 
 /* Returns the hash of a line without that prefix. */
 static uint64_t hash_of(const char *line, size_t len)
 {
-	size_t from = len > strlen(selected) && !strncmp(line, selected, strlen(selected))
-	                      ? strlen(selected) : 0;
+	size_t from = len > strlen(selection_prefix) &&
+	                      !strncmp(line, selection_prefix, strlen(selection_prefix)) ?
+	                  strlen(selection_prefix) :
+	                  0;
 
 	return hash_bytes(line + from, len - from);
 }
@@ -48,7 +50,7 @@ static void print_view(struct plain_output *r, unsigned id, const char *text)
 		size_t len = strcspn(text, "\n");
 		uint64_t hash = hash_of(text, len);
 
-		if (!strncmp(text, selected, strlen(selected)) ||
+		if (!strncmp(text, selection_prefix, strlen(selection_prefix)) ||
 		    table_first(&page->lines, hash) == TABLE_END)
 			fprintf(text_output(), "%.*s\n", (int)len, text);
 		table_add(&now, hash, 0);

@@ -804,7 +804,7 @@ const struct ui_command ui_commands[] = {
 	{.name = NULL},
 };
 
-static bool has_key(const struct ui_command *c, int32_t key)
+static bool command_accepts_key(const struct ui_command *c, int32_t key)
 {
 	for (size_t i = 0; i < COUNT_OF(c->keys); i++)
 		if (c->keys[i] &&
@@ -816,7 +816,7 @@ static bool has_key(const struct ui_command *c, int32_t key)
 const struct ui_command *ui_command_for(const struct ui *ui, unsigned mode, int32_t key)
 {
 	for (const struct ui_command *c = ui->commands; c->name; c++)
-		if ((c->modes & mode) && has_key(c, key))
+		if ((c->modes & mode) && command_accepts_key(c, key))
 			return c;
 	return NULL;
 }
@@ -846,7 +846,7 @@ const struct ui_command *ui_go_to_grid_for(struct ui *ui, int32_t key)
 
 /* Views in which a key may work, and the command that leads there. */
 static const struct { unsigned mode; const char *where, *by;
-} places[] = {
+} key_places[] = {
 	{MODE_PANELS, NULL, "back"},
 	{MODE_DOMAINS, "Replicas and Map", "next-panel"},
 	{MODE_REPLICAS, "Replicas", "next-panel"},
@@ -861,15 +861,15 @@ void ui_report_unused_key(struct ui *ui, int32_t key)
 	CLEANUP(sb_release) struct strbuf name = {0};
 
 	sb_add_key(&name, key);
-	for (size_t i = 0; i < COUNT_OF(places); i++) {
-		const struct ui_command *c = ui_command_for(ui, places[i].mode & ~ui_mode(ui), key);
-		bool leads_there = ui_command_named(ui, places[i].by)->modes & ui_mode(ui);
+	for (size_t i = 0; i < COUNT_OF(key_places); i++) {
+		const struct ui_command *c = ui_command_for(ui, key_places[i].mode & ~ui_mode(ui), key);
+		bool leads_there = ui_command_named(ui, key_places[i].by)->modes & ui_mode(ui);
 
-		if (!c || (places[i].mode & ~c->modes))
+		if (!c || (key_places[i].mode & ~c->modes))
 			continue;
-		const char *first = ui_key(ui, leads_there ? places[i].by : "back");
-		if (places[i].where)
-			ui_say(ui, "%s works in %s: press %s %s.", sb_text(&name), places[i].where, first,
+		const char *first = ui_key(ui, leads_there ? key_places[i].by : "back");
+		if (key_places[i].where)
+			ui_say(ui, "%s works in %s: press %s %s.", sb_text(&name), key_places[i].where, first,
 			       leads_there ? "to get there" : "first");
 		else
 			ui_say(ui, "%s doesn't work here: press %s first.", sb_text(&name), first);

@@ -146,7 +146,7 @@ static void add_key(struct diag_list *diags, struct ui_command *c,
 		c->keys[i] = key;
 }
 
-static bool has_key(const struct ui_command *c, int32_t key)
+static bool command_has_key(const struct ui_command *c, int32_t key)
 {
 	for (size_t i = 0; i < COUNT_OF(c->keys); i++)
 		if (c->keys[i] == key)
@@ -159,7 +159,7 @@ static struct ui_command *find_key_conflict(struct ui_command *commands, const s
                                         int32_t key)
 {
 	for (struct ui_command *other = commands; other->name; other++)
-		if (other != c && (other->modes & c->modes) && has_key(other, key))
+		if (other != c && (other->modes & c->modes) && command_has_key(other, key))
 			return other;
 	return NULL;
 }
@@ -188,7 +188,7 @@ static void resolve_conflicts(struct diag_list *diags, struct ui_command *comman
 		c++;
 	if (!c->name || !own->value.text || !parse_key(own->value.text, &key))
 		return;
-	while (has_key(c, key) && (other = find_key_conflict(commands, c, key))) {
+	while (command_has_key(c, key) && (other = find_key_conflict(commands, c, key))) {
 		const struct raw_preference *earlier = own_keys_of(said, other);
 		if (earlier && earlier < own)
 			diag_hint(diags,

@@ -85,7 +85,7 @@ static bool is_blank_or_end(const struct yaml_line *l, size_t at)
 	return at >= l->len || yaml_is_blank(l->text[at]);
 }
 
-static size_t skip_blanks(const struct yaml_line *l, size_t at)
+static size_t skip_blanks_in_line(const struct yaml_line *l, size_t at)
 {
 	return at < l->len ? at + yaml_count_blanks(l->text + at, l->len - at) : at;
 }
@@ -123,12 +123,12 @@ static size_t text_end(const struct yaml_line *l, size_t at)
 }
 
 /* Skips "&anchor" and "!tag". */
-static size_t skip_properties(const struct yaml_line *l, size_t at)
+static size_t skip_tag_and_anchor(const struct yaml_line *l, size_t at)
 {
 	while (at < l->len && strchr("&!", l->text[at])) {
 		while (!is_blank_or_end(l, at))
 			at++;
-		at = skip_blanks(l, at);
+		at = skip_blanks_in_line(l, at);
 	}
 	return at;
 }
@@ -167,7 +167,7 @@ static size_t find_colon(const struct yaml_line *l, size_t at)
 {
 	if (at < l->len && strchr("\"'", l->text[at])) {
 		at = quote_end(l, at);
-		at = at ? skip_blanks(l, at) : l->len;
+		at = at ? skip_blanks_in_line(l, at) : l->len;
 		return at < l->len && l->text[at] == ':' ? at : l->len;
 	}
 	if (at < l->len && strchr("[{", l->text[at]))
@@ -225,7 +225,7 @@ static struct yaml_line next_content(const struct line_reader *r, struct yaml_li
 	do {
 		line.number++;
 		line.text = source_line(r->source, line.number, &line.len);
-	} while (is_rest_empty(&line, skip_blanks(&line, 0)) &&
+	} while (is_rest_empty(&line, skip_blanks_in_line(&line, 0)) &&
 	         line.text < r->source->text + r->source->len && *line.text);
 	return line;
 }
@@ -266,7 +266,7 @@ static void report_no_colon(struct line_reader *r, struct yaml_line line, size_t
 		return;
 	}
 	struct yaml_line next = next_content(r, line);
-	if (skip_blanks(&next, 0) > at)
+	if (skip_blanks_in_line(&next, 0) > at)
 		word = end; /* more indented lines follow as its value, so all of this line is the key */
 	while (word < end && !yaml_is_blank(line.text[word]))
 		word++;
@@ -341,7 +341,7 @@ static void report_between(struct line_reader *r, size_t at, const struct open_b
                            const struct open_block *deeper)
 {
 	struct yaml_line next = next_content(r, r->line);
-	size_t indent_step = usual_step(r), below = skip_blanks(&next, 0);
+	size_t indent_step = usual_step(r), below = skip_blanks_in_line(&next, 0);
 	bool childless = deeper->entries == 1 && r->wants_value;
 
 	if (at % indent_step && outer && below > at && below <= deeper->column)
@@ -462,7 +462,7 @@ static void report_unclosed(struct line_reader *r)
 /* Checks what follows a value in brackets or quotes: a comma, a closing bracket or nothing. */
 static void check_text_after(struct line_reader *r, size_t at)
 {
-	size_t next = skip_blanks(&r->line, at);
+	size_t next = skip_blanks_in_line(&r->line, at);
 	char in = open_now(r);
 
 	if (is_rest_empty(&r->line, next) || (in && strchr(",]}:", r->line.text[next])))
@@ -562,7 +562,7 @@ static void read_value(struct line_reader *r, size_t at, bool after_key)
 {
 	const struct yaml_line *l = &r->line;
 
-	at = skip_properties(l, skip_blanks(l, at));
+	at = skip_tag_and_anchor(l, skip_blanks_in_line(l, at));
 	if (is_rest_empty(l, at))
 		return;
 	r->wants_value = false;
@@ -588,11 +588,11 @@ static void read_entry(struct line_reader *r, size_t at)
 			return;
 		r->entry = at;
 		r->wants_value = true;
-		at = skip_blanks(l, at + 1);
+		at = skip_blanks_in_line(l, at + 1);
 		if (is_rest_empty(l, at))
 			return;
 	}
-	size_t key = skip_properties(l, at), colon = find_colon(l, key);
+	size_t key = skip_tag_and_anchor(l, at), colon = find_colon(l, key);
 	if (is_rest_empty(l, key))
 		return;
 	if (l->text[key] == '?' && is_blank_or_end(l, key + 1)) {
@@ -652,7 +652,7 @@ static void check_indent(struct line_reader *r, size_t at)
 	int32_t cp = 0;
 	size_t bytes = at < l->len ? utf8_next(l->text + at, l->len - at, &cp) : 0;
 
-	if (cp == '\t' && !is_rest_empty(l, skip_blanks(l, at))) {
+	if (cp == '\t' && !is_rest_empty(l, skip_blanks_in_line(l, at))) {
 		report(r, *l, at, bytes, "indent with spaces; YAML does not allow tabs for indentation",
 		       "a tab in the indentation");
 	} else if (cp_is_odd_blank(cp)) {
@@ -667,7 +667,7 @@ static void read_line(struct line_reader *r)
 	size_t at = strspn(l->text, " ");
 
 	if (r->opened.len) {
-		size_t word = skip_blanks(l, 0);
+		size_t word = skip_blanks_in_line(l, 0);
 
 		/* if a new entry starts, the open brackets or quotes were not closed */
 		if (r->blocks.len && word <= r->entry && !is_rest_empty(l, word) &&
@@ -679,12 +679,13 @@ static void read_line(struct line_reader *r)
 	}
 	if (r->block_text && at < l->len && at > r->entry) {
 		/* a line of a block scalar can't be indented less than the first one */
-		size_t first = skip_blanks(&r->text, 0);
+		size_t first = skip_blanks_in_line(&r->text, 0);
 		struct yaml_line next;
 
 		if (!r->text.number)
 			r->text = r->line;
-		else if (at < first && (next = next_content(r, r->line)).len && skip_blanks(&next, 0) == at)
+		else if (at < first && (next = next_content(r, r->line)).len &&
+		         skip_blanks_in_line(&next, 0) == at)
 			report_indent(r, r->text, first, at);
 		else if (at < first)
 			report_indent(r, r->line, at, first);

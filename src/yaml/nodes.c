@@ -94,8 +94,8 @@ static struct text_entry *find_requested(struct node_reader *r, const yaml_mark_
 }
 
 /* Creates a node, or returns NULL if it doesn't need to be stored. */
-static struct text_node *begin_node(struct node_reader *r, const yaml_event_t *ev,
-                                    enum node_event_kind kind, const yaml_char_t *anchor)
+static struct text_node *begin_node_range(struct node_reader *r, const yaml_event_t *ev,
+                                          enum node_event_kind kind, const yaml_char_t *anchor)
 {
 	struct open_node *in = r->open.len ? &r->open.at[r->open.len - 1] : NULL;
 	bool is_key = in && in->mapping && !in->at_value;
@@ -137,7 +137,7 @@ static struct text_node *begin_node(struct node_reader *r, const yaml_event_t *e
 
 static void take_alias(struct node_reader *r, const yaml_event_t *ev)
 {
-	struct text_node *node = begin_node(r, ev, EVENT_ALIAS, ev->data.alias.anchor);
+	struct text_node *node = begin_node_range(r, ev, EVENT_ALIAS, ev->data.alias.anchor);
 
 	node->end = byte_at(r, &ev->end_mark);
 	str_id name = str_find(r->nodes->names, node->anchor, strlen(node->anchor));
@@ -158,7 +158,7 @@ static void take_alias(struct node_reader *r, const yaml_event_t *ev)
 static void take_scalar(struct node_reader *r, const yaml_event_t *ev)
 {
 	const yaml_scalar_style_t style = ev->data.scalar.style;
-	struct text_node *node = begin_node(r, ev, EVENT_SCALAR, ev->data.scalar.anchor);
+	struct text_node *node = begin_node_range(r, ev, EVENT_SCALAR, ev->data.scalar.anchor);
 
 	if (!node)
 		return;
@@ -181,7 +181,7 @@ static void take_scalar(struct node_reader *r, const yaml_event_t *ev)
 static void open_node(struct node_reader *r, const yaml_event_t *ev, enum node_event_kind kind,
                       const yaml_char_t *anchor, bool flow)
 {
-	struct text_node *node = begin_node(r, ev, kind, anchor);
+	struct text_node *node = begin_node_range(r, ev, kind, anchor);
 
 	if (node) {
 		node->flow = flow;

@@ -166,7 +166,8 @@ static void add_scalar(struct yaml_tree_builder *b, const struct node_event *ev)
 	end_node(b, node, anchor);
 }
 
-static void open_node(struct yaml_tree_builder *b, const struct node_event *ev, enum yaml_kind kind)
+static void open_tree_node(struct yaml_tree_builder *b, const struct node_event *ev,
+                           enum yaml_kind kind)
 {
 	str_id anchor = anchor_of(b, ev);
 	struct yaml_node *node = new_node(b, kind);
@@ -181,7 +182,7 @@ static void open_node(struct yaml_tree_builder *b, const struct node_event *ev, 
 }
 
 /* After an error, the node stays open, so that its document counts as incomplete. */
-static void close_node(struct yaml_tree_builder *b)
+static void close_tree_node(struct yaml_tree_builder *b)
 {
 	const struct open_container last = b->open.at[b->open.len - 1];
 	struct yaml_node *node = last.children.node;
@@ -215,11 +216,15 @@ static void read_documents(struct yaml_tree_builder *b)
 			break;
 		case EVENT_SCALAR: add_scalar(b, ev); break;
 		case EVENT_ALIAS: add_alias(b, ev); break;
-		case EVENT_MAPPING: open_node(b, ev, YAML_MAPPING); break;
-		case EVENT_LIST: open_node(b, ev, YAML_LIST); break;
+		case EVENT_MAPPING:
+			open_tree_node(b, ev, YAML_MAPPING);
+			break;
+		case EVENT_LIST:
+			open_tree_node(b, ev, YAML_LIST);
+			break;
 		case EVENT_MAPPING_END:
 		case EVENT_LIST_END:
-			close_node(b);
+			close_tree_node(b);
 			break;
 		default:
 			break;

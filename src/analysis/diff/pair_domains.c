@@ -88,7 +88,8 @@ static bool have_same_level(const struct diff *d, domain_id old, domain_id new)
 }
 
 /* Pairs children that have different names but the same contents. */
-static void pair_by_contents(struct diff *d, domain_id old, domain_id new, enum content_match how)
+static void pair_domains_by_contents(struct diff *d, domain_id old, domain_id new,
+                                     enum content_match how)
 {
 	const uint64_t *old_sums = d->contents[DIFF_OLD][how], *new_sums = d->contents[DIFF_NEW][how];
 	CLEANUP(table_release) struct table left = {0};
@@ -124,7 +125,7 @@ static void pair_children(struct diff *d, domain_id old, domain_id new)
 		if (!d->contents[side][0])
 			hash_contents(d, side);
 	for (enum content_match how = 0; how < CONTENT_MATCHES; how++)
-		pair_by_contents(d, old, new, how);
+		pair_domains_by_contents(d, old, new, how);
 }
 
 /* ---- moved domains ---- */

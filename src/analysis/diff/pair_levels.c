@@ -70,7 +70,7 @@ static struct level_shares *find_shares(const struct diff *d, enum domain_key ke
 
 /* ---- pairs ---- */
 
-static void pair(struct diff *d, uint8_t was, uint8_t is)
+static void pair_two_levels(struct diff *d, uint8_t was, uint8_t is)
 {
 	d->new_level[was] = is;
 	d->old_level[is] = was;
@@ -105,7 +105,7 @@ static void pair_by_name(struct diff *d, const struct level_shares *names, bool 
 			                       !strcmp(before, now);
 
 			if (same && are_unpaired(d, was, is) && !has_name_moved(names, was, is))
-				pair(d, was, is);
+				pair_two_levels(d, was, is);
 		}
 }
 
@@ -155,7 +155,7 @@ static bool pair_most_similar(struct diff *d, const struct level_shares *names,
 			best_new = is;
 		}
 	if (best_old)
-		pair(d, best_old, best_new);
+		pair_two_levels(d, best_old, best_new);
 	return best_old != 0;
 }
 
@@ -172,7 +172,7 @@ void diff_pair_levels(struct diff *d)
 {
 	if (have_same_levels(diff_model(d, DIFF_OLD), diff_model(d, DIFF_NEW))) {
 		for (uint8_t level = 1; level <= diff_model(d, DIFF_NEW)->nlevels; level++)
-			pair(d, level, level);
+			pair_two_levels(d, level, level);
 		return;
 	}
 	CLEANUP(free_pointer) struct level_shares *names = find_shares(d, BY_NAME);

@@ -203,8 +203,8 @@ static struct level_harm harm_without_failure(struct sweep *sweep, const struct 
 }
 
 /* Returns the number of affected shards. */
-static size_t try_failure(struct sweep *sweep, const struct service *sv, place_id p,
-                          struct level_harm *ret)
+static size_t add_harm_of_failure(struct sweep *sweep, const struct service *sv, place_id p,
+                                  struct level_harm *ret)
 {
 	CLEANUP(table_release) struct table seen = {0};
 	const struct level_harm before = *ret;
@@ -239,7 +239,7 @@ static void simulate_levels(struct analysis *a, uint32_t service, const service_
 		VEC_EACH(p, &places) {
 			if (place_level(a->model, *p) != levels[i] || sweep_must_stop(&sweep))
 				continue;
-			const size_t affected = try_failure(&sweep, sv, *p, &ret[i]);
+			const size_t affected = add_harm_of_failure(&sweep, sv, *p, &ret[i]);
 
 			sweep_spend(&sweep, cost_of_step(affected, needed->len));
 		}

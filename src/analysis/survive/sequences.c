@@ -142,7 +142,7 @@ static bool is_like_earlier_choice(struct failure_sequence *q)
 	return false;
 }
 
-static bool choose_term(struct failure_sequence *q, uint32_t step, uint32_t term);
+static bool choose_term_of_step(struct failure_sequence *q, uint32_t step, uint32_t term);
 
 /*
  * Chooses `left` more domains of the term's level, starting with candidate `from`. Domains that
@@ -164,7 +164,7 @@ static bool choose_places(struct failure_sequence *q, uint32_t step, uint32_t te
 		q->step.len--;
 	}
 	return ended || (!q->gave_up && left <= q->irrelevant[level_index(level)] &&
-	                 choose_term(q, step, term + 1));
+	                 choose_term_of_step(q, step, term + 1));
 }
 
 /* Applies the chosen step, continues with the next one or the visit, and undoes the step. */
@@ -183,14 +183,14 @@ static bool apply_step(struct failure_sequence *q, uint32_t step)
 
 	sweep_try(&sweep, &(struct step){chosen.at, (uint32_t)chosen.len});
 	q->step = (action_list){0};
-	bool ended = step + 1 < q->nsimulated ? choose_term(q, step + 1, 0) : q->visit(q);
+	bool ended = step + 1 < q->nsimulated ? choose_term_of_step(q, step + 1, 0) : q->visit(q);
 	vec_free(&q->step);
 	q->step = chosen;
 	q->failed.len = failed;
 	return ended;
 }
 
-static bool choose_term(struct failure_sequence *q, uint32_t step, uint32_t term)
+static bool choose_term_of_step(struct failure_sequence *q, uint32_t step, uint32_t term)
 {
 	const struct survive_step *s = &q->requirement->steps[step];
 
@@ -218,11 +218,11 @@ static bool try_combinations(struct failure_sequence *q)
 {
 	if (!q->prepare) { /* earlier steps can tell equivalent domains apart */
 		begin_symmetry(q);
-		return choose_term(q, 0, 0);
+		return choose_term_of_step(q, 0, 0);
 	}
 	CLEANUP(sweep_end) struct sweep sweep = sweep_begin(q->state);
 
-	return q->prepare(q) && choose_term(q, 0, 0);
+	return q->prepare(q) && choose_term_of_step(q, 0, 0);
 }
 
 bool simulate_sequence(struct failure_sequence *q)

@@ -173,7 +173,7 @@ static struct equal_changes compare_shard(const struct forecaster *work, uint32_
 		.change = {.then = then, .added = added, .impacts = impacts_of(added, then.flags)}};
 }
 
-static void add_shard(struct forecaster *work, uint32_t service, uint32_t shard)
+static void add_shard_to_forecast(struct forecaster *work, uint32_t service, uint32_t shard)
 {
 	const uint64_t before = key_of_shard(&work->now, service, shard);
 	const uint64_t after = key_of_shard(&work->then, service, shard);
@@ -238,7 +238,7 @@ static void forecast_service(struct forecast *f, uint32_t service, struct earlie
 	bool is_harmed = earlier.pause || earlier.loses_data;
 
 	for (uint32_t i = 0; i < sv->nshards; i++)
-		add_shard(work, service, sv->first_shard + i);
+		add_shard_to_forecast(work, service, sv->first_shard + i);
 	for (size_t i = first; i < work->changes.len; i++) {
 		const struct equal_changes *equal = &work->changes.at[i];
 		const struct service_health before = repeat_shard(equal->now, equal->nshards);

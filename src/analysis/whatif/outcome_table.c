@@ -137,8 +137,9 @@ static bool has_overload(const struct model *m, const struct outcome_source *sou
 	return source->machines && load_most_overloaded(m, source->machines, &others) != NO_DOMAIN;
 }
 
-static void add_shard(struct outcome_line *line, const struct outcome_table *t,
-                      const struct outcome_source *source, uint32_t shard, bool may_be_overloaded)
+static void add_shard_to_line(struct outcome_line *line, const struct outcome_table *t,
+                              const struct outcome_source *source, uint32_t shard,
+                              bool may_be_overloaded)
 {
 	const struct outcome *o = state_outcome(t->state, shard);
 
@@ -157,8 +158,8 @@ static void count_shards(struct outcome_table *t, const struct outcome_source *s
 
 	for (uint32_t shard = 0; shard < t->model->nshards; shard++)
 		if (!source->only || source->only[shard])
-			add_shard(&t->lines.at[line_of[t->replicas.row_of[shard]]], t, source, shard,
-			          may_be_overloaded);
+			add_shard_to_line(&t->lines.at[line_of[t->replicas.row_of[shard]]], t, source, shard,
+			                  may_be_overloaded);
 }
 
 static void complete_flags(struct outcome_line *line, duration accepted)
@@ -246,7 +247,7 @@ void outcome_table_of_shard(struct outcome_table *t, const struct outcome_source
 	begin_table(t, source->state);
 	t->only_snapshot = snapshot_of_shard(t->state, shard);
 	vec_push(&t->lines, begin_line(t, shard, &t->only_snapshot));
-	add_shard(t->lines.at, t, source, shard, has_overload(t->model, source));
+	add_shard_to_line(t->lines.at, t, source, shard, has_overload(t->model, source));
 	t->lines.at->slower = find_delay_of_shard(t->state, shard);
 	complete_table(t, source);
 }

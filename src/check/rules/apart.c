@@ -137,7 +137,7 @@ void describe_uncertain_apart(const struct check *c, uint32_t shard, struct find
 
 /* ---- a rule that tests nothing ---- */
 
-static void report_if_idle(const struct check *c, const struct apart_requirement *rule)
+static void report_idle_apart_rule(const struct check *c, const struct apart_requirement *rule)
 {
 	CLEANUP(finding_text_release) struct finding_text w = {.ndomains = 0};
 
@@ -161,7 +161,7 @@ void evaluate_apart(const struct check *c)
 		if (level_is_empty(c->m, rule->level)) /* reported as FL205 */
 			continue;
 		if (apart_of_service(c->apart, rule, c->service) == APART) {
-			report_if_idle(c, rule);
+			report_idle_apart_rule(c, rule);
 			continue;
 		}
 		report_finding(c, &(struct finding){"FL104", rule->pos, .concerns_shard = shares_domain,

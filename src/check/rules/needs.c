@@ -113,8 +113,8 @@ static void report_need(const struct check *c, const struct survive_requirement 
 	report_text(c, code_of(target, f), requirement->pos, NULL, &w);
 }
 
-static void report_undecided(const struct check *c, const struct survive_requirement *requirement,
-                             enum target target)
+static void report_undecided_need(const struct check *c,
+                                  const struct survive_requirement *requirement, enum target target)
 {
 	CLEANUP(finding_text_release) struct finding_text w = {.requirement = requirement->text};
 	const bool needs = c->sv->nneeds != 0;
@@ -146,7 +146,7 @@ void evaluate_needs(const struct check *c, const struct survive_requirement *req
 		analysis_find_need_failure(c->a, c->service, t, requirement, &c->diags->arena, &f);
 		/* the search found no failure but was stopped */
 		if (f.undecided && c->sv->nneeds)
-			report_undecided(c, requirement, t);
+			report_undecided_need(c, requirement, t);
 		else if (f.undecided && undecided == TARGETS)
 			undecided = t;
 		/* broken even with everything up, which is reported for the dependency */
@@ -156,5 +156,5 @@ void evaluate_needs(const struct check *c, const struct survive_requirement *req
 		return; /* other targets would have the same cause */
 	}
 	if (undecided != TARGETS)
-		report_undecided(c, requirement, undecided);
+		report_undecided_need(c, requirement, undecided);
 }

@@ -24,7 +24,7 @@ struct batches_options {
 };
 #define OWN_OPTIONS struct batches_options
 
-static const struct option_row option_rows[] = {
+static const struct option_row batches_option_rows[] = {
 	TABLE_FORMAT_ROW,
 	OPTION_ROW('l', "level", OPTION_TEXT, level, .argument = "LEVEL",
                .help = "level to drain, or 'shared' (default: the lowest level)"),
@@ -57,7 +57,7 @@ static bool fails(const struct batches_options *set, const struct batches_facts 
 	return set->fail_on == FAIL_ON_OUTAGE && f->batches->nundrainable;
 }
 
-static int check(const struct invocation *call)
+static int validate_batches_usage(const struct invocation *call)
 {
 	const struct batches_options *set = call->options;
 
@@ -67,7 +67,8 @@ static int check(const struct invocation *call)
 	return require_one_file(call);
 }
 
-static int answer(const struct input_request *in, const void *options, struct command_input *s)
+static int answer_batches(const struct input_request *in, const void *options,
+                          struct command_input *s)
 {
 	const struct batches_options *set = options;
 	struct batches_question q = batches_default_question(model_lowest_level(s->model));
@@ -107,10 +108,10 @@ const struct command batches_command = {
 		"FILE can be '-' for standard input, or exports of a running cluster. The command\n"
 		"starts from the failures that the exports or the file's scenario 'as-found' record. To\n"
 		"start with everything up, add '--after heal'.\n",
-	.options = option_rows,
+	.options = batches_option_rows,
 	.options_size = sizeof(OWN_OPTIONS),
 	.traits.needs = NEEDS_ANALYSIS,
 	.traits.starts_as_found = true,
-	.check = check,
-	.answer = answer,
+	.check = validate_batches_usage,
+	.answer = answer_batches,
 };

@@ -14,7 +14,7 @@
 
 #define OWN_OPTIONS struct can_options
 
-static const struct option_row option_rows[] = {
+static const struct option_row can_option_rows[] = {
 	FORMAT_ROW,
 	OPTION_ROW('n', "headroom", OPTION_NUMBER, headroom, .argument = "N",
                .most = MAINTENANCE_MAX_HEADROOM,
@@ -53,7 +53,7 @@ static int report_no_action(const struct input_request *in)
 	return report_usage_error("no action; use: faultline can FILE drain DOMAIN");
 }
 
-static int check(const struct invocation *call)
+static int validate_can_usage(const struct invocation *call)
 {
 	const struct input_request *in = call->request;
 	const struct can_options *set = call->options;
@@ -79,7 +79,7 @@ static int check(const struct invocation *call)
 	return EXIT_OK;
 }
 
-static int run(const struct invocation *call)
+static int run_can(const struct invocation *call)
 {
 	return can_run(call->request, call->options);
 }
@@ -116,12 +116,12 @@ const struct command can_command = {
 		"after -- are options for the system's tools.\n\n"
 		"Exit status: 0 yes; 1 no, can't tell, or a broken file; 2 usage error; 3 read error, or\n"
 		"can't tell because the output of a command is incomplete; 4 stopped by --budget.\n",
-	.options = option_rows,
+	.options = can_option_rows,
 	.options_size = sizeof(OWN_OPTIONS),
 	.traits.needs = NEEDS_STATE,
 	.traits.more_words = true,
 	.traits.starts_as_found = true,
 	.traits.allows_stateless_pods = true,
-	.check = check,
-	.run = run,
+	.check = validate_can_usage,
+	.run = run_can,
 };

@@ -75,7 +75,7 @@ static const char fish_script[] =
 	"end\n"
 	"complete -c faultline -f -a '(__faultline_offer)'\n";
 
-static int run(const struct invocation *call)
+static int run_completion(const struct invocation *call)
 {
 	const struct input_request *in = call->request;
 	static const struct {
@@ -103,5 +103,5 @@ const struct command completion_command = {
 	.about =
 		"Prints the completion script for a shell. 'make install' installs it automatically.\n",
 	.options = no_options,
-	.run = run,
+	.run = run_completion,
 };

@@ -22,7 +22,7 @@ struct cuts_options {
 };
 #define OWN_OPTIONS struct cuts_options
 
-static const struct option_row option_rows[] = {
+static const struct option_row cuts_option_rows[] = {
 	TABLE_FORMAT_ROW,
 	OPTION_ROW('s', "service", OPTION_TEXT, service, .argument = "SERVICE",
                .help = "only this service"),
@@ -44,7 +44,7 @@ static const struct option_row option_rows[] = {
 	OPTIONS_END,
 };
 
-static int answer(const struct input_request *in, const void *options, struct command_input *s)
+static int answer_cuts(const struct input_request *in, const void *options, struct command_input *s)
 {
 	const struct cuts_options *set = options;
 	struct cuts_report r = {.file = s->source.name,
@@ -86,9 +86,9 @@ const struct command cuts_command = {
 		"lists every shard. FILE can be '-' for standard input.\n\n"
 		"JSON lists at most 10,000 sets per shard; 'listed' shows whether there are more, and\n"
 		"'counts' gives the total. CSV lists all of them.\n",
-	.options = option_rows,
+	.options = cuts_option_rows,
 	.options_size = sizeof(OWN_OPTIONS),
 	.traits.needs = NEEDS_ANALYSIS,
 	.check = require_one_file,
-	.answer = answer,
+	.answer = answer_cuts,
 };

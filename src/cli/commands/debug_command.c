@@ -11,7 +11,8 @@
 #include "io/exit_status.h"
 #include "io/text_output.h"
 
-static int answer(const struct input_request *in, const void *options, struct command_input *s)
+static int answer_debug(const struct input_request *in, const void *options,
+                        struct command_input *s)
 {
 	CLEANUP(sb_release) struct strbuf text = {0};
 
@@ -38,5 +39,5 @@ const struct command debug_command = {
 	.hidden = true,
 	.traits.needs = NEEDS_STEPS,
 	.traits.more_words = true,
-	.answer = answer,
+	.answer = answer_debug,
 };

@@ -60,7 +60,7 @@ static int explain_files(const struct input_request *in, const struct explain_op
 	return status;
 }
 
-static int run(const struct invocation *call)
+static int run_explain(const struct invocation *call)
 {
 	const struct input_request *in = call->request;
 	const struct explain_options *set = call->options;
@@ -92,7 +92,7 @@ static int run(const struct invocation *call)
 	return worst;
 }
 
-static const struct option_row option_rows[] = {
+static const struct option_row explain_option_rows[] = {
 	OPTION_ROW(0, "commands", OPTION_FLAG, commands,
                .help = "print only a script that reads the assumed settings from the real cluster"),
 	TEXT_FORMAT_ROW,
@@ -116,7 +116,7 @@ const struct command explain_command = {
 		"--commands prints a script that reads the assumed settings from the real cluster. Run\n"
 		"it, and pass its output to 'check', which warns about each difference.\n",
 	.traits.allows_no_shards = true,
-	.options = option_rows,
+	.options = explain_option_rows,
 	.options_size = sizeof(OWN_OPTIONS),
-	.run = run,
+	.run = run_explain,
 };

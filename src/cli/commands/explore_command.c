@@ -23,7 +23,7 @@ struct explore_options {
 };
 #define OWN_OPTIONS struct explore_options
 
-static const struct option_row option_rows[] = {
+static const struct option_row explore_option_rows[] = {
 	SHARED_ROW('s', "scenario", OPTION_TEXT, input.scenario, .argument = "SCENARIO",
                .help = "step through this scenario from the file"),
 	TOPOLOGY_ROW,
@@ -90,7 +90,7 @@ const struct command explore_command = {
 		"cluster can be given instead: 'faultline topics.txt brokers.txt'. The explorer starts\n"
 		"from the failures that the exports or the file's scenario 'as-found' record. To start\n"
 		"with everything up, add '--after heal'.\n",
-	.options = option_rows,
+	.options = explore_option_rows,
 	.options_size = sizeof(OWN_OPTIONS),
 	.unnamed = true,
 	.traits.allows_no_shards = true,

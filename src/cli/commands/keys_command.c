@@ -17,14 +17,14 @@ struct keys_options {
 };
 #define OWN_OPTIONS struct keys_options
 
-static const struct option_row option_rows[] = {
+static const struct option_row keys_option_rows[] = {
 	OPTION_ROW(0, "check", OPTION_FLAG, check_keys,
                .help = "check config.yaml for errors and key conflicts"),
 	TEXT_FORMAT_ROW,
 	OPTIONS_END,
 };
 
-static int check(const struct input_request *in, struct user_preferences *p)
+static int validate_keys_usage(const struct input_request *in, struct user_preferences *p)
 {
 	if (p->why)
 		return report_read_error(p->path, p->why);
@@ -39,7 +39,7 @@ static int check(const struct input_request *in, struct user_preferences *p)
 	return EXIT_OK;
 }
 
-static int run(const struct invocation *call)
+static int run_keys(const struct invocation *call)
 {
 	const struct input_request *in = call->request;
 	const struct keys_options *set = call->options;
@@ -50,7 +50,7 @@ static int run(const struct invocation *call)
 		return report_usage_error("keys takes no arguments");
 	user_preferences_read(&p);
 	if (set->check_keys)
-		return check(in, &p);
+		return validate_keys_usage(in, &p);
 	ui_keys_text(&text, p.wants.commands);
 	fputs(sb_text(&text), text_output());
 	sb_add_preferences_errors(&problem, &p);
@@ -71,7 +71,7 @@ const struct command keys_command = {
 		"  theme: high-contrast          # auto, dark, light, mono\n"
 		"  colors: {at-risk: 214 bold}\n"
 		"  keys: {matrix: V, undo: [u, U], search: []}\n",
-	.options = option_rows,
+	.options = keys_option_rows,
 	.options_size = sizeof(OWN_OPTIONS),
-	.run = run,
+	.run = run_keys,
 };

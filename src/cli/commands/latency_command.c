@@ -12,14 +12,15 @@
 #include "output/latency/latency_report.h"
 #include "output/streams/left_out_services.h"
 
-static const struct option_row option_rows[] = {
+static const struct option_row latency_option_rows[] = {
 	TABLE_FORMAT_ROW,
 	TOPOLOGY_ROW,
 	COMMON_ROWS(USES_ALL & ~(USES_LOAD | USES_BUDGET)),
 	OPTIONS_END,
 };
 
-static int answer(const struct input_request *in, const void *options, struct command_input *s)
+static int answer_latency(const struct input_request *in, const void *options,
+                          struct command_input *s)
 {
 	struct engine *e = state_engine(s->state);
 	CLEANUP(free_pointer) struct shard_latency *now = latency_compute_all(e, s->state);
@@ -54,8 +55,8 @@ const struct command latency_command = {
 		"'links'; missing ones are assumed. With --after, latency is shown before and after the\n"
 		"actions. Text shows the median and the slowest shard of each service; JSON has every\n"
 		"shard, with null where no latency is known. FILE can be '-' for standard input.\n",
-	.options = option_rows,
+	.options = latency_option_rows,
 	.traits.needs = NEEDS_STATE,
 	.check = require_one_file,
-	.answer = answer,
+	.answer = answer_latency,
 };

@@ -22,7 +22,7 @@ struct lesson_options {
 };
 #define OWN_OPTIONS struct lesson_options
 
-static const struct option_row option_rows[] = {
+static const struct option_row lesson_option_rows[] = {
 	OPTION_ROW('p', "present", OPTION_FLAG, explorer.present,
                .help = "presentation mode: slides for an audience"),
 	OPTION_ROW('n', "notes", OPTION_FLAG, exercise.notes,
@@ -40,7 +40,7 @@ static const struct option_row option_rows[] = {
 	OPTIONS_END,
 };
 
-static int check_usage(const struct input_request *in, const struct lesson_options *set)
+static int validate_lesson_usage(const struct input_request *in, const struct lesson_options *set)
 {
 	int modes = set->exercise.start + set->exercise.grade + set->source +
 	            (set->exercise.notes || in->input.after);
@@ -100,12 +100,12 @@ static int run_on_lesson(const struct input_request *in, const struct lesson_opt
 	return status;
 }
 
-static int run(const struct invocation *call)
+static int run_lesson(const struct invocation *call)
 {
 	const struct input_request *in = call->request;
 	const struct lesson_options *set = call->options;
 	struct command_input s = {0};
-	int status = check_usage(in, set);
+	int status = validate_lesson_usage(in, set);
 
 	if (status != EXIT_OK)
 		return status;
@@ -143,7 +143,7 @@ const struct command lesson_command = {
 		"the replicas and the allowed settings are read from an answer. Machines, systems and\n"
 		"requirements always come from the exercise. In a directory, each file or folder is one\n"
 		"student's answer. It exits with 1 unless all answers pass.\n",
-	.options = option_rows,
+	.options = lesson_option_rows,
 	.options_size = sizeof(OWN_OPTIONS),
-	.run = run,
+	.run = run_lesson,
 };

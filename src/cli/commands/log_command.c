@@ -8,7 +8,7 @@
 
 #define OWN_OPTIONS struct log_options
 
-static const struct option_row option_rows[] = {
+static const struct option_row log_option_rows[] = {
 	FORMAT_ROW,
 	OPTION_ROW(0, "file", OPTION_TEXT, file, .argument = "FILE",
                .help = "only sessions of this file"),
@@ -41,7 +41,7 @@ static int check_arguments(const struct input_request *in, const struct log_opti
 	return EXIT_OK;
 }
 
-static int run(const struct invocation *call)
+static int run_log(const struct invocation *call)
 {
 	const struct input_request *in = call->request;
 	const struct log_options *set = call->options;
@@ -76,7 +76,7 @@ const struct command log_command = {
 		"Lessons and live clusters are not saved.\n\n"
 		"A newer version upgrades the journal and keeps a copy of the old one beside it. To go\n"
 		"back to an older version, pass that copy with --journal.\n",
-	.options = option_rows,
+	.options = log_option_rows,
 	.options_size = sizeof(OWN_OPTIONS),
-	.run = run,
+	.run = run_log,
 };

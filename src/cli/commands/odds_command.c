@@ -23,7 +23,7 @@ struct odds_options {
 };
 #define OWN_OPTIONS struct odds_options
 
-static const struct option_row option_rows[] = {
+static const struct option_row odds_option_rows[] = {
 	TABLE_FORMAT_ROW,
 	OPTION_ROW('T', "target", OPTION_CHOICE, target, .choices = target_words,
                .help = "what the text and the importance ranking are about (default: writes)"),
@@ -83,7 +83,7 @@ static int print_loss(const struct input_request *in, const struct odds_options 
 	return EXIT_OK;
 }
 
-static int check(const struct invocation *call)
+static int validate_odds_usage(const struct invocation *call)
 {
 	const struct odds_options *set = call->options;
 	int status = require_one_file(call);
@@ -99,7 +99,7 @@ static int check(const struct invocation *call)
 	return EXIT_OK;
 }
 
-static int answer(const struct input_request *in, const void *options, struct command_input *s)
+static int answer_odds(const struct input_request *in, const void *options, struct command_input *s)
 {
 	const struct odds_options *set = options;
 
@@ -127,9 +127,9 @@ const struct command odds_command = {
 		"With --after, shards that are already broken count with a probability of 1.\n\n"
 		"With --failures N and --level, computes the probability of data loss when N random\n"
 		"domains of that level fail at the same time.\n",
-	.options = option_rows,
+	.options = odds_option_rows,
 	.options_size = sizeof(OWN_OPTIONS),
 	.traits.needs = NEEDS_ANALYSIS,
-	.check = check,
-	.answer = answer,
+	.check = validate_odds_usage,
+	.answer = answer_odds,
 };

@@ -16,7 +16,7 @@ static const char *const theme_names[] = {"dark", "light", NULL}; /* by enum the
 
 #define OWN_OPTIONS struct render_options
 
-static const struct option_row option_rows[] = {
+static const struct option_row render_option_rows[] = {
 	OPTION_ROW(0, "size", OPTION_TEXT, size_text, .argument = "WxH",
                .help = "screen size in columns and rows (default: 80x24)"),
 	OPTION_ROW('p', "panel", OPTION_CHOICE, panel, .choices = render_panel_names, .first = 1,
@@ -48,7 +48,7 @@ static bool parse_screen_size(const char *text, struct screen_size *ret)
 	       ret->w >= 1 && ret->w <= UI_MAX_W && ret->h >= 1 && ret->h <= UI_MAX_H;
 }
 
-static int check(const struct invocation *call)
+static int validate_render_usage(const struct invocation *call)
 {
 	struct render_options *set = call->options;
 
@@ -60,7 +60,8 @@ static int check(const struct invocation *call)
 	return EXIT_OK;
 }
 
-static int answer(const struct input_request *in, const void *options, struct command_input *s)
+static int answer_render(const struct input_request *in, const void *options,
+                         struct command_input *s)
 {
 	const struct render_options *set = options;
 
@@ -83,10 +84,10 @@ const struct command render_command = {
 		"animated SVG with one frame per step and key); cast (for asciinema).\n\n" ABOUT_ACTIONS,
 	.traits.allows_no_shards = true,
 	.traits.starts_as_found = true,
-	.options = option_rows,
+	.options = render_option_rows,
 	.options_size = sizeof(OWN_OPTIONS),
 	.traits.needs = NEEDS_STEPS,
 	.traits.more_words = true,
-	.check = check,
-	.answer = answer,
+	.check = validate_render_usage,
+	.answer = answer_render,
 };

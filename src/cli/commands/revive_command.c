@@ -8,14 +8,15 @@
 #include "io/exit_status.h"
 #include "output/revive/revive_report.h"
 
-static const struct option_row option_rows[] = {
+static const struct option_row revive_option_rows[] = {
 	FORMAT_ROW,
 	TOPOLOGY_ROW,
 	COMMON_ROWS(USES_ALL & ~USES_LOAD),
 	OPTIONS_END,
 };
 
-static int answer(const struct input_request *in, const void *options, struct command_input *s)
+static int answer_revive(const struct input_request *in, const void *options,
+                         struct command_input *s)
 {
 	CLEANUP(revivals_release) struct revivals r;
 
@@ -43,10 +44,10 @@ const struct command revive_command = {
 			 "Then plans how to continue if those domains don't return: what to promote, force\n"
 			 "or restore, in which order, what that loses, and how long it takes. The plan has\n"
 			 "been simulated. faultline prints its commands, but never runs them.\n",
-	.options = option_rows,
+	.options = revive_option_rows,
 	.traits.needs = NEEDS_STEPS,
 	.traits.more_words = true,
 	.traits.starts_as_found = true,
 	.check = require_files,
-	.answer = answer,
+	.answer = answer_revive,
 };

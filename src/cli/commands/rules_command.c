@@ -8,9 +8,9 @@
 #include "io/exit_status.h"
 #include "output/rules/rules_report.h"
 
-static const struct option_row option_rows[] = {FORMAT_ROW, OPTIONS_END};
+static const struct option_row rules_option_rows[] = {FORMAT_ROW, OPTIONS_END};
 
-static int run(const struct invocation *call)
+static int run_rules(const struct invocation *call)
 {
 	const struct input_request *in = call->request;
 
@@ -27,6 +27,6 @@ const struct command rules_command = {
 	.summary = "list the codes of all findings",
 	.examples = "  faultline rules\n",
 	.about = "Lists every finding code with its default severity.\n",
-	.options = option_rows,
-	.run = run,
+	.options = rules_option_rows,
+	.run = run_rules,
 };

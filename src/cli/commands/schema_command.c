@@ -7,7 +7,7 @@
 #include "io/exit_status.h"
 #include "output/schema/schema_report.h"
 
-static int run(const struct invocation *call)
+static int run_schema(const struct invocation *call)
 {
 	const struct input_request *in = call->request;
 
@@ -30,5 +30,5 @@ const struct command schema_command = {
 		"refers to it:\n\n"
 		"  # yaml-language-server: $schema=faultline.schema.json\n",
 	.options = no_options,
-	.run = run,
+	.run = run_schema,
 };

@@ -19,7 +19,7 @@ static const char *const rows_words[] = {"text", "csv", "json", "table", NULL};
 
 #define OWN_OPTIONS struct sql_options
 
-static const struct option_row option_rows[] = {
+static const struct option_row sql_option_rows[] = {
 	OPTION_ROW('f', "format", OPTION_CHOICE, format, .choices = rows_words, .old_choices = 1,
                .help = "output format"),
 	OPTION_ROW('r', "rows", OPTION_NUMBER, rows, .argument = "N", .least = 1, .most = MAX_ROWS,
@@ -30,7 +30,7 @@ static const struct option_row option_rows[] = {
 	OPTIONS_END,
 };
 
-static int check(const struct invocation *call)
+static int validate_sql_usage(const struct invocation *call)
 {
 	struct input_request *in = call->request;
 	struct sql_options *set = call->options;
@@ -56,7 +56,7 @@ static int check(const struct invocation *call)
 	return EXIT_OK;
 }
 
-static int answer(const struct input_request *in, const void *options, struct command_input *s)
+static int answer_sql(const struct input_request *in, const void *options, struct command_input *s)
 {
 	const struct sql_options *set = options;
 
@@ -87,10 +87,10 @@ const struct command sql_command = {
 		"run as a formula starts with a single quote.\n\n"
 		"Exit status: 0 success; 1 invalid file; 2 usage error or failed query; 3 read or write\n"
 		"error; 4 time or memory limit exceeded.\n",
-	.options = option_rows,
+	.options = sql_option_rows,
 	.options_size = sizeof(OWN_OPTIONS),
 	.traits.needs = NEEDS_STATE,
 	.traits.more_words = true,
-	.check = check,
-	.answer = answer,
+	.check = validate_sql_usage,
+	.answer = answer_sql,
 };

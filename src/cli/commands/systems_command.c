@@ -22,7 +22,7 @@ static int unknown_system(const char *name)
 						"unknown system '%s'; run 'faultline systems' to list them", name);
 }
 
-static int run(const struct invocation *call)
+static int run_systems(const struct invocation *call)
 {
 	const struct input_request *in = call->request;
 	const int width = look_of_output(WHEN_NEVER).width;
@@ -40,7 +40,7 @@ static int run(const struct invocation *call)
 	return EXIT_OK;
 }
 
-static const struct option_row option_rows[] = {TEXT_FORMAT_ROW, OPTIONS_END};
+static const struct option_row systems_option_rows[] = {TEXT_FORMAT_ROW, OPTIONS_END};
 
 const struct command systems_command = {
 	.name = "systems",
@@ -54,6 +54,6 @@ const struct command systems_command = {
 		"real clusters, and docs-only otherwise. The printed definition ends with a comment\n"
 		"that gives the results of that comparison and the known differences. For a word such\n"
 		"as postgres or redis, lists the systems to choose from.\n",
-	.options = option_rows,
-	.run = run,
+	.options = systems_option_rows,
+	.run = run_systems,
 };

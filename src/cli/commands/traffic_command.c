@@ -18,7 +18,7 @@ struct traffic_options {
 };
 #define OWN_OPTIONS struct traffic_options
 
-static const struct option_row option_rows[] = {
+static const struct option_row traffic_option_rows[] = {
 	TABLE_FORMAT_ROW,
 	OPTION_ROW(0, "away", OPTION_TEXT, away, .argument = "TIME",
                .help = "outage length for the catch-up time (default: 1h)"),
@@ -29,7 +29,8 @@ static const struct option_row option_rows[] = {
 	OPTIONS_END,
 };
 
-static int answer(const struct input_request *in, const void *options, struct command_input *s)
+static int answer_traffic(const struct input_request *in, const void *options,
+                          struct command_input *s)
 {
 	const struct traffic_options *set = options;
 	struct traffic_report r = {.file = s->source.name,
@@ -63,9 +64,9 @@ const struct command traffic_command = {
 		"'survive'. Uses each service's 'traffic' (write rate per shard) and 'size' (data per\n"
 		"shard), and the 'bandwidth' and 'price' of domains and links. Missing bandwidths are\n"
 		"assumed by level and marked as such. FILE can be '-' for standard input.\n",
-	.options = option_rows,
+	.options = traffic_option_rows,
 	.options_size = sizeof(OWN_OPTIONS),
 	.traits.needs = NEEDS_ANALYSIS,
 	.check = require_one_file,
-	.answer = answer,
+	.answer = answer_traffic,
 };

@@ -16,7 +16,7 @@ struct whatif_options {
 };
 #define OWN_OPTIONS struct whatif_options
 
-static const struct option_row option_rows[] = {
+static const struct option_row whatif_option_rows[] = {
 	FORMAT_ROW,
 	SCENARIO_ROW,
 	FAIL_ON_OUTAGE_ROW("a shard stops, pauses too long, or may lose data, as in a split brain. "
@@ -77,7 +77,8 @@ static int status_after(const struct whatif_options *set, const struct command_i
 	return failed ? EXIT_FINDINGS : EXIT_OK;
 }
 
-static int answer(const struct input_request *in, const void *options, struct command_input *s)
+static int answer_whatif(const struct input_request *in, const void *options,
+                         struct command_input *s)
 {
 	const struct whatif_options *set = options;
 	const step_list *steps = &s->steps;
@@ -101,7 +102,7 @@ static int answer(const struct input_request *in, const void *options, struct co
 	return worse_status(status, status_after(set, s));
 }
 
-static int check(const struct invocation *call)
+static int validate_whatif_usage(const struct invocation *call)
 {
 	const struct whatif_options *set = call->options;
 
@@ -124,11 +125,11 @@ const struct command whatif_command = {
 		"The simulation starts from the failures that the exports or the file's scenario\n"
 		"'as-found' record. To start with everything up, make 'heal' the first action. To start\n"
 		"from another scenario, use --scenario.\n\n" ABOUT_ACTIONS,
-	.options = option_rows,
+	.options = whatif_option_rows,
 	.options_size = sizeof(OWN_OPTIONS),
 	.traits.needs = NEEDS_STEPS,
 	.traits.more_words = true,
 	.traits.starts_as_found = true,
-	.check = check,
-	.answer = answer,
+	.check = validate_whatif_usage,
+	.answer = answer_whatif,
 };

@@ -21,7 +21,7 @@ struct worst_options {
 };
 #define OWN_OPTIONS struct worst_options
 
-static const struct option_row option_rows[] = {
+static const struct option_row worst_option_rows[] = {
 	TABLE_FORMAT_ROW,
 	OPTION_ROW('l', "level", OPTION_TEXT, level, .argument = "LEVEL",
                .help = "level of the failing domains, or 'shared' (default: all levels)"),
@@ -71,7 +71,7 @@ static int rank_slow_domains(const struct input_request *in, const struct worst_
 	return EXIT_OK;
 }
 
-static int check(const struct invocation *call)
+static int validate_worst_usage(const struct invocation *call)
 {
 	const struct worst_options *set = call->options;
 
@@ -81,7 +81,8 @@ static int check(const struct invocation *call)
 	return require_one_file(call);
 }
 
-static int answer(const struct input_request *in, const void *options, struct command_input *s)
+static int answer_worst(const struct input_request *in, const void *options,
+                        struct command_input *s)
 {
 	const struct worst_options *set = options;
 	struct worst_question q = {
@@ -122,9 +123,9 @@ const struct command worst_command = {
 		"For each level in 'survive', it also reports the failure that puts the most leaders\n"
 		"on one machine, or the most load if loads are known.\n\n"
 		"With --slow, ranks domains by the effect of slowing them down instead.\n",
-	.options = option_rows,
+	.options = worst_option_rows,
 	.options_size = sizeof(OWN_OPTIONS),
 	.traits.needs = NEEDS_ANALYSIS,
-	.check = check,
-	.answer = answer,
+	.check = validate_worst_usage,
+	.answer = answer_worst,
 };

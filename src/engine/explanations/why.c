@@ -31,8 +31,8 @@ static domain_id find_local_domain(const struct explained *x, const struct servi
 	return NO_DOMAIN;
 }
 
-static void count_terms(const struct explained *x, const struct serving *sv, const struct expr *e,
-                        const uint8_t *have, struct verdict_why *ret)
+static void tally_quorum_terms(const struct explained *x, const struct serving *sv,
+                               const struct expr *e, const uint8_t *have, struct verdict_why *ret)
 {
 	struct vote_scope scope = scope_of(sv);
 
@@ -412,10 +412,10 @@ static void count_votes(const struct explained *x, const struct serving *sv, str
 		acks[i] = live[i] && member_acknowledges(sv->members[i]);
 	}
 	find_votes(sv->class, sv->members, live, votes);
-	count_terms(x, sv, &quorums_in_force(sv)->write, votes, &ret->write);
-	count_terms(x, sv, &quorums_in_force(sv)->read, votes, &ret->read);
+	tally_quorum_terms(x, sv, &quorums_in_force(sv)->write, votes, &ret->write);
+	tally_quorum_terms(x, sv, &quorums_in_force(sv)->read, votes, &ret->read);
 	if (quorums_in_force(sv)->ack_rule == ACK_EXPR)
-		count_terms(x, sv, &quorums_in_force(sv)->ack, acks, &ret->ack);
+		tally_quorum_terms(x, sv, &quorums_in_force(sv)->ack, acks, &ret->ack);
 }
 
 /* Standbys that a forced recovery promotes are reported with that recovery instead. */

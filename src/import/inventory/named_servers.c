@@ -320,7 +320,7 @@ static bool is_left_to_own_replies(struct inventory *inv, const char *server)
 	return is_silent && has_other && !found.len;
 }
 
-static void mark_silent_members(struct inventory *inv)
+static void mark_silent_servers(struct inventory *inv)
 {
 	struct reader r;
 
@@ -345,7 +345,7 @@ static void mark_silent_members(struct inventory *inv)
 
 void mark_named_servers(struct inventory *inv)
 {
-	mark_silent_members(inv);
+	mark_silent_servers(inv);
 	mark_all_answering_members(inv);
 }
 

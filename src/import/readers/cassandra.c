@@ -113,8 +113,8 @@ struct dc_replicas {
  * '...NetworkTopologyStrategy', 'munich': '3'}". For SimpleStrategy, sets only ret[c->dcs.len], the
  * number in all datacenters together. Returns false for other strategies.
  */
-static bool read_replication(struct reader *r, const struct cassandra *c, struct slice text,
-                             struct dc_replicas ret[])
+static bool read_keyspace_replication(struct reader *r, const struct cassandra *c,
+                                      struct slice text, struct dc_replicas ret[])
 {
 	struct slice name, value, factor, between;
 	bool simple = false, by_dc = false;
@@ -155,8 +155,9 @@ static bool read_replication(struct reader *r, const struct cassandra *c, struct
  * but prefers racks without a replica. SimpleStrategy takes the next nodes. `steps` counts the
  * nodes that were tried.
  */
-static void add_range_replicas(struct reader *r, const struct cassandra *c, size_t at,
-                               uint32_t shard, const struct dc_replicas replicas[], uint64_t *steps)
+static void add_token_range_replicas(struct reader *r, const struct cassandra *c, size_t at,
+                                     uint32_t shard, const struct dc_replicas replicas[],
+                                     uint64_t *steps)
 {
 	struct dc_replicas dcs[MAX_DCS + 1];
 	CLEANUP(vec_release) VEC(const struct ring_token *) chosen = {0};
@@ -189,14 +190,15 @@ static void add_keyspace_replicas(struct reader *r, const struct cassandra *c,
 	struct dc_replicas replicas[MAX_DCS + 1];
 	uint64_t steps = 0;
 
-	if (!read_replication(r, c, k->replication, replicas)) {
+	if (!read_keyspace_replication(r, c, k->replication, replicas)) {
 		count_note(r, k->name, NOTE_SKIPPED, MSG_CASSANDRA_STRATEGY_SKIPPED);
 		return;
 	}
 	uint32_t service = inv_service(r, k->name, k->name);
 	for (size_t i = 0; i < c->tokens.len && steps < MAX_STEPS; i++) {
 		struct slice before = c->tokens.at[i ? i - 1 : c->tokens.len - 1].token;
-		add_range_replicas(r, c, i, inv_add_shard(r, service, before, before), replicas, &steps);
+		add_token_range_replicas(r, c, i, inv_add_shard(r, service, before, before), replicas,
+		                         &steps);
 	}
 	if (steps >= MAX_STEPS)
 		report_error(r, k->name, MSG_CASSANDRA_RING_TOO_LARGE, SLICE_ARGS(k->name));
@@ -335,8 +337,8 @@ static void note_racks(struct reader *r)
  * DataStax has stopped nodes, which don't serve requests. Scylla has excluded ones, which never
  * come back. The status "?" is that of a node that gossip doesn't know yet, or not any more.
  */
-static void set_node_state(struct reader *r, uint32_t node, char status, char state,
-                           struct slice where)
+static void set_ring_node_state(struct reader *r, uint32_t node, char status, char state,
+                                struct slice where)
 {
 	static const struct unknown_form no_gossip = {
 		.id = "gossip", .interpretation = INTERPRET_STATE, .code = NOTE_GUESSED,
@@ -406,7 +408,7 @@ static void read_status_table(struct reader *r, struct slice dc)
 	while (text_table_next(&t)) {
 		struct slice state = t.row.cells[STATUS_STATE], address = t.row.cells[STATUS_ADDRESS];
 		uint32_t node = cassandra_node(r, address, t.row.line);
-		set_node_state(r, node, state.at[0], state.at[1], t.row.line);
+		set_ring_node_state(r, node, state.at[0], state.at[1], t.row.line);
 		inv_add_id(r, node, t.row.cells[STATUS_ID]);
 		set_location(r, node, dc, t.row.cells[STATUS_RACK]);
 	}
@@ -439,7 +441,7 @@ static void add_ring_row(struct reader *r, struct slice dc, const slice_list *ro
 		return;
 	}
 	uint32_t node = cassandra_node(r, address, address);
-	set_node_state(r, node, status, *row->at[state].at, address);
+	set_ring_node_state(r, node, status, *row->at[state].at, address);
 	set_location(r, node, dc, rack);
 	if (*row->at[state].at != 'J') /* joining nodes have no replicas yet */
 		vec_push(&cassandra_data(r)->tokens, (struct ring_token){

@@ -295,24 +295,33 @@ static void read_ranges(struct reader *r)
 CELL_IS_ANY(is_membership, "active|decommissioning|decommissioned")
 
 enum cockroachdb_node_cell {
-	NODE_ID, NODE_ADDRESS, NODE_LOCALITY, NODE_LIVE, NODE_MEMBERSHIP, NODE_AVAILABLE,
-	NODE_UNAVAILABLE_RANGES, NODE_CELLS
+	CRDB_NODE_ID,
+	CRDB_NODE_ADDRESS,
+	CRDB_NODE_LOCALITY,
+	CRDB_NODE_LIVE,
+	CRDB_NODE_MEMBERSHIP,
+	CRDB_NODE_AVAILABLE,
+	CRDB_NODE_UNAVAILABLE_RANGES,
+	CRDB_NODE_CELLS
 };
 
-static const struct table_form node_table = {
-	.ncells = NODE_CELLS, .is_row_word = cell_is_flag, .columns = {
-		{{"id"}, cell_is_number, CELL_REQUIRED | CELL_FILLED},
-		{{"address"}, cell_is_endpoint, CELL_FILLED},
-		{{"locality"}, NULL, CELL_WORDS},
-		{{"is_live"}, cell_is_flag, CELL_REQUIRED | CELL_FILLED},
-		{{"membership"}, is_membership, CELL_FILLED},
-		{{"is_available"}, cell_is_flag, 0},
-		{{"ranges_unavailable"}, cell_is_number, 0},
-		{{"sql_address"}, cell_is_endpoint, 0},
-		{{"build"}, NULL, 0},
-		{{"started_at"}, NULL, CELL_WORDS},
-		{{"updated_at"}, NULL, CELL_WORDS},
-	},
+static const struct table_form node_status_table = {
+	.ncells = CRDB_NODE_CELLS,
+	.is_row_word = cell_is_flag,
+	.columns =
+		{
+			{{"id"}, cell_is_number, CELL_REQUIRED | CELL_FILLED},
+			{{"address"}, cell_is_endpoint, CELL_FILLED},
+			{{"locality"}, NULL, CELL_WORDS},
+			{{"is_live"}, cell_is_flag, CELL_REQUIRED | CELL_FILLED},
+			{{"membership"}, is_membership, CELL_FILLED},
+			{{"is_available"}, cell_is_flag, 0},
+			{{"ranges_unavailable"}, cell_is_number, 0},
+			{{"sql_address"}, cell_is_endpoint, 0},
+			{{"build"}, NULL, 0},
+			{{"started_at"}, NULL, CELL_WORDS},
+			{{"updated_at"}, NULL, CELL_WORDS},
+		},
 };
 
 /*
@@ -324,7 +333,7 @@ static void add_unavailable_ranges(struct reader *r, const struct text_table *t,
 {
 	uint64_t ranges;
 
-	if (!slice_uint(t->row.cells[NODE_UNAVAILABLE_RANGES], &ranges) || !ranges)
+	if (!slice_uint(t->row.cells[CRDB_NODE_UNAVAILABLE_RANGES], &ranges) || !ranges)
 		return;
 	if (*shard == NOTHING) {
 		uint32_t service = inv_service(r, (struct slice){0}, t->row.line);
@@ -339,27 +348,28 @@ static void read_node_status(struct reader *r)
 	struct cockroach *c = cockroach_of(r);
 	uint32_t unavailable = NOTHING;
 	uint64_t number;
-	struct text_table t = text_table_open(r, &node_table);
+	struct text_table t = text_table_open(r, &node_status_table);
 
 	while (text_table_next(&t)) {
 		const struct slice *cells = t.row.cells;
-		if (slice_is(cells[NODE_MEMBERSHIP], "decommissioned")) {
+		if (slice_is(cells[CRDB_NODE_MEMBERSHIP], "decommissioned")) {
 			count_note(r, t.row.line, NOTE_SKIPPED, MSG_COCKROACHDB_DECOMMISSIONED);
 			continue;
 		}
-		uint32_t node = parse_node(r, cells[NODE_ID]);
+		uint32_t node = parse_node(r, cells[CRDB_NODE_ID]);
 		if (node == NOTHING)
 			continue;
-		if (slice_uint(cells[NODE_ID], &number))
+		if (slice_uint(cells[CRDB_NODE_ID], &number))
 			table_add(&c->nodes, number, node);
 		c->has_nodes = true;
 		/* a node whose liveness record expired can't hold leases */
-		bool expired = state_of_word(r, cells[NODE_AVAILABLE]) == SEEN_DOWN;
+		bool expired = state_of_word(r, cells[CRDB_NODE_AVAILABLE]) == SEEN_DOWN;
 		inv_set_flags(r, node, FOUND_IN_LIST);
-		inv_state_word(r, node, cells[expired ? NODE_AVAILABLE : NODE_LIVE], t.row.line);
-		if (!slice_is(cells[NODE_ADDRESS], "NULL")) /* that of a dead node, with --decommission */
-			inv_set_host(r, node, cells[NODE_ADDRESS]);
-		add_locality(r, node, cells[NODE_LOCALITY]);
+		inv_state_word(r, node, cells[expired ? CRDB_NODE_AVAILABLE : CRDB_NODE_LIVE], t.row.line);
+		if (!slice_is(cells[CRDB_NODE_ADDRESS],
+		              "NULL")) /* that of a dead node, with --decommission */
+			inv_set_host(r, node, cells[CRDB_NODE_ADDRESS]);
+		add_locality(r, node, cells[CRDB_NODE_LOCALITY]);
 		add_unavailable_ranges(r, &t, node, &unavailable);
 	}
 }
@@ -425,7 +435,7 @@ static void add_store(struct reader *r, struct stores *s, const struct slice *ce
 	all->used = add_sizes(all->used, used);
 }
 
-static void read_stores(struct reader *r)
+static void read_crdb_stores(struct reader *r)
 {
 	struct stores s = {0};
 	struct text_table t = text_table_open(r, &store_table);
@@ -443,14 +453,20 @@ static void read_stores(struct reader *r)
 
 static const struct export_shape cockroachdb_shapes[] = {
 	{.name = "ranges", .table = &range_table, .read = read_ranges, .marks = {"^range_id"}},
-	{.name = "range-list", .form = FORM_JSON, .read = read_ranges,
-	 .marks = {"[].range_id [].replicas", "range_id replicas"}},
-	{.name = "nodes", .table = &node_table, .read = read_node_status, .marks = {"^is_live"}},
-	{.name = "node-list", .form = FORM_JSON, .read = read_node_status,
-	 .marks = {"[].id [].is_live", "id is_live"}},
-	{.name = "stores", .table = &store_table, .read = read_stores},
-	{.name = "store-list", .form = FORM_JSON, .read = read_stores,
-	 .marks = {"[].store_id [].capacity", "store_id capacity"}},
+	{.name = "range-list",
+     .form = FORM_JSON,
+     .read = read_ranges,
+     .marks = {"[].range_id [].replicas", "range_id replicas"}},
+	{.name = "nodes", .table = &node_status_table, .read = read_node_status, .marks = {"^is_live"}},
+	{.name = "node-list",
+     .form = FORM_JSON,
+     .read = read_node_status,
+     .marks = {"[].id [].is_live", "id is_live"}},
+	{.name = "stores", .table = &store_table, .read = read_crdb_stores},
+	{.name = "store-list",
+     .form = FORM_JSON,
+     .read = read_crdb_stores,
+     .marks = {"[].store_id [].capacity", "store_id capacity"}},
 	{.name = NULL},
 };
 const struct kind cockroachdb_kind = {.name = "cockroachdb", .shapes = cockroachdb_shapes,

@@ -121,7 +121,7 @@ static void report_peer(struct reader *r, uint32_t machine, struct slice index, 
  * Only the peers of Vault have no ID. "(unknown)" is a former member, which still has a vote, but
  * is down.
  */
-static void read_peers(struct reader *r)
+static void read_raft_peers(struct reader *r)
 {
 	struct text_table t = text_table_open(r, &peer_table);
 	uint32_t shard = NOTHING;
@@ -224,34 +224,51 @@ static bool is_gossip_address(struct slice word)
 }
 
 enum consul_member_cell {
-	MEMBER_NODE, MEMBER_ADDRESS, MEMBER_STATUS, MEMBER_TYPE, MEMBER_BUILD, MEMBER_DC,
-	MEMBER_REGION, MEMBER_LEADER, MEMBER_ROLE, MEMBER_READ_REPLICA, MEMBER_CELLS
+	AGENT_NODE,
+	AGENT_ADDRESS,
+	AGENT_STATUS,
+	AGENT_TYPE,
+	AGENT_BUILD,
+	AGENT_DC,
+	AGENT_REGION,
+	AGENT_LEADER,
+	AGENT_ROLE,
+	AGENT_READ_REPLICA,
+	AGENT_CELLS
 };
 
-static const struct table_form member_table = {
-	.ncells = MEMBER_CELLS, .is_row_word = is_member_status, .unheaded = (const char *const[]){
-		"Node Address Status Type Build Protocol DC Partition Segment",
-		"Node Address Status Type Build Protocol DC Segment",
-		"Node Address Status Type Build Protocol DC",
-		"Name Address Port Status Leader Protocol Build Datacenter Region", NULL,
-	},
-	.rows = "Members", .has_paths = true,
-	.columns = {
-		{{"Node", "Name"}, NULL, CELL_REQUIRED | CELL_FILLED},
-		{{"Address", ".Addr"}, is_gossip_address, CELL_REQUIRED | CELL_FILLED},
-		{{"Status"}, is_member_status, CELL_REQUIRED | CELL_FILLED},
-		{{"Type"}, is_member_type, CELL_FILLED},
-		{{"Build", "Tags"}, NULL, CELL_REQUIRED}, /* with -detailed, "Tags" has all other data */
-		{{"DC", "Datacenter", ".Tags.dc"}, NULL, 0},
-		{{"Region", ".Tags.region"}, NULL, CELL_FILLED},
-		{{"Leader", ".Tags.Leader"}, cell_is_flag, CELL_FILLED},
-		{{".Tags.role"}, NULL, 0},
-		{{".Tags.read_replica", ".Tags.nonvoter"}, NULL, 0},
-		{{"Port"}, cell_is_number, CELL_FILLED},
-		{{"Protocol", "Raft Version"}, cell_is_number, 0},
-		{{"Partition"}, NULL, 0},
-		{{"Segment"}, NULL, 0},
-	},
+static const struct table_form consul_member_table = {
+	.ncells = AGENT_CELLS,
+	.is_row_word = is_member_status,
+	.unheaded =
+		(const char *const[]){
+			"Node Address Status Type Build Protocol DC Partition Segment",
+			"Node Address Status Type Build Protocol DC Segment",
+			"Node Address Status Type Build Protocol DC",
+			"Name Address Port Status Leader Protocol Build Datacenter Region",
+			NULL,
+		},
+	.rows = "Members",
+	.has_paths = true,
+	.columns =
+		{
+			{{"Node", "Name"}, NULL, CELL_REQUIRED | CELL_FILLED},
+			{{"Address", ".Addr"}, is_gossip_address, CELL_REQUIRED | CELL_FILLED},
+			{{"Status"}, is_member_status, CELL_REQUIRED | CELL_FILLED},
+			{{"Type"}, is_member_type, CELL_FILLED},
+			{{"Build", "Tags"},
+             NULL,
+             CELL_REQUIRED}, /* with -detailed, "Tags" has all other data */
+			{{"DC", "Datacenter", ".Tags.dc"}, NULL, 0},
+			{{"Region", ".Tags.region"}, NULL, CELL_FILLED},
+			{{"Leader", ".Tags.Leader"}, cell_is_flag, CELL_FILLED},
+			{{".Tags.role"}, NULL, 0},
+			{{".Tags.read_replica", ".Tags.nonvoter"}, NULL, 0},
+			{{"Port"}, cell_is_number, CELL_FILLED},
+			{{"Protocol", "Raft Version"}, cell_is_number, 0},
+			{{"Partition"}, NULL, 0},
+			{{"Segment"}, NULL, 0},
+		},
 };
 
 /*
@@ -268,20 +285,25 @@ static struct slice find_tag(struct slice tags, const char *name)
 }
 
 /* Returns whether the rows show which server leads. Only Nomad's do. */
-static bool read_member_rows(struct reader *r, member_list *ret)
+static bool read_consul_member_rows(struct reader *r, member_list *ret)
 {
 	static const char *const numbers[] = {"none", "alive", "leaving", "left", "failed"}; /* JSON */
 	uint64_t number;
-	struct text_table t = text_table_open(r, &member_table);
+	struct text_table t = text_table_open(r, &consul_member_table);
 
 	while (text_table_next(&t)) {
 		const struct slice *cells = t.row.cells;
-		struct slice tags = cells[MEMBER_BUILD];
+		struct slice tags = cells[AGENT_BUILD];
 		struct member m = {
-			.name = cells[MEMBER_NODE], .address = cells[MEMBER_ADDRESS],
-			.status = cells[MEMBER_STATUS], .type = cells[MEMBER_TYPE], .dc = cells[MEMBER_DC],
-			.region = cells[MEMBER_REGION], .where = t.row.line, .shard = NOTHING,
-			.leads = slice_is(cells[MEMBER_LEADER], "true"),
+			.name = cells[AGENT_NODE],
+			.address = cells[AGENT_ADDRESS],
+			.status = cells[AGENT_STATUS],
+			.type = cells[AGENT_TYPE],
+			.dc = cells[AGENT_DC],
+			.region = cells[AGENT_REGION],
+			.where = t.row.line,
+			.shard = NOTHING,
+			.leads = slice_is(cells[AGENT_LEADER], "true"),
 		};
 		if (!m.name.len) {
 			jr_fail(r->json, m.where, "a member has no 'Name'");
@@ -289,17 +311,17 @@ static bool read_member_rows(struct reader *r, member_list *ret)
 		}
 		if (slice_uint(m.status, &number) && number < COUNT_OF(numbers))
 			m.status = slice_of(numbers[number]);
-		struct slice role = cells[MEMBER_ROLE].len ? cells[MEMBER_ROLE] : find_tag(tags, "role");
+		struct slice role = cells[AGENT_ROLE].len ? cells[AGENT_ROLE] : find_tag(tags, "role");
 		if (role.len) /* Consul's servers have the role 'consul', and its clients 'node' */
 			m.type = slice_of(slice_is(role, "node") ? "client" : "server");
-		m.type = t.has[MEMBER_REGION] ? slice_of("server") : m.type; /* Nomad only lists servers */
+		m.type = t.has[AGENT_REGION] ? slice_of("server") : m.type; /* Nomad only lists servers */
 		m.dc = m.dc.len ? m.dc : find_tag(tags, "dc");
-		m.is_read_replica = slice_is(cells[MEMBER_READ_REPLICA], "1") ||
+		m.is_read_replica = slice_is(cells[AGENT_READ_REPLICA], "1") ||
 		                    slice_is(find_tag(tags, "read_replica"), "1") ||
 		                    slice_is(find_tag(tags, "nonvoter"), "1");
 		vec_push(ret, m);
 	}
-	return t.has[MEMBER_LEADER];
+	return t.has[AGENT_LEADER];
 }
 
 /* ---- shards of members ---- */
@@ -430,7 +452,7 @@ static void add_member(struct reader *r, const struct member *m, uint32_t machin
 static void read_member_table(struct reader *r)
 {
 	CLEANUP(vec_release) member_list members = {0};
-	bool has_leaders = read_member_rows(r, &members);
+	bool has_leaders = read_consul_member_rows(r, &members);
 	const char *product = members.len && members.at->region.len ? "nomad" : NULL;
 
 	/* Add the servers. Skip clients, which have no data. */
@@ -490,19 +512,27 @@ static void read_leaderless(struct reader *r)
 }
 
 static const struct export_shape consul_shapes[] = {
-	{.name = "peers", .table = &peer_table, .read = read_peers},
-	{.name = "configuration", .form = FORM_JSON, .read = read_peers,
-	 .marks = {"Servers[].Node Servers[].Voter"}},
-	{.name = "vault", .form = FORM_JSON, .read = read_peers,
-	 .marks = {"data.config.servers[].node_id"}},
-	{.name = "autopilot", .form = FORM_JSON, .read = read_autopilot,
-	 .marks = {"servers.*.node_status", "Servers.*.NodeStatus", "data.servers.*.node_status"}},
-	{.name = "members", .table = &member_table, .read = read_member_table},
-	{.name = "agents", .form = FORM_JSON, .read = read_member_table,
-	 .marks = {"[].Name [].Addr [].Tags", "Members[].Name Members[].Addr Members[].Tags"}},
+	{.name = "peers", .table = &peer_table, .read = read_raft_peers},
+	{.name = "configuration",
+     .form = FORM_JSON,
+     .read = read_raft_peers,
+     .marks = {"Servers[].Node Servers[].Voter"}},
+	{.name = "vault",
+     .form = FORM_JSON,
+     .read = read_raft_peers,
+     .marks = {"data.config.servers[].node_id"}},
+	{.name = "autopilot",
+     .form = FORM_JSON,
+     .read = read_autopilot,
+     .marks = {"servers.*.node_status", "Servers.*.NodeStatus", "data.servers.*.node_status"}},
+	{.name = "members", .table = &consul_member_table, .read = read_member_table},
+	{.name = "agents",
+     .form = FORM_JSON,
+     .read = read_member_table,
+     .marks = {"[].Name [].Addr [].Tags", "Members[].Name Members[].Addr Members[].Tags"}},
 	{.name = "other",
-	 .marks = {"Host Name*API Address*Active Node", "^Failure Tolerance:", "^Optimistic Failure Tolerance:",
-	           "^Node*ID*Address*DC"}},
+     .marks = {"Host Name*API Address*Active Node",
+               "^Failure Tolerance:", "^Optimistic Failure Tolerance:", "^Node*ID*Address*DC"}},
 	{.name = "leaderless", .read = read_leaderless, .marks = {"No cluster leader"}},
 	{.name = NULL},
 };

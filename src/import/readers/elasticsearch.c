@@ -514,28 +514,32 @@ static enum row_filling node_row_filling(struct slice line)
 	return FILLING_FULL;
 }
 
-enum node_cell { NODE_IP, NODE_ROLE, NODE_MASTER, NODE_NAME, NODE_CELLS };
+enum node_cell { CAT_NODE_IP, CAT_NODE_ROLE, CAT_NODE_MASTER, CAT_NODE_NAME, CAT_NODE_CELLS };
 
-static const struct table_form node_table = {
-	.ncells = NODE_CELLS,
-	.other = cell_is_measure, .is_row_word = has_several_roles, .filling = node_row_filling,
-	.unheaded = (const char *const[]){
-		"ip heap.percent ram.percent cpu load_1m load_5m load_15m node.role master name",
-		"ip heap.percent ram.percent cpu load_1m load_5m load_15m node.role node.roles master name",
-		NULL,
-	},
-	.columns = {
-		{{"ip", "i"}, cell_is_ip, CELL_FILLED},
-		{{"node.role", "r", "nodeRole"}, is_role_letters, CELL_REQUIRED | CELL_FILLED},
-		{{"master", "cluster_manager", "m"}, is_master_mark, CELL_FILLED},
-		{{"name", "n"}, is_shard_node_name, CELL_REQUIRED | CELL_FILLED | CELL_WORDS},
-		{{"node.roles"}, is_role_list, CELL_FILLED},
-		{{"id", "nodeId"}, NULL, CELL_FILLED},
-		{{"host", "h"}, NULL, CELL_FILLED},
-		{{"version", "v"}, cell_is_measure, CELL_FILLED},
-		{{"http_address", "http"}, cell_is_endpoint, 0},
-		{{"disk.avail"}, cell_is_measure, 0},
-	},
+static const struct table_form cat_nodes_table = {
+	.ncells = CAT_NODE_CELLS,
+	.other = cell_is_measure,
+	.is_row_word = has_several_roles,
+	.filling = node_row_filling,
+	.unheaded =
+		(const char *const[]){
+			"ip heap.percent ram.percent cpu load_1m load_5m load_15m node.role master name",
+			"ip heap.percent ram.percent cpu load_1m load_5m load_15m node.role node.roles master name",
+			NULL,
+		},
+	.columns =
+		{
+			{{"ip", "i"}, cell_is_ip, CELL_FILLED},
+			{{"node.role", "r", "nodeRole"}, is_role_letters, CELL_REQUIRED | CELL_FILLED},
+			{{"master", "cluster_manager", "m"}, is_master_mark, CELL_FILLED},
+			{{"name", "n"}, is_shard_node_name, CELL_REQUIRED | CELL_FILLED | CELL_WORDS},
+			{{"node.roles"}, is_role_list, CELL_FILLED},
+			{{"id", "nodeId"}, NULL, CELL_FILLED},
+			{{"host", "h"}, NULL, CELL_FILLED},
+			{{"version", "v"}, cell_is_measure, CELL_FILLED},
+			{{"http_address", "http"}, cell_is_endpoint, 0},
+			{{"disk.avail"}, cell_is_measure, 0},
+		},
 };
 
 static void read_node_list(struct reader *r)
@@ -548,26 +552,26 @@ static void read_node_list(struct reader *r)
 		switch_to_opensearch(r);
 	bool managers = search_engine(r)->opensearch;
 	inv_set_system(r, shard, managers ? "managers" : "masters");
-	struct text_table t = text_table_open(r, &node_table);
+	struct text_table t = text_table_open(r, &cat_nodes_table);
 	while (text_table_next(&t)) {
-		struct slice name = t.row.cells[NODE_NAME], master = t.row.cells[NODE_MASTER];
+		struct slice name = t.row.cells[CAT_NODE_NAME], master = t.row.cells[CAT_NODE_MASTER];
 		if (!name.len) {
 			report_error(r, t.row.line, MSG_ELASTICSEARCH_NAMELESS_NODE);
 			continue;
 		}
 		uint32_t machine = inv_machine(r, name, t.row.line);
-		inv_add_alias(r, machine, t.row.cells[NODE_IP]);
+		inv_add_alias(r, machine, t.row.cells[CAT_NODE_IP]);
 		inv_set_flags(r, machine, FOUND_UP);
-		if (!slice_find(t.row.cells[NODE_ROLE], "m") && !slice_is(master, "m") &&
+		if (!slice_find(t.row.cells[CAT_NODE_ROLE], "m") && !slice_is(master, "m") &&
 		    !slice_is(master, "*"))
 			continue;
 		inv_add_replica(r, shard, machine,
-		                slice_find(t.row.cells[NODE_ROLE], "v") ? ROLE_WITNESS : ROLE_VOTER,
+		                slice_find(t.row.cells[CAT_NODE_ROLE], "v") ? ROLE_WITNESS : ROLE_VOTER,
 		                slice_is(master, "*") ? 0 : 1);
 		elected |= slice_is(master, "*");
 		masters++;
 	}
-	if (t.has[NODE_MASTER] && !elected)
+	if (t.has[CAT_NODE_MASTER] && !elected)
 		inv_mark_unavailable(r, shard, MAJORITY);
 	if (masters && masters % 2 == 0)
 		count_note(r, r->text, NOTE_GUESSED, MSG_ELASTICSEARCH_EVEN_MASTERS);
@@ -657,32 +661,46 @@ static void read_allocation(struct reader *r)
 }
 
 static const struct export_shape elasticsearch_shapes[] = {
-	{.name = "state", .form = FORM_JSON, .read = read_cluster_state,
-	 .marks = {"routing_table.indices.*.shards", "nodes.*.transport_address nodes.*.name"}},
-	{.name = "shards", .form = FORM_JSON, .read = read_index_shards,
-	 .marks = {"[].index [].shard [].state", "[].index [].shard [].node", "[].i [].s [].st",
-	           "[].i [].s [].n", "[].index [].shard [].prirep [].ip"}},
-	{.name = "page", .form = FORM_JSON, .read = read_shard_page,
-	 .marks = {"shards[].index shards[].shard shards[].prirep"}},
-	{.name = "nodeattrs", .form = FORM_JSON, .read = read_attributes,
-	 .marks = {"[].node [].attr [].value"}},
-	{.name = "nodes", .form = FORM_JSON, .read = read_node_list,
-	 .marks = {"[].master [].name", "[].cluster_manager [].name", "[].m [].n [].r"}},
-	{.name = "allocation", .form = FORM_JSON, .read = read_allocation,
-	 .marks = {"[].disk.total [].node", "[].dt [].n", "[].dt [].node"}},
+	{.name = "state",
+     .form = FORM_JSON,
+     .read = read_cluster_state,
+     .marks = {"routing_table.indices.*.shards", "nodes.*.transport_address nodes.*.name"}},
+	{.name = "shards",
+     .form = FORM_JSON,
+     .read = read_index_shards,
+     .marks = {"[].index [].shard [].state", "[].index [].shard [].node", "[].i [].s [].st",
+               "[].i [].s [].n", "[].index [].shard [].prirep [].ip"}},
+	{.name = "page",
+     .form = FORM_JSON,
+     .read = read_shard_page,
+     .marks = {"shards[].index shards[].shard shards[].prirep"}},
+	{.name = "nodeattrs",
+     .form = FORM_JSON,
+     .read = read_attributes,
+     .marks = {"[].node [].attr [].value"}},
+	{.name = "nodes",
+     .form = FORM_JSON,
+     .read = read_node_list,
+     .marks = {"[].master [].name", "[].cluster_manager [].name", "[].m [].n [].r"}},
+	{.name = "allocation",
+     .form = FORM_JSON,
+     .read = read_allocation,
+     .marks = {"[].disk.total [].node", "[].dt [].n", "[].dt [].node"}},
 	{.name = "lines", .table = &shard_table, .read = read_index_shards},
 	{.name = "attribute-lines", .table = &attribute_table, .read = read_attributes},
-	{.name = "node-lines", .table = &node_table, .read = read_node_list},
+	{.name = "node-lines", .table = &cat_nodes_table, .read = read_node_list},
 	{.name = "allocation-lines", .table = &disk_table, .read = read_allocation},
 	{.name = "yaml", .form = FORM_YAML, .marks = {"^- index: ", "^- i: ", "^- shards: "}},
 	{.name = "health", .form = FORM_JSON, .marks = {"cluster_name number_of_nodes active_shards"}},
 	{.name = "other-lines",
-	 .marks = {"shards*disk.indices*disk.used", "health*status*index*uuid", "epoch*timestamp*cluster",
-	           "index*shard*prirep*ip*segment", "index*shard*time*type*stage"}},
-	{.name = "other-lists", .form = FORM_JSON,
-	 .marks = {"[].shards [].host [].ip [].node", "[].health [].status [].index [].pri",
-	           "[].epoch [].timestamp [].cluster", "[].index [].shard [].segment",
-	           "[].index [].shard [].stage"}},
+     .marks = {"shards*disk.indices*disk.used", "health*status*index*uuid",
+               "epoch*timestamp*cluster", "index*shard*prirep*ip*segment",
+               "index*shard*time*type*stage"}},
+	{.name = "other-lists",
+     .form = FORM_JSON,
+     .marks = {"[].shards [].host [].ip [].node", "[].health [].status [].index [].pri",
+               "[].epoch [].timestamp [].cluster", "[].index [].shard [].segment",
+               "[].index [].shard [].stage"}},
 	{.name = NULL},
 };
 const struct kind elasticsearch_kind = {.name = "elasticsearch", .shapes = elasticsearch_shapes};

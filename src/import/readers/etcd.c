@@ -340,20 +340,29 @@ static bool is_url(struct slice cell)
 }
 
 enum etcd_member_cell {
-	MEMBER_ID, MEMBER_NAME, MEMBER_PEERS, MEMBER_LEARNER, MEMBER_CLIENTS, MEMBER_CELLS
+	ETCD_MEMBER_ID,
+	ETCD_MEMBER_NAME,
+	ETCD_MEMBER_PEERS,
+	ETCD_MEMBER_LEARNER,
+	ETCD_MEMBER_CLIENTS,
+	ETCD_MEMBER_CELLS
 };
 
 /* Headings of the table, and keys of '-w fields'. */
-static const struct table_form member_table = {
-	.ncells = MEMBER_CELLS, .is_row_word = is_member_state, .rows = "members", .has_paths = true,
-	.columns = {
-		{{"ID"}, is_hexadecimal_id, CELL_REQUIRED | CELL_FILLED},
-		{{"NAME"}, NULL, CELL_REQUIRED},
-		{{"PEER ADDRS", "PeerURL", ".peerURLs"}, is_url, CELL_REQUIRED | CELL_FILLED},
-		{{"IS LEARNER", "IsLearner"}, cell_is_flag, 0},
-		{{"CLIENT ADDRS", "ClientURL", ".clientURLs"}, is_url, CELL_JOINED},
-		{{"STATUS"}, is_member_state, CELL_FILLED},
-	},
+static const struct table_form etcd_member_table = {
+	.ncells = ETCD_MEMBER_CELLS,
+	.is_row_word = is_member_state,
+	.rows = "members",
+	.has_paths = true,
+	.columns =
+		{
+			{{"ID"}, is_hexadecimal_id, CELL_REQUIRED | CELL_FILLED},
+			{{"NAME"}, NULL, CELL_REQUIRED},
+			{{"PEER ADDRS", "PeerURL", ".peerURLs"}, is_url, CELL_REQUIRED | CELL_FILLED},
+			{{"IS LEARNER", "IsLearner"}, cell_is_flag, 0},
+			{{"CLIENT ADDRS", "ClientURL", ".clientURLs"}, is_url, CELL_JOINED},
+			{{"STATUS"}, is_member_state, CELL_FILLED},
+		},
 };
 
 /*
@@ -375,37 +384,40 @@ static uint64_t parse_table_id(const struct text_table *t, struct slice id)
 static void read_etcd_member_table(struct reader *r)
 {
 	struct cluster_export e = etcd_begin(r, true);
-	struct text_table t = text_table_open(r, &member_table);
+	struct text_table t = text_table_open(r, &etcd_member_table);
 
 	while (text_table_next(&t)) {
 		const struct slice *cells = t.row.cells;
-		if (!cells[MEMBER_ID].len && !cells[MEMBER_NAME].len)
+		if (!cells[ETCD_MEMBER_ID].len && !cells[ETCD_MEMBER_NAME].len)
 			jr_fail(r->json, t.row.line, "a member has neither a name nor an ID");
 		else
 			add_etcd_row(&e, &(struct etcd_row){
-			.name = cells[MEMBER_NAME], .id = cells[MEMBER_ID],
-			.number = parse_table_id(&t, cells[MEMBER_ID]),
-			.peers = cells[MEMBER_PEERS], .clients = cells[MEMBER_CLIENTS], .where = t.row.line,
-			.learner = slice_is(cells[MEMBER_LEARNER], "true"),
-		});
+								 .name = cells[ETCD_MEMBER_NAME],
+								 .id = cells[ETCD_MEMBER_ID],
+								 .number = parse_table_id(&t, cells[ETCD_MEMBER_ID]),
+								 .peers = cells[ETCD_MEMBER_PEERS],
+								 .clients = cells[ETCD_MEMBER_CLIENTS],
+								 .where = t.row.line,
+								 .learner = slice_is(cells[ETCD_MEMBER_LEARNER], "true"),
+							 });
 	}
 }
 
 /* ---- etcdctl endpoint status ---- */
 
 enum status_cell {
-	STATUS_ENDPOINT,
-	STATUS_ID,
-	STATUS_LEADER,
-	STATUS_LEARNER,
-	STATUS_ERRORS,
-	STATUS_INDEX,
-	STATUS_APPLIED,
-	STATUS_CELLS
+	ENDPOINT_ENDPOINT,
+	ENDPOINT_ID,
+	ENDPOINT_LEADER,
+	ENDPOINT_LEARNER,
+	ENDPOINT_ERRORS,
+	ENDPOINT_INDEX,
+	ENDPOINT_APPLIED,
+	ENDPOINT_CELLS
 };
 
 static const struct table_form status_table = {
-	.ncells = STATUS_CELLS,
+	.ncells = ENDPOINT_CELLS,
 	.is_row_word = cell_is_endpoint,
 	.has_paths = true,
 	.columns =
@@ -447,30 +459,31 @@ static unsigned facts_of_status(bool leads, bool has_errors, struct slice errors
 	return facts | (has_errors ? ETCD_SEES_LEADER : 0u);
 }
 
-static void read_status_table(struct reader *r)
+static void read_endpoint_status_table(struct reader *r)
 {
 	struct cluster_export e = etcd_begin(r, false);
 	struct text_table t = text_table_open(r, &status_table);
 
 	while (text_table_next(&t)) {
 		const struct slice *cells = t.row.cells;
-		struct slice leader = cells[STATUS_LEADER], errors = cells[STATUS_ERRORS];
+		struct slice leader = cells[ENDPOINT_LEADER], errors = cells[ENDPOINT_ERRORS];
 		/* JSON and '-w fields' have the ID of the leader, which is 0 or missing if there is none */
 		bool flag = cell_is_flag(leader), none = !flag && (!leader.len || slice_is(leader, "0")),
-		     leads = flag ? slice_is(leader, "true") : !none && slice_equal(leader, cells[STATUS_ID]);
-		if (!cells[STATUS_ENDPOINT].len) {
+			 leads = flag ? slice_is(leader, "true") :
+		                    !none && slice_equal(leader, cells[ENDPOINT_ID]);
+		if (!cells[ENDPOINT_ENDPOINT].len) {
 			jr_fail(r->json, t.row.line, "a status has no 'Endpoint'");
 			continue;
 		}
 		add_etcd_row(&e, &(struct etcd_row){
-							 .clients = cells[STATUS_ENDPOINT],
-							 .id = cells[STATUS_ID],
-							 .index = cells[STATUS_INDEX],
-							 .applied = cells[STATUS_APPLIED],
-							 .number = parse_table_id(&t, cells[STATUS_ID]),
+							 .clients = cells[ENDPOINT_ENDPOINT],
+							 .id = cells[ENDPOINT_ID],
+							 .index = cells[ENDPOINT_INDEX],
+							 .applied = cells[ENDPOINT_APPLIED],
+							 .number = parse_table_id(&t, cells[ENDPOINT_ID]),
 							 .where = t.row.line,
-							 .learner = slice_is(cells[STATUS_LEARNER], "true"),
-							 .facts = facts_of_status(leads, !flag || t.has[STATUS_ERRORS],
+							 .learner = slice_is(cells[ENDPOINT_LEARNER], "true"),
+							 .facts = facts_of_status(leads, !flag || t.has[ENDPOINT_ERRORS],
 		                                              none ? slice_of("no leader") : errors),
 						 });
 	}
@@ -623,27 +636,43 @@ static void read_silence(struct reader *r)
 }
 
 static const struct export_shape etcd_shapes[] = {
-	{.name = "members", .form = FORM_JSON, .read = read_etcd_member_table,
-	 .marks = {"members[].peerURLs"}},
+	{.name = "members",
+     .form = FORM_JSON,
+     .read = read_etcd_member_table,
+     .marks = {"members[].peerURLs"}},
 	{.name = "lines", .fits = is_etcd_member_line, .read = read_etcd_lines},
-	{.name = "table", .table = &member_table, .read = read_etcd_member_table,
-	 .marks = {"^\"ClusterID\" :", "^\"PeerURL\" :"}},
-	{.name = "status", .form = FORM_JSON, .read = read_status_table,
-	 .marks = {"[].Endpoint [].Status.header"}},
+	{.name = "table",
+     .table = &etcd_member_table,
+     .read = read_etcd_member_table,
+     .marks = {"^\"ClusterID\" :", "^\"PeerURL\" :"}},
+	{.name = "status",
+     .form = FORM_JSON,
+     .read = read_endpoint_status_table,
+     .marks = {"[].Endpoint [].Status.header"}},
 	{.name = "status-lines", .fits = is_status_line, .read = read_etcd_lines},
-	{.name = "status-table", .table = &status_table, .read = read_status_table,
-	 .marks = {"^\"ClusterID\" :", "^\"RaftIndex\" :"}},
-	{.name = "failures", .read = read_etcd_lines,
-	 .marks = {"^Failed to get the status of endpoint "}},
-	{.name = "health", .form = FORM_JSON, .read = read_health_table,
-	 .marks = {"[].endpoint [].health"}},
-	{.name = "health-lines", .read = read_etcd_lines,
-	 .marks = {" is healthy: successfully committed", " is unhealthy: failed to",
-	           "^member * is healthy: got", "^member * is unhealthy: got",
-	           "^member * is unreachable: "}},
-	{.name = "health-table", .table = &health_table, .read = read_health_table,
-	 .marks = {"^\"Took\" :"}},
-	{.name = "silent", .read = read_silence, .marks = {"Error: failed to fetch endpoints from etcd cluster member list"}},
+	{.name = "status-table",
+     .table = &status_table,
+     .read = read_endpoint_status_table,
+     .marks = {"^\"ClusterID\" :", "^\"RaftIndex\" :"}},
+	{.name = "failures",
+     .read = read_etcd_lines,
+     .marks = {"^Failed to get the status of endpoint "}},
+	{.name = "health",
+     .form = FORM_JSON,
+     .read = read_health_table,
+     .marks = {"[].endpoint [].health"}},
+	{.name = "health-lines",
+     .read = read_etcd_lines,
+     .marks = {" is healthy: successfully committed", " is unhealthy: failed to",
+               "^member * is healthy: got", "^member * is unhealthy: got",
+               "^member * is unreachable: "}},
+	{.name = "health-table",
+     .table = &health_table,
+     .read = read_health_table,
+     .marks = {"^\"Took\" :"}},
+	{.name = "silent",
+     .read = read_silence,
+     .marks = {"Error: failed to fetch endpoints from etcd cluster member list"}},
 	{.name = NULL},
 };
 const struct kind etcd_kind = {.name = "etcd", .shapes = etcd_shapes};

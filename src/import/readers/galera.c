@@ -243,22 +243,29 @@ static bool is_member_word(struct slice word)
 }
 
 enum galera_member_cell {
-	MEMBER_NAME, MEMBER_ADDRESS, MEMBER_SEGMENT, MEMBER_STATUS, MEMBER_CELLS
+	WSREP_MEMBER_NAME,
+	WSREP_MEMBER_ADDRESS,
+	WSREP_MEMBER_SEGMENT,
+	WSREP_MEMBER_STATUS,
+	WSREP_MEMBER_CELLS
 };
 
 /*
  * One table for three formats, so columns have several headings. The first ones are in the order of
  * `galera_member_cell`.
  */
-static const struct table_form member_table = {
-	.ncells = MEMBER_CELLS, .is_row_word = is_member_word, .columns = {
-		{{"node_name", "Name", "HOST_NAME"}, NULL, CELL_REQUIRED | CELL_FILLED},
-		{{"node_incoming_address", "Address"}, is_incoming_address, 0},
-		{{"SEGMENT"}, cell_is_number, CELL_FILLED},
-		{{"STATUS"}, is_wsrep_state, CELL_FILLED},
-		{{"Uuid", "node_uuid", "cluster_uuid"}, NULL, CELL_FILLED},
-		{{"Index", "LOCAL_INDEX"}, cell_is_number, CELL_FILLED},
-	},
+static const struct table_form galera_member_table = {
+	.ncells = WSREP_MEMBER_CELLS,
+	.is_row_word = is_member_word,
+	.columns =
+		{
+			{{"node_name", "Name", "HOST_NAME"}, NULL, CELL_REQUIRED | CELL_FILLED},
+			{{"node_incoming_address", "Address"}, is_incoming_address, 0},
+			{{"SEGMENT"}, cell_is_number, CELL_FILLED},
+			{{"STATUS"}, is_wsrep_state, CELL_FILLED},
+			{{"Uuid", "node_uuid", "cluster_uuid"}, NULL, CELL_FILLED},
+			{{"Index", "LOCAL_INDEX"}, cell_is_number, CELL_FILLED},
+		},
 };
 
 struct segment { uint32_t machine; struct slice number; };
@@ -268,7 +275,7 @@ static void read_galera_members(struct reader *r)
 	struct cluster_export e = begin_galera(r, true);
 	CLEANUP(vec_release) VEC(struct segment) segments = {0};
 	uint32_t level = NOTHING;
-	struct text_table t = text_table_open(r, &member_table);
+	struct text_table t = text_table_open(r, &galera_member_table);
 
 	while (text_table_next(&t)) {
 		const struct slice *cells = t.row.cells;
@@ -276,19 +283,19 @@ static void read_galera_members(struct reader *r)
 			text_table_close(&t);
 			break;
 		}
-		uint32_t machine =
-			add_galera_member(&e, cells[MEMBER_NAME], cells[MEMBER_ADDRESS], t.row.line, 0);
+		uint32_t machine = add_galera_member(&e, cells[WSREP_MEMBER_NAME],
+		                                     cells[WSREP_MEMBER_ADDRESS], t.row.line, 0);
 
-		vec_push(&segments, (struct segment){machine, cells[MEMBER_SEGMENT]});
-		if (t.has[MEMBER_STATUS])
-			inv_state_word(r, machine, cells[MEMBER_STATUS], t.row.line);
+		vec_push(&segments, (struct segment){machine, cells[WSREP_MEMBER_SEGMENT]});
+		if (t.has[WSREP_MEMBER_STATUS])
+			inv_state_word(r, machine, cells[WSREP_MEMBER_STATUS], t.row.line);
 		/* by default, all members are in segment 0, and segments are no level */
-		if (cells[MEMBER_SEGMENT].len && !slice_is(cells[MEMBER_SEGMENT], "0"))
+		if (cells[WSREP_MEMBER_SEGMENT].len && !slice_is(cells[WSREP_MEMBER_SEGMENT], "0"))
 			level = inv_level(r, slice_of("segment"));
-		if (slice_is(cells[MEMBER_STATUS], "JOINER"))
+		if (slice_is(cells[WSREP_MEMBER_STATUS], "JOINER"))
 			inv_mark_lagging(r);
 	}
-	if (!t.has[MEMBER_STATUS])
+	if (!t.has[WSREP_MEMBER_STATUS])
 		inv_lacks_states(r);
 	VEC_EACH(segment, &segments)
 		if (level != NOTHING)

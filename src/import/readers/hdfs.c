@@ -91,19 +91,30 @@ struct blocks {
 	bool begun, ended;
 };
 
-static const struct unknown_form no_policy = {
-	.id = "policies", .interpretation = INTERPRET_MORE, .run = "hdfs fsck / -files -blocks -racks",
-	.text = "[block is|blocks are] erasure-coded with [an unknown policy|unknown policies]",
-	.message = MSG_HDFS_ERASURE_CODED,
-}, one_path = {
-	.id = "path", .interpretation = INTERPRET_MORE, .run = "hdfs fsck / -files -blocks -racks",
-	.text = "fsck checked only one path",
-	.message = MSG_HDFS_ONE_PATH,
-}, no_details = {
-	.id = "replicas", .interpretation = INTERPRET_MORE, .code = NOTE_GUESSED,
-	.run = "hdfs fsck / -files -blocks -racks -replicaDetails",
-	.text = "[block has|blocks have] replicas that don't count, and fsck doesn't say which",
-	.message = MSG_HDFS_UNCOUNTED_REPLICAS,
+static const struct unknown_form
+	no_erasure_policy =
+		{
+			.id = "policies",
+			.interpretation = INTERPRET_MORE,
+			.run = "hdfs fsck / -files -blocks -racks",
+			.text = "[block is|blocks are] erasure-coded with [an unknown policy|unknown policies]",
+			.message = MSG_HDFS_ERASURE_CODED,
+},
+	one_path =
+		{
+			.id = "path",
+			.interpretation = INTERPRET_MORE,
+			.run = "hdfs fsck / -files -blocks -racks",
+			.text = "fsck checked only one path",
+			.message = MSG_HDFS_ONE_PATH,
+},
+	no_details = {
+		.id = "replicas",
+		.interpretation = INTERPRET_MORE,
+		.code = NOTE_GUESSED,
+		.run = "hdfs fsck / -files -blocks -racks -replicaDetails",
+		.text = "[block has|blocks have] replicas that don't count, and fsck doesn't say which",
+		.message = MSG_HDFS_UNCOUNTED_REPLICAS,
 };
 
 struct block_line { struct slice name, rest; uint64_t len; };
@@ -261,7 +272,7 @@ static void read_block(struct blocks *b, const struct block_line *block)
 
 	b->lines++;
 	if (slice_find(block->rest, "[blk_") && !b->coding.data)
-		inv_add_unknown(b->racks.r, block->name, &no_policy);
+		inv_add_unknown(b->racks.r, block->name, &no_erasure_policy);
 	else if (lost && !slice_find(block->rest, "["))
 		add_block(b, block, b->members.len, true);
 	else

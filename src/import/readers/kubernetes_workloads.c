@@ -547,7 +547,7 @@ static const char *comment_on(const struct pod_set *w)
 	return w->system.members ? NULL : "not known from its image: set the system";
 }
 
-static bool has_volumes(const struct pod_set *w)
+static bool workload_has_volumes(const struct pod_set *w)
 {
 	ARRAY_EACH(m, w->pods, w->n)
 		if (m->volumes || m->pod.has_data_on_host)
@@ -590,7 +590,7 @@ static void set_quorums(const struct pod_set *w)
  */
 static void describe_unknown_system(const struct pod_set *w)
 {
-	const bool has_data = w->system.divided || has_volumes(w);
+	const bool has_data = w->system.divided || workload_has_volumes(w);
 
 	if (w->n == 1 && !w->missing && (w->system.has_no_data || !has_data)) {
 		w->r->inv->services.at[w->service].lacks_volumes = !w->system.has_no_data;

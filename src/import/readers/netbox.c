@@ -279,7 +279,7 @@ static void read_devices(struct reader *r)
 
 /* ---- GET /api/dcim/sites/ ---- */
 
-static void read_site(struct jr *j, void *target)
+static void read_netbox_site(struct jr *j, void *target)
 {
 	struct reader *r = target;
 	struct netbox_lists *lists = inv_kind_memory(r, sizeof(*lists));
@@ -317,7 +317,7 @@ static void read_other_list(struct reader *r)
 {
 	bool sites = !strcmp(r->shape->name, "sites");
 
-	read_page(r, sites ? &site_pages : &feed_pages, sites ? read_site : read_power_feed, r);
+	read_page(r, sites ? &site_pages : &feed_pages, sites ? read_netbox_site : read_power_feed, r);
 	inv_call_at_end(r, combine_lists);
 }
 

@@ -72,7 +72,7 @@ static uint64_t timeline_of_leader(const struct patroni_list *list, uint32_t sha
 }
 
 /* Returns whether a lag is too large, or isn't known. Tables can have fractions: "0.5". */
-static bool is_far_behind(const struct patroni_list *list, struct slice lag)
+static bool is_standby_far_behind(const struct patroni_list *list, struct slice lag)
 {
 	uint64_t n, fraction;
 
@@ -99,7 +99,7 @@ static bool is_patroni_member_behind(const struct patroni_list *list,
 		return true;
 	if (has_role(m, "sync standby|quorum standby"))
 		return false;
-	return slice_is(m->state, "in archive recovery") || is_far_behind(list, m->lag) ||
+	return slice_is(m->state, "in archive recovery") || is_standby_far_behind(list, m->lag) ||
 	       (slice_uint(m->timeline, &timeline) && timeline < timeline_of_leader(list, m->shard));
 }
 
@@ -274,7 +274,7 @@ static void add_patroni_replica(struct patroni_list *list, const struct patroni_
 		uint64_t lag;
 
 		inv_mark_lagging(r);
-		if (is_far_behind(list, m->lag) && slice_uint(m->lag, &lag))
+		if (is_standby_far_behind(list, m->lag) && slice_uint(m->lag, &lag))
 			inv_set_lag(r, machine, list->in_bytes ? in_megabytes(lag) : lag, "MB");
 		count_note(r, m->where, NOTE_GUESSED, MSG_PATRONI_STANDBY_BEHIND);
 	}

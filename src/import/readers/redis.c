@@ -191,7 +191,7 @@ static void set_node_state(struct reader *r, const struct redis_node *n, bool ma
 		inv_state_word(r, n->machine, deciding_flag(r, n->flags), n->where);
 }
 
-static void set_node_states(const struct redis_view *view)
+static void set_cluster_node_states(const struct redis_view *view)
 {
 	size_t masters = 0, reply = 0;
 
@@ -280,7 +280,7 @@ static void finish_view(struct redis_view *view)
 	VEC_EACH(n, &view->all)
 		if (!is_voter(n))
 			add_redis_replica(view, n, masters);
-	set_node_states(view);
+	set_cluster_node_states(view);
 	VEC_EACH(n, &view->all)
 		inv_add_id(r, n->machine, n->id);
 	vec_clear(&view->all);

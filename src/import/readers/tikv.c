@@ -121,7 +121,7 @@ struct pd_region {
 	number_list down;    /* stores with a peer that doesn't answer the leader */
 };
 
-static void read_peer(struct jr *j, void *target)
+static void read_region_peer(struct jr *j, void *target)
 {
 	struct pd_peer peer = {0};
 
@@ -153,7 +153,7 @@ static void read_pd_region(struct jr *j, void *target)
 	vec_clear(&region->pending);
 	vec_clear(&region->down);
 	jr_read(j, region, {"id", .text = &region->id}, {"start_key", .text = &region->start},
-	        {"end_key", .text = &region->end}, {"peers[]", .call = read_peer},
+	        {"end_key", .text = &region->end}, {"peers[]", .call = read_region_peer},
 	        {"leader.store_id", .number = &region->leader},
 	        {"down_peers[].peer.store_id", .numbers = &region->down},
 	        {"pending_peers[].store_id", .numbers = &region->pending});

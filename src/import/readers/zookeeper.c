@@ -99,8 +99,8 @@ static void find_servers_down(struct reader *r)
 }
 
 /* Adds a server to the ensemble. The replies in a text all have the same servers. */
-static void add_server(struct reader *r, uint32_t shard, const struct server_line *s,
-                       struct slice line)
+static void add_ensemble_server(struct reader *r, uint32_t shard, const struct server_line *s,
+                                struct slice line)
 {
 	struct server_state *server = find_server(r, line, s->id);
 
@@ -139,7 +139,7 @@ static void read_servers(struct reader *r)
 		} else if (slice_begins(line, "group.") || slice_begins(line, "weight.")) {
 			count_note(r, line, NOTE_SKIPPED, MSG_ZOOKEEPER_WEIGHTS_SKIPPED);
 		} else if (read_server_line(line, &s)) {
-			add_server(r, shard, &s, line);
+			add_ensemble_server(r, shard, &s, line);
 		} else if (slice_begins(line, "server.")) {
 			report_error(r, line, MSG_ZOOKEEPER_BAD_SERVER);
 		}

@@ -43,7 +43,7 @@ static bool is_column_space(char c)
 }
 
 /* Finds the words of a line. Stops at MAX_LINE_WORDS. */
-static void find_words(struct slice line, word_list *ret)
+static void find_words(struct slice line, text_words *ret)
 {
 	size_t at = 0, character = 0, gap = 2;
 
@@ -66,7 +66,7 @@ static void find_words(struct slice line, word_list *ret)
 	}
 }
 
-static struct slice text_of_words(const word_list *words, size_t first, size_t n)
+static struct slice text_of_words(const text_words *words, size_t first, size_t n)
 {
 	const struct slice *last = &words->at[first + n - 1].text;
 
@@ -119,8 +119,8 @@ const struct table_column *column_for_heading(const struct table_form *form, str
  * words. Returns NULL if there is none.
  */
 static const struct table_column *longest_heading_at(const struct table_form *form,
-                                                     const word_list *words,
-                                                     size_t first, size_t *len)
+                                                     const text_words *words, size_t first,
+                                                     size_t *len)
 {
 	size_t most = 1;
 
@@ -142,7 +142,7 @@ static const struct table_column *longest_heading_at(const struct table_form *fo
 
 void find_headings(const struct table_form *form, struct slice line, heading_list *ret)
 {
-	CLEANUP(vec_release) word_list words = {0};
+	CLEANUP(vec_release) text_words words = {0};
 
 	vec_clear(ret);
 	find_words(line, &words);
@@ -157,7 +157,7 @@ void find_headings(const struct table_form *form, struct slice line, heading_lis
 struct splitting {
 	const struct table_form *form;
 	const heading_list *headings;
-	word_list words;
+	text_words words;
 	enum row_filling filling;
 	/* for each word and heading: the lowest cost of assigning the rest of the row, or IMPOSSIBLE */
 	uint16_t *costs;

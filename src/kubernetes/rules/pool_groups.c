@@ -305,7 +305,7 @@ static const char *find_common_constraint(const struct group_check *c)
 	                    selector_text(&group->selector, a), replaces);
 }
 
-static const char *find_change(const struct group_check *c)
+static const char *find_change_for_pool(const struct group_check *c)
 {
 	if (c->level == FAILURE_OF_ZONE && are_bound(c))
 		return survives_apart(c) ? "let each of them run in another zone" : NULL;
@@ -315,7 +315,7 @@ static const char *find_change(const struct group_check *c)
 static const char *find_advice(const struct group_check *c)
 {
 	const struct workload *first = c->group->first;
-	const char *change = find_change(c);
+	const char *change = find_change_for_pool(c);
 
 	if (!change)
 		return explain_too_few_domains(c->m, first, c->group->replicas, c->level);

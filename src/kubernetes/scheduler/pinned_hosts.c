@@ -41,7 +41,7 @@ static bool is_in_permitted_zone(const struct pod_rules *rules, const struct nod
 }
 
 /* Takes the zones in turn. */
-static const char *choose_node(struct host_names *h, const struct node_term *own)
+static const char *choose_pinned_node(struct host_names *h, const struct node_term *own)
 {
 	const struct cluster *c = h->m->cluster;
 	const struct cluster_node *node = c->nodes.at;
@@ -64,7 +64,7 @@ static const char *node_for_name(struct host_names *h, const struct node_term *o
 
 	if (node)
 		return node;
-	node = choose_node(h, own);
+	node = choose_pinned_node(h, own);
 	if (h->n++ < MAX_NAMES)
 		h->nodes = label_new(&h->m->arena, name, node, h->nodes);
 	return node;

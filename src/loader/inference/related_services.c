@@ -84,7 +84,7 @@ static void set_detection(struct semantics *sem, duration detect)
 	sem->detect = detect;
 }
 
-static bool is_about_setting(const struct unknown *u, uint32_t service, const char *key)
+static bool is_about_related_setting(const struct unknown *u, uint32_t service, const char *key)
 {
 	return u->service == service && u->setting && text_is_same_word(u->setting->names[0], key);
 }
@@ -94,7 +94,7 @@ static void use_timer(struct loader *l, uint32_t service, struct timer_setting t
 {
 	struct service *s = &l->services.at[service];
 
-	VEC_KEEP(u, &l->unknowns, !is_about_setting(u, service, timer.key));
+	VEC_KEEP(u, &l->unknowns, !is_about_related_setting(u, service, timer.key));
 	set_detection(&s->sem, timer.time);
 	ARRAY_EACH(by_roles, s->by_roles, s->nby_roles)
 		set_detection(&by_roles->sem, timer.time);
@@ -115,7 +115,7 @@ static void adopt_timer(struct loader *l, uint32_t service, struct timer_setting
 	bool is_assumed = false;
 
 	VEC_EACH(u, &l->unknowns)
-		is_assumed |= is_about_setting(u, service, timer.key) && !u->setting->pos.line;
+		is_assumed |= is_about_related_setting(u, service, timer.key) && !u->setting->pos.line;
 	if (is_assumed)
 		use_timer(l, service, timer);
 }

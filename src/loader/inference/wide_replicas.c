@@ -82,7 +82,7 @@ static domain_id find_wide_replica(const struct builder *b, const struct service
 	return NO_DOMAIN;
 }
 
-static void add_unknown(struct loader *l, const struct service *s, domain_id wide)
+static void add_unknown_place(struct loader *l, const struct service *s, domain_id wide)
 {
 	struct model *m = l->builder.model;
 
@@ -118,7 +118,7 @@ void settle_wide_replicas(struct loader *l)
 		const domain_id wide = find_wide_replica(&l->builder, s);
 
 		if (wide != NO_DOMAIN)
-			add_unknown(l, s, wide);
+			add_unknown_place(l, s, wide);
 	}
 	VEC_EACH(u, &l->unknowns)
 		if (unknown_guesses_zones(u))

@@ -52,7 +52,7 @@ static void read_settings(struct loader *l, void *target, const struct field *fi
 	service->settings = ARENA_MOVE(&l->model->arena, &settings, &service->nsettings);
 }
 
-static void read_roles(struct loader *l, void *target, const struct field *field)
+static void read_allowed_roles(struct loader *l, void *target, const struct field *field)
 {
 	(void)field;
 	((struct exercise_service *)target)->roles = take_allowed_words(l, "a role");
@@ -207,10 +207,9 @@ static void read_runs_after(struct loader *l, void *target, const struct field *
 }
 
 RECORD(assigned, "a mapping of choose, roles, max_write_latency or runs_after", NULL,
-	{"choose", read_settings, 0},
-	{"roles", read_roles, 0},
-	{"max_write_latency", read_write_latency, offsetof(struct exercise_service, write_latency)},
-	{"runs_after", read_runs_after, 0});
+       {"choose", read_settings, 0}, {"roles", read_allowed_roles, 0},
+       {"max_write_latency", read_write_latency, offsetof(struct exercise_service, write_latency)},
+       {"runs_after", read_runs_after, 0});
 
 /* ---- the section ---- */
 

@@ -187,7 +187,7 @@ static bool take_repair(struct failure *f)
 	return true;
 }
 
-static bool parse_steps(struct failure *f)
+static bool parse_survive_steps(struct failure *f)
 {
 	for (next_word(&f->words);; next_word(&f->words)) {
 		if (!take_repair(f) && !parse_term(f))
@@ -229,7 +229,7 @@ static void add_failure(struct loader *l, survive_list *requirements, const bool
 	struct scalar s = take_text(l, "a failure like 'az' or '2 rack + node'");
 	struct failure f = {.l = l, .text = s, .words = {l->builder.model, .rest = s.text}};
 
-	if (s.text && !add_to_same_line(requirements, s, targets) && parse_steps(&f)) {
+	if (s.text && !add_to_same_line(requirements, s, targets) && parse_survive_steps(&f)) {
 		struct arena *arena = &l->builder.model->arena;
 		struct survive_requirement requirement = {.text = arena_strdup(arena, s.text),
 		                                          .accepts_loss = true,

@@ -161,7 +161,8 @@ void read_levels(struct loader *l, void *target, const struct field *field)
 
 static void read_children(struct loader *l, unsigned level);
 
-static bool check_bounds(struct loader *l, unsigned level, uint64_t more, struct src_pos pos)
+static bool check_topology_bounds(struct loader *l, unsigned level, uint64_t more,
+                                  struct src_pos pos)
 {
 	if (level > MAX_LEVELS) {
 		error_at(l, BELOW_LEVELS, pos, MSG_TOPOLOGY_TOO_DEEP, MAX_LEVELS);
@@ -181,7 +182,7 @@ static bool check_bounds(struct loader *l, unsigned level, uint64_t more, struct
 static bool open_domain(struct loader *l, const char *name, size_t len, struct src_pos pos,
                         unsigned level, bool merging)
 {
-	if (!check_bounds(l, level, 1, pos) || !check_name(l, "domain", name, len, pos))
+	if (!check_topology_bounds(l, level, 1, pos) || !check_name(l, "domain", name, len, pos))
 		return false;
 	str_id id = str_intern(l->builder.model->strings, name, len);
 	/* the child of the current domain with this name, or NO_DOMAIN */
@@ -210,7 +211,7 @@ static void read_range_of_domains(struct loader *l, unsigned level, bool merging
 	struct src_pos pos = ev->pos;
 	struct range range;
 	bool fits = parse_range_name(l, &range, text, ev->len, pos) &&
-	            check_bounds(l, level, range.count, pos);
+	            check_topology_bounds(l, level, range.count, pos);
 
 	events_next(l->events);
 	struct tape_range children = leaf ? (struct tape_range){0} : events_store(l->events);

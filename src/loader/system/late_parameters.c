@@ -79,7 +79,7 @@ bool uses_parameter(const struct system *s, const char *name)
 /* ---- replacing a parameter of the base ---- */
 
 /* Removes a parameter from the copy of a base, whose fields get its default value. */
-static void remove_parameter(struct loader *l, struct system *base, const char *name)
+static void remove_late_parameter(struct loader *l, struct system *base, const char *name)
 {
 	struct parameter *removed = find_parameter(&base->params, name);
 	const char *text = chosen_text(l, removed, removed->value.pos), *value = text ? text : "";
@@ -113,7 +113,7 @@ const struct system *without_replaced_parameters(struct loader *l, const struct 
 			copy = arena_copy(&l->arena, base, sizeof(*base));
 			copy->params.at = ARENA_COPY(&l->arena, &base->params);
 		}
-		remove_parameter(l, copy, name);
+		remove_late_parameter(l, copy, name);
 	}
 	return copy ? copy : base;
 }

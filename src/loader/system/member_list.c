@@ -11,7 +11,7 @@
 #include "loader/system/system_p.h"
 #include "model/names.h"
 
-static const char separators[] = ", \t\r\n";
+static const char member_separators[] = ", \t\r\n";
 
 static domain_id domain_called(const struct model *m, const char *name, size_t len)
 {
@@ -48,7 +48,7 @@ static struct named_member take_entry(struct arena *arena, const char **at)
 {
 	const bool is_quoted = **at == '"';
 	const char *start = *at + is_quoted;
-	const size_t len = strcspn(start, is_quoted ? "\"" : separators);
+	const size_t len = strcspn(start, is_quoted ? "\"" : member_separators);
 	const char *text = arena_strndup(arena, start, len);
 
 	*at = start + len + (is_quoted && start[len]);
@@ -67,8 +67,8 @@ void member_list_parse(struct loader *l, const char *at, struct member_list *lis
 {
 	if (!list->at)
 		list->at = arena_alloc(&l->arena, MAX_NAMED_MEMBERS * sizeof(*list->at));
-	for (at += strspn(at, separators); *at && list->n < MAX_NAMED_MEMBERS;
-	     at += strspn(at, separators)) {
+	for (at += strspn(at, member_separators); *at && list->n < MAX_NAMED_MEMBERS;
+	     at += strspn(at, member_separators)) {
 		struct named_member member = take_entry(&l->arena, &at);
 
 		member.domain = domain_of_host(l->builder.model, member.host);

@@ -64,7 +64,7 @@ static const char *name_with_dashes(struct loader *l, const char *name)
 	return dashed;
 }
 
-static void list_choices(struct loader *l, struct diag *d, const char *const *choices)
+static void list_system_choices(struct loader *l, struct diag *d, const char *const *choices)
 {
 	CLEANUP(vec_release) VEC(const char *) lines = {0};
 
@@ -93,7 +93,7 @@ static void hint_systems(struct loader *l, struct diag *d, const char *name)
 	struct did_you_mean s = did_you_mean_begin(name);
 
 	if (choices) {
-		list_choices(l, d, choices);
+		list_system_choices(l, d, choices);
 		add_hint(l, d, "choose one of these systems");
 		return;
 	}
@@ -109,7 +109,7 @@ static void hint_systems(struct loader *l, struct diag *d, const char *name)
 	const char *keyword = system_closest_keyword(name);
 	if (list_by_words(l, d, name) || (is_typo(name, keyword) && list_systems(l, d, keyword, NULL)))
 		return;
-	list_choices(l, d, basic_systems);
+	list_system_choices(l, d, basic_systems);
 	if (s.best && s.distance == 1)
 		add_hint(l, d, "did you mean '%s'? If not, choose the system that works like yours",
 		         shown(l, s.best));

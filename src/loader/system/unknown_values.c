@@ -184,7 +184,7 @@ bool answers_premise(const struct system_use *u, const struct system_premise *pr
 	return set;
 }
 
-static bool meets_conditions(const struct system_use *u, const struct system_premise *premise)
+static bool value_meets_conditions(const struct system_use *u, const struct system_premise *premise)
 {
 	ARRAY_EACH(c, premise->conditions, premise->nconditions) {
 		const struct parameter *p = find_parameter(&u->params, c->name);
@@ -279,7 +279,7 @@ static void add_guesses(const struct system_use *u, struct service_draft *draft,
 {
 	ARRAY_EACH(p, u->system->assumes, u->system->nassumes)
 		if (has_usual_values(p) &&
-		    (p->nconditions ? meets_conditions(u, p) :
+		    (p->nconditions ? value_meets_conditions(u, p) :
 		                      p->service.text || lists_machines(u->l, draft)))
 			add_usual_values(u, draft, written, p);
 	if (u->l->source->is_imported)
@@ -422,7 +422,7 @@ void add_value_unknowns(const struct system_use *u, struct service_draft *draft,
 	if (draft->guess)
 		suspect_other_setups(l, draft, written);
 	ARRAY_EACH(p, u->system->assumes, u->system->nassumes)
-		if (p->gap.text && meets_conditions(u, p))
+		if (p->gap.text && value_meets_conditions(u, p))
 			add_gap(u, p);
 	if (draft->service.without_system)
 		add_unset_system(l, draft, written);

@@ -23,7 +23,8 @@ static const struct zone_option *find_option(const struct service_draft *draft,
 	return base ? zone_option_of(system->like.text, base->name) : NULL;
 }
 
-static const struct zone_setting *find_setting(const struct zone_option *option, const char *key)
+static const struct zone_setting *find_zone_setting(const struct zone_option *option,
+                                                    const char *key)
 {
 	ARRAY_EACH(setting, option->settings, option->nsettings)
 		if (text_is_same_word(setting->key, key))
@@ -51,7 +52,7 @@ static enum zone_count parse_zone_count(struct loader *l, const struct zone_sett
 /* Returns whether the key is a setting of the option. */
 static bool read_zone_key(struct loader *l, const struct parameter *p, struct zone_choice *choice)
 {
-	const struct zone_setting *setting = find_setting(choice->option, p->name);
+	const struct zone_setting *setting = find_zone_setting(choice->option, p->name);
 
 	if (!setting)
 		return false;

@@ -9,7 +9,7 @@
 #include "output/words/unknown_lines.h"
 #include "output/words/unknown_words.h"
 
-enum { MAX_SHOWN = 3, MAX_IN_ADVICE = 5 };
+enum { MAX_MEMBER_LINES = 3, MAX_IN_ADVICE = 5 };
 
 /* Returns the unknown about the state of a machine that the step takes, or NULL. */
 static const struct unknown *find_state_unknown(const struct can_parts *c, place_id place)
@@ -80,7 +80,9 @@ struct seen_member seen_member_at(const struct can_parts *c, domain_id machine)
 static void add_behind(struct can_parts *c)
 {
 	const size_t n = c->result->absent.behind.len;
-	const size_t shown = c->report->detail == DETAIL_ALL || n <= MAX_SHOWN ? n : MAX_SHOWN - 1;
+	const size_t shown = c->report->detail == DETAIL_ALL || n <= MAX_MEMBER_LINES ?
+	                         n :
+	                         MAX_MEMBER_LINES - 1;
 
 	ARRAY_EACH(member, c->result->absent.behind.at, shown) {
 		const struct seen_member seen = seen_member_at(c, member->machine);
@@ -125,9 +127,9 @@ static void add_unsettled(struct can_parts *c)
 	VEC_EACH(d, &absent->unknown)
 		document_add_unknown(&c->form, *d);
 	if (absent->down.len)
-		document_line(
-			&c->form, LABEL_FIRST, "bring back %s",
-			document_list(&c->form, absent->down.at, absent->down.len, MAX_SHOWN, sb_add_place));
+		document_line(&c->form, LABEL_FIRST, "bring back %s",
+		              document_list(&c->form, absent->down.at, absent->down.len, MAX_MEMBER_LINES,
+		                            sb_add_place));
 	VEC_EACH(member, &absent->behind)
 		if (seen_member_at(c, member->machine).fault)
 			vec_push(&faulty, member->machine);
@@ -150,7 +152,8 @@ static void add_unasked(struct can_parts *c, const place_list *unasked)
 {
 	const struct live_source *live = c->report->live;
 	struct document *doc = &c->form;
-	const char *names = document_list(doc, unasked->at, unasked->len, MAX_SHOWN, sb_add_place);
+	const char *names = document_list(doc, unasked->at, unasked->len, MAX_MEMBER_LINES,
+	                                  sb_add_place);
 	const char *server = live && live->server ? live->server : "one server";
 
 	document_line(doc, c->result->allowed ? LABEL_NOT_CHECKED : LABEL_UNKNOWN,

@@ -10,11 +10,11 @@
 #include "output/words/unknown_lines.h"
 #include "output/words/unknown_words.h"
 
-enum { MAX_SHOWN = 3 };
+enum { MAX_OBJECTIONS = 3 };
 
 static size_t count_shown(const struct can_parts *c, size_t n)
 {
-	return c->report->detail == DETAIL_ALL || n < MAX_SHOWN ? n : MAX_SHOWN;
+	return c->report->detail == DETAIL_ALL || n < MAX_OBJECTIONS ? n : MAX_OBJECTIONS;
 }
 
 /* ---- harm that only maintenance knows ---- */
@@ -36,7 +36,8 @@ static const char *name_harmed(struct can_parts *c, enum shard_harm harm, bool *
 	*ret_many = services.len > 1;
 	if (!services.len)
 		return NULL;
-	return document_list(&c->form, services.at, services.len, MAX_SHOWN, sb_add_name_of_service);
+	return document_list(&c->form, services.at, services.len, MAX_OBJECTIONS,
+	                     sb_add_name_of_service);
 }
 
 static void add_other_harms(struct can_parts *c)

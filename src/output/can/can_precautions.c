@@ -6,7 +6,7 @@
 #include "output/words/step_lines.h"
 #include "output/words/unknown_words.h"
 
-enum { MAX_SHOWN = 3, MAX_KEPT_UP = 6 };
+enum { MAX_PRECAUTIONS = 3, MAX_KEPT_UP = 6 };
 
 /* ---- the next failure ---- */
 
@@ -119,7 +119,8 @@ static void add_harm_as_leader(struct document *doc, const struct harm_as_leader
 static void add_assumed_followers(struct can_parts *c)
 {
 	const size_t n = c->caveats.leaders.len;
-	const size_t shown = c->report->detail == DETAIL_ALL || n < MAX_SHOWN ? n : MAX_SHOWN;
+	const size_t shown = c->report->detail == DETAIL_ALL || n < MAX_PRECAUTIONS ? n :
+	                                                                              MAX_PRECAUTIONS;
 
 	ARRAY_EACH(h, c->caveats.leaders.at, shown)
 		add_harm_as_leader(&c->form, h);

@@ -6,8 +6,10 @@
 
 #include "output/check/check_report_p.h"
 
-static const char *const severities[] = {
-	[SEVERITY_NOTE] = "info", [SEVERITY_WARNING] = "warning", [SEVERITY_ERROR] = "error",
+static const char *const checkstyle_severities[] = {
+	[SEVERITY_NOTE] = "info",
+	[SEVERITY_WARNING] = "warning",
+	[SEVERITY_ERROR] = "error",
 };
 
 static void checkstyle_begin(struct report *r)
@@ -35,7 +37,7 @@ static void checkstyle_file(struct report *r, const struct checked_file *file)
 		/* only the message: an attribute has a single line, so details and help don't fit */
 		struct src_pos pos = complete_position(d->pos);
 		sb_addf(&text, ">\n    <error line=\"%u\" column=\"%u\" severity=\"%s\"", pos.line, pos.col,
-		        severities[d->severity]);
+		        checkstyle_severities[d->severity]);
 		sb_add_attribute(&text, "message", d->message);
 		sb_addf(&text, " source=\"faultline.%s\"/", d->code);
 		sb_flush(&text, r->set.out, FLUSH_SIZE);

@@ -1,8 +1,10 @@
 /* gitlab - GitLab Code Quality report: an array of findings with unique fingerprints */
 #include "output/check/check_report_p.h"
 
-static const char *const severities[] = {
-	[SEVERITY_NOTE] = "info", [SEVERITY_WARNING] = "minor", [SEVERITY_ERROR] = "major",
+static const char *const gitlab_severities[] = {
+	[SEVERITY_NOTE] = "info",
+	[SEVERITY_WARNING] = "minor",
+	[SEVERITY_ERROR] = "major",
 };
 
 static void gitlab_begin(struct report *r)
@@ -23,7 +25,7 @@ static void gitlab_finding(struct report *r, const struct checked_file *file, co
 	json_add(j,
 	         "{description: %s, check_name: %s, fingerprint: %s, severity: %s, "
 	         "location: {path: %s, lines: {begin: %u}}}",
-	         sb_text(&description), d->code, hash, severities[d->severity], place.path,
+	         sb_text(&description), d->code, hash, gitlab_severities[d->severity], place.path,
 	         place.pos.line);
 }
 

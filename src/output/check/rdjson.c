@@ -6,8 +6,10 @@
 #include "base/text.h"
 #include "output/check/check_report_p.h"
 
-static const char *const severities[] = {
-	[SEVERITY_NOTE] = "INFO", [SEVERITY_WARNING] = "WARNING", [SEVERITY_ERROR] = "ERROR",
+static const char *const rdjson_severities[] = {
+	[SEVERITY_NOTE] = "INFO",
+	[SEVERITY_WARNING] = "WARNING",
+	[SEVERITY_ERROR] = "ERROR",
 };
 
 static void rdjson_begin(struct report *r)
@@ -34,11 +36,14 @@ static void rdjson_finding(struct report *r, const struct checked_file *file, co
 	CLEANUP(sb_release) struct strbuf message = {0};
 
 	sb_add_whole_message(&message, d);
-	json_add(&r->state->json, "{message: %s, location: {path: %s, range: {"
+	json_add(&r->state->json,
+	         "{message: %s, location: {path: %s, range: {"
 	         "start: {line: %u, column: %u}, end: {line: %u, column: %u}}}, severity: %s, "
-	         "code: {value: %s}}", sb_text(&message), path_at_position(r, file, d->pos), pos.line,
+	         "code: {value: %s}}",
+	         sb_text(&message), path_at_position(r, file, d->pos), pos.line,
 	         bytes_before(line, len, pos.col) + 1, pos.line,
-	         bytes_before(line, len, pos.col + pos.width) + 1, severities[d->severity], d->code);
+	         bytes_before(line, len, pos.col + pos.width) + 1, rdjson_severities[d->severity],
+	         d->code);
 }
 
 const struct findings_format rdjson_findings = {

@@ -24,45 +24,62 @@
 	}
 
 enum {
-	COL_SERVICE, COL_SHARDS, COL_DOMAINS, COL_SETS, COL_SCATTER_MEAN, COL_SCATTER_MOST,
-	COL_EXPECTED, COL_EXACT, COL_EXPECTED_AT_LEAST, COL_SOME_EXACT, COL_SOME_PROBABILITY,
-	COL_SOME_AT_LEAST, COL_SOME_AT_MOST, COL_ESTIMATE, COL_LOW, COL_HIGH, COL_CONFIDENCE,
-	COL_INTERVAL, COL_SAMPLES, COL_HITS, COL_SEED,
+	LOSS_COL_SERVICE,
+	LOSS_COL_SHARDS,
+	LOSS_COL_DOMAINS,
+	LOSS_COL_SETS,
+	LOSS_COL_SCATTER_MEAN,
+	LOSS_COL_SCATTER_MOST,
+	LOSS_COL_EXPECTED,
+	LOSS_COL_EXACT,
+	LOSS_COL_EXPECTED_AT_LEAST,
+	LOSS_COL_SOME_EXACT,
+	LOSS_COL_SOME_PROBABILITY,
+	LOSS_COL_SOME_AT_LEAST,
+	LOSS_COL_SOME_AT_MOST,
+	LOSS_COL_ESTIMATE,
+	LOSS_COL_LOW,
+	LOSS_COL_HIGH,
+	LOSS_COL_CONFIDENCE,
+	LOSS_COL_INTERVAL,
+	LOSS_COL_SAMPLES,
+	LOSS_COL_HITS,
+	LOSS_COL_SEED,
 };
 static const struct report_column columns[] = {
-	[COL_SERVICE] = {.key = "name"},
-	[COL_SHARDS] = {.key = "groups"},
-	[COL_DOMAINS] = {.key = "domains"},
-	[COL_SETS] = {.key = "replica_sets"},
-	[COL_SCATTER_MEAN] = {.key = "mean", .object = "scatter_width"},
-	[COL_SCATTER_MOST] = {.key = "most", .object = "scatter_width"},
-	[COL_EXPECTED] = {.key = "expected_unsafe"},
-	[COL_EXACT] = {.key = "exact"},
-	[COL_EXPECTED_AT_LEAST] = {.key = "expected_at_least"},
-	[COL_SOME_EXACT] = SOME("exact"),
-	[COL_SOME_PROBABILITY] = SOME("probability"),
-	[COL_SOME_AT_LEAST] = SOME("at_least"),
-	[COL_SOME_AT_MOST] = SOME("at_most"),
-	[COL_ESTIMATE] = ESTIMATE("probability"),
-	[COL_LOW] = ESTIMATE("low"),
-	[COL_HIGH] = ESTIMATE("high"),
-	[COL_CONFIDENCE] = ESTIMATE("confidence"),
-	[COL_INTERVAL] = ESTIMATE("interval"),
-	[COL_SAMPLES] = ESTIMATE("samples"),
-	[COL_HITS] = ESTIMATE("hits"),
-	[COL_SEED] = ESTIMATE("seed"),
+	[LOSS_COL_SERVICE] = {.key = "name"},
+	[LOSS_COL_SHARDS] = {.key = "groups"},
+	[LOSS_COL_DOMAINS] = {.key = "domains"},
+	[LOSS_COL_SETS] = {.key = "replica_sets"},
+	[LOSS_COL_SCATTER_MEAN] = {.key = "mean", .object = "scatter_width"},
+	[LOSS_COL_SCATTER_MOST] = {.key = "most", .object = "scatter_width"},
+	[LOSS_COL_EXPECTED] = {.key = "expected_unsafe"},
+	[LOSS_COL_EXACT] = {.key = "exact"},
+	[LOSS_COL_EXPECTED_AT_LEAST] = {.key = "expected_at_least"},
+	[LOSS_COL_SOME_EXACT] = SOME("exact"),
+	[LOSS_COL_SOME_PROBABILITY] = SOME("probability"),
+	[LOSS_COL_SOME_AT_LEAST] = SOME("at_least"),
+	[LOSS_COL_SOME_AT_MOST] = SOME("at_most"),
+	[LOSS_COL_ESTIMATE] = ESTIMATE("probability"),
+	[LOSS_COL_LOW] = ESTIMATE("low"),
+	[LOSS_COL_HIGH] = ESTIMATE("high"),
+	[LOSS_COL_CONFIDENCE] = ESTIMATE("confidence"),
+	[LOSS_COL_INTERVAL] = ESTIMATE("interval"),
+	[LOSS_COL_SAMPLES] = ESTIMATE("samples"),
+	[LOSS_COL_HITS] = ESTIMATE("hits"),
+	[LOSS_COL_SEED] = ESTIMATE("seed"),
 };
 
 static void set_estimate(struct value *row, const struct fleet_loss *l)
 {
-	value_real(&row[COL_ESTIMATE], l->estimate);
-	value_real(&row[COL_LOW], l->low);
-	value_real(&row[COL_HIGH], l->high);
-	value_real(&row[COL_CONFIDENCE], 0.95);
-	value_text(&row[COL_INTERVAL], "Wilson");
-	value_int(&row[COL_SAMPLES], (int64_t)l->samples);
-	value_int(&row[COL_HITS], (int64_t)l->hits);
-	value_int(&row[COL_SEED], (int64_t)l->seed);
+	value_real(&row[LOSS_COL_ESTIMATE], l->estimate);
+	value_real(&row[LOSS_COL_LOW], l->low);
+	value_real(&row[LOSS_COL_HIGH], l->high);
+	value_real(&row[LOSS_COL_CONFIDENCE], 0.95);
+	value_text(&row[LOSS_COL_INTERVAL], "Wilson");
+	value_int(&row[LOSS_COL_SAMPLES], (int64_t)l->samples);
+	value_int(&row[LOSS_COL_HITS], (int64_t)l->hits);
+	value_int(&row[LOSS_COL_SEED], (int64_t)l->seed);
 }
 
 /* Adds a row for a service, or for all of them with NO_SERVICE. */
@@ -76,22 +93,22 @@ static void add_loss(struct rows_out *rows, struct analysis *a, const struct los
 	struct value *row = rows_next(rows);
 
 	if (service < m->nservices)
-		value_name(&row[COL_SERVICE], m, m->services[service].name);
-	value_int(&row[COL_SHARDS], l.shards);
-	value_int(&row[COL_DOMAINS], l.domains);
-	value_int(&row[COL_SETS], (int64_t)l.sets);
-	value_real(&row[COL_SCATTER_MEAN], l.scatter_mean);
-	value_int(&row[COL_SCATTER_MOST], l.scatter_most);
-	value_real(&row[COL_EXPECTED], l.expected);
+		value_name(&row[LOSS_COL_SERVICE], m, m->services[service].name);
+	value_int(&row[LOSS_COL_SHARDS], l.shards);
+	value_int(&row[LOSS_COL_DOMAINS], l.domains);
+	value_int(&row[LOSS_COL_SETS], (int64_t)l.sets);
+	value_real(&row[LOSS_COL_SCATTER_MEAN], l.scatter_mean);
+	value_int(&row[LOSS_COL_SCATTER_MOST], l.scatter_most);
+	value_real(&row[LOSS_COL_EXPECTED], l.expected);
 	if (l.bounds) {
-		value_bool(&row[COL_EXACT], false);
-		value_real(&row[COL_EXPECTED_AT_LEAST], l.expected_at_least);
+		value_bool(&row[LOSS_COL_EXACT], false);
+		value_real(&row[LOSS_COL_EXPECTED_AT_LEAST], l.expected_at_least);
 	}
-	value_bool(&row[COL_SOME_EXACT], l.exact);
+	value_bool(&row[LOSS_COL_SOME_EXACT], l.exact);
 	if (l.exact)
-		value_known_real(&row[COL_SOME_PROBABILITY], l.any_loss);
-	value_real(&row[COL_SOME_AT_LEAST], l.any_loss_at_least);
-	value_real(&row[COL_SOME_AT_MOST], l.any_loss);
+		value_known_real(&row[LOSS_COL_SOME_PROBABILITY], l.any_loss);
+	value_real(&row[LOSS_COL_SOME_AT_LEAST], l.any_loss_at_least);
+	value_real(&row[LOSS_COL_SOME_AT_MOST], l.any_loss);
 	if (l.samples)
 		set_estimate(row, &l);
 }

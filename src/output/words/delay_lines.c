@@ -9,7 +9,7 @@
 #include "output/words/outcome_text.h"
 #include "output/words/phrases.h"
 
-enum { MAX_SLOWER_SERVICES = 8, MAX_NAMED = 4 };
+enum { MAX_SLOWER_SERVICES = 8, MAX_DELAYED_NAMED = 4 };
 
 /* ---- what helps against slow domains ---- */
 
@@ -124,8 +124,9 @@ typedef VEC(uint32_t) service_ids;
 static void add_noticed(struct document *doc, const service_ids *services, const char *fmt)
 {
 	if (services->len)
-		document_line(doc, LABEL_SLOWER, fmt,
-		              document_list(doc, services->at, services->len, MAX_NAMED, sb_add_row_name));
+		document_line(
+			doc, LABEL_SLOWER, fmt,
+			document_list(doc, services->at, services->len, MAX_DELAYED_NAMED, sb_add_row_name));
 }
 
 /* With a replication factor, nobody knows which data the slow machines lead. */

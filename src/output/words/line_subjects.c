@@ -9,7 +9,7 @@
 enum {
 	MAX_EXPLANATIONS = 6,
 	MAX_EXPLAINED_LINES = 200, /* each costs an evaluation */
-	MAX_NAMED = 4,
+	MAX_SUBJECTS_NAMED = 4,
 	WIDEST_NAMES = 36,
 };
 
@@ -55,7 +55,7 @@ static void add_line_to(struct shared_explanation *e, const struct outcome_line 
 /* Names as many of the services as fit their column. */
 static const char *name_services(struct document *doc, const struct shared_explanation *e)
 {
-	for (size_t most = MAX_NAMED;; most--) {
+	for (size_t most = MAX_SUBJECTS_NAMED;; most--) {
 		const char *names =
 			document_list(doc, e->services.at, e->services.len, most, sb_add_row_name);
 
@@ -102,7 +102,7 @@ static bool have_common_way_out(const explanation_list *all)
 		    strcmp(first->text, common->text) != 0)
 			return false;
 	}
-	return all->len > 1 || (all->len && all->at->services.len > MAX_NAMED);
+	return all->len > 1 || (all->len && all->at->services.len > MAX_SUBJECTS_NAMED);
 }
 
 static void add_explanations(struct document *doc, const struct outcome_table *t,

@@ -3,12 +3,13 @@
 
 #include "output/words/vocabulary.h"
 
-enum { MAX_NAMED = 3 };
+enum { MAX_NAMED_PER_LOSS = 3 };
 
 static const char *name_group(struct document *doc, const struct loss_group *group)
 {
 	const size_t n = group->services.len;
-	const char *names = document_list(doc, group->services.at, n, document_limit(doc, n, MAX_NAMED),
+	const char *names = document_list(doc, group->services.at, n,
+	                                  document_limit(doc, n, MAX_NAMED_PER_LOSS),
 	                                  sb_add_name_of_service);
 
 	VEC_EACH(service, &group->services)

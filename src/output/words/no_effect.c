@@ -52,7 +52,7 @@ static bool remove_members_down(const struct state *s, const struct action *add,
 
 /* ---- `heal` of a domain that has no mark ---- */
 
-#define MAX_NAMED 3u /* domains in a recommended action */
+#define MAX_UNAFFECTED_NAMED 3u /* domains in a recommended action */
 
 /* Returns whether one of two places contains a part of the other. NO_PLACE is everything. */
 static bool places_overlap(const struct model *m, place_id a, place_id b)
@@ -74,7 +74,7 @@ static bool places_overlap(const struct model *m, place_id a, place_id b)
 bool sb_add_other_heal(struct strbuf *sb, const struct state *s, place_id p)
 {
 	const struct model *m = engine_model(state_engine(s));
-	struct action heals[MAX_NAMED];
+	struct action heals[MAX_UNAFFECTED_NAMED];
 	struct step step = {.actions = heals};
 	bool more = false;
 
@@ -83,7 +83,7 @@ bool sb_add_other_heal(struct strbuf *sb, const struct state *s, place_id p)
 
 		if (!marked || other == p || !places_overlap(m, p, other))
 			continue;
-		more = step.nactions == MAX_NAMED;
+		more = step.nactions == MAX_UNAFFECTED_NAMED;
 		if (!more)
 			heals[step.nactions++] = action_on(VERB_HEAL, other, NO_PLACE);
 	}

@@ -109,7 +109,7 @@ static bool only_waits(const struct outcome_line *line, const bool *is_linked)
 
 /* ---- the problems now ---- */
 
-static void add_quorum_cell(struct document *doc, const struct outcome_line *line)
+static void add_quorum_of_problem(struct document *doc, const struct outcome_line *line)
 {
 	static const uint16_t unnumbered_sides[2];
 
@@ -130,7 +130,7 @@ static void add_problem_row(struct document *doc, const struct outcome_line *lin
 	document_row(doc)->service = line->service + 1;
 	document_cell(doc, health_terms[now].tone, "%s", word);
 	document_cell(doc, TONE_STRONG, "%s", name_of_problem(doc, line));
-	add_quorum_cell(doc, line);
+	add_quorum_of_problem(doc, line);
 }
 
 static bool needs_row(const struct outcome_line *line, const bool *is_linked)
@@ -191,7 +191,7 @@ static void add_future_row(struct document *doc, const struct outcome_line *line
 	}
 	document_row(doc)->service = line->service + 1;
 	document_cell(doc, TONE_STRONG, "%s", name_of_problem(doc, line));
-	add_quorum_cell(doc, line);
+	add_quorum_of_problem(doc, line);
 	document_cell(doc, health_terms[health_of(line->flags)].tone, "%s", sb_text(&then));
 }
 

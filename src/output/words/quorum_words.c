@@ -43,8 +43,8 @@ static void add_available(struct strbuf *sb, const struct model *m, const struct
 }
 
 /* `up` is the word for the replicas that count. */
-static void add_count(struct strbuf *sb, const struct model *m, const struct quorum_count *q,
-                      enum wording form, const char *up)
+static void add_quorum_count(struct strbuf *sb, const struct model *m, const struct quorum_count *q,
+                             enum wording form, const char *up)
 {
 	if (q->unit == UNIT_PRIMARY) {
 		add_primary(sb, q);
@@ -102,11 +102,11 @@ void sb_add_quorum(struct strbuf *sb, const struct model *m, const struct shard_
 		        form == WORDING_FULL ? "copying" : "new");
 	} else if (names_side) {
 		sb_addf(sb, "side %u: ", sides[0]);
-		add_count(sb, m, q, form, "up");
+		add_quorum_count(sb, m, q, form, "up");
 	} else if (q->unit == UNIT_PRIMARY && !q->up && is_partitioned) {
 		sb_add(sb, "no primary"); /* it may be up on another side */
 	} else {
-		add_count(sb, m, q, form, is_partitioned ? "reachable" : "up");
+		add_quorum_count(sb, m, q, form, is_partitioned ? "reachable" : "up");
 	}
 }
 

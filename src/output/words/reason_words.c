@@ -80,7 +80,7 @@ static void add_relaxed_quorums(struct strbuf *sb, const struct semantics *sem)
 
 /* ---- slots: each function returns whether the slot is one of its own ---- */
 
-static void add_count(struct template_writer *w, uint32_t count)
+static void add_count_of_reason(struct template_writer *w, uint32_t count)
 {
 	sb_addf(w->sb, "%u", count);
 	w->count = count;
@@ -104,11 +104,11 @@ static bool fill_number(struct template_writer *w, const char *slot)
 	const struct reason *r = c->reason;
 
 	if (!strcmp(slot, "have"))
-		add_count(w, r->have);
+		add_count_of_reason(w, r->have);
 	else if (!strcmp(slot, "need"))
-		add_count(w, r->need);
+		add_count_of_reason(w, r->need);
 	else if (!strcmp(slot, "others"))
-		add_count(w, r->others);
+		add_count_of_reason(w, r->others);
 	else if (!strcmp(slot, "of"))
 		sb_addf(w->sb, "%u", r->of);
 	else if (!strcmp(slot, "have of need"))
@@ -285,14 +285,14 @@ static bool fill_loss(struct template_writer *w, const char *slot)
 	return true;
 }
 
-static void add_command(struct strbuf *sb, const char *before, const char *command)
+static void add_command_in_parentheses(struct strbuf *sb, const char *before, const char *command)
 {
 	sb_add(sb, before);
 	if (command)
 		sb_add_phrase(sb, NULL, " ({text %s})", command);
 }
 
-static bool fill_slot(struct template_writer *w, const char *slot)
+static bool fill_reason_slot(struct template_writer *w, const char *slot)
 {
 	const struct reason_context *c = w->context;
 
@@ -308,10 +308,10 @@ static bool fill_slot(struct template_writer *w, const char *slot)
 	if (!strcmp(slot, "relaxed")) {
 		add_relaxed_quorums(w->sb, shard_semantics(c->why->model, c->why->shard));
 	} else if (!strcmp(slot, "command")) {
-		add_command(w->sb, "", c->reason->text);
+		add_command_in_parentheses(w->sb, "", c->reason->text);
 	} else if (!strcmp(slot, "until repair")) {
 		if (c->reason->needs_operator)
-			add_command(w->sb, " until 'repair'", c->reason->text);
+			add_command_in_parentheses(w->sb, " until 'repair'", c->reason->text);
 	} else {
 		assert(!strcmp(slot, "text"));
 		sb_add_phrase(w->sb, NULL, "{text %s}", c->reason->text);
@@ -325,7 +325,8 @@ static void add_text(struct strbuf *sb, const struct shard_why *why, const struc
                      bool by_name)
 {
 	const struct reason_context context = {why, r, by_name};
-	struct template_writer w = {.sb = sb, .fill = fill_slot, .context = &context, .count = r->have};
+	struct template_writer w = {
+		.sb = sb, .fill = fill_reason_slot, .context = &context, .count = r->have};
 
 	if (r->is_of_some_data)
 		sb_add(sb, "for some of the data, ");

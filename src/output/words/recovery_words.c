@@ -4,7 +4,7 @@
 #include "output/words/outcome_text.h"
 #include "output/words/phrases.h"
 
-enum { MAX_PLACES = 3 };
+enum { MAX_RECOVERY_PLACES = 3 };
 
 void sb_add_recovery_loss(struct strbuf *sb, struct recovery_loss loss)
 {
@@ -104,7 +104,7 @@ void sb_add_recovery_action(struct strbuf *sb, const struct recovery_step *step,
 		sb_add(sb, "promote ");
 	else
 		sb_addf(sb, "%s%s", texts[step->recovery_action].alone, on);
-	sb_add_list_of(sb, step->advice.model, step->places.at, step->places.len, MAX_PLACES,
+	sb_add_list_of(sb, step->advice.model, step->places.at, step->places.len, MAX_RECOVERY_PLACES,
 	               sb_add_place);
 }
 

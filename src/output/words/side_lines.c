@@ -1,7 +1,7 @@
 /* side_lines - the lines `sides`: who is on each side of a partition, and what works there */
 #include "output/words/outcome_text.h"
 
-enum { MAX_SIDES_SHOWN = 4, MAX_PLACES = 4, MAX_SERVICES = 6 };
+enum { MAX_SIDES_SHOWN = 4, MAX_PLACES_PER_SIDE = 4, MAX_SERVICES_PER_SIDE = 6 };
 
 typedef VEC(uint32_t) id_list;
 
@@ -29,12 +29,13 @@ static const char *name_places(struct document *doc, const struct outcome_table 
 	CLEANUP(vec_release) id_list own = {0}, others = {0};
 
 	list_places(t, side, &own);
-	if (own.len > MAX_PLACES && count_sides(t) == 2)
+	if (own.len > MAX_PLACES_PER_SIDE && count_sides(t) == 2)
 		list_places(t, 3 - side, &others);
-	if (!others.len || others.len > MAX_PLACES)
-		return document_list(doc, own.at, own.len, MAX_PLACES, sb_add_place);
-	return document_text(doc, "everything but %s",
-	                     document_list(doc, others.at, others.len, MAX_PLACES, sb_add_place));
+	if (!others.len || others.len > MAX_PLACES_PER_SIDE)
+		return document_list(doc, own.at, own.len, MAX_PLACES_PER_SIDE, sb_add_place);
+	return document_text(
+		doc, "everything but %s",
+		document_list(doc, others.at, others.len, MAX_PLACES_PER_SIDE, sb_add_place));
 }
 
 /* Returns a domain without children on a side. */
@@ -65,9 +66,9 @@ static bool accepts_all_writes(const struct state *s, const struct service *sv, 
 static void add_line_of_side(struct document *doc, const char *side, const char *what,
                              const id_list *services)
 {
-	document_line(
-		doc, LABEL_SIDES, what,
-		document_list(doc, services->at, services->len, MAX_SERVICES, sb_add_name_of_service));
+	document_line(doc, LABEL_SIDES, what,
+	              document_list(doc, services->at, services->len, MAX_SERVICES_PER_SIDE,
+	                            sb_add_name_of_service));
 	document_subject(doc, "%s", side);
 }
 
@@ -114,10 +115,11 @@ static void add_guessed_sides(struct document *doc, const struct outcome_table *
 			vec_push(&services, line->service);
 	}
 	if (services.len)
-		document_line(doc, LABEL_ASSUMES,
-		              "the larger side keeps %s, because the file doesn't say what "
-		              "decides a failover",
-		              document_list(doc, services.at, services.len, MAX_SERVICES, sb_add_row_name));
+		document_line(
+			doc, LABEL_ASSUMES,
+			"the larger side keeps %s, because the file doesn't say what "
+			"decides a failover",
+			document_list(doc, services.at, services.len, MAX_SERVICES_PER_SIDE, sb_add_row_name));
 }
 
 static bool can_any_side_write(const struct outcome_table *t)

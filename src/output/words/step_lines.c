@@ -4,7 +4,7 @@
 #include "engine/rebuilds.h"
 #include "output/words/no_effect.h"
 
-enum { MAX_PLACES = 3, MAX_SERVICES = 3 };
+enum { MAX_PLACES_PER_STEP = 3, MAX_SERVICES_PER_STEP = 3 };
 
 /* ---- the step in a headline ---- */
 
@@ -33,13 +33,13 @@ const char *document_name_of_step(struct document *doc, const struct step *step)
 	const struct action *first = step->actions;
 
 	if (is_uniform(step) && forms[first->verb].one)
-		return document_text(doc,
-		                     places.len == 1 ? forms[first->verb].one : forms[first->verb].many,
-		                     document_list(doc, places.at, places.len, MAX_PLACES, sb_add_place));
+		return document_text(
+			doc, places.len == 1 ? forms[first->verb].one : forms[first->verb].many,
+			document_list(doc, places.at, places.len, MAX_PLACES_PER_STEP, sb_add_place));
 	if (step->nactions == 1 && first->verb == VERB_CUT)
 		return document_text(doc, "if {place %u} is cut from {place %u}", first->place,
 		                     first->other);
-	if (step->nactions > MAX_PLACES)
+	if (step->nactions > MAX_PLACES_PER_STEP)
 		return document_text(doc, "after these %u actions", step->nactions);
 	sb_add_step(&text, doc->model, step);
 	return document_text(doc, "after '%s'", sb_text(&text));
@@ -73,7 +73,8 @@ void document_add_assumed_rebuilds(struct document *doc, const struct state *s)
 		if (is_rebuilt[v])
 			vec_push(&services, v);
 	if (services.len)
-		document_line(
-			doc, LABEL_RISK, "%s can lose data unless each rebuild finishes before the next step",
-			document_list(doc, services.at, services.len, MAX_SERVICES, sb_add_name_of_service));
+		document_line(doc, LABEL_RISK,
+		              "%s can lose data unless each rebuild finishes before the next step",
+		              document_list(doc, services.at, services.len, MAX_SERVICES_PER_STEP,
+		                            sb_add_name_of_service));
 }

@@ -112,8 +112,8 @@ static const char *word_with_time(const struct model *m, enum health c,
 	}
 }
 
-static void add_word(struct strbuf *sb, const struct model *m, enum health c,
-                     const struct health_details *details, enum mood mood)
+static void add_health_word(struct strbuf *sb, const struct model *m, enum health c,
+                            const struct health_details *details, enum mood mood)
 {
 	duration time = 0;
 	const char *form = word_with_time(m, c, details, &time);
@@ -138,7 +138,7 @@ static void add_awaited(struct strbuf *sb, const struct model *m, enum health c,
 void sb_add_health(struct strbuf *sb, const struct model *m, enum health c,
                    const struct health_details *details)
 {
-	add_word(sb, m, c, details, MOOD_IS);
+	add_health_word(sb, m, c, details, MOOD_IS);
 	add_awaited(sb, m, c, details);
 }
 
@@ -147,7 +147,7 @@ void sb_add_future_health(struct strbuf *sb, const struct model *m, enum health 
 {
 	const size_t start = sb->len;
 
-	add_word(sb, m, c, details, MOOD_WOULD);
+	add_health_word(sb, m, c, details, MOOD_WOULD);
 	for (size_t i = start; i < sb->len; i++)
 		sb->text[i] = ascii_lower(sb->text[i]);
 	add_awaited(sb, m, c, details);

@@ -55,7 +55,7 @@ static void add_search_limit(struct document *doc, const struct worst_facts *f,
 
 /* ---- pauses ---- */
 
-static const char *name_failure(struct document *doc, const place_id *domains, uint32_t n)
+static const char *name_condition(struct document *doc, const place_id *domains, uint32_t n)
 {
 	return document_text(doc, n == 1 ? "if %s fails" : "if %s fail",
 	                     document_list(doc, domains, n, n, sb_add_place));
@@ -133,7 +133,7 @@ static void add_pauses(struct document *doc, const struct worst_facts *f)
 		if (!services.len || (!is_last && is_same_pause(pause, pause + 1)))
 			continue;
 		document_line(doc, LABEL_PAUSES, "%s %s", name_length(doc, pause->length),
-		              name_failure(doc, pause->domains, pause->ndomains));
+		              name_condition(doc, pause->domains, pause->ndomains));
 		document_subject(doc, "%s", document_list(doc, services.at, services.len, services.len,
 		                                          sb_add_name_of_service));
 		vec_clear(&services);
@@ -162,7 +162,7 @@ static void headline_without_impact(struct document *doc, const struct worst_fac
 	else if (pause.length)
 		document_headline(doc, health_terms[HEALTH_PAUSE].verdict, TONE_WARNING,
 		                  "%s, {service %u} pauses %s. Nothing worse happens.",
-		                  name_failure(doc, pause.domains, pause.ndomains), pause.service,
+		                  name_condition(doc, pause.domains, pause.ndomains), pause.service,
 		                  name_length(doc, pause.length));
 	else if (f->size == 1)
 		document_headline(doc, verdict, TONE_STRONG, "no single failure stops a service or risks data.");
@@ -309,7 +309,7 @@ static void add_headline(struct document *doc, const struct worst_facts *f)
 	const bool fails_requests = worst->stopped.len || worst->partial.len;
 
 	document_headline(doc, "worst", fails_requests ? TONE_BAD : TONE_LOSS, "%s, %s.",
-	                  name_failure(doc, worst->domains, f->size), count_impact(doc, worst));
+	                  name_condition(doc, worst->domains, f->size), count_impact(doc, worst));
 	add_smallest_outage(doc, f);
 }
 

@@ -20,7 +20,7 @@ struct batches_view {
 /* ---- in the background process ---- */
 
 /* The record of a row has the domains, as an array of place_id. */
-enum { COL_BATCH, COL_DOMAINS, COL_NO_SPARE, COLUMNS };
+enum { COL_BATCH, COL_DOMAINS, COL_NO_SPARE, BATCH_COLUMNS };
 
 #define SERVICES_NAMED 4u
 
@@ -109,7 +109,7 @@ static uint64_t subject_of_batches(const struct ui *ui)
 
 /* ---- the table ---- */
 
-static const struct ui_table_column batch_columns[COLUMNS] = {
+static const struct ui_table_column batch_columns[BATCH_COLUMNS] = {
 	[COL_BATCH] = {"When", .max_cells = 0},
 	[COL_DOMAINS] = {"What it shuts down", .max_cells = 50, .narrow = NARROW_BESIDE},
 	[COL_NO_SPARE] = {"Meanwhile", .max_cells = 26, .rank = 1},
@@ -124,7 +124,7 @@ static void draw_batches_settings(const struct ui *ui, struct pen *p)
 static const struct ui_table batches_table = {
 	.name = "Shut down together",
 	.columns = batch_columns,
-	.ncolumns = COLUMNS,
+	.ncolumns = BATCH_COLUMNS,
 	.question = "What can be shut down together?",
 	.settings = draw_batches_settings,
 	OVERLAY_TABLE,

@@ -12,7 +12,7 @@
 #include "ui/view/health_cells_p.h"
 #include "ui/view/view_p.h"
 
-enum { COL_SHARD, COL_FIRST, COL_SECOND, COLUMNS };
+enum { COL_COMPARED_SHARD, COL_FIRST, COL_SECOND, COMPARISON_COLUMNS };
 #define STEPS 2
 
 struct compare {
@@ -23,7 +23,7 @@ struct compare {
 	struct history_cursor cursors[STEPS];
 	struct comparison changes;
 	bool known;
-	struct ui_table_column columns[COLUMNS];
+	struct ui_table_column columns[COMPARISON_COLUMNS];
 	struct ui_table table;
 };
 #define COMPARE(of) VIEW_STATE(of, struct compare, VIEW_COMPARE)
@@ -203,7 +203,7 @@ static void draw_change_cell(const struct ui *ui, size_t row, int column, struct
 	const struct shard_diff *d = &COMPARE(ui)->changes.all.at[row];
 	CLEANUP(sb_release) struct strbuf name = {0};
 
-	if (column == COL_SHARD) {
+	if (column == COL_COMPARED_SHARD) {
 		add_changed_shards(&name, ui, d);
 		pen_put(p, STYLE_STRONG, sb_text(&name));
 	} else {
@@ -257,7 +257,7 @@ static void init_compare(struct ui *ui)
 {
 	struct compare *c = COMPARE(ui);
 
-	c->columns[COL_SHARD] = (struct ui_table_column){"Shard", "Service", .max_cells = 40};
+	c->columns[COL_COMPARED_SHARD] = (struct ui_table_column){"Shard", "Service", .max_cells = 40};
 	c->columns[COL_FIRST] = (struct ui_table_column){c->titles[0], .max_cells = 34};
 	c->columns[COL_SECOND] = (struct ui_table_column){
 		c->titles[1], .max_cells = 34, .narrow = NARROW_BESIDE,
@@ -265,7 +265,7 @@ static void init_compare(struct ui *ui)
 	c->table = (struct ui_table){
 		.name = "Compare",
 		.columns = c->columns,
-		.ncolumns = COLUMNS,
+		.ncolumns = COMPARISON_COLUMNS,
 		.add_question = add_compare_question,
 		.rows = count_change_rows,
 		.cell = draw_change_cell,

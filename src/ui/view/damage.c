@@ -3,7 +3,7 @@
 
 #include "base/text.h"
 
-enum { GAP = 2, MAX_NAMED_IN_DOUBT = 6 };
+enum { DAMAGE_GAP = 2, MAX_NAMED_IN_DOUBT = 6 };
 
 bool has_damage(const struct ui *ui)
 {
@@ -45,7 +45,7 @@ static int end_of_first_column(const struct document *doc)
 
 	VEC_EACH(row, &doc->rows)
 		if (row->ncells > 1)
-			end = larger(end, text_cells(row->cells[0].text) + GAP);
+			end = larger(end, text_cells(row->cells[0].text) + DAMAGE_GAP);
 	return end;
 }
 
@@ -107,7 +107,7 @@ static int end_of_labels(const struct document *doc)
 	int end = 0;
 
 	VEC_EACH(line, &doc->lines)
-		end = larger(end, text_cells(document_labels[line->label]) + 1 + GAP);
+		end = larger(end, text_cells(document_labels[line->label]) + 1 + DAMAGE_GAP);
 	return end;
 }
 

@@ -39,7 +39,8 @@ static void write_heading(struct ui *ui, const char *text)
 	lines_start(ls, help_is_narrow(ui) ? STYLE_FAINT : STYLE_STRONG, text);
 }
 
-static void write_entry(struct ui *ui, enum text_style style, const char *name, const char *text)
+static void write_help_entry(struct ui *ui, enum text_style style, const char *name,
+                             const char *text)
 {
 	struct lines *ls = &HELP(ui)->lines;
 	int cells = text_cells(name) + 2;
@@ -303,7 +304,7 @@ static void write_command(struct ui *ui, const struct ui_command *c)
 		lines_wrap(&HELP(ui)->lines, NO_PLACE, STYLE_PLAIN, 2, HELP(ui)->wrapped_w,
 		           help_of_command(ui, c));
 	else
-		write_entry(ui, STYLE_KEY, sb_text(&keys), help_of_command(ui, c));
+		write_help_entry(ui, STYLE_KEY, sb_text(&keys), help_of_command(ui, c));
 	link_spans(ui, first, c);
 }
 
@@ -340,14 +341,14 @@ static void write_prompt_keys(struct ui *ui)
 {
 	write_heading(ui, "At the prompt");
 	if (!ui->page) {
-		write_entry(ui, STYLE_KEY, "sql SELECT", "ask about this state in SQL");
-		write_entry(ui, STYLE_KEY, "open FILE", "open another file");
+		write_help_entry(ui, STYLE_KEY, "sql SELECT", "ask about this state in SQL");
+		write_help_entry(ui, STYLE_KEY, "open FILE", "open another file");
 	}
 	for (const struct prompt_key *k = ui->prompt_keys; k->help; k++) {
 		CLEANUP(sb_release) struct strbuf names = {0};
 
 		sb_add_keys(&names, k->keys, COUNT_OF(k->keys));
-		write_entry(ui, STYLE_KEY, sb_text(&names), k->help);
+		write_help_entry(ui, STYLE_KEY, sb_text(&names), k->help);
 	}
 }
 
@@ -367,9 +368,9 @@ static void write_help(struct ui *ui, int width)
 		write_prompt_keys(ui);
 	write_heading(ui, "Words: capitals need action now");
 	for (int i = 0; i < HEALTH_LEVELS; i++)
-		write_entry(ui, STYLE_STRONG, health_word(i), health_terms[i].meaning);
+		write_help_entry(ui, STYLE_STRONG, health_word(i), health_terms[i].meaning);
 	ARRAY_EACH(entry, glossary, COUNT_OF(glossary))
-		write_entry(ui, entry->style, entry->word, entry->meaning);
+		write_help_entry(ui, entry->style, entry->word, entry->meaning);
 }
 
 /* ---- searching ---- */

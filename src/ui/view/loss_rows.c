@@ -5,7 +5,7 @@
 #include "model/implied.h"
 #include "output/words/unit_words.h"
 
-enum { PAIR = 2 };
+enum { GROUPS_PER_ROW = 2 };
 
 struct loss_form {
 	size_t ngroups; /* the others are counted */
@@ -141,9 +141,9 @@ static size_t find_most_names(const struct shown_losses *losses, struct loss_for
 /* Two groups in each row. If the rows are too few for all, the last place has their count. */
 static struct loss_form pair_groups(struct loss_form form, int rows)
 {
-	const size_t places = PAIR * (size_t)larger(rows, 1);
+	const size_t places = GROUPS_PER_ROW * (size_t)larger(rows, 1);
 
-	form.groups_per_row = PAIR;
+	form.groups_per_row = GROUPS_PER_ROW;
 	if (form.ngroups > places)
 		form.ngroups = places - 1;
 	return form;
@@ -154,7 +154,7 @@ static struct loss_form fit_losses(const struct shown_losses *losses, int width,
 {
 	struct loss_form form = find_whole_form(losses->all);
 	const struct loss_form paired = pair_groups(form, rows);
-	const int npairs = (int)(paired.ngroups + 1) / PAIR;
+	const int npairs = (int)(paired.ngroups + 1) / GROUPS_PER_ROW;
 
 	if (!form.ngroups || rows == WHOLE_PANE || form_fits(losses, form, width, rows))
 		return form;

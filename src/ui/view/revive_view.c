@@ -34,7 +34,7 @@ struct revive_record {
 	enum row_kind kind;
 	struct action actions[]; /* none for a step that has to wait for others */
 };
-enum { COL_PLACES, COL_SERVICES, COL_LOSS, COL_TIME, COLUMNS };
+enum { COL_PLACES, COL_SERVICES, COL_LOSS, COL_TIME, REVIVAL_COLUMNS };
 #define PARTS_NAMED 6
 #define SERVICES_NAMED 10
 
@@ -179,7 +179,7 @@ static void write_plan(FILE *out, const struct ui *ui, const struct recovery_pla
 }
 
 /* Its lines are the data that has no copy left, and what to keep off. */
-static void write_summary(FILE *out, const struct ui *ui, const struct ways_out *ways)
+static void write_revival_summary(FILE *out, const struct ui *ui, const struct ways_out *ways)
 {
 	CLEANUP(document_release) struct document doc = {.model = ui->m};
 
@@ -210,7 +210,7 @@ static int write_revivals(void *context, FILE *out)
 	write_plan(out, ui, &ways->plan);
 	while (next < found.all.len)
 		write_revival(out, ui, &found, &found.all.at[next++], "Or bring back ");
-	write_summary(out, ui, ways);
+	write_revival_summary(out, ui, ways);
 	return 0;
 }
 
@@ -250,7 +250,7 @@ static void explain_row(const struct ui *ui, size_t row, struct document *ret)
 		VEC_KEEP(line, &ret->lines, line->label != LABEL_GONE);
 }
 
-static const struct ui_table_column revival_columns[COLUMNS] = {
+static const struct ui_table_column revival_columns[REVIVAL_COLUMNS] = {
 	[COL_PLACES] = {"What comes back", .max_cells = 40},
 	[COL_SERVICES] = {"Services back", .rank = 1},
 	[COL_LOSS] = {"Loses", .before = "loses"},
@@ -260,7 +260,7 @@ static const struct ui_table_column revival_columns[COLUMNS] = {
 static const struct ui_table revive_table = {
 	.name = "Come back first",
 	.columns = revival_columns,
-	.ncolumns = COLUMNS,
+	.ncolumns = REVIVAL_COLUMNS,
 	.question = "What should come back first?",
 	.preface = describe_what_is_gone,
 	.rows = overlay_count_rows,

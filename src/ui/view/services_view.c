@@ -11,12 +11,17 @@
 #include "ui/view/fitted_health_p.h"
 #include "ui/view/health_cells_p.h"
 
-enum { COL_SERVICE, COL_NOW, COL_FIRST_LEVEL, COLUMNS = COL_FIRST_LEVEL + MAX_LEVEL_COLUMNS };
+enum {
+	COL_SERVICE,
+	COL_NOW,
+	COL_FIRST_LEVEL,
+	SERVICE_COLUMNS = COL_FIRST_LEVEL + MAX_LEVEL_COLUMNS
+};
 
 struct services {
 	struct list list;
 	struct ui_table table;
-	struct ui_table_column columns[COLUMNS];
+	struct ui_table_column columns[SERVICE_COLUMNS];
 	struct arena titles;
 };
 

@@ -80,8 +80,8 @@ static bool open_sessions(struct ui *ui)
 
 /* ---- the table ---- */
 
-enum { COL_NAME, COL_STEPS, COL_USED, COLUMNS };
-static const struct ui_table_column session_columns[COLUMNS] = {
+enum { COL_NAME, COL_STEPS, COL_USED, SESSION_COLUMNS };
+static const struct ui_table_column session_columns[SESSION_COLUMNS] = {
 	[COL_NAME] = {"Name", .max_cells = 40},
 	[COL_STEPS] = {"Steps", .before = "steps:"},
 	[COL_USED] = {"Last used", .rank = 1},
@@ -124,7 +124,7 @@ static void add_session_steps(const struct ui *ui, size_t row, struct strbuf *sb
 static const struct ui_table sessions_table = {
 	.name = "Sessions",
 	.columns = session_columns,
-	.ncolumns = COLUMNS,
+	.ncolumns = SESSION_COLUMNS,
 	.question = "Which scenario or session?",
 	.rows = count_session_rows,
 	.cell = draw_session_cell,

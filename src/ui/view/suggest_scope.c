@@ -34,8 +34,8 @@ static bool has_same_cure(const struct uncovered_harm *a, const struct uncovered
 }
 
 /* Names the services that have the same cure as `like`, or all of them for NULL. */
-static const char *name_services(struct document *doc, const uncovered_harms *harms,
-                                 const struct uncovered_harm *like)
+static const char *name_services_in_scope(struct document *doc, const uncovered_harms *harms,
+                                          const struct uncovered_harm *like)
 {
 	CLEANUP(vec_release) VEC(uint32_t) services = {0};
 
@@ -50,7 +50,7 @@ static void add_missing_requirements(struct document *doc, uncovered_harms *harm
 {
 	while (harms->len) {
 		const struct uncovered_harm first = harms->at[0];
-		const char *names = name_services(doc, harms, &first);
+		const char *names = name_services_in_scope(doc, harms, &first);
 
 		if (!first.survive)
 			document_line(doc, LABEL_RISK, "'survive' can't describe what happened to %s", names);
@@ -84,7 +84,7 @@ bool describe_simulated_steps(struct document *doc, const struct ui *ui, struct 
 	if (!harms.len)
 		return false;
 	document_line(doc, LABEL_RISK, "no requirement covers this failure for %s",
-	              name_services(doc, &harms, NULL));
+	              name_services_in_scope(doc, &harms, NULL));
 	add_missing_requirements(doc, &harms);
 	return true;
 }

@@ -26,7 +26,7 @@ struct proposal {
 
 /* ---- in the background process ---- */
 
-enum { COL_SHARD, COL_MOVE, COLUMNS };
+enum { COL_SHARD, COL_MOVE, SUGGESTION_COLUMNS };
 
 enum change_role {
 	CHANGE_MOVE,    /* such rows come first, and are always applied */
@@ -292,7 +292,7 @@ static uint64_t subject_of_moves(const struct ui *ui)
 
 /* ---- the table ---- */
 
-static const struct ui_table_column move_columns[COLUMNS] = {
+static const struct ui_table_column move_columns[SUGGESTION_COLUMNS] = {
 	[COL_SHARD] = {"Shard", "Service", .max_cells = 40},
 	[COL_MOVE] = {"Change", .max_cells = 0},
 };
@@ -335,7 +335,7 @@ static void explain_change(const struct ui *ui, size_t row, struct document *ret
 static const struct ui_table moves_table = {
 	.name = "Moves",
 	.columns = move_columns,
-	.ncolumns = COLUMNS,
+	.ncolumns = SUGGESTION_COLUMNS,
 	.add_question = add_moves_question,
 	.preface = describe_uncovered_harm,
 	.rows = overlay_count_rows,

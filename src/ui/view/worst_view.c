@@ -168,9 +168,9 @@ static void rank_pairs(const struct ui *ui, ranked_list *pairs)
 
 /* ---- the rows ---- */
 
-enum { COL_FAILURE, COL_IMPACT, COLUMNS };
+enum { COL_FAILURE, COL_IMPACT, RANKING_COLUMNS };
 
-static void begin_row(struct document *doc, const place_id places[PAIR])
+static void begin_failure_row(struct document *doc, const place_id places[PAIR])
 {
 	const char *first = TEXT(&doc->arena, sb_add_place_and_kind, doc->model, places[0]);
 
@@ -191,7 +191,7 @@ static void write_unranked_choice(FILE *out, const struct ui *ui)
 	const struct domain_status status = domain_status_of(ui, chosen.places[0]);
 	struct document doc = {.model = ui->m};
 
-	begin_row(&doc, chosen.places);
+	begin_failure_row(&doc, chosen.places);
 	if (status.origin != ORIGIN_NONE)
 		document_cell(&doc, TONE_BAD, "%s", domain_status_look(&status)->word);
 	else
@@ -226,7 +226,7 @@ static void write_failures(FILE *out, const struct ui *ui, const ranked_list *al
 
 	count_harm(ui, all);
 	VEC_EACH(one, all) {
-		begin_row(&doc, one->places);
+		begin_failure_row(&doc, one->places);
 		if (one->only_together)
 			document_headline(&doc, NULL, TONE_PLAIN,
 			                  "{count %u} [service is|services are] hurt only if both fail.",
@@ -438,7 +438,7 @@ static void draw_ranking_settings(const struct ui *ui, struct pen *p)
 		put_level_setting(ui, p, RANKING(ui)->level);
 }
 
-static const struct ui_table_column ranking_columns[COLUMNS] = {
+static const struct ui_table_column ranking_columns[RANKING_COLUMNS] = {
 	[COL_FAILURE] = {"What fails", .max_cells = 44},
 	[COL_IMPACT] = {"What happens", .shortens = true},
 };
@@ -446,7 +446,7 @@ static const struct ui_table_column ranking_columns[COLUMNS] = {
 static const struct ui_table ranking_table = {
 	.name = "Worst failures",
 	.columns = ranking_columns,
-	.ncolumns = COLUMNS,
+	.ncolumns = RANKING_COLUMNS,
 	.add_question = add_ranking_question,
 	.settings = draw_ranking_settings,
 	.rows = overlay_count_rows,

@@ -6,15 +6,27 @@
 #include "base/text.h"
 #include "ui/ui.h"
 
-static const struct { int32_t key; const char *shown, *typed; } names[] = {
-	{K_ENTER, "Enter", "Enter"}, {K_TAB, "Tab", "Tab"}, {K_BACK_TAB, "Shift-Tab", "S-Tab"},
+static const struct {
+	int32_t key;
+	const char *shown, *typed;
+} key_names[] = {
+	{K_ENTER, "Enter", "Enter"},
+	{K_TAB, "Tab", "Tab"},
+	{K_BACK_TAB, "Shift-Tab", "S-Tab"},
 	{K_ESC, "Esc", "Esc"},
-	{K_SPACE, "Space", "Space"}, {K_BACKSPACE, "Backspace", "BS"}, {K_DELETE, "Del", "Del"},
-	{K_UP, "Up", "Up"}, {K_DOWN, "Down", "Down"}, {K_LEFT, "Left", "Left"},
+	{K_SPACE, "Space", "Space"},
+	{K_BACKSPACE, "Backspace", "BS"},
+	{K_DELETE, "Del", "Del"},
+	{K_UP, "Up", "Up"},
+	{K_DOWN, "Down", "Down"},
+	{K_LEFT, "Left", "Left"},
 	{K_RIGHT, "Right", "Right"},
-	{K_PAGE_UP, "PgUp", "PgUp"}, {K_PAGE_DOWN, "PgDn", "PgDn"}, {K_HOME, "Home", "Home"},
+	{K_PAGE_UP, "PgUp", "PgUp"},
+	{K_PAGE_DOWN, "PgDn", "PgDn"},
+	{K_HOME, "Home", "Home"},
 	{K_END, "End", "End"},
-	{K_WORD_LEFT, "^Left", "C-Left"}, {K_WORD_RIGHT, "^Right", "C-Right"},
+	{K_WORD_LEFT, "^Left", "C-Left"},
+	{K_WORD_RIGHT, "^Right", "C-Right"},
 	{K_WORD_DELETE, "^Del", "C-Del"},
 	{K_WORD_BACKSPACE, "^Backspace", "C-BS"},
 	{'<', "<", "lt"},
@@ -23,9 +35,9 @@ void sb_add_key(struct strbuf *sb, int32_t key)
 {
 	char bytes[4];
 
-	for (size_t i = 0; i < COUNT_OF(names); i++)
-		if (names[i].key == key) {
-			sb_add(sb, names[i].shown);
+	for (size_t i = 0; i < COUNT_OF(key_names); i++)
+		if (key_names[i].key == key) {
+			sb_add(sb, key_names[i].shown);
 			return;
 		}
 	if (key == K_DIGIT)
@@ -45,9 +57,9 @@ static int32_t key_named(const char *name, size_t len)
 {
 	if (len == 3 && !strncmp(name, "C-", 2))
 		return K_CTRL(name[2]);
-	for (size_t i = 0; i < COUNT_OF(names); i++)
-		if (is_name(name, len, names[i].typed) || is_name(name, len, names[i].shown))
-			return names[i].key;
+	for (size_t i = 0; i < COUNT_OF(key_names); i++)
+		if (is_name(name, len, key_names[i].typed) || is_name(name, len, key_names[i].shown))
+			return key_names[i].key;
 	return 0;
 }
 

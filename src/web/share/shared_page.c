@@ -159,9 +159,9 @@ static const char *notes(const struct command_input *s, const struct share_optio
 }
 
 /* Returns the title that the explorer shows. */
-static const char *add_file(struct packer *p, const struct command_input *s,
-                            const struct input_request *in, const struct share_options *set,
-                            struct arena *arena)
+static const char *add_file_to_page(struct packer *p, const struct command_input *s,
+                                    const struct input_request *in, const struct share_options *set,
+                                    struct arena *arena)
 {
 	CLEANUP(sb_release) struct strbuf text = {0};
 	struct model *renamed = set->rename ? neutral_names_copy_model(s->model) : NULL;
@@ -209,12 +209,12 @@ const char *sb_add_shared_data(struct strbuf *sb, const struct command_input *s,
 		n++;
 	pack_characters(&p, NULL);
 	pack_number(&p, (int64_t)n);
-	const char *title = add_file(&p, s, in, set, arena);
+	const char *title = add_file_to_page(&p, s, in, set, arena);
 	for (size_t i = 1; i < n; i++) {
 		CLEANUP(command_input_release) struct command_input next = {.out = s->out};
 
 		if (lessons_open_builtin(&next, in, &lesson[i]) == EXIT_OK)
-			add_file(&p, &next, in, &plain, arena);
+			add_file_to_page(&p, &next, in, &plain, arena);
 	}
 	return title;
 }

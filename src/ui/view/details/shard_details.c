@@ -299,7 +299,7 @@ static void add_recovery_commands(struct document *doc, const struct ui *ui, uin
 
 /* ---- the row and the labeled lines of `whatif` ---- */
 
-static void add_delay(struct document *doc, struct ui *ui, uint32_t shard)
+static void add_delay_of_shard(struct document *doc, struct ui *ui, uint32_t shard)
 {
 	if (!ui->current.slower)
 		return;
@@ -320,7 +320,7 @@ static void write_labeled_lines(struct ui *ui, const struct outcome_table *t, ui
 	if (!is_too_large_for_frame(ui)) /* the list of `W` finds them in the background */
 		document_add_ways_out(&doc, t, current_ways_out(ui), DETAIL_ALL);
 	document_add_pauses(&doc, t, DETAIL_ALL);
-	add_delay(&doc, ui, shard);
+	add_delay_of_shard(&doc, ui, shard);
 	document_add_loss_condition_of(&doc, t);
 	document_remove_subjects(&doc);
 	if (!ui->lasting.forecasts_hidden && are_failures_known(ui, shard))

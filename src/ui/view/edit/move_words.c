@@ -10,7 +10,7 @@
 #include "output/words/name_words.h"
 #include "output/words/phrases.h"
 
-static const char *role_word(enum role role)
+static const char *noun_for_moved_role(enum role role)
 {
 	return role == ROLE_VOTER ? "replica" : role_info[role].name;
 }
@@ -26,7 +26,7 @@ const char *sb_add_move_headline(struct strbuf *sb, const struct ui *ui)
 {
 	const struct pending_move *move = &ui->pending_move;
 	const struct replica_edit *e = &move->edit;
-	const char *role = role_word(e->role);
+	const char *role = noun_for_moved_role(e->role);
 
 	if (holds_leader(ui))
 		sb_add(sb, semantics_elect_leader(shard_semantics(ui->m, e->shard)) ? "The leader" : "The primary");

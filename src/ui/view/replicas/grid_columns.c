@@ -40,7 +40,7 @@ struct column_form {
 	enum column_cut cut;
 	enum header_form headers;
 };
-static const struct column_form forms[] = {
+static const struct column_form column_forms[] = {
 	{CELL_NAMES, CUT_NOTHING, HEADER_SHORT},
 	{CELL_NAMES, CUT_BLANKS, HEADER_SHORT},
 	{CELL_SHORT_NAMES, CUT_NOTHING, HEADER_SHORT},
@@ -266,7 +266,7 @@ static int count_free_cells(const struct grid_plan *p, int width)
 static const struct column_form *find_form(const struct ui *ui, const struct needed_widths *n,
                                            int width)
 {
-	ARRAY_EACH(form, forms, COUNT_OF(forms)) {
+	ARRAY_EACH(form, column_forms, COUNT_OF(column_forms)) {
 		struct grid_plan p = plan_in_form(ui, n, form, width);
 
 		if (count_free_cells(&p, width) >= 0)
