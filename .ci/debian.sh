@@ -6,8 +6,6 @@
 scratch=$(mktemp -d)
 trap 'rm -rf --one-file-system "$scratch"' EXIT
 root=$scratch/root log=$scratch/log
-# A directory of this machine that the system can read as /mnt
-shared_directory=''
 
 skip() { # REASON
 	echo "${0##*/}: skipped the test in a minimal Debian: $1"
@@ -47,11 +45,10 @@ in_debian() { # USER [NAME=VALUE]... COMMAND...
 	local user=$1 home=/home/$1 path=/usr/local/bin:/usr/bin:/bin
 	[ "$user" != root ] || home=/root path=$path:/usr/sbin:/sbin
 	# shellcheck disable=SC2016 # the inner shell expands
-	env root="$root" shared="$shared_directory" unshare --mount --pid --fork --kill-child sh -ec '
+	env root="$root" unshare --mount --pid --fork --kill-child sh -ec '
 		mount --make-rprivate /
 		mount -t proc proc "$root/proc"
 		mount --rbind /dev "$root/dev"
-		[ -z "$shared" ] || mount --bind -o ro "$shared" "$root/mnt"
 		exec "$@"' in_debian \
 		chroot --userspec="$user:$user" "$root" /usr/bin/env -i PATH="$path" HOME="$home" USER="$user" "${@:2}" \
 		>"$log" 2>&1 </dev/null

@@ -8,14 +8,14 @@ OUTPUT_SYNC := $(if $(filter output-sync,$(.FEATURES)),-Otarget)
 
 # The parts of `make check`, the longest first. Those that test no answer only run with whole sweeps.
 SAMPLED := $(subst 100%,,$(FAULTLINE_SAMPLE))
-SWEEPS := $(if $(SAMPLED),judged-sample,judged readme $(if $(filter release,$(MODE)),silence packaging) layers)
+SWEEPS := $(if $(SAMPLED),judged-sample,judged readme $(if $(filter release,$(MODE)),silence packaging) includes)
 CHECKS := cases units $(if $(filter asan,$(MODE)),readme,$(SWEEPS)) completion \
 	$(if $(filter release,$(MODE)),schema screens) replay names
 TALLY := sh tests/tools/tally
 
 .PHONY: build-and-check page-test play-test unit single-writes units cases answers knowledge readme judged room
 .PHONY: judged-sample silence
-.PHONY: completion schema packaging screens replay names layers asan cov lint format accept fuzz bench screenshots
+.PHONY: completion schema packaging screens replay names includes layers circles asan cov lint format accept fuzz bench screenshots
 build-and-check:
 	+@$(call build,all test-programs)
 	@$(MAKE) --no-print-directory --keep-going $(PARALLEL) $(if $(PARALLEL),$(OUTPUT_SYNC)) $(CHECKS)
@@ -95,11 +95,15 @@ names:
 	@$(TALLY) --self-test
 	@sh tests/tools/check-names --self-test
 	@$(TALLY) run names sh tests/tools/check-names
-layers: $(LIB) ## check dependencies between layers and files, and the code style
+layers: includes ## check dependencies between layers and files, and the code style
+	+@$(call build,$(if $(SEPARATE),,SEPARATE=1 B=build/separate CFLAGS=-O0) circles)
+includes:
 	@sh tests/tools/check-dialect --self-test
 	@$(TALLY) run dialect sh tests/tools/check-dialect
 	@sh tests/tools/check-layers --self-test
 	@$(TALLY) run layers sh tests/tools/check-layers
+# This needs an object for each file.
+circles: $(LIB)
 	@$(call needs_linux,circles) $(TALLY) run circles sh tests/tools/check-layers --circles $(B)/src
 
 # Fewer random cases are enough to find memory errors. The complete comparisons with the twin and
@@ -120,7 +124,7 @@ format: ## format the C lines that differ from SINCE=HEAD, with clang-format
 	@sh .ci/setup format
 	@sh tests/tools/format $(or $(SINCE),HEAD)
 compile_commands.json: FORCE ## write the compilation database for editors and clang-tidy
-	@$(MAKE) --no-print-directory -n -B V=1 objects $(TEST_OBJECTS) $(addsuffix .o,$(UNITS) $(FUZZERS) $(BENCHES)) \
+	@$(MAKE) --no-print-directory -n -B V=1 SEPARATE=1 -o $(B)/LONE_SOURCES -o $(B)/OBJECTS objects $(TEST_OBJECTS) $(addsuffix .o,$(UNITS) $(FUZZERS) $(BENCHES)) \
 		build/page/play.wasm | sh tests/tools/compile-commands >$@.new
 	@mv $@.new $@
 .PHONY: compare

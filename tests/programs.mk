@@ -40,7 +40,7 @@ $(UNITS:=.o): OWN_FLAGS = $(UNIT_OPT)
 
 $(JOINED_OBJECTS): $(B)/tests/joined/%.o: tests/%.c $(B)/COMPILE
 	@mkdir -p $(@D)
-	@echo "  CC    $<$(progress)"
+	@$(call progress,CC    $<)
 	$(Q)$(COMPILE) $(TEST_CPPFLAGS) $(UNIT_OPT) -Dmain=$(subst /,_,$*) -include tests/lib/joined.h -MMD -MP -c -o $@ $<
 $(B)/tests/all.c: tests/tools/join-tests $(JOINED_OBJECTS) $(B)/JOINED
 	$(Q)sh $< $(B)/tests/joined $(JOINED) >$@.new

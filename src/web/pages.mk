@@ -66,7 +66,7 @@ $(patsubst %.c,build/page/%.o,$(filter src/yaml/%,$(PLAY_SOURCES))): | build/lib
 
 build/page/%.o: %.c build/page/PAGE_COMPILE
 	@mkdir -p $(@D)
-	@echo "  WASM  $<$(progress)"
+	@$(call progress,WASM  $<)
 	$(Q)$(PAGE_COMPILE) $(if $(WERROR),-Werror) -MMD -MP -c -o $@ $<
 build/page/page.wasm: $(PAGE_SOURCES:%.c=build/page/%.o)
 build/page/play.wasm: $(PLAY_SOURCES:%.c=build/page/%.o)
@@ -105,5 +105,5 @@ page-for-install:
 		{ [ -O . ] || [ -z "$${SUDO_UID:-}" ] || chown -R "$$SUDO_UID:$$SUDO_GID" build/page; }; \
 	fi
 ifeq ($(filter install page,$(MAKECMDGOALS))$(NOPAGE)$(NOTUI),install)
-$(B)/PAGE: | page-for-install
+install: page-for-install
 endif
