@@ -174,6 +174,7 @@ class OfFile:
 
     def check(self, program: Program) -> None:
         program.write(FILE, self.path.read_text(encoding="utf-8"))
+        require(count_failures(program) > 0, "no harmful failure is listed", self.name)
         check_order(program)
         check_cut_lists(program)
 

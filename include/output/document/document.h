@@ -5,7 +5,7 @@
  *
  *	  Service   Quorum         Then
  *	  sessions  1 up, needs 2  DOWN
- *	  billing   primary down   NO WRITES
+ *	  billing   primary down   READ-ONLY
  *
  *	  first:    move sessions from a4 to c2
  *	  instead:  zone-b, zone-c or ireland

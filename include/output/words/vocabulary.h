@@ -17,7 +17,7 @@
 #include "output/document/document.h"
 
 struct health_term {
-	const char *word;    /* "NO WRITES" */
+	const char *word;    /* "READ-ONLY" */
 	const char *meaning; /* "it accepts no writes, and reads may return old data" */
 	const char *verdict; /* the first word of `whatif`, if no service is worse */
 	const char *badge;   /* the explorer's badge in that case */

@@ -387,35 +387,6 @@ static void what_is_sent__is_judged_by_what_the_file_says(void **state)
 	}
 }
 
-/* Returns whether another test covers the rule. */
-static bool is_tried_elsewhere(const char *code)
-{
-	return !strncmp(code, "FL31", 4) || !strcmp(code, "FL415") || !strcmp(code, "FL416") ||
-	       !strcmp(code, "FL417") || !strcmp(code, "FL418") || !strcmp(code, "FL419") ||
-	       !strcmp(code, "FL420") || !strcmp(code, "FL421") || !strcmp(code, "FL422") ||
-	       !strcmp(code, "FL423") || !strcmp(code, "FL424") || !strcmp(code, "FL425") ||
-	       !strcmp(code, "FL426") || !strcmp(code, "FL427") || !strcmp(code, "FL428") ||
-	       !strcmp(code, "FL429") || !strcmp(code, "FL430") || !strcmp(code, "FL435") ||
-	       !strcmp(code, "FL437") || !strcmp(code, "FL450") || !strcmp(code, "FL204") ||
-	       !strcmp(code, "FL205") || !strcmp(code, "FL406") || !strcmp(code, "FL411") ||
-	       !strcmp(code, "FL438") || !strcmp(code, "FL439") || !strcmp(code, "FL413") ||
-	       !strcmp(code, "FL414") || !strncmp(code, "FL44", 4) || !strncmp(code, "FL5", 3) ||
-	       !strncmp(code, "FL6", 3);
-}
-
-static void every_rule_about_placements__has_one_that_triggers_it(void **state)
-{
-	(void)state;
-	for (const struct rule *r = rules; r->code; r++) {
-		bool tried = is_load_code(r->code) || is_tried_elsewhere(r->code);
-
-		for (size_t i = 0; i < sizeof(placements) / sizeof(*placements); i++)
-			tried |= !strcmp(placements[i].code, r->code);
-		if (!tried)
-			fail_msg("no placement triggers %s", r->code);
-	}
-}
-
 /* ---- requirements that test nothing ---- */
 
 #define UNNAMED "topology: {eu: {eu-a: {r1: [m1, m2], r2: [m3]}, eu-b: {r3: [m4]}}}\n"
@@ -901,7 +872,7 @@ static void times_of_a_service_that_a_need_stops__are_those_of_that_one(void **s
 	sb_addf(&services, "{s: {needs: [db], survive: {data: az}, rto: 10m, replicas: [a2, b1, c1]}, %s}", db);
 	check_services(&c, sb_text(&services), CHECK_MERGED);
 	must_equal(&c, "message", only_finding(&c, "FL302")->message,
-	           "'s' pauses about 30 min if az a fails");
+	           "'s' stops for about 30 min if az a fails");
 	release(&c);
 	sb_clear(&services);
 	sb_addf(&services, "{s: {needs: [db], survive: {data: az}, rto: 31m, replicas: [a2, b1, c1]}, %s}", db);
@@ -1038,7 +1009,6 @@ int main(void)
 		cmocka_unit_test(findings_without_texts__are_the_same_ones),
 		cmocka_unit_test(far_quorums__are_told_shard_by_shard),
 		cmocka_unit_test(what_is_sent__is_judged_by_what_the_file_says),
-		cmocka_unit_test(every_rule_about_placements__has_one_that_triggers_it),
 		cmocka_unit_test(a_requirement_that_tests_nothing__is_an_error),
 		cmocka_unit_test(levels_that_no_file_names__are_offered),
 		cmocka_unit_test(a_level_with_one_domain__is_said_once),

@@ -493,7 +493,7 @@ static void replicas_that_a_need_keeps_back__are_counted(void **state)
 	           "1 of 2 instances is up; losing one more can cause an outage; 1 instance is not serving: service db is "
 	           "unavailable in its own dc");
 	assert_why("{a: [a1, a2], b: [b1, b2]}", beside, "drain a1 b1",
-	           "no instance is available to read or write; 2 instances are not serving: service db is "
+	           "no instance is available to run; 2 instances are not serving: service db is "
 	           "unavailable in their own dc");
 	assert_why("{a: [a1], b: [b1]}", "{needs: {keys: start}, replicas: [a1]}, keys: {replicas: [b1]}",
 	           "drain a b then heal a", "1 replica can't start until its dependency keys is accepting writes");

@@ -317,7 +317,7 @@ static void the_worst_failure__is_described_without_another_key(void **state)
 	ui_view(f.ui, &f.grid); /* screen() would do more work */
 	sb_clear(&f.text);
 	grid_print(&f.text, &f.grid, GRID_TEXT);
-	assert_shows(sb_text(&f.text), " may lose all     solo\n may lose writes  kv\n down             kv\n");
+	assert_shows(sb_text(&f.text), " may lose all     solo\n may lose writes  kv\n down             kv and solo\n");
 	release(&f);
 }
 

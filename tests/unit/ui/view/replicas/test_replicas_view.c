@@ -309,14 +309,14 @@ static void mouse__selects_what_is_drawn(void **state)
 	release(&f);
 }
 
-static void one_region__is_no_header_and_not_the_worst_failure(void **state)
+static void one_region__is_no_header_but_is_ranked(void **state)
 {
 	struct fixture f = open_grid(ZONES "services: {kv: {replicas: [a1, a3, b1]}}\n", 100, 30, false);
 
 	(void)state;
 	assert_hides(screen(&f), "virginia");
 	assert_selects(&f, "kk", "zone-a");
-	assert_hides(press(&f, "w"), "virginia");
+	assert_shows(press(&f, "w"), "virginia");
 	release(&f);
 }
 
@@ -506,7 +506,7 @@ int main(void)
 		cmocka_unit_test(enter__zooms_and_lists),
 		cmocka_unit_test(reload__keeps_the_zoom_and_the_cursor),
 		cmocka_unit_test(mouse__selects_what_is_drawn),
-		cmocka_unit_test(one_region__is_no_header_and_not_the_worst_failure),
+		cmocka_unit_test(one_region__is_no_header_but_is_ranked),
 		cmocka_unit_test(quorum__is_in_the_terms_of_the_system),
 		cmocka_unit_test(split_brain__names_both_sides),
 		cmocka_unit_test(misplaced_shard__has_a_row_of_its_own),
