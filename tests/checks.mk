@@ -15,7 +15,7 @@ TALLY := sh tests/tools/tally
 
 .PHONY: build-and-check page-test play-test unit single-writes units cases answers knowledge readme judged room
 .PHONY: judged-sample silence
-.PHONY: completion schema packaging screens replay names includes layers circles asan cov lint format accept fuzz bench screenshots
+.PHONY: completion schema packaging screens replay names includes layers circles asan cov lint format accept accept-docs fuzz bench screenshots
 build-and-check:
 	+@$(call build,all test-programs)
 	@$(MAKE) --no-print-directory --keep-going $(PARALLEL) $(if $(PARALLEL),$(OUTPUT_SYNC)) $(CHECKS)
@@ -131,11 +131,12 @@ compile_commands.json: FORCE ## write the compilation database for editors and c
 compare: $(PROGRAM) ## list what differs from the program of an older commit, REV=main, on all test inputs
 	$(if $(REV),,$(error set REV to a commit: make compare REV=main))
 	$(LIVE) set -f; FAULTLINE_CASES=$${FAULTLINE_CASES:-10%} tests/run --program $(PROGRAM) --compare '$(REV)' $(TEST)
-accept: $(PROGRAM) $(UNIT_PROGRAMS) ## update the expected outputs; review the diff afterwards
+accept: accept-docs $(UNIT_PROGRAMS) ## update all expected outputs; review the diff afterwards
 	@NOTUI=$(NOTUI) tests/run --program $(PROGRAM) --accept tests/cli tests/semantics
+	@ACCEPT=1 $(RUN_UNITS) $(UNIT_RUNS)
+accept-docs: $(PROGRAM) ## update only the transcripts and generated tables of the manual
 	@bash tests/tools/run-readme $(PROGRAM) --accept $(DOCUMENTS)
 	@sh tests/tools/check-manual $(PROGRAM) --accept $(DOCUMENTS) $(MANUALS)
-	@ACCEPT=1 $(RUN_UNITS) $(UNIT_RUNS)
 fuzz: ## run each fuzzer with clang's libFuzzer for FUZZ_SECONDS=20
 	+@$(call build,CC=clang MODE=fuzz fuzzers)
 	@sh tests/tools/run-fuzzers $(FUZZ_SECONDS) build/fuzz

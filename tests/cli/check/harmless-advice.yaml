@@ -1,7 +1,7 @@
 # Advice that would pass the check, but that a careful operator wouldn't take.
 
 - name: answers-for-the-readme
-  why: These are the five mistakes in the README.
+  why: These are the five mistakes in the README, but without a limit for the backup.
   yaml: |
     faultline: 1
     levels: [region, zone, rack]
@@ -17,6 +17,23 @@
       exit: 1
       text: ["fix: remove the voter of zk in r2", "fix: set 'min.insync.replicas: 2' for log", "fix: set 'may_lose: 24h' for files\n += and: move the backup of files from r2 to r3", "lacks: a faster failover for db\n += or: to accept the risk, set 'rto: 2m' for db", "lacks: a system for db that fails over between regions automatically\n += or: to accept the risk, set 'survive: \\[zone\\]' for web"]
       not_text: ["set 'system", "to r5", "third region", "remains"]
+
+- name: cures-for-the-readme
+  why: Each of the five is gone after the change that the README prints.
+  yaml: |
+    faultline: 1
+    levels: [region, zone, rack]
+    topology: {us: {us-a: [r1, r2], us-b: [r3], us-c: [r4]}, eu: {eu-a: [r5]}}
+    services:
+      zk:    {system: zookeeper, replicas: [r1, r3, r4], survive: [zone]}
+      log:   {system: kafka, replicas: [r1, r3, r4], min.insync.replicas: 2, survive: [rack]}
+      files: {system: single, replicas: [r1, {at: r3, role: backup}], survive: {data: [zone]}, may_lose: 24h}
+      db:    {system: rds-multi-az, replicas: [us-a, us-b], survive: [zone], rto: 2m}
+      web:   {system: stateless, replicas: [r1, r5], needs: [db], survive: [zone]}
+  steps:
+    - run: check FILE --fail-on=warning
+      exit: 0
+      text: ["passed: 6 of 6 requirements are met"]
 
 - name: witness-moves-before-data
   why: A witness has nothing to copy.
