@@ -95,8 +95,8 @@ names:
 	@$(TALLY) --self-test
 	@sh tests/tools/check-names --self-test
 	@$(TALLY) run names sh tests/tools/check-names
-layers: includes ## check dependencies between layers and files, and the code style
-	+@$(call build,$(if $(SEPARATE),,SEPARATE=1 B=build/separate CFLAGS=-O0) circles)
+layers: includes $(if $(SEPARATE),circles) ## check dependencies between layers and files, and the code style
+	+@$(if $(SEPARATE),,$(call build,SEPARATE=1 B=build/separate CFLAGS=-O0 circles))
 includes:
 	@sh tests/tools/check-dialect --self-test
 	@$(TALLY) run dialect sh tests/tools/check-dialect

@@ -220,9 +220,11 @@ static bool try_combinations(struct failure_sequence *q)
 		begin_symmetry(q);
 		return choose_term_of_step(q, 0, 0);
 	}
-	CLEANUP(sweep_end) struct sweep sweep = sweep_begin(q->state);
+	struct sweep sweep = sweep_begin(q->state);
+	const bool is_found = q->prepare(q) && choose_term_of_step(q, 0, 0);
 
-	return q->prepare(q) && choose_term_of_step(q, 0, 0);
+	sweep_end(&sweep);
+	return is_found;
 }
 
 bool simulate_sequence(struct failure_sequence *q)

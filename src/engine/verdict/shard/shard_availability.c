@@ -284,6 +284,7 @@ void find_unserved(const struct vote_scope *scope, const struct criteria *criter
 
 	if (o->writes != AVAILABLE_PARTIAL && o->reads != AVAILABLE_PARTIAL)
 		return;
+	have[0] = 0; /* gcc can't tell that a shard has a replica */
 	find_live_voting(scope->class, scope->members, criteria->faults, have);
 	if (o->reads == AVAILABLE_PARTIAL)
 		o->unserved_reads = quorum_unserved(scope, &q->read, have);
