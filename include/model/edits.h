@@ -65,6 +65,12 @@ bool model_change_equals(const struct model_change *a, const struct model_change
 /* Returns whether each setting and edit of `change` is in one of `n` others. Ignores `replica`. */
 bool model_change_is_among(const struct model_change *change, const struct model_change *others,
                            size_t n);
+/* Returns the settings and edits of `change` that none of `n` others has, in the arena. */
+struct model_change model_change_without(struct arena *arena, const struct model_change *change,
+                                         const struct model_change *others, size_t n);
+/* Returns whether it changes a setting or a replica of the service. */
+bool model_change_touches(const struct model *m, const struct model_change *change,
+                          uint32_t service);
 /* Fills `ret`. Returns false if a text is too long for it. `replaces` can be NULL. */
 bool setting_edit_of(uint32_t service, const char *key, const char *value, const char *replaces,
                      struct setting_edit *ret);

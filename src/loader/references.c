@@ -136,7 +136,9 @@ static void report_unresolved(struct loader *l, enum resolve_result result, cons
 		return;
 	struct diag *d = report_place(l, m, code, text, len, pos);
 	if (m->ndomains == 1) {
-		add_hint(l, d, "the file has no 'topology'; is that key indented?");
+		add_hint(
+			l, d,
+			"the file has no 'topology': add it at the top level, or use a root file with 'include'");
 		mark_wrong_shape(l, pos, PART_TOP);
 		l->errors.incomplete = true;
 	}

@@ -150,10 +150,12 @@ static uint64_t hash_setting(const struct setting_edit *setting)
 	return hash_text(hash_text(setting->service, setting->key), setting->value);
 }
 
-bool model_change_is_among(const struct model_change *change, const struct model_change *others,
-                           size_t n)
+struct model_change model_change_without(struct arena *arena, const struct model_change *change,
+                                         const struct model_change *others, size_t n)
 {
 	CLEANUP(table_release) struct table known = {0};
+	CLEANUP(vec_release) VEC(struct replica_edit) edits = {0};
+	CLEANUP(vec_release) VEC(struct setting_edit) settings = {0};
 
 	ARRAY_EACH(other, others, n) {
 		ARRAY_EACH(edit, other->edits, other->nedits)
@@ -163,11 +165,33 @@ bool model_change_is_among(const struct model_change *change, const struct model
 	}
 	ARRAY_EACH(edit, change->edits, change->nedits)
 		if (table_first(&known, hash_edit(edit)) == TABLE_END)
-			return false;
+			vec_push(&edits, *edit);
 	ARRAY_EACH(setting, change->settings, change->nsettings)
 		if (table_first(&known, hash_setting(setting)) == TABLE_END)
-			return false;
-	return true;
+			vec_push(&settings, *setting);
+	return (struct model_change){ARENA_COPY(arena, &edits), edits.len, ARENA_COPY(arena, &settings),
+	                             settings.len};
+}
+
+bool model_change_is_among(const struct model_change *change, const struct model_change *others,
+                           size_t n)
+{
+	CLEANUP(arena_release) struct arena arena = {0};
+	const struct model_change rest = model_change_without(&arena, change, others, n);
+
+	return !rest.nedits && !rest.nsettings;
+}
+
+bool model_change_touches(const struct model *m, const struct model_change *change,
+                          uint32_t service)
+{
+	ARRAY_EACH(setting, change->settings, change->nsettings)
+		if (setting->service == service)
+			return true;
+	ARRAY_EACH(edit, change->edits, change->nedits)
+		if (model_service_of(m, edit->shard) == service)
+			return true;
+	return false;
 }
 
 static bool is_same_group(const struct edit_log *a, const struct edit_log *b, size_t group)

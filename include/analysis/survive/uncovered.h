@@ -7,6 +7,7 @@
 struct uncovered_harm {
 	uint32_t service;
 	enum target target; /* the first one that it misses */
+	bool has_survive;   /* for other failures or targets */
 	/* the requirement to add: "az", "2 rack". NULL if failing the same domains does no such harm */
 	const char *survive;
 };

@@ -208,7 +208,9 @@ static void add_failures_at_once(struct strbuf *sb, const struct harm_cause *c)
 
 static void add_if_uncovered(struct harm_cause *c, struct arena *arena, uncovered_harms *ret)
 {
-	struct uncovered_harm harm = {.service = c->service, .target = c->target};
+	struct uncovered_harm harm = {.service = c->service,
+	                              .target = c->target,
+	                              .has_survive = c->m->services[c->service].nsurvive > 0};
 
 	if (find_cause(c)) {
 		if (is_covered(c))

@@ -29,7 +29,7 @@ static bool has_same_cure(const struct uncovered_harm *a, const struct uncovered
 {
 	if (!a->survive || !b->survive)
 		return a->survive == b->survive;
-	return !strcmp(a->survive, b->survive) &&
+	return !strcmp(a->survive, b->survive) && a->has_survive == b->has_survive &&
 	       (a->target == TARGET_DATA) == (b->target == TARGET_DATA);
 }
 
@@ -45,6 +45,12 @@ static const char *name_services_in_scope(struct document *doc, const uncovered_
 	return document_list(doc, services.at, services.len, SERVICES_NAMED, sb_add_name_of_service);
 }
 
+static const char *value_of_survive(struct document *doc, const struct uncovered_harm *harm)
+{
+	return arena_printf(&doc->arena, harm->target == TARGET_DATA ? "{data: [%s]}" : "[%s]",
+	                    harm->survive);
+}
+
 /* Adds a line for each requirement to add, and empties `harms`. */
 static void add_missing_requirements(struct document *doc, uncovered_harms *harms)
 {
@@ -54,12 +60,12 @@ static void add_missing_requirements(struct document *doc, uncovered_harms *harm
 
 		if (!first.survive)
 			document_line(doc, LABEL_RISK, "'survive' can't describe what happened to %s", names);
-		else if (first.target == TARGET_DATA)
-			document_line(doc, LABEL_FIX, "add 'survive: %s' to %s",
-			              arena_printf(&doc->arena, "{data: [%s]}", first.survive), names);
+		else if (first.has_survive)
+			document_line(doc, LABEL_FIX, "merge 'survive: %s' into that of %s",
+			              value_of_survive(doc, &first), names);
 		else
-			document_line(doc, LABEL_FIX, "add 'survive: %s' to %s",
-			              arena_printf(&doc->arena, "[%s]", first.survive), names);
+			document_line(doc, LABEL_FIX, "add 'survive: %s' to %s", value_of_survive(doc, &first),
+			              names);
 		VEC_KEEP(harm, harms, !has_same_cure(harm, &first));
 	}
 }
@@ -83,7 +89,7 @@ bool describe_simulated_steps(struct document *doc, const struct ui *ui, struct 
 	find_uncovered_harms(real, ui->state, &doc->arena, &harms);
 	if (!harms.len)
 		return false;
-	document_line(doc, LABEL_RISK, "no requirement covers this failure for %s",
+	document_line(doc, LABEL_RISK, "no requirement covers what happens to %s",
 	              name_services_in_scope(doc, &harms, NULL));
 	add_missing_requirements(doc, &harms);
 	return true;

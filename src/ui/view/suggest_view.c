@@ -94,10 +94,13 @@ static void write_moves(FILE *out, const struct state *real, const struct sugges
 	ARRAY_EACH(move, moves->moves, moves->nmoves) {
 		const struct replica_edit edit = {move->shard, move->replica, move->from, move->to,
 		                                  shard_roles(m, move->shard)[move->replica]};
+		const char *member = name_special_member(edit.role);
 
 		document_row(&doc);
 		document_cell(&doc, TONE_STRONG, "{name %u}", m->shards[moves->shard].name);
-		document_cell(&doc, TONE_PLAIN, "move from {place %u} to {place %u}", move->from, move->to);
+		document_cell(&doc, TONE_PLAIN, "%s from {place %u} to {place %u}",
+		              member ? document_text(&doc, "move the %s", member) : "move", move->from,
+		              move->to);
 		explain_moves(&doc, real, s, moves);
 		write_change_row(out, &doc, &(struct model_change){.edits = &edit, .nedits = 1},
 		                 CHANGE_MOVE);
@@ -130,22 +133,53 @@ static const char *name_heirs(struct document *doc, const struct ui *ui,
 	           NULL;
 }
 
+/* Names each service that a change edits. Advice without edits has the service that it is about. */
+static const char *name_edited_services(struct document *doc, const struct advice *advice)
+{
+	enum { EDITED_NAMED = 3 };
+	CLEANUP(vec_release) VEC(uint32_t) services = {0};
+
+	vec_push(&services, advice_service(advice));
+	for (uint32_t service = 0; service < doc->model->nservices; service++)
+		if (service != services.at[0] && model_change_touches(doc->model, &advice->change, service))
+			vec_push(&services, service);
+	return document_list(doc, services.at, services.len, EDITED_NAMED, sb_add_name_of_service);
+}
+
+static enum change_role role_of_advice(const struct advice *advice)
+{
+	return advice->kind == ADVICE_CHANGES && !advice->is_alternative ? CHANGE_PLANNED :
+	                                                                   CHANGE_OTHER;
+}
+
+typedef VEC(struct model_change) planned_changes;
+
+/* Returns the advice without the steps that earlier rows of the plan show, as for a dependency. */
+static struct advice without_planned_steps(struct arena *arena, struct advice advice,
+                                           const planned_changes *plan)
+{
+	if (role_of_advice(&advice) == CHANGE_PLANNED)
+		advice.change = model_change_without(arena, &advice.change, plan->at, plan->len);
+	return advice;
+}
+
 static void write_advice(FILE *out, const struct ui *ui, const struct suggestions *s,
-                         const struct advice *tried)
+                         const struct advice *tried, const planned_changes *plan)
 {
 	enum { STEPS_SHOWN = 6 };
 	CLEANUP(arena_release) struct arena arena = {0};
 	CLEANUP(vec_release) advice_lines steps = {0};
-	const struct advice advice = advice_on_listed_machines(&arena, tried);
+	const struct advice advice = without_planned_steps(
+		&arena, advice_on_listed_machines(&arena, tried), plan);
 	struct document doc = {.model = advice.model};
 	const char *heirs = name_heirs(&doc, ui, &advice.change);
 
 	advice_list_steps(&arena, &advice, STEPS_SHOWN, &steps);
 	document_row(&doc);
 	if (heirs)
-		document_cell(&doc, TONE_STRONG, "{service %u}, %s", advice_service(&advice), heirs);
+		document_cell(&doc, TONE_STRONG, "%s, %s", name_edited_services(&doc, &advice), heirs);
 	else
-		document_cell(&doc, TONE_STRONG, "{service %u}", advice_service(&advice));
+		document_cell(&doc, TONE_STRONG, "%s", name_edited_services(&doc, &advice));
 	if (advice.kind == ADVICE_LACKS) {
 		document_cell(&doc, TONE_WARNING, advice.is_alternative ? "or, get %s" : "lacks %s",
 		              steps.at->text);
@@ -163,9 +197,7 @@ static void write_advice(FILE *out, const struct ui *ui, const struct suggestion
 	VEC_EACH(step, &steps)
 		document_line(&doc, LABEL_FIX, "%s", step->text);
 	document_add_advice_notes(&doc, &advice);
-	write_change_row(
-		out, &doc, &advice.change,
-		advice.kind == ADVICE_CHANGES && !advice.is_alternative ? CHANGE_PLANNED : CHANGE_OTHER);
+	write_change_row(out, &doc, &advice.change, role_of_advice(&advice));
 }
 
 /* Each piece is followed by its alternatives, which can be of any kind. */
@@ -173,6 +205,7 @@ static void write_advice_of_kind(FILE *out, const struct ui *ui, const struct su
                                  enum advice_kind kind)
 {
 	CLEANUP(vec_release) suggested_advice all = {0};
+	CLEANUP(vec_release) planned_changes plan = {0};
 	bool is_of_kind = false;
 
 	suggest_list_advice(s, NO_SERVICE, &all);
@@ -180,7 +213,9 @@ static void write_advice_of_kind(FILE *out, const struct ui *ui, const struct su
 		if (!advice->is_alternative)
 			is_of_kind = advice->kind == kind;
 		if (is_of_kind)
-			write_advice(out, ui, s, advice);
+			write_advice(out, ui, s, advice, &plan);
+		if (role_of_advice(advice) == CHANGE_PLANNED)
+			vec_push(&plan, advice->change);
 	}
 }
 
@@ -210,6 +245,19 @@ static bool has_real_advice(const struct suggestions *s, uint32_t service)
 	return false;
 }
 
+/* Returns whether the fix of any finding edits the service, such as that of one that needs it. */
+static bool is_edited_by_plan(const struct suggestions *s, uint32_t service)
+{
+	VEC_EACH(d, &s->missed.all) {
+		const struct advice *first = d->advice && d->advice->n ? d->advice->at : NULL;
+
+		if (first && role_of_advice(first) == CHANGE_PLANNED &&
+		    model_change_touches(first->model, &first->change, service))
+			return true;
+	}
+	return false;
+}
+
 /* These rows come before those that only accept a risk, so that the cursor never starts on one. */
 static void write_dead_ends(FILE *out, const struct model *m, const struct suggestions *s)
 {
@@ -223,6 +271,7 @@ static void write_dead_ends(FILE *out, const struct model *m, const struct sugge
 	}
 	VEC_EACH(u, &s->unsolved)
 		if (!first_miss_of(s, model_service_of(m, u->shard)) &&
+		    !is_edited_by_plan(s, model_service_of(m, u->shard)) &&
 		    !has_real_advice(s, model_service_of(m, u->shard)))
 			write_dead_end(out, m, str_text(m->strings, m->shards[u->shard].name),
 			               TEXT(&arena, sb_add_dead_end, m, u->why), NULL);
@@ -384,27 +433,15 @@ static const struct change_record *record_to_apply(const struct ui *ui, size_t r
 	return record->role == CHANGE_PLANNED && selected->role != CHANGE_OTHER ? record : NULL;
 }
 
-static bool has_edit(const edit_list *edits, size_t n, const struct replica_edit *edit)
-{
-	const struct model_change wanted = {.edits = edit, .nedits = 1};
-
-	ARRAY_EACH(known, edits->at, n)
-		if (model_change_equals(&(struct model_change){.edits = known, .nedits = 1}, &wanted))
-			return true;
-	return false;
-}
-
-/* Adds those that no earlier row has. If one is impossible, says so and returns false. */
+/* Adds the edits of a row. If one is impossible, says so and returns false. */
 static bool add_edits(struct ui *ui, edit_list *edits, const struct change_record *record)
 {
 	const struct model_change change = change_of_record(record);
-	const size_t nearlier = record->role == CHANGE_MOVE ? 0 : edits->len;
 
 	ARRAY_EACH(edit, change.edits, change.nedits) {
 		if (!edits_check_shard(ui, edit->shard))
 			return false;
-		if (!has_edit(edits, nearlier, edit))
-			vec_push(edits, *edit);
+		vec_push(edits, *edit);
 	}
 	return true;
 }
@@ -426,8 +463,9 @@ static void apply_selected(struct ui *ui)
 	CLEANUP(vec_release) VEC(struct setting_edit) settings = {0};
 
 	if (!moves_can_be_tried(ui)) {
-		ui_say(ui, overlay_is_complete(ui) ? "There is no edit to apply here" :
-		                                     "Still trying changes: wait until all are known");
+		ui_say(ui, overlay_is_complete(ui) ?
+		               "There is no edit to apply here. In the grid, M moves a replica" :
+		               "Still trying changes: wait until all are known");
 		return;
 	}
 	for (size_t row = 0; row < overlay_count_rows(ui); row++) {

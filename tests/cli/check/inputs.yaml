@@ -636,7 +636,7 @@
       mentions: |
         n1 | topology
       says: |
-        the file has no 'topology'; is that key indented?
+        the file has no 'topology': add it at the top level, or use a root file with 'include'
     - run: check --quiet parts/services/orders.yaml
       exit: 1
       facts: |

@@ -94,12 +94,14 @@ static void an_uncovered_outage__names_the_requirement_that_forbids_it(void **st
 		journey_begin(&j, text.text, false);
 		for (int i = 0; i < 3; i++)
 			journey_type(&j, arena_printf(&j.arena, ":kill %s<Enter>", places[rng_below(&r, 9)]));
-		const char *shown = after(&j, "S"), *add = strstr(shown, "add 'survive: ");
+		const char *shown = after(&j, "S"), *add = strstr(shown, "no requirement covers");
 
 		if (!strstr(shown, "stop"))
 			continue;
 		if (add) {
-			add += strlen("add '");
+			assert_shows(add,
+			             strstr(text.text, "survive: []") ? "add 'survive: " : "merge 'survive: ");
+			add = strstr(add, "survive: ");
 			after_change(&j, arena_printf(&j.arena, "%s], %.*s}\n", start.text,
 			                              (int)strcspn(add, "'"), add));
 			assert_hides(after(&j, "S"), "no requirement covers");
@@ -109,6 +111,30 @@ static void an_uncovered_outage__names_the_requirement_that_forbids_it(void **st
 		covered += !add;
 	}
 	assert_true(named > 10 && covered > 10);
+}
+
+static void a_plan__shows_each_service_that_it_edits(void **state)
+{
+	CLEANUP(journey_end) struct journey j;
+
+	(void)state;
+	journey_begin(&j,
+	              HEAD
+	              "  db: {system: postgres, replicas: [a1, a2], survive: [az], may_lose: 30s}\n"
+	              "  cache: {system: redis, replicas: [b1, c1, a2]}\n"
+	              "  files: {system: single, replicas: [a1, {at: a2, role: backup}],\n"
+	              "          survive: {data: [az]}, may_lose: 24h}\n"
+	              "  app: {system: stateless, replicas: [a1, b1, c1], needs: [db, cache],\n"
+	              "        survive: [az]}\n",
+	              false);
+	assert_shows(after(&j, "S"), "set 'system: redis-sentinel' for cache");
+	assert_shows(journey_screen(&j), "move the backup from a2");
+	assert_hides(journey_screen(&j), "no fix was found");
+	journey_type(&j, "<Enter>");
+	const char *edit = strstr(edits_of(&j), "patroni");
+
+	assert_non_null(edit);
+	assert_hides(edit + 1, "patroni");
 }
 
 static void a_shared_setting__names_the_services_that_inherit_it(void **state)
@@ -301,6 +327,7 @@ int main(void)
 		cmocka_unit_test(a_fix__is_the_same_after_any_simulated_step),
 		cmocka_unit_test(a_fix__evacuates_only_what_has_really_failed),
 		cmocka_unit_test(an_uncovered_outage__names_the_requirement_that_forbids_it),
+		cmocka_unit_test(a_plan__shows_each_service_that_it_edits),
 		cmocka_unit_test(a_shared_setting__names_the_services_that_inherit_it),
 		cmocka_unit_test(an_anchor__lets_replicas_move_that_nobody_inherits),
 		cmocka_unit_test(paging__keeps_a_fix),
