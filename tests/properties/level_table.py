@@ -172,7 +172,7 @@ class ZoneOptions:
     why = "For each product in the manual, silence is a doubt, and the key settles it either way."
 
     def check(self, program: Program) -> None:
-        manual = (HERE / "../../docs/systems.md").read_text(encoding="utf-8")
+        manual = (HERE / "../../docs/reference/product-settings.md").read_text(encoding="utf-8")
         rows = re.findall(r"^\| (.*) \| `(\w+): (.*)` \| `(.*)` \|$", manual, re.MULTILINE)
         if not rows:
             raise Miss("the manual lists no keys")

@@ -143,6 +143,13 @@ function checkSlides(file) {
   }
 }
 
+/* A page lacks the file's text, so its `S` can't offer the settings that the terminal does. */
+function firstKeysFor(folder, name) {
+  const offersSetting = render(folder, name, [], '200x60', 'S').includes("set '");
+
+  return FIRST_KEYS.map((keys) => offersSetting && keys.startsWith('S') ? '' : keys);
+}
+
 function checkKeys(file, places, random) {
   const folder = path.join(root, path.dirname(file)), name = path.basename(file);
   const actions = places.length && random(2) ?
@@ -150,7 +157,7 @@ function checkKeys(file, places, random) {
       anyOf(places, random)) : [];
   const html = run(folder, 'share', name, ...actions);
   const size = anyOf(SIZES, random);
-  const keys = (actions.length ? '' : anyOf(FIRST_KEYS, random)) +
+  const keys = (actions.length ? '' : anyOf(firstKeysFor(folder, name), random)) +
     Array.from({ length: random(12) }, () => anyOf(KEYS, random)).join('');
   const page = openPage(html, size);
 
