@@ -358,7 +358,7 @@ def forecast_unseen(options: argparse.Namespace) -> None:
 
 
 def unseen_jobs(names: list[str]) -> list[Job]:
-    """The waiting scenarios of these systems: written ones first, and then slow systems, so that none runs alone at the end."""
+    """The waiting scenarios of these systems: slow systems first, so that none runs alone at the end."""
     clusters = list(find(names).values())
     ranked = []
     for name, one in unseen.waiting():
@@ -367,7 +367,7 @@ def unseen_jobs(names: list[str]) -> list[Job]:
             continue
         if placement.content != one['placement']:
             sys.exit(f'{placement.path}: the placement has changed since its forecasts were saved')
-        rank = 'seed' in one, -cluster.longest - cluster.starting
+        rank = -cluster.longest - cluster.starting
         ranked.append((rank, Job(placement, one['actions'], one['actions'])))
     return [job for _, job in sorted(ranked, key=lambda pair: pair[0])]
 
@@ -401,11 +401,13 @@ def play_sequences(options: argparse.Namespace) -> None:
 
     def play(record: sequence_records.Record) -> None:
         cluster, logs = systems.cluster_for(placement_of(record)), f'{LOGS}/sequences/{record["name"]}'
+        began, before = time.monotonic(), waited()
         [said, *_] = run_apart('sequence_play.py', logs, placement_of(record).path, ' then '.join(record['steps']))
         if 'failed' in said:
             print(f'{record["name"]}: {said["failed"]}; see {os.path.relpath(logs)}/play.log', flush=True)
         else:
-            record.update(said, product=f'{cluster.product} {packages.version(cluster.package)}')
+            busy = round((waited() - before) / (time.monotonic() - began), 2)
+            record.update(said, busy=busy, product=f'{cluster.product} {packages.version(cluster.package)}')
 
     clusters = list(find(options.system[1:]).values())
     waiting = [(record, cluster) for record in sequence_records.load() if not record['observed']
@@ -415,7 +417,7 @@ def play_sequences(options: argparse.Namespace) -> None:
     shares = [(record, Fraction(1, options.parallel or at_once(cluster))) for record, cluster in waiting]
     for record in unseen_queue.side_by_side(shares, begin, play):
         sequence_records.save(record)
-        print(sequence_records.describe(record, record['forecasts']['first']), flush=True)
+        print(sequence_records.describe(record, record['forecasts'][recordings.MEASURED]), flush=True)
     sys.exit(not all(record['observed'] for record, _ in waiting))
 
 

@@ -12,6 +12,7 @@ import yaml
 
 import recordings
 import sequence_judge
+from recordings import MEASURED
 from sequence_judge import RESULTS, RIGHT, Forecast, Observation
 
 SCENARIOS = Path(__file__).resolve().parent / 'sequences'
@@ -40,7 +41,7 @@ def forecast(program: str, record: Record) -> list[Forecast]:
              'permanent': said.get('permanent_loss', remains and said['data'] != 'safe')} for said in verdicts]
 
 
-def save_forecasts(program: str, label: str) -> None:
+def save_forecasts(program: str) -> None:
     """Adds a program's forecasts to the scenarios that were never started."""
     saved = {record['name']: record for record in load()}
     for path in sorted(SCENARIOS.glob('*.yaml')):
@@ -51,7 +52,7 @@ def save_forecasts(program: str, label: str) -> None:
             if (record['placement'], record['steps']) != (content, steps):
                 sys.exit(f'{path}: "{title}" has changed since its forecasts were saved; give it a new name')
             if not record['starts']:
-                record['forecasts'][label] = forecast(program, record)
+                record['forecasts'][MEASURED] = forecast(program, record)
                 save(record)
 
 
@@ -102,20 +103,18 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     commands = parser.add_subparsers(dest='command', required=True)
     forecasting = commands.add_parser('forecast', help='save the forecasts of new scenarios')
-    showing = commands.add_parser('show', help='compare the saved forecasts with the recordings')
+    commands.add_parser('show', help='compare the saved forecasts with the recordings')
     checking = commands.add_parser('check', help='compare a program with the recordings')
     for command in forecasting, checking:
         command.add_argument('program')
-    for command in forecasting, showing:
-        command.add_argument('--label', default='first', help='name of the forecasts, such as an older version (default: first)')
     checking.add_argument('--show', action='store_true', help='print every step')
     checking.add_argument('--save', action='store_true', help='accept the differences')
     options = parser.parse_args()
     records = [record for record in load() if record['observed']]
     if options.command == 'forecast':
-        save_forecasts(options.program, options.label)
+        save_forecasts(options.program)
     elif options.command == 'show':
-        show([(record, record['forecasts'][options.label]) for record in records if options.label in record['forecasts']])
+        show([(record, record['forecasts'][MEASURED]) for record in records if MEASURED in record['forecasts']])
     else:
         played = [(record, forecast(options.program, record)) for record in records]
         if options.show:

@@ -3,14 +3,12 @@ import os
 from collections.abc import Callable, Iterator
 from typing import Any
 
-import yaml
-
 import judge
 import random_actions
 import recordings
 import systems
 from placement import Placement
-from recordings import FITTED, UNSEEN, Recording, Verdict
+from recordings import FITTED, MEASURED, UNSEEN, Recording, Verdict
 
 
 def file_name(placement: Placement) -> str:
@@ -23,23 +21,15 @@ def verdicts(placement: Placement, actions: str) -> list[list[Verdict]]:
             for step in placement.forecast(actions)[1:]]
 
 
-def written(placement: Placement) -> list[str]:
-    """The actions of the scenarios that were written to lose writes."""
-    with open(f'{UNSEEN}/losses.yaml') as file:
-        return list(yaml.safe_load(file).get(os.path.basename(placement.path), []))
-
-
 def add_forecasts(placement: Placement, count: int, seed: int) -> list[str]:
-    """Saves the forecasts of written and of random scenarios that the lab hasn't played, and returns their actions."""
+    """Saves the forecasts of random scenarios that the lab hasn't played, and returns their actions."""
     name = file_name(placement)
     saved = recordings.read(f'{UNSEEN}/{name}')
     known = {one['actions'] for one in saved}
     known |= {step[0]['actions'] for one in recordings.read(f'{FITTED}/{name}') for step in one['steps']}
     drawn = dict.fromkeys(random_actions.make(placement, 10 * count, f'{seed} {name}'))
-    new = [actions for actions in written(placement) if actions not in known]
-    chosen = [actions for actions in drawn if actions not in known and actions not in new][:count]
-    new += chosen
-    saved += [{'placement': placement.content, **({'seed': seed} if actions in chosen else {}), 'actions': actions,
+    new = [actions for actions in drawn if actions not in known][:count]
+    saved += [{'placement': placement.content, 'version': MEASURED, 'seed': seed, 'actions': actions,
                'forecasts': verdicts(placement, actions), 'steps': []} for actions in new]
     recordings.write(f'{UNSEEN}/{name}', saved)
     return new
