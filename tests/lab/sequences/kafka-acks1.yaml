@@ -7,3 +7,4 @@ services:
   db: {system: kafka-acks1, min_insync: 1, flush_ms: 0, lag: 3s, replicas: [n1, n2, n3], needs: {ctl: freeze}}
 scenarios:
   leaders are drained and killed: [drain n1, kill n2, kill n3, heal n1, heal]
+  successor is isolated after a crash: [kill n1, isolate n2, kill n2, join n2 and heal]

@@ -7,3 +7,4 @@ services:
   db: {system: kafka, min_insync: 1, flush_ms: 0, lag: 3s, unclean_leader_election: true, replicas: [n1, n2, n3], needs: {ctl: freeze}}
 scenarios:
   isolated broker is the last one: [isolate n3, kill n1, kill n2, join n3, heal]
+  stale brokers take turns: [kill n2, kill n1 n3, heal n2, kill n2 and heal n3, heal]

@@ -6,3 +6,5 @@ services:
   db: {system: mongodb, w: 1, lag: 3s, replicas: [n1, n2, n3]}
 scenarios:
   isolated primary outlives the others: [isolate n1, kill n2 n3, join n1, heal n3, heal]
+  two primaries crash in turn: [kill n1, heal n1, kill n2, kill n3, heal]
+  stale majority returns without the primary: [drain n3, kill n2, kill n1, heal n2 n3, heal]

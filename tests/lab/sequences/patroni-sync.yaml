@@ -8,3 +8,5 @@ services:
 scenarios:
   failover and wipe: [kill n1, kill n2 and replace n2, heal]
   stale standbys return first: [drain n3, kill n2, kill n1, heal n2 n3, heal]
+  lagging standby is forced to lead: [kill n1 n2, accept db, kill n3, heal n2, heal]
+  lone primary is wiped: [kill n2, isolate n3, kill n1 and replace n1, join n3, heal]

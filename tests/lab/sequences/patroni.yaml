@@ -9,3 +9,6 @@ scenarios:
   old primary returns alone: [kill n1, kill n2 n3, heal n1, heal]
   two primaries are drained: [drain n1, drain n2, heal]
   isolated standby is the last one: [isolate n3, kill n1 n2, join n3, heal]
+  isolated primary and its successor fail: [isolate n1, kill n2, kill n1, join n1 and heal]
+  drained standby follows two crashes: [drain n3, kill n1, kill n2 and heal n3, heal]
+  primary crashes while the store is down: [kill e1, kill n1, heal e1, kill n2, heal]

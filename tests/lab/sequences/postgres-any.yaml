@@ -6,3 +6,4 @@ services:
   db: {system: postgres-sync, method: any, detect: 10s, lag: 3s, replicas: [n1, n2, n3]}
 scenarios:
   slower standby is promoted: [kill n1, kill n2, accept db, heal]
+  drained standby is promoted and crashes: [drain n2, kill n1 n3, heal n2, accept db, kill n2, heal]

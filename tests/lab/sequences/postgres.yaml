@@ -7,3 +7,5 @@ services:
 scenarios:
   promotion after a drain and after a crash: [drain n1, accept db, kill n2, accept db, heal]
   nobody is promoted: [isolate n3, kill n1, kill n2, join n3 and heal]
+  two crashes and two promotions: [kill n1, accept db, kill n2, accept db, heal]
+  isolated standby is promoted after a drain: [isolate n2, drain n1, kill n3, join n2 and accept db, heal]

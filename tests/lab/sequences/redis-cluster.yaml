@@ -23,3 +23,6 @@ scenarios:
   failover and back: [kill n1, heal n1, kill n5, heal]
   isolated master outlives its successor: [isolate n1, kill n5, join n1, heal]
   drained replica returns alone: [drain n5, kill n1, heal n5, heal]
+  old master returns without its successor: [kill n1, kill n5, heal n1, heal]
+  both masters are isolated in turn: [isolate n1, join n1, isolate n5, kill n5, join n5 and heal]
+  isolated replica outlives the master: [isolate n5, kill n1, join n5, kill n5, heal]

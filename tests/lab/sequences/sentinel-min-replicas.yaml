@@ -15,3 +15,4 @@ services:
     replicas: [n1, {at: n2, role: standby}, {at: n3, role: standby}]
 scenarios:
   successor is isolated and killed: [drain n1, heal n1, isolate n2, kill n2, join n2 and heal]
+  isolated primary meets the last replica: [isolate n1, kill n2, join n1, kill n3, heal]

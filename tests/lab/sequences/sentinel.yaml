@@ -16,3 +16,6 @@ scenarios:
   two failovers: [kill n1, kill n2, heal]
   stale replica returns alone: [kill n3, kill n1, kill n2, heal n3, heal]
   running primary is wiped: [drain n3, kill n1 and replace n1, heal]
+  old primary returns after two failovers: [kill n1, kill n2, kill n3, heal n1, heal]
+  successor is wiped while a replica is isolated: [isolate n3, kill n1, kill n2 and replace n2, join n3, heal]
+  crash follows a partition: [isolate n1, join n1, kill n2, drain n3, heal]
