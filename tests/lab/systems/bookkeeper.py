@@ -2,6 +2,7 @@
 import os
 import socket
 import subprocess
+import sys
 from typing import Any
 
 import packages
@@ -95,7 +96,8 @@ class BookKeeper(JavaClients):
     def start_clients(self) -> None:
         directory = packages.jars_of(BookKeeper)
         if not os.path.exists(f'{directory}/classes'):
-            subprocess.run(['javac', '-cp', f'{directory}/*', '-d', f'{directory}/classes', f'{HERE}/../BookKeeperClients.java'], check=True)
+            subprocess.run(['javac', '-cp', f'{directory}/*', '-d', f'{directory}/classes', f'{HERE}/../BookKeeperClients.java'],
+                           stdout=sys.stderr, check=True)
         command = self.java('BookKeeperClients', str(PORT), self.metadata)
         command[command.index('-cp') + 1] += f':{directory}/classes'
         subprocess.Popen(command, cwd='/run', stdin=subprocess.DEVNULL, stdout=2)

@@ -5,6 +5,7 @@ import json
 import os
 import socket
 import subprocess
+import sys
 import time
 import urllib.request
 from typing import Any
@@ -193,7 +194,8 @@ class Hdfs(JavaClients):
     def start_clients(self) -> None:
         directory = packages.jars_of(Hdfs)
         if not os.path.exists(f'{directory}/classes'):
-            subprocess.run(['javac', '-cp', f'{directory}/*', '-d', f'{directory}/classes', f'{HERE}/../HdfsClients.java'], check=True)
+            subprocess.run(['javac', '-cp', f'{directory}/*', '-d', f'{directory}/classes', f'{HERE}/../HdfsClients.java'],
+                           stdout=sys.stderr, check=True)
         with open('/run/hosts', 'a') as hosts:      # Java waits for the names of its own machine
             hosts.write(f'10.0.0.254 {socket.gethostname()}\n10.0.0.250 operator\n')
         os.mkdir('/run/hdfs')

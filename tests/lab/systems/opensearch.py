@@ -5,6 +5,7 @@ import http.client
 import json
 import os
 import subprocess
+import sys
 import time
 from typing import Any
 
@@ -79,7 +80,8 @@ class OpenSearch(Cluster):
     def compile(self) -> None:
         directory = packages.jars_of(type(self))
         if not os.path.exists(f'{directory}/classes'):
-            subprocess.run(['javac', '-cp', f'{directory}/*', '-d', f'{directory}/classes', f'{HERE}/../OpenSearchNode.java'], check=True)
+            subprocess.run(['javac', '-cp', f'{directory}/*', '-d', f'{directory}/classes', f'{HERE}/../OpenSearchNode.java'],
+                           stdout=sys.stderr, check=True)
 
     def start_node(self, member: str, *more: str) -> None:
         roles = ['cluster_manager'] * (member in self.eligible) + ['data'] * (member in self.data)

@@ -140,6 +140,7 @@ class Postgres(Database):
         self.members = list(placement.roles[self.shard()])
         self.primary = self.members[0]
         self.old: set[str] = set()          # may have writes that the present primary doesn't have
+        self.started_early = ''             # the primary, if another member needed it before its turn
         self.silence = seconds(self.settings().get('detect', '60s'))
         self.longest = self.silence + 10.0 if self.names() else 6.0
 
@@ -195,7 +196,13 @@ class Postgres(Database):
         self.run(member, 'pg_basebackup', '-h', self.primary, '-U', 'postgres', '-c', 'fast', '--no-sync', '-D', 'data')
 
     def start(self, member: str) -> None:
+        if member == self.started_early:
+            self.started_early = ''
+            return
         if member in self.old and self.primary in self.on():
+            if member != self.primary and not self.machines[self.primary].started:      # it returns later in this step
+                self.start(self.primary)
+                self.started_early = self.primary
             self.wipe(member)
             self.copy(member)
             self.old.remove(member)
