@@ -70,6 +70,7 @@
   actions:
     - kill n1 n2 n3 then heal n1 then heal n2 n3
     - drain n1 n2 n3 then heal n1 n2 n3 then kill n1 n2 n3 then heal n1 n2
+    - drain n1 n2 n3 then heal n1 n2
   differs: data
   reason: >-
     After all nodes have stopped, a write with ONE can stay on a single node until a repair, so
@@ -308,9 +309,9 @@
     machine.
   remains: *starting
 - system: postgres-patroni
-  actions: [isolate n1 then join n1]
+  actions: [isolate n1 then join n1, cut n1 n2 and cut n1 n3 then kill n1]
   differs: pause
-  reason: If a partition ends before the isolated primary has stopped, writes can pause for 20 s then.
+  reason: If an isolated primary rejoins or fails before it has stepped down, writes can pause for 20 s then.
   remains: Each step is assumed to last until the cluster has settled.
 - system: rabbitmq-quorum
   actions: [drain n1 then kill n2 then heal n1, kill n1 n2 n3 and heal n1 n2 n3]
@@ -325,11 +326,6 @@
   differs: data
   reason: A rolling restart that doesn't wait for each member to rejoin can lose a few seconds of writes.
   remains: It depends on the order of events within one step.
-- system: keepalived
-  actions: [drain n1 n2 n3 then heal n1 n3, kill n1 n2 n3 then heal n1 n2 n3]
-  differs: pause
-  reason: On a busy machine, the address can take 7 s instead of 4 s to return after a restart.
-  remains: *starting
 - system: keepalived
   actions: [kill n2 then isolate n3 then heal n2 then drain n1 n2]
   differs: pause
@@ -347,6 +343,11 @@
   differs: pause
   reason: On a busy machine, writes can take 7 to 21 s to resume after a restart.
   remains: *starting
+- system: garage
+  actions: [kill n2]
+  differs: reads
+  reason: Just after a node has lost power, reads can time out although writes work.
+  remains: Only writes get a pause, and reads are reported as they are once the failure has been detected.
 
 # ---- pessimistic ----
 
@@ -403,6 +404,7 @@
     - isolate n1 and isolate n2 then join n1 and join n2
     - cut n2 n3 then kill n1 then join n2 n3
     - cut a b then join a b
+    - isolate n1 then drain n2 n3 then join n1
   differs: pause
   reason: &reconnect After a short partition, members reconnect sooner than forecast.
 - system: hdfs
@@ -429,7 +431,7 @@
     If the active controller loses power, a broker can miss its session, and another one takes over
     its partitions.
 - system: kafka
-  actions: [drain n3 then drain n2 n4 n5]
+  actions: [drain n3 then drain n2 n4 n5, drain n1 n2]
   differs: writes reads
   reason: >-
     If brokers are shut down together with most controllers, the first ones still hand over their
@@ -450,8 +452,8 @@
     - drain n1 then heal n1 and drain n2 then heal n2 and drain n3
   differs: pause
   reason: A member that is starting sometimes votes in time for the next primary.
-- system: mongodb postgres-patroni
-  actions: [isolate n1]
+- system: mongodb postgres-patroni redis-sentinel
+  actions: [isolate n1, cut n1 n2 and cut n1 n3]
   differs: pause
   reason: >-
     An isolated primary accepts writes until it notices, so its clients see a shorter pause. These
@@ -463,6 +465,7 @@
     - kill n1 n3 n5 then heal n1
     - kill n1 n2 then drain n3 then heal n1 n3
     - kill n1 then kill n3 then kill n5 then heal n5
+    - drain n2 n3 then heal n3 then kill n3 and heal n2
   differs: pause
   reason: Once most servers of a stream are back, they can elect a leader sooner than forecast.
 - system: nats-jetstream
@@ -487,7 +490,7 @@
   differs: pause
   reason: The forecast assumes that the first manager is the elected one. If another one is, writes pause half as long.
 - system: postgres-patroni postgres-patroni-sync postgres-patroni-strict
-  actions: [drain n1]
+  actions: [drain n1, drain e3 n1]
   differs: pause
   reason: A switchover takes 2 to 8 s, and faultline reports 8 s.
 - system: postgres-patroni-sync
@@ -512,6 +515,12 @@
     - isolate n1 then kill n2
     - isolate n1 then kill n2 then join n1
     - isolate n1 then kill n2 then join n1 then heal n2
+    - isolate n1 then kill n3
+    - isolate n1 then kill n3 then drain n2
+    - isolate n1 then kill n3 then drain n2 then heal n3
+    - isolate n1 then kill n3 then drain n2 then heal n3 then heal n2
+    - cut n1 n2 and cut n1 n3
+    - cut n1 n2 and cut n1 n3 then join n1 n2 and join n1 n3
   differs: data
   reason: >-
     An isolated primary can lose fewer writes than forecast, or none.
@@ -556,3 +565,27 @@
   reason: >-
     After Vault has lost its majority in a partition, a server can still answer reads for a while.
     faultline reports that reads stop.
+- system: kafka
+  actions: [kill n1 then kill n2 then kill n3 and heal n1 n2 then heal n3]
+  differs: leader
+  reason: After an outage of all brokers, another one than forecast can lead.
+- system: postgres-patroni postgres-patroni-sync
+  actions:
+    - isolate n2 then kill n1 then heal n1
+    - kill n2 n3 then heal n3
+    - kill n1 n2 n3 then heal n3 then heal n1
+    - kill n3 then kill n1 n2 and heal n3 then accept db
+  differs: pause
+  reason: *resume
+- system: redis-cluster
+  actions: [cut n1 n5 then kill n1]
+  differs: writes reads
+  reason: >-
+    A replica that was only briefly cut off from its master is still promoted. faultline assumes
+    that it is too stale for that, and reports the writes that it lacks.
+- system: redis-sentinel
+  actions: [kill n3 then kill n1 n2 then heal n3 then accept db then replace n2]
+  differs: writes
+  reason: >-
+    With little data, an empty replica soon counts for min-replicas-to-write. faultline assumes that
+    it is still catching up.
