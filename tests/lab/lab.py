@@ -352,6 +352,7 @@ def save(jobs: list[Job]) -> None:
 
 def forecast_unseen(options: argparse.Namespace) -> None:
     seed = options.seed if options.seed is not None else random.randrange(10**6)
+    unseen.retire_older_versions()
     for path in options.system[1:]:
         for actions in unseen.add_forecasts(open_scenarios(path), options.random, seed):
             print(f'{path}: {actions}')

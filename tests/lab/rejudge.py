@@ -6,9 +6,8 @@
 The program must agree with each step whose difference has no known reason. If the cluster did worse
 than forecast, the answer must warn of that, or known.yaml must say why the difference remains.
 
-Unseen scenarios are judged by the forecasts that were saved before they were played. If this program
-gets one of these wrong, a rule has changed, and --save makes regression tests of them. The counts
-of both kinds must be those in src/systems/compared.yaml.
+That also holds for unseen scenarios, but they are counted by the forecasts that were saved before
+they were played. The counts of both kinds must be those in src/systems/compared.yaml.
 
 A program that always gives the same answer,
 or that needs one vote less, must differ in at least a quarter of the steps: otherwise, the lab wouldn't notice it. The
@@ -103,14 +102,15 @@ def judge_fitted(program: str, only: list[str], report: Report) -> list[str]:
     return report.list_differences() + faults
 
 
-def judge_unseen(program: str, only: list[str], save: bool, report: Report) -> list[str]:
-    """Counts the unseen scenarios, and returns the files whose rules have changed as faults."""
-    changed = sorted({name for name, played in unseen.played(only or ['']) if unseen.differs_anew(program, played)})
-    while save and changed:
-        unseen.move_to_fitted(changed.pop())
-    for name, played in unseen.played(only or ['']):
-        report.count(name, played)
-    return [f'unseen/{name}: a rule has changed since it was played; --save makes regression tests of it' for name in changed]
+def judge_unseen(program: str, only: list[str], saved: Report, today: Report) -> list[str]:
+    """Counts the unseen scenarios by their saved forecasts and by this program's, and returns the program's faults."""
+    faults = []
+    for name, recording in unseen.played(only or ['']):
+        saved.count(name, recording)
+        played = recordings.judged(recording, recordings.forecast(program, recording))
+        faults += [f'unseen/{name}: {text}' for text in missing_warnings(program, played, today)]
+        today.count(name, played)
+    return today.list_differences() + faults
 
 
 def uncounted(fitted: Report, new: Report) -> list[str]:
@@ -151,12 +151,12 @@ def parse_options() -> argparse.Namespace:
 def main() -> None:
     options = parse_options()
     program, only = os.path.abspath(options.program), options.only or []
-    fitted, new = Report(), Report()
-    failed = judge_unseen(program, only, options.save, new)
+    fitted, new, new_today = Report(), Report(), Report()
+    failed = judge_unseen(program, only, new, new_today)
     failed += judge_fitted(program, only, fitted)
     if not only:
         fitted.count_unrecorded()
-        failed += uncounted(fitted, new) + check_published(COMPARED, published(fitted, new), options.save)
+        failed += uncounted(fitted, new_today) + check_published(COMPARED, published(fitted, new), options.save)
         failed += check_published(unseen_figures.FIGURES, unseen_figures.text(), options.save)
     for title, report in ('Unseen scenarios', new), ('Regression tests', fitted):
         if options.optimistic:

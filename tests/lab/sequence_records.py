@@ -73,18 +73,33 @@ def describe(record: Record, forecasts: list[Forecast]) -> str:
     return '\n'.join(lines)
 
 
+def measured() -> list[tuple[Record, list[Forecast]]]:
+    """The played scenarios of the measured version, with the forecasts that it saved."""
+    return [(record, record['forecasts'][MEASURED]) for record in load() if record['observed'] and MEASURED in record['forecasts']]
+
+
+def count(played: list[tuple[Record, list[Forecast]]]) -> dict[str, collections.Counter[str]]:
+    """The results of whole scenarios and of each question.
+
+    A step gets no credit for a right "safe", and a scenario gets none if its last step wasn't judged.
+    """
+    counts = {title: collections.Counter[str]() for title in ('sequences', 'amount', 'permanence')}
+    for record, forecasts in played:
+        judgments = list(sequence_judge.judge(record['observed'], forecasts))
+        worst = sequence_judge.worst(judgments)
+        if worst != RIGHT or any(one.step == len(forecasts) for one in judgments):
+            counts['sequences'][worst] += 1
+        for step, question, result in judgments:
+            if result != RIGHT or record['observed'][step - 1]['missing']:
+                counts[question][result] += 1
+    return counts
+
+
 def show(played: list[tuple[Record, list[Forecast]]]) -> None:
-    counts: dict[str, collections.Counter[str]] = collections.defaultdict(collections.Counter)
     for record, forecasts in played:
         print(describe(record, forecasts))
-        judgments = list(sequence_judge.judge(record['observed'], forecasts))
-        counts['scenarios'][sequence_judge.worst(judgments)] += 1
-        for step, question, result in judgments:
-            counts[question][result] += 1
-            if question == 'amount' and (result != RIGHT or record['observed'][step - 1]['missing']):
-                counts['amount, with missing writes or a false alarm'][result] += 1
-    for title, count in counts.items():
-        print(f'{title}: ' + ', '.join(f'{count[result]} {result}' for result in RESULTS))
+    for title, results in count(played).items():
+        print(f'{title}: ' + ', '.join(f'{results[result]} {result}' for result in RESULTS))
 
 
 def check(played: list[tuple[Record, list[Forecast]]], accept: bool) -> None:
@@ -110,13 +125,12 @@ def main() -> None:
     checking.add_argument('--show', action='store_true', help='print every step')
     checking.add_argument('--save', action='store_true', help='accept the differences')
     options = parser.parse_args()
-    records = [record for record in load() if record['observed']]
     if options.command == 'forecast':
         save_forecasts(options.program)
     elif options.command == 'show':
-        show([(record, record['forecasts'][MEASURED]) for record in records if MEASURED in record['forecasts']])
+        show(measured())
     else:
-        played = [(record, forecast(options.program, record)) for record in records]
+        played = [(record, forecast(options.program, record)) for record in load() if record['observed']]
         if options.show:
             show(played)
         check(played, options.save)

@@ -109,15 +109,15 @@ class Directions(unittest.TestCase):
 
 class Unseen(unittest.TestCase):
     def test_only_a_loss_or_a_false_alarm_counts_for_data_loss(self) -> None:
-        def step(lost: int, data: str, rpo: int | None, reads: str = 'yes') -> list[dict[str, Any]]:
+        def step(lost: int, data: str, rpo: int | None, reads: str = 'yes', writes: bool = True) -> list[dict[str, Any]]:
             said = {'data': data, 'rpo_s': rpo, 'reads': reads, 'split_brain': False}
-            real = {'lost': lost, 'lost_s': lost, 'all_lost': False, 'writes': True, 'forecast': said}
+            real = {'lost': lost, 'lost_s': lost, 'all_lost': False, 'writes': writes, 'forecast': said}
             return [{**real, 'differs': ['pause'] + ['data'] * (not judge.loses(real, said))}]
 
-        ignored = [step(0, 'safe', 0), step(0, 'stale', 1), step(9, 'safe', 0, 'stale')]
+        ignored = [step(0, 'safe', 0), step(0, 'stale', 1), step(9, 'safe', 0, 'stale'), step(1, 'safe', 0, writes=False)]
         counted = [step(9, 'stale', None), step(9, 'safe', 0), step(9, 'stale', 1), step(0, 'lost', None)]
         self.assertEqual(unseen_figures.count(ignored + counted, unseen_figures.has_loss, 'data'),
-                         {'steps': 4, 'agree': 1, 'optimistic': 2, 'pessimistic': 1})
+                         {'counted': 4, 'agree': 1, 'optimistic': 2, 'pessimistic': 1})
 
     def test_a_cluster_waits_for_its_share_of_the_machine(self) -> None:
         events: list[str] = []

@@ -4,6 +4,7 @@ import unittest
 from typing import Any
 
 from sequence_judge import OPTIMISTIC, PESSIMISTIC, RIGHT, judge, judge_amount, missing_keys, periods
+from sequence_records import count
 
 
 def real(*lost: tuple[float, float], **more: Any) -> dict[str, Any]:
@@ -51,6 +52,17 @@ class Judging(unittest.TestCase):
         for left, permanent, result in (1, True, RIGHT), (0, False, RIGHT), (1, False, OPTIMISTIC), (0, True, PESSIMISTIC):
             found = judge([real((1, 3), missing_at_end=left)] * 3, [said('tail', 3, permanent)] * 3)
             self.assertEqual([one for one in found if one.question == 'permanence'], [(2, 'permanence', result)])
+
+
+class Counting(unittest.TestCase):
+    def test_a_right_safe_gets_no_credit(self) -> None:
+        counts = count([({'observed': [real(), real(), real((1, 3))]}, [said('safe'), said('tail', 3), said('tail', 3)])])
+        self.assertEqual(counts['amount'], {RIGHT: 1, PESSIMISTIC: 1})
+
+    def test_a_scenario_without_its_end_can_only_be_wrong(self) -> None:
+        observed = [real()], [real(), real(missing=None)], [real((1, 3))]
+        counts = count([({'observed': steps}, [said('safe')] * 2) for steps in observed])
+        self.assertEqual(counts['sequences'], {OPTIMISTIC: 1})
 
 
 if __name__ == '__main__':

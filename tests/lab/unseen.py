@@ -64,18 +64,10 @@ def played(prefixes: list[str]) -> Iterator[tuple[str, Recording]]:
             yield name, recordings.judged(one, one['forecasts'])
 
 
-def differs_anew(program: str, recording: Recording) -> bool:
-    """Whether this program gets something wrong in a scenario from 'played' that its saved forecast got right."""
-    def differences(one: Recording) -> list[list[str]]:
-        return [result['differs'] for step in one['steps'] for result in step]
-
-    today = recordings.judged(recording, recordings.forecast(program, recording))
-    return any(set(now) - set(then) for then, now in zip(differences(recording), differences(today)))
-
-
-def move_to_fitted(name: str) -> None:
-    """Makes regression tests of a whole file. Moving only the corrected steps would raise the figure of the rest."""
-    moved = [{key: one[key] for key in ('product', 'placement', 'steps')}
-             for one in recordings.read(f'{UNSEEN}/{name}') if one['steps']]
-    recordings.write(f'{FITTED}/{name}', recordings.read(f'{FITTED}/{name}') + moved)
-    os.remove(f'{UNSEEN}/{name}')
+def retire_older_versions() -> None:
+    """Makes regression tests of the scenarios that measured another version."""
+    for name in {name for name, one in recordings.each(UNSEEN) if one['version'] != MEASURED}:
+        moved = [{key: one[key] for key in ('product', 'placement', 'steps')}
+                 for one in recordings.read(f'{UNSEEN}/{name}') if one['steps']]
+        recordings.write(f'{FITTED}/{name}', recordings.read(f'{FITTED}/{name}') + moved)
+        os.remove(f'{UNSEEN}/{name}')

@@ -1,7 +1,6 @@
-#!/usr/bin/python3
-"""Counts availability, pauses and data loss in the unseen scenarios, each by the forecasts that were saved before.
+"""Counts availability, pauses and data loss in the measured version's scenarios, by the forecasts that were saved before.
 
-Run it to write unseen/figures.json, which the README shows. It needs neither the program nor a cluster.
+`rejudge.py --save` writes the counts to unseen/figures.json, from which the manual's table is generated.
 """
 import json
 from collections.abc import Callable
@@ -9,6 +8,8 @@ from typing import Any
 
 import judge
 import recordings
+import sequence_records
+from sequence_judge import OPTIMISTIC, PESSIMISTIC, RIGHT, judge_amount
 
 FIGURES = f'{recordings.UNSEEN}/figures.json'
 
@@ -24,21 +25,36 @@ def has_pause(result: Result) -> bool:
 def has_loss(result: Result) -> bool:
     """Whether the data was compared, and writes went missing in this step or the forecast was wrong.
 
-    A forecast of "at most 1 s" gets no credit if nothing was lost.
+    A forecast of "at most 1 s" gets no credit if nothing was lost, and "safe" gets none for writes that are only hidden.
     """
-    return judge.compares_loss(result, result['forecast']) and bool(result['lost'] or 'data' in result['differs'])
+    said = result['forecast']
+    return judge.compares_loss(result, said) and bool((result['lost'] and said['data'] != 'safe') or 'data' in result['differs'])
 
 
 def count(steps: list[list[Result]], applies: Callable[[Result], bool], *kinds: str) -> dict[str, int]:
     """Counts the steps with a shard that a figure applies to, by their worst difference of these kinds."""
-    counts = dict.fromkeys(('steps', 'agree', 'optimistic', 'pessimistic'), 0)
+    counts = dict.fromkeys(('counted', 'agree', 'optimistic', 'pessimistic'), 0)
     for step in steps:
         if results := list(filter(applies, step)):
             worse = [judge.is_optimistic(kind, result, result['forecast'])
                      for result in results for kind in result['differs'] if kind in kinds]
-            counts['steps'] += 1
+            counts['counted'] += 1
             counts['optimistic' if any(worse) else 'pessimistic' if worse else 'agree'] += 1
     return counts
+
+
+def sequence_figures() -> dict[str, Any]:
+    played = sequence_records.measured()
+    right = [said for record, forecasts in played for real, said in zip(record['observed'], forecasts)
+             if real['missing'] and judge_amount(real, said) == RIGHT]
+    return {
+        'saved_sequences': sum(recordings.MEASURED in record['forecasts'] for record in sequence_records.load()),
+        'played_sequences': len(played),
+        'busy_sequences': sum(record.get('busy', 0) > judge.BUSY for record, _ in played),
+        'unbounded': sum(said['rpo_s'] is None and said['data'] != 'lost' for said in right),
+        **{title: {'counted': results.total(), 'agree': results[RIGHT], 'optimistic': results[OPTIMISTIC], 'pessimistic': results[PESSIMISTIC]}
+           for title, results in sequence_records.count(played).items()},
+    }
 
 
 def text() -> str:
@@ -46,21 +62,14 @@ def text() -> str:
     played = [recordings.judged(one, one['forecasts']) for one in saved if one['steps']]
     steps = [step for one in played for step in one['steps']]
     return json.dumps({
+        'version': recordings.MEASURED,
         'saved': len(saved),
         'played': len(played),
-        'written': sum('seed' not in one for one in played),
         'cut_short': sum(len(one['steps']) < len(one['forecasts']) for one in played),
         'systems': len({result['system'] for step in steps for result in step}),
         'busy_steps': sum(step[0]['busy'] > judge.BUSY for step in steps),
         'availability': count(steps, lambda result: True, 'writes', 'reads'),
         'pauses': count(steps, has_pause, 'pause'),
         'loss': count(steps, has_loss, 'data'),
-        'data_compared': count(steps, lambda result: judge.compares_loss(result, result['forecast']), 'data'),
+        **sequence_figures(),
     }, indent=1) + '\n'
-
-
-if __name__ == '__main__':
-    figures = text()
-    with open(FIGURES, 'w') as file:
-        file.write(figures)
-    print(figures, end='')

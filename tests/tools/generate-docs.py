@@ -22,7 +22,7 @@ Without --accept, fails if a part is outdated. The parts:
     sources               what `faultline import` reads                         (Markdown)
     comparisons KIND      what real clusters did in new or in fitted scenarios  (Markdown)
     lab-total             availability, pauses and loss in the new scenarios    (Markdown)
-    lab-coverage          how many of them were run, and under what load        (Markdown)
+    lab-coverage          how many of them have a result                        (Markdown)
     systems               the names and parameters of each system               (Markdown)
     differences           the known differences of each product                 (Markdown)
     keys NAME [but NAME]  the keys of a mapping, from the JSON Schemas          (Markdown)
@@ -440,23 +440,31 @@ def lab_figures() -> Dict[str, Any]:
         return dict(json.load(file))
 
 
+LAB_ROWS = {
+    "availability": "Whether reads and writes work | random | all steps",
+    "pauses": "How long writes pause | random | steps with a predicted or real pause",
+    "loss": "How much data is lost | random | steps with a real loss, or one predicted as certain",
+    "amount": "How much data is lost | data loss | steps with a predicted or real loss",
+    "permanence": "Whether a loss is permanent | data loss | scenarios that lack writes before the last step",
+    "sequences": "Amount and permanence, throughout a scenario | data loss | scenarios with a wrong step or a readable end",
+}
+
+
 def part_lab_coverage() -> Iterator[str]:
-    yield ("Of {saved} saved scenarios, {played} were run. Of those, {written} were written to lose writes, and "
-           "{cut_short} ended early with an error.\n"
-           "The data could be read back and compared in {data_compared[steps]} steps, and matched in {data_compared[agree]}.\n"
-           "In {busy_steps} of {availability[steps]} steps, programs waited for a processor more than half of the time, "
-           "which makes pauses longer.").format(**lab_figures())
+    yield ("Of {saved} saved random scenarios, {played} have a result, and {cut_short} of those ended early with an error.\n"
+           "Of {saved_sequences} saved data-loss scenarios, {played_sequences} have a result.").format(**lab_figures())
 
 
 def part_lab_total() -> Iterator[str]:
     figures = lab_figures()
-    yield "faultline was compared with real clusters of {systems} systems, in {played} scenarios:".format(**figures)
-    yield from ["", "| Forecast | Steps counted | Right | Too optimistic | Too pessimistic |", "|---|---|---|---|---|"]
-    for key, title, counted in (("availability", "Whether reads and writes work", "all"),
-                                ("pauses", "How long writes pause", "those in which a pause was predicted or occurred"),
-                                ("loss", "How much data is lost", "those in which writes went missing, or faultline said LOST")):
-        yield "| {} | {} | **{agree} of {steps}** | {optimistic} | {pessimistic} |".format(title, counted, **figures[key])
-    yield ""
+    yield ("faultline {version} was measured in {played} random scenarios on {systems} systems, "
+           "and in {played_sequences} that were written to lose data:").format(**figures)
+    yield from ["", "| Forecast | Scenarios | Counted | Right | Too optimistic | Too pessimistic |", "|---|---|---|---|---|---|"]
+    for key, title in LAB_ROWS.items():
+        yield "| {} | **{agree} of {counted}** | {optimistic} | {pessimistic} |".format(title, **figures[key])
+    yield ("\nIn the data-loss scenarios, {unbounded} of the {amount[agree]} right amounts were easy: they had no upper limit.\n"
+           "Programs waited for a processor more than half of the time in {busy_steps} of the random steps, "
+           "and in {busy_sequences} of the data-loss scenarios.\n").format(**figures)
     yield f"{len(comparisons())} of the {len(listed_systems())} built-in systems are `lab-tested`, including those that we tested on real clusters only to tune their models."
 
 
