@@ -48,6 +48,31 @@
     - run: whatif FILE -f json drain a then heal a
       groups: [{service: s, name: s, data: safe}]
 
+- name: redis-cluster-may-promote-a-stale-replica
+  why: Redis 7.0 promoted a replica that was briefly cut off, and lost the writes that it had missed.
+  yaml: |
+    faultline: 1
+    levels: [node]
+    topology: [a, b, c, d, e, f]
+    services:
+      s: {system: redis-cluster, appendonly: yes, appendfsync: always, shards: {s1: [a, d], s2: [b, e], s3: [c, f]}}
+  steps:
+    - run: whatif FILE -f json cut a d then kill a
+      groups: [{service: s, name: s1, data: stale, rpo_s: null}]
+
+- name: redis-may-write-while-a-replica-catches-up
+  why: Redis 7.0 soon counted an empty replica for min-replicas-to-write, so the primary can have writes of its own.
+  yaml: |
+    faultline: 1
+    levels: [node]
+    topology: [a, b, c, d, e, f]
+    services:
+      sentinels: {system: redis-sentinels, replicas: [d, e, f]}
+      s: {system: redis-sentinel, appendonly: yes, appendfsync: always, min-replicas-to-write: 1, replicas: [a, b], needs: [sentinels]}
+  steps:
+    - run: whatif FILE -f json kill b then replace b then kill a
+      groups: [{service: s, name: s, rpo_s: 1}]
+
 - name: kafka-may-write-while-it-waits
   why: Brokers that are up may have gone on without the others, depending on the order of events.
   yaml: |
