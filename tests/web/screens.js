@@ -150,6 +150,9 @@ function firstKeysFor(folder, name) {
   return FIRST_KEYS.map((keys) => offersSetting && keys.startsWith('S') ? '' : keys);
 }
 
+/* On a slide, `n` shows the same notes as `i`. */
+const withoutNotes = (keys) => keys.filter((key, i) => key !== 'n' || !keys.slice(0, i).includes('P'));
+
 function checkKeys(file, places, random) {
   const folder = path.join(root, path.dirname(file)), name = path.basename(file);
   const actions = places.length && random(2) ?
@@ -158,7 +161,7 @@ function checkKeys(file, places, random) {
   const html = run(folder, 'share', name, ...actions);
   const size = anyOf(SIZES, random);
   const keys = (actions.length ? '' : anyOf(firstKeysFor(folder, name), random)) +
-    Array.from({ length: random(12) }, () => anyOf(KEYS, random)).join('');
+    withoutNotes(Array.from({ length: random(12) }, () => anyOf(KEYS, random))).join('');
   const page = openPage(html, size);
 
   type(page, keys);
