@@ -137,6 +137,34 @@ static void a_plan__shows_each_service_that_it_edits(void **state)
 	assert_hides(edit + 1, "patroni");
 }
 
+static void one_fix_for_two_dependencies__names_both(void **state)
+{
+	CLEANUP(journey_end) struct journey j;
+
+	(void)state;
+	journey_begin(&j,
+	              HEAD
+	              "  carts: {system: redis, replicas: [a1, b1, c1]}\n"
+	              "  logins: {system: redis, replicas: [a2, b2, c2]}\n"
+	              "  app: {system: stateless, replicas: [a1, b1, c1], needs: [carts, logins],\n"
+	              "        survive: [az]}\n",
+	              false);
+	assert_shows(after(&j, "S"), ">carts and logins");
+}
+
+static void a_missing_requirement__is_merged_only_where_there_is_one(void **state)
+{
+	CLEANUP(journey_end) struct journey j;
+
+	(void)state;
+	journey_begin(&j,
+	              HEAD "  db: {system: etcd, replicas: [a1, a2, b1], survive: [node]}\n"
+	                   "  kv: {system: etcd, replicas: [a1, a2, b1]}\n",
+	              false);
+	assert_shows(after(&j, ":kill a<Enter>S"), "merge 'survive: [az]' into that of db");
+	assert_shows(journey_screen(&j), "add 'survive: [az]' to kv");
+}
+
 static void a_shared_setting__names_the_services_that_inherit_it(void **state)
 {
 	CLEANUP(journey_end) struct journey j;
@@ -328,6 +356,8 @@ int main(void)
 		cmocka_unit_test(a_fix__evacuates_only_what_has_really_failed),
 		cmocka_unit_test(an_uncovered_outage__names_the_requirement_that_forbids_it),
 		cmocka_unit_test(a_plan__shows_each_service_that_it_edits),
+		cmocka_unit_test(one_fix_for_two_dependencies__names_both),
+		cmocka_unit_test(a_missing_requirement__is_merged_only_where_there_is_one),
 		cmocka_unit_test(a_shared_setting__names_the_services_that_inherit_it),
 		cmocka_unit_test(an_anchor__lets_replicas_move_that_nobody_inherits),
 		cmocka_unit_test(paging__keeps_a_fix),
