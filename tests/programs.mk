@@ -37,6 +37,7 @@ fuzzers: $(FUZZERS)
 
 $(TEST_LIB): $(TEST_OBJECTS) $(B)/TEST_OBJECTS
 $(UNITS:=.o): OWN_FLAGS = $(UNIT_OPT)
+$(filter $(B)/tests/reference/%,$(TEST_OBJECTS)): OWN_FLAGS = $(call default_level,$(HOT_$(MODE)))
 
 $(JOINED_OBJECTS): $(B)/tests/joined/%.o: tests/%.c $(B)/COMPILE
 	@mkdir -p $(@D)

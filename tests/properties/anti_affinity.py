@@ -11,7 +11,7 @@ from collections import Counter
 from dataclasses import dataclass, field
 from typing import Any
 
-from runner.program import Miss, Program, plays_all_cases
+from runner.program import Miss, Program, number_of_cases
 
 FILE = "random.yaml"
 LEVELS = ["az", "rack", "node"]
@@ -239,4 +239,4 @@ class Trial:
             after_edits(p, ask(program, "suggest")["moves"])
 
 
-CASES = [Trial(seed) for seed in range(40 if plays_all_cases() else 6)]
+CASES = [Trial(seed) for seed in range(number_of_cases(40))]
