@@ -10,7 +10,7 @@
 #define LONGEST_PRODUCT 48u
 
 struct name_index {
-	VEC(const char *) names;
+	VEC(struct meaning) names;
 	struct table by_hash;
 };
 
@@ -25,30 +25,30 @@ static uint64_t hash_of_spelling(const char *name)
 	return hash;
 }
 
-static void add_name(struct name_index *index, const char *name)
+static void add_name(struct name_index *index, const struct embedded *system, const char *name)
 {
 	table_add(&index->by_hash, hash_of_spelling(name), (uint32_t)index->names.len);
-	vec_push(&index->names, name);
+	vec_push(&index->names, (struct meaning){system, name});
 }
 
-static const char *find_name(const struct name_index *index, const char *name)
+static struct meaning find_name(const struct name_index *index, const char *name)
 {
 	const uint64_t hash = hash_of_spelling(name);
 
 	TABLE_EACH(at, &index->by_hash, hash) {
-		const char *known = index->names.at[table_value(&index->by_hash, at)];
+		const struct meaning known = index->names.at[table_value(&index->by_hash, at)];
 
-		if (text_is_same_word(known, name))
+		if (text_is_same_word(known.name, name))
 			return known;
 	}
-	return NULL;
+	return (struct meaning){0};
 }
 
 static void add_ambiguous(struct name_index *index, const char *key)
 {
 	YAML_EACH(row, ambiguous_rows())
 		YAML_EACH(name, yaml_get(row, key))
-			add_name(index, name->text);
+			add_name(index, NULL, name->text);
 }
 
 /* Parses only the key `names`: all files together take as long as a whole check. */
@@ -64,24 +64,37 @@ static void add_other_names(struct name_index *index, const struct embedded *sys
 	const struct yaml_node *top = read_embedded_yaml(&tree, system->name, list, strlen(list));
 
 	YAML_EACH(name, yaml_get(top, "names"))
-		add_name(index, arena_strdup(&arena, name->text));
+		add_name(index, system, arena_strdup(&arena, name->text));
+}
+
+struct meaning find_by_any_name(const char *name)
+{
+	static struct name_index other_names;
+
+	for (const struct embedded *system = builtin_systems; system->name; system++)
+		if (text_is_same_word(system->name, name))
+			return (struct meaning){system, system->name};
+	if (!other_names.names.len)
+		for (const struct embedded *system = builtin_systems; system->name; system++)
+			add_other_names(&other_names, system);
+	return find_name(&other_names, name);
 }
 
 const char *product_spelled_like(const char *name, size_t len)
 {
-	static struct name_index products, ordinary_words;
+	static struct name_index ambiguous_names, ordinary_words;
 	char word[LONGEST_PRODUCT + 1] = "";
 
 	if (len < 2 || len > LONGEST_PRODUCT)
 		return NULL;
-	if (!products.names.len) {
+	if (!ambiguous_names.names.len) {
 		add_ambiguous(&ordinary_words, "words");
-		add_ambiguous(&products, "names");
-		for (const struct embedded *system = builtin_systems; system->name; system++) {
-			add_name(&products, system->name);
-			add_other_names(&products, system);
-		}
+		add_ambiguous(&ambiguous_names, "names");
 	}
 	memcpy(word, name, len);
-	return find_name(&ordinary_words, word) ? NULL : find_name(&products, word);
+	if (find_name(&ordinary_words, word).name)
+		return NULL;
+	const char *ambiguous = find_name(&ambiguous_names, word).name;
+
+	return ambiguous ? ambiguous : find_by_any_name(word).name;
 }

@@ -51,26 +51,7 @@ const char *without_vendor(const char *name)
 
 /* ---- what a name means ---- */
 
-struct meaning {
-	const struct embedded *system; /* or NULL */
-	const char *name;              /* as the system lists it */
-};
 static const struct meaning no_meaning;
-
-static struct meaning find_by_any_name(const char *name)
-{
-	for (const struct embedded *b = builtin_systems; b->name; b++)
-		if (text_is_same_word(b->name, name))
-			return (struct meaning){b, b->name};
-	for (const struct embedded *b = builtin_systems; b->name; b++) {
-		const struct text_array *names = &product_of(b)->names;
-
-		ARRAY_EACH(listed, names->at, names->n)
-			if (text_is_same_word(*listed, name))
-				return (struct meaning){b, *listed};
-	}
-	return no_meaning;
-}
 
 static bool has_versions(const struct embedded *system)
 {

@@ -31,6 +31,13 @@ const struct procedures *read_procedures(struct product_reader *r, const struct 
 /* In pod_signs.c: reads the value of `kubernetes`. */
 const struct pod_signs *read_pod_signs(struct product_reader *r, const struct yaml_node *node);
 
+/* What the name of a product stands for. */
+struct meaning {
+	const struct embedded *system; /* or NULL */
+	const char *name;              /* as the system lists it */
+};
+/* In product_index.c: finds a system by its own name or one of its `names`, in any spelling. */
+struct meaning find_by_any_name(const char *name);
 /* In product_names.c: returns "Kafka" for "Apache Kafka", or else the whole name. */
 const char *without_vendor(const char *name);
 /* In product_names.c: returns the list in ambiguous.yaml. */
