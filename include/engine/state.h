@@ -392,6 +392,7 @@ struct shard_why {
 	uint32_t nunmet, more_unmet;
 	/* sides of a split brain met, or one stopped accepting writes: its writes are lost */
 	bool sides_met, side_stopped_writing;
+	bool may_promote_stale; /* it waits for its leader, or a standby that was cut off takes over */
 	/* several sides have or had a leader: the writes of all but one side will be lost */
 	bool apart;
 	/* the replica whose view is reported, or NO_PEER if there is no partition */

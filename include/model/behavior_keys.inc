@@ -456,8 +456,8 @@ KEY(DETECT_SLOW, "detect_slow", BEHAVIOR_DURATION, MEMBER(detect_slow), .same_as
 	        "coordinator.")
 
 KEY(STEP_DOWN, "step_down", BEHAVIOR_DURATION, MEMBER(step_down), .same_as = "detect",
-	.help = "With 'ack: leader', how long a leader that is cut off still accepts writes. These "
-	        "are lost in addition to 'lag'.",
+	.help = "With 'ack: leader', how long a leader that is cut off or has lost its quorum "
+	        "still accepts writes. These are lost in addition to 'lag'.",
 	CHOICES(
 		{"lease", STEP_DOWN_BY_LEASE,
 		 "It stops well before its lease expires, so the longer of 'lag' and 'detect' is lost."},

@@ -556,7 +556,7 @@ static struct shard_condition play_shard(const struct work *k, uint32_t shard, s
 	}
 	if (!g.lost_quorum)
 		g.ordered &= ~members_up(k->m, k->w, shard);
-	if (s.sem->stale == STALE_SYNCED)
+	if (s.sem->stale == STALE_SYNCED || s.sem->restart == RESTART_ALL)
 		g.unsynced |= k->waits[shard] | k->restarted[shard];
 	fill_stateless(&s, k->w, &g, how);
 	g.starting = members_starting(k, &s, shard);

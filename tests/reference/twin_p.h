@@ -122,7 +122,8 @@ struct shard_condition {
 	/* blame: stale; members that left while others lacked writes, and these others */
 	set blaming, blamed;
 	bool lowered;         /* an operator lowered the quorum in the last step */
-	set unsynced;         /* stale: synced; have had no leader since they started */
+	set unsynced;    /* stale: synced, or restart: all; have had no leader since they started */
+	set missed_late; /* were away while the leader wrote on until step_down */
 	set rebooted;         /* failed and came back in the last step */
 	set missed;           /* backups that were away while writes went on */
 	set last_copies;      /* backups of data that the shard has started again without */

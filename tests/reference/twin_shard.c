@@ -1751,8 +1751,8 @@ void twin_store_availability(const struct search *f, struct shard_condition *g, 
 			keep_best(&g->writes_by[i], a.writes);
 		if (has(may, i))
 			keep_best(&g->reads_by[i], reads);
-		else if (has(copies & ~g->unsynced, i) && semantics_serve_stale(f->s->sem) &&
-		         reads != AVAILABLE_NO)
+		else if (has(f->s->sem->stale == STALE_SYNCED ? copies & ~g->unsynced : copies, i) &&
+		         semantics_serve_stale(f->s->sem) && reads != AVAILABLE_NO)
 			keep_best(&g->reads_by[i], AVAILABLE_STALE);
 	}
 }
@@ -2228,6 +2228,46 @@ static duration rpo_with_backup(const struct judging *h, struct verdict loss, st
 	           loss.rpo;
 }
 
+static bool acknowledges_alone(const struct judging *h)
+{
+	return h->s->sem->has_leader && h->s->sem->min_fragments &&
+	       twin_quorums_of(h->s, h->before.fallback)->ack_rule == ACK_LEADER;
+}
+
+/* With restart: all, a standby that was only cut off may take over while the shard waits. */
+static bool stale_standby_may_lead(const struct judging *h, const struct shard_condition *g)
+{
+	const struct basis *b = &h->verdict;
+	const set stale = in_role(&b->config, ROLE_STANDBY) & h->sc.live & ~current_members(b) &
+	                  ~g->unsynced;
+
+	if (h->s->sem->restart != RESTART_ALL || h->answers.writes != AVAILABLE_NO ||
+	    !acknowledges_alone(h))
+		return false;
+	for (uint32_t i = 0; i < h->s->n; i++) {
+		struct rules r = rules_of(h->s, b, twin_quorums_of(h->s, b->fallback), &h->sc.from[i],
+		                          false);
+		struct config c = b->config;
+
+		r.followers = only(i);
+		if (has(stale, i) && twin_can_write(h->s, &r, &c, b->write_set) == AVAILABLE_NO &&
+		    twin_promote(h->s, &c, &r))
+			return true;
+	}
+	return false;
+}
+
+/* A leader that loses its quorum writes on for a while, without those that it doesn't reach. */
+static void note_late_writes(const struct judging *h, struct shard_condition *g)
+{
+	const uint32_t leader = h->before.leader;
+
+	if (h->answers.writes != AVAILABLE_NO || h->verdict.leader != leader)
+		g->missed_late = 0;
+	else if (acknowledges_alone(h) && has(h->sc.live & g->running, leader) && !h->had_lost_quorum)
+		g->missed_late |= (only(h->s->n) - 1) & ~(h->sc.live & h->sc.from[leader].reach);
+}
+
 /* `then` has the sides before the step. */
 static void evaluate_loss(struct judging *h, struct shard_condition *g, struct basis *then)
 {
@@ -2243,6 +2283,8 @@ static void evaluate_loss(struct judging *h, struct shard_condition *g, struct b
 	h->handed_over = g->caught_up & h->sc.present & ~h->before.old & (forsakes ? only(h->verdict.leader) : ~(set)0);
 	then[0].handed_over = h->handed_over;
 	if (g->uncommitted && h->answers.writes != AVAILABLE_NO && (h->verdict.leader != old || has(h->started, old)))
+		g->final = twin_worst_of(g->final, (struct verdict){DATA_RECENT_LOST, DURATION_NONE});
+	if (stale_standby_may_lead(h, g))
 		g->final = twin_worst_of(g->final, (struct verdict){DATA_RECENT_LOST, DURATION_NONE});
 	g->if_moved = g->final_if_moved;
 	h->backup_age = remains_of(h, g).backups.rpo;
@@ -2267,6 +2309,12 @@ static void evaluate_loss(struct judging *h, struct shard_condition *g, struct b
 	    && has(own.forsaken & (~sight_of(h)->reach | h->sc.paused), old))
 		then[0].old = ~(set)0;
 	struct verdict step = judge_basis(h, g, then[0], own, true);
+	const set dropped = own.passed_over | (own.forsaken & ~only(h->verdict.leader));
+	const set sources = current_members(&h->before) & members_with(&h->before.config, IS_COPY) &
+	                    g->present & ~dropped;
+
+	if (sources && !(sources & ~g->missed_late))
+		unnoticed = h->s->sem->step_down;
 
 	if (unnoticed == STEP_DOWN_BY_PING)
 		unnoticed = h->s->sem->detect * 3 / 2;
@@ -2739,6 +2787,7 @@ void shard_step(const struct shard_step_input *t, struct shard_condition *g)
 	h.answers.reads = limited_by_returns(s, g, &g->now.config, h.v.r.sight.live, h.answers);
 	note_deposed(&h, g);
 	evaluate_loss(&h, g, then);
+	note_late_writes(&h, g);
 	judge_last_copies(&h, g);
 	g->outcome = (struct outcome){
 		.writes = (uint8_t)h.answers.writes,

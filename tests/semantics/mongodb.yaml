@@ -298,7 +298,7 @@
   text: [' +2\b.*\b2\b +no spare', 'assumes: +writes wait for the primary alone\n +check that w is ''1''']
 
 - name: mongodb-w1-without-a-majority
-  why: The primary accepts writes for 10 s more, and nobody copies them (lab, mongodb-power-w1).
+  why: The primary accepts writes for 10 s more, and nobody copies them (lab, mongodb-power-w1). That adds to the lag.
   yaml: |
     faultline: 1
     levels: [node]
@@ -307,7 +307,7 @@
       db: {system: mongodb, w: 1, replicas: [n1, n2, n3]}
   run: whatif FILE kill n2 then drain n3 then drain n1 then heal n2 n3 --format json
   exit: 0
-  groups: [{service: db, name: db, data: tail, rpo_s: 10}]
+  groups: [{service: db, name: db, data: tail, rpo_s: 20}]
 
 - name: mongodb-w1-clean-stop-of-all
   why: The secondaries were up when the primary stopped, so they have its writes.
@@ -344,3 +344,25 @@
   run: whatif FILE kill n3 then kill n1 then kill n2 and replace n2 then heal n3 then heal --format json
   exit: 0
   groups: [{service: db, name: db, data: stale, rpo_s: null}]
+
+- name: a-primary-with-w-1-writes-until-it-steps-down
+  why: It lost 10.3 s in the lab. A primary that fails with the others, or outlives their return, adds nothing to the lag.
+  yaml: |
+    faultline: 1
+    levels: [node]
+    topology: [n1, n2, n3]
+    services:
+      db: {system: mongodb, w: 1, lag: 3s, replicas: [n1, n2, n3]}
+  steps:
+    - run: whatif FILE kill n2 n3 then kill n1 then heal n2 n3 --format json
+      exit: 0
+      groups: [{service: db, name: db, rpo_s: 13}]
+    - run: whatif FILE kill n1 n2 n3 then heal n2 n3 --format json
+      exit: 0
+      groups: [{service: db, name: db, rpo_s: 3}]
+    - run: whatif FILE kill n2 n3 then heal then kill n1 --format json
+      exit: 0
+      groups: [{service: db, name: db, rpo_s: 3}]
+    - run: whatif FILE kill n2 n3 then heal --format json
+      exit: 0
+      groups: [{service: db, name: db, rpo_s: 0}]

@@ -875,3 +875,69 @@
   run: whatif FILE isolate n1 --format json
   exit: 0
   groups: [{service: db, name: db, rpo_s: 13}]
+
+- name: a-redis-primary-without-replicas-writes-until-max-lag
+  why: It notices their absence as late as its own isolation.
+  yaml: |
+    faultline: 1
+    levels: [node]
+    topology: [n1, n2, n3, n4, n5, n6]
+    services:
+      sentinels: {system: redis-sentinels, replicas: [n4, n5, n6]}
+      db: {system: redis-sentinel, min-replicas-to-write: 1, replicas: [n1, n2, n3], needs: [sentinels]}
+  steps:
+    - run: whatif FILE isolate n2 and isolate n3 then kill n1 then join n2 and join n3 --format json
+      exit: 0
+      groups: [{service: db, name: db, rpo_s: 13}]
+
+- name: a-redis-cluster-replica-that-was-cut-off-can-take-over
+  why: Redis lost 39 s in the lab. A replica that has restarted, or has caught up, discards nothing.
+  yaml: |
+    faultline: 1
+    levels: [node]
+    topology: [n1, n2, n3, n4, n5, n6]
+    services:
+      masters: {system: redis-cluster-masters, replicas: [n1, n3, n4]}
+      db: {system: redis-cluster, appendonly: "yes", appendfsync: always, replicas: [n1, n2], needs: {masters: down}}
+  steps:
+    - run: whatif FILE isolate n2 then kill n1 then join n2 --format json
+      exit: 0
+      groups: [{service: db, name: db, writes: "no", permanent_loss: true}]
+    - run: whatif FILE isolate n2 then kill n1 then join n2 then heal --format json
+      exit: 0
+      groups: [{service: db, name: db, writes: "yes", permanent_loss: true}]
+    - run: whatif FILE isolate n2 then kill n1 then heal n1 then join n2 --format json
+      exit: 0
+      groups: [{service: db, name: db, rpo_s: 0}]
+    - run: whatif FILE kill n2 then kill n1 then heal n2 then heal --format json
+      exit: 0
+      groups: [{service: db, name: db, rpo_s: 0}]
+    - run: whatif FILE isolate n2 then join n2 then kill n1 --format json
+      exit: 0
+      groups: [{service: db, name: db, writes: "yes", rpo_s: 1}]
+
+- name: a-valkey-cluster-replica-that-was-cut-off-can-take-over
+  why: Redis lost 39 s in the lab. A replica that has restarted, or has caught up, discards nothing.
+  yaml: |
+    faultline: 1
+    levels: [node]
+    topology: [n1, n2, n3, n4, n5, n6]
+    services:
+      masters: {system: redis-cluster-masters, replicas: [n1, n3, n4]}
+      db: {system: valkey-cluster, appendonly: "yes", appendfsync: always, replicas: [n1, n2], needs: {masters: down}}
+  steps:
+    - run: whatif FILE isolate n2 then kill n1 then join n2 --format json
+      exit: 0
+      groups: [{service: db, name: db, writes: "no", permanent_loss: true}]
+    - run: whatif FILE isolate n2 then kill n1 then join n2 then heal --format json
+      exit: 0
+      groups: [{service: db, name: db, writes: "yes", permanent_loss: true}]
+    - run: whatif FILE isolate n2 then kill n1 then heal n1 then join n2 --format json
+      exit: 0
+      groups: [{service: db, name: db, rpo_s: 0}]
+    - run: whatif FILE kill n2 then kill n1 then heal n2 then heal --format json
+      exit: 0
+      groups: [{service: db, name: db, rpo_s: 0}]
+    - run: whatif FILE isolate n2 then join n2 then kill n1 --format json
+      exit: 0
+      groups: [{service: db, name: db, writes: "yes", rpo_s: 1}]

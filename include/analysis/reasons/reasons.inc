@@ -136,6 +136,8 @@ REASON(DIVERGED,
 REASON(SIDES_MET, "the partition healed, and only one side's writes were kept")
 REASON(SIDE_STOPPED, "one side of the split brain stopped accepting writes, and the writes it had "
        "accepted are lost")
+REASON(STALE_STANDBY_MAY_LEAD, "if the standby was cut off only briefly, it takes over, and the "
+       "writes that it missed are lost")
 REASON(SIDE_GUESSED, "this assumes that the larger side of the partition keeps the service")
 REASON(UNCLEAN_ELECTION, "unclean leader election: a possibly stale replica took over automatically")
 REASON(STARTED_MANUALLY, "an operator started the waiting replicas manually")

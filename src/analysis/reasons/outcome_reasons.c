@@ -211,6 +211,8 @@ static void list_events(struct reason_list *list)
 		add_reason(list, REASON_SIDES_MET);
 	if (why->side_stopped_writing)
 		add_reason(list, REASON_SIDE_STOPPED);
+	if (why->may_promote_stale)
+		add_reason(list, REASON_STALE_STANDBY_MAY_LEAD);
 	if (o->unclean)
 		add_reason(list, REASON_UNCLEAN_ELECTION);
 	if (o->started)

@@ -74,7 +74,8 @@ static uint8_t better(uint8_t a, enum availability b)
 static enum availability stale_availability(const struct serving *sv, const struct writing_side *p,
                                             uint16_t i, enum availability reads)
 {
-	bool serves = semantics_serve_stale(sv->class->sem) && !(sv->replicas.notes[i] & NOTE_UNSYNCED);
+	bool waits = sv->class->sem->stale == STALE_SYNCED && (sv->replicas.notes[i] & NOTE_UNSYNCED);
+	bool serves = semantics_serve_stale(sv->class->sem) && !waits;
 
 	return is_copy(sv, p, i) && serves && reads != AVAILABLE_NO ? AVAILABLE_STALE : AVAILABLE_NO;
 }

@@ -136,6 +136,27 @@ static bool wrote_while_cut_off(const struct serving *sv)
 	       cut_off(sv, sv->config.leader);
 }
 
+/* Returns whether all copies that remain were away while the leader wrote on before it stopped. */
+static bool all_missed_late_writes(const struct serving *sv, const struct failover_flow *failover)
+{
+	bool some = false;
+
+	for (uint16_t i = 0; i < sv->class->n; i++) {
+		const struct replica_in_failover *replica = &failover->replicas[i];
+		const uint8_t member = sv->members_before[i];
+		const bool is_dropped = replica->is_passed_over ||
+		                        (replica->is_discarded && i != sv->leader);
+
+		if (!replica->has_disk || is_dropped || !member_is_current(member) ||
+		    !member_info(member)->holds_live_copy)
+			continue;
+		if (!(sv->replicas.notes[i] & NOTE_MISSED_LATE))
+			return false;
+		some = true;
+	}
+	return some;
+}
+
 /* Writes that readers couldn't see yet may be dropped by the next leader, whoever that is. */
 static bool drops_uncommitted_writes(const struct serving *sv)
 {
@@ -165,13 +186,12 @@ static void describe_leadership(const struct serving *sv, const struct split_bra
 	ret->leader_runs = is_live(sv->replicas.faults, sv->leader);
 	ret->handed_over = was_handed_over(sv, starts);
 	ret->leader_lagged = starts && new_leader_lagged(sv, ret->handed_over);
-	ret->wrote_while_cut_off = wrote_while_cut_off(sv);
 	ret->overwrites_others = overwrites_others(sv);
 	ret->is_only_elected = sv->how.elected_early && !sv->how.recovery_forced;
 	ret->is_overwritten = sv->how.overwritten;
 	ret->is_restored = sv->how.restored;
 	ret->drops_writes = sv->how.sides_met || sv->how.side_stopped_writing ||
-	                    drops_uncommitted_writes(sv);
+	                    drops_uncommitted_writes(sv) || redis_may_promote_stale_replica(sv);
 	ret->has_rival_leaders = split->nsides && sv->class->sem->discards_side;
 	ret->depends_on_minority = depends_on_minority(sv);
 	ret->forced_minority = sv->how.forced_minority;
@@ -184,6 +204,7 @@ static void describe_leadership(const struct serving *sv, const struct split_bra
 			.is_last_backup = is_last_backup(sv, i),
 		};
 	find_passed_over(sv, ret);
+	ret->wrote_while_cut_off = wrote_while_cut_off(sv) || all_missed_late_writes(sv, ret);
 }
 
 /* ---- who acknowledged the writes ---- */

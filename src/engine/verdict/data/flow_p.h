@@ -41,7 +41,7 @@ struct failover_flow {
 	bool is_only_elected;     /* it has a new leader, which hasn't replicated anything yet */
 	bool is_overwritten;      /* all members copy an empty one */
 	bool is_restored;         /* all members copy a backup */
-	bool drops_writes;        /* those of a side that ended, or those that weren't committed */
+	bool drops_writes;        /* of a side that ended, uncommitted, or missed by a stale standby */
 	bool has_rival_leaders;   /* the writes of all sides but one will be dropped when they meet */
 	bool depends_on_minority; /* only a minority of the voters has data */
 	bool forced_minority;     /* an operator has continued with it */

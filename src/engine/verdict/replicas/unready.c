@@ -37,6 +37,12 @@ static bool loses_all_data(const struct replica_states *r, uint16_t i)
 	       (is_marked(r->faults_marked[i]) || was_restarted(r, i));
 }
 
+/* Returns whether a replica serves no reads, or isn't promoted, until it has reached a leader. */
+static bool needs_leader_after_start(const struct semantics *sem)
+{
+	return sem->stale == STALE_SYNCED || sem->restart == RESTART_ALL;
+}
+
 /* Sets `notes` and `unready` of a replica to what lasts from before, changed by its events. */
 static void apply_replica_events(struct replica_states *r, uint16_t i)
 {
@@ -51,7 +57,7 @@ static void apply_replica_events(struct replica_states *r, uint16_t i)
 	/* without data of its own, a new member only needs what its dependencies give it */
 	if (!r->class->sem->min_fragments && !needs_stop_members(r->class->sem, limits_at(r, i)))
 		r->unready[i] &= (uint8_t)~UNREADY_EMPTY;
-	if (r->class->sem->stale == STALE_SYNCED && (was_down(r->before, i) || was_restarted(r, i)))
+	if (needs_leader_after_start(r->class->sem) && has_to_start(r, i))
 		r->notes[i] |= NOTE_UNSYNCED;
 	if (r->unready[i] & UNREADY_EMPTY)
 		r->notes[i] &= (note_set) ~(NOTE_JOINING | NOTE_BLAMES | NOTE_CAUGHT_UP);

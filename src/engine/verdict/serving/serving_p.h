@@ -128,6 +128,13 @@ static inline bool is_last_backup(const struct serving *sv, uint16_t i)
 	return (sv->replicas.notes[i] & NOTE_LAST_COPY) ||
 	       (sv->how.overwritten && sv->class->roles[i] == ROLE_BACKUP);
 }
+/* Returns whether the leader acknowledged writes alone when the step began. */
+static inline bool is_sole_writer(const struct serving *sv)
+{
+	return sv->class->sem->has_leader && sv->class->sem->min_fragments &&
+	       quorums_of(sv->class, sv->config.fallback)->ack_rule == ACK_LEADER;
+}
+
 /* Returns whether the replica has paused, or the reported side can't reach it. */
 static inline bool cut_off(const struct serving *sv, uint16_t i)
 {

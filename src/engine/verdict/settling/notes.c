@@ -1,5 +1,6 @@
 /* notes - what later steps must know of each replica after the shard has settled: NOTE_* bits */
 #include "engine/verdict/protocols/protocols_p.h"
+#include "engine/verdict/replicas/before_step_p.h"
 #include "engine/verdict/settling/settled_p.h"
 
 static void set_note(struct settled *settled, uint16_t i, note_set note, bool applies)
@@ -59,11 +60,29 @@ static void note_writes_with_gap(const struct serving *sv, const struct split_br
 		         has_gap && acknowledges_now(sv, split, settled, i));
 }
 
+/* Notes who lacks the writes that a leader accepts alone until it notices the loss of its quorum. */
+static void note_missed_late_writes(const struct serving *sv, struct settled *settled)
+{
+	const struct replica_states *r = &sv->replicas;
+	const bool goes_on = sv->writes != AVAILABLE_NO || sv->leader != sv->config.leader;
+	const bool steps_down = is_sole_writer(sv) && is_live(r->faults, sv->leader) &&
+	                        was_running(r->before, sv->leader) &&
+	                        r->before->election != ELECTION_AFTER_QUORUM_LOSS;
+
+	for (uint16_t i = 0; i < sv->class->n; i++) {
+		if (goes_on)
+			set_note(settled, i, NOTE_MISSED_LATE, false);
+		else if (steps_down && !(is_live(r->faults, i) && reaches(r, sv->leader, i)))
+			set_note(settled, i, NOTE_MISSED_LATE, true);
+	}
+}
+
 void update_notes(const struct serving *sv, const struct split_brain *split,
                   struct settled *settled)
 {
 	note_each_replica(sv, settled);
 	note_writes_with_gap(sv, split, settled);
+	note_missed_late_writes(sv, settled);
 	note_ineligible_members(sv, settled);
 	redis_note_old_primaries(&sv->replicas, settled);
 }

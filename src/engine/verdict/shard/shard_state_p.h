@@ -114,7 +114,7 @@ typedef uint16_t note_set;
 /* with `restart: clean`: shut down cleanly, and can't start because a dependency is missing */
 #define NOTE_CLEAN 16u
 #define NOTE_CAUGHT_UP 32u /* got the last writes of a drained leader, which nobody has replaced */
-#define NOTE_UNSYNCED 64u  /* with `stale: synced`: has had no leader since it started */
+#define NOTE_UNSYNCED 64u  /* has had no leader since it started: see apply_replica_events() */
 #define NOTE_DEPOSED 128u  /* led until a partition cut it off, and the others replaced it */
 #define NOTE_ABORTED 256u /* with `restart: clean`: was drained while its coordinator was missing */
 #define NOTE_BACKUP_MISSED 512u /* a backup that was down or cut off while writes went on */
@@ -124,8 +124,10 @@ typedef uint16_t note_set;
 #define NOTE_WRITES_WITH_GAP 4096u
 #define NOTE_ADDED 8192u       /* became a member, and has never received the data */
 #define NOTE_OLD_LEADER 16384u /* with `restart: as-before`: was replaced, and doesn't know it */
+#define NOTE_MISSED_LATE 32768u /* was away while the leader wrote on until `step_down` */
 /* Notes that don't keep a replica from starting, so that an operator doesn't clear them. */
-#define LASTING_NOTES (NOTE_CAUGHT_UP | NOTE_UNSYNCED | NOTE_DEPOSED | NOTE_BACKUP_MISSED)
+#define LASTING_NOTES \
+	(NOTE_CAUGHT_UP | NOTE_UNSYNCED | NOTE_DEPOSED | NOTE_BACKUP_MISSED | NOTE_MISSED_LATE)
 
 /* The outcome in the healthy state, which the status is compared with. */
 struct baseline {
