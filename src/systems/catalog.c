@@ -32,10 +32,11 @@ static bool begins_long_value(const char *line)
 }
 
 /*
- * Adds a file without these keys, which are most of its text. That only saves time when all files
- * are read: a key that is spelled in another way stays, and is parsed like the rest.
+ * Adds a file without the keys whose first line `skips` selects. That saves time when all files are
+ * read.
  */
-static void add_short_text(struct strbuf *sb, const struct embedded *system)
+static void add_short_text(struct strbuf *sb, const struct embedded *system,
+                           bool (*skips)(const char *line))
 {
 	const char *end = system->text + system->len;
 	bool is_skipped = false;
@@ -45,7 +46,7 @@ static void add_short_text(struct strbuf *sb, const struct embedded *system)
 
 		next = newline ? newline + 1 : end;
 		if (!strchr(" -#\r\n", *line))
-			is_skipped = begins_long_value(line);
+			is_skipped = skips(line);
 		if (!is_skipped)
 			sb_addn(sb, line, (size_t)(next - line));
 	}
@@ -66,7 +67,8 @@ static void read_key(struct product_reader *r, struct catalog_entry *e, const st
 }
 
 /* Errors are dropped here. The loader reads the same keys, and the tests load each system. */
-static const struct catalog_entry *read_entry(const struct embedded *system)
+static const struct catalog_entry *read_entry(const struct embedded *system,
+                                              bool (*skips)(const char *line))
 {
 	CLEANUP(yaml_tree_release) struct yaml_tree tree = {0};
 	CLEANUP(diag_release) struct diag_list diags = {0};
@@ -76,7 +78,7 @@ static const struct catalog_entry *read_entry(const struct embedded *system)
 	struct catalog_entry *e = arena_alloc(&catalog.arena, sizeof(*e));
 
 	e->about = "";
-	add_short_text(&text, system);
+	add_short_text(&text, system, skips);
 	YAML_EACH(key, read_embedded_yaml(&tree, system->name, sb_text(&text), text.len))
 		read_key(&r, e, key);
 	return e;
@@ -93,7 +95,7 @@ const struct catalog_entry *catalog_entry(const struct embedded *system)
 	}
 	const struct catalog_entry **entry = &catalog.entries[system - builtin_systems];
 	if (!*entry)
-		*entry = read_entry(system);
+		*entry = read_entry(system, begins_long_value);
 	return *entry;
 }
 
@@ -107,15 +109,23 @@ bool system_has_roles(const struct embedded *system)
 
 /* ---- Kubernetes ---- */
 
+static bool is_not_about_pods(const char *line)
+{
+	return strncmp(line, "kubernetes:", strlen("kubernetes:")) != 0;
+}
+
 struct pod_products builtin_pod_products(void)
 {
 	CLEANUP(vec_release) VEC(struct pod_product) all = {0};
 
 	if (catalog.pods.at)
 		return catalog.pods;
-	for (const struct embedded *b = builtin_systems; b->name; b++)
-		if (product_of(b)->pods)
-			vec_push(&all, (struct pod_product){b->name, product_of(b)->pods});
+	for (const struct embedded *b = builtin_systems; b->name; b++) {
+		const struct pod_signs *signs = read_entry(b, is_not_about_pods)->product.pods;
+
+		if (signs)
+			vec_push(&all, (struct pod_product){b->name, signs});
+	}
 	catalog.pods.n = (uint32_t)all.len;
 	catalog.pods.at = arena_copy(&catalog.arena, all.at, all.len * sizeof(*all.at));
 	return catalog.pods;
