@@ -2265,7 +2265,9 @@ static void note_late_writes(const struct judging *h, struct shard_condition *g)
 	if (h->answers.writes != AVAILABLE_NO || h->verdict.leader != leader)
 		g->missed_late = 0;
 	else if (acknowledges_alone(h) && has(h->sc.live & g->running, leader) && !h->had_lost_quorum)
-		g->missed_late |= (only(h->s->n) - 1) & ~(h->sc.live & h->sc.from[leader].reach);
+		g->missed_late = only(h->s->n) - 1;
+	if (has(h->sc.live, leader))
+		g->missed_late &= ~((h->sc.live | g->now.filled) & h->sc.from[leader].reach);
 }
 
 /* `then` has the sides before the step. */
@@ -2787,7 +2789,6 @@ void shard_step(const struct shard_step_input *t, struct shard_condition *g)
 	h.answers.reads = limited_by_returns(s, g, &g->now.config, h.v.r.sight.live, h.answers);
 	note_deposed(&h, g);
 	evaluate_loss(&h, g, then);
-	note_late_writes(&h, g);
 	judge_last_copies(&h, g);
 	g->outcome = (struct outcome){
 		.writes = (uint8_t)h.answers.writes,
@@ -2809,6 +2810,7 @@ void shard_step(const struct shard_step_input *t, struct shard_condition *g)
 	/* the side with the new leader no longer waits for the dependency */
 	if (h.unclean)
 		g->stuck = h.v.r.stuck;
+	note_late_writes(&h, g);
 	note_old_leaders(&h, g, leaders);
 	store_results(&h, g);
 }

@@ -65,14 +65,17 @@ static void note_missed_late_writes(const struct serving *sv, struct settled *se
 {
 	const struct replica_states *r = &sv->replicas;
 	const bool goes_on = sv->writes != AVAILABLE_NO || sv->leader != sv->config.leader;
-	const bool steps_down = is_sole_writer(sv) && is_live(r->faults, sv->leader) &&
+	const bool leader_runs = is_live(r->faults, sv->leader);
+	const bool steps_down = is_sole_writer(sv) && leader_runs &&
 	                        was_running(r->before, sv->leader) &&
 	                        r->before->election != ELECTION_AFTER_QUORUM_LOSS;
 
 	for (uint16_t i = 0; i < sv->class->n; i++) {
-		if (goes_on)
+		const bool runs = is_live(r->faults, i) || is_live(settled->faults, i);
+
+		if (goes_on || (runs && leader_runs && reaches(r, sv->leader, i)))
 			set_note(settled, i, NOTE_MISSED_LATE, false);
-		else if (steps_down && !(is_live(r->faults, i) && reaches(r, sv->leader, i)))
+		else if (steps_down)
 			set_note(settled, i, NOTE_MISSED_LATE, true);
 	}
 }
