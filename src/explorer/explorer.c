@@ -422,7 +422,13 @@ int explorer_require_terminal(const struct input_request *in, const char *instea
 
 	if (!why)
 		return EXIT_OK;
-	sb_add_without_secrets(&arena, NULL, in->words, in->nwords, &words);
+	const size_t nbefore = MIN(in->nbefore, in->nwords);
+
+	sb_add_without_secrets(&arena, NULL, in->words, nbefore, &words);
+	if (nbefore < in->nwords) {
+		vec_push(&words, "--");
+		sb_add_without_secrets(&arena, NULL, in->words + nbefore, in->nwords - nbefore, &words);
+	}
 	vec_push(&words, NULL);
 	sb_add_shell_words(&line, words.at);
 	return report_argument_error("%s use: faultline %s %s", why, instead,

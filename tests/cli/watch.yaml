@@ -464,7 +464,10 @@
     - run: watch topics.txt
       exit: 2
       stderr: |
-        faultline watch: the explorer needs a terminal; without one, use: faultline watch --once -- topics.txt
+        faultline watch: the explorer needs a terminal; without one, use: faultline watch --once topics.txt
+    - run: watch machines.csv -- cat topics.txt
+      exit: 2
+      text: ["use: faultline watch --once machines.csv -- cat topics.txt"]
 
 - name: watch-opensearch-members
   fixture: watch-opensearch-members

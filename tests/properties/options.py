@@ -89,7 +89,7 @@ LINES = {
     "connect": ("kafka --once", "kafka --once --topology racks.csv", "kafka -o old.yaml", "TERMINAL kafka", SEEN + "mysql --once",
                 "kafka slow fast --once"),
     "watch": (f"--once {EXPORTS}", f"--once {EXPORTS} --topology racks.csv", "--once -- cat topics.txt", "TERMINAL -- kafka-topics.sh",
-              SEEN + "--once --connect mysql", "--once --connect 'kafka slow fast'"),
+              SEEN + "--once --connect mysql", "--once --connect 'kafka slow fast'", EXPORTS),
     "import": (EXPORTS, f"{EXPORTS} --topology racks.csv", "shards.csv", "lagging.txt", "plan.txt", "app.yaml", "shards.csv -o old.yaml",
                "old.yaml", ""),
     "lesson": ("", "1", "TERMINAL 1", "TERMINAL 1 --present", "e1", "e1 small.yaml", "e1 --grade small.yaml"),

@@ -224,8 +224,7 @@ static int watch(struct watch_sources *w)
 		status = explorer_require_terminal(&(struct input_request){0}, "connect --once",
 		                                   "SYSTEM ...");
 	else if (!w->set->once && !w->set->output)
-		status = explorer_require_terminal(
-			&in, w->runs.len && !in.nwords ? "watch --once" : "watch --once --", "--run ...");
+		status = explorer_require_terminal(&in, "watch --once", "--run ...");
 	if (status != EXIT_OK)
 		return status;
 	add_cluster(&cluster, w);
