@@ -2264,7 +2264,7 @@ static void note_late_writes(const struct judging *h, struct shard_condition *g)
 
 	if (h->answers.writes != AVAILABLE_NO || h->verdict.leader != leader)
 		g->missed_late = 0;
-	else if (acknowledges_alone(h) && has(h->sc.live & g->running, leader) && !h->had_lost_quorum)
+	else if (acknowledges_alone(h) && has(h->sc.live & ~h->started, leader) && !h->had_lost_quorum)
 		g->missed_late = only(h->s->n) - 1;
 	if (has(h->sc.live, leader))
 		g->missed_late &= ~((h->sc.live | g->now.filled) & h->sc.from[leader].reach);

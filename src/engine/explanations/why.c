@@ -4,7 +4,6 @@
 
 #include "base/mem.h"
 #include "engine/state/state_p.h"
-#include "engine/verdict/protocols/protocols_p.h"
 #include "engine/verdict/step_p.h"
 #include "model/service.h"
 
@@ -453,7 +452,7 @@ void evaluate_why(struct engine *e, uint32_t shard, transition_id s, struct shar
 	ret->step_data = (uint8_t)ev->data.step_verdict;
 	ret->remembered_data = (uint8_t)ev->data.pending_verdict;
 	ret->final_data = (uint8_t)ev->data.permanent.verdict;
-	ret->may_promote_stale = redis_may_promote_stale_replica(sv);
+	ret->may_promote_stale = sv->may_promote_stale;
 	ret->sides_met = sv->how.sides_met;
 	ret->side_stopped_writing = sv->how.side_stopped_writing;
 	ret->apart = ev->flow.failover.has_rival_leaders;

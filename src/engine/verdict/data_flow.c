@@ -191,7 +191,7 @@ static void describe_leadership(const struct serving *sv, const struct split_bra
 	ret->is_overwritten = sv->how.overwritten;
 	ret->is_restored = sv->how.restored;
 	ret->drops_writes = sv->how.sides_met || sv->how.side_stopped_writing ||
-	                    drops_uncommitted_writes(sv) || redis_may_promote_stale_replica(sv);
+	                    drops_uncommitted_writes(sv) || sv->may_promote_stale;
 	ret->has_rival_leaders = split->nsides && sv->class->sem->discards_side;
 	ret->depends_on_minority = depends_on_minority(sv);
 	ret->forced_minority = sv->how.forced_minority;

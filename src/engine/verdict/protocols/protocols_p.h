@@ -106,11 +106,6 @@ bool redis_primary_starts_empty(const struct serving *sv);
 /* Updates NOTE_OLD_LEADER. Call it after all sides have settled. */
 void redis_note_old_primaries(const struct replica_states *r, struct settled *settled);
 
-/* ---- redis_stale_replica.c: `restart: all`; this can be called for any system ---- */
-
-/* Returns whether a shard that waits for its leader may have gone on with a stale standby. */
-bool redis_may_promote_stale_replica(const struct serving *sv);
-
 /* ---- ineligible_members.c: `never_promotes`; these can be called for any system ---- */
 
 /* Returns whether the leader is down, and a failover skips every member that is up. */

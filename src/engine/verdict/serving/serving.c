@@ -131,6 +131,7 @@ void serving_evaluate(const struct shard_state *before, const struct quorum_leve
 	if (ret->writes == AVAILABLE_NO)
 		try_unclean_election(ret);
 	ret->reads = find_reads(ret);
+	ret->may_promote_stale = may_promote_stale_standby(ret);
 }
 
 void serving_find_unserved(const struct serving *sv, struct outcome *o)

@@ -60,6 +60,7 @@ struct serving {
 	struct serving_history how;
 	bool blocked_by_freeze; /* as in struct shard_state, and so is the next one */
 	enum election election;
+	bool may_promote_stale; /* a standby that was cut off can take over: see stale_standby.c */
 	bool is_cut_short;     /* there are more than MAX_SIDES */
 	uint16_t nother_sides; /* sides of an earlier split brain that haven't ended */
 	uint8_t *rows;         /* [MAX_OTHER_SIDES][n] memory for their members */

@@ -62,6 +62,11 @@ void continue_with_live(struct serving *sv, bool by_operator);
 /* Sets `writes`. Promotes standbys, and then enters the fallback mode, if writes need that. */
 void evaluate_with_fallback(struct serving *sv);
 
+/* ---- stale_standby.c ---- */
+
+/* Returns whether a shard that waits for its leader may have gone on with a stale standby. */
+bool may_promote_stale_standby(const struct serving *sv);
+
 /* ---- unclean_election.c ---- */
 
 /*

@@ -1,6 +1,5 @@
 /* notes - what later steps must know of each replica after the shard has settled: NOTE_* bits */
 #include "engine/verdict/protocols/protocols_p.h"
-#include "engine/verdict/replicas/before_step_p.h"
 #include "engine/verdict/settling/settled_p.h"
 
 static void set_note(struct settled *settled, uint16_t i, note_set note, bool applies)
@@ -60,14 +59,14 @@ static void note_writes_with_gap(const struct serving *sv, const struct split_br
 		         has_gap && acknowledges_now(sv, split, settled, i));
 }
 
-/* Notes who lacks the writes that a leader accepts alone until it notices the loss of its quorum. */
+/* Notes who lacks the writes that a leader accepts until it notices the loss of its quorum. */
 static void note_missed_late_writes(const struct serving *sv, struct settled *settled)
 {
 	const struct replica_states *r = &sv->replicas;
 	const bool goes_on = sv->writes != AVAILABLE_NO || sv->leader != sv->config.leader;
 	const bool leader_runs = is_live(r->faults, sv->leader);
 	const bool steps_down = is_sole_writer(sv) && leader_runs &&
-	                        was_running(r->before, sv->leader) &&
+	                        !started_in_step(r, r->faults, sv->leader) &&
 	                        r->before->election != ELECTION_AFTER_QUORUM_LOSS;
 
 	for (uint16_t i = 0; i < sv->class->n; i++) {

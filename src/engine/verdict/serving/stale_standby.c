@@ -1,5 +1,5 @@
 /*
- * redis_stale_replica - a Redis Cluster replica that was cut off from its master: `restart: all`
+ * stale_standby - a Redis Cluster replica that was cut off from its master: `restart: all`
  *
  * Sources: Redis, cluster-replica-validity-factor in redis.conf; measured with Redis 7.0.15.
  *
@@ -8,8 +8,7 @@
  * 2. A replica that has restarted waits until it has reached a master again.
  * 3. Steps have no duration, so both risks of rule 1 count: the shard waits, and loses the writes.
  */
-#include "engine/verdict/protocols/protocols_p.h"
-#include "engine/verdict/serving/sides_p.h"
+#include "engine/verdict/serving/stages_p.h"
 
 static bool has_only_been_cut_off(const struct serving *sv, uint16_t i)
 {
@@ -34,7 +33,7 @@ static bool could_take_over(const struct serving *sv, uint16_t standby)
 	return can_write_from(sv, standby, &side, promoted, true) == WRITES_AFTER_PROMOTION;
 }
 
-bool redis_may_promote_stale_replica(const struct serving *sv)
+bool may_promote_stale_standby(const struct serving *sv)
 {
 	const struct semantics *sem = sv->class->sem;
 
