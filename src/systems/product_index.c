@@ -44,6 +44,17 @@ static struct meaning find_name(const struct name_index *index, const char *name
 	return (struct meaning){0};
 }
 
+const struct yaml_node *ambiguous_rows(void)
+{
+	static struct yaml_tree tree;
+	static const struct yaml_node *rows;
+	const struct embedded *file = &embedded_ambiguous_names;
+
+	if (!rows)
+		rows = read_embedded_yaml(&tree, file->name, file->text, file->len);
+	return rows;
+}
+
 static void add_ambiguous(struct name_index *index, const char *key)
 {
 	YAML_EACH(row, ambiguous_rows())

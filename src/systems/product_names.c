@@ -144,17 +144,6 @@ void system_offer_names(struct did_you_mean *s)
 
 /* ---- names with several meanings ---- */
 
-const struct yaml_node *ambiguous_rows(void)
-{
-	static struct yaml_tree tree;
-	static const struct yaml_node *rows;
-	const struct embedded *file = &embedded_ambiguous_names;
-
-	if (!rows)
-		rows = read_embedded_yaml(&tree, file->name, file->text, file->len);
-	return rows;
-}
-
 static bool lists_name(const struct yaml_node *names, const char *name)
 {
 	YAML_EACH(listed, names) {

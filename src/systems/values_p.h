@@ -40,7 +40,7 @@ struct meaning {
 struct meaning find_by_any_name(const char *name);
 /* In product_names.c: returns "Kafka" for "Apache Kafka", or else the whole name. */
 const char *without_vendor(const char *name);
-/* In product_names.c: returns the list in ambiguous.yaml. */
+/* In product_index.c: returns the list in ambiguous.yaml. */
 const struct yaml_node *ambiguous_rows(void);
 
 /*
