@@ -8,7 +8,7 @@ about: |
   Only masters vote. Each zone has one, so if any zone fails, the other two masters elect a replacement. After a
   failover, two masters may be in one zone ('masters-after-a-failover': r1 leads instead of m1). If that zone fails, the
   whole cluster stops, even with replicas elsewhere. Fail back to prevent this. One shard without a master stops
-  a client that needs all keys ('of: all'). An isolated master stops after 15 s and loses its recent writes.
+  a client that needs all keys ('of: all'). An isolated master loses the writes that it accepts before it notices.
 
 levels: [region, zone, node]
 
