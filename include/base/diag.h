@@ -45,6 +45,7 @@ struct diag {
 	const char *message;
 	/* for a doubt about how a service spreads its copies, which was FL428: its name; or NULL */
 	const char *spread_of;
+	const char *unknown;      /* ID of the unknown of the exports that it reports, or NULL */
 	const char *label;        /* shown beside the marker under the line, or NULL */
 	const char *identity;     /* text for fingerprints instead of the message, or NULL */
 	const char *hint;         /* what to do next, or NULL */

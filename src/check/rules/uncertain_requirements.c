@@ -224,11 +224,11 @@ static void report_unseen_shards(const struct check *c, const struct unknown *u)
 	report_text(c, "FL430", u->pos, NULL, &w);
 }
 
-/* Returns whether reading the exports gave a warning, at the line that shows what they lack. */
-static bool has_warning_about_exports(const struct check *c)
+/* Returns whether reading the exports gave a warning about the unknown, at the line that shows it. */
+static bool has_warning_from_exports(const struct check *c, const struct unknown *u)
 {
 	VEC_EACH(d, &c->diags->all)
-		if (d->severity == SEVERITY_WARNING && !strncmp(d->code, "FL09", 4))
+		if (d->severity == SEVERITY_WARNING && d->unknown && !strcmp(d->unknown, u->id))
 			return true;
 	return false;
 }
@@ -237,7 +237,7 @@ static void evaluate_unseen_shards(const struct check *c, const struct unknown *
 {
 	const bool only_limits_drains = u->restarts || u->spare;
 	const bool lacks_warning = u->is_of_exports && !only_limits_drains &&
-	                           !has_warning_about_exports(c);
+	                           !has_warning_from_exports(c, u);
 	struct check of = *c;
 
 	if (!u->is_of_exports || lacks_warning)

@@ -235,6 +235,7 @@ static void report_unknown(struct inventory *inv, const struct found_unknown *u)
 	struct diag *finding =
 		report_unknown_text(inv, u, code_of(form), form->message ? form->message : form->text);
 
+	finding->unknown = arena_strdup(&inv->diags->arena, u->id);
 	if (form->message) /* it has its own advice */
 		return;
 	if (u->run)

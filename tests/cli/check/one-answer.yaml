@@ -645,6 +645,18 @@
   text: ['warning\[FL430\]', "why: pods don't show how"]
   not_text: ["unknown: +pods don't show how"]
 
+- name: ignoring-one-gap-of-exports-keeps-another
+  why: A warning about the shards of one cluster doesn't stand for the pods of another.
+  fixture: import-join
+  shell: |
+    echo 'index shard prirep ip node' >no-states.txt
+    cut -d ' ' -f 1-3,7,8 shards.txt >>no-states.txt
+    faultline check kube.json no-states.txt >answer
+    grep -q 'warning.FL099' answer
+    test "$(grep -c "can't tell whether all shards" answer)" = 1
+    faultline check --fail-on=warning --ignore FL099 kube.json no-states.txt >answer && exit 1
+    grep -q "why: pods don't show how" answer
+
 - name: doubt-of-a-degraded-cluster-fails-on-warning
   why: With one of three members down, the next failure may take the majority of an unlisted store.
   fixture: import-patroni
