@@ -637,6 +637,18 @@
       grep -q 'error.FL202' answer
     done
 
+- name: redefined-regional-service-keeps-its-quorum
+  why: A file that knows more than the provider's promise of one zone can say so.
+  shell: |
+    for system in sqs s3; do
+      printf 'faultline: 1\nlevels: [region, zone]\ntopology: {east: [a, b, c, d, e]}\n' >design.yaml
+      echo "services: {s: {system: $system, replicas: [east], survive: [2 zone]}}" >>design.yaml
+      faultline check design.yaml >answer && exit 1
+      grep -q 'error.FL201' answer
+      echo 'systems: {regional-service: {write: 1, read: 1, ack: insync}}' >>design.yaml
+      faultline check design.yaml >answer
+    done
+
 - name: unseen-shards-of-exports-fail-on-warning
   why: A "can't tell" fails with this option, also if reading the exports gave only notes.
   fixture: import-join
