@@ -37,6 +37,7 @@ struct harness {
 	bool alternate, cursor_visible;
 	VTermPos cursor;
 	struct strbuf bytes;  /* all output */
+	size_t shown;         /* how much of it the terminal has received */
 	struct strbuf screen; /* buffer of harness_screen */
 };
 
@@ -259,6 +260,34 @@ static void answer(struct harness *h)
 		write_all(h, reply, n);
 }
 
+/* Returns the number of bytes at the end that begin a UTF-8 character without completing it. */
+static size_t count_unfinished_bytes(const char *bytes, size_t len)
+{
+	/* the smallest first bytes of characters that are longer than 1, 2 and 3 bytes */
+	static const unsigned char needs_more[] = {0xc0, 0xe0, 0xf0};
+
+	for (size_t n = 1; n <= sizeof needs_more && n <= len; n++) {
+		const unsigned char byte = (unsigned char)bytes[len - n];
+		const bool is_continuation = (byte & 0xc0) == 0x80;
+
+		if (!is_continuation)
+			return byte >= needs_more[n - 1] ? n : 0;
+	}
+	return 0;
+}
+
+/* Passes new output to the terminal in whole characters, because libvterm garbles a split one. */
+static void show_output(struct harness *h)
+{
+	const char *pending = h->bytes.text + h->shown;
+	const size_t len = h->bytes.len - h->shown;
+	const size_t whole = len - count_unfinished_bytes(pending, len);
+
+	vterm_input_write(h->vterm, pending, whole);
+	vterm_screen_flush_damage(h->vscreen);
+	h->shown += whole;
+}
+
 /* Reads output that arrives within the timeout. Returns false at the end of the output. */
 static bool take(struct harness *h, int timeout_ms)
 {
@@ -273,8 +302,7 @@ static bool take(struct harness *h, int timeout_ms)
 	if (n == 0)
 		return false;
 	sb_addn(&h->bytes, chunk, (size_t)n);
-	vterm_input_write(h->vterm, chunk, (size_t)n);
-	vterm_screen_flush_damage(h->vscreen);
+	show_output(h);
 	answer(h);
 	return true;
 }

@@ -159,6 +159,23 @@ static void shell__suspends_a_program_and_brings_it_back(void **state)
 	harness_free(h);
 }
 
+static void screen__joins_a_character_that_two_reads_split(void **state)
+{
+	(void)state;
+	struct harness *h = run_shell(
+		"stty -echo; printf 'a\\303'; read x; printf '\\251\\nb\\342\\200'; read x;"
+		"printf '\\272\\nc\\360\\235\\220'; read x; printf '\\200'");
+	static const char *const before_splits[] = {"a", "b", "c"};
+
+	for (size_t i = 0; i < sizeof before_splits / sizeof *before_splits; i++) {
+		assert_true(harness_wait(h, before_splits[i], ENOUGH_MS));
+		harness_send(h, "\n");
+	}
+	assert_int_equal(harness_stop(h), 0);
+	assert_string_equal(harness_screen(h), "a\303\251\nb\342\200\272\nc\360\235\220\200\n\n\n\n");
+	harness_free(h);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -169,6 +186,7 @@ int main(void)
 		cmocka_unit_test(environment__is_pinned_and_can_be_set),
 		cmocka_unit_test(signal__ends_the_program_with_its_number),
 		cmocka_unit_test(screen__shows_the_alternate_one_and_wide_characters),
+		cmocka_unit_test(screen__joins_a_character_that_two_reads_split),
 		cmocka_unit_test(questions__of_the_program_are_answered),
 		cmocka_unit_test(modes__that_a_program_leaves_behind_are_noticed),
 		cmocka_unit_test(shell__suspends_a_program_and_brings_it_back),
