@@ -224,7 +224,7 @@ static void report_unseen_shards(const struct check *c, const struct unknown *u)
 	report_text(c, "FL430", u->pos, NULL, &w);
 }
 
-/* Returns whether reading the exports gave a warning about the unknown, at the line that shows it. */
+/* Returns whether reading the exports has already given a warning about the unknown. */
 static bool has_warning_from_exports(const struct check *c, const struct unknown *u)
 {
 	VEC_EACH(d, &c->diags->all)
