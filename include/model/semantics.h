@@ -311,6 +311,7 @@ struct semantics {
 	 */
 	duration detect, elect, promote, operator, reroute;
 	bool states_operator, states_restore; /* the file sets these times; otherwise we assume them */
+	bool states_lag, states_every;        /* the same, or they follow from the product's settings */
 	struct copies copies;
 	duration elect_after_cut; /* instead of `elect`, after a partition without a quorum */
 	/* `next_leader: first`: the first listed voter that is up leads; else nobody knows which */

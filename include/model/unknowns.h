@@ -61,6 +61,8 @@ struct suspected_need {
 	enum need_mode mode;
 };
 
+#define UNKNOWN_TOPIC_LAG "replay_lag" /* ends the ID of an assumption about a standby's lag */
+
 struct unknown {
 	const char *id;      /* for --assume: "kafka-controllers" */
 	/* It has at least one of these two texts. */

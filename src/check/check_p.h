@@ -446,4 +446,15 @@ void times_add(const struct check *c, struct times *t,
 /* Reports a missed `rpo` or `rto` (FL301, FL302), or one that can't be checked. */
 void evaluate_time(const struct check *c, const struct time_finding *t);
 
+/* ---- assumed_losses.c ---- */
+
+/*
+ * Records the defaults that keep the loss of the service and of its storage within a limit, after
+ * the failures of a requirement.
+ */
+void record_defaults_within(const struct check *c, const struct survive_requirement *requirement,
+                            duration limit);
+/* Does the same for one of the service's own requirements, with the limit that applies to it. */
+void record_assumed_losses(const struct check *c, const struct survive_requirement *requirement);
+
 #endif

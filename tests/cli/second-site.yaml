@@ -995,3 +995,48 @@
   steps:
     - {run: check FILE, exit: 1, text: ["'vm' stops for about 4 h"]}
     - {run: revive FILE kill east, text: [restore disk]}
+
+- name: second-site-names-default-lag-and-interval
+  why: A limit on data loss must not pass silently on a time that the file never gave.
+  yaml: |
+    faultline: 1
+    levels: [region, zone]
+    topology: {east: [e1, e2, e3], west: [w1, w2, w3]}
+    services:
+      files: {system: single, replicas: [e1, {at: w1, role: backup}], survive: [region], rpo: 24h, rto: 8h}
+      db: {system: postgres-streaming, replicas: [e1, w1], survive: [region], rpo: 1m, rto: 1h}
+      log: {system: postgres-streaming, replicas: [e1, w1], survive: {data: [region]}, may_lose: 1m}
+      disk: {system: active-passive, replicas: [east, west]}
+      vm: {system: stateless, data_in: needs, needs: [disk], replicas: [e1, w1], survive: [region], rpo: 1m, rto: 2h}
+      users: {system: postgres-streaming, replicas: [e1, w1], may_lose: 1m}
+      app: {system: stateless, needs: [users], replicas: [e1, w1], survive: [region], rto: 2h}
+  steps:
+    - run: check FILE
+      exit: 0
+      text: ["a backup every 24 h for files; set 'every'", "a lag of 1 s for db, log, disk and users; set 'lag'"]
+
+- name: second-site-names-no-default-that-decides-nothing
+  why: These services state their times, lose nothing, or have no limit.
+  yaml: |
+    faultline: 1
+    levels: [region, zone]
+    topology: {east: [e1, e2, e3], west: [w1, w2, w3]}
+    services:
+      files: {system: single, replicas: [e1, {at: w1, role: backup, every: 24h}], survive: [region], rpo: 24h, rto: 8h}
+      db: {system: postgres-streaming, replicas: [e1, w1], lag: 1s, survive: [region], rpo: 1m, rto: 1h}
+      zk: {system: zookeeper, replicas: [e1, e2, e3], survive: [zone], rpo: 1m}
+      cache: {system: postgres-streaming, replicas: [e1, w1], survive: [region], may_lose: all, rto: 1h}
+      dump: {system: postgres-streaming, replicas: [e1, {at: w1, role: backup, every: 1h}], survive: {data: [region]}, rpo: 1h}
+  steps:
+    - {run: check FILE, exit: 0, text: ["passed"], not_text: ["set 'every'", "set 'lag'"]}
+
+- name: second-site-names-a-default-lag-once
+  why: Below a minute, the product has an assumption of its own about the lag.
+  yaml: |
+    faultline: 1
+    levels: [region]
+    topology: [east, west]
+    services:
+      db: {system: data-guard, replicas: [east, west], survive: [region], rpo: 30s, rto: 1h}
+  steps:
+    - {run: check FILE, exit: 0, text: ["at most 1 s behind"], not_text: ["a lag of"]}

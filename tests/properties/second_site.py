@@ -11,6 +11,7 @@ MEMBERS = ["a1", "b1", "c1"]
 BACKUP = {"at": "x1", "role": "backup"}
 STANDBYS = [{"at": f"{zone}1", "role": "standby"} for zone in "xyz"]
 LIMITS = {"survive": ["region"], "may_lose": "all", "rto": "48h"}
+LAG_FROM_SETTINGS = ("postgres-patroni", "kafka-acks1", "azure-cosmos-db")
 
 
 def write(program: Program, services: dict[str, Any]) -> None:
@@ -45,6 +46,26 @@ class OneTime:
         advice.require({*stops, *plan} == {recovery["rto_s"]}, "the times differ", [way, recovery, stops, plan])
 
 
+class NamesDefaults:
+    why = "A pass names the default of `lag` or `every` if, and only if, a longer time would fail."
+
+    def __init__(self, system: str) -> None:
+        self.system = system
+        self.name = f"default-loss-is-named-{system}"
+
+    def check(self, program: Program) -> None:
+        for key, replicas, level in [("lag", MEMBERS, "zone"), ("lag", MEMBERS + STANDBYS, "region"), ("every", ["a1", BACKUP], "region")]:
+            service = {"system": self.system, "replicas": replicas, "survive": {"data": [level]}, "rpo": "48h"}
+            write(program, {"s": service})
+            result = program.run("check", "f.yaml")
+            if result[0]:
+                continue
+            write(program, {"s": service | {key: "100h"}})
+            decides = any(found["code"] == "FL301" for found in answer(program, "check")["files"][0]["diagnostics"])
+            is_default = key != "lag" or not self.system.startswith(LAG_FROM_SETTINGS)
+            advice.require((f"; set '{key}'" in result.out) == (decides and is_default), f"'{key}' decides: {decides}", [service, result.out])
+
+
 class BackupIsNoMember:
     why = "Wherever a backup is listed, it changes neither who accepts writes, nor what is in doubt."
 
@@ -68,4 +89,4 @@ class BackupIsNoMember:
                 advice.require(found == expected, "a backup changes the verdict", [design, replicas, expected, found])
 
 
-CASES = [rule(system) for rule in (OneTime, BackupIsNoMember) for system in advice.SYSTEMS[::1 if plays_all_cases() else 8]]
+CASES = [rule(system) for rule in (OneTime, NamesDefaults, BackupIsNoMember) for system in advice.SYSTEMS[::1 if plays_all_cases() else 8]]

@@ -105,6 +105,12 @@ static void read_behavior(const struct system_use *u, enum system_field field)
 		behavior_set(sem, key, parse_value(u->l, key, s));
 }
 
+/* Returns whether the file sets a time, or the product's own settings determine it. */
+static bool is_stated_or_derived(struct scalar time)
+{
+	return time.pos.line || (time.text && strchr(time.text, '$'));
+}
+
 /* Applies what keys mean for each other. */
 static void reconcile_keys(struct semantics *sem, const struct layer *layer)
 {
@@ -112,6 +118,8 @@ static void reconcile_keys(struct semantics *sem, const struct layer *layer)
 		sem->disk = sem->has_leader ? DISK_LEADER : DISK_QUORUM;
 	sem->states_operator = layer->fields[SYSTEM_OPERATOR].pos.line;
 	sem->states_restore = layer->fields[SYSTEM_RESTORE].pos.line;
+	sem->states_lag = is_stated_or_derived(layer->fields[SYSTEM_LAG]);
+	sem->states_every = is_stated_or_derived(layer->fields[SYSTEM_EVERY]);
 	sem->discards_side |= sem->has_leader;
 	sem->leads_in_order &= sem->has_leader;
 	sem->arbiters_break_ties &= !semantics_count_current_members(sem);

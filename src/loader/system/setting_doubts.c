@@ -133,7 +133,7 @@ static void add_assumed_lag(const struct system_use *u, const struct service_dra
 
 	if (!u->system->product_defaults || !lag.text || lag.pos.line)
 		return;
-	struct unknown d = system_unknown(l, u->system, (uint32_t)l->services.len, "replay_lag");
+	struct unknown d = system_unknown(l, u->system, (uint32_t)l->services.len, UNKNOWN_TOPIC_LAG);
 
 	d.interpretation = INTERPRET_VALUE;
 	d.assumes = arena_printf(&l->builder.model->arena, "the standby is at most %s behind",

@@ -220,8 +220,12 @@ static void assume_for_requirements(struct report *r, const struct checked_file 
 {
 	struct document *doc = &r->state->closing;
 	CLEANUP(vec_release) unknown_list left = {0}, same = {0};
+	CLEANUP(vec_release) assumption_texts defaults = {0};
 
 	requirement_results_list_assumed(file->results, file->analysis, file->diags, &left);
+	describe_assumed_losses(doc, file->results, &left, &defaults);
+	VEC_EACH(text, &defaults)
+		add_assumption(r, file, *text);
 	while (unknowns_take_same_assumption(&left, &same)) {
 		add_assumption(r, file, document_assumption(doc, &same));
 		if (r->set.verbose)
