@@ -59,6 +59,7 @@ class NamesDefaults:
             write(program, {"s": service})
             result = program.run("check", "f.yaml")
             if result[0]:
+                advice.require("error[FL" in result.out, "check fails without a finding", [service, result.out])
                 continue
             write(program, {"s": service | {key: "100h"}})
             decides = any(found["code"] == "FL301" for found in answer(program, "check")["files"][0]["diagnostics"])
