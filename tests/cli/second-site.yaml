@@ -1040,3 +1040,38 @@
       db: {system: data-guard, replicas: [east, west], survive: [region], rpo: 30s, rto: 1h}
   steps:
     - {run: check FILE, exit: 0, text: ["at most 1 s behind"], not_text: ["a lag of"]}
+
+- name: second-site-groups-services-by-default-lag
+  why: Each service is named beside its own lag, wherever it is in the file.
+  yaml: |
+    faultline: 1
+    levels: [region]
+    topology: [east, west]
+    services:
+      db: {system: postgres-streaming, replicas: [east, west], survive: {data: [region]}, rpo: 1h}
+      files: {system: s3-crr, replicas: [east, west], survive: {data: [region]}, rpo: 1h}
+      log: {system: postgres-streaming, replicas: [east, west], survive: {data: [region]}, rpo: 1h}
+  steps:
+    - run: check FILE
+      exit: 0
+      text: ["a lag of 1 s for db and log; set 'lag'", "a lag of 15 min for files; set 'lag'"]
+
+- name: second-site-names-no-default-for-a-missed-limit
+  why: The finding already shows that time. A limit that equals the default is met, and relies on it.
+  yaml: |
+    faultline: 1
+    levels: [region]
+    topology: [east, west]
+    services:
+      bucket-met: {system: s3-crr, replicas: [east, west], survive: {data: [region]}, rpo: 15m}
+      bucket-missed: {system: s3-crr, replicas: [east, west], survive: {data: [region]}, rpo: 14m}
+      dump-met: {system: single, replicas: [east, {at: west, role: backup}], survive: {data: [region]}, rpo: 24h}
+      dump-missed: {system: single, replicas: [east, {at: west, role: backup}], survive: {data: [region]}, rpo: 23h}
+  steps:
+    - run: check FILE
+      exit: 1
+      text:
+        - "'bucket-missed' may lose up to 15 min"
+        - "'dump-missed' may lose up to 24 h"
+        - "a lag of 15 min for bucket-met; set 'lag'"
+        - "a backup every 24 h for dump-met; set 'every'"
