@@ -43,8 +43,11 @@ struct diag {
 	struct src_pos pos;
 	/* lower case, no full stop, names in single quotes, no control characters */
 	const char *message;
-	/* for a doubt about how a service spreads its copies, which was FL428: its name; or NULL */
-	const char *spread_of;
+	/* The note that earlier versions reported instead, by its service or its message. */
+	struct former_note {
+		const char *code; /* NULL if there was none */
+		const char *service, *message;
+	} former;
 	const char *unknown;      /* ID of the unknown of the exports that it reports, or NULL */
 	const char *label;        /* shown beside the marker under the line, or NULL */
 	const char *identity;     /* text for fingerprints instead of the message, or NULL */

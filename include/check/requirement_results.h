@@ -34,9 +34,6 @@ struct requirement_result {
 	bool is_implicit;
 };
 
-/* The times that decide how much a failure loses. */
-enum loss_setting { LOSS_SETTING_LAG, LOSS_SETTING_EVERY, LOSS_SETTINGS };
-
 struct requirement_results {
 	VEC(struct requirement_result) all; /* by service and item */
 	uint32_t *first; /* [nservices + 1] index of each service's first result in `all` */
@@ -46,8 +43,6 @@ struct requirement_results {
 	VEC(struct manual_recovery)
 	by_hand;       /* of the services that need a person to meet their `rto` */
 	uint8_t *ways; /* for these, as in analysis_find_manual_recovery(); or NULL */
-	/* [nservices] 1 << enum loss_setting for each default that a met limit relies on; or NULL */
-	uint8_t *assumed_losses;
 	struct arena arena;
 };
 

@@ -65,6 +65,14 @@ KEY(FAILOVER, "failover", BEHAVIOR_WORD, MEMBER(failover), .preset = "auto", .is
 		 "As with 'quorum', for voters that are also shard leaders of a dependent service, as in "
 		 "Redis Cluster: only a standby from the same shard can take over."}))
 
+KEY(SWITCHES, "switches", BEHAVIOR_WORD, MEMBER(switches), .preset = "nothing",
+	.help = "What a person switches if a service has 'failover: manual', but lists no standby.",
+	CHOICES(
+		{"nothing", SWITCHES_NOTHING,
+		 "The product can't be run that way, so a result that depends on it is in doubt."},
+		{"leader", SWITCHES_LEADER, "The leader, as with 'failover: operator'."},
+		{"site", SWITCHES_SITE, "The site: replicas outside the first one's site are standbys."}))
+
 KEY(FENCING, "fencing", BEHAVIOR_WORD, MEMBER(fencing), .preset = "quorum", .is_reserved = true,
 	.help = "What prevents a split brain during a partition.",
 	CHOICES(
@@ -375,7 +383,7 @@ KEY(OLD_LEADER, "old_leader", BEHAVIOR_WORD, MEMBER(rebuilds_old_leader), .prese
 		{"follows", false, "It follows the new leader by itself."},
 		{"rebuilt", true,
 		 "Without 'fencing: quorum', it leads again unless an operator has rebuilt it. Answers "
-		 "assume that rebuild, and say so."}))
+		 "assume that rebuild once it reaches the new leader, and say so."}))
 
 KEY(NEXT_LEADER, "next_leader", BEHAVIOR_WORD, MEMBER(leads_in_order), .preset = "any",
 	.help = "Who leads after the leader has failed.",
@@ -511,6 +519,14 @@ KEY(REPLICAS_ARE, "replicas_are", BEHAVIOR_WORD, MEMBER(replicas_are),
 		 "The copies of the data, such as those of an Aurora volume."},
 		{"instances", REPLICAS_ARE_INSTANCES,
 		 "The instances above the data. The service gets the system in 'instances_system'."}))
+
+KEY(REACHES, "reaches", BEHAVIOR_WORD, MEMBER(reaches_own_site), .preset = "anywhere",
+	.help = "Which replicas of a dependency with 'pass' or 'down' a member can use.",
+	CHOICES(
+		{"anywhere", false, "All of them, as a proxy can."},
+		{"own-site", true,
+		 "Those in its own region or site, if the file lists one there. It fails with the last of "
+		 "them, as the endpoint of a DNS record does."}))
 
 KEY(RELAY, "relay", BEHAVIOR_LEVEL, MEMBER(relay), .is_reserved = true,
 	.help = "Writes are sent once to each domain at this level and relayed to the other replicas "

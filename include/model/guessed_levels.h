@@ -37,4 +37,26 @@ uint32_t levels_that_fit(const struct model *m, bool with_empty, uint8_t wanted,
  */
 const char **levels_guess(const struct model *m, struct arena *arena);
 
+/* ---- other readings of a guess ---- */
+
+/* A reading names the levels of a topology: it has a bit for each of `usual_levels` that it uses. */
+typedef uint8_t level_reading;
+#define LEVEL_READINGS (1u << USUAL_LEVELS)
+
+/* Returns whether neither the file, an export, the depth of the tree nor a name reveals a level. */
+bool level_is_guessed(const struct model *m, unsigned level);
+/* Returns whether a reading differs from the model's levels, and only in those that are guessed. */
+bool reading_fits_topology(const struct model *m, level_reading reading);
+/* The same, and it has each level that the file refers to. The model must have its services. */
+bool reading_fits_file(const struct model *m, level_reading reading);
+/* Returns the level that has the name of `level` in a reading, or else `level` itself. */
+uint8_t level_in_reading(const struct model *m, level_reading reading, uint8_t level);
+/*
+ * Returns the reading that fits the file, and gives the levels that it refers to the widest domains.
+ * Returns 0 if none makes them wider than they are.
+ */
+level_reading levels_widest_reading(const struct model *m);
+/* Lists the levels of a reading from the top, and then the other usual ones. */
+void reading_list_names(level_reading reading, const char *ret[USUAL_LEVELS]);
+
 #endif

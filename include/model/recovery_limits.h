@@ -11,6 +11,8 @@ struct recovery_limits {
 
 /* Returns the limits of a service, or of its owner if it is implied. */
 struct recovery_limits service_recovery_limits(const struct model *m, uint32_t service);
+/* Returns its `loss`, or the stricter one of a service that keeps its data in it. */
+duration service_strictest_loss(const struct model *m, uint32_t service);
 
 /* Returns whether a person needs the coordinator to promote. A second cluster has its own. */
 static inline bool service_promotes_with_coordinator(const struct service *sv)

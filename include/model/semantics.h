@@ -148,6 +148,8 @@ enum coordinator {
 	/* the same, and a leader keeps its role while it reaches its coordinators */
 	COORDINATOR_DECIDES,
 };
+/* What a person switches in a manual failover without listed standbys. */
+enum switches { SWITCHES_NOTHING, SWITCHES_LEADER, SWITCHES_SITE };
 /* Which members confirm a write. */
 enum confirm {
 	CONFIRM_ANY,        /* the first ones that answer */
@@ -245,6 +247,7 @@ struct semantics {
 	bool has_leader;        /* `leader: one` */
 	enum stale stale;
 	enum failover failover;
+	enum switches switches;
 	enum fencing fencing;
 	enum unclean unclean;
 	enum never_promotes never_promotes;
@@ -291,6 +294,7 @@ struct semantics {
 	bool crashes_count;
 	/* `old_leader: rebuilt`: one that was replaced only follows after an operator's work */
 	bool rebuilds_old_leader;
+	bool reaches_own_site; /* `reaches: own-site`: see need.is_for_endpoints */
 	/* a write is sent once to each domain of this level, and copied inside it; 0 if not */
 	uint8_t relay;
 	/*
@@ -435,6 +439,12 @@ struct changed_semantics {
 static inline bool semantics_scatter_writes(const struct semantics *sem)
 {
 	return sem->writes_elsewhere && !sem->copies.n;
+}
+
+/* Returns whether a replaced leader accepts writes again, until a person has rebuilt it. */
+static inline bool semantics_rebuild_unfenced_leader(const struct semantics *sem)
+{
+	return sem->rebuilds_old_leader && sem->fencing != FENCING_QUORUM;
 }
 
 /* Returns whether a person replaces a failed leader or site. */

@@ -24,6 +24,16 @@ enum purpose {
 	PURPOSE_CONTROL, /* it schedules or coordinates, and keeps only its own data */
 };
 
+/*
+ * A quorum that decides who leads, and that the file lacks, is on the side of a partition with most
+ * of the service's members. This says where it is on a tie.
+ */
+enum unlisted_quorum {
+	UNLISTED_NONE,       /* the file lacks no such quorum */
+	UNLISTED_BY_DOMAINS, /* on the side with more domains */
+	UNLISTED_AWAY,       /* on a side without the shard's first member */
+};
+
 /* What a product calls a shard: "partition", "partitions". NULL if it has no word of its own. */
 struct shard_name { const char *one, *many; };
 
@@ -116,8 +126,8 @@ struct service {
 	enum purpose purpose;
 	const struct offers *offers; /* what its product lets users change (model/offers.h), or NULL */
 	const struct procedures *procedures; /* after a disaster (model/procedures.h), or NULL */
-	/* if it has no `system`, but is named after a product with other rules: that name; or NULL */
-	const char *namesake;
+	enum unlisted_quorum unlisted_quorum;
+	bool is_storage; /* a service with `data_in: needs` needs it */
 };
 
 /* Counts the requirements in `spread` and `apart_from`. */
@@ -132,16 +142,28 @@ static inline const char *service_spread_key(const struct service *sv)
 	return sv->spread_key ? sv->spread_key : "anti_affinity";
 }
 
+/* Counts the entries of `needs` before those with `is_for_endpoints`, which repeat them. */
+static inline uint32_t service_count_distinct_needs(const struct service *sv)
+{
+	uint32_t n = sv->nneeds;
+
+	while (n && sv->needs[n - 1].is_for_endpoints)
+		n--;
+	return n;
+}
+
 /* Counts the dependencies of a service with the optional ones, for lists of them. */
 static inline uint32_t service_count_listed_needs(const struct service *sv)
 {
-	return sv->nneeds + sv->noptional_needs;
+	return service_count_distinct_needs(sv) + sv->noptional_needs;
 }
 
 /* Returns dependency `i`. The optional ones are numbered after the others. */
 static inline const struct need *service_listed_need(const struct service *sv, uint32_t i)
 {
-	return i < sv->nneeds ? &sv->needs[i] : &sv->optional_needs[i - sv->nneeds];
+	const uint32_t n = service_count_distinct_needs(sv);
+
+	return i < n ? &sv->needs[i] : &sv->optional_needs[i - n];
 }
 
 /*

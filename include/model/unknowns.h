@@ -49,6 +49,8 @@ enum interpretation {
 	INTERPRET_UNDONE,   /* `need.service` undoes a promotion: counts after one that it has missed */
 	/* it needs each shard of `need.service`. Only requirements are tried with that */
 	INTERPRET_SHARDS,
+	/* the topology has other levels than were guessed. Only requirements are tried with that */
+	INTERPRET_LEVELS,
 	INTERPRETATIONS
 };
 #define STATED_INTERPRETATIONS (INTERPRET_LEADER + 1)
@@ -61,7 +63,9 @@ struct suspected_need {
 	enum need_mode mode;
 };
 
-#define UNKNOWN_TOPIC_LAG "replay_lag" /* ends the ID of an assumption about a standby's lag */
+#define UNKNOWN_LEVELS "levels" /* the ID of all unknowns about guessed levels */
+/* joins a service and its key in the ID of an unknown about a fact without an effect */
+#define UNKNOWN_STATED "-stated-"
 
 struct unknown {
 	const char *id;      /* for --assume: "kafka-controllers" */
@@ -80,6 +84,9 @@ struct unknown {
 	bool is_plausible;
 	/* The loader chose between two values, so a better result with the other matters, too. */
 	bool is_choice;
+	/* It is a default `lag` or `every`, which matters wherever it keeps a loss within a limit. */
+	bool bounds_loss;
+	bool is_namesake;    /* its service counts as Raft, but is named after another product */
 	bool is_listed;      /* the section `doubts` or an export states it */
 	bool is_of_exports;  /* it is about exports that were read now, not about a file */
 	bool is_assumed;     /* the user has settled it: see model_assume() */
@@ -102,8 +109,10 @@ struct unknown {
 	 * For INTERPRET_LOCATION; can be LEVEL_SHARED. For INTERPRET_PLACE, the level of the zones
 	 * among which a provider has chosen, or 0 if replicas are on any machine in their domains.
 	 * For INTERPRET_SPREAD, the narrowest level whose rule a setting contradicts, or 0.
+	 * For INTERPRET_CLIENTS, the level between whose domains they have to be routed, or 0.
 	 */
 	uint8_t level;
+	uint8_t levels; /* for UNKNOWN_LEVELS, the other reading: see model/guessed_levels.h */
 	bool is_zonal; /* for INTERPRET_PLACE: all replicas in its first region are in one such zone */
 	/*
 	 * For INTERPRET_MORE: if not 0, the unknown is about a known gap of the model instead of unseen
@@ -128,6 +137,12 @@ static inline bool unknown_is_open(const struct unknown *u)
 	return u->is_plausible && !u->is_assumed;
 }
 
+/* Returns whether it is about a quorum that the file lacks, and that usually runs beside its user. */
+static inline bool unknown_is_unlisted_quorum(const struct unknown *u)
+{
+	return u->interpretation == INTERPRET_SERVICE && u->need.members;
+}
+
 /* Returns whether the model has only guessed in which zones a provider runs the service. */
 static inline bool unknown_guesses_zones(const struct unknown *u)
 {
@@ -138,6 +153,9 @@ static inline bool unknown_guesses_zones(const struct unknown *u)
 bool unknown_is_split_brain(const struct unknown *u);
 /* Returns the first such unknown that is open, or NULL. */
 const struct unknown *model_find_split_brain(const struct model *m);
+
+/* Returns the unknown with INTERPRET_LEVELS, or NULL if there is none or it is settled. */
+const struct unknown *model_find_guessed_levels(const struct model *m);
 
 /* Iterates over pointers to the unknowns about service `v`, which can be NO_SERVICE. */
 #define UNKNOWNS_EACH(d, m, v) \
@@ -151,6 +169,8 @@ const struct unknown *unknowns_first_from(const struct model *m, uint32_t servic
  * engine may use the model yet. Returns false if no ID matches.
  */
 bool model_assume(struct model *m, const char *pattern);
+/* Returns the open unknown with `is_namesake` of a service, or NULL. */
+const struct unknown *service_namesake(const struct model *m, uint32_t service);
 /* Returns whether nothing shows which member of a service leads. */
 bool service_has_unknown_leader(const struct model *m, uint32_t service);
 /*
@@ -159,6 +179,8 @@ bool service_has_unknown_leader(const struct model *m, uint32_t service);
  */
 const struct assumed_setting *service_setting_that_limits_reads(const struct model *m,
                                                                 uint32_t service);
+/* Returns the part of a service that another value replaces. */
+struct changed_semantics service_changeable_semantics(const struct service *sv);
 /* Makes a service behave as it does under another value. */
 void service_use_semantics(struct service *sv, const struct changed_semantics *otherwise);
 

@@ -29,6 +29,8 @@ static int compare_settings_last(const void *a, const void *b)
 
 	if (x->is_choice != y->is_choice)
 		return ORDER(y->is_choice, x->is_choice);
+	if (x->bounds_loss != y->bounds_loss)
+		return ORDER(y->bounds_loss, x->bounds_loss);
 	return order_by(ORDER(x->setting != NULL, y->setting != NULL), ORDER(x, y));
 }
 

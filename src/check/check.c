@@ -20,6 +20,7 @@ static rule_fn *const file_functions[] = {
 	evaluate_scenarios,              /* FL419 */
 	evaluate_shared_rtt,             /* FL423 */
 	evaluate_uncertain_requirements, /* FL430 */
+	evaluate_guessed_rules,          /* FL430 */
 	evaluate_long_pauses,            /* FL435 */
 	evaluate_redundant_pairs,        /* FL447 */
 };

@@ -336,6 +336,7 @@ rule_fn evaluate_apart, evaluate_product_limits, evaluate_locations, evaluate_un
 rule_fn evaluate_loss_limit, evaluate_exemption, evaluate_namesake, evaluate_quick_restart;
 rule_fn evaluate_stated_quorum;
 /* Rules for the whole file. */
+rule_fn evaluate_guessed_rules;
 rule_fn evaluate_uncertain_requirements, evaluate_long_pauses, evaluate_redundant_pairs;
 rule_fn evaluate_levels, evaluate_traffic, evaluate_untested, evaluate_room;
 rule_fn evaluate_load, evaluate_shared_rtt, evaluate_other_roles, evaluate_role_drift;
@@ -445,16 +446,5 @@ void times_add(const struct check *c, struct times *t,
                const struct survive_requirement *requirement, const struct survival *of);
 /* Reports a missed `rpo` or `rto` (FL301, FL302), or one that can't be checked. */
 void evaluate_time(const struct check *c, const struct time_finding *t);
-
-/* ---- assumed_losses.c ---- */
-
-/*
- * Records the defaults that keep the loss of the service and of its storage within a limit, after
- * the failures of a requirement.
- */
-void record_defaults_within(const struct check *c, const struct survive_requirement *requirement,
-                            duration limit);
-/* Does the same for one of the service's own requirements, with the limit that applies to it. */
-void record_assumed_losses(const struct check *c, const struct survive_requirement *requirement);
 
 #endif

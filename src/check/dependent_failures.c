@@ -22,8 +22,6 @@ static bool holds_limit(const struct check *c, struct survive_requirement failur
 	duration longest;
 
 	failures.min_replicas = 0; /* which is about the shards of the dependent */
-	if (is_loss)
-		record_defaults_within(c, &failures, limit->limit);
 	return analysis_longest_time(c->a, c->service, &failures, is_loss, &longest) &&
 	       !time_exceeds(longest, limit);
 }

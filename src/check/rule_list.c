@@ -411,7 +411,8 @@ const struct rule rules[] = {
 	{"FL430", SEVERITY_WARNING, "a requirement that depends on an unconfirmed assumption",
      "The placement meets the requirement as it is written, but it leaves something open, such as "
      "where the sentinels run or how many copies there are. With the usual setup, or with what an "
-     "export suggests, the requirement is missed.",
+     "export suggests, the requirement is missed. The same holds for levels that were only guessed, "
+     "and for a key that the system has no use for, such as 'failover: manual' for etcd.",
      "topology: {dc1: [r1, r2], dc2: [r3]}\n"
      "services:\n"
      "  cache: {system: redis-sentinel, survive: {writes: [dc]}, replicas: [r1, r2, r3]}",

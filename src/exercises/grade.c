@@ -9,6 +9,7 @@
 #include "check/rule_list.h"
 #include "exercises/submission_p.h"
 #include "model/names.h"
+#include "model/unknowns.h"
 #include "output/words/phrases.h"
 #include "output/words/requirement_words.h"
 #include "output/words/why_words.h"
@@ -274,7 +275,12 @@ static struct model *load_choices(struct grade *g, const struct assignment *a,
 	}
 	VEC_EACH(d, &diags.all)
 		if (!strcmp(d->code, "FL423"))
-			check_idle_setting(a, submission, d, position_in_submission(text, d->pos), &g->errors);
+			check_idle_setting(a, submission, d->message, position_in_submission(text, d->pos),
+			                   &g->errors);
+	ARRAY_EACH(u, m->unknowns, m->nunknowns)
+		if (strstr(u->id, UNKNOWN_STATED))
+			check_idle_setting(a, submission, u->text, position_in_submission(text, u->pos),
+			                   &g->errors);
 	check_machines(m, submission, &g->errors);
 	if (!g->errors.errors)
 		return m;

@@ -26,11 +26,11 @@ void report_unoffered(const char *key, const struct yaml_node *value,
 void check_choices(const struct assignment *a, const struct yaml_node *submission,
                    struct diag_list *errors);
 /*
- * `note` is the loader's note that the setting at `pos` in the submission has no effect. If the
+ * `why` says that the setting at `pos` in the submission has no effect. If the
  * student chose that setting, adds it to `errors`.
  */
 void check_idle_setting(const struct assignment *a, const struct yaml_node *submission,
-                        const struct diag *note, struct src_pos pos, struct diag_list *errors);
+                        const char *why, struct src_pos pos, struct diag_list *errors);
 /* Reports replicas that don't have a machine of their own. `m` is the model with the submission. */
 void check_machines(const struct model *m, const struct yaml_node *submission,
                     struct diag_list *errors);

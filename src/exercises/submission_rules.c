@@ -132,7 +132,7 @@ void check_choices(const struct assignment *a, const struct yaml_node *submissio
 
 /* With 'failover: manual' and consensus, the graded design isn't the one that the student means. */
 void check_idle_setting(const struct assignment *a, const struct yaml_node *submission,
-                        const struct diag *note, struct src_pos pos, struct diag_list *errors)
+                        const char *why, struct src_pos pos, struct diag_list *errors)
 {
 	const struct exercise *exercise = a->model->exercise;
 
@@ -143,7 +143,7 @@ void check_idle_setting(const struct assignment *a, const struct yaml_node *subm
 			const struct yaml_node *value = yaml_get(service, setting->key);
 
 			if (value && is_same_position(value->pos, pos))
-				diag_hint(errors, submission_error(errors, pos, "%s", note->message),
+				diag_hint(errors, submission_error(errors, pos, "%s", why),
 				          "choose another value, or a system that uses it");
 		}
 	}

@@ -504,8 +504,9 @@ static void read_other_sections(struct loader *l)
 	report_services_left_out(l);
 	release_cached_exports(l);
 	finish_services(l);
-	collect_unknowns(l);
 	read_domains(l);
+	settle_guessed_levels(l);
+	collect_unknowns(l);
 	read_links(l);
 	read_custom_rules(l);
 	note_listed_rules(l);

@@ -40,7 +40,7 @@ static void mark_required_levels(const struct service *sv, bool used[MAX_LEVELS 
 	ARRAY_EACH(requirement, sv->apart, sv->napart)
 		if (requirement->level != LEVEL_SHARED)
 			used[requirement->level] = true;
-	ARRAY_EACH(need, sv->needs, sv->nneeds)
+	ARRAY_EACH(need, sv->needs, service_count_distinct_needs(sv))
 		used[need->level] = true;
 }
 
@@ -272,4 +272,122 @@ const char **levels_guess(const struct model *m, struct arena *arena)
 		if (!taken[level])
 			names[n++] = arena_strdup(arena, m->levels[level - 1]);
 	return names;
+}
+
+/* ---- other readings of a guess ---- */
+
+/* Returns whether a name looks like a region of a cloud provider: us-east-1, europe-west1. */
+static bool is_cloud_region(const char *name)
+{
+	static const char *const directions[] = {"east",      "west",      "north",
+	                                         "south",     "central",   "northeast",
+	                                         "northwest", "southeast", "southwest"};
+	const char *rest = strchr(name, '-');
+
+	ARRAY_EACH(direction, directions, rest ? COUNT_OF(directions) : 0)
+		if (has_word(rest, *direction))
+			return ascii_is_digit(name[strlen(name) - 1]);
+	return false;
+}
+
+bool level_is_guessed(const struct model *m, unsigned level)
+{
+	domain_id path[MAX_LEVELS + 1];
+	const uint32_t depth = m->default_levels ? levels_deepest_path(m, path) : 0;
+
+	if (level > depth || depth == USUAL_LEVELS || names_level(m, path[level], (uint8_t)level))
+		return false;
+	return strcmp(m->levels[level - 1], "region") || !is_cloud_region(place_name(m, path[level]));
+}
+
+void reading_list_names(level_reading reading, const char *ret[USUAL_LEVELS])
+{
+	int used = 0, unused = __builtin_popcount(reading);
+
+	for (unsigned i = 0; i < USUAL_LEVELS; i++)
+		ret[reading >> i & 1 ? used++ : unused++] = usual_levels[i];
+}
+
+bool reading_fits_topology(const struct model *m, level_reading reading)
+{
+	domain_id path[MAX_LEVELS + 1];
+	const uint32_t depth = (uint32_t)__builtin_popcount(reading);
+	const char *names[USUAL_LEVELS];
+	bool differs = false;
+
+	if (!m->default_levels || depth != levels_deepest_path(m, path))
+		return false;
+	reading_list_names(reading, names);
+	for (unsigned level = 1; level <= depth; level++) {
+		if (!strcmp(names[level - 1], m->levels[level - 1]))
+			continue;
+		if (!level_is_guessed(m, level))
+			return false;
+		differs = true;
+	}
+	return differs;
+}
+
+/* Returns the level that has a name in a reading, or 0. */
+static uint8_t find_in_reading(level_reading reading, const char *name)
+{
+	const char *names[USUAL_LEVELS];
+
+	reading_list_names(reading, names);
+	for (uint8_t level = 1; level <= __builtin_popcount(reading); level++)
+		if (!strcmp(names[level - 1], name))
+			return level;
+	return 0;
+}
+
+uint8_t level_in_reading(const struct model *m, level_reading reading, uint8_t level)
+{
+	if (level == LEVEL_SHARED || !m->level_count[level])
+		return level;
+	const uint8_t other = find_in_reading(reading, m->levels[level - 1]);
+
+	return other ? other : level;
+}
+
+bool reading_fits_file(const struct model *m, level_reading reading)
+{
+	bool used[MAX_LEVELS + 1] = {false};
+
+	if (!reading_fits_topology(m, reading))
+		return false;
+	find_used_levels(m, used);
+	for (unsigned level = 1; level <= m->nlevels; level++)
+		if (used[level] && m->level_count[level] && !find_in_reading(reading, m->levels[level - 1]))
+			return false;
+	return true;
+}
+
+/* Returns by how many steps a reading widens the levels that the file refers to, in all. */
+static int count_widening(const struct model *m, level_reading reading)
+{
+	bool used[MAX_LEVELS + 1] = {false};
+	int steps = 0;
+
+	find_used_levels(m, used);
+	for (uint8_t level = 1; level <= m->nlevels; level++)
+		if (used[level])
+			steps += level - level_in_reading(m, reading, level);
+	return steps;
+}
+
+/* Of equal readings, the last one wins, because it has machines as its narrowest level. */
+level_reading levels_widest_reading(const struct model *m)
+{
+	level_reading widest = 0;
+	int most = 1;
+
+	for (level_reading reading = 1; reading < LEVEL_READINGS; reading++) {
+		const int steps = reading_fits_file(m, reading) ? count_widening(m, reading) : 0;
+
+		if (steps < most)
+			continue;
+		widest = reading;
+		most = steps;
+	}
+	return widest;
 }

@@ -19,7 +19,7 @@ const char *const interpretation_names[INTERPRETATIONS] = {
 	[INTERPRET_CLIENTS] = "clients",   [INTERPRET_LOCAL] = "local",
 	[INTERPRET_METADATA] = "metadata", [INTERPRET_VITAL] = "vital",
 	[INTERPRET_SHARDS] = "shards",     [INTERPRET_RESTART] = "restart",
-	[INTERPRET_UNDONE] = "undone",
+	[INTERPRET_UNDONE] = "undone",     [INTERPRET_LEVELS] = "levels",
 };
 
 const struct unknown *unknowns_first_from(const struct model *m, uint32_t service)
@@ -55,6 +55,20 @@ bool service_has_unknown_leader(const struct model *m, uint32_t service)
 		if (u->interpretation == INTERPRET_LEADER && !u->is_assumed)
 			return true;
 	return false;
+}
+
+struct changed_semantics service_changeable_semantics(const struct service *sv)
+{
+	return (struct changed_semantics){sv->sem, sv->formulas, sv->by_roles, sv->nby_roles,
+	                                  sv->repair};
+}
+
+const struct unknown *service_namesake(const struct model *m, uint32_t service)
+{
+	UNKNOWNS_EACH(u, m, service)
+	if (u->is_namesake && !u->is_assumed)
+		return u;
+	return NULL;
 }
 
 void service_use_semantics(struct service *sv, const struct changed_semantics *otherwise)
@@ -93,5 +107,13 @@ const struct unknown *model_find_split_brain(const struct model *m)
 		if (unknown_is_open(u) && unknown_is_split_brain(u))
 			return u;
 	}
+	return NULL;
+}
+
+const struct unknown *model_find_guessed_levels(const struct model *m)
+{
+	UNKNOWNS_EACH(u, m, NO_SERVICE)
+	if (u->interpretation == INTERPRET_LEVELS && !u->is_assumed)
+		return u;
 	return NULL;
 }

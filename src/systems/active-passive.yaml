@@ -10,7 +10,7 @@ assumes:
   - text: a person who promotes the passive side
     unless: [failover, operator]
     instead: "if a program does it, write 'failover: auto'; for a shared address, use 'system: keepalived', and for shared storage 'system: pacemaker'"
-  - text: the standby is at most 1 s behind
+  - text: a lag of 1 s
     run: psql -xAc 'SELECT replay_lag FROM pg_stat_replication'
     setting: replay_lag
     expect: ["00:00:00*", absent]

@@ -8,6 +8,7 @@
 #     is          patterns for its value, or "" for an empty one
 #     confirms    it spreads copies over this level. `$value` is each level that the value lists
 #     above       it still keeps copies apart at this level, but not at wider ones. `$value` is the widest level that the value lists
+#     attributes  the value lists attributes of nodes, and these usual ones stand for a level. Without it, the value is a rack's name
 #     together    how many copies it then puts into one domain (default: all)
 - systems: [kafka]
   source: "apache/kafka, the description of broker.rack; read 2026-12"
@@ -32,7 +33,13 @@
   settings:
     - {keys: [cluster.routing.allocation.awareness.attributes], is: "", above: node}
     - {keys: [cluster.routing.allocation.awareness.attributes], is: "null k8s_node_name", above: node}
-    - {keys: [cluster.routing.allocation.awareness.attributes], is: "?*", confirms: $value, above: $value}
+    - keys: [cluster.routing.allocation.awareness.attributes]
+      is: "?*"
+      confirms: $value
+      above: $value
+      attributes: &attributes # discovery-ec2 sets aws_availability_zone
+        {aws_availability_zone: az, az_id: az, az_name: az, zone_id: az, zone_name: az, rack_id: rack, rack_name: rack,
+         dc_id: dc, dc_name: dc, datacenter_id: dc, site_id: dc, region_id: region, host_id: node, host_name: node}
 - systems: [cassandra]
   source: "apache/cassandra cassandra.yaml (endpoint_snitch) and GoogleCloudSnitch.java, and the sources in settings.yaml"
   spreads_if: keyspaces use NetworkTopologyStrategy, and the snitch knows each node's LEVEL
@@ -61,7 +68,7 @@
   source: "the sources in cockroachdb.yaml"
   spreads_if: each node's --locality has its LEVEL
   settings:
-    - {keys: [--locality, locality], is: "?*", confirms: $value, above: $value}
+    - {keys: [--locality, locality], is: "?*", confirms: $value, above: $value, attributes: *attributes}
 - systems: [yugabytedb]
   source: "the sources in yugabytedb.yaml"
   spreads_if: the placement from yb-admin modify_placement_info lists each LEVEL
@@ -69,12 +76,12 @@
   source: "tikv/pd, the comment on isolation-level; read 2026-12"
   spreads_if: PD's location-labels and isolation-level name the label with each store's LEVEL
   settings:
-    - {keys: [location-labels, replication.location-labels], is: "?*", confirms: $value, above: $value}
+    - {keys: [location-labels, replication.location-labels], is: "?*", confirms: $value, above: $value, attributes: *attributes}
 - systems: [nats-jetstream]
   source: "NATS documentation, stream placement with unique_tag; read 2026-12"
   spreads_if: JetStream's unique_tag names the server tag with the LEVEL
   settings:
-    - {keys: [unique_tag, jetstream.unique_tag], is: "?*", confirms: $value, above: $value}
+    - {keys: [unique_tag, jetstream.unique_tag], is: "?*", confirms: $value, above: $value, attributes: *attributes}
 - systems: [grafana-ingesters]
   source: "Grafana Mimir documentation, zone-aware replication; read 2026-12"
   spreads_if: the ring has zone-awareness-enabled, and each ingester is configured with its LEVEL

@@ -22,6 +22,7 @@ write: "$($consistency = 0 ? majority : $($consistency = 1 ? all : 1))"
 read: 1
 ack: "$($consistency = 0 ? insync : leader)" # with Strong, every region that responds
 lag: "$($consistency = 1 ? 5m : 15m)"
+switches: site                    # without service-managed failover
 detect: 15m                       # until service-managed failover begins; assumed
 detect_member: 1m                 # until dynamic quorum leaves out a region that doesn't respond; assumed
 relay: region

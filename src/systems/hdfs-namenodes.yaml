@@ -21,6 +21,7 @@ roles: "$($automatic_failover ? voter : voter standby)"
 write: 1
 read: 1
 rebuild: 0                        # its state is in the journal
+switches: leader                  # without automatic failover
 detect: 10s                       # the failover controller's ZooKeeper session
 elect: 30s                        # until the standby has read the edit log; assumed
 failover: manual                  # without automatic failover

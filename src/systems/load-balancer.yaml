@@ -15,5 +15,6 @@ role_names: {backup: voter}
 write: 1
 read: 1
 rebuild: 0
+switches: site                    # a person sends the clients to the other instances
 leader: none
 detect: 6s                        # inter 2 s x fall 3; AWS ALB 2 x 30 s, Google 2 x 5 s, nginx on the first error

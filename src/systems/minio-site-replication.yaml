@@ -1,6 +1,8 @@
 about: whole sites that copy each other asynchronously
 source: "MinIO documentation, site replication, RELEASE.2025; read 2026-11"
-# Voters: the sites, with one replica in each. The drives of a site are a separate service with the system minio.
+# Voters: the sites, with one replica in each. Each machine of a site counts as a server with one drive.
+# For another layout, add a service with the system minio, and need it with `in`.
+replica_system: minio
 keywords: [regional]
 notes:
   - According to its README, the repository minio/minio has not been maintained since 2026-02-12.

@@ -10,6 +10,7 @@ notes:
 role_names: {hot-standby: standby, warm-standby: standby, read-replica: standby}
 write: any
 read: any
+switches: site                    # clients use one site at a time
 leader: none
 fencing: none
 lag: 1s

@@ -52,6 +52,7 @@ read: any
 ack: $copies
 lower_quorum: accept    # synchronous_standby_names
 stale: serve
+switches: leader                  # as in any failover
 failover: operator
 fencing: operator       # nothing stops a primary that is only cut off
 old_leader: rebuilt

@@ -26,6 +26,7 @@ assumes:
 write: "$(voters < 3 ? 1 : majority)" # of two listed zones, each can fail; there are others
 read: "$(voters < 3 ? 1 : majority)"
 ack: "$(voters < 3 ? insync : majority)"
+switches: site                    # a person sends the clients to the other region
 leader: none
 offers:
   source: "a pattern, not a product: the provider chooses the zones"

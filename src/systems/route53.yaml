@@ -18,7 +18,9 @@ notes:
 write: 1
 read: 1
 rebuild: 0
+switches: site                    # a person changes a record that has no health check
 leader: none
+reaches: own-site                 # a record leads to one site, and DNS forwards no requests
 detect: $health_checks
 reroute: $ttl
 handover_command: take the endpoint out of the records, and wait for the TTL

@@ -28,6 +28,7 @@ assumes:
 write: "$(voters < 3 ? 1 : majority)" # of two listed zones, each can fail; there are others
 read: "$(voters < 3 ? 1 : majority)"
 ack: "$(voters < 3 ? insync : majority)"
+switches: site                    # a person sends the clients to the other bucket
 leader: none
 offers:
   source: "Amazon S3 User Guide, replicating objects"

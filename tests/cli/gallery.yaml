@@ -331,9 +331,10 @@
           payments-queue    pauses 11 s         ✕ DOWN, may lose writes
           f5                pauses 6 s            pauses 6 s
 
-          terms:  'may lose' means lost if what failed never returns
-          more:   faultline suggest bank.yaml
-                  --verbose shows each finding in its file
+          assumes:  for online-banking, clients are routed to another datacenter at once; set 'reroute'
+          terms:    'may lose' means lost if what failed never returns
+          more:     faultline suggest bank.yaml
+                    --verbose shows each finding in its file
 
         failed: 5 of 7 requirements are missed
     - run: can bank.yaml drain muc
@@ -612,7 +613,7 @@
                   redis runs only on app1
            = fix: add a replica of redis on app2
            = how: start a server there with replicaof
-           = cost: redis then has a split brain, which can lose writes, if app1 or app2 is cut off
+           = cost: redis then has a split brain, which can lose writes, if app1 is cut off
            = remains: can't tell whether 'rails' survives 'location'
 
         hetzner.yaml:16:15: error[FL202] 'postgres' loses up to 30 s of writes if fsn1 fails
@@ -765,7 +766,7 @@
                 or to accept the risk, set 'may_lose: 30s' for postgres
                 add a replica of redis on app2
                   how: start a server there with replicaof
-                  cost: redis then has a split brain, which can lose writes, if app1 or app2 is cut off
+                  cost: redis then has a split brain, which can lose writes, if app1 is cut off
                   remains: can't tell whether 'rails' survives 'location'
 
 - name: gallery-homelab
@@ -967,6 +968,7 @@
 
           assumes:  events always has a majority of controllers
                     for billing-db, clients reconnect after a failover
+                    for billing, clients are routed to another region at once; set 'reroute'
                     for events, producers wait for all in-sync replicas, with acks=all
                     for events, a silent broker is replaced after 9 s
           terms:    'may lose' means lost if what failed never returns; LOST is final
@@ -1015,6 +1017,7 @@
                     billing     30 s, because of billing-db
           assumes:  events keeps a majority of controllers
                     for billing-db, clients reconnect after a failover
+                    for billing, clients are routed to another region at once; set 'reroute'
           terms:    pauses are estimates from the products' timers
     - run: can saas.yaml drain eu-west-1
       exit: 1

@@ -1031,7 +1031,7 @@
     - {run: check FILE, exit: 0, text: ["passed"], not_text: ["set 'every'", "set 'lag'"]}
 
 - name: second-site-names-a-default-lag-once
-  why: Below a minute, the product has an assumption of its own about the lag.
+  why: A default lag has one line and one wording, however close the limit is.
   yaml: |
     faultline: 1
     levels: [region]
@@ -1039,7 +1039,7 @@
     services:
       db: {system: data-guard, replicas: [east, west], survive: [region], rpo: 30s, rto: 1h}
   steps:
-    - {run: check FILE, exit: 0, text: ["at most 1 s behind"], not_text: ["a lag of"]}
+    - {run: check FILE, exit: 0, text: ["a lag of 1 s for db; set 'lag'"], not_text: ["(?s)lag of.*lag of", behind]}
 
 - name: second-site-groups-services-by-default-lag
   why: Each service is named beside its own lag, wherever it is in the file.

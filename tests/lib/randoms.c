@@ -316,6 +316,10 @@ static void add_failover(struct strbuf *sb, const struct plan *p, struct rng *r)
 		sb_addf(sb, "    coordinator: %s\n", rng_percent(r, 50) ? "members" : r->state & 1 ? "both" : "decides");
 	if (plays(p, PLAY_NEEDS) && r->state % 4 == 0)
 		sb_add(sb, "    detector: coordinator\n");
+	if (plays(p, PLAY_IN) && r->state % 3 == 1)
+		sb_add(sb, "    reaches: own-site\n");
+	if (plays(p, PLAY_RETURN) && r->state % 5 < 2)
+		sb_add(sb, "    old_leader: rebuilt\n");
 	if (plays(p, PLAY_MEMBERS) && rng_percent(r, 40))
 		sb_addf(sb, "    member_changes: %s\n", PICK(r, changes));
 	if (plays(p, PLAY_RETURN) && rng_percent(r, 30))

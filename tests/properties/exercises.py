@@ -360,11 +360,12 @@ def other_exercise(program):
 
 def idle_setting(program):
     for exercise, old, new in (("e4", "failover: auto", "failover: manual"),
-                               ("e6", "system: consensus", "system: consensus\n    failover: manual"),
-                               ("e6", "primary-standby\n    failover: auto", "multi-master\n    failover: manual")):
+                               ("e6", "system: consensus", "system: consensus\n    failover: manual")):
         answer = program.write("idle.yaml", changed(solved(program, exercise), [(old, new)]))
         check_text(program.run("lesson", exercise, "--grade", answer)[1],
-                   ["^invalid", r"idle.yaml:\d+:\d+: 'failover: manual' has no effect"], [])
+                   ["^invalid", r"idle.yaml:\d+:\d+: \w+ has 'failover: manual', but"], [])
+    passive = changed(solved(program, "e6"), [("primary-standby\n    failover: auto", "multi-master\n    failover: manual")])
+    check_text(program.run("lesson", "e6", "--grade", program.write("passive.yaml", passive))[1], ["^failed"], [])
 
 
 def solved_by_suggest(program):

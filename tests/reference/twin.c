@@ -23,7 +23,10 @@ static size_t nplaces(const struct model *m)
 
 static struct snapshot snapshot_like(const struct model *m, const struct snapshot *other)
 {
-	struct snapshot s = {.m = m, .marks = xcalloc(nplaces(m), sizeof(*s.marks)),
+	struct snapshot s = {
+		.m = m,
+		.file = other ? other->file : m,
+		.marks = xcalloc(nplaces(m), sizeof(*s.marks)),
 		.shards = xcalloc(m->nshards + 1, sizeof(*s.shards)),
 		.given_up = xcalloc((m->nservices + 1ul) * m->ndomains, sizeof(*s.given_up)),
 		.down_at_cut = xcalloc(m->ndomains, sizeof(*s.down_at_cut))};

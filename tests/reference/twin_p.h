@@ -178,6 +178,7 @@ struct cut_made { place_id place, other; };
 
 struct snapshot {
 	const struct model *m;             /* with the current members */
+	const struct model *file;          /* with the first ones */
 	uint8_t *marks;                    /* enum own_mark by place: domains, then shared domains */
 	struct cut_made cuts[MAX_CUTS];
 	uint32_t ncuts;

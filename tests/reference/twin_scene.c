@@ -290,6 +290,24 @@ static set reachable_live_members(const struct asker *a, uint32_t shard)
 	return seen;
 }
 
+/* Returns whether an endpoint reaches a live backend in its domain, or none is listed there. */
+static bool has_backend(struct asker a, const struct need *need)
+{
+	const struct service *sv = &a.m->services[need->service];
+	const domain_id d = twin_domain_of_level(a.m, a.place, need->level);
+	bool is_listed = false;
+
+	a.how = (struct dependency_assumptions){0};
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
+		const set there = d == NO_DOMAIN ? 0 : inside_domain(a.m, shard, d);
+
+		if (there & reachable_live_members(&a, shard))
+			return true;
+		is_listed |= there != 0;
+	}
+	return !is_listed;
+}
+
 /*
  * Returns whether a dependency with `in` is available in the domain. Some shard with a live replica
  * there must be available, and with of: all every shard with a replica there, too.
@@ -300,6 +318,8 @@ static bool is_served(const struct asker *a, const struct need *need)
 	domain_id d = twin_domain_of_level(a->m, a->place, need->level);
 	bool some = false;
 
+	if (need->is_for_endpoints)
+		return has_backend(*a, need);
 	if (!a->how.all_well && twin_is_stopped_by_shard(a->w, sv, need->mode == NEED_DOWN))
 		return false;
 	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
@@ -431,6 +451,31 @@ static void find_reachable(const struct shard_facts *s, const struct snapshot *w
 	}
 }
 
+static bool hosts_member(const struct model *m, const struct service *sv, domain_id d)
+{
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++)
+		for (uint32_t i = 0; i < shard_size(m, shard); i++)
+			if (shard_places(m, shard)[i] == d && shard_roles(m, shard)[i] != ROLE_BACKUP)
+				return true;
+	return false;
+}
+
+/* Weighs the side of a replica for an unlisted quorum: by the file's members, then by `domains`. */
+static uint32_t weight_by_members(const struct shard_facts *s, const struct snapshot *w, uint32_t i,
+                                  uint32_t domains)
+{
+	const struct service *sv = &w->file->services[s->service - s->m->services];
+	uint32_t all = 0, reached = 0;
+
+	for (domain_id d = 0; d < s->m->ndomains; d++) {
+		if (w->down_at_cut[d] || !hosts_member(w->file, sv, d))
+			continue;
+		all++;
+		reached += can_reach_each_other(s->m, w, s->places[i], d);
+	}
+	return 2 * reached > all ? UINT32_MAX : reached * (s->m->ndomains + 1) + domains;
+}
+
 /* Completes the sight of replica i, after find_reachable. */
 static void fill_sight(const struct shard_facts *s, const struct snapshot *w, uint32_t i, struct scene *sc,
                         struct dependency_assumptions how)
@@ -443,7 +488,9 @@ static void fill_sight(const struct shard_facts *s, const struct snapshot *w, ui
 	                 !s->sem->coordinator_detects; /* or all sides may write */
 	for (uint32_t k = 0; k < s->service->nneeds && s->sem->has_leader; k++)
 		is_guided |= s->service->needs[k].mode == NEED_FREEZE || s->service->needs[k].mode == NEED_READ_ONLY;
-	if (is_guided)
+	if (s->service->unlisted_quorum)
+		sight->domains = weight_by_members(s, w, i, sight->domains);
+	else if (is_guided)
 		sight->domains = 0;
 	if (s->sem->fencing == FENCING_NONE) {
 		sight->detector_domains = sight->domains;

@@ -1502,6 +1502,8 @@ static duration rto_going_on(const struct judging *h, const struct basis *settle
 	const struct semantics *sem = h->s->sem;
 	set noticed;
 
+	if (h->unclean && h->s->listed_roles[settled->leader] == ROLE_STANDBY)
+		return sum(sem->detect, MAX(sem->elect, sem->promote), sem->reroute);
 	if (h->unclean)
 		return sum(sem->detect, sem->elect, sem->reroute);
 	if (h->answers.promoted)
@@ -2748,7 +2750,10 @@ static void note_old_leaders(const struct judging *h, struct shard_condition *g,
 {
 	const set settled = h->v.r.sight.live | g->now.filled;
 
-	if (twin_restarts_as_leader(h->s))
+	const struct semantics *sem = h->s->sem;
+
+	if (twin_restarts_as_leader(h->s) ||
+	    (sem->has_leader && sem->rebuilds_old_leader && sem->fencing != FENCING_QUORUM))
 		g->old_leaders |= leaders_before & ~twin_leaders(g) & ~h->sc.up;
 	if (!g->nrivals && has(settled, g->now.leader))
 		g->old_leaders &= ~settled;

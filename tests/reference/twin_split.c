@@ -137,6 +137,10 @@ static void add_splinters(const struct search *f, struct parties *ps, set others
 		if (f->s->sem->has_leader && has(f->sc->live, leader) &&
 		    f->sc->from[leader].detector_domains > f->sc->from[i].detector_domains)
 			continue;
+		if (f->s->sem->has_leader && has(f->sc->live, leader) && f->s->service->unlisted_quorum &&
+		    f->sc->from[leader].detector_domains == f->sc->from[i].detector_domains &&
+		    has(f->sc->from[i].meets & ~f->sc->from[i].reach, leader))
+			continue;
 		if (candidate ? disjoint_from_all(f, ps, &p)
 		              : f->s->sem->has_leader && f->b->config.roles[i] == ROLE_STANDBY && !has(others, i)
 		                    && p.verdict.config.roles[i] == ROLE_VOTER && has(f->sc->live, leader)
@@ -407,12 +411,18 @@ void twin_start_old_leaders(const struct shard_facts *s, struct shard_condition 
 
 		if (!has(g->old_leaders & (sc->live | twin_starting_empty(s, g, sc)), i))
 			continue;
-		if (!own->left.frozen)
+		bool is_told = has(own->reach, g->now.leader);
+
+		if (twin_restarts_as_leader(s))
+			is_told = !own->left.frozen && (is_told || !s->service->unlisted_quorum);
+		if (is_told)
 			g->old_leaders &= ~only(i);
-		if (!own->left.frozen || own->live & twin_leaders(g) || size_of(own->live & stale & ~only(i)) < s->sem->min_standbys)
+		if (is_told || own->live & twin_leaders(g) ||
+		    size_of(own->live & stale & ~only(i)) < s->sem->min_standbys)
 			continue;
 		side.config.roles[g->now.leader] = side.config.roles[i];
 		side.config.roles[i] = ROLE_VOTER;
+		side.config.electorate = side.electorate_then = only(s->n) - 1;
 		if (has(sc->live, i))
 			g->rivals[g->nrivals++] = side;
 		else

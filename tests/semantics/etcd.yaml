@@ -103,16 +103,16 @@
   text: [only one kind of replica]
 
 - name: manual-failover-without-standbys
-  why: Voters elect a leader whatever 'failover' says, so the key has no effect.
+  why: etcd elects its leader whatever 'failover' says, so the file contradicts itself.
   yaml: |
     faultline: 1
     levels: [node]
     topology: [a, b, c]
     services:
-      e: {system: etcd, failover: manual, replicas: [a, b, c]}
+      e: {system: etcd, failover: manual, replicas: [a, b, c], survive: [node]}
   run: check FILE --format json
   exit: 0
-  codes: [FL423]
+  codes: [FL430]
 
 - name: restore-keeps-the-last-copy
   why: >-

@@ -149,7 +149,8 @@ static void suggested_moves__are_tried_and_taken_back(void **state)
 
 	(void)state;
 	close(mkstemp(path));
-	write_to(path, "faultline: 1\ntopology: {r: {a: [n1, n2], b: [n3], c: [n5]}}\n"
+	write_to(path, "faultline: 1\nlevels: [region, az, node]\n"
+	               "topology: {r: {a: [n1, n2], b: [n3], c: [n5]}}\n"
 	               "services: {kv: {survive: [az], replicas: [n1, n2, n3]}}\n");
 	h = START(path, "--no-journal");
 	assert_true(harness_wait(h, "Timeline", PATIENCE));

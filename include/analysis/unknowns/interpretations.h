@@ -33,6 +33,8 @@ enum interpretation_strength {
 	 * and replaces no leader, and copies aren't spread. This shows what an answer assumes.
 	 */
 	READ_AT_WORST,
+	/* Quorums stay unlisted, but a partition that ties their members leaves them on its other side. */
+	READ_OTHER_SIDE,
 };
 
 struct interpreter {

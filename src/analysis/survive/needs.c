@@ -91,6 +91,15 @@ void analysis_find_stopped_needs(struct analysis *a, uint32_t service, enum targ
 	                                             .context = &query});
 }
 
+/* Returns whether only its endpoints make a service's dependencies other than plain ones. */
+static bool is_simulated_for_endpoints(const struct analysis *a, const struct service *sv)
+{
+	ARRAY_EACH(need, sv->needs, service_count_distinct_needs(sv))
+		if (need->level || a->must_simulate[need->service])
+			return false;
+	return service_count_distinct_needs(sv) < sv->nneeds;
+}
+
 /* Looks for a shard that the failures broke, by an unmet dependency or by any cause. */
 static bool find_broken_shard(struct failure_sequence *q)
 {
@@ -110,6 +119,8 @@ static bool find_broken_shard(struct failure_sequence *q)
 		ARRAY_EACH(need, sv->needs, f->any_cause ? sv->nneeds : 0)
 			if (!f->ret->stopped && is_stopped_by(q, shard, f->target, need))
 				f->ret->stopped = need;
+		if (f->ret->stopped && is_simulated_for_endpoints(q->a, sv))
+			f->ret->needed = f->ret->stopped->service;
 		copy_failed_places(q, f->arena, f->ret);
 		return true;
 	}

@@ -91,8 +91,8 @@ static bool is_worse_without(struct reliance *x, const struct failure_sequence *
 	take_failures(q, then);
 	x->work += sv->nshards + TRIAL_COST * x->services.len;
 	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++)
-		if (unknown_worsens(u, sv, state_outcome(q->state, shard), state_outcome(then, shard),
-		                    service_accepted_pause(sv)))
+		if (unknown_worsens(u, x->m, u->service, state_outcome(q->state, shard),
+		                    state_outcome(then, shard), service_accepted_pause(sv)))
 			return true;
 	return false;
 }

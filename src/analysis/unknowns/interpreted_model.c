@@ -215,6 +215,8 @@ static void change_service(struct model *m, const struct unknown *u,
 
 	if (is_about_need(u))
 		tighten_need(m, sv, u);
+	if (unknown_is_unlisted_quorum(u) && strength != READ_QUORUMS_ALONE)
+		sv->unlisted_quorum = strength == READ_OTHER_SIDE ? UNLISTED_AWAY : UNLISTED_NONE;
 	/* an edit can have changed the number of members */
 	if (u->has_other_roles && m->rolesets[u->roles].len == shard_size(m, sv->first_shard))
 		m->shards[sv->first_shard].roles = u->roles;
@@ -242,7 +244,8 @@ struct model *interpreted_model(const struct model *m, const unknown_list *unkno
 		changes |= unknown_changes_service(*u);
 	if (!changes)
 		return NULL;
-	list_additions(&x);
+	if (strength != READ_OTHER_SIDE)
+		list_additions(&x);
 	struct model *ret = model_with_missing_services(m, x.services.at, (uint32_t)x.services.len,
 	                                                x.needs.at, x.needs.len);
 	/* these replace all semantics, so they come first */

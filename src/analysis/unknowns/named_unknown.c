@@ -9,6 +9,7 @@
 
 #include "analysis/unknowns/interpreted_model_p.h"
 #include "analysis/unknowns/unknowns.h"
+#include "model/recovery_limits.h"
 #include "model/service.h"
 #include "model/shard.h"
 
@@ -58,9 +59,25 @@ static int compare_harm(const struct service *sv, const struct outcome *is,
 	return after == before && after >= HARM_RECENT_WRITES && loses_more(sv, is, then);
 }
 
-int unknown_worsens(const struct unknown *u, const struct service *sv, const struct outcome *is,
-                    const struct outcome *then, duration pause)
+/* Returns whether a loss is within the limit of a service only in the first outcome. */
+static bool leaves_loss_limit(const struct model *m, uint32_t service, const struct outcome *is,
+                              const struct outcome *then)
 {
+	if (is->loss.rpo_if_moved == then->loss.rpo_if_moved)
+		return false;
+	const duration limit = service_strictest_loss(m, service);
+
+	return !duration_exceeds(is->loss.rpo_if_moved, limit) &&
+	       duration_exceeds(then->loss.rpo_if_moved, limit);
+}
+
+int unknown_worsens(const struct unknown *u, const struct model *m, uint32_t service,
+                    const struct outcome *is, const struct outcome *then, duration pause)
+{
+	const struct service *sv = &m->services[service];
+
+	if (u->bounds_loss)
+		return leaves_loss_limit(m, service, is, then);
 	if (u->is_choice)
 		return compare_availability(is, then) + compare_availability(then, is);
 	const bool can_pause = u->otherwise || u->interpretation == INTERPRET_PLACE;
@@ -106,7 +123,7 @@ static void compare_shard(struct unknown_search *c, const struct interpreter *r,
 		return;
 	const struct outcome *a = state_outcome(is, shard), *b = state_outcome(then, shard);
 	duration pause = c->pause == DURATION_NONE ? service_accepted_pause(sv) : c->pause;
-	const int worse = unknown_worsens(cause, sv, a, b, pause);
+	const int worse = unknown_worsens(cause, c->m, service, a, b, pause);
 
 	if (!worse)
 		return;
@@ -210,6 +227,19 @@ static void compare_under_values(struct unknown_search *c, const unknown_list *v
 		compare_under(c, &chosen, strength);
 }
 
+/* Returns whether a step has cut the network, or has taken a shared domain, which can be a link. */
+static bool may_have_had_partition(const struct state *s)
+{
+	const struct model *m = engine_model(state_engine(s));
+
+	for (size_t i = 0; i < state_position(s); i++)
+		ARRAY_EACH(a, state_step_at(s, i)->actions, state_step_at(s, i)->nactions)
+			if (a->verb == VERB_ISOLATE || a->verb == VERB_CUT ||
+			    (a->place != NO_PLACE && a->place >= m->ndomains))
+				return true;
+	return false;
+}
+
 /* Searches anew, under the open unknowns that have the ID of `u`. */
 static void try_open_unknown(struct unknown_search *c, const unknown_list *open,
                              const struct unknown *u)
@@ -229,6 +259,8 @@ static void try_open_unknown(struct unknown_search *c, const unknown_list *open,
 		compare_under_values(c, &same_id, READ_PLAUSIBLY);
 	else
 		compare_under(c, &same_id, READ_PLAUSIBLY);
+	if (unknown_is_unlisted_quorum(u) && !c->found && may_have_had_partition(c->s))
+		compare_under(c, &same_id, READ_OTHER_SIDE);
 }
 
 static void try_each_id(struct unknown_search *c, const unknown_list *open,

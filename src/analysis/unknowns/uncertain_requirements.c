@@ -8,6 +8,7 @@
 #include "analysis/survive/survive.h"
 #include "analysis/unknowns/interpreted_model_p.h"
 #include "analysis/survive/unlocated_failures.h"
+#include "model/guessed_levels.h"
 
 /* A simulation only finds the failures that break a shard which was fine before. */
 static bool is_met_by_own_replicas(struct analysis *a, uint32_t class,
@@ -62,11 +63,12 @@ static bool is_met(struct analysis *a, uint32_t service, const struct survive_re
 
 /* Adds the first target of r.requirement that only the stated model meets. */
 static void compare_targets(const struct interpreted_analysis *under,
+                            const struct survive_requirement *as_read,
                             struct uncertain_requirement r, uncertain_requirements *ret)
 {
 	for (r.target = 0; r.target < TARGETS; r.target++)
 		if (r.requirement->targets[r.target] &&
-		    !is_met(under->read, r.service, r.requirement, r.target) &&
+		    !is_met(under->read, r.service, as_read, r.target) &&
 		    is_met(under->stated, r.service, r.requirement, r.target)) {
 			vec_push(ret, r);
 			return;
@@ -94,7 +96,8 @@ static bool is_met_as_stated(struct analysis *a, const struct uncertain_requirem
 }
 
 /* Adds the `rto`, or for TARGET_DATA the `rpo`, if only the stated model meets it. */
-static void compare_times(const struct interpreted_analysis *under, struct uncertain_requirement r,
+static void compare_times(const struct interpreted_analysis *under,
+                          const struct survive_requirement *as_read, struct uncertain_requirement r,
                           enum target target, uncertain_requirements *ret)
 {
 	r.kind = UNCERTAIN_TIME;
@@ -103,8 +106,7 @@ static void compare_times(const struct interpreted_analysis *under, struct uncer
 
 	if (!limit->set)
 		return;
-	if (!analysis_longest_time(under->read, r.service, r.requirement, target == TARGET_DATA,
-	                           &r.time))
+	if (!analysis_longest_time(under->read, r.service, as_read, target == TARGET_DATA, &r.time))
 		r.time = DURATION_NONE;
 	if (time_exceeds(r.time, limit) && is_met_as_stated(under->stated, &r))
 		vec_push(ret, r);
@@ -137,7 +139,8 @@ static bool find_unknown_of_services(struct engine *e, const unknown_list *unkno
 	return any;
 }
 
-static void analyze_under(struct analysis *a, const unknown_list *unknowns, const bool *wanted,
+static void analyze_under(struct analysis *a, const unknown_list *unknowns,
+                          enum interpretation_strength strength, const bool *wanted,
                           interpreted_analysis_fn *visit, void *context)
 {
 	struct engine *e = analysis_engine(a);
@@ -148,7 +151,7 @@ static void analyze_under(struct analysis *a, const unknown_list *unknowns, cons
 
 	if (!find_unknown_of_services(e, unknowns, wanted, behind))
 		return;
-	interpreter_begin(&r, start ? state_first_engine(start) : e, unknowns, READ_PLAUSIBLY);
+	interpreter_begin(&r, start ? state_first_engine(start) : e, unknowns, strength);
 	struct state *then = start ? interpreter_replay(&r, start, state_position(start), NULL) : NULL;
 	struct analysis *read = then ? analysis_after(then) : analysis_new(r.engine);
 	analysis_set_work_limit(read, analysis_work_limit(a));
@@ -168,7 +171,7 @@ static void analyze_each_id(struct analysis *a, const unknown_list *all, const b
 		unknowns_list_with_id(all, (*id)->id, &same_id);
 		for (uint32_t round = 0; unknowns_choose_round(&same_id, round, &chosen); round++)
 			if (chosen.len)
-				analyze_under(a, &chosen, wanted, visit, context);
+				analyze_under(a, &chosen, READ_PLAUSIBLY, wanted, visit, context);
 	}
 }
 
@@ -182,24 +185,77 @@ void unknowns_analyze(struct analysis *a, const bool *wanted, interpreted_analys
 	analyze_each_id(a, &open, wanted, visit, context);
 }
 
-static void compare_requirements(const struct interpreted_analysis *under, void *found)
+/* Returns a requirement with the levels that it has under another reading of the topology. */
+static struct survive_requirement with_other_levels(const struct model *m, level_reading reading,
+                                                    struct survive_requirement r,
+                                                    struct arena *arena)
+{
+	r.steps = arena_copy(arena, r.steps, r.nsteps * sizeof(*r.steps));
+	ARRAY_EACH(step, r.steps, r.nsteps) {
+		step->terms = arena_copy(arena, step->terms, step->nterms * sizeof(*step->terms));
+		ARRAY_EACH(term, step->terms, step->nterms)
+			term->level = level_in_reading(m, reading, term->level);
+	}
+	return r;
+}
+
+static void compare_service(const struct interpreted_analysis *under, const struct unknown *u,
+                            uint32_t service, uncertain_requirements *ret)
 {
 	const struct model *m = engine_model(analysis_engine(under->stated));
+	CLEANUP(arena_release) struct arena arena = {0};
 
-	for (uint32_t service = 0; service < m->nservices; service++) {
-		if (!under->behind[service])
+	ARRAY_EACH(requirement, m->services[service].survive, m->services[service].nsurvive) {
+		const struct uncertain_requirement r = {
+			.unknown = u, .service = service, .requirement = requirement};
+		const struct survive_requirement as_read =
+			u->levels ? with_other_levels(m, u->levels, *requirement, &arena) : *requirement;
+
+		compare_targets(under, &as_read, r, ret);
+		if (u->interpretation == INTERPRET_SHARDS) /* which changes no pause */
 			continue;
-		ARRAY_EACH(requirement, m->services[service].survive, m->services[service].nsurvive) {
-			const struct uncertain_requirement r = {
-				.unknown = under->behind[service], .service = service, .requirement = requirement};
-
-			compare_targets(under, r, found);
-			if (r.unknown->interpretation == INTERPRET_SHARDS) /* which changes no pause */
-				continue;
-			compare_times(under, r, TARGET_WRITES, found);
-			compare_times(under, r, TARGET_DATA, found);
-		}
+		compare_times(under, &as_read, r, TARGET_WRITES, ret);
+		compare_times(under, &as_read, r, TARGET_DATA, ret);
 	}
+}
+
+static void compare_requirements(const struct interpreted_analysis *under, void *found)
+{
+	for (uint32_t service = 0; service < under->stated->model->nservices; service++)
+		if (under->behind[service])
+			compare_service(under, under->behind[service], service, found);
+}
+
+/* Lists the requirements that only hold if the levels were guessed rightly. */
+static void list_missed_with_other_levels(struct analysis *a, const bool *wanted,
+                                          uncertain_requirements *ret)
+{
+	const struct unknown *guess = model_find_guessed_levels(a->model);
+
+	for (uint32_t service = 0; guess && service < a->model->nservices; service++)
+		if (wanted[service])
+			compare_service(&(struct interpreted_analysis){a, a, NULL}, guess, service, ret);
+}
+
+static bool has_network_domains(const struct model *m)
+{
+	for (uint32_t i = 0; i < m->nshared; i++)
+		if (m->shared[i].apart)
+			return true;
+	return false;
+}
+
+/* Lists the requirements that a partition breaks if an unlisted quorum is on its other side. */
+static void list_missed_on_a_tie(struct analysis *a, const bool *wanted,
+                                 uncertain_requirements *ret)
+{
+	CLEANUP(vec_release) unknown_list quorums = {0};
+
+	if (!has_network_domains(a->model))
+		return;
+	unknowns_list_open(a->model, &quorums);
+	VEC_KEEP(u, &quorums, unknown_is_unlisted_quorum(*u));
+	analyze_under(a, &quorums, READ_OTHER_SIDE, wanted, compare_requirements, ret);
 }
 
 /* Lists the requirements that only hold if a service can do without some shards that it needs. */
@@ -217,7 +273,7 @@ static void list_missed_with_all_shards(struct analysis *a, const bool *wanted,
 	if (!needs.len)
 		return;
 	/* one analysis clears most files, and the others only find the dependency to blame */
-	analyze_under(a, &needs, wanted, compare_requirements, &with_all);
+	analyze_under(a, &needs, READ_PLAUSIBLY, wanted, compare_requirements, &with_all);
 	VEC_EACH(r, &with_all)
 		is_missed[r->service] = true;
 	if (with_all.len)
@@ -271,7 +327,9 @@ void uncertain_requirements_find(struct analysis *a, const bool *wanted,
 
 	list_missed_with_unlocated(a, ret);
 	VEC_KEEP(r, ret, wanted[r->service] && is_met_as_stated(a, r));
+	list_missed_with_other_levels(a, wanted, ret);
 	unknowns_analyze(a, wanted, compare_requirements, ret);
+	list_missed_on_a_tie(a, wanted, ret);
 	list_missed_with_all_shards(a, wanted, ret);
 	if (!has_gap_in_failures(m))
 		return;

@@ -20,11 +20,6 @@ static bool can_restart_with_less(const struct semantics *sem)
 	return sem->has_leader && sem->flush && !sem->crashes_count && !semantics_elect_leader(sem);
 }
 
-static bool needs_rebuild(const struct semantics *sem)
-{
-	return sem->rebuilds_old_leader && sem->fencing != FENCING_QUORUM;
-}
-
 /*
  * Returns whether the system never goes on from a stale copy by itself, so that any order is safe.
  * This only saves time: test_conditions.c tries the orders for all systems.
@@ -56,7 +51,8 @@ static struct useful_trials select_trials(const struct service *sv, unsigned ver
 		return (struct useful_trials){0};
 	return (struct useful_trials){
 		.orders = verbs & ordered && (verbs & forced || !waits_for_newest_data(&sv->sem)),
-		.leaders = can_restart_with_less(&sv->sem) || (needs_rebuild(&sv->sem) && verbs & returns),
+		.leaders = can_restart_with_less(&sv->sem) ||
+	               (semantics_rebuild_unfenced_leader(&sv->sem) && verbs & returns),
 	};
 }
 
@@ -126,7 +122,8 @@ static void try_shard(struct shard_replay *r, uint32_t shard)
 		try_start_orders(r);
 		try_drain_order(r);
 		advance_and_watch_leader(r, &replaced);
-		if (replaced.len && needs_rebuild(shard_semantics(replay_model(r), shard)))
+		if (replaced.len &&
+		    semantics_rebuild_unfenced_leader(shard_semantics(replay_model(r), shard)))
 			report_returned_leaders(r, &replaced);
 	}
 }

@@ -356,7 +356,6 @@ void evaluate_survival(const struct check *c)
 		if (v.requirement->targets[TARGET_DATA] && c->sv->sem.quorums.ack_rule == ACK_INSYNC)
 			evaluate_lagging(c, requirement, v.of);
 		times_add(c, &times, v.requirement, v.of);
-		record_assumed_losses(c, v.requirement);
 	}
 	evaluate_time(c, &(struct time_finding){&times, &c->sv->rpo, true});
 	evaluate_time(c, &(struct time_finding){&times, &c->sv->rto, false});

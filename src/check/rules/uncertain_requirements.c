@@ -151,6 +151,21 @@ static const char *possible_harm(const struct check *c, const struct uncertain_r
 	            is_loss ? "lose {exact %jd} of writes" : "pause {about %jd}", r->time);
 }
 
+/* Returns the note that earlier versions had for an unknown, which baselines may still list. */
+static struct former_note note_replaced_by(const struct check *c, const struct unknown *u)
+{
+	if (u->service == NO_SERVICE)
+		return (struct former_note){0};
+	const char *name = str_text(c->m->strings, c->m->services[u->service].name);
+
+	if (u->interpretation == INTERPRET_SPREAD || u->interpretation == INTERPRET_COPIES)
+		return (struct former_note){"FL428", .service = name};
+	if (strstr(u->id, UNKNOWN_STATED "failover"))
+		return (struct former_note){
+			"FL423", .message = arena_printf(&c->diags->arena, MSG_MANUAL_WITHOUT_STANDBY, name)};
+	return (struct former_note){0};
+}
+
 static void report_requirement(const struct check *c, const struct uncertain_requirement *r)
 {
 	CLEANUP(finding_text_release) struct finding_text w = {.requirement = r->requirement->text};
@@ -170,11 +185,7 @@ static void report_requirement(const struct check *c, const struct uncertain_req
 	              c->sv->name, possible_harm(c, r));
 	add_hint_to_settle(&w.hint, c->m, r->unknown);
 	identify(c, &w, ID_REQUIREMENT_IN_DOUBT, w.requirement, r->unknown->id);
-	struct diag *d = report_text(c, "FL430", pos, NULL, &w);
-
-	if (r->unknown->interpretation == INTERPRET_SPREAD ||
-	    r->unknown->interpretation == INTERPRET_COPIES)
-		d->spread_of = str_text(c->m->strings, c->m->services[r->unknown->service].name);
+	report_text(c, "FL430", pos, NULL, &w)->former = note_replaced_by(c, r->unknown);
 }
 
 /* The times of a service are unknown for a failure that it may not survive. */
@@ -203,6 +214,14 @@ static void report_once(const struct check *c, const struct uncertain_requiremen
 			return;
 	table_add(reported, hash, (uint32_t)(u - c->m->unknowns));
 	report_requirement(c, r);
+}
+
+/* Returns whether FL422 or FL439 reports the unknown. */
+static bool has_own_finding(const struct check *c, const struct uncertain_requirement *r)
+{
+	if (r->unknown->interpretation == INTERPRET_LOCATION)
+		return has_location_finding(c, r->requirement);
+	return r->unknown->is_namesake;
 }
 
 static bool has_requirement(const struct model *m)
@@ -265,8 +284,7 @@ void evaluate_uncertain_requirements(const struct check *c)
 				continue;
 			select_service(&of, r->service);
 			suspect_results(&of, r);
-			if (r->unknown->interpretation != INTERPRET_LOCATION ||
-			    !has_location_finding(&of, r->requirement))
+			if (!has_own_finding(&of, r))
 				report_once(&of, r, &reported);
 		}
 	ARRAY_EACH(u, c->m->unknowns, c->m->nunknowns)

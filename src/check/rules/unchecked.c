@@ -4,6 +4,7 @@
 #include "base/messages.h"
 #include "check/check_p.h"
 #include "output/words/phrases.h"
+#include "output/words/unknown_words.h"
 
 /* ---- requirements that no failure is tried for ---- */
 
@@ -104,6 +105,12 @@ static bool find_loss_limit(const struct check *c, struct loss_limit *ret)
 	return false;
 }
 
+/* A stated `lag` shows that copies have data, even if their system leaves that out. */
+static bool has_modeled_data(const struct semantics *sem)
+{
+	return sem->min_fragments && !(sem->data_in == DATA_IN_NONE && sem->states_lag);
+}
+
 static bool has_unmodeled_data(const struct service *sv)
 {
 	return sv->sem.data_in == DATA_IN_NEEDS || sv->sem.lag != DURATION_NONE ||
@@ -116,8 +123,8 @@ static void explain_unmodeled_data(const struct check *c, struct finding_text *w
 	sb_add(&w->hint, c->sv->sem.data_in == DATA_IN_NEEDS ?
 	                     "add its storage as a service, and to 'needs'" :
 	                     "add its storage to 'needs', and write 'data_in: needs'");
-	sb_add(&w->alternative,
-	       "if its replicas copy the data to each other, set 'rebuild: 1' and 'lag'");
+	sb_addf(&w->alternative, "if its replicas copy the data to each other, set '%s' and 'lag'",
+	        c->sv->sem.min_fragments ? "data_in: members" : "rebuild: 1");
 }
 
 static bool is_cache(const struct service *sv)
@@ -207,7 +214,7 @@ void evaluate_unmodeled_data(const struct check *c)
 	CLEANUP(finding_text_release) struct finding_text w = {.ndomains = 0};
 	struct loss_limit limit;
 
-	if (!c->sv->nsurvive || c->sv->sem.min_fragments || service_first_storage(c->m, c->sv) ||
+	if (!c->sv->nsurvive || has_modeled_data(&c->sv->sem) || service_first_storage(c->m, c->sv) ||
 	    !find_loss_limit(c, &limit))
 		return;
 	if (has_unmodeled_data(c->sv))
@@ -230,14 +237,15 @@ void evaluate_unmodeled_data(const struct check *c)
 void evaluate_namesake(const struct check *c)
 {
 	CLEANUP(finding_text_release) struct finding_text w = {.ndomains = 0};
+	const struct unknown *namesake = service_namesake(c->m, c->service);
 
-	if (!c->sv->namesake)
+	if (!namesake)
 		return;
 	sb_add_phrase(&w.message, c->m, "'{name %u}' has no 'system', so it is checked as Raft",
 	              c->sv->name);
-	sb_addf(&w.why, "its name suggests %s, which has other rules", c->sv->namesake);
-	sb_addf(&w.hint, "write 'system: %s'", c->sv->namesake);
-	sb_add(&w.alternative, "write 'system: raft' if that is right, or 'system: stateless' for an app");
+	sb_add_unknown(&w.why, c->m, namesake);
+	sb_add_unknown_fix(&w.hint, c->m, namesake);
+	sb_add(&w.alternative, "set 'system' to raft if that is right, or to stateless for an app");
 	identify(c, &w, ID_NAMESAKE);
 	suspect_survival(c, "'system' is missing");
 	report_text(c, "FL439", c->sv->pos, NULL, &w);

@@ -307,15 +307,23 @@ static bool accept_other_form(struct file_match *m, size_t i)
 
 /* ---- notes that have become warnings ---- */
 
-/* An entry for FL428 covers the doubt about the spread of the same service. */
+static bool is_entry_of_note(const struct baseline_entry *e, const struct former_note *note)
+{
+	if (strcmp(e->code, note->code) != 0)
+		return false;
+	return note->service ? text_is_any_of(e->service, note->service) :
+	                       text_is_any_of(e->message, note->message);
+}
+
+/* Accepts a doubt if the baseline has the note that it replaces. */
 static bool accept_former_note(struct file_match *m, size_t i)
 {
-	const char *service = m->diags->all.at[i].spread_of;
+	const struct former_note *note = &m->diags->all.at[i].former;
 
-	if (!service)
+	if (!note->code)
 		return false;
 	VEC_EACH(e, &m->b->entries) {
-		if (strcmp(e->code, "FL428") != 0 || !text_is_any_of(e->service, service))
+		if (!is_entry_of_note(e, note))
 			continue;
 		VEC_EACH(path, &m->paths)
 			if (text_is_any_of(*path, e->file)) {

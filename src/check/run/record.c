@@ -57,7 +57,7 @@ static void add_settings(struct saved_check *c, const struct model *m, const str
 	vec_push(&texts, arena_printf(a, "'system: %s'", sv->sem.system));
 	ARRAY_EACH(requirement, sv->survive, sv->nsurvive)
 		vec_push(&texts, arena_printf(a, "'survive: %s'", requirement->text));
-	ARRAY_EACH(need, sv->needs, sv->nneeds)
+	ARRAY_EACH(need, sv->needs, service_count_distinct_needs(sv))
 		if (!m->services[need->service].implied)
 			vec_push(&texts, TEXT(a, sb_add_phrase, m, "'needs: {service %u}'", need->service));
 	for (uint32_t shard = sv->first_shard; shard < end; shard++)

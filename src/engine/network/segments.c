@@ -7,6 +7,7 @@
 #include "base/sort.h"
 #include "base/table.h"
 #include "engine/state/state_p.h"
+#include "model/service.h"
 
 /* ---- the sides of a partition ---- */
 
@@ -145,6 +146,47 @@ static void disconnect_by(struct segments *sg, const struct model *m, const stru
 	free(tops);
 }
 
+#define IS_DOWN UINT32_MAX
+
+/*
+ * Fills the row of a service in sg->members. `counted` is [ndomains]: IS_DOWN, or 1 + the last
+ * service that has counted the domain.
+ */
+static void count_members_in_reach(struct segments *sg, const struct model *m, uint32_t service,
+                                   uint32_t *counted)
+{
+	const struct service *sv = &m->services[service];
+	uint32_t *row = sg->members + (size_t)service * sg->n, all = 0;
+
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++)
+		for (uint32_t i = 0; i < shard_size(m, shard); i++) {
+			const domain_id d = shard_places(m, shard)[i];
+
+			if (counted[d] > service || shard_roles(m, shard)[i] == ROLE_BACKUP)
+				continue;
+			counted[d] = service + 1;
+			all++;
+			for (uint16_t a = 0; a < sg->n; a++)
+				row[a] += !segments_separated(sg, a, sg->of[d]);
+		}
+	ARRAY_EACH(members, row, sg->n)
+		if (*members > all / 2)
+			*members = MOST_MEMBERS;
+}
+
+static void count_members_of_services(struct segments *sg, const struct model *m,
+                                      const domain_id_list *down)
+{
+	CLEANUP(free_pointer) uint32_t *counted = xcalloc(m->ndomains, sizeof(*counted));
+
+	memset(sg->members, 0, (size_t)m->nservices * sg->n * sizeof(*sg->members));
+	VEC_EACH(d, down)
+		counted[*d] = IS_DOWN;
+	for (uint32_t service = 0; service < m->nservices; service++)
+		if (m->services[service].unlisted_quorum)
+			count_members_in_reach(sg, m, service, counted);
+}
+
 /* Counts up to a majority: if a single link is cut, all sides are equal, and the file decides. */
 void segments_count_reached(struct segments *sg, const struct model *m, const domain_id_list *down)
 {
@@ -162,14 +204,15 @@ void segments_count_reached(struct segments *sg, const struct model *m, const do
 			reached += segments_separated(sg, a, b) ? 0 : sg->size.at[b] - ndown[b];
 		sg->reached[a] = reached < majority ? reached : majority;
 	}
+	count_members_of_services(sg, m, down);
 }
 
 void segments_find_reachable(struct segments *sg, const struct model *m, const struct cut *cuts,
                              size_t ncuts)
 {
-	free_all(sg->reaches, sg->reached);
+	free_all(sg->reaches, sg->reached, sg->members);
 	sg->reaches = NULL;
-	sg->reached = NULL;
+	sg->reached = sg->members = NULL;
 	if (sg->n == 1)
 		return;
 	sg->words = (sg->n + 63) / 64;
@@ -185,6 +228,7 @@ void segments_find_reachable(struct segments *sg, const struct model *m, const s
 		disconnect_by(sg, m, &cuts[i], one, in);
 	free_all(one, in);
 	sg->reached = xcalloc(sg->n, sizeof(*sg->reached));
+	sg->members = xcalloc((size_t)m->nservices * sg->n + 1, sizeof(*sg->members));
 }
 
 enum separation segments_separation(const struct segments *sg, uint16_t a, uint16_t b)
@@ -224,10 +268,12 @@ void segments_copy(struct segments *to, const struct segments *from, const struc
 	memcpy(to->reaches, from->reaches, (size_t)to->n * to->words * sizeof(*to->reaches));
 	to->reached = xmalloc(to->n * sizeof(*to->reached));
 	memcpy(to->reached, from->reached, to->n * sizeof(*to->reached));
+	to->members = xcalloc((size_t)m->nservices * to->n + 1, sizeof(*to->members));
+	memcpy(to->members, from->members, (size_t)m->nservices * to->n * sizeof(*to->members));
 }
 
 void segments_release(struct segments *sg)
 {
-	free_all(sg->of, sg->size.at, sg->reaches, sg->reached);
+	free_all(sg->of, sg->size.at, sg->reaches, sg->reached, sg->members);
 	*sg = (struct segments){0};
 }

@@ -92,24 +92,38 @@ static bool prefers_large_side(const struct service *sv)
 	       (!sv->sem.has_leader || !has_coordinator);
 }
 
-/* The parts that reach most domains come first, or all of them are equal. */
+/* Returns how likely a part is to go on. Only the order of the results means anything. */
+static uint64_t weigh_part(const struct state *s, uint32_t service, const struct shard_scratch *p,
+                           uint16_t part)
+{
+	const struct segments *sg = &s->segments;
+	const struct service *sv = &s->model->services[service];
+	const uint16_t segment = p->segment[part];
+	const uint64_t members = sg->members[(size_t)service * sg->n + segment];
+
+	if (!sv->unlisted_quorum)
+		return prefers_large_side(sv) ? sg->reached[segment] : 0;
+	if (members == MOST_MEMBERS)
+		return UINT64_MAX;
+	if (sv->unlisted_quorum == UNLISTED_AWAY)
+		return members << 32 | segments_separated(sg, segment, p->segment[0]);
+	return members << 32 | sg->reached[segment];
+}
+
+/* Ranks each part by the number of those that weigh more. */
 static void rank_parts(const struct state *s, uint32_t service, struct shard_scratch *p)
 {
-	const uint32_t *reached = s->segments.reached;
-	uint16_t n = p->partition.nparts;
-	uint32_t below = prefers_large_side(&s->model->services[service]) ? UINT32_MAX : 0;
+	const uint16_t n = p->partition.nparts;
+	uint64_t weights[n];
 
-	memset(p->rank, 0, n);
-	for (uint8_t rank = 0; below; rank++) {
-		uint32_t most = 0;
+	for (uint16_t a = 0; a < n; a++)
+		weights[a] = weigh_part(s, service, p, a);
+	for (uint16_t a = 0; a < n; a++) {
+		unsigned heavier = 0;
 
-		for (uint16_t a = 0; a < n; a++)
-			if (reached[p->segment[a]] < below && reached[p->segment[a]] > most)
-				most = reached[p->segment[a]];
-		for (uint16_t a = 0; a < n; a++)
-			if (reached[p->segment[a]] == most)
-				p->rank[a] = rank;
-		below = most;
+		for (uint16_t b = 0; b < n; b++)
+			heavier += weights[b] > weights[a];
+		p->rank[a] = (uint8_t)MIN(heavier, UINT8_MAX);
 	}
 }
 

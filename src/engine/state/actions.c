@@ -149,7 +149,7 @@ void restore_cuts(struct state *s, const struct step_record *r)
 	vec_clear(&s->down_at_cut);
 	VEC_EACH(d, &r->down_at_cut)
 		vec_push(&s->down_at_cut, *d);
-	segments_count_reached(&s->segments, s->model, &s->down_at_cut);
+	segments_count_reached(&s->segments, s->origin->model, &s->down_at_cut);
 }
 
 void weigh_sides(struct state *s, struct step_record *r)
@@ -161,7 +161,7 @@ void weigh_sides(struct state *s, struct step_record *r)
 	for (domain_id d = 0; s->segments.n > 1 && d < s->model->ndomains; d++)
 		if (s->gone[d])
 			vec_push(&s->down_at_cut, d);
-	segments_count_reached(&s->segments, s->model, &s->down_at_cut);
+	segments_count_reached(&s->segments, s->origin->model, &s->down_at_cut);
 }
 
 /* ---- predictions ---- */

@@ -33,7 +33,13 @@ struct segments {
 	uint64_t *reaches;
 	uint32_t words;    /* in each row of `reaches` */
 	uint32_t *reached; /* [n] domains in reach, up to a majority; NULL with one segment */
+	/*
+	 * [nservices][n] for a service with an unlisted quorum: its machines in reach, or MOST_MEMBERS.
+	 * NULL with one segment
+	 */
+	uint32_t *members;
 };
+#define MOST_MEMBERS UINT32_MAX /* more than half of them */
 
 /*
  * Splits segments along one more partition. An isolated shared domain separates each member from
@@ -43,7 +49,10 @@ bool segments_add(struct segments *sg, const struct model *m, const struct cut *
 /* Computes which segments reach each other. Call it after segments_add() for all partitions. */
 void segments_find_reachable(struct segments *sg, const struct model *m, const struct cut *cuts,
                              size_t ncuts);
-/* Computes `reached`, after segments_find_reachable(). Domains that are `down` don't count. */
+/*
+ * Computes `reached` and `members`, after segments_find_reachable(). Domains that are `down` don't
+ * count. Pass the model of the file: a quorum doesn't move with the members of another service.
+ */
 void segments_count_reached(struct segments *sg, const struct model *m, const domain_id_list *down);
 /* Computes the segments and `reaches` from scratch. The cuts must fit into MAX_SEGMENTS. */
 void segments_rebuild(struct segments *sg, const struct model *m, const struct cut *cuts,

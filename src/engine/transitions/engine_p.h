@@ -44,6 +44,7 @@ struct local_need {
 	uint32_t service;
 	uint8_t level;
 	bool writes;
+	bool is_for_endpoints; /* as in struct need: a running replica is enough */
 	uint32_t next;   /* the next one for the same service, or NO_LOCAL_NEED */
 	uint32_t *there; /* [domains of the level] number of shards with a replica there */
 };

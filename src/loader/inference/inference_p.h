@@ -46,6 +46,19 @@ const struct changed_semantics *swap_semantics(struct loader *l, struct service 
 /* Takes timers from the service's coordinators, and suspects its routes to zonal gateways. */
 void learn_from_needs(struct loader *l, uint32_t service);
 
+/* ---- routing.c ---- */
+
+/*
+ * Ties the endpoints of DNS to the backends in their sites, and adds an assumption for services
+ * whose clients nothing routes. Call it after find_premises().
+ */
+void infer_routing(struct loader *l);
+
+/* ---- default_losses.c ---- */
+
+/* Adds the assumptions about a default `lag` and `every`. The model must have its services. */
+void assume_default_losses(struct loader *l);
+
 /* ---- wide_replicas.c ---- */
 
 /*

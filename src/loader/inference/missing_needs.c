@@ -471,6 +471,8 @@ static void add_system_premises(struct loader *l, const struct service *s,
 		d.assumes = arena_strdup(&l->builder.model->arena, sb_text(&text));
 		d.is_of_exports = imported;
 		d.pos = s->pos;
+		if (unknown_is_unlisted_quorum(&d))
+			l->services.at[d.service].unlisted_quorum = UNLISTED_BY_DOMAINS;
 		vec_push(&l->unknowns, d);
 	}
 }

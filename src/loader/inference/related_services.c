@@ -12,13 +12,7 @@
 const struct changed_semantics *swap_semantics(struct loader *l, struct service *s,
                                                const struct changed_semantics *other)
 {
-	const struct changed_semantics old = {
-		.sem = s->sem,
-		.formulas = s->formulas,
-		.by_roles = s->by_roles,
-		.nby_roles = s->nby_roles,
-		.repair = s->repair,
-	};
+	const struct changed_semantics old = service_changeable_semantics(s);
 
 	service_use_semantics(s, other);
 	return arena_copy(&l->builder.model->arena, &old, sizeof(old));
@@ -276,6 +270,7 @@ void learn_from_needs(struct loader *l, uint32_t service)
 	ARRAY_EACH(need, s->needs, l->errors.count ? 0 : s->nneeds) {
 		const struct service_facts *needed = facts_of(l, need->service);
 
+		l->services.at[need->service].is_storage |= s->sem.data_in == DATA_IN_NEEDS;
 		if (needed->serves_own_zone && need->is_plain && !need->level)
 			suspect_routes(l, service, need);
 		if (may_need_all_shards(l, need) && !l->source->is_imported)

@@ -366,8 +366,10 @@ void finish_services(struct loader *l)
 	add_implied_quorums(l);
 	set_roles_of_voters(l);
 	find_premises(l);
+	infer_routing(l);
 	settle_wide_replicas(l);
 	check_unused_systems(l);
 	m->nservices = (uint32_t)l->services.len;
 	m->services = ARENA_COPY(&m->arena, &l->services);
+	assume_default_losses(l);
 }

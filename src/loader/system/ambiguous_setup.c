@@ -3,7 +3,6 @@
 
 #include "base/bisect.h"
 #include "base/messages.h"
-#include "base/sort.h"
 #include "loader/system/system_p.h"
 #include "model/actions.h"
 
@@ -52,17 +51,20 @@ static void note_guess(struct loader *l, const struct service_draft *draft, cons
 	note->assumption = note->message;
 }
 
-/* Other shards can't be simulated, so taking any of the machines is in doubt. */
-static void suspect_shards(struct loader *l, const struct service *s, struct unknown d)
+void suspect_every_machine(struct loader *l, const struct service *s, struct unknown d)
 {
 	const struct builder *b = &l->builder;
+	const size_t first = b->first_replica.at[s->first_shard];
+	CLEANUP(table_release) struct table seen = {0};
+	domain_list machines = {0};
 
+	for (size_t i = first; i < end_of_replicas_read(b, s); i++)
+		if (table_find_or_add(&seen, b->replicas.at[i], (uint32_t)i) == i)
+			vec_push(&machines, b->replicas.at[i]);
+	vec_sort(&machines, bisect_compare);
 	d.interpretation = INTERPRET_MORE;
-	d.verbs = 1u << VERB_DRAIN | 1u << VERB_KILL | 1u << VERB_ISOLATE;
-	d.nmachines = b->rolesets.at[b->shards.at[s->first_shard].roles].len;
-	d.machines = arena_copy(&b->model->arena, b->replicas.at + b->first_replica.at[s->first_shard],
-	                        d.nmachines * sizeof(*d.machines));
-	sort_stable(d.machines, d.nmachines, sizeof(*d.machines), bisect_compare);
+	d.verbs = 1u << VERB_DRAIN | 1u << VERB_KILL | 1u << VERB_ISOLATE | 1u << VERB_CUT;
+	d.machines = ARENA_MOVE(&b->model->arena, &machines, &d.nmachines);
 	vec_push(&l->unknowns, d);
 }
 
@@ -74,7 +76,7 @@ static void suspect_choice(struct loader *l, const struct service_draft *draft,
 	d.worse = arena_printf(&b->model->arena, "it is %s", choice->name);
 	if (has_voting_masters(choice) &&
 	    b->rolesets.at[draft->written_roles].len >= 2 * FEWEST_MASTERS) {
-		suspect_shards(l, &draft->service, d);
+		suspect_every_machine(l, &draft->service, d); /* it would have other shards */
 		return;
 	}
 	d.otherwise = resolve_as_system(l, draft, choice, &d.roles);

@@ -224,6 +224,8 @@ static void keep_facts(const struct system_use *u, const struct service_draft *d
 		                                         MAX_REPLICAS);
 	for (uint32_t i = 0; i < u->system->nassumes && i < 32; i++)
 		facts.answered |= (uint32_t)answers_premise(u, &u->system->assumes[i]) << i;
+	facts.states_reroute = u->layer.fields[SYSTEM_REROUTE].pos.line;
+	facts.is_product_as_pattern = u->system->product_defaults;
 	facts.product = draft->system.text;
 	facts.serves_own_zone = u->zones.option && u->zones.option->serves_own_zone &&
 	                        u->zones.count != ZONES_SEVERAL;
@@ -371,6 +373,7 @@ void apply_system(struct loader *l, struct service_draft *draft)
 	s->sem.system = arena_strdup(&l->builder.model->arena, u.system->name);
 	describe_product(l, s, u.system);
 	resolve_semantics(&u);
+	count_stated_facts(&u, draft);
 	settle_quorum(&u, draft, written, &quorum);
 	set_vital_shards(&u);
 	check_counted_levels(l, &u.params, s);
@@ -380,8 +383,10 @@ void apply_system(struct loader *l, struct service_draft *draft)
 	if (adds_volume)
 		add_volume_need(&u);
 	add_value_unknowns(&u, draft, written);
+	suspect_unused_facts(&u, draft, written);
 	suspect_ignored_rules(&u, draft);
-	s->namesake = find_namesake(l, draft, written);
+	suspect_namesake(l, draft, written);
+	suspect_other_levels(&u, draft, written);
 	keep_facts(&u, draft);
 	written->used = u.system->used = true;
 	vec_free(&u.own);

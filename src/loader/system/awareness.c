@@ -40,24 +40,38 @@ static bool fits_entry(const struct yaml_node *entry, const char *value)
 	return *patterns ? setting_value_fits_any(patterns, value, NULL) : !*value;
 }
 
-/* Moves past an item of "zone,rack_id" or "region=east,az=a". Returns its level, or 0. */
-static unsigned take_listed_level(const struct model *m, const char **list)
+/* Returns the level that a usual name of a node attribute stands for, as "rack_id" does, or 0. */
+static unsigned level_of_attribute(const struct model *m, const struct yaml_node *entry,
+                                   const char *name, size_t len)
 {
-	const char *item = *list;
-	const unsigned level = level_meant(m, item, strcspn(item, ", =:"));
+	YAML_EACH(known, yaml_get(entry, "attributes"))
+		if (strlen(known->text) == len && !strncmp(known->text, name, len))
+			return level_of_system(m, known->value->text);
+	return 0;
+}
 
-	*list += strcspn(*list, ", ");
+/* Moves past an item of "zone,rack_id" or "region=east,az=a". Returns its level, or 0. */
+static unsigned take_listed_level(const struct model *m, const struct yaml_node *entry,
+                                  const char **list)
+{
+	const bool has_attributes = yaml_get(entry, "attributes");
+	const char *item = *list;
+	const size_t len = strcspn(item, has_attributes ? ", =:" : ",");
+	const unsigned level = level_meant(m, item, len);
+
+	*list += len + strcspn(item + len, ", ");
 	*list += strspn(*list, ", ");
-	return level ? level : level_meant(m, item, strcspn(item, ", =:_"));
+	return level ? level : level_of_attribute(m, entry, item, len);
 }
 
 /* Returns 0 if a name isn't that of a level, because it can stand for any. */
-static unsigned widest_listed_level(const struct model *m, const char *list)
+static unsigned widest_listed_level(const struct model *m, const struct yaml_node *entry,
+                                    const char *list)
 {
 	unsigned widest = m->nlevels;
 
 	while (*list) {
-		const unsigned level = take_listed_level(m, &list);
+		const unsigned level = take_listed_level(m, entry, &list);
 
 		widest = MIN(widest, level);
 	}
@@ -73,7 +87,7 @@ static unsigned level_kept_apart(const struct model *m, const struct yaml_node *
 	if (!name)
 		return 0;
 	if (!strcmp(name, "$value"))
-		return widest_listed_level(m, value);
+		return widest_listed_level(m, entry, value);
 	const unsigned level = level_meant(m, name, strlen(name));
 	const bool is_replica = !strcmp(name, "node") || !strcmp(name, "disk");
 
@@ -145,7 +159,7 @@ static bool confirm_levels(const struct model *m, const struct yaml_node *entry,
 	if (list && !strcmp(list, "$value"))
 		list = value;
 	while (list && *list) {
-		const unsigned level = take_listed_level(m, &list);
+		const unsigned level = take_listed_level(m, entry, &list);
 
 		ret->names[level] = true;
 		has_any |= level != 0;

@@ -88,7 +88,7 @@ static void resolve_with_values(struct loader *l, const struct service_draft *dr
 	free_all(u.own.at, u.params.at, other.params.at);
 }
 
-static struct service without_semantics(struct service s)
+struct service without_semantics(struct service s)
 {
 	s.formulas = NULL;
 	s.by_roles = NULL;
@@ -101,10 +101,7 @@ static const struct changed_semantics *end_trial(struct loader *l, const struct 
                                                  const struct service *other)
 {
 	const bool valid = !l->errors.count;
-	const struct changed_semantics changed = {
-		.sem = other->sem, .formulas = other->formulas, .by_roles = other->by_roles,
-		.nby_roles = other->nby_roles, .repair = other->repair,
-	};
+	const struct changed_semantics changed = service_changeable_semantics(other);
 
 	load_errors_release(&l->errors);
 	l->errors = *before;
@@ -138,6 +135,26 @@ const struct changed_semantics *resolve_otherwise(struct loader *l,
 
 	l->errors = (struct load_errors){.diags = &diags};
 	resolve_with_values(l, draft, system, values, n, &other);
+	return end_trial(l, &errors, &other);
+}
+
+const struct changed_semantics *resolve_with_other_levels(struct loader *l,
+                                                          const struct service_draft *draft,
+                                                          struct system *system)
+{
+	const struct load_errors errors = l->errors;
+	CLEANUP(diag_release) struct diag_list diags = {0};
+	struct service other = without_semantics(draft->service);
+
+	l->errors = (struct load_errors){.diags = &diags};
+	struct system_use u = combine_system(l, draft, system, draft->entry.pos, &other);
+
+	if (u.layer.fields[SYSTEM_COPIES_IN].text) {
+		find_used_parameters(u.system, &draft->layer, &u.params);
+		set_copies(&u, draft->replicas.line);
+	}
+	resolve_semantics(&u);
+	free_all(u.own.at, u.params.at);
 	return end_trial(l, &errors, &other);
 }
 

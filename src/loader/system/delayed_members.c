@@ -53,15 +53,6 @@ static bool has_delayed_voter(const struct system_use *u)
 	return is_follower && is_written;
 }
 
-/* Other roles can only be tried for a single shard, whose members are those of the file. */
-static bool can_try_roles(const struct builder *b, const struct service_draft *draft)
-{
-	const struct service *s = &draft->service;
-
-	return s->nshards == 1 && !s->sem.copies.n &&
-	       b->rolesets.at[draft->written_roles].len == listed_members_of(b, s->first_shard).n;
-}
-
 void suspect_delayed_voters(const struct system_use *u, const struct service_draft *draft,
                             struct system *written)
 {

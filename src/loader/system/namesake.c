@@ -1,4 +1,4 @@
-/* namesake - finds the product after which a service without `system` is named */
+/* namesake - doubts that a service without `system` is Raft, if it is named after a product */
 #include <string.h>
 
 #include "base/ascii.h"
@@ -119,14 +119,40 @@ static bool is_replicated(const struct builder *b, const struct service *s)
 	return s->nshards && b->replicas.len - b->first_replica.at[s->first_shard] > s->nshards;
 }
 
-const char *find_namesake(struct loader *l, const struct service_draft *draft,
-                          const struct system *system)
+static const char *find_namesake(struct loader *l, const struct service_draft *draft,
+                                 const struct system *system)
 {
-	if (l->errors.count || l->source->is_imported || !is_replicated(&l->builder, &draft->service))
+	if (l->errors.count || !is_replicated(&l->builder, &draft->service))
 		return NULL;
 	if (draft->system.text || system->pos.line || describes_own_rules(l, draft))
 		return NULL;
 	const char *product = last_product_in(draft->entry.name);
 
 	return product && !works_like_raft(l, draft, product) ? product : NULL;
+}
+
+void suspect_namesake(struct loader *l, const struct service_draft *draft,
+                      const struct system *system)
+{
+	struct arena *arena = &l->builder.model->arena;
+	const char *product = find_namesake(l, draft, system);
+
+	if (!product)
+		return;
+	const struct unknown d = {
+		.id = arena_printf(arena, "%s-system", draft->entry.name),
+		.text = arena_printf(arena, "%s counts as Raft, but its name suggests %s",
+	                         draft->entry.name, product),
+		.worse = "it has that product's rules",
+		.fix = arena_printf(
+			arena, l->source->is_imported ? "add a column 'system', with %s" : "write 'system: %s'",
+			product),
+		.is_plausible = true,
+		.is_namesake = true,
+		.service = (uint32_t)l->services.len,
+		.need.service = NO_SERVICE,
+		.pos = draft->service.pos,
+	};
+
+	suspect_every_machine(l, &draft->service, d);
 }

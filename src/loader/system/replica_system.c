@@ -45,6 +45,23 @@ static uint8_t common_level(const struct builder *b, const struct service *s, un
 	return children && !differs ? level : 0;
 }
 
+/* Returns whether each replica is a site on the user's own machines, as with MinIO. */
+static bool has_self_hosted_sites(const struct loader *l, const struct service *s)
+{
+	const struct embedded *builtin = builtin_of_service(l, s);
+
+	return builtin && system_has_keyword(builtin, "regional") && !is_managed(l, s);
+}
+
+/* Returns whether the current service has a dependency inside each domain of a level. */
+static bool lists_own_parts(const struct loader *l, uint8_t level)
+{
+	for (size_t i = l->needs.len; i-- > 0 && l->needs.at[i].service == l->services.len;)
+		if (l->needs.at[i].level == level)
+			return true;
+	return false;
+}
+
 void add_replica_system_need(const struct system_use *u)
 {
 	struct loader *l = u->l;
@@ -58,6 +75,8 @@ void add_replica_system_need(const struct system_use *u)
 
 	s->ignores_replica_system = partly && (only || !wanted.text);
 	if (!level || (wanted.text && only != level))
+		return;
+	if (lists_own_parts(l, level) && has_self_hosted_sites(l, s))
 		return;
 	s->regional = true;
 	const char *name = str_text(b->model->strings, s->name);
@@ -109,6 +128,21 @@ static void add_shard_of(struct builder *b, domain_id d, bool is_managed, struct
 		places[n++] = d;
 	memset(roles, ROLE_VOTER, n);
 	builder_add_shard(b, domains[d].name, pos, places, roles, n);
+}
+
+/* Adds a shard with a member on each leaf of a site. */
+static void add_shard_of_machines(struct builder *b, domain_id site, struct src_pos pos)
+{
+	const struct domain *domains = b->model->domains;
+	domain_id places[MAX_REPLICAS];
+	uint8_t roles[MAX_REPLICAS];
+	uint32_t n = 0;
+
+	for (domain_id d = site; d < domains[site].end && n < MAX_REPLICAS; d++)
+		if (!domain_has_children(b->model, d))
+			places[n++] = d;
+	memset(roles, ROLE_VOTER, n);
+	builder_add_shard(b, domains[site].name, pos, places, roles, n);
 }
 
 struct service begin_implied_service(struct loader *l, const char *name, struct src_pos pos)
@@ -186,9 +220,12 @@ static void add_service(struct loader *l, const struct replica_service *r)
 
 		if (r->volume_level)
 			d = domain_at_level(b->model, d, r->volume_level);
-		if (table_first(&seen, d) == TABLE_END)
+		if (table_find_or_add(&seen, d, (uint32_t)i) != i)
+			continue;
+		if (has_self_hosted_sites(l, &of))
+			add_shard_of_machines(b, d, of.pos);
+		else
 			add_shard_of(b, d, is_managed(l, &of), of.pos);
-		table_add(&seen, d, 0);
 	}
 	end_service(l, &s, r->system, r->has_data ? "members" : "none",
 	            quorum_of_provider(l, r->system, of.pos));

@@ -124,29 +124,9 @@ static void add_setting_doubt(const struct system_use *u, const struct service_d
 	add_plausible(u->l, draft, written, d, values.at, (uint32_t)values.len);
 }
 
-/* A pattern has no command that shows the lag of this product. */
-static void add_assumed_lag(const struct system_use *u, const struct service_draft *draft,
-                            struct system *written)
-{
-	const struct scalar lag = u->layer.fields[SYSTEM_LAG];
-	struct loader *l = u->l;
-
-	if (!u->system->product_defaults || !lag.text || lag.pos.line)
-		return;
-	struct unknown d = system_unknown(l, u->system, (uint32_t)l->services.len, UNKNOWN_TOPIC_LAG);
-
-	d.interpretation = INTERPRET_VALUE;
-	d.assumes = arena_printf(&l->builder.model->arena, "the standby is at most %s behind",
-	                         duration_text(u->s->sem.lag, (char[32]){0}));
-	d.fix = "set 'lag' to the longest that you have measured";
-	d.otherwise = resolve_otherwise(l, draft, written, &(struct other_value){"lag", "1m"}, 1);
-	vec_push(&l->unknowns, d);
-}
-
 void add_setting_doubts(const struct system_use *u, const struct service_draft *draft,
                         struct system *written)
 {
-	add_assumed_lag(u, draft, written);
 	suspect_delayed_voters(u, draft, written);
 	for (const struct ignored_setting *each = draft->ignored; each; each = each->next)
 		add_unused_setting(u->l, u->system, &each->key, each->remark)->is_noted = true;

@@ -524,6 +524,15 @@ struct service_draft {
 	struct generate_rule *generate; /* NULL if it has none */
 };
 
+/* Other roles can only be tried for a single shard, whose members are those of the file. */
+static inline bool can_try_roles(const struct builder *b, const struct service_draft *draft)
+{
+	const struct service *s = &draft->service;
+
+	return s->nshards == 1 && !s->sem.copies.n &&
+	       b->rolesets.at[draft->written_roles].len == listed_members_of(b, s->first_shard).n;
+}
+
 /* The first rows of service_fields (services.c), as indexes of `seen`. */
 enum { SERVICE_GROUPS, SERVICE_SHARDS, SERVICE_REPLICAS };
 
@@ -552,9 +561,9 @@ const struct yaml_node *awareness_of_system(const struct system *system);
 
 /* ---- namesake.c ---- */
 
-/* Returns service.namesake for a service whose semantics are resolved with `system`. */
-const char *find_namesake(struct loader *l, const struct service_draft *draft,
-                          const struct system *system);
+/* Adds an unknown if a service that counts as Raft is named after a product with other rules. */
+void suspect_namesake(struct loader *l, const struct service_draft *draft,
+                      const struct system *system);
 
 /* ---- setting_rows.c ---- */
 
@@ -861,6 +870,8 @@ void report_no_such_system(struct loader *l, const char *name, struct src_pos po
 
 /* ---- ambiguous_setup.c ---- */
 
+/* Adds an unknown that can't be simulated, so that taking any machine of `s` is in doubt. */
+void suspect_every_machine(struct loader *l, const struct service *s, struct unknown d);
 /* Reports that the current service only counts as `guessed`, and adds unknowns for the others. */
 void suspect_other_setups(struct loader *l, const struct service_draft *draft,
                           struct system *guessed);
@@ -967,6 +978,14 @@ bool is_field_set_by(const struct system *system, enum system_field field,
 void note_chosen_level(const struct system_use *u, const struct service_draft *draft,
                        struct system *written, const struct parameter *p);
 
+/* ---- other_levels.c ---- */
+
+/* Adds an unknown for each reading of guessed levels under which the service behaves otherwise. */
+void suspect_other_levels(const struct system_use *u, const struct service_draft *draft,
+                          struct system *written);
+/* Drops the readings that the whole file rules out, and adds the unknown about its requirements. */
+void settle_guessed_levels(struct loader *l);
+
 /* ---- resolve_semantics.c ---- */
 
 /* Sets the semantics of a service. `quorum_pos` changes if the file sets the write expression. */
@@ -992,6 +1011,8 @@ void resolve_quorum_fields(const struct system_use *u, struct service *s);
 
 /* ---- combine.c ---- */
 
+/* Returns a copy of a service whose semantics can be resolved again. */
+struct service without_semantics(struct service s);
 /* Sets a field that another setting may have set. Of two times, the longer one stays. */
 void set_field_at_worst(struct scalar *field, struct scalar value);
 /*
@@ -1009,6 +1030,10 @@ const struct changed_semantics *resolve_otherwise(struct loader *l,
                                                   struct system *system,
                                                   const struct other_value *values, uint32_t n);
 
+/* The same while the levels of the model have other names. */
+const struct changed_semantics *resolve_with_other_levels(struct loader *l,
+                                                          const struct service_draft *draft,
+                                                          struct system *system);
 /* The same for a service with one shard and another system, which can give it other roles. */
 const struct changed_semantics *resolve_as_system(struct loader *l,
                                                   const struct service_draft *draft,
@@ -1028,12 +1053,22 @@ const struct changed_semantics *resolve_with_usual_copies(const struct system_us
  * with a zone option, and on a region, where that option has its own unknown.
  */
 bool answers_premise(const struct system_use *u, const struct system_premise *premise);
+/* Returns whether the parameters have the values in `with` of a premise. */
+bool meets_conditions_of(const struct system_use *u, const struct system_premise *premise);
 /*
  * Adds the unknowns about the system, settings and parameters of the current service, and warns of
  * parameters that differ from its exports. `written` is its system before settings replace that.
  */
 void add_value_unknowns(const struct system_use *u, struct service_draft *draft,
                         struct system *written);
+
+/* ---- stated_facts.c: call these after resolve_semantics() ---- */
+
+/* Changes the service so that the facts which it states count, where its product can run so. */
+void count_stated_facts(struct system_use *u, struct service_draft *draft);
+/* Adds an unknown for each stated fact that still has no effect. */
+void suspect_unused_facts(struct system_use *u, struct service_draft *draft,
+                          struct system *written);
 
 /* ---- replica_system.c ---- */
 

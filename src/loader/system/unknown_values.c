@@ -184,7 +184,7 @@ bool answers_premise(const struct system_use *u, const struct system_premise *pr
 	return set;
 }
 
-static bool value_meets_conditions(const struct system_use *u, const struct system_premise *premise)
+bool meets_conditions_of(const struct system_use *u, const struct system_premise *premise)
 {
 	ARRAY_EACH(c, premise->conditions, premise->nconditions) {
 		const struct parameter *p = find_parameter(&u->params, c->name);
@@ -279,7 +279,7 @@ static void add_guesses(const struct system_use *u, struct service_draft *draft,
 {
 	ARRAY_EACH(p, u->system->assumes, u->system->nassumes)
 		if (has_usual_values(p) &&
-		    (p->nconditions ? value_meets_conditions(u, p) :
+		    (p->nconditions ? meets_conditions_of(u, p) :
 		                      p->service.text || lists_machines(u->l, draft)))
 			add_usual_values(u, draft, written, p);
 	if (u->l->source->is_imported)
@@ -367,23 +367,6 @@ static void add_misread_backup(struct loader *l, const struct service_draft *dra
 	});
 }
 
-/* `failover` says who promotes standbys. Voters take over from each other, whatever it says. */
-static void report_idle_failover(struct loader *l, const struct service_draft *draft)
-{
-	const struct scalar failover = draft->layer.fields[SYSTEM_FAILOVER];
-	const struct service *s = &draft->service;
-
-	if (!failover.text || !text_is_same_word(failover.text, "manual") ||
-	    has_role(&l->builder, s, ROLE_STANDBY))
-		return;
-	struct diag *d = diag_add(l->errors.diags, "FL423", SEVERITY_NOTE, failover.pos,
-	                          MSG_MANUAL_WITHOUT_STANDBY, shown(l, draft->entry.name));
-
-	add_hint(l, d, s->sem.has_leader ?
-	         "if only a person replaces its leader, write 'failover: operator'; otherwise, remove it" :
-	         "remove it: this system has no leader to replace");
-}
-
 /* These fields describe data, which the replicas of some systems don't have. */
 static void add_idle_data_fields(const struct system_use *u, const struct service_draft *draft)
 {
@@ -417,13 +400,12 @@ void add_value_unknowns(const struct system_use *u, struct service_draft *draft,
 	add_keyspace_unknowns(u, draft, written);
 	add_misread_backup(l, draft);
 	suspect_second_cluster(l, draft, written);
-	report_idle_failover(l, draft);
 	add_idle_data_fields(u, draft);
 	add_guesses(u, draft, written);
 	if (draft->guess)
 		suspect_other_setups(l, draft, written);
 	ARRAY_EACH(p, u->system->assumes, u->system->nassumes)
-		if (p->gap.text && value_meets_conditions(u, p))
+		if (p->gap.text && meets_conditions_of(u, p))
 			add_gap(u, p);
 	if (draft->service.without_system)
 		add_unset_system(l, draft, written);

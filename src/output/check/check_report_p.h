@@ -308,17 +308,6 @@ struct fixes {
 	size_t bytes; /* YAML that was loaded for them so far, which is limited */
 };
 
-/* ---- assumed_loss_lines.c ---- */
-
-typedef VEC(const char *) assumption_texts;
-
-/*
- * Adds a text to `ret` for each default that a met limit on data loss relies on, with its services.
- * Leaves out what `assumed` says already.
- */
-void describe_assumed_losses(struct document *doc, const struct requirement_results *results,
-                             const unknown_list *assumed, assumption_texts *ret);
-
 /* ---- manual_recoveries.c ---- */
 
 /* Adds a line for each service that meets its `rto` by hand, and for what the times assume. */

@@ -220,17 +220,13 @@ static void assume_for_requirements(struct report *r, const struct checked_file 
 {
 	struct document *doc = &r->state->closing;
 	CLEANUP(vec_release) unknown_list left = {0}, same = {0};
-	CLEANUP(vec_release) assumption_texts defaults = {0};
 
 	requirement_results_list_assumed(file->results, file->analysis, file->diags, &left);
-	describe_assumed_losses(doc, file->results, &left, &defaults);
-	VEC_EACH(text, &defaults)
-		add_assumption(r, file, *text);
 	while (unknowns_take_same_assumption(&left, &same)) {
 		add_assumption(r, file, document_assumption(doc, &same));
 		if (r->set.verbose)
 			document_add_way_to_check(doc, same.at[0], DETAIL_ALL);
-		else
+		else if (!same.at[0]->bounds_loss)
 			r->state->hides_fixes = true;
 	}
 }
@@ -246,7 +242,7 @@ static void assume_systems(struct report *r, const struct checked_file *file)
 		const struct service *sv = &m->services[i];
 		uint32_t voters = 0, standbys = 0;
 
-		if (!sv->without_system || !sv->nshards || sv->namesake) /* which has a warning */
+		if (!sv->without_system || !sv->nshards || service_namesake(m, i)) /* which has a warning */
 			continue;
 		ARRAY_EACH(role, shard_roles(m, sv->first_shard), shard_size(m, sv->first_shard)) {
 			voters += *role == ROLE_VOTER;

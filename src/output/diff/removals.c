@@ -88,7 +88,7 @@ static void add_removed_needs(struct document *doc, const struct diff *d, uint32
 	const uint32_t *now = d->services[DIFF_OLD];
 	const struct service *before = &doc->model->services[service];
 
-	ARRAY_EACH(need, before->needs, before->nneeds)
+	ARRAY_EACH(need, before->needs, service_count_distinct_needs(before))
 		if (now[need->service] != NO_MATCH &&
 		    !has_need_for(&diff_model(d, DIFF_NEW)->services[now[service]], now[need->service]))
 			document_line(doc, LABEL_NEEDS, "{service %u} no longer needs {service %u}", service,

@@ -1,6 +1,7 @@
 /* unknown_lines - says what is unknown or assumed, and how to find out */
 #include "output/words/unknown_lines.h"
 
+#include "analysis/unknowns/client_duties.h"
 #include "analysis/unknowns/interpretations.h"
 #include "base/text.h"
 #include "model/assumed_setting.h"
@@ -88,6 +89,8 @@ const char *document_assumption(struct document *doc, const unknown_list *about)
 	const char *names =
 		document_list(doc, services.at, services.len, MAX_SERVICES, sb_add_name_of_service);
 
+	if (first->bounds_loss)
+		return document_text(doc, "{text %s} for %s; {text %s}", first->assumes, names, first->fix);
 	if (first->interpretation == INTERPRET_COPIES)
 		return document_text(doc, "each machine of %s has a copy, not only the usual %u", names,
 		                     doc->model->services[first->service].usual_copies.n);
@@ -172,37 +175,12 @@ void document_add_other_guesses(struct document *doc, const unknown_list *named)
 
 /* ---- what the simulation leaves out ---- */
 
-/* Nobody knows the leader of a managed service on a region, so any missing member counts. */
-static bool has_failed_over(const struct state *s, const struct service *sv)
-{
-	const struct model *m = engine_model(state_engine(s));
-
-	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
-		const struct outcome *o = state_outcome(s, shard);
-		const bool knows_leader = sv->sem.has_leader && o->leader != NO_PEER;
-
-		if (outcome_is_running(o) &&
-		    (knows_leader ? o->leader != 0 : o->live < shard_size(m, shard)))
-			return true;
-	}
-	return false;
-}
-
-static bool concerns_clients(const struct model *m, const struct state *s, const struct unknown *u)
-{
-	if (u->interpretation != INTERPRET_CLIENTS || u->is_assumed)
-		return false;
-	const struct service *sv = &m->services[u->service];
-
-	return s ? has_failed_over(s, sv) : shard_copies(m, sv->first_shard) > 1;
-}
-
 void document_add_client_duties(struct document *doc, const struct state *s)
 {
 	CLEANUP(vec_release) unknown_list left = {0}, same = {0};
 
 	ARRAY_EACH(u, doc->model->unknowns, doc->model->nunknowns)
-		if (concerns_clients(doc->model, s, u))
+		if (unknown_concerns_clients(doc->model, s, u))
 			vec_push(&left, u);
 	while (unknowns_take_same_assumption(&left, &same))
 		add_assumption(doc, &same);
@@ -283,7 +261,7 @@ void document_add_way_to_check(struct document *doc, const struct unknown *u, en
 
 	if (!is_missing_service && add_command(doc, LABEL_ASSUMES, u))
 		return;
-	if (detail == DETAIL_ALL || u->interpretation == INTERPRET_STATED)
+	if ((detail == DETAIL_ALL && !u->bounds_loss) || u->interpretation == INTERPRET_STATED)
 		add_fix(doc, LABEL_ASSUMES, u, false);
 }
 
@@ -366,7 +344,7 @@ static void add_assumption_with_key(struct document *doc, const unknown_list *ab
 {
 	const struct unknown *u = about->at[0];
 
-	if (u->setting) {
+	if (u->setting && !u->bounds_loss) {
 		const char *text = document_assumption(doc, about);
 
 		/* "writes wait, with LOCAL_QUORUM" names what to look for itself */

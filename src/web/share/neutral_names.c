@@ -162,9 +162,11 @@ static bool rename_unknown(struct renaming *r, struct unknown *u, uint32_t numbe
 	u->id = arena_printf(&r->to->arena, "doubt-%u", number);
 	u->text = u->text ? "something about the cluster is unknown" : NULL;
 	u->worse = u->restarts = u->workload = NULL;
-	leave_out_own(r, &u->assumes);
 	leave_out_own(r, &u->run);
-	leave_out_own(r, &u->fix);
+	if (!u->bounds_loss) { /* whose texts only have a time and a key */
+		leave_out_own(r, &u->assumes);
+		leave_out_own(r, &u->fix);
+	}
 	shorten_position(&u->pos, 0);
 	return u->text || u->assumes;
 }
@@ -328,7 +330,7 @@ struct own_texts neutral_names_find_own_texts(const struct model *m)
 		own.texts |= sv->repair.full && !is_builtin_text(&r, sv->repair.full);
 	}
 	ARRAY_EACH(u, m->unknowns, m->nunknowns)
-		own.texts |= u->assumes && !m->services[u->service].without_system &&
+		own.texts |= u->assumes && !u->bounds_loss && !m->services[u->service].without_system &&
 		             !is_builtin_text(&r, u->assumes);
 	table_release(&r.known);
 	return own;

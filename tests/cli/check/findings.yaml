@@ -617,23 +617,22 @@
         files: file=input.yaml
           diagnostics: code=FL205 severity=error line=8 column=15 service=cache
           diagnostics: code=FL407 severity=note line=11 column=3 service=sessions group=sessions
-            advice: kind=lacks lacks={service=sessions level=az count=1 replicas=0 moves=0}
           diagnostics: code=FL201 severity=error line=12 column=15 service=sessions group=sessions domains=/eu/eu-a
             advice: kind=lacks lacks={service=sessions level=az count=1 inside=/eu replicas=0 moves=1}
             advice: kind=accept
-              edits: do=set service=sessions key=survive value="[dc, node then az]"
+              edits: do=set service=sessions key=survive value="[rack, node then az]"
           diagnostics: code=FL202 severity=error line=12 column=15 service=sessions group=sessions domains=/eu/eu-a
             advice: kind=lacks lacks={service=sessions level=az count=1 inside=/eu replicas=0 moves=1}
             advice: kind=accept
-              edits: do=set service=sessions key=survive value="[dc, node then az]"
+              edits: do=set service=sessions key=survive value="[rack, node then az]"
           diagnostics: code=FL201 severity=error line=12 column=26 service=sessions group=sessions domains=/eu/eu-a
             advice: kind=lacks lacks={service=sessions level=az count=1 inside=/eu replicas=0 moves=1}
             advice: kind=accept
-              edits: do=set service=sessions key=survive value="[az + node, dc]"
+              edits: do=set service=sessions key=survive value="[az + node, rack]"
           diagnostics: code=FL202 severity=error line=12 column=26 service=sessions group=sessions domains=/eu/eu-a
             advice: kind=lacks lacks={service=sessions level=az count=1 inside=/eu replicas=0 moves=1}
             advice: kind=accept
-              edits: do=set service=sessions key=survive value="[az + node, dc]"
+              edits: do=set service=sessions key=survive value="[az + node, rack]"
           services: name=cache groups=1
               tolerance={writes={region=0 az=0 dc=0 rack=0 node=null} reads={region=0 az=0 dc=0 rack=0 node=null} data={region=0 az=0 dc=0 rack=0 node=null}}
           services: name=sessions groups=1
@@ -655,23 +654,22 @@
         files: file=input.yaml
           diagnostics: code=FL205 severity=error line=8 column=15 service=cache
           diagnostics: code=FL407 severity=note line=11 column=3 service=sessions group=sessions
-            advice: kind=lacks lacks={service=sessions level=az count=1 replicas=0 moves=0}
           diagnostics: code=FL201 severity=error line=12 column=15 service=sessions group=sessions domains=/eu/eu-a
             advice: kind=lacks lacks={service=sessions level=az count=1 inside=/eu replicas=0 moves=1}
             advice: kind=accept
-              edits: do=set service=sessions key=survive value="[dc, node then az]"
+              edits: do=set service=sessions key=survive value="[rack, node then az]"
           diagnostics: code=FL202 severity=error line=12 column=15 service=sessions group=sessions domains=/eu/eu-a
             advice: kind=lacks lacks={service=sessions level=az count=1 inside=/eu replicas=0 moves=1}
             advice: kind=accept
-              edits: do=set service=sessions key=survive value="[dc, node then az]"
+              edits: do=set service=sessions key=survive value="[rack, node then az]"
           diagnostics: code=FL201 severity=error line=12 column=26 service=sessions group=sessions domains=/eu/eu-a
             advice: kind=lacks lacks={service=sessions level=az count=1 inside=/eu replicas=0 moves=1}
             advice: kind=accept
-              edits: do=set service=sessions key=survive value="[az + node, dc]"
+              edits: do=set service=sessions key=survive value="[az + node, rack]"
           diagnostics: code=FL202 severity=error line=12 column=26 service=sessions group=sessions domains=/eu/eu-a
             advice: kind=lacks lacks={service=sessions level=az count=1 inside=/eu replicas=0 moves=1}
             advice: kind=accept
-              edits: do=set service=sessions key=survive value="[az + node, dc]"
+              edits: do=set service=sessions key=survive value="[az + node, rack]"
           services: name=cache groups=1
               tolerance={writes={region=0 az=0 dc=0 rack=0 node=null} reads={region=0 az=0 dc=0 rack=0 node=null} data={region=0 az=0 dc=0 rack=0 node=null}}
           services: name=sessions groups=1

@@ -621,6 +621,7 @@
         merged: {<<: *placed, shards: {g: [n1, n2, n3]}}
     cluster.yaml: |
       faultline: 1
+      levels: [region, az, node]
       topology: {r: {a: [n1, n2], b: [n3], c: [n4]}}
       services:
         orders:
@@ -643,14 +644,13 @@
         verdict: failed
         printed: error[FL201] error[FL202]
         files: file=cluster.yaml
-          diagnostics: code=FL201 severity=error line=5 column=15 service=orders group=orders-0 domains=/r/a
+          diagnostics: code=FL201 severity=error line=6 column=15 service=orders group=orders-0 domains=/r/a
             advice: kind=change
               edits: do=move service=orders shard=orders-0 from=/r/a/n2 to=/r/c/n4 role=voter
-          diagnostics: code=FL202 severity=error line=5 column=15 service=orders group=orders-0 domains=/r/a
+          diagnostics: code=FL202 severity=error line=6 column=15 service=orders group=orders-0 domains=/r/a
             advice: kind=change
               edits: do=move service=orders shard=orders-0 from=/r/a/n2 to=/r/c/n4 role=voter
-          services: name=orders groups=4
-              tolerance={writes={region=0 az=0 node=1 dc=null rack=null} reads={region=0 az=0 node=1 dc=null rack=null} data={region=0 az=0 node=1 dc=null rack=null}}
+          services: name=orders groups=4 tolerance={writes={region=0 az=0 node=1} reads={region=0 az=0 node=1} data={region=0 az=0 node=1}}
       mentions: |
         orders-0 | orders-0 | 1 3 2 | 2 | orders-0 n2 n4 | orders 2s
     - run: suggest cluster.yaml
@@ -665,7 +665,7 @@
       stdout: |
         --- a/cluster.yaml
         +++ b/cluster.yaml
-        @@ -4,5 +4,5 @@
+        @@ -5,5 +5,5 @@
            orders:
              survive: [az]
              shards:

@@ -497,6 +497,7 @@
         groups: service=stateless name=stateless replicas=2 live=0 status=down writes=no reads=no data=safe rpo_s=0 rto_s=null
         groups: service=serves name=serves replicas=3 live=1 leader=/a/a1 status=stale writes=no reads=stale data=stale rpo_s=60
             rto_s=null
+        doubts: id=insync-stated-lag service=insync reading=value decides=true
         advice: service=insync kind=change actions="heal a1"
         advice: service=insync kind=change actions="heal a2"
         advice: service=coded kind=change actions="heal a1"

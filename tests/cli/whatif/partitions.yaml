@@ -71,13 +71,13 @@
         groups: service=one name=one replicas=3 live=3 leader=/a/n1 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
         groups: service=two name=two replicas=3 live=3 leader=/a/n1 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
         groups: service=fast name=fast replicas=3 live=3 leader=/a/n1 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
-        groups: service=alone name=alone replicas=3 live=3 leader=/a/n1 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        groups: service=alone name=alone replicas=3 live=3 leader=/b/n2 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
         groups: service=pair name=pair replicas=2 live=2 leader=/a/n1 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
         groups: service=observed name=observed replicas=3 live=3 leader=/a/n1 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
       mentions: |
-        1 2 0 | observed 1 2 0 | 1 1 0 45s | fast 1 1 0 15s | alone 1 1 0 45s | pair 1 1 0 45s | ctl 3 2 0 0 | observed 1 2 | 2
-        fast alone 1 3 2 | pair 1 2 1 | observed | alone pair 45s | 45s | fast 15s | 15s | n1 n2 n1 n3 7 | ctl 3 2 0 0 | 3 1 0 0 | 3 2 0 0
-        fast 3 1 0 0 | alone 3 1 0 0 | pair 2 1 0 0 | observed 2 2 0 0
+        1 2 0 | observed 1 2 0 | 1 1 0 45s | fast 1 1 0 15s | pair 1 1 0 45s | alone 2 1 0 9s | ctl 3 2 0 0 | observed 1 2 | 2 | fast 1 3 2
+        pair 1 2 1 | alone 2 3 1 | observed | pair 45s | 45s | fast 15s | 15s | alone 9s | 9s | n1 n2 n1 n3 7 | ctl 3 2 0 0 | 3 1 0 0
+        3 2 0 0 | fast 3 1 0 0 | alone 3 1 0 0 | pair 2 1 0 0 | observed 2 2 0 0
       says: |
         losing one more can cause an outage
         detect the slow replica 45 s

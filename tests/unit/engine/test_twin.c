@@ -232,6 +232,24 @@ static void data_in_other_services__is_what_the_slow_twin_says(void **state)
 	}
 }
 
+static void unlisted_quorums__take_the_side_of_the_slow_twin(void **state)
+{
+	const uint32_t plays = PLAY_CUTS | PLAY_UNFENCED | PLAY_RETURN | PLAY_ACCEPT | PLAY_NEEDS;
+	struct duel_met met = {0};
+
+	(void)state;
+	for (uint64_t i = 0; i < random_cases(TRIALS / 20); i++) {
+		struct trial t;
+
+		trial_start(&t, first_seed(TRIAL_SEED) + i, plays);
+		ARRAY_EACH(sv, t.m->services, t.m->nservices)
+			sv->unlisted_quorum = UNLISTED_BY_DOMAINS;
+		trial_actions(&t, 1 + rng_below(&t.rng, MAX_TRIAL_STEPS));
+		must_agree(&t, &met);
+		trial_end(&t);
+	}
+}
+
 static void shards_that_stop_together__do_what_the_slow_twin_says(void **state)
 {
 	const uint32_t plays = PLAY_NEEDS | PLAY_PASS | PLAY_CUTS | PLAY_REPLACE | PLAY_ACCEPT | PLAY_STOP;
@@ -539,6 +557,7 @@ int main(void)
 		cmocka_unit_test(engine__says_what_its_slow_twin_says_of_a_few_rules_at_a_time),
 		cmocka_unit_test(tolerance__is_what_the_slow_twin_says),
 		cmocka_unit_test(data_in_other_services__is_what_the_slow_twin_says),
+		cmocka_unit_test(unlisted_quorums__take_the_side_of_the_slow_twin),
 		cmocka_unit_test(shards_that_stop_together__do_what_the_slow_twin_says),
 		cmocka_unit_test(next_leaders__are_those_of_the_slow_twin),
 		cmocka_unit_test(moves_of_members__end_as_in_the_slow_twin),

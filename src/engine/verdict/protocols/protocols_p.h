@@ -92,7 +92,7 @@ bool gluster_waits_for_source(const struct replica_states *r, uint16_t i);
 /* Returns whether the replica is up, but sealed. Notes if an operator unseals it in this step. */
 bool vault_stays_sealed(struct replica_states *r, uint16_t i);
 
-/* ---- redis_old_primary.c: `restart: as-before`; these can be called for any system ---- */
+/* ---- old_primary.c: these can be called for any system ---- */
 
 /* Returns whether a member that led when it stopped starts as a leader. */
 static inline bool restarts_as_leader(const struct semantics *sem)
@@ -100,11 +100,11 @@ static inline bool restarts_as_leader(const struct semantics *sem)
 	return sem->restart == RESTART_AS_BEFORE && sem->has_leader && sem->fencing == FENCING_NONE;
 }
 /* Gives each replaced primary that starts alone a side of its own. Call it before sides meet. */
-void redis_start_old_primaries(struct serving *sv);
+void start_old_primaries(struct serving *sv);
 /* Returns whether the primary starts without persistence, and nobody has replaced it. */
 bool redis_primary_starts_empty(const struct serving *sv);
 /* Updates NOTE_OLD_LEADER. Call it after all sides have settled. */
-void redis_note_old_primaries(const struct replica_states *r, struct settled *settled);
+void note_old_primaries(const struct replica_states *r, struct settled *settled);
 
 /* ---- ineligible_members.c: `never_promotes`; these can be called for any system ---- */
 

@@ -123,7 +123,7 @@ void serving_evaluate(const struct shard_state *before, const struct quorum_leve
 
 	replicas_evaluate(before, now, &ret->replicas);
 	begin_sides(ret);
-	redis_start_old_primaries(ret);
+	start_old_primaries(ret);
 	sides_end_split(ret);
 	begin_reported_side(ret);
 	recover_reported_side(ret, now);

@@ -50,7 +50,8 @@ bool try_fallback(const struct serving *sv, struct evaluated_side *side);
 bool coordinator_keeps(const struct serving *sv, uint16_t leader, uint16_t i);
 /*
  * Without fencing: returns whether a coordinator that detects failures, and that the file lacks,
- * counts as being with the leader instead of replica i, because that side is larger.
+ * counts as being with the leader instead of replica i, because that side is larger. A quorum
+ * that both reach keeps the leader, too.
  */
 bool detector_stays_with_leader(const struct serving *sv, uint16_t leader, uint16_t i);
 /*

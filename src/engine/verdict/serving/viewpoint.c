@@ -95,8 +95,12 @@ static uint8_t side_rank(const struct serving *sv, uint16_t i)
 
 bool detector_stays_with_leader(const struct serving *sv, uint16_t leader, uint16_t i)
 {
-	return sv->class->sem->has_leader && is_live(sv->replicas.faults, leader) &&
-	       rank_by_size(sv, leader) < rank_by_size(sv, i);
+	if (!sv->class->sem->has_leader || !is_live(sv->replicas.faults, leader))
+		return false;
+	if (rank_by_size(sv, leader) != rank_by_size(sv, i))
+		return rank_by_size(sv, leader) < rank_by_size(sv, i);
+	return sv->class->has_unlisted_quorum &&
+	       separation(sv->replicas.partition, i, leader) == MEET_ELSEWHERE;
 }
 
 /* Returns whether its dependencies let the replica write, and change the members. */

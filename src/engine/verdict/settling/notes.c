@@ -86,7 +86,7 @@ void update_notes(const struct serving *sv, const struct split_brain *split,
 	note_writes_with_gap(sv, split, settled);
 	note_missed_late_writes(sv, settled);
 	note_ineligible_members(sv, settled);
-	redis_note_old_primaries(&sv->replicas, settled);
+	note_old_primaries(&sv->replicas, settled);
 }
 
 /* ---- those that fall behind ---- */

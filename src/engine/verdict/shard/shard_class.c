@@ -127,36 +127,13 @@ static void find_own_shards(const struct model *m, uint32_t service, uint32_t sh
 
 /* ---- limits ---- */
 
-/* Lowers *loss to what the services accept that keep their data in this one, at any depth. */
-static void include_losses_of_users(const struct model *m, uint32_t storage, bool *is_seen,
-                                    duration *loss)
-{
-	for (uint32_t user = 0; user < m->nservices; user++) {
-		const struct service *sv = &m->services[user];
-
-		ARRAY_EACH(need, sv->needs, sv->sem.data_in == DATA_IN_NEEDS ? sv->nneeds : 0) {
-			if (need->service != storage || is_seen[user])
-				continue;
-			const duration accepted = service_recovery_limits(m, user).loss;
-
-			is_seen[user] = true;
-			if (accepted && (!*loss || duration_exceeds(*loss, accepted)))
-				*loss = accepted;
-			include_losses_of_users(m, user, is_seen, loss);
-		}
-	}
-}
-
 /* Returns the limits that decide whether a backup is restored. */
 static struct recovery_limits limits_of_class(const struct model *m, const struct shard_class *k)
 {
 	struct recovery_limits limits = service_recovery_limits(m, k->service);
 
-	if (!memchr(k->roles, ROLE_BACKUP, k->n))
-		return limits;
-	CLEANUP(free_pointer) bool *is_seen = xcalloc(m->nservices, sizeof(*is_seen));
-
-	include_losses_of_users(m, k->service, is_seen, &limits.loss);
+	if (memchr(k->roles, ROLE_BACKUP, k->n))
+		limits.loss = service_strictest_loss(m, k->service);
 	return limits;
 }
 
@@ -186,6 +163,7 @@ static void draft_class(struct class_draft *d, const struct shard_classes *ks, u
 	d->class.has_own_shards = d->class.sem->failover == FAILOVER_SHARD;
 	d->class.is_managed = m->services[service].regional;
 	d->class.promotes_with_coordinator = service_promotes_with_coordinator(&m->services[service]);
+	d->class.has_unlisted_quorum = m->services[service].unlisted_quorum;
 	d->class.can_freeze = false;
 	ARRAY_EACH(need, m->services[service].needs, m->services[service].nneeds)
 		d->class.can_freeze |= need->mode == NEED_FREEZE; /* such as the controllers of Kafka */

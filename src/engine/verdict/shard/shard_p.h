@@ -55,6 +55,7 @@ struct shard_class {
 	struct recovery_limits limits;
 	bool promotes_with_coordinator; /* see service_promotes_with_coordinator() */
 	bool is_managed; /* a provider runs it, so a drain takes whole zones or regions */
+	bool has_unlisted_quorum; /* see enum unlisted_quorum */
 	bool can_freeze; /* it has a dependency with `freeze`: its coordinator */
 	/*
 	 * [n] which replica each member is in the services that need this one: its shard, and its

@@ -123,7 +123,7 @@ typedef uint16_t note_set;
 /* it acknowledges new writes, and so does a member that is out of sync, because it has a gap */
 #define NOTE_WRITES_WITH_GAP 4096u
 #define NOTE_ADDED 8192u       /* became a member, and has never received the data */
-#define NOTE_OLD_LEADER 16384u /* with `restart: as-before`: was replaced, and doesn't know it */
+#define NOTE_OLD_LEADER 16384u /* was replaced while it was down, and doesn't know it */
 #define NOTE_MISSED_LATE 32768u /* was away while the leader wrote on until `step_down` */
 /* Notes that don't keep a replica from starting, so that an operator doesn't clear them. */
 #define LASTING_NOTES \

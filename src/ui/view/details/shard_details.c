@@ -193,7 +193,7 @@ static void add_dependencies(struct document *doc, const struct ui *ui, uint32_t
 	const struct service *sv = &ui->m->services[service];
 	const char *dependents = TEXT(&doc->arena, add_dependents, ui, service);
 
-	ARRAY_EACH(need, sv->needs, sv->nneeds)
+	ARRAY_EACH(need, sv->needs, service_count_distinct_needs(sv))
 		if (!service_is_part(&ui->m->services[need->service]))
 			document_line(doc, LABEL_NEEDS, "%s (%s without it)",
 			              TEXT(&doc->arena, sb_add_needed_service, ui->m, need->service),

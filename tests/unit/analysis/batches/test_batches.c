@@ -668,6 +668,7 @@ static void batches__are_what_all_sequences_show(void **state)
 		/* the twin takes the file as stated */
 		const bool has_unknown = model_assume(m, "placement");
 
+		model_assume(m, "*" UNKNOWN_STATED "*");
 		begin_with(&k.f, m, k.actions);
 		choose_level(&k, &rng);
 		k.f.question.protects.keep = rng_below(&rng, TARGETS);

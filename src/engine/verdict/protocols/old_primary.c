@@ -1,5 +1,5 @@
 /*
- * redis_old_primary - a Redis primary that starts again: `restart: as-before`
+ * old_primary - a replaced primary that starts again: `restart: as-before`, `old_leader: rebuilt`
  *
  * Sources: Redis, "+convert-to-slave" in src/sentinel.c; measured with Redis 7.0.15 and 8.8.
  *
@@ -9,6 +9,9 @@
  * 3. When the two meet, the successor wins, and the old primary's new writes are discarded.
  * 4. Without persistence, it starts empty. If it is still the primary, its replicas copy that.
  *    `empty: leads` selects this rule, because it also holds without Sentinels.
+ *
+ * Rules 1 and 3 also hold where a person rebuilds the old primary as a standby. That takes a copy of
+ * its successor, so one that returns behind a partition hasn't been rebuilt.
  */
 #include "engine/verdict/protocols/protocols_p.h"
 #include "engine/verdict/replicas/before_step_p.h"
@@ -82,14 +85,30 @@ static void start_alone(struct serving *sv, uint16_t i)
 		add_oldest_side(sv, i);
 }
 
-void redis_start_old_primaries(struct serving *sv)
+static bool can_return_as_primary(const struct semantics *sem)
 {
-	for (uint16_t i = 0; restarts_as_leader(sv->class->sem) && i < sv->class->n; i++) {
+	return restarts_as_leader(sem) || (sem->has_leader && semantics_rebuild_unfenced_leader(sem));
+}
+
+/* Returns whether Sentinels or a person can make it follow. Unlisted ones are with the successor. */
+static bool can_be_demoted(const struct serving *sv, uint16_t i)
+{
+	const bool reaches_successor = reaches(&sv->replicas, i, sv->config.leader);
+
+	if (!restarts_as_leader(sv->class->sem))
+		return reaches_successor;
+	return !is_frozen(sv->class, limits_at(&sv->replicas, i)) &&
+	       (reaches_successor || !sv->class->has_unlisted_quorum);
+}
+
+void start_old_primaries(struct serving *sv)
+{
+	for (uint16_t i = 0; can_return_as_primary(sv->class->sem) && i < sv->class->n; i++) {
 		const bool runs = is_live(sv->replicas.faults, i) || starts_empty(sv, i);
 
 		if (!(sv->replicas.notes[i] & NOTE_OLD_LEADER) || !runs)
 			continue;
-		if (!is_frozen(sv->class, limits_at(&sv->replicas, i)))
+		if (can_be_demoted(sv, i))
 			sv->replicas.notes[i] &= (note_set)~NOTE_OLD_LEADER;
 		else if (!reaches_a_leader(sv, i) && has_enough_replicas(sv, i))
 			start_alone(sv, i);
@@ -111,9 +130,9 @@ static void note_if_replaced(const struct replica_states *r, uint16_t leader,
 		settled->notes[leader] |= NOTE_OLD_LEADER;
 }
 
-void redis_note_old_primaries(const struct replica_states *r, struct settled *settled)
+void note_old_primaries(const struct replica_states *r, struct settled *settled)
 {
-	if (!restarts_as_leader(r->class->sem))
+	if (!can_return_as_primary(r->class->sem))
 		return;
 	note_if_replaced(r, r->before->config.leader, settled);
 	ARRAY_EACH(side, r->before->other_sides, r->before->nother_sides)
