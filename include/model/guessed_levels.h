@@ -39,7 +39,7 @@ const char **levels_guess(const struct model *m, struct arena *arena);
 
 /* ---- other readings of a guess ---- */
 
-/* A reading names the levels of a topology: it has a bit for each of `usual_levels` that it uses. */
+/* A reading names the levels of a topology: a bit for each of `usual_levels` that it uses. */
 typedef uint8_t level_reading;
 #define LEVEL_READINGS (1u << USUAL_LEVELS)
 
@@ -52,8 +52,8 @@ bool reading_fits_file(const struct model *m, level_reading reading);
 /* Returns the level that has the name of `level` in a reading, or else `level` itself. */
 uint8_t level_in_reading(const struct model *m, level_reading reading, uint8_t level);
 /*
- * Returns the reading that fits the file, and gives the levels that it refers to the widest domains.
- * Returns 0 if none makes them wider than they are.
+ * Returns the reading that fits the file, and gives the levels that it refers to the widest
+ * domains. Returns 0 if none makes them wider than they are.
  */
 level_reading levels_widest_reading(const struct model *m);
 /* Lists the levels of a reading from the top, and then the other usual ones. */

@@ -38,7 +38,7 @@ struct need {
 	bool accepts_stale;     /* for NEED_DOWN: old data is good enough, as for name servers */
 	bool says_any;          /* the file has `of: any`, which accepts that some requests fail */
 	/*
-	 * The loader has added it for `reaches: own-site`, beside the file's entry for the same service.
+	 * The loader has added it for `reaches: own-site`, beside the file's entry for that service.
 	 * It only asks for a running replica in the domain of `level`, and only if one is listed there.
 	 */
 	bool is_for_endpoints;

@@ -137,7 +137,7 @@ static inline bool unknown_is_open(const struct unknown *u)
 	return u->is_plausible && !u->is_assumed;
 }
 
-/* Returns whether it is about a quorum that the file lacks, and that usually runs beside its user. */
+/* Returns whether it is about a quorum that the file lacks, which usually runs beside its user. */
 static inline bool unknown_is_unlisted_quorum(const struct unknown *u)
 {
 	return u->interpretation == INTERPRET_SERVICE && u->need.members;

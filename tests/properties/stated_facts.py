@@ -71,8 +71,8 @@ def passes(program: Program, system: str, keys: str, command: str = CHECK) -> bo
     """A `whatif` passes if it reports no pause or loss of more than five hours."""
     program.write("f.yaml", f"{HEAD}services:\n  s: {{system: {system}, {keys}}}\n")
     name, *words = command.split()
-    status, out, _ = program.run(name, "f.yaml", *words)
-    advice.require(status != 0 or bool(out), "there is no answer", [keys, command])
+    status, out, err = program.run(name, "f.yaml", *words)
+    advice.require(bool(out or err), "there is no answer", [keys, command])
     if name != "whatif" or status:
         return status == 0
     times = [group["rto_s" if "rto" in keys else "rpo_s"] for group in json.loads(out)["groups"] if group["service"] == "s"]

@@ -1,4 +1,4 @@
-/* client_duties - decides whether a result assumes that clients reconnect, or are routed elsewhere */
+/* client_duties - decides whether a result assumes that clients reconnect, or are rerouted */
 #ifndef ANALYSIS_UNKNOWNS_CLIENT_DUTIES_H
 #define ANALYSIS_UNKNOWNS_CLIENT_DUTIES_H
 

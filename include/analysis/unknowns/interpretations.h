@@ -33,7 +33,7 @@ enum interpretation_strength {
 	 * and replaces no leader, and copies aren't spread. This shows what an answer assumes.
 	 */
 	READ_AT_WORST,
-	/* Quorums stay unlisted, but a partition that ties their members leaves them on its other side. */
+	/* Quorums stay unlisted, but are on the other side of a partition that ties them. */
 	READ_OTHER_SIDE,
 };
 

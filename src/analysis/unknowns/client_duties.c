@@ -1,4 +1,4 @@
-/* client_duties - decides whether a result assumes that clients reconnect, or are routed elsewhere */
+/* client_duties - decides whether a result assumes that clients reconnect, or are rerouted */
 #include "analysis/unknowns/client_duties.h"
 
 #include "analysis/survive/survive.h"

@@ -1,4 +1,4 @@
-/* guessed_rules - reports anti-affinity that only holds if the levels were guessed rightly, FL430 */
+/* guessed_rules - reports anti-affinity that only holds with the guessed levels, FL430 */
 #include "analysis/apart.h"
 #include "analysis/spread.h"
 #include "base/messages.h"

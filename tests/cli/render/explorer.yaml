@@ -5,7 +5,7 @@
       levels: [zone, node]
       topology: {zone-a: [a1, a2], zone-b: [b1, b2], zone-c: [c1, c2]}
       services:
-        postgres: {detect: 30s, elect: 10s, replicas: [a1, b1, c1]}
+        postgres: {system: raft, detect: 30s, elect: 10s, replicas: [a1, b1, c1]}
         cache: {detect: 20s, elect: 0s, rto: 1m, replicas: [a1, b1, c1]}
         app: {system: load-balancer, needs: [postgres, cache], replicas: [b2, c2]}
         shop: {system: load-balancer, rto: 15s, survive: [zone], needs: [app], shards: {shop-1: [a2, b2], shop-2: [b2, c2]}}
@@ -28,11 +28,9 @@
         groups: service=slow name=slow replicas=2 live=2 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
         groups: service=reader name=reader replicas=2 live=2 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
         groups: service=frozen name=frozen replicas=2 live=2 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
-        doubts: id=postgres-system service=postgres reading=more decides=true
       mentions: |
-        a1 | postgres 2 2 0 40s | cache 2 2 0 20s | app 2 2 0 40s | shop 2 2 2 0 40s | slow 2 2 0 0 | reader 2 2 0 0 | frozen 2 2 0 0
-        postgres cache 2 3 | postgres postgres | postgres | postgres 40s | 30s 10s | app shop 40s postgres | postgres 40s | cache 20s | 20s
-        2 | b1 1 0
+        a1 4 7 | postgres 2 2 0 40s | cache 2 2 0 20s | app 2 2 0 40s | shop 2 2 2 0 40s | slow 2 2 0 0 | reader 2 2 0 0 | frozen 2 2 0 0
+        postgres cache 2 3 | postgres 40s | 30s 10s | app shop 40s postgres | postgres 40s | cache 20s | 20s | 2 | b1 1 0
     - run: whatif input.yaml kill a1 --fail-on outage --format json
       exit: 1
       facts: |
@@ -48,7 +46,6 @@
         groups: service=slow name=slow replicas=2 live=2 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
         groups: service=reader name=reader replicas=2 live=2 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
         groups: service=frozen name=frozen replicas=2 live=2 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
-        doubts: id=postgres-system service=postgres reading=more decides=true
     - run: check input.yaml --format json
       exit: 1
       facts: |
@@ -65,48 +62,44 @@
       exit: 1
       facts: |
         verdict: no
-        instead=/zone-c/c2 settled=true answer=no
+        instead=/zone-b/b1,/zone-c settled=true answer=no
         stops: service=postgres name=postgres harm=pause pause_s=40
         stops: service=app name=app harm=pause pause_s=40
         stops: service=shop name=shop-1,shop-2 harm=pause pause_s=40
         advice: kind=accept options=--pause,40s
         if_leader: service=postgres name=postgres domain=/zone-a/a1 harm=pause
-        doubts: id=postgres-system service=postgres reading=more
       mentions: |
-        postgres 2 2 40s | app 2 2 40s | shop 2 2 2 40s | cache 2 2 | c2 | 40s | postgres postgres
+        postgres 2 2 40s | app 2 2 40s | shop 2 2 2 40s | cache 2 2 | b1 zone-c | 40s
     - run: can input.yaml kill a1 --pause 1m
-      exit: 1
+      exit: 0
       facts: |
-        verdict: no
-        instead=/zone-a/a2,/zone-b/b2,/zone-c/c2 settled=true answer=unknown
-        doubts: id=postgres-system service=postgres reading=more decides=true
+        verdict: yes
+        can=true no_spare=2 next={domain=/zone-b/b1 stops=7 loses=0} keep_up=/zone-b/b1,/zone-c/c1 settled=true answer=yes
       mentions: |
-        postgres 2 2 | cache 2 2 | app 2 2 | 2 2 2 | postgres postgres | postgres | a2 b2 c2
+        postgres 2 2 | cache 2 2 | app 2 2 | 2 2 2 | b1 c1 | postgres 40s | cache 20s | app 40s postgres
       says: |
         shop, 2 shards
     - run: worst input.yaml
       exit: 0
       facts: |
-        verdict: can't tell
         levels: level=zone size=1 proven=true
         levels: level=node size=1 proven=true
         outages: service=app domain=/zone-a no_writes_s=40 because_of=postgres
         outages: service=shop domain=/zone-a no_writes_s=40 because_of=postgres
       mentions: |
-        zone-a | 40s a1 | 40s a2 | 20s a1 | 6s b2 | app shop 40s zone-a
+        a1 40s | 40s a1 | 40s a2 | 20s a1 | 6s b2 | app shop 40s zone-a
       says: |
-        can't tell: if zone-a fails, the result is in doubt.
+        pause: if a1 fails, postgres pauses 40 s. Nothing worse happens.
         reader and frozen
     - run: worst input.yaml --top 1
       exit: 0
       facts: |
-        verdict: can't tell
         levels: level=zone size=1 proven=true
         levels: level=node size=1 proven=true
         outages: service=app domain=/zone-a no_writes_s=40 because_of=postgres
         outages: service=shop domain=/zone-a no_writes_s=40 because_of=postgres
       mentions: |
-        zone-a | 40s a1 | app 40s zone-a
+        a1 40s | 40s a1 | app 40s zone-a
       says: |
         --top 2 names every service that waits for another
     - run: worst input.yaml --level node --format json
@@ -129,7 +122,7 @@
          ┗━━━━━━━━━━━━━━━━━━━━━━━┛ ╰────────────────────────╯ ╰───────────────────────╯
          zone-a has postgres, cache, shop, slow                       if it fails: · ok
          ─ If zone-a fails ────────────────────────────────────────────────────────────
-         The result is unknown.
+         5 services would pause.
          Service   Quorum         Then         Data
          postgres  2 up, needs 2  pauses 40 s  safe
          └ shop-1  1 of 2 up      pauses 40 s  -
@@ -137,8 +130,8 @@
          └ app     2 of 2 up      pauses 40 s  -
          slow      1 of 2 up      pauses 40 s  -
          cache     2 up, needs 2  pauses 20 s  safe
-         and 2 more: running
-         in doubt:  1 unknown could make this worse: press 3
+         reader    2 of 2 up      running      -
+         frozen    2 of 2 up      running      -
          ! shop-1 must be back within 15 s, but if zone-a fails, shop would pause.
          ─ Nothing real is touched. ───────────────────────────────────────────────────
          ←↑↓→ choose   K kill zone-a   S fix   D shut it down   ? help   q quit
@@ -158,10 +151,10 @@
          frozen    pauses 6 s   pauses 6 s
 
          ─ shop ───────────────────────────────────────────────────────────────────────
-         missed:    rto 15 s: pauses 40 s with zone-a
-         in doubt:  survive zone: may do worse than simulated
-         risk:      if a1 fails: pauses 40 s
-                    if zone-a fails: pauses 40 s
+         Met while everything is up: survive zone.
+         missed:  rto 15 s: pauses 40 s with zone-a
+         risk:    if a1 fails: pauses 40 s
+                  if zone-a fails: pauses 40 s
 
 
 

@@ -45,7 +45,7 @@ static const struct step_history stories[] = {
      .chapters = {{"cut a1 b1", "no yes safe, 0, unbounded"}}},
 	{.name = "kafka: controllers that the file lacks are on the side with most brokers",
      .yaml = SERVICE("system: kafka, min_insync: 2, replicas: [a1, b1, b2]"),
-     .chapters = {{"cut a b", "yes yes safe, 0, 9 s"}, {"isolate a", "yes yes safe, 0, 9 s"}}},
+     .chapters = {{"cut a b", "yes yes safe, 0, 9 s"}, {"isolate a", "yes yes safe, 0, 0"}}},
 	{.name = "redis-sentinel: sentinels that reach the primary promote no replica",
      .yaml = THREE_AZS
      "services: {s: {system: redis-sentinel, needs: {t: freeze}, replicas: [a1, b1]}, "

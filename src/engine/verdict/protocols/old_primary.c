@@ -10,8 +10,8 @@
  * 4. Without persistence, it starts empty. If it is still the primary, its replicas copy that.
  *    `empty: leads` selects this rule, because it also holds without Sentinels.
  *
- * Rules 1 and 3 also hold where a person rebuilds the old primary as a standby. That takes a copy of
- * its successor, so one that returns behind a partition hasn't been rebuilt.
+ * Rules 1 and 3 also hold where a person rebuilds the old primary as a standby. That takes a copy
+ * of its successor, so one that returns behind a partition hasn't been rebuilt.
  */
 #include "engine/verdict/protocols/protocols_p.h"
 #include "engine/verdict/replicas/before_step_p.h"
@@ -90,7 +90,7 @@ static bool can_return_as_primary(const struct semantics *sem)
 	return restarts_as_leader(sem) || (sem->has_leader && semantics_rebuild_unfenced_leader(sem));
 }
 
-/* Returns whether Sentinels or a person can make it follow. Unlisted ones are with the successor. */
+/* Returns whether Sentinels or a person can demote it. Unlisted ones are with the successor. */
 static bool can_be_demoted(const struct serving *sv, uint16_t i)
 {
 	const bool reaches_successor = reaches(&sv->replicas, i, sv->config.leader);
