@@ -35,6 +35,7 @@ services:
     system: primary-backup
     every: 24h
     restore: 10d
+    operator: 0s   # part of that time
     survive: {}                    # a single machine: its failure is an outage
     replicas: [doc-1, {at: copies, role: backup}, {at: doc-copy, role: backup}]
 
@@ -43,6 +44,7 @@ services:
     failover: auto
     every: 24h
     restore: 10d
+    operator: 0s   # part of that time
     survive: {writes: [system], reads: [system]}
     replicas: [tax-1, {at: tax-2, role: standby}, {at: tax-copy, role: backup}]
 

@@ -31,6 +31,7 @@ services:
     failover: auto
     every: 24h
     restore: 13d                   # 2 to 15 May
+    operator: 0s                   # part of that time
     anti_affinity: {zone: 1}
     survive: {writes: [zone], reads: [zone]}
     rto: 10m

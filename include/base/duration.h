@@ -38,6 +38,12 @@ static inline duration duration_max(duration a, duration b)
 	return a > b ? a : b;
 }
 
+/* Returns the shorter one. DURATION_NONE is the longest. */
+static inline duration duration_min(duration a, duration b)
+{
+	return duration_max(a, b) == a ? b : a;
+}
+
 /* Returns whether `a` is longer than `b`. DURATION_NONE is longer than any time. */
 static inline bool duration_exceeds(duration a, duration b)
 {

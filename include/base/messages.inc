@@ -858,7 +858,7 @@ MESSAGE(MSG_UNKNOWN_DATACENTER, "'%s' is not a datacenter of the replicas")
 MESSAGE(MSG_KEYSPACE_WITHOUT_COPIES, "the keyspace has no copies")
 MESSAGE(MSG_INTERVAL_OF_MEMBER, "only a backup has 'every'")
 MESSAGE(MSG_BACKUP_WITHOUT_INTERVAL, "this backup has no 'every', but another one has")
-MESSAGE(MSG_INTERVALS_DIFFER, "the backups have different intervals, so all count as every %s")
+MESSAGE(MSG_LAG_OF_MEMBER, "only an asynchronous copy has its own 'lag'")
 MESSAGE(MSG_SECOND_CLUSTER, "the members of '%s' in its second site may only follow the first")
 MESSAGE(MSG_STANDBY_CLUSTER,
         "a standby cluster follows another one, so it isn't a service of its own")

@@ -61,9 +61,13 @@ enum way_back { WAY_NONE, WAY_PROMOTE, WAY_RESTORE };
 
 /*
  * How long writes stop; DURATION_NONE if only a repair ends that. `cause` is the service whose own
- * recovery takes that long, which can be a dependency.
+ * recovery takes that long, which can be a dependency. In a wait, `through` is the direct
+ * dependency that leads to it.
  */
-struct pause { duration length; uint32_t cause; };
+struct pause {
+	duration length;
+	uint32_t cause, through;
+};
 /*
  * The pauses that a service gets from its dependencies. `shared` runs at the same time as the
  * service's own pause. `detector` comes before it: no failure of a member is detected until the
@@ -136,6 +140,7 @@ struct outcome {
 	/* only dependencies block writes; `rto` is `wait` plus the shard's own recovery */
 	bool held;
 	uint8_t way;           /* enum way_back: the one that `rto` is about */
+	uint8_t blocked_way;   /* the one that only fails because `wait.through` stays down */
 	bool awaits_person;    /* it waits for another shard or service that has such a way */
 	bool fallback;         /* the service is in fallback mode */
 	/* 1 << enum rto_part; 0 if rto is 0, or unbounded without waiting for a dependency */
@@ -158,6 +163,8 @@ struct outcome {
 	 * system chooses the machines of each shard
 	 */
 	uint16_t leader;
+	/* how old the freshest backup that is left can be; DURATION_NONE if unknown, or without one */
+	duration backup_age;
 	duration rto; /* DURATION_NONE if unbounded */
 	/*
 	 * The part of `rto` spent waiting for dependencies, or 0. If the shard accepts writes, a
@@ -182,6 +189,15 @@ static inline bool availability_serves(unsigned availability)
 static inline bool outcome_is_back_by_hand(const struct outcome *o)
 {
 	return o->writes == AVAILABLE_NO && o->rto != DURATION_NONE && (o->way || o->awaits_person);
+}
+
+/* Returns whether all that a shard lacks after a recovery was lost for good before it. */
+static inline bool outcome_only_has_earlier_loss(const struct outcome *before,
+                                                 const struct outcome *after)
+{
+	return after->loss.verdict == before->loss.final_verdict &&
+	       after->loss.rpo == before->loss.rpo && after->loss.step_verdict == DATA_SAFE &&
+	       before->loss.step_verdict != DATA_LOST && !after->restored;
 }
 
 #endif

@@ -252,9 +252,16 @@ enum availability state_client_reads(const struct state *s, uint32_t shard, doma
 bool state_has_local_quorum(const struct state *s, uint32_t shard, enum target target, domain_id d);
 /* Returns the duration of one part of an RTO, or DURATION_NONE if unknown. Not for RTO_NEEDS. */
 duration rto_part_length(const struct semantics *sem, enum rto_part part);
-/* Returns the parts of a recovery by hand, as bits, and their sum. Dependencies don't count. */
-uint16_t parts_of_way_back(const struct semantics *sem, enum way_back way);
+/*
+ * These return the parts of a recovery by hand, as bits, and their sum. Dependencies don't count.
+ * WAY_NONE stands for an emergency step, whose own work has no time.
+ */
+uint16_t parts_of_way_back(enum way_back way);
 duration time_of_way_back(const struct semantics *sem, enum way_back way);
+/* Returns those of the parts whose length is a mere default, or which count as free. */
+uint16_t assumed_parts_of_way_back(const struct semantics *sem, enum way_back way);
+/* Returns whether a way needs the `start` dependencies. Only a standby with data runs already. */
+bool way_starts_instances(const struct semantics *sem, enum way_back way);
 /* These set `ret` to the totals over the shards of one service, and of all services. */
 void state_service_summary(const struct state *s, uint32_t service, struct summary *ret);
 void state_summary(const struct state *s, struct summary *ret);
@@ -392,6 +399,7 @@ struct shard_why {
 		/* its effects on the whole shard */
 		bool stops_writes, stops_reads, limits_reads, makes_stale;
 		domain_id within;        /* NO_DOMAIN for a dependency without `in` */
+		duration back_after;     /* its RTO if it has stopped; otherwise DURATION_NONE */
 	} unmet;
 	/* all such dependencies, the most serious first; `more_unmet` others have no room here */
 	struct unmet_need all_unmet[MAX_UNMET];
@@ -420,6 +428,8 @@ struct shard_why {
 void state_why(const struct state *s, uint32_t shard, struct shard_why *ret);
 /* The same, but allocates `replicas`. Release the result with shard_why_release(). */
 struct shard_why state_explain_shard(const struct state *s, uint32_t shard);
+/* Returns the place of the backup that a restore uses, or NO_DOMAIN. Needs `replicas`. */
+domain_id shard_why_backup(const struct shard_why *why);
 void shard_why_release(struct shard_why *why);
 
 /* ---- forecasts ---- */

@@ -504,7 +504,7 @@ KEY(RECREATE, "recreate", BEHAVIOR_DURATION, MEMBER(recreate),
 	        "only applies with 'rebuild: 0'.")
 
 KEY(OPERATOR, "operator", BEHAVIOR_DURATION, MEMBER(operator), .preset = "30m", .is_reserved = true,
-	.help = "The time until an operator acts. If the file sets it, it is also added to 'restore'.")
+	.help = "The time until an operator acts, before a promotion or a restore.")
 
 KEY(REROUTE, "reroute", BEHAVIOR_DURATION, MEMBER(reroute), .preset = "0s", .is_reserved = true,
 	.help = "The time until clients use the new leader: DNS, health checks.")

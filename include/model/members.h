@@ -20,7 +20,8 @@
 struct listed_member { domain_id place; uint8_t role; uint16_t was; domain_id home; };
 typedef VEC(struct listed_member) member_list;
 #define NEW_MEMBER UINT16_MAX
-#define LAST_FILLED_MEMBER (NEW_MEMBER - 1)
+#define RESTORED_MEMBER (NEW_MEMBER - 1) /* new, by `restore ... on` */
+#define LAST_FILLED_MEMBER (NEW_MEMBER - 2)
 /* Returns `was` for a filled member that acts in `role`, which is ROLES if it was removed. */
 static inline uint16_t member_as_filled(unsigned role)
 {
@@ -33,7 +34,7 @@ static inline bool member_is_new(const struct listed_member *m)
 }
 static inline bool member_is_filled(const struct listed_member *m)
 {
-	return member_is_new(m) && m->was != NEW_MEMBER;
+	return member_is_new(m) && m->was <= LAST_FILLED_MEMBER;
 }
 /* Returns the role that a filled member acts in. */
 static inline uint8_t member_filled_role(const struct listed_member *m)
@@ -59,8 +60,8 @@ enum member_change {
 enum member_change members_change(const struct model *m, const struct action *a,
                                   member_list *members);
 
-/* Returns whether there are only backups and added members, as after `restore ... on`. */
-bool members_are_all_new_copies(const member_list *members);
+/* Returns whether a `restore ... on` has replaced the members. */
+bool members_are_restored(const member_list *members);
 
 /* The new members of a shard. */
 struct new_members { uint32_t shard; member_list members; };

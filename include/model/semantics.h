@@ -314,7 +314,8 @@ struct semantics {
 	 * send clients to the new leader; 0 by default
 	 */
 	duration detect, elect, promote, operator, reroute;
-	bool states_operator, states_restore; /* the file sets these times; otherwise we assume them */
+	/* the file sets these times; otherwise we assume them */
+	bool states_operator, states_restore, states_promote;
 	bool states_lag, states_every;        /* the same, or they follow from the product's settings */
 	struct copies copies;
 	duration elect_after_cut; /* instead of `elect`, after a partition without a quorum */
@@ -422,6 +423,12 @@ bool semantics_elect_leader(const struct semantics *sem);
 bool semantics_need_majority(const struct semantics *sem);
 /* Returns the deepest level in which a target has a local quorum, as in "any in local dc", or 0. */
 uint8_t semantics_local_quorum_level(const struct semantics *sem, enum target t);
+
+/* Returns whether the service has anything to lose, on its members or in its storage. */
+static inline bool semantics_have_state(const struct semantics *sem)
+{
+	return sem->min_fragments || sem->data_in == DATA_IN_NEEDS;
+}
 
 /* The semantics of shards with these roles, an index into m->rolesets. */
 struct roleset_semantics { uint32_t roles; struct semantics sem; };

@@ -70,6 +70,7 @@ struct service {
 	struct time_requirement rpo, rto;
 	/* the accepted loss of recent writes, as a time; DURATION_NONE for all data */
 	duration may_lose;
+	duration shortest_interval;  /* among the backups with their own `every`, or 0 */
 	struct src_pos may_lose_pos; /* line 0 if the file doesn't set it */
 	/* bytes written per second to each shard, and bytes stored in it; AMOUNT_NONE if not set */
 	double traffic, size;

@@ -65,8 +65,12 @@ static inline const uint8_t *shard_roles(const struct model *m, uint32_t shard)
 {
 	return m->rolesets[m->shards[shard].roles].roles;
 }
-/* Returns whether a shard has only one replica, not counting backups. */
-bool shard_has_one_server(const struct model *m, uint32_t shard);
+/* Returns the number of replicas that aren't backups. */
+uint32_t shard_count_members(const struct model *m, uint32_t shard);
+static inline bool shard_has_one_server(const struct model *m, uint32_t shard)
+{
+	return shard_count_members(m, shard) == 1;
+}
 /*
  * Returns the index of shards by domain. It is created at the first call, because most commands
  * don't need it. The model must be sealed. The index belongs to the model.

@@ -9,6 +9,7 @@
 
 #include <stdint.h>
 
+#include "model/delays.h"
 #include "model/ids.h"
 #include "model/model.h"
 #include "model/service.h"
@@ -19,6 +20,7 @@ struct single_shard_model {
 	struct service service;
 	struct shard shard;
 	uint32_t first_replica[2];
+	struct own_delays delays;
 	struct roleset roles;
 	struct arena arena;  /* for expressions that depend on the roles */
 	domain_id *places; /* [roles.len] locations of the replicas */
@@ -32,7 +34,8 @@ struct single_shard_model {
 struct single_shard_model *single_shard_model_new(const struct model *m,
                                                   const struct service *service,
                                                   const uint8_t *roles, uint32_t n,
-                                                  const domain_id *places);
+                                                  const domain_id *places,
+                                                  const struct own_delays *delays);
 void single_shard_model_free(struct single_shard_model *s);
 
 #endif

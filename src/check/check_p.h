@@ -392,6 +392,7 @@ struct root_cause {
 	uint32_t shard;     /* a broken shard of `service`, or NO_SHARD */
 	enum target target; /* what that shard loses */
 	struct shard_why why;
+	enum way_back blocks; /* the way on which the checked service would be back without this */
 };
 typedef VEC(struct root_cause) root_cause_list;
 /*
@@ -401,6 +402,18 @@ typedef VEC(struct root_cause) root_cause_list;
  */
 void find_root_causes(const struct check *c, const struct finding_text *w, enum target target,
                       root_cause_list *ret);
+
+/* Returns whether a dependency of a shard that stays down is back within the `rto` of `asking`. */
+bool is_back_in_time(const struct service *asking, const struct shard_why *why, uint32_t service);
+
+struct recovery_part {
+	uint32_t service;
+	enum rto_part part;
+	duration length;
+};
+/* Returns the longest single part of the RTO in `o`, also among those of what it waits for. */
+struct recovery_part find_longest_part(const struct check *c, const struct finding_text *w,
+                                       const struct outcome *o);
 /*
  * Writes the result of find_root_causes() into `w` as `why` lines. Causes that are dependencies
  * also go into w->fault for the adviser, so call set_fault() first.

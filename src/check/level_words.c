@@ -72,7 +72,7 @@ static struct level_phrases phrases_by_hand(struct document *doc, const struct s
 	const struct data_words losses = data_words_of(harm.missing);
 
 	add_phrase(&phrases, "by hand", harm.places[PART_REQUESTS]);
-	add_phrase(&phrases, document_text(doc, "{about %jd}", harm.by_hand), NO_PLACE);
+	add_phrase(&phrases, document_text(doc, "{exact %jd}", harm.by_hand), NO_PLACE);
 	VEC_EACH(loss, &losses)
 		add_phrase(&phrases, name_health(doc, &harm, *loss, form),
 		           harm.places[part_of_loss(*loss)]);

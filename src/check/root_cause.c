@@ -71,12 +71,29 @@ static bool is_unavailable(const struct shard_why *why, uint32_t service)
 	return why->more_unmet;
 }
 
+/* Returns whether a person could bring the shard back, if only that dependency came back. */
+static bool blocks_way_back(const struct need *need, const struct outcome *o)
+{
+	return o->blocked_way && o->wait.through == need->service;
+}
+
+bool is_back_in_time(const struct service *asking, const struct shard_why *why, uint32_t service)
+{
+	ARRAY_EACH(need, why->all_unmet, why->nunmet)
+		if (need->service == service)
+			return asking->rto.set && !time_exceeds(need->back_after, &asking->rto) &&
+			       why->outcome.rto == DURATION_NONE;
+	return false;
+}
+
 /* Returns whether such a dependency is a reason why the shard misses the target. */
 static bool is_passed_on(const struct service *sv, const struct need *need,
                          const struct shard_why *why, enum target target)
 {
 	if (target == TARGET_DATA)
 		return need_is_storage(sv, need);
+	if (blocks_way_back(need, &why->outcome))
+		return true;
 	if (need->level)
 		return why->unserved;
 	if (need->mode == NEED_FREEZE)
@@ -88,13 +105,18 @@ static bool is_passed_on(const struct service *sv, const struct need *need,
 	return need->mode != NEED_READ_ONLY || need->service == why->unmet.service;
 }
 
-struct broken_service { uint32_t needed, service, shard; enum target target; };
+struct broken_service {
+	uint32_t needed, service, shard;
+	enum target target;
+	enum way_back blocks; /* as in struct root_cause */
+};
 
 /* The services that are still to be explained, in a breadth-first search. */
 struct cause_search {
 	const struct state *state;
 	VEC(struct broken_service) queue;
 	bool *is_queued; /* [nservices] */
+	const struct service *asking; /* the one that the finding is about */
 };
 
 /* Queues the dependencies that are behind a cause. Returns whether there are any. */
@@ -106,19 +128,27 @@ static bool follow_dependencies(struct cause_search *search, const struct root_c
 
 	ARRAY_EACH(need, sv->needs, sv->nneeds) {
 		const struct service *needed = &m->services[need->service];
-		struct broken_service next = {cause->needed, need->service, NO_SHARD, cause->target};
+		struct broken_service next = {cause->needed, need->service, NO_SHARD, cause->target,
+		                              WAY_NONE};
 
 		if (needed->implied || !is_passed_on(sv, need, &cause->why, cause->target))
 			continue;
 		if (next.target != TARGET_DATA && !is_unavailable(&cause->why, need->service))
 			continue;
-		if (next.target != TARGET_DATA)
+		if (next.target != TARGET_DATA &&
+		    is_back_in_time(search->asking, &cause->why, need->service))
+			continue;
+		if (next.target != TARGET_DATA && blocks_way_back(need, &cause->why.outcome))
+			next.target = TARGET_WRITES;
+		else if (next.target != TARGET_DATA)
 			next.target = analysis_target_needed(need, next.target);
 		if (next.target < TARGETS)
 			next.shard = first_broken_shard(search->state, needed, next.target);
 		if (next.shard == NO_SHARD)
 			continue;
 		any = true;
+		if (next.needed == NO_SERVICE && blocks_way_back(need, &cause->why.outcome))
+			next.blocks = cause->why.outcome.blocked_way;
 		if (next.needed == NO_SERVICE)
 			next.needed = next.service;
 		if (!search->is_queued[next.service])
@@ -132,8 +162,8 @@ void find_root_causes(const struct check *c, const struct finding_text *w, enum 
                       root_cause_list *ret)
 {
 	CLEANUP(sweep_end) struct sweep sweep = begin_trial(c, w);
-	struct cause_search search = {.state = sweep.state,
-	                              .is_queued = xcalloc(c->m->nservices, sizeof(bool))};
+	struct cause_search search = {
+		.state = sweep.state, .asking = c->sv, .is_queued = xcalloc(c->m->nservices, sizeof(bool))};
 	struct root_cause own = {.needed = NO_SERVICE, .service = c->service, .target = target,
 	                         .shard = first_broken_shard(search.state, c->sv, target)};
 
@@ -145,7 +175,8 @@ void find_root_causes(const struct check *c, const struct finding_text *w, enum 
 	}
 	for (size_t i = 0; i < search.queue.len; i++) {
 		const struct broken_service next = search.queue.at[i];
-		struct root_cause cause = {next.needed, next.service, next.shard, .target = next.target};
+		struct root_cause cause = {next.needed, next.service, next.shard, .target = next.target,
+		                           .blocks = next.blocks};
 
 		state_why(search.state, cause.shard, &cause.why);
 		const bool waits = follow_dependencies(&search, &cause);
@@ -156,6 +187,50 @@ void find_root_causes(const struct check *c, const struct finding_text *w, enum 
 	if (!ret->len)
 		vec_push(ret, own);
 	free_all(search.queue.at, search.is_queued);
+}
+
+/* ---- the longest part of a recovery ---- */
+
+static uint32_t slowest_shard(const struct state *s, const struct service *sv)
+{
+	uint32_t slowest = sv->first_shard;
+
+	for (uint32_t shard = slowest + 1; shard < sv->first_shard + sv->nshards; shard++)
+		if (duration_exceeds(state_outcome(s, shard)->rto, state_outcome(s, slowest)->rto))
+			slowest = shard;
+	return slowest;
+}
+
+static void keep_longest_part(const struct model *m, uint32_t service, const struct outcome *o,
+                              struct recovery_part *longest)
+{
+	for (enum rto_part part = RTO_NEEDS + 1; part < RTO_PARTS; part++) {
+		const duration length = rto_part_length(&m->services[service].sem, part);
+
+		if ((o->rto_parts >> part & 1) && length > longest->length)
+			*longest = (struct recovery_part){service, part, length};
+	}
+}
+
+struct recovery_part find_longest_part(const struct check *c, const struct finding_text *w,
+                                       const struct outcome *o)
+{
+	struct recovery_part longest = {.service = c->service};
+	struct pause wait = o->wait;
+
+	keep_longest_part(c->m, c->service, o, &longest);
+	if (!wait.length)
+		return longest;
+	CLEANUP(sweep_end) struct sweep sweep = begin_trial(c, w);
+
+	for (uint32_t links = 0; wait.length && links < c->m->nservices; links++) {
+		const uint32_t shard = slowest_shard(sweep.state, &c->m->services[wait.through]);
+		const struct outcome *awaited = state_outcome(sweep.state, shard);
+
+		keep_longest_part(c->m, wait.through, awaited, &longest);
+		wait = awaited->wait;
+	}
+	return longest;
 }
 
 /* ---- reasons ---- */
@@ -180,6 +255,11 @@ static void explain_dependency(const struct check *c, const struct survive_requi
 	root.is_dependency = true;
 	vec_push(&w->causes,
 	         TEXT(&c->diags->arena, add_failure_reason, &root, w, &cause->why, cause->target));
+	if (cause->blocks)
+		vec_push(&w->causes, TEXT(&c->diags->arena, sb_add_phrase, c->m,
+		                          "to %s {name %u}, back up {service %u} as well, or spread it",
+		                          cause->blocks == WAY_RESTORE ? "restore" : "fail over",
+		                          c->sv->name, cause->service));
 	if (!w->hint.len && cause->needed == cause->service &&
 	    is_only_outlined(&root, requirement, cause->shard)) {
 		sb_add_phrase(&w->hint, c->m, "list where {service %u} runs, in more than one {kind %u}",

@@ -187,12 +187,8 @@ struct loader {
 	VEC(struct member_key) member_keys;       /* of the current service */
 	VEC(struct stray_setting) stray_settings; /* of the current service */
 	VEC(struct listed_backup) backups;        /* of the current service: see backups.c */
-	struct backup_intervals {
-		struct scalar longest; /* of their `every` */
-		duration time;         /* its value */
-		bool differ;
-		struct src_pos unstated; /* of a backup without one; or line 0 */
-	} backup_intervals;
+	VEC(struct stated_delay) delays;          /* of the current service: see replica_delays.c */
+	struct src_pos backup_without_interval;   /* of the current service; or line 0 */
 
 	/* ---- inference ---- */
 

@@ -148,8 +148,7 @@ void hint_replica(struct loader *l, const char *key, struct diag *d)
 	     {"priority", "weight"}},
 		{"an asynchronous replica has 'role: standby'",
 	     {"mode", "sync", "async", "availability_mode"}},
-		{"write the delay as 'lag' of the service",
-	     {"delay", "lag", "slaveDelay", "secondaryDelaySecs"}},
+		{"write the delay as 'lag'", {"delay", "slaveDelay", "secondaryDelaySecs"}},
 		{"a replica without a vote has 'role: learner'", {"votes"}},
 	};
 

@@ -9,6 +9,7 @@
 #include "base/sort.h"
 #include "base/table.h"
 #include "model/build.h"
+#include "model/delays.h"
 #include "model/model_p.h"
 #include "model/quorums.h"
 #include "model/service.h"
@@ -76,27 +77,27 @@ static enum member_change remove_members(const struct model *m, const struct act
 
 static bool outlasts_restore(const struct listed_member *member)
 {
-	return member->role == ROLE_BACKUP || member->was == NEW_MEMBER;
+	return member->role == ROLE_BACKUP || member_is_new(member);
 }
 
-bool members_are_all_new_copies(const member_list *members)
+bool members_are_restored(const member_list *members)
 {
 	VEC_EACH(member, members)
-		if (!outlasts_restore(member))
-			return false;
-	return true;
+		if (member->was == RESTORED_MEMBER)
+			return true;
+	return false;
 }
 
 /* The new member can be beside a backup. */
 static enum member_change add_restored_member(const struct action *a, member_list *members)
 {
 	VEC_EACH(member, members)
-		if (member->was == NEW_MEMBER && member->place == a->place)
+		if (member->was == RESTORED_MEMBER && member->place == a->place)
 			return MEMBERS_SAME;
 	if (members->len == MAX_REPLICAS)
 		return MEMBERS_FULL;
 	VEC_KEEP(member, members, outlasts_restore(member));
-	vec_push(members, (struct listed_member){a->place, ROLE_VOTER, NEW_MEMBER, a->place});
+	vec_push(members, (struct listed_member){a->place, ROLE_VOTER, RESTORED_MEMBER, a->place});
 	return MEMBERS_CHANGED;
 }
 
@@ -221,6 +222,37 @@ static void copy_homes(const struct model *m, const struct new_members *changed,
 			ret->homes[ret->first_replica[changed[k].shard] + i] = changed[k].members.at[i].home;
 }
 
+/* Returns the time that a member keeps. An interval is no lag, and a lag is no interval. */
+static duration kept_delay(const struct model *m, const struct own_delays *own,
+                           const struct listed_member *member)
+{
+	if (own_delay(own, member->was) == USUAL_DELAY)
+		return USUAL_DELAY;
+	const bool was_backup = shard_roles(m, own->shard)[member->was] == ROLE_BACKUP;
+
+	return was_backup == (member->role == ROLE_BACKUP) ? own->of[member->was] : USUAL_DELAY;
+}
+
+static void copy_delays(const struct model *m, const struct new_members *changed, size_t n,
+                        struct model *ret)
+{
+	if (!m->ndelays)
+		return;
+	ret->delays = arena_copy(&ret->arena, m->delays, m->ndelays * sizeof(*m->delays));
+	ARRAY_EACH(change, changed, n) {
+		const struct own_delays *was = shard_own_delays(m, change->shard);
+
+		if (!was)
+			continue;
+		struct own_delays *is = &ret->delays[was - m->delays];
+
+		is->n = (uint32_t)change->members.len;
+		is->of = arena_alloc(&ret->arena, is->n * sizeof(*is->of));
+		for (uint32_t i = 0; i < is->n; i++)
+			is->of[i] = kept_delay(m, was, &change->members.at[i]);
+	}
+}
+
 struct model *model_with_own_services(const struct model *m)
 {
 	struct model *ret = xcalloc(1, sizeof(*ret));
@@ -244,6 +276,7 @@ struct model *model_with_members(const struct model *m, const struct new_members
 			add_semantics(ret, &m->services[i], &ret->services[i], changed, n);
 	copy_replicas(m, changed, n, ret);
 	copy_homes(m, changed, n, ret);
+	copy_delays(m, changed, n, ret);
 	CHECKED(model_check(ret));
 	return ret;
 }

@@ -156,13 +156,13 @@ const struct need *service_first_storage(const struct model *m, const struct ser
 	return NULL;
 }
 
-bool shard_has_one_server(const struct model *m, uint32_t shard)
+uint32_t shard_count_members(const struct model *m, uint32_t shard)
 {
 	uint32_t n = 0;
 
 	ARRAY_EACH(role, shard_roles(m, shard), shard_size(m, shard))
 		n += *role != ROLE_BACKUP;
-	return n == 1;
+	return n;
 }
 
 uint32_t model_count_own_services(const struct model *m)

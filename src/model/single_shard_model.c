@@ -11,7 +11,8 @@
 struct single_shard_model *single_shard_model_new(const struct model *m,
                                                   const struct service *service,
                                                   const uint8_t *roles, uint32_t n,
-                                                  const domain_id *places)
+                                                  const domain_id *places,
+                                                  const struct own_delays *delays)
 {
 	struct single_shard_model *s = xcalloc(1, sizeof(*s));
 
@@ -37,6 +38,10 @@ struct single_shard_model *single_shard_model_new(const struct model *m,
 	s->model.nreplicas = n;
 	s->model.rolesets = &s->roles;
 	s->model.nrolesets = 1;
+	if (delays)
+		s->delays = (struct own_delays){0, delays->n, delays->of};
+	s->model.delays = &s->delays;
+	s->model.ndelays = delays != NULL;
 	s->model.nunknowns = 0;
 	model_index_new(&s->model);
 	return s;

@@ -14,6 +14,7 @@ names: [app, application, stateless-app, stateless-service, api, api-server, web
 general: instances
 late: true
 like: load-balancer
+role_names: {backup: backup}      # an image to deploy again; only a load balancer has backup servers
 kubernetes:
   images: [memcached]
   needs: one

@@ -474,7 +474,7 @@ const struct ui_command ui_commands[] = {
 	{"accept-group",
      MODE_REPLICAS | MODE_SHARDS | MODE_DETAILS,
      {'A'},
-     "promote a standby, or continue without what is lost",
+     "take the next step: promote, restore or force",
      .run = actions_accept},
 	{"suggest",
      MODE_PANELS | MODE_SERVICES | MODE_SUGGEST | MODE_WORST,

@@ -141,7 +141,7 @@ static bool can_do_something(const struct ui *ui, const char *command)
 		struct outcome then;
 
 		shard = ui_shard_to_accept(ui);
-		return shard != NO_SHARD && accept_helps(ui, shard, &then);
+		return shard != NO_SHARD && (find_ready_step(ui, shard) || accept_helps(ui, shard, &then));
 	}
 	if (!strcmp(command, "show-replicas"))
 		return map_has_subject(ui);

@@ -738,7 +738,7 @@
   text:
     - db +site +main +loses +its +primary; +failover +is +manual
     - files +site +main +runs +only +on +host +m2
-    - app +site +main +depends +on +db +and +files
+    - app +site +main +depends +on +files +and +db
     - wiki +site +main +1 +of +3 +replicas +left, +needs +2
 
 - name: causes-points

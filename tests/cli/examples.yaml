@@ -35,7 +35,7 @@
         killed=/us-east-1,/eu-west-1 leaders={votes=0}
         services: name=shop-db status=down
         groups: service=shop-db name=shop-db replicas=4 live=1 leader=/us-east-1/us-east-1a/primary status=down writes=no reads=no
-            data=backup rpo_s=86400 rto_s=14490
+            data=backup rpo_s=86400 rto_s=16290
         advice: service=shop-db kind=change actions="heal us-east-1"
         advice: service=shop-db kind=change actions="heal eu-west-1"
       mentions: |

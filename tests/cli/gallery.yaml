@@ -200,10 +200,10 @@
 
           If one fails      zone              region
           sql             ✓ pauses 35 s       DOWN, may lose up to 1 s
-          └ web           ? pauses 35 s       WAITS FOR sql
-            └ front-door  ? pauses 35 s     ✕ WAITS FOR web
           redis           ? LOST up to 1 s    DOWN, may lose all, LOST up to 1 h
                             pauses 32 s
+          └ web           ? pauses 35 s       WAITS FOR redis
+            └ front-door  ? pauses 35 s     ✕ WAITS FOR web
           blobs             ok                DOWN, may lose all
           keyvault          ok                DOWN, may lose all
 
@@ -264,23 +264,23 @@
       stdout: |
         outage: if westeurope fails, all 6 services stop, 3 have no copy left.
 
-          Service         Quorum                Now            Data
-          redis           primary down          DOWN           may lose all, LOST up to 1 h
-          blobs           0 up, needs 2         DOWN           may lose all
-          keyvault        0 zones, needs 2      DOWN           may lose all
-          sql             0 voters up, needs 2  DOWN           may lose up to 1 s
-          └ web           1 of 3 up             WAITS FOR sql  -
-            └ front-door  1 of 2 up             WAITS FOR web  -
+          Service         Quorum                Now              Data
+          redis           primary down          DOWN             may lose all, LOST up to 1 h
+          └ web           1 of 3 up             WAITS FOR redis  -
+            └ front-door  1 of 2 up             WAITS FOR web    -
+          blobs           0 up, needs 2         DOWN             may lose all
+          keyvault        0 zones, needs 2      DOWN             may lose all
+          sql             0 voters up, needs 2  DOWN             may lose up to 1 s
 
           why:      redis               no copy of the data is up, and there is no backup
                                         lost the writes not yet flushed to disk
                     blobs and keyvault  no copy of the data is up, and there is no backup
                     sql                 may lose whatever zone northeurope/1 hadn't received yet
-                    web                 it also waits for redis, blobs and keyvault
+                    web                 it also waits for blobs, keyvault and sql
           way out:  redis               bring back westeurope (loses up to 1 h)
                     blobs and keyvault  bring back westeurope
                     sql                 bring back westeurope
-                                        or promote northeurope/1 (loses up to 1 s, takes about 35 min)
+                                        or promote northeurope/1 (loses up to 1 s, takes 35 min 10 s)
           terms:    'may lose' means lost if westeurope never returns; LOST is final
           more:     'faultline revive' has the recovery plan and its precautions
     - run: worst azure-shop.yaml
@@ -851,7 +851,7 @@
           instead:  bring back pve2 and nas
           terms:    'may lose' means lost if what failed never returns
 
-        Without pve1, pve2 and nas, 5 of 7 services can run again, in about 1 h 35 min.
+        Without pve1, pve2 and nas, 5 of 7 services can run again, in 1 h 32 min 31 s.
 
           gone:        media  no complete copy or backup is left
           stays down:  jellyfin  it needs media
@@ -865,11 +865,11 @@
                        keep a copy of each survivor's data
 
           Step  Action                                    Loses                Done after
-          1     force a quorum of ceph-mon on pve3        what survivors lack  30 min
+          1     force a quorum of ceph-mon on pve3        what survivors lack  30 min 1 s
                   risk:    the loss has no limit, but is small if a survivor was keeping up
                   manual:  Ceph documentation, Removing Monitors from an Unhealthy Cluster
 
-                force a quorum of k3s on pve3             what survivors lack  30 min
+                force a quorum of k3s on pve3             what survivors lack  30 min 1 s
                   risk:    the loss has no limit, but is small if a survivor was keeping up
                   how:     with all survivors stopped, copy DATA/member/snap/db of the freshest to each of them, as the same FILE
                            on each, move the data directory aside, and restore FILE (3.4: with etcdctl); MEMBERS is NAME=URL,NAME=URL for all of them:
@@ -880,12 +880,12 @@
                              etcdctl endpoint health
                   manual:  etcd documentation, Disaster recovery
 
-                recreate pihole on pve3                   nothing              30 min
-          2     lower the quorum of ceph-pool             nothing              1 h
+                recreate pihole on pve3                   nothing              30 min 4 s
+          2     lower the quorum of ceph-pool             nothing              1 h 31 s
                   risk:    new writes have fewer copies
                   manual:  Ceph documentation, Pools, min_size
 
-          3     force a quorum of home-assistant on pve3  nothing              1 h 35 min
+          3     force a quorum of home-assistant on pve3  nothing              1 h 32 min 31 s
                   manual:  Proxmox VE Administration Guide, Cluster Manager
 
           then:     ceph-mon, pihole and home-assistant  rebuild the old members before clients can reach them
@@ -896,7 +896,7 @@
                                                          give it a vote, which is refused until it has caught up:
                                                            etcdctl member promote ID
                     ceph-pool                            raise the quorum again once there are enough replicas
-          assumes:  a person needs 30 min for ceph-mon, k3s, pihole and 2 more; set 'operator'
+          assumes:  a person needs 30 min for ceph-mon, ceph-pool, k3s, home-assistant and pihole; set 'operator'
                     there is room for pihole where the plan puts it
     - run: batches homelab.yaml
       exit: 0
@@ -1062,7 +1062,7 @@
                                 let the restarted members of vault vote again:
                                   vault operator unseal
                     billing-db  bring back us-east-1
-                                or promote usw2a (loses up to 1 s, takes about 35 min)
+                                or promote usw2a (loses up to 1 s, takes 35 min 35 s)
                     sessions    bring back us-east-1
           pauses:   main-db  9 s
           terms:    'may lose' means lost if us-east-1 never returns; LOST is final

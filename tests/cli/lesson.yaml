@@ -736,7 +736,7 @@
               a standby waits for a timeout, clients must switch, and a restore takes
               hours.
               How long is the outage?
-                  backup-db: about 4 h
+                  backup-db: about 4 h 30 min
                   standby-db: 2 min 30 s
                   quorum-db: 10 s
               Last writes:
@@ -751,10 +751,10 @@
                   backup-db: m1 #13, s1 #11 (#12, #13 at risk)
                   standby-db: m2 #13, s2 #14 (#13 LOST)
                   quorum-db: m3 #13, s3 #14, t1 #14
-              Without main, 1 service can run again, in about 4 h.
+              Without main, 1 service can run again, in 4 h 35 min.
                   first:  fence main, so that nothing there runs or restarts
                   Step  Action                   Loses       Done after
-                  1     restore backup-db on s2  up to 24 h  4 h
+                  1     restore backup-db on s2  up to 24 h  4 h 35 min
 
           5   We follow the plan. backup-db runs again, from #11: a day of writes is
               gone. Keep backups anyway, because when somebody deletes the wrong table,
@@ -881,7 +881,7 @@
               and automatic steps take seconds.
               heal east then kill east
               How long is the outage?
-                  backup: about 4 h
+                  backup: about 4 h 30 min
                   standby: about 30 min
                   multi-master: 10 s
                   two-phase: until repaired

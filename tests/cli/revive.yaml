@@ -31,7 +31,7 @@
         2 | 1 b1 1 | 2 b2 1 | b1 b8 | b7 b2 | b7 b8 | b1 b2 b7 b8 1 30min | orders needs needs | 1 orders 2 3 30min | 9092 | 9092 | orders
       says: |
         recoverable: 2 shards can run again if what failed returns.
-        Without b1, b2, b7 and b8, 1 service can run again, in about 30 min.
+        Without b1, b2, b7 and b8, 1 service can run again, in 30 min 9 s.
         Kafka documentation, Modifying topics, and Unclean leader election
         a person needs 30 min for orders; set 'operator'
     - run: revive input.yaml --after 'kill b1 b2 b7' --format json
@@ -78,7 +78,7 @@
       says: |
         archive loses up to 30 s
         bring back a (archive loses what returning members missed)
-        Without a, b6 and b8, 1 of 2 services can run again, in about 30 min.
+        Without a, b6 and b8, 1 of 2 services can run again, in 30 min 9 s.
         rto of 5 s: it stays down
 
 - name: revive-by-hand
@@ -204,7 +204,7 @@
       mentions: |
         1 | b | 1 30min | 1 queue 30min
       says: |
-        With what is left, 1 service can run again, in about 30 min.
+        With what is left, 1 service can run again, in 30 min 1 s.
 
 - name: revive-plan
   why: the plan without a site, its ways out, and its replay
@@ -216,23 +216,23 @@
         smallest=true stay_down=0
         revive: domains=/main restores=etcd,db,files,queue,app,worker unsafe=0
           steps: action="heal main" restores=6
-        plan: actions="accept etcd db and restore files on d1" done_after_s=14700
+        plan: actions="accept etcd db and restore files on d1" done_after_s=16500
           steps: step=1 do=force service=etcd shards=1 on=/dr/d1 loses=recent rpo_s=null done_after_s=1801 time_assumed=true kind=change
               actions="accept etcd"
           steps: step=1 do=promote service=db shards=1 on=/dr/d2 loses=recent rpo_s=1 done_after_s=1890 time_assumed=true kind=change
               actions="accept db"
-          steps: step=1 do=restore service=files shards=1 on=/dr/d1 loses=since-backup rpo_s=86400 done_after_s=14700 time_assumed=true
+          steps: step=1 do=restore service=files shards=1 on=/dr/d1 loses=since-backup rpo_s=86400 done_after_s=16500 time_assumed=true
               kind=change actions="restore files on d1"
           steps: step=1 do=wait service=app shards=1 loses=nothing rpo_s=0 done_after_s=1896 kind=change
           services: name=etcd result=recovers loses=recent rpo_s=null done_after_s=1801
           services: name=db result=recovers loses=recent rpo_s=1 done_after_s=1890
-          services: name=files result=recovers loses=since-backup rpo_s=86400 done_after_s=14700
+          services: name=files result=recovers loses=since-backup rpo_s=86400 done_after_s=16500
           services: name=queue result=gone loses=all rpo_s=null done_after_s=null
           services: name=app result=recovers loses=nothing rpo_s=0 done_after_s=1896
           services: name=worker result=waits waits_for=queue loses=nothing rpo_s=0 done_after_s=null misses_rto=true
       mentions: |
-        main 6 | main 4 6 4h | queue | worker queue | worker 1h | main | etcd | 1 etcd d1 30min | db | 3.4 | 1000000000 | etcd | etcd
-        db d2 1s 30min | files d1 24h 4h | app 30min | etcd | db files
+        main 6 | main 4 6 4h 35min | queue | worker queue | worker 1h | main | etcd | 1 etcd d1 30min 1s | db | 3.4 | 1000000000 | etcd
+        etcd | db d2 1s 31min 30s | files d1 24h 4h 35min | d2 | app 31min 36s | etcd | db files
       says: |
         fence main, so that nothing there runs or restarts
         promote db on d2
@@ -248,7 +248,7 @@
         groups: service=etcd name=etcd replicas=3 live=1 leader=/main/m1 status=down writes=no reads=no data=tail rpo_s=null rto_s=null
         groups: service=db name=db replicas=2 live=1 leader=/main/m3 status=stale writes=no reads=stale data=stale rpo_s=1 rto_s=1890
         groups: service=files name=files replicas=2 live=1 leader=/main/m2 status=down writes=no reads=no data=backup rpo_s=86400
-            rto_s=14700
+            rto_s=16500
         groups: service=queue name=queue replicas=1 live=0 leader=/main/m1 status=down writes=no reads=no data=lost rpo_s=null rto_s=null
         groups: service=app name=app replicas=2 live=1 status=down writes=no reads=no data=safe rpo_s=0 rto_s=null
         groups: service=worker name=worker replicas=1 live=1 status=down writes=no reads=no data=safe rpo_s=0 rto_s=null
@@ -262,8 +262,8 @@
         advice: service=db kind=change actions="accept db"
         advice: service=files kind=change actions="restore files on d1"
       mentions: |
-        queue 0 1 | worker 1 1 queue | etcd 1 2 | files 24h | db 1s | app 1 2 db | queue | etcd d1 | files | db d2 | app etcd | main
-        etcd d1 | files d1 24h 4h | db d2 1s 30min | main
+        queue 0 1 | worker 1 1 queue | etcd 1 2 | app 1 2 etcd | files 24h | db 1s | queue | etcd d1 | files | db d2 | app db | main
+        etcd d1 | files d1 24h 4h 35min | db d2 1s 31min 30s | main
     - run: whatif sites.yaml kill main then promote etcd db and restore files on d1
       exit: 0
       facts: |
@@ -276,7 +276,7 @@
         groups: service=etcd name=etcd replicas=3 live=1 leader=/dr/d1 status=at-risk writes=yes reads=yes data=tail rpo_s=null rto_s=0
         groups: service=db name=db replicas=2 live=1 leader=/dr/d2 status=degraded writes=yes reads=yes data=stale rpo_s=1 rto_s=0
         groups: service=files name=files replicas=2 added=/dr/d1 removed=/main/m2 live=2 leader=/dr/d1 status=ok writes=yes reads=yes
-            data=backup rpo_s=86400 rto_s=14700
+            data=backup rpo_s=86400 rto_s=16500
         groups: service=queue name=queue replicas=1 live=0 leader=/main/m1 status=down writes=no reads=no data=lost rpo_s=null rto_s=null
         groups: service=app name=app replicas=2 live=1 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=0
         groups: service=worker name=worker replicas=1 live=1 status=down writes=no reads=no data=safe rpo_s=0 rto_s=null
@@ -337,7 +337,7 @@
       db: {system: single, replicas: [a1, {at: b2, role: backup}]}
   run: whatif FILE kill a then restore db on b1 -f json
   exit: 0
-  groups: [{service: db, name: db, writes: 'yes', data: backup, rpo_s: 86400, rto_s: 14700}]
+  groups: [{service: db, name: db, writes: 'yes', data: backup, rpo_s: 86400, rto_s: 16500}]
 
 - name: recovery-restore-beside-backup
   why: The machine of the backup can take the service.
@@ -559,7 +559,7 @@
   run: revive FILE --after 'kill a'
   exit: 0
   text:
-    - "1 +restore db on b1 +up to 24 h +4 h 5 min\n +promote crm on b3 +up to 1 s +30 min\n +risk: .*\n\\s+2 +promote erp on b3 +up to 1 s +4 h 30 min"
+    - "1 +restore db on b1 +up to 24 h +4 h 35 min\n +how: .*\n\\s+promote crm on b3 +up to 1 s +31 min 30 s\n +risk: .*\n\\s+2 +promote erp on b3 +up to 1 s +5 h 6 min 30 s"
     - erp +rto of 4 h
     - crm +rpo of 0
   not_text: [crm +rto]

@@ -15,10 +15,10 @@
     smallest=true stay_down=0
     revive: domains=/a restores=s unsafe=0
       steps: action="heal a" restores=1
-    plan: actions="restore s on c2" done_after_s=14401
-      steps: step=1 do=restore service=s shards=1 on=/c/c2 loses=since-backup rpo_s=21600 done_after_s=14401 time_assumed=true
+    plan: actions="restore s on c2" done_after_s=16201
+      steps: step=1 do=restore service=s shards=1 on=/c/c2 loses=since-backup rpo_s=21600 done_after_s=16201 time_assumed=true
           kind=change actions="restore s on c2"
-      services: name=s result=recovers loses=since-backup rpo_s=21600 done_after_s=14401
+      services: name=s result=recovers loses=since-backup rpo_s=21600 done_after_s=16201
 
 - name: second-site-restore-time
   why: "A backup elsewhere can be restored: pass with an assumed time, or ask for 'restore'."
@@ -258,10 +258,10 @@
     smallest=true stay_down=0
     revive: domains=/east restores=db unsafe=0
       steps: action="heal east" restores=1
-    plan: actions="restore db on w2" done_after_s=14700
-      steps: step=1 do=restore service=db shards=1 on=/west/w2 loses=since-backup rpo_s=86400 done_after_s=14700 time_assumed=true
+    plan: actions="restore db on w2" done_after_s=16500
+      steps: step=1 do=restore service=db shards=1 on=/west/w2 loses=since-backup rpo_s=86400 done_after_s=16500 time_assumed=true
           kind=change actions="restore db on w2"
-      services: name=db result=recovers loses=since-backup rpo_s=86400 done_after_s=14700
+      services: name=db result=recovers loses=since-backup rpo_s=86400 done_after_s=16500
   exit: 0
 
 - name: second-site-mirror-voter
@@ -831,7 +831,7 @@
     services:
       db: {system: primary-standby, replicas: [e1, w1], survive: [region], rpo: 1m, rto: 1h}
   steps:
-    - {run: check FILE --fail-on=warning, exit: 0, text: ["by hand, about 30 min", "set 'operator'"]}
+    - {run: check FILE --fail-on=warning, exit: 0, text: ["by hand, 31 min 30 s", "set 'operator'"]}
     - {run: can FILE drain east, exit: 1, text: ["db"]}
     - shell: "sed 's/\\[region\\],/{writes: [region], data: [region]},/' case.yaml >other.yaml"
     - {run: check other.yaml --fail-on=warning, exit: 1, text: ["FL201", "FL202"]}
@@ -898,11 +898,11 @@
     services:
       db: {system: etcd, replicas: [e1, e2, w1, w2, {at: e3, role: backup}, {at: w3, role: backup}], every: 1h, survive: [region], rpo: 2h, rto: 8h}
   steps:
-    - {run: check FILE --fail-on=warning, exit: 0, text: ["by hand, about 4 h, may lose up to 1 h"]}
+    - {run: check FILE --fail-on=warning, exit: 0, text: ["by hand, 4 h 30 min 1 s, may lose up to 1 h"]}
     - shell: "sed 's/rpo: 2h/rpo: 5m/' case.yaml >other.yaml"
     - {run: check other.yaml --fail-on=warning, exit: 1, text: ["FL201"]}
 
-- name: second-site-longest-interval
+- name: second-site-own-intervals
   why: The local backup must not speak for the remote one.
   yaml: |
     faultline: 1
@@ -911,7 +911,7 @@
     services:
       db: {system: single, replicas: [e1, {at: e2, role: backup, every: 1h}, {at: w1, role: backup, every: 24h}], survive: [region], rpo: 2h, rto: 8h}
   steps:
-    - {run: check FILE --fail-on=warning, exit: 1, text: ["up to 24 h", "all count as every 24h"]}
+    - {run: check FILE --fail-on=warning, exit: 1, text: ["up to 24 h"]}
     - shell: "sed 's/, every: 24h//' case.yaml >other.yaml"
     - {run: check other.yaml --fail-on=warning, exit: 1, text: ["has no 'every'"]}
 
@@ -924,7 +924,7 @@
     services:
       db: {system: cockroachdb, num_replicas: 3, replicas: [{at: west, role: backup, every: 1h}, e1, e1, e2, e2, e3], survive: [region], rpo: 1h, rto: 8h}
   steps:
-    - {run: check FILE, exit: 0, text: ["by hand, about 4 h"]}
+    - {run: check FILE, exit: 0, text: ["by hand, 4 h 30 min"]}
     - {run: revive FILE kill east, exit: 0, text: ["restore db"]}
     - {run: whatif FILE kill east west, exit: 0, text: ["may lose all"]}
 
@@ -993,7 +993,7 @@
       disk: {system: primary-standby, replicas: [e1, w1, {at: w2, role: backup}], lag: 1h, every: 15m}
       vm: {system: stateless, replicas: [e1, w1], needs: [disk], data_in: needs, survive: [region], rpo: 15m, rto: 1h}
   steps:
-    - {run: check FILE, exit: 1, text: ["'vm' stops for about 4 h"]}
+    - {run: check FILE, exit: 1, text: ["'vm' stops for 4 h 3"]}
     - {run: revive FILE kill east, text: [restore disk]}
 
 - name: second-site-names-default-lag-and-interval

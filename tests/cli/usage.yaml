@@ -952,7 +952,7 @@
     Z              toggle-slow      slow it down by 200 ms; again: as fast as before
     R              restore          heal the selected domain; on a shard, its failed replicas
     T              pass-time        let time pass: systems replace lost replicas
-    A              accept-group     promote a standby, or continue without what is lost
+    A              accept-group     take the next step: promote, restore or force
     S              suggest          what should change, to meet requirements
     M              move             pick up the selected replica, and see where it is safe
     +              add-replica      add a replica to the selected shard

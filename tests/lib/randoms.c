@@ -111,9 +111,10 @@ bool cases_are_overridden(void)
 static bool plays_named(const char *words, uint32_t *ret)
 {
 	static const char *const names[PLAYS] = {
-		"above", "local", "fallback", "accept", "cuts", "unfenced", "needs", "followers", "electorate", "seats",
-		"unclean", "flush", "apart", "pass", "start", "in", "replace", "restore", "empty",
-		"restart", "partial", "handover", "stop", "reboot", "confirm", "return", "members", "repair",
+		"above",      "local",   "fallback", "accept",  "cuts",    "unfenced", "needs", "followers",
+		"electorate", "seats",   "unclean",  "flush",   "apart",   "pass",     "start", "in",
+		"replace",    "restore", "empty",    "restart", "partial", "handover", "stop",  "reboot",
+		"confirm",    "return",  "members",  "repair",  "limits",
 	};
 
 	*ret = 0;
@@ -511,6 +512,30 @@ static void add_shards(struct planned_service *s, const struct plan *p, struct r
 	}
 }
 
+/* Adds limits that choose between the ways back, and turns more replicas into backups. */
+static void add_limits(struct planned_service *s, struct rng *r)
+{
+	static const char *const losses[] = {"rpo: 1s", "rpo: 2h", "may_lose: 1m", "may_lose: 8h",
+	                                     "may_lose: all"};
+	static const char *const times[] = {"5m", "1h", "8h"};
+	static const char *const backups[] = {"backup, every: 30s", "backup, every: 1h",
+	                                      "backup, every: 7d"};
+	static const char *const standbys[] = {"standby", "standby, lag: 200ms", "standby, lag: 3h"};
+	const size_t len = strlen(s->fields);
+	const char *loss = PICK(r, losses);
+
+	snprintf(s->fields + len, sizeof(s->fields) - len, "    %s\n    rto: %s\n", loss,
+	         PICK(r, times));
+	ARRAY_EACH(shard, s->shards, s->nshards)
+		ARRAY_EACH(role, shard->roles, shard->n) {
+			if (!strcmp(*role, "backup") || (strcmp(*role, "voter") != 0 && rng_percent(r, 40)))
+				*role = PICK(r, backups);
+			else if (!strcmp(*role, "standby") && !strstr(s->fields, "rebuild: 0") &&
+			         !strstr(s->fields, "system:"))
+				*role = PICK(r, standbys);
+		}
+}
+
 void plan_make_of(struct plan *p, struct rng *r, uint32_t with)
 {
 	*p = (struct plan){.plays = with, .nlevels = 2 + rng_below(r, PLAN_LEVELS - 1)};
@@ -523,6 +548,8 @@ void plan_make_of(struct plan *p, struct rng *r, uint32_t with)
 		uint32_t voters_below = add_fields(s, p, r), all_below = add_needs(s, p, r, i);
 
 		add_shards(s, p, r, voters_below, all_below);
+		if (plays(p, PLAY_LIMITS))
+			add_limits(s, r);
 	}
 }
 

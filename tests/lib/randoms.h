@@ -77,7 +77,9 @@ bool cases_are_overridden(void);
 #define PLAY_MEMBERS (1u << 26)   /* add and remove, and member_changes */
 /* the action repair, all fields of `repair`, and `system`, `spread`, `size`, `capacity`, `used` */
 #define PLAY_REPAIR (1u << 27)
-#define PLAYS 28
+#define PLAY_LIMITS \
+	(1u << 28) /* `rto`, `rpo`, `may_lose`, and backups and standbys with own times */
+#define PLAYS 29
 #define PLAY_ALL (PLAY_MEMBERS - 1) /* all that don't change the model */
 
 /*

@@ -42,7 +42,8 @@ def loss(fact: str, actions: str, *systems: str) -> list[Probe]:
 
 
 PROBES = {
-    "operator": [*failovers("failover: manual, operator: TIME"), *failovers("failover: operator, operator: TIME")],
+    "operator": [*failovers("failover: manual, operator: TIME"), *failovers("failover: operator, operator: TIME"),
+                 Probe(f"{BACKUP}, every: 1h, restore: 1h, {IN_TIME}", "operator: TIME")],
     "promote": failovers("promote: TIME"),
     "elect": failovers("elect: TIME")[:2],  # in the other designs, a region fails over by a promotion
     "detect": failovers("detect: TIME"),
@@ -50,7 +51,7 @@ PROBES = {
     "lag": [Probe(f"{replicas}, {KEEPS_DATA}", "lag: TIME", needs_data=True)
             for replicas in (STANDBY, FAR_STANDBY, REGIONS, "replicas: [e1, e2, w1, w2]")],
     "every": [Probe(f"{BACKUP}, survive: {{data: [region]}}, rpo: 48h", "every: TIME", needs_data=True)],
-    "restore": [Probe(f"{BACKUP}, every: 1h, {IN_TIME}", "restore: TIME", needs_data=True)],
+    "restore": [Probe(f"{BACKUP}, every: 1h, {IN_TIME}", "restore: TIME")],
     "switchover": [Probe(f"{SPREAD}, may_lose: all, rto: 5h", "switchover: TIME", "can drain e1")],
     "resume": pause("resume: TIME", "drain e1 w1 n1 then heal"),
     "cold_start": pause("cold_start: TIME", "drain e1 w1 n1 then heal"),

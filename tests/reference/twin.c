@@ -626,6 +626,8 @@ static bool can_be_promoted(const struct work *k, uint32_t shard, struct depende
 
 	if (sem->has_leader && (sem->failover == FAILOVER_OPERATOR || !semantics_need_majority(sem)))
 		successors = members_with(c, IS_COPY);
+	if (is->cannot_start && !sem->min_fragments)
+		return false;
 	return semantics_fail_over_by_hand(sem) && is->now.live & successors &&
 	       (!is->lacks_coordinator ||
 	        k->m->services[model_service_of(k->m, shard)].default_roles.outside) &&
@@ -665,10 +667,13 @@ static void add_way_back(const struct work *k, uint32_t shard, struct dependency
 	const duration promotion = duration_add(duration_add(sem->detect, sem->operator),
 	                                        duration_add(sem->promote, sem->reroute));
 	const duration allowed = is->has_backup ? allowed_loss_with_users(k->m, model_service_of(k->m, shard), 0) : 0;
-	const bool may_restore = allowed && sem->min_fragments &&
-	                         sem->data_in == DATA_IN_MEMBERS && is->has_backup &&
-	                         is->has_lost_member &&
-	                         !is_longer(is->loss_by_restore, allowed);
+	const bool is_in_storage = sem->data_in == DATA_IN_NEEDS;
+	const bool is_loss_allowed = allowed &&
+	                             (!sem->min_fragments || sem->data_in == DATA_IN_MEMBERS) &&
+	                             !is_longer(is->loss_by_restore, allowed);
+	const bool may_restore = is->has_backup && is->has_lost_member &&
+	                         (sem->min_fragments || sem->recreate == DURATION_NONE) &&
+	                         (is_loss_allowed || (!sem->min_fragments && !is_in_storage));
 	const bool is_restore_better = is_longer(is->loss_by_promotion, allowed) ||
 	                               (time_exceeds(promotion, &sv->rto) &&
 	                                !time_exceeds(twin_restore_time(sem), &sv->rto));
@@ -936,8 +941,9 @@ static struct held find_held_by(const struct work *k, uint32_t shard)
 		/* a shard that needs an operator, too, waits for plain dependencies first */
 		if (is_unmet(k, shard, i) && (held.by_needs || (!need->level && need->mode != NEED_START)))
 			unmet |= only(i);
-		if (met.outcome.way == WAY_RESTORE && !need->level && need->mode == NEED_START &&
-		    prevents_start(k, shard, i))
+		if ((met.outcome.way == WAY_RESTORE ||
+		     (met.outcome.way && !shard_semantics(k->m, shard)->min_fragments)) &&
+		    !need->level && need->mode == NEED_START && prevents_start(k, shard, i))
 			unmet |= only(i);
 		if (met.outcome.way && need->level && !k->m->services[need->service].implied &&
 		    members_up(k->m, k->w, shard) && !serves_survivor(k, shard, i, false)) {
@@ -1042,22 +1048,37 @@ static uint8_t worse_data(uint8_t a, uint8_t b)
 	return a > b ? a : b;
 }
 
+/* A virtual machine that was restored lacks what its backup lacks. */
+static bool has_own_losses(const struct work *k, uint32_t shard)
+{
+	const struct semantics *sem = shard_semantics(k->m, shard);
+
+	return sem->data_in == DATA_IN_MEMBERS ||
+	       (sem->data_in == DATA_IN_NEEDS && !sem->min_fragments &&
+	        k->w->shards[shard].final_if_moved.data == DATA_BACKUP);
+}
+
+static void add_losses_of(const struct work *k, uint32_t service, struct outcome *o);
+
+static void add_losses_of_storage(const struct work *k, const struct service *sv, struct outcome *o)
+{
+	ARRAY_EACH(need, sv->needs, sv->nneeds)
+		if (need->mode == NEED_PASS || need->mode == NEED_DOWN)
+			add_losses_of(k, need->service, o);
+}
+
 /* Adds the losses of each shard that has data of this service, however far below it. */
 static void add_losses_of(const struct work *k, uint32_t service, struct outcome *o)
 {
 	const struct service *sv = &k->m->services[service];
 
-	if (sv->sem.data_in == DATA_IN_NONE)
-		return;
-	if (sv->sem.data_in == DATA_IN_NEEDS) {
-		for (uint32_t i = 0; i < sv->nneeds; i++)
-			if (sv->needs[i].mode == NEED_PASS || sv->needs[i].mode == NEED_DOWN)
-				add_losses_of(k, sv->needs[i].service, o);
-		return;
-	}
+	if (sv->sem.data_in == DATA_IN_NEEDS)
+		add_losses_of_storage(k, sv, o);
 	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
 		const struct outcome *of = &k->w->shards[shard].outcome;
 
+		if (!has_own_losses(k, shard))
+			continue;
 		o->loss.verdict = worse_data(o->loss.verdict, of->loss.verdict);
 		o->loss.verdict_if_moved = worse_data(o->loss.verdict_if_moved, of->loss.verdict_if_moved);
 		o->loss.rpo = duration_max(o->loss.rpo, of->loss.rpo);
@@ -1073,12 +1094,10 @@ static void store_storage_losses(struct work *k)
 		struct outcome *o = &k->w->shards[shard].outcome;
 		uint32_t service = model_service_of(k->m, shard);
 
-		if (k->m->services[service].sem.data_in == DATA_IN_MEMBERS)
-			continue;
-		o->loss.verdict = o->loss.verdict_if_moved = DATA_SAFE;
-		o->loss.rpo = o->loss.rpo_if_moved = 0;
-		o->loss.is_for_good = false;
-		add_losses_of(k, service, o);
+		if (!has_own_losses(k, shard))
+			o->loss = (struct shard_loss){.verdict = DATA_SAFE};
+		if (k->m->services[service].sem.data_in == DATA_IN_NEEDS)
+			add_losses_of_storage(k, &k->m->services[service], o);
 	}
 }
 

@@ -179,7 +179,8 @@ static bool is_list_refused(const struct shard_facts *s, const struct snapshot *
 	for (uint32_t i = 0; i < r->n; i++) {
 		bool ready = r->was[i] == NOBODY ? !is_down(s->m, w->marks, r->places[i], DRAINED) : has(g->serving, r->was[i]);
 
-		all_up &= ready && can_reach_each_other(s->m, w, s->places[g->viewer], r->places[i]);
+		all_up &= r->roles[i] == ROLE_BACKUP ||
+		          (ready && can_reach_each_other(s->m, w, s->places[g->viewer], r->places[i]));
 	}
 	return s->sem->member_changes == CHANGES_PRESENT && !all_up;
 }
@@ -512,6 +513,22 @@ static void add_semantics(struct model *own, const struct model *m, uint32_t ser
 }
 
 /* Returns a copy of the model in which each shard has the members in `rosters`. */
+static struct own_delays delays_of_roster(struct arena *arena, const struct model *m,
+                                          uint32_t shard, const struct member_list *roster)
+{
+	duration *of = arena_alloc(arena, roster->n * sizeof(*of));
+
+	for (uint32_t i = 0; i < roster->n; i++) {
+		const uint32_t was = roster->was[i];
+		const bool keeps = was < shard_size(m, shard) &&
+		                   (shard_roles(m, shard)[was] == ROLE_BACKUP) ==
+		                       (roster->roles[i] == ROLE_BACKUP);
+
+		of[i] = keeps ? own_delay(shard_own_delays(m, shard), was) : USUAL_DELAY;
+	}
+	return (struct own_delays){shard, roster->n, of};
+}
+
 static struct model *with_members(const struct model *m, const struct member_list *rosters)
 {
 	struct model *own = xcalloc(1, sizeof(*own));
@@ -524,11 +541,13 @@ static struct model *with_members(const struct model *m, const struct member_lis
 	own->first_replica = arena_alloc(arena, (m->nshards + 1ul) * sizeof(*own->first_replica));
 	own->replicas = arena_alloc(arena, m->nshards * (size_t)TWIN_MAX_REPLICAS * sizeof(*own->replicas));
 	own->rolesets = arena_alloc(arena, m->nshards * sizeof(*own->rolesets));
-	own->nrolesets = m->nshards;
+	own->nrolesets = own->ndelays = m->nshards;
+	own->delays = arena_alloc(arena, m->nshards * sizeof(*own->delays));
 	for (uint32_t shard = 0; shard < m->nshards; shard++) {
 		own->shards[shard].roles = shard;
 		own->rolesets[shard].roles = arena_copy(arena, rosters[shard].roles, rosters[shard].n);
 		own->rolesets[shard].len = rosters[shard].n;
+		own->delays[shard] = delays_of_roster(arena, m, shard, &rosters[shard]);
 		own->first_replica[shard] = n;
 		for (uint32_t i = 0; i < rosters[shard].n; i++)
 			own->replicas[n++] = rosters[shard].places[i];

@@ -9,6 +9,7 @@
 #include "engine/outcome.h"
 #include "engine/repair/repair.h"
 #include "engine/shard_flags.h"
+#include "model/delays.h"
 #include "model/scenario.h"
 #include "model/service.h"
 #include "model/topology.h"
@@ -46,6 +47,7 @@ struct shard_facts {
 	const struct semantics *sem;
 	const domain_id *places;
 	const uint8_t *listed_roles;
+	uint32_t shard;
 	uint32_t n;
 };
 
@@ -161,7 +163,7 @@ struct shard_condition {
 	struct verdict if_moved, final_if_moved; /* the losses if the leadership had moved, and permanent ones */
 	struct outcome outcome; /* of the last step */
 	/* for the way back: */
-	bool was_minority_forced, lacks_coordinator, has_backup, has_lost_member;
+	bool was_minority_forced, lacks_coordinator, cannot_start, has_backup, has_lost_member;
 	duration loss_by_promotion, loss_by_restore;
 	duration own_rto;       /* without its dependencies */
 	/* Whether each replica accepts writes and reads from services that reach it. */
@@ -242,6 +244,8 @@ bool is_down(const struct model *m, const uint8_t *marks, domain_id d, enum own_
 bool domain_lies_in(const struct model *m, domain_id d, place_id p);
 domain_id twin_domain_of_level(const struct model *m, domain_id d, unsigned level);
 /* Returns whether the dependencies of mode `start` are available to a replica. */
+bool may_start_by(const struct shard_facts *s, const struct snapshot *w, uint32_t replica,
+                  struct dependency_assumptions how);
 bool may_start(const struct shard_facts *s, const struct snapshot *w, uint32_t replica);
 bool need_lets_start(const struct shard_facts *s, const struct snapshot *w, uint32_t replica,
                      uint32_t need);
@@ -404,10 +408,9 @@ void end_split(const struct shard_step_input *t, struct shard_condition *g, cons
 void find_split(const struct search *f, struct shard_condition *g, const struct basis *before, struct party judged,
                 bool accept);
 
-/* A person only comes on top of a restore if the file says how long one needs. */
 static inline duration twin_restore_time(const struct semantics *sem)
 {
-	const duration work = duration_add(sem->restore, sem->states_operator ? sem->operator: 0);
+	const duration work = duration_add(sem->restore, sem->operator);
 
 	return duration_add(duration_add(sem->detect, work), sem->reroute);
 }

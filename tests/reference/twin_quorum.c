@@ -32,6 +32,7 @@ struct shard_facts shard_facts_of(const struct model *m, uint32_t shard)
 	struct shard_facts s = {.m = m,
 	                        .places = shard_places(m, shard),
 	                        .listed_roles = shard_roles(m, shard),
+	                        .shard = shard,
 	                        .n = shard_size(m, shard)};
 
 	for (uint32_t i = 0; i < m->nservices; i++)

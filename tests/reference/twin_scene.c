@@ -217,7 +217,8 @@ static enum availability service_for_client(const struct asker *a, const struct 
 	for (uint32_t shard = client->first_shard; shard < client->first_shard + client->nshards;
 	     shard++)
 		ARRAY_EACH(d, shard_places(a->m, shard), shard_size(a->m, shard)) {
-			if (is_down(a->m, a->w->marks, *d, DRAINED))
+			if (is_down(a->m, a->w->marks, *d, DRAINED) ||
+			    shard_roles(a->m, shard)[d - shard_places(a->m, shard)] == ROLE_BACKUP)
 				continue;
 			if (a->m->domains[*d].level < level || (reads ? own.some_reads : own.some_writes))
 				return AVAILABLE_PARTIAL;
@@ -370,8 +371,8 @@ bool needs_to_start(const struct service *service)
 	return false;
 }
 
-static bool may_start_by(const struct shard_facts *s, const struct snapshot *w, uint32_t replica,
-                         struct dependency_assumptions how)
+bool may_start_by(const struct shard_facts *s, const struct snapshot *w, uint32_t replica,
+                  struct dependency_assumptions how)
 {
 	struct asker a = {s->m, w, s->places[replica], how};
 

@@ -166,9 +166,28 @@ static void queue_members(struct queue *q, set members)
 			q->who[q->len++] = i;
 }
 
-static void queue_takers(struct queue *q, const struct rules *r, set members)
+static duration least_delay(const struct shard_facts *s, set members)
 {
-	queue_members(q, r->sight.live & members & r->followers);
+	duration least = DURATION_NONE;
+
+	for (uint32_t i = 0; i < s->n; i++)
+		if (has(members, i))
+			least = duration_min(least, replica_delay(s->m, s->shard, i));
+	return least;
+}
+
+/* Those that follow come first, from the least lag up. */
+static void queue_takers(const struct shard_facts *s, struct queue *q, const struct rules *r,
+                         set members)
+{
+	for (set rest = r->sight.live & members & r->followers; rest;) {
+		uint32_t i = 0;
+
+		while (!has(rest, i) || least_delay(s, only(i)) != least_delay(s, rest))
+			i++;
+		queue_members(q, only(i));
+		rest &= ~only(i);
+	}
 	queue_members(q, r->sight.live & members & ~r->followers);
 }
 
@@ -221,7 +240,9 @@ bool twin_promote(const struct shard_facts *s, struct config *c, const struct ru
 {
 	struct queue standbys = {0}, seats = {0};
 
-	queue_takers(&standbys, r, in_role(c, ROLE_STANDBY) & (s->sem->restart == RESTART_ALL ? r->followers : ~(set)0));
+	queue_takers(
+		s, &standbys, r,
+		in_role(c, ROLE_STANDBY) & (s->sem->restart == RESTART_ALL ? r->followers : ~(set)0));
 	queue_members(&seats, ~r->sight.live & in_role(c, ROLE_VOTER));
 	return s->sem->failover == FAILOVER_AUTO && !is_frozen(s, &r->sight)
 	       && promote_as_few_as_needed(s, c, r, &standbys, &seats, 1) != NOBODY;
@@ -490,8 +511,8 @@ bool twin_fill_seats(const struct shard_facts *s, struct config *c, const struct
 	if (size_of(live & members_with(c, IS_COPY)) < twin_at_least_one(s->sem->min_fragments))
 		return false;
 	/* standbys first, then learners, and only as many as needed for writes */
-	queue_takers(&takers, r, in_role(c, ROLE_STANDBY));
-	queue_takers(&takers, r, in_role(c, ROLE_LEARNER));
+	queue_takers(s, &takers, r, in_role(c, ROLE_STANDBY));
+	queue_takers(s, &takers, r, in_role(c, ROLE_LEARNER));
 	queue_members(&seats, ~live & in_role(c, ROLE_VOTER));
 	if (promote_as_few_as_needed(s, c, r, &takers, &seats, 0) != NOBODY) {
 		if (leaves_site)
@@ -710,15 +731,38 @@ static bool have_all_writes(const struct shard_facts *s, const struct basis *b, 
 	return have_older_writes(s, b, intact) && have_older_writes(s, b, on_disk) && each_subset_keeps_enough(s, b, on_disk);
 }
 
+/* The shard goes on with its leader, or with the freshest copy in the first role that can lead. */
+static duration lag_of_next(const struct shard_facts *s, const struct basis *b, set copies,
+                            uint32_t leader)
+{
+	const set in_order[] = {s->sem->has_leader && !twin_elects(s) ? only(leader) : 0,
+	                        in_role(&b->config, ROLE_VOTER), in_role(&b->config, ROLE_STANDBY),
+	                        in_role(&b->config, ROLE_LEARNER)};
+	duration most = 0;
+
+	ARRAY_EACH(these, in_order, s->sem->min_fragments == 1 ? COUNT_OF(in_order) : 0)
+		if (copies & *these)
+			return least_delay(s, copies & *these);
+	for (uint32_t i = 0; i < s->n; i++)
+		if (has(copies, i))
+			most = duration_max(most, least_delay(s, only(i)));
+	return most;
+}
+
 /*
  * A surviving replica that was in sync or a follower lost at most `lag`, or what it had not flushed
  * when it was killed. Others can lack any number of writes.
  */
-static duration lag_of(const struct shard_facts *s, const struct basis *b, set sources)
+static duration lag_of(const struct shard_facts *s, const struct basis *b, set sources,
+                       uint32_t leader)
 {
+	const duration lag = lag_of_next(
+		s, b, sources & current_members(b) & members_with(&b->config, IS_COPY), leader);
+
 	if (have_older_writes(s, b, sources & ~b->old))
-		return s->sem->lag;
-	return have_older_writes(s, b, sources) ? duration_max(s->sem->lag, semantics_unflushed_time(s->sem)) : DURATION_NONE;
+		return lag;
+	return have_older_writes(s, b, sources) ? duration_max(lag, semantics_unflushed_time(s->sem)) :
+	                                          DURATION_NONE;
 }
 
 static struct verdict verdict_of_backups(const struct shard_facts *s, const struct shard_condition *g, set present)
@@ -726,7 +770,7 @@ static struct verdict verdict_of_backups(const struct shard_facts *s, const stru
 	set backups = present & in_role(&g->now.config, ROLE_BACKUP);
 
 	return (struct verdict){backups ? DATA_BACKUP : DATA_LOST,
-	                        backups & ~g->missed ? s->sem->backup_interval : DURATION_NONE};
+	                        least_delay(s, backups & ~g->missed)};
 }
 
 /* What is left after a step. */
@@ -782,7 +826,8 @@ static struct verdict evaluate_data(const struct shard_facts *s, const struct ba
 	set backups = left & in_role(&b->config, ROLE_BACKUP) &
 	              ~(semantics_scatter_writes(s->sem) ? b->gone : 0);
 	set sources = s->sem->has_leader ? intact & (~r.forsaken | only(r.leader)) : intact;
-	duration rpo = only_minority_escaped_wipe(s, b, intact) ? DURATION_NONE : lag_of(s, b, sources);
+	duration rpo = only_minority_escaped_wipe(s, b, intact) ? DURATION_NONE :
+	                                                          lag_of(s, b, sources, r.leader);
 	struct basis then = *b;
 
 	then.gone = ~intact;
@@ -1421,7 +1466,7 @@ static duration rto_with_leader(const struct judging *h, const struct basis *set
 	if (h->verdict.leader == old) {
 		if (sem->crashes_count && has(h->t->rebooted, old))
 			return duration_add(sem->detect, sem->elect);
-		bool elected = twin_elects(h->s) && has(h->t->rebooted, old);
+		bool elected = twin_elects(h->s) && has(h->t->rebooted & h->sc.live, old);
 		if (!waited_for(h, settled))
 			return elected ? sem->elect : 0;
 		/* the leader chooses another member to confirm */
@@ -2622,6 +2667,7 @@ static void store_results(struct judging *h, struct shard_condition *g)
 	g->has_lost_member = (only(h->s->n) - 1) & ~h->sc.up & ~h->sc.drained &
 	                     ~in_role(&g->now.config, ROLE_BACKUP);
 	g->was_minority_forced = h->minority;
+	g->cannot_start = !may_start_by(h->s, h->t->w, (uint32_t)(sight_of(h) - h->sc.from), h->t->how);
 	g->lacks_coordinator = h->v.r.sight.left.frozen &&
 	                       h->s->sem->coordinator != COORDINATOR_LEADERS;
 	if (!h->s->sem->discards_side || !g->nrivals) {

@@ -83,11 +83,13 @@ struct recovery_step {
 	bool has_choice;   /* several survivors have data */
 	bool ends_outage;  /* false: a further step is needed */
 	bool can_restore_instead; /* the survivors may lack more than the last backup does */
+	domain_id backup;    /* the one that a restore uses; NO_DOMAIN if the shards differ in it */
+	duration backup_age; /* how old it can be */
 	struct recovery_loss loss;
 	struct service_cost side_effect; /* the worst of the services that resume with it */
 	/* its length, and its end since the failure; DURATION_NONE if unknown */
 	duration takes, done_after;
-	bool is_time_assumed; /* the file doesn't set the `operator` or `restore` in `takes` */
+	uint16_t assumed_parts; /* of `takes`: see assumed_parts_of_way_back() */
 };
 
 /* Returns whether a step applies to the shards that had this transition before the plan. */
@@ -154,6 +156,9 @@ struct comeback {
 	/* the worst of the other services that resume with it, or whose survivors it overwrites */
 	struct service_cost side_effect;
 	bool loses_more_than_plan;
+	/* the service and the dependencies whose members lack something: see `returns_without` */
+	const uint32_t *to_complete;
+	uint32_t nto_complete;
 };
 typedef VEC(struct comeback) comeback_list;
 

@@ -19,10 +19,6 @@ enum design_event {
 	DESIGN_EVENTS
 };
 
-/* Returns what a shard of a service with data loses in ON_ONLY_BACKUPS. */
-struct data_amount shard_loss_with_only_backups(const struct model *m, const struct service *sv,
-                                                uint32_t shard);
-
 /* The worst single failures in ON_OTHER_ROLES. */
 struct other_role_harms {
 	/* [service][level_index()]; NULL for a service that no choice affects */

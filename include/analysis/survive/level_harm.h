@@ -14,7 +14,7 @@ struct level_harm {
 	struct missing_data missing;
 	duration pause;       /* of shards that accept writes afterward */
 	duration by_hand;     /* the longest outage; DURATION_NONE unless a person can end each one */
-	bool restores;        /* a person does so with a backup of this service */
+	duration restored_age; /* of the oldest backup of this service that a person uses, or 0 */
 	duration rpo;         /* the largest, whether or not the loss is permanent */
 	/* the first failure that causes each part; NO_PLACE if it is absent, or needs no failure */
 	place_id places[HARM_PARTS];

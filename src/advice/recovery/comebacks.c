@@ -140,6 +140,31 @@ static void rank_ways(struct ways_out *ways)
 
 /* ---- trials ---- */
 
+/* Lists the services with problems, among this one and all it needs, that a person completes. */
+static void list_completions(const struct comeback_search *x, uint32_t service,
+                             struct comeback *way)
+{
+	if (!x->needs_repair[service])
+		return;
+	CLEANUP(free_pointer) bool *is_seen = xcalloc(x->m->nservices, sizeof(*is_seen));
+	CLEANUP(vec_release) VEC(uint32_t) found = {0};
+
+	vec_push(&found, service);
+	is_seen[service] = true;
+	for (size_t i = 0; i < found.len; i++) {
+		const struct service *sv = &x->m->services[found.at[i]];
+
+		ARRAY_EACH(need, sv->needs, sv->nneeds) {
+			if (!is_seen[need->service] && x->needs_repair[need->service])
+				vec_push(&found, need->service);
+			is_seen[need->service] = true;
+		}
+	}
+	VEC_KEEP(v, &found, x->unwanted[*v] && x->m->services[*v].sem.returns_without);
+	way->to_complete = ARENA_COPY(&x->ways->plan.arena, &found);
+	way->nto_complete = (uint32_t)found.len;
+}
+
 /*
  * Keeps the steps of the trial for a service if they have ended its problems. With `must_save`,
  * they must also lose less than the ways that it has.
@@ -154,6 +179,7 @@ static void keep_if_solved(struct comeback_search *x, uint32_t service, const st
 	if (!is_solved_by_trial(x, service) ||
 	    (must_save && !is_cheapest(&way, &x->ways->comebacks[service])))
 		return;
+	list_completions(x, service, &way);
 	add_cost_notes(arena, x->m, way.loss, way.side_effect, &notes);
 	way.advice = (struct advice){.model = x->m,
 	                             .steps = arena_copy(arena, steps, nsteps * sizeof(*steps)),

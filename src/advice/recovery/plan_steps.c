@@ -161,6 +161,7 @@ static void add_recovery_action_step(struct planner *x, const struct stopped_gro
 	if (homes.len)
 		apart_list_breaches(x->homes.apart, step->service, &homes, &step->breaches);
 	step->keeps_leader = p->keeps_leader;
+	step->backup = p->backup;
 	step->manual = p->manual;
 	step->may_be_impossible = p->recovery_action == RECOVERY_FORCE &&
 	                          procedures_of(&x->m->services[first->service])->forcing ==
@@ -170,6 +171,8 @@ static void add_recovery_action_step(struct planner *x, const struct stopped_gro
 			continue;
 		join_plan_step(x, group, index);
 		group->taken |= 1u << p->recovery_action;
+		step->backup = group->next.backup == step->backup ? step->backup : NO_DOMAIN;
+		step->backup_age = duration_max(step->backup_age, group->before.backup_age);
 		step->has_choice |= group->next.has_choice;
 		step->can_restore_instead |= group->next.can_restore_instead;
 	}
@@ -180,7 +183,7 @@ static void add_recovery_action_step(struct planner *x, const struct stopped_gro
 		list_survivors(planned_state(x), first->sample, p, &step->places);
 	/* whoever has just promoted a replica lowers its quorum at once */
 	if (p->recovery_action != RECOVERY_LOWER || !own->has_steps)
-		estimate_time(step, shard_semantics(x->m, first->sample));
+		set_step_time(step, shard_semantics(x->m, first->sample), first->before.way);
 }
 
 void add_recovery_action_steps(struct planner *x, uint32_t service)

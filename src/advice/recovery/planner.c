@@ -124,6 +124,17 @@ static void group_stopped_shards(struct planner *x, uint32_t service, uint32_t *
 		x->groups.at[i].nshards = nshards_in[x->groups.at[i].snapshot];
 }
 
+/* Returns whether a service is a quorum that the restore of its owner replaces. */
+static bool is_replaced_with_owner(const struct planner *x, const struct service *sv)
+{
+	const struct service *owner = &x->m->services[sv->owner];
+
+	for (uint32_t i = 0; sv->quorum_name && i < owner->nshards; i++)
+		if (state_outcome(x->start, owner->first_shard + i)->way != WAY_RESTORE)
+			return false;
+	return sv->quorum_name;
+}
+
 static void find_groups(struct planner *x)
 {
 	CLEANUP(free_pointer)
@@ -135,7 +146,7 @@ static void find_groups(struct planner *x)
 		struct summary sum;
 
 		state_service_summary(x->start, v, &sum);
-		if (sum.stopped && !service_is_part(sv))
+		if (sum.stopped && !service_is_part(sv) && !is_replaced_with_owner(x, sv))
 			group_stopped_shards(x, v, nshards_in);
 		ARRAY_EACH(need, sv->needs, sv->nneeds)
 			x->services[need->service].is_needed = true;
@@ -169,13 +180,37 @@ static bool is_only_to_start(const struct need *need)
 }
 
 /* Returns whether some of its shards need members that have yet to start. */
-static bool has_to_start(const struct planned_service *own)
+static bool has_to_start(const struct planner *x, uint32_t service)
 {
-	ARRAY_EACH(group, own->groups, own->ngroups)
-		if (group->before.starting || !group->before.live ||
-		    group->before.loss.verdict >= DATA_BACKUP)
+	const struct planned_service *own = &x->services[service];
+	const struct semantics *sem = &x->m->services[service].sem;
+
+	ARRAY_EACH(group, own->groups, own->ngroups) {
+		const struct outcome *o = &group->before;
+
+		if (o->starting || !o->live || o->loss.verdict >= DATA_BACKUP ||
+		    way_starts_instances(sem, o->way) || (!sem->min_fragments && !o->held))
 			return true;
+	}
 	return false;
+}
+
+static bool next_action_starts_members(const struct planner *x, const struct stopped_group *group)
+{
+	return group->next.nnew ||
+	       (group->next.recovery_action == RECOVERY_PROMOTE &&
+	        way_starts_instances(&x->m->services[group->service].sem, WAY_PROMOTE));
+}
+
+/* Returns whether the service only reads from a dependency, and can do so before the plan. */
+static bool can_read_already(const struct planner *x, const struct need *need)
+{
+	struct summary sum;
+
+	if (need->mode != NEED_DOWN || need->level || state_partitioned(x->start))
+		return false;
+	state_service_summary(x->start, need->service, &sum);
+	return !sum.reads[AVAILABLE_NO] && (need->accepts_stale || !sum.reads[AVAILABLE_STALE]);
 }
 
 static bool has_open_dependency(const struct planner *x, uint32_t service, bool also_to_start)
@@ -183,7 +218,8 @@ static bool has_open_dependency(const struct planner *x, uint32_t service, bool 
 	const struct service *sv = &x->m->services[service];
 
 	ARRAY_EACH(need, sv->needs, sv->nneeds)
-		if ((also_to_start || !is_only_to_start(need)) && is_open(&x->services[need->service]))
+		if ((also_to_start || !is_only_to_start(need)) && is_open(&x->services[need->service]) &&
+		    !can_read_already(x, need))
 			return true;
 	return false;
 }
@@ -195,6 +231,9 @@ static bool is_blocked_by(const struct planner *x, const struct stopped_group *g
 	const struct planned_service *needed = &x->services[unmet->service];
 
 	if (unmet->met || service_is_part(&x->m->services[unmet->service]))
+		return false;
+	if (group->next.recovery_action == RECOVERY_RESTORE &&
+	    x->m->services[unmet->service].quorum_name)
 		return false;
 	if (unmet->mode == NEED_START || unmet->mode == NEED_NO_NEW_MEMBERS)
 		return !is_open(needed) && (group->before.starting || group->next.nnew);
@@ -220,8 +259,8 @@ static uint32_t find_blocking(const struct planner *x, const struct stopped_grou
 		if (is_blocked_by(x, group, unmet))
 			return unmet->service;
 	ARRAY_EACH(need, sv->needs, sv->nneeds)
-		if (group->next.nnew && need->mode == NEED_START && is_down(&x->services[need->service]) &&
-		    !is_open(&x->services[need->service]))
+		if (next_action_starts_members(x, group) && need->mode == NEED_START &&
+		    is_down(&x->services[need->service]) && !is_open(&x->services[need->service]))
 			return need->service;
 	return NO_SERVICE;
 }
@@ -284,8 +323,7 @@ static void treat_service(struct planner *x, uint32_t service)
 static void treat_ready_services(struct planner *x)
 {
 	ARRAY_EACH(v, engine_service_order(state_engine(x->start)), x->m->nservices)
-		if (is_open(&x->services[*v]) &&
-		    !has_open_dependency(x, *v, has_to_start(&x->services[*v])))
+		if (is_open(&x->services[*v]) && !has_open_dependency(x, *v, has_to_start(x, *v)))
 			treat_service(x, *v);
 }
 
@@ -386,7 +424,7 @@ static uint32_t last_dependency(const struct planner *x, uint32_t service)
 		const duration done = x->plan->services[need->service].done_after;
 
 		if (!x->services[need->service].has_steps || duration_max(done, latest) != done ||
-		    (is_only_to_start(need) && !has_to_start(&x->services[service])))
+		    (is_only_to_start(need) && !has_to_start(x, service)) || can_read_already(x, need))
 			continue;
 		last = need->service;
 		latest = done;

@@ -41,8 +41,6 @@ static void count_member(struct remnant *left, const struct replica_why *r)
 	left->standbys += is_survivor(left->s, r) && !role->votes;
 	left->replaced += !gone && r->empty && role->holds_live_copy;
 	left->has_drained_copy |= gone == GONE_DOWN && role->holds_live_copy;
-	if (r->role == ROLE_BACKUP && r->present)
-		left->backup = r->place;
 }
 
 /* Returns whether a voter is up that doesn't reach the first or the last copy that is up. */
@@ -72,7 +70,7 @@ static struct remnant find_remnant(const struct state *s, const struct shard_why
 	                       .sv = &why->model->services[model_service_of(why->model, why->shard)],
 	                       .sem = shard_semantics(why->model, why->shard),
 	                       .why = why,
-	                       .backup = NO_DOMAIN,
+	                       .backup = shard_why_backup(why),
 	                       .has_voter_apart = has_voter_apart(s, why)};
 
 	ARRAY_EACH(r, why->replicas, why->nreplicas)
@@ -251,7 +249,7 @@ static uint32_t count_members_to_restore(const struct semantics *sem)
 {
 	const struct expr *const quorums[] = {&sem->quorums.write, &sem->quorums.read,
 	                                      &sem->quorums.ack};
-	uint32_t n = sem->min_fragments;
+	uint32_t n = MAX(sem->min_fragments, 1u);
 
 	ARRAY_EACH(quorum, quorums, COUNT_OF(quorums))
 		ARRAY_EACH(term, (*quorum)->terms, (*quorum)->nterms)
@@ -296,23 +294,31 @@ static recovery_action_set possible_recovery_actions(const struct remnant *left,
 		possible |= 1u << RECOVERY_ADD;
 	if (can_be_deployed(left))
 		possible |= 1u << RECOVERY_DEPLOY;
-	if (left->backup != NO_DOMAIN && left->sem->min_fragments && !left->why->outcome.held)
+	if (left->backup != NO_DOMAIN && !left->why->outcome.held)
 		possible |= 1u << RECOVERY_RESTORE;
 	if (can_be_recreated(left))
 		possible |= 1u << RECOVERY_RECREATE;
 	return possible;
 }
 
-/* Returns whether the service's limits call for a restore, although survivors could go on. */
-static bool must_restore(const struct remnant *left, const struct prescription *p,
-                         recovery_action_set possible)
+/*
+ * Narrows the possible actions to the way that the engine has chosen. Nobody restores over complete
+ * data, so the steps that keep all of it remain.
+ */
+static recovery_action_set follow_way_back(const struct remnant *left, const struct prescription *p,
+                                           recovery_action_set possible)
 {
-	const struct model *m = left->why->model;
-	const duration most = service_recovery_limits(m, model_service_of(m, left->why->shard)).loss;
+	const struct outcome *o = &left->why->outcome;
+	const bool keeps_all = left->copies &&
+	                       !duration_exceeds(p->accepted.loss.rpo_if_moved, o->loss.final_rpo);
+	const recovery_action_set harmless = 1u << RECOVERY_START | 1u << RECOVERY_LOWER |
+	                                     1u << RECOVERY_ADD;
 
-	return left->why->outcome.way == WAY_RESTORE && (possible >> RECOVERY_RESTORE & 1) &&
-	       ((most && duration_exceeds(p->accepted.loss.rpo, most)) ||
-	        (semantics_fail_over_by_hand(left->sem) && (possible >> RECOVERY_PROMOTE & 1)));
+	if (o->way == WAY_PROMOTE && (possible >> RECOVERY_PROMOTE & 1))
+		return possible & ~(1u << RECOVERY_DEPLOY);
+	if (o->way == WAY_RESTORE && (possible >> RECOVERY_RESTORE & 1))
+		return 1u << RECOVERY_RESTORE | (keeps_all ? possible & harmless : 0);
+	return possible;
 }
 
 static enum fate fate_without_recovery_action(const struct remnant *left)
@@ -375,7 +381,7 @@ static bool is_limited_by_backup(const struct remnant *left, const struct prescr
 {
 	const duration at_risk = left->why->outcome.loss.rpo;
 
-	return left->backup != NO_DOMAIN && at_risk == left->sem->backup_interval &&
+	return left->backup != NO_DOMAIN && at_risk == left->why->outcome.backup_age &&
 	       duration_max(at_risk, p->accepted.loss.rpo) != at_risk;
 }
 
@@ -385,6 +391,7 @@ static void add_details(const struct remnant *left, struct prescription *p)
 	                  has_live_leader(left->why) && p->accepted.leader == left->why->outcome.leader;
 	p->how = procedure_for(left, p);
 	p->can_restore_instead = p->recovery_action < RECOVERY_RESTORE && is_limited_by_backup(left, p);
+	p->backup = left->backup;
 	p->conditions = conditions_of(left, p);
 	p->manual = manual_for(left, p->recovery_action);
 	p->has_choice = left->copies > 1 && left->sem->min_fragments;
@@ -413,12 +420,9 @@ struct prescription prescribe(const struct state *s, uint32_t shard, recovery_ac
 	                         .accepted = state_outcome_if_accepted(s, shard)};
 
 	p.reacts_to_accept = p.accepted.accepted || p.accepted.started;
-	recovery_action_set possible = possible_recovery_actions(&left, &p) & ~excluded;
+	const recovery_action_set possible = follow_way_back(
+		&left, &p, possible_recovery_actions(&left, &p) & ~excluded);
 
-	if (must_restore(&left, &p, possible))
-		possible = 1u << RECOVERY_RESTORE;
-	if (why.outcome.way == WAY_PROMOTE && (possible >> RECOVERY_PROMOTE & 1))
-		possible &= ~(1u << RECOVERY_DEPLOY);
 	for (enum recovery_action recovery_action = RECOVERY_REFILL;
 	     recovery_action < RECOVERY_ACTIONS && !p.recovery_action; recovery_action++) {
 		if (!(possible >> recovery_action & 1))
@@ -455,22 +459,23 @@ void list_survivors(const struct state *s, uint32_t shard, const struct prescrip
 	}
 }
 
-void estimate_time(struct recovery_step *step, const struct semantics *sem)
+/* Returns the way whose time an action takes. Filling a new member takes as long as a restore. */
+static enum way_back way_of_action(enum recovery_action action)
 {
-	const enum recovery_action action = step->recovery_action;
-	duration work = sem->states_restore ? sem->restore : DURATION_NONE; /* to copy the data */
+	if (action == RECOVERY_RESTORE || action == RECOVERY_ADD || action == RECOVERY_REFILL)
+		return WAY_RESTORE;
+	return action == RECOVERY_PROMOTE ? WAY_PROMOTE : WAY_NONE;
+}
 
-	if (action == RECOVERY_RESTORE) {
-		step->takes = time_of_way_back(sem, WAY_RESTORE);
-		step->is_time_assumed = !sem->states_restore;
+void set_step_time(struct recovery_step *step, const struct semantics *sem, enum way_back planned)
+{
+	const enum way_back way = way_of_action(step->recovery_action);
+	const bool only_copies = way == WAY_RESTORE && step->recovery_action != RECOVERY_RESTORE;
+
+	if (only_copies && !sem->states_restore && planned != WAY_RESTORE) {
+		step->takes = DURATION_NONE;
 		return;
 	}
-	if (action != RECOVERY_ADD && action != RECOVERY_REFILL) {
-		step->is_time_assumed = !sem->states_operator;
-		work = sem->operator;
-	}
-	if (action == RECOVERY_PROMOTE)
-		step->takes = time_of_way_back(sem, WAY_PROMOTE);
-	else
-		step->takes = duration_add(duration_add(sem->detect, work), sem->reroute);
+	step->takes = time_of_way_back(sem, way);
+	step->assumed_parts = assumed_parts_of_way_back(sem, way);
 }

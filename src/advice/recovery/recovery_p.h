@@ -89,6 +89,7 @@ struct prescription {
 	bool has_choice, keeps_leader, can_restore_instead; /* as in struct recovery_step */
 	struct outcome accepted;       /* the outcome after `accept`, the forced recovery */
 	uint32_t nnew;           /* members that it needs on other domains */
+	domain_id backup;        /* the one that a restore uses, or NO_DOMAIN */
 	domain_id near;          /* where the new members should be */
 };
 /*
@@ -103,8 +104,8 @@ struct prescription prescribe(const struct state *s, uint32_t shard, recovery_ac
  */
 void list_survivors(const struct state *s, uint32_t shard, const struct prescription *p,
                     place_list *ret);
-/* Sets `takes` and `is_time_assumed`. */
-void estimate_time(struct recovery_step *step, const struct semantics *sem);
+/* Sets `takes` and `assumed_parts`. `planned` is the way that the engine has chosen. */
+void set_step_time(struct recovery_step *step, const struct semantics *sem, enum way_back planned);
 
 /* ---- planner.c ---- */
 

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "model/procedures.h"
 #include "output/words/phrases.h"
 #include "output/words/recovery_words.h"
 
@@ -11,7 +12,7 @@ void add_cost_notes(struct arena *arena, const struct model *m, struct recovery_
 {
 	if (own.extent)
 		vec_push(ret, (struct advice_note){NOTE_COST, TEXT(arena, sb_add_cost, own)});
-	if (other.loss.extent)
+	if (other.loss.extent && !service_is_disposable(m, other.service))
 		vec_push(ret, (struct advice_note){NOTE_COST, TEXT(arena, sb_add_service_cost, m, other)});
 }
 

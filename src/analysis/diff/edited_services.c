@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "analysis/diff/diff_p.h"
+#include "model/delays.h"
 
 /* Marks the domains that are members of a shared domain in only one of the files. */
 static void mark_other_members(const struct diff *d, bool *is_rearranged)
@@ -56,7 +57,8 @@ static bool has_same_replicas(const struct diff *d, uint32_t shard, const bool *
 		if (is_rearranged[at] || d->places[DIFF_NEW][at] != shard_places(old, was)[i])
 			return false;
 	}
-	return !memcmp(shard_roles(old, was), shard_roles(new, shard), n);
+	return !memcmp(shard_roles(old, was), shard_roles(new, shard), n) &&
+	       own_delays_equal(shard_own_delays(old, was), shard_own_delays(new, shard));
 }
 
 static bool has_same_shards(const struct diff *d, uint32_t service, const bool *is_rearranged)

@@ -9,7 +9,9 @@
 #include "analysis/survive/needs.h"
 #include "analysis/survive/survive.h"
 #include "base/mem.h"
+#include "base/sort.h"
 #include "model/behavior.h"
+#include "model/delays.h"
 #include "output/words/name_words.h"
 
 static const char *service_name(const struct diff *d, uint32_t new)
@@ -541,6 +543,37 @@ static const char *need_words(struct diff *d, enum diff_side side, uint32_t serv
 }
 
 /* Compares the parameters of a service, or reports only that it has another system. */
+static int shortest_delay_first(const void *a, const void *b)
+{
+	return ORDER(*(const duration *)a, *(const duration *)b);
+}
+
+/* Returns the value of a key. `every` and `lag` also list the times of single replicas. */
+static const char *service_key_words(struct diff *d, enum diff_side side, uint32_t service,
+                                     const struct behavior_key *key)
+{
+	const struct model *m = diff_model(d, side);
+	const struct service *sv = &m->services[service];
+	const bool is_interval = !strcmp(key->name, "every");
+	CLEANUP(vec_release) VEC(duration) times = {0};
+	struct strbuf words = {0};
+
+	ARRAY_EACH(own, m->delays, is_interval || !strcmp(key->name, "lag") ? m->ndelays : 0)
+		for (uint32_t i = 0; own->shard - sv->first_shard < sv->nshards && i < own->n; i++)
+			if (own->of[i] != USUAL_DELAY &&
+			    (shard_roles(m, own->shard)[i] == ROLE_BACKUP) == is_interval)
+				vec_push(&times, own->of[i]);
+	if (!times.len)
+		return behavior_words(d, &sv->sem, key);
+	if (behavior_value(&sv->sem, key) != DURATION_NONE)
+		vec_push(&times, behavior_value(&sv->sem, key));
+	vec_sort(&times, shortest_delay_first);
+	VEC_EACH(time, &times)
+		if (time == times.at || *time != time[-1])
+			sb_addf(&words, "%s%s", words.len ? ", " : "", duration_text(*time, (char[32]){0}));
+	return sb_to_arena(&words, &d->arena);
+}
+
 static void compare_systems(struct diff *d, const uint32_t services[DIFF_SIDES])
 {
 	const struct semantics *old = &diff_model(d, DIFF_OLD)->services[services[DIFF_OLD]].sem,
@@ -554,8 +587,9 @@ static void compare_systems(struct diff *d, const uint32_t services[DIFF_SIDES])
 	add_value(d, services[DIFF_NEW], "replication_factor", factor_words(d, old),
 	          factor_words(d, new));
 	ARRAY_EACH(key, behavior_keys, nbehavior_keys) {
-		add_value(d, services[DIFF_NEW], key->name, behavior_words(d, old, key),
-		          behavior_words(d, new, key));
+		add_value(d, services[DIFF_NEW], key->name,
+		          service_key_words(d, DIFF_OLD, services[DIFF_OLD], key),
+		          service_key_words(d, DIFF_NEW, services[DIFF_NEW], key));
 		if (key->type == BEHAVIOR_ACK) /* the last of the quorums */
 			add_value(d, services[DIFF_NEW], "fallback", fallback_words(d, old),
 			          fallback_words(d, new));

@@ -4,7 +4,6 @@
 #include "analysis/diff/diff_p.h"
 #include "analysis/survive/restarts.h"
 #include "engine/harm.h"
-#include "model/offers.h"
 
 static unsigned sense_of_part(const struct result_change *c, enum result_part part)
 {
@@ -142,8 +141,8 @@ static struct data_amount find_loss_by_restart(struct analysis *a, uint32_t serv
 	return missing_data_amount(writes, LOSS_FLAGS);
 }
 
-static struct result_change compare_losses(uint32_t service, struct data_amount before,
-                                           struct data_amount now)
+struct result_change diff_compare_losses(uint32_t service, struct data_amount before,
+                                         struct data_amount now)
 {
 	struct result_change c = {service, LEVEL_SHARED, .at = {{.loss = before}, {.loss = now}}};
 
@@ -159,52 +158,11 @@ static void compare_restarts(struct diff *d, uint32_t service)
 	    !diff_model(d, DIFF_NEW)->services[service].sem.flush)
 		return;
 	const struct data_amount before = find_loss_by_restart(d->files[DIFF_OLD].analysis, former);
-	const struct result_change c = compare_losses(
+	const struct result_change c = diff_compare_losses(
 		service, before, find_loss_by_restart(d->files[DIFF_NEW].analysis, service));
 
 	if (c.loss_sense)
 		vec_push(&d->results[ON_QUICK_RESTART], c);
-}
-
-/*
- * Without `every`, a single server is taken to have daily backups, and other systems leave the
- * interval open. So replicating a server changes our assumption, but not its backups.
- */
-static bool only_changes_assumed_interval(const struct service *was, const struct service *is,
-                                          const struct result_change *c)
-{
-	const duration day = (duration)24 * 3600 * 1000 * 1000;
-	const enum diff_side single = service_only_adds_backups(was) ? DIFF_OLD : DIFF_NEW;
-
-	return service_only_adds_backups(was) != service_only_adds_backups(is) &&
-	       c->at[single].loss.limit == day && c->at[!single].loss.kind == AMOUNT_WRITES;
-}
-
-/* Lists the first shard that is worse, and the first that is better. */
-static void compare_backups(struct diff *d, uint32_t service)
-{
-	const struct model *old = diff_model(d, DIFF_OLD), *new = diff_model(d, DIFF_NEW);
-	const struct service *was = &old->services[d->services[DIFF_NEW][service]];
-	const struct service *is = &new->services[service];
-	const bool is_resharded = d->shards_only[DIFF_NEW][service] == is->nshards;
-	unsigned listed = 0;
-
-	for (uint32_t i = 0; i < is->nshards; i++) {
-		const uint32_t shard = is->first_shard + i;
-		const uint32_t former = is_resharded ? was->first_shard : d->shards[DIFF_NEW][shard];
-
-		if (former == NO_MATCH)
-			continue;
-		const struct result_change c = compare_losses(
-			service, shard_loss_with_only_backups(old, was, former),
-			shard_loss_with_only_backups(new, is, shard));
-
-		if (only_changes_assumed_interval(was, is, &c))
-			continue;
-		if (c.loss_sense & ~listed)
-			vec_push(&d->results[ON_ONLY_BACKUPS], c);
-		listed |= c.loss_sense;
-	}
 }
 
 static bool keeps_own_data(const struct service *sv)
@@ -222,7 +180,7 @@ void diff_find_data_results(struct diff *d)
 			continue;
 		if (d->is_edited[v] && !work_ended(analysis_work_limit(d->files[DIFF_NEW].analysis)))
 			compare_restarts(d, v);
-		compare_backups(d, v);
+		diff_compare_backups(d, v);
 	}
 }
 

@@ -48,7 +48,7 @@ static void add_stale_data(struct reason_list *list)
 		kind = sem->has_leader ? REASON_LAGGING_LEADER : REASON_LAGGING_SURVIVORS;
 	else if (why->min_fragments > 1)
 		kind = REASON_LAGGING_FRAGMENTS;
-	add_reason(list, kind, .have = why->copies_present, .time = sem->lag);
+	add_reason(list, kind, .have = why->copies_present, .time = lag_of_survivors(why));
 }
 
 static void add_backup(struct reason_list *list)
@@ -60,7 +60,7 @@ static void add_backup(struct reason_list *list)
 		kind = o->accepted ? REASON_BACKUP_AFTER_START : REASON_BACKUP_AFTER_OVERWRITE;
 	else if (o->restored)
 		kind = REASON_BACKUP_RESTORED;
-	add_reason(list, kind, .time = semantics_of(list->why)->backup_interval);
+	add_reason(list, kind, .time = o->backup_age);
 }
 
 static bool has_backup(const struct shard_why *why)

@@ -35,7 +35,7 @@ static void add_nothing_left(struct reason_list *list)
 	if (shard_size(why->model, why->shard) == 1)
 		add_reason(list, REASON_RUNS_ONLY_ON, .place = place_of(why, 0));
 	else if (why->outcome.loss.verdict == DATA_BACKUP)
-		add_reason(list, REASON_ONLY_BACKUP_ELSEWHERE, .time = semantics_of(why)->backup_interval);
+		add_reason(list, REASON_ONLY_BACKUP_ELSEWHERE, .time = why->outcome.backup_age);
 	else
 		add_reason(list, REASON_ALL_THERE, .member = member_of(why));
 }
@@ -141,9 +141,9 @@ static void add_lag(struct reason_list *list, struct failed_places failed, uint1
 	const bool knows_leader = sem->has_leader && leader < shard_size(why->model, why->shard);
 
 	if (knows_leader && has_failed(why, failed, leader))
-		add_reason(list, REASON_PRIMARY_THERE, .time = sem->lag);
+		add_reason(list, REASON_PRIMARY_THERE, .time = lag_of_survivors(why));
 	else
-		add_reason(list, REASON_ACKNOWLEDGED_THERE, .time = sem->lag);
+		add_reason(list, REASON_ACKNOWLEDGED_THERE, .time = lag_of_survivors(why));
 }
 
 void reasons_for_loss(struct reason_list *list, struct failed_places failed, uint16_t leader)

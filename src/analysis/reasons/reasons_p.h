@@ -7,11 +7,20 @@
 #define ANALYSIS_REASONS_REASONS_P_H
 
 #include "analysis/reasons/reasons.h"
+#include "model/delays.h"
 #include "model/service.h"
 
 static inline const struct semantics *semantics_of(const struct shard_why *why)
 {
 	return shard_semantics(why->model, why->shard);
+}
+
+/* Returns the `lag` that a reason names. If replicas have their own, the loss tells which. */
+static inline duration lag_of_survivors(const struct shard_why *why)
+{
+	if (shard_own_delays(why->model, why->shard) && (why->outcome.loss.causes & LOST_BY_LAG))
+		return why->outcome.loss.rpo;
+	return semantics_of(why)->lag;
 }
 
 static inline const struct service *service_of(const struct shard_why *why)

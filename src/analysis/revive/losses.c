@@ -37,10 +37,7 @@ struct recovery_loss loss_of_recovery_action(enum recovery_action recovery_actio
                                              const struct outcome *after)
 {
 	const bool has_own_data = sem->min_fragments && sem->data_in != DATA_IN_NEEDS;
-	const bool is_old = after->loss.verdict == before->loss.final_verdict &&
-	                    after->loss.rpo == before->loss.rpo &&
-	                    after->loss.step_verdict == DATA_SAFE &&
-	                    before->loss.step_verdict != DATA_LOST && !after->restored;
+	const bool is_old = outcome_only_has_earlier_loss(before, after);
 
 	if (recovery_action == RECOVERY_FORCE && sem->restart == RESTART_COMPONENT &&
 	    before->loss.verdict == DATA_SAFE && after->loss.verdict == DATA_RECENT_LOST)

@@ -7,8 +7,8 @@
 
 bool solve_problem(const struct shard_problem *p, struct move_result *ret)
 {
-	struct checker_set checkers = {
-		.full = placement_checker_new(p->topology, p->service, p->roles, p->n, p->places)};
+	struct checker_set checkers = {.full = placement_checker_new(p->topology, p->service, p->roles,
+	                                                             p->n, p->places, p->delays)};
 	struct move_question q = {&checkers, p->destinations, p->places,   p->levels,
 	                          NULL,      SIMPLE_WORK,     p->too_close};
 

@@ -68,7 +68,8 @@ struct homes *homes_new(const struct state *s, const struct replica_edit *edit)
 	bare_topology_begin(&h->topology, m, NULL, NULL);
 	if (sv->nspread + sv->nsurvive && !sv->sem.copies.n && h->places.len <= MAX_CHECKED_REPLICAS)
 		h->checkers.full = placement_checker_new(&h->topology, sv, h->roles.at,
-		                                         (uint16_t)h->places.len, h->places.at);
+		                                         (uint16_t)h->places.len, h->places.at,
+		                                         shard_own_delays(m, edit->shard));
 	return h;
 }
 

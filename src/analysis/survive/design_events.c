@@ -1,23 +1,9 @@
-/* design_events - what other roles, and the loss of all live copies, do to a design */
+/* design_events - what other roles do to a design */
 #include "analysis/survive/design_events.h"
-
-#include <string.h>
 
 #include "analysis/analysis_p.h"
 #include "analysis/survive/role_choices.h"
 #include "analysis/survive/survive.h"
-
-struct data_amount shard_loss_with_only_backups(const struct model *m, const struct service *sv,
-                                                uint32_t shard)
-{
-	const duration age = sv->sem.backup_interval;
-	const struct missing_data since_backup = {.flags = age ? SHARD_WRITES_AT_RISK : 0,
-	                                          .at_risk = age};
-
-	if (!memchr(shard_roles(m, shard), ROLE_BACKUP, shard_size(m, shard)))
-		return (struct data_amount){.kind = AMOUNT_ALL};
-	return missing_data_amount(since_backup, LOSS_FLAGS);
-}
 
 /* ---- single failures with other roles ---- */
 

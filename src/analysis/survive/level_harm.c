@@ -36,7 +36,8 @@ static void add_outcome(struct level_harm *harm, const struct outcome *o,
 	add_requests(harm, health_of_requests(flags), waits_for);
 	missing_data_merge(&harm->missing, missing);
 	harm->rpo = duration_max(harm->rpo, o->loss.rpo);
-	harm->restores |= o->way == WAY_RESTORE;
+	if (o->way == WAY_RESTORE)
+		harm->restored_age = duration_max(harm->restored_age, o->backup_age);
 	if (!outcome_is_running(o) || o->split)
 		harm->by_hand = duration_max(harm->by_hand,
 		                             outcome_is_back_by_hand(o) ? o->rto : DURATION_NONE);
@@ -76,9 +77,9 @@ struct missing_data level_harm_missing_after_recovery(const struct level_harm *h
 {
 	struct missing_data missing = harm->missing;
 
-	if (harm->restores)
+	if (harm->restored_age && semantics_have_state(&sv->sem))
 		missing_data_merge(&missing, (struct missing_data){.flags = SHARD_WRITES_AT_RISK,
-		                                                   .at_risk = sv->sem.backup_interval});
+		                                                   .at_risk = harm->restored_age});
 	return missing;
 }
 
@@ -91,7 +92,7 @@ void level_harm_merge(struct level_harm *worst, const struct level_harm *other)
 	worst->rpo = duration_max(worst->rpo, other->rpo);
 	worst->pause = duration_max(worst->pause, other->pause);
 	worst->by_hand = duration_max(worst->by_hand, other->by_hand);
-	worst->restores |= other->restores;
+	worst->restored_age = duration_max(worst->restored_age, other->restored_age);
 	worst->is_incomplete |= other->is_incomplete;
 	blame_place(&before, worst, NO_PLACE);
 	for (enum harm_part part = 0; part < HARM_PARTS; part++)

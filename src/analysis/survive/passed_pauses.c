@@ -148,7 +148,8 @@ bool find_passed_pause(struct analysis *a, uint32_t service,
 		if (placement_class_is_exempt(f, requirement) || !placement_class_holds(f, TARGET_WRITES) ||
 		    !availability_serves(o->writes))
 			continue;
-		const struct pause shared = {pause.length, model_service_of(a->model, pause.shard)};
+		const uint32_t cause = model_service_of(a->model, pause.shard);
+		const struct pause shared = {pause.length, cause, cause};
 		ret->shard = f->first_shard;
 		ret->outcome = evaluate_with_pauses(o, (struct passed_pauses){.shared = shared});
 		ret->time = ret->outcome.rto;

@@ -33,8 +33,9 @@ struct replica_traffic replica_traffic_of(const struct service *sv, duration awa
 {
 	const struct semantics *sem = &sv->sem;
 	double k = sem->min_fragments, size = fmax(sv->size, 0);
-	double every =
-		sem->backup_interval == DURATION_NONE ? 0 : duration_seconds(sem->backup_interval);
+	const duration own = sv->shortest_interval ? sv->shortest_interval : DURATION_NONE;
+	const duration interval = duration_min(own, sem->backup_interval);
+	double every = interval == DURATION_NONE ? 0 : duration_seconds(interval);
 
 	/* if the system chooses the machines of each shard, the links of its traffic are unknown */
 	if (!sem->min_fragments || sem->copies.n)

@@ -129,8 +129,14 @@ struct forced_recoveries lookahead_forced_recoveries(const struct state *s,
 		state_step(then, step, NULL);
 		const uint32_t *touched = state_touched(then, &ntouched);
 
-		ARRAY_EACH(shard, touched, ntouched)
-			count_forced_recovery(&all, state_outcome(then, *shard));
+		ARRAY_EACH(shard, touched, ntouched) {
+			const struct outcome before = *state_outcome(s, *shard);
+			struct outcome after = *state_outcome(then, *shard);
+
+			if (outcome_only_has_earlier_loss(&before, &after))
+				after.loss = (struct shard_loss){.verdict = DATA_SAFE};
+			count_forced_recovery(&all, &after);
+		}
 	}
 	state_free(then);
 	return all;

@@ -65,7 +65,8 @@ static void explain_need(const struct check *c, const struct survive_requirement
 		explain_root_causes(c, requirement, causes, w);
 	}
 	if (is_own && target != TARGET_DATA && f->needed != NO_SERVICE && !requirement->repairs &&
-	    !is_network_failure(c, f) && service_owner(c->m, f->needed) != c->service)
+	    !is_network_failure(c, f) && service_owner(c->m, f->needed) != c->service &&
+	    !is_back_in_time(c->sv, &cause->why, f->needed))
 		sb_add_phrase(&w->further_why, c->m, "it also needs {service %u}, which stops, too",
 		              f->needed);
 	if (is_own && requirement->repairs && !c->sv->repair.happens)

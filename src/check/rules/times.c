@@ -96,7 +96,7 @@ static void add_time_harm(struct strbuf *sb, const struct model *m, bool rpo, du
 	else if (seen == DURATION_NONE)
 		sb_add(sb, rpo ? "can lose any amount of writes" : "stays down");
 	else if (!rpo && shard_flags_of(o) & SHARD_NO_WRITES)
-		sb_add_phrase(sb, m, "stops for {about %jd}", seen);
+		sb_add_phrase(sb, m, "stops for {exact %jd}", seen);
 	else
 		sb_add_phrase(sb, m, rpo ? "can lose up to {exact %jd} of writes" : "pauses {about %jd}", seen);
 }
@@ -123,6 +123,8 @@ static void set_time_fault(const struct check *c, const struct time_finding *t, 
 	fault->is_too_slow_by_hand = !t->rpo && outcome_is_back_by_hand(o);
 	if (t->rpo || !o->wait.length || o->wait.cause >= c->m->nservices)
 		return;
+	if (seen == DURATION_NONE && !time_exceeds(o->wait.length, t->requirement))
+		return; /* its dependencies are back in time */
 	const uint32_t awaited = service_owner(c->m, o->wait.cause);
 	const struct fault_cause cause = {awaited, awaited, TARGET_WRITES};
 	if (awaited == c->service)
@@ -131,31 +133,21 @@ static void set_time_fault(const struct check *c, const struct time_finding *t, 
 	fault->ncauses = 1;
 }
 
-static duration length_of_part(const struct semantics *sem, const struct outcome *o,
-                               enum rto_part part)
-{
-	if (!(o->rto_parts >> part & 1))
-		return 0;
-	return part == RTO_NEEDS ? o->wait.length : rto_part_length(sem, part);
-}
-
 /* Says which part of a recovery by hand to shorten: the longest. */
-static void add_part_to_shorten(struct strbuf *sb, const struct check *c, const struct outcome *o)
+static void add_part_to_shorten(const struct check *c, const struct outcome *o,
+                                struct finding_text *w)
 {
-	const struct semantics *sem = &c->sv->sem;
-	enum rto_part longest = RTO_NEEDS;
+	const struct recovery_part longest = find_longest_part(c, w, o);
+	const struct semantics *sem = &c->m->services[longest.service].sem;
 
-	for (enum rto_part part = 0; part < RTO_PARTS; part++)
-		if (length_of_part(sem, o, part) > length_of_part(sem, o, longest))
-			longest = part;
-	if (longest != RTO_NEEDS)
-		sb_addf(sb, "the part to shorten is '%s'", rto_part_names[longest]);
-	else if (o->wait.length)
-		sb_add_phrase(sb, c->m, "the part to shorten is the recovery of {service %u}",
-		              o->wait.cause);
-	if ((longest == RTO_OPERATOR && !sem->states_operator) ||
-	    (longest == RTO_RESTORE && !sem->states_restore))
-		sb_add(sb, ", which is only assumed");
+	if (!longest.length)
+		return;
+	sb_addf(&w->further_why, "the part to shorten is '%s'", rto_part_names[longest.part]);
+	if (longest.service != c->service)
+		sb_add_phrase(&w->further_why, c->m, " of {service %u} ({exact %jd})", longest.service,
+		              longest.length);
+	if (assumed_parts_of_way_back(sem, WAY_RESTORE) >> longest.part & 1)
+		sb_add(&w->further_why, ", which is only assumed");
 }
 
 static void explain_time(const struct check *c, const struct time_finding *t, uint32_t shard,
@@ -179,7 +171,7 @@ static void explain_time(const struct check *c, const struct time_finding *t, ui
 		why_rto(&parts, c->m, shard, o, 0);
 	if (parts.len && outcome_is_back_by_hand(o)) {
 		sb_addf(&ret->why, ", but it takes %s", sb_text(&parts));
-		add_part_to_shorten(&ret->further_why, c, o);
+		add_part_to_shorten(c, o, ret);
 	} else if (parts.len) {
 		sb_addf(&ret->further_why, "the pause is %s", sb_text(&parts));
 	}

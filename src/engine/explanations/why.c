@@ -532,6 +532,22 @@ struct shard_why state_explain_shard(const struct state *s, uint32_t shard)
 	return why;
 }
 
+domain_id shard_why_backup(const struct shard_why *why)
+{
+	domain_id any = NO_DOMAIN;
+
+	for (uint32_t i = why->nreplicas; i--;) {
+		const struct replica_why *r = &why->replicas[i];
+
+		if (r->configured_role != ROLE_BACKUP || !r->present)
+			continue;
+		if (replica_delay(why->model, why->shard, i) == why->outcome.backup_age)
+			return r->place;
+		any = r->place;
+	}
+	return any;
+}
+
 void shard_why_release(struct shard_why *why)
 {
 	free(why->replicas);

@@ -65,6 +65,7 @@ static const uint8_t *convert_members(struct conversion *c, const uint8_t *was)
 		else if (member_is_new(m) || c->from->class->roles[m->was] != m->role)
 			is[i] = member_in_role(c, is[i], acting_role(c, m->role));
 	}
+	assign_tie_vote(c->class, is, c->from->election != ELECTION_AFTER_QUORUM_LOSS);
 	return is;
 }
 

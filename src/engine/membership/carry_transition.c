@@ -39,22 +39,31 @@ static struct transition carry_same(const struct engine *from, struct engine *to
 	return is;
 }
 
-/* Returns how old the newest backup can be. */
-static duration backup_age(const struct shard_state *c)
+/* Returns how old the freshest backup among these members can be. */
+static duration backup_age(const struct shard_state *c, const member_list *members)
 {
-	for (uint16_t i = 0; i < c->class->n; i++)
-		if (is_intact_backup(c, i) && !(c->notes && (c->notes[i] & NOTE_BACKUP_MISSED)))
-			return c->class->sem->backup_interval;
-	return DURATION_NONE;
+	duration age = DURATION_NONE;
+
+	VEC_EACH(member, members) {
+		const uint16_t i = member->was;
+
+		if (!member_is_new(member) && is_intact_backup(c, i) &&
+		    !(c->notes && (c->notes[i] & NOTE_BACKUP_MISSED)))
+			age = duration_min(age, class_delay(c->class, i));
+	}
+	return age;
 }
 
 /* Returns the state of new members that have the data of the backup, or none without one. */
-static uint32_t restored_state(struct engine *to, uint32_t healthy, const struct shard_state *was)
+static uint32_t restored_state(struct engine *to, uint32_t healthy, const struct conversion *c)
 {
+	const struct shard_state *was = c->from;
 	struct shard_loss loss = {.verdict = DATA_LOST, .rpo = DURATION_NONE};
 
+	if (!semantics_have_state(c->class->sem) || to->model->services[c->class->service].quorum_name)
+		return healthy;
 	if (has_intact_backup(was)) {
-		loss = (struct shard_loss){.verdict = DATA_BACKUP, .rpo = backup_age(was)};
+		loss = (struct shard_loss){.verdict = DATA_BACKUP, .rpo = backup_age(was, c->members)};
 		shard_loss_merge(&loss, &was->permanent);
 	}
 	loss.verdict_if_moved = loss.verdict;
@@ -75,10 +84,10 @@ static struct transition carry_changed(struct engine *from, struct engine *to, u
 	};
 	uint32_t healthy = to->transitions.at[evaluate_healthy(to, shard)].after;
 	struct transition is = {.outcome = from->transitions.at[s].outcome};
-	const bool is_restored = c.class->sem->min_fragments && members_are_all_new_copies(members);
+	const bool is_restored = members_are_restored(members);
 
 	if (is_restored || c.class->placement || c.from->placements) {
-		is.before = is.after = is_restored ? restored_state(to, healthy, c.from) :
+		is.before = is.after = is_restored ? restored_state(to, healthy, &c) :
 		                                     convert_machines(&c, from, to, healthy);
 		is.code = faults_code(to->shard_states.at[is.after].faults, c.class->n);
 		is.outcome.leader = NO_PEER;

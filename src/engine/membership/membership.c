@@ -73,7 +73,7 @@ static bool reaches_backup(const struct state *s, uint32_t shard, domain_id from
 static bool has_source_to_restore(const struct state *s, uint32_t shard, domain_id on)
 {
 	if (has_intact_backup(shard_state_of(s, shard)))
-		return shard_semantics(s->model, shard)->min_fragments && reaches_backup(s, shard, on);
+		return reaches_backup(s, shard, on);
 	const uint32_t service = model_service_of(s->model, shard);
 
 	return service_is_disposable(s->model, service) ||
@@ -91,6 +91,52 @@ static enum effect may_restore(const struct state *s, uint32_t shard, domain_id 
 	if (!has_source_to_restore(s, shard, on))
 		return EFFECT_NO_BACKUP;
 	return s->gone[on] ? EFFECT_NO_ROOM : EFFECT_DONE;
+}
+
+/* Removes the backups behind a partition that are fresher than all which a new member reaches. */
+static void leave_fresher_backups_behind(const struct state *s, uint32_t shard, domain_id on,
+                                         member_list *members)
+{
+	const struct shard_state *c = shard_state_of(s, shard);
+	duration reached = DURATION_NONE;
+
+	VEC_EACH(m, members)
+		if (!member_is_new(m) && is_intact_backup(c, m->was) && state_connected(s, on, m->place))
+			reached = duration_min(reached, class_delay(c->class, m->was));
+	VEC_KEEP(m, members,
+	         member_is_new(m) || !is_intact_backup(c, m->was) ||
+	             !duration_exceeds(reached, class_delay(c->class, m->was)));
+}
+
+/* Returns whether a shard is a quorum in the processes of a service, and has stopped. */
+static bool is_stopped_quorum_of(const struct state *s, uint32_t shard, const struct service *sv)
+{
+	ARRAY_EACH(need, sv->needs, sv->nneeds) {
+		const struct service *needed = &s->model->services[need->service];
+
+		if (needed->quorum_name && needed->first_shard == shard)
+			return transition_outcome(s->engine, s->at[shard])->writes == AVAILABLE_NO;
+	}
+	return false;
+}
+
+/*
+ * Gives a stopped quorum the members on which its service is restored: a new cluster has its own
+ * masters. Returns whether there are any. The shards of the service come first, and set `effects`.
+ */
+static bool follow_restores(const struct state *s, const struct step *step, uint32_t shard,
+                            const enum effect *effects, member_list *members)
+{
+	bool any = false;
+
+	for (uint32_t i = 0; i < step->nactions; i++) {
+		const struct action *a = &step->actions[i];
+
+		if (action_restores_elsewhere(a) && effects[i] == EFFECT_DONE &&
+		    is_stopped_quorum_of(s, shard, &s->model->services[a->service]))
+			any |= members_change(s->model, a, members) == MEMBERS_CHANGED;
+	}
+	return any;
 }
 
 /* ---- changes that the system refuses ---- */
@@ -116,7 +162,7 @@ static struct voters_up count_voters_up(const struct state *s, uint32_t shard,
 
 		n.votes += role_info[m->role].votes;
 		n.up += role_info[m->role].votes && up;
-		n.all_up &= up;
+		n.all_up &= up || m->role == ROLE_BACKUP;
 	}
 	return n;
 }
@@ -166,8 +212,10 @@ static enum effect change_shard(const struct state *s, const struct action *a, u
 
 	if (effect != EFFECT_DONE)
 		return effect;
-	if (action_restores_elsewhere(a))
+	if (action_restores_elsewhere(a)) {
+		leave_fresher_backups_behind(s, shard, a->place, members);
 		return effects[members_change(s->model, a, members)];
+	}
 	for (size_t i = 0; i < members->len; i++)
 		vec_push(&then, members->at[i]);
 	enum member_change change = members_change(s->model, a, &then);
@@ -320,19 +368,16 @@ static void merge_records(struct state *s, struct step_record *r, const struct s
 	free(visited);
 }
 
-static void mark_restored(struct outcome *o, const struct semantics *sem)
+/* Says in the outcome how new members got their data: from a backup, or not at all. */
+static void mark_new_start(struct outcome *o, const struct semantics *sem, bool has_backup)
 {
-	o->restored = true;
-	o->rto = time_of_way_back(sem, WAY_RESTORE);
-	o->rto_parts = parts_of_way_back(sem, WAY_RESTORE);
-}
+	const enum way_back way = has_backup ? WAY_RESTORE : WAY_NONE;
 
-static void mark_started_empty(struct outcome *o, const struct semantics *sem)
-{
-	o->accepted = true;
-	o->overwritten = true;
-	o->rto = duration_add(duration_add(sem->detect, sem->operator), sem->reroute);
-	o->rto_parts = 1u << RTO_DETECT | 1u << RTO_OPERATOR | 1u << RTO_REROUTE;
+	o->restored |= has_backup;
+	o->accepted |= !has_backup;
+	o->overwritten |= !has_backup;
+	o->rto = time_of_way_back(sem, way);
+	o->rto_parts = parts_of_way_back(way);
 }
 
 /* The new members only know that they have started, so this adds the restore and its time. */
@@ -346,10 +391,7 @@ static void note_restore(struct state *s, struct step_record *r, struct table *n
 	if (to == e->transitions.len) {
 		struct transition is = e->transitions.at[s->at[shard]];
 
-		if (has_intact_backup(shard_state_of(s, shard)))
-			mark_restored(&is.outcome, sem);
-		else
-			mark_started_empty(&is.outcome, sem);
+		mark_new_start(&is.outcome, sem, has_intact_backup(shard_state_of(s, shard)));
 		is.steadiness = STEADINESS_UNKNOWN;
 		is.needs_met = 0;
 		vec_push(&e->transitions, is);
@@ -370,8 +412,8 @@ static void apply_changes(struct state *s, struct step_record *r, new_member_lis
 		return;
 	VEC_EACH(change, changes) {
 		vec_push(&shards, change->shard);
-		if (shard_semantics(s->model, change->shard)->min_fragments &&
-		    members_are_all_new_copies(&change->members))
+		if (members_are_restored(&change->members) &&
+		    !s->model->services[state_service_of(s, change->shard)].quorum_name)
 			vec_push(&restored, change->shard);
 	}
 	convert_transitions(s, r, engine_with_members(s->engine, changes->at, changes->len));
@@ -423,7 +465,8 @@ void change_members(struct state *s, struct step_record *r, enum effect *effects
 	for (uint32_t shard = 0; shard < s->model->nshards; shard++) {
 		member_list members = {0};
 
-		if (apply_member_changes(s, &r->step, shard, own, &members))
+		if (apply_member_changes(s, &r->step, shard, own, &members) ||
+		    follow_restores(s, &r->step, shard, own, &members))
 			vec_push(&changes, (struct new_members){shard, members});
 		else
 			vec_free(&members);

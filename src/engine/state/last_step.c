@@ -83,13 +83,13 @@ struct pause count_unvisited(struct unvisited *u, uint32_t service, struct forec
 	uint32_t n;
 
 	if (!is_harmful_pause(passed.length, all.idle.shared.length, service_accepted_pause(sv)))
-		return (struct pause){0, service};
+		return (struct pause){0, service, service};
 	if (!u->visited)
 		count_visited(u);
 	n = u->then->availability_counts[service].writes[AVAILABLE_YES] +
 	    u->then->availability_counts[service].writes[AVAILABLE_PARTIAL] - u->writers[service];
 	if (!n)
-		return (struct pause){0, service};
+		return (struct pause){0, service, service};
 	forecast_total_add(ret, impacts_of(SHARD_PAUSE, SHARD_PAUSE), n);
 	ret->pause = duration_max(ret->pause, passed.length);
 	return passed;

@@ -13,11 +13,8 @@
 static bool is_backup_there(const struct state *s, uint32_t shard)
 {
 	CLEANUP(shard_why_release) struct shard_why why = state_explain_shard(s, shard);
-	bool there = false;
 
-	for (uint32_t i = 0; i < why.nreplicas; i++)
-		there |= why.replicas[i].configured_role == ROLE_BACKUP && why.replicas[i].present;
-	return there;
+	return shard_why_backup(&why) != NO_DOMAIN;
 }
 
 static enum effect effect_of_restore(const struct state *s, uint32_t shard)

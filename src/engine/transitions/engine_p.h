@@ -365,7 +365,7 @@ struct pause longer_pause(struct pause a, struct pause b);
  */
 static inline struct pause pause_of(uint32_t service, const struct outcome *o)
 {
-	return (struct pause){o->rto, o->wait.length ? o->wait.cause : service};
+	return (struct pause){o->rto, o->wait.length ? o->wait.cause : service, service};
 }
 
 /* ---- quick_forecast.c ---- */

@@ -659,6 +659,7 @@ void add_placement_outcome(struct outcome *all, const struct outcome *one)
 	all->unserved_writes |= one->unserved_writes;
 	all->unserved_reads |= one->unserved_reads;
 	take_worse(&all->way, one->way);
+	all->backup_age = duration_max(all->backup_age, one->backup_age);
 	all->promoted |= one->promoted;
 	all->accepted |= one->accepted;
 	all->restored |= one->restored;

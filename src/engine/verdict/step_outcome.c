@@ -84,12 +84,21 @@ static void find_remaining_part(const struct eval *ev, struct outcome *o)
 	}
 }
 
+/* Returns whether a virtual machine has gone back to its own backup, whatever its storage has. */
+static bool was_restored_with_disks(const struct eval *ev)
+{
+	const struct semantics *sem = ev->serving.class->sem;
+
+	return sem->data_in == DATA_IN_NEEDS && !sem->min_fragments &&
+	       ev->data.permanent_if_moved.verdict == DATA_BACKUP;
+}
+
 /* If the members have no data of their own, storage_loss.c adds that of their storage. */
 static void add_data(const struct eval *ev, struct eval *trial, struct outcome *o)
 {
 	const struct serving *sv = &ev->serving;
 
-	if (sv->class->sem->data_in != DATA_IN_MEMBERS)
+	if (sv->class->sem->data_in != DATA_IN_MEMBERS && !was_restored_with_disks(ev))
 		return;
 	o->loss = sum_up_loss(ev, trial);
 	o->side_discarded = sv->how.sides_met || sv->how.side_stopped_writing;
@@ -174,6 +183,7 @@ struct outcome step_outcome(const struct eval *ev, struct eval *trial)
 	add_data(ev, trial, &o);
 	count_replicas(ev, &o);
 	serving_find_unserved(sv, &o);
+	o.backup_age = loss_since_backup(&ev->flow).rpo;
 	o.way = (uint8_t)choose_way_back(ev, &trial->serving);
 	o.rto = evaluate_rto(ev, o.way, &o.rto_parts);
 	return o;

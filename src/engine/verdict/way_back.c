@@ -7,6 +7,11 @@
  */
 #include "engine/verdict/step_p.h"
 
+bool way_starts_instances(const struct semantics *sem, enum way_back way)
+{
+	return way == WAY_RESTORE || (way == WAY_PROMOTE && !sem->min_fragments);
+}
+
 /* Returns whether a member to promote is up. A voter can be a synchronous standby. */
 static bool has_successor(const struct serving *sv)
 {
@@ -28,6 +33,8 @@ static bool can_promote_by_hand(const struct eval *ev, struct serving *trial)
 	if (!semantics_fail_over_by_hand(sem) || !has_successor(sv))
 		return false;
 	if ((sv->view.limits & LIMIT_FROZEN) && sv->class->promotes_with_coordinator)
+		return false;
+	if ((sv->view.limits & LIMIT_NO_START) && way_starts_instances(sem, WAY_PROMOTE))
 		return false;
 	const struct shard_state after = step_after(ev);
 	const struct step_input accept = {.faults = after.faults,
@@ -52,13 +59,19 @@ static bool has_lost_member(const struct serving *sv)
 static bool may_restore(const struct eval *ev)
 {
 	const struct shard_class *k = ev->serving.class;
-
-	if (!k->limits.loss || !class_has_own_data(k) || !has_lost_member(&ev->serving))
-		return false;
 	const struct data_loss since = loss_since_backup(&ev->flow);
+
+	if (since.verdict != DATA_BACKUP || !has_lost_member(&ev->serving))
+		return false;
+	if (!k->sem->min_fragments && k->sem->recreate != DURATION_NONE)
+		return false; /* its provider replaces the members */
+	if (!semantics_have_state(k->sem))
+		return true;
+	if (k->sem->min_fragments && !class_has_own_data(k))
+		return false; /* its storage is what a person restores */
 	const duration loss = duration_add(since.rpo, ev->data.permanent_if_moved.rpo);
 
-	return since.verdict == DATA_BACKUP && !duration_exceeds(loss, k->limits.loss);
+	return k->limits.loss && !duration_exceeds(loss, k->limits.loss);
 }
 
 static bool is_in_time(const struct shard_class *k, enum way_back way)

@@ -310,7 +310,8 @@ static void forget_replicas(struct loader *l)
 	vec_clear(&l->member_keys);
 	vec_clear(&l->stray_settings);
 	vec_clear(&l->backups);
-	l->backup_intervals = (struct backup_intervals){0};
+	vec_clear(&l->delays);
+	l->backup_without_interval = (struct src_pos){0};
 }
 
 void read_services(struct loader *l)

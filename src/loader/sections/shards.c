@@ -13,6 +13,7 @@
 #include "loader/roles_p.h"
 #include "loader/sections/from_p.h"
 #include "loader/sections/service_keys_p.h"
+#include "loader/system/replica_delays_p.h"
 #include "loader/system/system_p.h"
 #include "loader/values_p.h"
 
@@ -85,7 +86,7 @@ static const struct shard *shard_names_find(const struct loader *l, struct shard
 
 struct replica {
 	domain_list *places;
-	struct scalar at, role, role_by_settings, every;
+	struct scalar at, role, role_by_settings, every, lag;
 };
 
 /* `at` can be a range. */
@@ -101,11 +102,12 @@ static bool read_replica_setting(struct loader *l, void *target, bool merging)
 	return read_member_setting(l, &((struct replica *)target)->role_by_settings);
 }
 
-enum { REPLICA_AT, REPLICA_ROLE, REPLICA_EVERY, REPLICA_FIELDS };
+enum { REPLICA_AT, REPLICA_ROLE, REPLICA_EVERY, REPLICA_LAG, REPLICA_FIELDS };
 
 RECORD(replica, "the name of a domain, or a mapping of 'at' and 'role'", read_replica_setting,
        {"at", read_at, 0}, {"role", read_setting, offsetof(struct replica, role)},
-       {"every", read_setting, offsetof(struct replica, every)});
+       {"every", read_setting, offsetof(struct replica, every)},
+       {"lag", read_setting, offsetof(struct replica, lag)});
 
 /* Sets the role of all replicas that have none yet. */
 static void set_missing_roles(struct loader *l, uint8_t role, struct src_pos pos)
@@ -160,8 +162,9 @@ static void read_replica_mapping(struct loader *l)
 	const uint8_t role = read_role(l, role_of_member(replica.role, replica.role_by_settings));
 
 	place_stray_settings(l, settings);
+	note_replica_times(
+		l, &(struct replica_times){l->roles.len, role, replica.every, replica.lag, pos});
 	set_missing_roles(l, role, pos);
-	note_backup_interval(l, role, replica.every, pos);
 }
 
 static void report_replicas(struct loader *l, const char *name, size_t len, struct src_pos pos)
@@ -207,6 +210,7 @@ static void read_replica_list(struct loader *l, const char *name, size_t len, st
 {
 	size_t before = l->errors.count;
 
+	end_stated_delays(l);
 	vec_clear(&l->places);
 	vec_clear(&l->roles);
 	if (is_empty_value(l)) {

@@ -7,6 +7,7 @@
 #include "loader/records_p.h"
 #include "loader/roles_p.h"
 #include "loader/sections/service_keys_p.h"
+#include "loader/system/replica_delays_p.h"
 #include "loader/system/service_facts_p.h"
 #include "loader/system/stated_quorum_p.h"
 #include "loader/system/system_p.h"
@@ -315,7 +316,7 @@ static struct system *find_named_system(struct loader *l, struct service_draft *
 
 	named = with_product_defaults(l, named, draft->system.text);
 	if (named)
-		set_backups_aside(l, &draft->service, named);
+		set_backups_aside(l, draft, named);
 	if (!named || !may_have_settings(l, draft))
 		return named;
 	find_product_settings(draft, named);
@@ -334,7 +335,7 @@ void apply_system(struct loader *l, struct service_draft *draft)
 	struct service *s = &draft->service;
 
 	work_count(WORK_SYSTEM, 1);
-	use_longest_interval(l, draft);
+	infer_usual_interval(l, draft);
 	use_mistyped_system(l, draft);
 	struct src_pos pos = draft->system.text ? draft->system.pos : draft->entry.pos;
 	struct system *named = find_named_system(l, draft, pos);
@@ -374,6 +375,7 @@ void apply_system(struct loader *l, struct service_draft *draft)
 	describe_product(l, s, u.system);
 	resolve_semantics(&u);
 	count_stated_facts(&u, draft);
+	assign_stated_delays(l, s);
 	settle_quorum(&u, draft, written, &quorum);
 	set_vital_shards(&u);
 	check_counted_levels(l, &u.params, s);

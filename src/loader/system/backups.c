@@ -6,18 +6,21 @@
  */
 #include <string.h>
 
-#include "base/messages.h"
 #include "base/text.h"
 #include "loader/sections/from_p.h"
 #include "loader/system/system_p.h"
-#include "loader/values_p.h"
 
-/* Returns whether the product calls the member that takes over "backup", as VRRP does. */
-static bool calls_member_backup(const struct system *system)
+/*
+ * Returns whether "backup" is the product's word for the member that takes over, as in VRRP. Nobody
+ * restores such a member, so `restore` and `every` show that a real backup is meant.
+ */
+static bool calls_member_backup(const struct service_draft *draft, const struct system *system)
 {
+	if (draft->layer.fields[SYSTEM_RESTORE].text || draft->layer.fields[SYSTEM_EVERY].text)
+		return false;
 	ARRAY_EACH(name, system->role_names, system->nrole_names)
 		if (text_is_same_word(name->word, "backup"))
-			return true;
+			return strcmp(name->role.text, role_info[ROLE_BACKUP].name) != 0;
 	return false;
 }
 
@@ -54,11 +57,14 @@ static bool has_found_effects(const struct loader *l, const struct service *s)
 	       l->found_effects.at[l->found_effects.len - 1].shard >= s->first_shard;
 }
 
-void set_backups_aside(struct loader *l, const struct service *s, const struct system *system)
+void set_backups_aside(struct loader *l, const struct service_draft *draft,
+                       const struct system *system)
 {
+	const struct service *s = &draft->service;
 	struct builder *b = &l->builder;
 
-	if (calls_member_backup(system) || !has_backups_beside_members(b, s) || has_found_effects(l, s))
+	if (calls_member_backup(draft, system) || !has_backups_beside_members(b, s) ||
+	    has_found_effects(l, s))
 		return;
 	uint32_t end = b->first_replica.at[s->first_shard];
 
@@ -132,47 +138,4 @@ void put_backups_back(struct loader *l, struct service_draft *draft)
 		vec_push(&b->replicas, *place);
 	draft->written_roles = roles_with_backups(b, draft->written_roles,
 	                                          count_backups_of(l, 0, s->first_shard));
-}
-
-/* ---- `every` on a backup ---- */
-
-static void keep_longest_interval(struct backup_intervals *seen, struct scalar every, duration time)
-{
-	seen->differ |= seen->longest.text && time != seen->time;
-	if (seen->longest.text && time <= seen->time)
-		return;
-	seen->longest = every;
-	seen->time = time;
-}
-
-void note_backup_interval(struct loader *l, uint8_t role, struct scalar every, struct src_pos pos)
-{
-	duration time;
-
-	if (role != ROLE_BACKUP && every.text)
-		add_hint(l, error_at(l, CLASHING_KEYS, every.pos, MSG_INTERVAL_OF_MEMBER),
-		         "add 'role: backup'; for a standby, set 'lag' of the service");
-	else if (role == ROLE_BACKUP && !every.text)
-		l->backup_intervals.unstated = pos;
-	else if (every.text && parse_duration(l, every, &time))
-		keep_longest_interval(&l->backup_intervals, every, time);
-}
-
-void use_longest_interval(struct loader *l, struct service_draft *draft)
-{
-	struct backup_intervals *seen = &l->backup_intervals;
-	struct scalar *every = &draft->layer.fields[SYSTEM_EVERY];
-	duration time;
-
-	if (!seen->longest.text)
-		return;
-	if (every->text && parse_duration(l, *every, &time))
-		keep_longest_interval(seen, *every, time);
-	if (!every->text && seen->unstated.line)
-		add_hint(l, error_at(l, MISSING_KEY, seen->unstated, MSG_BACKUP_WITHOUT_INTERVAL),
-		         "add its interval, as in 'every: 24h'");
-	*every = seen->longest;
-	if (seen->differ)
-		diag_add(l->errors.diags, "FL423", SEVERITY_NOTE, every->pos, MSG_INTERVALS_DIFFER,
-		         shown(l, every->text));
 }

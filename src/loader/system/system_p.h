@@ -1118,13 +1118,10 @@ struct listed_backup {
 };
 
 /* Moves the backups of the current service from its lists of replicas to l->backups. */
-void set_backups_aside(struct loader *l, const struct service *s, const struct system *system);
+void set_backups_aside(struct loader *l, const struct service_draft *draft,
+                       const struct system *system);
 /* Appends l->backups to these lists, and to `written_roles`. */
 void put_backups_back(struct loader *l, struct service_draft *draft);
-/* Remembers the `every` of the replica at `pos`. Its text is NULL if it has none. */
-void note_backup_interval(struct loader *l, uint8_t role, struct scalar every, struct src_pos pos);
-/* Sets `every` of the service to the longest that it or one of its backups has. */
-void use_longest_interval(struct loader *l, struct service_draft *draft);
 
 /* ---- second_cluster.c ---- */
 

@@ -378,7 +378,7 @@ static void add_idle_data_fields(const struct system_use *u, const struct servic
 		const struct parameter set = {system_field_names[*field],
 		                              .value = draft->layer.fields[*field]};
 
-		if (set.value.text)
+		if (set.value.text && (*field != SYSTEM_EVERY || !u->l->backups.len))
 			add_unused_setting(u->l, u->system, &set,
 			                   "if its replicas have the data themselves, add 'rebuild: 1'");
 	}

@@ -1,5 +1,7 @@
 /* manual_recoveries - the services that meet their `rto` by hand, and what their times assume */
 #include "output/check/check_report_p.h"
+#include "output/words/assumed_times.h"
+#include "output/words/outcome_text.h"
 #include "output/words/why_words.h"
 
 enum { MAX_RECOVERIES = 8 };
@@ -10,9 +12,15 @@ static bool takes_way(const struct requirement_results *results, uint32_t servic
 	return results->ways && (results->ways[service] >> way & 1);
 }
 
-static bool is_time_assumed(const struct semantics *sem, enum way_back way)
+static uint16_t assumed_parts_of(const struct model *m, const struct requirement_results *results,
+                                 uint32_t service)
 {
-	return !(way == WAY_PROMOTE ? sem->states_operator : sem->states_restore);
+	uint16_t parts = 0;
+
+	for (enum way_back way = WAY_PROMOTE; way <= WAY_RESTORE; way++)
+		if (takes_way(results, service, way))
+			parts |= assumed_parts_of_way_back(&m->services[service].sem, way);
+	return parts;
 }
 
 static void add_recovery(struct document *doc, const struct manual_recovery *r)
@@ -22,32 +30,21 @@ static void add_recovery(struct document *doc, const struct manual_recovery *r)
 	document_subject(doc, "{service %u}", r->service);
 }
 
-static void add_assumed_time(struct document *doc, uint32_t service, enum way_back way)
-{
-	const struct semantics *sem = &doc->model->services[service].sem;
-
-	if (!is_time_assumed(sem, way))
-		return;
-	if (way == WAY_PROMOTE)
-		document_line(doc, LABEL_ASSUMES, "a person acts in {exact %jd}; set 'operator'",
-		              sem->operator);
-	else
-		document_line(doc, LABEL_ASSUMES, "a restore takes {exact %jd}; set 'restore'",
-		              sem->restore);
-	document_subject(doc, "{service %u}", service);
-}
-
 static void add_assumptions_of_ways(struct document *doc, const struct requirement_results *results)
 {
+	uint16_t *parts = arena_alloc(&doc->arena, doc->model->nservices * sizeof(*parts));
+	CLEANUP(vec_release) VEC(uint32_t) restored = {0};
+
 	for (uint32_t service = 0; service < doc->model->nservices; service++) {
-		for (enum way_back way = WAY_PROMOTE; way <= WAY_RESTORE; way++)
-			if (takes_way(results, service, way))
-				add_assumed_time(doc, service, way);
-		if (!takes_way(results, service, WAY_RESTORE))
-			continue;
-		document_line(doc, LABEL_ASSUMES, "there is room to restore its backup");
-		document_subject(doc, "{service %u}", service);
+		parts[service] = assumed_parts_of(doc->model, results, service);
+		if (takes_way(results, service, WAY_RESTORE))
+			vec_push(&restored, service);
 	}
+	document_add_assumed_times(doc, parts);
+	if (restored.len)
+		document_line(
+			doc, LABEL_ASSUMES, "there is room to restore %s",
+			document_list(doc, restored.at, restored.len, MAX_RECOVERIES, sb_add_row_name));
 }
 
 void add_manual_recoveries(struct report *r, const struct requirement_results *results)
@@ -75,11 +72,8 @@ void manual_recoveries_json(struct json *j, const struct model *m,
 	VEC_EACH(r, &results->by_hand) {
 		const struct outcome *o = &r->outcome;
 		const uint32_t cause = o->way || !o->wait.length ? r->service : o->wait.cause;
-		bool is_assumed = false;
+		const bool is_assumed = assumed_parts_of(m, results, cause);
 
-		for (enum way_back way = WAY_PROMOTE; way <= WAY_RESTORE; way++)
-			is_assumed |= takes_way(results, cause, way) &&
-			              is_time_assumed(&m->services[cause].sem, way);
 		json_add(j, "{service: %s, way: %s, rto_s: seconds %jd, time_assumed: !%d}",
 		         str_text(m->strings, m->services[r->service].name), ways[o->way], o->rto,
 		         is_assumed);

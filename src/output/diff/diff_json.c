@@ -122,8 +122,8 @@ static void json_result_changes(struct json *j, const char *key, const struct di
 
 		json_add(j, "{service: name %u, level: ?%s, worse: !%d, better: !%d",
 		         j->model->services[c->service].name,
-		         has_levels ? level_label(j->model, c->level) : NULL, senses & DIFF_WORSE,
-		         senses & DIFF_BETTER);
+		         has_levels || c->level != LEVEL_SHARED ? level_label(j->model, c->level) : NULL,
+		         senses & DIFF_WORSE, senses & DIFF_BETTER);
 		for (enum diff_side side = 0; side < DIFF_SIDES; side++)
 			json_worst_result(j, side_names[side], &c->at[side], has_levels);
 		json_close(j);

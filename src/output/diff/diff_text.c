@@ -210,14 +210,24 @@ static bool is_told_by_failure(const struct diff *d, const struct result_change 
 	return false;
 }
 
+/* A change of backups can be about the domains of a level. */
+static const char *name_data_event(struct document *doc, const struct result_change *c,
+                                   const char *what)
+{
+	if (c->level == LEVEL_SHARED)
+		return what;
+	return document_text(doc, "if each {kind %u} with a copy fails", c->level);
+}
+
 static void add_data_rows(struct diff_rows *r, enum design_event event, const char *what,
                           name_result_fn *name)
 {
 	VEC_EACH(c, &r->d->results[event])
 		if (c->loss_sense == r->sense && !is_told_by_failure(r->d, c) &&
 		    begin_row_about(r, c->service))
-			fill_row(r, name_of(r, DIFF_NEW, sb_add_name_of_service, c->service), what,
-			         name(r->a, &c->at[DIFF_OLD]), name(r->a, &c->at[DIFF_NEW]));
+			fill_row(r, name_of(r, DIFF_NEW, sb_add_name_of_service, c->service),
+			         name_data_event(r->a, c, what), name(r->a, &c->at[DIFF_OLD]),
+			         name(r->a, &c->at[DIFF_NEW]));
 	end_topic(r);
 }
 

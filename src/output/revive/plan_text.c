@@ -2,6 +2,7 @@
 #include "output/words/recovery_words.h"
 
 #include "base/prose.h"
+#include "output/words/assumed_times.h"
 #include "output/words/outcome_text.h"
 
 enum { MAX_NAMED = 3, MAX_ROWS = 40, MAX_LINES = 12 /* with one label */ };
@@ -51,8 +52,8 @@ static void set_headline(struct document *doc, const struct state *s,
 	else if (plan->done_after <= 0)
 		document_headline(doc, NULL, TONE_PLAIN, "%s, %s can run again.", premise, count);
 	else
-		document_headline(doc, NULL, TONE_PLAIN, "%s, %s can run again, in about %s.", premise,
-		                  count, TEXT(&doc->arena, sb_add_estimate, doc->model, plan->done_after));
+		document_headline(doc, NULL, TONE_PLAIN, "%s, %s can run again, in %s.", premise, count,
+		                  TEXT(&doc->arena, sb_add_estimate, doc->model, plan->done_after));
 }
 
 /* ---- the table ---- */
@@ -104,7 +105,7 @@ static void add_step_row(struct document *doc, const struct recovery_step *step,
 		document_line(doc, LABEL_INSTEAD,
 		              "restore the backup if it is newer than the survivors' "
 		              "data (loses up to {exact %jd})",
-		              doc->model->services[step->service].sem.backup_interval);
+		              step->backup_age);
 	document_pin_lines(doc);
 }
 
@@ -193,7 +194,7 @@ static const char *describe_outage(struct document *doc, const struct service_fa
 		return "it stays down";
 	if (own->done_after == DURATION_NONE)
 		return "it depends on how long the data takes to copy";
-	return document_text(doc, "it takes about {rough %jd}", own->done_after);
+	return document_text(doc, "it takes {exact %jd}", own->done_after);
 }
 
 static void add_missed(struct document *doc, uint32_t service, const struct service_fate *own)
@@ -267,12 +268,11 @@ static void add_once(service_list *list, uint32_t service)
 
 static void add_premises(struct document *doc, const struct recovery_plan *plan)
 {
-	CLEANUP(vec_release) service_list assumed = {0}, restored = {0}, unknown = {0}, moved = {0};
+	CLEANUP(vec_release) service_list unknown = {0}, moved = {0};
+	uint16_t *assumed = arena_alloc(&doc->arena, doc->model->nservices * sizeof(*assumed));
 
 	VEC_EACH(step, &plan->steps) {
-		if (step->is_time_assumed)
-			add_once(step->recovery_action == RECOVERY_RESTORE ? &restored : &assumed,
-			         step->service);
+		assumed[step->service] |= step->assumed_parts;
 		if (step->recovery_action && step->takes == DURATION_NONE)
 			add_once(&unknown, step->service);
 		if (step->recovery_action && action_changes_members(step->advice.steps->actions))
@@ -282,13 +282,7 @@ static void add_premises(struct document *doc, const struct recovery_plan *plan)
 		document_line(doc, LABEL_NOT_CHECKED,
 		              "how long it takes to copy the data of %s; set 'restore'",
 		              name_services(doc, &unknown));
-	if (assumed.len)
-		document_line(doc, LABEL_ASSUMES, "a person needs {time %jd} for %s; set 'operator'",
-		              doc->model->services[*assumed.at].sem.operator, name_services(doc, &assumed));
-	if (restored.len)
-		document_line(doc, LABEL_ASSUMES, "a restore of %s takes {time %jd}; set 'restore'",
-		              name_services(doc, &restored),
-		              doc->model->services[*restored.at].sem.restore);
+	document_add_assumed_times(doc, assumed);
 	if (moved.len)
 		document_line(doc, LABEL_ASSUMES, "there is room for %s where the plan puts it",
 		              name_services(doc, &moved));

@@ -223,6 +223,8 @@ void document_add_procedure(struct document *doc, const struct recovery_step *st
 	if (names_one_of_several(step) && step->procedures[PROCEDURE_FRESHEST])
 		document_line(doc, LABEL_FIND_OUT, "if another survivor is fresher than {place %u}, use it",
 		              *step->places.at);
+	if (step->recovery_action == RECOVERY_RESTORE && step->backup != NO_DOMAIN)
+		document_line(doc, LABEL_HOW, "use the backup on {place %u}", step->backup);
 	add_instructions(doc, LABEL_HOW, NULL, how_of(step));
 	add_instructions(doc, LABEL_MANUAL, NULL, step->manual);
 }

@@ -42,8 +42,10 @@ static void json_plan_step(struct json *j, const struct recovery_step *step)
 	VEC_EACH(place, &step->places)
 		json_path(j, NULL, j->model, *place);
 	json_close(j);
+	if (step->recovery_action == RECOVERY_RESTORE && step->backup != NO_DOMAIN)
+		json_path(j, "backup", j->model, step->backup);
 	json_loss_and_time(j, step->loss, step->done_after);
-	json_add(j, "time_assumed: ?!%d", step->is_time_assumed);
+	json_add(j, "time_assumed: ?!%d", step->assumed_parts != 0);
 	json_advice_members(j, &step->advice);
 	json_add(j, "prepare: ?%s, freshest: ?%s, rejoin: ?%s", preparation_for(step),
 	         how_to_find_freshest(step), follow_ups.len ? sb_text(&follow_ups) : NULL);

@@ -258,8 +258,10 @@ static void add_time_cells(struct document *doc, const struct outcome_line *line
 	const struct outcome *o = &line->now->outcome;
 
 	document_cell(doc, TONE_PLAIN, "{exact %jd}", o->loss.rpo);
-	document_cell(doc, TONE_PLAIN, "{rough %jd}",
-	              line->flags & SHARD_NO_WRITES ? o->rto : line->pause);
+	if (line->flags & SHARD_NO_WRITES)
+		document_cell(doc, TONE_PLAIN, "{exact %jd}", o->rto);
+	else
+		document_cell(doc, TONE_PLAIN, "{rough %jd}", line->pause);
 }
 
 /* Several unknowns have numbers in the lines below the table. */

@@ -57,8 +57,10 @@ void sb_add_unknown(struct strbuf *sb, const struct model *m, const struct unkno
 	if (u->text) {
 		sb_add_phrase(sb, NULL, "{text %s}", u->text);
 	} else if (u->interpretation == INTERPRET_COPIES) {
-		sb_add_phrase(sb, m, "the file doesn't say how many copies {service %u} keeps on its %u "
-		              "machines", u->service, shard_size(m, m->services[u->service].first_shard));
+		sb_add_phrase(sb, m,
+		              "the file doesn't say how many copies {service %u} keeps on its %u "
+		              "machines",
+		              u->service, shard_count_members(m, m->services[u->service].first_shard));
 	} else if (u->interpretation != INTERPRET_SERVICE) {
 		sb_add_phrase(sb, m, "the file doesn't confirm for {service %u} that {text %s}", u->service,
 		              u->assumes);

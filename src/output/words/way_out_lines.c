@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "analysis/revive/losses.h"
+#include "base/table.h"
 #include "model/offers.h"
 #include "output/words/recovery_words.h"
 
@@ -115,7 +116,7 @@ static const char *name_costs(struct document *doc, const struct advice *advice,
 		if (note->kind == NOTE_COST)
 			sb_addf(&costs, "%s%s", costs.len ? ", " : "", note->text);
 	if (time > 0) {
-		sb_add(&costs, costs.len ? ", takes about " : "takes about ");
+		sb_add(&costs, costs.len ? ", takes " : "takes ");
 		sb_add_estimate(&costs, doc->model, time);
 	}
 	return costs.len ? document_text(doc, " (%s)", sb_text(&costs)) : "";
@@ -126,6 +127,21 @@ static bool share_line(const struct comeback *a, const struct comeback *b)
 	return a->advice.steps->actions->verb == b->advice.steps->actions->verb &&
 	       !loss_compare(a->loss, b->loss) && a->side_effect.service == b->side_effect.service &&
 	       !loss_compare(a->side_effect.loss, b->side_effect.loss);
+}
+
+/* Says once for each service what its returned members still need, on any of the ways. */
+static void add_completions_of_comebacks(struct document *doc, const comeback_list *ways)
+{
+	CLEANUP(table_release) struct table said = {0};
+	uint32_t n = 0;
+
+	VEC_EACH(way, ways)
+		ARRAY_EACH(service, way->to_complete, way->nto_complete) {
+			if (table_find_or_add(&said, *service, n) != n)
+				continue;
+			document_add_completion(doc, LABEL_WAY_OUT, *service);
+			n++;
+		}
 }
 
 /* Adds those that lose more than the plan, or the others. */
@@ -154,8 +170,8 @@ static void add_comebacks(struct document *doc, const comeback_list *ways,
 		if (way->advice.nsteps > 1 && sem->start_command)
 			document_command(doc, "{text %s}", sem->start_command);
 	}
-	if (doc->lines.len > nlines && sem->returns_without)
-		document_add_completion(doc, LABEL_WAY_OUT, line->service);
+	if (doc->lines.len > nlines)
+		add_completions_of_comebacks(doc, ways);
 }
 
 /* ---- what an operator can do without them ---- */
@@ -183,7 +199,7 @@ static duration time_to_show(const struct recovery_step *step)
 {
 	if (step->recovery_action == RECOVERY_PROMOTE || step->recovery_action == RECOVERY_RESTORE)
 		return step->done_after;
-	return step->is_time_assumed ? 0 : step->takes;
+	return step->assumed_parts ? 0 : step->takes;
 }
 
 static void add_plan_steps(struct document *doc, const struct outcome_table *t,
@@ -205,7 +221,7 @@ static void add_plan_steps(struct document *doc, const struct outcome_table *t,
 			document_command(doc, "{text %s}", step->how);
 		if (step->can_restore_instead)
 			document_line(doc, LABEL_WAY_OUT, "or restore its backup (loses up to {exact %jd})",
-			              doc->model->services[step->service].sem.backup_interval);
+			              step->backup_age);
 		is_first = false;
 	}
 }

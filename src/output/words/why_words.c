@@ -40,7 +40,7 @@ void sb_add_rto_part(struct strbuf *sb, const struct model *m, enum rto_part par
 {
 	sb_add(sb, rto_part_names[part]);
 	if (part == RTO_NEEDS)
-		sb_add_phrase(sb, m, " {service %u}", o->wait.cause);
+		sb_add_phrase(sb, m, " {service %u}", o->wait.through);
 }
 
 void why_rto(struct strbuf *sb, const struct model *m, uint32_t shard, const struct outcome *o,
@@ -56,7 +56,7 @@ void why_rto(struct strbuf *sb, const struct model *m, uint32_t shard, const str
 			continue;
 		sb_add(sb, first ? "" : " + ");
 		sb_add_rto_part(sb, m, p, o);
-		if (p == RTO_NEEDS)
+		if (p == RTO_NEEDS && !outcome_is_back_by_hand(o))
 			length = rough_estimate(m, length, ROUND_NEAREST, limit);
 		if (length == DURATION_NONE)
 			sb_add(sb, " unknown");

@@ -282,9 +282,11 @@ bool ui_is_marked(const struct ui *ui, place_id p);
 
 /*
  * Returns whether the shard accepts writes or is readable again after a forced recovery. Sets
- * `*ret_then` to the outcome (ui_actions.c).
+ * `*ret_then` to the outcome (recover_key.c).
  */
 bool accept_helps(const struct ui *ui, uint32_t shard, struct outcome *ret_then);
+/* Returns the recovery plan's step for the shard if it waits for no other step, or else NULL. */
+const struct recovery_step *find_ready_step(const struct ui *ui, uint32_t shard);
 /* Adds what an operator would do for the shard: "promote d3", "restore", "start it". */
 void sb_add_accept_verb(struct strbuf *sb, const struct ui *ui, uint32_t shard);
 

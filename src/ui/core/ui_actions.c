@@ -151,7 +151,7 @@ static void add_why_not_healed(struct strbuf *sb, const struct ui *ui, place_id 
 }
 
 /* Shows why the action changes nothing, and what to do instead. */
-static void show_refused_action(struct ui *ui, const struct action *a, enum effect e)
+void show_refused_action(struct ui *ui, const struct action *a, enum effect e)
 {
 	CLEANUP(sb_release) struct strbuf text = {0};
 
@@ -456,15 +456,12 @@ static bool add_accept_cost(struct strbuf *sb, const struct ui *ui, const step_l
 	return true;
 }
 
-/*
- * Takes the steps of the question. If they force a recovery, shows what is lost and waits for
- * confirmation.
- */
-static void take_or_confirm(struct ui *ui, const char *about)
+void take_or_confirm(struct ui *ui, const char *about)
 {
 	struct question *q = &ui->question;
 
-	if (ui->lasting.forecasts_hidden || !add_accept_cost(&q->cost, ui, &q->steps)) {
+	if (ui->lasting.forecasts_hidden ||
+	    (!q->cost.len && !add_accept_cost(&q->cost, ui, &q->steps))) {
 		take_steps(ui, ui->question.steps.at, ui->question.steps.len);
 		actions_clear_question(ui);
 		return;
@@ -484,87 +481,6 @@ void actions_answer(struct ui *ui, bool yes)
 		ui_say(ui, "Nothing changed");
 	}
 	actions_clear_question(ui);
-}
-
-bool accept_helps(const struct ui *ui, uint32_t shard, struct outcome *ret_then)
-{
-	const shard_flags now = shard_flags_of(state_outcome(ui->state, shard));
-
-	*ret_then = state_outcome_if_accepted(ui->state, shard);
-	return (ret_then->accepted || ret_then->started) &&
-	       now & ~shard_flags_of(ret_then) & STOP_FLAGS;
-}
-
-/* Returns the machine of the standby that an operator would promote, or NO_DOMAIN. */
-static domain_id find_promoted(const struct ui *ui, uint32_t shard)
-{
-	const uint16_t leader = state_outcome_if_accepted(ui->state, shard).leader;
-
-	if (state_outcome(ui->state, shard)->way != WAY_PROMOTE || leader >= shard_size(ui->m, shard))
-		return NO_DOMAIN;
-	const domain_id d = shard_places(ui->m, shard)[leader];
-
-	return state_gone(ui->state, d) ? NO_DOMAIN : d;
-}
-
-void sb_add_accept_verb(struct strbuf *sb, const struct ui *ui, uint32_t shard)
-{
-	const struct outcome now = *state_outcome(ui->state, shard);
-	const domain_id promoted = find_promoted(ui, shard);
-
-	if (now.starting)
-		sb_add(sb, "start it");
-	else if (promoted != NO_DOMAIN)
-		sb_addf(sb, "promote %s", place_name(ui->m, promoted));
-	else
-		sb_add(sb, now.way == WAY_RESTORE ? "restore" : "force recovery");
-}
-
-/* Adds "billing: promote d3", in the words of the key bar. */
-static void add_accept_question(struct strbuf *sb, const struct ui *ui, uint32_t shard,
-                                bool is_for_service)
-{
-	if (is_for_service)
-		sb_add(sb, service_name(ui, model_service_of(ui->m, shard)));
-	else
-		sb_add_shard_brief(sb, ui, shard);
-	sb_add(sb, ": ");
-	sb_add_accept_verb(sb, ui, shard);
-}
-
-void actions_accept(struct ui *ui)
-{
-	uint32_t shard = ui_shard_to_accept(ui);
-	struct action accept = action_on(VERB_ACCEPT, NO_PLACE, NO_PLACE);
-
-	if (shard == NO_SHARD && ui_shows_grid(ui)) {
-		ui_say(ui, "No service waits for an operator. To force a recovery, select its row first.");
-		return;
-	}
-	if (shard == NO_SHARD) {
-		ui_say(ui, "No shard selected. %s %s to select one.", ui_press_word(ui, "Press"),
-		       ui_key(ui, "groups"));
-		return;
-	}
-	accept.service = model_service_of(ui->m, shard);
-	accept.shard = shard;
-	struct outcome then = state_outcome_if_accepted(ui->state, shard);
-	if (then.accepted || then.started) {
-		struct question *q = &ui->question;
-		struct step step = {arena_alloc(&q->arena, sizeof(accept)), 1};
-		CLEANUP(sb_release) struct strbuf about = {0};
-
-		if (ui_shows_grid(ui)) /* its rows stand for whole services */
-			accept.shard = NO_SHARD;
-		*step.actions = accept;
-		vec_push(&q->steps, step);
-		add_accept_question(&about, ui, shard, accept.shard == NO_SHARD);
-		take_or_confirm(ui, sb_text(&about));
-	} else {
-		bool writes = !(shard_flags_of(state_outcome(ui->state, shard)) & SHARD_NO_WRITES);
-
-		show_refused_action(ui, &accept, writes ? EFFECT_NOT_NEEDED : EFFECT_NOT_ENOUGH);
-	}
 }
 
 void actions_run_text(struct ui *ui, const char *text)

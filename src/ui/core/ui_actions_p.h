@@ -43,6 +43,13 @@ void actions_slow(struct ui *ui);
  * data would be lost. Says why if there is nothing to force.
  */
 void actions_accept(struct ui *ui);
+/*
+ * Takes the steps of the question. If it has a cost, or they force a recovery, shows what is lost
+ * and waits for confirmation.
+ */
+void take_or_confirm(struct ui *ui, const char *about);
+/* Says why an action has no effect. */
+void show_refused_action(struct ui *ui, const struct action *a, enum effect e);
 /* Handles the user's answer to ui->question. */
 void actions_answer(struct ui *ui, bool yes);
 void actions_clear_question(struct ui *ui);

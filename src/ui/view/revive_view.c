@@ -132,6 +132,11 @@ static void write_plan_heading(FILE *out, const struct ui *ui, const struct reco
 	document_row(&doc);
 	document_cell(&doc, TONE_STRONG, "If nothing comes back:");
 	document_cell(&doc, TONE_PLAIN, "%u of %u", plan->nrecovered, plan->nstopped);
+	if (plan->steps.len) { /* the last service may follow by itself, and then has no row */
+		document_cell(&doc, TONE_PLAIN, "%s", "");
+		document_cell(&doc, TONE_PLAIN, "%s",
+		              TEXT(&doc.arena, sb_add_estimate, ui->m, plan->done_after));
+	}
 	write_row(out, &doc, ROW_PLAN, (struct step){NULL, 0});
 }
 

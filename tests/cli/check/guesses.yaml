@@ -117,3 +117,14 @@
       groups: [{service: consul, name: consul, writes: 'yes'}, {service: objects, name: objects, writes: 'yes'}]
     - run: whatif FILE kill a b w1 w2 --format json
       groups: [{service: consul, name: consul, writes: 'no'}, {service: objects, name: objects, writes: 'no'}]
+
+- name: namesake-in-worst
+  why: The failures that depend on the product are listed.
+  yaml: |
+    faultline: 1
+    levels: [region, zone]
+    topology: {east: [e1, e2, e3], west: [w1, w2, w3], north: [n1, n2, n3]}
+    services:
+      postgres: {replicas: [e1, w1, n1]}
+  steps:
+    - {run: worst FILE --level zone --format json, exit: 0, text: [in_doubt, postgres-system]}

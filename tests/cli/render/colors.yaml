@@ -335,8 +335,8 @@
                     set 'system' to what it runs, or to stateless for an app
           terms:    'may lose' means lost if what failed never returns
           try:      press R to bring back feed-9
-                    press A to continue with what is up
-                      the missing writes are then permanently lost
+                    press A to force a quorum on d1
+                      loses what survivors lack
 
           Next failures that would hurt:
           node d1                   may lose all

@@ -50,7 +50,6 @@
       exit: 1
       facts: |
         files: file=input.yaml
-          diagnostics: code=FL439 severity=warning line=5 column=3 service=postgres
           diagnostics: code=FL302 severity=error line=8 column=38 service=shop group=shop-1 domains=/zone-a
             advice: kind=lacks needs="a faster failover for postgres"
             advice: kind=accept

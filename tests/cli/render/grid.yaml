@@ -758,7 +758,7 @@
                     (vault operator unseal)
           way out:  let the restarted members of secrets vote again:
                       vault operator unseal
-          try:      press A to start it
+          try:      press A to start it by hand
 
 
 

@@ -209,10 +209,10 @@
                     waiting for an operator
                     may lose all writes since step 1
           way out:  bring back shop-a
-                    or promote shop-b (loses what survivors lack, takes about 30 min)
+                    or promote shop-b (loses what survivors lack, takes 30 min 40 s)
           terms:    'may lose' means lost if what failed never returns
-         shop: promote shop-b? writes resume; writes missing from the remaining copies
-         are permanently lost (RPO unbounded). y/N
+          try:      press R to bring back what it lacks
+         shop: promote shop-b? writes resume; it loses what survivors lack. y/N
          ↑↓ choose   R heal what it lacks   A continue without them   ? help   q quit
     # the sides of a split brain in the boxes, and which two domains are cut off from each other
     - run: render --keys '' --size 100x30 ../../../topologies/github-2018.yaml isolate east
@@ -496,7 +496,7 @@
          ╰───────────────────────────────────────────────────────╯ ╰──────────────────╯
          Shared  feed-7 (power) DEAD  a-rack-1, b-rack-1
          L leader  x down
-         ─ orders-2 ───────────────────────────────────── lines 1 to 5 of 13: press 3 ─
+         ─ orders-2 ───────────────────────────────────── lines 1 to 5 of 14: press 3 ─
           Quorum              Now        Data  RPO  RTO
           1 in sync, needs 2  READ-ONLY  safe  0    unbounded
           c3  up    leader, in c-rack-2

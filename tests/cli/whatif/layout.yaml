@@ -108,8 +108,8 @@
         advice: service=sessions kind=change actions="accept sessions"
         advice: service=billing kind=change actions="accept billing"
       mentions: |
-        sessions 1 2 | billing 1s | config 2 2 | orders 6 2 2 | carts 2 2 | sessions zone-a | b2 | billing zone-a | d1 1s 30min
-        config carts 2s | orders 9s
+        sessions 1 2 | billing 1s | config 2 2 | orders 6 2 2 | carts 2 2 | sessions b2 | billing d1 | zone-a | sessions b2
+        billing d1 1s 31min 30s | orders 9s | config carts 2s | zone-a
     - run: whatif ../../../topologies/shop.yaml kill zone-a --color always
       exit: 0
       stdout: |
@@ -126,7 +126,7 @@
                     billing   may lose whatever d1 hadn't received yet
           ‹1b›[1mway out‹1b›[0m‹1b›[1m:‹1b›[0m  bring back zone-a
                     sessions  or force a quorum on b2, if possible (loses what survivors lack)
-                    billing   or promote d1 (loses up to 1 s, takes about 30 min)
+                    billing   or promote d1 (loses up to 1 s, takes 31 min 30 s)
           ‹1b›[1mpauses‹1b›[0m‹1b›[1m:‹1b›[0m   orders            9 s
                     config and carts  2 s
           ‹1b›[1massumes‹1b›[0m‹1b›[1m:‹1b›[0m  orders keeps a majority of controllers
@@ -630,7 +630,8 @@
       mentions: |
         orders-0 0 needs 2 30s | orders 3 6 1 needs 2 | orders 2 6 2 needs 2 | config 1 needs 2 | sessions 1 needs 2 | billing 1s
         carts 2 needs 2 | orders-0 | config b1 | sessions b2 | billing d1 | orders needs needs | orders-0 zone-a b3 c1 30s
-        config zone-a c1 | b1 | sessions zone-a | b2 | billing zone-a | d1 1s 30min | orders 3 6 zone-a b3 c1 30s | orders 2 6 9s | carts 2s
+        config zone-a c1 | b1 | sessions zone-a | b2 | billing zone-a | d1 1s 31min 30s | orders 3 6 zone-a b3 c1 30s | orders 2 6 9s
+        carts 2s
 
 - name: whatif-colour
   run: whatif --verbose --color always ../shop/input.yaml kill eu-1

@@ -206,7 +206,7 @@
         advice: service=db kind=change actions="heal n2"
         advice: service=db kind=change actions="accept db"
       mentions: |
-        db 1 2 1s 1s | 1 2 | 2 3 | n3 | n1 | n3 1s 30min | db 1 2 1s 1s | 1 2 | 2 3 | n3 | n1 n2
+        db 1 2 1s 1s | 1 2 | 2 3 | n3 | n1 | n3 1s 31min 10s | db 1 2 1s 1s | 1 2 | 2 3 | n3 | n1 n2
       says: |
         it lost its leader, and only an operator can replace it
         then lower its quorum (new writes have fewer copies)
@@ -225,7 +225,7 @@
       says: |
         only a backup remains, of unknown age
         waiting for a restore from backup
-        or restore the backup onto n3 (loses writes since the backup, takes about 4 h)
+        or restore the backup onto n3 (loses writes since the backup, takes 4 h 30 min 30 s)
         an operator started it without data, and only a backup remains, of unknown age
     - run: whatif --verbose redis.yaml kill n1 n2 n3 then replace n1 n2 n3 and accept db
       exit: 0
@@ -375,8 +375,8 @@
         advice: service=web kind=change actions="heal a1"
         advice: service=db kind=change actions="accept db"
       mentions: |
-        db 1s 1s 22min | web 2 1 db 0 22min | store 1 1 0 70s | db | 1s | web db | store 1 2 | any | db a1 | b1 1s 22min | store 70s
-        5s 60s 3s
+        db 1s 1s 21min 40s | web 2 1 db 0 21min 40s | store 1 1 0 70s | db | 1s | b1 | web db | store 1 2 | any | db a1 | b1 1s 21min 40s
+        store 70s | 5s 60s 3s
       says: |
         it is running in fallback mode: write 'all' relaxed to 'any'
         detect 5 s + fallback delay 60 s + elect 3 s
@@ -516,10 +516,10 @@
         advice: service=serves kind=change actions="accept serves"
         advice: service=insync kind=change actions="add insync a4"
       mentions: |
-        alone 0 1 | 2s 2s 30min | kept 1 2 | stateless 0 2 0 | serves 0 2 60s 60s | insync 1 2 0 | coded 2 3 | 1 1 5s 5s 2s | auto 2s 2s 70s
-        alone | 2s | kept 1 2 | 2 3 | stateless | serves 2 | 60s | insync 1 2 | coded 2 3 | 2 4 | 1 3 | auto 1 2 | 2s | alone a1 | a1
-        b1 2s 30min | kept a1 a2 | a3 | stateless a1 a2 | a5 | serves a1 a2 | b1 | insync a1 a2 | a3 | a4 | coded a1 a2 | 2s | 1s 1s
-        auto 70s | 10s 60s | 1 a3 | 1 b1 | a3 1 0
+        alone 0 1 | coded 2 3 | kept 1 2 24h 24h | serves 0 2 60s 60s | 2s 2s 31min 1s | stateless 0 2 0 | insync 1 2 0 | 1 1 5s 5s 2s
+        auto 2s 2s 70s | alone | coded 2 3 | 2 4 | kept 1 2 | 2 3 | a3 | serves 2 | 60s | b1 | 2s | b1 | stateless | insync 1 2 | 1 3 | a3
+        auto 1 2 | 2s | b1 | insync lag 5s | lag | lag | alone a1 | coded a1 a2 | kept a1 a2 | a3 | 24h | serves a1 a2 | b1 | a1
+        b1 2s 31min 1s | stateless a1 a2 | a5 | insync a1 a2 | a3 30min 1s | a4 | auto 70s | 10s 60s | 2s | 1s 1s | 1 a3 | 1 b1 | a3 1 0
       says: |
         no instance is available to run
         recent writes may be lost: the leader has failed, and only it was guaranteed to have them
@@ -538,7 +538,7 @@
         groups: service=coded name=coded replicas=4 live=1 status=down writes=no reads=no data=lost rpo_s=null rto_s=null
         groups: service=manual name=manual replicas=2 live=1 leader=/a/a1 status=down writes=no reads=no data=stale rpo_s=2 rto_s=1861
         groups: service=auto name=auto replicas=2 live=1 leader=/b/b1 status=at-risk writes=yes reads=yes data=stale rpo_s=2 rto_s=70
-        groups: service=kept name=kept replicas=4 live=1 leader=/a/a1 status=down writes=no reads=no data=backup rpo_s=86400 rto_s=14401
+        groups: service=kept name=kept replicas=4 live=1 leader=/a/a1 status=down writes=no reads=no data=backup rpo_s=86400 rto_s=16201
         groups: service=alone name=alone replicas=1 live=0 leader=/a/a1 status=down writes=no reads=no data=lost rpo_s=null rto_s=null
         groups: service=stateless name=stateless replicas=2 live=0 status=down writes=no reads=no data=safe rpo_s=0 rto_s=null
         groups: service=serves name=serves replicas=3 live=1 leader=/a/a1 status=stale writes=no reads=stale data=stale rpo_s=60
@@ -583,11 +583,12 @@
         groups: service=stateless name=stateless replicas=2 live=2 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
         groups: service=serves name=serves replicas=3 live=3 leader=/a/a1 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=1
       mentions: |
-        alone 0 1 | 2s 2s 30min | kept 1 2 | stateless 0 2 0 | serves 0 2 60s 60s | insync 1 2 0 | coded 2 3 | 1 1 5s 5s 2s | auto 2s 2s 70s
-        alone | 2s | kept 1 2 | 2 3 | stateless | serves 2 | 60s | insync 1 2 | coded 2 3 | 2 4 | 1 3 | auto 1 2 | 2s | alone a1 | a1
-        b1 2s 30min | kept a1 a2 | a3 | stateless a1 a2 | a5 | serves a1 a2 | b1 | insync a1 a2 | a3 | a4 | coded a1 a2 | 2s | 1s 1s
-        auto 70s | 10s 60s | 1 a3 | 1 b1 | a3 1 0 | heal 2 9 | 3 1 5s 5s 0 | auto 1 2s 2s 0 | insync 3 2 0 0 | coded 4 3 0 0 | 1 0 1s
-        kept 3 2 0 1s | alone 1 1 0 1s | stateless 2 2 0 0 | serves 2 2 0 1s | 3 | auto | kept alone serves 1s | 1s
+        alone 0 1 | coded 2 3 | kept 1 2 24h 24h | serves 0 2 60s 60s | 2s 2s 31min 1s | stateless 0 2 0 | insync 1 2 0 | 1 1 5s 5s 2s
+        auto 2s 2s 70s | alone | coded 2 3 | 2 4 | kept 1 2 | 2 3 | a3 | serves 2 | 60s | b1 | 2s | b1 | stateless | insync 1 2 | 1 3 | a3
+        auto 1 2 | 2s | b1 | alone a1 | coded a1 a2 | kept a1 a2 | a3 | 24h | serves a1 a2 | b1 | a1 | b1 2s 31min 1s | stateless a1 a2 | a5
+        insync a1 a2 | a3 30min 1s | a4 | auto 70s | 10s 60s | 2s | 1s 1s | 1 a3 | 1 b1 | a3 1 0 | heal 2 9 | 3 1 5s 5s 0 | auto 1 2s 2s 0
+        insync 3 2 0 0 | coded 4 3 0 0 | 1 0 1s | kept 3 2 0 1s | alone 1 1 0 1s | stateless 2 2 0 0 | serves 2 2 0 1s | 3 | a3 | auto | b1
+        kept alone serves 1s | 1s
       says: |
         the service resumed from stale copies
         writes they had not received are permanently lost
@@ -606,7 +607,7 @@
         groups: service=coded name=coded replicas=4 live=0 status=down writes=no reads=no data=lost rpo_s=null rto_s=null
         groups: service=manual name=manual replicas=2 live=1 leader=/a/a1 status=down writes=no reads=no data=stale rpo_s=2 rto_s=1861
         groups: service=auto name=auto replicas=2 live=1 leader=/b/b1 status=at-risk writes=yes reads=yes data=stale rpo_s=2 rto_s=70
-        groups: service=kept name=kept replicas=4 live=1 leader=/a/a1 status=down writes=no reads=no data=backup rpo_s=86400 rto_s=14401
+        groups: service=kept name=kept replicas=4 live=1 leader=/a/a1 status=down writes=no reads=no data=backup rpo_s=86400 rto_s=16201
         groups: service=alone name=alone replicas=1 live=0 leader=/a/a1 status=down writes=no reads=no data=lost rpo_s=null rto_s=null
         groups: service=stateless name=stateless replicas=2 live=0 status=down writes=no reads=no data=safe rpo_s=0 rto_s=null
         groups: service=serves name=serves replicas=3 live=1 leader=/a/a1 status=stale writes=no reads=stale data=stale rpo_s=60
@@ -646,7 +647,7 @@
         groups: service=coded name=coded replicas=4 live=0 status=down writes=no reads=no data=lost rpo_s=null rto_s=null
         groups: service=manual name=manual replicas=2 live=1 leader=/a/a1 status=down writes=no reads=no data=stale rpo_s=2 rto_s=1861
         groups: service=auto name=auto replicas=2 live=1 leader=/b/b1 status=at-risk writes=yes reads=yes data=stale rpo_s=2 rto_s=70
-        groups: service=kept name=kept replicas=4 live=1 leader=/a/a1 status=down writes=no reads=no data=backup rpo_s=86400 rto_s=14401
+        groups: service=kept name=kept replicas=4 live=1 leader=/a/a1 status=down writes=no reads=no data=backup rpo_s=86400 rto_s=16201
         groups: service=alone name=alone replicas=1 live=0 leader=/a/a1 status=down writes=no reads=no data=lost rpo_s=null rto_s=null
         groups: service=stateless name=stateless replicas=2 live=0 status=down writes=no reads=no data=safe rpo_s=0 rto_s=null
         groups: service=serves name=serves replicas=3 live=1 leader=/a/a1 status=stale writes=no reads=stale data=stale rpo_s=60

@@ -98,7 +98,7 @@
         survive: [host]
   run: whatif FILE kill h1
   exit: 0
-  text: [WAITS FOR db, it also waits for mq]
+  text: [WAITS FOR mq, it also waits for db]
 
 - name: reasons-causes-along-a-chain
   why: db needs dns, and also loses its own quorum. api only waits.

@@ -22,8 +22,8 @@
 
 /* Features that are also tested alone, because each is rare if all are enabled. */
 static const uint32_t few_plays[] = {
-	PLAY_LOCAL | PLAY_FALLBACK | PLAY_ACCEPT | PLAY_FOLLOWERS | PLAY_ELECTORATE | PLAY_SEATS | PLAY_UNCLEAN | PLAY_FLUSH |
-		PLAY_ABOVE,
+	PLAY_LOCAL | PLAY_FALLBACK | PLAY_ACCEPT | PLAY_FOLLOWERS | PLAY_ELECTORATE | PLAY_SEATS |
+		PLAY_UNCLEAN | PLAY_FLUSH | PLAY_ABOVE,
 	PLAY_CUTS | PLAY_APART | PLAY_UNFENCED | PLAY_ELECTORATE | PLAY_REPLACE | PLAY_RESTORE,
 	PLAY_NEEDS | PLAY_PASS | PLAY_START | PLAY_IN | PLAY_ABOVE | PLAY_CUTS,
 	PLAY_EMPTY | PLAY_RESTART | PLAY_REPLACE | PLAY_ACCEPT | PLAY_ELECTORATE,
@@ -36,8 +36,11 @@ static const uint32_t few_plays[] = {
 	PLAY_SEATS | PLAY_EMPTY | PLAY_REPLACE | PLAY_ACCEPT | PLAY_CUTS | PLAY_UNFENCED,
 	PLAY_MEMBERS,
 	PLAY_MEMBERS | PLAY_FOLLOWERS | PLAY_ELECTORATE | PLAY_SEATS | PLAY_EMPTY | PLAY_REPLACE,
+	PLAY_LIMITS | PLAY_ACCEPT | PLAY_RESTORE | PLAY_REPLACE | PLAY_MEMBERS,
+	PLAY_LIMITS | PLAY_NEEDS | PLAY_PASS | PLAY_START | PLAY_ACCEPT,
 	PLAY_REPAIR,
-	PLAY_REPAIR | PLAY_MEMBERS | PLAY_ABOVE | PLAY_FOLLOWERS | PLAY_SEATS | PLAY_ACCEPT | PLAY_REPLACE,
+	PLAY_REPAIR | PLAY_MEMBERS | PLAY_ABOVE | PLAY_FOLLOWERS | PLAY_SEATS | PLAY_ACCEPT |
+		PLAY_REPLACE,
 	PLAY_REPAIR | PLAY_CUTS | PLAY_APART | PLAY_UNFENCED | PLAY_NEEDS | PLAY_PASS | PLAY_IN,
 };
 
@@ -49,7 +52,8 @@ static uint32_t a_few_plays(uint64_t seed)
 /* Every other model is without repairs, which need many steps. */
 static uint32_t all_plays(uint64_t seed)
 {
-	return selected_features(PLAY_ALL | PLAY_MEMBERS | (seed % 2 ? PLAY_REPAIR : 0));
+	return selected_features(PLAY_ALL | PLAY_MEMBERS | (seed % 2 ? PLAY_REPAIR : 0) |
+	                         (seed % 3 ? 0 : PLAY_LIMITS));
 }
 
 /* A failing case that can be reduced. */
@@ -212,8 +216,8 @@ static void set_in_some_services(struct trial *t, const char *field, const char 
 
 static void data_in_other_services__is_what_the_slow_twin_says(void **state)
 {
-	const uint32_t plays = PLAY_NEEDS | PLAY_PASS | PLAY_START | PLAY_IN | PLAY_CUTS | PLAY_FLUSH | PLAY_REPLACE |
-	                       PLAY_RESTORE | PLAY_ACCEPT;
+	const uint32_t plays = PLAY_NEEDS | PLAY_PASS | PLAY_START | PLAY_IN | PLAY_CUTS | PLAY_FLUSH |
+	                       PLAY_REPLACE | PLAY_RESTORE | PLAY_ACCEPT | PLAY_LIMITS;
 	uint64_t cases = random_cases(TRIALS / 20);
 	struct duel_met met = {0};
 

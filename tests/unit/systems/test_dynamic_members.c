@@ -68,7 +68,8 @@ static const struct step_history stories[] = {
          "primary-standby: a backup is restored on the standby's machine if the primary stays down",
      .yaml = SERVICE("system: primary-standby, every: 1h, restore: 2h, detect: 0s, reroute: 0s, "
                      "replicas: [a1, b1, {at: c1, role: backup}]"),
-     .chapters = {{"kill a1 b1 then replace b1 then restore s", "yes yes backup, 1 h, 2 h"}}},
+     .chapters = {{"kill a1 b1 then replace b1 then restore s",
+                   "yes yes backup, 1 h, 2 h 30 min"}}},
 
 	/* Consul */
 	{.name =

@@ -247,7 +247,7 @@ static const struct step_history stories[] = {
                   {"accept s", "yes yes stale, 1 s, 0"}}},
 	{.name = "primary-backup waits for a restore of yesterday; backup is another name of it",
      .yaml = SERVICE("system: backup, replicas: [a1, {at: b1, role: backup}]"),
-     .chapters = {{"kill a1", "no no backup, 24 h, 4 h 5 min"},
+     .chapters = {{"kill a1", "no no backup, 24 h, 4 h 35 min"},
                   {"kill b1", "no no lost, unbounded, unbounded"}}},
 	{.name = "active-passive with automatic failover adds the way of the clients",
      .yaml = SERVICE(
@@ -300,7 +300,7 @@ static const struct step_history stories[] = {
      .file = "ovh-strasbourg-2021",
      .scenario = "march-2021",
      .service = "forum",
-     .chapters = {{NULL, "no no backup, 24 h, 4 h 5 min"}}},
+     .chapters = {{NULL, "no no backup, 24 h, 4 h 35 min"}}},
 	{.name =
          "OVH Strasbourg 2021: a standby in Gravelines goes on without a second (OVHcloud status, 2021-03-10)",
      .file = "ovh-strasbourg-2021",

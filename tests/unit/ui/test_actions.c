@@ -88,10 +88,10 @@ static void accept__is_offered_only_where_it_helps(void **state)
 
 	press(&f, ":isolate n2<Enter>"); /* a second primary would only cause a split brain */
 	assert_hides(press(&f, "2<Enter>"), "A continue");
-	assert_hides(screen(&f), "to continue with what is up");
+	assert_hides(screen(&f), "press A to");
 	press(&f, ":join n2 then kill n1<Enter>2");
 	assert_shows(screen(&f), "A continue");
-	assert_shows(screen(&f), "press A to continue with what is up");
+	assert_shows(screen(&f), "press A to promote n2");
 	release(&f);
 }
 
@@ -105,7 +105,7 @@ static void remedies__work_where_they_are_shown(void **state)
 
 	assert_shows(press(&f, ":kill n1 and kill n2<Enter>23"),
 	             "press R to " SAYS_BRING_BACK " what it lacks");
-	assert_shows(press(&f, "A"), "db: force recovery? writes resume");
+	assert_shows(press(&f, "A"), "db: force a quorum on n3? writes resume");
 	assert_shows(press(&f, "<Esc>R"), "n1 and n2 restored");
 	release(&f);
 }
@@ -257,13 +257,12 @@ static void accept__lets_a_stopped_shard_go_on(void **state)
 	struct fixture f = open_example();
 
 	assert_shows(press(&f, "jK2/g2<Enter>A"),
-	             "kv/g2: force recovery? writes resume; recent writes are permanently lost (RPO");
-	assert_shows(screen(&f), "unbounded). y/N");
+	             "kv/g2: force a quorum on e? writes resume; it loses what survivors lack. y/N");
 	press(&f, "y");
 
 	assert_true(state_outcome(f.s, shard_named(f.m, 0, "g2", 2))->accepted);
 	assert_shows(screen(&f),
-	             "kv/g2: force recovery: writes resume; recent writes are permanently lost");
+	             "kv/g2: force a quorum on e: writes resume; it loses what survivors lack");
 	release(&f);
 }
 
@@ -275,7 +274,7 @@ static void accept__is_not_done_without_a_yes(void **state)
 
 	press(&f, "jK2/g2<Enter>");
 	for (size_t i = 0; i < sizeof(other) / sizeof(*other); i++) {
-		assert_shows(press(&f, "A"), "kv/g2: force recovery?");
+		assert_shows(press(&f, "A"), "kv/g2: force a quorum on e?");
 		assert_shows(press(&f, other[i]), "Nothing changed");
 	}
 	assert_int_equal(state_length(f.s), 1);
@@ -283,7 +282,7 @@ static void accept__is_not_done_without_a_yes(void **state)
 	ui_update(f.ui, &(struct event){.kind = EVENT_PASTE, .text = "y"});
 	ui_update(f.ui, &(struct event){.kind = EVENT_CLICK, .x = 3, .y = 4});
 	assert_int_equal(state_length(f.s), 1);
-	assert_shows(screen(&f), "kv/g2: force recovery?");
+	assert_shows(screen(&f), "kv/g2: force a quorum on e?");
 	release(&f);
 }
 

@@ -163,7 +163,7 @@ static void an_accepted_shard__keeps_the_cursor(void **state)
 
 	(void)state;
 	press(&f, ":kill b c<Enter>2/g3<Enter>k");
-	assert_shows(press(&f, "A"), "kv/g3: force recovery?");
+	assert_shows(press(&f, "A"), "kv/g3: force a quorum on e?");
 	press(&f, "y");
 	assert_string_equal(selected_shard(&f), "kv/g3");
 	assert_shows(press(&f, "A"), "Not needed: kv/g3 is still accepting writes");

@@ -9,6 +9,7 @@ struct surviving_data {
 	uint8_t *flushed; /* the same, and without a loss of unflushed data */
 	uint8_t *source;  /* intact, and the shard can go on from its data */
 	const struct replica_in_failover *replicas;
+	uint16_t leader;     /* after the step */
 	bool leader_has_all; /* it is known, and has every write that was acknowledged */
 	loss_causes crash;   /* the cause for writes that weren't flushed */
 };
@@ -55,6 +56,39 @@ static bool all_writes_kept(const struct vote_scope *scope, const struct quorums
 	       recent_writes_kept(scope, q, config, left, left->flushed);
 }
 
+/*
+ * Returns the lag of the copy that the shard goes on with. That is its leader, or else the one that
+ * is promoted first: a standby before a learner, and of those the one with the least lag.
+ */
+static duration lag_of_successor(const struct vote_scope *scope, const struct surviving_data *left)
+{
+	const struct shard_class *k = scope->class;
+	const bool is_whole = k->sem->min_fragments == 1; /* one copy has all data */
+	duration least[ROLES] = {0}, most = 0;
+	unsigned roles = 0;
+
+	if (!k->delays)
+		return k->sem->lag;
+	for (uint16_t i = 0; i < k->n; i++) {
+		const unsigned role = member_role(scope->members[i]);
+		const duration lag = class_delay(k, i);
+
+		if (!left->source[i] || !had_older_writes(scope->members[i]))
+			continue;
+		if (i == left->leader && is_whole && k->sem->has_leader && !semantics_elect_leader(k->sem))
+			return lag;
+		least[role] = roles >> role & 1 ? duration_min(least[role], lag) : lag;
+		roles |= 1u << role;
+		most = duration_max(most, lag);
+	}
+	static const uint8_t by_preference[] = {ROLE_VOTER, ROLE_STANDBY, ROLE_LEARNER};
+
+	ARRAY_EACH(role, by_preference, COUNT_OF(by_preference))
+		if ((roles >> *role & 1) && is_whole)
+			return least[*role];
+	return most;
+}
+
 /* Sets how far the best of these copies can be behind, and why. */
 static void find_lag_of_sources(const struct vote_scope *scope, const struct surviving_data *left,
                                 struct data_loss *loss)
@@ -70,11 +104,13 @@ static void find_lag_of_sources(const struct vote_scope *scope, const struct sur
 	for (uint16_t i = 0; i < scope->class->n; i++)
 		flushed += left->source[i] && had_older_writes(scope->members[i]) &&
 		           !(scope->members[i] & MEMBER_LOST_UNFLUSHED);
-	loss->causes = sem->lag == DURATION_NONE ? LOST_BY_UNLIMITED_LAG : LOST_BY_LAG;
-	loss->rpo = sem->lag;
+	const duration lag = lag_of_successor(scope, left);
+
+	loss->causes = lag == DURATION_NONE ? LOST_BY_UNLIMITED_LAG : LOST_BY_LAG;
+	loss->rpo = lag;
 	if (flushed < sem->min_fragments)
-		loss->rpo = duration_max(sem->lag, semantics_unflushed_time(sem));
-	if (loss->rpo != sem->lag)
+		loss->rpo = duration_max(lag, semantics_unflushed_time(sem));
+	if (loss->rpo != lag)
 		loss->causes = left->crash;
 }
 
@@ -199,7 +235,7 @@ struct data_loss loss_since_backup(const struct data_flow *flow)
 			continue;
 		loss.verdict = DATA_BACKUP;
 		if (!notes || !(notes[i] & NOTE_BACKUP_MISSED))
-			loss.rpo = flow->class->sem->backup_interval;
+			loss.rpo = duration_min(loss.rpo, class_delay(flow->class, i));
 	}
 	return loss;
 }
@@ -232,6 +268,7 @@ struct data_loss config_loss(const struct data_flow *flow, const struct config *
 	struct surviving_data left = {present, intact, same,
 	                              flushed, source, .replicas = flow->failover.replicas};
 
+	left.leader = flow->failover.leader;
 	left.crash = flow->failover.copies_lost_memory && n > 1 ? LOST_BY_LEADER_CRASH : LOST_BY_CRASH;
 	left.leader_has_all = !moved && sem->has_leader && sem->min_fragments == 1 &&
 	                      (config->members[config->leader] & MEMBER_IN_SYNC);

@@ -22,13 +22,27 @@ static void set_role(uint8_t *seat, unsigned role)
 	*seat = (uint8_t)((*seat & ~MEMBER_ROLE) | role);
 }
 
+/* Adds a candidate among those from `first` on, before the ones that lag more. */
+static void insert_by_lag(struct promotion_candidates *q, const struct shard_class *k,
+                          uint16_t first, uint16_t standby)
+{
+	const duration lag = class_delay(k, standby);
+	uint16_t at = q->nstandbys++;
+
+	for (; at > first && duration_exceeds(class_delay(k, q->standby[at - 1]), lag); at--)
+		q->standby[at] = q->standby[at - 1];
+	q->standby[at] = standby;
+}
+
 void promotion_add_role(struct promotion_candidates *q, const struct shard_class *k,
                         const uint8_t *members, const uint8_t *faults, unsigned role)
 {
+	const uint16_t first = q->nstandbys;
+
 	/* those that have followed the leader have newer data than those that were away */
 	for (uint16_t i = 0; next_in_role(k, members, faults, role, true, &i); i++)
 		if (members[i] & MEMBER_ASYNC)
-			q->standby[q->nstandbys++] = i;
+			insert_by_lag(q, k, first, i);
 	for (uint16_t i = 0; next_in_role(k, members, faults, role, true, &i); i++)
 		if (!(members[i] & MEMBER_ASYNC))
 			q->standby[q->nstandbys++] = i;

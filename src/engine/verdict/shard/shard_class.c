@@ -157,6 +157,7 @@ static void draft_class(struct class_draft *d, const struct shard_classes *ks, u
 	d->class.service = service;
 	d->class.roleset = m->shards[shard].roles;
 	d->class.roles = shard_roles(m, shard);
+	d->class.delays = shard_own_delays(m, shard);
 	d->class.n = (uint16_t)n;
 	d->class.nquorum_levels = sc->n;
 	d->class.nnesting = semantics_have_nearest_standbys(d->class.sem) ? (uint8_t)m->nlevels : 0;
@@ -189,6 +190,7 @@ static bool same_class(const struct shard_class *a, const struct shard_class *b,
                        const uint16_t *local_domains)
 {
 	return a->service == b->service && a->roleset == b->roleset &&
+	       own_delays_equal(a->delays, b->delays) &&
 	       !memcmp(a->local_domains, local_domains, local_domains_size(a));
 }
 
@@ -231,7 +233,9 @@ static void find_service_classes(struct shard_classes *ks, struct table *index,
 
 	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
 		bool like_last = plain && shard > sv->first_shard &&
-		                 m->shards[shard].roles == m->shards[shard - 1].roles;
+		                 m->shards[shard].roles == m->shards[shard - 1].roles &&
+		                 own_delays_equal(shard_own_delays(m, shard),
+		                                  shard_own_delays(m, shard - 1));
 
 		if (like_last) {
 			ks->of_shard[shard] = ks->of_shard[shard - 1];
@@ -312,6 +316,44 @@ static uint16_t group_copies(struct shard_class *k, const struct quorum_levels *
 	return n;
 }
 
+uint16_t class_number_of_interval(const struct shard_class *k, uint16_t backup)
+{
+	uint16_t number = 0;
+
+	for (uint16_t i = 0; k->delays && i < backup; i++) {
+		if (k->roles[i] != ROLE_BACKUP)
+			continue;
+		if (class_delay(k, i) == class_delay(k, backup))
+			break;
+		number++;
+	}
+	return number;
+}
+
+/* Sets the roles and delays of a placement, whose copies are counted, and appends the backups. */
+static void add_backups_to_placement(struct arena *arena, const struct shard_class *k,
+                                     struct shard_class *placed)
+{
+	uint8_t roles[MAX_COPIES] = {ROLE_VOTER};
+	duration delays[MAX_COPIES];
+
+	for (uint16_t i = 0; i < placed->n; i++)
+		delays[i] = USUAL_DELAY;
+	for (uint16_t i = 0; i < k->n && placed->n < MAX_COPIES; i++) {
+		if (k->roles[i] != ROLE_BACKUP)
+			continue;
+		delays[placed->n] = own_delay(k->delays, i);
+		roles[placed->n++] = ROLE_BACKUP;
+	}
+	placed->roles = arena_copy(arena, roles, placed->n);
+	if (!k->delays)
+		return;
+	const struct own_delays own = {k->delays->shard, placed->n,
+	                               arena_copy(arena, delays, placed->n * sizeof(*delays))};
+
+	placed->delays = arena_copy(arena, &own, sizeof(own));
+}
+
 /*
  * Adds the class of a single placement. Its copies are in different domains of all levels, except
  * for the one in which they are counted. The backups follow them.
@@ -330,11 +372,7 @@ static void add_placement_class(struct shard_classes *ks, struct shard_class *k)
 
 	if (!n)
 		return;
-	uint8_t roles[MAX_COPIES] = {ROLE_VOTER};
-
-	for (uint16_t i = 0; i < k->n && placed.n < MAX_COPIES; i++)
-		if (k->roles[i] == ROLE_BACKUP)
-			roles[placed.n++] = ROLE_BACKUP;
+	add_backups_to_placement(&ks->arena, k, &placed);
 	uint16_t *local_domains = arena_alloc(&ks->arena, sizeof(uint16_t) * sc->n * placed.n + 1);
 	for (uint8_t l = 0; l < sc->n; l++) {
 		bool within = k->sem->copies.within == sc->level[l];
@@ -347,7 +385,6 @@ static void add_placement_class(struct shard_classes *ks, struct shard_class *k)
 			of_level[i] = NO_LOCAL_DOMAIN;
 	}
 	placed.local_domains = local_domains;
-	placed.roles = arena_copy(&ks->arena, roles, placed.n);
 	vec_push(&ks->all, placed);
 	k->placement = &ks->all.at[ks->all.len - 1];
 }

@@ -13,6 +13,7 @@
 #include "base/mem.h"
 #include "engine/outcome.h"
 #include "engine/state.h"
+#include "model/delays.h"
 #include "model/ids.h"
 #include "model/recovery_limits.h"
 #include "model/roles.h"
@@ -40,6 +41,7 @@ struct shard_class {
 	uint32_t roleset;
 	uint16_t n;           /* number of replicas */
 	const uint8_t *roles; /* [n] configured roles */
+	const struct own_delays *delays; /* or NULL: see class_delay() */
 	uint8_t nquorum_levels;
 	uint16_t nlocal_domains[MAX_QUORUM_LEVELS]; /* number of distinct domains of each level */
 	/* [nquorum_levels][n]; NO_LOCAL_DOMAIN if the replica is above the level */
@@ -69,7 +71,10 @@ struct shard_class {
 	uint32_t healthy;
 };
 
-/* Each placement has all backups, counted apart from the copies: see class_copy_group(). */
+/*
+ * Each placement has all backups, counted apart from the copies: see class_copy_group(). Those with
+ * other intervals are in the groups below this one.
+ */
 #define GROUP_OF_BACKUPS 63u
 
 /* The distinct levels in the quorum expressions of a service. */
@@ -118,6 +123,15 @@ static inline unsigned class_closeness(const struct shard_class *k, uint16_t i, 
 	return 0;
 }
 
+/* Returns how far a replica can be behind: the interval of a backup, or the lag of any other. */
+static inline duration class_delay(const struct shard_class *k, uint16_t i)
+{
+	return delay_in_role(k->sem, k->delays, i, k->roles[i]);
+}
+
+/* Returns how many backups are listed before the first with the interval of this one. */
+uint16_t class_number_of_interval(const struct shard_class *k, uint16_t backup);
+
 /* Returns the domain in which the copies on replica i are counted: struct copies. */
 static inline uint16_t class_copy_group(const struct shard_class *k, const struct quorum_levels *sc,
                                         uint16_t i)
@@ -125,7 +139,7 @@ static inline uint16_t class_copy_group(const struct shard_class *k, const struc
 	uint8_t within = k->sem->copies.within;
 
 	if (k->roles[i] == ROLE_BACKUP)
-		return GROUP_OF_BACKUPS;
+		return (uint16_t)(GROUP_OF_BACKUPS - MIN(class_number_of_interval(k, i), MAX_COPIES - 1));
 	return within ? k->local_domains[(size_t)sc->of_level[within] * k->n + i] : 0;
 }
 

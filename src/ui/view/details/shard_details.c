@@ -12,6 +12,7 @@
 #include "output/words/forecast_words.h"
 #include "output/words/loss_lines.h"
 #include "output/words/name_words.h"
+#include "output/words/recovery_words.h"
 #include "output/words/state_words.h"
 #include "output/words/step_lines.h"
 #include "output/words/unknown_lines.h"
@@ -289,7 +290,15 @@ static void add_recovery_commands(struct document *doc, const struct ui *ui, uin
 		                    document_text(doc, "bring back {place %u}", *lacks));
 	else if (n)
 		details_add_command(doc, ui, "restore", "bring back what it lacks");
-	if (!accept_helps(ui, shard, &then))
+	const struct recovery_step *step = find_ready_step(ui, shard);
+
+	if (step) {
+		details_add_command(doc, ui, "accept-group",
+		                    TEXT(&doc->arena, sb_add_recovery_action, step, NULL));
+		if (step->loss.extent)
+			document_detail(doc, "%s", TEXT(&doc->arena, sb_add_cost, step->loss));
+	}
+	if (step || !accept_helps(ui, shard, &then))
 		return;
 	details_add_command(doc, ui, "accept-group",
 	                    n || !then.started ? "continue with what is up" : "start it");

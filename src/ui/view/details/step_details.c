@@ -51,7 +51,8 @@ static void count_recovery(struct recovery_timeline *c, const struct model *m, u
 		struct recovery *r = &c->all.at[i];
 
 		if (r->outcome.rto == o->rto && r->outcome.rto_parts == o->rto_parts &&
-		    r->outcome.wait.length == o->wait.length && r->outcome.wait.cause == o->wait.cause) {
+		    r->outcome.wait.length == o->wait.length &&
+		    r->outcome.wait.through == o->wait.through) {
 			r->n++;
 			return;
 		}

@@ -124,19 +124,25 @@ static bool awaits_operator(const struct shard_snapshot *now)
 }
 
 /*
- * Returns the selected line, or else the first one that awaits an operator. NULL if there is none.
+ * Returns the selected line, or else one that awaits an operator: the first whose step is ready, or
+ * the first of all. NULL if there is none.
  */
 static const struct shown_line *find_line_to_accept(const struct ui *ui)
 {
 	const struct replicas *v = REPLICAS(ui);
+	const struct shown_line *first = NULL;
 
 	if (selected_line(v))
 		return selected_line(v);
-	VEC_EACH(line, &v->lines)
-		if (has_own_rows(line) && snapshot_of_line(v, line)->flags & SHARD_NO_WRITES &&
-		    awaits_operator(snapshot_of_line(v, line)))
+	VEC_EACH(line, &v->lines) {
+		if (!has_own_rows(line) || !(snapshot_of_line(v, line)->flags & SHARD_NO_WRITES) ||
+		    !awaits_operator(snapshot_of_line(v, line)))
+			continue;
+		if (find_ready_step(ui, row_of_line(v, line)->first))
 			return line;
-	return NULL;
+		first = first ? first : line;
+	}
+	return first;
 }
 
 static uint32_t shard_to_accept(const struct ui *ui)

@@ -324,7 +324,9 @@ static bool is_for_witnesses(const struct brute *b, uint32_t replica, domain_id 
 /* Evaluates the placement in a new model with only this shard. */
 static bool holds(struct brute *b)
 {
-	struct single_shard_model *solo = single_shard_model_new(b->m, b->sv, shard_roles(b->m, b->shard), b->n, b->places);
+	struct single_shard_model *solo = single_shard_model_new(
+		b->m, b->sv, shard_roles(b->m, b->shard), b->n, b->places,
+		shard_own_delays(b->m, b->shard));
 	struct engine *e = engine_new(&solo->model);
 	struct analysis *a = analysis_new(e);
 	bool good = true;

@@ -1,0 +1,115 @@
+/*
+ * backup_changes - compares what a shard loses if only backups are left
+ *
+ * A deletion that was replicated spares every backup. A failure of all domains with a live copy
+ * also takes the backups there. Both files get the same failure, so that one more live copy beside
+ * a backup is no change for the worse.
+ */
+#include "analysis/diff/diff_p.h"
+#include "model/delays.h"
+
+struct backup_question {
+	const struct diff *d;
+	uint32_t shards[DIFF_SIDES];
+	uint8_t levels[DIFF_SIDES]; /* of the domains that fail; 0 if none does */
+};
+
+/* Returns whether a domain of one file has a live copy in either file. */
+static bool has_live_copy(const struct backup_question *q, enum diff_side side, domain_id domain)
+{
+	for (enum diff_side listing = 0; listing < DIFF_SIDES; listing++) {
+		const struct model *m = diff_model(q->d, listing);
+		const uint32_t shard = q->shards[listing];
+		const domain_id same = listing == side ? domain : q->d->places[side][domain];
+
+		for (uint32_t i = 0; same != NO_MATCH && i < shard_size(m, shard); i++)
+			if (role_info[shard_roles(m, shard)[i]].holds_live_copy &&
+			    domain_contains(m, same, shard_places(m, shard)[i]))
+				return true;
+	}
+	return false;
+}
+
+static bool is_backup_spared(const struct backup_question *q, enum diff_side side, domain_id place)
+{
+	const domain_id domain = domain_at_level(diff_model(q->d, side), place, q->levels[side]);
+
+	return !q->levels[side] || domain == NO_DOMAIN || !has_live_copy(q, side, domain);
+}
+
+static struct data_amount loss_with_only_backups(const struct backup_question *q,
+                                                 enum diff_side side)
+{
+	const struct model *m = diff_model(q->d, side);
+	const uint32_t shard = q->shards[side];
+	duration age = DURATION_NONE;
+	bool is_any_left = false;
+
+	for (uint32_t i = 0; i < shard_size(m, shard); i++) {
+		if (shard_roles(m, shard)[i] != ROLE_BACKUP ||
+		    !is_backup_spared(q, side, shard_places(m, shard)[i]))
+			continue;
+		is_any_left = true;
+		age = duration_min(age, replica_delay(m, shard, i));
+	}
+	if (!is_any_left)
+		return (struct data_amount){.kind = AMOUNT_ALL};
+	const struct missing_data since = {.flags = age ? SHARD_WRITES_AT_RISK : 0, .at_risk = age};
+
+	return missing_data_amount(since, LOSS_FLAGS);
+}
+
+/* Systems differ in the interval that we assume, but another system changes no backup. */
+static bool only_changes_assumed_interval(const struct backup_question *q,
+                                          const struct result_change *c)
+{
+	for (enum diff_side side = 0; side < DIFF_SIDES; side++)
+		if (shard_semantics(diff_model(q->d, side), q->shards[side])->states_every ||
+		    c->at[side].loss.kind == AMOUNT_ALL)
+			return false;
+	return true;
+}
+
+/* Adds the change unless its sense is among those that are `listed`. */
+static void add_backup_change(struct diff *d, const struct backup_question *q, uint32_t service,
+                              unsigned *listed)
+{
+	struct result_change c = diff_compare_losses(service, loss_with_only_backups(q, DIFF_OLD),
+	                                             loss_with_only_backups(q, DIFF_NEW));
+
+	if (!(c.loss_sense & ~*listed) || only_changes_assumed_interval(q, &c))
+		return;
+	if (q->levels[DIFF_NEW])
+		c.level = q->levels[DIFF_NEW];
+	vec_push(&d->results[ON_ONLY_BACKUPS], c);
+	*listed |= c.loss_sense;
+}
+
+/* Tries a deletion, and then the levels from the narrowest up. */
+static void compare_backups_of_shard(struct diff *d, struct backup_question q, uint32_t service,
+                                     unsigned *listed)
+{
+	add_backup_change(d, &q, service, listed);
+	for (uint8_t level = (uint8_t)diff_model(d, DIFF_NEW)->nlevels; level; level--) {
+		q.levels[DIFF_NEW] = level;
+		q.levels[DIFF_OLD] = d->old_level[level];
+		if (q.levels[DIFF_OLD] && d->is_edited[service])
+			add_backup_change(d, &q, service, listed);
+	}
+}
+
+void diff_compare_backups(struct diff *d, uint32_t service)
+{
+	const struct service *was = &diff_model(d, DIFF_OLD)->services[d->services[DIFF_NEW][service]];
+	const struct service *is = &diff_model(d, DIFF_NEW)->services[service];
+	const bool is_resharded = d->shards_only[DIFF_NEW][service] == is->nshards;
+	unsigned listed = 0;
+
+	for (uint32_t shard = is->first_shard; shard < is->first_shard + is->nshards; shard++) {
+		const uint32_t former = is_resharded ? was->first_shard : d->shards[DIFF_NEW][shard];
+		const struct backup_question q = {d, .shards = {[DIFF_OLD] = former, [DIFF_NEW] = shard}};
+
+		if (former != NO_MATCH)
+			compare_backups_of_shard(d, q, service, &listed);
+	}
+}
