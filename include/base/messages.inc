@@ -441,7 +441,7 @@ MESSAGE(MSG_PATRONI_MEMBERS_DISAPPEAR,
         "that all are in it")
 REWORDED(MSG_PATRONI_STANDBY_CLUSTER,
          "this standby cluster accepts no writes; list it with its primary cluster in one service, "
-         "as postgres-streaming",
+         "as patroni-standby-cluster",
          "this cluster follows another one, whose file tells the rest")
 MESSAGE(MSG_PATRONI_MAINTENANCE_MODE,
         "maintenance mode is on: Patroni fails over only after 'patronictl resume'")

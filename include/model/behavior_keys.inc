@@ -73,6 +73,12 @@ KEY(SWITCHES, "switches", BEHAVIOR_WORD, MEMBER(switches), .preset = "nothing",
 		{"leader", SWITCHES_LEADER, "The leader, as with 'failover: operator'."},
 		{"site", SWITCHES_SITE, "The site: replicas outside the first one's site are standbys."}))
 
+KEY(LEARNERS, "learners", BEHAVIOR_WORD, MEMBER(promotes_learners), .preset = "forced",
+	.help = "How a learner takes over where other failovers are automatic.",
+	CHOICES(
+		{"forced", false, "Only in an emergency step, which no requirement counts on."},
+		{"promoted", true, "A person promotes it, which is a recovery by hand."}))
+
 KEY(FENCING, "fencing", BEHAVIOR_WORD, MEMBER(fencing), .preset = "quorum", .is_reserved = true,
 	.help = "What prevents a split brain during a partition.",
 	CHOICES(

@@ -8,20 +8,23 @@
 #include "model/service.h"
 
 enum procedure {
-	PROCEDURE_PROMOTE,  /* makes another replica the leader */
-	PROCEDURE_ENLIST,   /* lets a standby acknowledge for a leader that still runs */
-	PROCEDURE_START,    /* starts members that wait for an operator */
-	PROCEDURE_FORCE,    /* continues without the majority */
-	PROCEDURE_LOWER,    /* accepts writes with fewer replicas */
-	PROCEDURE_RESTORE,  /* from a backup */
-	PROCEDURE_PREPARE,  /* saves what a restart of a survivor would discard */
-	PROCEDURE_FRESHEST, /* finds the survivor with the latest writes */
-	PROCEDURE_REJOIN,   /* what must happen before the old members return */
-	PROCEDURE_RAISE,    /* restores the quorum once they are back */
+	PROCEDURE_PROMOTE,   /* makes another replica the leader */
+	PROCEDURE_ENLIST,    /* lets a standby acknowledge for a leader that still runs */
+	PROCEDURE_START,     /* starts members that wait for an operator */
+	PROCEDURE_FORCE,     /* continues without the majority */
+	PROCEDURE_LOWER,     /* accepts writes with fewer replicas */
+	PROCEDURE_RESTORE,   /* from a backup */
+	PROCEDURE_PREPARE,   /* saves what a restart of a survivor would discard */
+	PROCEDURE_FRESHEST,  /* finds the survivor with the latest writes */
+	PROCEDURE_REJOIN,    /* what must happen before the old members return */
+	PROCEDURE_RAISE,     /* restores the quorum once they are back */
 	PROCEDURE_RECONNECT, /* continues with a new, empty coordinator */
-	PROCEDURE_HINT,     /* how to get a plan with commands */
-	PROCEDURE_SOURCE,   /* where the manual says all this */
-	PROCEDURE_TESTED,   /* which steps were tested on a real cluster (tests/lab) */
+	PROCEDURE_CATCH_UP,  /* lets a standby get all writes before the leader is shut down */
+	PROCEDURE_FAILBACK,  /* moves back to the old members, if that is no second promotion */
+	PROCEDURE_FOLLOWER,  /* where the manual says how to promote a cluster that follows another */
+	PROCEDURE_HINT,      /* how to get a plan with commands */
+	PROCEDURE_SOURCE,    /* where the manual says all this */
+	PROCEDURE_TESTED,    /* which steps were tested on a real cluster (tests/lab) */
 	PROCEDURES
 };
 
@@ -38,6 +41,7 @@ struct procedures {
 	enum forcing forcing;
 	bool covers_restore; /* PROCEDURE_SOURCE also says how to restore a backup */
 	bool rebuilds_coordinator; /* with PROCEDURE_RECONNECT, or as the manual says */
+	bool is_from_file;         /* the user wrote them, so they are printed for any design */
 	/* Only in a system, which can stand for several products: */
 	const char *const *names;      /* the `system` values that they are for, then NULL; or NULL */
 	const struct procedures *next; /* for other names */

@@ -534,7 +534,7 @@ static void release_loader(struct loader *l)
 	         l->found_effects.at, l->load_entries.at, l->services.at, l->needs.at, l->facts.at,
 	         l->replica_services.at, l->places.at, l->roles.at, l->role_words.at, l->role_uses.at,
 	         l->member_keys.at, l->stray_settings.at, l->backups.at, l->delays.at,
-	         l->upper_replicas.all.at);
+	         l->standby_clusters.at, l->upper_replicas.all.at);
 	load_errors_release(&l->errors);
 }
 

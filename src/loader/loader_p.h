@@ -187,6 +187,7 @@ struct loader {
 	VEC(struct member_key) member_keys;       /* of the current service */
 	VEC(struct stray_setting) stray_settings; /* of the current service */
 	VEC(struct listed_backup) backups;        /* of the current service: see backups.c */
+	VEC(struct scalar) standby_clusters;      /* what each follows: see standby_cluster.c */
 	VEC(struct stated_delay) delays;          /* of the current service: see replica_delays.c */
 	struct src_pos backup_without_interval;   /* of the current service; or line 0 */
 

@@ -623,7 +623,13 @@ static bool parse_action(struct parser *p)
 		return complain_of(p, p->words[--p->at], " takes %s", operands_of(p, verb));
 	if (noperands > form->most)
 		return complain_of_extra_word(p, verb);
-	return parse_operands(p, verb, noperands);
+	const bool is_promote = !strcmp(p->words[p->at - 1], promote_word);
+	const size_t first = p->actions.len;
+	const bool ok = parse_operands(p, verb, noperands);
+
+	for (size_t i = first; i < p->actions.len; i++)
+		p->actions.at[i].is_promote = is_promote;
+	return ok;
 }
 
 /*

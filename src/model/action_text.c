@@ -95,19 +95,31 @@ static bool can_omit_verb(const struct action *a, const struct action *b)
 	       a->late_ms == b->late_ms && a->disk == b->disk;
 }
 
-void sb_add_step(struct strbuf *sb, const struct model *m, const struct step *step)
+static void add_actions_of_step(struct strbuf *sb, const struct model *m, const struct step *step,
+                                bool is_as_typed)
 {
 	const struct action *all = step->actions;
 
 	ARRAY_EACH(a, all, step->nactions) {
 		if (a == all || !can_omit_verb(a - 1, a))
-			sb_addf(sb, "%s%s", a == all ? "" : " and ", verb_names[a->verb]);
+			sb_addf(sb, "%s%s", a == all ? "" : " and ",
+			        is_as_typed && a->is_promote ? promote_word : verb_names[a->verb]);
 		add_operands(sb, m, a);
 		if (a->verb == VERB_SLOW && (a + 1 == all + step->nactions || !can_omit_verb(a, a + 1))) {
 			sb_addc(sb, ' ');
 			sb_add_slow_time(sb, a->late_ms, a->disk);
 		}
 	}
+}
+
+void sb_add_step(struct strbuf *sb, const struct model *m, const struct step *step)
+{
+	add_actions_of_step(sb, m, step, false);
+}
+
+void sb_add_step_as_typed(struct strbuf *sb, const struct model *m, const struct step *step)
+{
+	add_actions_of_step(sb, m, step, true);
 }
 
 void sb_add_action(struct strbuf *sb, const struct model *m, const struct action *action)

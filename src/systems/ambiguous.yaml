@@ -35,7 +35,7 @@
   plain: primary-standby
   choices:
     primary-backup: a single server
-    primary-standby: replicas, which a person promotes
+    redis-replication: replicas, which a person promotes
     redis-sentinel: a primary with replicas and sentinels
     redis-cluster: shards with replicas
     elasticache: managed; see also memorystore and azure-cache-for-redis
@@ -290,10 +290,10 @@
   choices:
     mysql-group-replication: "with 'failover: manual', 'lag', and 'role: standby' on each member of the replica cluster"
     active-passive: "each whole cluster is one replica, the primary first; set 'lag'"
-- names: [ccr, elasticsearch-ccr, opensearch-ccr, ticdc, vault-dr, rbd-mirror, rbd-mirroring, ceph-rbd-mirror, standby-cluster, patroni-standby-cluster]
+- names: [ccr, elasticsearch-ccr, opensearch-ccr, ticdc, vault-dr, rbd-mirror, rbd-mirroring, ceph-rbd-mirror, standby-cluster]
   choices:
     active-passive: "each whole cluster is one replica, the primary first; set 'lag'"
-    postgres-streaming: the servers of two PostgreSQL clusters, the primary first
+    patroni-standby-cluster: the servers of two Patroni clusters, the primary first
 - names: [pilot-light]
   choices:
     stateless: "an app, with 'role: standby' in the second site, 'failover: manual', and the time to start it as 'promote'"

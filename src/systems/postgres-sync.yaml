@@ -109,7 +109,7 @@ offers:
       against: [pause]
       how: use ANY instead of FIRST in synchronous_standby_names on each server, and reload
     - against: [outage]
-      how: give each server its own application_name in primary_conninfo; then, on each server, list all of them in synchronous_standby_names, including the primary, and reload
+      how: give each server its own application_name in primary_conninfo, and reload; then, on each server, list all of them in synchronous_standby_names, including the primary, and reload
       voters: all
     - set: {copies: 3}
       against: [loss]

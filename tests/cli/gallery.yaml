@@ -410,6 +410,9 @@
           f5                2 of 3 reachable      degraded     -
           online-banking    2 of 4 reachable      degraded     -
 
+          sides:    core-db         requests to sql03 fail, if they need the leader
+                    san             requests to esx03 fail, if they need the leader
+                    payments-queue  requests to mq03 fail, if they need the leader
           way out:  active-directory  end the partition
           pauses:   san             30 s
                     online-banking  30 s, because of san
@@ -1194,7 +1197,7 @@
           ldap       1 up, needs 1       no spare
 
           first:    hand over slurmctld:
-                      stop writes, promote a standby, and let all others follow it
+                      stop writes, wait until a standby has them all, promote it, and let all others follow it
                     move slurmdb from head1 to head2
                     and more, because this remains:
                       home would pause

@@ -14,8 +14,9 @@ from typing import Any
 import drill_records
 import drills
 import fix_records
-from drill import service
+from drill import FullStop, service
 from drill_records import Record, builtin_systems, entries_with_steps, steps_of, texts_of
+from full_stop import printed_order
 
 REFERENCE = f'{drill_records.HERE}/../../docs/reference/custom-systems.md'
 # Other spellings of the names in the drills. An operator, a fork or a managed service needs its own drill.
@@ -90,15 +91,23 @@ def check_printed_drills(program: str, records: Records) -> Iterator[str]:
         for drill in operator.drills:
             placement, record = drill.placement(), records[product]
             followed = record['drills'].get(drill.name, {}).get('followed', {})
-            printed = {f'{system} {key}': texts_of(system)[key].splitlines() for step in plan_steps(program, placement, drill.actions())
+            printed = {f'{system} {key}': texts_of(system)[key].splitlines() for actions in drill.plans()
+                       for step in plan_steps(program, placement, actions)
                        for system in [placement['services'][drill_records.author_of(step)]['system']]
                        for key in drill_records.printed_lines(system, step)}
             if printed != {title: record['texts'][title] for title in followed}:
                 yield f'{product}/{drill.name}: the plan differs from the recorded one'
-            shown = letters(revive(program, placement, drill.actions()))
+            shown = letters(''.join(revive(program, placement, actions) for actions in drill.plans()))
             for title, numbers in followed.items():
                 if any(letters(record['texts'][title][int(number) - 1]) not in shown for number in numbers.split()):
                     yield f'{product}/{drill.name}: the answer lacks a part of {title}'
+
+
+def check_orders(program: str, records: Records) -> Iterator[str]:
+    for product, operator in drills.OPERATORS.items():
+        for drill in operator.drills:
+            if isinstance(drill, FullStop) and records[product]['drills'].get(drill.name, {}).get('order') != printed_order(program, drill):
+                yield f'{product}/{drill.name}: the order differs from the recorded one'
 
 
 def names_with_recovery() -> set[str]:
@@ -158,7 +167,7 @@ def check_the_check(records: Records) -> Iterator[str]:
 def main(program: str) -> None:
     records = {product: drill_records.load(product) for product in drills.OPERATORS}
     wrong = [*check_drills(records), *(text for entry in entries_with_steps() for text in check_entry(records, entry)),
-             *check_printed_drills(program, records), *check_inheritance(program), *check_moves(),
+             *check_printed_drills(program, records), *check_inheritance(program), *check_moves(), *check_orders(program, records),
              *check_reference(records), *check_the_check(records), *fix_records.check_drills(program),
              *fix_records.check_coverage()]
     if wrong:

@@ -44,6 +44,45 @@ class Drill:
     def actions(self) -> str:
         return self.after or f'kill {self.lost}'
 
+    def plans(self) -> list[str]:
+        """The actions after which it asks for a plan."""
+        return [self.actions()]
+
+    def spares(self) -> list[str]:
+        """Hosts that need a machine, although no service lists them."""
+        return []
+
+    def three_times(self) -> list['Drill']:
+        return [self.but(f'{self.name}-{number}') for number in (1, 2, 3)]
+
+
+@dataclass
+class RoundTrip(Drill):
+    """The site east, with the members in `lost`, fails and later takes over again: see round_trip.py."""
+    west: str = 'n2 n3'
+    promotes_again: bool = True     # the way back is a second plan; otherwise, the first one has it
+
+    def placement(self) -> dict[str, Any]:
+        third = [host for other in self.others.values() for host in other['replicas']]
+        topology = {'east': self.lost.split(), 'west': self.west.split(), **({'third': third} if third else {})}
+        return {**super().placement(), 'topology': topology}
+
+    def plans(self) -> list[str]:
+        return ['kill east', *['kill east then promote db then heal east then drain west'] * self.promotes_again]
+
+    def spares(self) -> list[str]:
+        return self.west.split()
+
+
+class FullStop(Drill):
+    """The members in `lost` are shut down and started in the printed order: see full_stop.py."""
+
+    def actions(self) -> str:
+        return f'drain {self.lost} then heal'
+
+    def plans(self) -> list[str]:
+        return []
+
 
 def service(system: str, members: int, *further_roles: str, **settings: object) -> dict[str, Any]:
     """A service on n1, n2 and so on."""
@@ -114,6 +153,37 @@ class Operator:
     def next_to_fail(self) -> list[str]:
         """The members whose loss ends the drill."""
         return []
+
+    # ---- there and back ----
+
+    stop_writes: Callable[[], None]     # set during a round trip
+    new_homes: list[str] = []           # the hosts on which its plan goes on
+
+    def fall_behind(self) -> None:
+        """Lets the second site miss the last writes before the first one fails."""
+        for member in self.survivors:
+            self.cluster.machines[member].hold_back([self.cluster.machines[old] for old in self.old])
+        time.sleep(0.5)
+        for old in self.old:
+            self.cluster.machines[old].turn_off()
+        for member in self.survivors:
+            self.cluster.machines[member].hold_back([self.cluster.machines[old] for old in self.old], False)
+
+    def restart_primary(self) -> None:
+        self.stop(self.chosen)
+        self.start(self.chosen)
+
+    def swap_sites(self) -> None:
+        """Makes the first site the one that goes on, and remembers who leads the other."""
+        self.former, self.chosen = self.chosen, self.old[0]
+        self.old, self.survivors = self.survivors, self.old
+
+    def shut_down_old_site(self) -> None:
+        for member in sorted(self.old, key=lambda member: member == self.former):
+            self.stop(member)
+
+    def primaries(self) -> list[str]:
+        return [member for member in self.old + self.survivors if self.accepts_write(member, 1)]
 
     # ---- clients ----
 

@@ -10,7 +10,7 @@ import yaml
 HERE = os.path.dirname(os.path.abspath(__file__))
 RECORDS = f'{HERE}/recorded/recovery'
 SYSTEMS = f'{HERE}/../../src/systems'
-NO_STEPS = 'for', 'source', 'tested', 'hint'    # keys of `recovery`
+NO_STEPS = 'for', 'source', 'tested', 'hint', 'follower'    # keys of `recovery`
 Record = dict[str, Any]
 
 
@@ -57,7 +57,8 @@ def printed_lines(system: str, step: dict[str, Any]) -> dict[str, list[str]]:
     how = step.get('how', [])
     how_key = next((key for key in [step['do'], *own] if set(how) <= set(own.get(key, []))), 'how')
     prepare, freshest, afterward = (step.get(key, '').splitlines() for key in ('prepare', 'freshest', 'rejoin'))
-    printed = {'prepare': prepare, 'freshest': freshest, how_key: how, 'rejoin': afterward, 'raise': afterward}
+    printed = {'prepare': prepare, 'freshest': freshest, how_key: how, 'rejoin': afterward, 'raise': afterward,
+               **{key: step.get(key, '').splitlines() for key in ('catch_up', 'failback')}}
     found = {key: [line for line in lines if line in own.get(key, [])] for key, lines in printed.items()}
     return {key: lines for key, lines in found.items() if lines}
 
@@ -69,16 +70,17 @@ def load(product: str) -> Record:
 
 def save(product: str, name: str, version: str, result: dict[str, Any]) -> None:
     """Records a drill. Earlier ones that followed another wording of its texts no longer count."""
-    record, followed = load(product), {}
+    record = load(product)
+    followed: dict[str, str] = {}
     for text in result.get('texts', []):
         title = f'{text["system"]} {text["key"]}'
         if record['texts'].get(title) != text['lines']:
             record['drills'] = {other: run for other, run in record['drills'].items() if title not in run['followed']}
         record['texts'][title] = text['lines']
-        followed[title] = ' '.join(str(number + 1) for number in text['followed'])
+        numbers = {*map(int, followed.get(title, '').split()), *(number + 1 for number in text['followed'])}
+        followed[title] = ' '.join(map(str, sorted(numbers)))
     record['drills'][name] = {'version': version, 'writes': result.get('writes'), 'missing': result.get('missing'), 'followed': followed}
-    if result.get('then_lost'):
-        record['drills'][name]['then_lost'] = result['then_lost']
+    record['drills'][name].update({key: result[key] for key in ('then_lost', 'failover', 'primaries', 'order') if result.get(key)})
     os.makedirs(RECORDS, exist_ok=True)
     with open(f'{RECORDS}/{product}.yaml', 'w') as file:
         file.write('# Written by `lab.py --save recover`. For each drill, `followed` has the numbers of the lines in `texts`.\n')

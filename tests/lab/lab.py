@@ -279,7 +279,7 @@ def find_drills(products: dict[str, Any], names: list[str]) -> list[tuple[str, A
 
 def recover(product: str, drill: Drill) -> dict[str, Any]:
     logs = f'{LOGS}/recover/{product}/{drill.name}'
-    [said, *_] = run_apart('recovery.py', logs, product, drill.name)
+    [said, *_] = run_apart('run_drill.py', logs, product, drill.name)
     result = said.get('failed') or f'{said["missing"]} of {said["writes"]} writes missing'
     if not drill_records.has_passed(said, drill.is_control):
         result = f'FAILED: {result}; see {os.path.relpath(logs)}/play.log'

@@ -5,11 +5,9 @@ import json
 import os
 import sys
 import time
-import traceback
 from collections.abc import Iterable
 from typing import Any
 
-import drills
 import network
 from cluster import Cluster, retry
 from drill import PATIENCE, TOOLS, Drill, Operator, wait_until
@@ -43,7 +41,7 @@ def boot_cluster(cluster: Cluster) -> None:
 
 
 def start_cluster(program: str, kind: type[Operator], drill: Drill, logs: str) -> Operator:
-    operator = kind(create_cluster(program, kind.cluster_type, drill.placement(), logs), drill)
+    operator = kind(create_cluster(program, kind.cluster_type, drill.placement(), logs, drill.spares()), drill)
     boot_cluster(operator.cluster)
     operator.set_up()
     return operator
@@ -132,8 +130,9 @@ class Recovery:
         self.operator = operator
         placement = operator.cluster.placement
         told = json.loads(ask(placement.program, 'revive', placement.path, '--after', actions, '--format', 'json'))
+        self.steps: list[dict[str, Any]] = told['plan']['steps']
         texts = {(author_of(step), key): Instructions(texts_of(system)[key], lines)
-                 for step in told['plan']['steps'] for system in [placement.services[author_of(step)]['system']]
+                 for step in self.steps for system in [placement.services[author_of(step)]['system']]
                  for key, lines in printed_lines(system, step).items()}
         self.texts = [(service, key, text) for (service, key), text in texts.items()]
         if not self.texts:
@@ -200,19 +199,3 @@ def play(operator: Operator) -> dict[str, Any]:
     if then_lost:
         missing = fail_once_more(disaster, then_lost)
     return {'writes': required, 'missing': missing, 'texts': recovery.followed(), 'then_lost': ' '.join(then_lost)}
-
-
-def main(program: str, product: str, name: str, logs: str) -> None:
-    kind = drills.OPERATORS[product]
-    [drill] = [one for one in kind.drills if one.name == name]
-    try:
-        result = play(start_cluster(program, kind, drill, logs))
-    except Exception as error:
-        traceback.print_exc()
-        result = {'failed': repr(error)}
-    print(json.dumps(result), flush=True)
-    os._exit(0)     # some client libraries wait for their servers
-
-
-if __name__ == '__main__':
-    main(*sys.argv[1:])

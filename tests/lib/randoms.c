@@ -524,8 +524,8 @@ static void add_limits(struct planned_service *s, struct rng *r)
 	const size_t len = strlen(s->fields);
 	const char *loss = PICK(r, losses);
 
-	snprintf(s->fields + len, sizeof(s->fields) - len, "    %s\n    rto: %s\n", loss,
-	         PICK(r, times));
+	snprintf(s->fields + len, sizeof(s->fields) - len,
+	         "    %s\n    rto: %s\n    learners: promoted\n", loss, PICK(r, times));
 	ARRAY_EACH(shard, s->shards, s->nshards)
 		ARRAY_EACH(role, shard->roles, shard->n) {
 			if (!strcmp(*role, "backup") || (strcmp(*role, "voter") != 0 && rng_percent(r, 40)))

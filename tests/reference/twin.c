@@ -628,7 +628,10 @@ static bool can_be_promoted(const struct work *k, uint32_t shard, struct depende
 		successors = members_with(c, IS_COPY);
 	if (is->cannot_start && !sem->min_fragments)
 		return false;
-	return semantics_fail_over_by_hand(sem) && is->now.live & successors &&
+	const bool has_learner = sem->promotes_learners && sem->failover != FAILOVER_NONE &&
+	                         is->now.live & in_role(c, ROLE_LEARNER);
+
+	return (semantics_fail_over_by_hand(sem) || has_learner) && is->now.live & successors &&
 	       (!is->lacks_coordinator ||
 	        k->m->services[model_service_of(k->m, shard)].default_roles.outside) &&
 	       accept_helps(k, shard, how, is);

@@ -2215,6 +2215,9 @@ static struct verdict judge_basis(const struct judging *h, struct shard_conditio
 	    && has(h->sc.live & b.old, b.leader) && (!sem->crashes_count || overwrites(h)))
 		b.old |= holding;
 	b.gone = (b.gone | g->empty) & (semantics_scatter_writes(h->s->sem) ? ~(set)0 : holding);
+	b.handed_over |= h->handed_over && semantics_count_current_members(sem) &&
+	                 b.leader == h->found.leader &&
+	                 has(b.write_set & ~(b.old | b.gone | b.passed), b.leader);
 	struct verdict moved = evaluate_if_moved(h->s, &b, r);
 
 	g->if_moved = twin_worst_of(g->if_moved, moved);

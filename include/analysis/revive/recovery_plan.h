@@ -80,6 +80,7 @@ struct recovery_step {
 	const char *procedures[PROCEDURES];
 	bool may_be_impossible; /* it forces a quorum, and the product isn't known to allow that */
 	bool keeps_leader; /* it promotes a standby to a synchronous replica, and not to the leader */
+	bool is_switchover; /* a standby takes over from a leader that was shut down */
 	bool has_choice;   /* several survivors have data */
 	bool ends_outage;  /* false: a further step is needed */
 	bool can_restore_instead; /* the survivors may lack more than the last backup does */

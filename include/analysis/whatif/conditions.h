@@ -12,12 +12,15 @@
 #include "engine/state.h"
 
 enum condition_kind {
+	CONDITION_DRAIN_LAST,     /* the leader stops after the others, because it has to start first */
 	CONDITION_START_FIRST,    /* the places start before the other members of the step */
 	CONDITION_START_TOGETHER, /* none of the orders that were tried is safe */
 	CONDITION_DRAIN_FIRST,    /* the leader stops before the other members of the step */
 	CONDITION_DRAIN_TOGETHER, /* neither before nor after them */
 	CONDITION_LATE_RESTART,   /* the leader stays down until it has been replaced */
 	CONDITION_REBUILT,        /* the old leader was made a standby before it returned */
+	CONDITION_RETIRED,        /* the members that a restore has replaced stay off */
+	CONDITION_CAUGHT_UP,      /* the standby had all writes when the old leader was shut down */
 	CONDITION_KINDS
 };
 extern const char *const condition_names[CONDITION_KINDS];
@@ -28,9 +31,10 @@ struct data_condition {
 	uint32_t shard;
 	bool is_example; /* it stands for other shards of its service, to which the steps do the same */
 	place_list places;
-	struct data_amount loss; /* for good, if the condition isn't met; not for CONDITION_REBUILT */
+	struct data_amount loss; /* for good, if the condition isn't met; before CONDITION_REBUILT */
 	bool has_lost;           /* less than that is lost anyway */
 	bool needs_failover;     /* the loss only comes if an operator then promotes a standby */
+	bool needs_start;        /* it comes when the members start, which no step does yet */
 };
 
 struct data_conditions {

@@ -55,6 +55,9 @@ void document_add_step_costs(struct document *doc, const struct recovery_step *s
  */
 const char *preparation_for(const struct recovery_step *step);
 const char *how_to_find_freshest(const struct recovery_step *step);
+/* These return what precedes a planned promotion, and how to move back after a step; or NULL. */
+const char *how_to_catch_up(const struct recovery_step *step);
+const char *how_to_fail_back(const struct recovery_step *step);
 /* Adds the instructions for afterward, one on each line. */
 void sb_add_follow_ups(struct strbuf *sb, const struct recovery_step *step);
 

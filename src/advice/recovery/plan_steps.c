@@ -119,7 +119,7 @@ static void set_instructions(struct planner *x, struct recovery_step *step,
 		if (is_same_recovery_action(&group->next, p))
 			met |= group->next.conditions;
 	step->how = select_instructions(&x->plan->arena, p->how, met);
-	for (enum procedure which = 0; which < PROCEDURES; which++)
+	for (enum procedure which = 0; which < PROCEDURES && !p->lacks_procedures; which++)
 		step->procedures[which] = select_instructions(&x->plan->arena, stated->of[which], met);
 }
 
@@ -173,6 +173,7 @@ static void add_recovery_action_step(struct planner *x, const struct stopped_gro
 		group->taken |= 1u << p->recovery_action;
 		step->backup = group->next.backup == step->backup ? step->backup : NO_DOMAIN;
 		step->backup_age = duration_max(step->backup_age, group->before.backup_age);
+		step->is_switchover |= group->next.is_switchover;
 		step->has_choice |= group->next.has_choice;
 		step->can_restore_instead |= group->next.can_restore_instead;
 	}

@@ -385,6 +385,35 @@ static bool is_limited_by_backup(const struct remnant *left, const struct prescr
 	       duration_max(at_risk, p->accepted.loss.rpo) != at_risk;
 }
 
+/* Returns whether the step promotes a second cluster, and not a member of the failed one. */
+static bool promotes_follower(const struct remnant *left, const struct prescription *p)
+{
+	const bool has_remote_cluster = left->sv->default_roles.outside && !left->votes_up &&
+	                                procedures_of(left->sv)->of[PROCEDURE_FOLLOWER];
+
+	return p->recovery_action == RECOVERY_PROMOTE && !left->sv->regional &&
+	       (semantics_need_majority(left->sem) || has_remote_cluster);
+}
+
+/* The product's procedures are for one cluster, so a second one only gets its page. */
+static void refer_to_follower_page(const struct remnant *left, struct prescription *p)
+{
+	const struct procedures *known = procedures_of(left->sv);
+
+	p->lacks_procedures = !known->is_from_file;
+	p->how = known->is_from_file ? known->of[PROCEDURE_PROMOTE] : NULL;
+	if (known->of[PROCEDURE_FOLLOWER] || !known->is_from_file)
+		p->manual = known->of[PROCEDURE_FOLLOWER];
+}
+
+static bool is_leader_shut_down(const struct remnant *left)
+{
+	const struct shard_why *why = left->why;
+
+	return left->sem->has_leader && why->outcome.leader < why->nreplicas &&
+	       state_gone(left->s, why->replicas[why->outcome.leader].place) == GONE_DOWN;
+}
+
 static void add_details(const struct remnant *left, struct prescription *p)
 {
 	p->keeps_leader = p->recovery_action == RECOVERY_PROMOTE && left->sem->has_leader &&
@@ -394,6 +423,10 @@ static void add_details(const struct remnant *left, struct prescription *p)
 	p->backup = left->backup;
 	p->conditions = conditions_of(left, p);
 	p->manual = manual_for(left, p->recovery_action);
+	if (promotes_follower(left, p))
+		refer_to_follower_page(left, p);
+	p->is_switchover = p->recovery_action == RECOVERY_PROMOTE && is_leader_shut_down(left) &&
+	                   left->standbys;
 	p->has_choice = left->copies > 1 && left->sem->min_fragments;
 	if (p->recovery_action == RECOVERY_DEPLOY || p->recovery_action == RECOVERY_ADD) {
 		p->nnew = left->sem->has_fallback ? 1 : count_missing_instances(left);

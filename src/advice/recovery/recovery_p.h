@@ -87,6 +87,8 @@ struct prescription {
 	condition_set conditions; /* those that the shard meets */
 	bool reacts_to_accept;    /* `accept` affects the shard, even if another action is chosen */
 	bool has_choice, keeps_leader, can_restore_instead; /* as in struct recovery_step */
+	bool is_switchover;                                 /* the same */
+	bool lacks_procedures;                              /* none of the product's fit this design */
 	struct outcome accepted;       /* the outcome after `accept`, the forced recovery */
 	uint32_t nnew;           /* members that it needs on other domains */
 	domain_id backup;        /* the one that a restore uses, or NO_DOMAIN */

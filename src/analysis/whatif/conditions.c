@@ -9,7 +9,8 @@
 #define MAX_SEPARATE_SHARDS 64u
 
 const char *const condition_names[CONDITION_KINDS] = {
-	"start-first", "start-together", "drain-first", "drain-together", "late-restart", "rebuilt",
+	"drain-last",   "start-first", "start-together", "drain-first", "drain-together",
+	"late-restart", "rebuilt",     "retired",        "caught-up",
 };
 
 /* ---- which systems can have a condition ---- */
@@ -35,13 +36,14 @@ static bool waits_for_newest_data(const struct semantics *sem)
 
 /* What is worth trying for a service. */
 struct useful_trials {
-	bool orders, leaders;
+	bool orders, leaders, restores;
 };
 
 /* `verbs` has 1 << enum verb for each action. Users don't start a managed service's members. */
 static struct useful_trials select_trials(const struct service *sv, unsigned verbs)
 {
 	const unsigned returns = 1u << VERB_HEAL | 1u << VERB_JOIN;
+	const unsigned switches = 1u << VERB_DRAIN | 1u << VERB_ACCEPT;
 	const unsigned ordered = 1u << VERB_HEAL | 1u << VERB_DRAIN | 1u << VERB_REPLACE;
 	const unsigned forced = 1u << VERB_ACCEPT | 1u << VERB_REPLACE | 1u << VERB_RESTORE |
 	                        1u << VERB_ADD | 1u << VERB_REMOVE;
@@ -51,8 +53,10 @@ static struct useful_trials select_trials(const struct service *sv, unsigned ver
 		return (struct useful_trials){0};
 	return (struct useful_trials){
 		.orders = verbs & ordered && (verbs & forced || !waits_for_newest_data(&sv->sem)),
+		.restores = verbs & 1u << VERB_RESTORE,
 		.leaders = can_restart_with_less(&sv->sem) ||
-	               (semantics_rebuild_unfenced_leader(&sv->sem) && verbs & returns),
+	               (semantics_rebuild_unfenced_leader(&sv->sem) && verbs & returns) ||
+	               (semantics_fail_over_by_hand(&sv->sem) && (verbs & switches) == switches),
 	};
 }
 
@@ -74,11 +78,23 @@ static struct data_amount loss_if_restarted(struct shard_replay *r, domain_id le
 	return lost_amount(sweep_try(&sweep, &(struct step){restart, COUNT_OF(restart)}), r->shard);
 }
 
+/* Returns whether the leader is shut down, and only an asynchronous standby can take over. */
+static bool awaits_switchover(const struct shard_replay *r, domain_id leader)
+{
+	struct shard_why why = {.replicas = NULL};
+
+	if (leader == NO_DOMAIN || state_gone(r->state, leader) != GONE_DOWN)
+		return false;
+	state_why(r->state, r->shard, &why);
+	return why.outcome.way == WAY_PROMOTE && !why.holders_live;
+}
+
 /* Takes the step. If that replaces the leader, appends it, and compares a quick restart. */
 static void advance_and_watch_leader(struct shard_replay *r, place_list *replaced)
 {
 	const domain_id leader = replay_leader(r);
 	struct data_condition found = {CONDITION_LATE_RESTART, .step = r->step + 1};
+	const bool is_switchover = awaits_switchover(r, leader);
 
 	if (leader != NO_DOMAIN)
 		found.loss = loss_if_restarted(r, leader);
@@ -86,6 +102,8 @@ static void advance_and_watch_leader(struct shard_replay *r, place_list *replace
 	if (leader == NO_DOMAIN || leader == replay_leader(r))
 		return;
 	vec_push(replaced, leader);
+	if (is_switchover && state_outcome(r->state, r->shard)->loss.step_verdict == DATA_SAFE)
+		replay_report(r, (struct data_condition){CONDITION_CAUGHT_UP, .step = r->step}, &leader, 1);
 	if (is_larger_amount(found.loss, lost_amount(r->actual, r->shard)))
 		replay_report(r, found, &leader, 1);
 }
@@ -184,6 +202,44 @@ static void try_service(struct shard_replay *r, const struct model *m, const str
 		                                 TABLE_END;
 }
 
+/* ---- members that a restore has replaced ---- */
+
+static bool is_member_on(const struct model *m, uint32_t shard, domain_id d)
+{
+	ARRAY_EACH(place, shard_places(m, shard), shard_size(m, shard))
+		if (*place == d)
+			return true;
+	return false;
+}
+
+static bool has_kept_its_disk(const struct shard_replay *r, domain_id d)
+{
+	for (size_t step = 0; step < r->nsteps; step++)
+		if (replay_change(r, step, d) & DOMAIN_WIPED)
+			return false;
+	return true;
+}
+
+/* Reports the first members of a restored shard that are up with their old data. */
+static void report_retired_members(struct shard_replay *r, uint32_t shard)
+{
+	const struct model *first = engine_model(state_first_engine(r->actual));
+	CLEANUP(vec_release) place_list up = {0};
+
+	if (state_outcome(r->actual, shard)->loss.final_verdict != DATA_BACKUP)
+		return;
+	ARRAY_EACH(place, shard_places(first, shard), shard_size(first, shard))
+		if (!state_gone(r->actual, *place) && has_kept_its_disk(r, *place) &&
+		    !is_member_on(engine_model(state_engine(r->actual)), shard, *place))
+			vec_push(&up, *place);
+	if (!up.len)
+		return;
+	replay_restart(r, shard);
+	replay_report(r, (struct data_condition){CONDITION_RETIRED, .step = r->nsteps}, up.at, up.len);
+}
+
+/* ---- all services ---- */
+
 static unsigned verbs_of_steps(const struct state *s)
 {
 	unsigned verbs = 0;
@@ -204,11 +260,13 @@ struct data_conditions data_conditions_find(const struct state *s)
 	ARRAY_EACH(sv, m->services, verbs ? m->nservices : 0) {
 		const struct useful_trials trials = select_trials(sv, verbs);
 
-		if (!trials.orders && !trials.leaders)
+		if (!trials.orders && !trials.leaders && !trials.restores)
 			continue;
 		if (!r.state)
 			r = replay_begin(s, &found);
 		try_service(&r, m, sv, trials);
+		for (uint32_t i = 0; trials.restores && i < sv->nshards; i++)
+			report_retired_members(&r, sv->first_shard + i);
 	}
 	return found;
 }

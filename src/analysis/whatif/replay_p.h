@@ -56,7 +56,7 @@ static inline bool is_larger_amount(struct data_amount a, struct data_amount b)
 
 /* Lets each member that returns in the step come last. */
 void try_start_orders(struct shard_replay *r);
-/* Lets the leader stop after the other members that the step drains. */
+/* Lets the leader stop before and after the other members that the step drains. */
 void try_drain_order(struct shard_replay *r);
 
 #endif

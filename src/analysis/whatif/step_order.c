@@ -3,6 +3,7 @@
  *
  * A trial splits the step in two, takes the later steps, and compares what is lost in the end. The
  * orders are those that go wrong in practice: one member boots late, or the leader stops last.
+ * If the leader has to start first, the orders of stopping are tried with that start.
  */
 #include "analysis/whatif/replay_p.h"
 
@@ -37,12 +38,15 @@ static place_list list_changed_members(const struct shard_replay *r, uint8_t mas
 	return places;
 }
 
-static void add_given_actions(const struct shard_replay *r, step_actions *actions)
+static void add_actions_of(const struct step *step, step_actions *actions)
 {
-	const struct step *step = state_step_at(r->actual, r->step);
-
 	ARRAY_EACH(a, step->actions, step->nactions)
 		vec_push(actions, *a);
+}
+
+static void add_given_actions(const struct shard_replay *r, step_actions *actions)
+{
+	add_actions_of(state_step_at(r->actual, r->step), actions);
 }
 
 static void take_actions(struct shard_replay *r, const step_actions *actions)
@@ -165,6 +169,7 @@ struct joint_drain {
 	place_id leader;
 	place_list others;
 	bool adds_failover; /* to the end of each trial */
+	enum start_order { START_AS_GIVEN, START_LEADER_FIRST, START_LEADER_LAST } start;
 };
 
 /*
@@ -179,16 +184,66 @@ static bool ends_before_failover(const struct shard_replay *r)
 	       r->step + 1 == r->nsteps && state_outcome(r->actual, r->shard)->writes == AVAILABLE_NO;
 }
 
+/* Adds the actions that bring back everything that the step has drained. */
+static void add_returns(const struct shard_replay *r, step_actions *back)
+{
+	add_given_actions(r, back);
+	VEC_KEEP(a, back, a->verb == VERB_DRAIN);
+	VEC_EACH(a, back)
+		a->verb = VERB_HEAL;
+}
+
+/* Returns the next step in which the leader is back, or r->nsteps. */
+static size_t find_return_of(const struct shard_replay *r, place_id leader)
+{
+	size_t step = r->step + 1;
+
+	while (step < r->nsteps && !(replay_change(r, step, leader) & DOMAIN_RETURNS))
+		step++;
+	return step;
+}
+
+/* Takes the step that brings the leader back in two parts. After the last step, it adds one. */
+static void start_in_order(struct shard_replay *r, const struct joint_drain *drain, size_t step)
+{
+	CLEANUP(vec_release) step_actions early = {0};
+	CLEANUP(vec_release) place_list late = {0};
+
+	if (step == r->nsteps)
+		add_returns(r, &early);
+	else
+		add_actions_of(state_step_at(r->actual, step), &early);
+	if (drain->start == START_LEADER_LAST)
+		vec_push(&late, drain->leader);
+	ARRAY_EACH(p, drain->others.at, drain->start == START_LEADER_FIRST ? drain->others.len : 0)
+		if (step == r->nsteps || replay_change(r, step, *p) == DOMAIN_RETURNS)
+			vec_push(&late, *p);
+	VEC_EACH(p, &late)
+		vec_push(&early, action_on(VERB_DRAIN, *p, NO_PLACE));
+	take_actions(r, &early);
+	if (late.len)
+		state_step_on(r->state, VERB_HEAL, late.at, (uint32_t)late.len);
+}
+
+static void take_later_steps_with_start(struct shard_replay *r, const struct joint_drain *drain)
+{
+	const size_t start = drain->start == START_AS_GIVEN ? SIZE_MAX :
+	                                                      find_return_of(r, drain->leader);
+
+	for (size_t i = r->step + 1; i <= r->nsteps; i++)
+		if (i == start)
+			start_in_order(r, drain, i);
+		else if (i < r->nsteps)
+			state_step(r->state, state_step_at(r->actual, i), NULL);
+}
+
 /* Brings back everything that the step has drained, except for the leader, and replaces that. */
 static void fail_over(struct shard_replay *r, place_id leader)
 {
 	struct action promotion = action_on(VERB_ACCEPT, NO_PLACE, NO_PLACE);
 	CLEANUP(vec_release) step_actions back = {0};
 
-	add_given_actions(r, &back);
-	VEC_KEEP(a, &back, a->verb == VERB_DRAIN);
-	VEC_EACH(a, &back)
-		a->verb = VERB_HEAL;
+	add_returns(r, &back);
 	vec_push(&back, action_on(VERB_DRAIN, leader, NO_PLACE));
 	take_actions(r, &back);
 	promotion.service = model_service_of(replay_model(r), r->shard);
@@ -211,25 +266,41 @@ static struct data_amount loss_if_early(struct shard_replay *r, const struct joi
 		vec_push(&rest, action_on(VERB_HEAL, *p, NO_PLACE));
 	add_given_actions(r, &rest);
 	take_actions(r, &rest);
-	take_later_steps(r);
+	take_later_steps_with_start(r, drain);
 	if (drain->adds_failover)
 		fail_over(r, drain->leader);
 	return lost_amount(r->state, r->shard);
 }
 
+static bool must_start_leader_first(struct shard_replay *r, struct joint_drain drain)
+{
+	drain.start = START_LEADER_LAST;
+	const struct data_amount if_last = loss_if_early(r, &drain, NULL, 0);
+
+	drain.start = START_LEADER_FIRST;
+	return if_last.kind != AMOUNT_NOTHING &&
+	       is_larger_amount(if_last, loss_if_early(r, &drain, NULL, 0));
+}
+
 static void compare_drain_orders(struct shard_replay *r, struct joint_drain *drain)
 {
 	const struct data_amount together = loss_if_early(r, drain, NULL, 0);
-	struct data_condition found = {
-		CONDITION_DRAIN_FIRST, .needs_failover = drain->adds_failover,
-		.loss = loss_if_early(r, drain, drain->others.at, drain->others.len)};
+	const struct data_amount if_last = loss_if_early(r, drain, drain->others.at, drain->others.len);
+	const bool is_last_safe = !is_larger_amount(if_last, together);
 
-	if (!is_larger_amount(found.loss, together))
+	if (is_last_safe && drain->start == START_AS_GIVEN)
 		return;
-	if (!is_larger_amount(loss_if_early(r, drain, &drain->leader, 1), together)) {
+	const struct data_amount if_first = loss_if_early(r, drain, &drain->leader, 1);
+	const bool is_first_safe = !is_larger_amount(if_first, together);
+	struct data_condition found = {
+		is_last_safe ? CONDITION_DRAIN_LAST : CONDITION_DRAIN_FIRST,
+		.loss = is_last_safe ? if_first : if_last, .needs_failover = drain->adds_failover,
+		.needs_start = drain->start && find_return_of(r, drain->leader) == r->nsteps};
+
+	if (is_first_safe != is_last_safe)
 		replay_report(r, found, &drain->leader, 1);
+	if (is_first_safe || is_last_safe)
 		return;
-	}
 	found.kind = CONDITION_DRAIN_TOGETHER;
 	vec_push(&drain->others, drain->leader);
 	replay_report(r, found, drain->others.at, drain->others.len);
@@ -239,10 +310,12 @@ void try_drain_order(struct shard_replay *r)
 {
 	struct joint_drain drain = {replay_leader(r),
 	                            list_changed_members(r, UINT8_MAX, DOMAIN_DRAINED),
-	                            ends_before_failover(r)};
+	                            ends_before_failover(r), START_AS_GIVEN};
 
 	if (drain.others.len > 1 && has_place(&drain.others, drain.leader)) {
 		VEC_KEEP(p, &drain.others, *p != drain.leader);
+		if (!drain.adds_failover && must_start_leader_first(r, drain))
+			drain.start = START_LEADER_FIRST;
 		compare_drain_orders(r, &drain);
 	}
 	vec_free(&drain.others);

@@ -37,12 +37,14 @@ static enum quorum_unit unit_of_votes(const struct shard_why *w, const struct te
 {
 	const struct semantics *sem = shard_semantics(w->model, w->shard);
 	const struct quorums *q = w->outcome.fallback ? &sem->fallback : &sem->quorums;
+	const bool is_group_of_one = semantics_need_majority(sem) &&
+	                             shard_has_one_server(w->model, w->shard);
 
 	if (!sem->min_fragments)
 		return t->need == 1 ? UNIT_INSTANCES : UNIT_VOTES;
 	if (sem->min_fragments > 1)
 		return UNIT_FRAGMENTS;
-	if (sem->has_leader && t->of == 1 && t->need == 1 && w->nreplicas > 1)
+	if (sem->has_leader && t->of == 1 && t->need == 1 && w->nreplicas > 1 && !is_group_of_one)
 		return UNIT_PRIMARY;
 	return sem->has_leader && q->ack_rule == ACK_INSYNC ? UNIT_IN_SYNC : UNIT_VOTES;
 }

@@ -24,13 +24,22 @@ static bool has_successor(const struct serving *sv)
 	       (sem->failover == FAILOVER_OPERATOR || !semantics_need_majority(sem));
 }
 
+static bool is_promotion_planned(const struct serving *sv)
+{
+	const struct semantics *sem = sv->class->sem;
+
+	return semantics_fail_over_by_hand(sem) ||
+	       (sem->promotes_learners && sem->failover != FAILOVER_NONE &&
+	        count_live_in_role(sv->class, sv->members, sv->view.faults, ROLE_LEARNER));
+}
+
 /* Returns whether a promotion by hand brings writes back. Plays it in `trial`. */
 static bool can_promote_by_hand(const struct eval *ev, struct serving *trial)
 {
 	const struct serving *sv = &ev->serving;
 	const struct semantics *sem = sv->class->sem;
 
-	if (!semantics_fail_over_by_hand(sem) || !has_successor(sv))
+	if (!is_promotion_planned(sv) || !has_successor(sv))
 		return false;
 	if ((sv->view.limits & LIMIT_FROZEN) && sv->class->promotes_with_coordinator)
 		return false;

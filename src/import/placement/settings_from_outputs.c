@@ -83,15 +83,18 @@ static void compare_with_export(struct exports *e, const struct model *m, uint32
 }
 
 static void take_setting(struct exports *e, struct found_service *s, const struct model *m,
-                         uint32_t service, const struct assumed_setting *a)
+                         uint32_t service, const struct unknown *u)
 {
+	const struct assumed_setting *a = u->setting;
+
 	VEC_EACH(setting, &e->settings) {
 		const struct source *output = *setting;
 		struct setting_in_output is;
 
 		enum setting_lookup result =
 			setting_output_find(output->text, output->len, m, service, a, &is);
-		if (!is.line)
+		/* a lag that is small at one moment is no limit */
+		if (!is.line || (u->bounds_loss && result == SETTING_EXPECTED))
 			continue;
 		if (!is_valid_setting(s, a->names[0], is.value)) {
 			if (result == SETTING_DIFFERS)
@@ -135,7 +138,7 @@ void settings_take_from_outputs(struct exports *e)
 			if (a && !a->ignored && a->pos.line)
 				compare_with_export(e, m, v, a);
 			else if (a && !a->ignored)
-				take_setting(e, s, m, v, a);
+				take_setting(e, s, m, v, u);
 		}
 	}
 	size_t findings = e->diags.warnings;

@@ -372,5 +372,6 @@ void finish_services(struct loader *l)
 	check_unused_systems(l);
 	m->nservices = (uint32_t)l->services.len;
 	m->services = ARENA_COPY(&m->arena, &l->services);
+	report_standby_clusters(l);
 	assume_default_losses(l);
 }

@@ -320,7 +320,7 @@ static struct system *find_named_system(struct loader *l, struct service_draft *
 	if (!named || !may_have_settings(l, draft))
 		return named;
 	find_product_settings(draft, named);
-	report_standby_cluster(l, draft);
+	note_standby_cluster(l, draft);
 	hoist_common_settings(l, draft, named);
 	flatten_setting_keys(l, draft, named);
 	if (named->pos.line)

@@ -149,27 +149,3 @@ void suspect_second_cluster(struct loader *l, const struct service_draft *draft,
 	if (voters != NO_DOMAIN)
 		suspect_voting_site(l, draft, system, voters);
 }
-
-static bool is_earlier_service(const struct loader *l, const char *name)
-{
-	VEC_EACH(s, &l->services)
-		if (name && !strcmp(name, str_text(l->builder.model->strings, s->name)))
-			return true;
-	return false;
-}
-
-void report_standby_cluster(struct loader *l, const struct service_draft *draft)
-{
-	const struct parameter *p = find_parameter(&draft->params, "standby_cluster");
-
-	if (!p || !product_settings_have(&draft->settings, p->name))
-		return;
-	struct diag *d = is_earlier_service(l, p->value.text) ?
-	                     error_at(l, CLASHING_KEYS, p->key, MSG_STANDBY_CLUSTER) :
-	                     diag_add(l->errors.diags, "FL423", SEVERITY_NOTE, p->key,
-	                              MSG_STANDBY_CLUSTER);
-
-	add_hint(l, d,
-	         "list the members of both clusters in one service, the primary first, with "
-	         "'system: postgres-streaming'");
-}

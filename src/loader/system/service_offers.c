@@ -310,6 +310,7 @@ const struct procedures *keep_procedures(const struct system_use *u, const struc
 		return NULL;
 	struct procedures own = {.forcing = stated->forcing,
 	                         .covers_restore = stated->covers_restore,
+	                         .is_from_file = system->pos.line && !system->procedures_name,
 	                         .rebuilds_coordinator = stated->rebuilds_coordinator};
 	for (enum procedure p = 0; p < PROCEDURES; p++)
 		if (stated->of[p])

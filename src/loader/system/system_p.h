@@ -1128,7 +1128,12 @@ void put_backups_back(struct loader *l, struct service_draft *draft);
 /* Adds a doubt or a note if a site of the service may be a cluster that only follows. */
 void suspect_second_cluster(struct loader *l, const struct service_draft *draft,
                             struct system *system);
-/* Says how to write a standby cluster of Patroni that is a service of its own. */
-void report_standby_cluster(struct loader *l, const struct service_draft *draft);
+
+/* ---- standby_cluster.c ---- */
+
+/* Remembers what the current service follows, if it has Patroni's `standby_cluster`. */
+void note_standby_cluster(struct loader *l, const struct service_draft *draft);
+/* Reports those services. Call it after the last service. */
+void report_standby_clusters(struct loader *l);
 
 #endif

@@ -35,6 +35,28 @@ const char *preparation_for(const struct recovery_step *step)
 	return uses_survivors(step) ? step->procedures[PROCEDURE_PREPARE] : NULL;
 }
 
+const char *how_to_catch_up(const struct recovery_step *step)
+{
+	if (!step->is_switchover || !has_data(step))
+		return NULL;
+	if (step->procedures[PROCEDURE_CATCH_UP])
+		return step->procedures[PROCEDURE_CATCH_UP];
+	return "while the primary still runs, stop writes, and wait until the standby has them all";
+}
+
+/* A restore in place leaves no old members. */
+static bool restores_on_new_members(const struct recovery_step *step)
+{
+	return step->recovery_action == RECOVERY_RESTORE && step->how && step->places.len;
+}
+
+const char *how_to_fail_back(const struct recovery_step *step)
+{
+	const bool promotes = step->recovery_action == RECOVERY_PROMOTE && uses_survivors(step);
+
+	return promotes || restores_on_new_members(step) ? step->procedures[PROCEDURE_FAILBACK] : NULL;
+}
+
 const char *how_to_find_freshest(const struct recovery_step *step)
 {
 	if (uses_survivors(step) && step->procedures[PROCEDURE_FRESHEST])
@@ -50,6 +72,8 @@ static const char *risk_of(const struct recovery_step *step)
 		return "new writes have fewer copies";
 	if (continues_with_survivors(step) && step->loss.bound == DURATION_NONE)
 		return "the loss has no limit, but is small if a survivor was keeping up";
+	if (how_to_catch_up(step))
+		return "writes are lost if the standby was behind at the shutdown";
 	if (step->loss.extent == LOSES_RECENT && step->loss.bound > 0 && has_data(step))
 		return "more is lost if the survivor lags more than assumed";
 	return NULL;
@@ -92,11 +116,19 @@ static const char *hint_of(const struct recovery_step *step)
 	return step->procedures[PROCEDURE_HINT];
 }
 
+/* Beside commands, the hint names a setup that the file doesn't rule out, and that needs others. */
+static const char *caution_about_setup(const struct recovery_step *step)
+{
+	return step->how && step->recovery_action == RECOVERY_PROMOTE ?
+	           step->procedures[PROCEDURE_HINT] :
+	           NULL;
+}
+
 static const char *rejoin_of(const struct recovery_step *step)
 {
 	const char *own = step->procedures[PROCEDURE_REJOIN];
 
-	if (own && uses_survivors(step))
+	if (own && (uses_survivors(step) || restores_on_new_members(step)))
 		return own;
 	if (!recovery_needs_fencing(step->recovery_action) || step->keeps_leader)
 		return NULL;
@@ -195,6 +227,7 @@ void document_add_precautions(struct document *doc, const struct state *s,
 		overwrites |= (continues_with_survivors(step) && !is_managed(step)) ||
 		              preparation_for(step);
 	}
+	add_shared_texts(doc, LABEL_FIRST, steps, n, how_to_catch_up);
 	if (fences)
 		state_marked_places(s, &down);
 	if (down.len)
@@ -203,6 +236,7 @@ void document_add_precautions(struct document *doc, const struct state *s,
 	else if (fences)
 		document_line(doc, LABEL_FIRST, "make sure that no old member still runs");
 	add_shared_texts(doc, LABEL_FIRST, steps, n, caution_about_operators);
+	add_shared_texts(doc, LABEL_FIRST, steps, n, caution_about_setup);
 	add_shared_texts(doc, LABEL_FIRST, steps, n, preparation_for);
 	if (overwrites)
 		document_line(doc, LABEL_FIRST, "keep a copy of each survivor's data");
@@ -233,5 +267,6 @@ void document_add_follow_ups(struct document *doc, const struct recovery_step *s
 {
 	add_shared_texts(doc, LABEL_THEN, steps, n, rejoin_of);
 	add_shared_texts(doc, LABEL_THEN, steps, n, raise_of);
+	add_shared_texts(doc, LABEL_THEN, steps, n, how_to_fail_back);
 	add_shared_texts(doc, LABEL_MORE, steps, n, hint_of);
 }

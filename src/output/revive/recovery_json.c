@@ -49,6 +49,7 @@ static void json_plan_step(struct json *j, const struct recovery_step *step)
 	json_advice_members(j, &step->advice);
 	json_add(j, "prepare: ?%s, freshest: ?%s, rejoin: ?%s", preparation_for(step),
 	         how_to_find_freshest(step), follow_ups.len ? sb_text(&follow_ups) : NULL);
+	json_add(j, "catch_up: ?%s, failback: ?%s", how_to_catch_up(step), how_to_fail_back(step));
 	json_add(j, "source: ?%s}", step->manual);
 }
 

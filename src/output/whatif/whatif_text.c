@@ -137,7 +137,7 @@ static void add_earlier_step(struct played_steps *p, const struct outcome_table 
 {
 	CLEANUP(sb_release) struct strbuf step = {0};
 
-	sb_add_step(&step, t->model, &p->q->steps[p->ntaken - 1]);
+	sb_add_step_as_typed(&step, t->model, &p->q->steps[p->ntaken - 1]);
 	document_line(&p->form, LABEL_EARLIER, "%s: %s", health_terms[t->worst].verdict,
 	              count_of(&p->form, t));
 	document_subject(&p->form, "%zu. %s", p->ntaken, sb_text(&step));

@@ -20,7 +20,7 @@ typedef VEC(struct condition_group) condition_groups;
 
 static bool is_order(enum condition_kind kind)
 {
-	return kind != CONDITION_LATE_RESTART && kind != CONDITION_REBUILT;
+	return kind < CONDITION_LATE_RESTART;
 }
 
 /* An order was simulated for exactly its places, so two different ones are never merged. */
@@ -29,7 +29,8 @@ static bool can_share_line(const struct data_condition *a, const struct data_con
 	if (!is_order(a->kind))
 		return !data_amount_compare(a->loss, b->loss);
 	return a->step == b->step && a->has_lost == b->has_lost &&
-	       a->needs_failover == b->needs_failover && a->places.len == b->places.len &&
+	       a->needs_failover == b->needs_failover && a->needs_start == b->needs_start &&
+	       a->places.len == b->places.len &&
 	       (a->loss.kind >= AMOUNT_PART) == (b->loss.kind >= AMOUNT_PART) &&
 	       !memcmp(a->places.at, b->places.at, a->places.len * sizeof(*a->places.at));
 }
@@ -89,18 +90,22 @@ static const char *name_consequence(struct document *doc, const struct condition
 static void add_order(struct document *doc, const struct condition_group *group, size_t nsteps)
 {
 	static const char *const texts[] = {
+		[CONDITION_DRAIN_LAST] = "drain %s last%s, or %s",
 		[CONDITION_START_FIRST] = "start %s first%s, or %s",
 		[CONDITION_START_TOGETHER] = "start %s at the same time%s, or %s",
 		[CONDITION_DRAIN_FIRST] = "drain %s first%s, or %s",
 		[CONDITION_DRAIN_TOGETHER] = "drain %s at the same time%s, or %s",
 	};
 	const struct data_condition *c = group->first;
+	const char *when = c->step < nsteps ? document_text(doc, " in step %zu", c->step) : "";
 
+	if (c->needs_start) /* the leader is the last of the places */
+		when = document_text(doc, "%s, and start {place %u} first", when,
+		                     c->places.at[c->places.len - 1]);
 	document_line(
 		doc, LABEL_RISK, texts[c->kind],
 		document_list(doc, c->places.at, c->places.len, MAX_NAMES_PER_CONDITION, sb_add_place),
-		c->step < nsteps ? document_text(doc, " in step %zu", c->step) : "",
-		name_consequence(doc, group));
+		when, name_consequence(doc, group));
 }
 
 /* Returns whether the line can name the only primary that it is about. */
@@ -135,6 +140,12 @@ static void add_rebuilt_primary(struct document *doc, const struct condition_gro
 			name_services_of(doc, group));
 }
 
+static const char *name_places_of(struct document *doc, const struct condition_group *group)
+{
+	return document_list(doc, group->places.at, group->places.len, MAX_NAMES_PER_CONDITION,
+	                     sb_add_place);
+}
+
 static void add_condition_groups(struct document *doc, const condition_groups *groups,
                                  size_t nsteps)
 {
@@ -144,6 +155,15 @@ static void add_condition_groups(struct document *doc, const condition_groups *g
 	ARRAY_EACH(group, groups->at, shown) {
 		if (group->first->kind == CONDITION_REBUILT)
 			add_rebuilt_primary(doc, group);
+		else if (group->first->kind == CONDITION_RETIRED)
+			document_line(
+				doc, LABEL_ASSUMES,
+				"the old members of %s stay off on %s; otherwise they are a second cluster",
+				name_services_of(doc, group), name_places_of(doc, group));
+		else if (group->first->kind == CONDITION_CAUGHT_UP)
+			document_line(doc, LABEL_ASSUMES,
+			              "the standby of %s had all writes before %s shut down",
+			              name_services_of(doc, group), name_places_of(doc, group));
 		else if (group->first->kind == CONDITION_LATE_RESTART)
 			add_late_restart(doc, group);
 		else

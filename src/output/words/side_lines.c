@@ -141,11 +141,48 @@ static bool can_any_side_write(const struct outcome_table *t)
 	return false;
 }
 
+/* Lists the voters that run, but don't reach the leader of a shard that accepts writes. */
+static void list_cut_off_voters(const struct state *s, uint32_t shard, id_list *ret)
+{
+	CLEANUP(shard_why_release) struct shard_why why = state_explain_shard(s, shard);
+
+	if (why.outcome.writes == AVAILABLE_NO || why.outcome.split)
+		return;
+	ARRAY_EACH(replica, why.replicas, why.nreplicas)
+		if (replica->cut_off && replica->role == ROLE_VOTER)
+			vec_push(ret, replica->place);
+}
+
+/* A cut link leaves no clear sides, but clients that use only one member can still notice it. */
+static void add_cut_off_members(struct document *doc, const struct outcome_table *t)
+{
+	const size_t most = document_limit(doc, t->lines.len, MAX_SIDES_SHOWN);
+	size_t n = 0;
+
+	ARRAY_EACH(line, t->lines.at, state_partitioned(t->state) ? t->lines.len : 0) {
+		const struct service *sv = &t->model->services[line->service];
+		CLEANUP(vec_release) id_list members = {0};
+
+		if (!sv->implied && !sv->regional && sv->nshards == 1 && semantics_elect_leader(&sv->sem))
+			list_cut_off_voters(t->state, sv->first_shard, &members);
+		if (!members.len || n++ >= most)
+			continue;
+		document_line(
+			doc, LABEL_SIDES, "requests to %s fail, if they need the leader",
+			document_list(doc, members.at, members.len, MAX_PLACES_PER_SIDE, sb_add_place));
+		document_subject(doc, "{service %u}", line->service);
+	}
+	if (n > most)
+		document_line(doc, LABEL_SIDES, "and %zu more", n - most);
+}
+
 void document_add_sides(struct document *doc, const struct outcome_table *t)
 {
 	add_guessed_sides(doc, t);
-	if (!t->sides)
+	if (!t->sides) {
+		add_cut_off_members(doc, t);
 		return;
+	}
 	const unsigned nsides = count_sides(t);
 
 	if (nsides > MAX_SIDES_SHOWN && !can_any_side_write(t)) {

@@ -41,7 +41,7 @@ const char *document_name_of_step(struct document *doc, const struct step *step)
 		                     first->other);
 	if (step->nactions > MAX_PLACES_PER_STEP)
 		return document_text(doc, "after these %u actions", step->nactions);
-	sb_add_step(&text, doc->model, step);
+	sb_add_step_as_typed(&text, doc->model, step);
 	return document_text(doc, "after '%s'", sb_text(&text));
 }
 

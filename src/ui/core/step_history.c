@@ -47,7 +47,7 @@ void sb_add_history_step(struct strbuf *sb, const struct ui *ui, uint32_t at)
 	if (at == START) {
 		sb_add(sb, "start");
 	} else if (!is_manual_recovery(step)) {
-		sb_add_step(sb, ui->m, step);
+		sb_add_step_as_typed(sb, ui->m, step);
 	} else if (step->actions->shard == NO_SHARD) {
 		sb_addf(sb, "recover %s", service_name(ui, step->actions->service));
 	} else {

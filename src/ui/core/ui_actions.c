@@ -48,7 +48,7 @@ static void add_step_summary(struct strbuf *sb, const struct ui *ui, const struc
 		return;
 	}
 	if (!is_simple_step(step)) {
-		sb_add_step(sb, ui->m, step);
+		sb_add_step_as_typed(sb, ui->m, step);
 		return;
 	}
 	for (uint32_t i = 0; i < n; i++) {

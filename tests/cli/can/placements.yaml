@@ -1087,7 +1087,8 @@
         verdict: no
         instead=/b settled=true answer=no
         stops: service=s name=g harm=writes
-        first: do=hand-over service=s name=g shards=1 command="stop writes, promote a standby, and let all others follow it"
+        first: do=hand-over service=s name=g shards=1
+            command="stop writes, wait until a standby has them all, promote it, and let all others follow it"
       mentions: |
         s | g | b
 

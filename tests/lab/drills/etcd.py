@@ -6,7 +6,7 @@ import time
 
 import packages
 from cluster import retry
-from drill import PATIENCE, Drill, Operator, service, wait_until
+from drill import PATIENCE, Drill, Operator, RoundTrip, service, wait_until
 from instructions import Instructions
 from network import DISK
 from systems.etcd import CurrentEtcd, Etcd
@@ -15,6 +15,7 @@ FILE = f'{DISK}/snapshot.db'
 ONE = Drill('one', service('etcd', 3), 'n1 n2')
 TWO = Drill('two', service('etcd', 5), 'n1 n2 n3', lagging='n4')
 BACKUP = Drill('backup', service('etcd', 3, 'backup'), 'n1 n2 n3', after='kill n1 n2 n3 then replace n1 n2 n3')
+ROUND_TRIP = RoundTrip('round-trip', service('etcd', 3, 'backup', every='10s'), 'n1 n2 n3', west='n4 n5', promotes_again=False)
 
 
 class EtcdOperator(Operator):
@@ -22,7 +23,8 @@ class EtcdOperator(Operator):
     drills = [ONE, ONE.but('one-restarted', restarted=True), ONE.but('one-unapplied', unapplied='n3', crashed=True, setup='same-urls'),
               TWO, TWO.but('two-restarted', restarted=True), TWO.but('two-unapplied', unapplied='n5', crashed=True, setup='same-urls'),
               ONE.but('control-other-urls', unapplied='n3', crashed=True, is_control=True),
-              TWO.but('control', is_control=True), Drill('learner', service('etcd', 3, 'learner'), 'n1 n2', lagging='n3'), BACKUP]
+              TWO.but('control', is_control=True), Drill('learner', service('etcd', 3, 'learner'), 'n1 n2', lagging='n3'), BACKUP,
+              *ROUND_TRIP.three_times()]
 
     def variables(self, member: str) -> dict[str, str]:
         return {'ETCDCTL_ENDPOINTS': f'{self.cluster.address(member)}:2379'}
@@ -92,9 +94,11 @@ class EtcdOperator(Operator):
 
     def follow_restore(self, text: Instructions) -> None:
         text.follow('the same snapshot')
-        self.survivors, self.old = self.old, []
+        self.survivors, self.old = (self.new_homes, self.old) if self.new_homes else (self.old, [])
+        self.chosen = self.survivors[0]
         for member in self.survivors:
             self.cluster.machines[member].turn_on()
+            self.cluster.initial[member], self.cluster.state[member] = self.cluster.urls(self.survivors), 'new'
         self.restore(text)
 
     def restore(self, text: Instructions) -> None:
@@ -103,7 +107,8 @@ class EtcdOperator(Operator):
                                    MEMBERS=self.cluster.urls(self.survivors))
             if self.drill.setup == 'kubernetes':
                 command += ' ' + text.command('for Kubernetes')
-            self.move_aside(member, 'data')
+            if member not in self.new_homes:
+                self.move_aside(member, 'data')
             self.shell(member, command)
         health = text.command('start them all')
         for member in self.survivors:
@@ -122,10 +127,39 @@ class EtcdOperator(Operator):
             self.start(member)
             retry(lambda: self.run(self.chosen, text, 'give it a vote', ID=said.split()[1]), PATIENCE, 'the promotion')
 
+    # ---- there and back ----
+
+    def fall_behind(self) -> None:
+        self.before_loss()
+        time.sleep(5)       # half of the interval between backups
+        super().fall_behind()
+
+    def primaries(self) -> list[str]:
+        return [member for member in self.old + self.survivors if self.shell(member, 'etcdctl endpoint status').split(', ')[4] == 'true']
+
+    def list_members(self, command: str) -> dict[str, dict[str, str]]:
+        """Returns the row of each member in a table of etcdctl."""
+        lines = self.shell(self.former, command).splitlines()
+        heading, *rows = [[cell.strip() for cell in line.split('|')] for line in lines if '|' in line]
+        return {member: dict(zip(heading, row)) for member in self.old + self.survivors for row in rows
+                if f'{self.cluster.address(member)}:' in row[1]}
+
+    def follow_failback(self, text: Instructions) -> None:
+        status = text.command("stop the clients' writes")
+        self.stop_writes()
+        wait_until(lambda: len({row['RAFT APPLIED INDEX'] for row in self.list_members(status).values()}) == 1, 'all catch up')
+        members = self.list_members(status)
+        [leader] = [member for member, row in members.items() if row['IS LEADER'] == 'true']
+        self.run(leader, text, 'hand over', ID=members[self.chosen]['ID'])
+        for member in self.old:
+            retry(lambda: self.run(self.chosen, text, 'remove each', ID=members[member]['ID']), PATIENCE, 'the removal')
+        self.old = []
+
 
 class CurrentEtcdOperator(EtcdOperator):
     cluster_type = CurrentEtcd
-    drills = [*EtcdOperator.drills, TWO.but('two-kubernetes', setup='kubernetes'), BACKUP.but('backup-kubernetes', setup='kubernetes')]
+    drills = [*(drill for drill in EtcdOperator.drills if not isinstance(drill, RoundTrip)),
+              TWO.but('two-kubernetes', setup='kubernetes'), BACKUP.but('backup-kubernetes', setup='kubernetes')]
 
     def __init__(self, cluster: CurrentEtcd, drill: Drill) -> None:
         super().__init__(cluster, drill)

@@ -6,8 +6,8 @@ import shlex
 import socket
 
 import packages
-from cluster import must
-from drill import Drill, Operator, install_tool, service, standard_drills, wait_until
+from cluster import ballast, must
+from drill import Drill, Operator, RoundTrip, install_tool, service, standard_drills, wait_until
 from instructions import Instructions
 from network import DISK, run
 from systems.mysql import FIRST_START, SERVER, GroupReplication
@@ -29,11 +29,13 @@ rpl-semi-sync-source-timeout=1000000000
 FOLLOW = ("CHANGE REPLICATION SOURCE TO SOURCE_HOST='n1', SOURCE_USER='replicator', SOURCE_PASSWORD='lab', "
           'SOURCE_AUTO_POSITION=1, GET_SOURCE_PUBLIC_KEY=1')
 NO_FALLBACK = {'timeout': 'never', 'failover': 'operator'}
+ROUND_TRIP = RoundTrip('round-trip', service('mysql-async', 3), 'n1')
 
 
 class Replication(GroupReplication):
     """The same packages and clients, without a group."""
     systems = ['mysql-async', 'mysql-semisync']
+    log_ports = [3306]
 
     def start(self, member: str, *options: str) -> None:
         machine = self.machines[member]
@@ -62,6 +64,11 @@ class Replication(GroupReplication):
                 for statement in 'SET PERSIST super_read_only=ON', FOLLOW, 'START REPLICA':
                     self.ask(member, statement, self.boot)
 
+    def write_ballast(self, member: str, count: int, size: int) -> None:
+        self.ask(member, 'CREATE TABLE lab.ballast (value LONGTEXT)')
+        for _ in range(count):
+            self.ask(member, f"INSERT INTO lab.ballast VALUES ('{ballast(size)}')")
+
     def prepare(self) -> None:
         must(len(self.ask('n1', 'SHOW REPLICAS')) == len(self.machines) - 1)
 
@@ -78,7 +85,8 @@ class MysqlOperator(Operator):
               Drill('control', service('mysql-async', 3), 'n1', lagging='n2', is_control=True),
               Drill('semisync-source-alone', service('mysql-semisync', 2, **NO_FALLBACK), 'n2'),
               Drill('semisync-fewer', service('mysql-semisync', 3, copies=3, **NO_FALLBACK), 'n3'),
-              Drill('semisync-enlist', service('mysql-semisync', 2, 'standby', **NO_FALLBACK), 'n2', lagging='n3')]
+              Drill('semisync-enlist', service('mysql-semisync', 2, 'standby', **NO_FALLBACK), 'n2', lagging='n3'),
+              *ROUND_TRIP.three_times(), ROUND_TRIP.but('round-trip-control', is_control=True)]
 
     def set_up(self) -> None:
         for tool in 'mysql', 'mysqldump':
@@ -105,6 +113,12 @@ class MysqlOperator(Operator):
 
     def hold_back(self, member: str) -> None:
         self.cluster.ask(member, 'STOP REPLICA SQL_THREAD', 60)
+
+    def follow_catch_up(self, text: Instructions) -> None:
+        executed = self.sql(self.former, text, 'stop writes there')
+        must(self.sql(self.chosen, text, 'the result 0', GTIDS=executed) == '0')
+        text.follow('only then')
+        self.shut_down_old_site()
 
     def follow_prepare(self, text: Instructions) -> None:
         self.preparation = text

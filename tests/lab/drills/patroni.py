@@ -4,8 +4,10 @@ import os
 import re
 import signal
 import time
+from collections.abc import Callable
+from typing import Any
 
-from drill import Drill, Operator, service, standard_drills, wait_until
+from drill import Drill, FullStop, Operator, RoundTrip, service, standard_drills, wait_until
 from drills.etcd import EtcdOperator
 from drills.postgres import DatabaseOperator
 from instructions import Instructions
@@ -21,6 +23,19 @@ def drill_of(name: str, system: str, members: int, lost: str) -> Drill:
 ONE = drill_of('one', 'postgres-patroni-sync', 3, 'n1 n2')
 TWO = drill_of('two', 'postgres-patroni-sync', 4, 'n1 n2').but('two', lagging='n3')
 ASYNC = drill_of('async', 'postgres-patroni', 3, 'n1')
+STORE = {'etcd': {'system': 'etcd', 'replicas': ['e1']}}
+PAIR = service('postgres-patroni', 2, needs={'etcd': 'read-only'})
+NOFAILOVER = RoundTrip('round-trip', {**PAIR, 'replicas': ['n1', {'at': 'n2', 'nofailover': True}]}, 'n1', others=STORE, west='n2',
+                       promotes_again=False)
+FULL_STOP = FullStop('full-stop', PAIR, 'n1 n2', others=STORE)
+
+
+def change_configuration(machine: Machine, change: Callable[[dict[str, Any]], None]) -> None:
+    with open(f'{machine.disk}/patroni.yaml') as file:
+        settings = json.load(file)
+    change(settings)
+    with open(file.name, 'w') as changed:
+        json.dump(settings, changed)
 
 
 class PatroniOperator(DatabaseOperator):
@@ -32,7 +47,8 @@ class PatroniOperator(DatabaseOperator):
               TWO.but('strict', service={**TWO.service, 'system': 'postgres-patroni-strict'}),
               # the standbys are beyond maximum_lag_on_failover, so Patroni promotes none
               ASYNC.but('async', service={**ASYNC.service, 'unclean': 'manual'}, lagging='n2', setup='far',
-                        after='isolate n2 and isolate n3 then kill n1 then join n2 and join n3')]
+                        after='isolate n2 and isolate n3 then kill n1 then join n2 and join n3'),
+              *NOFAILOVER.three_times(), *FULL_STOP.three_times(), FULL_STOP.but('full-stop-control', is_control=True)]
 
     def set_up(self) -> None:
         self.etcd = EtcdOperator(self.cluster.etcd, self.drill, 'etcd')
@@ -43,11 +59,8 @@ class PatroniOperator(DatabaseOperator):
         return self.etcd if service_name == 'etcd' else self
 
     def set_delay(self, member: str, delay: str) -> None:
-        with open(f'{self.disk(member)}/patroni.yaml') as file:
-            settings = json.load(file)
-        settings['postgresql']['recovery_conf'] = {'recovery_min_apply_delay': delay} if delay != '0' else {}
-        with open(file.name, 'w') as changed:
-            json.dump(settings, changed)
+        recovery = {'recovery_min_apply_delay': delay} if delay != '0' else {}
+        change_configuration(self.cluster.machines[member], lambda settings: settings['postgresql'].update(recovery_conf=recovery))
         self.cluster.machines[member].started[-1].send_signal(signal.SIGHUP)
 
     def hold_back(self, member: str) -> None:
@@ -102,11 +115,22 @@ class PatroniOperator(DatabaseOperator):
         wait_until(self.cluster.settled, 'the standbys are ready')
         return [self.cluster.leader()]
 
+    def set_nofailover(self, member: str, text: Instructions, is_set: bool) -> None:
+        change_configuration(self.cluster.machines[member], lambda settings: settings.update(tags={'nofailover': True} if is_set else {}))
+        self.run(member, text, 'the tag nofailover', CONFIG='patroni.yaml', CLUSTER='lab', NAME=member)
+
+    def follow_failback(self, text: Instructions) -> None:
+        self.wait_for_backlog(text)
+        self.run(self.former, text, 'switch over', CONFIG='patroni.yaml', CLUSTER='lab', NAME=self.chosen)
+        self.set_nofailover(self.former, text, True)
+
     def follow_promote(self, text: Instructions) -> None:
+        if self.roles[self.chosen] == 'learner':
+            self.set_nofailover(self.chosen, text, False)
         members = text.command('lists each survivor', CONFIG='patroni.yaml')
         for member in self.survivors:
             wait_until(lambda: re.search(f'{member} .*running', self.shell(self.chosen, members)), f'Patroni lists {member}')
-        wait_until(lambda: not re.search('n1 .*Leader', self.shell(self.chosen, members)), 'the old leader is gone')
+        wait_until(lambda: not re.search(f'n1 .*Leader|{self.chosen} .*nofailover', self.shell(self.chosen, members)), 'the way is free')
         if 'Leader' not in self.shell(self.chosen, members):
             self.run(self.chosen, text, 'promote the freshest', CONFIG='patroni.yaml', CLUSTER='lab', NAME=self.chosen)
 

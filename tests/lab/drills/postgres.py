@@ -2,7 +2,7 @@
 import re
 import time
 
-from drill import PATIENCE, Drill, Operator, service, standard_drills, wait_until
+from drill import PATIENCE, Drill, Operator, RoundTrip, service, standard_drills, wait_until
 from drill_records import texts_of
 from instructions import Instructions
 from systems.postgres import PROGRAMS, Postgres
@@ -21,6 +21,7 @@ def copy_command(text: Instructions, primary: str, member: str) -> str:
 
 class Servers(Postgres):
     systems = ['postgres-streaming', 'postgres-sync']
+    log_ports = [5432]
 
     def copy(self, member: str) -> None:
         """Makes a standby as an earlier recovery would have, which puts quotes into its primary_conninfo."""
@@ -58,6 +59,16 @@ class DatabaseOperator(Operator):
         self.position_command: str = text.command('stops growing')
         self.choose(self.position)
 
+    def wait_for_backlog(self, text: Instructions) -> None:
+        command = text.command("stop the clients' writes")
+        self.stop_writes()
+        wait_until(lambda: f'{self.chosen}|0' in self.shell(self.former, command).split(), f'{self.chosen} catches up')
+
+    def follow_catch_up(self, text: Instructions) -> None:
+        self.wait_for_backlog(text)
+        text.follow('only then')
+        self.shut_down_old_site()
+
 
 class PostgresOperator(DatabaseOperator):
     cluster_type = Servers
@@ -67,7 +78,8 @@ class PostgresOperator(DatabaseOperator):
               Drill('sync-primary-alone', service('postgres-sync', 2), 'n2'),
               Drill('sync-fewer', service('postgres-sync', 3, copies=3), 'n3', restarted=True),
               Drill('sync-promote-fewer', service('postgres-sync', 3, copies=3), 'n1'),
-              Drill('sync-enlist', service('postgres-sync', 2, 'standby'), 'n2', lagging='n3')]
+              Drill('sync-enlist', service('postgres-sync', 2, 'standby'), 'n2', lagging='n3'),
+              *RoundTrip('round-trip', service('postgres-streaming', 3), 'n1').three_times()]
 
     def configure(self, member: str, setting: str) -> None:
         self.shell(member, f'psql -c "ALTER SYSTEM SET {setting}" -c "SELECT pg_reload_conf()"')

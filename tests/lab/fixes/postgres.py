@@ -1,6 +1,7 @@
 """PostgreSQL without a failover manager. It never drops a synchronous standby, so commits need a spare one."""
 import re
 import shlex
+import time
 from collections.abc import Callable
 
 from drill import service, wait_until
@@ -33,7 +34,7 @@ class DefaultServers(Postgres):
 class PostgresFixer(Fixer):
     cluster_type = DefaultServers
     user = 'postgres'
-    drills = [SYNCHRONOUS, SYNCHRONOUS.but('synchronous-standby-fails', then='kill b'),
+    drills = [SYNCHRONOUS, SYNCHRONOUS.but('synchronous-standby-fails', then='kill b'), SYNCHRONOUS.but('synchronous-slowly'),
               HANDOVER, HANDOVER.but('handover-primary-fails', then='handover, kill leader'),
               HANDOVER.without('control-unnamed', 'application_name'), HANDOVER.without('control-standbys-only', 'including the primary'),
               FixDrill('synchronous-pair', 'n1 | n2', service('postgres-streaming', 2, survive=DATA), 'kill b'),
@@ -66,11 +67,14 @@ class PostgresFixer(Fixer):
             self.edit(member, NAMES, pattern, replacement)
             if 'reload' in how:
                 self.sql(member, 'SELECT pg_reload_conf()')
+            time.sleep(25 if 'slowly' in self.drill.name and member == self.members[0] else 0)     # a person goes to the next server
 
     def list_servers(self, how: str) -> None:
         if 'application_name in primary_conninfo' in how:
             for member in self.members:
                 self.edit(member, 'primary_conninfo', r'( application_name=\S+)?$', f' application_name={member}')
+                if 'primary_conninfo, and reload' in how:
+                    self.sql(member, 'SELECT pg_reload_conf()')
         names = ', '.join(self.members if 'including the primary' in how else self.members[1:])
         if method := re.search(r'ANY \d', how):
             self.edit_names(how, '.*', f'{method[0]} ({names})')

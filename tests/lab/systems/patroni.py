@@ -6,7 +6,7 @@ from typing import Any
 
 import packages
 import web
-from cluster import ballast, must, retry
+from cluster import must, retry
 from network import run
 from placement import Placement
 from systems.etcd import CurrentEtcd, Etcd
@@ -51,6 +51,7 @@ class Patroni(Database):
         address, disk = self.address(member), self.machines[member].disk
         configuration = {
             'scope': 'lab', 'name': member,
+            'tags': {'nofailover': True} if {'at': member, 'nofailover': True} in self.settings().get('replicas', []) else {},
             'restapi': {'listen': f'{address}:8008', 'connect_address': f'{address}:8008'},
             'etcd3': {'hosts': [f'{self.address(store)}:2379' for store in self.stores]},
             'bootstrap': {'dcs': self.dynamic_settings(), 'initdb': ['no-sync', {'locale': 'C.UTF-8'}, {'wal-segsize': '1'}]},
@@ -92,12 +93,6 @@ class Patroni(Database):
         must(state['state'] == 'running' and not state.get('cluster_unlocked'))
         applied = state['xlog'].get('location') or state['xlog']['replayed_location']
         return {'wal': int(applied), **(self.etcd.positions(member) if member in self.stores else {})}
-
-    def write_ballast(self, member: str, count: int, size: int) -> None:
-        connection = self.connect(member, '')
-        self.execute(connection, 'CREATE TABLE IF NOT EXISTS ballast (value text)')
-        for _ in range(count):
-            self.execute(connection, f"INSERT INTO ballast VALUES ('{ballast(size)}')")
 
     def sign(self) -> str:
         """'waiting' if Patroni doesn't start PostgreSQL, because it can't reach etcd."""

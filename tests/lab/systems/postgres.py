@@ -7,7 +7,7 @@ import subprocess
 import time
 from typing import Any
 
-from cluster import Cluster, Later, must, retry
+from cluster import Cluster, Later, ballast, must, retry
 from placement import Placement
 
 psycopg2 = Later('psycopg2')
@@ -83,6 +83,12 @@ class Database(Cluster):
     def keys_on(self, member: str, shard: str) -> set[str]:
         with contextlib.closing(self.connect(member, shard)) as connection:
             return self.read(connection)
+
+    def write_ballast(self, member: str, count: int, size: int) -> None:
+        connection = self.connect(member, '')
+        self.execute(connection, 'CREATE TABLE IF NOT EXISTS ballast (value text)')
+        for _ in range(count):
+            self.execute(connection, f"INSERT INTO ballast VALUES ('{ballast(size)}')")
 
     def prepare(self) -> None:
         connection = self.connect(self.leader() or '', '')

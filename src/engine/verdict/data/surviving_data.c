@@ -258,6 +258,20 @@ static void find_surviving_data(const struct data_flow *flow, const struct confi
 	left->flushed[i] = left->same[i] && !(config->members[i] & MEMBER_LOST_UNFLUSHED);
 }
 
+/*
+ * Returns whether the last leader has the writes of an earlier configuration, and so hands them
+ * over, too. Where members leave the electorate, its own shutdown starts a new configuration.
+ */
+static bool is_in_log_of_leader(const struct data_flow *flow, const struct config *config)
+{
+	const uint8_t member = config->members[config->leader];
+
+	return semantics_count_current_members(flow->class->sem) &&
+	       config->leader == flow->before->config.leader &&
+	       config->fates[config->leader] == COPY_HELD &&
+	       (member & (MEMBER_IN_SYNC | MEMBER_LOST_UNFLUSHED)) == MEMBER_IN_SYNC;
+}
+
 struct data_loss config_loss(const struct data_flow *flow, const struct config *config,
                              bool was_in_force, bool moved)
 {
@@ -274,7 +288,8 @@ struct data_loss config_loss(const struct data_flow *flow, const struct config *
 	                      (config->members[config->leader] & MEMBER_IN_SYNC);
 	for (uint16_t i = 0; i < n; i++)
 		find_surviving_data(flow, config, i, was_in_force, &left);
-	if (was_in_force && flow->failover.handed_over && sem->min_fragments == 1)
+	if (flow->failover.handed_over && sem->min_fragments == 1 &&
+	    (was_in_force || is_in_log_of_leader(flow, config)))
 		left.same[config->leader] = left.flushed[config->leader] = true;
 	const struct data_loss loss = evaluate_surviving(
 		&scope, quorums_of(flow->class, config->fallback), config, &left);

@@ -10,7 +10,7 @@ add:
   runs: false
   should_run: false
   version: PostgreSQL 15
-  writes: 68
+  writes: 69
 add-synchronous:
   edits:
   - do: add
@@ -23,7 +23,7 @@ add-synchronous:
   runs: true
   should_run: true
   version: PostgreSQL 15
-  writes: 78
+  writes: 80
 any:
   edits:
   - do: set
@@ -36,7 +36,7 @@ any:
   runs: true
   should_run: true
   version: PostgreSQL 15
-  writes: 69
+  writes: 75
 control-standbys-only:
   edits:
   - do: set
@@ -47,11 +47,11 @@ control-standbys-only:
     value: any
   handover: shut down the primary, promote a synchronous standby, and let all others follow it as standbys
   how:
-  - give each server its own application_name in primary_conninfo; then, on each server, set synchronous_standby_names to ANY 1 of all of them, including the primary, and reload
+  - give each server its own application_name in primary_conninfo, and reload; then, on each server, set synchronous_standby_names to ANY 1 of all of them, including the primary, and reload
   missing: null
   runs: false
   version: PostgreSQL 15
-  writes: 72
+  writes: 104
 control-unnamed:
   edits:
   - do: set
@@ -62,11 +62,11 @@ control-unnamed:
     value: any
   handover: shut down the primary, promote a synchronous standby, and let all others follow it as standbys
   how:
-  - give each server its own application_name in primary_conninfo; then, on each server, set synchronous_standby_names to ANY 1 of all of them, including the primary, and reload
+  - give each server its own application_name in primary_conninfo, and reload; then, on each server, set synchronous_standby_names to ANY 1 of all of them, including the primary, and reload
   missing: null
   runs: false
   version: PostgreSQL 15
-  writes: 35
+  writes: 37
 handover:
   edits:
   - do: set
@@ -77,13 +77,13 @@ handover:
     value: any
   handover: shut down the primary, promote a synchronous standby, and let all others follow it as standbys
   how:
-  - give each server its own application_name in primary_conninfo; then, on each server, set synchronous_standby_names to ANY 1 of all of them, including the primary, and reload
+  - give each server its own application_name in primary_conninfo, and reload; then, on each server, set synchronous_standby_names to ANY 1 of all of them, including the primary, and reload
   missing: 0
-  pause: 1.3
+  pause: 0.2
   runs: true
   should_run: true
   version: PostgreSQL 15
-  writes: 89
+  writes: 103
 handover-primary-fails:
   edits:
   - do: set
@@ -94,13 +94,13 @@ handover-primary-fails:
     value: any
   handover: shut down the primary, promote a synchronous standby, and let all others follow it as standbys
   how:
-  - give each server its own application_name in primary_conninfo; then, on each server, set synchronous_standby_names to ANY 1 of all of them, including the primary, and reload
+  - give each server its own application_name in primary_conninfo, and reload; then, on each server, set synchronous_standby_names to ANY 1 of all of them, including the primary, and reload
   missing: 0
-  pause: 1.1
+  pause: 0.2
   runs: false
   should_run: false
   version: PostgreSQL 15
-  writes: 90
+  writes: 105
 list-all:
   edits:
   - do: role
@@ -109,13 +109,13 @@ list-all:
     to: n3
   handover: shut down the primary, promote a synchronous standby, and let all others follow it as standbys
   how:
-  - give each server its own application_name in primary_conninfo; then, on each server, list all of them in synchronous_standby_names, including the primary, and reload
+  - give each server its own application_name in primary_conninfo, and reload; then, on each server, list all of them in synchronous_standby_names, including the primary, and reload
   missing: 0
   pause: 0.2
   runs: true
   should_run: true
   version: PostgreSQL 15
-  writes: 83
+  writes: 92
 move:
   edits:
   - do: move
@@ -129,7 +129,7 @@ move:
   runs: false
   should_run: false
   version: PostgreSQL 15
-  writes: 71
+  writes: 70
 move-synchronous:
   edits:
   - do: move
@@ -139,11 +139,11 @@ move-synchronous:
   how:
   - set up a standby there with its own application_name, and wait until it has caught up; on each server, put it in the old one's place in synchronous_standby_names, and reload; then retire the old one
   missing: 0
-  pause: 0.1
+  pause: 0.2
   runs: false
   should_run: false
   version: PostgreSQL 15
-  writes: 78
+  writes: 79
 synchronous:
   edits:
   - do: set
@@ -153,13 +153,13 @@ synchronous:
     key: method
     value: any
   how:
-  - give each server its own application_name in primary_conninfo; then, on each server, set synchronous_standby_names to ANY 1 of all of them, including the primary, and reload
+  - give each server its own application_name in primary_conninfo, and reload; then, on each server, set synchronous_standby_names to ANY 1 of all of them, including the primary, and reload
   missing: 0
-  pause: 1.1
+  pause: 0.2
   runs: false
   should_run: false
   version: PostgreSQL 15
-  writes: 91
+  writes: 102
 synchronous-pair:
   edits:
   - do: set
@@ -169,13 +169,29 @@ synchronous-pair:
     key: method
     value: any
   how:
-  - give each server its own application_name in primary_conninfo; then, on each server, set synchronous_standby_names to ANY 1 of all of them, including the primary, and reload
+  - give each server its own application_name in primary_conninfo, and reload; then, on each server, set synchronous_standby_names to ANY 1 of all of them, including the primary, and reload
   missing: 0
-  pause: 0.4
+  pause: 0.2
   runs: false
   should_run: false
   version: PostgreSQL 15
-  writes: 71
+  writes: 73
+synchronous-slowly:
+  edits:
+  - do: set
+    key: system
+    value: postgres-sync
+  - do: set
+    key: method
+    value: any
+  how:
+  - give each server its own application_name in primary_conninfo, and reload; then, on each server, set synchronous_standby_names to ANY 1 of all of them, including the primary, and reload
+  missing: 0
+  pause: 0.2
+  runs: false
+  should_run: false
+  version: PostgreSQL 15
+  writes: 287
 synchronous-standby-fails:
   edits:
   - do: set
@@ -185,13 +201,13 @@ synchronous-standby-fails:
     key: method
     value: any
   how:
-  - give each server its own application_name in primary_conninfo; then, on each server, set synchronous_standby_names to ANY 1 of all of them, including the primary, and reload
+  - give each server its own application_name in primary_conninfo, and reload; then, on each server, set synchronous_standby_names to ANY 1 of all of them, including the primary, and reload
   missing: 0
-  pause: 1.1
+  pause: 0.2
   runs: true
   should_run: true
   version: PostgreSQL 15
-  writes: 90
+  writes: 102
 two-standbys:
   edits:
   - do: set
@@ -200,8 +216,8 @@ two-standbys:
   how:
   - raise the number in synchronous_standby_names to 2 on each server, and reload
   missing: 0
-  pause: 0.1
+  pause: 0.2
   runs: false
   should_run: false
   version: PostgreSQL 15
-  writes: 68
+  writes: 72

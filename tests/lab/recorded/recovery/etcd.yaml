@@ -60,6 +60,45 @@ drills:
     missing: 0
     version: etcd 3.4.23
     writes: 40
+  round-trip-1:
+    failover:
+      forecast_s: 10
+      lost: 50
+      lost_s: 5.7
+    followed:
+      etcd failback: 1 2 3
+      etcd rejoin: 1 2 3 4
+      etcd restore: 1 2 4
+    missing: 0
+    primaries: n1
+    version: etcd 3.4.23
+    writes: 416
+  round-trip-2:
+    failover:
+      forecast_s: 10
+      lost: 50
+      lost_s: 5.6
+    followed:
+      etcd failback: 1 2 3
+      etcd rejoin: 1 2 3 4
+      etcd restore: 1 2 4
+    missing: 0
+    primaries: n1
+    version: etcd 3.4.23
+    writes: 410
+  round-trip-3:
+    failover:
+      forecast_s: 10
+      lost: 51
+      lost_s: 5.6
+    followed:
+      etcd failback: 1 2 3
+      etcd rejoin: 1 2 3 4
+      etcd restore: 1 2 4
+    missing: 0
+    primaries: n1
+    version: etcd 3.4.23
+    writes: 400
   two:
     followed:
       etcd force: 1 2 4
@@ -88,6 +127,10 @@ drills:
     version: etcd 3.4.23
     writes: 40
 texts:
+  etcd failback:
+  - 'to fail back, stop the clients'' writes, and wait until all members have the same RAFT APPLIED INDEX: `etcdctl endpoint status --cluster -w table`'
+  - 'on the leader, hand over to an old member, and let clients write again: `etcdctl move-leader ID`'
+  - 'remove each restored member that you don''t keep, and repeat that while it is refused: `etcdctl member remove ID`'
   etcd force:
   - with all survivors stopped, copy DATA/member/snap/db of the freshest to each of them, as the same FILE
   - 'on each, move the data directory aside, and restore FILE (3.4: with etcdctl); MEMBERS is NAME=URL,NAME=URL for all of them: `etcdutl snapshot restore FILE --skip-hash-check --data-dir DATA --name NAME --initial-advertise-peer-urls URL --initial-cluster MEMBERS --initial-cluster-token NEW-TOKEN`'

@@ -72,6 +72,66 @@ drills:
     missing: 20
     version: MySQL 9.6.0
     writes: 40
+  round-trip-1:
+    failover:
+      forecast_s: 1
+      lost: 5
+      lost_s: 0.6
+    followed:
+      mysql-async catch_up: 1 2 3
+      mysql-async freshest: '1'
+      mysql-async prepare: ''
+      mysql-async promote: 1 2 3 4 5 6
+      mysql-async rejoin: 1 2 3 4 5
+    missing: 0
+    primaries: n1
+    version: MySQL 9.6.0
+    writes: 570
+  round-trip-2:
+    failover:
+      forecast_s: 1
+      lost: 5
+      lost_s: 0.8
+    followed:
+      mysql-async catch_up: 1 2 3
+      mysql-async freshest: '1'
+      mysql-async prepare: ''
+      mysql-async promote: 1 2 3 4 5 6
+      mysql-async rejoin: 1 2 3 4 5
+    missing: 0
+    primaries: n1
+    version: MySQL 9.6.0
+    writes: 489
+  round-trip-3:
+    failover:
+      forecast_s: 1
+      lost: 4
+      lost_s: 0.7
+    followed:
+      mysql-async catch_up: 1 2 3
+      mysql-async freshest: '1'
+      mysql-async prepare: ''
+      mysql-async promote: 1 2 3 4 5 6
+      mysql-async rejoin: 1 2 3 4 5
+    missing: 0
+    primaries: n1
+    version: MySQL 9.6.0
+    writes: 463
+  round-trip-control:
+    failover:
+      forecast_s: 1
+      lost: 4
+      lost_s: 0.8
+    followed:
+      mysql-async catch_up: ''
+      mysql-async freshest: '1'
+      mysql-async prepare: ''
+      mysql-async promote: 1 2 3 4 5 6
+      mysql-async rejoin: 1 2 3 4 5
+    missing: 32
+    primaries: n1
+    version: MySQL 9.6.0
+    writes: 458
   semisync-enlist:
     followed:
       mysql-semisync enlist: 1 2
@@ -157,6 +217,10 @@ drills:
     version: MySQL 9.6.0
     writes: 40
 texts:
+  mysql-async catch_up:
+  - 'while the source still runs, stop writes there, and note its GTIDS: `SET PERSIST super_read_only=ON; SELECT @@gtid_executed;`'
+  - 'on the replica, wait for the result 0: `SELECT WAIT_FOR_EXECUTED_GTID_SET(''GTIDS'');`'
+  - only then shut the source down, because it doesn't wait for a replica that is behind
   mysql-async freshest:
   - 'on each survivor, list what it has applied or received; the freshest has all that the others have: `SELECT GTID_SUBTRACT(CONCAT(@@gtid_executed, '','', received_transaction_set), '''') FROM performance_schema.replication_connection_status;`'
   mysql-async prepare:

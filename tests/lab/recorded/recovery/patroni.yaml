@@ -3,11 +3,47 @@ drills:
   async:
     followed:
       postgres-patroni freshest: '2'
-      postgres-patroni promote: 1 2
+      postgres-patroni promote: 2 3
       postgres-patroni rejoin: 1 2
     missing: 0
     version: Patroni 3.0.2
     writes: 40
+  full-stop-1:
+    followed: {}
+    missing: 0
+    order:
+    - drain n1 last
+    - start n1 first
+    primaries: n1
+    version: Patroni 3.0.2
+    writes: 270
+  full-stop-2:
+    followed: {}
+    missing: 0
+    order:
+    - drain n1 last
+    - start n1 first
+    primaries: n1
+    version: Patroni 3.0.2
+    writes: 241
+  full-stop-3:
+    followed: {}
+    missing: 0
+    order:
+    - drain n1 last
+    - start n1 first
+    primaries: n1
+    version: Patroni 3.0.2
+    writes: 254
+  full-stop-control:
+    followed: {}
+    missing: 66
+    order:
+    - drain n1 last
+    - start n1 first
+    primaries: n1
+    version: Patroni 3.0.2
+    writes: 186
   new-etcd:
     followed:
       postgres-patroni reconnect: 1 2 3 4 5
@@ -32,7 +68,7 @@ drills:
   one:
     followed:
       postgres-patroni-sync freshest: ''
-      postgres-patroni-sync promote: 1 2
+      postgres-patroni-sync promote: 2 3
       postgres-patroni-sync rejoin: 1 2
     missing: 0
     version: Patroni 3.0.2
@@ -40,7 +76,7 @@ drills:
   one-restarted:
     followed:
       postgres-patroni-sync freshest: ''
-      postgres-patroni-sync promote: 1 2
+      postgres-patroni-sync promote: 2 3
       postgres-patroni-sync rejoin: 1 2
     missing: 0
     version: Patroni 3.0.2
@@ -48,15 +84,57 @@ drills:
   one-unapplied:
     followed:
       postgres-patroni-sync freshest: ''
-      postgres-patroni-sync promote: 1 2
+      postgres-patroni-sync promote: 2 3
       postgres-patroni-sync rejoin: 1 2
     missing: 0
     version: Patroni 3.0.2
     writes: 40
+  round-trip-1:
+    failover:
+      forecast_s: 30
+      lost: 3
+      lost_s: 0.6
+    followed:
+      postgres-patroni failback: 1 2 3
+      postgres-patroni freshest: ''
+      postgres-patroni promote: 1 2
+      postgres-patroni rejoin: 1 2
+    missing: 0
+    primaries: n1
+    version: Patroni 3.0.2
+    writes: 254
+  round-trip-2:
+    failover:
+      forecast_s: 30
+      lost: 4
+      lost_s: 0.5
+    followed:
+      postgres-patroni failback: 1 2 3
+      postgres-patroni freshest: ''
+      postgres-patroni promote: 1 2
+      postgres-patroni rejoin: 1 2
+    missing: 0
+    primaries: n1
+    version: Patroni 3.0.2
+    writes: 293
+  round-trip-3:
+    failover:
+      forecast_s: 30
+      lost: 4
+      lost_s: 0.5
+    followed:
+      postgres-patroni failback: 1 2 3
+      postgres-patroni freshest: ''
+      postgres-patroni promote: 1 2
+      postgres-patroni rejoin: 1 2
+    missing: 0
+    primaries: n1
+    version: Patroni 3.0.2
+    writes: 285
   strict:
     followed:
       postgres-patroni-strict freshest: '2'
-      postgres-patroni-strict promote: 1 2
+      postgres-patroni-strict promote: 2 3
       postgres-patroni-strict rejoin: 1 2
     missing: 0
     version: Patroni 3.0.2
@@ -64,7 +142,7 @@ drills:
   two:
     followed:
       postgres-patroni-sync freshest: '2'
-      postgres-patroni-sync promote: 1 2
+      postgres-patroni-sync promote: 2 3
       postgres-patroni-sync rejoin: 1 2
     missing: 0
     version: Patroni 3.0.2
@@ -72,7 +150,7 @@ drills:
   two-restarted:
     followed:
       postgres-patroni-sync freshest: '2'
-      postgres-patroni-sync promote: 1 2
+      postgres-patroni-sync promote: 2 3
       postgres-patroni-sync rejoin: 1 2
     missing: 0
     version: Patroni 3.0.2
@@ -80,7 +158,7 @@ drills:
   two-unapplied:
     followed:
       postgres-patroni-sync freshest: 1 2
-      postgres-patroni-sync promote: 1 2
+      postgres-patroni-sync promote: 2 3
       postgres-patroni-sync rejoin: 1 2
     missing: 0
     version: Patroni 3.0.2
@@ -88,7 +166,7 @@ drills:
   two-unapplied-restarted:
     followed:
       postgres-patroni-sync freshest: 1 2
-      postgres-patroni-sync promote: 1 2
+      postgres-patroni-sync promote: 2 3
       postgres-patroni-sync rejoin: 1 2
     missing: 0
     version: Patroni 3.0.2
@@ -100,7 +178,7 @@ drills:
       etcd prepare: 1 2
       etcd rejoin: 1 2 3 4
       postgres-patroni-sync freshest: '2'
-      postgres-patroni-sync promote: 1 2
+      postgres-patroni-sync promote: 2 3
       postgres-patroni-sync rejoin: 1 2
     missing: 0
     version: Patroni 3.0.2
@@ -123,11 +201,16 @@ texts:
   - 'add it on a running member, and repeat that while it is refused: `etcdctl member add NAME --peer-urls URL --learner`'
   - start it with the settings that this prints
   - 'give it a vote, which is refused until it has caught up: `etcdctl member promote ID`'
+  postgres-patroni failback:
+  - 'to fail back, stop the clients'' writes, and wait until the leader shows 0 for the old primary: `psql -Atc ''SELECT application_name, pg_current_wal_lsn() - replay_lsn FROM pg_stat_replication''`'
+  - 'switch over to it, and let clients write again: `patronictl -c CONFIG switchover CLUSTER --candidate NAME --force`'
+  - 'put the tag nofailover back, and apply that: `patronictl -c CONFIG reload CLUSTER NAME --force`'
   postgres-patroni freshest:
   - 'if a survivor has a recovery_min_apply_delay, remove it from Patroni''s configuration, send Patroni a SIGHUP, and wait until this is 0: `psql -Atc ''SHOW recovery_min_apply_delay''`'
   - 'on each survivor, repeat this until the number stops growing; the highest is the freshest: `psql -Atc "SELECT greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn()) - ''0/0''"`'
   postgres-patroni promote:
-  - 'wait until this lists each survivor as running, and no lost leader: `patronictl -c CONFIG list`'
+  - 'if the freshest has the tag nofailover, remove it from its CONFIG, and apply that: `patronictl -c CONFIG reload CLUSTER NAME --force`'
+  - 'wait until this lists each survivor as running, the freshest without that tag, and no lost leader: `patronictl -c CONFIG list`'
   - 'if none is the leader, promote the freshest: `patronictl -c CONFIG failover CLUSTER --candidate NAME --force`'
   postgres-patroni reconnect:
   - start it as a new, empty cluster
@@ -142,7 +225,8 @@ texts:
   - 'if a survivor has a recovery_min_apply_delay, remove it from Patroni''s configuration, send Patroni a SIGHUP, and wait until this is 0: `psql -Atc ''SHOW recovery_min_apply_delay''`'
   - 'on each survivor, repeat this until the number stops growing; the highest is the freshest: `psql -Atc "SELECT greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn()) - ''0/0''"`'
   postgres-patroni-strict promote:
-  - 'wait until this lists each survivor as running, and no lost leader: `patronictl -c CONFIG list`'
+  - 'if the freshest has the tag nofailover, remove it from its CONFIG, and apply that: `patronictl -c CONFIG reload CLUSTER NAME --force`'
+  - 'wait until this lists each survivor as running, the freshest without that tag, and no lost leader: `patronictl -c CONFIG list`'
   - 'if none is the leader, promote the freshest: `patronictl -c CONFIG failover CLUSTER --candidate NAME --force`'
   postgres-patroni-strict rejoin:
   - on each old member, move PostgreSQL's data directory aside before Patroni starts, because a rewind erases what only it has
@@ -151,7 +235,8 @@ texts:
   - 'if a survivor has a recovery_min_apply_delay, remove it from Patroni''s configuration, send Patroni a SIGHUP, and wait until this is 0: `psql -Atc ''SHOW recovery_min_apply_delay''`'
   - 'on each survivor, repeat this until the number stops growing; the highest is the freshest: `psql -Atc "SELECT greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn()) - ''0/0''"`'
   postgres-patroni-sync promote:
-  - 'wait until this lists each survivor as running, and no lost leader: `patronictl -c CONFIG list`'
+  - 'if the freshest has the tag nofailover, remove it from its CONFIG, and apply that: `patronictl -c CONFIG reload CLUSTER NAME --force`'
+  - 'wait until this lists each survivor as running, the freshest without that tag, and no lost leader: `patronictl -c CONFIG list`'
   - 'if none is the leader, promote the freshest: `patronictl -c CONFIG failover CLUSTER --candidate NAME --force`'
   postgres-patroni-sync reconnect:
   - start it as a new, empty cluster

@@ -81,6 +81,48 @@ drills:
     then_lost: n3
     version: PostgreSQL 15
     writes: 40
+  round-trip-1:
+    failover:
+      forecast_s: 1
+      lost: 4
+      lost_s: 0.6
+    followed:
+      postgres-streaming catch_up: 1 2
+      postgres-streaming freshest: 1 2
+      postgres-streaming promote: 1 2 3 4 5 6
+      postgres-streaming rejoin: 1 2 3 4
+    missing: 0
+    primaries: n1
+    version: PostgreSQL 15
+    writes: 336
+  round-trip-2:
+    failover:
+      forecast_s: 1
+      lost: 4
+      lost_s: 0.5
+    followed:
+      postgres-streaming catch_up: 1 2
+      postgres-streaming freshest: 1 2
+      postgres-streaming promote: 1 2 3 4 5 6
+      postgres-streaming rejoin: 1 2 3 4
+    missing: 0
+    primaries: n1
+    version: PostgreSQL 15
+    writes: 370
+  round-trip-3:
+    failover:
+      forecast_s: 1
+      lost: 4
+      lost_s: 0.5
+    followed:
+      postgres-streaming catch_up: 1 2
+      postgres-streaming freshest: 1 2
+      postgres-streaming promote: 1 2 3 4 5 6
+      postgres-streaming rejoin: 1 2 3 4
+    missing: 0
+    primaries: n1
+    version: PostgreSQL 15
+    writes: 353
   sync-enlist:
     followed:
       postgres-sync enlist: 1 2
@@ -220,6 +262,9 @@ drills:
     version: PostgreSQL 15
     writes: 40
 texts:
+  postgres-streaming catch_up:
+  - 'while the primary still runs, stop the clients'' writes, and wait until it shows 0 for the standby: `psql -Atc ''SELECT application_name, pg_current_wal_lsn() - replay_lsn FROM pg_stat_replication''`'
+  - only then shut the primary down
   postgres-streaming freshest:
   - 'let each survivor replay all that it has: `psql -v ON_ERROR_STOP=1 -c ''ALTER SYSTEM SET recovery_min_apply_delay = 0'' -c ''SELECT pg_reload_conf()'' -c ''SELECT pg_wal_replay_resume()''`'
   - 'on each survivor, repeat this until the number stops growing; the highest is the freshest: `psql -Atc "SELECT greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn()) - ''0/0''"`'

@@ -1,0 +1,95 @@
+/*
+ * standby_cluster - reports a Patroni standby cluster that is written as a service of its own
+ *
+ * If the file also has the cluster that it follows, every result about the two would be wrong, so
+ * that is an error. Otherwise, the setting is a doubt like any other.
+ */
+#include <string.h>
+
+#include "base/messages.h"
+#include "loader/system/system_p.h"
+#include "model/names.h"
+
+static const char standby_key[] = "standby_cluster";
+
+/* Returns the key, wherever it is in a part of Patroni's configuration; or NULL. */
+static const struct yaml_node *find_standby_key(const struct yaml_node *section)
+{
+	const struct yaml_node *key = yaml_key(section, standby_key);
+
+	return key ? key : yaml_key(yaml_get(section, "dcs"), standby_key);
+}
+
+static const char *followed_name(const struct yaml_node *value)
+{
+	return yaml_text(value) ? yaml_text(value) : yaml_text(yaml_get(value, "host"));
+}
+
+/* Returns what a key of the service says about a standby cluster. Without one, the line is 0. */
+static struct scalar read_standby_cluster(const struct parameter *p)
+{
+	const struct yaml_node *nested = find_standby_key(p->tree);
+	const char *own = strstr(p->name, standby_key);
+
+	if (nested)
+		return (struct scalar){.text = followed_name(nested->value), .pos = nested->pos};
+	if (!own || (strcmp(own, standby_key) != 0 && strcmp(own, "standby_cluster.host") != 0))
+		return (struct scalar){0};
+	return (struct scalar){.text = p->tree ? followed_name(p->tree) : p->value.text, .pos = p->key};
+}
+
+void note_standby_cluster(struct loader *l, const struct service_draft *draft)
+{
+	if (!product_settings_have(&draft->settings, standby_key))
+		return;
+	VEC_EACH(p, &draft->params) {
+		struct scalar followed = read_standby_cluster(p);
+
+		if (!followed.pos.line)
+			continue;
+		followed.text = arena_strdup(&l->arena, followed.text ? followed.text : "");
+		vec_push(&l->standby_clusters, followed);
+		return;
+	}
+}
+
+/* Returns whether one of the hosts, which commas separate, is the name, perhaps in a DNS domain. */
+static bool has_host_named(const char *hosts, const char *name)
+{
+	const size_t len = strlen(name);
+
+	for (const char *host = hosts; *host && len; host += strspn(host, ", ")) {
+		if (!strncmp(host, name, len) && strchr(".,: ", host[len]))
+			return true;
+		host += strcspn(host, ",");
+	}
+	return false;
+}
+
+static bool names_service_or_member(const struct loader *l, const char *hosts)
+{
+	const struct model *m = l->builder.model;
+
+	VEC_EACH(s, &l->services)
+		if (has_host_named(hosts, str_text(m->strings, s->name)))
+			return true;
+	VEC_EACH(place, &l->builder.replicas)
+		if (has_host_named(hosts, place_name(m, *place)))
+			return true;
+	return false;
+}
+
+void report_standby_clusters(struct loader *l)
+{
+	VEC_EACH(followed, &l->standby_clusters) {
+		struct diag *d = names_service_or_member(l, followed->text) ?
+		                     error_at(l, CLASHING_KEYS, followed->pos, MSG_STANDBY_CLUSTER) :
+		                     diag_add(l->errors.diags, "FL423", SEVERITY_NOTE, followed->pos,
+		                              MSG_STANDBY_CLUSTER);
+
+		add_hint(l, d,
+		         "list the members of both clusters in one service, the primary first, with "
+		         "'system: patroni-standby-cluster' in place of this key");
+	}
+	vec_clear(&l->standby_clusters);
+}
