@@ -13,7 +13,6 @@
 #include "loader/roles_p.h"
 #include "loader/sections/from_p.h"
 #include "loader/sections/service_keys_p.h"
-#include "loader/system/replica_delays_p.h"
 #include "loader/system/system_p.h"
 #include "loader/values_p.h"
 

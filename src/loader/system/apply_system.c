@@ -7,7 +7,6 @@
 #include "loader/records_p.h"
 #include "loader/roles_p.h"
 #include "loader/sections/service_keys_p.h"
-#include "loader/system/replica_delays_p.h"
 #include "loader/system/service_facts_p.h"
 #include "loader/system/stated_quorum_p.h"
 #include "loader/system/system_p.h"

@@ -4,9 +4,8 @@
  * The loader reorders, splits and expands the lists of replicas. So a time is kept with its domain,
  * and finds its replica at the end.
  */
-#include "loader/system/replica_delays_p.h"
-
 #include "base/messages.h"
+#include "loader/system/system_p.h"
 #include "loader/values_p.h"
 
 /* ---- reading ---- */
