@@ -45,14 +45,12 @@ duration diff_accepted_pause(const struct diff *d, uint32_t service);
 void diff_rank_pause(struct worst_result *r, duration accepted);
 /* Returns `marks`, which are for the new file, for the compared services of a side. */
 const bool *diff_marks_on_side(struct diff *d, enum diff_side side, const bool *marks);
-/* These set `results`: for failures, with `worst`; for the events that only concern data; ... */
-void diff_find_results(struct diff *d);
-void diff_find_data_results(struct diff *d);
 /* Returns the change from one loss to another, without a level. */
 struct result_change diff_compare_losses(uint32_t service, struct data_amount before,
                                          struct data_amount now);
-/* Lists a service's first shard whose backups are worse, and the first whose are better. */
-void diff_compare_backups(struct diff *d, uint32_t service);
+/* These set `results`: for failures, with `worst`; for the events that only concern data; ... */
+void diff_find_results(struct diff *d);
+void diff_find_data_results(struct diff *d);
 /* ... and for partitions, from `tried_partitions` and `worst`. */
 void diff_find_partitions(struct diff *d);
 

@@ -2,7 +2,6 @@
 #include <stdlib.h>
 
 #include "analysis/diff/diff_p.h"
-#include "analysis/survive/restarts.h"
 #include "engine/harm.h"
 
 static unsigned sense_of_part(const struct result_change *c, enum result_part part)
@@ -10,6 +9,15 @@ static unsigned sense_of_part(const struct result_change *c, enum result_part pa
 	if (result_exceeds(&c->at[DIFF_NEW], &c->at[DIFF_OLD], part))
 		return DIFF_WORSE;
 	return result_exceeds(&c->at[DIFF_OLD], &c->at[DIFF_NEW], part) ? DIFF_BETTER : 0;
+}
+
+struct result_change diff_compare_losses(uint32_t service, struct data_amount before,
+                                         struct data_amount now)
+{
+	struct result_change c = {service, LEVEL_SHARED, .at = {{.loss = before}, {.loss = now}}};
+
+	c.loss_sense = sense_of_part(&c, RESULT_LOSS);
+	return c;
 }
 
 /* ---- failures ---- */
@@ -125,62 +133,6 @@ void diff_find_results(struct diff *d)
 				compare_failures(d, v, level);
 		if (old->nshared || new->nshared)
 			compare_failures(d, v, LEVEL_SHARED);
-	}
-}
-
-/* ---- a quick restart, and only backups being left ---- */
-
-static struct data_amount find_loss_by_restart(struct analysis *a, uint32_t service)
-{
-	const struct restart_loss loss = analysis_find_own_restart_loss(a, service);
-	const struct missing_data writes = {.flags = loss.time ? SHARD_WRITES_LOST : 0,
-	                                    .lost = loss.time};
-
-	if (loss.loses_all)
-		return (struct data_amount){.kind = AMOUNT_ALL};
-	return missing_data_amount(writes, LOSS_FLAGS);
-}
-
-struct result_change diff_compare_losses(uint32_t service, struct data_amount before,
-                                         struct data_amount now)
-{
-	struct result_change c = {service, LEVEL_SHARED, .at = {{.loss = before}, {.loss = now}}};
-
-	c.loss_sense = sense_of_part(&c, RESULT_LOSS);
-	return c;
-}
-
-static void compare_restarts(struct diff *d, uint32_t service)
-{
-	const uint32_t former = d->services[DIFF_NEW][service];
-
-	if (!diff_model(d, DIFF_OLD)->services[former].sem.flush &&
-	    !diff_model(d, DIFF_NEW)->services[service].sem.flush)
-		return;
-	const struct data_amount before = find_loss_by_restart(d->files[DIFF_OLD].analysis, former);
-	const struct result_change c = diff_compare_losses(
-		service, before, find_loss_by_restart(d->files[DIFF_NEW].analysis, service));
-
-	if (c.loss_sense)
-		vec_push(&d->results[ON_QUICK_RESTART], c);
-}
-
-static bool keeps_own_data(const struct service *sv)
-{
-	return sv->nshards && sv->sem.min_fragments;
-}
-
-void diff_find_data_results(struct diff *d)
-{
-	const struct model *old = diff_model(d, DIFF_OLD), *new = diff_model(d, DIFF_NEW);
-
-	for (uint32_t v = 0, n = model_count_own_services(new); v < n; v++) {
-		if (!d->is_compared[v] || !keeps_own_data(&new->services[v]) ||
-		    !keeps_own_data(&old->services[d->services[DIFF_NEW][v]]))
-			continue;
-		if (d->is_edited[v] && !work_ended(analysis_work_limit(d->files[DIFF_NEW].analysis)))
-			compare_restarts(d, v);
-		diff_compare_backups(d, v);
 	}
 }
 

@@ -1,12 +1,15 @@
 /*
- * backup_changes - compares what a shard loses if only backups are left
+ * data_changes - compares what is lost if only backups are left, and by a quick restart
  *
  * A deletion that was replicated spares every backup. A failure of all domains with a live copy
  * also takes the backups there. Both files get the same failure, so that one more live copy beside
  * a backup is no change for the worse.
  */
 #include "analysis/diff/diff_p.h"
+#include "analysis/survive/restarts.h"
 #include "model/delays.h"
+
+/* ---- only backups are left ---- */
 
 struct backup_question {
 	const struct diff *d;
@@ -98,7 +101,8 @@ static void compare_backups_of_shard(struct diff *d, struct backup_question q, u
 	}
 }
 
-void diff_compare_backups(struct diff *d, uint32_t service)
+/* Lists a service's first shard whose backups are worse, and the first whose are better. */
+static void compare_backups(struct diff *d, uint32_t service)
 {
 	const struct service *was = &diff_model(d, DIFF_OLD)->services[d->services[DIFF_NEW][service]];
 	const struct service *is = &diff_model(d, DIFF_NEW)->services[service];
@@ -111,5 +115,54 @@ void diff_compare_backups(struct diff *d, uint32_t service)
 
 		if (former != NO_MATCH)
 			compare_backups_of_shard(d, q, service, &listed);
+	}
+}
+
+/* ---- a quick restart ---- */
+
+static struct data_amount find_loss_by_restart(struct analysis *a, uint32_t service)
+{
+	const struct restart_loss loss = analysis_find_own_restart_loss(a, service);
+	const struct missing_data writes = {.flags = loss.time ? SHARD_WRITES_LOST : 0,
+	                                    .lost = loss.time};
+
+	if (loss.loses_all)
+		return (struct data_amount){.kind = AMOUNT_ALL};
+	return missing_data_amount(writes, LOSS_FLAGS);
+}
+
+static void compare_restarts(struct diff *d, uint32_t service)
+{
+	const uint32_t former = d->services[DIFF_NEW][service];
+
+	if (!diff_model(d, DIFF_OLD)->services[former].sem.flush &&
+	    !diff_model(d, DIFF_NEW)->services[service].sem.flush)
+		return;
+	const struct data_amount before = find_loss_by_restart(d->files[DIFF_OLD].analysis, former);
+	const struct result_change c = diff_compare_losses(
+		service, before, find_loss_by_restart(d->files[DIFF_NEW].analysis, service));
+
+	if (c.loss_sense)
+		vec_push(&d->results[ON_QUICK_RESTART], c);
+}
+
+/* ---- both ---- */
+
+static bool keeps_own_data(const struct service *sv)
+{
+	return sv->nshards && sv->sem.min_fragments;
+}
+
+void diff_find_data_results(struct diff *d)
+{
+	const struct model *old = diff_model(d, DIFF_OLD), *new = diff_model(d, DIFF_NEW);
+
+	for (uint32_t v = 0, n = model_count_own_services(new); v < n; v++) {
+		if (!d->is_compared[v] || !keeps_own_data(&new->services[v]) ||
+		    !keeps_own_data(&old->services[d->services[DIFF_NEW][v]]))
+			continue;
+		if (d->is_edited[v] && !work_ended(analysis_work_limit(d->files[DIFF_NEW].analysis)))
+			compare_restarts(d, v);
+		compare_backups(d, v);
 	}
 }
