@@ -30,7 +30,7 @@ NOFAILOVER = RoundTrip('round-trip', {**PAIR, 'replicas': ['n1', {'at': 'n2', 'n
 FULL_STOP = FullStop('full-stop', PAIR, 'n1 n2', others=STORE)
 
 
-def change_configuration(machine: Machine, change: Callable[[dict[str, Any]], None]) -> None:
+def change_configuration(machine: Machine, change: Callable[[dict[str, Any]], object]) -> None:
     with open(f'{machine.disk}/patroni.yaml') as file:
         settings = json.load(file)
     change(settings)
