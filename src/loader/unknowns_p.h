@@ -8,6 +8,7 @@ struct loader;
 
 /* A key of a service with another value. The key `system` replaces its system. */
 struct other_value { const char *key, *value; };
+typedef VEC(struct other_value) other_values;
 
 /* An unknown that a file or an export states. */
 struct stated_unknown {

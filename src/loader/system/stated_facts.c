@@ -300,6 +300,38 @@ void count_stated_facts(struct system_use *u, struct service_draft *draft)
 	}
 }
 
+static bool sets_key(const other_values *values, enum system_field key)
+{
+	VEC_EACH(value, values)
+		if (!strcmp(value->key, system_field_names[key]))
+			return true;
+	return false;
+}
+
+void add_implied_values(const struct system_use *u, const struct service_draft *draft,
+                        struct system *written, other_values *values)
+{
+	const struct changed_semantics *then = resolve_otherwise(u->l, draft, written, values->at,
+	                                                         (uint32_t)values->len);
+	struct system_use use = *u;
+	struct service_draft implied = *draft;
+
+	if (!then || !u->s->nshards)
+		return;
+	struct stating_service x = {&use, &implied, &then->sem, describe_stated_members(u->l, draft)};
+
+	ARRAY_EACH(fact, facts, x.members.is_replicated ? COUNT_OF(facts) : 0) {
+		const bool changes_roles = fact->key == SYSTEM_FAILOVER && x.sem->switches == SWITCHES_SITE;
+
+		if (fact->count && !changes_roles && sets_key(values, fact->key) && fact->is_unused(&x))
+			fact->count(&x);
+	}
+	for (size_t i = 0; i < NSYSTEM_FIELDS; i++)
+		if (implied.layer.fields[i].text != draft->layer.fields[i].text)
+			vec_push(values,
+			         (struct other_value){system_field_names[i], implied.layer.fields[i].text});
+}
+
 static struct unknown unknown_about_fact(const struct stating_service *x, const char *key,
                                          struct scalar value, const struct fact_reading *reading)
 {

@@ -166,7 +166,7 @@ static void check_speakers(const struct subject *x, const struct shard_why *why)
 static const struct need *need_of(const struct service *sv, const struct unmet_need *unmet)
 {
 	ARRAY_EACH(need, sv->needs, sv->nneeds)
-		if (need->service == unmet->service && need->mode == unmet->mode)
+		if (need->service == unmet->service && need->mode == unmet->mode && need->all == unmet->all)
 			return need;
 	return NULL;
 }
@@ -190,7 +190,7 @@ static void check_unmet_needs(const struct subject *x, const struct state *s,
 	ARRAY_EACH(unmet, why->all_unmet, why->nunmet) {
 		const struct need *need = need_of(sv, unmet);
 
-		expect(x, need && need->all == unmet->all);
+		expect(x, need != NULL);
 		expect(x, IMPLIES(!state_partitioned(s) && unmet->within == NO_DOMAIN,
 		                  !serves_fully(s, &why->model->services[unmet->service])));
 		expect(x, unmet->partly <= unmet->going && unmet->going <= unmet->shards);

@@ -294,7 +294,9 @@ static void answers__are_those_of_the_twin(void **state)
 		add_question(&actions, &plan, &r);
 		struct model *m = given_model(sb_text(&text));
 		/* the twin takes the file as stated */
-		const bool has_unknown = model_assume(m, "placement");
+		bool has_unknown = model_assume(m, "placement");
+
+		has_unknown |= model_assume(m, "*" UNKNOWN_STATED "*");
 
 		ask(&a, m, sb_text(&actions), 0);
 		if (has_unknown)

@@ -114,8 +114,8 @@ static unsigned set_of_places(const struct model *m, const place_list *places)
 	return set;
 }
 
-/* Returns the members that the condition of a step puts first: all if they must go together, and none without one. */
-static unsigned find_named(struct told t, size_t step)
+/* Returns the members that the condition of a step puts first, or last: all if they must go together, and none without one. */
+static unsigned find_named(struct told t, size_t step, bool as_last)
 {
 	struct state *s = state_with_first(t, 0);
 	CLEANUP(data_conditions_release) struct data_conditions found = data_conditions_find(s);
@@ -123,20 +123,37 @@ static unsigned find_named(struct told t, size_t step)
 
 	assert_false(found.is_cut_short);
 	VEC_EACH(c, &found.all)
-		if (c->shard == 0 && c->step == step && c->kind <= CONDITION_DRAIN_TOGETHER)
+		if (c->shard == 0 && c->step == step && c->kind <= CONDITION_DRAIN_TOGETHER &&
+		    (c->kind == CONDITION_DRAIN_LAST) == as_last)
 			named = set_of_places(engine_model(t.engine), &c->places);
 	state_free(s);
 	return named;
+}
+
+/* Returns whether members that start first lose more if they have also stopped first. */
+static bool must_stop_last(struct told t, unsigned members)
+{
+	CLEANUP(sb_release) struct strbuf after = {0};
+	struct story story = *t.story;
+
+	add_step_of_set(&after, "heal", members);
+	sb_add(&after, story.after);
+	story.after = sb_text(&after);
+	t.story = &story;
+	return loses_more_with_first(t, members) && !loses_more_with_first(t, ~members);
 }
 
 static bool names_right_order(struct told t, unsigned *norders)
 {
 	struct state *before = state_after_text(t.engine, t.story->before);
 	const uint16_t leader = state_outcome(before, 0)->leader;
-	const unsigned named = find_named(t, state_position(before) + 1);
+	const unsigned named = find_named(t, state_position(before) + 1, false);
+	const unsigned last = find_named(t, state_position(before) + 1, true);
 	unsigned candidates = set_of_members(t.story);
 
 	state_free(before);
+	if (last && !must_stop_last(t, last))
+		return false;
 	if (!strcmp(t.story->verb, "drain"))
 		candidates &= shard_semantics(engine_model(t.engine), 0)->has_leader && leader != NO_PEER ?
 		                  1u << leader :
