@@ -7,8 +7,9 @@
 struct loader;
 
 /* A key of a service with another value. The key `system` replaces its system. */
-struct other_value { const char *key, *value; };
-typedef VEC(struct other_value) other_values;
+struct other_value {
+	const char *key, *value;
+};
 
 /* An unknown that a file or an export states. */
 struct stated_unknown {

@@ -384,6 +384,7 @@ void apply_system(struct loader *l, struct service_draft *draft)
 	if (adds_volume)
 		add_volume_need(&u);
 	add_value_unknowns(&u, draft, written);
+	count_facts_in_doubts(&u, draft, written);
 	suspect_unused_facts(&u, draft, written);
 	suspect_ignored_rules(&u, draft);
 	suspect_namesake(l, draft, written);

@@ -300,6 +300,10 @@ void count_stated_facts(struct system_use *u, struct service_draft *draft)
 	}
 }
 
+/* ---- the other values of a doubt that the file states ---- */
+
+typedef VEC(struct other_value) other_values;
+
 static bool sets_key(const other_values *values, enum system_field key)
 {
 	VEC_EACH(value, values)
@@ -308,8 +312,9 @@ static bool sets_key(const other_values *values, enum system_field key)
 	return false;
 }
 
-void add_implied_values(const struct system_use *u, const struct service_draft *draft,
-                        struct system *written, other_values *values)
+/* Adds what the values would imply if the service stated them. */
+static void add_implied_values(const struct system_use *u, const struct service_draft *draft,
+                               struct system *written, other_values *values)
 {
 	const struct changed_semantics *then = resolve_otherwise(u->l, draft, written, values->at,
 	                                                         (uint32_t)values->len);
@@ -331,6 +336,41 @@ void add_implied_values(const struct system_use *u, const struct service_draft *
 			vec_push(values,
 			         (struct other_value){system_field_names[i], implied.layer.fields[i].text});
 }
+
+/* Returns the semantics with what the values imply, or NULL if they imply nothing. */
+static const struct changed_semantics *resolve_as_stated(const struct system_use *u,
+                                                         const struct service_draft *draft,
+                                                         struct system *written,
+                                                         const struct other_value *given,
+                                                         uint32_t n)
+{
+	CLEANUP(vec_release) other_values values = {0};
+
+	ARRAY_EACH(value, given, n)
+		vec_push(&values, *value);
+	add_implied_values(u, draft, written, &values);
+	if (values.len == n)
+		return NULL;
+	return resolve_otherwise(u->l, draft, written, values.at, (uint32_t)values.len);
+}
+
+void count_facts_in_doubts(const struct system_use *u, const struct service_draft *draft,
+                           struct system *written)
+{
+	VEC_EACH(stated, &u->l->stated_unknowns) {
+		if (u->l->errors.count || stated->unknown.interpretation != INTERPRET_VALUE ||
+		    strcmp(stated->service, draft->entry.name) != 0)
+			continue;
+		const struct changed_semantics *counted = resolve_as_stated(
+			u, draft, written, stated->otherwise, stated->notherwise);
+
+		ARRAY_EACH(doubt, u->l->unknowns.at, counted ? u->l->unknowns.len : 0)
+			if (doubt->service == u->l->services.len && doubt->id == stated->unknown.id)
+				doubt->otherwise = counted;
+	}
+}
+
+/* ---- facts without an effect ---- */
 
 static struct unknown unknown_about_fact(const struct stating_service *x, const char *key,
                                          struct scalar value, const struct fact_reading *reading)

@@ -1066,9 +1066,9 @@ void add_value_unknowns(const struct system_use *u, struct service_draft *draft,
 
 /* Changes the service so that the facts which it states count, where its product can run so. */
 void count_stated_facts(struct system_use *u, struct service_draft *draft);
-/* Adds to the other values of a doubt what they would imply if the service stated them. */
-void add_implied_values(const struct system_use *u, const struct service_draft *draft,
-                        struct system *written, other_values *values);
+/* Does the same for the `else` of its stated doubts, as far as that changes no roles. */
+void count_facts_in_doubts(const struct system_use *u, const struct service_draft *draft,
+                           struct system *written);
 /* Adds an unknown for each stated fact that still has no effect. */
 void suspect_unused_facts(struct system_use *u, struct service_draft *draft,
                           struct system *written);

@@ -111,39 +111,15 @@ static void add_settings(struct loader *l, struct service_draft *draft, struct s
 
 /* ---- other values for which the input has evidence ---- */
 
-/* Makes the values of the doubt that was added last count as they would in the service itself. */
-static void count_other_values(const struct system_use *u, const struct service_draft *draft,
-                               struct system *system, const struct other_value *given, uint32_t n)
-{
-	const size_t doubt = u->l->unknowns.len - 1;
-	CLEANUP(vec_release) other_values values = {0};
-
-	ARRAY_EACH(value, given, n)
-		vec_push(&values, *value);
-	add_implied_values(u, draft, system, &values);
-	if (values.len == n)
-		return;
-	const struct changed_semantics *counted = resolve_otherwise(u->l, draft, system, values.at,
-	                                                            (uint32_t)values.len);
-
-	if (counted)
-		u->l->unknowns.at[doubt].otherwise = counted;
-}
-
-static void add_stated_values(const struct system_use *u, const struct service_draft *draft,
+static void add_stated_values(struct loader *l, const struct service_draft *draft,
                               struct system *system)
 {
-	struct loader *l = u->l;
-
 	VEC_EACH(stated, &l->stated_unknowns) {
 		if (stated->unknown.interpretation != INTERPRET_VALUE ||
 		    strcmp(stated->service, draft->entry.name))
 			continue;
-		if (add_plausible(l, draft, system, stated->unknown, stated->otherwise,
-		                  stated->notherwise)) {
-			count_other_values(u, draft, system, stated->otherwise, stated->notherwise);
+		if (add_plausible(l, draft, system, stated->unknown, stated->otherwise, stated->notherwise))
 			continue;
-		}
 		struct diag *d = error_at(l, UNKNOWN_PARAMETER, stated->unknown.pos, MSG_ELSE_INVALID,
 		                          shown(l, draft->entry.name));
 		add_hint(l, d, "'faultline systems %s' lists its parameters", shown(l, system->name));
@@ -419,7 +395,7 @@ void add_value_unknowns(const struct system_use *u, struct service_draft *draft,
 	if (!draft->service.nshards || l->errors.count)
 		return;
 	add_settings(l, draft, written, &u->params);
-	add_stated_values(u, draft, written);
+	add_stated_values(l, draft, written);
 	add_setting_doubts(u, draft, written);
 	add_keyspace_unknowns(u, draft, written);
 	add_misread_backup(l, draft);
