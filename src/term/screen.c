@@ -9,6 +9,7 @@ static enum depth depth;
 static enum theme theme;
 static const struct own_paints *own; /* or NULL */
 static bool background_unknown;
+static bool has_direct_colors; /* from 8 on, colors are 0xrrggbb instead of palette indexes */
 static bool on_linux_console;  /* the Linux console, not a terminal in a window */
 static short pairs[STYLES][2]; /* curses color pairs: [style][selected] */
 
@@ -42,6 +43,16 @@ static struct text_attrs attrs_of(enum text_style style, bool selected)
 	return p;
 }
 
+/* Returns the terminal's number for a color of the palette. */
+static int terminal_color(int16_t color)
+{
+	enum { BASIC_COLORS = 8 };
+
+	if (!has_direct_colors)
+		return color;
+	return color < 2 * BASIC_COLORS ? color % BASIC_COLORS : (int)shade_of(theme, color);
+}
+
 /* Returns the curses pair for these colors. Creates it on first use. */
 static short pair_for(struct text_attrs p)
 {
@@ -56,7 +67,7 @@ static short pair_for(struct text_attrs p)
 	if ((size_t)n == sizeof(known) / sizeof(*known) || n + 1 >= COLOR_PAIRS)
 		return 0;
 	known[n++] = p;
-	init_pair(n, p.color, p.paper);
+	init_extended_pair(n, terminal_color(p.color), terminal_color(p.paper));
 	return n;
 }
 
@@ -70,6 +81,7 @@ static void update_pairs(void)
 void screen_init(const struct term_options *options)
 {
 	depth = find_depth(options);
+	has_direct_colors = depth == DEPTH_256 && tigetflag("RGB") > 0;
 	theme = options->theme;
 	own = options->own;
 	on_linux_console = getenv("TERM") && !strncmp(getenv("TERM"), "linux", 5);
