@@ -44,7 +44,7 @@ struct explorer_session {
 	struct user_preferences own; /* from config.yaml */
 	enum theme theme;        /* the terminal's theme, as far as it is known */
 	bool ascii;
-	bool opens_on_map;       /* the first view is the map instead of the replica grid */
+	bool opens_on_grid;      /* the first view is the replica grid instead of the map */
 	int w, h;                /* the initial screen size, or 0 if it isn't known yet */
 	struct ui_editor editor; /* see explorer_editor in edit_effects_p.h */
 	bool never_writes;       /* saving and pictures are refused, as in `render` */

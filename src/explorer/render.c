@@ -122,7 +122,7 @@ static int print_film(struct explorer_session *session, const struct render_opti
 
 /* ---- a single screen ---- */
 
-/* Keys without a panel start on the map, as in earlier versions, so scripts select the same. */
+/* Keys without a panel start on the map, as in earlier versions. */
 static bool opens_on_grid(const struct render_options *set)
 {
 	if (set->panel)
@@ -166,7 +166,7 @@ int render_explorer(const struct input_request *in, const struct render_options 
 	                                   .editor = explorer_editor,
 	                                   .ascii = set->ascii,
 	                                   .never_writes = true,
-	                                   .opens_on_map = !opens_on_grid(set)};
+	                                   .opens_on_grid = opens_on_grid(set)};
 	CLEANUP(vec_release) step_list later_steps = {0};
 
 	session.w = set->size.w;

@@ -43,8 +43,8 @@ static void run_more(struct ui *ui)
 
 static void run_first_or_last(struct ui *ui, int by)
 {
-	/* the grid has headers besides the rows of its list */
-	run_move(ui, by * (ui_shows_grid(ui) ? TO_THE_END : (int)ui_front_list(ui)->n));
+	/* the grid and the map have more than the rows of their list */
+	run_move(ui, by * (ui_shows_domains(ui) ? TO_THE_END : (int)ui_front_list(ui)->n));
 }
 
 /*
@@ -106,12 +106,6 @@ static void show_domains_as(struct ui *ui, enum view_id view)
 		grid_take_selection(ui, at, MAP(ui)->has_moved);
 }
 
-void domain_view_choose(struct ui *ui, enum view_id view)
-{
-	ui->domain_view_chosen = true;
-	show_domains_as(ui, view);
-}
-
 /* Returns the first view, which "back" leads to on a touch screen. */
 static enum view_id home_view(const struct ui *ui)
 {
@@ -127,7 +121,8 @@ void domain_view_fit(struct ui *ui)
 static void show_domains(struct ui *ui, enum view_id as)
 {
 	ui_close(ui);
-	domain_view_choose(ui, as);
+	ui->domain_view_chosen = true;
+	show_domains_as(ui, as);
 	ui_focus(ui, VIEW_DOMAINS);
 }
 
@@ -200,8 +195,10 @@ static void run_about(struct ui *ui)
 }
 
 const struct tab tabs[TABS] = {
-	{VIEW_REPLICAS, "replicas", "Replicas"}, {VIEW_MAP, "map", "Map"},
-	{VIEW_SHARDS, "groups", "Shards"}, {VIEW_TIMELINE, "timeline", "Timeline"},
+	{VIEW_MAP, "map", "Map"},
+	{VIEW_REPLICAS, "replicas", "Replicas"},
+	{VIEW_SHARDS, "groups", "Shards"},
+	{VIEW_TIMELINE, "timeline", "Timeline"},
 };
 
 enum view_id ui_open_tab(const struct ui *ui)
@@ -215,7 +212,7 @@ enum view_id ui_open_tab(const struct ui *ui)
 	return ui_in_panel(ui, ui->details_from);
 }
 
-/* Services has no tab, and counts as being after the map. */
+/* Services has no tab, and counts as being after the grid. */
 static void run_next_tab(struct ui *ui, int by)
 {
 	enum view_id now = ui_open_tab(ui);
@@ -223,7 +220,7 @@ static void run_next_tab(struct ui *ui, int by)
 
 	ui->views[ui->domains]->hold(ui);
 	if (now == VIEW_SERVICES)
-		now = by > 0 ? VIEW_MAP : VIEW_SHARDS;
+		now = by > 0 ? VIEW_REPLICAS : VIEW_SHARDS;
 	while (i + 1 < TABS && tabs[i].view != now)
 		i++;
 	enum view_id next = tabs[(i + TABS + (size_t)by) % TABS].view;
@@ -472,7 +469,7 @@ const struct ui_command ui_commands[] = {
      "let time pass: systems replace lost replicas",
      .run = actions_repair},
 	{"accept-group",
-     MODE_REPLICAS | MODE_SHARDS | MODE_DETAILS,
+     MODE_DOMAINS | MODE_SHARDS | MODE_DETAILS,
      {'A'},
      "take the next step: promote, restore or force",
      .run = actions_accept},
@@ -827,8 +824,11 @@ void ui_run_command(struct ui *ui, const struct ui_command *c, int with)
 const struct ui_command *ui_go_to_grid_for(struct ui *ui, int32_t key)
 {
 	const struct ui_command *c = ui_command_for(ui, MODE_REPLICAS, key);
-	const uint32_t shard = ui->subject == VIEW_SHARDS ? ui_shard_in(ui, VIEW_SHARDS) : NO_SHARD;
+	const struct service_row *row = map_selected_service(ui);
+	uint32_t shard = row ? row->shard : NO_SHARD;
 
+	if (ui->subject == VIEW_SHARDS)
+		shard = ui_shard_in(ui, VIEW_SHARDS);
 	if (!c || c->run_with != move_pick_up || !(ui_mode(ui) & MODE_STATE))
 		return NULL;
 	run_domain_view(ui, VIEW_REPLICAS);

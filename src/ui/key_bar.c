@@ -17,8 +17,9 @@ static const char *const bars[VIEWS][20] = {
 	[VIEW_REPLICAS] = {"toggle-kill", "save", "present", "revive", "rank-by", "back", "redo",
                        "undo", "accept-group", "suggest", "move", "add-replica", "enter",
                        "make-leader", "next-panel", "toggle-drain", "hurts", "toggle-slow"},
-	[VIEW_MAP] = {"save", "toggle-kill", "present", "revive", "back", "undo", "suggest", "enter",
-                  "toggle-drain", "show-replicas", "hurts", "toggle-slow"},
+	[VIEW_MAP] = {"toggle-kill", "save", "present", "revive", "back", "redo", "undo",
+                  "accept-group", "suggest", "enter", "show-replicas", "next-panel", "toggle-drain",
+                  "hurts", "toggle-slow"},
 	[VIEW_SHARDS] = {"restore", "accept-group", "map", "filter", "undo", "order", "revive"},
 	[VIEW_DETAILS] = {"back", "enter", "revive", "undo", "suggest", "hurts"},
 	[VIEW_TIMELINE] = {"enter", "undo", "redo", "compare"},
@@ -52,36 +53,32 @@ static bool is_selection_down_by_others(const struct ui *ui, enum mark mark)
 
 static bool can_enter(const struct ui *ui)
 {
-	if (ui_shows_grid(ui))
-		return true;
 	if (ui->open == VIEW_SUGGEST)
 		return moves_can_be_tried(ui);
 	if (open_table(ui))
 		return ((const struct list *)ui->own[ui->open])->n > 0; /* each state starts with it */
 	if (ui->open == VIEW_NONE && ui->focus == VIEW_DETAILS)
 		return ui_place_in(ui, VIEW_DETAILS) != NO_PLACE || count_skipped_shards(ui) > 1;
-	return ui->open != VIEW_NONE || ui->focus != VIEW_DOMAINS ||
-	       (ui->domains == VIEW_MAP && map_hides_inside_of_selection(ui));
+	return true;
 }
 
-static bool is_selection_isolated(const struct ui *ui)
+static bool is_selection_cut(const struct ui *ui)
 {
 	struct domain_status status = {.cut = NULL};
 
 	if (ui_place(ui) != NO_PLACE)
 		status = domain_status_of(ui, ui_place(ui));
-	/* on a single box, the key doesn't undo a cut from another one */
-	return status.origin == ORIGIN_OWN && status.cut && status.cut->other == NO_PLACE;
+	return status.origin == ORIGIN_OWN && status.cut;
 }
 
-/* Returns the command that ends a drain or an isolation of the selection, or NULL. */
+/* Returns the command that ends a drain or a cut of the selection, or NULL. */
 static const char *find_way_back(const struct ui *ui)
 {
 	if (!(ui_command_named(ui, "toggle-drain")->modes & ui_mode(ui)) || ui_place(ui) == NO_PLACE)
 		return NULL;
 	if (state_mark(ui->state, ui_place(ui)) == MARK_DRAINED)
 		return "toggle-drain";
-	return is_selection_isolated(ui) ? "toggle-cut" : NULL;
+	return is_selection_cut(ui) ? "toggle-cut" : NULL;
 }
 
 static bool is_zoomed(const struct ui *ui)
@@ -144,7 +141,7 @@ static bool can_do_something(const struct ui *ui, const char *command)
 		return shard != NO_SHARD && (find_ready_step(ui, shard) || accept_helps(ui, shard, &then));
 	}
 	if (!strcmp(command, "show-replicas"))
-		return map_has_subject(ui);
+		return map_has_subject(ui) || map_selected_service(ui);
 	if (!strcmp(command, "hurts"))
 		return !ui->lasting.forecasts_hidden && !(ui->focus == VIEW_DOMAINS && map_has_subject(ui));
 	if (!strcmp(command, "map")) /* otherwise, it is only a tab */
@@ -172,7 +169,6 @@ static void add_constant_label(struct strbuf *sb, const char *command, bool brie
 		{"toggle-slow", "slow it down", "slow"},
 		{"hurts", "worst failures", "worst"},
 		{"map", "on the map", "map"},
-		{"accept-group", "continue without them", "continue"},
 		{"compare", "compare with here", "compare"},
 		{"compare-back", "previous steps", NULL},
 		{"compare-on", "next steps", NULL},
@@ -196,17 +192,6 @@ static void add_constant_label(struct strbuf *sb, const char *command, bool brie
 			return;
 		}
 	sb_add(sb, command);
-}
-
-/* Returns whether all replicas of the selected shard are back, and an accept only starts them. */
-static bool only_starts(const struct ui *ui)
-{
-	uint32_t shard = ui_shard_in(ui, VIEW_SHARDS);
-	struct outcome then;
-	place_id missing;
-
-	return shard != NO_SHARD && !find_places_to_restore(ui, shard, 1, &missing) &&
-	       accept_helps(ui, shard, &then) && then.started;
 }
 
 static bool was_next_step_taken(const struct ui *ui)
@@ -272,8 +257,6 @@ static void add_enter_label(struct strbuf *sb, const struct ui *ui)
 
 	if (shown == VIEW_WORST || shown == VIEW_DETAILS)
 		sb_add(sb, ui->domains == VIEW_MAP ? "on the map" : "in the grid");
-	else if (shown == VIEW_DOMAINS)
-		sb_addf(sb, "go into %s", place_name(ui->m, ui_place(ui)));
 	else
 		sb_add(sb, enter_labels[shown] ? enter_labels[shown] : "open");
 }
@@ -296,8 +279,8 @@ static void add_label(struct strbuf *sb, const struct ui *ui, const char *comman
 		sb_add(sb, "redo");
 	else if (!strcmp(command, "restore"))
 		add_restore_label(sb, ui);
-	else if (!strcmp(command, "accept-group") && only_starts(ui))
-		sb_add(sb, brief ? "start" : "start it");
+	else if (!strcmp(command, "accept-group"))
+		sb_add_accept_verb(sb, ui, ui_shard_to_accept(ui));
 	else if (!strcmp(command, "enter"))
 		add_enter_label(sb, ui);
 	else

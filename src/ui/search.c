@@ -75,9 +75,10 @@ static void compare_next_name(struct ui *ui, struct name_search *s)
 /* Searches the other panel: shards instead of domains, or domains instead of shards. */
 static void search_other_panel(struct ui *ui, const struct view_names *searched)
 {
-	enum view_id other = searched == ui->views[VIEW_SHARDS]->names ? VIEW_MAP : VIEW_SHARDS;
+	const struct view_names *shards = ui->views[VIEW_SHARDS]->names;
 
-	begin_search(ui, ui->views[other]->names, ui_list(ui, other), UINT64_MAX, 1);
+	begin_search(ui, searched == shards ? &domain_names : shards, ui_list(ui, VIEW_SHARDS),
+	             UINT64_MAX, 1);
 	ui->search.is_other_panel = true;
 }
 
@@ -97,7 +98,8 @@ static void end_search(struct ui *ui)
 		return;
 	else if (s.is_other_panel)
 		ui_say(ui, "No domain or shard matches '%s'", ui->lasting.searched);
-	else if (s.names == &domain_names || s.names == ui->views[VIEW_SHARDS]->names)
+	else if (s.names == &domain_names || s.names == map_view.names ||
+	         s.names == ui->views[VIEW_SHARDS]->names)
 		search_other_panel(ui, s.names);
 	else
 		ui_say(ui, "No match for '%s'", ui->lasting.searched);

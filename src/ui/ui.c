@@ -66,7 +66,7 @@ struct ui *ui_new(struct state *s, const struct ui_options *options)
 		if (views[i]->start)
 			views[i]->start(ui);
 	ui->domains = VIEW_MAP;
-	ui->prefers_replicas = options->replicas;
+	ui->prefers_replicas = options->replicas || options->checker.is_grader;
 	domain_view_fit(ui);
 	ui_prepare_frame(ui);
 	return ui;
@@ -242,11 +242,6 @@ static void handle_key(struct ui *ui, const struct event *ev)
 		ui_report_unused_key(ui, key);
 }
 
-static bool inside(struct rect r, int x, int y)
-{
-	return x >= r.x && x < r.x + r.w && y >= r.y && y < r.y + r.h;
-}
-
 /* Returns the open view, or the panel at this cell, or VIEW_NONE. */
 static enum view_id view_at(const struct ui *ui, int x, int y)
 {
@@ -254,7 +249,7 @@ static enum view_id view_at(const struct ui *ui, int x, int y)
 
 	if (ui->open != VIEW_NONE)
 		return ui->open;
-	while (i < PANELS && !inside(ui->layout.panel[i], x, y))
+	while (i < PANELS && !rect_contains(ui->layout.panel[i], x, y))
 		i++;
 	return i < PANELS ? (enum view_id)i : VIEW_NONE;
 }
@@ -282,13 +277,16 @@ static void select_at(struct ui *ui, const struct event *ev, unsigned link)
 	struct list *l = ui_front_list(ui);
 	size_t before = l->cur;
 	place_id selected = ui_place(ui);
+	const struct service_row *service = map_selected_service(ui);
+
 	if (v->click && !ev->twice) {
 		hit = v->click(ui, ev->x, ev->y);
 	} else if (link >= LINK_ROW && l->top + link - LINK_ROW < l->n) {
 		list_go(l, l->top + link - LINK_ROW);
 		hit = true;
 	}
-	bool is_same = l->cur == before && ui_place(ui) == selected;
+	bool is_same = l->cur == before && ui_place(ui) == selected &&
+	               map_selected_service(ui) == service;
 
 	if (ev->twice || (ev->tap && hit && was_in_front && is_same))
 		run_command_here(ui, ui_command_named(ui, "enter"));
@@ -303,7 +301,7 @@ static void handle_click(struct ui *ui, const struct event *ev)
 		return;
 	grid_init(&g, ui->ascii);
 	ui_view(ui, &g); /* links aren't stored, so the frame is drawn again */
-	unsigned link = inside(screen, ev->x, ev->y) ? grid_at(&g, ev->x, ev->y)->link : 0;
+	unsigned link = rect_contains(screen, ev->x, ev->y) ? grid_at(&g, ev->x, ev->y)->link : 0;
 	if (link == LINK_YES || link == LINK_NO)
 		answer_question(ui, link == LINK_YES ? 'y' : 'n');
 	if (link == LINK_YES || link == LINK_NO || ui_is_asking(ui))
@@ -338,10 +336,11 @@ static void handle_wheel(struct ui *ui, const struct event *ev)
 
 	if (at == VIEW_NONE)
 		return;
-	if (ui_in_panel(ui, at) == VIEW_MAP && inside(MAP(ui)->pane, ev->x, ev->y))
-		return; /* nobody expects the table to change the selection */
 	const struct view *v = ui->views[ui_in_panel(ui, at)];
-	if (v->scroll)
+
+	if (v == &map_view)
+		map_turn_wheel(ui, ev->x, ev->y, ev->delta);
+	else if (v->scroll)
 		v->scroll(ui, ev->delta);
 	else if (v->move && ui_list(ui, at)->rows < 2)
 		v->move(ui, ev->delta < 0 ? -1 : 1);
@@ -478,6 +477,8 @@ static bool shows_fixes(const struct ui *ui)
 		return false;
 	if (ui_shows_grid(ui) || ui_explains_grid(ui))
 		return grid_is_row_selected(ui);
+	if (ui_shows_domains(ui) && map_selected_service(ui))
+		return true;
 	return layout_has(&ui->layout, VIEW_DETAILS) && ui->topic <= ABOUT_PROBLEMS;
 }
 

@@ -48,8 +48,6 @@ void prompt_draw(const struct ui *ui, struct grid *g);
 /* Runs the text that was entered at a prompt of this kind. */
 void prompt_run(struct ui *ui, enum prompt_kind kind, const char *text);
 
-/* Shows the domains as a grid (VIEW_REPLICAS) or a map (VIEW_MAP). */
-void domain_view_choose(struct ui *ui, enum view_id view);
 /*
  * For a new screen size, unless the user has chosen: shows the grid if it is preferred, or else the
  * map.

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Measures how long the explorer takes from a key to the next picture.
 
-    measure-keys.py [--grid] PROGRAM FILE [ROUNDS]       3 rounds by default; --grid measures only the first screen
+    measure-keys.py [--grid] PROGRAM FILE [ROUNDS]       3 rounds by default; --grid measures only the grid
 
 The explorer runs in a pseudo-terminal of 120x36. Like a person, the script goes on while it works in the background.
 Output only counts as an answer once the explorer has read the key. The processor time of the slowest key tells
@@ -28,7 +28,7 @@ LIMIT = 0.050
 UP, DOWN, RIGHT, LEFT, BACKSPACE = "\x1b[A", "\x1b[B", "\x1b[C", "\x1b[D", "\x7f"
 # each task has keys that prepare it, the keys to measure, and keys that undo them
 GRID_TASKS = [
-    ("arrows on the grid", "", [RIGHT, DOWN, DOWN, LEFT, UP, RIGHT, "G", "g"], ""),
+    ("arrows on the grid", "7", [RIGHT, DOWN, DOWN, LEFT, UP, RIGHT, "G", "g"], ""),
     ("the grid: kill, undo", "g", ["K", "u"], ""),
     ("the grid: drain, undo", "g", ["D", "u"], ""),
     ("the grid: cut off, undo", "g", ["X", "u"], ""),
@@ -41,7 +41,7 @@ GRID_TASKS = [
     ("the grid: a larger window", "", [(160, 50), (120, 36)], ""),
 ]
 OTHER_TASKS = [
-    ("arrows on the map", "5", [RIGHT, DOWN, LEFT, UP, RIGHT, RIGHT, DOWN, DOWN], ""),
+    ("arrows on the map", "5", [RIGHT, DOWN, LEFT, UP, DOWN, DOWN, DOWN, UP], ""),
     ("kill a region, undo", "g", ["K", "u"], ""),
     ("drain a region, undo", "g", ["D", "u"], ""),
     ("cut off a region, undo", "g", ["X", "u"], ""),

@@ -666,26 +666,26 @@
     - run: render topics.txt brokers.txt --size 70x16
       exit: 0
       stdout: |2
-         Kafka, from topics.txt and…         Replicas  Map  Shards  Timeline
+         Kafka, from topics.txt and…         Map  Replicas  Shards  Timeline
           NO SPARE   kafka-min2 has no spare.  broker-13 failed.
-                            >h…-1 h…-2 h…-3 u…wn✕Quorum        Now
+        >broker-13           h…-1 h…-2 h…-3 u…wn Quorum        Now
          kafka-min2/orders-0 ★    ●    ·    ✕    2 up, needs 2 no spare
          kafka-min2/orders-1 ·    ★    ●    ✕    2 up, needs 2 no spare
          kafka-min2/orders-2 ●    ●    ★    ·    3 up, needs 2 running
          would stop          1    1    1         services
-         could lose data     0    0    0
+         may lose data       0    0    0
          ★ leader  ● replica  ✕ dead
 
-         ─ Now ────────────────────────────────────── 2 more lines: press 3 ─
+         ─ Now ──────────────────────────────────────────────────────────────
          All services are running.
-         pauses:  kafka-min2, 2 of 3 partitions  9 s
+         pauses: kafka-min2, 2 of 3 partitions: 9 s
 
          ─ start › kill broker-13 ───────────────────────────────────────────
-         K kill hall-1   u undo   Enter its shards   Tab next view   ? help
+         K heal broker-13   u undo   Enter its shards   Tab next view   ? help
     - run: render topics.txt brokers.txt --keys S
       exit: 0
       stdout: |2
-         Kafka, from topics.txt and brokers.txt        Replicas  Map  Shards  Timeline
+         Kafka, from topics.txt and brokers.txt        Map  Replicas  Shards  Timeline
 
           NO SPARE   kafka-min2 has no spare.  broker-13 failed.
 

@@ -83,7 +83,7 @@
     Selected: us-1 (AZ): up. If it fails: no outage.
     us-1 is already killed: 'heal us-1' brings it back.
     Selected: n6 (node): up. If it fails: 1 service stops, 1 may lose all.
-    No shard selected. Type groups to select one.
+    No service waits for an operator. To force a recovery, select its row first.
     Actions: kill NAME, drain NAME, heal NAME, replace NAME, restore SERVICE, cut NAME NAME, isolate NAME, join NAME, accept SERVICE, add SERVICE NAME, remove SERVICE NAME, stop SERVICE, repair, slow NAME TIME.
     'and' adds an action to the same step, 'then' begins the next one.
     status: read everything again.

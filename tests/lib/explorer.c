@@ -88,7 +88,10 @@ const char fenceless[] =
 
 struct fixture open_example(void)
 {
-	return open_text(example, 80, 24, true);
+	struct fixture f = open_text(example, 80, 24, true);
+
+	press(&f, "g");
+	return f;
 }
 
 void release(struct fixture *f)

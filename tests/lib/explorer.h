@@ -25,7 +25,7 @@ struct fixture open_grid(const char *text, int w, int h, bool ascii);
 extern const char example[], fenceless[];
 /*
  * Opens `example` in 80x24 and ASCII. It has five nodes in three zones, a shared feed and four
- * shards.
+ * shards. Its first region is selected.
  */
 struct fixture open_example(void);
 void release(struct fixture *f);

@@ -134,22 +134,21 @@ def rows_of(text: str, service: str) -> str:
     return "\n".join(line for line in without_forecasts(text) if re.match(start, line))
 
 
-def rows_of_pane(screen: str) -> str:
-    """Returns the table below the map, without the branches before the services that wait."""
-    pane = screen.split("─ Now ")[1].split("─ start")[0]
-    return re.split(r"^ [a-z ]+:  ", re.sub("[└├│]", " ", pane), flags=re.M)[0]
+def table_of_map(screen: str) -> str:
+    """Returns the table to the right of the tree, without the marks before the services."""
+    lines = screen.split("\n ─ ")[0].splitlines()
+    top = next(i for i, line in enumerate(lines) if "│" in line)
+    return "\n".join(line[lines[top].index("│") + 2:] for line in lines[top:])
 
 
-def label_of_box(screen: str, name: str) -> str:
-    """Returns the forecast in a border of the selected box on the map, or else in its first row."""
-    lines = screen.splitlines()
-    for top, line in enumerate(lines):
-        if title := re.search(rf"┏>{name}\b[^┓]*", line):
-            box = [row[title.start():title.end()] for row in lines[top:]]
-            bottom = next(row for row in box if row.startswith("┗"))
-            label = re.search(r"stops \d+|impairs|risks|may lose all|[Δ†·]", box[0] + bottom + box[1])
-            return label[0] if label else ""
-    raise Miss(f"the map has no box for {name}")
+def forecast_in_tree(screen: str, name: str) -> str:
+    """Returns "stops 2", "impairs", "risks" or "·" for the selected row, or nothing if it has a state."""
+    row = re.search(rf"^> +[▾▸] {name}≈? +\w+ +(\S+) +(some|all)?", screen, flags=re.M)
+    if not row:
+        raise Miss(f"the map has no row for {name}")
+    if row[1].lstrip("+").isdigit():
+        return f"stops {int(row[1])}"
+    return {"impairs": "impairs", "-": "risks" if row[2] else "·"}.get(row[1], "")
 
 
 def compare_rows(view: str, text: str, services: list[str], facts: Facts) -> Iterator[Finding]:
@@ -230,7 +229,7 @@ def find_disagreements(program: Program, seed: int) -> Iterator[Finding]:
 
     whatif = program.run("whatif", file, " then ".join(steps + [last]))[1]
     status, can, _ = program.run("can", file, "kill", zone, *(["--after", " then ".join(steps)] if steps else []))
-    screens = {"grid": render("replicas", steps + [last]), "map": rows_of_pane(render("map", steps + [last]))}
+    screens = {"grid": render("replicas", steps + [last]), "map": table_of_map(render("map", steps + [last]))}
     # only a narrow slide has its answers in a table
     slide = program.run("render", file, "--panel", "lesson", "--size", "48x100", "--keys", "<Space>" * 3)[1]
 
@@ -239,7 +238,7 @@ def find_disagreements(program: Program, seed: int) -> Iterator[Finding]:
     yield from compare_rows("whatif", whatif.split("\n\n")[1], services, after)
     yield from compare_can(status, can, before, after)
     yield from compare_badge(screens["grid"], whatif, after)
-    yield from compare_label(label_of_box(render("map", steps, f"/{zone}<Enter>"), zone), before, after)
+    yield from compare_label(forecast_in_tree(render("map", steps, f"/{zone}<Enter>"), zone), before, after)
     yield from compare_slide(slide, services, after)
     for view, screen in screens.items():
         yield from compare_rows(view, screen, services, after)

@@ -115,11 +115,18 @@ static int run(struct harness *h)
 	return status;
 }
 
+static void go_to_grid(struct harness *h)
+{
+	expect(h, "S fix");
+	harness_send(h, "7");
+	expect(h, "M move");
+}
+
 static struct harness *open_shop(void)
 {
 	struct harness *h = START("shop.yaml");
 
-	expect(h, "M move");
+	go_to_grid(h);
 	return h;
 }
 
@@ -296,7 +303,7 @@ static void plus_and_delete__change_an_included_file(void **state)
 	assert_int_equal(symlink("../real.yaml", "more/db.yaml"), 0);
 	struct harness *h = START("main.yaml");
 
-	expect(h, "M move");
+	go_to_grid(h);
 	press(h, DOWN "+", "A replica of db, on c1");
 	press(h, "\r", "1 edit not saved");
 	press(h, ":add-replica db a2\r", "A replica of db, on a2");
@@ -341,7 +348,7 @@ static void a_failed_write__keeps_the_file_and_the_edits(void **state)
 		"sh", "-c", "ulimit -f 1; exec \"$0\" --no-journal shop.yaml", program, NULL});
 
 	(void)state;
-	expect(h, "M move");
+	go_to_grid(h);
 	press(h, "M\rEy", "Not saved: can't write shop.yaml: File too large");
 	press(h, "E", "+    replicas: [a2, c2, b2]");
 	press(h, "n", "1 edit not saved");
@@ -448,7 +455,7 @@ static void a_piped_file__takes_keys_from_the_terminal(void **state)
 		(const char *[]){"sh", "-c", "cat shop.yaml | \"$0\" -", program, NULL});
 
 	(void)state;
-	expect(h, "M move");
+	go_to_grid(h);
 	press(h, "K", "OUTAGE");
 	quit(h, "q");
 }

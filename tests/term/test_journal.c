@@ -105,11 +105,11 @@ static void explore_and_die(struct fixture *f)
 
 	assert_true(harness_wait(h, "Nothing real", PATIENCE));
 	harness_send(h, "K");
-	assert_true(harness_wait(h, "a ✕", PATIENCE));
+	assert_true(harness_wait(h, "a failed.", PATIENCE));
 	harness_send(h, ":kill b\r");
-	assert_true(harness_wait(h, "b ✕", PATIENCE));
+	assert_true(harness_wait(h, "b failed.", PATIENCE));
 	harness_send(h, "u");
-	assert_true(harness_wait_gone(h, "b ✕", PATIENCE));
+	assert_true(harness_wait_gone(h, "b failed.", PATIENCE));
 	harness_send(h, ":drain b\r");
 	assert_true(harness_wait(h, "is shut down", PATIENCE));
 	harness_send(h, "s");
@@ -270,7 +270,7 @@ static void a_name_after_a_reload__keeps_the_steps(void **state)
 
 	assert_true(harness_wait(h, "Nothing real", PATIENCE));
 	harness_send(h, "K");
-	assert_true(harness_wait(h, "a ✕", PATIENCE));
+	assert_true(harness_wait(h, "a failed.", PATIENCE));
 	harness_send(h, "r");
 	assert_true(harness_wait(h, "Reloaded", PATIENCE));
 	harness_send(h, "s");
@@ -315,7 +315,7 @@ static void replay__opens_at_the_first_step_and_walks(void **state)
 
 	explore_and_die(f);
 	h = START(f, "replay", "1");
-	assert_true(harness_wait(h, "a ✕", PATIENCE));
+	assert_true(harness_wait(h, "a failed.", PATIENCE));
 	assert_true(harness_wait(h, "is unchanged", PATIENCE));
 	harness_send(h, "]");
 	assert_true(harness_wait(h, "is shut down", PATIENCE));
@@ -336,7 +336,7 @@ static void replay__has_the_branches_that_were_undone(void **state)
 
 	explore_and_die(f);
 	h = START(f, "replay", "1");
-	assert_true(harness_wait(h, "a ✕", PATIENCE));
+	assert_true(harness_wait(h, "a failed.", PATIENCE));
 	harness_send(h, "4");
 	assert_true(harness_wait(h, "kill b", PATIENCE));
 	quit(h);
@@ -349,7 +349,7 @@ static void a_step_in_a_replay__begins_another_session(void **state)
 
 	explore_and_die(f);
 	h = START(f, "replay", "1");
-	assert_true(harness_wait(h, "a ✕", PATIENCE));
+	assert_true(harness_wait(h, "a failed.", PATIENCE));
 	harness_send(h, ":heal\r");
 	assert_true(harness_wait(h, "ALL SERVICES UP", PATIENCE));
 	quit(h);
@@ -389,7 +389,7 @@ static void the_list__opens_another_session(void **state)
 	harness_send(h, "o");
 	assert_true(harness_wait(h, "the drill", PATIENCE));
 	harness_send(h, "\r");
-	assert_true(harness_wait(h, "a ✕", PATIENCE));
+	assert_true(harness_wait(h, "DEAD", PATIENCE));
 	assert_true(harness_wait(h, "session 1 'the drill'", PATIENCE));
 	harness_resize(h, 36, 120);
 	assert_true(harness_wait(h, "Shards", PATIENCE));
@@ -405,7 +405,7 @@ static void a_journal_that_can_t_be_written__is_said_once(void **state)
 	h = START(f, f->file);
 	assert_true(harness_wait(h, "is not a faultline journal", PATIENCE));
 	harness_send(h, "K");
-	assert_true(harness_wait(h, "a ✕", PATIENCE));
+	assert_true(harness_wait(h, "a failed.", PATIENCE));
 	assert_true(harness_wait_gone(h, "is not a faultline journal", PATIENCE));
 	harness_send(h, "q");
 	assert_int_equal(harness_stop(h), 0);
@@ -421,7 +421,7 @@ static void without_a_journal__nothing_is_written(void **state)
 
 	assert_true(harness_wait(h, "Nothing real", PATIENCE));
 	harness_send(h, "K");
-	assert_true(harness_wait(h, "a ✕", PATIENCE));
+	assert_true(harness_wait(h, "a failed.", PATIENCE));
 	harness_send(h, "o");
 	assert_true(harness_wait(h, "No sessions are saved here", PATIENCE));
 	quit(h);
@@ -505,7 +505,7 @@ static void a_named_scenario__has_the_steps_after_its_name(void **state)
 	assert_true(harness_wait(h, "step 0 of", PATIENCE));
 	harness_send(h, "sexercise\r");
 	harness_send(h, "]");
-	assert_true(harness_wait(h, "a ✕", PATIENCE));
+	assert_true(harness_wait(h, "a failed.", PATIENCE));
 	quit(h);
 	PRINTS(f, "kill a", "log", "1");
 }

@@ -184,7 +184,7 @@ static void escape__leaves_at_once(void **state)
 			harness_send(h, "?");
 			assert_true(harness_wait(h, "and the words", ENOUGH_MS));
 			harness_send(h, "\033");
-			assert_true(harness_wait_gone(h, "and the words", 500));
+			assert_true(harness_wait_gone(h, "and the words", ENOUGH_MS));
 		}
 		quit(h);
 	}

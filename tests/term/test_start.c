@@ -133,7 +133,7 @@ static void r__reads_the_file_again(void **state)
 	harness_send(h, "r");
 	assert_true(harness_wait(h, "Reloaded ", PATIENCE));
 	assert_true(harness_wait(h, "zz", PATIENCE));
-	assert_true(harness_wait(h, "b ✕", PATIENCE));
+	assert_true(harness_wait(h, "b failed.", PATIENCE));
 	write_to(path, "faultline: 1\ntopology: {eu: [a]}\nservices: {kv: {replicas: [a]}}\n");
 	harness_send(h, "r");
 	assert_true(harness_wait(h, "can't apply step 1 to it", PATIENCE));
@@ -208,7 +208,7 @@ static void a_file_that_changes__is_read_again_by_itself(void **state)
 	write_to(export, "group,node\ng,a\ng,b\ng,another\n");
 	assert_true(harness_wait(h, "Reloaded ", PATIENCE));
 	assert_true(harness_wait(h, "another", PATIENCE));
-	assert_true(harness_wait(h, "b ✕", PATIENCE));
+	assert_true(harness_wait(h, "b failed.", PATIENCE));
 	quit(h);
 	unlink(export);
 	unlink(path);
@@ -224,11 +224,11 @@ static void watch__stays_on_what_a_command_prints(void **state)
 	close(mkstemp(path));
 	write_to(path, "group,node,state\ng,a,\ng,b,down\n");
 	h = START("watch", "--every", "1s", "--", "cat", path);
-	assert_true(harness_wait(h, "b ✕", PATIENCE));
+	assert_true(harness_wait(h, "b failed.", PATIENCE));
 	harness_send(h, ":kill a\r");
 	assert_true(harness_wait(h, "kill a", PATIENCE));
 	write_to(path, "group,node,state\ng,a,\ng,b,\ng,another,\n");
-	assert_true(harness_wait(h, "a ✕", PATIENCE));
+	assert_true(harness_wait(h, "a failed.", PATIENCE));
 	assert_true(harness_wait(h, "another", PATIENCE));
 	unlink(path);
 	assert_true(harness_wait(h, "'cat' failed, with status 1: cat: ", PATIENCE));

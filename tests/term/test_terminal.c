@@ -107,12 +107,12 @@ static void first_screen__comes_by_itself_with_the_cursor_on_the_selection(void 
 	assert_non_null(strstr(harness_screen(h), "Terminal"));
 	assert_true(harness_on_alternate_screen(h));
 	harness_cursor(h, &row, &col);
-	for (int i = 0; i < ENOUGH_MS / 100 && row != 5; i++) { /* the cursor moves after the text */
+	for (int i = 0; i < ENOUGH_MS / 100 && row != 6; i++) { /* the cursor moves after the text */
 		harness_wait(h, "never there", 100);
 		harness_cursor(h, &row, &col);
 	}
-	assert_int_equal(row, 5);
-	assert_int_equal(col, 13);
+	assert_int_equal(row, 6);
+	assert_int_equal(col, 1);
 	stop_quietly(h);
 }
 
@@ -370,12 +370,31 @@ static void an_unknown_background__gets_the_basic_colours(void **state)
 	(void)state;
 	struct harness *h = started(nothing);
 
-	harness_send(h, "K");
+	harness_send(h, "7K");
 	assert_true(harness_wait(h, " failed.", ENOUGH_MS));
 	assert_int_equal(times_written(h, "38;5;"), 0);
 	assert_true(harness_wait_bytes(h, "\x1b[41", ENOUGH_MS)); /* the killed domain is red */
 	assert_true(harness_wait_bytes(h, "\x1b[32", ENOUGH_MS)); /* replicas are green */
 	stop_quietly(h);
+}
+
+/* Such a terminal would take the palette's 210 for the blue 0x0000d2. */
+static void direct_colors__are_sent_as_red_green_and_blue(void **state)
+{
+	char folder[] = "/tmp/faultline-terminfo-XXXXXX", command[128], set[64];
+
+	(void)state;
+	assert_non_null(mkdtemp(folder));
+	snprintf(command, sizeof(command), "tic -x -o %s tests/term/direct.terminfo", folder);
+	assert_int_equal(system(command), 0);
+	snprintf(set, sizeof(set), "TERMINFO=%s", folder);
+	struct harness *h = started((const char *[]){set, "TERM=test-direct", "COLORFGBG=15;0", NULL});
+
+	harness_send(h, "gK");
+	assert_true(harness_wait_bytes(h, "8;2;255;135;135m", ENOUGH_MS));
+	stop_quietly(h);
+	snprintf(command, sizeof(command), "rm -r %s", folder);
+	assert_int_equal(system(command), 0);
 }
 
 static void colours__are_left_out_when_asked(void **state)
@@ -472,8 +491,8 @@ static void mouse__selects_and_can_be_left_to_the_terminal(void **state)
 	struct harness *h = started(nothing);
 
 	assert_true(times_written(h, "\x1b[?1000h") + times_written(h, "\x1b[?1006;1000h") > 0);
-	harness_send(h, "\x1b[<0;36;7M\x1b[<0;36;7m");
-	assert_true(harness_wait(h, "If c fails", ENOUGH_MS));
+	harness_send(h, "\x1b[<0;8;8M\x1b[<0;8;8m");
+	assert_true(harness_wait(h, "If a fails", ENOUGH_MS));
 	stop_quietly(h);
 	h = harness_start(24, 80, (const char *[]){program(), "--no-mouse", file, NULL});
 	assert_true(harness_wait(h, "q quit", ENOUGH_MS));
@@ -546,6 +565,7 @@ int main(void)
 		cmocka_unit_test(c_locale__is_shown_in_ascii),
 		cmocka_unit_test(a_light_background__gets_dark_colours),
 		cmocka_unit_test(an_unknown_background__gets_the_basic_colours),
+		cmocka_unit_test(direct_colors__are_sent_as_red_green_and_blue),
 		cmocka_unit_test(colours__are_left_out_when_asked),
 		cmocka_unit_test(palette__is_never_edited),
 		cmocka_unit_test(few_colours__are_enough),

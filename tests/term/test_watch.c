@@ -197,9 +197,9 @@ static void a_server_without_a_first_answer__is_down_until_it_answers(void **sta
 	struct harness *h = harness_start_with(24, 100, env, (const char *[]){
 		getenv("FAULTLINE"), "connect", "zookeeper", "z1", "z2", "z3", "--every=1s", "--keep", kept,
 		NULL});
-	assert_true(harness_wait(h, "z3 ✕", PATIENCE));
+	assert_true(harness_wait(h, "K heal z3", PATIENCE));
 	assert_true(harness_wait(h, "'curl' failed", PATIENCE)); /* after a later round */
-	assert_non_null(strstr(harness_screen(h), "z3 ✕"));
+	assert_non_null(strstr(harness_screen(h), "K heal z3"));
 
 	write_tool("curl", "#!/bin/sh\n" STATE);
 	assert_true(harness_wait(h, "ALL SERVICES UP", PATIENCE));

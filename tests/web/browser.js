@@ -68,8 +68,7 @@ function readSize() {
 /* Checks that the page shows what the program prints after the same keys. */
 async function expectScreen(page, words, keys) {
   const size = await page.evaluate(`(${readSize})()`);
-  const panel = parseInt(size, 10) >= 56 ? ['--panel=replicas'] : []; /* as the page opens */
-  const cells = run('render', ...words, ...panel, '--size', size, '--format', 'cells', '--keys=' + keys);
+  const cells = run('render', ...words, '--panel=map', '--size', size, '--format', 'cells', '--keys=' + keys);
   await expect(page, readCells, cells.split('\n').slice(0, -3).join('\n'));
 }
 
@@ -150,9 +149,9 @@ const tests = {
     await page.key('i');
     await page.key('Enter');
     await expectScreen(page, KAFKA, ':kill c-<Enter>');
-    await type(page, ':kill c-rack-1');
+    await type(page, ':kill b-rack-1');
     await page.key('Enter');
-    await expectScreen(page, KAFKA, ':kill c-<Enter>:kill c-rack-1<Enter>');
+    await expectScreen(page, KAFKA, ':kill c-<Enter>:kill b-rack-1<Enter>');
     await expect(page, 'document.activeElement.id', 'screen');
   },
 
@@ -206,22 +205,22 @@ const tests = {
 
   async 'a tap selects, a second one opens, and buttons act'(open) {
     const page = await open(KAFKA, PHONE);
-    await page.touch(await find(page, '.row span', 'c-rack-1'));
-    await expect(page, chosen + '.includes("c-rack-1")', true);
+    await page.touch(await find(page, '.row span', 'b-rack-1'));
+    await expect(page, chosen + '.includes("b-rack-1")', true);
     await page.touch(await find(page, '#buttons button', 'Kill'));
     await expect(page, `${buttons}.includes("Heal")`, true);
-    await page.touch(await find(page, '.row .ink-chosen', 'c-rack-1'));
+    await page.touch(await find(page, '.row .ink-chosen', 'b-rack-1'));
     await expect(page, hasBack, true);
     await page.back();
     await expect(page, hasBack, false);
   },
 
-  async 'a thumb can hit tabs and nodes'(open) {
+  async 'a thumb can hit tabs and domains'(open) {
     const page = await open(KAFKA, PHONE);
     const corners = (x, y) =>
       [[x - 18, y - 20], [x + 18, y - 20], [x - 18, y + 20], [x + 18, y + 20]];
     for (let i = 0; i < 4; i++)
-      for (const name of ['b01', 'b02', 'b03', 'Replicas', 'Shards', 'Timeline', 'Map']) {
+      for (const name of ['us-east-1a', 'us-east-1b', 'us-east-1c', 'Replicas', 'Shards', 'Timeline', 'Map']) {
         await page.touch(corners(...await findName(page, name))[i]);
         await expect(page, `${chosen}.split(/[ ,!>]+/).includes('${name}')`, true);
       }

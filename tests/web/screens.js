@@ -58,12 +58,9 @@ const run = (folder, ...words) => execFileSync(faultline, words, {
   cwd: folder, encoding: 'utf8', maxBuffer: 1 << 28, stdio: ['ignore', 'pipe', 'pipe'],
 });
 
-/* A page opens with the grid, unless it is narrow. */
-const opensWithGrid = (size) => parseInt(size, 10) >= 56;
-
 function render(folder, name, actions, size, keys) {
   return run(folder, 'render', name, ...actions, '--format=cells', '--size=' + size,
-    '--keys=' + keys, ...opensWithGrid(size) ? ['--panel=replicas'] : []);
+    '--keys=' + keys, '--panel=map');
 }
 
 /* Returns the bytes of an element of a page. */
@@ -88,8 +85,7 @@ function openPage(html, size) {
   calls.web_resize(...size.split('x').map(Number));
   calls.web_open(putBytes(calls, file), file.length);
   /* `--panel` waits for the forecasts, which move the selection to the weakest domain. */
-  if (opensWithGrid(size))
-    finishWork(calls);
+  finishWork(calls);
   return calls;
 }
 

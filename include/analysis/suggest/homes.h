@@ -9,6 +9,7 @@
 #define ANALYSIS_SUGGEST_HOMES_H
 
 #include "analysis/destination_rank.h"
+#include "analysis/suggest/suggest.h"
 #include "engine/state.h"
 #include "model/edits.h"
 
@@ -34,11 +35,9 @@ void homes_list(const struct homes *h, domain_id within, place_list *ret);
 domain_id homes_find_best(struct homes *h, const place_list *homes);
 
 /*
- * Returns the best other home anywhere, or NO_DOMAIN. If one move meets the shard's requirements
- * again, that is the one of `suggest`, for which only the failures in `real` count. Otherwise, it
- * spreads the shard in its region. Requirements aren't checked if the service has a replication
- * factor, or the shard is very large.
+ * Returns the best home but the present one, or NO_DOMAIN. That is the one among the suggestions,
+ * which may be empty, or else one that spreads the shard within its region.
  */
-domain_id homes_find_other(struct homes *h, const struct state *real);
+domain_id homes_find_other(struct homes *h, const struct suggestions *found);
 
 #endif

@@ -14,6 +14,9 @@
  * `arrow` between its links.
  */
 void document_add_problems(struct document *doc, const struct outcome_table *t, const char *arrow);
+/* Adds only lines `why`: what has stopped each root cause, and the services that wait for it. */
+void document_add_root_causes(struct document *doc, const struct outcome_table *t,
+                              const char *arrow);
 /*
  * Adds a row for each problem that a step would cause, and its causes. `t` is about the state after
  * the step, and `fresh` has the flags that the step has added to each of its lines. A row has the

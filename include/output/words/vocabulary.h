@@ -30,12 +30,10 @@ static inline const char *health_word(enum health c)
 	return health_terms[c].word;
 }
 
-/* "up to 30 s", or in a narrow cell "≤30 s" or "<=30 s" */
-enum limit_style { LIMIT_IN_WORDS, LIMIT_AS_SIGN, LIMIT_AS_ASCII_SIGN };
-static inline enum limit_style narrow_limit_style(bool is_ascii)
-{
-	return is_ascii ? LIMIT_AS_ASCII_SIGN : LIMIT_AS_SIGN;
-}
+/* "up to 30 s", in a narrow cell of `check` "≤30 s" or "<=30 s", and in the explorer "30 s" */
+enum limit_style { LIMIT_IN_WORDS, LIMIT_AS_SIGN, LIMIT_AS_ASCII_SIGN, LIMIT_OMITTED };
+/* Adds "up to 30 s", "writes", "part" or "all". */
+void sb_add_data_amount(struct strbuf *sb, struct data_amount amount, enum limit_style style);
 
 /* The values in words such as "pauses 9 s". A duration of 0 or DURATION_NONE is left out. */
 struct health_details {
@@ -64,9 +62,8 @@ struct data_words { enum health at[2]; size_t len; };
 struct data_words data_words_of(struct missing_data missing);
 /* Adds these words with their amounts: "LOST part", "may lose all, LOST up to 30 s". */
 void sb_add_missing_data(struct strbuf *sb, struct missing_data missing, enum mood mood);
-/* The same for a narrow cell: "may lose all, LOST ≤30 s". */
-void sb_add_narrow_missing_data(struct strbuf *sb, struct missing_data missing, enum mood mood,
-                                bool is_ascii);
+/* The same for a narrow cell: "may lose all, LOST 30 s". */
+void sb_add_narrow_missing_data(struct strbuf *sb, struct missing_data missing, enum mood mood);
 /* The same below the heading Data, where it can also be "safe". */
 void sb_add_data_health(struct strbuf *sb, struct missing_data missing);
 /* The same after the name of a service: "loses up to 1 s of writes", "may lose all data". */

@@ -19,7 +19,7 @@ struct homes {
 	uint32_t replica;    /* index in `places` */
 	VEC(uint8_t) roles;
 	struct machine_survey survey;
-	uint32_t service;
+	uint32_t service, shard;
 	struct apart_index *apart;
 	struct bare_topology topology;
 	struct checker_set checkers; /* `full` is NULL if requirements don't decide */
@@ -60,6 +60,7 @@ struct homes *homes_new(const struct state *s, const struct replica_edit *edit)
 	*h = (struct homes){.m = m, .state = s, .from = edit->from, .replica = ANY_REPLICA};
 	copy_members(h, edit);
 	h->service = service;
+	h->shard = edit->shard;
 	h->apart = apart_index_new(m);
 	h->is_regional = sv->regional;
 	h->level = m->domains[h->places.at[h->replica]].level;
@@ -168,7 +169,6 @@ domain_id homes_find_best(struct homes *h, const place_list *homes)
 /* ---- the best one anywhere ---- */
 
 enum home_order {
-	NEAREST_HOME,   /* as in move_search.c */
 	SPREADING_HOME, /* away from the shard's domains, but in the same region */
 	REQUIRED_HOME,  /* away from them on the levels that its requirements name */
 };
@@ -180,7 +180,6 @@ struct ranked_home {
 
 struct home_search {
 	struct homes *h;
-	const struct state *real;
 	domain_id near;
 	uint32_t *members; /* [ndomains] the shard's other replicas inside */
 	VEC(struct ranked_home) all;
@@ -214,11 +213,6 @@ static struct destination_rank rank_home(const struct home_search *s, domain_id 
 	const unsigned regions = level_of_regions(m);
 	struct destination_rank rank = rank_unchecked(s->h, s->near, home);
 
-	if (order == NEAREST_HOME) {
-		rank.of[RANK_DOWN] = state_gone(s->real, home) != 0;
-		rank.of[RANK_FIT] += s->members[home] > 0;
-		return rank;
-	}
 	if (order == REQUIRED_HOME)
 		rank.of[RANK_REQUIRED] = count_forbidden_neighbors(s, home);
 	rank.of[RANK_REMOTE] = regions && domain_at_level(m, home, regions) !=
@@ -247,10 +241,9 @@ static domain_id find_good_home(struct home_search *s, enum home_order order)
 	return NO_DOMAIN;
 }
 
-static struct home_search begin_home_search(struct homes *h, const struct state *real)
+static struct home_search begin_home_search(struct homes *h)
 {
-	struct home_search s = {
-		.h = h, .real = real, .near = h->from != NO_DOMAIN ? h->from : h->places.at[0]};
+	struct home_search s = {.h = h, .near = h->from != NO_DOMAIN ? h->from : h->places.at[0]};
 
 	s.members = xcalloc(h->m->ndomains, sizeof(*s.members));
 	for (uint32_t i = 0; i < h->places.len; i++)
@@ -263,12 +256,35 @@ static struct home_search begin_home_search(struct homes *h, const struct state 
 	return s;
 }
 
-domain_id homes_find_other(struct homes *h, const struct state *real)
+/*
+ * Returns where `suggest` moves the replica, or where it moves another one that this one can stand
+ * in for. Returns NO_DOMAIN if there is no such move.
+ */
+static domain_id find_suggested_home(struct homes *h, const struct suggestions *found)
 {
-	struct home_search s = begin_home_search(h, real);
-	const bool is_misplaced = h->from != NO_DOMAIN && !home_is_good(h, h->from);
-	domain_id best = find_good_home(&s, is_misplaced ? NEAREST_HOME : SPREADING_HOME);
+	domain_id home = NO_DOMAIN;
 
+	VEC_EACH(moves, &found->shards)
+		ARRAY_EACH(move, moves->moves, moves->shard == h->shard ? moves->nmoves : 0) {
+			if (!is_home(h, move->to) || move->to == h->from)
+				continue;
+			if (move->replica == h->replica)
+				return move->to;
+			if (home_is_good(h, move->to))
+				home = move->to;
+		}
+	return home;
+}
+
+domain_id homes_find_other(struct homes *h, const struct suggestions *found)
+{
+	domain_id best = find_suggested_home(h, found);
+
+	if (best != NO_DOMAIN)
+		return best;
+	struct home_search s = begin_home_search(h);
+
+	best = find_good_home(&s, SPREADING_HOME);
 	if (best == NO_DOMAIN)
 		best = find_good_home(&s, REQUIRED_HOME);
 	if (best == NO_DOMAIN && s.all.len)

@@ -1,6 +1,8 @@
 /* problem_table - a row for each root cause, and a line for each chain of services that wait */
 #include "output/words/problem_table.h"
 
+#include <string.h>
+
 #include "output/words/loss_lines.h"
 #include "output/words/outcome_text.h"
 #include "output/words/quorum_words.h"
@@ -51,13 +53,26 @@ static void list_waiting(const struct outcome_table *t, const service_list *awai
 			}
 }
 
-/* Adds "consul lost quorum → vault → api → web". Returns false if nothing waits for the root. */
-static bool add_chain(struct document *doc, const struct outcome_table *t,
-                      const struct outcome_line *root, bool *is_linked, const char *arrow)
+static const char *name_event(const struct outcome_line *root, enum mood mood)
 {
 	const struct quorum_count *q = &root->now->quorum;
-	const char *event = q->margin == QUORUM_LOST && q->needed > 1 ? "lost quorum" : "stopped";
-	const char *text = document_text(doc, "%s %s", name_of_problem(doc, root), event);
+
+	if (q->margin == QUORUM_LOST && q->needed > 1)
+		return mood == MOOD_IS ? "lost quorum" : "would lose quorum";
+	if (q->unit == UNIT_PRIMARY && !q->up)
+		return mood == MOOD_IS ? "lost the primary" : "would lose the primary";
+	if (!root->now->outcome.live && mood == MOOD_IS)
+		return "stopped with no replica up";
+	return mood == MOOD_IS ? "stopped" : "would stop";
+}
+
+/* Adds "consul lost quorum → vault → api → web". Returns false if nothing waits for the root. */
+static bool add_chain(struct document *doc, const struct outcome_table *t,
+                      const struct outcome_line *root, bool *is_linked, const char *arrow,
+                      enum mood mood)
+{
+	const char *text = document_text(doc, "%s %s", name_of_problem(doc, root),
+	                                 name_event(root, mood));
 	CLEANUP(vec_release) service_list link = {0};
 	int nlinks = 0;
 
@@ -82,7 +97,8 @@ static bool add_chain(struct document *doc, const struct outcome_table *t,
 }
 
 /* Returns the services that are in a chain, [nservices], for the caller to free. */
-static bool *add_chains(struct document *doc, const struct outcome_table *t, const char *arrow)
+static bool *add_chains(struct document *doc, const struct outcome_table *t, const char *arrow,
+                        enum mood mood)
 {
 	bool *is_linked = xcalloc(t->model->nservices + 1ul, sizeof(*is_linked));
 	CLEANUP(free_pointer) bool *is_awaited = xcalloc(t->model->nservices + 1ul, sizeof(bool));
@@ -95,7 +111,7 @@ static bool *add_chains(struct document *doc, const struct outcome_table *t, con
 		const bool is_root = line->now->waits_for == NO_SERVICE && line->flags & STOP_FLAGS;
 
 		if (is_root && is_awaited[line->service] && nchains < MAX_CHAINS)
-			nchains += add_chain(doc, t, line, is_linked, arrow);
+			nchains += add_chain(doc, t, line, is_linked, arrow, mood);
 	}
 	return is_linked;
 }
@@ -166,7 +182,7 @@ static void drop_hint_at_option(struct document *doc)
 
 void document_add_problems(struct document *doc, const struct outcome_table *t, const char *arrow)
 {
-	CLEANUP(free_pointer) bool *is_linked = add_chains(doc, t, arrow);
+	CLEANUP(free_pointer) bool *is_linked = add_chains(doc, t, arrow, MOOD_IS);
 
 	add_problem_rows(doc, t, is_linked);
 	document_add_loss_condition_of(doc, t);
@@ -174,6 +190,39 @@ void document_add_problems(struct document *doc, const struct outcome_table *t, 
 	document_add_causes(doc, t, DETAIL_DECISIVE);
 	document_add_pauses(doc, t, DETAIL_DECISIVE);
 	drop_hint_at_option(doc);
+}
+
+static bool is_unnamed_root(const struct outcome_line *line, const bool *is_linked)
+{
+	return line->flags & STOP_FLAGS && line->now->waits_for == NO_SERVICE &&
+	       !is_linked[line->service];
+}
+
+/* Adds "etcd and vault lost quorum", for all roots with the same event as `first`. */
+static void add_equal_roots(struct document *doc, const struct outcome_table *t,
+                            const struct outcome_line *first, bool *is_linked)
+{
+	const char *event = name_event(first, MOOD_IS);
+	CLEANUP(vec_release) service_list roots = {0};
+
+	VEC_EACH(line, &t->lines)
+		if (is_unnamed_root(line, is_linked) && !strcmp(name_event(line, MOOD_IS), event)) {
+			is_linked[line->service] = true;
+			vec_push(&roots, line->service);
+		}
+	document_line(doc, LABEL_WHY, "%s %s",
+	              document_list(doc, roots.at, roots.len, MAX_NAMED, sb_add_row_name), event);
+}
+
+void document_add_root_causes(struct document *doc, const struct outcome_table *t,
+                              const char *arrow)
+{
+	CLEANUP(free_pointer) bool *is_linked = add_chains(doc, t, arrow, MOOD_IS);
+
+	VEC_EACH(line, &t->lines)
+		if (is_unnamed_root(line, is_linked))
+			add_equal_roots(doc, t, line, is_linked);
+	document_add_causes_of_stops(doc, t);
 }
 
 /* ---- the problems after a step ---- */
@@ -205,7 +254,7 @@ void document_add_future_problems(struct document *doc, const struct outcome_tab
 		if (health_is_problem(health_of(fresh[line - t->lines.at])))
 			vec_push(&harmed, *line);
 	const struct outcome_table part = table_of_lines(t, harmed.at, harmed.len);
-	CLEANUP(free_pointer) bool *is_linked = add_chains(doc, &part, arrow);
+	CLEANUP(free_pointer) bool *is_linked = add_chains(doc, &part, arrow, MOOD_WOULD);
 	size_t nwaiting = 0;
 
 	outcome_table_worst_lines(&part, &lines);

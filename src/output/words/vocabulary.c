@@ -77,26 +77,32 @@ static shard_flags loss_of_health(enum health c)
 	return losses[c];
 }
 
-/* Adds a verb and an amount. */
-static void add_loss(struct strbuf *sb, shard_flags loss, const struct health_details *details,
-                     enum mood mood)
+void sb_add_data_amount(struct strbuf *sb, struct data_amount amount, enum limit_style style)
 {
 	static const char *const amounts[] = {[AMOUNT_LIMITED] = WITHOUT_LAG,
 	                                      [AMOUNT_WRITES] = "writes",
 	                                      [AMOUNT_PART] = "part",
 	                                      [AMOUNT_ALL] = "all"};
-	static const char *const limits[] = {
-		[LIMIT_IN_WORDS] = "up to ", [LIMIT_AS_SIGN] = "≤", [LIMIT_AS_ASCII_SIGN] = "<="};
-	const struct data_amount amount = missing_data_amount(details->missing, loss);
+	static const char *const limits[] = {[LIMIT_IN_WORDS] = "up to ",
+	                                     [LIMIT_AS_SIGN] = "≤",
+	                                     [LIMIT_AS_ASCII_SIGN] = "<=",
+	                                     [LIMIT_OMITTED] = ""};
 
+	if (amount.limit)
+		sb_add_phrase(sb, NULL, "%s{exact %jd}", limits[style], amount.limit);
+	else
+		sb_add(sb, amounts[amount.kind]);
+}
+
+/* Adds a verb and an amount. */
+static void add_loss(struct strbuf *sb, shard_flags loss, const struct health_details *details,
+                     enum mood mood)
+{
 	if (loss & PERMANENT_LOSS_FLAGS)
 		sb_add(sb, mood == MOOD_IS ? "LOST " : "loses ");
 	else
 		sb_add(sb, "may lose ");
-	if (amount.limit)
-		sb_add_phrase(sb, NULL, "%s{exact %jd}", limits[details->limit_style], amount.limit);
-	else
-		sb_add(sb, amounts[amount.kind]);
+	sb_add_data_amount(sb, missing_data_amount(details->missing, loss), details->limit_style);
 }
 
 /* Returns the template of a health level whose duration is known, or NULL if it has none. */
@@ -196,10 +202,9 @@ void sb_add_missing_data(struct strbuf *sb, struct missing_data missing, enum mo
 	add_data_words(sb, missing, mood, LIMIT_IN_WORDS);
 }
 
-void sb_add_narrow_missing_data(struct strbuf *sb, struct missing_data missing, enum mood mood,
-                                bool is_ascii)
+void sb_add_narrow_missing_data(struct strbuf *sb, struct missing_data missing, enum mood mood)
 {
-	add_data_words(sb, missing, mood, narrow_limit_style(is_ascii));
+	add_data_words(sb, missing, mood, LIMIT_OMITTED);
 }
 
 void sb_add_data_health(struct strbuf *sb, struct missing_data missing)

@@ -128,7 +128,8 @@ uint32_t ui_shard_in(const struct ui *ui, enum view_id panel)
 
 uint32_t ui_shard_to_accept(const struct ui *ui)
 {
-	return ui_shard_in(ui, ui_shows_grid(ui) || ui_explains_grid(ui) ? VIEW_REPLICAS : ui->subject);
+	return ui_shard_in(ui,
+	                   ui_shows_domains(ui) || ui_explains_domains(ui) ? ui->domains : ui->subject);
 }
 
 /*

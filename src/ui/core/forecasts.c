@@ -18,7 +18,6 @@ bool is_too_large_for_frame(const struct ui *ui)
 static void release_forecast(struct cached_forecast *f)
 {
 	free_all(f->changes, f->losses.at);
-	document_release(&f->table);
 	document_release(&f->answer);
 }
 
@@ -145,7 +144,7 @@ static struct cached_forecast answer_request(const struct ui *ui, struct forecas
 		memcpy(result.changes, f->services, result.nchanges * sizeof(*result.changes));
 	if (request->explain)
 		request->explain(&result, ui, f);
-	result.answer.model = result.table.model = ui->m;
+	result.answer.model = ui->m;
 	return result;
 }
 
@@ -165,7 +164,6 @@ static int write_forecasts(void *context, FILE *out)
 		sb_addn(&bytes, (const char *)result.changes, result.nchanges * sizeof(*result.changes));
 		pack_losses(&bytes, &result.losses);
 		pack_document(&bytes, &result.answer);
-		pack_document(&bytes, &result.table);
 		query_write_row(out, bytes.text, bytes.len, NULL, 0);
 		fflush(out);
 		release_forecast(&result);
@@ -181,9 +179,8 @@ static struct cached_forecast unpack_forecast(const struct ui *ui, const char *b
 	result.changes = xcalloc(result.nchanges + 1, sizeof(*result.changes));
 	take_bytes(&bytes, result.changes, result.nchanges * sizeof(*result.changes));
 	result.losses = take_losses(&bytes, result.losses.len);
-	result.answer = result.table = (struct document){.model = ui->m};
-	bytes = unpack_document(bytes, &result.answer);
-	unpack_document(bytes, &result.table);
+	result.answer = (struct document){.model = ui->m};
+	unpack_document(bytes, &result.answer);
 	return result;
 }
 

@@ -60,8 +60,6 @@ struct cached_forecast {
 	struct document answer;
 	service_losses losses; /* those that the steps add */
 	bool is_uncertain;     /* something unknown decides the result */
-	/* only for the map: the whole state after the steps */
-	struct document table;
 };
 
 struct forecast_cache {

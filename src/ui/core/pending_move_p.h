@@ -14,8 +14,9 @@ enum edit_verdict {
 	EDIT_UNREQUIRED, /* nothing is required of the shard */
 	EDIT_MEETS,
 	EDIT_MISSES,
-	EDIT_IMPOSSIBLE, /* the edit can't be written into the file */
-	EDIT_UNKNOWN,    /* the preview has failed, or a location isn't known */
+	EDIT_FALLS_SHORT, /* a new replica makes nothing worse, but a requirement stays missed */
+	EDIT_IMPOSSIBLE,  /* the edit can't be written into the file */
+	EDIT_UNKNOWN,     /* the preview has failed, or a location isn't known */
 };
 
 /* One row of the comparison: "if zone-a fails", "stops", "pauses 2 s". `style` is for `after`. */
@@ -25,7 +26,7 @@ struct compared_fact { const char *label, *before, *after; enum text_style style
 struct edit_preview {
 	struct replica_edit edit;
 	enum edit_verdict verdict;
-	const char *reason;      /* for EDIT_MISSES, EDIT_IMPOSSIBLE and EDIT_UNKNOWN; otherwise "" */
+	const char *reason;      /* from EDIT_MISSES on; otherwise "" */
 	duration latency;        /* write latency while everything is up, or DURATION_NONE */
 	const char *quorum, *up; /* after the edit and the steps: "2 up, needs 2", "2/3" */
 	struct compared_fact *facts; /* the first one is about the current state */

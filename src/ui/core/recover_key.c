@@ -4,6 +4,7 @@
  * Where the plan has none, as on one side of a partition, the user can still force a recovery.
  */
 #include "analysis/revive/recovery_plan.h"
+#include "model/names.h"
 #include "output/words/phrases.h"
 #include "output/words/recovery_words.h"
 #include "ui/core/ui_actions_p.h"
@@ -57,17 +58,17 @@ void sb_add_accept_verb(struct strbuf *sb, const struct ui *ui, uint32_t shard)
 		sb_addf(sb, " %s", place_name(ui->m, *step->places.at));
 }
 
-/* Adds "billing: ". The rows of the grid stand for whole services. */
+/* Adds "billing: ". The rows of the grid and the map stand for whole services. */
 static void add_subject_of_question(struct strbuf *sb, const struct ui *ui, uint32_t shard)
 {
-	if (ui_shows_grid(ui))
+	if (ui_shows_domains(ui))
 		sb_add(sb, service_name(ui, model_service_of(ui->m, shard)));
 	else
 		sb_add_shard_brief(sb, ui, shard);
 	sb_add(sb, ": ");
 }
 
-/* Makes a step of the question from these actions. Outside the grid, it is only for the shard. */
+/* Makes a step of the question from these actions. In other views, it is only for the shard. */
 static void set_question_step(struct ui *ui, uint32_t shard, const struct step *step)
 {
 	CLEANUP(vec_release) VEC(struct action) actions = {0};
@@ -75,7 +76,8 @@ static void set_question_step(struct ui *ui, uint32_t shard, const struct step *
 	ARRAY_EACH(planned, step->actions, step->nactions) {
 		struct action action = *planned;
 
-		if (!ui_shows_grid(ui) && action.service != NO_SERVICE)
+		action.is_promote = action.verb == VERB_ACCEPT;
+		if (!ui_shows_domains(ui) && action.service != NO_SERVICE)
 			action.shard = shard;
 		if (planned->shard == NO_SHARD || planned->shard == action.shard)
 			vec_push(&actions, action);
@@ -107,6 +109,7 @@ static void refuse_recovery(struct ui *ui, uint32_t shard, struct action accept)
 	const bool writes = !(shard_flags_of(state_outcome(ui->state, shard)) & SHARD_NO_WRITES);
 
 	accept.shard = shard;
+	accept.is_promote = true;
 	if (later && later->after != NO_SERVICE)
 		ui_say(ui, "Recover %s first: %s needs it.", service_name(ui, later->after),
 		       service_name(ui, later->service));
@@ -135,7 +138,7 @@ void actions_accept(struct ui *ui)
 {
 	const uint32_t shard = ui_shard_to_accept(ui);
 
-	if (shard == NO_SHARD && ui_shows_grid(ui))
+	if (shard == NO_SHARD && ui_shows_domains(ui))
 		ui_say(ui, "No service waits for an operator. To force a recovery, select its row first.");
 	else if (shard == NO_SHARD)
 		ui_say(ui, "No shard selected. %s %s to select one.", ui_press_word(ui, "Press"),

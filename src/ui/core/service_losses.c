@@ -16,18 +16,19 @@ void list_losses(const struct outcome_table *t, const shard_flags *added, servic
 
 	VEC_EACH(line, &t->lines) {
 		const struct missing_data missing = line->now->missing;
+		const shard_flags news = added ? added[line - t->lines.at] & DATA_FLAGS : DATA_FLAGS;
 
-		if (added && !(added[line - t->lines.at] & DATA_FLAGS))
-			continue;
-		if (missing.flags && !line->now->is_stateless)
-			vec_push(&of_lines, (struct service_loss){missing, line->service, line->nshards});
+		if (news && missing.flags && !line->now->is_stateless)
+			vec_push(&of_lines, (struct service_loss){missing, line->service, line->nshards, news});
 	}
 	vec_sort(&of_lines, compare_losses);
 	VEC_EACH(loss, &of_lines) {
-		if (ret->len && compare_losses(&ret->at[ret->len - 1], loss) == 0)
+		if (ret->len && compare_losses(&ret->at[ret->len - 1], loss) == 0) {
 			ret->at[ret->len - 1].nshards += loss->nshards;
-		else
+			ret->at[ret->len - 1].added |= loss->added;
+		} else {
 			vec_push(ret, *loss);
+		}
 	}
 }
 

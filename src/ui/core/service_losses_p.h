@@ -8,6 +8,7 @@
 struct service_loss {
 	struct missing_data missing;
 	uint32_t service, nshards;
+	shard_flags added; /* the kinds of loss that are new, or larger than before */
 };
 typedef VEC(struct service_loss) service_losses;
 

@@ -113,7 +113,7 @@ static void pack_report(struct strbuf *sb, const struct ui *ui)
 	pack_losses(sb, &losses);
 	pack_document(sb, &doc);
 	document_release(&doc);
-	document_add_all_outcome_rows(&doc, &t, TENSE_NOW);
+	document_add_root_causes(&doc, &t, arrow_of_chains(ui));
 	pack_document(sb, &doc);
 	document_release(&doc);
 	document_add_data_conditions(&doc, ui->state);
@@ -130,7 +130,7 @@ static void unpack_report(struct ui *ui, const char *bytes)
 	take_bytes(&bytes, r->uncertain, ui->m->nservices);
 	r->losses = take_losses(&bytes, verdict.nlosses);
 	bytes = unpack_document(bytes, &r->answer);
-	bytes = unpack_document(bytes, &r->table);
+	bytes = unpack_document(bytes, &r->stops);
 	unpack_document(bytes, &r->conditions);
 	r->worst = verdict.worst;
 	r->is_uncertain = verdict.is_uncertain;
@@ -165,7 +165,8 @@ void state_report_release(struct ui *ui)
 {
 	background_query_end(&ui->report.query);
 	document_release(&ui->report.answer);
-	document_release(&ui->report.table);
+	document_release(&ui->report.stops);
+	document_release(&ui->report.ways_out);
 	document_release(&ui->report.conditions);
 	free_all(ui->report.flags, ui->report.uncertain, ui->report.losses.at);
 }
@@ -190,11 +191,29 @@ void state_report_update(struct ui *ui)
 	unpack_report(ui, bytes.text);
 }
 
+/* Finds the ways out. That of a stopped service also stands for the quorums inside it. */
+static void find_ways_out(struct ui *ui)
+{
+	struct document *doc = &ui->report.ways_out;
+	CLEANUP(outcome_table_release) struct outcome_table t;
+
+	make_outcome_table(&t, ui, ui->state, NULL);
+	VEC_KEEP(line, &t.lines,
+	         !(ui->m->services[line->service].implied &&
+	           t.flags[service_owner(ui->m, line->service)] & STOP_FLAGS));
+	doc->model = ui->m;
+	document_add_ways_out(doc, &t, current_ways_out(ui), DETAIL_ALL);
+	ui->report.has_ways_out = true;
+}
+
 bool state_report_work(struct ui *ui, uint32_t budget)
 {
 	struct state_report *r = &ui->report;
 
 	state_report_update(ui);
+	if (!r->has_ways_out && health_is_problem(r->worst) && !is_too_large_for_frame(ui) &&
+	    !must_wait(ui, UINT64_MAX, budget))
+		find_ways_out(ui);
 	if (r->is_complete || must_wait(ui, ui->m->nshards, budget))
 		return false;
 	if (!r->query.started)

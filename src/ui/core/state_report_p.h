@@ -16,7 +16,9 @@ struct state_report {
 	bool *uncertain;        /* [nservices] something unknown decides its result */
 	service_losses losses;  /* the worst first, and then in the order of the file */
 	struct document answer; /* see output/words/problem_table.h */
-	struct document table;  /* see document_add_all_outcome_rows() */
+	struct document stops;  /* see document_add_root_causes() */
+	struct document ways_out; /* found after the first frame, and not for very many shards */
+	bool has_ways_out;
 	struct document conditions; /* the timing and the work that the data depends on */
 	struct background_query query;
 };

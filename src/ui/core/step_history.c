@@ -49,9 +49,9 @@ void sb_add_history_step(struct strbuf *sb, const struct ui *ui, uint32_t at)
 	} else if (!is_manual_recovery(step)) {
 		sb_add_step_as_typed(sb, ui->m, step);
 	} else if (step->actions->shard == NO_SHARD) {
-		sb_addf(sb, "recover %s", service_name(ui, step->actions->service));
+		sb_addf(sb, "promote %s", service_name(ui, step->actions->service));
 	} else {
-		sb_add(sb, "recover ");
+		sb_add(sb, "promote ");
 		sb_add_shard_brief(sb, ui, step->actions->shard);
 	}
 }

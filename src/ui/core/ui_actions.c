@@ -170,7 +170,9 @@ void show_refused_action(struct ui *ui, const struct action *a, enum effect e)
 		sb_add_shard_brief(&text, ui, a->shard);
 		sb_add(&text, " is still accepting writes.");
 	} else {
-		sb_add_action(&text, ui->m, a);
+		struct action refused = *a;
+
+		sb_add_step_as_typed(&text, ui->m, &(struct step){&refused, 1});
 		sb_add(&text, ": ");
 		sb_add_effect_why(&text, ui->state, a, e);
 	}
@@ -351,6 +353,25 @@ void actions_repair(struct ui *ui)
 	take_action_on(ui, VERB_REPAIR, &(place_id){NO_PLACE}, 1);
 }
 
+/* Ends the cuts of a single target that is up. Returns false if it has none. */
+static bool reconnect(struct ui *ui, const struct targets *targets)
+{
+	CLEANUP(vec_release) VEC(struct action) joins = {0};
+	size_t ncuts;
+	const struct cut *cuts = state_cuts(ui->state, &ncuts);
+
+	if (targets->len != 1 || state_mark(ui->state, *targets->at) != MARK_NONE)
+		return false;
+	ARRAY_EACH(cut, cuts, ncuts)
+		if (cut->place == *targets->at || cut->other == *targets->at)
+			vec_push(&joins, action_on(VERB_JOIN, cut->place, cut->other));
+	if (!joins.len)
+		return false;
+	take_steps(ui, &(struct step){joins.at, (uint32_t)joins.len}, 1);
+	vec_clear(&ui->marked);
+	return true;
+}
+
 void actions_heal(struct ui *ui)
 {
 	uint32_t shard = ui_shard_in(ui, ui->subject), n = 0;
@@ -361,7 +382,8 @@ void actions_heal(struct ui *ui)
 
 	if (ui->open != VIEW_NONE || (ui->focus != VIEW_SHARDS && !is_in_details)) {
 		find_targets(ui, &targets);
-		take_action_on(ui, VERB_HEAL, targets.at, targets.len);
+		if (!reconnect(ui, &targets))
+			take_action_on(ui, VERB_HEAL, targets.at, targets.len);
 		return;
 	}
 	if (shard != NO_SHARD)
@@ -377,6 +399,8 @@ void actions_cut(struct ui *ui)
 	struct targets targets;
 
 	find_targets(ui, &targets);
+	if (reconnect(ui, &targets))
+		return;
 	if (targets.len != 2) {
 		bool undo = predict_effect_on(ui, VERB_ISOLATE, &targets) == EFFECT_ALREADY;
 

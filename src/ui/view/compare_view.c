@@ -132,7 +132,7 @@ static void compare_add_steps(struct strbuf *sb, const struct ui *ui, int side)
 
 	for (size_t i = 0; i < state_position(s); i++) {
 		sb_add(sb, i ? " then " : "");
-		sb_add_step(sb, ui->m, state_step_at(s, i));
+		sb_add_step_as_typed(sb, ui->m, state_step_at(s, i));
 	}
 }
 
@@ -183,15 +183,14 @@ static void add_changed_shards(struct strbuf *sb, const struct ui *ui, const str
 }
 
 /* Draws " DOWN ", or "no spare, LOST 1 s, pauses 9 s". */
-static void put_shard_outcome(const struct ui *ui, struct pen *p, const struct state *s,
-                              uint32_t shard)
+static void put_shard_outcome(struct pen *p, const struct state *s, uint32_t shard)
 {
 	const struct shard_snapshot now = snapshot_of_shard(s, shard);
 	const struct model *m = engine_model(state_engine(s));
 	CLEANUP(sb_release) struct strbuf pause = {0};
 	const int left = p->x;
 
-	put_snapshot(m, p, &now, ui->ascii);
+	put_snapshot(m, p, &now);
 	if (now.outcome.rto && outcome_is_running(&now.outcome))
 		sb_add_health(&pause, m, HEALTH_PAUSE,
 		              &(struct health_details){.pause = now.outcome.rto});
@@ -207,7 +206,7 @@ static void draw_change_cell(const struct ui *ui, size_t row, int column, struct
 		add_changed_shards(&name, ui, d);
 		pen_put(p, STYLE_STRONG, sb_text(&name));
 	} else {
-		put_shard_outcome(ui, p, COMPARE(ui)->cursors[column - COL_FIRST].state, d->first[0]);
+		put_shard_outcome(p, COMPARE(ui)->cursors[column - COL_FIRST].state, d->first[0]);
 	}
 }
 

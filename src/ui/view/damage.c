@@ -32,14 +32,6 @@ static void add_present_losses(struct document *doc, const struct ui *ui,
 	add_loss_rows(doc, &(struct shown_losses){ui->m, &untold, MOOD_IS}, width, rows);
 }
 
-int count_loss_rows(const struct ui *ui, const struct told_of_service *told, int width, int most)
-{
-	CLEANUP(document_release) struct document doc = {.model = ui->m};
-
-	add_present_losses(&doc, ui, told, width, most);
-	return pane_measure_document(&doc, width, 0);
-}
-
 static int end_of_first_column(const struct document *doc)
 {
 	int end = 0;
@@ -90,7 +82,7 @@ static bool tells_damage(const struct ui *ui, const struct document_line *line)
 	}
 }
 
-static void add_doubts(struct document *doc, const struct ui *ui)
+void document_add_doubts(struct document *doc, const struct ui *ui)
 {
 	CLEANUP(vec_release) VEC(uint32_t) services = {0};
 
@@ -126,7 +118,10 @@ static void add_present_causes(struct document *doc, struct pane *p, const struc
 			p->withheld += line->label != LABEL_TERMS;
 	VEC_EACH(line, &ui->report.conditions.lines)
 		vec_push(&doc->lines, *line);
-	add_doubts(doc, ui);
+	if (rows == WHOLE_PANE && !ui->lasting.forecasts_hidden)
+		VEC_EACH(line, &ui->report.ways_out.lines)
+			vec_push(&doc->lines, *line);
+	document_add_doubts(doc, ui);
 }
 
 void write_damage(struct pane *p, const struct ui *ui, const struct told_of_service *told, int rows)
@@ -165,19 +160,6 @@ static void add_future_causes(struct document *doc, const struct ui *ui,
 		document_line(doc, LABEL_UNCERTAIN,
 		              "{count %u} [unknown|unknowns] could make this worse: %s %s", ndoubts,
 		              ui_press_word(ui, "press"), ui_key(ui, "why"));
-}
-
-void write_causes(struct pane *p, const struct ui *ui, const struct cached_forecast *f, int rows)
-{
-	CLEANUP(document_release) struct document causes = {.model = ui->m}; /* borrows the texts */
-
-	if (!f && !ui->report.is_complete)
-		pane_fact(p, STYLE_FAINT, "%s", glyph(ui->ascii, GLYPH_PENDING));
-	if (f)
-		add_future_causes(&causes, ui, f, rows);
-	else
-		add_present_causes(&causes, p, ui, rows);
-	pane_add_document(p, &causes);
 }
 
 /* ---- a forecast ---- */

@@ -7,14 +7,15 @@
 /* What the screen above a pane says about a service. An array of these may be NULL for nothing. */
 struct told_of_service {
 	bool state, loss; /* all that is wrong with its requests, and with its data */
+	shard_flags amounts; /* otherwise, the kinds of loss that have their amount */
 };
 
 bool has_damage(const struct ui *ui);
+/* Adds the line that names the services whose state something unknown decides. */
+void document_add_doubts(struct document *doc, const struct ui *ui);
 /* Writes the missing data in at most `rows` rows. It counts the services that it can't name. */
 void write_losses(struct pane *p, const struct ui *ui, const struct told_of_service *told,
                   int rows);
-/* Returns the rows that write_losses() fills if it can have `most`. */
-int count_loss_rows(const struct ui *ui, const struct told_of_service *told, int width, int most);
 /* Writes the losses for a pane with `rows` rows, then the services that fail, and why. */
 void write_damage(struct pane *p, const struct ui *ui, const struct told_of_service *told,
                   int rows);
@@ -22,8 +23,9 @@ void write_damage(struct pane *p, const struct ui *ui, const struct told_of_serv
 void write_future_damage(struct pane *p, const struct ui *ui, const struct cached_forecast *f,
                          const struct told_of_service *told, int rows);
 
-/* Writes only the labeled lines about the forecast `f`, or about the present if that is NULL. */
-void write_causes(struct pane *p, const struct ui *ui, const struct cached_forecast *f, int rows);
+/* Sets `sb` to "2 stopped; db LOST 5 s" for the harm that isn't told, in a form that fits. */
+void add_unshown_harm(struct strbuf *sb, const struct ui *ui, const struct told_of_service *told,
+                      int cells);
 
 /* Writes only what the data after the steps depends on, such as the order of starts. */
 void write_conditions(struct pane *p, const struct ui *ui);

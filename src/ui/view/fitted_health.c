@@ -9,21 +9,18 @@
 
 enum state_form {
 	STATE_WHOLE,   /* "WAITS FOR vault" */
-	STATE_NAMING,  /* "WAITS: vault" */
 	STATE_BRIEF,   /* "WAITS" */
+	STATE_GENERIC, /* "stops": only in a forecast, where no pane may have the loss */
 	STATE_OMITTED, /* only if nothing fails */
 };
 enum data_form {
 	LOSS_SENTENCE,       /* "loses up to 30 s of writes": only in a forecast */
-	LOSS_SHORT_SENTENCE, /* "loses ≤30 s of writes" */
+	LOSS_SHORT_SENTENCE, /* "loses 30 s of writes" */
 	LOSS_WHOLE,          /* "may lose all, LOST up to 30 s" */
-	LOSS_NARROW,         /* "may lose all, LOST ≤30 s" */
+	LOSS_NARROW,         /* "may lose all, LOST 30 s" */
 	LOSS_LARGEST,        /* "may lose all" */
-	LOSS_AS_TIME,        /* "risks 30 s", "LOST 30 s" */
-	LOSS_AS_RPO,         /* "RPO 30 s": the shortest form with the amount */
-	LOSS_AS_KIND,        /* "data risk", "no copy" */
-	LOSS_AS_WORD,        /* "risk", "loss" */
-	LOSS_OMITTED,        /* only beside failing requests; the pane then has it */
+	LOSS_AS_WORD,        /* "may lose"; the pane then has the amount */
+	LOSS_OMITTED,        /* only beside failing requests */
 };
 enum part_form { PART_IN_WORDS, PART_AS_FRACTION, PART_OMITTED }; /* " in 2 of 6", " 2/6" */
 
@@ -41,21 +38,14 @@ static const struct wording_form {
 	{STATE_OMITTED, PART_IN_WORDS, LOSS_NARROW},
 	{STATE_OMITTED, PART_AS_FRACTION, LOSS_NARROW},
 	{STATE_WHOLE, PART_OMITTED, LOSS_NARROW},
-	{STATE_NAMING, PART_IN_WORDS, LOSS_NARROW},
-	{STATE_NAMING, PART_AS_FRACTION, LOSS_NARROW},
-	{STATE_NAMING, PART_OMITTED, LOSS_NARROW},
 	{STATE_BRIEF, PART_AS_FRACTION, LOSS_NARROW},
 	{STATE_BRIEF, PART_OMITTED, LOSS_NARROW},
 	{STATE_OMITTED, PART_OMITTED, LOSS_NARROW},
 	{STATE_OMITTED, PART_OMITTED, LOSS_LARGEST},
 	{STATE_BRIEF, PART_OMITTED, LOSS_LARGEST},
-	{STATE_OMITTED, PART_OMITTED, LOSS_AS_TIME},
-	{STATE_BRIEF, PART_OMITTED, LOSS_AS_TIME},
-	{STATE_OMITTED, PART_OMITTED, LOSS_AS_RPO},
-	{STATE_BRIEF, PART_OMITTED, LOSS_AS_RPO},
-	{STATE_OMITTED, PART_OMITTED, LOSS_AS_KIND},
-	{STATE_BRIEF, PART_OMITTED, LOSS_AS_KIND},
 	{STATE_BRIEF, PART_OMITTED, LOSS_AS_WORD},
+	{STATE_GENERIC, PART_OMITTED, LOSS_AS_WORD},
+	{STATE_OMITTED, PART_OMITTED, LOSS_AS_WORD},
 	{STATE_BRIEF, PART_OMITTED, LOSS_OMITTED},
 };
 
@@ -73,6 +63,8 @@ static bool can_word_state(const struct service_health *c, enum state_form form,
 	case STATE_WHOLE:
 		return c->requests != HEALTH_WAITS ||
 		       text_cells("WAITS FOR ") + room.awaited_w <= room.cells;
+	case STATE_GENERIC:
+		return room.mood == MOOD_WOULD && c->missing.flags && c->flags & STOP_FLAGS;
 	case STATE_OMITTED:
 		return c->missing.flags && !health_is_failing(c->requests);
 	default:
@@ -83,9 +75,7 @@ static bool can_word_state(const struct service_health *c, enum state_form form,
 /* Returns whether the form leaves nothing about the requests for the pane to say. */
 static bool tells_whole_state(enum health requests, enum state_form form)
 {
-	if (requests == HEALTH_STALE_READS)
-		return form == STATE_WHOLE;
-	return form != STATE_OMITTED || !health_is_problem(requests);
+	return form <= STATE_BRIEF || !health_is_problem(requests);
 }
 
 static void add_state(struct strbuf *sb, const struct ui *ui, const struct service_health *c,
@@ -102,10 +92,8 @@ static void add_state(struct strbuf *sb, const struct ui *ui, const struct servi
 		              form == STATE_BRIEF ? advice_round_time_up(c->pause) : c->pause);
 	else if (form <= STATE_BRIEF)
 		sb_add_brief_health(sb, c->requests, mood);
-	if (form == STATE_NAMING && c->requests == HEALTH_WAITS) {
-		sb_add(sb, ": ");
-		sb_add_needed_service(sb, ui->m, c->waits_for);
-	}
+	else if (form == STATE_GENERIC)
+		sb_add(sb, "stops");
 }
 
 /* ---- the loss ---- */
@@ -125,10 +113,6 @@ static bool can_word_loss(const struct service_health *c, enum data_form form, e
 
 	if (form == LOSS_OMITTED)
 		return health_is_failing(c->requests);
-	if (form == LOSS_AS_TIME || form == LOSS_AS_RPO)
-		return missing_data_amount(c->missing, LOSS_FLAGS).limit > 0;
-	if (form > LOSS_AS_RPO)
-		return c->missing.flags & LOSS_FLAGS;
 	if (form > LOSS_SHORT_SENTENCE || !words.len)
 		return true;
 	if (mood == MOOD_IS || words.len > 1)
@@ -136,24 +120,8 @@ static bool can_word_loss(const struct service_health *c, enum data_form form, e
 	return form == LOSS_SENTENCE || missing_data_amount(c->missing, LOSS_FLAGS).limit;
 }
 
-static const char *name_kind_of_loss(struct missing_data missing, enum data_form form)
-{
-	if (form == LOSS_AS_KIND && missing.flags & NO_COPY_FLAGS)
-		return "no copy";
-	if (missing_data_is_permanent(missing))
-		return form == LOSS_AS_KIND ? "data loss" : "loss";
-	return form == LOSS_AS_KIND ? "data risk" : "risk";
-}
-
-static const char *brief_verb_of_loss(struct missing_data missing, enum mood mood)
-{
-	if (!missing_data_is_permanent(missing))
-		return "risks";
-	return mood == MOOD_IS ? "LOST" : "loses";
-}
-
-static void add_loss(struct strbuf *sb, const struct ui *ui, struct missing_data missing,
-                     enum data_form form, enum mood mood)
+static void add_loss(struct strbuf *sb, struct missing_data missing, enum data_form form,
+                     enum mood mood)
 {
 	if (form >= LOSS_LARGEST)
 		missing = largest_part(missing);
@@ -161,15 +129,10 @@ static void add_loss(struct strbuf *sb, const struct ui *ui, struct missing_data
 		sb_add_loss_predicate(sb, missing);
 	else if (form == LOSS_WHOLE)
 		sb_add_missing_data(sb, missing, mood);
-	else if (form == LOSS_AS_TIME)
-		sb_add_phrase(sb, NULL, "%s {time %jd}", brief_verb_of_loss(missing, mood),
-		              missing_data_amount(missing, LOSS_FLAGS).limit);
-	else if (form == LOSS_AS_RPO)
-		sb_add_phrase(sb, NULL, "RPO {time %jd}", missing_data_amount(missing, LOSS_FLAGS).limit);
-	else if (form > LOSS_AS_RPO)
-		sb_add(sb, name_kind_of_loss(missing, form));
+	else if (form == LOSS_AS_WORD)
+		sb_add_brief_health(sb, data_words_of(missing).at[0], mood);
 	else
-		sb_add_narrow_missing_data(sb, missing, mood, ui->ascii);
+		sb_add_narrow_missing_data(sb, missing, mood);
 	if (form == LOSS_SHORT_SENTENCE)
 		sb_add(sb, " of writes");
 }
@@ -204,7 +167,8 @@ static void write_form(struct fitted_health *ret, const struct ui *ui,
 	                      (form->loss == LOSS_LARGEST && data_words_of(c->missing).len < 2);
 	if (!has_loss)
 		return;
-	add_loss(sb, ui, c->missing, form->loss, mood);
+	ret->amounts = form->loss <= LOSS_LARGEST ? largest_part(c->missing).flags : 0;
+	add_loss(sb, c->missing, form->loss, mood);
 	if (!counts_state)
 		add_part(sb, c->ndata, c->nshards, form->part);
 }
@@ -215,6 +179,8 @@ struct fitted_health fit_health(const struct ui *ui, const struct service_health
 	struct fitted_health fitted = {.state_len = 0};
 
 	ARRAY_EACH(form, forms, COUNT_OF(forms)) {
+		if (!room.cells && form->loss > LOSS_LARGEST)
+			break;
 		if (!can_word_state(c, form->state, room) || !can_word_loss(c, form->loss, room.mood))
 			continue;
 		write_form(&fitted, ui, c, form, room.mood);

@@ -6,12 +6,12 @@
 #include "ui/core/core_p.h"
 
 enum {
-	NARROWEST_HEALTH_W = 15, /* "DOWN, RPO 30 s", "may lose writes" */
-	USUAL_HEALTH_W = 21,     /* "DOWN, may lose writes", "loses ≤30 s of writes" */
+	NARROWEST_HEALTH_W = 15, /* "DOWN, may lose", "may lose writes" */
+	USUAL_HEALTH_W = 21,     /* "DOWN, may lose writes", "loses 30 s of writes" */
 };
 
 struct health_room {
-	int cells;
+	int cells; /* 0 asks for the shortest wording that has an amount */
 	enum mood mood;
 	int awaited_w; /* the longest name of a dependency, so that all cells that wait are alike */
 };
@@ -21,6 +21,7 @@ struct fitted_health {
 	size_t state_len;    /* the bytes before the words for missing data */
 	bool has_whole_loss; /* no amount is left out */
 	bool has_own_state;  /* a problem with requests has its own word */
+	shard_flags amounts; /* without the whole loss: the kinds that have their amount */
 };
 void fitted_health_release(struct fitted_health *fitted);
 

@@ -17,7 +17,7 @@ static void add_texts(struct strbuf *word, struct strbuf *extent, const struct u
 	sb_add_service_word(word, ui->m, c, MOOD_IS);
 	cells -= text_cells(sb_text(word)) + 2 * health_is_outage(c->worst);
 	sb_add_service_extent(extent, ui->m, service, c, MOOD_IS, cells, health_is_outage(c->worst),
-	                      narrow_limit_style(ui->ascii));
+	                      LIMIT_OMITTED);
 }
 
 void put_service_health(const struct ui *ui, struct pen *p, uint32_t service,
@@ -38,12 +38,10 @@ static void add_further_word(struct strbuf *sb, const struct model *m, enum heal
 	sb_add_health(sb, m, c, details);
 }
 
-void put_snapshot(const struct model *m, struct pen *p, const struct shard_snapshot *now,
-                  bool is_ascii)
+void put_snapshot(const struct model *m, struct pen *p, const struct shard_snapshot *now)
 {
-	const struct health_details details = {.missing = now->missing,
-	                                       .waits_for = now->waits_for,
-	                                       .limit_style = narrow_limit_style(is_ascii)};
+	const struct health_details details = {
+		.missing = now->missing, .waits_for = now->waits_for, .limit_style = LIMIT_OMITTED};
 	const struct data_words data = data_words_of(details.missing);
 	const enum health worst = health_of_snapshot(now);
 	const enum health requests = health_of_requests(now->flags);

@@ -14,8 +14,7 @@ void put_service_health(const struct ui *ui, struct pen *p, uint32_t service,
                         const struct service_health *c);
 
 /* Draws the columns Now and Data of a shard's row in `whatif`: " DOWN ", "no spare, LOST ≤1 s". */
-void put_snapshot(const struct model *m, struct pen *p, const struct shard_snapshot *now,
-                  bool is_ascii);
+void put_snapshot(const struct model *m, struct pen *p, const struct shard_snapshot *now);
 
 /* Adds a word of at most 11 cells, without names or times: "WAITS", "may lose". */
 void sb_add_brief_health(struct strbuf *sb, enum health c, enum mood mood);

@@ -261,7 +261,7 @@ static void write_signs(struct ui *ui)
 		write_grid_legend(&h->lines, ui, h->wrapped_w, UI_MAX_H);
 	else if (h->opened_from & MODE_MAP)
 		lines_wrap(&h->lines, NO_PLACE, STYLE_FAINT, 0, h->wrapped_w,
-		           "A filled or dim domain has failed. A frame says what its failure would do.");
+		           "The tree says what each failure would do, and the table what is so now.");
 }
 
 /* ---- the other pages ---- */

@@ -114,3 +114,18 @@ bool describe_simulated_steps(struct document *doc, const struct ui *ui, struct 
 	add_missing_requirements(doc, &harms);
 	return true;
 }
+
+void find_suggestions(const struct ui *ui, const struct state *real, uint32_t shard,
+                      struct work_limit *limit, struct suggestions *ret)
+{
+	const struct ui_checker *checker = &ui->requirements.checker;
+	struct suggest_question q = {.service = NO_SERVICE};
+	struct analysis *a = analysis_after(real);
+
+	if (shard != NO_SHARD)
+		q = (struct suggest_question){.service = model_service_of(ui->m, shard), .shard = &shard};
+	analysis_set_work_limit(a, limit);
+	advise_moves(a, &checker->text, &q, (struct finding_filter){checker->suppress, checker->with},
+	             ret);
+	analysis_free(a);
+}

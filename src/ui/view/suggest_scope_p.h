@@ -2,6 +2,7 @@
 #ifndef UI_VIEW_SUGGEST_SCOPE_P_H
 #define UI_VIEW_SUGGEST_SCOPE_P_H
 
+#include "advice/adviser.h"
 #include "ui/core/core_p.h"
 
 /* Returns how many of the steps in force a real cluster has reported. They are the first ones. */
@@ -15,5 +16,9 @@ void list_real_failures(const struct ui *ui, place_list *ret);
  */
 bool describe_simulated_steps(struct document *doc, const struct ui *ui, struct state *real,
                               const struct model_change *plan);
+
+/* The search of both `S` and `M`, for a shard or NO_SHARD. `real` has only the real steps. */
+void find_suggestions(const struct ui *ui, const struct state *real, uint32_t shard,
+                      struct work_limit *limit, struct suggestions *ret);
 
 #endif

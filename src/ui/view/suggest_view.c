@@ -30,7 +30,7 @@ enum { COL_SHARD, COL_MOVE, SUGGESTION_COLUMNS };
 
 enum change_role {
 	CHANGE_MOVE,    /* such rows come first, and are always applied */
-	CHANGE_PLANNED, /* the rest of the plan, which is applied as a whole */
+	CHANGE_PLANNED, /* the rest of the plan, applied as a whole if one of them is selected */
 	CHANGE_OTHER,   /* an alternative, or a risk to accept */
 };
 
@@ -337,19 +337,10 @@ static int write_suggestions(void *context, FILE *out)
 {
 	const struct ui *ui = context;
 	struct work_limit work_limit = {.deadline = monotonic_now() + MAX_SECONDS};
-	const struct ui_checker *checker = &ui->requirements.checker;
-	const uint32_t shard = PROPOSAL(ui)->shard;
-	struct suggest_question q = {.service = NO_SERVICE};
 	struct state *real = state_after_first_steps(ui->state, count_real_steps(ui));
-	struct analysis *a = analysis_after(real);
 	CLEANUP(suggestions_release) struct suggestions s = {0};
 
-	if (shard != NO_SHARD)
-		q = (struct suggest_question){.service = model_service_of(ui->m, shard), .shard = &shard};
-	analysis_set_work_limit(a, &work_limit);
-	advise_moves(a, &checker->text, &q, (struct finding_filter){checker->suppress, checker->with},
-	             &s);
-	analysis_free(a);
+	find_suggestions(ui, real, PROPOSAL(ui)->shard, &work_limit, &s);
 	VEC_EACH(found, &s.shards)
 		write_moves(out, real, &s, found);
 	write_advice_of_kind(out, ui, &s, ADVICE_CHANGES);
@@ -458,7 +449,7 @@ static const struct change_record *record_to_apply(const struct ui *ui, size_t r
 		return NULL;
 	if (record == selected || record->role == CHANGE_MOVE)
 		return record;
-	return record->role == CHANGE_PLANNED && selected->role != CHANGE_OTHER ? record : NULL;
+	return record->role == CHANGE_PLANNED && selected->role == CHANGE_PLANNED ? record : NULL;
 }
 
 /* Adds the edits of a row. If one is impossible, says so and returns false. */

@@ -14,6 +14,7 @@
 
 #include "base/completions.h"
 #include "ui/core/core_p.h"
+#include "ui/view/service_rows_p.h"
 
 extern const struct view shards_view, details_view, timeline_view;
 extern const struct view help_view, worst_view, sql_view, sessions_view, services_view,
@@ -44,8 +45,12 @@ const struct cached_forecast *forecast_of_place(const struct ui *ui, place_id p)
 /* Returns what the selected step would do, or NULL if that isn't known yet, and in quiz mode. */
 const struct cached_forecast *forecast_of_selection(const struct ui *ui);
 
-/* Returns [nservices] the flags that one of these forecasts adds. The caller frees them. */
-shard_flags *find_added_flags(const struct ui *ui, const struct cached_forecast *f);
+/* Returns whether the selected step is a failure or is typed, and isn't hidden by a quiz. */
+bool has_step_to_forecast(const struct ui *ui);
+/* Adds "If zone-a fails". The name is shortened if the text doesn't fit into `cells` columns. */
+void add_forecast_title(struct strbuf *sb, const struct ui *ui, int cells);
+/* Returns the number of a domain's side of a partition, or 0 if it has none. */
+unsigned grid_side_of(const struct ui *ui, domain_id d);
 /* Returns whether a place can be selected without a zoom. */
 bool grid_has_header(const struct ui *ui, place_id p);
 /* Returns whether the user has selected something since the last step. */
@@ -75,41 +80,32 @@ void sb_add_spoken_offer(struct strbuf *sb, const struct ui *ui);
 
 /* names of all domains and shared domains, by place */
 extern const struct view_names domain_names;
+/*
+ * Returns how many leading bytes of a domain's name its siblings share, up to a separator. Returns
+ * 0 if that is too short to be worth omitting.
+ */
+size_t shared_prefix_length(const struct model *m, domain_id d);
+/* Adds the part of a name that tells a domain from its neighbors: "fr5" for fra-equinix-fr5. */
+void add_telling_part(struct strbuf *sb, const struct model *m, domain_id d);
 
 /* ---- the map: map.c. map_p.h has what only its files use ---- */
 
-enum map_look {
-	MAP_BOX,    /* a frame with its content */
-	MAP_NAME,   /* a name with its content below it */
-	MAP_LEAD,   /* a name with its content to the right, outside of its rectangle */
-	MAP_TILE,   /* a leaf with a frame */
-	MAP_ROW,    /* a leaf without one */
-	MAP_HIDDEN, /* "+N": stands for `nhidden` domains from `place` on, which don't fit */
-	MAP_SHARED, /* a shared domain, below the boxes */
+struct tree_row {
+	place_id place; /* NO_PLACE for the heading of the shared domains */
+	int depth;
+	bool is_open; /* its children follow */
 };
-struct map_item {
-	place_id place;
-	enum map_look look;
-	uint32_t nhidden;
-	struct rect r;
-	int name_w;        /* of an item without a frame: cells before its tag, to align those */
-	bool has_forecast; /* it is among those whose failure is tried */
-};
+enum tree_folding { TREE_FITTED, TREE_FOLDED, TREE_UNFOLDED };
+enum lone_harm { HARM_UNTRIED, HARM_ABSENT, HARM_DONE };
 
-/* What the map says about a domain, from the most to the least. */
-enum map_detail {
-	MAP_SERVICES, /* like the next one, and the names of its services */
-	MAP_WORDS,    /* "stops 2, risks data" */
-	MAP_COUNTS,   /* "stops 2Δ" */
-	MAP_MARKS,    /* "↓2Δ" */
+/* Widths in cells. A column with 0 isn't shown. */
+struct tree_columns {
+	int indent; /* for each level */
+	int names_w, level_w, harm_w, hosted_w;
 };
-
-/* The choices of a layout. The numbers are levels. */
-struct map_shape {
-	unsigned depth;  /* these domains are leaves: their children aren't drawn */
-	unsigned framed; /* these and the wider ones have frames */
-	unsigned leads;  /* these and the narrower ones have their children to the right */
-	enum map_detail detail;
+struct service_columns {
+	int names_w, w[VERDICT_COLUMNS], gap;
+	int pitch; /* rows for each service */
 };
 
 /* The services with a replica in a domain, in the order of the file. */
@@ -120,8 +116,7 @@ struct hosted_services {
 };
 struct hosted_cache {
 	const struct model *model;         /* that the lists are for */
-	struct hosted_services *of_domain; /* [ndomains] */
-	struct hosted_services *own;       /* [ndomains] without those of the domains inside */
+	struct hosted_services *of_place;
 	struct arena arena;
 };
 
@@ -139,24 +134,25 @@ struct replica_counts {
 };
 
 struct map {
-	struct list list;            /* its cursor is an index of `items` */
-	VEC(struct map_item) items;  /* parents before children */
-	domain_id shown_domain;      /* parent of the outermost boxes */
-	struct map_shape shape;
-	unsigned rack_level;         /* or else that of the machines, or 0 */
-	bool folded;                 /* by the user: only the outermost domains, as rows */
-	/* first child to show if they don't all fit; ROOT: no preference */
-	domain_id first_shown;
-	place_id first_shared;   /* the same for shared domains; NO_PLACE: no preference */
-	/* the selection if it has no item, or none yet; the cursor is on the item around it */
-	place_id kept;
-	bool reveals;            /* the next layout zooms in until `kept` has an item */
-	bool has_moved;          /* the user has selected something since the last step */
-	bool is_pinned;          /* the selection is no longer just the first item of a new map */
-	struct rect layout_rect; /* rectangle that `items` are for; h 0: needs a new layout */
-	uint64_t version;        /* of the state that `items` are for */
-	int shared_y, foot_y;    /* the first row of the shared domains, and the row below them */
-	struct rect pane;        /* h is 0 while the details of a shard replace it */
+	struct list list, service_list; /* of `rows` and `services`; they follow the selection */
+	VEC(struct tree_row) rows;
+	service_rows services;
+
+	place_id selected;         /* the target of actions, also while the cursor is on a service */
+	uint32_t selected_service; /* or NO_SERVICE */
+	bool is_on_services;
+	bool has_moved; /* the user has selected something since the last step */
+	bool is_pinned; /* the selection is no longer the grid's proposal */
+
+	domain_id shown_domain; /* the top of the tree */
+	place_id revealed;      /* a search or a step has opened the way to it; or NO_PLACE */
+	enum tree_folding folding;
+	uint8_t *harms; /* [ndomains] enum lone_harm: whether its failure stops or loses anything */
+
+	uint64_t laid_out_for;         /* identifies what the lists and the sizes depend on */
+	struct rect tree, table, pane; /* h is 0 if it isn't shown */
+	struct tree_columns tree_columns;
+	struct service_columns service_columns;
 	struct hosted_cache hosted;
 	/* the service whose replicas are shown, or NO_SERVICE */
 	uint32_t service;
@@ -170,23 +166,21 @@ static inline bool map_has_subject(const struct ui *ui)
 	return ui->mapped != NO_SHARD || MAP(ui)->service != NO_SERVICE;
 }
 
-/* Return the selected item, or NULL, and its place, or NO_PLACE. */
-const struct map_item *map_selected(const struct ui *ui);
-place_id map_place(const struct ui *ui);
-static inline bool map_is_shared(const struct ui *ui, place_id p)
+/* Returns the service at the cursor, or NULL if that is in the tree or in the grid. */
+static inline const struct service_row *map_selected_service(const struct ui *ui)
 {
-	return p >= ui->m->ndomains;
+	const struct map *map = MAP(ui);
+
+	if (ui->domains != VIEW_MAP || !map->is_on_services ||
+	    map->service_list.cur >= map->services.len)
+		return NULL;
+	return &map->services.at[map->service_list.cur];
 }
+/* Scrolls the list at this cell of the screen. */
+void map_turn_wheel(struct ui *ui, int x, int y, long by);
 /* Lists the places on the map whose forecast it shows, the widest first. */
 void list_map_forecasts(const struct ui *ui, place_list *ret);
-/* Adds the table of `whatif` for the forecast `f`, or for the present if that is NULL. */
-void write_map_table(struct pane *p, const struct ui *ui, const struct cached_forecast *f,
-                     int rows);
-/* Returns the lines that its heading and the affected services take at least. */
-int count_map_table_rows(const struct ui *ui, const struct cached_forecast *f);
-/* Returns whether Enter shows domains that the map has no room for now. */
-bool map_hides_inside_of_selection(const struct ui *ui);
-/* Shows all domains inside `within`, and selects a place, even one that is too small to draw. */
+/* Shows the domains inside `within`, and selects a place. */
 void map_open(struct ui *ui, domain_id within, place_id selected);
 /*
  * Cycles through the replicas of the selected shard, the replicas of all shards of its service, and

@@ -123,10 +123,10 @@ static void shorten_all(const struct row_name *names, char **shown, size_t n, in
 	}
 }
 
-void names_fit(struct row_name *names, size_t n, bool ascii)
+static void fit_names(struct row_name *names, size_t n, bool ascii, int usual_head)
 {
 	/* percent of the width kept from the start of a name */
-	static const int heads[] = {45, 30, 60, 0, 15, 75, 100, 45};
+	const int heads[] = {usual_head, 45, 30, 60, 0, 15, 75, 100, 45};
 	const char *dots = glyph(ascii, GLYPH_PENDING);
 	CLEANUP(free_pointer) char **shown = xcalloc(n + 1, sizeof(*shown));
 
@@ -150,6 +150,16 @@ void names_fit(struct row_name *names, size_t n, bool ascii)
 		free(names[i].text);
 		names[i].text = shown[i];
 	}
+}
+
+void names_fit(struct row_name *names, size_t n, bool ascii)
+{
+	fit_names(names, n, ascii, 45);
+}
+
+void names_fit_by_start(struct row_name *names, size_t n, bool ascii)
+{
+	fit_names(names, n, ascii, 75);
 }
 
 void names_free(struct row_name *names, size_t n)

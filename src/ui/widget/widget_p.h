@@ -23,6 +23,10 @@ static inline int larger(int a, int b)
 }
 
 struct rect { int x, y, w, h; };
+static inline bool rect_contains(struct rect r, int x, int y)
+{
+	return x >= r.x && x < r.x + r.w && y >= r.y && y < r.y + r.h;
+}
 static inline struct rect rect_below_title(struct rect r)
 {
 	return (struct rect){r.x, r.y + 1, r.w, r.h > 0 ? r.h - 1 : 0};
@@ -109,6 +113,8 @@ struct row_name { char *text; int cells; };
  * prefix first, then the middle. Frees and replaces each `text`, which must be on the heap.
  */
 void names_fit(struct row_name *names, size_t n, bool ascii);
+/* The same for names whose start says the most, such as "billing-postgres". */
+void names_fit_by_start(struct row_name *names, size_t n, bool ascii);
 /* Draws a name, shortened if it is too long. */
 void names_put(struct grid *g, int x, int y, int cells, enum text_style style, const char *name);
 /* Frees the texts and the array. */

@@ -280,17 +280,17 @@
     - run: render input.yaml --size 120x14 --ascii
       exit: 0
       stdout: |2
-         \x1b]0;owned\x07\x0d\x0a::error::forged<U+202E><U+200B>\x9b31m (simulation)           Replicas  Map  Shards  Timeline
+         \x1b]0;owned\x07\x0d\x0a::error::forged<U+202E><U+200B>\x9b31m (simulation)           Map  Replicas  Shards  Timeline
           ALL SERVICES UP
                     >a<      b       c       Quorum               If a fails
          s           L       R       R       3 up, needs 2        no spare, pauses 2 s
          would stop  0       0       0       services if that node fails
-         data risk   0       0       0
+         may lose    0       0       0
          shared      f (po\x1b[31mwer\x0a::error::x)
          L leader  R replica
 
          - If a fails ---------------------------------------------------------------------------------------------------------
-         s would have no spare.
+         would stop: nothing
 
          - Nothing real is touched. -------------------------------------------------------------------------------------------
          arrows choose   K kill a   Enter its shards   Tab next view   D shut it down   w worst failures   ? help   q quit
@@ -437,18 +437,18 @@
     - run: render --ascii input.yaml
       exit: 0
       stdout: |2
-         :\x3aerror::title (simulation)                   Replicas  Map  Shards  Timeline
+         :\x3aerror::title (simulation)                   Map  Replicas  Shards  Timeline
 
           ALL SERVICES UP   1 requirement is missed.
 
                         >::error::a<::error::b ##\x5berror]c Quorum     If ::error::a fails
          :\x3aadd-mask::s ! L          R          R          3 up, needs 2 no spare
          would stop      0          0          0          services
-         could lose data 0          0          0
+         may lose data   0          0          0
          L leader  R replica  ! weak spot
 
          - If ::error::a fails --------------------------------------------------------
-         :\x3aadd-mask::s would have no spare.
+         would stop: nothing
          ! ::add-mask::s must survive any 2 ::debug::levels, but '::add-mask::s' stops
            if ::error::a and ::error::b fail.
 

@@ -336,7 +336,7 @@
     - run: render --ascii --nodes 3x3 --keys S --size 100x20 shop.yaml
       exit: 0
       stdout: |2
-         Worst permitted placements (simulation)                           Replicas  Map  Shards  Timeline
+         Worst permitted placements (simulation)                           Map  Replicas  Shards  Timeline
           ALL SERVICES UP   1 requirement is missed.
           Moves   What should change?
          Service  Change

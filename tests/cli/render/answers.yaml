@@ -67,7 +67,7 @@
       exit: 0
       text: ['us-east']
       not_text: ['\b[23] may lose up to 24 h']
-    - run: render placement.yaml --panel replicas --size 120x35 --keys '<Tab>'
+    - run: render placement.yaml --panel replicas --size 120x35 --keys '<S-Tab>'
       exit: 0
       text: ['iad1']
       not_text: ['would stop 6(?! shards)']
@@ -82,10 +82,10 @@
     - run: render placement.yaml --panel replicas --size 80x24 --keys jjkk
       exit: 0
       text: ['K kill (iad1-r1|iad1|use-a|us-east) ']
-    - run: render placement.yaml --panel replicas --size 80x24 --keys 'S<Enter>'
+    - run: render placement.yaml --panel replicas --size 80x24 --keys 'S<Enter>S<Enter>'
       exit: 0
       text: ['2 edits', '(?m)^ zk  ', '(?m)^ sessions  ']
-    - run: render placement.yaml --panel replicas --size 80x24 --keys '<Tab>'
+    - run: render placement.yaml --panel replicas --size 80x24 --keys '<S-Tab>'
       exit: 0
       text: ['eu-west', 'ap-south']
     - run: render placement.yaml --panel replicas --size 80x24 --keys KA

@@ -110,34 +110,34 @@
     - run: render --keys '' input.yaml
       exit: 0
       stdout: |2
-         input.yaml (simulation)                       Replicas  Map  Shards  Timeline
+         input.yaml (simulation)                       Map  Replicas  Shards  Timeline
           ALL SERVICES UP   1 requirement is missed.
-         ┏>zone-a · ━━━━━━━━━━━━━┓ ╭ zone-b · ──────────────╮ ╭ zone-c · ─────────────╮
-         ┃ a1  ·    postgres,    ┃ │ b1  ·    postgres,     │ │ c1  ·    postgres,    │
-         ┃          cache        ┃ │          cache         │ │          cache        │
-         ┃ a2  ·    shop, slow   ┃ │ b2  ·    app, shop,    │ │ c2  ·    app, shop,   │
-         ┃                       ┃ │          slow, reader, │ │          reader,      │
-         ┃                       ┃ │          frozen        │ │          frozen       │
-         ┗━━━━━━━━━━━━━━━━━━━━━━━┛ ╰────────────────────────╯ ╰───────────────────────╯
-         zone-a has postgres, cache, shop, slow                       if it fails: · ok
+         If killed  Stops Loses │  Service     Quorum         Now        Data
+        >▾ zone-a       -  -    │• postgres    3 up, needs 2  running    safe
+             a1         -  -    │• cache       3 up, needs 2  running    safe
+             a2         -  -    │  app         2 of 2 up      running    -
+         ▾ zone-b       -  -    │• shop !      2 of 2 up      running    -
+             b1         -  -    │• slow        2 of 2 up      running    -
+             b2         -  -    │  reader      2 of 2 up      running    -
+         ▾ zone-c       -  -    │  frozen      2 of 2 up      running    -
+             c1         -  -    │
+             c2         -  -    │
+         zone › node            │• in zone-a  ! weak spot
          ─ If zone-a fails ────────────────────────────────────────────────────────────
-         5 services would pause.
-         Service   Quorum         Then         Data
-         postgres  2 up, needs 2  pauses 40 s  safe
-         └ shop-1  1 of 2 up      pauses 40 s  -
-         └ shop-2  2 of 2 up      pauses 40 s  -
-         └ app     2 of 2 up      pauses 40 s  -
-         slow      1 of 2 up      pauses 40 s  -
-         cache     2 up, needs 2  pauses 20 s  safe
-         reader    2 of 2 up      running      -
-         frozen    2 of 2 up      running      -
+         would stop: nothing
+         also:       postgres pauses 40 s; app pauses 40 s; shop pauses 40 s; slow
+                     pauses 40 s
          ! shop-1 must be back within 15 s, but if zone-a fails, shop would pause.
+
+
+
+
          ─ Nothing real is touched. ───────────────────────────────────────────────────
-         ←↑↓→ choose   K kill zone-a   S fix   D shut it down   ? help   q quit
+         ←↑↓→ choose   K kill zone-a   S fix   Enter zoom in   w worst   ? help   q quit
     - run: render input.yaml --keys 6jjj
       exit: 0
       stdout: |2
-         input.yaml (simulation)                       Replicas  Map  Shards  Timeline
+         input.yaml (simulation)                       Map  Replicas  Shards  Timeline
           ALL SERVICES UP   1 requirement is missed.
           Services   What is the worst if one fails?
          Service   node         zone
@@ -190,22 +190,22 @@
     - run: render input.yaml kill dc1
       exit: 0
       stdout: |2
-         input.yaml (simulation)                       Replicas  Map  Shards  Timeline
+         input.yaml (simulation)                       Map  Replicas  Shards  Timeline
 
           DATA LOSS   cache loses writes.  dc1 failed.
 
-                     ╭─── dc1 ✕ ───╮ ╭ dc2 ╮
-                     r1 ✕    r2 ✕   >r3      Quorum         Now
+                     ╭───>dc1 ✕ ───╮ ╭ dc2 ╮
+                     r1 ✕    r2 ✕    r3      Quorum         Now
          cache ?     ✕       ✕       ★       primary only   no spare, LOST up to 1 s
          would stop                  1       services if that host fails too
-         data risk                   1
+         may lose                    1
          ★ leader  ✕ dead  ? in doubt
 
-         ─ Now ──────────────────────────────────────────────── 5 more lines: press 3 ─
-         in doubt:  cache
-         why:       lost whatever r3 hadn't received yet
-         risk:      if r1 restarts before the failover, cache loses up to 1 h of writes
-         pauses:    32 s
+         ─ Now ────────────────────────────────────────────────────────────────────────
+         in doubt: cache
+         risk:     if r1 restarts before the failover, cache loses up to 1 h of writes
+         pauses:   32 s
+
 
 
 
@@ -213,26 +213,26 @@
 
 
          ─ start › kill dc1 ───────────────────────────────────────────────────────────
-         K kill r3   W recover   u undo   Enter its shards   Tab view   ? help   q quit
+         K heal dc1   W recover   u undo   Enter zoom in   Tab view   ? help   q quit
     # one host can have only one of them
     - run: render input.yaml kill r1
       exit: 0
       stdout: |2
-         input.yaml (simulation)                       Replicas  Map  Shards  Timeline
+         input.yaml (simulation)                       Map  Replicas  Shards  Timeline
 
           DATA LOSS   cache loses writes.  r1 failed.
 
                      ╭──── dc1 ────╮ ╭ dc2 ╮
-                     r1 ✕   >r2      r3      Quorum         Now
+                    >r1 ✕    r2      r3      Quorum         Now
          cache ?     ✕       ★       ○       primary + 1    degraded, LOST up to 1 s
          would stop          0       0       services if that host fails too
-         data risk           1       0
+         may lose            1       0
          ★ leader  ○ standby  ✕ dead  ? in doubt
 
-         ─ Now ───────────────────────────────────────────────── 1 more line: press 3 ─
-         why:     lost whatever r2 hadn't received yet
-         risk:    if r1 restarts before the failover, cache loses up to 1 h of writes
-         pauses:  32 s
+         ─ Now ────────────────────────────────────────────────────────────────────────
+         risk:   if r1 restarts before the failover, cache loses up to 1 h of writes
+         pauses: 32 s
+
 
 
 
@@ -241,7 +241,7 @@
 
 
          ─ start › kill r1 ────────────────────────────────────────────────────────────
-         K kill r2   W recover   u undo   Enter its shards   Tab view   ? help   q quit
+         K heal r1   W recover   u undo   Enter its shards   Tab view   ? help   q quit
 
 - name: move-stubs-1
   why: "While a replica is moved, verdicts and latencies must not be cut to stubs: 'm…' is met or missed, '8…' is 80 ms."
@@ -450,7 +450,7 @@
       api-gateway: {system: load-balancer, needs: [checkout, catalog], survive: [az], replicas: [ea22, eb22, wa22, wb22, fa22, fb22]}
   run: render FILE --panel replicas --keys '<Right>S<Enter>'
   exit: 0
-  text: [5 edits not saved]
+  text: [3 edits not saved]
   not_text: [elsewhere]
 
 - name: list-cut-1
@@ -723,7 +723,7 @@
   text: ['(?m)^.*\b(?:X|R|K) (?:heal|join|rejoin|reconnect|connect|restore|bring|end|back).*\n*\Z']
 
 - name: narrow-start-1
-  why: At 60x20 the explorer must open on the grid, where the services and M are.
+  why: At 60x20, render must show the grid.
   yaml: |
     faultline: 1
     title: An online shop
@@ -914,3 +914,93 @@
   run: render --panel replicas FILE --keys ':kill b<Enter>:<Up><Down>kill c<Enter>'
   exit: 0
   text: [db stops]
+
+- name: move-leaves-region
+  why: M must offer the zone that S offers, in the replica's own region.
+  yaml: |
+    faultline: 1
+    levels: [region, zone]
+    topology: {eu: [a, b, c], us: [d]}
+    services:
+      zk: {system: zookeeper, replicas: [a, a, b], anti_affinity: zone}
+      web: {system: stateless, replicas: [b, c]}
+      db: {system: single, replicas: [c]}
+  run: render FILE --size 80x24 --panel replicas --keys M
+  exit: 0
+  text: ['\bto (zone )?c\b']
+  not_text: ['\bto (zone )?d\b']
+
+- name: forecast-in-past-tense
+  why: While all services are up, nothing may be said to have stopped or lost its quorum.
+  yaml: |
+    faultline: 1
+    levels: [zone]
+    topology: [a, b]
+    services:
+      db: {system: single, replicas: [a]}
+      web: {system: stateless, replicas: [a, b], needs: [db]}
+  run: render FILE --size 80x24 --panel replicas
+  exit: 0
+  text: ['ALL SERVICES UP']
+  not_text: ['\w (lost quorum|stopped) (→|->)']
+
+- name: add-says-no-everywhere
+  why: Adding a copy that only helps must not be refused for a requirement that was missed before.
+  yaml: |
+    faultline: 1
+    levels: [zone]
+    topology: [a, b, c]
+    services:
+      db: {system: single, replicas: [a]}
+      web: {system: stateless, replicas: [a, b], needs: [db], survive: [zone]}
+  run: render FILE --size 80x24 --panel replicas --keys '/db<Enter>+'
+  exit: 0
+  text: ['ADDING']
+  not_text: ['add here\?(\s+(-|no))+\s*\n']
+
+- name: cut-key-adds-a-fault
+  why: After cutting two marked domains, X again must reconnect them, not isolate one.
+  yaml: |
+    faultline: 1
+    levels: [zone]
+    topology: [a, b, c]
+    services:
+      etcd: {system: etcd, replicas: [a, b, c]}
+  run: render FILE --size 80x24 --panel replicas --keys '/a<Enter><Space><Right><Space>XX'
+  exit: 0
+  text: ['› join a b']
+  not_text: ['› isolate']
+
+- name: hidden-despite-room
+  why: The pane must not hide lines while rows below it are empty.
+  yaml: |
+    faultline: 1
+    levels: [region, az, dc, rack]
+    topology:
+      us-east:
+        use-a: {dc1: [r11, r12], dc2: [r21, r22]}
+        use-b: {dc3: [r31, r32]}
+        use-c: {dc4: [r41, r42]}
+      eu-west:
+        euw-a: {dc5: [r51, r52]}
+        euw-b: {dc6: [r61]}
+    services:
+      config: {system: etcd, replicas: [r11, r21, r31], spread: {az: 1}}
+      orders: {system: primary-standby, replicas: [r11, r31, {at: r51, role: backup}], survive: [dc]}
+      cache: {system: primary-standby, replicas: [r12, r22]}
+      files: {system: single, replicas: [r12]}
+      logs: {system: single, replicas: [r12, {at: r61, role: backup}]}
+      events: {system: kafka, replicas: [r11, r32, r41], spread: {rack: 1}}
+      carts: {system: multi-master, replicas: [r21, r52]}
+      api: {system: stateless, replicas: [r11, r31, r41, r51], needs: [orders, config]}
+  run: render FILE --size 200x50 --panel replicas --keys K
+  exit: 0
+  text: ['way out:']
+  not_text: ['more lines?: press 3[^\n]*\n(?:[^\n]*\n)*?(?: *\n){5}']
+
+- name: names-run-together
+  why: A mark must not join two column names into one word.
+  run: render ../../../topologies/demo.yaml --size 80x24 --panel replicas --keys 'K<Right>K'
+  exit: 0
+  text: [' orders ']
+  not_text: ['zone-b✕zone-c', 'o…rs']

@@ -22,25 +22,22 @@
   steps:
     - run: render FILE --keys '/kleyer<Enter>'
       exit: 0
-      text: ['>fra-kleyer +stops 7†', 'Quorum +Then', '† no copy', '≈ configuration-etcd']
-      not_text: [Now, DOWN, LOST, stops 0]
+      text: ['> +▾ fra-kleyer +7  all', 'Quorum +Now', 'builds \(all\)', '≈ configuration-etcd']
+      not_text: [DOWN, LOST]
     - run: render FILE --size 120x36 --keys '/a1<Enter>'
-      text: ['orders .* pauses 40 s +loses up to 30 s']
+      text: ['orders pauses 40 s', 'loses: +orders \(30 s\)']
     - run: render FILE --keys '/kleyer<Enter>K/hanauer<Enter>'
-      text: ['Then +Data\n configuration-etcd .* down', 'builds .* still down', '\d more lack data already',
-             'stopped now: invoices, builds, wiki, mail, scans, tickets and reports']
+      text: ['would stop: configuration-etcd', 'builds .* DOWN +may lose all']
     - run: render FILE --keys ':kill frankfurt<Enter>/kleyer<Enter>'
       exit: 0
       text: ['K keep fra-kleyer dead']
-      not_text: [too close]
-    - run: render FILE --size 80x20 --keys ':kill fra-kleyer<Enter>'
+      not_text: ['a1≈']
+    - run: render FILE --size 80x16 --keys ':kill fra-kleyer<Enter>'
       exit: 0
-      text: ['\d more stop, 1 LOST writes, \d may lose writes: press 3\n+ ─ start']
-      not_text: ['why:', 'killed:']
+      text: ['↓ 3 more  1 stopped; 1 LOST data; 1 may lose data']
     - run: render FILE --keys ':cut germany america<Enter>'
       exit: 0
-      text: ['CUT FROM america']
-      not_text: ['CUT FROM \w+ stops']
+      text: ['germany +LINK CUT +1', 'america +LINK CUT +2']
     - run: render FILE --keys w
       text: ['frankfurt .* 8 services stop, 1 may lose all, 8 risk writes']
     - run: render FILE --panel replicas --keys ':kill frankfurt<Enter>'
@@ -60,7 +57,7 @@
     services:
       events: {system: kafka, anti_affinity: az, replicas: [a1, a2, b1]}
   exit: 0
-  text: ['in doubt: +\d unknowns? could make this worse', 'breaks anti-affinity']
+  text: ['would stop: unknown', 'unknown: +events needs', 'breaks anti-affinity']
   not_text: ['find out:']
 
 - name: render-narrow-cell-counts-survivors
@@ -94,12 +91,12 @@
       text: ['nat .* down\n.* at-risk\n']
       not_text: ['\d-\d+ (stops|loses)']
     - run: render aws.yaml --panel replicas --keys ':kill us-east-1<Enter>/us-west-2<Enter>'
-      text: ['✕ dead', '─ Now, and a forecast .*\n.* events\n If us-west-2 fails too']
+      text: ['✕ dead', 'also now: +events may lose all, LOST 30 s\n may lose: +orders-db \(all\)']
     - run: render bank.yaml --panel replicas --keys Kl
-      text: ['READ-ONLY, risks 1 s', '─ Now ─.*\n.* ledger\n ─ If dc2 fails too ─']
+      text: ['may lose 1 s', '─ If dc2 fails too ─']
     - run: render bank.yaml --panel replicas --keys K
-      text: ['STALE READ-ONLY +ledger']
+      text: ['ledger lost the primary']
     - run: render platform.yaml --size 80x23 --keys '/rack1<Enter>'
-      text: ['\d more would pause \(\w']
-    - run: render aws.yaml --keys '/us-east-1a<Enter>'
+      text: ['logs pauses']
+    - run: render aws.yaml --size 140x36 --keys '/us-east-1a<Enter>'
       text: ['orders-db .* pauses 2 min', 'events .* no spare']

@@ -2,34 +2,34 @@
   run: render --panel domains ../one-group/input.yaml kill a --format cells --size 80x24
   exit: 0
   stdout: |
-    | ../one-group/input.yaml (simulation)          Replicas  Map  Shards  Timeline
-      1-36 strong, 46-55 faint, 56-60 chosen, 61-78 faint
+    | ../one-group/input.yaml (simulation)          Map  Replicas  Shards  Timeline
+      1-36 strong, 46-50 chosen, 51-78 faint
     |
 
     |  PAUSE   s pauses.  a failed.
       1-7 badge-risk, 8-18 strong
     |
 
-    | ┏>a DEAD ━━━━━━━━━━━━━━━┓ ╭ b stops 1 ────────────╮ ╭ c stops 1 ─────────────╮
-      1-1 killed-body, 2-3 chosen, 4-4 killed-body, 5-8 killed, 9-25 killed-body, 27-27 frame, 29-29 strong, 31-37 at-risk, 39-51 frame, 53-53 frame, 55-55 strong, 57-63 at-risk, 65-78 frame
-    | ┃ n1       s            ┃ │ n2  ↓1   s            │ │ n3  ↓1   s             │
-      1-25 killed-body, 27-27 frame, 33-34 at-risk, 38-38 faint, 51-51 frame, 53-53 frame, 59-60 at-risk, 64-64 faint, 78-78 frame
-    | ┗━━━━━━━━━━━━━━━━━━━━━━━┛ ╰───────────────────────╯ ╰────────────────────────╯
-      1-25 killed-body, 27-51 frame, 53-78 frame
-    | a has s                                            if it fails too: ↓N stops N
-      1-1 strong, 2-5 faint, 7-7 faint, 52-78 faint
+    | If killed  Stops Loses │  Service  Quorum         Now        Data
+      1-9 faint, 12-22 faint, 24-24 frame, 27-33 faint, 36-41 faint, 51-53 faint, 62-65 faint
+    |>▾ a          DEAD      │• s        2 up, needs 2  no spare   safe
+      0-0 focus, 1-2 killed-body, 3-3 chosen, 4-13 killed-body, 14-17 killed, 18-22 killed-body, 24-24 frame, 25-25 focus, 27-27 strong, 51-58 at-risk, 62-65 faint
+    |     n1       DEAD      │
+      1-22 killed-body, 24-24 frame
+    | ▾ b            1  -    │
+      1-1 faint, 2-2 focus, 3-3 strong, 16-16 at-risk, 19-19 faint, 24-24 frame
+    |     n2         1  -    │
+      3-3 faint, 4-4 focus, 16-16 at-risk, 19-19 faint, 24-24 frame
+    | ▾ c            1  -    │
+      1-1 faint, 2-2 focus, 3-3 strong, 16-16 at-risk, 19-19 faint, 24-24 frame
+    |     n3         1  -    │
+      3-3 faint, 4-4 focus, 16-16 at-risk, 19-19 faint, 24-24 frame
+    | dc › node              │• in a
+      1-9 faint, 24-24 frame, 25-25 focus, 26-30 faint
     | ─ Now ────────────────────────────────────────────────────────────────────────
       1-1 frame, 2-6 focus, 7-78 frame
-    | Service  Quorum         Now       Data
-      1-7 faint, 10-15 faint, 25-27 faint, 35-38 faint
-    | s        2 up, needs 2  no spare  safe
-      25-32 at-risk
-    | pauses:  11 s
-      1-7 strong
-    |
-
-    |
-
+    | pauses: 11 s
+      1-8 faint
     |
 
     |
@@ -48,15 +48,15 @@
 
     | ─ start › kill a ─────────────────────────────────────────────────────────────
       1-1 frame, 8-10 faint, 11-16 strong, 18-78 frame
-    | K heal a   u undo   w worst failures   ? help   q quit
-      1-1 key, 2-8 faint, 12-12 key, 13-17 faint, 21-21 key, 22-36 faint, 40-40 key, 41-45 faint, 49-49 key, 50-54 faint
+    | K heal a   u undo   Enter zoom in   Tab next view   w worst   ? help   q quit
+      1-1 key, 2-8 faint, 12-12 key, 13-17 faint, 21-25 key, 26-33 faint, 37-39 key, 40-49 faint, 53-53 key, 54-59 faint, 63-63 key, 64-68 faint, 72-72 key, 73-77 faint
 
 - name: render-sizes
   steps:
     - run: render ../shop/input.yaml
       exit: 0
       stdout: |2
-         Shop (simulation)                             Replicas  Map  Shards  Timeline
+         Shop (simulation)                             Map  Replicas  Shards  Timeline
 
           ALL SERVICES UP   1 requirement is missed.
 
@@ -66,14 +66,14 @@
          carts !     ★ ● ●  ·      ·      ·      3 up, needs 2  down, may lose all data
          archive     ·      ·      ★ n6   ○ ◇    primary only   running
          would stop  1      0      1      0      services if that AZ fails
-         data risk   1      0      1      0
+         may lose    1      0      1      0
          shared      feed-7 (power) would stop 2
          ★ leader  ● replica  ○ learner  ◇ backup  (3) = 3 shards  ! weak spot
 
          ─ If eu-1 fails ──────────────────────────────────────────────────────────────
-         carts would stop and have no copy left.
+         would stop: carts
+         may lose:   carts (all)
          ! carts must survive any one AZ, but all 3 replicas are in eu-1.
-
 
 
 
@@ -83,24 +83,24 @@
     - run: render ../shop/input.yaml kill eu-1 --size 120x30 --ascii
       exit: 0
       stdout: |2
-         Shop (simulation)                                                                     Replicas  Map  Shards  Timeline
+         Shop (simulation)                                                                     Map  Replicas  Shards  Timeline
 
           OUTAGE   carts stops and has no copy left.  eu-1 failed.
 
                      +------------------- eu -------------------+ +---- us ----+
-                     eu-1 X         eu-2          >eu-3<          us-1           Quorum         Now             Data
+                    >eu-1 X<        eu-2           eu-3           us-1           Quorum         Now             Data
          orders (3)  X n1-3         R n4-5         R n6           .              2 up, needs 2  no spare        safe
          carts !     X n1 X n2 X n3 .              .              .              0 up, needs 2  DOWN            may lose all
          archive     .              .              L n6           S n7 B n8      primary only   running         safe
          also stop                  1              2              0              services if that AZ fails too
-         data risk                  0              1              0
+         may lose                   0              1              0
          shared      feed-7 (power) would stop 1 more
          L leader  R replica  S learner  B backup  X dead  (3) = 3 shards  ! weak spot
 
          - Now ----------------------------------------------------------------------------------------------------------------
-         why:     carts  no copy of the data is up, and there is no backup
-         pauses:  orders  7 s
-
+         why:     carts lost quorum
+         way out: carts: bring back eu-1
+         pauses:  orders: 7 s
 
 
 
@@ -112,24 +112,24 @@
 
 
          - start > kill eu-1 --------------------------------------------------------------------------------------------------
-         arrows choose   K kill eu-3   W recover   u undo   S fix   M move   Enter its shards   Tab next view   ? help   q quit
+         arrows choose   K heal eu-1   W recover   u undo   S fix   M move   Enter zoom in   Tab next view   ? help   q quit
     - run: render ../shop/input.yaml kill eu-1 --size 60x14 --keys jj
       exit: 0
       stdout: |2
-         Shop (simulation)         Replicas  Map  Shards  Timeline
+         Shop (simulation)         Map  Replicas  Shards  Timeline
           OUTAGE   carts stops and has no copy left.  eu-1 failed.
-         eu ↓2† eu-1 ✕   dc-a     rack-1           rack-2
-                eu-2 ↓1  dc-b     rack-1 ↓1
-                eu-3 ↓2Δ dc-c     rack-1 ↓2Δ
-         us ·   us-1     dc-d     rack-1 ·
-         Shared >feed-7 (power) ↓1  dc-a, dc-b
-         ─ If feed-7 fails too ────────────────────────────────────
-         stopped now: carts
-         orders, 3 shards  1 up, needs 2  down        safe
-         carts             0 up, needs 2  still down  may lose all
-         archive           primary only   running     safe
+         If killed     Level  Stops Loses  Services
+         ▾ eu          region    +2  all
+           ▸ eu-1      az       DEAD       orders, carts
+           ▸ eu-2      az        +1  -     orders
+        >  ▸ eu-3      az        +2  some  orders, archive
+         ▾ us          region     -  -
+           ▸ us-1      az         -  -     archive
+         Shared
+           feed-7      power     +1  -     orders, carts
+         → services
          ─ start › kill eu-1 ──────────────────────────────────────
-         K kill feed-7   W recover   u undo   S fix   ? help
+         K kill eu-3   W recover   u undo   S fix   w worst   ? help
     - run: render ../shop/input.yaml --size 30x8
       exit: 0
       stdout: "\
@@ -215,7 +215,7 @@
     - run: render --panel domains --keys '2vvv' input.yaml
       exit: 0
       stdout: |2
-         The arithmetic of availability (simulation)   Replicas  Map  Shards  Timeline
+         The arithmetic of availability (simulation)   Map  Replicas  Shards  Timeline
 
           ALL SERVICES UP   All requirements are met.
 
@@ -242,46 +242,46 @@
     - run: render --panel domains --size 120x36 --keys ':columns latency odds<Enter>:kill n11<Enter>' input.yaml
       exit: 0
       stdout: |2
-         The arithmetic of availability (simulation)                                           Replicas  Map  Shards  Timeline
+         The arithmetic of availability (simulation)                                           Map  Replicas  Shards  Timeline
 
           NO SPARE   2 of 6 services have no spare.  n11 failed.
 
-         ╭ az-1 stops 1, may lose all ───────────────────╮ ╭ az-2 stops 4 ──────────────────╮ ╭ az-3 stops 3, may lose all ───╮
-         │╭ rack-1 ↓1† ─────────────────────────────────╮│ │╭ rack-4 ↓2 ───────────────────╮│ │╭ rack-7 ↓3† ─────────────────╮│
-         ││>n11  DEAD one-rack, three-zones,            ││ ││ n21  ↓2   three-zones,       ││ ││ n31  ↓3†  alone,            ││
-         ││           five-two-two-one, five-on-a-feed  ││ ││           five-two-two-one,  ││ ││           three-zones,      ││
-         ││ n12  ↓1   one-rack, website                 ││ ││           five-on-a-feed     ││ ││           five-two-two-one  ││
-         ││ n13  ↓1   one-rack                          ││ │╰──────────────────────────────╯│ │╰─────────────────────────────╯│
-         │╰─────────────────────────────────────────────╯│ │╭ rack-5 · ────────────────────╮│ │╭ rack-8 · ───────────────────╮│
-         │╭ rack-2 · ───────────────────────────────────╮│ ││ n22  ·    five-two-two-one,  ││ ││ n32  ·    five-on-a-feed    ││
-         ││ n14  ·    five-two-two-one                  ││ ││           website            ││ │╰─────────────────────────────╯│
-         │╰─────────────────────────────────────────────╯│ │╰──────────────────────────────╯│ │                               │
-         │╭ rack-3 · ───────────────────────────────────╮│ │╭ rack-6 · ────────────────────╮│ │                               │
-         ││ n15  ·    five-on-a-feed                    ││ ││ n23  ·    five-on-a-feed     ││ │                               │
-         │╰─────────────────────────────────────────────╯│ │╰──────────────────────────────╯│ │                               │
-         ╰───────────────────────────────────────────────╯ ╰────────────────────────────────╯ ╰───────────────────────────────╯
-         Shared  feed (power) ↓1Δ  rack-3, rack-6, rack-8
-         n11 has one-rack, three-zones, 2 more                if it fails too: ↓N stops N  † no copy left  Δ risks writes  · ok
+         If killed  Stops Loses │  Service             Quorum         Now        Data
+         ▾ az-1         1  all  │  alone !             1 up, needs 1  running    safe
+           ▾ rack-1     1  all  │• one-rack            2 up, needs 2  no spare   safe
+        >      n11    DEAD      │• three-zones         2 up, needs 2  no spare   safe
+               n12      1  -    │• five-two-two-one    4 up, needs 3  degraded   safe
+               n13      1  -    │• five-on-a-feed      4 up, needs 3  degraded   safe
+           ▾ rack-2     -  -    │  website             2 of 2 up      running    -
+               n14      -  -    │
+           ▾ rack-3     -  -    │
+               n15      -  -    │
+         ▾ az-2         4  -    │
+           ▸ rack-4     2  -    │
+           ▸ rack-5     -  -    │
+           ▸ rack-6     -  -    │
+         ▾ az-3         3  all  │
+           ▸ rack-7     3  all  │
+           ▸ rack-8     -  -    │
+         Shared                 │
+           feed         1  some │
+         az › rack › node       │• has a replica in n11  ! weak spot
          ─ Now ────────────────────────────────────────────────────────────────────────────────────────────────────────────────
-         Service           Quorum         Now       Data
-         one-rack          2 up, needs 2  no spare  safe
-         three-zones       2 up, needs 2  no spare  safe
-         five-two-two-one  4 up, needs 3  degraded  safe
-         five-on-a-feed    4 up, needs 3  degraded  safe
-         alone             1 up, needs 1  running   safe
-         website           2 of 2 up      running   -
-         pauses:  one-rack, three-zones and 2 more  2 s
-                  website                           2 s, because of three-zones
+         All services are running.
+         pauses: one-rack, three-zones and 2 more: 2 s
+                 website: 2 s, because of three-zones
+
+
 
 
 
 
          ─ start › kill n11 ───────────────────────────────────────────────────────────────────────────────────────────────────
-         ←↑↓→ choose   K heal n11   u undo   w worst failures   ? help   q quit
+         ←↑↓→ choose   K heal n11   u undo   Enter its shards   Tab next view   w worst failures   ? help   q quit
     - run: render --panel domains --keys '2v' --ascii input.yaml
       exit: 0
       stdout: |2
-         The arithmetic of availability (simulation)   Replicas  Map  Shards  Timeline
+         The arithmetic of availability (simulation)   Map  Replicas  Shards  Timeline
 
           ALL SERVICES UP   All requirements are met.
 
@@ -308,35 +308,35 @@
     - run: render --panel domains --keys ':columns cost<Enter>' input.yaml
       exit: 0
       stdout: |2
-         The arithmetic of availability (simulation)   Replicas  Map  Shards  Timeline
+         The arithmetic of availability (simulation)   Map  Replicas  Shards  Timeline
 
           ALL SERVICES UP   All requirements are met.
 
-         ┏>az-1 stops 1, may lose all ━━━━━━━━━━━━━━━━━━┓ ╭ az-2 · ───────────────────╮
-         ┃ rack-1  ↓1†  n11  ·    n12  ·    n13  ·      ┃ │ rack-4  ·    n21  ·       │
-         ┃ rack-2  ·    n14  ·                          ┃ │ rack-5  ·    n22  ·       │
-         ┃ rack-3  ·    n15  ·                          ┃ │ rack-6  ·    n23  ·       │
-         ┗━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┛ ╰───────────────────────────╯
-         ╭ az-3 stops 1, may lose all ────────────────────────────────────────────────╮
-         │ rack-7  ↓1†  n31  ↓1†                rack-8  ·    n32  ·                   │
-         ╰────────────────────────────────────────────────────────────────────────────╯
-         Shared  feed (power) ↓1  rack-3, rack-6, rack-8
-         az-1 has one-rack, 4 more        if it fails: ↓N stops N  † no copy left  · ok
-         ─ If az-1 fails ─────────────────────────────────────── 1 more line: press 3 ─
-         Service           Quorum         Then      Data
-         one-rack          0 up, needs 2  down      may lose all
-         three-zones       2 up, needs 2  no spare  safe
-         five-two-two-one  3 up, needs 3  no spare  safe
-         five-on-a-feed    3 up, needs 3  no spare  safe
-         website           1 of 2 up      no spare  -
-         alone             1 up, needs 1  running   safe
+         If killed  Stops Loses │  Service             Quorum         Now        Data
+        >▾ az-1         1  all  │  alone !             1 up, needs 1  running    safe
+           ▸ rack-1     1  all  │• one-rack            3 up, needs 2  running    safe
+           ▸ rack-2     -  -    │• three-zones         3 up, needs 2  running    safe
+           ▸ rack-3     -  -    │• five-two-two-one    5 up, needs 3  running    safe
+         ▸ az-2         -  -    │• five-on-a-feed      5 up, needs 3  running    safe
+         ▾ az-3         1  all  │• website             2 of 2 up      running    -
+           ▸ rack-7     1  all  │
+           ▸ rack-8     -  -    │
+         Shared                 │
+           feed         1  -    │
+         az › rack              │• in az-1  ! weak spot
+         ─ If az-1 fails ──────────────────────────────────────────────────────────────
+         would stop: one-rack
+         may lose:   one-rack (all)
+         The file requires nothing of one-rack.
+         ! alone has only one copy of its data.
+
          no column 'cost': latency, odds, traffic, or none
-         ←↑↓→ choose   K kill az-1   D shut it down   w worst failures   ? help   q quit
+         ←↑↓→ choose   K kill az-1   Enter zoom in   Tab next view   ? help   q quit
     # the system chooses the machines of each shard, so the traffic between them is unknown
     - run: render chosen.yaml --keys "2:columns traffic<Enter>"
       exit: 0
       stdout: |2
-         chosen.yaml (simulation)                      Replicas  Map  Shards  Timeline
+         chosen.yaml (simulation)                      Map  Replicas  Shards  Timeline
 
           ALL SERVICES UP
 
@@ -367,19 +367,19 @@
     - run: render --panel matrix ../../../topologies/example.yaml
       exit: 0
       stdout: |2
-         An online shop (simulation)                   Replicas  Map  Shards  Timeline
+         An online shop (simulation)                   Map  Replicas  Shards  Timeline
 
           ALL SERVICES UP   1 requirement is missed.
 
                         ╭───────────────── us-east-1 ─────────────────╮ ╭─ eu-west-1 ─╮
-                        us-east-1a      us-east-1b      us-east-1c      eu-west-1a
+         If killed      us-east-1a      us-east-1b      us-east-1c      eu-west-1a
          catalogue (4)  no spare        no spare        no spare        running
          orders-2 !     no spare        no spare        no spare        running
          orders (5)     no spare        no spare        no spare        running
          carts (3)      no spare        no spare        no spare        running
-         billing        loses ≤1 s      running         degraded        no spare
+         billing        loses 1 s       running         degraded        no spare
          would stop     0               0               0               0
-         data risk      1               0               0               0
+         may lose data  1               0               0               0
          shared        >feed-7 (power) would stop 2
 
 
@@ -394,18 +394,18 @@
     - run: render --panel matrix --size 120x24 --keys c ../../../topologies/example.yaml
       exit: 0
       stdout: |2
-         An online shop (simulation)                                                           Replicas  Map  Shards  Timeline
+         An online shop (simulation)                                                           Map  Replicas  Shards  Timeline
 
           ALL SERVICES UP   1 requirement is missed.
 
-                               us-east-1        eu-west-1
-         catalogue (4 shards)  down, no copy    running
-         orders-2 !            down, no copy    running
-         orders (5 shards)     down, no copy    running
-         carts (3 shards)      down, no copy    running
-         billing               loses ≤1 s       no spare
+         If killed             us-east-1        eu-west-1
+         catalogue (4 shards)  down, may lose   running
+         orders-2 !            down, may lose   running
+         orders (5 shards)     down, may lose   running
+         carts (3 shards)      down, may lose   running
+         billing               loses 1 s        no spare
          would stop            3                0                services if that region fails
-         could lose data       4                0
+         may lose data         4                0
          shared               >feed-7 (power) would stop 2
 
 
@@ -421,41 +421,41 @@
     - run: render --panel matrix --keys 'jt<Right>' ../../../topologies/example.yaml kill feed-7
       exit: 0
       stdout: |2
-         An online shop (simulation)                   Replicas  Map  Shards  Timeline
+         An online shop (simulation)                   Map  Replicas  Shards  Timeline
 
           OUTAGE   2 of 4 services stop.  feed-7 (power) failed.
 
                         ╭───────────────── us-east-1 ─────────────────╮ ╭─ eu-west-1 ─╮
-                        us-east-1a      us-east-1b      us-east-1c      eu-west-1a
-        >catalogue (4)  down in 2 of 4  down in 2 of 4  down            running
+         If killed      us-east-1a      us-east-1b      us-east-1c      eu-west-1a
+         catalogue (4)  down in 2 of 4  down in 2 of 4  down            running
          orders-2 !     read-only       read-only       down            read-only
          orders (5)     read-only 1/5   read-only 2/5   read-only 3/5   running
          carts (3)      down in 1 of 3  down in 1 of 3  down in 1 of 3  down in 1 of 3
          billing        pauses 3 min    running         running         running
          also stop      2               2               2               0
-         data risk      1               0               2               0
-         shared         feed-7 (power)  DEAD
+         may lose data  1               0               2               0
+         shared        >feed-7 (power)  DEAD
 
 
          ─ If this AZ fails too: writes ───────────────────────────────────────────────
-         If c1 fails too, 2 services would stop.
-         catalogue-0            1 up, needs 2       down
-         orders, 3 of 6 shards  1 in sync, needs 2  read-only
+
+
+
 
 
          ─ start › kill feed-7 ────────────────────────────────────────────────────────
-         K kill c1   W recover   t reads only   Esc back   u undo   ? help   q quit
+         K heal feed-7   W recover   t reads only   Esc back   u undo   ? help   q quit
     - run: render --panel matrix --ascii ../../../topologies/active-passive.yaml
       exit: 0
       stdout: |2
-         Active and passive, with a backup             Replicas  Map  Shards  Timeline
+         Active and passive, with a backup             Map  Replicas  Shards  Timeline
 
           ALL SERVICES UP   All requirements are met.
 
-                    >us-east-1<       eu-west-1        vault
-         shop-db     loses <=1 s      degraded         degraded
+         If killed  >us-east-1<       eu-west-1        vault
+         shop-db     loses 1 s        degraded         degraded
          would stop  0                0                0                services
-         data risk   1                0                0
+         may lose    1                0                0
 
 
          - If this region fails -------------------------------------------------------
@@ -475,7 +475,7 @@
     - run: render --panel domains --keys 'jjjjd' ../../../topologies/example.yaml
       exit: 0
       stdout: |2
-         An online shop (simulation)                   Replicas  Map  Shards  Timeline
+         An online shop (simulation)                   Map  Replicas  Shards  Timeline
 
           ALL SERVICES UP   1 requirement is missed.
 
@@ -540,112 +540,112 @@
     - run: render --panel domains --size 80x24 --keys ':kill eu-west-a<Enter>' input.yaml
       exit: 0
       stdout: |2
-         Payments (simulation)                         Replicas  Map  Shards  Timeline
+         Payments (simulation)                         Map  Replicas  Shards  Timeline
 
           OUTAGE   2 of 3 services stop.  eu-west-a failed.
 
-         ╭ eu-west stops 2, may lose all ──────╮ ╭ us-east may lose all ──────────────╮
-         │>eu-west-a  DEAD                     │ │ us-east-a                          │
-         │   rack-1              rack-2        │ │   rack-5  †                        │
-         │     a1       a2         a3          │ │     d1  †                          │
-         │ eu-west-b  stops 2, risks a part    │ │                                    │
-         │   rack-3  ↓2†                       │ │                                    │
-         │     b1  ↓2†         b2  ↓2          │ │                                    │
-         │ eu-west-c  stops 2                  │ │                                    │
-         │   rack-4  ↓2                        │ │                                    │
-         │     c1  ↓2          c2  ↓2          │ │                                    │
-         ╰─────────────────────────────────────╯ ╰────────────────────────────────────╯
-         Shared  feed-9 (power) ↓2†  rack-1, rack-3   kernel-6.1 (release) ↓2†  c1, d1
-         eu-west-a has ledger, 2 more       if it fails too: ↓N stops N  † no copy left
-         ─ Now ──────────────────────────────────────────────── 9 more lines: press 3 ─
-         Service                Quorum         Now       Data
-         ledger-2               1 up, needs 2  DOWN      may lose writes
-         ledger, 2 of 3 shards  2 up, needs 2  no spare  safe
-         archive                primary down   DOWN      may lose writes
+         If killed  Stops Loses │  Service    Quorum         Now        Data
+         ▾ eu-west     +2  all  │• ledger !   1 up, needs 2  DOWN 1/3   may lose writes
+        > ▸ eu-west-a DEAD      │• events     2 up, needs 2  no spare   safe
+          ▾ eu-west-b  +2  some │• archive    primary down   DOWN       may lose writes
+           ▸ rack-3    +2  some │
+          ▸ eu-west-c  +2  -    │
+         ▾ us-east      -  all  │
+          ▸ us-east-a   -  all  │
+         Shared                 │
+           feed-9      +2  some │
+           kernel-6.1  +2  all  │
+         region › az › rack     │• in eu-west-a  ! weak spot
+         ─ Now ──────────────────────────────────────────────── 2 more lines: press 3 ─
+         why:     ledger lost quorum
+                  archive lost the primary
+         way out: bring back eu-west-a; or for ledger-2, force a quorum on b1, if
+                  possible (loses what survivors lack); or for archive, force a quorum
+                  on d1, if possible (loses what survivors lack)
          ─ start › kill eu-west-a ─────────────────────────────────────────────────────
-         K heal eu-west-a   W recover   u undo   w worst failures   ? help   q quit
+         K heal eu-west-a   W recover   u undo   Enter zoom in   ? help   q quit
     - run: render --panel domains --size 120x40 --keys ':kill eu-west-a<Enter>' input.yaml
       exit: 0
       stdout: |2
-         Payments (simulation)                                                                 Replicas  Map  Shards  Timeline
+         Payments (simulation)                                                                 Map  Replicas  Shards  Timeline
 
           OUTAGE   2 of 3 services stop.  eu-west-a failed.
 
-         ╭ eu-west stops 2, may lose all ──────────────────────────────────────────────────────╮ ╭ us-east may lose all ──────╮
-         │┏>eu-west-a DEAD ━━━━━━━━━━━━━┓ ╭ eu-west-b ─────────────╮ ╭ eu-west-c stops 2 ─────╮│ │╭ us-east-a ───────────────╮│
-         │┃ rack-1                      ┃ │ rack-3  ↓2†            │ │ rack-4  ↓2             ││ ││ rack-5  †                ││
-         │┃   a1       ledger, events   ┃ │   b1  ↓2†  ledger,     │ │   c1  ↓2   ledger,     ││ ││   d1  †    archive       ││
-         │┃   a2       ledger, archive  ┃ │            events      │ │            events      ││ │╰──────────────────────────╯│
-         │┃ rack-2                      ┃ │   b2  ↓2   ledger,     │ │   c2  ↓2   ledger,     ││ │                            │
-         │┃   a3       ledger, events   ┃ │            events      │ │            events      ││ │                            │
-         │┗━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┛ ╰─ stops 2, risks a part ╯ ╰────────────────────────╯│ │                            │
-         ╰─────────────────────────────────────────────────────────────────────────────────────╯ ╰────────────────────────────╯
-         Shared  feed-9 (power) ↓2†  rack-1, rack-3   kernel-6.1 (release) ↓2†  c1, d1
-         eu-west-a has ledger, events, archive                                      if it fails too: ↓N stops N  † no copy left
-         ─ Now ──────────────────────────────────────────────────────────────────────────────────────── 2 more lines: press 3 ─
-         Service                Quorum              Now       Data
-         ledger-2               1 up, needs 2       DOWN      may lose writes
-         ledger, 2 of 3 shards  2 up, needs 2       no spare  safe
-         archive                primary down        DOWN      may lose writes
-         events, 2 partitions   2 in sync, needs 2  no spare  safe
-         why:     ledger-2  may lose whatever b1 hadn't received: little if it was keeping up
-                  archive   may lose whatever d1 hadn't received: little if it was keeping up
-         pauses:  events                 9 s
-                  ledger, 2 of 3 shards  2 s
-
-
-
-
-
-
-
-
-
-
-
+         If killed      Level   Stops Loses │  Service    Quorum         Now        Data
+         ▾ eu-west      region     +2  all  │• ledger !   1 up, needs 2  DOWN 1/3   may lose writes in 1 of 3
+        >  ▾ eu-west-a  az        DEAD      │• events     2 up, needs 2  no spare   safe
+             ▾ rack-1   rack      DEAD      │• archive    primary down   DOWN       may lose writes
+                 a1     node      DEAD      │
+                 a2     node      DEAD      │
+             ▾ rack-2   rack      DEAD      │
+                 a3     node      DEAD      │
+           ▾ eu-west-b  az         +2  some │
+             ▾ rack-3   rack       +2  some │
+                 b1     node       +2  some │
+                 b2     node       +2  -    │
+           ▾ eu-west-c  az         +2  -    │
+             ▾ rack-4   rack       +2  -    │
+                 c1     node       +2  -    │
+                 c2     node       +2  -    │
+         ▾ us-east      region      -  all  │
+           ▾ us-east-a  az          -  all  │
+             ▾ rack-5   rack        -  all  │
+                 d1     node        -  all  │
+         Shared                             │
+           feed-9       power      +2  some │
+           kernel-6.1   release    +2  all  │
+                                            │• has a replica in eu-west-a  ! weak spot
+         ─ Now ────────────────────────────────────────────────────────────────────────────────────────────────────────────────
+         why:     ledger lost quorum
+                  archive lost the primary
+         way out: bring back eu-west-a
+                  or for ledger-2, force a quorum on b1, if possible (loses what survivors lack)
+                  or for archive, force a quorum on d1, if possible (loses what survivors lack)
+         pauses:  events: 9 s
+                  ledger, 2 of 3 shards: 2 s
 
 
          ─ start › kill eu-west-a ─────────────────────────────────────────────────────────────────────────────────────────────
-         ←↑↓→ choose   K heal eu-west-a   W recover   u undo   w worst failures   ? help   q quit
+         ←↑↓→ choose   K heal eu-west-a   W recover   u undo   Enter zoom in   Tab next view   w worst   ? help   q quit
     - run: render --panel domains --size 200x60 --keys ':kill eu-west-a<Enter>' input.yaml
       exit: 0
       stdout: |2
-         Payments (simulation)                                                                                                                                                 Replicas  Map  Shards  Timeline
+         Payments (simulation)                                                                                                                                                 Map  Replicas  Shards  Timeline
 
           OUTAGE   2 of 3 services stop.  eu-west-a failed.
 
-         ╭ eu-west stops 2, may lose all ───────────────────────────────────────────────────────────────────────────────────────────────────────────╮ ╭ us-east may lose all ─────────────────────────────────╮
-         │┏>eu-west-a DEAD ━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┓ ╭ eu-west-b stops 2, risks a part ────╮ ╭ eu-west-c stops 2 ──────────────────╮│ │╭ us-east-a ──────────────────────────────────────────╮│
-         │┃ rack-1                         rack-2                  ┃ │ rack-3  ↓2†                         │ │ rack-4  ↓2                          ││ ││ rack-5  †                                           ││
-         │┃   a1       ledger, events        a3       ledger,      ┃ │   b1  ↓2†  ledger, events           │ │   c1  ↓2   ledger, events           ││ ││   d1  †    archive                                  ││
-         │┃   a2       ledger, archive                events       ┃ │   b2  ↓2   ledger, events           │ │   c2  ↓2   ledger, events           ││ │╰─────────────────────────────────────────────────────╯│
-         │┗━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┛ ╰─────────────────────────────────────╯ ╰─────────────────────────────────────╯│ │                                                       │
-         ╰──────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────╯ ╰───────────────────────────────────────────────────────╯
-         Shared  feed-9 (power) ↓2†  rack-1, rack-3   kernel-6.1 (release) ↓2†  c1, d1
-         eu-west-a has ledger, events, archive                                                                                                                      if it fails too: ↓N stops N  † no copy left
-         ─ Now ──────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────── 2 more lines: press 3 ─
-         Service                Quorum              Now       Data
-         ledger-2               1 up, needs 2       DOWN      may lose writes
-         ledger, 2 of 3 shards  2 up, needs 2       no spare  safe
-         archive                primary down        DOWN      may lose writes
-         events, 2 partitions   2 in sync, needs 2  no spare  safe
-         why:     ledger-2  may lose whatever b1 hadn't received: little if it was keeping up
-                  archive   may lose whatever d1 hadn't received: little if it was keeping up
-         pauses:  events                 9 s
-                  ledger, 2 of 3 shards  2 s
-
-
-
-
-
-
-
-
-
-
-
-
-
+         If killed      Level   Stops Loses  Services                                   │  Service    Quorum              Now             Data
+         ▾ eu-west      region     +2  all                                              │• ledger     1 up, needs 2       DOWN in 1 of 3  may lose writes in 1 of 3
+        >  ▾ eu-west-a  az        DEAD                                                  │• events     2 in sync, needs 2  no spare        safe
+             ▾ rack-1   rack      DEAD                                                  │• archive    primary down        DOWN            may lose writes
+                 a1     node      DEAD       ledger, events                             │
+                 a2     node      DEAD       ledger, archive                            │
+             ▾ rack-2   rack      DEAD                                                  │
+                 a3     node      DEAD       ledger, events                             │
+           ▾ eu-west-b  az         +2  some                                             │
+             ▾ rack-3   rack       +2  some                                             │
+                 b1     node       +2  some  ledger, events                             │
+                 b2     node       +2  -     ledger, events                             │
+           ▾ eu-west-c  az         +2  -                                                │
+             ▾ rack-4   rack       +2  -                                                │
+                 c1     node       +2  -     ledger, events                             │
+                 c2     node       +2  -     ledger, events                             │
+         ▾ us-east      region      -  all                                              │
+           ▾ us-east-a  az          -  all                                              │
+             ▾ rack-5   rack        -  all                                              │
+                 d1     node        -  all   archive                                    │
+         Shared                                                                         │
+           feed-9       power      +2  some  ledger, events, archive                    │
+           kernel-6.1   release    +2  all   ledger, events, archive                    │
+                                                                                        │• has a replica in eu-west-a
+         ─ Now ────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────
+         why:     ledger lost quorum
+                  archive lost the primary
+         way out: bring back eu-west-a
+                  or for ledger-2, force a quorum on b1, if possible (loses what survivors lack)
+                  or for archive, force a quorum on d1, if possible (loses what survivors lack)
+         pauses:  events: 9 s
+                  ledger, 2 of 3 shards: 2 s
 
 
 
@@ -669,20 +669,20 @@
 
 
          ─ start › kill eu-west-a ─────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────
-         ←↑↓→ choose   K heal eu-west-a   W recover   u undo   w worst failures   ? help   q quit
+         ←↑↓→ choose   K heal eu-west-a   W recover   u undo   Enter zoom in   Tab next view   w worst failures   ? help   q quit
     - run: render --panel domains --size 40x12 --keys ':kill eu-west-a<Enter>' input.yaml
       exit: 0
       stdout: |2
          Payments (simulation)             Map
           OUTAGE   2 of 3 services stop.
-        >eu-west  eu-west-a DEAD
-         us-east  may lose all
-         Shared  feed-9 (power) ↓2†
-                 kernel-6.1 (release) ↓2†
-         ─ Now ─────── 15 more lines: press 3 ─
-         ledger-2  1 up, needs 2  DOWN
-           may lose writes
-         1 more stops, 1 may lose writes
+         If killed      Level   Stops Loses
+         ▾ eu-west      region     +2  all
+        >  ▸ eu-west-a  az        DEAD
+           ▸ eu-west-b  az         +2  some
+           ▸ eu-west-c  az         +2  -
+         ▸ us-east      region      -  all
+         Shared
+         ↓ 2 more  → services
          ─ start › kill eu-west-a ─────────────
          K heal eu-west-a   W recover   ? help
     - run: render --panel domains --size 39x12 input.yaml
@@ -716,34 +716,34 @@
     - run: render input.yaml --keys ':kill n1 n2 n3 then heal<Enter>'
       exit: 0
       stdout: |2
-         input.yaml (simulation)                       Replicas  Map  Shards  Timeline
+         input.yaml (simulation)                       Map  Replicas  Shards  Timeline
 
           OUTAGE   secrets stops.
 
-         ┏>a · ━━━━━━━━━━━━━━━━━━┓ ╭ b · ──────────────────╮ ╭ c · ───────────────────╮
-         ┃ n1  ·    secrets,     ┃ │ n2  ·    secrets,     │ │ n3  ·    secrets, shop │
-         ┃          shop         ┃ │          shop         │ │                        │
-         ┗━━━━━━━━━━━━━━━━━━━━━━━┛ ╰───────────────────────╯ ╰────────────────────────╯
-         a has secrets, shop                                          if it fails: · ok
-         ─ Now ──────────────────────────────────────────────── 2 more lines: press 3 ─
-         Service  Quorum         Now      Data
-         secrets  0 up, needs 2  DOWN     safe
-         shop     3 up, needs 2  running  safe
+         If killed  Stops Loses │  Service    Quorum         Now        Data
+        >▾ a            -  -    │• secrets    0 up, needs 2  DOWN       safe
+             n1         -  -    │• shop       3 up, needs 2  running    safe
+         ▾ b            -  -    │
+             n2         -  -    │
+         ▾ c            -  -    │
+             n3         -  -    │
+         az › node              │• in a
+         ─ Now ────────────────────────────────────────────────────────────────────────
          status:  secrets has sealed replicas: press T to unseal them
-         why:     secrets  3 replicas are back, but sealed, and have no vote
-
-
+         why:     secrets lost quorum
+                  secrets: 3 replicas are back, but sealed, and have no vote
+         way out: secrets: let the restarted members of secrets vote again
 
 
 
 
 
          ─ start › kill n1 n2 n3 › heal ───────────────────────────────────────────────
-         K kill a   W recover   u undo   D shut it down   w worst   ? help   q quit
+         K kill a   W recover   u undo   A start it   Enter zoom in   ? help   q quit
     - run: render --panel groups input.yaml --keys ':kill n1 n2 n3 then heal<Enter>'
       exit: 0
       stdout: |2
-         input.yaml (simulation)                       Replicas  Map  Shards  Timeline
+         input.yaml (simulation)                       Map  Replicas  Shards  Timeline
 
           OUTAGE   secrets stops.
 
@@ -770,7 +770,7 @@
     - run: render input.yaml --keys ':drain n1 n2 n3 then heal<Enter>6'
       exit: 0
       stdout: |2
-         input.yaml (simulation)                       Replicas  Map  Shards  Timeline
+         input.yaml (simulation)                       Map  Replicas  Shards  Timeline
 
           OUTAGE   Both services stop.
 
@@ -821,7 +821,7 @@
     - run: render --panel timeline --keys 'uuu:drain eu-1 then kill eu-2<Enter>gj..' ../shop/input.yaml kill eu-1 then heal eu-1 then kill feed-7
       exit: 0
       stdout: |2
-         Shop (simulation)                             Replicas  Map  Shards  Timeline
+         Shop (simulation)                             Map  Replicas  Shards  Timeline
 
           OUTAGE   2 of 3 services stop.  eu-2 failed, eu-1 is shut down.
 
@@ -863,7 +863,7 @@
     - run: render --panel timeline --size 160x48 --keys 'u:drain eu-2<Enter>gj' ../shop/input.yaml kill eu-1 then kill eu-2
       exit: 0
       stdout: |2
-         Shop (simulation)                                                                                                             Replicas  Map  Shards  Timeline
+         Shop (simulation)                                                                                                             Map  Replicas  Shards  Timeline
 
           OUTAGE   2 of 3 services stop, carts has no copy left.  eu-1 failed, eu-2 is shut down.
 
@@ -914,7 +914,7 @@
     - run: render --panel timeline --keys 'u:drain eu-1<Enter>gj=' ../shop/input.yaml kill eu-1
       exit: 0
       stdout: |2
-         Shop (simulation)                             Replicas  Map  Shards  Timeline
+         Shop (simulation)                             Map  Replicas  Shards  Timeline
 
           OUTAGE   carts stops.  eu-1 is shut down.
 
@@ -941,7 +941,7 @@
     - run: render --panel timeline --size 160x48 --ascii --keys 'u:drain eu-1<Enter>gj=' ../shop/input.yaml kill eu-1
       exit: 0
       stdout: |2
-         Shop (simulation)                                                                                                             Replicas  Map  Shards  Timeline
+         Shop (simulation)                                                                                                             Map  Replicas  Shards  Timeline
 
           OUTAGE   carts stops.  eu-1 is shut down.
 
@@ -992,7 +992,7 @@
     - run: render --keys ':scenario fire<Enter>]i' input.yaml
       exit: 0
       stdout: |2
-         A fire (simulation)                           Replicas  Map  Shards  Timeline
+         A fire (simulation)                           Map  Replicas  Shards  Timeline
 
           NO SPARE   kv has no spare.  cellar failed.
 
@@ -1019,7 +1019,7 @@
     - run: render --keys 'o' --size 60x12 input.yaml
       exit: 0
       stdout: |2
-         A fire (simulation)       Replicas  Map  Shards  Timeline
+         A fire (simulation)       Map  Replicas  Shards  Timeline
           ALL SERVICES UP
           Sessions
         >fire

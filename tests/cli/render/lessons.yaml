@@ -37,11 +37,11 @@
          them, and that zone must not fail. With an even split, neither may.
 
 
-                    zone-a ✕       zone-b         zone-c Quorum         Now
-         small-db   ✕ a1 ✕ a2      ● b1           ·      1 up, needs 2  DOWN, data risk
-         large-db   ✕ a1 ✕ a2 ✕ a3 ● b1 ● b2      ·      2 up, needs 3  DOWN, data risk
-         even-db    ✕ a1 ✕ a2 ✕ a3 ● b1 ● b2 ● b3 ·      3 up, needs 4  DOWN
-         witness-db ✕ a1 ✕ a2      ★ b1 ● b2      ▲ c1   3 up, needs 3  runs, no spare
+                    zone-a ✕       zone-b         zone-c   Quorum         Now
+         small-db   ✕ a1 ✕ a2      ● b1           ·        1 up, needs 2  DOWN, may lose
+         large-db   ✕ a1 ✕ a2 ✕ a3 ● b1 ● b2      ·        2 up, needs 3  DOWN, may lose
+         even-db    ✕ a1 ✕ a2 ✕ a3 ● b1 ● b2 ● b3 ·        3 up, needs 4  DOWN
+         witness-db ✕ a1 ✕ a2      ★ b1 ● b2      ▲ c1     3 up, needs 3  runs, no spare
          ★ leader  ● replica  ▲ witness  ✕ dead
 
          may lose writes  small-db, large-db
@@ -124,30 +124,30 @@
     - run: render ../shop/input.yaml --ascii --keys p
       exit: 0
       stdout: |2
-         Shop   quiz mode (p: off)                     Replicas  Map  Shards  Timeline
+         Shop   quiz mode (p: off)                     Map  Replicas  Shards  Timeline
 
           ALL SERVICES UP
 
-         +>eu<--------------------------------------------------+ + us ---------------+
-         |+ eu-1 ---------+ + eu-2 ---------+ + eu-3 ----------+| |+ us-1 -----------+|
-         || dc-a          | | dc-b          | | dc-c           || || dc-d            ||
-         ||   rack-1      | |   rack-1      | |   rack-1       || ||   rack-1        ||
-         ||     n1        | |     n4        | |     n6         || ||     n7          ||
-         ||     n2        | |     n5        | |                || ||     n8          ||
-         ||   rack-2      | |               | |                || |+-----------------+|
-         ||     n3        | |               | |                || |                   |
-         |+---------------+ +---------------+ +----------------+| |                   |
-         +------------------------------------------------------+ +-------------------+
-         Shared  feed-7 (power)  dc-a, dc-b
-         eu has orders, carts, archive
+         Domain                 |  Service    Quorum         Now        Data
+         - eu                   |o orders     3 up, needs 2  running    safe
+        >  - eu-1               |o carts      3 up, needs 2  running    safe
+             + dc-a             |  archive    primary only   running    safe
+           - eu-2               |
+             + dc-b             |
+           + eu-3               |
+         - us                   |
+           + us-1               |
+         Shared                 |
+           feed-7               |
+         region > az > dc       |o in eu-1
          - Now ------------------------------------------------------------------------
-         Service           Quorum         Now      Data
-         orders, 3 shards  3 up, needs 2  running  safe
-         carts             3 up, needs 2  running  safe
-         archive           primary only   running  safe
+         All services are running.
+
+
+
          Quiz mode: forecasts are hidden, and you say first what will happen. p ends
          it.
-         arrows choose   K kill eu   D shut it down   ? help   q quit
+         arrows choose   K kill eu-1   Enter zoom in   Tab next view   ? help   q quit
     - run: render ../shop/input.yaml --panel map --ascii --keys pK
       exit: 0
       stdout: |2
@@ -164,7 +164,7 @@
 
          L leader  R replica  S learner  B backup  (3) = 3 shards
 
-         eu fails. Does each service run? (1 of 2)
+         eu-1 fails. Does each service run? (1 of 2)
          > orders   ( ) yes  ( ) partly  ( ) no
            carts    ( ) yes  ( ) partly  ( ) no
            archive  ( ) yes  ( ) partly  ( ) no
@@ -212,13 +212,13 @@
          it. The number of votes was right, but the places were not.
 
 
-                       east X         west      north   Quorum         Now
+                       east X          west       north    Quorum         Now
 
-         small-db      X e1           L w1      R n1    2 up, needs 2  runs, no spare
+         small-db      X e1            L w1       R n1     2 up, needs 2  runs, no spare
 
-         balanced-db   X e1 X e2      L w1 R w2 R n1    3 up, needs 3  runs, no spare
+         balanced-db   X e1 X e2       L w1 R w2  R n1     3 up, needs 3  runs, no spare
 
-         east-heavy-db X e1 X e2 X e3 R w1      R n1    2 up, needs 3  DOWN, data risk
+         east-heavy-db X e1 X e2 X e3  R w1       R n1     2 up, needs 3  DOWN, may lose
 
          L leader  R replica  X dead
 
@@ -321,8 +321,8 @@
           1-6 strong, 7-10 faint, 12-25 killed-body, 27-27 ok, 28-32 faint, 34-35 ok, 36-37 faint, 41-41 frame, 66-73 at-risk
         |
           12-25 killed-body
-        | carts      X n1 X n2 X n3 .      .      .         0 up, needs 2  DOWN, no copy
-          1-5 strong, 12-25 killed-body, 27-27 frame, 34-34 frame, 41-41 frame, 51-63 stops, 66-69 stopped, 70-78 loses
+        | carts      X n1 X n2 X n3 .      .      .         0 up, needs 2  DOWN, may lose
+          1-5 strong, 12-25 killed-body, 27-27 frame, 34-34 frame, 41-41 frame, 51-63 stops, 66-69 stopped, 70-79 loses
         |
           12-25 killed-body
         | archive    .              .      L n6   S n7 B n8 primary only   running
@@ -358,7 +358,7 @@
          az            1a     1b     1c     1a        Quorum        Now
          catalogue (4) ◒ a1-4 ◒ b1-4 ● c1-4 ·         2 up, needs 2 no spare
          orders (6)    ◒ a1-4 ◒ b1-4 ● c1-4 ·         1 up, needs 2 READ-ONLY in 1 of 6
-         carts (3)     ◒ a2-4 ◒ b2-4 ● c2-4 ·         1 up, needs 2 DOWN, data risk
+         carts (3)     ◒ a2-4 ◒ b2-4 ● c2-4 ·         1 up, needs 2 DOWN, may lose
          billing       ★ a3   ·      ◇ c4   ○ d1      primary + 1   running
          shared        feed-7 (power)  DEAD
          ★ leader  ● replica  ○ standby  ◇ backup  ◒ some are down  (4) = 4 shards
@@ -406,14 +406,14 @@
                      ╰───────────╯  ┊╰───────────╯                   #13a, #13b confirmed
                                     ┊
                      ╭───────────╮  ┊╭───────────╮
-         mirror-db   │ ◌ e2 #12  │  ┊│ ◌ w2 #12  │   ·               1 reachable, needs 2  DOWN                 safe
+         mirror-db   │ ⊖ e2 #12  │  ┊│ ⊖ w2 #12  │   ·               1 reachable, needs 2  DOWN                 safe
                      ╰───────────╯  ┊╰───────────╯                   #13 refused
                                     ┊
                      ╭───────────╮  ┊╭───────────╮   ╭───────────╮
-         quorum-db   │ ★ e3 #13  │  ┊│ ◌ w3 #12  │   │ ● c1 #13  │   2 reachable, needs 2  runs, no spare       safe
+         quorum-db   │ ★ e3 #13  │  ┊│ ⊖ w3 #12  │   │ ● c1 #13  │   2 reachable, needs 2  runs, no spare       safe
                      ╰───────────╯  ┊╰───────────╯   ╰───────────╯   #13 confirmed
                                     ┊
-         ★ leader  ● replica  ◌ gets no writes  ⊘ ┊ link cut  #N last write
+         ★ leader  ● replica  ⊖ gets no writes  ⊘ ┊ link cut  #N last write
 
 
 
@@ -491,9 +491,9 @@
 
          site       ╭── strasbourg ───╮ roubaix gravelines
          building   SBG1 SBG2 SBG3 SBG4 RBX1    GRA1       Quorum         Now
-         intranet   ✕    ✕    ·    ·    ·       ·          primary down   DOWN, no copy
-         forum      ·    ✕    ·    ·    ◇       ·          primary down   DOWN, RPO 24 h
-         shop       ·    ✕    ·    ·    ·       ★          primary only   LOST ≤1 s
+         intranet   ✕    ✕    ·    ·    ·       ·          primary down   DOWN, may lose
+         forum      ·    ✕    ·    ·    ◇       ·          primary down   DOWN, may lose
+         shop       ·    ✕    ·    ·    ·       ★          primary only   LOST 1 s
          webs       ●    ·    ●    ●    ·       ·          3 of 3 up      running
          ★ leader  ● replica  ◇ backup  ✕ dead
 

@@ -13,34 +13,34 @@
     - run: render --panel domains ../../../topologies/github-2018.yaml --keys X
       exit: 0
       stdout: |2
-         GitHub, October 2018 (simulation)             Replicas  Map  Shards  Timeline
+         GitHub, October 2018 (simulation)             Map  Replicas  Shards  Timeline
 
           SPLIT BRAIN   mysql accepts writes on several sides.  east is cut off.
 
-         ┏>east CUT OFF ━━━━━━━━━━━━━━━━━━━━━━┓┊╭ west stops 1, risks writes ─────────╮
-         ┃╭ east-dc ─────────────────────────╮┃┊│╭ west-dc ──────────────────────────╮│
-         ┃│ mysql-e1  Δ    mysql             │┃┊││ mysql-w1  Δ    mysql              ││
-         ┃│ mysql-e2  ·    mysql             │┃┊││ mysql-w2  ·    mysql              ││
-         ┃│ orch-e1   ·    orchestrator      │┃┊││ orch-w1   ↓1   orchestrator       ││
-         ┃╰──────────────────────────────────╯┃┊│╰───────────────────────────────────╯│
-         ┗━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┛┊╰─────────────────────────────────────╯
-         ╭ cloud stops 1 ─────────────────────────────────────────────────────────────╮
-         │╭ public-cloud ────────────────────────────────────────────────────────────╮│
-         ││ orch-c1  ↓1   orchestrator                                               ││
-         │╰──────────────────────────────────────────────────────────────────────────╯│
-         ╰────────────────────────────────────────────────────────────────────────────╯
-                                      if it fails too: ↓N stops N  Δ risks writes  · ok
-         ─ Now ──────────────────────────────────────────────── 3 more lines: press 3 ─
-         Service          Quorum                 Now          Data
-         mysql, 4 shards  sides 1 and 2          SPLIT BRAIN  LOST writes
-         orchestrator     side 2: 2 up, needs 2  no spare     -
-         sides:   1: east            clients can write only to mysql
+         If killed     Stops Loses │  Service      Quorum        Now         Data
+        >▾ east          CUT OFF   1• orchestrator 2, needs 2    no spare    -
+          ▾ east-dc        -  some 1• mysql        on both sides SPLIT BRAIN LOST writes
+             mysql-e1      -  some 1
+             mysql-e2      -  -    1
+             orch-e1       -  -    1
+         ▾ west            1  some 2
+          ▸ west-dc        1  some 2
+         ▾ cloud           1  -    2
+          ▾ public-cloud   1  -    2
+             orch-c1       1  -    2
+         coast › site › node       │• in east
+         ─ Now ────────────────────────────────────────────────────────────────────────
+         sides:   1: east: clients can write only to mysql
+                  2: west and cloud: clients can write
+         way out: mysql: end the partition
+         risk:    mysql: when the partition ends, only one side keeps its writes
+         pauses:  orchestrator: 10 s
          ─ start › isolate east ───────────────────────────────────────────────────────
-         X reconnect   K kill east   W recover   u undo   D shut down   ? help   q quit
+         X reconnect   K kill east   W recover   u undo   Tab view   ? help   q quit
     - run: render --panel domains ../../../topologies/github-2018.yaml --keys X2
       exit: 0
       stdout: |2
-         GitHub, October 2018 (simulation)             Replicas  Map  Shards  Timeline
+         GitHub, October 2018 (simulation)             Map  Replicas  Shards  Timeline
 
           SPLIT BRAIN   mysql accepts writes on several sides.  east is cut off.
 
@@ -67,16 +67,18 @@
     - run: render --panel domains ../../../topologies/github-2018.yaml --keys X2g3
       exit: 0
       stdout: |2
-         GitHub, October 2018 (simulation)             Replicas  Map  Shards  Timeline
+         GitHub, October 2018 (simulation)             Map  Replicas  Shards  Timeline
 
           SPLIT BRAIN   mysql accepts writes on several sides.  east is cut off.
 
-         ─ Problems ───────────────────────────────────────────── lines 1 to 17 of 28 ─
+         ─ Problems ───────────────────────────────────────────── lines 1 to 17 of 30 ─
         > LOST writes  mysql
           SPLIT BRAIN  mysql, 4 shards  on both sides
           sides:       1: east            clients can write only to mysql
                        2: west and cloud  clients can write
           why:         mysql  lost all writes since step 1 on the losing side
+          risk:        mysql  when the partition ends, only one side keeps its writes
+          way out:     mysql  end the partition
           pauses:      orchestrator  10 s
 
           Quorum         Now          Data         RPO        RTO
@@ -87,8 +89,6 @@
           mysql-w2  up  standby, in west-dc, follows side 2
           why:      split brain: the sides of mysql-e1 and mysql-w1 each accept writes
                     when the partition heals, only one side's writes are kept
-                    as seen from mysql-e1, 2 of 4 replicas are up, 2 are unreachable
-                    no new leader can be elected while its dependency orchestrator is
          ─ start › isolate east ───────────────────────────────────────────────────────
          ↑↓ choose   Esc back   W recover   u undo   w worst failures   ? help   q quit
     - run: render --panel domains ../../../topologies/github-2018.yaml --keys X3 --size 40x12
@@ -96,7 +96,7 @@
       stdout: |2
          GitHub, October 2018 (simulation) Map
           SPLIT BRAIN   mysql accepts writes o…
-         ─ Problems ────── lines 1 to 7 of 33 ─
+         ─ Problems ────── lines 1 to 7 of 38 ─
         > LOST writes  mysql
           SPLIT BRAIN  mysql, 4 shards
             on both sides
@@ -109,7 +109,7 @@
     - run: render --panel domains ../../../topologies/github-2018.yaml --keys ':kill east<Enter>2g3'
       exit: 0
       stdout: |2
-         GitHub, October 2018 (simulation)             Replicas  Map  Shards  Timeline
+         GitHub, October 2018 (simulation)             Map  Replicas  Shards  Timeline
 
           DATA LOSS   mysql loses writes.  east failed.
 
@@ -136,16 +136,19 @@
     - run: render --panel domains ../../../topologies/request-chain.yaml --keys ':kill etcd-a etcd-b<Enter>2/application<Enter>3'
       exit: 0
       stdout: |2
-         Dependencies of a request (simulation)        Replicas  Map  Shards  Timeline
+         Dependencies of a request (simulation)        Map  Replicas  Shards  Timeline
 
           OUTAGE   All 5 services stop.  etcd-a and etcd-b failed.
 
-         ─ Problems ───────────────────────────────────────────── lines 1 to 17 of 24 ─
+         ─ Problems ───────────────────────────────────────────── lines 1 to 17 of 27 ─
         > may lose writes  etcd
           DOWN             etcd  1 up, needs 2
           why:             etcd lost quorum → database → application → gateway → dns
                            etcd  may lose whatever etcd-c hadn't received: little if it
                                  was keeping up
+          way out:         etcd  bring back etcd-a or etcd-b
+                                 or force a quorum on etcd-c (loses what survivors
+                                 lack)
           terms:           'may lose' means lost if what failed never returns
 
           Quorum     Now                 Data  RPO  RTO
@@ -155,15 +158,12 @@
           app-a2  up  replica, in zone-a
           app-b2  up  replica, in zone-b
           why:      its dependency database is not accepting writes
-                    reads continue
-                    etcd: only 1 of the 2 replicas needed to read or write is
-                    available; recent writes may be lost: 2 of the 3 replicas that
          ─ start › kill etcd-a etcd-b ─────────────────────────────────────────────────
          ↑↓ choose   Esc back   W recover   u undo   w worst failures   ? help   q quit
     - run: render --panel domains ../../../topologies/tidb-dr-auto-sync.yaml --keys ':cut primary dr<Enter>2'
       exit: 0
       stdout: |2
-         TiDB in two zones, DR Auto-Sync (simulation)  Replicas  Map  Shards  Timeline
+         TiDB in two zones, DR Auto-Sync (simulation)  Map  Replicas  Shards  Timeline
 
           PAUSE   tikv pauses.  primary is cut from dr.
 
@@ -190,7 +190,7 @@
     - run: render --panel domains ../../../topologies/postgres-patroni.yaml --keys ':kill shop-b shop-c then kill shop-a then heal shop-b<Enter>2/shop<Enter>A'
       exit: 0
       stdout: |2
-         PostgreSQL under Patroni, three modes         Replicas  Map  Shards  Timeline
+         PostgreSQL under Patroni, three modes         Map  Replicas  Shards  Timeline
 
           OUTAGE   shop stops.  shop-a and shop-c failed.
 
@@ -213,106 +213,106 @@
           terms:    'may lose' means lost if what failed never returns
           try:      press R to bring back what it lacks
          shop: promote shop-b? writes resume; it loses what survivors lack. y/N
-         ↑↓ choose   R heal what it lacks   A continue without them   ? help   q quit
+         ↑↓ choose   R heal what it lacks   A promote shop-b   5 map   ? help   q quit
     # the sides of a split brain in the boxes, and which two domains are cut off from each other
     - run: render --keys '' --size 100x30 ../../../topologies/github-2018.yaml isolate east
       exit: 0
       stdout: |2
-         GitHub, October 2018 (simulation)                                 Replicas  Map  Shards  Timeline
+         GitHub, October 2018 (simulation)                                 Map  Replicas  Shards  Timeline
 
           SPLIT BRAIN   mysql accepts writes on several sides.  east is cut off.
 
-         ┏>east CUT OFF ━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┓┊╭ west stops 1, risks writes ───────────────────╮
-         ┃╭ east-dc ───────────────────────────────────╮┃┊│╭ west-dc ────────────────────────────────────╮│
-         ┃│ mysql-e1  Δ    mysql                       │┃┊││ mysql-w1  Δ    mysql                        ││
-         ┃│ mysql-e2  ·    mysql                       │┃┊││ mysql-w2  ·    mysql                        ││
-         ┃│ orch-e1   ·    orchestrator                │┃┊││ orch-w1   ↓1   orchestrator                 ││
-         ┃╰────────────────────────────────────────────╯┃┊│╰─────────────────────────────────────────────╯│
-         ┗━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┛┊╰───────────────────────────────────────────────╯
-         ╭ cloud stops 1 ─────────────────────────────────────────────────────────────────────────────────╮
-         │╭ public-cloud ────────────────────────────────────────────────────────────────────────────────╮│
-         ││ orch-c1  ↓1   orchestrator                                                                   ││
-         │╰──────────────────────────────────────────────────────────────────────────────────────────────╯│
-         ╰────────────────────────────────────────────────────────────────────────────────────────────────╯
-         east has orchestrator, mysql                     if it fails too: ↓N stops N  Δ risks writes  · ok
+         If killed         Level Stops Loses │  Service         Quorum         Now          Data
+        >▾ east            coast   CUT OFF   1• orchestrator    2, needs 2     no spare     -
+           ▾ east-dc       site      -  some 1• mysql           on both sides  SPLIT BRAIN  LOST writes
+               mysql-e1    node      -  some 1
+               mysql-e2    node      -  -    1
+               orch-e1     node      -  -    1
+         ▾ west            coast     1  some 2
+           ▾ west-dc       site      1  some 2
+               mysql-w1    node      -  some 2
+               mysql-w2    node      -  -    2
+               orch-w1     node      1  -    2
+         ▾ cloud           coast     1  -    2
+           ▾ public-cloud  site      1  -    2
+               orch-c1     node      1  -    2
+                                             │• in east
          ─ Now ────────────────────────────────────────────────────────────────────────────────────────────
-         Service          Quorum                 Now          Data
-         mysql, 4 shards  sides 1 and 2          SPLIT BRAIN  LOST writes
-         orchestrator     side 2: 2 up, needs 2  no spare     -
-         sides:   1: east            clients can write only to mysql
-                  2: west and cloud  clients can write
-         why:     mysql  lost all writes since step 1 on the losing side
-         pauses:  orchestrator  10 s
+         sides:   1: east: clients can write only to mysql
+                  2: west and cloud: clients can write
+         way out: mysql: end the partition
+         risk:    mysql: when the partition ends, only one side keeps its writes
+         pauses:  orchestrator: 10 s
 
 
 
          ─ start › isolate east ───────────────────────────────────────────────────────────────────────────
-         ←↑↓→ choose   X reconnect   K kill east   W recover   u undo   D shut it down   ? help   q quit
+         ←↑↓→ choose   X reconnect   K kill east   W recover   u undo   Enter zoom in   ? help   q quit
     - run: render --keys '' --size 100x30 ../../../topologies/github-2018.yaml cut east west and cut east cloud
       exit: 0
       stdout: |2
-         GitHub, October 2018 (simulation)                                 Replicas  Map  Shards  Timeline
+         GitHub, October 2018 (simulation)                                 Map  Replicas  Shards  Timeline
 
           SPLIT BRAIN   mysql accepts writes on several sides.  east is cut from west.
 
-         ┏>east CUT FROM west ━━━━━━━━━━━━━━━━━━━━━━━━━━┓┊╭ west CUT FROM east ───────────────────────────╮
-         ┃╭ east-dc ───────────────────────────────────╮┃┊│╭ west-dc ────────────────────────────────────╮│
-         ┃│ mysql-e1  Δ    mysql                       │┃┊││ mysql-w1  Δ    mysql                        ││
-         ┃│ mysql-e2  ·    mysql                       │┃┊││ mysql-w2  ·    mysql                        ││
-         ┃│ orch-e1   ·    orchestrator                │┃┊││ orch-w1   ↓1   orchestrator                 ││
-         ┃╰────────────────────────────────────────────╯┃┊│╰─────────────────────────────────────────────╯│
-         ┗━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┛┊╰───────────────────────────────────────────────╯
-         ╭ cloud CUT FROM east ───────────────────────────────────────────────────────────────────────────╮
-         │╭ public-cloud ────────────────────────────────────────────────────────────────────────────────╮│
-         ││ orch-c1  ↓1   orchestrator                                                                   ││
-         │╰──────────────────────────────────────────────────────────────────────────────────────────────╯│
-         ╰────────────────────────────────────────────────────────────────────────────────────────────────╯
-         east has orchestrator, mysql                     if it fails too: ↓N stops N  Δ risks writes  · ok
+         If killed         Level Stops Loses │  Service         Quorum         Now          Data
+        >▾ east            coast   LINK CUT  1• orchestrator    2, needs 2     no spare     -
+           ▾ east-dc       site      -  some 1• mysql           on both sides  SPLIT BRAIN  LOST writes
+               mysql-e1    node      -  some 1
+               mysql-e2    node      -  -    1
+               orch-e1     node      -  -    1
+         ▾ west            coast   LINK CUT  2
+           ▾ west-dc       site      1  some 2
+               mysql-w1    node      -  some 2
+               mysql-w2    node      -  -    2
+               orch-w1     node      1  -    2
+         ▾ cloud           coast   LINK CUT  2
+           ▾ public-cloud  site      1  -    2
+               orch-c1     node      1  -    2
+                                             │• in east
          ─ Now ────────────────────────────────────────────────────────────────────────────────────────────
-         Service          Quorum                 Now          Data
-         mysql, 4 shards  sides 1 and 2          SPLIT BRAIN  LOST writes
-         orchestrator     side 2: 2 up, needs 2  no spare     -
-         sides:   1: east            clients can write only to mysql
-                  2: west and cloud  clients can write
-         why:     mysql  lost all writes since step 1 on the losing side
-         pauses:  orchestrator  10 s
+         sides:   1: east: clients can write only to mysql
+                  2: west and cloud: clients can write
+         way out: mysql: end the partition
+         risk:    mysql: when the partition ends, only one side keeps its writes
+         pauses:  orchestrator: 10 s
 
 
 
          ─ start › cut east west and cut east cloud ───────────────────────────────────────────────────────
-         ←↑↓→ choose   K kill east   W recover   u undo   D shut it down   w worst   ? help   q quit
+         ←↑↓→ choose   X reconnect   K kill east   W recover   u undo   Enter zoom in   ? help   q quit
     # without leaders, both sides accept writes
     - run: render --keys '' --size 100x12 ../../../topologies/cassandra-two-datacenters.yaml isolate eu-west
       exit: 0
       stdout: |2
-         Cassandra, 3 + 3 and 3 + 2 (simulation)                           Replicas  Map  Shards  Timeline
+         Cassandra, 3 + 3 and 3 + 2 (simulation)                           Map  Replicas  Shards  Timeline
           SPLIT BRAIN   sessions accepts writes on several sides, 2 services stop.  eu-west is cut off.
-        >eu-west    CUT OFF                              ┊eu-central ½Δ
-          west-rack-1    ↓1  cw1 ↓1        cw2 ·         ┊ central-rack-1 ·   cc1 ·          cc2 ·
-          west-rack-2    ↓1  cw1 ↓1        cw2 ·         ┊ central-rack-2 ·   cc1 ·          cc2 ·
-          west-rack-3    ↓1  cw1 ↓1        cw2 ·         ┊ central-rack-3 ·   cc1 ·          cc2 ·
-         ─ Now ──────────────────────────────────────────────────────────────────── 6 more lines: press 3 ─
-         Service             Quorum         Now          Data
-         sessions, 2 ranges  sides 1 and 2  SPLIT BRAIN  conflicts
-         2 more stop (accounts and ledger): press 3
+         If killed        Level Stops Loses │  Service     Quorum         Now          Data
+        >▾ eu-west        dc      CUT OFF   1• sessions    on both sides  SPLIT BRAIN  conflicts
+           ▸ west-rack-1  rack     +1  -    1• accounts    3, needs 4     DOWN         safe
+           ▸ west-rack-2  rack     +1  -    1• ledger      0, needs 2     READ-ONLY    safe
+           ▸ west-rack-3  rack     +1  -    1• reports     3, needs 3     CUT OFF      safe
+         ▸ eu-central     dc        -  some 2
+                                            │• in eu-west
+         ─ Now ──────────────────────────────────────────────────────────────────── 5 more lines: press 3 ─
          ─ start › isolate eu-west ────────────────────────────────────────────────────────────────────────
-         ←↑↓→ choose   X reconnect   K kill eu-west   W recover   u undo   D shut it down   ? help   q quit
+         ←↑↓→ choose   X reconnect   K kill eu-west   W recover   u undo   Enter zoom in   ? help   q quit
     # a failed network separates the nodes of a zone, so the zone is on no side
     - run: render --keys '' --size 100x12 network.yaml kill sw
       exit: 0
       stdout: |2
-         network.yaml (simulation)                                         Replicas  Map  Shards  Timeline
+         network.yaml (simulation)                                         Map  Replicas  Shards  Timeline
           SPLIT BRAIN   cache accepts writes on several sides.  sw (switch) failed.
-         ┏>az-1 risks writes ━━━━━━━━━━━┓ ╭ az-2 risks writes ───────────╮ ╭ az-3 · ──────────────────────╮
-         ┃ n1  Δ        ┊n2  ·          ┃ │ n3  Δ         n4  ·          │ │ n5  ·         n6  ·          │
-         ┗━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┛ ╰──────────────────────────────╯ ╰──────────────────────────────╯
-         Shared  sw (switch) DEAD  n1, n2
+         If killed     Level  Stops Loses │  Service  Quorum         Now          Data
+         ▸ az-1        az         -  some │• cache    on both sides  SPLIT BRAIN  LOST writes
+         ▸ az-2        az         -  some 3
+         ▸ az-3        az         -  -    3
+         Shared                           │
+        >  sw          switch   DEAD      │
+                                          │• in sw
          ─ Now ──────────────────────────────────────────────────────────────────── 6 more lines: press 3 ─
-         Service  Quorum         Now          Data
-         cache    sides 1 and 3  SPLIT BRAIN  LOST writes
-         sides:  1: n1             clients can write
          ─ start › kill sw ────────────────────────────────────────────────────────────────────────────────
-         ←↑↓→ choose   K kill az-1   W recover   u undo   D shut it down   w worst   ? help   q quit
+         ←↑↓→ choose   K heal sw   W recover   u undo   Enter its shards   Tab next view   ? help   q quit
 
 - name: screen-map
   files:
@@ -332,126 +332,126 @@
     - run: render --panel map ../../../topologies/example.yaml
       exit: 0
       stdout: |2
-         An online shop (simulation)                   Replicas  Map  Shards  Timeline
+         An online shop (simulation)                   Map  Replicas  Shards  Timeline
 
           ALL SERVICES UP   1 requirement is missed.
 
-         ┏>us-east-1 stops 3† ━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┓
-         ┃ us-east-1a Δ        dc-a          a-rack-1 ·    a1 ·         a2 ·          ┃
-         ┃                                   a-rack-2 Δ    a3 Δ         a4 ·          ┃
-         ┃ us-east-1b ·        dc-b          b-rack-1 ·    b1 ·         b2 ·          ┃
-         ┃                                   b-rack-2 ·    b3 ·         b4 ·          ┃
-         ┃ us-east-1c ·        dc-c          c-rack-1 ·    c1 ·         c2 ·          ┃
-         ┃                                   c-rack-2 ·    c3 ·         c4 ·          ┃
-         ┗━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┛
-         ╭ eu-west-1 · ───────────────────────────────────────────────────────────────╮
-         │ eu-west-1a          dc-d          d-rack-1 ·    d1 ·         d2 ·          │
-         ╰────────────────────────────────────────────────────────────────────────────╯
-         Shared  feed-7 (power) ↓2Δ  a-rack-1, b-rack-1
-                          if it fails: ↓N stops N  † no copy left  Δ risks writes  · ok
-         ─ If us-east-1 fails ───────────────────────────────── 3 more lines: press 3 ─
-         Service              Quorum              Then  Data
-         catalogue, 4 shards  0 up, needs 2       down  may lose all
-         orders, 6 shards     0 in sync, needs 2  down  may lose all
-         1 more would stop (carts), 1 would have no copy, 1 would lose writes: press 3
+         If killed   Stops Loses │  Service      Quorum         Now        Data
+         ▾ us-east-1     3  all  │• catalogue    3 up, needs 2  running    safe
+          ▾ us-east-1a   -  some │• orders !     3 up, needs 2  running    safe
+           ▸ dc-a        -  some │• carts        3 up, needs 2  running    safe
+          ▾ us-east-1b   -  -    │  billing      primary + 1    running    safe
+           ▸ dc-b        -  -    │
+          ▸ us-east-1c   -  -    │
+         ▾ eu-west-1     -  -    │
+          ▸ eu-west-1a   -  -    │
+         Shared                  │
+        >  feed-7        2  some │
+         region › az › dc        │• in feed-7  ! weak spot
+         ─ If feed-7 fails ────────────────────────────────────────────────────────────
+         would stop: orders, carts
+         may lose:   carts (writes)
+         ! orders-2 must survive feed-7 (power), but 2 of its 3 replicas are on feed-7.
+
+
          ─ Nothing real is touched. The file has 3 scenarios: press o. ────────────────
-         ←↑↓→ choose   K kill us-east-1   S fix   D shut it down   ? help   q quit
+         ←↑↓→ choose   K kill feed-7   S fix   Enter its shards   ? help   q quit
     - run: render --panel map ../../../topologies/example.yaml kill feed-7 and drain us-east-1c
       exit: 0
       stdout: |2
-         An online shop (simulation)                   Replicas  Map  Shards  Timeline
+         An online shop (simulation)                   Map  Replicas  Shards  Timeline
 
           OUTAGE   3 of 4 services stop.
 
-         ┏>us-east-1 stops 2† ━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┓
-         ┃ us-east-1a stops 2Δ dc-a          a-rack-1 DEAD a1           a2            ┃
-         ┃                                   a-rack-2 ↓2Δ  a3 ↓1Δ       a4 ↓2Δ        ┃
-         ┃ us-east-1b stops 2Δ dc-b          b-rack-1 DEAD b1           b2            ┃
-         ┃                                   b-rack-2 ↓2Δ  b3 ↓2Δ       b4 ↓2         ┃
-         ┃ us-east-1c OFF      dc-c          c-rack-1      c1           c2            ┃
-         ┃                                   c-rack-2      c3           c4            ┃
-         ┗━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┛
-         ╭ eu-west-1 · ───────────────────────────────────────────────────────────────╮
-         │ eu-west-1a          dc-d          d-rack-1 ·    d1 ·         d2 ·          │
-         ╰────────────────────────────────────────────────────────────────────────────╯
-         Shared  feed-7 (power) DEAD  a-rack-1, b-rack-1
-                      if it fails too: ↓N stops N  † no copy left  Δ risks writes  · ok
-         ─ Now ──────────────────────────────────────────────── 7 more lines: press 3 ─
-         Service               Quorum         Now       Data
-         carts-0               0 up, needs 2  DOWN      may lose writes
-         carts, 2 of 3 shards  2 up, needs 2  no spare  safe
-         2 more stop (catalogue and orders): press 3
+         If killed   Stops Loses │  Service     Quorum        Now       Data
+         ▾ us-east-1    +2  all  │• catalogue   1 up, needs 2 DOWN      safe
+          ▾ us-east-1a  +2  some │• orders !    0 up, needs 2 DOWN 1/6  safe
+           ▸ dc-a      1 DEAD    │• carts       0 up, needs 2 DOWN 1/3  may lose writes
+          ▾ us-east-1b  +2  some │  billing     primary + 1   degraded  safe
+           ▸ dc-b      1 DEAD    │
+          ▸ us-east-1c SHUT DOWN │
+         ▾ eu-west-1     -  -    │
+          ▸ eu-west-1a   -  -    │
+         Shared                  │
+        >  feed-7      DEAD      │
+         region › az › dc        │• in feed-7  ! weak spot
+         ─ Now ────────────────────────────────────────────────────────────────────────
+         why:     catalogue, orders and carts lost quorum
+         way out: carts and orders: bring back feed-7; catalogue: bring back us-east-1c
+                  or feed-7; orders, 3 of 6 shards: bring back feed-7; or promote b3
+                  (takes 30 min 9 s); then add a replica on a3
+
          ─ start › kill feed-7 and drain us-east-1c ───────────────────────────────────
-         K kill us-east-1   W recover   u undo   S fix   D shut down   ? help   q quit
+         K heal feed-7   W recover   u undo   S fix   Enter its shards   ? help   q quit
     - run: render --panel map --ascii ../../../topologies/example.yaml kill feed-7 and isolate us-east-1c
       exit: 0
       stdout: |2
-         An online shop (simulation)                   Replicas  Map  Shards  Timeline
+         An online shop (simulation)                   Map  Replicas  Shards  Timeline
 
           OUTAGE   3 of 4 services stop.  feed-7 (power) failed, us-east-1c is cut off.
 
-         +>us-east-1<stops 2@ --------------------------------------------------------+
-         | us-east-1a stops 2$ dc-a          a-rack-1 DEAD a1           a2            |
-         |                                   a-rack-2 -2$  a3 -1$       a4 -2$        |
-         | us-east-1b stops 2$ dc-b          b-rack-1 DEAD b1           b2            |
-         |                                   b-rack-2 -2$  b3 -2$       b4 -2         |
-         | us-east-1c CUT OFF  dc-c          c-rack-1 @    c1 $         c2 @          |
-         |                                   c-rack-2 @    c3 @         c4 .          |
-         +----------------------------------------------------------------------------+
-         + eu-west-1 . ---------------------------------------------------------------+
-         | eu-west-1a          dc-d          d-rack-1 .    d1 .         d2 .          |
-         +----------------------------------------------------------------------------+
-         Shared  feed-7 (power) DEAD  a-rack-1, b-rack-1
-                      if it fails too: -N stops N  @ no copy left  $ risks writes  . ok
-         - Now ----------------------------------------------- 11 more lines: press 3 -
-         Service               Quorum                 Now       Data
-         carts-0               1 reachable, needs 2   DOWN      may lose writes
-         carts, 2 of 3 shards  side 1: 2 up, needs 2  no spare  safe
-         2 more stop (catalogue and orders): press 3
+         If killed   Stops Loses |  Service      Quorum       Now        Data
+         - us-east-1    +2  all  |o catalogue    1, needs 2   DOWN       safe
+          - us-east-1a  +2  some 1o orders !     1, needs 2   READ-ONLY  safe
+           + dc-a      1 DEAD    1o carts        1, needs 2   DOWN 1/3   may lose writes
+          - us-east-1b  +2  some 1  billing      primary + 1  degraded   safe
+           + dc-b      1 DEAD    1
+          + us-east-1c CUT OFF   2
+         - eu-west-1     -  -    1
+          + eu-west-1a   -  -    1
+         Shared                  |
+        >  feed-7      DEAD      |
+         region > az > dc        |o in feed-7  ! weak spot
+         - Now ------------------------------------------------- 1 more line: press 3 -
+         sides:   1: us-east-1a, us-east-1b and eu-west-1: clients can write to billing
+                  clients can write to a part of orders and carts
+                  2: us-east-1c: clients can't write
+         why:     catalogue, orders and carts lost quorum
+         way out: bring back feed-7; or for catalogue, end the partition
          - start > kill feed-7 and isolate us-east-1c ---------------------------------
-         K kill us-east-1   W recover   u undo   S fix   D shut down   ? help   q quit
+         K heal feed-7   W recover   u undo   S fix   Enter its shards   ? help   q quit
     - run: render --panel map --size 160x48 ../../../topologies/cockroachdb-three-regions.yaml
       exit: 0
       stdout: |2
-         CockroachDB, two survival goals (simulation)                                                                                  Replicas  Map  Shards  Timeline
+         CockroachDB, two survival goals (simulation)                                                                                  Map  Replicas  Shards  Timeline
 
           ALL SERVICES UP   All requirements are met.
 
-         ┏>us-east1 stops 1, risks writes ━━━━━━━━━━━━━━━━━━━━━━━┓ ╭ us-central1 · ─────────────────────────────────╮ ╭ us-west1 · ───────────────────────────────────╮
-         ┃╭ us-east1-b · ───────────╮ ╭ us-east1-c · ───────────╮┃ │╭ us-central1-a · ─────────────────────────────╮│ │╭ us-west1-a · ───────────────────────────────╮│
-         ┃│ e1  ·    system,        │ │ e3  ·    system,        │┃ ││ c1  ·    system, ledger                      ││ ││ w1  ·    system, ledger                     ││
-         ┃│          ledger,        │ │          ledger,        │┃ ││ c2  ·    ledger, catalog                     ││ ││ w2  ·    catalog                            ││
-         ┃│          catalog        │ │          catalog        │┃ │╰──────────────────────────────────────────────╯│ │╰─────────────────────────────────────────────╯│
-         ┃│ e2  ·    ledger,        │ │ e4  ·    ledger,        │┃ │╭ us-central1-b · ─────────────────────────────╮│ │╭ us-west1-b · ───────────────────────────────╮│
-         ┃│          catalog        │ │          catalog        │┃ ││ c3  ·    system                              ││ ││ w3  ·    ledger                             ││
-         ┃╰─────────────────────────╯ ╰─────────────────────────╯┃ ││ c4  ·    ledger, catalog                     ││ ││ w4  ·                                       ││
-         ┃╭ us-east1-d · ───────────────────────────────────────╮┃ │╰──────────────────────────────────────────────╯│ │╰─────────────────────────────────────────────╯│
-         ┃│ e5  ·    ledger, catalog                            │┃ │╭ us-central1-c · ─────────────────────────────╮│ │╭ us-west1-c · ───────────────────────────────╮│
-         ┃│ e6  ·    ledger, catalog                            │┃ ││ c5  ·    ledger                              ││ ││ w5  ·    ledger                             ││
-         ┃╰─────────────────────────────────────────────────────╯┃ ││ c6  ·    ledger                              ││ ││ w6  ·    catalog                            ││
-         ┃                                                       ┃ │╰──────────────────────────────────────────────╯│ │╰─────────────────────────────────────────────╯│
-         ┗━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┛ ╰────────────────────────────────────────────────╯ ╰───────────────────────────────────────────────╯
-         us-east1 has system, ledger, catalog                                                                                                         if it fails: · ok
+         If killed          Level  Stops Loses │  Service    Quorum         Now        Data             If us-east1 fails
+        >▾ us-east1         region     1  some │• system     5 up, needs 3  running    safe             no spare, pauses 9 s
+           ▾ us-east1-b     az         -  -    │• ledger     5 up, needs 3  running    safe             no spare, pauses 9 s
+               e1           node       -  -    │• catalog    3 up, needs 2  running    safe             down, may lose writes
+               e2           node       -  -    │
+           ▾ us-east1-c     az         -  -    │
+               e3           node       -  -    │
+               e4           node       -  -    │
+           ▾ us-east1-d     az         -  -    │
+               e5           node       -  -    │
+               e6           node       -  -    │
+         ▾ us-central1      region     -  -    │
+           ▾ us-central1-a  az         -  -    │
+               c1           node       -  -    │
+               c2           node       -  -    │
+           ▾ us-central1-b  az         -  -    │
+               c3           node       -  -    │
+               c4           node       -  -    │
+           ▾ us-central1-c  az         -  -    │
+               c5           node       -  -    │
+               c6           node       -  -    │
+         ▾ us-west1         region     -  -    │
+           ▾ us-west1-a     az         -  -    │
+               w1           node       -  -    │
+               w2           node       -  -    │
+           ▾ us-west1-b     az         -  -    │
+               w3           node       -  -    │
+               w4           node       -  -    │
+           ▾ us-west1-c     az         -  -    │
+               w5           node       -  -    │
+               w6           node       -  -    │
+                                               │• has a replica in us-east1
          ─ If us-east1 fails ──────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────
-         catalog would stop.
-         Service            Quorum                Then      Data
-         catalog, 2 ranges  0 voters up, needs 2  down      may lose writes
-         system             3 up, needs 3         no spare  safe
-         ledger, 3 ranges   3 up, needs 3         no spare  safe
-
-
-
-
-
-
-
-
-
-
-
-
-
-
+         would stop: catalog
+         may lose:   catalog (writes)
 
 
 
@@ -460,42 +460,42 @@
 
 
          ─ Nothing real is touched. The file has 1 scenario: press o. ─────────────────────────────────────────────────────────────────────────────────────────────────
-         ←↑↓→ choose   K kill us-east1   D shut it down   w worst failures   ? help   q quit
+         ←↑↓→ choose   K kill us-east1   Enter zoom in   Tab next view   D shut it down   w worst failures   ? help   q quit
     - run: render --panel map --size 40x12 ../../../topologies/example.yaml
       exit: 0
       stdout: |2
          An online shop (simulation)       Map
           ALL SERVICES UP   1 requirement is m…
-        >us-east-1  stops 3, may lose all
-         eu-west-1  ·
-         Shared  feed-7 (power) ↓2Δ
-         ─ If us-east-1 fails ──────── 6 more ─
-         catalogue, 4 shards  0 up, needs 2
-           down  may lose all
-         2 more would stop, 3 would lack data
-
+         If killed       Level  Stops Loses
+         ▸ us-east-1     region     3  all
+         ▾ eu-west-1     region     -  -
+           ▾ eu-west-1a  az         -  -
+             ▸ dc-d      dc         -  -
+         Shared
+        >  feed-7        power      2  some
+         → services
          ─ Nothing real is touched. ───────────
-         K kill us-east-1   S fix   ? help
+         K kill feed-7   S fix   ? help   q quit
     # the replicas of the group that was looked at
     - run: render --panel groups --keys j5 ../../../topologies/example.yaml kill feed-7
       exit: 0
       stdout: |2
-         An online shop (simulation)                   Replicas  Map  Shards  Timeline
+         An online shop (simulation)                   Map  Replicas  Shards  Timeline
 
           OUTAGE   2 of 4 services stop.  feed-7 (power) failed.
 
-         ╭ us-east-1 ────────────────────────────────────────────╮ ╭ eu-west-1 ───────╮
-         │╭ us-east-1a ───╮ ╭ us-east-1b ────╮ ╭ us-east-1c ────╮│ │╭ eu-west-1a ────╮│
-         ││dc-a           │ │dc-b            │ │dc-c            ││ ││dc-d            ││
-         ││ a-rack-1 DEAD │ │ b-rack-1 DEAD  │ │ c-rack-1       ││ ││ d-rack-1       ││
-         ││  a1 x         │ │  b1 x          │ │  c1     c2     ││ ││  d1     d2     ││
-         ││  a2           │ │  b2            │ │ c-rack-2       ││ │╰────────────────╯│
-         ││ a-rack-2      │ │ b-rack-2       │ │ >c3 L          ││ │                  │
-         ││  a3     a4    │ │  b3     b4     │ │  c4            ││ │                  │
-         │╰───────────────╯ ╰────────────────╯ ╰────────────────╯│ │                  │
-         ╰───────────────────────────────────────────────────────╯ ╰──────────────────╯
-         Shared  feed-7 (power) DEAD  a-rack-1, b-rack-1
-         L leader  x down
+         Domain        Replicas  │  Service     Quorum        Now       Data
+         ▾ us-east-1             │• catalogue   2 up, needs 2 no spare  safe
+          ▸ us-east-1a down      │• orders !    1 up, needs 2 READ-ONLY safe
+          ▸ us-east-1b down      │• carts       1 up, needs 2 DOWN 1/3  may lose writes
+          ▾ us-east-1c           │  billing     primary + 1   running   safe
+           ▾ dc-c                │
+            ▸ c-rack-1           │
+            ▾ c-rack-2           │
+        >      c3      leader    │
+               c4                │
+         ▸ eu-west-1             │
+         ↓ 2 more                │L leader  x down  • in c3  ! weak spot
          ─ orders-2 ───────────────────────────────────── lines 1 to 5 of 14: press 3 ─
           Quorum              Now        Data  RPO  RTO
           1 in sync, needs 2  READ-ONLY  safe  0    unbounded
@@ -503,54 +503,54 @@
           a1  DEAD  replica, in a-rack-1, which lost feed-7 (power)
           b1  DEAD  replica, in b-rack-1, which lost feed-7 (power)
          ─ start › kill feed-7 ────────────────────────────────────────────────────────
-         K kill c3   W recover   u undo   S fix   D shut it down   ? help   q quit
+         K kill c3   W recover   u undo   S fix   Enter its shards   ? help   q quit
     # what has no room is counted, and Enter makes some
     - run: render --panel map racks.yaml kill rack-39
       exit: 0
       stdout: |2
-         racks.yaml (simulation)                       Replicas  Map  Shards  Timeline
+         racks.yaml (simulation)                       Map  Replicas  Shards  Timeline
 
           NO SPARE   kv has no spare.  rack-39 failed.
 
-         ┏>a stops 1 ━━━━━━━━━━━━━━━━━━━━━━━━━━━┓ ╭ b stops 1 ────────────────────────╮
-         ┃ row-1  ·                             ┃ │ c                        kv       │
-         ┃ row-2  ·                             ┃ │                                   │
-         ┃ row-3  ·                             ┃ │                                   │
-         ┃ hall   rack-39 DEAD          kv      ┃ │                                   │
-         ┗━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┛ ╰───────────────────────────────────╯
-         a has kv                                                 if it fails too: · ok
+         If killed    Stops Loses │  Service  Quorum         Now        Data
+               rack-30    -  -    │• kv !     2 up, needs 2  no spare   safe
+               rack-31    -  -    │
+               rack-32    -  -    │
+               rack-33    -  -    │
+               rack-34    -  -    │
+               rack-35    -  -    │
+               rack-36    -  -    │
+               rack-37    -  -    │
+               rack-38    -  -    │
+        >      rack-39  DEAD      │
+         ↑↓ 396 more  rack        │• in rack-39  ! weak spot
          ─ Now ────────────────────────────────────────────────────────────────────────
-         Service  Quorum         Now       Data
-         kv       2 up, needs 2  no spare  safe
-
-
-
-
+         All services are running.
 
 
 
 
          ─ start › kill rack-39 ───────────────────────────────────────────────────────
-         K kill a   u undo   Enter go into a   D shut it down   ? help   q quit
+         K heal rack-39   u undo   Enter its shards   Tab next view   ? help   q quit
     - run: render --panel map --keys "jlll<Enter>" racks.yaml kill rack-39
       exit: 0
       stdout: |2
-         racks.yaml (simulation)                       Replicas  Map  Shards  Timeline
+         racks.yaml (simulation)                       Map  Replicas  Shards  Timeline
 
           NO SPARE   kv has no spare.  rack-39 failed.
 
-         ╭ b › c stops 1 ─────────────────────────────────────────────────────────────╮
-         │ ┏>other ━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┓ │
-         │ ┃ stops 1                                                                ┃ │
-         │ ┃ kv                                                                     ┃ │
-         │ ┗━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┛ │
-         ╰────────────────────────────────────────────────────────────────────────────╯
-         other has kv                                        beside a name: if it fails
-         ─ If other fails too ─────────────────────────────────────────────────────────
-         kv would stop.
-         Service  Quorum         Then  Data
-         kv       1 up, needs 2  down  safe
+         ─ kv ─────────────────────────────────────────────────────────────────────────
+        > Quorum         Now       Data  RPO  RTO
+          2 up, needs 2  no spare  safe  0    0
+          rack-01  up    leader, in hall
+          rack-39  DEAD  replica, in hall
+          other    up    replica, in c
+          why:  2 of 3 replicas are up
+                losing one more can cause an outage
 
+          Next failures that would hurt:
+          rack rack-01  down
+          rack other    down
 
 
 
@@ -558,23 +558,23 @@
 
 
          ─ start › kill rack-39 ───────────────────────────────────────────────────────
-         K kill other   Esc back   u undo   D shut it down   w worst   ? help   q quit
+         ↑↓ choose   Esc back   u undo   w worst failures   ? help   q quit
     # replicas on zones are on their frames
     - run: render zones.yaml --keys 25 --size 80x12
       exit: 0
       stdout: |2
-         zones.yaml (simulation)                       Replicas  Map  Shards  Timeline
+         zones.yaml (simulation)                       Map  Replicas  Shards  Timeline
           ALL SERVICES UP
-         ┏>az-1 leader ━━━━━━━━━━┓ ╭ az-2 replica ─────────╮ ╭ az-3 replica ──────────╮
-         ┃ a1         a2         ┃ │ b1         b2         │ │ c1         c2          │
-         ┗━━━━━━━━━━━━━━━━━━━━━━━┛ ╰───────────────────────╯ ╰────────────────────────╯
-         ─ If az-1 fails ──────────────────────────────────────────────────────────────
-         db would have no spare.
-         Service  Quorum         Then      Data
-         db       2 up, needs 2  no spare  safe
-
+         Domain       Replicas  │  Service  Quorum         Now        Data
+        >▾ az-1       leader    │• db       3 up, needs 2  running    safe
+             a1                 │
+             a2                 │
+         ▸ az-2       replica   │
+         ▸ az-3       replica   │
+         az › node              │L leader  R replica  • in az-1
+         ─ If az-1 fails ─────────────────────────────────────── 1 more line: press 3 ─
          ─ Nothing real is touched. ───────────────────────────────────────────────────
-         ←↑↓→ choose   K kill az-1   D shut it down   v replicas   ? help   q quit
+         ←↑↓→ choose   K kill az-1   Enter zoom in   v replicas   ? help   q quit
 
 - name: screen-network
   why: "a network takes nothing down: its members are cut off by its death, and it can't be drained"
@@ -582,87 +582,87 @@
     - run: render --panel domains ../../../topologies/facebook-2021.yaml --size 110x24
       exit: 0
       stdout: |2
-         Facebook, October 2021 (simulation)                                         Replicas  Map  Shards  Timeline
+         Facebook, October 2021 (simulation)                                         Map  Replicas  Shards  Timeline
 
           ALL SERVICES UP   All requirements are met.
 
-         ┏>prineville · ━━━━━━━━━━━━━━━━━━━┓ ╭ forest-city · ──────────────────╮ ╭ lulea · ─────────────────────────╮
-         ┃ prn                             ┃ │ frc                             │ │ lla                              │
-         ┃   db-prn   ·    database        ┃ │   db-frc   ·    database        │ │   db-lla   ·    database         │
-         ┃   web-prn  ·    web, tools      ┃ │   web-frc  ·    web, tools      │ │   web-lla  ·    web, tools       │
-         ┗━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┛ ╰─────────────────────────────────╯ ╰──────────────────────────────────╯
-         ╭ edge stops 2 ────────────────────────────────────────────────────────────────────────────────────────────╮
-         │ pop-ams  ·                         pop-iad  ·                         pop-sin  ·                         │
-         │   ns-a  ·    name-servers            ns-b  ·    name-servers            ns-c  ·    name-servers          │
-         ╰──────────────────────────────────────────────────────────────────────────────────────────────────────────╯
-         Shared  backbone (network) ↓4  prineville, forest-city, lulea, pop-ams, 2 more
-         prineville has database, web, tools                                            if it fails: ↓N stops N  · ok
-         ─ If prineville fails ──────────────────────────────────────────────────────────────────────────────────────
-         Service         Quorum         Then         Data
-         database        2 up, needs 2  pauses 10 s  safe
-         └ web           2 of 3 up      pauses 10 s  -
-         └ tools         2 of 3 up      pauses 10 s  -
-         └ name-servers  3 of 3 up      pauses 10 s  -
+         If killed   Stops Loses │  Service         Quorum         Now        Data             If edge fails
+         ▾ prineville    -  -    │  database        3 up, needs 2  running    safe             -
+           ▸ prn         -  -    │  web             3 of 3 up      running    -                -
+         ▾ forest-city   -  -    │• name-servers    3 of 3 up      running    -                down
+           ▸ frc         -  -    │  tools           3 of 3 up      running    -                waits for name-servers
+         ▾ lulea         -  -    │
+           ▸ lla         -  -    │
+        >▸ edge          2  -    │
+         Shared                  │
+           backbone      4  -    │
+         region › site           │• has a replica in edge
+         ─ If edge fails ────────────────────────────────────────────────────────────────────────────────────────────
+         would stop: name-servers, tools
+         why:        name-servers would stop → tools
+
+
+
 
          ─ Nothing real is touched. The file has 1 scenario: press o. ───────────────────────────────────────────────
-         ←↑↓→ choose   K kill prineville   D shut it down   w worst failures   ? help   q quit
+         ←↑↓→ choose   K kill edge   Enter zoom in   Tab next view   D shut it down   w worst   ? help   q quit
     - run: render --panel domains ../../../topologies/facebook-2021.yaml --size 110x24 --keys G
       exit: 0
       stdout: |2
-         Facebook, October 2021 (simulation)                                         Replicas  Map  Shards  Timeline
+         Facebook, October 2021 (simulation)                                         Map  Replicas  Shards  Timeline
 
           ALL SERVICES UP   All requirements are met.
 
-         ╭ prineville · ───────────────────╮ ╭ forest-city · ──────────────────╮ ╭ lulea · ─────────────────────────╮
-         │ prn                             │ │ frc                             │ │ lla                              │
-         │   db-prn   ·    database        │ │   db-frc   ·    database        │ │   db-lla   ·    database         │
-         │   web-prn  ·    web, tools      │ │   web-frc  ·    web, tools      │ │   web-lla  ·    web, tools       │
-         ╰─────────────────────────────────╯ ╰─────────────────────────────────╯ ╰──────────────────────────────────╯
-         ╭ edge stops 2 ────────────────────────────────────────────────────────────────────────────────────────────╮
-         │ pop-ams  ·                         pop-iad  ·                         pop-sin  ·                         │
-         │   ns-a  ·    name-servers            ns-b  ·    name-servers            ns-c  ·    name-servers          │
-         ╰──────────────────────────────────────────────────────────────────────────────────────────────────────────╯
-         Shared >backbone (network) ↓4  prineville, forest-city, lulea, pop-ams, 2 more
-         backbone has prineville, forest-city, lulea, pop-ams, 2 more                   if it fails: ↓N stops N  · ok
+         If killed   Stops Loses │  Service         Quorum         Now        Data             If backbone fails
+         ▾ prineville    -  -    │• database        3 up, needs 2  running    safe             down
+           ▸ prn         -  -    │• web             3 of 3 up      running    -                waits for database
+         ▾ forest-city   -  -    │• name-servers    3 of 3 up      running    -                waits for web
+           ▸ frc         -  -    │• tools           3 of 3 up      running    -                waits for name-servers
+         ▾ lulea         -  -    │
+           ▸ lla         -  -    │
+         ▸ edge          2  -    │
+         Shared                  │
+        >  backbone      4  -    │
+         region › site           │• has a replica in backbone
          ─ If backbone fails ────────────────────────────────────────────────────────────────────────────────────────
-         Service           Quorum                Then                    Data
-         database          1 reachable, needs 2  down                    safe
-         └ web             side 1: 1 of 3 up     waits for database      -
-           └ name-servers  side 4: 1 of 3 up     waits for web           -
-             └ tools       side 1: 1 of 3 up     waits for name-servers  -
-         why:  database lost quorum → web → name-servers → tools
+         would stop: database, web, name-servers, tools
+         why:        database would lose quorum → web → name-servers → tools
+
+
+
+
          ─ Nothing real is touched. The file has 1 scenario: press o. ───────────────────────────────────────────────
-         ←↑↓→ choose   K kill backbone   w worst failures   ? help   q quit
+         ←↑↓→ choose   K kill backbone   Enter its shards   Tab next view   w worst failures   ? help   q quit
     - run: render --panel domains ../../../topologies/facebook-2021.yaml --size 110x24 --keys GK
       exit: 0
       stdout: |2
-         Facebook, October 2021 (simulation)                                         Replicas  Map  Shards  Timeline
+         Facebook, October 2021 (simulation)                                         Map  Replicas  Shards  Timeline
 
           OUTAGE   All 4 services stop.  backbone (network) failed.
 
-         ╭ prineville · ───────────────────╮┊╭ forest-city · ──────────────────╮┊╭ lulea · ─────────────────────────╮
-         │ prn                             │┊│ frc                             │┊│ lla                              │
-         │   db-prn   ·    database        │┊│   db-frc   ·    database        │┊│   db-lla   ·    database         │
-         │   web-prn  ·    web, tools      │┊│   web-frc  ·    web, tools      │┊│   web-lla  ·    web, tools       │
-         ╰─────────────────────────────────╯┊╰─────────────────────────────────╯┊╰──────────────────────────────────╯
-         ┈ edge · ┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈┈
-         │ pop-ams  ·                        ┊pop-iad  ·                        ┊pop-sin  ·                         │
-         │   ns-a  ·    name-servers         ┊  ns-b  ·    name-servers         ┊  ns-c  ·    name-servers          │
-         ╰──────────────────────────────────────────────────────────────────────────────────────────────────────────╯
-         Shared >backbone (network) DEAD  prineville, forest-city, lulea, pop-ams, 2 more
-         backbone has prineville, forest-city, lulea, pop-ams, 2 more                           if it fails too: · ok
-         ─ Now ─────────────────────────────────────────────────────────────────────────────── 1 more line: press 3 ─
-         Service           Quorum                Now                     Data
-         database          1 reachable, needs 2  DOWN                    safe
-         └ web             side 1: 1 of 3 up     WAITS FOR database      -
-           └ name-servers  side 4: 1 of 3 up     WAITS FOR web           -
-             └ tools       side 1: 1 of 3 up     WAITS FOR name-servers  -
-         sides:  clients can't write on any of the 6
+         If killed   Stops Loses │  Service         Quorum      Now        Data
+         ▾ prineville    -  -    1• database        1, needs 2  DOWN       safe
+           ▸ prn         -  -    1• web             1, needs 1  WAITS      -
+         ▾ forest-city   -  -    2• name-servers    1, needs 1  WAITS      -
+           ▸ frc         -  -    2• tools           1, needs 1  WAITS      -
+         ▾ lulea         -  -    3
+           ▸ lla         -  -    3
+         ▸ edge          -  -    │
+         Shared                  │
+        >  backbone    DEAD      │
+         region › site           │• has a replica in backbone
+         ─ Now ──────────────────────────────────────────────────────────────────────────────────────────────────────
+         sides:   clients can't write on any of the 6
+         why:     database lost quorum → web → name-servers → tools
+         way out: database: bring back backbone
+
+
+
          ─ start › kill backbone ────────────────────────────────────────────────────────────────────────────────────
-         ←↑↓→ choose   K heal backbone   W recover   u undo   w worst failures   ? help   q quit
+         ←↑↓→ choose   K heal backbone   W recover   u undo   Enter its shards   Tab next view   ? help   q quit
 
 - name: map-services-of-a-region
-  why: The services of a whole region must not read as the end of its forecast or of its state.
+  why: A service on a whole region counts as being in it.
   yaml: |
     faultline: 1
     levels: [region, zone]
@@ -672,4 +672,4 @@
   steps:
     - run: render --panel map FILE --size 120x36 --keys '/west<Enter>K'
       exit: 0
-      text: ['west DEAD \(has carts\)', 'may lose all \(has carts\)']
+      text: ['west +region +DEAD', '• carts']

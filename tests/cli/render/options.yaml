@@ -81,74 +81,74 @@
     - run: render cluster.yaml --load 80% --keys Ky --size 140x12
       exit: 0
       stdout: |2
-         cluster.yaml (simulation)                                                                                 Replicas  Map  Shards  Timeline
+         cluster.yaml (simulation)                                                                                 Map  Replicas  Shards  Timeline
           OVERLOAD   kv is overloaded.  az-1 failed.
-         ┏>az-1 DEAD ━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┓ ╭ az-2 stops 1 ─────────────────────────────╮ ╭ az-3 stops 1 ──────────────────────────────╮
-         ┃ n1                   n2                   ┃ │ n3  160%                                  │ │ n4  160%                                   │
-         ┗━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┛ ╰───────────────────────────────────────────╯ ╰────────────────────────────────────────────╯
-         ─ Now ───────────────────────────────────────────────────────────────────────────────────────────────────────────── 1 more line: press 3 ─
-         Service  Quorum         Now         Data
-         kv       2 up, needs 2  OVERLOADED  safe
-         pauses:  2 s
-         load:    n3 is the busiest: 80% before, perhaps 160% afterward
+         If killed     Level Stops Loses │  Service  Quorum         Now         Data
+        >▾ az-1        az      DEAD      │• kv       2 up, needs 2  OVERLOADED  safe
+             n1        node    DEAD      │
+             n2        node    DEAD      │
+         ▾ az-2        az        1  -    │
+             n3        node    160%      │
+         ▸ az-3        az      n4 160%   │
+                                         │• has a replica in az-1
          faultline whatif cluster.yaml kill az-1 --load 80%   (sent to the terminal's clipboard)
-         ←↑↓→ choose   K heal az-1   u undo   w worst failures   ? help   q quit
+         ←↑↓→ choose   K heal az-1   u undo   Enter zoom in   Tab next view   w worst failures   ? help   q quit
     - run: render etcd.yaml --nodes 2x2 --keys Ky --size 140x12
       exit: 0
       stdout: |2
-         Worst permitted placements (simulation)                                                                   Replicas  Map  Shards  Timeline
-          OUTAGE   etcd stops.  zone-1 failed.
-         ┏>zone-1 DEAD ━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┓ ╭ zone-2 may lose all ──────────────────────────────────────────────╮
-         ┃ node-1-1                        node-1-2                         ┃ │ node-2-1  †                     node-2-2  ·                       │
-         ┗━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┛ ╰───────────────────────────────────────────────────────────────────╯
-         ─ Now ────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────
-         Service  Quorum         Now   Data
-         etcd     1 up, needs 2  DOWN  may lose writes
-         why:  may lose whatever node-2-1 hadn't received: little if it was keeping up
-
-         faultline whatif etcd.yaml kill zone-1 --nodes 2x2   (sent to the terminal's clipboard)
-         ←↑↓→ choose   K heal zone-1   W recover   u undo   S fix   w worst failures   ? help   q quit
+         Worst permitted placements (simulation)                                                                   Map  Replicas  Shards  Timeline
+          OUTAGE   etcd stops.  node-1-1 failed.
+         If killed     Level Stops Loses │  Service  Quorum         Now        Data
+         ▾ zone-1      az        -  -    │• etcd !   1 up, needs 2  DOWN       may lose writes
+        >    node-1-1  node    DEAD      │
+             node-1-2  node      -  -    │
+         ▾ zone-2      az        -  all  │
+             node-2-1  node      -  all  │
+             node-2-2  node      -  -    │
+                                         │• has a replica in node-1-1  ! weak spot
+         faultline whatif etcd.yaml kill node-1-1 --nodes 2x2   (sent to the terminal's clipboard)
+         ←↑↓→ choose   K heal node-1-1   W recover   u undo   S fix   Enter its shards   Tab next view   w worst failures   ? help   q quit
     - run: render --load 80% --keys Ky --size 140x12
       exit: 0
       stdout: |2
-         An online shop (simulation)                                                                               Replicas  Map  Shards  Timeline
-          OUTAGE   3 of 4 services stop, 3 have no copy left, billing loses writes.  us-east-1 failed.
-        >us-east-1 DEAD                                                                                                  eu-west-1 ↓1†
-          us-east-1a                           us-east-1b                           us-east-1c                            eu-west-1a
-           dc-a     a-rack-1     a-rack-2       dc-b     b-rack-1     b-rack-2       dc-c     c-rack-1     c-rack-2        dc-d     d-rack-1 120%
-         Shared  feed-7 (power) ·  a-rack-1, b-rack-1
-         ─ Now ──────────────────────────────────────────────────────────────────────────────────────────────────────────── 7 more lines: press 3 ─
-         Service              Quorum         Now   Data
-         catalogue, 4 shards  0 up, needs 2  DOWN  may lose all
-         2 more stop (orders and carts), 2 have no copy (orders and carts), 1 LOST writes (billing): press 3
-         faultline --after 'kill us-east-1' --load 80%   (sent to the terminal's clipboard)
-         ←↑↓→ choose   K heal us-east-1   W recover   u undo   S fix   Enter go into us-east-1   w worst failures   ? help   q quit
+         An online shop (simulation)                                                                               Map  Replicas  Shards  Timeline
+          DATA LOSS   billing loses writes.  us-east-1a failed.
+         If killed       Level  Stops Loses │  Service      Quorum              Now         Data
+         ▾ us-east-1     region     3  all  │• catalogue    2 up, needs 2       OVERLOADED  safe
+        >  ▸ us-east-1a  az       DEAD      │• orders !     2 in sync, needs 2  OVERLOADED  safe
+           ▸ us-east-1b  az       b2 147%   │• carts        2 up, needs 2       OVERLOADED  safe
+           ▸ us-east-1c  az       c1 120%   │• billing      primary only        OVERLOADED  LOST up to 1 s
+         ▸ eu-west-1     region   d1 120%   │
+         Shared                             │
+         ↓ 1 more                           │• has a replica in us-east-1a  ! weak spot
+         faultline --after 'kill us-east-1a' --load 80%   (sent to the terminal's clipboard)
+         ←↑↓→ choose   K heal us-east-1a   W recover   u undo   S fix   Enter zoom in   Tab next view   w worst failures   ? help   q quit
 
 - name: render-scenario
   run: render --panel domains ../shop/input.yaml --scenario double --size 80x24 --ascii
   exit: 0
   stdout: |2
-     Shop (simulation)                             Replicas  Map  Shards  Timeline
+     Shop (simulation)                             Map  Replicas  Shards  Timeline
 
       OUTAGE   2 of 3 services stop, carts has no copy left.  eu-1 and eu-2 failed.
 
-     +>eu<stops 1@ -----------------------------------------+ + us . -------------+
-     |+ eu-1 DEAD ----+ + eu-2 DEAD ----+ + eu-3 stops 1@ -+| |+ us-1 -----------+|
-     || dc-a          | | dc-b          | | dc-c           || || dc-d            ||
-     ||   rack-1      | |   rack-1      | |   rack-1 -1@   || ||   rack-1 .      ||
-     ||     n1        | |     n4        | |     n6 -1@     || ||     n7 .        ||
-     ||     n2        | |     n5        | |                || ||     n8 .        ||
-     ||   rack-2      | |               | |                || |+-----------------+|
-     ||     n3        | |               | |                || |                   |
-     |+---------------+ +---------------+ +----------------+| |                   |
-     +------------------------------------------------------+ +-------------------+
-     Shared  feed-7 (power) .  dc-a, dc-b
-     eu has orders, 2 more        if it fails too: -N stops N  @ no copy left  . ok
-     - Now ------------------------------------------------ 2 more lines: press 3 -
-     Service           Quorum         Now      Data
-     carts             0 up, needs 2  DOWN     may lose all
-     orders, 3 shards  1 up, needs 2  DOWN     may lose writes
-     archive           primary only   running  safe
-     why:  carts   no copy of the data is up, and there is no backup
+     If killed  Stops Loses |  Service    Quorum         Now        Data
+     - eu          +1  all  |o orders     1 up, needs 2  DOWN       may lose writes
+    >  - eu-1     DEAD      |o carts !    0 up, needs 2  DOWN       may lose all
+         + dc-a   DEAD      |  archive    primary only   running    safe
+       - eu-2     DEAD      |
+         + dc-b   DEAD      |
+       + eu-3      +1  all  |
+     - us           -  -    |
+       + us-1       -  -    |
+     Shared                 |
+       feed-7       -  -    |
+     region > az > dc       |o in eu-1  ! weak spot
+     - Now ------------------------------------------------------------------------
+     why:     orders and carts lost quorum
+     way out: carts: bring back eu-1
+              orders: bring back eu-1 or eu-2
+              or force a quorum, if possible (loses what survivors lack)
+
      - start > kill eu-1 eu-2 -----------------------------------------------------
-     K kill eu   P present   W recover   u undo   S fix   w worst   ? help   q quit
+     K heal eu-1   P present   W recover   u undo   S fix   ? help   q quit

@@ -3,7 +3,7 @@
     - run: render ../shop/input.yaml kill eu-1 --panel groups --ascii
       exit: 0
       stdout: |2
-         Shop (simulation)                             Replicas  Map  Shards  Timeline
+         Shop (simulation)                             Map  Replicas  Shards  Timeline
 
           OUTAGE   carts stops and has no copy left.  eu-1 failed.
 
@@ -30,26 +30,26 @@
     - run: render ../shop/input.yaml kill eu-1 --panel why --ascii --size 60x16
       exit: 0
       stdout: |2
-         Shop (simulation)         Replicas  Map  Shards  Timeline
+         Shop (simulation)         Map  Replicas  Shards  Timeline
           OUTAGE   carts stops and has no copy left.  eu-1 failed.
-         - Problems ------------------------- lines 1 to 11 of 21 -
+         - Problems ------------------------- lines 1 to 11 of 13 -
         > may lose all  carts
           DOWN          carts  0 up, needs 2
           why:          carts  no copy of the data is up, and there
                                is no backup
+          way out:      carts  bring back eu-1
           pauses:       orders  7 s
           terms:        'may lose' means lost if eu-1 never returns
           ! carts must survive any one AZ, but all 3 replicas are
             in eu-1.
 
-          eu (region)
-          If it fails: 2 services stop, 1 may lose all, 1 may lose
+          eu-1 (AZ)
          - start > kill eu-1 --------------------------------------
          Esc back   W recover   u undo   S fix   w worst   ? help
     - run: render ../shop/input.yaml kill eu-1 --panel timeline --ascii --size 60x16
       exit: 0
       stdout: |2
-         Shop (simulation)         Replicas  Map  Shards  Timeline
+         Shop (simulation)         Map  Replicas  Shards  Timeline
           OUTAGE   carts stops and has no copy left.  eu-1 failed.
          0   start
            all running
@@ -68,7 +68,7 @@
     - run: render ../shop/input.yaml kill eu-1 --panel services --ascii --size 60x16
       exit: 0
       stdout: |2
-         Shop (simulation)         Replicas  Map  Shards  Timeline
+         Shop (simulation)         Map  Replicas  Shards  Timeline
           OUTAGE   carts stops and has no copy left.  eu-1 failed.
           Services
          What is the worst if one more fails?
@@ -146,34 +146,34 @@
     - run: render --panel domains input.yaml
       exit: 0
       stdout: |2
-         Five voters over three regions (simulation)   Replicas  Map  Shards  Timeline
+         Five voters over three regions (simulation)   Map  Replicas  Shards  Timeline
 
           ALL SERVICES UP   All requirements are met.
 
-         ┏>us-east-1 · ━━━━━━━━━━━━━━━━━━━━━━━┓ ╭ us-east-2 · ────────────────────────╮
-         ┃ use1-a  ·                          ┃ │ use2-a  ·                           │
-         ┃   dc-use1-a                        ┃ │   dc-use2-a                         │
-         ┃     rack-1  ·    e1  ·    e2  ·    ┃ │     rack-1  ·    o1  ·    o2  ·     │
-         ┃ use1-b  ·                          ┃ │ use2-b  ·                           │
-         ┃   dc-use1-b                        ┃ │   dc-use2-b                         │
-         ┃     rack-1  ·    e3  ·    e4  ·    ┃ │     rack-1  ·    o3  ·    o4  ·     │
-         ┗━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┛ ╰─────────────────────────────────────╯
-         ╭ us-west-2 · ───────────────────────────────────────────────────────────────╮
-         │ usw2-a  ·                            usw2-b  ·                             │
-         │   dc-usw2-a                            dc-usw2-b                           │
-         │     rack-1  ·    w1  ·     w2  ·         rack-1  ·    w3  ·                │
-         ╰────────────────────────────────────────────────────────────────────────────╯
-         us-east-1 has accounts                                       if it fails: · ok
+         If killed   Stops Loses │  Service     Quorum         Now        Data
+        >▾ us-east-1     -  -    │• accounts    5 up, needs 3  running    safe
+          ▾ use1-a       -  -    │
+           ▸ dc-use1-a   -  -    │
+          ▸ use1-b       -  -    │
+         ▾ us-east-2     -  -    │
+          ▸ use2-a       -  -    │
+          ▸ use2-b       -  -    │
+         ▾ us-west-2     -  -    │
+          ▸ usw2-a       -  -    │
+          ▸ usw2-b       -  -    │
+         region › az › dc        │• in us-east-1
          ─ If us-east-1 fails ─────────────────────────────────────────────────────────
-         Service             Quorum         Then      Data
-         accounts, 4 shards  3 up, needs 3  no spare  safe
+         would stop: nothing
+
+
+
 
          ─ Nothing real is touched. The file has 1 scenario: press o. ─────────────────
-         ←↑↓→ choose   K kill us-east-1   D shut it down   w worst   ? help   q quit
+         ←↑↓→ choose   K kill us-east-1   Enter zoom in   Tab view   ? help   q quit
     - run: render --panel domains --keys '23' input.yaml
       exit: 0
       stdout: |2
-         Five voters over three regions (simulation)   Replicas  Map  Shards  Timeline
+         Five voters over three regions (simulation)   Map  Replicas  Shards  Timeline
 
           ALL SERVICES UP   All requirements are met.
 
@@ -200,7 +200,7 @@
     - run: render --panel domains --size 120x36 --keys '/o1<Enter>K2' input.yaml
       exit: 0
       stdout: |2
-         Five voters over three regions (simulation)                                           Replicas  Map  Shards  Timeline
+         Five voters over three regions (simulation)                                           Map  Replicas  Shards  Timeline
 
           ALL SERVICES UP   accounts keeps running.  o1 failed.
 
@@ -251,20 +251,20 @@
     - run: render --keys '' input.yaml kill b1 then slow b2 200ms --size 120x36
       exit: 0
       stdout: |2
-         input.yaml (simulation)                                                               Replicas  Map  Shards  Timeline
+         input.yaml (simulation)                                                               Map  Replicas  Shards  Timeline
 
           OVERLOAD   o is overloaded.  b1 failed.
 
-         ┏>a DEAD ━━━━━━━━━━━━━━━━━━━━━━━━━━━━┓ ╭ b · ────────────────────────────────╮ ╭ c · ────────────────────────────────╮
-         ┃ b1  DEAD o                         ┃ │ b2  120% o                          │ │ b3  ·    o                          │
-         ┗━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┛ ╰─────────────────────────────────────╯ ╰─────────────────────────────────────╯
-         a has o                                                                                          if it fails too: · ok
-         ─ Now ──────────────────────────────────────────────────────────────────────────────────────── 3 more lines: press 3 ─
-         Service          Quorum              Now         Data
-         o, 3 partitions  2 in sync, needs 1  OVERLOADED  safe
-         why:   writes wait for b2
-                no failover starts while b2 answers within 9 s
-         load:  b2 is the busiest: 60% before, at least 120% afterward
+         If killed     Level Stops Loses │  Service  Quorum              Now         Data
+         ▾ a           az      DEAD      │• o        2 in sync, needs 1  OVERLOADED  safe
+        >    b1        node    DEAD      │
+         ▾ b           az        -  -    │
+             b2        node    120%      │
+         ▾ c           az        -  -    │
+             b3        node      -  -    │
+                                         │• has a replica in b1
+         ─ Now ────────────────────────────────────────────────────────────────────────────────────────────────────────────────
+         load: b2 is the busiest: 60% before, at least 120% afterward
 
 
 
@@ -286,81 +286,81 @@
 
 
          ─ start › kill b1 › slow b2 200ms ────────────────────────────────────────────────────────────────────────────────────
-         ←↑↓→ choose   K keep a dead   u undo   w worst failures   Z slow it down   ? help   q quit
+         ←↑↓→ choose   K heal b1   u undo   Enter its shards   Tab next view   w worst failures   Z slow   ? help   q quit
     - run: render --keys '' ../../../topologies/kafka-like.yaml --load 60%
       exit: 0
       stdout: |2
-         Twelve brokers, sixty partitions, one mispl…  Replicas  Map  Shards  Timeline
+         Twelve brokers, sixty partitions, one mispl…  Map  Replicas  Shards  Timeline
 
           ALL SERVICES UP   2 requirements are missed.  ≈ orders
 
-         ┏>us-east-1 stops 1, may lose all ━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┓
-         ┃╭ us-east-1a impairs ───────────────╮ ╭ us-east-1b stops 1 ────────────────╮┃
-         ┃│ a-rack-1  ½    b01  ½    orders   │ │ b-rack-1  ↓1   b05≈ ½    orders    │┃
-         ┃│                b02  ½    orders   │ │                b06≈ ½    orders    │┃
-         ┃│ a-rack-2  ½    b03  ½    orders   │ │ b-rack-2  ½    b07  ½    orders    │┃
-         ┃│                b04  ½    orders   │ │                b08  ½    orders    │┃
-         ┃╰───────────────────────────────────╯ ╰────────────────────────────────────╯┃
-         ┃╭ us-east-1c impairs ──────────────────────────────────────────────────────╮┃
-         ┃│ c-rack-1  ½    b09  ½    orders     c-rack-2  ½    b11  ½    orders      │┃
-         ┃│                b10  ½    orders                    b12  ½    orders      │┃
-         ┃╰──────────────────────────────────────────────────────────────────────────╯┃
-         ┗━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┛
-         us-east-1 has orders      if it fails: ↓N stops N  ½ impairs some  ≈ too close
-         ─ If us-east-1 fails ───────────────────────────────── 4 more lines: press 3 ─
-         orders would stop and have no copy left.
-         Service                Quorum              Then  Data
-         orders, 60 partitions  0 in sync, needs 2  down  may lose all, loses up to 30
-                                                          s
+         If killed   Stops Loses │  Service   Quorum         Now        Data
+         ▾ us-east-1     1  all  │• orders ≈  3 up, needs 2  running    safe
+          ▾ us-east-1a  impairs  │
+           ▸ a-rack-1   impairs  │
+           ▸ a-rack-2   impairs  │
+        > ▾ us-east-1b   1  -    │
+           ▸ b-rack-1≈   1  -    │
+           ▸ b-rack-2   impairs  │
+          ▾ us-east-1c  impairs  │
+           ▸ c-rack-1   impairs  │
+           ▸ c-rack-2   impairs  │
+         region › az › rack      │• in us-east-1b  ≈ too close
+         ─ If us-east-1b fails ──────────────────────────────── 3 more lines: press 3 ─
+         would stop: orders
+         overloads:  orders
+         load:       b09 is the busiest: 60% before, at least 132% afterward
+                     3 others are over capacity
+         ! 'orders-37' breaks anti-affinity: 2 replicas in us-east-1b.
          ─ Nothing real is touched. The file has 2 scenarios: press o. ────────────────
-         ←↑↓→ choose   K kill us-east-1   S fix   D shut it down   ? help   q quit
+         ←↑↓→ choose   K kill us-east-1b   S fix   Enter zoom in   ? help   q quit
     - run: render --keys '' ../../../topologies/kafka-like.yaml --load 60% kill us-east-1a --size 44x40
       exit: 0
       stdout: |2
          Twelve brokers, sixty partitions, one…
-         Replicas   Map   Shards │ Timeline
+         Map   Replicas │ Shards │ Timeline
 
           OVERLOAD   orders is overloaded.
           us-east-1a failed.
 
-         ┏>us-east-1 stops 1, may lose all ━━━━━━━┓
-         ┃╭ us-east-1a DEAD ─────────────────────╮┃
-         ┃│ a-rack-1                             │┃
-         ┃│   b01       orders                   │┃
-         ┃│   b02       orders                   │┃
-         ┃│ a-rack-2                             │┃
-         ┃│   b03       orders                   │┃
-         ┃│   b04       orders                   │┃
-         ┃╰──────────────────────────────────────╯┃
-         ┃╭ us-east-1b stops 1 ──────────────────╮┃
-         ┃│ b-rack-1  ↓1                         │┃
-         ┃│   b05≈ 120% orders                   │┃
-         ┃│   b06≈ 120% orders                   │┃
-         ┃│ b-rack-2  ↓1                         │┃
-         ┃│   b07  120% orders                   │┃
-         ┃│   b08  120% orders                   │┃
-         ┃╰──────────────────────────────────────╯┃
-         ┃╭ us-east-1c stops 1 ──────────────────╮┃
-         ┃│ c-rack-1  ↓1                         │┃
-         ┃│   b09  ↓1   orders                   │┃
-         ┃│   b10  ↓1   orders                   │┃
-         ┃│ c-rack-2  ↓1                         │┃
-         ┃│   b11  ↓1   orders                   │┃
-         ┃│   b12  ↓1   orders                   │┃
-         ┃╰──────────────────────────────────────╯┃
-         ┗━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┛
-           if it fails too: ↓N stops N  ≈ too close
-         ─ Now ──────────── 6 more lines: press 3 ─
-         orders, 59 of 60 partitions
-           2 in sync, needs 2  OVERLOADED  safe
+         If killed       Level  Stops Loses
+         ▾ us-east-1     region     1  all
+        >  ▾ us-east-1a  az       DEAD
+             ▾ a-rack-1  rack     DEAD
+                 b01     broker   DEAD
+                 b02     broker   DEAD
+             ▾ a-rack-2  rack     DEAD
+                 b03     broker   DEAD
+                 b04     broker   DEAD
+           ▾ us-east-1b  az         1  -
+             ▾ b-rack-1  rack       1  -
+                 b05≈    broker   120%
+                 b06≈    broker   120%
+             ▾ b-rack-2  rack       1  -
+                 b07     broker   120%
+                 b08     broker   120%
+           ▾ us-east-1c  az         1  -
+             ▸ c-rack-1  rack       1  -
+             ▸ c-rack-2  rack       1  -
+
+           Service   Quorum         Now        Data
+         • orders ≈  2 up, needs 2  OVERLOAD   safe
+         • in us-east-1a  ≈ too close
+         ─ Now ────────────────────────────────────
+         load:   b05 is the busiest: 60% before, at
+                   least 120% afterward
+                 3 others are over capacity
+         pauses: orders, 59 of 60 partitions: 9 s
+
+
 
 
          ─ start › kill us-east-1a ────────────────
-         K kill us-east-1   u undo   S fix   ? help
+         K heal us-east-1a   u undo   S fix   ? help
     - run: render ../../../topologies/kafka-like.yaml --load 60% --panel services
       exit: 0
       stdout: |2
-         Twelve brokers, sixty partitions, one mispl…  Replicas  Map  Shards  Timeline
+         Twelve brokers, sixty partitions, one mispl…  Map  Replicas  Shards  Timeline
 
           ALL SERVICES UP   2 requirements are missed.  ≈ orders
 
@@ -387,13 +387,13 @@
     - run: render ../../../topologies/kafka-like.yaml --load 60% --panel services kill b05
       exit: 0
       stdout: |2
-         Twelve brokers, sixty partitions, one mispl…  Replicas  Map  Shards  Timeline
+         Twelve brokers, sixty partitions, one mispl…  Map  Replicas  Shards  Timeline
 
           OVERLOAD   orders is overloaded.  b05 failed.
 
           Services   What is the worst if one more fails?
          Service  Now         broker     rack       AZ         region
-        >orders   OVERLOADED  read-only  read-only  read-only  down, no copy
+        >orders   OVERLOADED  read-only  read-only  read-only  down, may lose
 
          ─ orders ─────────────────────────────────────────────────────────────────────
          Met while everything is up: survive az (data), survive 2 broker (data).
@@ -414,7 +414,7 @@
     - run: render ../../../topologies/kafka-like.yaml --load 60% --panel timeline kill b05
       exit: 0
       stdout: |2
-         Twelve brokers, sixty partitions, one mispl…  Replicas  Map  Shards  Timeline
+         Twelve brokers, sixty partitions, one mispl…  Map  Replicas  Shards  Timeline
 
           OVERLOAD   orders is overloaded.  b05 failed.
 
@@ -483,7 +483,7 @@
     - run: render --keys 2S --size 60x14 cluster.yaml
       exit: 0
       stdout: |2
-         cluster.yaml (simulation) Replicas  Map  Shards  Timeline
+         cluster.yaml (simulation) Map  Replicas  Shards  Timeline
           ALL SERVICES UP   3 requirements are missed.  ≈ orders
           Moves
          Shard     Change
@@ -500,7 +500,7 @@
     - run: render --keys 2jjS --size 60x14 cluster.yaml
       exit: 0
       stdout: |2
-         cluster.yaml (simulation) Replicas  Map  Shards  Timeline
+         cluster.yaml (simulation) Map  Replicas  Shards  Timeline
           ALL SERVICES UP   3 requirements are missed.  ≈ orders
           Moves
          Shard     Change
@@ -517,7 +517,7 @@
     - run: render --keys 2S --size 60x14 cluster.yaml kill a
       exit: 0
       stdout: |2
-         cluster.yaml (simulation) Replicas  Map  Shards  Timeline
+         cluster.yaml (simulation) Map  Replicas  Shards  Timeline
           OUTAGE   Both services stop.  a failed.
           Moves
          Shard     Change
@@ -550,7 +550,7 @@
     - run: render --keys S --size 60x14 cluster.yaml
       exit: 0
       stdout: |2
-         cluster.yaml (simulation) Replicas  Map  Shards  Timeline
+         cluster.yaml (simulation) Map  Replicas  Shards  Timeline
           ALL SERVICES UP   3 requirements are missed.  ≈ orders
           Moves
          Shard     Change
@@ -567,7 +567,7 @@
     - run: render --keys 2GS --size 60x14 cluster.yaml
       exit: 0
       stdout: |2
-         cluster.yaml (simulation) Replicas  Map  Shards  Timeline
+         cluster.yaml (simulation) Map  Replicas  Shards  Timeline
           ALL SERVICES UP   3 requirements are missed.  ≈ orders
           Moves
 
@@ -585,35 +585,35 @@
     - run: render --keys 'S<Enter>' --size 80x24 lagging.yaml
       exit: 0
       stdout: |2
-         lagging.yaml   1 edit not saved               Replicas  Map  Shards  Timeline
+         lagging.yaml   1 edit not saved               Map  Replicas  Shards  Timeline
 
           ALL SERVICES UP   All requirements are met.
 
-         ┏>r stops 1, may lose all ━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┓
-         ┃╭ a · ──────────────────────────────╮ ╭ b · ───────────────────────────────╮┃
-         ┃│ n1  ·    db                       │ │ n2  ·    db                        │┃
-         ┃╰───────────────────────────────────╯ ╰────────────────────────────────────╯┃
-         ┃╭ c · ─────────────────────────────────────────────────────────────────────╮┃
-         ┃│ n3  ·    db                                                              │┃
-         ┃╰──────────────────────────────────────────────────────────────────────────╯┃
-         ┗━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┛
-         r has db                                                     if it fails: · ok
-         ─ If r fails ─────────────────────────────────────────────────────────────────
-         db would stop and have no copy left.
-         Service  Quorum              Then  Data
-         db       0 in sync, needs 1  down  may lose all
+         If killed  Stops Loses │  Service  Quorum         Now        Data
+         ▾ r            1  all  │• db       2 up, needs 1  running    safe
+        >  ▾ a          -  -    │
+               n1       -  -    │
+           ▾ b          -  -    │
+               n2       -  -    │
+           ▾ c          -  -    │
+               n3       -  -    │
+         region › az › node     │• in a
+         ─ If a fails ─────────────────────────────────────────────────────────────────
+         would stop: nothing
+         also:       db pauses 40 s
+
 
 
 
 
 
          set 'synchronous_mode: true' for db. Press E to save.
-         E save   K kill r   u undo   D shut it down   w worst   ? help   q quit
+         K kill a   E save   u undo   Enter zoom in   Tab next view   ? help   q quit
     # where the requirement is about time, moving replicas doesn't help
     - run: render --keys S --size 80x24 slow.yaml
       exit: 0
       stdout: |2
-         slow.yaml (simulation)                        Replicas  Map  Shards  Timeline
+         slow.yaml (simulation)                        Map  Replicas  Shards  Timeline
 
           ALL SERVICES UP   1 requirement is missed.
 
@@ -685,17 +685,17 @@
          Z     slow down           m     each column's harm  c     larger domains
          Space mark several        d     maintenance batches /     find a name
          R     heal                W     how to recover      f     filter shards
-         T     let time pass                                 v     show replicas
-         u     undo                                          Tab   next view
-         :     type an action
-                                                             Show and keep
-         Repair the file                                     p     quiz mode
-         S     suggest a fix                                 P     present
-         E     save your edits                               o     scenarios, sessions
-         r     read the file again                           y     copy the command
-                                                             Y     save a picture
+         A     promote a standby                             v     show replicas
+         T     let time pass                                 Tab   next view
+         u     undo
+         :     type an action                                Show and keep
+                                                             p     quiz mode
+         Repair the file                                     P     present
+         S     suggest a fix                                 o     scenarios, sessions
+         E     save your edits                               y     copy the command
+         r     read the file again                           Y     save a picture
 
-         A filled or dim domain has failed. A frame says what its failure would do.
+         The tree says what each failure would do, and the table what is so now.
 
 
 
@@ -713,6 +713,7 @@
          Z               slow it down by 200 ms; again: as fast as before
          R               heal the selected domain; on a shard, its failed replicas
          T               let time pass: systems replace lost replicas
+         A               take the next step: promote, restore or force
          S               what should change, to meet requirements
          E               save your edits; shows them and asks first
          u [             undo the last step or edit
@@ -726,12 +727,11 @@
          p               quiz mode: predict first, then see
          P               presentation mode: slides for an audience
          /               find a name in the current list; in help, a word
-         n               next match
          PgDn more   / search help   ? help   Esc back
     - run: render --panel domains --keys ':kill a1<Enter>w<Right><Right>' input.yaml
       exit: 0
       stdout: |2
-         Payments (simulation)                         Replicas  Map  Shards  Timeline
+         Payments (simulation)                         Map  Replicas  Shards  Timeline
 
           NO SPARE   2 of 3 services have no spare.  a1 failed.
 
@@ -758,34 +758,34 @@
     - run: render --panel domains --keys ':kill rack<Tab>' input.yaml
       exit: 0
       stdout: |2
-         Payments (simulation)                         Replicas  Map  Shards  Timeline
+         Payments (simulation)                         Map  Replicas  Shards  Timeline
 
           ALL SERVICES UP
 
-         ┏>eu-west stops 3, may lose all ━━━━━━┓ ╭ us-east · ─────────────────────────╮
-         ┃ eu-west-a  stops 2, risks writes    ┃ │ us-east-a                          │
-         ┃   rack-1  ↓1Δ         rack-2  ·     ┃ │   rack-5  ·                        │
-         ┃     a1  ·    a2  ↓1Δ    a3  ·       ┃ │     d1  ·                          │
-         ┃ eu-west-b  ·                        ┃ │                                    │
-         ┃   rack-3  ·                         ┃ │                                    │
-         ┃     b1  ·           b2  ·           ┃ │                                    │
-         ┃ eu-west-c  ·                        ┃ │                                    │
-         ┃   rack-4  ·                         ┃ │                                    │
-         ┃     c1  ·           c2  ·           ┃ │                                    │
-         ┗━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┛ ╰────────────────────────────────────╯
-         Shared  feed-9 (power) ↓3Δ  rack-1, rack-3   kernel-6.1 (release) ·  c1, d1
-         eu-west has ledger, 2 more       if it fails: ↓N stops N  Δ risks writes  · ok
+         If killed  Stops Loses │  Service    Quorum         Now        Data
+         ▾ eu-west      3  all  │• ledger !   3 up, needs 2  running    safe
+        > ▸ eu-west-a   2  some │• events     3 up, needs 2  running    safe
+          ▾ eu-west-b   -  -    │• archive    primary only   running    safe
+           ▸ rack-3     -  -    │
+          ▸ eu-west-c   -  -    │
+         ▾ us-east      -  -    │
+          ▸ us-east-a   -  -    │
+         Shared                 │
+           feed-9       3  some │
+           kernel-6.1   -  -    │
+         region › az › rack     │• in eu-west-a  ! weak spot
          ─ Now ────────────────────────────────────────────────────────────────────────
-         Service           Quorum         Now      Data
-         ledger, 3 shards  3 up, needs 2  running  safe
-         and 2 more: running
+         All services are running.
          ! ledger-2 can lose its quorum at once: 2 of its 3 replicas are in eu-west-a.
+
+
+
          :  kill rack-
          rack-1  rack-2  rack-3  rack-4  rack-5
     - run: render --panel domains --size 120x40 --keys 'w' input.yaml
       exit: 0
       stdout: |2
-         Payments (simulation)                                                                 Replicas  Map  Shards  Timeline
+         Payments (simulation)                                                                 Map  Replicas  Shards  Timeline
 
           ALL SERVICES UP
 
@@ -865,7 +865,7 @@
     - run: render --panel domains --keys ':kill a1<Enter>wp<Right><Right>' input.yaml
       exit: 0
       stdout: |2
-         Payments (simulation)                         Replicas  Map  Shards  Timeline
+         Payments (simulation)                         Map  Replicas  Shards  Timeline
 
           NO SPARE   2 of 3 services have no spare.  a1 failed.
 
@@ -892,7 +892,7 @@
     - run: render --panel domains --size 120x36 --keys 'wp<Right><Right>t<Down>' input.yaml
       exit: 0
       stdout: |2
-         Payments (simulation)                                                                 Replicas  Map  Shards  Timeline
+         Payments (simulation)                                                                 Map  Replicas  Shards  Timeline
 
           ALL SERVICES UP
 
@@ -931,30 +931,30 @@
     - run: render --panel domains --keys 'wp<Right><Right><Enter>' input.yaml
       exit: 0
       stdout: |2
-         Payments (simulation)                         Replicas  Map  Shards  Timeline
+         Payments (simulation)                         Map  Replicas  Shards  Timeline
 
           ALL SERVICES UP
 
-         ╭ eu-west stops 3, may lose all ──────╮ ╭ us-east · ─────────────────────────╮
-         │ eu-west-a  stops 2, risks writes    │ │ us-east-a                          │
-         │   rack-1  ↓1Δ         rack-2  ·     │ │   rack-5  ·                        │
-         │    >*a1 ·    a2  ↓1Δ    a3  ·       │ │     d1  ·                          │
-         │ eu-west-b  ·                        │ │                                    │
-         │   rack-3  ·                         │ │                                    │
-         │     *b1 ·           b2  ·           │ │                                    │
-         │ eu-west-c  ·                        │ │                                    │
-         │   rack-4  ·                         │ │                                    │
-         │     c1  ·           c2  ·           │ │                                    │
-         ╰─────────────────────────────────────╯ ╰────────────────────────────────────╯
-         Shared  feed-9 (power) ↓3Δ  rack-1, rack-3   kernel-6.1 (release) ·  c1, d1
-         a1 has ledger, events            if it fails: ↓N stops N  Δ risks writes  · ok
-         ─ If a1 and b1 fail ────────────────────────────────── 3 more lines: press 3 ─
-         Service                Quorum              Then       Data
-         ledger, 2 of 3 shards  1 up, needs 2       down       may lose writes
-         ledger-1               3 up, needs 2       running    safe
-         events-1               1 in sync, needs 2  read-only  safe
+         If killed  Stops Loses │  Service    Quorum         Now        Data
+         ▾ eu-west      3  all  │• ledger !   3 up, needs 2  running    safe
+          ▾ eu-west-a   2  some │• events     3 up, needs 2  running    safe
+           ▾ rack-1     1  some │  archive    primary only   running    safe
+        >    *a1        -  -    │
+              a2        1  some │
+           ▸ rack-2     -  -    │
+          ▸ eu-west-b   -  -    │
+          ▸ eu-west-c   -  -    │
+         ▸ us-east      -  -    │
+         Shared                 │
+         ↓ 2 more               │• in a1  ! weak spot
+         ─ If a1 and b1 fail ──────────────────────────────────────────────────────────
+         would stop: ledger, events
+         may lose:   ledger (writes)
+         unknown:    events needs a majority of controllers, which the file lacks
+         The file requires nothing of ledger.
+         ! ledger-2 can lose its quorum at once: 2 of its 3 replicas are in eu-west-a.
          ─ Nothing real is touched. ───────────────────────────────────────────────────
-         ←↑↓→ choose   K kill the 2 marked   D shut it down   w worst   ? help   q quit
+         ←↑↓→ choose   K kill the 2 marked   Enter its shards   ? help   q quit
 
 - name: screen-panels
   files:
@@ -995,7 +995,7 @@
     - run: render --panel domains --keys ':kill rack-3<Enter>2' input.yaml
       exit: 0
       stdout: |2
-         Payments (simulation)                         Replicas  Map  Shards  Timeline
+         Payments (simulation)                         Map  Replicas  Shards  Timeline
 
           NO SPARE   2 of 3 services have no spare.  rack-3 failed.
 
@@ -1022,7 +1022,7 @@
     - run: render --panel domains --keys ':kill rack-3<Enter>2G3' input.yaml
       exit: 0
       stdout: |2
-         Payments (simulation)                         Replicas  Map  Shards  Timeline
+         Payments (simulation)                         Map  Replicas  Shards  Timeline
 
           NO SPARE   2 of 3 services have no spare.  rack-3 failed.
 
@@ -1049,7 +1049,7 @@
     - run: render --panel domains --keys ':kill rack-3<Enter>:kill c1<Enter>u4' input.yaml
       exit: 0
       stdout: |2
-         Payments (simulation)                         Replicas  Map  Shards  Timeline
+         Payments (simulation)                         Map  Replicas  Shards  Timeline
 
           NO SPARE   2 of 3 services have no spare.  rack-3 failed.
 
@@ -1076,7 +1076,7 @@
     - run: render --panel domains --keys ':kill rack-3<Enter>fat-risk<Enter>' input.yaml
       exit: 0
       stdout: |2
-         Payments (simulation)                         Replicas  Map  Shards  Timeline
+         Payments (simulation)                         Map  Replicas  Shards  Timeline
 
           NO SPARE   2 of 3 services have no spare.  rack-3 failed.
 
@@ -1103,30 +1103,30 @@
     - run: render --panel domains --keys '/west-b<Enter><Space>/west-c<Enter><Space>' input.yaml
       exit: 0
       stdout: |2
-         Payments (simulation)                         Replicas  Map  Shards  Timeline
+         Payments (simulation)                         Map  Replicas  Shards  Timeline
 
           ALL SERVICES UP
 
-         ╭ eu-west stops 3, may lose all ──────╮ ╭ us-east · ─────────────────────────╮
-         │ eu-west-a  stops 2, risks writes    │ │ us-east-a                          │
-         │   rack-1  ↓1Δ         rack-2  ·     │ │   rack-5  ·                        │
-         │     a1  ·    a2  ↓1Δ    a3  ·       │ │     d1  ·                          │
-         │ *eu-west-b ·                        │ │                                    │
-         │   rack-3  ·                         │ │                                    │
-         │     b1  ·           b2  ·           │ │                                    │
-         │>*eu-west-c ·                        │ │                                    │
-         │   rack-4  ·                         │ │                                    │
-         │     c1  ·           c2  ·           │ │                                    │
-         ╰─────────────────────────────────────╯ ╰────────────────────────────────────╯
-         Shared  feed-9 (power) ↓3Δ  rack-1, rack-3   kernel-6.1 (release) ·  c1, d1
-         eu-west-c has ledger, events     if it fails: ↓N stops N  Δ risks writes  · ok
-         ─ If eu-west-b and eu-west-c fail ──────────────────── 3 more lines: press 3 ─
-         Service                Quorum              Then       Data
-         ledger, 2 of 3 shards  1 up, needs 2       down       safe
-         ledger-2               2 up, needs 2       no spare   safe
-         events, 2 partitions   1 in sync, needs 2  read-only  safe
+         If killed  Stops Loses │  Service    Quorum         Now        Data
+         ▾ eu-west      3  all  │• ledger !   3 up, needs 2  running    safe
+          ▸ eu-west-a   2  some │• events     3 up, needs 2  running    safe
+          ▾*eu-west-b   -  -    │  archive    primary only   running    safe
+           ▸ rack-3     -  -    │
+        > ▸*eu-west-c   -  -    │
+         ▾ us-east      -  -    │
+          ▸ us-east-a   -  -    │
+         Shared                 │
+           feed-9       3  some │
+           kernel-6.1   -  -    │
+         region › az › rack     │• in eu-west-c  ! weak spot
+         ─ If eu-west-b and eu-west-c fail ────────────────────────────────────────────
+         would stop: ledger, events
+         unknown:    events needs a majority of controllers, which the file lacks
+         The file requires nothing of ledger.
+         ! ledger-2 can lose its quorum at once: 2 of its 3 replicas are in eu-west-a.
+
          ─ Nothing real is touched. ───────────────────────────────────────────────────
-         ←↑↓→ choose   K kill the 2 marked   D shut it down   w worst   ? help   q quit
+         ←↑↓→ choose   K kill the 2 marked   Enter zoom in   Tab view   ? help   q quit
 
 - name: screen-requirements
   fixture: screen-requirements
@@ -1135,30 +1135,30 @@
     - run: render --keys '' --ascii --size 80x20 input.yaml
       exit: 0
       stdout: |2
-         input.yaml (simulation)                       Replicas  Map  Shards  Timeline
+         input.yaml (simulation)                       Map  Replicas  Shards  Timeline
           ALL SERVICES UP   1 requirement is missed.
-         +>z1<-------------------+ + z2 . -----------------+ + z3 . ------------------+
-         | k1  $    db, kv       | | k2  .    db, kv       | | k3  .    db            |
-         | k4  .    kv           | |                       | |                        |
-         + stops 1, risks writes + +-----------------------+ +------------------------+
-         z1 has db, kv                                if it fails: $ risks writes  . ok
+         If killed  Stops Loses |  Service  Quorum         Now        Data
+        >- z1           1  some |o db       primary + 2    running    safe
+             k1         -  some |o kv !     3 up, needs 2  running    safe
+             k4         -  -    |
+         - z2           -  -    |
+             k2         -  -    |
+         - z3           -  -    |
+             k3         -  -    |
+         az > node              |o in z1  ! weak spot
          - If z1 fails ----------------------------------------------------------------
-         kv would stop, db would lose writes.
-         Service  Quorum         Then         Data
-         kv       1 up, needs 2  down         may lose writes
-         db       primary + 1    pauses 40 s  loses up to 30 s
+         would stop: kv
+         loses:      db (30 s)
+         may lose:   kv (writes)
+         also:       db pauses 40 s
          ! kv must survive any one AZ, but 2 of its 3 replicas are in z1.
 
-
-
-
-
          - Nothing real is touched. ---------------------------------------------------
-         arrows choose   K kill z1   S fix   D shut it down   w worst   ? help   q quit
+         arrows choose   K kill z1   S fix   Enter zoom in   Tab view   ? help   q quit
     - run: render --ascii --size 80x20 --panel groups input.yaml kill z3
       exit: 0
       stdout: |2
-         input.yaml (simulation)                       Replicas  Map  Shards  Timeline
+         input.yaml (simulation)                       Map  Replicas  Shards  Timeline
           ALL SERVICES UP   Both services keep running.  z3 failed.
          Shard     Data             Now                           Quorum
         >db        safe             degraded                      primary + 1
@@ -1181,22 +1181,22 @@
     - run: render --ascii --size 80x12 --keys K input.yaml
       exit: 0
       stdout: |2
-         input.yaml (simulation)                       Replicas  Map  Shards  Timeline
+         input.yaml (simulation)                       Map  Replicas  Shards  Timeline
           OUTAGE   kv stops, db loses writes.  z1 failed.
-         +>z1<DEAD --------------+ + z2 may lose all ------+ + z3 . ------------------+
-         | k1         k4         | | k2  @                 | | k3  .                  |
-         +-----------------------+ +-----------------------+ +------------------------+
-         - Now ------------------------------------------------ 4 more lines: press 3 -
-         Service  Quorum         Now       Data
-         kv       1 up, needs 2  DOWN      may lose writes
-         db       primary + 1    degraded  LOST up to 30 s
-         why:     kv  may lose whatever k2 hadn't received: little if it was keeping up
+         If killed  Stops Loses |  Service  Quorum         Now        Data
+        >- z1         DEAD      |o db       primary + 1    degraded   LOST up to 30 s
+             k1       DEAD      |o kv !     1 up, needs 2  DOWN       may lose writes
+             k4       DEAD      |
+         - z2           -  all  |
+             k2         -  all  |
+         + z3           -  -    |
+         az > node              |o in z1  ! weak spot
          - start > kill z1 ------------------------------------------------------------
-         K heal z1   W recover   u undo   S fix   w worst failures   ? help   q quit
+         K heal z1   W recover   u undo   S fix   Enter zoom in   ? help   q quit
     - run: render --ascii --size 80x14 --panel services input.yaml
       exit: 0
       stdout: |2
-         input.yaml (simulation)                       Replicas  Map  Shards  Timeline
+         input.yaml (simulation)                       Map  Replicas  Shards  Timeline
           ALL SERVICES UP   1 requirement is missed.
           Services   What is the worst if one fails?
          Service  node                       AZ
@@ -1214,40 +1214,40 @@
     - run: render --keys '' --ascii --size 80x12 accepted/by-comment.yaml
       exit: 0
       stdout: |2
-         accepted/by-comment.yaml (simulation)         Replicas  Map  Shards  Timeline
+         accepted/by-comment.yaml (simulation)         Map  Replicas  Shards  Timeline
           ALL SERVICES UP   All requirements are met.
-         +>z1<-------------------+ + z2 . -----------------+ + z3 . ------------------+
-         | k1  $      k4  .      | | k2  .                 | | k3  .                  |
-         + stops 1, risks writes + +-----------------------+ +------------------------+
-         - If z1 fails ----------------------------------------------------------------
-         Service  Quorum         Then         Data
-         kv       1 up, needs 2  down         may lose writes
-         db       primary + 1    pauses 40 s  loses up to 30 s
-
+         If killed  Stops Loses |  Service  Quorum         Now        Data
+        >- z1           1  some |o db       primary + 2    running    safe
+             k1         -  some |o kv       3 up, needs 2  running    safe
+             k4         -  -    |
+         - z2           -  -    |
+             k2         -  -    |
+         + z3           -  -    |
+         az > node              |o in z1
          - Nothing real is touched. ---------------------------------------------------
-         arrows choose   K kill z1   D shut it down   w worst failures   ? help   q quit
+         arrows choose   K kill z1   Enter zoom in   Tab next view   ? help   q quit
     - run: render --keys '' --ascii --size 80x12 accepted/by-settings.yaml
       exit: 0
       stdout: |2
-         accepted/by-settings.yaml (simulation)        Replicas  Map  Shards  Timeline
+         accepted/by-settings.yaml (simulation)        Map  Replicas  Shards  Timeline
           ALL SERVICES UP   All requirements are met.
-         +>z1<-------------------+ + z2 . -----------------+ + z3 . ------------------+
-         | k1  $      k4  .      | | k2  .                 | | k3  .                  |
-         + stops 1, risks writes + +-----------------------+ +------------------------+
-         - If z1 fails ----------------------------------------------------------------
-         Service  Quorum         Then         Data
-         kv       1 up, needs 2  down         may lose writes
-         db       primary + 1    pauses 40 s  loses up to 30 s
-
+         If killed  Stops Loses |  Service  Quorum         Now        Data
+        >- z1           1  some |o db       primary + 2    running    safe
+             k1         -  some |o kv       3 up, needs 2  running    safe
+             k4         -  -    |
+         - z2           -  -    |
+             k2         -  -    |
+         + z3           -  -    |
+         az > node              |o in z1
          - Nothing real is touched. ---------------------------------------------------
-         arrows choose   K kill z1   D shut it down   w worst failures   ? help   q quit
+         arrows choose   K kill z1   Enter zoom in   Tab next view   ? help   q quit
 
 - name: screen-sql
   steps:
     - run: render --panel domains --size 80x24 --keys ':sql SELECT * FROM grps<Enter>' ../../../topologies/two-azs.yaml kill AZ-1
       exit: 0
       stdout: |2
-         Two AZs, a datacenter and two racks in each   Replicas  Map  Shards  Timeline
+         Two AZs, a datacenter and two racks in each   Map  Replicas  Shards  Timeline
 
           OUTAGE   2 of 3 services stop, sessions loses writes.  AZ-1 failed.
 
@@ -1274,7 +1274,7 @@
     - run: render --panel domains --size 80x24 --keys ':sql SELECT * FROM grps<Enter>jj<Right><Right>' ../../../topologies/two-azs.yaml kill AZ-1
       exit: 0
       stdout: |2
-         Two AZs, a datacenter and two racks in each   Replicas  Map  Shards  Timeline
+         Two AZs, a datacenter and two racks in each   Map  Replicas  Shards  Timeline
 
           OUTAGE   2 of 3 services stop, sessions loses writes.  AZ-1 failed.
 
@@ -1316,7 +1316,7 @@
     - run: render --panel domains --size 140x30 --keys ':sql SELECT * FROM replicas<Enter><PgDn>' ../../../topologies/two-azs.yaml
       exit: 0
       stdout: |2
-         Two AZs, a datacenter and two racks in each (simulation)                                                  Replicas  Map  Shards  Timeline
+         Two AZs, a datacenter and two racks in each (simulation)                                                  Map  Replicas  Shards  Timeline
 
           ALL SERVICES UP   All requirements are met.
 
@@ -1349,7 +1349,7 @@
     - run: render --panel domains --size 80x24 --keys ':sql SELECT 1 WHERE 0<Enter>' ../../../topologies/two-azs.yaml
       exit: 0
       stdout: |2
-         Two AZs, a datacenter and two racks in each   Replicas  Map  Shards  Timeline
+         Two AZs, a datacenter and two racks in each   Map  Replicas  Shards  Timeline
 
           ALL SERVICES UP   All requirements are met.
 
@@ -1375,14 +1375,14 @@
          ←↑↓→ choose   ? help   Esc back
     - run: render --panel domains --size 80x24 --keys ':sql SELECT nam FROM grps<Enter>' ../../../topologies/two-azs.yaml
       exit: 0
-      text: ['\n sql: .*nam', 'If AZ-1 fails']
+      text: ['\n sql: .*nam', 'If .* fails']
     - run: render --panel domains --size 80x24 --keys ':sql DELETE FROM grps<Enter>' ../../../topologies/two-azs.yaml
       exit: 0
-      text: ['\n sql: .*(grps|DELETE)', 'If AZ-1 fails']
+      text: ['\n sql: .*(grps|DELETE)', 'If .* fails']
     - run: render --panel domains --size 80x24 --keys ':sql SELECT char(27,8238,65)<Enter>' ../../../topologies/two-azs.yaml
       exit: 0
       stdout: |2
-         Two AZs, a datacenter and two racks in each   Replicas  Map  Shards  Timeline
+         Two AZs, a datacenter and two racks in each   Map  Replicas  Shards  Timeline
 
           ALL SERVICES UP   All requirements are met.
 
@@ -1409,84 +1409,84 @@
     - run: render --panel domains --size 80x24 --keys ":sql SELECT printf('%.2147483647c', 1)<Enter>" ../../../topologies/two-azs.yaml
       exit: 0
       stdout: |2
-         Two AZs, a datacenter and two racks in each   Replicas  Map  Shards  Timeline
+         Two AZs, a datacenter and two racks in each   Map  Replicas  Shards  Timeline
 
           ALL SERVICES UP   All requirements are met.
 
-         ┏>AZ-1 stops 2, risks writes ━━━━━━━━━━━━━┓ ╭ AZ-2 stops 1 ──────────────────╮
-         ┃╭ DATACENTER-1 ─────────────────────────╮┃ │╭ DATACENTER-2 ────────────────╮│
-         ┃│ RACK1  ·                              │┃ ││ RACK1  ·                     ││
-         ┃│   a1  ·    orders                     │┃ ││   b1  ·    catalogue         ││
-         ┃│   a2  ·    catalogue                  │┃ ││   b2  ·    orders            ││
-         ┃│ RACK2  Δ                              │┃ ││ RACK2  ·                     ││
-         ┃│   a3  ·    orders                     │┃ ││   b3  ·    catalogue         ││
-         ┃│   a4  Δ    catalogue, sessions        │┃ ││   b4  ·    sessions          ││
-         ┃╰───────────────────────────────────────╯┃ │╰──────────────────────────────╯│
-         ┗━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┛ ╰────────────────────────────────╯
-         AZ-1 has orders, catalogue, sessions         if it fails: Δ risks writes  · ok
-         ─ If AZ-1 fails ──────────────────────────────────────────────────────────────
-         2 services would stop, sessions would lose writes.
-         Service           Quorum         Then         Data
-         orders, 4 shards  1 up, needs 2  down         may lose writes
-         catalogue         2 up, needs 3  down         safe
-         sessions          primary only   pauses 30 s  loses up to 1 s
+         If killed     Stops Loses │  Service      Quorum         Now        Data
+         ▾ AZ-1            2  some │• orders       3 up, needs 2  running    safe
+          ▾ DATACENTER-1   2  some │• catalogue    4 up, needs 3  running    safe
+           ▸ RACK1         -  -    │• sessions     primary + 1    running    safe
+        >  ▾ RACK2         -  some │
+              a3           -  -    │
+              a4           -  some │
+         ▾ AZ-2            1  -    │
+          ▾ DATACENTER-2   1  -    │
+           ▸ RACK1         -  -    │
+           ▸ RACK2         -  -    │
+         az›datacenter›rack›node   │• in DATACENTER-1/RACK2
+         ─ If DATACENTER-1/RACK2 fails ────────────────────────────────────────────────
+         loses:      sessions (1 s)
+         would stop: nothing
+         also:       sessions pauses 30 s
+
 
          sql: a value in it becomes too long
-         ←↑↓→ choose   K kill AZ-1   D shut it down   w worst failures   ? help   q quit
+         ←↑↓→ choose   K kill DATACENTER-1/RACK2   Enter zoom in   ? help   q quit
     - run: render --panel domains --size 80x24 --keys ':sq<Tab> SELECT 1<Enter>q:sql <Enter>' ../../../topologies/two-azs.yaml
       exit: 0
       stdout: |2
-         Two AZs, a datacenter and two racks in each   Replicas  Map  Shards  Timeline
+         Two AZs, a datacenter and two racks in each   Map  Replicas  Shards  Timeline
 
           ALL SERVICES UP   All requirements are met.
 
-         ┏>AZ-1 stops 2, risks writes ━━━━━━━━━━━━━┓ ╭ AZ-2 stops 1 ──────────────────╮
-         ┃╭ DATACENTER-1 ─────────────────────────╮┃ │╭ DATACENTER-2 ────────────────╮│
-         ┃│ RACK1  ·                              │┃ ││ RACK1  ·                     ││
-         ┃│   a1  ·    orders                     │┃ ││   b1  ·    catalogue         ││
-         ┃│   a2  ·    catalogue                  │┃ ││   b2  ·    orders            ││
-         ┃│ RACK2  Δ                              │┃ ││ RACK2  ·                     ││
-         ┃│   a3  ·    orders                     │┃ ││   b3  ·    catalogue         ││
-         ┃│   a4  Δ    catalogue, sessions        │┃ ││   b4  ·    sessions          ││
-         ┃╰───────────────────────────────────────╯┃ │╰──────────────────────────────╯│
-         ┗━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┛ ╰────────────────────────────────╯
-         AZ-1 has orders, catalogue, sessions         if it fails: Δ risks writes  · ok
-         ─ If AZ-1 fails ──────────────────────────────────────────────────────────────
-         2 services would stop, sessions would lose writes.
-         Service           Quorum         Then         Data
-         orders, 4 shards  1 up, needs 2  down         may lose writes
-         catalogue         2 up, needs 3  down         safe
-         sessions          primary only   pauses 30 s  loses up to 1 s
+         If killed     Stops Loses │  Service      Quorum         Now        Data
+         ▾ AZ-1            2  some │• orders       3 up, needs 2  running    safe
+          ▾ DATACENTER-1   2  some │• catalogue    4 up, needs 3  running    safe
+           ▸ RACK1         -  -    │• sessions     primary + 1    running    safe
+        >  ▾ RACK2         -  some │
+              a3           -  -    │
+              a4           -  some │
+         ▾ AZ-2            1  -    │
+          ▾ DATACENTER-2   1  -    │
+           ▸ RACK1         -  -    │
+           ▸ RACK2         -  -    │
+         az›datacenter›rack›node   │• in DATACENTER-1/RACK2
+         ─ If DATACENTER-1/RACK2 fails ────────────────────────────────────────────────
+         loses:      sessions (1 s)
+         would stop: nothing
+         also:       sessions pauses 30 s
+
 
          sql: there is no query
-         ←↑↓→ choose   K kill AZ-1   D shut it down   w worst failures   ? help   q quit
+         ←↑↓→ choose   K kill DATACENTER-1/RACK2   Enter zoom in   ? help   q quit
 
 - name: slow-screen
   steps:
     - run: render --keys '' ../slow-text/input.yaml heal then slow n1 200ms disk --size 110x34
       exit: 0
       stdout: |2
-         A slow machine (simulation)                                                 Replicas  Map  Shards  Timeline
+         A slow machine (simulation)                                                 Map  Replicas  Shards  Timeline
 
           SLOW   3 of 4 services are slower.
 
-         ┏>a · ━━━━━━━━━━━━━━━━━━━━━━━━━━━━┓ ╭ b · ────────────────────────────╮ ╭ c · ─────────────────────────────╮
-         ┃ n1  SLOW db, log, pg            ┃ │ n3  ·    db, log, pg            │ │ n5  ·    db, log, pg             │
-         ┃ n2  ·    app, log               ┃ │ n4  ·    app, log               │ │ n6  ·    log                     │
-         ┗━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┛ ╰─────────────────────────────────╯ ╰──────────────────────────────────╯
-         Shared  switch ↓2  n2, n4    net ·  a
-         a has db, app, log, pg                                                         if it fails: ↓N stops N  · ok
-         ─ Now ────────────────────────────────────────────────────────────────────────────── 2 more lines: press 3 ─
-         Service            Quorum              Now            Data
-         db                 3 up, needs 2       200 ms slower  safe
-         app                2 of 2 up           200 ms slower  -
-         pg                 2 in sync, needs 1  200 ms slower  safe
-         log, 3 partitions  3 in sync, needs 2  running        safe
-         why:  db   n1 is slow, and leads
-                    no failover starts while n1 answers within 1 s
-               app  db is slower
-               pg   writes wait for n1
-                    no failover starts while n1 answers within 30 s
+         If killed     Level Stops Loses │  Service  Quorum         Now        Data             If a fails
+        >▾ a           az        -  -    │• db       3 up, needs 2  slower     safe             no spare, pauses 2 s
+             n1        node    SLOW      │• app      2 of 2 up      slower     -                no spare, pauses 6 s
+             n2        node      -  -    │• log      3 up, needs 2  running    safe             no spare, pauses 9 s
+         ▾ b           az        -  -    │• pg       2 up, needs 1  slower     safe             degraded, pauses 40 s
+             n3        node      -  -    │
+             n4        node      -  -    │
+         ▾ c           az        -  -    │
+             n5        node      -  -    │
+             n6        node      -  -    │
+         Shared                          │
+           switch                2  -    │
+           net                   -  -    │
+                                         │• has a replica in a
+         ─ Now ──────────────────────────────────────────────────────────────────────────────────────────────────────
+
+
 
 
 
@@ -1499,11 +1499,11 @@
 
 
          ─ start › slow n1 200ms disk ───────────────────────────────────────────────────────────────────────────────
-         ←↑↓→ choose   K kill a   u undo   D shut it down   w worst failures   Z slow it down   ? help   q quit
+         ←↑↓→ choose   K kill a   u undo   Enter zoom in   Tab next view   D shut it down   w worst   ? help   q quit
     - run: render ../slow-text/input.yaml heal then slow n1 200ms --size 110x34 --keys 2
       exit: 0
       stdout: |2
-         A slow machine (simulation)                                                 Replicas  Map  Shards  Timeline
+         A slow machine (simulation)                                                 Map  Replicas  Shards  Timeline
 
           SLOW   All 4 services are slower.
 
@@ -1540,95 +1540,95 @@
     - run: render --keys '' ../slow-text/input.yaml heal then slow n1 n3 2s --size 80x24
       exit: 0
       stdout: |2
-         A slow machine (simulation)                   Replicas  Map  Shards  Timeline
+         A slow machine (simulation)                   Map  Replicas  Shards  Timeline
 
           SLOW   All 4 services are slower.
 
-         ┏>a · ━━━━━━━━━━━━━━━━━━┓ ╭ b · ──────────────────╮ ╭ c · ───────────────────╮
-         ┃ n1  SLOW db, log, pg  ┃ │ n3  SLOW db, log, pg  │ │ n5  ·    db, log, pg   │
-         ┃ n2  ·    app, log     ┃ │ n4  ·    app, log     │ │ n6  ·    log           │
-         ┗━━━━━━━━━━━━━━━━━━━━━━━┛ ╰───────────────────────╯ ╰────────────────────────╯
-         Shared  switch ↓2  n2, n4    net ·  a
-         a has db, app, log, pg                           if it fails: ↓N stops N  · ok
-         ─ Now ──────────────────────────────────────────────── 4 more lines: press 3 ─
-         Service            Quorum              Now         Data
-         db                 3 up, needs 2       4 s slower  safe
-         app                2 of 2 up           4 s slower  -
-         log, 3 partitions  3 in sync, needs 2  6 s slower  safe
-         pg                 2 in sync, needs 1  6 s slower  safe
-         why:   db   n1 is slow, and leads
-                app  db is slower
-                log  n1 is slow, and leads
-                     no failover starts while n1 answers within 9 s
-                pg   n3 is slow, and leads
-                     no failover starts while n3 answers within 30 s
+         If killed  Stops Loses │  Service  Quorum         Now         Data
+        >▾ a            -  -    │• db       3 up, needs 2  4 s slower  safe
+             n1       SLOW      │• app      2 of 2 up      4 s slower  -
+             n2         -  -    │• log      3 up, needs 2  6 s slower  safe
+         ▾ b            -  -    │• pg       2 up, needs 1  6 s slower  safe
+             n3       SLOW      │
+             n4         -  -    │
+         ▸ c            -  -    │
+         Shared                 │
+           switch       2  -    │
+           net          -  -    │
+         az › node              │• in a
+         ─ Now ────────────────────────────────────────────────────────────────────────
+         then: db: the others replace n1 after about 1 s
+
+
+
+
          ─ start › slow n1 n3 2s ──────────────────────────────────────────────────────
-         K kill a   u undo   D shut it down   w worst failures   ? help   q quit
+         K kill a   u undo   Enter zoom in   Tab next view   w worst   ? help   q quit
     - run: render --keys '' ../slow-text/input.yaml heal then slow n1 200ms --size 44x36
       exit: 0
       stdout: |2
          A slow machine (simulation)
-         Replicas   Map   Shards │ Timeline
+         Map   Replicas │ Shards │ Timeline
 
           SLOW   All 4 services are slower.
 
 
-         ┏>a · ━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┓
-         ┃ n1  SLOW db, log, pg                   ┃
-         ┃ n2  ·    app, log                      ┃
-         ┗━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┛
-         ╭ b · ───────────────────────────────────╮
-         │ n3  ·    db, log, pg                   │
-         │ n4  ·    app, log                      │
-         ╰────────────────────────────────────────╯
-         ╭ c · ───────────────────────────────────╮
-         │ n5  ·    db, log, pg                   │
-         │ n6  ·    log                           │
-         ╰────────────────────────────────────────╯
-         Shared  switch ↓2  n2, n4    net ·  a
-                      if it fails: ↓N stops N  · ok
-         ─ Now ─────────── 12 more lines: press 3 ─
-         Service            Quorum
-           Now            Data
-         db                 3 up, needs 2
-           400 ms slower  safe
-         app                2 of 2 up
-           400 ms slower  -
-         log, 3 partitions  3 in sync, needs 2
-           400 ms slower  safe
-         pg                 2 in sync, needs 1
-           200 ms slower  safe
-         why:  db   n1 is slow, and leads
-                    no failover starts while n1
+         If killed     Level Stops Loses
+        >▾ a           az        -  -
+             n1        node    SLOW
+             n2        node      -  -
+         ▸ b           az        -  -
+         ▸ c           az        -  -
+         Shared
+           switch                2  -
+           net                   -  -
+
+           Service  Quorum         Now        Data
+         • db       3 up, needs 2  slower     safe
+         • app      2 of 2 up      slower     -
+         • log      3 up, needs 2  slower     safe
+         • pg       2 up, needs 1  slower     safe
+         • in a
+         ─ Now ────────────────────────────────────
+
+
+
+
+
+
+
+
+
+
 
          ─ start › slow n1 200ms ──────────────────
-         K kill a   u undo   D shut it down   ? help
+         K kill a   u undo   Enter zoom in   ? help
     - run: render ../slow-text/input.yaml heal --size 110x34 --keys Z
       exit: 0
       stdout: |2
-         A slow machine (simulation)                                                 Replicas  Map  Shards  Timeline
+         A slow machine (simulation)                                                 Map  Replicas  Shards  Timeline
 
           SLOW   All 4 services are slower.
 
-         ┏>a SLOW ━━━━━━━━━━━━━━━━━━━━━━━━━┓ ╭ b · ────────────────────────────╮ ╭ c · ─────────────────────────────╮
-         ┃ n1  ·    db, log, pg            ┃ │ n3  ·    db, log, pg            │ │ n5  ·    db, log, pg             │
-         ┃ n2  ·    app, log               ┃ │ n4  ·    app, log               │ │ n6  ·    log                     │
-         ┗━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━━┛ ╰─────────────────────────────────╯ ╰──────────────────────────────────╯
-         Shared  switch ↓2  n2, n4    net ·  a
-         a has db, app, log, pg                                                         if it fails: ↓N stops N  · ok
-         ─ Now ────────────────────────────────────────────────────────────────────────────── 4 more lines: press 3 ─
-         Service            Quorum              Now            Data
-         db                 3 up, needs 2       400 ms slower  safe
-         app                2 of 2 up           400 ms slower  -
-         log, 3 partitions  3 in sync, needs 2  400 ms slower  safe
-         pg                 2 in sync, needs 1  200 ms slower  safe
-         why:  db   n1 is slow, and leads
-                    no failover starts while n1 answers within 1 s
-               app  db is slower
-               log  writes wait for n1
-                    no failover starts while n1 answers within 9 s
-               pg   writes wait for n1
-                    no failover starts while n1 answers within 30 s
+         If killed     Level Stops Loses │  Service  Quorum         Now        Data             If a fails
+        >▾ a           az      SLOW      │• db       3 up, needs 2  slower     safe             no spare, pauses 2 s
+             n1        node      -  -    │• app      2 of 2 up      slower     -                no spare, pauses 6 s
+             n2        node      -  -    │• log      3 up, needs 2  slower     safe             no spare, pauses 9 s
+         ▾ b           az        -  -    │• pg       2 up, needs 1  slower     safe             degraded, pauses 40 s
+             n3        node      -  -    │
+             n4        node      -  -    │
+         ▾ c           az        -  -    │
+             n5        node      -  -    │
+             n6        node      -  -    │
+         Shared                          │
+           switch                2  -    │
+           net                   -  -    │
+                                         │• has a replica in a
+         ─ Now ──────────────────────────────────────────────────────────────────────────────────────────────────────
+
+
+
+
 
 
 
@@ -1639,38 +1639,38 @@
 
 
          ─ start › slow a 200ms ─────────────────────────────────────────────────────────────────────────────────────
-         ←↑↓→ choose   K kill a   u undo   D shut it down   w worst failures   Z slow it down   ? help   q quit
+         ←↑↓→ choose   K kill a   u undo   Enter zoom in   Tab next view   D shut it down   w worst   ? help   q quit
     - run: render --keys '' ../slow-text/input.yaml heal then slow n1 200ms then kill n1 --size 80x24
       exit: 0
       stdout: |2
-         A slow machine (simulation)                   Replicas  Map  Shards  Timeline
+         A slow machine (simulation)                   Map  Replicas  Shards  Timeline
 
           PAUSE   All 4 services pause.  n1 failed.
 
-         ┏>a · ━━━━━━━━━━━━━━━━━━┓ ╭ b stops 3 ────────────╮ ╭ c stops 3 ─────────────╮
-         ┃ n1  DEAD db, log, pg  ┃ │ n3  ↓3   db, log, pg  │ │ n5  ↓3   db, log, pg   │
-         ┃ n2  ·    app, log     ┃ │ n4  ·    app, log     │ │ n6  ·    log           │
-         ┗━━━━━━━━━━━━━━━━━━━━━━━┛ ╰───────────────────────╯ ╰────────────────────────╯
-         Shared  switch ↓2  n2, n4    net ·  a
-         a has db, app, log, pg                       if it fails too: ↓N stops N  · ok
-         ─ Now ───────────────────────────────────────────────── 1 more line: press 3 ─
-         Service                 Quorum              Now       Data
-         db                      2 up, needs 2       no spare  safe
-         log, partition p0       2 in sync, needs 2  no spare  safe
-         log, 2 of 3 partitions  3 in sync, needs 2  running   safe
-         pg                      2 in sync, needs 1  degraded  safe
-         app                     2 of 2 up           running   -
-         pauses:  pg                 40 s
-                  log, partition p0  9 s
-                  db                 2 s
-                  app                2 s, because of db
+         If killed  Stops Loses │  Service  Quorum         Now        Data
+         ▾ a            -  -    │• db       2 up, needs 2  no spare   safe
+        >    n1       DEAD      │  app      2 of 2 up      running    -
+             n2         -  -    │• log      2 up, needs 2  no spare   safe
+         ▾ b            3  -    │• pg       2 up, needs 1  degraded   safe
+             n3         3  -    │
+             n4         -  -    │
+         ▸ c            3  -    │
+         Shared                 │
+           switch       2  -    │
+           net          -  -    │
+         az › node              │• in n1
+         ─ Now ────────────────────────────────────────────────────────────────────────
+         pauses: pg: 40 s
+                 log, partition p0: 9 s
+                 db: 2 s
+                 app: 2 s, because of db
 
          ─ start › slow n1 200ms › kill n1 ────────────────────────────────────────────
-         K kill a   u undo   D shut it down   w worst failures   ? help   q quit
+         K heal n1   u undo   Enter its shards   Tab next view   ? help   q quit
     - run: render ../slow-text/input.yaml heal then slow n1 200ms then kill n1 --size 110x34 --keys 4
       exit: 0
       stdout: |2
-         A slow machine (simulation)                                                 Replicas  Map  Shards  Timeline
+         A slow machine (simulation)                                                 Map  Replicas  Shards  Timeline
 
           PAUSE   All 4 services pause.  n1 failed.
 

@@ -406,7 +406,7 @@
     - run: render input.yaml --size 100x12 --panel groups kill a1 a3
       exit: 0
       stdout: |2
-         input.yaml (simulation)                                           Replicas  Map  Shards  Timeline
+         input.yaml (simulation)                                           Map  Replicas  Shards  Timeline
           OUTAGE   2 of 3 services stop.  a1 and a3 failed.
          Shard     Data                Now                           Quorum                 Stopped (RTO)
         >db        may lose up to 1 s   DOWN                         primary down           until promoted
@@ -417,7 +417,7 @@
 
 
          ─ start › kill a1 a3 ─────────────────────────────────────────────────────────────────────────────
-         ↑↓ choose   R heal a1   A continue without them   f filter   u undo   > sort   ? help   q quit
+         ↑↓ choose   R heal a1   A promote b1   f filter   u undo   > sort   W recover   ? help   q quit
 
 - name: whatif-chosen-machines
   why: three of six machines have all copies of some data, but not of all

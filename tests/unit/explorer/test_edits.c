@@ -134,7 +134,9 @@ static void drop_and_compare(struct explorer_session *s, struct edit_counts *cou
 	assert_int_equal(ui_edits(ui)->made, made + (verdict != EDIT_IMPOSSIBLE));
 	uint32_t missing = count_missing(ui, edit.shard, &is_missed);
 
-	if (verdict == EDIT_MISSES ? !missing : verdict != EDIT_IMPOSSIBLE && is_missed)
+	if (verdict == EDIT_MISSES || verdict == EDIT_FALLS_SHORT ?
+	        !missing :
+	        verdict != EDIT_IMPOSSIBLE && is_missed)
 		fail_msg("seed %llu: the preview was wrong:\n%s", (unsigned long long)seed, s->current->subject.source.text);
 	counts->made += verdict != EDIT_IMPOSSIBLE;
 	counts->met += verdict == EDIT_MEETS;

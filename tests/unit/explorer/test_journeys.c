@@ -493,14 +493,14 @@ static void select_at_every_size(struct traveler *t)
 
 	go_to_grid(t);
 	for (size_t i = 0; i < COUNT_OF(sizes); i++) {
-		journey_type(&t->j, i % 2 ? "<Tab>/" : "/");
+		journey_type(&t->j, i % 2 ? "<S-Tab>/" : "/");
 		sb_add(&t->j.story, name);
 		ui_update(ui_of(t), &(struct event){.kind = EVENT_PASTE, .text = name});
 		journey_key(&t->j, K_ENTER);
 		require_target(t, p);
 		journey_resize(&t->j, sizes[i][0], sizes[i][1]);
 		require_target(t, p);
-		journey_type(&t->j, i % 2 ? "<S-Tab>" : "<Tab><Tab><Tab><Tab>");
+		journey_type(&t->j, i % 2 ? "<Tab>" : "<Tab><Tab><Tab><Tab>");
 		require_target(t, p);
 		const char *offer = offer_of_move(t);
 

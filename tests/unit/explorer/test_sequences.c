@@ -130,7 +130,9 @@ static void a_plan__shows_each_service_that_it_edits(void **state)
 	assert_shows(after(&j, "S"), "set 'system: redis-sentinel' for cache");
 	assert_shows(journey_screen(&j), "move the backup from a2");
 	assert_hides(journey_screen(&j), "no fix was found");
-	journey_type(&j, "<Enter>");
+	journey_type(&j, "<Enter>"); /* a move changes no system */
+	assert_hides(edits_of(&j), "patroni");
+	journey_type(&j, "uS/redis-sentinel<Enter><Enter>");
 	const char *edit = strstr(edits_of(&j), "patroni");
 
 	assert_non_null(edit);
@@ -414,7 +416,7 @@ static void saved_work__resumes_on_the_file_of_today(void **state)
 
 	(void)state;
 	journey_begin(&j, CROWDED, false);
-	journey_type(&j, ":kill a<Enter>S<Enter>:w<Enter>ye/b2<Enter>");
+	journey_type(&j, ":kill a<Enter>S<Enter>:w<Enter>y7e/b2<Enter>");
 	journey_restart(&j, "prod");
 	assert_shows(after(&j, "o<Enter>"), "the file is as you saved it");
 	assert_shows(journey_screen(&j), "K kill b2");

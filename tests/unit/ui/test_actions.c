@@ -22,7 +22,7 @@ static void kill__shows_its_effects_at_once(void **state)
 	assert_shows(s, "start > kill eu-1");
 	assert_shows(s, " OUTAGE   Both services stop, solo has no copy left.");
 	assert_shows(s, "  eu-1 failed.\n");
-	assert_non_null(strstr(row(&f, ">eu-1<"), "DEAD"));
+	assert_non_null(strstr(row(&f, "- eu-1 "), "DEAD"));
 	assert_shows(press(&f, "<Esc>"), "start > kill eu-1");
 	release(&f);
 }
@@ -37,7 +37,7 @@ static void kill__again_heals(void **state)
 	assert_shows(press(&f, "K"), "ALL SERVICES UP");
 	assert_int_equal(state_position(f.s), 2);
 	assert_int_equal(state_count_marks(f.s, MARK_KILLED), 0);
-	assert_shows(screen(&f), "K kill eu-1   u undo   D shut it down");
+	assert_shows(screen(&f), "K kill eu-1   u undo   Enter zoom in");
 	assert_shows(press(&f, "D<Esc>"), "D heal it   K kill eu-1");
 	assert_shows(press(&f, "D"), "drain eu-1 > heal eu-1");
 	assert_int_equal(state_count_marks(f.s, MARK_DRAINED), 0);
@@ -87,10 +87,10 @@ static void accept__is_offered_only_where_it_helps(void **state)
 	                             100, 30, true);
 
 	press(&f, ":isolate n2<Enter>"); /* a second primary would only cause a split brain */
-	assert_hides(press(&f, "2<Enter>"), "A continue");
+	assert_hides(press(&f, "2<Enter>"), "A promote");
 	assert_hides(screen(&f), "press A to");
 	press(&f, ":join n2 then kill n1<Enter>2");
-	assert_shows(screen(&f), "A continue");
+	assert_shows(screen(&f), "A promote");
 	assert_shows(screen(&f), "press A to promote n2");
 	release(&f);
 }
@@ -154,10 +154,10 @@ static void next_failure__is_the_first_one_after_a_heal(void **state)
 	struct fixture f = open_example();
 
 	(void)state;
-	assert_shows(press(&f, "jKl"), "fails too");
-	assert_hides(press(&f, "hK"), "fails too");
+	assert_shows(press(&f, "jK/eu-2<Enter>"), "fails too");
+	assert_hides(press(&f, "/eu-1<Enter>K"), "fails too");
 	assert_hides(screen(&f), "next failure");
-	assert_shows(press(&f, "Xl"), "fails too");
+	assert_shows(press(&f, "X/eu-2<Enter>"), "fails too");
 	release(&f);
 }
 
@@ -168,7 +168,7 @@ static void shared_death__names_what_is_shared(void **state)
 	const char *s = press(&f, "GK");
 
 	assert_string_equal(selected_name(&f), "feed");
-	assert_non_null(strstr(row(&f, "Shared"), "DEAD"));
+	assert_non_null(strstr(row(&f, NULL), "DEAD"));
 	assert_shows(s, "feed (power) failed, and a and d with it.");
 	release(&f);
 }
@@ -179,7 +179,7 @@ static void drain__stands_beside_the_name(void **state)
 	struct fixture f = open_example();
 
 	assert_shows(press(&f, "jD"), "  eu-1 is shut down.\n");
-	assert_non_null(strstr(row(&f, ">eu-1<"), "SHUT DOWN"));
+	assert_non_null(strstr(row(&f, "- eu-1 "), "SHUT DOWN"));
 	press(&f, "D");
 	assert_int_equal(state_count_marks(f.s, MARK_DRAINED), 0);
 	release(&f);
@@ -196,7 +196,7 @@ static void action_without_effect__says_why_and_is_no_step(void **state)
 	assert_int_equal(state_length(f.s), 1);
 	assert_shows(press(&f, "4K"), "K");
 	assert_int_equal(state_length(f.s), 1);
-	assert_shows(press(&f, "2A"), "accept solo/only: too few replicas are up");
+	assert_shows(press(&f, "2A"), "promote solo/only: too few replicas are up");
 	assert_shows(press(&f, "GA"), "Not needed: kv/g3 is still accepting writes.");
 	assert_int_equal(state_length(f.s), 1);
 	assert_shows(press(&f, "uu"), "Nothing to undo");
@@ -210,7 +210,8 @@ static void heal_of_a_cut__says_what_ends_it(void **state)
 
 	(void)state;
 	press(&f, "jX");
-	assert_shows(press(&f, "R"), "eu-1 is cut off, not down. :join eu-1 reconnects it.");
+	assert_shows(press(&f, ":heal eu-1<Enter>"),
+	             "eu-1 is cut off, not down. :join eu-1 reconnects it.");
 	assert_shows(press(&f, ":heal a<Enter>"), "a is cut off, not down. :join eu-1 reconnects it.");
 	assert_shows(press(&f, ":heal<Enter>"), "Domains are cut off, not down. :join eu-1 reconnects it.");
 	press(&f, ":join eu-1<Enter>");
@@ -338,7 +339,7 @@ static void two_marked_domains__are_cut_from_each_other(void **state)
 	assert_int_equal(state_step_at(f.s, 0)->actions[0].verb, VERB_CUT);
 	assert_hides(screen(&f), "marked");
 	assert_shows(screen(&f), "CUT");
-	assert_hides(screen(&f), "X join"); /* it would isolate the selected one */
+	assert_shows(screen(&f), "X reconnect");
 	press(&f, "/eu-1<Enter><Space>/us-1<Enter><Space>X");
 	state_cuts(f.s, &n);
 	assert_int_equal(n, 0);

@@ -232,8 +232,7 @@ static bool rows_name_loss(const char *rows, const struct outcome_line *line, en
 	CLEANUP(arena_release) struct arena a = {0};
 
 	return has_in_rows(rows, line->service, TEXT(&a, sb_add_missing_data, missing, mood)) ||
-	       has_in_rows(rows, line->service,
-	                   TEXT(&a, sb_add_narrow_missing_data, missing, mood, false));
+	       has_in_rows(rows, line->service, TEXT(&a, sb_add_narrow_missing_data, missing, mood));
 }
 
 /* Adds the pane's cells, each between two bars. A line that begins with blanks continues a cell. */
@@ -252,19 +251,6 @@ static void add_pane_cells(struct strbuf *sb, const struct fixture *f, struct re
 		}
 	}
 	sb_addc(sb, '|');
-}
-
-static bool names_loss(const char *cells, const char *service, struct missing_data missing)
-{
-	CLEANUP(sb_release) struct strbuf words = {0};
-
-	sb_addc(&words, '|');
-	sb_add_missing_data(&words, missing, MOOD_IS);
-	sb_addc(&words, '|');
-	const char *group = strstr(cells, words.text);
-	const char *name = group ? strstr(group, service) : NULL;
-
-	return name && name < strchr(group + words.len, '|');
 }
 
 /* Adds up the numbers in "and 3 more". */
@@ -286,87 +272,84 @@ static bool repeats_loss(const struct outcome_table *t, const struct outcome_lin
 	return false;
 }
 
-/* Returns the part of the map's pane below its table, and adds the table's rows. */
-static struct rect add_map_table(struct strbuf *sb, const struct fixture *f)
+/* Returns the number before these words, or 0. */
+static unsigned count_before(const char *text, const char *words)
 {
-	struct rect rest = MAP(f->ui)->pane;
+	const char *at = strstr(text, words);
 
-	for (bool is_row = true; is_row && rest.h > 1;) {
-		CLEANUP(sb_release) struct strbuf row = {0};
-
-		sb_add_row(&row, &f->grid, rest.y + 1);
-		is_row = row.len && !strstr(row.text, ": press 3");
-		for (uint32_t v = 0; is_row && v < f->m->nservices; v++) {
-			const char *name = service_name(f->ui, v), *at = strchr(row.text, *name);
-
-			if (at && !strncmp(at, name, strlen(name)))
-				sb_addf(sb, "|%u ", v);
-		}
-		if (is_row) /* a row that is too wide continues in the next line */
-			sb_addf(sb, " %s", row.text + strspn(row.text, " "));
-		rest.y += is_row;
-		rest.h -= is_row;
-	}
-	sb_addc(sb, '|');
-	return rest;
+	while (at && at > text && at[-1] >= '0' && at[-1] <= '9')
+		at--;
+	return at ? (unsigned)strtoul(at, NULL, 10) : 0;
 }
 
-static bool shows_all_losses(const struct fixture *f, const struct outcome_table *t,
-                             const char *rows, struct rect pane, struct tally *tally)
+/* Returns whether each loss of a kind has its amount in its row or in `rest`, or is counted there. */
+static bool shows_losses_of_kind(const struct fixture *f, const struct outcome_table *t,
+                                 const char *rows, const char *rest, bool is_permanent,
+                                 struct tally *tally)
 {
-	CLEANUP(sb_release) struct strbuf cells = {0};
-	unsigned unnamed = 0, nin_rows = 0;
+	unsigned unnamed = 0;
 
-	add_pane_cells(&cells, f, pane);
-	VEC_EACH(line, &t->lines) {
-		const struct missing_data missing = line->now->missing;
+	for (uint32_t v = 0; v < f->m->nservices; v++) {
+		struct shard_snapshot sum = {.flags = 0};
+		CLEANUP(arena_release) struct arena a = {0};
 
-		if (!missing.flags || repeats_loss(t, line))
+		VEC_EACH(line, &t->lines)
+			if (line->service == v)
+				missing_data_merge(&sum.missing, line->now->missing);
+		sum.missing.flags &= is_permanent ? PERMANENT_LOSS_FLAGS :
+		                                    LOSS_FLAGS & ~PERMANENT_LOSS_FLAGS;
+		if (!sum.missing.flags)
 			continue;
-		if (names_loss(cells.text, service_name(f->ui, service_owner(f->m, line->service)),
-		               missing))
+		const char *named = strstr(rest, service_name(f->ui, service_owner(f->m, v)));
+
+		if (rows_name_loss(rows, &(struct outcome_line){.service = v, .now = &sum}, MOOD_IS))
+			tally->in_rows++;
+		else if (named && strstr(named, TEXT(&a, sb_add_narrow_missing_data, sum.missing, MOOD_IS)))
 			tally->named++;
-		else if (rows_name_loss(rows, line, MOOD_IS))
-			nin_rows++;
 		else
 			unnamed++;
 	}
-	const int last = pane.y + pane.h - 1;
-	const bool is_full_of_losses = !grid_is_blank(&f->grid, 0, last, f->grid.w) &&
-	                               !strchr(cells.text, ':') && !strstr(cells.text, "needs");
-
 	tally->counted += unnamed;
-	tally->in_rows += nin_rows;
-	/* the pane also counts a loss that its row has for only some of the shards */
-	return !unnamed || (is_full_of_losses && sum_counts(cells.text) >= unnamed &&
-	                    sum_counts(cells.text) <= unnamed + nin_rows);
+	return unnamed <= count_before(rest, is_permanent ? " LOST" : " may lose");
 }
 
-/* Each service that stops or misses data has a row, or else the last line counts it. */
-static bool map_counts_the_rest(const struct fixture *f, const struct outcome_table *t,
-                                const char *rows, struct rect rest)
+/* Each stop and each loss has a row, or else is in the line at `y`. */
+static bool shows_all_harm(const struct fixture *f, const struct outcome_table *t, const char *rows,
+                           int y, struct tally *tally)
 {
-	CLEANUP(sb_release) struct strbuf last = {0};
-	CLEANUP(arena_release) struct arena arena = {0};
-	long hidden = 0, wrapped = 0;
+	CLEANUP(sb_release) struct strbuf rest = {0};
+	unsigned stopped = 0;
 
-	for (uint32_t v = 0; v < f->m->nservices; v++) {
-		bool lacks_loss = false;
+	sb_add_row(&rest, &f->grid, y);
+	for (uint32_t v = 0; v < model_count_own_services(f->m); v++)
+		stopped += t->flags[v] & STOP_FLAGS && !has_in_rows(rows, v, "");
+	return stopped <= count_before(sb_text(&rest), " stopped") &&
+	       shows_losses_of_kind(f, t, rows, sb_text(&rest), true, tally) &&
+	       shows_losses_of_kind(f, t, rows, sb_text(&rest), false, tally);
+}
+
+/* Adds the Map's rows like add_service_rows(). Returns whether each has its worst quorum. */
+static bool add_map_table(struct strbuf *sb, const struct fixture *f, const struct outcome_table *t)
+{
+	const struct map *map = MAP(f->ui);
+	const struct list *l = &map->service_list;
+
+	for (size_t i = l->top; i < list_end(l); i++) {
+		const struct service_row *row = &map->services.at[i];
+		const struct shard_snapshot *now = outcome_line_of(t, row->shard)->now;
+		const int y = list_row_y(l, map->table, i) + l->item_rows;
 
 		VEC_EACH(line, &t->lines)
-			lacks_loss |= line->service == v && line->now->missing.flags &&
-			              !rows_name_loss(rows, line, MOOD_IS);
-		const bool has_row = strstr(rows, arena_printf(&arena, "|%u ", v));
-
-		wrapped += has_row && lacks_loss; /* or else another of its rows is hidden */
-		hidden += !has_row && lacks_loss;
-		hidden += !has_row && t->flags[v] & STOP_FLAGS && !f->m->services[v].implied;
+			if (line->service == row->service &&
+			    health_of_snapshot(line->now) > health_of_snapshot(now))
+				return false;
+		if (!shows_quorum(f, y, now))
+			return false;
+		sb_addf(sb, "|%u ", row->service);
+		sb_add_row(sb, &f->grid, y);
 	}
-	if (rest.h > 1)
-		sb_add_row(&last, &f->grid, rest.y + 1);
-	for (const char *at = last.text; last.len && at; at = strchr(at + 1, ','))
-		hidden -= strtol(at + 1, NULL, 10);
-	return hidden <= 0 && -hidden <= wrapped;
+	sb_addc(sb, '|');
+	return true;
 }
 
 /* Returns what the grid or the map lacks after a step, or NULL. */
@@ -383,13 +366,13 @@ static const char *find_fault(struct fixture *f, domain_id killed, struct tally 
 	if (!shows_column_of(f, killed))
 		return "the dead column";
 	add_service_rows(&rows, f);
-	if (!shows_all_losses(f, &t, rows.text, REPLICAS(f->ui)->layout.pane, tally))
+	if (!shows_all_harm(f, &t, rows.text, REPLICAS(f->ui)->layout.pane.y + 1, tally))
 		return "a loss in the grid";
 	press(f, "1");
 	sb_clear(&rows);
-	const struct rect below_table = add_map_table(&rows, f);
-
-	if (!map_counts_the_rest(f, &t, rows.text, below_table))
+	if (!add_map_table(&rows, f, &t))
+		return "a quorum on the map";
+	if (!shows_all_harm(f, &t, rows.text, MAP(f->ui)->pane.y - 1, tally))
 		return "a loss on the map";
 	press(f, "7");
 	return NULL;
@@ -558,7 +541,7 @@ static void quorums_and_losses__are_on_the_screen_after_each_kill(void **state)
 		return;
 	assert_true(all.many.folds > 30 && all.many.hidden_harms > 20);
 	assert_true(all.few.in_rows + all.few.named > 100 && percent_counted(&all.few) < 10);
-	assert_true(all.many.named > 300 && percent_counted(&all.many) < 50);
+	assert_true(all.many.in_rows + all.many.named > 300 && percent_counted(&all.many) < 50);
 }
 
 static void losses__are_in_the_forecast_before_a_kill(void **state)

@@ -101,12 +101,12 @@ static void map__shows_what_is_selected_in_a_small_window(void **state)
 
 	(void)state;
 	resize(&f, 80, 40);
-	press(&f, "jj");
-	assert_non_null(strstr(screen(&f), ">a<"));
+	press(&f, "gjj");
+	assert_shows(row(&f, NULL), "> a ");
 	resize(&f, 80, 12);
-	assert_non_null(strstr(screen(&f), ">a<"));
+	assert_shows(row(&f, NULL), "> a ");
 	resize(&f, 80, 24);
-	assert_non_null(strstr(screen(&f), ">a<"));
+	assert_shows(row(&f, NULL), "> a ");
 	assert_toggles(&f, "a");
 	release(&f);
 }

@@ -1,4 +1,4 @@
-/* Tests the elements of the first screen: empty rows, and shapes of boxes. */
+/* Tests the elements of the first screen: empty rows, and the columns of the tree. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -37,28 +37,20 @@ static void blank_rows__go_on_short_screens(void **state)
 	release(&f);
 }
 
-/* ---- the innermost boxes ---- */
+/* ---- the tree ---- */
 
-static void the_map__gives_up_services_and_then_words(void **state)
+static void the_tree__gives_up_services_and_then_its_column_of_levels(void **state)
 {
-	static const struct {
-		int w, h;
-		enum map_detail detail;
-	} all[] = {
-		{200, 50, MAP_SERVICES},
-		{100, 18, MAP_COUNTS},
-		{60, 21, MAP_MARKS},
-	};
+	struct fixture f = open_text(shop, 200, 50, false);
 
 	(void)state;
-	for (size_t i = 0; i < COUNT_OF(all); i++) {
-		struct fixture f = open_text(shop, all[i].w, all[i].h, false);
-
-		press(&f, "5");
-		assert_int_equal(MAP(f.ui)->shape.detail, all[i].detail);
-		assert_int_equal(MAP(f.ui)->shape.depth, f.m->nlevels);
-		release(&f);
-	}
+	assert_shows(row(&f, " a1 "), "a1 node - - catalogue, orders ");
+	ui_render(f.ui, 130, 50, &f.grid);
+	assert_shows(row(&f, " a1 "), "a1 node - - │");
+	ui_render(f.ui, 80, 50, &f.grid);
+	assert_shows(row(&f, " a1 "), "a1 - - │");
+	assert_shows(screen(&f), "rack›node");
+	release(&f);
 }
 
 static void very_many_nodes__leave_their_racks(void **state)
@@ -70,9 +62,10 @@ static void very_many_nodes__leave_their_racks(void **state)
 
 	(void)state;
 	press(&f, "5");
-	assert_int_equal(MAP(f.ui)->shape.depth, 2);
-	assert_shows(screen(&f), "rack-20");
-	assert_shows(press(&f, ":kill az-2/rack-7/n-1<Enter>"), " rack-7   n-1 DEAD");
+	assert_hides(screen(&f), " n-1 ");
+	press(&f, ":kill az-2/rack-7/n-1<Enter>");
+	assert_shows(row(&f, "DEAD"), "> n-1 ");
+	assert_shows(press(&f, "c"), "n-1 DEAD");
 	release(&f);
 }
 
@@ -81,7 +74,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(blank_rows__go_on_short_screens),
 		cmocka_unit_test(very_many_nodes__leave_their_racks),
-		cmocka_unit_test(the_map__gives_up_services_and_then_words),
+		cmocka_unit_test(the_tree__gives_up_services_and_then_its_column_of_levels),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

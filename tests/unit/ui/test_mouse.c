@@ -44,8 +44,9 @@ static void second_click__enters(void **state)
 	(void)state;
 	struct fixture f = open_example();
 
-	click_in(&f, "| d ", "d ", false);
-	click_in(&f, ">d<", "d<", true);
+	press(&f, "e");
+	click_in(&f, "   d  ", "d ", false);
+	click_in(&f, "   d  ", "d ", true);
 	assert_shows(screen(&f), "filtered: 1 of 4 (in:d)");
 	press(&f, "<Esc>w");
 	click_in(&f, " eu-1 (AZ)", "eu-1", false);
@@ -108,8 +109,8 @@ static void wheel__turns_what_is_beneath_it(void **state)
 		":kill a then heal then kill b then heal then kill c then heal then kill d then heal<Enter>4g");
 	ui_update(f.ui, &(struct event){.kind = EVENT_WHEEL, .x = 30, .y = 4, .delta = 3});
 	assert_shows(screen(&f), "more above");
-	press(&f, "5g");
-	ui_update(f.ui, &(struct event){.kind = EVENT_WHEEL, .x = 30, .y = 4, .delta = 3});
+	press(&f, "5eg");
+	ui_update(f.ui, &(struct event){.kind = EVENT_WHEEL, .x = 10, .y = 4, .delta = 3});
 	assert_true(MAP(f.ui)->list.cur > 0);
 	release(&f);
 }

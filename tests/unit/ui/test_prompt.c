@@ -93,7 +93,7 @@ static void map__shows_an_overload_after_a_repair(void **state)
 		100, 24, true);
 
 	press(&f, "1:kill h1 then repair<Enter>");
-	assert_shows(screen(&f), "| 140%");
+	assert_shows(screen(&f), " 140%");
 	release(&f);
 }
 
@@ -201,7 +201,7 @@ static void prompt__runs_commands_by_name(void **state)
 	assert_shows(press(&f, ":help<Enter>"), "Make it fail");
 	press(&f, "q");
 	assert_shows(press(&f, ":filter in:c<Enter>"), "filtered: 2 of 4 (in:c)");
-	assert_shows(press(&f, "<Esc>1:search us-1<Enter>"), ">us-1<");
+	assert_shows(press(&f, "<Esc>1:search us-1<Enter>"), "K kill us-1");
 	press(&f, "?");
 	press(&f, "<Esc>:kill a<Enter>:undo<Enter>");
 	assert_int_equal(state_position(f.s), 0);
@@ -220,11 +220,11 @@ static void prompt__shows_what_enter_would_do(void **state)
 
 	assert_hides(screen(&f), "If you press Enter");
 	assert_shows(press(&f, ":kill AZ-1"), " If you press Enter");
-	assert_shows(screen(&f), SAYS_QUORUM(1, 2) "  down  " SAYS_MAY_LOSE "\n");
+	assert_shows(screen(&f), SAYS_QUORUM(1, 2) "  down, " SAYS_MAY_LOSE "\n");
 	assert_hides(press(&f, " and dr"), "If you press Enter"); /* the action is incomplete */
 	/* for several steps, the final result */
 	assert_shows(press(&f, "<C-u>kill AZ-1 then kill AZ-2"),
-	             SAYS_QUORUM(0, 2) "  down  " SAYS_DATA_OFFLINE "\n");
+	             SAYS_QUORUM(0, 2) "  down, " SAYS_DATA_OFFLINE "\n");
 	assert_shows(press(&f, "<C-u>kill AZ-1 then heal AZ-1"), "All services would keep running.\n");
 	press(&f, "<C-u>kill AZ-1<Enter>");
 	assert_shows(press(&f, ":heal AZ-1"), "orders would run again.\n");

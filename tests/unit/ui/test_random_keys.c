@@ -154,7 +154,7 @@ static void select_start(struct random_state *w)
 	ui_type(w->ui, "<Esc><Esc><Esc><Esc>");
 	for (int h = 26; h >= 24; h--)
 		ui_render(w->ui, 80, h, &w->grid);
-	ui_type(w->ui, "ghhhhhhhhhhhhg");
+	ui_type(w->ui, "gce");
 }
 
 static void all_undone__is_the_first_frame_and_all_redone_the_last(void **state)

@@ -89,136 +89,79 @@ static domain_id random_domain(const struct fixture *f, struct rng *r)
 	return 1 + rng_below(r, f->m->ndomains - 1);
 }
 
-static uint32_t count_in(const char *text, const char *word)
-{
-	uint32_t n = 0;
-
-	for (; (text = strstr(text, word)); text++)
-		n++;
-	return n;
-}
-
 /* ---- the map ---- */
 
-/* Checks that each domain down to the map's depth has its whole name there, and counts them. */
-static uint32_t count_named_domains(struct fixture *f)
+static void add_cells_of_row(struct strbuf *sb, const struct fixture *f, size_t row, int x,
+                             int cells)
 {
-	CLEANUP(free_pointer) char *boxes = xstrdup(screen(f));
 	const struct map *map = MAP(f->ui);
-	char *end = boxes;
-	uint32_t n = 0, nracks = 0;
+	const int y = list_row_y(&map->list, rect_of_entries(map->tree), row);
+	const struct grid part = {.w = cells, .h = 1, .cells = grid_at(&f->grid, map->tree.x + x, y)};
 
-	for (int y = 0; y < map->foot_y; y++)
-		end = strchr(end, '\n') + 1;
-	*end = '\0';
-	for (domain_id d = 1; d < f->m->ndomains; d++) {
-		if (f->m->domains[d].level > map->shape.depth)
-			continue;
-		assert_shows(boxes, place_name(f->m, d));
-		nracks += !domain_has_children(f->m, d);
-		n++;
-	}
-	assert_true(count_in(boxes, "rack-0") >= nracks);
-	assert_int_equal(map->items.len, n);
-	return n;
+	sb_add_row(sb, &part, 0);
+}
+
+static void assert_distinct_siblings(struct fixture *f)
+{
+	const struct map *map = MAP(f->ui);
+
+	for (size_t i = map->list.top; i < list_end(&map->list); i++)
+		for (size_t k = map->list.top; k < i; k++) {
+			CLEANUP(sb_release) struct strbuf one = {0}, other = {0};
+
+			add_cells_of_row(&one, f, i, 0, map->tree_columns.names_w);
+			add_cells_of_row(&other, f, k, 0, map->tree_columns.names_w);
+			if (f->m->domains[map->rows.at[i].place].parent ==
+			    f->m->domains[map->rows.at[k].place].parent)
+				assert_string_not_equal(sb_text(&one), sb_text(&other));
+		}
 }
 
 static void grow_window(struct fixture *f, struct rng *r)
 {
-	uint32_t before = 0;
-
 	press(f, rng_percent(r, 50) ? "1" : "1jK");
 	for (int w = 40, h = 14; w < 220; w += (int)rng_below(r, 12), h += (int)rng_below(r, 3)) {
 		ui_render(f->ui, w, h, &f->grid);
-		const uint32_t n = count_named_domains(f);
-
-		assert_true(n >= before);
-		before = n;
+		assert_distinct_siblings(f);
 	}
-	assert_int_equal(before, f->m->ndomains - 1);
+	ui_render(f->ui, 220, 20 + (int)f->m->ndomains, &f->grid);
+	assert_int_equal(MAP(f->ui)->rows.len, f->m->ndomains - 1);
 }
 
-static void a_larger_map__names_no_fewer_domains(void **state)
+static void siblings__have_distinct_names_at_every_size(void **state)
 {
 	(void)state;
 	for_each_file(grow_window);
 }
 
-/* The slow twin of the shape functions: tries each length of rows for one width. */
-static int least_height_of_children(const struct map_sizes *s, domain_id d, int w)
-{
-	CLEANUP(vec_release) place_list children = {0};
-	int lowest = s->h + 1;
-
-	map_list_children(s->ui->m, d, &children);
-	for (size_t n = 1; n <= children.len; n++) {
-		int h = 0;
-
-		for (size_t i = 0; i < children.len; i += n)
-			h += map_height_of_row(s, &children.at[i], MIN(n, children.len - i), w);
-		lowest = least(lowest, h);
-	}
-	return lowest;
-}
-
-static void compare_sizes(struct fixture *f, struct rng *r)
-{
-	CLEANUP(map_sizes_release) struct map_sizes roomy;
-
-	MAP(f->ui)->shape = (struct map_shape){4, rng_below(r, 3), 3 + rng_below(r, 2),
-	                                       rng_below(r, 4)};
-	f->ui->w = 400;
-	assert_true(map_sizes_measure(&roomy, f->ui, (struct rect){.w = 400, .h = 200}));
-	for (int i = 0; i < 30; i++) {
-		const struct rect room = {.w = 40 + (int)rng_below(r, 150), .h = 4 + (int)rng_below(r, 30)};
-		CLEANUP(map_sizes_release) struct map_sizes sizes;
-
-		assert_int_equal(map_sizes_measure(&sizes, f->ui, room),
-		                 least_height_of_children(&roomy, ROOT, room.w) <= room.h);
-	}
-}
-
-static void a_shape__fits_if_any_arrangement_does(void **state)
-{
-	(void)state;
-	for_each_file(compare_sizes);
-}
-
 static void add_tag(struct strbuf *sb, const struct fixture *f, domain_id d)
 {
-	VEC_EACH(item, &MAP(f->ui)->items)
-		if (item->place == d)
-			add_map_forecast(sb, f->ui, item);
+	const struct tree_columns *c = &MAP(f->ui)->tree_columns;
+
+	add_cells_of_row(sb, f, find_tree_row(f->ui, d), c->names_w + c->level_w, c->harm_w);
 }
 
 static void compare_tag_with_kill(struct fixture *f, struct rng *r)
 {
-	CLEANUP(sb_release) struct strbuf pending = {0}, in_quiz = {0}, tag = {0};
+	CLEANUP(sb_release) struct strbuf in_quiz = {0}, tag = {0};
 	const domain_id d = random_domain(f, r);
 	uint32_t nstopped = 0;
+	bool loses_all = false;
 
 	ui_render(f->ui, 220, 70, &f->grid);
-	assert_shows(press(f, "1"), " Quorum ");
-	for (domain_id at = d; !tag.len && at != ROOT; at = f->m->domains[at].parent)
-		add_tag(&tag, f, at); /* an only child has none */
-	forecasts_forget(f->ui);
-	add_tag(&pending, f, d);
-	assert_string_equal(sb_text(&pending), "…");
-	assert_hides(press(f, "p"), "stops");
+	press_with_name(f, "1/", d);
+	add_tag(&tag, f, d);
+	assert_hides(press(f, "p"), "Stops");
 	add_tag(&in_quiz, f, d);
 	assert_string_equal(sb_text(&in_quiz), "");
-	const char *table = strstr(press_with_name(f, "p:kill ", d), "─ Now ");
-
-	assert_non_null(table);
-	for (uint32_t v = 0; v < model_count_own_services(f->m); v++) {
+	press_with_name(f, "p:kill ", d);
+	for (uint32_t v = 0; v < model_count_own_services(f->m); v++)
 		nstopped += (f->ui->report.flags[v] & STOP_FLAGS) != 0;
-		if (f->ui->report.flags[v])
-			assert_shows(table, service_name(f->ui, v));
-	}
-	assert_int_equal(atoi(tag.text + strcspn(tag.text, "0123456789")), nstopped);
-	assert_int_equal(strstr(tag.text, "Δ") || strstr(tag.text, "†") || strstr(tag.text, "risks") ||
-	                     strstr(tag.text, "lose"),
-	                 f->ui->report.losses.len > 0);
+	VEC_EACH(loss, &f->ui->report.losses)
+		loses_all |= missing_data_amount(loss->missing, LOSS_FLAGS).kind == AMOUNT_ALL;
+	assert_int_equal(atoi(tag.text), nstopped);
+	assert_int_equal(strstr(tag.text, "all") != NULL, loses_all);
+	assert_int_equal(strstr(tag.text, "some") != NULL, f->ui->report.losses.len && !loses_all);
 }
 
 static void a_tag__tells_what_the_kill_does(void **state)
@@ -261,8 +204,9 @@ static void assert_amounts(const char *shown)
 
 	assert_false(regcomp(&bare, "(needs [0-9]|down|only) .*(may lose|LOST|loses|pauses)$",
 	                     REG_EXTENDED | REG_NEWLINE));
-	if (!regexec(&bare, shown, 0, NULL, 0))
-		fail_msg("a cell lacks its amount:\n%s", shown);
+	if (!regexec(&bare, shown, 0, NULL, 0) && !strstr(shown, "also now:") &&
+	    !strstr(shown, "would stop:"))
+		fail_msg("an amount is in neither its cell nor the pane:\n%s", shown);
 	regfree(&bare);
 }
 
@@ -314,8 +258,7 @@ static void parts_of_names__are_found_but_not_acted_on(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(a_larger_map__names_no_fewer_domains),
-		cmocka_unit_test(a_shape__fits_if_any_arrangement_does),
+		cmocka_unit_test(siblings__have_distinct_names_at_every_size),
 		cmocka_unit_test(a_tag__tells_what_the_kill_does),
 		cmocka_unit_test(headers__differ_and_leave_room_for_columns),
 		cmocka_unit_test(printed_names__select_their_domain_in_search_and_actions),

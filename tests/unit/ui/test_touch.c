@@ -57,7 +57,7 @@ static void buttons__name_what_they_do(void **state)
 {
 	static const struct { const char *keys, *buttons;
 	} rows[] = {
-		{"", "Kill eu|Shut it down|Worst|More"},
+		{"g", "Kill eu|Shut it down|Worst|More"},
 		{"K", "Heal eu|Recover|Undo|More"},
 		{"u", "Redo|Kill eu|Shut it down|More"},
 		{"w", "Back|Kill eu|Two at once|More"},
@@ -102,33 +102,27 @@ static void tap(struct fixture *f, int x, int y)
 	screen(f);
 }
 
-/* Taps the corners of a finger on each leaf inside a domain, and enters those with children. */
-static uint32_t tap_all_nodes(struct fixture *f, domain_id inside)
+/* Taps the corners of a finger on each row of the open tree. Returns the number of nodes. */
+static uint32_t tap_all_nodes(struct fixture *f)
 {
 	struct map *map = MAP(f->ui);
 	uint32_t nodes = 0;
 
-	for (size_t i = 0; i < map->items.len; i++) {
-		const struct map_item item = map->items.at[i];
+	press(f, "e");
+	for (size_t i = 0; i < map->rows.len; i++) {
+		const place_id p = map->rows.at[i].place;
 
-		if (item.look != MAP_ROW && item.look != MAP_TILE)
-			continue;
 		for (int corner = 0; corner < 4; corner++) {
-			map->kept = map->items.at[i ? 0 : map->items.len - 1].place;
-			screen(f);
-			if (map->items.len > 1)
-				tap(f, item.r.x + (corner % 2 ? 4 : 0), item.r.y + (corner / 2 ? 2 : 0));
-			assert_int_equal(ui_place(f->ui), item.place);
+			ui_go(f->ui, p);
+			press(f, "l"); /* a tap on the selection would open it */
+			const int y = 1 + list_row_y(&map->list, map->tree, i);
+
+			tap(f, map->tree.x + (corner % 2 ? FINGER_W - 1 : 0),
+			    y + (corner / 2 ? FINGER_H - 1 : 0));
+			assert_false(map->is_on_services);
+			assert_int_equal(ui_place(f->ui), p);
 		}
-		if (!domain_has_children(f->m, item.place)) {
-			nodes++;
-			continue;
-		}
-		tap(f, item.r.x, item.r.y);
-		assert_int_equal(map->shown_domain, item.place);
-		nodes += tap_all_nodes(f, item.place);
-		map_open(f->ui, inside, item.place);
-		screen(f);
+		nodes += !domain_has_children(f->m, p);
 	}
 	return nodes;
 }
@@ -159,7 +153,7 @@ static void thumbs__hit_each_node(void **state)
 		}
 		sb_addf(&text, "services: {a: {groups: {a-0: [%s000]}}}\n", name);
 		struct fixture f = open_phone(sb_text(&text));
-		assert_int_equal(tap_all_nodes(&f, ROOT), zones * (racks ? racks : 1) * nodes);
+		assert_int_equal(tap_all_nodes(&f), zones * (racks ? racks : 1) * nodes);
 		release(&f);
 		sb_release(&text);
 	}

@@ -24,12 +24,11 @@ static void first_screen__answers_before_it_is_asked(void **state)
 	const char *s = screen(&f);
 
 	assert_shows(s, " ALL SERVICES UP\n");
-	assert_string_equal(row(&f, SAYS_QUORUM(0, 1)),
-	                    "solo " SAYS_QUORUM(0, 1) " down " SAYS_DATA_OFFLINE);
-	assert_shows(s, "feed (power)");
+	assert_shows(s, "solo (all)");
+	assert_shows(s, " feed ");
 	assert_shows(s, "If eu fails -");
 	assert_shows(s, "Nothing real is touched.");
-	assert_shows(s, "K kill eu   D shut it down   w worst failures   ? help   q quit");
+	assert_shows(s, "K kill eu   Enter zoom in");
 	release(&f);
 }
 
@@ -54,8 +53,8 @@ static void moving__passes_over_the_heading_of_shared_domains(void **state)
 	(void)state;
 	struct fixture f = open_example();
 
-	press(&f, "Gk");
-	assert_string_equal(selected_name(&f), "c");
+	press(&f, "eGk");
+	assert_string_equal(selected_name(&f), "e");
 	press(&f, "j");
 	assert_string_equal(selected_name(&f), "feed");
 	release(&f);
@@ -81,7 +80,7 @@ static void folding__hides_what_is_beneath(void **state)
 	(void)state;
 	struct fixture f = open_example();
 
-	assert_shows(screen(&f), "+ eu-1");
+	assert_shows(screen(&f), "- eu-1");
 	press(&f, "c");
 	assert_hides(screen(&f), "us-1");
 	assert_shows(press(&f, "e"), "us-1");
@@ -105,7 +104,7 @@ static void search__finds_also_what_is_folded(void **state)
 	assert_string_equal(selected_name(&f), "eu");
 	assert_shows(press(&f, "/nowhere<Enter>"), "No domain or shard matches 'nowhere'");
 	assert_hides(press(&f, "/us-1<Enter>"), "no other");
-	assert_shows(press(&f, "n"), "No other domain matches 'us-1'");
+	assert_shows(press(&f, "n"), "No other name matches 'us-1'");
 	release(&f);
 }
 
@@ -134,6 +133,7 @@ static void work_in_slices__comes_to_the_same_screen(void **state)
 			assert_true(slices < 10000);
 	}
 	ui_view(slow.ui, &slow.grid);
+	sb_clear(&slow.text);
 	grid_print(&slow.text, &slow.grid, GRID_TEXT);
 
 	assert_string_equal(sb_text(&slow.text), screen(&f));
@@ -146,8 +146,9 @@ static void unknown_harm__is_shown_as_pending(void **state)
 	(void)state;
 	struct fixture f = open_example();
 
-	ui_update(f.ui, &(struct event){.kind = EVENT_KEY, .key = 'j'});
+	ui_update(f.ui, &(struct event){.kind = EVENT_KEY, .key = 'G'});
 	ui_view(f.ui, &f.grid);
+	sb_clear(&f.text);
 	grid_print(&f.text, &f.grid, GRID_TEXT);
 
 	assert_shows(sb_text(&f.text), " ..\n");
@@ -167,7 +168,7 @@ static void tiny_window__says_so_and_takes_no_action(void **state)
 	assert_int_equal(ui_update(f.ui, &(struct event){.kind = EVENT_KEY, .key = 'q'}), UI_QUIT);
 	ui_render(f.ui, 1, 1, &f.grid);
 	ui_render(f.ui, 80, 24, &f.grid);
-	assert_shows(screen(&f), "Replicas  Map");
+	assert_shows(screen(&f), "Map  Replicas");
 	release(&f);
 }
 
@@ -176,7 +177,7 @@ static void small_window__has_one_panel_at_a_time(void **state)
 	(void)state;
 	struct fixture f = open_text(example, 40, 12, true);
 
-	assert_shows(screen(&f), "If eu fails");
+	assert_shows(screen(&f), "-> services");
 	assert_hides(screen(&f), "Shards");
 	assert_shows(press(&f, "2"), "shards, the worst first");
 	assert_shows(press(&f, "3"), "Nothing is down or at risk.");
@@ -193,7 +194,7 @@ static void large_windows__explain_the_selection_below_the_list(void **state)
 	for (size_t i = 0; i < 3; i++) {
 		struct fixture f = open_text(example, sizes[i][0], sizes[i][1], false);
 
-		assert_shows(screen(&f), " If eu fails ");
+		assert_shows(press(&f, "g"), " If eu fails ");
 		assert_shows(press(&f, "2"), " kv/g1 ─");
 		assert_shows(screen(&f), "a  up  leader, in eu-1");
 		release(&f);
@@ -342,7 +343,7 @@ static void cut__is_told_of(void **state)
 	struct fixture f = open_example();
 
 	assert_shows(press(&f, ":isolate eu-1<Enter>j"), "Both services are cut off.  eu-1 is cut off.\n");
-	assert_shows(screen(&f), "eu-1 CUT OFF");
+	assert_shows(row(&f, "- eu-1 "), "CUT OFF");
 	assert_shows(press(&f, "2/g1<Enter>"), "a  CUT OFF ");
 	release(&f);
 	f = open_text("faultline: 1\nlevels: [az, node]\ntopology: {a: [a1, a2, a3], b: [b1, b2, b3]}\n"
@@ -389,9 +390,9 @@ static void file_with_nothing_in_it__says_so(void **state)
 	(void)state;
 	struct fixture f = open_text("faultline: 1\n", 80, 24, true);
 
-	assert_shows(screen(&f), "The file has no domains");
+	assert_shows(screen(&f), "No domains");
 	assert_shows(press(&f, "2"), "the file has no shards");
-	assert_shows(press(&f, "5"), "The file has no domains");
+	assert_shows(press(&f, "5"), "No domains");
 	release(&f);
 }
 

@@ -15,6 +15,8 @@ static uint32_t shard_in_details(const struct ui *ui)
 {
 	if (ui->subject == VIEW_DOMAINS && ui->domains == VIEW_MAP && ui->mapped != NO_SHARD)
 		return ui->mapped;
+	if (ui->subject == VIEW_DOMAINS && map_selected_service(ui))
+		return map_selected_service(ui)->shard;
 	return ui_shard_in(ui, ui->subject);
 }
 

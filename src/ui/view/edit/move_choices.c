@@ -180,13 +180,21 @@ size_t list_edits_in_column(struct ui *ui, uint32_t column, edit_list *ret)
 	return best;
 }
 
+#define MAX_SECONDS_FOR_KEY 1
+
 domain_id find_first_target(struct ui *ui)
 {
-	if (count_real_steps(ui) == state_position(ui->state))
-		return homes_find_other(ui->pending_move.homes, ui->state);
-	struct state *real = state_after_first_steps(ui->state, count_real_steps(ui));
-	const domain_id target = homes_find_other(ui->pending_move.homes, real);
+	const struct pending_move *move = &ui->pending_move;
+	const uint32_t shard = move->choices.at[move->choice].shard;
+	CLEANUP(suggestions_release) struct suggestions found = {0};
 
-	state_free(real);
-	return target;
+	if (move->task == PENDING_MOVE && requirements_missed_by_shard(ui, shard) &&
+	    !is_too_large_for_frame(ui)) {
+		struct work_limit limit = {.deadline = monotonic_now() + MAX_SECONDS_FOR_KEY};
+		struct state *real = state_after_first_steps(ui->state, count_real_steps(ui));
+
+		find_suggestions(ui, real, shard, &limit, &found);
+		state_free(real);
+	}
+	return homes_find_other(move->homes, &found);
 }

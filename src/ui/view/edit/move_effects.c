@@ -147,6 +147,17 @@ static void judge_doubts(struct edit_comparison *c, struct close_replicas *close
 			c->record.verdict = EDIT_UNKNOWN;
 }
 
+/* Returns whether the edit adds a replica, and no service then misses more than before. */
+static bool is_harmless_addition(struct edit_comparison *c, const uint32_t *missed)
+{
+	if (c->edit->from != NO_DOMAIN)
+		return false;
+	for (uint32_t s = 0; s <= c->before.m->nservices; s++)
+		if (missed[s] > count_findings_before(c)[s])
+			return false;
+	return true;
+}
+
 /*
  * An edit misses the requirements if its shard does, or if it makes anything else miss one. A
  * service without requirements stands for those of the services that need it.
@@ -177,7 +188,7 @@ static void judge_requirements(struct edit_comparison *c, const struct compared_
 		    missed[s] > count_findings_before(c)[s] ||
 		    (s < m->nservices && must_avoid(&m->services[s], own) &&
 		     is_too_close_for(&close, d, c->edit->shard))) {
-			c->record.verdict = EDIT_MISSES;
+			c->record.verdict = is_harmless_addition(c, missed) ? EDIT_FALLS_SHORT : EDIT_MISSES;
 			add_finding(reason, &close, d, c->edit->shard);
 			return;
 		}

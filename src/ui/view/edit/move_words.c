@@ -60,10 +60,14 @@ const char *move_question(const struct ui *ui)
 	return questions[ui->pending_move.task];
 }
 
-static const struct { const char *word, *brief, *sentence; enum text_style style; } verdicts[] = {
+static const struct {
+	const char *word, *brief, *sentence;
+	enum text_style style;
+} verdicts[] = {
 	[EDIT_UNREQUIRED] = {"ok", "ok", "Nothing is required of it", STYLE_PLAIN},
 	[EDIT_MEETS] = {"yes", "ok", "Its requirements would be met", STYLE_OK},
 	[EDIT_MISSES] = {"no", "no", "A requirement would be missed", STYLE_STOPS},
+	[EDIT_FALLS_SHORT] = {"same", "=", "A requirement would stay missed", STYLE_PLAIN},
 	[EDIT_IMPOSSIBLE] = {"can't", "-", "Not possible", STYLE_STOPS},
 	[EDIT_UNKNOWN] = {"unknown", "?", "Unknown", STYLE_AT_RISK},
 };
@@ -123,13 +127,18 @@ const char *why_no_edit(const struct ui *ui)
 	                                                 "There is no machine for it";
 }
 
+static bool misses_requirement(const struct edit_preview *preview)
+{
+	return preview->verdict == EDIT_MISSES || preview->verdict == EDIT_FALLS_SHORT;
+}
+
 const char *verdict_after_drop(const struct ui *ui)
 {
 	const struct edit_preview *preview = preview_of_edit(ui, &ui->pending_move.edit);
 
 	if (preview && preview->verdict == EDIT_MEETS)
 		return "Its requirements are met.";
-	return preview && preview->verdict == EDIT_MISSES ? "A requirement is missed." : "";
+	return preview && misses_requirement(preview) ? "A requirement is missed." : "";
 }
 
 /* Returns the preview to explain. Before the replica has moved, that is why it can't, if so. */
@@ -161,8 +170,7 @@ static void write_change(struct pane *p, const struct compared_fact *fact)
 /* In an exercise, a requirement that is still missed doesn't make the edit wrong. */
 static void write_verdict(struct pane *p, const struct ui *ui, const struct edit_preview *preview)
 {
-	const bool is_on_the_way = ui->requirements.checker.is_grader &&
-	                           preview->verdict == EDIT_MISSES;
+	const bool is_on_the_way = ui->requirements.checker.is_grader && misses_requirement(preview);
 
 	pane_fact(p, is_on_the_way ? STYLE_PLAIN : verdicts[preview->verdict].style, "%s%s%s.",
 	          is_on_the_way ? "Left to solve after this" : verdicts[preview->verdict].sentence,

@@ -100,9 +100,11 @@ bool move_takes_text(struct ui *ui, const char *text)
 		len--;
 	if (move_is_pending(ui))
 		return take_text_while_holding(ui, text, len);
-	if (!c || c->run_with != move_pick_up || word >= len)
+	if (!c || c->run_with != move_pick_up)
 		return false;
 	show_grid->run_with(ui, show_grid->with);
+	if (word >= len) /* the command itself picks up the selection */
+		return false;
 	pick_up_by_name(ui, (enum move_task)c->with, text + word + 1, len - word - 1);
 	return true;
 }

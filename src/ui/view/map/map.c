@@ -1,327 +1,160 @@
-/* map - the map view: its selection, its keys, and the rows of its parts. */
+/* map - the Map's selection, its keys, and the order of its work. */
 #include "ui/view/map/map_p.h"
 
-#include <stdlib.h>
 #include <string.h>
 
-#include "model/level_names.h"
+#include "base/ascii.h"
 #include "model/names.h"
-#include "ui/view/damage_p.h"
 
-/* ---- layout ---- */
+/* ---- selecting ---- */
 
-enum {
-	MIN_H_FOR_FOOT = 12, /* rows of the view */
-	ROWS_AROUND = 10,    /* the frame of the screen, the foot, and what is above the table's rows */
-	USUAL_TABLE_ROWS = 12, /* the names of services leave these to the table */
-};
-
-/* Forces a new layout that keeps the selected place. */
-static void invalidate_layout(struct ui *ui)
-{
-	MAP(ui)->kept = map_place(ui);
-	MAP(ui)->layout_rect = (struct rect){0};
-}
-
-/* Returns the item of a place, or else the innermost one that contains it, or NULL. */
-static const struct map_item *find_item(const struct ui *ui, place_id p)
-{
-	const struct map_item *found = NULL;
-
-	VEC_EACH(item, &MAP(ui)->items) {
-		const bool contains = item->look < MAP_HIDDEN && domain_contains(ui->m, item->place, p);
-
-		if (contains || (item->look == MAP_SHARED && item->place == p))
-			found = item;
-	}
-	return found;
-}
-
-static int end_of_items(const struct ui *ui, struct rect r)
-{
-	int end = r.y;
-
-	VEC_EACH(item, &MAP(ui)->items)
-		end = larger(end, item->r.y + item->r.h);
-	return end;
-}
-
-/* A domain that the user has entered has a frame, whose title is its path. */
-static void lay_out_boxes(struct ui *ui, struct rect r, bool keeps_shape)
+static void select_in_tree(struct ui *ui, place_id p)
 {
 	struct map *map = MAP(ui);
 
-	const int modest_h = ui->h - ROWS_AROUND -
-	                     (int)MIN(ui->m->nservices, (uint32_t)USUAL_TABLE_ROWS);
+	map->selected = p;
+	map->is_on_services = false;
+	map->is_pinned = map->has_moved = true;
+}
 
-	vec_clear(&map->items);
-	if (map->shown_domain == ROOT || r.h < 3) {
-		map_lay_out(ui, r, modest_h, keeps_shape);
+/* Selects a place that may have no row yet. */
+static void reveal_in_tree(struct ui *ui, place_id p)
+{
+	struct map *map = MAP(ui);
+
+	if (p == NO_PLACE || p == ROOT)
 		return;
-	}
-	map_add_item(map, map->shown_domain, MAP_BOX, (struct rect){r.x, r.y, r.w, 1});
-	map_lay_out(ui, (struct rect){r.x + 2, r.y + 1, r.w - 4, r.h - 2}, modest_h - 2, keeps_shape);
-	map->items.at[0].r.h = end_of_items(ui, r) + 1 - r.y;
+	map->selected = p;
+	if (p < ui->m->ndomains && !domain_contains(ui->m, map->shown_domain, p))
+		map->shown_domain = ROOT;
+	if (find_tree_row(ui, p) == map->rows.len)
+		map->revealed = p;
 }
 
-/*
- * Returns the most rows for the boxes. They follow the height of the window, because the view loses
- * rows to blank ones as the window grows.
- */
-static int count_box_rows(const struct ui *ui, struct rect r)
+static void go_to_place_on_map(struct ui *ui, place_id p)
 {
-	const int beside_table = ui->h - ROWS_AROUND - (int)MIN(ui->m->nservices, (uint32_t)UI_MAX_H);
-	const int rows = layout_has(&ui->layout, VIEW_DETAILS) ?
-	                     r.h :
-	                     larger(ui->h * 2 / 3 - 4, beside_table);
-
-	return larger(least(rows, r.h - (ui->touch ? pane_height(r.h) : 0) - 1) - (ui->m->nshared > 0),
-	              1);
+	reveal_in_tree(ui, p);
+	select_in_tree(ui, MAP(ui)->selected);
 }
 
-static void lay_out_map(struct ui *ui, struct rect r, bool keeps_shape)
+static void select_service(struct ui *ui, uint32_t service)
 {
 	struct map *map = MAP(ui);
-	const bool has_pane = !layout_has(&ui->layout, VIEW_DETAILS);
-	const int box_h = count_box_rows(ui, r), foot_h = r.h >= MIN_H_FOR_FOOT || !has_pane;
-	const int end = r.y + least(box_h + (ui->m->nshared > 0), r.h);
 
-	lay_out_boxes(ui, (struct rect){r.x, r.y, r.w, box_h}, keeps_shape);
-	map->shared_y = end_of_items(ui, r);
-	if (map->shared_y < end)
-		map_lay_out_shared(ui, (struct rect){r.x, map->shared_y, r.w, end - map->shared_y});
-	map->foot_y = end_of_items(ui, r);
-	map->pane = (struct rect){r.x, map->foot_y + foot_h, r.w, 0};
-	map_choose_forecasts(ui);
-	if (has_pane)
-		map->pane.h = r.y + r.h - map->pane.y;
-	map->layout_rect = r;
-	map->version = state_version(ui->state) + 1;
-}
-
-/* Scrolls to the kept place if nothing stands for it, and zooms in if it has to be revealed. */
-static void bring_onto_map(struct ui *ui, struct rect r)
-{
-	struct map *map = MAP(ui);
-	const place_id p = map->kept;
-	const struct map_item *item = find_item(ui, p);
-
-	if (item && (item->place == p || (!map->reveals && item->place != map->shown_domain)))
-		return;
-	if (map_is_shared(ui, p)) {
-		map->first_shared = p;
-	} else {
-		map->first_shown = p;
-		if (map->reveals)
-			map->shown_domain = ui->m->domains[p].parent;
-	}
-	lay_out_map(ui, r, false);
-}
-
-static void select_kept_place(struct ui *ui)
-{
-	struct map *map = MAP(ui);
-	const struct map_item *item = find_item(ui, map->kept);
-
-	map->list.cur = item ? (size_t)(item - map->items.at) : 0;
-	if (!item || item->place == map->kept)
-		map->kept = NO_PLACE;
-}
-
-/* Selects a place without zooming in, because a leaf names what has failed inside it. */
-static void select_place_of_step(struct ui *ui, place_id p, struct rect r)
-{
-	MAP(ui)->is_pinned = true;
-	MAP(ui)->kept = p;
-	if (map_is_shared(ui, p) || domain_contains(ui->m, MAP(ui)->shown_domain, p))
-		return;
-	MAP(ui)->shown_domain = ROOT;
-	lay_out_map(ui, r, false);
-}
-
-static void update_map(struct ui *ui, struct rect r)
-{
-	struct map *map = MAP(ui);
-	const bool has_same_rect = memcmp(&map->layout_rect, &r, sizeof(r)) == 0;
-
-	if (!has_same_rect || map->version != state_version(ui->state) + 1 || shows_replicas(ui)) {
-		map->kept = map_place(ui);
-		lay_out_map(ui, r, has_same_rect);
-	}
-	if (ui->acted_on != NO_PLACE)
-		select_place_of_step(ui, ui->acted_on, r);
-	if (map->kept != NO_PLACE) {
-		bring_onto_map(ui, r);
-		select_kept_place(ui);
-	}
-	map->reveals = false;
-	map->list.n = map->items.len;
-	map->list.rows = map->items.len ? 1 : 0;
-	if (map->list.cur >= map->list.n)
-		map->list.cur = 0;
-	if (!is_too_large_for_frame(ui))
-		hosted_services_find(ui, map_place(ui));
-	layout_end_map_at(&ui->layout, map->pane.y);
-	ui->acted_on = NO_PLACE;
-	replicas_prepare_unseen(ui);
-}
-
-/* ---- keys ---- */
-
-static void select_item(struct ui *ui, size_t at)
-{
-	MAP(ui)->list.cur = at;
-	MAP(ui)->kept = NO_PLACE;
-	MAP(ui)->is_pinned = MAP(ui)->has_moved = true;
-}
-
-/* Returns the distance between two ranges plus 1, or 0 if they overlap. */
-static int range_distance(int a, int a_end, int b, int b_end)
-{
-	return b >= a_end ? b - a_end + 1 : a >= b_end ? a - b_end + 1 : 0;
-}
-
-/*
- * Returns the distance in columns to an item on the right (dx 1) or left (dx -1) that shares a row
- * with `from`, or -1 if `to` isn't such an item.
- */
-static int distance_aside(const struct ui *ui, const struct map_item *from,
-                          const struct map_item *to, int dx)
-{
-	struct rect a = from->r, b = to->r;
-	bool is_beside = dx > 0 ? b.x >= a.x + a.w : b.x + b.w <= a.x;
-
-	(void)ui;
-	return is_beside && !range_distance(a.y, a.y + a.h, b.y, b.y + b.h)
-	               ? range_distance(a.x, a.x + a.w, b.x, b.x + b.w) : -1;
-}
-
-/*
- * Returns the item to select in the adjacent box: the nearest one at the level of the selected
- * item, or else at the deepest level above it.
- */
-static size_t choose_in_next_box(const struct ui *ui, size_t next, int dx)
-{
-	const struct map *map = MAP(ui);
-	const struct map_item *from = map_selected(ui), *box = &map->items.at[next], *best = box;
-	const struct domain *all = ui->m->domains;
-
-	for (const struct map_item *to = box + 1; to < map->items.at + map->items.len; to++) {
-		int way = distance_aside(ui, from, to, dx);
-
-		if (map_is_shared(ui, box->place) || !domain_contains(ui->m, box->place, to->place))
-			break;
-		if (way >= 0 && all[to->place].level <= all[from->place].level &&
-		    (all[to->place].level > all[best->place].level ||
-		     (all[to->place].level == all[best->place].level &&
-		      way < distance_aside(ui, from, best, dx))))
-			best = to;
-	}
-	return (size_t)(best - map->items.at);
-}
-
-/* Returns the item with the smallest distance that isn't negative, or their number. */
-static size_t find_nearest(const struct ui *ui, int by,
-                           int (*distance)(const struct ui *ui, const struct map_item *from,
-                                           const struct map_item *to, int by))
-{
-	const struct map *map = MAP(ui);
-	size_t nearest = map->items.len;
-	int least = -1;
-
-	for (size_t i = 0; map_selected(ui) && i < map->items.len; i++) {
-		int way = distance(ui, map_selected(ui), &map->items.at[i], by);
-
-		if (way < 0 || (least >= 0 && way >= least))
-			continue;
-		least = way;
-		nearest = i;
-	}
-	return nearest;
-}
-
-static void select_item_aside(struct ui *ui, int dx)
-{
-	size_t next = find_nearest(ui, dx, distance_aside);
-
-	if (next < MAP(ui)->items.len)
-		select_item(ui, choose_in_next_box(ui, next, dx));
-}
-
-/*
- * Returns the distance to an item below (dy 1) or above (dy -1), or -1 if `to` isn't in that
- * direction. Boxes must share a column. Shared domains needn't, but columns count as distance.
- */
-static int distance_down(const struct ui *ui, const struct map_item *from,
-                         const struct map_item *to, int dy)
-{
-	int rows = (to->r.y - from->r.y) * dy;
-	int columns = range_distance(from->r.x, from->r.x + from->r.w, to->r.x, to->r.x + to->r.w);
-
-	if (rows <= 0 || (columns && !map_is_shared(ui, from->place) && !map_is_shared(ui, to->place)))
-		return -1;
-	return rows + 4 * columns;
-}
-
-/*
- * Moves up or down. A distance of at least the number of items selects the first or the last one.
- */
-static void move_map_cursor(struct ui *ui, long by)
-{
-	size_t len = MAP(ui)->items.len, next = 0;
-
-	if (len && labs(by) >= (long)len) {
-		select_item(ui, by < 0 ? 0 : len - 1);
-		return;
-	}
-	for (long n = labs(by); n > 0 && next < len; n--) {
-		next = find_nearest(ui, by < 0 ? -1 : 1, distance_down);
-		if (next < len)
-			select_item(ui, next);
-	}
+	map->selected_service = service;
+	map->is_on_services = map->is_pinned = map->has_moved = true;
 }
 
 void map_open(struct ui *ui, domain_id within, place_id selected)
 {
-	MAP(ui)->shown_domain = within;
-	MAP(ui)->layout_rect = (struct rect){0};
-	MAP(ui)->kept = selected;
-	MAP(ui)->is_pinned = true;
+	struct map *map = MAP(ui);
+
+	map->shown_domain = within;
+	map->revealed = selected;
+	map->is_on_services = false;
+	map->is_pinned = true;
+	reveal_in_tree(ui, selected);
 }
 
-/* Enters a domain with children. Lists the shards of any other domain. */
-static void enter_map_item(struct ui *ui)
+static place_id selected_map_place(const struct ui *ui)
 {
-	const struct map_item *at = map_selected(ui);
+	return MAP(ui)->selected;
+}
 
-	if (!at)
+static uint32_t shard_to_recover(const struct ui *ui)
+{
+	const struct service_row *row = map_selected_service(ui);
+
+	return row ? row->shard : ui_shard_in(ui, VIEW_REPLICAS);
+}
+
+/* ---- keys ---- */
+
+/* Selects the row at the cursor. From the heading of the shared domains, it goes on by `by`. */
+static void follow_tree_cursor(struct ui *ui, long by)
+{
+	struct map *map = MAP(ui);
+
+	if (!map->rows.len)
 		return;
-	const place_id p = at->look == MAP_HIDDEN ? at->place : map_place(ui);
+	if (map->rows.at[map->list.cur].place == NO_PLACE)
+		list_move(&map->list, by < 0 && map->list.cur ? -1 : 1);
+	select_in_tree(ui, map->rows.at[map->list.cur].place);
+}
 
-	if (at->look == MAP_HIDDEN && map_is_shared(ui, p)) {
-		MAP(ui)->first_shared = p;
-		map_open(ui, MAP(ui)->shown_domain, p);
-	} else if (at->look == MAP_HIDDEN) {
-		/* enters the domain that contains the hidden ones, or scrolls if it is already entered */
-		MAP(ui)->first_shown = p;
-		map_open(ui, ui->m->domains[p].parent, p);
-	} else if (!map_is_shared(ui, p) && domain_has_children(ui->m, p)) {
-		map_open(ui, p, p + 1);
+static void follow_service_cursor(struct ui *ui)
+{
+	if (MAP(ui)->services.len)
+		select_service(ui, MAP(ui)->services.at[MAP(ui)->service_list.cur].service);
+}
+
+static void move_map_cursor(struct ui *ui, long by)
+{
+	if (MAP(ui)->is_on_services) {
+		list_move(&MAP(ui)->service_list, by);
+		follow_service_cursor(ui);
 	} else {
-		shards_list_in(ui, p);
+		list_move(&MAP(ui)->list, by);
+		follow_tree_cursor(ui, by);
 	}
+}
+
+/* Right leads to the services, and left back to the tree and then up in it. */
+static void move_map_cursor_aside(struct ui *ui, int by)
+{
+	const struct map *map = MAP(ui);
+	const place_id p = map->selected;
+
+	if (by > 0)
+		follow_service_cursor(ui);
+	else if (map->is_on_services)
+		select_in_tree(ui, p);
+	else if (p < ui->m->ndomains && p != map->shown_domain && ui->m->domains[p].parent != ROOT)
+		select_in_tree(ui, ui->m->domains[p].parent);
+}
+
+static bool can_zoom_into_selection(const struct ui *ui)
+{
+	const place_id p = MAP(ui)->selected;
+
+	return p < ui->m->ndomains && p != MAP(ui)->shown_domain && domain_has_children(ui->m, p);
+}
+
+static void enter_map_selection(struct ui *ui)
+{
+	const place_id p = MAP(ui)->selected;
+
+	MAP(ui)->is_pinned = true;
+	if (map_selected_service(ui))
+		explain_service_shards(ui, map_selected_service(ui)->service, NULL, VIEW_DOMAINS);
+	else if (can_zoom_into_selection(ui))
+		map_open(ui, p, p + 1);
+	else if (p != NO_PLACE)
+		shards_list_in(ui, p);
+}
+
+static void add_map_key_word(const struct ui *ui, const char *command, struct strbuf *sb)
+{
+	if (!strcmp(command, "enter") && map_selected_service(ui))
+		sb_add(sb, "details");
+	else if (!strcmp(command, "enter"))
+		sb_add(sb, can_zoom_into_selection(ui) ? "zoom in" : "its shards");
+	else if (!strcmp(command, "show-replicas") && !map_has_subject(ui))
+		sb_add(sb, "its replicas");
 }
 
 static bool go_back_on_map(struct ui *ui)
 {
-	domain_id inside = MAP(ui)->shown_domain;
+	const domain_id inside = MAP(ui)->shown_domain;
 
 	if (map_has_subject(ui)) {
-		bool from_shard = ui->mapped != NO_SHARD;
+		const bool from_shard = ui->mapped != NO_SHARD;
 
 		map_show_service(ui, NO_SERVICE);
 		if (from_shard)
 			ui_focus(ui, VIEW_SHARDS);
+	} else if (MAP(ui)->is_on_services) {
+		select_in_tree(ui, MAP(ui)->selected);
 	} else if (inside != ROOT) {
 		map_open(ui, ui->m->domains[inside].parent, inside);
 	} else {
@@ -330,69 +163,138 @@ static bool go_back_on_map(struct ui *ui)
 	return true;
 }
 
-/* Selects the innermost item at the position. */
+/* Folding takes the selection to the outermost domain around it. */
+static void unfold_map(struct ui *ui, bool opens)
+{
+	struct map *map = MAP(ui);
+	const struct domain *all = ui->m->domains;
+
+	map->is_pinned = true;
+	if (opens)
+		map->folding = map->folding == TREE_FOLDED ? TREE_FITTED : TREE_UNFOLDED;
+	else
+		map->folding = map->folding == TREE_UNFOLDED ? TREE_FITTED : TREE_FOLDED;
+	while (map->folding == TREE_FOLDED && map->selected < ui->m->ndomains &&
+	       all[map->selected].parent > map->shown_domain)
+		map->selected = all[map->selected].parent;
+	map->revealed = map->selected;
+}
+
+/* ---- the mouse ---- */
+
+/* Moves the cursor of a list to this cell. Its foot turns the page. Returns false outside of it. */
+static bool click_list(struct list *l, struct rect r, int x, int y)
+{
+	if (!rect_contains(rect_below_title(r), x, y))
+		return false;
+	const size_t at = l->top + (size_t)((y - r.y - 1) / list_item_rows(l));
+
+	if (at < list_end(l))
+		list_go(l, at);
+	else if (l->n > l->rows)
+		list_go(l, list_end(l) < l->n ? list_end(l) + l->rows - 1 : 0);
+	else
+		return false;
+	return true;
+}
+
 static bool click_map(struct ui *ui, int x, int y)
 {
 	struct map *map = MAP(ui);
-	bool hit = false;
 
-	for (size_t i = 0; i < map->items.len; i++) {
-		struct rect r = map->items.at[i].r;
-
-		if (x >= r.x && x < r.x + r.w && y >= r.y && y < r.y + r.h) {
-			select_item(ui, i);
-			hit = true;
-		}
-	}
-	return hit;
+	if (click_list(&map->list, map->tree, x, y))
+		follow_tree_cursor(ui, 1);
+	else if (click_list(&map->service_list, map->table, x, y))
+		follow_service_cursor(ui);
+	else
+		return false;
+	return true;
 }
 
-static void select_place_on_map(struct ui *ui, place_id p)
+void map_turn_wheel(struct ui *ui, int x, int y, long by)
 {
-	const struct map_item *item = find_item(ui, p);
+	struct map *map = MAP(ui);
 
-	if (MAP(ui)->folded && !(item && item->place == p)) {
-		invalidate_layout(ui);
-		MAP(ui)->folded = false;
+	if (rect_contains(map->table, x, y) && map->services.len) {
+		list_scroll(&map->service_list, by);
+		map->selected_service = map->services.at[map->service_list.cur].service;
+	} else if (rect_contains(map->tree, x, y) && map->list.n > map->list.rows) {
+		list_scroll(&map->list, by);
+		follow_tree_cursor(ui, by);
 	}
-	MAP(ui)->kept = p;
-	MAP(ui)->is_pinned = MAP(ui)->reveals = MAP(ui)->has_moved = true;
 }
 
-static void unfold_map(struct ui *ui, bool all)
+/* ---- search: the places, and then the services ---- */
+
+static uint64_t count_map_names(const struct ui *ui)
 {
-	invalidate_layout(ui);
-	MAP(ui)->folded = !all;
+	return domain_names.count(ui) + model_count_own_services(ui->m);
 }
 
-/* Shows the replicas of the selected shard, and selects its leader if it has one. */
+static bool map_name_has(const struct ui *ui, uint64_t at, const char *word)
+{
+	if (at < domain_names.count(ui))
+		return domain_names.has(ui, at, word);
+	const uint32_t service = (uint32_t)(at - domain_names.count(ui));
+
+	return ui->m->services[service].nshards && ascii_casestr(service_name(ui, service), word);
+}
+
+static uint64_t selected_map_name(const struct ui *ui)
+{
+	if (!MAP(ui)->is_pinned)
+		return UINT64_MAX;
+	if (MAP(ui)->is_on_services)
+		return domain_names.count(ui) + MAP(ui)->selected_service;
+	return domain_names.selected(ui);
+}
+
+static void go_to_map_name(struct ui *ui, uint64_t at)
+{
+	if (at < domain_names.count(ui))
+		go_to_place_on_map(ui, (place_id)at);
+	else
+		select_service(ui, (uint32_t)(at - domain_names.count(ui)));
+}
+
+static uint64_t index_of_map_place(const struct ui *ui, place_id p)
+{
+	return domain_names.of_place(ui, p);
+}
+
+static const struct view_names map_names = {
+	"name", map_name_has, count_map_names, selected_map_name, go_to_map_name, index_of_map_place};
+
+/* ---- the replicas of a shard or a service ---- */
+
 void map_show_selected_shard(struct ui *ui)
 {
-	uint32_t shard = ui_shard_in(ui, VIEW_SHARDS);
+	const uint32_t shard = ui_shard_in(ui, VIEW_SHARDS);
 
 	ui->mapped = shard;
 	MAP(ui)->service = NO_SERVICE;
-	map_open(ui, ROOT, map_place(ui));
+	map_open(ui, ROOT, MAP(ui)->selected);
 	for (uint32_t i = 0; shard != NO_SHARD && i < shard_size(ui->m, shard); i++)
 		if (!strcmp(replica_role_name(ui, shard, i), "leader"))
-			MAP(ui)->kept = shard_places(ui->m, shard)[i];
+			map_open(ui, ROOT, shard_places(ui->m, shard)[i]);
 }
 
 void map_show_service(struct ui *ui, uint32_t service)
 {
 	ui->mapped = NO_SHARD;
 	MAP(ui)->service = service;
-	MAP(ui)->layout_rect = (struct rect){0};
 }
 
 void map_show_next(struct ui *ui)
 {
-	uint32_t shard = ui->mapped;
+	const struct service_row *row = map_selected_service(ui);
 
-	if (MAP(ui)->service != NO_SERVICE)
+	if (row && row->service != MAP(ui)->service)
+		map_show_service(ui, row->service);
+	else if (MAP(ui)->service != NO_SERVICE)
 		map_show_service(ui, NO_SERVICE);
-	else if (shard != NO_SHARD)
-		map_show_service(ui, model_service_of(ui->m, shard));
+	else if (ui->mapped != NO_SHARD)
+		map_show_service(ui, model_service_of(ui->m, ui->mapped));
 	else if (ui_shard_in(ui, VIEW_SHARDS) != NO_SHARD)
 		map_show_selected_shard(ui);
 	else
@@ -402,36 +304,104 @@ void map_show_next(struct ui *ui)
 
 /* ---- the view ---- */
 
+static void find_shown_services(struct ui *ui)
+{
+	const struct map *map = MAP(ui);
+
+	hosted_services_find(ui, map->selected);
+	for (size_t i = map->list.top; map->tree_columns.hosted_w && i < list_end(&map->list); i++)
+		if (!map->rows.at[i].is_open)
+			hosted_services_find(ui, map->rows.at[i].place);
+}
+
+/* Follows the grid's proposal until the user selects something, and then typed steps. */
+static void prepare_map(struct ui *ui, struct rect r)
+{
+	struct map *map = MAP(ui);
+
+	if (ui->acted_on != NO_PLACE) {
+		go_to_place_on_map(ui, ui->acted_on);
+		map->has_moved = false;
+		ui->acted_on = NO_PLACE;
+	}
+	replicas_prepare_unseen(ui);
+	if (!map->is_pinned || map->selected == NO_PLACE)
+		map->selected = map->revealed = ui_place_in(ui, VIEW_REPLICAS);
+	map_lay_out(ui, r);
+	if (!is_too_large_for_frame(ui))
+		find_shown_services(ui);
+	layout_end_map_at(&ui->layout, map->pane.y);
+}
+
+static void draw_map(const struct ui *ui, struct grid *g, struct rect r, bool focused)
+{
+	const struct map *map = MAP(ui);
+
+	(void)focused;
+	for (int y = 0; map->table.x > r.x && y < map->table.h; y++)
+		grid_put(g, map->table.x - 1, r.y + y, 1, STYLE_FRAME, ui->ascii ? "|" : "│");
+	if (map->tree.h > 0)
+		draw_tree(ui, g);
+	if (map->table.h > 0)
+		draw_service_table(ui, g);
+	put_grid_pane(ui, g, map->pane);
+}
+
+/* The grid computes the verdicts and the forecasts, which can change its proposal. */
+static bool compute_map(struct ui *ui, uint32_t *budget)
+{
+	const struct map *map = MAP(ui);
+
+	if (map->service != NO_SERVICE && replica_counts_work(ui, map->service, budget))
+		return true;
+	if (must_wait(ui, ui->m->nshards, *budget))
+		return false;
+	if (!map->is_pinned && map->selected != ui_place_in(ui, VIEW_REPLICAS)) {
+		prepare_map(ui, panel_inside(ui, VIEW_DOMAINS));
+		selected_step_set(ui, ui->step.typed);
+	}
+	hosted_services_find(ui, map->selected);
+	return ui->views[VIEW_REPLICAS]->work(ui, budget);
+}
+
 static void init_map(struct ui *ui)
 {
-	const unsigned racks = level_meant(ui->m, "rack", strlen("rack"));
+	struct map *map = MAP(ui);
 
-	MAP(ui)->rack_level = racks ? racks : level_meant(ui->m, "node", strlen("node"));
-	MAP(ui)->kept = MAP(ui)->first_shared = NO_PLACE;
-	MAP(ui)->service = NO_SERVICE;
+	map->selected = map->revealed = NO_PLACE;
+	map->service = map->selected_service = NO_SERVICE;
+	map->harms = xcalloc(ui->m->ndomains, sizeof(*map->harms));
+}
+
+static uint32_t same_service(const struct ui *ui, const struct ui *other, uint32_t service)
+{
+	if (service == NO_SERVICE)
+		return NO_SERVICE;
+	return service_named(ui->m, service_name(other, service), strlen(service_name(other, service)));
 }
 
 static void inherit_map(struct ui *ui, const struct ui *other)
 {
 	const struct map *was = MAP(other);
 	struct map *map = MAP(ui);
-	const place_id first = same_place(ui, other, was->first_shown);
+	const place_id selected = same_place(ui, other, was->selected);
 	place_id within = same_place(ui, other, was->shown_domain);
 
 	if (within >= ui->m->ndomains || !domain_has_children(ui->m, within))
 		within = ROOT;
-	map_open(ui, within, same_place(ui, other, map_place(other)));
-	map->first_shown = first < ui->m->ndomains ? first : ROOT;
-	map->folded = was->folded;
+	map_open(ui, within, selected == NO_PLACE ? within : selected);
+	map->revealed = same_place(ui, other, was->revealed);
+	map->laid_out_for = 0;
+	map->list = was->list;
+	map->service_list = was->service_list;
+	map->folding = was->folding;
 	map->has_moved = was->has_moved;
 	map->is_pinned = was->is_pinned;
+	map->service = same_service(ui, other, was->service);
+	map->selected_service = same_service(ui, other, was->selected_service);
+	map->is_on_services = was->is_on_services && map->selected_service != NO_SERVICE;
 	if (other->mapped != NO_SHARD)
 		ui->mapped = same_shard(ui, other, other->mapped);
-	if (was->service != NO_SERVICE) {
-		const char *name = service_name(other, was->service);
-
-		map->service = service_named(ui->m, name, strlen(name));
-	}
 }
 
 static void pin_map(struct ui *ui)
@@ -444,44 +414,41 @@ static void release_map(struct ui *ui)
 	hosted_services_release(&MAP(ui)->hosted);
 }
 
-static void forget_moves(struct ui *ui, enum ui_moved how)
+/* After a step, the table begins with the worst services again. */
+static void follow_step_on_map(struct ui *ui, enum ui_moved how)
 {
+	struct map *map = MAP(ui);
+
 	(void)how;
-	MAP(ui)->has_moved = false;
-}
-
-/* The grid computes the pane. */
-static bool compute_map(struct ui *ui, uint32_t *budget)
-{
-	const uint32_t service = MAP(ui)->service;
-
-	if (service != NO_SERVICE && replica_counts_work(ui, service, budget))
-		return true;
-	if (must_wait(ui, ui->m->nshards, *budget))
-		return false;
-	hosted_services_find(ui, map_place(ui));
-	return ui->views[VIEW_REPLICAS]->work(ui, budget);
+	map->has_moved = false;
+	map->is_pinned |= ui->domains == VIEW_MAP;
+	list_to_start(&map->service_list);
+	if (!map->is_on_services)
+		map->selected_service = NO_SERVICE;
 }
 
 const struct view map_view = {
 	.size = sizeof(struct map),
 	.start = init_map,
-	.owns = {offsetof(struct map, items), offsetof(struct map, replica_counts.sums)},
-	.prepare = update_map,
+	.owns = {offsetof(struct map, rows), offsetof(struct map, services),
+             offsetof(struct map, harms), offsetof(struct map, replica_counts.sums)},
+	.prepare = prepare_map,
 	.untitled = true,
-	.draw = map_draw,
+	.draw = draw_map,
 	.release = release_map,
 	.inherit = inherit_map,
 	.hold = pin_map,
-	.moved = forget_moves,
+	.moved = follow_step_on_map,
 	.work = compute_map,
-	.place = map_place,
-	.go = select_place_on_map,
-	.names = &domain_names,
+	.place = selected_map_place,
+	.shard = shard_to_recover,
+	.go = go_to_place_on_map,
+	.names = &map_names,
 	.move = move_map_cursor,
-	.aside = select_item_aside,
-	.enter = enter_map_item,
+	.aside = move_map_cursor_aside,
+	.enter = enter_map_selection,
 	.unfold = unfold_map,
 	.back = go_back_on_map,
 	.click = click_map,
+	.word = add_map_key_word,
 };

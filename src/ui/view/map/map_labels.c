@@ -1,27 +1,11 @@
-/* map_labels - the words on the map: names, states, and contents */
+/* map_labels - the words and signs beside the names of the tree */
 #include "ui/view/map/map_p.h"
 
+#include "base/bisect.h"
 #include "base/text.h"
 #include "engine/repair/repair.h"
 #include "model/names.h"
 #include "output/words/forecast_words.h"
-
-const char *mark_sign(const struct ui *ui, place_id p)
-{
-	return ui_is_marked(ui, p) ? glyph(ui->ascii, GLYPH_MARKED) : "";
-}
-
-void put_map_name(const struct ui *ui, struct pen *p, enum text_style style, const char *name)
-{
-	const int x = p->x;
-
-	pen_put(p, style, name);
-	if (style != STYLE_CHOSEN)
-		return;
-	grid_put(p->g, x - 1, p->y, 1, style, ">");
-	if (ui->ascii)
-		grid_put(p->g, p->x, p->y, 1, style, "<");
-}
 
 /* ---- states ---- */
 
@@ -36,23 +20,14 @@ static bool is_told_by_parent(const struct ui *ui, place_id p, const struct doma
 	return parent != ROOT && domain_status_of(ui, parent).mark == status->mark;
 }
 
-static enum text_style add_failure(struct strbuf *sb, const struct ui *ui, place_id p,
-                                   const struct domain_status *status, int cells)
+static enum text_style add_failure(struct strbuf *sb, const struct domain_status *status, int cells)
 {
 	const struct status_look *look = domain_status_look(status);
-	const struct cut *cut = status->mark == MARK_NONE ? status->cut : NULL;
 
-	if (cut && cut->other != NO_PLACE && status->origin == ORIGIN_OWN)
-		sb_addf(sb, "CUT FROM %s", place_name(ui->m, cut->place == p ? cut->other : cut->place));
-	if (sb->len && text_cells(sb_text(sb)) <= cells)
-		return look->style;
-	sb_clear(sb);
-	if (text_cells(look->word) <= cells)
+	if (text_cells(look->word) <= cells || status->mark == MARK_KILLED)
 		sb_add(sb, look->word);
-	else if (status->mark == MARK_KILLED)
-		sb_add(sb, ui->ascii ? "X" : "✕");
 	else
-		sb_add(sb, cut ? "CUT" : "OFF");
+		sb_add(sb, status->mark == MARK_NONE ? "CUT" : "SHUT");
 	return look->style;
 }
 
@@ -75,13 +50,13 @@ static enum text_style add_own_status(struct strbuf *sb, const struct ui *ui, pl
 	const struct domain_status status = domain_status_of(ui, p);
 
 	if (status.origin != ORIGIN_NONE && !is_told_by_parent(ui, p, &status))
-		return add_failure(sb, ui, p, &status, cells);
+		return add_failure(sb, &status, cells);
 	if (status.mark == MARK_NONE)
 		sb_add(sb, mark_after_name(ui, p));
 	return STYLE_AT_RISK;
 }
 
-/* Adds "a1 DEAD" or "3 DEAD": the worst state of the domains that a leaf hides. */
+/* Adds "a1 DEAD" or "3 DEAD": the worst state of the domains that a closed one hides. */
 static enum text_style add_inner_status(struct strbuf *sb, const struct ui *ui, domain_id leaf,
                                         int cells)
 {
@@ -107,26 +82,28 @@ static enum text_style add_inner_status(struct strbuf *sb, const struct ui *ui, 
 	}
 	if (!n)
 		return worst;
-	const char *name = map_short_name(ui->m, first);
+	const char *name = place_name(ui->m, first);
 
-	add_own_status(&word, ui, first, least(cells - (n < 10 ? 2 : 3), text_cells("DEAD")));
+	add_own_status(&word, ui, first, 0);
 	if ((worst == STYLE_AT_RISK || n == 1) && text_cells(name) + 1 + (int)word.len <= cells)
 		sb_addf(sb, "%s %s", name, sb_text(&word));
 	else if (worst == STYLE_AT_RISK)
 		sb_add(sb, sb_text(&word));
 	else
-		sb_addf(sb, "%u%s%s", n, text_cells(sb_text(&word)) > 1 ? " " : "", sb_text(&word));
+		sb_addf(sb, "%u %s", n, sb_text(&word));
 	return worst;
 }
 
-enum text_style add_map_status(struct strbuf *sb, const struct ui *ui, place_id p, int cells)
+enum text_style add_map_status(struct strbuf *sb, const struct ui *ui, const struct tree_row *row,
+                               int cells)
 {
+	const place_id p = row->place;
 	enum text_style style = add_own_status(sb, ui, p, cells);
 	const bool is_calm = all_is_up(ui) && !ui->current.slower && !ui->current.overloads;
 
-	if (sb->len || map_is_shared(ui, p) || state_gone(ui->state, p))
+	if (sb->len || p >= ui->m->ndomains || state_gone(ui->state, p))
 		return style;
-	if (!is_calm && map_is_leaf(ui, p))
+	if (!is_calm && !row->is_open)
 		style = add_inner_status(sb, ui, p, cells);
 	if (sb->len)
 		return style;
@@ -134,14 +111,48 @@ enum text_style add_map_status(struct strbuf *sb, const struct ui *ui, place_id 
 	return STYLE_PLAIN;
 }
 
-/* ---- contents ---- */
+/* ---- signs ---- */
 
-void add_map_contents(struct strbuf *sb, const struct ui *ui, domain_id d)
+/* Returns whether one of the replicas that the map is about is too close, and in [first, end). */
+static bool has_close_replica(const struct ui *ui, domain_id first, domain_id end)
 {
-	if (shows_replicas(ui) && map_is_leaf(ui, d))
-		sb_add_replicas(ui, sb, d);
-	else if (shows_replicas(ui))
-		sb_add_own_replicas(ui, sb, d);
-	else if (MAP(ui)->shape.detail == MAP_SERVICES && !map_is_leaf(ui, d))
-		add_own_services(sb, ui, d);
+	const bool *is_close = shown_close_replicas(ui);
+	const struct close_spot *spots = ui->requirements.close_spots.at;
+	const size_t n = ui->requirements.close_spots.len;
+
+	if (!is_close)
+		return false;
+	const uint32_t shard = shard_on_map(ui), service = MAP(ui)->service;
+
+	if (shard != NO_SHARD) {
+		for (uint32_t i = ui->m->first_replica[shard]; i < ui->m->first_replica[shard + 1]; i++)
+			if (is_close[i] && ui->m->replicas[i] >= first && ui->m->replicas[i] < end)
+				return true;
+		return false;
+	}
+	for (size_t i = bisect_first_from(spots, n, sizeof(*spots), first); i < n && spots[i].at < end;
+	     i++)
+		if (service == NO_SERVICE || spots[i].service == service)
+			return true;
+	return false;
+}
+
+const char *map_close_sign(const struct ui *ui, const struct tree_row *row)
+{
+	const bool is_close = row->place < ui->m->ndomains &&
+	                      has_close_replica(ui, row->place, end_of_tree_row(ui->m, row));
+
+	return is_close ? glyph(ui->ascii, GLYPH_CLOSE) : "";
+}
+
+void put_scrolled_count(struct pen *p, const struct list *l)
+{
+	if (l->n <= l->rows)
+		return;
+	if (l->top)
+		pen_put(p, STYLE_KEY, p->g->ascii ? "^" : "↑");
+	if (list_end(l) < l->n)
+		pen_put(p, STYLE_KEY, p->g->ascii ? "v" : "↓");
+	pen_putf(p, STYLE_FAINT, " %zu more", l->n - l->rows);
+	pen_skip(p, 2);
 }

@@ -1,236 +1,208 @@
 /*
- * map_layout - chooses the shape of the map, and places its items.
- *
- * If room is short, frames go first, then the names of services, then the words of forecasts, and
- * only then the narrowest level.
- * If nothing fits, the outermost domains are rows, and the last row counts the hidden ones.
+ * map_layout - divides the screen among the tree, the table and the pane. The cursor has no say, so
+ * nothing moves under it.
  */
 #include "ui/view/map/map_p.h"
 
-#include "model/names.h"
+#include "base/text.h"
+#include "model/shown_services.h"
 
-/* ---- nested items: each function returns the rows that it has used ---- */
+enum {
+	STACKED_H = 16,   /* a narrow view with fewer rows shows one list at a time */
+	PANE_VIEW_H = 12, /* a view with fewer rows has no pane */
+	ROOMY_PANE_H = 10,
+	DIVIDER_W = 2,      /* a gap, and the line */
+	VERDICTS_W = 43,    /* the usual quorum, state and data, with their gaps */
+	FULL_WORDS_W = 28,  /* what those and the forecast need besides, for their full words */
+	LEAST_NAMES_W = 12, /* of the tree; long names can take up to USUAL_NAMES_W from the table */
+	USUAL_NAMES_W = 16,
+	LEAST_HOSTED_W = 24,
+	MOST_HOSTED_W = 44,
+	COUNTS_W = 16, /* "L120 R240 x12" */
+};
 
-static int place_children(const struct map_sizes *s, domain_id parent, struct rect r);
+/* ---- widths ---- */
 
-static int place_domain(const struct map_sizes *s, domain_id d, int name_w, struct rect r)
+/* Returns `cells` and subtracts them, if so many are left. Otherwise returns 0. */
+static int take_cells(int *left, int cells)
 {
-	const enum map_look look = map_look_of(s->ui, d);
-
-	r.h = map_height_of_row(s, &d, 1, r.w);
-	struct map_item *item = map_add_item(MAP(s->ui), d, look, r);
-
-	item->name_w = name_w;
-	if (is_leaf_item(item))
-		return r.h;
-	const struct map_margins around = map_margins_of(s, d);
-
-	if (look == MAP_LEAD) {
-		item->name_w = s->name_w[s->ui->m->domains[d].level];
-		item->r.w = around.left - MAP_GAP;
-	}
-	place_children(
-		s, d,
-		(struct rect){r.x + around.left, r.y + around.top, r.w - around.left - around.right, 0});
-	return r.h;
+	if (cells > *left)
+		return 0;
+	*left -= cells;
+	return cells;
 }
 
-/* Places domains side by side. They share the free cells, and their frames are equally high. */
-static int place_row(const struct map_sizes *s, const domain_id *row, size_t n, int name_w,
-                     struct rect r)
+/* Sets the columns of the tree for about `room` cells. Returns their width. */
+static int plan_tree_columns(struct ui *ui, int room)
 {
-	struct map *map = MAP(s->ui);
-	const int h = map_height_of_row(s, row, n, r.w);
-	int spare = r.w - map_width_of_row(s, row, n, h);
+	struct tree_columns *c = &MAP(ui)->tree_columns;
+	const int tight_w = larger(measure_tree_names(ui, 1), LEAST_NAMES_W);
+	const int roomy_w = larger(measure_tree_names(ui, 2), LEAST_NAMES_W);
 
-	for (size_t i = 0; i < n; i++) {
-		const size_t item = map->items.len;
-		const int share = spare / (int)(n - i);
+	*c = (struct tree_columns){.indent = 1};
+	c->harm_w = MAP(ui)->service == NO_SERVICE ? TREE_HARM_W : COUNTS_W;
+	c->names_w = least(tight_w, larger(room - c->harm_w, larger(USUAL_NAMES_W, ui->w / 6)));
+	int left = room - c->harm_w - c->names_w;
 
-		r.w = s->widths[row[i]][h] + share;
-		place_domain(s, row[i], name_w, r);
-		if (is_framed(&map->items.at[item]))
-			map->items.at[item].r.h = h;
-		spare -= share;
-		r.x += r.w + MAP_GAP;
+	if (roomy_w - c->names_w <= larger(left, 0)) {
+		c->names_w += take_cells(&left, roomy_w - c->names_w);
+		c->indent = 2;
 	}
+	c->level_w = take_cells(&left, measure_tree_levels(ui));
+	left -= ui_is_narrow(ui) ? 0 : FULL_WORDS_W;
+	if (left >= LEAST_HOSTED_W && !is_too_large_for_frame(ui))
+		c->hosted_w = least(left, MOST_HOSTED_W);
+	return c->names_w + c->level_w + c->harm_w + c->hosted_w;
+}
+
+/* Returns the cells that the table should have, whatever the state is. */
+static int usual_table_width(const struct ui *ui)
+{
+	const int names_w = least(longest_service_name(ui) + text_cells(" !?"), ui->w / 4);
+
+	return SERVICE_SIGN_W + names_w + VERDICTS_W +
+	       (ui->w >= MAP_FORECAST_W ? USUAL_HEALTH_W + 2 : 0);
+}
+
+/* ---- the lists ---- */
+
+static int tree_pitch(const struct ui *ui)
+{
+	return ui->touch && ui_is_narrow(ui) && ui->h >= SHORT_H ? FINGER_H : 1;
+}
+
+/* Makes the tree for at most `h` rows of the screen. Returns how many it takes. */
+static int fill_tree(struct ui *ui, int h)
+{
+	make_tree_rows(ui, (h - LIST_FRAME_H) / tree_pitch(ui));
+	return least(h, LIST_FRAME_H + larger((int)MAP(ui)->rows.len, 1) * tree_pitch(ui));
+}
+
+static int height_of_table(const struct ui *ui, int pitch)
+{
+	return LIST_FRAME_H + larger((int)model_count_shown_services(ui->m), 1) * pitch;
+}
+
+/* Makes the table for at most `h` rows of the screen. Returns how many it takes. */
+static int fill_table(struct ui *ui, int w, int h)
+{
+	struct map *map = MAP(ui);
+
+	vec_clear(&map->services);
+	list_service_rows(ui, &map->services);
+	plan_service_columns(ui, w);
+	if (height_of_table(ui, map->service_columns.pitch) <= h)
+		return height_of_table(ui, map->service_columns.pitch);
+	sort_worst_services_first(ui->m, &map->services);
+	plan_service_columns(ui, w);
 	return h;
 }
 
-/* Returns how many children to put side by side: the fewest that give the least height. */
-static size_t choose_row_length(const struct map_sizes *s, const place_list *children, int w)
+/* ---- the three arrangements ---- */
+
+static int least_pane_height(const struct ui *ui, struct rect r)
 {
-	size_t best = 1;
-	int lowest = s->h + 1;
-
-	for (size_t n = 1; map_can_be_row(s, children, n, w); n++) {
-		int h = 0;
-
-		for (size_t first = 0; first < children->len && h < lowest; first += n)
-			h += map_height_of_row(s, &children->at[first], MIN(n, children->len - first), w);
-		if (h < lowest) {
-			lowest = h;
-			best = n;
-		}
-	}
-	return best;
+	return layout_has(&ui->layout, VIEW_DETAILS) || r.h < PANE_VIEW_H ?
+	           0 :
+	           least(pane_height(r.h), ROOMY_PANE_H);
 }
 
-/* Places leaves in equal columns. Free cells make room for their states in words. */
-static int place_columns_of_leaves(struct ui *ui, const place_list *leaves, int column_w,
-                                   int name_w, struct rect r)
-{
-	enum { MOST_SPARE = 18 };
-	const int n = (int)leaves->len, h = map_leaf_height(ui);
-	const int fitting = larger((r.w + MAP_GAP) / (column_w + MAP_GAP), 1);
-	const int nrows = (n + fitting - 1) / fitting, ncolumns = (n + nrows - 1) / nrows;
-	const int pitch = least((r.w + MAP_GAP) / ncolumns, column_w + MOST_SPARE);
-
-	for (int i = 0; i < n; i++) {
-		const struct rect at = {r.x + i % ncolumns * pitch, r.y + i / ncolumns * h, pitch - MAP_GAP,
-		                        h};
-
-		map_add_item(MAP(ui), leaves->at[i], MAP_ROW, at)->name_w = name_w;
-	}
-	return nrows * h;
-}
-
-static int place_children(const struct map_sizes *s, domain_id parent, struct rect r)
-{
-	CLEANUP(vec_release) place_list children = {0};
-	const int column_w = map_column_width(s->ui, parent), top = r.y;
-	const int name_w = map_longest_child(s->ui, parent);
-
-	map_list_children(s->ui->m, parent, &children);
-	if (column_w)
-		return place_columns_of_leaves(s->ui, &children, column_w, name_w, r);
-	const size_t n = choose_row_length(s, &children, r.w);
-
-	for (size_t first = 0; first < children.len; first += n)
-		r.y += place_row(s, &children.at[first], MIN(n, children.len - first), name_w, r);
-	return r.y - top;
-}
-
-/* ---- rows instead of boxes ---- */
-
-/*
- * Returns how many children to hide before map->first_shown. Hides fewer if rows would stay empty
- * at the end.
- */
-static uint32_t count_hidden_before(const struct ui *ui, uint32_t n, uint32_t room)
-{
-	const struct domain *all = ui->m->domains;
-	domain_id parent = MAP(ui)->shown_domain, first = MAP(ui)->first_shown;
-	uint32_t i = 0;
-
-	if (n <= room || room < 3 || first <= parent || first >= all[parent].end)
-		return 0;
-	for (domain_id c = parent + 1; all[c].end <= first; c = all[c].end)
-		i++;
-	i = i > n - room + 1 ? n - room + 1 : i;
-	return i > 1 ? i : 0;
-}
-
-static void place_rows(struct ui *ui, struct rect r)
-{
-	const struct domain *all = ui->m->domains;
-	const domain_id parent = MAP(ui)->shown_domain;
-	const int row_h = least(map_leaf_height(ui), r.h), rows = r.h / row_h;
-	const int name_w = map_longest_child(ui, parent);
-	const int row_w = name_w + map_tag_width(ui, parent + 1) + MAP_GAP;
-	const uint32_t n = map_count_children(ui->m, parent, UINT32_MAX - 1);
-	const int columns = least(((int)n + rows - 1) / rows, larger((r.w + MAP_GAP) / row_w, 1));
-	const uint32_t before = count_hidden_before(ui, n, (uint32_t)(columns * rows));
-	uint32_t i = 0;
-	int at = 0;
-
-	for (domain_id c = parent + 1; at < columns * rows && c < all[parent].end;
-	     c = all[c].end, i++) {
-		const int w = (r.w + MAP_GAP) / columns;
-		const struct rect row = {r.x + at / rows * w, r.y + at % rows * row_h, w - MAP_GAP, row_h};
-		uint32_t nhidden = i ? 0 : before;
-
-		if (i && i < before)
-			continue;
-		if (++at == columns * rows && n - i > 1)
-			nhidden = n - i;
-		struct map_item *item = map_add_item(MAP(ui), c, nhidden ? MAP_HIDDEN : MAP_ROW, row);
-
-		item->nhidden = nhidden;
-		item->name_w = name_w;
-	}
-}
-
-/* ---- the shape ---- */
-
-/* Makes this the map's shape, and returns whether it fits. */
-static bool try_shape(struct ui *ui, struct map_shape shape, struct rect r)
-{
-	CLEANUP(map_sizes_release) struct map_sizes sizes;
-
-	MAP(ui)->shape = shape;
-	return map_sizes_measure(&sizes, ui, r);
-}
-
-/* Tries ever fewer frames, but keeps those down to the level `framed`. */
-static bool try_frames(struct ui *ui, unsigned depth, enum map_detail detail, unsigned framed,
-                       struct rect r)
-{
-	enum { MOST_LEADS = 3, MOST_FRAMES = 2 /* more around a name only clutter it */ };
-	const unsigned outermost = ui->m->domains[MAP(ui)->shown_domain + 1].level;
-	/* the narrowest domains have frames only if there would be no others */
-	const bool has_tiles = depth < model_lowest_level(ui->m) || depth == outermost;
-
-	for (unsigned level = MIN(depth + has_tiles, outermost + MOST_FRAMES); level-- > framed;)
-		for (unsigned n = 0; n <= MOST_LEADS && (!n || depth - n > level); n++)
-			if (try_shape(ui, (struct map_shape){depth, level, depth - n, detail}, r))
-				return true;
-	return false;
-}
-
-static bool try_depth(struct ui *ui, unsigned depth, struct rect r, int modest_h)
-{
-	const unsigned top = ui->m->domains[MAP(ui)->shown_domain].level;
-	const unsigned outermost = MIN(top + 1, depth - 1);
-	const struct rect modest = {r.x, r.y, r.w, least(larger(modest_h, r.h * 3 / 4), r.h)};
-	enum map_detail detail = is_too_large_for_frame(ui) ? MAP_WORDS : MAP_SERVICES;
-
-	if (!try_frames(ui, depth, MAP_MARKS, top, r))
-		return false;
-	const struct map_shape densest = MAP(ui)->shape;
-
-	for (detail = shows_replicas(ui) ? MAP_COUNTS : detail; detail <= MAP_MARKS; detail++)
-		if (try_frames(ui, depth, detail, outermost, modest) ||
-		    (detail != MAP_SERVICES && try_frames(ui, depth, detail, outermost, r)))
-			return true;
-	MAP(ui)->shape = densest;
-	return true;
-}
-
-static bool find_shape(struct ui *ui, struct rect r, int modest_h)
-{
-	const unsigned top = ui->m->domains[MAP(ui)->shown_domain].level;
-
-	for (unsigned depth = model_lowest_level(ui->m); depth > top; depth--)
-		if (try_depth(ui, depth, r, modest_h))
-			return true;
-	return false;
-}
-
-void map_lay_out(struct ui *ui, struct rect r, int modest_h, bool keeps_shape)
+/* The table can take rows that the tree has to leave to the pane. */
+static void place_side_by_side(struct ui *ui, struct rect r)
 {
 	struct map *map = MAP(ui);
-	CLEANUP(map_sizes_release) struct map_sizes sizes = {0};
+	const int most_h = r.h - least_pane_height(ui, r);
+	const int usual_h = most_h < r.h ? r.h - least(r.h / 3, ROOMY_PANE_H) : r.h;
+	const int tree_h = fill_tree(ui, least(most_h, larger(usual_h, height_of_table(ui, 1))));
+	const int width = r.w + 1 - DIVIDER_W; /* the last text may use the margin of the screen */
+	const int tree_w = plan_tree_columns(ui, width - usual_table_width(ui));
+	const int h = larger(tree_h, fill_table(ui, width - tree_w, most_h));
 
-	if (r.w < 1 || r.h < 1 || !domain_has_children(ui->m, map->shown_domain))
-		return;
-	if (!map->folded &&
-	    ((keeps_shape && try_shape(ui, map->shape, r)) || find_shape(ui, r, modest_h))) {
-		map_sizes_measure(&sizes, ui, r);
-		place_children(&sizes, map->shown_domain, r);
-		return;
+	map->tree = (struct rect){r.x, r.y, tree_w, h};
+	map->table = (struct rect){r.x + tree_w + DIVIDER_W, r.y, width - tree_w, h};
+}
+
+static void place_stacked(struct ui *ui, struct rect r)
+{
+	struct map *map = MAP(ui);
+	const int room = r.h - least(least_pane_height(ui, r), r.h / 5 + 1);
+	const int pitch = r.w < usual_table_width(ui) ? 2 : 1;
+
+	map->tree = r;
+	map->tree.h = fill_tree(ui, larger(room / 2, room - height_of_table(ui, pitch)));
+	map->tree.w = plan_tree_columns(ui, r.w - 1);
+	map->table = (struct rect){r.x, r.y + map->tree.h, r.w + 1, 0};
+	map->table.h = fill_table(ui, map->table.w, room - map->tree.h);
+}
+
+static void place_one_list(struct ui *ui, struct rect r)
+{
+	struct map *map = MAP(ui);
+	const int tree_h = fill_tree(ui, r.h), table_h = fill_table(ui, r.w + 1, r.h);
+
+	map->tree = (struct rect){r.x, r.y, plan_tree_columns(ui, r.w - 1),
+	                          map->is_on_services ? 0 : tree_h};
+	map->table = (struct rect){r.x, r.y, r.w + 1, map->is_on_services ? table_h : 0};
+}
+
+/* ---- all parts ---- */
+
+static void fit_list(struct list *l, size_t n, size_t selected, struct rect r, int pitch)
+{
+	if (selected < n)
+		l->cur = selected;
+	list_resize(l, n, r.h ? larger(rect_of_entries(r).h / pitch, 1) : 0);
+	l->item_rows = pitch;
+}
+
+static uint64_t hash_premises_of_map(const struct ui *ui, struct rect r)
+{
+	const struct map *map = MAP(ui);
+	const uint64_t premises[] = {hash_bytes(&r, sizeof(r)),
+	                             state_version(ui->state),
+	                             grid_table_version(ui),
+	                             ui->report.is_complete,
+	                             ui->lasting.forecasts_hidden,
+	                             map->shown_domain,
+	                             map->revealed,
+	                             map->folding,
+	                             map->is_on_services,
+	                             map->service,
+	                             shard_on_map(ui)};
+
+	return hash_bytes(premises, sizeof(premises));
+}
+
+static void place_parts(struct ui *ui, struct rect r)
+{
+	struct map *map = MAP(ui);
+
+	if (!ui_is_narrow(ui))
+		place_side_by_side(ui, r);
+	else if (r.h >= STACKED_H)
+		place_stacked(ui, r);
+	else
+		place_one_list(ui, r);
+	map->pane = (struct rect){r.x, larger(map->tree.y + map->tree.h, map->table.y + map->table.h),
+	                          r.w, 0};
+	if (!layout_has(&ui->layout, VIEW_DETAILS))
+		map->pane.h = r.y + r.h - map->pane.y;
+}
+
+void map_lay_out(struct ui *ui, struct rect r)
+{
+	struct map *map = MAP(ui);
+	size_t selected = 0;
+
+	if (map->laid_out_for != hash_premises_of_map(ui, r)) {
+		map->laid_out_for = hash_premises_of_map(ui, r);
+		place_parts(ui, r);
 	}
-	map->shape = (struct map_shape){.depth = ui->m->domains[map->shown_domain].level + 1u,
-	                                .detail = MAP_MARKS};
-	place_rows(ui, r);
+	while (selected < map->services.len &&
+	       map->services.at[selected].service != map->selected_service)
+		selected++;
+	fit_list(&map->list, map->rows.len, find_tree_row(ui, map->selected), map->tree,
+	         tree_pitch(ui));
+	fit_list(&map->service_list, map->services.len, selected, map->table,
+	         map->service_columns.pitch);
 }

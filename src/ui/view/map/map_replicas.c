@@ -96,33 +96,34 @@ bool replica_counts_work(struct ui *ui, uint32_t service, uint32_t *budget)
 			for (int k = 0; k < REPLICA_KINDS; k++)
 				st->sums[d + 1][k] += st->sums[d][k];
 		st->known = true;
-		MAP(ui)->version = 0; /* the leaves need room for the counts */
 	}
 	return !st->known;
 }
 
-/*
- * Adds the number of replicas in a domain by role: "L2 V5 x". Adds an ellipsis until
- * replica_counts_work() has finished.
- */
-static void sb_add_replica_counts(struct strbuf *sb, const struct ui *ui, domain_id d)
+/* Adds "L2 R5 x". */
+static void add_counts_by_kind(struct strbuf *sb, const uint32_t counts[REPLICA_KINDS])
+{
+	char text[16];
+
+	for (int k = 0; k < REPLICA_KINDS; k++)
+		if (counts[k])
+			sb_addf(sb, "%s%c%s", sb->len ? " " : "", replica_kinds[k].letter,
+			        counts[k] > 1 ? short_number(counts[k], text) : "");
+}
+
+/* Adds an ellipsis until replica_counts_work() has finished. */
+static void add_replicas_of_service(struct strbuf *sb, const struct ui *ui, domain_id d)
 {
 	const struct replica_counts *st = &MAP(ui)->replica_counts;
-	bool any = false;
+	uint32_t counts[REPLICA_KINDS];
 
-	if (!st->known || st->version != state_version(ui->state)) {
+	if (!st->known || st->version != state_version(ui->state) || st->service != MAP(ui)->service) {
 		sb_add(sb, glyph(ui->ascii, GLYPH_PENDING));
 		return;
 	}
-	for (int k = 0; k < REPLICA_KINDS; k++) {
-		uint32_t n = st->sums[ui->m->domains[d].end][k] - st->sums[d][k];
-		char text[16];
-
-		if (!n)
-			continue;
-		sb_addf(sb, "%s%c%s", any ? " " : "", replica_kinds[k].letter, n > 1 ? short_number(n, text) : "");
-		any = true;
-	}
+	for (int k = 0; k < REPLICA_KINDS; k++)
+		counts[k] = st->sums[ui->m->domains[d].end][k] - st->sums[d][k];
+	add_counts_by_kind(sb, counts);
 }
 
 void put_replica_letters(const struct ui *ui, struct pen *p)
@@ -130,6 +131,8 @@ void put_replica_letters(const struct ui *ui, struct pen *p)
 	const struct replica_counts *st = &MAP(ui)->replica_counts;
 	uint32_t shard = shard_on_map(ui);
 
+	if (shard == NO_SHARD)
+		pen_putf(p, STYLE_STRONG, "%s: ", service_name(ui, MAP(ui)->service));
 	for (int k = 0; k < REPLICA_KINDS; k++) {
 		uint32_t n = shard == NO_SHARD && st->known ? st->sums[ui->m->ndomains][k] : 0;
 
@@ -156,44 +159,33 @@ bool shows_replicas(const struct ui *ui)
 	return MAP(ui)->service != NO_SERVICE || shard_on_map(ui) != NO_SHARD;
 }
 
-bool uses_replica_letters(const struct ui *ui)
+static void add_replicas_of_shard(struct strbuf *sb, const struct ui *ui, uint32_t shard,
+                                  const struct tree_row *row)
 {
-	const struct map_shape *shape = &MAP(ui)->shape;
+	uint32_t counts[REPLICA_KINDS] = {0}, n = 0;
+	enum replica_kind last = REPLICA_VOTER;
 
-	return shard_on_map(ui) != NO_SHARD && shape->detail == MAP_MARKS;
-}
+	for (uint32_t i = 0; i < shard_size(ui->m, shard); i++) {
+		const domain_id d = shard_places(ui->m, shard)[i];
 
-static void add_replica(const struct ui *ui, struct strbuf *sb, uint32_t shard, uint32_t i)
-{
-	sb_add(sb, sb->len ? ", " : "");
-	if (uses_replica_letters(ui))
-		sb_addc(sb, replica_kinds[kind_of_replica(ui, shard, i)].letter);
-	else
-		sb_add(sb, replica_role_name(ui, shard, i));
-}
-
-void sb_add_own_replicas(const struct ui *ui, struct strbuf *sb, domain_id d)
-{
-	uint32_t shard = shard_on_map(ui);
-
-	if (MAP(ui)->service != NO_SERVICE)
-		sb_add_replica_counts(sb, ui, d);
-	for (uint32_t i = 0; shard != NO_SHARD && i < shard_size(ui->m, shard); i++)
-		if (shard_places(ui->m, shard)[i] == d)
-			add_replica(ui, sb, shard, i);
-}
-
-void sb_add_replicas(const struct ui *ui, struct strbuf *sb, domain_id d)
-{
-	uint32_t shard = shard_on_map(ui);
-
-	if (MAP(ui)->service != NO_SERVICE && d < ui->m->ndomains)
-		sb_add_replica_counts(sb, ui, d);
-	for (uint32_t i = 0; shard != NO_SHARD && d < ui->m->ndomains && i < shard_size(ui->m, shard);
-	     i++) {
-		place_id at = shard_places(ui->m, shard)[i];
-
-		if (domain_contains(ui->m, d, at))
-			add_replica(ui, sb, shard, i);
+		if (d < row->place || d >= end_of_tree_row(ui->m, row))
+			continue;
+		last = kind_of_replica(ui, shard, i);
+		counts[last]++;
+		n++;
 	}
+	if (n == 1)
+		sb_add(sb, replica_kinds[last].name);
+	else
+		add_counts_by_kind(sb, counts);
+}
+
+void sb_add_replicas(struct strbuf *sb, const struct ui *ui, const struct tree_row *row)
+{
+	if (row->place >= ui->m->ndomains)
+		return;
+	if (MAP(ui)->service != NO_SERVICE)
+		add_replicas_of_service(sb, ui, row->place);
+	else
+		add_replicas_of_shard(sb, ui, shard_on_map(ui), row);
 }

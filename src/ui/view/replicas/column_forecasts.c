@@ -14,7 +14,7 @@ static const struct counted_harm stops = {IMPACT_STOP, "would stop", "would stop
 static const struct counted_harm further_stops = {IMPACT_STOP, "would also stop", "also stop"};
 /* What can happen besides, the worst first. */
 static const struct counted_harm other_harms[] = {
-	{IMPACT_UNSAFE, "could lose data", "data risk"},
+	{IMPACT_UNSAFE, "may lose data", "may lose"},
 	{IMPACT_SPLIT, "would split", "split"},
 	{IMPACT_SOME_REQUESTS, "would partly fail", "part fail"},
 	{IMPACT_OVERLOAD, "would overload", "overload"},

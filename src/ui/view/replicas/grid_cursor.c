@@ -92,11 +92,27 @@ static uint32_t find_worst_column(const struct ui *ui)
 	return found;
 }
 
-/* Selects the failure that breaks a requirement, or the header above it, or else the worst one. */
+/* Returns the place that has failed last and is still down or cut off, or NO_PLACE. */
+static place_id find_latest_failure(const struct ui *ui)
+{
+	for (size_t i = state_position(ui->state); i-- > 0 && !looks_like_slide(REPLICAS(ui));) {
+		CLEANUP(vec_release) place_list places = step_places(state_step_at(ui->state, i));
+
+		VEC_EACH(p, &places)
+			if (*p != NO_PLACE && *p != ROOT && domain_status_of(ui, *p).origin == ORIGIN_OWN)
+				return *p;
+	}
+	return NO_PLACE;
+}
+
+/*
+ * Selects what has failed. With everything up, selects the failure that breaks a requirement, or
+ * the header above it, or else the worst one.
+ */
 static void go_to_first_selection(struct ui *ui)
 {
 	struct replicas *v = REPLICAS(ui);
-	const place_id p = all_is_up(ui) ? first_breaking_place(ui) : NO_PLACE;
+	const place_id p = all_is_up(ui) ? first_breaking_place(ui) : find_latest_failure(ui);
 
 	if (p == NO_PLACE || p == ROOT || (p < ui->m->ndomains && contains_everything(ui->m, p))) {
 		go_to_header(ui, v->nbands - 1, find_worst_column(ui));
@@ -107,6 +123,10 @@ static void go_to_first_selection(struct ui *ui)
 		select_header(ui, p);
 	} else {
 		go_to_header(ui, v->nbands - 1, v->columns.of[p].first);
+		if (!all_is_up(ui)) {
+			v->cursor.part = ON_MARKS;
+			v->cursor.place = p;
+		}
 	}
 }
 

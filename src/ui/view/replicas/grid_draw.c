@@ -174,7 +174,7 @@ void draw_grid(const struct ui *ui, struct grid *g, struct rect r, bool focused)
 	const bool has_forecasts = !ui->lasting.forecasts_hidden && !move_is_pending(ui);
 	CLEANUP(lines_release) struct lines legend = {0};
 
-	(void)r, (void)focused;
+	(void)focused;
 	if (!l->columns.len)
 		return;
 	put_grid_pane(ui, g, l->pane);
@@ -185,6 +185,8 @@ void draw_grid(const struct ui *ui, struct grid *g, struct rect r, bool focused)
 		put_verdict_titles(ui, g);
 	put_lines(ui, g, l->pane.y);
 	put_partition_lines(ui, g);
+	if (shows_matrix(ui) && are_cells_blank(g, r.x, l->lines_y - 1, l->plan.names_w - 1))
+		grid_put(g, r.x, l->lines_y - 1, l->plan.names_w - 1, STYLE_FOCUS, "If killed");
 	if (looks_like_slide(v))
 		put_level_names(ui, g);
 	if (!shows_matrix(ui))

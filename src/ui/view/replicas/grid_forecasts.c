@@ -73,67 +73,6 @@ static void explain_step(struct cached_forecast *ret, const struct ui *ui, const
 			line->text = arena_strndup(&doc->arena, line->text, strcspn(line->text, ";"));
 }
 
-/* Returns whether the steps change any of these rows of a table. A fold can't tell. */
-static bool has_news(const struct document_row *rows, size_t n, const struct forecast *f)
-{
-	ARRAY_EACH(row, rows, n)
-		if (row->service && f->services[row->service - 1].added)
-			return true;
-	return false;
-}
-
-/* What has failed already must not crowd out the news. Rows stay below those that they wait for. */
-static void put_news_first(struct document *table, const struct forecast *f)
-{
-	CLEANUP(vec_release) VEC(struct document_row) old = {0};
-	struct document_row *rows = table->rows.at;
-	size_t nnew = 0;
-
-	for (size_t first = 0, end; first < table->rows.len; first = end) {
-		for (end = first + 1; end < table->rows.len && rows[end].depth;)
-			end++;
-		const bool is_new = has_news(rows + first, end - first, f) &&
-		                    rows[first].cells[0].tone != TONE_FAINT;
-
-		for (size_t i = first; i < end; i++)
-			if (is_new)
-				rows[nnew++] = rows[i];
-			else
-				vec_push(&old, rows[i]);
-	}
-	VEC_EACH(row, &old)
-		rows[nnew++] = *row;
-}
-
-static void mark_lasting_outages(struct document *table, const struct ui *ui,
-                                 const struct forecast *f)
-{
-	enum { THEN_CELL = 2 };
-
-	VEC_EACH(row, &table->rows) {
-		if (!row->service || !(ui->report.flags[row->service - 1] & STOP_FLAGS))
-			continue;
-		if (f->services[row->service - 1].trend == TREND_SAME)
-			row->cells[THEN_CELL].text = document_text(table, "still %s",
-			                                           row->cells[THEN_CELL].text);
-	}
-}
-
-static void explain_step_with_table(struct cached_forecast *ret, const struct ui *ui,
-                                    const struct forecast *f)
-{
-	CLEANUP(outcome_table_release) struct outcome_table then;
-
-	explain_step(ret, ui, f);
-	make_outcome_table(&then, ui, f->then, NULL);
-	ret->table.model = then.model;
-	document_add_all_outcome_rows(&ret->table, &then, TENSE_WOULD);
-	if (is_all_healthy(ui))
-		return;
-	put_news_first(&ret->table, f);
-	mark_lasting_outages(&ret->table, ui, f);
-}
-
 /* ---- requests and results ---- */
 
 struct forecast_request request_for_place(const struct ui *ui, place_id p)
@@ -145,18 +84,7 @@ struct forecast_request request_for_place(const struct ui *ui, place_id p)
 struct forecast_request request_for_selection(const struct ui *ui)
 {
 	return (struct forecast_request){
-		.subject = IF_STEP_IS_TAKEN,
-		.rows = &REPLICAS(ui)->table,
-		.explain = ui->domains == VIEW_MAP ? explain_step_with_table : explain_step};
-}
-
-shard_flags *find_added_flags(const struct ui *ui, const struct cached_forecast *f)
-{
-	shard_flags *flags = xcalloc(ui->m->nservices + 1ul, sizeof(*flags));
-
-	for (size_t row = 0; row < f->nchanges; row++)
-		flags[REPLICAS(ui)->table.rows.at[row].service] |= f->changes[row].added;
-	return flags;
+		.subject = IF_STEP_IS_TAKEN, .rows = &REPLICAS(ui)->table, .explain = explain_step};
 }
 
 const struct cached_forecast *forecast_of_place(const struct ui *ui, place_id p)

@@ -1,7 +1,7 @@
 /*
- * grid_pane - the pane below the grid and the map. It has one subject: the held replica, the
- * selected line, the forecast for the selected domain, or what the steps have done. It leaves out
- * what the grid has on the screen. Of the rest, missing data comes first.
+ * grid_pane - the pane below the grid and the map. It describes the selection: a living domain, a
+ * failed one, or a service. The previews of a typed step and of a held replica take its place. In a
+ * lesson, it has what the grid leaves out, and the details have everything.
  */
 #include "ui/view/replicas/replicas_p.h"
 
@@ -9,8 +9,8 @@
 
 #include "base/text.h"
 #include "model/unknowns.h"
+#include "output/words/outcome_text.h"
 #include "output/words/phrases.h"
-#include "output/words/reason_words.h"
 #include "output/words/unknown_lines.h"
 #include "ui/view/edit/edit_p.h"
 
@@ -30,10 +30,6 @@ static void write_present(struct pane *p, const struct ui *ui, int rows)
 	CLEANUP(free_pointer) struct told_of_service *told = find_told(ui, NULL, rows);
 
 	sb_add(&p->title, "Now");
-	if (ui->domains == VIEW_MAP) {
-		write_map_table(p, ui, NULL, rows);
-		return;
-	}
 	if (!health_is_problem(ui->report.worst) && !ui->report.is_uncertain && ui->report.is_complete)
 		pane_fact(p, STYLE_PLAIN, "All services are running.");
 	write_damage(p, ui, told, rows);
@@ -135,20 +131,14 @@ static void name_step(struct pane *p, struct strbuf *sentence, const struct ui *
 static void write_forecast(struct pane *p, const struct ui *ui, int rows)
 {
 	const struct cached_forecast *f = forecast_of_selection(ui);
-	const bool has_other_title = p->title.len > 0;
 	CLEANUP(sb_release) struct strbuf step = {0};
 
 	name_step(p, &step, ui, rows);
 	if (f && f->answer.headline) {
 		sb_add(&step, f->answer.headline);
 		capitalize_sentence(&step, ui);
-		if (ui->domains != VIEW_MAP || has_other_title || rows > count_map_table_rows(ui, f) + 1 ||
-		    f->is_uncertain)
-			pane_fact(p, STYLE_STRONG, "%s.", sb_text(&step));
-		if (ui->domains == VIEW_MAP)
-			write_map_table(p, ui, f, rows);
-		else
-			write_future_problems(p, ui, f, rows);
+		pane_fact(p, STYLE_STRONG, "%s.", sb_text(&step));
+		write_future_problems(p, ui, f, rows);
 	} else if (ui->forecasts.why_not) {
 		pane_fact(p, STYLE_FAINT, "There is no forecast: %s.", ui->forecasts.why_not);
 	} else {
@@ -160,12 +150,9 @@ static void write_forecast(struct pane *p, const struct ui *ui, int rows)
 
 static void write_reasons(struct pane *p, const struct ui *ui, uint32_t shard)
 {
-	CLEANUP(shard_why_release) struct shard_why why = state_explain_shard(ui->state, shard);
 	CLEANUP(document_release) struct document doc = {.model = ui->m};
-	CLEANUP(reasons_release) struct reason_list reasons = {.why = &why};
 
-	reasons_for_outcome(&reasons);
-	document_add_reasons(&doc, &reasons);
+	document_add_reasons_of_shard(&doc, ui, shard);
 	pane_add_document(p, &doc);
 }
 
@@ -184,27 +171,40 @@ static void write_fix_and_unknowns(struct pane *p, const struct ui *ui,
 	pane_add_document(p, &doc);
 }
 
+static void write_findings(struct pane *p, const struct ui *ui, const struct shown_line *line)
+{
+	if (line->is_weak)
+		write_weak_spot(p, ui, line);
+	write_apart_facts(p, ui, line);
+	write_worse_roles(p, ui, row_of_line(REPLICAS(ui), line)->service);
+	if (!ui->lasting.forecasts_hidden && line->kind != LINE_SINGLES)
+		write_fix_and_unknowns(p, ui, line);
+}
+
+/* Adds "billing, on node a3". */
+static void add_selected_replica(struct strbuf *sb, const struct ui *ui,
+                                 const struct shown_line *line)
+{
+	const place_id at = REPLICAS(ui)->cursor.place;
+
+	add_line_name(sb, ui, line);
+	if (at < ui->m->ndomains && at != ROOT)
+		sb_add_phrase(sb, ui->m, ", on {kind %u} {place %u}", ui->m->domains[at].level, at);
+}
+
 static void write_line(struct pane *p, const struct ui *ui, const struct shown_line *line)
 {
 	const struct replicas *v = REPLICAS(ui);
 	CLEANUP(sb_release) struct strbuf name = {0};
 
-	add_line_name(&name, ui, line);
-	if (v->cursor.place < ui->m->ndomains && v->cursor.place != ROOT)
-		sb_add_phrase(&name, ui->m, ", on {kind %u} {place %u}",
-		              ui->m->domains[v->cursor.place].level, v->cursor.place);
+	add_selected_replica(&name, ui, line);
 	if (p->title.len)
 		pane_fact(p, STYLE_FOCUS, "%s", sb_text(&name));
 	else
 		sb_add(&p->title, sb_text(&name));
 	if (health_is_problem(health_of_snapshot(snapshot_of_line(v, line))) || !has_forecast(ui))
 		write_reasons(p, ui, row_of_line(v, line)->first);
-	if (line->is_weak)
-		write_weak_spot(p, ui, line);
-	write_apart_facts(p, ui, line);
-	write_worse_roles(p, ui, row_of_line(v, line)->service);
-	if (!ui->lasting.forecasts_hidden && line->kind != LINE_SINGLES)
-		write_fix_and_unknowns(p, ui, line);
+	write_findings(p, ui, line);
 }
 
 /* ---- the subject ---- */
@@ -216,13 +216,110 @@ static bool has_moved_since_step(const struct ui *ui)
 	return grid_has_moved_since_step(ui);
 }
 
-/* After a step, the subject stays its result until the user selects something else. */
+static bool is_detour(const struct ui *ui)
+{
+	return REPLICAS(ui)->lesson.is_on && ui->domains == VIEW_REPLICAS;
+}
+
+static bool is_selection_impaired(const struct ui *ui)
+{
+	const place_id p = ui_place_in(ui, VIEW_DOMAINS);
+
+	return p != NO_PLACE && !ui->marked.len &&
+	       (domain_status_of(ui, p).origin != ORIGIN_NONE || *mark_after_name(ui, p));
+}
+
+/*
+ * In a lesson, and if no failed domain could be selected, the result of a step stays the subject
+ * until the user selects something.
+ */
 bool is_about_present(const struct ui *ui)
 {
 	if (has_forecast(ui) && (ui->step.typed || is_all_healthy(ui)))
 		return false;
-	return !has_moved_since_step(ui) || (!has_forecast(ui) && !line_in_pane(ui));
+	if (!has_moved_since_step(ui) && (is_detour(ui) || all_is_up(ui)))
+		return true;
+	return !line_in_pane(ui) && (!has_forecast(ui) || is_selection_impaired(ui));
 }
+
+/* ---- the selection ---- */
+
+/* Returns a line of its own for the row of a shard, whatever the grid has joined it with. */
+static struct shown_line line_for_shard(const struct ui *ui, uint32_t shard)
+{
+	const struct replicas *v = REPLICAS(ui);
+	const uint32_t row = v->table.row_of[shard];
+	struct shown_line line = {
+		.nrows = 1, .nshards = v->table.rows.at[row].nshards, .is_weak = is_weak_row(ui, row)};
+
+	while (v->line_rows.at[line.first] != row)
+		line.first++;
+	return line;
+}
+
+static void describe_service(struct pane *p, struct briefing *b, const struct ui *ui, int rows)
+{
+	const struct service_row *row = map_selected_service(ui);
+	const struct shown_line line = row ? line_for_shard(ui, row->shard) : *line_in_pane(ui);
+	const uint32_t shard = row_of_line(REPLICAS(ui), &line)->first;
+
+	if (row)
+		sb_add_row_name(&p->title, ui->m, row->service);
+	else
+		add_selected_replica(&p->title, ui, &line);
+	if ((row ? row->now.nshards : line.nshards) > 1) {
+		briefing_topic(b, "worst", TOPIC_NAMES, STYLE_PLAIN);
+		briefing_item(b, TEXT(&b->arena, sb_add_shard_brief, ui, shard));
+	}
+	brief_shard(b, ui, shard);
+	pane_add_briefing(p, b, rows);
+	write_findings(p, ui, &line);
+}
+
+static void describe_present(struct pane *p, struct briefing *b, const struct ui *ui, int rows)
+{
+	sb_add(&p->title, "Now");
+	if (!ui->report.is_complete)
+		pane_fact(p, STYLE_FAINT, "%s", glyph(ui->ascii, GLYPH_PENDING));
+	else if (!health_is_problem(ui->report.worst) && !ui->report.is_uncertain)
+		pane_fact(p, STYLE_PLAIN, "All services are running.");
+	brief_present(b, ui);
+	pane_add_briefing(p, b, rows);
+}
+
+static void describe_failure(struct pane *p, struct briefing *b, const struct ui *ui, int rows)
+{
+	const struct cached_forecast *f = forecast_of_selection(ui);
+
+	if (!f || !f->answer.headline) {
+		pane_add_briefing(p, b, rows);
+		write_forecast(p, ui, rows);
+		return;
+	}
+	add_forecast_title(&p->title, ui, UI_MAX_W);
+	brief_failure(b, ui, f);
+	if (!has_moved_since_step(ui))
+		brief_conditions(b, ui);
+	pane_add_briefing(p, b, rows);
+	write_unrequired(p, ui, f);
+	write_last_reserve(p, ui);
+}
+
+static void describe_selection(struct pane *p, const struct ui *ui, int rows)
+{
+	CLEANUP(briefing_release) struct briefing b = {.has_sequel = is_all_healthy(ui)};
+
+	if (!is_all_healthy(ui))
+		brief_unshown_harm(&b, ui, p->width);
+	if (map_selected_service(ui) || line_in_pane(ui))
+		describe_service(p, &b, ui, rows);
+	else if (is_about_present(ui))
+		describe_present(p, &b, ui, rows);
+	else
+		describe_failure(p, &b, ui, rows);
+}
+
+/* ---- a detour from a lesson ---- */
 
 /* The losses that the grid doesn't show stay in view, whatever is selected. */
 static void write_untold_losses(struct pane *p, const struct ui *ui, int rows)
@@ -242,34 +339,42 @@ static void write_conditions_of_recovery(struct pane *p, const struct ui *ui)
 		sb_add(&p->title, "Now");
 }
 
-static void write_selection(struct pane *p, const struct ui *ui, int rows)
+static void write_detour(struct pane *p, const struct ui *ui, int rows)
 {
-	if (ui->report.losses.len && !ui->step.typed && ui->domains == VIEW_REPLICAS)
+	enum { DETOUR_PANE_ROWS = 4 }; /* in fewer, its facts could push a loss out of view */
+
+	if (rows >= DETOUR_PANE_ROWS || !ui->report.losses.len)
+		write_detour_facts(p, ui, REPLICAS(ui));
+	if (is_about_present(ui)) {
+		write_present(p, ui, rows);
+		return;
+	}
+	if (ui->report.losses.len)
 		write_untold_losses(p, ui, rows);
-	else if (is_all_healthy(ui) && !ui->step.typed && !has_moved_since_step(ui))
+	else if (is_all_healthy(ui) && !has_moved_since_step(ui))
 		write_conditions_of_recovery(p, ui);
-	if (line_in_pane(ui) && !ui->step.typed)
+	if (line_in_pane(ui))
 		write_line(p, ui, line_in_pane(ui));
 	if (has_forecast(ui))
 		write_forecast(p, ui, rows);
 }
 
+/* ---- the pane ---- */
+
 static void write_brief_pane(struct pane *p, const struct ui *ui, int rows)
 {
-	enum { DETOUR_PANE_ROWS = 4 }; /* in fewer, its facts could push a loss out of view */
-
-	if (ui->domains == VIEW_REPLICAS && (rows >= DETOUR_PANE_ROWS || !ui->report.losses.len))
-		write_detour_facts(p, ui, REPLICAS(ui));
 	if (ui->domains == VIEW_REPLICAS && shows_matrix(ui)) {
 		add_matrix_title(&p->title, ui);
 		if (has_forecast(ui))
 			write_forecast(p, ui, rows);
-	} else if (is_about_present(ui)) {
-		write_present(p, ui, rows);
+	} else if (ui->step.typed && has_forecast(ui)) {
+		write_forecast(p, ui, rows);
+	} else if (is_detour(ui)) {
+		write_detour(p, ui, rows);
 	} else {
-		write_selection(p, ui, rows);
+		describe_selection(p, ui, rows);
 	}
-	if (is_all_healthy(ui) && !line_in_pane(ui) && ui->domains == VIEW_REPLICAS)
+	if (is_all_healthy(ui) && !line_in_pane(ui) && !map_selected_service(ui))
 		write_weak_spots(p, ui);
 }
 
@@ -302,7 +407,7 @@ void write_grid_pane(struct ui *ui, int width, int rows)
 	struct pane *p = &REPLICAS(ui)->pane;
 
 	pane_begin(p, width);
-	p->cuts_facts = ui->domains == VIEW_MAP;
+	p->cuts_facts = !is_detour(ui);
 	if (move_is_pending(ui))
 		write_move_pane(p, ui);
 	else if (rows == WHOLE_PANE)

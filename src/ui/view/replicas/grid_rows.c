@@ -93,24 +93,6 @@ static void place_pane(const struct ui *ui, struct grid_layout *l)
 	l->pane = (struct rect){l->r.x, y, l->r.w, end - y};
 }
 
-/* Losses take rows from the legend and from the forecasts, but none from the lines. */
-static void make_room_for_losses(const struct ui *ui, struct grid_layout *l)
-{
-	const int most = l->r.y + l->r.h - l->lines_y - height_of_lines(REPLICAS(ui)) -
-	                 l->plan.shared_h;
-
-	if (most <= l->pane.h || move_is_pending(ui) || shows_matrix(ui) || !ui->report.losses.len)
-		return;
-	CLEANUP(free_pointer)
-	struct told_of_service *told = find_told_facts(ui, 0, count_listed_lines(REPLICAS(ui)), NULL);
-	const int more = larger(1 + count_loss_rows(ui, told, l->r.w, most - 1) - l->pane.h, 0);
-
-	l->pane.y -= more;
-	l->pane.h += more;
-	if (more)
-		l->matrix_y = -1;
-}
-
 /* Returns *y and advances it, or -1 if the row isn't wanted or has no room. */
 static int take_row(bool is_wanted, int *y, int end)
 {
@@ -221,6 +203,5 @@ void lay_out_grid(struct ui *ui, struct rect r)
 		lay_out_picture(ui, l);
 		return;
 	}
-	make_room_for_losses(ui, l);
 	lay_out_above(ui, l, l->matrix_y >= 0 ? l->matrix_y : l->pane.y);
 }

@@ -125,7 +125,7 @@ static void put_bracket(struct grid *g, int x, int y, int cells)
 }
 
 /*
- * Adds the name and its sign, which may take the gap after the header. A long name of a column
+ * Adds the name and its sign. A long name of a column
  * keeps its end, where its neighbors differ from it, unless the plan says that its start does.
  */
 static void add_header_text(struct strbuf *sb, const struct ui *ui, const struct header_span *h,
@@ -141,8 +141,8 @@ static void add_header_text(struct strbuf *sb, const struct ui *ui, const struct
 	                       is_upper || v->layout.plan.keeps_header_starts);
 
 	sb_add(sb, cut);
-	/* on a slide, the marks below it have to do if the sign would touch the next header */
-	const bool is_crowded = looks_like_slide(v) && text_cells(cut) + 1 >= h->w;
+	/* the marks below it have to do if the sign would touch the next header */
+	const bool is_crowded = text_cells(cut) + 1 >= h->w;
 
 	if (*sign && !is_crowded)
 		sb_addf(sb, "%s%s", text_cells(sb_text(sb)) + 2 < h->w ? " " : "", sign);

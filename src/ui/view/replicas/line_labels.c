@@ -120,6 +120,11 @@ static void put_name_label(const struct ui *ui, struct grid *g, const struct sho
 	add_shards_of_line(&shards, line, shown_label_form(ui));
 	add_label_prefix(&prefix, ui, line);
 	int room = pen_room(&p) - text_cells(sb_text(&shards)) - text_cells(flags_of_line(ui, line));
+
+	if (text_cells(sb_text(&name)) > room && !line->has_namesake) { /* the name matters more */
+		room += text_cells(sb_text(&shards));
+		sb_clear(&shards);
+	}
 	const int prefix_w = larger(room - text_cells(sb_text(&name)), 2);
 
 	pen_skip(&p, grid_put(g, p.x, y, prefix_w, STYLE_FAINT, sb_text(&prefix)));

@@ -6,7 +6,7 @@ static const struct { const char *utf8, *ascii; enum text_style style;
 	[REPLICA_LEADS] = {"★", "L", STYLE_OK},         [REPLICA_UP] = {"●", "R", STYLE_OK},
 	[REPLICA_WITNESSES] = {"▲", "W", STYLE_OK},     [REPLICA_FOLLOWS] = {"○", "S", STYLE_OK},
 	[REPLICA_BACKS_UP] = {"◇", "B", STYLE_OK},      [REPLICA_BEHIND] = {"◐", "N", STYLE_AT_RISK},
-	[REPLICA_CUT_OFF] = {"◌", "_", STYLE_FAINT},    [REPLICA_WAITS] = {"◌", "_", STYLE_FAINT},
+	[REPLICA_CUT_OFF] = {"⊖", "_", STYLE_FAINT},    [REPLICA_WAITS] = {"⊖", "_", STYLE_FAINT},
 	[REPLICA_SHUT_DOWN] = {"□", "#", STYLE_STRONG}, [REPLICA_FAILED] = {"✕", "X", STYLE_STOPS},
 };
 const char *const replica_state_words[REPLICA_STATES] = {

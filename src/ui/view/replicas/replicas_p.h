@@ -14,7 +14,7 @@
  * One order decides what fits: names, Now, Quorum, Data, and then finer columns and forecasts. The
  * sizes are planned once for a screen and a zoom. Only a partition, whose counts are longer, moves
  * the columns. A step moves lines only if they don't all fit (harm_order.c), and the pane only for
- * those lines or for losses that need more rows.
+ * those lines.
  *
  * The grid only displays verdicts. Its quorum numbers come from engine/quorum_count.h.
  */
@@ -26,6 +26,7 @@
 #include "ui/view/damage_p.h"
 #include "ui/view/fitted_health_p.h"
 #include "ui/view/view_p.h"
+#include "ui/widget/briefing_p.h"
 
 #define BOX_H 3     /* rows of a replica in a large picture */
 #define MAX_BANDS 4 /* rows of headers, one for each level */
@@ -101,14 +102,6 @@ struct grid_cursor {
 enum cell_form { CELL_NAMES, CELL_SHORT_NAMES, CELL_MARKS_ONLY, CELL_DENSE };
 /* "iad-equinix-dc2", without the start that its siblings share, or only what tells it from others */
 enum header_form { HEADER_FULL, HEADER_SHORT, HEADER_PART, HEADER_FORMS };
-/* The columns to the right of the replicas. */
-enum verdict_column {
-	VERDICT_QUORUM,
-	VERDICT_NOW,
-	VERDICT_DATA,
-	VERDICT_FORECAST,
-	VERDICT_COLUMNS
-};
 
 struct shown_column { int x, w; }; /* `w` includes the gap after it */
 
@@ -208,6 +201,7 @@ struct replicas {
 	struct replica_table table;
 	uint64_t version;               /* version of the state that the table is for; 0: none */
 	enum check_progress progress;   /* ui->requirements.progress when the table was started */
+	uint64_t ntables;               /* that were begun so far */
 	bool is_filled;                 /* the table is complete */
 	uint8_t *strains;               /* [ndomains] enum strain: slow or overloaded */
 	uint16_t *sides;                /* [ndomains] each domain's side of a partition */
@@ -344,7 +338,8 @@ bool is_weak_row(const struct ui *ui, uint32_t row);
  */
 place_id first_breaking_place(const struct ui *ui);
 
-/* Returns whether something unknown could make the result of a line worse. */
+/* Return whether something unknown could make the result of a service or a line worse. */
+bool is_result_uncertain(const struct ui *ui, uint32_t service);
 bool is_line_uncertain(const struct ui *ui, const struct shown_line *line);
 
 /* ---- weak_spot_texts.c ---- */
@@ -360,6 +355,8 @@ void write_worse_roles(struct pane *p, const struct ui *ui, uint32_t service);
 
 /* Makes the lines for a page of `room` lines. */
 void choose_lines(struct ui *ui, int room);
+/* Returns whether row `a` of the table has worse health than `b`, or fewer replicas to spare. */
+bool is_worse_row(const struct replicas *v, uint32_t a, uint32_t b);
 void release_lines(struct replicas *v);
 /* Returns the line with this index, after computing the fields that drawing needs. */
 const struct shown_line *prepare_line(struct ui *ui, size_t line);
@@ -410,23 +407,22 @@ int line_label_width(const struct ui *ui, const struct shown_line *line, enum la
 /* Draws "orders (6) !" */
 void put_line_label(const struct ui *ui, struct grid *g, const struct shown_line *line, int y);
 
+/* ---- service_rows.c ---- */
+
+/* Returns the flags of a row's snapshot, and whether it is cut off. */
+shard_flags flags_of_row(const struct ui *ui, const struct replica_row *row);
+/* Returns the health of a row's shards, with what their snapshot doesn't show. */
+struct service_health health_of_row(const struct ui *ui, const struct replica_row *row,
+                                    shard_flags strains, duration slower);
+
 /* ---- verdict_texts.c ---- */
 
-extern const char *const verdict_titles[VERDICT_FORECAST];
-struct verdict {
-	struct fitted_health words;
-	enum text_style style, loss_style;
-};
-void verdict_release(struct verdict *verdict);
-void put_verdict(struct grid *g, int x, int y, int cells, const struct verdict *verdict);
 /* Returns the text of a line in a column, in a wording that fits if there is one. */
 struct verdict verdict_of_line(const struct ui *ui, const struct shown_line *line,
                                enum verdict_column column, int cells);
 /* The same for what the forecast `f` would do to the line. */
 struct verdict forecast_of_line(const struct ui *ui, const struct shown_line *line,
                                 const struct cached_forecast *f, int cells);
-/* Returns the flags of a row's snapshot, and whether it is cut off. */
-shard_flags flags_of_row(const struct ui *ui, const struct replica_row *row);
 /* Only a prepared line is slow or overloaded. */
 struct service_health present_of_line(const struct ui *ui, const struct shown_line *line);
 /* Returns the state of a line after a step, with the effects that the matrix is set to. */
@@ -435,9 +431,7 @@ struct service_change future_of_line(const struct ui *ui, const struct shown_lin
 
 /* ---- forecast_title.c ---- */
 
-/* Adds "If zone-a fails". The name is shortened if the text doesn't fit into `cells` columns. */
-void add_forecast_title(struct strbuf *sb, const struct ui *ui, int cells);
-/* Draws that above the column of the forecast. */
+/* Draws the title above the column of the forecast. */
 void put_forecast_title(const struct ui *ui, struct grid *g);
 
 /* ---- verdict_columns.c ---- */
@@ -506,13 +500,6 @@ void put_write_news(const struct ui *ui, struct grid *g);
 
 /* ---- short_names.c ---- */
 
-/*
- * Returns how many leading bytes of a domain's name its siblings share, up to a separator. Returns
- * 0 if that is too short to be worth omitting.
- */
-size_t shared_prefix_length(const struct model *m, domain_id d);
-/* Adds the part of a name that tells a domain from its neighbors: "fr5" for fra-equinix-fr5. */
-void add_telling_part(struct strbuf *sb, const struct model *m, domain_id d);
 /* Counts how often each end of a name occurs, which add_machine_name() needs. */
 void count_name_ends(struct table *ret, const struct model *m);
 /*
@@ -601,10 +588,22 @@ bool do_bands_hide_lines(const struct ui *ui, struct rect r);
 bool do_lines_fit(struct ui *ui, struct rect r);
 void lay_out_grid(struct ui *ui, struct rect r);
 
+/* ---- selection_topics.c: these add topics to a briefing ---- */
+
+/* The stops and losses that the grid has no room for. The Map has them below its table. */
+void brief_unshown_harm(struct briefing *b, const struct ui *ui, int width);
+/* What the data after the steps depends on, such as the order of starts. */
+void brief_conditions(struct briefing *b, const struct ui *ui);
+/* What a failure would stop and lose. */
+void brief_failure(struct briefing *b, const struct ui *ui, const struct cached_forecast *f);
+/* Why services are stopped, and the way out. */
+void brief_present(struct briefing *b, const struct ui *ui);
+/* Where a shard's replicas are, why it is in its state, and its way out. */
+void brief_shard(struct briefing *b, const struct ui *ui, uint32_t shard);
+void document_add_reasons_of_shard(struct document *doc, const struct ui *ui, uint32_t shard);
+
 /* ---- grid_pane.c ---- */
 
-/* Returns whether the selected step is a failure or is typed, and isn't hidden by a quiz. */
-bool has_step_to_forecast(const struct ui *ui);
 /* Returns whether the subject is what the steps have done, and not the selection. */
 bool is_about_present(const struct ui *ui);
 /*

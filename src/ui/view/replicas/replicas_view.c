@@ -132,8 +132,8 @@ static const struct shown_line *find_line_to_accept(const struct ui *ui)
 	const struct replicas *v = REPLICAS(ui);
 	const struct shown_line *first = NULL;
 
-	if (selected_line(v))
-		return selected_line(v);
+	if (line_in_pane(ui))
+		return line_in_pane(ui);
 	VEC_EACH(line, &v->lines) {
 		if (!has_own_rows(line) || !(snapshot_of_line(v, line)->flags & SHARD_NO_WRITES) ||
 		    !awaits_operator(snapshot_of_line(v, line)))
@@ -173,8 +173,6 @@ static void add_grid_key_word(const struct ui *ui, const char *command, struct s
 		sb_add(sb, ui->lasting.grid_mode == GRID_REPLICAS ? "zoom out" : "back");
 	else if (!strcmp(command, "enter"))
 		sb_add(sb, word_of_enter(ui));
-	else if (!strcmp(command, "accept-group"))
-		sb_add_accept_verb(sb, ui, shard_to_accept(ui));
 	else if (!strcmp(command, "rank-by"))
 		sb_add(sb, effects_next(effects ? effects - 1 : ALL_EFFECTS));
 }
@@ -311,6 +309,8 @@ static bool compute_grid_forecasts(struct ui *ui, uint32_t *budget)
 		list_grid_columns(ui, &places);
 		list_shown_shared(ui, &places);
 	} else if (ui_shows_domains(ui)) {
+		if (!MAP(ui)->is_pinned) /* these decide the first selection */
+			list_grid_columns(ui, &places);
 		list_map_forecasts(ui, &places);
 	}
 	vec_push(&places, first_breaking_place(ui));

@@ -229,7 +229,7 @@ static int compare_sorted_rows(const void *a, const void *b)
 
 /* ---- lines ---- */
 
-static bool is_worse_row(const struct replicas *v, uint32_t a, uint32_t b)
+bool is_worse_row(const struct replicas *v, uint32_t a, uint32_t b)
 {
 	const struct shard_snapshot *x = replica_row_snapshot(&v->table, &v->table.rows.at[a]);
 	const struct shard_snapshot *y = replica_row_snapshot(&v->table, &v->table.rows.at[b]);

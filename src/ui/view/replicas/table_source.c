@@ -111,6 +111,7 @@ static void begin_table(struct ui *ui)
 	if (!v->is_picture)
 		forecasts_forget(ui);
 	v->version = state_version(ui->state) + 1;
+	v->ntables++;
 	v->strains = find_strains(ui);
 	v->sides = partition_sides_find(ui->state, NULL, 0);
 	v->progress = ui->requirements.progress;
@@ -148,4 +149,9 @@ bool fill_grid_table(struct ui *ui, uint32_t *budget)
 	v->is_outdated = true;
 	find_crowds(ui);
 	return false;
+}
+
+unsigned grid_side_of(const struct ui *ui, domain_id d)
+{
+	return REPLICAS(ui)->sides ? REPLICAS(ui)->sides[d] : 0;
 }

@@ -48,18 +48,19 @@ static struct told_of_service told_by_line(const struct ui *ui, const struct sho
 	const int cells = v->layout.verdicts[column].w;
 
 	if (!cells || !is_of_one_service(line))
-		return (struct told_of_service){false, false};
+		return (struct told_of_service){.state = false};
 	CLEANUP(verdict_release) struct verdict verdict = verdict_of_line(ui, line, column, cells);
 	const struct row_facts first = facts_of_row(ui, v->line_rows.at[line->first], f);
 	struct told_of_service told = {
-		column == VERDICT_DATA || verdict.words.has_own_state,
-		verdict.words.has_whole_loss || (!f && names_lost_write(v, line))};
+		.state = column == VERDICT_DATA || verdict.words.has_own_state,
+		.loss = verdict.words.has_whole_loss || (!f && names_lost_write(v, line))};
 
 	ARRAY_EACH(row, &v->line_rows.at[line->first], line->nrows) {
 		const struct row_facts facts = facts_of_row(ui, *row, f);
 		const bool is_partial = f && f->changes[*row].then.nworst < f->changes[*row].then.nshards;
 
-		told.state &= facts.requests == first.requests && !is_partial;
+		if (f || looks_like_slide(v)) /* otherwise, only the stop of the service matters */
+			told.state &= facts.requests == first.requests && !is_partial;
 		told.loss &= !missing_data_compare(facts.missing, first.missing) && !is_partial;
 	}
 	return told;
@@ -75,14 +76,15 @@ struct told_of_service *find_told_facts(const struct ui *ui, size_t first, size_
 	struct told_of_service *all = xcalloc(ui->m->nservices + 1ul, sizeof(*all));
 
 	ARRAY_EACH(told, all, ui->m->nservices)
-		*told = (struct told_of_service){true, true};
+		*told = (struct told_of_service){.state = true, .loss = true};
 	for (size_t i = 0; i < v->lines.len; i++) {
 		const struct shown_line *line = &v->lines.at[i];
 
 		if (!has_own_rows(line))
 			continue;
-		const struct told_of_service told = i >= first && i < end ? told_by_line(ui, line, f) :
-		                                                            (struct told_of_service){false};
+		const struct told_of_service told = i >= first && i < end ?
+		                                        told_by_line(ui, line, f) :
+		                                        (struct told_of_service){.state = false};
 
 		ARRAY_EACH(row, &v->line_rows.at[line->first], line->nrows) {
 			const struct row_facts facts = facts_of_row(ui, *row, f);

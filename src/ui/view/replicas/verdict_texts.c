@@ -32,7 +32,7 @@ void put_verdict(struct grid *g, int x, int y, int cells, const struct verdict *
 
 static struct verdict plain_verdict(struct strbuf text, enum text_style style)
 {
-	return (struct verdict){{text, text.len, true, true}, style, style};
+	return (struct verdict){{text, text.len, true, true, 0}, style, style};
 }
 
 static struct fitted_health fit_line_health(const struct ui *ui, const struct service_health *c,
@@ -91,13 +91,6 @@ static shard_flags find_strains_of_line(const struct ui *ui, const struct shown_
 	return *ret_slower > 0 ? flags | SHARD_SLOW : flags;
 }
 
-shard_flags flags_of_row(const struct ui *ui, const struct replica_row *row)
-{
-	const shard_flags flags = replica_row_snapshot(&REPLICAS(ui)->table, row)->flags;
-
-	return shard_is_cut_off(ui->state, row->first) ? flags | SHARD_CUT_OFF : flags;
-}
-
 struct service_health present_of_line(const struct ui *ui, const struct shown_line *line)
 {
 	const struct replicas *v = REPLICAS(ui);
@@ -106,14 +99,9 @@ struct service_health present_of_line(const struct ui *ui, const struct shown_li
 	const shard_flags strains = find_strains_of_line(ui, line, &slower);
 
 	ARRAY_EACH(at, &v->line_rows.at[line->first], line->nrows) {
-		const struct replica_row *row = &v->table.rows.at[*at];
-		const struct shard_snapshot *now = replica_row_snapshot(&v->table, row);
-		struct service_health part = service_health_of_equal_shards(flags_of_row(ui, row) | strains,
-		                                                            row->nshards);
+		const struct service_health part = health_of_row(ui, &v->table.rows.at[*at], strains,
+		                                                 slower);
 
-		part.missing = now->missing;
-		part.slower = slower;
-		part.waits_for = now->waits_for;
 		service_health_merge(&sum, &part);
 	}
 	return sum;
@@ -247,26 +235,37 @@ static bool add_state_and_pause(struct strbuf *sb, const struct ui *ui, struct s
 	return true;
 }
 
-struct verdict forecast_of_line(const struct ui *ui, const struct shown_line *line,
-                                const struct cached_forecast *f, int cells)
+static struct verdict faint_sign(const struct ui *ui, enum glyph sign)
 {
 	struct strbuf text = {0};
 
-	if (!f) {
-		sb_add(&text, glyph(ui->ascii, GLYPH_PENDING));
-		return plain_verdict(text, STYLE_FAINT);
-	}
-	const struct service_change change = future_of_line(ui, line, f);
-	struct service_health then = service_change_news(&change); /* what is lost is in Data */
+	sb_add(&text, glyph(ui->ascii, sign));
+	return plain_verdict(text, STYLE_FAINT);
+}
 
-	if (line->kind == LINE_FOLD) /* its label counts services, and not shards */
-		then.nshards = 0;
-	const enum text_style style = style_of_change(then.requests, change.added);
+static struct verdict verdict_of_change(const struct ui *ui, const struct service_change *change,
+                                        int cells)
+{
+	const struct service_health then = service_change_news(change); /* what is lost is in Data */
+	const enum text_style style = style_of_change(then.requests, change->added);
+	struct strbuf text = {0};
 
 	if (add_state_and_pause(&text, ui, then, cells))
 		return plain_verdict(text, style);
 	return (struct verdict){fit_line_health(ui, &then, MOOD_WOULD, cells), style,
-	                        style_of_change(then.data, change.added)};
+	                        style_of_change(then.data, change->added)};
+}
+
+struct verdict forecast_of_line(const struct ui *ui, const struct shown_line *line,
+                                const struct cached_forecast *f, int cells)
+{
+	if (!f)
+		return faint_sign(ui, GLYPH_PENDING);
+	struct service_change change = future_of_line(ui, line, f);
+
+	if (line->kind == LINE_FOLD) /* its label counts services, and not shards */
+		change.then.nshards = 0;
+	return verdict_of_change(ui, &change, cells);
 }
 
 struct verdict verdict_of_line(const struct ui *ui, const struct shown_line *line,
@@ -282,4 +281,44 @@ struct verdict verdict_of_line(const struct ui *ui, const struct shown_line *lin
 	default:
 		return forecast_of_line(ui, line, forecast_of_selection(ui), cells);
 	}
+}
+
+/* ---- a whole service ---- */
+
+static struct verdict forecast_of_service(const struct ui *ui, const struct service_row *row,
+                                          int cells)
+{
+	const struct cached_forecast *f = forecast_of_selection(ui);
+
+	if (!f)
+		return faint_sign(ui, GLYPH_PENDING);
+	const struct service_change change = change_of_service_row(row, f);
+
+	if (!change.added && !change.then.pause && change.then.worst == row->now.worst)
+		return faint_sign(ui, GLYPH_NOTHING);
+	return verdict_of_change(ui, &change, cells);
+}
+
+struct verdict verdict_of_service(const struct ui *ui, const struct service_row *row,
+                                  enum verdict_column column, int cells)
+{
+	struct strbuf text = {0};
+
+	if (column == VERDICT_FORECAST)
+		return forecast_of_service(ui, row, cells);
+	if (column == VERDICT_QUORUM) {
+		const enum text_style style = sb_add_fitting_quorum(&text, ui, &row->worst, cells);
+
+		return plain_verdict(text, style);
+	}
+	if (column == VERDICT_DATA && !row->now.missing.flags) {
+		sb_add_data(&text, &row->worst);
+		return plain_verdict(text, STYLE_FAINT);
+	}
+	const struct service_health part = column == VERDICT_NOW ?
+	                                       service_health_of_requests(&row->now) :
+	                                       service_health_of_data(&row->now);
+
+	return (struct verdict){fit_line_health(ui, &part, MOOD_IS, cells), health_styles[part.worst],
+	                        style_of_tone(tone_of_missing_data(part.missing))};
 }

@@ -130,11 +130,14 @@ place_id first_breaking_place(const struct ui *ui)
 	return found;
 }
 
+bool is_result_uncertain(const struct ui *ui, uint32_t service)
+{
+	return !ui->lasting.forecasts_hidden &&
+	       (ui->report.uncertain[service] || is_service_uncertain(ui, service));
+}
+
 bool is_line_uncertain(const struct ui *ui, const struct shown_line *line)
 {
-	const uint32_t service = row_of_line(REPLICAS(ui), line)->service;
-
-	if (ui->lasting.forecasts_hidden || !is_of_one_service(line))
-		return false;
-	return ui->report.uncertain[service] || is_service_uncertain(ui, service);
+	return is_of_one_service(line) &&
+	       is_result_uncertain(ui, row_of_line(REPLICAS(ui), line)->service);
 }

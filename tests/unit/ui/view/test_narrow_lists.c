@@ -141,7 +141,7 @@ static void lists__work_without_items(void **state)
 
 	assert_shows(press(&f, "2"), "The file has no shards.");
 	assert_shows(press(&f, "6"), "The file has no services.");
-	assert_shows(press(&f, "1"), "The file has no domains.");
+	assert_shows(press(&f, "1"), "No domains");
 	release(&f);
 	f = open_text(brokers, 44, 40, false);
 	assert_shows(press(&f, "2fnothing<Enter>"), "No shard passes the filter");

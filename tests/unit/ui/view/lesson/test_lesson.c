@@ -342,7 +342,7 @@ static void a_scenario__plays_as_slides_with_the_keys_of_the_explorer(void **sta
 	assert_shows(screen(&f), "\n ] next step   u back");
 	assert_shows(row(&f, "Quorum"), "site north south X east west");
 	assert_shows(press(&f, "]u"), "step 1 of 2");
-	assert_shows(press(&f, "<Space>"), "Replicas  Map");
+	assert_shows(press(&f, "<Space>"), "Map  Replicas");
 	assert_int_equal(f.ui->marked.len, 1);
 	assert_int_equal(state_position(f.s), 1);
 	assert_shows(press(&f, "u]"), "Step 1 of 2: It burns.");
@@ -424,7 +424,7 @@ static void the_stage__walks_the_timeline_and_goes_black(void **state)
 	assert_shows(press(&f, "n"), "The file has no notes");
 	press(&f, "<PgUp>");
 	assert_int_equal(state_position(f.s), 0);
-	assert_shows(press(&f, "<Esc>"), "Replicas  Map");
+	assert_shows(press(&f, "<Esc>"), "Map  Replicas");
 	release(&f);
 }
 

@@ -1,217 +1,158 @@
-/* Tests the map: all domains have a place at every size, and the arrow keys reach them. */
+/* Tests journeys on the Map: its tree, its table, and its pane. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <setjmp.h>
 #include <cmocka.h>
 
-#include <stdlib.h>
 #include <string.h>
 
 #include "lib/explorer.h"
-#include "lib/wording.h"
 #include "model/names.h"
 #include "ui/view/map/map_p.h"
 
-static const char *const files[] = {
-	"faultline: 1\nlevels: [az, rack, node]\n"
-	"topology: {'az-(1..3)': {'rack-(1..4)': ['n-(1..3)']}}\n"
-	"services: {kv: {groups: {generate: {count: 50, replicas: 3, spread: [az], seed: 1}}}}\n",
-	/* single nested domains, empty ones, and very many */
-	"faultline: 1\nlevels: [region, az, rack, node]\n"
-	"topology: {eu: {eu-a: {r: {n1: {}}}}, us: {us-a: {}, us-b: {'rack-(1..70)': ['m-(1..9)']}, us-c: {x: {y: {}}}}, as: {}}\n"
-	"shared: {'feed-(1..30)': {members: [n1]}}\n"
-	"services: {kv: {replicas: [n1]}}\n",
-};
-static const struct { int w, h; } sizes[] = {{40, 12}, {60, 18}, {80, 24}, {80, 50}, {120, 30}, {160, 48}, {250, 70}};
+#define SHOP \
+	"faultline: 1\nlevels: [zone, rack]\n" \
+	"topology: {east: ['e(1..4)'], north: ['n(1..4)'], west: ['w(1..4)']}\n" \
+	"services:\n" \
+	"  config: {system: etcd, replicas: [e1, n1, w1]}\n" \
+	"  web: {system: stateless, replicas: [e2, n2], needs: [db]}\n" \
+	"  db: {system: primary-standby, replicas: [w2, e3], lag: 5s}\n"
 
-static const struct map *map_of(const struct fixture *f)
+/* Opens SHOP with 30 more services, each with its only copy on n3. */
+static struct fixture open_crowded(int w, int h)
 {
-	return f->ui->own[VIEW_MAP];
+	CLEANUP(sb_release) struct strbuf text = {0};
+
+	sb_add(&text, SHOP);
+	for (int i = 0; i < 30; i++)
+		sb_addf(&text, "  files%d: {system: single, replicas: [n3]}\n", i);
+	return open_text(sb_text(&text), w, h, false);
 }
 
-/* Returns whether a summary row stands for this domain. */
-static bool counts_in(const struct model *m, const struct map_item *rest, domain_id d)
+static void the_first_selection__is_the_grids_and_is_opened_to_its_harm(void **state)
 {
-	domain_id at = rest->place;
-
-	for (uint32_t i = 0; i < rest->nhidden && rest->place < m->ndomains;
-	     i++, at = m->domains[at].end)
-		if (domain_contains(m, at, d))
-			return true;
-	return false;
-}
-
-/* Returns whether the domain has an item, or is inside a leaf, or is counted in a summary. */
-static bool is_on_map(const struct ui *ui, domain_id d)
-{
-	const struct model *m = ui->m;
-	const struct map *map = MAP(ui);
-
-	for (size_t i = 0; i < map->items.len; i++) {
-		const struct map_item *item = &map->items.at[i];
-
-		if (item->place == d || (item->look == MAP_HIDDEN && counts_in(m, item, d)))
-			return true;
-		if (item->place >= m->ndomains || !domain_contains(m, item->place, d))
-			continue;
-		if (is_leaf_item(item))
-			return true;
-	}
-	return false;
-}
-
-static bool holds(struct rect a, struct rect b)
-{
-	return b.x >= a.x && b.y >= a.y && b.x + b.w <= a.x + a.w && b.y + b.h <= a.y + a.h;
-}
-
-static bool meet(struct rect a, struct rect b)
-{
-	return a.x < b.x + b.w && b.x < a.x + a.w && a.y < b.y + b.h && b.y < a.y + a.h;
-}
-
-static void assert_apart(const struct model *m, const struct map *map)
-{
-	for (size_t i = 0; i < map->items.len; i++)
-		for (size_t k = i + 1; k < map->items.len; k++) {
-			const struct map_item *a = &map->items.at[i], *b = &map->items.at[k];
-
-			if (!meet(a->r, b->r))
-				continue;
-			assert_true(a->look == MAP_BOX || a->look == MAP_NAME); /* with its nodes */
-			assert_true(holds(a->r, b->r));
-			assert_true(domain_contains(m, a->place, b->place));
-		}
-}
-
-static void open_map(struct fixture *f, int w, int h)
-{
-	ui_render(f->ui, w, h, &f->grid);
-	press(f, f->ui->domains == VIEW_MAP ? "" : "5");
-	ui_render(f->ui, w, h, &f->grid);
-}
-
-static void every_domain__has_its_place_on_the_map_at_every_size(void **state)
-{
-	(void)state;
-	for (size_t i = 0; i < COUNT_OF(files); i++) {
-		struct fixture f = open_text(files[i], 80, 24, true);
-
-		for (size_t k = 0; k < COUNT_OF(sizes); k++) {
-			open_map(&f, sizes[k].w, sizes[k].h);
-			assert_apart(f.m, map_of(&f));
-			for (domain_id d = 1; d < f.m->ndomains; d++)
-				if (!is_on_map(f.ui, d))
-					fail_msg("%s is not on the map at %dx%d", place_name(f.m, d), sizes[k].w, sizes[k].h);
-		}
-		release(&f);
-	}
-}
-
-static void reach(struct fixture *f, bool *seen, size_t from)
-{
-	static const char *const keys[] = {"j", "k", "h", "l"};
-	struct list *list = ui_list(f->ui, VIEW_MAP);
-
-	seen[from] = true;
-	for (size_t i = 0; i < COUNT_OF(keys); i++) {
-		list->cur = from;
-		press(f, keys[i]);
-		if (!seen[list->cur])
-			reach(f, seen, list->cur);
-	}
-}
-
-static void arrows__lead_to_all_that_is_on_the_map(void **state)
-{
-	(void)state;
-	for (size_t i = 0; i < COUNT_OF(files); i++) {
-		struct fixture f = open_text(files[i], 80, 24, true);
-		bool *seen;
-
-		open_map(&f, 120, 30);
-		seen = xcalloc(map_of(&f)->items.len, sizeof(*seen));
-		reach(&f, seen, 0);
-		for (size_t k = 0; k < map_of(&f)->items.len; k++)
-			if (!seen[k])
-				fail_msg("no way leads to %s", place_name(f.m, map_of(&f)->items.at[k].place));
-		free(seen);
-		release(&f);
-	}
-}
-
-static void arrows__lead_to_the_box_beside(void **state)
-{
-	static const struct { const char *from, *keys, *to;
-	} ways[] = {
-		{"us", "l", "eu"},       {"us", "ll", "eu"},     {"us", "h", "us"},
-		{"us", "k", "us"},       {"us", "j", "us-a"},    {"eu", "h", "us"},
-		{"eu", "j", "eu-a"},     {"eu", "jj", "n5"},     {"us-a", "l", "us-b"},
-		{"us-b", "l", "eu-a"},   {"us-b", "h", "us-a"},  {"us-b", "k", "us"},
-		{"n1", "l", "n3"},       {"n3", "l", "n5"},      {"n6", "h", "n4"},
-		{"n1", "j", "n2"},       {"n2", "j", "feed"},    {"feed", "l", "spare"},
-		{"spare", "l", "spare"}, {"spare", "h", "feed"}, {"feed", "k", "n2"},
-	};
-	struct fixture f = open_text(
-		"faultline: 1\nlevels: [region, az, node]\n"
-		"topology: {us: {us-a: [n1, n2], us-b: [n3, n4]}, eu: {eu-a: [n5, n6]}}\n"
-		"shared: {feed: {members: [n1]}, spare: {members: [n3]}}\n"
-		"services: {kv: {replicas: [n1, n3, n5]}}\n", 80, 24, true);
+	struct fixture f = open_text(SHOP, 80, 24, false);
 
 	(void)state;
-	open_map(&f, 120, 36);
-	for (size_t i = 0; i < COUNT_OF(ways); i++) {
-		struct list *list = ui_list(f.ui, VIEW_MAP);
-
-		for (list->cur = 0; strcmp(place_name(f.m, map_place(f.ui)), ways[i].from) != 0;)
-			list->cur++;
-		press(&f, ways[i].keys);
-		if (strcmp(place_name(f.m, map_place(f.ui)), ways[i].to) != 0)
-			fail_msg("%s from %s leads to %s, not to %s", ways[i].keys, ways[i].from,
-			         place_name(f.m, map_place(f.ui)), ways[i].to);
-	}
+	assert_shows(screen(&f), "would stop: web, db");
+	assert_shows(screen(&f), "may lose:   db (5 s)");
+	assert_string_equal(selected_name(&f), "west");
+	assert_shows(row(&f, " w2 "), " 2 some");
+	assert_hides(screen(&f), " e1 ");
 	release(&f);
 }
 
-static void what_is_selected_on_the_map__is_acted_on_and_entered(void **state)
+static void the_table__shows_the_present_whatever_is_selected(void **state)
 {
-	struct fixture f = open_text(files[0], 80, 24, true);
-	place_id at;
+	struct fixture f = open_text(SHOP, 120, 36, false);
 
 	(void)state;
-	open_map(&f, 80, 24);
-	press(&f, "jK");
-	at = ui_place(f.ui);
-	assert_int_equal(f.m->domains[at].level, 2);
-	assert_int_equal(state_mark(f.s, at), MARK_KILLED);
-	press(&f, "u");
-	assert_int_equal(state_mark(f.s, at), MARK_NONE);
-	press(&f, "<Enter>");
-	assert_int_equal(map_of(&f)->shown_domain, at);
-	press(&f, "-");
-	assert_int_equal(map_of(&f)->shown_domain, f.m->domains[at].parent);
-	assert_int_equal(ui_place(f.ui), at);
-	press(&f, "1");
-	assert_int_equal(f.ui->domains, VIEW_MAP);
-	assert_int_equal(ui_place(f.ui), at);
+	assert_shows(row(&f, "• db"), "primary + 1 running safe stale read-only, may lose");
+	assert_hides(screen(&f), "• web");
+	assert_shows(press(&f, "K"), "db lost the primary → web");
+	assert_shows(screen(&f), "bring back west");
+	assert_shows(press(&f, "/east<Enter>"), "may lose:   db (all)");
+	assert_shows(row(&f, "• db"), "primary down STALE READ-ONLY may lose up to 5 s down");
+	assert_shows(row(&f, "• config"), "2 up, needs 2 no spare safe down");
+	assert_shows(row(&f, "▾ east"), "+1 all");
 	release(&f);
 }
 
-static void the_map__stays_when_the_window_changes_inside_a_rack(void **state)
+static void a_service__has_its_replicas_its_reason_and_its_way_out(void **state)
 {
-	struct fixture f = open_text(files[0], 100, 40, true);
+	struct fixture f = open_text(SHOP, 80, 24, false);
 
 	(void)state;
-	f.ui->domain_view_chosen = false;
-	assert_shows(screen(&f), "Map");
-	press(&f, "j<Enter>"); /* a rack, which has no boxes inside */
-	assert_int_equal(f.m->domains[map_of(&f)->shown_domain].level, 2);
-	ui_render(f.ui, 99, 40, &f.grid);
-	assert_shows(screen(&f), "Map");
+	assert_shows(press(&f, "K/db<Enter>"), "w2 in west (dead), e3 in east (standby)");
+	assert_shows(screen(&f), "or promote e3 (loses up to 5 s");
+	assert_shows(press(&f, "k"), "its dependency db");
+	press(&f, "jAy");
+	assert_shows(row(&f, ">db"), "LOST up to 5 s");
+	assert_shows(press(&f, "<Enter>"), "needed by:");
+	assert_shows(press(&f, "<Esc>"), ">db");
+	assert_shows(press(&f, "+"), "ADDING");
+	release(&f);
+}
+
+static void too_many_services__have_the_worst_first_and_the_rest_counted(void **state)
+{
+	struct fixture f = open_crowded(80, 24);
+
+	(void)state;
+	assert_shows(press(&f, ":kill n3<Enter>"), "20 more  17 stopped; 17 may lose data");
+	assert_hides(screen(&f), "config");
+	press(&f, "u:kill w2<Enter>l");
+	assert_shows(screen(&f), ">db");
+	for (uint32_t i = 0; i < f.m->nservices; i++) {
+		assert_ptr_equal(map_selected_service(f.ui), &MAP(f.ui)->services.at[i]);
+		press(&f, "j");
+	}
+	assert_shows(screen(&f), "2 stopped (web and db); db may lose 5 s");
+	release(&f);
+}
+
+static void narrow_screens__stack_the_lists_or_show_one(void **state)
+{
+	struct fixture f = open_text(SHOP, 45, 40, false);
+
+	(void)state;
+	assert_shows(press(&f, "K"), "DEAD");
+	assert_shows(screen(&f), "may lose up to 5 s");
 	ui_render(f.ui, 40, 12, &f.grid);
-	ui_render(f.ui, 100, 40, &f.grid);
-	assert_shows(screen(&f), "Map");
+	assert_shows(screen(&f), "→ services");
+	assert_hides(screen(&f), "primary down");
+	assert_shows(press(&f, "l"), "primary down");
+	assert_hides(screen(&f), "DEAD");
+	release(&f);
+}
+
+static void the_tree__zooms_and_folds(void **state)
+{
+	struct fixture f = open_text(SHOP, 80, 24, false);
+
+	(void)state;
+	assert_hides(press(&f, "/east<Enter><Enter>"), "north");
+	assert_string_equal(selected_name(&f), "e1");
+	assert_shows(press(&f, "<Esc>"), "north");
+	assert_string_equal(selected_name(&f), "east");
+	press(&f, "e");
+	assert_int_equal(MAP(f.ui)->rows.len, 15);
+	press(&f, "Gcc");
+	assert_int_equal(MAP(f.ui)->rows.len, 3);
+	assert_string_equal(selected_name(&f), "west");
+	release(&f);
+}
+
+static void the_mouse__selects_and_scrolls_each_list(void **state)
+{
+	struct fixture f = open_crowded(80, 24);
+
+	(void)state;
+	click(&f, "east");
+	assert_string_equal(selected_name(&f), "east");
+	ui_update(f.ui, &(struct event){.kind = EVENT_WHEEL, .x = 50, .y = 6, .delta = 30});
+	assert_string_equal(selected_name(&f), "east");
+	click(&f, "config");
+	assert_shows(screen(&f), "─ config ─");
+	release(&f);
+}
+
+static void a_partition__numbers_its_sides_and_ends_with_the_same_key(void **state)
+{
+	static const char *const ends[] = {"X", "R"};
+	struct fixture f = open_text(SHOP, 80, 24, false);
+
+	(void)state;
+	press(&f, "/west<Enter>X");
+	assert_shows(row(&f, "▾ west"), "CUT OFF 2");
+	assert_shows(press(&f, "g"), "sides: ");
+	press(&f, "u");
+	ARRAY_EACH(end, ends, COUNT_OF(ends)) {
+		assert_shows(press(&f, "g<Space>j<Space>X"), "LINK CUT");
+		press(&f, *end);
+		assert_true(all_is_up(f.ui));
+	}
 	release(&f);
 }
 
@@ -234,122 +175,32 @@ static void selected_shard__has_its_replicas_on_the_map(void **state)
 	}
 }
 
-/* For a service, each domain shows the roles and failures of its replicas. */
 static void service__has_its_replicas_on_the_map(void **state)
 {
+	struct fixture f = open_text(SHOP, 100, 24, false);
+
 	(void)state;
-	struct fixture f = open_example();
-
-	assert_shows(press(&f, "25v"), "kv  replicas: L leader  R replica");
-	assert_shows(screen(&f), "eu L3 R3 -");
-	assert_shows(screen(&f), ">a<L2");
-	assert_shows(press(&f, ":kill a<Enter>"), "x2 ");
-	assert_hides(press(&f, "v"), "L leader");
-	assert_shows(press(&f, "v"),
-	             SAYS_QUORUM(0, 1) "  DOWN  may lose all"); /* the worst shard, with its replicas */
-	assert_shows(press(&f, "v"), "solo  replicas: ");
-	assert_hides(press(&f, "<Esc>"), "replicas: ");
-	release(&f);
-}
-
-/* Boxes with a frame say it in the frame. */
-static void node_that_is_cut_off__says_so(void **state)
-{
-	(void)state;
-	struct fixture f = open_text("faultline: 1\nlevels: [az, node]\n"
-	                             "topology: {a: [n1, n4], b: [n2], c: [n3, n5]}\n"
-	                             "services: {kv: {system: raft, replicas: [n1, n2, n3, n4, n5]}}\n",
-	                             80, 24, true);
-
-	press(&f, "5:isolate n1<Enter>");
-	assert_shows(screen(&f), "n1< CUT");
-	press(&f, ":join n1<Enter>");
-	assert_hides(screen(&f), "CUT");
-	press(&f, ":isolate a<Enter>");
-	assert_hides(row(&f, " n1 "), "n1 CUT");
-	release(&f);
-}
-
-static void nodes_side_by_side__have_room_for_a_word(void **state)
-{
-	(void)state;
-	struct fixture f = open_text("faultline: 1\nlevels: [region, az, rack, node]\n"
-	                             "topology: {eu: {'az-(1..3)': {'rack-(1..3)': [n1, n2]}}}\n"
-	                             "services: {kv: {replicas: [az-1/rack-1/n1]}}\n", 80, 24, true);
-
-	press(&f, "5:slow az-1/rack-1/n1 1s<Enter>");
-	assert_shows(screen(&f), ">n1< SLOW");
-	press(&f, ":kill az-1/rack-1/n2<Enter>");
-	assert_shows(screen(&f), ">n2< DEAD");
-	release(&f);
-}
-
-/* Roles of replicas have priority over labels. */
-static void shared_domain__has_a_label_but_beside_replicas(void **state)
-{
-	(void)state;
-	struct fixture f = open_text("faultline: 1\nlevels: [node]\ntopology: [n1, n2, n3]\n"
-	                             "shared: {feed: {members: [n1, n2]}}\n"
-	                             "services: {kv: {replicas: [n1, n2, n3]}}\n", 80, 24, true);
-
-	assert_shows(press(&f, "5G"), "feed<-1");
-	assert_shows(press(&f, "2<Home>5"), "| leader");
-	assert_shows(screen(&f), "feed  n1, n2");
-	assert_hides(screen(&f), "stops"); /* no label is shown anywhere next to replicas */
-	release(&f);
-}
-
-/* The count in a box includes all shards that stop for any reason, like the message. */
-static void foot__counts_all_shards_that_stop(void **state)
-{
-	(void)state;
-	struct fixture f = open_text("faultline: 1\nlevels: [site, node]\ntopology: {east: [n1, n2, n3], west: [n4]}\n"
-	                             "services:\n"
-	                             "  votes: {system: raft, replicas: [n1, n2, n3]}\n"
-	                             "  all: {write: all, read: 1, replicas: [n1, n3]}\n", 80, 24, true);
-
-	assert_shows(press(&f, "5"), "stops 2");
-	assert_shows(press(&f, ":kill n1 n2<Enter>"), "Both services stop.  n1 and n2 failed.");
-	release(&f);
-}
-
-/* Nodes side by side need fewer rows than nodes. */
-static void boxes__have_no_blank_rows_below_all_nodes(void **state)
-{
-	(void)state;
-	struct fixture f = open_text(
-		"faultline: 1\nlevels: [zone, rack, node]\n"
-		"topology:\n  z0: [z0n0, z0n1]\n"
-		"  z1: [z1n0, z1n1, z1n2, z1n3, z1n4, z1n5, z1n6, z1n7]\n"
-		"  z2: {r20: [q200, q201, q202], r21: [q210, q211, q212], r22: [q220, q221, q222]}\n"
-		"  z3: [z3n0, z3n1, z3n2, z3n3, z3n4, z3n5]\n"
-		"services: {s: {replicas: [z0n0]}}\n",
-		80, 18, true);
-
-	const struct rect first = map_of(&f)->items.at[0].r;
-
-	assert_true(first.h > 2 + 2); /* as high as z2 with its racks */
-	VEC_EACH(item, &map_of(&f)->items)
-		if (item->r.y == first.y)
-			assert_int_equal(item->r.h, first.h);
+	assert_shows(press(&f, "/db<Enter>v"), "db: L leader  s standby");
+	assert_shows(row(&f, " w2 "), " L ");
+	press(&f, ":kill w2<Enter>");
+	assert_shows(row(&f, "▾ west"), " x ");
+	assert_shows(press(&f, "v"), "Stops");
 	release(&f);
 }
 
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(boxes__have_no_blank_rows_below_all_nodes),
+		cmocka_unit_test(the_first_selection__is_the_grids_and_is_opened_to_its_harm),
+		cmocka_unit_test(the_table__shows_the_present_whatever_is_selected),
+		cmocka_unit_test(a_service__has_its_replicas_its_reason_and_its_way_out),
+		cmocka_unit_test(too_many_services__have_the_worst_first_and_the_rest_counted),
+		cmocka_unit_test(narrow_screens__stack_the_lists_or_show_one),
+		cmocka_unit_test(the_tree__zooms_and_folds),
+		cmocka_unit_test(the_mouse__selects_and_scrolls_each_list),
+		cmocka_unit_test(a_partition__numbers_its_sides_and_ends_with_the_same_key),
 		cmocka_unit_test(selected_shard__has_its_replicas_on_the_map),
 		cmocka_unit_test(service__has_its_replicas_on_the_map),
-		cmocka_unit_test(node_that_is_cut_off__says_so),
-		cmocka_unit_test(nodes_side_by_side__have_room_for_a_word),
-		cmocka_unit_test(foot__counts_all_shards_that_stop),
-		cmocka_unit_test(shared_domain__has_a_label_but_beside_replicas),
-		cmocka_unit_test(every_domain__has_its_place_on_the_map_at_every_size),
-		cmocka_unit_test(arrows__lead_to_all_that_is_on_the_map),
-		cmocka_unit_test(arrows__lead_to_the_box_beside),
-		cmocka_unit_test(the_map__stays_when_the_window_changes_inside_a_rack),
-		cmocka_unit_test(what_is_selected_on_the_map__is_acted_on_and_entered),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -147,7 +147,7 @@ static void the_dead_column__is_scrolled_to(void **state)
 	(void)state;
 	assert_hides(row(&f, "Quorum"), "s29");
 	press(&f, ":kill s29<Enter>");
-	assert_shows(row(&f, "Quorum"), "s29X");
+	assert_shows(row(&f, "Quorum"), ">s29");
 	assert_shows(row(&f, " etcd-29 "), "3X");
 	assert_string_equal(selected_name(&f), "s29");
 	press(&f, ":kill n2-1<Enter>");
@@ -268,7 +268,7 @@ static void a_forecast__does_not_lose_the_same_writes_again(void **state)
 
 /* ---- less to decode ---- */
 
-static void the_pane__has_only_what_the_grid_lacks(void **state)
+static void the_pane__has_the_harm_that_the_grid_lacks(void **state)
 {
 	struct fixture f = open_sites(8, 80, 24);
 
@@ -276,7 +276,7 @@ static void the_pane__has_only_what_the_grid_lacks(void **state)
 	const char *pane = strstr(press(&f, ":kill n0-1 n0-2 n0-3<Enter>"), "- Now -");
 
 	assert_hides(pane, "DOWN");
-	assert_hides(pane, "web-0");
+	assert_hides(pane, "also now:");
 	assert_hides(pane, SAYS_DATA_OFFLINE "  ");
 	assert_shows(press(&f, "3"), "web-0");
 	pane = strstr(press(&f, "3G<Enter>"), "- Now -"); /* the open fold scrolls them away */
@@ -291,7 +291,7 @@ static void counts_below_the_columns__say_what_they_count(void **state)
 
 	(void)state;
 	assert_shows(row(&f, SAYS_WOULD_STOP), "0 0 0");
-	assert_shows(row(&f, "data risk"), "1 0 0");
+	assert_shows(row(&f, "may lose  "), "1 0 0");
 	assert_hides(screen(&f), "*");
 	release(&f);
 	f = open_sites(3, 80, 24);
@@ -360,7 +360,7 @@ int main(void)
 		cmocka_unit_test(while_all_is_healthy__a_row_has_only_the_forecast),
 		cmocka_unit_test(after_a_failure__a_wide_row_ends_with_the_selected_one),
 		cmocka_unit_test(a_forecast__does_not_lose_the_same_writes_again),
-		cmocka_unit_test(the_pane__has_only_what_the_grid_lacks),
+		cmocka_unit_test(the_pane__has_the_harm_that_the_grid_lacks),
 		cmocka_unit_test(counts_below_the_columns__say_what_they_count),
 		cmocka_unit_test(a_machine__is_named_only_if_that_tells_which_one_it_is),
 		cmocka_unit_test(a_quorum_of_domains__keeps_its_unit),

@@ -53,14 +53,14 @@ static void first_screen__shows_the_weak_spot_before_it_fails(void **state)
 	             "sessions ! ● a2 ★ b2 ● b4 · · " SAYS_QUORUM(3, 2) " down, " SAYS_MAY_LOSE);
 	assert_shows(row(&f, "orders"), "orders (3 shards) ● a1-2 ● b1,b3 ● c1-3 ·");
 	assert_shows(row(&f, SAYS_WOULD_STOP), SAYS_WOULD_STOP " 0 2 0 0 services if that AZ fails");
-	assert_shows(row(&f, "could lose data"), "could lose data 0 2 0 0");
+	assert_shows(row(&f, "may lose data"), "may lose data 0 2 0 0");
 	assert_shows(screen(&f), "sessions can lose its quorum at once: 2 of its 3 replicas are in zone-b.");
 	assert_hides(screen(&f), "✕"); /* not even in the legend */
 	assert_shows(press(&f, "l"), "billing would lose its last backup");
 	assert_shows(press(&f, "hK"), "2 of 4 services stop.");
 	assert_shows(row(&f, "sessions !"), "● a2 ✕ b2 ✕ b4 · · " SAYS_QUORUM(1, 2) " DOWN may lose");
 	assert_shows(row(&f, " billing  "), "may lose up to 1 s");
-	assert_hides(screen(&f), SAYS_WAY_OUT);
+	assert_shows(screen(&f), SAYS_WAY_OUT ": bring back zone-b");
 	assert_shows(screen(&f), "W recover");
 	assert_shows(press(&f, "W"), "promote billing on d1");
 	press(&f, "W");
@@ -162,7 +162,7 @@ static void matrix__is_the_grid_mode(void **state)
 	(void)state;
 	assert_shows(press(&f, "5m"), "If this AZ fails");
 	assert_true(ui_shows_grid(f.ui));
-	assert_shows(row(&f, "sessions !"), SAYS_NO_SPARE " down, data risk running running");
+	assert_shows(row(&f, "sessions !"), SAYS_NO_SPARE " down, may lose running running");
 	assert_shows(press(&f, "ttt"), "If this AZ fails: data");
 	assert_hides(row(&f, "sessions !"), "down");
 	assert_shows(press(&f, "<Esc>"), SAYS_WOULD_STOP);
@@ -192,7 +192,7 @@ static void twelve_racks__fit_80_columns(void **state)
 	(void)state;
 	assert_shows(row(&f, "rack-…"), "10 11 12 13 14 15 16 17 18 19 20>21 Quorum");
 	assert_shows(row(&f, SAYS_WOULD_STOP), "0 1 0 0 0 0 0 0 0 0 0 1");
-	assert_shows(row(&f, "data risk"), "0 1 0 0 0 0 0 0 0 0 0 0");
+	assert_shows(row(&f, "may lose "), "0 1 0 0 0 0 0 0 0 0 0 0");
 	assert_shows(screen(&f), "one has only one copy of its data.");
 	release(&f);
 }
@@ -335,7 +335,7 @@ static void quorum__is_in_the_terms_of_the_system(void **state)
 		{"replicas: [a1, b1, {at: c1, role: witness}]", "drain a1",
 	     "□ a1 ★ b1 ▲ c1 " SAYS_QUORUM(2, 2)},
 		{"replicas: [a1, b1, c1]", "isolate zone-a",
-	     "◌ a1 ┊● b1 ● c1 " SAYS_COUNT(2, "reachable", 2)},
+	     "⊖ a1 ┊● b1 ● c1 " SAYS_COUNT(2, "reachable", 2)},
 		{"replicas: [a1, b1, c1]", "kill a1 then kill b1 c1 then heal a1", "◐ a1 ✕ b1 ✕ c1"},
 		{"replicas: [a1, b1, c1]", "slow a1 200ms",
 	     "★~a1 ● b1 ● c1 " SAYS_QUORUM(3, 2) " 400 ms slower"},
@@ -435,12 +435,12 @@ static void many_shards__have_forecasts_and_problems(void **state)
 
 	(void)state;
 	assert_true(is_too_large_for_frame(f.ui));
-	assert_shows(screen(&f), "svc0 " SAYS_WOULD_STOP ".");
+	assert_shows(screen(&f), SAYS_WOULD_STOP ": svc0");
 	assert_shows(row(&f, SAYS_WOULD_STOP), "1 0 0");
 	assert_null(f.ui->forecasts.query.working);
 	press(&f, "K");
 	assert_shows(row(&f, "svc0/p777"), SAYS_QUORUM(1, 2) " DOWN");
-	assert_shows(row(&f, "why:"), "shard p777");
+	assert_shows(row(&f, "why:"), "svc0 lost quorum");
 	release(&f);
 }
 

@@ -295,7 +295,7 @@ static void shards__are_put_in_order_of_a_column(void **state)
 
 	press(&f, ":kill west<Enter>2>>");
 	assert_shows(screen(&f), "Stopped (RTO)-");
-	assert_shows(press(&f, "g"), "Map  Shards");
+	assert_shows(press(&f, "g"), "Replicas  Shards");
 	for (uint32_t i = 0; i < f.m->nshards; i++) {
 		duration rto = state_outcome(f.s, ui_shard_in(f.ui, VIEW_SHARDS))->rto;
 

@@ -1,0 +1,283 @@
+/* tree_draw - draws the topology: each domain's name, and its state or what its failure would do */
+#include "ui/view/map/map_p.h"
+
+#include "base/text.h"
+#include "model/names.h"
+#include "output/words/name_words.h"
+
+enum { FOLD_SIGN_W = 2, STOPS_W = 4, SHORTEST_LEVEL_W = 4, MEASURED_TREE_ROWS = 500 };
+
+/* ---- names ---- */
+
+static const char *level_of_place(const struct model *m, place_id p)
+{
+	if (p < m->ndomains)
+		return m->levels[m->domains[p].level - 1];
+	return str_text(m->strings, m->shared[p - m->ndomains].kind);
+}
+
+int measure_tree_names(const struct ui *ui, int indent)
+{
+	int cells = 0;
+
+	ARRAY_EACH(row, MAP(ui)->rows.at, MIN(MAP(ui)->rows.len, (size_t)MEASURED_TREE_ROWS))
+		if (row->place != NO_PLACE)
+			cells = larger(cells, row->depth * indent + text_cells(place_name(ui->m, row->place)));
+	return FOLD_SIGN_W + cells;
+}
+
+int measure_tree_levels(const struct ui *ui)
+{
+	int cells = 0;
+
+	ARRAY_EACH(row, MAP(ui)->rows.at, MIN(MAP(ui)->rows.len, (size_t)MEASURED_TREE_ROWS))
+		if (row->place != NO_PLACE)
+			cells = larger(cells, text_cells(level_of_place(ui->m, row->place)));
+	return larger(cells, text_cells("Level")) + 4;
+}
+
+/* A long name loses the start that it shares with its neighbors, or all but its telling part. */
+static struct row_name name_of_tree_row(const struct ui *ui, const struct tree_row *row)
+{
+	const struct tree_columns *c = &MAP(ui)->tree_columns;
+	const int cells = larger(c->names_w - FOLD_SIGN_W - row->depth * c->indent, 3);
+	const char *name = row->place == NO_PLACE ? "" : place_name(ui->m, row->place);
+	CLEANUP(sb_release) struct strbuf part = {0};
+
+	if (text_cells(name) <= cells || row->place >= ui->m->ndomains)
+		return (struct row_name){ui_clean(name), cells};
+	name += shared_prefix_length(ui->m, row->place);
+	sb_addf(&part, "%s%s", glyph(ui->ascii, GLYPH_PENDING), name);
+	if (text_cells(sb_text(&part)) > cells) {
+		sb_clear(&part);
+		add_telling_part(&part, ui->m, row->place);
+	}
+	return (struct row_name){ui_clean(sb_text(&part)), cells};
+}
+
+static const char *sign_before_name(const struct ui *ui, const struct tree_row *row)
+{
+	if (row->place >= ui->m->ndomains || !domain_has_children(ui->m, row->place))
+		return " ";
+	return glyph(ui->ascii, row->is_open ? GLYPH_UNFOLDED : GLYPH_FOLDED);
+}
+
+/* ---- forecasts ---- */
+
+static const char *name_amount_at_stake(const struct forecast_total *total)
+{
+	if (total->count[IMPACT_NO_DATA] > total->partly_offline)
+		return "all";
+	return total->count[IMPACT_UNSAFE] || total->count[IMPACT_SPLIT] ? "some" : NULL;
+}
+
+/* Red is for what has happened. */
+static void put_harm(const struct ui *ui, struct pen *p, const struct forecast_total *total)
+{
+	const uint32_t stops = total->count[IMPACT_STOP];
+	const char *amount = name_amount_at_stake(total);
+	CLEANUP(sb_release) struct strbuf count = {0};
+	char number[16];
+
+	if (!stops && !amount &&
+	    (total->count[IMPACT_SOME_REQUESTS] || total->count[IMPACT_OVERLOAD])) {
+		pen_right(p, TREE_HARM_W - 1, STYLE_AT_RISK, "impairs");
+		return;
+	}
+	if (stops && stops < 100 && has_stopped_service(ui))
+		sb_addc(&count, '+');
+	sb_add(&count, stops ? short_number(stops, number) : "-");
+	pen_right(p, STOPS_W, stops ? STYLE_AT_RISK : STYLE_FAINT, sb_text(&count));
+	pen_skip(p, 2);
+	pen_put(p, amount ? STYLE_AT_RISK : STYLE_FAINT, amount ? amount : "-");
+}
+
+/* In a very large file, only some failures are tried unasked. */
+static void put_forecast_of_place(const struct ui *ui, struct pen *p, place_id place)
+{
+	const struct cached_forecast *f = forecast_of_place(ui, place);
+	CLEANUP(vec_release) place_list tried = {0};
+
+	if (f) {
+		put_harm(ui, p, &f->impacted.all);
+		return;
+	}
+	list_map_forecasts(ui, &tried);
+	VEC_KEEP(other, &tried, *other == place && !ui->forecasts.why_not);
+	pen_right(p, STOPS_W, STYLE_FAINT, tried.len ? glyph(ui->ascii, GLYPH_PENDING) : "?");
+}
+
+/* ---- rows ---- */
+
+static void put_state_or_forecast(const struct ui *ui, struct pen p, const struct tree_row *row,
+                                  enum text_style fill)
+{
+	CLEANUP(sb_release) struct strbuf text = {0};
+	enum text_style style = fill ? fill : STYLE_STRONG;
+
+	if (shows_replicas(ui))
+		sb_add_replicas(&text, ui, row);
+	if (!text.len)
+		style = add_map_status(&text, ui, row, pen_room(&p) - 1);
+	if (!text.len && fill) {
+		const struct domain_status status = domain_status_of(ui, row->place);
+
+		sb_add(&text, domain_status_look(&status)->word);
+		style = fill;
+	}
+	if (text.len)
+		grid_put(p.g, p.x + 1, p.y, pen_room(&p) - 1, style, sb_text(&text));
+	else if (!shows_replicas(ui) && !ui->lasting.forecasts_hidden && can_fail(ui, row->place))
+		put_forecast_of_place(ui, &p, row->place);
+}
+
+static enum text_style style_of_tree_name(const struct ui *ui, const struct tree_row *row,
+                                          enum text_style fill)
+{
+	if (row->place == MAP(ui)->selected && !MAP(ui)->is_on_services)
+		return STYLE_CHOSEN;
+	if (fill)
+		return fill;
+	if (row->place == MAP(ui)->selected)
+		return STYLE_FOCUS;
+	return row->is_open ? STYLE_STRONG : STYLE_PLAIN;
+}
+
+static void put_tree_row(const struct ui *ui, struct pen p, const struct tree_row *row,
+                         const char *name)
+{
+	static const enum text_style fills[] = {
+		[MARK_DRAINED] = STYLE_DRAINED_BODY, [MARK_KILLED] = STYLE_KILLED_BODY};
+	const struct tree_columns *c = &MAP(ui)->tree_columns;
+	const enum text_style fill = fills[domain_status_of(ui, row->place).mark];
+	const enum text_style faint = fill ? fill : STYLE_FAINT;
+	const int level_x = p.x + c->names_w, harm_x = level_x + c->level_w;
+	struct pen hosted = pen_at(p.g, harm_x + c->harm_w + 2, p.y, larger(c->hosted_w - 2, 0));
+
+	grid_fill(p.g, p.x, p.y, pen_room(&p), fill, " ");
+	put_state_or_forecast(ui, pen_at(p.g, harm_x, p.y, c->harm_w), row, fill);
+	if (c->level_w)
+		grid_put(p.g, level_x + 2, p.y, c->level_w - 2, faint, level_of_place(ui->m, row->place));
+	if (!row->is_open)
+		put_hosted_services(ui, &hosted, row->place, faint);
+	pen_skip(&p, row->depth * c->indent);
+	pen_put(&p, faint, sign_before_name(ui, row));
+	pen_put(&p, fill ? fill : STYLE_FOCUS,
+	        ui_is_marked(ui, row->place) ? glyph(ui->ascii, GLYPH_MARKED) : " ");
+	pen_put(&p, style_of_tree_name(ui, row, fill), name);
+	if (!fill)
+		pen_put(&p, STYLE_AT_RISK, map_close_sign(ui, row));
+}
+
+/* Draws the pointer before a row, and its side of a partition after it. */
+static void put_margins_of_row(const struct ui *ui, struct pen p, place_id place)
+{
+	const unsigned side = place < ui->m->ndomains ? grid_side_of(ui, place) : 0;
+	struct pen after = pen_at(p.g, least(p.end + 1, p.g->w - 1), p.y, 1);
+
+	if (side)
+		pen_putf(&after, STYLE_AT_RISK, "%u", side);
+	if (place != MAP(ui)->selected || MAP(ui)->is_on_services)
+		return;
+	grid_put(p.g, p.x - 1, p.y, 1, STYLE_FOCUS, glyph(ui->ascii, GLYPH_SELECTED));
+	p.g->cursor_x = p.x;
+	p.g->cursor_y = p.y;
+}
+
+static void put_tree_rows(const struct ui *ui, struct grid *g, struct rect r)
+{
+	const struct list *l = &MAP(ui)->list;
+	const struct tree_row *rows = MAP(ui)->rows.at + l->top;
+	const size_t n = list_end(l) - l->top;
+	struct row_name *names = xcalloc(n + 1, sizeof(*names));
+
+	for (size_t i = 0; i < n; i++)
+		names[i] = name_of_tree_row(ui, &rows[i]);
+	names_fit(names, n, ui->ascii);
+	for (size_t i = 0; i < n; i++) {
+		struct pen p = pen_at(g, r.x, list_row_y(l, r, l->top + i) + l->item_rows / 2, r.w);
+
+		if (rows[i].place == NO_PLACE) {
+			pen_put(&p, STYLE_FAINT, "Shared");
+			continue;
+		}
+		put_tree_row(ui, p, &rows[i], names[i].text);
+		put_margins_of_row(ui, p, rows[i].place);
+	}
+	names_free(names, n);
+}
+
+/* ---- the headings and the foot ---- */
+
+static void put_tree_headings(const struct ui *ui, struct grid *g, struct rect r)
+{
+	const struct tree_columns *c = &MAP(ui)->tree_columns;
+	const bool has_forecasts = !shows_replicas(ui) && !ui->lasting.forecasts_hidden;
+	const int harm_x = r.x + c->names_w + c->level_w;
+
+	grid_put(g, r.x, r.y, c->names_w, STYLE_FAINT, has_forecasts ? "If killed" : "Domain");
+	if (c->level_w)
+		grid_put(g, r.x + c->names_w + 2, r.y, c->level_w, STYLE_FAINT, "Level");
+	if (has_forecasts)
+		grid_put(g, harm_x - 1, r.y, c->harm_w + 1, STYLE_FAINT, "Stops Loses");
+	else if (shows_replicas(ui))
+		grid_put(g, harm_x + 1, r.y, c->harm_w, STYLE_FAINT, "Replicas");
+	if (c->hosted_w)
+		grid_put(g, harm_x + c->harm_w + 2, r.y, c->hosted_w, STYLE_FAINT, "Services");
+}
+
+/* Adds "region › zone › rack" for the rows on the screen, each in at most `name_w` cells. */
+static void add_shown_levels(struct strbuf *sb, const struct ui *ui, const char *gap, int name_w)
+{
+	const struct map *map = MAP(ui);
+	bool is_shown[MAX_LEVELS + 1] = {false};
+
+	for (size_t i = map->list.top; i < list_end(&map->list); i++)
+		if (map->rows.at[i].place < ui->m->ndomains)
+			is_shown[ui->m->domains[map->rows.at[i].place].level] = true;
+	for (unsigned level = 1; level <= ui->m->nlevels; level++) {
+		const char *name = ui->m->levels[level - 1];
+
+		if (!is_shown[level])
+			continue;
+		if (sb->len)
+			sb_addf(sb, "%s%s%s", gap, glyph(ui->ascii, GLYPH_THEN), gap);
+		if (text_cells(name) <= name_w)
+			sb_add(sb, name);
+		else
+			sb_addf(sb, "%.*s.", (int)text_fit(name, name_w - 1), name);
+	}
+}
+
+static void put_tree_foot(const struct ui *ui, struct pen p)
+{
+	CLEANUP(sb_release) struct strbuf levels = {0};
+
+	put_scrolled_count(&p, &MAP(ui)->list);
+	if (!MAP(ui)->table.h && shows_replicas(ui))
+		put_replica_letters(ui, &p);
+	else if (!MAP(ui)->table.h)
+		pen_putf(&p, STYLE_KEY, "%s services  ", ui->ascii ? "->" : "→");
+	if (MAP(ui)->tree_columns.level_w)
+		return;
+	add_shown_levels(&levels, ui, " ", UI_MAX_W);
+	for (int w = pen_room(&p); w >= SHORTEST_LEVEL_W && text_cells(sb_text(&levels)) > pen_room(&p);
+	     w--) {
+		sb_clear(&levels);
+		add_shown_levels(&levels, ui, "", w);
+	}
+	pen_hint(&p, "%s", sb_text(&levels));
+}
+
+void draw_tree(const struct ui *ui, struct grid *g)
+{
+	const struct rect r = MAP(ui)->tree;
+
+	if (!MAP(ui)->rows.len) {
+		grid_put(g, r.x, r.y, r.w, STYLE_FAINT, "No domains");
+		return;
+	}
+	put_tree_headings(ui, g, r);
+	put_tree_foot(ui, pen_at(g, r.x, r.y + r.h - 1, r.w + 1));
+	put_tree_rows(ui, g, rect_of_entries(r));
+}

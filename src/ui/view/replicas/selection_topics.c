@@ -1,0 +1,262 @@
+/* selection_topics - what the pane says about a living domain, a failed one, and a service */
+#include "ui/view/replicas/replicas_p.h"
+
+#include <string.h>
+
+#include "output/words/forecast_words.h"
+#include "output/words/outcome_text.h"
+#include "output/words/reason_words.h"
+
+/* ---- labeled lines as topics ---- */
+
+/* Returns "billing: promote d1", or as an alternative, "or for billing, promote d1". */
+static const char *join_subject(struct briefing *b, const struct document_line *line)
+{
+	static const char alternative[] = "or ";
+
+	if (strncmp(line->text, alternative, strlen(alternative)) != 0)
+		return arena_printf(&b->arena, "%s: %s", line->subject, line->text);
+	return arena_printf(&b->arena, "or for %s, %s", line->subject,
+	                    line->text + strlen(alternative));
+}
+
+static void brief_lines(struct briefing *b, const struct document *doc, enum document_label label,
+                        enum topic_kind kind)
+{
+	const char *last_subject = "";
+
+	briefing_topic(b, document_labels[label], kind, STYLE_PLAIN);
+	VEC_EACH(line, &doc->lines) {
+		if (line->label != label || !*line->text)
+			continue;
+		const char *subject = line->subject && label != LABEL_UNKNOWN ? line->subject : "";
+		const bool is_new_subject = *subject && strcmp(subject, last_subject) != 0;
+
+		briefing_item(b, is_new_subject ? join_subject(b, line) : line->text);
+		last_subject = subject;
+	}
+}
+
+/* ---- what stays in view, whatever is selected ---- */
+
+static void brief_doubts(struct briefing *b, const struct ui *ui)
+{
+	CLEANUP(document_release) struct document doc = {.model = ui->m};
+
+	document_add_doubts(&doc, ui);
+	brief_lines(b, &doc, LABEL_UNCERTAIN, TOPIC_REMINDER);
+}
+
+void brief_unshown_harm(struct briefing *b, const struct ui *ui, int width)
+{
+	enum { LONGEST_LABEL_W = 14 };
+	const struct list *lines = &REPLICAS(ui)->list;
+	CLEANUP(free_pointer)
+	struct told_of_service *told = find_told_facts(ui, lines->top, list_end(lines), NULL);
+	CLEANUP(sb_release) struct strbuf harm = {0};
+
+	if (told)
+		add_unshown_harm(&harm, ui, told, width - LONGEST_LABEL_W);
+	briefing_topic(b, "also now", TOPIC_NAMES, STYLE_STOPS);
+	if (harm.len)
+		briefing_item(b, sb_text(&harm));
+}
+
+void brief_conditions(struct briefing *b, const struct ui *ui)
+{
+	for (enum document_label label = 0; label < DOCUMENT_LABELS; label++)
+		brief_lines(b, &ui->report.conditions, label, TOPIC_REMINDER);
+}
+
+/* ---- a living domain ---- */
+
+/* Names the services of the file with this impact. */
+static void brief_impact(struct briefing *b, const struct ui *ui, const struct cached_forecast *f,
+                         enum impact impact, const char *label)
+{
+	uint32_t last = NO_SERVICE;
+
+	briefing_topic(b, label, TOPIC_NAMES, STYLE_AT_RISK);
+	for (size_t row = 0; row < f->nchanges; row++) {
+		const uint32_t service = REPLICAS(ui)->table.rows.at[row].service;
+
+		if (service == last || !(f->changes[row].impacts >> impact & 1) ||
+		    ui->m->services[service].implied)
+			continue;
+		briefing_item(b, TEXT(&b->arena, sb_add_name_of_service, ui->m, service));
+		last = service;
+	}
+}
+
+/* Names the services with a loss of this kind, and the amounts: "orders (30 s)". */
+static void brief_losses(struct briefing *b, const struct ui *ui, const struct cached_forecast *f,
+                         shard_flags kind, const char *label)
+{
+	CLEANUP(free_pointer) bool *is_named = xcalloc(ui->m->nservices + 1ul, sizeof(*is_named));
+
+	briefing_topic(b, label, TOPIC_NAMES, STYLE_AT_RISK);
+	VEC_EACH(loss, &f->losses) {
+		CLEANUP(sb_release) struct strbuf text = {0};
+
+		if (!(loss->missing.flags & loss->added & kind) || is_named[loss->service])
+			continue;
+		sb_add_row_name(&text, ui->m, loss->service);
+		sb_add(&text, " (");
+		sb_add_data_amount(&text, missing_data_amount(loss->missing, kind), LIMIT_OMITTED);
+		sb_add(&text, ")");
+		briefing_item(b, sb_text(&text));
+		is_named[loss->service] = true;
+	}
+}
+
+/* Names the pauses that are longer than their services accept. */
+static void brief_long_pauses(struct briefing *b, const struct ui *ui,
+                              const struct cached_forecast *f)
+{
+	CLEANUP(vec_release) service_rows rows = {0};
+
+	if (f->impacted.all.count[IMPACT_PAUSE])
+		list_service_rows(ui, &rows);
+	briefing_topic(b, "also", TOPIC_EXTRA, STYLE_PLAIN);
+	VEC_EACH(row, &rows) {
+		const struct service_change change = change_of_service_row(row, f);
+		const struct service_health then = service_health_of_requests(&change.then);
+
+		if (then.worst == HEALTH_PAUSE)
+			briefing_item(
+				b, arena_printf(&b->arena, "%s %s",
+			                    TEXT(&b->arena, sb_add_row_name, ui->m, row->service),
+			                    TEXT(&b->arena, sb_add_service_word, ui->m, &then, MOOD_WOULD)));
+	}
+}
+
+static void brief_no_stop(struct briefing *b, const struct ui *ui, const struct cached_forecast *f)
+{
+	briefing_topic(b, "would stop", TOPIC_NAMES, STYLE_PLAIN);
+	if (f->is_uncertain)
+		briefing_item(b, "unknown");
+	else
+		briefing_item(b, has_stopped_service(ui) ? "nothing else" : "nothing");
+}
+
+/* Several are only counted, so that they don't push the missed requirements off the screen. */
+static void brief_unknowns(struct briefing *b, const struct cached_forecast *f)
+{
+	uint32_t n = 0;
+
+	VEC_EACH(line, &f->answer.lines)
+		n += line->label == LABEL_UNKNOWN;
+	if (n < 2) {
+		brief_lines(b, &f->answer, LABEL_UNKNOWN, TOPIC_REMINDER);
+		return;
+	}
+	briefing_topic(b, document_labels[LABEL_UNKNOWN], TOPIC_REMINDER, STYLE_PLAIN);
+	briefing_item(b, arena_printf(&b->arena, "%u missing facts could make this worse", n));
+}
+
+void brief_failure(struct briefing *b, const struct ui *ui, const struct cached_forecast *f)
+{
+	brief_impact(b, ui, f, IMPACT_STOP, "would stop");
+	brief_losses(b, ui, f, PERMANENT_LOSS_FLAGS, "loses");
+	brief_losses(b, ui, f, LOSS_FLAGS & ~PERMANENT_LOSS_FLAGS, "may lose");
+	brief_impact(b, ui, f, IMPACT_SPLIT, "would split");
+	brief_impact(b, ui, f, IMPACT_SOME_REQUESTS, "impairs");
+	brief_impact(b, ui, f, IMPACT_OVERLOAD, "overloads");
+	if (!f->impacted.all.count[IMPACT_STOP])
+		brief_no_stop(b, ui, f);
+	brief_lines(b, &ui->report.answer, LABEL_SIDES, TOPIC_REMINDER);
+	brief_unknowns(b, f);
+	brief_doubts(b, ui);
+	brief_lines(b, &ui->report.answer, LABEL_STATUS, TOPIC_REMINDER);
+	brief_long_pauses(b, ui, f);
+	brief_lines(b, &f->answer, LABEL_WHY, TOPIC_EXTRA);
+	brief_lines(b, &f->answer, LABEL_LOAD, TOPIC_EXTRA);
+}
+
+/* ---- a failed domain ---- */
+
+/* Until the ways are known, and in a very large file, it leads to the plan. */
+static void brief_ways_out(struct briefing *b, const struct ui *ui, const struct document *doc,
+                           enum health worst)
+{
+	brief_lines(b, doc, LABEL_WAY_OUT, TOPIC_SENTENCES);
+	if (!ui->report.has_ways_out && health_is_failing(worst) && !ui->lasting.forecasts_hidden)
+		briefing_item(b, arena_printf(&b->arena, "%s %s for the plan", ui_press_word(ui, "press"),
+		                              ui_key(ui, "revive")));
+}
+
+void brief_present(struct briefing *b, const struct ui *ui)
+{
+	static const enum document_label effects[] = {LABEL_NOT_CHECKED, LABEL_LOAD, LABEL_SLOWER,
+	                                              LABEL_REPAIRS};
+	const struct document *answer = &ui->report.answer;
+
+	brief_lines(b, answer, LABEL_STATUS, TOPIC_SENTENCES);
+	brief_lines(b, answer, LABEL_SIDES, TOPIC_SENTENCES);
+	brief_lines(b, &ui->report.stops, LABEL_WHY, TOPIC_SENTENCES);
+	if (!ui->lasting.forecasts_hidden)
+		brief_ways_out(b, ui, &ui->report.ways_out, ui->report.worst);
+	brief_doubts(b, ui);
+	brief_conditions(b, ui);
+	ARRAY_EACH(label, effects, COUNT_OF(effects))
+		brief_lines(b, answer, *label, TOPIC_REMINDER);
+	if (ui->report.is_uncertain)
+		brief_lines(b, answer, LABEL_UNKNOWN, TOPIC_REMINDER);
+	brief_lines(b, &ui->report.ways_out, LABEL_RISK, TOPIC_REMINDER);
+	brief_lines(b, answer, LABEL_NO_EFFECT, TOPIC_EXTRA);
+	brief_lines(b, answer, LABEL_THEN, TOPIC_EXTRA);
+	brief_lines(b, answer, LABEL_PAUSES, TOPIC_EXTRA);
+}
+
+/* ---- a service ---- */
+
+/* Names each replica with its column of the grid, and its state: "a3 in zone-a (dead)". */
+static void brief_replicas(struct briefing *b, const struct ui *ui, uint32_t shard)
+{
+	const struct replicas *v = REPLICAS(ui);
+	const uint8_t *states = replica_table_states(&v->table, shard);
+
+	briefing_topic(b, "replicas", TOPIC_NAMES, STYLE_PLAIN);
+	for (uint32_t i = 0; i < shard_size(ui->m, shard); i++) {
+		const domain_id d = shard_places(ui->m, shard)[i];
+		const domain_id around = domain_at_level(ui->m, d, v->columns.level);
+		CLEANUP(sb_release) struct strbuf text = {0};
+
+		if (d == ROOT)
+			continue;
+		sb_add_place(&text, ui->m, d);
+		if (around != NO_DOMAIN && around != d)
+			sb_addf(&text, " in %s", TEXT(&b->arena, sb_add_place, ui->m, around));
+		if (states[i] != REPLICA_UP)
+			sb_addf(&text, " (%s)", replica_state_words[states[i]]);
+		briefing_item(b, sb_text(&text));
+	}
+}
+
+void document_add_reasons_of_shard(struct document *doc, const struct ui *ui, uint32_t shard)
+{
+	CLEANUP(shard_why_release) struct shard_why why = state_explain_shard(ui->state, shard);
+	CLEANUP(reasons_release) struct reason_list reasons = {.why = &why};
+
+	reasons_for_outcome(&reasons);
+	document_add_reasons(doc, &reasons);
+}
+
+void brief_shard(struct briefing *b, const struct ui *ui, uint32_t shard)
+{
+	CLEANUP(document_release) struct document doc = {.model = ui->m};
+	CLEANUP(outcome_table_release) struct outcome_table t;
+
+	outcome_table_of_shard(&t, &(struct outcome_source){.state = ui->state}, shard);
+	if (t.worst != HEALTH_RUNNING)
+		document_add_reasons_of_shard(&doc, ui, shard);
+	if (ui->report.has_ways_out && health_is_problem(t.worst) && !ui->lasting.forecasts_hidden)
+		document_add_ways_out(&doc, &t, current_ways_out(ui), DETAIL_ALL);
+	document_remove_subjects(&doc);
+	brief_replicas(b, ui, shard);
+	brief_lines(b, &doc, LABEL_WHY, TOPIC_SENTENCES);
+	brief_ways_out(b, ui, &doc, t.worst);
+	brief_lines(b, &ui->report.answer, LABEL_SIDES, TOPIC_REMINDER);
+	brief_doubts(b, ui);
+	brief_lines(b, &doc, LABEL_RISK, TOPIC_EXTRA);
+}

@@ -1,0 +1,131 @@
+/* service_rows - sums up the rows of the grid's table by service */
+#include "model/shown_services.h"
+#include "ui/view/replicas/replicas_p.h"
+
+uint64_t grid_table_version(const struct ui *ui)
+{
+	return REPLICAS(ui)->is_filled ? REPLICAS(ui)->ntables : 0;
+}
+
+shard_flags flags_of_row(const struct ui *ui, const struct replica_row *row)
+{
+	const shard_flags flags = replica_row_snapshot(&REPLICAS(ui)->table, row)->flags;
+
+	return shard_is_cut_off(ui->state, row->first) ? flags | SHARD_CUT_OFF : flags;
+}
+
+struct service_health health_of_row(const struct ui *ui, const struct replica_row *row,
+                                    shard_flags strains, duration slower)
+{
+	const struct shard_snapshot *now = replica_row_snapshot(&REPLICAS(ui)->table, row);
+	struct service_health health = service_health_of_equal_shards(flags_of_row(ui, row) | strains,
+	                                                              row->nshards);
+
+	health.missing = now->missing;
+	health.slower = slower;
+	health.waits_for = now->waits_for;
+	return health;
+}
+
+static void add_row_to_service(const struct ui *ui, struct service_row *sum, uint32_t at)
+{
+	const struct replicas *v = REPLICAS(ui);
+	const struct replica_row *row = &v->table.rows.at[at];
+	const shard_flags strains = ui->report.flags[row->service] & (SHARD_SLOW | SHARD_OVERLOAD);
+	const duration slower = ui->current.slower ? ui->current.slower[row->service].longer : 0;
+	const struct service_health health = health_of_row(ui, row, strains, slower);
+	const uint32_t worst = v->table.row_of[sum->shard];
+	const bool is_first_weak = !sum->is_weak && is_weak_row(ui, at);
+
+	if (!sum->nrows)
+		sum->first = at;
+	if (!sum->nrows || is_worse_row(v, at, worst) ||
+	    (is_first_weak && !is_worse_row(v, worst, at))) {
+		sum->shard = row->first;
+		sum->worst = *replica_row_snapshot(&v->table, row);
+	}
+	sum->nrows++;
+	sum->is_weak |= is_first_weak;
+	service_health_merge(&sum->now, &health);
+}
+
+void list_service_rows(const struct ui *ui, service_rows *ret)
+{
+	const struct replica_table *t = &REPLICAS(ui)->table;
+
+	if (!REPLICAS(ui)->is_filled)
+		return;
+	CLEANUP(free_pointer) struct service_row *all = xcalloc(ui->m->nservices + 1ul, sizeof(*all));
+	CLEANUP(free_pointer) uint32_t *shown = model_list_shown_services(ui->m);
+	const uint32_t nshown = model_count_shown_services(ui->m);
+
+	for (uint32_t at = 0; at < t->rows.len; at++)
+		add_row_to_service(ui, &all[t->rows.at[at].service], at);
+	VEC_EACH(spot, &ui->requirements.close_spots)
+		all[spot->service].is_close = shown_close_replicas(ui) != NULL;
+	ARRAY_EACH(service, shown, nshown) {
+		struct service_row row = all[*service];
+
+		row.service = *service;
+		row.position = (uint32_t)ret->len;
+		row.is_uncertain = is_result_uncertain(ui, *service);
+		if (row.nrows)
+			vec_push(ret, row);
+	}
+}
+
+static bool has_own_harm(const struct service_health *now)
+{
+	return now->missing.flags ||
+	       (health_is_failing(now->requests) && now->requests != HEALTH_WAITS);
+}
+
+static int compare_service_rows(const void *a, const void *b)
+{
+	const struct service_row *x = a, *y = b;
+	const int orders[] = {
+		ORDER(has_own_harm(&y->now), has_own_harm(&x->now)),
+		ORDER(health_is_outage(y->now.worst), health_is_outage(x->now.worst)),
+		missing_data_compare(x->now.missing, y->now.missing),
+		ORDER(y->now.worst, x->now.worst),
+		ORDER(y->is_close, x->is_close),
+		ORDER(y->is_weak, x->is_weak),
+	};
+
+	ARRAY_EACH(order, orders, COUNT_OF(orders))
+		if (*order)
+			return *order;
+	return ORDER(x->position, y->position);
+}
+
+static int compare_groups_of_rows(const void *a, const void *b)
+{
+	const struct service_row *x = a, *y = b;
+
+	return order_by(ORDER(x->position, y->position), ORDER(x->service, y->service));
+}
+
+/* A stopped quorum that the loader has added stays below its owner, which it explains. */
+void sort_worst_services_first(const struct model *m, service_rows *rows)
+{
+	CLEANUP(table_release) struct table groups = {0};
+
+	vec_sort(rows, compare_service_rows);
+	VEC_EACH(row, rows) {
+		const uint32_t group = row->now.flags & STOP_FLAGS ? service_owner(m, row->service) :
+		                                                     row->service;
+
+		row->position = table_find_or_add(&groups, hash_mix(group), (uint32_t)(row - rows->at));
+	}
+	vec_sort(rows, compare_groups_of_rows);
+}
+
+struct service_change change_of_service_row(const struct service_row *row,
+                                            const struct cached_forecast *f)
+{
+	struct service_change sum = {.added = 0};
+
+	ARRAY_EACH(change, f->changes + row->first, row->nrows)
+		service_change_merge(&sum, change);
+	return sum;
+}

@@ -1,0 +1,49 @@
+/* service_rows - the grid's table with one row for each service (replicas/service_rows.c). */
+#ifndef UI_VIEW_SERVICE_ROWS_P_H
+#define UI_VIEW_SERVICE_ROWS_P_H
+
+#include "ui/view/fitted_health_p.h"
+
+struct service_row {
+	uint32_t service;
+	uint32_t position;     /* for sorting */
+	uint32_t first, nrows; /* its range of the grid's table */
+	uint32_t shard;        /* the worst one; among equals, one with a weak spot */
+	struct shard_snapshot worst;
+	struct service_health now; /* of all shards */
+	bool is_weak, is_close, is_uncertain;
+};
+typedef VEC(struct service_row) service_rows;
+
+/* Returns a number that changes with the grid's table, or 0 while that is incomplete. */
+uint64_t grid_table_version(const struct ui *ui);
+/* Lists the services in the order of the file, or none while the table is incomplete. */
+void list_service_rows(const struct ui *ui, service_rows *ret);
+/* Sorts them: outages of their own and losses first, and among the healthy ones, weak spots. */
+void sort_worst_services_first(const struct model *m, service_rows *rows);
+/* Returns what one of the grid's forecasts does to a service. */
+struct service_change change_of_service_row(const struct service_row *row,
+                                            const struct cached_forecast *f);
+
+/* ---- the text of a cell (replicas/verdict_texts.c) ---- */
+
+enum verdict_column {
+	VERDICT_QUORUM,
+	VERDICT_NOW,
+	VERDICT_DATA,
+	VERDICT_FORECAST,
+	VERDICT_COLUMNS
+};
+extern const char *const verdict_titles[VERDICT_FORECAST];
+
+struct verdict {
+	struct fitted_health words;
+	enum text_style style, loss_style;
+};
+void verdict_release(struct verdict *verdict);
+void put_verdict(struct grid *g, int x, int y, int cells, const struct verdict *verdict);
+/* Returns the fullest wording that fits, or else the shortest. */
+struct verdict verdict_of_service(const struct ui *ui, const struct service_row *row,
+                                  enum verdict_column column, int cells);
+
+#endif
