@@ -132,6 +132,8 @@ const tests = {
 
   async 'the mouse carries a replica, and E lists the edit'(open) {
     const page = await open(['topologies/shop.yaml'], LAPTOP);
+    await page.key('7');
+    await expect(page, text + '.includes("M move")', true);
     const from = await findName(page, 'a4'), [x] = await findName(page, 'zone-c');
     await page.drag(from, [x, from[1]]);
     await expect(page, text + '.includes("1 edit not saved")', true);
@@ -205,11 +207,11 @@ const tests = {
 
   async 'a tap selects, a second one opens, and buttons act'(open) {
     const page = await open(KAFKA, PHONE);
-    await page.touch(await find(page, '.row span', 'b-rack-1'));
-    await expect(page, chosen + '.includes("b-rack-1")', true);
+    await page.touch(await find(page, '.row span', 'us-east-1a'));
+    await expect(page, chosen + '.includes("us-east-1a")', true);
     await page.touch(await find(page, '#buttons button', 'Kill'));
     await expect(page, `${buttons}.includes("Heal")`, true);
-    await page.touch(await find(page, '.row .ink-chosen', 'b-rack-1'));
+    await page.touch(await find(page, '.row .ink-chosen', 'us-east-1a'));
     await expect(page, hasBack, true);
     await page.back();
     await expect(page, hasBack, false);

@@ -249,6 +249,16 @@ static void add_shown_levels(struct strbuf *sb, const struct ui *ui, const char 
 	}
 }
 
+static bool has_numbered_sides(const struct ui *ui)
+{
+	const struct map *map = MAP(ui);
+
+	for (size_t i = map->list.top; i < list_end(&map->list); i++)
+		if (map->rows.at[i].place < ui->m->ndomains && grid_side_of(ui, map->rows.at[i].place))
+			return true;
+	return false;
+}
+
 static void put_tree_foot(const struct ui *ui, struct pen p)
 {
 	CLEANUP(sb_release) struct strbuf levels = {0};
@@ -258,6 +268,8 @@ static void put_tree_foot(const struct ui *ui, struct pen p)
 		put_replica_letters(ui, &p);
 	else if (!MAP(ui)->table.h)
 		pen_putf(&p, STYLE_KEY, "%s services  ", ui->ascii ? "->" : "→");
+	if (has_numbered_sides(ui))
+		pen_hint(&p, "1, 2: sides  ");
 	if (MAP(ui)->tree_columns.level_w)
 		return;
 	add_shown_levels(&levels, ui, " ", UI_MAX_W);
