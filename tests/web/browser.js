@@ -151,9 +151,9 @@ const tests = {
     await page.key('i');
     await page.key('Enter');
     await expectScreen(page, KAFKA, ':kill c-<Enter>');
-    await type(page, ':kill b-rack-1');
+    await type(page, ':kill c-rack-1');
     await page.key('Enter');
-    await expectScreen(page, KAFKA, ':kill c-<Enter>:kill b-rack-1<Enter>');
+    await expectScreen(page, KAFKA, ':kill c-<Enter>:kill c-rack-1<Enter>');
     await expect(page, 'document.activeElement.id', 'screen');
   },
 
