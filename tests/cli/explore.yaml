@@ -40,13 +40,13 @@
   not_text: [LOST]
   mentions: |
     1 | 3 3 2 eu-1 1 eu-2 1 eu-3 1 | 3 2 eu-1 n1 n2 n3 | eu-3 n6 us-1 n7 n8 | 3 eu-1 | eu-1 and | 0 2 | eu-1 | eu-1 1 1 | eu-2
-    eu-3 1 1 30s | us-1 | feed-7 2 1 1 | eu-1 1 1 | and eu-1 | 3 2 2 eu-1 1 eu-2 1 eu-3 1 | 0 2 eu-1 n1 n2 n3 | 0 2 | and | 7s | eu-1
-    eu-1 | eu-2 1 | eu-3 2 1 30s | us-1 | feed-7 1 | carts-0 0 2 n1 | orders-0 2 2 7s | orders-1 2 2 7s | orders-2 2 2 7s | archive-0 n6
-    1 | carts-0 3 2 n1 | orders-0 3 2 n1 | orders-1 3 2 n2 | orders-2 3 2 n3 | 0 5 | carts-0 3 2 n1 | orders-0 3 2 n1 | orders-1 3 2 n2
-    orders-2 3 2 n3 | archive-0 n6 | 3 2 1 | feed-7 2 1 1 | eu-1 1 1 | 1 1 | rack-1 1 1 | eu-3 1 1 30s | 1 1 30s | rack-1 1 1 30s
-    n6 1 1 30s | 15 | and | 30s | carts-0 3 2 n1 | 3 3 2 eu-1 1 eu-2 1 eu-3 1 | 3 2 eu-1 n1 n2 n3 | us-1 | eu-1 1 1 | eu-2
-    eu-3 1 1 30s | us-1 | feed-7 2 1 1 | kil kill | us-1 | carts-0 3 2 n1 | archive-0 n6 | archive-0 | archive-0 | us-1 | 3 us-1
-    kill us-1 | us-1 us-1 | n6 1 1 | n6 1 1 | n6 1 1 | kill | and then | and | and | and | and and | and | then | and | and | kill us-1
+    eu-3 1 1 30s | us-1 | feed-7 2 1 1 | eu-1 1 1 | and eu-1 | 3 2 2 eu-1 1 eu-2 1 eu-3 1 | 0 2 eu-1 n1 n2 n3 | 0 2 | and | eu-1 | 7s
+    eu-1 | eu-1 | eu-2 1 | eu-3 2 1 30s | us-1 | feed-7 1 | carts-0 0 2 n1 | orders-0 2 2 7s | orders-1 2 2 7s | orders-2 2 2 7s
+    archive-0 n6 | 1 | carts-0 3 2 n1 | orders-0 3 2 n1 | orders-1 3 2 n2 | orders-2 3 2 n3 | 0 5 | carts-0 3 2 n1 | orders-0 3 2 n1
+    orders-1 3 2 n2 | orders-2 3 2 n3 | archive-0 n6 | 3 2 1 | feed-7 2 1 1 | eu-1 1 1 | rack-1 1 1 | eu-3 1 1 30s | 15 | and | 30s
+    and | carts-0 3 2 n1 | 3 3 2 eu-1 1 eu-2 1 eu-3 1 | 3 2 eu-1 n1 n2 n3 | us-1 | eu-1 1 1 | eu-2 | eu-3 1 1 30s | us-1 | feed-7 2 1 1
+    kil kill | us-1 | carts-0 3 2 n1 | archive-0 n6 | archive-0 | archive-0 | us-1 | 3 us-1 | kill us-1 | us-1 us-1 | n6 1 1 | n6 1 1
+    n6 1 1 | kill | and then | and | and | and | and and | and | then | and | and | kill us-1
   says: |
     ALL SERVICES UP: 1 requirement is missed.
     . Now: running. Data: safe. In eu-1: 1 leader. In eu-2: 1 replica. In eu-3: 1 replica.
@@ -70,9 +70,9 @@
     Worst failures. Which single failure does the most damage?
     Selected: eu (region). What happens: 3 services stop, 2 may lose all, 1 may lose writes.
     feed-7 (power). What happens: 2 services stop, 1 may lose all, 1 may lose writes.
-    dc-a (datacenter). What happens: 1 service stops, 1 may lose all.
+    eu-1 (AZ). What happens: 1 service stops, 1 may lose all.
     dc-a/rack-1 (rack). What happens: 1 service stops, 1 may lose writes.
-    n6 (node). What happens: 1 service stops, 1 may lose up to 30 s.
+    eu-3 (AZ). What happens: 1 service stops, 1 may lose up to 30 s.
     15 others. What happens: no outage.
     orders and carts
     down orders, carts and archive

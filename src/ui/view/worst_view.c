@@ -220,6 +220,43 @@ static void count_harm(const struct ui *ui, const ranked_list *all)
 		                     forecast_compare(&one->shards, &one->services, first_counts) > 0;
 }
 
+/* Returns whether `part` is inside `whole`, and stops and loses as much without the rest of it. */
+static bool has_same_cause(const struct ui *ui, const struct ranked *whole,
+                           const struct ranked *part)
+{
+	const impact_mask stops_and_losses = (1u << IMPACT_PAUSE) - 1;
+	const place_id outer = whole->places[0], inner = part->places[0];
+
+	if (RANKING(ui)->shows_pairs || outer >= inner || inner >= ui->m->ndomains ||
+	    is_chosen(ui, part))
+		return false;
+	return domain_contains(ui->m, outer, inner) && whole->total.rpo == part->total.rpo &&
+	       (part->total.count[IMPACT_STOP] || part->total.count[IMPACT_UNSAFE]) &&
+	       !forecast_compare(&whole->total, &part->total, stops_and_losses);
+}
+
+static bool repeats_cause(const struct ui *ui, const ranked_list *all, const struct ranked *one)
+{
+	VEC_EACH(whole, all)
+		if (has_same_cause(ui, whole, one))
+			return true;
+	return false;
+}
+
+/* Names the smaller domains that a row stands for. */
+static void add_equal_parts(struct document *doc, const struct ui *ui, const ranked_list *all,
+                            const struct ranked *whole)
+{
+	CLEANUP(vec_release) place_list parts = {0};
+
+	VEC_EACH(part, all)
+		if (has_same_cause(ui, whole, part))
+			vec_push(&parts, part->places[0]);
+	if (parts.len)
+		document_headline(doc, NULL, TONE_PLAIN, "Just as bad alone: %s.",
+		                  document_list(doc, parts.at, parts.len, MAX_NAMED, sb_add_place));
+}
+
 static void write_failures(FILE *out, const struct ui *ui, const ranked_list *all)
 {
 	struct document doc = {.model = ui->m};
@@ -227,7 +264,10 @@ static void write_failures(FILE *out, const struct ui *ui, const ranked_list *al
 
 	count_harm(ui, all);
 	VEC_EACH(one, all) {
+		if (repeats_cause(ui, all, one))
+			continue;
 		begin_failure_row(&doc, one->places);
+		add_equal_parts(&doc, ui, all, one);
 		if (one->only_together)
 			document_headline(&doc, NULL, TONE_PLAIN,
 			                  "{count %u} [service is|services are] hurt only if both fail.",

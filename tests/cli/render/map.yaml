@@ -28,7 +28,7 @@
          ▾ cloud           1  -    2
           ▾ public-cloud   1  -    2
              orch-c1       1  -    2
-         coast › site › node       │• in east
+         1, 2: sides               │• in east
          ─ Now ────────────────────────────────────────────────────────────────────────
          sides:   1: east: clients can write only to mysql
                   2: west and cloud: clients can write
@@ -236,7 +236,7 @@
          ▾ cloud           coast     1  -    2
            ▾ public-cloud  site      1  -    2
                orch-c1     node      1  -    2
-                                             │• in east
+         1, 2: sides                         │• in east
          ─ Now ────────────────────────────────────────────────────────────────────────────────────────────
          sides:   1: east: clients can write only to mysql
                   2: west and cloud: clients can write
@@ -269,7 +269,7 @@
          ▾ cloud           coast   LINK CUT  2
            ▾ public-cloud  site      1  -    2
                orch-c1     node      1  -    2
-                                             │• in east
+         1, 2: sides                         │• in east
          ─ Now ────────────────────────────────────────────────────────────────────────────────────────────
          sides:   1: east: clients can write only to mysql
                   2: west and cloud: clients can write
@@ -293,7 +293,7 @@
            ▸ west-rack-2  rack     +1  -    1• ledger      0, needs 2     READ-ONLY    safe
            ▸ west-rack-3  rack     +1  -    1• reports     3, needs 3     CUT OFF      safe
          ▸ eu-central     dc        -  some 2
-                                            │• in eu-west
+         1, 2: sides                        │• in eu-west
          ─ Now ──────────────────────────────────────────────────────────────────── 5 more lines: press 3 ─
          ─ start › isolate eu-west ────────────────────────────────────────────────────────────────────────
          ←↑↓→ choose   X reconnect   K kill eu-west   W recover   u undo   Enter zoom in   ? help   q quit
@@ -309,7 +309,7 @@
          ▸ az-3        az         -  -    3
          Shared                           │
         >  sw          switch   DEAD      │
-                                          │• in sw
+         1, 2: sides                      │• in sw
          ─ Now ──────────────────────────────────────────────────────────────────── 6 more lines: press 3 ─
          ─ start › kill sw ────────────────────────────────────────────────────────────────────────────────
          ←↑↓→ choose   K heal sw   W recover   u undo   Enter its shards   Tab next view   ? help   q quit
@@ -401,7 +401,7 @@
           + eu-west-1a   -  -    1
          Shared                  |
         >  feed-7      DEAD      |
-         region > az > dc        |o in feed-7  ! weak spot
+         1, 2: sides  regi.>az>dc|o in feed-7  ! weak spot
          - Now ------------------------------------------------- 1 more line: press 3 -
          sides:   1: us-east-1a, us-east-1b and eu-west-1: clients can write to billing
                   clients can write to a part of orders and carts
@@ -650,7 +650,7 @@
          ▸ edge          -  -    │
          Shared                  │
         >  backbone    DEAD      │
-         region › site           │• has a replica in backbone
+         1, 2: sides  region›site│• has a replica in backbone
          ─ Now ──────────────────────────────────────────────────────────────────────────────────────────────────────
          sides:   clients can't write on any of the 6
          why:     database lost quorum → web → name-servers → tools
@@ -673,3 +673,19 @@
     - run: render --panel map FILE --size 120x36 --keys '/west<Enter>K'
       exit: 0
       text: ['west +region +DEAD', '• carts']
+
+- name: map-two-members-and-one-cause
+  why: A quorum of two is a weak spot, and a rack's harm isn't listed again for its zone.
+  yaml: |
+    faultline: 1
+    levels: [zone, rack]
+    topology: {a: [a1, a2], b: [b1, b2]}
+    services:
+      config: {system: etcd, replicas: [a1, b1]}
+  steps:
+    - run: render FILE --panel map
+      text: ['config !', needs both of its replicas]
+    - run: render FILE --keys w
+      exit: 0
+      text: ['>a \(zone\)', 'Just as bad alone: a1']
+      not_text: ['a1 \(rack\)']

@@ -795,7 +795,6 @@
          feed-9 (power)    3 services stop, 2 may lose writes
          eu-west-a (AZ)    2 services stop, 2 may lose writes
          rack-1 (rack)     1 service stops, 1 may lose writes
-         a2 (node)         1 service stops, 1 may lose writes
          16 others         no outage
 
          ─ eu-west (region) ───────────────────────────────────────────────────────────────────────────────────────────────────
@@ -804,6 +803,7 @@
          may lose writes                 archive
          down                            ledger, events and archive
          terms:  'may lose' means lost if what failed never returns
+
 
 
 

@@ -445,6 +445,9 @@ void ui_restore_choice(struct ui *ui, uint8_t level, place_id p)
 	if (p == NO_PLACE || p == ROOT)
 		return;
 	take_steps_as_shown(ui);
+	fit_level(ui);
+	if (p < ui->m->ndomains) /* the session was left among these columns */
+		select_without_zoom(ui, p);
 	grid_take_selection(ui, p, false);
 	if (ui->domains == VIEW_MAP)
 		ui_go(ui, p);

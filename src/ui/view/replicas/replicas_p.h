@@ -325,11 +325,13 @@ const struct missed *finding_of_row(const struct ui *ui, const struct replica_ro
 const struct missed *failure_finding_of_row(const struct ui *ui, const struct replica_row *row);
 /* Returns whether a service has several replicas, and can't accept writes with only one. */
 bool needs_several_replicas(const struct ui *ui, uint32_t service);
+/* Returns whether a row is a quorum of two, which stops with either of them. */
+bool needs_both_replicas(const struct ui *ui, const struct replica_row *row);
 /* Returns whether a row misses a requirement, or has too many voters in one domain. */
 bool is_misplaced_row(const struct ui *ui, uint32_t row);
 /*
- * Returns whether a row is misplaced, or has the only copy of its data. In quiz mode, no row is
- * misplaced or weak.
+ * Returns whether a row is misplaced, has the only copy of its data, or needs both replicas. In
+ * quiz mode, no row is misplaced or weak.
  */
 bool is_weak_row(const struct ui *ui, uint32_t row);
 /*

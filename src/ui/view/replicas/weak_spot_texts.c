@@ -92,6 +92,8 @@ static void add_weakness(struct strbuf *sb, const struct ui *ui, const struct sh
 		add_crowd(sb, ui, row->first, crowd);
 	} else if (m) {
 		add_consequence(sb, ui, line, m);
+	} else if (needs_both_replicas(ui, row)) {
+		sb_add(sb, "needs both of its replicas for a quorum");
 	} else {
 		sb_add(sb, "has only one copy of its data");
 	}

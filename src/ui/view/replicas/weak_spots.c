@@ -95,6 +95,15 @@ static bool has_one_copy(const struct model *m, uint32_t shard)
 	        (shard_size(m, shard) > 1 && shard_copies(m, shard) == 1));
 }
 
+bool needs_both_replicas(const struct ui *ui, const struct replica_row *row)
+{
+	const struct semantics *sem = shard_semantics(ui->m, row->first);
+
+	return shard_size(ui->m, row->first) == 2 && semantics_elect_leader(sem) &&
+	       replica_row_snapshot(&REPLICAS(ui)->table, row)->quorum.needed == 2 &&
+	       !ui->m->services[row->service].regional;
+}
+
 bool is_misplaced_row(const struct ui *ui, uint32_t row)
 {
 	const struct replicas *v = REPLICAS(ui);
@@ -106,11 +115,13 @@ bool is_misplaced_row(const struct ui *ui, uint32_t row)
 
 bool is_weak_row(const struct ui *ui, uint32_t row)
 {
-	if (REPLICAS(ui)->lesson.is_on && !finding_of_row(ui, &REPLICAS(ui)->table.rows.at[row]))
+	const struct replica_row *r = &REPLICAS(ui)->table.rows.at[row];
+
+	if (ui->lasting.forecasts_hidden)
+		return false;
+	if (REPLICAS(ui)->lesson.is_on && !finding_of_row(ui, r))
 		return false; /* a detour keeps the labels of its slide */
-	return is_misplaced_row(ui, row) ||
-	       (!ui->lasting.forecasts_hidden &&
-	        has_one_copy(ui->m, REPLICAS(ui)->table.rows.at[row].first));
+	return is_misplaced_row(ui, row) || has_one_copy(ui->m, r->first) || needs_both_replicas(ui, r);
 }
 
 place_id first_breaking_place(const struct ui *ui)

@@ -108,10 +108,9 @@ static void newest_writes__are_counted_and_told(void **state)
 	assert_int_equal(forecast_of_selection(f.ui)->total.count[IMPACT_RECENT_WRITES], 1);
 	press(&f, "w");
 	assert_shows(row(&f, NULL), "a (region)");
-	press(&f, "j");
-	assert_shows(row(&f, NULL), "n1 (node)");
+	assert_shows(screen(&f), "Just as bad alone: n1.");
 	assert_shows(row(&f, NULL), "1 service loses writes");
-	assert_shows(press(&f, "K"), "n1 killed: 1 service loses writes");
+	assert_shows(press(&f, "K"), "a killed: 1 service loses writes");
 	release(&f);
 }
 
