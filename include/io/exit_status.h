@@ -4,7 +4,7 @@
 
 /*
  * EXIT_FINDINGS also stands for an invalid file or a refusal. EXIT_STOPPED means that results are
- * incomplete, because of a time limit or Ctrl-C. See docs/reference/output.md.
+ * incomplete, because of a time limit or Ctrl-C. See docs/ci.md.
  */
 enum { EXIT_OK = 0, EXIT_FINDINGS = 1, EXIT_USAGE = 2, EXIT_IO = 3, EXIT_STOPPED = 4 };
 
