@@ -23,7 +23,7 @@ Without --accept, fails if a part is outdated. The parts:
     comparisons KIND      what real clusters did in new or in fitted scenarios  (Markdown)
     lab-total             availability, pauses and loss in the new scenarios    (Markdown)
     lab-coverage          how many of them have a result, and the load          (Markdown)
-    lab-verdicts          how often "safe" and "LOST" held in each trial        (Markdown)
+    lab-verdicts          how often "safe" and "LOST" held when last measured   (Markdown)
     systems               the names and parameters of each system               (Markdown)
     differences           the known differences of each product                 (Markdown)
     keys NAME [but NAME]  the keys of a mapping, from the JSON Schemas          (Markdown)
@@ -460,7 +460,11 @@ def part_lab_coverage() -> Iterator[str]:
 
 def part_lab_verdicts() -> Iterator[str]:
     command = [sys.executable, "-B", os.path.join(root, "tests/lab/data_verdicts.py")]
-    yield from subprocess.run(command, stdout=subprocess.PIPE, check=True, text=True).stdout.splitlines()
+    heading, rule, *rows = subprocess.run(command, stdout=subprocess.PIPE, check=True, text=True).stdout.splitlines()
+    yield from (heading, rule)
+    for row in rows:
+        if "| {version} |".format(**lab_figures()) in row:
+            yield re.sub(r"(\w+ )?data-loss trial", "data-loss scenarios", row)
 
 
 def part_lab_total() -> Iterator[str]:
