@@ -1,8 +1,8 @@
 # The settings of products that aren't parameters of their systems. All rows that fit a service apply, and the first one with a key decides.
 #   systems    built-in systems, and those that are like them
 #   names      products, as a file writes them
-#   with       patterns for the settings, fields, `version`, `rpo` and `needs` that the service must have, or `absent`. Such rows
-#              come before the general one
+#   with       patterns for the settings, fields, `version`, `rpo`, `rto`, `needs` and the number of `machines` that the service must
+#              have, or `absent`. Such rows come before the general one
 #   patterns   for each pattern that the names can stand for, the product's own fields and its `flush_like`
 #   parsed     settings whose value has a grammar (`as`: see setting_readers.c), with the doubts that its reader can raise.
 #              `on-replicas` is the doubt if only some replicas have it, or `read` for doubts about the parameters that it implies
@@ -27,6 +27,7 @@
 #              nothing without another key
 #              `serves_as` is the dependency in `assumes` of a system that the service then is
 #              `doubt` is a doubt beside the changes. `says` replaces "which isn't modeled" in its text
+#   doubts     doubts that every service of the row gets, under the key that they are about. They are written as in `effects`
 #   harms      for settings and parameters: patterns of values that can lose acknowledged writes, and when. They get a note
 #   placeholders  keys with their sections, and the value that the product prints whether or not it applies
 #   yields     defaults of a cluster, which a setting of the topic, pool or queue overrides
@@ -92,9 +93,8 @@
 - names: [kube-vip]
   source: "kube-vip documentation, ARP: it elects its leader through the Kubernetes API; read 2027-01"
   with: {needs: absent}
-  defaults: {needs: nothing}
-  effects:
-    needs: {"*": {if: its leader election loses the Kubernetes API, write: majority, read: majority, fix: "add the control plane to its 'needs'"}}
+  doubts:
+    needs: {if: its leader election loses the Kubernetes API, write: majority, read: majority, fix: "add the control plane to its 'needs'"}
 - names: [front-door]
   source: "Azure Front Door, Health probes: every 30 s; three failures are assumed; read 2027-01"
   patterns: {anycast: {detect: 90s, reroute: 0s}}
@@ -659,12 +659,17 @@
     offsets.topic.replication.factor: {1 2: {if: consumers store their offsets in Kafka, read: all}, "[1-9]*": {}}
 
 # ---- RabbitMQ ----
+- systems: [rabbitmq-quorum]
+  source: "RabbitMQ 4.1 documentation, network partitions: a node pauses unless it sees more than half of all nodes; read 2026-11"
+  with: {cluster_partition_handling: pause_minority, replication_factor: "!absent", machines: "[1-9]*"}
+  doubts:
+    cluster_partition_handling: {says: "counts all nodes, not the members of a queue", if: the nodes that are left pause,
+      replication_factor: $machines, fix: "spread the nodes so that more than half of them are left"}
 - systems: [rabbitmq-mirrored]
   source: "RabbitMQ 4.0 release notes: mirroring was removed; read 2027-01"
   with: {version: "4 4.*"}
-  defaults: {mirroring: removed}
-  effects:
-    mirroring: {"*": {says: was removed in RabbitMQ 4.0, if: each queue has one copy, write: all, read: all, ack: leader, fix: use quorum queues}}
+  doubts:
+    mirroring: {says: was removed in RabbitMQ 4.0, if: each queue has one copy, write: all, read: all, ack: leader, fix: use quorum queues}
 - systems: [rabbitmq-mirrored]
   source: "RabbitMQ 3.13 manual, Classic Queue Mirroring; read 2026-12"
   with: {ha-promote-on-failure: when-synced}
@@ -1099,11 +1104,17 @@
   effects:
     election_strategy: {classic connectivity 1 3: {}, disallow 2: {if: no monitor that may lead is left, write: all}}
 - systems: [longhorn]
+  source: "Longhorn documentation, settings reference: the default is do-nothing; read 2026-11"
+  with: {rto: "!absent", nodeDownPodDeletionPolicy: absent}
+  doubts:
+    nodeDownPodDeletionPolicy: &stuck-pod {if: the pod of a dead node keeps the volume, detect: 1h,
+      fix: "set it to delete-both-statefulset-and-deployment-pod, which takes about 6 min"}
+- systems: [longhorn]
   source: "Longhorn documentation, Storage Class Parameters; read 2027-01"
   tuning: [staleReplicaTimeout]
   effects:
     dataLocality: {disabled best-effort: {}, strict-local: {replication_factor: 1}}
-    nodeDownPodDeletionPolicy: {do-nothing: {if: the pod of a dead node keeps the volume, detect: 1h}, delete-*: {if: the pod was on that node, detect: 6m}}
+    nodeDownPodDeletionPolicy: {do-nothing: *stuck-pod, delete-*: {if: the pod was on that node, detect: 6m}}
 - systems: [rds-multi-az, rds-multi-az-cluster, elasticache]
   source: "the API models in botocore 1.45"
   effects:
@@ -1171,8 +1182,10 @@
 - {names: [bigtable], source: "Bigtable, Failovers; read 2027-01", tuning: [multi_cluster_routing_use_any]}
 - names: [gcs, cloud-storage]
   source: "Cloud Storage, Data availability and durability; read 2027-01"
-  tuning: [location, location_type]
   effects:
+    location: {"*-*": &in-one-region {says: is a single region, if: that region is the one that fails, write: all, read: all,
+      fix: "list only that region in 'replicas', and remove this key"}, "*": {}}
+    location_type: {region: *in-one-region, dual-region multi-region: {}}
     turbo_replication: {"true": {ack: 1, lag: 15m}, "false": {ack: 1, lag: 12h}}
 - names: [bigquery]
   source: "BigQuery locations: a multi-region has no regional redundancy; read 2027-01"
@@ -1193,10 +1206,10 @@
 - names: [snapmirror, syncoid, srm, vmware-srm, vsphere-replication, zerto]
   source: "their schedules are the operator's choice"
   with: {lag: absent}
-  defaults: {lag: unknown}
-  effects:
-    lag: {"*": {if: it copies once a day, lag: 24h, fix: "set 'lag' to the interval and the time of a transfer"}}
-- {names: [db2-hadr, db2], source: "IBM Db2, HADR synchronization mode; read 2027-01", tuning: [hadr_syncmode]}
+  doubts:
+    lag: {if: it copies once a day, lag: 24h, fix: "set 'lag' to the interval and the time of a transfer"}
+- {names: [db2-hadr, db2], source: "IBM Db2, HADR synchronization mode; read 2027-01",
+  effects: {hadr_syncmode: {SYNC NEARSYNC: {}, ASYNC SUPERASYNC: {ack: leader}}}}
 - systems: [sqlserver-ag]
   source: "SQL Server, Failover and failover modes: both partners must be automatic; NodeWeight; read 2027-01"
   effects:
@@ -1284,9 +1297,8 @@
 - names: [active-directory, ad, ad-ds]
   source: "Microsoft Learn, Determining the Interval; read 2027-01"
   with: {lag: absent}
-  defaults: {lag: unknown}
-  effects:
-    lag: {"*": {if: its sites replicate every 180 min, lag: 3h, fix: "set 'lag' to the interval of the site link"}}
+  doubts:
+    lag: {if: its sites replicate every 180 min, lag: 3h, fix: "set 'lag' to the interval of the site link"}
 - {systems: [redpanda], source: "Redpanda, Leader Pinning; read 2027-01", tuning: [default_leaders_preference]}
 - systems: [yugabytedb]
   source: "YugabyteDB, the flags of yb-tserver; read 2027-01"
@@ -1296,7 +1308,8 @@
   source: "CockroachDB, Multi-Region Survival Goals; read 2027-01"
   hints:
     survival_goal: "for REGION, write 'num_replicas: 5' and 'anti_affinity: {region: 2}'; for ZONE, list only the primary region's nodes"
-- {names: [keycloak], source: "Keycloak, Configuring distributed caches; read 2027-01", tuning: [cache, cache-stack]}
+- {names: [keycloak], source: "Keycloak, Configuring distributed caches; read 2027-01", tuning: [cache-stack],
+  effects: {cache: {ispn: assumed, local: {says: turns off clustering, if: a login needs the node that fails, write: all, fix: set it to ispn}}}}
 - {names: [airflow, airflow-scheduler], source: "apache/airflow scheduler.rst; read 2027-01",
   effects: {use_row_level_locking: {"true": {}, "false": {if: only one scheduler may run, write: all}}}}
 - systems: [kafka]
@@ -1314,7 +1327,8 @@
 - systems: [opensearch]
   source: "Amazon OpenSearch Service, Configuring a multi-AZ domain; read 2027-01"
   sections: [cluster_config, zone_awareness_config]
-  tuning: [availability_zone_count]
+  effects:
+    availability_zone_count: {"3": {}, "2": {if: a zone has half of its nodes, write: all, fix: "list its nodes in their two zones, and remove this key"}}
 - {systems: [memorystore], source: "Memorystore, About RDB snapshots; read 2027-01", sections: [persistence_config]}
 - names: [efs]
   source: "Amazon EFS User Guide, Availability and durability; read 2027-01"
@@ -1326,9 +1340,8 @@
 - names: [memcached, memcache, elasticache-memcached]
   source: "Resilience in Amazon ElastiCache; read 2027-01"
   with: {rpo: "!absent"}
-  defaults: {rpo: stated}
-  effects:
-    rpo: {"*": {says: "is about keys that it doesn't replicate", if: those keys matter, rebuild: 1, ack: 1, lag: 1y, fix: "for a cache, remove 'rpo'"}}
+  doubts:
+    rpo: {says: "is about keys that it doesn't replicate", if: those keys matter, rebuild: 1, ack: 1, lag: 1y, fix: "for a cache, remove 'rpo'"}
 - {systems: [galera], source: "Percona XtraDB Cluster, strict mode, and its operator; read 2027-01", tuning: [pxc_strict_mode, autoRecovery]}
 - {systems: [nats-jetstream], source: "NATS, Lame Duck Mode; read 2027-01", tuning: [lame_duck_duration, lame_duck_grace_period]}
 - {systems: [rabbitmq-quorum, rabbitmq-mirrored], source: "RabbitMQ 3.13, Memory; read 2027-01", tuning: [vm_memory_high_watermark_paging_ratio]}
@@ -1338,12 +1351,19 @@
   hints: {schedule: "for ZFS replication, write 'rebuild: 1', and the interval as 'lag'"}
 - names: [service-bus, event-hubs]
   source: "Reliability in Azure Service Bus: Geo-Disaster Recovery copies only metadata; read 2027-01"
-  with: {lag: "1s *[0-9]*"} # any stated time
-  defaults: {geo_replication: unknown}
+  with: {lag: "!absent", geo_replication: absent}
+  doubts:
+    geo_replication: &only-metadata {if: "it has Geo-DR, which copies no messages", lag: 1y, fix: "write 'geo_replication: true' if it has that feature"}
+- names: [service-bus, event-hubs]
+  source: *azure
   effects:
-    geo_replication:
-      "true": assumed
-      "*": {if: "it has Geo-DR, which copies no messages", lag: 1y, fix: "write 'geo_replication: true' if it has that feature"}
+    geo_replication: {"true": assumed, "false": *only-metadata}
+- systems: [cockroachdb]
+  source: "as for cockroachdb; cockroachdb/cockroach GetNeededVoters(): fewer than five nodes keep three replicas; read 2027-01"
+  with: {replication_factor: 3, machines: "[5-9] [1-9][0-9]*"}
+  doubts:
+    num_replicas: {says: "doesn't apply to system ranges", if: "they have 5 replicas, as by default", replication_factor: 5,
+      fix: "spread the nodes so that 3 of 5 replicas are left"}
 
 # ---- versions ----
 # The oldest series that a system's sources or the lab have. A parameter with `versions` has its own. Elasticsearch has tracked its in-sync

@@ -1,7 +1,7 @@
 """Each design once passed although the product would fail. Its cure must still pass."""
 from runner.program import Miss, Program
 
-HEAD = "faultline: 1\nlevels: [zone, node]\ntopology: {a: [a1, a2], b: [b1, b2], c: [c1, c2]}\nservices:\n"
+HEAD = "faultline: 1\nlevels: [zone, node]\ntopology: {a: [a1, a2, a3, a4], b: [b1, b2], c: [c1, c2]}\nservices:\n"
 THREE = "replicas: [a1, b1, c1]"
 WITNESS = "replicas: [a1, b1, {at: c1, role: witness}]"
 
@@ -25,6 +25,14 @@ FAULTS = {
     "lone-primary": ("system: redis-sentinel, replicas: [a1, b1], min-replicas-to-write: 1, may_lose: all", "b1]", "b1, c1]", "too few standbys"),
     "regional": (f"system: spanner, {THREE}, config: regional-us-east1", "regional-us-east1", "nam3", "one region"),
     "locking": (f"system: airflow-scheduler, {THREE}, use_row_level_locking: false", "false", "true", "one scheduler"),
+    "system-ranges": ("system: cockroachdb, num_replicas: 3, anti_affinity: zone, replicas: [a1, a2, a3, b1, c1]", "a3", "b2", "system ranges"),
+    "system-ranges-of-six": ("system: crdb, replication_factor: 3, anti_affinity: zone, replicas: [a1, a2, a3, a4, b1, c1]", "a4", "b2", "system ranges"),
+    "minority": ("system: rabbitmq-quorum, cluster_partition_handling: pause_minority, x-quorum-initial-group-size: 3, anti_affinity: zone, "
+                 "replicas: [a1, a2, b1, c1]", "b1", "b1, b2", "all nodes"),
+    "stuck-pod": (f"system: longhorn, {THREE}, rto: 10m", "10m", "10m, nodeDownPodDeletionPolicy: delete-statefulset-pod", "keeps the volume"),
+    "local-cache": (f"system: keycloak, {THREE}, cache: local", "local", "ispn", "clustering"),
+    "bucket": ("system: gcs, replicas: [a, b, c], location: us-east1, may_lose: all", "us-east1", "NAM4", "single region"),
+    "monitor": (f"system: maxscale, {THREE}, auto_failover: false", "false", "true", "nothing promotes"),
     "count": (f"system: cnpg, {THREE}, instances: 2, rpo: 1m", "instances: 2", "instances: 3", "instances"),
 }
 

@@ -88,7 +88,7 @@ class RealSettings:
         services = {}
         for key, values in self.row.get("effects", {}).items():
             for patterns, changes in values.items():
-                if "during" in changes or key in ("needs", "lag", "rpo"):
+                if "during" in changes:
                     continue
                 first = patterns.split()[0]
                 value = "7s" if key.endswith("sync_interval") else self.EXAMPLES.get(first, first)

@@ -51,7 +51,7 @@ static void set_other_value(struct service_draft *draft, const struct system *sy
 		}
 	VEC_KEEP(p, &draft->params,
 	         target ? parameter_set_by(system, &system->params, p->name) != target :
-	                  strcmp(p->name, other->key) != 0);
+	                  strcmp(name_set_by(system, p->name), name_set_by(system, other->key)) != 0);
 	vec_push(&draft->params,
 	         (struct parameter){.name = other->key, .key = pos, .is_set = true, .value = value});
 }
@@ -63,7 +63,7 @@ static void resolve_with_values(struct loader *l, const struct service_draft *dr
 {
 	const struct src_pos pos = draft->system.text ? draft->system.pos : draft->entry.pos;
 	struct service_draft other = *draft;
-	bool sets_copies = false;
+	bool sets_number = false, sets_level = false;
 
 	ARRAY_EACH(v, values, n)
 		if (system && !strcmp(v->key, "system"))
@@ -76,12 +76,14 @@ static void resolve_with_values(struct loader *l, const struct service_draft *dr
 	ARRAY_EACH(v, values, n) {
 		const struct parameter *p = find_parameter(&system->params, v->key);
 
-		sets_copies |= !strcmp(v->key, REPLICATION_FACTOR) || (p && p->above.n);
+		sets_number |= !strcmp(v->key, REPLICATION_FACTOR);
+		sets_level |= p && p->above.n;
 		if (strcmp(v->key, "system") != 0)
 			set_other_value(&other, system, v, pos);
 	}
 	struct system_use u = combine_system(l, &other, system, pos, ret);
-	if (sets_copies) {
+	u.tries_other_copies = sets_number;
+	if (sets_number || sets_level) {
 		find_used_parameters(u.system, &other.layer, &u.params);
 		set_copies(&u, draft->replicas.line);
 	}

@@ -466,6 +466,16 @@ static uint8_t level_ensured_by_system(const struct system_use *u, const struct 
 	return level_ensured_by_sets(&drives, copies);
 }
 
+/* Replaces the limits by the lowest ones for the same levels that leave room for all copies. */
+static void loosen_limits(const struct listed_machines *x, struct copies *c)
+{
+	const struct copies strict = *c;
+
+	c->nlimits = 0;
+	for (uint8_t i = strict.nlimits; i-- > 0;)
+		spread_evenly_over(x, strict.limits[i].level, c);
+}
+
 /* Sets the limits, and which of them are confirmed. */
 static void spread_copies(const struct system_use *u, struct listed_machines *x, struct copies *c)
 {
@@ -473,6 +483,8 @@ static void spread_copies(const struct system_use *u, struct listed_machines *x,
 
 	if (!has_rule)
 		spread_as_system_does(u, x, c);
+	else if (u->tries_other_copies && !have_room(x, c))
+		loosen_limits(x, c);
 	confirm_limits(u, x, has_rule ? 1 : level_ensured_by_system(u, x, c->all), c);
 }
 

@@ -39,6 +39,17 @@ void suspect_modeled_setting(struct service_draft *draft, const struct parameter
 		known->is_partly_modeled |= known->changes == changes;
 }
 
+void take_doubts_of_rows(struct service_draft *draft)
+{
+	ARRAY_EACH(row, draft->settings.rows, draft->settings.nrows)
+		YAML_EACH(key, yaml_get(*row, "doubts")) {
+			const struct parameter topic = {
+				.name = key->text, .key = draft->system.pos, .is_implied = true};
+
+			suspect_modeled_setting(draft, &topic, key->value);
+		}
+}
+
 void suspect_replica_setting(struct loader *l, struct service_draft *draft,
                              const struct system *system, const struct parameter *p)
 {

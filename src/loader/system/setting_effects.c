@@ -202,6 +202,7 @@ void take_product_settings(struct loader *l, struct service_draft *draft,
 	take_awareness(l, draft, system);
 	note_harmful_settings(l, draft, system);
 	add_implied_settings(draft, system);
+	take_doubts_of_rows(draft);
 	if (!system->pos.line && !draft->layer.fields[SYSTEM_DETECT].text)
 		draft->facts.by_coordinator = product_settings_part(&draft->settings, "coordinators");
 	translate_failover(draft);

@@ -5,13 +5,6 @@
 #include "loader/system/system_p.h"
 #include "loader/values_p.h"
 
-static const char *target_of(const struct system *system, const char *key)
-{
-	const struct parameter_alias *alias = next_alias(system, key, NULL);
-
-	return alias ? alias->parameter : key;
-}
-
 static bool is_cluster_default(struct loader *l, const struct service_draft *draft,
                                const struct parameter *p)
 {
@@ -29,7 +22,7 @@ static bool has_own_value(struct loader *l, const struct service_draft *draft,
 	if (!strcmp(target, REPLICATION_FACTOR) && (draft->factor.text || size_is_count))
 		return true;
 	VEC_EACH(p, &draft->params)
-		if (text_is_same_word(target_of(system, p->name), target) &&
+		if (text_is_same_word(name_set_by(system, p->name), target) &&
 		    !is_cluster_default(l, draft, p))
 			return true;
 	return false;
@@ -42,7 +35,7 @@ void drop_overridden_defaults(struct loader *l, struct service_draft *draft,
 
 	VEC_EACH(p, &draft->params)
 		if (is_cluster_default(l, draft, p) &&
-		    has_own_value(l, draft, system, target_of(system, p->name)))
+		    has_own_value(l, draft, system, name_set_by(system, p->name)))
 			vec_push(&draft->unmodeled, (struct scalar){name_as_written(p), p->key});
 		else
 			vec_push(&kept, *p);

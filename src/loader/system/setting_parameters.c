@@ -17,6 +17,13 @@ bool takes_any_value(const struct system_premise *p)
 	return false;
 }
 
+const char *name_set_by(const struct system *system, const char *key)
+{
+	const struct parameter_alias *alias = next_alias(system, key, NULL);
+
+	return alias ? alias->parameter : key;
+}
+
 struct parameter *parameter_set_by(const struct system *s, const parameter_list *params,
                                    const char *name)
 {

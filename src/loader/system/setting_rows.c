@@ -18,6 +18,14 @@ static const char *backup_interval(const struct loader *l, const struct service_
 	return every ? every : ABSENT_SETTING;
 }
 
+const char *listed_machines_text(struct loader *l, const struct service_draft *draft)
+{
+	if (!draft->replicas.line || !draft->service.nshards)
+		return ABSENT_SETTING;
+	return arena_printf(&l->arena, "%u",
+	                    (unsigned)listed_members_of(&l->builder, draft->service.first_shard).n);
+}
+
 /* Returns what the service has for a key of `with`. */
 static const char *written_value(struct loader *l, const struct service_draft *draft,
                                  const struct system *system, const char *key)
@@ -32,10 +40,14 @@ static const char *written_value(struct loader *l, const struct service_draft *d
 		return draft->factor.text;
 	if (!strcmp(key, "rpo"))
 		return draft->service.rpo.set ? "..." : ABSENT_SETTING;
+	if (!strcmp(key, "rto"))
+		return draft->service.rto.set ? "..." : ABSENT_SETTING;
+	if (!strcmp(key, "machines"))
+		return listed_machines_text(l, draft);
 	if (!strcmp(key, "every"))
 		return backup_interval(l, draft);
 	VEC_EACH(p, &draft->params)
-		if (text_is_same_word(p->name, key) ||
+		if (text_is_same_word(p->name, key) || !strcmp(name_set_by(system, p->name), key) ||
 		    (target && parameter_set_by(system, &system->params, p->name) == target))
 			return setting_text(p);
 	const int field = system_field_named(key);

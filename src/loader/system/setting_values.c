@@ -29,6 +29,7 @@ const char *changed_value(struct loader *l, const struct service_draft *draft,
 	const char *spare = arena_printf(&l->arena, "%u", (unsigned)draft->named_members.spare);
 	const char *text = replace_references(l, change->value->text, "spare", spare);
 
+	text = replace_references(l, text, "machines", listed_machines_text(l, draft));
 	return replace_references(l, text, "value", value);
 }
 

@@ -250,6 +250,7 @@ struct system_use {
 	const domain_list *member_domains; /* for keep_members_in() */
 	bool names_members;    /* the roles in the file say which listed machines are members */
 	bool is_custom;        /* the service sets fields, but names no system */
+	bool tries_other_copies; /* `anti_affinity` was written for another number of them */
 };
 
 /* A product's setting that replicas of the current service have, such as `priority`. */
@@ -583,6 +584,8 @@ void find_product_settings(struct service_draft *draft, const struct system *sys
 /* Adds the rows whose `with` the service meets. Call it after take_version(). */
 void add_conditional_rows(struct loader *l, struct service_draft *draft,
                           const struct system *system);
+/* Returns the number of machines in `replicas`, or ABSENT_SETTING for a service with `shards`. */
+const char *listed_machines_text(struct loader *l, const struct service_draft *draft);
 
 /* ---- setting_values.c ---- */
 
@@ -718,6 +721,8 @@ void suspect_setting(struct service_draft *draft, const struct parameter *p,
 /* The same for a setting that has an effect, but not all that it has in the product. */
 void suspect_modeled_setting(struct service_draft *draft, const struct parameter *p,
                              const struct yaml_node *changes);
+/* Takes the `doubts` of the rows that apply to the service. */
+void take_doubts_of_rows(struct service_draft *draft);
 /* Raises a doubt if a known setting of one replica could change a result. */
 void suspect_replica_setting(struct loader *l, struct service_draft *draft,
                              const struct system *system, const struct parameter *p);
@@ -919,6 +924,8 @@ bool takes_any_value(const struct system_premise *p);
  */
 struct parameter *parameter_set_by(const struct system *s, const parameter_list *params,
                                    const char *name);
+/* Returns the parameter that a key is an alias of, also an undeclared one, or `key`. */
+const char *name_set_by(const struct system *system, const char *key);
 /*
  * Adds the parameter for a premise's setting, or gives an inherited one the meaning that it has in
  * this system.

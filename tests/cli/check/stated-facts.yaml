@@ -199,3 +199,16 @@
       run: check FILE --fail-on=warning --baseline known.yaml
       exit: 0
       text: [1 suppressed]
+
+- name: a-pass-names-copies-and-storage
+  why: A pass that rests on more than the default copies, or on unlisted storage, says so.
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2, a3], b: [b1, b2, b3], c: [c1, c2, c3]}
+    services:
+      bus: {system: nats-jetstream, replicas: [a1, b1, c1], survive: [zone]}
+      stated: {system: nats-jetstream, num_replicas: 3, replicas: [a2, b2, c2], survive: [zone]}
+      vms: {system: vsphere-ha, replicas: [a3, b3], survive: [zone]}
+  steps:
+    - {run: check FILE, exit: 0, text: ["bus has streams with 3 replicas", "vms always has shared storage"], not_text: ["stated has streams"]}

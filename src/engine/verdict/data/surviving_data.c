@@ -197,7 +197,7 @@ static struct data_loss evaluate_surviving(const struct vote_scope *scope, const
 	for (uint16_t i = 0; i < k->n; i++) {
 		copies += left->present[i] && member_info(scope->members[i])->holds_live_copy;
 		backups += left->present[i] && member_role(scope->members[i]) == ROLE_BACKUP &&
-		           (config->fates[i] != COPY_REPLACED || !semantics_scatter_writes(k->sem));
+		           config->fates[i] != COPY_REPLACED;
 		holders += left->present[i] && (scope->members[i] & MEMBER_IN_SYNC) &&
 		           member_info(scope->members[i])->holds_data;
 	}
