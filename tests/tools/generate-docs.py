@@ -81,11 +81,12 @@ def filled(text: str) -> List[str]:
 
 
 # Sections of the manuals that contain a section of a page.
-SECTIONS = {"lessons.md": "LESSONS", "sql.md#custom-rules": "CUSTOM RULES"}
+SECTIONS = {"lessons.md": "LESSONS", "requirements.md": "REQUIREMENTS", "sql.md#custom-rules": "CUSTOM RULES"}
 
 
 def inline(text: str) -> str:
     """Converts Markdown in a paragraph to mdoc. Code is bold, like literal words in mdoc."""
+    text = re.sub(r"\[([^][]*`[^][]*)\]\([^)]+\)", r"\1", text)  # links with code, which the split would cut apart
     pieces = re.split(r"(`[^`]+`)", text.replace("\\|", "|"))
     for i, piece in enumerate(pieces):
         if piece.startswith("`"):
