@@ -56,6 +56,16 @@ static duration longest_time(struct covered_problems covered, const struct fault
 	return covered.before ? duration_max(after, longest_time_in(covered.before, like)) : after;
 }
 
+/* Returns whether the service has an `rto` in the trial, and no limit for its losses yet. */
+static bool lacks_only_rpo(const struct service *sv, const struct trial *t, uint32_t service)
+{
+	bool has_rto = sv->rto.set;
+
+	VEC_EACH(edit, &t->draft.settings)
+		has_rto |= edit->service == service && !strcmp(edit->key, "rto");
+	return has_rto && !sv->rpo.set && !sv->may_lose_pos.line;
+}
+
 static const struct trial *accept_time(struct adviser *adviser, const struct trial *base,
                                        struct covered_problems covered,
                                        const struct open_problem *problem)
@@ -74,8 +84,12 @@ static const struct trial *accept_time(struct adviser *adviser, const struct tri
 	const struct service *sv = &adviser->m->services[problem->service];
 	const bool has_only_rpo = sv->nsurvive && sv->survive->rpo_allows_loss;
 	const enum time_limit limit = has_only_rpo ? MAX(fault->limit, LIMIT_RPO) : fault->limit;
+	const struct trial *t = NULL;
 
-	return try_key(adviser, base, problem, keys[limit], time, NULL);
+	/* unlike `may_lose`, an objective allows no loss during maintenance */
+	if (limit == LIMIT_MAY_LOSE && lacks_only_rpo(sv, base, problem->service))
+		t = try_key(adviser, base, problem, keys[LIMIT_RPO], time, NULL);
+	return t ? t : try_key(adviser, base, problem, keys[limit], time, NULL);
 }
 
 static bool is_covered(struct covered_problems covered, const struct open_problem *p)

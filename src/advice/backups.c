@@ -92,7 +92,8 @@ static bool draft_times(struct adviser *adviser, const struct fix_question *q,
 		draft_time(adviser, q->service, "every", interval, ret);
 	if (asking->may_lose_pos.line || !requires_data(asking) || asking->survive->rpo_allows_loss)
 		return true;
-	draft_time(adviser, q->problem->service, "may_lose", interval, ret);
+	draft_time(adviser, q->problem->service, asking->survive->by_hand_within ? "rpo" : "may_lose",
+	           interval, ret);
 	add_advice_note(&ret->notes, NOTE_IF,
 	                TEXT(&adviser->arena, sb_add_phrase, adviser->m,
 	                     "{service %u} can afford to lose the writes since its last backup",

@@ -143,3 +143,17 @@
       s: {system: memorystore, tier: STANDARD_HA, replicas: [east, west], survive: [region], rpo: 1m, rto: 1h}
   steps:
     - {run: check FILE --fail-on=warning, exit: 1, text: [copied to the other region]}
+
+- name: no-recovery-by-hand-without-a-dependency
+  why: With too many shards to simulate, a promotion still can't end the outage of a dependency.
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2], b: [b1, b2]}
+    services:
+      dns: {system: stateless, replicas: [a1]}
+      s: {system: primary-standby, shards: {generate: {count: 120000, replicas: 2, spread: [zone]}}, needs: [dns], survive: {data: [zone]}, rto: 1h, rpo: 1m}
+  run: check FILE --verbose
+  exit: 1
+  text: ["stays down with zone a", "stale read-only"]
+  not_text: ["by hand"]
