@@ -28,7 +28,7 @@ FAULTS = {
     "system-ranges": ("system: cockroachdb, num_replicas: 3, anti_affinity: zone, replicas: [a1, a2, a3, b1, c1]", "a3", "b2", "system ranges"),
     "system-ranges-of-six": ("system: crdb, replication_factor: 3, anti_affinity: zone, replicas: [a1, a2, a3, a4, b1, c1]", "a4", "b2", "system ranges"),
     "minority": ("system: rabbitmq-quorum, cluster_partition_handling: pause_minority, x-quorum-initial-group-size: 3, anti_affinity: zone, "
-                 "replicas: [a1, a2, b1, c1]", "b1", "b1, b2", "all nodes"),
+                 "replicas: [a1, a2, b1, c1, {at: c2, role: backup}]", "b1", "b1, b2", "all nodes"),
     "stuck-pod": (f"system: longhorn, {THREE}, rto: 10m", "10m", "10m, nodeDownPodDeletionPolicy: delete-statefulset-pod", "keeps the volume"),
     "local-cache": (f"system: keycloak, {THREE}, cache: local", "local", "ispn", "clustering"),
     "bucket": ("system: gcs, replicas: [a, b, c], location: us-east1, may_lose: all", "us-east1", "NAM4", "single region"),

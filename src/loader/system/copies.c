@@ -517,12 +517,21 @@ static struct copies usual_copies(const struct system_use *u, uint32_t usual,
 
 /* ---- all together ---- */
 
+uint32_t count_listed_machines(const struct builder *b, const struct service *s)
+{
+	struct listed_members listed = listed_members_of(b, s->first_shard);
+
+	while (listed.n > 1 && listed.roles[listed.n - 1] == ROLE_BACKUP)
+		listed.n--;
+	return listed.n;
+}
+
 static bool check_roles(struct loader *l, const struct service *s, const struct factor *f)
 {
 	const struct builder *b = &l->builder;
 	const struct roleset *set = &b->rolesets.at[b->shards.at[s->first_shard].roles];
 
-	for (uint32_t i = 0; i < set->len; i++) {
+	for (uint32_t i = 0, n = count_listed_machines(b, s); i < n; i++) {
 		domain_id at = b->replicas.at[b->first_replica.at[s->first_shard] + i];
 
 		if (set->roles[i] == ROLE_VOTER)
@@ -621,7 +630,7 @@ void set_copies(const struct system_use *u, bool is_list)
 	}
 	struct listed_machines x = {.builder = b,
 	                            .places = b->replicas.at + b->first_replica.at[s->first_shard],
-	                            .n = b->rolesets.at[b->shards.at[s->first_shard].roles].len};
+	                            .n = count_listed_machines(b, s)};
 	if (is_set && !f.parameter->used) {
 		f.parameter->used = f.n == x.n; /* otherwise, it is reported as unused */
 		return;

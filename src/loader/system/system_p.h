@@ -584,6 +584,8 @@ void find_product_settings(struct service_draft *draft, const struct system *sys
 /* Adds the rows whose `with` the service meets. Call it after take_version(). */
 void add_conditional_rows(struct loader *l, struct service_draft *draft,
                           const struct system *system);
+/* Counts the replicas of the first shard, without the backups at their end. */
+uint32_t count_listed_machines(const struct builder *b, const struct service *s);
 /* Returns the number of machines in `replicas`, or ABSENT_SETTING for a service with `shards`. */
 const char *listed_machines_text(struct loader *l, const struct service_draft *draft);
 
