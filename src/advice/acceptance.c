@@ -56,14 +56,19 @@ static duration longest_time(struct covered_problems covered, const struct fault
 	return covered.before ? duration_max(after, longest_time_in(covered.before, like)) : after;
 }
 
-/* Returns whether the service has an `rto` in the trial, and no limit for its losses yet. */
-static bool lacks_only_rpo(const struct service *sv, const struct trial *t, uint32_t service)
+static bool fails_over_by_hand(const struct service *sv)
+{
+	return sv->sem.failover == FAILOVER_MANUAL || sv->sem.failover == FAILOVER_OPERATOR;
+}
+
+/* Returns whether the service has or needs an `rto`, and has no limit for its losses yet. */
+static bool prefers_rpo(const struct service *sv, const struct trial *t, uint32_t service)
 {
 	bool has_rto = sv->rto.set;
 
 	VEC_EACH(edit, &t->draft.settings)
 		has_rto |= edit->service == service && !strcmp(edit->key, "rto");
-	return has_rto && !sv->rpo.set && !sv->may_lose_pos.line;
+	return (has_rto || fails_over_by_hand(sv)) && !sv->rpo.set && !sv->may_lose_pos.line;
 }
 
 static const struct trial *accept_time(struct adviser *adviser, const struct trial *base,
@@ -87,7 +92,7 @@ static const struct trial *accept_time(struct adviser *adviser, const struct tri
 	const struct trial *t = NULL;
 
 	/* unlike `may_lose`, an objective allows no loss during maintenance */
-	if (limit == LIMIT_MAY_LOSE && lacks_only_rpo(sv, base, problem->service))
+	if (limit == LIMIT_MAY_LOSE && prefers_rpo(sv, base, problem->service))
 		t = try_key(adviser, base, problem, keys[LIMIT_RPO], time, NULL);
 	return t ? t : try_key(adviser, base, problem, keys[limit], time, NULL);
 }
@@ -254,7 +259,7 @@ static const struct trial *accept_outage(struct adviser *adviser,
 	const struct service *sv = &adviser->m->services[problem->service];
 	const struct trial *t = NULL;
 
-	if (sv->sem.failover != FAILOVER_MANUAL && sv->sem.failover != FAILOVER_OPERATOR)
+	if (!fails_over_by_hand(sv))
 		return NULL;
 	/* a new `survive` would lack them */
 	if (sv->load_requirements_pos.line || sv->survive->min_replicas)

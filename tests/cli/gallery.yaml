@@ -915,12 +915,12 @@
         saas.yaml:34:15: error[FL201] 'billing-db' stops if us-east-1 fails
            = why: it has only standbys left, and failover is manual
            = lacks: a system for billing-db that fails over between regions automatically
-           = or: to accept the risk, set 'rto: 40m' and 'may_lose: 1s' for billing-db
+           = or: to accept the risk, set 'rto: 40m' and 'rpo: 1s' for billing-db
            = if: a recovery by hand is good enough
 
         saas.yaml:34:15: error[FL202] 'billing-db' may lose up to 1 s of writes if us-east-1 fails
            = why: its primary is there, and the other copies can lag by 1 s
-           = fix: to accept the risk, set 'may_lose: 1s' for billing-db
+           = fix: to accept the risk, set 'rpo: 1s' for billing-db
 
         saas.yaml:39:15: error[FL204] 'billing' stops if stripe-api fails
            = why: it needs stripe
@@ -1107,7 +1107,7 @@
            = and: add an arbiter of slurmctld on ldap2
            = how: use a synchronous standby that is dropped when it fails, and a failover manager with a quorum
            = cost: commits wait for a standby
-           = or: to accept the risk, set 'rto: 35m' and 'may_lose: 1s' for slurmctld
+           = or: to accept the risk, set 'rto: 35m' and 'rpo: 1s' for slurmctld
            = if: a recovery by hand is good enough
 
         university.yaml:31:15: error[FL201] 'scratch' stops if rack1 fails

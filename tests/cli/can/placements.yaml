@@ -227,7 +227,7 @@
             advice: kind=change
               edits: do=set service=shop key=synchronous_commit value=on
             advice: kind=accept
-              edits: do=set service=shop key=may_lose value=30s
+              edits: do=set service=shop key=rpo value=30s
           services: name=etcd groups=1 tolerance={writes={az=1 node=1} reads={az=1 node=1} data={az=1 node=1}}
           services: name=shop groups=1 tolerance={writes={az=1 node=1} reads={az=2 node=2} data={az=0 node=0}}
       mentions: |

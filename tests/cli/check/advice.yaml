@@ -232,7 +232,7 @@
       db: {system: primary-standby, survive: az, replicas: [a1, b1]}
   run: check FILE
   exit: 1
-  text: ["to accept the risk, set 'rto: 35m' and 'may_lose: 1s'"]
+  text: ["to accept the risk, set 'rto: 35m' and 'rpo: 1s'"]
   not_text: [set 'lag']
 
 - name: advice-adds-no-copies-that-exist

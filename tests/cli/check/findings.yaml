@@ -335,7 +335,7 @@
        = why: the primary is unavailable
               its primary is there, and the other copies can lag by 30 s
        = fix: set 'role: voter' for synchronous on b1
-       = or: to accept the risk, set 'rto: 35m' and 'may_lose: 30s' for synchronous
+       = or: to accept the risk, set 'rto: 35m' and 'rpo: 30s' for synchronous
        = if: a recovery by hand is good enough
        = remains: can't tell whether 'synchronous' survives 'az'
 
@@ -389,7 +389,7 @@
           edits: do=role service=k shard=k from=/b/n2 to=/b/n2 role=voter
           edits: do=add service=k shard=k to=/c/n3 role=arbiter
         advice: kind=accept
-          edits: do=set service=k key=may_lose value=1s
+          edits: do=set service=k key=rpo value=1s
       diagnostics: code=FL202 severity=error line=6 column=60 service=l group=l domains=/a
         advice: kind=change
           edits: do=set service=l key=ack value=insync
@@ -398,7 +398,7 @@
           edits: do=set service=l key=elect value=60s
           edits: do=role service=l shard=l from=/b/n2 to=/b/n2 role=voter
         advice: kind=accept
-          edits: do=set service=l key=may_lose value=1s
+          edits: do=set service=l key=rpo value=1s
       services: name=k,l groups=1 tolerance={writes={rack=0 node=0} reads={rack=0 node=0} data={rack=0 node=0}}
   mentions: |
     k | 1s | 60s k | k n2 | 1s k | k | l | 1s | 60s l | l n2 | 1s l | l
