@@ -283,7 +283,7 @@
       diagnostics: code=FL426 severity=note line=5 column=3 service=log
       diagnostics: code=FL202 severity=error line=5 column=83 service=log group=log domains=/east
         advice: kind=accept
-          edits: do=set service=log key=may_lose value=1s
+          edits: do=set service=log key=rpo value=1s
       services: name=log groups=1 tolerance={writes={region=0 zone=2} reads={region=0 zone=2} data={region=0 zone=2}}
 
 - name: second-site-replica-every
@@ -1067,3 +1067,16 @@
         - "'dump-missed' may lose up to 24 h"
         - "bucket-met that Replication Time Control"
         - "a backup every 24 h for dump-met; set 'every'"
+
+- name: second-site-whole-cluster-takes-over
+  why: A promoted cluster of three survives the loss of any one member.
+  yaml: |
+    faultline: 1
+    levels: [region, zone]
+    topology: {east: [e1, e2, e3], west: [w1, w2, w3], north: [n1, n2, n3]}
+    services:
+      v: {system: vault, replicas: [e1, e2, e3, w1, w2, w3], remote: {outside: region, role: standby}, failover: manual, lag: 5s}
+      m: {system: mysql-group-replication, replicas: [e1, e2, e3, w1, w2, w3], remote: {outside: region, role: standby}, failover: manual, lag: 5s}
+  steps:
+    - {run: whatif FILE kill east then promote v and promote m, exit: 0, text: ["3 up, needs 2"], not_text: ["2 up"]}
+    - {run: whatif FILE kill east then promote v and promote m then kill w2, exit: 0, text: ["2 up, needs 2"], not_text: ["1 voter up"]}
