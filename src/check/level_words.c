@@ -137,6 +137,16 @@ const char *level_cell_text(struct document *doc, const struct level_row *row, u
 	return join_phrases(doc, &phrases, 0);
 }
 
+/* Returns whether a requirement with an outage is only met because of `min_replicas`. */
+static bool is_met_by_exemption(const struct service *sv, const struct level_cell *cell)
+{
+	if (!sv->survive->min_replicas)
+		return false;
+	if (cell->required >> TARGET_DATA & 1)
+		return cell->harm.missing.flags && !sv->may_lose_pos.line && !sv->rpo.set;
+	return cell->required >> TARGET_WRITES & 1;
+}
+
 const char *level_worst_case(struct document *doc, uint32_t service, const struct level_cell *cell)
 {
 	const struct level_row row = {service, .cells = {*cell}};
@@ -146,7 +156,7 @@ const char *level_worst_case(struct document *doc, uint32_t service, const struc
 		return join_phrases(doc, &phrases, 0);
 	if (!health_is_outage(cell->harm.requests) && cell->required & ~(1u << TARGET_DATA))
 		phrases.at[1].text = "runs for clients elsewhere";
-	else if (cell->required == (1u << TARGETS) - 1)
+	else if (is_met_by_exemption(&doc->model->services[service], cell))
 		phrases.at[1].text = document_text(doc, "exempt shards: %s", phrases.at[1].text);
 	return join_phrases(doc, &phrases, 1);
 }
