@@ -58,6 +58,15 @@ static bool is_due_to(const struct open_problem *p, uint32_t service)
 	return p->service == service;
 }
 
+/* A new voter is no alternative to the moves that an anti-affinity rule demands. */
+static bool breaks_layout_rule(const struct adviser *adviser, uint32_t service)
+{
+	VEC_EACH(p, &adviser->unchanged->problems)
+		if (is_due_to(p, service) && p->fault->ailment == AILMENT_LAYOUT)
+			return true;
+	return false;
+}
+
 static bool are_moves_unwise(const struct adviser *adviser, uint32_t service,
                              const edit_list *moves)
 {
@@ -77,7 +86,8 @@ static bool are_moves_unwise(const struct adviser *adviser, uint32_t service,
 			continue;
 		if (is_case_for_backup(adviser, &q) || would_split_votes(m, service, p->fault) ||
 		    takes_last_spare(m, moves, p->fault) ||
-		    crowds_third_domain(adviser, moves, p->fault->level))
+		    (crowds_third_domain(adviser, moves, p->fault->level) &&
+		     !breaks_layout_rule(adviser, service)))
 			return true;
 		may_go_far |= may_leave_region(adviser, &q);
 	}
