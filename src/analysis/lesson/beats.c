@@ -40,10 +40,11 @@ static bool is_sent_in_vain(const struct state *s, const struct shard_why *why)
 {
 	const struct semantics *sem = shard_semantics(why->model, why->shard);
 	const struct shard_snapshot now = snapshot_of(s, why);
+	const uint16_t leader = why->outcome.leader;
 
 	if (now.waits_for != NO_SERVICE || sem->quorums.ack_rule == ACK_LEADER)
 		return false;
-	return !sem->has_leader || why->outcome.leader != NO_PEER;
+	return !sem->has_leader || (leader != NO_PEER && why->replicas[leader].live);
 }
 
 struct write_beats write_beats_find(const struct ledger *l, const struct shard_ledger *sl)
