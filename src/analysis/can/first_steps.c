@@ -15,8 +15,7 @@
  * `like` is as in struct maintenance.
  */
 static void list_harmed_from(const struct maintenance *x, struct state *settled,
-                             struct analysis *like, uint32_t shard, bool first_only,
-                             harmed_list *ret)
+                             struct analysis *like, bool first_only, harmed_list *ret)
 {
 	struct maintenance y = {
 		.q = x->q, .m = x->m, .settled = settled, .like = like, .some_may_stop = x->some_may_stop};
@@ -24,7 +23,7 @@ static void list_harmed_from(const struct maintenance *x, struct state *settled,
 	state_step(settled, &(struct step){NULL, 0}, NULL);
 	struct state *s = state_clone(settled);
 	state_step(s, x->q->step, NULL);
-	list_harmed_shards(&y, x->q->step, s, shard, first_only, ret);
+	list_harmed_shards(&y, x->q->step, s, first_only, ret);
 	state_free(s);
 	maintenance_end(&y);
 }
@@ -33,8 +32,7 @@ static void list_harmed_from(const struct maintenance *x, struct state *settled,
  * Returns whether the step is allowed after some steps that repair something. All of their
  * actions must take effect.
  */
-static bool is_allowed_after(const struct maintenance *x, const struct step *steps, size_t n,
-                             uint32_t shard)
+static bool is_allowed_after(const struct maintenance *x, const struct step *steps, size_t n)
 {
 	struct state *s = state_clone(x->settled);
 	CLEANUP(vec_release) harmed_list harmed = {0};
@@ -50,7 +48,7 @@ static bool is_allowed_after(const struct maintenance *x, const struct step *ste
 				return false;
 			}
 	}
-	list_harmed_from(x, s, NULL, shard, true, &harmed);
+	list_harmed_from(x, s, NULL, true, &harmed);
 	return !harmed.len;
 }
 
@@ -200,7 +198,7 @@ void find_handovers(struct maintenance *x, struct maintenance_result *ret)
 	struct state *led_elsewhere = state_clone(x->settled);
 	CLEANUP(free_pointer) bool *still = xcalloc(x->m->nshards + 1ul, sizeof(*still));
 	hand_over_leaders(x, &ret->harmed, led_elsewhere);
-	list_harmed_from(x, led_elsewhere, x->before, NO_SHARD, false, &left);
+	list_harmed_from(x, led_elsewhere, x->before, false, &left);
 	VEC_EACH(h, &left)
 		still[h->shard] = true;
 	for (size_t i = 0; i < ret->harmed.len; i++) {
@@ -228,7 +226,7 @@ bool find_incomplete_services(const struct maintenance *x, struct maintenance_re
 		if (!ret->incomplete.len || ret->incomplete.at[ret->incomplete.len - 1] != service)
 			vec_push(&ret->incomplete, service);
 	}
-	if (ret->incomplete.len && !is_allowed_after(x, &(struct step){&complete, 1}, 1, NO_SHARD))
+	if (ret->incomplete.len && !is_allowed_after(x, &(struct step){&complete, 1}, 1))
 		vec_clear(&ret->incomplete);
 	return ret->incomplete.len;
 }
@@ -246,7 +244,7 @@ void find_first_repair(const struct maintenance *x, struct maintenance_result *r
 		if (state_mark(x->settled, p) == MARK_NONE || in_step || work_ended(x->q->work_limit))
 			continue;
 		tried++;
-		if (!is_allowed_after(x, &(struct step){back, COUNT_OF(back)}, 1, NO_SHARD))
+		if (!is_allowed_after(x, &(struct step){back, COUNT_OF(back)}, 1))
 			continue;
 		vec_push(&ret->returns, back[0]);
 		return;
@@ -260,8 +258,7 @@ void find_catching_up(const struct maintenance *x, struct maintenance_result *re
 	VEC_EACH(member, &ret->absent.behind)
 		if (!step_takes_machine(x->m, x->q->step, member->machine))
 			vec_push(&heals, action_on(VERB_HEAL, member->machine, NO_PLACE));
-	if (!heals.len ||
-	    !is_allowed_after(x, &(struct step){heals.at, (uint32_t)heals.len}, 1, NO_SHARD))
+	if (!heals.len || !is_allowed_after(x, &(struct step){heals.at, (uint32_t)heals.len}, 1))
 		return;
 	VEC_EACH(heal, &heals)
 		vec_push(&ret->catching_up, heal->place);

@@ -452,11 +452,11 @@ bool only_restarts(const struct maintenance *x, const struct step *step, uint32_
 }
 
 void list_harmed_shards(struct maintenance *x, const struct step *step, const struct state *after,
-                        uint32_t shard, bool first_only, harmed_list *ret)
+                        bool first_only, harmed_list *ret)
 {
 	struct level_set named = {0};
-	size_t n = 1;
-	const uint32_t *candidates = shard == NO_SHARD ? list_candidates(x, step, after, &n) : &shard;
+	size_t n;
+	const uint32_t *candidates = list_candidates(x, step, after, &n);
 
 	for (size_t i = 0; i < n && !(first_only && ret->len); i++) {
 		const struct harmed_shard h = harm_to(x, after, candidates[i]);
@@ -564,6 +564,6 @@ bool harms_nothing(struct maintenance *x, struct state *s, const struct step *st
 	x->is_undecided = false;
 	sweep_use_stand_ins(&sweep, !x->q->headroom); /* headroom depends on which replicas are left */
 	sweep_try(&sweep, step);
-	list_harmed_shards(x, step, s, NO_SHARD, true, &harmed);
+	list_harmed_shards(x, step, s, true, &harmed);
 	return !harmed.len && !x->is_undecided;
 }

@@ -295,7 +295,7 @@ void maintenance_check(const struct maintenance_question *q, struct maintenance_
 	*ret = (struct maintenance_result){.after = state_clone(x.settled), .next.worst = NO_PLACE,
 	                                   .risk.domain = NO_PLACE};
 	state_step(ret->after, q->step, NULL);
-	list_harmed_shards(&x, q->step, ret->after, NO_SHARD, false, &ret->harmed);
+	list_harmed_shards(&x, q->step, ret->after, false, &ret->harmed);
 	list_restarted(&x, ret);
 	find_absent_members(&x, &ret->absent);
 	find_loads(&x, ret);

@@ -71,13 +71,12 @@ uint8_t further_failure_level(const struct model *m, place_id p);
 /* Adds further_failure_level() to `ret`, and for a shared domain also LEVEL_SHARED. */
 void add_further_failure_levels(const struct model *m, place_id p, struct level_set *ret);
 /*
- * Lists the shards that the last step of `after` harmed, with the worst harm first. If `shard`
- * isn't NO_SHARD, checks only that shard. `first_only` lists at most one. `ret` must be empty.
- * Headroom is only checked if there is no other harm. Leaves out shards for which only_restarts()
- * is true.
+ * Lists the shards that the last step of `after` harmed, with the worst harm first. `first_only`
+ * lists at most one. `ret` must be empty. Headroom is only checked if there is no other harm.
+ * Leaves out shards for which only_restarts() is true.
  */
 void list_harmed_shards(struct maintenance *x, const struct step *step, const struct state *after,
-                        uint32_t shard, bool first_only, harmed_list *ret);
+                        bool first_only, harmed_list *ret);
 /*
  * Returns the lowest limit of the services on a machine, for all levels that a step names. It is a
  * share of the machine's capacity, and 1 if no service sets a limit.

@@ -99,7 +99,7 @@ static domain_id judge_step(struct unknown_check *c, struct step_judge *j, const
 	CLEANUP(sweep_end) struct sweep sweep = sweep_begin(j->scratch);
 
 	sweep_try(&sweep, step);
-	list_harmed_shards(&j->x, step, j->scratch, NO_SHARD, false, ret);
+	list_harmed_shards(&j->x, step, j->scratch, false, ret);
 	c->was_undecided |= j->x.is_undecided;
 	VEC_KEEP(h, ret, is_protected(c, j, h));
 	if (!ret->len && c->rules.keep == TARGETS)

@@ -201,7 +201,7 @@ static struct client_route add_dependencies(struct client_routes *r, struct clie
 
 		if (!is_on_request_path(m, sv, need, q.kind))
 			continue;
-		if (m->services[need->service].outside || !m->services[need->service].nshards) {
+		if (m->services[need->service].outside) {
 			own.has_provider = slowest.has_provider = true;
 			continue;
 		}

@@ -17,7 +17,7 @@ static bool *find_front_services(const struct model *m)
 	bool *is_front = xcalloc(m->nservices + 1ul, sizeof(*is_front));
 
 	ARRAY_EACH(sv, m->services, model_count_own_services(m))
-		is_front[sv - m->services] = sv->nshards && !sv->outside;
+		is_front[sv - m->services] = !sv->outside;
 	ARRAY_EACH(sv, m->services, m->nservices)
 		for (uint32_t i = 0; i < service_count_listed_needs(sv); i++)
 			is_front[service_listed_need(sv, i)->service] = false;

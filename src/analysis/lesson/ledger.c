@@ -189,6 +189,7 @@ static void compare_with_verdict(struct shard_ledger *sl, const struct state *s)
 
 /* ---- quorums ---- */
 
+/* `set` must not be empty. */
 static bool is_quorum(const struct responders *a, enum evaluated_expr which, replica_set set)
 {
 	uint16_t order[LEDGER_REPLICAS];
@@ -197,7 +198,7 @@ static bool is_quorum(const struct responders *a, enum evaluated_expr which, rep
 	for (uint16_t i = 0; i < a->n; i++)
 		if (set & only_replica(i))
 			order[n++] = i;
-	return n && responders_needed(a, which, order, n) != RESPONDS_NEVER;
+	return responders_needed(a, which, order, n) != RESPONDS_NEVER;
 }
 
 static replica_set find_voters(const struct responders *a)

@@ -136,7 +136,7 @@ static void add_missing_service(struct additions *x, size_t first, bool *done, b
 	VEC_EACH(u, &places)
 		seen[*u] = false;
 	vec_sort(&places, bisect_compare);
-	if (x->strength != READ_AT_WORST && lacking->need.members && places.len > lacking->need.members)
+	if (x->strength != READ_AT_WORST && places.len > lacking->need.members)
 		added.copies = spread_evenly(x->m, &places, lacking->need.members);
 	added.places = arena_copy(&x->arena, places.at, places.len * sizeof(*places.at));
 	added.nplaces = (uint32_t)places.len;
