@@ -75,6 +75,8 @@ struct setting_change {
 	const char *what;
 	const char *at[DIFF_SIDES];    /* NULL if not set */
 	bool is_one_of_several;        /* an item of a list, such as `survive`: others can remain */
+	const void *item;              /* that item, in the model that has it */
+	unsigned other_targets;        /* a bit for each target that isn't added or dropped with it */
 	unsigned sense;                /* enum diff_sense */
 	uint32_t in_sync; /* if it is the number of in-sync replicas for a write: the new one; else 0 */
 };

@@ -150,7 +150,7 @@ static void compare_restarts(struct diff *d, uint32_t service)
 
 static bool keeps_own_data(const struct service *sv)
 {
-	return sv->nshards && sv->sem.min_fragments;
+	return sv->sem.min_fragments;
 }
 
 void diff_find_data_results(struct diff *d)

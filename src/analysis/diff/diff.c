@@ -127,8 +127,7 @@ static bool only_reorders_standbys(const struct diff *d, uint32_t former, uint32
 		const domain_id was = shard_places(old, former)[i];
 		const domain_id is = d->places[DIFF_NEW][shard_places(now, shard)[i]];
 
-		if (was != is &&
-		    (!i || is == NO_MATCH || (roles[i] != ROLE_VOTER && roles[i] != ROLE_STANDBY)))
+		if (was != is && (!i || (roles[i] != ROLE_VOTER && roles[i] != ROLE_STANDBY)))
 			return false;
 		balance += hash_mix(was) - hash_mix(is);
 	}

@@ -95,7 +95,7 @@ void diff_find_copies(struct diff *d);
 /* Sets `shared_senses`. */
 void diff_find_shared_failures(struct diff *d);
 struct tolerance;
-/* Fills in the tolerances at ret->level. Returns the senses of the changes. */
+/* Fills in the tolerances of ret->service at ret->level. Returns the senses of the changes. */
 unsigned diff_compare_at_level(const struct diff *d, const struct tolerance *old,
                                const struct tolerance *new, struct tolerance_change *ret);
 /* Sets `first_tolerance`, after a change of `tolerances`. */

@@ -184,14 +184,16 @@ static void excuse_findings(const struct excusing *x)
 
 /* ---- requirements ---- */
 
-/* Returns whether a tightened item of a list is the dropped one, for all targets or some. */
+/* Returns whether two changes share a target of one item. So do those that aren't of a list. */
 static bool is_same_item(const struct setting_change *added, const struct setting_change *dropped)
 {
-	const char *a = added->at[DIFF_NEW], *b = dropped->at[DIFF_OLD];
+	const unsigned all_targets = (1u << TARGETS) - 1;
 
-	return !a || !b || !strncmp(a, b, MIN(strlen(a), strlen(b)));
+	return added->item == dropped->item &&
+	       (added->other_targets | dropped->other_targets) != all_targets;
 }
 
+/* Any dropped item of a list counts, because it can overlap with this one. */
 static unsigned senses_of_requirement(const struct diff *d, const struct aspect *a)
 {
 	unsigned senses = 0;
@@ -199,7 +201,7 @@ static unsigned senses_of_requirement(const struct diff *d, const struct aspect 
 	VEC_EACH(c, &d->requirements)
 		if (!strcmp(c->what, a->requirement->what) &&
 		    diff_service_named(d, c->service) == a->service &&
-		    (!c->is_one_of_several || is_same_item(c, a->requirement)))
+		    (c->sense == DIFF_WORSE || is_same_item(c, a->requirement)))
 			senses |= c->sense;
 	return senses;
 }

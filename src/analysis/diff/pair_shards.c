@@ -277,10 +277,9 @@ static void pair_former_names(struct diff *d, enum diff_side side)
 static bool have_same_product(const struct service *a, const struct service *b)
 {
 	const size_t shorter = MIN(strlen(a->sem.system), strlen(b->sem.system));
+	const char next = (a->sem.system[shorter] ? a : b)->sem.system[shorter];
 
-	if (a->by_settings || b->by_settings)
-		return !strncmp(a->sem.system, b->sem.system, shorter);
-	return !strcmp(a->sem.system, b->sem.system);
+	return !strncmp(a->sem.system, b->sem.system, shorter) && (!next || next == '-');
 }
 
 /*

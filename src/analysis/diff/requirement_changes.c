@@ -126,6 +126,9 @@ static void compare_survive(struct diff *d, const uint32_t services[DIFF_SIDES],
 		if (!left.targets[TARGET_WRITES] && !left.targets[TARGET_READS] &&
 		    !left.targets[TARGET_DATA])
 			continue;
+		c.item = &here->survive[i];
+		for (enum target t = 0; t < TARGETS; t++)
+			c.other_targets |= (unsigned)!left.targets[t] << t;
 		c.at[side] = survive_words(d, &left);
 		vec_push(&d->requirements, c);
 	}
@@ -237,6 +240,7 @@ static void compare_apart(struct diff *d, const uint32_t services[DIFF_SIDES], e
 		if (other != NO_MATCH && (requires_apart(d, there, services[there], other, level) ||
 		                          requires_apart(d, there, other, services[there], level)))
 			continue;
+		c.item = rule;
 		c.at[side] = arena_printf(&d->arena, "%s (%s)",
 		                          diff_name_in(m, m->services[rule->other].name),
 		                          level_label(m, rule->level));
@@ -270,6 +274,7 @@ static void compare_load(struct diff *d, const uint32_t services[DIFF_SIDES], en
 			                         (struct file_level){side, requirement->level});
 		if (included)
 			continue;
+		c.item = requirement;
 		c.at[side] = arena_printf(&d->arena, "%s with a load of at most %g%%", level,
 		                          100 * requirement->most);
 		vec_push(&d->requirements, c);
@@ -591,7 +596,7 @@ static void compare_restores(struct diff *d, const uint32_t services[DIFF_SIDES]
 	const duration before = old->sem.restore, now = new->sem.restore;
 
 	if (new->rto.set || (!old->sem.states_restore && !new->sem.states_restore) ||
-	    before == DURATION_NONE || (now != DURATION_NONE && now - before <= before))
+	    now - before <= before)
 		return;
 	if (lists_backup(diff_model(d, DIFF_OLD), old) && lists_backup(diff_model(d, DIFF_NEW), new))
 		vec_push(&d->requirements,

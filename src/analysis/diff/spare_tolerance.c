@@ -133,12 +133,13 @@ static bool fails_with_one_domain(const struct tolerance_change *c)
 static bool shard_fails_with_one_domain(const struct diff *d, uint32_t shard)
 {
 	struct analysis *old = d->files[DIFF_OLD].analysis, *new = d->files[DIFF_NEW].analysis;
+	const uint32_t service = model_service_of(diff_model(d, DIFF_NEW), shard);
 	struct tolerance before, now;
 
 	placement_class_tolerance(old, analysis_class_of(old, d->shards[DIFF_NEW][shard]), &before);
 	placement_class_tolerance(new, analysis_class_of(new, shard), &now);
 	for (uint8_t level = 1; level <= diff_model(d, DIFF_NEW)->nlevels; level++) {
-		struct tolerance_change c = {.level = level};
+		struct tolerance_change c = {.service = service, .level = level};
 
 		if (diff_compare_at_level(d, &before, &now, &c) && fails_with_one_domain(&c) &&
 		    !diff_were_instances_idle(d, shard, &c))

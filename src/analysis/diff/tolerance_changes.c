@@ -5,6 +5,20 @@
 
 /* ---- services ---- */
 
+static bool is_implied_without_data(const struct service *sv)
+{
+	return sv->quorum_name && sv->sem.data_in == DATA_IN_NONE;
+}
+
+/* An implied quorum counts as having no data, but listing it changes nothing in the cluster. */
+static bool is_implied_on_one_side(const struct diff *d, uint32_t service)
+{
+	const struct service *was = &diff_model(d, DIFF_OLD)->services[d->services[DIFF_NEW][service]];
+	const struct service *is = &diff_model(d, DIFF_NEW)->services[service];
+
+	return is_implied_without_data(was) != is_implied_without_data(is);
+}
+
 unsigned diff_compare_at_level(const struct diff *d, const struct tolerance *old,
                                const struct tolerance *new, struct tolerance_change *ret)
 {
@@ -13,6 +27,8 @@ unsigned diff_compare_at_level(const struct diff *d, const struct tolerance *old
 	for (enum target t = 0; t < TARGETS && d->old_level[ret->level]; t++) {
 		ret->at[DIFF_OLD][t] = old->at[t][d->old_level[ret->level]];
 		ret->at[DIFF_NEW][t] = new->at[t][ret->level];
+		if (t == TARGET_DATA && is_implied_on_one_side(d, ret->service))
+			ret->at[DIFF_OLD][t] = ret->at[DIFF_NEW][t];
 		senses |= diff_sense_of_more(ret->at[DIFF_OLD][t], ret->at[DIFF_NEW][t], DIFF_BETTER);
 	}
 	return senses;
@@ -113,9 +129,10 @@ void diff_find_tolerances(struct diff *d)
 		const struct tolerance *before =
 			get_tolerance(d, cache[DIFF_OLD], DIFF_OLD, d->shards[DIFF_NEW][shard]);
 		const struct tolerance *now = get_tolerance(d, cache[DIFF_NEW], DIFF_NEW, shard);
+		const uint32_t service = model_service_of(m, shard);
 
 		for (uint8_t level = 1; level <= m->nlevels; level++) {
-			struct tolerance_change c = {.level = level};
+			struct tolerance_change c = {.service = service, .level = level};
 			const unsigned senses = diff_compare_at_level(d, before, now, &c);
 
 			if (senses == DIFF_WORSE && diff_were_instances_idle(d, shard, &c))

@@ -206,7 +206,7 @@ static int compare_with_old_version(struct compared_estate *e, struct file_versi
 	struct diff_file files[DIFF_SIDES];
 	bool *unchanged[DIFF_SIDES] = {NULL, NULL};
 
-	if (!old->start && !old->analysis && diff_align_standbys(old->model, e->new->model)) {
+	if (!old->start && diff_align_standbys(old->model, e->new->model)) {
 		engine_free(old->engine);
 		old->engine = NULL;
 	}
