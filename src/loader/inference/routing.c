@@ -128,7 +128,7 @@ static void assume_routing(struct loader *l, uint32_t service)
 	const struct service *s = &l->services.at[service];
 	const unsigned level = level_to_route_between(m, s);
 
-	if (!level || s->implied || s->sem.reroute || facts_of(l, service)->states_reroute ||
+	if (!level || s->sem.reroute || facts_of(l, service)->states_reroute ||
 	    !has_address_in_each_site(s) || !spans_level(&l->builder, s, level))
 		return;
 	vec_push(&l->unknowns,

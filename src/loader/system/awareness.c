@@ -94,6 +94,17 @@ static unsigned level_kept_apart(const struct model *m, const struct yaml_node *
 	return !level && is_replica ? m->nlevels + 1 : level;
 }
 
+/* Returns whether `n` copies may share a domain. "even" and "at least" need the resolved copies. */
+static bool rule_allows(const struct service *s, const struct spread_requirement *rule, size_t n)
+{
+	if (rule->kind == SPREAD_AT_MOST)
+		return rule->count >= n;
+	ARRAY_EACH(limit, s->sem.copies.limits, s->sem.copies.nlimits)
+		if (limit->level == rule->level)
+			return limit->most >= n;
+	return true;
+}
+
 /*
  * Returns the narrowest level with a rule that the setting contradicts, or 0. Without rules, that
  * is the narrowest level at which it lets all copies be together.
@@ -108,8 +119,7 @@ static uint8_t contradicted_level(const struct model *m, const struct service *s
 	if (!s->nspread && kept && !together)
 		return (uint8_t)(kept - 1);
 	ARRAY_EACH(rule, s->spread, s->nspread) {
-		const bool allows_them = together && (rule->kind != SPREAD_AT_MOST ||
-		                                      rule->count >= strtoul(together, NULL, 10));
+		const bool allows_them = together && rule_allows(s, rule, strtoul(together, NULL, 10));
 
 		if (rule->level < kept && !allows_them)
 			narrowest = MAX(narrowest, rule->level);
@@ -180,6 +190,8 @@ static bool apply_entry(struct loader *l, struct service_draft *draft,
 		return false;
 	const uint8_t level = contradicted_level(l->builder.model, &draft->service, entry, value);
 
+	if (yaml_get(entry, "together"))
+		draft->facts.groups_copies = arena_copy(&l->arena, p, sizeof(*p));
 	if (level > draft->awareness.contradiction.level)
 		draft->awareness.contradiction = describe_contradiction(l, draft, p, level);
 	return confirm_levels(l->builder.model, entry, value, &draft->awareness) || level;
@@ -208,6 +220,14 @@ static bool take_awareness_key(struct loader *l, struct service_draft *draft,
 	return true;
 }
 
+static void apply_entries(struct loader *l, struct service_draft *draft,
+                          const struct yaml_node *entries, const struct parameter *p)
+{
+	YAML_EACH(entry, entries)
+		if (is_key_of_entry(entry, p))
+			apply_entry(l, draft, entry, p);
+}
+
 void take_awareness(struct loader *l, struct service_draft *draft, const struct system *system)
 {
 	const struct scalar apart = draft->layer.fields[SYSTEM_COPIES_APART];
@@ -218,9 +238,7 @@ void take_awareness(struct loader *l, struct service_draft *draft, const struct 
 		return;
 	const struct yaml_node *entries = yaml_get(awareness_of_system(system), "settings");
 
-	YAML_EACH(entry, entries)
-		if (is_key_of_entry(entry, &policy))
-			apply_entry(l, draft, entry, &policy);
+	apply_entries(l, draft, entries, &policy);
 	VEC_KEEP(p, &draft->params, !take_awareness_key(l, draft, system, entries, p));
 }
 
@@ -241,6 +259,9 @@ void suspect_ignored_rules(const struct system_use *u, struct service_draft *dra
 {
 	const struct unknown *found = &draft->awareness.contradiction;
 
+	if (draft->facts.groups_copies) /* again, now that the number of copies is known */
+		apply_entries(u->l, draft, yaml_get(awareness_of_system(u->system), "settings"),
+		              draft->facts.groups_copies);
 	draft->facts.unaware = found->text;
 	draft->facts.unaware_fix = found->fix;
 	draft->facts.contradicts_spread = found->id && relies_on_spread(u, found->level);

@@ -32,6 +32,8 @@ struct service_facts {
 	const char *unaware,
 		*unaware_fix;        /* about a setting that lets its copies be together, or NULL */
 	bool contradicts_spread; /* an unknown names the setting that lets its copies be together */
+	/* a setting that puts some of the copies into one domain, or NULL */
+	const struct parameter *groups_copies;
 	struct timer_setting detects, waits;    /* see these keys in settings.yaml */
 	const struct yaml_node *by_coordinator; /* `coordinators` in settings.yaml, or NULL */
 	uint32_t coordinator_quorum; /* its parameter `quorum`: coordinators that must agree; or 0 */

@@ -3,14 +3,24 @@
 
 #include "model/level_names.h"
 
+/* Returns the index of the first voter, or 0. A tiebreaker can be listed before it. */
+static uint32_t first_voter(struct listed_members listed)
+{
+	const uint8_t *voter = memchr(listed.roles, ROLE_VOTER, listed.n);
+
+	return voter ? (uint32_t)(voter - listed.roles) : 0;
+}
+
 /* Returns the widest level that separates the members which acknowledge writes, or 0. */
 static uint8_t separating_level(const struct model *m, struct listed_members listed)
 {
+	const uint32_t first = first_voter(listed);
+
 	for (uint8_t level = 1; level <= m->nlevels; level++)
-		for (uint32_t i = 1; i < listed.n; i++)
+		for (uint32_t i = 0; i < listed.n; i++)
 			if (role_info[listed.roles[i]].acknowledges &&
 			    domain_at_level(m, listed.places[i], level) !=
-			        domain_at_level(m, listed.places[0], level))
+			        domain_at_level(m, listed.places[first], level))
 				return level;
 	return 0;
 }
@@ -173,10 +183,10 @@ void make_other_sites_passive(const struct system_use *u, const struct service_d
 	struct builder *b = &u->l->builder;
 	const struct listed_members listed = listed_members_of(b, u->s->first_shard);
 	const uint8_t level = separating_level(b->model, listed);
-	const domain_id active = domain_at_level(b->model, listed.places[0], level);
+	const domain_id active = domain_at_level(b->model, listed.places[first_voter(listed)], level);
 	uint8_t roles[MAX_REPLICAS];
 
-	if (!can_have_passive_sites(u, level) || listed.roles[0] != ROLE_VOTER)
+	if (!can_have_passive_sites(u, level))
 		return;
 	memcpy(roles, listed.roles, listed.n);
 	for (uint32_t i = 1; i < listed.n; i++) {

@@ -111,7 +111,7 @@ static void hoist_rack_labels(struct loader *l, struct service_draft *draft,
 	CLEANUP(vec_release) rack_labels labels = {0};
 	struct parameter levels = {0};
 
-	if (!key || find_parameter(&draft->params, key))
+	if (!key)
 		return;
 	VEC_EACH(s, &l->stray_settings) {
 		if (strcmp(s->name.text, key) != 0 || !yaml_text(s->value) || !s->value->len)

@@ -254,8 +254,11 @@ static void offer_settings(struct did_you_mean *s, const struct product_settings
 
 	did_you_mean_offer(s, "version");
 	for (const char *const *name = product_settings_names(settings, &arena); *name; name++)
-		if (is_mapping || !product_settings_find(settings, "sections", *name))
+		if (!product_settings_find(settings, "sections", *name))
 			did_you_mean_offer(s, *name);
+	ARRAY_EACH(row, settings->rows, is_mapping ? settings->nrows : 0)
+		YAML_EACH(section, yaml_get(*row, "sections"))
+			did_you_mean_offer(s, section->text);
 }
 
 /* Doesn't name the default system to somebody who has never written it. */
@@ -285,7 +288,7 @@ void report_no_parameter(struct loader *l, const struct parameter *p, const stru
 	for (size_t i = 0; i < system->aliases.len && load_may_suggest(&l->errors, 1); i++)
 		did_you_mean_offer(&s, system->aliases.at[i].name);
 	if (load_may_suggest(&l->errors, 1))
-		offer_settings(&s, settings, p->tree && p->tree->kind == YAML_MAPPING);
+		offer_settings(&s, settings, text_is_any_of(p->found, "a mapping"));
 	const bool is_typo = s.best && (text_is_same_word(p->name, s.best) ||
 	                                edit_distance(p->name, s.best, 2) <= 2);
 	struct diag *d = report_key(l, p, system);
