@@ -157,3 +157,17 @@
   exit: 1
   text: ["stays down with zone a", "stale read-only"]
   not_text: ["by hand"]
+
+- name: copies-in-many-datacenters
+  why: Trying every set of datacenters for each copy would never end.
+  yaml: |
+    faultline: 1
+    levels: [dc, node]
+    topology: {dc1: [a1, b1], dc2: [a2, b2], dc3: [a3, b3], dc4: [a4, b4], dc5: [a5, b5], dc6: [a6, b6], dc7: [a7, b7], dc8: [a8, b8], dc9: [a9, b9], dc10: [a10, b10],
+      dc11: [a11, b11], dc12: [a12, b12], dc13: [a13, b13], dc14: [a14, b14], dc15: [a15, b15], dc16: [a16, b16], dc17: [a17, b17], dc18: [a18, b18], dc19: [a19, b19], dc20: [a20, b20],
+      dc21: [a21, b21], dc22: [a22, b22], dc23: [a23, b23], dc24: [a24, b24], dc25: [a25, b25], dc26: [a26, b26], dc27: [a27, b27], dc28: [a28, b28], dc29: [a29, b29], dc30: [a30, b30]}
+    services:
+      s: {system: cassandra, replication_factor: 1, consistency: QUORUM, replicas: [a(1..30), b(1..30)], survive: [node]}
+  run: whatif FILE kill a1 a2
+  exit: 0
+  text: ["needs 16"]

@@ -524,8 +524,9 @@ bool twin_fill_seats(const struct shard_facts *s, struct config *c, const struct
 	queue_members(&seats, ~live & in_role(c, ROLE_VOTER));
 	/* in the second site of a majority quorum, every standby gets a seat */
 	const uint32_t standbys = size_of(live & in_role(c, ROLE_STANDBY));
-	const uint32_t fewest =
-		leaves_site && semantics_need_majority(s->sem) ? MIN(standbys, seats.len) : 0;
+	const uint32_t fewest = leaves_site && semantics_need_majority(s->sem) ?
+	                            MIN(standbys, seats.len) :
+	                            0;
 
 	if (promote_as_few_as_needed(s, c, r, &takers, &seats, fewest) != NOBODY) {
 		if (leaves_site)

@@ -62,15 +62,32 @@ static uint32_t room_on(const struct kind_split *s, uint64_t kinds)
 	return all.n;
 }
 
+/* Returns whether all copies fit if each takes the first machine of its kind that has room. */
+static bool fits_greedily(const struct kind_split *s, const uint8_t *kinds, uint16_t ncopies)
+{
+	struct copy_room placed = {0};
+
+	for (uint16_t copy = 0; copy < ncopies && placed.n == copy; copy++) {
+		const struct copy_room *own = &s->room[kinds[copy]];
+
+		for (uint16_t i = 0; i < own->n && placed.n == copy; i++)
+			add_room(s, &placed, own->machines[i]);
+	}
+	return placed.n == ncopies;
+}
+
 /*
  * Returns whether the system can place `ncopies` on machines of these kinds. That is so if every
- * set of kinds has room for its copies (the max-flow min-cut theorem).
+ * set of kinds has room for its copies (the max-flow min-cut theorem). There are many such sets, so
+ * they come last, and begin with the kind of the latest copy, which most often lacks room.
  */
 static bool is_permitted(const struct kind_split *s, const uint8_t *kinds, uint16_t ncopies)
 {
 	uint8_t distinct[MAX_COPIES], demand[MAX_COPIES] = {0}, n = 0;
 
-	for (uint16_t i = 0; i < ncopies; i++) {
+	if (fits_greedily(s, kinds, ncopies))
+		return true;
+	for (uint16_t i = ncopies; i-- > 0;) {
 		uint8_t c = 0;
 
 		while (c < n && distinct[c] != kinds[i])

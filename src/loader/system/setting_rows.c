@@ -22,7 +22,8 @@ const char *listed_machines_text(struct loader *l, const struct service_draft *d
 {
 	if (!draft->replicas.line || !draft->service.nshards)
 		return ABSENT_SETTING;
-	return arena_printf(&l->arena, "%u", (unsigned)count_listed_machines(&l->builder, &draft->service));
+	return arena_printf(&l->arena, "%u",
+	                    (unsigned)count_listed_machines(&l->builder, &draft->service));
 }
 
 /* Returns what the service has for a key of `with`. */

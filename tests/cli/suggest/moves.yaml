@@ -296,7 +296,7 @@
           edits: do=role service=sync shard=sync from=/b/b1 to=/b/b1 role=voter
         advice: kind=accept
           edits: do=set service=sync key=rto value=35m
-          edits: do=set service=sync key=may_lose value=30s
+          edits: do=set service=sync key=rpo value=30s
         advice: kind=accept
           edits: do=set service=sync key=may_lose value=30s
         advice: kind=change

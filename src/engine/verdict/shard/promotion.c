@@ -240,8 +240,9 @@ bool recover_members(const struct vote_scope *scope, const struct criteria *crit
 
 	promotion_begin(&candidates, k, members, criteria->faults);
 	/* a cluster that follows another takes over with all of its members */
-	const uint16_t fewest =
-		leaves_site && semantics_need_majority(k->sem) ? promotion_length(&candidates) : 0;
+	const uint16_t fewest = leaves_site && semantics_need_majority(k->sem) ?
+	                            promotion_length(&candidates) :
+	                            0;
 
 	promotion_add_role(&candidates, k, members, criteria->faults, ROLE_LEARNER);
 	if (promote_fewest(scope, criteria, members, &candidates, fewest) >= 0) {
