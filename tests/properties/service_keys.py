@@ -170,7 +170,7 @@ DELAYS = Table("times-of-single-replicas", "Only a backup has 'every', and only 
 ])
 
 FORMS = ["standby_cluster: %s", "standby_cluster.host: %s", "dcs: {standby_cluster: %s}", "bootstrap: {dcs: {standby_cluster: {host: %s}}}"]
-STANDBY_CLUSTERS = Table("standby-cluster-in-each-form", "It is an error exactly if the file has the cluster that it follows.", [
+STANDBY_CLUSTERS = Table("standby-cluster-keys", "It is an error exactly if the file has the cluster that it follows.", [
     *((placement(f"patroni, replicas: [d1, e1], {form % host}", "  main: {system: patroni, replicas: [a1, b1]}"), "check", f"{code}. a standby cluster")
       for form in FORMS for host, code in [("main", "FL028"), ("'x, a1:5432'", "FL028"), ("a10", "FL423")]),
     ("patroni, replicas: [d1, e1], standby_cluster: {port: 5432}", "check", "FL423. a standby cluster"),

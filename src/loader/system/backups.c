@@ -33,6 +33,15 @@ static uint32_t count_backups(struct listed_members listed)
 	return n;
 }
 
+uint32_t count_listed_machines(const struct builder *b, const struct service *s)
+{
+	struct listed_members listed = listed_members_of(b, s->first_shard);
+
+	while (listed.n > 1 && listed.roles[listed.n - 1] == ROLE_BACKUP)
+		listed.n--;
+	return listed.n;
+}
+
 /* Returns whether some shard has a backup, and each has a member. */
 static bool has_backups_beside_members(const struct builder *b, const struct service *s)
 {

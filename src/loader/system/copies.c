@@ -517,15 +517,6 @@ static struct copies usual_copies(const struct system_use *u, uint32_t usual,
 
 /* ---- all together ---- */
 
-uint32_t count_listed_machines(const struct builder *b, const struct service *s)
-{
-	struct listed_members listed = listed_members_of(b, s->first_shard);
-
-	while (listed.n > 1 && listed.roles[listed.n - 1] == ROLE_BACKUP)
-		listed.n--;
-	return listed.n;
-}
-
 static bool check_roles(struct loader *l, const struct service *s, const struct factor *f)
 {
 	const struct builder *b = &l->builder;

@@ -18,14 +18,6 @@ static const char *backup_interval(const struct loader *l, const struct service_
 	return every ? every : ABSENT_SETTING;
 }
 
-const char *listed_machines_text(struct loader *l, const struct service_draft *draft)
-{
-	if (!draft->replicas.line || !draft->service.nshards)
-		return ABSENT_SETTING;
-	return arena_printf(&l->arena, "%u",
-	                    (unsigned)count_listed_machines(&l->builder, &draft->service));
-}
-
 /* Returns what the service has for a key of `with`. */
 static const char *written_value(struct loader *l, const struct service_draft *draft,
                                  const struct system *system, const char *key)

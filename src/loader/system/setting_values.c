@@ -3,6 +3,7 @@
 
 #include "base/duration.h"
 #include "loader/system/system_p.h"
+#include "model/assumed_setting.h"
 
 const char *setting_text(const struct parameter *p)
 {
@@ -14,6 +15,14 @@ const char *unit_of_setting(const struct service_draft *draft, const char *name)
 	const struct yaml_node *unit = product_settings_find(&draft->settings, "units", name);
 
 	return unit ? unit->value->text : NULL;
+}
+
+const char *listed_machines_text(struct loader *l, const struct service_draft *draft)
+{
+	if (!draft->replicas.line || !draft->service.nshards)
+		return ABSENT_SETTING;
+	return arena_printf(&l->arena, "%u",
+	                    (unsigned)count_listed_machines(&l->builder, &draft->service));
 }
 
 const char *changed_value(struct loader *l, const struct service_draft *draft,
