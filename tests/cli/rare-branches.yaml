@@ -171,3 +171,57 @@
   run: whatif FILE kill a1 a2
   exit: 0
   text: ["needs 16"]
+
+- name: a-dead-leader-holds-nobody-back
+  why: Without fencing, each side of a partition replaces a primary that has died.
+  yaml: |
+    faultline: 1
+    levels: [region, zone]
+    topology: {east: [e1, e2, e3], west: [w1, w2, w3], north: [n1, n2, n3]}
+    services:
+      s: {system: mysql-semisync, failover: auto, replicas: [e3, w1, e2, n1, e1]}
+  steps:
+    - {run: whatif FILE kill e3 and isolate west --fail-on loss, exit: 1, text: ["SPLIT BRAIN"]}
+
+- name: a-refused-restore-moves-no-masters
+  why: Without a backup, there is no new cluster.
+  yaml: |
+    faultline: 1
+    levels: [region, zone]
+    topology: {east: [e1, e2, e3], west: [w1, w2, w3], north: [n1, n2, n3]}
+    services:
+      s: {system: elasticsearch, replicas: [e1, e2, e3]}
+  steps:
+    - {run: whatif FILE kill east then restore s on w2 then heal then kill w2, exit: 0, text: ["no backup is available", "3 up, needs 2"]}
+
+- name: a-second-cluster-in-shards
+  why: Standbys in another site can be a second cluster, however many shards there are.
+  yaml: |
+    faultline: 1
+    levels: [region, zone]
+    topology: {east: [e1, e2, e3], west: [w1, w2, w3], north: [n1, n2, n3]}
+    services:
+      s: {system: vault, shards: {x: &all [e1, e2, e3, {at: w1, role: standby}, {at: w2, role: standby}, {at: w3, role: standby}], y: *all}}
+  steps:
+    - {run: can FILE kill e1 e2 --pause 1m, exit: 1, text: ["second cluster"]}
+
+- name: batches-of-shared-domains-are-joined
+  why: Power feeds need no more rounds than the machines on them.
+  yaml: |
+    faultline: 1
+    levels: [region, zone]
+    topology: {east: [e1, e2, e3], west: [w1, w2, w3], north: [n1]}
+    shared:
+      pe1: {members: [e1]}
+      pe2: {members: [e2]}
+      pe3: {members: [e3]}
+      pw1: {members: [w1]}
+      pw2: {members: [w2]}
+      pw3: {members: [w3]}
+      pn1: {members: [n1]}
+    services:
+      k: {system: etcd, replicas: [e2, w1, e3]}
+      s: {system: patroni, synchronous_mode: true, needs: [k], replicas: [e1, w1, w2]}
+  run: batches FILE --level=shared
+  exit: 0
+  text: ["in 3 batches"]

@@ -140,8 +140,8 @@ void suspect_second_cluster(struct loader *l, const struct service_draft *draft,
 	if (standbys != NO_DOMAIN && !draft->layer.fields[SYSTEM_FAILOVER].text &&
 	    !has_own_standbys(system))
 		suspect_standby_site(l, draft, system, standbys);
-	if (standbys != NO_DOMAIN || draft->layer.fields[SYSTEM_REMOTE].text || s->nshards != 1 ||
-	    s->sem.copies.n || b->rolesets.at[draft->written_roles].len != listed.n)
+	if (standbys != NO_DOMAIN || draft->layer.fields[SYSTEM_REMOTE].text || s->sem.copies.n ||
+	    b->rolesets.at[draft->written_roles].len != listed.n)
 		return;
 	written.roles = b->rolesets.at[draft->written_roles].roles;
 	const domain_id voters = find_second_site(b->model, written, role_with_two_meanings(system));

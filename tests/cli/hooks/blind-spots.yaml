@@ -12,6 +12,7 @@
     says 'prod/all.yaml:2:51: error'
     says 'git add prod/ml.yaml'
     PRE_COMMIT=1 run 1 diff --git HEAD prod/all.yaml
+    PRE_COMMIT=1 run 1 check --load 50% prod/all.yaml
     git add -N prod/ml.yaml
     git add prod/all.yaml
     status 1 git commit -m intended

@@ -144,3 +144,14 @@
     merged 0 "$rule" "$rule" ' ' ' '
     lacks .
     merged 1 ' ' "$rule" ' ' ' '
+
+- name: merge-follows-reordered-services
+  why: Ours has improved t. That is no reason to refuse the downgrade of s, which now stands in its place.
+  needs: [git]
+  files: *merging
+  shell: |
+    . ./merging.sh
+    write() { design "${1%|*}" "${1#*|}"; }
+    good='{system: etcd, replicas: [a1, b1, c1]}' weak='{system: etcd, replicas: [a1]}'
+    merged 0 "s: $good|t: $weak" "s: $good|t: $good" "t: $weak|s: $weak" "t: $good|s: $weak"
+    merged 1 "s: $weak|t: $good" "s: $good|t: $good" "t: $good|s: $weak" "t: $good|s: $weak"
