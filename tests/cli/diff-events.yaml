@@ -48,6 +48,7 @@
       'x: {system: etcd, replicas: [a2, b2, c2]}' >old.yaml
     edited 0 's/patroni,/& synchronous_mode: true,/'
     says 'AZ failures survived (reads)  *2  *1'
+    edited 0 's/patroni,/& synchronous_mode: true, rto: 1h, anti_affinity: az,/'
     edited 1 's/patroni,/& synchronous_mode: true, may_lose: 1m,/'
     design 's: {system: etcd, replicas: [a1, b1, c1, a2, b2, c2], survive: [node]}' >old.yaml
     edited 0 's/b2, c2/b2/'

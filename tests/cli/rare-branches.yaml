@@ -225,3 +225,25 @@
   run: batches FILE --level=shared
   exit: 0
   text: ["in 3 batches"]
+
+- name: a-remote-standby-is-no-second-cluster
+  why: A product without follower clusters keeps its own commands.
+  yaml: |
+    faultline: 1
+    levels: [region, zone]
+    topology: {east: [e1, e2, e3], west: [w1, w2, w3], north: [n1, n2, n3]}
+    services:
+      s: {system: postgres-streaming, replicas: [e1, w1], remote: {outside: region, role: standby}}
+  steps:
+    - {run: revive FILE kill east, text: ["pg_promote"]}
+
+- name: an-old-primary-that-leads-was-not-rebuilt
+  why: It returns and is promoted in one step, so it never follows anyone.
+  yaml: |
+    faultline: 1
+    levels: [region, zone]
+    topology: {east: [e1, e2, e3], west: [w1, w2, w3], north: [n1, n2, n3]}
+    services:
+      s: {system: postgres-streaming, replicas: [e1, w1], remote: {outside: region, role: standby}}
+  steps:
+    - {run: whatif FILE kill e1 then promote s then kill w1 then heal e1 and promote s, exit: 0, text: ["LOST"], not_text: ["rebuilt as a standby"]}
