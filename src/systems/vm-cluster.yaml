@@ -22,7 +22,7 @@ notes:
   - "Proxmox VE and Hyper-V need a majority of the votes. With two hosts, add a third vote: a replica with the role `witness`. Without a majority, Proxmox VE restarts the hosts, and all machines stop."
   - If the machines' disks are only on their host, use primary-backup.
 assumes:
-  - {text: shared storage that every host reaches, service: storage, system: primary-backup, mode: down}
+  - {text: shared storage that every host reaches, service: storage, system: ceph, mode: down}
   - text: "$(votes = 2 ? one of its two hosts continues without a quorum : )"
     else: {manager: proxmox}
     instead: "write 'manager: vmware', or add a third vote with 'role: witness'"

@@ -8,7 +8,7 @@ keywords: [vm, vms, virtual-machine, virtual-machines, vmware, esxi]
 notes:
   - There is no quorum. Any host that is left starts the machines of the others, if it has enough memory for them.
 assumes:
-  - {text: shared storage that every host reaches, service: storage, system: primary-backup, mode: down}
+  - {text: shared storage that every host reaches, service: storage, system: ceph, mode: down}
 write: 1
 read: 1
 detect: 15s

@@ -258,6 +258,8 @@ def law_b(system):
             for name, layout in layouts(system, "lopsided", "six"):
                 yield pair("setting", f"{system} {alias}={value} {name}", design(system, {**layout, key: value}), design(system, {**layout, alias: value}))
     roles = inherited(system, "role_names")
+    if "data_hot" in roles:  # a data role also says that the node is no master
+        roles = {alias: role for alias, role in roles.items() if not alias.startswith("data")}
     members = [("role", {"role": alias}, role) for alias, role in roles.items() if alias != role and "$" not in role and roles.get(role, role) == role]
     members += [("member flag", {key: value}, values[p]) for key, values in settings(system, "members").items()
                 for p in values if values[p] for value in literals([p])]

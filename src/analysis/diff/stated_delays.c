@@ -3,6 +3,8 @@
  *
  * `check` asks for `lag` and `every`. The answer changes nothing in the cluster.
  */
+#include <string.h>
+
 #include "analysis/diff/diff_p.h"
 #include "model/delays.h"
 #include "model/recovery_limits.h"
@@ -32,6 +34,8 @@ static bool replaces_assumed_delay(const struct diff *d, uint32_t service,
 		return false;
 	const struct service *was = &old->services[d->services[DIFF_NEW][service]];
 
+	if (strcmp(was->sem.system, new->services[service].sem.system) != 0)
+		return false; /* that does change the cluster */
 	for (int of_backup = 0; of_backup < 2; of_backup++)
 		if (before == (of_backup ? was->sem.backup_interval : was->sem.lag) &&
 		    !states_delay(old, was, of_backup, before) && !states_delay(old, was, of_backup, now) &&

@@ -488,7 +488,11 @@ static void running_sums_of_large_shards__give_the_same_batches(void **state)
 		q.level = LEVEL_SHARED;
 		analysis_batches(f.analysis, &q, &slow);
 		replace_shared_by_members(f.model, &slow);
-		if (!same_batches(&fast, &slow) || fast.nundrainable != slow.nundrainable)
+		/* only nodes can be regrouped by a wider level, which is kept if it saves a batch */
+		const bool is_regrouped = fast.nbatches < slow.nbatches;
+
+		if ((!is_regrouped && !same_batches(&fast, &slow)) ||
+		    fast.nundrainable != slow.nundrainable)
 			analysed_fail(&f, seed, "the batches differ");
 		analysed_end(&f);
 	}

@@ -69,6 +69,30 @@ static uint32_t even_share(const struct model *m, uint32_t shard, uint8_t level)
 	return (replicas + domains - 1) / domains;
 }
 
+/* Returns whether one learner beside a voter is all that exceeds a limit, as during a migration. */
+static bool has_only_joining_learner(const struct model *m, uint32_t shard, uint8_t level,
+                                     uint32_t limit)
+{
+	uint32_t excess = 0, with_votes = 0;
+	bool joins = false;
+
+	for (place_id p = 1; p < m->ndomains + m->nshared; p++) {
+		const uint32_t n = is_at_level(m, p, level) ? count_replicas_in(m, shard, p) : 0;
+		bool votes = false, learns = false;
+
+		for (uint32_t i = 0; n && i < shard_size(m, shard); i++) {
+			const bool is_here = place_covers(m, p, shard_places(m, shard)[i]);
+
+			votes |= is_here && role_info[shard_roles(m, shard)[i]].votes;
+			learns |= is_here && shard_roles(m, shard)[i] == ROLE_LEARNER;
+		}
+		with_votes += votes;
+		excess += n - MIN(n, limit);
+		joins |= n > limit && votes && learns;
+	}
+	return excess == 1 && joins && with_votes >= 3;
+}
+
 static bool breaks_spread(const struct model *m, uint32_t shard, const struct spread_requirement *rule)
 {
 	uint32_t most = 0, domains = 0;
@@ -81,7 +105,10 @@ static bool breaks_spread(const struct model *m, uint32_t shard, const struct sp
 	}
 	if (rule->kind == SPREAD_AT_LEAST)
 		return domains < rule->count;
-	return most > (rule->kind == SPREAD_EVEN ? even_share(m, shard, rule->level) : rule->count);
+	const uint32_t limit = rule->kind == SPREAD_EVEN ? even_share(m, shard, rule->level) :
+	                                                   rule->count;
+
+	return most > limit && !has_only_joining_learner(m, shard, rule->level, limit);
 }
 
 static enum counted_answer count_spread(const struct model *m, const struct service *sv,
