@@ -18,6 +18,7 @@
 #include "engine/health.h"
 #include "lib/compared.h"
 #include "lib/estates.h"
+#include "model/recovery_limits.h"
 #include "reference/each_failure.h"
 
 #define SEED 20270303u
@@ -135,6 +136,22 @@ static bool edits_shared_domain(const struct diff *d)
 	return false;
 }
 
+/* Returns whether a loss only grows because the edit states a time that the service accepts. */
+static bool states_assumed_delay(const struct edited_estate *c, uint32_t service, duration was,
+                                 duration is)
+{
+	const struct semantics *old = &c->l[DIFF_OLD].m->services[service].sem;
+	const struct semantics *new = &c->l[DIFF_NEW].m->services[service].sem;
+
+	if (!was || is <= was || strcmp(old->system, new->system) != 0 ||
+	    is_longer_than(is, service_strictest_loss(c->l[DIFF_NEW].m, service)))
+		return false;
+	if (!old->states_lag && new->states_lag)
+		return was == old->lag && is == new->lag;
+	return !old->states_every && new->states_every && was == old->backup_interval &&
+	       is == new->backup_interval;
+}
+
 static unsigned compare_worst_results(const struct edited_estate *c, uint32_t service, uint8_t level)
 {
 	const struct service *old = &c->l[DIFF_OLD].m->services[service],
@@ -153,9 +170,14 @@ static unsigned compare_worst_results(const struct edited_estate *c, uint32_t se
 		state_free(s);
 	}
 	const struct data_amount was = worst[DIFF_OLD].loss, is = worst[DIFF_NEW].loss;
-	const unsigned senses = sense_of(worst[DIFF_OLD].requests, worst[DIFF_NEW].requests, DIFF_WORSE) |
-	                        (was.kind == is.kind ? sense_of(was.limit, is.limit, DIFF_WORSE) :
-	                                               sense_of(was.kind, is.kind, DIFF_WORSE));
+	unsigned senses = sense_of(worst[DIFF_OLD].requests, worst[DIFF_NEW].requests, DIFF_WORSE);
+
+	if (was.kind != is.kind)
+		senses |= sense_of(was.kind, is.kind, DIFF_WORSE);
+	else if (states_assumed_delay(c, service, was.limit, is.limit))
+		senses |= DIFF_CHANGED;
+	else
+		senses |= sense_of(was.limit, is.limit, DIFF_WORSE);
 	const unsigned found = diff_senses_at(&c->files.diff->results[ON_FAILURE], service, level);
 	unsigned required = senses;
 
@@ -164,7 +186,7 @@ static unsigned compare_worst_results(const struct edited_estate *c, uint32_t se
 			required &= side == DIFF_NEW ? DIFF_BETTER : DIFF_WORSE;
 	if (found & ~senses || required & ~found)
 		fail_edit(c, service, "the worst single failure changes in another way");
-	return found;
+	return found & WORSE_OR_BETTER;
 }
 
 /* ---- failure tolerance ---- */
