@@ -78,7 +78,7 @@ static bool requires_data(const struct service *sv)
 	return false;
 }
 
-/* Adds `every` and `may_lose` where they are needed. Returns false if no interval will do. */
+/* Adds `every` and a limit for losses where needed. Returns false if no interval will do. */
 static bool draft_times(struct adviser *adviser, const struct fix_question *q,
                         struct advice_draft *ret)
 {

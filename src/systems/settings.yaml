@@ -1208,8 +1208,7 @@
   with: {lag: absent}
   doubts:
     lag: {if: it copies once a day, lag: 24h, fix: "set 'lag' to the interval and the time of a transfer"}
-- {names: [db2-hadr, db2], source: "IBM Db2, HADR synchronization mode; read 2027-01",
-  effects: {hadr_syncmode: {SYNC NEARSYNC: {}, ASYNC SUPERASYNC: {ack: leader}}}}
+- {names: [db2-hadr, db2], source: "IBM Db2, HADR synchronization mode; read 2027-01", tuning: [hadr_syncmode]}
 - systems: [sqlserver-ag]
   source: "SQL Server, Failover and failover modes: both partners must be automatic; NodeWeight; read 2027-01"
   effects:

@@ -32,6 +32,7 @@ FAULTS = {
     "stuck-pod": (f"system: longhorn, {THREE}, rto: 10m", "10m", "10m, nodeDownPodDeletionPolicy: delete-statefulset-pod", "keeps the volume"),
     "local-cache": (f"system: keycloak, {THREE}, cache: local", "local", "ispn", "clustering"),
     "bucket": ("system: gcs, replicas: [a, b, c], location: us-east1, may_lose: all", "us-east1", "NAM4", "single region"),
+    "zone-count": (f"system: opensearch, {THREE}, number_of_replicas: 2, availability_zone_count: 2", "count: 2", "count: 3", "half of its nodes"),
     "monitor": (f"system: maxscale, {THREE}, auto_failover: false", "false", "true", "nothing promotes"),
     "count": (f"system: cnpg, {THREE}, instances: 2, rpo: 1m", "instances: 2", "instances: 3", "instances"),
 }
