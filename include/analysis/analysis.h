@@ -53,6 +53,8 @@ struct placement_class {
 	/* [shared][replica] nonzero if the shared domain covers the replica; in byte order */
 	const uint8_t *coverage;
 	uint16_t nshared;
+	uint8_t
+		vague_level; /* if not 0, `coverage` has the domains of this level: see vague_places.h */
 	/*
 	 * [level - 1][replica] for a replica that is placed above the level, on a domain with children:
 	 * how many domains of the level must fail until its own domain counts as failed, or 0 if they
@@ -209,6 +211,15 @@ static inline uint8_t place_level(const struct model *m, place_id p)
 static inline bool level_set_has(const struct level_set *s, const struct model *m, place_id p)
 {
 	return s->has[p < m->ndomains ? m->domains[p].level : 0];
+}
+
+/* The same, but false for a hidden domain if the set also has a domain that it stands for. */
+static inline bool level_set_lists(const struct level_set *s, const struct model *m, place_id p)
+{
+	for (place_id inner = p; place_is_hidden(m, inner); inner++)
+		if (level_set_has(s, m, inner + 1))
+			return false;
+	return level_set_has(s, m, p);
 }
 
 #endif

@@ -33,5 +33,7 @@ void sb_add_list(struct strbuf *sb, const char *const *words, size_t nwords, con
  * breaks in the text count as spaces.
  */
 void sb_add_filled(struct strbuf *sb, const char *text, size_t len, size_t indent, size_t width);
+/* Adds "facilities", "boxes" or "racks". Escapes control characters. */
+void sb_add_plural(struct strbuf *sb, const char *noun);
 
 #endif

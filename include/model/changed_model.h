@@ -19,6 +19,7 @@ struct text_variation {
 	/* empty domains that come after the file's own, which keep their numbers */
 	uint8_t level;
 	uint32_t new_domains;
+	const struct model *original; /* its domains keep their numbers */
 };
 struct varied_text;
 

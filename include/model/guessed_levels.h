@@ -12,7 +12,7 @@ extern const char *const usual_levels[USUAL_LEVELS];
 
 /*
  * Returns the deepest level that has domains. Sets ret[1] to ret[that level] to the path from the
- * top to the first domain there.
+ * top to the first domain there that skips the fewest levels.
  */
 uint32_t levels_deepest_path(const struct model *m, domain_id ret[MAX_LEVELS + 1]);
 /*

@@ -15,6 +15,8 @@ unsigned level_named(const struct model *m, const char *name, size_t len);
  * "Datacenters" or "host". Returns other names as they are.
  */
 const char *level_usual_name(const char *name);
+/* Returns the name of a level as a sentence has it: "AZ" for az, and "datacenter" for dc. */
+const char *level_noun(const char *name);
 /*
  * Returns the name that selects the network defaults for a level; 0 is the root. It is
  * level_usual_name(), unless the widest level has an unusual name. That level counts as:
@@ -36,6 +38,8 @@ bool level_is_heading(const struct model *m, const char *key);
 /* Returns whether the name of a level doesn't tell how large its domains are, as with "cell". */
 bool level_has_unknown_kind(const struct model *m, unsigned level);
 
+/* Returns the widest level whose domains are machines, or 0 if none seems to be. */
+unsigned level_of_all_machines(const struct model *m);
 /*
  * Returns the ancestor of `d` at the level that means "node", as for a disk. Returns `d` itself if
  * it isn't below that level, or there is no such level.
@@ -46,6 +50,8 @@ domain_id domain_machine(const struct model *m, domain_id d);
  * leaves of the topology count as machines, unless they can be zones.
  */
 bool domain_is_machine_or_part(const struct model *m, domain_id d);
+/* Returns whether a domain is only a name, while other branches list what is in such domains. */
+bool domain_is_bare(const struct model *m, domain_id d);
 /* Returns whether a domain is in a machine, or its level has a name for disks. */
 bool domain_is_disk(const struct model *m, domain_id d);
 

@@ -54,6 +54,8 @@ static inline bool domain_is_unknown(const struct model *m, domain_id d)
 {
 	return name_is_unknown(place_name(m, d), place_level_name(m, d));
 }
+/* Returns a domain, or its closest ancestor that is neither unknown nor hidden. */
+domain_id domain_known_around(const struct model *m, domain_id d);
 /* An import puts lost shards on a machine with this name if no export says where they were. */
 #define UNASSIGNED_NAME "unassigned"
 

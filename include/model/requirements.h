@@ -80,4 +80,10 @@ struct load_requirement {
 	struct src_pos pos;
 };
 
+/* Returns the level of a requirement such as "2 rack", or 0 if it has several terms or steps. */
+static inline uint8_t survive_only_level(const struct survive_requirement *r)
+{
+	return r->nsteps == 1 && r->steps->nterms == 1 ? r->steps->terms->level : 0;
+}
+
 #endif

@@ -6,6 +6,9 @@
  *
  *   number   0      1    2    3    4    5    6    7
  *            root   us   a    n1   n2   b    n3   eu      us = [1, 7), a = [2, 5), b = [5, 7)
+ *
+ * A child is always one level below its parent. Where a branch of the file skips a level, each
+ * domain below the gap has a hidden parent of its own, which has its name and prints as it does.
  */
 #ifndef MODEL_TOPOLOGY_H
 #define MODEL_TOPOLOGY_H
@@ -41,7 +44,11 @@ struct attributes {
 	double load, load_share, max_load;
 };
 
+extern const struct attributes attributes_unset; /* has no value set */
+
 struct domain_attributes { domain_id domain; struct attributes attributes; };
+
+typedef VEC(domain_id) domain_list;
 
 struct domain {
 	str_id name;
@@ -49,6 +56,10 @@ struct domain {
 	domain_id end;    /* one past the last descendant */
 	uint8_t level;    /* 0 for the root; level n has the name m->levels[n - 1] */
 	bool has_managed; /* a provider runs a replica here, on none of the machines that are listed */
+	bool is_hidden;   /* it fills a level that its only child skips */
+	uint8_t evidence; /* what the services say about its level; private to the loader */
+	bool is_list_item;      /* the file has it in a list, and not as a key */
+	bool has_guessed_level; /* it is such an item in a short branch, and its name tells nothing */
 	struct src_pos pos;
 };
 
@@ -94,6 +105,29 @@ static inline bool domain_has_children(const struct model *m, domain_id d)
 {
 	return m->domains[d].end > d + 1;
 }
+static inline bool place_is_hidden(const struct model *m, place_id p)
+{
+	return p < m->ndomains && m->domains[p].is_hidden;
+}
+/* Returns the domain that a hidden one stands for, and any other place itself. */
+static inline place_id place_written(const struct model *m, place_id p)
+{
+	while (place_is_hidden(m, p))
+		p++;
+	return p;
+}
+/* Returns the parent that a domain has in the file. */
+static inline domain_id domain_written_parent(const struct model *m, domain_id d)
+{
+	do
+		d = m->domains[d].parent;
+	while (m->domains[d].is_hidden);
+	return d;
+}
+/* Returns the number of names in the path of a domain. */
+unsigned domain_written_depth(const struct model *m, domain_id d);
+/* Returns the number of domains at a level, without hidden ones. */
+uint32_t level_count_written(const struct model *m, unsigned level);
 /* Returns whether a domain is down once all of its children are. */
 static inline bool domain_goes_down_with_children(const struct model *m, domain_id d)
 {

@@ -116,6 +116,8 @@ struct unknown {
 	 */
 	uint8_t level;
 	uint8_t levels; /* for UNKNOWN_LEVELS, the other reading: see model/guessed_levels.h */
+	/* for INTERPRET_LOCATION: its machines are hidden siblings, which can only join each other */
+	bool is_skipped_level;
 	bool is_zonal; /* for INTERPRET_PLACE: all replicas in its first region are in one such zone */
 	/*
 	 * For INTERPRET_MORE: if not 0, the unknown is about a known gap of the model instead of unseen
@@ -153,6 +155,16 @@ static inline bool unknown_guesses_zones(const struct unknown *u)
 {
 	return u->interpretation == INTERPRET_PLACE && u->level && !u->is_zonal && unknown_is_open(u);
 }
+
+/* Returns whether a domain is one of the machines of an unknown, or inside one. */
+bool unknown_has_machine_around(const struct model *m, const struct unknown *u, domain_id d);
+/* For INTERPRET_LOCATION: returns the smallest domain that surely has one of its machines. */
+domain_id unknown_area(const struct model *m, const struct unknown *u, domain_id machine);
+/* For INTERPRET_LOCATION: returns whether one of its machines can be in a place that lacks it. */
+bool unknown_can_be_in(const struct model *m, const struct unknown *u, domain_id machine,
+                       place_id p);
+/* Returns the open unknown about which machines a service uses in its wider domains, or NULL. */
+const struct unknown *service_unknown_machines(const struct model *m, uint32_t service);
 
 /* Returns whether an import has recorded it for several primaries of one shard. */
 bool unknown_is_split_brain(const struct unknown *u);

@@ -92,8 +92,8 @@ static bool do_domains_help(struct adviser *adviser, const struct fix_question *
                             struct lacking_domains *lacking)
 {
 	CLEANUP(sb_release) struct strbuf settings = {0};
-	const struct text_variation more = {.level = q->problem->fault->level,
-	                                    .new_domains = lacking->count};
+	const struct text_variation more = {
+		.original = adviser->m, .level = q->problem->fault->level, .new_domains = lacking->count};
 	CLEANUP(varied_text_release) struct varied_text varied = {0};
 	CLEANUP(advice_draft_release) struct advice_draft made = {0};
 

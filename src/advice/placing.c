@@ -9,6 +9,7 @@
 #include "model/implied.h"
 #include "model/level_names.h"
 #include "model/names.h"
+#include "model/short_branches.h"
 
 #define LONGEST_NEAR_RTT ((duration)20000) /* 20 ms */
 
@@ -208,6 +209,18 @@ static uint32_t count_shared_neighbors(const struct shard_layout *l, domain_id d
 	return n;
 }
 
+static uint32_t count_possible_neighbors(const struct shard_layout *l, domain_id d, uint8_t level,
+                                         size_t except)
+{
+	uint32_t n = 0;
+
+	work_count(WORK_ITEM, l->members.len);
+	for (size_t i = 0; i < l->members.len; i++)
+		if (i != except && l->members.at[i].role != ROLE_BACKUP)
+			n += domains_skip_level_together(l->m, d, l->members.at[i].place, level);
+	return n;
+}
+
 /* Counts the members other than `except` that fail with `d` at a level. Backups don't count. */
 static uint32_t count_neighbors(const struct shard_layout *l, domain_id d, uint8_t level,
                                 size_t except)
@@ -219,6 +232,8 @@ static uint32_t count_neighbors(const struct shard_layout *l, domain_id d, uint8
 
 	if (around == NO_DOMAIN)
 		return 0;
+	if (place_is_hidden(l->m, around))
+		return count_possible_neighbors(l, d, level, except);
 	const bool has_exception = except < l->members.len &&
 	                           l->members.at[except].role != ROLE_BACKUP &&
 	                           domain_contains(l->m, around, l->members.at[except].place);
@@ -275,6 +290,8 @@ static bool can_take(const struct shard_layout *l, const struct replica_edit *ed
 	const bool has_data = edit->role == ROLES || role_info[edit->role].holds_data;
 
 	if (l->room->is_closed[edit->to] || (has_data && l->room->only_witnesses[edit->to]))
+		return false;
+	if (place_is_hidden(l->m, edit->to))
 		return false;
 	if (!domain_contains(l->m, l->within, edit->to) || takes_voter_abroad(l, edit))
 		return false;

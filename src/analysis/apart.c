@@ -178,9 +178,6 @@ static domain_id location_of(const struct apart_index *x, uint32_t shard, uint32
 
 static bool is_unlocated(const struct apart_index *x, domain_id d, uint8_t level)
 {
-	if (x->m->domains[d].level == level && !domain_has_children(x->m, d) &&
-	    domain_is_unknown(x->m, d))
-		return true;
 	for (; x->unlocated.len && d != ROOT; d = x->m->domains[d].parent)
 		if (table_first(&x->unlocated, hash_pair(d, level)) != TABLE_END)
 			return true;
@@ -220,13 +217,6 @@ static void trace_below_level(struct apart_index *x, domain_id d, uint8_t level)
 			add_trace(x, d, IS_IN);
 }
 
-static domain_id known_domain_around(const struct model *m, domain_id d)
-{
-	while (d != ROOT && domain_is_unknown(m, d))
-		d = m->domains[d].parent;
-	return d;
-}
-
 static void trace_topology(struct apart_index *x, domain_id d, uint8_t level)
 {
 	const struct model *m = x->m;
@@ -234,10 +224,12 @@ static void trace_topology(struct apart_index *x, domain_id d, uint8_t level)
 	enum presence presence = MAY_BE_IN;
 
 	if (around == NO_DOMAIN) {
-		around = known_domain_around(m, d);
+		around = domain_known_around(m, d);
 	} else if (is_unlocated(x, d, level)) {
 		trace_below_level(x, d, level);
-		around = domain_is_unknown(m, around) ? known_domain_around(m, around) : ROOT;
+		const domain_id known = domain_known_around(m, around);
+
+		around = known != around ? known : ROOT;
 	} else {
 		presence = IS_IN;
 	}

@@ -6,6 +6,21 @@
 
 #include "base/text.h"
 
+void sb_add_plural(struct strbuf *sb, const char *noun)
+{
+	size_t len = strlen(noun);
+	char last = len ? noun[len - 1] : '\0';
+	bool hisses = last == 's' || last == 'x' || (len > 1 && !strcmp(noun + len - 2, "ch"));
+
+	if (last == 'y' && len > 1 && !strchr("aeiou", noun[len - 2])) {
+		sb_add_clean(sb, noun, len - 1);
+		sb_add(sb, "ies");
+	} else {
+		sb_add_clean(sb, noun, len);
+		sb_add(sb, hisses ? "es" : "s");
+	}
+}
+
 void sb_add_count(struct strbuf *sb, uint64_t n, const char *one, const char *many)
 {
 	if (n == 0)

@@ -28,7 +28,7 @@ static rule_fn *const file_functions[] = {
 	evaluate_redundant_pairs,        /* FL447 */
 };
 static rule_fn *const service_functions[] = {
-	evaluate_spread,          /* FL101 to FL103, FL105, FL106, FL409, FL430 */
+	evaluate_spread,          /* FL101 to FL103, FL105, FL106, FL409, FL422, FL430 */
 	evaluate_apart,           /* FL104, FL105, FL422 */
 	evaluate_survival,        /* FL201 to FL204, FL206, FL301, FL302, FL408, FL410, FL411 */
 	evaluate_pitfalls,        /* FL401 to FL405, FL407 */

@@ -478,4 +478,16 @@ void times_add(const struct check *c, struct times *t,
 /* Reports a missed `rpo` or `rto` (FL301, FL302), or one that can't be checked. */
 void evaluate_time(const struct check *c, const struct time_finding *t);
 
+/* ---- rules/unknown_locations.c ---- */
+
+/* Adds what settles an unknown: a change of the file, or else a command. */
+void add_hint_to_settle(struct strbuf *hint, const struct model *m, const struct unknown *u);
+typedef bool class_meets_spread_fn(const struct check *c, uint32_t class,
+                                   const struct spread_requirement *rule);
+/* Reports the shards that only meet a rule as their places are stated. Returns whether any do. */
+bool report_vague_spread(const struct check *c, const struct spread_requirement *rule,
+                         class_meets_spread_fn *is_met);
+/* Returns whether evaluate_locations() reports a requirement. */
+bool has_location_finding(const struct check *c, const struct survive_requirement *requirement);
+
 #endif

@@ -158,11 +158,14 @@ void identify(const struct check *c, struct finding_text *w, const char *fmt, ..
 	va_end(ap);
 }
 
-/* Appends "az az-1". Fingerprints depend on this wording. */
+/* Appends "az az-1". Fingerprints depend on this wording, in which a domain's depth is its level. */
 static void add_released_place(struct strbuf *sb, const struct model *m, place_id p)
 {
-	sb_add_phrase(sb, m, "{text %s} {place %u}",
-	              p < m->ndomains ? place_level_name(m, p) : "shared domain", p);
+	const char *level = p < m->ndomains ? "root" : "shared domain";
+
+	if (p != ROOT && p < m->ndomains)
+		level = m->levels[domain_written_depth(m, p) - 1];
+	sb_add_phrase(sb, m, "{text %s} {place %u}", level, p);
 }
 
 void identify_places(const struct check *c, struct finding_text *w, const place_id *places,

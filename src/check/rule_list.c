@@ -330,14 +330,13 @@ const struct rule rules[] = {
      "  db: {system: primary-standby, replicas: [pg-1, pg-2]}",
      "List what each app uses in 'needs'. Ignore comments for this code can be removed."},
 	{"FL422", SEVERITY_WARNING, "a requirement that depends on an unknown location",
-     "Domains under 'unknown' may share a location with other replicas of the shard, and losing "
-     "that location would break the requirement. For 'apart_from', a replica on a wider domain "
-     "than the rule's level also has an unknown location. See "
+     "Some replicas may share a domain, which would break the requirement. They are under "
+     "'unknown', their branch skips the level, or they are listed on a wider domain. See "
      "docs/reference/file-format.md#unknown-locations.",
      "topology: {eu-a: [b1], eu-b: [b2], unknown: [b3]}   # b3 may be in eu-a\n"
      "services:\n"
      "  db: {survive: [az], replicas: [b1, b2, b3]}",
-     "Move the domains to their real location in 'topology', or import again with '--topology FILE'."},
+     "Write their real location in 'topology', or import again with '--topology FILE'."},
 	{"FL423", SEVERITY_NOTE, "a setting that doesn't change results",
      "The service's system has no such setting, or faultline doesn't model it and assumes its "
      "usual value. This is also reported for a delayed member without 'lag', and for 'rtt' on a "
@@ -356,7 +355,7 @@ const struct rule rules[] = {
      "  files: {system: s3-crr, replicas: [us, n3]}   # a region and a machine",
      "Place all replicas on domains of the same level, here 'us' and 'eu'."},
 	{"FL425", SEVERITY_WARNING, "a topology that is probably not what was meant",
-     "Each key in 'topology' is a domain, and its depth is its level. A heading such as 'azs' "
+     "Each key in 'topology' is a domain, one level below its parent. A heading such as 'azs' "
      "puts the domains below it one level too deep. A domain whose contents are listed elsewhere "
      "is empty. 'levels' begins with the widest level. If any of these is a mistake, the results "
      "describe the wrong domains.",

@@ -16,12 +16,14 @@
 #include "base/work_meter.h"
 #include "loader/files_p.h"
 #include "loader/hints_p.h"
+#include "loader/inference/inference_p.h"
 #include "loader/left_out_services_p.h"
 #include "loader/loader_p.h"
 #include "loader/mappings_p.h"
 #include "loader/records_p.h"
 #include "loader/rule_attempts_p.h"
 #include "loader/sections/sections_p.h"
+#include "loader/sections/short_branches_p.h"
 #include "loader/system/system_p.h"
 #include "loader/values_p.h"
 #include "model/guessed_levels.h"
@@ -507,6 +509,7 @@ static void read_other_sections(struct loader *l)
 	finish_services(l);
 	read_domains(l);
 	settle_guessed_levels(l);
+	add_unknown_locations(l);
 	collect_unknowns(l);
 	read_links(l);
 	if (!l->source->left_out)
@@ -522,7 +525,7 @@ static void release_loader(struct loader *l)
 	include_root_free(l->include_root);
 	release_systems(l);
 	free_all(l->apart_rules.at, l->rule_attempts.at, l->wrong_shapes.at, l->unknown_services.at,
-	         l->unknown_keys.at, l->leftovers.at);
+	         l->unknown_keys.at, l->leftovers.at, l->named_as_places.at);
 	table_release(&l->referrers);
 	release_cached_exports(l);
 	arena_release(&l->arena);
@@ -563,6 +566,8 @@ struct load_request {
 	const char *const *levels; /* names of the default levels, or NULL for the usual ones */
 	bool assumes_version;
 	struct left_out_services *left_out; /* gets the services that keep it from loading; or NULL */
+	const struct model *reviewed;       /* as in struct loader */
+	bool *ret_is_misread; /* set if the services contradict the levels of short branches; or NULL */
 };
 
 static enum load_result load_once(struct source *source, struct load_request how,
@@ -570,6 +575,7 @@ static enum load_result load_once(struct source *source, struct load_request how
 {
 	struct loader l = {.source = source,
 	                   .default_levels = how.levels,
+	                   .reviewed = how.reviewed,
 	                   .assumes_version = how.assumes_version,
 	                   .top_level = &file_record,
 	                   .service = &service_record,
@@ -593,6 +599,8 @@ static enum load_result load_once(struct source *source, struct load_request how
 			l.builder.model->is_imported = source->is_imported;
 			l.model = model_seal(&l.builder);
 			check_loads(&l);
+			if (how.ret_is_misread && !l.reviewed && !l.errors.count)
+				*how.ret_is_misread = review_short_branches(&l);
 			if (!source->left_out)
 				read_last_sections(&l);
 		}
@@ -621,18 +629,39 @@ void report_errors_besides_version(struct source *source, struct diag_list *diag
 	DIAG_REMOVE(d, diags, d->severity != SEVERITY_ERROR);
 }
 
+/* Loads a file, and again if its services show that a short branch was misread. */
+static enum load_result load_with_levels(struct source *source, const char *const *levels,
+                                         struct diag_list *diags, struct model **ret_model)
+{
+	const size_t earlier = diags->all.len;
+	bool is_misread = false;
+	struct load_request how = {
+		.levels = levels, .reviewed = source->edited_from, .ret_is_misread = &is_misread};
+	enum load_result result = load_once(source, how, diags, ret_model);
+
+	if (result != LOAD_OK || !is_misread)
+		return result;
+	struct model *misread = *ret_model;
+
+	*ret_model = NULL;
+	DIAG_REMOVE(d, diags, (size_t)(d - diags->all.at) >= earlier);
+	how.reviewed = misread;
+	result = load_once(source, how, diags, ret_model);
+	model_free(misread);
+	return result;
+}
+
 /* Without 'levels', loads the file again if the names of its domains say which levels they are. */
 enum load_result load_model(struct source *source, struct diag_list *diags,
                             struct model **ret_model)
 {
-	enum load_result result = load_once(source, (struct load_request){0}, diags, ret_model);
+	enum load_result result = load_with_levels(source, NULL, diags, ret_model);
 	CLEANUP(arena_release) struct arena arena = {0};
 	const char **levels = result == LOAD_OK ? levels_guess(*ret_model, &arena) : NULL;
 	CLEANUP(diag_release) struct diag_list same_diags = {.cap = 1};
 	struct model *better;
 
-	if (levels && load_once(source, (struct load_request){.levels = levels}, &same_diags,
-	                        &better) == LOAD_OK) {
+	if (levels && load_with_levels(source, levels, &same_diags, &better) == LOAD_OK) {
 		model_free(*ret_model);
 		*ret_model = better;
 	}

@@ -32,8 +32,6 @@
 
 struct field;
 
-typedef VEC(domain_id) domain_list;
-
 /* An entry of `needs`, until all services are known. */
 struct raw_need {
 	uint32_t service; /* the service that has the dependency */
@@ -137,6 +135,9 @@ struct loader {
 	struct table siblings;                  /* maps parent and name to a domain */
 	/* position of the first domain at each level; line 0 if there is none */
 	struct src_pos first_at_level[MAX_LEVELS + 2];
+	const struct model
+		*reviewed;               /* an earlier load, with the `evidence` for each domain; or NULL */
+	domain_list named_as_places; /* domains to which a replica gives a wider level: {zone: fra} */
 	VEC(struct shared_draft) shared;
 	VEC(struct load_entry) load_entries;
 	struct load_entry load_entry; /* for the attributes that are being read */

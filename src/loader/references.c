@@ -239,6 +239,16 @@ static unsigned level_of_domain_named(const struct loader *l, const char *text, 
 	return m->domains[place].level;
 }
 
+static bool is_kind_of_shared_domain(const struct model *m, const char *text, size_t len)
+{
+	const str_id kind = str_find(m->strings, text, len);
+
+	ARRAY_EACH(shared, m->shared, m->nshared)
+		if (kind && shared->kind == kind)
+			return true;
+	return false;
+}
+
 uint8_t find_level(struct loader *l, const char *text, size_t len, struct src_pos pos)
 {
 	const struct model *m = l->builder.model;
@@ -248,6 +258,9 @@ uint8_t find_level(struct loader *l, const char *text, size_t len, struct src_po
 		return (uint8_t)level;
 	if (len == 6 && !memcmp(text, "shared", 6))
 		return LEVEL_SHARED;
+	/* an import renames columns such as "site" and "host", and the file can't know to what */
+	if (l->imported_levels.n && !l->levels_pos.line && level_meant(m, text, len))
+		return (uint8_t)level_meant(m, text, len);
 	CLEANUP(sb_release) struct strbuf all = {0};
 	const char *name = load_shown_name(&l->errors, text, len);
 	struct did_you_mean s = did_you_mean_begin(name);
@@ -264,6 +277,8 @@ uint8_t find_level(struct loader *l, const char *text, size_t len, struct src_po
 		add_note(l, d, "it is a domain; a requirement is about every domain of a level");
 	if (meant)
 		add_hint(l, d, "did you mean '%s'?", m->levels[meant - 1]);
+	else if (is_kind_of_shared_domain(m, text, len))
+		add_hint(l, d, "write 'shared', which stands for each shared domain of any kind");
 	else if (s.best)
 		load_error_suggest(&l->errors, d, &s);
 	else if (m->default_levels)

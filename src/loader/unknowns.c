@@ -7,7 +7,6 @@
 #include "base/messages.h"
 #include "loader/loader_p.h"
 #include "loader/references_p.h"
-#include "model/names.h"
 
 /* ---- stated unknowns ---- */
 
@@ -172,29 +171,6 @@ static void list_stated(struct loader *l, const struct stated_unknown *stated)
 	vec_push(&l->unknowns, d);
 }
 
-/* Machines below a domain called `unknown` can be in any other domain of its level. */
-static void list_unknown_location(struct loader *l, domain_id unknown)
-{
-	struct model *m = l->builder.model;
-	const char *level = m->levels[m->domains[unknown].level - 1];
-	domain_id first = unknown;
-
-	while (domain_has_children(m, first))
-		first++;
-	bool has_one = m->domains[unknown].end == first + 1;
-	struct unknown d = {
-		.id = arena_printf(&m->arena, "unknown-%s", level),
-		.text = arena_printf(&m->arena, "the %s of %s%s is unknown", level, place_name(m, first),
-		                     has_one ? "" : " and other machines"),
-		.fix = "add their locations to the topology, or import them with --topology",
-		.interpretation = INTERPRET_LOCATION, .is_plausible = true, .service = NO_SERVICE,
-		.level = m->domains[unknown].level, .need.service = NO_SERVICE,
-		.pos = m->domains[unknown].pos,
-	};
-	add_machines(&m->arena, &d, &unknown, 1);
-	vec_push(&l->unknowns, d);
-}
-
 /* Settings come after the other unknowns of their service, because they matter least. */
 static int by_service(const void *a, const void *b)
 {
@@ -210,9 +186,6 @@ void collect_unknowns(struct loader *l)
 	VEC_EACH(stated, &l->stated_unknowns)
 		if (!stated->is_withdrawn || stated->is_repeated)
 			list_stated(l, stated);
-	for (domain_id d = 1; d < m->ndomains && !l->errors.count; d++)
-		if (domain_has_children(m, d) && domain_is_unknown(m, d))
-			list_unknown_location(l, d);
 	vec_sort(&l->unknowns, by_service);
 	m->nunknowns = (uint32_t)l->unknowns.len;
 	m->unknowns = ARENA_COPY(&m->arena, &l->unknowns);

@@ -10,6 +10,7 @@
 #include "model/build.h"
 #include "model/level_names.h"
 #include "model/names.h"
+#include "model/telling_names.h"
 
 /* Marks the levels that the quorums of a service count by, and that of its relays. */
 static void mark_counted_levels(const struct model *m, const struct service *sv,
@@ -67,97 +68,14 @@ uint32_t levels_deepest_path(const struct model *m, domain_id ret[MAX_LEVELS + 1
 
 	while (depth && !m->level_count[depth])
 		depth--;
-	while (d < m->ndomains && m->domains[d].level != depth)
-		d++;
+	for (domain_id other = 1, longest = 0; other < m->ndomains && longest < depth; other++)
+		if (m->domains[other].level == depth && domain_written_depth(m, other) > longest) {
+			d = other;
+			longest = domain_written_depth(m, d);
+		}
 	for (uint32_t level = depth; level; level--, d = m->domains[d].parent)
 		ret[level] = d;
 	return depth;
-}
-
-/* Returns whether a name contains a word: "rack" is in eu-rack-7 and Rack7, but not in tracker. */
-static bool has_word(const char *name, const char *word)
-{
-	size_t len = strlen(word);
-
-	for (const char *at = name; len && *at; at++)
-		if (!ascii_ncasecmp(at, word, len) && (at == name || !ascii_is_letter(at[-1])) &&
-		    !ascii_is_letter(at[len]))
-			return true;
-	return false;
-}
-
-/* Returns whether a name looks like a zone of a cloud provider: us-east-1a, europe-west1-b. */
-static bool is_cloud_zone(const char *name)
-{
-	size_t len = strlen(name);
-	size_t digit = len > 3 && name[len - 2] == '-' ? len - 3 : len - 2;
-
-	return len > 3 && strchr(name, '-') && ascii_is_letter(*name) &&
-	       ascii_is_letter(name[len - 1]) && ascii_is_digit(name[digit]);
-}
-
-/* Returns whether a domain is the widest on its path with a word: "dc" says nothing in dc1-r1. */
-static bool introduces_word(const struct model *m, domain_id d, const char *word)
-{
-	for (domain_id up = m->domains[d].parent; up != ROOT; up = m->domains[up].parent)
-		if (has_word(str_text(m->strings, m->domains[up].name), word))
-			return false;
-	return has_word(str_text(m->strings, m->domains[d].name), word);
-}
-
-static bool is_widest_cloud_zone(const struct model *m, domain_id d)
-{
-	for (domain_id up = m->domains[d].parent; up != ROOT; up = m->domains[up].parent)
-		if (is_cloud_zone(place_name(m, up)))
-			return false;
-	return is_cloud_zone(place_name(m, d));
-}
-
-/*
- * Returns whether the name of a domain contains the name of a level, or another common name of it.
- */
-static bool has_name_of_level(const struct model *m, domain_id d, const char *level)
-{
-	static const char *const alike[][8] = {
-		{"az", "zone", "azs", "zones", "availability-zone"},
-		{"dc", "datacenter", "datacentre", "site"},
-		{"node", "host", "server", "machine", "vm", "broker"},
-	};
-
-	if (introduces_word(m, d, level))
-		return true;
-	for (size_t i = 0; i < COUNT_OF(alike); i++) {
-		bool is_it = false, has = i == 0 && is_widest_cloud_zone(m, d);
-
-		for (size_t k = 0; k < COUNT_OF(alike[i]) && alike[i][k]; k++) {
-			is_it |= !ascii_casecmp(level, alike[i][k]);
-			has |= introduces_word(m, d, alike[i][k]);
-		}
-		if (is_it)
-			return has;
-	}
-	return false;
-}
-
-/*
- * Returns whether a name looks like that of a machine: node-7, n1, or pg-2 if a service is called
- * 'pg'.
- */
-static bool is_machine_name(const struct model *m, domain_id d)
-{
-	const char *name = place_name(m, d);
-	size_t len = strlen(name), word;
-
-	while (len && ascii_is_digit(name[len - 1]))
-		len--;
-	word = len && strchr("-_.", name[len - 1]) ? len - 1 : len;
-	bool found = has_name_of_level(m, d, "node") || (word == 1 && strchr("nN", *name) && name[len]);
-	for (uint32_t i = 0; i < m->nservices && name[len] && !found; i++) {
-		const char *service = str_text(m->strings, m->services[i].name);
-
-		found = strlen(service) == word && !ascii_ncasecmp(service, name, word);
-	}
-	return found;
 }
 
 void levels_find_right(const struct model *m, uint8_t ret[MAX_LEVELS + 1])
@@ -170,14 +88,14 @@ void levels_find_right(const struct model *m, uint8_t ret[MAX_LEVELS + 1])
 		const char *called = m->levels[level - 1];
 
 		for (uint8_t other = 1; other <= depth; other++)
-			if (has_name_of_level(m, path[other], called))
+			if (domain_is_named_for_level(m, path[other], called))
 				ret[level] = other;
-		if (has_name_of_level(m, path[level], called))
+		if (domain_is_named_for_level(m, path[level], called))
 			ret[level] = 0;
 	}
 	/* without 'levels', machines can be where zones are looked for */
 	for (uint32_t level = 2; level <= depth && m->default_levels; level++)
-		if (!ret[level] && is_machine_name(m, path[level]) &&
+		if (!ret[level] && domain_is_named_as_machine(m, path[level]) &&
 		    strcmp(m->levels[level - 1], "node") != 0)
 			ret[level] = (uint8_t)(level - 1);
 }
@@ -206,7 +124,8 @@ static bool names_level(const struct model *m, domain_id d, uint8_t level)
 {
 	const char *called = m->levels[level - 1];
 
-	return has_name_of_level(m, d, called) || (!strcmp(called, "node") && is_machine_name(m, d));
+	return domain_is_named_for_level(m, d, called) ||
+	       (!strcmp(called, "node") && domain_is_named_as_machine(m, d));
 }
 
 /* Returns whether a domain inside another is named as usual for a level: rack r1, or az eu-a. */
@@ -218,7 +137,7 @@ static bool suggests_level(const struct model *m, domain_id d, uint8_t level)
 	if (m->domains[d].level == 1)
 		return false;
 	if (!strcmp(called, "rack"))
-		return ascii_lower(name[0]) == 'r' && ascii_is_digit(name[1]);
+		return name_is_numbered_rack(name);
 	return !strcmp(called, "az") && suffix && ascii_is_letter(suffix[1]) && !suffix[2];
 }
 
@@ -326,20 +245,6 @@ const char **levels_guess(const struct model *m, struct arena *arena)
 
 /* ---- other readings of a guess ---- */
 
-/* Returns whether a name looks like a region of a cloud provider: us-east-1, europe-west1. */
-static bool is_cloud_region(const char *name)
-{
-	static const char *const directions[] = {"east",      "west",      "north",
-	                                         "south",     "central",   "northeast",
-	                                         "northwest", "southeast", "southwest"};
-	const char *rest = strchr(name, '-');
-
-	ARRAY_EACH(direction, directions, rest ? COUNT_OF(directions) : 0)
-		if (has_word(rest, *direction))
-			return ascii_is_digit(name[strlen(name) - 1]);
-	return false;
-}
-
 bool level_is_guessed(const struct model *m, unsigned level)
 {
 	domain_id path[MAX_LEVELS + 1];
@@ -347,7 +252,8 @@ bool level_is_guessed(const struct model *m, unsigned level)
 
 	if (level > depth || depth == USUAL_LEVELS || names_level(m, path[level], (uint8_t)level))
 		return false;
-	return strcmp(m->levels[level - 1], "region") || !is_cloud_region(place_name(m, path[level]));
+	return strcmp(m->levels[level - 1], "region") ||
+	       !name_is_cloud_region(place_name(m, path[level]));
 }
 
 void reading_list_names(level_reading reading, const char *ret[USUAL_LEVELS])

@@ -52,6 +52,13 @@ const char *level_usual_name(const char *name)
 	return name;
 }
 
+const char *level_noun(const char *name)
+{
+	if (!strcmp(name, "az"))
+		return "AZ";
+	return strcmp(name, "dc") ? name : "datacenter";
+}
+
 static unsigned level_called(const struct model *m, const char *name)
 {
 	for (uint32_t i = 0; i < m->nlevels; i++)
@@ -134,6 +141,18 @@ unsigned level_of_system(const struct model *m, const char *name)
 	return zones > 1 && level_has_unknown_kind(m, zones - 1) ? zones - 1 : 0;
 }
 
+unsigned level_of_all_machines(const struct model *m)
+{
+	const unsigned last = m->nlevels;
+
+	for (unsigned level = 1; level <= last; level++)
+		if (level_means(m, level, "node") || names_machine(m->levels[level - 1]))
+			return level;
+	return last > 1 && level_has_unknown_kind(m, last) && !level_means(m, last - 1, "region") ?
+	           last :
+	           0;
+}
+
 domain_id domain_machine(const struct model *m, domain_id d)
 {
 	const unsigned machines = level_meant(m, "node", 4);
@@ -149,8 +168,19 @@ bool domain_is_machine_or_part(const struct model *m, domain_id d)
 		return level && level >= machines;
 	if (names_machine(m->levels[level - 1]))
 		return true;
+	if (level < m->nlevels && m->level_count[level + 1])
+		return false;
 	return level > 1 && !domain_has_children(m, d) && !has_usual_name(m->levels[level - 1]) &&
 	       !level_means(m, level - 1, "region");
+}
+
+bool domain_is_bare(const struct model *m, domain_id d)
+{
+	const unsigned level = m->domains[d].level;
+
+	if (domain_has_children(m, d) || level == m->nlevels || !m->level_count[level + 1])
+		return false;
+	return !domain_is_machine_or_part(m, d);
 }
 
 bool domain_is_disk(const struct model *m, domain_id d)

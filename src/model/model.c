@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/amount.h"
 #include "base/bisect.h"
 #include "base/mem.h"
 #include "model/model_p.h"
@@ -33,6 +34,20 @@ const char *const need_mode_names[NEED_MODES + 1] = {
 
 const char *const target_names[TARGETS] = {
 	[TARGET_WRITES] = "writes", [TARGET_READS] = "reads", [TARGET_DATA] = "data",
+};
+
+const struct attributes attributes_unset = {
+	.down = -1,
+	.mtbf = DURATION_NONE,
+	.mttr = DURATION_NONE,
+	.rtt = DURATION_NONE,
+	.bandwidth = AMOUNT_NONE,
+	.price = AMOUNT_NONE,
+	.capacity = AMOUNT_NONE,
+	.used = AMOUNT_NONE,
+	.load = AMOUNT_NONE,
+	.load_share = AMOUNT_NONE,
+	.max_load = AMOUNT_NONE,
 };
 
 void model_free(struct model *m)
@@ -83,6 +98,24 @@ domain_id domain_at_level(const struct model *m, domain_id d, unsigned level)
 	return d;
 }
 
+unsigned domain_written_depth(const struct model *m, domain_id d)
+{
+	unsigned depth = 0;
+
+	for (; d != ROOT; d = domain_written_parent(m, d))
+		depth++;
+	return depth;
+}
+
+uint32_t level_count_written(const struct model *m, unsigned level)
+{
+	uint32_t n = 0;
+
+	ARRAY_EACH(d, m->domains, m->ndomains)
+		n += d->level == level && !d->is_hidden;
+	return n;
+}
+
 uint8_t model_lowest_level(const struct model *m)
 {
 	uint8_t level = (uint8_t)m->nlevels;
@@ -126,10 +159,12 @@ struct attributes place_attributes(const struct model *m, place_id p)
 {
 	if (p >= m->ndomains)
 		return m->shared[p - m->ndomains].attributes;
+	const struct attributes *of_level = m->domains[p].is_hidden ?
+	                                        &attributes_unset :
+	                                        &m->level_attributes[m->domains[p].level];
 	const struct domain_attributes *own = m->nown_attributes
 		? bsearch(&p, m->own_attributes, m->nown_attributes, sizeof(*own), bisect_compare) : NULL;
-	return own ? merge_attributes(m->level_attributes[m->domains[p].level], &own->attributes)
-	           : m->level_attributes[m->domains[p].level];
+	return own ? merge_attributes(*of_level, &own->attributes) : *of_level;
 }
 
 const struct scenario *scenario_named(const struct model *m, const char *name)

@@ -117,7 +117,7 @@ static bool has_ancestors_named(const struct model *m, const struct ref *r, doma
 	uint32_t left = r->nparts - 1;
 
 	while (left > 0 && d != ROOT) {
-		d = m->domains[d].parent;
+		d = domain_written_parent(m, d);
 		left -= m->domains[d].name == r->parts[left - 1];
 	}
 	return left == 0;
@@ -177,8 +177,12 @@ static void add_examples(struct strbuf *sb, const struct model *m)
 			left--;
 		}
 	}
-	if (listed && listed < m->ndomains - 1)
-		sb_addf(sb, " and %u more", (unsigned)(m->ndomains - 1 - listed));
+	uint32_t written = 0;
+
+	for (unsigned level = 1; level <= m->nlevels; level++)
+		written += level_count_written(m, level);
+	if (listed && listed < written)
+		sb_addf(sb, " and %u more", (unsigned)(written - listed));
 }
 
 struct name_error place_resolve_why(const struct model *m, const char *ref, size_t len,

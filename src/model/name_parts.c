@@ -29,7 +29,7 @@ bool name_has_part(const char *name, const char *typed, bool anywhere)
 /* Returns whether ancestors of `d` have the words of a path, in their order. Changes `path`. */
 static bool is_below(const struct model *m, domain_id d, char *path, bool anywhere)
 {
-	while (*path && (d = m->domains[d].parent) != ROOT) {
+	while (*path && (d = domain_written_parent(m, d)) != ROOT) {
 		char *slash = strrchr(path, '/');
 
 		if (name_has_part(place_name(m, d), slash ? slash + 1 : path, anywhere))
@@ -57,7 +57,7 @@ void sb_add_places_with_part(struct strbuf *sb, const struct model *m, const cha
 
 	for (int anywhere = 0; anywhere < 2 && *typed && !found.len; anywhere++)
 		for (place_id p = ROOT + 1; p < m->ndomains + m->nshared; p++)
-			if (place_has_part(m, p, typed, anywhere))
+			if (!place_is_hidden(m, p) && place_has_part(m, p, typed, anywhere))
 				vec_push(&found, p);
 	for (size_t i = 0; i < found.len && i < MAX_CANDIDATES_LISTED; i++) {
 		CLEANUP(sb_release) struct strbuf name = {0};

@@ -1,12 +1,16 @@
 /* unknowns - looks up, adds and settles the unknowns of a model */
 #include "model/unknowns.h"
 
+#include <stdlib.h>
 #include <string.h>
 
+#include "base/bisect.h"
 #include "base/glob.h"
 #include "model/assumed_setting.h"
 #include "model/model.h"
+#include "model/names.h"
 #include "model/service.h"
+#include "model/topology.h"
 
 const char *const interpretation_names[INTERPRETATIONS] = {
 	[INTERPRET_NONE] = "none",         [INTERPRET_STATE] = "state",
@@ -94,6 +98,53 @@ const struct assumed_setting *service_setting_that_limits_reads(const struct mod
 }
 
 /* A file has no other mark for it than the ID, and PostgreSQL's is a released one. */
+bool unknown_has_machine_around(const struct model *m, const struct unknown *u, domain_id d)
+{
+	for (; d != ROOT && u->nmachines; d = m->domains[d].parent)
+		if (bsearch(&d, u->machines, u->nmachines, sizeof(d), bisect_compare))
+			return true;
+	return false;
+}
+
+domain_id unknown_area(const struct model *m, const struct unknown *u, domain_id machine)
+{
+	domain_id above = m->domains[machine].parent;
+
+	while (above != ROOT && m->domains[above].level >= u->level)
+		above = m->domains[above].parent;
+	return domain_known_around(m, above);
+}
+
+bool unknown_can_be_in(const struct model *m, const struct unknown *u, domain_id machine,
+                       place_id p)
+{
+	uint32_t n;
+	const domain_id *domains = place_domains(m, &p, &n);
+
+	if (place_covers(m, p, machine))
+		return false;
+	if (u->level == LEVEL_SHARED)
+		return p >= m->ndomains;
+	const domain_id area = unknown_area(m, u, machine);
+
+	if (u->is_skipped_level && (!place_is_hidden(m, p) || domain_written_parent(m, p) != area))
+		return false;
+	if (p >= m->ndomains && m->shared[p - m->ndomains].apart)
+		return false;
+	ARRAY_EACH(d, domains, n)
+		if (m->domains[*d].level == u->level && domain_contains(m, area, *d))
+			return true;
+	return false;
+}
+
+const struct unknown *service_unknown_machines(const struct model *m, uint32_t service)
+{
+	UNKNOWNS_EACH(u, m, service)
+	if (u->interpretation == INTERPRET_PLACE && !u->level && unknown_is_open(u))
+		return u;
+	return NULL;
+}
+
 bool unknown_is_split_brain(const struct unknown *u)
 {
 	return u->interpretation == INTERPRET_MORE && u->is_listed && u->text &&

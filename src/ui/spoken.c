@@ -51,15 +51,17 @@ static void add_domains(struct strbuf *sb, struct ui *ui, int rows)
 {
 	const struct domain *all = ui->m->domains;
 	place_id at = ui_place_in(ui, VIEW_DOMAINS);
-	domain_id parent = at < ui->m->ndomains && at != ROOT ? all[at].parent : ROOT;
+	domain_id parent = at < ui->m->ndomains && at != ROOT ? domain_written_parent(ui->m, at) : ROOT;
 	CLEANUP(pane_release) struct pane damage = {.width = UI_MAX_W};
 
 	if (at != NO_PLACE)
 		add_place(sb, ui, at, "Selected: ");
 	if (at < ui->m->ndomains && at != ROOT)
-		for (domain_id d = at + 1; d < all[at].end && rows > 0; d = all[d].end, rows--)
+		for (domain_id d = place_written(ui->m, at + 1); d < all[at].end && rows > 0;
+		     d = place_written(ui->m, all[d].end), rows--)
 			add_place(sb, ui, d, "Inside: ");
-	for (domain_id d = parent + 1; d < all[parent].end && rows > 0; d = all[d].end, rows--)
+	for (domain_id d = place_written(ui->m, parent + 1); d < all[parent].end && rows > 0;
+	     d = place_written(ui->m, all[d].end), rows--)
 		if (d != at)
 			add_place(sb, ui, d, "");
 	for (uint32_t i = 0; parent == ROOT && i < ui->m->nshared && rows > 0; i++, rows--)

@@ -296,7 +296,6 @@
     - run: check topics.txt brokers.txt
       exit: 0
       facts: |
-        verdict: can't tell
         printed: note[FL098] warning[FL201] warning[FL422]
         files: file="topics.txt brokers.txt"
             now={down=/unknown/broker-13 writes=0 reads=0 data=0 next={writes={groups=2 domain=/hall-2/broker-12}}}
@@ -320,7 +319,7 @@
           diagnostics: code=FL098 severity=note file=topics.txt
           diagnostics: code=FL422 severity=warning file=topics.txt line=2 column=9 service=kafka-min2 group=orders-0
           diagnostics: code=FL422 severity=warning file=topics.txt line=3 column=9 service=kafka-min2 group=orders-1
-          services: name=kafka-min2 groups=3 tolerance={writes={rack=1 broker=1} reads={rack=2 broker=2} data={rack=2 broker=2}}
+          services: name=kafka-min2 groups=3 tolerance={writes={rack=0 broker=1} reads={rack=1 broker=2} data={rack=1 broker=2}}
       mentions: |
         heal | orders-0 | 2 orders-0 orders-1 | broker-13 unknown | broker-13 unknown | kafka-min2 | kafka-min2 9s
       says: |
@@ -341,7 +340,7 @@
         broker-13 | broker-12 2 | 1 broker-11 | orders-0 | 2 orders-0 orders-1 | 1 3 2 | broker-12 broker-13 | kafka-min2
       says: |
         after 'drain broker-12': writes stop for 2 shards
-        failed: 1 of 2 requirements is missed (1 in doubt, 1 other error)
+        failed: 1 of 2 requirements is missed (1 other error)
     # placement files keep their meaning
     - run: check brokers.txt cluster.yaml topics.txt --quiet
       exit: 0

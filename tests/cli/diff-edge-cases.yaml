@@ -824,7 +824,7 @@
   run: diff old.yaml new.yaml
   exit: 0
   says: |
-    new.yaml is better than old.yaml
+    new.yaml is neither worse nor better than old.yaml
 
 - name: diff-apart-from-removed
   why: Both services are still there, so the rule was relaxed.
@@ -1026,7 +1026,7 @@
     'db' stops if zone b fails and, after the repair, a1 fails
 
 - name: diff-replicas-on-racks-and-their-datacenter
-  why: The tolerance counts each node once, although replicas are on nested domains.
+  why: The replicas on rd and on its datacenter can be on one node.
   files:
     old.yaml: |
       faultline: 1
@@ -1041,10 +1041,10 @@
       services:
         db: {system: glusterfs, replicas: [rb, rd, b]}
   run: diff old.yaml new.yaml
-  exit: 0
+  exit: 1
   says: |
-    new.yaml is better than old.yaml
-    db node failures survived (data) 2 3
+    new.yaml is worse than old.yaml
+    node failures survived (data)
 
 - name: diff-same-code-for-two-services
   why: Findings are grouped by code and service.

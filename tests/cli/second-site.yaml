@@ -575,7 +575,7 @@
     verdict: passed
     files: file=case.yaml
       diagnostics: code=FL420 severity=note line=5 column=3 service=log
-      services: name=log groups=1 tolerance={writes={region=0 zone=2} reads={region=0 zone=2} data={region=0 zone=2}}
+      services: name=log groups=1 tolerance={writes={region=0 zone=0} reads={region=0 zone=0} data={region=0 zone=0}}
 
 - name: second-site-mirrormaker-zero
   why: "Misses its objectives: asynchronous, RPO 0."
@@ -600,7 +600,7 @@
       diagnostics: code=FL301 severity=error line=5 column=78 service=log group=log domains=/east
         advice: kind=accept
           edits: do=set service=log key=rpo value=1s
-      services: name=log groups=1 tolerance={writes={region=0 zone=2} reads={region=0 zone=2} data={region=0 zone=2}}
+      services: name=log groups=1 tolerance={writes={region=0 zone=0} reads={region=0 zone=0} data={region=0 zone=0}}
 
 - name: second-site-warm-secrets
   why: "Misses its objectives: Vault exists only in the lost site."
@@ -740,7 +740,7 @@
     verdict: passed
     files: file=case.yaml
       diagnostics: code=FL429 severity=note line=5 column=3 service=db
-      services: name=db groups=1 tolerance={writes={region=0 zone=2} reads={region=0 zone=2} data={region=0 zone=2}}
+      services: name=db groups=1 tolerance={writes={region=0 zone=0} reads={region=0 zone=0} data={region=0 zone=0}}
 
 - name: second-site-rbd
   why: "Meets its objectives: journal mirroring, forced promotion."
@@ -756,7 +756,7 @@
     verdict: passed
     files: file=case.yaml
       diagnostics: code=FL429 severity=note line=5 column=3 service=rbd
-      services: name=rbd groups=1 tolerance={writes={region=0 zone=2} reads={region=0 zone=2} data={region=0 zone=2}}
+      services: name=rbd groups=1 tolerance={writes={region=0 zone=0} reads={region=0 zone=0} data={region=0 zone=0}}
 
 - name: second-site-consul-local
   why: "Misses its objectives: snapshots are kept in the lost site."

@@ -524,11 +524,11 @@
           live     INTEGER  1 if it takes part; with replication_factor, if the machine is up
           present  INTEGER  1 if its data still exists
           leader   INTEGER  1 if it is the leader of the shard, or was the last one
-          region   TEXT     path of its region; NULL if placed above that level
-          az       TEXT     path of its az; NULL if placed above that level
-          dc       TEXT     path of its dc; NULL if placed above that level
-          rack     TEXT     path of its rack; NULL if placed above that level
-          node     TEXT     path of its node; NULL if placed above that level
+          region   TEXT     path of its region; NULL if it has none
+          az       TEXT     path of its az; NULL if it has none
+          dc       TEXT     path of its dc; NULL if it has none
+          rack     TEXT     path of its rack; NULL if it has none
+          node     TEXT     path of its node; NULL if it has none
 
         outcomes: outcomes(actions): state of each shard after the actions
           grp       INTEGER  the shard
@@ -717,10 +717,10 @@
             {"name": "live", "type": "INTEGER", "about": "1 if it takes part; with replication_factor, if the machine is up", "argument": false},
             {"name": "present", "type": "INTEGER", "about": "1 if its data still exists", "argument": false},
             {"name": "leader", "type": "INTEGER", "about": "1 if it is the leader of the shard, or was the last one", "argument": false},
-            {"name": "az", "type": "TEXT", "about": "path of its az; NULL if placed above that level", "argument": false},
-            {"name": "datacenter", "type": "TEXT", "about": "path of its datacenter; NULL if placed above that level", "argument": false},
-            {"name": "rack", "type": "TEXT", "about": "path of its rack; NULL if placed above that level", "argument": false},
-            {"name": "node", "type": "TEXT", "about": "path of its node; NULL if placed above that level", "argument": false}]},
+            {"name": "az", "type": "TEXT", "about": "path of its az; NULL if it has none", "argument": false},
+            {"name": "datacenter", "type": "TEXT", "about": "path of its datacenter; NULL if it has none", "argument": false},
+            {"name": "rack", "type": "TEXT", "about": "path of its rack; NULL if it has none", "argument": false},
+            {"name": "node", "type": "TEXT", "about": "path of its node; NULL if it has none", "argument": false}]},
           {"name": "outcomes", "about": "outcomes(actions): state of each shard after the actions", "columns": [
             {"name": "grp", "type": "INTEGER", "about": "the shard", "argument": false},
             {"name": "status", "type": "TEXT", "about": "ok, degraded, at-risk, write-only, read-only, stale, down or split", "argument": false},

@@ -266,6 +266,7 @@ void estate_make(struct estate *e, struct rng *r)
 	for (uint32_t service = 0; service < e->nservices; service++)
 		for (enum estate_key key = 0; key < ESTATE_KEYS; key++)
 			estate_change(e, service, key, r);
+	e->is_uneven = rng_percent(r, 30);
 }
 
 void estate_doubt_setting(struct estate *e, struct rng *r, struct estate *ret_worse)
@@ -292,7 +293,8 @@ static void add_topology(struct strbuf *sb, const struct estate *e)
 		sb_addf(sb, "%s%s: [%s%s]", i ? ", " : "", of_r1[i][0], of_r1[i][1],
 		        strcmp(of_r1[i][0], e->zone_of_x1) ? "" : ", x1");
 	sb_add(sb, strcmp(e->zone_of_x1, "unknown") ? "}\n" : ", unknown: [x1]}\n");
-	sb_addf(sb, "  r2: {d: [d1, d2]}\n%s%s", *e->shared ? "shared:\n" : "", e->shared);
+	sb_add(sb, e->is_uneven ? "  r2: [d, d1, d2]\n" : "  r2: {d: [d1, d2]}\n");
+	sb_addf(sb, "%s%s", *e->shared ? "shared:\n" : "", e->shared);
 }
 
 void sb_add_estate(struct strbuf *sb, const struct estate *e)

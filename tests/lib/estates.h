@@ -1,7 +1,7 @@
 /*
  * estates - random placements of the built-in systems, with each kind of requirement
  *
- * The topology is fixed, and small enough to try every failure:
+ * The topology has few forms, and is small enough to try every failure:
  *
  *	r1: {a: [a1, a2], b: [b1, b2], c: [c1, x1]}, r2: {d: [d1, d2]}
  *
@@ -40,6 +40,7 @@ struct estate {
 	char keys[ESTATE_SERVICES][ESTATE_KEYS][ESTATE_TEXT];
 	char shared[ESTATE_TEXT]; /* the power feed `feed` and the network `switch`, if it has them */
 	char doubt[ESTATE_TEXT];  /* the keys of the only entry in `doubts`, or "" */
+	bool is_uneven;           /* d1 and d2 have no zone, and d is only a name */
 	const char *zone_of_x1;   /* a zone of r1, or "unknown" */
 };
 

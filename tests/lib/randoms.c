@@ -157,6 +157,9 @@ const char *const plan_levels[PLAN_LEVELS] = {"region", "az", "rack", "node"};
 static void add_domains(struct plan *p, struct rng *r, uint32_t parent, uint32_t level)
 {
 	uint32_t children = 1 + rng_below(r, level == 1 ? 4 : 3);
+	/* in deep trees, some branches end with several leaves, which become machines */
+	const bool is_short = p->nlevels == PLAN_LEVELS && level > 1 && parent >= level &&
+	                      parent % 3 == 0;
 
 	for (uint32_t i = 0; i < children && p->ndomains < PLAN_DOMAINS; i++) {
 		uint32_t d = p->ndomains++;
@@ -164,7 +167,7 @@ static void add_domains(struct plan *p, struct rng *r, uint32_t parent, uint32_t
 		p->domains[d].parent = parent;
 		p->domains[d].level = level;
 		/* the first branch has all levels; others can end early */
-		if (level < p->nlevels && (d + 1 == level || rng_percent(r, 80)))
+		if (level < p->nlevels && !is_short && (d + 1 == level || rng_percent(r, 80)))
 			add_domains(p, r, d, level + 1);
 	}
 }
@@ -687,13 +690,27 @@ static void sb_add_capacities(struct strbuf *sb, const struct plan *p)
 	}
 }
 
+/* Returns whether the children of a domain are written as a list, which makes them machines. */
+static bool is_short_branch(const struct plan *p, uint32_t parent)
+{
+	if (parent == TOP || parent % 4 == 0) /* some leaves stay domains that are only a name */
+		return false;
+	for (uint32_t d = parent + 1; d < p->ndomains; d++)
+		if (p->domains[d].parent == parent && has_children_there(p, d))
+			return false;
+	return true;
+}
+
 static void sb_add_topology(struct strbuf *sb, const struct plan *p)
 {
 	for (uint32_t d = 0; d < p->ndomains; d++) {
 		if (!is_there(p, d))
 			continue;
 		sb_repeat(sb, "  ", p->domains[d].level);
-		sb_addf(sb, "d%u:%s\n", d, has_children_there(p, d) ? "" : " {}");
+		if (is_short_branch(p, p->domains[d].parent))
+			sb_addf(sb, "- d%u\n", d);
+		else
+			sb_addf(sb, "d%u:%s\n", d, has_children_there(p, d) ? "" : " {}");
 	}
 	sb_add_shared(sb, p);
 	sb_add_capacities(sb, p);

@@ -46,7 +46,8 @@ class Placement:
         found = [("", self.topology)]
         for _ in range(LEVELS.index(level) + 1):
             found = [(f"{path}/{name}", inner) for path, children in found for name, inner in children.items()]
-        return [path for path, _ in found]
+        without_zone = [f"/{region}/{name}" for region, inner in self.topology.items() for name in inner if "-vm" in name]
+        return [path for path, _ in found if path not in without_zone] + (without_zone if level == "node" else [])
 
     def add_domain(self, parent: str) -> str:
         children = self.topology
@@ -102,10 +103,12 @@ def random_requirements(rng: random.Random) -> dict[str, str]:
 def random_placement(rng: random.Random, system: str) -> Placement:
     topology: Json = {region: {region + az: {f"{region}{az}{i}": {} for i in (1, 2, 3)} for az in "abc"[:rng.choice([2, 3, 3])]}
                       for region in ["us", "eu", "ap"][:rng.randint(1, 3)]}
+    if len(topology.get("eu", {})) == 2:  # a short branch
+        topology["eu"] = {f"eu-vm{i}": {} for i in (1, 2, 3)}
     placement = Placement(topology, {}, {}, PADDING if rng.random() < 0.2 else "")
 
     def members(level: str, n: int) -> list[Json]:
-        places = placement.domains(level)[:rng.choice([4, 6, 9, 27])]
+        places = sorted(placement.domains(level), key=lambda path: "-vm" not in path)[:rng.choice([4, 6, 9, 27])]
         return [{"at": place} for place in rng.sample(places, min(n, len(places)))]
 
     level, n = rng.choice(["node"] * 5 + ["az", "region"]), rng.choice([1, 2, 2, 3, 3, 3, 4, 5])

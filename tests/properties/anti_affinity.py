@@ -145,6 +145,9 @@ def judge_spread(p: Placement, rule: Rule, replicas: list[Path], roles: list[str
     crowded = {d for d, n in counts.items() if n > most}
     if sum(counts[d] - most for d in crowded) == 1 and is_migration(p, rule.level, list(zip(replicas, roles)), crowded):
         return "", set()
+    possible = Counter(d for replica in replicas for d in p.possible(replica, rule.level))
+    if rule.level == "shared" and not crowded and max(possible.values(), default=0) > most:
+        return "FL422", set()
     return code if crowded else "", crowded
 
 
@@ -221,6 +224,8 @@ def compare_check(program: Program, p: Placement) -> None:
         finding = d["code"], d.get("group"), d["line"]
         if d["code"] < "FL105" or d["code"] == "FL422":
             found.add(finding)
+        if d["code"] == "FL205":  # this error stands for the doubts about its rule
+            found |= {f for f in count(p)[0] if (f[0], f[2]) == ("FL422", d["line"])}
         for advice in d.get("advice", []):
             after = after_edits(p, advice.get("edits", []))
             if advice["kind"] == "change" and d["code"] == "FL104" and d["message"] not in advice.get("remains", []) and finding in count(after)[0]:

@@ -39,6 +39,8 @@ TRIALS = [
     "«faultline: one→faultline: 1»\n" + TREE,
     "«Faultline: 1→faultline: 1»\n" + TREE,
     file("«topolgy→topology»: [a]"),
+    five("survive: [«{rack: 2}→2 rack»]"),
+    service(FIVE + ", survive: [«cooling→shared»]", TREE + "shared: {crac: {kind: cooling, members: [a]}}\n"),
     file("levels: «zone rack→[zone, rack]»\ntopology: {a: [a1]}"),
     file("levels: «[zone rack]→[zone, rack]»\ntopology: {a: [a1]}"),
     file("levels: «{1: zone, 2: rack}→[zone, rack]»\ntopology: {a: [a1]}"),

@@ -109,6 +109,7 @@ struct diff {
 	/* [level of the new file] the same level in the old file, or 0 */
 	uint8_t old_level[MAX_LEVELS + 1];
 	uint8_t new_level[MAX_LEVELS + 1]; /* the reverse */
+	bool *is_more_doubtful;            /* [new service] what looks better may only be less known */
 	bool *is_compared;       /* [service of the new file] it has a match, and isn't left out */
 	bool *is_edited;         /* [service of the new file] its replicas or their behavior differ */
 	uint8_t *service_senses; /* [service of the new file] enum diff_sense bits of its changes */

@@ -13,6 +13,7 @@
 #define ANALYSIS_SURVIVE_SURVIVE_H
 
 #include "analysis/analysis.h"
+#include "analysis/vague_places.h"
 #include "engine/harm.h"
 #include "model/recovery_limits.h"
 
@@ -167,7 +168,18 @@ struct tolerance {
 	bool undecided; /* search limit reached: the tolerance may be higher */
 	/* [level] whether failures there can affect the service; only set by analysis_tolerance() */
 	bool reached[MAX_LEVELS + 1];
+	/* [level] the unknown about a vague place whose worst reading counts there, or NULL */
+	const struct unknown *lowered_by[MAX_LEVELS + 1];
 };
+
+/* Lowers the stated tolerance of some shards to that of their worst reading at one level. */
+void lower_by_vague_class(struct analysis *a, const struct vague_class *v, struct tolerance *ret);
+/*
+ * Returns a target that only the worst reading of a class misses, or TARGETS. The requirement must
+ * have a single term, at the level of the class.
+ */
+enum target vague_class_missed_target(struct analysis *a, const struct vague_class *v,
+                                      const struct survive_requirement *requirement);
 
 /* Computes the tolerance of a service at every level, including its dependencies. */
 void analysis_tolerance(struct analysis *a, uint32_t service, struct tolerance *ret);

@@ -6,7 +6,7 @@
 
 /*
  * Appends the requirements for which a failure is only fatal, or only exceeds `rpo` or `rto`, if it
- * also takes these machines.
+ * also takes these machines, or replicas in a domain that is only a name.
  */
 void list_missed_with_unlocated(struct analysis *a, uncertain_requirements *ret);
 

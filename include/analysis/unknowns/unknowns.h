@@ -109,9 +109,15 @@ void named_unknown_find_now(const struct state *s, struct named_unknown *ret);
 /* Like named_unknown_find(), but without the open unknowns, which the caller has considered. */
 void named_unknown_find_assumption(const struct state *s, duration pause,
                                    struct named_unknown *ret);
+/* What a question is about. */
+struct harm_filter {
+	uint32_t service; /* or NO_SERVICE for all */
+	uint8_t targets;  /* only the loss of these counts, 1 << enum target; 0: every harm counts */
+};
+#define ANY_HARM ((struct harm_filter){NO_SERVICE, 0})
 /* Like named_unknown_find(), but tries only these open unknowns, and names no assumption. */
 void named_unknown_find_among(const struct state *s, const unknown_list *open,
-                              struct named_unknown *ret);
+                              struct harm_filter only, struct named_unknown *ret);
 /* Finds only an unknown that explains why a service stopped. */
 void named_unknown_find_for_stop(const struct state *s, struct named_unknown *ret);
 void named_unknown_release(struct named_unknown *d);

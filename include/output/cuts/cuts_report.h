@@ -11,6 +11,7 @@
 #include <stdio.h>
 
 #include "analysis/analysis.h"
+#include "analysis/unknowns/unknowns.h"
 #include "output/format.h"
 #include "output/print_document.h"
 
@@ -25,6 +26,14 @@ struct cuts_report {
 	const char *shard;    /* only shards with this name, or NULL */
 	struct text_look look;
 };
+
+/* Returns which harm the question is about. */
+static inline struct harm_filter cuts_harm_filter(const struct cuts_report *r)
+{
+	const unsigned targets = r->all_targets ? (1u << TARGETS) - 1 : 1u << r->target;
+
+	return (struct harm_filter){r->service, (uint8_t)targets};
+}
 
 /* Searches for cut sets from the start state of the analysis, and prints them. */
 void cuts_print(FILE *out, enum format format, struct analysis *a, const struct cuts_report *r);

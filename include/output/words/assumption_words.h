@@ -11,7 +11,7 @@ struct document;
 /* The sentence is `before`, `name` and `after`. Those with the same other parts are merged. */
 struct stated_assumption {
 	const char *id; /* the same for each service: "operator" */
-	uint32_t service;
+	uint32_t service; /* NO_SERVICE if it is about the topology */
 	const char *before, *name, *after;
 	const char *fix;               /* what to write in the file, or NULL */
 	bool shows_fix;                /* it is short enough for the same line */

@@ -23,10 +23,9 @@ void worst_rows(struct rows_out *rows, const struct model *m, uint8_t level, con
  */
 void worst_level_json(struct json *j, uint8_t level, const struct worst *w, bool complete);
 void worst_write_outages_json(struct json *j, const struct write_outages *outages);
-void worst_uncertain_json(struct json *j, const struct uncertain_failures *found, uint32_t size);
 /* Adds a row for each failure whose result is in doubt. */
 void worst_uncertain_rows(struct rows_out *rows, const struct model *m,
-                          const struct uncertain_failures *found, uint32_t size);
+                          const struct uncertain_failures *found);
 
 /* Prints the result of `worst --slow`. */
 void worst_print_slow(FILE *out, enum format format, const char *file,

@@ -31,7 +31,7 @@ static void list_usable(struct new_homes *homes)
 	machines_find_witness_sites(m, is_for_witnesses);
 	for (domain_id d = 1; d < m->ndomains; d++)
 		if (!state_gone(homes->s, d) && !is_for_witnesses[d] && !is_isolated(homes->s, d) &&
-		    !domain_is_unknown(m, d))
+		    !domain_is_unknown(m, d) && !place_is_hidden(m, d))
 			vec_push(&homes->usable[m->domains[d].level], d);
 }
 

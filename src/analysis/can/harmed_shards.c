@@ -13,6 +13,7 @@
 #include "analysis/survive/needs.h"
 #include "analysis/survive/survive.h"
 #include "analysis/unknowns/interpretations.h"
+#include "analysis/vague_places.h"
 #include "base/mem.h"
 #include "engine/evaluate.h"
 #include "engine/sweep.h"
@@ -257,6 +258,41 @@ static bool loses_headroom(struct maintenance *x, struct analysis *after, uint8_
 	return found == HEADROOM_LOST;
 }
 
+static bool reads_vague_places(const struct maintenance *x)
+{
+	if (!x->vague)
+		return false;
+	VEC_EACH(u, x->vague)
+		if ((*u)->interpretation == INTERPRET_LOCATION || (*u)->interpretation == INTERPRET_PLACE)
+			return true;
+	return false;
+}
+
+static bool is_read_at_worst(const struct maintenance *x, const struct unknown *u)
+{
+	VEC_EACH(listed, x->vague)
+		if (!strcmp((*listed)->id, u->id))
+			return true;
+	return false;
+}
+
+/* Like loses_headroom(), for the worst reading of the shard's vague places. */
+static bool may_lose_headroom(struct maintenance *x, struct analysis *after, uint8_t level,
+                              uint32_t shard, struct table *known)
+{
+	const struct vague_class *was = x->vague ? vague_class_of(x->before, shard, level) : NULL;
+	const struct vague_class *is = was ? vague_class_of(after, shard, level) : NULL;
+
+	if (!is || !is_read_at_worst(x, is->unknown))
+		return false;
+	const struct further_failures rows = {LEVEL_SHARED, x->q->headroom, x->q->only};
+	const uint64_t key = hash_pair(was->number, is->number);
+
+	if (table_first(known, key) == TABLE_END)
+		table_add(known, key, compare_headroom(after, &rows, &was->worst, &is->worst));
+	return table_value(known, table_first(known, key)) != HEADROOM_KEPT;
+}
+
 uint8_t further_failure_level(const struct model *m, place_id p)
 {
 	return p < m->ndomains && p != ROOT ? m->domains[p].level : model_lowest_level(m);
@@ -301,7 +337,7 @@ static void add_without_headroom(struct maintenance *x, const struct state *afte
 {
 	CLEANUP(free_pointer) bool *evaluated = xcalloc(x->m->nservices + 1ul, sizeof(*evaluated));
 	CLEANUP(free_pointer) bool *lost_to_one = xcalloc(n + 1, sizeof(*lost_to_one));
-	CLEANUP(table_release) struct table known = {0};
+	CLEANUP(table_release) struct table known = {0}, known_vague = {0};
 
 	x->before = x->before ? x->before : analysis_after(x->settled);
 	struct analysis *a = analysis_after_step(x->before, after);
@@ -319,6 +355,7 @@ static void add_without_headroom(struct maintenance *x, const struct state *afte
 			continue;
 		evaluated[service] = true;
 		if (lost_to_one[i] || loses_headroom(x, a, level, touched[i], &known) ||
+		    may_lose_headroom(x, a, level, touched[i], &known_vague) ||
 		    (asks_needs && dependencies_lose_headroom(x, a, level, service)))
 			vec_push(ret, (struct harmed_shard){touched[i], .harm = HARM_HEADROOM});
 	}
@@ -474,7 +511,7 @@ void list_harmed_shards(struct maintenance *x, const struct step *step, const st
 
 		if (!named.has[i])
 			continue;
-		if (is_headroom_local(x, step, candidates, n))
+		if (!reads_vague_places(x) && is_headroom_local(x, step, candidates, n))
 			add_without_own_headroom(x, after, level, candidates, n, first_only, ret);
 		else
 			add_without_headroom(x, after, level, candidates, n, first_only, ret);

@@ -57,7 +57,7 @@ static void add_choices(struct maintenance *x, struct state *s, domain_id outer,
 static void find_other_domains(struct maintenance *x, struct maintenance_result *ret)
 {
 	place_id first = x->q->step->actions[0].place;
-	domain_id parent = first < x->m->ndomains ? x->m->domains[first].parent : ROOT;
+	domain_id parent = first < x->m->ndomains ? domain_written_parent(x->m, first) : ROOT;
 
 	if (first >= x->m->ndomains || first == ROOT)
 		return;

@@ -29,6 +29,8 @@ struct maintenance {
 	bool *overloads;
 	bool has_load_limits;    /* some service has `load` in `survive` */
 	struct unknown_check *unknowns; /* NULL if no unknown is open */
+	/* further failures also take the replicas that may be there under these unknowns; or NULL */
+	const unknown_list *vague;
 	bool *solved;            /* [harmed] a handover is enough for the shard */
 	size_t nsolved;
 	bool is_undecided;       /* a search for further failures reached its limit */

@@ -145,6 +145,7 @@ static void begin_under_interpretation(struct step_judge *j, const struct unknow
 	struct state *from = interpreter_replay(r, c->start, state_position(c->start), next);
 
 	judge_begin(j, c, from);
+	j->x.vague = &r->unknowns;
 	state_free(from);
 }
 

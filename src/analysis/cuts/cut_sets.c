@@ -381,6 +381,7 @@ static void extend_set(struct cut_search *h)
 	relevant_to_shard(&h->trial, h->shard, &relevant);
 	if (!h->ignore_needs)
 		relevant_to_needs(&h->trial, model_service_of(h->f->a->model, h->shard), &relevant);
+	VEC_KEEP(p, &relevant, level_set_lists(&h->f->levels, h->f->a->model, *p));
 	place_list_unique(&relevant);
 	spend(h, 1 + relevant.len);
 	for (size_t i = 0; i < relevant.len && !h->gave_up; i++) {

@@ -40,6 +40,7 @@ static void choose_compared_services(struct diff *d, const bool *only)
 	const struct model *m = diff_model(d, DIFF_NEW);
 
 	d->is_compared = arena_alloc(&d->arena, m->nservices + 1ul);
+	d->is_more_doubtful = arena_alloc(&d->arena, m->nservices + 1ul);
 	d->service_senses = arena_alloc(&d->arena, m->nservices + 1ul);
 	for (uint32_t v = 0; v < m->nservices; v++)
 		d->is_compared[v] = d->services[DIFF_NEW][v] != NO_MATCH &&
@@ -53,11 +54,13 @@ static void conclude_diff(struct diff *d)
 		diff_find_findings(d);
 		diff_find_uncovered_doubts(d);
 		diff_find_extents(d);
+		diff_withdraw_doubtful_findings(d);
 	}
 	diff_find_spare_tolerance(d);
 	vec_clear(&d->breakages);
 	diff_judge(d);
 	diff_find_breakages(d);
+	VEC_KEEP(c, &d->breakages, c->sense != DIFF_BETTER || !d->is_more_doubtful[c->service]);
 	diff_judge(d);
 }
 
@@ -86,6 +89,7 @@ struct diff *diff_of_services(const struct diff_file files[DIFF_SIDES], const bo
 	diff_find_shared_failures(d);
 	diff_drop_harmless_shared(d);
 	diff_excuse_stated_delays(d);
+	diff_withdraw_doubtful_gains(d);
 	conclude_diff(d);
 	return d;
 }

@@ -160,4 +160,11 @@ void diff_excuse_stated_delays(struct diff *d);
 bool diff_were_instances_idle(const struct diff *d, uint32_t shard,
                               const struct tolerance_change *c);
 
+/* ---- doubtful_gains.c ---- */
+
+/* Withdraws the better results and tolerances that rest on an unknown of the new file. */
+void diff_withdraw_doubtful_gains(struct diff *d);
+/* The same for findings that have become smaller, or have turned into a doubt. */
+void diff_withdraw_doubtful_findings(struct diff *d);
+
 #endif

@@ -287,7 +287,7 @@ void diff_find_uncovered_doubts(struct diff *d)
 		list_missed_requirements(d, !side, d->files[!side].findings, &missed);
 		list_missed_requirements(d, !side, d->files[!side].suppressed, &missed);
 		VEC_EACH(f, &d->own_findings[side]) {
-			if (!text_is_any_of((*f)->code, "FL430", "FL411") ||
+			if (!text_is_any_of((*f)->code, "FL430", "FL422", "FL411") ||
 			    table_first(&missed, key_of_requirement(d, side, *f)) == TABLE_END)
 				continue;
 			vec_push(&d->doubts[side], *f);

@@ -67,8 +67,10 @@ static void pair_renamed(struct diff *d, domain_id old, domain_id new)
 	vec_push(&d->renames, (struct rename_pair){{old, new}});
 }
 
+/* Iterates over the children that a domain has in the file. */
 #define EACH_CHILD(c, m, parent) \
-	for (domain_id c = (parent) + 1; c < (m)->domains[parent].end; c = (m)->domains[c].end)
+	for (domain_id c = place_written((m), (parent) + 1); c < (m)->domains[parent].end; \
+	     c = place_written((m), (m)->domains[c].end))
 
 static bool has_unpaired(const struct diff *d, enum diff_side side, domain_id parent)
 {
@@ -147,7 +149,7 @@ static struct table unpaired_by_name(const struct diff *d, enum diff_side side)
 	struct table t = {0};
 
 	for (domain_id i = 1; i < m->ndomains; i++)
-		if (!is_paired(d, side, i))
+		if (!is_paired(d, side, i) && !m->domains[i].is_hidden)
 			table_add(&t, hash_with_level(d, side, i), i);
 	return t;
 }
@@ -188,6 +190,19 @@ static void pair_moved(struct diff *d)
 	}
 }
 
+/* Pairs the hidden parents of a domain that has some in both files. */
+static void pair_hidden_parents(struct diff *d)
+{
+	const struct model *old = diff_model(d, DIFF_OLD), *new = diff_model(d, DIFF_NEW);
+
+	for (domain_id i = old->ndomains - 1; i > ROOT; i--) {
+		const domain_id match = d->places[DIFF_OLD][i];
+
+		if (match != NO_MATCH && place_is_hidden(old, i - 1) && place_is_hidden(new, match - 1))
+			pair_domains(d, i - 1, match - 1);
+	}
+}
+
 void diff_pair_places(struct diff *d)
 {
 	const struct model *old = diff_model(d, DIFF_OLD), *new = diff_model(d, DIFF_NEW);
@@ -197,6 +212,7 @@ void diff_pair_places(struct diff *d)
 		if (is_paired(d, DIFF_OLD, i))
 			pair_children(d, i, d->places[DIFF_OLD][i]);
 	pair_moved(d);
+	pair_hidden_parents(d);
 	for (uint32_t i = 0; i < old->nshared; i++) {
 		str_id name = old->shared[i].name;
 		place_id match;
@@ -210,7 +226,8 @@ void diff_pair_places(struct diff *d)
 		const struct model *m = diff_model(d, side);
 
 		for (domain_id i = 1; i < m->ndomains; i++)
-			if (!is_paired(d, side, i) && is_paired(d, side, m->domains[i].parent))
+			if (!is_paired(d, side, i) && !m->domains[i].is_hidden &&
+			    is_paired(d, side, domain_written_parent(m, i)))
 				vec_push(&d->domains_only[side], i);
 	}
 }

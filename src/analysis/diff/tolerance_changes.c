@@ -98,6 +98,27 @@ static const struct tolerance *get_tolerance(struct diff *d, struct tolerance **
 	return cache[class];
 }
 
+/* The tolerances of one side under the worst reading, by the numbers of its vague classes. */
+typedef VEC(struct tolerance *) vague_tolerances;
+
+/* Returns `stated`, or the tolerance that a shard's vague places leave it at a level. */
+static const struct tolerance *at_worst_reading(struct diff *d, vague_tolerances *cache,
+                                                struct analysis *a, uint32_t shard, uint8_t level,
+                                                const struct tolerance *stated)
+{
+	const struct vague_class *v = level ? vague_class_of(a, shard, level) : NULL;
+
+	if (!v)
+		return stated;
+	while (cache->len <= v->number)
+		vec_push(cache, NULL);
+	if (!cache->at[v->number]) {
+		cache->at[v->number] = arena_copy(&d->arena, stated, sizeof(*stated));
+		lower_by_vague_class(a, v, cache->at[v->number]);
+	}
+	return cache->at[v->number];
+}
+
 static void keep_example(struct diff *d, uint32_t shard, unsigned senses,
                          const struct tolerance_change *c)
 {
@@ -114,6 +135,7 @@ void diff_find_tolerances(struct diff *d)
 {
 	const struct model *m = diff_model(d, DIFF_NEW);
 	struct tolerance **cache[DIFF_SIDES];
+	CLEANUP(vec_release) vague_tolerances old_vague = {0}, new_vague = {0};
 
 	d->shard_examples = arena_alloc(&d->arena, (m->nservices + 1ul) * sizeof(*d->shard_examples));
 	for (uint32_t s = 0; s < m->nservices; s++)
@@ -133,7 +155,12 @@ void diff_find_tolerances(struct diff *d)
 
 		for (uint8_t level = 1; level <= m->nlevels; level++) {
 			struct tolerance_change c = {.service = service, .level = level};
-			const unsigned senses = diff_compare_at_level(d, before, now, &c);
+			const struct tolerance *was = at_worst_reading(
+				d, &old_vague, d->files[DIFF_OLD].analysis, d->shards[DIFF_NEW][shard],
+				d->old_level[level], before);
+			const struct tolerance *is = at_worst_reading(
+				d, &new_vague, d->files[DIFF_NEW].analysis, shard, level, now);
+			const unsigned senses = diff_compare_at_level(d, was, is, &c);
 
 			if (senses == DIFF_WORSE && diff_were_instances_idle(d, shard, &c))
 				continue;

@@ -65,9 +65,15 @@ bool diff_finding_counts(const struct diff *d, enum diff_side side, const struct
 /* Counts a finding that only this side has, or in which it is worse. */
 static void judge_finding(struct diff *d, enum diff_side side, const struct diag *f)
 {
-	if (diff_finding_counts(d, side, f))
-		count_senses(d, diff_service_of_finding(d, side, f),
-		             side == DIFF_NEW ? DIFF_WORSE : DIFF_BETTER);
+	const uint32_t service = diff_service_of_finding(d, side, f);
+	const bool may_remain = service != NO_SERVICE && d->is_more_doubtful[service];
+
+	if (!diff_finding_counts(d, side, f))
+		return;
+	if (side == DIFF_NEW)
+		count_senses(d, service, DIFF_WORSE);
+	else
+		count_senses(d, service, may_remain ? DIFF_CHANGED : DIFF_BETTER);
 }
 
 static bool has_own_items(const struct diff *d, enum diff_side side)

@@ -500,7 +500,7 @@ void try_failures(struct loads *l, const struct state *start, const struct level
 
 	sweep_limit(&sweep, work_limit, SWEEP_UNLIMITED);
 	for (place_id p = 1; p < m->ndomains + m->nshared && !sweep_must_stop(&sweep); p++)
-		if (level_set_has(levels, m, p) && is_candidate(m, t.state, p))
+		if (level_set_lists(levels, m, p) && is_candidate(m, t.state, p))
 			sweep_spend(&sweep, simple ? add_losses(&t, &x, p) : try_failure(&t, &sweep, p));
 	csr_release(&x.shards);
 	state_free(t.state);

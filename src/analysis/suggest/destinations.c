@@ -196,7 +196,7 @@ struct destinations *destinations_new(struct bare_topology *t, const struct serv
 	memcpy(h->at_level, at_level, sizeof(h->at_level));
 	/* a replica in an unknown domain would have no known location */
 	for (domain_id d = 0; d < n; d++)
-		h->excluded[d] = t->gone[d] || t->unknown[d];
+		h->excluded[d] = t->gone[d] || t->unknown[d] || place_is_hidden(&t->model, d);
 	if (machines)
 		find_closeness(h, machines);
 	if (machines && machines->survey) {

@@ -108,7 +108,7 @@ static bool is_home(const struct homes *h, domain_id d)
 	/* in a real cluster, the system isn't installed there */
 	if (m->is_imported && h->survey.fit[d] >= FIT_OF_OTHERS)
 		return false;
-	return !h->topology.unknown[d] && has_room(h, d);
+	return !h->topology.unknown[d] && !place_is_hidden(h->m, d) && has_room(h, d);
 }
 
 void homes_list(const struct homes *h, domain_id within, place_list *ret)

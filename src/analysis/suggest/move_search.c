@@ -15,6 +15,7 @@
 #include "analysis/suggest/suggest_p.h"
 #include "base/work_meter.h"
 #include "model/level_names.h"
+#include "model/short_branches.h"
 
 /* ---- the search ---- */
 
@@ -193,12 +194,44 @@ static uint32_t round_trip_to(const struct destination_search *p, domain_id dest
 	return rank_round_trip(q->destinations->survey, from, destination);
 }
 
+static bool is_required_level(const struct service *sv, uint8_t level)
+{
+	ARRAY_EACH(rule, sv->spread, sv->nspread)
+		if (rule->level == level)
+			return true;
+	ARRAY_EACH(requirement, sv->survive, sv->nsurvive)
+		SURVIVE_TERMS_EACH(term, requirement)
+			if (term->level == level)
+				return true;
+	return false;
+}
+
+/* Returns whether a destination skips a required level beside another replica of the shard. */
+static bool may_share_skipped_level(const struct destination_search *p, domain_id destination)
+{
+	const struct move_search *s = p->s;
+
+	for (domain_id d = destination; d != ROOT; d = s->m->domains[d].parent) {
+		const uint8_t level = s->m->domains[d].level;
+
+		if (!place_is_hidden(s->m, d) || !is_required_level(s->q->checkers->full->service, level))
+			continue;
+		for (uint16_t i = 0; i < s->n; i++)
+			if (i != p->replica && s->at[i] < s->m->ndomains &&
+			    domains_skip_level_together(s->m, d, s->at[i], level))
+				return true;
+	}
+	return false;
+}
+
 static void try_destination(struct destination_search *p, domain_id destination, bool shares)
 {
 	struct move_search *s = p->s;
 	const struct destinations *h = s->q->destinations;
 	struct move_cost *c = &s->now;
-	uint32_t avoided = 0u + (shares || shares_machine(p, destination)) + h->fit[destination];
+	const bool is_too_close = shares || shares_machine(p, destination) ||
+	                          may_share_skipped_level(p, destination);
+	uint32_t avoided = 0u + is_too_close + h->fit[destination];
 	uint32_t leader = p->replica == s->q->checkers->full->leader;
 	const bool is_copy = role_info[s->q->checkers->full->roles[p->replica]].holds_live_copy;
 	const uint32_t round_trip = round_trip_to(p, destination);

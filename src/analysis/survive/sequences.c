@@ -6,6 +6,7 @@
 #include "analysis/survive/needs.h"
 #include "analysis/survive/survive_p.h"
 #include "engine/sweep.h"
+#include "model/level_names.h"
 
 /* ---- requirements that need a simulation ---- */
 
@@ -83,6 +84,15 @@ static void begin_with_dependencies(struct failure_sequence *q)
 		q->step_cost = cost_of_step(replicas, n > 1 ? n : 0);
 }
 
+static bool counts_at_level(const struct failure_sequence *q, place_id p, uint8_t level)
+{
+	const struct model *m = q->a->model;
+
+	if (q->fails_bare_domains && place_level(m, p) < level && level != LEVEL_SHARED)
+		return m->level_count[level] && domain_is_bare(m, p);
+	return place_level(m, p) == level;
+}
+
 /*
  * Returns how many domains of the term's level fail in a step: the sum over all terms with that
  * level, or all domains that are left if there are fewer. Returns 0 if an earlier term has it.
@@ -101,7 +111,7 @@ static uint32_t failures_in_step(struct failure_sequence *q, const struct surviv
 		n += s->terms[i].count;
 	}
 	for (size_t i = 0; i < q->candidates.len && available < n; i++)
-		available += place_level(q->a->model, q->candidates.at[i]) == level;
+		available += counts_at_level(q, q->candidates.at[i], level);
 	return n < available ? n : available;
 }
 
@@ -156,7 +166,7 @@ static bool choose_places(struct failure_sequence *q, uint32_t step, uint32_t te
 
 	q->gave_up |= q->step.len > MAX_STEP_FAILURES;
 	for (size_t i = from; left && i < q->candidates.len && !ended && !q->gave_up; i++) {
-		if (place_level(q->a->model, q->candidates.at[i]) != level)
+		if (!counts_at_level(q, q->candidates.at[i], level))
 			continue;
 		vec_push(&q->step, action_on(VERB_KILL, q->candidates.at[i], NO_PLACE));
 		if (!is_like_earlier_choice(q))
@@ -216,6 +226,8 @@ static uint64_t find_limit(const struct analysis *a)
 /* Returns whether a visit has returned true. */
 static bool try_combinations(struct failure_sequence *q)
 {
+	if (q->fails_bare_domains)
+		return choose_term_of_step(q, 0, 0);
 	if (!q->prepare) { /* earlier steps can tell equivalent domains apart */
 		begin_symmetry(q);
 		return choose_term_of_step(q, 0, 0);

@@ -621,7 +621,7 @@ static void drop_unbreakable(struct analysis *a, const struct placement_class *f
 
 	memset(lost, 0, sizeof(lost));
 	for (uint16_t i = 0; i < f->n; i++) {
-		if (placement_class_first_in_domain(f, level, i) != IN_NO_DOMAIN ||
+		if (level == LEVEL_SHARED || placement_class_first_in_domain(f, level, i) != IN_NO_DOMAIN ||
 		    placement_class_closing(f, level, i))
 			lost[i] = GONE_DOWN | GONE_LOST;
 	}
@@ -675,16 +675,17 @@ static void skip_tolerated_sizes(struct set_search *s, struct tolerance_search *
  * Returns false if it reached the search limit. The remaining targets then get the size up to which
  * all sets were tried.
  */
-static bool search_sizes(struct analysis *a, uint32_t class, uint8_t level,
+static bool search_sizes(struct analysis *a, const struct placement_class *f, uint8_t level,
                          struct tolerance_search *search)
 {
-	const struct placement_class *f = analysis_placement_class(a, class);
 	struct set_search s;
 
 	drop_unbreakable(a, f, level, search);
 	if (!has_open_targets(search))
 		return true;
-	search_begin(&s, a, analysis_placement_class(a, class), record_broken_targets, search);
+	search_begin(&s, a, f, record_broken_targets, search);
+	if (f->vague_level) /* no two of its units are equivalent, so long searches are hopeless */
+		s.most_work /= 100;
 	prepare_level(&s, level);
 	const bool bisects = find_dominant_group(a, f, &s.steps->terms->units) != NULL;
 	const int32_t most = most_relevant_failures(f, level);
@@ -701,21 +702,47 @@ static bool search_sizes(struct analysis *a, uint32_t class, uint8_t level,
 	return !s.gave_up;
 }
 
+bool placement_class_tolerance_at(struct analysis *a, const struct placement_class *f,
+                                  uint8_t level, int32_t ret[TARGETS])
+{
+	struct tolerance_search search = {0};
+
+	for (enum target t = 0; t < TARGETS; t++) {
+		const bool holds = placement_class_holds(f, t);
+
+		ret[t] = holds ? TOLERANCE_UNBREAKABLE : TOLERANCE_NOT_EVEN_HEALTHY;
+		search.found[t] = holds ? &ret[t] : NULL;
+	}
+	return search_sizes(a, f, level, &search);
+}
+
 void placement_class_tolerance(struct analysis *a, uint32_t class, struct tolerance *ret)
 {
-	const struct placement_class *f = analysis_placement_class(a, class);
-
-	ret->undecided = false;
+	*ret = (struct tolerance){.undecided = false};
 	for (uint8_t level = 1; level <= a->model->nlevels; level++) {
-		struct tolerance_search search = {0};
+		int32_t at[TARGETS];
 
-		for (enum target t = 0; t < TARGETS; t++) {
-			bool holds = placement_class_holds(f, t);
+		ret->undecided |= !placement_class_tolerance_at(a, analysis_placement_class(a, class),
+		                                                level, at);
+		for (enum target t = 0; t < TARGETS; t++)
+			ret->at[t][level] = at[t];
+	}
+}
 
-			ret->at[t][level] = holds ? TOLERANCE_UNBREAKABLE : TOLERANCE_NOT_EVEN_HEALTHY;
-			search.found[t] = holds ? &ret->at[t][level] : NULL;
-		}
-		ret->undecided |= !search_sizes(a, class, level, &search);
+void tolerance_of_own_replicas(struct analysis *a, uint32_t service, struct tolerance *ret)
+{
+	*ret = (struct tolerance){.undecided = false};
+	for (enum target t = 0; t < TARGETS; t++)
+		for (uint8_t level = 1; level <= a->model->nlevels; level++)
+			ret->at[t][level] = TOLERANCE_UNBREAKABLE;
+	CLASSES_EACH(i, a, service) {
+		struct tolerance one;
+
+		placement_class_tolerance(a, i, &one);
+		ret->undecided |= one.undecided;
+		for (enum target t = 0; t < TARGETS; t++)
+			for (uint8_t level = 1; level <= a->model->nlevels; level++)
+				ret->at[t][level] = MIN(ret->at[t][level], one.at[t][level]);
 	}
 }
 

@@ -4,10 +4,14 @@
 #include "analysis/survive/survive_p.h"
 #include "analysis/unknowns/interpretations.h"
 #include "engine/sweep.h"
+#include "model/level_names.h"
 
 struct unlocated_trial {
 	struct interpreter interpreter;
 	struct state *state; /* the start state under the interpretation */
+	service_list needed; /* the current service, and its dependencies */
+	/* if the failures are those of bare domains: the unknown about a replica on one; or NULL */
+	const struct unknown *bare;
 	enum target missed;  /* or TARGETS */
 	duration rpo, rto;   /* the longest that the interpretation makes longer */
 };
@@ -31,7 +35,8 @@ static enum target find_missed_target(const struct failure_sequence *q, const st
 			continue;
 		for (enum target t = 0; t < TARGETS; t++)
 			if (q->requirement->targets[t] &&
-			    meets_requirement(q, t, state_outcome(q->state, shard)) &&
+			    (q->fails_bare_domains ||
+			     meets_requirement(q, t, state_outcome(q->state, shard))) &&
 			    !meets_requirement(q, t, state_outcome(then, shard)))
 				return t;
 	}
@@ -52,12 +57,60 @@ static void record_longer_times(struct unlocated_trial *x, const struct failure_
 	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
 		if (shard_size(m, shard) < q->requirement->min_replicas)
 			continue;
-		const struct outcome is = *state_outcome(q->state, shard);
+		const struct outcome is = x->bare ? (struct outcome){0} : *state_outcome(q->state, shard);
 		const struct outcome then = *state_outcome(x->state, shard);
 
 		keep_if_longer(&x->rpo, is.loss.rpo_if_moved, then.loss.rpo_if_moved);
 		keep_if_longer(&x->rto, is.rto, then.rto);
 	}
+}
+
+/* Returns whether a backup or a managed replica is on a domain. These outlive any part of it. */
+static bool has_lasting_replica(const struct model *m, const service_list *services, domain_id d)
+{
+	VEC_EACH(service, services) {
+		const struct service *sv = &m->services[*service];
+		const bool is_vague = service_unknown_machines(m, service_owner(m, *service));
+
+		for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++)
+			for (uint32_t i = 0; i < shard_size(m, shard); i++)
+				if (shard_places(m, shard)[i] == d &&
+				    (!is_vague || shard_roles(m, shard)[i] == ROLE_BACKUP))
+					return true;
+	}
+	return false;
+}
+
+static bool must_spare_some(const struct unlocated_trial *x, place_id p)
+{
+	const struct model *m = x->interpreter.stated;
+
+	return p < m->ndomains && domain_is_bare(m, p) && has_lasting_replica(m, &x->needed, p);
+}
+
+/* Where killing a bare domain would take too much, stops its self-hosted replicas instead. */
+static void spare_lasting_replicas(const struct unlocated_trial *x, read_actions *actions)
+{
+	for (size_t i = 0, n = actions->len; i < n; i++) {
+		struct action stop = action_on(VERB_STOP, actions->at[i].place, NO_PLACE);
+
+		if (!must_spare_some(x, stop.place))
+			continue;
+		VEC_EACH(service, &x->needed) {
+			stop.service = *service;
+			if (service_unknown_machines(x->interpreter.stated, *service))
+				vec_push(actions, stop);
+		}
+	}
+	VEC_KEEP(a, actions, a->verb != VERB_KILL || !must_spare_some(x, a->place));
+}
+
+static bool has_failed_bare_domain(const struct failure_sequence *q)
+{
+	VEC_EACH(failure, &q->failed)
+		if (failure->place < q->a->model->ndomains && domain_is_bare(q->a->model, failure->place))
+			return true;
+	return false;
 }
 
 /* Returns true to stop, because a target is missed and no time is limited. */
@@ -69,14 +122,17 @@ static bool try_with_unlocated(struct failure_sequence *q)
 	CLEANUP(vec_release) action_list stated = {0};
 	CLEANUP(vec_release) read_actions read = {0};
 
+	if (x->bare && !has_failed_bare_domain(q))
+		return false;
 	if (!q->requirement->repairs)
 		sweep_follow(&sweep, q->service);
 	for (uint32_t i = 0; i < q->requirement->nsteps; i++) {
 		const struct step is = failure_sequence_step(q, i, &stated);
-		const struct step then =
-			interpreter_actions_for_step(&x->interpreter, q->state, &is, &read);
 
-		state_step(x->state, &then, NULL);
+		interpreter_actions_for_step(&x->interpreter, q->state, &is, &read);
+		if (x->bare)
+			spare_lasting_replicas(x, &read);
+		state_step(x->state, &(struct step){read.at, (uint32_t)read.len}, NULL);
 	}
 	if (x->missed == TARGETS)
 		x->missed = find_missed_target(q, x->state);
@@ -84,13 +140,45 @@ static bool try_with_unlocated(struct failure_sequence *q)
 	return x->missed != TARGETS && !sv->rpo.set && !sv->rto.set;
 }
 
-static const struct unknown *find_unknown_at_levels(const unknown_list *locations,
-                                                    const struct survive_requirement *requirement)
+static bool has_unlocated_replica(const struct model *m, const service_list *services,
+                                  const struct unknown *u)
+{
+	VEC_EACH(service, services) {
+		const struct service *sv = &m->services[*service];
+		const uint32_t end = m->first_replica[sv->first_shard + sv->nshards];
+
+		for (uint32_t i = m->first_replica[sv->first_shard]; i < end; i++)
+			if (unknown_has_machine_around(m, u, m->replicas[i]))
+				return true;
+	}
+	return false;
+}
+
+/* Returns the first unknown location that can make the failures of a requirement wider, or NULL. */
+static const struct unknown *find_widening_unknown(const struct unlocated_trial *x,
+                                                   const struct survive_requirement *requirement)
 {
 	SURVIVE_TERMS_EACH(term, requirement)
-		VEC_EACH(u, locations)
-			if ((*u)->level == term->level)
+		VEC_EACH(u, &x->interpreter.unknowns) {
+			const bool may_be_shared = term->level == LEVEL_SHARED && !(*u)->is_skipped_level;
+
+			if (((*u)->level == term->level || may_be_shared) &&
+			    has_unlocated_replica(x->interpreter.stated, &x->needed, *u))
 				return *u;
+		}
+	return NULL;
+}
+
+/* Returns the unknown about a service with a replica on a bare domain, or NULL. */
+static const struct unknown *find_bare_replica(const struct model *m, uint32_t service)
+{
+	const struct unknown *u = service_unknown_machines(m, service);
+	const struct service *sv = &m->services[service];
+	const uint32_t end = m->first_replica[sv->first_shard + sv->nshards];
+
+	for (uint32_t i = m->first_replica[sv->first_shard]; u && i < end; i++)
+		if (domain_is_bare(m, m->replicas[i]))
+			return u;
 	return NULL;
 }
 
@@ -109,9 +197,13 @@ static void try_service(struct unlocated_trial *x, struct analysis *a, uint32_t 
 	const struct service *sv = &engine_model(analysis_engine(a))->services[service];
 
 	ARRAY_EACH(requirement, sv->survive, sv->nsurvive) {
-		const struct unknown *u = find_unknown_at_levels(&x->interpreter.unknowns, requirement);
-		struct failure_sequence q = {.a = a, .service = service, .requirement = requirement,
-		                             .visit = try_with_unlocated, .context = x};
+		const struct unknown *u = x->bare ? x->bare : find_widening_unknown(x, requirement);
+		struct failure_sequence q = {.a = a,
+		                             .service = service,
+		                             .requirement = requirement,
+		                             .visit = try_with_unlocated,
+		                             .context = x,
+		                             .fails_bare_domains = x->bare};
 
 		if (!u)
 			continue;
@@ -132,23 +224,73 @@ static void try_service(struct unlocated_trial *x, struct analysis *a, uint32_t 
 	}
 }
 
+/* Adds the requirements that a service's own replicas on wider domains can miss. */
+static void try_unknown_machines(struct analysis *a, uint32_t service, uncertain_requirements *ret)
+{
+	const struct service *sv = &a->model->services[service];
+	const struct unknown *u = service_unknown_machines(a->model, service);
+	CLEANUP(vec_release) vague_class_list classes = {0};
+
+	ARRAY_EACH(requirement, sv->survive, u ? sv->nsurvive : 0) {
+		/* the time of a person is judged with the `rto` */
+		const struct survive_requirement untimed = survive_by_hand_within(requirement,
+		                                                                  DURATION_NONE);
+		enum target missed = TARGETS;
+
+		if (!survive_only_level(requirement))
+			continue;
+		list_vague_classes(a, service, survive_only_level(requirement), &classes);
+		VEC_EACH(v, &classes)
+			if (missed == TARGETS && (*v)->unknown == u)
+				missed = vague_class_missed_target(a, *v, &untimed);
+		if (missed != TARGETS)
+			vec_push(ret,
+			         (struct uncertain_requirement){u, service, requirement, .target = missed});
+	}
+}
+
+static void try_vague_places(struct unlocated_trial *x, struct analysis *a, uint32_t service,
+                             uncertain_requirements *ret)
+{
+	vec_clear(&x->needed);
+	list_needed(a, service, &x->needed);
+	x->bare = NULL;
+	try_service(x, a, service, ret);
+	try_unknown_machines(a, service, ret);
+	VEC_EACH(other, &x->needed)
+		if (!x->bare)
+			x->bare = find_bare_replica(a->model, *other);
+	if (x->bare)
+		try_service(x, a, service, ret);
+}
+
+static bool has_any_vague_service(struct analysis *a)
+{
+	for (uint32_t service = 0; service < a->model->nservices; service++)
+		if (service_may_have_vague_places(a, service))
+			return true;
+	return false;
+}
+
 void list_missed_with_unlocated(struct analysis *a, uncertain_requirements *ret)
 {
 	const struct model *m = engine_model(analysis_engine(a));
 	const struct state *start = analysis_start(a);
 	CLEANUP(vec_release) unknown_list locations = {0};
-	struct unlocated_trial x;
+	struct unlocated_trial x = {.bare = NULL};
 
 	unknowns_list_open(m, &locations);
 	VEC_KEEP(u, &locations, (*u)->interpretation == INTERPRET_LOCATION);
-	if (!locations.len)
+	if (!has_any_vague_service(a))
 		return;
 	interpreter_begin(&x.interpreter, start ? state_first_engine(start) : analysis_engine(a),
 	                  &locations, READ_PLAUSIBLY);
 	x.state = start ? interpreter_replay(&x.interpreter, start, state_position(start), NULL) :
 	                  state_new(x.interpreter.engine);
 	for (uint32_t service = 0; service < m->nservices; service++)
-		try_service(&x, a, service, ret);
+		if (m->services[service].nsurvive)
+			try_vague_places(&x, a, service, ret);
+	vec_free(&x.needed);
 	state_free(x.state);
 	interpreter_end(&x.interpreter);
 }

@@ -8,7 +8,6 @@
 #include "analysis/analysis.h"
 #include "analysis/unknowns/interpreted_model_p.h"
 #include "model/members.h"
-#include "model/names.h"
 #include "model/scenario.h"
 
 static uint32_t count_replicas_in(const struct model *m, uint32_t shard, domain_id domain)
@@ -103,19 +102,6 @@ static bool takes_down(const struct action *a)
 
 /* ---- machines of unknown location ---- */
 
-/* Returns whether a machine that has no known location at a level can be in a place. */
-static bool can_be_in(const struct model *m, domain_id machine, uint8_t level, place_id p)
-{
-	if (place_level(m, p) != level || place_covers(m, p, machine))
-		return false;
-	if (level == LEVEL_SHARED)
-		return true;
-	domain_id known = m->domains[machine].parent;
-	while (known != ROOT && (m->domains[known].level >= level || domain_is_unknown(m, known)))
-		known = m->domains[known].parent;
-	return domain_contains(m, known, p);
-}
-
 static void add_unlocated(const struct model *m, const struct unknown *u, const struct action *a,
                           read_actions *ret)
 {
@@ -123,8 +109,8 @@ static void add_unlocated(const struct model *m, const struct unknown *u, const 
 	enum verb verb = a->verb == VERB_ISOLATE || a->verb == VERB_CUT ? VERB_KILL : a->verb;
 
 	ARRAY_EACH(machine, u->machines, u->nmachines)
-		if (can_be_in(m, *machine, u->level, a->place) ||
-		    (a->verb == VERB_CUT && can_be_in(m, *machine, u->level, a->other)))
+		if (unknown_can_be_in(m, u, *machine, a->place) ||
+		    (a->verb == VERB_CUT && unknown_can_be_in(m, u, *machine, a->other)))
 			vec_push(ret, action_on(verb, *machine, NO_PLACE));
 }
 
@@ -166,7 +152,7 @@ static bool add_shares_of_quorum(const struct model *m, const struct state *stat
 	bool takes_any = false;
 
 	for (domain_id p = 1; p < m->ndomains; p++) {
-		if (!can_be_in(m, *u->machines, u->level, p))
+		if (!unknown_can_be_in(m, u, *u->machines, p))
 			continue;
 		domains++;
 		takes_any |= step_names_place(step, p);

@@ -22,6 +22,7 @@ struct unknown_search {
 	const struct unknown *found;
 	int worse;
 	VEC(uint32_t) worse_shards; /* also of dependents; may have repeats */
+	uint8_t targets;            /* as in struct harm_filter */
 	bool ignores_past;          /* harm only counts if it is still there after the last step */
 };
 
@@ -91,6 +92,14 @@ int unknown_worsens(const struct unknown *u, const struct model *m, uint32_t ser
 	return outcome_is_running(is) && !outcome_is_running(then);
 }
 
+static bool loses_any_target(uint8_t targets, const struct outcome *is, const struct outcome *then)
+{
+	for (enum target t = 0; t < TARGETS; t++)
+		if (targets >> t & 1 && target_holds(t, is) && !target_holds(t, then))
+			return true;
+	return false;
+}
+
 /* ---- the same steps under an interpretation ---- */
 
 /* Returns the first unknown of an interpretation that is about a service or about none, or NULL. */
@@ -112,6 +121,16 @@ static const struct unknown *unknown_about(const struct interpreter *r, uint32_t
 	return last->service == NO_SERVICE ? last : NULL;
 }
 
+/* Returns the unknown location that has a replica of a shard, or NULL. */
+static const struct unknown *location_of_shard(const struct interpreter *r, uint32_t shard)
+{
+	VEC_EACH(u, &r->unknowns)
+		ARRAY_EACH(place, shard_places(r->stated, shard), shard_size(r->stated, shard))
+			if (unknown_has_machine_around(r->stated, *u, *place))
+				return *u;
+	return NULL;
+}
+
 static void compare_shard(struct unknown_search *c, const struct interpreter *r,
                           const struct state *is, const struct state *then, uint32_t shard)
 {
@@ -124,13 +143,21 @@ static void compare_shard(struct unknown_search *c, const struct interpreter *r,
 		return;
 	const struct outcome *a = state_outcome(is, shard), *b = state_outcome(then, shard);
 	duration pause = c->pause == DURATION_NONE ? service_accepted_pause(sv) : c->pause;
-	const int worse = unknown_worsens(cause, c->m, service, a, b, pause);
+	const int worse = c->targets ? loses_any_target(c->targets, a, b) :
+	                               unknown_worsens(cause, c->m, service, a, b, pause);
 
 	if (!worse)
 		return;
 	vec_push(&c->worse_shards, shard);
-	if (!u)
+	if (!u && c->service == NO_SERVICE) /* its dependency is worse, too */
 		return;
+	u = cause;
+	if (u->interpretation == INTERPRET_LOCATION && worse > c->worse) {
+		const struct unknown *own = location_of_shard(r, shard);
+
+		if (own || c->found)
+			u = own ? own : c->found;
+	}
 	if (worse > c->worse || (worse == c->worse && u->service < c->found->service)) {
 		c->worse = worse;
 		c->found = u;
@@ -294,12 +321,13 @@ static void find_open_unknowns(struct unknown_search *c, struct named_unknown *r
 }
 
 void named_unknown_find_among(const struct state *s, const unknown_list *open,
-                              struct named_unknown *ret)
+                              struct harm_filter only, struct named_unknown *ret)
 {
 	struct unknown_search c = {.s = s,
 	                           .m = engine_model(state_first_engine(s)),
 	                           .pause = DURATION_NONE,
-	                           .service = NO_SERVICE};
+	                           .service = only.service,
+	                           .targets = only.targets};
 
 	*ret = (struct named_unknown){0};
 	try_each_id(&c, open, ret);

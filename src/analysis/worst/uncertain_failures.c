@@ -4,8 +4,11 @@
 #include <string.h>
 
 #include "analysis/analysis_p.h"
+#include "analysis/survive/survive.h"
 #include "analysis/unknowns/unknowns.h"
+#include "analysis/vague_places.h"
 #include "engine/sweep.h"
+#include "model/names.h"
 
 /* Each trial copies the model for each unknown. The unit is a replica. */
 #define MAX_UNCERTAIN_WORK 2000000u
@@ -44,7 +47,7 @@ static void try_under_unknowns(struct sweep *sweep, struct uncertain_failure fai
 {
 	CLEANUP(named_unknown_release) struct named_unknown named = {0};
 
-	named_unknown_find_among(sweep_fail(sweep, failure.domains, size), open, &named);
+	named_unknown_find_among(sweep_fail(sweep, failure.domains, size), open, found->only, &named);
 	VEC_EACH(u, &named.about) {
 		failure.unknown = *u;
 		vec_push(&found->all, failure);
@@ -64,7 +67,7 @@ static void try_subsets(struct analysis *a, const struct domain_numbers *domains
 	for (uint32_t i = 0; i < size; i++)
 		chosen[i] = i;
 	do {
-		struct uncertain_failure failure = {.unknown = NULL};
+		struct uncertain_failure failure = {.size = size, .level = domains->level};
 
 		sweep_spend(&sweep, work_of_trial(a->model, open));
 		if (sweep_must_stop(&sweep)) {
@@ -77,6 +80,75 @@ static void try_subsets(struct analysis *a, const struct domain_numbers *domains
 	} while (open->len && next_subset(chosen, size, domains->n));
 	state_free(s);
 }
+
+/* ---- vague places, which no single step can stand for ---- */
+
+/* Returns the domain for a row of a vague class: one of its level, or else the one around it. */
+static place_id place_of_row(const struct model *m, const struct vague_class *v, uint16_t row)
+{
+	const struct placement_class *f = &v->worst;
+	place_id around = NO_PLACE;
+
+	for (uint16_t i = 0; i < f->n; i++) {
+		const domain_id at = shard_places(m, v->shard)[i];
+		const domain_id own = domain_at_level(m, at, f->vague_level);
+
+		if (!f->coverage[(size_t)row * f->n + i])
+			continue;
+		if (own != NO_DOMAIN && !domain_is_unknown(m, own))
+			return own;
+		around = at;
+	}
+	return around;
+}
+
+static bool has_found(const struct uncertain_failures *found, const struct unknown *u)
+{
+	VEC_EACH(failure, &found->all)
+		if (!strcmp(failure->unknown->id, u->id))
+			return true;
+	return false;
+}
+
+static void try_vague_class(struct analysis *a, const struct vague_class *v, uint32_t size,
+                            struct uncertain_failures *found)
+{
+	struct uncertain_failure failure = {.level = v->worst.vague_level, .unknown = v->unknown};
+	struct level_requirement any;
+	struct survival worst;
+
+	survive_require_any(&any, size, failure.level);
+	for (enum target t = 0; t < TARGETS && found->only.targets; t++)
+		any.requirement.targets[t] = found->only.targets >> t & 1;
+	const enum target missed = vague_class_missed_target(a, v, &any.requirement);
+
+	if (missed == TARGETS)
+		return;
+	placement_class_survive(a, &v->worst, survive_require_any(&any, size, LEVEL_SHARED), &worst);
+	ARRAY_EACH(unit, worst.broken_by[missed].units, worst.broken_by[missed].nunits)
+		failure.domains[failure.size++] = place_of_row(a->model, v, unit->at);
+	if (failure.size)
+		vec_push(&found->all, failure);
+	else
+		found->is_incomplete = true;
+}
+
+static void try_vague_classes(struct analysis *a, uint8_t level, uint32_t size,
+                              struct uncertain_failures *found)
+{
+	CLEANUP(vec_release) vague_class_list classes = {0};
+
+	for (uint32_t service = 0; service < a->model->nservices; service++) {
+		if (found->only.service != NO_SERVICE && service != found->only.service)
+			continue;
+		list_vague_classes(a, service, level, &classes);
+		VEC_EACH(v, &classes)
+			if (!has_found(found, (*v)->unknown))
+				try_vague_class(a, *v, size, found);
+	}
+}
+
+/* ---- all failures ---- */
 
 void worst_add_uncertain_failures(struct analysis *a, uint8_t level, uint32_t size,
                                   struct uncertain_failures *found)
@@ -93,4 +165,18 @@ void worst_add_uncertain_failures(struct analysis *a, uint8_t level, uint32_t si
 	if (domains.n >= size)
 		try_subsets(a, &domains, size, &open, found);
 	domain_numbers_release(&domains);
+	if (level != LEVEL_SHARED)
+		try_vague_classes(a, level, size, found);
+}
+
+void find_uncertain_failures(struct analysis *a, const struct level_set *levels, uint32_t most,
+                             struct uncertain_failures *found)
+{
+	for (uint32_t size = 1; size <= MIN(most, WORST_MAX_SIZE) && !found->is_incomplete; size++) {
+		for (uint8_t level = 1; level <= a->model->nlevels; level++)
+			if (levels->has[level])
+				worst_add_uncertain_failures(a, level, size, found);
+		if (levels->has[level_index(LEVEL_SHARED)])
+			worst_add_uncertain_failures(a, LEVEL_SHARED, size, found);
+	}
 }

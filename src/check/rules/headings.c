@@ -21,6 +21,8 @@ static bool is_heading(const struct model *m, domain_id d, bool others)
 	const struct domain *domain = &m->domains[d], *parent = &m->domains[domain->parent];
 	const char *name = place_name(m, d);
 
+	if (domain->is_hidden || parent->is_hidden)
+		return false;
 	if (!domain_has_children(m, d) || domain->parent + 1 != d || domain->end != parent->end)
 		return false;
 	unsigned meant = level_meant(m, name, strlen(name));
@@ -54,23 +56,29 @@ static bool evaluate_listed_twice(const struct check *c)
 	const struct domain *all = c->m->domains;
 	CLEANUP(table_release) struct table outer = {0};
 
-	for (domain_id d = 1; d < c->m->ndomains; d = all[d].end)
+	for (domain_id d = place_written(c->m, 1); d < c->m->ndomains;
+	     d = place_written(c->m, all[d].end))
 		if (domain_has_children(c->m, d))
 			table_add(&outer, hash_pair(all[d].name, 0), d);
 	for (domain_id d = 1; d < c->m->ndomains; d++) {
 		uint32_t i = table_first(&outer, hash_pair(all[d].name, 0));
+		const domain_id parent = domain_written_parent(c->m, d);
+		const char *name = place_name(c->m, d);
 
-		if (all[d].parent == ROOT || domain_has_children(c->m, d) || i == TABLE_END)
+		if (parent == ROOT || domain_has_children(c->m, d) || i == TABLE_END)
+			continue;
+		if (!name[strspn(name, "0123456789")]) /* each level can have its own numbers */
 			continue;
 		CLEANUP(finding_text_release) struct finding_text w = {.ndomains = 0};
 
 		sb_add_phrase(&w.message, c->m, "'{name %u}' is listed twice", all[d].name);
 		sb_add_phrase(&w.why, c->m, "it is a domain of its own, and an empty one in '{name %u}'",
-		              all[all[d].parent].name);
-		sb_add_phrase(&w.hint, c->m, "write what is in it there, as in '{name %u}: {{{name %u}: [...]}'",
-		              all[all[d].parent].name, all[d].name);
+		              all[parent].name);
+		sb_add_phrase(&w.hint, c->m,
+		              "write what is in it there, as in '{name %u}: {{{name %u}: [...]}'",
+		              all[parent].name, all[d].name);
 		sb_add(&w.alternative, "if it only shares power or a network with others, use 'shared'");
-		identify(c, &w, ID_LISTED_TWICE, all[d].name, all[all[d].parent].name);
+		identify(c, &w, ID_LISTED_TWICE, all[d].name, all[parent].name);
 		report_text(c, "FL425", all[table_value(&outer, i)].pos, NULL, &w);
 		return true; /* the others have the same cause */
 	}

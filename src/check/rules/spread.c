@@ -275,13 +275,19 @@ static const struct extent *measure_spread(const struct check *c, uint32_t shard
 
 /* ---- all rules ---- */
 
-static bool is_met_by_all(const struct check *c, const struct spread_requirement *requirement)
+static bool is_met_by_class(const struct check *c, uint32_t class,
+                            const struct spread_requirement *requirement)
 {
 	struct check of = *c;
 
 	of.context = requirement;
+	return !violates(&of, class) && !has_replica_above(&of, class);
+}
+
+static bool is_met_by_all(const struct check *c, const struct spread_requirement *requirement)
+{
 	for (uint32_t i = c->first; i < c->end; i++)
-		if (violates(&of, i) || has_replica_above(&of, i))
+		if (!is_met_by_class(c, i, requirement))
 			return false;
 	return true;
 }
@@ -331,7 +337,7 @@ void evaluate_spread(const struct check *c)
 		if (spread_is_untested(c, requirement)) /* reported as FL205 */
 			continue;
 		report_replicas_above(c, requirement);
-		if (!is_met_by_all(c, requirement))
+		if (report_vague_spread(c, requirement, is_met_by_class) || !is_met_by_all(c, requirement))
 			continue;
 		report_unproven_spread(c, requirement);
 		note_exempt_learner(c, requirement);

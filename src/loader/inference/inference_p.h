@@ -87,4 +87,9 @@ enum fit premise_fit(struct loader *l, uint32_t service, const struct system_pre
 /* Adds the unknowns that count once a coordinator of the service is down, or has lost its data. */
 void suspect_coordinators(struct loader *l, uint32_t service, const struct system *system);
 
+/* ---- unknown_locations.c ---- */
+
+/* Adds the unknowns about domains called `unknown`, and about siblings that skip a level. */
+void add_unknown_locations(struct loader *l);
+
 #endif

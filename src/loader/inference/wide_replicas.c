@@ -55,7 +55,7 @@ static bool outlives_machine(const struct model *m, domain_id d)
 {
 	const domain_id leaf = first_leaf(m, d);
 
-	if (leaf + 1 < m->domains[d].end)
+	if (leaf + 1 < m->domains[d].end || domain_is_bare(m, leaf))
 		return true;
 	for (; d < leaf; d++)
 		if (!domain_goes_down_with_children(m, d))
@@ -82,18 +82,31 @@ static domain_id find_wide_replica(const struct builder *b, const struct service
 	return NO_DOMAIN;
 }
 
+static const char *word_way_to_settle(struct model *m, domain_id wide)
+{
+	if (!domain_has_children(m, wide))
+		return arena_printf(&m->arena, "list the machines of %s, and put its replicas on them",
+		                    place_name(m, wide));
+	return arena_printf(&m->arena, "list where it runs, such as %s instead of %s",
+	                    place_name(m, first_leaf(m, wide)), place_name(m, wide));
+}
+
 static void add_unknown_place(struct loader *l, const struct service *s, domain_id wide)
 {
 	struct model *m = l->builder.model;
 
-	vec_push(&l->unknowns, (struct unknown){
-		.id = PLACEMENT_UNKNOWN, .interpretation = INTERPRET_PLACE, .is_plausible = true,
-		.text = arena_printf(&m->arena, "the file doesn't say where %s runs in its %s",
-		                     str_text(m->strings, s->name), place_level_name(m, wide)),
-		.fix = arena_printf(&m->arena, "list where it runs, such as %s instead of %s",
-		                    place_name(m, first_leaf(m, wide)), place_name(m, wide)),
-		.service = (uint32_t)(s - l->services.at), .need.service = NO_SERVICE, .pos = s->pos,
-	});
+	vec_push(&l->unknowns,
+	         (struct unknown){
+				 .id = PLACEMENT_UNKNOWN,
+				 .interpretation = INTERPRET_PLACE,
+				 .is_plausible = true,
+				 .text = arena_printf(&m->arena, "the file doesn't say where %s runs in its %s",
+	                                  str_text(m->strings, s->name), place_level_name(m, wide)),
+				 .fix = word_way_to_settle(m, wide),
+				 .service = (uint32_t)(s - l->services.at),
+				 .need.service = NO_SERVICE,
+				 .pos = s->pos,
+			 });
 }
 
 /* A guess can move to any zone of its region. */

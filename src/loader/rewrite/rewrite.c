@@ -342,7 +342,11 @@ static const char *check_result(struct member_rewrite *w)
 	struct rewritten *r = w->ret;
 
 	rewritten_source(r, w->source, w->source->name, &r->checked_source);
-	if (load_model(&r->checked_source, &diags, &r->checked_model) == LOAD_OK)
+	r->checked_source.edited_from = w->model;
+	const enum load_result result = load_model(&r->checked_source, &diags, &r->checked_model);
+
+	r->checked_source.edited_from = NULL;
+	if (result == LOAD_OK)
 		return is_result_correct(w, r->checked_model) ? NULL : not_editable;
 	VEC_EACH(d, &diags.all)
 		if (d->severity == SEVERITY_ERROR)
@@ -479,7 +483,9 @@ static bool load_varied(const struct source *source, const struct text_variation
 	ret->own_source = xcalloc(1, sizeof(*ret->own_source));
 	rewritten_source(&(struct rewritten){0}, source, source->name, ret->own_source);
 	ret->own_source->variation = variation;
+	ret->own_source->edited_from = variation->original;
 	ret->model = load_quietly(ret->own_source);
+	ret->own_source->edited_from = NULL;
 	ret->text = rewrite_text_of_model(ret->own_source);
 	return ret->model;
 }

@@ -198,7 +198,7 @@ static void find_candidates(struct loader *l, struct generate *g, unsigned level
 
 		if (inside[d] && domain->level >= deepest &&
 		    (level ? domain->level == level : domain->end == d + 1))
-			vec_push(&g->candidates, d);
+			vec_push(&g->candidates, place_written(m, d));
 	}
 	g->rule.candidates = g->candidates.at;
 	g->rule.ncandidates = (uint32_t)g->candidates.len;

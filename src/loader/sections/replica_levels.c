@@ -16,7 +16,7 @@ static bool is_domain_named(const struct model *m, domain_id d, const char *name
 static bool fits_levels(const struct model *m, domain_id d, const struct scalar *names,
                         unsigned level)
 {
-	if (d >= m->ndomains || m->domains[d].level != level)
+	if (d >= m->ndomains || place_written(m, domain_at_level(m, d, level)) != d)
 		return false;
 	for (unsigned i = 1; i <= level; i++)
 		if (names[i].text && !is_domain_named(m, domain_at_level(m, d, i), names[i].text))
@@ -53,6 +53,8 @@ void add_replica_by_levels(struct loader *l, const struct scalar names[MAX_LEVEL
 			found = *d;
 			fitting++;
 		}
+	if (fitting == 1 && m->domains[found].level != level)
+		vec_push(&l->named_as_places, found);
 	if (fitting == 1)
 		vec_push(&l->places, found);
 	else if (n == 1)

@@ -288,9 +288,56 @@ bool parse_failure(struct loader *l, struct scalar text, struct survive_requirem
 	return is_valid;
 }
 
+#define EXPECTED_FAILURE "a failure like 'az' or '2 rack + node'"
+
+/* If the current key is a level, reads "az: 2", and adds "2 az" to a list with commas. */
+static bool take_level_and_count(struct loader *l, struct strbuf *list)
+{
+	const char *name = arena_strndup(&l->arena, current_event(l)->text, current_event(l)->len);
+
+	if (!level_named(l->builder.model, name, strlen(name)) && strcmp(name, "shared") != 0)
+		return false;
+	events_next(l->events);
+	const char *count = is_at(l, EVENT_SCALAR) ? current_event(l)->text : "";
+
+	sb_add(list, list->len ? ", " : "");
+	if (*count && strcmp(count, "1") != 0 && !count[strspn(count, "0123456789")])
+		sb_addf(list, "%s ", count);
+	sb_add(list, name);
+	events_skip(l->events);
+	return true;
+}
+
+/* Reports an item such as {host: 2}, and shows it as "2 host". */
+static void report_failure_as_mapping(struct loader *l)
+{
+	const struct src_pos pos = current_event(l)->pos;
+	const struct tape_range item = events_store(l->events);
+	CLEANUP(sb_release) struct strbuf meant = {0};
+
+	events_replay(l->events, item);
+	take_text(l, EXPECTED_FAILURE);
+	events_replay(l->events, item);
+	for (events_next(l->events); !is_at(l, EVENT_MAPPING_END) && !is_at(l, EVENT_STOP);) {
+		if (is_at(l, EVENT_SCALAR) && take_level_and_count(l, &meant))
+			continue;
+		events_skip(l->events);
+		events_skip(l->events);
+	}
+	events_next(l->events);
+	struct diag *d = load_error_at(&l->errors, pos);
+
+	if (d && meant.len)
+		add_hint(l, d, "write '%s'", shown(l, sb_text(&meant)));
+}
+
 static void add_failure(struct loader *l, survive_list *requirements, const bool targets[TARGETS])
 {
-	struct scalar s = take_text(l, "a failure like 'az' or '2 rack + node'");
+	if (is_at(l, EVENT_MAPPING)) {
+		report_failure_as_mapping(l);
+		return;
+	}
+	struct scalar s = take_text(l, EXPECTED_FAILURE);
 	struct survive_requirement requirement;
 
 	if (!s.text || add_to_same_line(requirements, s, targets) || !parse_failure(l, s, &requirement))
@@ -322,20 +369,14 @@ static void read_target(struct loader *l, void *target, const struct field *fiel
 static bool take_level(struct loader *l, void *target, bool merging)
 {
 	struct survive_draft *draft = target;
-	const char *name = arena_strndup(&l->arena, current_event(l)->text, current_event(l)->len);
+	const struct node_event *ev = current_event(l);
+	const struct scalar key = {arena_strndup(&l->arena, ev->text, ev->len), ev->pos};
 
 	(void)merging;
-	if (!level_named(l->builder.model, name, strlen(name)) && strcmp(name, "shared") != 0)
+	if (!take_level_and_count(l, &draft->levels))
 		return false;
 	if (!draft->level.text)
-		draft->level = (struct scalar){name, current_event(l)->pos};
-	events_next(l->events);
-	bool several = is_at(l, EVENT_SCALAR) && current_event(l)->len &&
-	               strcmp(current_event(l)->text, "1") &&
-	               !current_event(l)->text[strspn(current_event(l)->text, "0123456789")];
-	sb_addf(&draft->levels, "%s%s%s%s", draft->levels.len ? ", " : "",
-	        several ? current_event(l)->text : "", several ? " " : "", name);
-	events_skip(l->events);
+		draft->level = key;
 	return true;
 }
 

@@ -21,6 +21,7 @@
 #include "loader/sections/from_p.h"
 #include "loader/sections/sections_p.h"
 #include "loader/sections/shared_domains_p.h"
+#include "loader/sections/short_branches_p.h"
 #include "loader/values_p.h"
 #include "model/guessed_levels.h"
 #include "model/level_names.h"
@@ -176,6 +177,17 @@ static bool check_topology_bounds(struct loader *l, unsigned level, uint64_t mor
 	return false;
 }
 
+static void report_duplicate_domain(struct loader *l, const char *name, size_t len,
+                                    struct src_pos again, struct src_pos first)
+{
+	report_duplicate(l, DUPLICATE_NAME, name, len, again, first);
+	struct diag *d = again.file == first.file ? NULL : load_error_at(&l->errors, again);
+
+	if (d)
+		add_hint(l, d, "move all of '%s' into one file, and include that file in the others",
+		         load_shown_name(&l->errors, name, len));
+}
+
 /*
  * Adds a domain to the current one and makes it the current one. If that isn't possible, returns
  * false and reports an error, except for a merged duplicate.
@@ -191,7 +203,7 @@ static bool open_domain(struct loader *l, const char *name, size_t len, struct s
 	domain_id first = i == TABLE_END ? NO_DOMAIN : table_value(&l->siblings, i);
 	if (first != NO_DOMAIN) {
 		if (!merging || l->builder.domains.at[first].pos.file != pos.file)
-			report_duplicate(l, DUPLICATE_NAME, name, len, pos, l->builder.domains.at[first].pos);
+			report_duplicate_domain(l, name, len, pos, l->builder.domains.at[first].pos);
 		return false;
 	}
 	if (!l->first_at_level[level].line)
@@ -223,6 +235,7 @@ static void read_range_of_domains(struct loader *l, unsigned level, bool merging
 		range_name(&range, i, &l->name);
 		if (!open_domain(l, sb_text(&l->name), l->name.len, pos, level, merging))
 			continue;
+		l->builder.domains.at[l->builder.open].is_list_item = leaf;
 		if (!leaf) {
 			events_replay(l->events, children);
 			read_children(l, level + 1);
@@ -337,6 +350,8 @@ static void read_domain(struct loader *l, unsigned level, bool merging, bool lea
 	check_other_range(l, ev->text, ev->len, ev->pos);
 	bool open = open_domain(l, ev->text, ev->len, ev->pos, level, merging);
 	events_next(l->events);
+	if (open)
+		l->builder.domains.at[l->builder.open].is_list_item = leaf;
 	if (open && !leaf)
 		read_children(l, level + 1);
 	else if (!leaf)
@@ -521,6 +536,7 @@ void seal_domains(struct loader *l)
 	struct model *m = l->builder.model;
 
 	check_depth(l);
+	pad_short_branches(l);
 	add_varied_domains(l);
 	m->nshared = (uint32_t)l->shared.len;
 	m->shared = arena_alloc(&m->arena, m->nshared * sizeof(*m->shared));

@@ -42,8 +42,8 @@ static struct whole_domain widest_whole(const struct model *m, uint8_t level, co
 {
 	struct whole_domain widest = {p, 1};
 
-	while (p < m->ndomains && m->domains[p].parent != ROOT) {
-		p = m->domains[p].parent;
+	while (p < m->ndomains && domain_written_parent(m, p) != ROOT) {
+		p = domain_written_parent(m, p);
 		const uint32_t n = count_if_whole(m, level, b, p);
 
 		if (!n)

@@ -16,8 +16,11 @@ static void json_assumption(struct json *j, const struct model *m,
 	const char *text = a->unknown ? a->unknown->assumes :
 	                                arena_printf(arena, "%s%s%s", a->before, a->name, a->after);
 
-	json_add(j, "{id: ?%s, service: %s, text: %s, fix: ?%s", a->id,
-	         str_text(m->strings, m->services[a->service].name), text, a->fix);
+	const char *service = a->service == NO_SERVICE ?
+	                          NULL :
+	                          str_text(m->strings, m->services[a->service].name);
+
+	json_add(j, "{id: ?%s, service: ?%s, text: %s, fix: ?%s", a->id, service, text, a->fix);
 	if (a->unknown && a->unknown->setting)
 		json_assumed_setting(j, a->unknown);
 	json_close(j);

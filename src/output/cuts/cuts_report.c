@@ -8,6 +8,7 @@
 #include "output/design_text_p.h"
 #include "output/output_p.h"
 #include "output/words/name_words.h"
+#include "output/words/uncertain_failure_lines.h"
 
 #define MAX_LISTED 10000 /* cut sets of a shard in JSON */
 
@@ -159,6 +160,15 @@ static void cuts_by_shard(FILE *out, struct json *j, struct analysis *a,
 	cut_finder_free(finder);
 }
 
+static void json_doubts_of_cuts(struct json *j, struct analysis *a, const struct cuts_report *r)
+{
+	CLEANUP(vec_release) struct uncertain_failures uncertain = {.only = cuts_harm_filter(r)};
+
+	find_uncertain_failures(a, &r->levels, r->max, &uncertain);
+	j->model = engine_model(analysis_engine(a));
+	json_uncertain_failures(j, &uncertain);
+}
+
 void cuts_print(FILE *out, enum format format, struct analysis *a, const struct cuts_report *r)
 {
 	if (format == FORMAT_JSON) {
@@ -167,6 +177,7 @@ void cuts_print(FILE *out, enum format format, struct analysis *a, const struct 
 		json_add(&j, "target: %s, max: %u, groups: [", target_names[r->target], r->max);
 		cuts_by_shard(out, &j, a, r);
 		json_close(&j);
+		json_doubts_of_cuts(&j, a, r);
 		json_stopped_early(&j, a);
 		json_end(&j);
 	} else if (r->all_targets) {

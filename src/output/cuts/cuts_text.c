@@ -5,6 +5,7 @@
 #include "output/design_text_p.h"
 #include "output/document/document_columns.h"
 #include "output/words/role_lines.h"
+#include "output/words/uncertain_failure_lines.h"
 #include "output/words/unit_words.h"
 #include "output/words/unknown_lines.h"
 
@@ -294,7 +295,8 @@ static const char *name_weakest(struct document *doc, const service_cuts_list *a
 }
 
 static void add_cuts_headline(struct document *doc, const struct cuts_report *r,
-                              const service_cuts_list *all)
+                              const service_cuts_list *all,
+                              const struct uncertain_failures *uncertain)
 {
 	const uint32_t fewest = all->len ? fewest_failures(all->at) : UINT32_MAX;
 	const char *effect = effects[r->target];
@@ -312,9 +314,12 @@ static void add_cuts_headline(struct document *doc, const struct cuts_report *r,
 	else if (broken)
 		document_headline(doc, "already broken", TONE_BAD, "it takes no failure to %s in %s.",
 		                  effect, TEXT(&doc->arena, sb_add_shards, doc->model, broken));
-	else if (!complete)
+	else if (!complete || (uncertain->all.len && uncertain->all.at->size == 1))
 		document_headline(doc, "unknown", TONE_WARNING, "can't tell whether one failure can %s.",
 		                  effect);
+	else if (uncertain->all.len && uncertain->all.at->size < fewest)
+		document_headline(doc, none, TONE_WARNING, "can't tell whether %u failures can %s.",
+		                  uncertain->all.at->size, effect);
 	else if (fewest != UINT32_MAX)
 		document_headline(doc, none, TONE_STRONG, "%u failures can %s in %s.", fewest, effect,
 		                  name_weakest(doc, all));
@@ -353,7 +358,6 @@ static void add_cuts_lines(struct document *doc, const struct cuts_report *r,
 		document_detail(doc, "a set counts once for each shard; try --shard or --levels");
 	}
 	add_external_services(doc);
-	document_add_guesses(doc);
 }
 
 void print_cuts_text(FILE *out, struct analysis *analysis, const struct cuts_report *r)
@@ -371,9 +375,13 @@ void print_cuts_text(FILE *out, struct analysis *analysis, const struct cuts_rep
 	}
 	cut_finder_free(finder);
 	vec_sort(&all, weakest_first);
-	add_cuts_headline(&doc, r, &all);
+	CLEANUP(vec_release) struct uncertain_failures uncertain = {.only = cuts_harm_filter(r)};
+
+	find_uncertain_failures(analysis, &r->levels, r->max, &uncertain);
+	add_cuts_headline(&doc, r, &all, &uncertain);
 	add_cuts_table(&doc, analysis, r, &all);
 	add_cuts_lines(&doc, r, &all);
+	document_add_uncertain_failures(&doc, &uncertain);
 	document_add_worse_roles(&doc, analysis, r->max);
 	document_print(out, &doc, r->look);
 	VEC_EACH(c, &all)

@@ -7,6 +7,7 @@
 #include "output/design_text_p.h"
 #include "output/document/document_columns.h"
 #include "output/words/role_lines.h"
+#include "output/words/uncertain_failure_lines.h"
 #include "output/words/unknown_lines.h"
 
 #define POINTS_SHOWN 30
@@ -174,7 +175,7 @@ static void add_point_row(struct document *doc, const struct point *p)
 }
 
 static void describe_points(struct document *doc, const struct cuts_report *r,
-                            const struct points *all)
+                            const struct points *all, bool is_in_doubt)
 {
 	const size_t shown = document_limit(doc, all->n, POINTS_SHOWN);
 
@@ -189,7 +190,7 @@ static void describe_points(struct document *doc, const struct cuts_report *r,
 			doc, document_text(doc, "{count %zu} [single point|single points] of failure", all->n),
 			TONE_BAD, "the failure of {domain %u} harms {count %zu} [service|services].",
 			all->of->place, all->of->any.len);
-	else if (all->is_incomplete)
+	else if (all->is_incomplete || is_in_doubt)
 		document_headline(doc, "unknown", TONE_WARNING,
 		                  "can't tell whether one failure does harm.");
 	else if (is_broken)
@@ -271,10 +272,13 @@ void print_single_points(FILE *out, enum format format, struct analysis *analysi
 		print_points_csv(out, m, &all);
 		return;
 	}
-	describe_points(&doc, r, &all);
+	CLEANUP(vec_release) struct uncertain_failures uncertain = {.only = cuts_harm_filter(r)};
+
+	find_uncertain_failures(analysis, &r->levels, 1, &uncertain);
+	describe_points(&doc, r, &all, uncertain.all.len);
 	add_point_reasons(&doc, analysis, r, &all);
 	add_external_services(&doc);
 	document_add_worse_roles(&doc, analysis, 1);
-	document_add_guesses(&doc);
+	document_add_uncertain_failures(&doc, &uncertain);
 	document_print(out, &doc, r->look);
 }

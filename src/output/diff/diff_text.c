@@ -684,7 +684,7 @@ static void add_service_rows(struct diff_rows *r, enum diff_side side)
 
 static const char *name_parent(struct diff_rows *r, enum diff_side side, domain_id d)
 {
-	const domain_id parent = diff_model(r->d, side)->domains[d].parent;
+	const domain_id parent = domain_written_parent(diff_model(r->d, side), d);
 
 	return parent == ROOT ? NOTHING : name_of(r, side, add_place_with_level, parent);
 }

@@ -52,7 +52,8 @@ static bool collect_items(struct compared_items *t, const struct model *m)
 	if ((size_t)m->ndomains + m->nshards > MAX_ITEMS)
 		return false;
 	for (place_id p = 1; p < m->ndomains; p++)
-		add_item(t, "domain", place_path(m, p, &t->arena), "");
+		if (!place_is_hidden(m, p))
+			add_item(t, "domain", place_path(m, p, &t->arena), "");
 	for (uint32_t i = 0; i < m->nshared; i++) {
 		struct strbuf members = {0};
 

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/ascii.h"
+#include "base/prose.h"
 #include "base/text.h"
 #include "model/level_names.h"
 #include "model/names.h"
@@ -33,38 +34,19 @@ void sb_add_level(struct strbuf *sb, const struct model *m, uint8_t level)
 	sb_add_clean(sb, name, strlen(name));
 }
 
-/* Adds "facilities", "boxes" or "racks". */
-static void add_plural(struct strbuf *sb, const char *name)
-{
-	size_t len = strlen(name);
-	char last = len ? name[len - 1] : '\0';
-	bool hisses = last == 's' || last == 'x' || (len > 1 && !strcmp(name + len - 2, "ch"));
-
-	if (last == 'y' && len > 1 && !strchr("aeiou", name[len - 2])) {
-		sb_add_clean(sb, name, len - 1);
-		sb_add(sb, "ies");
-	} else {
-		sb_add_clean(sb, name, len);
-		sb_add(sb, hisses ? "es" : "s");
-	}
-}
-
 void sb_add_level_word(struct strbuf *sb, const struct model *m, uint8_t level, bool many)
 {
-	const char *name = level_label(m, level);
+	const char *name = level == LEVEL_SHARED ? "shared domain" : level_noun(level_label(m, level));
 
-	if (level == LEVEL_SHARED)
-		name = "shared domain";
-	else if (strcmp(name, "az") == 0 || strcmp(name, "dc") == 0)
-		name = *name == 'a' ? "AZ" : "datacenter";
 	if (many)
-		add_plural(sb, name);
+		sb_add_plural(sb, name);
 	else
 		sb_add_clean(sb, name, strlen(name));
 }
 
 void sb_add_place_level(struct strbuf *sb, const struct model *m, place_id p, bool many)
 {
+	p = place_written(m, p);
 	if (p == ROOT)
 		sb_add(sb, "root");
 	else

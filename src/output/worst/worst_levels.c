@@ -2,6 +2,7 @@
 #include "output/worst/worst_levels.h"
 
 #include "output/json.h"
+#include "output/words/uncertain_failure_lines.h"
 #include "output/worst/worst_report.h"
 
 struct worst_output {
@@ -70,7 +71,7 @@ static void print_json(const struct worst_question *q, struct worst_output *o)
 		json_close(&o->json);
 	if (o->has_outages)
 		worst_write_outages_json(&o->json, &o->outages);
-	worst_uncertain_json(&o->json, &o->uncertain, (uint32_t)q->size);
+	json_uncertain_failures(&o->json, &o->uncertain);
 	json_end(&o->json);
 }
 
@@ -78,7 +79,7 @@ static void print_csv(const struct worst_question *q, struct worst_output *o)
 {
 	o->rows = worst_begin_csv(o->out);
 	print_levels(q, o);
-	worst_uncertain_rows(&o->rows, q->model, &o->uncertain, (uint32_t)q->size);
+	worst_uncertain_rows(&o->rows, q->model, &o->uncertain);
 	rows_done(&o->rows);
 }
 
@@ -103,7 +104,7 @@ static void print_text(const struct worst_question *q, struct worst_output *o)
 
 void worst_print_levels(FILE *out, const struct worst_question *q)
 {
-	struct worst_output o = {.out = out};
+	struct worst_output o = {.out = out, .uncertain.only = ANY_HARM};
 
 	for (uint32_t i = 0; i < q->model->nservices && q->size == 1; i++)
 		o.has_outages |= q->format != FORMAT_CSV && q->model->services[i].nneeds;

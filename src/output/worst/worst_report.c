@@ -118,35 +118,15 @@ void worst_level_json(struct json *j, uint8_t level, const struct worst *w, bool
 }
 
 void worst_uncertain_rows(struct rows_out *rows, const struct model *m,
-                          const struct uncertain_failures *found, uint32_t size)
+                          const struct uncertain_failures *found)
 {
 	VEC_EACH(failure, &found->all) {
 		struct value *row = rows_next(rows);
 
-		value_text(&row[COL_LEVEL], level_label(m, place_level(m, *failure->domains)));
-		value_places(&row[COL_DOMAINS], m, failure->domains, size);
+		value_text(&row[COL_LEVEL], level_label(m, failure->level));
+		value_places(&row[COL_DOMAINS], m, failure->domains, failure->size);
 		value_text(&row[COL_REMARK], "in doubt");
 	}
-}
-
-void worst_uncertain_json(struct json *j, const struct uncertain_failures *found, uint32_t size)
-{
-	CLEANUP(arena_release) struct arena arena = {0};
-
-	if (!found->all.len && !found->is_incomplete)
-		return;
-	json_add(j, "in_doubt: {complete: !%d", !found->is_incomplete);
-	json_open_array(j, "failures");
-	VEC_EACH(failure, &found->all) {
-		json_add(j, "{doubt: %s", failure->unknown->id);
-		json_open_array(j, "domains");
-		ARRAY_EACH(place, failure->domains, size)
-			json_text(j, NULL, TEXT(&arena, sb_add_path, j->model, *place));
-		json_close(j);
-		json_close(j);
-	}
-	json_close(j);
-	json_close(j);
 }
 
 void worst_write_outages_json(struct json *j, const struct write_outages *outages)

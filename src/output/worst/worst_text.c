@@ -5,6 +5,7 @@
 #include "output/words/load_words.h"
 #include "output/words/role_lines.h"
 #include "output/words/shard_counts.h"
+#include "output/words/uncertain_failure_lines.h"
 #include "output/words/unknown_lines.h"
 #include "output/words/unknown_words.h"
 #include "output/words/vocabulary.h"
@@ -163,7 +164,7 @@ static void headline_without_impact(struct document *doc, const struct worst_fac
 		document_headline(doc, "incomplete", TONE_WARNING, "no tested failure breaks anything.");
 	else if (f->uncertain.all.len)
 		document_headline(doc, "can't tell", TONE_WARNING, "%s, the result is in doubt.",
-		                  name_condition(doc, f->uncertain.all.at->domains, f->size));
+		                  document_uncertain_condition(doc, f->uncertain.all.at));
 	else if (pause.length)
 		document_headline(doc, health_terms[HEALTH_PAUSE].verdict, TONE_WARNING,
 		                  "%s, {service %u} pauses %s. Nothing worse happens.",
@@ -427,25 +428,6 @@ static void add_busiest(struct document *doc, const busiest_list *all)
 	}
 }
 
-/* Adds a line for each unknown that can make a failure worse, and the other guesses. */
-static void add_uncertain_failures(struct document *doc, const struct worst_facts *f)
-{
-	CLEANUP(vec_release) unknown_list named = {0};
-
-	VEC_EACH(failure, &f->uncertain.all) {
-		CLEANUP(sb_release) struct strbuf unknown = {0};
-
-		sb_add_unknown(&unknown, doc->model, failure->unknown);
-		document_line(doc, LABEL_UNCERTAIN, "%s: %s",
-		              name_condition(doc, failure->domains, f->size), sb_text(&unknown));
-		vec_push(&named, failure->unknown);
-	}
-	if (f->uncertain.is_incomplete)
-		document_line(doc, LABEL_NOT_CHECKED,
-		              "whether an unknown makes a failure worse; 'whatif' tries that for one");
-	document_add_other_guesses(doc, NULL, &named);
-}
-
 void worst_describe(struct document *doc, const struct worst_facts *f)
 {
 	add_headline(doc, f);
@@ -456,7 +438,7 @@ void worst_describe(struct document *doc, const struct worst_facts *f)
 	add_outages(doc, f);
 	add_busiest(doc, &f->busiest);
 	document_add_worse_roles(doc, f->analysis, f->size);
-	add_uncertain_failures(doc, f);
+	document_add_uncertain_failures(doc, &f->uncertain);
 }
 
 /* ---- slow domains ---- */

@@ -41,7 +41,7 @@ void query_free(struct query *q)
 	diag_release(&q->findings);
 	arena_release(&q->arena);
 	free_all(q->tolerances, q->traffic, q->paths, q->scenario_steps.at, q->memberships.at,
-	         q->needs.at, q);
+	         q->domains.at, q->needs.at, q);
 }
 
 struct sql *query_sql(struct query *q)

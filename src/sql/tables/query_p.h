@@ -6,6 +6,7 @@
 
 #include "analysis/survive/survive.h"
 #include "analysis/traffic/traffic.h"
+#include "base/bisect.h"
 #include "base/mem.h"
 #include "base/table.h"
 #include "model/changed_model.h"
@@ -43,6 +44,7 @@ struct query {
 	struct diag_list findings;
 	bool checked, has_texts; /* `findings` was computed; it also has the messages */
 	VEC(struct scenario_step) scenario_steps; /* rows of `scenarios` */
+	domain_list domains;                      /* rows of `domains`: all that aren't hidden */
 	VEC(struct membership_row) memberships;   /* rows of `shared_members` */
 	VEC(struct need_row) needs;
 };
@@ -128,5 +130,13 @@ uint64_t first_shard(const struct model *m, uint64_t service);
 
 #define TABLE_COLUMNS(list) .columns = (list), .ncolumns = COUNT_OF(list)
 #define TABLE_PATHS(list) .paths = (list), .npaths = COUNT_OF(list)
+
+/* Returns the `id` of a domain in SQL, which doesn't count hidden domains. */
+static inline int64_t query_domain_id(const struct query *q, domain_id d)
+{
+	if (q->domains.len == q->m->ndomains)
+		return d;
+	return (int64_t)bisect_first_from(q->domains.at, q->domains.len, sizeof(d), d);
+}
 
 #endif

@@ -118,7 +118,9 @@ static void replica_value(struct sql_cursor *c, uint32_t column, struct sql_out 
 	case REPLICA_SHARD: sql_give_int(out, shard); break;
 	case REPLICA_SERVICE: sql_give_int(out, model_service_of(m, shard)); break;
 	case REPLICA_N: sql_give_int(out, n + 1); break;
-	case REPLICA_DOMAIN: sql_give_int(out, at); break;
+	case REPLICA_DOMAIN:
+		sql_give_int(out, query_domain_id(q, at));
+		break;
 	case REPLICA_ROLE: sql_give_word(out, role_info[shard_roles(m, shard)[n]].name); break;
 	case REPLICA_ACTING: sql_give_word(out, acting < ROLES ? role_info[acting].name : NULL); break;
 	case REPLICA_LIVE: sql_give_int(out, takes_part(c, q, shard)); break;
@@ -128,7 +130,7 @@ static void replica_value(struct sql_cursor *c, uint32_t column, struct sql_out 
 		                  state_outcome(q->state, shard)->leader == n);
 		break;
 	default:
-		if (above != NO_DOMAIN)
+		if (above != NO_DOMAIN && !place_is_hidden(m, above))
 			give_path(q, above, out);
 	}
 }
@@ -184,10 +186,17 @@ static domain_id domain_of_level(const struct model *m, const struct sql_wanted 
 	return p < m->ndomains && m->domains[p].level == level ? p : NO_DOMAIN;
 }
 
+/* Returns where the replicas on the domain with an `id`, and on later ones, begin in the index. */
+static uint64_t first_replica_from(const struct query *q, uint64_t id)
+{
+	return model_shards_on(q->m)->first[id ? q->domains.at[id - 1] + 1 : ROOT];
+}
+
 static void span_replicas(struct sql_cursor *c, const struct sql_path *path,
                           const struct sql_wanted *w, uint64_t *ret_first, uint64_t *ret_end)
 {
-	const struct model *m = ((struct query *)c->context)->m;
+	const struct query *q = c->context;
+	const struct model *m = q->m;
 	uint64_t first, end;
 	domain_id d;
 
@@ -203,9 +212,9 @@ static void span_replicas(struct sql_cursor *c, const struct sql_path *path,
 		*ret_end = m->first_replica[first_shard(m, end)];
 		break;
 	case REPLICA_DOMAIN:
-		clamp_range(w, m->ndomains, &first, &end);
-		*ret_first = model_shards_on(m)->first[first];
-		*ret_end = model_shards_on(m)->first[end];
+		clamp_range(w, q->domains.len, &first, &end);
+		*ret_first = first_replica_from(q, first);
+		*ret_end = first_replica_from(q, end);
 		break;
 	default:
 		d = domain_of_level(m, w, path->column - REPLICA_LEVELS + 1);
@@ -244,9 +253,9 @@ static const struct sql_column *make_columns(struct query *q, uint32_t n)
 	for (uint32_t i = REPLICA_LEVELS; i < n; i++) {
 		const char *level = q->m->levels[i - REPLICA_LEVELS];
 
-		columns[i] = (struct sql_column){level_column(q, columns, i, level), SQL_TEXT,
-			arena_printf(&q->arena, "path of its %s; NULL if placed above that level", level),
-			             false};
+		columns[i] = (struct sql_column){
+			level_column(q, columns, i, level), SQL_TEXT,
+			arena_printf(&q->arena, "path of its %s; NULL if it has none", level), false};
 	}
 	return columns;
 }
@@ -260,6 +269,10 @@ static unsigned widest_replica_level(const struct model *m)
 	for (domain_id d = 0; d < m->ndomains; d++)
 		if (on_first[d + 1] > on_first[d] && m->domains[d].level < level)
 			level = m->domains[d].level;
+	/* the NULLs of a skipped level are scattered, like those of replicas above it */
+	ARRAY_EACH(d, m->domains, m->ndomains)
+		if (d->is_hidden)
+			level = MIN(level, d->level - 1u);
 	return level;
 }
 

@@ -69,7 +69,9 @@ static void level_value(struct sql_cursor *c, uint32_t column, struct sql_out *o
 	switch (column) {
 	case LEVEL_ID: sql_give_int(out, (int64_t)c->row); break;
 	case LEVEL_NAME: sql_give_word(out, c->row ? m->levels[c->row - 1] : "root"); break;
-	case LEVEL_DOMAINS: sql_give_int(out, m->level_count[c->row]); break;
+	case LEVEL_DOMAINS:
+		sql_give_int(out, level_count_written(m, (unsigned)c->row));
+		break;
 	default:
 		give_attribute(&m->level_attributes[c->row], (enum attribute)(column - LEVEL_ATTRIBUTES),
 		               out);
@@ -101,18 +103,22 @@ static const struct sql_column domain_columns[] = {
 static void domain_value(struct sql_cursor *c, uint32_t column, struct sql_out *out)
 {
 	struct query *q = c->context;
-	domain_id id = (domain_id)c->row;
+	domain_id id = q->domains.at[c->row];
 	const struct domain *d = &q->m->domains[id];
 	uint8_t gone = state_gone(q->state, id);
 	struct attributes own;
 
 	switch (column) {
-	case DOMAIN_ID: sql_give_int(out, id); break;
+	case DOMAIN_ID:
+		sql_give_int(out, (int64_t)c->row);
+		break;
 	case DOMAIN_PARENT:
 		if (id != ROOT)
-			sql_give_int(out, d->parent);
+			sql_give_int(out, query_domain_id(q, domain_written_parent(q->m, id)));
 		break;
-	case DOMAIN_LAST: sql_give_int(out, (int64_t)d->end - 1); break;
+	case DOMAIN_LAST:
+		sql_give_int(out, query_domain_id(q, d->end - 1));
+		break;
 	case DOMAIN_NAME:
 		if (id != ROOT)
 			give_string(out, q->m, d->name);
@@ -133,14 +139,15 @@ static void domain_value(struct sql_cursor *c, uint32_t column, struct sql_out *
 }
 
 /* Finds domains by name or path. Shared domains are ignored. */
-static void find_named(const struct model *m, const struct sql_wanted *w, sql_rows *ret)
+static void find_named(const struct query *q, const struct sql_wanted *w, sql_rows *ret)
 {
+	const struct model *m = q->m;
 	place_id one;
 	size_t n = 0;
 
 	if (place_resolve(m, w->text, w->len, &one, NULL, 0, &n) == RESOLVE_OK) {
 		if (one < m->ndomains)
-			vec_push(ret, one);
+			vec_push(ret, query_domain_id(q, one));
 		return;
 	}
 	CLEANUP(free_pointer) place_id *all = xcalloc(n + 1, sizeof(*all));
@@ -148,20 +155,24 @@ static void find_named(const struct model *m, const struct sql_wanted *w, sql_ro
 		place_resolve(m, w->text, w->len, &one, all, n, &n);
 	ARRAY_EACH(p, all, n)
 		if (*p < m->ndomains)
-			vec_push(ret, *p);
+			vec_push(ret, query_domain_id(q, *p));
+}
+
+static void find_children(const struct query *q, domain_id parent, sql_rows *ret)
+{
+	for (domain_id d = parent + 1; d < q->m->domains[parent].end; d = q->m->domains[d].end)
+		vec_push(ret, query_domain_id(q, d));
 }
 
 static void find_domains(struct sql_cursor *c, const struct sql_path *path,
                          const struct sql_wanted *w, sql_rows *ret)
 {
-	const struct model *m = ((struct query *)c->context)->m;
-	domain_id parent = (domain_id)w->least;
+	const struct query *q = c->context;
 
 	if (path->column != DOMAIN_PARENT)
-		find_named(m, w, ret);
-	else if (w->least == w->most && w->least >= 0 && w->least < m->ndomains)
-		for (domain_id d = parent + 1; d < m->domains[parent].end; d = m->domains[d].end)
-			vec_push(ret, d);
+		find_named(q, w, ret);
+	else if (w->least == w->most && w->least >= 0 && w->least < (int64_t)q->domains.len)
+		find_children(q, q->domains.at[w->least], ret);
 }
 
 /* ---- shared domains ---- */
@@ -215,8 +226,9 @@ static void member_value(struct sql_cursor *c, uint32_t column, struct sql_out *
 	struct query *q = c->context;
 	struct membership_row row = q->memberships.at[c->row];
 
-	sql_give_int(out, column == MEMBER_SHARED ? row.shared :
-	                                            q->m->shared[row.shared].members[row.member]);
+	sql_give_int(out, column == MEMBER_SHARED ?
+	                      row.shared :
+	                      query_domain_id(q, q->m->shared[row.shared].members[row.member]));
 }
 
 static void span_members(struct sql_cursor *c, const struct sql_path *path,
@@ -239,10 +251,13 @@ static void span_members(struct sql_cursor *c, const struct sql_path *path,
 
 void add_topology_tables(struct query *q)
 {
-	uint32_t n = q->m->ndomains, inner = 1;
+	uint32_t inner = 1;
 
-	for (domain_id d = 1; d < n; d++)
-		inner += domain_has_children(q->m, d);
+	for (domain_id d = ROOT; d < q->m->ndomains; d = place_written(q->m, d + 1)) {
+		vec_push(&q->domains, d);
+		inner += d != ROOT && domain_has_children(q->m, d);
+	}
+	const size_t n = q->domains.len;
 	const struct sql_path domain_paths[] = {
 		PATH_BY_ROW(DOMAIN_ID), PATH_FOUND(DOMAIN_PARENT, inner), PATH_FOUND(DOMAIN_NAME, n),
 		PATH_FOUND(DOMAIN_PATH, n)};

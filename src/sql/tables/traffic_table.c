@@ -43,8 +43,12 @@ static void flow_value(struct sql_cursor *c, uint32_t column, struct sql_out *ou
 	const struct traffic_flow *f = &t->flows[c->row];
 
 	switch (column) {
-	case FLOW_SOURCE: sql_give_int(out, f->from); break;
-	case FLOW_TARGET: sql_give_int(out, f->to); break;
+	case FLOW_SOURCE:
+		sql_give_int(out, query_domain_id(c->context, f->from));
+		break;
+	case FLOW_TARGET:
+		sql_give_int(out, query_domain_id(c->context, f->to));
+		break;
 	case FLOW_BYTES: sql_give_real(out, f->bytes_per_s); break;
 	case FLOW_BANDWIDTH: sql_give_real(out, f->bandwidth); break;
 	case FLOW_USED: sql_give_real(out, f->bytes_per_s / f->bandwidth); break;

@@ -136,7 +136,7 @@ uint32_t ui_shard_to_accept(const struct ui *ui)
  * An open view has its own selection. If a line in the details panel is about no domain, the
  * subject of the details is selected.
  */
-size_t ui_places(const struct ui *ui, place_id ret[2])
+static size_t find_selected_places(const struct ui *ui, place_id ret[2])
 {
 	const struct view *v = ui_front(ui);
 
@@ -146,6 +146,15 @@ size_t ui_places(const struct ui *ui, place_id ret[2])
 	if (ret[0] == NO_PLACE && ui->focus == VIEW_DETAILS && ui->topic <= ABOUT_PROBLEMS)
 		ret[0] = ui_place_in(ui, ui->subject);
 	return ret[0] != NO_PLACE;
+}
+
+size_t ui_places(const struct ui *ui, place_id ret[2])
+{
+	const size_t n = find_selected_places(ui, ret);
+
+	ARRAY_EACH(p, ret, n)
+		*p = place_written(ui->m, *p);
+	return n;
 }
 
 place_id ui_place(const struct ui *ui)

@@ -302,7 +302,7 @@ static void take_action_on(struct ui *ui, enum verb verb, const place_id *places
 	struct step step = {actions, 0};
 
 	for (size_t i = 0; i < n; i++) {
-		struct action a = action_on(verb, places[i], NO_PLACE);
+		struct action a = action_on(verb, place_written(ui->m, places[i]), NO_PLACE);
 		enum effect e = state_predict_effect(ui->state, &a);
 
 		if (e == EFFECT_DONE)

@@ -82,6 +82,7 @@ static struct domain_status status_by_cut(const struct ui *ui, place_id p)
 
 struct domain_status domain_status_of(const struct ui *ui, place_id p)
 {
+	p = place_written(ui->m, p);
 	enum mark own = state_mark(ui->state, p), all = own;
 	struct domain_status status = {.mark = own,
 	                               .origin = own == MARK_NONE ? ORIGIN_NONE : ORIGIN_OWN};

@@ -112,5 +112,9 @@ enum text_style sb_add_fitting_quorum(struct strbuf *sb, const struct ui *ui,
 		sb_clear(sb);
 		add_bare_quorum(sb, ui, q);
 	}
+	if (text_cells(sb_text(sb)) > cells && has_bare_form && q->needed >= 10) {
+		sb_clear(sb);
+		sb_addf(sb, "%u, needs %u", q->up, q->needed);
+	}
 	return now->outcome.split || q->margin == QUORUM_LOST ? STYLE_STOPS : STYLE_PLAIN;
 }

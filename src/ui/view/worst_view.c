@@ -55,8 +55,9 @@ static void rank_failure(ranked_list *all, size_t at)
 
 static bool is_candidate(const struct ui *ui, place_id p)
 {
-	const bool has_level = RANKING(ui)->level == LEVEL_ALL ||
-	                       RANKING(ui)->level == place_level(ui->m, p);
+	const bool has_level = RANKING(ui)->level == LEVEL_ALL ?
+	                           !place_is_hidden(ui->m, p) :
+	                           RANKING(ui)->level == place_level(ui->m, p);
 
 	return has_level && domain_status_of(ui, p).mark != MARK_KILLED;
 }

@@ -153,14 +153,15 @@ static void add_domains(struct json *j, const struct model *m)
 		const struct domain *at = &m->domains[d];
 		CLEANUP(sb_release) struct strbuf name = {0};
 
-		if (at->level > deepest)
+		if (at->level > deepest || (at->is_hidden && at->level < deepest))
 			continue;
 		sb_add_name(&name, m, at->name);
 		json_add(j, "{id: %u, name: %s", d, sb_text(&name));
 		add_reference(j, m, d);
 		json_int(j, "level", at->level);
 		if (at->level == deepest || !domain_has_children(m, d))
-			json_int(j, "inside", at->end - d - 1);
+			json_int(j, "inside", at->end - place_written(m, d) - 1);
+		json_int(j, "end", at->end);
 		json_open_array(j, "copies");
 		for (uint32_t i = 0; i < columns; i++) {
 			const struct copy_count *c = &copies[(size_t)d * columns + i];

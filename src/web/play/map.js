@@ -74,11 +74,11 @@ function drawDomain(domain, inside) {
 }
 
 /* The list is in the order of the tree: what is inside a domain follows it. */
-function drawInside(domains, at, level) {
+function drawInside(domains, at, end) {
   const drawn = [];
-  while (at.next < domains.length && domains[at.next].level > level) {
+  while (at.next < domains.length && domains[at.next].id < end) {
     const domain = domains[at.next++];
-    drawn.push(drawDomain(domain, drawInside(domains, at, domain.level)));
+    drawn.push(drawDomain(domain, drawInside(domains, at, domain.end)));
   }
   return drawn;
 }
@@ -100,7 +100,7 @@ function drawMap() {
   const isShown = ({ level }) => shownLevels[level - 1];
   boxes = new Map();
   element('map').className = 'depth-' + Math.min(shownLevels.filter(Boolean).length, 4);
-  element('map').replaceChildren(...drawInside(domains.filter(isShown), { next: 0 }, 0));
+  element('map').replaceChildren(...drawInside(domains.filter(isShown), { next: 0 }, Infinity));
   if (shared.length)
     element('map').append(make('p', 'shared-title', 'Shared by several of these:'), ...shared.map(drawShared));
   element('title').textContent = placement.title;

@@ -214,7 +214,7 @@ static str_id name_of_replica(const struct renaming *r, uint32_t shard)
 	domain_id d = r->from->replicas[r->from->first_replica[shard]];
 
 	if (domains[d].name != r->from->shards[shard].name)
-		d = domains[d].parent;
+		d = domain_written_parent(r->from, d);
 	return r->to->domains[d].name;
 }
 
@@ -248,8 +248,10 @@ static void rename_domains(struct model *m)
 	for (domain_id d = 1; d < m->ndomains; d++) {
 		struct domain *domain = &m->domains[d];
 
-		if (!domain_is_unknown(m, d)) /* "unknown" has a meaning */
+		if (!domain->is_hidden && !domain_is_unknown(m, d)) /* "unknown" has a meaning */
 			domain->name = numbered(m, place_level_name(m, d), ++count[domain->level]);
+		for (domain_id above = d - 1; m->domains[above].is_hidden; above--)
+			m->domains[above].name = domain->name;
 		shorten_position(&domain->pos, 0);
 	}
 	for (uint32_t i = 0; i < m->nshared; i++) {

@@ -696,7 +696,7 @@
   exit: 0
   says: |
     passed: 1 requirement is met (2 notes)
-    app then survives only 2 of its nodes failing, instead of 3
+    app then survives only 1 of its nodes failing, instead of 2
   not_text: ['app then stops if']
 
 - name: first-of-two-fullest-zones-is-named

@@ -354,7 +354,7 @@
           suppressed: code=FL098 severity=note line=3 column=3 reason="broker 3 was being replaced" times=2
           suppressed: code=FL098 severity=note line=3 column=3 reason="broker 3 was being replaced" also={file=topics.txt line=2 column=49}
           services: name=orders groups=2
-              tolerance={writes={region=0 az=1 broker=1} reads={region=0 az=2 broker=2} data={region=0 az=2 broker=2}}
+              tolerance={writes={region=0 az=0 broker=1} reads={region=0 az=1 broker=2} data={region=0 az=1 broker=2}}
       mentions: |
         as-found broker-3 as-found | orders-0 az | 2 orders-0 orders-1 | az broker-3 | orders az
       says: |

@@ -96,9 +96,9 @@
       diagnostics: code=FL427 severity=note line=5 column=3 service=jobs group=two
       diagnostics: code=FL427 severity=note line=6 column=3 service=managed group=managed
       services: name=jobs groups=2 tolerance={writes={region=-1 az=-1 rack=-1} reads={region=0 az=0 rack=0} data={region=0 az=0 rack=0}}
-      services: name=managed groups=1 tolerance={writes={region=0 az=0 rack=1} reads={region=0 az=0 rack=1} data={region=0 az=0 rack=1}}
+      services: name=managed groups=1 tolerance={writes={region=0 az=0 rack=0} reads={region=0 az=0 rack=0} data={region=0 az=0 rack=0}}
   mentions: |
-    ack 2 | 2 | 1 | ack 1 | r1 | managed r2 | a1 jobs | b1 jobs | jobs managed | jobs 0 0 0 0 0 0 | managed 0 0 1 | jobs | managed
+    ack 2 | 2 | 1 | ack 1 | r1 | managed r2 | a1 jobs | b1 jobs | jobs managed | jobs 0 0 0 0 0 0 | managed 0 0 0 | jobs | managed
     managed
   says: |
     the file doesn't say where managed runs in its region

@@ -194,7 +194,7 @@
     services:
       files: {system: gcs, replicas: [r1, r2], survive: [region]}
     domains: {region: {down: 0.001}}
-  run: cuts FILE --max 1
+  run: cuts FILE --max 1 --target writes
   exit: 0
   text: [no single point of failure]
   not_text: ['\(azs\)']

@@ -123,7 +123,7 @@ static void only_an_open_question_about_the_place__leaves_a_doubt(void **state)
 		{RACKS "topology: {a: {r1: [n1, unknown]}}\n" WEB("n1", "rack", "replicas: [unknown]"),
 	     TOGETHER, TOGETHER},
 		{RACKS "topology: {a: {r1: [n1, unknown]}}\n" WEB("n1", "node", "replicas: [unknown]"),
-	     MAYBE_TOGETHER, MAYBE_TOGETHER},
+	     MAYBE_TOGETHER, APART},
 		{RACKS
 	     "topology: {a: {r1: [n1], unknown: [n2]}}\n" WEB("n1", "rack", "replicas: [unknown]"),
 	     MAYBE_TOGETHER, APART},

@@ -355,9 +355,13 @@ static uint32_t compare_with_worse(const struct checked_estate *c, const struct 
 
 	for (uint32_t service = 0; service < c->estate.nservices; service++) {
 		const struct expected_service x = judge_slowly(worse, service);
+		/* a recovery by hand is judged with the `rto`, which is the last item */
+		const bool is_too_slow_anyway = worse->m->services[service].rto.set &&
+		                                status_of(c, service, x.n - 1) == REQUIREMENT_MISSED;
 
 		for (uint32_t item = service_count_anti_affinity(&worse->m->services[service]); item < x.n; item++) {
-			if (x.of[item] == ANSWER_MISSED && status_of(c, service, item) < REQUIREMENT_UNCERTAIN)
+			if (x.of[item] == ANSWER_MISSED &&
+			    status_of(c, service, item) < REQUIREMENT_UNCERTAIN && !is_too_slow_anyway)
 				fail_item(c, service, item, "it is missed if the doubt comes true");
 			doubted += x.of[item] == ANSWER_MISSED && status_of(c, service, item) == REQUIREMENT_UNCERTAIN;
 		}
@@ -374,6 +378,16 @@ static bool names_own_doubt(const struct checked_estate *c)
 	return false;
 }
 
+static bool never_accepts_writes(const struct loaded_estate *l, uint32_t service)
+{
+	struct state *healthy = state_new(l->engine);
+	struct summary now;
+
+	state_service_summary(healthy, service, &now);
+	state_free(healthy);
+	return now.flags & STOP_FLAGS;
+}
+
 static bool misses_anything(const struct checked_estate *c, const struct loaded_estate *worse)
 {
 	for (uint32_t service = 0; service < c->estate.nservices; service++) {
@@ -382,6 +396,8 @@ static bool misses_anything(const struct checked_estate *c, const struct loaded_
 		for (uint32_t item = 0; item < x.n; item++)
 			if (x.of[item] == ANSWER_MISSED)
 				return true;
+		if (worse->m->services[service].rto.set && never_accepts_writes(worse, service))
+			return true;
 	}
 	return false;
 }

@@ -323,12 +323,14 @@ static uint32_t count_old_reads(const struct state *now, const struct state *aft
 }
 
 /* Returns the shards that only lose recent writes if the leadership has moved, which only `worst` counts. */
-static uint32_t count_losses_if_moved(const struct state *after, uint32_t shards)
+static uint32_t count_losses_if_moved(const struct state *now, const struct state *after,
+                                      uint32_t shards)
 {
 	uint32_t n = 0;
 
 	for (uint32_t shard = 0; shard < shards; shard++)
-		n += state_outcome(after, shard)->loss.verdict == DATA_SAFE &&
+		n += state_outcome(now, shard)->loss.verdict == DATA_SAFE &&
+		     state_outcome(after, shard)->loss.verdict == DATA_SAFE &&
 		     state_outcome(after, shard)->loss.verdict_if_moved != DATA_SAFE;
 	return n;
 }
@@ -341,7 +343,8 @@ static uint32_t count_broken(const struct random_state *w, const struct state *a
 	if (t == TARGET_READS)
 		return total->count[IMPACT_NO_READS] + total->count[IMPACT_STALE_READS] -
 		       count_old_reads(w->s, after, w->t.m->nshards);
-	uint32_t unsafe = total->count[IMPACT_UNSAFE] + count_losses_if_moved(after, w->t.m->nshards);
+	uint32_t unsafe = total->count[IMPACT_UNSAFE] +
+	                  count_losses_if_moved(w->s, after, w->t.m->nshards);
 	struct state *later = later_than(w->s);
 
 	/* `worst` leaves out what was never safe */

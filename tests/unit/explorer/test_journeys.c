@@ -463,7 +463,7 @@ static void require_target(struct traveler *t, place_id p)
 	const char *name = TEXT(&t->j.arena, sb_add_short, ui_of(t)->m, p);
 	const char *screen = journey_screen(&t->j), *key = strstr(screen, " K k");
 
-	require(t, ui_place(ui_of(t)) == p);
+	require(t, ui_place(ui_of(t)) == place_written(ui_of(t)->m, p));
 	check_capitals(t);
 	if (ui_of(t)->marked.len)
 		return;
@@ -561,9 +561,13 @@ static void take_turn(struct traveler *t)
 
 static void travel(uint64_t seed)
 {
-	static const char *const kinds[] = {"topologies/exercises/*.yaml", "topologies/lessons/*.yaml",
+	static const char *const kinds[] = {"topologies/exercises/*.yaml",
+	                                    "topologies/lessons/*.yaml",
 	                                    "tests/fixtures/companies/*.yaml",
-	                                    "topologies/lessons/*.yaml", "topologies/demo.yaml"};
+	                                    "topologies/lessons/*.yaml",
+	                                    "topologies/demo.yaml",
+	                                    "tests/fixtures/uneven/*.yaml",
+	                                    "topologies/hybrid.yaml"};
 	struct traveler t = {.r = rng_seeded(seed), .compared = ""};
 	CLEANUP(source_release) struct source file = {0};
 	const char *why;

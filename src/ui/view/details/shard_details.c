@@ -226,7 +226,7 @@ static void add_replica_location(struct strbuf *sb, const struct ui *ui, domain_
 	bool is_itself = with == NO_PLACE || inside == d;
 
 	if (is_itself)
-		inside = ui->m->domains[d].parent;
+		inside = domain_written_parent(ui->m, d);
 	if (inside != ROOT)
 		sb_addf(sb, "in %s", place_name(ui->m, inside));
 	if (with != NO_PLACE && with >= ui->m->ndomains) {

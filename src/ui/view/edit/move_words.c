@@ -109,7 +109,7 @@ static void add_pane_title(struct strbuf *sb, const struct ui *ui)
 		sb_add_phrase(sb, ui->m, "Without {place %u}", e->from);
 		return;
 	}
-	domain_id parent = ui->m->domains[e->to].parent;
+	domain_id parent = domain_written_parent(ui->m, e->to);
 
 	sb_add_phrase(sb, ui->m, "On {place %u}", e->to);
 	if (ui->m->domains[parent].level > grid_columns(ui)->level && !strchr(sb_text(sb), '/'))

@@ -13,7 +13,7 @@ static void select_in_tree(struct ui *ui, place_id p)
 {
 	struct map *map = MAP(ui);
 
-	map->selected = p;
+	map->selected = place_written(ui->m, p);
 	map->is_on_services = false;
 	map->is_pinned = map->has_moved = true;
 }
@@ -27,7 +27,7 @@ static void reveal_in_tree(struct ui *ui, place_id p)
 		return;
 	while (p < ui->m->ndomains && !domain_contains(ui->m, map->shown_domain, p))
 		zoom_out_of_tree(ui);
-	map->selected = p;
+	map->selected = place_written(ui->m, p);
 	if (find_tree_row(ui, p) == map->rows.len)
 		map->revealed = p;
 }
@@ -125,8 +125,9 @@ static void move_map_cursor_aside(struct ui *ui, int by)
 		follow_service_cursor(ui);
 	else if (map->is_on_services)
 		select_in_tree(ui, p);
-	else if (p < ui->m->ndomains && p != map->shown_domain && ui->m->domains[p].parent != ROOT)
-		select_in_tree(ui, ui->m->domains[p].parent);
+	else if (p < ui->m->ndomains && p != map->shown_domain &&
+	         domain_written_parent(ui->m, p) != ROOT)
+		select_in_tree(ui, domain_written_parent(ui->m, p));
 }
 
 static bool can_zoom_into_selection(const struct ui *ui)
@@ -349,7 +350,7 @@ static void prepare_map(struct ui *ui, struct rect r)
 	}
 	replicas_prepare_unseen(ui);
 	if (!map->is_pinned || map->selected == NO_PLACE)
-		map->selected = map->revealed = ui_place_in(ui, VIEW_REPLICAS);
+		map->selected = map->revealed = place_written(ui->m, ui_place_in(ui, VIEW_REPLICAS));
 	map_lay_out(ui, r);
 	if (!is_too_large_for_frame(ui))
 		find_shown_placement(ui);

@@ -15,7 +15,7 @@ static bool is_told_by_parent(const struct ui *ui, place_id p, const struct doma
 		return false;
 	if (status->origin != ORIGIN_WITHIN)
 		return status->origin == ORIGIN_ABOVE;
-	const domain_id parent = ui->m->domains[p].parent;
+	const domain_id parent = domain_written_parent(ui->m, p);
 
 	return parent != ROOT && domain_status_of(ui, parent).mark == status->mark;
 }
@@ -70,6 +70,7 @@ static enum text_style add_inner_status(struct strbuf *sb, const struct ui *ui, 
 
 	for (domain_id d = leaf + 1; d < all[leaf].end;
 	     d = state_gone(ui->state, d) ? all[d].end : d + 1) {
+		d = place_written(ui->m, d);
 		const enum text_style style = add_own_status(&word, ui, d, 0);
 
 		if (word.len && ranks[style] > ranks[worst]) {

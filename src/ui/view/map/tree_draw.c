@@ -22,7 +22,7 @@ static unsigned side_label_of(const struct ui *ui, place_id p)
 	if (p >= ui->m->ndomains)
 		return 0;
 	const unsigned side = grid_side_of(ui, p);
-	const domain_id parent = ui->m->domains[p].parent;
+	const domain_id parent = domain_written_parent(ui->m, p);
 	const bool is_top = p == MAP(ui)->shown_domain || parent == ROOT;
 
 	return is_top || grid_side_of(ui, parent) != side ? side : 0;
@@ -196,7 +196,7 @@ static void add_zoom_path(struct strbuf *sb, const struct ui *ui, domain_id d, i
 		sb_add(sb, d == ROOT ? "all" : glyph(ui->ascii, GLYPH_PENDING));
 		return;
 	}
-	add_zoom_path(sb, ui, ui->m->domains[d].parent, names - 1);
+	add_zoom_path(sb, ui, domain_written_parent(ui->m, d), names - 1);
 	sb_addf(sb, " %s %s", glyph(ui->ascii, GLYPH_THEN), place_name(ui->m, d));
 }
 

@@ -39,19 +39,19 @@ static void open_domain(struct tree_opening *o, domain_id d, bool must)
 
 	if (!domain_contains(m, MAP(o->ui)->shown_domain, d) || (o->left <= 0 && !must))
 		return;
-	for (domain_id above = d; !o->is_open[above]; above = m->domains[above].parent)
+	for (domain_id above = d; !o->is_open[above]; above = domain_written_parent(m, above))
 		rows += count_children(m, above);
 	if (rows > o->left && !must)
 		return;
 	o->left -= rows;
-	for (; !o->is_open[d]; d = m->domains[d].parent)
+	for (; !o->is_open[d]; d = domain_written_parent(m, d))
 		o->is_open[d] = true;
 }
 
 static void open_way_to(struct tree_opening *o, place_id p, bool must)
 {
 	if (p != ROOT && p < o->ui->m->ndomains)
-		open_domain(o, o->ui->m->domains[p].parent, must);
+		open_domain(o, domain_written_parent(o->ui->m, p), must);
 }
 
 static void open_ways_to_failures(struct tree_opening *o)
@@ -107,7 +107,7 @@ static void open_if_part_does_harm(struct tree_opening *o, domain_id d)
 
 static domain_id next_visible(const struct tree_opening *o, domain_id d)
 {
-	return o->is_open[d] ? d + 1 : o->ui->m->domains[d].end;
+	return place_written(o->ui->m, o->is_open[d] ? d + 1 : o->ui->m->domains[d].end);
 }
 
 static void open_if_it_fits(struct tree_opening *o, domain_id d)
@@ -143,16 +143,16 @@ static void fill_room(struct tree_opening *o)
 
 static void list_visible_domains(const struct tree_opening *o)
 {
-	const struct domain *all = o->ui->m->domains;
+	const struct model *m = o->ui->m;
 	struct map *map = MAP(o->ui);
 	const domain_id top = map->shown_domain;
 
-	for (domain_id d = top + (top == ROOT); d < all[top].end; d = next_visible(o, d)) {
+	const domain_id first = place_written(m, top + (top == ROOT));
+
+	for (domain_id d = first; d < m->domains[top].end; d = next_visible(o, d)) {
 		struct tree_row row = {.place = d, .is_open = o->is_open[d]};
 
-		for (domain_id above = d; above != top && all[above].parent != ROOT;
-		     above = all[above].parent)
-			row.depth++;
+		row.depth = (uint8_t)(domain_written_depth(m, d) - domain_written_depth(m, first));
 		vec_push(&map->rows, row);
 	}
 }

@@ -28,7 +28,6 @@ void toggle_tree_row(struct ui *ui, const struct tree_row *toggled)
 void unfold_whole_tree(struct ui *ui, bool opens)
 {
 	struct map *map = MAP(ui);
-	const struct domain *all = ui->m->domains;
 
 	map->is_pinned = true;
 	if (opens)
@@ -36,8 +35,8 @@ void unfold_whole_tree(struct ui *ui, bool opens)
 	else
 		map->folding = map->folding == TREE_UNFOLDED ? TREE_FITTED : TREE_FOLDED;
 	while (map->folding == TREE_FOLDED && map->selected < ui->m->ndomains &&
-	       all[map->selected].parent > map->shown_domain)
-		map->selected = all[map->selected].parent;
+	       domain_written_parent(ui->m, map->selected) > map->shown_domain)
+		map->selected = domain_written_parent(ui->m, map->selected);
 	map->revealed = map->selected;
 }
 
@@ -53,7 +52,7 @@ void zoom_into_tree(struct ui *ui, domain_id d)
 	if (map->folding == TREE_BY_HAND)
 		map->folding = TREE_FITTED;
 	map->shown_domain = d;
-	map->selected = map->revealed = d + 1;
+	map->selected = map->revealed = place_written(ui->m, d + 1);
 	list_to_start(&map->list);
 }
 

@@ -8,11 +8,11 @@
 static void add_brief_place(struct strbuf *sb, const struct model *m, domain_id d,
                             bool is_ambiguous)
 {
-	if (!is_ambiguous || m->domains[d].parent == ROOT) {
+	if (!is_ambiguous || domain_written_parent(m, d) == ROOT) {
 		add_telling_part(sb, m, d);
 		return;
 	}
-	add_telling_part(sb, m, m->domains[d].parent);
+	add_telling_part(sb, m, domain_written_parent(m, d));
 	sb_addc(sb, '/');
 	sb_add_name(sb, m, m->domains[d].name);
 }

@@ -33,7 +33,7 @@ static size_t common_length(const char *a, const char *b, size_t most)
 
 size_t shared_prefix_length(const struct model *m, domain_id d)
 {
-	domain_id parent = m->domains[d].parent, other = parent + 1;
+	domain_id parent = domain_written_parent(m, d), other = parent + 1;
 	const char *name = place_name(m, d);
 	size_t shared = strlen(name) - 1, n = 0;
 
@@ -156,7 +156,7 @@ void count_name_ends(struct table *ret, const struct model *m)
 static void add_whole_name(struct strbuf *sb, const struct ui *ui, domain_id d)
 {
 	const struct replica_columns *columns = &REPLICAS(ui)->columns;
-	const domain_id parent = ui->m->domains[d].parent,
+	const domain_id parent = domain_written_parent(ui->m, d),
 					column = columns->all.at[columns->of[d].first];
 
 	if (column != NO_DOMAIN && domain_contains(ui->m, parent, column))

@@ -669,6 +669,7 @@ static void batches__are_what_all_sequences_show(void **state)
 		const bool has_unknown = model_assume(m, "placement");
 
 		model_assume(m, "*" UNKNOWN_STATED "*");
+		model_assume(m, "skipped-*");
 		begin_with(&k.f, m, k.actions);
 		choose_level(&k, &rng);
 		k.f.question.protects.keep = rng_below(&rng, TARGETS);

@@ -277,7 +277,8 @@ static void compare_alternatives(const struct asked_estate *c)
 		fail_answer(c, "the part of the step that it offers does harm");
 	for (domain_id d = 1; d < m->ndomains && first < m->ndomains; d++) {
 		const bool is_free = !overlaps_step(c, d) && !state_gone(c->start, d);
-		const bool is_neighbor = m->domains[d].parent == m->domains[first].parent;
+		const bool is_neighbor = m->domains[d].parent == m->domains[first].parent &&
+		                         !place_is_hidden(m, d);
 		bool is_offered = false;
 
 		VEC_EACH(choice, &c->a.instead)

@@ -262,7 +262,7 @@ static size_t compare_all(const struct brute *b, const struct cut_sets *cuts, pl
 	for (place_id p = from; size < b->max && p < m->ndomains + m->nshared; p++) {
 		size_t more;
 
-		if (!b->levels.has[p < m->ndomains ? m->domains[p].level : 0] || !analysed_can_fail(b->f, p))
+		if (!level_set_lists(&b->levels, m, p) || !analysed_can_fail(b->f, p))
 			continue;
 		set[size] = p;
 		more = compare_all(b, cuts, set, size + 1, p + 1);

@@ -184,6 +184,8 @@ static unsigned compare_worst_results(const struct edited_estate *c, uint32_t se
 	for (enum diff_side side = 0; side < DIFF_SIDES && level == LEVEL_SHARED; side++)
 		if (edits_shared_domain(c->files.diff) && is_within_a_zone(c, side, worst))
 			required &= side == DIFF_NEW ? DIFF_BETTER : DIFF_WORSE;
+	if (c->files.diff->is_more_doubtful[service])
+		required &= ~(unsigned)DIFF_BETTER;
 	if (found & ~senses || required & ~found)
 		fail_edit(c, service, "the worst single failure changes in another way");
 	return found & WORSE_OR_BETTER;
@@ -212,6 +214,35 @@ static void find_tolerance(const struct loaded_estate *l, uint32_t service, uint
 	state_free(s);
 }
 
+static bool has_doubts_about_tolerance(const struct edited_estate *c, uint32_t service)
+{
+	for (enum diff_side side = 0; side < DIFF_SIDES; side++) {
+		struct tolerance t;
+
+		analysis_tolerance_for_clients(c->files.diff->files[side].analysis, service, &t);
+		ARRAY_EACH(unknown, t.lowered_by, COUNT_OF(t.lowered_by))
+			if (*unknown)
+				return true;
+	}
+	return c->files.diff->is_more_doubtful[service];
+}
+
+/* Trying the stated failures only gives an upper limit. uneven_trees.py tries the readings. */
+static unsigned senses_of_doubtful_tolerance(const struct edited_estate *c, uint32_t service,
+                                             uint8_t level, const int32_t stated[TARGETS])
+{
+	const struct tolerance_changes changes = diff_tolerances_of(c->files.diff, service);
+	unsigned senses = 0;
+
+	VEC_EACH(change, &changes)
+		for (enum target t = 0; t < TARGETS && change->level == level; t++) {
+			if (change->at[DIFF_NEW][t] > stated[t])
+				fail_edit(c, service, "a doubt raises a tolerance");
+			senses |= diff_sense_of_tolerance(change, t) & WORSE_OR_BETTER;
+		}
+	return senses;
+}
+
 static unsigned compare_tolerances(const struct edited_estate *c, uint32_t service, uint8_t level)
 {
 	const struct tolerance_changes changes = diff_tolerances_of(c->files.diff, service);
@@ -226,6 +257,8 @@ static unsigned compare_tolerances(const struct edited_estate *c, uint32_t servi
 	for (enum target t = 0; t < TARGETS; t++)
 		has_new_fatal_failure |= expected[DIFF_NEW][t] <= 0 &&
 		                         expected[DIFF_NEW][t] < expected[DIFF_OLD][t];
+	if (has_doubts_about_tolerance(c, service))
+		return senses_of_doubtful_tolerance(c, service, level, expected[DIFF_NEW]);
 	VEC_EACH(change, &changes) {
 		if (change->level == level && memcmp(change->at, expected, sizeof(expected)) != 0)
 			fail_edit(c, service, "it lists other tolerances");
@@ -328,6 +361,8 @@ static unsigned compare_service(const struct edited_estate *c, uint32_t service)
 {
 	unsigned senses = compare_requirements(c, service);
 
+	if (c->files.diff->is_more_doubtful[service])
+		senses &= ~(unsigned)DIFF_BETTER;
 	for (uint8_t level = ESTATE_REGION; level <= ESTATE_NODE; level++)
 		senses |= compare_worst_results(c, service, level);
 	if (c->l[DIFF_OLD].m->nshared || c->l[DIFF_NEW].m->nshared)
@@ -357,7 +392,10 @@ static void an_edit__is_worse_if_some_failure_shows_it(void **state)
 		for (uint32_t service = 0; service < c.estates[DIFF_NEW].nservices; service++)
 			if (compare_service(&c, service) & ~found)
 				fail_edit(&c, service, "the verdict leaves out a change");
-		if (found != rows)
+		const bool may_doubt_gain = memchr(d->is_more_doubtful, true,
+		                                   diff_model(d, DIFF_NEW)->nservices);
+
+		if (found != rows && !(may_doubt_gain && (found | DIFF_BETTER) == rows))
 			fail_edit(&c, 0, "the verdict doesn't follow from the rows");
 		worse += found & DIFF_WORSE;
 		end_case(&c);
@@ -373,6 +411,15 @@ static unsigned senses_between(const char *old, const char *new, enum compared_s
 
 	compare_texts(old, new, shards, &files);
 	return diff_senses(files.diff) & WORSE_OR_BETTER;
+}
+
+/* Such a gain doesn't count, although the loss in the other direction does. */
+static bool has_doubtful_gain(const char *old, const char *new)
+{
+	CLEANUP(compared_files_release) struct compared_files files;
+
+	compare_texts(old, new, CHECK_ALL_SHARDS, &files);
+	return memchr(files.diff->is_more_doubtful, true, diff_model(files.diff, DIFF_NEW)->nservices);
 }
 
 /* Replaces whole words. `names` has pairs of an old and a new one, and ends with NULL. */
@@ -410,7 +457,7 @@ static void names_and_shortcuts__dont_change_the_verdict(void **state)
 {
 	static const char *const renames[][9] = {
 		{"a", "north", "b", "south", NULL},
-		{"r1", "east", "d", "west", NULL},
+		{"r1", "east", "c", "west", NULL},
 		{"node", "host", NULL},
 	};
 	const uint32_t cases = random_cases(1000);
@@ -429,7 +476,12 @@ static void names_and_shortcuts__dont_change_the_verdict(void **state)
 		const bool toggles_limit = has_extra_limit(&c, DIFF_OLD) || has_extra_limit(&c, DIFF_NEW);
 		const bool relaxes_both_ways = toggles_limit && (senses & undone & DIFF_WORSE);
 
-		if (!may_have_spare_tolerance(c.files.diff) && !relaxes_both_ways && undone != swapped)
+		const unsigned counted = has_doubtful_gain(old, new) || has_doubtful_gain(new, old) ?
+		                             0 :
+		                             WORSE_OR_BETTER;
+
+		if (!may_have_spare_tolerance(c.files.diff) && !relaxes_both_ways &&
+		    (undone ^ swapped) & counted)
 			fail_edit(&c, 0, "undoing it, with unchanged shards skipped, isn't the opposite");
 		add_renamed(&renamed, new, renames[rng_below(&c.rng, COUNT_OF(renames))]);
 		if (senses_between(old, sb_text(&renamed), CHECK_ALL_SHARDS) != senses)

@@ -189,7 +189,7 @@ static void load_goes_where_it_does_in_real_systems(void **state)
 
 /* ---- a second implementation ---- */
 
-#define DOMAINS (PLAN_DOMAINS + 1)
+#define DOMAINS (PLAN_DOMAINS * PLAN_LEVELS) /* with hidden parents */
 #define SHARDS (PLAN_SERVICES * PLAN_SHARDS)
 
 struct plain {

@@ -18,6 +18,7 @@
 #include "loader/loader.h"
 #include "loader/rewrite/rewrite.h"
 #include "model/names.h"
+#include "model/topology.h"
 #include "output/suggest/patch.h"
 
 /* ---- a file with moves ---- */
@@ -395,7 +396,7 @@ static void make_moves(struct moved_file *f, struct rng *r)
 			if (!rng_percent(r, i ? percent / 3 : percent))
 				continue;
 			if (!to || rng_percent(r, 20))
-				to = 1 + rng_below(r, m->ndomains - 1);
+				to = place_written(m, 1 + rng_below(r, m->ndomains - 1));
 			if (to != shard_places(m, shard)[i])
 				add_move(f, shard, i, to);
 		}
@@ -660,7 +661,7 @@ static void add_random_edit(const struct model *m, struct edit_log *log, struct 
 	assert_true(edit_members(m, log, &changed, &why));
 	struct model *now = model_with_members(m, changed.at, changed.len);
 	uint32_t shard = rng_below(r, m->nshards), i = rng_below(r, shard_size(now, shard));
-	domain_id to = 1 + rng_below(r, m->ndomains - 1);
+	domain_id to = place_written(m, 1 + rng_below(r, m->ndomains - 1));
 	struct replica_edit edit = {shard, i, shard_places(now, shard)[i], to,
 	                            shard_roles(now, shard)[i]};
 

@@ -59,6 +59,16 @@ static unsigned senses_of(const struct judged_file *old, const struct judged_fil
 	return senses;
 }
 
+/* Such a gain doesn't count, although the loss in the other direction does. */
+static bool has_doubtful_gain(const struct judged_file *old, const struct judged_file *new)
+{
+	struct diff *d = diff_of(old, new);
+	const bool has_one = memchr(d->is_more_doubtful, true, diff_model(d, DIFF_NEW)->nservices);
+
+	diff_free(d);
+	return has_one;
+}
+
 static unsigned swapped(unsigned senses)
 {
 	return (senses & DIFF_CHANGED) | (senses & DIFF_WORSE ? DIFF_BETTER : 0) | (senses & DIFF_BETTER ? DIFF_WORSE : 0);
@@ -206,7 +216,10 @@ static void swapped_files__swap_worse_and_better(void **state)
 			(senses & DIFF_BETTER && !(back & DIFF_WORSE) && resolves_a_finding(&b, &a)) ||
 			(back & DIFF_BETTER && !(senses & DIFF_WORSE) && resolves_a_finding(&a, &b));
 
-		if (swapped(senses) != back && !may_be_fix)
+		const unsigned open = (has_doubtful_gain(&a, &b) ? DIFF_WORSE : 0) |
+		                      (has_doubtful_gain(&b, &a) ? DIFF_BETTER : 0);
+
+		if ((swapped(senses) ^ back) & ~open && !may_be_fix)
 			analysed_fail(&a.f, seed, "the other way round it is not the opposite");
 		worse += senses == (DIFF_WORSE | DIFF_CHANGED);
 		forget(&a);

@@ -119,6 +119,16 @@ static void must_be(const struct trial *t, const char *text, struct strbuf *expe
 	sb_release(expected);
 }
 
+/* Returns the `id` of a domain: the number of written ones before it. */
+static uint32_t id_of(const struct model *m, domain_id d)
+{
+	uint32_t n = 0;
+
+	ARRAY_EACH(before, m->domains, d)
+		n += !before->is_hidden;
+	return n;
+}
+
 /* ---- outcomes, compared with the twin ---- */
 
 static void sb_add_limit(struct strbuf *sb, duration d)
@@ -170,7 +180,7 @@ static void trials__come_to_what_the_twin_says(void **state)
 		struct strbuf expected = {0};
 
 		trial_start(&t, seed);
-		for (domain_id d = 1; d < t.m->ndomains; d++) {
+		for (domain_id d = 1; d < t.m->ndomains; d = place_written(t.m, d + 1)) {
 			struct action kill = {VERB_KILL, d, NO_PLACE, NO_SERVICE, NO_SHARD};
 			uint32_t lost = 0, stopped = 0;
 
@@ -182,7 +192,7 @@ static void trials__come_to_what_the_twin_says(void **state)
 				stopped += o.writes == AVAILABLE_NO;
 			}
 			twin_undo(t.twin);
-			sb_addf(&expected, "%u|%u|%u|%u\n", d, t.m->nshards, stopped, lost);
+			sb_addf(&expected, "%u|%u|%u|%u\n", id_of(t.m, d), t.m->nshards, stopped, lost);
 		}
 		must_be(&t, "SELECT id, v.groups, v.no_writes, v.lost FROM domains, verdict('kill ' || word) v WHERE id > 0 "
 		        "ORDER BY id", &expected);
@@ -234,7 +244,7 @@ static void tolerances__are_those_of_the_analysis(void **state)
 				for (enum target target = 0; target < TARGETS; target++) {
 					struct tolerance tolerance;
 
-					analysis_tolerance(a, s, &tolerance);
+					analysis_tolerance_for_clients(a, s, &tolerance);
 					sb_addf(&expected, "%u|%s|%s|", s, t.m->levels[level - 1], target_names[target]);
 					if (tolerance.at[target][level] == TOLERANCE_UNBREAKABLE)
 						sb_add(&expected, "inf\n");
@@ -283,8 +293,10 @@ static void domains__are_those_of_the_model(void **state)
 		struct strbuf expected = {0};
 
 		trial_start(&t, seed);
-		for (domain_id d = 1; d < t.m->ndomains; d++) {
-			sb_addf(&expected, "%u|%u|%u|%s|", d, t.m->domains[d].parent, t.m->domains[d].end - 1, place_name(t.m, d));
+		for (domain_id d = 1; d < t.m->ndomains; d = place_written(t.m, d + 1)) {
+			sb_addf(&expected, "%u|%u|%u|%s|", id_of(t.m, d),
+			        id_of(t.m, domain_written_parent(t.m, d)), id_of(t.m, t.m->domains[d].end - 1),
+			        place_name(t.m, d));
 			sb_add_path(&expected, t.m, d);
 			sb_addf(&expected, "|%s|%s|%u\n", place_level_name(t.m, d),
 			        is_gone(&t, d, false) ? "killed" : is_gone(&t, d, true) ? "drained" : "up",
@@ -312,13 +324,14 @@ static void replicas__are_those_of_the_model(void **state)
 				domain_id d = shard_places(t.m, shard)[i];
 
 				sb_addf(&expected, "%u|%u|%u|%u|%u|%s|%s|%d|%d", t.m->first_replica[shard] + i,
-				        shard, model_service_of(t.m, shard), i + 1, d,
+				        shard, model_service_of(t.m, shard), i + 1, id_of(t.m, d),
 				        role_info[shard_roles(t.m, shard)[i]].name,
 				        seats[i].role < ROLES ? role_info[seats[i].role].name : "", seats[i].live,
 				        !is_gone(&t, d, false) && !seats[i].empty);
 				for (uint32_t level = 1; level <= t.m->nlevels; level++) {
 					sb_addc(&expected, '|');
-					sb_add_text_path(&expected, t.m, domain_at_level(t.m, d, level));
+					if (!place_is_hidden(t.m, domain_at_level(t.m, d, level)))
+						sb_add_text_path(&expected, t.m, domain_at_level(t.m, d, level));
 				}
 				sb_addc(&expected, '\n');
 			}

@@ -99,7 +99,8 @@ static void check_opening(struct fixture *f, struct rng *r)
 
 		for (domain_id other = 1; other < f->m->ndomains; other++)
 			children += f->m->domains[other].parent == d;
-		assert_int_equal(has_row, is_open(f, f->m->domains[d].parent));
+		assert_int_equal(has_row,
+		                 !place_is_hidden(f->m, d) && is_open(f, domain_written_parent(f->m, d)));
 		if (has_row && children && !is_open(f, d))
 			assert_true(map->rows.len + children > (size_t)room);
 		if (is_open(f, d) && !domain_contains(f->m, d, map->selected))

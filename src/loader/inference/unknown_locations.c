@@ -1,0 +1,86 @@
+/* unknown_locations - raises the unknowns about `unknown` domains, and about skipped levels */
+#include "loader/inference/inference_p.h"
+#include "model/level_names.h"
+#include "model/names.h"
+#include "model/short_branches.h"
+
+static struct unknown location_of_domains(struct model *m, const domain_id *domains, size_t n)
+{
+	return (struct unknown){
+		.interpretation = INTERPRET_LOCATION,
+		.is_plausible = true,
+		.service = NO_SERVICE,
+		.machines = arena_copy(&m->arena, domains, n * sizeof(*domains)),
+		.nmachines = (uint32_t)n,
+		.level = m->domains[*domains].level,
+		.need.service = NO_SERVICE,
+		.pos = m->domains[*domains].pos,
+	};
+}
+
+/* Adds that some siblings can be any other domain of their level, inside their known parent. */
+static void add_unknown_location(struct loader *l, const domain_id *domains, size_t n)
+{
+	struct model *m = l->builder.model;
+	struct unknown u = location_of_domains(m, domains, n);
+	const char *level = m->levels[u.level - 1];
+	domain_id first = *domains;
+
+	while (domain_has_children(m, first))
+		first++;
+	const bool has_one = n == 1 && m->domains[*domains].end == first + 1;
+
+	u.id = arena_printf(&m->arena, "unknown-%s", level);
+	u.text = arena_printf(&m->arena, "the %s of %s%s is unknown", level,
+	                      first == *domains ? "some replicas" : place_name(m, first),
+	                      has_one ? "" : " and other machines");
+	u.fix = "add their locations to the topology, or import them with --topology";
+	vec_push(&l->unknowns, u);
+}
+
+/* Adds that the hidden parents of some siblings can be one domain. */
+static void add_skipped_level(struct loader *l, const domain_list *hidden)
+{
+	struct model *m = l->builder.model;
+	struct unknown u = location_of_domains(m, hidden->at, hidden->len);
+	const char *level = m->levels[u.level - 1];
+	const char *apart = TEXT(&l->arena, sb_add_level_written_out, m, hidden);
+	const char *as_places = TEXT(&l->arena, sb_add_spelling_as_places, m, hidden);
+
+	u.is_skipped_level = true;
+	u.id = arena_printf(&m->arena, "skipped-%s", level);
+	u.text = TEXT(&m->arena, sb_add_skipped_level, m, hidden);
+	u.worse = arena_printf(&m->arena, "they share one %s", level_noun(level));
+	u.fix = arena_printf(&m->arena, "confirm that they share no %s, then write '%s'%s%s",
+	                     level_noun(level), apart, *as_places ? "; " : "", as_places);
+	vec_push(&l->unknowns, u);
+}
+
+static void add_levels_skipped_in(struct loader *l, domain_id parent)
+{
+	const struct model *m = l->builder.model;
+	CLEANUP(vec_release) domain_list hidden = {0};
+
+	for (uint8_t level = m->domains[parent].level + 1; level < m->nlevels; level++) {
+		list_hidden_parents(m, parent, level, &hidden);
+		if (!hidden.len)
+			return;
+		if (domain_is_unknown(m, parent))
+			add_unknown_location(l, hidden.at, hidden.len);
+		else if (hidden.len > 1)
+			add_skipped_level(l, &hidden);
+	}
+}
+
+void add_unknown_locations(struct loader *l)
+{
+	const struct model *m = l->builder.model;
+
+	for (domain_id d = ROOT; d < m->ndomains && !l->errors.count; d++) {
+		if (m->domains[d].is_hidden)
+			continue;
+		if (domain_is_unknown(m, d))
+			add_unknown_location(l, &d, 1);
+		add_levels_skipped_in(l, d);
+	}
+}
