@@ -36,6 +36,7 @@ struct need {
 	enum need_mode advised; /* what the system really needs: the same mode, or a weaker one */
 	bool is_plain;          /* the file names only the service, without a mode */
 	bool accepts_stale;     /* for NEED_DOWN: old data is good enough, as for name servers */
+	bool holds_replica; /* its machines in a domain of `level` have the data of the replica there */
 	bool says_any;          /* the file has `of: any`, which accepts that some requests fail */
 	/*
 	 * The loader has added it for `reaches: own-site`, beside the file's entry for that service.

@@ -66,6 +66,9 @@ struct suspected_need {
 #define UNKNOWN_LEVELS "levels" /* the ID of all unknowns about guessed levels */
 /* joins a service and its key in the ID of an unknown about a fact without an effect */
 #define UNKNOWN_STATED "-stated-"
+/* these follow the name of a service in the IDs about its deciding vote, and its unread settings */
+#define UNKNOWN_TIEBREAKER "-tiebreaker"
+#define UNKNOWN_UNREAD "-unread-settings"
 
 struct unknown {
 	const char *id;      /* for --assume: "kafka-controllers" */

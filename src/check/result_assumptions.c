@@ -37,20 +37,9 @@ static bool has_own_rule(const struct model *m, const struct diag_list *findings
 {
 	if (u->interpretation == INTERPRET_SPREAD)
 		return has_finding(findings, "FL428", str_text(m->strings, m->services[u->service].name));
+	if (strstr(u->id, UNKNOWN_UNREAD)) /* FL423 */
+		return true;
 	return u->interpretation == INTERPRET_COPIES || u == first_missing_need(m, u->service);
-}
-
-/* A choice of the loader is the most likely to be wrong, and a default setting the least. */
-static int compare_settings_last(const void *a, const void *b)
-{
-	const struct unknown *x = *(const struct unknown *const *)a,
-						 *y = *(const struct unknown *const *)b;
-
-	if (x->is_choice != y->is_choice)
-		return ORDER(y->is_choice, x->is_choice);
-	if (x->bounds_loss != y->bounds_loss)
-		return ORDER(y->bounds_loss, x->bounds_loss);
-	return order_by(ORDER(x->setting != NULL, y->setting != NULL), ORDER(x, y));
 }
 
 static bool has_choice(const struct model *m)
@@ -97,7 +86,7 @@ static void list_relied_on(const struct requirement_results *r, struct analysis 
 	unknowns_list_relied_on(a, &met, ret);
 	if (met.len < all.len && has_choice(m))
 		list_deciding_choices(a, &all, ret);
-	vec_sort(ret, compare_settings_last);
+	unknowns_sort_by_weight(ret);
 }
 
 static void assume_unknowns(struct assumption_search *s)
@@ -173,7 +162,12 @@ static bool is_relied_on(const struct assumption_search *s, const struct diag *d
 	const bool is_about_storage =
 		!strcmp(d->code, "FL420") && s->m->services[service].sem.data_in == DATA_IN_NEEDS;
 
-	if (is_about_storage || !text_is_any_of(d->code, "FL420", "FL426"))
+	const struct unknown *lacking = first_missing_need(s->m, service);
+	/* nothing says where it runs, and the service stops with it */
+	const bool is_vital = !strcmp(d->code, "FL420") && lacking &&
+	                      lacking->need.mode <= NEED_READ_ONLY;
+
+	if (is_about_storage || is_vital || !text_is_any_of(d->code, "FL420", "FL426"))
 		return s->matters[service];
 	const enum interpretation kind = strcmp(d->code, "FL420") ? INTERPRET_COPIES :
 	                                                            INTERPRET_SERVICE;
@@ -247,13 +241,46 @@ static void assume_pattern(struct assumption_search *s, uint32_t service)
 
 	if (!sv->product)
 		return;
-	vec_push(s->all, (struct stated_assumption){
-						 "pattern", service, .before = "a pattern fits ", .after = "",
-						 .name = TEXT(s->arena, sb_add_phrase, s->m, "{text %s} ({text %s})",
-	                                  sv->product, sv->like ? sv->like : sv->sem.system)});
+	vec_push(s->all,
+	         (struct stated_assumption){
+				 "pattern", service, .before = "a pattern fits ", .after = "", .is_minor = true,
+				 .name = TEXT(s->arena, sb_add_phrase, s->m, "{text %s} ({text %s})", sv->product,
+	                          sv->like ? sv->like : sv->sem.system)});
 }
 
 /* ---- all of them ---- */
+
+/* ---- assumptions that change no decision ---- */
+
+/* Returns [nservices]: whether it meets a required failure, or a service that needs it does. */
+static bool *find_services_behind_passes(const struct assumption_search *s)
+{
+	bool *is_behind = arena_alloc(s->arena, s->m->nservices + 1ul);
+
+	VEC_EACH(result, &s->check->results->all) {
+		const struct service *sv = &s->m->services[result->service];
+		const uint32_t first = service_count_anti_affinity(sv);
+
+		if (result->item >= first && result->item < first + sv->nsurvive)
+			is_behind[result->service] |= result->status <= REQUIREMENT_TRUSTED;
+	}
+	services_mark_dependencies(s->m, is_behind);
+	return is_behind;
+}
+
+/* Marks the hopeful assumptions about services that miss their requirements anyway. */
+static void mark_minor_assumptions(const struct assumption_search *s, size_t first)
+{
+	const bool *is_behind_pass = find_services_behind_passes(s);
+
+	for (size_t i = first; i < s->all->len && model_requires_survival(s->m); i++) {
+		struct stated_assumption *a = &s->all->at[i];
+		const bool is_hopeful = a->finding ? !text_is_any_of(a->id, "FL429", "FL423", "FL408") :
+		                                     a->unknown && !a->unknown->is_choice;
+
+		a->is_minor |= is_hopeful && !is_behind_pass[a->service];
+	}
+}
 
 /* ---- the topology ---- */
 
@@ -309,6 +336,8 @@ void assumptions_of_results(const struct assuming_check *check, struct arena *ar
 		assume_unmoved_items(&s, level);
 	}
 	assume_recoveries(&s);
+	const size_t first = ret->len;
+
 	assume_notes(&s);
 	assume_client_duties(&s);
 	for (uint32_t v = 0; v < model_count_own_services(m); v++) {
@@ -318,5 +347,6 @@ void assumptions_of_results(const struct assuming_check *check, struct arena *ar
 		assume_pattern(&s, v);
 	}
 	assume_unknowns(&s);
+	mark_minor_assumptions(&s, first);
 	vec_free(&s.relied_on);
 }

@@ -36,7 +36,7 @@ struct field;
 struct raw_need {
 	uint32_t service; /* the service that has the dependency */
 	enum need_mode mode;
-	bool all, says_any;
+	bool all, says_any, holds_replica;
 	uint8_t level; /* level of `in`, or 0 if not set */
 	struct scalar name; /* the service that it needs */
 	bool is_plain; /* the file sets no mode */

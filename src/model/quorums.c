@@ -116,6 +116,15 @@ static void resolve_lowered(struct resolver *r, struct semantics *sem)
 	sem->lowered.read = sem->lowered.write;
 }
 
+/* Returns whether the write quorum is a plain number of several members that have the data. */
+static bool asks_for_copies(const struct quorums *q, const struct role_counts *counts)
+{
+	char *end;
+	const unsigned long n = strtoul(q->write.text ? q->write.text : "", &end, 10);
+
+	return !*end && n > 1 && n <= counts->of[ROLE_VOTER];
+}
+
 /* Notes the roles that decide what a failover manager may do. */
 static void resolve_manager(const struct role_counts *counts, struct semantics *sem)
 {
@@ -123,6 +132,12 @@ static void resolve_manager(const struct role_counts *counts, struct semantics *
 
 	sem->has_witness = has_manager && counts->of[ROLE_WITNESS] + counts->of[ROLE_ARBITER] > 0;
 	sem->has_second_voter = has_manager && counts->of[ROLE_VOTER] > 1;
+	/* a witness votes, but `quorum: 2` asks for two copies */
+	if (sem->has_witness && sem->quorums.ack_rule == ACK_INSYNC &&
+	    asks_for_copies(&sem->quorums, counts)) {
+		sem->quorums.ack_rule = ACK_EXPR;
+		sem->quorums.ack = sem->quorums.write;
+	}
 }
 
 static void resolve_duration(struct resolver *r, const char *text, duration *ret)

@@ -24,13 +24,15 @@ void json_assumed_setting(struct json *j, const struct unknown *u)
 	json_add(j, "]");
 }
 
-void json_assumes(struct json *j, const struct model *m, const struct named_unknown *named)
+void json_assumes(struct json *j, const struct model *m, const struct answer_basis *basis)
 {
 	CLEANUP(vec_release) unknown_list assumed = {0};
 
-	VEC_EACH(d, &named->about)
+	VEC_EACH(d, &basis->doubts.about)
 		if ((*d)->assumes)
 			vec_push(&assumed, *d);
+	VEC_EACH(d, &basis->assumptions)
+		vec_push(&assumed, *d);
 	if (!assumed.len)
 		return;
 	json_open_array(j, "assumes");
@@ -84,10 +86,10 @@ void json_unknowns(struct json *j, const struct model *m, const unknown_list *de
 void json_unknowns_of_steps(struct json *j, const struct state *s)
 {
 	const struct model *m = engine_model(state_first_engine(s));
-	CLEANUP(named_unknown_release) struct named_unknown named;
+	CLEANUP(answer_basis_release) struct answer_basis basis;
 
-	named_unknown_find(s, DURATION_NONE, NO_SERVICE, &named);
-	json_assumes(j, m, &named);
-	if (named.decides)
-		json_unknowns(j, m, &named.about);
+	answer_basis_find(s, BASIS_OF_ALL(WHOLE_BASIS), &basis);
+	json_assumes(j, m, &basis);
+	if (basis.doubts.about.len)
+		json_unknowns(j, m, &basis.doubts.about);
 }

@@ -2,13 +2,14 @@
 #ifndef OUTPUT_UNKNOWNS_JSON_P_H
 #define OUTPUT_UNKNOWNS_JSON_P_H
 
+#include "analysis/unknowns/answer_basis.h"
 #include "analysis/unknowns/unknowns.h"
 #include "output/json.h"
 
 /* Writes the members about the setting of an unknown, which must have one. */
 void json_assumed_setting(struct json *j, const struct unknown *u);
 /* Writes the member `assumes`, if the unknown is about what a system assumes. */
-void json_assumes(struct json *j, const struct model *m, const struct named_unknown *named);
+void json_assumes(struct json *j, const struct model *m, const struct answer_basis *basis);
 /* Writes the member `doubts`: the `deciding` unknowns, one for each ID, and then the others. */
 void json_unknowns(struct json *j, const struct model *m, const unknown_list *deciding);
 

@@ -16,7 +16,12 @@ notes:
   - "Another region accepts writes only if service-managed failover is enabled. In a partial outage, that can take an hour or more. Without it, give the other regions the role `standby` and set `failover: manual`."
   - "Inside a region there are four replicas. They are in several zones only if the region has availability zones enabled."
 assumes:
-  - {text: service-managed failover}
+  - text: service-managed failover is on
+    with: {consistency: "*"}
+    id: failover
+    else: {failover: operator}
+    unless: [enableAutomaticFailover, automatic_failover_enabled, enable_automatic_failover, enableMultipleWriteLocations, multiple_write_locations_enabled, failover]
+    instead: "write 'enableAutomaticFailover: true', or else false"
 role_names: {write-region: voter, read-region: voter}
 write: "$($consistency = 0 ? majority : $($consistency = 1 ? all : 1))"
 read: 1

@@ -6,6 +6,7 @@ late_params: [commitlog_sync_period, hints]
 kubernetes:
   images: [cassandra, cass-management-api, dse-server]
   needs: copies
+  copies: 3
   importer: cassandra
 # A group is one token range. Its replicas in all datacenters of the keyspace are the voters.
 params:

@@ -26,6 +26,9 @@ assumes:
     members: 3
     run: "kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication"
   - {text: "a copy on each of the $(replicas) machines; Kafka usually keeps 3 (replication_factor)", copies: 3}
+  - text: "$(replicas = 3 ? topics with 3 replicas instead of the default of 1 : )"
+    instead: "write the 'replication_factor' of its topics"
+    unless: [replication_factor, shards, min_insync]
   - text: producers wait only for the leader, with acks=1
     run: "grep -h 'acks = ' LOG   # the log of each producer; it prints its settings when it starts"
     setting: acks

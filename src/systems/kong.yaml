@@ -13,6 +13,7 @@ assumes:
   - {text: "", service: control-plane, system: kong, mode: no-new-members}
   - {text: "", service: control, system: stateless, mode: no-new-members}
   - {text: "", service: cp, system: kong, mode: no-new-members}
+  - {text: "", service: database, system: primary-standby, also: [postgres, postgresql, postgres-sync, postgres-patroni, cloudnative-pg, rds-multi-az, cloud-sql, aurora], mode: start} # running nodes serve what they have cached
 write: 1
 read: 1
 rebuild: 0

@@ -6,6 +6,7 @@ late_params: [version]
 kubernetes:
   images: [scylla]
   needs: copies
+  copies: 3
   importer: cassandra
 like: cassandra
 params:

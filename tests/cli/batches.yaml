@@ -160,10 +160,13 @@
           3      all of minio-3  objects and archive
           4      all of minio-4  objects and archive
 
-          then:  each batch  copy the missed writes of objects: mc admin heal -r ALIAS
-                             copy the missed writes of archive: mc admin heal -r ALIAS
-                             copy the missed writes of sets: mc admin heal -r ALIAS
-                 let the replicas of each batch catch up before the next one
+          then:     each batch  copy the missed writes of objects:
+                                  mc admin heal -r ALIAS
+                                copy the missed writes of archive:
+                                  mc admin heal -r ALIAS
+                                copy the missed writes of sets: mc admin heal -r ALIAS
+                    let the replicas of each batch catch up before the next one
+          assumes:  for objects and archive, all its servers are in one pool; --verbose has 1 more
     - run: batches ../shop/input.yaml --level shared
       exit: 0
       stdout: |
@@ -234,6 +237,7 @@
           first:     batch 4  hand over billing:
                                 stop writes, wait until a standby has them all, promote it, and let all others follow it
           then:      let the replicas of each batch catch up before the next one
+          assumes:   for orders, producers wait for all in-sync replicas, with acks=all
     - run: batches ../../../topologies/shop.yaml --format json
       exit: 0
       stdout: |
@@ -478,6 +482,7 @@
         groups: service=kafka-min2 name=orders-2 replicas=3 live=2 leader=/hall-3/broker-14 status=at-risk writes=yes reads=yes data=safe
             rpo_s=0 rto_s=0
         assumes: service=kafka-min2
+        assumes: service=kafka-min2 run="grep -h 'acks = ' LOG" setting=acks allowed=-1,all
         doubts: id=kafka-controllers service=kafka-min2 reading=service
             run="kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication" decides=true
         doubts: id=unknown-rack reading=location
@@ -506,6 +511,7 @@
         groups: service=kafka-min2 name=orders-2 replicas=3 live=2 leader=/hall-3/broker-14 status=at-risk writes=yes reads=yes data=safe
             rpo_s=0 rto_s=0
         assumes: service=kafka-min2
+        assumes: service=kafka-min2 run="grep -h 'acks = ' LOG" setting=acks allowed=-1,all
         doubts: id=kafka-controllers service=kafka-min2 reading=service
             run="kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication" decides=true
         doubts: id=unknown-rack reading=location
@@ -528,6 +534,7 @@
         groups: service=kafka-min2 name=orders-2 replicas=3 live=2 leader=/hall-3/broker-14 status=at-risk writes=yes reads=yes data=safe
             rpo_s=0 rto_s=0
         assumes: service=kafka-min2
+        assumes: service=kafka-min2 run="grep -h 'acks = ' LOG" setting=acks allowed=-1,all
         doubts: id=kafka-controllers service=kafka-min2 reading=service
             run="kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication" decides=true
         doubts: id=unknown-rack reading=location
@@ -550,6 +557,7 @@
         groups: service=kafka-min2 name=orders-2 replicas=3 live=2 leader=/hall-3/broker-14 status=at-risk writes=yes reads=yes data=safe
             rpo_s=0 rto_s=0
         assumes: service=kafka-min2
+        assumes: service=kafka-min2 run="grep -h 'acks = ' LOG" setting=acks allowed=-1,all
       mentions: |
         broker-12 kafka-min2 | kafka-min2 3 2 2 0 0 | 2 3
     - run: whatif topics.txt brokers.txt kill broker-12 --against "kill broker-14"

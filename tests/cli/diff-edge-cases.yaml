@@ -1000,7 +1000,7 @@
   run: diff old.yaml new.yaml
   exit: 1
   says: |
-    new.yaml is worse than old.yaml, but better in some respects
+    new.yaml is worse than old.yaml
   not_text: ['error FL204']
 
 - name: diff-repair-with-a-dependency-on-a-zone

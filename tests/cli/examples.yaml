@@ -402,6 +402,7 @@
         groups: service=orders name=orders-9,orders-21,orders-33,orders-45,orders-57 replicas=3 live=3
             leader=/us-east-1/us-east-1a/a-rack-2/b04 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
         assumes: service=orders
+        assumes: service=orders run="grep -h 'acks = ' LOG" setting=acks allowed=-1,all
       mentions: |
         orders-37 1 2 0 | orders 59 60 2 2 0 9s | orders-37 1 2 | orders 59 60 orders-0 orders-1 orders-2 56 | 2 3 | orders-37 us-east-1b
         orders 59 60 9s | 9s | 20 us-east-1c | b09 11 5 | us-east-1b orders | orders 60 3 2 0 0
@@ -430,6 +431,7 @@
         groups: service=orders name=orders-11,orders-23,orders-35,orders-47,orders-59 replicas=3 live=3
             leader=/us-east-1/us-east-1c/c-rack-2/b12 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
         assumes: service=orders
+        assumes: service=orders run="grep -h 'acks = ' LOG" setting=acks allowed=-1,all
       mentions: |
         b01 orders | orders 15 60 2 2 0 0 | orders 45 60 3 2 0 0 | orders 15 60 orders-0 orders-7 orders-11 12 | 2 3 | 5 b06 | b06 10 5
         b01 b05 orders | orders 15 60 2 2 0 0 | orders 45 60 3 2 0 0 | orders 15 60 orders-1 orders-8 orders-9 12 | 2 3 | 4 b10 | 1 b06

@@ -33,7 +33,6 @@
 
           other risks:  cache can have a split brain if one AZ is cut off
           assumes:      for db, clients reconnect after a failover
-                        a pattern fits ecs (stateless)
                         for events, producers wait for all in-sync replicas, with acks=all
           more:         faultline explain FL430
                         faultline suggest aws-startup.yaml
@@ -94,7 +93,6 @@
 
           why:      cache  lost acknowledged writes that hadn't reached us-east-1b yet
           unknown:  cache needs a majority of sentinels, which the file lacks; add them, and set 'needs'
-                    --verbose says how to find out
           risk:     if us-east-1a restarts before the failover, cache loses up to 1 h of writes
           way out:  nat  bring back us-east-1a
                          or redeploy it on us-east-1c
@@ -102,8 +100,7 @@
                     alb and api  2 min, because of db
                     cache        32 s
                     events       9 s
-          assumes:  for db, clients reconnect after a failover
-          terms:    pauses are estimates from the products' timers
+          assumes:  for db, clients reconnect after a failover; --verbose has 1 more
     - run: whatif aws-startup.yaml kill us-east-1a us-east-1b
       exit: 0
       stdout: |
@@ -147,6 +144,7 @@
           in doubt:  if us-east-1a fails: cache needs a majority of sentinels, which the file lacks
           pauses:    db           2 min if us-east-1a fails
                      alb and api  2 min if us-east-1a fails, waiting for db
+          assumes:   for db, clients reconnect after a failover; --verbose has 1 more
           terms:     'may lose' means lost if what failed never returns; LOST is final
     - run: suggest aws-startup.yaml
       exit: 0
@@ -208,7 +206,6 @@
           other risks:  redis may lose all data if one region fails
                         redis can have a split brain if one zone is cut off
           assumes:      for sql, clients reconnect after a failover
-                        a pattern fits app-service (serverless)
           more:         faultline explain FL430
                         faultline suggest azure-shop.yaml
                         --verbose shows all failures and details
@@ -253,13 +250,11 @@
 
           why:      redis  lost acknowledged writes that hadn't reached zone westeurope/2 yet
           unknown:  redis needs a majority of sentinels, which the file lacks; add them, and set 'needs'
-                    --verbose says how to find out
           risk:     if westeurope/1 restarts before the failover, redis loses up to 1 h of writes
           pauses:   sql                 35 s
                     web and front-door  35 s, because of sql
                     redis               32 s
           assumes:  for sql, clients reconnect after a failover
-          terms:    pauses are estimates from the products' timers
     - run: whatif azure-shop.yaml kill westeurope
       exit: 0
       stdout: |
@@ -296,6 +291,7 @@
           zone westeurope/1  -                      LOST up to 1 s: redis
 
           in doubt:  if westeurope/1 fails: redis needs a majority of sentinels, which the file lacks
+          assumes:   for sql, clients reconnect after a failover
           terms:     'may lose' means lost if what failed never returns; LOST is final
 
 - name: gallery-bank
@@ -332,10 +328,9 @@
           ✓ san               datacenter              pauses 45 s
             f5                no 'survive'            no outage or loss if one datacenter fails
 
-          assumes:  for online-banking, clients are routed to another datacenter at once; set 'reroute'
-          terms:    'a new machine' means that the listed ones there are in use
-          more:     faultline suggest bank.yaml
-                    --verbose shows all failures and details
+          terms:  'a new machine' means that the listed ones there are in use
+          more:   faultline suggest bank.yaml
+                  --verbose shows all failures and details
 
         failed: 5 of 7 requirements are missed
     - run: can bank.yaml drain muc
@@ -372,7 +367,7 @@
           must stay up:  sql02, sql03 and fsw01
           pauses:        core-db         5 s
                          online-banking  5 s, because of core-db
-          terms:         pauses are estimates from the products' timers
+          assumes:       for core-db, replicas commit synchronously (availability_mode)
     - run: whatif bank.yaml kill fra
       exit: 0
       stdout: |
@@ -395,7 +390,6 @@
                     active-directory  10 s
                     f5                6 s
           assumes:  for core-db, replicas commit synchronously (availability_mode)
-          terms:    pauses are estimates from the products' timers
           more:     'faultline revive' has the recovery plan and its precautions
     - run: whatif bank.yaml cut fra muc
       exit: 0
@@ -417,7 +411,6 @@
           pauses:   san             30 s
                     online-banking  30 s, because of san
                     core-db         10 s
-          terms:    pauses are estimates from the products' timers
     - run: batches bank.yaml
       exit: 0
       stdout: |
@@ -430,9 +423,10 @@
           4      sql01, mq01, f5-a1, esx02,             5 s  core-db,
                  f5-a2, esx04                                payments-queue and f5
 
-          never:  esx01 and esx03  for any one of them, san would pause for 30 s
-                  to accept that, add: --pause 30s
-          then:   let the replicas of each batch catch up before the next one
+          never:    esx01 and esx03  for any one of them, san would pause for 30 s
+                    to accept that, add: --pause 30s
+          then:     let the replicas of each batch catch up before the next one
+          assumes:  for core-db, replicas commit synchronously (availability_mode)
     - run: suggest bank.yaml
       exit: 0
       stdout: |
@@ -546,7 +540,6 @@
 
           why:      sessions  lost acknowledged writes that hadn't reached europe-west1-d yet
           unknown:  sessions needs a majority of sentinels, which the file lacks; add them, and set 'needs'
-                    --verbose says how to find out
           risk:     if europe-west1-b restarts before the failover, sessions loses up to 1 h of writes
           pauses:   orders-db              2 min
                     checkout and frontend  2 min, because of orders-db
@@ -554,7 +547,6 @@
                     catalog                about 65 s, because of search
                     sessions               32 s
           assumes:  for orders-db, clients reconnect after a failover
-          terms:    pauses are estimates from the products' timers
     - run: whatif gke-shop.yaml kill gke-b-2 gke-c-2
       exit: 0
       stdout: |
@@ -572,11 +564,12 @@
           why:      frontend  it also waits for catalog
           unknown:  (1)  the file doesn't say where sessions runs in its zone; list where it runs, such as gke-b-1 instead of europe-west1-b
                     (2)  the file doesn't say how many copies search keeps on its 3 machines; write 'replication_factor: 2', or 3 if each machine has a copy
-                    --verbose says how to find out
           way out:  checkout           bring back gke-b-2 or gke-c-2
                                        or redeploy it on gke-b-1
                     masters of search  force a quorum on gke-d-1 (can lose writes if a lagging member takes over)
                     search             bring back gke-b-2 or gke-c-2
+          assumes:  for search, its masters are on the 3 nodes of its cluster, as by default
+                    otherwise, add them with the system elasticsearch-masters, and needs: {masters: read-only}
           more:     'faultline revive' has the recovery plan and its precautions
     - run: batches gke-shop.yaml
       exit: 0
@@ -632,9 +625,8 @@
             redis       no 'survive'  down, may lose all, loses up to 1 h if one server fails
             grafana     no 'survive'  down if one server fails
 
-          assumes:  a pattern fits haproxy (load-balancer)
-          more:     faultline suggest hetzner.yaml
-                    --verbose shows all failures and details
+          more:  faultline suggest hetzner.yaml
+                 --verbose shows all failures and details
 
         failed: 2 of 4 requirements are missed
     - run: can hetzner.yaml drain db1
@@ -654,9 +646,7 @@
           must stay up:  db2 and mon1
           pauses:        postgres              8 s
                          pgbackrest and rails  8 s, because of postgres
-          assumes:       for postgres, Patroni isn't paused
-                         check that pause is 'false' or not set: patronictl show-config
-          terms:         pauses are estimates from the products' timers
+          assumes:       for postgres, Patroni isn't paused (pause); --verbose has 1 more
     - run: can hetzner.yaml drain db2
       exit: 0
       stdout: |
@@ -668,9 +658,7 @@
 
           risk:          if db1 fails meanwhile, no copy of postgres would be up
           must stay up:  db1 and mon1
-          assumes:       for redis, the primary accepts writes without replicas
-                         check that min-replicas-to-write is '0':
-                           redis-cli -h HOST CONFIG GET min-replicas-to-write
+          assumes:       for redis, the primary accepts writes without replicas (min-replicas-to-write)
     - run: can hetzner.yaml drain mon1
       exit: 1
       stdout: |
@@ -706,7 +694,6 @@
                     haproxy     6 s
                     etcd        2 s
           terms:    'may lose' means lost if fsn1 never returns; LOST is final
-                    pauses are estimates from the products' timers
     - run: whatif hetzner.yaml isolate fsn1 then heal
       exit: 0
       stdout: |
@@ -737,12 +724,13 @@
           1      db2, lb2                   -  etcd, postgres and haproxy
           2      db1, lb1, app2           8 s  etcd, postgres, haproxy and rails
 
-          never:  app1        redis would stop
-                  mon1        grafana would stop
-                  storagebox  pgbackrest would stop
-                  to accept that, add:
-                    --may-stop redis --may-stop rails --may-stop grafana --may-stop pgbackrest
-          then:   let the replicas of each batch catch up before the next one
+          never:    app1        redis would stop
+                    mon1        grafana would stop
+                    storagebox  pgbackrest would stop
+                    to accept that, add:
+                      --may-stop redis --may-stop rails --may-stop grafana --may-stop pgbackrest
+          then:     let the replicas of each batch catch up before the next one
+          assumes:  for postgres, Patroni isn't paused (pause)
     - run: suggest hetzner.yaml
       exit: 0
       stdout: |
@@ -780,8 +768,7 @@
             jellyfin        no 'survive'  down without media if one node fails
             ceph-mon        no 'survive'  no outage or loss if one node fails
 
-          assumes:  a pattern fits ceph-mon (raft)
-          more:     --verbose shows all failures and details
+          more:  --verbose shows all failures and details
 
         passed: 4 of 4 requirements are met
     - run: can homelab.yaml drain pve1
@@ -964,8 +951,6 @@
 
           other risks:  vault and events may lose all data if one region fails
           assumes:      events always has a majority of controllers
-                        for billing-db, clients reconnect after a failover
-                        for billing, clients are routed to another region at once; set 'reroute'
                         for events, producers wait for all in-sync replicas, with acks=all
           more:         faultline explain FL430
                         faultline suggest saas.yaml
@@ -1011,10 +996,7 @@
                            vault operator unseal
           pauses:        billing-db  30 s
                          billing     30 s, because of billing-db
-          assumes:       events keeps a majority of controllers
-                         for billing-db, clients reconnect after a failover
-                         for billing, clients are routed to another region at once; set 'reroute'
-          terms:         pauses are estimates from the products' timers
+          assumes:       for billing-db, clients reconnect after a failover; --verbose has 3 more
     - run: can saas.yaml drain eu-west-1
       exit: 1
       stdout: |
@@ -1052,7 +1034,6 @@
                     sessions    clients in us-east-1 have no local quorum
                                 may lose acknowledged writes that hadn't reached us-west-2 and eu-west-1 yet
           unknown:  the file doesn't say how many copies main-db keeps on its 5 machines; write 'replication_factor: 3', or 5 if each machine has a copy; if it spreads them, add 'anti_affinity: {region: 1}'
-                    --verbose says how to find out
           way out:  events      bring back us-east-1 (loses up to 30 s)
                     vault       bring back us-east-1
                                 let the restarted members of vault vote again:
@@ -1062,7 +1043,6 @@
                     sessions    bring back us-east-1
           pauses:   main-db  9 s
           terms:    'may lose' means lost if us-east-1 never returns; LOST is final
-                    pauses are estimates from the products' timers
           more:     'faultline revive' has the recovery plan and its precautions
     - run: whatif saas.yaml slow us-west-2 200ms
       exit: 0
@@ -1098,6 +1078,7 @@
           in doubt:  if us-east-1 fails: the file doesn't say how many copies main-db keeps on its 5 machines
           pauses:    dns                     2 min 30 s if eu-west-1 fails
                      billing-db and billing  60 s if use1a fails
+          assumes:   for billing, clients are routed to another region at once; set 'reroute'
           terms:     'may lose' means lost if what failed never returns; LOST is final
 
 - name: gallery-university
@@ -1174,6 +1155,7 @@
           scratch  5 nodes, needs 5  no spare
 
           must stay up:  osd1, osd2, osd4, osd5 and osd6
+          assumes:       scratch keeps a majority of monitors
     - run: can university.yaml drain head1
       exit: 1
       stdout: |
@@ -1220,7 +1202,6 @@
           pauses:   ldap  10 s
           assumes:  for slurmctld, a person who promotes the passive side
                     if a program does it, write 'failover: auto'; for a shared address, use 'system: keepalived', and for shared storage 'system: pacemaker'
-          terms:    pauses are estimates from the products' timers
     - run: whatif university.yaml kill rack2
       exit: 0
       stdout: |
@@ -1238,8 +1219,7 @@
                              or lower its quorum (new writes have fewer copies)
           pauses:   home                 6 s
                     slurmctld and login  6 s, because of home
-          assumes:  for home, writes don't need a majority (quorum)
-          terms:    pauses are estimates from the products' timers
+          assumes:  for slurmctld, a person who promotes the passive side; --verbose has 1 more
     - run: batches university.yaml
       exit: 0
       stdout: |
@@ -1259,5 +1239,6 @@
                  cn10, cn11, cn12, cn13, cn14, cn15,
                  cn16, head2, ldap2
 
-          never:  head1  slurmdb would stop
-          then:   let the replicas of each batch catch up before the next one
+          never:    head1  slurmdb would stop
+          then:     let the replicas of each batch catch up before the next one
+          assumes:  for slurmctld, a person who promotes the passive side; --verbose has 2 more

@@ -148,7 +148,7 @@
       lb: {system: haproxy, replicas: [e1, {at: w1, role: backup}]}
       vm: {system: vsphere-ha, replicas: [e1, e2, {at: w1, role: backup, every: 1h}], may_lose: 2h}
   steps:
-    - {run: revive FILE kill east, exit: 0, text: ["restore app on w. +nothing", "restore vm on w. +up to 1 h"], not_text: [lb]}
+    - {run: revive FILE kill east, exit: 0, text: ["restore app on w. +nothing", "restore vm on w. +up to 1 h"], not_text: [restore lb]}
 
 - name: plan-new-cluster
   why: A restored cluster has its own masters. A survivor with every write comes first.

@@ -22,6 +22,7 @@
         services: name="s (volume)" status=ok
         groups: service=s name=s replicas=3 live=2 leader=/r/b/n2 status=degraded writes=yes reads=yes data=safe rpo_s=0 rto_s=60
         groups: service="s (volume)" name=r replicas=3 live=3 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        assumes: service=s
       mentions: |
         n1 s | s 2 3 0 60s | 3 2 0 0 | s 2 3 | s 60s | 30s 25s 5s
       says: |

@@ -66,6 +66,8 @@ class Products:
         for system in systems:
             refused = {n: errors[text] for n in (1, 2, 3) if (text := service(system, f"quorum: {n}")) in errors}
             for n, error in refused.items():
+                if re.search(rf"because 'k' is [{n + 1}-9]", error["message"]):
+                    continue
                 rule = re.search(rf"{system} needs (?:(\d+) of \d+ replicas|'.+') to write", error["message"])
                 if not rule or {1, 2, 3} - set(refused) != {1, 2, 3} & {int(rule[1] or 0)}:
                     raise Miss(f"{system} refuses {list(refused)}, but says: {error['message']}")

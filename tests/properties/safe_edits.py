@@ -13,12 +13,6 @@ ZONES = {zone: [f"{zone}{i}" for i in (1, 2, 3)] for zone in "abc"}
 SPREAD = ["a1", "b1", "c1"]
 IMPROVEMENTS = [(["a1", "a2", "a3"], SPREAD), (["a1", "a2", "b1"], SPREAD), (["a1", "b1"], SPREAD), (["a1"], ["a1", "b1"]),
                 (SPREAD, [*SPREAD, "b2"])]
-# Machines in one zone are one site, so spreading them changes the design.
-GROUPS_MACHINES = {"minio-site-replication"}
-
-
-def shares_a_zone(machines: list[str]) -> bool:
-    return len({machine[0] for machine in machines}) < len(machines)
 
 
 def write(program: Program, name: str, service: dict[str, Any]) -> None:
@@ -39,8 +33,6 @@ class Improvements:
     def check(self, program: Program) -> None:
         edits: list[tuple[dict[str, Any], dict[str, Any]]] = [({"replicas": old}, {"replicas": new}) for old, new in IMPROVEMENTS]
         edits.append(({"replicas": SPREAD, "failover": "manual"}, {"replicas": SPREAD, "failover": "auto"}))
-        if self.system in GROUPS_MACHINES:
-            edits = [(old, new) for old, new in edits if not shares_a_zone(old["replicas"]) and not shares_a_zone(new["replicas"])]
         for old, new in edits:
             write(program, "old.yaml", {"system": self.system} | old)
             write(program, "new.yaml", {"system": self.system} | new)

@@ -57,5 +57,5 @@ def is_in_line(entry: dict[str, str], line: str) -> bool:
 
 EXAMPLES = [path for path in sorted(TOP.glob("topologies/**/*.yaml"))
             if re.search(r"(?m)^ .*\bsurvive:", text := path.read_text(encoding="utf-8")) and not re.search("include:|from:", text)]
-CASES = [File("by-hand", BY_HAND, 7),
+CASES = [File("by-hand", BY_HAND, 6),
          *(File(f"{path.parent.name}-{path.stem}", path.read_text(encoding="utf-8")) for path in sample_of(EXAMPLES))]

@@ -303,6 +303,8 @@ bool twin_promote(const struct shard_facts *s, struct config *c, const struct ru
 	if (s->sem->standby_needs_voter && s->sem->unclean != UNCLEAN_AUTO &&
 	    !(in_role(c, ROLE_VOTER) & r->sight.live & r->write_set))
 		return false;
+	if (s->sem->has_second_voter && in_role(c, ROLE_VOTER) & r->sight.live)
+		return false;
 	return semantics_promote_automatically(s->sem) && !cannot_elect(s, r, c) &&
 	       !is_frozen(s, &r->sight) &&
 	       promote_as_few_as_needed(s, c, r, &standbys, &seats, 1) != NOBODY;

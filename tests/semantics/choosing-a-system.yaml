@@ -404,7 +404,7 @@
     levels: [node]
     topology: [n1, n2, n3, n4, n5]
     services:
-      db: {system: nats, replicas: [n1, n2, n3]}
+      db: {system: nats, num_replicas: 3, replicas: [n1, n2, n3]}
       app: {system: app, replicas: [n4, n5], needs: [db], survive: [node]}
   run: check FILE
   exit: 0

@@ -21,5 +21,11 @@ void unknowns_list_with_id(const unknown_list *all, const char *id, unknown_list
  * one of each service. INTERPRET_MORE is left out, because it can't be simulated.
  */
 bool unknowns_choose_round(const unknown_list *all, uint32_t round, unknown_list *ret);
+/* Lists unknown number `round` of each service. Returns false if no service has so many. */
+bool unknowns_choose_one_of_each_service(const unknown_list *all, uint32_t round,
+                                         unknown_list *ret);
+
+/* Sorts assumptions: a choice of the loader is the most likely to be wrong, a setting the least. */
+void unknowns_sort_by_weight(unknown_list *all);
 
 #endif

@@ -3,7 +3,7 @@
  *
  * An unknown is a fact that the input lacks, and its interpretation is what is true if it turns out
  * badly. A yes must hold both as stated and under the interpretations of all open unknowns. A
- * struct unknown_check tests that before a step. A struct named_unknown says afterward which
+ * struct unknown_check tests that before a step. answer_basis.h says afterward which
  * unknowns a result depends on. interpretations.h builds the models for both.
  *
  * `can`, its suggestions and `batches` all ask unknown_check_allows(), so a step that one of them
@@ -79,47 +79,28 @@ static inline unknown_bits unknown_bit(size_t index)
 	return (unknown_bits)1 << MIN(index, LAST_UNKNOWN_BIT);
 }
 
-/* The unknowns that an answer mentions. */
+/* The open unknowns under which a shard would have been worse after some steps. */
 struct named_unknown {
-	/* if they decide, an unknown for each ID; otherwise unknowns with the same ID, or none */
-	unknown_list about;
-	/* a plausible interpretation makes the result worse; if false, it's only an assumption */
-	bool decides;
+	unknown_list about; /* one for each ID */
 	/* [nshards] the unknowns in `about` that make each shard worse; NULL if none decides */
 	unknown_bits *of_shard;
 };
 
-/*
- * Finds every open unknown under whose interpretation a shard would have been worse after one of
- * the steps that led to a state. Without any, finds the assumption that matters most: one that
- * explains why a service stopped, what the file lacks, or a setting. `pause` is the longest
- * accepted one, or DURATION_NONE for each service's own. `service` is the only one whose shards
- * count, or NO_SERVICE for all. Takes a few times as long as the steps, and copies of the model.
- */
-void named_unknown_find(const struct state *s, duration pause, uint32_t service,
-                        struct named_unknown *ret);
 /*
  * Returns [nshards], for the caller to free: bits for the `unknowns` under which each shard would
  * be worse after the last step.
  */
 unknown_bits *unknowns_find_uncertain_shards(const struct state *s, duration pause,
                                              const deciding_list *unknowns);
-/* Like named_unknown_find() for all services, but an outage that would be over doesn't count. */
-void named_unknown_find_now(const struct state *s, struct named_unknown *ret);
-/* Like named_unknown_find(), but without the open unknowns, which the caller has considered. */
-void named_unknown_find_assumption(const struct state *s, duration pause,
-                                   struct named_unknown *ret);
 /* What a question is about. */
 struct harm_filter {
 	uint32_t service; /* or NO_SERVICE for all */
 	uint8_t targets;  /* only the loss of these counts, 1 << enum target; 0: every harm counts */
 };
 #define ANY_HARM ((struct harm_filter){NO_SERVICE, 0})
-/* Like named_unknown_find(), but tries only these open unknowns, and names no assumption. */
+/* Finds those of some open unknowns that make a state worse. */
 void named_unknown_find_among(const struct state *s, const unknown_list *open,
                               struct harm_filter only, struct named_unknown *ret);
-/* Finds only an unknown that explains why a service stopped. */
-void named_unknown_find_for_stop(const struct state *s, struct named_unknown *ret);
 void named_unknown_release(struct named_unknown *d);
 
 #endif

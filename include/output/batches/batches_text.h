@@ -9,6 +9,7 @@ struct batches_facts {
 	struct engine *engine;
 	const struct batches_question *question;
 	const struct batches *batches;
+	const struct state *start; /* or NULL for the healthy state */
 };
 
 /* Adds a row for each batch, what to do first, and the domains that can't be drained. */

@@ -15,6 +15,7 @@ struct stated_assumption {
 	const char *before, *name, *after;
 	const char *fix;               /* what to write in the file, or NULL */
 	bool shows_fix;                /* it is short enough for the same line */
+	bool is_minor;                 /* text only has it with --verbose */
 	const struct unknown *unknown; /* its source, or NULL */
 	const struct diag *finding;    /* the note that says the same, or NULL */
 };

@@ -2,7 +2,7 @@
 #ifndef OUTPUT_WORDS_UNKNOWN_LINES_H
 #define OUTPUT_WORDS_UNKNOWN_LINES_H
 
-#include "analysis/unknowns/unknowns.h"
+#include "analysis/unknowns/answer_basis.h"
 #include "output/words/outcome_text.h"
 
 /* Adds what is unknown, and the ways to settle it: a command, a key of the file, and --assume. */
@@ -12,19 +12,11 @@ void document_add_unknown(struct document *doc, const struct unknown *u);
  * shows which of them are about the same unknown.
  */
 void document_number_lines(struct document *doc, size_t first_line, size_t number);
-/*
- * If named->decides, adds what is unknown and how to find out. Otherwise adds what the result
- * assumes, or nothing if named->about is empty. DETAIL_ALL adds
- * how to settle more kinds of assumptions in the file.
- */
-void document_add_named_unknown(struct document *doc, const struct named_unknown *named,
+/* Adds a line for each doubt, with the key that settles it. DETAIL_ALL says how to find out. */
+void document_add_open_unknowns(struct document *doc, const struct named_unknown *doubts,
                                 enum detail detail);
-/*
- * The same with one line for each unknown, which names the key that settles it. Only DETAIL_ALL has
- * the commands to find out.
- */
-void document_add_named_unknown_briefly(struct document *doc, const struct named_unknown *named,
-                                        enum detail detail);
+/* Adds a few `assumes` lines. DETAIL_ALL adds all, and how to check them. */
+void document_add_assumptions(struct document *doc, const unknown_list *all, enum detail detail);
 /*
  * Adds `assumes` lines for services without a `system`, and for each ID that --assume has settled.
  */
@@ -51,12 +43,10 @@ void document_add_guesses(struct document *doc);
  * unknowns that it has `named` already.
  */
 void document_add_other_guesses(struct document *doc, const bool *about, const unknown_list *named);
-/* Adds what clients must do, for the services that have failed over in `s`. */
-void document_add_client_duties(struct document *doc, const struct state *s);
 /* For services that aren't healthy, names the settings that have no effect. */
 void document_add_ignored_settings(struct document *doc, const struct state *s);
 /* Says that pauses in the document, and zones from guess_zones_for_steps(), are estimates. */
-void document_add_worst_cases(struct document *doc, const struct state *s);
+void document_add_worst_cases(struct document *doc, const struct state *s, enum detail detail);
 
 /* Adds an `assumes` line with the command or the key that settles an assumption, if any. */
 void document_add_way_to_check(struct document *doc, const struct unknown *u, enum detail detail);

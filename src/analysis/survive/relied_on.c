@@ -30,38 +30,26 @@ static bool is_assumption(const struct unknown *u)
 	return u->assumes && !u->is_assumed && u->service != NO_SERVICE && unknown_changes_service(u);
 }
 
-/* It has no other interpretation to try, and every result depends on it. */
+/* Returns whether it is about where things run, so that no single trial can rule it out. */
 static bool is_guessed_layout(const struct unknown *u)
 {
-	return u->interpretation == INTERPRET_NONE && u->assumes && !u->is_assumed;
-}
-
-/* Lists assumption number `round` of each service. */
-static void choose_assumptions(struct reliance *x, uint32_t round, unknown_list *ret)
-{
-	uint32_t service = NO_SERVICE, n = 0;
-
-	vec_clear(ret);
-	ARRAY_EACH(u, x->m->unknowns, x->m->nunknowns) {
-		if (u->service != service)
-			n = 0;
-		service = u->service;
-		if (!is_assumption(u) || n++ != round)
-			continue;
-		x->round_of[u - x->m->unknowns] = round;
-		vec_push(ret, u);
-	}
+	return (u->interpretation == INTERPRET_NONE || unknown_is_unlisted_quorum(u)) && u->assumes &&
+	       !u->is_assumed;
 }
 
 static void begin_rounds(struct reliance *x, struct analysis *a)
 {
-	CLEANUP(vec_release) unknown_list chosen = {0};
+	CLEANUP(vec_release) unknown_list all = {0}, chosen = {0};
 	const struct state *start = analysis_start(a);
 
-	for (choose_assumptions(x, 0, &chosen); chosen.len;
-	     choose_assumptions(x, (uint32_t)x->rounds.len, &chosen)) {
+	ARRAY_EACH(u, x->m->unknowns, x->m->nunknowns)
+		if (is_assumption(u))
+			vec_push(&all, u);
+	for (uint32_t round = 0; unknowns_choose_one_of_each_service(&all, round, &chosen); round++) {
 		struct assumption_round r;
 
+		VEC_EACH(u, &chosen)
+			x->round_of[*u - x->m->unknowns] = round;
 		interpreter_begin(&r.interpreter, analysis_engine(a), &chosen, READ_AT_WORST);
 		r.state = start ? interpreter_replay(&r.interpreter, start, state_position(start), NULL) :
 		                  state_new(r.interpreter.engine);

@@ -47,7 +47,7 @@ uint8_t level_of_split_brain(struct split_search *search, uint32_t service)
 	const struct semantics *sem = &search->a->model->services[service].sem;
 	uint8_t level = 0;
 
-	if (!sem->has_leader || !sem->min_fragments)
+	if (!sem->discards_side || !sem->min_fragments)
 		return 0;
 	if (!search->sweep.state)
 		begin_split_search(search);

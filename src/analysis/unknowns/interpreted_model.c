@@ -129,10 +129,13 @@ static void add_missing_service(struct additions *x, size_t first, bool *done, b
 		if (done[i] || !lack_same_service(x, lacking, u))
 			continue;
 		done[i] = true;
-		add_machines_of(x->m, u->service, seen, &places);
+		if (!lacking->nmachines)
+			add_machines_of(x->m, u->service, seen, &places);
 		if (x->strength != READ_QUORUMS_ALONE)
 			vec_push(&x->needs, (struct missing_need){u->service, number, u->need.mode});
 	}
+	ARRAY_EACH(domain, lacking->machines, lacking->nmachines)
+		vec_push(&places, *domain);
 	VEC_EACH(u, &places)
 		seen[*u] = false;
 	vec_sort(&places, bisect_compare);

@@ -2,6 +2,7 @@
 #ifndef ANALYSIS_UNKNOWNS_INTERPRETED_MODEL_P_H
 #define ANALYSIS_UNKNOWNS_INTERPRETED_MODEL_P_H
 
+#include "analysis/unknowns/answer_basis.h"
 #include "analysis/unknowns/interpretations.h"
 #include "analysis/unknowns/unknown_effects.h"
 
@@ -11,6 +12,15 @@
  */
 struct model *interpreted_model(const struct model *m, const unknown_list *unknowns,
                                 enum interpretation_strength strength);
+
+/* ---- named_unknown.c ---- */
+
+/* Adds the open unknowns under which a state is worse. */
+void find_doubts_of_state(const struct state *s, struct basis_question q,
+                          struct named_unknown *ret);
+/* Sets is_deciding[unknown] for the assumptions without which a state is worse. */
+void try_assumptions_in_state(const struct state *s, struct basis_question q,
+                              const unknown_list *assumptions, bool *is_deciding);
 
 /* ---- worst_places.c ---- */
 

@@ -22,6 +22,7 @@ struct unknown_search {
 	const struct unknown *found;
 	int worse;
 	VEC(uint32_t) worse_shards; /* also of dependents; may have repeats */
+	bool *is_deciding; /* [nunknowns] gets each one that makes its own service worse; or NULL */
 	uint8_t targets;            /* as in struct harm_filter */
 	bool ignores_past;          /* harm only counts if it is still there after the last step */
 };
@@ -148,6 +149,9 @@ static void compare_shard(struct unknown_search *c, const struct interpreter *r,
 
 	if (!worse)
 		return;
+	/* a setting isn't to blame if the assumption of a dependency has stopped the service */
+	if (c->is_deciding && u && !(u->otherwise && b->held && !a->held))
+		c->is_deciding[u - c->m->unknowns] = true;
 	vec_push(&c->worse_shards, shard);
 	if (!u && c->service == NO_SERVICE) /* its dependency is worse, too */
 		return;
@@ -307,7 +311,6 @@ static void try_each_id(struct unknown_search *c, const unknown_list *open,
 		VEC_EACH(shard, &c->worse_shards)
 			ret->of_shard[*shard] |= unknown_bit(ret->about.len);
 		vec_push(&ret->about, c->found);
-		ret->decides = true;
 	}
 	vec_free(&c->worse_shards);
 }
@@ -407,99 +410,7 @@ static void find_coordinator_doubts(const struct unknown_search *c, struct named
 		ARRAY_EACH(bits, ret->of_shard + sv->first_shard, sv->nshards)
 			*bits |= unknown_bit(ret->about.len);
 		vec_push(&ret->about, u);
-		ret->decides = true;
 	}
-}
-
-/* ---- unknowns that explain why a service stopped ---- */
-
-/*
- * Returns whether the unknown is about a tool that fails over, without which there is one leader.
- */
-static bool assumes_failover(const struct unknown *u)
-{
-	return u->assumes && u->is_plausible && u->otherwise &&
-	       u->otherwise->sem.failover == FAILOVER_OPERATOR;
-}
-
-static bool explains_outcome(const struct model *m, const struct unknown *u, uint32_t shard,
-                             const struct outcome *o)
-{
-	const bool lacks_member = o->live < shard_size(m, shard);
-
-	if (u->interpretation == INTERPRET_NONE)
-		return u->assumes && lacks_member && !u->is_premise;
-	if (u->interpretation == INTERPRET_RESTART)
-		return o->starting;
-	if (assumes_failover(u))
-		return o->split;
-	if (u->interpretation != INTERPRET_STATED || availability_serves(o->writes))
-		return false;
-	/* without any member, every system would stop */
-	if (m->services[u->service].without_system && !(o->live && lacks_member))
-		return false;
-	return (u->need.service != NO_SERVICE) == o->held;
-}
-
-static bool explains_service(const struct state *s, const struct unknown *u)
-{
-	const struct model *m = engine_model(state_engine(s));
-	const struct service *sv = &m->services[u->service];
-
-	if (u->is_assumed ||
-	    (u->interpretation != INTERPRET_STATED && u->interpretation != INTERPRET_NONE &&
-	     u->interpretation != INTERPRET_RESTART && !assumes_failover(u)))
-		return false;
-	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++)
-		if (explains_outcome(m, u, shard, state_outcome(s, shard)))
-			return true;
-	return false;
-}
-
-/* Lists the first such unknown, and the others with its ID. */
-static void list_about_stops(const struct state *s, uint32_t service, unknown_list *ret)
-{
-	const struct model *m = engine_model(state_first_engine(s));
-
-	ARRAY_EACH(u, m->unknowns, m->nunknowns) {
-		if (u->service == NO_SERVICE || (service != NO_SERVICE && u->service != service))
-			continue;
-		if ((!ret->len || !strcmp(ret->at[0]->id, u->id)) && explains_service(s, u))
-			vec_push(ret, u);
-	}
-}
-
-/* ---- what the file lacks, and settings ---- */
-
-/* Lists the unknowns with one of two interpretations that the user hasn't settled. */
-static void list_with_interpretations(const struct model *m, enum interpretation a,
-                                      enum interpretation b, unknown_list *ret)
-{
-	vec_clear(ret);
-	ARRAY_EACH(u, m->unknowns, m->nunknowns)
-		if ((u->interpretation == a || u->interpretation == b) && u->assumes && !u->is_assumed)
-			vec_push(ret, u);
-}
-
-static void find_unlikely_unknown(struct unknown_search *c)
-{
-	/* a service that the file lacks comes last, because it usually exists and works */
-	static const enum interpretation order[][2] = {
-		{INTERPRET_COPIES, INTERPRET_COPIES},
-		{INTERPRET_LOCAL, INTERPRET_LOCAL},
-		{INTERPRET_SERVICE, INTERPRET_MANUAL},
-	};
-	CLEANUP(vec_release) unknown_list unknowns = {0};
-
-	for (size_t i = 0; i < COUNT_OF(order) && !c->found; i++) {
-		list_with_interpretations(c->m, order[i][0], order[i][1], &unknowns);
-		compare_under(c, &unknowns, READ_AT_WORST);
-	}
-	if (c->found)
-		return;
-	list_with_interpretations(c->m, INTERPRET_VALUE, INTERPRET_VALUE, &unknowns);
-	VEC_KEEP(d, &unknowns, (*d)->otherwise);
-	compare_under_values(c, &unknowns, READ_AT_WORST);
 }
 
 /* ---- all together ---- */
@@ -510,75 +421,27 @@ static struct unknown_search search_in(const struct state *s, duration pause, ui
 		.s = s, .m = engine_model(state_first_engine(s)), .pause = pause, .service = service};
 }
 
-/* Returns whether a choice of the loader decides the result. */
-static bool find_deciding_choice(struct unknown_search *c, struct named_unknown *ret)
+void find_doubts_of_state(const struct state *s, struct basis_question q, struct named_unknown *ret)
 {
-	CLEANUP(vec_release) unknown_list choices = {0};
+	struct unknown_search c = search_in(s, q.pause, q.service);
 
-	list_with_interpretations(c->m, INTERPRET_VALUE, INTERPRET_VALUE, &choices);
-	VEC_KEEP(u, &choices, (*u)->is_choice);
-	compare_under_values(c, &choices, READ_AT_WORST);
-	vec_free(&c->worse_shards);
-	if (c->found)
-		vec_push(&ret->about, c->found);
-	return c->found;
-}
-
-/* Returns the first premise of a service that keeps running without some members, or NULL. */
-static const struct unknown *find_premise(const struct unknown_search *c)
-{
-	ARRAY_EACH(u, c->m->unknowns, c->m->nunknowns) {
-		if (!u->is_premise || u->is_assumed ||
-		    (c->service != NO_SERVICE && u->service != c->service))
-			continue;
-		const struct service *sv = &c->m->services[u->service];
-
-		for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
-			const struct outcome *o = state_outcome(c->s, shard);
-
-			if (availability_serves(o->writes) && o->live < shard_size(c->m, shard))
-				return u;
-		}
-	}
-	return NULL;
-}
-
-static void find_other_unknown(struct unknown_search *c, struct named_unknown *ret)
-{
-	if (find_deciding_choice(c, ret))
-		return;
-	list_about_stops(c->s, c->service, &ret->about);
-	if (ret->about.len)
-		return;
-	find_unlikely_unknown(c);
-	vec_free(&c->worse_shards);
-	if (!c->found)
-		c->found = find_premise(c);
-	if (c->found)
-		vec_push(&ret->about, c->found);
-}
-
-static void find_any_unknown(struct unknown_search c, struct named_unknown *ret)
-{
-	*ret = (struct named_unknown){0};
+	c.ignores_past = q.ignores_past;
 	find_coordinator_doubts(&c, ret);
 	find_open_unknowns(&c, ret);
-	if (!ret->decides)
-		find_other_unknown(&c, ret);
 }
 
-void named_unknown_find(const struct state *s, duration pause, uint32_t service,
-                        struct named_unknown *ret)
+void try_assumptions_in_state(const struct state *s, struct basis_question q,
+                              const unknown_list *assumptions, bool *is_deciding)
 {
-	find_any_unknown(search_in(s, pause, service), ret);
-}
+	struct unknown_search c = search_in(s, q.pause, q.service);
+	CLEANUP(vec_release) unknown_list chosen = {0};
 
-void named_unknown_find_now(const struct state *s, struct named_unknown *ret)
-{
-	struct unknown_search c = search_in(s, DURATION_NONE, NO_SERVICE);
-
-	c.ignores_past = true;
-	find_any_unknown(c, ret);
+	c.ignores_past = q.ignores_past;
+	c.is_deciding = is_deciding;
+	for (uint32_t round = 0; unknowns_choose_one_of_each_service(assumptions, round, &chosen);
+	     round++)
+		compare_under(&c, &chosen, READ_AT_WORST);
+	vec_free(&c.worse_shards);
 }
 
 unknown_bits *unknowns_find_uncertain_shards(const struct state *s, duration pause,
@@ -600,23 +463,6 @@ unknown_bits *unknowns_find_uncertain_shards(const struct state *s, duration pau
 	}
 	vec_free(&c.worse_shards);
 	return of_shard;
-}
-
-void named_unknown_find_assumption(const struct state *s, duration pause, struct named_unknown *ret)
-{
-	struct unknown_search c = search_in(s, pause, NO_SERVICE);
-
-	*ret = (struct named_unknown){0};
-	find_other_unknown(&c, ret);
-}
-
-void named_unknown_find_for_stop(const struct state *s, struct named_unknown *ret)
-{
-	struct unknown_search c = search_in(s, DURATION_NONE, NO_SERVICE);
-
-	*ret = (struct named_unknown){0};
-	if (!find_deciding_choice(&c, ret))
-		list_about_stops(s, NO_SERVICE, &ret->about);
 }
 
 void named_unknown_release(struct named_unknown *d)

@@ -46,6 +46,41 @@ void unknowns_list_with_id(const unknown_list *all, const char *id, unknown_list
 			vec_push(ret, *d);
 }
 
+bool unknowns_choose_one_of_each_service(const unknown_list *all, uint32_t round, unknown_list *ret)
+{
+	uint32_t n = 0;
+
+	vec_clear(ret);
+	VEC_EACH(u, all) {
+		n = u > all->at && u[-1]->service == (*u)->service ? n + 1 : 0;
+		if (n == round)
+			vec_push(ret, *u);
+	}
+	return ret->len;
+}
+
+static int compare_weights(const void *a, const void *b)
+{
+	const struct unknown *x = *(const struct unknown *const *)a;
+	const struct unknown *y = *(const struct unknown *const *)b;
+
+	if (x->is_choice != y->is_choice)
+		return ORDER(y->is_choice, x->is_choice);
+	if (x->bounds_loss != y->bounds_loss)
+		return ORDER(y->bounds_loss, x->bounds_loss);
+	const bool are_of_clients[] = {x->interpretation == INTERPRET_CLIENTS,
+	                               y->interpretation == INTERPRET_CLIENTS};
+
+	if (are_of_clients[0] != are_of_clients[1])
+		return ORDER(are_of_clients[0], are_of_clients[1]);
+	return order_by(ORDER(x->setting != NULL, y->setting != NULL), ORDER(x, y));
+}
+
+void unknowns_sort_by_weight(unknown_list *all)
+{
+	vec_sort(all, compare_weights);
+}
+
 bool unknowns_choose_round(const unknown_list *all, uint32_t round, unknown_list *ret)
 {
 	uint32_t service = NO_SERVICE, values = 0;

@@ -74,7 +74,10 @@ static int answer_batches(const struct input_request *in, const void *options,
 	struct batches_question q = batches_default_question(model_lowest_level(s->model));
 	CLEANUP(batches_release) struct batches b = {0};
 	const struct batches_report r = {
-		s->source.name, {analysis_engine(s->analysis), &q, &b}, s->now, look_of_text(&in->output)};
+		s->source.name,
+		{analysis_engine(s->analysis), &q, &b, analysis_start(s->analysis)},
+		s->now,
+		look_of_text(&in->output)};
 	int status = level_option(set->level, s->model, &q.level);
 
 	if (status == EXIT_OK)

@@ -7,12 +7,34 @@
 
 /* ---- faults ---- */
 
+/* Returns whether too many of the machines that hold the replica on a site have been killed. */
+static bool has_lost_its_machines(const struct state *s, const struct need *need, domain_id site)
+{
+	const struct model *m = s->model;
+	const struct service *parts = &m->services[need->service];
+
+	for (uint32_t shard = parts->first_shard; shard < parts->first_shard + parts->nshards;
+	     shard++) {
+		const uint32_t needed = MAX(shard_semantics(m, shard)->min_fragments, 1u);
+		uint32_t lost = 0;
+
+		ARRAY_EACH(machine, shard_places(m, shard), shard_size(m, shard))
+			lost += domain_contains(m, site, *machine) && s->gone[*machine] & GONE_LOST;
+		if (lost && lost + needed > shard_copies(m, shard))
+			return true;
+	}
+	return false;
+}
+
 /* Returns the GONE_* bits that local needs cause for a replica without a mark. */
 static uint8_t gone_by_local_needs(const struct state *s, uint32_t service, domain_id d,
                                    struct input_assumptions v)
 {
 	const struct service *sv = &s->model->services[service];
 
+	ARRAY_EACH(need, sv->needs, sv->nneeds)
+		if (need->holds_replica && has_lost_its_machines(s, need, d))
+			return GONE_DOWN | GONE_LOST;
 	for (uint32_t i = 0; i < sv->nneeds; i++) {
 		bool matters = sv->needs[i].level && (v.needs == ALL_NEEDS || v.needs == i);
 

@@ -87,6 +87,13 @@ enum fit premise_fit(struct loader *l, uint32_t service, const struct system_pre
 /* Adds the unknowns that count once a coordinator of the service is down, or has lost its data. */
 void suspect_coordinators(struct loader *l, uint32_t service, const struct system *system);
 
+/* ---- tiebreakers.c ---- */
+
+/* Adds an unknown for each automatic failover with fencing that has no witness or coordinator. */
+void doubt_missing_tiebreakers(struct loader *l);
+/* Makes a doubt of an unlisted control plane if it has only two domains of some level to run in. */
+void doubt_control_plane(struct loader *l, const struct service *s, struct unknown *u);
+
 /* ---- unknown_locations.c ---- */
 
 /* Adds the unknowns about domains called `unknown`, and about siblings that skip a level. */

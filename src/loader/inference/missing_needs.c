@@ -252,6 +252,8 @@ static struct unknown describe_service(struct loader *l, const struct service *s
 		d.fix = arena_printf(&m->arena, "add needs: {%s: %s}",
 		                     str_text(m->strings, l->services.at[d.need.service].name),
 		                     p->mode.text);
+	if (!d.is_plausible && product_has_same_word(&p->also, "control-plane"))
+		doubt_control_plane(l, s, &d);
 	return d;
 }
 

@@ -233,7 +233,7 @@ static void lower_inner_domains(const struct level_decision *x, uint8_t *levels)
 
 /*
  * Moves untold domains down if that gives more of the file's levels a domain. Where a cloud has the
- * zones and a datacenter the racks, no branch has all levels, but each level is meant for something.
+ * zones and a datacenter the racks, no branch has all levels, but each one is meant for something.
  */
 static void fill_unused_levels(struct level_decision *x)
 {

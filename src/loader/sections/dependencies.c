@@ -150,6 +150,7 @@ static void add_need(struct service *s, const struct raw_need *raw, uint32_t nee
 	                          .pos = raw->name.pos,
 	                          .advised = raw->mode,
 	                          .is_plain = raw->is_plain,
+	                          .holds_replica = raw->holds_replica,
 	                          .says_any = raw->says_any};
 
 	if (need.mode == NEED_OPTIONAL)

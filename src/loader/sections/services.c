@@ -368,6 +368,24 @@ void read_services(struct loader *l)
 	}
 }
 
+/* Reports erasure codes whose write quorum is too small to rebuild what it has written. */
+static void report_unreadable_writes(struct loader *l)
+{
+	VEC_EACH(s, &l->services) {
+		const char *write = s->sem.quorums.write.text;
+
+		if (!s->sem.system || strcmp(s->sem.system, "erasure-code") != 0 || !write ||
+		    !is_whole_number(write) || strtoul(write, NULL, 10) >= s->sem.min_fragments)
+			continue;
+		const char *message = arena_printf(
+			&l->arena, "a write to %s fragments can't be read, because 'k' is %u", write,
+			s->sem.min_fragments);
+
+		add_hint(l, error_at(l, BAD_NUMBER, s->quorum_pos, "%s", message),
+		         "raise the quorum to at least %u", s->sem.min_fragments);
+	}
+}
+
 void finish_services(struct loader *l)
 {
 	struct model *m = l->builder.model;
@@ -391,5 +409,8 @@ void finish_services(struct loader *l)
 	m->nservices = (uint32_t)l->services.len;
 	m->services = ARENA_COPY(&m->arena, &l->services);
 	report_standby_clusters(l);
+	report_unreadable_writes(l);
 	assume_default_losses(l);
+	doubt_defaults_beside_leftovers(l);
+	doubt_missing_tiebreakers(l);
 }

@@ -2,11 +2,12 @@
  * leftover_settings - the settings of a service with `like` that its pattern doesn't have
  *
  * The file has said how the service works, so these aren't read. One is a doubt if its name
- * suggests replication, or if its value names a service or a domain.
+ * suggests replication, or if its value contradicts the pattern, or names a service or a domain.
  */
 #include <string.h>
 
 #include "base/prose.h"
+#include "base/text.h"
 #include "loader/hints_p.h"
 #include "loader/references_p.h"
 #include "loader/system/system_p.h"
@@ -20,6 +21,7 @@ struct leftover_setting {
 	const char *text;              /* its value, or NULL */
 	const struct yaml_node *tree;  /* otherwise, its list or mapping, or NULL */
 	struct src_pos unknown_system; /* the error, if the service has no `like` yet; or line 0 */
+	bool is_read;                  /* but for the product's usual pattern, and not for this one */
 };
 
 /* Why a setting may matter. Both are NULL if nothing suggests that. */
@@ -49,6 +51,16 @@ void keep_leftover_setting(struct loader *l, struct service_draft *draft, const 
 		list_unmodeled_once(draft, p);
 }
 
+void keep_values_of_known_product(struct loader *l, const struct service_draft *draft)
+{
+	VEC_EACH(p, &draft->params)
+		if (p->value.text)
+			vec_push(&l->leftovers, (struct leftover_setting){.service = (uint32_t)l->services.len,
+			                                                  .key = {name_as_written(p), p->key},
+			                                                  .text = p->value.text,
+			                                                  .is_read = true});
+}
+
 /* ---- why a setting may matter ---- */
 
 static bool lists_as_need(const struct loader *l, uint32_t service, const char *name)
@@ -71,6 +83,21 @@ static bool has_all_replicas(const struct loader *l, const struct service *s, pl
 	return true;
 }
 
+/* Returns whether a value, such as "async", says that a service is weaker than its pattern. */
+static bool contradicts_pattern(const struct semantics *sem, const char *word)
+{
+	const bool has_data = sem->min_fragments > 0;
+
+	if (HAS_PART(word, "async", "eventual", "maxperformance", "max-performance", "max_performance"))
+		return has_data && sem->quorums.ack_rule != ACK_LEADER;
+	if (HAS_PART(word, "^memory", "^in-memory", "^in_memory", "^inmemory", "^ephemeral", "^tmpfs"))
+		return has_data && !sem->flush;
+	if (HAS_PART(word, "^standalone", "^single-node", "^single_node", "^unreplicated"))
+		return has_data && (semantics_need_majority(sem) || sem->has_second_voter);
+	return text_is_same_word(word, "manual") && sem->has_leader &&
+	       !semantics_fail_over_by_hand(sem) && sem->failover != FAILOVER_NONE;
+}
+
 static struct suspicion suspect_word(struct loader *l, const struct leftover_setting *setting,
                                      const char *word)
 {
@@ -78,6 +105,12 @@ static struct suspicion suspect_word(struct loader *l, const struct leftover_set
 	const char *name = shown(l, word);
 	place_id place = NO_PLACE;
 
+	if (!setting->unknown_system.line &&
+	    contradicts_pattern(&l->services.at[setting->service].sem, word))
+		return (struct suspicion){arena_printf(&l->arena, "says '%s', unlike its pattern", name),
+		                          NULL};
+	if (setting->is_read)
+		return (struct suspicion){0};
 	if (other != NO_SERVICE && other != setting->service &&
 	    !lists_as_need(l, setting->service, word))
 		return (struct suspicion){arena_printf(&l->arena, "names the service %s", name),
@@ -147,16 +180,18 @@ static struct suspicion suspect_leftover(struct loader *l, const struct leftover
 		found = suspect_text(l, setting, setting->text);
 	else if (setting->tree)
 		found = suspect_tree(l, setting, setting->tree);
-	return found.why ? found : suspect_name(setting->key.text);
+	return found.why || setting->is_read ? found : suspect_name(setting->key.text);
 }
 
 /* ---- doubts, and their announcement ---- */
 
 /* Returns the keys with which a file says how a service of this pattern replicates. */
-static const char *keys_that_describe(const struct service *s)
+static const char *keys_that_describe(const struct service *s, const char *key)
 {
 	if (s->sem.system && !strcmp(s->sem.system, "erasure-code"))
 		return "'k' (data), 'm' (parity), 'write'";
+	if (HAS_PART(key, "factor", "copies"))
+		return "'replication_factor'";
 	return s->sem.min_fragments ? "'quorum', 'ack', 'lag', 'detect'" : "'quorum', 'detect'";
 }
 
@@ -169,12 +204,13 @@ static void add_doubt(struct loader *l, const struct leftover_setting *setting,
 	const char *key = shown(l, setting->key.text);
 	struct unknown d = {
 		.id = arena_printf(arena, "%s-%s", name, key),
-		.text = arena_printf(arena, "'%s' of %s isn't read, but %s", key, name, found.why),
+		.text = arena_printf(arena, "'%s' of %s %s%s", key, name,
+	                         setting->is_read ? "" : "isn't read, but ", found.why),
 		.worse = "that setting matters in a failure",
 		.fix = arena_printf(arena,
 	                        "say what it does with %s or another 'like'; "
 	                        "once that is covered, write 'x-%s'",
-	                        keys_that_describe(s), key),
+	                        keys_that_describe(s, key), key),
 		.is_plausible = true,
 		.has_unknown_effect = true,
 		.service = setting->service,
@@ -217,4 +253,77 @@ void suspect_leftover_settings(struct loader *l)
 		else if (found.why && l->services.at[setting->service].nshards)
 			add_doubt(l, setting, found);
 	}
+}
+
+/* ---- defaults that an unread setting may replace ---- */
+
+/* Returns the keys of a service's unread settings, or "". */
+static const char *list_leftovers(struct loader *l, uint32_t service)
+{
+	CLEANUP(vec_release) word_list keys = {0};
+
+	VEC_EACH(setting, &l->leftovers)
+		if (setting->service == service && !setting->is_read)
+			word_list_add_once(&keys, shown(l, setting->key.text));
+	return TEXT(&l->arena, sb_add_list, keys.at, keys.len, "and");
+}
+
+static bool is_default_parity(const struct unknown *u)
+{
+	return !strcmp(u->id, "erasure-code-k");
+}
+
+static void doubt_default(struct loader *l, size_t index, const char *keys)
+{
+	struct arena *arena = &l->builder.model->arena;
+	struct unknown d = l->unknowns.at[index];
+	const struct service *s = &l->services.at[d.service];
+
+	d.text = arena_printf(arena, "%s is only a default, and %s has settings that aren't read: %s",
+	                      d.assumes, str_text(l->builder.model->strings, s->name), keys);
+	d.worse = "they say otherwise";
+	d.is_plausible = d.has_unknown_effect = true;
+	d.setting = NULL;
+	d.pos = s->pos;
+	if (d.bounds_loss) {
+		l->unknowns.at[index] = d;
+		return;
+	}
+	d.assumes = NULL;
+	suspect_every_machine(l, s, d);
+}
+
+static void assume_leftovers_are_harmless(struct loader *l, uint32_t service)
+{
+	struct model *m = l->builder.model;
+
+	vec_push(&l->unknowns,
+	         (struct unknown){
+				 .id = arena_printf(&m->arena, "%s" UNKNOWN_UNREAD,
+	                                str_text(m->strings, m->services[service].name)),
+				 .assumes = arena_printf(&m->arena, "it works the same without %s (not read)",
+	                                     list_leftovers(l, service)),
+				 .is_premise = true,
+				 .service = service,
+				 .need.service = NO_SERVICE,
+				 .pos = m->services[service].pos,
+			 });
+}
+
+void doubt_defaults_beside_leftovers(struct loader *l)
+{
+	if (l->errors.count || is_at(l, EVENT_STOP))
+		return;
+	for (size_t i = 0, n = l->unknowns.len; i < n && l->leftovers.len; i++) {
+		const struct unknown *u = &l->unknowns.at[i];
+		const char *keys = u->bounds_loss || is_default_parity(u) ? list_leftovers(l, u->service) :
+		                                                            "";
+
+		if (*keys)
+			doubt_default(l, i, keys);
+	}
+	VEC_EACH(setting, &l->leftovers)
+		if (!setting->is_read && (setting == &l->leftovers.at[l->leftovers.len - 1] ||
+		                          setting[1].service != setting->service))
+			assume_leftovers_are_harmless(l, setting->service);
 }

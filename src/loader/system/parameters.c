@@ -186,8 +186,35 @@ static void report_beyond_bound(struct loader *l, const struct parameter *p, int
 		         "'faultline systems NAME' explains it");
 }
 
+/* Reports an erasure code with more fragments than replicas. Returns false if it is none. */
+static bool report_missing_fragments(struct loader *l, const parameter_list *params,
+                                     const struct role_counts *counts)
+{
+	const struct parameter *k = find_parameter(params, "k"), *m = find_parameter(params, "m");
+	int64_t data, parity, most;
+
+	if (!k || !m || !k->is_set || !m->is_set || !m->maximum || l->lacks_replicas)
+		return false;
+	if (!evaluate_number(l, params, k->value.text, counts, &data) ||
+	    !evaluate_number(l, params, m->value.text, counts, &parity) ||
+	    !evaluate_number(l, params, m->maximum, counts, &most))
+		return false;
+	if (parity <= most || data < 1 || MAX(data, parity) > MAX_REPLICAS ||
+	    data + parity <= counts->of[ROLE_VOTER])
+		return false;
+	const char *message = arena_printf(
+		&l->arena, "'k' and 'm' make %lld fragments, but there are only %u replicas",
+		(long long)(data + parity), counts->of[ROLE_VOTER]);
+
+	add_hint(l, error_at(l, BAD_NUMBER, m->value.pos, "%s", message),
+	         "list a place for each fragment, and repeat one that holds several");
+	return true;
+}
+
 void check_bounds(struct loader *l, const parameter_list *params, const struct role_counts *counts)
 {
+	if (report_missing_fragments(l, params, counts))
+		return;
 	VEC_EACH(p, params) {
 		int64_t value, bound;
 

@@ -94,7 +94,7 @@ static uint8_t level_of_shared_sites(const struct model *m, struct listed_member
 		for (uint32_t i = 0; i < listed.n; i++) {
 			const domain_id site = domain_at_level(m, listed.places[i], level);
 
-			if (site == NO_DOMAIN || listed.roles[i] != ROLE_UNSET)
+			if (site == NO_DOMAIN)
 				return 0;
 			n += table_find_or_add(&sites, site, i) == i;
 		}
@@ -159,7 +159,10 @@ void add_replica_system_need(const struct system_use *u)
 		.name = arena_printf(&l->arena, "%s (%ss)", name, level_of_parts(u, level)),
 	};
 	vec_push(&l->replica_services, r);
-	vec_push(&l->needs, (struct raw_need){.service = r.service, .mode = NEED_PASS, .level = level,
+	vec_push(&l->needs, (struct raw_need){.service = r.service,
+	                                      .mode = NEED_PASS,
+	                                      .level = level,
+	                                      .holds_replica = has_self_hosted_sites(l, s),
 	                                      .name = {r.name, s->pos}});
 }
 

@@ -46,6 +46,8 @@ void take_like(struct loader *l, struct service_draft *draft)
 		draft->like.text = NULL;
 		return;
 	}
+	if (draft->system.text && is_system_name(l, draft->system.text))
+		keep_values_of_known_product(l, draft);
 	draft->label = draft->system.text;
 	draft->system = draft->like;
 	draft->service.like = arena_strdup(&l->builder.model->arena, shown(l, draft->like.text));

@@ -77,7 +77,10 @@ struct product_settings rows_of_product(const struct service_draft *draft,
 {
 	const char *builtin = system->pos.line ? system->builtin_name : system->name;
 
-	return product_settings_of(system->pos.line ? system->product_name : draft->system.text,
+	const bool has_known_label = draft->label && system_meant_by(draft->label);
+	const char *name = has_known_label ? draft->label : draft->system.text;
+
+	return product_settings_of(system->pos.line ? system->product_name : name,
 	                           builtin ? builtin_system(builtin) : NULL);
 }
 

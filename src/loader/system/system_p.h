@@ -943,6 +943,10 @@ void keep_leftover_setting(struct loader *l, struct service_draft *draft,
 void list_unmodeled_once(struct service_draft *draft, const struct parameter *p);
 /* Raises the doubts about them, or notes these at an unknown system. Call it after all services. */
 void suspect_leftover_settings(struct loader *l);
+/* Notes the settings of a known product with `like`, whose values can contradict that pattern. */
+void keep_values_of_known_product(struct loader *l, const struct service_draft *draft);
+/* Makes doubts of the default `lag`, `every` and `m` of services whose unread settings may differ. */
+void doubt_defaults_beside_leftovers(struct loader *l);
 
 /* ---- ambiguous_setup.c ---- */
 

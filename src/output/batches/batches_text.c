@@ -320,6 +320,19 @@ static void add_headline(struct document *doc, const struct batches_facts *f)
 		                  planned, document_count_domains(doc, up, level), b->nbatches);
 }
 
+static void add_assumptions(struct document *doc, const struct batches_facts *f)
+{
+	const struct batches *b = f->batches;
+	CLEANUP(vec_release) struct printed_failures printed = {.start = f->start, .engine = f->engine};
+
+	ARRAY_EACH(batch, b->batches, b->nbatches)
+		printed_failures_add(&printed, VERB_DRAIN, batch->domains, batch->n);
+	VEC_EACH(doubt, &b->unknowns)
+		VEC_KEEP(u, &printed.assumptions, strcmp((*u)->id, (*doubt)->id) != 0);
+	document_add_assumptions(doc, &printed.assumptions,
+	                         doc->is_verbose ? DETAIL_ALL : DETAIL_DECISIVE);
+}
+
 static void add_unknowns(struct document *doc, const struct batches *b)
 {
 	if (b->unknowns.len)
@@ -362,4 +375,5 @@ void batches_describe(struct document *doc, const struct batches_facts *f)
 	add_refusals(doc, f);
 	add_limits(doc, f);
 	add_unknowns(doc, b);
+	add_assumptions(doc, f);
 }

@@ -3,6 +3,7 @@
 #define OUTPUT_CAN_CAN_P_H
 
 #include "analysis/can/caveats.h"
+#include "analysis/unknowns/answer_basis.h"
 #include "output/can/can_report.h"
 
 typedef VEC(const char *) name_list;
@@ -13,7 +14,7 @@ struct can_parts {
 	const struct maintenance_result *result;
 	const struct can_report *report;
 	struct caveats caveats;
-	struct named_unknown named;     /* what a yes assumes, or what explains a no */
+	struct answer_basis basis;      /* what a yes assumes, or what explains a no */
 	name_list drained[DRAIN_FACTS]; /* for a yes: the names with each fact on the drained nodes */
 	struct document form;           /* the answer */
 };

@@ -80,13 +80,11 @@ static void add_lines(struct can_parts *c, const struct outcome_table *t)
 	if (detail == DETAIL_ALL && !a->allowed)
 		document_add_pauses(&c->form, t, detail);
 	document_add_data_conditions(&c->form, a->after);
-	document_add_named_unknown(&c->form, &c->named, detail);
+	document_add_assumptions(&c->form, &c->basis.assumptions, detail);
 	document_add_assumed_unknowns(&c->form);
 	document_add_ignored_settings(&c->form, a->after);
 	document_add_shared_assumptions(&c->form, a->after);
-	document_add_worst_cases(&c->form, a->after);
-	if (a->allowed)
-		document_add_client_duties(&c->form, a->after);
+	document_add_worst_cases(&c->form, a->after, detail);
 }
 
 /* ---- the answer ---- */
@@ -100,10 +98,13 @@ static void can_parts_begin(struct can_parts *c, const struct can_report *r)
 	                        .form.model = engine_model(state_engine(a->after))};
 	c->form.pause_limit = r->question->pause;
 	caveats_find(r->question, a, r->from_exports, &c->caveats);
-	if (a->allowed)
-		named_unknown_find_assumption(a->after, r->question->pause, &c->named);
-	else if (!maintenance_is_undecided(a))
-		named_unknown_find_for_stop(a->after, &c->named);
+	/* the doubts are part of the result */
+	const unsigned parts = a->allowed ? BASIS_CAUSES | BASIS_ASSUMPTIONS : BASIS_CAUSES;
+
+	if (!maintenance_is_undecided(a))
+		answer_basis_find(a->after,
+		                  (struct basis_question){parts, r->question->pause, NO_SERVICE, false},
+		                  &c->basis);
 	if (a->allowed)
 		find_drained_pods(c);
 	add_table(c, &t);
@@ -117,7 +118,7 @@ static void can_parts_release(struct can_parts *c)
 	for (int fact = 0; fact < DRAIN_FACTS; fact++)
 		vec_free(&c->drained[fact]);
 	caveats_release(&c->caveats);
-	named_unknown_release(&c->named);
+	answer_basis_release(&c->basis);
 	document_release(&c->form);
 }
 

@@ -90,6 +90,7 @@ void add_assumptions(struct report *r, const struct checked_file *file,
 		return;
 	assumptions_of_results(&check, &r->state->closing.arena, &left);
 	VEC_KEEP(a, &left, !is_shown_otherwise(r, file, uncertain, a));
+	VEC_KEEP(a, &left, !a->is_minor || r->set.verbose);
 	add_unknowns(&r->state->closing, file);
 	while (left.len)
 		add_first_assumption(r, file, &left);

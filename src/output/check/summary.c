@@ -83,8 +83,7 @@ static void add_results(struct report *r, const struct checked_file *file,
 		losses = print_all_failures(r, &t);
 	else
 		losses = add_all_failures(doc, &t, r->set.look);
-	if (model_requires_survival(t.model))
-		add_unrequired_failures(doc, &t);
+	add_unrequired_failures(doc, &t);
 	VEC_EACH(line, ret)
 		losses |= line->harm.missing.flags;
 	if (!r->state->hides_failures)

@@ -29,6 +29,8 @@ void add_unrequired_failures(struct document *doc, const struct level_table *t)
 	CLEANUP(vec_release) grave_risks risks = {0};
 
 	grave_risks_list(t, &risks);
+	/* without requirements, the table has every loss already */
+	VEC_KEEP(risk, &risks, risk->harm == HAS_SPLIT_BRAIN || model_requires_survival(t->model));
 	for (size_t i = 0; i < risks.len;)
 		i += add_same_risks(doc, risks.at + i, risks.len - i);
 }

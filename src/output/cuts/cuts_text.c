@@ -381,7 +381,12 @@ void print_cuts_text(FILE *out, struct analysis *analysis, const struct cuts_rep
 	add_cuts_headline(&doc, r, &all, &uncertain);
 	add_cuts_table(&doc, analysis, r, &all);
 	add_cuts_lines(&doc, r, &all);
-	document_add_uncertain_failures(&doc, &uncertain);
+	CLEANUP(vec_release) struct printed_failures printed = printed_failures_of(analysis);
+
+	VEC_EACH(c, &all)
+		if (c->top.len)
+			printed_failures_add(&printed, VERB_KILL, c->top.at->set.domains, c->top.at->set.size);
+	document_add_uncertain_failures(&doc, &uncertain, &printed.assumptions);
 	document_add_worse_roles(&doc, analysis, r->max);
 	document_print(out, &doc, r->look);
 	VEC_EACH(c, &all)

@@ -279,6 +279,10 @@ void print_single_points(FILE *out, enum format format, struct analysis *analysi
 	add_point_reasons(&doc, analysis, r, &all);
 	add_external_services(&doc);
 	document_add_worse_roles(&doc, analysis, 1);
-	document_add_uncertain_failures(&doc, &uncertain);
+	CLEANUP(vec_release) struct printed_failures printed = printed_failures_of(analysis);
+
+	ARRAY_EACH(p, all.of, document_limit(&doc, all.n, POINTS_SHOWN))
+		printed_failures_add(&printed, VERB_KILL, &p->place, 1);
+	document_add_uncertain_failures(&doc, &uncertain, &printed.assumptions);
 	document_print(out, &doc, r->look);
 }

@@ -5,6 +5,7 @@
 #include "output/revive/recovery_json.h"
 #include "output/revive/revive_report.h"
 #include "output/revive/revive_text.h"
+#include "output/unknowns_json_p.h"
 #include "output/words/name_words.h"
 #include "output/words/recovery_words.h"
 #include "output/words/unknown_lines.h"
@@ -14,41 +15,28 @@ static enum detail detail_of(const struct revive_report *r)
 	return r->look.is_verbose ? DETAIL_ALL : DETAIL_DECISIVE;
 }
 
-/*
- * The plan rests on the same settings and unlisted coordinators as the answer of `whatif`. An
- * unknown that could change it comes before its steps.
- */
-static void describe_plan(struct document *doc, const struct revive_report *r,
-                          struct named_unknown *ret_unknown)
+static void describe_plan(struct document *doc, const struct revive_report *r)
 {
 	const struct recovery_plan *plan = &r->ways->plan;
 
-	if (plan->steps.len)
-		named_unknown_find(r->state, DURATION_NONE, NO_SERVICE, ret_unknown);
-	doc->model = engine_model(state_first_engine(r->state));
-	if (ret_unknown->decides)
-		document_add_named_unknown_briefly(doc, ret_unknown, detail_of(r));
-	doc->model = plan->advice.model;
 	if (revive_fits_headline(r->revivals, r->ways))
 		revive_describe_pending_losses(doc, r->state, plan);
 	recovery_plan_describe(doc, r->state, plan);
 }
 
-static void add_assumptions(struct document *doc, const struct revive_report *r,
-                            const struct named_unknown *unknown)
+/* Adds what `whatif` rests on as well. Doubts come before the steps that they could change. */
+static void add_basis(struct document *first, struct document *last, const struct revive_report *r,
+                      const struct answer_basis *basis)
 {
-	doc->model = engine_model(state_first_engine(r->state));
-	if (!unknown->decides)
-		document_add_named_unknown_briefly(doc, unknown, detail_of(r));
-	bool *is_affected = arena_alloc(&doc->arena, doc->model->nservices + 1ul);
+	first->model = last->model = engine_model(state_first_engine(r->state));
+	document_add_open_unknowns(first, &basis->doubts, detail_of(r));
+	document_add_assumptions(last, &basis->assumptions, detail_of(r));
+	document_add_assumed_unknowns(last);
+}
 
-	for (uint32_t service = 0; service < doc->model->nservices; service++) {
-		struct summary now;
-
-		state_service_summary(r->state, service, &now);
-		is_affected[service] = now.flags != 0;
-	}
-	document_add_other_guesses(doc, is_affected, &unknown->about);
+static bool has_nothing_to_do(const struct revive_report *r)
+{
+	return !r->revivals->all.len && !r->revivals->stay_down && !r->ways->plan.steps.len;
 }
 
 static bool has_more_than_start_command(const struct recovery_step *step)
@@ -73,7 +61,7 @@ static void revive_text(FILE *out, const struct revive_report *r)
 	const struct model *m = r->ways->plan.advice.model;
 	CLEANUP(document_release) struct document returns = document_for(m, r->look);
 	CLEANUP(document_release) struct document plan = document_for(m, r->look);
-	CLEANUP(named_unknown_release) struct named_unknown unknown = {.decides = false};
+	CLEANUP(answer_basis_release) struct answer_basis basis;
 	const bool is_plan_first = plan_comes_first(&r->ways->plan, r->revivals);
 	struct document *second = is_plan_first ? &returns : &plan;
 
@@ -81,8 +69,12 @@ static void revive_text(FILE *out, const struct revive_report *r)
 	if (is_plan_first)
 		document_add_hazards(&plan, LABEL_FIRST, r->ways);
 	if (is_plan_first || !repeats_revival(r))
-		describe_plan(&plan, r, &unknown);
-	add_assumptions(plan.headline ? &plan : &returns, r, &unknown);
+		describe_plan(&plan, r);
+	answer_basis_find(r->state, BASIS_OF_ALL(WHOLE_BASIS), &basis);
+	if (basis.doubts.about.len && has_nothing_to_do(r))
+		document_headline(&returns, "unknown", TONE_WARNING,
+		                  "can't tell whether every service runs.");
+	add_basis(is_plan_first ? &plan : &returns, plan.headline ? &plan : &returns, r, &basis);
 	document_print(out, is_plan_first ? &plan : &returns, r->look);
 	if (!second->headline && !second->lines.len)
 		return;
@@ -136,6 +128,7 @@ static void revive_json(FILE *out, const char *file, const struct state *s,
 	json_add(&j, "plan_first: ?!%d", plan_comes_first(&ways->plan, r));
 	json_hazards(&j, ways);
 	json_recovery_plan(&j, &ways->plan);
+	json_unknowns_of_steps(&j, s);
 	json_end(&j);
 }
 

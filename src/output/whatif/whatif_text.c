@@ -188,18 +188,18 @@ static void add_former_members(struct document *doc)
 			document_line(doc, LABEL_DOWN_ALREADY, "{text %s}", u->text);
 }
 
-static void add_unknowns(struct played_steps *p, const struct named_unknown *unknown)
+static void add_unknowns(struct played_steps *p, const struct answer_basis *basis)
 {
 	p->form.model = engine_model(state_first_engine(p->state));
-	document_add_named_unknown_briefly(&p->form, unknown, p->q->detail);
+	document_add_open_unknowns(&p->form, &basis->doubts, p->q->detail);
+	document_add_assumptions(&p->form, &basis->assumptions, p->q->detail);
 	add_former_members(&p->form);
 	document_add_data_conditions(&p->form, p->state);
 	document_add_assumed_rebuilds(&p->form, p->state);
 	document_add_assumed_unknowns(&p->form);
 	document_add_ignored_settings(&p->form, p->state);
 	document_add_shared_assumptions(&p->form, p->state);
-	document_add_client_duties(&p->form, p->state);
-	document_add_worst_cases(&p->form, p->state);
+	document_add_worst_cases(&p->form, p->state, p->q->detail);
 }
 
 static void point_to_plan(struct document *doc, const struct recovery_plan *plan)
@@ -231,7 +231,7 @@ void whatif_text(FILE *out, struct state *s, const struct whatif_question *q)
 {
 	CLEANUP(played_steps_release) struct played_steps p = {
 		.q = q, .state = s, .form.model = engine_model(state_engine(s))};
-	CLEANUP(named_unknown_release) struct named_unknown unknown;
+	CLEANUP(answer_basis_release) struct answer_basis basis;
 	CLEANUP(outcome_table_release) struct outcome_table t;
 
 	load_report_begin(&p.load, s);
@@ -240,18 +240,18 @@ void whatif_text(FILE *out, struct state *s, const struct whatif_question *q)
 		if (p.ntaken < q->nsteps)
 			report_earlier_step(out, &p);
 	}
-	named_unknown_find(s, DURATION_NONE, NO_SERVICE, &unknown);
-	begin_table(&t, &p, &unknown);
+	answer_basis_find(s, BASIS_OF_ALL(WHOLE_BASIS), &basis);
+	begin_table(&t, &p, &basis.doubts);
 	const struct unknown *split = model_find_split_brain(t.model);
 
-	set_headline(&p, &t, unknown.decides || split);
-	if (split && !unknown.decides)
+	set_headline(&p, &t, basis.doubts.about.len || split);
+	if (split && !basis.doubts.about.len)
 		document_line(&p.form, LABEL_UNKNOWN, "{text %s}", split->text);
 	CLEANUP(ways_out_release) struct ways_out *ways = ways_out_find(t.state);
 	document_add_state(&p.form, &t, ways, q->detail);
 	point_to_plan(&p.form, &ways->plan);
 	if (p.has_blocked_return)
 		offer_partial_return(&p);
-	add_unknowns(&p, &unknown);
+	add_unknowns(&p, &basis);
 	document_print(out, &p.form, q->look);
 }

@@ -25,7 +25,8 @@ const char *document_uncertain_condition(struct document *doc, const struct unce
 	                     TEXT(&doc->arena, sb_add_list, names, f->size, "and"));
 }
 
-void document_add_uncertain_failures(struct document *doc, const struct uncertain_failures *found)
+void document_add_uncertain_failures(struct document *doc, const struct uncertain_failures *found,
+                                     unknown_list *assumptions)
 {
 	CLEANUP(vec_release) unknown_list named = {0};
 
@@ -33,10 +34,14 @@ void document_add_uncertain_failures(struct document *doc, const struct uncertai
 		document_line(doc, LABEL_UNCERTAIN, "%s: %s", document_uncertain_condition(doc, failure),
 		              TEXT(&doc->arena, sb_add_unknown, doc->model, failure->unknown));
 		vec_push(&named, failure->unknown);
+		VEC_KEEP(u, assumptions, strcmp((*u)->id, failure->unknown->id) != 0);
 	}
-	if (found->is_incomplete)
-		document_line(doc, LABEL_NOT_CHECKED,
-		              "whether an unknown makes a failure worse; 'whatif' tries that for one");
+	document_add_assumptions(doc, assumptions, doc->is_verbose ? DETAIL_ALL : DETAIL_DECISIVE);
+	document_add_assumed_unknowns(doc);
+	if (!found->is_incomplete)
+		return;
+	document_line(doc, LABEL_NOT_CHECKED,
+	              "whether an unknown makes a failure worse; 'whatif' tries that for one");
 	document_add_other_guesses(doc, NULL, &named);
 }
 

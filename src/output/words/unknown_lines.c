@@ -1,8 +1,8 @@
 /* unknown_lines - says what is unknown or assumed, and how to find out */
 #include "output/words/unknown_lines.h"
 
-#include "analysis/unknowns/client_duties.h"
 #include "analysis/unknowns/interpretations.h"
+#include "base/prose.h"
 #include "base/text.h"
 #include "model/assumed_setting.h"
 #include "output/words/unknown_words.h"
@@ -169,17 +169,6 @@ void document_add_other_guesses(struct document *doc, const bool *about, const u
 
 /* ---- what the simulation leaves out ---- */
 
-void document_add_client_duties(struct document *doc, const struct state *s)
-{
-	CLEANUP(vec_release) unknown_list left = {0}, same = {0};
-
-	ARRAY_EACH(u, doc->model->unknowns, doc->model->nunknowns)
-		if (unknown_concerns_clients(doc->model, s, u))
-			vec_push(&left, u);
-	while (unknowns_take_same_assumption(&left, &same))
-		add_assumption(doc, &same);
-}
-
 static void add_worst_zones(struct document *doc, const struct state *s)
 {
 	CLEANUP(vec_release) VEC(uint32_t) services = {0};
@@ -199,13 +188,13 @@ static void add_worst_zones(struct document *doc, const struct state *s)
 			document_list(doc, services.at, services.len, MAX_SERVICES, sb_add_name_of_service));
 }
 
-void document_add_worst_cases(struct document *doc, const struct state *s)
+void document_add_worst_cases(struct document *doc, const struct state *s, enum detail detail)
 {
 	bool has_pause = false;
 
 	VEC_EACH(line, &doc->lines)
 		has_pause |= line->label == LABEL_PAUSES;
-	if (has_pause)
+	if (has_pause && detail == DETAIL_ALL)
 		document_line(doc, LABEL_TERMS, "pauses are estimates from the products' timers");
 	add_worst_zones(doc, s);
 }
@@ -317,18 +306,7 @@ static void add_named_assumption(struct document *doc, const unknown_list *about
 		add_assumption(doc, about);
 }
 
-void document_add_named_unknown(struct document *doc, const struct named_unknown *named,
-                                enum detail detail)
-{
-	if (named->decides) {
-		add_unknowns(doc, &named->about, add_unknown_with_risk);
-	} else if (named->about.len) {
-		add_named_assumption(doc, &named->about);
-		document_add_way_to_check(doc, named->about.at[0], detail);
-	}
-}
-
-static void add_assumption_with_key(struct document *doc, const unknown_list *about)
+static void add_assumption_with_key(struct document *doc, const unknown_list *about, bool is_alone)
 {
 	const struct unknown *u = about->at[0];
 
@@ -343,21 +321,56 @@ static void add_assumption_with_key(struct document *doc, const unknown_list *ab
 		return;
 	}
 	add_named_assumption(doc, about);
-	if (u->interpretation == INTERPRET_STATED)
+	if (u->interpretation == INTERPRET_STATED && is_alone)
 		add_fix(doc, LABEL_ASSUMES, u, false);
 }
 
-void document_add_named_unknown_briefly(struct document *doc, const struct named_unknown *named,
-                                        enum detail detail)
+void document_add_open_unknowns(struct document *doc, const struct named_unknown *doubts,
+                                enum detail detail)
 {
-	if (detail == DETAIL_ALL) {
-		document_add_named_unknown(doc, named, detail);
-	} else if (named->decides) {
-		add_unknowns(doc, &named->about, add_unknown_in_one_line);
-		document_line(doc, LABEL_UNKNOWN, "--verbose says how to find out");
-	} else if (named->about.len) {
-		add_assumption_with_key(doc, &named->about);
+	add_unknowns(doc, &doubts->about,
+	             detail == DETAIL_ALL ? add_unknown_with_risk : add_unknown_in_one_line);
+}
+
+static size_t count_distinct_assumptions(const unknown_list *all)
+{
+	CLEANUP(vec_release) word_list texts = {0};
+
+	VEC_EACH(u, all)
+		word_list_add_once(&texts, (*u)->assumes);
+	return texts.len;
+}
+
+static bool are_about_one_service(const unknown_list *all)
+{
+	VEC_EACH(u, all)
+		if ((*u)->service != all->at[0]->service)
+			return false;
+	return true;
+}
+
+void document_add_assumptions(struct document *doc, const unknown_list *all, enum detail detail)
+{
+	CLEANUP(vec_release) unknown_list left = {0}, same = {0};
+	const size_t n = count_distinct_assumptions(all);
+	const size_t shown = detail == DETAIL_ALL || are_about_one_service(all) ? n : 1;
+
+	VEC_EACH(u, all)
+		vec_push(&left, *u);
+	for (size_t i = 0; i < shown && unknowns_take_same_assumption(&left, &same); i++) {
+		/* on a running cluster, the command that checks it is the next thing to do */
+		if (detail == DETAIL_ALL || (same.at[0]->is_of_exports && shown == n)) {
+			add_named_assumption(doc, &same);
+			document_add_way_to_check(doc, same.at[0], detail);
+		} else {
+			add_assumption_with_key(doc, &same, n == 1);
+		}
 	}
+	if (shown == n)
+		return;
+	struct document_line *last = &doc->lines.at[doc->lines.len - 1];
+
+	last->text = document_text(doc, "%s; --verbose has %zu more", last->text, n - shown);
 }
 
 void document_add_assumed_unknowns(struct document *doc)

@@ -428,6 +428,16 @@ static void add_busiest(struct document *doc, const busiest_list *all)
 	}
 }
 
+static void add_basis(struct document *doc, const struct worst_facts *f)
+{
+	CLEANUP(vec_release) struct printed_failures printed = printed_failures_of(f->analysis);
+
+	VEC_EACH(set, &f->impact)
+		if (set->is_among_top)
+			printed_failures_add(&printed, VERB_KILL, set->domains, f->size);
+	document_add_uncertain_failures(doc, &f->uncertain, &printed.assumptions);
+}
+
 void worst_describe(struct document *doc, const struct worst_facts *f)
 {
 	add_headline(doc, f);
@@ -438,7 +448,7 @@ void worst_describe(struct document *doc, const struct worst_facts *f)
 	add_outages(doc, f);
 	add_busiest(doc, &f->busiest);
 	document_add_worse_roles(doc, f->analysis, f->size);
-	document_add_uncertain_failures(doc, &f->uncertain);
+	add_basis(doc, f);
 }
 
 /* ---- slow domains ---- */

@@ -32,17 +32,22 @@ void make_outcome_table(struct outcome_table *t, const struct ui *ui, const stru
 
 bool add_unknown_lines(struct document *doc, const struct outcome_table *t, bool *uncertain)
 {
-	CLEANUP(named_unknown_release) struct named_unknown unknown;
+	const struct basis_question now = {BASIS_DOUBTS | BASIS_CAUSES, DURATION_NONE, NO_SERVICE,
+	                                   .ignores_past = true};
+	CLEANUP(answer_basis_release) struct answer_basis basis;
 
-	named_unknown_find_now(t->state, &unknown);
+	answer_basis_find(t->state, now, &basis);
+	const struct named_unknown unknown = basis.doubts;
+
 	doc->model = engine_model(state_first_engine(t->state));
-	document_add_named_unknown(doc, &unknown, DETAIL_DECISIVE);
+	document_add_open_unknowns(doc, &unknown, DETAIL_ALL);
+	document_add_assumptions(doc, &basis.assumptions, DETAIL_ALL);
 	document_add_assumed_rebuilds(doc, t->state);
 	doc->model = t->model;
 	for (uint32_t shard = 0; uncertain && unknown.of_shard && shard < t->model->nshards; shard++)
 		if (unknown.of_shard[shard])
 			uncertain[model_service_of(t->model, shard)] = true;
-	return unknown.decides && t->worst < HEALTH_LOST_WRITES;
+	return unknown.about.len && t->worst < HEALTH_LOST_WRITES;
 }
 
 /* Nothing else on the screen leads to that key. */
@@ -100,7 +105,6 @@ static void pack_report(struct strbuf *sb, const struct ui *ui)
 	document_add_repairs(&doc, ui->state);
 	document_add_delays(&doc, ui->state);
 	document_add_ignored_settings(&doc, ui->state);
-	document_add_client_duties(&doc, ui->state);
 	const struct packed_verdict verdict = {t.worst, add_unknown_lines(&doc, &t, uncertain),
 	                                       losses.len};
 

@@ -460,7 +460,10 @@
         verdict: yes
         can=true no_spare=3 next={domain=/w2 stops=2 loses=0} data_risk={domain=/w2 data=tail shards=1} keep_up=/w2,/w3 settled=true
             drain={command="kubectl drain w1 --ignore-daemonsets"} answer=yes
+        assumes: service=pg.shop
         assumes: service=pg.shop run="patronictl show-config" setting=pause allowed=false,absent
+        assumes: service=zk.shop run="curl -s http://HOST:8080/commands/srvr" setting=version
+            allowed=3.9.[2-9]*,3.9.1[0-9]*,3.8.[4-9]*,3.[1-9][0-9]*,[4-9].*
         doubts: id=kubernetes-leaders service=db.shop reading=leader
         doubts: id=kubernetes-pg.shop service=pg.shop reading=value run="patronictl list -f json"
         doubts: id=kubernetes-consensus-store service=pg.shop reading=none

@@ -64,27 +64,31 @@
         verdict: yes
         can=true no_spare=1 next={domain=/zb/b2 stops=3 loses=0} keep_up=/zb/b2,/zc/c2 settled=true answer=yes
         then: service=minio command="mc admin heal -r ALIAS"
+        assumes: service=minio
         assumes: service=sync run="patronictl show-config" setting=pause allowed=false,absent
+        assumes: service=sync run="patronictl show-config" setting=synchronous_mode_strict allowed=false,absent
+        assumes: service=minio run="mc admin config get ALIAS storage_class" setting=standard allowed=EC:*,rrs=*,absent
       mentions: |
         etcd 2 2 | sync 2 sync 1 | minio 5 4 | sync | b2 c2 | minio | sync 8s
       says: |
         2 in sync
         switch over first, to time the pause: patronictl switchover
         copy the missed writes of minio: mc admin heal -r ALIAS
-        for sync, Patroni isn't paused
+        switch over first, to time the pause:
     - run: can input.yaml drain c1
       exit: 0
       facts: |
         verdict: yes
         can=true no_spare=0 next={domain=/zb/b1 stops=0 loses=0} settled=true answer=yes
         then: service=minio command="mc admin heal -r ALIAS"
+        assumes: service=minio
         assumes: service=minio run="mc admin config get ALIAS storage_class" setting=standard allowed=EC:*,rrs=*,absent
       mentions: |
         default 2 1 | minio 5 4 | minio
       says: |
         for minio, new objects have the default parity
-        check that standard is 'EC:...' or not set:
-        mc admin config get ALIAS storage_class
+        for minio, new objects have the default parity (standard)
+        copy the missed writes of minio: mc admin heal -r ALIAS
     # the replicas of MinIO are servers with several fragments each
     - run: whatif input.yaml kill za b1
       exit: 0
@@ -103,6 +107,8 @@
         groups: service=minio name=minio replicas=6 live=3 status=down writes=no reads=no data=lost rpo_s=null rto_s=null
         assumes: service=sync run="psql -xAc 'SHOW synchronous_commit' -c '\\drds'" setting=synchronous_commit
             allowed=on,remote_apply,remote_write
+        assumes: service=sync run="patronictl show-config" setting=pause allowed=false,absent
+        assumes: service=sync run="patronictl show-config" setting=synchronous_mode_strict allowed=false,absent
         advice: service=minio kind=change actions="heal za and repair"
         advice: service=minio kind=change actions="heal b1 and repair"
       mentions: |
@@ -184,6 +190,8 @@
         can=true no_spare=2 next={domain=/b/db2 stops=2 loses=0} keep_up=/b/db2,/c/db3 settled=true answer=yes
         assumes: service=shop run="psql -xAc 'SHOW synchronous_commit' -c '\\drds'" setting=synchronous_commit
             allowed=on,remote_apply,remote_write
+        assumes: service=shop run="patronictl show-config" setting=synchronous_mode allowed=true,on
+        assumes: service=shop run="patronictl show-config" setting=pause allowed=false,absent
       mentions: |
         etcd 2 2 | shop 2 2 | etcd | shop | db2 db3 | etcd 2s | shop 40s
       says: |
@@ -195,6 +203,8 @@
         can=true no_spare=2 next={domain=/b/db2 stops=2 loses=0} keep_up=/b/db2,/c/db3 settled=true answer=yes
         assumes: service=shop run="psql -xAc 'SHOW synchronous_commit' -c '\\drds'" setting=synchronous_commit
             allowed=on,remote_apply,remote_write
+        assumes: service=shop run="patronictl show-config" setting=synchronous_mode allowed=true,on
+        assumes: service=shop run="patronictl show-config" setting=pause allowed=false,absent
     - run: can input.yaml drain db1
       exit: 0
       facts: |
@@ -212,6 +222,8 @@
         groups: service=shop name=shop replicas=3 live=2 leader=/b/db2 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=40
         assumes: service=shop run="psql -xAc 'SHOW synchronous_commit' -c '\\drds'" setting=synchronous_commit
             allowed=on,remote_apply,remote_write
+        assumes: service=shop run="patronictl show-config" setting=synchronous_mode allowed=true,on
+        assumes: service=shop run="patronictl show-config" setting=pause allowed=false,absent
       mentions: |
         db1 | shop 2 2 0 40s | etcd 2 2 0 2s | shop etcd 2 3 | shop 40s | 30s 10s | etcd 2s | 1s 1s | 2 | db2 1 0
       says: |
@@ -323,6 +335,7 @@
         can=true no_spare=2
             now={down=/c/c-2/b8 writes=0 reads=0 data=0 next={writes={groups=1 domain=/a/a-1/b2} data={groups=1 domain=/a/a-2/b3}}}
             next={domain=/b/b-1/b4 stops=2 loses=0} keep_up=/a/a-1/b1,/b/b-1/b4,/b/b-1/b5 answer=yes
+        assumes: service=orders
         doubts: id=kafka-controllers service=orders reading=service
             run="kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication"
         doubts: id=postgres-patroni-etcd service=archive reading=service run="etcdctl member list -w json"
@@ -335,6 +348,7 @@
         can=true no_spare=0
             now={down=/c/c-2/b8 writes=0 reads=0 data=0 next={writes={groups=1 domain=/a/a-1/b2} data={groups=1 domain=/a/a-2/b3}}}
             next={domain=/a/a-1/b2 stops=1 loses=0} answer=yes
+        assumes: service=orders
         doubts: id=kafka-controllers service=orders reading=service
             run="kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication"
         doubts: id=postgres-patroni-etcd service=archive reading=service run="etcdctl member list -w json"
@@ -347,6 +361,7 @@
       facts: |
         verdict: yes
         can=true no_spare=2 next={domain=/b/b-1/b4 stops=2 loses=0} keep_up=/a/a-1/b1,/b/b-1/b4,/b/b-1/b5 settled=true answer=yes
+        assumes: service=orders
         doubts: id=kafka-controllers service=orders reading=service
             run="kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication"
         doubts: id=postgres-patroni-etcd service=archive reading=service run="etcdctl member list -w json"
@@ -358,6 +373,7 @@
         verdict: yes
         can=true no_spare=2 now={writes=0 reads=0 data=0 next={data={groups=1 domain=/a/a-2/b3}}} next={domain=/b/b-1/b4 stops=2 loses=0}
             keep_up=/a/a-1/b1,/b/b-1/b4,/b/b-1/b5 settled=true answer=yes
+        assumes: service=orders
         doubts: id=kafka-controllers service=orders reading=service
             run="kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication"
         doubts: id=postgres-patroni-etcd service=archive reading=service run="etcdctl member list -w json"
@@ -368,6 +384,7 @@
       facts: |
         can=true no_spare=2 now={writes=0 reads=0 data=0 next={data={groups=1 domain=/a/a-2/b3}}} next={domain=/b/b-1/b4 stops=2 loses=0}
             keep_up=/a/a-1/b1,/b/b-1/b4,/b/b-1/b5 settled=true answer=yes
+        assumes: service=orders
         doubts: id=kafka-controllers service=orders reading=service
             run="kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication"
         doubts: id=postgres-patroni-etcd service=archive reading=service run="etcdctl member list -w json"
@@ -377,6 +394,7 @@
         verdict: yes
         can=true no_spare=2 now={writes=0 reads=0 data=1 next={writes={groups=1 domain=/b/b-2/b6} reads={groups=1 domain=/b/b-2/b6}}}
             next={domain=/b/b-2/b6 stops=1 loses=1} keep_up=/a/a-1/b1,/b/b-1/b4,/b/b-1/b5 answer=yes
+        assumes: service=orders
         assumes: service=archive
         doubts: id=kafka-controllers service=orders reading=service
             run="kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication"
@@ -396,6 +414,7 @@
         can=true no_spare=2
             now={down=/c/c-2/b8 writes=0 reads=0 data=0 next={writes={groups=1 domain=/a/a-1/b2} data={groups=1 domain=/a/a-2/b3}}}
             next={domain=/b/b-1/b4 stops=2 loses=0} keep_up=/a/a-1/b1,/b/b-1/b4,/b/b-1/b5 answer=yes
+        assumes: service=orders
         doubts: id=kafka-controllers service=orders reading=service
             run="kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication"
         doubts: id=postgres-patroni-etcd service=archive reading=service run="etcdctl member list -w json"
@@ -466,6 +485,7 @@
         instead=/a/a-1,/b/b-1/b4,/b/b-1/b5,/c/c-1,/c/c-2 settled=true answer=no
         stops: service=archive name=archive harm=recent-writes
         first: do=hand-over service=archive name=archive shards=1 command="patronictl switchover"
+        assumes: service=archive
         doubts: id=kafka-controllers service=orders reading=service
             run="kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication"
         doubts: id=postgres-patroni-etcd service=archive reading=service run="etcdctl member list -w json"
@@ -478,6 +498,7 @@
         instead=/a/a-1,/b/b-1/b4,/b/b-1/b5,/c/c-1,/c/c-2 settled=true answer=no
         stops: service=archive name=archive harm=recent-writes
         first: do=hand-over service=archive name=archive shards=1 command="patronictl switchover"
+        assumes: service=archive
         doubts: id=kafka-controllers service=orders reading=service
             run="kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication"
         doubts: id=postgres-patroni-etcd service=archive reading=service run="etcdctl member list -w json"
@@ -490,12 +511,13 @@
         verdict: yes
         can=true no_spare=1 next={domain=/broker-2 stops=1 loses=0} keep_up=/broker-2,/broker-3 settled=true answer=yes
         assumes: service=kafka-min2
+        assumes: service=kafka-min2 run="grep -h 'acks = ' LOG" setting=acks allowed=-1,all
         doubts: id=kafka-controllers service=kafka-min2 reading=service
             run="kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication"
       mentions: |
         kafka-min2 2 2 | broker-2 broker-3
       says: |
-        to check, run:
+        Then
     - run: can drain broker-1 and drain broker-2 -- cat topics.txt
       exit: 1
       text: ['^no:']
@@ -691,8 +713,8 @@
         it needs fewer votes now, because it has removed the missing voters
         check that consul has removed n2 and n3 from its voters
         for consul, failed servers lose their vote
-        check that CleanupDeadServers is 'true':
-        consul operator autopilot get-config
+        for consul, failed servers lose their vote (CleanupDeadServers)
+        consul operator raft transfer-leader
     - run: can input.yaml drain n4 --after "kill n2 then kill n3" --pause 10s
       exit: 0
       facts: |
@@ -906,6 +928,7 @@
         stops: service=db name=db harm=recent-writes
         first: do=hand-over service=cache name=cache-0 shards=1 command="SENTINEL FAILOVER mymaster"
         first: do=hand-over service=db name=db shards=1 command="pg_ctl promote"
+        assumes: service=cache
         doubts: id=redis-sentinel-sentinels service=cache reading=service run="redis-cli -p 26379 SENTINEL SENTINELS NAME"
       mentions: |
         db 1s | cache-0 1 32s 1s | etcd 2 2 | cache-0 r3 | cache-0 | db | y z

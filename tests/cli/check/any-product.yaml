@@ -122,8 +122,9 @@
   steps:
     - run: check FILE --fail-on=warning
       exit: 0
-      text: ["cache_size, hooks .not read", "fits gitaly .raft. and nginx .load-balancer"]
-      not_text: [FL423]
+      text: ["cache_size, hooks .not read"]
+      not_text: [FL423, a pattern fits]
+    - {run: check FILE --verbose, exit: 0, text: [fits gitaly .raft. and nginx .load-balancer]}
     - {run: check FILE --format json, exit: 0, codes: [FL423]}
     - {run: check FILE --fail-on=note, exit: 1}
     - {run: whatif FILE kill a b --format json, groups: [{service: git, name: git, writes: 'no'}]}

@@ -468,7 +468,7 @@
   run: check FILE --verbose
   exit: 0
   says: |
-    passed: 1 requirement is met (2 notes)
+    passed: 1 requirement is met (3 notes)
     'log' can lose writes if b1 fails while replicas lag
 
 - name: own-outage-outranks-a-passed-pause

@@ -157,6 +157,7 @@
         groups: service=orders name=orders-0 replicas=3 live=0 leader=/za/b1 status=down writes=no reads=no data=safe rpo_s=0 rto_s=null
         groups: service=orders name=orders-1 replicas=3 live=2 leader=/zb/b5 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=0
         assumes: service=orders
+        assumes: service=orders run="grep -h 'acks = ' LOG" setting=acks allowed=-1,all
         doubts: id=kafka-controllers service=orders reading=service
             run="kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication" decides=true
         advice: service=orders kind=change actions="heal b1 b2 b3"
@@ -180,6 +181,7 @@
         groups: service=orders name=orders-0 replicas=3 live=0 leader=/za/b1 status=down writes=no reads=no data=safe rpo_s=0 rto_s=null
         groups: service=orders name=orders-1 replicas=3 live=2 leader=/zb/b5 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=0
         assumes: service=orders
+        assumes: service=orders run="grep -h 'acks = ' LOG" setting=acks allowed=-1,all
         doubts: id=kafka-controllers service=orders reading=service
             run="kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication" decides=true
         advice: service=orders kind=change actions="heal b1 b2 b3"
@@ -204,6 +206,7 @@
         groups: service=orders name=orders-0 replicas=3 live=2 leader=/zc/b3 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=0
         groups: service=orders name=orders-1 replicas=3 live=2 leader=/zb/b5 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=0
         assumes: service=orders
+        assumes: service=orders run="grep -h 'acks = ' LOG" setting=acks allowed=-1,all
       mentions: |
         b1 orders | orders 2 2 2 0 0 | 2 3
       says: |
@@ -215,6 +218,7 @@
         services: name=orders status=at-risk
         groups: service=orders name=orders-0 replicas=3 live=3 leader=/zc/b3 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
         groups: service=orders name=orders-1 replicas=3 live=2 leader=/za/b1 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        assumes: service=orders
       mentions: |
         as-found b2 b3 | b4 orders | orders 2 3 2 0 0 | b5 orders | orders-1 2 2 0 0 | orders-0 3 2 0 0 | orders-1 2 3
       says: |
@@ -372,6 +376,9 @@
         groups: service=orders name=orders-1 replicas=3 live=2 leader=/eu-west-3/eu-west-3a/broker-1 status=at-risk writes=yes reads=yes
             data=safe rpo_s=0 rto_s=9
         assumes: service=orders
+        assumes: service=orders run="grep -h 'acks = ' LOG" setting=acks allowed=-1,all
+        assumes: service=orders run="kafka-configs.sh --bootstrap-server HOST:9092 --describe --all --entity-type brokers"
+            setting=broker.session.timeout.ms allowed=9000,absent
       mentions: |
         broker-3 orders | orders 2 2 2 0 9s | 2 3 | 9s | 9s
       says: |
@@ -558,6 +565,9 @@
         can=true no_spare=2 next={domain=/hall-2/broker-12 stops=2 loses=0} keep_up=/hall-2/broker-12,/hall-3/broker-13 settled=true
             answer=yes
         assumes: service=kafka-min1
+        assumes: service=kafka-min2
+        assumes: service=kafka-min1 run="grep -h 'acks = ' LOG" setting=acks allowed=-1,all
+        assumes: service=kafka-min2 run="grep -h 'acks = ' LOG" setting=acks allowed=-1,all
         doubts: id=left-out-23 reading=none
         doubts: id=kafka-controllers service=kafka-min1 reading=service
             run="kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication"

@@ -578,6 +578,7 @@
         killed=/h2 leaders={votes=0}
         services: name=vms status=at-risk
         groups: service=vms name=vms replicas=3 live=2 leader=/h1 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=30
+        assumes: service=vms
       mentions: |
         h2 vms | vms 2 2 0 30s | 2 3 | 30s | 30s
 
@@ -1487,7 +1488,7 @@
     levels: [region]
     topology: [we, ne]
     services:
-      db: {system: cosmosdb, replicas: [we, ne]}
+      db: {system: cosmosdb, enableAutomaticFailover: true, replicas: [we, ne]}
       web: {system: stateless, replicas: [we, ne], needs: [db], survive: [region]}
   run: check FILE
   text: ['note\[FL435\] ''web'' pauses 1 h', ✓ web +region +pauses 1 h]

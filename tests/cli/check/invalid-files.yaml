@@ -512,6 +512,7 @@
             advice: kind=change
               edits: do=set service=kafka-too-many key=min.insync.replicas value=2
           diagnostics: code=FL420 severity=note line=7 column=3 service=kafka-too-few
+          diagnostics: code=FL429 severity=note line=7 column=3 service=kafka-too-few
           diagnostics: code=FL408 severity=note line=7 column=44 service=kafka-too-few group=kafka-too-few domains=/a
             advice: kind=change
               edits: do=set service=kafka-too-few key=min.insync.replicas value=2

@@ -231,7 +231,7 @@
       s: {system: ceph-ec, k: 2, m: 2, replicas: [a1, b1, c1], survive: [zone]}
   run: check --fail-on=warning FILE
   exit: 1
-  text: ["at most 1"]
+  text: ["make 4 fragments"]
 
 - name: false-lacks
   why: "The same design in another spelling gets a real fix."

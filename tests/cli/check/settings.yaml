@@ -144,6 +144,7 @@
         now={down=/wiki-1 writes=0 reads=0 data=0 next={data={groups=1 domain=/wiki-2}}} unasked=/wiki-2,/wiki-3,/wiki-4 answer=no
         stops: service=wiki name=wiki harm=recent-writes
         first: do=hand-over service=wiki name=wiki shards=1 command="patronictl switchover"
+        assumes: service=wiki
         doubts: id=patroni-ttl reading=none
         doubts: id=postgres-patroni-sync-etcd service=wiki reading=service run="etcdctl member list -w json"
       mentions: |
@@ -238,6 +239,7 @@
         Assumptions:
           orders (kafka):
             - a majority of controllers (add them with the system kraft, and needs: {controllers: freeze})
+            - topics with 3 replicas instead of the default of 1
             - producers wait for all in-sync replicas, with acks=all: acks is -1 or all
             - no replica that lacks records becomes leader: unclean.leader.election.enable is false
             - min.insync.replicas is 2, as in the file

@@ -211,4 +211,4 @@
       stated: {system: nats-jetstream, num_replicas: 3, replicas: [a2, b2, c2], survive: [zone]}
       vms: {system: vsphere-ha, replicas: [a3, b3], survive: [zone]}
   steps:
-    - {run: check FILE, exit: 0, text: ["bus has streams with 3 replicas", "vms always has shared storage"], not_text: ["stated has streams"]}
+    - {run: check FILE, exit: 0, text: ["whether 'bus' survives", "vms always has shared storage"], not_text: ["whether 'stated'"]}

@@ -1279,6 +1279,10 @@
         groups: service=two name=3.7,3.c,3.d replicas=2 live=2 leader=/h2/osd.3 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
         groups: service=two name=3.a replicas=2 live=1 leader=/h2/osd.3 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=30
         groups: service=two name=3.f replicas=2 live=1 leader=/h2/osd.2 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=30
+        assumes: service=ec21
+        assumes: service=ec22
+        assumes: service=three
+        assumes: service=two
       mentions: |
         1 heal | 4 | ec21 5 8 2 2 0 0 | ec21 3 8 3 2 0 0 | ec22 8 3 3 0 0 | 12 16 2 2 0 0 | 4 16 3 2 0 0 | 5 16 1 1 0 0 | 11 16 2 1 0 0
         ec21 5 8 4.0 4.1 4.5 2 | 2 3 | ec22 3 4 | 12 16 2.0 2.2 2.4 9 | 2 3 | 5 16 3.1 3.2 3.a 2 | 1 2

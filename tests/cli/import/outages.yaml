@@ -684,6 +684,7 @@
             now={stopped=2 writes=0 reads=0 data=0 next={writes={groups=1 domain=/broker-1} reads={groups=1 domain=/broker-1} data={groups=1 domain=/broker-1}}}
             next={domain=/broker-1 stops=1 loses=0} answer=yes
         behind: domain=/broker-2,/broker-3 service=kafka-min1
+        assumes: service=kafka-min1
         doubts: id=kafka-controllers service=kafka-min1 reading=service
             run="kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication"
       mentions: |

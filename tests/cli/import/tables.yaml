@@ -337,6 +337,7 @@
             data=safe rpo_s=0 rto_s=0
         groups: service=store name=g1,g2 replicas=3 live=3 leader=/a/r2/n2 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
         groups: service=store name=g3 replicas=3 live=2 leader=/b/r4/n4 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        assumes: service=store
       mentions: |
         n1 store | store 2 4 2 2 0 20s | store 2 4 3 2 0 0 | store 2 4 g0 g3 | 2 3 | store 2 4 20s | 10s 10s | 2 | repair store
         store g3 2 2 0 0 | store 3 4 3 2 0 0 | store g3 2 3 | 1 store n6 | 30min 13h | 1 store 80% 3.05TB | n5 120% 120% | 80%

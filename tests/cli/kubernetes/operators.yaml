@@ -24,7 +24,7 @@
           worst={zone=0 host=0} exact=true findings=pending
       workloads: name=etcd kind=EtcdCluster namespace=default system=etcd replicas=3 needs=2 first={zone=0 host=0} worst={zone=0 host=0}
           exact=true findings=pending
-      workloads: name=cass-dc1 kind=K8ssandraCluster namespace=default system=cassandra replicas=3 needs=1 first={zone=0 host=0}
+      workloads: name=cass-dc1 kind=K8ssandraCluster namespace=default system=cassandra replicas=3 needs=2 first={zone=0 host=0}
           worst={zone=0 host=0} exact=true findings=pending
       workloads: name=mq-server kind=RabbitmqCluster namespace=default system=rabbitmq-quorum replicas=3 needs=2 first={zone=0 host=0}
           worst={zone=0 host=0} exact=true findings=pending

@@ -1027,8 +1027,7 @@
           NO SPARE   2 of 3 services have no spare.  rack-3 failed.
 
          ─ Problems ───────────────────────────────────────────────────────────────────
-        > pauses:   events  9 s
-          assumes:  events keeps a majority of controllers
+        > pauses:  events  9 s
 
           Quorum        Now      Data  RPO  RTO
           primary only  running  safe  0    0
@@ -1038,6 +1037,7 @@
           Next failures that would hurt:
           node a2               down, may lose writes
           shared domain feed-9  down, may lose writes
+
 
 
 
@@ -1167,12 +1167,12 @@
           k1  up    leader, in z1
           k2  up    standby, in z2
           k3  DEAD  standby, in z3, which failed
-          why:  2 of 3 replicas are up
+          why:      2 of 3 replicas are up
+          assumes:  db keeps a majority of the servers of its consensus store
+                    add them with the system etcd, and needs: {etcd: read-only}
 
           Next failures that would hurt:
           node k1  loses up to 30 s, pauses 40 s
-
-
 
 
 

@@ -40,7 +40,7 @@
   exit: 0
   says: |
     at risk: if g2 is isolated, both services have no spare.
-    pauses are estimates from the products' timers
+    Raft for store, since no 'system' is set
 
 - name: whatif-restore-without-a-backup
   why: A voter isn't a backup.

@@ -103,6 +103,12 @@
         groups: service=billing name=billing replicas=3 live=2 leader=/virginia/zone-a/rack-a2/a3 status=stale writes=no reads=stale
             data=stale rpo_s=1 rto_s=1890
         assumes: service=orders
+        assumes: service=orders run="grep -h 'acks = ' LOG" setting=acks allowed=-1,all
+        assumes: service=orders run="kafka-configs.sh --bootstrap-server HOST:9092 --describe --all --entity-type brokers"
+            setting=broker.session.timeout.ms allowed=9000,absent
+        assumes: service=carts
+            run="for level in ONE LOCAL_ONE; do echo writes_$level $(nodetool sjk mx -mg -b org.apache.cassandra.metrics:type=ClientRequest,scope=Write-$level,name=Latency -f Count | tail -1); done"
+            setting=writes_ONE allowed=0
         advice: service=sessions kind=change actions="heal zone-a"
         advice: service=billing kind=change actions="heal zone-a"
         advice: service=sessions kind=change actions="accept sessions"
@@ -130,8 +136,7 @@
                     billing   promote d1 (loses up to 1 s, takes 31 min 30 s)
           ‹1b›[1mpauses‹1b›[0m‹1b›[1m:‹1b›[0m   orders            9 s
                     config and carts  2 s
-          ‹1b›[1massumes‹1b›[0m‹1b›[1m:‹1b›[0m  orders keeps a majority of controllers
-          ‹1b›[1mterms‹1b›[0m‹1b›[1m:‹1b›[0m    pauses are estimates from the products' timers
+          ‹1b›[1massumes‹1b›[0m‹1b›[1m:‹1b›[0m  orders keeps a majority of controllers; --verbose has 3 more
           ‹1b›[1mmore‹1b›[0m‹1b›[1m:‹1b›[0m     'faultline revive' has the recovery plan and its precautions
     - run: whatif ../../../topologies/shop.yaml kill d1
       exit: 0
@@ -216,6 +221,7 @@
         groups: service=billing name=billing replicas=3 live=3 leader=/virginia/zone-a/rack-a2/a3 status=ok writes=yes reads=yes data=safe
             rpo_s=0 rto_s=0
         assumes: service=orders
+        assumes: service=orders run="grep -h 'acks = ' LOG" setting=acks allowed=-1,all
       mentions: |
         2 5 | sessions 3 2 | 4 | b1 | sessions 1s | 1 a2 a4 sessions
       says: |
@@ -281,6 +287,9 @@
         groups: service=orders name=orders-37 replicas=3 live=3 leader=/us-east-1/us-east-1b/b-rack-1/b05 status=ok writes=yes reads=yes
             data=safe rpo_s=0 rto_s=0
         assumes: service=orders
+        assumes: service=orders run="grep -h 'acks = ' LOG" setting=acks allowed=-1,all
+        assumes: service=orders run="kafka-configs.sh --bootstrap-server HOST:9092 --describe --all --entity-type brokers"
+            setting=broker.session.timeout.ms allowed=9000,absent
       mentions: |
         us-east-1a orders | orders 59 60 2 2 | orders-37 3 2 | orders 59 60 9s | b05 60% 120% | 3
       says: |
@@ -373,6 +382,9 @@
         groups: service=orders name=orders-37 replicas=3 live=1 leader=/us-east-1/us-east-1b/b-rack-1/b06 status=read-only writes=no
             reads=yes data=safe rpo_s=0 rto_s=null
         assumes: service=orders
+        assumes: service=orders run="grep -h 'acks = ' LOG" setting=acks allowed=-1,all
+        assumes: service=orders run="kafka-configs.sh --bootstrap-server HOST:9092 --describe --all --entity-type brokers"
+            setting=broker.session.timeout.ms allowed=9000,absent
         doubts: id=kafka-controllers service=orders reading=service
             run="kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication" decides=true
         advice: service=orders kind=change actions="heal b05"
@@ -616,6 +628,12 @@
         groups: service=billing name=billing replicas=3 live=2 leader=/virginia/zone-a/rack-a2/a3 status=stale writes=no reads=stale
             data=stale rpo_s=1 rto_s=1890
         assumes: service=orders
+        assumes: service=orders run="grep -h 'acks = ' LOG" setting=acks allowed=-1,all
+        assumes: service=orders run="kafka-configs.sh --bootstrap-server HOST:9092 --describe --all --entity-type brokers"
+            setting=broker.session.timeout.ms allowed=9000,absent
+        assumes: service=carts
+            run="for level in ONE LOCAL_ONE; do echo writes_$level $(nodetool sjk mx -mg -b org.apache.cassandra.metrics:type=ClientRequest,scope=Write-$level,name=Latency -f Count | tail -1); done"
+            setting=writes_ONE allowed=0
         doubts: id=kafka-controllers service=orders reading=service
             run="kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication" decides=true
         advice: service=config kind=change actions="heal zone-a"

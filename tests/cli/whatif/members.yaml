@@ -14,6 +14,7 @@
         killed=/c/n3 leaders={votes=0}
         services: name=db status=at-risk
         groups: service=db name=db replicas=3 live=2 leader=/a/n1 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        assumes: service=db
       mentions: |
         n3 db | db 2 2 0 9s | 2 3 | 9s | 9s | db n4 db | db 2 2 0 0 | db n4 db n3 db n4 | 2 3
       says: |
@@ -34,6 +35,7 @@
         killed=/c/n3,/c/n4 leaders={votes=0}
         services: name=db status=at-risk
         groups: service=db name=db replicas=3 live=2 leader=/a/n1 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        assumes: service=db
       mentions: |
         n3 n4 db | db 2 2 0 9s | 2 3 | 9s | 9s | 2 db | db 2 2 0 0 | db n4 | db n3 | 2 3
       says: |
@@ -44,6 +46,7 @@
         killed=/c/n3 leaders={votes=0}
         services: name=db status=at-risk
         groups: service=db name=db replicas=3 live=2 leader=/a/n1 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        assumes: service=db
       mentions: |
         n3 db | db 2 2 0 9s | 2 3 | 9s | 9s | db n1 db | db 2 2 0 0 | db n1 | 2 3
 
@@ -313,6 +316,7 @@
         groups: service=consul name=consul replicas=3 live=2 leader=/a status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=5
         groups: service=galera name=galera replicas=5 live=0 starting=3 status=down writes=no reads=no data=safe rpo_s=0 rto_s=null
         assumes: service=consul run="curl -s http://127.0.0.1:8500/v1/agent/self" setting=LeaveOnTerm allowed=false
+        assumes: service=consul run="curl -s http://127.0.0.1:8500/v1/agent/self" setting=ConsulRaftHeartbeatTimeout allowed=5s
         advice: service=galera kind=change actions="heal c d"
         advice: service=galera kind=change actions="accept galera"
       mentions: |

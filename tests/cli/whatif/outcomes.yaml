@@ -15,6 +15,12 @@
     groups: service=wide name=wide replicas=40 live=39 status=degraded writes=yes reads=yes data=safe rpo_s=0 rto_s=2
     groups: service=led name=led replicas=40 live=39 status=degraded writes=yes reads=yes data=safe rpo_s=0 rto_s=9
     assumes: service=led
+    assumes: service=wide
+        run="for level in ONE LOCAL_ONE; do echo writes_$level $(nodetool sjk mx -mg -b org.apache.cassandra.metrics:type=ClientRequest,scope=Write-$level,name=Latency -f Count | tail -1); done"
+        setting=writes_ONE allowed=0
+    assumes: service=led run="grep -h 'acks = ' LOG" setting=acks allowed=-1,all
+    assumes: service=led run="kafka-configs.sh --bootstrap-server HOST:9092 --describe --all --entity-type brokers"
+        setting=broker.session.timeout.ms allowed=9000,absent
   mentions: |
     n1 | wide 31 17 0 2s | led 23 1 0 9s | wide led 39 40 | wide 2s | 2s | led 9s | 9s
 
@@ -326,6 +332,7 @@
         groups: service=other name=other replicas=3 added=/n5 removed=/n1 live=3 leader=/n2 status=ok writes=yes reads=yes data=safe
             rpo_s=0 rto_s=0
         assumes: service=big
+        assumes: service=other
       mentions: |
         n1 | big 2 2 0 32s | 2 2 0 32s | big 2 3 | big 32s | 30s 2s | 2 n2 | n2 2 0 | repair | big 3 2 0 0 | 3 2 0 0 | 1 big n4
         10min 2h 20min | 1 n5 | 10min | n2 40% 40% | 90% | 95%
@@ -342,6 +349,7 @@
         groups: service=other name=other replicas=3 added=/n5 removed=/n1 live=3 leader=/n2 status=ok writes=yes reads=yes data=safe
             rpo_s=0 rto_s=0
         assumes: service=big
+        assumes: service=other
       mentions: |
         n1 | big 2 2 0 32s | 2 2 0 32s | big 2 3 | big 32s | 30s 2s | 2 n2 | n2 2 0 | repair | big 3 2 0 0 | 3 2 0 0 | 1 big n4
         10min 2h 20min | 1 n5 | 10min 43min | n4 50% 90% | 90% | 95%

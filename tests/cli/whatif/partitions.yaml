@@ -59,8 +59,12 @@
         groups: service=pair name=pair replicas=2 live=1 leader=/a/n1 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=45
         groups: service=observed name=observed replicas=3 live=2 leader=/a/n1 status=at-risk writes=yes reads=yes data=safe rpo_s=0
             rto_s=46
+        assumes: service=fast
+        assumes: service=alone times=2
+        assumes: service=pair
         assumes: service=pair run="kafka-configs.sh --bootstrap-server HOST:9092 --describe --all --entity-type topics"
             setting=min.insync.replicas allowed=1
+        assumes: service=observed run="grep -h 'acks = ' LOG" setting=acks allowed=-1,all
     - run: whatif --verbose input.yaml cut n1 n2 and cut n1 n3 then join n1 n2 and join n1 n3
       exit: 0
       facts: |
@@ -97,8 +101,22 @@
         groups: service=pair name=pair replicas=2 live=1 leader=/a/n1 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=9
         groups: service=observed name=observed replicas=3 live=2 leader=/a/n1 status=at-risk writes=yes reads=yes data=safe rpo_s=0
             rto_s=10
+        assumes: service=fast
+        assumes: service=alone times=2
+        assumes: service=pair
+        assumes: service=one run="kafka-configs.sh --bootstrap-server HOST:9092 --describe --all --entity-type brokers"
+            setting=broker.session.timeout.ms allowed=9000,absent
+        assumes: service=two run="kafka-configs.sh --bootstrap-server HOST:9092 --describe --all --entity-type brokers"
+            setting=broker.session.timeout.ms allowed=9000,absent
+        assumes: service=fast run="kafka-configs.sh --bootstrap-server HOST:9092 --describe --all --entity-type brokers"
+            setting=broker.session.timeout.ms allowed=9000,absent
+        assumes: service=alone run="kafka-configs.sh --bootstrap-server HOST:9092 --describe --all --entity-type brokers"
+            setting=broker.session.timeout.ms allowed=9000,absent
         assumes: service=pair run="kafka-configs.sh --bootstrap-server HOST:9092 --describe --all --entity-type topics"
             setting=min.insync.replicas allowed=1
+        assumes: service=pair run="kafka-configs.sh --bootstrap-server HOST:9092 --describe --all --entity-type brokers"
+            setting=broker.session.timeout.ms allowed=9000,absent
+        assumes: service=observed run="grep -h 'acks = ' LOG" setting=acks allowed=-1,all
       mentions: |
         n2 6 7 | observed 1 2 2 0 10s | 1 2 2 0 9s | pair 1 1 1 0 9s | 1 2 1 0 9s | fast 1 2 1 0 9s | alone 1 2 1 0 9s | ctl 3 2 0 0 | 1 x
         2 b | observed 2 3 1 | 2 3 1 | pair 1 2 1 | fast 2 3 1 | alone 2 3 1 | observed 10s | 9s 1s | pair fast alone 9s | 9s
@@ -126,7 +144,27 @@
         groups: service=pair name=pair replicas=2 live=1 leader=/b/n2 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=9
         groups: service=observed name=observed replicas=3 live=2 leader=/b/n2 status=at-risk writes=yes reads=yes data=safe rpo_s=0
             rto_s=10
+        assumes: service=fast
+        assumes: service=alone times=2
+        assumes: service=pair
         assumes: service=one run="grep -h 'acks = ' LOG" setting=acks allowed=-1,all
+        assumes: service=one run="kafka-configs.sh --bootstrap-server HOST:9092 --describe --all --entity-type brokers"
+            setting=broker.session.timeout.ms allowed=9000,absent
+        assumes: service=two run="grep -h 'acks = ' LOG" setting=acks allowed=-1,all
+        assumes: service=two run="kafka-configs.sh --bootstrap-server HOST:9092 --describe --all --entity-type brokers"
+            setting=broker.session.timeout.ms allowed=9000,absent
+        assumes: service=fast run="grep -h 'acks = ' LOG" setting=acks allowed=-1,all
+        assumes: service=fast run="kafka-configs.sh --bootstrap-server HOST:9092 --describe --all --entity-type brokers"
+            setting=broker.session.timeout.ms allowed=9000,absent
+        assumes: service=alone run="grep -h 'acks = ' LOG" setting=acks allowed=-1,all
+        assumes: service=alone run="kafka-configs.sh --bootstrap-server HOST:9092 --describe --all --entity-type brokers"
+            setting=broker.session.timeout.ms allowed=9000,absent
+        assumes: service=pair run="grep -h 'acks = ' LOG" setting=acks allowed=-1,all
+        assumes: service=pair run="kafka-configs.sh --bootstrap-server HOST:9092 --describe --all --entity-type topics"
+            setting=min.insync.replicas allowed=1
+        assumes: service=pair run="kafka-configs.sh --bootstrap-server HOST:9092 --describe --all --entity-type brokers"
+            setting=broker.session.timeout.ms allowed=9000,absent
+        assumes: service=observed run="grep -h 'acks = ' LOG" setting=acks allowed=-1,all
       mentions: |
         n1 6 7 | observed 2 2 2 0 10s | 2 2 2 0 9s | pair 2 1 1 0 9s | 2 2 1 0 9s | fast 2 2 1 0 9s | alone 2 2 1 0 9s | ctl 3 2 0 0 | 1
         2 b x | observed 2 3 1 | 2 3 1 | pair 1 2 1 | fast 2 3 1 | alone 2 3 1 | observed 10s | 9s 1s | pair fast alone 9s | 9s | 6 n2
@@ -148,8 +186,18 @@
         groups: service=pair name=pair replicas=2 live=1 leader=/a/n1 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=45
         groups: service=observed name=observed replicas=3 live=2 leader=/a/n1 status=at-risk writes=yes reads=yes data=safe rpo_s=0
             rto_s=10
+        assumes: service=fast
+        assumes: service=alone times=2
+        assumes: service=pair
+        assumes: service=one run="kafka-configs.sh --bootstrap-server HOST:9092 --describe --all --entity-type brokers"
+            setting=broker.session.timeout.ms allowed=9000,absent
+        assumes: service=two run="kafka-configs.sh --bootstrap-server HOST:9092 --describe --all --entity-type brokers"
+            setting=broker.session.timeout.ms allowed=9000,absent
+        assumes: service=fast run="kafka-configs.sh --bootstrap-server HOST:9092 --describe --all --entity-type brokers"
+            setting=broker.session.timeout.ms allowed=9000,absent
         assumes: service=pair run="kafka-configs.sh --bootstrap-server HOST:9092 --describe --all --entity-type topics"
             setting=min.insync.replicas allowed=1
+        assumes: service=observed run="grep -h 'acks = ' LOG" setting=acks allowed=-1,all
       mentions: |
         n1 n2 n2 x 6 7 | pair 1 1 0 45s | observed 2 2 0 10s | 2 2 0 9s | alone 2 1 0 45s | 2 1 0 9s | fast 2 1 0 9s | ctl 3 2 0 0
         pair 1 2 1 | observed 2 3 1 | alone fast 2 3 1 | 2 3 1 | pair alone 45s | 45s | observed 10s | 9s 1s | fast 9s | 9s

@@ -65,7 +65,10 @@
         groups: service=db name=db replicas=3 live=2 leader=/c/n3 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=10
         groups: service=fast name=fast replicas=3 live=2 leader=/c/n3 status=degraded writes=yes reads=yes data=tail rpo_s=30 rto_s=10
         groups: service=old name=old replicas=3 live=2 leader=/c/n3 status=degraded writes=yes reads=yes data=safe rpo_s=0 rto_s=0
-        assumes: service=old
+        assumes: service=old times=2
+        assumes: service=fast
+        assumes: service=db run="grep -h 'acks = ' LOG" setting=acks allowed=-1,all
+        assumes: service=old run="grep -h 'acks = ' LOG" setting=acks allowed=-1,all
         doubts: id=unnoticed-controllers service=old reading=service
             run="kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication" decides=true
 

@@ -96,6 +96,8 @@
         groups: service=log name=p2 replicas=3 live=3 leader=/c/n6 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
         groups: service=pg name=pg replicas=3 live=3 leader=/b/n3 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
         assumes: service=log
+        assumes: service=log run="grep -h 'acks = ' LOG" setting=acks allowed=-1,all
+        assumes: service=pg run="patronictl show-config" setting=synchronous_mode_strict allowed=false,absent
       mentions: |
         n1 4 | db 3 2 400ms 0 0 | app 2 2 400ms 0 0 | log 3 3 2 400ms 0 0 | pg 2 1 200ms 0 0 | db n1 | n1 1s | app db | log n1 | n1 9s
         pg n1 | n1 30s | db | log n1 can | pg n1 can | n1 4 | db 2 2 0 2s | log p0 2 2 0 9s | log 2 3 3 2 0 0 | pg 2 1 0 40s | app 2 2 0 2s
@@ -166,6 +168,11 @@
         groups: service=log name=p2 replicas=3 live=2 empty=1 leader=/c/n6 status=degraded writes=yes reads=yes data=safe rpo_s=0 rto_s=9
         groups: service=pg name=pg replicas=3 live=2 leader=/b/n3 status=degraded writes=yes reads=yes data=safe rpo_s=0 rto_s=0
         assumes: service=log
+        assumes: service=pg
+        assumes: service=log run="grep -h 'acks = ' LOG" setting=acks allowed=-1,all
+        assumes: service=log run="kafka-configs.sh --bootstrap-server HOST:9092 --describe --all --entity-type brokers"
+            setting=broker.session.timeout.ms allowed=9000,absent
+        assumes: service=pg run="patronictl show-config" setting=synchronous_mode_strict allowed=false,absent
       mentions: |
         n1 4 | db 2 2 0 2s | log p0 2 2 0 9s | log 2 3 3 2 0 0 | pg 2 1 0 40s | app 2 2 0 2s | pg 2 3 | db log 2 3 | pg 40s | 30s 10s
         log p0 9s | 9s | db 2s | 1s 1s | app 2s db | db 2s | 1 n3 | 1 | n3 4 2 | n1 200ms 2 4 | db 2 2 0 0 | log p0 2 2 0 0
@@ -265,6 +272,9 @@
         verdict: yes
         can=true no_spare=2 now={writes=0 reads=0 data=0} next={domain=/b/n3 stops=3 loses=0} keep_up=/b/n3,/c/n5 settled=true answer=yes
         assumes: service=log
+        assumes: service=pg
+        assumes: service=log run="grep -h 'acks = ' LOG" setting=acks allowed=-1,all
+        assumes: service=pg run="patronictl show-config" setting=synchronous_mode_strict allowed=false,absent
         doubts: id=kafka-controllers service=log reading=service
             run="kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication"
         doubts: id=postgres-patroni-sync-etcd service=pg reading=service run="etcdctl member list -w json"

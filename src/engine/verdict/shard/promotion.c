@@ -134,6 +134,9 @@ int promote_standbys(const struct vote_scope *scope, const struct criteria *crit
 	if (!semantics_promote_automatically(k->sem) || is_frozen(k, criteria->limits) ||
 	    !can_standbys_join(k, members, criteria->faults) || lacks_votes_to_elect(scope, criteria))
 		return 0;
+	/* a failover manager replaces the primary, but only a person makes a standby synchronous */
+	if (k->sem->has_second_voter && count_live_in_role(k, members, criteria->faults, ROLE_VOTER))
+		return 0;
 	promotion_begin(ret_candidates, k, members, criteria->faults);
 	/* those that were away come last, and with `restart: all`, they wait for the voters */
 	while (k->sem->restart == RESTART_ALL && ret_candidates->nstandbys &&

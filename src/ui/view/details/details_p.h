@@ -9,6 +9,7 @@
 #ifndef UI_VIEW_DETAILS_DETAILS_P_H
 #define UI_VIEW_DETAILS_DETAILS_P_H
 
+#include "analysis/unknowns/answer_basis.h"
 #include "analysis/unknowns/unknowns.h"
 #include "ui/core/core_p.h"
 
@@ -71,7 +72,7 @@ struct why {
 	place_id next_place;     /* next place whose failure is tried */
 	shard_failures harmful;
 	shard_failures delays;        /* failures that only change its write latency */
-	struct named_unknown unknown; /* an unknown that its service's state depends on */
+	struct answer_basis basis;    /* of its service's state */
 	/* the selected domain; the following members are for this place and version */
 	place_id place;
 	uint64_t place_version;

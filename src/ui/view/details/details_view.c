@@ -270,7 +270,7 @@ static void release_details(struct ui *ui)
 	lines_release(&w->lines);
 	details_release_step(ui);
 	details_release_traffic(ui);
-	named_unknown_release(&w->unknown);
+	answer_basis_release(&w->basis);
 	free_all(w->harmful.at, w->delays.at, w->title.text);
 }
 

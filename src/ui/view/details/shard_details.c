@@ -107,9 +107,12 @@ bool details_work_shard(struct ui *ui, uint32_t shard, uint32_t *budget)
 		return true;
 	sort_failures(ui->m, &w->harmful);
 	sort_failures(ui->m, &w->delays);
-	named_unknown_release(&w->unknown);
+	const struct basis_question own = {WHOLE_BASIS, DURATION_NONE, model_service_of(ui->m, shard),
+	                                   false};
+
+	answer_basis_release(&w->basis);
 	if (state_position(ui->state) && can_afford_unknowns(ui))
-		named_unknown_find(ui->state, DURATION_NONE, model_service_of(ui->m, shard), &w->unknown);
+		answer_basis_find(ui->state, own, &w->basis);
 	return false;
 }
 
@@ -337,8 +340,10 @@ static void write_labeled_lines(struct ui *ui, const struct outcome_table *t, ui
 	add_delay_of_shard(&doc, ui, shard);
 	document_add_loss_condition_of(&doc, t);
 	document_remove_subjects(&doc);
-	if (!ui->lasting.forecasts_hidden && are_failures_known(ui, shard))
-		document_add_named_unknown(&doc, &WHY(ui)->unknown, DETAIL_DECISIVE);
+	if (!ui->lasting.forecasts_hidden && are_failures_known(ui, shard)) {
+		document_add_open_unknowns(&doc, &WHY(ui)->basis.doubts, DETAIL_ALL);
+		document_add_assumptions(&doc, &WHY(ui)->basis.assumptions, DETAIL_ALL);
+	}
 	add_recovery_commands(&doc, ui, shard);
 	details_add_missed_of_shard(&doc, ui, shard);
 	details_write(ui, DETAILS_CAUSES, &doc);

@@ -1,0 +1,175 @@
+/* answer_basis - selects the doubts and assumptions that an answer names */
+#include "analysis/unknowns/answer_basis.h"
+
+#include <string.h>
+
+#include "analysis/unknowns/client_duties.h"
+#include "analysis/unknowns/interpreted_model_p.h"
+#include "model/shard.h"
+
+/* Each trial copies the model a few times. The unit is a replica. */
+#define MAX_PRINTED_WORK 400000u
+#define WORK_OF_ASSUMPTION 100u
+
+/* ---- unknowns that explain why a service stopped ---- */
+
+/*
+ * Returns whether the unknown is about a tool that fails over, without which there is one leader.
+ */
+static bool assumes_failover(const struct unknown *u)
+{
+	return u->assumes && u->is_plausible && u->otherwise &&
+	       u->otherwise->sem.failover == FAILOVER_OPERATOR;
+}
+
+static bool explains_outcome(const struct model *m, const struct unknown *u, uint32_t shard,
+                             const struct outcome *o)
+{
+	const bool lacks_member = o->live < shard_size(m, shard);
+
+	if (u->interpretation == INTERPRET_NONE)
+		return u->assumes && lacks_member && !u->is_premise;
+	if (u->interpretation == INTERPRET_RESTART)
+		return o->starting;
+	if (unknown_is_unlisted_quorum(u)) /* without it, no failover would have lost writes */
+		return lacks_member && availability_serves(o->writes) && o->loss.step_verdict != DATA_SAFE;
+	if (assumes_failover(u))
+		return o->split;
+	if (u->interpretation != INTERPRET_STATED || availability_serves(o->writes))
+		return false;
+	/* without any member, every system would stop */
+	if (m->services[u->service].without_system && !(o->live && lacks_member))
+		return false;
+	return (u->need.service != NO_SERVICE) == o->held;
+}
+
+static bool explains_service(const struct state *s, const struct unknown *u)
+{
+	const struct model *m = engine_model(state_engine(s));
+	const struct service *sv = &m->services[u->service];
+
+	if (u->is_assumed ||
+	    (u->interpretation != INTERPRET_STATED && u->interpretation != INTERPRET_NONE &&
+	     u->interpretation != INTERPRET_RESTART && !assumes_failover(u) &&
+	     !unknown_is_unlisted_quorum(u)))
+		return false;
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++)
+		if (explains_outcome(m, u, shard, state_outcome(s, shard)))
+			return true;
+	return false;
+}
+
+/* ---- assumptions that no simulation can try ---- */
+
+static bool runs_without_some_members(const struct state *s, const struct service *sv)
+{
+	const struct model *m = engine_model(state_engine(s));
+
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
+		const struct outcome *o = state_outcome(s, shard);
+
+		if (availability_serves(o->writes) && o->live < shard_size(m, shard))
+			return true;
+	}
+	return false;
+}
+
+/* Returns whether it is about how a service is set up that has just survived a failure. */
+static bool is_premise_of_survival(const struct state *s, const struct unknown *u)
+{
+	const struct service *sv = &engine_model(state_engine(s))->services[u->service];
+	const bool is_unset_key = u->interpretation == INTERPRET_STATED &&
+	                          u->need.service == NO_SERVICE && !sv->without_system;
+
+	return (u->is_premise || is_unset_key || unknown_is_unlisted_quorum(u)) &&
+	       runs_without_some_members(s, sv);
+}
+
+/* ---- all assumptions ---- */
+
+static bool has_same_id(const unknown_list *all, const struct unknown *u)
+{
+	VEC_EACH(other, all)
+		if (!strcmp((*other)->id, u->id))
+			return true;
+	return false;
+}
+
+static bool is_named_untried(const struct state *s, const struct unknown *u, unsigned parts)
+{
+	if (parts & BASIS_CAUSES && explains_service(s, u))
+		return true;
+	return parts & BASIS_ASSUMPTIONS &&
+	       (is_premise_of_survival(s, u) ||
+	        unknown_concerns_clients(engine_model(state_first_engine(s)), s, u));
+}
+
+/* Sets ret[unknown] for those that the state rests on, but not for those among the `doubts`. */
+static void mark_assumptions(const struct state *s, struct basis_question q,
+                             const unknown_list *doubts, bool *ret)
+{
+	const struct model *m = engine_model(state_first_engine(s));
+	CLEANUP(vec_release) unknown_list values = {0}, others = {0};
+
+	ARRAY_EACH(u, m->unknowns, m->nunknowns) {
+		if (!u->assumes || u->is_assumed || u->service == NO_SERVICE || ret[u - m->unknowns])
+			continue;
+		if ((q.service != NO_SERVICE && u->service != q.service) || has_same_id(doubts, u))
+			continue;
+		ret[u - m->unknowns] = is_named_untried(s, u, q.parts);
+		if (unknown_changes_service(u) &&
+		    q.parts & (u->is_choice ? BASIS_CAUSES : BASIS_ASSUMPTIONS))
+			vec_push(u->otherwise ? &values : &others, u);
+	}
+	try_assumptions_in_state(s, q, &values, ret);
+	try_assumptions_in_state(s, q, &others, ret);
+}
+
+/* Adds the assumptions of a state to a sorted list. */
+static void add_assumptions(const struct state *s, struct basis_question q,
+                            const unknown_list *doubts, unknown_list *all)
+{
+	const struct model *m = engine_model(state_first_engine(s));
+	CLEANUP(free_pointer) bool *is_named = xcalloc(m->nunknowns + 1ul, sizeof(*is_named));
+
+	VEC_EACH(u, all)
+		is_named[*u - m->unknowns] = true;
+	mark_assumptions(s, q, doubts, is_named);
+	vec_clear(all);
+	ARRAY_EACH(u, m->unknowns, m->nunknowns)
+		if (is_named[u - m->unknowns])
+			vec_push(all, u);
+	unknowns_sort_by_weight(all);
+}
+
+void answer_basis_find(const struct state *s, struct basis_question q, struct answer_basis *ret)
+{
+	*ret = (struct answer_basis){0};
+	if (q.parts & BASIS_DOUBTS)
+		find_doubts_of_state(s, q, &ret->doubts);
+	add_assumptions(s, q, &ret->doubts.about, &ret->assumptions);
+}
+
+void answer_basis_release(struct answer_basis *b)
+{
+	named_unknown_release(&b->doubts);
+	vec_free(&b->assumptions);
+}
+
+void printed_failures_add(struct printed_failures *f, enum verb verb, const place_id *places,
+                          uint32_t n)
+{
+	const struct model *m = engine_model(f->start ? state_engine(f->start) : f->engine);
+	CLEANUP(vec_release) read_actions actions = {0};
+
+	f->work += (uint64_t)m->nunknowns * WORK_OF_ASSUMPTION + m->nreplicas + m->ndomains;
+	if (!m->nunknowns || f->work > MAX_PRINTED_WORK)
+		return;
+	struct state *s = f->start ? state_clone(f->start) : state_new(f->engine);
+
+	ARRAY_EACH(p, places, n)
+		vec_push(&actions, action_on(verb, *p, NO_PLACE));
+	state_step(s, &(struct step){actions.at, n}, NULL);
+	add_assumptions(s, BASIS_OF_ALL(WHOLE_BASIS), &(unknown_list){0}, &f->assumptions);
+	state_free(s);
+}
