@@ -17,6 +17,14 @@ topology:
   office:
     closet: [etcd3, witness]
 
+shared:                          # a rack keeps working with either one of a pair
+  north-feed-a: {kind: power, members: [north-1, north-2], paired_with: north-feed-b}
+  north-feed-b: {kind: power, members: [north-1, db2, app2]}       # nas1 has a single cord
+  south-feed-a: {kind: power, members: [south-1, south-2], paired_with: south-feed-b}
+  south-feed-b: {kind: power, members: [south-1, south-2]}
+  north-switch-a: {kind: switch, effect: apart, members: [north-1, north-2], paired_with: north-switch-b}
+  north-switch-b: {kind: switch, effect: apart, members: [north-1, north-2]}
+
 services:
   etcd:
     system: etcd
@@ -55,7 +63,7 @@ services:
     replicas: [app(1..4)]
     anti_affinity: {site: even, rack: 1}
     needs: {address: pass, orders: pass, ledger: pass, files: optional}
-    survive: [site]
+    survive: [site, shared]
     rto: 2m
 
 scenarios:

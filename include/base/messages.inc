@@ -815,6 +815,8 @@ REWORDED(MSG_DUPLICATE_MEMBER, "duplicate member '%s'", "'%s' is a member twice"
 REWORDED(MSG_SHARED_WITHOUT_MEMBERS,
          "shared domain '%s' has no members",
          "the shared domain '%s' has no members")
+MESSAGE(MSG_UNKNOWN_PARTNER, "'%s' is not a shared domain")
+MESSAGE(MSG_BAD_PAIR, "'%s' can't be paired with '%s'")
 REWORDED(MSG_EXPORT_LEVELS_DIFFER,
          "the exports use the levels %s, not %s",
          "the exports have the levels %s, not %s")
@@ -1052,6 +1054,7 @@ IDENTITY(ID_ASSUMED_SPREAD,
          "'{name %u}' meets 'survive' only if no {level %u} has more than {count %u} [copy|copies]")
 IDENTITY(ID_UNUSED_SETTING, "the setting '%s' doesn't change results")
 IDENTITY(ID_MIXED_LEVELS, "replicas on different levels count as single machines")
+IDENTITY(ID_OUTSIDE_SHARED, "'{name %u}' is in no shared domain")
 IDENTITY(ID_SHARED_OVERLAP, "shared domains of kind '{name %u}' overlap")
 IDENTITY(ID_SHARED_RTT, "the 'rtt' of a shared domain has no effect")
 IDENTITY(ID_REQUIREMENT_IN_DOUBT, "'{text %s}' depends on the doubt {text %s}")

@@ -200,6 +200,10 @@ uint8_t state_gone(const struct state *s, domain_id d);
  * state_gone() also counts a domain as gone if all of its children are.
  */
 uint8_t state_gone_by_marks(const struct state *s, domain_id d);
+/* Returns whether a place has a mark, or is isolated. */
+bool state_is_out_of_service(const struct state *s, place_id p);
+/* Returns whether `d` depends on `p` now: it is a member, and no partner of `p` still supplies it. */
+bool state_place_covers(const struct state *s, place_id p, domain_id d);
 /* Returns how many places have this mark themselves, including shared domains. */
 uint32_t state_count_marks(const struct state *s, enum mark mark);
 /* Appends the places that were killed or drained themselves. */
@@ -219,7 +223,10 @@ const struct slow_mark *state_slow_mark(const struct state *s, place_id p);
  * Returns the network partitions in the order of their creation. `other` is NO_PLACE for an
  * isolated place. Killed networks are not included, as they have a mark.
  */
-struct cut { place_id place, other; };
+struct cut {
+	place_id place, other;
+	bool spares_redundant; /* private: the partner of `place` still connects what both supply */
+};
 const struct cut *state_cuts(const struct state *s, size_t *ret_n);
 /* Returns whether some domains can't reach each other. */
 bool state_partitioned(const struct state *s);
@@ -400,6 +407,7 @@ struct shard_why {
 		bool elsewhere;
 		/* its effects on the whole shard */
 		bool stops_writes, stops_reads, limits_reads, makes_stale;
+		bool lacks_local_quorum; /* in the domain `within` */
 		domain_id within;        /* NO_DOMAIN for a dependency without `in` */
 		duration back_after;     /* its RTO if it has stopped; otherwise DURATION_NONE */
 	} unmet;

@@ -24,6 +24,17 @@ enum need_mode {
 	NEED_MODES
 };
 extern const char *const need_mode_names[NEED_MODES + 1]; /* ends with NULL */
+
+/*
+ * The loader adds some needs after the file's entry for the same service. Each asks for one thing
+ * in the domain of `level`, and only if the dependency has a replica there.
+ */
+enum need_origin {
+	NEED_LISTED,
+	NEED_FOR_ENDPOINTS,    /* `reaches: own-site`: a running replica */
+	NEED_FOR_LOCAL_QUORUM, /* the local quorum for reads, and with NEED_PASS for writes */
+};
+
 struct need {
 	uint32_t service; /* the service that is needed */
 	enum need_mode mode;
@@ -38,11 +49,7 @@ struct need {
 	bool accepts_stale;     /* for NEED_DOWN: old data is good enough, as for name servers */
 	bool holds_replica; /* its machines in a domain of `level` have the data of the replica there */
 	bool says_any;          /* the file has `of: any`, which accepts that some requests fail */
-	/*
-	 * The loader has added it for `reaches: own-site`, beside the file's entry for that service.
-	 * It only asks for a running replica in the domain of `level`, and only if one is listed there.
-	 */
-	bool is_for_endpoints;
+	uint8_t origin;         /* enum need_origin */
 };
 
 #endif

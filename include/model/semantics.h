@@ -329,7 +329,7 @@ struct semantics {
 	/* `old_leader: rebuilt`: one that was replaced only follows after an operator's work */
 	bool rebuilds_old_leader;
 	bool promotes_learners; /* `learners: promoted` */
-	bool reaches_own_site; /* `reaches: own-site`: see need.is_for_endpoints */
+	bool reaches_own_site;  /* `reaches: own-site`: see NEED_FOR_ENDPOINTS */
 	/* a write is sent once to each domain of this level, and copied inside it; 0 if not */
 	uint8_t relay;
 	/*

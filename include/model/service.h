@@ -160,12 +160,28 @@ static inline const char *service_product(const struct service *sv)
 	return sv->product ? sv->product : sv->sem.system;
 }
 
-/* Counts the entries of `needs` before those with `is_for_endpoints`, which repeat them. */
+/* Returns the level of the local quorum that the writes of a dependent need, or 0. */
+static inline uint8_t need_local_write_level(const struct model *m, const struct need *need)
+{
+	if (need->origin != NEED_LISTED || (need->mode != NEED_PASS && need->mode != NEED_READ_ONLY))
+		return 0;
+	return semantics_local_quorum_level(&m->services[need->service].sem, TARGET_WRITES);
+}
+
+/* Returns whether it matters where the dependent runs, even without a partition. */
+static inline bool need_depends_on_location(const struct model *m, const struct need *need)
+{
+	const uint8_t level = need_local_write_level(m, need);
+
+	return need->level || (level && m->level_count[level] > 1);
+}
+
+/* Counts the entries of `needs` with NEED_LISTED. The others come last, and repeat them. */
 static inline uint32_t service_count_distinct_needs(const struct service *sv)
 {
 	uint32_t n = sv->nneeds;
 
-	while (n && sv->needs[n - 1].is_for_endpoints)
+	while (n && sv->needs[n - 1].origin != NEED_LISTED)
 		n--;
 	return n;
 }

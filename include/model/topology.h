@@ -66,8 +66,12 @@ struct domain {
 /* A shared domain: domains from any branches of the tree that fail together. */
 struct shared {
 	str_id name, kind; /* kind is free text, and may be empty */
-	domain_id *members;
+	domain_id *members; /* in a pair, only the domains that have no second supply */
 	uint32_t nmembers;
+	place_id partner; /* the other one of a redundant pair, or ROOT */
+	/* only in a pair: its members as the file lists them, and the domains that both supply */
+	domain_id *listed, *redundant;
+	uint32_t nlisted, nredundant;
 	/*
 	 * `effect: apart`, for a network: its failure separates each member from everything outside
 	 * that member, but no domain fails
@@ -152,6 +156,15 @@ static inline bool place_is_external(const struct model *m, place_id p)
 const domain_id *place_domains(const struct model *m, const place_id *p, uint32_t *ret_n);
 /* Returns whether p is d, an ancestor of d, or a shared domain with such a member. */
 bool place_covers(const struct model *m, place_id p, domain_id d);
+
+/* Returns the other shared domain of a redundant pair, or ROOT. `p` can be any place or NO_PLACE. */
+static inline place_id place_partner(const struct model *m, place_id p)
+{
+	return p < m->ndomains || p == NO_PLACE ? ROOT : m->shared[p - m->ndomains].partner;
+}
+/* These two are like the ones above, but include what the partner of `p` supplies as well. */
+const domain_id *place_listed_domains(const struct model *m, const place_id *p, uint32_t *ret_n);
+bool place_supplies(const struct model *m, place_id p, domain_id d);
 
 /* Returns a position in the file that has the topology. */
 static inline struct src_pos model_topology_pos(const struct model *m)

@@ -32,8 +32,8 @@ void places_around(const struct analysis *a, const struct level_set *levels, dom
 		add_domain(a, levels, d, ret);
 	for (domain_id d = at + 1; d < m->domains[at].end; d++)
 		add_domain(a, levels, d, ret);
-	for (place_id p = m->ndomains; a->has_networks && p < m->ndomains + m->nshared; p++)
-		if (is_network(m, p))
+	for (place_id p = m->ndomains; a->simulates_shared && p < m->ndomains + m->nshared; p++)
+		if (is_simulated_place(m, p))
 			add_place(a, levels, p, ret);
 }
 
@@ -156,10 +156,10 @@ static bool shared_reaches(const struct analysis *a, uint32_t service)
 	CLASSES_EACH(i, a, service)
 		if (a->classes.at[i].nshared || a->classes.at[i].closing)
 			return m->nshared > 0;
-	for (place_id p = m->ndomains; a->has_networks && p < m->ndomains + m->nshared; p++)
+	for (place_id p = m->ndomains; a->simulates_shared && p < m->ndomains + m->nshared; p++)
 		for (uint32_t i = m->first_replica[sv->first_shard];
 		     i < m->first_replica[sv->first_shard + sv->nshards]; i++)
-			if (place_covers(m, p, m->replicas[i]))
+			if (place_supplies(m, p, m->replicas[i]))
 				return true;
 	return false;
 }

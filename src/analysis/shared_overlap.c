@@ -18,7 +18,7 @@ static void pair_by_member(const struct model *m, const struct table *first_to_l
 		const uint32_t at = table_first(first_to_list, key_of_membership(&m->shared[shared], d));
 		const uint32_t other = at == TABLE_END ? shared : table_value(first_to_list, at);
 
-		if (other != shared) {
+		if (other != shared && !m->shared[shared].partner && !m->shared[other].partner) {
 			partners[shared] = MIN(partners[shared], m->ndomains + other);
 			partners[other] = MIN(partners[other], m->ndomains + shared);
 		}

@@ -81,7 +81,7 @@ static void add_domain_shapes(struct symmetry *y, const struct analysis *a)
 {
 	const struct model *m = y->m;
 	/* in a partition, the order of replicas decides between equal sides */
-	const bool has_sides = a->has_networks || (a->start && state_partitioned(a->start));
+	const bool has_sides = a->simulates_shared || (a->start && state_partitioned(a->start));
 
 	for (uint32_t s = 0; s < m->nshared; s++)
 		ARRAY_EACH(member, m->shared[s].members, m->shared[s].nmembers)

@@ -48,6 +48,7 @@ static rule_fn *const service_functions[] = {
 	evaluate_assumed_spread,  /* FL428 */
 	evaluate_unmodeled_data,  /* FL430 */
 	evaluate_quick_restart,   /* FL430 */
+	evaluate_cut_off,         /* FL430 */
 	evaluate_namesake,        /* FL439 */
 	evaluate_stated_quorum,   /* FL442, FL443 */
 };
@@ -78,7 +79,7 @@ static bool is_about_failures(rule_fn *rule)
 	return rule == evaluate_survival || rule == evaluate_other_roles ||
 	       rule == evaluate_uncertain_requirements || rule == evaluate_long_pauses ||
 	       rule == evaluate_locations || rule == evaluate_unmodeled_data ||
-	       rule == evaluate_quick_restart;
+	       rule == evaluate_quick_restart || rule == evaluate_cut_off;
 }
 
 /* One run of the rules: on the whole file, or on one failure of the services that are separated. */

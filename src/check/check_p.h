@@ -348,6 +348,7 @@ rule_fn evaluate_spread, evaluate_survival, evaluate_pitfalls, evaluate_latency,
 rule_fn evaluate_generated, evaluate_need_modes, evaluate_missing_needs,
         evaluate_assumptions, evaluate_assumed_spread, evaluate_unused_settings, evaluate_nesting;
 rule_fn evaluate_apart, evaluate_product_limits, evaluate_locations, evaluate_unmodeled_data;
+rule_fn evaluate_cut_off;
 /* guessed_data.c: returns whether it has reported that the service may have data after all. */
 bool doubt_guessed_data(const struct check *c);
 rule_fn evaluate_loss_limit, evaluate_exemption, evaluate_namesake, evaluate_quick_restart;

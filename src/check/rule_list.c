@@ -462,13 +462,21 @@ const struct rule rules[] = {
      "Write 'role: voter' for each replica that counts, or remove 'quorum' or 'ack'."},
 	{"FL447", SEVERITY_NOTE, "shared domains that may be a redundant pair",
      "Two shared domains of one kind have a member in common. It fails with either of them, "
-     "because redundant switches and power feeds aren't modeled. See "
-     "docs/reference/file-format.md#shared-domains.",
+     "because the file doesn't say that one can replace the other. See "
+     "docs/reference/file-format.md#redundant-pairs.",
      "shared:\n"
      "  feed-a: {kind: power, members: [rack-1, rack-2]}\n"
      "  feed-b: {kind: power, members: [rack-2, rack-3]}",
-     "List only the members that depend on a single switch or feed. If a member does need both, "
+     "Confirm that either one is enough, and then add 'paired_with'. If a member does need both, "
      "give them different kinds."},
+	{"FL448", SEVERITY_NOTE, "a service outside every shared domain",
+     "The service survives 'shared' only because no shared domain lists one of its replicas. That "
+     "is right for a service in the cloud, and wrong if a list of members is incomplete.",
+     "shared:\n"
+     "  feed-a: {kind: power, members: [rack-1]}\n"
+     "services:\n"
+     "  web: {system: stateless, replicas: [vm1, vm2], survive: [shared]}",
+     "If the service does depend on a feed or a switch, add its machines to the members."},
 	{"FL449", SEVERITY_NOTE, "a setting that can lose acknowledged writes",
      "The setting does its harm in a partition, in a power loss of all members, or while replicas "
      "lag. 'survive' tries none of these, so a requirement can be met anyway.",

@@ -278,8 +278,8 @@ static bool is_inside_any(const struct model *m, domain_id d, const struct table
 static bool place_inside(const struct model *m, place_id inner, place_id outer)
 {
 	uint32_t ninner, nouter, i = 0;
-	const domain_id *inners = place_domains(m, &inner, &ninner),
-					*outers = place_domains(m, &outer, &nouter);
+	const domain_id *inners = place_listed_domains(m, &inner, &ninner),
+					*outers = place_listed_domains(m, &outer, &nouter);
 	CLEANUP(table_release) struct table outer_set = {0};
 
 	for (uint32_t j = 0; j < nouter; j++)

@@ -84,6 +84,25 @@ bool place_covers(const struct model *m, place_id p, domain_id d)
 	return n;
 }
 
+const domain_id *place_listed_domains(const struct model *m, const place_id *p, uint32_t *ret_n)
+{
+	if (!place_partner(m, *p))
+		return place_domains(m, p, ret_n);
+	*ret_n = m->shared[*p - m->ndomains].nlisted;
+	return m->shared[*p - m->ndomains].listed;
+}
+
+bool place_supplies(const struct model *m, place_id p, domain_id d)
+{
+	uint32_t n;
+	const domain_id *domains = place_listed_domains(m, &p, &n);
+
+	ARRAY_EACH(outer, domains, n)
+		if (domain_contains(m, *outer, d))
+			return true;
+	return false;
+}
+
 uint32_t service_owner(const struct model *m, uint32_t service)
 {
 	return m->services[service].implied ? m->services[service].owner : service;

@@ -100,7 +100,7 @@
                     alb and api  2 min, because of db
                     cache        32 s
                     events       9 s
-          assumes:  for db, clients reconnect after a failover; --verbose has 1 more
+          assumes:  for events, producers wait for all in-sync replicas, with acks=all; --verbose has 1 more
     - run: whatif aws-startup.yaml kill us-east-1a us-east-1b
       exit: 0
       stdout: |
@@ -144,7 +144,7 @@
           in doubt:  if us-east-1a fails: cache needs a majority of sentinels, which the file lacks
           pauses:    db           2 min if us-east-1a fails
                      alb and api  2 min if us-east-1a fails, waiting for db
-          assumes:   for db, clients reconnect after a failover; --verbose has 1 more
+          assumes:   for events, producers wait for all in-sync replicas, with acks=all; --verbose has 1 more
           terms:     'may lose' means lost if what failed never returns; LOST is final
     - run: suggest aws-startup.yaml
       exit: 0
@@ -996,7 +996,7 @@
                            vault operator unseal
           pauses:        billing-db  30 s
                          billing     30 s, because of billing-db
-          assumes:       for billing-db, clients reconnect after a failover; --verbose has 3 more
+          assumes:       events keeps a majority of controllers; --verbose has 3 more
     - run: can saas.yaml drain eu-west-1
       exit: 1
       stdout: |

@@ -170,6 +170,7 @@ struct shard_condition {
 	duration own_rto;       /* without its dependencies */
 	/* Whether each replica accepts writes and reads from services that reach it. */
 	uint8_t writes_by[TWIN_MAX_REPLICAS], reads_by[TWIN_MAX_REPLICAS];
+	set local_writes, local_reads;    /* the replicas that serve the clients in their own domain */
 	uint32_t viewer;                  /* the replica whose side of a partition is reported */
 	domain_id home[TWIN_MAX_REPLICAS]; /* where each replica was before a repair moved it */
 };

@@ -202,6 +202,104 @@ static bool serves_locally(const struct asker *a, uint32_t shard, domain_id d, b
 	return false;
 }
 
+static set inside_domain(const struct model *m, uint32_t shard, domain_id d);
+static set reachable_live_members(const struct asker *a, uint32_t shard);
+
+/* Returns whether a shard has voters in the asker's domain, but it reaches none of `serving`. */
+static bool refuses_here(struct asker a, uint32_t shard, uint8_t level, set serving)
+{
+	const domain_id d = twin_domain_of_level(a.m, a.place, level);
+	set there = d == NO_DOMAIN ? 0 : inside_domain(a.m, shard, d);
+
+	a.how = (struct dependency_assumptions){0};
+	for (uint32_t i = 0; i < shard_size(a.m, shard); i++)
+		if (!role_info[shard_roles(a.m, shard)[i]].votes)
+			there &= ~only(i);
+	return there && !(there & serving & reachable_live_members(&a, shard));
+}
+
+static bool has_local_quorum(const struct asker *a, const struct need *need)
+{
+	const struct service *sv = &a->m->services[need->service];
+	const domain_id d = twin_domain_of_level(a->m, a->place, need->level);
+	uint32_t there = 0, refusing = 0;
+
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
+		const struct shard_condition *g = &a->w->shards[shard];
+		const set serving = need->mode == NEED_PASS ? g->local_reads & g->local_writes :
+		                                              g->local_reads;
+
+		there += d != NO_DOMAIN && inside_domain(a->m, shard, d);
+		refusing += refuses_here(*a, shard, need->level, serving);
+	}
+	return !refusing || (!need->all && refusing < there);
+}
+
+static bool sends_requests(struct asker a, const struct service *client, uint32_t shard,
+                           uint32_t replica)
+{
+	a.place = shard_places(a.m, shard)[replica];
+	if (is_down(a.m, a.w->marks, a.place, DRAINED) ||
+	    shard_roles(a.m, shard)[replica] == ROLE_BACKUP)
+		return false;
+	ARRAY_EACH(need, client->needs, client->nneeds)
+		if (need->origin == NEED_FOR_LOCAL_QUORUM && !has_local_quorum(&a, need))
+			return false;
+	return true;
+}
+
+static bool reach_the_same(const struct asker *a, domain_id other)
+{
+	for (domain_id d = 0; d < a->m->ndomains; d++)
+		if (can_reach_each_other(a->m, a->w, a->place, d) !=
+		    can_reach_each_other(a->m, a->w, other, d))
+			return false;
+	return true;
+}
+
+static bool cannot_write_from(struct asker a, const struct need *need, domain_id place)
+{
+	const struct service *sv = &a.m->services[need->service];
+	uint32_t refusing = 0;
+
+	a.place = place;
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++)
+		refusing += refuses_here(a, shard, need_local_write_level(a.m, need),
+		                         a.w->shards[shard].local_writes);
+	return need->all ? refusing > 0 : refusing == sv->nshards;
+}
+
+static bool has_uneven_quorums(const struct asker *a, const struct service *sv)
+{
+	ARRAY_EACH(g, &a->w->shards[sv->first_shard], sv->nshards)
+		if (g->outcome.writes == AVAILABLE_PARTIAL)
+			return true;
+	return is_partitioned(a->m, a->w);
+}
+
+/* Stops writes if no instance on this side of the partitions has a local quorum for them. */
+static void add_refused_writes(const struct asker *a, const struct service *client,
+                               const struct need *need, struct dependency_limits *left)
+{
+	uint32_t asking = 0, refused = 0;
+
+	if (!need_local_write_level(a->m, need) || a->how.all_well || a->how.over_cuts ||
+	    !has_uneven_quorums(a, &a->m->services[need->service]))
+		return;
+	for (uint32_t shard = client->first_shard; shard < client->first_shard + client->nshards;
+	     shard++)
+		for (uint32_t i = 0; i < shard_size(a->m, shard); i++) {
+			const domain_id place = shard_places(a->m, shard)[i];
+
+			if (!sends_requests(*a, client, shard, i) || !reach_the_same(a, place))
+				continue;
+			asking++;
+			refused += cannot_write_from(*a, need, place);
+		}
+	left->no_writes |= refused && refused == asking;
+	left->some_writes |= refused && refused < asking;
+}
+
 /* A missing local quorum only matters where the client has a replica that is up. */
 static enum availability service_for_client(const struct asker *a, const struct service *client, const struct need *need, bool reads)
 {
@@ -217,8 +315,7 @@ static enum availability service_for_client(const struct asker *a, const struct 
 	for (uint32_t shard = client->first_shard; shard < client->first_shard + client->nshards;
 	     shard++)
 		ARRAY_EACH(d, shard_places(a->m, shard), shard_size(a->m, shard)) {
-			if (is_down(a->m, a->w->marks, *d, DRAINED) ||
-			    shard_roles(a->m, shard)[d - shard_places(a->m, shard)] == ROLE_BACKUP)
+			if (!sends_requests(*a, client, shard, (uint32_t)(d - shard_places(a->m, shard))))
 				continue;
 			if (a->m->domains[*d].level < level || (reads ? own.some_reads : own.some_writes))
 				return AVAILABLE_PARTIAL;
@@ -234,6 +331,7 @@ static void add_need(const struct asker *a, const struct service *client, const 
 {
 	enum availability writes = service_for_client(a, client, need, false), reads = service_for_client(a, client, need, true);
 
+	add_refused_writes(a, client, need, left);
 	if (need->level)
 		return; /* dependencies with `in` are checked for each replica */
 	switch (need->mode) {
@@ -319,7 +417,9 @@ static bool is_served(const struct asker *a, const struct need *need)
 	domain_id d = twin_domain_of_level(a->m, a->place, need->level);
 	bool some = false;
 
-	if (need->is_for_endpoints)
+	if (need->origin == NEED_FOR_LOCAL_QUORUM)
+		return has_local_quorum(a, need);
+	if (need->origin == NEED_FOR_ENDPOINTS)
 		return has_backend(*a, need);
 	if (!a->how.all_well && twin_is_stopped_by_shard(a->w, sv, need->mode == NEED_DOWN))
 		return false;

@@ -1920,6 +1920,13 @@ void twin_store_availability(const struct search *f, struct shard_condition *g, 
 			.reads = can_read(f->s, &r, c, f->b->write_set, promoted)};
 		enum availability reads = limited_by_returns(f->s, g, c, r.sight.live, a);
 
+		struct outcome seen = {.writes = a.writes, .reads = reads};
+
+		twin_find_unserved(f->s, r.q, c, r.sight.live, &seen);
+		if (a.writes != AVAILABLE_NO)
+			g->local_writes |= only(i) & (may | copies) & ~(set)seen.unserved_writes;
+		if (reads != AVAILABLE_NO)
+			g->local_reads |= only(i) & (may | copies) & ~(set)seen.unserved_reads;
 		if (has(may, i))
 			keep_best(&g->writes_by[i], a.writes);
 		if (has(may, i))
@@ -2759,6 +2766,7 @@ static void settle_step(struct judging *h, struct shard_condition *g)
 		g->outcome.reads = AVAILABLE_STALE;
 	g->outcome.rto = rto_of(h, &g->now);
 	g->outcome.rto_parts = has_detected(h, &g->now) ? 1u << RTO_DETECT : 0; /* the twin needs no others */
+	g->local_writes = g->local_reads = 0;
 	memset(g->writes_by, AVAILABLE_NO, sizeof(g->writes_by));
 	memset(g->reads_by, AVAILABLE_NO, sizeof(g->reads_by));
 	twin_store_availability(&(struct search){h->s, &h->sc, &h->verdict, h->v.r.q, g->stuck, h->t->step}, g,
@@ -3111,6 +3119,8 @@ void shard_begin(struct shard_condition *start, const struct shard_condition *ju
 	start->now.wrote = judged->now.wrote;
 	start->alive = judged->alive;
 	start->serving = judged->serving;
+	start->local_writes = judged->local_writes;
+	start->local_reads = judged->local_reads;
 	memcpy(start->writes_by, judged->writes_by, sizeof(start->writes_by));
 	memcpy(start->reads_by, judged->reads_by, sizeof(start->reads_by));
 }

@@ -168,7 +168,7 @@
       groups: [{service: db, name: db, rto_s: 70}, {service: sync, name: sync, rto_s: 70}]
     - run: whatif FILE kill b1 --format json
       groups: [{service: sync, name: sync, rto_s: 100}]
-    - run: whatif FILE kill a1
+    - run: whatif FILE kill a1 --verbose
       exit: 0
       text: ["pauses are estimates"]
       not_text: ["(?s)are estimates.*are estimates"]

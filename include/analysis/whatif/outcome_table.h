@@ -76,5 +76,7 @@ int outcome_lines_compare(const struct outcome_line *a, const struct outcome_lin
 
 /* Returns whether a shard accepts writes, but only those from inside an isolated place. */
 bool shard_is_cut_off(const struct state *s, uint32_t shard);
+/* Returns whether that is because a shared domain with `effect: apart` is dead. */
+bool shard_is_cut_off_by(const struct state *s, uint32_t shard, place_id network);
 
 #endif

@@ -16,7 +16,7 @@ static bool is_isolated(const struct state *s, domain_id d)
 	const struct cut *cuts = state_cuts(s, &n);
 
 	ARRAY_EACH(cut, cuts, n)
-		if (cut->other == NO_PLACE && place_covers(model_of_state(s), cut->place, d))
+		if (cut->other == NO_PLACE && state_place_covers(s, cut->place, d))
 			return true;
 	return false;
 }

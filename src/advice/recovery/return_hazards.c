@@ -26,7 +26,7 @@ static bool is_among_first(const hazard_list *found, size_t n, uint32_t service)
 static bool brings_back_member(const struct model *m, const struct action *action, uint32_t shard)
 {
 	ARRAY_EACH(member, shard_places(m, shard), shard_size(m, shard))
-		if (action->verb == VERB_HEAL && place_covers(m, action->place, *member))
+		if (action->verb == VERB_HEAL && place_supplies(m, action->place, *member))
 			return true;
 	return false;
 }

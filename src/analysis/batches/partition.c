@@ -63,6 +63,19 @@ static void exclude_batches(struct batch_planner *p, const uint32_t *batch_of, u
 		}
 }
 
+/* Keeps the two shared domains of a redundant pair in different batches. */
+static void exclude_batch_of_partner(struct batch_planner *p, const struct batch_partition *to,
+                                     uint32_t place)
+{
+	const place_id partner = place_partner(p->m, p->places[place]);
+	const uint32_t batch = partner ? to->of[partner - p->m->ndomains] : to->n;
+
+	if (batch >= to->n)
+		return;
+	p->fits.at[batch].excluded = p->search;
+	p->open--;
+}
+
 uint32_t first_fitting_batch(struct batch_planner *p, const struct batch_partition *to,
                              uint32_t place, uint32_t from)
 {
@@ -73,6 +86,7 @@ uint32_t first_fitting_batch(struct batch_planner *p, const struct batch_partiti
 		vec_push(&p->fits, (struct batch_fit){0});
 	p->search++;
 	p->open = to->n;
+	exclude_batch_of_partner(p, to, place);
 	while (p->open && !p->gave_up && (shard = next_shard_in(&c)) != NO_SHARD)
 		if (is_shard_included(p, shard))
 			exclude_batches(p, to->of, place, shard);

@@ -6,7 +6,7 @@ enum { CONTAINS_TAKEN = 1, IS_TAKEN = 2 };
 static void mark_concerned_place(const struct model *m, place_id place, uint8_t *concerned)
 {
 	uint32_t n;
-	const domain_id *domains = place_domains(m, &place, &n);
+	const domain_id *domains = place_listed_domains(m, &place, &n);
 
 	ARRAY_EACH(top, domains, n) {
 		for (domain_id d = *top; d < m->domains[*top].end; d++)

@@ -86,21 +86,15 @@ static enum shard_harm harm_to_failing(struct maintenance *x, uint32_t shard)
 }
 
 /* Returns whether a `cut` or an `isolate` is in effect. */
-static bool has_cuts(const struct state *s)
-{
-	size_t n;
-
-	state_cuts(s, &n);
-	return n > 0;
-}
-
 /* Counts being cut off as a stop. No `may_lose` permits a planned split brain. */
 static void add_harm_of_partition(const struct maintenance *x, const struct state *after,
                                   struct harmed_shard *h)
 {
 	const uint32_t service = model_service_of(x->m, h->shard);
+	const bool accepts_split = service_accepted_loss(x->m, service) == DURATION_NONE;
 
-	if (h->flags & SHARD_SPLIT && protection_covers_target(x->q->only, TARGET_DATA))
+	if (h->flags & SHARD_SPLIT && !accepts_split &&
+	    protection_covers_target(x->q->only, TARGET_DATA))
 		h->harm = MAX(h->harm, (enum shard_harm)HARM_RECENT_WRITES);
 	if (may_stop(x->m, service) || !protection_covers_target(x->q->only, TARGET_WRITES) ||
 	    !shard_becomes_cut_off(x->settled, after, h->shard))
@@ -125,7 +119,7 @@ static struct harmed_shard harm_to(struct maintenance *x, const struct state *af
 	h.harm = maintenance_harm(&step, x->q->only);
 	if (h.harm == HARM_REPAIR)
 		h.harm = harm_to_failing(x, shard);
-	if (has_cuts(after))
+	if (state_partitioned(after))
 		add_harm_of_partition(x, after, &h);
 	return h;
 }
@@ -151,7 +145,7 @@ static const uint32_t *list_candidates(struct maintenance *x, const struct step 
 	const struct passed_pauses *passed = state_passed_pauses(after);
 
 	/* a shard that is isolated as a whole doesn't notice */
-	if (step_has_verb(step, VERB_ISOLATE))
+	if (step_cuts_network(x->m, step))
 		return list_all_shards(x, ret_n);
 	for (uint32_t v = 0; passed && v < x->m->nservices; v++)
 		if (passed[v].shared.length &&
@@ -383,7 +377,8 @@ static bool is_headroom_local(struct maintenance *x, const struct step *step,
 {
 	const struct analysis *a = analysis_of_locations(x);
 
-	if (a->has_networks || state_partitioned(x->settled) || a->engine != state_engine(x->settled))
+	if (a->simulates_shared || state_partitioned(x->settled) ||
+	    a->engine != state_engine(x->settled))
 		return false;
 	ARRAY_EACH(action, step->actions, step->nactions)
 		if (action->verb != VERB_DRAIN)

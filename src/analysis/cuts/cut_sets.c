@@ -213,7 +213,8 @@ static void combine_families(struct cut_finder *f)
 
 	f->simple = xcalloc(a->model->nservices + 1, sizeof(*f->simple));
 	f->of_needed = xcalloc(a->model->nservices + 1, sizeof(struct cut_family *));
-	if (f->target != TARGET_DATA && !a->partitioned && !a->has_networks && !a->any_must_simulate)
+	if (f->target != TARGET_DATA && !a->partitioned && !a->simulates_shared &&
+	    !a->any_must_simulate)
 		list_needed(a, NO_SERVICE, &order);
 	for (size_t i = 0; i < order.len && f->total_sets < MAX_FAMILY_SETS; i++) {
 		uint32_t service = order.at[i];
@@ -406,7 +407,7 @@ static void find_tolerated_losses(struct cut_search *h)
 	uint32_t service = model_service_of(m, h->shard);
 	struct tolerance t;
 
-	if (a->has_networks || a->partitioned || a->must_simulate[service] ||
+	if (a->simulates_shared || a->partitioned || a->must_simulate[service] ||
 	    (!h->ignore_needs && m->services[service].nneeds))
 		return;
 	for (uint32_t i = 0; i < shard_size(m, h->shard); i++)
@@ -598,7 +599,7 @@ static const struct class_pattern *pattern_of(struct cut_finder *f, uint32_t sha
 	const struct placement_class *class = placement_class_of(a, shard);
 	struct class_pattern *pattern = &f->of_class[analysis_class_of(a, shard)];
 
-	if (a->has_networks || class->closing ||
+	if (a->simulates_shared || class->closing ||
 	    (!ignore_needs && a->model->services[class->service].nneeds))
 		return NULL;
 	if (pattern->first.known)

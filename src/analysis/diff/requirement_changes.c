@@ -500,10 +500,11 @@ static void compare_levels(struct diff *d)
 
 static uint64_t hash_members(const struct diff *d, enum diff_side side, const struct shared *s)
 {
-	uint64_t sum = s->apart;
+	const domain_id *members = s->partner ? s->listed : s->members;
+	uint64_t sum = s->apart + 2u * (s->partner != ROOT);
 
-	for (uint32_t i = 0; i < s->nmembers; i++) {
-		uint32_t new = side == DIFF_NEW ? s->members[i] : d->places[DIFF_OLD][s->members[i]];
+	ARRAY_EACH(member, members, s->partner ? s->nlisted : s->nmembers) {
+		uint32_t new = side == DIFF_NEW ? *member : d->places[DIFF_OLD][*member];
 
 		sum += hash_mix((uint64_t)new + 1);
 	}
@@ -514,10 +515,16 @@ static const char *member_words(struct diff *d, enum diff_side side, const struc
 {
 	struct strbuf sb = {0};
 
-	sb_add_places(&sb, diff_model(d, side), s->members, s->nmembers);
+	if (s->partner) {
+		sb_add_places(&sb, diff_model(d, side), s->listed, s->nlisted);
+		sb_add(&sb, ", paired with ");
+		sb_add_place(&sb, diff_model(d, side), s->partner);
+	} else {
+		sb_add_places(&sb, diff_model(d, side), s->members, s->nmembers);
+	}
 	if (s->apart)
 		sb_add(&sb, ", partitioned by its failure");
-	return s->nmembers ? sb_to_arena(&sb, &d->arena) : "none";
+	return sb.len ? sb_to_arena(&sb, &d->arena) : "none";
 }
 
 static void compare_shared(struct diff *d)

@@ -156,7 +156,7 @@ static bool is_on_request_path(const struct model *m, const struct service *sv,
 	const struct service *needed = &m->services[need->service];
 	const bool is_only_an_address = needed->purpose == PURPOSE_ROUTING && !needed->nneeds;
 
-	if (need->is_for_endpoints || is_only_an_address || is_coordinator_of(m, sv, need))
+	if (need->origin != NEED_LISTED || is_only_an_address || is_coordinator_of(m, sv, need))
 		return false;
 	return need->mode == NEED_PASS || need->mode == NEED_DOWN ||
 	       (need->mode == NEED_READ_ONLY && kind == REQUEST_WRITE);

@@ -41,7 +41,7 @@ static bool has_rtt(const struct link *l)
 void rtts_slow_down(struct rtts *r, const struct slow_mark *mark)
 {
 	uint32_t n;
-	const domain_id *domains = place_domains(r->model, &mark->place, &n);
+	const domain_id *domains = place_listed_domains(r->model, &mark->place, &n);
 
 	if (!r->late)
 		r->late = xcalloc(r->model->ndomains, sizeof(*r->late));

@@ -39,7 +39,7 @@ static void try_slow_domain(struct slow_search *q, const struct slow_mark *mark,
 {
 	struct slow_domain found = {.place = mark->place};
 	uint32_t n;
-	const domain_id *domains = place_domains(q->model, &mark->place, &n);
+	const domain_id *domains = place_listed_domains(q->model, &mark->place, &n);
 
 	q->attempt++;
 	rtts_slow_down(q->rtts, mark);

@@ -85,7 +85,7 @@ static double largest_kept_vote(const struct trials *t, domain_id d)
 static bool is_candidate(const struct model *m, const struct state *s, place_id p)
 {
 	uint32_t n;
-	const domain_id *domains = place_domains(m, &p, &n);
+	const domain_id *domains = place_listed_domains(m, &p, &n);
 	bool can = false;
 
 	if (p >= m->ndomains && (m->shared[p - m->ndomains].apart || state_mark(s, p) == MARK_KILLED))
@@ -339,7 +339,7 @@ static uint64_t add_losses(struct trials *t, struct machine_losses *x, place_id 
 {
 	const struct model *m = t->l->m;
 	uint32_t n;
-	const domain_id *domains = place_domains(m, &failed, &n);
+	const domain_id *domains = place_listed_domains(m, &failed, &n);
 	domain_id first = m->ndomains, end = 0;
 	uint64_t work = 1;
 

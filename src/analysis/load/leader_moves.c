@@ -69,7 +69,7 @@ void leader_moves_find(struct loads *l, const struct state *before, const struct
 		return;
 	VEC_EACH(p, &ret->from)
 		mark_place(m, *p, down, true);
-	const domain_id *first = place_domains(m, &ret->from.at[0], &n);
+	const domain_id *first = place_listed_domains(m, &ret->from.at[0], &n);
 	count.level = n ? m->domains[first[0]].level : 0;
 	for (uint32_t shard = 0, service = 0; shard < m->nshards; shard++) {
 		transition_id from = state_transition(before, shard), to = state_transition(after, shard);

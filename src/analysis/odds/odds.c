@@ -113,7 +113,7 @@ struct odds *odds_new(struct analysis *a, uint64_t seed)
 	o->cache = arena_alloc(&o->arena, (a->classes.len + 1) * sizeof(*o->cache));
 	/* for residual_of_shard() */
 	for (place_id p = m->ndomains; p < nplaces; p++)
-		o->networks += is_network(m, p) ? o->availability[p].down : 0;
+		o->networks += is_simulated_place(m, p) ? o->availability[p].down : 0;
 	if (a->has_inner)
 		o->closed = find_closed(o);
 	return o;

@@ -132,7 +132,7 @@ static void add_single_failures(struct shard_simulation *s, double sums[TARGETS]
 static uint32_t affordable_shard_samples(struct odds *o, uint32_t service, uint32_t shard,
                                          size_t nplaces)
 {
-	bool whole = o->a->has_networks || must_simulate(o->a, service) ||
+	bool whole = o->a->simulates_shared || must_simulate(o->a, service) ||
 	             depends_on_others(&o->model->services[service]);
 	uint64_t replicas = shard_size(o->model, shard) +
 	                    (whole ? o->model->nreplicas + STEP_REPLICAS : 0);

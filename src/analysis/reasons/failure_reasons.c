@@ -2,10 +2,24 @@
 #include "analysis/reasons/reasons_p.h"
 #include "model/topology.h"
 
+static bool has_partner_failed(const struct model *m, struct failed_places failed, place_id p)
+{
+	ARRAY_EACH(place, failed.at, failed.n)
+		if (place_partner(m, *place) == p)
+			return true;
+	return false;
+}
+
+static bool takes_with_it(const struct model *m, struct failed_places failed, place_id p,
+                          domain_id d)
+{
+	return has_partner_failed(m, failed, p) ? place_supplies(m, p, d) : place_covers(m, p, d);
+}
+
 static bool has_failed(const struct shard_why *why, struct failed_places failed, uint32_t replica)
 {
 	ARRAY_EACH(place, failed.at, failed.n)
-		if (place_covers(why->model, *place, place_of(why, replica)))
+		if (takes_with_it(why->model, failed, *place, place_of(why, replica)))
 			return true;
 	return false;
 }
@@ -112,6 +126,18 @@ static bool add_implied_cause(struct reason_list *list)
 	return true;
 }
 
+/* The same for the local quorum of a dependency. */
+static bool add_lost_local_quorum(struct reason_list *list)
+{
+	const struct unmet_need *unmet = &list->why->unmet;
+
+	if (!unmet->lacks_local_quorum || unmet->within == NO_DOMAIN)
+		return false;
+	add_reason(list, REASON_NEED_LACKS_LOCAL_QUORUM, .service = unmet->service,
+	           .place = unmet->within);
+	return true;
+}
+
 void reasons_for_stop(struct reason_list *list, struct failed_places failed)
 {
 	const bool stops_writes = !availability_serves(list->why->outcome.writes);
@@ -122,6 +148,8 @@ void reasons_for_stop(struct reason_list *list, struct failed_places failed)
 		add_nothing_left(list);
 		return;
 	}
+	if (add_lost_local_quorum(list))
+		return;
 	if (stops_writes && (add_manager_minority(list) || add_standby_minority(list)))
 		return;
 	if (add_short_quorum(list, stops_writes ? ABOUT_WRITES : ABOUT_READS))

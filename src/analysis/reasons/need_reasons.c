@@ -8,7 +8,7 @@
 /* A reason with a level is about dependencies within the domain of each replica. */
 static bool is_cause(const struct unmet_need *need, const struct reason *reason, unsigned modes)
 {
-	const bool is_local = need->within != NO_DOMAIN;
+	const bool is_local = need->within != NO_DOMAIN && !need->stops_writes;
 
 	if (!(MODE(need->mode) & modes) || is_local != (reason->level != 0))
 		return false;

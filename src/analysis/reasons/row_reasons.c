@@ -19,7 +19,9 @@ static void list_wait(struct reason_list *list, uint32_t awaited)
 			continue;
 		if (service != awaited && !is_blocking_need(why, need))
 			continue;
-		if (need->within != NO_DOMAIN && why->unserved)
+		if (need->lacks_local_quorum)
+			add_reason(list, REASON_NEEDS_LOCAL_QUORUM, .service = service);
+		else if (need->within != NO_DOMAIN && why->unserved)
 			add_reason(list, REASON_NEEDS_BESIDE, .service = service);
 		else if (need->mode == NEED_FREEZE && semantics_of(why)->frozen == FROZEN_FAILSAFE)
 			add_reason(list, REASON_NEEDS_ALL_MEMBERS, .service = service);

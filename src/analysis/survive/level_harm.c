@@ -163,7 +163,7 @@ static bool stands_alone(const struct analysis *a, uint32_t service)
 	CLASSES_EACH(i, a, service)
 		if (a->classes.at[i].closing)
 			return false;
-	return !sv->nneeds && !sv->vital_shards && !a->has_networks && !must_simulate(a, service);
+	return !sv->nneeds && !sv->vital_shards && !a->simulates_shared && !must_simulate(a, service);
 }
 
 static void add_harm_of_needs(struct analysis *a, uint32_t service, uint8_t level,

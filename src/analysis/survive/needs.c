@@ -91,8 +91,8 @@ void analysis_find_stopped_needs(struct analysis *a, uint32_t service, enum targ
 	                                             .context = &query});
 }
 
-/* Returns whether only its endpoints make a service's dependencies other than plain ones. */
-static bool is_simulated_for_endpoints(const struct analysis *a, const struct service *sv)
+/* Returns whether the file lists only plain dependencies, and the loader has added local ones. */
+static bool is_simulated_for_implied_needs(const struct analysis *a, const struct service *sv)
 {
 	ARRAY_EACH(need, sv->needs, service_count_distinct_needs(sv))
 		if (need->level || a->must_simulate[need->service])
@@ -119,7 +119,7 @@ static bool find_broken_shard(struct failure_sequence *q)
 		ARRAY_EACH(need, sv->needs, f->any_cause ? sv->nneeds : 0)
 			if (!f->ret->stopped && is_stopped_by(q, shard, f->target, need))
 				f->ret->stopped = need;
-		if (f->ret->stopped && is_simulated_for_endpoints(q->a, sv))
+		if (f->ret->stopped && is_simulated_for_implied_needs(q->a, sv))
 			f->ret->needed = f->ret->stopped->service;
 		copy_failed_places(q, f->arena, f->ret);
 		return true;

@@ -25,7 +25,7 @@ bool requirement_needs_simulation(const struct analysis *a,
 	bool simple = requirement->nsteps == 1 && requirement->steps[0].nterms == 1,
 		 shared = requires_shared(requirement);
 
-	return requirement->repairs || (a->has_networks && shared) ||
+	return requirement->repairs || (a->simulates_shared && shared) ||
 	       ((shared || !simple) && fails_with_children);
 }
 
@@ -78,7 +78,7 @@ static void begin_with_dependencies(struct failure_sequence *q)
 		            m->first_replica[sv->first_shard];
 	}
 	/* a partition has an effect on the counts of all services */
-	if (q->a->partitioned || (q->a->has_networks && requires_shared(q->requirement)))
+	if (q->a->partitioned || (q->a->simulates_shared && requires_shared(q->requirement)))
 		q->step_cost = q->a->step_cost;
 	else
 		q->step_cost = cost_of_step(replicas, n > 1 ? n : 0);
@@ -300,7 +300,9 @@ uint32_t steps_until_repaired(const struct analysis *a, uint32_t service,
 	while (n && !survive_step_is_repair(&requirement->steps[n - 1]))
 		n--;
 	return n < requirement->nsteps && !a->must_simulate[service] && !a->has_inner &&
-	       !(a->has_networks && requires_shared(requirement)) ? n : 0;
+	               !(a->simulates_shared && requires_shared(requirement)) ?
+	           n :
+	           0;
 }
 
 void later_begin(struct failure_sequence *q, struct later_failures *ret)

@@ -224,6 +224,34 @@ static void try_service(struct unlocated_trial *x, struct analysis *a, uint32_t 
 	}
 }
 
+static bool can_take_whole_pair(const struct analysis *a,
+                                const struct survive_requirement *requirement, place_id p)
+{
+	uint64_t n = a->start && state_is_out_of_service(a->start, p);
+
+	SURVIVE_TERMS_EACH(term, requirement)
+		n += term->level == LEVEL_SHARED ? term->count : 0;
+	return n > 1;
+}
+
+/* Returns whether a requirement can take a pair that supplies only a part of a replica's domain. */
+static bool may_lose_vague_supply(const struct analysis *a, const struct service *sv,
+                                  const struct survive_requirement *requirement)
+{
+	const struct model *m = a->model;
+	const uint32_t *first = &m->first_replica[sv->first_shard];
+
+	ARRAY_EACH(s, m->shared, m->nshared) {
+		if (!s->partner || !can_take_whole_pair(a, requirement, s->partner))
+			continue;
+		ARRAY_EACH(d, s->redundant, s->nredundant)
+			for (uint32_t i = *first; i < first[sv->nshards]; i++)
+				if (m->replicas[i] != *d && domain_contains(m, m->replicas[i], *d))
+					return true;
+	}
+	return false;
+}
+
 /* Adds the requirements that a service's own replicas on wider domains can miss. */
 static void try_unknown_machines(struct analysis *a, uint32_t service, uncertain_requirements *ret)
 {
@@ -237,9 +265,11 @@ static void try_unknown_machines(struct analysis *a, uint32_t service, uncertain
 		                                                                  DURATION_NONE);
 		enum target missed = TARGETS;
 
-		if (!survive_only_level(requirement))
-			continue;
-		list_vague_classes(a, service, survive_only_level(requirement), &classes);
+		if (may_lose_vague_supply(a, sv, requirement))
+			missed = first_target(requirement);
+		vec_clear(&classes);
+		if (survive_only_level(requirement))
+			list_vague_classes(a, service, survive_only_level(requirement), &classes);
 		VEC_EACH(v, &classes)
 			if (missed == TARGETS && (*v)->unknown == u)
 				missed = vague_class_missed_target(a, *v, &untimed);

@@ -166,6 +166,9 @@ static bool add_shares_of_quorum(const struct model *m, const struct state *stat
 struct step interpreter_actions_for_step(const struct interpreter *r, const struct state *stated,
                                          const struct step *step, read_actions *ret)
 {
+	CLEANUP(vec_release) read_actions whole = {0};
+
+	step_with_lost_supplies(stated, step, &whole);
 	vec_clear(ret);
 	ARRAY_EACH(a, step->actions, step->nactions)
 		vec_push(ret, *a);
@@ -177,7 +180,7 @@ struct step interpreter_actions_for_step(const struct interpreter *r, const stru
 		if (quorum != NO_SHARD && !has_marked_member(r->stated, stated, quorum) &&
 		    add_shares_of_quorum(r->stated, stated, *u, quorum, step, ret))
 			continue;
-		ARRAY_EACH(a, step->actions, step->nactions)
+		VEC_EACH(a, &whole)
 			if (takes_down(a) || a->verb == VERB_CUT ||
 			    (a->verb == VERB_HEAL && a->place != NO_PLACE))
 				add_unlocated(r->stated, *u, a, ret);
@@ -374,6 +377,10 @@ static bool step_takes_needed_member(const struct state *before, const struct st
 bool step_takes_uncertain(const struct state *before, const struct step *step,
                           const struct unknown *u)
 {
+	CLEANUP(vec_release) read_actions actions = {0};
+	const struct step whole = step_with_lost_supplies(before, step, &actions);
+
+	step = &whole;
 	if (u->is_about_members && u->nmachines)
 		return step_takes_needed_member(before, step, u);
 	if (u->spare)

@@ -29,6 +29,12 @@ void try_assumptions_in_state(const struct state *s, struct basis_question q,
  * down in `s`, otherwise 0. `step` can be NULL.
  */
 uint8_t *find_danger(const struct state *s, const struct step *step);
+/*
+ * Returns the step with one more action for each domain that it leaves without both supplies of a
+ * pair. `s` is the state before or after it. The actions are in `ret`, which the caller frees.
+ */
+struct step step_with_lost_supplies(const struct state *s, const struct step *step,
+                                    read_actions *ret);
 /* Applies INTERPRET_PLACE to a result of interpreted_model(). `danger` can be NULL. */
 void place_at_worst(struct model *m, const struct unknown *u, const uint8_t *danger);
 

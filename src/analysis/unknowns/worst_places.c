@@ -31,6 +31,33 @@ static void mark_taken(const struct model *m, const struct step *step, uint8_t m
 	}
 }
 
+static bool is_partner_out(const struct state *s, const struct step *step, place_id partner)
+{
+	ARRAY_EACH(a, step->actions, step->nactions)
+		if (a->place == partner)
+			return true;
+	return state_is_out_of_service(s, partner);
+}
+
+struct step step_with_lost_supplies(const struct state *s, const struct step *step,
+                                    read_actions *ret)
+{
+	const struct model *m = engine_model(state_engine(s));
+
+	ARRAY_EACH(a, step->actions, step->nactions) {
+		const place_id partner = place_partner(m, a->place);
+
+		vec_push(ret, *a);
+		if (!partner || !is_partner_out(s, step, partner))
+			continue;
+		const struct shared *shared = &m->shared[partner - m->ndomains];
+
+		ARRAY_EACH(d, shared->redundant, shared->nredundant)
+			vec_push(ret, action_on(a->verb, *d, a->other));
+	}
+	return (struct step){ret->at, (uint32_t)ret->len};
+}
+
 uint8_t *find_danger(const struct state *s, const struct step *step)
 {
 	const struct model *m = engine_model(state_engine(s));
@@ -38,8 +65,12 @@ uint8_t *find_danger(const struct state *s, const struct step *step)
 
 	for (domain_id d = 1; d < m->ndomains; d++)
 		danger[d] = state_gone(s, d) ? DOWN_ALREADY : SAFE;
-	if (step)
-		mark_taken(m, step, TAKEN, danger);
+	if (!step)
+		return danger;
+	CLEANUP(vec_release) read_actions actions = {0};
+	const struct step whole = step_with_lost_supplies(s, step, &actions);
+
+	mark_taken(m, &whole, TAKEN, danger);
 	return danger;
 }
 

@@ -4,8 +4,10 @@
 #include <stdlib.h>
 
 #include "analysis/latency/latency.h"
+#include "base/text.h"
 #include "engine/harm.h"
 #include "engine/network/partition_sides.h"
+#include "model/level_names.h"
 
 static bool writes_only_inside(const struct state *s, uint32_t shard, place_id place)
 {
@@ -17,9 +19,9 @@ static bool writes_only_inside(const struct state *s, uint32_t shard, place_id p
 	if (o->split || !availability_serves(o->writes))
 		return false;
 	if (o->leader != NO_PEER)
-		return place_covers(m, place, places[o->leader]);
-	while (i < shard_size(m, shard) && (shard_roles(m, shard)[i] == ROLE_BACKUP ||
-	                                    place_covers(m, place, places[i])))
+		return state_place_covers(s, place, places[o->leader]);
+	while (i < shard_size(m, shard) &&
+	       (shard_roles(m, shard)[i] == ROLE_BACKUP || state_place_covers(s, place, places[i])))
 		i++;
 	return i == shard_size(m, shard);
 }
@@ -84,13 +86,35 @@ static bool is_on_overloaded_machine(const struct model *m, uint32_t shard,
 	return false;
 }
 
+/* Returns whether a network only links whole sites, each of which has its own way to clients. */
+static bool is_link_between_sites(const struct model *m, place_id network)
+{
+	uint32_t n;
+	const domain_id *members = place_listed_domains(m, &network, &n);
+
+	ARRAY_EACH(d, members, n)
+		if (!text_is_any_of(level_name_for_network(m, m->domains[*d].level), "region", "az", "dc"))
+			return false;
+	return n > 1;
+}
+
+bool shard_is_cut_off_by(const struct state *s, uint32_t shard, place_id network)
+{
+	return state_mark(s, network) == MARK_KILLED && writes_only_inside(s, shard, network) &&
+	       !is_link_between_sites(engine_model(state_engine(s)), network);
+}
+
 bool shard_is_cut_off(const struct state *s, uint32_t shard)
 {
+	const struct model *m = engine_model(state_engine(s));
 	size_t n;
 	const struct cut *cuts = state_cuts(s, &n);
 
 	ARRAY_EACH(cut, cuts, n)
 		if (cut->other == NO_PLACE && writes_only_inside(s, shard, cut->place))
+			return true;
+	for (uint32_t i = 0; i < m->nshared && state_partitioned(s); i++)
+		if (m->shared[i].apart && shard_is_cut_off_by(s, shard, m->ndomains + i))
 			return true;
 	return false;
 }

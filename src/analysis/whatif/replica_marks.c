@@ -150,7 +150,7 @@ struct crowded_domain replica_table_count_crowd(const struct state *s, uint32_t 
 	for (uint32_t i = 0; i < shard_size(m, shard); i++) {
 		const bool votes = role_info[shard_roles(m, shard)[i]].votes;
 
-		if (place_covers(m, p, shard_places(m, shard)[i]))
+		if (state_place_covers(s, p, shard_places(m, shard)[i]))
 			failures[i] = GONE_DOWN | GONE_LOST;
 		crowd.of += votes;
 		crowd.voters += votes && failures[i];

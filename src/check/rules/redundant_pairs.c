@@ -11,8 +11,11 @@ static void report_redundant_pair(const struct check *c, const struct shared *s,
 
 	sb_add_phrase(&w.message, c->m, "members of both '{name %u}' and '{place %u}' fail with either",
 	              s->name, partner);
-	sb_add(&w.why, "redundant switches and feeds aren't modeled");
-	sb_add(&w.hint, "list only the members that depend on a single one");
+	sb_add(&w.why, "the file doesn't say that they are a redundant pair");
+	sb_add_phrase(
+		&w.hint, c->m,
+		"confirm that either one is enough, then add 'paired_with: {place %u}' to {name %u}",
+		partner, s->name);
 	sb_add(&w.alternative, "if they do need both, give each its own 'kind'");
 	identify(c, &w, ID_SHARED_OVERLAP, s->kind);
 	report_text(c, "FL447", s->pos, NULL, &w);

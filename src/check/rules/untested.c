@@ -79,11 +79,30 @@ static bool is_left_to_provider(const struct check *c, uint8_t level)
 	       level > deepest_replica_level(c) && c->m->level_count[level];
 }
 
+/* Returns whether the file has shared domains, and neither the service nor its needs are in one. */
+static bool is_outside_shared_domains(const struct check *c, struct survive_term term)
+{
+	return term.level == LEVEL_SHARED && !c->sv->outside && c->m->nshared &&
+	       !c->m->shared->is_external && !failure_reaches(c->a, c->service, term);
+}
+
+static bool has_redundant_supply(const struct check *c)
+{
+	const uint32_t *first = &c->m->first_replica[c->sv->first_shard];
+
+	for (place_id p = c->m->ndomains; p < c->m->ndomains + c->m->nshared; p++)
+		for (uint32_t i = *first; place_partner(c->m, p) && i < first[c->sv->nshards]; i++)
+			if (place_supplies(c->m, p, c->m->replicas[i]))
+				return true;
+	return false;
+}
+
 /* Returns the first level of a failure that affects no replica of the service, or 0. */
 static uint8_t unreached_level(const struct check *c, const struct survive_requirement *requirement)
 {
 	SURVIVE_TERMS_EACH(term, requirement)
-		if (!failure_reaches(c->a, c->service, *term) && !is_left_to_provider(c, term->level))
+		if (!failure_reaches(c->a, c->service, *term) && !is_left_to_provider(c, term->level) &&
+		    !is_outside_shared_domains(c, *term))
 			return term->level;
 	return 0;
 }
@@ -131,6 +150,8 @@ bool spread_is_untested(const struct check *c, const struct spread_requirement *
 	for (uint32_t i = c->first; i < c->end; i++)
 		if (spread_fullest_domain(analysis_placement_class(c->a, i), requirement->level).most)
 			return false;
+	if (requirement->level == LEVEL_SHARED && has_redundant_supply(c))
+		return false;
 	return requirement->kind != SPREAD_AT_LEAST; /* that requirement fails instead */
 }
 
@@ -294,6 +315,29 @@ static void mark_covered(const struct model *m, uint8_t level, struct level_set 
 			ret->has[other] = true;
 }
 
+static const struct survive_requirement *find_trivial_shared(const struct check *c)
+{
+	ARRAY_EACH(requirement, c->sv->survive, c->sv->nsurvive)
+		SURVIVE_TERMS_EACH(term, requirement)
+			if (is_outside_shared_domains(c, *term))
+				return requirement;
+	return NULL;
+}
+
+/* Notes that a service survives `shared` only because it is in no shared domain. */
+static void note_outside_shared(const struct check *c)
+{
+	const struct survive_requirement *requirement = find_trivial_shared(c);
+	CLEANUP(finding_text_release) struct finding_text w = {.ndomains = 0};
+
+	if (!requirement)
+		return;
+	sb_add_phrase(&w.message, c->m, "no shared domain lists a replica of '{name %u}'", c->sv->name);
+	sb_add(&w.hint, "if it does depend on a feed or a switch, add it to the members");
+	identify(c, &w, ID_OUTSIDE_SHARED, c->sv->name);
+	report_text(c, "FL448", requirement->pos, NULL, &w);
+}
+
 /*
  * A level without domains, or with the wrong ones, is reported once for the file. If only the
  * replicas of a service are above a level, it is reported for that service.
@@ -312,6 +356,7 @@ void evaluate_untested(const struct check *c)
 			continue;
 		if (c->results)
 			suspect_untested(&of);
+		note_outside_shared(&of);
 		while ((u = find_untested(&of, &covered)).level) {
 			mark_covered(c->m, u.level, &covered);
 			if (level_is_empty(c->m, u.level) || right_level(c, u.level))

@@ -23,6 +23,7 @@ struct writing_side {
 
 struct replica_availability {
 	uint8_t writes[MAX_REPLICAS], reads[MAX_REPLICAS];
+	uint8_t local[MAX_REPLICAS]; /* CONTACT_LOCAL_* bits */
 };
 
 typedef bool (*contact_fn)(const struct serving *sv, const struct writing_side *p, uint16_t i);
@@ -83,7 +84,20 @@ static enum availability stale_availability(const struct serving *sv, const stru
 
 struct view_availability {
 	enum availability writes, reads;
+	uint64_t unserved_writes, unserved_reads; /* as in struct outcome */
 };
+
+static uint8_t local_contact(const struct view_availability *seen, uint16_t i)
+{
+	const uint64_t own = (uint64_t)1 << MIN(i, LAST_UNSERVED_BIT);
+	uint8_t contact = 0;
+
+	if (seen->writes != AVAILABLE_NO && !(seen->unserved_writes & own))
+		contact |= CONTACT_LOCAL_WRITES;
+	if (seen->reads != AVAILABLE_NO && !(seen->unserved_reads & own))
+		contact |= CONTACT_LOCAL_READS;
+	return contact;
+}
 
 static struct view_availability availability_in_view(const struct serving *sv,
                                                      const struct writing_side *p, uint16_t i)
@@ -94,8 +108,11 @@ static struct view_availability availability_in_view(const struct serving *sv,
 	struct criteria criteria = criteria_of_side(sv, &p->side, &view);
 	enum availability reads = evaluate_reads(&scope, &criteria, p->side.leader, p->allows_stale);
 	enum availability writes = evaluate_writes(&scope, &criteria, p->allows_stale);
+	struct outcome o = {.writes = writes,
+	                    .reads = reads_after_returns(sv, view.faults, writes, reads)};
 
-	return (struct view_availability){writes, reads_after_returns(sv, view.faults, writes, reads)};
+	find_unserved(&scope, &criteria, &o);
+	return (struct view_availability){o.writes, o.reads, o.unserved_writes, o.unserved_reads};
 }
 
 static void add_side_availability(const struct serving *sv, const struct writing_side *p,
@@ -113,6 +130,7 @@ static void add_side_availability(const struct serving *sv, const struct writing
 			continue;
 		if (add_view(&known, &sv->replicas, i))
 			*seen = availability_in_view(sv, p, i);
+		ret->local[i] |= local_contact(seen, i);
 		if (availability)
 			ret->writes[i] = better(ret->writes[i], seen->writes);
 		ret->reads[i] = better(
@@ -184,6 +202,7 @@ static void find_contacts(struct engine *e, transition_id s, enum caller caller,
 	memcpy(sv.replicas.notes, ev->settled.notes, n * sizeof(note_set));
 	memset(answers.writes, AVAILABLE_NO, n);
 	memset(answers.reads, AVAILABLE_NO, n);
+	memset(answers.local, 0, n);
 	add_side_availability(&sv, &reported, &answers);
 	for (uint16_t k = 0; k < ev->split.nsides; k++) {
 		const struct writing_side other = other_side(ev, k);
@@ -195,7 +214,7 @@ static void find_contacts(struct engine *e, transition_id s, enum caller caller,
 		find_client_reads(ev, &sv, answers.reads);
 	for (uint16_t i = 0; i < n; i++) {
 		ret[i] = is_live(sv.replicas.faults, i) ? CONTACT_ALIVE : 0;
-		ret[i] |= (uint8_t)(answers.writes[i] << 1 | answers.reads[i] << 3);
+		ret[i] |= (uint8_t)(answers.writes[i] << 1 | answers.reads[i] << 3 | answers.local[i]);
 	}
 }
 
@@ -218,6 +237,59 @@ static void add_placement_availability(const uint8_t *contacts, const struct kin
 	ret->reads[part] = reads > ret->reads[part] ? reads : ret->reads[part];
 }
 
+/* Returns the domain of each machine for the local quorum of a target, or NULL without one. */
+static const uint16_t *domains_of_quorum(const struct engine *e, const struct shard_class *k,
+                                         enum target target)
+{
+	const uint8_t level = semantics_local_quorum_level(k->sem, target);
+	const struct term term = {.scope = level ? SCOPE_LOCAL : SCOPE_WHOLE, .level = level};
+
+	return class_local_domains(k, quorum_levels_of_class(e, k), &term);
+}
+
+/* One placement of the copies, and how they answer. */
+struct placed_contacts {
+	const struct kind_split *split;
+	uint32_t placement;
+	const uint8_t *contacts;
+	const struct partition *partition;
+};
+
+/* Returns whether the domain of a machine has copies, but it reaches none with the bit. */
+static bool lacks_local_contact(const struct placed_contacts *c, const uint16_t *domains,
+                                uint16_t machine, uint8_t bit)
+{
+	const struct kind_split *s = c->split;
+	const struct partition *p = c->partition;
+	bool has_copy = false;
+
+	for (uint16_t i = 0; i < s->ncopies; i++) {
+		const uint16_t at = s->example[s->kinds.at[(size_t)c->placement * s->ncopies + i]];
+
+		if (domains[at] != domains[machine])
+			continue;
+		has_copy = true;
+		if (p && p->unreachable[(size_t)p->part_of[machine] * p->nparts + p->part_of[at]])
+			continue;
+		if (c->contacts[i] & bit)
+			return false;
+	}
+	return has_copy;
+}
+
+static void remove_local_contacts(const struct engine *e, const struct shard_class *k,
+                                  const struct placed_contacts *c, uint8_t *local)
+{
+	for (enum target target = TARGET_WRITES; target <= TARGET_READS; target++) {
+		const uint8_t bit = contact_for(target);
+		const uint16_t *domains = domains_of_quorum(e, k, target);
+
+		for (uint16_t i = 0; domains && i < k->n; i++)
+			if (local[i] & bit && lacks_local_contact(c, domains, i, bit))
+				local[i] &= (uint8_t)~bit;
+	}
+}
+
 /*
  * With fewer copies than machines, each machine passes requests on to the copies that it reaches.
  * The worst placement counts.
@@ -228,20 +300,25 @@ static void find_machine_contacts(struct engine *e, transition_id s, enum caller
 	const struct shard_state after = *state_after(e, s);
 	uint16_t nparts = after.partition ? after.partition->nparts : 1;
 	struct replica_availability by_part;
+	uint8_t local[after.class->n];
 	struct kind_split split;
 
 	split_kinds_of_transition(e, s, &split);
 	memset(by_part.writes, split.incomplete ? AVAILABLE_NO : AVAILABLE_YES, nparts);
 	memset(by_part.reads, split.incomplete ? AVAILABLE_NO : AVAILABLE_YES, nparts);
+	memset(local, split.incomplete ? 0 : CONTACT_LOCAL_WRITES | CONTACT_LOCAL_READS, sizeof(local));
 	for (uint32_t i = 0; i < split.states.len; i++) {
 		const uint8_t *contacts = transition_contacts(e, split.states.at[i], caller);
+		const struct placed_contacts placed = {&split, i, contacts, after.partition};
 
+		remove_local_contacts(e, after.class, &placed, local);
 		for (uint16_t part = 0; part < nparts; part++)
 			add_placement_availability(contacts, &split, i, after.partition, part, &by_part);
 	}
 	for (uint16_t i = 0; i < after.class->n; i++) {
 		uint16_t part = after.partition ? after.partition->part_of[i] : 0;
-		int contact = CONTACT_ALIVE | by_part.writes[part] << 1 | by_part.reads[part] << 3;
+		int contact = CONTACT_ALIVE | local[i] | by_part.writes[part] << 1 |
+		              by_part.reads[part] << 3;
 
 		ret[i] = (uint8_t)(after.faults[i] ? AVAILABLE_NO << 1 | AVAILABLE_NO << 3 : contact);
 	}

@@ -308,7 +308,8 @@ static void add_by_trial_step(struct place_query *r, enum mark mark, uint32_t vi
 bool forecast_place(const struct state *s, place_id p, enum mark mark, uint32_t budget,
                     struct quick_forecast *forecast)
 {
-	const bool needs_step = s->engine->needs.any || place_is_apart(s->model, p);
+	const bool needs_step = s->engine->needs.any || place_is_apart(s->model, p) ||
+	                        place_partner(s->model, p);
 	struct place_query r = {.s = s, .assumed = assume_mark(s, p, mark), .counting = needs_step};
 
 	r.entries = count_entries(&r);
@@ -331,8 +332,8 @@ struct forecast_total forecast_total_if_marked(const struct state *s, place_id p
 
 /* ---- single shards ---- */
 
-/* Killing a network changes which domains reach each other, so this tries it on a copy. */
-static transition_id transition_if_network_failed(const struct state *s, uint32_t shard, place_id p)
+/* Kills a place in a copy of the state, for one that does more than take its members down. */
+static transition_id transition_in_trial(const struct state *s, uint32_t shard, place_id p)
 {
 	struct forecast_jobs *jobs = forecast_jobs_of(s);
 	struct forecast_job job = {0};
@@ -351,8 +352,8 @@ transition_id evaluate_if_killed(const struct state *s, uint32_t shard, place_id
 {
 	struct step_input input;
 
-	if (place_is_apart(s->model, p))
-		return transition_if_network_failed(s, shard, p);
+	if (place_is_apart(s->model, p) || place_partner(s->model, p))
+		return transition_in_trial(s, shard, p);
 	struct assumed_mark failure = assume_mark(s, p, MARK_KILLED);
 	input = state_input(s, state_service_of(s, shard), shard,
 	                    (struct input_assumptions){.assumed = &failure, .needs = ALL_NEEDS});

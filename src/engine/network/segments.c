@@ -16,9 +16,11 @@
 #define IN_OTHER 2u
 
 /* Returns the domains of a place in ascending order, so that ancestors come first. */
-static domain_id *domains_of_place(const struct model *m, place_id p, uint32_t *ret_n)
+static domain_id *domains_of_place(const struct model *m, const struct cut *c, place_id p,
+                                   uint32_t *ret_n)
 {
-	const domain_id *domains = place_domains(m, &p, ret_n);
+	const domain_id *domains = c->spares_redundant ? place_domains(m, &p, ret_n) :
+	                                                 place_listed_domains(m, &p, ret_n);
 	domain_id *tops = xmalloc((*ret_n + 1) * sizeof(*tops));
 
 	for (uint32_t i = 0; i < *ret_n; i++)
@@ -31,10 +33,11 @@ static domain_id *domains_of_place(const struct model *m, place_id p, uint32_t *
 struct sides { domain_id first, end; uint32_t *of; };
 
 /* With `side` 0, each domain of the place is a side, without the smaller ones inside. */
-static void add_side(struct sides *ret, const struct model *m, place_id p, uint32_t side)
+static void add_side(struct sides *ret, const struct model *m, const struct cut *c, place_id p,
+                     uint32_t side)
 {
 	uint32_t n;
-	domain_id *tops = domains_of_place(m, p, &n);
+	domain_id *tops = domains_of_place(m, c, p, &n);
 
 	for (uint32_t i = 0; i < n; i++) {
 		domain_id end = m->domains[tops[i]].end;
@@ -86,9 +89,9 @@ bool segments_add(struct segments *sg, const struct model *m, const struct cut *
 		vec_push(&sg->size, m->ndomains);
 		sg->n = 1;
 	}
-	add_side(&sides, m, c->place, c->other == NO_PLACE ? 0 : IN_PLACE);
+	add_side(&sides, m, c, c->place, c->other == NO_PLACE ? 0 : IN_PLACE);
 	if (c->other != NO_PLACE)
-		add_side(&sides, m, c->other, IN_OTHER);
+		add_side(&sides, m, c, c->other, IN_OTHER);
 	uint32_t n = split_segments(sg, &sides);
 	if (n <= MAX_SEGMENTS) {
 		while (sg->size.len < n)
@@ -118,8 +121,8 @@ static void disconnect_pair(struct segments *sg, const struct model *m, const st
                             const domain_id *one, uint8_t *in)
 {
 	for (uint32_t a = 0; a < sg->n; a++)
-		in[a] = (uint8_t)((place_covers(m, c->place, one[a]) ? IN_PLACE : 0) |
-		                  (place_covers(m, c->other, one[a]) ? IN_OTHER : 0));
+		in[a] = (uint8_t)((place_supplies(m, c->place, one[a]) ? IN_PLACE : 0) |
+		                  (place_supplies(m, c->other, one[a]) ? IN_OTHER : 0));
 	for (uint32_t a = 0; a < sg->n; a++)
 		for (uint32_t b = 0; in[a] && b < sg->n; b++)
 			/* domains in both places reach each other */
@@ -137,7 +140,7 @@ static void disconnect_by(struct segments *sg, const struct model *m, const stru
 		disconnect_pair(sg, m, c, one, in);
 		return;
 	}
-	domain_id *tops = domains_of_place(m, c->place, &n);
+	domain_id *tops = domains_of_place(m, c, c->place, &n);
 	for (uint32_t i = 0; i < n; i++)
 		for (uint32_t a = 0; a < sg->n; a++)
 			for (uint32_t b = 0; domain_contains(m, tops[i], one[a]) && b < sg->n; b++)

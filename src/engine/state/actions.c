@@ -9,8 +9,12 @@
 
 static void change_mark(struct state *s, struct step_record *r, place_id p, enum mark mark)
 {
-	vec_push(&r->marks, (struct mark_change){p, s->mark[p]});
-	marks_set(s, p, mark);
+	const bool was_last = marks_is_last(s, p);
+
+	vec_push(&r->marks, (struct mark_change){p, s->mark[p], was_last});
+	marks_set(s, p, mark, was_last || s->mark[p] == MARK_NONE);
+	if (place_partner(s->model, p) && s->cuts.len) /* its partner may be isolated */
+		r->segments_changed = s->segments_stale = true;
 }
 
 static bool has_stopped_replicas(const struct state *s)
@@ -118,7 +122,12 @@ static void collect_cuts(struct state *s)
 		vec_push(&s->all_cuts, s->cuts.at[i]);
 	for (place_id p = m->ndomains; p < m->ndomains + m->nshared; p++)
 		if (place_is_apart(s->model, p) && s->mark[p] == MARK_KILLED)
-			vec_push(&s->all_cuts, (struct cut){p, NO_PLACE});
+			vec_push(&s->all_cuts, (struct cut){p, .other = NO_PLACE});
+	VEC_EACH(cut, &s->all_cuts) {
+		const place_id partner = cut->other == NO_PLACE ? place_partner(m, cut->place) : ROOT;
+
+		cut->spares_redundant = partner && !state_is_out_of_service(s, partner);
+	}
 }
 
 static void rebuild_segments(struct state *s)
@@ -133,7 +142,9 @@ static bool add_cut_to_segments(struct state *s, place_id a, place_id b)
 {
 	if (s->segments_stale)
 		rebuild_segments(s);
-	return segments_add(&s->segments, s->model, &(struct cut){a, b});
+	/* for one of a pair, this only tests the limit, since its effect depends on the other */
+	s->segments_stale = place_partner(s->model, a);
+	return segments_add(&s->segments, s->model, &(struct cut){a, .other = b});
 }
 
 void restore_cuts(struct state *s, const struct step_record *r)
@@ -335,7 +346,7 @@ static enum effect do_cut(struct state *s, struct step_record *r, const struct a
 	if (!add_cut_to_segments(s, a->place, a->other))
 		return EFFECT_TOO_MANY;
 	save_cuts(s, r);
-	vec_push(&s->cuts, (struct cut){a->place, a->other});
+	vec_push(&s->cuts, (struct cut){a->place, .other = a->other});
 	return EFFECT_DONE;
 }
 

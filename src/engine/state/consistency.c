@@ -25,6 +25,10 @@ static uint8_t marked(const struct state *s, domain_id d)
 		if (s->mark[m->ndomains + i] != MARK_NONE && !m->shared[i].apart &&
 		    is_member(&m->shared[i], d))
 			gone |= mark_gone_bits[s->mark[m->ndomains + i]];
+	for (uint32_t i = 0; i < m->nshared; i++)
+		ARRAY_EACH(member, m->shared[i].redundant, m->shared[i].nredundant)
+			if (*member == d && !m->shared[i].apart)
+				gone |= mark_gone_bits[marks_of_pair(s, m->ndomains + i)];
 	return gone;
 }
 

@@ -97,13 +97,56 @@ const struct slow_mark *state_slow_mark(const struct state *s, place_id p)
 	return NULL;
 }
 
+/* ---- redundant pairs ---- */
+
+bool marks_is_last(const struct state *s, place_id p)
+{
+	return place_partner(s->model, p) && s->mark[p + s->model->nshared];
+}
+
+enum mark marks_of_pair(const struct state *s, place_id p)
+{
+	const place_id partner = place_partner(s->model, p);
+
+	if (!partner || s->mark[p] == MARK_NONE || s->mark[partner] == MARK_NONE)
+		return MARK_NONE;
+	return s->mark[marks_is_last(s, p) ? p : partner];
+}
+
+/* Returns the domains that fail if both `p` and its partner do. */
+static struct outermost_domains redundant_domains_of(const struct model *m, place_id p)
+{
+	if (!place_partner(m, p) || place_is_apart(m, p))
+		return (struct outermost_domains){0};
+	const struct shared *sh = &m->shared[p - m->ndomains];
+
+	return (struct outermost_domains){ROOT, sh->redundant, sh->nredundant};
+}
+
+bool state_is_out_of_service(const struct state *s, place_id p)
+{
+	VEC_EACH(cut, &s->cuts)
+		if (cut->place == p && cut->other == NO_PLACE)
+			return true;
+	return s->mark[p] != MARK_NONE;
+}
+
+bool state_place_covers(const struct state *s, place_id p, domain_id d)
+{
+	const place_id partner = place_partner(s->model, p);
+
+	if (partner && state_is_out_of_service(s, partner))
+		return place_supplies(s->model, p, d);
+	return place_covers(s->model, p, d);
+}
+
 /* ---- domains whose children are all gone ---- */
 
 void marks_start(struct state *s)
 {
 	const struct model *m = s->model;
 
-	memset(s->mark, 0, m->ndomains + m->nshared);
+	memset(s->mark, 0, marks_size(m));
 	memset(s->gone_by_marks, 0, m->ndomains);
 	memset(s->gone, 0, m->ndomains);
 	memset(s->counts, 0, m->ndomains * sizeof(*s->counts));
@@ -117,7 +160,7 @@ void marks_copy(struct state *to, const struct state *from)
 {
 	const struct model *m = from->model;
 
-	memcpy(to->mark, from->mark, m->ndomains + m->nshared);
+	memcpy(to->mark, from->mark, marks_size(m));
 	memcpy(to->gone_by_marks, from->gone_by_marks, m->ndomains);
 	memcpy(to->gone, from->gone, m->ndomains);
 	memcpy(to->counts, from->counts, m->ndomains * sizeof(*to->counts));
@@ -188,38 +231,48 @@ void marks_update_gone(struct state *s, place_id p)
 
 	for (uint32_t i = 0; !place_is_apart(s->model, p) && i < tops.n; i++)
 		update_subtree(s, outermost_domain_at(&tops, i));
+	tops = redundant_domains_of(s->model, p);
+	ARRAY_EACH(top, tops.list, tops.n)
+		update_subtree(s, *top);
 }
 
-static void count_shared_marks(struct state *s, place_id p, enum mark mark, uint32_t by)
+static void count_marks_of(struct state *s, const domain_id *domains, uint32_t n, enum mark mark,
+                           uint32_t by)
 {
-	const struct model *m = s->model;
-	const struct shared *sh = &m->shared[p - m->ndomains];
-
-	for (uint32_t i = 0; i < sh->nmembers; i++) {
-		struct mark_counts *counts = &s->counts[sh->members[i]];
-
-		counts->killed_shared += mark == MARK_KILLED ? by : 0;
-		counts->drained_shared += mark == MARK_DRAINED ? by : 0;
+	ARRAY_EACH(d, domains, n) {
+		s->counts[*d].killed_shared += mark == MARK_KILLED ? by : 0;
+		s->counts[*d].drained_shared += mark == MARK_DRAINED ? by : 0;
 	}
 }
 
-void marks_set(struct state *s, place_id p, enum mark mark)
+/* Counts the current mark of a shared domain for its members. `by` is 1 or -1. */
+static void count_shared_marks(struct state *s, place_id p, uint32_t by)
 {
-	if (p >= s->model->ndomains && !place_is_apart(s->model, p)) {
-		count_shared_marks(s, p, s->mark[p], (uint32_t)-1);
-		count_shared_marks(s, p, mark, 1);
-	}
+	if (p < s->model->ndomains || place_is_apart(s->model, p))
+		return;
+	const struct shared *sh = &s->model->shared[p - s->model->ndomains];
+
+	count_marks_of(s, sh->members, sh->nmembers, s->mark[p], by);
+	count_marks_of(s, sh->redundant, sh->nredundant, marks_of_pair(s, p), by);
+}
+
+void marks_set(struct state *s, place_id p, enum mark mark, bool is_last)
+{
+	const place_id partner = place_partner(s->model, p);
+
+	count_shared_marks(s, p, (uint32_t)-1);
 	s->mark[p] = (uint8_t)mark;
+	if (partner) {
+		s->mark[p + s->model->nshared] = is_last;
+		s->mark[partner + s->model->nshared] = !is_last;
+	}
+	count_shared_marks(s, p, 1);
 }
 
 /* ---- events ---- */
 
-void marks_add_event(struct state *s, place_id p, uint8_t event)
+static void add_event_to(struct state *s, struct outermost_domains tops, uint8_t event)
 {
-	struct outermost_domains tops = outermost_domains_of(s->engine, p);
-
-	if (place_is_apart(s->model, p)) /* nothing runs on a network */
-		return;
 	if (!s->events)
 		s->events = xcalloc(s->model->ndomains, sizeof(*s->events));
 	for (uint32_t i = 0; i < tops.n; i++) {
@@ -231,6 +284,15 @@ void marks_add_event(struct state *s, place_id p, uint8_t event)
 			s->events[d] |= event;
 		}
 	}
+}
+
+void marks_add_event(struct state *s, place_id p, uint8_t event)
+{
+	if (place_is_apart(s->model, p)) /* nothing runs on a network */
+		return;
+	add_event_to(s, outermost_domains_of(s->engine, p), event);
+	if (marks_of_pair(s, p) != MARK_NONE)
+		add_event_to(s, redundant_domains_of(s->model, p), event);
 }
 
 void marks_forget_events(struct state *s)

@@ -76,7 +76,7 @@ static struct state *state_alloc(struct engine *e)
 	find_outermost_domains(e);
 	s->engine = s->origin = e;
 	s->model = m;
-	s->mark = xcalloc(m->ndomains + m->nshared, sizeof(*s->mark));
+	s->mark = xcalloc(marks_size(m), sizeof(*s->mark));
 	s->gone_by_marks = xcalloc(m->ndomains, sizeof(*s->gone_by_marks));
 	s->gone = xcalloc(m->ndomains, sizeof(*s->gone));
 	s->counts = xcalloc(m->ndomains, sizeof(*s->counts));

@@ -82,6 +82,7 @@ struct visited_shard {
 struct mark_change {
 	place_id place;
 	uint8_t was;
+	bool was_last; /* see marks_is_last() */
 };
 
 /* A step with the data to undo it. */
@@ -305,7 +306,16 @@ static inline bool place_is_apart(const struct model *m, place_id p)
 void marks_start(struct state *s);
 void marks_copy(struct state *to, const struct state *from);
 /* Replaces the mark of a place. It has no effect on `gone` until marks_update_gone(). */
-void marks_set(struct state *s, place_id p, enum mark mark);
+void marks_set(struct state *s, place_id p, enum mark mark, bool is_last);
+/* Returns whether `p` is the one of a pair that went last, whose mark counts for what both supply. */
+bool marks_is_last(const struct state *s, place_id p);
+/* Returns the mark of the domains that `p` and its partner both supply. */
+enum mark marks_of_pair(const struct state *s, place_id p);
+/* Returns the length of state.mark: the marks of all places, then marks_is_last() of shared ones. */
+static inline size_t marks_size(const struct model *m)
+{
+	return m->ndomains + 2ul * m->nshared;
+}
 /*
  * Updates `gone_by_marks` and `gone` below and above a place after a change of its mark, and adds
  * domains that changed to state.changed.

@@ -187,7 +187,7 @@ void state_bring_back(struct state *s, const place_id *places, uint32_t n)
 static void undo_step(struct state *s, struct step_record *r)
 {
 	for (size_t i = r->marks.len; i-- > 0;)
-		marks_set(s, r->marks.at[i].place, r->marks.at[i].was);
+		marks_set(s, r->marks.at[i].place, r->marks.at[i].was, r->marks.at[i].was_last);
 	vec_clear(&s->changed);
 	for (size_t i = 0; i < r->marks.len; i++)
 		marks_update_gone(s, r->marks.at[i].place);

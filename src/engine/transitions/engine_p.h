@@ -44,7 +44,7 @@ struct local_need {
 	uint32_t service;
 	uint8_t level;
 	bool writes;
-	bool is_for_endpoints; /* as in struct need: a running replica is enough */
+	uint8_t origin;  /* enum need_origin */
 	uint32_t next;   /* the next one for the same service, or NO_LOCAL_NEED */
 	uint32_t *there; /* [domains of the level] number of shards with a replica there */
 };
@@ -346,6 +346,12 @@ const struct changed_engine *engine_with_members(struct engine *e, struct new_me
  */
 const uint8_t *transition_contacts(struct engine *e, transition_id s, enum caller caller);
 #define CONTACT_ALIVE 1u
+#define CONTACT_LOCAL_WRITES 0x20u /* it reaches the quorum for the clients in its own domain */
+#define CONTACT_LOCAL_READS 0x40u
+static inline uint8_t contact_for(enum target target)
+{
+	return target == TARGET_WRITES ? CONTACT_LOCAL_WRITES : CONTACT_LOCAL_READS;
+}
 static inline uint8_t contact_writes(uint8_t contact) /* returns an enum availability */
 {
 	return contact >> 1 & 3;

@@ -53,6 +53,13 @@ void learn_from_needs(struct loader *l, uint32_t service);
  * whose clients nothing routes. Call it after find_premises().
  */
 void infer_routing(struct loader *l);
+/* Returns whether members of a service are in several domains of a level. Backups don't count. */
+bool service_spans_level(const struct builder *b, const struct service *s, unsigned level);
+
+/* ---- local_quorums.c ---- */
+
+/* Adds the needs with NEED_FOR_LOCAL_QUORUM. Call it after infer_routing(). */
+void tie_instances_to_local_quorums(struct loader *l);
 
 /* ---- default_losses.c ---- */
 

@@ -11,8 +11,7 @@
 #include "model/guessed_levels.h"
 #include "model/level_names.h"
 
-/* Returns whether members of a service are in several domains of a level. Backups don't count. */
-static bool spans_level(const struct builder *b, const struct service *s, unsigned level)
+bool service_spans_level(const struct builder *b, const struct service *s, unsigned level)
 {
 	domain_id first = NO_DOMAIN;
 
@@ -71,13 +70,13 @@ static void tie_endpoints_to_backends(struct loader *l, struct service *s)
 	/* backends in one site take the whole service with them anyway */
 	ARRAY_EACH(need, s->needs, s->nneeds)
 		if (is_backend(l, s, need) &&
-		    spans_level(&l->builder, &l->services.at[need->service], level))
+		    service_spans_level(&l->builder, &l->services.at[need->service], level))
 			vec_push(&all, (struct need){.service = need->service,
 			                             .mode = NEED_DOWN,
 			                             .advised = NEED_DOWN,
 			                             .level = level,
 			                             .pos = need->pos,
-			                             .is_for_endpoints = true});
+			                             .origin = NEED_FOR_ENDPOINTS});
 	s->needs = ARENA_MOVE(&l->builder.model->arena, &all, &s->nneeds);
 }
 
@@ -129,7 +128,7 @@ static void assume_routing(struct loader *l, uint32_t service)
 	const unsigned level = level_to_route_between(m, s);
 
 	if (!level || s->sem.reroute || facts_of(l, service)->states_reroute ||
-	    !has_address_in_each_site(s) || !spans_level(&l->builder, s, level))
+	    !has_address_in_each_site(s) || !service_spans_level(&l->builder, s, level))
 		return;
 	vec_push(&l->unknowns,
 	         (struct unknown){

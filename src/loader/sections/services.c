@@ -404,6 +404,7 @@ void finish_services(struct loader *l)
 	set_roles_of_voters(l);
 	find_premises(l);
 	infer_routing(l);
+	tie_instances_to_local_quorums(l);
 	settle_wide_replicas(l);
 	check_unused_systems(l);
 	m->nservices = (uint32_t)l->services.len;

@@ -14,16 +14,17 @@
 #include "model/names.h"
 
 struct shared_text {
-	struct scalar kind, effect;
+	struct scalar kind, effect, paired_with;
 	struct tape_range members;
 	struct attributes attributes;
 };
 
 RECORD(shared, "a mapping with 'members'", NULL,
-	{"kind", read_setting, offsetof(struct shared_text, kind)},
-	{"effect", read_setting, offsetof(struct shared_text, effect)},
-	{"members", store_value, offsetof(struct shared_text, members)},
-	ATTRIBUTE_FIELDS(struct shared_text, attributes));
+       {"kind", read_setting, offsetof(struct shared_text, kind)},
+       {"effect", read_setting, offsetof(struct shared_text, effect)},
+       {"members", store_value, offsetof(struct shared_text, members)},
+       {"paired_with", read_setting, offsetof(struct shared_text, paired_with)},
+       ATTRIBUTE_FIELDS(struct shared_text, attributes));
 
 static void add_shared(struct loader *l, struct table *seen, const struct shared_text *text,
                        bool apart, const struct entry *entry)
@@ -44,10 +45,15 @@ static void add_shared(struct loader *l, struct table *seen, const struct shared
 	}
 	table_add(seen, id, (uint32_t)l->shared.len);
 	vec_push(&l->shared, (struct shared_draft){
-		{.name = id, .kind = kind, .apart = apart, .attributes = text->attributes,
-		 .pos = entry->pos},
-		text->members, l->events,
-	});
+							 {.name = id,
+	                          .kind = kind,
+	                          .apart = apart,
+	                          .attributes = text->attributes,
+	                          .pos = entry->pos},
+							 text->members,
+							 l->events,
+							 text->paired_with,
+						 });
 }
 
 static void read_one_shared(struct loader *l, struct table *seen, const struct entry *entry)

@@ -9,6 +9,7 @@ struct shared_draft {
 	struct shared shared;
 	struct tape_range members;
 	struct events *events; /* the file with `members` */
+	struct scalar paired_with;
 };
 
 /* Reports a shared domain whose name a topology domain has, too. */
@@ -17,5 +18,8 @@ void check_shared_name(struct loader *l, const struct shared *s);
 bool check_size_of_members(struct loader *l);
 /* Reads the members of a shared domain from the tape, once domains can be resolved. */
 void read_stored_members(struct loader *l, struct shared *s, const struct shared_draft *draft);
+
+/* Resolves `paired_with`, once all members are read. */
+void pair_shared_domains(struct loader *l);
 
 #endif

@@ -550,4 +550,6 @@ void seal_domains(struct loader *l)
 		if (!m->shared[i].nmembers) /* imported shared domains already have their members */
 			read_stored_members(l, &m->shared[i], &l->shared.at[i]);
 	}
+	if (m->nshared && !is_at(l, EVENT_STOP))
+		pair_shared_domains(l);
 }

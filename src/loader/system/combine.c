@@ -19,6 +19,8 @@ struct system_use combine_system(struct loader *l, const struct service_draft *d
 	struct system_use u = {.l = l,
 	                       .s = s,
 	                       .pos = pos,
+	                       .stated = draft->stated,
+	                       .nstated = draft->nstated,
 	                       .fewer = draft->keyspace.fewer,
 	                       .awareness = &draft->awareness,
 	                       .is_custom = !draft->system.text && !s->without_system};

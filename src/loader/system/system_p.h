@@ -245,6 +245,8 @@ struct system_use {
 	struct layer layer;    /* the fields of the system, and those that the service overrides */
 	parameter_list params; /* the system's parameters, with the service's values */
 	parameter_list own;    /* the service's parameters, as the file sets them */
+	const struct parameter *stated; /* the same, with the product's settings */
+	uint32_t nstated;
 	const struct role_counts *counts; /* for formulas, or NULL if they can't depend on roles */
 	struct zone_choice zones;
 	struct fewer_copies fewer;

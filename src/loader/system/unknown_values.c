@@ -177,6 +177,8 @@ bool answers_premise(const struct system_use *u, const struct system_premise *pr
 		set |= !p && !strcmp(*key, "role") && u->names_members;
 		set |= !p && !strcmp(*key, "freeze") && needs_coordinator(u->l);
 		set |= !p && !strcmp(*key, "zones") && (u->zones.count || u->s->sem.copies.n);
+		ARRAY_EACH(setting, u->stated, u->nstated)
+			set |= !p && !setting->is_implied && !strcmp(setting->name, *key);
 		for (int f = 0; f < NSYSTEM_FIELDS; f++)
 			set |= u->layer.fields[f].pos.line && system_field_names[f] &&
 			       !strcmp(system_field_names[f], *key);

@@ -21,7 +21,7 @@ static bool has_live_replica(const struct state *s, uint32_t service, place_id p
 
 	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++)
 		for (uint32_t i = 0; i < shard_size(m, shard); i++)
-			if (place_covers(m, p, shard_places(m, shard)[i]) &&
+			if (place_supplies(m, p, shard_places(m, shard)[i]) &&
 			    !(transition_gone(state_engine(s), state_transition(s, shard))[i] & GONE_DOWN))
 				return true;
 	return false;

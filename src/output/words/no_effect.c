@@ -132,7 +132,7 @@ static place_id find_down_around(const struct state *s, domain_id d)
 	for (place_id p = 0; p < m->ndomains + m->nshared; p++) {
 		bool is_network = p >= m->ndomains && m->shared[p - m->ndomains].apart;
 
-		if (p != d && !is_network && state_mark(s, p) != MARK_NONE && place_covers(m, p, d))
+		if (p != d && !is_network && state_mark(s, p) != MARK_NONE && state_place_covers(s, p, d))
 			return p;
 	}
 	return NO_PLACE;

@@ -32,30 +32,19 @@ static void add_clean_shutdown(struct document *doc, const struct state *s)
 	                action_as_typed(doc, VERB_KILL, *drained.at));
 }
 
-static bool is_out_of_service(const struct state *s, place_id p)
-{
-	size_t n;
-	const struct cut *cuts = state_cuts(s, &n);
-
-	ARRAY_EACH(cut, cuts, n)
-		if (cut->place == p && cut->other == NO_PLACE)
-			return true;
-	return state_mark(s, p) != MARK_NONE;
-}
-
 static void add_unmodeled_redundancy(struct document *doc, const struct state *s)
 {
 	const struct model *m = doc->model;
 	CLEANUP(free_pointer) place_id *partners = shared_find_overlaps(m);
 
 	for (uint32_t i = 0; i < m->nshared; i++) {
-		if (partners[i] == NO_PLACE || !is_out_of_service(s, m->ndomains + i))
+		if (partners[i] == NO_PLACE || !state_is_out_of_service(s, m->ndomains + i))
 			continue;
 		document_line(doc, LABEL_ASSUMES,
 		              "members of both {place %u} and {place %u} fail with either", m->ndomains + i,
 		              partners[i]);
-		document_detail(doc, "redundant switches and feeds aren't modeled");
-		document_detail(doc, "list only the members that depend on a single one");
+		document_detail(doc, "if either one is enough, add 'paired_with: {place %u}' to {place %u}",
+		                partners[i], m->ndomains + i);
 		return;
 	}
 }

@@ -18,7 +18,7 @@ static bool has_replica_in(const struct model *m, uint32_t shard, const place_id
 {
 	ARRAY_EACH(replica, shard_places(m, shard), shard_size(m, shard))
 		ARRAY_EACH(place, places, n)
-			if (place_covers(m, *place, *replica))
+			if (place_supplies(m, *place, *replica))
 				return true;
 	return false;
 }

@@ -204,7 +204,9 @@ static void shared_value(struct sql_cursor *c, uint32_t column, struct sql_out *
 	case SHARED_ID: sql_give_int(out, (int64_t)c->row); break;
 	case SHARED_NAME: give_string(out, q->m, s->name); break;
 	case SHARED_KIND: give_string(out, q->m, s->kind); break;
-	case SHARED_MEMBERS: sql_give_int(out, s->nmembers); break;
+	case SHARED_MEMBERS:
+		sql_give_int(out, s->partner ? s->nlisted : s->nmembers);
+		break;
 	case SHARED_MARK: give_mark(out, state_mark(q->state, p)); break;
 	case SHARED_WORD: give_action_name(q->m, p, out); break;
 	case SHARED_LINE: give_line(out, q->m, s->pos.line); break;
@@ -226,9 +228,7 @@ static void member_value(struct sql_cursor *c, uint32_t column, struct sql_out *
 	struct query *q = c->context;
 	struct membership_row row = q->memberships.at[c->row];
 
-	sql_give_int(out, column == MEMBER_SHARED ?
-	                      row.shared :
-	                      query_domain_id(q, q->m->shared[row.shared].members[row.member]));
+	sql_give_int(out, column == MEMBER_SHARED ? row.shared : query_domain_id(q, row.member));
 }
 
 static void span_members(struct sql_cursor *c, const struct sql_path *path,
@@ -261,9 +261,13 @@ void add_topology_tables(struct query *q)
 	const struct sql_path domain_paths[] = {
 		PATH_BY_ROW(DOMAIN_ID), PATH_FOUND(DOMAIN_PARENT, inner), PATH_FOUND(DOMAIN_NAME, n),
 		PATH_FOUND(DOMAIN_PATH, n)};
-	for (uint32_t s = 0; s < q->m->nshared; s++)
-		for (uint32_t i = 0; i < q->m->shared[s].nmembers; i++)
-			vec_push(&q->memberships, (struct membership_row){s, i});
+	for (place_id p = q->m->ndomains; p < q->m->ndomains + q->m->nshared; p++) {
+		uint32_t nmembers;
+		const domain_id *members = place_listed_domains(q->m, &p, &nmembers);
+
+		ARRAY_EACH(member, members, nmembers)
+			vec_push(&q->memberships, (struct membership_row){p - q->m->ndomains, *member});
+	}
 	q->tables[TABLE_LEVELS] = (struct sql_relation){
 		"levels", "the levels of the topology, widest first", TABLE_COLUMNS(level_columns),
 		TABLE_PATHS(level_paths),

@@ -126,9 +126,14 @@ void current_init(struct ui *ui)
 {
 	current_update(ui);
 	struct current_state *present = &ui->current;
-	for (uint32_t i = 0; i < ui->m->nshared; i++)
-		for (uint32_t k = 0; k < ui->m->shared[i].nmembers; k++)
-			vec_push(&present->members, (struct membership){ui->m->shared[i].members[k], i});
+	for (uint32_t i = 0; i < ui->m->nshared; i++) {
+		const struct shared *shared = &ui->m->shared[i];
+
+		ARRAY_EACH(d, shared->members, shared->nmembers)
+			vec_push(&present->members, (struct membership){*d, i});
+		ARRAY_EACH(d, shared->redundant, shared->nredundant)
+			vec_push(&present->members, (struct membership){*d, i});
+	}
 	vec_sort(&present->members, compare_memberships);
 }
 

@@ -27,7 +27,8 @@ static bool is_marked_through_shared(const struct ui *ui, domain_id d, enum mark
 	for (size_t i = first_membership(present, d);
 	     i < present->members.len && present->members.at[i].member == d; i++) {
 		*ret = present->members.at[i].shared;
-		if (state_mark(ui->state, ui->m->ndomains + *ret) == mark)
+		if (state_mark(ui->state, ui->m->ndomains + *ret) == mark &&
+		    state_place_covers(ui->state, ui->m->ndomains + *ret, d))
 			return true;
 	}
 	return false;
@@ -57,7 +58,8 @@ static const struct cut *find_shared_cut(const struct ui *ui, domain_id d, uint3
 	for (size_t i = first_membership(present, d);
 	     !cut && i < present->members.len && present->members.at[i].member == d; i++) {
 		*ret_shared = present->members.at[i].shared;
-		cut = find_cut(ui, ui->m->ndomains + *ret_shared);
+		if (state_place_covers(ui->state, ui->m->ndomains + *ret_shared, d))
+			cut = find_cut(ui, ui->m->ndomains + *ret_shared);
 	}
 	return cut;
 }

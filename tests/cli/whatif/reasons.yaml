@@ -160,7 +160,7 @@
   groups: [{service: app, name: app, writes: 'yes', reads: 'yes'}, {service: db, name: db, writes: partial}]
 
 - name: reasons-stranded-instance
-  why: The instance on b1 is up without a local quorum.
+  why: The instance on b1 stops without its local quorum, and the one on a1 goes on.
   yaml: |
     faultline: 1
     levels: [dc, host]
@@ -170,7 +170,7 @@
       app: {system: stateless, replicas: [a1, b1], needs: [db], survive: [dc]}
   run: whatif FILE drain b2 b3 -f json
   exit: 0
-  groups: [{service: app, name: app, writes: partial}]
+  groups: [{service: app, name: app, writes: "yes", live: 1}]
 
 - name: reasons-unlisted-clients
   why: db may have clients that the file lacks.

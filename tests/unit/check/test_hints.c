@@ -453,8 +453,14 @@ static const struct row {
      "topology: [a, b]\n"
      "services: {s: {system: primary-standby, replicas: [a, {at: b, role: voter}], quorum: all}}"},
 	{"FL447", "topology: [a, b, c]\nshared: {x: {members: [a, b]}, y: {members: [b, c]}}",
-     "list only the members that depend on a single one",
-     "topology: [a, b, c]\nshared: {x: {members: [a]}, y: {members: [c]}}"},
+     "confirm that either one is enough, then add 'paired_with: x' to y",
+     "topology: [a, b, c]\nshared: {x: {members: [a, b]}, y: {members: [b, c], paired_with: x}}"},
+	{"FL448",
+     "topology: [a, b, c]\nshared: {x: {members: [a]}}\n"
+     "services: {s: {system: stateless, replicas: [b, c], survive: [shared]}}",
+     "if it does depend on a feed or a switch, add it to the members",
+     "topology: [a, b, c]\nshared: {x: {members: [a, b]}}\n"
+     "services: {s: {system: stateless, replicas: [b, c], survive: [shared]}}"},
 	{"FL449", S("system: galera, pc.ignore_sb: true, replicas: [a1, b1, c1]"),
      "use the product's default, unless you accept that",
      S("system: galera, pc.ignore_sb: false, replicas: [a1, b1, c1]")},

@@ -265,9 +265,15 @@ static void add_shared_domains(struct document *doc, const struct ui *ui, domain
 
 		if (one->member != d)
 			continue;
-		document_line(doc, LABEL_SHARED,
-		              is_network(ui->m, shared) ? "needs %s to reach others" : "fails with %s",
-		              TEXT(&doc->arena, sb_add_place_and_kind, ui->m, shared));
+		const char *name = TEXT(&doc->arena, sb_add_place_and_kind, ui->m, shared);
+
+		if (!place_covers(ui->m, shared, d))
+			document_line(doc, LABEL_SHARED, "has %s, which {place %u} backs up", name,
+			              place_partner(ui->m, shared));
+		else
+			document_line(doc, LABEL_SHARED,
+			              is_network(ui->m, shared) ? "needs %s to reach others" : "fails with %s",
+			              name);
 		document_link_line(doc, (struct document_link){.place = shared});
 	}
 }
@@ -276,8 +282,14 @@ static void add_members(struct document *doc, const struct shared *shared)
 {
 	enum { MAX_NAMED = 16 };
 
-	document_line(doc, LABEL_SHARED, "by %s",
-	              document_list(doc, shared->members, shared->nmembers, MAX_NAMED, sb_add_place));
+	if (shared->nmembers || !shared->partner)
+		document_line(
+			doc, LABEL_SHARED, "by %s",
+			document_list(doc, shared->members, shared->nmembers, MAX_NAMED, sb_add_place));
+	if (shared->nredundant)
+		document_line(
+			doc, LABEL_SHARED, "with {place %u} as a second supply, by %s", shared->partner,
+			document_list(doc, shared->redundant, shared->nredundant, MAX_NAMED, sb_add_place));
 }
 
 static void write_facts(struct ui *ui, place_id p)

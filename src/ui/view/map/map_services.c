@@ -58,7 +58,7 @@ static struct hosted_services list_services(struct ui *ui, struct tree_row row)
 	CLEANUP(free_pointer) struct hosted_service *all = xcalloc(m->nservices + 1ul, sizeof(*all));
 	CLEANUP(vec_release) VEC(struct hosted_service) there = {0};
 	uint32_t n;
-	const domain_id *members = place_domains(m, &row.place, &n);
+	const domain_id *members = place_listed_domains(m, &row.place, &n);
 
 	ARRAY_EACH(member, members, n)
 		for (domain_id d = *member; d < (row.is_open ? *member + 1 : m->domains[*member].end); d++)

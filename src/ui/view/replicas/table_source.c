@@ -89,7 +89,7 @@ static uint8_t *find_strains(const struct ui *ui)
 
 	ARRAY_EACH(mark, slow, nslow) {
 		uint32_t n;
-		const domain_id *members = place_domains(m, &mark->place, &n);
+		const domain_id *members = place_listed_domains(m, &mark->place, &n);
 
 		ARRAY_EACH(d, members, n)
 			memset(strains + *d, STRAIN_SLOW, m->domains[*d].end - *d);

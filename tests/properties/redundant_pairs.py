@@ -1,0 +1,153 @@
+"""Compares every search on small estates with paired feeds or switches against brute force."""
+import itertools
+import json
+import math
+import random
+
+from runner.program import Miss, Program, number_of_cases
+
+RACKS = {f"r{r}": [f"n{r}{n}" for n in "ab"] for r in range(1, 5)}
+NODES = [node for nodes in RACKS.values() for node in nodes]
+PARTNER = {"f1": "f2", "f2": "f1", "f3": "f4", "f4": "f3", "f5": None}
+SHARED = list(PARTNER)
+DOWN = 0.1
+
+
+def machines(domains):
+    return {node for domain in domains for node in RACKS.get(domain, [domain])}
+
+
+def sets_of(names, most):
+    return [set(some) for n in range(1, most + 1) for some in itertools.combinations(names, n)]
+
+
+class Estate:
+    """Three Raft shards, two pairs and a shared domain without a partner."""
+
+    def __init__(self, program, seed):
+        self.program, self.rng = program, random.Random(seed)
+        self.shared = {name: {"members": self.some_members(partner), "down": DOWN} for name, partner in PARTNER.items()}
+        for name in (self.rng.choice(["f1", "f2"]), "f4"):
+            self.shared[name]["paired_with"] = PARTNER[name]
+        self.shards = {f"p{i}": self.rng.sample(NODES, self.rng.choice([3, 3, 5])) for i in range(3)}
+
+    def some_members(self, partner):
+        racks = self.rng.sample(list(RACKS), self.rng.randint(2, 4) if partner else 1)
+        return [self.rng.choice([rack, rack, rack, RACKS[rack][0]]) for rack in racks]
+
+    def dead(self, failed):
+        dead = machines(set(failed) - set(SHARED))
+        for name in set(failed) & set(SHARED):
+            partner = PARTNER[name]
+            supplied = machines(self.shared[partner]["members"]) if partner and partner not in failed else set()
+            dead |= machines(self.shared[name]["members"]) - supplied
+        return dead
+
+    def stopped(self, failed):
+        return {name for name, places in self.shards.items() if 2 * len(set(places) - self.dead(failed)) <= len(places)}
+
+    def run(self, command, *arguments, **keys):
+        text = json.dumps({"faultline": 1, "levels": ["rack", "node"], "topology": RACKS, "shared": self.shared,
+                           "services": {"db": {"system": "raft", "shards": self.shards, **keys}}})
+        self.program.write("f.yaml", text)
+        self.program.transcript = text + "\n"
+        return self.program.run(command, "f.yaml", *arguments, "--format", "json")
+
+    def ask(self, command, *arguments, **keys):
+        return json.loads(self.run(command, *arguments, **keys).out)
+
+    def simulated_stops(self, *steps):
+        return {shard["name"] for shard in self.ask("whatif", *steps)["groups"] if shard["writes"] == "no"}
+
+
+def same(found, expected, what):
+    if found != expected:
+        raise Miss(f"{what}: {found}, but brute force has {expected}")
+
+
+def whatif(e):
+    for _ in range(6):
+        failed = e.rng.sample(SHARED + ["r1"], 3)
+        same(e.simulated_stops("kill", *failed), e.stopped(failed), "at once")
+        same(e.simulated_stops(*f"drain {' then drain '.join(failed)} then heal {failed[0]}".split()), e.stopped(failed[1:]), "in turn")
+
+
+def can(e):
+    for first, second in itertools.permutations(SHARED, 2):
+        if not e.stopped([first]):
+            same(e.run("can", "--after", f"kill {first}", "drain", second).status, bool(e.stopped([first, second])), "the refusal")
+
+
+def check(e, stopped=None):
+    failures = {"shared": sets_of(SHARED, 1), "2 shared": sets_of(SHARED, 2), "rack + shared": list(itertools.product(RACKS, SHARED))}
+    for name, places in dict(e.shards).items():
+        e.shards = {name: places}
+        for requirement, all_sets in failures.items():
+            same(e.run("check", survive={"writes": [requirement]}).status, any(map(stopped or e.stopped, all_sets)), requirement)
+
+
+def anti_affinity(e):
+    most = max(len(e.dead([name]) & set(places)) for name in SHARED for places in e.shards.values())
+    for limit in (1, 2):
+        same(e.run("check", anti_affinity={"shared": limit}).status, most > limit, "the violation")
+
+
+def cuts(e, stopped=None):
+    stops = [(failed, (stopped or e.stopped)(failed)) for failed in sets_of(SHARED, 2)]
+    for shard in e.ask("cuts", "--levels", "shared", "--failures", "2")["groups"]:
+        fatal = [failed for failed, names in stops if shard["name"] in names]
+        minimal = [failed for failed in fatal if not any(other < failed for other in fatal)]
+        same(sorted(sorted(cut["domains"]) for cut in shard["cuts"]), sorted(map(sorted, minimal)), "the cut sets")
+
+
+def worst(e):
+    for size, before in [(1, []), (2, []), (1, ["f1"]), (1, ["f4"])]:
+        after = ["--after", f"kill {before[0]}"] if before else []
+        if e.stopped(before):
+            continue
+        found = e.ask("worst", "--level", "shared", "--failures", str(size), *after)["worst"]["writes"]
+        for failure in found:
+            same(failure["groups"], len(e.stopped(failure["domains"] + before)), "the stopped shards")
+        same(found[0]["groups"] if found else 0, max(len(e.stopped([*failed, *before])) for failed in sets_of(SHARED, size)), "the worst")
+
+
+def odds(e):
+    for shard in e.ask("odds")["groups"]:
+        fatal = [failed for failed in sets_of(SHARED, len(SHARED)) if shard["name"] in e.stopped(failed)]
+        exact = sum(DOWN ** len(failed) * (1 - DOWN) ** (len(SHARED) - len(failed)) for failed in fatal)
+        same(math.isclose(shard["writes_down"], exact, abs_tol=1e-9), True, f"{shard} is {exact}")
+
+
+def batches(e):
+    planned = [set(batch["domains"]) for batch in e.ask("batches", "--level", "shared")["batches"]]
+    for batch in planned:
+        same(e.stopped(batch) | batch & {PARTNER[name] for name in batch}, set(), "stops and partners")
+    same(set().union(*planned), {name for name in SHARED if not e.stopped([name])}, "the planned domains")
+
+
+def switches(e):
+    """With partitions, the simulation of each failure is the reference."""
+    def stopped(failed):
+        return e.simulated_stops("kill", *failed)
+
+    for name in SHARED:
+        e.shared[name]["effect"] = "apart"
+    for failed in sets_of(SHARED, 2):
+        same(stopped(failed) - e.stopped(failed), set(), "stops with a connected majority")
+    cuts(e, stopped)
+    e.shards = {"p0": e.shards["p0"]}
+    check(e, stopped)
+
+
+class Search:
+    why = "An answer about redundant pairs is the one that trying every failure gives."
+
+    def __init__(self, compare, seed):
+        self.name, self.compare, self.seed = f"{compare.__name__}-{seed}", compare, seed
+
+    def check(self, program: Program) -> None:
+        self.compare(Estate(program, self.seed))
+
+
+CASES = [Search(compare, seed) for compare in (whatif, can, check, anti_affinity, cuts, worst, odds, batches, switches)
+         for seed in range(number_of_cases(40))]
