@@ -54,6 +54,7 @@ struct forecast_total {
 	uint32_t shards_there, working_there;
 	/* only in counts of services: those with data offline, but not all of it, and none lost */
 	uint32_t partly_offline;
+	uint32_t partly_stopped; /* the same: those that stop, and had stopped shards before */
 };
 
 /* Adds `n` to the count of each of these impacts. */

@@ -15,12 +15,21 @@ struct missing_data {
 	shard_flags flags; /* only DATA_FLAGS */
 	/* the NO_COPY_FLAGS that hold for all of the data. What is lost counts as offline here, too */
 	shard_flags whole;
+	shard_flags whole_shard;    /* those that hold for all data of some shard */
+	uint32_t shards, of_shards; /* only from missing_data_in_shards() */
 	duration lost;     /* the amount for SHARD_WRITES_LOST */
 	duration at_risk;  /* the amount for SHARD_WRITES_AT_RISK, including what is lost already */
 };
 
 /* `whole` is about this shard. In state_missing_data(), it is about the whole service. */
 struct missing_data missing_data_of(const struct outcome *o);
+/* Returns what `of` shards miss, if `n` of them miss the most. Whole shards are then counted. */
+struct missing_data missing_data_in_shards(struct missing_data missing, uint32_t n, uint32_t of);
+/* Returns what a row says whose shards are all alike. */
+static inline struct missing_data missing_data_per_shard(struct missing_data missing)
+{
+	return missing_data_in_shards(missing, 1, 1);
+}
 /* Adds another shard, or another failure. Each part keeps the larger amount. */
 void missing_data_merge(struct missing_data *sum, struct missing_data more);
 /* Orders the larger amount first, then the permanent one. Returns 0 only if both are equal. */
@@ -40,6 +49,7 @@ enum amount_kind { AMOUNT_NOTHING, AMOUNT_LIMITED, AMOUNT_WRITES, AMOUNT_PART, A
 struct data_amount {
 	enum amount_kind kind;
 	duration limit; /* for AMOUNT_LIMITED; otherwise 0 */
+	uint32_t shards, of_shards; /* for AMOUNT_PART, if they were counted; otherwise 0 */
 };
 
 /* Returns the largest amount among some of the LOSS_FLAGS, such as PERMANENT_LOSS_FLAGS. */

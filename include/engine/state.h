@@ -202,7 +202,9 @@ uint8_t state_gone(const struct state *s, domain_id d);
 uint8_t state_gone_by_marks(const struct state *s, domain_id d);
 /* Returns whether a place has a mark, or is isolated. */
 bool state_is_out_of_service(const struct state *s, place_id p);
-/* Returns whether `d` depends on `p` now: it is a member, and no partner of `p` still supplies it. */
+/*
+ * Returns whether `d` depends on `p` now: it is a member, and no partner of `p` still supplies it.
+ */
 bool state_place_covers(const struct state *s, place_id p, domain_id d);
 /* Returns how many places have this mark themselves, including shared domains. */
 uint32_t state_count_marks(const struct state *s, enum mark mark);

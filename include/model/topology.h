@@ -157,7 +157,9 @@ const domain_id *place_domains(const struct model *m, const place_id *p, uint32_
 /* Returns whether p is d, an ancestor of d, or a shared domain with such a member. */
 bool place_covers(const struct model *m, place_id p, domain_id d);
 
-/* Returns the other shared domain of a redundant pair, or ROOT. `p` can be any place or NO_PLACE. */
+/*
+ * Returns the other shared domain of a redundant pair, or ROOT. `p` can be any place or NO_PLACE.
+ */
 static inline place_id place_partner(const struct model *m, place_id p)
 {
 	return p < m->ndomains || p == NO_PLACE ? ROOT : m->shared[p - m->ndomains].partner;

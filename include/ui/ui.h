@@ -90,6 +90,7 @@ struct ui_journal {
 	const char *(*list)(void *with, struct ui *ui);
 	/* Adds the first steps of a saved session. */
 	void (*actions)(void *with, int64_t id, struct strbuf *ret);
+	bool knows_file; /* it has an earlier session of this file */
 };
 
 /*

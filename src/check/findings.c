@@ -158,7 +158,9 @@ void identify(const struct check *c, struct finding_text *w, const char *fmt, ..
 	va_end(ap);
 }
 
-/* Appends "az az-1". Fingerprints depend on this wording, in which a domain's depth is its level. */
+/*
+ * Appends "az az-1". Fingerprints depend on this wording, in which a domain's depth is its level.
+ */
 static void add_released_place(struct strbuf *sb, const struct model *m, place_id p)
 {
 	const char *level = p < m->ndomains ? "root" : "shared domain";

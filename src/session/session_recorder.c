@@ -327,8 +327,23 @@ static const char *on_list(void *with, struct ui *ui)
 	return sb_text(&k->message);
 }
 
+static bool has_session_of_file(const struct session_recorder *k)
+{
+	CLEANUP(arena_release) struct arena arena = {0};
+	CLEANUP(vec_release) session_list found = {0};
+
+	if (!k->file.path || !*k->file.path)
+		return false;
+	journal_list(k->j, &(struct log_filter){.path = k->file.path, .limit = 1}, &arena, &found);
+	return found.len > 0;
+}
+
 struct ui_journal session_recorder_interface(struct session_recorder *k)
 {
-	return (struct ui_journal){.with = k, .moved = on_move, .name = on_name, .list = on_list,
-	                           .actions = add_actions};
+	return (struct ui_journal){.with = k,
+	                           .moved = on_move,
+	                           .name = on_name,
+	                           .list = on_list,
+	                           .actions = add_actions,
+	                           .knows_file = has_session_of_file(k)};
 }

@@ -47,7 +47,7 @@ static void add_count(struct strbuf *sb, const struct ui *ui, shard_flags omitte
 	}
 	if (state_report_is_open(ui))
 		sb_add(sb, "As far as is known, ");
-	sb_add_overall(sb, ui->m, flags, MOOD_IS);
+	sb_add_overall_of_state(sb, ui->state, flags);
 	sb_addc(sb, '.');
 	capitalize_sentence(sb, ui);
 }
@@ -156,7 +156,7 @@ static void write_result(struct ui *ui, int room)
 	write_sentence(ui, STYLE_PLAIN, &cause, &room);
 }
 
-/* Adds "≈ orders and carts" for anti-affinity rules, with as many names as fit, or nothing. */
+/* Adds "orders and carts break anti-affinity." with as many names as fit, or nothing. */
 static void add_broken_rules(struct strbuf *sb, const struct ui *ui, int room)
 {
 	CLEANUP(vec_release) VEC(uint32_t) services = {0};
@@ -168,12 +168,27 @@ static void add_broken_rules(struct strbuf *sb, const struct ui *ui, int room)
 		if (m->is_anti_affinity && (!services.len || services.at[services.len - 1] != m->service))
 			vec_push(&services, m->service);
 	for (size_t most = MIN(services.len, (size_t)MAX_NAMED_CAUSES); most > 0; most--) {
-		sb_addf(sb, "%s %s", glyph(ui->ascii, GLYPH_CLOSE),
-		        document_list(&doc, services.at, services.len, most, sb_add_name_of_service));
+		sb_addf(sb, "%s %s anti-affinity.",
+		        document_list(&doc, services.at, services.len, most, sb_add_name_of_service),
+		        services.len == 1 ? "breaks" : "break");
 		if (text_cells(sb_text(sb)) <= room)
 			return;
 		sb_clear(sb);
 	}
+}
+
+/* Makes "3 problems." of the count, if a service that breaks anti-affinity then fits. */
+static void shorten_count_for_rules(struct strbuf *count, struct strbuf *rules, const struct ui *ui,
+                                    int room)
+{
+	CLEANUP(sb_release) struct strbuf shorter = {0};
+
+	sb_add_phrase(&shorter, NULL, "{count %u} [problem|problems].", ui->requirements.missed);
+	add_broken_rules(rules, ui, room - text_cells(sb_text(&shorter)) - GAP);
+	if (!rules->len)
+		return;
+	sb_clear(count);
+	sb_add(count, sb_text(&shorter));
 }
 
 static void write_design(struct ui *ui, int room)
@@ -184,8 +199,10 @@ static void write_design(struct ui *ui, int room)
 	if (model_find_split_brain(ui->m))
 		sb_add(&split, "Exported in a split brain.");
 	write_sentence(ui, STYLE_STOPS, &split, &room);
+	add_broken_rules(&rules, ui, room - text_cells(sb_text(&requirements)) - GAP);
+	if (!rules.len && !ui->requirements.checker.is_grader)
+		shorten_count_for_rules(&requirements, &rules, ui, room);
 	write_sentence(ui, style, &requirements, &room);
-	add_broken_rules(&rules, ui, room);
 	write_sentence(ui, STYLE_AT_RISK, &rules, &room);
 }
 

@@ -31,18 +31,25 @@ static void put_notice(const struct ui *ui, struct grid *g, const char *text)
 
 /* ---- the row of steps ---- */
 
+static void add_hint_at_sessions(struct strbuf *sb, const struct ui *ui)
+{
+	if (ui->journal && ui->journal->knows_file) {
+		sb_addf(sb, " To resume an earlier session, press %s.", ui_key(ui, "explorations"));
+	} else if (ui->m->nscenarios && strcmp(ui->name, "<example>") != 0) {
+		sb_add(sb, " The file has ");
+		sb_add_count(sb, ui->m->nscenarios, "scenario", "scenarios");
+		sb_addf(sb, ": press %s.", ui_key(ui, "explorations"));
+	}
+}
+
 static void put_first_steps_hint(const struct ui *ui, struct pen *p)
 {
-	CLEANUP(sb_release) struct strbuf scenarios = {0};
+	CLEANUP(sb_release) struct strbuf hint = {0};
 
 	pen_put(p, STYLE_FAINT, ui->live ? "Your cluster isn't touched." : "Nothing real is touched.");
-	if (!ui->m->nscenarios || !strcmp(ui->name, "<example>"))
-		return;
-	sb_add(&scenarios, " The file has ");
-	sb_add_count(&scenarios, ui->m->nscenarios, "scenario", "scenarios");
-	sb_addf(&scenarios, ": press %s.", ui_key(ui, "explorations"));
-	if (text_cells(sb_text(&scenarios)) <= pen_room(p))
-		pen_put(p, STYLE_FAINT, sb_text(&scenarios));
+	add_hint_at_sessions(&hint, ui);
+	if (text_cells(sb_text(&hint)) <= pen_room(p))
+		pen_put(p, STYLE_FAINT, sb_text(&hint));
 }
 
 static void put_last_edit(const struct ui *ui, struct pen *p)

@@ -105,10 +105,9 @@
         killed=/dc-1/rack-1,/dc-1/rack-2,/dc-1/rack-3 leaders={votes=0}
         services: name=objects status=down
         groups: service=objects name=set-0 replicas=12 live=6 status=down writes=no reads=no data=lost rpo_s=null rto_s=null
-        advice: service=objects kind=change actions="heal rack-1 rack-2 rack-3"
+        advice: service=objects kind=change actions="heal rack-1 rack-2"
       mentions: |
-        rack-1 objects | objects 10 9 0 0 | 10 12 | objects 8 9 0 | 8 9 | rack-1 rack-2 | objects 6 9 | 6 9 | 6 8 | 6 8
-        rack-1 rack-2 rack-3
+        rack-1 objects | objects 10 9 0 0 | 10 12 | objects 8 9 0 | 8 9 | rack-1 rack-2 | objects 6 9 | 6 9 | 6 8 | 6 8 | rack-1 rack-2
 
 - name: topology-example
   steps:
@@ -578,7 +577,7 @@
         advice: service=meta kind=change actions="accept meta"
       mentions: |
         us-east-1a | kv 6 2 2 0 2s | meta 3 3 0 2s | kv 2 3 | meta 3 5 | meta 2s | 1s 1s | kv 2s | 1s 1s | 3 | c-1 2 1 | kv 2 6 1 2 0
-        kv 4 6 2 2 0 0 | meta 2 3 0 | kv 2 6 kv-0 kv-1 | 1 2 | meta 2 3 | kv 4 6 kv-2 kv-3 kv-4 kv-0 | 2 3 | us-east-1a b-1 | kv 2 6
+        kv 4 6 2 2 0 0 | meta 2 3 0 | kv 2 6 kv-0 kv-1 | 1 2 | meta 2 3 | kv 4 6 kv-2 kv-3 kv-4 kv-5 | 2 3 | us-east-1a b-1 | kv 2 6
         meta b-2 c-1
 
 - name: topology-raft-two-azs

@@ -522,7 +522,7 @@
               As planned. Both lost one replica of three, and both keep running.
 
           2   The room is dry again. Then something much smaller happens: a single fuse
-              blows, that of power feed 7.
+              blows, that of power feed 7, which supplies racks a1 and b1.
               heal room-a then kill feed-7
               Does it run?
                   mail: no

@@ -161,10 +161,10 @@
         groups: service=queue name=queue replicas=3 live=2 leader=/a status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=1
         groups: service=app name=app replicas=1 live=1 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
       mentions: |
-        db 0 2 | app 1 1 db 0 | queue 0 2 | db queue 2 | app db | c | db | queue | db 0 2 0 | app 1 1 db 0 | queue 0 2 0
-        db queue 1 c accept | app db | db queue | c | db | queue | db 0 2 0 | app 1 1 db 0 | queue 0 2 0 | db 2 accept | queue 2 accept
-        app db | c | db | queue | queue 0 2 0 | db 2 2 0 1s | app 1 1 0 1s | queue 2 accept | db 2 3 | queue c | db 1s | 1s | app 1s db
-        db 1s | accept queue 2 3 | db 2 2 0 0 | queue 2 2 0 1s | app 1 1 0 0 | db 2 3 | queue 2 3 | queue 1s | 1s
+        db 0 2 | app 1 1 db 0 | queue 0 2 | db queue 2 | app db | db | queue | db 0 2 0 | app 1 1 db 0 | queue 0 2 0 | db queue 1 c accept
+        app db | db queue | db | queue | db 0 2 0 | app 1 1 db 0 | queue 0 2 0 | db 2 accept | queue 2 accept | app db | c | db | queue
+        queue 0 2 0 | db 2 2 0 1s | app 1 1 0 1s | queue 2 accept | db 2 3 | queue c | db 1s | 1s | app 1s db | db 1s | accept queue 2 3
+        db 2 2 0 0 | queue 2 2 0 1s | app 1 1 0 0 | db 2 3 | queue 2 3 | queue 1s | 1s
       says: |
         then start it by hand:
         outage: if a comes back, all 3 services stop.

@@ -21,7 +21,7 @@ PART = "(azs)"  # in the name of a service that the loader adds
 CONTROLLERS = "control"  # the slides have them in the grid, and ask nothing about them
 OTHER_WORDS = "other words"
 
-STOPS = r"DOWN|READ-ONLY|NO READS|STALE R|WAITS"
+STOPS = r"DOWN|READ-ONLY|NO READS|STALE R|WAITS|STOP"
 SPLITS = r"SPLIT BRAIN|TWO LEADERS|2 LEADERS|BOTH WRITE"
 FAILS_SOME = r"SOME REQUESTS FAIL|SOME FAIL|some requests fail|partly up"
 CALM_BADGES = r"ALL SERVICES UP|NO SPARE|(?<!DATA )AT RISK|PAUSE"
@@ -143,12 +143,12 @@ def table_of_map(screen: str) -> str:
 
 def forecast_in_tree(screen: str, name: str) -> str:
     """Returns "stops 2", "impairs", "risks" or "·" for the selected row, or nothing if it has a state."""
-    row = re.search(rf"^> +[▾▸] {name}≈?(?: \[\d\])? +\w+ +(\S+) +(some|all)?", screen, flags=re.M)
+    row = re.search(rf"^> +[▾▸] {name}!?(?: \[\d\])? +\w+ +(\S+) +(some|all)?", screen, flags=re.M)
     if not row:
         raise Miss(f"the map has no row for {name}")
     if row[1].lstrip("+").isdigit():
         return f"stops {int(row[1])}"
-    return {"impairs": "impairs", "-": "risks" if row[2] else "·"}.get(row[1], "")
+    return {"impairs": "impairs", "more": "stops 0", "-": "risks" if row[2] else "·"}.get(row[1], "")
 
 
 def compare_rows(view: str, text: str, services: list[str], facts: Facts) -> Iterator[Finding]:
@@ -163,10 +163,10 @@ def compare_rows(view: str, text: str, services: list[str], facts: Facts) -> Ite
 
 
 def compare_words(view: str, text: str, whatif: str, services: list[str]) -> Iterator[Finding]:
-    """The word in capitals for a service must be one that `whatif` has for it."""
+    """The word in capitals for a service must be one that `whatif` has for it. STOP sums up several of its rows."""
     words = rf"{STOPS}|{SPLITS}|SOME REQUESTS FAIL"
     for service in services:
-        if other := set(re.findall(words, rows_of(text, service))) - set(re.findall(words, rows_of(whatif, service))):
+        if other := set(re.findall(words, rows_of(text, service))) - set(re.findall(words, rows_of(whatif, service))) - {"STOP"}:
             yield OTHER_WORDS, f"{view} has {min(other)} for {service}, and whatif doesn't"
 
 
@@ -185,7 +185,7 @@ def compare_badge(screen: str, whatif: str, facts: Facts) -> Iterator[Finding]:
 def compare_label(label: str, before: Facts, after: Facts) -> Iterator[Finding]:
     is_calm = label in ("·", "")
     count = re.match(r"stops (\d+)", label)
-    newly_stopped = len({service for service, _ in after.stopped - before.stopped})
+    newly_stopped = len({service for service, _ in after.stopped} - {service for service, _ in before.stopped})
     if is_calm and after.adds_problem_to(before):
         yield "map", f"the label '{label}' hides a problem"
     elif label and not is_calm and not after.has_problem():
@@ -201,13 +201,13 @@ def compare_can(status: int, text: str, before: Facts, after: Facts) -> Iterator
         yield "can", "it says that something would stop"
 
 
-def compare_slide(screen: str, services: list[str], facts: Facts) -> Iterator[Finding]:
+def compare_slide(screen: str, whatif: str, services: list[str], facts: Facts) -> Iterator[Finding]:
     answers = screen.split("Data lost", 1)[1].replace(": reads only", "")
     for service in services:
         if service == CONTROLLERS:
             continue
         runs, lost = rows_of(answers, service).split()[1:3]
-        if (runs == "yes") == (has(facts.stopped, service) or has(facts.partial, service)):
+        if (runs == "yes") == (has(facts.stopped, service) or has(facts.partial, service) or "CUT OFF" in rows_of(whatif, service)):
             yield "slides", f"'Does it run?' is '{runs}' for {service}"
         if (lost == "no") == has(facts.unsafe, service):
             yield "slides", f"'Is data lost?' is '{lost}' for {service}"
@@ -239,7 +239,7 @@ def find_disagreements(program: Program, seed: int) -> Iterator[Finding]:
     yield from compare_can(status, can, before, after)
     yield from compare_badge(screens["grid"], whatif, after)
     yield from compare_label(forecast_in_tree(render("map", steps, f"/{zone}<Enter>"), zone), before, after)
-    yield from compare_slide(slide, services, after)
+    yield from compare_slide(slide, whatif, services, after)
     for view, screen in screens.items():
         yield from compare_rows(view, screen, services, after)
         yield from compare_words(view, screen, whatif.split("\n\n")[1], services)

@@ -189,7 +189,7 @@ def compare_marks(program: Program, p: Placement) -> None:
         if len(shards) > 1 or not row or any(len(replica) < len(LEVELS) for replica in p.replicas(service)):
             continue
         expected = {place[-1] for owner, place in count(p)[1] if owner == service}
-        if row[0].count("&") != len(expected) or not set(re.findall(r"&(\w\dn\d)", row[0])) <= expected:
+        if len(re.findall(r"\S!", row[0])) != len(expected) or not set(re.findall(r"!(\w\dn\d)", row[0])) <= expected:
             raise Miss(f"the grid should mark {sorted(expected)} of {service}:\n{screen}")
 
 

@@ -152,8 +152,9 @@ class AllOrPart:
         without_copy = []
         for name, lists in shards.items():
             gone = [set(replicas) <= set(failed) for replicas in lists]
-            wanted = {"all"} if all(gone) else {"part"} if any(gone) else set()
-            for text in " ".join(re.findall(rf"(?m)^  {name}\b.*", rows)), cells[name, "shared"]:
+            of_service = {"all"} if all(gone) else {"part"} if any(gone) else set()
+            of_rows = {"all"} if any(gone) and name != "keys" else of_service
+            for text, wanted in (" ".join(re.findall(rf"(?m)^  {name}\b.*", rows)), of_rows), (cells[name, "shared"], of_service):
                 if set(re.findall("may lose (all|part)", text)) != wanted:
                     raise Miss(f"{name} may lose {wanted or 'no shard'}, but the answer is '{text}'")
             without_copy += [name] * all(gone)

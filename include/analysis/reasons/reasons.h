@@ -87,6 +87,8 @@ void reasons_for_problem(struct reason_list *list, const struct state *s,
 /* Which writes are lost or at risk, in the shards of a line. Adds nothing if its data is safe. */
 void reasons_for_missing_data(struct reason_list *list, const shard_pasts *pasts,
                               const struct outcome_line *line);
+/* Leaves only the cause in the most common of these, for a screen that has the amount. */
+void reasons_shorten_losses(struct reason_list *list);
 /*
  * The reason why a quorum is smaller than the listed members suggest, as in "3 up, needs 2" with
  * five members. Needs only why->model and why->shard.

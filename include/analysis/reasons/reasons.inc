@@ -271,6 +271,13 @@ REASON(WRITES_BEFORE_STALE_STANDBY, "{lost} all that the standby missed while it
 REASON(WRITES_SINCE_BACKUP, "{lost} all writes since the last backup")
 REASON(WRITES_OF_LONG_AGO, "{lost} writes of a much earlier step")
 
+/* ---- the same below a line that says what is missing: see reasons_shorten_losses() ---- */
+
+REASON(NOT_COPIED_YET, "not yet copied to {survivors}")
+REASON(NOT_FLUSHED_YET, "not yet flushed to disk")
+REASON(JUST_A_BACKUP, "newer than the last backup")
+REASON(NO_COPY_UP, "no copy is up, and it has no backup")
+
 /* ---- in a finding, whose headline names the failures: "there" ---- */
 
 REASON(RUNS_ONLY_ON, "{it} runs only on {plain place}")

@@ -10,6 +10,7 @@ struct outage_span {
 	duration down;             /* DURATION_NONE if the outage has no known end */
 	duration parts[RTO_PARTS]; /* they add up to `down`, if that is known */
 	bool loses_all;
+	bool loses_only_recent;           /* `lost` has no bound, but the survivors were following */
 	bool has_ended;                   /* a person has brought the service back */
 	struct time_requirement rpo, rto; /* the service's objectives for this failure */
 };

@@ -4,7 +4,9 @@
 
 #include "analysis/analysis.h"
 
-/* Returns a network whose failure, as a part of the requirement's, cuts a shard off; or NO_PLACE. */
+/*
+ * Returns a network whose failure, as a part of the requirement's, cuts a shard off; or NO_PLACE.
+ */
 place_id find_network_that_cuts_off(struct analysis *a, uint32_t service,
                                     const struct survive_requirement *requirement);
 

@@ -10,7 +10,7 @@
 #include "analysis/unknowns/unknowns.h"
 #include "analysis/whatif/replica_table.h"
 
-enum { LINE_EXAMPLES = 3 };
+enum { LINE_EXAMPLES = 16 };
 
 struct outcome_line {
 	uint32_t service, nshards;
@@ -49,6 +49,7 @@ struct outcome_table {
 	uint16_t *sides;                /* see engine/network/partition_sides.h; may be NULL */
 	struct replica_columns columns;
 	struct replica_table replicas;
+	const bool *only;               /* as in the source */
 	uint32_t *line_of_row;          /* see outcome_line_of */
 	/* used instead of `replicas` by outcome_table_of_shard() */
 	struct shard_snapshot only_snapshot;
@@ -66,6 +67,12 @@ static inline const struct outcome_line *outcome_line_of(const struct outcome_ta
                                                          uint32_t shard)
 {
 	return &t->lines.at[t->line_of_row[t->replicas.row_of[shard]]];
+}
+
+static inline bool outcome_line_has(const struct outcome_table *t, const struct outcome_line *line,
+                                    uint32_t shard)
+{
+	return (!t->only || t->only[shard]) && outcome_line_of(t, shard) == line;
 }
 
 /* Lists all lines, the worst first. */

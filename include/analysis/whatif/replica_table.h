@@ -49,6 +49,8 @@ struct replica_source {
 	const uint32_t *groups; /* [nshards] only shards with the same number share a row */
 	const uint8_t *strains; /* [ndomains] enum strain */
 	const uint16_t *sides;  /* [ndomains] see engine/network/partition_sides.h */
+	uint32_t
+		most_harmed_apart; /* so many shards that have stopped or miss data get their own row */
 	/* show the simulated winner of an election, although another could have won */
 	bool picks_winners;
 };

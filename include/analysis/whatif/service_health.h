@@ -17,6 +17,7 @@ struct service_health {
 	/* shards with the health in `requests` and `data`; set by service_health_merge() */
 	uint32_t nrequests, ndata;
 	uint32_t stopped;           /* shards with any outage */
+	uint32_t read_only;         /* those of them that still serve reads; set like `nrequests` */
 	shard_flags flags;          /* the flags of all shards together */
 	uint32_t waits_for;         /* for HEALTH_WAITS: the dependency */
 	duration pause;             /* the pause in the last step, however short */

@@ -45,6 +45,8 @@ enum document_label {
 	LABEL_BEHIND,       /* members that are up, but haven't caught up */
 	LABEL_NO_EFFECT,    /* an action that changed nothing */
 	LABEL_SIDES,        /* the sides of a partition */
+	LABEL_LOST,         /* which data is missing for good */
+	LABEL_MAY_LOSE,     /* which data is missing until the failed domains return */
 	LABEL_DATA,         /* missing data that no row shows */
 	LABEL_GONE,         /* data that has no copy left */
 	LABEL_STAYS_DOWN,

@@ -65,6 +65,8 @@ void document_remove_subjects(struct document *doc);
 
 /* Adds `why` for the problems that their rows don't explain. */
 void document_add_causes(struct document *doc, const struct outcome_table *t, enum detail detail);
+/* The same, but only for missing data. */
+void document_add_causes_of_losses(struct document *doc, const struct outcome_table *t);
 /* The same for a forecast, which leaves it to the step itself to say which writes are missing. */
 void document_add_causes_of_stops(struct document *doc, const struct outcome_table *t);
 /*

@@ -92,10 +92,13 @@ struct service_count {
 void sb_add_services_with(struct strbuf *sb, const struct model *m, struct service_count count,
                           enum health c, enum mood mood);
 
+struct state;
+/* Like sb_add_overall() for the present, and with the shards of services that only stop partly. */
+void sb_add_overall_of_state(struct strbuf *sb, const struct state *s, const shard_flags *flags);
 /*
- * Counts the outage and the loss, as in "5 of 8 services stop, 2 have no copy left", or else the worst
- * lesser flag. `flags` is [nservices], and an implied service counts for its owner. Only MOOD_IS
- * includes the total ("of 8").
+ * Counts the outage and the loss, as in "5 of 8 services stop, 2 have no copy left", or else the
+ * worst lesser flag. `flags` is [nservices], and an implied service counts for its owner. Only
+ * MOOD_IS includes the total ("of 8").
  */
 void sb_add_overall(struct strbuf *sb, const struct model *m, const shard_flags *flags,
                     enum mood mood);

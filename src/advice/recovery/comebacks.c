@@ -9,8 +9,9 @@
 #define FAILING_FLAGS \
 	(STOP_FLAGS | SHARD_SOME_CLIENTS | SHARD_SPLIT | SHARD_DATA_OFFLINE)
 enum {
-	MAX_SINGLE_PLACES = 8,     /* that are offered */
-	MAX_HAZARD_WORK = 1000000, /* shards that the other places may touch in their trials */
+	MAX_SINGLE_PLACES = 8,      /* that are offered */
+	MAX_TRIMMING_WORK = 200000, /* shards that the search for needless places may touch */
+	MAX_HAZARD_WORK = 1000000,  /* shards that the other places may touch in their trials */
 };
 
 struct comeback_search {
@@ -20,6 +21,7 @@ struct comeback_search {
 	shard_flags *unwanted; /* [nservices] what has to end; 0 if there is no problem */
 	bool *needs_repair;    /* [nservices] its members or those of a dependency return incomplete */
 	bool *is_held;         /* [nservices] a shard only waits for its dependencies */
+	size_t trimming_work;
 	struct ways_out *ways;
 	/* what the current trial costs: */
 	struct recovery_loss *losses;      /* [nservices] */
@@ -286,6 +288,55 @@ static void try_further_places(struct comeback_search *x, const struct action *h
 	x->ways->has_untried_returns = next < n;
 }
 
+/* ---- leaving out what isn't needed ---- */
+
+/* Takes other actions instead of the first step of a way. Returns whether they do as well. */
+static bool does_as_well(struct comeback_search *x, uint32_t service, const struct comeback *way,
+                         const action_list *actions)
+{
+	const size_t nhazards = x->ways->hazards.len;
+	size_t ntouched;
+
+	try_actions(x, actions->at, actions->len);
+	x->ways->hazards.len = nhazards;
+	state_touched(x->sweep.state, &ntouched);
+	x->trimming_work += ntouched + actions->len + x->m->nservices;
+	if (way->advice.nsteps > 1)
+		state_step(x->sweep.state, &way->advice.steps[1], NULL);
+	find_costs_of_trial(x);
+	const struct comeback trial = {.loss = x->losses[service],
+	                               .side_effect = x->side_effects[service]};
+
+	return is_solved_by_trial(x, service) && !loss_compare(trial.loss, way->loss) &&
+	       !loss_compare(trial.side_effect.loss, way->side_effect.loss) &&
+	       !(summary_of(x->sweep.state, service).flags & PENDING_LOSS_FLAGS);
+}
+
+/* Removes the actions that a service doesn't need from a way, the last ones first. */
+static void trim_comeback(struct comeback_search *x, uint32_t service, struct comeback *way)
+{
+	struct arena *arena = &x->ways->plan.arena;
+	struct step *steps = arena_copy(arena, way->advice.steps, way->advice.nsteps * sizeof(*steps));
+	const uint32_t nrepairs = x->needs_repair[service];
+
+	for (uint32_t i = steps->nactions - nrepairs;
+	     i-- > 0 && steps->nactions - nrepairs > 1 && x->trimming_work < MAX_TRIMMING_WORK;) {
+		CLEANUP(vec_release) action_list fewer = {0};
+
+		if (steps->actions[i].verb != VERB_HEAL)
+			continue;
+		ARRAY_EACH(action, steps->actions, steps->nactions - nrepairs)
+			if (action != &steps->actions[i])
+				vec_push(&fewer, *action);
+		if (!does_as_well(x, service, way, &fewer))
+			continue;
+		if (nrepairs)
+			vec_push(&fewer, steps->actions[steps->nactions - 1]);
+		*steps = (struct step){ARENA_COPY(arena, &fewer), (uint32_t)fewer.len};
+	}
+	way->advice.steps = steps;
+}
+
 static void try_comebacks(struct comeback_search *x)
 {
 	CLEANUP(vec_release) place_list marked = {0};
@@ -309,6 +360,9 @@ static void try_comebacks(struct comeback_search *x)
 	if (last.nactions < all.len)
 		last = try_alternative(x, all.at, all.len, true);
 	try_starts(x, last);
+	for (uint32_t v = 0; v < x->m->nservices; v++)
+		VEC_EACH(way, &x->ways->comebacks[v])
+			trim_comeback(x, v, way);
 }
 
 /* Returns `needs_repair`, for the caller to free. Only cycles take more than two passes. */

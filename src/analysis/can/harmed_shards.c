@@ -91,10 +91,8 @@ static void add_harm_of_partition(const struct maintenance *x, const struct stat
                                   struct harmed_shard *h)
 {
 	const uint32_t service = model_service_of(x->m, h->shard);
-	const bool accepts_split = service_accepted_loss(x->m, service) == DURATION_NONE;
 
-	if (h->flags & SHARD_SPLIT && !accepts_split &&
-	    protection_covers_target(x->q->only, TARGET_DATA))
+	if (h->flags & SHARD_SPLIT && protection_covers_target(x->q->only, TARGET_DATA))
 		h->harm = MAX(h->harm, (enum shard_harm)HARM_RECENT_WRITES);
 	if (may_stop(x->m, service) || !protection_covers_target(x->q->only, TARGET_WRITES) ||
 	    !shard_becomes_cut_off(x->settled, after, h->shard))

@@ -85,6 +85,7 @@ static struct client_route route_to_nearest(struct client_routes *r, const struc
 		chosen = i;
 	}
 	best.may_be_stale = chosen != NO_PEER && reads_any_copy(&sc) && can_lag(&a, chosen);
+	best.may_be_stale |= q.kind == REQUEST_READ && why->outcome.reads == AVAILABLE_STALE;
 	return best;
 }
 

@@ -8,6 +8,7 @@
 #include "analysis/latency/client_latency.h"
 #include "analysis/revive/outage_span.h"
 #include "analysis/traffic/traffic.h"
+#include "analysis/whatif/outcome_table.h"
 #include "base/table.h"
 #include "engine/evaluate.h"
 
@@ -83,10 +84,18 @@ static uint32_t rate_writers(const struct state *s, uint32_t shard)
 	return o->writes == AVAILABLE_NO ? WRITERS_NONE : WRITERS_ONE;
 }
 
-static unsigned choose_running(const struct summary *sum)
+static bool has_cut_off_shard(const struct state *s, const struct service *sv)
+{
+	for (uint32_t i = 0; i < sv->nshards; i++)
+		if (shard_is_cut_off(s, sv->first_shard + i))
+			return true;
+	return false;
+}
+
+static unsigned choose_running(const struct state *s, uint32_t service, const struct summary *sum)
 {
 	if (!(sum->flags & (STOP_FLAGS | SHARD_SOME_CLIENTS)))
-		return RUNS_FULLY;
+		return has_cut_off_shard(s, service_of(s, service)) ? RUNS_PARTLY : RUNS_FULLY;
 	if (sum->writes[AVAILABLE_NO] == sum->shards && sum->reads[AVAILABLE_NO] == sum->shards)
 		return RUNS_NOT;
 	return RUNS_PARTLY;
@@ -204,7 +213,8 @@ struct expected_answer expect_answer(const struct state *s, uint32_t service,
 
 	state_service_summary(s, service, &sum);
 	switch (question.topic) {
-	case TOPIC_RUNS: return expect_choice(choose_running(&sum));
+	case TOPIC_RUNS:
+		return expect_choice(choose_running(s, service, &sum));
 	case TOPIC_DATA: return expect_choice(scale_label(&loss_scale, sum.flags));
 	case TOPIC_SPARE: return expect_choice(rate_shards(s, service, rate_spare));
 	case TOPIC_SIDES: return expect_choice(rate_shards(s, service, rate_writers));

@@ -296,6 +296,24 @@ static void list_losses_of_shard(struct reason_list *list, const struct shard_pa
 		list_losses_of_kind(list, past, true, MAX_PERMANENT_LOSSES);
 }
 
+void reasons_shorten_losses(struct reason_list *list)
+{
+	static const struct {
+		enum reason_kind full, brief;
+	} forms[] = {
+		{REASON_UNRECEIVED_WRITES, REASON_NOT_COPIED_YET},
+		{REASON_LAGGING_WRITES, REASON_NOT_COPIED_YET},
+		{REASON_UNFLUSHED_WRITES, REASON_NOT_FLUSHED_YET},
+		{REASON_WRITES_SINCE_BACKUP, REASON_JUST_A_BACKUP},
+		{REASON_DATA_OFFLINE, REASON_NO_COPY_UP},
+	};
+
+	VEC_EACH(reason, &list->all)
+		ARRAY_EACH(form, forms, COUNT_OF(forms))
+			if (reason->kind == form->full)
+				reason->kind = form->brief;
+}
+
 void reasons_for_missing_data(struct reason_list *list, const shard_pasts *pasts,
                               const struct outcome_line *line)
 {

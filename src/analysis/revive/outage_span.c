@@ -55,6 +55,16 @@ static void set_objectives(struct outage_span *span, const struct service *sv, u
 	span->rto = objective_at_level(sv, level, false);
 }
 
+static bool loses_only_by_lag(const struct state *s, const struct service *sv)
+{
+	const unsigned recent = LOST_BY_LAG | LOST_BY_UNLIMITED_LAG | LOST_BY_CRASH;
+	unsigned causes = 0;
+
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++)
+		causes |= state_outcome(s, shard)->loss.causes;
+	return causes && !(causes & ~recent);
+}
+
 static struct outage_span span_after_last_step(const struct state *s, uint32_t service)
 {
 	const struct model *m = engine_model(state_engine(s));
@@ -66,6 +76,8 @@ static struct outage_span span_after_last_step(const struct state *s, uint32_t s
 	                           .lost = sum.rpo,
 	                           .down = sum.rto,
 	                           .loses_all = sum.data[DATA_LOST] == sum.shards,
+	                           .loses_only_recent = sum.rpo == DURATION_NONE &&
+	                                                loses_only_by_lag(s, &m->services[service]),
 	                           .has_ended = !sum.writes[AVAILABLE_NO]};
 	uint32_t slowest = sv->first_shard;
 

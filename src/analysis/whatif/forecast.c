@@ -342,6 +342,14 @@ void forecast_steps(struct forecast *f, const struct step *steps, size_t n)
 	table_release(&f->work->index);
 }
 
+static bool has_stopped_shards(const struct state *s, uint32_t service)
+{
+	struct summary sum;
+
+	state_service_summary(s, service, &sum);
+	return sum.stopped > 0;
+}
+
 struct impacted_services forecast_count_services(const struct forecast *f)
 {
 	const struct model *m = f->work->now.model;
@@ -358,6 +366,8 @@ struct impacted_services forecast_count_services(const struct forecast *f)
 
 		forecast_total_add(&totals.all, impacts, 1);
 		totals.all.partly_offline += is_partly_offline(impacts, f->services[service].then.missing);
+		if (impacts >> IMPACT_STOP & 1 && has_stopped_shards(f->work->now.state, service))
+			totals.all.partly_stopped++;
 		if (!service_has_one_replica(m, service))
 			forecast_total_add(&totals.replicated, impacts, 1);
 	}

@@ -8,7 +8,8 @@
 static struct loss_group *find_or_add_group(loss_groups *groups, struct missing_data missing)
 {
 	VEC_EACH(group, groups)
-		if (missing_data_compare(group->missing, missing) == 0)
+		if (missing_data_compare(group->missing, missing) == 0 &&
+		    group->missing.whole_shard == missing.whole_shard)
 			return group;
 	vec_push(groups, (struct loss_group){.missing = missing});
 	return &groups->at[groups->len - 1];

@@ -244,6 +244,7 @@ static void complete_table(struct outcome_table *t, const struct outcome_source 
 void outcome_table_init(struct outcome_table *t, const struct outcome_source *source)
 {
 	begin_table(t, source->state);
+	t->only = source->only;
 	fill_replica_table(t);
 	t->line_of_row = merge_rows(t);
 	count_shards(t, source, t->line_of_row);

@@ -25,6 +25,7 @@ struct known_snapshot {
 };
 
 struct table_filler {
+	uint32_t nharmed; /* shards so far that have stopped or miss data */
 	VEC(struct known_snapshot) snapshots;
 	struct table snapshot_index, row_index;
 	uint32_t *snapshot_of;    /* [nshards] */
@@ -191,6 +192,9 @@ static uint32_t find_row(struct replica_table *t, uint32_t shard, const struct k
 
 	if (is_mixed)
 		key = hash_mix(~verdict) + p.is_crowded;
+	else if (k->snapshot.flags & (STOP_FLAGS | LOSS_FLAGS) &&
+	         f->nharmed++ < t->source.most_harmed_apart)
+		key = hash_mix(key + shard);
 	uint32_t at = table_find_or_add(&f->row_index, key, nrows);
 	if (at < nrows) {
 		t->rows.at[at].is_mixed |= is_mixed;

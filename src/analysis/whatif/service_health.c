@@ -15,8 +15,15 @@ struct service_health service_health_of_equal_shards(shard_flags flags, uint32_t
 		.worst = health_of(flags),
 		.requests = health_of_requests(flags),
 		.data = health_of_data(flags),
-		.nshards = nshards, .nworst = nshards, .nrequests = nshards, .ndata = nshards,
+		.nshards = nshards,
+		.nworst = nshards,
+		.nrequests = nshards,
+		.ndata = nshards,
 		.stopped = flags & STOP_FLAGS ? nshards : 0,
+		.read_only = health_of_requests(flags) == HEALTH_READ_ONLY ||
+	                         health_of_requests(flags) == HEALTH_STALE_READS ?
+	                     nshards :
+	                     0,
 		.flags = flags,
 		.waits_for = NO_SERVICE,
 	};
@@ -41,6 +48,7 @@ void service_health_merge(struct service_health *sum, const struct service_healt
 	keep_worst(&sum->data, &sum->ndata, part->data, part->ndata);
 	sum->nshards += part->nshards;
 	sum->stopped += part->stopped;
+	sum->read_only += part->read_only;
 	sum->flags |= part->flags;
 	sum->pause = duration_max(sum->pause, part->pause);
 	missing_data_merge(&sum->missing, part->missing);
@@ -99,22 +107,11 @@ static uint32_t count_with_waiting(const struct state *s, const struct service *
 	return waits_for;
 }
 
-static bool has_isolated_place(const struct state *s)
-{
-	size_t n;
-	const struct cut *cuts = state_cuts(s, &n);
-
-	ARRAY_EACH(cut, cuts, n)
-		if (cut->other == NO_PLACE)
-			return true;
-	return false;
-}
-
 static uint32_t count_cut_off(const struct state *s, const struct service *sv)
 {
 	uint32_t n = 0;
 
-	if (!has_isolated_place(s))
+	if (!state_partitioned(s))
 		return 0;
 	for (uint32_t i = 0; i < sv->nshards; i++)
 		n += shard_is_cut_off(s, sv->first_shard + i);

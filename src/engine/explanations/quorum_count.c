@@ -19,7 +19,7 @@ static void keep_tighter(struct quorum_count *tightest, struct quorum_count c)
 		*tightest = c;
 }
 
-/* Returns the level of all replicas of the shard, or 0 if they have several, or aren't known. */
+/* Returns the level of all replicas of the shard, or 0 unless each is a domain of its own there. */
 static uint8_t level_of_fragments(const struct shard_why *w)
 {
 	const struct model *m = w->model;
@@ -27,9 +27,13 @@ static uint8_t level_of_fragments(const struct shard_why *w)
 
 	if (shard_copies(m, w->shard) < shard_size(m, w->shard))
 		return 0;
-	ARRAY_EACH(d, places, shard_size(m, w->shard))
+	ARRAY_EACH(d, places, shard_size(m, w->shard)) {
 		if (m->domains[*d].level != m->domains[*places].level)
 			return 0;
+		ARRAY_EACH(earlier, places, (size_t)(d - places))
+			if (*earlier == *d)
+				return 0;
+	}
 	return m->domains[*places].level;
 }
 

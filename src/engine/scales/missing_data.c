@@ -25,25 +25,40 @@ struct missing_data missing_data_of(const struct outcome *o)
 	return (struct missing_data){
 		.flags = flags,
 		.whole = whole,
+		.whole_shard = whole,
 		.lost = flags & SHARD_WRITES_LOST ? o->loss.final_rpo : 0,
 		.at_risk = flags & SHARD_WRITES_AT_RISK ? o->loss.rpo : 0,
 	};
+}
+
+struct missing_data missing_data_in_shards(struct missing_data missing, uint32_t n, uint32_t of)
+{
+	if (n && n == of) {
+		missing.whole |= missing.whole_shard;
+	} else if (n < of && missing.whole_shard) {
+		missing.shards = n;
+		missing.of_shards = of;
+	}
+	return missing;
 }
 
 void missing_data_merge(struct missing_data *sum, struct missing_data more)
 {
 	sum->flags |= more.flags;
 	sum->whole |= more.whole;
+	sum->whole_shard |= more.whole_shard;
 	sum->lost = duration_max(sum->lost, more.lost);
 	sum->at_risk = duration_max(sum->at_risk, more.at_risk);
 }
 
+static shard_flags worst_missing_copy(struct missing_data missing)
+{
+	return missing.flags & SHARD_DATA_LOST ? SHARD_DATA_LOST : SHARD_DATA_OFFLINE;
+}
+
 shard_flags missing_data_part_flag(struct missing_data missing)
 {
-	const shard_flags worst = missing.flags & SHARD_DATA_LOST ? SHARD_DATA_LOST :
-	                                                            SHARD_DATA_OFFLINE;
-
-	return missing.flags & worst & ~missing.whole ? SHARD_PART_REMAINS : 0;
+	return missing.flags & worst_missing_copy(missing) & ~missing.whole ? SHARD_PART_REMAINS : 0;
 }
 
 /* ---- amounts ---- */
@@ -56,11 +71,14 @@ struct data_amount missing_data_amount(struct missing_data missing, shard_flags 
 
 	if (!flags)
 		return (struct data_amount){.kind = AMOUNT_NOTHING};
+	if (flags & worst_missing_copy(missing) & missing.whole_shard && !(flags & missing.whole))
+		return (struct data_amount){
+			.kind = AMOUNT_PART, .shards = missing.shards, .of_shards = missing.of_shards};
 	if (flags & NO_COPY_FLAGS)
 		return (struct data_amount){.kind = flags & missing.whole ? AMOUNT_ALL : AMOUNT_PART};
 	if (limit == DURATION_NONE)
 		return (struct data_amount){.kind = AMOUNT_WRITES};
-	return (struct data_amount){AMOUNT_LIMITED, limit};
+	return (struct data_amount){AMOUNT_LIMITED, .limit = limit};
 }
 
 int data_amount_compare(struct data_amount a, struct data_amount b)

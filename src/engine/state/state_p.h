@@ -307,11 +307,15 @@ void marks_start(struct state *s);
 void marks_copy(struct state *to, const struct state *from);
 /* Replaces the mark of a place. It has no effect on `gone` until marks_update_gone(). */
 void marks_set(struct state *s, place_id p, enum mark mark, bool is_last);
-/* Returns whether `p` is the one of a pair that went last, whose mark counts for what both supply. */
+/*
+ * Returns whether `p` is the one of a pair that went last, whose mark counts for what both supply.
+ */
 bool marks_is_last(const struct state *s, place_id p);
 /* Returns the mark of the domains that `p` and its partner both supply. */
 enum mark marks_of_pair(const struct state *s, place_id p);
-/* Returns the length of state.mark: the marks of all places, then marks_is_last() of shared ones. */
+/*
+ * Returns the length of state.mark: the marks of all places, then marks_is_last() of shared ones.
+ */
 static inline size_t marks_size(const struct model *m)
 {
 	return m->ndomains + 2ul * m->nshared;

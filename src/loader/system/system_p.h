@@ -86,7 +86,8 @@ struct parameter {
 	/* for built-in systems: description, from the comment in its line */
 	const char *about;
 	struct scalar value; /* the value set by the service, or the default */
-	const char *found;    /* "a list" or "a mapping" that the service sets instead of text, or NULL */
+	/* "a list" or "a mapping" that the service sets instead of text, or NULL */
+	const char *found;
 	const struct yaml_node *tree; /* that list or mapping, if it can have settings of a product */
 	const struct yaml_node *unread; /* the same, if it is no product's, and not read as a field */
 	bool is_set;          /* the service sets it */
@@ -947,7 +948,9 @@ void list_unmodeled_once(struct service_draft *draft, const struct parameter *p)
 void suspect_leftover_settings(struct loader *l);
 /* Notes the settings of a known product with `like`, whose values can contradict that pattern. */
 void keep_values_of_known_product(struct loader *l, const struct service_draft *draft);
-/* Makes doubts of the default `lag`, `every` and `m` of services whose unread settings may differ. */
+/*
+ * Makes doubts of the default `lag`, `every` and `m` of services whose unread settings may differ.
+ */
 void doubt_defaults_beside_leftovers(struct loader *l);
 
 /* ---- ambiguous_setup.c ---- */

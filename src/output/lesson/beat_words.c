@@ -48,7 +48,7 @@ enum tone sb_add_beat_result(struct strbuf *sb, const struct write_beats *b, enu
 	if (beat == BEAT_DECIDE)
 		return add_decision(sb, b);
 	if (!b->proposed) {
-		sb_add(sb, "nobody takes it");
+		sb_add(sb, "not taken");
 		return TONE_BAD;
 	}
 	if (beat == BEAT_PROPOSE) {

@@ -77,7 +77,7 @@ enum tone sb_add_write_news(struct strbuf *sb, const struct model *m, const stru
 	if (add_missing(sb, m, sl, WRITE_OFFLINE, is_brief ? NULL : "only on"))
 		return TONE_WARNING;
 	if (sl->has_unseen_loss && sl->nsides == 1) {
-		sb_add(sb, is_brief ? "none of these writes" : "at worst; none of these writes");
+		sb_add(sb, is_brief ? "at worst; none here" : "at worst; this run lost none");
 		return TONE_FAINT;
 	}
 	if (!sl->slide_has_write && sl->accepts_writes &&

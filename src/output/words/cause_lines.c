@@ -32,6 +32,26 @@ static void explain_decisive(struct document *doc, const struct outcome_table *t
 		add_risk_with_other_leader(doc, &line->now->outcome);
 }
 
+/* Names all shards that have stopped, and examples of others. Lost data has its own line. */
+static void add_shards_of_line(struct document *doc, const struct outcome_table *t,
+                               const struct outcome_line *line)
+{
+	enum { HEALTHY_EXAMPLES = 3 };
+	const struct service *sv = &t->model->services[line->service];
+	CLEANUP(vec_release) VEC(uint32_t) shards = {0};
+
+	if (line->nshards == 1 || line->nshards == sv->nshards)
+		return;
+	for (uint32_t shard = line->examples[0]; shard < sv->first_shard + sv->nshards; shard++)
+		if (outcome_line_has(t, line, shard))
+			vec_push(&shards, shard);
+	const size_t most = line->flags & STOP_FLAGS && !(line->flags & LOSS_FLAGS) ? shards.len :
+	                                                                              HEALTHY_EXAMPLES;
+
+	document_line(doc, LABEL_WHY, "these are %s",
+	              document_list(doc, shards.at, shards.len, most, sb_add_name_of_shard));
+}
+
 static void explain_fully(struct document *doc, const struct outcome_table *t,
                           const struct outcome_line *line, const void *context)
 {
@@ -41,10 +61,7 @@ static void explain_fully(struct document *doc, const struct outcome_table *t,
 	struct shard_why w = state_explain_shard(t->state, line->examples[0]);
 	CLEANUP(reasons_release) struct reason_list reasons = {.why = &w};
 
-	if (line->nshards > 1 && line->nshards < t->model->services[line->service].nshards)
-		document_line(doc, LABEL_WHY, "these are %s",
-		              document_list(doc, line->examples, line->nshards, LINE_EXAMPLES,
-		                            sb_add_name_of_shard));
+	add_shards_of_line(doc, t, line);
 	reasons_for_outcome(&reasons);
 	reasons_for_start_circle(&reasons, t->state);
 	reasons_for_missing_data(&reasons, context, line);
@@ -59,6 +76,28 @@ void document_add_causes(struct document *doc, const struct outcome_table *t, en
 	shard_pasts_of_losses(t, &pasts);
 	document_explain_lines(doc, t, detail == DETAIL_ALL ? explain_fully : explain_decisive, &pasts,
 	                       detail);
+}
+
+static void explain_loss(struct document *doc, const struct outcome_table *t,
+                         const struct outcome_line *line, const void *pasts)
+{
+	if (!(line->flags & LOSS_FLAGS))
+		return;
+	CLEANUP(shard_why_release)
+	struct shard_why why = state_explain_shard(t->state, *line->examples);
+	CLEANUP(reasons_release) struct reason_list reasons = {.why = &why};
+
+	reasons_for_missing_data(&reasons, pasts, line);
+	reasons_shorten_losses(&reasons);
+	document_add_reasons(doc, &reasons);
+}
+
+void document_add_causes_of_losses(struct document *doc, const struct outcome_table *t)
+{
+	CLEANUP(shard_pasts_release) shard_pasts pasts = {0};
+
+	shard_pasts_of_losses(t, &pasts);
+	document_explain_lines(doc, t, explain_loss, &pasts, DETAIL_DECISIVE);
 }
 
 void document_add_causes_of_stops(struct document *doc, const struct outcome_table *t)

@@ -235,12 +235,20 @@ void sb_add_as_forecast(struct strbuf *sb, const char *phrase)
 
 /* ---- a service ---- */
 
+static struct missing_data missing_with_shards(const struct service_health *c)
+{
+	return c->worst == c->data ? missing_data_in_shards(c->missing, c->nworst, c->nshards) :
+	                             c->missing;
+}
+
 static void add_word(struct strbuf *sb, const struct model *m, const struct service_health *of,
                      enum health c, enum mood mood, enum limit_style limit_style)
 {
-	const struct health_details details = {
-		.pause = of->pause, .missing = of->missing, .slower = of->slower,
-		.waits_for = of->waits_for, .limit_style = limit_style};
+	const struct health_details details = {.pause = of->pause,
+	                                       .missing = missing_with_shards(of),
+	                                       .slower = of->slower,
+	                                       .waits_for = of->waits_for,
+	                                       .limit_style = limit_style};
 
 	if (mood == MOOD_IS)
 		sb_add_health(sb, m, c, &details);
@@ -268,9 +276,11 @@ static void add_shards_with_worst(struct fitted_list *list, const struct service
 	sb_add_phrase(&unit, NULL, " {text %s}", unit_word(sv, true));
 	if (more)
 		sb_addf(&others, ", %u more %s", more, more == 1 ? "stops" : "stop");
-	add_item(list, &part);
-	if (text_cells(sb_text(&unit)) + text_cells(sb_text(&others)) <= list->cells)
-		add_item(list, &unit);
+	if (!missing_with_shards(c).shards) { /* otherwise, the word has the count */
+		add_item(list, &part);
+		if (text_cells(sb_text(&unit)) + text_cells(sb_text(&others)) <= list->cells)
+			add_item(list, &unit);
+	}
 	add_item(list, &others);
 }
 

@@ -2,8 +2,10 @@
 #include "output/words/vocabulary.h"
 
 #include "base/mem.h"
+#include "engine/state.h"
 #include "model/service.h"
 #include "output/words/phrases.h"
+#include "output/words/unit_words.h"
 
 struct predicate { const char *one, *many, *would; };
 
@@ -167,12 +169,66 @@ static void choose_losses(const shard_flags *own, uint32_t nown, struct clauses 
 			ret->at[ret->len++] = *clause;
 }
 
+/* ---- services of which only some shards are harmed ---- */
+
+/* Returns how many shards of a service a clause is about, or 0 if that is all or unknown. */
+static uint32_t count_some_shards(const struct state *s, uint32_t service,
+                                  const struct clause *clause)
+{
+	struct summary sum;
+	uint32_t n = 0;
+
+	state_service_summary(s, service, &sum);
+	if (clause->counted == STOP_FLAGS)
+		n = sum.stopped;
+	else if (clause->counted & sum.missing.whole_shard)
+		n = sum.by_health[health_of(clause->counted)];
+	return n < sum.shards ? n : 0;
+}
+
+static uint32_t count_partly_stopped(const struct state *s, const struct clause *clause)
+{
+	const uint32_t nown = model_count_own_services(engine_model(state_engine(s)));
+	uint32_t n = 0;
+
+	for (uint32_t service = 0; service < nown && clause->counted == STOP_FLAGS; service++)
+		n += count_some_shards(s, service, clause) > 0;
+	return n;
+}
+
+/*
+ * Adds "stops in 2 of 3 shards", "stop (2 partly)", or else the plain predicate. `s` can be NULL.
+ */
+static void add_verb_with_shards(struct strbuf *sb, const struct state *s,
+                                 const struct clause *clause, struct service_count count,
+                                 enum mood mood)
+{
+	const uint32_t nshards = s && count.n == 1 ? count_some_shards(s, count.first, clause) : 0;
+
+	if (nshards) {
+		const struct service *sv = &engine_model(state_engine(s))->services[count.first];
+		const char *of_data = clause->counted == SHARD_DATA_LOST ? "loses" : "may lose";
+
+		sb_add_phrase(sb, NULL, "%s %u of %u {text %s}",
+		              clause->counted == STOP_FLAGS ? "stops in" : of_data, nshards, sv->nshards,
+		              unit_word(sv, true));
+		return;
+	}
+	const uint32_t partly = s ? count_partly_stopped(s, clause) : 0;
+
+	sb_add(sb, conjugate(clause->predicate, count.n, mood));
+	if (partly == count.n && partly)
+		sb_add(sb, " partly");
+	else if (partly)
+		sb_addf(sb, " (%u partly)", partly);
+}
+
+/* ---- the sentence ---- */
+
 /* Adds ", 2 lose writes", ", cache loses data", or for the same service " and loses data". */
 static void add_further_count(struct strbuf *sb, const struct model *m, struct service_count count,
-                              struct service_count previous, const struct predicate *predicate,
-                              enum mood mood)
+                              struct service_count previous, const char *verb)
 {
-	const char *verb = conjugate(predicate, count.n, mood);
 	const bool repeats_would = !strncmp(verb, "would ", strlen("would "));
 
 	if (count.n > 1)
@@ -183,8 +239,8 @@ static void add_further_count(struct strbuf *sb, const struct model *m, struct s
 		sb_add_phrase(sb, m, ", {service %u} %s", count.first, verb);
 }
 
-void sb_add_overall(struct strbuf *sb, const struct model *m, const shard_flags *flags,
-                    enum mood mood)
+static void add_overall(struct strbuf *sb, const struct model *m, const shard_flags *flags,
+                        enum mood mood, const struct state *s)
 {
 	const uint32_t nown = model_count_own_services(m), quorum = find_stopped_quorum(m, flags);
 	CLEANUP(free_pointer) shard_flags *own = xcalloc(m->nservices + 1ul, sizeof(*own));
@@ -211,14 +267,27 @@ void sb_add_overall(struct strbuf *sb, const struct model *m, const shard_flags 
 	}
 	VEC_EACH(clause, &clauses) {
 		struct service_count count = count_services(own, nown, clause);
+		CLEANUP(sb_release) struct strbuf verb = {0};
 
+		add_verb_with_shards(&verb, s, clause, count, mood);
 		if (previous.n) {
-			add_further_count(sb, m, count, previous, clause->predicate, mood);
+			add_further_count(sb, m, count, previous, sb_text(&verb));
 		} else {
 			count.of = mood == MOOD_IS ? nown : 0;
 			add_counted_services(sb, m, count);
-			sb_addf(sb, " %s", conjugate(clause->predicate, count.n, mood));
+			sb_addf(sb, " %s", sb_text(&verb));
 		}
 		previous = count;
 	}
+}
+
+void sb_add_overall(struct strbuf *sb, const struct model *m, const shard_flags *flags,
+                    enum mood mood)
+{
+	add_overall(sb, m, flags, mood, NULL);
+}
+
+void sb_add_overall_of_state(struct strbuf *sb, const struct state *s, const shard_flags *flags)
+{
+	add_overall(sb, engine_model(state_engine(s)), flags, MOOD_IS, s);
 }

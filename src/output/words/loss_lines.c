@@ -22,7 +22,8 @@ void document_add_loss_groups(struct document *doc, const loss_groups *groups)
 {
 	VEC_EACH(group, groups) {
 		document_line(doc, LABEL_DATA, "%s",
-		              TEXT(&doc->arena, sb_add_missing_data, group->missing, MOOD_IS));
+		              TEXT(&doc->arena, sb_add_missing_data, missing_data_per_shard(group->missing),
+		                   MOOD_IS));
 		document_subject(doc, "%s", name_group(doc, group));
 	}
 }

@@ -246,7 +246,7 @@ static void add_data_cell(struct document *doc, const struct outcome_line *line,
 	CLEANUP(sb_release) struct strbuf text = {0};
 
 	if (tense == TENSE_WOULD && line->now->missing.flags && !line->now->is_stateless)
-		sb_add_missing_data(&text, line->now->missing, MOOD_WOULD);
+		sb_add_missing_data(&text, missing_data_per_shard(line->now->missing), MOOD_WOULD);
 	else
 		sb_add_data(&text, line->now);
 	document_cell(doc, tone_in_tense(health_of_data(line->now->flags), tense), "%s",

@@ -1,4 +1,5 @@
 /* outcome_text - all rows and labeled lines about a state */
+#include "output/words/lost_data.h"
 #include "output/words/outcome_text.h"
 
 void document_add_state_lines(struct document *doc, const struct outcome_table *t,
@@ -14,5 +15,6 @@ void document_add_state(struct document *doc, const struct outcome_table *t,
                         const struct ways_out *ways, enum detail detail)
 {
 	document_add_outcome_rows(doc, t, TENSE_NOW, detail);
+	document_add_lost_data(doc, t, detail);
 	document_add_state_lines(doc, t, ways, detail);
 }

@@ -222,7 +222,7 @@ static void add_future_row(struct document *doc, const struct outcome_line *line
 	sb_add_future_health(&then, doc->model, health_of_requests(line->flags), &details);
 	if (line->flags & DATA_FLAGS) {
 		sb_add(&then, ", ");
-		sb_add_missing_data(&then, line->now->missing, MOOD_WOULD);
+		sb_add_missing_data(&then, missing_data_per_shard(line->now->missing), MOOD_WOULD);
 	}
 	document_row(doc)->service = line->service + 1;
 	document_cell(doc, TONE_STRONG, "%s", name_of_problem(doc, line));

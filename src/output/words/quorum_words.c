@@ -119,5 +119,5 @@ void sb_add_data(struct strbuf *sb, const struct shard_snapshot *now)
 	if (now->is_stateless)
 		sb_add(sb, "-");
 	else
-		sb_add_data_health(sb, now->missing);
+		sb_add_data_health(sb, missing_data_per_shard(now->missing));
 }

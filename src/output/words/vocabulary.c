@@ -90,6 +90,10 @@ void sb_add_data_amount(struct strbuf *sb, struct data_amount amount, enum limit
 
 	if (amount.limit)
 		sb_add_phrase(sb, NULL, "%s{exact %jd}", limits[style], amount.limit);
+	else if (amount.shards && style == LIMIT_OMITTED)
+		sb_add_phrase(sb, NULL, "{count %u} [shard|shards]", amount.shards);
+	else if (amount.shards)
+		sb_addf(sb, "%u of %u shards", amount.shards, amount.of_shards);
 	else
 		sb_add(sb, amounts[amount.kind]);
 }
@@ -225,6 +229,8 @@ static void add_predicate(struct strbuf *sb, shard_flags loss, struct data_amoun
 	sb_add(sb, loss & PERMANENT_LOSS_FLAGS ? "loses " : "may lose ");
 	if (amount.limit)
 		sb_add_phrase(sb, NULL, "up to {exact %jd} of writes", amount.limit);
+	else if (amount.shards)
+		sb_add_data_amount(sb, amount, LIMIT_IN_WORDS);
 	else
 		sb_add(sb, amounts[amount.kind]);
 }

@@ -63,7 +63,9 @@ static void add_loss_cell(struct document *doc, const struct loss_group *group)
 	const char *prefix = "may lose writes*: ";
 
 	if (group->missing.flags)
-		prefix = document_text(doc, "%s: ", TEXT(&doc->arena, sb_add_data_health, group->missing));
+		prefix = document_text(
+			doc,
+			"%s: ", TEXT(&doc->arena, sb_add_data_health, missing_data_per_shard(group->missing)));
 	document_cell(doc, tone_of_missing_data(group->missing), "%s",
 	              fit_broken(doc, prefix, &services, group->nshards, LOSS_W));
 }

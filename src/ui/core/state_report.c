@@ -98,7 +98,7 @@ static void pack_report(struct strbuf *sb, const struct ui *ui)
 	CLEANUP(vec_release) service_losses losses = {0};
 
 	make_outcome_table(&t, ui, ui->state, &doc);
-	list_losses(&t, NULL, &losses);
+	service_losses_of_table(&t, NULL, &losses);
 	document_add_problems(&doc, &t);
 	promote_reasons_to_wait(&doc, &t);
 	add_key_to_unseal(&doc, ui, &t);
@@ -117,6 +117,11 @@ static void pack_report(struct strbuf *sb, const struct ui *ui)
 	document_add_root_causes(&doc, &t);
 	pack_document(sb, &doc);
 	document_release(&doc);
+	document_add_causes_of_losses(&doc, &t);
+	if (losses.len == 1 && doc.lines.len == 1) /* the line above it in the pane has the subject */
+		document_remove_subjects(&doc);
+	pack_document(sb, &doc);
+	document_release(&doc);
 	document_add_data_conditions(&doc, ui->state);
 	pack_document(sb, &doc);
 }
@@ -132,6 +137,7 @@ static void unpack_report(struct ui *ui, const char *bytes)
 	r->losses = take_losses(&bytes, verdict.nlosses);
 	bytes = unpack_document(bytes, &r->answer);
 	bytes = unpack_document(bytes, &r->stops);
+	bytes = unpack_document(bytes, &r->loss_causes);
 	unpack_document(bytes, &r->conditions);
 	r->worst = verdict.worst;
 	r->is_uncertain = verdict.is_uncertain;
@@ -167,6 +173,7 @@ void state_report_release(struct ui *ui)
 	background_query_end(&ui->report.query);
 	document_release(&ui->report.answer);
 	document_release(&ui->report.stops);
+	document_release(&ui->report.loss_causes);
 	document_release(&ui->report.ways_out);
 	document_release(&ui->report.comebacks);
 	document_release(&ui->report.conditions);

@@ -5,7 +5,7 @@
 #include "analysis/whatif/outcome_table.h"
 #include "output/document/document.h"
 #include "ui/core/background_query_p.h"
-#include "ui/core/service_losses_p.h"
+#include "ui/core/packed_losses_p.h"
 
 struct state_report {
 	uint64_t version;  /* state_version() that the report is for, plus 1 */
@@ -16,6 +16,7 @@ struct state_report {
 	bool *uncertain;        /* [nservices] something unknown decides its result */
 	service_losses losses;  /* the worst first, and then in the order of the file */
 	struct document answer; /* see output/words/problem_table.h */
+	struct document loss_causes;
 	struct document stops;  /* see document_add_root_causes() */
 	struct document ways_out; /* found after the first frame, and not for very many shards */
 	struct document comebacks; /* those of them that bring something back */

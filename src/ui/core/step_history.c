@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "model/scenario.h"
+#include "output/words/vocabulary.h"
 
 struct history_step *step_history_step(const struct ui *ui, uint32_t at)
 {
@@ -235,8 +236,19 @@ void step_history_drop(struct ui *ui, uint32_t from)
 
 static void complete_result(const struct ui *ui, struct step_result *result, const struct state *s)
 {
-	result->by_health = xcalloc(ui->m->nservices + 1ul, sizeof(*result->by_health));
-	service_health_find_all(s, ui->current.loads, MOMENT_OF_STEP, result->by_health);
+	CLEANUP(free_pointer)
+	struct service_health *all = xcalloc(ui->m->nservices + 1ul, sizeof(*all));
+	CLEANUP(free_pointer) shard_flags *flags = xcalloc(ui->m->nservices + 1ul, sizeof(*flags));
+	CLEANUP(sb_release) struct strbuf headline = {0};
+
+	service_health_find_all(s, ui->current.loads, MOMENT_OF_STEP, all);
+	for (uint32_t service = 0; service < ui->m->nservices; service++) {
+		flags[service] = all[service].flags | missing_data_part_flag(all[service].missing);
+		if (!service_is_part(&ui->m->services[service]))
+			result->worst = health_worse(result->worst, all[service].worst);
+	}
+	sb_add_overall_of_state(&headline, s, flags);
+	result->headline = xstrdup(sb_text(&headline));
 }
 
 /* Processes at least one step, even if it exceeds the budget. */
@@ -248,7 +260,7 @@ bool step_history_work(struct ui *ui, uint32_t *budget)
 		struct history_step *step = step_history_step(ui, i);
 		size_t touched;
 
-		if (step->result.by_health || step->dropped)
+		if (step->result.headline || step->dropped)
 			continue;
 		if (!*budget || must_wait(ui, ui->m->nshards, *budget))
 			return true;
@@ -434,7 +446,7 @@ void step_history_release(struct ui *ui)
 	struct step_history *st = &ui->history;
 
 	VEC_EACH(s, &st->all)
-		free_all(s->step.actions, s->result.by_health);
+		free_all(s->step.actions, s->result.headline);
 	history_cursor_release(&st->result_cursor);
 	free_all(st->all.at, st->line.at);
 }

@@ -17,8 +17,8 @@ struct history_cursor { struct state *state; uint32_t at; };
 /* The root of the tree: the state before any step. Also stands for "no step". */
 #define START 0u
 struct step_result {
-	/* [nservices] after the step; NULL until step_history_work has found them */
-	struct service_health *by_health;
+	char *headline; /* NULL until step_history_work() has found it */
+	enum health worst;
 };
 struct history_step {
 	struct step step; /* owned; START has no actions */

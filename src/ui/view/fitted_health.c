@@ -156,6 +156,48 @@ static void add_part(struct strbuf *sb, uint32_t n, uint32_t of, enum part_form 
 		sb_addf(sb, form == PART_IN_WORDS ? " in %u of %u" : " %u/%u", n, of);
 }
 
+/* Adds "1 DOWN, 2 READ-ONLY", or "STOPS 3/4", for shards that have stopped in different ways. */
+static void add_mixed_stops(struct strbuf *sb, const struct service_health *c, enum part_form form,
+                            enum mood mood)
+{
+	const bool are_others_read_only = c->requests == HEALTH_DOWN &&
+	                                  c->nrequests + c->read_only == c->stopped;
+
+	if (form == PART_IN_WORDS && are_others_read_only) {
+		sb_addf(sb, "%u ", c->nrequests);
+		sb_add_brief_health(sb, HEALTH_DOWN, mood);
+		sb_addf(sb, ", %u ", c->read_only);
+		sb_add_brief_health(sb, HEALTH_READ_ONLY, mood);
+		return;
+	}
+	sb_add(sb, mood == MOOD_IS ? "STOPS" : "stops");
+	add_part(sb, c->stopped, c->nshards, form);
+}
+
+/* Returns whether the state is one that counts its shards. */
+static bool add_counted_state(struct strbuf *sb, const struct ui *ui,
+                              const struct service_health *c, const struct wording_form *form,
+                              enum mood mood)
+{
+	const bool counts_stops = health_is_outage(c->requests) && c->requests != HEALTH_SPLIT_BRAIN &&
+	                          c->nshards;
+
+	if (counts_stops && form->part == PART_OMITTED && form->state != STATE_GENERIC &&
+	    c->stopped < c->nshards) {
+		sb_add(sb, mood == MOOD_IS ? "SOME STOP" : "some stop");
+		return true;
+	}
+	if (counts_stops && c->stopped > c->nrequests) {
+		add_mixed_stops(sb, c, form->part, mood);
+		return true;
+	}
+	add_state(sb, ui, c, form->state, mood);
+	if (!sb->len || !health_is_failing(c->requests))
+		return false;
+	add_part(sb, c->nrequests, c->nshards, form->part);
+	return true;
+}
+
 /* The number of shards follows the first problem. */
 static void write_form(struct fitted_health *ret, const struct ui *ui,
                        const struct service_health *c, const struct wording_form *form,
@@ -165,11 +207,8 @@ static void write_form(struct fitted_health *ret, const struct ui *ui,
 	const bool has_loss = c->missing.flags && form->loss != LOSS_OMITTED;
 
 	sb_clear(sb);
-	add_state(sb, ui, c, form->state, mood);
-	const bool counts_state = sb->len && health_is_failing(c->requests);
+	const bool counts_state = add_counted_state(sb, ui, c, form, mood);
 
-	if (counts_state)
-		add_part(sb, c->nrequests, c->nshards, form->part);
 	if (sb->len && has_loss)
 		sb_add(sb, ", ");
 	ret->state_len = sb->len;
@@ -179,8 +218,10 @@ static void write_form(struct fitted_health *ret, const struct ui *ui,
 	if (!has_loss)
 		return;
 	ret->amounts = form->loss <= LOSS_AS_RISK ? largest_part(c->missing).flags : 0;
-	add_loss(sb, c->missing, form->loss, mood);
-	if (!counts_state)
+	const struct missing_data missing = missing_data_in_shards(c->missing, c->ndata, c->nshards);
+
+	add_loss(sb, missing, form->loss, mood);
+	if (!counts_state && !missing.shards)
 		add_part(sb, c->ndata, c->nshards, form->part);
 }
 

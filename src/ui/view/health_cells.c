@@ -40,8 +40,9 @@ static void add_further_word(struct strbuf *sb, const struct model *m, enum heal
 
 void put_snapshot(const struct model *m, struct pen *p, const struct shard_snapshot *now)
 {
-	const struct health_details details = {
-		.missing = now->missing, .waits_for = now->waits_for, .limit_style = LIMIT_OMITTED};
+	const struct health_details details = {.missing = missing_data_per_shard(now->missing),
+	                                       .waits_for = now->waits_for,
+	                                       .limit_style = LIMIT_OMITTED};
 	const struct data_words data = data_words_of(details.missing);
 	const enum health worst = health_of_snapshot(now);
 	const enum health requests = health_of_requests(now->flags);

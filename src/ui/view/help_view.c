@@ -287,7 +287,8 @@ static const struct { enum text_style style; const char *word, *meaning;
 	{STYLE_STRONG, "shared",
      "domains that fail together: a power feed, a switch, a software update"},
 	{STYLE_STRONG, "requirement", "an anti-affinity rule, 'survive', 'rpo' or 'rto' of a service"},
-	{STYLE_STRONG, "too close", "replicas that share a domain, against an anti-affinity rule"},
+	{STYLE_STRONG, "weak spot",
+     "a service that misses a requirement, or replicas that break anti-affinity"},
 	{STYLE_STRONG, "RPO", "how much of the recent writes is lost, as a time"},
 	{STYLE_STRONG, "RTO", "how long no writes are accepted"},
 	{STYLE_STRONG, "leader", "the replica that accepts writes and sends them to the others"},
@@ -370,14 +371,14 @@ static void write_help(struct ui *ui, int width)
 	write_signs(ui);
 	while (ls->all.len < FIRST_PAGE_H && !help_is_narrow(ui))
 		lines_begin(ls, NO_PLACE);
-	write_all_commands(ui);
-	if (!ui->touch)
-		write_prompt_keys(ui);
 	write_heading(ui, "Words: capitals need action now");
 	for (int i = 0; i < HEALTH_LEVELS; i++)
 		write_help_entry(ui, STYLE_STRONG, health_word(i), health_terms[i].meaning);
 	ARRAY_EACH(entry, glossary, COUNT_OF(glossary))
 		write_help_entry(ui, entry->style, entry->word, entry->meaning);
+	write_all_commands(ui);
+	if (!ui->touch)
+		write_prompt_keys(ui);
 }
 
 /* ---- searching ---- */

@@ -43,7 +43,7 @@ static const struct {
 	[PHASE_OPERATOR] = {"▄", "o", "operator"},
 	[PHASE_RECOVER] = {"█", "#", "recovering"},
 	[PHASE_REROUTE] = {"▒", "=", "clients switching"},
-	[BAR_OBJECTIVE] = {"┃", "!", "objective"},
+	[BAR_OBJECTIVE] = {"┆", ":", "objective"},
 	[BAR_EMPTY] = {" ", " ", NULL},
 	[BAR_GOES_BACK] = {"<", "<", NULL},
 	[BAR_GOES_ON] = {">", ">", NULL},
@@ -92,7 +92,7 @@ static const char *label_lost_time(struct timeline_writer *w, const struct outag
 	if (span->loses_all)
 		return "all data";
 	if (span->lost == DURATION_NONE)
-		return "no limit";
+		return span->loses_only_recent ? "recent writes" : "no limit";
 	return span->lost ? TEXT(&w->arena, sb_add_phrase, NULL, "{time %jd}", span->lost) : "nothing";
 }
 
@@ -187,6 +187,8 @@ static struct time_bar bar_of_loss(struct timeline_writer *w, const struct outag
 {
 	struct time_bar bar = {.len = 0};
 
+	if (span->loses_only_recent) /* nobody knows its length, which is usually short */
+		return bar;
 	if (span->lost == DURATION_NONE) {
 		extend_bar(&bar, PHASE_RECOVER, w->lost_room - 1 - span->rpo.set);
 		extend_bar(&bar, BAR_GOES_BACK, bar.len + 1);
@@ -256,7 +258,7 @@ static void write_outage_span(struct timeline_writer *w, const struct outage_spa
 	lines_start(w->ls, STYLE_STRONG, name);
 	if (w->has_lost_side)
 		write_lost_time(w, span);
-	lines_tab(w->ls, w->failure, STYLE_STRONG, w->ui->ascii ? "|" : "│");
+	lines_tab(w->ls, w->failure, STYLE_STRONG, w->ui->ascii ? "|" : "┃");
 	write_down_time(w, span);
 }
 
@@ -315,6 +317,35 @@ static void write_timeline_heading(const struct timeline_writer *w)
 	lines_add(w->ls, STYLE_AT_RISK, w->ui->ascii ? " -> down" : " → down");
 }
 
+/* Returns how many cells are between the failure and the objective of a bar, or -1. */
+static int find_objective(struct time_bar bar)
+{
+	const uint8_t *mark = memchr(bar.cells, BAR_OBJECTIVE, (size_t)bar.len);
+
+	return mark ? (int)(mark - bar.cells) : -1;
+}
+
+/* Writes "RPO ┆" and "┆ RTO" above the marks of a service. */
+static void write_objective_labels(struct timeline_writer *w, const struct outage_span *span)
+{
+	const int rpo = find_objective(bar_of_loss(w, span)),
+			  rto = find_objective(bar_of_outage(w, span));
+
+	if (rpo < 0 && rto < 0)
+		return;
+	lines_begin(w->ls, NO_PLACE);
+	if (rpo >= 0) {
+		lines_tab(w->ls, w->failure - 1 - rpo - text_cells("RPO "), STYLE_PLAIN, "RPO ");
+		add_bar_cell(w, BAR_OBJECTIVE, STYLE_PLAIN);
+	}
+	lines_tab(w->ls, w->failure, STYLE_STRONG, w->ui->ascii ? "|" : "┃");
+	if (rto >= 0) {
+		lines_tab(w->ls, w->failure + 1 + rto, STYLE_STRONG,
+		          sign_of_bar_cell(w->ui, BAR_OBJECTIVE));
+		lines_add(w->ls, STYLE_PLAIN, " RTO");
+	}
+}
+
 static void write_timeline_legend(const struct timeline_writer *w, const char *objectives)
 {
 	lines_start(w->ls, STYLE_FAINT, "Not to scale.");
@@ -337,6 +368,7 @@ static void write_timeline_in_form(struct timeline_writer *w, const outage_spans
 	const char *common = name_common_objectives(w, spans);
 
 	write_timeline_heading(w);
+	write_objective_labels(w, spans->at);
 	VEC_EACH(span, spans) {
 		write_outage_span(w, span);
 		if (form != TIMELINE_BARS)

@@ -1,12 +1,11 @@
 /*
- * timeline_view - all steps of the session, with undone ones and other branches, and the health
- * of each service after them.
+ * timeline_view - all steps of the session, with undone ones and other branches, and the headline
+ * after each.
  */
 #include "ui/view/health_cells_p.h"
 
 #include "base/prose.h"
 #include "base/text.h"
-#include "model/shown_services.h"
 #include "ui/core/ui_actions_p.h"
 #include "ui/view/view_p.h"
 
@@ -15,8 +14,6 @@ struct timeline {
 	VEC(uint32_t) rows; /* step numbers */
 	uint64_t version;  /* version of the history that `rows` is for */
 	uint32_t selected;
-	uint32_t *services; /* the shown ones; those that any step has hurt come first */
-	int ncolumns;       /* how many of them have a column */
 };
 #define TIMELINE(of) VIEW_STATE(of, struct timeline, VIEW_TIMELINE)
 
@@ -211,51 +208,20 @@ void timeline_draw_steps(const struct ui *ui, struct grid *g, struct rect r)
 	}
 }
 
-/* ---- columns: services, hurt ones first ---- */
+/* ---- the layout ---- */
 
-enum { SERVICE_W = 19, REST_W = 10, NUMBER_W = 4 };
-
-static bool was_service_hurt(const struct ui *ui, uint32_t service)
-{
-	for (uint32_t i = 0; i < ui->history.all.len; i++) {
-		const struct step_result *came = &step_history_step(ui, i)->result;
-
-		if (came->by_health && !step_history_is_hidden(ui, i) &&
-		    health_is_failing(came->by_health[service].worst))
-			return true;
-	}
-	return false;
-}
+enum { NUMBER_W = 4 };
 
 static int width_of_steps(int width)
 {
 	return width >= 100 ? 34 : 26;
 }
 
-/* On a narrow screen, one column has the worst of all services. */
-static int count_service_columns(const struct ui *ui, int width)
-{
-	const int fit = (width - 1 - width_of_steps(width) - REST_W) / (SERVICE_W + 2);
-
-	return least(ui_is_narrow(ui) ? 1 : least(fit, UI_TABLE_COLUMNS - 2),
-	             (int)model_count_shown_services(ui->m));
-}
-
 static void update_timeline(struct ui *ui, struct rect r)
 {
 	struct timeline *t = TIMELINE(ui);
-	CLEANUP(free_pointer) uint32_t *shown = model_list_shown_services(ui->m);
-	const uint32_t nshown = model_count_shown_services(ui->m);
-	uint32_t at = 0;
 
 	update_timeline_rows(ui);
-	if (!t->services)
-		t->services = xcalloc(ui->m->nservices + 1ul, sizeof(*t->services));
-	for (int hurt = 1; hurt >= 0; hurt--)
-		ARRAY_EACH(s, shown, nshown)
-			if (was_service_hurt(ui, *s) == (bool)hurt)
-				t->services[at++] = *s;
-	t->ncolumns = count_service_columns(ui, r.w);
 	list_resize_items(&t->list, t->rows.len, ui_is_narrow(ui) ? 2 : 0, r.h + ui_is_narrow(ui));
 	if (ui->topic == ABOUT_STEP)
 		select_step_at_cursor(ui);
@@ -292,68 +258,32 @@ static void put_step_name(const struct ui *ui, struct pen *p, uint32_t at)
 	pen_put(p, here ? STYLE_FOCUS : STYLE_FAINT, sb_text(&remark));
 }
 
-/* ---- narrow screens: a step, and below it the services that are down after it ---- */
-
-/* Draws "orders  READ-ONLY  in 1 of 60 shards" and the number of others, or "all running". */
-static void put_worst_result(const struct ui *ui, struct pen *p, uint32_t at)
-{
-	const struct step_result *came = &step_history_step(ui, at)->result;
-	const struct service_health *all = came->by_health;
-	uint32_t worst = 0, hurt = 0;
-
-	for (uint32_t s = 0; s < ui->m->nservices; s++) {
-		if (service_is_part(&ui->m->services[s]))
-			continue;
-		hurt += health_is_problem(all[s].worst);
-		if (all[s].worst > all[worst].worst)
-			worst = s;
-	}
-	if (all[worst].worst == HEALTH_RUNNING) {
-		pen_put(p, STYLE_FAINT, "all running");
-		return;
-	}
-	names_put(p->g, p->x, p->y, LONG_NAME, STYLE_PLAIN, service_name(ui, worst));
-	pen_skip(p, least(text_cells(service_name(ui, worst)), LONG_NAME) + 1);
-	put_service_health(ui, p, worst, &all[worst]);
-	if (hurt > 1)
-		pen_hint(p, " and %u more", hurt - 1);
-}
-
 /* ---- the table ---- */
 
 static void draw_step_cell(const struct ui *ui, size_t at, int column, struct pen *p)
 {
-	const struct timeline *t = TIMELINE(ui);
-	const struct service_health *all = step_history_step(ui, (uint32_t)at)->result.by_health;
+	const struct step_result *result = &step_history_step(ui, (uint32_t)at)->result;
 
-	if (column > t->ncolumns)
-		return;
 	if (!column)
 		put_step_name(ui, p, (uint32_t)at);
-	else if (!all || step_history_is_hidden(ui, (uint32_t)at))
+	else if (!result->headline || step_history_is_hidden(ui, (uint32_t)at))
 		pen_put(p, STYLE_FAINT, glyph(ui->ascii, GLYPH_PENDING));
-	else if (ui_is_narrow(ui))
-		put_worst_result(ui, p, (uint32_t)at);
 	else
-		put_service_health(ui, p, t->services[column - 1], &all[t->services[column - 1]]);
+		pen_put(p, style_of_tone(health_terms[result->worst].tone), result->headline);
 }
 
 static void draw_timeline(const struct ui *ui, struct grid *g, struct rect r, bool focused)
 {
 	const struct timeline *t = TIMELINE(ui);
-	const uint32_t hidden = model_count_shown_services(ui->m) - (uint32_t)t->ncolumns;
-	struct ui_table_column columns[UI_TABLE_COLUMNS] = {
-		{"Step", .cells = width_of_steps(r.w), .shortens = true}};
-	struct ui_table table = {
-		.columns = columns, .ncolumns = 1, .ids = t->rows.at, .cell = draw_step_cell};
-	CLEANUP(sb_release) struct strbuf rest = {0};
+	const struct ui_table_column columns[] = {
+		{"Step", .cells = width_of_steps(r.w), .shortens = true},
+		{"Result", .cells = larger(r.w - width_of_steps(r.w) - 3, 1), .shortens = true}};
+	const struct ui_table table = {.columns = columns,
+	                               .ncolumns = COUNT_OF(columns),
+	                               .ids = t->rows.at,
+	                               .cell = draw_step_cell};
 
 	(void)focused;
-	ARRAY_EACH(service, t->services, (size_t)t->ncolumns)
-		columns[table.ncolumns++] = (struct ui_table_column){service_name(ui, *service),
-		                                                     .cells = SERVICE_W, .shortens = true};
-	sb_addf(&rest, "%u more", hidden);
-	columns[table.ncolumns++] = (struct ui_table_column){rest.text, .is_off = !hidden, .rank = 1};
 	ui_table_draw_rows(ui, &table, &t->list, g, ui_is_narrow(ui) ? rect_with_title(r) : r,
 	                   !ui_is_narrow(ui));
 }
@@ -376,7 +306,7 @@ const struct view timeline_view = {
 	.size = sizeof(struct timeline),
 	.inherit = inherit_timeline,
 	.start = select_current_step,
-	.owns = {offsetof(struct timeline, rows), offsetof(struct timeline, services)},
+	.owns = {offsetof(struct timeline, rows)},
 	.prepare = update_timeline,
 	.draw = draw_timeline,
 	.rows = count_timeline_rows,

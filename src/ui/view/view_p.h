@@ -231,6 +231,8 @@ const uint8_t *grid_replica_states(const struct ui *ui, uint32_t shard);
 struct replicas;
 struct replicas *grid_picture_new(void);
 void grid_picture_free(struct replicas *picture);
+/* Returns the place that a drawn picture has at one of its cells, or NO_PLACE. */
+place_id grid_picture_place_at(struct ui *ui, struct replicas *picture, int x, int y);
 struct picture_request {
 	int w, h;       /* the picture takes as many rows as it needs, up to about `h` */
 	bool may_grow;  /* its slide scrolls, so a few more rows are better than missing services */

@@ -1,6 +1,8 @@
 /* briefing - shares the rows of a pane among topics, and shortens each to its share */
 #include "ui/widget/briefing_p.h"
 
+#include <string.h>
+
 #include "base/text.h"
 
 enum { MAX_ITEMS_WRITTEN = 200 };
@@ -31,6 +33,17 @@ void briefing_item(struct briefing *b, const char *text)
 
 /* ---- one topic ---- */
 
+/* Adds the words of a text that fit before "...", and at least one. */
+static void add_first_words(struct strbuf *sb, const char *text, int cells)
+{
+	size_t len = strcspn(text, " ");
+
+	for (size_t i = len; text[i] && (int)(i + strlen(" ...")) <= cells; i++)
+		if (text[i] == ' ')
+			len = i;
+	sb_addf(sb, "%.*s ...", (int)len, text);
+}
+
 static void write_topic_label(struct lines *ls, const struct briefing_topic *topic, int tab)
 {
 	lines_begin(ls, NO_PLACE);
@@ -39,16 +52,36 @@ static void write_topic_label(struct lines *ls, const struct briefing_topic *top
 
 static bool is_list_of_names(const struct briefing_topic *topic)
 {
-	return topic->kind == TOPIC_NAMES || topic->kind == TOPIC_INVENTORY;
+	return topic->kind == TOPIC_NAMES || topic->kind == TOPIC_LOSSES ||
+	       topic->kind == TOPIC_INVENTORY;
 }
 
-/* Adds "a, b and 3 more". */
-static void add_first_items(struct strbuf *sb, const struct briefing_topic *topic, size_t n)
+/* Adds what follows item `i` of the first `n`: a separator, or the number of the others. */
+static void add_end_of_item(struct strbuf *sb, const struct briefing_topic *topic, size_t i,
+                            size_t n)
 {
-	ARRAY_EACH(item, topic->items.at, n)
-		sb_addf(sb, "%s%s", sb->len ? ", " : "", *item);
-	if (n < topic->items.len && is_list_of_names(topic))
-		sb_addf(sb, " and %zu more", topic->items.len - n);
+	const size_t others = topic->items.len - n;
+
+	if (i + 1 < n)
+		sb_add(sb, topic->kind == TOPIC_LOSSES ? ";" : ",");
+	else if (others && topic->kind == TOPIC_LOSSES)
+		sb_addf(sb, "; %zu more", others);
+	else if (others && is_list_of_names(topic))
+		sb_addf(sb, " and %zu more", others);
+}
+
+/* Adds the first item, and counts the others. To keep that count, a loss is shortened. */
+static void add_cut_item(struct strbuf *sb, const struct briefing_topic *topic, int cells)
+{
+	CLEANUP(sb_release) struct strbuf end = {0};
+	const char *item = topic->items.at[0];
+
+	add_end_of_item(&end, topic, 0, 1);
+	if (topic->kind == TOPIC_LOSSES && end.len && text_cells(item) + (int)end.len > cells)
+		add_first_words(sb, item, cells - (int)end.len);
+	else
+		sb_add(sb, item);
+	sb_add(sb, sb_text(&end));
 }
 
 static void begin_item_row(struct lines *ls, int tab)
@@ -66,9 +99,8 @@ static void write_names(struct lines *ls, const struct briefing_topic *topic, si
 	for (size_t i = 0; i < n; i++) {
 		CLEANUP(sb_release) struct strbuf text = {0};
 
-		sb_addf(&text, "%s%s", topic->items.at[i], i + 1 < n ? "," : "");
-		if (i + 1 == n && n < topic->items.len)
-			sb_addf(&text, " and %zu more", topic->items.len - n);
+		sb_add(&text, topic->items.at[i]);
+		add_end_of_item(&text, topic, i, n);
 		if (i && x + 1 + text_cells(sb_text(&text)) > room.width) {
 			begin_item_row(ls, room.tab);
 			x = room.tab;
@@ -119,8 +151,12 @@ static size_t count_fitting_items(const struct briefing_topic *topic, struct ite
 	return fitting;
 }
 
-/* Writes a topic in at most its rows. Returns whether it is complete. */
-static bool write_topic(struct lines *ls, const struct briefing_topic *topic, struct item_room room)
+/*
+ * Writes a topic in at most its rows. Returns whether it is complete. Nothing could use the rows
+ * that the last one leaves, so it begins a further item.
+ */
+static bool write_topic(struct lines *ls, const struct briefing_topic *topic, struct item_room room,
+                        bool is_last)
 {
 	if (topic->rows >= topic->wanted_rows) {
 		write_whole_topic(ls, topic, room);
@@ -129,11 +165,17 @@ static bool write_topic(struct lines *ls, const struct briefing_topic *topic, st
 	const size_t n = count_fitting_items(topic, room);
 
 	if (n) {
+		const size_t end = ls->all.len + (size_t)topic->rows;
+
 		write_first_items(ls, topic, n, room);
+		if (is_last && !is_list_of_names(topic) && n < topic->items.len && ls->all.len < end) {
+			begin_item_row(ls, room.tab);
+			lines_add(ls, topic->style, topic->items.at[n]);
+		}
 	} else if (topic->rows) { /* the screen cuts it off */
 		CLEANUP(sb_release) struct strbuf text = {0};
 
-		add_first_items(&text, topic, 1);
+		add_cut_item(&text, topic, room.width - room.tab);
 		write_topic_label(ls, topic, room.tab);
 		lines_add(ls, topic->style, sb_text(&text));
 	}
@@ -189,7 +231,8 @@ void pane_add_briefing(struct pane *p, struct briefing *b, int rows)
 
 		p->lines.section++;
 		topic->rows += unused;
-		const bool is_complete = write_topic(&p->lines, topic, room);
+		const bool is_complete = write_topic(&p->lines, topic, room,
+		                                     topic == &b->topics.at[b->topics.len - 1]);
 		const int written = (int)(p->lines.all.len - before);
 
 		unused = topic->rows - written;

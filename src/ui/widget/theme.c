@@ -5,16 +5,14 @@
 
 #include "ui/widget/theme.h"
 
-static const struct { const char *ascii, *utf8; } glyphs[GLYPHS] = {
-	[GLYPH_FOLDED]   = {"+", "▸"},
-	[GLYPH_UNFOLDED] = {"-", "▾"},
-	[GLYPH_MARKED]   = {"*", "*"},
-	[GLYPH_SELECTED] = {">", ">"},
-	[GLYPH_THEN]     = {">", "›"},
-	[GLYPH_NOTHING]  = {"-", "-"},
-	[GLYPH_HERE]     = {"<here>", "◂ here"},
-	[GLYPH_PENDING]  = {"..", "…"},
-	[GLYPH_CLOSE]    = {"&", "≈"},
+static const struct {
+	const char *ascii, *utf8;
+} glyphs[GLYPHS] = {
+	[GLYPH_FOLDED] = {"+", "▸"},         [GLYPH_UNFOLDED] = {"-", "▾"},
+	[GLYPH_MARKED] = {"*", "*"},         [GLYPH_SELECTED] = {">", ">"},
+	[GLYPH_THEN] = {">", "›"},           [GLYPH_NOTHING] = {"-", "-"},
+	[GLYPH_HERE] = {"<here>", "◂ here"}, [GLYPH_PENDING] = {"..", "…"},
+	[GLYPH_HOSTED] = {"o", "•"},         [GLYPH_WEAK] = {"!", "!"},
 };
 
 const char *glyph(bool ascii, enum glyph g)

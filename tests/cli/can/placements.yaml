@@ -1647,7 +1647,7 @@
   text: ['^no: ']
 
 - name: accepted-loss-doesnt-cover-a-split-brain
-  why: A period in may_lose accepts lost writes, but only 'all' accepts two sides that take writes.
+  why: may_lose accepts lost writes, but a dead switch is refused like any cut that leaves two writing sides.
   files:
     period.yaml: |
       faultline: 1
@@ -1666,5 +1666,5 @@
       exit: 1
       text: ['(?m)^no:', '(?i)split brain']
     - run: can all.yaml kill sw
-      exit: 0
-      text: ['(?m)^yes:']
+      exit: 1
+      text: ['(?m)^no:', '(?i)split brain']

@@ -407,8 +407,8 @@
     - run: render FILE --panel replicas --ascii --keys j
       exit: 0
       text:
-        - 'db +>L&n1 +\. +R n4'
-        - 'batch ! +R&n2 +R n3'
+        - 'db +>L!n1 +\. +R n4'
+        - 'batch ! +R!n2 +R n3'
         - 'shares r1 with ''db'''
     - run: render FILE --panel map --ascii
       exit: 0
@@ -430,7 +430,7 @@
     - run: render FILE --panel replicas --ascii add db n3
       exit: 0
       text:
-        - 'batch ! +R&n2 +R&n3'
+        - 'batch ! +R!n2 +R!n3'
 
 - name: apart-in-doubt-in-the-explorer
   why: An unknown place gives no yes.
@@ -466,7 +466,7 @@
     - run: render FILE --panel replicas --ascii --size 120x35
       exit: 0
       text:
-        - 'L&n1 R&n2 +R n3'
+        - 'L!n1 R!n2 +R n3'
         - '''p0'' breaks anti-affinity: 2 replicas in r1'
         - '''p1'' breaks anti-affinity: 2 replicas in r3'
       not_text:

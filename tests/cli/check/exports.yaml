@@ -160,14 +160,14 @@
         assumes: service=orders run="grep -h 'acks = ' LOG" setting=acks allowed=-1,all
         doubts: id=kafka-controllers service=orders reading=service
             run="kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication" decides=true
-        advice: service=orders kind=change actions="heal b1 b2 b3"
+        advice: service=orders kind=change actions="heal b1 b2"
       mentions: |
         1 as-found heal | orders-0 1 2 0 | orders-1 3 2 0 0 | orders-0 1 2 | orders-0 b2 b3 | orders-0 0 2 0 | orders-1 2 2 0 0 | orders-0 2
-        orders-1 2 3 | orders | 9092 | orders-0 b1 b2 b3
+        orders-1 2 3 | orders | 9092 | orders-0 b1 b2
       says: |
         faultline: step 1 kills what was down in the scenario 'as-found'; begin with 'heal' for everything up
-        outage: as found, orders stops.
-        outage: if b1 is drained, orders stops.
+        outage: as found, orders stops in 1 of 2 partitions.
+        outage: if b1 is drained, orders stops in 1 of 2 partitions.
         no in-sync replica is available to read
     - run: whatif --verbose input.yaml as-found then drain b1 --fail-on outage
       exit: 1
@@ -184,10 +184,10 @@
         assumes: service=orders run="grep -h 'acks = ' LOG" setting=acks allowed=-1,all
         doubts: id=kafka-controllers service=orders reading=service
             run="kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication" decides=true
-        advice: service=orders kind=change actions="heal b1 b2 b3"
+        advice: service=orders kind=change actions="heal b1 b2"
       mentions: |
         1 as-found heal | orders-0 1 2 0 | orders-1 3 2 0 0 | orders-0 1 2 | orders-0 b2 b3 | orders-0 0 2 0 | orders-1 2 2 0 0 | orders-0 2
-        orders-1 2 3 | orders | 9092 | orders-0 b1 b2 b3
+        orders-1 2 3 | orders | 9092 | orders-0 b1 b2
     - run: render input.yaml --size 80x12
       exit: 0
       text: [READ-ONLY]

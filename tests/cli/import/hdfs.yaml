@@ -456,7 +456,7 @@
             data=safe rpo_s=0 rto_s=0
       mentions: |
         1 heal | blocks | blocks 6 blocks 3 1 0 0 | hd1 blocks | blocks 4 6 blocks 2 1 0 75s | blocks 2 6 blocks 3 1 0 0
-        blocks 4 6 blocks blk_1073741830 blk_1073741832 1 blk_1073741833 blk_1073741830 | 2 3 | blocks 4 6 blocks 75s | 75s | repair blocks
+        blocks 4 6 blocks blk_1073741830 blk_1073741832 1 blk_1073741833 blk_1073741834 | 2 3 | blocks 4 6 blocks 75s | 75s | repair blocks
         blocks 6 blocks 3 1 0 0 | 4 blocks hd2 hd4 hd6 | 10min 30s 7h 45min | hd2 60% 89%
       says: |
         the fullest datanode is hd2: 60% before, 89% now

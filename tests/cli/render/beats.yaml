@@ -52,7 +52,7 @@
       - {say: One.}
   steps:
     - run: render FILE --panel lesson --size 100x30 --keys "t:kill a<Enter>:write<Enter><Space>"
-      text: ['write #12', 'raft .*2 acks: enough', 'async .*nobody takes it']
+      text: ['write #12', 'raft .*2 acks: enough', 'async .*not taken']
     - run: render FILE --panel lesson --size 100x30 --keys "t:kill a<Enter>:write<Enter><Space><Space><Space>"
       text: ['#12 confirmed', '#12 refused']
     - run: render FILE --panel lesson --size 100x30 --keys "t:write<Enter>:kill a<Enter>:promote async<Enter>y"
@@ -103,9 +103,9 @@
       - {do: kill a, timeline: true}
   steps:
     - run: render FILE --panel lesson --size 100x30 --keys ""
-      text: ['day +24 h █{20,}│░+▄+█+ 4 h 35 min', 'hour +(1 h|60 min) █{5,12}│░+▄+█+ 4 h 35 min', 'raft +nothing │', 'tpc .*until repaired', 'detect 5 min \+ operator 30 min \+ restore 4 h']
+      text: ['day +24 h █{20,}┃░+▄+█+ 4 h 35 min', 'hour +(1 h|60 min) █{5,12}┃░+▄+█+ 4 h 35 min', 'raft +nothing ┃', 'tpc .*until repaired', 'detect 5 min \+ operator 30 min \+ restore 4 h']
     - run: render FILE --panel lesson --size 120x50 --keys "t:revive<Enter><Down>"
-      text: ['day +24 h █+│░+▄+█+ 4 h 35 min']
+      text: ['day +24 h █+┃░+▄+█+ 4 h 35 min']
 
 - name: wall-only-between-sides
   why: A third site that reaches both is on neither side.
@@ -202,7 +202,7 @@
       - {say: Promoted., first: kill a, do: accept db, timeline: true}
   steps:
     - run: render FILE --panel lesson --size 100x30 --keys ""
-      text: ['db +1 s ┃ *█+│░+▄+┃▄+█+ 31 min 30 s', 'app +nothing │·+░ *┃ 31 min 36 s', 'one +all data <█', 'rpo 60 s, rto 5 min']
+      text: ['db +1 s ┆ *█+┃░+▄+┆▄+█+ 31 min 30 s', 'app +nothing ┃·+░ *┆ 31 min 36 s', 'one +all data <█', 'rpo 60 s, rto 5 min']
       exit: 0
       not_text: [no outage, RPO]
     - run: lesson FILE --notes

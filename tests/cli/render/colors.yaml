@@ -65,8 +65,8 @@
         <text x="27" y="157" textLength="72" fill="#005faf" font-weight="bold">services</text>
         <path d="M9 171.5h9" fill="none" stroke="#8a8a8a"/>
         <text x="27" y="175" textLength="27" fill="#005faf" font-weight="bold">Now</text>
-        <path d="M63 171.5h72" fill="none" stroke="#8a8a8a"/>
-        <text x="144" y="175" textLength="189" fill="#626262">5 more lines: press 3</text>
+        <path d="M63 171.5h207" fill="none" stroke="#8a8a8a"/>
+        <text x="279" y="175" textLength="54" fill="#626262">9 more</text>
         <path d="M342 171.5h9" fill="none" stroke="#8a8a8a"/>
         <path d="M9 189.5h9" fill="none" stroke="#8a8a8a"/>
         <text x="27" y="193" textLength="45">start</text>
@@ -92,7 +92,7 @@
         [0, "o", "\u001b[?25l\u001b[2J\u001b[1;1H\u001b[0m \u001b[0;1ma\\x1b[31m <b>&<U+202E>\u001b[0m           \u001b[0;1;38;5;16;48;5;117m Map \u001b[0m\u001b[K\u001b[2;1H\u001b[0m \u001b[0;38;5;16;48;5;79m ALL SERVICES UP \u001b[0;38;5;221m  1 requirement is m…\u001b[0m\u001b[K\u001b[3;1H\u001b[0m \u001b[0;38;5;246mIf killed\u001b[0m     \u001b[0;38;5;246mLevel\u001b[0m \u001b[0;38;5;246mStops Loses\u001b[0m\u001b[K\u001b[4;1H\u001b[0m\u001b[0;1;38;5;117m>\u001b[0;38;5;246m▾\u001b[0;1;38;5;117m \u001b[0;1;38;5;16;48;5;117m東京\u001b[0m        \u001b[0;38;5;246m地域\u001b[0m      \u001b[0;38;5;221m1\u001b[0m  \u001b[0;38;5;221msome\u001b[0m\u001b[K\u001b[5;1H\u001b[0m   \u001b[0;38;5;246m \u001b[0;1;38;5;117m \u001b[0m一        \u001b[0;38;5;246m機械\u001b[0m      \u001b[0;38;5;246m-\u001b[0m  \u001b[0;38;5;246m-\u001b[0m\u001b[K\u001b[6;1H\u001b[0m   \u001b[0;38;5;246m \u001b[0;1;38;5;117m \u001b[0m二        \u001b[0;38;5;246m機械\u001b[0m      \u001b[0;38;5;246m-\u001b[0m  \u001b[0;38;5;246m-\u001b[0m\u001b[K\u001b[7;1H\u001b[0m \u001b[0;38;5;246m▾\u001b[0;1;38;5;117m \u001b[0;1m大阪\u001b[0m        \u001b[0;38;5;246m地域\u001b[0m      \u001b[0;38;5;246m-\u001b[0m  \u001b[0;38;5;246m-\u001b[0m\u001b[K\u001b[8;1H\u001b[0m   \u001b[0;38;5;246m \u001b[0;1;38;5;117m \u001b[0m三        \u001b[0;38;5;246m機械\u001b[0m      \u001b[0;38;5;246m-\u001b[0m  \u001b[0;38;5;246m-\u001b[0m\u001b[K\u001b[9;1H\u001b[0m \u001b[0;1;38;5;117m→ services  \u001b[0m\u001b[K\u001b[10;1H\u001b[0m \u001b[0;38;5;242m─\u001b[0;1;38;5;117m If 東京 fails \u001b[0;38;5;242m─────────────\u001b[0;38;5;246m 6 more \u001b[0;38;5;242m─\u001b[0m\u001b[K\u001b[11;1H\u001b[0m \u001b[0;38;5;242m─\u001b[0m \u001b[0;38;5;246mNothing real is touched.\u001b[0m \u001b[0;38;5;242m───────────\u001b[0m\u001b[K\u001b[12;1H\u001b[0m \u001b[0;1;38;5;117mK\u001b[0;38;5;246m kill 東京\u001b[0m   \u001b[0;1;38;5;117m→\u001b[0;38;5;246m services\u001b[0m   \u001b[0;1;38;5;117m?\u001b[0;38;5;246m help\u001b[0m\u001b[K"]
         [3.5, "o", "\u001b[4;1H\u001b[0m \u001b[0;38;5;246m▾\u001b[0;1;38;5;117m \u001b[0;1m東京\u001b[0m        \u001b[0;38;5;246m地域\u001b[0m      \u001b[0;38;5;221m1\u001b[0m  \u001b[0;38;5;221msome\u001b[0m\u001b[K\u001b[5;1H\u001b[0m\u001b[0;1;38;5;117m>\u001b[0m  \u001b[0;38;5;246m \u001b[0;1;38;5;117m \u001b[0;1;38;5;16;48;5;117m一\u001b[0m        \u001b[0;38;5;246m機械\u001b[0m      \u001b[0;38;5;246m-\u001b[0m  \u001b[0;38;5;246m-\u001b[0m\u001b[K\u001b[10;1H\u001b[0m \u001b[0;38;5;242m─\u001b[0;1;38;5;117m If 一 fails \u001b[0;38;5;242m───────────────\u001b[0;38;5;246m 2 more \u001b[0;38;5;242m─\u001b[0m\u001b[K\u001b[12;1H\u001b[0m \u001b[0;1;38;5;117mK\u001b[0;38;5;246m kill 一\u001b[0m   \u001b[0;1;38;5;117m→\u001b[0;38;5;246m services\u001b[0m   \u001b[0;1;38;5;117mS\u001b[0;38;5;246m fix\u001b[0m   \u001b[0;1;38;5;117m?\u001b[0;38;5;246m help"]
         [4.2, "m", "kill 一"]
-        [4.2, "o", "\u001b[2;1H\u001b[0m \u001b[0;38;5;16;48;5;221m NO SPARE \u001b[0;1m  注文 has no spare.\u001b[0m\u001b[K\u001b[4;1H\u001b[0m \u001b[0;38;5;246m▾\u001b[0;1;38;5;117m \u001b[0;1m東京\u001b[0m        \u001b[0;38;5;246m地域\u001b[0m      \u001b[0;38;5;221m1\u001b[0m  \u001b[0;38;5;246m-\u001b[0m\u001b[K\u001b[5;1H\u001b[0m\u001b[0;1;38;5;117m>\u001b[0m  \u001b[0;38;5;246m \u001b[0;1;38;5;117m \u001b[0;1;38;5;16;48;5;117m一\u001b[0m        \u001b[0;38;5;246m機械\u001b[0m    \u001b[0;1;38;5;231;48;5;160mDEAD\u001b[0m\u001b[K\u001b[6;1H\u001b[0m   \u001b[0;38;5;246m \u001b[0;1;38;5;117m \u001b[0m二        \u001b[0;38;5;246m機械\u001b[0m      \u001b[0;38;5;221m1\u001b[0m  \u001b[0;38;5;246m-\u001b[0m\u001b[K\u001b[7;1H\u001b[0m \u001b[0;38;5;246m▾\u001b[0;1;38;5;117m \u001b[0;1m大阪\u001b[0m        \u001b[0;38;5;246m地域\u001b[0m      \u001b[0;38;5;221m1\u001b[0m  \u001b[0;38;5;246m-\u001b[0m\u001b[K\u001b[8;1H\u001b[0m   \u001b[0;38;5;246m \u001b[0;1;38;5;117m \u001b[0m三        \u001b[0;38;5;246m機械\u001b[0m      \u001b[0;38;5;221m1\u001b[0m  \u001b[0;38;5;246m-\u001b[0m\u001b[K\u001b[10;1H\u001b[0m \u001b[0;38;5;242m─\u001b[0;1;38;5;117m Now \u001b[0;38;5;242m────────\u001b[0;38;5;246m 3 more lines: press 3 \u001b[0;38;5;242m─\u001b[0m\u001b[K\u001b[11;1H\u001b[0m \u001b[0;38;5;242m─\u001b[0m start\u001b[0;38;5;246m › \u001b[0;1mkill 一\u001b[0m \u001b[0;38;5;242m────────────────────\u001b[0m\u001b[K\u001b[12;1H\u001b[0m \u001b[0;1;38;5;117mK\u001b[0;38;5;246m heal 一\u001b[0m   \u001b[0;1;38;5;117mu\u001b[0;38;5;246m undo\u001b[0m   \u001b[0;1;38;5;117mS\u001b[0;38;5;246m fix\u001b[0m   \u001b[0;1;38;5;117m?\u001b[0;38;5;246m help\u001b[0m\u001b[K"]
+        [4.2, "o", "\u001b[2;1H\u001b[0m \u001b[0;38;5;16;48;5;221m NO SPARE \u001b[0;1m  注文 has no spare.\u001b[0m\u001b[K\u001b[4;1H\u001b[0m \u001b[0;38;5;246m▾\u001b[0;1;38;5;117m \u001b[0;1m東京\u001b[0m        \u001b[0;38;5;246m地域\u001b[0m      \u001b[0;38;5;221m1\u001b[0m  \u001b[0;38;5;246m-\u001b[0m\u001b[K\u001b[5;1H\u001b[0m\u001b[0;1;38;5;117m>\u001b[0m  \u001b[0;38;5;246m \u001b[0;1;38;5;117m \u001b[0;1;38;5;16;48;5;117m一\u001b[0m        \u001b[0;38;5;246m機械\u001b[0m    \u001b[0;1;38;5;231;48;5;160mDEAD\u001b[0m\u001b[K\u001b[6;1H\u001b[0m   \u001b[0;38;5;246m \u001b[0;1;38;5;117m \u001b[0m二        \u001b[0;38;5;246m機械\u001b[0m      \u001b[0;38;5;221m1\u001b[0m  \u001b[0;38;5;246m-\u001b[0m\u001b[K\u001b[7;1H\u001b[0m \u001b[0;38;5;246m▾\u001b[0;1;38;5;117m \u001b[0;1m大阪\u001b[0m        \u001b[0;38;5;246m地域\u001b[0m      \u001b[0;38;5;221m1\u001b[0m  \u001b[0;38;5;246m-\u001b[0m\u001b[K\u001b[8;1H\u001b[0m   \u001b[0;38;5;246m \u001b[0;1;38;5;117m \u001b[0m三        \u001b[0;38;5;246m機械\u001b[0m      \u001b[0;38;5;221m1\u001b[0m  \u001b[0;38;5;246m-\u001b[0m\u001b[K\u001b[10;1H\u001b[0m \u001b[0;38;5;242m─\u001b[0;1;38;5;117m Now \u001b[0;38;5;242m───────────────────────\u001b[0;38;5;246m 3 more \u001b[0;38;5;242m─\u001b[0m\u001b[K\u001b[11;1H\u001b[0m \u001b[0;38;5;242m─\u001b[0m start\u001b[0;38;5;246m › \u001b[0;1mkill 一\u001b[0m \u001b[0;38;5;242m────────────────────\u001b[0m\u001b[K\u001b[12;1H\u001b[0m \u001b[0;1;38;5;117mK\u001b[0;38;5;246m heal 一\u001b[0m   \u001b[0;1;38;5;117mu\u001b[0;38;5;246m undo\u001b[0m   \u001b[0;1;38;5;117mS\u001b[0;38;5;246m fix\u001b[0m   \u001b[0;1;38;5;117m?\u001b[0;38;5;246m help\u001b[0m\u001b[K"]
         [10.2, "o", "\u001b[0m"]
     - run: render input.yaml 'kill 一 then heal' --size 40x12 --format animation --color never --ascii
       exit: 0
@@ -256,26 +256,26 @@
       stdout: |2
          Payments (simulation)                         Map  Replicas  Shards  Timeline
 
-          OUTAGE   All 3 services stop.  feed-9 (power) failed, rack-3 is shut down.
+          OUTAGE   All 3 services stop (1 partly).
 
          If killed  Stops Loses |  Service    Quorum         Now        Data
-         - eu-west     +1  all  |o ledger !   1 up, needs 2  DOWN       safe
-          + eu-west-a 1 DEAD    |o events     1 up, needs 2  READ-ONLY  safe
+         - eu-west   more  all  |o ledger !   1 up, needs 2  DOWN       safe
+          + eu-west-a 1 DEAD    |o events     1 up, needs 2  SOME STOP  safe
           - eu-west-b DEAD      |o archive    primary down   DOWN       may lose writes
-           + rack-3   DEAD      |o in feed-9  ! weak spot
-          + eu-west-c  +1  some |  region     +---------- eu-west ----------+ +us-east+
+           + rack-3   DEAD      |
+          + eu-west-cmore  some |  region     +---------- eu-west ----------+ +us-east+
          - us-east      -  all  |  az         eu-west-a   eu-west-b eu-west-c us-east-a
           + us-east-a   -  all  |  ledger-2 ! X a1 R a3   X b1      .         .
-         Shared                 |  ledger (2) X a1-2      X b1-2    R c1-2    .
-        >  feed-9     DEAD      |  events (2) % a1,a3     X b1-2    R c1-2    .
-           kernel-6.1  +1  all  |  archive    X a2        .         .         S d1
+         Shared                 |  ledger (2) X a1,a2     X b1,b2   R c1,c2   .
+        >  feed-9     DEAD      |  events (2) % a1,a3     X b1,b2   R c1,c2   .
+           kernel-6.1more  all  |  archive    X a2        .         .         S d1
          region>az>rack>node    |  R replica  S learner  X dead  % some are down
-         - Now ------------------------------------------------------------------------
-         why:     ledger and events lost quorum
-                  archive lost the primary
-         way out: bring back feed-9
-                  or press W for a plan with 3 steps
-
+         - Now ------------------------------------- 1 more line: press 3 for details -
+         may lose: archive: acknowledged writes
+         why:      may lose acknowledged writes that hadn't reached d1, usually few
+         outage:   ledger and events lost quorum
+                   archive lost the primary
+         way out:  bring back feed-9
          - start > drain rack-3 > kill feed-9 -----------------------------------------
          K heal feed-9   W recover   u undo   -> services   Tab view   ? help   q quit
     - run: render --panel domains --ascii --size 120x40 --keys ':drain rack-3 then kill feed-9<Enter>2' input.yaml
@@ -283,7 +283,7 @@
       stdout: |2
          Payments (simulation)                                                                 Map  Replicas  Shards  Timeline
 
-          OUTAGE   All 3 services stop.  feed-9 (power) failed, and rack-1 and rack-3 with it, rack-3 is shut down.
+          OUTAGE   All 3 services stop (1 partly).  feed-9 (power) failed, and rack-1 and rack-3 with it, rack-3 is shut down.
 
          Shard     Data             Now                           Quorum                 Stopped (RTO)   Leader
         >archive   may lose writes   DOWN                         primary down           until back      none (was a2)
@@ -366,42 +366,42 @@
           1-21 strong, 46-50 chosen, 51-78 faint
         |
 
-        |  OUTAGE   2 of 3 services stop.  eu-west-a failed, d1 is shut down.
-          1-8 stopped, 9-31 strong
+        |  OUTAGE   2 of 3 services stop (1 partly).  eu-west-a failed, d1 is shut down.
+          1-8 stopped, 9-42 strong
         |
 
         | If killed  Stops Loses │  Service    Quorum         Now        Data
           1-9 faint, 12-22 faint, 24-24 frame, 27-33 faint, 38-43 faint, 53-55 faint, 64-67 faint
-        | ▾ eu-west     +2  all  │• ledger !   1 up, needs 2  DOWN 1/3   may lose writes
+        | ▾ eu-west     +1  all  │• ledger !   1 up, needs 2  DOWN 1/3   may lose writes
           1-1 faint, 2-2 focus, 3-9 strong, 15-16 at-risk, 19-21 at-risk, 24-24 frame, 25-25 focus, 27-32 strong, 34-34 at-risk, 38-50 stops, 53-60 stopped, 64-78 at-risk
         |  ▸ eu-west-a DEAD      │• events     2 up, needs 2  no spare   safe
           2-2 faint, 3-3 focus, 4-12 faint, 14-17 killed, 24-24 frame, 25-25 focus, 27-32 strong, 53-60 at-risk, 64-67 faint
-        |> ▾ eu-west-b  +2  some │  archive    primary down   DOWN       may lose writes
+        |> ▾ eu-west-b  +1  some │  archive    primary down   DOWN       may lose writes
           0-0 focus, 2-2 faint, 3-3 focus, 4-12 chosen, 15-16 at-risk, 19-22 at-risk, 24-24 frame, 27-33 strong, 38-49 stops, 53-56 stopped, 64-78 at-risk
-        |   ▸ rack-3    +2  some │• in eu-west-b  ! weak spot
-          3-3 faint, 4-4 focus, 15-16 at-risk, 19-22 at-risk, 24-24 frame, 25-25 focus, 26-38 faint, 41-41 at-risk, 42-51 faint
-        |  ▸ eu-west-c  +2  -    │  region     ╭────────── eu-west ──────────╮ us-east □
+        |   ▸ rack-3    +1  some │
+          3-3 faint, 4-4 focus, 15-16 at-risk, 19-22 at-risk, 24-24 frame
+        |  ▸ eu-west-c  +1  -    │  region     ╭────────── eu-west ──────────╮ us-east □
           2-2 faint, 3-3 focus, 15-16 at-risk, 19-19 faint, 24-24 frame, 27-32 faint, 38-48 frame, 50-56 strong, 58-68 frame, 70-78 drained
         | ▾ us-east    SHUT DOWN │  az         eu-west-a ✕ eu-west-b eu-west-c us-east-a
           1-1 faint, 2-2 focus, 3-9 faint, 14-22 drained, 24-24 frame, 27-28 faint, 38-48 killed, 50-58 chosen, 60-68 strong, 70-78 drained
         |  ▸ us-east-a SHUT DOWN │  ledger-2 ! ✕ a1 ✕ a3   ● b1      ·         ·
           2-2 faint, 3-3 focus, 4-12 faint, 14-22 faint, 24-24 frame, 27-34 strong, 35-36 at-risk, 38-41 stops, 43-46 stops, 50-51 ok selected, 52-53 faint selected, 54-58 plain selected, 60-60 frame, 70-70 frame
-        | Shared                 │  ledger (2) ✕ a1-2      ● b1-2    ● c1-2    ·
-          1-6 faint, 24-24 frame, 27-32 strong, 33-36 faint, 38-38 stops, 39-43 faint, 50-50 ok selected, 51-55 faint selected, 56-58 plain selected, 60-60 ok, 61-65 faint, 70-70 frame
-        |   feed-9      +2  some │  events (2) ✕ a1,a3     ★ b1-2    ● c1-2    ·
-          1-1 faint, 2-2 focus, 15-16 at-risk, 19-22 at-risk, 24-24 frame, 27-32 strong, 33-36 faint, 38-38 stops, 39-44 faint, 50-50 ok selected, 51-55 faint selected, 56-58 plain selected, 60-60 ok, 61-65 faint, 70-70 frame
-        |   kernel-6.1  +2  all  │  archive    ✕ a2        ·         ·         □ d1
+        | Shared                 │  ledger (2) ✕ a1,a2     ● b1,b2   ● c1,c2   ·
+          1-6 faint, 24-24 frame, 27-32 strong, 33-36 faint, 38-38 stops, 39-44 faint, 50-50 ok selected, 51-56 faint selected, 57-58 plain selected, 60-60 ok, 61-66 faint, 70-70 frame
+        |   feed-9      +1  some │  events (2) ✕ a1,a3     ★ b1,b2   ● c1,c2   ·
+          1-1 faint, 2-2 focus, 15-16 at-risk, 19-22 at-risk, 24-24 frame, 27-32 strong, 33-36 faint, 38-38 stops, 39-44 faint, 50-50 ok selected, 51-56 faint selected, 57-58 plain selected, 60-60 ok, 61-66 faint, 70-70 frame
+        |   kernel-6.1  +1  all  │  archive    ✕ a2        ·         ·         □ d1
           1-1 faint, 2-2 focus, 15-16 at-risk, 19-21 at-risk, 24-24 frame, 27-33 strong, 38-41 stops, 50-50 frame selected, 51-58 plain selected, 60-60 frame, 70-73 strong
         | region›az›rack›node    │  ★ leader  ● replica  □ shut down  ✕ dead
           1-19 faint, 24-24 frame, 27-27 ok, 28-34 faint, 37-37 ok, 38-45 faint, 48-48 strong, 49-58 faint, 61-61 stops, 62-66 faint
         | ─ If eu-west-b fails too ─────────────────────────────────────────────────────
           1-1 frame, 2-25 focus, 26-78 frame
-        | holds:      3● ledger, 2★ events
+        | holds:      ledger (3 replicas), events (2 replicas)
           1-12 faint
         | would stop: ledger, events
           1-12 faint, 13-26 at-risk
-        | may lose:   ledger (part)
-          1-12 faint, 13-25 at-risk
+        | may lose:   ledger: all data in ledger-2
+          1-12 faint, 13-40 at-risk
         | unknown:    events needs a majority of controllers, which the file lacks
           1-12 faint
         |
@@ -472,38 +472,38 @@
           1-27 strong, 46-50 faint, 51-60 chosen, 61-78 faint
         |
 
-        |  ALL SERVICES UP   2 requirements are missed.  ≈ sessions
-          1-17 badge-ok, 18-57 at-risk
+        |  ALL SERVICES UP   2 requirements are missed.  sessions breaks anti-affinity.
+          1-17 badge-ok, 18-77 at-risk
         |
 
         |            ╭───── virginia ──────╮ ireland
           12-17 frame, 19-26 strong, 28-34 frame, 36-42 strong
-        |           >zone-a    zone-b zone-c zone-d  Quorum         If zone-a fails
-          11-11 focus, 12-20 chosen, 22-27 strong, 29-34 strong, 36-41 strong, 44-49 faint, 59-73 focus
-        | config     ★ a1      ● b1   ● c1   ·       3 up, needs 2  no spare, pauses 2 s
-          1-6 strong, 12-13 ok selected, 14-15 faint selected, 16-20 plain selected, 22-23 ok, 24-25 faint, 29-30 ok, 31-32 faint, 36-36 frame
-        | sessions ! ★≈a2 ●≈a4 ● b2   ·      ·       3 up, needs 2  down, may lose writes
-          1-8 strong, 9-10 at-risk, 12-15 at-risk selected, 16-16 plain selected, 17-20 at-risk selected, 22-23 ok, 24-25 faint, 29-29 frame, 36-36 frame, 59-79 at-risk
-        | orders (6) ● a1-4    ● b1-4 ● c1-4 ·       3 up, needs 2  no spare, pauses 9 s
-          1-6 strong, 7-10 faint, 12-12 ok selected, 13-17 faint selected, 18-20 plain selected, 22-22 ok, 23-27 faint, 29-29 ok, 30-34 faint, 36-36 frame
-        | carts      ● a3      ● b4   ● c3   ·       3 up, needs 2  no spare, pauses 2 s
-          1-5 strong, 12-13 ok selected, 14-15 faint selected, 16-20 plain selected, 22-23 ok, 24-25 faint, 29-30 ok, 31-32 faint, 36-36 frame
-        | billing    ★ a3      ·      ◇ c4   ○ d1    primary + 1    read-only, risks 1 s
-          1-7 strong, 12-13 ok selected, 14-15 faint selected, 16-20 plain selected, 22-22 frame, 29-30 ok, 31-32 faint, 36-37 ok, 38-39 faint, 59-78 at-risk
-        | would stop 2         0      0      0       services if that AZ fails
-          1-10 faint, 12-12 at-risk, 22-22 faint, 29-29 faint, 36-36 faint, 44-68 faint
-        | may lose   2         0      0      0
-          1-8 faint, 12-12 at-risk, 22-22 faint, 29-29 faint, 36-36 faint
+        |           >zone-a  zone-b  zone-c  zone-d  Quorum         If zone-a fails
+          11-11 focus, 12-18 chosen, 20-25 strong, 28-33 strong, 36-41 strong, 44-49 faint, 59-73 focus
+        | config     ★       ●       ●       ·       3 up, needs 2  no spare, pauses 2 s
+          1-6 strong, 12-12 ok selected, 13-18 plain selected, 20-20 ok, 28-28 ok, 36-36 frame
+        | sessions ! ★! ●!   ●       ·       ·       3 up, needs 2  down, may lose writes
+          1-8 strong, 9-10 at-risk, 12-13 at-risk selected, 14-14 plain selected, 15-16 at-risk selected, 17-18 plain selected, 20-20 ok, 28-28 frame, 36-36 frame, 59-79 at-risk
+        | orders (6) ●       ●       ●       ·       3 up, needs 2  no spare, pauses 9 s
+          1-6 strong, 7-10 faint, 12-12 ok selected, 13-18 plain selected, 20-20 ok, 28-28 ok, 36-36 frame
+        | carts      ●       ●       ●       ·       3 up, needs 2  no spare, pauses 2 s
+          1-5 strong, 12-12 ok selected, 13-18 plain selected, 20-20 ok, 28-28 ok, 36-36 frame
+        | billing    ★       ·       ◇       ○       primary + 1    read-only, risks 1 s
+          1-7 strong, 12-12 ok selected, 13-18 plain selected, 20-20 frame, 28-28 ok, 36-36 ok, 59-78 at-risk
+        | would stop 2       0       0       0       services if that AZ fails
+          1-10 faint, 12-12 at-risk, 20-20 faint, 28-28 faint, 36-36 faint, 44-68 faint
+        | may lose   2       0       0       0
+          1-8 faint, 12-12 at-risk, 20-20 faint, 28-28 faint, 36-36 faint
         | ★ leader  ● replica  ○ standby  ◇ backup  (6) = 6 shards  ! weak spot
           1-1 ok, 2-8 faint, 11-11 ok, 12-19 faint, 22-22 ok, 23-30 faint, 33-33 ok, 34-40 faint, 46-56 faint, 59-59 at-risk, 60-69 faint
-        | ≈ too close
-          1-1 at-risk, 2-11 faint
+        |
+
         | ─ If zone-a fails ────────────────────────────────────────────────────────────
           1-1 frame, 2-18 focus, 19-78 frame
         | would stop: sessions, billing
           1-12 faint, 13-29 at-risk
-        | may lose:   sessions (writes), billing (1 s)
-          1-12 faint, 13-44 at-risk
+        | may lose:   sessions: acknowledged writes; billing: the last 1 s of writes
+          1-12 faint, 13-74 at-risk
         | weak spot:  'sessions' breaks anti-affinity: 2 replicas in zone-a
           1-12 faint
         |             sessions must survive any one AZ, but 2 of its 3 replicas are in
@@ -529,40 +529,40 @@
 
         |            ╭───── virginia ──────╮ ireland
           12-17 frame, 19-26 strong, 28-34 frame, 36-42 strong
-        |           >zone-a ✕  zone-b zone-c zone-d  Quorum         Now
-          11-11 focus, 12-20 killed, 22-27 strong, 29-34 strong, 36-41 strong, 44-49 faint, 59-61 faint
-        | config     ✕ a1      ● b1   ● c1   ·       2 up, needs 2  no spare
-          1-6 strong, 12-20 killed-body selected, 22-23 ok, 24-25 faint, 29-30 ok, 31-32 faint, 36-36 frame, 59-66 at-risk
-        | sessions ! ✕≈a2 ✕≈a4 ● b2   ·      ·       1 up, needs 2  DOWN, may lose writes
-          1-8 strong, 9-10 at-risk, 12-20 killed-body selected, 22-23 ok, 24-25 faint, 29-29 frame, 36-36 frame, 44-56 stops, 59-62 stopped, 63-79 at-risk
-        | orders (6) ✕ a1-4    ● b1-4 ● c1-4 ·       2 up, needs 2  no spare
-          1-6 strong, 7-10 faint, 12-20 killed-body selected, 22-22 ok, 23-27 faint, 29-29 ok, 30-34 faint, 36-36 frame, 59-66 at-risk
-        | carts      ✕ a3      ● b4   ● c3   ·       2 up, needs 2  no spare
-          1-5 strong, 12-20 killed-body selected, 22-23 ok, 24-25 faint, 29-30 ok, 31-32 faint, 36-36 frame, 59-66 at-risk
-        | billing    ✕ a3      ·      ◇ c4   ○ d1    primary down   READ-ONLY, risks 1 s
-          1-7 strong, 12-20 killed-body selected, 22-22 frame, 29-30 ok, 31-32 faint, 36-37 ok, 38-39 faint, 44-55 stops, 59-67 stopped, 68-78 at-risk
-        | also stop            3      3      0       services if that AZ fails too
-          1-9 faint, 22-22 at-risk, 29-29 at-risk, 36-36 faint, 44-72 faint
-        | may lose             1      0      1
-          1-8 faint, 22-22 at-risk, 29-29 faint, 36-36 at-risk
+        |           >zone-a✕ zone-b  zone-c  zone-d  Quorum         Now
+          11-11 focus, 12-18 killed, 20-25 strong, 28-33 strong, 36-41 strong, 44-49 faint, 59-61 faint
+        | config     ✕       ●       ●       ·       2 up, needs 2  no spare
+          1-6 strong, 12-18 killed-body selected, 20-20 ok, 28-28 ok, 36-36 frame, 59-66 at-risk
+        | sessions ! ✕! ✕!   ●       ·       ·       1 up, needs 2  DOWN, may lose writes
+          1-8 strong, 9-10 at-risk, 12-18 killed-body selected, 20-20 ok, 28-28 frame, 36-36 frame, 44-56 stops, 59-62 stopped, 63-79 at-risk
+        | orders (6) ✕       ●       ●       ·       2 up, needs 2  no spare
+          1-6 strong, 7-10 faint, 12-18 killed-body selected, 20-20 ok, 28-28 ok, 36-36 frame, 59-66 at-risk
+        | carts      ✕       ●       ●       ·       2 up, needs 2  no spare
+          1-5 strong, 12-18 killed-body selected, 20-20 ok, 28-28 ok, 36-36 frame, 59-66 at-risk
+        | billing    ✕       ·       ◇       ○       primary down   READ-ONLY, risks 1 s
+          1-7 strong, 12-18 killed-body selected, 20-20 frame, 28-28 ok, 36-36 ok, 44-55 stops, 59-67 stopped, 68-78 at-risk
+        | also stop          3       3       0       services if that AZ fails too
+          1-9 faint, 20-20 at-risk, 28-28 at-risk, 36-36 faint, 44-72 faint
+        | may lose           1       0       1
+          1-8 faint, 20-20 at-risk, 28-28 faint, 36-36 at-risk
         | ● replica  ○ standby  ◇ backup  ✕ dead  (6) = 6 shards  ! weak spot
           1-1 ok, 2-9 faint, 12-12 ok, 13-20 faint, 23-23 ok, 24-30 faint, 33-33 stops, 34-38 faint, 44-54 faint, 57-57 at-risk, 58-67 faint
-        | ≈ too close
-          1-1 at-risk, 2-11 faint
-        | ─ Now ────────────────────────────────────────────────────────────────────────
-          1-1 frame, 2-6 focus, 7-78 frame
-        | why:     sessions lost quorum
-          1-9 faint
-        |          billing lost the primary
+        |
 
-        | way out: bring back zone-a
-          1-9 faint
-        |          or press W for a plan with 2 steps
+        | ─ Now ──────────────────────────────────── 4 more lines: press 3 for details ─
+          1-1 frame, 2-6 focus, 7-42 frame, 43-77 faint, 78-78 frame
+        | may lose: sessions: acknowledged writes; billing: the last 1 s of writes
+          1-10 faint, 11-72 at-risk
+        | why:      sessions: may lose acknowledged writes that hadn't reached b2,
+          1-10 faint
+        |             usually few
 
-        | pauses:  orders: 9 s
-          1-9 faint
-        |          config and carts: 2 s
+        | outage:   sessions lost quorum
+          1-10 faint
+        |           billing lost the primary
 
+        | way out:  bring back zone-a
+          1-10 faint
         | ─ start › kill zone-a ────────────────────────────────────────────────────────
           1-1 frame, 8-10 faint, 11-21 strong, 23-78 frame
         | K heal zone-a   W recover   u undo   A promote d1   S fix   ? help   q quit
@@ -574,19 +574,19 @@
           1-27 strong, 46-50 chosen, 51-78 faint
         |
 
-        |  ALL SERVICES UP   2 requirements are missed.  ≈ sessions
-          1-17 badge-ok, 18-57 at-risk
+        |  ALL SERVICES UP   2 requirements are missed.  sessions breaks anti-affinity.
+          1-17 badge-ok, 18-77 at-risk
         |
 
         | If killed  Stops Loses │  Service     Quorum         Now        Data
           1-9 faint, 12-22 faint, 24-24 frame, 27-33 faint, 39-44 faint, 54-56 faint, 65-68 faint
         | ▾ virginia     5  all  │• config      3 up, needs 2  running    safe
           1-1 faint, 2-2 focus, 3-10 strong, 16-16 at-risk, 19-21 at-risk, 24-24 frame, 25-25 focus, 27-32 strong, 54-60 faint, 65-68 faint
-        |>  ▾ zone-a     2  some │• sessions ≈  3 up, needs 2  running    safe
+        |>  ▾ zone-a     2  some │• sessions !  3 up, needs 2  running    safe
           0-0 focus, 3-3 faint, 4-4 focus, 5-10 chosen, 16-16 at-risk, 19-22 at-risk, 24-24 frame, 25-25 focus, 27-34 strong, 36-36 at-risk, 54-60 faint, 65-68 faint
-        |     ▸ dc-a1≈   -  -    │• orders      3 up, needs 2  running    safe
+        |     ▸ dc-a1!   -  -    │• orders      3 up, needs 2  running    safe
           5-5 faint, 6-6 focus, 12-12 at-risk, 16-16 faint, 19-19 faint, 24-24 frame, 25-25 focus, 27-32 strong, 54-60 faint, 65-68 faint
-        |     ▸ dc-a2≈   1  some │• carts       3 up, needs 2  running    safe
+        |     ▸ dc-a2!   1  some │• carts       3 up, needs 2  running    safe
           5-5 faint, 6-6 focus, 12-12 at-risk, 16-16 at-risk, 19-22 at-risk, 24-24 frame, 25-25 focus, 27-31 strong, 54-60 faint, 65-68 faint
         |   ▾ zone-b     -  -    │• billing     primary + 1    running    safe
           3-3 faint, 4-4 focus, 5-10 strong, 16-16 faint, 19-19 faint, 24-24 frame, 25-25 focus, 27-33 strong, 54-60 faint, 65-68 faint
@@ -600,19 +600,19 @@
           1-1 faint, 2-2 focus, 3-9 strong, 16-16 faint, 19-19 faint, 24-24 frame
         |   ▸ zone-d     -  -    │
           3-3 faint, 4-4 focus, 16-16 faint, 19-19 faint, 24-24 frame
-        | region›az›dc›rack›node │• in zone-a  ≈ too close  ★ leader  ● replica
-          1-22 faint, 24-24 frame, 25-25 focus, 26-35 faint, 38-38 at-risk, 39-48 faint, 51-51 ok, 52-58 faint, 61-61 ok, 62-69 faint
-        | ─ If zone-a fails ──────────────────────────────────── 2 more lines: press 3 ─
-          1-1 frame, 2-18 focus, 19-54 frame, 55-77 faint, 78-78 frame
-        | holds:      ★ config, 2● sessions≈, 6● orders, ● carts, ★ billing
+        | region›az›dc›rack›node │• in zone-a  ! weak spot
+          1-22 faint, 24-24 frame, 25-25 focus, 26-35 faint, 38-38 at-risk, 39-48 faint
+        | ─ If zone-a fails ──────────────────────── 2 more lines: press 3 for details ─
+          1-1 frame, 2-18 focus, 19-42 frame, 43-77 faint, 78-78 frame
+        | holds:      config (leader), sessions ! (2 replicas) and 3 more
           1-12 faint
         | would stop: sessions, billing
           1-12 faint, 13-29 at-risk
-        | may lose:   sessions (writes), billing (1 s)
-          1-12 faint, 13-44 at-risk
+        | may lose:   sessions: acknowledged writes; billing: the last 1 s of writes
+          1-12 faint, 13-74 at-risk
         | weak spot:  'sessions' breaks anti-affinity: 2 replicas in zone-a
           1-12 faint
-        |
+        |             sessions must survive any one AZ, but 2 of its 3 replicas are in …
 
         | ─ Nothing real is touched. The file has 2 scenarios: press o. ────────────────
           1-1 frame, 3-61 faint, 63-78 frame

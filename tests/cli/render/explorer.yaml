@@ -122,9 +122,9 @@
          ▾ zone-c       -  -    │  frozen      2 of 2 up      running    -
              c1         -  -    │
              c2         -  -    │
-         zone › node            │• in zone-a  ! weak spot  ★ leader  ● replica
+         zone › node            │• in zone-a  ! weak spot
          ─ If zone-a fails ────────────────────────────────────────────────────────────
-         holds:      ★ postgres, ★ cache, ● shop, ● slow
+         holds:      postgres (leader), cache (leader), shop, slow
          would stop: nothing
          also:       postgres pauses 40 s
                      app pauses 40 s
@@ -175,7 +175,7 @@
       exit: 0
       not_text: [DOWN, LOST]
       mentions: |
-        4 7 a1 | 5 | 0 | 1 a1 40s | 1 a1 4 7 | 2 2 | 2 2 | 2 2 | 2 2 2 | 3 | 3 7 | 40s 30s 10s | 40s 40s | 40s 40s | 20s 20s | a1
+        4 7 a1 | 0 7 | 1 a1 3 7 | 1 a1 4 7 | 2 2 | 2 2 | 2 2 | 2 2 2 | 3 | 3 7 | 40s 30s 10s | 40s 40s | 40s 40s | 20s 20s | a1
 
 - name: render-doubt
   files:
@@ -202,11 +202,11 @@
          ★ leader  ✕ dead  ? in doubt
 
          ─ Now ────────────────────────────────────────────────────────────────────────
-         in doubt: cache
+         lost:     cache: the last 1 s of writes
+         why:      lost acknowledged writes that hadn't reached r3 yet
+         in doubt: cache needs a majority of sentinels, which the file lacks
          risk:     if r1 restarts before the failover, cache loses up to 1 h of writes
          pauses:   32 s
-
-
 
 
 
@@ -230,10 +230,10 @@
          ★ leader  ○ standby  ✕ dead  ? in doubt
 
          ─ Now ────────────────────────────────────────────────────────────────────────
+         lost:   cache: the last 1 s of writes
+         why:    lost acknowledged writes that hadn't reached r2 yet
          risk:   if r1 restarts before the failover, cache loses up to 1 h of writes
          pauses: 32 s
-
-
 
 
 

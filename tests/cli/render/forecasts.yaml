@@ -22,7 +22,7 @@
   steps:
     - run: render FILE --keys '/kleyer<Enter>'
       exit: 0
-      text: ['> +▾ fra-kleyer +7  all', 'Quorum +Now', 'builds \(all\)', '≈ configuration-etcd']
+      text: ['> +▾ fra-kleyer +7  all', 'Quorum +Now', 'builds: all data', '! configuration-etcd']
       not_text: [DOWN, LOST]
     - run: render FILE --size 120x36 --keys '/a1<Enter>'
       text: ['orders pauses 40 s', 'loses: +orders \(30 s\)']
@@ -31,7 +31,7 @@
     - run: render FILE --keys ':kill frankfurt<Enter>/kleyer<Enter>'
       exit: 0
       text: ['K keep fra-kleyer dead']
-      not_text: ['a1≈']
+      not_text: ['a1!']
     - run: render FILE --size 80x16 --keys ':kill fra-kleyer<Enter>'
       exit: 0
       text: ['↓ 3 more  1 stopped; 1 LOST data; 1 may lose data']
@@ -42,7 +42,7 @@
       text: ['frankfurt .* 8 services stop, 1 may lose all, 8 risk writes']
     - run: render FILE --panel replicas --keys ':kill frankfurt<Enter>'
       exit: 0
-      text: ['✕✕≈', '✕ dead']
+      text: ['✕✕!', '✕ dead']
       not_text: [more columns]
     - run: render FILE --panel replicas --keys ':kill fra-kleyer<Enter><Esc>'
       text: ['>germany', 'K kill germany']
@@ -78,7 +78,7 @@
       builds: {system: single, replicas: [a2]}
       orders: {system: patroni, replicas: [a1, d1]}
   run: render FILE --panel replicas --keys ':kill nuremberg<Enter>c'
-  text: [' 1✕4●≈ ', '4● = 4 replicas']
+  text: [' 1✕4●! ', '4● = 4 replicas']
 
 - name: render-full-screen-tells-facts-from-forecasts
   why: A full grid had no legend, and its forecast was red and had the title Now.
@@ -91,7 +91,7 @@
       text: ['nat .* down\n.* at-risk\n']
       not_text: ['\d-\d+ (stops|loses)']
     - run: render aws.yaml --panel replicas --keys ':kill us-east-1<Enter>/us-west-2<Enter>'
-      text: ['✕ dead', 'also now: +events may lose all, LOST 30 s\n may lose: +orders-db \(all\)']
+      text: ['✕ dead', 'also now: +events may lose all, LOST 30 s\n may lose: +orders-db: all data']
     - run: render bank.yaml --panel replicas --keys Kl
       text: ['may lose 1 s', '─ If dc2 fails too ─']
     - run: render bank.yaml --panel replicas --keys K

@@ -14,16 +14,16 @@
       1-9 faint, 12-22 faint, 24-24 frame, 27-33 faint, 36-41 faint, 51-53 faint, 62-65 faint
     |>▾ a          DEAD      │• s        2 up, needs 2  no spare   safe
       0-0 focus, 1-1 faint, 2-2 focus, 3-3 chosen, 14-17 killed, 24-24 frame, 25-25 focus, 27-27 strong, 51-58 at-risk, 62-65 faint
-    |     n1       DEAD      │• in a
-      3-3 faint, 4-4 focus, 5-6 faint, 14-17 stops, 24-24 frame, 25-25 focus, 26-30 faint
-    | ▾ b            1  -    │
-      1-1 faint, 2-2 focus, 3-3 strong, 16-16 at-risk, 19-19 faint, 24-24 frame
-    |     n2         1  -    │            >a ✕        b          c
-      3-3 faint, 4-4 focus, 16-16 at-risk, 19-19 faint, 24-24 frame, 37-37 focus, 38-47 killed, 49-49 strong, 60-60 strong
-    | ▾ c            1  -    │  s          ✕ n1       ● n2       ● n3
-      1-1 faint, 2-2 focus, 3-3 strong, 16-16 at-risk, 19-19 faint, 24-24 frame, 27-27 strong, 38-41 stops selected, 42-47 plain selected, 49-50 ok, 51-52 faint, 60-61 ok, 62-63 faint
-    |     n3         1  -    │  ● replica  ✕ dead
-      3-3 faint, 4-4 focus, 16-16 at-risk, 19-19 faint, 24-24 frame, 27-27 ok, 28-35 faint, 38-38 stops, 39-43 faint
+    |     n1       DEAD      │
+      3-3 faint, 4-4 focus, 5-6 faint, 14-17 stops, 24-24 frame
+    | ▾ b            1  -    │            >a ✕        b          c
+      1-1 faint, 2-2 focus, 3-3 strong, 16-16 at-risk, 19-19 faint, 24-24 frame, 37-37 focus, 38-47 killed, 49-49 strong, 60-60 strong
+    |     n2         1  -    │  s          ✕ n1       ● n2       ● n3
+      3-3 faint, 4-4 focus, 16-16 at-risk, 19-19 faint, 24-24 frame, 27-27 strong, 38-41 stops selected, 42-47 plain selected, 49-50 ok, 51-52 faint, 60-61 ok, 62-63 faint
+    | ▾ c            1  -    │  ● replica  ✕ dead  • in selection
+      1-1 faint, 2-2 focus, 3-3 strong, 16-16 at-risk, 19-19 faint, 24-24 frame, 27-27 ok, 28-35 faint, 38-38 stops, 39-43 faint, 46-46 focus, 47-59 faint
+    |     n3         1  -    │
+      3-3 faint, 4-4 focus, 16-16 at-risk, 19-19 faint, 24-24 frame
     | dc › node              │
       1-9 faint, 24-24 frame
     | ─ Now ────────────────────────────────────────────────────────────────────────
@@ -62,9 +62,9 @@
 
                      ╭─────── eu ───────╮ ╭ us ╮
                     >eu-1   eu-2   eu-3   us-1   Quorum         If eu-1 fails
-         orders (3)  ★ n1-3 ● n4-5 ● n6   ·      3 up, needs 2  no spare, pauses 7 s
+         orders (3)  ★      ●      ●      ·      3 up, needs 2  no spare, pauses 7 s
          carts !     ★ ● ●  ·      ·      ·      3 up, needs 2  down, may lose all data
-         archive     ·      ·      ★ n6   ○ ◇    primary only   running
+         archive     ·      ·      ★      ○ ◇    primary only   running
          would stop  1      0      1      0      services if that AZ fails
          may lose    1      0      1      0
          shared      feed-7 (power) would stop 2
@@ -72,7 +72,7 @@
 
          ─ If eu-1 fails ──────────────────────────────────────────────────────────────
          would stop: carts
-         may lose:   carts (all)
+         may lose:   carts: all data
          weak spot:  carts must survive any one AZ, but all 3 replicas are in eu-1
 
 
@@ -89,7 +89,7 @@
 
                      +------------------- eu -------------------+ +---- us ----+
                     >eu-1 X<        eu-2           eu-3           us-1           Quorum         Now             Data
-         orders (3)  X n1-3         R n4-5         R n6           .              2 up, needs 2  no spare        safe
+         orders (3)  X 3 nodes      R n4,n5        R n6           .              2 up, needs 2  no spare        safe
          carts !     X n1 X n2 X n3 .              .              .              0 up, needs 2  DOWN            may lose all
          archive     .              .              L n6           S n7 B n8      primary only   running         safe
          also stop                  1              2              0              services if that AZ fails too
@@ -98,11 +98,11 @@
          L leader  R replica  S learner  B backup  X dead  (3) = 3 shards  ! weak spot
 
          - Now ----------------------------------------------------------------------------------------------------------------
-         why:     carts lost quorum
-         way out: carts: bring back eu-1
-         pauses:  orders: 7 s
-
-
+         may lose: carts: all data
+         why:      no copy of the data is up, and there is no backup
+         outage:   carts lost quorum
+         way out:  carts: bring back eu-1
+         pauses:   orders: 7 s
 
 
 
@@ -253,23 +253,23 @@
                n12      1  -    │• five-two-two-one    4 up, needs 3  degraded   safe
                n13      1  -    │• five-on-a-feed      4 up, needs 3  degraded   safe
            ▾ rack-2     -  -    │  website             2 of 2 up      running    -
-               n14      -  -    │• has a replica in n11  ! weak spot
-           ▾ rack-3     -  -    │
-               n15      -  -    │                    az-1                    az-2              az-3
-         ▾ az-2         4  -    │  alone !           ·                       ·                 ★ n31
-           ▾ rack-4     2  -    │  one-rack          ✕ n11 ● n12 ● n13       ·                 ·
-               n21      2  -    │  three-zones       ✕ n11                   ● n21             ● n31
-           ▾ rack-5     -  -    │  five-two-two-one  ✕ n11 ● n14             ● n21 ● n22       ● n31
-               n22      -  -    │  five-on-a-feed    ✕ n11 ● n15             ● n21 ● n23       ● n32
-           ▸ rack-6     -  -    │  website           ● n12                   ● n22             ·
-         ▾ az-3         3  all  │  ★ leader  ● replica  ✕ dead
+               n14      -  -    │
+           ▾ rack-3     -  -    │                    az-1                    az-2              az-3
+               n15      -  -    │  alone !           ·                       ·                 ★ n31
+         ▾ az-2         4  -    │  one-rack          ✕ n11 ● n12 ● n13       ·                 ·
+           ▾ rack-4     2  -    │  three-zones       ✕ n11                   ● n21             ● n31
+               n21      2  -    │  five-two-two-one  ✕ n11 ● n14             ● n21 ● n22       ● n31
+           ▾ rack-5     -  -    │  five-on-a-feed    ✕ n11 ● n15             ● n21 ● n23       ● n32
+               n22      -  -    │  website           ● n12                   ● n22             ·
+           ▸ rack-6     -  -    │  ★ leader  ● replica  ✕ dead  • in selection  ! weak spot
+         ▾ az-3         3  all  │
            ▸ rack-7     3  all  │
            ▸ rack-8     -  -    │
          Shared                 │
            feed         1  some │
          az › rack › node       │
          ─ Now ────────────────────────────────────────────────────────────────────────────────────────────────────────────────
-         holds:    ✕ one-rack, ✕ three-zones, ✕ five-two-two-one, ✕ five-on-a-feed
+         holds:    one-rack (dead), three-zones (dead), five-two-two-one (dead), five-on-a-feed (dead)
          services: all are up
          pauses:   one-rack, three-zones and 2 more: 2 s
                    website: 2 s, because of three-zones
@@ -323,13 +323,13 @@
            ▸ rack-8     -  -    │
          Shared                 │
            feed         1  -    │
-         az › rack › node       │• in az-1  ! weak spot  ★ leader  ● replica
-         ─ If az-1 fails ──────────────────────────────────────────────────────────────
-         holds:      3● one-rack, ★ three-zones, 2● five-two-two-one,
-                     2● five-on-a-feed, ● website
+         az › rack › node       │• in az-1  ! weak spot
+         ─ If az-1 fails ─────────────────────────── 1 more line: press 3 for details ─
+         holds:      one-rack (3 replicas), three-zones (leader),
+                     five-two-two-one (2 replicas), five-on-a-feed (2 replicas),
+                     website
          would stop: one-rack
-         may lose:   one-rack (all)
-         also:       the file requires nothing of one-rack
+         may lose:   one-rack: all data
          no column 'cost': latency, odds, traffic, or none
          ↑↓ choose   K kill az-1   → services   Enter zoom in   ? help   q quit
     # the system chooses the machines of each shard, so the traffic between them is unknown
@@ -423,7 +423,7 @@
       stdout: |2
          An online shop (simulation)                   Map  Replicas  Shards  Timeline
 
-          OUTAGE   2 of 4 services stop.  feed-7 (power) failed.
+          OUTAGE   2 of 4 services stop partly.  feed-7 (power) failed.
 
                         ╭───────────────── us-east-1 ─────────────────╮ ╭─ eu-west-1 ─╮
          If killed      us-east-1a      us-east-1b      us-east-1c      eu-west-1a
@@ -542,26 +542,26 @@
       stdout: |2
          Payments (simulation)                         Map  Replicas  Shards  Timeline
 
-          OUTAGE   2 of 3 services stop.  eu-west-a failed.
+          OUTAGE   2 of 3 services stop (1 partly).  eu-west-a failed.
 
          If killed  Stops Loses │  Service    Quorum         Now        Data
-         ▾ eu-west     +2  all  │• ledger !   1 up, needs 2  DOWN 1/3   may lose writes
+         ▾ eu-west     +1  all  │• ledger !   1 up, needs 2  DOWN 1/3   may lose writes
         > ▸ eu-west-a DEAD      │• events     2 up, needs 2  no spare   safe
-          ▾ eu-west-b  +2  some │• archive    primary down   DOWN       may lose writes
-           ▸ rack-3    +2  some │• in eu-west-a  ! weak spot
-          ▸ eu-west-c  +2  -    │  region     ╭────────── eu-west ──────────╮ ╭us-east╮
+          ▾ eu-west-b  +1  some │• archive    primary down   DOWN       may lose writes
+           ▸ rack-3    +1  some │
+          ▸ eu-west-c  +1  -    │  region     ╭────────── eu-west ──────────╮ ╭us-east╮
          ▾ us-east      -  all  │  az        >eu-west-a ✕ eu-west-b eu-west-c us-east-a
           ▸ us-east-a   -  all  │  ledger-2 ! ✕ a1 ✕ a3   ● b1      ·         ·
-         Shared                 │  ledger (2) ✕ a1-2      ● b1-2    ● c1-2    ·
-           feed-9      +2  some │  events (2) ✕ a1,a3     ★ b1-2    ● c1-2    ·
-           kernel-6.1  +2  all  │  archive    ✕ a2        ·         ·         ○ d1
+         Shared                 │  ledger (2) ✕ a1,a2     ● b1,b2   ● c1,c2   ·
+           feed-9      +1  some │  events (2) ✕ a1,a3     ★ b1,b2   ● c1,c2   ·
+           kernel-6.1  +1  all  │  archive    ✕ a2        ·         ·         ○ d1
          region›az›rack›node    │  ★ leader  ● replica  ○ learner  ✕ dead
-         ─ Now ───────────────────────────────────────────────── 1 more line: press 3 ─
-         why:     ledger lost quorum
-                  archive lost the primary
-         way out: bring back eu-west-a
-                  or press W for a plan with 2 steps
-         pauses:  events: 9 s
+         ─ Now ──────────────────────────────────── 7 more lines: press 3 for details ─
+         may lose: ledger: acknowledged writes in ledger-2;
+                   archive: acknowledged writes
+         why:      ledger-2: may lose acknowledged writes that hadn't reached b1, usua…
+         outage:   ledger lost quorum
+         way out:  bring back eu-west-a
          ─ start › kill eu-west-a ─────────────────────────────────────────────────────
          K heal eu-west-a   W recover   u undo   → open   Tab view   ? help   q quit
     - run: render --panel domains --size 120x40 --keys ':kill eu-west-a<Enter>' input.yaml
@@ -569,42 +569,42 @@
       stdout: |2
          Payments (simulation)                                                                 Map  Replicas  Shards  Timeline
 
-          OUTAGE   2 of 3 services stop.  eu-west-a failed.
+          OUTAGE   2 of 3 services stop (1 partly).  eu-west-a failed.
 
          If killed      Level   Stops Loses │  Service    Quorum         Now             Data
-         ▾ eu-west      region     +2  all  │• ledger !   1 up, needs 2  DOWN in 1 of 3  may lose writes in 1 of 3
+         ▾ eu-west      region     +1  all  │• ledger !   1 up, needs 2  DOWN in 1 of 3  may lose writes in 1 of 3
         >  ▾ eu-west-a  az        DEAD      │• events     2 up, needs 2  no spare        safe
              ▾ rack-1   rack      DEAD      │• archive    primary down   DOWN            may lose writes
-                 a1     node      DEAD      │• has a replica in eu-west-a  ! weak spot
-                 a2     node      DEAD      │
-             ▾ rack-2   rack      DEAD      │  region     ╭───────────────────── eu-west ─────────────────────╮ ╭─ us-east ─╮
-                 a3     node      DEAD      │  az         ╭─────>eu-west-a ✕ ─────╮ ╭ eu-west-b ╮ ╭ eu-west-c ╮ ╭ us-east-a ╮
-           ▾ eu-west-b  az         +2  some │  rack       rack-1 ✕     rack-2 ✕     rack-3        rack-4        rack-5
-             ▾ rack-3   rack       +2  some │  ledger (2) ✕ a1-2       ·            ● b1-2        ● c1-2        ·
-                 b1     node       +2  some │  ledger-2   ✕ a1         ✕ a3         ● b1          ·             ·
-                 b2     node       +2  -    │  events-0   ·            ✕ a3         ★ b2          ● c1          ·
-           ▾ eu-west-c  az         +2  -    │  events-1   ✕ a1         ·            ★ b1          ● c2          ·
-             ▾ rack-4   rack       +2  -    │  archive    ✕ a2         ·            ·             ·             ○ d1
-                 c1     node       +2  -    │  ★ leader  ● replica  ○ learner  ✕ dead  (2) = 2 shards
-                 c2     node       +2  -    │
+                 a1     node      DEAD      │
+                 a2     node      DEAD      │  region     ╭───────────────────── eu-west ─────────────────────╮ ╭─ us-east ─╮
+             ▾ rack-2   rack      DEAD      │  az         ╭─────>eu-west-a ✕ ─────╮ ╭ eu-west-b ╮ ╭ eu-west-c ╮ ╭ us-east-a ╮
+                 a3     node      DEAD      │  rack       rack-1 ✕     rack-2 ✕     rack-3        rack-4        rack-5
+           ▾ eu-west-b  az         +1  some │  ledger-2   ✕ a1         ✕ a3         ● b1          ·             ·
+             ▾ rack-3   rack       +1  some │  ledger (2) ✕ a1,a2      ·            ● b1,b2       ● c1,c2       ·
+                 b1     node       +1  some │  events-0   ·            ✕ a3         ★ b2          ● c1          ·
+                 b2     node       +1  -    │  events-1   ✕ a1         ·            ★ b1          ● c2          ·
+           ▾ eu-west-c  az         +1  -    │  archive    ✕ a2         ·            ·             ·             ○ d1
+             ▾ rack-4   rack       +1  -    │  ★ leader  ● replica  ○ learner  ✕ dead  (2) = 2 shards  • in selection
+                 c1     node       +1  -    │
+                 c2     node       +1  -    │
          ▾ us-east      region      -  all  │
            ▾ us-east-a  az          -  all  │
              ▾ rack-5   rack        -  all  │
                  d1     node        -  all  │
          Shared                             │
-           feed-9       power      +2  some │
-           kernel-6.1   release    +2  all  │
+           feed-9       power      +1  some │
+           kernel-6.1   release    +1  all  │
                                             │
          ─ Now ────────────────────────────────────────────────────────────────────────────────────────────────────────────────
-         why:     ledger lost quorum
-                  archive lost the primary
-         way out: bring back eu-west-a
-                  or press W for a plan with 2 steps
-         pauses:  events: 9 s
-                  ledger, 2 of 3 shards: 2 s
-
-
-
+         may lose: ledger: acknowledged writes in ledger-2; archive: acknowledged writes
+         why:      ledger-2: may lose acknowledged writes that hadn't reached b1, usually few
+                   archive: may lose acknowledged writes that hadn't reached d1, usually few
+         outage:   ledger lost quorum
+                   archive lost the primary
+         way out:  bring back eu-west-a
+                   or press W for a plan with 2 steps
+         pauses:   events: 9 s
+                   ledger, 2 of 3 shards: 2 s
          ─ start › kill eu-west-a ─────────────────────────────────────────────────────────────────────────────────────────────
          ↑↓ choose   K heal eu-west-a   W recover   u undo   → services   Enter zoom in   Tab next view   ? help   q quit
     - run: render --panel domains --size 200x60 --keys ':kill eu-west-a<Enter>' input.yaml
@@ -612,42 +612,42 @@
       stdout: |2
          Payments (simulation)                                                                                                                                                 Map  Replicas  Shards  Timeline
 
-          OUTAGE   2 of 3 services stop.  eu-west-a failed.
+          OUTAGE   2 of 3 services stop (1 partly).  eu-west-a failed.
 
          If killed      Level   Stops Loses  Services                │  Service    Quorum              Now             Data
-         ▾ eu-west      region     +2  all                           │• ledger     1 up, needs 2       DOWN in 1 of 3  may lose writes in 1 of 3
+         ▾ eu-west      region     +1  all                           │• ledger     1 up, needs 2       DOWN in 1 of 3  may lose writes in 1 of 3
         >  ▾ eu-west-a  az        DEAD                               │• events     2 in sync, needs 2  no spare        safe
              ▾ rack-1   rack      DEAD                               │• archive    primary down        DOWN            may lose writes
-                 a1     node      DEAD       ledger, events          │• has a replica in eu-west-a
-                 a2     node      DEAD       ledger, archive         │
-             ▾ rack-2   rack      DEAD                               │  region             ╭───────────────────────── eu-west ─────────────────────────╮ ╭── us-east ──╮
-                 a3     node      DEAD       ledger, events          │  az                 ╭───────>eu-west-a ✕ ───────╮ ╭─ eu-west-b ─╮ ╭─ eu-west-c ─╮ ╭─ us-east-a ─╮
-           ▾ eu-west-b  az         +2  some                          │  rack               rack-1 ✕       rack-2 ✕       rack-3          rack-4          rack-5
-             ▾ rack-3   rack       +2  some                          │  ledger (2 shards)  ✕ a1-2         ·              ● b1-2          ● c1-2          ·
-                 b1     node       +2  some  ledger, events          │  ledger-2           ✕ a1           ✕ a3           ● b1            ·               ·
-                 b2     node       +2  -     ledger, events          │  events-0           ·              ✕ a3           ★ b2            ● c1            ·
-           ▾ eu-west-c  az         +2  -                             │  events-1           ✕ a1           ·              ★ b1            ● c2            ·
-             ▾ rack-4   rack       +2  -                             │  archive            ✕ a2           ·              ·               ·               ○ d1
-                 c1     node       +2  -     ledger, events          │  ★ leader  ● replica  ○ learner  ✕ dead
-                 c2     node       +2  -     ledger, events          │
+                 a1     node      DEAD       ledger, events          │
+                 a2     node      DEAD       ledger, archive         │  region             ╭───────────────────────── eu-west ─────────────────────────╮ ╭── us-east ──╮
+             ▾ rack-2   rack      DEAD                               │  az                 ╭───────>eu-west-a ✕ ───────╮ ╭─ eu-west-b ─╮ ╭─ eu-west-c ─╮ ╭─ us-east-a ─╮
+                 a3     node      DEAD       ledger, events          │  rack               rack-1 ✕       rack-2 ✕       rack-3          rack-4          rack-5
+           ▾ eu-west-b  az         +1  some                          │  ledger-2           ✕ a1           ✕ a3           ● b1            ·               ·
+             ▾ rack-3   rack       +1  some                          │  ledger (2 shards)  ✕ a1,a2        ·              ● b1,b2         ● c1,c2         ·
+                 b1     node       +1  some  ledger, events          │  events-0           ·              ✕ a3           ★ b2            ● c1            ·
+                 b2     node       +1  -     ledger, events          │  events-1           ✕ a1           ·              ★ b1            ● c2            ·
+           ▾ eu-west-c  az         +1  -                             │  archive            ✕ a2           ·              ·               ·               ○ d1
+             ▾ rack-4   rack       +1  -                             │  ★ leader  ● replica  ○ learner  ✕ dead  • in selection
+                 c1     node       +1  -     ledger, events          │
+                 c2     node       +1  -     ledger, events          │
          ▾ us-east      region      -  all                           │
            ▾ us-east-a  az          -  all                           │
              ▾ rack-5   rack        -  all                           │
                  d1     node        -  all   archive                 │
          Shared                                                      │
-           feed-9       power      +2  some  ledger, events, archive │
-           kernel-6.1   release    +2  all   ledger, events, archive │
+           feed-9       power      +1  some  ledger, events, archive │
+           kernel-6.1   release    +1  all   ledger, events, archive │
                                                                      │
          ─ Now ────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────
-         why:     ledger lost quorum
-                  archive lost the primary
-         way out: bring back eu-west-a
-                  or press W for a plan with 2 steps
-         pauses:  events: 9 s
-                  ledger, 2 of 3 shards: 2 s
-
-
-
+         may lose: ledger: acknowledged writes in ledger-2; archive: acknowledged writes
+         why:      ledger-2: may lose acknowledged writes that hadn't reached b1, usually few
+                   archive: may lose acknowledged writes that hadn't reached d1, usually few
+         outage:   ledger lost quorum
+                   archive lost the primary
+         way out:  bring back eu-west-a
+                   or press W for a plan with 2 steps
+         pauses:   events: 9 s
+                   ledger, 2 of 3 shards: 2 s
 
 
 
@@ -674,12 +674,12 @@
       exit: 0
       stdout: |2
          Payments (simulation)             Map
-          OUTAGE   2 of 3 services stop.
+          OUTAGE   2 of 3 services stop (1 par…
          If killed      Level   Stops Loses
-         ▾ eu-west      region     +2  all
+         ▾ eu-west      region     +1  all
         >  ▸ eu-west-a  az        DEAD
-           ▸ eu-west-b  az         +2  some
-           ▸ eu-west-c  az         +2  -
+           ▸ eu-west-b  az         +1  some
+           ▸ eu-west-c  az         +1  -
          ▸ us-east      region      -  all
          Shared
          ↓ 2 more  → services
@@ -723,17 +723,17 @@
          If killed  Stops Loses │  Service    Quorum         Now        Data
         >▾ a            -  -    │• secrets    0 up, needs 2  DOWN       safe
              n1         -  -    │• shop       3 up, needs 2  running    safe
-         ▾ b            -  -    │• in a
-             n2         -  -    │
-         ▾ c            -  -    │             a          b          c
-             n3         -  -    │  secrets    ⊖ n1       ⊖ n2       ⊖ n3
-                                │  shop       ● n1       ● n2       ● n3
-         az › node              │  ● replica  ⊖ not serving
+         ▾ b            -  -    │
+             n2         -  -    │             a          b          c
+         ▾ c            -  -    │  secrets    ⊖ n1       ⊖ n2       ⊖ n3
+             n3         -  -    │  shop       ● n1       ● n2       ● n3
+         az › node              │  ● replica  ⊖ not serving  • in selection
          ─ Now ────────────────────────────────────────────────────────────────────────
          status:  secrets has sealed replicas: press T to unseal them
          why:     secrets lost quorum
                   secrets: 3 replicas are back, but sealed, and have no vote
          way out: secrets: let the restarted members of secrets vote again
+
 
 
 
@@ -825,13 +825,13 @@
 
           OUTAGE   2 of 3 services stop.  eu-2 failed, eu-1 is shut down.
 
-         Step                        orders               carts                1 more
-         0   start                   running              running
-        >1   kill eu-1               no spare              may lose all  DOWN
-         2   heal eu-1               running              running, pauses 1 s
-         3   kill feed-7              DOWN                 may lose all  DOWN
-         1b  dra…eu-1  after step 0  no spare              DOWN
-         2b  kill eu-2  here          DOWN                 DOWN
+         Step                        Result
+         0   start                   all 3 services keep running
+        >1   kill eu-1               carts stops and has no copy left
+         2   heal eu-1               all 3 services keep running
+         3   kill feed-7             2 of 3 services stop, carts has no copy left
+         1b  dra…eu-1  after step 0  carts stops
+         2b  kill eu-2  here         2 of 3 services stop
          ─ Details ───────────────────────────────────── lines 1 to 10 of 12: press 3 ─
           Step 1, kill eu-1: carts stops and has no copy left.
           Service           Quorum         Now       Data
@@ -851,11 +851,11 @@
          Shop (simulation)            Timeline
           OUTAGE   2 of 3 services stop, carts…
          0   start
-           all running
+           all 3 services keep running
          1   kill eu-1
-           carts  may lose all  DOWN
+           carts stops and has no copy left
         >2   kill eu-2  here
-           carts  may lose all  DOWN and 1 more
+           2 of 3 services stop, carts has no …
 
 
          ─ start › kill eu-1 › kill eu-2 ──────
@@ -867,11 +867,11 @@
 
           OUTAGE   2 of 3 services stop, carts has no copy left.  eu-1 failed, eu-2 is shut down.
 
-         Step                                orders               carts                archive
-         0   start                           running              running              running
-        >1   kill eu-1                       no spare              may lose all  DOWN  running
-         2   kill eu-2                        DOWN                 may lose all  DOWN  running
-         2b  drain eu-2  here                 DOWN                 may lose all  DOWN  running
+         Step                                Result
+         0   start                           all 3 services keep running
+        >1   kill eu-1                       carts stops and has no copy left
+         2   kill eu-2                       2 of 3 services stop, carts has no copy left
+         2b  drain eu-2  here                2 of 3 services stop, carts has no copy left
          ─ Details ────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────
           Step 1, kill eu-1: carts stops and has no copy left.
           Service           Quorum         Now       Data

@@ -132,16 +132,16 @@
          - eu                   |o orders     3 up, needs 2  running    safe
         >  - eu-1               |o carts      3 up, needs 2  running    safe
              + dc-a             |  archive    primary only   running    safe
-           - eu-2               |o in eu-1
-             + dc-b             |  region     +----------- eu -----------+ +- us --+
-           + eu-3               |  az        >eu-1<          eu-2   eu-3   us-1
-         - us                   |  orders (3) L n1-3         R n4-5 R n6   .
-           + us-1               |  carts      L n1 R n2 R n3 .      .      .
-         Shared                 |  archive    .              .      L n6   S n7 B n8
+           - eu-2               |
+             + dc-b             |  region     +----------- eu ------------+ +- us --+
+           + eu-3               |  az        >eu-1<          eu-2    eu-3   us-1
+         - us                   |  orders (3) L 3 nodes      R n4,n5 R n6   .
+           + us-1               |  carts      L n1 R n2 R n3 .       .      .
+         Shared                 |  archive    .              .       L n6   S n7 B n8
            feed-7               |  L leader  R replica  S learner  B backup
-         region>az>dc>rack>node |  (3) = 3 shards
+         region>az>dc>rack>node |  (3) = 3 shards  o in selection
          - Now ------------------------------------------------------------------------
-         holds:    3L orders, 3R carts
+         holds:    orders (3 replicas), carts (3 replicas)
          services: all are up
 
 
@@ -153,14 +153,14 @@
       stdout: |2
          What do you expect?
 
-         region     +----------- eu -----------+ +- us --+
-         az         eu-1           eu-2   eu-3   us-1      Quorum
+         region     +---------- eu -----------+ +- us --+
+         az         eu-1           eu-2    eu-3 us-1      Quorum
 
-         orders (3) L n1-3         R n4-5 R n6   .         3 up, needs 2
+         orders (3) L 3 nodes      R n4,n5 R n6 .         3 up, needs 2
 
-         carts      L n1 R n2 R n3 .      .      .         3 up, needs 2
+         carts      L n1 R n2 R n3 .       .    .         3 up, needs 2
 
-         archive    .              .      L n6   S n7 B n8 primary only
+         archive    .              .       L n6 S n7 B n8 primary only
 
          L leader  R replica  S learner  B backup  (3) = 3 shards
 
@@ -286,10 +286,10 @@
       stdout: |2
          Shop                      step 1 of 1
          eu-1 fails.
-         region     ╭─────── eu ───────╮ ╭ us ╮
-         az         eu-1 ✕ eu-2   eu-3   us-1
-         carts      ✕ ✕ ✕  ·      ·      ·
-          0 up, needs 2 DOWN, may lose all
+         region      ╭─────── eu ───────╮ ╭us╮
+         az          eu-1 ✕ eu-2   eu-3   us-1
+         carts       ✕ ✕ ✕  ·      ·      ·
+          0 up, needs 2    DOWN, may lose all
          ↓ 2 more
          ✕ dead
          pauses:  orders  7 s
@@ -311,22 +311,22 @@
 
         |
 
-        | region     +----------- eu -----------+ +- us --+
-          1-6 faint, 12-23 frame, 25-26 strong, 28-39 frame, 41-42 frame, 44-45 strong, 47-49 frame
-        | az         eu-1 X         eu-2   eu-3   us-1      Quorum         Now
-          1-2 faint, 12-25 killed, 27-30 strong, 34-37 strong, 41-44 strong, 51-56 faint, 66-68 faint
+        | region     +---------- eu -----------+ +- us --+
+          1-6 faint, 12-22 frame, 24-25 strong, 27-38 frame, 40-41 frame, 43-44 strong, 46-48 frame
+        | az         eu-1 X         eu-2    eu-3 us-1      Quorum         Now
+          1-2 faint, 12-25 killed, 27-30 strong, 35-38 strong, 40-43 strong, 50-55 faint, 65-67 faint
         |
           12-25 killed-body
-        | orders (3) X n1-3         R n4-5 R n6   .         2 up, needs 2  no spare
-          1-6 strong, 7-10 faint, 12-25 killed-body, 27-27 ok, 28-32 faint, 34-35 ok, 36-37 faint, 41-41 frame, 66-73 at-risk
+        | orders (3) X 3 nodes      R n4,n5 R n6 .         2 up, needs 2  no spare
+          1-6 strong, 7-10 faint, 12-25 killed-body, 27-27 ok, 28-33 faint, 35-36 ok, 37-38 faint, 40-40 frame, 65-72 at-risk
         |
           12-25 killed-body
-        | carts      X n1 X n2 X n3 .      .      .         0 up, needs 2  DOWN, may lose
-          1-5 strong, 12-25 killed-body, 27-27 frame, 34-34 frame, 41-41 frame, 51-63 stops, 66-69 stopped, 70-79 loses
+        | carts      X n1 X n2 X n3 .       .    .         0 up, needs 2  DOWN, may lose
+          1-5 strong, 12-25 killed-body, 27-27 frame, 35-35 frame, 40-40 frame, 50-62 stops, 65-68 stopped, 69-78 loses
         |
           12-25 killed-body
-        | archive    .              .      L n6   S n7 B n8 primary only   running
-          1-7 strong, 12-25 killed-body, 27-27 frame, 34-37 badge-ok, 41-42 ok, 43-44 faint, 46-47 ok, 48-49 faint, 66-72 faint
+        | archive    .              .       L n6 S n7 B n8 primary only   running
+          1-7 strong, 12-25 killed-body, 27-27 frame, 35-38 badge-ok, 40-41 ok, 42-43 faint, 45-46 ok, 47-48 faint, 65-71 faint
         |
           12-25 killed-body
         | L leader  R replica  S learner  B backup  X dead  (3) = 3 shards
@@ -356,13 +356,13 @@
 
 
 
-         region        ╭─── us-east-1 ────╮ eu-west-1
-         az            1a     1b     1c     1a        Quorum        Now
-         catalogue (4) ◒ a1-4 ◒ b1-4 ● c1-4 ·         2 up, needs 2 no spare
-         orders (6)    ◒ a1-4 ◒ b1-4 ● c1-4 ·         1 up, needs 2 READ-ONLY in 1 of 6
-         carts (3)     ◒ a2-4 ◒ b2-4 ● c2-4 ·         1 up, needs 2 DOWN, may lose
-         billing       ★ a3   ·      ◇ c4   ○ d1      primary + 1   running
-         shared        feed-7 (power)  DEAD
+         region         ╭ us-east-1 ─╮ eu-west-1
+         az             1a   1b   1c   1a         Quorum         Now
+         catalogue (4)  ◒    ◒    ●    ·          2 up, needs 2  no spare
+         orders (6)     ◒    ◒    ●    ·          1 up, needs 2  READ-ONLY in 1 of 6
+         carts (3)      ◒    ◒    ●    ·          1 up, needs 2  SOME STOP, may lose
+         billing        ★    ·    ◇    ○          primary + 1    running
+         shared         feed-7 (power)  DEAD
          ★ leader  ● replica  ○ standby  ◇ backup  ◒ some are down  (4) = 4 shards
 
          may lose writes  carts (1 of 3 shards)
@@ -383,7 +383,7 @@
          az         ╭1a─╮ ╭1b─╮ ╭1c─╮ ╭─ 1a ──╮
          rack       1✕ 2  1✕ 2  1✕ 2  d-rack-1
          carts (3)  1✕ 2● 1✕ 2● 1✕ 2● ·
-          0 up, needs 2 DOWN 1/3, may lose part
+          0 up, needs 2 SOME STOP, may lose
          ↓ 3 more, 2 hurt
          shared     feed-7 (power)  DEAD
          ● replica  ✕ dead  2● = 2 replicas
@@ -444,13 +444,13 @@
          ● replica  ✕ dead
 
                   FAILURE → down
-         blog        │░░░░░░░░░░░░░░░░░░░░░░░░░▒▒▒▒▒▒▒▒▒▒▒▒▒▒▒▒▒▒▒▒▒▒▒ 11 min 30 s
+         blog        ┃░░░░░░░░░░░░░░░░░░░░░░░░░▒▒▒▒▒▒▒▒▒▒▒▒▒▒▒▒▒▒▒▒▒▒▒ 11 min 30 s
                       detect 90 s + reroute 10 min
 
-         shop        │░░░░░░░░░░░░░░░░░░░░░░░░░▒▒▒▒ 2 min 30 s
+         shop        ┃░░░░░░░░░░░░░░░░░░░░░░░░░▒▒▒▒ 2 min 30 s
                       detect 90 s + reroute 60 s
 
-         checkout    │░░░░░░░░░░░░░░░░░▒▒ 40 s
+         checkout    ┃░░░░░░░░░░░░░░░░░▒▒ 40 s
                       detect 30 s + reroute 10 s
 
          Not to scale.  ░ noticing  ▒ clients switching

@@ -20,21 +20,21 @@
          If killed     Stops Loses │  Service     Quorum         Now         Data
         >▾ east [1]      CUT OFF   │• orchestr…or has 2, needs 2 no spare    -
           ▾ east-dc        -  some │• mysql       on both sides  SPLIT BRAIN LOST writes
-             mysql-e1      -  some │• in east
-             mysql-e2      -  -    │
-             orch-e1       -  -    │              >east ⊘     ┊west        cloud
-         ▾ west [2]        1  some │  orchestrator ⊖          ┊●           ●
-          ▸ west-dc        1  some │  mysql (4)    ★ ○        ┊★ ○         ·
-         ▾ cloud [2]       1  -    │  ★ leader  ● replica  ○ standby  ⊖ not serving
-          ▾ public-cloud   1  -    │  ⊘ ┊ link cut  (4) = 4 shards
-             orch-c1       1  -    │
-         [1] side  coast›site›node │
-         ─ Now ────────────────────────────────────────────────────────────────────────
+             mysql-e1      -  some │
+             mysql-e2      -  -    │               >east ⊘    ┊west       cloud
+             orch-e1       -  -    │  orchestrator  ⊖         ┊●          ●
+         ▾ west [2]        1  some │  mysql…uster-1 ★ ○       ┊★ ○        ·
+          ▸ west-dc        1  some │  mysql…uster-2 ★ ○       ┊★ ○        ·
+         ▾ cloud [2]       1  -    │  mysql…uster-3 ★ ○       ┊★ ○        ·
+          ▾ public-cloud   1  -    │  mysql…uster-4 ★ ○       ┊★ ○        ·
+             orch-c1       1  -    │  ★ leader  ● replica  ○ standby  ⊖ not serving
+         [1] side  coast›site›node │  ⊘ ┊ link cut  • in selection
+         ─ Now ──────────────────────────────────── 2 more lines: press 3 for details ─
+         lost:    mysql: acknowledged writes
+         why:     lost all writes since step 1 on the losing side
          sides:   1: east: clients can write only to mysql
-                  2: west and cloud: clients can write
          way out: mysql: end the partition
          risk:    mysql: when the partition ends, only one side keeps its writes
-         pauses:  orchestrator: 10 s
          ─ start › isolate east ───────────────────────────────────────────────────────
          X reconnect   K kill east   W recover   u undo   → services   ? help   q quit
     - run: render --panel domains ../../../topologies/github-2018.yaml --keys X2
@@ -225,26 +225,26 @@
          If killed         Level Stops Loses │  Service         Quorum          Now          Data
         >▾ east [1]        coast   CUT OFF   │• orchestrator    has 2, needs 2  no spare     -
            ▾ east-dc       site      -  some │• mysql           on both sides   SPLIT BRAIN  LOST writes
-               mysql-e1    node      -  some │• in east
-               mysql-e2    node      -  -    │
-               orch-e1     node      -  -    │              >east ⊘      ┊west         cloud
-         ▾ west [2]        coast     1  some │  orchestrator ⊖           ┊●            ●
-           ▾ west-dc       site      1  some │  mysql (4)    ★ ○         ┊★ ○          ·
-               mysql-w1    node      -  some │  ★ leader  ● replica  ○ standby  ⊖ not serving  ⊘ ┊ link cut
-               mysql-w2    node      -  -    │  (4) = 4 shards
-               orch-w1     node      1  -    │
-         ▾ cloud [2]       coast     1  -    │
+               mysql-e1    node      -  some │
+               mysql-e2    node      -  -    │                 >east ⊘      ┊west         cloud
+               orch-e1     node      -  -    │  orchestrator    ⊖           ┊●            ●
+         ▾ west [2]        coast     1  some │  mysql/cluster-1 ★ ○         ┊★ ○          ·
+           ▾ west-dc       site      1  some │  mysql/cluster-2 ★ ○         ┊★ ○          ·
+               mysql-w1    node      -  some │  mysql/cluster-3 ★ ○         ┊★ ○          ·
+               mysql-w2    node      -  -    │  mysql/cluster-4 ★ ○         ┊★ ○          ·
+               orch-w1     node      1  -    │  ★ leader  ● replica  ○ standby  ⊖ not serving  ⊘ ┊ link cut
+         ▾ cloud [2]       coast     1  -    │  • in selection
            ▾ public-cloud  site      1  -    │
                orch-c1     node      1  -    │
          [1] side                            │
          ─ Now ────────────────────────────────────────────────────────────────────────────────────────────
+         lost:    mysql: acknowledged writes
+         why:     lost all writes since step 1 on the losing side
          sides:   1: east: clients can write only to mysql
                   2: west and cloud: clients can write
          way out: mysql: end the partition
          risk:    mysql: when the partition ends, only one side keeps its writes
          pauses:  orchestrator: 10 s
-
-
 
          ─ start › isolate east ───────────────────────────────────────────────────────────────────────────
          ↑↓ choose   X reconnect   K kill east   W recover   u undo   → services   w worst   ? help   q quit
@@ -258,26 +258,26 @@
          If killed         Level Stops Loses │  Service         Quorum          Now          Data
         >▾ east [1]        coast   LINK CUT  │• orchestrator    has 2, needs 2  no spare     -
            ▾ east-dc       site      -  some │• mysql           on both sides   SPLIT BRAIN  LOST writes
-               mysql-e1    node      -  some │• in east
-               mysql-e2    node      -  -    │
-               orch-e1     node      -  -    │              >east ⊘      ┊west ⊘       cloud ⊘
-         ▾ west [2]        coast   LINK CUT  │  orchestrator ⊖           ┊●            ●
-           ▾ west-dc       site      1  some │  mysql (4)    ★ ○         ┊★ ○          ·
-               mysql-w1    node      -  some │  ★ leader  ● replica  ○ standby  ⊖ not serving  ⊘ ┊ link cut
-               mysql-w2    node      -  -    │  (4) = 4 shards
-               orch-w1     node      1  -    │
-         ▾ cloud [2]       coast   LINK CUT  │
+               mysql-e1    node      -  some │
+               mysql-e2    node      -  -    │                 >east ⊘      ┊west ⊘       cloud ⊘
+               orch-e1     node      -  -    │  orchestrator    ⊖           ┊●            ●
+         ▾ west [2]        coast   LINK CUT  │  mysql/cluster-1 ★ ○         ┊★ ○          ·
+           ▾ west-dc       site      1  some │  mysql/cluster-2 ★ ○         ┊★ ○          ·
+               mysql-w1    node      -  some │  mysql/cluster-3 ★ ○         ┊★ ○          ·
+               mysql-w2    node      -  -    │  mysql/cluster-4 ★ ○         ┊★ ○          ·
+               orch-w1     node      1  -    │  ★ leader  ● replica  ○ standby  ⊖ not serving  ⊘ ┊ link cut
+         ▾ cloud [2]       coast   LINK CUT  │  • in selection
            ▾ public-cloud  site      1  -    │
                orch-c1     node      1  -    │
          [1] side                            │
          ─ Now ────────────────────────────────────────────────────────────────────────────────────────────
+         lost:    mysql: acknowledged writes
+         why:     lost all writes since step 1 on the losing side
          sides:   1: east: clients can write only to mysql
                   2: west and cloud: clients can write
          way out: mysql: end the partition
          risk:    mysql: when the partition ends, only one side keeps its writes
          pauses:  orchestrator: 10 s
-
-
 
          ─ start › cut east west and cut east cloud ───────────────────────────────────────────────────────
          ↑↓ choose   X reconnect   K kill east   W recover   u undo   → services   w worst   ? help   q quit
@@ -293,8 +293,8 @@
            ▸ west-rack-2   rack     +1  -    │• ledger      has 0, needs 2  READ-ONLY    safe
            ▸ west-rack-3   rack     +1  -    │• reports     has 3, needs 3  CUT OFF      safe
          ▸ eu-central [2]  dc        -  some │
-         [1] side                            │• in eu-west  ● replica
-         ─ Now ──────────────────────────────────────────────────────────────────── 5 more lines: press 3 ─
+         [1] side                            │• in eu-west
+         ─ Now ──────────────────────────────────────────────────────── 5 more lines: press 3 for details ─
          ─ start › isolate eu-west ────────────────────────────────────────────────────────────────────────
          ↑↓ choose   X reconnect   K kill eu-west   W recover   u undo   → services   ? help   q quit
     # a failed network separates the nodes of a zone, so the zone is on no side
@@ -305,12 +305,12 @@
           SPLIT BRAIN   cache accepts writes on several sides.  sw (switch) failed.
          If killed     Level  Stops Loses │  Service  Quorum         Now          Data
          ▸ az-1        az         -  some │• cache    on both sides  SPLIT BRAIN  LOST writes
-         ▸ az-2 [3]    az         -  some │• in sw
-         ▸ az-3 [3]    az         -  -    │
-         Shared                           │             az-1         az-2         az-3
-        >  sw          switch   DEAD      │  cache      ★ n1         ★ n3         ○ n5
-         [1] side                         │  ★ leader  ○ standby  ⊘ link cut
-         ─ Now ──────────────────────────────────────────────────────────────────── 6 more lines: press 3 ─
+         ▸ az-2 [3]    az         -  some │
+         ▸ az-3 [3]    az         -  -    │             az-1         az-2         az-3
+         Shared                           │  cache      ★ n1         ★ n3         ○ n5
+        >  sw          switch   DEAD      │  ★ leader  ○ standby  ⊘ link cut  • in selection
+         [1] side                         │
+         ─ Now ──────────────────────────────────────────────────────── 8 more lines: press 3 for details ─
          ─ start › kill sw ────────────────────────────────────────────────────────────────────────────────
          ↑↓ choose   K heal sw   W recover   u undo   → services   Enter its shards   ? help   q quit
 
@@ -347,11 +347,11 @@
           ▸ eu-west-1a   -  -    │
          Shared                  │
         >  feed-7        2  some │
-         region›az›dc›rack›node  │• in feed-7  ! weak spot  ★ leader  ● replica
+         region›az›dc›rack›node  │• in feed-7  ! weak spot
          ─ If feed-7 fails ────────────────────────────────────────────────────────────
-         holds:      4● catalogue, 5● orders, 2● carts
+         holds:      catalogue (4 replicas), orders (5 replicas), carts (2 replicas)
          would stop: orders, carts
-         may lose:   carts (writes)
+         may lose:   carts: acknowledged writes in carts-0
          weak spot:  orders-2 must survive feed-7 (power), but 2 of its 3 replicas are
                        on feed-7
          ─ Nothing real is touched. The file has 3 scenarios: press o. ────────────────
@@ -361,13 +361,13 @@
       stdout: |2
          An online shop (simulation)                   Map  Replicas  Shards  Timeline
 
-          OUTAGE   3 of 4 services stop.
+          OUTAGE   3 of 4 services stop (2 partly).
 
          If killed   Stops Loses │  Service     Quorum        Now       Data
-         ▾ us-east-1    +2  all  │• catalogue   1 up, needs 2 DOWN      safe
-          ▾ us-east-1a  +2  some │• orders !    0 up, needs 2 DOWN 1/6  safe
+         ▾ us-east-1  more  all  │• catalogue   1 up, needs 2 DOWN      safe
+          ▾ us-east-1amore  some │• orders !    0 up, needs 2 STOPS 4/6 safe
            ▸ dc-a      1 DEAD    │• carts       0 up, needs 2 DOWN 1/3  may lose writes
-          ▾ us-east-1b  +2  some │  billing     primary + 1   degraded  safe
+          ▾ us-east-1bmore  some │  billing     primary + 1   degraded  safe
            ▸ dc-b      1 DEAD    │
           ▸ us-east-1c SHUT DOWN │
          ▾ eu-west-1     -  -    │
@@ -375,12 +375,12 @@
          Shared                  │
         >  feed-7      DEAD      │
          region›az›dc›rack›node  │• in feed-7  ! weak spot
-         ─ Now ───────────────────────────────────────────────── 1 more line: press 3 ─
-         why:     catalogue, orders and carts lost quorum
-         way out: carts and orders: bring back feed-7
-                  catalogue: bring back us-east-1c or feed-7
-                  orders, 3 of 6 shards: bring back feed-7
-                  or promote b3 (takes 30 min 9 s)
+         ─ Now ──────────────────────────────────── 3 more lines: press 3 for details ─
+         may lose: carts: acknowledged writes in carts-0
+         why:      may lose acknowledged writes that hadn't reached c2, usually few
+         outage:   catalogue, orders and carts lost quorum
+         way out:  carts and orders: bring back feed-7
+                   catalogue: bring back us-east-1c or feed-7
          ─ start › kill feed-7 and drain us-east-1c ───────────────────────────────────
          K heal feed-7   W recover   u undo   → services   S fix   ? help   q quit
     - run: render --panel map --ascii ../../../topologies/example.yaml kill feed-7 and isolate us-east-1c
@@ -388,13 +388,13 @@
       stdout: |2
          An online shop (simulation)                   Map  Replicas  Shards  Timeline
 
-          OUTAGE   3 of 4 services stop.  feed-7 (power) failed, us-east-1c is cut off.
+          OUTAGE   3 of 4 services stop (2 partly).
 
          If killed      Stops Loses |  Service         Now, and data
-         - us-east-1       +2  all  |o catalogue       DOWN
-          - ..1a [1]       +2  some |  has 1, needs 2  safe
+         - us-east-1     more  all  |o catalogue       DOWN
+          - ..1a [1]     more  some |  has 1, needs 2  safe
            + dc-a         1 DEAD    |o orders !        READ-ONLY in 4 of 6
-          - ..1b [1]       +2  some |  has 1, needs 2  safe
+          - ..1b [1]     more  some |  has 1, needs 2  safe
            + dc-b         1 DEAD    |o carts           DOWN in 1 of 3
           + ..1c [2]      CUT OFF   |  has 1, needs 2  may lose writes in 1 of 3
          - eu-west-1 [1]    -  -    |  billing         degraded
@@ -402,12 +402,12 @@
          Shared                     |
         >  feed-7         DEAD      |
          [1] side                   |o in feed-7  ! weak spot
-         - Now ------------------------------------------------ 2 more lines: press 3 -
-         sides:   1: us-east-1a, us-east-1b and eu-west-1: clients can write to billing
-                  clients can write to a part of orders and carts
-         why:     catalogue, orders and carts lost quorum
-         way out: bring back feed-7
-                  or for catalogue, end the partition
+         - Now ------------------------------------ 5 more lines: press 3 for details -
+         may lose: carts: acknowledged writes in carts-0
+         why:      may lose acknowledged writes that hadn't reached c2, usually few
+         sides:    1: us-east-1a, us-east-1b and eu-west-1: clients can write to bill..
+         outage:   catalogue, orders and carts lost quorum
+         way out:  bring back feed-7
          - start > kill feed-7 and isolate us-east-1c ---------------------------------
          K heal feed-7   W recover   u undo   -> services   S fix   ? help   q quit
     - run: render --panel map --size 160x48 ../../../topologies/cockroachdb-three-regions.yaml
@@ -421,14 +421,14 @@
         >▾ us-east1         region     1  some │• system     5 up, needs 3  running    safe             no spare, pauses 9 s
            ▾ us-east1-b     az         -  -    │• ledger     5 up, needs 3  running    safe             no spare, pauses 9 s
                e1           node       -  -    │• catalog    3 up, needs 2  running    safe             down, may lose writes
-               e2           node       -  -    │• has a replica in us-east1
-           ▾ us-east1-c     az         -  -    │
-               e3           node       -  -    │                   us-east1          us-central1         us-west1
-               e4           node       -  -    │  system           ★ e1 ● e3         ● c1 ● c3           ● w1
-           ▾ us-east1-d     az         -  -    │  ledger (2)       ● ● 4 nodes       ● ● 4 nodes         ● w3,w5
-               e5           node       -  -    │  ledger/range-12  ● e4 ● e6         ● c6                ★ w1 ● w3
-               e6           node       -  -    │  catalog (2)      ★ ● ● e1-6        ○ c2,c4             ○ w2,w6
-         ▾ us-central1      region     -  -    │  ★ leader  ● replica  ○ learner  (2) = 2 shards
+               e2           node       -  -    │
+           ▾ us-east1-c     az         -  -    │                   us-east1            us-central1         us-west1
+               e3           node       -  -    │  system           ★ e1 ● e3           ● c1 ● c3           ● w1
+               e4           node       -  -    │  ledger (2)       ● ● 4 nodes         ● ● 4 nodes         ● w3,w5
+           ▾ us-east1-d     az         -  -    │  ledger/range-12  ● e4 ● e6           ● c6                ★ w1 ● w3
+               e5           node       -  -    │  catalog (2)      ★ ● ● 6 nodes       ○ c2,c4             ○ w2,w6
+               e6           node       -  -    │  ★ leader  ● replica  ○ learner  (2) = 2 shards  • in selection
+         ▾ us-central1      region     -  -    │
            ▾ us-central1-a  az         -  -    │
                c1           node       -  -    │
                c2           node       -  -    │
@@ -450,9 +450,9 @@
                w6           node       -  -    │
                                                │
          ─ If us-east1 fails ──────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────
-         holds:      2● system, 6● ledger, 6● catalog
+         holds:      system (2 replicas), ledger (6 replicas), catalog (6 replicas)
          would stop: catalog
-         may lose:   catalog (writes)
+         may lose:   catalog: acknowledged writes
 
 
 
@@ -482,11 +482,11 @@
       stdout: |2
          An online shop (simulation)                   Map  Replicas  Shards  Timeline
 
-          OUTAGE   2 of 4 services stop.  feed-7 (power) failed.
+          OUTAGE   2 of 4 services stop partly.  feed-7 (power) failed.
 
          Domain        Replicas  │  Service     Quorum        Now       Data
          ▾ us-east-1             │• catalogue   2 up, needs 2 no spare  safe
-          ▸ us-east-1a ✕ a1      │• orders !    1 up, needs 2 READ-ONLY safe
+          ▸ us-east-1a ✕ a1      │• orders !    1 up, needs 2 SOME STOP safe
           ▸ us-east-1b ✕ b1      │• carts       1 up, needs 2 DOWN 1/3  may lose writes
           ▾ us-east-1c           │  billing     primary + 1   running   safe
            ▾ dc-c                │
@@ -514,18 +514,18 @@
 
          If killed    Stops Loses │  Service  Quorum         Now        Data
                rack-30    -  -    │• kv !     2 up, needs 2  no spare   safe
-               rack-31    -  -    │• in rack-39  ! weak spot
-               rack-32    -  -    │
-               rack-33    -  -    │  az         ╭────────────── a ───────────────╮ ╭b─╮
-               rack-34    -  -    │  row        row-1    row-2    row-3    hall    c
-               rack-35    -  -    │  kv !       ·        ·        ·        ★ ✕     ●
-               rack-36    -  -    │  ★ leader  ● replica  ✕ dead
+               rack-31    -  -    │
+               rack-32    -  -    │  az         ╭────────────── a ───────────────╮ ╭b─╮
+               rack-33    -  -    │  row        row-1    row-2    row-3    hall    c
+               rack-34    -  -    │  kv !       ·        ·        ·        ★ ✕     ●
+               rack-35    -  -    │  ★ leader  ● replica  ✕ dead  • in selection
+               rack-36    -  -    │  ! weak spot
                rack-37    -  -    │
                rack-38    -  -    │
         >      rack-39  DEAD      │
          ↑↓ 396 more  rack        │
          ─ Now ────────────────────────────────────────────────────────────────────────
-         holds:    ✕ kv
+         holds:    kv (dead)
          services: all are up
 
 
@@ -567,12 +567,12 @@
           ALL SERVICES UP
          Domain       Replicas  │  Service  Quorum         Now        Data
         >▾ az-1       ★         │• db       3 up, needs 2  running    safe
-             a1                 │★ leader  ● replica  • in az-1
-             a2                 │
-         ▸ az-2       ●         │             az-1         az-2         az-3
-         ▸ az-3       ●         │  db         ★            ●            ●
-         az › node              │  ★ leader  ● replica
-         ─ If az-1 fails ────────────────────────────────────── 2 more lines: press 3 ─
+             a1                 │
+             a2                 │             az-1         az-2         az-3
+         ▸ az-2       ●         │  db         ★            ●            ●
+         ▸ az-3       ●         │  ★ leader  ● replica  • in selection
+         az › node              │
+         ─ If az-1 fails ────────────────────────── 2 more lines: press 3 for details ─
          ─ Nothing real is touched. ───────────────────────────────────────────────────
          ↑↓ choose   K kill az-1   → services   Enter zoom in   ? help   q quit
 
@@ -591,15 +591,15 @@
            ▸ prn         -  -    │  web             3 of 3 up      running    -                -
          ▾ forest-city   -  -    │• name-servers    3 of 3 up      running    -                down
            ▸ frc         -  -    │  tools           3 of 3 up      running    -                waits for name-servers
-         ▾ lulea         -  -    │• has a replica in edge
+         ▾ lulea         -  -    │
            ▸ lla         -  -    │               prineville     forest-city     lulea       edge
         >▸ edge          2  -    │  database     ★ db-prn       ● db-frc        ● db-lla    ·
          Shared                  │  web          ● web-prn      ● web-frc       ● web-lla   ·
            backbone      4  -    │  name-servers ·              ·               ·           ● ns-a ● ns-b ● ns-c
                                  │  tools        ● web-prn      ● web-frc       ● web-lla   ·
-         region › site › node    │  ★ leader  ● replica
+         region › site › node    │  ★ leader  ● replica  • in selection
          ─ If edge fails ────────────────────────────────────────────────────────────────────────────────────────────
-         holds:      3● name-servers
+         holds:      name-servers (3 replicas)
          would stop: name-servers, tools
          why:        name-servers would stop, so tools would wait
 
@@ -618,15 +618,15 @@
            ▸ prn         -  -    │• web             3 of 3 up      running    -                waits for database
          ▾ forest-city   -  -    │• name-servers    3 of 3 up      running    -                waits for web
            ▸ frc         -  -    │• tools           3 of 3 up      running    -                waits for name-servers
-         ▾ lulea         -  -    │• has a replica in backbone
+         ▾ lulea         -  -    │
            ▸ lla         -  -    │               prineville     forest-city     lulea       edge
          ▸ edge          2  -    │  database     ★ db-prn       ● db-frc        ● db-lla    ·
          Shared                  │  web          ● web-prn      ● web-frc       ● web-lla   ·
         >  backbone      4  -    │  name-servers ·              ·               ·           ● ns-a ● ns-b ● ns-c
                                  │  tools        ● web-prn      ● web-frc       ● web-lla   ·
-         region › site › node    │  ★ leader  ● replica
+         region › site › node    │  ★ leader  ● replica  • in selection
          ─ If backbone fails ────────────────────────────────────────────────────────────────────────────────────────
-         holds:      3● database, 3● web, 3● name-servers, 3● tools
+         holds:      database (3 replicas), web (3 replicas), name-servers (3 replicas), tools (3 replicas)
          would stop: database, web, name-servers, tools
          why:        database would lose quorum, so web, name-servers and tools would wait
 
@@ -645,13 +645,13 @@
            ▸ prn             -  -    │• web             1 of 3 reachable      WAITS FOR database      -
          ▾ forest-city [2]   -  -    │• name-servers    1 of 3 reachable      WAITS FOR web           -
            ▸ frc             -  -    │• tools           1 of 3 reachable      WAITS FOR name-servers  -
-         ▾ lulea [3]         -  -    │• has a replica in backbone
+         ▾ lulea [3]         -  -    │
            ▸ lla             -  -    │               prineville   ┊forest-city   ┊lulea     ┊edge
          ▸ edge              -  -    │  database     ⊖ db-prn     ┊⊖ db-frc      ┊⊖ db-lla  ┊·
          Shared                      │  web          ● web-prn    ┊⊖ web-frc     ┊⊖ web-lla ┊·
         >  backbone        DEAD      │  name-servers ·            ┊·             ┊·         ┊● ns-a ⊖ ns-b ⊖ ns-c
                                      │  tools        ● web-prn    ┊⊖ web-frc     ┊⊖ web-lla ┊·
-         [1] side  region›site›node  │  ● replica  ⊖ not serving  ⊘ ┊ link cut
+         [1] side  region›site›node  │  ● replica  ⊖ not serving  ⊘ ┊ link cut  • in selection
          ─ Now ──────────────────────────────────────────────────────────────────────────────────────────────────────
          sides:   clients can't write on any of the 6
          why:     database lost quorum, so web, name-servers and tools wait
@@ -690,8 +690,8 @@
       text: ['>a \(zone\)', 'Just as bad alone: a1']
       not_text: ['(?m)^.a1 \(rack\)']
 
-- name: map-explains-rare-marks-first
-  why: At 80 columns, the legend has no room for all marks.
+- name: map-names-roles-in-words
+  why: What a domain holds needs no legend.
   yaml: |
     faultline: 1
     levels: [zone]
@@ -706,4 +706,4 @@
       web-3: {system: stateless, replicas: [zone-a, zone-c]}
       web-4: {system: stateless, replicas: [zone-a, zone-c]}
   steps:
-    - {run: render FILE --panel map --size 80x24 --keys '/zone-b<Enter>', exit: 0, text: ['in zone-b  ○ standby  ◇ backup  ≈']}
+    - {run: render FILE --panel map --size 80x24 --keys '/zone-b<Enter>', exit: 0, text: ['holds: +zk, etcd, db \(standby\), files \(backup\)', 'in zone-b  ! weak spot']}

@@ -85,11 +85,11 @@
           OVERLOAD   kv is overloaded.  az-1 failed.
          If killed     Level Stops Loses │  Service  Quorum         Now         Data
         >▾ az-1        az      DEAD      │• kv       2 up, needs 2  OVERLOADED  safe
-             n1        node    DEAD      │• has a replica in az-1
-             n2        node    DEAD      │
-         ▾ az-2        az        1  -    │             >az-1 ✕       az-2         az-3
-             n3        node    160%      │  kv          ✕ n1         ●^n3         ●^n4
-         ▸ az-3        az      n4 160%   │  ● replica  ✕ dead  ^ overloaded
+             n1        node    DEAD      │
+             n2        node    DEAD      │             >az-1 ✕       az-2         az-3
+         ▾ az-2        az        1  -    │  kv          ✕ n1         ●^n3         ●^n4
+             n3        node    160%      │  ● replica  ✕ dead  ^ overloaded  • in selection
+         ▸ az-3        az      n4 160%   │
                                          │
          faultline whatif cluster.yaml kill az-1 --load 80%   (sent to the terminal's clipboard)
          ↑↓ choose   K heal az-1   u undo   → services   Enter zoom in   Tab next view   w worst failures   ? help   q quit
@@ -100,12 +100,12 @@
           OUTAGE   etcd stops.  node-1-1 failed.
          If killed     Level Stops Loses │  Service  Quorum         Now        Data
          ▾ zone-1      az        -  -    │• etcd !   1 up, needs 2  DOWN       may lose writes
-        >    node-1-1  node    DEAD      │• has a replica in node-1-1  ! weak spot
-             node-1-2  node      -  -    │
-         ▾ zone-2      az        -  all  │  az          ╭─────────── zone-1 ────────────╮ ╭─────────── zone-2 ────────────╮
-             node-2-1  node      -  all  │  node       >node-1-1 ✕       node-1-2         node-2-1         node-2-2
-             node-2-2  node      -  -    │  etcd !      ✕ ✕              ·                ●                ·
-                                         │  ● replica  ✕ dead
+        >    node-1-1  node    DEAD      │
+             node-1-2  node      -  -    │  az          ╭─────────── zone-1 ────────────╮ ╭─────────── zone-2 ────────────╮
+         ▾ zone-2      az        -  all  │  node       >node-1-1 ✕       node-1-2         node-2-1         node-2-2
+             node-2-1  node      -  all  │  etcd !      ✕ ✕              ·                ●                ·
+             node-2-2  node      -  -    │  ● replica  ✕ dead  • in selection  ! weak spot
+                                         │
          faultline whatif etcd.yaml kill node-1-1 --nodes 2x2   (sent to the terminal's clipboard)
          ↑↓ choose   K heal node-1-1   W recover   u undo   → services   S fix   Enter its shards   Tab next view   w worst   ? help   q quit
     - run: render --load 80% --keys Ky --size 140x12
@@ -136,19 +136,19 @@
      - eu          +1  all  |o orders     1 up, needs 2  DOWN       may lose writes
     >  - eu-1     DEAD      |o carts !    0 up, needs 2  DOWN       may lose all
          + dc-a   DEAD      |  archive    primary only   running    safe
-       - eu-2     DEAD      |o in eu-1  ! weak spot
+       - eu-2     DEAD      |
          + dc-b   DEAD      |  region     +----------- eu -----------+ +- us --+
        + eu-3      +1  all  |  az        >eu-1 X<        eu-2 X eu-3   us-1
-     - us           -  -    |  orders (3) X n1-3         X n4-5 R n6   .
+     - us           -  -    |  orders (3) 3X             3X     3R     .
        + us-1       -  -    |  carts !    X n1 X n2 X n3 .      .      .
      Shared                 |  archive    .              .      L n6   S n7 B n8
-       feed-7       -  -    |  L leader  R replica  S learner  B backup  X dead
-     region>az>dc>rack>node |  (3) = 3 shards
-     - Now ------------------------------------------------------------------------
-     why:     orders and carts lost quorum
-     way out: carts: bring back eu-1
-              orders: bring back eu-1 or eu-2
-              or force a quorum, if possible (loses what survivors lack)
-
+       feed-7       -  -    |  L leader  S learner  B backup  X dead
+     region>az>dc>rack>node |  (3) = 3 shards  o in selection  ! weak spot
+     - Now ------------------------------------ 3 more lines: press 3 for details -
+     may lose: carts: all data; orders: acknowledged writes
+     why:      carts: no copy of the data is up, and there is no backup
+     outage:   orders and carts lost quorum
+     way out:  carts: bring back eu-1
+               orders: bring back eu-1 or eu-2
      - start > kill eu-1 eu-2 -----------------------------------------------------
      K heal eu-1   P present   W recover   u undo   -> services   ? help   q quit

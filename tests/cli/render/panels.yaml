@@ -52,9 +52,9 @@
          Shop (simulation)         Map  Replicas  Shards  Timeline
           OUTAGE   carts stops and has no copy left.  eu-1 failed.
          0   start
-           all running
+           all 3 services keep running
         >1   kill eu-1  here
-           carts  may lose all  DOWN
+           carts stops and has no copy left
 
 
 
@@ -152,18 +152,18 @@
 
          If killed   Stops Loses │  Service     Quorum         Now        Data
         >▾ us-east-1     -  -    │• accounts    5 up, needs 3  running    safe
-          ▾ use1-a       -  -    │• in us-east-1
-           ▸ dc-use1-a   -  -    │
-          ▸ use1-b       -  -    │                 us-east-1   us-east-2   us-west-2
-         ▾ us-east-2     -  -    │  accounts (3)   ★ ● e1-4    ● ● o1-4    ● w1-2
-          ▸ use2-a       -  -    │  accoun…range-3 ● e2 ★ e4   ● o2 ● o4   ● w1 ○ w3
-          ▸ use2-b       -  -    │  ★ leader  ● replica  ○ learner  (3) = 3 shards
+          ▾ use1-a       -  -    │
+           ▸ dc-use1-a   -  -    │                 us-east-1   us-east-2   us-west-2
+          ▸ use1-b       -  -    │  accounts (3)   ★ ● 4 nodes ● ● 4 nodes ● w1,w2
+         ▾ us-east-2     -  -    │  accoun…range-3 ● e2 ★ e4   ● o2 ● o4   ● w1 ○ w3
+          ▸ use2-a       -  -    │  ★ leader  ● replica  ○ learner  (3) = 3 shards
+          ▸ use2-b       -  -    │  • in selection
          ▾ us-west-2     -  -    │
           ▸ usw2-a       -  -    │
           ▸ usw2-b       -  -    │
          region›az›dc›rack›node  │
          ─ If us-east-1 fails ─────────────────────────────────────────────────────────
-         holds:      8● accounts
+         holds:      accounts (8 replicas)
          would stop: nothing
 
 
@@ -257,11 +257,11 @@
 
          If killed     Level Stops Loses │  Service  Quorum              Now         Data
          ▾ a           az      DEAD      │• o        2 in sync, needs 1  OVERLOADED  safe
-        >    b1        node    DEAD      │• has a replica in b1
-         ▾ b           az        -  -    │
-             b2        node    120%      │              a ✕        b          c
-         ▾ c           az        -  -    │  o (3)       ✕ b1       ●^b2       ● b3
-             b3        node      -  -    │  ● replica  ✕ dead  ^ overloaded  (3) = 3 shards
+        >    b1        node    DEAD      │
+         ▾ b           az        -  -    │              a ✕        b          c
+             b2        node    120%      │  o (3)       ✕ b1       ●^b2       ● b3
+         ▾ c           az        -  -    │  ● replica  ✕ dead  ^ overloaded  (3) = 3 shards  • in selection
+             b3        node      -  -    │
                                          │
          ─ Now ────────────────────────────────────────────────────────────────────────────────────────────────────────────────
          load: b2 is the busiest: 60% before, at least 120% afterward
@@ -292,26 +292,26 @@
       stdout: |2
          Twelve brokers, sixty partitions, one mispl…  Map  Replicas  Shards  Timeline
 
-          ALL SERVICES UP   2 requirements are missed.  ≈ orders
+          ALL SERVICES UP   2 requirements are missed.  orders breaks anti-affinity.
 
          If killed   Stops Loses │  Service   Quorum         Now        Data
-         ▾ us-east-1     1  all  │• orders ≈  3 up, needs 2  running    safe
-          ▾ us-east-1a  impairs  │• in us-east-1b  ≈ too close
-           ▸ a-rack-1   impairs  │
-           ▸ a-rack-2   impairs  │              us-east-1a   us-east-1b   us-east-1c
-        > ▾ us-east-1b   1  -    │  orders-37 ! ·            ★≈b05 ●≈b06  ● b09
-           ▸ b-rack-1≈   1  -    │  orders (59) ● b01-04     ● b05-08     ● b09-12
-           ▸ b-rack-2   impairs  │  ★ leader  ● replica  (59) = 59 shards
+         ▾ us-east-1     1  all  │• orders !  3 up, needs 2  running    safe
+          ▾ us-east-1a  impairs  │
+           ▸ a-rack-1   impairs  │              us-east-1a   us-east-1b   us-east-1c
+           ▸ a-rack-2   impairs  │  orders-37 ! ·            ★!b05 ●!b06  ● b09
+        > ▾ us-east-1b   1  -    │  orders (59) ● 4 brokers  ● 4 brokers  ● 4 brokers
+           ▸ b-rack-1!   1  -    │  ★ leader  ● replica  (59) = 59 shards
+           ▸ b-rack-2   impairs  │  • in selection  ! weak spot
           ▾ us-east-1c  impairs  │
            ▸ c-rack-1   impairs  │
            ▸ c-rack-2   impairs  │
          region›az›rack›broker   │
-         ─ If us-east-1b fails ──────────────────────────────── 4 more lines: press 3 ─
-         holds:      61● orders≈
+         ─ If us-east-1b fails ──────────────────── 3 more lines: press 3 for details ─
+         holds:      orders ! (61 replicas)
          would stop: orders
          overloads:  orders
          weak spot:  'orders-37' breaks anti-affinity: 2 replicas in us-east-1b
-
+                     orders-37 must survive any one AZ, but 2 of its 3 replicas are in…
          ─ Nothing real is touched. The file has 2 scenarios: press o. ────────────────
          ↑↓ choose   K kill us-east-1b   → services   S fix   Tab view   ? help   q quit
     - run: render --keys '' ../../../topologies/kafka-like.yaml --load 60% kill us-east-1a --size 44x40
@@ -334,8 +334,8 @@
                  b04     broker   DEAD
            ▾ us-east-1b  az         1  -
              ▾ b-rack-1  rack       1  -
-                 b05≈    broker   120%
-                 b06≈    broker   120%
+                 b05!    broker   120%
+                 b06!    broker   120%
              ▾ b-rack-2  rack       1  -
                  b07     broker   120%
                  b08     broker   120%
@@ -344,8 +344,8 @@
              ▸ c-rack-2  rack       1  -
 
            Service   Quorum         Now        Data
-         • orders ≈  2 up, needs 2  OVERLOAD   safe
-         • in us-east-1a  ≈ too close
+         • orders !  2 up, needs 2  OVERLOAD   safe
+         • in us-east-1a  ! weak spot
          ─ Now ────────────────────────────────────
          load:   b05 is the busiest: 60% before, at
                    least 120% afterward
@@ -362,7 +362,7 @@
       stdout: |2
          Twelve brokers, sixty partitions, one mispl…  Map  Replicas  Shards  Timeline
 
-          ALL SERVICES UP   2 requirements are missed.  ≈ orders
+          ALL SERVICES UP   2 requirements are missed.  orders breaks anti-affinity.
 
           Services   What is the worst if one fails?
          Service  broker      rack       AZ           region
@@ -418,9 +418,9 @@
 
           OVERLOAD   orders is overloaded.  b05 failed.
 
-         Step                        orders
-         0   start                   running
-        >1   kill b05  here          OVERLOADED
+         Step                        Result
+         0   start                   orders keeps running
+        >1   kill b05  here          orders is overloaded
          ─ Details ────────────────────────────────────────────────────────────────────
           Step 1, kill b05: orders is overloaded.
           Service                      Quorum              Now         Data
@@ -484,7 +484,7 @@
       exit: 0
       stdout: |2
          cluster.yaml (simulation) Map  Replicas  Shards  Timeline
-          ALL SERVICES UP   3 requirements are missed.  ≈ orders
+          ALL SERVICES UP   3 requirements are missed.
           Moves
          Shard     Change
         >orders-1  move from a3 to b4
@@ -501,7 +501,7 @@
       exit: 0
       stdout: |2
          cluster.yaml (simulation) Map  Replicas  Shards  Timeline
-          ALL SERVICES UP   3 requirements are missed.  ≈ orders
+          ALL SERVICES UP   3 requirements are missed.
           Moves
          Shard     Change
         >orders-3  move from a2 to b4
@@ -518,7 +518,7 @@
       exit: 0
       stdout: |2
          cluster.yaml (simulation) Map  Replicas  Shards  Timeline
-          OUTAGE   Both services stop.  a failed.
+          OUTAGE   Both services stop (1 partly).  a failed.
           Moves
          Shard     Change
         >orders-1  move from a3 to b4
@@ -551,7 +551,7 @@
       exit: 0
       stdout: |2
          cluster.yaml (simulation) Map  Replicas  Shards  Timeline
-          ALL SERVICES UP   3 requirements are missed.  ≈ orders
+          ALL SERVICES UP   3 requirements are missed.
           Moves
          Shard     Change
         >orders-1  move from a3 to b4
@@ -568,7 +568,7 @@
       exit: 0
       stdout: |2
          cluster.yaml (simulation) Map  Replicas  Shards  Timeline
-          ALL SERVICES UP   3 requirements are missed.  ≈ orders
+          ALL SERVICES UP   3 requirements are missed.
           Moves
 
          Nothing has to change for orders-0.
@@ -591,15 +591,15 @@
 
          If killed  Stops Loses │  Service  Quorum         Now        Data
          ▾ r            1  all  │• db       2 up, needs 1  running    safe
-        >  ▾ a          -  -    │• in a
-               n1       -  -    │
-           ▾ b          -  -    │             a          b          c
-               n2       -  -    │  db         ★ n1       ● n2       ○ n3
-           ▾ c          -  -    │  ★ leader  ● replica  ○ standby
+        >  ▾ a          -  -    │
+               n1       -  -    │             a          b          c
+           ▾ b          -  -    │  db         ★ n1       ● n2       ○ n3
+               n2       -  -    │  ★ leader  ● replica  ○ standby  • in selection
+           ▾ c          -  -    │
                n3       -  -    │
          region › az › node     │
          ─ If a fails ─────────────────────────────────────────────────────────────────
-         holds:      ★ db
+         holds:      db (leader)
          would stop: nothing
          also:       db pauses 40 s
 
@@ -704,29 +704,29 @@
     - run: render --panel domains --keys '?<PgDn>' input.yaml
       exit: 0
       stdout: |2
-         Help   lines 22 to 43 of 180                                         Esc back
+         Help   lines 22 to 43 of 181                                         Esc back
 
-         Everything that works here
-         K               kill the selected domain; again: heal it
-         D               drain it: an orderly shutdown, no replica moves
-         X               cut it off; 2 marked: cut them from each other
-         Z               slow it down by 200 ms; again: as fast as before
-         R               heal the selected domain; on a shard, its failed replicas
-         T               let time pass: systems replace lost replicas
-         A               take the next step: promote, restore or force
-         S               what should change, to meet requirements
-         E               save your edits; shows them and asks first
-         u [             undo the last step or edit
-         ] ^R            redo it, or take the next step of a scenario
-         Space           mark several, then act on all in one step
-         w               worst failures: what does the most damage
-         d               what can be shut down together
-         W               what should come back first after failures
-         m               matrix: what each failure would do to each service
-         t               the lesson of this file
-         p               quiz mode: predict first, then see
-         P               presentation mode: slides for an audience
-         /               find a name in the current list; in help, a word
+         Words: capitals need action now
+         running         it serves all requests, and all replicas are up
+         degraded        it serves all requests, but a replica is missing
+         no spare        it serves all requests, but one more failure could now stop it
+         slower          writes wait for a slow machine
+         pauses          writes stop for a while, and resume automatically
+         OVERLOADED      one of its machines is over capacity
+         CUT OFF         it accepts writes only inside an isolated domain
+         SOME REQUESTS FAIL  it runs, but not for all clients
+         conflicts       the sides of a partition keep writing, and must merge their
+                         writes later
+         may lose writes  acknowledged writes are lost if the failed domains never
+                         return
+         LOST writes     acknowledged writes are permanently lost
+         WAITS FOR       it has stopped only because a dependency has stopped
+         NO READS        it accepts writes, but can't serve current data
+         READ-ONLY       it serves reads, but accepts no writes
+         STALE READ-ONLY  it accepts no writes, and reads may return old data
+         DOWN            it serves neither reads nor writes
+         SPLIT BRAIN     several sides of a partition accept writes
+         may lose all    too few copies are up; the data comes back with them. 'part'
          PgDn more   / search   ? help   Esc back
     - run: render --panel domains --keys ':kill a1<Enter>w<Right><Right>' input.yaml
       exit: 0
@@ -766,16 +766,16 @@
          ▾ eu-west      3  all  │• ledger !   3 up, needs 2  running    safe
         > ▸ eu-west-a   2  some │• events     3 up, needs 2  running    safe
           ▾ eu-west-b   -  -    │• archive    primary only   running    safe
-           ▸ rack-3     -  -    │• in eu-west-a  ! weak spot
+           ▸ rack-3     -  -    │
           ▸ eu-west-c   -  -    │  region     ╭────────── eu-west ──────────╮ ╭us-east╮
          ▾ us-east      -  -    │  az         eu-west-a   eu-west-b eu-west-c us-east-a
           ▸ us-east-a   -  -    │  ledger-2 ! ★ a1 ● a3   ● b1      ·         ·
-         Shared                 │  ledger (2) ★ a1-2      ● b1-2    ● c1-2    ·
-           feed-9       3  some │  events (2) ● a1,a3     ● b1-2    ● c1-2    ·
+         Shared                 │  ledger (2) ★ a1,a2     ● b1,b2   ● c1,c2   ·
+           feed-9       3  some │  events (2) ● a1,a3     ● b1,b2   ● c1,c2   ·
            kernel-6.1   -  -    │  archive    ★ a2        ·         ·         ○ d1
          region›az›rack›node    │  ★ leader  ● replica  ○ learner  (2) = 2 shards
          ─ Now ────────────────────────────────────────────────────────────────────────
-         holds:     4● ledger, 2● events, ★ archive
+         holds:     ledger (4 replicas), events (2 replicas), archive (leader)
          services:  all are up
          weak spot: ledger-2 can lose its quorum at once: 2 of its 3 replicas are in
                       eu-west-a
@@ -939,17 +939,17 @@
          ▾ eu-west      3  all  │• ledger !   3 up, needs 2  running    safe
           ▾ eu-west-a   2  some │• events     3 up, needs 2  running    safe
            ▾ rack-1     1  some │  archive    primary only   running    safe
-        >    *a1        -  -    │• in a1  ! weak spot
+        >    *a1        -  -    │
               a2        1  some │  region     ╭────────── eu-west ──────────╮ ╭us-east╮
            ▸ rack-2     -  -    │  az         eu-west-a   eu-west-b eu-west-c us-east-a
           ▸ eu-west-b   -  -    │  ledger-2 ! ★ a1 ● a3   ● b1      ·         ·
-          ▸ eu-west-c   -  -    │  ledger (2) ★ a1-2      ● b1-2    ● c1-2    ·
-         ▸ us-east      -  -    │  events (2) ● a1,a3     ● b1-2    ● c1-2    ·
+          ▸ eu-west-c   -  -    │  ledger (2) ★ a1,a2     ● b1,b2   ● c1,c2   ·
+         ▸ us-east      -  -    │  events (2) ● a1,a3     ● b1,b2   ● c1,c2   ·
          Shared                 │  archive    ★ a2        ·         ·         ○ d1
          ↓ 2 more               │  ★ leader  ● replica  ○ learner  (2) = 2 shards
-         ─ If a1 and b1 fail ─────────────────────────────────── 1 more line: press 3 ─
+         ─ If a1 and b1 fail ─────────────────────── 1 more line: press 3 for details ─
          would stop: ledger, events
-         may lose:   ledger (writes)
+         may lose:   ledger: acknowledged writes in ledger-0 and ledger-2
          unknown:    events needs a majority of controllers, which the file lacks
          weak spot:  ledger-2 can lose its quorum at once: 2 of its 3 replicas are in
                        eu-west-a
@@ -1053,10 +1053,10 @@
 
           NO SPARE   2 of 3 services have no spare.  rack-3 failed.
 
-         Step                        ledger               events               1 more
-         0   start                   running              running
-        >1   kill rack-3  here       no spare             no spare
-         2   kill c1                  DOWN  in 1 of 3      READ-ONLY
+         Step                        Result
+         0   start                   all 3 services keep running
+        >1   kill rack-3  here       2 of 3 services have no spare
+         2   kill c1                 2 of 3 services stop partly
          ─ Details ────────────────────────────────────────────────────────────────────
           Step 1, kill rack-3: 2 of 3 services have no spare.
           Service               Quorum              Now       Data
@@ -1111,12 +1111,12 @@
          ▾ eu-west      3  all  │• ledger !   3 up, needs 2  running    safe
           ▸ eu-west-a   2  some │• events     3 up, needs 2  running    safe
           ▾*eu-west-b   -  -    │  archive    primary only   running    safe
-           ▸ rack-3     -  -    │• in eu-west-c  ! weak spot
+           ▸ rack-3     -  -    │
         > ▸*eu-west-c   -  -    │  region     ╭────────── eu-west ──────────╮ ╭us-east╮
          ▾ us-east      -  -    │  az         eu-west-a  *eu-west-b*eu-west-c us-east-a
           ▸ us-east-a   -  -    │  ledger-2 ! ★ a1 ● a3   ● b1      ·         ·
-         Shared                 │  ledger (2) ★ a1-2      ● b1-2    ● c1-2    ·
-           feed-9       3  some │  events (2) ● a1,a3     ● b1-2    ● c1-2    ·
+         Shared                 │  ledger (2) ★ a1,a2     ● b1,b2   ● c1,c2   ·
+           feed-9       3  some │  events (2) ● a1,a3     ● b1,b2   ● c1,c2   ·
            kernel-6.1   -  -    │  archive    ★ a2        ·         ·         ○ d1
          region›az›rack›node    │  ★ leader  ● replica  ○ learner  (2) = 2 shards
          ─ If eu-west-b and eu-west-c fail ────────────────────────────────────────────
@@ -1140,17 +1140,17 @@
          If killed  Stops Loses |  Service  Quorum         Now        Data
         >- z1           1  some |o db       primary + 2    running    safe
              k1         -  some |o kv !     3 up, needs 2  running    safe
-             k4         -  -    |o in z1  ! weak spot
-         - z2           -  -    |
-             k2         -  -    |            >z1<             z2         z3
-         - z3           -  -    |  db         L k1            S k2       S k3
-             k3         -  -    |  kv !       L k1 R k4       R k2       .
-         az > node              |  L leader  R replica  S standby
+             k4         -  -    |
+         - z2           -  -    |            >z1<             z2         z3
+             k2         -  -    |  db         L k1            S k2       S k3
+         - z3           -  -    |  kv !       L k1 R k4       R k2       .
+             k3         -  -    |  L leader  R replica  S standby  o in selection
+         az > node              |  ! weak spot
          - If z1 fails ----------------------------------------------------------------
-         holds:      L db, 2R kv
+         holds:      db (leader), kv (2 replicas)
          would stop: kv
-         loses:      db (30 s)
-         may lose:   kv (writes)
+         loses:      db: the last 30 s of writes
+         may lose:   kv: acknowledged writes
          also:       db pauses 40 s
          weak spot:  kv must survive any one AZ, but 2 of its 3 replicas are in z1
          - Nothing real is touched. ---------------------------------------------------
@@ -1186,7 +1186,7 @@
          If killed  Stops Loses |  Service  Quorum         Now        Data
         >- z1         DEAD      |o db       primary + 1    degraded   LOST up to 30 s
              k1       DEAD      |o kv !     1 up, needs 2  DOWN       may lose writes
-             k4       DEAD      |o in z1  ! weak spot
+             k4       DEAD      |
          - z2           -  all  |            >z1 X<           z2         z3
              k2         -  all  |  db         X k1            L k2       S k3
          + z3           -  -    |  kv !       X k1 X k4       R k2       .
@@ -1219,11 +1219,11 @@
          If killed  Stops Loses |  Service  Quorum         Now        Data
         >- z1           1  some |o db       primary + 2    running    safe
              k1         -  some |o kv       3 up, needs 2  running    safe
-             k4         -  -    |o in z1
+             k4         -  -    |
          - z2           -  -    |            >z1<             z2         z3
              k2         -  -    |  db         L k1            S k2       S k3
          + z3           -  -    |  kv         L k1 R k4       R k2       .
-         az > node              |  L leader  R replica  S standby
+         az > node              |  L leader  R replica  S standby  o in selection
          - Nothing real is touched. ---------------------------------------------------
          arrows choose   K kill z1   -> services   Enter zoom in   ? help   q quit
     - run: render --keys '' --ascii --size 80x12 accepted/by-settings.yaml
@@ -1234,11 +1234,11 @@
          If killed  Stops Loses |  Service  Quorum         Now        Data
         >- z1           1  some |o db       primary + 2    running    safe
              k1         -  some |o kv       3 up, needs 2  running    safe
-             k4         -  -    |o in z1
+             k4         -  -    |
          - z2           -  -    |            >z1<             z2         z3
              k2         -  -    |  db         L k1            S k2       S k3
          + z3           -  -    |  kv         L k1 R k4       R k2       .
-         az > node              |  L leader  R replica  S standby
+         az > node              |  L leader  R replica  S standby  o in selection
          - Nothing real is touched. ---------------------------------------------------
          arrows choose   K kill z1   -> services   Enter zoom in   ? help   q quit
 
@@ -1417,17 +1417,17 @@
          ▾ AZ-1            2  some │• orders       3 up, needs 2  running    safe
           ▾ DATACENTER-1   2  some │• catalogue    4 up, needs 3  running    safe
            ▸ RACK1         -  -    │• sessions     primary + 1    running    safe
-        >  ▾ RACK2         -  some │• in DATACENTER-1/RACK2
-              a3           -  -    │
-              a4           -  some │  az         ╭──── AZ-1 ─────╮ ╭──── AZ-2 ─────╮
-         ▾ AZ-2            1  -    │  rack       RACK1    RACK2    RACK1    RACK2
-          ▾ DATACENTER-2   1  -    │  orders (4) ★ a1     ● a3     ● b2     ·
-           ▸ RACK1         -  -    │  catalogue  ★ a2     ● a4     ● b1     ● b3
-           ▸ RACK2         -  -    │  sessions   ·        ★ a4     ·        ○ b4
-         az›datacenter›rack›node   │  ★ leader  ● replica  ○ standby  (4) = 4 shards
+        >  ▾ RACK2         -  some │
+              a3           -  -    │  az         ╭──── AZ-1 ─────╮ ╭──── AZ-2 ─────╮
+              a4           -  some │  rack       RACK1    RACK2    RACK1    RACK2
+         ▾ AZ-2            1  -    │  orders (4) ★ a1     ● a3     ● b2     ·
+          ▾ DATACENTER-2   1  -    │  catalogue  ★ a2     ● a4     ● b1     ● b3
+           ▸ RACK1         -  -    │  sessions   ·        ★ a4     ·        ○ b4
+           ▸ RACK2         -  -    │  ★ leader  ● replica  ○ standby  (4) = 4 shards
+         az›datacenter›rack›node   │  • in selection
          ─ If DATACENTER-1/RACK2 fails ────────────────────────────────────────────────
-         holds:      4● orders, ● catalogue, ★ sessions
-         loses:      sessions (1 s)
+         holds:      orders (4 replicas), catalogue, sessions (leader)
+         loses:      sessions: the last 1 s of writes
          would stop: nothing
          also:       sessions pauses 30 s
 
@@ -1444,17 +1444,17 @@
          ▾ AZ-1            2  some │• orders       3 up, needs 2  running    safe
           ▾ DATACENTER-1   2  some │• catalogue    4 up, needs 3  running    safe
            ▸ RACK1         -  -    │• sessions     primary + 1    running    safe
-        >  ▾ RACK2         -  some │• in DATACENTER-1/RACK2
-              a3           -  -    │
-              a4           -  some │  az         ╭──── AZ-1 ─────╮ ╭──── AZ-2 ─────╮
-         ▾ AZ-2            1  -    │  rack       RACK1    RACK2    RACK1    RACK2
-          ▾ DATACENTER-2   1  -    │  orders (4) ★ a1     ● a3     ● b2     ·
-           ▸ RACK1         -  -    │  catalogue  ★ a2     ● a4     ● b1     ● b3
-           ▸ RACK2         -  -    │  sessions   ·        ★ a4     ·        ○ b4
-         az›datacenter›rack›node   │  ★ leader  ● replica  ○ standby  (4) = 4 shards
+        >  ▾ RACK2         -  some │
+              a3           -  -    │  az         ╭──── AZ-1 ─────╮ ╭──── AZ-2 ─────╮
+              a4           -  some │  rack       RACK1    RACK2    RACK1    RACK2
+         ▾ AZ-2            1  -    │  orders (4) ★ a1     ● a3     ● b2     ·
+          ▾ DATACENTER-2   1  -    │  catalogue  ★ a2     ● a4     ● b1     ● b3
+           ▸ RACK1         -  -    │  sessions   ·        ★ a4     ·        ○ b4
+           ▸ RACK2         -  -    │  ★ leader  ● replica  ○ standby  (4) = 4 shards
+         az›datacenter›rack›node   │  • in selection
          ─ If DATACENTER-1/RACK2 fails ────────────────────────────────────────────────
-         holds:      4● orders, ● catalogue, ★ sessions
-         loses:      sessions (1 s)
+         holds:      orders (4 replicas), catalogue, sessions (leader)
+         loses:      sessions: the last 1 s of writes
          would stop: nothing
          also:       sessions pauses 30 s
 
@@ -1475,14 +1475,14 @@
              n1        node    SLOW      │• app      2 of 2 up      200 ms slower  -                no spare
              n2        node      -  -    │• log      3 up, needs 2  running        safe             no spare
          ▾ b           az        -  -    │• pg       2 up, needs 1  200 ms slower  safe             degraded, pause
-             n3        node      -  -    │• has a replica in a
-             n4        node      -  -    │
-         ▾ c           az        -  -    │              a            b            c
-             n5        node      -  -    │  db          ★~n1         ● n3         ● n5
-             n6        node      -  -    │  app         ● n2         ● n4         ·
-         Shared                          │  log (3)     ●~ n1-2      ● n3-4       ● n5-6
-           switch                2  -    │  pg          ●~n1         ★ n3         ○ n5
-           net                   -  -    │  ★ leader  ● replica  ○ standby  ~ slow  (3) = 3 shards
+             n3        node      -  -    │
+             n4        node      -  -    │              a             b             c
+         ▾ c           az        -  -    │  db          ★~n1          ● n3          ● n5
+             n5        node      -  -    │  app         ● n2          ● n4          ·
+             n6        node      -  -    │  log (3)     ●~ n1,n2      ● n3,n4       ● n5,n6
+         Shared                          │  pg          ●~n1          ★ n3          ○ n5
+           switch                2  -    │  ★ leader  ● replica  ○ standby  ~ slow  (3) = 3 shards  • in selection
+           net                   -  -    │
                                          │
          ─ Now ──────────────────────────────────────────────────────────────────────────────────────────────────────
 
@@ -1549,12 +1549,12 @@
              n1       SLOW      │• app      2 of 2 up      4 s slower  -
              n2         -  -    │• log      3 up, needs 2  6 s slower  safe
          ▾ b            -  -    │• pg       2 up, needs 1  6 s slower  safe
-             n3       SLOW      │• in a
-             n4         -  -    │             a            b            c
-         ▸ c            -  -    │  db         ★~n1         ●~n3         ● n5
-         Shared                 │  app        ● n2         ● n4         ·
-           switch       2  -    │  log (3)    ●~ n1-2      ●~ n3-4      ● n5-6
-           net          -  -    │  pg         ●~n1         ★~n3         ○ n5
+             n3       SLOW      │
+             n4         -  -    │             a             b             c
+         ▸ c            -  -    │  db         ★~n1          ●~n3          ● n5
+         Shared                 │  app        ● n2          ● n4          ·
+           switch       2  -    │  log (3)    ●~ n1,n2      ●~ n3,n4      ● n5,n6
+           net          -  -    │  pg         ●~n1          ★~n3          ○ n5
          az › node              │  ★ leader  ● replica  ○ standby  ~ slow
          ─ Now ────────────────────────────────────────────────────────────────────────
          then: db: the others replace n1 after about 1 s
@@ -1588,7 +1588,7 @@
          • app      2 of 2 up      slower     -
          • log      3 up, needs 2  slower     safe
          • pg       2 up, needs 1  slower     safe
-         • in a  ★ leader  ● replica
+         • in a
          ─ Now ────────────────────────────────────
 
 
@@ -1615,14 +1615,14 @@
              n1        node      -  -    │• app      2 of 2 up      400 ms slower  -                no spare
              n2        node      -  -    │• log      3 up, needs 2  400 ms slower  safe             no spare
          ▾ b           az        -  -    │• pg       2 up, needs 1  200 ms slower  safe             degraded, pause
-             n3        node      -  -    │• has a replica in a
-             n4        node      -  -    │
-         ▾ c           az        -  -    │              a ~          b            c
-             n5        node      -  -    │  db          ★~n1         ● n3         ● n5
-             n6        node      -  -    │  app         ●~n2         ● n4         ·
-         Shared                          │  log (3)     ●~ n1-2      ● n3-4       ● n5-6
-           switch                2  -    │  pg          ●~n1         ★ n3         ○ n5
-           net                   -  -    │  ★ leader  ● replica  ○ standby  ~ slow  (3) = 3 shards
+             n3        node      -  -    │
+             n4        node      -  -    │              a ~           b             c
+         ▾ c           az        -  -    │  db          ★~n1          ● n3          ● n5
+             n5        node      -  -    │  app         ●~n2          ● n4          ·
+             n6        node      -  -    │  log (3)     ●~ n1,n2      ● n3,n4       ● n5,n6
+         Shared                          │  pg          ●~n1          ★ n3          ○ n5
+           switch                2  -    │  ★ leader  ● replica  ○ standby  ~ slow  (3) = 3 shards  • in selection
+           net                   -  -    │
                                          │
          ─ Now ──────────────────────────────────────────────────────────────────────────────────────────────────────
 
@@ -1652,12 +1652,12 @@
         >    n1       DEAD      │  app      2 of 2 up      running    -
              n2         -  -    │• log      2 up, needs 2  no spare   safe
          ▾ b            3  -    │• pg       2 up, needs 1  degraded   safe
-             n3         3  -    │• in n1
-             n4         -  -    │             a            b            c
-         ▸ c            3  -    │  db         ✕ n1         ● n3         ● n5
-         Shared                 │  app        ● n2         ● n4         ·
-           switch       2  -    │  log (3)    ◒ n1-2       ● n3-4       ● n5-6
-           net          -  -    │  pg         ✕ n1         ★ n3         ● n5
+             n3         3  -    │
+             n4         -  -    │             a             b             c
+         ▸ c            3  -    │  db         ✕ n1          ● n3          ● n5
+         Shared                 │  app        ● n2          ● n4          ·
+           switch       2  -    │  log (3)    ◒ n1,n2       ● n3,n4       ● n5,n6
+           net          -  -    │  pg         ✕ n1          ★ n3          ● n5
          az › node              │  ★ leader  ● replica  ✕ dead  ◒ some are down
          ─ Now ────────────────────────────────────────────────────────────────────────
          pauses: pg: 40 s
@@ -1674,10 +1674,10 @@
 
           PAUSE   All 4 services pause.  n1 failed.
 
-         Step                                db                   app                  log                  1 more
-         0   start                           running              running              running
-         1   slow n1 200ms                   400 ms slower        400 ms slower        400 ms slower
-        >2   kill n1  here                   no spare             running, pauses 2 s  no spare in 1 of 3
+         Step                                Result
+         0   start                           all 4 services keep running
+         1   slow n1 200ms                   all 4 services are slower
+        >2   kill n1  here                   pg pauses
          ─ Details ──────────────────────────────────────────────────────────────────────────────────────────────────
           Step 2, kill n1: all 4 services pause.
           Service                 Quorum              Now       Data

@@ -44,7 +44,7 @@
   steps:
     - run: render FILE --after 'kill a' --keys 'W<End><Up>' --size 100x45
       exit: 0
-      text: ['p +1 s █+│']
+      text: ['p +1 s █+┃']
     - run: render FILE --after 'kill a' --keys 'W<End>' --size 100x80
       exit: 0
-      text: ['q +nothing │']
+      text: ['q +nothing ┃']

@@ -416,13 +416,14 @@
             rpo_s=null rto_s=null
         groups: service=archive name=archive-0 replicas=3 live=2 leader=/eu/eu-3/dc-c/rack-1/n6 status=down writes=no reads=no data=stale
             rpo_s=30 rto_s=null
-        advice: service=orders kind=change actions="heal eu-1 eu-2 eu-3"
+        advice: service=orders kind=change actions="heal eu-1 eu-2"
         advice: service=carts kind=change actions="heal eu-1"
         advice: service=archive kind=change actions="heal eu-3"
         advice: service=archive kind=change actions="accept archive"
       mentions: |
-        carts 0 2 | orders 3 1 2 | archive 0 0 | carts 2 | orders 1 2 | 2 3 | carts eu-1 | orders eu-1 eu-2 | orders 3 0 2 | carts 0 2
-        archive 30s 30s | orders carts 2 | archive | 30s | orders eu-1 eu-2 eu-3 | carts eu-1 | archive eu-3 | n7
+        carts 0 2 | orders 3 1 2 | archive 0 0 | orders orders-0 orders-1 orders-2 | carts 2 | orders 1 2 | 2 3 | carts eu-1
+        orders eu-1 eu-2 | orders 3 0 2 | carts 0 2 | archive 30s 30s | orders orders-0 orders-1 orders-2 | orders carts 2 | archive | 30s
+        n7 | orders eu-1 eu-2 | carts eu-1 | archive eu-3 | n7
     - run: whatif ../shop/input.yaml --scenario az-outag
       exit: 2
       stderr: |

@@ -33,8 +33,8 @@
         rpo_s=null rto_s=null
     groups: service=archive name=archive-0 replicas=3 live=0 leader=/eu/eu-3/dc-c/rack-1/n6 status=down writes=no reads=no data=safe
         rpo_s=0 rto_s=null
-    advice: service=orders kind=change actions="heal eu-1 eu-2 n6 us-1 feed-7"
-    advice: service=carts kind=change actions="heal eu-1 eu-2 n6 us-1 feed-7"
+    advice: service=orders kind=change actions="heal eu-1 eu-2 feed-7"
+    advice: service=carts kind=change actions="heal eu-1 feed-7"
     advice: service=archive kind=change actions="heal n6"
 
 - name: whatif-json-no-leader

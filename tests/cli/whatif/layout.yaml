@@ -764,7 +764,7 @@
     - run: whatif --verbose input.yaml kill r-1 r-2
       exit: 0
       stdout: |
-        outage: if r-1 and r-2 fail, log stops.
+        outage: if r-1 and r-2 fail, log stops in 15 of 60 shards.
 
           Service               Quorum         Now       Data             RPO        RTO
           log, 10 of 60 shards  1 up, needs 2  DOWN      may lose writes  unbounded  unbounded
@@ -772,26 +772,27 @@
           log, 30 of 60 shards  2 up, needs 2  no spare  safe             0          2 s
           log, 15 of 60 shards  3 up, needs 2  running   safe             0          0
 
-          why:      log, 10 of 60 shards  these are log-0, log-6, log-12 and 7 more
-                                          only 1 of the 2 replicas needed to read or write is available
-                                          recent writes may be lost: 2 of the 3 replicas that acknowledged writes are down
-                                          may lose acknowledged writes that hadn't reached the other replicas, usually few
-                    log, 5 of 60 shards   these are log-5, log-11, log-17 and 2 more
-                                          only 1 of the 2 replicas needed to read or write is available
-                    log, 30 of 60 shards  these are log-1, log-4, log-7 and 27 more
-                                          2 of 3 replicas are up
-                                          losing one more can cause an outage
-          risk:     log, 5 of 60 shards  its data is safe only if no failed replica was its leader
-          way out:  log, 15 of 60 shards  bring back r-1 or r-2
-                                          or force a quorum, if possible (loses what survivors lack)
-          pauses:   log, 30 of 60 shards  up to 2 s
-                                          detect 1 s + elect 1 s
-          leaders:  10 are re-elected
-                    r-4/n-2 leads about 6 shards instead of 5
-          assumes:  Raft for log, since no 'system' is set
-                    set 'system' to what it runs, or to stateless for an app
-          terms:    pauses are estimates from the products' timers
-          more:     'faultline revive' has the recovery plan and its precautions
+          may lose:  log  acknowledged writes in log-0, log-6, log-12, log-18, log-24, log-30, log-36, log-42, log-48 and log-54
+          why:       log, 10 of 60 shards  these are log-0, log-6, log-12 and 7 more
+                                           only 1 of the 2 replicas needed to read or write is available
+                                           recent writes may be lost: 2 of the 3 replicas that acknowledged writes are down
+                                           may lose acknowledged writes that hadn't reached the other replicas, usually few
+                     log, 5 of 60 shards   these are log-5, log-11, log-17, log-23 and log-29
+                                           only 1 of the 2 replicas needed to read or write is available
+                     log, 30 of 60 shards  these are log-1, log-4, log-7 and 27 more
+                                           2 of 3 replicas are up
+                                           losing one more can cause an outage
+          risk:      log, 5 of 60 shards  its data is safe only if no failed replica was its leader
+          way out:   log, 15 of 60 shards  bring back r-1 or r-2
+                                           or force a quorum, if possible (loses what survivors lack)
+          pauses:    log, 30 of 60 shards  up to 2 s
+                                           detect 1 s + elect 1 s
+          leaders:   10 are re-elected
+                     r-4/n-2 leads about 6 shards instead of 5
+          assumes:   Raft for log, since no 'system' is set
+                     set 'system' to what it runs, or to stateless for an app
+          terms:     pauses are estimates from the products' timers
+          more:      'faultline revive' has the recovery plan and its precautions
 
 - name: whatif-many-services
   files:
@@ -1093,15 +1094,16 @@
           orders, 3 shards  1 up, needs 2  DOWN     may lose writes  unbounded  unbounded
           archive           primary only   running  safe             0          0
 
-          why:      carts   none of the 2 replicas needed to read or write is available
-                            no copy of the data is up, and there is no backup
-                    orders  only 1 of the 2 replicas needed to read or write is available
-                            recent writes may be lost: 2 of the 3 replicas that acknowledged writes are down
-                            may lose acknowledged writes that hadn't reached the other replicas, usually few
-          way out:  carts   bring back eu-1
-                    orders  bring back eu-1 or eu-2
-                            or force a quorum, if possible (loses what survivors lack)
-          more:     'faultline revive' has the recovery plan and its precautions
+          may lose:  orders  acknowledged writes in orders-0, orders-1 and orders-2
+          why:       carts   none of the 2 replicas needed to read or write is available
+                             no copy of the data is up, and there is no backup
+                     orders  only 1 of the 2 replicas needed to read or write is available
+                             recent writes may be lost: 2 of the 3 replicas that acknowledged writes are down
+                             may lose acknowledged writes that hadn't reached the other replicas, usually few
+          way out:   carts   bring back eu-1
+                     orders  bring back eu-1 or eu-2
+                             or force a quorum, if possible (loses what survivors lack)
+          more:      'faultline revive' has the recovery plan and its precautions
     - run: whatif --verbose ../shop/input.yaml kill feed-7
       exit: 0
       stdout: |
@@ -1112,14 +1114,15 @@
           orders, 3 shards  1 up, needs 2  DOWN     may lose writes  unbounded  unbounded
           archive           primary only   running  safe             0          0
 
-          why:      carts   none of the 2 replicas needed to read or write is available
-                            no copy of the data is up, and there is no backup
-                    orders  only 1 of the 2 replicas needed to read or write is available
-                            recent writes may be lost: 2 of the 3 replicas that acknowledged writes are down
-                            may lose acknowledged writes that hadn't reached the other replicas, usually few
-          way out:  bring back feed-7
-                    orders  or force a quorum, if possible (loses what survivors lack)
-          more:     'faultline revive' has the recovery plan and its precautions
+          may lose:  orders  acknowledged writes in orders-0, orders-1 and orders-2
+          why:       carts   none of the 2 replicas needed to read or write is available
+                             no copy of the data is up, and there is no backup
+                     orders  only 1 of the 2 replicas needed to read or write is available
+                             recent writes may be lost: 2 of the 3 replicas that acknowledged writes are down
+                             may lose acknowledged writes that hadn't reached the other replicas, usually few
+          way out:   bring back feed-7
+                     orders  or force a quorum, if possible (loses what survivors lack)
+          more:      'faultline revive' has the recovery plan and its precautions
     - run: whatif --verbose ../shop/input.yaml drain eu-1 then kill eu-2
       exit: 0
       stdout: |
@@ -1158,13 +1161,14 @@
           carts             0 up, needs 2  DOWN  may lose all         unbounded  unbounded
           archive           primary down   DOWN  may lose up to 30 s  30 s       unbounded
 
-          why:      orders and carts  none of the 2 replicas needed to read or write is available
-                                      no copy of the data is up, and there is no backup
-                    archive           the primary is unavailable
-                                      the only remaining copy was lagging by up to 30 s
-                                      may lose acknowledged writes that hadn't reached n7 yet
-          way out:  bring back eu
-                    archive  or force a quorum on n7, if possible (loses what survivors lack)
+          may lose:  orders  all data in orders-0, orders-1 and orders-2
+          why:       orders and carts  none of the 2 replicas needed to read or write is available
+                                       no copy of the data is up, and there is no backup
+                     archive           the primary is unavailable
+                                       the only remaining copy was lagging by up to 30 s
+                                       may lose acknowledged writes that hadn't reached n7 yet
+          way out:   bring back eu
+                     archive  or force a quorum on n7, if possible (loses what survivors lack)
 
         outage: after 'accept archive', 2 of 3 services stop, 2 have no copy left, archive loses writes.
 
@@ -1173,15 +1177,16 @@
           carts             0 up, needs 2  DOWN      may lose all     unbounded  unbounded
           archive           primary only   degraded  LOST up to 30 s  30 s       0
 
-          why:      orders and carts  none of the 2 replicas needed to read or write is available
-                                      no copy of the data is up, and there is no backup
-                    archive           2 of 3 replicas are up
-                                      the only remaining copy was lagging by up to 30 s
-                                      the service has resumed, so the missing writes are permanently lost
-                                      an operator forced recovery from the remaining replicas
-                                      lost acknowledged writes that hadn't reached n7 yet
-          way out:  orders and carts  bring back eu
-          terms:    'may lose' means lost if eu never returns; LOST is final
+          may lose:  orders  all data in orders-0, orders-1 and orders-2
+          why:       orders and carts  none of the 2 replicas needed to read or write is available
+                                       no copy of the data is up, and there is no backup
+                     archive           2 of 3 replicas are up
+                                       the only remaining copy was lagging by up to 30 s
+                                       the service has resumed, so the missing writes are permanently lost
+                                       an operator forced recovery from the remaining replicas
+                                       lost acknowledged writes that hadn't reached n7 yet
+          way out:   orders and carts  bring back eu
+          terms:     'may lose' means lost if eu never returns; LOST is final
     - run: whatif --verbose ../shop/input.yaml kill eu us
       exit: 0
       stdout: |
@@ -1192,8 +1197,9 @@
           carts             0 up, needs 2  DOWN  may lose all  unbounded  unbounded
           archive           primary down   DOWN  may lose all  unbounded  unbounded
 
-          why:      orders and carts  none of the 2 replicas needed to read or write is available
-                                      no copy of the data is up, and there is no backup
-                    archive           the primary is unavailable
-                                      too few copies of the data are up, and the backup is unavailable too
-          way out:  orders, carts and archive  bring back eu
+          may lose:  orders  all data in orders-0, orders-1 and orders-2
+          why:       orders and carts  none of the 2 replicas needed to read or write is available
+                                       no copy of the data is up, and there is no backup
+                     archive           the primary is unavailable
+                                       too few copies of the data are up, and the backup is unavailable too
+          way out:   orders, carts and archive  bring back eu

@@ -450,7 +450,7 @@
       says: |
         outage: if a, c and e fail, users stops and may lose part of its data.
         for some of the data, none of the 2 replicas needed to read or write is available
-        bring back a, c and e
+        bring back a and c (loses up to 10 s)
         some of the data has no copy left, and there is no backup
         start it empty (loses part of the data)
     - run: can input.yaml kill a c e
@@ -551,26 +551,26 @@
         groups: service=stateless name=stateless replicas=2 live=0 status=down writes=no reads=no data=safe rpo_s=0 rto_s=null
         groups: service=serves name=serves replicas=3 live=1 leader=/a/a1 status=stale writes=no reads=stale data=stale rpo_s=60
             rto_s=null
-        advice: service=insync kind=change actions="heal a1 a2 a3"
+        advice: service=insync kind=change actions="heal a1 a2"
         advice: service=leader kind=change actions="heal a1"
         advice: service=leader kind=change actions="heal a2"
         advice: service=leader kind=change actions="heal a3"
-        advice: service=coded kind=change actions="heal a1 a2 a3"
+        advice: service=coded kind=change actions="heal a1 a2"
         advice: service=manual kind=change actions="heal a1"
-        advice: service=kept kind=change actions="heal a1 a2 a3"
+        advice: service=kept kind=change actions="heal a1 a2"
         advice: service=alone kind=change actions="heal a1"
         advice: service=stateless kind=change actions="heal a1"
         advice: service=stateless kind=change actions="heal a2"
-        advice: service=serves kind=change actions="heal a1 a2 a3"
+        advice: service=serves kind=change actions="heal a1 a2"
         advice: service=manual kind=change actions="accept manual"
         advice: service=kept kind=change actions="restore kept on a5"
         advice: service=stateless kind=change actions="add stateless a4"
         advice: service=serves kind=change actions="accept serves"
       mentions: |
-        insync 0 2 | 0 1 | coded 1 3 | alone 0 1 | 2s 2s 30min | kept 0 2 24h 24h 4h | stateless 0 2 0 | serves 0 2 60s 60s | auto 2s 2s 70s
-        insync 2 | coded 1 3 | 1 2 | 1 2 | alone | 2s | kept 2 | 24h | stateless | serves 2 | 60s | auto 1 2 | 2s | insync coded a1 a2 a3
-        a1 | a2 a3 5s | alone a1 | a1 | b1 2s 30min | kept a1 a2 a3 | a5 24h 4h | stateless a1 a2 | a4 | serves a1 a2 a3 | b1 | auto 70s
-        10s 60s
+        insync 0 2 | 0 1 | coded 1 3 | alone 0 1 | kept 0 2 24h 24h 4h 30min 1s | serves 0 2 60s 60s | 2s 2s 31min 1s | stateless 0 2 0
+        auto 2s 2s 70s | insync 2 | coded 1 3 | 1 2 | 1 2 | alone | kept 2 | 24h | serves 2 | 60s | b1 | 2s | b1 | stateless | auto 1 2 | 2s
+        b1 | insync coded a1 a2 | a1 | a2 a3 5s | alone a1 | kept a1 a2 | a5 24h 4h 30min | serves a1 a2 | b1 | a1 | b1 2s 31min 1s
+        stateless a1 a2 | a4 | auto 70s | 10s 60s
       says: |
         outage: if a1, a2 and a3 fail, 8 of 9 services stop, 4 have no copy left, auto loses writes.
         1 node
@@ -620,26 +620,26 @@
         groups: service=stateless name=stateless replicas=2 live=0 status=down writes=no reads=no data=safe rpo_s=0 rto_s=null
         groups: service=serves name=serves replicas=3 live=1 leader=/a/a1 status=stale writes=no reads=stale data=stale rpo_s=60
             rto_s=null
-        advice: service=insync kind=change actions="heal a1 a2 a3 a4"
+        advice: service=insync kind=change actions="heal a1 a2"
         advice: service=leader kind=change actions="heal a1"
         advice: service=leader kind=change actions="heal a2"
         advice: service=leader kind=change actions="heal a3"
-        advice: service=coded kind=change actions="heal a1 a2 a3 a4"
+        advice: service=coded kind=change actions="heal a1 a2 a3"
         advice: service=manual kind=change actions="heal a1"
-        advice: service=kept kind=change actions="heal a1 a2 a3 a4"
+        advice: service=kept kind=change actions="heal a1 a2"
         advice: service=alone kind=change actions="heal a1"
         advice: service=stateless kind=change actions="heal a1"
         advice: service=stateless kind=change actions="heal a2"
-        advice: service=serves kind=change actions="heal a1 a2 a3 a4"
+        advice: service=serves kind=change actions="heal a1 a2"
         advice: service=manual kind=change actions="accept manual"
         advice: service=kept kind=change actions="restore kept on a5"
         advice: service=stateless kind=change actions="add stateless a5"
         advice: service=serves kind=change actions="accept serves"
       mentions: |
-        insync 0 2 | 0 1 | coded 0 3 | alone 0 1 | 2s 2s 30min | kept 0 2 24h 24h 4h | stateless 0 2 0 | serves 0 2 60s 60s | auto 2s 2s 70s
-        insync 2 | coded 3 | 2 | alone | 2s | kept 2 | 24h | stateless | serves 2 | 60s | auto 1 2 | 2s | insync coded a1 a2 a3 a4 | a1
-        a2 a3 5s | alone a1 | a1 | b1 2s 30min | kept a1 a2 a3 a4 | a5 24h 4h | stateless a1 a2 | a5 | serves a1 a2 a3 a4 | b1 | auto 70s
-        10s 60s
+        insync 0 2 | 0 1 | coded 0 3 | alone 0 1 | kept 0 2 24h 24h 4h 30min 1s | serves 0 2 60s 60s | 2s 2s 31min 1s | stateless 0 2 0
+        auto 2s 2s 70s | insync 2 | coded 3 | 2 | alone | kept 2 | 24h | serves 2 | 60s | b1 | 2s | b1 | stateless | auto 1 2 | 2s | b1
+        insync a1 a2 | a1 | a2 a3 5s | coded a1 a2 a3 | alone a1 | kept a1 a2 | a5 24h 4h 30min | serves a1 a2 | b1 | a1 | b1 2s 31min 1s
+        stateless a1 a2 | a5 | auto 70s | 10s 60s
     - run: whatif --verbose input.yaml kill a
       exit: 0
       facts: |
@@ -722,17 +722,17 @@
         groups: service=stateless name=stateless replicas=2 live=2 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
         groups: service=serves name=serves replicas=3 live=3 leader=/a/a1 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=1
       mentions: |
-        alone 0 1 | 2s 2s 30min | serves 1 2 0 | 2 1 5s 5s 2s | auto 2s 2s 70s | insync 2 2 0 2s | coded 3 3 0 1s | kept 2 2 0 2s
+        alone 0 1 | 2s 2s 31min 1s | serves 1 2 0 | 2 1 5s 5s 2s | auto 2s 2s 70s | insync 2 2 0 2s | coded 3 3 0 1s | kept 2 2 0 2s
         stateless 1 2 0 1s | alone | 2s | b1 | serves 1 2 | 2 3 | a2 | auto 1 2 | 2s | b1 | insync 2 3 | coded kept 3 4 | stateless 1 2 | a1
-        b1 2s 30min | serves a2 b1 | auto 70s | 10s 60s | insync kept 2s | 1s 1s | coded stateless 1s | 1s | 1 b1 | 3 | a2 2 0 | a1 | 0 1 5s
-        insync 0 2 | coded 1 3 | alone 0 1 | kept 0 2 24h 24h 4h | serves 0 2 60s 60s | 2s 2s 30min | stateless 0 2 0 | auto 2s 2s 0 | a2
-        insync 2 | coded 1 3 | 1 2 | 1 2 | alone | kept 2 | 24h | serves 2 | 60s | b1 | 2s | b1 | stateless | auto 1 2 | b1 | a2 5s | a3 10s
-        insync coded a1 a2 a3 | alone a1 | kept a1 a2 a3 | a5 24h 4h | serves a1 a2 a3 | b1 | a1 | b1 2s 30min | stateless a1 a2 | a4
-        0 1 5s | insync 0 2 | coded 1 3 | alone 0 1 | kept 0 2 24h 24h 4h | serves 0 2 60s 60s | stateless 0 2 0 | 2s 2s 0 | auto 2s 2s 0
-        a2 | insync 2 | coded 1 3 | 1 2 | 1 2 | alone | kept 2 | 24h | serves 2 | 60s | b1 | stateless | 1 2 | 2s | b1 | auto 1 2 | b1
-        a2 5s | a3 10s | insync coded a1 a2 a3 | alone a1 | kept a1 a2 a3 | a5 24h 4h | serves a1 a2 a3 | b1 | stateless a1 a2 | a4
-        heal 3 9 | 3 1 5s 5s 0 | 1 2s 2s 0 | auto 1 2s 2s 0 | insync 3 2 0 0 | coded 4 3 0 0 | kept 3 2 0 1s | alone 1 1 0 1s
-        stateless 2 2 0 0 | serves 2 2 0 1s | 3 | a2 | auto | b1 | kept alone serves 1s | 1s
+        a1 | b1 2s 31min 1s | serves a2 b1 | auto 70s | 10s 60s | insync kept 2s | 1s 1s | coded stateless 1s | 1s | 1 b1 | 3 | a2 2 0 | a1
+        0 1 5s | insync 0 2 | coded 1 3 | alone 0 1 | kept 0 2 24h 24h 4h 30min 1s | serves 0 2 60s 60s | 2s 2s 31min 1s | stateless 0 2 0
+        auto 2s 2s 0 | a2 | insync 2 | coded 1 3 | 1 2 | 1 2 | alone | kept 2 | 24h | serves 2 | 60s | b1 | 2s | b1 | stateless | auto 1 2
+        b1 | a2 5s | a3 10s | insync coded a1 a2 | alone a1 | kept a1 a2 | a5 24h 4h 30min | serves a1 a2 | b1 | a1 | b1 2s 31min 1s
+        stateless a1 a2 | a4 | 0 1 5s | insync 0 2 | coded 1 3 | alone 0 1 | kept 0 2 24h 24h 4h 30min 1s | serves 0 2 60s 60s
+        stateless 0 2 0 | 2s 2s 0 | auto 2s 2s 0 | a2 | insync 2 | coded 1 3 | 1 2 | 1 2 | alone | kept 2 | 24h | serves 2 | 60s | b1
+        stateless | 1 2 | 2s | b1 | auto 1 2 | b1 | a2 5s | a3 10s | insync coded a1 a2 | alone a1 | kept a1 a2 | a5 24h 4h 30min
+        serves a1 a2 | b1 | stateless a1 a2 | a4 | heal 3 9 | 3 1 5s 5s 0 | 1 2s 2s 0 | auto 1 2s 2s 0 | insync 3 2 0 0 | coded 4 3 0 0
+        kept 3 2 0 1s | alone 1 1 0 1s | stateless 2 2 0 0 | serves 2 2 0 1s | 3 | a2 | auto | b1 | a2 | kept alone serves 1s | 1s
 
 - name: whatif-fallback
   files:
@@ -810,7 +810,7 @@
         disk d1 0 1 | disk d2 1 1 0 0 | local 1s 1s 90s | 1 1 2s | pg 2 1 0 0 | disk d1 | local 1 2 | 1s | 1 disk | 1 2 | 1 2 | 1 disk
         disk d1 disk1 | local 90s | 30s 60s | 2s | 1s 1s
       says: |
-        outage: if disk1 fails, disk stops and may lose part of its data, 2 services lose writes.
+        outage: if disk1 fails, disk stops in 1 of 2 shards and may lose 1 of 2 shards, 2 services lose writes.
         newer writes on other replicas are discarded, because the new leader was lagging by up to 1 s
         1 replica is not serving: service disk is unavailable in its own site
         recent writes may be lost: the service continued without 1 of the 2 replicas that acknowledged them

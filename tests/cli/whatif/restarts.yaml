@@ -95,13 +95,13 @@
     groups: service=db name=d0 replicas=1 live=1 leader=/d1/a status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=1
     groups: service=db name=d1 replicas=1 live=1 leader=/d2/x status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
   mentions: |
-    db 2 0 1 | app 1 1 db 0 | part 0 2 | db | part 1 d1 0 2 | 5 6 | z | app db | b c x y | part z | db d0 0 1 part | db d1 1 1 0 1s
-    app 1 1 0 1s | part 1 2 1s | db d0 | part 1 2 d1 0 2 | 3 6 | x | app 1 2 db | db app | part b c | part db 1s | 1s | app 1s db
-    db 1s | heal part | part 3 2 0 | app 1 1 0 1s | db 2 1 1 0 1s | part 6 | x | db 1s | 1s | app 1s db | db 1s
+    db 2 0 1 | app 1 1 db 0 | part 0 2 | db d0 d1 | db | part 1 d1 0 2 | 5 6 | z | app db | db x | part b x | z | db d0 0 1
+    db d1 1 1 0 1s | app 1 1 0 1s | part 1 2 1s | db d0 | db d0 | part 1 2 d1 0 2 | 3 6 | x | app 1 2 db | db app | part b | part db 1s
+    1s | app 1s db | db 1s | heal part | part 3 2 0 | app 1 1 0 1s | db 2 1 1 0 1s | part 6 | x | db 1s | 1s | app 1s db | db 1s
   says: |
     0 of 2 datacenters
     no domain at level dc has enough replicas to read or write, 1 is needed: d1 has 0 of 2
-    outage: if x and y come back, db stops and may lose part of its data, part loses writes.
+    outage: if x and y come back, db stops in 1 of 2 shards and may lose 1 of 2 shards, part loses writes.
     only 1 of 2 domains at level dc has enough replicas to read or write: d1 has 0 of 2
     the service resumed without its most recent writes
 
@@ -140,7 +140,7 @@
       text: [WAITS FOR]
       not_text: ['(?s)>2 +heal.*DOWN', LOST]
       mentions: |
-        3 | 1 | 0 | 1 d1 d2 | 2 | 2 3 | 0 1 | 0 1 | 1 1 | accept | 0 3 | d1 d2
+        3 | 0 3 | 1 d1 d2 3 3 | 2 3 | 2 3 | 0 1 | 0 1 | 1 1 | accept | 0 3 | d1 d2
       says: |
         WAITS FOR auth
         Step 2, heal: all 3 services stop.
@@ -170,7 +170,7 @@
         groups: service=db name=db replicas=3 live=0 starting=3 status=down writes=no reads=no data=safe rpo_s=0 rto_s=null
         advice: service=db kind=change actions="accept db"
       mentions: |
-        db 0 1 0 | n1 n2 n3 | db 0 1 | n1 n2 n3 | db 0 1 0 | 3 accept
+        db 0 1 0 | n3 | db 0 1 | n3 | db 0 1 0 | 3 accept
     - run: whatif --verbose input.yaml drain n1 then kill dc then heal
       exit: 0
       facts: |
@@ -194,7 +194,7 @@
         groups: service=db name=db replicas=3 live=0 starting=3 status=down writes=no reads=no data=safe rpo_s=0 rto_s=null
         advice: service=db kind=change actions="accept db"
       mentions: |
-        n1 db | db 2 2 0 5s | 2 3 | 5s | 5s | db 0 1 0 | n1 n2 n3 | db 0 1 0 | 3 accept
+        n1 db | db 2 2 0 5s | 2 3 | 5s | 5s | db 0 1 0 | n3 | db 0 1 0 | 3 accept
     - run: whatif --verbose input.yaml kill n1 then kill n2 n3 then heal
       exit: 0
       facts: |
@@ -207,7 +207,7 @@
             setting=innodb_flush_log_at_trx_commit allowed=1
         advice: service=db kind=change actions="accept db"
       mentions: |
-        n1 db | db 2 2 0 5s | 2 3 | 5s | 5s | db 0 2 | 2 | n1 n2 n3 | db 0 2 0 | 3 n1 accept
+        n1 db | db 2 2 0 5s | 2 3 | 5s | 5s | db 0 2 | 2 | n2 n3 | db 0 2 0 | 3 n1 accept
       says: |
         3 replicas wait to start, because n1 left the group before the last failure: start the service with 'accept'
     # a replaced member doesn't come back, so nobody waits for it
@@ -262,7 +262,7 @@
         groups: service=db name=db replicas=3 live=0 starting=3 status=down writes=no reads=no data=safe rpo_s=0 rto_s=null
         advice: service=db kind=change actions="join n3 then accept db"
       mentions: |
-        db 0 1 0 | n1 n2 n3 | db 0 1 0 | 1 n1 n2 | 2 n3 | 3 accept
+        db 0 1 0 | n3 | db 0 1 0 | 1 n1 n2 | 2 n3 | 3 accept
 
 - name: whatif-restart-order
   files:
@@ -288,8 +288,8 @@
         groups: service=controllers name=controllers replicas=1 live=1 leader=/c1 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=1
         groups: service=orders name=orders replicas=3 live=2 leader=/b1 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=10
       mentions: |
-        orders 0 2 0 | controllers 1 1 0 0 | orders 2 | orders b1 b2 b3 | controllers 0 1 0 | orders 0 2 0 | controllers | orders 2
-        controllers c1 | orders b1 b2 b3 c1 | controllers 0 1 0 | orders 0 2 controllers 0 | controllers | orders 2 | 2 controllers
+        orders 0 2 0 | controllers 1 1 0 0 | orders 2 | orders b1 b2 | controllers 0 1 0 | orders 0 2 0 | controllers | orders 2
+        controllers c1 | orders b1 b2 c1 | controllers 0 1 0 | orders 0 2 controllers 0 | controllers | orders 2 | 2 controllers
         controllers orders c1 | c1 | orders 2 2 0 10s | controllers 1 1 0 1s | orders 2 3 | orders 10s controllers | controllers 1s 9s
         controllers 1s | 1s
       says: |

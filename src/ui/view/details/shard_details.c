@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "analysis/whatif/leaders.h"
+#include "base/text.h"
 #include "engine/harm.h"
 #include "model/names.h"
 #include "output/words/forecast_words.h"
@@ -357,6 +358,26 @@ static void drop_first_cell(struct document_row *row)
 }
 
 /* Below the list of shards, it adds only what the selected row lacks. */
+/* If the row of a shard is too wide, its RPO and RTO become a line below it. */
+static void move_times_below_row(struct document *doc, const struct ui *ui)
+{
+	enum { MARGINS_W = 4, CELL_GAP = 2, RPO_COLUMN = 3 };
+	int cells = MARGINS_W - CELL_GAP;
+
+	if (doc->rows.len != 1 || ui_is_narrow(ui))
+		return;
+	struct document_row *row = doc->rows.at;
+
+	for (size_t i = 0; i < row->ncells; i++)
+		cells += larger(text_cells(row->cells[i].text), text_cells(doc->headings.cells[i].text)) +
+		         CELL_GAP;
+	if (cells <= ui->w)
+		return;
+	document_line(doc, LABEL_COST, "RPO %s, RTO %s", row->cells[RPO_COLUMN].text,
+	              row->cells[RPO_COLUMN + 1].text);
+	row->ncells = doc->headings.ncells = RPO_COLUMN;
+}
+
 static void describe_outcome(struct document *doc, const struct ui *ui,
                              const struct outcome_table *t)
 {
@@ -368,6 +389,7 @@ static void describe_outcome(struct document *doc, const struct ui *ui,
 		drop_first_cell(&doc->headings);
 		VEC_EACH(row, &doc->rows)
 			drop_first_cell(row);
+		move_times_below_row(doc, ui);
 	} else if (!shards_show_quorum(ui)) {
 		sb_add_fitting_quorum(&quorum, ui, t->lines.at[0].now, UI_MAX_W);
 		document_headline(doc, "Quorum", TONE_FAINT, "%s", sb_text(&quorum));

@@ -8,6 +8,7 @@
 
 #include "advice/recovery/recovery.h"
 #include "model/shown_services.h"
+#include "output/words/lost_data.h"
 #include "output/words/outcome_text.h"
 #include "output/words/phrases.h"
 #include "output/words/state_words.h"
@@ -232,7 +233,7 @@ static void add_step_headline(struct document *doc, const struct ui *ui, uint32_
 
 	sb_add_step_number(&number, ui, at);
 	sb_add_history_step(&step, ui, at);
-	sb_add_overall(&count, t->model, t->flags, MOOD_IS);
+	sb_add_overall_of_state(&count, t->state, t->flags);
 	document_headline(doc, document_text(doc, "Step %s, %s", sb_text(&number), sb_text(&step)),
 	                  TONE_STRONG, "%s.", sb_text(&count));
 }
@@ -254,6 +255,7 @@ static void describe_step(struct ui *ui, struct details_step *w)
 	add_step_headline(doc, ui, w->at, &t);
 	details_unnumber_sides(&t);
 	document_add_outcome_rows(doc, &t, TENSE_NOW, DETAIL_DECISIVE);
+	document_add_lost_data(doc, &t, DETAIL_DECISIVE);
 	document_add_sides(doc, &t);
 	document_add_causes(doc, &t, DETAIL_DECISIVE);
 	document_add_ways_out(doc, &t, ways, DETAIL_DECISIVE);

@@ -214,7 +214,12 @@ static bool is_on_triangle(const struct ui *ui, const struct tree_row *row, int 
 static bool click_map(struct ui *ui, int x, int y)
 {
 	struct map *map = MAP(ui);
+	const place_id in_grid = place_in_map_grid(ui, x, y);
 
+	if (in_grid != NO_PLACE) {
+		go_to_place_on_map(ui, in_grid);
+		return true;
+	}
 	if (click_list(&map->service_list, map->table, x, y)) {
 		follow_service_cursor(ui);
 		return true;

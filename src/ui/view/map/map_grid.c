@@ -58,6 +58,15 @@ void draw_map_grid(const struct ui *ui, struct grid *g)
 		grid_copy_row(g, grid->room.x - 1, grid->room.y + y, &grid->cells, y);
 }
 
+place_id place_in_map_grid(struct ui *ui, int x, int y)
+{
+	const struct map_grid *grid = &MAP(ui)->grid;
+
+	if (!rect_contains(grid->room, x, y) || y >= grid->room.y + grid->cells.h)
+		return NO_PLACE;
+	return grid_picture_place_at(ui, grid->picture, x - grid->room.x + 1, y - grid->room.y);
+}
+
 void map_grid_release(struct map_grid *grid)
 {
 	if (!grid->picture)

@@ -143,7 +143,7 @@ const char *map_close_sign(const struct ui *ui, const struct tree_row *row)
 	const bool is_close = row->place < ui->m->ndomains &&
 	                      has_close_replica(ui, row->place, end_of_tree_row(ui->m, row));
 
-	return is_close ? glyph(ui->ascii, GLYPH_CLOSE) : "";
+	return is_close ? glyph(ui->ascii, GLYPH_WEAK) : "";
 }
 
 void put_sign_and_meaning(struct pen *p, enum text_style style, const char *sign,
@@ -156,18 +156,12 @@ void put_sign_and_meaning(struct pen *p, enum text_style style, const char *sign
 	pen_skip(p, 2);
 }
 
-static enum legend_marks kind_of_mark(enum replica_state state)
+void put_legend_of_marks(const struct ui *ui, struct pen *p)
 {
-	return state == REPLICA_LEADS || state == REPLICA_UP ? LEGEND_USUAL_MARKS : LEGEND_RARE_MARKS;
-}
-
-void put_legend_of_marks(const struct ui *ui, struct pen *p, enum legend_marks which)
-{
-	const struct replica_tally all = shows_replicas(ui) ? tally_of_marks(ui) :
-	                                                      tally_of_holdings(ui);
+	const struct replica_tally all = tally_of_marks(ui);
 
 	for (enum replica_state state = 0; state < REPLICA_STATES; state++)
-		if (all.of[state] && (kind_of_mark(state) & which))
+		if (all.of[state])
 			put_sign_and_meaning(p, style_of_replica(state), sign_of_replica(ui, state),
 			                     replica_state_words[state]);
 }

@@ -142,10 +142,8 @@ static int place_grid_below_table(struct ui *ui, int end)
 	const int y = table.y + table.h;
 	const int h = place_map_grid(
 		ui, (struct rect){table.x + SERVICE_SIGN_W, y, table.w - SERVICE_SIGN_W, end - y});
-	const int gap = h && y + h < end;
 
-	MAP(ui)->grid.room.y += gap;
-	return least(y + gap + h, end);
+	return least(y + h, end);
 }
 
 /* The table can take rows that the tree has to leave to the pane. */

@@ -66,6 +66,8 @@ void inherit_tree_views(struct ui *ui, const struct ui *other);
 int place_map_grid(struct ui *ui, struct rect room);
 void follow_selection_in_grid(struct ui *ui);
 void draw_map_grid(const struct ui *ui, struct grid *g);
+/* Returns the place that the grid shows at a cell of the screen, or NO_PLACE. */
+place_id place_in_map_grid(struct ui *ui, int x, int y);
 void map_grid_release(struct map_grid *grid);
 
 /* ---- tree_draw.c ---- */
@@ -95,10 +97,8 @@ const char *map_close_sign(const struct ui *ui, const struct tree_row *row);
 /* Draws an entry of a legend, if it fits. */
 void put_sign_and_meaning(struct pen *p, enum text_style style, const char *sign,
                           const char *meaning);
-/* The usual marks are those of a leader and of a plain replica. */
-enum legend_marks { LEGEND_USUAL_MARKS = 1, LEGEND_RARE_MARKS = 2, LEGEND_ALL_MARKS = 3 };
-/* Explains the marks in the tree, or else those of the selected place. */
-void put_legend_of_marks(const struct ui *ui, struct pen *p, enum legend_marks which);
+/* Explains the marks in the tree. */
+void put_legend_of_marks(const struct ui *ui, struct pen *p);
 /* Draws "↓ 5 more" if a list doesn't fit. */
 void put_scrolled_count(struct pen *p, const struct list *l);
 
@@ -109,8 +109,6 @@ void hosted_services_find(struct ui *ui, struct tree_row row);
 void hosted_services_release(struct hosted_cache *cache);
 /* Returns whether a service is known to have a replica in the place. */
 bool is_hosted_in(const struct ui *ui, uint32_t service, place_id p);
-/* Counts all replicas in the selected place. */
-struct replica_tally tally_of_holdings(const struct ui *ui);
 /* Draws "orders, carts, 2 more", as far as they fit. */
 void put_hosted_services(const struct ui *ui, struct pen *pen, const struct tree_row *row);
 int measure_hosted_services(const struct ui *ui, const struct tree_row *row);

@@ -115,30 +115,20 @@ bool is_hosted_in(const struct ui *ui, uint32_t service, place_id p)
 	return at < all.len && all.at[at].service == service;
 }
 
-struct replica_tally tally_of_holdings(const struct ui *ui)
-{
-	const struct hosted_services all = own_services_of(
-		ui, (struct tree_row){.place = MAP(ui)->selected});
-	struct replica_tally sum = {{0}};
-
-	ARRAY_EACH(hosted, all.at, all.len)
-		for (enum replica_state state = 0; state < REPLICA_STATES; state++)
-			sum.of[state] += hosted->replicas.of[state];
-	return sum;
-}
-
 /* ---- showing it ---- */
 
-/* Adds "★ config", or "2● sessions≈". */
+/* Adds "config (leader)", or "sessions ! (2 replicas)". */
 static void add_hosted_service(struct strbuf *sb, const struct ui *ui,
                                const struct hosted_service *hosted)
 {
 	const uint32_t n = count_tally(&hosted->replicas);
 
-	if (n)
-		sb_add_counted_sign(sb, n, sign_of_tally(ui, &hosted->replicas));
-	sb_addf(sb, "%s%s%s", n ? " " : "", service_name(ui, hosted->service),
-	        hosted->is_close ? glyph(ui->ascii, GLYPH_CLOSE) : "");
+	sb_addf(sb, "%s%s", service_name(ui, hosted->service), hosted->is_close ? " !" : "");
+	if (n > 1)
+		sb_addf(sb, " (%u replicas)", n);
+	for (enum replica_state state = 0; n == 1 && state < REPLICA_STATES; state++)
+		if (hosted->replicas.of[state] && state != REPLICA_UP)
+			sb_addf(sb, " (%s)", replica_state_words[state]);
 }
 
 void brief_holdings(struct briefing *b, const struct ui *ui)

@@ -18,9 +18,7 @@ enum {
 
 static const char *sign_of_weakness(const struct ui *ui, const struct service_row *row)
 {
-	if (row->is_close)
-		return glyph(ui->ascii, GLYPH_CLOSE);
-	return row->is_weak ? "!" : "";
+	return row->is_weak || row->is_close ? glyph(ui->ascii, GLYPH_WEAK) : "";
 }
 
 static int width_of_service_signs(const struct ui *ui, const struct service_row *row)
@@ -161,11 +159,6 @@ static struct pen pen_for_verdict(const struct ui *ui, struct grid *g, enum verd
 
 /* ---- drawing ---- */
 
-static const char *sign_of_hosting(const struct ui *ui)
-{
-	return ui->ascii ? "o" : "•";
-}
-
 static void put_service_headings(const struct ui *ui, struct grid *g, struct rect r)
 {
 	const bool is_double = MAP(ui)->service_columns.pitch > 1;
@@ -193,8 +186,9 @@ static void put_service_label(const struct ui *ui, struct pen p, const struct se
 {
 	const bool is_selected = row == map_selected_service(ui);
 
-	pen_left(&p, 1, STYLE_FOCUS,
-	         is_hosted_in(ui, row->service, MAP(ui)->selected) ? sign_of_hosting(ui) : "");
+	pen_left(
+		&p, 1, STYLE_FOCUS,
+		is_hosted_in(ui, row->service, MAP(ui)->selected) ? glyph(ui->ascii, GLYPH_HOSTED) : "");
 	pen_left(&p, 1, STYLE_FOCUS, is_selected ? glyph(ui->ascii, GLYPH_SELECTED) : "");
 	if (is_selected) {
 		p.g->cursor_x = p.x;
@@ -256,7 +250,7 @@ static void put_legend_of_hosting(const struct ui *ui, struct pen *p)
 			continue;
 		sb_add(&where, pen_room(p) >= ROOMY_LEGEND_W ? "has a replica in " : "in ");
 		sb_add_place(&where, ui->m, map->selected);
-		put_sign_and_meaning(p, STYLE_FOCUS, sign_of_hosting(ui), sb_text(&where));
+		put_sign_and_meaning(p, STYLE_FOCUS, glyph(ui->ascii, GLYPH_HOSTED), sb_text(&where));
 		return;
 	}
 }
@@ -264,17 +258,14 @@ static void put_legend_of_hosting(const struct ui *ui, struct pen *p)
 static void put_legend_of_findings(const struct ui *ui, struct pen *p)
 {
 	const struct map *map = MAP(ui);
-	bool has_close = false, has_weak = false, has_doubt = false;
+	bool has_weak = false, has_doubt = false;
 
 	for (size_t i = map->service_list.top; i < list_end(&map->service_list); i++) {
 		const struct service_row *row = &map->services.at[i];
 
-		has_close |= row->is_close;
-		has_weak |= row->is_weak && !row->is_close;
+		has_weak |= row->is_weak || row->is_close;
 		has_doubt |= row->is_uncertain;
 	}
-	if (has_close)
-		put_sign_and_meaning(p, STYLE_AT_RISK, glyph(ui->ascii, GLYPH_CLOSE), "too close");
 	if (has_weak)
 		put_sign_and_meaning(p, STYLE_AT_RISK, "!", "weak spot");
 	if (has_doubt)
@@ -284,22 +275,18 @@ static void put_legend_of_findings(const struct ui *ui, struct pen *p)
 /* The harm that has no room comes before the legend. */
 static void put_service_foot(const struct ui *ui, struct pen p, const struct told_of_service *told)
 {
-	const bool explains_holdings = !shows_replicas(ui) && !MAP(ui)->grid.room.h &&
-	                               MAP(ui)->selected != NO_PLACE && can_fail(ui, MAP(ui)->selected);
 	CLEANUP(sb_release) struct strbuf harm = {0};
 
 	put_scrolled_count(&p, &MAP(ui)->service_list);
 	add_unshown_harm(&harm, ui, told, pen_room(&p));
 	pen_put(&p, STYLE_STOPS, sb_text(&harm));
 	pen_skip(&p, harm.len ? 2 : 0);
+	if (MAP(ui)->grid.room.h)
+		return; /* the legend is below the grid */
 	if (shows_replicas(ui))
-		put_legend_of_marks(ui, &p, LEGEND_ALL_MARKS);
+		put_legend_of_marks(ui, &p);
 	put_legend_of_hosting(ui, &p);
-	if (explains_holdings)
-		put_legend_of_marks(ui, &p, LEGEND_RARE_MARKS);
 	put_legend_of_findings(ui, &p);
-	if (explains_holdings)
-		put_legend_of_marks(ui, &p, LEGEND_USUAL_MARKS);
 }
 
 void draw_service_table(const struct ui *ui, struct grid *g)

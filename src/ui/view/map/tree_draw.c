@@ -93,20 +93,23 @@ static const char *name_amount_at_stake(const struct forecast_total *total)
 /* Red is for what has happened. */
 static void put_harm(const struct ui *ui, struct pen *p, const struct forecast_total *total)
 {
-	const uint32_t stops = total->count[IMPACT_STOP];
+	const uint32_t stops = total->count[IMPACT_STOP] - total->partly_stopped;
 	const char *amount = name_amount_at_stake(total);
 	CLEANUP(sb_release) struct strbuf count = {0};
 	char number[16];
 
-	if (!stops && !amount &&
+	if (!total->count[IMPACT_STOP] && !amount &&
 	    (total->count[IMPACT_SOME_REQUESTS] || total->count[IMPACT_OVERLOAD])) {
 		pen_right(p, TREE_HARM_W - 1, STYLE_AT_RISK, "impairs");
 		return;
 	}
 	if (stops && stops < 100 && has_stopped_service(ui))
 		sb_addc(&count, '+');
-	sb_add(&count, stops ? short_number(stops, number) : "-");
-	pen_right(p, STOPS_W, stops ? STYLE_AT_RISK : STYLE_FAINT, sb_text(&count));
+	if (stops)
+		sb_add(&count, short_number(stops, number));
+	else
+		sb_add(&count, total->partly_stopped ? "more" : "-");
+	pen_right(p, STOPS_W, total->count[IMPACT_STOP] ? STYLE_AT_RISK : STYLE_FAINT, sb_text(&count));
 	pen_skip(p, 2);
 	pen_put(p, amount ? STYLE_AT_RISK : STYLE_FAINT, amount ? amount : "-");
 }
@@ -260,7 +263,10 @@ static void put_tree_headings(const struct ui *ui, struct grid *g, struct rect r
 		grid_put(g, harm_x + c->harm_w + 2, r.y, c->hosted_w, STYLE_FAINT, "Services");
 }
 
-/* Adds "region › zone › rack" for the rows on the screen and inside them, each in at most `name_w` cells. */
+/*
+ * Adds "region › zone › rack" for the rows on the screen and inside them, each in at most `name_w`
+ * cells.
+ */
 static void add_shown_levels(struct strbuf *sb, const struct ui *ui, const char *gap, int name_w)
 {
 	const struct map *map = MAP(ui);
@@ -301,7 +307,7 @@ static void put_tree_foot(const struct ui *ui, struct pen p)
 	if (shows_replicas(ui))
 		put_marks_out_of_view(ui, &p);
 	if (!MAP(ui)->table.h && shows_replicas(ui))
-		put_legend_of_marks(ui, &p, LEGEND_ALL_MARKS);
+		put_legend_of_marks(ui, &p);
 	else if (!MAP(ui)->table.h)
 		pen_putf(&p, STYLE_KEY, "%s services  ", ui->ascii ? "->" : "→");
 	if (has_numbered_sides(ui))

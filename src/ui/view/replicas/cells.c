@@ -46,7 +46,7 @@ static void emit(struct cell_writer *w, enum text_style style, const char *text)
 {
 	if (w->g)
 		grid_put(w->g, w->x, w->y, w->end - w->x,
-		         w->fill && style != STYLE_CHOSEN ? w->fill : style, text);
+		         w->fill && style != STYLE_CHOSEN && style != STYLE_KILLED ? w->fill : style, text);
 	if (w->text)
 		sb_add(w->text, text);
 	w->x += text_cells(text);
@@ -74,7 +74,7 @@ static enum text_style style_of_mark(const struct cell_writer *w, const struct r
 	const place_id crowd = v->crowds[v->line_rows.at[w->line->first]].domain;
 
 	if ((v->cursor.part == ON_SHARED || v->cursor.part == ON_MARKS) &&
-	    has_mark(w, v->cursor.place, mark))
+	    has_mark(w, v->cursor.place, mark) && mark->state != REPLICA_FAILED)
 		return STYLE_CHOSEN;
 	if (mark->is_partial || mark->strain ||
 	    (mark->is_close && !replica_serves_nothing(mark->state)))
@@ -85,6 +85,12 @@ static enum text_style style_of_mark(const struct cell_writer *w, const struct r
 	    v->box_h < LABELED_BOX_H)
 		return STYLE_BADGE_OK;
 	return style_of_replica(mark->state);
+}
+
+/* A dead replica stays red. */
+static enum text_style style_under_cursor(const struct replica_mark *mark)
+{
+	return mark->state == REPLICA_FAILED ? STYLE_KILLED : STYLE_CHOSEN;
 }
 
 static bool has_name(const struct cell_writer *w, const struct replica_mark *mark)
@@ -110,7 +116,7 @@ static bool is_selected(const struct cell_writer *w, const struct replica_mark *
 
 static const char *close_sign(const struct cell_writer *w, const struct replica_mark *mark)
 {
-	return mark->is_close ? glyph(w->ui->ascii, GLYPH_CLOSE) : "";
+	return mark->is_close ? glyph(w->ui->ascii, GLYPH_WEAK) : "";
 }
 
 static const char *sign_of_mark(const struct cell_writer *w, const struct replica_mark *mark)
@@ -134,7 +140,7 @@ static void emit_mark(struct cell_writer *w, const struct replica_mark *mark, en
 	if (selected) {
 		if (form != CELL_DENSE || mark == w->marks)
 			emit_pointer(w, w->x);
-		style = STYLE_CHOSEN;
+		style = style_under_cursor(mark);
 	}
 	emit(w, style, sign_of_mark(w, mark));
 	emit(w, style, is_named && !*flaw ? " " : flaw);
@@ -192,7 +198,8 @@ static void list_machines_of_cell(const struct cell_writer *w, place_list *ret)
 }
 
 /*
- * Writes "● a1-4" for shards on different machines. The cursor is on one of them, which it names.
+ * Writes "● 4 nodes" for shards on different machines. The cursor is on one of them, which it
+ * names.
  */
 static void emit_named_marks(struct cell_writer *w, enum cell_form form)
 {
@@ -236,7 +243,7 @@ bool is_counted_cell(const struct ui *ui, const struct shown_line *line, uint32_
 
 static void emit_count(struct cell_writer *w, const struct replica_mark *sum)
 {
-	const enum text_style style = w->has_cursor ? STYLE_CHOSEN :
+	const enum text_style style = w->has_cursor ? style_under_cursor(sum) :
 	                              w->g          ? style_of_mark(w, sum) :
 	                                              STYLE_PLAIN;
 	char number[16];
@@ -280,7 +287,7 @@ static struct replica_mark sum_of_marks(const struct cell_writer *w, bool serve_
 static void emit_signs(struct cell_writer *w, const struct replica_mark *sum, uint32_t n)
 {
 	while (n--)
-		emit(w, w->has_cursor ? STYLE_CHOSEN : style_of_replica(sum->state),
+		emit(w, w->has_cursor ? style_under_cursor(sum) : style_of_replica(sum->state),
 		     sign_of_replica(w->ui, sum->state));
 }
 
@@ -299,7 +306,10 @@ static int width_of_count(const struct replica_mark *sum)
 	return text_cells(short_number(sum->count, number)) + 1;
 }
 
-/* Writes the total, or if only some replicas are down, "✕✕●" or "1✕4●". Survivors always have their count. */
+/*
+ * Writes the total, or if only some replicas are down, "✕✕●" or "1✕4●". Survivors always have their
+ * count.
+ */
 static void emit_dense_count(struct cell_writer *w)
 {
 	enum { MOST_SIGNS = 3 };
@@ -363,7 +373,7 @@ static void emit_cell(struct cell_writer *w, enum cell_form form)
 			emit_counts(w);
 	}
 	if (form == CELL_DENSE && has_close_mark(w))
-		emit(w, STYLE_AT_RISK, glyph(w->ui->ascii, GLYPH_CLOSE));
+		emit(w, STYLE_AT_RISK, glyph(w->ui->ascii, GLYPH_WEAK));
 }
 
 static int width_in_form(struct cell_writer w, enum cell_form form)

@@ -63,7 +63,7 @@ static void explain_step(struct cached_forecast *ret, const struct ui *ui, const
 	if (count.len)
 		document_headline(doc, NULL, TONE_PLAIN, "%s", sb_text(&count));
 	document_add_future_problems(doc, &then, added);
-	list_losses(&then, added, &ret->losses);
+	service_losses_of_table(&then, added, &ret->losses);
 	ret->is_uncertain = add_unknown_lines(doc, &then, NULL);
 	if (ret->is_uncertain)
 		document_headline(doc, NULL, TONE_PLAIN, "the result is unknown");

@@ -383,15 +383,18 @@ static bool wants_holdings(const struct ui *ui)
 static void describe_selection(struct pane *p, const struct ui *ui, int rows)
 {
 	CLEANUP(briefing_release) struct briefing b = {.topics = {0}};
+	const bool is_service = map_selected_service(ui) || line_in_pane(ui);
+	const bool is_present = !is_service && is_about_present(ui);
 
+	if (is_present)
+		brief_present_losses(&b, ui);
 	if (wants_holdings(ui))
 		brief_holdings(&b, ui);
-
 	if (!is_all_healthy(ui))
-		brief_unshown_harm(&b, ui, p->width);
-	if (map_selected_service(ui) || line_in_pane(ui))
+		brief_unshown_harm(&b, ui, p->width, is_present);
+	if (is_service)
 		describe_service(p, &b, ui, rows);
-	else if (is_about_present(ui))
+	else if (is_present)
 		describe_present(p, &b, ui, rows);
 	else
 		describe_failure(p, &b, ui, rows);
@@ -500,7 +503,7 @@ void put_grid_pane(const struct ui *ui, struct grid *g, struct rect r)
 	const bool can_open = !move_is_pending(ui);
 	CLEANUP(sb_release) struct strbuf how = {0};
 
-	sb_addf(&how, "press %s", ui_key(ui, "why"));
+	sb_addf(&how, "press %s for details", ui_key(ui, "why"));
 	pane_draw(&REPLICAS(ui)->pane, g, r, can_open && !ui->touch ? sb_text(&how) : NULL,
 	          can_open ? link_to_command(ui, "why") : 0);
 }

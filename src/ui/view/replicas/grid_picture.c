@@ -53,6 +53,22 @@ static int count_rows_for_lines(const struct ui *ui)
 	       (REPLICAS(ui)->nbands + !REPLICAS(ui)->picture.is_bare + shows_shared_row(ui) + 1);
 }
 
+/* On the Map, harmed shards get as many lines as fit. */
+static void choose_fitting_lines(struct ui *ui, int room)
+{
+	struct replicas *v = REPLICAS(ui);
+	const bool shows_harm = v->picture.is_bare && health_is_problem(ui->report.worst);
+
+	for (v->harmed_lines = shows_harm ? HARMED_EACH_APART : HARMED_WITH_OTHERS;;
+	     v->harmed_lines--) {
+		choose_lines(ui, room);
+		if (v->lines.len > (size_t)room)
+			put_harm_first(ui);
+		if (count_listed_lines(v) <= (size_t)room || v->harmed_lines == HARMED_WITH_OTHERS)
+			return;
+	}
+}
+
 static void choose_picture_lines(struct ui *ui)
 {
 	struct replicas *v = REPLICAS(ui);
@@ -61,9 +77,7 @@ static void choose_picture_lines(struct ui *ui)
 	                        v->picture.may_grow ? GROWN_LINES : 1);
 
 	if (v->lines_room != room)
-		choose_lines(ui, room);
-	if (v->lines.len > (size_t)room && !v->has_harm_first)
-		put_harm_first(ui);
+		choose_fitting_lines(ui, room);
 	list_resize(&v->list, count_listed_lines(v), room);
 }
 
@@ -133,13 +147,29 @@ static bool fits_at_level(struct ui *ui, uint8_t level, enum cell_form densest)
 	       grid_picture_is_whole(v) && v->layout.legend.y < v->picture.h;
 }
 
+/*
+ * Returns whether the columns are above the usual level, and a mark stands for both dead and live
+ * replicas.
+ */
+static bool is_too_coarse(const struct ui *ui)
+{
+	const struct replicas *v = REPLICAS(ui);
+
+	VEC_EACH(line, &v->lines)
+		VEC_EACH(mark, &line->marks)
+			if (mark->is_partial)
+				return v->columns.level < find_first_level(ui->m);
+	return false;
+}
+
 /* Keeps the level while it fits. A tall picture gets finer columns, but none for machines. */
 static bool lay_out_bare_picture(struct ui *ui)
 {
 	struct replicas *v = REPLICAS(ui);
 	const uint64_t screen = (uint64_t)ui->layout.body.w << 32 | (uint32_t)ui->h;
 
-	if (v->fitted_for == screen && fits_at_level(ui, v->columns.level, CELL_MARKS_ONLY))
+	if (v->fitted_for == screen && fits_at_level(ui, v->columns.level, CELL_MARKS_ONLY) &&
+	    !is_too_coarse(ui))
 		return true;
 	const uint8_t first = find_first_level(ui->m), machines = model_lowest_level(ui->m);
 	const uint8_t higher = next_dividing_level(ui->m, ROOT, first, -1);
@@ -150,7 +180,9 @@ static bool lay_out_bare_picture(struct ui *ui)
 	     level = next_dividing_level(ui->m, ROOT, level, -1))
 		if (fits_at_level(ui, level, CELL_NAMES))
 			return true;
-	return fits_at_level(ui, first, CELL_MARKS_ONLY) || fits_at_level(ui, higher, CELL_MARKS_ONLY);
+	if (fits_at_level(ui, first, CELL_MARKS_ONLY))
+		return true;
+	return fits_at_level(ui, higher, CELL_MARKS_ONLY) && !is_too_coarse(ui);
 }
 
 static bool lay_out_slide_picture(struct ui *ui)
@@ -196,6 +228,17 @@ void grid_picture_draw(struct ui *ui, struct replicas *picture, struct grid *tab
 	ui->w = screen_w;
 	ui->lasting.forecasts_hidden = were_hidden;
 	ui->own[VIEW_REPLICAS] = explorers;
+}
+
+place_id grid_picture_place_at(struct ui *ui, struct replicas *picture, int x, int y)
+{
+	struct replicas *explorers = REPLICAS(ui);
+
+	ui->own[VIEW_REPLICAS] = picture;
+	const bool is_hit = grid_column_at(ui, x) != NO_COLUMN && click_grid(ui, x, y);
+
+	ui->own[VIEW_REPLICAS] = explorers;
+	return is_hit ? picture->cursor.place : NO_PLACE;
 }
 
 bool grid_picture_is_whole(const struct replicas *picture)

@@ -10,7 +10,6 @@ static const char *const strain_words[STRAINS] = {"", "slow", "overloaded"};
 
 struct legend {
 	bool states[REPLICA_STATES], strains[STRAINS], roles[ROLES];
-	uint32_t further_shards; /* after a name, as an example; or 0 */
 	bool has_partial, has_close, has_weak_rows, has_unknowns, has_spans, has_writes;
 	uint32_t shards, replicas, machines; /* the first number of each kind, as an example; or 0 */
 };
@@ -41,7 +40,7 @@ static void add_drawn_signs(struct legend *legend, const struct ui *ui,
 	for (enum strain strain = STRAIN_SLOW; strain < STRAINS; strain++)
 		legend->strains[strain] |= strstr(text, strain_signs[strain]) != NULL;
 	legend->has_partial |= strstr(text, sign_of_partial(ui)) != NULL;
-	legend->has_close |= strstr(text, glyph(ui->ascii, GLYPH_CLOSE)) != NULL;
+	legend->has_close |= strstr(text, glyph(ui->ascii, GLYPH_WEAK)) != NULL;
 }
 
 static void add_cell_to_legend(struct legend *legend, const struct ui *ui,
@@ -78,10 +77,8 @@ static void add_to_legend(struct legend *legend, const struct ui *ui, const stru
 		add_cell_to_legend(legend, ui, line, l->first_column + i);
 	ARRAY_EACH(role, shard_roles(ui->m, shard), shard_size(ui->m, shard))
 		legend->roles[*role] = true;
-	if (!legend->shards && line->nshards > 1 && !line->has_namesake && line->kind != LINE_SINGLES)
+	if (!legend->shards && line->nshards > 1 && line->kind != LINE_SINGLES)
 		legend->shards = line->nshards;
-	if (line->has_namesake)
-		legend->further_shards = line->nshards - 1;
 	legend->has_weak_rows |= line->is_weak;
 	legend->has_unknowns |= is_line_uncertain(ui, line);
 }
@@ -212,13 +209,10 @@ static void put_signs_of_lines(struct legend_writer *w, const struct ui *ui,
 	            "machine");
 	if (shown_label_form(ui) == LABEL_FORM_SHORT)
 		put_example(w, STYLE_PLAIN, "(", legend->shards, ")", "shard");
-	put_example(w, STYLE_PLAIN, "+", legend->further_shards, "", "more shard");
-	if (REPLICAS(ui)->picture.is_bare) /* the table above it explains the others */
-		return;
-	if (legend->has_weak_rows)
-		put_entry(w, STYLE_AT_RISK, "!", "weak spot");
-	if (legend->has_close)
-		put_entry(w, STYLE_AT_RISK, glyph(ui->ascii, GLYPH_CLOSE), "too close");
+	if (REPLICAS(ui)->picture.is_bare) /* it is the legend of the Map's table, too */
+		put_ranked(w, SIGN_ROLE, STYLE_FOCUS, glyph(ui->ascii, GLYPH_HOSTED), "in selection");
+	if (legend->has_weak_rows || legend->has_close)
+		put_entry(w, STYLE_AT_RISK, glyph(ui->ascii, GLYPH_WEAK), "weak spot");
 	if (legend->has_unknowns)
 		put_entry(w, STYLE_AT_RISK, "?", "in doubt");
 }

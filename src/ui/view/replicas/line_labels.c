@@ -31,7 +31,7 @@ void add_line_name(struct strbuf *sb, const struct ui *ui, const struct shown_li
 		sb_add(&name, whole);
 	else if (sv->quorum_name)
 		sb_addf(&name, "its %s", sv->quorum_name);
-	else if (line->has_namesake || (line->nshards == 1 && sv->nshards > 1))
+	else if (line->nshards == 1 && sv->nshards > 1)
 		sb_add_shard_brief(&name, ui, first_shard_of_line(v, line));
 	else if (v->has_namespaces)
 		sb_addn(&name, whole, (size_t)(namespace_of_service(ui, row->service) - whole) - 1);
@@ -68,9 +68,7 @@ static void add_shards_of_line(struct strbuf *sb, const struct shown_line *line,
 {
 	char number[16];
 
-	if (line->has_namesake)
-		sb_addf(sb, " +%s", short_number(line->nshards - 1, number));
-	else if (line->nshards > 1 && is_of_one_service(line))
+	if (line->nshards > 1 && is_of_one_service(line))
 		sb_addf(sb, " (%s%s)", short_number(line->nshards, number),
 		        form == LABEL_FORM_LONG ? " shards" : "");
 }

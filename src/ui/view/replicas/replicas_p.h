@@ -101,7 +101,9 @@ struct grid_cursor {
 
 /* From the most detailed form to the densest. */
 enum cell_form { CELL_NAMES, CELL_SHORT_NAMES, CELL_MARKS_ONLY, CELL_DENSE };
-/* "iad-equinix-dc2", without the start that its siblings share, or only what tells it from others */
+/*
+ * "iad-equinix-dc2", without the start that its siblings share, or only what tells it from others
+ */
 enum header_form { HEADER_FULL, HEADER_SHORT, HEADER_PART, HEADER_FORMS };
 
 struct shown_column { int x, w; }; /* `w` includes the gap after it */
@@ -220,6 +222,8 @@ struct replicas {
 	bool has_harm_first;
 	struct fold fold;
 	struct kept_lines kept;
+	/* which lines the shards of a service get that have stopped or miss data */
+	enum harmed_lines { HARMED_WITH_OTHERS, HARMED_TOGETHER, HARMED_EACH_APART } harmed_lines;
 	bool has_namespaces;              /* the lines have headings */
 	bool is_unfolded;                 /* the user wants a line for each single replica */
 
@@ -351,7 +355,7 @@ bool is_line_uncertain(const struct ui *ui, const struct shown_line *line);
 
 /* A weak spot has LABEL_RISK, and a doubt LABEL_UNCERTAIN. If verbose, LABEL_WHY has the rule. */
 
-/* Adds why a line is marked with `!` or `≈`, and whether other roles would be worse. */
+/* Adds why a line is marked with `!`, and whether other roles would be worse. */
 void document_add_weak_spots_of_line(struct document *doc, const struct ui *ui,
                                      const struct shown_line *line);
 /* Adds those that involve a place, whose failure has the forecast `f`. NO_PLACE adds all. */
@@ -525,7 +529,7 @@ void count_name_ends(struct table *ret, const struct model *m);
  * has: "…34".
  */
 void add_machine_name(struct strbuf *sb, const struct ui *ui, domain_id d, enum cell_form form);
-/* Adds "a1-4", "a1,a3" or "3 nodes". The machines are ascending. */
+/* Adds "a1,a3" or "3 nodes". The machines are ascending. */
 void add_machine_range(struct strbuf *sb, const struct ui *ui, const domain_id *machines, size_t n,
                        enum cell_form form);
 
@@ -612,7 +616,13 @@ void lay_out_grid(struct ui *ui, struct rect r);
 /* ---- selection_topics.c: these add topics to a briefing ---- */
 
 /* The stops and losses that the grid has no room for. The Map has them below its table. */
-void brief_unshown_harm(struct briefing *b, const struct ui *ui, int width);
+void brief_unshown_harm(struct briefing *b, const struct ui *ui, int width, bool has_losses);
+/* Adds the lines of a document with one label as a topic. */
+void brief_lines(struct briefing *b, const struct document *doc, enum document_label label,
+                 enum topic_kind kind);
+/* These two are in data_topics.c. They add what is lost and at risk, and for the present, why. */
+void brief_present_losses(struct briefing *b, const struct ui *ui);
+void brief_future_losses(struct briefing *b, const struct ui *ui, const service_losses *losses);
 /* What the data after the steps depends on, such as the order of starts. */
 void brief_conditions(struct briefing *b, const struct ui *ui);
 /* What a failure would stop and lose. */

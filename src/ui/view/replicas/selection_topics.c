@@ -22,8 +22,8 @@ static const char *join_subject(struct briefing *b, const struct document_line *
 	                    line->text + strlen(alternative));
 }
 
-static void brief_lines(struct briefing *b, const struct document *doc, enum document_label label,
-                        enum topic_kind kind)
+void brief_lines(struct briefing *b, const struct document *doc, enum document_label label,
+                 enum topic_kind kind)
 {
 	const char *last_subject = "";
 
@@ -41,15 +41,30 @@ static void brief_lines(struct briefing *b, const struct document *doc, enum doc
 
 /* ---- what stays in view, whatever is selected ---- */
 
+/* Names the services that are in doubt, and the first reason. */
 static void brief_doubts(struct briefing *b, const struct ui *ui)
 {
 	CLEANUP(document_release) struct document doc = {.model = ui->m};
+	const struct document_line *reason = NULL;
 
 	document_add_doubts(&doc, ui);
-	brief_lines(b, &doc, LABEL_UNCERTAIN, TOPIC_REMINDER);
+	VEC_EACH(line, &ui->report.answer.lines)
+		if (line->label == LABEL_UNKNOWN && !reason)
+			reason = line;
+	if (!doc.lines.len)
+		return;
+	const char *names = doc.lines.at->text;
+
+	briefing_topic(b, document_labels[LABEL_UNCERTAIN], TOPIC_REMINDER, STYLE_PLAIN);
+	if (!reason)
+		briefing_item(b, names);
+	else if (!strncmp(reason->text, names, strlen(names)))
+		briefing_item(b, reason->text);
+	else
+		briefing_item(b, arena_printf(&b->arena, "%s: %s", names, reason->text));
 }
 
-void brief_unshown_harm(struct briefing *b, const struct ui *ui, int width)
+void brief_unshown_harm(struct briefing *b, const struct ui *ui, int width, bool has_losses)
 {
 	enum { LONGEST_LABEL_W = 14 };
 	const struct list *lines = &REPLICAS(ui)->list;
@@ -57,6 +72,8 @@ void brief_unshown_harm(struct briefing *b, const struct ui *ui, int width)
 	struct told_of_service *told = find_told_facts(ui, lines->top, list_end(lines), NULL);
 	CLEANUP(sb_release) struct strbuf harm = {0};
 
+	for (uint32_t service = 0; told && service < ui->m->nservices; service++)
+		told[service].loss |= has_losses;
 	if (told)
 		add_unshown_harm(&harm, ui, told, width - LONGEST_LABEL_W);
 	briefing_topic(b, "also now", TOPIC_NAMES, STYLE_STOPS);
@@ -98,27 +115,6 @@ static void brief_impact(struct briefing *b, const struct ui *ui, const struct c
 			continue;
 		briefing_item(b, TEXT(&b->arena, sb_add_name_of_service, ui->m, service));
 		last = service;
-	}
-}
-
-/* Names the services with a loss of this kind, and the amounts: "orders (30 s)". */
-static void brief_losses(struct briefing *b, const struct ui *ui, const struct cached_forecast *f,
-                         shard_flags kind, const char *label)
-{
-	CLEANUP(free_pointer) bool *is_named = xcalloc(ui->m->nservices + 1ul, sizeof(*is_named));
-
-	briefing_topic(b, label, TOPIC_NAMES, STYLE_AT_RISK);
-	VEC_EACH(loss, &f->losses) {
-		CLEANUP(sb_release) struct strbuf text = {0};
-
-		if (!(loss->missing.flags & loss->added & kind) || is_named[loss->service])
-			continue;
-		sb_add_row_name(&text, ui->m, loss->service);
-		sb_add(&text, " (");
-		sb_add_data_amount(&text, missing_data_amount(loss->missing, kind), LIMIT_OMITTED);
-		sb_add(&text, ")");
-		briefing_item(b, sb_text(&text));
-		is_named[loss->service] = true;
 	}
 }
 
@@ -170,8 +166,7 @@ static void brief_unknowns(struct briefing *b, const struct cached_forecast *f)
 void brief_failure(struct briefing *b, const struct ui *ui, const struct cached_forecast *f)
 {
 	brief_impact(b, ui, f, IMPACT_STOP, "would stop");
-	brief_losses(b, ui, f, PERMANENT_LOSS_FLAGS, "loses");
-	brief_losses(b, ui, f, LOSS_FLAGS & ~PERMANENT_LOSS_FLAGS, "may lose");
+	brief_future_losses(b, ui, &f->losses);
 	brief_impact(b, ui, f, IMPACT_SPLIT, "would split");
 	brief_impact(b, ui, f, IMPACT_SOME_REQUESTS, "impairs");
 	brief_impact(b, ui, f, IMPACT_OVERLOAD, "overloads");
@@ -237,14 +232,15 @@ void brief_present(struct briefing *b, const struct ui *ui)
 	brief_lines(b, answer, LABEL_STATUS, TOPIC_SENTENCES);
 	brief_lines(b, answer, LABEL_SIDES, TOPIC_SENTENCES);
 	brief_lines(b, &ui->report.stops, LABEL_WHY, TOPIC_SENTENCES);
+	if (ui->report.loss_causes.lines.len) /* they have the label `why` */
+		b->topics.at[b->topics.len - 1].label = health_is_outage(ui->report.worst) ? "outage" :
+		                                                                             "also";
 	if (!ui->lasting.forecasts_hidden)
 		brief_ways_out_of_all(b, ui);
 	brief_doubts(b, ui);
 	brief_conditions(b, ui);
 	ARRAY_EACH(label, effects, COUNT_OF(effects))
 		brief_lines(b, answer, *label, TOPIC_REMINDER);
-	if (ui->report.is_uncertain)
-		brief_lines(b, answer, LABEL_UNKNOWN, TOPIC_REMINDER);
 	brief_lines(b, &ui->report.ways_out, LABEL_RISK, TOPIC_REMINDER);
 	brief_lines(b, answer, LABEL_NO_EFFECT, TOPIC_EXTRA);
 	brief_lines(b, answer, LABEL_THEN, TOPIC_EXTRA);
@@ -315,6 +311,7 @@ void brief_shard(struct briefing *b, const struct ui *ui, uint32_t shard)
 	brief_lines(b, &doc, LABEL_WHY, TOPIC_SENTENCES);
 	brief_ways_out(b, ui, &doc, t.worst);
 	brief_lines(b, &ui->report.answer, LABEL_SIDES, TOPIC_REMINDER);
-	brief_doubts(b, ui);
+	if (ui->report.uncertain[model_service_of(ui->m, shard)])
+		brief_doubts(b, ui);
 	brief_lines(b, &doc, LABEL_RISK, TOPIC_EXTRA);
 }

@@ -185,41 +185,10 @@ void add_machine_name(struct strbuf *sb, const struct ui *ui, domain_id d, enum 
 
 /* ---- several machines ---- */
 
-/* Returns the length of a name without the number at its end. */
-static size_t stem_length(const char *name)
-{
-	size_t len = strlen(name);
-
-	while (len && is_numeral(name[len - 1]))
-		len--;
-	return len;
-}
-
-/* Returns whether the names differ only in numbers at their ends, which count up. */
-static bool are_numbered_in_a_row(const struct model *m, const domain_id *machines, size_t n)
-{
-	const char *first = place_name(m, machines[0]);
-	const size_t stem = stem_length(first);
-
-	for (size_t i = 1; i < n; i++) {
-		const char *name = place_name(m, machines[i]);
-
-		if (stem_length(name) != stem || strncmp(name, first, stem) != 0 ||
-		    strtoul(name + stem, NULL, 10) != strtoul(first + stem, NULL, 10) + i)
-			return false;
-	}
-	return first[stem] != '\0';
-}
-
 void add_machine_range(struct strbuf *sb, const struct ui *ui, const domain_id *machines, size_t n,
                        enum cell_form form)
 {
-	const char *last = place_name(ui->m, machines[n - 1]);
-
-	if (n > 1 && are_numbered_in_a_row(ui->m, machines, n)) {
-		add_machine_name(sb, ui, machines[0], form);
-		sb_addf(sb, "%s%s", strchr(last, '-') ? ".." : "-", last + stem_length(last));
-	} else if (n > 2) {
+	if (n > 2) {
 		sb_addf(sb, "%zu ", n);
 		sb_add_place_level(sb, ui->m, machines[0], true);
 	} else {

@@ -1,6 +1,7 @@
 /*
  * shown_lines - makes the lines of the grid from the rows of its table. Only the placement decides
- * about them, so a step doesn't change them.
+ * about them, so a step doesn't move the cursor's line. The Map's grid, which has no cursor, sets
+ * harmed shards apart.
  *
  * If they don't fit a page, the well-placed shards of each service share a line, services with one
  * replica are folded into one, and weak spots and quorums come first.
@@ -59,7 +60,7 @@ struct sorted_row {
 	uint32_t row, service, owner;
 	uint32_t line;     /* the first row of its line */
 	enum line_kind kind;
-	bool is_misplaced;
+	bool is_misplaced, is_harmed;
 	uint32_t kept;     /* its line before the edits, or 0 */
 	/* for the order; all are false in a short list */
 	bool has_quorum, is_urgent, is_space_urgent;
@@ -92,6 +93,23 @@ static void follow_kept_line(const struct ui *ui, struct sorted_row *r)
 		*r = (struct sorted_row){.row = r->row, .kept = r->kept, .kind = LINE_SINGLES};
 }
 
+static bool is_harmed_row(const struct ui *ui, const struct replica_row *row)
+{
+	return REPLICAS(ui)->harmed_lines != HARMED_WITH_OTHERS &&
+	       ui->m->services[row->service].nshards > 1 &&
+	       health_is_problem(health_of(flags_of_row(ui, row)));
+}
+
+/* Returns what tells the line of a row from others of its service and kind. */
+static uint64_t key_of_row(const struct replicas *v, const struct sorted_row *r)
+{
+	if (r->is_harmed && v->harmed_lines == HARMED_EACH_APART)
+		return r->row;
+	return r->kind == LINE_PLACEMENT ?
+	           replica_table_hash_placement(&v->table, v->table.rows.at[r->row].first) :
+	           0;
+}
+
 /* Returns the number of lines. */
 static size_t join_placements(const struct ui *ui, sorted_rows *ret)
 {
@@ -101,18 +119,21 @@ static size_t join_placements(const struct ui *ui, sorted_rows *ret)
 
 	for (uint32_t i = 0; i < t->rows.len; i++) {
 		const struct replica_row *row = &t->rows.at[i];
-		struct sorted_row r = {
-			.row = i, .service = row->service, .owner = service_owner(ui->m, row->service),
-			.kind = row->is_mixed ? LINE_SUMMARY : LINE_PLACEMENT,
-			.is_misplaced = is_misplaced_row(ui, i)};
+		struct sorted_row r = {.row = i,
+		                       .service = row->service,
+		                       .owner = service_owner(ui->m, row->service),
+		                       .kind = row->is_mixed ? LINE_SUMMARY : LINE_PLACEMENT,
+		                       .is_misplaced = is_misplaced_row(ui, i),
+		                       .is_harmed = is_harmed_row(ui, row)};
 
 		if (service_is_part(&ui->m->services[row->service]))
 			continue;
 		if (REPLICAS(ui)->kept.of_shard)
 			follow_kept_line(ui, &r);
-		const uint64_t key[] = {
-			r.kept, r.service, r.is_misplaced, r.kind,
-			r.kind == LINE_PLACEMENT ? replica_table_hash_placement(t, row->first) : 0};
+		if (r.is_harmed && REPLICAS(ui)->harmed_lines == HARMED_TOGETHER)
+			r.kind = LINE_SUMMARY;
+		const uint64_t key[] = {r.kept,      r.service, r.is_misplaced,
+		                        r.is_harmed, r.kind,    key_of_row(REPLICAS(ui), &r)};
 
 		n += join_by_key(&lines, hash_bytes(key, sizeof(key)), &r);
 		vec_push(ret, r);
@@ -133,13 +154,13 @@ static size_t join_calm_rows(sorted_rows *rows)
 		     end++) {
 			const struct sorted_row *r = &rows->at[end];
 
-			if (r->is_misplaced)
+			if (r->is_misplaced || r->is_harmed)
 				continue;
 			calm = calm ? calm : r;
 			differ |= r->line != calm->line;
 		}
 		for (struct sorted_row *r = &rows->at[from]; r < rows->at + end; r++) {
-			if (differ && !r->is_misplaced) {
+			if (differ && !r->is_misplaced && !r->is_harmed) {
 				r->line = calm->line;
 				r->kind = LINE_SUMMARY;
 			}
@@ -215,10 +236,15 @@ static int compare_sorted_rows(const void *a, const void *b)
 	const struct sorted_row *x = a, *y = b;
 	const int orders[] = {
 		ORDER(x->kept, y->kept),
-		ORDER(x->kind == LINE_SINGLES, y->kind == LINE_SINGLES), compare_namespaces(x, y),
-		ORDER(y->is_urgent, x->is_urgent), ORDER(y->has_quorum, x->has_quorum),
-		ORDER(x->owner, y->owner), ORDER(x->service, y->service),
-		ORDER(y->is_misplaced, x->is_misplaced), ORDER(x->line, y->line),
+		ORDER(x->kind == LINE_SINGLES, y->kind == LINE_SINGLES),
+		compare_namespaces(x, y),
+		ORDER(y->is_urgent, x->is_urgent),
+		ORDER(y->has_quorum, x->has_quorum),
+		ORDER(x->owner, y->owner),
+		ORDER(x->service, y->service),
+		ORDER(y->is_harmed, x->is_harmed),
+		ORDER(y->is_misplaced, x->is_misplaced),
+		ORDER(x->line, y->line),
 	};
 
 	ARRAY_EACH(order, orders, COUNT_OF(orders))

@@ -105,6 +105,7 @@ static uint8_t *find_strains(const struct ui *ui)
 
 static void begin_table(struct ui *ui)
 {
+	enum { MAX_HARMED_APART = 48 }; /* more than any Map has room for */
 	struct replicas *v = REPLICAS(ui);
 
 	forget_table(v);
@@ -115,14 +116,17 @@ static void begin_table(struct ui *ui)
 	v->strains = find_strains(ui);
 	v->sides = partition_sides_find(ui->state, NULL, 0);
 	v->progress = ui->requirements.progress;
-	replica_table_begin(&v->table, &(struct replica_source){.state = ui->state,
-	                                                        .columns = &v->columns,
-	                                                        .flagged = ui->requirements.shards,
-	                                                        .is_close = shown_close_replicas(ui),
-	                                                        .strains = v->strains,
-	                                                        .sides = v->sides,
-	                                                        .groups = v->kept.of_shard,
-	                                                        .picks_winners = v->lesson.is_on});
+	replica_table_begin(
+		&v->table,
+		&(struct replica_source){.state = ui->state,
+	                             .columns = &v->columns,
+	                             .flagged = ui->requirements.shards,
+	                             .is_close = shown_close_replicas(ui),
+	                             .strains = v->strains,
+	                             .sides = v->sides,
+	                             .groups = v->kept.of_shard,
+	                             .most_harmed_apart = v->picture.is_bare ? MAX_HARMED_APART : 0,
+	                             .picks_winners = v->lesson.is_on});
 }
 
 void renew_grid_table(struct ui *ui)

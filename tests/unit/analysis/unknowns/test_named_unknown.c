@@ -10,6 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "analysis/unknowns/answer_basis.h"
 #include "analysis/unknowns/unknowns.h"
 #include "lib/given.h"
 #include "lib/stories.h"
@@ -26,15 +27,15 @@ static void assert_premise(const char *yaml, const char *actions, const char *ex
 	struct model *m = given_model(yaml);
 	struct engine *e = engine_new(m);
 	struct state *s = state_new(e);
-	CLEANUP(named_unknown_release) struct named_unknown p;
+	CLEANUP(answer_basis_release) struct answer_basis basis;
 	CLEANUP(document_release) struct document a = {.model = m};
 
 	play_actions(s, actions);
+	answer_basis_find(s, BASIS_OF_ALL(WHOLE_BASIS), &basis);
 	if (!strncmp(expected, "unknown", strlen("unknown")))
-		named_unknown_find(s, DURATION_NONE, NO_SERVICE, &p);
+		document_add_open_unknowns(&a, &basis.doubts, DETAIL_DECISIVE);
 	else
-		named_unknown_find_assumption(s, DURATION_NONE, &p);
-	document_add_named_unknown(&a, &p, DETAIL_DECISIVE);
+		document_add_assumptions(&a, &basis.assumptions, DETAIL_ALL);
 	if (a.lines.len)
 		sb_addf(&found, "%s: %s", document_labels[a.lines.at->label], a.lines.at->text);
 	assert_string_equal(sb_text(&found), expected);
@@ -209,12 +210,12 @@ static void count_lines(const char *topology, uint32_t *answers, uint32_t *lines
 		for (enum verb verb = VERB_KILL; verb <= VERB_DRAIN; verb++) {
 			struct action action = action_on(verb, d, NO_PLACE);
 			struct state *s = state_new(e);
-			CLEANUP(named_unknown_release) struct named_unknown p;
+			CLEANUP(answer_basis_release) struct answer_basis basis;
 
 			state_step(s, &(struct step){.actions = &action, .nactions = 1}, NULL);
-			named_unknown_find(s, DURATION_NONE, NO_SERVICE, &p);
+			answer_basis_find(s, BASIS_OF_ALL(WHOLE_BASIS), &basis);
 			++*answers;
-			*lines += p.about.len && p.about.at[0]->setting;
+			*lines += basis.assumptions.len && basis.assumptions.at[0]->setting;
 			state_free(s);
 		}
 	engine_free(e);

@@ -108,15 +108,11 @@ static double as_seconds(duration d)
 
 /* ---- changes by steps ---- */
 
-static void assert_seconds(duration is, double expected)
-{
-	assert_true(fabs(as_seconds(is) - expected) < 1e-6 || (isinf(expected) && is == DURATION_NONE));
-}
-
 static void assert_came(const struct step_result *came, const struct step_delta *delta,
                         const json_t *before, const json_t *after)
 {
-	const json_t *then = json_object_get(before, "groups"), *now = json_object_get(after, "groups"), *a, *service;
+	const json_t *then = json_object_get(before, "groups"), *now = json_object_get(after, "groups"),
+				 *a;
 	uint32_t stops = 0, back = 0, lost = 0, found = 0, leaders = 0, worse = 0, unsafe = 0;
 	size_t i;
 
@@ -133,14 +129,10 @@ static void assert_came(const struct step_result *came, const struct step_delta 
 		unsafe += !is(a, "data", "lost") &&
 		          (!is(a, "data", "safe") || json_is_true(json_object_get(a, "split_brain")));
 	}
-	json_array_foreach(json_object_get(after, "services"), i, service) {
-		const struct service_health *c = &came->by_health[i];
-
-		assert_seconds(c->data >= HEALTH_DATA_OFFLINE ? DURATION_NONE : duration_max(c->missing.lost, c->missing.at_risk),
-		               seconds(service, "rpo_s"));
-		if (!health_is_outage(c->worst))
-			assert_seconds(c->pause, seconds(service, "rto_s"));
-	}
+	if (stops)
+		assert_true(strstr(came->headline, "stop") || strstr(came->headline, "quorum"));
+	if (stops || lost)
+		assert_true(health_is_problem(came->worst));
 	assert_int_equal(delta->harm.count[IMPACT_STOP], stops);
 	assert_int_equal(delta->back, back);
 	assert_int_equal(delta->harm.count[IMPACT_NO_DATA], lost);
