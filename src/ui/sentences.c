@@ -35,7 +35,7 @@ static enum text_style style_of_badge(const struct ui *ui)
 }
 
 /* Adds "2 of 5 services stop." */
-static void add_count(struct strbuf *sb, const struct ui *ui, shard_flags omitted)
+static void add_count(struct strbuf *sb, const struct ui *ui, shard_flags omitted, bool is_brief)
 {
 	CLEANUP(free_pointer) shard_flags *flags = xcalloc(ui->m->nservices + 1ul, sizeof(*flags));
 
@@ -47,7 +47,7 @@ static void add_count(struct strbuf *sb, const struct ui *ui, shard_flags omitte
 	}
 	if (state_report_is_open(ui))
 		sb_add(sb, "As far as is known, ");
-	sb_add_overall_of_state(sb, ui->state, flags);
+	sb_add_overall_of_state(sb, ui->state, flags, is_brief);
 	sb_addc(sb, '.');
 	capitalize_sentence(sb, ui);
 }
@@ -55,11 +55,15 @@ static void add_count(struct strbuf *sb, const struct ui *ui, shard_flags omitte
 /* Without room for every loss, it counts the larger ones. The pane lists them all. */
 static void add_fitting_count(struct strbuf *sb, const struct ui *ui, int room)
 {
-	add_count(sb, ui, 0);
+	add_count(sb, ui, 0, false);
+	if (text_cells(sb_text(sb)) <= room)
+		return;
+	sb_clear(sb);
+	add_count(sb, ui, 0, true);
 	if (text_cells(sb_text(sb)) <= room || ui->report.worst < HEALTH_DATA_OFFLINE)
 		return;
 	sb_clear(sb);
-	add_count(sb, ui, SHARD_WRITES_LOST);
+	add_count(sb, ui, SHARD_WRITES_LOST, true);
 }
 
 /* Adds "orders is in doubt." or "2 of 6 are in doubt.", if that decides the result. */

@@ -93,8 +93,12 @@ void sb_add_services_with(struct strbuf *sb, const struct model *m, struct servi
                           enum health c, enum mood mood);
 
 struct state;
-/* Like sb_add_overall() for the present, and with the shards of services that only stop partly. */
-void sb_add_overall_of_state(struct strbuf *sb, const struct state *s, const shard_flags *flags);
+/*
+ * Like sb_add_overall() for the present, and with the shards of services that only stop partly.
+ * `is_brief` leaves out their number.
+ */
+void sb_add_overall_of_state(struct strbuf *sb, const struct state *s, const shard_flags *flags,
+                             bool is_brief);
 /*
  * Counts the outage and the loss, as in "5 of 8 services stop, 2 have no copy left", or else the
  * worst lesser flag. `flags` is [nservices], and an implied service counts for its owner. Only

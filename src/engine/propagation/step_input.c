@@ -154,7 +154,8 @@ static uint8_t limits_in(const struct state *s, uint32_t service, uint16_t segme
 {
 	if (v.needs == ALL_NEEDS)
 		return state_limits(s, service, segment);
-	return assumed_limits(s, &s->model->services[service].needs[v.needs], segment, v.assumption);
+	return assumed_limits(s, service, &s->model->services[service].needs[v.needs], segment,
+	                      v.assumption);
 }
 
 /*

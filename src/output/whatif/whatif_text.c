@@ -82,7 +82,7 @@ static const char *count_of(struct document *doc, const struct outcome_table *t)
 {
 	CLEANUP(sb_release) struct strbuf count = {0};
 
-	sb_add_overall_of_state(&count, t->state, t->flags);
+	sb_add_overall_of_state(&count, t->state, t->flags, false);
 	return document_text(doc, "%s", sb_text(&count));
 }
 

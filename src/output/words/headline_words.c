@@ -171,6 +171,12 @@ static void choose_losses(const shard_flags *own, uint32_t nown, struct clauses 
 
 /* ---- services of which only some shards are harmed ---- */
 
+struct headline_form {
+	enum mood mood;
+	const struct state *state; /* NULL: shards aren't counted */
+	bool is_brief;
+};
+
 /* Returns how many shards of a service a clause is about, or 0 if that is all or unknown. */
 static uint32_t count_some_shards(const struct state *s, uint32_t service,
                                   const struct clause *clause)
@@ -197,13 +203,15 @@ static uint32_t count_partly_stopped(const struct state *s, const struct clause 
 }
 
 /*
- * Adds "stops in 2 of 3 shards", "stop (2 partly)", or else the plain predicate. `s` can be NULL.
+ * Adds "stops in 2 of 3 shards", "stop (2 partly)", or else the plain predicate. 
  */
-static void add_verb_with_shards(struct strbuf *sb, const struct state *s,
-                                 const struct clause *clause, struct service_count count,
-                                 enum mood mood)
+static void add_verb_with_shards(struct strbuf *sb, struct headline_form form,
+                                 const struct clause *clause, struct service_count count)
 {
-	const uint32_t nshards = s && count.n == 1 ? count_some_shards(s, count.first, clause) : 0;
+	const struct state *s = form.state;
+	const uint32_t nshards = s && count.n == 1 && !form.is_brief ?
+	                             count_some_shards(s, count.first, clause) :
+	                             0;
 
 	if (nshards) {
 		const struct service *sv = &engine_model(state_engine(s))->services[count.first];
@@ -216,7 +224,7 @@ static void add_verb_with_shards(struct strbuf *sb, const struct state *s,
 	}
 	const uint32_t partly = s ? count_partly_stopped(s, clause) : 0;
 
-	sb_add(sb, conjugate(clause->predicate, count.n, mood));
+	sb_add(sb, conjugate(clause->predicate, count.n, form.mood));
 	if (partly == count.n && partly)
 		sb_add(sb, " partly");
 	else if (partly)
@@ -240,8 +248,9 @@ static void add_further_count(struct strbuf *sb, const struct model *m, struct s
 }
 
 static void add_overall(struct strbuf *sb, const struct model *m, const shard_flags *flags,
-                        enum mood mood, const struct state *s)
+                        struct headline_form form)
 {
+	const enum mood mood = form.mood;
 	const uint32_t nown = model_count_own_services(m), quorum = find_stopped_quorum(m, flags);
 	CLEANUP(free_pointer) shard_flags *own = xcalloc(m->nservices + 1ul, sizeof(*own));
 	struct clauses clauses = {.len = 0};
@@ -269,7 +278,7 @@ static void add_overall(struct strbuf *sb, const struct model *m, const shard_fl
 		struct service_count count = count_services(own, nown, clause);
 		CLEANUP(sb_release) struct strbuf verb = {0};
 
-		add_verb_with_shards(&verb, s, clause, count, mood);
+		add_verb_with_shards(&verb, form, clause, count);
 		if (previous.n) {
 			add_further_count(sb, m, count, previous, sb_text(&verb));
 		} else {
@@ -284,10 +293,12 @@ static void add_overall(struct strbuf *sb, const struct model *m, const shard_fl
 void sb_add_overall(struct strbuf *sb, const struct model *m, const shard_flags *flags,
                     enum mood mood)
 {
-	add_overall(sb, m, flags, mood, NULL);
+	add_overall(sb, m, flags, (struct headline_form){.mood = mood});
 }
 
-void sb_add_overall_of_state(struct strbuf *sb, const struct state *s, const shard_flags *flags)
+void sb_add_overall_of_state(struct strbuf *sb, const struct state *s, const shard_flags *flags,
+                             bool is_brief)
 {
-	add_overall(sb, engine_model(state_engine(s)), flags, MOOD_IS, s);
+	add_overall(sb, engine_model(state_engine(s)), flags,
+	            (struct headline_form){MOOD_IS, s, is_brief});
 }

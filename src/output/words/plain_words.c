@@ -89,7 +89,7 @@ void document_describe_failure(struct document *doc, const struct outcome_table 
 {
 	CLEANUP(sb_release) struct strbuf count = {0};
 
-	sb_add_overall_of_state(&count, t->state, t->flags);
+	sb_add_overall_of_state(&count, t->state, t->flags, false);
 	document_headline(doc, NULL, TONE_PLAIN, n == 1 ? "If %s fails, %s." : "If %s fail, %s.",
 	                  document_list(doc, failed, n, n, add_level_and_place), sb_text(&count));
 	document_add_state(doc, t, ways, DETAIL_DECISIVE);

@@ -247,7 +247,7 @@ static void complete_result(const struct ui *ui, struct step_result *result, con
 		if (!service_is_part(&ui->m->services[service]))
 			result->worst = health_worse(result->worst, all[service].worst);
 	}
-	sb_add_overall_of_state(&headline, s, flags);
+	sb_add_overall_of_state(&headline, s, flags, false);
 	result->headline = xstrdup(sb_text(&headline));
 }
 

@@ -5,7 +5,7 @@
 
 #include "base/text.h"
 
-enum { MAX_ITEMS_WRITTEN = 200 };
+enum { MAX_ITEMS_WRITTEN = 200, NARROW_BRIEFING_W = 60 };
 
 /* Where the items are. */
 struct item_room {
@@ -151,12 +151,8 @@ static size_t count_fitting_items(const struct briefing_topic *topic, struct ite
 	return fitting;
 }
 
-/*
- * Writes a topic in at most its rows. Returns whether it is complete. Nothing could use the rows
- * that the last one leaves, so it begins a further item.
- */
-static bool write_topic(struct lines *ls, const struct briefing_topic *topic, struct item_room room,
-                        bool is_last)
+/* Writes a topic in at most its rows. Returns whether it is complete. */
+static bool write_topic(struct lines *ls, const struct briefing_topic *topic, struct item_room room)
 {
 	if (topic->rows >= topic->wanted_rows) {
 		write_whole_topic(ls, topic, room);
@@ -165,13 +161,7 @@ static bool write_topic(struct lines *ls, const struct briefing_topic *topic, st
 	const size_t n = count_fitting_items(topic, room);
 
 	if (n) {
-		const size_t end = ls->all.len + (size_t)topic->rows;
-
 		write_first_items(ls, topic, n, room);
-		if (is_last && !is_list_of_names(topic) && n < topic->items.len && ls->all.len < end) {
-			begin_item_row(ls, room.tab);
-			lines_add(ls, topic->style, topic->items.at[n]);
-		}
 	} else if (topic->rows) { /* the screen cuts it off */
 		CLEANUP(sb_release) struct strbuf text = {0};
 
@@ -206,8 +196,21 @@ static void measure_topic(struct briefing_topic *topic, struct item_room room)
 	topic->wanted_rows = (int)whole.all.len;
 }
 
-static void share_rows(struct briefing *b, int left)
+/* Gives the first loss all rows that it needs, which are several on a narrow screen. */
+static void complete_first_loss(struct briefing *b, struct item_room room, int *left)
 {
+	CLEANUP(lines_release) struct lines first = {0};
+
+	if (!b->topics.len || b->topics.at->kind != TOPIC_LOSSES || room.width >= NARROW_BRIEFING_W)
+		return;
+	write_first_items(&first, b->topics.at, 1, room);
+	b->topics.at->rows = larger(least((int)first.all.len, *left) - 1, 0); /* it gets one more */
+	*left -= b->topics.at->rows;
+}
+
+static void share_rows(struct briefing *b, struct item_room room, int left)
+{
+	complete_first_loss(b, room, &left);
 	deal_rows(b, TOPIC_NAMES, TOPIC_REMINDER, &left);
 	deal_rows(b, TOPIC_INVENTORY, TOPIC_INVENTORY, &left);
 	for (enum topic_kind kind = TOPIC_NAMES; kind <= TOPIC_EXTRA; kind++)
@@ -215,27 +218,43 @@ static void share_rows(struct briefing *b, int left)
 			continue;
 }
 
+/* Offers each topic the rows that those before it can't fill. Returns those that are left. */
+static int pass_on_unused_rows(struct briefing *b, struct item_room room, int unused)
+{
+	VEC_EACH(topic, &b->topics) {
+		CLEANUP(lines_release) struct lines trial = {0};
+
+		if (topic->rows >= topic->wanted_rows)
+			continue;
+		topic->rows += unused;
+		write_topic(&trial, topic, room);
+		unused = topic->rows - (int)trial.all.len;
+		topic->rows -= unused;
+	}
+	return unused;
+}
+
 void pane_add_briefing(struct pane *p, struct briefing *b, int rows)
 {
 	struct item_room room = {.width = p->width};
-	int unused = 0;
 
 	VEC_KEEP(topic, &b->topics, topic->items.len > 0);
 	VEC_EACH(topic, &b->topics)
 		room.tab = larger(room.tab, text_cells(topic->label) + text_cells(": "));
 	VEC_EACH(topic, &b->topics)
 		measure_topic(topic, room);
-	share_rows(b, rows - (int)p->lines.all.len);
+	share_rows(b, room, rows - (int)p->lines.all.len);
+	const int unused = pass_on_unused_rows(b, room, 0);
+
+	if (unused)
+		pass_on_unused_rows(b, room, unused);
 	VEC_EACH(topic, &b->topics) {
 		const size_t before = p->lines.all.len;
 
 		p->lines.section++;
-		topic->rows += unused;
-		const bool is_complete = write_topic(&p->lines, topic, room,
-		                                     topic == &b->topics.at[b->topics.len - 1]);
+		const bool is_complete = write_topic(&p->lines, topic, room);
 		const int written = (int)(p->lines.all.len - before);
 
-		unused = topic->rows - written;
 		if (!is_complete)
 			p->withheld += (size_t)(topic->wanted_rows - written);
 	}

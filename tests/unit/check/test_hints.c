@@ -262,7 +262,7 @@ static const struct row {
      "levels: [az, node]\ntopology: {a: [a1], b: {}}\nservices: {s: {survive: node, replicas: [b]}}",
      "place its replicas on domains at level node",
      "levels: [az, node]\ntopology: {a: [a1], b: {}}\nservices: {s: {survive: az, replicas: [b]}}"},
-	{"FL205", S("survive: shared, replicas: [a2, b2, c1]"),
+	{"FL205", S("anti_affinity: shared, replicas: [a2, b2, c1]"),
      "list what its replicas share, such as a power feed, under 'shared'",
      S("replicas: [a2, b2, c1]")},
 
@@ -359,7 +359,7 @@ static const struct row {
      "services: {s: {system: hdfs, replicas: [n1]}, web: {system: load-balancer, replicas: [n2]}}",
      "add them with the system hdfs-namenodes, and needs: {namenodes: down}",
      "services: {s: {system: hdfs, needs: {namenodes: down, journal: down}, replicas: [n1]}, "
-     "namenodes: {system: hdfs-namenodes, replicas: [n2]}, journal: {replicas: [n2]}}"},
+     "namenodes: {system: hdfs-namenodes, needs: {zk: freeze}, replicas: [n2]}, zk: {system: zookeeper, replicas: [n2]}, journal: {replicas: [n2]}}"},
 	{"FL420",
      "services: {s: {system: seaweedfs, replicas: [n1]}, masters: {system: elasticsearch-masters, replicas: [n2]}}",
      "add them with the system raft, and needs: {masters: read-only}",

@@ -395,41 +395,47 @@ static void what_is_sent__is_judged_by_what_the_file_says(void **state)
 
 #define REGIONS "levels: [region, az]\ntopology: {x: [x1, x2, x3], y: [y1, y2, y3]}\n"
 
-static const struct untested { const char *file; const char *message; } untested[] = {
+static const struct untested { const char *file; const char *message;
+} untested[] = {
 	{UNNAMED "services: {s: {survive: node, replicas: [m1]}}",
-	 "'s' is not tested against 'node': the topology has no domain at level node"},
+     "'s' is not tested against 'node': the topology has no domain at level node"},
 	{UNNAMED "services: {s: {survive: [az + node], replicas: [m1]}}",
-	 "'s' is not tested against 'az + node': the topology has no domain at level node"},
+     "'s' is not tested against 'az + node': the topology has no domain at level node"},
 	{UNNAMED "services: {s: {survive: {data: [node then az]}, replicas: [m1]}}",
-	 "'s' is not tested against 'node then az': the topology has no domain at level node"},
+     "'s' is not tested against 'node then az': the topology has no domain at level node"},
 	{UNNAMED "services: {s: {spread: {node: 1}, replicas: [m1, m1]}}",
-	 "'s' is not tested for anti-affinity at level node: the topology has no domain at level node"},
-	{UNNAMED "services: {s: {replicas: [m1]}, t: {survive: node, replicas: [m1]}, u: {spread: [node], "
-	 "replicas: [m1]}}", "'t' is not tested against 'node': the topology has no domain at level node"},
+     "'s' is not tested for anti-affinity at level node: the topology has no domain at level node"},
+	{UNNAMED
+     "services: {s: {replicas: [m1]}, t: {survive: node, replicas: [m1]}, u: {spread: [node], "
+     "replicas: [m1]}}",
+     "'t' is not tested against 'node': the topology has no domain at level node"},
 	{"topology: [a, b, c]\nservices: {s: {survive: [dc, rack, node], replicas: [a]}}",
-	 "'s' is not tested against 'dc': the topology has no domain at level dc"},
+     "'s' is not tested against 'dc': the topology has no domain at level dc"},
 	{NAMED "services: {s: {survive: node, replicas: [c, d]}}",
-	 "'s' is not tested against 'node': none of its replicas is at level node"},
+     "'s' is not tested against 'node': none of its replicas is at level node"},
 	{NAMED "services: {s: {survive: rack + node, replicas: [r2]}}",
-	 "'s' is not tested against 'rack + node': none of its replicas is at level node"},
-	{NAMED "services: {s: {survive: shared, replicas: [d]}}",
-	 "'s' is not tested against 'shared': no shared domain contains any of its replicas"},
+     "'s' is not tested against 'rack + node': none of its replicas is at level node"},
+	{NAMED "services: {s: {anti_affinity: shared, replicas: [d]}}",
+     "'s' is not tested for anti-affinity at level shared: no shared domain contains any of its replicas"},
 	{"services: {s: {spread: {shared: 1}, replicas: [n1]}}",
-	 "'s' is not tested for anti-affinity at level shared: the file has no shared domains"},
+     "'s' is not tested for anti-affinity at level shared: the file has no shared domains"},
 
 	/* the failure of one of two nodes doesn't affect a replica on their rack */
 	{NAMED "services: {s: {survive: node, replicas: [r1]}}",
-	 "'s' is not tested against 'node': none of its replicas is at level node"},
+     "'s' is not tested against 'node': none of its replicas is at level node"},
 	{NAMED "services: {s: {survive: 2 node, replicas: [r1]}}", NULL},
 	/* a managed service has internal replicas at this level */
-	{REGIONS "services: {s: {system: s3-crr, survive: {data: az}, replicas: [x, {at: y, role: standby}]}}", NULL},
+	{REGIONS
+     "services: {s: {system: s3-crr, survive: {data: az}, replicas: [x, {at: y, role: standby}]}}",
+     NULL},
 	{REGIONS "services: {s: {survive: {data: az}, replicas: [x, {at: y, role: standby}]}}",
-	 "'s' is not tested against 'az': none of its replicas is at level az"},
+     "'s' is not tested against 'az': none of its replicas is at level az"},
 
 	/* without 'levels', two levels can't be region, az and node */
 	{"topology: {a: [n1, n2], b: [n3]}\nservices: {s: {survive: az, spread: region, replicas: [n1, n2, n3]}}",
-	 "'s' is not tested against 'az': a is at level region, and level az has n1"},
-	{"topology: {us: [a1, b1], eu: [c1]}\nservices: {s: {survive: az, replicas: [a1, b1, c1]}}", NULL},
+     "'s' is not tested against 'az': a is at level region, and level az has n1"},
+	{"topology: {us: [a1, b1], eu: [c1]}\nservices: {s: {survive: az, replicas: [a1, b1, c1]}}",
+     NULL},
 
 	/* some shard has a replica at the level */
 	{NAMED "services: {s: {survive: node, groups: {g: [c, d], h: [n1, c]}}}", NULL},
@@ -437,10 +443,13 @@ static const struct untested { const char *file; const char *message; } untested
 	{NAMED "services: {s: {survive: node, replicas: [b]}}", NULL},
 	{NAMED "services: {s: {survive: az, spread: {az: 1}, replicas: [c, d]}}", NULL},
 	/* the requirement is part of a wider one */
-	{NAMED "services: {s: {survive: [az, node], spread: {az: 1, node: 1}, replicas: [c, d]}}", NULL},
+	{NAMED "services: {s: {survive: [az, node], spread: {az: 1, node: 1}, replicas: [c, d]}}",
+     NULL},
 	/* a dependency is at the level */
-	{NAMED "services: {s: {survive: node, needs: [t], replicas: [c, d]}, t: {needs: [u], replicas: [d]}, "
-	 "u: {replicas: [n1]}}", NULL},
+	{NAMED
+     "services: {s: {survive: node, needs: [t], replicas: [c, d]}, t: {needs: [u], replicas: [d]}, "
+     "u: {replicas: [n1]}}",
+     NULL},
 	{NAMED "services: {s: {survive: shared, replicas: [n1]}}", NULL},
 	{NAMED "services: {s: {survive: shared, replicas: [c]}}", NULL},
 	{NAMED "services: {s: {survive: shared, replicas: [a]}}", NULL},

@@ -204,6 +204,8 @@ static void write_defaults_out(const char *name, const char *replicas, const str
 		if (p->alias_of || strpbrk(p->value, "$*") || !strcmp(p->name, "other_region") ||
 		    setting_value_fits_any("replicas region az dc site hall rack node host", p->value, NULL))
 			continue;
+		if (!strcmp(name, "erasure-code") && !strcmp(p->name, "m")) /* its 0 stands for "not set" */
+			continue;
 		const char *keys = with("", p->name, p->value);
 		const struct loaded_service written = load(name, replicas, keys);
 

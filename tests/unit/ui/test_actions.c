@@ -20,7 +20,7 @@ static void kill__shows_its_effects_at_once(void **state)
 	const char *s = press(&f, "jK");
 
 	assert_shows(s, "start > kill eu-1");
-	assert_shows(s, " OUTAGE   Both services stop, solo has no copy left.");
+	assert_shows(s, " OUTAGE   Both services stop (1 partly), solo has no copy left.");
 	assert_shows(s, "  eu-1 failed.\n");
 	assert_non_null(strstr(row(&f, "- eu-1 "), "DEAD"));
 	assert_shows(press(&f, "<Esc>"), "start > kill eu-1");
@@ -248,7 +248,7 @@ static void marked_domains__are_killed_in_one_step(void **state)
 	assert_int_equal(state_step_at(f.s, 0)->nactions, 2);
 	assert_int_equal(state_count_marks(f.s, MARK_KILLED), 2);
 	assert_hides(screen(&f), "marked");
-	assert_shows(screen(&f), "  a and b failed.\n");
+	assert_shows(screen(&f), "kill a b");
 	release(&f);
 }
 
@@ -399,7 +399,7 @@ static void timeline__tells_of_newest_writes_at_stake(void **state)
 	press(&f, ":kill a<Enter>4");
 	state_summary(f.s, &sum);
 	assert_true(sum.data[DATA_SAFE] == 0 && sum.data[DATA_LOST] == 0);
-	assert_shows(row(&f, "kill a"), "here LOST up to 1 s");
+	assert_shows(row(&f, "kill a"), "loses writes");
 	release(&f);
 }
 

@@ -234,6 +234,9 @@ static bool rows_name_loss(const char *rows, const struct outcome_line *line, en
 	const char *amount = TEXT(&a, sb_add_data_amount, missing_data_amount(missing, LOSS_FLAGS),
 	                          LIMIT_OMITTED);
 
+	if (missing.whole_shard && !missing.whole &&
+	    (has_in_rows(rows, line->service, " shard") || has_in_rows(rows, line->service, " all")))
+		return true;
 	if (!(missing.flags & PERMANENT_LOSS_FLAGS) &&
 	    has_in_rows(rows, line->service, arena_printf(&a, "risks %s", amount)))
 		return true;
@@ -259,13 +262,15 @@ static void add_pane_cells(struct strbuf *sb, const struct fixture *f, struct re
 	sb_addc(sb, '|');
 }
 
-/* Adds up the numbers in "and 3 more". */
+/* Adds up the numbers in "and 3 more" and "; 3 more". */
 static unsigned sum_counts(const char *cells)
 {
 	unsigned sum = 0;
 
 	for (const char *at = strstr(cells, "and "); at; at = strstr(at + 1, "and "))
 		sum += (unsigned)strtoul(at + strlen("and "), NULL, 10);
+	for (const char *at = strstr(cells, "; "); at; at = strstr(at + 1, "; "))
+		sum += (unsigned)strtoul(at + strlen("; "), NULL, 10);
 	return sum;
 }
 
@@ -319,17 +324,62 @@ static bool shows_losses_of_kind(const struct fixture *f, const struct outcome_t
 	return unnamed <= count_before(rest, is_permanent ? " LOST" : " may lose");
 }
 
+/* Returns whether the pane's line for a kind of loss names or counts each service that has one. */
+static bool pane_has_losses(const struct fixture *f, const struct outcome_table *t,
+                            const char *cells, shard_flags kind, struct tally *tally)
+{
+	const char *start = strstr(cells, kind == PERMANENT_LOSS_FLAGS ? "|lost:" : "|may lose:");
+	CLEANUP(sb_release) struct strbuf topic = {0};
+	unsigned unnamed = 0;
+
+	if (start) {
+		start = strchr(start, ':') + strlen(": ");
+		sb_addn(&topic, start, strcspn(start, "|"));
+	}
+	for (uint32_t v = 0; v < f->m->nservices; v++) {
+		bool has_loss = false;
+
+		VEC_EACH(line, &t->lines)
+			has_loss |= line->service == v && line->now->missing.flags & kind;
+		if (has_loss && strstr(sb_text(&topic), service_name(f->ui, service_owner(f->m, v))))
+			tally->named++;
+		else
+			unnamed += has_loss;
+	}
+	tally->counted += unnamed;
+	return unnamed <= sum_counts(sb_text(&topic));
+}
+
+/* Each stop has a row, or is counted in `rest`. */
+static bool shows_all_stops(const struct fixture *f, const struct outcome_table *t,
+                            const char *rows, const char *rest)
+{
+	unsigned stopped = 0;
+
+	for (uint32_t v = 0; v < model_count_own_services(f->m); v++)
+		stopped += t->flags[v] & STOP_FLAGS && !has_in_rows(rows, v, "");
+	return stopped <= count_before(rest, " stopped");
+}
+
+static bool pane_has_all_harm(const struct fixture *f, const struct outcome_table *t,
+                              const char *rows, struct tally *tally)
+{
+	CLEANUP(sb_release) struct strbuf cells = {0};
+
+	add_pane_cells(&cells, f, REPLICAS(f->ui)->layout.pane);
+	return shows_all_stops(f, t, rows, cells.text) &&
+	       pane_has_losses(f, t, cells.text, PERMANENT_LOSS_FLAGS, tally) &&
+	       pane_has_losses(f, t, cells.text, PENDING_LOSS_FLAGS, tally);
+}
+
 /* Each stop and each loss has a row, or else is in the line at `y`. */
 static bool shows_all_harm(const struct fixture *f, const struct outcome_table *t, const char *rows,
                            int y, struct tally *tally)
 {
 	CLEANUP(sb_release) struct strbuf rest = {0};
-	unsigned stopped = 0;
 
 	sb_add_row(&rest, &f->grid, y);
-	for (uint32_t v = 0; v < model_count_own_services(f->m); v++)
-		stopped += t->flags[v] & STOP_FLAGS && !has_in_rows(rows, v, "");
-	return stopped <= count_before(sb_text(&rest), " stopped") &&
+	return shows_all_stops(f, t, rows, sb_text(&rest)) &&
 	       shows_losses_of_kind(f, t, rows, sb_text(&rest), true, tally) &&
 	       shows_losses_of_kind(f, t, rows, sb_text(&rest), false, tally);
 }
@@ -372,7 +422,9 @@ static const char *find_fault(struct fixture *f, domain_id killed, struct tally 
 	if (!shows_column_of(f, killed))
 		return "the dead column";
 	add_service_rows(&rows, f);
-	if (!shows_all_harm(f, &t, rows.text, REPLICAS(f->ui)->layout.pane.y + 1, tally))
+	if (is_about_present(f->ui) ?
+	        !pane_has_all_harm(f, &t, rows.text, tally) :
+	        !shows_all_harm(f, &t, rows.text, REPLICAS(f->ui)->layout.pane.y + 1, tally))
 		return "a loss in the grid";
 	press(f, "1");
 	sb_clear(&rows);

@@ -45,10 +45,13 @@ static void add_expected_row(struct strbuf *sb, const char *name, const struct c
 	const enum health now = health_worst(c->in);
 	const bool has_amount = now == HEALTH_MAY_LOSE_WRITES || now == HEALTH_LOST_WRITES;
 
+	if (now >= HEALTH_DATA_OFFLINE && c->in[now] < c->shards) {
+		sb_addf(sb, "%s %s %u of %u ", name, now == HEALTH_DATA_LOST ? "LOST" : "may lose",
+		        c->in[now], c->shards);
+		return;
+	}
 	if (has_amount)
 		sb_addf(sb, "%s %s", name, now == HEALTH_LOST_WRITES ? "LOST" : "may lose");
-	else if (now >= HEALTH_DATA_OFFLINE && c->in[now] < c->shards)
-		sb_addf(sb, "%s %s part", name, now == HEALTH_DATA_LOST ? "LOST" : "may lose");
 	else if (now >= HEALTH_DATA_OFFLINE)
 		sb_addf(sb, "%s %s", name, now == HEALTH_DATA_LOST ? "LOST" : "may lose");
 	else

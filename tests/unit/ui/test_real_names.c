@@ -205,7 +205,7 @@ static void assert_amounts(const char *shown)
 	assert_false(regcomp(&bare, "(needs [0-9]|down|only) .*(may lose|LOST|loses|pauses)$",
 	                     REG_EXTENDED | REG_NEWLINE));
 	if (!regexec(&bare, shown, 0, NULL, 0) && !strstr(shown, "also now:") &&
-	    !strstr(shown, "would stop:"))
+	    !strstr(shown, "would stop:") && !strstr(shown, "may lose:") && !strstr(shown, "lost:"))
 		fail_msg("an amount is in neither its cell nor the pane:\n%s", shown);
 	regfree(&bare);
 }

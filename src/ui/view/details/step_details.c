@@ -233,7 +233,7 @@ static void add_step_headline(struct document *doc, const struct ui *ui, uint32_
 
 	sb_add_step_number(&number, ui, at);
 	sb_add_history_step(&step, ui, at);
-	sb_add_overall_of_state(&count, t->state, t->flags);
+	sb_add_overall_of_state(&count, t->state, t->flags, false);
 	document_headline(doc, document_text(doc, "Step %s, %s", sb_text(&number), sb_text(&step)),
 	                  TONE_STRONG, "%s.", sb_text(&count));
 }

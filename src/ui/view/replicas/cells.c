@@ -7,6 +7,7 @@
 
 /* More replicas in a cell have no names, or become a count. */
 enum { MAX_NAMED = 3, MAX_MARKS = 5, MAX_DENSE_MARKS = 2 };
+enum { LEAST_COUNT_W = 4 };
 
 size_t first_mark_in(const struct shown_line *line, uint32_t column)
 {
@@ -217,6 +218,10 @@ static void emit_named_marks(struct cell_writer *w, enum cell_form form)
 		add_machine_name(&names, w->ui, selected, form);
 	else if (machines.len)
 		add_machine_range(&names, w->ui, machines.at, machines.len, form);
+	if (w->is_measured && machines.len > 2) { /* a count isn't worth the names in other lines */
+		w->x += LEAST_COUNT_W;
+		return;
+	}
 	emit(w, w->has_cursor ? STYLE_CHOSEN : STYLE_FAINT, names.len ? " " : "");
 	emit(w, w->has_cursor ? STYLE_CHOSEN : STYLE_FAINT, sb_text(&names));
 }

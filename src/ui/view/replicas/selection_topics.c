@@ -42,14 +42,14 @@ void brief_lines(struct briefing *b, const struct document *doc, enum document_l
 /* ---- what stays in view, whatever is selected ---- */
 
 /* Names the services that are in doubt, and the first reason. */
-static void brief_doubts(struct briefing *b, const struct ui *ui)
+static void brief_doubts(struct briefing *b, const struct ui *ui, bool says_why)
 {
 	CLEANUP(document_release) struct document doc = {.model = ui->m};
 	const struct document_line *reason = NULL;
 
 	document_add_doubts(&doc, ui);
 	VEC_EACH(line, &ui->report.answer.lines)
-		if (line->label == LABEL_UNKNOWN && !reason)
+		if (line->label == LABEL_UNKNOWN && says_why && !reason)
 			reason = line;
 	if (!doc.lines.len)
 		return;
@@ -174,7 +174,7 @@ void brief_failure(struct briefing *b, const struct ui *ui, const struct cached_
 		brief_no_stop(b, ui, f);
 	brief_lines(b, &ui->report.answer, LABEL_SIDES, TOPIC_REMINDER);
 	brief_unknowns(b, f);
-	brief_doubts(b, ui);
+	brief_doubts(b, ui, !f->is_uncertain);
 	brief_lines(b, &ui->report.answer, LABEL_STATUS, TOPIC_REMINDER);
 	brief_lines(b, &f->answer, LABEL_WHY, TOPIC_EXTRA);
 	brief_lines(b, &f->answer, LABEL_LOAD, TOPIC_EXTRA);
@@ -237,7 +237,7 @@ void brief_present(struct briefing *b, const struct ui *ui)
 		                                                                             "also";
 	if (!ui->lasting.forecasts_hidden)
 		brief_ways_out_of_all(b, ui);
-	brief_doubts(b, ui);
+	brief_doubts(b, ui, true);
 	brief_conditions(b, ui);
 	ARRAY_EACH(label, effects, COUNT_OF(effects))
 		brief_lines(b, answer, *label, TOPIC_REMINDER);
@@ -312,6 +312,6 @@ void brief_shard(struct briefing *b, const struct ui *ui, uint32_t shard)
 	brief_ways_out(b, ui, &doc, t.worst);
 	brief_lines(b, &ui->report.answer, LABEL_SIDES, TOPIC_REMINDER);
 	if (ui->report.uncertain[model_service_of(ui->m, shard)])
-		brief_doubts(b, ui);
+		brief_doubts(b, ui, true);
 	brief_lines(b, &doc, LABEL_RISK, TOPIC_EXTRA);
 }

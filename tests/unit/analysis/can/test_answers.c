@@ -91,15 +91,7 @@ static bool serves_less(const struct outcome *a, const struct outcome *b)
 	return a->writes > b->writes || a->reads > b->reads;
 }
 
-/* Returns whether a `cut` or an `isolate` is in effect. No `may_lose` then allows a split brain. */
-static bool has_planned_partition(const struct state *s)
-{
-	size_t n;
-
-	state_cuts(s, &n);
-	return n > 0;
-}
-
+/* In a partition, no `may_lose` allows a split brain. */
 static enum step_judgment judge_shard(const struct taken_step *t, uint32_t shard)
 {
 	const struct outcome was = *state_outcome(t->before, shard), is = *state_outcome(t->after, shard);
@@ -108,12 +100,11 @@ static enum step_judgment judge_shard(const struct taken_step *t, uint32_t shard
 	const bool loses = is.loss.verdict > was.loss.verdict || (is.split && !was.split);
 	const bool was_whole = was.loss.verdict == DATA_SAFE && !was.split;
 
-	if (loses &&
-	    ((is.split && has_planned_partition(t->after)) || !accepts_loss(&is, owner->may_lose)))
+	if (loses && ((is.split && state_partitioned(t->after)) || !accepts_loss(&is, owner->may_lose)))
 		return was_whole ? STEP_HARMFUL : STEP_UNCLEAR;
 	if (owner->may_stop)
 		return was_whole ? STEP_HARMLESS : STEP_UNCLEAR;
-	if (has_planned_partition(t->after) && shard_becomes_cut_off(t->before, t->after, shard))
+	if (state_partitioned(t->after) && shard_becomes_cut_off(t->before, t->after, shard))
 		return STEP_HARMFUL;
 	if (!ran && takes_replica(t, shard))
 		return STEP_HARMFUL;

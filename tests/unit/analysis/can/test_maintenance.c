@@ -297,6 +297,7 @@ static void answers__are_those_of_the_twin(void **state)
 		bool has_unknown = model_assume(m, "placement");
 
 		has_unknown |= model_assume(m, "*" UNKNOWN_STATED "*");
+		has_unknown |= model_assume(m, "*-tiebreaker");
 
 		ask(&a, m, sb_text(&actions), 0);
 		if (has_unknown)

@@ -33,7 +33,7 @@ static void assert_premise(const char *yaml, const char *actions, const char *ex
 	play_actions(s, actions);
 	answer_basis_find(s, BASIS_OF_ALL(WHOLE_BASIS), &basis);
 	if (!strncmp(expected, "unknown", strlen("unknown")))
-		document_add_open_unknowns(&a, &basis.doubts, DETAIL_DECISIVE);
+		document_add_open_unknowns(&a, &basis.doubts, DETAIL_ALL);
 	else
 		document_add_assumptions(&a, &basis.assumptions, DETAIL_ALL);
 	if (a.lines.len)
@@ -61,8 +61,9 @@ static void a_failover__rests_on_those_who_decide(void **state)
 
 	(void)state;
 	assert_premise(FIVE "  db: {system: redis-sentinel, replicas: [a, b, c]}\n", "kill a", sentinels);
-	assert_premise(FIVE "  db: {system: redis-sentinel, replicas: [a, b, c]}\n", "kill b", "");
-	assert_premise(FIVE "  db: {system: valkey-sentinel, replicas: [a, b]}\n", "kill a then heal a", sentinels);
+	assert_premise(FIVE "  db: {system: redis-sentinel, replicas: [a, b, c]}\n", "kill d", "");
+	assert_premise(FIVE "  db: {system: valkey-sentinel, replicas: [a, b]}\n", "kill a then heal a",
+	               "unknown: db needs a majority of sentinels, which the file lacks");
 	assert_premise(FIVE "  db: {system: drbd, quorum: off, replicas: [a, b]}\n", "kill a",
 	               "assumes: a cluster manager that promotes another node");
 	assert_premise(FIVE "  db: {system: drbd, quorum: off, replicas: [a, b]}\n", "kill b", "");
@@ -73,14 +74,17 @@ static void a_missing_service__fails_with_the_same_machines(void **state)
 	static const char controllers[] = "assumes: log keeps a majority of controllers";
 
 	(void)state;
-	assert_premise(FIVE "  log: {system: kafka, session_timeout: 9s, replicas: [a, b, c]}\n", "kill b", "");
-	assert_premise(FIVE "  log: {system: kafka, replicas: [a, b, c]}\n", "kill b c", controllers);
-	assert_premise(FIVE "  log: {system: tikv, replicas: [a, b, c]}\n", "kill a", "");
+	assert_premise(FIVE "  log: {system: kafka, session_timeout: 9s, replicas: [a, b, c]}\n",
+	               "kill b", controllers);
+	assert_premise(FIVE "  log: {system: kafka, replicas: [a, b, c]}\n", "kill b c",
+	               "unknown: log needs a majority of controllers, which the file lacks");
+	assert_premise(FIVE "  log: {system: tikv, replicas: [a, b, c]}\n", "kill d", "");
 }
 
 static void machines__are_more_than_copies(void **state)
 {
-	static const char copies[] = "assumes: each machine of db has a copy, not only the usual 3";
+	static const char copies[] =
+		"unknown: the file doesn't say how many copies db keeps on its 5 machines";
 
 	(void)state;
 	assert_premise(FIVE "  db: {system: cockroachdb, replicas: [a, b, c, d, e]}\n", "drain a b", copies);
@@ -102,12 +106,15 @@ static void copies__are_spread_over_racks(void **state)
 		racks, "drain a b",
 		"unknown: the file doesn't confirm for log that no rack has more than 1 copy");
 	/* without a number of copies, nobody knows whether a rack has several */
-	assert_premise("faultline: 1\nlevels: [rack, node]\ntopology: {r1: [a, b], r2: [c, d], r3: [e, f]}\n"
-	               "services:\n  users: {system: cassandra, replicas: [a, b, c, d, e, f]}\n", "drain a b",
-	               "assumes: each machine of users has a copy, not only the usual 3");
-	assert_premise(FIVE "  c: {system: kraft, replicas: [a, b, c, d, e]}\n"
-	                    "  log: {system: kafka, min_insync: 2, needs: {c: freeze}, replicas: [a, b, c, d, e]}\n",
-	               "drain a b", "assumes: each machine of log has a copy, not only the usual 3");
+	assert_premise(
+		"faultline: 1\nlevels: [rack, node]\ntopology: {r1: [a, b], r2: [c, d], r3: [e, f]}\n"
+		"services:\n  users: {system: cassandra, replicas: [a, b, c, d, e, f]}\n",
+		"drain a b", "unknown: the file doesn't say how many copies users keeps on its 6 machines");
+	assert_premise(
+		FIVE
+		"  c: {system: kraft, replicas: [a, b, c, d, e]}\n"
+		"  log: {system: kafka, min_insync: 2, needs: {c: freeze}, replicas: [a, b, c, d, e]}\n",
+		"drain a b", "unknown: the file doesn't say how many copies log keeps on its 5 machines");
 }
 
 static void a_service_in_the_file__is_no_premise(void **state)
@@ -117,10 +124,12 @@ static void a_service_in_the_file__is_no_premise(void **state)
 	                    "  db: {system: redis-sentinel, needs: {s: freeze}, replicas: [a, b]}\n", "kill a", "");
 	/* without `needs`, its own members decide */
 	assert_premise(FIVE "  s: {system: redis-sentinels, replicas: [c, d, e]}\n"
-	                    "  db: {system: redis-sentinel, replicas: [a, b]}\n", "kill a", "");
+	                    "  db: {system: redis-sentinel, replicas: [a, b]}\n",
+	               "kill a", "assumes: db keeps a majority of sentinels");
 	assert_premise(FIVE "  s: {system: redis-sentinels, replicas: [a, b]}\n"
-	                    "  db: {system: redis-sentinel, replicas: [a, b]}\n", "kill a",
-	               "assumes: db keeps a majority of sentinels");
+	                    "  db: {system: redis-sentinel, replicas: [a, b]}\n",
+	               "kill a",
+	               "unknown: db depends on a majority of sentinels, but has no 'needs' for them");
 	/* a dependency of a dependency */
 	assert_premise(FIVE "  edits: {system: raft, replicas: [a, b, c]}\n"
 	                    "  namenodes: {system: load-balancer, needs: {edits: down}, replicas: [a, b]}\n"
@@ -169,8 +178,9 @@ static void a_setting__matters_only_where_it_would_change_the_answer(void **stat
 	(void)state;
 	assert_premise(FIVE "  db: {system: postgres-sync, replicas: [a, b, c]}\n", "kill a", commits);
 	assert_premise(FIVE "  db: {system: postgres-sync, replicas: [a, b, c]}\n", "drain a", "");
-	assert_premise(FIVE "  db: {system: postgres-sync, replicas: [a, b, c]}\n", "kill c",
-	               "assumes: the standbys are listed in the order of synchronous_standby_names");
+	assert_premise(
+		FIVE "  db: {system: postgres-sync, replicas: [a, b, c]}\n", "kill c",
+		"unknown: the file doesn't confirm for db that the standbys are listed in the order of synchronous_standby_names");
 	assert_premise(FIVE "  db: {system: postgres-sync, confirm: listed, replicas: [a, b, c]}\n",
 	               "kill c", "");
 	/* the file has it: then the answer does not rest on it, whatever it is */
@@ -185,8 +195,9 @@ static void what_the_file_lacks__comes_before_settings(void **state)
 	assert_premise(FIVE "  log: {system: kafka, replicas: [a, b, c]}\n", "kill a",
 	               "assumes: log keeps a majority of controllers");
 	assert_premise(FIVE "  c: {system: kraft, replicas: [c, d, e]}\n"
-	                    "  log: {system: kafka, needs: {c: freeze}, replicas: [a, b, c]}\n", "kill a",
-	               "assumes: for log, producers wait for all in-sync replicas, with acks=all");
+	                    "  log: {system: kafka, needs: {c: freeze}, replicas: [a, b, c]}\n",
+	               "kill a",
+	               "assumes: for log, topics with 3 replicas instead of the default of 1");
 }
 
 /* A dependency that stops longer isn't the setting of the service that waits for it. */

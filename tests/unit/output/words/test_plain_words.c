@@ -90,7 +90,7 @@ static void failures__count_parts_in_the_words_of_the_system(void **state)
 	(void)state;
 	assert_failure("services: {pay: {system: kafka, min_insync: 2, groups: "
 	               "{p0: [a1, a2, b1], p1: [a1, b1, c1]}}}\n",
-	               "A", "If zone A fails, pay stops.",
+	               "A", "If zone A fails, pay stops in 1 of 2 partitions.",
 	               "pay, partition p0 | 1 in sync, needs 2 | READ-ONLY | safe");
 }
 

@@ -77,21 +77,16 @@ static void each_dependency__has_the_reason_of_its_own_failure(void **state)
 /* Host 0 of each datacenter has the app. Two of its other hosts that are down cost it the local quorum. */
 static enum availability document_by_counting(const struct played *p)
 {
-	bool has_quorum = false, has_app = false, is_stranded = false;
-
 	for (domain_id dc = 1; dc < p->model->ndomains; dc = p->model->domains[dc].end) {
 		const bool is_up = !state_gone(p->state, dc + 1);
 		uint32_t down = 0;
 
 		for (domain_id host = dc + 2; host <= dc + 4; host++)
 			down += state_gone(p->state, host) != 0;
-		has_app |= is_up;
-		has_quorum |= down < 2;
-		is_stranded |= is_up && down >= 2;
+		if (is_up && down < 2)
+			return AVAILABLE_YES;
 	}
-	if (!has_app || !has_quorum)
-		return AVAILABLE_NO;
-	return is_stranded ? AVAILABLE_PARTIAL : AVAILABLE_YES;
+	return AVAILABLE_NO;
 }
 
 static void dependent__fails_only_where_an_instance_lacks_its_local_quorum(void **state)

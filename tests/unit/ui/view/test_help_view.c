@@ -29,7 +29,8 @@ static void first_page__has_the_keys_that_work_here(void **state)
 	assert_shows(press(&f, "?"), "+     add a replica");
 	assert_shows(screen(&f), "save a picture"); /* the last entry */
 	assert_hides(screen(&f), "compare");
-	assert_shows(press(&f, "<PgDn>"), "Everything that works here");
+	assert_shows(press(&f, "<PgDn>"), "Words");
+	assert_shows(press(&f, "/Everything that<Enter>"), "Everything that works here");
 	assert_shows(press(&f, "<Esc>4?"), "=     compare two steps");
 	assert_hides(screen(&f), "add a replica");
 	ui_render(f.ui, 44, 40, &f.grid);

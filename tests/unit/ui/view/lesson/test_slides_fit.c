@@ -458,13 +458,13 @@ static void whether_a_service_runs__is_a_column_of_the_picture(void **state)
 	release(&f);
 }
 
-static void a_loss_that_the_picture_shortens__is_below_it(void **state)
+static void a_picture__has_what_is_lost_and_what_is_at_risk(void **state)
 {
 	struct fixture f = open_file("topologies/garage-three-zones.yaml", 80, 24, true);
 
 	(void)state;
 	press(&f, ":scenario power-cut<Enter>]");
-	assert_string_equal(row(&f, "LOST up to"), "may lose writes, LOST up to 30 s thumbnails");
+	assert_shows(row(&f, "thumbnails  X"), "may lose writes, LOST 30 s");
 	release(&f);
 }
 
@@ -529,7 +529,7 @@ int main(void)
 		cmocka_unit_test(scenarios_of_products__are_narrated_and_fit),
 		cmocka_unit_test(cloudflare__shows_what_its_text_says),
 		cmocka_unit_test(whether_a_service_runs__is_a_column_of_the_picture),
-		cmocka_unit_test(a_loss_that_the_picture_shortens__is_below_it),
+		cmocka_unit_test(a_picture__has_what_is_lost_and_what_is_at_risk),
 		cmocka_unit_test(without_the_column__a_table_has_the_answers),
 		cmocka_unit_test(actions__are_put_into_words),
 	};

@@ -45,7 +45,7 @@ static void the_first_selection__is_the_grids_and_is_opened_to_its_harm(void **s
 
 	(void)state;
 	assert_shows(screen(&f), "would stop: web, db");
-	assert_shows(screen(&f), "may lose:   db (5 s)");
+	assert_shows(screen(&f), "may lose:   db: the last 5 s of writes");
 	assert_string_equal(selected_name(&f), "west");
 	assert_shows(row(&f, " w2 "), " 2 some");
 	assert_false(has_row(&f, "e1"));
@@ -61,7 +61,7 @@ static void the_table__shows_the_present_whatever_is_selected(void **state)
 	assert_hides(screen(&f), "• web");
 	assert_shows(press(&f, "K"), "db lost the primary, so web waits");
 	assert_shows(screen(&f), "bring back west");
-	assert_shows(press(&f, "/east<Enter>"), "may lose:   db (all)");
+	assert_shows(press(&f, "/east<Enter>"), "may lose:   db: all data");
 	assert_shows(row(&f, "• db"), "primary down STALE READ-ONLY may lose up to 5 s down");
 	assert_shows(row(&f, "• config"), "2 up, needs 2 no spare safe down");
 	assert_shows(row(&f, "▾ east"), "+1 all");
@@ -207,7 +207,7 @@ static void a_domain__says_what_it_holds_and_only_its_own_findings(void **state)
 	struct fixture f = open_crowded(80, 24);
 
 	(void)state;
-	assert_shows(press(&f, "/east<Enter>"), "★ config, ● web, ○ db");
+	assert_shows(press(&f, "/east<Enter>"), "config (leader), web, db (standby)");
 	assert_hides(screen(&f), "only one copy");
 	assert_shows(press(&f, "/e4<Enter>"), "no replicas");
 	assert_shows(press(&f, "/n3<Enter>"), "weak spot: ");

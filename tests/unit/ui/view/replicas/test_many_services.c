@@ -280,8 +280,7 @@ static void the_pane__has_the_harm_that_the_grid_lacks(void **state)
 	assert_hides(pane, SAYS_DATA_OFFLINE "  ");
 	assert_shows(press(&f, "3"), "web-0");
 	pane = strstr(press(&f, "3G<Enter>"), "- Now -"); /* the open fold scrolls them away */
-	assert_shows(pane, SAYS_DATA_OFFLINE);
-	assert_shows(pane, "etcd-0");
+	assert_shows(pane, "etcd-0: all data");
 	release(&f);
 }
 

@@ -51,7 +51,7 @@ static void first_screen__shows_the_weak_spot_before_it_fails(void **state)
 	assert_string_equal(selected_name(&f), "zone-b"); /* does the most harm */
 	assert_shows(row(&f, "sessions !"),
 	             "sessions ! ● a2 ★ b2 ● b4 · · " SAYS_QUORUM(3, 2) " down, " SAYS_MAY_LOSE);
-	assert_shows(row(&f, "orders"), "orders (3 shards) ● a1-2 ● b1,b3 ● c1-3 ·");
+	assert_shows(row(&f, "orders"), "orders (3 shards) ● a1,a2 ● b1,b3 ● 3 nodes ·");
 	assert_shows(row(&f, SAYS_WOULD_STOP), SAYS_WOULD_STOP " 0 2 0 0 services if that AZ fails");
 	assert_shows(row(&f, "may lose data"), "may lose data 0 2 0 0");
 	assert_shows(screen(&f), "sessions can lose its quorum at once: 2 of its 3 replicas");
@@ -60,7 +60,7 @@ static void first_screen__shows_the_weak_spot_before_it_fails(void **state)
 	assert_shows(press(&f, "hK"), "2 of 4 services stop.");
 	assert_shows(row(&f, "sessions !"), "● a2 ✕ b2 ✕ b4 · · " SAYS_QUORUM(1, 2) " DOWN may lose");
 	assert_shows(row(&f, " billing  "), "may lose up to 1 s");
-	assert_shows(screen(&f), SAYS_WAY_OUT ": bring back zone-b");
+	assert_shows(screen(&f), SAYS_WAY_OUT ":  bring back zone-b");
 	assert_shows(screen(&f), "W recover");
 	assert_shows(press(&f, "W"), "promote billing on d1");
 	press(&f, "W");
@@ -440,7 +440,7 @@ static void many_shards__have_forecasts_and_problems(void **state)
 	assert_null(f.ui->forecasts.query.working);
 	press(&f, "K");
 	assert_shows(row(&f, "svc0/p777"), SAYS_QUORUM(1, 2) " DOWN");
-	assert_shows(row(&f, "why:"), "svc0 lost quorum");
+	assert_shows(row(&f, "outage:"), "svc0 lost quorum");
 	release(&f);
 }
 
@@ -478,8 +478,8 @@ static void details__have_the_whole_pane_and_follow_the_state(void **state)
 
 	(void)state;
 	assert_shows(press(&f, "K"), ": press 3");
-	assert_hides(screen(&f), "assumes:");
-	assert_shows(press(&f, "3"), "assumes:");
+	assert_hides(screen(&f), "or, if zone-b");
+	assert_shows(press(&f, "3"), "or, if zone-b");
 	assert_int_equal(f.ui->focus, VIEW_DETAILS);
 	assert_shows(press(&f, "u"), "2 services " SAYS_WOULD_STOP ".");
 	assert_selects(&f, "3", "zone-b");
